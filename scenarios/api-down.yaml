@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: api-down
-  labels: {track: control-plane, level: "3", order: "82"}
+  labels: {track: control-plane, level: "3"}
 spec:
   title:
-    en: The API server does not come back
-    zh-Hant: API server 回不來了
-    zh-Hans: API server 回不来了
+    en: Troubleshooting the API server
+    zh-Hant: API server 疑難排解
+    zh-Hans: 排查 API 服务器故障
   summary:
-    en: One edit of a manifest, and kubectl is gone. Find the cause without it, three times.
-    zh-Hant: 改了一下 manifest，kubectl 就不能用了。不靠它找出原因，一共三次。
-    zh-Hans: 改了一下清单，kubectl 就不能用了。不靠它找出原因，一共三次。
+    en: Change the API server's manifest three times, and use the tools on its node to find each mistake.
+    zh-Hant: 修改 API server 的清單檔案三次，並用節點上的工具找出每一個錯誤。
+    zh-Hans: 三次修改 API 服务器的清单，并用节点上的工具找出每个错误。
   minutes: 15
   maps: [CKA/troubleshooting, CKA/cluster-architecture]
+  needs: [kubeadm, volume]
   cluster:
     nodes: [{name: node, count: 1}]
     hostFiles:
@@ -46,21 +47,23 @@ spec:
   steps:
   - say:
       en: |
-        The API server is a **static Pod**: the kubelet runs it from a file, and restarts it when the file changes. An audit asks you to turn its profiler off. Do so, with this typo:
+        The API server is a **static Pod**: the kubelet runs it from a manifest on the node, and watches that file for
+        changes. A security review asks you to turn off its profiling, a feature for debugging. Add the flag for that,
+        with a deliberate typo:
 
             ssh master-1
             cd /etc/kubernetes/manifests
             sed -i '/secure-port/a\    - --profilng=false' kube-apiserver.yaml
             kubectl get nodes
       zh-Hant: |
-        API server 是 **static Pod**：kubelet 依照一個檔案執行它，檔案一變就重新啟動。稽核要求你關掉它的 profiler。請照做，連同這個錯字：
+        API server 是**靜態 Pod**（static Pod）：kubelet 依照節點上的清單檔案執行它，並留意檔案的變動。安全審查要求你關閉除錯用的 profiling 功能。請加上這個旗標，並故意拼錯：
 
             ssh master-1
             cd /etc/kubernetes/manifests
             sed -i '/secure-port/a\    - --profilng=false' kube-apiserver.yaml
             kubectl get nodes
       zh-Hans: |
-        API server 是**静态 Pod**：kubelet 按一个文件运行它，文件一变就重启。审计要求你关掉它的 profiler。请照做，连同这个错字：
+        API 服务器是**静态 Pod**（static Pod）：kubelet 按节点上的清单运行它，并监视该文件的变化。安全检查要求你关闭用于调试的 profiling 功能。请加上这个参数，并故意拼错：
 
             ssh master-1
             cd /etc/kubernetes/manifests
@@ -68,36 +71,50 @@ spec:
             kubectl get nodes
     predict:
       ask:
-        en: What does the API server do with a flag that it does not know?
-        zh-Hant: API server 遇到不認得的旗標會怎麼做？
-        zh-Hans: API server 遇到不认识的参数会怎么做？
+        en: What will happen to the running API server when the typo is saved?
+        zh-Hant: 拼錯的旗標存檔之後，執行中的 API server 會怎麼樣？
+        zh-Hans: 拼错的参数保存后，正在运行的 API 服务器会怎样？
       options:
-      - en: It logs a warning and starts
-        zh-Hant: 記錄警告，然後照常啟動
-        zh-Hans: 记录警告，然后照常启动
-      - en: The old one runs on until the new one is ready
-        zh-Hant: 舊的繼續執行，直到新的就緒
-        zh-Hans: 旧的继续运行，直到新的就绪
-      - en: It exits, and there is no API
-        zh-Hant: 它會結束，API 就沒了
-        zh-Hans: 它会退出，API 就没了
+      - say:
+          en: It is replaced, and the new one logs a warning
+          zh-Hant: 被換掉，新的只記錄一則警告
+          zh-Hans: 被替换，新的只记录一条警告
+        reply:
+          en: >-
+            Some programs ignore settings that they do not know. The API server treats an unknown flag as an error,
+            which is why kubectl gets no answer.
+          zh-Hant: 有些程式會忽略不認得的設定。API server 卻把未知的旗標當成錯誤，所以 kubectl 得不到回應。
+          zh-Hans: 有些程序会忽略不认识的配置。API 服务器却把未知参数当作错误，所以 kubectl 得不到响应。
+      - say:
+          en: It keeps running until a new one is ready
+          zh-Hant: 繼續執行，直到新的就緒
+          zh-Hans: 继续运行，直到新的就绪
+        reply:
+          en: >-
+            A Deployment would keep the old Pod during a rollout. No Deployment manages a static Pod, and the kubelet
+            does not wait.
+          zh-Hant: Deployment 在更版時會留著舊的 Pod。但靜態 Pod 不歸 Deployment 管，kubelet 不會等。
+          zh-Hans: Deployment 在上线时会保留旧 Pod。但静态 Pod 不由 Deployment 管理，kubelet 不会等待。
+      - en: It is replaced, and the new one exits at once
+        zh-Hant: 被換掉，新的立刻結束
+        zh-Hans: 被替换，新的立即退出
       answer: 2
       because:
         en: A static Pod has no rolling update. The old container is stopped first, and the new one exits at once.
-        zh-Hant: static Pod 沒有滾動更新。舊容器先被停掉，新的則立刻結束。
+        zh-Hant: 靜態 Pod 沒有滾動更新。舊容器先被停掉，新的則立刻結束。
         zh-Hans: 静态 Pod 没有滚动更新。旧容器先被停掉，新的则立刻退出。
     goal:
       title:
-        en: The API server is down
-        zh-Hant: API server 停了
-        zh-Hans: API server 停了
+        en: Add the misspelt flag to the manifest
+        zh-Hant: 把拼錯的旗標加進清單檔案
+        zh-Hans: 把拼错的参数加入清单
       parts:
       - expr: >-
           problems().exists(p, p.kind == 'CannotStart' && p.component == 'kube-apiserver')
         unmet:
-          en: The API server has not failed to start.
-          zh-Hant: API server 還沒有啟動失敗。
-          zh-Hans: API server 还没有启动失败。
+          en: The misspelt flag has not taken effect yet.
+          zh-Hant: 拼錯的旗標還沒有生效。
+          zh-Hans: 拼错的参数还没有生效。
     hints:
     - en: "Nothing has to be applied: saving the file is enough."
       zh-Hant: 不必 apply，存檔就夠了。
@@ -125,31 +142,32 @@ spec:
             sed -i '/secure-port/a\    - --profilng=false' kube-apiserver.yaml
   - say:
       en: |
-        `kubectl logs` needs the API server. `crictl` asks the container runtime of this machine instead, and `-a` includes containers that have exited:
+        `kubectl logs` needs the API server. `crictl` works without it: it asks the **container runtime**, the program
+        that runs the containers of this node. Its flag `-a` includes containers that have exited:
 
             crictl ps -a --name apiserver
             crictl logs $(crictl ps -aq --name apiserver | head -1)
 
         **Your task:** correct the flag in `kube-apiserver.yaml`, with `vi`, `nano` or `sed`. It is called `--profiling`.
       zh-Hant: |
-        `kubectl logs` 需要 API server。`crictl` 則是直接詢問這台機器的容器執行環境，加上 `-a` 會連已結束的容器一起列出：
+        `kubectl logs` 需要 API server。`crictl` 則是直接詢問**容器執行環境**（container runtime），也就是在這個節點上執行容器的程式。加上 `-a` 會連已結束的容器一起列出：
 
             crictl ps -a --name apiserver
             crictl logs $(crictl ps -aq --name apiserver | head -1)
 
-        **任務：**用 `vi`、`nano` 或 `sed` 修正 `kube-apiserver.yaml` 裡的旗標。它叫做 `--profiling`。
+        **任務**：用 `vi`、`nano` 或 `sed` 修正 `kube-apiserver.yaml` 裡的旗標。它叫做 `--profiling`。
       zh-Hans: |
-        `kubectl logs` 需要 API server。`crictl` 则是直接询问这台机器的容器运行时，加上 `-a` 会连已退出的容器一起列出：
+        `kubectl logs` 需要 API 服务器。`crictl` 则是直接询问**容器运行时**（container runtime），即在这个节点上运行容器的程序。加上 `-a` 会连已退出的容器一起列出：
 
             crictl ps -a --name apiserver
             crictl logs $(crictl ps -aq --name apiserver | head -1)
 
-        **任务：**用 `vi`、`nano` 或 `sed` 修正 `kube-apiserver.yaml` 里的参数。它叫做 `--profiling`。
+        **任务**：用 `vi`、`nano` 或 `sed` 修正 `kube-apiserver.yaml` 里的参数。它叫做 `--profiling`。
     goal:
       title:
-        en: The API server runs with --profiling=false
-        zh-Hant: API server 以 --profiling=false 執行
-        zh-Hans: API server 以 --profiling=false 运行
+        en: Get the API server running with --profiling=false
+        zh-Hant: 讓 API server 以 --profiling=false 執行
+        zh-Hans: 让 API 服务器以 --profiling=false 运行
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'CannotStart') && components('kube-apiserver').all(c, c.up)
@@ -185,31 +203,32 @@ spec:
             sed -i s/profilng/profiling/ kube-apiserver.yaml
   - say:
       en: |
-        A robot is to log in with the token in `/etc/robots/tokens.csv`. This flag is spelt correctly, and the file exists:
+        A script called `robot` needs to log in with the token in `/etc/robots/tokens.csv`. On master-1, add the flag
+        that names this file. It is spelt correctly, and the file exists:
 
             f=--token-auth-file=/etc/robots/tokens.csv
             sed -i "/secure-port/a\    - $f" kube-apiserver.yaml
 
         **Your task:** find out why the server fails again, and get it to start with that file.
       zh-Hant: |
-        有個機器人要用 `/etc/robots/tokens.csv` 裡的 token 登入。這個旗標沒有拼錯，檔案也確實存在：
+        名為 `robot` 的腳本要用 `/etc/robots/tokens.csv` 裡的權杖登入。請在 master-1 上加入指向這個檔案的旗標。這次沒有拼錯，檔案也確實存在：
 
             f=--token-auth-file=/etc/robots/tokens.csv
             sed -i "/secure-port/a\    - $f" kube-apiserver.yaml
 
-        **任務：**找出伺服器又失敗的原因，並讓它帶著那個檔案啟動。
+        **任務**：找出伺服器又失敗的原因，並讓它帶著那個檔案啟動。
       zh-Hans: |
-        有个机器人要用 `/etc/robots/tokens.csv` 里的令牌登录。这个参数没有拼错，文件也确实存在：
+        名为 `robot` 的脚本需要用 `/etc/robots/tokens.csv` 里的令牌登录。请在 master-1 上添加指向该文件的参数。这次拼写正确，文件也确实存在：
 
             f=--token-auth-file=/etc/robots/tokens.csv
             sed -i "/secure-port/a\    - $f" kube-apiserver.yaml
 
-        **任务：**找出服务器又失败的原因，并让它带着那个文件启动。
+        **任务**：找出服务器又失败的原因，并让它带着那个文件启动。
     goal:
       title:
-        en: The robot can log in
-        zh-Hant: 機器人可以登入
-        zh-Hans: 机器人可以登录
+        en: Get the API server to accept the robot's token
+        zh-Hant: 讓 API server 接受 robot 的權杖
+        zh-Hans: 让 API 服务器接受 robot 的令牌
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'CannotStart') && components('kube-apiserver').all(c, c.up)
@@ -221,16 +240,19 @@ spec:
       - script: >-
           KUBECONFIG=/dev/null kubectl -s https://balancer:6443 --insecure-skip-tls-verify --token=7c1e-44ab auth whoami | grep -q robot
         unmet:
-          en: The server does not know the robot's token.
-          zh-Hant: 伺服器不認得機器人的 token。
-          zh-Hans: 服务器不认识机器人的令牌。
+          en: The API server does not know the robot's token.
+          zh-Hant: API server 不認得 robot 的權杖。
+          zh-Hans: API 服务器不认识 robot 的令牌。
     hints:
-    - en: Read the log. Whose file system is it talking about?
-      zh-Hant: 讀日誌。它說的是誰的檔案系統？
-      zh-Hans: 读日志。它说的是谁的文件系统？
-    - en: A container sees only what is mounted. Add a `hostPath` under `volumes` and an entry under `volumeMounts`, or move the file to a folder that has them.
-      zh-Hant: 容器只看得到掛載進去的東西。在 `volumes` 加上 `hostPath`，並在 `volumeMounts` 加一項；或把檔案搬到已經掛載的資料夾。
-      zh-Hans: 容器只看得到挂载进去的东西。在 `volumes` 加上 `hostPath`，并在 `volumeMounts` 加一项；或把文件移到已经挂载的文件夹。
+    - en: The log says that a file is missing. Does the container see the same files as the node?
+      zh-Hant: 日誌說找不到檔案。容器看到的檔案和節點上的一樣嗎？
+      zh-Hans: 日志说找不到文件。容器看到的文件和节点上的一样吗？
+    - en: >-
+        A container sees only the node's folders that are mounted into it. Add a **hostPath** volume, which is a
+        folder of the node, under `volumes`, and an entry under `volumeMounts`. Or move the file to a folder that is
+        mounted already.
+      zh-Hant: 節點上的資料夾要掛載進去，容器才看得到。請在 `volumes` 加上 **hostPath** 磁碟區（節點上的資料夾），並在 `volumeMounts` 加一項；或把檔案搬到已經掛載的資料夾。
+      zh-Hans: 节点上的目录只有挂载后，容器才能看到。请在 `volumes` 下添加 **hostPath** 卷（节点上的目录），并在 `volumeMounts` 下加一项；或者把文件移到已挂载的目录。
     - en: |
         Run:
 
@@ -251,32 +273,34 @@ spec:
             sed -i -e "/^  volumes:/a\  $v" -e "/Mounts:/a\    $m" kube-api*
   - say:
       en: |
-        A colleague has left a script. Run it without reading it, as the colleague did:
+        A colleague has left a script on master-1 that breaks the API server. Run it there without reading it, so that
+        you have to find the causes yourself:
 
             bash /root/tidy-up.sh
 
         **Your task:** bring the API server back. A program stops at its first error, so read the log again after each repair.
       zh-Hant: |
-        同事留下了一個腳本。像那位同事一樣，不看內容就執行它：
+        同事在 master-1 上留了一個會弄壞 API server 的腳本。請在那裡直接執行，先不要看內容，練習自己找出原因：
 
             bash /root/tidy-up.sh
 
-        **任務：**讓 API server 恢復。程式遇到第一個錯誤就會停下，所以每修好一處就再讀一次日誌。
+        **任務**：讓 API server 恢復。程式遇到第一個錯誤就會停下，所以每修好一處就再讀一次日誌。
       zh-Hans: |
-        同事留下了一个脚本。像那位同事一样，不看内容就运行它：
+        同事在 master-1 上留下了一个会破坏 API 服务器的脚本。请在那里直接运行，不要看内容，练习自己查找原因：
 
             bash /root/tidy-up.sh
 
-        **任务：**让 API server 恢复。程序遇到第一个错误就会停下，所以每修好一处就再读一次日志。
+        **任务**：让 API 服务器恢复。程序遇到第一个错误就会停下，所以每修好一处就再读一次日志。
+    unaided: true
     goal:
       title:
-        en: The API server works after the script
-        zh-Hant: 執行腳本之後，API server 恢復運作
-        zh-Hans: 运行脚本之后，API server 恢复工作
+        en: Run the script, then repair the API server
+        zh-Hant: 執行腳本，再修復 API server
+        zh-Hans: 运行脚本，再修复 API 服务器
       parts:
       - expr: >-
           exists('ConfigMap', 'default', 'tidied')
-        met: {en: the script has run, zh-Hant: 指令稿已執行, zh-Hans: 脚本已运行}
+        met: {en: the script has run, zh-Hant: 腳本已執行, zh-Hans: 脚本已运行}
         unmet:
           en: The script has not been run.
           zh-Hant: 還沒有執行腳本。
@@ -290,9 +314,9 @@ spec:
           zh-Hans: 控制平面有组件没有在运行。
       hold: 5s
     hints:
-    - en: "`ls /etc/kubernetes/pki` shows what became of the key."
-      zh-Hant: "`ls /etc/kubernetes/pki` 可以看出金鑰怎麼了。"
-      zh-Hans: "`ls /etc/kubernetes/pki` 可以看出密钥怎么了。"
+    - en: The log names a key file that is missing. `ls /etc/kubernetes/pki` shows what became of it.
+      zh-Hant: 日誌指出少了一個金鑰檔案。`ls /etc/kubernetes/pki` 可以看出它到哪裡去了。
+      zh-Hans: 日志指出缺少一个密钥文件。用 `ls /etc/kubernetes/pki` 可以看到它的去向。
     - en: A container that runs and still does not answer may be waiting for etcd. Compare `--etcd-servers` with `--listen-client-urls` in `etcd.yaml`.
       zh-Hant: 容器在執行卻不回應，可能是在等 etcd。比較 `--etcd-servers` 和 `etcd.yaml` 裡的 `--listen-client-urls`。
       zh-Hans: 容器在运行却不响应，可能是在等 etcd。比较 `--etcd-servers` 和 `etcd.yaml` 里的 `--listen-client-urls`。
@@ -395,8 +419,8 @@ spec:
     detect: components('kube-apiserver').all(c, !c.up) && !problems().exists(p, p.kind == 'CannotStart')
     because:
       en: Without its manifest the API server no longer fails, but it does not run either. Correct the file, and put it back.
-      zh-Hant: 沒有 manifest，API server 不再失敗，但也不會執行。請修正檔案，再放回去。
-      zh-Hans: 没有清单，API server 不再失败，但也不会运行。请修正文件，再放回去。
+      zh-Hant: 沒有清單檔案，API server 不再失敗，但也不會執行。請修正檔案，再放回去。
+      zh-Hans: 没有清单，API 服务器不再失败，但也不会运行。请修正文件，再放回去。
   - name: move-etcd-too
     run:
     - answer 3
@@ -436,38 +460,47 @@ spec:
       zh-Hans: etcd 本来是正常的，现在也成了故障的一部分。先撤销造成问题的变更，再改别的。
   debrief:
     en: |
-      **Without the API, ask the machine.** The customers noticed nothing, as the **Requests** view (`esc tab`) shows, so there is time to read.
+      **When kubectl gets no answer, log in to the node and use `crictl`.** The customers noticed nothing, as the
+      **Requests** view (`esc tab`) shows, so there is time to read.
 
       | `crictl ps -a` shows | look at |
       |---|---|
-      | an exited container | `crictl logs`: a flag, or a file |
-      | a running one | `crictl logs`: the way to etcd |
-      | none | `journalctl -u kubelet`: the YAML |
+      | an exited container | `crictl logs`: a wrong flag or a missing file |
+      | a running one | `crictl logs`: the connection to etcd |
+      | none | `journalctl -u kubelet`: a mistake in the YAML |
 
-      A changed manifest starts a new Pod. A mended file does not: the kubelet waits for its back-off of up to five minutes, unless you restart it.
+      A changed manifest starts a new Pod. Repairing another file, such as a key, does not. The kubelet then waits up
+      to five minutes before it tries again, unless you restart the kubelet.
 
       Copy a manifest to another folder before you edit it.
+
+      Read more on kubernetes.io:
+      [Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)
     zh-Hant: |
-      **沒有 API 時，就問機器。**從**請求**畫面（`esc tab`）可以看到，顧客什麼都沒察覺，所以你有時間慢慢讀。
+      **kubectl 沒有回應時，登入節點使用 `crictl`**。從**請求**畫面（`esc tab`）可以看到，顧客什麼都沒察覺，所以你有時間慢慢讀。
 
       | `crictl ps -a` 顯示 | 該看哪裡 |
       |---|---|
-      | 已結束的容器 | `crictl logs`：旗標或檔案 |
-      | 執行中的容器 | `crictl logs`：連到 etcd 的路 |
-      | 沒有容器 | `journalctl -u kubelet`：YAML |
+      | 已結束的容器 | `crictl logs`：旗標有誤或缺少檔案 |
+      | 執行中的容器 | `crictl logs`：與 etcd 的連線 |
+      | 沒有容器 | `journalctl -u kubelet`：YAML 的錯誤 |
 
-      manifest 一變就會啟動新的 Pod，修好別的檔案則不會：除非重新啟動 kubelet，否則它會等 back-off，最長五分鐘。
+      清單檔案一變就會啟動新的 Pod，修好別的檔案則不會：除非重新啟動 kubelet，否則它最多要等五分鐘才會再試。
 
-      編輯 manifest 之前，先複製一份到別的資料夾。
+      編輯清單檔案之前，先複製一份到別的資料夾。
+
+      延伸閱讀（kubernetes.io）：[Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)
     zh-Hans: |
-      **没有 API 时，就问机器。**从**请求**视图（`esc tab`）可以看到，顾客什么都没察觉，所以你有时间慢慢读。
+      **kubectl 没有响应时，登录节点使用 `crictl`**。从**请求**视图（`esc tab`）可以看到，顾客什么都没察觉，所以你有时间慢慢读。
 
       | `crictl ps -a` 显示 | 该看哪里 |
       |---|---|
-      | 已退出的容器 | `crictl logs`：参数或文件 |
-      | 运行中的容器 | `crictl logs`：连到 etcd 的路 |
-      | 没有容器 | `journalctl -u kubelet`：YAML |
+      | 已退出的容器 | `crictl logs`：参数错误或缺少文件 |
+      | 运行中的容器 | `crictl logs`：到 etcd 的连接 |
+      | 没有容器 | `journalctl -u kubelet`：YAML 中的错误 |
 
-      清单一变就会启动新的 Pod，修好别的文件则不会：除非重启 kubelet，否则它会等退避，最长五分钟。
+      清单一变就会启动新的 Pod，修好别的文件则不会：除非重启 kubelet，否则它最多要等五分钟才重试。
 
       编辑清单之前，先复制一份到别的文件夹。
+
+      延伸阅读（kubernetes.io）：[Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)

@@ -2,12 +2,12 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: audit
-  labels: {track: control-plane, level: "3", order: "865"}
+  labels: {track: control-plane, level: "3"}
 spec:
   title:
-    en: Who read the password?
-    zh-Hant: 誰讀了密碼？
-    zh-Hans: 谁读了密码？
+    en: Audit logs and encrypted Secrets
+    zh-Hant: 稽核日誌與 Secret 加密
+    zh-Hans: 审计日志和 Secret 加密
   summary:
     en: >-
       A database password has leaked. Turn on the audit log to see who reads it, then encrypt the Secrets in etcd.
@@ -15,6 +15,7 @@ spec:
     zh-Hans: 数据库密码泄露了。开启审计日志看看谁在读它，再把 etcd 里的 Secret 加密。
   minutes: 15
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  needs: [kubeadm, volume]
   cluster:
     controlPlanes: 1
     nodes:
@@ -143,8 +144,9 @@ spec:
   steps:
   - say:
       en: |
-        The password in the Secret `db` of `shop` has leaked. Who reads it? Nobody knows, because the API server keeps no
-        **audit log** until it has a policy and a file to write to. The policy is on `master-1`:
+        The password in the Secret `db`, in the namespace `shop`, has leaked. To learn who reads it, you need an
+        **audit log**, in which the API server records requests. It writes one only when it has a file to write to,
+        and an **audit policy** that says what to record. The policy is on `master-1`:
 
             ssh master-1
             cat /etc/kubernetes/audit/policy.yaml audit-flags.sed
@@ -154,46 +156,52 @@ spec:
             sed -i -f audit-flags.sed /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl get nodes
       zh-Hant: |
-        `shop` 的 Secret `db` 裡的密碼外洩了。是誰在讀它？沒人知道，因為 API server 要有政策和輸出檔案，才會寫**稽核日誌**（audit log）。政策已經放在 `master-1` 上：
+        命名空間 `shop` 的 Secret `db` 裡的密碼外洩了。要知道誰在讀它，你需要**稽核日誌**（audit log），也就是 API server 對請求的記錄。它要有輸出檔案，以及規定記錄哪些內容的**稽核政策**（audit policy），才會寫日誌。政策已經放在 `master-1` 上：
 
             ssh master-1
             cat /etc/kubernetes/audit/policy.yaml audit-flags.sed
 
-        把 `audit-flags.sed` 裡的兩個參數加進 API server 的 manifest，可以用 `vi`，或這樣做：
+        把 `audit-flags.sed` 裡的兩個旗標加進 API server 的清單檔案，可以用 `vi`，或這樣做：
 
             sed -i -f audit-flags.sed /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl get nodes
       zh-Hans: |
-        `shop` 的 Secret `db` 里的密码泄露了。是谁在读它？没人知道，因为 API server 要有策略和输出文件，才会写**审计日志**（audit log）。策略已经放在 `master-1` 上：
+        命名空间 `shop` 中 Secret `db` 的密码泄露了。要查出谁在读它，你需要**审计日志**（audit log），即 API 服务器对请求的记录。只有指定了输出文件，以及规定记录哪些内容的**审计策略**（audit policy），它才会写日志。策略已放在 `master-1` 上：
 
             ssh master-1
             cat /etc/kubernetes/audit/policy.yaml audit-flags.sed
 
-        把 `audit-flags.sed` 里的两个参数加进 API server 的清单，可以用 `vi`，或这样做：
+        把 `audit-flags.sed` 里的两个参数加进 API 服务器的清单，可以用 `vi`，或这样做：
 
             sed -i -f audit-flags.sed /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl get nodes
     predict:
       ask:
-        en: The flags are right, and the policy is where they say. What happens?
-        zh-Hant: 參數沒錯，政策檔也在參數指的位置。結果會怎樣？
-        zh-Hans: 参数没错，策略文件也在参数指的位置。结果会怎样？
+        en: The flags are correct, and the policy is at that path on the node. What will the API server do?
+        zh-Hant: 旗標沒有錯，政策檔也在節點的那個路徑上。API server 會怎麼樣？
+        zh-Hans: 参数没错，策略文件也在节点的那个路径下。API 服务器会怎样？
       options:
-      - en: The API server restarts and writes the log
-        zh-Hant: API server 重新啟動，開始寫日誌
-        zh-Hans: API server 重启，开始写日志
-      - en: Nothing, until you restart the kubelet
-        zh-Hant: 沒有變化，要重新啟動 kubelet 才行
-        zh-Hans: 没有变化，要重启 kubelet 才行
-      - en: The API server doesn't come back
-        zh-Hant: API server 起不來
-        zh-Hans: API server 起不来
+      - say: {en: "It restarts, and writes the log", zh-Hant: 重新啟動，開始寫日誌, zh-Hans: 重启，并开始写日志}
+        reply:
+          en: >-
+            You can read the policy on the node, so it seems that the API server can too. But its container has its
+            own files, and the policy is not among them.
+          zh-Hant: 你在節點上讀得到政策檔，所以會以為 API server 也讀得到。但它的容器有自己的檔案，裡面沒有政策檔。
+          zh-Hans: 你在节点上能读到策略文件，所以会以为 API 服务器也能。但它的容器有自己的文件，其中没有策略文件。
+      - say: {en: It runs on with its old flags, zh-Hant: 沿用舊的旗標繼續執行, zh-Hans: 沿用旧参数继续运行}
+        reply:
+          en: >-
+            Most services need a restart before they read a changed file. But the kubelet watches the manifests of
+            static Pods, and acts by itself.
+          zh-Hant: 多數服務要手動重新啟動才會讀取改過的檔案。但 kubelet 會留意靜態 Pod 的清單檔案，並自行處理。
+          zh-Hans: 多数服务需要手动重启才会读取修改后的文件。但 kubelet 会监视静态 Pod 的清单，并自动处理。
+      - {en: "It restarts, and exits at once", zh-Hant: 重新啟動，隨即結束, zh-Hans: 重启，随即退出}
       answer: 2
       because:
         en: >-
           The kubelet restarts it at once. But it runs in a container, which sees only the folders that the manifest
           mounts.
-        zh-Hant: kubelet 會馬上重新啟動它。但它在容器裡執行，只看得到 manifest 掛載進去的目錄。
+        zh-Hant: kubelet 會馬上重新啟動它。但它在容器裡執行，只看得到清單檔案掛載進去的目錄。
         zh-Hans: kubelet 会马上重启它。但它在容器里运行，只看得到清单挂载进去的目录。
   - say:
       en: |
@@ -210,23 +218,23 @@ spec:
 
         **任務**：讓它恢復，並且讓 `master-1` 上的 `/var/log/kubernetes/audit.log` 記錄誰讀了 Secret。缺少的那幾行在 `audit-mounts.sed` 裡。
       zh-Hans: |
-        没有 API server，就不能用 `kubectl logs`。在 `master-1` 上改问容器运行时：
+        没有 API 服务器，就不能用 `kubectl logs`。在 `master-1` 上改问容器运行时：
 
             crictl logs $(crictl ps -aq --name kube-apiserver | head -1)
 
         **任务**：让它恢复，并且让 `master-1` 上的 `/var/log/kubernetes/audit.log` 记录谁读了 Secret。缺少的那几行在 `audit-mounts.sed` 里。
     goal:
       title:
-        en: The audit log records who reads Secrets
-        zh-Hant: 稽核日誌記錄了誰讀 Secret
-        zh-Hans: 审计日志记录了谁读 Secret
+        en: Get the API server to write its audit log
+        zh-Hant: 讓 API server 寫出稽核日誌
+        zh-Hans: 让 API 服务器写出审计日志
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
-        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API 服务器在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
-          zh-Hans: API server 没有在运行。
+          zh-Hans: API 服务器没有在运行。
       - script: |
           kubectl get secret never-there -n shop
           ssh master-1 grep -q never-there /var/log/kubernetes/audit.log
@@ -245,7 +253,7 @@ spec:
     hints:
     - en: >-
         The container can't find the policy. Each folder needs a `hostPath` volume and a `volumeMounts` entry.
-      zh-Hant: 容器找不到政策檔。每個目錄都需要一個 `hostPath` volume 和一項 `volumeMounts`。
+      zh-Hant: 容器找不到政策檔。每個目錄都需要一個 `hostPath` 磁碟區和一項 `volumeMounts`。
       zh-Hans: 容器找不到策略文件。每个目录都需要一个 `hostPath` 卷和一项 `volumeMounts`。
     - en: >-
         Mount the log's folder too, and not read-only. Otherwise the log stays in the container, and is lost with it.
@@ -256,7 +264,7 @@ spec:
 
             sed -i -f audit-mounts.sed /etc/kubernetes/manifests/kube-apiserver.yaml
       zh-Hant: |
-        加上第一步的參數之後，在 `master-1` 上輸入：
+        加上第一步的旗標之後，在 `master-1` 上輸入：
 
             sed -i -f audit-mounts.sed /etc/kubernetes/manifests/kube-apiserver.yaml
       zh-Hans: |
@@ -265,7 +273,7 @@ spec:
             sed -i -f audit-mounts.sed /etc/kubernetes/manifests/kube-apiserver.yaml
   - say:
       en: |
-        Each line of the log is one request, in JSON:
+        Each line of the log is one request, in JSON. Its **level**, which the policy chooses, says how much was recorded:
 
             tail -1 /var/log/kubernetes/audit.log | jq .
 
@@ -273,7 +281,7 @@ spec:
 
         **Your task:** find the one that reads `db`, and take its access away. The other two keep theirs.
       zh-Hant: |
-        日誌的每一行是一個請求，格式是 JSON：
+        日誌的每一行是一個請求，格式是 JSON。其中的**層級**（level）由政策決定，表示記錄了多少內容：
 
             tail -1 /var/log/kubernetes/audit.log | jq .
 
@@ -281,7 +289,7 @@ spec:
 
         **任務**：找出在讀 `db` 的那一個，收回它的權限。另外兩個的權限要保留。
       zh-Hans: |
-        日志的每一行是一个请求，格式是 JSON：
+        日志的每一行是一个请求，格式是 JSON。其中的**级别**（level）由策略决定，表示记录了多少内容：
 
             tail -1 /var/log/kubernetes/audit.log | jq .
 
@@ -295,15 +303,29 @@ spec:
         zh-Hant: 為什麼政策對 Secret 只用 Metadata 這個層級？
         zh-Hans: 为什么策略对 Secret 只用 Metadata 这个级别？
       options:
-      - en: A higher level would put passwords into the log
+      - en: A higher level would log the passwords
         zh-Hant: 更高的層級會把密碼寫進日誌
         zh-Hans: 更高的级别会把密码写进日志
-      - en: Kubernetes allows no other level for Secrets
-        zh-Hant: Kubernetes 不允許 Secret 用其他層級
-        zh-Hans: Kubernetes 不允许 Secret 用其他级别
-      - en: Only Metadata records the user
-        zh-Hant: 只有 Metadata 會記錄使用者
-        zh-Hans: 只有 Metadata 会记录用户
+      - say:
+          en: A higher level is not allowed for Secrets
+          zh-Hant: Secret 不允許使用更高的層級
+          zh-Hans: Secret 不允许使用更高的级别
+        reply:
+          en: >-
+            One expects Kubernetes to protect Secrets here. But it accepts any level for them, and logs their values
+            without a warning.
+          zh-Hant: 一般會以為 Kubernetes 會保護 Secret。但它接受任何層級，而且不經警告就把內容寫進日誌。
+          zh-Hans: 人们会以为 Kubernetes 会保护 Secret。但它接受任何级别，并且不加警告就把值写入日志。
+      - say:
+          en: A higher level would not log the user
+          zh-Hant: 更高的層級不會記錄使用者
+          zh-Hans: 更高的级别不会记录用户
+        reply:
+          en: >-
+            The names sound like alternatives. But each level adds to the one below it, so the user is recorded at the
+            higher ones too.
+          zh-Hant: 這些名稱聽起來像是互斥的選項。其實每個層級都包含較低層級的內容，所以更高的層級也會記錄使用者。
+          zh-Hans: 这些名称听起来像是互斥的。其实每个级别都包含较低级别的内容，所以更高的级别也会记录用户。
       answer: 0
       because:
         en: >-
@@ -312,9 +334,9 @@ spec:
         zh-Hans: "`Request` 会加上请求的内容，`RequestResponse` 再加上响应的内容。里面的东西都不会被遮盖。"
     goal:
       title:
-        en: The reader of db has lost its access
-        zh-Hant: 讀 db 的帳號失去了權限
-        zh-Hans: 读 db 的账号失去了权限
+        en: Find who reads db, and take that access away
+        zh-Hant: 找出誰在讀 db，並收回它的權限
+        zh-Hans: 找出谁在读 db，并收回其权限
       parts:
       - expr: >-
           can('system:serviceaccount:tools:billing', 'get', 'secrets', 'shop') &&
@@ -359,13 +381,15 @@ spec:
             kubectl delete rolebinding thumbnails -n shop
   - say:
       en: |
-        Whoever has etcd's disk or a backup needs no API, and appears in no log. Look for the password (`raw.sh` calls
-        `etcdctl get`):
+        Somebody who gets etcd's disk or a snapshot can read the Secrets without the API server, and appears in no
+        log. Look for the password in etcd (`raw.sh` calls `etcdctl get`):
 
             sh raw.sh shop/db
             cat /etc/kubernetes/enc/config.yaml encrypt.sed
 
-        Turn on **encryption at rest**. Put a random key into the configuration, and give that to the API server:
+        With **encryption at rest**, the API server encrypts Secrets for etcd. Its configuration lists **providers**,
+        the methods that it may use. To turn it on, put a random key into the configuration, and give that to the API
+        server:
 
             sed -i "s|KEY|$(openssl rand -base64 32)|" /etc/kubernetes/enc/*.yaml
             sed -i -f encrypt.sed /etc/kubernetes/manifests/kube-apiserver.yaml
@@ -375,7 +399,7 @@ spec:
             sh raw.sh shop/db
             cat /etc/kubernetes/enc/config.yaml encrypt.sed
 
-        開啟**靜態加密**（encryption at rest）。把一把隨機金鑰寫進設定檔，再把設定檔交給 API server：
+        有了**靜態加密**（encryption at rest），API server 會把存進 etcd 的 Secret 加密。設定檔列出可用的加密方式，叫做 **provider**。要開啟它，請把一把隨機金鑰寫進設定檔，再把設定檔交給 API server：
 
             sed -i "s|KEY|$(openssl rand -base64 32)|" /etc/kubernetes/enc/*.yaml
             sed -i -f encrypt.sed /etc/kubernetes/manifests/kube-apiserver.yaml
@@ -385,63 +409,67 @@ spec:
             sh raw.sh shop/db
             cat /etc/kubernetes/enc/config.yaml encrypt.sed
 
-        开启**静态加密**（encryption at rest）。把一个随机密钥写进配置文件，再把配置文件交给 API server：
+        启用**静态加密**（encryption at rest）后，API 服务器会加密存入 etcd 的 Secret。配置文件列出可用的加密方式，称为 **provider**。要启用它，请把一个随机密钥写进配置文件，再把配置文件交给 API 服务器：
 
             sed -i "s|KEY|$(openssl rand -base64 32)|" /etc/kubernetes/enc/*.yaml
             sed -i -f encrypt.sed /etc/kubernetes/manifests/kube-apiserver.yaml
     predict:
       ask:
-        en: The API server is back, with encryption on. What does etcd hold for `db`?
-        zh-Hant: API server 恢復了，加密也開了。etcd 裡的 `db` 現在是什麼樣子？
-        zh-Hans: API server 恢复了，加密也开了。etcd 里的 `db` 现在是什么样子？
+        en: What will etcd hold for `db` once encryption is on?
+        zh-Hant: 開啟加密之後，etcd 裡的 `db` 會是什麼樣子？
+        zh-Hans: 启用加密后，etcd 里的 `db` 会是什么样？
       options:
-      - en: Ciphertext
-        zh-Hant: 密文
-        zh-Hans: 密文
-      - en: The password in base64
-        zh-Hant: base64 編碼的密碼
-        zh-Hans: base64 编码的密码
-      - en: The plain password
-        zh-Hant: 明文密碼
-        zh-Hans: 明文密码
+      - say: {en: "The password, encrypted", zh-Hant: 加密過的密碼, zh-Hans: 加密后的密码}
+        reply:
+          en: >-
+            It sounds like a switch for the whole database. But the API server does not rewrite what is stored, as
+            `sh raw.sh shop/db` shows.
+          zh-Hant: 這聽起來像是整個資料庫的開關。但 API server 不會改寫已儲存的資料，用 `sh raw.sh shop/db` 就看得出來。
+          zh-Hans: 这听起来像是整个数据库的开关。但 API 服务器不会改写已存储的数据，用 `sh raw.sh shop/db` 就能看到。
+      - say: {en: "The password, in base64", zh-Hant: base64 編碼的密碼, zh-Hans: base64 编码的密码}
+        reply:
+          en: "kubectl shows the values of a Secret in base64. That is only for JSON and YAML: etcd holds the bytes themselves."
+          zh-Hant: kubectl 會用 base64 顯示 Secret 的值。但那只用於 JSON 和 YAML，etcd 存的是原始的位元組。
+          zh-Hans: kubectl 用 base64 显示 Secret 的值。但那只用于 JSON 和 YAML，etcd 保存的是原始字节。
+      - {en: "The password, as plain text", zh-Hant: 明文的密碼, zh-Hans: 明文形式的密码}
       answer: 2
       because:
         en: >-
-          A Secret is encrypted when it is written. What was stored before stays as it is, and the provider `identity`
-          reads it. Base64 is only how the API shows it.
-        zh-Hant: Secret 在寫入時才加密。之前存的維持原樣，由 `identity` 這個 provider 讀取。base64 只是 API 顯示它的方式。
-        zh-Hans: Secret 在写入时才加密。之前存的保持原样，由 `identity` 这个 provider 读取。base64 只是 API 显示它的方式。
+          A Secret is encrypted when it is written. What was stored before stays as it is, and is read by the provider
+          `identity`, which means no encryption.
+        zh-Hant: Secret 在寫入時才加密。之前存的維持原樣，由 `identity` 這個 provider 讀取，它代表不加密。
+        zh-Hans: Secret 在写入时才加密。之前存的保持原样，由 `identity` 这个 provider 读取，它表示不加密。
     goal:
       title:
-        en: New Secrets are encrypted
-        zh-Hant: 新的 Secret 會被加密
-        zh-Hans: 新的 Secret 会被加密
+        en: Turn on encryption at rest
+        zh-Hant: 開啟靜態加密
+        zh-Hans: 启用静态加密
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
-        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API 服务器在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
-          zh-Hans: API server 没有在运行。
+          zh-Hans: API 服务器没有在运行。
       - expr: "!problems().exists(p, p.kind == 'MissingEncryptionKey')"
         met: {en: no key is missing, zh-Hant: 沒有缺少金鑰, zh-Hans: 没有缺少密钥}
         unmet:
           en: The API server can't read some Secrets.
           zh-Hant: API server 讀不到某些 Secret。
-          zh-Hans: API server 读不到某些 Secret。
+          zh-Hans: API 服务器读不到某些 Secret。
       - script: |
           kubectl create secret generic a-new-one -n default
           pki=/etc/kubernetes/pki/etcd
           ssh master-1 etcdctl get /registry/secrets/default/a-new-one --print-value-only \
             --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key | grep -aq ^k8s:enc:
         unmet:
-          en: A new Secret is still stored as plain text.
-          zh-Hant: 新的 Secret 還是以明文儲存。
-          zh-Hans: 新的 Secret 还是以明文存储。
+          en: The API server does not encrypt anything yet.
+          zh-Hant: API server 還不會加密任何東西。
+          zh-Hans: API 服务器还不会加密任何内容。
     hints:
     - en: "As before: a flag, a mount and a volume. If the API server stays down, `crictl logs` says why."
-      zh-Hant: 和之前一樣：一個參數、一個掛載、一個 volume。API server 起不來的話，`crictl logs` 會說原因。
-      zh-Hans: 和之前一样：一个参数、一个挂载、一个卷。API server 起不来的话，`crictl logs` 会说原因。
+      zh-Hant: 和之前一樣：一個旗標、一個掛載、一個磁碟區。API server 起不來的話，`crictl logs` 會說原因。
+      zh-Hans: 和之前一样：一个参数、一个挂载、一个卷。API 服务器起不来的话，`crictl logs` 会说原因。
     - en: The key must be 32 bytes in base64, and `identity` must come last.
       zh-Hant: 金鑰必須是 32 個位元組的 base64，`identity` 必須排在最後。
       zh-Hans: 密钥必须是 32 个字节的 base64，`identity` 必须排在最后。
@@ -485,24 +513,25 @@ spec:
             sh raw.sh shop/db
 
         **任务**：让集群里的每个 Secret 都加密，而且数据不变。
+    unaided: true
     goal:
       title:
-        en: Every Secret is encrypted
-        zh-Hant: 每個 Secret 都加密了
-        zh-Hans: 每个 Secret 都加密了
+        en: Encrypt every Secret of the cluster
+        zh-Hant: 加密叢集裡的每個 Secret
+        zh-Hans: 加密集群里的每个 Secret
       parts:
       - expr: components('kube-apiserver').all(c, c.up)
-        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API server 在运行}
+        met: {en: the API server runs, zh-Hant: API server 在運作, zh-Hans: API 服务器在运行}
         unmet:
           en: The API server is down.
           zh-Hant: API server 沒有在執行。
-          zh-Hans: API server 没有在运行。
+          zh-Hans: API 服务器没有在运行。
       - expr: "!problems().exists(p, p.kind == 'MissingEncryptionKey')"
         met: {en: no key is missing, zh-Hant: 沒有缺少金鑰, zh-Hans: 没有缺少密钥}
         unmet:
           en: The API server can't read some Secrets.
           zh-Hant: API server 讀不到某些 Secret。
-          zh-Hans: API server 读不到某些 Secret。
+          zh-Hans: API 服务器读不到某些 Secret。
       - expr: >-
           get('Secret', 'shop', 'db').data.password == 'dGlnZXI3' && exists('Secret', 'shop', 'bank') &&
           exists('Secret', 'shop', 'smtp') && exists('Secret', 'tools', 'licence')
@@ -522,7 +551,7 @@ spec:
           zh-Hans: etcd 里还有以明文存储的 Secret。
     hints:
     - en: Each Secret has to be written once more, in every namespace.
-      zh-Hant: 每個 namespace 裡的每個 Secret，都要再寫入一次。
+      zh-Hant: 每個命名空間裡的每個 Secret，都要再寫入一次。
       zh-Hans: 每个命名空间里的每个 Secret，都要再写入一次。
     - en: >-
         `kubectl replace` writes an object even if you changed nothing, provided that it would be stored differently
@@ -602,7 +631,7 @@ spec:
         Now the password is in the log, in base64. Log Secrets at the level `Metadata`, restart the API server, and
         delete the old log.
       zh-Hant: 現在密碼以 base64 的形式進了日誌。Secret 請用 `Metadata` 層級記錄，重新啟動 API server，並刪掉舊的日誌。
-      zh-Hans: 现在密码以 base64 的形式进了日志。Secret 请用 `Metadata` 级别记录，重启 API server，并删掉旧的日志。
+      zh-Hans: 现在密码以 base64 的形式进了日志。Secret 请用 `Metadata` 级别记录，重启 API 服务器，并删掉旧的日志。
   - name: without-identity
     run:
     - answer 3
@@ -624,28 +653,37 @@ spec:
         The API server reads a Secret only with the provider and key that wrote it, and plain ones only with `identity`.
         Put that back. It reads the file only when it starts, so stop its container with `crictl stop`.
       zh-Hant: API server 只能用寫入時的 provider 和金鑰讀 Secret，明文的則只能靠 `identity`。請把它放回去。這個檔案只在啟動時讀取，所以要用 `crictl stop` 停掉它的容器。
-      zh-Hans: API server 只能用写入时的 provider 和密钥读 Secret，明文的则只能靠 `identity`。请把它放回去。这个文件只在启动时读取，所以要用 `crictl stop` 停掉它的容器。
+      zh-Hans: API 服务器只能用写入时的 provider 和密钥读 Secret，明文的则只能靠 `identity`。请把它放回去。这个文件只在启动时读取，所以要用 `crictl stop` 停掉它的容器。
   debrief:
     en: |
       A flag that names a file needs **three things** in the manifest: the flag, a `volumeMounts` entry and a `hostPath` volume.
 
       - The audit policy is read from the top, and the first rule that matches decides. Keep Secrets at `Metadata`.
-      - Encryption begins with the next write. The old revisions stay in etcd until it is compacted and defragmented, and in old
+      - Encryption begins with the next write. The old revisions stay in etcd until `etcdctl compact` and
+        `etcdctl defrag` remove them, and in old
         backups for ever. So change the leaked password too.
       - To **rotate** a key: add the new one second, restart every API server, move it first, restart again, replace all Secrets,
         and only then remove the old one. A Secret whose key is lost can't be read, listed or deleted through the API.
-      - The key lies on the same disk as etcd, so this protects backups, not the machine. The provider `kms` keeps the key elsewhere.
+      - The key lies on the same disk as etcd, so this protects backups, not the machine. The provider `kms` keeps the
+        key elsewhere.
+
+      Read more on kubernetes.io:
+      [Auditing](https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/)
     zh-Hant: |
-      指向檔案的參數，在 manifest 裡需要**三樣東西**：參數本身、一項 `volumeMounts`、一個 `hostPath` volume。
+      指向檔案的旗標，在清單檔案裡需要**三樣東西**：旗標本身、一項 `volumeMounts`、一個 `hostPath` 磁碟區。
 
       - 稽核政策由上往下比對，第一條符合的規則說了算。Secret 請維持在 `Metadata`。
-      - 加密從下一次寫入才開始。舊的版本會留在 etcd 裡，直到壓縮並重組為止，在舊備份裡則永遠都在。所以外洩的密碼也要換掉。
+      - 加密從下一次寫入才開始。舊的版本會留在 etcd 裡，直到 `etcdctl compact` 和 `etcdctl defrag` 清掉為止，在舊備份裡則永遠都在。所以外洩的密碼也要換掉。
       - **輪替**金鑰：先把新金鑰加在第二位，重新啟動每個 API server，把它移到第一位，再重新啟動，replace 所有 Secret，最後才移除舊金鑰。金鑰遺失的 Secret，無法透過 API 讀取、列出或刪除。
       - 金鑰和 etcd 在同一顆磁碟上，所以這保護的是備份，不是這台機器。`kms` provider 會把金鑰放在別處。
+
+      延伸閱讀（kubernetes.io）：[Auditing](https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/)
     zh-Hans: |
       指向文件的参数，在清单里需要**三样东西**：参数本身、一项 `volumeMounts`、一个 `hostPath` 卷。
 
       - 审计策略从上往下匹配，第一条符合的规则说了算。Secret 请保持在 `Metadata`。
-      - 加密从下一次写入才开始。旧的版本会留在 etcd 里，直到压缩并整理碎片为止，在旧备份里则永远都在。所以泄露的密码也要换掉。
-      - **轮换**密钥：先把新密钥加在第二位，重启每个 API server，把它移到第一位，再重启，replace 所有 Secret，最后才移除旧密钥。密钥丢失的 Secret，无法通过 API 读取、列出或删除。
+      - 加密从下一次写入才开始。旧的版本会留在 etcd 里，直到被 `etcdctl compact` 和 `etcdctl defrag` 清除，在旧备份里则永远都在。所以泄露的密码也要换掉。
+      - **轮换**密钥：先把新密钥加在第二位，重启每个 API 服务器，把它移到第一位，再重启，replace 所有 Secret，最后才移除旧密钥。密钥丢失的 Secret，无法通过 API 读取、列出或删除。
       - 密钥和 etcd 在同一块磁盘上，所以这保护的是备份，不是这台机器。`kms` provider 会把密钥放在别处。
+
+      延伸阅读（kubernetes.io）：[Auditing](https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/)

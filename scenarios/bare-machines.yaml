@@ -2,18 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: bare-machines
-  labels: {track: control-plane, level: "2", order: "825"}
+  labels: {track: control-plane, level: "2"}
 spec:
   title:
-    en: A cluster from bare machines
-    zh-Hant: 從裸機建立叢集
-    zh-Hans: 从裸机搭建集群
+    en: Build a cluster with kubeadm
+    zh-Hant: 用 kubeadm 建立叢集
+    zh-Hans: 用 kubeadm 搭建集群
   summary:
-    en: Two machines with nothing but the packages. Make a cluster of them with kubeadm.
+    en: Two machines have the Kubernetes packages installed, and nothing else. Turn them into a cluster with kubeadm.
     zh-Hant: 兩台只裝了套件的機器。用 kubeadm 把它們變成一個叢集。
     zh-Hans: 两台只装了软件包的机器。用 kubeadm 把它们变成一个集群。
   minutes: 15
   maps: [CKA/cluster-architecture]
+  teaches: [kubeadm]
+  needs: [user, daemonset, dns]
   cluster:
     controlPlanes: 1
     controlPlaneSetup: [bare]
@@ -103,54 +105,55 @@ spec:
   steps:
   - say:
       en: |
-        `master-1` and `node-1` have containerd, the kubelet and kubeadm installed. There is no cluster yet. Ask kubeadm
-        whether the first machine is ready for one:
+        **kubeadm** is the tool that sets up a cluster. `master-1` and `node-1` have it installed, with the kubelet and
+        **containerd**, which runs containers. Use `ssh` to have kubeadm check the first machine:
 
             ssh master-1 kubeadm init phase preflight
 
-        It needs three things. The kubelet won't start with **swap** on. Pods need **IP forwarding**. And our network plugin
-        needs the module **br_netfilter**, which kubeadm doesn't check.
+        A node needs three settings. **Swap**, the use of a disk as memory, has to be off, or the kubelet won't start.
+        **IP forwarding** lets the machine pass on the packets of Pods. And the Pod network that you will install needs the
+        kernel module `br_netfilter`, which kubeadm doesn't check.
 
-        | now | at every boot |
+        | to set it now | to set it at every boot |
         |---|---|
         | `swapoff -a` | no swap in `/etc/fstab` |
-        | `sysctl --system` | `net.ipv4.ip_forward=1` in `/etc/sysctl.d/k8s.conf` |
+        | `sysctl --system`, once the file exists | `net.ipv4.ip_forward=1` in `/etc/sysctl.d/k8s.conf` |
         | `modprobe br_netfilter` | `br_netfilter` in `/etc/modules-load.d/k8s.conf` |
 
-        **Your task:** prepare `master-1`, so that it survives a reboot.
+        **Your task:** make all three settings on `master-1`, so that they also hold after a reboot.
       zh-Hant: |
-        `master-1` 和 `node-1` 裝好了 containerd、kubelet 和 kubeadm，但還沒有叢集。問問 kubeadm，第一台機器準備好了沒有：
+        **kubeadm** 是建立叢集的工具。`master-1` 和 `node-1` 已經裝好它，還有 kubelet 和負責執行容器的 **containerd**。透過 `ssh` 請 kubeadm 檢查第一台機器：
 
             ssh master-1 kubeadm init phase preflight
 
-        它需要三件事。**swap** 開著，kubelet 就不啟動。Pod 需要 **IP 轉送**。我們的網路外掛還需要模組 **br_netfilter**，這一項 kubeadm 不會檢查。
+        節點需要三項設定。**swap**（把磁碟當記憶體用）必須關閉，否則 kubelet 不會啟動。**IP 轉送**讓機器能轉送 Pod 的封包。稍後要安裝的 Pod 網路還需要核心模組 `br_netfilter`，這一項 kubeadm 不會檢查。
 
-        | 現在 | 每次開機 |
+        | 立即生效 | 每次開機都生效 |
         |---|---|
         | `swapoff -a` | `/etc/fstab` 裡沒有 swap |
-        | `sysctl --system` | `/etc/sysctl.d/k8s.conf` 裡有 `net.ipv4.ip_forward=1` |
+        | 寫好檔案後執行 `sysctl --system` | `/etc/sysctl.d/k8s.conf` 裡有 `net.ipv4.ip_forward=1` |
         | `modprobe br_netfilter` | `/etc/modules-load.d/k8s.conf` 裡有 `br_netfilter` |
 
-        **任務**：把 `master-1` 準備好，而且重新開機後依然有效。
+        **任務**：在 `master-1` 完成這三項設定，而且重新開機後依然有效。
       zh-Hans: |
-        `master-1` 和 `node-1` 装好了 containerd、kubelet 和 kubeadm，但还没有集群。问问 kubeadm，第一台机器准备好了没有：
+        **kubeadm** 是搭建集群的工具。`master-1` 和 `node-1` 已经装好了它，还有 kubelet 和负责运行容器的 **containerd**。通过 `ssh` 让 kubeadm 检查第一台机器：
 
             ssh master-1 kubeadm init phase preflight
 
-        它需要三件事。**swap** 开着，kubelet 就不启动。Pod 需要 **IP 转发**。我们的网络插件还需要模块 **br_netfilter**，这一项 kubeadm 不会检查。
+        节点需要三项设置。**swap**（把磁盘当内存用）必须关闭，否则 kubelet 不会启动。**IP 转发**让机器能转发 Pod 的数据包。稍后要安装的 Pod 网络还需要内核模块 `br_netfilter`，这一项 kubeadm 不会检查。
 
-        | 现在 | 每次开机 |
+        | 立即生效 | 每次开机都生效 |
         |---|---|
         | `swapoff -a` | `/etc/fstab` 里没有 swap |
-        | `sysctl --system` | `/etc/sysctl.d/k8s.conf` 里有 `net.ipv4.ip_forward=1` |
+        | 写好文件后运行 `sysctl --system` | `/etc/sysctl.d/k8s.conf` 里有 `net.ipv4.ip_forward=1` |
         | `modprobe br_netfilter` | `/etc/modules-load.d/k8s.conf` 里有 `br_netfilter` |
 
-        **任务**：把 `master-1` 准备好，而且重启后依然有效。
+        **任务**：在 `master-1` 上完成这三项设置，而且重启后依然有效。
     goal:
       title:
-        en: master-1 is prepared, also for its next boot
-        zh-Hant: master-1 已準備好，下次開機也是
-        zh-Hans: master-1 已准备好，下次开机也是
+        en: Prepare master-1, now and for its next boot
+        zh-Hant: 準備好 master-1，下次開機也要有效
+        zh-Hans: 准备好 master-1，下次开机也要有效
       parts:
       - expr: >-
           !machine('master-1').swap && !machine('master-1').swapAtBoot
@@ -175,7 +178,7 @@ spec:
     - en: Each of the three needs a command for now, and a file for the next boot.
       zh-Hant: 三件事各需要一個現在生效的指令，和一個給下次開機的檔案。
       zh-Hans: 三件事各需要一条现在生效的命令，和一个给下次开机的文件。
-    - en: Log in with `ssh master-1`. `swapon --show`, `sysctl net.ipv4.ip_forward` and `lsmod` show how things are.
+    - en: Log in with `ssh master-1`. `swapon --show`, `sysctl net.ipv4.ip_forward` and `lsmod` show the present settings.
       zh-Hant: 用 `ssh master-1` 登入。`swapon --show`、`sysctl net.ipv4.ip_forward` 和 `lsmod` 會顯示現況。
       zh-Hans: 用 `ssh master-1` 登录。`swapon --show`、`sysctl net.ipv4.ip_forward` 和 `lsmod` 会显示现状。
     - en: |
@@ -211,10 +214,11 @@ spec:
 
             ssh master-1 kubeadm init --pod-network-cidr=10.244.0.0/16
 
-        Read what it prints. kubeadm writes certificates, kubeconfigs and four **static Pod** manifests, and starts the
-        kubelet. The kubelet starts the control plane from those files.
+        Read what it prints. kubeadm writes certificates, kubeconfigs and four manifests, and starts the kubelet. The
+        manifests describe the control plane as **static Pods**, which the kubelet starts straight from files, without an API
+        server.
 
-        kubectl knows nothing of that yet. The administrator's kubeconfig is `/etc/kubernetes/admin.conf` on `master-1`.
+        Your kubectl can't reach the cluster yet. The administrator's kubeconfig is `/etc/kubernetes/admin.conf` on `master-1`.
 
         **Your task:** create the cluster, and copy that file to `~/.kube/config` on your workstation.
       zh-Hant: |
@@ -222,9 +226,9 @@ spec:
 
             ssh master-1 kubeadm init --pod-network-cidr=10.244.0.0/16
 
-        讀一讀它印出的內容。kubeadm 寫出憑證、kubeconfig 和四份 **static Pod** 的 manifest，再啟動 kubelet。kubelet 依這些檔案啟動控制平面。
+        讀一讀它印出的內容。kubeadm 會寫出憑證、kubeconfig 和四份清單檔案，再啟動 kubelet。這些清單檔案把控制平面定義成**靜態 Pod**（static Pod）：kubelet 直接依檔案啟動它們，不需要 API 伺服器。
 
-        kubectl 還不知道這些事。管理員的 kubeconfig 是 `master-1` 上的 `/etc/kubernetes/admin.conf`。
+        你的 kubectl 還連不到叢集。管理員的 kubeconfig 是 `master-1` 上的 `/etc/kubernetes/admin.conf`。
 
         **任務**：建立叢集，並把那個檔案複製到你工作站的 `~/.kube/config`。
       zh-Hans: |
@@ -232,17 +236,17 @@ spec:
 
             ssh master-1 kubeadm init --pod-network-cidr=10.244.0.0/16
 
-        读一读它打印的内容。kubeadm 写出证书、kubeconfig 和四份 **static Pod** 的 manifest，再启动 kubelet。kubelet 按这些文件启动控制平面。
+        读一读它打印的内容。kubeadm 会写出证书、kubeconfig 和四份清单，再启动 kubelet。这些清单把控制平面定义为**静态 Pod**（static Pod）：kubelet 直接按文件启动它们，不需要 API 服务器。
 
-        kubectl 还不知道这些事。管理员的 kubeconfig 是 `master-1` 上的 `/etc/kubernetes/admin.conf`。
+        你的 kubectl 还连不上集群。管理员的 kubeconfig 是 `master-1` 上的 `/etc/kubernetes/admin.conf`。
 
         **任务**：创建集群，并把那个文件复制到你工作站的 `~/.kube/config`。
     picture: {subject: [node/master-1, namespace/kube-system]}
     goal:
       title:
-        en: the cluster is up, and your kubectl reaches it
-        zh-Hant: 叢集已啟動，你的 kubectl 連得到它
-        zh-Hans: 集群已启动，你的 kubectl 连得到它
+        en: Create the cluster, and copy its kubeconfig
+        zh-Hant: 建立叢集，並複製它的 kubeconfig
+        zh-Hans: 创建集群，并复制它的 kubeconfig
       parts:
       - expr: exists('Node', '', 'master-1') && deployments('kube-system').size() > 0
         met: {en: kubeadm init has finished, zh-Hant: kubeadm init 已完成, zh-Hans: kubeadm init 已完成}
@@ -263,8 +267,8 @@ spec:
           zh-Hans: 你工作站上的 `~/.kube/config` 不是管理员的 kubeconfig。
     hints:
     - en: Without a kubeconfig, kubectl tries `localhost:8080`, where nothing listens.
-      zh-Hant: 沒有 kubeconfig 時，kubectl 會去連 `localhost:8080`，那裡沒有人在聽。
-      zh-Hans: 没有 kubeconfig 时，kubectl 会去连 `localhost:8080`，那里没有人在监听。
+      zh-Hant: 沒有 kubeconfig 時，kubectl 會去連 `localhost:8080`，那裡沒有程式在監聽。
+      zh-Hans: 没有 kubeconfig 时，kubectl 会去连 `localhost:8080`，那里没有程序在监听。
     - en: "`scp` copies from a machine. If `init` has gone wrong, `kubeadm reset` lets you begin again."
       zh-Hant: "`scp` 可以從機器複製檔案。如果 `init` 出了錯，`kubeadm reset` 可以讓你從頭再來。"
       zh-Hans: "`scp` 可以从机器复制文件。如果 `init` 出了错，`kubeadm reset` 可以让你从头再来。"
@@ -293,43 +297,58 @@ spec:
             kubectl get nodes
             kubectl get pods -n kube-system -o wide
 
-        The node is `NotReady`, and CoreDNS is `Pending`. kubeadm installs no **network plugin**; that choice is yours.
+        The node is **NotReady**, which means that it can't run ordinary Pods, so CoreDNS is `Pending`. It lacks a
+        **network plugin**, the add-on that gives Pods their addresses and connects them. kubeadm leaves that choice to you.
 
-        **Your task:** install flannel from `kube-flannel.yml`.
+        **Your task:** install the network plugin flannel from `kube-flannel.yml`.
       zh-Hant: |
         看看你現在有什麼：
 
             kubectl get nodes
             kubectl get pods -n kube-system -o wide
 
-        節點是 `NotReady`，CoreDNS 是 `Pending`。kubeadm 不會安裝**網路外掛**，這要由你來選。
+        節點是 **NotReady**，表示它無法執行一般的 Pod，所以 CoreDNS 是 `Pending`。它缺少**網路外掛**（network plugin），也就是替 Pod 分配位址並連接它們的附加元件。kubeadm 把這個選擇留給你。
 
-        **任務**：用 `kube-flannel.yml` 安裝 flannel。
+        **任務**：用 `kube-flannel.yml` 安裝網路外掛 flannel。
       zh-Hans: |
         看看你现在有什么：
 
             kubectl get nodes
             kubectl get pods -n kube-system -o wide
 
-        节点是 `NotReady`，CoreDNS 是 `Pending`。kubeadm 不会安装**网络插件**，这要由你来选。
+        节点是 **NotReady**，表示它无法运行普通的 Pod，所以 CoreDNS 是 `Pending`。它缺少**网络插件**（network plugin），也就是给 Pod 分配地址并连通它们的组件。kubeadm 把这个选择留给你。
 
-        **任务**：用 `kube-flannel.yml` 安装 flannel。
+        **任务**：用 `kube-flannel.yml` 安装网络插件 flannel。
     picture: {subject: [deployment/coredns -n kube-system, node/master-1]}
     predict:
       ask:
-        en: There is no Pod network. Why do etcd and the API server run all the same?
-        zh-Hant: 還沒有 Pod 網路，為什麼 etcd 和 API server 照樣能執行？
-        zh-Hans: 还没有 Pod 网络，为什么 etcd 和 API server 照样能运行？
+        en: There is no Pod network yet. Why can etcd and the API server run without one?
+        zh-Hant: 還沒有 Pod 網路，為什麼 etcd 和 API 伺服器照樣能執行？
+        zh-Hans: 还没有 Pod 网络，为什么 etcd 和 API 服务器照样能运行？
       options:
-      - en: They are systemd services, not Pods
-        zh-Hant: 它們是 systemd 服務，不是 Pod
-        zh-Hans: 它们是 systemd 服务，不是 Pod
-      - en: They use the machine's own network
-        zh-Hant: 它們用的是機器本身的網路
-        zh-Hans: 它们用的是机器本身的网络
-      - en: kubeadm has set up a temporary network for them
-        zh-Hant: kubeadm 替它們建了一個臨時網路
-        zh-Hans: kubeadm 为它们建了一个临时网络
+      - say:
+          en: They run outside Pods, as the kubelet does
+          zh-Hant: 它們和 kubelet 一樣，不在 Pod 裡執行
+          zh-Hans: 它们和 kubelet 一样，不在 Pod 里运行
+        reply:
+          en: >-
+            Some installers do run them that way. With kubeadm they are static Pods, and `kubectl get pods -n kube-system`
+            lists them.
+          zh-Hant: 有些安裝工具確實這樣做。但 kubeadm 把它們做成靜態 Pod，`kubectl get pods -n kube-system` 列得出來。
+          zh-Hans: 有些安装工具确实这样做。但 kubeadm 把它们作为静态 Pod 运行，`kubectl get pods -n kube-system` 能列出来。
+      - en: They use the network of the machine itself
+        zh-Hant: 它們使用機器本身的網路
+        zh-Hans: 它们使用机器本身的网络
+      - say:
+          en: They use a temporary network from kubeadm
+          zh-Hant: 它們使用 kubeadm 建立的臨時網路
+          zh-Hans: 它们使用 kubeadm 创建的临时网络
+        reply:
+          en: >-
+            You gave kubeadm a range of addresses, but it only records that for the plugin. `-o wide` shows that their
+            addresses are not from this range.
+          zh-Hant: 你給了 kubeadm 一個位址範圍，但它只是記下來給外掛用。`-o wide` 顯示它們的位址不在這個範圍裡。
+          zh-Hans: 你给了 kubeadm 一个网段，但它只是记下来供插件使用。`-o wide` 显示它们的地址不在这个网段里。
       answer: 1
       because:
         en: "They have `hostNetwork: true`, so their address is the machine's. CoreDNS needs an address of its own."
@@ -337,9 +356,9 @@ spec:
         zh-Hans: "它们设了 `hostNetwork: true`，地址就是机器的地址。CoreDNS 则需要自己的地址。"
     goal:
       title:
-        en: master-1 is Ready, and CoreDNS runs
-        zh-Hant: master-1 是 Ready，CoreDNS 在執行
-        zh-Hans: master-1 是 Ready，CoreDNS 在运行
+        en: Install the network plugin
+        zh-Hant: 安裝網路外掛
+        zh-Hans: 安装网络插件
       parts:
       - expr: get('Node', '', 'master-1').ready
         met: {en: master-1 is Ready, zh-Hant: master-1 是 Ready, zh-Hans: master-1 是 Ready}
@@ -373,36 +392,38 @@ spec:
             kubectl apply -f kube-flannel.yml
   - say:
       en: |
-        Your own Pods need a worker. It joins with a **token**, which proves to the cluster that it was invited, and the
-        **hash** of the cluster's CA, which proves to the machine that this is the right cluster.
+        Your own Pods need a **worker**, a node that doesn't run the control plane. It joins with the command `kubeadm join`,
+        which has two values. A token proves to the cluster that the machine was invited. The hash of the cluster's CA proves
+        to the machine that this is the right cluster.
 
         `kubeadm init` printed that command. Its token lasts 24 hours, and you can always make another:
 
             ssh master-1 kubeadm token create --print-join-command
 
-        **Your task:** make `node-1` a working node, also after a reboot. It is as bare as `master-1` was.
+        **Your task:** make `node-1` a working node, also after a reboot. It has not been prepared yet.
       zh-Hant: |
-        你自己的 Pod 需要一台 worker。它加入時要帶一個 **token**，向叢集證明自己是受邀的；還要帶叢集 CA 的**雜湊值**，讓機器確認沒有找錯叢集。
+        你自己的 Pod 需要**工作節點**（worker），也就是不執行控制平面的節點。它用 `kubeadm join` 指令加入，指令裡有兩個值：權杖（token）向叢集證明這台機器是受邀的；叢集 CA 的雜湊值則讓機器確認沒有找錯叢集。
 
-        `kubeadm init` 印過那道指令。它的 token 24 小時內有效，你也隨時可以再做一個：
+        `kubeadm init` 印過這個指令。它的權杖 24 小時內有效，你也隨時可以再建立一個：
 
             ssh master-1 kubeadm token create --print-join-command
 
-        **任務**：讓 `node-1` 成為能運作的節點，重新開機後也一樣。它和剛才的 `master-1` 一樣是裸機。
+        **任務**：讓 `node-1` 成為能運作的節點，重新開機後也一樣。它還沒做過任何準備。
       zh-Hans: |
-        你自己的 Pod 需要一台 worker。它加入时要带一个 **token**，向集群证明自己是受邀的；还要带集群 CA 的**哈希值**，让机器确认没有找错集群。
+        你自己的 Pod 需要**工作节点**（worker），也就是不运行控制平面的节点。它用 `kubeadm join` 命令加入，命令里有两个值：令牌（token）向集群证明这台机器是受邀的；集群 CA 的哈希值则让机器确认没有找错集群。
 
-        `kubeadm init` 打印过那条命令。它的 token 24 小时内有效，你也随时可以再做一个：
+        `kubeadm init` 打印过这条命令。它的令牌 24 小时内有效，你也随时可以再创建一个：
 
             ssh master-1 kubeadm token create --print-join-command
 
-        **任务**：让 `node-1` 成为能工作的节点，重启后也一样。它和刚才的 `master-1` 一样是裸机。
+        **任务**：让 `node-1` 成为能正常工作的节点，重启后也一样。它还没做过任何准备。
+    unaided: true
     picture: {subject: [daemonset/kube-flannel-ds -n kube-flannel, daemonset/kube-proxy -n kube-system]}
     goal:
       title:
-        en: node-1 has joined, and works
-        zh-Hant: node-1 已加入，而且能運作
-        zh-Hans: node-1 已加入，而且能工作
+        en: Prepare node-1, and join it to the cluster
+        zh-Hant: 準備好 node-1，並讓它加入叢集
+        zh-Hans: 准备好 node-1，并让它加入集群
       parts:
       - expr: >-
           !machine('node-1').swap && !machine('node-1').swapAtBoot
@@ -569,44 +590,50 @@ spec:
       zh-Hans: 没有 `--pod-network-cidr`，节点就分不到给 Pod 用的网段，flannel 会崩溃。请在 `master-1` 上运行 `kubeadm reset`，再 `init` 一次。
   debrief:
     en: |
-      | step | what it leaves |
+      | step | its result |
       |---|---|
-      | prepare | no swap, forwarding, `br_netfilter`, also in the files |
+      | prepare | swap off, forwarding on and `br_netfilter` loaded, at every boot |
       | `kubeadm init` | keys, kubeconfigs and manifests in `/etc/kubernetes` |
       | copy `admin.conf` | a kubectl that works |
       | network plugin | nodes that are Ready |
       | `kubeadm join` | a kubelet with a certificate of its own |
 
-      - The token only gets a machine its certificate. Delete it afterwards, and the node works on.
+      - A machine needs the token only to get its certificate. If you delete the token afterwards, the node keeps working.
       - For more control plane nodes, give `init` a `--control-plane-endpoint` from the start, and `--upload-certs`.
-      - `kubeadm reset` undoes `init` or `join` on one machine. Drain the Node before, and delete it afterwards.
+      - `kubeadm reset` undoes `init` or `join` on one machine. Move its Pods elsewhere first, and delete its Node afterwards.
 
-      Look again: `kubectl get csr`
+      `kubectl get csr` shows the request with which `node-1` got its certificate.
+
+      Read more on kubernetes.io: [Creating a cluster with kubeadm](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)
     zh-Hant: |
-      | 步驟 | 留下什麼 |
+      | 步驟 | 結果 |
       |---|---|
-      | 準備 | 沒有 swap、會轉送、有 `br_netfilter`，檔案裡也是 |
-      | `kubeadm init` | `/etc/kubernetes` 裡的金鑰、kubeconfig 和 manifest |
+      | 準備 | 每次開機都關閉 swap、開啟轉送並載入 `br_netfilter` |
+      | `kubeadm init` | `/etc/kubernetes` 裡的金鑰、kubeconfig 和清單檔案 |
       | 複製 `admin.conf` | 能用的 kubectl |
       | 網路外掛 | Ready 的節點 |
       | `kubeadm join` | 持有自己憑證的 kubelet |
 
-      - token 只用來讓機器拿到憑證。事後刪掉它，節點照常運作。
+      - 權杖只用來讓機器拿到憑證。事後刪掉它，節點照常運作。
       - 想要更多控制平面節點，一開始就要給 `init` 加上 `--control-plane-endpoint` 和 `--upload-certs`。
-      - `kubeadm reset` 會在一台機器上撤銷 `init` 或 `join`。事前先 drain 那個 Node，事後再刪除它。
+      - `kubeadm reset` 會在一台機器上撤銷 `init` 或 `join`。事前先移走上面的 Pod，事後再刪除它的 Node。
 
-      再看一次：`kubectl get csr`
+      `kubectl get csr` 會顯示 `node-1` 用來取得憑證的請求。
+
+      延伸閱讀（kubernetes.io）：[使用 kubeadm 建立叢集](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)
     zh-Hans: |
-      | 步骤 | 留下什么 |
+      | 步骤 | 结果 |
       |---|---|
-      | 准备 | 没有 swap、会转发、有 `br_netfilter`，文件里也是 |
-      | `kubeadm init` | `/etc/kubernetes` 里的密钥、kubeconfig 和 manifest |
+      | 准备 | 每次开机都关闭 swap、开启转发并加载 `br_netfilter` |
+      | `kubeadm init` | `/etc/kubernetes` 里的密钥、kubeconfig 和清单 |
       | 复制 `admin.conf` | 能用的 kubectl |
       | 网络插件 | Ready 的节点 |
       | `kubeadm join` | 持有自己证书的 kubelet |
 
-      - token 只用来让机器拿到证书。事后删掉它，节点照常工作。
+      - 令牌只用来让机器拿到证书。事后删掉它，节点照常工作。
       - 想要更多控制平面节点，一开始就要给 `init` 加上 `--control-plane-endpoint` 和 `--upload-certs`。
-      - `kubeadm reset` 会在一台机器上撤销 `init` 或 `join`。事前先 drain 那个 Node，事后再删除它。
+      - `kubeadm reset` 会在一台机器上撤销 `init` 或 `join`。事前先迁走上面的 Pod，事后再删除它的 Node。
 
-      再看一次：`kubectl get csr`
+      `kubectl get csr` 会显示 `node-1` 用来获取证书的请求。
+
+      延伸阅读（kubernetes.io）：[使用 kubeadm 创建集群](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)

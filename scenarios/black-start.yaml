@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: black-start
-  labels: {track: datacenter, level: "5", order: "996"}
+  labels: {track: datacenter, level: "5"}
 spec:
   title:
-    en: Black start
-    zh-Hant: 全黑啟動
-    zh-Hans: 黑启动
+    en: Restarting after a blackout
+    zh-Hant: 大停電之後重新啟動
+    zh-Hans: 大停电后重新启动
   summary:
     en: The power is back after a blackout, but nothing starts. Work out what depends on what.
     zh-Hant: 大停電之後電力恢復了，卻什麼都起不來。找出誰依賴誰。
     zh-Hans: 大停电之后电力恢复了，却什么都起不来。找出谁依赖谁。
   minutes: 15
   maps: [CKA/troubleshooting]
+  needs: [registry, quorum, node-failure]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
@@ -80,9 +81,9 @@ spec:
   - {at: 1s, fault: {kind: EquipmentUp, unit: feed-b}}
   small:
     say:
-      en: In this small hall, each of the ten rows has one server, too few to swamp the API server.
-      zh-Hant: 在這個小機房裡，十排各只有一台伺服器，不足以淹沒 API server。
-      zh-Hans: 在这个小机房里，十排各只有一台服务器，不足以淹没 API server。
+      en: In this small hall, each of the ten rows has one server, too few to overload the API server.
+      zh-Hant: 在這個小機房裡，十排各只有一台伺服器，不足以壓垮 API server。
+      zh-Hans: 在这个小机房里，十排各只有一台服务器，不足以压垮 API 服务器。
     set:
       /fastStart: false
       /cluster/hall/racksPerRow: 1
@@ -94,22 +95,24 @@ spec:
   steps:
   - say:
       en: |
-        Both power feeds failed. They are back, but the PDUs and the cooling have to be started by hand, and kubectl gets no
-        answer. The nodes still count as Ready, because nothing is running that could update them.
+        This **hall**, a room of a data centre, has lost all power. Its servers stand in ten rows of cabinets, or
+        **racks**. The power is back, but each row's cooling and its **power distribution unit** (PDU) have to be
+        started by hand, with podlab's tool `dcim`. kubectl gets no answer. The picture still shows the nodes as
+        Ready, because nothing is running that could update them.
 
             dcim status
             dcim racks | less
 
         **Your task:** use `dcim power on` to start the row with the control plane, including its cooling.
       zh-Hant: |
-        兩路供電同時中斷。現在電來了，但 PDU 和冷卻系統都要手動啟動，kubectl 也得不到回應。節點仍然顯示 Ready，因為沒有任何元件能更新它們。
+        這間**機房**剛才完全停電。伺服器裝在十排**機櫃**（rack）裡。現在電來了，但每一排的冷卻系統和**配電單元**（PDU）都要用 podlab 的工具 `dcim` 手動啟動。kubectl 得不到回應。圖上的節點仍顯示 Ready，因為沒有任何元件能更新它們。
 
             dcim status
             dcim racks | less
 
         **任務**：用 `dcim power on` 啟動控制平面所在的那一排，包括它的冷卻系統。
       zh-Hans: |
-        两路供电同时中断。现在电来了，但 PDU 和冷却系统都要手动启动，kubectl 也得不到响应。节点仍然显示 Ready，因为没有任何组件能更新它们。
+        这间**机房**刚刚完全断电。服务器安装在十排**机柜**（rack）中。现在电力已恢复，但每一排的冷却系统和**配电单元**（PDU）都要用 podlab 的工具 `dcim` 手动启动。kubectl 得不到响应。图上的节点仍显示为 Ready，因为没有任何组件能更新它们。
 
             dcim status
             dcim racks | less
@@ -117,26 +120,35 @@ spec:
         **任务**：用 `dcim power on` 启动控制平面所在的那一排，包括它的冷却系统。
     predict:
       ask:
-        en: How long does a busy rack run without cooling?
+        en: How long would a busy rack keep running without cooling?
         zh-Hant: 沒有冷卻，忙碌的機櫃能撐多久？
         zh-Hans: 没有冷却，忙碌的机柜能撑多久？
       options:
-      - en: A few minutes
-        zh-Hant: 幾分鐘
-        zh-Hans: 几分钟
-      - en: A few hours
-        zh-Hant: 幾小時
-        zh-Hans: 几小时
+      - {en: For a few minutes, zh-Hant: 幾分鐘, zh-Hans: 几分钟}
+      - say: {en: For a few hours, zh-Hant: 幾小時, zh-Hans: 几小时}
+        reply:
+          en: >-
+            An office takes hours to warm up. But one busy rack gives off as much heat as several electric heaters,
+            and racks stand side by side.
+          zh-Hant: 辦公室要好幾個小時才會變熱。但一個忙碌的機櫃發出的熱相當於好幾台電暖器，而且機櫃一個挨著一個。
+          zh-Hans: 办公室要几个小时才会变热。但一个繁忙的机柜发热量相当于好几台电暖器，而且机柜一个紧挨一个。
+      - say: {en: For as long as its fans run, zh-Hant: 風扇在轉就沒問題, zh-Hans: 只要风扇在转就行}
+        reply:
+          en: >-
+            Fans are enough for a computer on a desk. But they only move the heat into the room, and the servers soon
+            draw that hot air back in.
+          zh-Hant: 桌上的電腦有風扇就夠了。但風扇只是把熱排到房間裡，伺服器很快又會把熱空氣吸回去。
+          zh-Hans: 桌上的电脑有风扇就够了。但风扇只是把热量排到房间里，服务器很快又会把热空气吸回去。
       answer: 0
       because:
-        en: All its power becomes heat. Here, servers throttle at 35 °C and shut down at 45 °C, so the cooling comes first.
+        en: All its power becomes heat. Here, servers slow down at 35 °C and shut down at 45 °C, so the cooling comes first.
         zh-Hant: 它用的電全都會變成熱。這裡的伺服器 35 度降頻、45 度關機，所以要先開冷卻。
         zh-Hans: 它用的电全都会变成热。这里的服务器 35 度降频、45 度关机，所以要先开冷却。
     goal:
       title:
-        en: The control plane is running and cooled
-        zh-Hant: 控制平面已啟動，也有冷卻
-        zh-Hans: 控制平面已启动，也有冷却
+        en: Start the control plane's row and its cooling
+        zh-Hant: 啟動控制平面那一排和它的冷卻系統
+        zh-Hans: 启动控制平面所在的一排及其冷却系统
       parts:
       - expr: since_arrival() >= 2 && racks().exists(r, r.pdu == 2 && r.powered)
         unmet:
@@ -177,7 +189,7 @@ spec:
 
         **任務**：啟動其餘九排，一次全開或一排一排開都可以。
       zh-Hans: |
-        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`esc :flows` 会显示 API server 到目前为止拒绝了多少请求。
+        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`esc :flows` 会显示 API 服务器到目前为止拒绝了多少请求。
 
         **任务**：启动其余九排，一次全开或一排一排开都可以。
     predict:
@@ -186,15 +198,21 @@ spec:
         zh-Hant: 如果有三個控制平面節點，怎麼放才能承受任何一台 PDU 故障？
         zh-Hans: 如果有三个控制平面节点，怎么放才能承受任何一台 PDU 故障？
       options:
-      - en: Three different racks
-        zh-Hant: 三個不同的機櫃
-        zh-Hans: 三个不同的机柜
-      - en: Two on one PDU, one on another
-        zh-Hant: 兩個接同一台 PDU，一個接另一台
-        zh-Hans: 两个接同一台 PDU，一个接另一台
-      - en: Three different PDUs
-        zh-Hant: 三台不同的 PDU
-        zh-Hans: 三台不同的 PDU
+      - say: {en: In three different racks, zh-Hant: 放在三個不同的機櫃, zh-Hans: 放在三个不同的机柜}
+        reply:
+          en: >-
+            Separate racks protect against the loss of one rack. But one PDU supplies a whole row, so it can still
+            take all three down.
+          zh-Hant: 分在不同機櫃能防範單一機櫃故障。但一台 PDU 供電給一整排，仍可能讓三個一起斷電。
+          zh-Hans: 分在不同机柜可以防范单个机柜故障。但一台 PDU 为整排供电，仍可能让三个同时断电。
+      - say: {en: On two different PDUs, zh-Hant: 接在兩台不同的 PDU, zh-Hans: 接在两台不同的 PDU}
+        reply:
+          en: >-
+            One node always survives, which is enough for a web server. But one of the PDUs has two members of etcd,
+            and the third is no quorum.
+          zh-Hant: 總有一個節點會留下來，對網頁伺服器來說這就夠了。但其中一台 PDU 接著兩個 etcd 成員，剩下的一個不到法定人數。
+          zh-Hans: 总有一个节点能幸存，对 Web 服务器来说这就够了。但其中一台 PDU 连着两个 etcd 成员，剩下的一个不够法定人数。
+      - {en: On three different PDUs, zh-Hant: 接在三台不同的 PDU, zh-Hans: 接在三台不同的 PDU}
       answer: 2
       because:
         en: etcd needs two of its three members, so no two may share a PDU. Different racks often do.
@@ -202,9 +220,9 @@ spec:
         zh-Hans: etcd 需要三个成员中的两个，所以任何两个都不能共用 PDU，而不同的机柜常常是共用的。
     goal:
       title:
-        en: All servers are running and cooled
-        zh-Hant: 所有伺服器都已啟動，也都有冷卻
-        zh-Hans: 所有服务器都已启动，也都有冷却
+        en: Start the other nine rows and their cooling
+        zh-Hant: 啟動其餘九排和它們的冷卻系統
+        zh-Hans: 启动其余九排及其冷却系统
       parts:
       - expr: racks().all(r, r.powered)
         unmet:
@@ -243,10 +261,10 @@ spec:
             kubectl get deployments -A
             kubectl describe pods -n registry
 
-        The disks are intact, and there is an off-site copy of one image, `mirror.example/registry:3`.
+        The disks are intact, and there is a copy of one image outside the hall, `mirror.example/registry:3`.
 
-        **Your task:** get the registry running, and then `shop` with its own image. A failed Pod waits up to five minutes before it tries
-        again; a new Pod tries at once.
+        **Your task:** get the registry running, and then `shop` with its own image. A failed Pod waits up to five
+        minutes before it tries again; a new Pod tries at once.
       zh-Hant: |
         每個節點都是 Ready，卻沒有任何容器啟動。所有映像檔都來自 `registry.hall.example`，而它就跑在這個叢集裡。
 
@@ -255,7 +273,7 @@ spec:
 
         磁碟都沒有損壞，另外在機房外還有一份映像檔：`mirror.example/registry:3`。
 
-        **任務**：先讓 registry 跑起來，然後是 `shop`，它的映像檔不能換。失敗的 Pod 最多要等五分鐘才會重試，新的 Pod 則會立刻嘗試。
+        **任務**：先讓映像檔倉庫跑起來，然後是 `shop`，它的映像檔不能換。失敗的 Pod 最多要等五分鐘才會重試，新的 Pod 則會立刻嘗試。
       zh-Hans: |
         每个节点都是 Ready，却没有任何容器启动。所有镜像都来自 `registry.hall.example`，而它就跑在这个集群里。
 
@@ -264,46 +282,58 @@ spec:
 
         磁盘都没有损坏，另外在机房外还有一份镜像：`mirror.example/registry:3`。
 
-        **任务**：先让 registry 跑起来，然后是 `shop`，它的镜像不能换。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
+        **任务**：先让镜像仓库跑起来，然后是 `shop`，它的镜像不能换。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
+    unaided: true
     picture: {subject: [deployment/registry -n registry, deployment/shop], puzzle: true, view: cluster}
     predict:
       ask:
-        en: Thousands of kubelets that boot together swamp the API server. Why do the controllers keep their leases?
-        zh-Hant: 幾千個 kubelet 同時開機會淹沒 API server。控制器為什麼還保得住自己的租約？
-        zh-Hans: 几千个 kubelet 同时开机会淹没 API server。控制器为什么还保得住自己的租约？
+        en: Thousands of kubelets that boot together overload the API server. Why can the controllers still renew their Leases?
+        zh-Hant: 幾千個 kubelet 同時開機會讓 API server 過載。控制器為什麼還能更新自己的 Lease？
+        zh-Hans: 几千个 kubelet 同时启动会使 API 服务器过载。控制器为什么还能为自己的 Lease 续约？
       options:
-      - en: They write to etcd directly
-        zh-Hant: 它們直接寫入 etcd
-        zh-Hans: 它们直接写入 etcd
-      - en: Their renewals have a queue of their own
-        zh-Hant: 續約的請求有自己的佇列
-        zh-Hans: 续约的请求有自己的队列
+      - say: {en: They write to etcd directly, zh-Hant: 它們直接寫入 etcd, zh-Hans: 它们直接写入 etcd}
+        reply:
+          en: They are part of the control plane, so they seem to have a way around. But only the API server talks to etcd.
+          zh-Hant: 它們是控制平面的一部分，看起來應該有捷徑。但只有 API server 會和 etcd 溝通。
+          zh-Hans: 它们是控制平面的一部分，似乎应该有捷径。但只有 API 服务器会与 etcd 通信。
+      - {en: They wait in a queue of their own, zh-Hant: 它們有自己的佇列, zh-Hans: 它们有自己的队列}
+      - say:
+          en: They run beside the API server
+          zh-Hant: 它們和 API server 在同一台機器
+          zh-Hans: 它们和 API 服务器在同一台机器
+        reply:
+          en: >-
+            Being on the same machine saves time on the network. But requests wait inside the API server, which sorts
+            them by user and resource, not by distance.
+          zh-Hant: 在同一台機器上能省下網路的時間。但請求是在 API server 裡面排隊，它依使用者和資源分類，與距離無關。
+          zh-Hans: 在同一台机器上能节省网络时间。但请求是在 API 服务器内部排队的，它按用户和资源分类，与距离无关。
       answer: 1
       because:
         en: >-
-          This is a thundering herd. The API server rejects what overflows the nodes' levels, `system` and `node-high`, with
-          429, while `leader-election` keeps its own seats. See `esc :flows`.
-        zh-Hant: 這叫做驚群。節點所用的層級 `system` 和 `node-high` 滿了之後，API server 就以 429 拒絕，而 `leader-election` 保有自己的席位。請看 `esc :flows`。
-        zh-Hans: 这叫做惊群。节点所用的级别 `system` 和 `node-high` 满了之后，API server 就以 429 拒绝，而 `leader-election` 保有自己的席位。请看 `esc :flows`。
+          The API server sorts requests into **priority levels**, each with its own queues and capacity. When the
+          nodes' levels, `system` and `node-high`, are full, it rejects their requests with 429 (Too Many Requests).
+          The level `leader-election` is not affected. See `esc :flows`.
+        zh-Hant: API server 把請求分到不同的**優先等級**（priority level），每一級有自己的佇列和容量。節點所用的 `system` 和 `node-high` 滿了之後，它們的請求會被 429（Too Many Requests）拒絕，`leader-election` 則不受影響。請看 `esc :flows`。
+        zh-Hans: API 服务器把请求分到不同的**优先级**（priority level），每一级有自己的队列和容量。节点使用的 `system` 和 `node-high` 满了之后，它们的请求会被 429（Too Many Requests）拒绝，`leader-election` 则不受影响。参见 `esc :flows`。
     goal:
       title:
-        en: The registry and all shop Pods are ready
-        zh-Hant: registry 和所有 shop Pod 都已就緒
-        zh-Hans: registry 和所有 shop Pod 都已就绪
+        en: Get the registry running, and then shop
+        zh-Hant: 先讓映像檔倉庫執行，再啟動 shop
+        zh-Hans: 先让镜像仓库运行，再启动 shop
       parts:
       - expr: pods('registry').exists(p, p.ready && !p.deleting && p.spec.containers[0].image.contains('/registry:'))
         unmet:
           en: No ready Pod runs the registry.
-          zh-Hant: 沒有就緒的 Pod 在執行 registry。
-          zh-Hans: 没有就绪的 Pod 在运行 registry。
-        met: {en: the registry is ready, zh-Hant: registry 已就緒, zh-Hans: registry 已就绪}
+          zh-Hant: 沒有就緒的 Pod 在執行映像檔倉庫。
+          zh-Hans: 没有就绪的 Pod 在运行镜像仓库。
+        met: {en: the registry is ready, zh-Hant: 映像檔倉庫已就緒, zh-Hans: 镜像仓库已就绪}
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.startsWith('registry.hall.example/shop')
         unmet:
           en: "`shop` no longer uses its own image."
           zh-Hant: "`shop` 用的不再是它自己的映像檔。"
           zh-Hans: "`shop` 用的不再是它自己的镜像。"
-        met: {en: shop keeps its image, zh-Hant: shop 用自己的 image, zh-Hans: shop 用自己的镜像}
+        met: {en: shop keeps its image, zh-Hant: shop 用自己的映像檔, zh-Hans: shop 用自己的镜像}
       - expr: pods('default', 'app=shop').filter(p, p.ready && !p.deleting).size() >= 100
         unmet:
           en: Not all `shop` Pods are ready. Failed Pods wait before they pull again.
@@ -313,10 +343,9 @@ spec:
       hold: 3s
     hints:
     - en: Where does the registry's own image come from?
-      zh-Hant: registry 自己的映像檔是從哪裡來的？
-      zh-Hans: registry 自己的镜像是从哪里来的？
-    - en: >-
-        Use the mirror, or the copy on the node's disk (`imagePullPolicy: IfNotPresent`).
+      zh-Hant: 映像檔倉庫自己的映像檔是從哪裡來的？
+      zh-Hans: 镜像仓库自己的镜像是从哪里来的？
+    - en: "Use the copy outside the hall, or the copy on the node's disk (`imagePullPolicy: IfNotPresent`)."
       zh-Hant: "改用機房外的那一份，或是節點磁碟上的那一份（`imagePullPolicy: IfNotPresent`）。"
       zh-Hans: "改用机房外的那一份，或是节点磁盘上的那一份（`imagePullPolicy: IfNotPresent`）。"
     - en: >-
@@ -359,8 +388,8 @@ spec:
     detect: racks().exists(r, r.powered && !r.cooled && r.celsius >= 26)
     because:
       en: >-
-        These servers have no cooling, and the air is heating up. Once their Pods start, they will throttle and then shut
-        down.
+        These servers have no cooling, and the air is heating up. Once their Pods start, they will slow down and then
+        shut down.
       zh-Hant: 這些伺服器沒有冷卻，溫度正在上升。等 Pod 啟動之後，它們會先降頻，然後關機。
       zh-Hans: 这些服务器没有冷却，温度正在上升。等 Pod 启动之后，它们会先降频，然后关机。
   - name: restart-the-registry
@@ -379,25 +408,33 @@ spec:
       !pods('registry').exists(p, p.ready)
     because:
       en: "A restart alone changes nothing: the new Pod also needs its image from the registry that it is meant to start."
-      zh-Hant: 光是重啟沒有用：新的 Pod 一樣得向它自己要啟動的 registry 拉取映像檔。
-      zh-Hans: 光是重启没有用：新的 Pod 一样得向它自己要启动的 registry 拉取镜像。
+      zh-Hant: 光是重啟沒有用：新的 Pod 一樣得向它自己要啟動的映像檔倉庫拉取映像檔。
+      zh-Hans: 光是重启没有用：新的 Pod 一样得向它自己要启动的镜像仓库拉取镜像。
   debrief:
     en: |
       **A system that has never been stopped may be unable to start.** In every rolling update, the old registry Pod served
-      the new one's image, which hid the circular dependency.
+      the new one's image, so nobody noticed that the registry depends on itself.
 
       - Write down the order and rehearse it: cooling, control plane, registry and DNS, applications.
       - Keep whatever the first steps need outside the cluster, including that document.
-      - Start a real hall row by row, to keep the herd of kubelets small. podlab doesn't simulate the inrush current, or a registry overloaded by 5,000 pulls.
+      - Start a real hall row by row, so that few kubelets boot at once. podlab doesn't simulate the surge of current
+        at power-on, or a registry overloaded by 5,000 pulls.
+
+      Read more on kubernetes.io:
+      [Images](https://kubernetes.io/docs/concepts/containers/images/)
     zh-Hant: |
-      **從來沒停過的系統，可能根本啟動不了**。每次滾動更新時，都是舊的 registry Pod 提供新 Pod 的映像檔，循環依賴因此一直沒被發現。
+      **從來沒停過的系統，可能根本啟動不了**。每次滾動更新時，都是舊的映像檔倉庫 Pod 提供新 Pod 的映像檔，循環依賴因此一直沒被發現。
 
-      - 寫下啟動順序並實際演練：冷卻、控制平面、registry 和 DNS、應用程式。
+      - 寫下啟動順序並實際演練：冷卻、控制平面、映像檔倉庫和 DNS、應用程式。
       - 前幾步需要的東西都要放在叢集之外，包括這份手冊。
-      - 真實的機房要一排一排啟動，同時開機的 kubelet 才不會太多。podlab 沒有模擬開機瞬間的大電流，也沒有模擬 5,000 次拉取壓垮 registry 的情況。
-    zh-Hans: |
-      **从来没停过的系统，可能根本启动不了**。每次滚动更新时，都是旧的 registry Pod 提供新 Pod 的镜像，循环依赖因此一直没被发现。
+      - 真實的機房要一排一排啟動，同時開機的 kubelet 才不會太多。podlab 沒有模擬開機瞬間的大電流，也沒有模擬 5,000 次拉取壓垮映像檔倉庫的情況。
 
-      - 写下启动顺序并实际演练：冷却、控制平面、registry 和 DNS、应用程序。
+      延伸閱讀（kubernetes.io）：[Images](https://kubernetes.io/docs/concepts/containers/images/)
+    zh-Hans: |
+      **从来没停过的系统，可能根本启动不了**。每次滚动更新时，都是旧的镜像仓库 Pod 提供新 Pod 的镜像，循环依赖因此一直没被发现。
+
+      - 写下启动顺序并实际演练：冷却、控制平面、镜像仓库和 DNS、应用程序。
       - 前几步需要的东西都要放在集群之外，包括这份手册。
-      - 真实的机房要一排一排启动，同时开机的 kubelet 才不会太多。podlab 没有模拟开机瞬间的大电流，也没有模拟 5,000 次拉取压垮 registry 的情况。
+      - 真实的机房要一排一排启动，同时开机的 kubelet 才不会太多。podlab 没有模拟开机瞬间的大电流，也没有模拟 5,000 次拉取压垮镜像仓库的情况。
+
+      延伸阅读（kubernetes.io）：[Images](https://kubernetes.io/docs/concepts/containers/images/)

@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: canary
-  labels: {track: rollouts, level: "2", order: "72"}
+  labels: {track: rollouts, level: "2"}
 spec:
-  title: {en: "Blue, green and a canary", zh-Hant: "藍、綠，還有一隻金絲雀", zh-Hans: "蓝、绿，还有一只金丝雀"}
+  title: {en: Canary and blue/green releases, zh-Hant: 金絲雀與藍綠部署, zh-Hans: 金丝雀与蓝绿部署}
   summary:
-    en: Two versions run side by side, and a selector decides who sees which. Leave out one label and requests go astray.
-    zh-Hant: 兩個版本同時執行。誰看到哪一版，由一行標籤決定；少寫一個標籤，請求就會送錯地方。
-    zh-Hans: 两个版本同时运行。谁看到哪一版，由一行标签决定；少写一个标签，请求就会送错地方。
+    en: Run two versions side by side. Send a few customers to the new one, and then all of them.
+    zh-Hant: 同時執行兩個版本，先把少數顧客導向新版，再全部切過去。
+    zh-Hans: 同时运行两个版本，先把少数顾客引到新版，再全部切过去。
   minutes: 12
   maps: [CKAD/application-deployment, CKAD/services-networking]
+  teaches: [strategy]
+  needs: [rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -76,68 +78,84 @@ spec:
   steps:
   - say:
       en: |
-        The new shop, *green*, runs next to the old one, *blue*. All customers see blue. A Service's **selector** decides which
-        Pods get requests:
+        A **canary release** tries a new version on a few customers first. The new shop, `shop-green`, runs next to the old one,
+        `shop-blue`. So far, the Service selects only blue:
 
             kubectl get pods --show-labels
             kubectl get service shop -o wide
             kubectl get endpointslices
 
-        **Your task, the canary:** send a quarter of the requests to green and the rest to blue, without failures. There are three
-        blue Pods and one green, so the Service just has to select all four.
+        **Your task:** send a quarter of the requests to green and the rest to blue, without failures. There are three blue Pods
+        and one green. This command takes a new selector, in the form `KEY=VALUE,KEY=VALUE`:
 
             kubectl set selector service shop …
 
-        The picture shows which Pods get requests, and how many.
+        The picture shows which Pods get requests.
       zh-Hant: |
-        新的商店 *green* 跑在舊的 *blue* 旁邊，顧客全都看到 blue。Service 把請求送給哪些 Pod，只看一件事，就是它的 **selector**：
+        **金絲雀部署**（canary release）是先讓少數顧客試用新版。新的商店 `shop-green` 和舊的 `shop-blue` 同時執行，目前 Service 只選取 blue：
 
             kubectl get pods --show-labels
             kubectl get service shop -o wide
             kubectl get endpointslices
 
-        **任務**（金絲雀）：四分之一的顧客看到 green，四分之三看到 blue，一個請求都不掉。blue 有三個 Pod，green 有一個，
-        所以只要讓 Service 同時找到這四個。
+        **任務**：把四分之一的請求送到 green，其餘送到 blue，而且不能有請求失敗。blue 有三個 Pod，green 有一個。這個指令可以設定新的選擇器，格式是 `KEY=VALUE,KEY=VALUE`：
 
             kubectl set selector service shop …
 
-        圖上看得到哪些 Pod 收到請求、各收到多少。
+        圖上看得到哪些 Pod 收到請求。
       zh-Hans: |
-        新的商店 *green* 跑在旧的 *blue* 旁边，顾客全都看到 blue。Service 把请求送给哪些 Pod，只看一件事，就是它的 **选择器**：
+        **金丝雀部署**（canary release）是先让少数顾客试用新版。新商店 `shop-green` 和旧的 `shop-blue` 同时运行，目前 Service 只选择 blue：
 
             kubectl get pods --show-labels
             kubectl get service shop -o wide
             kubectl get endpointslices
 
-        **任务**（金丝雀）：四分之一的顾客看到 green，四分之三看到 blue，一个请求都不丢。blue 有三个 Pod，green 有一个，
-        所以只要让 Service 同时找到这四个。
+        **任务**：把四分之一的请求发给 green，其余发给 blue，并且不能有请求失败。blue 有三个 Pod，green 有一个。这条命令可以设置新的选择算符，格式是 `KEY=VALUE,KEY=VALUE`：
 
             kubectl set selector service shop …
 
-        图上看得到哪些 Pod 收到请求、各收到多少。
+        图上能看到哪些 Pod 收到请求。
     predict:
       ask:
-        en: Someone suggests just `app=shop` as the selector. How many Pods match?
-        zh-Hant: 有人建議 selector 只寫 `app=shop`。它會找到幾個 Pod？
-        zh-Hans: 有人建议选择器只写 `app=shop`。它会找到几个 Pod？
+        en: A colleague suggests just `app=shop` as the selector. Which Pods would get requests?
+        zh-Hant: 同事建議選擇器只寫 `app=shop`。哪些 Pod 會收到請求？
+        zh-Hans: 同事建议选择算符只写 `app=shop`。哪些 Pod 会收到请求？
       options:
-      - {en: "Four", zh-Hant: "四個", zh-Hans: "四个"}
-      - {en: "Six", zh-Hant: "六個", zh-Hans: "六个"}
-      - en: "None: a selector must name every label"
-        zh-Hant: 一個也沒有：selector 要寫出全部標籤
-        zh-Hans: 一个也没有：选择器要写出全部标签
+      - say:
+          en: Pods with that label, if they listen on the port
+          zh-Hant: 有這個標籤，而且監聽該連接埠的 Pod
+          zh-Hans: 带这个标签，并且监听该端口的 Pod
+        reply:
+          en: >-
+            A Service does not test the port; only a readiness probe would. The Pods of `shop-invoices` have no probe, so they
+            count as ready.
+          zh-Hant: Service 不會測試連接埠，只有就緒探測才會。`shop-invoices` 的 Pod 沒有探測，所以算是就緒。
+          zh-Hans: Service 不会检测端口，只有就绪态探针才会。`shop-invoices` 的 Pod 没有探针，所以算作就绪。
+      - en: Pods with that label, whatever they run
+        zh-Hant: 有這個標籤的 Pod，不管執行什麼
+        zh-Hans: 带这个标签的 Pod，不管运行什么
+      - say:
+          en: Pods with that label and no other labels
+          zh-Hant: 有這個標籤，而且沒有別的標籤的 Pod
+          zh-Hans: 带这个标签，并且没有别的标签的 Pod
+        reply:
+          en: >-
+            A selector looks like a list of labels, but it need not be complete. `kubectl get pods -l app=shop` lists six Pods,
+            each with more labels.
+          zh-Hant: 選擇器看起來像一份標籤清單，但不必寫齊。`kubectl get pods -l app=shop` 會列出六個 Pod，每個都還有別的標籤。
+          zh-Hans: 选择算符看起来像一份标签列表，但不必写全。`kubectl get pods -l app=shop` 会列出六个 Pod，每个都还有别的标签。
       answer: 1
       because:
         en: >-
-          A Pod matches if it has *at least* these labels. The invoice workers have `app=shop` too, and with no probe they count
-          as Ready. A third of the requests would go to Pods that aren't listening.
-        zh-Hant: selector 要的是*至少*有這些標籤。開發票的 worker 身上也有 `app=shop`，而且它們是 Ready（沒有 probe 來說不是）。Service 不知道 Pod 是做什麼用的，三分之一的請求會送到沒有在監聽的 Pod。
-        zh-Hans: 选择器要的是*至少*有这些标签。开发票的 worker 身上也有 `app=shop`，而且它们是 Ready（没有探针来说不是）。Service 不知道 Pod 是做什么用的，三分之一的请求会送到没有在监听的 Pod。
+          A Pod matches if it has at least the selector's labels. The two Pods of `shop-invoices` have `app=shop` too, so a
+          third of the requests would go to Pods that aren't listening.
+        zh-Hant: Pod 只要帶有選擇器列出的標籤就符合。`shop-invoices` 的兩個 Pod 也有 `app=shop`，所以三分之一的請求會送到沒有監聽的 Pod。
+        zh-Hans: Pod 只要带有选择算符列出的标签就匹配。`shop-invoices` 的两个 Pod 也有 `app=shop`，所以三分之一的请求会发给没有监听的 Pod。
     goal:
       title:
-        en: green gets a quarter, no request lost for 15 s
-        zh-Hant: 四分之一看到 green，15 秒沒有掉請求
-        zh-Hans: 四分之一看到 green，15 秒没有丢请求
+        en: Send a quarter of the requests to green
+        zh-Hant: 把四分之一的請求送到 green
+        zh-Hans: 把四分之一的请求发给 green
       parts:
       - expr: >-
           !('color' in get('Service', 'default', 'shop').spec.selector)
@@ -168,9 +186,9 @@ spec:
         met: {en: green has answered, zh-Hant: green 已回應, zh-Hans: green 已响应}
       hold: 5s
     hints:
-    - en: Which labels do the four web Pods share that set them apart from the two workers?
-      zh-Hant: 比比看：想要的四個 Pod、不想要的兩個 Pod，標籤差在哪？哪些標籤是那四個都有，而且只有它們有？
-      zh-Hans: 比比看：想要的四个 Pod、不想要的两个 Pod，标签差在哪？哪些标签是那四个都有，而且只有它们有？
+    - en: Which label do the four web Pods share that the two Pods of `shop-invoices` lack?
+      zh-Hant: 四個 web Pod 共有的標籤裡，哪一個是 `shop-invoices` 的兩個 Pod 沒有的？
+      zh-Hans: 四个 web Pod 共有的标签里，哪一个是 `shop-invoices` 的两个 Pod 没有的？
     - en: Leave out `color`, keep `app` and `role`.
       zh-Hant: 拿掉 `color`，留下 `app` 和 `role`。
       zh-Hans: 拿掉 `color`，留下 `app` 和 `role`。
@@ -179,51 +197,67 @@ spec:
       zh-Hans: 输入：`kubectl set selector service shop app=shop,role=web`
   - say:
       en: |
-        The canary is healthy: green answers without errors. Time to switch everyone over.
+        Green answers without errors, so it can take over. A **blue/green release** runs both versions at full size, and moves
+        all customers at once.
 
-        **Your task, blue/green:** send all requests to **three** green Pods, without failures. Keep the three blue Pods for
-        another 15 seconds, in case you need to go back.
+        **Your task:** send all requests to three green Pods, without failures. Leave the three blue Pods running. podlab checks
+        for 15 seconds that it lasts.
 
-        A green Pod takes ten seconds to become ready. What should you do first?
+        A new green Pod takes ten seconds to become ready.
       zh-Hant: |
-        金絲雀很健康：green 有在回答，也沒有人抱怨。現在全部切過去。
+        green 的回應都正常，可以接手了。**藍綠部署**（blue/green release）是讓兩個版本都以完整規模執行，再一次把所有顧客切過去。
 
-        **任務**（藍綠）：所有顧客都看到 green，由**三個** green 的 Pod 服務；三個 blue 還要留在原地十幾秒，萬一要退回去。
-        過程中一個請求都不掉。
+        **任務**：把所有請求送到三個 green Pod，而且不能有請求失敗。三個 blue Pod 要繼續執行。podlab 會持續檢查 15 秒。
 
-        green 的 Pod 要十秒才會 ready。你會照什麼順序做？
+        新的 green Pod 要十秒才會就緒。
       zh-Hans: |
-        金丝雀很健康：green 正常响应，也没有人抱怨。现在全部切过去。
+        green 的响应都正常，可以接手了。**蓝绿部署**（blue/green release）是让两个版本都以完整规模运行，再一次性把所有顾客切过去。
 
-        **任务**（蓝绿）：所有顾客都看到 green，由**三个** green 的 Pod 服务；三个 blue 还要留在原地十几秒，万一要退回去。
-        过程中一个请求都不丢。
+        **任务**：把所有请求发给三个 green Pod，并且不能有请求失败。三个 blue Pod 要继续运行。podlab 会持续检查 15 秒。
 
-        green 的 Pod 要十秒才会就绪。你会照什么顺序做？
+        新的 green Pod 要十秒才会就绪。
+    unaided: true
     predict:
       ask:
-        en: Green turns out to be broken after the switch. How do you go back?
-        zh-Hant: 切過去之後才發現 green 有問題，怎麼退回去？
-        zh-Hans: 切过去之后才发现 green 有问题，怎么退回去？
+        en: Suppose that green fails after the switch. What will bring the customers back to blue?
+        zh-Hant: 假設切換之後 green 出了問題。怎麼做才能讓顧客回到 blue？
+        zh-Hans: 假设切换之后 green 出了问题。怎样做才能让顾客回到 blue？
       options:
-      - en: kubectl rollout undo, which starts the old Pods again
-        zh-Hant: kubectl rollout undo，把舊的 Pod 再啟動起來
-        zh-Hans: kubectl rollout undo，把旧的 Pod 再启动起来
-      - en: Point the selector at blue, which is still running
-        zh-Hant: 把 selector 改回 blue：舊的 Pod 都還在
-        zh-Hans: 把选择器改回 blue：旧的 Pod 都还在
-      - {en: "You can't", zh-Hant: "沒有退路", zh-Hans: "没有退路"}
+      - say:
+          en: Undoing the rollout of shop-green
+          zh-Hant: 回滾 shop-green 的更版
+          zh-Hans: 回滚 shop-green 的上线
+        reply:
+          en: >-
+            `kubectl rollout undo` returns to an earlier template of the same Deployment. Blue is another Deployment, and
+            `shop-green` has no earlier template.
+          zh-Hant: "`kubectl rollout undo` 是回到同一個 Deployment 先前的範本。blue 是另一個 Deployment，而 `shop-green` 沒有更早的範本。"
+          zh-Hans: "`kubectl rollout undo` 是回到同一个 Deployment 之前的模板。blue 是另一个 Deployment，而 `shop-green` 没有更早的模板。"
+      - en: Changing the Service's selector
+        zh-Hant: 修改 Service 的選擇器
+        zh-Hans: 修改 Service 的选择算符
+      - say:
+          en: Scaling shop-green down to zero
+          zh-Hant: 把 shop-green 縮減到零
+          zh-Hans: 把 shop-green 缩容到零
+        reply:
+          en: >-
+            Blue is still running, but a Service never falls back to Pods that it doesn't select. It would have no endpoints,
+            and every request would fail.
+          zh-Hant: blue 雖然還在執行，Service 卻不會改用它沒選取的 Pod。它會沒有端點，所有請求都會失敗。
+          zh-Hans: blue 虽然还在运行，Service 却不会改用它没选中的 Pod。它会没有端点，所有请求都会失败。
       answer: 1
       because:
         en: >-
-          That's why you keep two full sets: you are back as soon as the endpoints update, in about a second. An undo would have
-          to start Pods first.
-        zh-Hant: 兩整組 Pod 的花費換來的就是這個：endpoint 傳出去的那一秒內就退回去了。undo 得先啟動 Pod，顧客要等。
-        zh-Hans: 两整组 Pod 的花费换来的就是这个：endpoint 传出去的那一秒内就退回去了。undo 得先启动 Pod，顾客要等。
+          That is why blue keeps running. No Pod has to start, so the customers are back as soon as the endpoints change, in
+          about a second.
+        zh-Hant: 這就是讓 blue 繼續執行的原因。不必啟動任何 Pod，端點一更新，顧客就回到 blue，大約只要一秒。
+        zh-Hans: 这就是让 blue 继续运行的原因。不用启动任何 Pod，端点一更新，顾客就回到 blue，大约只要一秒。
     goal:
       title:
-        en: three green Pods serve, blue stands by, no losses for 15 s
-        zh-Hant: 三個 green 服務所有顧客，blue 待命，15 秒沒有掉請求
-        zh-Hans: 三个 green 服务所有顾客，blue 待命，15 秒没有丢请求
+        en: Send all requests to three green Pods
+        zh-Hant: 把所有請求送到三個 green Pod
+        zh-Hans: 把所有请求发给三个 green Pod
       parts:
       - expr: pods('default', 'color=green').filter(p, p.ready && p.spec.containers[0].image == 'podlab/web:2').size() >= 3
         unmet:
@@ -239,10 +273,10 @@ spec:
         met: {en: only green selected, zh-Hant: 只選 green, zh-Hans: 只选 green}
       - expr: pods('default', 'color=blue').filter(p, p.ready).size() >= 3
         unmet:
-          en: Fewer than three blue Pods stand by.
-          zh-Hant: 待命的 blue Pod 不到三個。
-          zh-Hans: 待命的 blue Pod 不到三个。
-        met: {en: blue stands by, zh-Hant: blue 待命中, zh-Hans: blue 待命中}
+          en: Fewer than three blue Pods are ready.
+          zh-Hant: 就緒的 blue Pod 不到三個。
+          zh-Hans: 就绪的 blue Pod 不到三个。
+        met: {en: blue still runs, zh-Hant: blue 仍在執行, zh-Hans: blue 仍在运行}
       - expr: load('customers').totalSince(15) > 100 && load('customers').lostSince(15) == 0
         unmet:
           en: Requests have failed in the last 15 seconds.
@@ -257,10 +291,12 @@ spec:
         met: {en: green Pods have answered, zh-Hant: green Pod 都已回應, zh-Hans: green Pod 都已响应}
       hold: 15s
     hints:
-    - {en: "First the Pods, then the traffic.", zh-Hant: "先有 Pod，再切流量。", zh-Hans: "先有 Pod，再切流量。"}
+    - en: Start the green Pods before you send all requests to them.
+      zh-Hant: 先啟動 green 的 Pod，再把請求全部送過去。
+      zh-Hans: 先启动 green 的 Pod，再把请求全部发过去。
     - en: Scale `shop-green` to 3, wait until all are ready, and only then change the selector.
-      zh-Hant: 把 `shop-green` 擴到 3，等全部 ready，才去改 selector。
-      zh-Hans: 把 `shop-green` 扩到 3，等全部就绪，才去改选择器。
+      zh-Hant: 把 `shop-green` 擴到 3，等全部就緒，才去改選擇器。
+      zh-Hans: 把 `shop-green` 扩到 3，等全部就绪，才去改选择算符。
     - en: >-
         Type: `kubectl scale deployment shop-green --replicas=3`, then `kubectl rollout status deployment shop-green`, then
         `kubectl set selector service shop app=shop,role=web,color=green`
@@ -294,10 +330,10 @@ spec:
       !('role' in get('Service', 'default', 'shop').spec.selector) && load('customers').lostSince(10) > 10
     because:
       en: >-
-        The Service now selects every `app=shop` Pod, including the invoice workers. They are Ready, but they don't listen.
-        Include the Pod's *role* in the selector.
-      zh-Hant: Service 現在會送給所有叫 `app=shop` 的 Pod，連開發票的 worker 也算。它們在跑，也是 Ready，但沒有在監聽。selector 要說得出 Pod 是*做什麼用的*。
-      zh-Hans: Service 现在会送给所有叫 `app=shop` 的 Pod，连开发票的 worker 也算。它们在跑，也是 Ready，但没有在监听。选择器要说得出 Pod 是*做什么用的*。
+        The Service now selects every Pod with `app=shop`, including those of `shop-invoices`. They are ready, but they don't
+        listen. Add the label `role` to the selector.
+      zh-Hant: Service 現在選取了所有帶 `app=shop` 的 Pod，包括 `shop-invoices` 的。它們雖然就緒，卻沒有監聽。請在選擇器加上 `role` 標籤。
+      zh-Hans: Service 现在选中了所有带 `app=shop` 的 Pod，包括 `shop-invoices` 的。它们虽然就绪，却没有监听。请在选择算符里加上 `role` 标签。
   - name: a-color-nobody-wears
     run:
     - kubectl set selector service shop app=shop,role=web
@@ -311,8 +347,8 @@ spec:
       en: >-
         No Pod has that label, so the Service has no endpoints. Kubernetes won't warn you. Check the endpoints whenever you change
         a selector.
-      zh-Hant: 沒有 Pod 有這個標籤，Service 一個 endpoint 也沒有，而 Kubernetes 一聲不吭。每次改 selector，都要看一眼 endpoints。
-      zh-Hans: 没有 Pod 有这个标签，Service 一个 endpoint 也没有，而 Kubernetes 一声不吭。每次改选择器，都要看一眼 endpoints。
+      zh-Hant: 沒有 Pod 帶這個標籤，所以 Service 沒有端點。Kubernetes 不會發出警告，每次修改選擇器後都要檢查端點。
+      zh-Hans: 没有 Pod 带这个标签，所以 Service 没有端点。Kubernetes 不会发出警告，每次修改选择算符后都要检查端点。
   - name: burn-the-boats
     run:
     - kubectl set selector service shop app=shop,role=web
@@ -322,59 +358,55 @@ spec:
     detect: "!exists('Deployment', 'default', 'shop-blue') || get('Deployment', 'default', 'shop-blue').replicas == 0"
     because:
       en: Now there is only green. If it's broken, there is no quick way back. Keep blue until green has proved itself.
-      zh-Hant: 現在只剩 green。它要是有問題，就沒辦法一秒退回去。green 好好地跑了一陣子，blue 才能走。
-      zh-Hans: 现在只剩 green。它要是有问题，就没办法一秒退回去。green 好好地跑了一阵子，blue 才能走。
+      zh-Hant: 現在只剩 green，萬一它有問題就無法快速回滾。確定 green 沒問題之前，請保留 blue。
+      zh-Hans: 现在只剩 green，万一它有问题就无法快速回滚。确认 green 没问题之前，请保留 blue。
   debrief:
     en: |
-      **A Service switches traffic by label.** *Canary*: a few new Pods join the Service and get traffic in proportion to their
-      number. *Blue/green*: two full sets, and the selector moves all traffic at once, in either direction. *Rolling update*: a
-      Deployment replaces one set gradually.
+      - In a **rolling update**, the default, one Deployment replaces its Pods a few at a time.
+      - In a **canary release**, a few new Pods join the Service. Their share of the Pods is their share of the traffic.
+      - In a **blue/green release**, both versions run at full size, and a change of the selector moves all new connections.
 
-      | | capacity | rollback | two versions at once |
-      |---|---|---|---|
-      | rolling update | +25% | minutes | yes |
-      | blue/green | +100% | a second | hardly |
-      | canary | + one Pod | a second | yes, on purpose |
+      | | extra Pods | time to go back |
+      |---|---|---|
+      | rolling update | 25% | another rollout |
+      | canary | as few as one | a second |
+      | blue/green | 100% | a second |
 
-      Beware of overlapping selectors. Nothing checks them for Services. `ownerReferences` keep two Deployments apart, but
-      `kubectl delete pods -l app=shop` hits both. Give every Pod a label for its role.
+      Nothing warns you when a selector matches too many Pods, so give every Pod a label for its role. With selectors alone, a
+      1% canary needs a hundred Pods. The chapter on networking shows how to split requests by percentage instead.
 
-      This way, a 1% canary needs a hundred Pods. In practice, a Gateway (`HTTPRoute` with `weight`) or a service mesh splits by
-      request. Argo Rollouts or Flagger can shift the weight while they watch the error rate.
+      The view Requests (`esc tab`) shows whether any request failed during the switch.
 
-      Look again: rewind to the switch and check in the view Requests (`esc tab`) that nothing failed. Then try `app=shop` and
-      count the losses.
+      Read more on kubernetes.io: [Managing Workloads](https://kubernetes.io/docs/concepts/workloads/management/)
     zh-Hant: |
-      **Service 是用標籤做成的開關**。*金絲雀*：同一個 Service 後面放幾個新版的 Pod，顧客的比例就是 Pod 的比例。*藍綠*：
-      兩整組，selector 一次把所有人切過去，也能一次切回來。*滾動更新*：Deployment 自己做的，一組再多一點點。
+      - **滾動更新**（rolling update）是預設做法：一個 Deployment 每次更換少數幾個 Pod。
+      - **金絲雀部署**：少數新的 Pod 加入 Service，佔多少比例的 Pod，就分到多少比例的流量。
+      - **藍綠部署**：兩個版本都以完整規模執行，修改選擇器就能切換所有新連線。
 
-      | | 多要的容量 | 退路 | 兩版並存 |
-      |---|---|---|---|
-      | 滾動更新 | +25% | 幾分鐘 | 會 |
-      | 藍綠 | +100% | 一秒 | 幾乎不會 |
-      | 金絲雀 | + 一個 Pod | 一秒 | 會，故意的 |
+      | | 額外的 Pod | 回滾所需時間 |
+      |---|---|---|
+      | 滾動更新 | 25% | 再一次更版 |
+      | 金絲雀 | 最少一個 | 一秒 |
+      | 藍綠 | 100% | 一秒 |
 
-      陷阱是重疊的 selector。Service 的沒有人檢查；Deployment 的話，`ownerReferences` 會把 selector 相同的兩個分開，
-      但 `kubectl delete pods -l app=shop` 兩邊都會打到。每個 Pod 都該有一個標籤，說明它是做什麼用的。
+      選擇器選到太多 Pod 時不會有任何警告，所以每個 Pod 都該有說明用途的標籤。只靠選擇器的話，1% 的金絲雀需要一百個 Pod。網路那一章會介紹如何依百分比分配請求。
 
-      用這個方法，百分之一的顧客要一百個 Pod。
-      實務上會用 Gateway（帶 `weight` 的 `HTTPRoute`）或 service mesh 按請求分配，Argo Rollouts、Flagger 會一邊看錯誤率一邊自己調整比重。
+      在「請求」畫面（`esc tab`）可以確認切換時有沒有請求失敗。
 
-      再看一次：倒轉到切換的那一刻，在「請求」畫面（`esc tab`）裡看，沒有人察覺；再試試 `app=shop`，數數看掉了多少。
+      延伸閱讀（kubernetes.io）：[管理工作負載](https://kubernetes.io/docs/concepts/workloads/management/)
     zh-Hans: |
-      **Service 是用标签做成的开关**。*金丝雀*：同一个 Service 后面放几个新版的 Pod，顾客的比例就是 Pod 的比例。*蓝绿*：两整组，
-      选择器一次把所有人切过去，也能一次切回来。*滚动更新*：Deployment 自己做的，一组再多一点点。
+      - **滚动更新**（rolling update）是默认做法：一个 Deployment 每次替换少数几个 Pod。
+      - **金丝雀部署**：少数新 Pod 加入 Service，占多大比例的 Pod，就分到多大比例的流量。
+      - **蓝绿部署**：两个版本都以完整规模运行，修改选择算符就能切换所有新连接。
 
-      | | 多要的容量 | 退路 | 两版并存 |
-      |---|---|---|---|
-      | 滚动更新 | +25% | 几分钟 | 会 |
-      | 蓝绿 | +100% | 一秒 | 几乎不会 |
-      | 金丝雀 | + 一个 Pod | 一秒 | 会，故意的 |
+      | | 额外的 Pod | 回滚所需时间 |
+      |---|---|---|
+      | 滚动更新 | 25% | 再上线一次 |
+      | 金丝雀 | 最少一个 | 一秒 |
+      | 蓝绿 | 100% | 一秒 |
 
-      陷阱是重叠的选择器。Service 的没有人检查；Deployment 的话，`ownerReferences` 会把选择器相同的两个分开，
-      但 `kubectl delete pods -l app=shop` 两边都会打到。每个 Pod 都该有一个标签，说明它是做什么用的。
+      选择算符匹配到太多 Pod 时不会有任何警告，所以每个 Pod 都该有说明用途的标签。只靠选择算符的话，1% 的金丝雀需要一百个 Pod。网络那一章会介绍怎样按百分比分配请求。
 
-      用这个方法，百分之一的顾客要一百个 Pod。
-      实践中会用 Gateway（带 `weight` 的 `HTTPRoute`）或 service mesh 按请求分配，Argo Rollouts、Flagger 会一边看错误率一边自己调整比重。
+      在“请求”视图（`esc tab`）里可以确认切换时有没有请求失败。
 
-      再看一次：倒回到切换的那一刻，在“请求”画面（`esc tab`）里看，没有人察觉；再试试 `app=shop`，数数看丢了多少。
+      延伸阅读（kubernetes.io）：[管理工作负载](https://kubernetes.io/docs/concepts/workloads/management/)

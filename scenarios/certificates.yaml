@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: certificates
-  labels: {track: control-plane, level: "3", order: "86"}
+  labels: {track: control-plane, level: "3"}
 spec:
   title:
-    en: One year later
-    zh-Hant: 一年之後
-    zh-Hans: 一年之后
+    en: Renewing expired certificates
+    zh-Hant: 更新過期的憑證
+    zh-Hans: 更新过期的证书
   summary:
     en: The cluster's certificates expire. Renew them, and get every component to use the new ones.
     zh-Hant: 叢集的憑證過期了。更新憑證，並讓每個元件都改用新的。
     zh-Hans: 集群的证书过期了。更新证书，并让每个组件都改用新的。
   minutes: 15
   maps: [CKA/cluster-architecture, CKA/troubleshooting]
+  needs: [kubeadm]
   cluster:
     nodes:
     - {name: node, count: 1}
@@ -59,26 +60,35 @@ spec:
         现在跳过一年：按 `esc x` 选**让证书变旧**。试试 `kubectl get nodes`，并观察顾客的请求（图上的客户端 `shop`）半分钟。
     predict:
       ask:
-        en: What do customers notice when the certificates expire?
+        en: What will the shop's customers notice when the certificates expire?
         zh-Hant: 憑證過期時，顧客會察覺到什麼？
         zh-Hans: 证书过期时，顾客会察觉到什么？
       options:
-      - en: Every request fails
-        zh-Hant: 所有請求都失敗
-        zh-Hans: 所有请求都失败
-      - en: Nothing yet
-        zh-Hant: 暫時什麼都沒有
-        zh-Hans: 暂时什么都没有
+      - say: {en: The shop stops answering, zh-Hant: 商店不再回應, zh-Hans: 商店不再响应}
+        reply:
+          en: >-
+            kubectl fails, so everything seems to be down. But the customers' requests do not pass through the API
+            server, and the picture shows them answered.
+          zh-Hant: kubectl 失敗了，看起來像全部都停了。但顧客的請求不經過 API server，圖上也看得到它們都有回應。
+          zh-Hans: kubectl 失败了，看上去一切都停了。但顾客的请求不经过 API 服务器，图上显示它们都得到了响应。
+      - {en: The shop answers as before, zh-Hant: 商店照常回應, zh-Hans: 商店照常响应}
+      - say: {en: The shop shows a TLS warning, zh-Hant: 商店出現 TLS 警告, zh-Hans: 商店出现 TLS 警告}
+        reply:
+          en: >-
+            That happens when a website's own certificate expires. These certificates are used only between the
+            cluster's components, and customers never see them.
+          zh-Hant: 網站自己的憑證過期才會這樣。這些憑證只用在叢集的元件之間，顧客看不到。
+          zh-Hans: 网站自己的证书过期才会这样。这些证书只用于集群组件之间，顾客接触不到。
       answer: 1
       because:
         en: Running Pods do not need the API server. But nothing can be deployed or rescheduled.
         zh-Hant: 運作中的 Pod 不需要 API server，但無法再部署或重新排程。
-        zh-Hans: 运行中的 Pod 不需要 API server，但无法再部署或重新调度。
+        zh-Hans: 运行中的 Pod 不需要 API 服务器，但无法再部署或重新调度。
     goal:
       title:
-        en: Certificates have been expired for 25 s
-        zh-Hant: 憑證已過期 25 秒
-        zh-Hans: 证书已过期 25 秒
+        en: Let the certificates expire, and watch for 25 seconds
+        zh-Hant: 讓憑證過期，並觀察 25 秒
+        zh-Hans: 让证书过期，并观察 25 秒
       parts:
       - expr: problems().exists(p, p.kind == 'ExpiredCertificate')
         met: {en: a certificate has expired, zh-Hant: 有憑證已過期, zh-Hans: 有证书已过期}
@@ -104,7 +114,7 @@ spec:
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
 
-        The error changes, because your own kubeconfig has expired too. Copy the new one, then scale `web`:
+        The error changes, because the certificate in your own kubeconfig has expired too. Copy the new one, then scale `web`:
 
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
@@ -114,25 +124,25 @@ spec:
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
 
-        錯誤訊息變了，因為你自己的 kubeconfig 也過期了。複製新的那份，再調整 `web` 的副本數：
+        錯誤訊息變了，因為你的 kubeconfig 裡的憑證也過期了。複製新的那份，再調整 `web` 的副本數：
 
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
       zh-Hans: |
-        kubectl 不再信任 API server。到控制平面节点上更新证书：
+        kubectl 不再信任 API 服务器。到控制平面节点上更新证书：
 
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
 
-        错误消息变了，因为你自己的 kubeconfig 也过期了。复制新的那份，再调整 `web` 的副本数：
+        错误消息变了，因为你的 kubeconfig 里的证书也过期了。复制新的那份，再调整 `web` 的副本数：
 
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
     goal:
       title:
-        en: "kubectl works: web asks for 3 replicas"
-        zh-Hant: kubectl 恢復：web 要求 3 個副本
-        zh-Hans: kubectl 恢复：web 要求 3 个副本
+        en: Renew the certificates, and scale web to 3
+        zh-Hant: 更新憑證，並把 web 擴到 3
+        zh-Hans: 更新证书，并把 web 扩容到 3
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-apiserver')
@@ -140,7 +150,7 @@ spec:
         unmet:
           en: The API server's certificate is still expired.
           zh-Hant: API server 的憑證仍然是過期的。
-          zh-Hans: API server 的证书仍然是过期的。
+          zh-Hans: API 服务器的证书仍然是过期的。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 3
         unmet:
           en: "`web` does not ask for 3 replicas. If kubectl says `Unauthorized`, your kubeconfig is still the old one."
@@ -173,7 +183,7 @@ spec:
 
             kubectl logs -n kube-system kube-controller-manager-master-1
 
-        **任務：**重新啟動 controller manager 和 scheduler。它們是 static Pod：在 master-1 上，`crictl stop ID` 會讓 kubelet 重新啟動容器，ID 只要輸入前幾個字元。
+        **任務**：重新啟動 controller manager 和排程器。它們是靜態 Pod：在 master-1 上，`crictl stop ID` 會讓 kubelet 重新啟動容器，ID 只要輸入前幾個字元。
 
             ssh master-1
             crictl ps
@@ -184,7 +194,7 @@ spec:
 
             kubectl logs -n kube-system kube-controller-manager-master-1
 
-        **任务：**重启 controller manager 和 scheduler。它们是 static Pod：在 master-1 上，`crictl stop ID` 会让 kubelet 重启容器，ID 只要输入前几个字符。
+        **任务**：重启控制器管理器和调度器。它们是静态 Pod：在 master-1 上，`crictl stop ID` 会让 kubelet 重启容器，ID 只要输入前几个字符。
 
             ssh master-1
             crictl ps
@@ -192,33 +202,33 @@ spec:
             exit
     goal:
       title:
-        en: The third Pod is created and scheduled
-        zh-Hant: 第三個 Pod 已建立並完成排程
-        zh-Hans: 第三个 Pod 已创建并完成调度
+        en: Restart the controller manager and the scheduler
+        zh-Hant: 重新啟動 controller manager 和排程器
+        zh-Hans: 重启控制器管理器和调度器
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-controller-manager')
-        met: {en: controllers' certificate is valid, zh-Hant: controller manager 的憑證有效, zh-Hans: controller manager 的证书有效}
+        met: {en: controllers' certificate is valid, zh-Hant: controller manager 的憑證有效, zh-Hans: 控制器管理器的证书有效}
         unmet:
           en: The controller manager still runs with its expired certificate.
           zh-Hant: controller manager 仍在使用過期的憑證。
-          zh-Hans: controller manager 仍在使用过期的证书。
+          zh-Hans: 控制器管理器仍在使用过期的证书。
       - expr: >-
           !problems().exists(p, p.kind == 'ExpiredCertificate' && p.component == 'kube-scheduler')
-        met: {en: scheduler's certificate is valid, zh-Hant: scheduler 的憑證有效, zh-Hans: scheduler 的证书有效}
+        met: {en: scheduler's certificate is valid, zh-Hant: 排程器的憑證有效, zh-Hans: 调度器的证书有效}
         unmet:
           en: The scheduler still runs with its expired certificate.
           zh-Hant: 排程器仍在使用過期的憑證。
           zh-Hans: 调度器仍在使用过期的证书。
       - expr: leader('kube-scheduler') != '' && pods('default', 'app=web').filter(p, p.node != '').size() >= 3
         unmet:
-          en: The third Pod is not on a node yet. Both components must be running and hold their leases, which takes about 15 s.
-          zh-Hant: 第三個 Pod 還沒有分配到節點。兩個元件都要在執行並取得 lease，這大約需要 15 秒。
-          zh-Hans: 第三个 Pod 还没有分配到节点。两个组件都要在运行并取得 lease，这大约需要 15 秒。
+          en: The third Pod is not on a node yet. Both components must be running and hold their Leases, which takes about 15 s.
+          zh-Hant: 第三個 Pod 還沒有分配到節點。兩個元件都要在執行並取得 Lease，這大約需要 15 秒。
+          zh-Hans: 第三个 Pod 还没有分配到节点。两个组件都要在运行并取得 Lease，这大约需要 15 秒。
     hints:
-    - en: They read their kubeconfig only when they start. Afterwards they wait 15 s for the old lease.
-      zh-Hant: 它們只在啟動時讀取 kubeconfig，啟動後還要等 15 秒讓舊的 lease 過期。
-      zh-Hans: 它们只在启动时读取 kubeconfig，启动后还要等 15 秒让旧的 lease 过期。
+    - en: They read their kubeconfig only when they start. Afterwards they wait 15 s for the old Lease to expire.
+      zh-Hant: 它們只在啟動時讀取 kubeconfig，啟動後還要等 15 秒讓舊的 Lease 過期。
+      zh-Hans: 它们只在启动时读取 kubeconfig，启动后还要等 15 秒让旧的 Lease 过期。
     - en: Moving the files out of `/etc/kubernetes/manifests` and back also restarts them.
       zh-Hant: 把檔案移出 `/etc/kubernetes/manifests` 再移回去，也能重新啟動它們。
       zh-Hans: 把文件移出 `/etc/kubernetes/manifests` 再移回去，也能重启它们。
@@ -227,7 +237,8 @@ spec:
       zh-Hans: 运行 `ssh master-1`，然后 `crictl stop $(crictl ps -q --name ^kube-)`，然后 `exit`。
   - say:
       en: |
-        Kubelets normally renew their own certificates, but old-1 has `rotateCertificates: false`. It needs a new one from the control-plane node:
+        Kubelets normally renew their own certificates before they expire, which is called **rotation**. But old-1 has
+        `rotateCertificates: false`. These commands show its error, and give it a kubeconfig with a new certificate:
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
@@ -235,33 +246,34 @@ spec:
 
         **Your task:** get its kubelet to use the new file. The kubelet is a systemd service.
       zh-Hant: |
-        kubelet 通常會自己更新憑證，但 old-1 設了 `rotateCertificates: false`，需要由控制平面節點簽發新的：
+        kubelet 通常會在到期前自己更新憑證，這叫做**輪替**（rotation）。但 old-1 設了 `rotateCertificates: false`。以下指令會顯示它的錯誤，並給它一份含有新憑證的 kubeconfig：
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
             scp kubelet.conf old-1:/etc/kubernetes/
 
-        **任務：**讓它的 kubelet 改用新檔案。kubelet 是一個 systemd 服務。
+        **任務**：讓它的 kubelet 改用新檔案。kubelet 是一個 systemd 服務。
       zh-Hans: |
-        kubelet 通常会自己更新证书，但 old-1 设了 `rotateCertificates: false`，需要由控制平面节点签发新的：
+        kubelet 通常会在到期前自行更新证书，这称为**轮换**（rotation）。但 old-1 设了 `rotateCertificates: false`。下面的命令会显示它的错误，并给它一份带新证书的 kubeconfig：
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf
             scp kubelet.conf old-1:/etc/kubernetes/
 
-        **任务：**让它的 kubelet 改用新文件。kubelet 是一个 systemd 服务。
+        **任务**：让它的 kubelet 改用新文件。kubelet 是一个 systemd 服务。
+    unaided: true
     goal:
       title:
-        en: No expired certificate, and all Pods are ready
-        zh-Hant: 沒有過期的憑證，所有 Pod 都已就緒
-        zh-Hans: 没有过期的证书，所有 Pod 都已就绪
+        en: Get old-1's kubelet to use its new certificate
+        zh-Hant: 讓 old-1 的 kubelet 改用新憑證
+        zh-Hans: 让 old-1 的 kubelet 使用新证书
       parts:
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 元件都沒有問題, zh-Hans: 组件都没有问题}
         unmet:
           en: A component still has a problem; the etcd view (`esc :etcd`) names it.
           zh-Hant: 仍有元件有問題，etcd 畫面（`esc :etcd`）會指出是哪一個。
-          zh-Hans: 仍有组件有问题，etcd 画面（`esc :etcd`）会指出是哪一个。
+          zh-Hans: 仍有组件有问题，etcd 视图（`esc :etcd`）会指出是哪一个。
       - expr: exists('Node', 'old-1') && nodes().all(n, n.ready)
         met: {en: every node is Ready, zh-Hant: 每個節點都是 Ready, zh-Hans: 每个节点都是 Ready}
         unmet:
@@ -280,9 +292,12 @@ spec:
     - en: Use `systemctl` on old-1. To prevent a repeat, turn rotation on in `/var/lib/kubelet/config.yaml`.
       zh-Hant: 在 old-1 上使用 `systemctl`。若要避免再次發生，請在 `/var/lib/kubelet/config.yaml` 開啟輪替。
       zh-Hans: 在 old-1 上使用 `systemctl`。若要避免再次发生，请在 `/var/lib/kubelet/config.yaml` 开启轮换。
-    - en: Run `ssh old-1`, then `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`, then `systemctl restart kubelet`, then `exit`.
-      zh-Hant: 執行 `ssh old-1`，然後 `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`，然後 `systemctl restart kubelet`，然後 `exit`。
-      zh-Hans: 运行 `ssh old-1`，然后 `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`，然后 `systemctl restart kubelet`，然后 `exit`。
+    - en: >-
+        After the commands of the story, run `ssh old-1`, then
+        `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`, then `systemctl restart kubelet`,
+        then `exit`.
+      zh-Hant: 做完上面的指令之後，執行 `ssh old-1`，然後 `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`，然後 `systemctl restart kubelet`，然後 `exit`。
+      zh-Hans: 完成上面的命令后，运行 `ssh old-1`，然后 `sed -i /rotateCertificates/s/false/true/ /var/lib/kubelet/config.yaml`，然后 `systemctl restart kubelet`，然后 `exit`。
   solutions:
   - name: stop-the-containers
     run:
@@ -323,9 +338,12 @@ spec:
     - kubectl delete pod -n kube-system kube-scheduler-master-1 --wait=false
     detect: problems().exists(p, p.kind == 'ExpiredCertificate' && pods('kube-system').exists(q, q.metadata.name == p.component + '-master-1' && q.created > now() - since_arrival()))
     because:
-      en: The Pod object is new, but the process still has an expired certificate. Deleting a static Pod with kubectl replaces only its mirror in the API. Renew first, then restart the container on the machine.
-      zh-Hant: Pod 物件是新的，但行程用的仍是過期的憑證。用 kubectl 刪除 static Pod，只會換掉它在 API 裡的 mirror Pod。請先更新憑證，再到機器上重新啟動容器。
-      zh-Hans: Pod 对象是新的，但进程用的仍是过期的证书。用 kubectl 删除 static Pod，只会换掉它在 API 里的 mirror Pod。请先更新证书，再到机器上重启容器。
+      en: >-
+        The Pod object is new, but the process still has an expired certificate. Deleting a static Pod with kubectl
+        replaces only its **mirror Pod**, the copy that the API shows. Renew first, then restart the container on the
+        machine.
+      zh-Hant: Pod 物件是新的，但行程用的仍是過期的憑證。用 kubectl 刪除靜態 Pod，只會換掉它的 **mirror Pod**，也就是 API 裡顯示的複本。請先更新憑證，再到機器上重新啟動容器。
+      zh-Hans: Pod 对象是新的，但进程用的仍是过期的证书。用 kubectl 删除静态 Pod，只会换掉它的 **mirror Pod**，即 API 里显示的对应对象。请先更新证书，再到机器上重启容器。
   - name: delete-the-node
     run:
     - fault AgeCertificates 365
@@ -342,20 +360,29 @@ spec:
       zh-Hans: kubelet 要有有效的证书才能重新注册。请给它新证书并重启。
   debrief:
     en: |
-      **Renewing a file does not reload it.** After `kubeadm certs renew all`, restart the control plane Pods on every control-plane node and copy the new admin.conf.
+      **A running component may go on using its old certificate.** After `kubeadm certs renew all`, restart the
+      control plane Pods on every control-plane node and copy the new admin.conf.
 
       A kubelet requests its next certificate with its current one, so rotation cannot help once that has expired.
 
       `kubeadm upgrade` also renews the certificates. Upgrade at least once a year, and alert on the expiry date.
+
+      Read more on kubernetes.io:
+      [Creating a cluster with
+      kubeadm](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)
     zh-Hant: |
-      **更新檔案不等於重新載入。**執行 `kubeadm certs renew all` 之後，要重新啟動每台控制平面節點上的控制平面 Pod，並複製新的 admin.conf。
+      **執行中的元件可能繼續使用舊的憑證**。執行 `kubeadm certs renew all` 之後，要重新啟動每台控制平面節點上的控制平面 Pod，並複製新的 admin.conf。
 
       kubelet 是用目前的憑證申請下一張，所以一旦過期，輪替就幫不上忙。
 
       `kubeadm upgrade` 也會更新憑證。每年至少升級一次，並針對到期日設定警報。
+
+      延伸閱讀（kubernetes.io）：[Creating a cluster with kubeadm](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)
     zh-Hans: |
-      **更新文件不等于重新加载。**运行 `kubeadm certs renew all` 之后，要重启每台控制平面节点上的控制平面 Pod，并复制新的 admin.conf。
+      **运行中的组件可能继续使用旧证书**。运行 `kubeadm certs renew all` 之后，要重启每台控制平面节点上的控制平面 Pod，并复制新的 admin.conf。
 
       kubelet 是用目前的证书申请下一张，所以一旦过期，轮换就帮不上忙。
 
       `kubeadm upgrade` 也会更新证书。每年至少升级一次，并针对到期日设置告警。
+
+      延伸阅读（kubernetes.io）：[Creating a cluster with kubeadm](https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: config
-  labels: {track: applications, level: "1", order: "22"}
+  labels: {track: applications, level: "1"}
 spec:
-  title: {en: "Config and secrets", zh-Hant: "設定與密碼", zh-Hans: "配置与密码"}
+  title: {en: Updating ConfigMaps and Secrets, zh-Hant: 更新 ConfigMap 與 Secret, zh-Hans: 更新 ConfigMap 与 Secret}
   summary:
-    en: A missing key, a variable that won't change and a file that updates itself. Three ways to pass in settings.
-    zh-Hant: 少了一個 key、怎麼改都不變的環境變數、自己會變的檔案。交付設定的三種方式。
-    zh-Hans: 少了一个 key、怎么改都不变的环境变量、自己会变的文件。交付配置的三种方式。
+    en: Add a missing key to a Secret, and find out when a changed setting reaches a running container.
+    zh-Hant: 替 Secret 補上缺少的鍵，並看看改過的設定何時會傳到執行中的容器。
+    zh-Hans: 给 Secret 补上缺少的键，并看看改过的配置何时会传到运行中的容器。
   minutes: 12
   maps: [CKAD/environment-configuration, CKA/workloads-scheduling]
+  needs: [secret, volume, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -54,61 +55,94 @@ spec:
   steps:
   - say:
       en: |
-        `shop` is scheduled and its image is pulled, but it won't start:
+        The Pod of `shop` has a node and its image, but it won't start:
 
             kubectl get pods
             kubectl describe pod -l app=shop
 
-        A warning in the events names an object and a key. See which keys that object has (the values stay hidden), then add the
-        missing one:
+        A warning in the events names an object and a key. See which keys that object has (the values stay hidden):
 
             kubectl describe secret bank
+
+        **Your task:** add the missing key, with any value. `kubectl patch` changes part of an object, and a Secret takes
+        plain text under `stringData`:
+
+        ```text
+        kubectl patch secret NAME -p \
+          '{"stringData":{"KEY":"VALUE"}}'
+        ```
       zh-Hant: |
-        `shop` 排好節點了，image 也有，但就是不啟動：
+        `shop` 的 Pod 有節點，也有映像檔，卻無法啟動：
 
             kubectl get pods
             kubectl describe pod -l app=shop
 
-        事件裡的警告講出了一個物件和一個 key。看看那個物件裡有哪些 key（不會顯示值），再補上缺的那個：
+        事件裡的警告指出了一個物件和一個鍵。看看那個物件有哪些鍵（不會顯示值）：
 
             kubectl describe secret bank
+
+        **任務**：補上缺少的鍵，值不拘。`kubectl patch` 可以修改物件的一部分，而 Secret 的 `stringData` 可以直接寫明文：
+
+        ```text
+        kubectl patch secret NAME -p \
+          '{"stringData":{"KEY":"VALUE"}}'
+        ```
       zh-Hans: |
-        `shop` 排好节点了，镜像也有，但就是不启动：
+        `shop` 的 Pod 有节点，也有镜像，却无法启动：
 
             kubectl get pods
             kubectl describe pod -l app=shop
 
-        事件里的警告讲出了一个对象和一个 key。看看那个对象里有哪些 key（不会显示值），再补上缺的那个：
+        事件里的警告指出了一个对象和一个键。看看那个对象有哪些键（不会显示值）：
 
             kubectl describe secret bank
+
+        **任务**：补上缺少的键，值不限。`kubectl patch` 可以修改对象的一部分，而 Secret 的 `stringData` 可以直接写明文：
+
+        ```text
+        kubectl patch secret NAME -p \
+          '{"stringData":{"KEY":"VALUE"}}'
+        ```
     predict:
       ask:
-        en: You add the key `password` to the Secret. What else does the Pod need to start?
-        zh-Hant: 把 key `password` 加進 Secret 之後，還要做什麼 Pod 才會啟動？
-        zh-Hans: 把 key `password` 加进 Secret 之后，还要做什么 Pod 才会启动？
+        en: Once the key is there, when will the container start?
+        zh-Hant: 補上鍵之後，容器何時會啟動？
+        zh-Hans: 补上键之后，容器何时会启动？
       options:
-      - {en: "Delete the Pod", zh-Hant: "刪掉 Pod", zh-Hans: "删掉 Pod"}
-      - en: Nothing, the kubelet retries by itself
-        zh-Hant: 什麼都不用，kubelet 會自己再試
-        zh-Hans: 什么都不用，kubelet 会自己再试
-      - {en: "Restart the Deployment", zh-Hant: "重啟 Deployment", zh-Hans: "重启 Deployment"}
+      - say: {en: When you delete the Pod, zh-Hant: 等你刪除 Pod 之後, zh-Hans: 等你删除 Pod 之后}
+        reply:
+          en: >-
+            A running container does need replacing to get new variables. But this one had never been created, and the
+            kubelet was still trying.
+          zh-Hant: 執行中的容器的確要換掉才能拿到新的變數。但這個容器從未建立過，kubelet 一直在重試。
+          zh-Hans: 运行中的容器确实要换掉才能得到新的变量。但这个容器从未创建过，kubelet 一直在重试。
+      - {en: When the kubelet next tries, zh-Hant: 等 kubelet 下次重試時, zh-Hans: 等 kubelet 下次重试时}
+      - say: {en: When you start a new rollout, zh-Hant: 等你開始新的更版之後, zh-Hans: 等你开始新的上线之后}
+        reply:
+          en: >-
+            A rollout is needed when the template is wrong. This template was right, and the same Pod can start as soon as
+            the key exists.
+          zh-Hant: 範本有錯時才需要更版。這個範本沒有錯，只要鍵存在，同一個 Pod 就能啟動。
+          zh-Hans: 模板有错时才需要上线。这个模板没有错，只要键存在，同一个 Pod 就能启动。
       answer: 1
       because:
-        en: The container was never created, so there is nothing to restart. The kubelet reads the settings again on every attempt.
-        zh-Hant: 容器從來沒建立過，沒有東西可以重啟。kubelet 每次再試都會重新把設定湊起來。
-        zh-Hans: 容器从来没创建过，没有东西可以重启。kubelet 每次再试都会重新把配置凑起来。
+        en: >-
+          The kubelet keeps trying to create the container, and reads the Secret again on every attempt. You don't have to
+          do anything else.
+        zh-Hant: kubelet 會不斷嘗試建立容器，每次都重新讀取 Secret。你不必再做其他事。
+        zh-Hans: kubelet 会不断尝试创建容器，每次都重新读取 Secret。你不用再做别的事。
     goal:
       title:
-        en: shop runs with the password from the Secret
-        zh-Hant: shop 帶著 Secret 裡的密碼跑起來了
-        zh-Hans: shop 带着 Secret 里的密码跑起来了
+        en: Add the missing key
+        zh-Hant: 補上缺少的鍵
+        zh-Hans: 补上缺少的键
       parts:
       - expr: has(get('Secret', 'default', 'bank').data.password)
-        met: {en: bank has the key, zh-Hant: bank 有那個 key, zh-Hans: bank 有那个键}
+        met: {en: bank has the key, zh-Hant: bank 有那個鍵, zh-Hans: bank 有那个键}
         unmet:
           en: The Secret `bank` doesn't have the key that the warning names.
-          zh-Hant: Secret `bank` 沒有警告裡說的那個 key。
-          zh-Hans: Secret `bank` 没有警告里说的那个 key。
+          zh-Hant: Secret `bank` 沒有警告裡說的那個鍵。
+          zh-Hans: Secret `bank` 没有警告里说的那个键。
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env.exists(e, e.name == 'BANK_PASSWORD' &&
           has(e.valueFrom))
@@ -125,9 +159,9 @@ spec:
           zh-Hant: "`shop` 還沒有啟動。"
           zh-Hans: "`shop` 还没有启动。"
     hints:
-    - en: "`couldn't find key`: which object, which key?"
-      zh-Hant: "`couldn't find key`：哪個物件，哪個 key？"
-      zh-Hans: "`couldn't find key`：哪个对象，哪个 key？"
+    - en: Find the event that says `couldn't find key`. It names the key and the Secret.
+      zh-Hant: 找出寫著 `couldn't find key` 的事件，它會指出是哪個鍵、哪個 Secret。
+      zh-Hans: 找到写着 `couldn't find key` 的事件，它会指出是哪个键、哪个 Secret。
     - en: A Secret stores base64. With `stringData` you write plain text and the API server encodes it.
       zh-Hant: Secret 存的是 base64；用 `stringData` 可以直接寫明文，由 API server 編碼。
       zh-Hans: Secret 存的是 base64；用 `stringData` 可以直接写明文，由 API server 编码。
@@ -137,44 +171,63 @@ spec:
       zh-Hans: 输入：`kubectl patch secret bank -p '{"stringData":{"password":"s3same"}}'`
   - say:
       en: |
-        `shop` logs a greeting every five seconds (`kubectl logs -l app=shop -f`). Change both settings in its ConfigMap:
+        Every five seconds, `shop` logs a greeting and its opening hours. Both come from one ConfigMap. The greeting is a
+        variable. The hours are a file: the ConfigMap is mounted as a volume, with one file for each key.
+
+        Change both settings:
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        Follow the log for a minute or two (`esc +`). Don't touch the Pod.
+        Follow the log with `kubectl logs -l app=shop -f` for a minute or two (`esc +` speeds up time). Don't replace the Pod.
       zh-Hant: |
-        `shop` 每五秒打一次招呼（`kubectl logs -l app=shop -f`）。兩個設定在同一個 ConfigMap 裡，一起改：
+        `shop` 每五秒在日誌印出問候語和營業時間，兩者來自同一個 ConfigMap。問候語是變數，營業時間則是檔案：這個 ConfigMap 被掛載成磁碟區，每個鍵是一個檔案。
+
+        把兩個設定都改掉：
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        看一兩分鐘的 log（按 `esc +`），不要動 Pod。
+        用 `kubectl logs -l app=shop -f` 觀察日誌一兩分鐘（`esc +` 可以加快時間）。不要換掉 Pod。
       zh-Hans: |
-        `shop` 每五秒打一次招呼（`kubectl logs -l app=shop -f`）。两个配置在同一个 ConfigMap 里，一起改：
+        `shop` 每五秒在日志里打印问候语和营业时间，两者来自同一个 ConfigMap。问候语是变量，营业时间则是文件：这个 ConfigMap 被挂载为卷，每个键是一个文件。
+
+        把两项配置都改掉：
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        看一两分钟的日志（按 `esc +`），不要动 Pod。
+        用 `kubectl logs -l app=shop -f` 观察日志一两分钟（`esc +` 可以加快时间）。不要换掉 Pod。
     predict:
       ask:
-        en: What will the running container say after two minutes?
-        zh-Hant: 兩分鐘之後，跑著的容器會說什麼？
-        zh-Hans: 两分钟之后，跑着的容器会说什么？
+        en: What will the running container log after two minutes?
+        zh-Hant: 兩分鐘之後，執行中的容器會印出什麼？
+        zh-Hans: 两分钟之后，运行中的容器会打印什么？
       options:
-      - {en: "good evening, open 9 to 22", zh-Hant: "good evening, open 9 to 22", zh-Hans: "good evening, open 9 to 22"}
+      - say: {en: "good evening, open 9 to 22", zh-Hant: "good evening, open 9 to 22", zh-Hans: "good evening, open 9 to 22"}
+        reply:
+          en: >-
+            Both come from one ConfigMap, so one expects both to change. But nothing can change the variables of a running
+            program from outside.
+          zh-Hant: 兩者來自同一個 ConfigMap，所以讓人以為會一起變。但執行中的程式，它的變數無法從外面修改。
+          zh-Hans: 两者来自同一个 ConfigMap，所以让人以为会一起变。但运行中的程序，它的变量无法从外部修改。
       - {en: "good morning, open 9 to 22", zh-Hant: "good morning, open 9 to 22", zh-Hans: "good morning, open 9 to 22"}
-      - {en: "good morning, open 9 to 17", zh-Hant: "good morning, open 9 to 17", zh-Hans: "good morning, open 9 to 17"}
+      - say: {en: "good morning, open 9 to 17", zh-Hant: "good morning, open 9 to 17", zh-Hans: "good morning, open 9 to 17"}
+        reply:
+          en: >-
+            That is right for variables, and at first for the file too. But the log shows that the kubelet updates the file
+            after about a minute.
+          zh-Hant: 變數的確不變，檔案一開始也沒變。但從日誌可以看到，kubelet 大約一分鐘後就更新了檔案。
+          zh-Hans: 变量确实不变，文件一开始也没变。但从日志可以看到，kubelet 大约一分钟后就更新了文件。
       answer: 1
       because:
         en: >-
-          Environment variables are set once, when the container starts. Files from a mounted ConfigMap are updated when the
-          kubelet syncs the Pod, about once a minute. (Files mounted with subPath are not.)
-        zh-Hant: 環境變數只在容器啟動時寫一次。掛載的 ConfigMap 檔案會跟著變，大約一分鐘之內，因為 kubelet 每分鐘同步一次 Pod。（用 subPath 掛的不會。）
-        zh-Hans: 环境变量只在容器启动时写一次。挂载的 ConfigMap 文件会跟着变，大约一分钟之内，因为 kubelet 每分钟同步一次 Pod。（用 subPath 挂的不会。）
+          Variables are set once, when the container starts. The kubelet updates the files of a mounted ConfigMap about once
+          a minute.
+        zh-Hant: 變數只在容器啟動時設定一次。掛載的 ConfigMap 檔案，則由 kubelet 大約每分鐘更新一次。
+        zh-Hans: 变量只在容器启动时设置一次。挂载的 ConfigMap 文件，则由 kubelet 大约每分钟更新一次。
     goal:
       title:
-        en: the same container logs the new hours and the old greeting
-        zh-Hant: 同一個容器說了新的時間、舊的招呼
-        zh-Hans: 同一个容器说了新的时间、旧的招呼
+        en: Change both settings, and watch the log
+        zh-Hant: 修改兩個設定，並觀察日誌
+        zh-Hans: 修改两项配置，并观察日志
       parts:
       - expr: get('ConfigMap', 'default', 'shop').data.GREETING == 'good evening'
         met: {en: GREETING is changed, zh-Hant: GREETING 已修改, zh-Hans: GREETING 已修改}
@@ -189,18 +242,18 @@ spec:
           zh-Hant: ConfigMap 裡的 `opening.txt` 不是 `9 to 22`。
           zh-Hans: ConfigMap 里的 `opening.txt` 不是 `9 to 22`。
       - expr: pods('default', 'app=shop').exists(p, !p.deleting && logs('default', p.name).contains('good morning'))
-        met: {en: the old greeting remains, zh-Hant: 舊的問候還在, zh-Hans: 旧的问候还在}
+        met: {en: the Pod is kept, zh-Hant: Pod 沒有換掉, zh-Hans: Pod 没有换掉}
         unmet:
-          en: No Pod has the old greeting. Rewind to before the Pod was replaced.
-          zh-Hant: 沒有 Pod 還留著舊的招呼。請倒轉到 Pod 被換掉之前。
-          zh-Hans: 没有 Pod 还留着旧的招呼。请倒转到 Pod 被换掉之前。
+          en: The Pod was replaced. Rewind to before that.
+          zh-Hant: Pod 被換掉了。請倒轉到那之前。
+          zh-Hans: Pod 被换掉了。请倒回到那之前。
       - expr: >-
           pods('default', 'app=shop').exists(p, !p.deleting &&
           logs('default', p.name).contains('good morning, open 9 to 22'))
         unmet:
-          en: The log hasn't shown the change yet. It can take a minute and a half.
-          zh-Hant: 日誌還沒有變化。可能要等一分半。
-          zh-Hans: 日志还没有变化。可能要等一分半。
+          en: Keep watching the log, for up to a minute and a half.
+          zh-Hant: 請繼續觀察日誌，最多一分半鐘。
+          zh-Hans: 请继续观察日志，最多一分半钟。
     hints:
     - en: Patch the ConfigMap and wait. Leave the Pod alone.
       zh-Hant: 改 ConfigMap，讓時間過去。Pod 要保持原樣。
@@ -217,11 +270,11 @@ spec:
         **Your task:** make `shop` use the new greeting from the ConfigMap too. That takes a new container. The Deployment won't
         start one by itself, because its template hasn't changed.
       zh-Hant: |
-        **任務**：招呼也要換成 ConfigMap 裡新的那個。這需要容器重新開始，而 Deployment 不知道有什麼變了：它的範本一個字都沒改。
+        **任務**：讓 `shop` 也改用 ConfigMap 裡新的問候語。這需要新的容器。範本沒有改變，所以 Deployment 不會自己啟動新的。
       zh-Hans: |
-        **任务**：招呼也要换成 ConfigMap 里新的那个。这需要容器重新开始，而 Deployment 不知道有什么变了：它的模板一个字都没改。
+        **任务**：让 `shop` 也改用 ConfigMap 里新的问候语。这需要新的容器。模板没有变化，所以 Deployment 不会自己启动新的。
     goal:
-      title: {en: "a new Pod says good evening", zh-Hant: "新的 Pod 說 good evening", zh-Hans: "新的 Pod 说 good evening"}
+      title: {en: Make shop use the new greeting, zh-Hant: 讓 shop 改用新的問候語, zh-Hans: 让 shop 改用新的问候语}
       parts:
       - expr: >-
           !has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].env) ||
@@ -246,53 +299,58 @@ spec:
           zh-Hant: "`shop` 還有 Pod 沒有用新的招呼。"
           zh-Hans: "`shop` 还有 Pod 没有用新的招呼。"
     hints:
-    - en: How can you replace Pods without downtime?
-      zh-Hant: 誰能換掉 Pod，又不中斷服務？
-      zh-Hans: 谁能换掉 Pod，又不中断服务？
-    - en: One `kubectl rollout` subcommand just changes a timestamp in the template.
-      zh-Hant: "`kubectl rollout` 有個子指令，只改範本裡的一個日期。"
-      zh-Hans: "`kubectl rollout` 有个子命令，只改模板里的一个日期。"
+    - en: How can you replace Pods without closing the shop?
+      zh-Hant: 要怎麼換掉 Pod，又不讓商店中斷？
+      zh-Hans: 怎样才能换掉 Pod，又不让商店中断？
+    - en: One subcommand of `kubectl rollout` starts a rollout by writing the time into the template.
+      zh-Hant: "`kubectl rollout` 有個子指令會把目前時間寫進範本，藉此開始更版。"
+      zh-Hans: "`kubectl rollout` 有个子命令会把当前时间写入模板，从而开始上线。"
     - en: "Type: `kubectl rollout restart deployment shop`"
       zh-Hant: 輸入：`kubectl rollout restart deployment shop`
       zh-Hans: 输入：`kubectl rollout restart deployment shop`
   - say:
       en: |
-        One more look at the Secret. How secret is it?
+        Finally, go back to the password. Choose an answer, then see who can read it:
 
             kubectl get secret bank -o yaml
             kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
       zh-Hant: |
-        再看一眼 Secret。它有多祕密？
+        最後回頭看看密碼。先選一個答案，再看看誰讀得到它：
 
             kubectl get secret bank -o yaml
             kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
       zh-Hans: |
-        再看一眼 Secret。它有多秘密？
+        最后回头看看密码。先选一个答案，再看看谁能读到它：
 
             kubectl get secret bank -o yaml
             kubectl get secret bank -o jsonpath='{.data.password}' | base64 -d
             kubectl exec deploy/shop -- env
     predict:
       ask:
-        en: What protects the password here?
-        zh-Hant: 這裡是什麼在保護密碼？
-        zh-Hans: 这里是什么在保护密码？
+        en: What keeps other users of the cluster from reading the password?
+        zh-Hant: 是什麼讓叢集的其他使用者讀不到密碼？
+        zh-Hans: 是什么让集群的其他用户读不到密码？
       options:
-      - en: Encryption; that's why it looks scrambled
-        zh-Hant: 加密，所以它看起來是那樣
-        zh-Hans: 加密，所以它看起来是那样
-      - en: Only the rules on who can read Secrets or exec into the container
-        zh-Hant: 只有「誰可以讀 Secret、誰可以進容器」的規則
-        zh-Hans: 只有“谁可以读 Secret、谁可以进容器”的规则
+      - say: {en: The encryption of its value, zh-Hant: 它的值經過加密, zh-Hans: 它的值经过了加密}
+        reply:
+          en: The value looks scrambled, but that is only base64. `base64 -d` turns it back without any key.
+          zh-Hant: 這個值看起來像亂碼，但那只是 base64。`base64 -d` 不需要任何金鑰就能還原。
+          zh-Hans: 这个值看起来像乱码，但那只是 base64。`base64 -d` 不需要任何密钥就能还原。
+      - {en: The limits on their access, zh-Hant: 他們的權限受到限制, zh-Hans: 他们的权限受到限制}
+      - say: {en: The masking of it by kubectl, zh-Hant: kubectl 會把它遮住, zh-Hans: kubectl 会把它隐藏}
+        reply:
+          en: "`describe` does hide the values, but only so that they don't appear by accident. `get -o yaml` prints them."
+          zh-Hant: "`describe` 的確不顯示值，但那只是避免意外露出。`get -o yaml` 就會把它們印出來。"
+          zh-Hans: "`describe` 确实不显示值，但那只是避免意外泄露。`get -o yaml` 就会把它们打印出来。"
       answer: 1
       because:
         en: >-
-          Base64 is an encoding, not encryption. Without encryption at rest, etcd stores the password unprotected. And anyone who
-          can create Pods in the namespace can mount it.
-        zh-Hant: base64 是編碼，不是加密。沒設定靜態加密的話，它就那樣躺在 etcd 裡；能在這個 namespace 建 Pod 的人，也都掛得到它。
-        zh-Hans: base64 是编码，不是加密。没配置静态加密的话，它就那样躺在 etcd 里；能在这个命名空间建 Pod 的人，也都挂得到它。
+          Anyone who may read Secrets, run commands in the container or create Pods in this namespace can get the password.
+          By default, etcd stores it unencrypted too.
+        zh-Hant: 凡是能讀取 Secret、在容器裡執行指令，或在這個命名空間建立 Pod 的人，都拿得到密碼。etcd 預設也不會加密它。
+        zh-Hans: 凡是能读取 Secret、在容器里执行命令，或在这个命名空间创建 Pod 的人，都能拿到密码。etcd 默认也不加密它。
   solutions:
   - name: key-wait-restart
     run:
@@ -318,42 +376,40 @@ spec:
       zh-Hans: 是启动了，但没有密码，第一笔付款就会失败。宁可在启动时就出错。请还原这个修改。
   debrief:
     en: |
-      | method | updated | good for |
-      |---|---|---|
-      | variable (`env`, `envFrom`) | when the container starts | settings fixed at startup |
-      | file in a volume | automatically, in about a minute | programs that reload |
-      | file with `subPath` | never | files that don't change |
+      | a setting that is passed as | changes in the container |
+      |---|---|
+      | a variable (`env`, `envFrom`) | when a container starts |
+      | a file in a volume | by itself, after about a minute |
+      | a single file, mounted with `subPath` | when a container starts |
 
-      Many teams give **each version of a ConfigMap a new name**, with a hash in it. Every change then alters the template and
-      triggers a rollout, and an undo restores the old settings too. `immutable: true` prevents edits in place.
+      A missing key causes `CreateContainerConfigError` for a variable, and `FailedMount` for a file that the volume lists
+      by its key. With `optional: true`, neither is an error.
 
-      A missing key causes `CreateContainerConfigError` for a variable and `FailedMount` for a file. With `optional: true`,
-      neither is an error.
+      Many teams give each version of a ConfigMap a new name. Every change then alters the template and starts a rollout,
+      and an undo brings the old settings back too.
 
-      Look again: ask **why** (`esc w`) on the Pod. Which component took a minute to update the file?
+      Read more on kubernetes.io: [ConfigMaps](https://kubernetes.io/docs/concepts/configuration/configmap/)
     zh-Hant: |
-      | 方式 | 什麼時候變 | 適合 |
-      |---|---|---|
-      | 環境變數（`env`、`envFrom`） | 容器啟動時 | 執行期間不變的東西 |
-      | volume 裡的檔案 | 自己變，最慢一分多鐘 | 會重新讀檔的程式 |
-      | 用 `subPath` 掛的檔案 | 永遠不變 | 會變的都不適合 |
+      | 設定的傳入方式 | 容器裡何時改變 |
+      |---|---|
+      | 變數（`env`、`envFrom`） | 容器啟動時 |
+      | 磁碟區裡的檔案 | 大約一分鐘後自動改變 |
+      | 用 `subPath` 掛載的單一檔案 | 容器啟動時 |
 
-      很多人替**每一份內容取一個新的 ConfigMap 名字**（名字帶雜湊）：內容一變，範本就變，
-      更版自動發生，undo 也會連舊設定一起帶回來。設 `immutable: true` 可以防止別人用別的方式改。
+      缺少鍵時，變數會造成 `CreateContainerConfigError`；磁碟區指名要用該鍵的檔案，則會造成 `FailedMount`。加上 `optional: true`，兩者都不算錯誤。
 
-      缺 key 會讓容器停在 `CreateContainerConfigError`；掛成檔案時則是 `FailedMount`。有 `optional: true` 的話，兩種都不算錯。
+      很多團隊會替 ConfigMap 的每個版本取新的名字。這樣每次修改都會改到範本並開始更版，回滾時也會一併恢復舊的設定。
 
-      再看一次：在 Pod 上對變了的檔案問**為什麼**（`esc w`）。是哪個元件花了一分鐘？
+      延伸閱讀（kubernetes.io）：[ConfigMaps](https://kubernetes.io/docs/concepts/configuration/configmap/)
     zh-Hans: |
-      | 方式 | 什么时候变 | 适合 |
-      |---|---|---|
-      | 环境变量（`env`、`envFrom`） | 容器启动时 | 运行期间不变的东西 |
-      | 卷里的文件 | 自己变，最慢一分多钟 | 会重新读取文件的程序 |
-      | 用 `subPath` 挂的文件 | 永远不变 | 会变的都不适合 |
+      | 配置的传入方式 | 容器里何时变化 |
+      |---|---|
+      | 变量（`env`、`envFrom`） | 容器启动时 |
+      | 卷里的文件 | 大约一分钟后自动变化 |
+      | 用 `subPath` 挂载的单个文件 | 容器启动时 |
 
-      很多人替**每一份内容取一个新的 ConfigMap 名字**（名字带哈希）：内容一变，模板就变，
-      发布自动发生，undo 也会连旧配置一起带回来。设 `immutable: true` 可以防止别人用别的方式改。
+      缺少键时，变量会导致 `CreateContainerConfigError`；卷里指定使用该键的文件，则会导致 `FailedMount`。加上 `optional: true`，两者都不算错误。
 
-      缺 key 会让容器停在 `CreateContainerConfigError`；挂成文件时则是 `FailedMount`。有 `optional: true` 的话，两种都不算错。
+      很多团队给 ConfigMap 的每个版本起一个新名字。这样每次修改都会改动模板并开始上线，回滚时也会一并恢复旧的配置。
 
-      再看一次：在 Pod 上对变了的文件问**为什么**（`esc w`）。是哪个组件花了一分钟？
+      延伸阅读（kubernetes.io）：[ConfigMaps](https://kubernetes.io/docs/concepts/configuration/configmap/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: control-loop
-  labels: {track: first-steps, level: "1", order: "14"}
+  labels: {track: first-steps, level: "1"}
 spec:
-  title: {en: "Scale and heal", zh-Hant: "擴充與自癒", zh-Hans: "扩容与自愈"}
+  title: {en: The control loop, zh-Hant: 控制迴圈, zh-Hans: 控制循环}
   summary:
-    en: What turns a number into five Pods? And what happens when it stops running?
-    zh-Hant: 是什麼把一個數字變成五個 Pod？它停了又會怎樣？
-    zh-Hans: 是什么把一个数字变成五个 Pod？它停了又会怎样？
+    en: Watch the controllers scale a Deployment. Then stop them, and see what still works.
+    zh-Hant: 看控制器如何替 Deployment 增加副本。再把它們停掉，看看還有什麼能運作。
+    zh-Hans: 看控制器怎样给 Deployment 扩容。再把它们停掉，看看还有什么能工作。
   minutes: 10
   maps: [KCNA/fundamentals, CKA/workloads-scheduling]
+  needs: [controller, service]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -43,48 +44,57 @@ spec:
   steps:
   - say:
       en: |
-        `shop` has two Pods and you want five. You don't *start* three more. You change one number:
+        `shop` has two Pods, and you want five. kubectl sends every command to the **API server**, the program in the
+        control plane that receives all requests:
 
             kubectl scale deployment shop --replicas=5
 
-        Try it in slow motion. Press `esc space` to pause, and enter the command. Then press `esc .`, and `.` again and again,
-        to step through the events in **Messages**. After that, `space` resumes and `tab` goes to the picture.
+        Try it in slow motion. Press `esc space` to pause, `esc` to return to the shell, and enter the command. Then press
+        `esc .`, and `.` again and again, to step through the events in **Messages**. After that, `space` resumes, `tab` goes
+        to the picture, and `esc` to the shell.
       zh-Hant: |
-        `shop` 有兩個 Pod，你想要五個。你不用去*啟動*另外三個，只要改一個數字：
+        `shop` 有兩個 Pod，你想要五個。kubectl 會把每個指令送給 **API server**，也就是控制平面裡接收所有請求的程式：
 
             kubectl scale deployment shop --replicas=5
 
-        慢慢做一次：先按 `esc space` 停住時鐘，再下指令。接著按 `esc .`，然後一直按 `.`，在**訊息**畫面裡一次走一個事件。
-        最後按 `space` 讓時間繼續走，按 `tab` 切換到叢集的圖。
+        用慢動作試一次：先按 `esc space` 暫停，按 `esc` 回到 shell，再輸入指令。接著按 `esc .`，然後重複按 `.`，在**訊息**畫面逐一查看事件。最後按 `space` 讓時間繼續，按 `tab` 切換到叢集的圖，按 `esc` 回到 shell。
       zh-Hans: |
-        `shop` 有两个 Pod，你想要五个。你不用去*启动*另外三个，只要改一个数字：
+        `shop` 有两个 Pod，你想要五个。kubectl 把每条命令都发给 **API server**，也就是控制平面里接收所有请求的程序：
 
             kubectl scale deployment shop --replicas=5
 
-        慢慢做一次：先按 `esc space` 停住时钟，再下命令。接着按 `esc .`，然后一直按 `.`，在**消息**视图里一次走一个事件。
-        最后按 `space` 让时间继续走，按 `tab` 切换到集群的图。
+        用慢动作试一次：先按 `esc space` 暂停，按 `esc` 回到 shell，再输入命令。接着按 `esc .`，然后反复按 `.`，在**消息**视图里逐个查看事件。最后按 `space` 让时间继续，按 `tab` 切换到集群的图，按 `esc` 回到 shell。
     picture: {view: messages}
     predict:
       ask:
-        en: What does `kubectl scale` itself do?
-        zh-Hant: "`kubectl scale` 本身做了什麼？"
-        zh-Hans: "`kubectl scale` 本身做了什么？"
+        en: What will `kubectl scale` itself do?
+        zh-Hant: "`kubectl scale` 本身會做什麼？"
+        zh-Hans: "`kubectl scale` 本身会做什么？"
       options:
-      - {en: "It starts three containers", zh-Hant: "啟動三個容器", zh-Hans: "启动三个容器"}
-      - en: It just writes the number 5 into an object
-        zh-Hant: 把數字 5 寫進一個物件，就結束了
-        zh-Hans: 把数字 5 写进一个对象，就结束了
-      - {en: "It looks for nodes with room", zh-Hant: "去找有空位的節點", zh-Hans: "去找有空位的节点"}
+      - say: {en: Start three more containers, zh-Hant: 再啟動三個容器, zh-Hans: 再启动三个容器}
+        reply:
+          en: >-
+            `docker run` works like that. kubectl never starts a container: it had printed `scaled` before the new Pods were
+            running.
+          zh-Hant: "`docker run` 是這樣運作的，但 kubectl 從不啟動容器：新的 Pod 還沒執行，它就已經印出 `scaled` 了。"
+          zh-Hans: "`docker run` 是这样工作的，但 kubectl 从不启动容器：新的 Pod 还没运行，它就已经打印出 `scaled` 了。"
+      - {en: Change a number in an object, zh-Hant: 修改物件裡的一個數字, zh-Hans: 修改对象里的一个数字}
+      - say: {en: Choose nodes for three new Pods, zh-Hant: 替三個新的 Pod 挑選節點, zh-Hans: 为三个新的 Pod 挑选节点}
+        reply:
+          en: >-
+            The new Pods do get nodes, but not from kubectl. **Messages** shows that the control plane chooses them
+            afterwards.
+          zh-Hant: 新的 Pod 的確會分到節點，但不是 kubectl 挑的。**訊息**畫面顯示，節點是控制平面事後才選的。
+          zh-Hans: 新的 Pod 确实会分到节点，但不是 kubectl 选的。**消息**视图显示，节点是控制平面随后才选的。
       answer: 1
       because:
         en: >-
-          It only sets the desired state. The Deployment controller copies the 5 to its ReplicaSet. The ReplicaSet controller
-          counts 2 Pods and creates 3 more. Then the scheduler and the kubelets take over. They all watch objects and never call
-          each other.
-        zh-Hant: 它只說「應該要怎樣」。Deployment 控制器看到 5，就在 ReplicaSet 寫上 5；ReplicaSet 控制器數到 2，就寫三個 Pod；排程器和 kubelet 這時才有事做。大家都只看物件，誰也不呼叫誰。
-        zh-Hans: 它只说“应该要怎样”。Deployment 控制器看到 5，就在 ReplicaSet 写上 5；ReplicaSet 控制器数到 2，就写三个 Pod；调度器和 kubelet 这时才有事做。大家都只看对象，谁也不调用谁。
+          It only changes the desired state to 5. The Deployment controller copies that number to its ReplicaSet. The
+          ReplicaSet controller then counts two Pods, and creates three more.
+        zh-Hant: 它只是把期望狀態改成 5。Deployment 控制器把這個數字抄到 ReplicaSet；接著 ReplicaSet 控制器發現只有兩個 Pod，就再建立三個。
+        zh-Hans: 它只是把预期状态改成 5。Deployment 控制器把这个数字写到 ReplicaSet；然后 ReplicaSet 控制器发现只有两个 Pod，就再创建三个。
     goal:
-      title: {en: "five Pods of shop are ready", zh-Hant: "shop 有五個 Pod ready", zh-Hans: "shop 有五个 Pod 就绪"}
+      title: {en: Scale shop to five Pods, zh-Hant: 把 shop 增加到五個 Pod, zh-Hans: 把 shop 扩容到五个 Pod}
       parts:
       - expr: get('Deployment', 'default', 'shop').replicas == 5
         met: {en: shop wants five, zh-Hant: shop 要求五個, zh-Hans: shop 要求五个}
@@ -109,57 +119,67 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment shop --replicas=5`
   - say:
       en: |
-        Now switch off the controller manager: press `esc x` and choose **stop component**, *kube-controller-manager*. Then delete one
-        shop Pod (`tab` lists the names and completes them):
+        The built-in controllers all run in one program of the control plane, the **controller manager**.
+
+        Stop it: press `esc x` and choose **stop component**, *kube-controller-manager*. Then delete one Pod of `shop`
+        (`tab` lists the names and completes them):
 
             kubectl delete pod shop-…
 
         Leave the replica count at five. Wait 15 seconds and count the Pods again.
       zh-Hant: |
-        現在讓 controller manager 停擺。按 `esc x`，選**停止元件** *kube-controller-manager*。
-        然後刪掉 shop 的一個 Pod（按 `tab` 會列出名字，多打幾個字母再按一次就補完）：
+        內建的控制器全都在控制平面的同一個程式裡執行，這個程式叫做 **controller manager**。
+
+        把它停掉：按 `esc x`，選**停止元件** *kube-controller-manager*。然後刪除 `shop` 的一個 Pod（按 `tab` 可以列出並補完名字）：
 
             kubectl delete pod shop-…
 
-        副本數維持五。等十幾秒，再數一次。
+        副本數維持五個。等 15 秒，再數一次 Pod。
       zh-Hans: |
-        现在让 controller manager 停摆。按 `esc x`，选**停止组件** *kube-controller-manager*。
-        然后删掉 shop 的一个 Pod（按 `tab` 会列出名字，多打几个字母再按一次就补全）：
+        内置的控制器全都运行在控制平面的同一个程序里，它叫**控制器管理器**（controller manager）。
+
+        把它停掉：按 `esc x`，选**停止组件** *kube-controller-manager*。然后删除 `shop` 的一个 Pod（按 `tab` 可以列出并补全名字）：
 
             kubectl delete pod shop-…
 
-        副本数维持五。等十几秒，再数一次。
+        副本数保持五个。等 15 秒，再数一次 Pod。
     predict:
       ask:
-        en: Everything else is running. What happens to the missing Pod?
-        zh-Hant: 其他的都還在跑。少掉的那個 Pod 會怎樣？
-        zh-Hans: 其他的都还在跑。少掉的那个 Pod 会怎样？
+        en: The nodes and the API server keep running. What will happen to the deleted Pod?
+        zh-Hant: 節點和 API server 都還在執行。被刪除的 Pod 會怎麼樣？
+        zh-Hans: 节点和 API server 都还在运行。被删除的 Pod 会怎样？
       options:
-      - {en: "The kubelet restarts it", zh-Hant: "kubelet 會再啟動它", zh-Hans: "kubelet 会再启动它"}
-      - en: The scheduler puts a new one on another node
-        zh-Hant: 排程器會在別的節點放一個新的
-        zh-Hans: 调度器会在别的节点放一个新的
-      - {en: "Nothing: it is not replaced", zh-Hant: "什麼都不會：不會補上", zh-Hans: "什么都不会：不会补上"}
+      - say: {en: Its node will start it again, zh-Hant: 它的節點會再啟動它, zh-Hans: 它的节点会再启动它}
+        reply:
+          en: A node does restart a container that exits, but only in a Pod that still exists. You deleted the Pod itself.
+          zh-Hant: 節點的確會重啟結束的容器，但前提是 Pod 還存在。你刪除的是整個 Pod。
+          zh-Hans: 节点确实会重启退出的容器，但前提是 Pod 还存在。你删除的是整个 Pod。
+      - say: {en: The API server will replace it, zh-Hant: API server 會補上新的, zh-Hans: API server 会补上新的}
+        reply:
+          en: The API server knows that you want five, but it only stores that number. It never compares it with the Pods.
+          zh-Hant: API server 知道你要五個，但它只負責存放這個數字，從不拿它和 Pod 的數量比較。
+          zh-Hans: API server 知道你要五个，但它只负责保存这个数字，从不拿它和 Pod 的数量比较。
+      - {en: "It will be gone, and not replaced", zh-Hant: 它會消失，而且不會被補上, zh-Hans: 它会消失，并且不会被补上}
       answer: 2
       because:
         en: >-
-          The kubelet and the scheduler only deal with Pods that already exist. *Creating* Pods is the job of the ReplicaSet
-          controller, which runs inside the controller manager. The spec still says five, but nothing is reading it.
-        zh-Hant: kubelet 只重啟還存在的 Pod 的容器，排程器只安排已經存在的 Pod。*建立* Pod 是 ReplicaSet 控制器的事，而它執行在 controller manager 裡。spec 仍然寫著五個，只是沒有人看。
-        zh-Hans: kubelet 只重启还存在的 Pod 的容器，调度器只安排已经存在的 Pod。*创建* Pod 是 ReplicaSet 控制器的事，而它运行在 controller manager 里。spec 仍然写着五个，只是没有人看。
+          Creating Pods is the work of the ReplicaSet controller, which runs inside the controller manager. The spec still
+          says five, but no controller is reading it.
+        zh-Hant: 建立 Pod 是 ReplicaSet 控制器的工作，而它在 controller manager 裡執行。spec 仍然寫著五個，但沒有控制器在讀它。
+        zh-Hans: 创建 Pod 是 ReplicaSet 控制器的工作，而它运行在控制器管理器里。spec 仍然写着五个，但没有控制器在读它。
     goal:
       title:
-        en: controller manager off, a Pod missing for 15 s
-        zh-Hant: 沒有 controller manager，Pod 少了 15 秒都沒人補
-        zh-Hans: 没有 controller manager，Pod 少了 15 秒都没人补
+        en: Stop the controller manager, then delete a Pod
+        zh-Hant: 停止 controller manager，再刪除一個 Pod
+        zh-Hans: 停止控制器管理器，再删除一个 Pod
       parts:
       - expr: >-
           !components('kube-controller-manager').exists(c, c.up)
-        met: {en: controller manager is off, zh-Hant: controller manager 已停止, zh-Hans: controller manager 已停止}
+        met: {en: controller manager is off, zh-Hant: controller manager 已停止, zh-Hans: 控制器管理器已停止}
         unmet:
           en: The controller manager is running.
           zh-Hant: controller manager 還在執行。
-          zh-Hans: controller manager 还在运行。
+          zh-Hans: 控制器管理器还在运行。
       - expr: get('Deployment', 'default', 'shop').replicas == 5
         met: {en: shop wants five, zh-Hant: shop 要求五個, zh-Hans: shop 要求五个}
         unmet:
@@ -167,11 +187,11 @@ spec:
           zh-Hant: "`shop` 的副本數不是五。"
           zh-Hans: "`shop` 的副本数不是五。"
       - expr: pods('default', 'app=shop').filter(p, !p.deleting).size() < 5
-        met: {en: a Pod is missing, zh-Hant: 少了 Pod, zh-Hans: 少了 Pod}
+        met: {en: a Pod is deleted, zh-Hant: 已刪除一個 Pod, zh-Hans: 已删除一个 Pod}
         unmet:
-          en: No Pod of `shop` is missing yet.
-          zh-Hant: "`shop` 的 Pod 還沒有少。"
-          zh-Hans: "`shop` 的 Pod 还没有少。"
+          en: You haven't deleted a Pod of `shop` since stopping it.
+          zh-Hant: 停掉它之後，你還沒有刪除 `shop` 的 Pod。
+          zh-Hans: 停掉它之后，你还没有删除 `shop` 的 Pod。
       hold: 15s
     hints:
     - en: Press `esc x` for the fault menu and find the control plane components.
@@ -181,11 +201,11 @@ spec:
       say:
         en: The controller manager is off. Delete just one Pod and wait.
         zh-Hant: controller manager 已經停了。刪一個 Pod，一個就好，然後等。
-        zh-Hans: controller manager 已经停了。删一个 Pod，一个就好，然后等。
+        zh-Hans: 控制器管理器已经停了。删一个 Pod，一个就好，然后等。
       otherwise:
-        en: The controller manager is still running, so a deleted Pod is replaced within a second. Stop it first.
-        zh-Hant: controller manager 還在工作，現在刪 Pod，一秒內就補上了。先停掉它。
-        zh-Hans: controller manager 还在工作，现在删 Pod，一秒内就补上了。先停掉它。
+        en: The controller manager is still running. Stop it before you delete the Pod.
+        zh-Hant: controller manager 還在執行。先停掉它，再刪除 Pod。
+        zh-Hans: 控制器管理器还在运行。先停掉它，再删除 Pod。
     - en: >-
         Press `esc x` and choose *stop component kube-controller-manager*. Then take a name from `kubectl get pods`, delete that Pod,
         and wait 20 seconds.
@@ -193,32 +213,34 @@ spec:
       zh-Hans: 按 `esc x`，选*停止组件 kube-controller-manager*。再从 `kubectl get pods` 挑一个名字，删掉那个 Pod，然后等 20 秒。
   - say:
       en: |
-        Look at `customers` in the picture: some requests keep failing. A controller also maintains the list of addresses behind
-        a Service, and the deleted Pod is still on it:
+        Look at `customers` in the picture: some requests keep failing. A Service's endpoints are listed in an object called
+        an **EndpointSlice**, which a controller keeps up to date. Compare the addresses, and you will find that the deleted
+        Pod is still listed:
 
             kubectl get pods -o wide
             kubectl get endpointslices
 
         **Your task:** get back to five ready Pods and no failed requests. Don't create any Pods by hand.
       zh-Hant: |
-        看看圖中的 `customers`：一部分請求一直失敗。Service 後面的位址清單也是某個控制器寫的，而死掉的 Pod 還在上面：
+        看看圖中的 `customers`：有些請求一直失敗。Service 的端點列在一種叫 **EndpointSlice** 的物件裡，由一個控制器負責更新。比較兩邊的位址，你會發現被刪除的 Pod 還列在上面：
 
             kubectl get pods -o wide
             kubectl get endpointslices
 
-        **任務**：五個 Pod 都 ready，不要手動建立，而且不再有請求失敗。
+        **任務**：恢復成五個就緒的 Pod，而且不再有請求失敗。不要手動建立 Pod。
       zh-Hans: |
-        看看图中的 `customers`：一部分请求一直失败。Service 后面的地址列表也是某个控制器写的，而死掉的 Pod 还在上面：
+        看看图中的 `customers`：有些请求一直失败。Service 的端点列在一种叫 **EndpointSlice** 的对象里，由一个控制器负责更新。比较两边的地址，你会发现被删除的 Pod 还列在上面：
 
             kubectl get pods -o wide
             kubectl get endpointslices
 
-        **任务**：五个 Pod 都就绪，不要手动创建，而且不再有请求失败。
+        **任务**：恢复到五个就绪的 Pod，并且不再有请求失败。不要手动创建 Pod。
+    unaided: true
     goal:
       title:
-        en: five ReplicaSet Pods again, no request lost for 10 s
-        zh-Hant: ReplicaSet 又有五個 Pod，10 秒沒有掉請求
-        zh-Hans: ReplicaSet 又有五个 Pod，10 秒没有丢请求
+        en: Get five Pods answering again
+        zh-Hant: 讓五個 Pod 恢復回應
+        zh-Hans: 让五个 Pod 恢复响应
       parts:
       - expr: pods('default', 'app=shop').all(p, has(p.metadata.ownerReferences))
         met: {en: no hand-made Pod, zh-Hant: 沒有手動建立的 Pod, zh-Hans: 没有手动创建的 Pod}
@@ -227,7 +249,7 @@ spec:
           zh-Hant: "`shop` 有一個 Pod 是手動建立的。"
           zh-Hans: "`shop` 有一个 Pod 是手动创建的。"
       - expr: components('kube-controller-manager').exists(c, c.up)
-        met: {en: controller manager runs, zh-Hant: controller manager 運行中, zh-Hans: controller manager 运行中}
+        met: {en: controller manager runs, zh-Hant: controller manager 執行中, zh-Hans: 控制器管理器运行中}
         unmet:
           en: Nothing is running that would replace the missing Pod.
           zh-Hant: 負責補上 Pod 的元件沒有在執行。
@@ -243,9 +265,9 @@ spec:
           pods('default', 'app=shop').filter(p, p.ready).size() == 5
         met: {en: five are ready, zh-Hant: 五個已就緒, zh-Hans: 五个已就绪}
         unmet:
-          en: Five Pods aren't ready yet. A controller manager only acts once it is the leader.
-          zh-Hant: 還沒有五個就緒的 Pod。controller manager 要先當上 leader 才會動手。
-          zh-Hans: 还没有五个就绪的 Pod。controller manager 要先当上 leader 才会动手。
+          en: Five Pods aren't ready yet. The controller manager needs up to 30 seconds to begin its work.
+          zh-Hant: 還沒有五個就緒的 Pod。controller manager 啟動後，最多要 30 秒才會開始工作。
+          zh-Hans: 还没有五个就绪的 Pod。控制器管理器启动后，最多要 30 秒才开始工作。
       - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
         met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
@@ -256,10 +278,12 @@ spec:
     hints:
     - en: The desired state is fine. Which component compares it with the actual state?
       zh-Hant: 期望狀態沒有問題。是哪個元件拿它和實際狀態比較？
-      zh-Hans: 期望状态没有问题。是哪个组件拿它和实际状态比较？
-    - en: "`esc x` can also start a component. It then has to become leader again, and its old lease takes 15 seconds to expire."
-      zh-Hant: "`esc x` 停掉的，`esc x` 也能啟動。它要先重新當上 leader：舊的 lease 15 秒後才過期。"
-      zh-Hans: "`esc x` 停掉的，`esc x` 也能启动。它要先重新当上 leader：旧的 lease 15 秒后才过期。"
+      zh-Hans: 预期状态没有问题。是哪个组件拿它和实际状态比较？
+    - en: >-
+        `esc x` can also start a component. After it starts, it waits a while, to be sure that no other copy of it is at
+        work.
+      zh-Hant: "`esc x` 也能啟動元件。元件啟動後會先等一下，確定沒有另一份同樣的元件在工作。"
+      zh-Hans: "`esc x` 也能启动组件。组件启动后会先等一会儿，确认没有另一份同样的组件在工作。"
     - en: Press `esc x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
       zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，然後等半分鐘。
       zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，然后等半分钟。
@@ -302,44 +326,31 @@ spec:
       en: >-
         This Pod has no owner, so nothing would replace it. Delete it, and let the controller manager create the Pods.
       zh-Hant: 這個 Pod 沒有擁有者，消失了不會補上。請刪掉它，讓 controller manager 來建立 Pod。
-      zh-Hans: 这个 Pod 没有所有者，消失了不会补上。请删掉它，让 controller manager 来创建 Pod。
+      zh-Hans: 这个 Pod 没有属主，消失了不会补上。请删掉它，让控制器管理器来创建 Pod。
   debrief:
     en: |
-      **Observe, compare, act, repeat.** This is a control loop, or *reconciliation*. Each controller looks after one kind of
-      object: Deployment → ReplicaSet, ReplicaSet → Pods, Service → EndpointSlices. These and about thirty more run in the
-      kube-controller-manager. They are *level-triggered*: they act on the current state, not on notifications. So they catch up
-      at once, even after a day's outage.
+      - Each controller repeats a **control loop**: it reads the desired state, compares it with what exists, and corrects
+        the difference. It looks at how things are now, so it catches up even after a long outage.
+      - Without the controller manager, running containers keep answering. But no Pods are replaced, scaling and rollouts
+        stop, and endpoints are not updated. That is why some requests went to a Pod that no longer existed.
+      - This failure causes no error message: `kubectl scale` says `scaled`, but no Pod appears.
 
-      Without them, containers kept running and serving customers. Self-healing, scaling, rollouts and endpoint updates stopped.
-      That is why some requests went to a Pod that no longer existed.
+      Real clusters often run three copies of the controller manager. One works, and another takes over if it stops.
 
-      Real clusters run two or three copies, and one holds the lease `kube-controller-manager`. You spot a failure by what
-      *doesn't* happen: `kubectl scale` says `scaled`, but `kubectl get deployment` stays at 4/5.
-
-      Look again: rewind and step through the restart with `esc .` and then `.` to find the lease, then the first new Pod.
+      Read more on kubernetes.io: [Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
     zh-Hant: |
-      **看、比較、走一步、再看**。這就是控制迴路，也叫*調和*（reconciliation）。
-      每個控制器盯著一種物件：Deployment → ReplicaSet、ReplicaSet → Pod、Service → EndpointSlice，還有三十幾種，全在同一個程式裡，
-      就是 kube-controller-manager。它是 *level-triggered*：不靠「發生了什麼」的通知，只看「現在是什麼」。
-      所以不管缺席一分鐘還是一天，回來看一眼就補得上。
+      - 每個控制器都在重複一個**控制迴圈**（control loop）：讀取期望狀態，和實際狀況比較，再修正差異。它看的是目前的狀況，所以就算停了很久也能補上進度。
+      - 沒有 controller manager，執行中的容器仍會回應。但 Pod 不會被補上，調整副本數和更版都會停住，端點也不會更新。所以有些請求被送到已不存在的 Pod。
+      - 這種故障沒有錯誤訊息：`kubectl scale` 顯示 `scaled`，卻沒有 Pod 出現。
 
-      沒有它也照常的：容器繼續跑、繼續重啟，顧客能正常使用。停下來的：自癒、擴縮、更版，還有 Service 的位址清單，
-      所以有些請求被送到已不存在的 Pod。
+      真正的叢集常會執行三份 controller manager。只有一份在工作，它停了就由另一份接手。
 
-      實務上會跑兩三份，其中一份握有 `kube-controller-manager` 這個 lease。
-      它故障的徵兆是什麼事都*沒發生*：`kubectl scale` 說 `scaled`，`kubectl get deployment` 卻停在 4/5。
-
-      再看一次：倒轉到停掉的那一刻，按 `esc .` 再一直按 `.`，一步步走過它重新啟動：先找到 lease，再找第一個被做出來的 Pod。
+      延伸閱讀（kubernetes.io）：[Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
     zh-Hans: |
-      **看、比较、走一步、再看**。这就是控制循环，也叫*调谐*（reconciliation）。
-      每个控制器盯着一种对象：Deployment → ReplicaSet、ReplicaSet → Pod、Service → EndpointSlice，还有三十几种，全在同一个程序里，
-      就是 kube-controller-manager。它是 *level-triggered*：不靠“发生了什么”的通知，只看“现在是什么”。所以不管缺席一分钟还是一天，
-      回来看一眼就补得上。
+      - 每个控制器都在重复一个**控制循环**（control loop）：读取预期状态，与实际情况比较，再纠正差异。它看的是当前的情况，所以即使停了很久也能赶上。
+      - 没有控制器管理器，运行中的容器仍会响应。但 Pod 不会被补上，扩缩容和上线都会停住，端点也不会更新。所以有些请求被发到了已不存在的 Pod。
+      - 这种故障没有错误消息：`kubectl scale` 显示 `scaled`，却没有 Pod 出现。
 
-      没有它也照常的：容器继续跑、继续重启，顾客能正常使用。停下来的：自愈、扩缩容、发布，还有 Service 的地址列表，
-      所以有些请求被送到已不存在的 Pod。
+      真实的集群常常运行三份控制器管理器。只有一份在工作，它停了就由另一份接替。
 
-      实践中会跑两三份，其中一份握有 `kube-controller-manager` 这个 lease。
-      它故障的征兆是什么事都*没发生*：`kubectl scale` 说 `scaled`，`kubectl get deployment` 却停在 4/5。
-
-      再看一次：倒回到停掉的那一刻，按 `esc .` 再一直按 `.`，一步步走过它重新启动：先找到 lease，再找第一个被做出来的 Pod。
+      延伸阅读（kubernetes.io）：[Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)

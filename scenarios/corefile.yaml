@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: corefile
-  labels: {track: services, level: "2", order: "345"}
+  labels: {track: services, level: "2"}
 spec:
   title: {en: "CoreDNS and its Corefile", zh-Hant: "CoreDNS 與 Corefile", zh-Hans: "CoreDNS 与 Corefile"}
   summary:
-    en: Teach the cluster's DNS new names, and meet a typo that does no harm until the next restart.
-    zh-Hant: 教叢集的 DNS 認得新名稱，再見識一個到下次重啟才發作的錯字。
-    zh-Hans: 教集群的 DNS 认识新名称，再见识一个到下次重启才发作的错字。
+    en: Configure the cluster's DNS server for new names, and see what a typo in its configuration does.
+    zh-Hant: 設定叢集的 DNS 伺服器，讓它能解析新的名稱，並看看設定裡的錯字會造成什麼結果。
+    zh-Hans: 配置集群的 DNS 服务器，让它能解析新的名称，并看看配置里的拼写错误会造成什么后果。
   minutes: 15
   maps: [CKA/services-networking, CKA/troubleshooting]
+  needs: [dns, packaging, restart]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -97,8 +98,8 @@ spec:
             kubectl exec tools -- nslookup www.example.com
             kubectl describe configmap coredns -n kube-system
 
-        That ConfigMap holds the **Corefile**, the configuration of CoreDNS. The block `.:53` takes every name, and lists the
-        **plugins** that handle it.
+        **CoreDNS** is the cluster's name server. That ConfigMap holds its configuration, the **Corefile**. The block `.:53`
+        lists **plugins**, each of which does one part of the work.
       zh-Hant: |
         Pod 找不到公司的登入伺服器 `ldap.corp.example`。先看看正常的名稱是怎麼解析的：
 
@@ -107,7 +108,7 @@ spec:
             kubectl exec tools -- nslookup www.example.com
             kubectl describe configmap coredns -n kube-system
 
-        這個 ConfigMap 裡放的是 **Corefile**，也就是 CoreDNS 的設定。`.:53` 區塊接收所有名稱，裡面列出負責處理的**外掛**。
+        **CoreDNS** 是叢集的 DNS 伺服器。這個 ConfigMap 存放它的設定檔 **Corefile**。`.:53` 區塊列出多個**外掛**（plugin），每個負責一部分工作。
       zh-Hans: |
         Pod 找不到公司的登录服务器 `ldap.corp.example`。先看看正常的名称是怎么解析的：
 
@@ -116,15 +117,34 @@ spec:
             kubectl exec tools -- nslookup www.example.com
             kubectl describe configmap coredns -n kube-system
 
-        这个 ConfigMap 里放的是 **Corefile**，也就是 CoreDNS 的配置。`.:53` 块接收所有名称，里面列出负责处理的**插件**。
+        **CoreDNS** 是集群的 DNS 服务器。这个 ConfigMap 保存着它的配置文件 **Corefile**。`.:53` 块列出多个**插件**（plugin），每个负责一部分工作。
     predict:
       ask:
-        en: Which server does a Pod ask for `www.example.com`?
-        zh-Hant: Pod 要查 `www.example.com` 時，問的是哪台伺服器？
-        zh-Hans: Pod 要查 `www.example.com` 时，问的是哪台服务器？
+        en: Which server will a Pod ask for the address of `www.example.com`?
+        zh-Hant: Pod 要查 `www.example.com` 的位址時，會問哪台伺服器？
+        zh-Hans: Pod 要查 `www.example.com` 的地址时，会询问哪台服务器？
       options:
-      - {en: "Its node's name server", zh-Hant: "節點的 DNS 伺服器", zh-Hans: "节点的 DNS 服务器"}
-      - {en: "CoreDNS, as for a Service", zh-Hant: "CoreDNS，跟查 Service 一樣", zh-Hans: "CoreDNS，跟查 Service 一样"}
+      - say:
+          en: The name server that its node uses
+          zh-Hant: 它所在節點使用的 DNS 伺服器
+          zh-Hans: 它所在节点使用的 DNS 服务器
+        reply:
+          en: That server does get the query in the end, but from CoreDNS. The Pod's `/etc/resolv.conf` lists only one server.
+          zh-Hant: 查詢最後確實會到那台伺服器，但是由 CoreDNS 轉過去的。Pod 的 `/etc/resolv.conf` 只列了一台伺服器。
+          zh-Hans: 查询最终确实会到达那台服务器，但是由 CoreDNS 转发的。Pod 的 `/etc/resolv.conf` 只列了一台服务器。
+      - en: CoreDNS, as it does for a Service
+        zh-Hant: CoreDNS，和查 Service 時一樣
+        zh-Hans: CoreDNS，和查 Service 时一样
+      - say:
+          en: A public name server on the internet
+          zh-Hant: 網際網路上的公用 DNS 伺服器
+          zh-Hans: 互联网上的公共 DNS 服务器
+        reply:
+          en: >-
+            The name is public, but a Pod doesn't choose a server by the name. `nslookup` prints the same server for both
+            lookups.
+          zh-Hant: 這個名稱是公開的，但 Pod 不會依名稱挑選伺服器。兩次 `nslookup` 印出的是同一台伺服器。
+          zh-Hans: 这个名称是公开的，但 Pod 不会按名称挑选服务器。两次 `nslookup` 打印的是同一台服务器。
       answer: 1
       because:
         en: >-
@@ -134,42 +154,63 @@ spec:
         zh-Hans: Pod 的查询全都发到 `10.96.0.10`，也就是 CoreDNS 前面的 Service `kube-dns`。`kubernetes` 插件回答 `cluster.local`，其他名称由 `forward` 转给节点的 DNS 服务器。
   - say:
       en: |
-        Only the company's name server, `10.150.0.53`, knows `corp.example`. Give that zone its own block, a **stub domain**.
-        Add it to your copy of the Corefile, and upload that to the ConfigMap (`kustomization.yaml` says how):
+        Only the company's name server, `10.150.0.53`, knows the names in `corp.example`. A block that forwards one domain to
+        its own server is called a **stub domain**. Add one to your copy of the Corefile, and upload that to the ConfigMap
+        (`kustomization.yaml` says how):
 
             cat stub.txt >> Corefile
             cat Corefile
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        Repeat the lookup until it works (`esc +` speeds up time).
+        **Your task:** make `ldap.corp.example` resolve.
       zh-Hant: |
-        只有公司的 DNS 伺服器 `10.150.0.53` 認得 `corp.example`。給這個網域一個自己的區塊，這叫 **stub domain**。把它加進你手上的那份 Corefile，再上傳到 ConfigMap（做法寫在 `kustomization.yaml`）：
+        只有公司的 DNS 伺服器 `10.150.0.53` 認得 `corp.example` 裡的名稱。把某個網域轉給專屬伺服器的區塊，叫做 **stub domain**。在你手上的 Corefile 加上一個，再上傳到 ConfigMap（做法寫在 `kustomization.yaml`）：
 
             cat stub.txt >> Corefile
             cat Corefile
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        重複查詢，直到查得到為止（`esc +` 可以加快時間）。
+        **任務**：讓 `ldap.corp.example` 查得到。
       zh-Hans: |
-        只有公司的 DNS 服务器 `10.150.0.53` 认识 `corp.example`。给这个域一个自己的块，这叫**存根域**（stub domain）。把它加进你手上的那份 Corefile，再上传到 ConfigMap（做法写在 `kustomization.yaml`）：
+        只有公司的 DNS 服务器 `10.150.0.53` 知道 `corp.example` 里的名称。把某个域转发给专用服务器的块，叫作**存根域**（stub domain）。在你手上的 Corefile 里添加一个，再上传到 ConfigMap（做法写在 `kustomization.yaml`）：
 
             cat stub.txt >> Corefile
             cat Corefile
             kubectl replace -k .
             kubectl exec tools -- nslookup ldap.corp.example
 
-        重复查询，直到查得到为止（`esc +` 可以加快时间）。
+        **任务**：让 `ldap.corp.example` 能被解析。
     predict:
       ask:
-        en: When does CoreDNS use the new Corefile?
-        zh-Hant: CoreDNS 什麼時候會用新的 Corefile？
-        zh-Hans: CoreDNS 什么时候会用新的 Corefile？
+        en: When will CoreDNS begin to use the new Corefile?
+        zh-Hant: CoreDNS 什麼時候會開始用新的 Corefile？
+        zh-Hans: CoreDNS 什么时候会开始用新的 Corefile？
       options:
-      - {en: "At once", zh-Hant: "馬上", zh-Hans: "马上"}
-      - {en: "Within about two minutes", zh-Hant: "大約兩分鐘之內", zh-Hans: "大约两分钟之内"}
-      - {en: "Only after a restart", zh-Hant: "重啟之後才會", zh-Hans: "重启之后才会"}
+      - say:
+          en: As soon as the ConfigMap is saved
+          zh-Hant: ConfigMap 一存好就會
+          zh-Hans: ConfigMap 一保存就会
+        reply:
+          en: >-
+            CoreDNS learns of a new Service at once, because it watches the API server. But it reads the Corefile from a
+            volume, which the kubelet updates with a delay.
+          zh-Hant: CoreDNS 會監看 API 伺服器，所以馬上就知道有新的 Service。但 Corefile 是從磁碟區讀取的，kubelet 過一陣子才會更新它。
+          zh-Hans: CoreDNS 会监视 API 服务器，所以能立刻得知新的 Service。但 Corefile 是从卷里读取的，kubelet 过一会儿才会更新它。
+      - en: By itself, within about two minutes
+        zh-Hant: 大約兩分鐘內自動生效
+        zh-Hans: 大约两分钟内自动生效
+      - say:
+          en: Only after its Pods have been restarted
+          zh-Hant: 要等它的 Pod 重新啟動之後
+          zh-Hans: 要等它的 Pod 重启之后
+        reply:
+          en: >-
+            That is true of programs that read their configuration only once. This Corefile has the plugin `reload`, which
+            notices the changed file.
+          zh-Hant: 只讀一次設定的程式確實如此。但這份 Corefile 有 `reload` 外掛，它會發現檔案變了。
+          zh-Hans: 只读一次配置的程序确实如此。但这份 Corefile 有 `reload` 插件，它会发现文件变了。
       answer: 1
       because:
         en: >-
@@ -179,9 +220,9 @@ spec:
         zh-Hans: kubelet 大约一分钟内会更新挂载的文件，`reload` 插件大约每 30 秒检查一次。两个 Pod 都重新加载之前，它们的回答可能不一样。
     goal:
       title:
-        en: corp.example resolves, and other names still do
-        zh-Hant: corp.example 查得到，其他名稱也照常
-        zh-Hans: corp.example 查得到，其他名称也照常
+        en: Add a stub domain for corp.example
+        zh-Hant: 替 corp.example 加上 stub domain
+        zh-Hans: 为 corp.example 添加存根域
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('10.150.0.53')
         met: {en: ConfigMap names 10.150.0.53, zh-Hant: ConfigMap 有 10.150.0.53, zh-Hans: ConfigMap 有 10.150.0.53}
@@ -204,9 +245,9 @@ spec:
           get('ConfigMap', 'kube-system', 'coredns').data.Corefile)
         met: {en: Pods have the Corefile, zh-Hant: Corefile 已送達, zh-Hans: Corefile 已送达}
         unmet:
-          en: The new Corefile hasn't reached every CoreDNS Pod yet. That can take a minute and a half.
-          zh-Hant: 新的 Corefile 還沒有送到每個 CoreDNS Pod。可能要等一分半。
-          zh-Hans: 新的 Corefile 还没有送到每个 CoreDNS Pod。可能要等一分半。
+          en: The new Corefile hasn't reached every CoreDNS Pod yet. `esc +` speeds up time.
+          zh-Hant: 新的 Corefile 還沒有送到每個 CoreDNS Pod。`esc +` 可以加快時間。
+          zh-Hans: 新的 Corefile 还没有送到每个 CoreDNS Pod。`esc +` 可以加快时间。
       - &corp
         script: |
           for ip in $(kubectl get pods -n kube-system -l k8s-app=kube-dns -o jsonpath='{.items[*].status.podIP}'); do
@@ -270,22 +311,45 @@ spec:
             kubectl exec tools -- nslookup stock
     predict:
       ask:
-        en: What does the typo do?
+        en: What will the typo do?
         zh-Hant: 這個錯字會造成什麼結果？
-        zh-Hans: 这个错字会造成什么结果？
+        zh-Hans: 这个拼写错误会造成什么结果？
       options:
-      - {en: "The API server refuses the ConfigMap", zh-Hant: "API server 拒絕這個 ConfigMap", zh-Hans: "API server 拒绝这个 ConfigMap"}
-      - {en: "CoreDNS crashes when it reloads", zh-Hant: "CoreDNS 重新載入時當掉", zh-Hans: "CoreDNS 重新加载时崩溃"}
-      - {en: "DNS keeps working", zh-Hant: "DNS 照常運作", zh-Hans: "DNS 照常工作"}
+      - say:
+          en: The API server rejects the ConfigMap
+          zh-Hant: API 伺服器拒絕這個 ConfigMap
+          zh-Hans: API 服务器拒绝这个 ConfigMap
+        reply:
+          en: >-
+            It does reject a typo in a field of a manifest. But the data of a ConfigMap is just text to it, so the upload
+            succeeds.
+          zh-Hant: 清單檔案的欄位有錯字時，它確實會拒絕。但 ConfigMap 的資料對它來說只是文字，所以上傳會成功。
+          zh-Hans: 清单的字段拼错时，它确实会拒绝。但 ConfigMap 的数据对它来说只是文本，所以上传会成功。
+      - say:
+          en: CoreDNS crashes when it reloads the file
+          zh-Hant: CoreDNS 重新載入檔案時當掉
+          zh-Hans: CoreDNS 重新加载文件时崩溃
+        reply:
+          en: >-
+            CoreDNS can't start with this file. But when it is already running, it only logs the error, and `stock` still
+            resolves.
+          zh-Hant: CoreDNS 用這個檔案確實無法啟動。但已經在執行的 CoreDNS 只會記下錯誤，`stock` 仍然查得到。
+          zh-Hans: CoreDNS 用这个文件确实无法启动。但已经在运行的 CoreDNS 只会记下错误，`stock` 仍然能解析。
+      - en: CoreDNS goes on with the old Corefile
+        zh-Hant: CoreDNS 繼續使用舊的 Corefile
+        zh-Hans: CoreDNS 继续使用旧的 Corefile
       answer: 2
       because:
         en: >-
           To the API server, a Corefile is just text. CoreDNS logs an error and keeps the old configuration in memory. Its Pods
           stay Ready, so nobody notices.
-        zh-Hant: 對 API server 來說，Corefile 只是文字。CoreDNS 記下錯誤，繼續用記憶體裡的舊設定。Pod 還是 Ready，所以沒有人發現。
-        zh-Hans: 对 API server 来说，Corefile 只是文本。CoreDNS 记下错误，继续用内存里的旧配置。Pod 还是 Ready，所以没有人发现。
+        zh-Hant: 對 API 伺服器來說，Corefile 只是文字。CoreDNS 記下錯誤，繼續用記憶體裡的舊設定。Pod 還是 Ready，所以沒有人發現。
+        zh-Hans: 对 API 服务器来说，Corefile 只是文本。CoreDNS 记下错误，继续用内存里的旧配置。Pod 还是 Ready，所以没有人发现。
     goal:
-      title: {en: "CoreDNS has read the typo", zh-Hant: "CoreDNS 讀到了錯字", zh-Hans: "CoreDNS 读到了错字"}
+      title:
+        en: Upload the Corefile with the typo, and wait
+        zh-Hant: 上傳有錯字的 Corefile，然後等待
+        zh-Hans: 上传有拼写错误的 Corefile，然后等待
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('logs')
         met: {en: the typo is uploaded, zh-Hant: 錯字已上傳, zh-Hans: 错字已上传}
@@ -295,9 +359,9 @@ spec:
           zh-Hans: ConfigMap 里的 Corefile 没有 `logs` 这一行。
       - expr: pods('kube-system', 'k8s-app=kube-dns').exists(p, logs('kube-system', p.name).contains("directive 'logs'"))
         unmet:
-          en: No CoreDNS Pod has complained about `logs` yet. That can take two minutes.
-          zh-Hant: 還沒有 CoreDNS Pod 對 `logs` 報錯。可能要等兩分鐘。
-          zh-Hans: 还没有 CoreDNS Pod 对 `logs` 报错。可能要等两分钟。
+          en: No CoreDNS Pod has read the line `logs` yet. That can take two minutes.
+          zh-Hant: 還沒有 CoreDNS Pod 讀到 `logs` 這一行。可能要等兩分鐘。
+          zh-Hans: 还没有 CoreDNS Pod 读到 `logs` 这一行。可能要等两分钟。
     hints:
     - en: Upload the Corefile with the typo, and leave the Pods alone.
       zh-Hant: 上傳有錯字的 Corefile，不要動 Pod。
@@ -311,16 +375,17 @@ spec:
       zh-Hans: 输入：`sed -i '/errors/a logs' Corefile` 再输入：`kubectl replace -k .`
   - say:
       en: |
-        Weeks later the nodes are patched, and both CoreDNS Pods are replaced. A new Pod has no old configuration to keep:
+        Weeks later the nodes get an update, and both CoreDNS Pods are replaced. A new Pod has no old configuration to fall
+        back on. Replace them yourself, and see what happens:
 
             kubectl delete pods -n kube-system -l k8s-app=kube-dns
             kubectl get pods -n kube-system -l k8s-app=kube-dns
             kubectl logs -n kube-system -l k8s-app=kube-dns
             kubectl exec tools -- nslookup stock
 
-        **Your task:** bring DNS back on the new Pods, with `corp.example`.
+        **Your task:** make DNS work on the new Pods. The names in `corp.example` have to resolve too.
       zh-Hant: |
-        幾週後節點要更新，兩個 CoreDNS Pod 都被換掉了。新的 Pod 沒有舊設定可以用：
+        幾週後節點要更新，兩個 CoreDNS Pod 都被換掉了。新的 Pod 沒有舊設定可以用。自己換掉它們，看看會怎樣：
 
             kubectl delete pods -n kube-system -l k8s-app=kube-dns
             kubectl get pods -n kube-system -l k8s-app=kube-dns
@@ -329,7 +394,7 @@ spec:
 
         **任務**：讓 DNS 在新的 Pod 上恢復，`corp.example` 也要查得到。
       zh-Hans: |
-        几周后节点要更新，两个 CoreDNS Pod 都被换掉了。新的 Pod 没有旧配置可以用：
+        几周后节点要更新，两个 CoreDNS Pod 都被换掉了。新的 Pod 没有旧配置可以用。自己替换它们，看看会怎样：
 
             kubectl delete pods -n kube-system -l k8s-app=kube-dns
             kubectl get pods -n kube-system -l k8s-app=kube-dns
@@ -338,7 +403,10 @@ spec:
 
         **任务**：让 DNS 在新的 Pod 上恢复，`corp.example` 也要查得到。
     goal:
-      title: {en: "new CoreDNS Pods start and answer", zh-Hant: "新的 CoreDNS Pod 啟動並回答查詢", zh-Hans: "新的 CoreDNS Pod 启动并回答查询"}
+      title:
+        en: Replace the CoreDNS Pods, and repair DNS
+        zh-Hant: 換掉 CoreDNS 的 Pod，並修好 DNS
+        zh-Hans: 替换 CoreDNS 的 Pod，并修复 DNS
       parts:
       - *ready
       - expr: pods('kube-system', 'k8s-app=kube-dns').all(p, !logs('kube-system', p.name).contains("Restart failed"))
@@ -354,9 +422,9 @@ spec:
     - en: The log names the line. kubectl still works, because it doesn't use the cluster's DNS.
       zh-Hant: 日誌說了是哪一行。kubectl 不靠叢集的 DNS，所以還能用。
       zh-Hans: 日志说了是哪一行。kubectl 不靠集群的 DNS，所以还能用。
-    - en: Correct or remove the line (`nano Corefile`), and upload it. Restart CoreDNS to skip the wait for its back-off.
-      zh-Hant: 改正或刪掉那一行（`nano Corefile`），再上傳。重啟 CoreDNS 就不用等 back-off。
-      zh-Hans: 改正或删掉那一行（`nano Corefile`），再上传。重启 CoreDNS 就不用等 back-off。
+    - en: Correct or remove the line (`nano Corefile`), and upload it. Then restart CoreDNS, so that you don't have to wait for its next try.
+      zh-Hant: 改正或刪掉那一行（`nano Corefile`），再上傳。重啟 CoreDNS 就不用等它下一次重試。
+      zh-Hans: 改正或删掉那一行（`nano Corefile`），再上传。重启 CoreDNS 就不用等它下一次重试。
     - en: "Type: `sed -i 's/logs/log/' Corefile`, `kubectl replace -k .` and `kubectl rollout restart deployment coredns -n kube-system`"
       zh-Hant: 輸入：`sed -i 's/logs/log/' Corefile`、`kubectl replace -k .` 再輸入：`kubectl rollout restart deployment coredns -n kube-system`
       zh-Hans: 输入：`sed -i 's/logs/log/' Corefile`、`kubectl replace -k .` 再输入：`kubectl rollout restart deployment coredns -n kube-system`
@@ -380,8 +448,12 @@ spec:
         **任务**：让 CoreDNS 把这个名称解析到 Service `stock`。其他名称都要照常。这样测试：
 
             kubectl exec tools -- curl -sS http://stock.legacy.example
+    unaided: true
     goal:
-      title: {en: "the old name reaches stock", zh-Hant: "舊名稱連得到 stock", zh-Hans: "旧名称连得到 stock"}
+      title:
+        en: Make stock.legacy.example lead to stock
+        zh-Hant: 讓 stock.legacy.example 連到 stock
+        zh-Hans: 让 stock.legacy.example 指向 stock
       parts:
       - expr: get('ConfigMap', 'kube-system', 'coredns').data.Corefile.contains('legacy')
         met: {en: ConfigMap mentions the name, zh-Hant: ConfigMap 有舊名稱, zh-Hans: ConfigMap 有旧名称}
@@ -514,7 +586,8 @@ spec:
       zh-Hans: 短名称只在 Pod 里有用，因为 Pod 会接上 `search` 域。CoreDNS 什么都不会接，所以要写完整名称。
   debrief:
     en: |
-      A query goes to the block with the longest matching zone. There, plugins run in a fixed order, not that of the lines:
+      A query goes to the block with the longest matching domain. There the plugins run in a fixed order, whatever the order
+      of their lines:
 
       | plugin | what it does |
       |---|---|
@@ -528,6 +601,8 @@ spec:
 
       You can also edit in place, with `kubectl edit configmap coredns -n kube-system`. Save a copy first, because a ConfigMap
       has no undo.
+
+      Read more on kubernetes.io: [Customizing DNS Service](https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/)
     zh-Hant: |
       查詢會交給網域相符最長的區塊。在區塊裡，外掛照固定的順序執行，跟寫在第幾行無關：
 
@@ -540,7 +615,9 @@ spec:
 
       **每次修改後都要看日誌**，直到出現 `Reloading complete`。或者用 `kubectl rollout restart`：有錯字馬上就看得到，而且還有一個舊的 Pod 繼續回答。
 
-      也可以用 `kubectl edit configmap coredns -n kube-system` 直接修改。請先存一份副本，因為 ConfigMap 沒有 undo。
+      也可以用 `kubectl edit configmap coredns -n kube-system` 直接修改。請先存一份副本，因為 ConfigMap 無法回滾。
+
+      延伸閱讀（kubernetes.io）：[自訂 DNS 服務](https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/)
     zh-Hans: |
       查询会交给域名匹配最长的块。在块里，插件按固定的顺序执行，跟写在第几行无关：
 
@@ -553,4 +630,6 @@ spec:
 
       **每次修改后都要看日志**，直到出现 `Reloading complete`。或者用 `kubectl rollout restart`：有错字马上就看得到，而且还有一个旧的 Pod 继续回答。
 
-      也可以用 `kubectl edit configmap coredns -n kube-system` 直接修改。请先存一份副本，因为 ConfigMap 没有 undo。
+      也可以用 `kubectl edit configmap coredns -n kube-system` 直接修改。请先存一份副本，因为 ConfigMap 无法回滚。
+
+      延伸阅读（kubernetes.io）：[自定义 DNS 服务](https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/)

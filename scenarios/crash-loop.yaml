@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: crash-loop
-  labels: {track: applications, level: "1", order: "21"}
+  labels: {track: applications, level: "1"}
 spec:
-  title: {en: "It keeps crashing", zh-Hant: "它一直當掉", zh-Hans: "它一直崩溃"}
+  title: {en: CrashLoopBackOff and exit codes, zh-Hant: CrashLoopBackOff 與結束碼, zh-Hans: CrashLoopBackOff 与退出码}
   summary:
-    en: CrashLoopBackOff only means that the kubelet is waiting. The real error is somewhere else.
-    zh-Hant: CrashLoopBackOff 只表示 kubelet 在等待。真正的錯誤在別的地方。
-    zh-Hans: CrashLoopBackOff 只表示 kubelet 在等待。真正的错误在别的地方。
+    en: Two containers keep crashing. Find the causes in their exit codes and logs.
+    zh-Hant: 兩個容器一直當掉。從結束碼和日誌找出原因。
+    zh-Hans: 两个容器一直崩溃。从退出码和日志里找出原因。
   minutes: 10
   maps: [CKAD/application-observability-maintenance, CKA/troubleshooting]
+  needs: [restart, config, deployment]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -81,61 +82,67 @@ spec:
 
             kubectl get pods
 
-        `CrashLoopBackOff` 只說了容器結束過好幾次，kubelet 在**等**下一次再試。為什麼結束，寫在另外兩個地方：
+        `CrashLoopBackOff` 只表示容器已經結束好幾次，kubelet 正在**等待**下一次重試。結束的原因要到兩個地方找：
 
             kubectl describe pod -l app=api
             kubectl logs -l app=api --previous
 
-        前者的 *Last State* 有原因和 exit code；`--previous` 給你看的是死掉的那個容器的日誌，不是正要啟動的那個。
+        第一個指令的 *Last State* 有原因和結束碼。`--previous` 顯示的是當掉的那個容器的日誌，而不是正在啟動的那個。
       zh-Hans: |
         有两个程序一直崩溃：
 
             kubectl get pods
 
-        `CrashLoopBackOff` 只说了容器结束过好几次，kubelet 在**等**下一次再试。为什么结束，写在另外两个地方：
+        `CrashLoopBackOff` 只表示容器已经退出了好几次，kubelet 正在**等待**下一次重试。退出的原因要到两个地方找：
 
             kubectl describe pod -l app=api
             kubectl logs -l app=api --previous
 
-        前者的 *Last State* 有原因和退出码；`--previous` 给你看的是死掉的那个容器的日志，不是正要启动的那个。
+        第一条命令的 *Last State* 里有原因和退出码。`--previous` 显示的是崩溃的那个容器的日志，而不是正在启动的那个。
     predict:
       ask:
-        en: How long does the kubelet wait between restarts?
-        zh-Hant: 每次重啟之間，kubelet 會等多久？
-        zh-Hans: 每次重启之间，kubelet 会等多久？
+        en: If nobody fixes these programs, what will the kubelet do?
+        zh-Hant: 如果沒有人修好這些程式，kubelet 會怎麼做？
+        zh-Hans: 如果没有人修好这些程序，kubelet 会怎么做？
       options:
-      - en: 10 s, 20 s, 40 s, 80 s, 160 s, then 5 minutes each time
-        zh-Hant: 10、20、40、80、160 秒，之後每次 5 分鐘
-        zh-Hans: 10、20、40、80、160 秒，之后每次 5 分钟
-      - en: Five tries, then the Pod is Failed
-        zh-Hant: 試五次，之後 Pod 就是 Failed
-        zh-Hans: 试五次，之后 Pod 就是 Failed
-      - {en: "10 s each time", zh-Hant: "每次都 10 秒", zh-Hans: "每次都 10 秒"}
+      - {en: "Keep trying, and wait longer each time", zh-Hant: 一直重試，但越等越久, zh-Hans: 一直重试，但越等越久}
+      - say: {en: Give up after five more attempts, zh-Hant: 再試五次就放棄, zh-Hans: 再试五次就放弃}
+        reply:
+          en: >-
+            Many tools limit their retries, but the policy `Always` has no limit. Speed up time (`esc +`), and `RESTARTS`
+            keeps growing.
+          zh-Hant: 很多工具會限制重試次數，但 `Always` 沒有上限。加快時間（`esc +`），就會看到 `RESTARTS` 持續增加。
+          zh-Hans: 很多工具会限制重试次数，但 `Always` 没有上限。加快时间（`esc +`），就会看到 `RESTARTS` 不断增加。
+      - say: {en: Move the Pods to another node, zh-Hant: 把 Pod 搬到另一個節點, zh-Hans: 把 Pod 移到另一个节点}
+        reply:
+          en: >-
+            That would help if the node were at fault, but a Pod never changes its node. The kubelet restarts the container
+            in the same Pod.
+          zh-Hant: 如果問題出在節點，這樣的確有用，但 Pod 從不更換節點。kubelet 是在同一個 Pod 裡重啟容器。
+          zh-Hans: 如果问题出在节点，这样确实有用，但 Pod 从不更换节点。kubelet 是在同一个 Pod 里重启容器。
       answer: 0
       because:
         en: >-
-          The delay doubles each time, up to 5 minutes. It resets once the container has run for 10 minutes. With restartPolicy
-          Always, which Deployments require, the kubelet never gives up.
-        zh-Hant: 每次加倍，最多 5 分鐘；好好跑過 10 分鐘之後，又從 10 秒開始。restartPolicy 是 Always（Deployment 規定如此）時，kubelet 永遠不放棄。
-        zh-Hans: 每次加倍，最多 5 分钟；好好跑过 10 分钟之后，又从 10 秒开始。restartPolicy 是 Always（Deployment 规定如此）时，kubelet 永远不放弃。
+          The wait begins at 10 seconds and doubles each time, up to 5 minutes. This is the **back-off**. It is reset once
+          the container has run for 10 minutes. A Deployment's restart policy is `Always`, so the kubelet never gives up.
+        zh-Hant: 等待從 10 秒開始，每次加倍，最多 5 分鐘，這叫做**退避**（back-off）。容器連續執行 10 分鐘後就重新計算。Deployment 的重啟策略是 `Always`，所以 kubelet 永遠不會放棄。
+        zh-Hans: 等待从 10 秒开始，每次加倍，最多 5 分钟，这叫**退避**（back-off）。容器连续运行 10 分钟后就重新计算。Deployment 的重启策略是 `Always`，所以 kubelet 永远不会放弃。
   - say:
       en: |
         Start with `api`. Its exit code, **3**, comes from the program itself, and its log says what is missing.
 
         **Your task:** get `api` connected to the host `db` and keep it up for 30 seconds. Its variables come from the ConfigMap
-        `api-config`. You can also set one on the Deployment.
+        `api-config`, which you can change with `KUBE_EDITOR=nano kubectl edit`. You can also set one on the Deployment.
       zh-Hant: |
-        先看 `api`。它的 exit code 是 **3**，是它自己定的號碼，也說了缺什麼。
+        先看 `api`。它的結束碼 **3** 來自程式本身，日誌裡也說了缺少什麼。
 
-        **任務**：讓 `api` 跑起來，連到主機 `db`，撐過半分鐘。它的環境變數來自 ConfigMap `api-config`；
-        直接設在 Deployment 上也可以。
+        **任務**：讓 `api` 連到主機 `db`，並持續執行 30 秒。它的環境變數來自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit` 修改。你也可以直接在 Deployment 上設定變數。
       zh-Hans: |
-        先看 `api`。它的退出码是 **3**，是它自己定的号码，也说了缺什么。
+        先看 `api`。它的退出码 **3** 来自程序本身，日志里也说了缺少什么。
 
-        **任务**：让 `api` 跑起来，连到主机 `db`，撑过半分钟。它的环境变量来自 ConfigMap `api-config`；
-        直接设在 Deployment 上也可以。
+        **任务**：让 `api` 连接到主机 `db`，并持续运行 30 秒。它的环境变量来自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit` 修改。你也可以直接在 Deployment 上设置变量。
     goal:
-      title: {en: "api is connected to db and stays up", zh-Hant: "api 連上 db，沒有再當掉", zh-Hans: "api 连上 db，没有再崩溃"}
+      title: {en: Connect api to the host db, zh-Hant: 讓 api 連到主機 db, zh-Hans: 让 api 连接到主机 db}
       parts:
       - expr: >-
           pods('default', 'app=api').exists(p, !p.deleting && has(p.metadata.ownerReferences) &&
@@ -148,7 +155,7 @@ spec:
       - expr: >-
           pods('default', 'app=api').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
           logs('default', p.name).contains('connected to db:'))
-        met: {en: it runs with db, zh-Hant: 它連著 db 運行, zh-Hans: 它连着 db 运行}
+        met: {en: it runs with db, zh-Hant: 它連著 db 執行, zh-Hans: 它连着 db 运行}
         unmet:
           en: No running Pod of `api` is connected to the host `db`.
           zh-Hant: "`api` 沒有執行中的 Pod 連到主機 `db`。"
@@ -156,8 +163,8 @@ spec:
       hold: 30s
     hints:
     - en: Read the last line of `kubectl logs -l app=api --previous`.
-      zh-Hant: "`kubectl logs -l app=api --previous`：它死前的最後一行。"
-      zh-Hans: "`kubectl logs -l app=api --previous`：它死前的最后一行。"
+      zh-Hant: 看看 `kubectl logs -l app=api --previous` 的最後一行。
+      zh-Hans: 看看 `kubectl logs -l app=api --previous` 的最后一行。
     - en: >-
         `kubectl set env` changes the template, so the Deployment replaces its Pods. Changing a ConfigMap doesn't; follow it with
         `kubectl rollout restart`.
@@ -168,62 +175,63 @@ spec:
       zh-Hans: 输入：`kubectl set env deployment/api DB_HOST=db`，再等半分钟（`esc +` 可以加快时间）。
   - say:
       en: |
-        Now `report`. It has a different exit code:
+        Now `report`. Its container runs `sh -c "/bin/make-report --daily"`, and ends with exit code **127**. Choose an
+        answer, then look:
 
             kubectl logs -l app=report --previous
             kubectl describe pod -l app=report
 
-        Codes above 125 come from the shell or the runtime: **126** is "not executable", **127** is "not found", **128 + n** is
-        "killed by signal *n*".
-
-        **Your task:** give `report` a command that works. It should run `date` and stay up for at least 15 seconds, for example
-        in a loop. Use `KUBE_EDITOR=nano kubectl edit deployment report`, or the patch in the last hint. (Without that variable,
-        kubectl opens `vi`.)
+        **Your task:** give `report` a command that works. It should run `date` and stay up for at least 15 seconds, for
+        example in a loop. `kubectl edit` shows the command twice: change it under `template`, not under `annotations`. Put
+        `KUBE_EDITOR=nano` before `kubectl`, or it opens `vi`.
       zh-Hant: |
-        再看 `report`。它的 exit code 不一樣：
+        再看 `report`。它的容器執行 `sh -c "/bin/make-report --daily"`，結束碼是 **127**。先選一個答案，再查看：
 
             kubectl logs -l app=report --previous
             kubectl describe pod -l app=report
 
-        125 以上的號碼是 shell 或 runtime 給的：**126** 不能執行，**127** 沒有這個程式，**128 + n** 被訊號 *n* 結束。
-
-        **任務**：給 `report` 一個能用的指令：執行 `date`，並且至少 15 秒不結束，例如用迴圈。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
-        或提示裡的 patch。（沒有這個變數，kubectl 會打開 `vi`。）
+        **任務**：給 `report` 一個能用的指令：執行 `date`，而且至少 15 秒不結束，例如用迴圈。在 `kubectl edit` 裡，指令會出現兩次：要改的是 `template` 下的，不是 `annotations` 下的。請在 `kubectl` 前面加上 `KUBE_EDITOR=nano`，否則會開啟 `vi`。
       zh-Hans: |
-        再看 `report`。它的退出码不一样：
+        再看 `report`。它的容器运行 `sh -c "/bin/make-report --daily"`，退出码是 **127**。先选一个答案，再查看：
 
             kubectl logs -l app=report --previous
             kubectl describe pod -l app=report
 
-        125 以上的号码是 shell 或 runtime 给的：**126** 不能执行，**127** 没有这个程序，**128 + n** 被信号 *n* 结束。
-
-        **任务**：给 `report` 一个能用的命令：执行 `date`，并且至少 15 秒不结束，例如用循环。用 `KUBE_EDITOR=nano kubectl edit deployment report`，
-        或提示里的 patch。（没有这个变量，kubectl 会打开 `vi`。）
+        **任务**：给 `report` 一条能用的命令：运行 `date`，并且至少 15 秒不退出，例如用循环。在 `kubectl edit` 里，命令会出现两次：要改的是 `template` 下的，不是 `annotations` 下的。请在 `kubectl` 前面加上 `KUBE_EDITOR=nano`，否则会打开 `vi`。
+    unaided: true
     predict:
       ask:
-        en: The report container started, then exited with 127. What was not found?
-        zh-Hant: report 的容器建立、啟動了，然後以 127 結束。是誰找不到什麼？
-        zh-Hans: report 的容器创建、启动了，然后以 127 结束。是谁找不到什么？
+        en: Exit code 127 means "not found". What will turn out to be missing?
+        zh-Hant: 結束碼 127 表示「找不到」。缺少的會是什麼？
+        zh-Hans: 退出码 127 表示“找不到”。缺少的会是什么？
       options:
-      - {en: "The kubelet did not find the image", zh-Hant: "kubelet 找不到 image", zh-Hans: "kubelet 找不到镜像"}
-      - en: The runtime did not find the program `sh`
-        zh-Hant: container runtime 找不到程式 `sh`
-        zh-Hans: container runtime 找不到程序 `sh`
-      - en: The shell did not find `/bin/make-report`
-        zh-Hant: shell 找不到 `/bin/make-report`
-        zh-Hans: shell 找不到 `/bin/make-report`
+      - say: {en: "The container's image, `busybox`", zh-Hant: 容器的映像檔 `busybox`, zh-Hans: 容器的镜像 `busybox`}
+        reply:
+          en: >-
+            A missing image is a common fault, but then no container starts, and there is no exit code. The Pod shows
+            `ErrImagePull` instead.
+          zh-Hant: 缺少映像檔是常見的故障，但那樣容器不會啟動，也就沒有結束碼。Pod 會顯示 `ErrImagePull`。
+          zh-Hans: 缺少镜像是常见的故障，但那样容器不会启动，也就没有退出码。Pod 会显示 `ErrImagePull`。
+      - say: {en: "The container's shell, `sh`", zh-Hant: 容器的 shell `sh`, zh-Hans: 容器的 shell `sh`}
+        reply:
+          en: >-
+            Some images have no shell, but that gives `StartError` with code 128. Here the message in the log came from
+            `sh`, so it did run.
+          zh-Hant: 有些映像檔的確沒有 shell，但那會得到 `StartError` 和結束碼 128。這裡日誌中的訊息就是 `sh` 印的，可見它執行了。
+          zh-Hans: 有些镜像确实没有 shell，但那会得到 `StartError` 和退出码 128。这里日志中的消息就是 `sh` 打印的，可见它运行了。
+      - {en: The program `/bin/make-report`, zh-Hant: 程式 `/bin/make-report`, zh-Hans: 程序 `/bin/make-report`}
       answer: 2
       because:
         en: >-
-          A missing image shows as ErrImagePull. A missing entrypoint shows as RunContainerError or StartError, with code 128.
-          Here `sh` did run, and returned 127 for "command not found".
-        zh-Hant: 缺 image 會看到 ErrImagePull；缺主程式會看到 RunContainerError 或 StartError（128）。這裡 `sh` 跑起來了，是它回報找不到程式：127。
-        zh-Hans: 缺镜像会看到 ErrImagePull；缺主程序会看到 RunContainerError 或 StartError（128）。这里 `sh` 跑起来了，是它报告找不到程序：127。
+          `sh` started, and did not find `/bin/make-report` in the image. A shell exits with 127 when a command doesn't
+          exist, and with 126 when it can't be executed.
+        zh-Hant: "`sh` 啟動了，但在映像檔裡找不到 `/bin/make-report`。指令不存在時，shell 的結束碼是 127；指令無法執行時則是 126。"
+        zh-Hans: "`sh` 启动了，但在镜像里找不到 `/bin/make-report`。命令不存在时，shell 的退出码是 127；命令无法执行时则是 126。"
     goal:
       title:
-        en: report prints the date and stays up
-        zh-Hant: report 印出日期並持續執行
-        zh-Hans: report 打印出日期并持续运行
+        en: Make report print the date and keep running
+        zh-Hant: 讓 report 印出日期並持續執行
+        zh-Hans: 让 report 打印日期并持续运行
       parts:
       - expr: >-
           get('Deployment', 'default', 'report').spec.template.spec.containers.exists(c, c.command.exists(word,
@@ -237,13 +245,13 @@ spec:
       - expr: >-
           pods('default', 'app=report').exists(p, p.ready && !p.deleting && has(p.metadata.ownerReferences) &&
           p.restarts == 0)
-        met: {en: it runs without restarts, zh-Hant: 運行中且沒有重啟, zh-Hans: 运行中且没有重启}
+        met: {en: it runs without restarts, zh-Hant: 執行中且沒有重啟, zh-Hans: 运行中且没有重启}
         unmet:
           en: "`report` has no Pod that runs without restarts."
           zh-Hant: "`report` 沒有不重啟、持續在跑的 Pod。"
           zh-Hans: "`report` 没有不重启、持续在跑的 Pod。"
       - expr: pods('default', 'app=report').exists(p, p.ready && !p.deleting && p.restarts == 0 && now() - p.created > 15)
-        met: {en: up for 15 s, zh-Hant: 已運行 15 秒, zh-Hans: 已运行 15 秒}
+        met: {en: up for 15 s, zh-Hant: 已執行 15 秒, zh-Hans: 已运行 15 秒}
         unmet:
           en: The new Pod hasn't been up for 15 seconds yet.
           zh-Hant: 新的 Pod 還沒有跑滿 15 秒。
@@ -256,12 +264,14 @@ spec:
           zh-Hant: "`report` 的日誌裡沒有日期。"
           zh-Hans: "`report` 的日志里没有日期。"
     hints:
-    - en: "`command` is a list in the template: `sh`, `-c`, and the script that the shell runs."
-      zh-Hant: 範本裡的 `command` 是一個清單：`sh`、`-c`，以及要 shell 執行的文字。
-      zh-Hans: 模板里的 `command` 是一个列表：`sh`、`-c`，以及要 shell 执行的文字。
+    - en: >-
+        Open it with `KUBE_EDITOR=nano kubectl edit deployment report`. `command` is a list: `sh`, `-c`, and the script that
+        the shell runs.
+      zh-Hant: 用 `KUBE_EDITOR=nano kubectl edit deployment report` 開啟它。`command` 是一個列表：`sh`、`-c`，以及要 shell 執行的腳本。
+      zh-Hans: 用 `KUBE_EDITOR=nano kubectl edit deployment report` 打开它。`command` 是一个列表：`sh`、`-c`，以及要 shell 执行的脚本。
     - en: A container runs as long as its main process. `date` exits at once; a loop with `sleep` doesn't.
-      zh-Hant: 容器活得跟主程式一樣久。一個 `date` 馬上就結束；加上 `sleep` 的迴圈不會。
-      zh-Hans: 容器活得跟主程序一样久。一个 `date` 马上就结束；加上 `sleep` 的循环不会。
+      zh-Hant: 主行程一結束，容器就結束。`date` 會立刻結束，帶有 `sleep` 的迴圈則不會。
+      zh-Hans: 主进程一退出，容器就结束。`date` 会立即退出，带 `sleep` 的循环则不会。
     - en: |
         Type: `kubectl patch deployment report --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/command","value":["sh","-c","while true; do date; sleep 60; done"]}]'`
       zh-Hant: |
@@ -298,8 +308,8 @@ spec:
       !has(get('Deployment', 'default', 'api').spec.template.spec.containers[0].env)
     because:
       en: The new Pod has the same template, so it crashes for the same reason. You have only reset the back-off.
-      zh-Hant: 同一個範本做出來的新 Pod，會死於同一個原因。你只換到一個從十秒重新算起的 back-off。
-      zh-Hans: 同一个模板做出来的新 Pod，会死于同一个原因。你只换到一个从十秒重新算起的 back-off。
+      zh-Hant: 新的 Pod 來自同一個範本，所以會因為同樣的原因當掉。你只是讓退避時間重新計算。
+      zh-Hans: 新的 Pod 来自同一个模板，所以会因为同样的原因崩溃。你只是让退避时间重新计算了。
   - name: hide-it
     run:
     - >-
@@ -315,41 +325,51 @@ spec:
       zh-Hans: 容器在跑，但什么都没做。想用 `kubectl exec` 进去检查时，这招不错；但这不是修好。
   debrief:
     en: |
-      **Check the status, reason, exit code and log**, in that order. `CrashLoopBackOff` means waiting. *Last State* shows how it
-      exited, and `logs --previous` shows why.
+      `CrashLoopBackOff` only means that the kubelet is waiting. *Last State* in `describe` shows the exit code, and
+      `logs --previous` shows what the program said before it exited.
 
-      | exit code | comes from | usual cause |
-      |---|---|---|
-      | 0 | the program | it finished; for a server, check `command` |
-      | 1 … 125 | the program | its own error; read its log |
-      | 126, 127 | shell or runtime | not executable; not found |
-      | 137 | signal 9 | memory limit (`OOMKilled`), or the grace period ran out |
-      | 139, 143 | signal 11, 15 | a crash; asked to stop |
+      | exit code | meaning |
+      |---|---|
+      | 0 | the program finished; if it is a server, check its `command` |
+      | 1 to 125 | the program reported an error; read its log |
+      | 126 | the shell could not execute the command |
+      | 127 | the shell did not find the command |
+      | 137 | the program was killed, often for using too much memory |
+      | 139 | the program crashed on a bad memory access |
+      | 143 | the program was asked to stop |
 
-      Look again: rewind and follow the delays of `report` in the events (`esc :timeline`): 10, 20, 40 seconds. Then press `esc w` on the Pod.
+      Look again: the events of `report` (`esc :timeline`) show how the waits grew: 10, 20, 40 seconds.
+
+      Read more on kubernetes.io: [Determine the Reason for Pod Failure](https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/)
     zh-Hant: |
-      **狀態、原因、exit code、日誌**，
-      照這個順序看。`CrashLoopBackOff` 是等待的狀態；*Last State* 說它怎麼結束的，`logs --previous` 說它講了什麼。
+      `CrashLoopBackOff` 只表示 kubelet 正在等待。`describe` 的 *Last State* 會顯示結束碼，`logs --previous` 則顯示程式結束前印出的內容。
 
-      | exit code | 誰說的 | 常見原因 |
-      |---|---|---|
-      | 0 | 程式 | 做完了；如果是伺服器，多半是 `command` 寫錯 |
-      | 1 … 125 | 程式 | 它自己的錯誤，看 log |
-      | 126、127 | shell 或 runtime | 不能執行；找不到 |
-      | 137 | 訊號 9 | 記憶體 limit（`OOMKilled`），或寬限期用完 |
-      | 139、143 | 訊號 11、15 | 當掉；被要求結束 |
+      | 結束碼 | 意思 |
+      |---|---|
+      | 0 | 程式做完了；如果它是伺服器，請檢查 `command` |
+      | 1 到 125 | 程式回報了錯誤，請看日誌 |
+      | 126 | shell 無法執行這個指令 |
+      | 127 | shell 找不到這個指令 |
+      | 137 | 程式被強制終止，常是因為用了太多記憶體 |
+      | 139 | 程式因為錯誤的記憶體存取而當掉 |
+      | 143 | 程式被要求停止 |
 
-      再看一次：倒轉，在事件（`esc :timeline`）裡看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `esc w`。
+      再看一次：從 `report` 的事件（`esc :timeline`）可以看到等待如何變長：10、20、40 秒。
+
+      延伸閱讀（kubernetes.io）：[Determine the Reason for Pod Failure](https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/)
     zh-Hans: |
-      **状态、原因、退出码、日志**，
-      照这个顺序看。`CrashLoopBackOff` 是等待的状态；*Last State* 说它怎么结束的，`logs --previous` 说它讲了什么。
+      `CrashLoopBackOff` 只表示 kubelet 正在等待。`describe` 的 *Last State* 显示退出码，`logs --previous` 则显示程序退出前打印的内容。
 
-      | 退出码 | 谁说的 | 常见原因 |
-      |---|---|---|
-      | 0 | 程序 | 做完了；如果是服务器，多半是 `command` 写错 |
-      | 1 … 125 | 程序 | 它自己的错误，看日志 |
-      | 126、127 | shell 或 runtime | 不能执行；找不到 |
-      | 137 | 信号 9 | 内存 limit（`OOMKilled`），或宽限期用完 |
-      | 139、143 | 信号 11、15 | 崩溃；被要求结束 |
+      | 退出码 | 含义 |
+      |---|---|
+      | 0 | 程序做完了；如果它是服务器，请检查 `command` |
+      | 1 到 125 | 程序报告了错误，请看日志 |
+      | 126 | shell 无法执行这条命令 |
+      | 127 | shell 找不到这条命令 |
+      | 137 | 程序被强制终止，常常是因为用了太多内存 |
+      | 139 | 程序因为非法的内存访问而崩溃 |
+      | 143 | 程序被要求停止 |
 
-      再看一次：倒回，在事件（`esc :timeline`）里看 `report` 的等待：10、20、40 秒。再到 Pod 上按 `esc w`。
+      再看一次：从 `report` 的事件（`esc :timeline`）可以看到等待怎样变长：10、20、40 秒。
+
+      延伸阅读（kubernetes.io）：[Determine the Reason for Pod Failure](https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/)

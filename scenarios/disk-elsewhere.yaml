@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: disk-elsewhere
-  labels: {track: storage, level: "3", order: "64"}
+  labels: {track: storage, level: "3"}
 spec:
   title:
-    en: "The disk is somewhere else"
-    zh-Hant: "磁碟在別的地方"
-    zh-Hans: "磁盘在别的地方"
+    en: Cloud disks, zones and nodes
+    zh-Hant: 雲端磁碟、可用區與節點
+    zh-Hans: 云盘、可用区与节点
   summary:
-    en: "A Pod waits for its disk three times: in another zone, on another node, and on a node that has died."
-    zh-Hant: "Pod 三次等不到磁碟：磁碟在別的可用區、在別的節點、在故障的節點上。"
-    zh-Hans: "Pod 三次等不到磁盘：磁盘在别的可用区、在别的节点、在宕机的节点上。"
+    en: Keep a Pod together with its cloud disk through a move to other nodes, a rollout and the failure of a node.
+    zh-Hant: 在搬到其他節點、更版和節點故障時，讓 Pod 仍然用得到它的雲端磁碟。
+    zh-Hans: 在迁到其他节点、上线和节点故障时，让 Pod 仍然能用上它的云盘。
   minutes: 15
   maps: [CKA/storage, CKA/troubleshooting]
+  needs: [node-failure, storage-class, strategy]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -76,7 +77,8 @@ spec:
         `ledger` keeps its data on a cloud disk. A colleague gave the Deployment a `nodeSelector` to move it to cheaper nodes,
         and its Pod has been Pending ever since.
 
-        In the picture, each node says why it refused the Pod. Compare the nodes:
+        In the picture, each node says why it refused the Pod. The nodes are in two **zones**, which are separate data centres
+        of the cloud provider. Compare them:
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
@@ -84,24 +86,24 @@ spec:
       zh-Hant: |
         `ledger` 把資料存在雲端磁碟上。同事為了搬到比較便宜的節點，替 Deployment 加了 `nodeSelector`，從此 Pod 就停在 Pending。
 
-        在圖上，每個節點都寫著它拒絕這個 Pod 的原因。比較一下各節點：
+        在圖上，每個節點都寫著它拒絕這個 Pod 的原因。這些節點分屬兩個**可用區**（zone），也就是雲端供應商各自獨立的資料中心。比較一下：
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
-        **任務：**讓 `ledger` 帶著原本的資料執行起來。
+        **任務**：讓 `ledger` 帶著原本的資料執行起來。
       zh-Hans: |
         `ledger` 把数据存在云盘上。同事为了迁到更便宜的节点，给 Deployment 加了 `nodeSelector`，此后 Pod 就一直 Pending。
 
-        在图上，每个节点都写着它拒绝这个 Pod 的原因。比较一下各节点：
+        在图上，每个节点都写着它拒绝这个 Pod 的原因。这些节点分属两个**可用区**（zone），也就是云厂商相互独立的数据中心。比较一下：
 
             kubectl get nodes -L topology.kubernetes.io/zone
 
-        **任务：**让 `ledger` 带着原有数据运行起来。
+        **任务**：让 `ledger` 带着原有数据运行起来。
     goal:
       title:
-        en: "ledger runs with its data"
-        zh-Hant: "ledger 帶著資料執行中"
-        zh-Hans: "ledger 带着数据运行"
+        en: Get ledger running with its data
+        zh-Hant: 讓 ledger 帶著資料執行
+        zh-Hans: 让 ledger 带着数据运行
       parts:
       - expr: pods('default', 'app=ledger').exists(p, p.node != '' && !p.deleting)
         unmet:
@@ -120,8 +122,8 @@ spec:
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
         unmet:
           en: "`ledger` runs, but its data is not in `/data`."
-          zh-Hant: "`ledger` 在跑，但 `/data` 裡沒有它的資料。"
-          zh-Hans: "`ledger` 在跑，但 `/data` 里没有它的数据。"
+          zh-Hant: "`ledger` 在執行，但 `/data` 裡沒有它的資料。"
+          zh-Hans: "`ledger` 在运行，但 `/data` 里没有它的数据。"
     hints:
     - en: "A cloud disk exists in one zone. Which zone does the Pod ask for?"
       zh-Hant: "雲端磁碟只存在於一個可用區。Pod 要求的是哪一區？"
@@ -134,40 +136,57 @@ spec:
       zh-Hans: "输入 `kubectl patch deployment ledger -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":null}}}}'`"
   - say:
       en: |
-        The claim is `ReadWriteOnce`: one **node** at a time may use the disk. Release version 2. Its Pod will land on the other
-        node of the zone:
+        The claim of `ledger` has the access mode `ReadWriteOnce`. Release version 2. Its Pod will be placed on the other node
+        of the zone:
 
             kubectl set image deployment ledger app=podlab/web:2
       zh-Hant: |
-        這個 PVC 是 `ReadWriteOnce`：同一時間只有一個**節點**能使用磁碟。發布第 2 版，新的 Pod 會落在同一區的另一個節點：
+        `ledger` 的 PVC 使用存取模式 `ReadWriteOnce`。發布第 2 版，新的 Pod 會被排到同一個可用區的另一個節點：
 
             kubectl set image deployment ledger app=podlab/web:2
       zh-Hans: |
-        这个 PVC 是 `ReadWriteOnce`：同一时间只有一个**节点**能使用磁盘。发布第 2 版，新 Pod 会落在同一可用区的另一个节点：
+        `ledger` 的持久卷申领（PVC）使用访问模式 `ReadWriteOnce`。发布第 2 版，新 Pod 会被调度到同一可用区的另一个节点：
 
             kubectl set image deployment ledger app=podlab/web:2
     predict:
       ask:
-        en: "How does the rolling update go?"
+        en: What will happen to the rolling update?
         zh-Hant: "滾動更新會怎樣？"
         zh-Hans: "滚动更新会怎样？"
       options:
-      - en: "It finishes after a short pause"
-        zh-Hant: "停頓一下就完成"
-        zh-Hans: "稍作停顿后完成"
-      - en: "It never finishes"
-        zh-Hant: "永遠不會完成"
-        zh-Hans: "永远不会完成"
+      - say:
+          en: It finishes, as the disk moves to the new Pod's node
+          zh-Hant: 會完成，因為磁碟會移到新 Pod 的節點
+          zh-Hans: 会完成，因为磁盘会迁到新 Pod 的节点
+        reply:
+          en: >-
+            A disk does follow its Pod to another node, but only once the old Pod is gone. A rolling update keeps the old Pod
+            until the new one is ready.
+          zh-Hant: 磁碟確實會跟著 Pod 換節點，但要等舊 Pod 消失。滾動更新卻會留著舊 Pod，直到新 Pod 就緒。
+          zh-Hans: 磁盘确实会跟着 Pod 换节点，但要等旧 Pod 消失。滚动更新却会保留旧 Pod，直到新 Pod 就绪。
+      - en: It gets stuck, as two nodes can't share the disk
+        zh-Hant: 會卡住，因為兩個節點不能共用磁碟
+        zh-Hans: 会卡住，因为两个节点不能共用磁盘
+      - say:
+          en: It gets stuck, as two Pods can never share a disk
+          zh-Hant: 會卡住，因為兩個 Pod 一律不能共用磁碟
+          zh-Hans: 会卡住，因为两个 Pod 一律不能共用磁盘
+        reply:
+          en: "\"Once\" sounds like one Pod, but it means one node. If both Pods were on the same node, both could mount the disk."
+          zh-Hant: 「Once」聽起來像一個 Pod，其實是指一個節點。如果兩個 Pod 在同一個節點上，就都能掛載這個磁碟。
+          zh-Hans: “Once”听起来像一个 Pod，其实是指一个节点。如果两个 Pod 在同一个节点上，就都能挂载这块磁盘。
       answer: 1
       because:
-        en: "The old Pod stays until the new one is ready, and the new one needs the disk that the old one holds."
-        zh-Hant: "舊 Pod 要等新 Pod 就緒才會停止，新 Pod 卻需要舊 Pod 佔著的磁碟。"
-        zh-Hans: "旧 Pod 要等新 Pod 就绪才会停止，新 Pod 却需要旧 Pod 占着的磁盘。"
+        en: >-
+          `ReadWriteOnce` lets one node at a time use the disk. The old Pod stays until the new one is ready, and the new one
+          needs the disk that is attached to the old one's node.
+        zh-Hant: "`ReadWriteOnce` 表示同一時間只有一個節點能使用磁碟。舊 Pod 要等新 Pod 就緒才會停止，新 Pod 卻需要連接在舊 Pod 節點上的磁碟。"
+        zh-Hans: "`ReadWriteOnce` 表示同一时间只有一个节点能使用磁盘。旧 Pod 要等新 Pod 就绪才会停止，新 Pod 却需要挂接在旧 Pod 节点上的磁盘。"
     goal:
       title:
-        en: "a Pod of version 2 is scheduled"
-        zh-Hant: "第 2 版的 Pod 已排程"
-        zh-Hans: "第 2 版的 Pod 已调度"
+        en: Release version 2 of ledger
+        zh-Hant: 發布 ledger 的第 2 版
+        zh-Hans: 发布 ledger 的第 2 版
       expr: >-
         pods('default', 'app=ledger').exists(p, p.node != '' && p.spec.containers[0].image == 'podlab/web:2')
     hints:
@@ -193,18 +212,18 @@ spec:
 
             kubectl get volumeattachments
 
-        **任務：**修改 Deployment 的 `strategy`，讓這次和以後的更新都能完成。
+        **任務**：修改 Deployment 的 `strategy`，讓這次和以後的更版都能完成。
       zh-Hans: |
         新 Pod 报告 `Multi-Attach error`：在图上，它的线连不到磁盘。**VolumeAttachment** 记录了磁盘在哪个节点上：
 
             kubectl get volumeattachments
 
-        **任务：**修改 Deployment 的 `strategy`，让这次和以后的更新都能完成。
+        **任务**：修改 Deployment 的 `strategy`，让这次和以后的上线都能完成。
     goal:
       title:
-        en: "version 2 runs, and rollouts can finish"
-        zh-Hant: "第 2 版執行中，更新不再卡住"
-        zh-Hans: "第 2 版在运行，更新不再卡住"
+        en: Change the strategy, so that rollouts can finish
+        zh-Hant: 修改策略，讓更版能夠完成
+        zh-Hans: 修改策略，让上线能够完成
       parts:
       - expr: >-
           [get('Deployment', 'default', 'ledger').spec.strategy].exists(s, s.type == 'Recreate' ||
@@ -212,9 +231,9 @@ spec:
             (string(s.rollingUpdate.maxUnavailable) != '0' && !string(s.rollingUpdate.maxUnavailable).endsWith('%')))
         unmet:
           en: With this strategy, the old Pod still waits for the new one.
-          zh-Hant: 照這個 strategy，舊的 Pod 還是會等新的 Pod。
-          zh-Hans: 照这个 strategy，旧的 Pod 还是会等新的 Pod。
-        met: {en: strategy lets rollouts finish, zh-Hant: 策略能讓更新完成, zh-Hans: 策略能让更新完成}
+          zh-Hant: 照這個策略，舊的 Pod 還是會等新的 Pod。
+          zh-Hans: 按这个策略，旧的 Pod 还是会等新的 Pod。
+        met: {en: strategy lets rollouts finish, zh-Hant: 策略能讓更版完成, zh-Hans: 策略能让上线完成}
       - expr: pods('default', 'app=ledger').exists(p, p.ready && !p.deleting && p.spec.containers[0].image == 'podlab/web:2')
         unmet:
           en: No Pod of version 2 is ready yet.
@@ -226,8 +245,8 @@ spec:
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
         unmet:
           en: "`ledger` runs, but its data is not in `/data`."
-          zh-Hant: "`ledger` 在跑，但 `/data` 裡沒有它的資料。"
-          zh-Hans: "`ledger` 在跑，但 `/data` 里没有它的数据。"
+          zh-Hant: "`ledger` 在執行，但 `/data` 裡沒有它的資料。"
+          zh-Hans: "`ledger` 在运行，但 `/data` 里没有它的数据。"
     hints:
     - en: "The old Pod has to stop before the new one can start."
       zh-Hant: "舊 Pod 必須先停止，新 Pod 才能啟動。"
@@ -260,18 +279,18 @@ spec:
         按 `esc x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `esc +` 可以加快时间。
     goal:
       title:
-        en: "the node with the disk is NotReady"
-        zh-Hant: "磁碟所在的節點變成 NotReady"
-        zh-Hans: "磁盘所在的节点变成 NotReady"
+        en: Power off the node of ledger, and wait
+        zh-Hant: 關閉 ledger 所在節點的電源，然後等待
+        zh-Hans: 关闭 ledger 所在节点的电源，然后等待
       parts:
       - expr: >-
           nodes('topology.kubernetes.io/zone=zone-a').all(n, pods('default', 'app=ledger').exists(p, p.node == n.name) ||
             components('kubelet').exists(c, c.node == n.name && c.up))
         unmet:
-          en: A node of `zone-a` is off on which `ledger` does not run. Power it on again.
+          en: You have powered off a node of `zone-a` that doesn't run `ledger`. Power it on again.
           zh-Hant: "`zone-a` 裡關掉的節點上並沒有 `ledger`。請重新開啟它的電源。"
           zh-Hans: "`zone-a` 里关掉的节点上并没有 `ledger`。请重新开启它的电源。"
-        met: {en: no wrong node off, zh-Hant: 沒有關錯節點, zh-Hans: 没有关错节点}
+        met: {en: other node is on, zh-Hant: 另一個節點還開著, zh-Hans: 另一个节点还开着}
       - expr: >-
           pods('default', 'app=ledger').exists(p, p.node != '' && (!get('Node', p.node).ready ||
             components('kubelet').exists(c, c.node == p.node && !c.up)))
@@ -309,19 +328,20 @@ spec:
 
         你知道機器已經關機，可以用污點 `node.kubernetes.io/out-of-service`（效果為 `NoExecute`）告訴叢集。
 
-        **任務：**不要開啟那個節點，讓 `ledger` 在同一區的另一個節點上執行。
+        **任務**：不要開啟那個節點，讓 `ledger` 在同一區的另一個節點上執行。
       zh-Hans: |
         Kubernetes 分不清节点是真的宕机，还是只是断网而且仍在写入，所以不会分离磁盘。光等是没用的。
 
         你知道机器已经关机，可以用污点 `node.kubernetes.io/out-of-service`（效果为 `NoExecute`）告诉集群。
 
-        **任务：**不要开启那个节点，让 `ledger` 在同一可用区的另一个节点上运行。
+        **任务**：不要开启那个节点，让 `ledger` 在同一可用区的另一个节点上运行。
+    unaided: true
     picture: {show: [zones, taints]}
     goal:
       title:
-        en: "ledger runs on the surviving node"
-        zh-Hant: "ledger 在倖存的節點上執行"
-        zh-Hans: "ledger 在幸存的节点上运行"
+        en: Get ledger running on the other node of its zone
+        zh-Hant: 讓 ledger 在同一個可用區的另一個節點執行
+        zh-Hans: 让 ledger 在同一可用区的另一个节点运行
       parts:
       - expr: nodes('topology.kubernetes.io/zone=zone-a').filter(n, n.ready).size() == 1
         unmet:
@@ -340,8 +360,8 @@ spec:
             file('default', p.name, 'app', '/data/ledger.txt').contains('balance'))
         unmet:
           en: The new Pod is not running with the disk yet.
-          zh-Hant: 新的 Pod 還沒有帶著磁碟跑起來。
-          zh-Hans: 新的 Pod 还没有带着磁盘跑起来。
+          zh-Hant: 新的 Pod 還沒有帶著磁碟執行起來。
+          zh-Hans: 新的 Pod 还没有带着磁盘运行起来。
     hints:
     - en: "Two things must happen: the old Pod must go, and the disk must be detached. The taint does both."
       zh-Hant: "要做到兩件事：移除舊 Pod，以及卸離磁碟。這個污點兩件都會做。"
@@ -433,27 +453,34 @@ spec:
       zh-Hans: "没有 kubelet 能确认旧 Pod 已经停止，所以它会一直是 Terminating。只要它还在，磁盘就留在那个节点。"
   debrief:
     en: |
-      A cloud disk belongs to one zone and attaches to one node.
+      A cloud disk belongs to one zone, and is attached to one node at a time.
 
-      - **Pending, node affinity:** keep capacity in the disk's zone. To change zones, restore a snapshot there.
-      - **Multi-Attach in a rollout:** use `Recreate`, or a StatefulSet.
-      - **Multi-Attach after a failure:** make sure the machine is off, then taint it. Force-deleting the Pod works too, but
-      the disk follows only 6 minutes later.
+      - If a Pod is **Pending** because of its disk, it needs a node in the disk's zone. To change zones, take a snapshot,
+        which is a copy of the disk, and restore it there.
+      - If a **rollout** gives a `Multi-Attach error`, use the strategy `Recreate`, or a StatefulSet.
+      - If the disk's **node has failed**, make sure that the machine is off, and then add the `out-of-service` taint.
+        Deleting the Pod by force works too, but the disk follows only 6 minutes later.
 
       Remove the taint when the node is repaired.
+
+      Read more on kubernetes.io: [Access Modes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes)
     zh-Hant: |
       雲端磁碟屬於一個可用區，一次只連接一個節點。
 
-      - **Pending、node affinity**：在磁碟所在的區保留容量。要換區，就在那一區還原快照。
-      - **更新時 Multi-Attach**：改用 `Recreate` 或 StatefulSet。
-      - **故障後 Multi-Attach**：確定機器已關機，再加上污點。強制刪除 Pod 也行，但磁碟要再等 6 分鐘。
+      - 如果 Pod 因為磁碟而停在 **Pending**，它需要磁碟所在可用區的節點。要換區，請建立快照（磁碟的副本），再到那一區還原。
+      - 如果**更版**時出現 `Multi-Attach error`，請改用 `Recreate` 策略或 StatefulSet。
+      - 如果磁碟所在的**節點故障**，請先確定機器已關機，再加上 `out-of-service` 污點。強制刪除 Pod 也行，但磁碟要再等 6 分鐘。
 
       節點修好後記得移除污點。
+
+      延伸閱讀（kubernetes.io）：[存取模式](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes)
     zh-Hans: |
       云盘属于一个可用区，一次只挂接一个节点。
 
-      - **Pending、node affinity**：在磁盘所在的区预留容量。要换区，就在那个区恢复快照。
-      - **更新时 Multi-Attach**：改用 `Recreate` 或 StatefulSet。
-      - **故障后 Multi-Attach**：确认机器已关机，再加上污点。强制删除 Pod 也行，但磁盘要再等 6 分钟。
+      - 如果 Pod 因为磁盘而停在 **Pending**，它需要磁盘所在可用区的节点。要换区，请创建快照（磁盘的副本），再到那个区恢复。
+      - 如果**上线**时出现 `Multi-Attach error`，请改用 `Recreate` 策略或 StatefulSet。
+      - 如果磁盘所在的**节点故障**，请先确认机器已关机，再添加 `out-of-service` 污点。强制删除 Pod 也行，但磁盘要再等 6 分钟。
 
       节点修好后记得移除污点。
+
+      延伸阅读（kubernetes.io）：[访问模式](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes)

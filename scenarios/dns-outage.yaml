@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: dns-outage
-  labels: {track: services, level: "3", order: "36"}
+  labels: {track: services, level: "3"}
 spec:
-  title: {en: "Replay: total DNS outage", zh-Hant: "重播：DNS 全面中斷", zh-Hans: "复盘：DNS 全面中断"}
+  title:
+    en: "Replay: a DNS outage"
+    zh-Hant: 事故重演：DNS 中斷
+    zh-Hans: 事故复盘：DNS 中断
   summary:
-    en: Every request fails, yet every application is running. Based on a large retailer's postmortem.
-    zh-Hant: 所有東西同時失敗，所有東西又都在跑。改編自一家大型電商公開的事故報告。
-    zh-Hans: 所有东西同时失败，所有东西又都在跑。改编自一家大型电商公开的事故报告。
+    en: Every request fails, although every application is running. Based on a large retailer's report of a real outage.
+    zh-Hant: 每個應用程式都在執行，請求卻全部失敗。改編自一家大型電商公開的事故報告。
+    zh-Hans: 每个应用都在运行，请求却全部失败。改编自一家大型电商公开的事故报告。
   minutes: 15
   maps: [CKA/troubleshooting, CKA/services-networking, KCNA/cloud-native-architecture]
+  needs: [dns, resources]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -78,46 +82,63 @@ spec:
   steps:
   - say:
       en: |
-        It's a quiet morning. `front` calls `stock` for every page. The platform team has just tidied up: CoreDNS "never used more
-        than 8m", so they removed one of its two replicas and limited the other to 10m and 50Mi.
+        `front` calls `stock` for every page, and looks up its name each time. The platform team saw that CoreDNS never used
+        more than 8m of CPU. So they have just removed one of its two replicas, and limited the other to 10m of CPU and 50Mi
+        of memory.
 
         Watch the two clients in the picture for 30 seconds. Then see what is still running:
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
       zh-Hant: |
-        安靜的早上：`front` 每一頁都要問 `stock`。平台組剛有人整理過：CoreDNS「從來沒用超過 8m」，所以兩台收掉一台，
-        剩下那台上限 10m、50Mi。
+        `front` 每產生一個頁面都要呼叫 `stock`，而且每次都會查詢它的名稱。平台團隊發現 CoreDNS 的 CPU 用量從沒超過 8m，於是剛剛移除了兩個副本中的一個，並把另一個限制為 10m CPU 和 50Mi 記憶體。
 
-        看著圖中的兩個用戶端半分鐘。然後看看誰在跑，誰沒在跑：
+        觀察圖中的兩個用戶端 30 秒，再看看哪些 Pod 還在執行：
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
       zh-Hans: |
-        安静的早上：`front` 每一页都要问 `stock`。平台组刚有人整理过：CoreDNS“从来没用超过 8m”，所以两台收掉一台，
-        剩下那台上限 10m、50Mi。
+        `front` 每生成一个页面都要调用 `stock`，而且每次都会解析它的名称。平台团队发现 CoreDNS 的 CPU 用量从未超过 8m，于是刚刚去掉了两个副本中的一个，并把另一个限制为 10m CPU 和 50Mi 内存。
 
-        看着图中的两个客户端半分钟。然后看看谁在跑，谁没在跑：
+        观察图中的两个客户端 30 秒，再看看哪些 Pod 还在运行：
 
             kubectl get pods
             kubectl get pods -n kube-system -l k8s-app=kube-dns
     picture: {subject: [], show: [], veil: [deployment/coredns -n kube-system]}
     predict:
       ask:
-        en: Every request fails, but the shop's Pods are all Ready. Where do you look first?
-        zh-Hant: 商店全都失敗，它們的 Pod 卻全是 Running、Ready。先看哪裡？
-        zh-Hans: 商店全都失败，它们的 Pod 却全是 Running、Ready。先看哪里？
+        en: More queries arrive than CoreDNS can answer with 10m of CPU. What will happen to it?
+        zh-Hant: 湧入的查詢多到 CoreDNS 用 10m CPU 回答不完。它會怎樣？
+        zh-Hans: 涌入的查询多到 CoreDNS 用 10m CPU 回答不完。它会怎样？
       options:
-      - {en: "In each Pod's log", zh-Hant: "每個 Pod 的日誌", zh-Hans: "每个 Pod 的日志"}
-      - {en: "At what they all depend on", zh-Hant: "它們都需要的東西", zh-Hans: "它们都需要的东西"}
-      - {en: "At the last release of stock", zh-Hant: "stock 上一次更版", zh-Hans: "stock 上一次发布"}
+      - say:
+          en: It keeps running, and only answers more slowly
+          zh-Hant: 繼續執行，只是回答得比較慢
+          zh-Hans: 继续运行，只是回答得更慢
+        reply:
+          en: >-
+            A CPU limit by itself only slows a program down. But every query that waits takes memory, and memory has a limit
+            too.
+          zh-Hant: CPU 限制本身確實只會讓程式變慢。但每個等待中的查詢都佔用記憶體，而記憶體也有限制。
+          zh-Hans: CPU 限制本身确实只会让程序变慢。但每个等待中的查询都占用内存，而内存也有限制。
+      - en: It is killed for going over its memory limit
+        zh-Hant: 因為超過記憶體限制而被終止
+        zh-Hans: 因为超出内存限制而被杀死
+      - say:
+          en: It is killed for going over its CPU limit
+          zh-Hant: 因為超過 CPU 限制而被終止
+          zh-Hans: 因为超出 CPU 限制而被杀死
+        reply:
+          en: The two limits look alike in a manifest. But a container is never killed for its use of CPU; it only has to wait.
+          zh-Hant: 兩種限制在清單檔案裡看起來很像。但容器不會因為 CPU 用量被終止，只會被迫等待。
+          zh-Hans: 两种限制在清单里看起来很像。但容器不会因为 CPU 用量被杀死，只会被迫等待。
       answer: 1
       because:
         en: >-
-          When everything fails at once, suspect something shared: DNS, the network, clocks or certificates. Check DNS first,
-          because every request starts with a lookup.
-        zh-Hant: 全部同時失敗的時候，先懷疑共用的東西：DNS、網路、時鐘、憑證；先看 DNS，因為每個請求都從查名稱開始。
-        zh-Hans: 全部同时失败的时候，先怀疑共用的东西：DNS、网络、时钟、证书；先看 DNS，因为每个请求都从查名称开始。
+          The unanswered queries pile up in memory until CoreDNS is killed. Every request starts with a DNS lookup, so they
+          all fail, although the shop's Pods are Ready. When everything fails at once, check what it all depends on.
+        zh-Hant: 沒回答的查詢在記憶體裡越積越多，直到 CoreDNS 被終止。每個請求都從 DNS 查詢開始，所以即使商店的 Pod 都已就緒，請求仍全部失敗。所有東西同時失敗時，請先檢查它們共同依賴的部分。
+        zh-Hans: 未回答的查询在内存里越积越多，直到 CoreDNS 被杀死。每个请求都从 DNS 查询开始，所以即使商店的 Pod 都已就绪，请求仍全部失败。所有东西同时失败时，请先检查它们共同依赖的部分。
   - say:
       en: |
         CoreDNS keeps getting `OOMKilled`. Queries arrive faster than 10m of CPU can answer them, and the queue outgrows the 50Mi
@@ -125,24 +146,25 @@ spec:
 
         **Your task:** bring the shop back quickly. You can find a tidier fix later.
       zh-Hant: |
-        `OOMKilled`，重啟，又被殺。查詢進來的速度，比 10m 的 CPU 答得出來的還快；排隊的要記憶體；上限是 50Mi。每次重啟回來，
-        所有用戶端又同時重試。
+        CoreDNS 一再被 `OOMKilled`。查詢湧入的速度超過 10m CPU 能回答的速度，排隊的查詢用光了 50Mi 的記憶體限制。每次重新啟動後，所有用戶端又同時重試。
 
-        **任務**：把商店救回來。先求快，漂亮的做法等一下再說。
+        **任務**：盡快讓商店恢復。更好的做法可以稍後再找。
       zh-Hans: |
-        `OOMKilled`，重启，又被杀。查询进来的速度，比 10m 的 CPU 答得出来的还快；排队的要内存；上限是 50Mi。每次重启回来，
-        所有客户端又同时重试。
+        CoreDNS 一再被 `OOMKilled`。查询涌入的速度超过了 10m CPU 的处理能力，排队的查询耗尽了 50Mi 的内存限制。每次重启后，所有客户端又同时重试。
 
-        **任务**：把商店救回来。先求快，漂亮的做法等一下再说。
+        **任务**：尽快让商店恢复。更好的办法可以稍后再找。
     goal:
-      title: {en: "no request is lost for fifteen seconds", zh-Hant: "連續十五秒沒有掉請求", zh-Hans: "连续十五秒没有丢请求"}
+      title:
+        en: Make the shop answer every request for 15 seconds
+        zh-Hant: 讓商店連續 15 秒回應每個請求
+        zh-Hans: 让商店连续 15 秒响应每个请求
       parts:
       - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
-        met: {en: front is running, zh-Hant: front 在跑, zh-Hans: front 在跑}
+        met: {en: front is running, zh-Hant: front 在執行, zh-Hans: front 在运行}
         unmet:
           en: "Both Pods of `front` have to be running: the requests come from them."
-          zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
-          zh-Hans: "`front` 的两个 Pod 都必须在跑：请求是它们送出的。"
+          zh-Hant: "`front` 的兩個 Pod 都必須在執行：請求是它們送出的。"
+          zh-Hans: "`front` 的两个 Pod 都必须在运行：请求是它们送出的。"
       - expr: >-
           load('shoppers').totalSince(5) >= 60 && load('shoppers').lostSince(5) == 0 &&
           load('bargain-hunters').totalSince(5) >= 60 && load('bargain-hunters').lostSince(5) == 0
@@ -157,50 +179,66 @@ spec:
       zh-Hant: "`esc :dns` 看得到每台名稱伺服器落後多少。怎樣它才跟得上？"
       zh-Hans: "`esc :dns` 看得到每台 DNS 服务器落后多少。怎样它才跟得上？"
     - en: Give it more CPU with `kubectl set resources`, or more replicas with `kubectl scale`. Both need `-n kube-system`.
-      zh-Hant: 給每台多一點處理器，或多開幾台。`kubectl set resources` 改上限，`kubectl scale` 改數量；都要加 `-n kube-system`。
-      zh-Hans: 给每台多一点处理器，或多开几台。`kubectl set resources` 改上限，`kubectl scale` 改数量；都要加 `-n kube-system`。
+      zh-Hant: 用 `kubectl set resources` 多給它一些 CPU，或用 `kubectl scale` 增加副本。兩者都要加 `-n kube-system`。
+      zh-Hans: 用 `kubectl set resources` 多给它一些 CPU，或用 `kubectl scale` 增加副本。两者都要加 `-n kube-system`。
     - en: "Type: `kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`"
       zh-Hant: 輸入：`kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`
       zh-Hans: 输入：`kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`
   - say:
       en: |
-        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`esc :dns`) and at the
-        resolver settings of `front`:
+        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`esc :dns`), and at the
+        settings of the **resolver**, the code in `front` that looks up names:
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
-        With `ndots:5`, a name with fewer than five dots is first tried with each `search` domain appended.
-        `stock.default.svc.cluster.local` has four.
+        With `ndots:5`, a name with fewer than five dots is first tried with each `search` domain appended. Each try is two
+        queries, for IPv4 and IPv6.
       zh-Hant: |
-        救回來了。但為什麼一頁要查詢**八次**？看看都在問什麼（`esc :dns`），再看 `front` 的 resolver：
+        商店恢復了。但為什麼一個頁面需要**八次** DNS 查詢？看看這些查詢（`esc :dns`），再看看**解析器**（resolver）的設定，也就是 `front` 裡負責查詢名稱的程式碼：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
-        `ndots:5`：名稱少於五個點，就先把 `search` 的每一項接在後面試一遍。`stock.default.svc.cluster.local` 只有四個點。
+        `ndots:5` 表示：名稱裡的點少於五個時，會先逐一接上 `search` 網域來嘗試。每次嘗試是兩個查詢，分別查 IPv4 和 IPv6。
       zh-Hans: |
-        救回来了。但为什么一页要查询**八次**？看看都在问什么（`esc :dns`），再看 `front` 的 resolver：
+        商店恢复了。但为什么一个页面需要**八次** DNS 查询？看看这些查询（`esc :dns`），再看看**解析器**（resolver）的配置，也就是 `front` 里负责查询名称的代码：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
-        `ndots:5`：名称少于五个点，就先把 `search` 的每一项接在后面试一遍。`stock.default.svc.cluster.local` 只有四个点。
+        `ndots:5` 表示：名称里的点少于五个时，会先逐个加上 `search` 域来尝试。每次尝试是两个查询，分别查 IPv4 和 IPv6。
     predict:
       ask:
-        en: Which of these names resolves on the first try?
-        zh-Hant: 下面哪個名稱，問第一次就找到？
-        zh-Hans: 下面哪个名称，问第一次就找到？
+        en: Which name will the resolver find on its first try?
+        zh-Hant: 哪個名稱解析器第一次嘗試就查得到？
+        zh-Hans: 哪个名称解析器第一次尝试就能查到？
       options:
-      - {en: "stock", zh-Hant: "stock", zh-Hans: "stock"}
-      - en: stock.default.svc.cluster.local
-        zh-Hant: stock.default.svc.cluster.local
-        zh-Hans: stock.default.svc.cluster.local
-      - {en: "pay.example.com", zh-Hant: "pay.example.com", zh-Hans: "pay.example.com"}
+      - en: The Service's short name, `stock`
+        zh-Hant: Service 的短名稱 `stock`
+        zh-Hans: Service 的短名称 `stock`
+      - say:
+          en: The full name, `stock.default.svc.cluster.local`
+          zh-Hant: 完整名稱 `stock.default.svc.cluster.local`
+          zh-Hans: 完整名称 `stock.default.svc.cluster.local`
+        reply:
+          en: >-
+            It looks complete, so people use it to save queries. But it has only four dots, so three tries with a search
+            domain fail first.
+          zh-Hant: 它看起來很完整，所以常有人用它來節省查詢。但它只有四個點，所以會先接上搜尋網域，失敗三次。
+          zh-Hans: 它看起来很完整，所以常有人用它来节省查询。但它只有四个点，所以会先加上搜索域，失败三次。
+      - say:
+          en: An external name, `pay.example.com`
+          zh-Hant: 外部名稱 `pay.example.com`
+          zh-Hans: 外部名称 `pay.example.com`
+        reply:
+          en: On a laptop it would be. In a Pod, two dots are fewer than five, so the cluster's search domains are tried first.
+          zh-Hant: 在筆電上確實如此。但在 Pod 裡，兩個點少於五個，所以會先嘗試叢集的搜尋網域。
+          zh-Hans: 在笔记本上确实如此。但在 Pod 里，两个点少于五个，所以会先尝试集群的搜索域。
       answer: 0
       because:
         en: >-
-          `stock` plus the first search domain, `default.svc.cluster.local`, is a match. The full name is first tried as
-          `…local.default.svc.cluster.local`. To mark it as complete, add a trailing dot or lower `ndots`.
-        zh-Hant: "`stock` 後面接上 `default.svc.cluster.local`，就中了。完整名稱反而先被試成 `…local.default.svc.cluster.local`；要在最後面加一個點，或把 `ndots` 調小，resolver 才知道它已經完整。"
-        zh-Hans: "`stock` 后面接上 `default.svc.cluster.local`，就中了。完整名称反而先被试成 `…local.default.svc.cluster.local`；要在最后面加一个点，或把 `ndots` 调小，resolver 才知道它已经完整。"
+          `stock` with the first search domain, `default.svc.cluster.local`, is the name of the Service. `front` uses the full
+          name, and needs four tries. To have a name tried first as it is, end it with a dot, or lower `ndots`.
+        zh-Hant: "`stock` 接上第一個搜尋網域 `default.svc.cluster.local`，正好是 Service 的名稱。`front` 用的是完整名稱，要試四次。想讓名稱先照原樣查詢，可以在結尾加一個點，或調低 `ndots`。"
+        zh-Hans: "`stock` 加上第一个搜索域 `default.svc.cluster.local`，正好是 Service 的名称。`front` 用的是完整名称，要试四次。想让名称先按原样查询，可以在末尾加一个点，或调低 `ndots`。"
   - say:
       en: |
         **Your task:** make the clients send fewer queries (`cat ndots.yaml`). Then prove that **one** CoreDNS with 10m of CPU is
@@ -209,22 +247,20 @@ spec:
             kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
       zh-Hant: |
-        **任務**：讓用戶端少問幾次（`cat ndots.yaml`），然後證明給大家看：平台組其實可以如願。**一台** CoreDNS，只給 10m 的 CPU，
-        就要撐得住整家店。
+        **任務**：讓用戶端少送一些查詢（`cat ndots.yaml`）。然後證明**一個**只有 10m CPU 的 CoreDNS 其實就夠用：
 
             kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
       zh-Hans: |
-        **任务**：让客户端少问几次（`cat ndots.yaml`），然后证明给大家看：平台组其实可以如愿。**一台** CoreDNS，只给 10m 的 CPU，
-        就要撑得住整家店。
+        **任务**：让客户端少发一些查询（`cat ndots.yaml`）。然后证明**一个**只有 10m CPU 的 CoreDNS 其实就够用：
 
             kubectl set resources deployment coredns -n kube-system --requests=cpu=10m,memory=50Mi --limits=cpu=10m,memory=170Mi
             kubectl scale deployment coredns -n kube-system --replicas=1
     goal:
       title:
-        en: one small CoreDNS, no request lost
-        zh-Hant: 只用一個小的 CoreDNS，沒有掉請求
-        zh-Hans: 只用一个小的 CoreDNS，没有丢请求
+        en: Serve every request with one small CoreDNS
+        zh-Hant: 只用一個小的 CoreDNS 回應所有請求
+        zh-Hans: 只用一个小的 CoreDNS 响应所有请求
       parts:
       - expr: pods('default', 'app=front').all(p, has(p.spec.dnsConfig))
         met: {en: front has a dnsConfig, zh-Hant: front 有 dnsConfig, zh-Hans: front 有 dnsConfig}
@@ -233,15 +269,15 @@ spec:
           zh-Hant: "`front` 還有 Pod 用預設的 DNS 設定。"
           zh-Hans: "`front` 还有 Pod 用默认的 DNS 设置。"
       - expr: pods('default', 'app=front').filter(p, p.ready).size() >= 2
-        met: {en: front is running, zh-Hant: front 在跑, zh-Hans: front 在跑}
+        met: {en: front is running, zh-Hant: front 在執行, zh-Hans: front 在运行}
         unmet:
           en: "Both Pods of `front` have to be running: the requests come from them."
-          zh-Hant: "`front` 的兩個 Pod 都必須在跑：請求是它們送出的。"
-          zh-Hans: "`front` 的两个 Pod 都必须在跑：请求是它们送出的。"
+          zh-Hant: "`front` 的兩個 Pod 都必須在執行：請求是它們送出的。"
+          zh-Hans: "`front` 的两个 Pod 都必须在运行：请求是它们送出的。"
       - expr: >-
           pods('kube-system', 'k8s-app=kube-dns').all(p, p.spec.containers.all(c, has(c.resources.limits.cpu) &&
           milli(c.resources.limits.cpu) <= 10))
-        met: {en: CoreDNS limited to 10m, zh-Hant: CoreDNS 上限 10m, zh-Hans: CoreDNS 上限 10m}
+        met: {en: CoreDNS limited to 10m, zh-Hant: CoreDNS 限制 10m, zh-Hans: CoreDNS 限制 10m}
         unmet:
           en: A CoreDNS Pod may still use more than 10m of CPU.
           zh-Hant: 還有 CoreDNS 的 Pod 可以用超過 10m 的 CPU。
@@ -268,8 +304,8 @@ spec:
       zh-Hant: Pod 的 `dnsConfig` 會改它的 `/etc/resolv.conf`。那個檔案是給 StatefulSet 的 patch。
       zh-Hans: Pod 的 `dnsConfig` 会改它的 `/etc/resolv.conf`。那个文件是给 StatefulSet 的 patch。
     - en: Patch first. Once both `front` Pods have been replaced, lower the CoreDNS limit.
-      zh-Hant: 先 patch；等 `front` 的兩個 Pod 都換過，再把 CoreDNS 的上限調低。
-      zh-Hans: 先 patch；等 `front` 的两个 Pod 都换过，再把 CoreDNS 的上限调低。
+      zh-Hant: 先 patch；等 `front` 的兩個 Pod 都換過，再把 CoreDNS 的限制調低。
+      zh-Hans: 先 patch；等 `front` 的两个 Pod 都换过，再把 CoreDNS 的限制调低。
     - en: "Type: `kubectl patch statefulset front --patch-file ndots.yaml`"
       zh-Hant: 輸入：`kubectl patch statefulset front --patch-file ndots.yaml`
       zh-Hans: 输入：`kubectl patch statefulset front --patch-file ndots.yaml`
@@ -292,37 +328,42 @@ spec:
     detect: has(get('Deployment', 'default', 'stock').spec.template.metadata.annotations) && load('shoppers').lostSince(5) > 0
     because:
       en: "`stock` was healthy all along. Clients just can't resolve its name, and new Pods don't change that. Look at DNS."
-      zh-Hant: "`stock` 從頭到尾都好好的，只是沒有人找得到它。新的 Pod 也好好的，一樣沒人找得到。去看 DNS。"
-      zh-Hans: "`stock` 从头到尾都好好的，只是没有人找得到它。新的 Pod 也好好的，一样没人找得到。去看 DNS。"
+      zh-Hant: "`stock` 一直都很正常，只是用戶端查不到它的名稱，換新的 Pod 也沒有用。請檢查 DNS。"
+      zh-Hans: "`stock` 一直都很正常，只是客户端解析不了它的名称，换新 Pod 也没有用。请检查 DNS。"
   debrief:
     en: |
       In January 2019, a slow backend made a large retailer's clients retry their requests. They didn't cache DNS, each lookup
-      took ten queries, and CoreDNS had 100Mi. It was OOM-killed again and again. Every service went down, including
-      **monitoring**, which needed DNS to send alerts.
+      took ten queries, and CoreDNS had 100Mi. It ran out of memory again and again. Every service went down, including the
+      system that should have alerted the team, because it needed DNS too.
 
-      - Size DNS for the worst minute, not the average. Avoid tight CPU limits and leave memory for a queue.
-      - Use short names (`stock`), a trailing dot or `ndots: 2`. With many clients, add **NodeLocal DNSCache**.
-      - Retries multiply load. Back off, and cap them.
-      - Alerting must not depend on what it monitors. Probe from outside the cluster, and alert on silence too.
+      - Give DNS enough for its busiest minute, not for the average. Avoid tight CPU limits, and leave memory for a queue.
+      - Use short names (`stock`), a dot at the end, or `ndots: 2`. With many clients, add **NodeLocal DNSCache**, a DNS cache
+        on every node.
+      - Retries multiply the load. Wait longer before each one, and limit their number.
+      - Alerts must not depend on what they watch. Check from outside the cluster, and raise an alert when the checks stop too.
 
       Source: Zalando, `kubernetes-on-aws`, postmortem "Total DNS outage in Kubernetes cluster".
-    zh-Hant: |
-      2019 年 1 月，一家大型電商的後端變慢，用戶端開始重試。它們的執行環境不快取名稱，每個名稱要問十次，CoreDNS 只有 100Mi。
-      它一再因記憶體不足被殺掉：所有服務都停了，**監控**也停了，因為它要先查得到名稱，才送得出警報。
 
-      - 名稱伺服器的餘裕要照最糟的一分鐘算，不是照平均：處理器不要卡太緊，記憶體要留給排隊的。
-      - 用短名稱（`stock`）、結尾加一個點，或給愛用長名稱的用戶端 `ndots: 2`；用戶端很多，就上 **NodeLocal DNSCache**。
-      - 重試會相乘。要退避，要設上限。
-      - 警報不能依賴它所監看的東西。從叢集外面問，而且沉默也要能把人叫醒。
+      Read more on kubernetes.io: [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
+    zh-Hant: |
+      2019 年 1 月，一家大型電商的後端變慢，用戶端開始重試。它們不快取 DNS，每個名稱要查詢十次，而 CoreDNS 只有 100Mi，於是一再耗盡記憶體。所有服務都停了，連該通知團隊的警報系統也停了，因為它同樣需要 DNS。
+
+      - DNS 的資源要依最忙的一分鐘來估，而不是平均值。CPU 限制不要太緊，並替排隊的查詢保留記憶體。
+      - 使用短名稱（`stock`）、在結尾加一個點，或設定 `ndots: 2`。用戶端很多時，加裝 **NodeLocal DNSCache**，也就是每個節點上的 DNS 快取。
+      - 重試會讓負載倍增。每次重試前要等得更久，並限制次數。
+      - 警報不能依賴它監看的對象。請從叢集外部檢查，檢查中斷時也要發出警報。
 
       來源：Zalando `kubernetes-on-aws` 的事後報告「Total DNS outage in Kubernetes cluster」。
-    zh-Hans: |
-      2019 年 1 月，一家大型电商的后端变慢，客户端开始重试。它们的运行环境不缓存名称，每个名称要问十次，CoreDNS 只有 100Mi。
-      它一再因内存不足被杀掉：所有服务都停了，**监控**也停了，因为它要先查得到名称，才送得出告警。
 
-      - DNS 服务器的余量要照最糟的一分钟算，不是照平均：处理器不要卡太紧，内存要留给排队的。
-      - 用短名称（`stock`）、结尾加一个点，或给爱用长名称的客户端 `ndots: 2`；客户端很多，就上 **NodeLocal DNSCache**。
-      - 重试会相乘。要退避，要设上限。
-      - 告警不能依赖它所监控的东西。从集群外面问，而且沉默也要能把人叫醒。
+      延伸閱讀（kubernetes.io）：[Service 與 Pod 的 DNS](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
+    zh-Hans: |
+      2019 年 1 月，一家大型电商的后端变慢，客户端开始重试。它们不缓存 DNS，每个名称要查询十次，而 CoreDNS 只有 100Mi，于是一再耗尽内存。所有服务都停了，连本该通知团队的告警系统也停了，因为它同样需要 DNS。
+
+      - DNS 的资源要按最忙的一分钟估算，而不是按平均值。CPU 限制不要太紧，并为排队的查询留出内存。
+      - 使用短名称（`stock`）、在末尾加一个点，或设置 `ndots: 2`。客户端很多时，加装 **NodeLocal DNSCache**，也就是每个节点上的 DNS 缓存。
+      - 重试会让负载成倍增加。每次重试前要等得更久，并限制次数。
+      - 告警不能依赖它所监控的对象。请从集群外部检查，检查中断时也要告警。
 
       来源：Zalando `kubernetes-on-aws` 的事后报告“Total DNS outage in Kubernetes cluster”。
+
+      延伸阅读（kubernetes.io）：[Service 与 Pod 的 DNS](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)

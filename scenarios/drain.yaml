@@ -2,20 +2,27 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: drain
-  labels: {track: operations, level: "2", order: "82"}
+  labels: {track: operations, level: "2"}
 spec:
-  title: {en: "Drain without downtime", zh-Hant: "清空節點不停機", zh-Hans: "清空节点不停机"}
+  title:
+    en: Drains and disruption budgets
+    zh-Hant: 排空節點與中斷預算
+    zh-Hans: 腾空节点与干扰预算
   summary:
-    en: A node needs repair, but a disruption budget blocks every eviction. Customers mustn't notice.
-    zh-Hant: 節點要送修。中斷預算不准任何驅逐，顧客又不能有感覺。
-    zh-Hans: 节点要送修。中断预算不准任何驱逐，顾客又不能有感觉。
+    en: A node has to be switched off for repair. Move its Pods to other nodes without losing a request.
+    zh-Hant: 節點必須關機維修。把上面的 Pod 移到其他節點，而且不遺失任何請求。
+    zh-Hans: 节点必须关机维修。把上面的 Pod 迁到其他节点，而且不丢失任何请求。
   minutes: 12
   maps: [CKA/cluster-architecture, CKA/troubleshooting]
+  teaches: [drain]
+  needs: [placement, shutdown, daemonset, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
     nodes:
     - {name: node, count: 3}
+    # Only `preview` tolerates this taint, so nothing blocks the first drain.
+    - {name: spare, count: 1, taints: ["use=preview:NoSchedule"]}
   manifests:
   - apiVersion: v1
     kind: Service
@@ -60,102 +67,142 @@ spec:
         spec:
           containers:
           - {name: watchman, image: "podlab/idle:1"}
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: preview}
+    spec:
+      selector: {matchLabels: {app: preview}}
+      template:
+        metadata: {labels: {app: preview}}
+        spec:
+          terminationGracePeriodSeconds: 1
+          tolerations: [{key: use, value: preview, effect: NoSchedule}]
+          affinity:
+            nodeAffinity:
+              preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                preference:
+                  matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [spare-1]}]
+          containers:
+          - {name: preview, image: "podlab/web:1"}
   load:
   - {name: customers, target: "http://shop", rate: 5, timeout: 2s, node: node-2}
   settle: 90s
   steps:
   - say:
       en: |
-        **node-1** has a bad fan and must be switched off. First move its Pods with `kubectl drain`. It *cordons* the node (no new
-        Pods), then requests the **eviction** of each Pod:
+        Before you switch a node off, you **drain** it. `kubectl drain` cordons the node, so that it gets no new Pods. Then it
+        **evicts** each Pod: it asks the API server to delete it. Try it on `spare-1`, and watch the Pod of `preview` being
+        replaced on another node:
 
-            kubectl drain node-1 --timeout=20s
+            kubectl drain spare-1
 
-        It asks for a flag. Add that, and it gets stuck: the eviction is refused.
+        `node-1` has a broken fan, so it is next. `--ignore-daemonsets` leaves the Pods of DaemonSets in place. `shop` has a
+        **PodDisruptionBudget** (PDB), which says how many of its Pods have to stay available:
 
             kubectl drain node-1 --ignore-daemonsets --timeout=20s
             kubectl get pdb
       zh-Hant: |
-        **node-1** 的風扇壞了，要關機。上面的 Pod 得先搬走，這是 `kubectl drain` 的工作：先 *cordon*（不收新的 Pod），
-        再一個一個請求**驅逐（eviction）**：
+        關閉節點之前，要先**排空**（drain）它。`kubectl drain` 會先 cordon 節點，讓它不再接收新的 Pod，再逐一**驅逐**（evict）Pod，也就是請 API 伺服器刪除它們。先用 `spare-1` 試試，觀察 `preview` 的 Pod 在別的節點補上：
 
-            kubectl drain node-1 --timeout=20s
+            kubectl drain spare-1
 
-        它會要求加一個旗標。加上之後就卡住了：驅逐被拒絕。
+        `node-1` 的風扇壞了，接著輪到它。`--ignore-daemonsets` 會留下 DaemonSet 的 Pod。`shop` 有一個 **PodDisruptionBudget**（中斷預算，PDB），規定它至少要有幾個 Pod 保持可用：
 
             kubectl drain node-1 --ignore-daemonsets --timeout=20s
             kubectl get pdb
       zh-Hans: |
-        **node-1** 的风扇坏了，要关机。上面的 Pod 得先搬走，这是 `kubectl drain` 的工作：先 *cordon*（不收新的 Pod），
-        再一个一个请求**驱逐（eviction）**：
+        关闭节点之前，要先**腾空**（drain，也叫排空）它。`kubectl drain` 会先 cordon 节点，使其不再接收新 Pod，再逐个**驱逐**（evict）Pod，也就是请 API 服务器删除它们。先用 `spare-1` 试试，观察 `preview` 的 Pod 在其他节点补上：
 
-            kubectl drain node-1 --timeout=20s
+            kubectl drain spare-1
 
-        它会要求加一个参数。加上之后就卡住了：驱逐被拒绝。
+        `node-1` 的风扇坏了，接下来轮到它。`--ignore-daemonsets` 会留下 DaemonSet 的 Pod。`shop` 有一个 **PodDisruptionBudget**（干扰预算，PDB），规定它至少要有几个 Pod 保持可用：
 
             kubectl drain node-1 --ignore-daemonsets --timeout=20s
             kubectl get pdb
     predict:
       ask:
-        en: The budget says `minAvailable` 3, and there are three Pods. How many may be evicted?
-        zh-Hant: 預算寫 `minAvailable` 3，一共三個 Pod。可以驅逐幾個？
-        zh-Hans: 预算写 `minAvailable` 3，一共三个 Pod。可以驱逐几个？
+        en: "`shop` has three Pods, and its budget says `minAvailable: 3`. What will the drain do with the one on `node-1`?"
+        zh-Hant: "`shop` 有三個 Pod，預算寫著 `minAvailable: 3`。排空時，`node-1` 上的那個會怎樣？"
+        zh-Hans: "`shop` 有三个 Pod，预算写着 `minAvailable: 3`。腾空时，`node-1` 上的那个会怎样？"
       options:
-      - {en: "One at a time", zh-Hant: "一次一個", zh-Hans: "一次一个"}
-      - {en: "None, ever", zh-Hant: "永遠零個", zh-Hans: "永远零个"}
-      - {en: "As many as the timeout allows", zh-Hant: "看 timeout 容許幾個", zh-Hans: "看 timeout 容许几个"}
+      - say:
+          en: Start a replacement first, and then evict it
+          zh-Hant: 先啟動替代的 Pod，再驅逐它
+          zh-Hans: 先启动替代的 Pod，再驱逐它
+        reply:
+          en: >-
+            A rolling update works in that order. A drain creates no Pods, and the Deployment replaces a Pod only once it has
+            been evicted.
+          zh-Hant: 滾動更新確實是這個順序。但排空不會建立 Pod，Deployment 也要等 Pod 被驅逐之後才會補上。
+          zh-Hans: 滚动更新确实是这个顺序。但腾空不会创建 Pod，Deployment 也要等 Pod 被驱逐之后才会补上。
+      - en: Try again and again, but never evict it
+        zh-Hant: 一再重試，但始終驅逐不了它
+        zh-Hans: 反复重试，但始终驱逐不了它
+      - say:
+          en: Wait for the timeout, and then evict it
+          zh-Hant: 等到逾時，再強制驅逐它
+          zh-Hans: 等到超时，再强制驱逐它
+        reply:
+          en: A grace period ends with force, but this timeout doesn't. kubectl just gives up, and the Pod keeps running.
+          zh-Hant: 寬限期結束時確實會強制終止，但這個逾時不會。kubectl 只是放棄，Pod 繼續執行。
+          zh-Hans: 宽限期结束时确实会强制终止，但这个超时不会。kubectl 只是放弃，Pod 继续运行。
       answer: 1
       because:
         en: >-
-          A Pod is evicted first and replaced afterwards. That would leave only two, so every eviction gets a 429 until the budget
-          or the replica count changes.
-        zh-Hant: 驅逐是先走一個，才補一個。走的那一刻絕不會剩三個，所以每次請求都得到 429，直到預算或副本數改變。
-        zh-Hans: 驱逐是先走一个，才补一个。走的那一刻绝不会剩三个，所以每次请求都得到 429，直到预算或副本数改变。
+          A Pod is evicted first and replaced afterwards. That would leave only two, so the API server refuses every eviction
+          until the budget or the number of replicas changes.
+        zh-Hant: Pod 是先被驅逐，之後才補上。這樣會只剩兩個，所以在預算或副本數改變之前，API 伺服器會拒絕每一次驅逐。
+        zh-Hans: Pod 是先被驱逐，之后才补上。这样会只剩两个，所以在预算或副本数改变之前，API 服务器会拒绝每一次驱逐。
     goal:
       title:
-        en: node-1 is cordoned, and the budget allows no eviction
-        zh-Hant: node-1 已 cordon，預算一個都不准驅逐
-        zh-Hans: node-1 已 cordon，预算一个都不准驱逐
+        en: Run the drain of node-1
+        zh-Hant: 對 node-1 執行排空
+        zh-Hans: 对 node-1 执行腾空
       parts:
       - expr: >-
           !get('Node', 'node-1').schedulable
         met: {en: node-1 is cordoned, zh-Hant: node-1 已 cordon, zh-Hans: node-1 已 cordon}
         unmet:
-          en: node-1 is not cordoned.
-          zh-Hant: node-1 還沒有 cordon。
-          zh-Hans: node-1 还没有 cordon。
+          en: The drain of `node-1` has not started yet.
+          zh-Hant: 還沒有開始排空 `node-1`。
+          zh-Hans: 还没有开始腾空 `node-1`。
       - expr: get('PodDisruptionBudget', 'default', 'shop').status.disruptionsAllowed == 0
-        met: {en: no eviction is allowed, zh-Hant: 不允許驅逐, zh-Hans: 不允许驱逐}
+        met: {en: budget is unchanged, zh-Hant: 預算維持原樣, zh-Hans: 预算保持原样}
         unmet:
-          en: The budget `shop` is gone or allows an eviction. For this step, leave it and the replicas as they were.
-          zh-Hant: 預算 `shop` 不見了，或是已經允許驅逐。這一步請讓它和副本數維持原樣。
-          zh-Hans: 预算 `shop` 不见了，或是已经允许驱逐。这一步请让它和副本数维持原样。
+          en: For this step, the budget `shop` and the three replicas have to stay as they were.
+          zh-Hant: 在這一步，預算 `shop` 和三個副本都必須維持原樣。
+          zh-Hans: 在这一步，预算 `shop` 和三个副本都必须保持原样。
       hold: 5s
     hints:
-    - en: DaemonSet Pods would come straight back, so drain makes you confirm skipping them.
-      zh-Hant: DaemonSet 會把 Pod 放回每個節點；drain 要確認你知道。
-      zh-Hans: DaemonSet 会把 Pod 放回每个节点；drain 要确认你知道。
-    - en: "`--ignore-daemonsets`. With `--timeout` it gives up by itself; ctrl+c also stops it."
-      zh-Hant: "`--ignore-daemonsets`。加 `--timeout` 它會自己放棄；ctrl+c 也能停。"
-      zh-Hans: "`--ignore-daemonsets`。加 `--timeout` 它会自己放弃；ctrl+c 也能停。"
+    - en: A DaemonSet would put its Pod straight back, so `kubectl drain` asks you to confirm that it should skip such Pods.
+      zh-Hant: DaemonSet 會馬上把 Pod 放回去，所以 `kubectl drain` 要你確認略過這種 Pod。
+      zh-Hans: DaemonSet 会马上把 Pod 放回去，所以 `kubectl drain` 要你确认跳过这类 Pod。
+    - en: Add `--ignore-daemonsets`. With `--timeout`, the command ends after that time; ctrl+c also stops it.
+      zh-Hant: 加上 `--ignore-daemonsets`。有 `--timeout` 時，時間一到指令就會結束；也可以按 ctrl+c 停止。
+      zh-Hans: 加上 `--ignore-daemonsets`。有 `--timeout` 时，时间一到命令就会结束；也可以按 ctrl+c 停止。
     - en: "Type: `kubectl drain node-1 --ignore-daemonsets --timeout=20s`"
       zh-Hant: 輸入：`kubectl drain node-1 --ignore-daemonsets --timeout=20s`
       zh-Hans: 输入：`kubectl drain node-1 --ignore-daemonsets --timeout=20s`
   - say:
       en: |
-        **Your task:** drain node-1, so that three `shop` Pods are ready elsewhere and no request is lost. The budget also guards
-        against other people's drains. Keep it: it must allow an eviction, but protect at least two Pods.
+        This budget blocks every drain. But the shop needs a budget, or somebody could drain all its nodes at once.
+
+        **Your task:** drain `node-1` without losing a request, so that three `shop` Pods are ready on other nodes. Keep a
+        budget that allows an eviction, but protects at least two Pods.
       zh-Hant: |
-        **任務**：node-1 上沒有 `shop` 的 Pod，別處有三個 ready，過程中顧客一個請求都不掉。預算是用來擋其他人 drain 的：要留著，
-        允許驅逐，但至少保護兩個 Pod。
+        這個預算會擋住每一次排空。但商店不能沒有預算，否則別人可能同時排空它所有的節點。
+
+        **任務**：排空 `node-1`，不遺失任何請求，並讓三個 `shop` Pod 在其他節點就緒。預算要保留：允許驅逐，但至少保護兩個 Pod。
       zh-Hans: |
-        **任务**：node-1 上没有 `shop` 的 Pod，别处有三个就绪，过程中顾客一个请求都不丢。预算是用来挡其他人 drain 的：要留着，
-        允许驱逐，但至少保护两个 Pod。
+        这个预算会挡住每一次腾空。但商店不能没有预算，否则别人可能同时腾空它所有的节点。
+
+        **任务**：腾空 `node-1`，不丢失任何请求，并让三个 `shop` Pod 在其他节点就绪。预算要保留：允许驱逐，但至少保护两个 Pod。
     goal:
       title:
-        en: node-1 is drained within the budget, no request lost
-        zh-Hant: 在預算之內清空 node-1，沒有掉請求
-        zh-Hans: 在预算之内清空 node-1，没有丢请求
+        en: Drain node-1 without losing a request
+        zh-Hant: 排空 node-1，而且不遺失請求
+        zh-Hans: 腾空 node-1，而且不丢失请求
       parts:
       - expr: >-
           poddisruptionbudgets('default').exists(b, b.status.desiredHealthy >= 2 && (has(b.spec.selector.matchExpressions) ||
@@ -188,8 +235,8 @@ spec:
         met: {en: eviction is allowed, zh-Hant: 允許驅逐, zh-Hans: 允许驱逐}
         unmet:
           en: The budget allows no eviction, so the next drain would get stuck too.
-          zh-Hant: 預算不允許任何驅逐，下一次 drain 還是會卡住。
-          zh-Hans: 预算不允许任何驱逐，下一次 drain 还是会卡住。
+          zh-Hant: 預算不允許任何驅逐，下一次排空還是會卡住。
+          zh-Hans: 预算不允许任何驱逐，下一次腾空还是会卡住。
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
         en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
@@ -197,12 +244,12 @@ spec:
         zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
       hold: 5s
     hints:
-    - en: Either the budget requires one Pod fewer, or the shop runs one more.
-      zh-Hant: 要嘛預算准許少一個，要嘛比預算要求的多一個。
-      zh-Hans: 要么预算准许少一个，要么比预算要求的多一个。
+    - en: Either let the budget ask for one Pod fewer, or let the shop run one Pod more.
+      zh-Hant: 可以讓預算少要求一個 Pod，或讓商店多執行一個 Pod。
+      zh-Hans: 可以让预算少要求一个 Pod，或让商店多运行一个 Pod。
     - en: "Add a fourth replica, or set `minAvailable: 2` (`KUBE_EDITOR=nano kubectl edit pdb shop`). Then drain again."
-      zh-Hant: "多開第四個副本，或把預算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再 drain 一次。"
-      zh-Hans: "多开第四个副本，或把预算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再 drain 一次。"
+      zh-Hant: "多開第四個副本，或把預算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再排空一次。"
+      zh-Hans: "多开第四个副本，或把预算改成 `minAvailable: 2`（`KUBE_EDITOR=nano kubectl edit pdb shop`）。再腾空一次。"
     - en: >-
         Type: `kubectl patch pdb shop --type=merge -p '{"spec":{"minAvailable":2}}'`, then
         `kubectl drain node-1 --ignore-daemonsets`
@@ -210,20 +257,24 @@ spec:
       zh-Hans: 输入：`kubectl patch pdb shop --type=merge -p '{"spec":{"minAvailable":2}}'`，再 `kubectl drain node-1 --ignore-daemonsets`
   - say:
       en: |
-        The fan has been replaced. **Your task:** put node-1 back in service, with at least one ready `shop` Pod on it and still
-        no request lost.
+        The fan has been replaced, but `node-1` is still cordoned. Even when it accepts Pods again, those that are running
+        won't move back to it.
 
-        An uncordoned node stays empty until there is a new Pod to schedule.
+        **Your task:** put `node-1` back in service, with at least one ready `shop` Pod on it and still no request lost.
       zh-Hant: |
-        風扇換好了。**任務**：把維護做完，讓 node-1 再次服務顧客：上面至少有一個 ready 的 `shop`，而且還是沒有掉請求。
+        風扇換好了，但 `node-1` 還在 cordon 狀態。就算它重新接收 Pod，執行中的 Pod 也不會自己搬回來。
 
-        節點重新開放之後會一直空著，直到有東西需要放。
+        **任務**：讓 `node-1` 恢復服務，上面至少有一個就緒的 `shop` Pod，而且仍然不遺失請求。
       zh-Hans: |
-        风扇换好了。**任务**：把维护做完，让 node-1 再次服务顾客：上面至少有一个就绪的 `shop`，而且还是没有丢请求。
+        风扇换好了，但 `node-1` 还处于 cordon 状态。即使它重新接收 Pod，运行中的 Pod 也不会自己迁回来。
 
-        节点重新开放之后会一直空着，直到有东西需要放。
+        **任务**：让 `node-1` 恢复服务，上面至少有一个就绪的 `shop` Pod，而且仍然不丢失请求。
+    unaided: true
     goal:
-      title: {en: "node-1 is serving again", zh-Hant: "node-1 開放，又在服務了", zh-Hans: "node-1 开放，又在服务了"}
+      title:
+        en: Get a Pod of shop running on node-1 again
+        zh-Hant: 讓 node-1 重新執行 shop 的 Pod
+        zh-Hans: 让 node-1 重新运行 shop 的 Pod
       parts:
       - expr: get('Node', 'node-1').schedulable
         met: {en: node-1 is schedulable, zh-Hant: node-1 可以排程, zh-Hans: node-1 可以调度}
@@ -247,15 +298,16 @@ spec:
     - en: "`kubectl get nodes`: `SchedulingDisabled` won't go away by itself."
       zh-Hant: "`kubectl get nodes`：`SchedulingDisabled` 不會自己消失。"
       zh-Hans: "`kubectl get nodes`：`SchedulingDisabled` 不会自己消失。"
-    - en: "Use `uncordon`. Then give the scheduler something to place: a rollout replaces every Pod."
-      zh-Hant: 用 `uncordon` 開放，再給排程器一點東西放：更版會換掉每個 Pod。
-      zh-Hans: 用 `uncordon` 开放，再给调度器一点东西放：发布会换掉每个 Pod。
+    - en: Use `kubectl uncordon`. Then the scheduler needs new Pods to place, and a rollout replaces every Pod.
+      zh-Hant: 先用 `kubectl uncordon`。接著排程器需要有新的 Pod 可以安排，而更版會換掉每個 Pod。
+      zh-Hans: 先用 `kubectl uncordon`。接着调度器需要有新 Pod 可以调度，而上线会替换每个 Pod。
     - en: "Type: `kubectl uncordon node-1` and `kubectl rollout restart deployment shop`"
       zh-Hant: 輸入：`kubectl uncordon node-1`，再 `kubectl rollout restart deployment shop`
       zh-Hans: 输入：`kubectl uncordon node-1`，再 `kubectl rollout restart deployment shop`
   solutions:
   - name: one-may-be-missing
     run:
+    - kubectl drain spare-1
     - answer 2
     - kubectl drain node-1 --ignore-daemonsets --timeout=20s
     - wait 6s
@@ -301,8 +353,8 @@ spec:
     detect: poddisruptionbudgets('default').size() == 0
     because:
       en: Your drain works now, but so would someone else's drain of two nodes at once. Loosen a tight budget instead of deleting it.
-      zh-Hant: drain 過了。接下來別人同時清空兩個節點也會過，而他不知道你的商店。預算太緊就改，不是拿掉。
-      zh-Hans: drain 过了。接下来别人同时清空两个节点也会过，而他不知道你的商店。预算太紧就改，不是拿掉。
+      zh-Hant: 你的排空成功了，但別人同時排空兩個節點也會成功。預算太緊就放寬，不要刪除。
+      zh-Hans: 你的腾空成功了，但别人同时腾空两个节点也会成功。预算太紧就放宽，不要删除。
   - name: budget-of-nothing
     run:
     - answer 2
@@ -327,8 +379,8 @@ spec:
     detect: get('Deployment', 'default', 'shop').replicas < 3
     because:
       en: Scaling down bypasses the budget. It may have removed a Pod from another node, and now two do the work of three.
-      zh-Hant: 縮小不會檢查預算，只有驅逐會。你拿掉的可能是別的節點上的 Pod，現在兩個要做三個的事。
-      zh-Hans: 缩小不会检查预算，只有驱逐会。你拿掉的可能是别的节点上的 Pod，现在两个要做三个的事。
+      zh-Hant: 縮減副本不會檢查預算，只有驅逐會。你拿掉的可能是別的節點上的 Pod，現在兩個要做三個的事。
+      zh-Hans: 缩容不会检查预算，只有驱逐会。你拿掉的可能是别的节点上的 Pod，现在两个要做三个的事。
   - name: bypass-the-budget
     run:
     - kubectl drain node-1 --ignore-daemonsets --disable-eviction
@@ -339,48 +391,53 @@ spec:
       en: >-
         Deleting the Pod bypasses the budget. The node is empty, but the next drain will get stuck in the same way. Make the
         budget allow one eviction.
-      zh-Hant: 直接刪 Pod 會繞過預算。節點是空了，但下一次 drain 還是會卡住。請讓預算允許驅逐一個。
-      zh-Hans: 直接删 Pod 会绕过预算。节点是空了，但下一次 drain 还是会卡住。请让预算允许驱逐一个。
+      zh-Hant: 直接刪 Pod 會繞過預算。節點是空了，但下一次排空還是會卡住。請讓預算允許驅逐一個。
+      zh-Hans: 直接删 Pod 会绕过预算。节点是空了，但下一次腾空还是会卡住。请让预算允许驱逐一个。
   debrief:
     en: |
-      **Drain = cordon + one eviction request per Pod.** An eviction is a delete that respects the *PodDisruptionBudget*. If it
-      would break the budget, the API server answers **429 Too Many Requests**. `kubectl drain` retries every five seconds.
+      **A drain cordons the node, and then evicts its Pods.** An eviction is a deletion that respects the PodDisruptionBudget.
+      If it would break the budget, the API server answers `429 Too Many Requests`, and `kubectl drain` tries again every five
+      seconds.
 
-      | | checks the budget |
+      | what removes the Pod | does the budget hold it back? |
       |---|---|
-      | `drain`, cluster autoscaler, descheduler | yes |
-      | `delete`, scaling down, rolling update | no |
-      | a node that dies | no |
+      | `kubectl drain`, and other tools that evict | yes |
+      | `kubectl delete`, scaling down, a rollout | no |
+      | a node that fails | no |
 
-      `minAvailable` equal to `replicas` blocks every drain, so use `maxUnavailable: 1`. No request was lost because the shop also
-      has a readiness probe, a `preStop` sleep and a graceful shutdown. And always finish maintenance with **uncordon**.
+      A `minAvailable` that equals `replicas` blocks every drain, so prefer `maxUnavailable: 1`. No request was lost because
+      the shop also has a readiness probe, a `preStop` sleep and a graceful shutdown. Always finish maintenance with
+      `kubectl uncordon`.
 
-      Look again: rewind to the first drain, select the Pod that couldn't be evicted (`esc`, then the arrows), and press `w`.
+      To see why an eviction is refused, rewind to the first drain of `node-1`, select its Pod of `shop` (`esc`, then the
+      arrows), and press `w`.
+
+      Read more on kubernetes.io: [Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)
     zh-Hant: |
-      **drain = cordon + 對每個 Pod 提一次驅逐請求**。驅逐是會遵守預算的刪除：API server 先看 *PodDisruptionBudget*，
-      會違反就回 **429 Too Many Requests**；`kubectl drain` 每五秒再問一次。
+      **排空會先 cordon 節點，再驅逐上面的 Pod**。驅逐是會遵守 PodDisruptionBudget 的刪除。如果會違反預算，API 伺服器就回應 `429 Too Many Requests`，`kubectl drain` 則每五秒重試一次。
 
-      | | 會檢查預算 |
+      | 移除 Pod 的方式 | 受預算限制嗎？ |
       |---|---|
-      | `drain`、cluster autoscaler、descheduler | 會 |
-      | `delete`、縮小、滾動更新 | 不會 |
-      | 節點死掉 | 不會 |
+      | `kubectl drain` 和其他會驅逐的工具 | 是 |
+      | `kubectl delete`、縮減副本、更版 | 否 |
+      | 節點故障 | 否 |
 
-      `minAvailable` 等於 `replicas`，意思就是*永遠不准*：改寫 `maxUnavailable: 1`。請求沒有掉，是因為其他都對了：readiness、
-      執行 sleep 的 `preStop`、會把手上的做完的程式。維護有最後一步：**uncordon**。
+      `minAvailable` 等於 `replicas` 會擋住每一次排空，建議改用 `maxUnavailable: 1`。請求沒有遺失，是因為商店還有就緒探測、`preStop` 等待和優雅終止。維護結束時，一定要執行 `kubectl uncordon`。
 
-      再看一次：倒轉到第一次 drain，選取走不了的那個 Pod（先按 `esc`，再按方向鍵），然後按 `w`。
+      想知道驅逐為什麼被拒絕，可以倒轉到第一次排空 `node-1` 的時候，選取上面 `shop` 的 Pod（先按 `esc`，再按方向鍵），然後按 `w`。
+
+      延伸閱讀（kubernetes.io）：[安全地排空節點](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)
     zh-Hans: |
-      **drain = cordon + 对每个 Pod 提一次驱逐请求**。驱逐是会遵守预算的删除：API server 先看 *PodDisruptionBudget*，
-      会违反就回 **429 Too Many Requests**；`kubectl drain` 每五秒再问一次。
+      **腾空会先 cordon 节点，再驱逐上面的 Pod**。驱逐是遵守 PodDisruptionBudget 的删除。如果会违反预算，API 服务器就返回 `429 Too Many Requests`，`kubectl drain` 则每五秒重试一次。
 
-      | | 会检查预算 |
+      | 移除 Pod 的方式 | 受预算约束吗？ |
       |---|---|
-      | `drain`、cluster autoscaler、descheduler | 会 |
-      | `delete`、缩小、滚动更新 | 不会 |
-      | 节点死掉 | 不会 |
+      | `kubectl drain` 和其他会驱逐的工具 | 是 |
+      | `kubectl delete`、缩容、上线 | 否 |
+      | 节点故障 | 否 |
 
-      `minAvailable` 等于 `replicas`，意思就是*永远不准*：改写 `maxUnavailable: 1`。请求没有丢，是因为其他都对了：readiness、
-      执行 sleep 的 `preStop`、会把手上的做完的程序。维护有最后一步：**uncordon**。
+      `minAvailable` 等于 `replicas` 会挡住每一次腾空，建议改用 `maxUnavailable: 1`。请求没有丢失，是因为商店还有就绪态探针、`preStop` 等待和体面终止。维护结束时，一定要运行 `kubectl uncordon`。
 
-      再看一次：倒回到第一次 drain，选中走不了的那个 Pod（先按 `esc`，再按方向键），然后按 `w`。
+      想知道驱逐为什么被拒绝，可以倒回到第一次腾空 `node-1` 的时候，选中上面 `shop` 的 Pod（先按 `esc`，再按方向键），然后按 `w`。
+
+      延伸阅读（kubernetes.io）：[安全地腾空节点](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)

@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: eggs
-  labels: {track: scheduling, level: "2", order: "44"}
+  labels: {track: scheduling, level: "2"}
 spec:
-  title: {en: "All your eggs in one basket", zh-Hant: "雞蛋都在同一個籃子裡", zh-Hans: "鸡蛋都在同一个篮子里"}
+  title:
+    en: Spreading replicas over nodes
+    zh-Hant: 把副本分散到各個節點
+    zh-Hans: 把副本分散到各个节点
   summary:
-    en: Three replicas, all green, all on one node. Then the node dies.
-    zh-Hant: 三個副本，全部綠燈，全部在同一個節點。然後那個節點掛了。
-    zh-Hans: 三个副本，全部绿灯，全部在同一个节点。然后那个节点挂了。
+    en: Three healthy replicas run on one node. Spread them, so that the shop survives the loss of a node.
+    zh-Hant: 三個正常的副本都在同一個節點上。把它們分散開，讓商店少了一個節點也能繼續服務。
+    zh-Hans: 三个正常的副本都在同一个节点上。把它们分散开，让商店失去一个节点也能继续服务。
   minutes: 10
   maps: [CKA/workloads-scheduling]
+  teaches: [spreading]
+  needs: [placement, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -49,49 +54,65 @@ spec:
   steps:
   - say:
       en: |
-        `shop` shows 3/3 and is serving customers. Is it safe?
+        `shop` has three ready Pods and is serving customers. See where they run, and why:
 
             kubectl get pods -o wide
             kubectl get deployment shop -o yaml
 
-        Someone meant well: *replicas that talk to each other should be close*. Look at `affinity` in the template.
+        The template has a **Pod affinity**, a rule that puts a Pod near other Pods. Here it requires the same node as the other
+        `app=shop` Pods, because someone wanted the replicas close together.
       zh-Hant: |
-        `shop` 是 3/3，請求都正常。這樣安全嗎？
+        `shop` 有三個就緒的 Pod，正在服務顧客。看看它們在哪裡執行，以及為什麼：
 
             kubectl get pods -o wide
             kubectl get deployment shop -o yaml
 
-        有人出於好意：*會互相通訊的副本應該靠近一點*。看看範本裡的 `affinity`。
+        範本裡有 **Pod 親和性**（Pod affinity），這種規則會把 Pod 放在其他 Pod 附近。有人希望副本彼此靠近，所以這裡要求它和其他 `app=shop` 的 Pod 在同一個節點上。
       zh-Hans: |
-        `shop` 是 3/3，请求都正常。这样安全吗？
+        `shop` 有三个就绪的 Pod，正在为顾客服务。看看它们在哪里运行，以及为什么：
 
             kubectl get pods -o wide
             kubectl get deployment shop -o yaml
 
-        有人出于好意：*会互相通信的副本应该靠近一点*。看看模板里的 `affinity`。
+        模板里有 **Pod 亲和性**（Pod affinity），这种规则会把 Pod 放在其他 Pod 附近。有人希望副本彼此靠近，所以这里要求它与其他 `app=shop` 的 Pod 在同一个节点上。
     predict:
       ask:
-        en: The node with all three Pods loses power. How long is the shop down?
-        zh-Hant: 放著三個 Pod 的節點斷電了。商店要關多久？
-        zh-Hans: 放着三个 Pod 的节点断电了。商店要关多久？
+        en: Suppose that the node with all three Pods loses power. When will they be replaced?
+        zh-Hant: 假設這三個 Pod 所在的節點斷電了，它們多久後會被換掉？
+        zh-Hans: 假设这三个 Pod 所在的节点断电了，它们多久后会被替换？
       options:
-      - {en: "A few seconds, until new Pods have started", zh-Hant: "幾秒，等新的 Pod 起來", zh-Hans: "几秒，等新的 Pod 起来"}
-      - en: Under a minute, until the node is NotReady
-        zh-Hant: 不到一分鐘，等節點變成 NotReady
-        zh-Hans: 不到一分钟，等节点变成 NotReady
-      - {en: "More than five minutes", zh-Hant: "超過五分鐘", zh-Hans: "超过五分钟"}
+      - say:
+          en: After about five seconds
+          zh-Hant: 大約五秒後
+          zh-Hans: 大约五秒后
+        reply:
+          en: A deleted Pod is replaced that fast. But a node without power reports nothing, so its Pods still count as running.
+          zh-Hant: 被刪除的 Pod 的確這麼快就會補上。但斷電的節點什麼都不會回報，所以它的 Pod 仍被當成還在執行。
+          zh-Hans: 被删除的 Pod 的确这么快就会补上。但断电的节点什么都不会报告，所以它的 Pod 仍被当作还在运行。
+      - say:
+          en: After about one minute
+          zh-Hant: 大約一分鐘後
+          zh-Hans: 大约一分钟后
+        reply:
+          en: >-
+            By then the cluster has noticed that the node is silent. But it waits five more minutes, in case the node comes
+            back.
+          zh-Hant: 那時叢集已經發現節點沒有回應，但它還會再等五分鐘，看節點會不會恢復。
+          zh-Hans: 那时集群已经发现节点没有响应，但它还会再等五分钟，看节点会不会恢复。
+      - en: After about six minutes
+        zh-Hant: 大約六分鐘後
+        zh-Hans: 大约六分钟后
       answer: 2
       because:
         en: >-
-          The node is marked unreachable after about 50 seconds without a heartbeat. Its Pods tolerate that for another 300
-          seconds. Only then are they evicted and replaced.
-        zh-Hant: 大約 50 秒沒有心跳，節點才被宣告失聯。上面的 Pod 還會再容忍 300 秒才被驅逐，那之後才會建立新的。
-        zh-Hans: 大约 50 秒没有心跳，节点才被判定失联。上面的 Pod 还会再容忍 300 秒才被驱逐，那之后才会创建新的。
+          After about 50 seconds without a report from its kubelet, the node is marked **NotReady** and gets a taint. Pods
+          tolerate that taint for 300 seconds. Only then are they deleted and replaced, and the shop is down all that time.
+        zh-Hant: kubelet 大約 50 秒沒有回報，節點就會被標成 **NotReady**（未就緒）並加上污點。Pod 會容忍這個污點 300 秒，之後才被刪除並補上新的。這整段時間商店都是中斷的。
+        zh-Hans: kubelet 大约 50 秒没有报告，节点就被标记为 **NotReady**（未就绪）并加上污点。Pod 会容忍这个污点 300 秒，之后才被删除并替换。这整段时间商店都是中断的。
   - say:
       en: |
-        **Your task:** spread the three Pods over all three nodes, while the shop keeps serving.
-
-        This rule says that *Pod counts may differ by at most one between nodes*:
+        A **topology spread constraint** keeps Pods apart. This one says that the numbers of `app=shop` Pods on any two nodes
+        may differ by at most one:
 
             topologySpreadConstraints:
             - maxSkew: 1
@@ -100,12 +121,12 @@ spec:
               labelSelector: {matchLabels: {app: shop}}
               matchLabelKeys: [pod-template-hash]
 
-        With `KUBE_EDITOR=nano kubectl edit deployment shop`, add it to the Pod spec and remove the affinity. The last line
-        spreads each version separately. Without it, the old Pods would count during a rollout.
+        The last line counts each version separately. Without it, the old Pods would count during a rollout.
+
+        **Your task:** spread the three Pods over all three nodes, while the shop keeps serving. With
+        `KUBE_EDITOR=nano kubectl edit deployment shop`, add this rule beside `containers`, and remove the affinity.
       zh-Hant: |
-        **任務**：把三個 Pod 分散到三個節點，商店要持續服務。
-
-        這條規則說「這裡最多只能比別處多一個」：
+        **拓撲分散限制**（topology spread constraint）會把 Pod 分開。下面這條規定：任兩個節點上 `app=shop` 的 Pod 數量最多只能差一個：
 
             topologySpreadConstraints:
             - maxSkew: 1
@@ -114,12 +135,11 @@ spec:
               labelSelector: {matchLabels: {app: shop}}
               matchLabelKeys: [pod-template-hash]
 
-        放進 Pod 的 spec，affinity 則要拿掉。最後一行讓每個版本各自分散：少了它，更版途中舊的 Pod 也會算進去。
-        用 `KUBE_EDITOR=nano kubectl edit deployment shop` 打開。
+        最後一行讓每個版本分開計算。少了它，更版途中舊的 Pod 也會被算進去。
+
+        **任務**：把三個 Pod 分散到三個節點，商店要持續服務。用 `KUBE_EDITOR=nano kubectl edit deployment shop` 加上這條規則，和 `containers` 並列，並移除親和性。
       zh-Hans: |
-        **任务**：把三个 Pod 分散到三个节点，商店要持续服务。
-
-        这条规则说“这里最多只能比别处多一个”：
+        **拓扑分布约束**（topology spread constraint）让 Pod 彼此分开。下面这条规定：任意两个节点上 `app=shop` 的 Pod 数量最多相差一个：
 
             topologySpreadConstraints:
             - maxSkew: 1
@@ -128,13 +148,14 @@ spec:
               labelSelector: {matchLabels: {app: shop}}
               matchLabelKeys: [pod-template-hash]
 
-        放进 Pod 的 spec，affinity 则要拿掉。最后一行让每个版本各自分散：少了它，发布途中旧的 Pod 也会算进去。
-        用 `KUBE_EDITOR=nano kubectl edit deployment shop` 打开。
+        最后一行让每个版本分别计数。没有它，上线期间旧 Pod 也会被算进去。
+
+        **任务**：把三个 Pod 分散到三个节点，商店要持续服务。用 `KUBE_EDITOR=nano kubectl edit deployment shop` 添加这条规则，与 `containers` 并列，并去掉亲和性。
     goal:
       title:
-        en: a rule puts one Pod on each node
-        zh-Hant: 有規則讓每個節點各有一個 Pod
-        zh-Hans: 有规则让每个节点各有一个 Pod
+        en: Spread the Pods over the three nodes
+        zh-Hant: 把 Pod 分散到三個節點
+        zh-Hans: 把 Pod 分散到三个节点
       parts:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
         met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
@@ -178,13 +199,13 @@ spec:
       hold: 3s
     hints:
     - en: The affinity forces the Pods together. You can't spread them until you remove it.
-      zh-Hant: affinity 硬把它們綁在一起；它在的話，什麼分散規則都守不住。
-      zh-Hans: affinity 硬把它们绑在一起；它在的话，什么分散规则都守不住。
+      zh-Hant: 親和性強迫這些 Pod 待在一起。不先移除它，就沒辦法分散。
+      zh-Hans: 亲和性迫使这些 Pod 待在一起。不先去掉它，就无法分散。
     - en: >-
-        `podAntiAffinity` works too: *avoid nodes with another app=shop Pod*. But with three nodes and a required rule, the surge
-        Pod has nowhere to go, so set maxUnavailable to 1.
-      zh-Hant: "`podAntiAffinity` 也可以：*有別的 app=shop 的地方不去*。但想想更版時多出來的那個 Pod：三個節點加上硬性規則，第四個 Pod 沒地方去，除非 maxUnavailable 是 1。"
-      zh-Hans: "`podAntiAffinity` 也可以：*有别的 app=shop 的地方不去*。但想想发布时多出来的那个 Pod：三个节点加上硬性规则，第四个 Pod 没地方去，除非 maxUnavailable 是 1。"
+        `affinity` is in the Pod template's `spec`, and the new rule goes in the same place. Changing the template starts a
+        rollout, so the shop keeps serving.
+      zh-Hant: "`affinity` 在 Pod 範本的 `spec` 裡，新的規則也放在同一個位置。修改範本會觸發更版，所以商店能持續服務。"
+      zh-Hans: "`affinity` 在 Pod 模板的 `spec` 里，新规则也放在同一位置。修改模板会触发上线，所以商店能持续服务。"
     - en: >-
         In the editor, replace the `affinity:` block with `topologySpreadConstraints:` and save. Or type:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"shop"}},"matchLabelKeys":["pod-template-hash"]}]}}}}'`
@@ -192,29 +213,24 @@ spec:
       zh-Hans: 在编辑器里删掉 `affinity:` 那一段，换成 `topologySpreadConstraints:`，保存。或输入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"kubernetes.io/hostname","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"shop"}},"matchLabelKeys":["pod-template-hash"]}]}}}}'`
   - say:
       en: |
-        Now test it. Press `esc x`, type `node-1`, and choose **power off** for that node. Watch the requests of `customers` in
-        the picture, then check:
+        Now test whether the shop survives the loss of a node.
 
-            kubectl get nodes
-            kubectl get pods -o wide
-
-        **Your task:** see the shop recover. Some requests fail at first. Wait until none has failed for 20 seconds.
+        **Your task:** make `node-1` lose power. Watch the requests of `customers` in the picture, and the status of the node
+        and its Pod. Some requests fail at first. Wait until none has failed for 20 seconds.
       zh-Hant: |
-        現在讓它發生。按 `esc x`，輸入 `node-1`，選這個節點的**關閉電源**，看著圖中 `customers` 的請求。然後看看：
+        現在來測試商店少了一個節點能不能撐住。
 
-            kubectl get nodes
-            kubectl get pods -o wide
-
-        **任務**：撐過去。跟著節點一起死的請求救不回來，但之後要連續 20 秒沒有請求失敗。
+        **任務**：讓 `node-1` 斷電。觀察圖中 `customers` 的請求，以及這個節點和它的 Pod 的狀態。一開始會有一些請求失敗，請等到連續 20 秒都沒有失敗。
       zh-Hans: |
-        现在让它发生。按 `esc x`，输入 `node-1`，选这个节点的**关闭电源**，看着图中 `customers` 的请求。然后看看：
+        现在来测试商店失去一个节点能否撑住。
 
-            kubectl get nodes
-            kubectl get pods -o wide
-
-        **任务**：撑过去。跟着节点一起死的请求救不回来，但之后要连续 20 秒没有请求失败。
+        **任务**：让 `node-1` 断电。观察图中 `customers` 的请求，以及这个节点和它的 Pod 的状态。起初会有一些请求失败，请等到连续 20 秒都没有失败。
+    unaided: true
     goal:
-      title: {en: "node-1 is down, the shop is up", zh-Hant: "node-1 沒了，商店還開著", zh-Hans: "node-1 没了，商店还开着"}
+      title:
+        en: Power off node-1 and watch the requests
+        zh-Hant: 關閉 node-1 的電源，並觀察請求
+        zh-Hans: 关闭 node-1 的电源，并观察请求
       parts:
       - expr: >-
           !get('Node', 'node-1').ready || components('kubelet').exists(c, c.node == 'node-1' && !c.up)
@@ -246,9 +262,11 @@ spec:
         time.
       zh-Hant: 節點死了大約 50 秒才會被發現；在那之前 Service 還是會把三分之一的請求送過去。`esc +` 可以加快時間。
       zh-Hans: 节点死了大约 50 秒才会被发现；在那之前 Service 还是会把三分之一的请求送过去。`esc +` 可以加快时间。
-    - en: Just wait until the node is NotReady and its endpoint is removed.
-      zh-Hant: 不用輸入什麼：等節點變成 NotReady，它的 endpoint 就會被拿掉。
-      zh-Hans: 不用输入什么：等节点变成 NotReady，它的 endpoint 就会被拿掉。
+    - en: >-
+        Press `esc x`, type `node-1`, and choose **power off**. Then wait until the node is NotReady and its Pod's endpoint is
+        removed.
+      zh-Hant: 按 `esc x`，輸入 `node-1`，選擇**關閉電源**。接著等節點變成 NotReady，它的 Pod 就會被移出端點。
+      zh-Hans: 按 `esc x`，输入 `node-1`，选择**关闭电源**。然后等节点变成 NotReady，它的 Pod 就会被移出端点。
   solutions:
   - name: spread
     run:
@@ -271,9 +289,9 @@ spec:
     - wait 20s
     detect: get('Deployment', 'default', 'shop').replicas > 3
     because:
-      en: That's just more eggs in the same basket. Replicas only help if they don't fail together.
-      zh-Hant: 更多的蛋還是在同一個籃子裡。不會一起壞掉的副本才算備援。
-      zh-Hans: 更多的蛋还是在同一个篮子里。不会一起坏掉的副本才算冗余。
+      en: The affinity puts the new Pods on the same node too. Replicas only help if they don't fail together.
+      zh-Hant: 親和性會把新的 Pod 也放到同一個節點。副本不會一起故障，才有幫助。
+      zh-Hans: 亲和性会把新 Pod 也放到同一个节点。副本不会一起出故障，才有帮助。
   - name: leave-it-to-luck
     run:
     - >-
@@ -283,7 +301,7 @@ spec:
     because:
       en: The scheduler may spread them now, but nothing requires it to. The next rollout could put them together again. Add a rule.
       zh-Hant: 排程器現在也許會把它們分散，但沒有任何保證，下次更版可能又擠在一起。請加上規則。
-      zh-Hans: 调度器现在也许会把它们分散，但没有任何保证，下次发布可能又挤在一起。请加上规则。
+      zh-Hans: 调度器现在也许会把它们分散，但没有任何保证，下次上线可能又挤在一起。请加上规则。
   - name: close-and-reopen
     run:
     - kubectl scale deployment shop --replicas=0
@@ -299,27 +317,30 @@ spec:
       zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（先按 `esc [`，再按 `r`）。
   debrief:
     en: |
-      **Replicas only give you redundancy** in different failure domains: nodes, racks or zones. The scheduler tries to spread
-      them by default, but an explicit rule overrides that.
+      **Replicas only protect you if they don't fail together**, so put them on different nodes, or in different racks or data
+      centres. The scheduler tries to spread them by default, but only a rule guarantees it. Another such rule is **Pod
+      anti-affinity**, which keeps a Pod away from certain other Pods.
 
-      Recovery from a dead node is slow. It takes about 50 s to mark it unreachable (`node-monitor-grace-period`), and 300 s more
-      to replace its Pods (`tolerationSeconds` for the taint `node.kubernetes.io/unreachable`). Luckily, its endpoints are removed
-      as soon as it is NotReady.
+      Recovery from a dead node is slow. It takes about 50 seconds to mark it NotReady, and 300 seconds more to replace its Pods
+      (`tolerationSeconds` for the taint `node.kubernetes.io/unreachable`). But its Pods leave the Service's endpoints as soon
+      as it is NotReady, and the other replicas take over.
 
       Look again: rewind to before your fix, power off the node, and compare the two charts in **Requests** (`esc tab`).
+
+      Read more on kubernetes.io: [Pod Topology Spread Constraints](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hant: |
-      **副本不等於備援**，除非它們位於不同的故障區域：節點、機櫃、區域。排程器自己會分散一點，但人寫的規則更強。
+      **副本不會一起故障，才能保護你**，所以要放在不同的節點、機櫃或機房。排程器預設會盡量分散，但只有規則才能保證。另一種規則是 **Pod 反親和性**（anti-affinity），它讓 Pod 避開特定的其他 Pod。
 
-      還有，節點故障後恢復得很慢：大約 50 秒才被宣告失聯（`node-monitor-grace-period`），
-      再過 300 秒上面的 Pod 才會被換掉（taint `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。這段時間救你的，
-      是節點一變 NotReady，endpoint 就被拿掉。
+      節點故障後恢復得很慢：大約 50 秒才會被標成 NotReady，再過 300 秒它的 Pod 才會被換掉（污點 `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。不過節點一變成 NotReady，它的 Pod 就會被移出 Service 的端點，由其他副本接手。
 
-      再看一次：倒轉到修好之前，在那時拔掉插頭，在**請求**畫面（`esc tab`）比較兩次的圖表。
+      再看一次：倒轉到修好之前，關閉節點的電源，再到**請求**畫面（`esc tab`）比較兩次的圖表。
+
+      延伸閱讀（kubernetes.io）：[Pod 拓撲分散限制](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hans: |
-      **副本不等于冗余**，除非它们位于不同的故障域：节点、机柜、区域。调度器自己会分散一点，但人写的规则更强。
+      **副本不会一起出故障，才能保护你**，所以要放在不同的节点、机柜或机房。调度器默认会尽量分散，但只有规则才能保证。另一种规则是 **Pod 反亲和性**（anti-affinity），它让 Pod 避开特定的其他 Pod。
 
-      还有，节点故障后恢复得很慢：大约 50 秒才被判定失联（`node-monitor-grace-period`），
-      再过 300 秒上面的 Pod 才会被换掉（污点 `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。这段时间救你的，
-      是节点一变 NotReady，endpoint 就被拿掉。
+      节点故障后恢复得很慢：大约 50 秒才被标记为 NotReady，再过 300 秒它的 Pod 才被替换（污点 `node.kubernetes.io/unreachable` 的 `tolerationSeconds`）。不过节点一变成 NotReady，它的 Pod 就会被移出 Service 的端点，由其他副本接手。
 
-      再看一次：倒回到修好之前，在那时拔掉插头，在**请求**视图（`esc tab`）比较两次的图表。
+      再看一次：倒回到修好之前，关闭节点的电源，再到**请求**视图（`esc tab`）比较两次的图表。
+
+      延伸阅读（kubernetes.io）：[Pod 拓扑分布约束](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)

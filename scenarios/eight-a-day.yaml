@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: eight-a-day
-  labels: {track: datacenter, level: "2", order: "991"}
+  labels: {track: datacenter, level: "2"}
 spec:
   title:
-    en: Eight a day
-    zh-Hant: 一天八台
-    zh-Hans: 一天八台
+    en: Routine hardware failures
+    zh-Hant: 日常的硬體故障
+    zh-Hans: 日常硬件故障
   summary:
     en: Among 5,000 servers, something is always broken. Make repairs routine, and keep enough in reserve.
     zh-Hant: 五千台伺服器裡，總有幾台是壞的。讓維修成為例行工作，並留下足夠的餘裕。
     zh-Hans: 五千台服务器里，总有几台是坏的。让维修成为例行工作，并留下足够的余裕。
   minutes: 10
   maps: [CKA/cluster-architecture]
+  needs: [node-failure]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
@@ -54,8 +55,9 @@ spec:
   steps:
   - say:
       en: |
-        This hall has 5,000 servers. They age 360 times as fast as real ones, so a day's failures take four minutes.
-        Repairs take seconds instead of hours.
+        This **hall**, a room of a data centre, has 5,000 servers. Each is a node, and they stand in cabinets called
+        **racks**. The servers age 360 times as fast as real ones, so a day's failures take four minutes. Repairs take
+        seconds instead of hours.
 
         Kubernetes doesn't repair hardware. For that, podlab has a tool of its own, `dcim`. The view Hall shows the
         racks; `r4-3` is the third server of rack 4.
@@ -64,7 +66,7 @@ spec:
 
         **Your task:** find a broken server and report it with `dcim repair SERVER`. The repair takes about 20 seconds.
       zh-Hant: |
-        這間機房有 5,000 台伺服器。它們老化的速度是實際的 360 倍，一天的故障只需要四分鐘。維修也從幾小時縮短成幾十秒。
+        這間**機房**有 5,000 台伺服器，每台都是一個節點，裝在一座座**機櫃**（rack）裡。它們老化的速度是實際的 360 倍，一天的故障只需要四分鐘。維修也從幾小時縮短成幾十秒。
 
         Kubernetes 不會修硬體，這件事由 podlab 自己的工具 `dcim` 負責。「機房」畫面會顯示所有機櫃；`r4-3` 是 4 號機櫃的第三台伺服器。
 
@@ -72,28 +74,32 @@ spec:
 
         **任務**：找出一台壞掉的伺服器，用 `dcim repair SERVER` 報修。維修大約要 20 秒。
       zh-Hans: |
-        这间机房有 5,000 台服务器。它们老化的速度是实际的 360 倍，一天的故障只需要四分钟。维修也从几小时缩短成几十秒。
+        这间**机房**有 5,000 台服务器，每台都是一个节点，安装在一个个**机柜**（rack）中。它们老化的速度是实际的 360 倍，一天的故障只需要四分钟。维修也从几小时缩短成几十秒。
 
-        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。“机房”画面会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
+        Kubernetes 不会修硬件，这件事由 podlab 自己的工具 `dcim` 负责。“机房”视图会显示所有机柜；`r4-3` 是 4 号机柜的第三台服务器。
 
             dcim repairs
 
         **任务**：找出一台坏掉的服务器，用 `dcim repair SERVER` 报修。维修大约要 20 秒。
     predict:
       ask:
-        en: If a server fails once in 20 months, how often does one of 5,000 fail?
+        en: If each server fails once in 20 months, how often will one of 5,000 fail?
         zh-Hant: 如果一台伺服器每 20 個月壞一次，5,000 台裡多久會壞一台？
         zh-Hans: 如果一台服务器每 20 个月坏一次，5,000 台里多久会坏一台？
       options:
-      - en: Once a week
-        zh-Hant: 一週一次
-        zh-Hans: 一周一次
-      - en: Once a day
-        zh-Hant: 一天一次
-        zh-Hans: 一天一次
-      - en: Every three hours
-        zh-Hant: 每三小時一次
-        zh-Hans: 每三小时一次
+      - say: {en: Every seven days, zh-Hant: 每七天一次, zh-Hans: 每七天一次}
+        reply:
+          en: >-
+            A failure feels rare, because one server runs for so long. But one a week would be fewer than 90 failures
+            in 20 months, not 5,000.
+          zh-Hant: 一台伺服器能撐很久，所以故障感覺很少見。但一週一次的話，20 個月還不到 90 次，而不是 5,000 次。
+          zh-Hans: 单台服务器能运行很久，所以故障显得很少见。但每周一次的话，20 个月还不到 90 次，而不是 5,000 次。
+      - say: {en: Every twenty hours, zh-Hant: 每二十小時一次, zh-Hans: 每二十小时一次}
+        reply:
+          en: About one a day sounds like a lot already. But that would be about 700 failures in 20 months, not 5,000.
+          zh-Hant: 大約一天一次，聽起來已經很多了。但那樣 20 個月大約只有 700 次，而不是 5,000 次。
+          zh-Hans: 大约每天一次，听起来已经不少了。但那样 20 个月只有大约 700 次，而不是 5,000 次。
+      - {en: Every three hours, zh-Hant: 每三小時一次, zh-Hans: 每三小时一次}
       answer: 2
       because:
         en: 5,000 failures in about 600 days are eight a day. Google has published a similar rate for its own servers.
@@ -101,9 +107,9 @@ spec:
         zh-Hans: 大约 600 天坏 5,000 次，就是一天八台。Google 公布过的故障率也差不多。
     goal:
       title:
-        en: One server has been repaired
-        zh-Hant: 修好了一台伺服器
-        zh-Hans: 修好了一台服务器
+        en: Report a broken server, and wait for its repair
+        zh-Hant: 報修一台壞掉的伺服器，並等它修好
+        zh-Hans: 报修一台故障服务器，并等待修复
       parts:
       - expr: hall().repaired >= 1
         unmet:
@@ -127,8 +133,8 @@ spec:
             dcim repairs
             dcim help
 
-        **Your task:** have broken servers reported automatically, and get at least five spare boards in stock. Waiting
-        repairs use up boards too.
+        **Your task:** have broken servers reported automatically, and get at least five spare mainboards (`boards`)
+        in stock. Waiting repairs use up boards too.
       zh-Hant: |
         沒有人想一天做八次這種事。而且還有另一個問題，看看備品的庫存：
 
@@ -145,26 +151,37 @@ spec:
         **任务**：让坏掉的服务器自动报修，并让主板的库存至少有五片。等待中的维修也会用掉主板。
     predict:
       ask:
-        en: Which of these should wake the engineer on call?
+        en: Which of these would be the best reason to wake the engineer on call?
         zh-Hant: 哪一種情況應該叫醒值班工程師？
         zh-Hans: 哪一种情况应该叫醒值班工程师？
       options:
-      - en: Any node becomes NotReady
-        zh-Hant: 任何一個節點變成 NotReady
-        zh-Hans: 任何一个节点变成 NotReady
-      - en: Servers fail faster than they are repaired
-        zh-Hant: 伺服器壞得比修得快
-        zh-Hans: 服务器坏得比修得快
+      - say: {en: A node has become NotReady, zh-Hant: 有一個節點變成 NotReady, zh-Hans: 有一个节点变为 NotReady}
+        reply:
+          en: >-
+            In a cluster of three nodes, that is an emergency. Here it happens eight times a day, and is reported
+            automatically.
+          zh-Hant: 在只有三個節點的叢集裡，這是緊急狀況。但這裡一天會發生八次，而且會自動報修。
+          zh-Hans: 在只有三个节点的集群里，这是紧急情况。但这里每天发生八次，而且会自动报修。
+      - {en: The repair queue keeps growing, zh-Hant: 維修佇列越來越長, zh-Hans: 维修队列越来越长}
+      - say: {en: A Pod has been replaced, zh-Hant: 有 Pod 在別的節點被重建, zh-Hans: 有 Pod 在其他节点上被重建}
+        reply:
+          en: >-
+            It shows that something failed. But it also shows that Kubernetes has dealt with it, so nothing is left
+            for a person to do.
+          zh-Hant: 這表示有東西故障了，但也表示 Kubernetes 已經處理好，沒有需要人做的事。
+          zh-Hans: 这说明发生过故障，但也说明 Kubernetes 已经处理完毕，不需要人再做什么。
       answer: 1
       because:
-        en: One failure is routine. A growing queue means a bad batch, a shared cause or no spare parts, and needs a decision.
+        en: >-
+          One failure is routine. A growing queue means a faulty batch of servers, a shared cause or no spare parts,
+          and needs a decision.
         zh-Hant: 壞一台是常態。佇列越來越長，表示整批有瑕疵、有共同的原因或是沒有備品，這才需要有人做決定。
         zh-Hans: 坏一台是常态。队列越来越长，表示整批有瑕疵、有共同的原因或是没有备件，这才需要有人做决定。
     goal:
       title:
-        en: Repairs are automatic, and five boards are in stock
-        zh-Hant: 自動報修已開啟，庫存有五片主機板
-        zh-Hans: 自动报修已打开，库存有五片主板
+        en: Automate the reports, and stock five boards
+        zh-Hant: 開啟自動報修，並備妥五片主機板
+        zh-Hans: 开启自动报修，并备好五块主板
       parts:
       - expr: hall().autoRepair
         unmet:
@@ -201,7 +218,7 @@ spec:
 
         **任務**：完成八次維修，而且最後停擺的伺服器不超過兩台。別讓備品用完。
       zh-Hans: |
-        现在让一天过去。看着“机房”画面，加快时间（`esc +`）：服务器这里坏一台、那里坏一台，然后又回来。
+        现在让一天过去。看着“机房”视图，加快时间（`esc +`）：服务器这里坏一台、那里坏一台，然后又回来。
 
             dcim repairs
 
@@ -212,15 +229,21 @@ spec:
         zh-Hant: 在真實的機房，主機板要一週才會送到。訂貨的時候，庫存大約應該還有幾片？
         zh-Hans: 在真实的机房，主板要一周才会送到。订货的时候，库存大约应该还有几片？
       options:
-      - en: Five
-        zh-Hant: 五片
-        zh-Hans: 五片
-      - en: Sixty
-        zh-Hant: 六十片
-        zh-Hans: 六十片
-      - en: Five hundred
-        zh-Hant: 五百片
-        zh-Hans: 五百片
+      - say: {en: About 5 boards, zh-Hant: 大約 5 片, zh-Hans: 大约 5 块}
+        reply:
+          en: >-
+            Five are enough here, where an order arrives in seconds. At eight failures a day, they would be gone on
+            the first day of that week.
+          zh-Hant: 這裡訂貨幾秒就到，五片就夠了。但一天壞八台的話，那一週的第一天就會用完。
+          zh-Hans: 这里订货几秒就到，五块就够了。但每天坏八台的话，那一周的第一天就会用完。
+      - {en: About 60 boards, zh-Hant: 大約 60 片, zh-Hans: 大约 60 块}
+      - say: {en: About 500 boards, zh-Hant: 大約 500 片, zh-Hans: 大约 500 块}
+        reply:
+          en: >-
+            A tenth of the servers sounds like a safe reserve. But it would last for two months, and the order arrives
+            in a week.
+          zh-Hant: 準備伺服器數量的十分之一，聽起來很保險。但那夠用兩個月，而訂貨一週就會到。
+          zh-Hans: 按服务器数量的十分之一备货，听起来很稳妥。但那够用两个月，而订货一周就到。
       answer: 1
       because:
         en: Nobody knows which server fails next, but the rate is steady. Eight a day for seven days are 56.
@@ -228,9 +251,9 @@ spec:
         zh-Hans: 没有人知道下一台坏的是谁，但故障率很稳定。一天八台，七天就是 56 台。
     goal:
       title:
-        en: Eight servers are repaired, and at most two are down
-        zh-Hant: 修好了八台伺服器，停擺的不超過兩台
-        zh-Hans: 修好了八台服务器，停摆的不超过两台
+        en: Keep the repairs going until eight are done
+        zh-Hant: 讓維修持續進行，直到完成八次
+        zh-Hans: 让维修持续进行，直到完成八次
       parts:
       - expr: hall().repaired >= 8
         unmet:
@@ -274,12 +297,13 @@ spec:
             kubectl get pods -o wide
 
         **任务**：就算现在任意两台服务器坏掉，`shop` 也还要有四个正常的 Pod。最多只能用八个 Pod，各占一台服务器。
+    unaided: true
     picture: {subject: [deployment/shop], view: cluster}
     goal:
       title:
-        en: shop can lose any two servers
-        zh-Hant: shop 能承受任意兩台伺服器故障
-        zh-Hans: shop 能承受任意两台服务器故障
+        en: Prepare shop for the loss of any two servers
+        zh-Hant: 讓 shop 能承受任意兩台伺服器故障
+        zh-Hans: 让 shop 能承受任意两台服务器故障
       parts:
       - expr: get('Deployment', 'default', 'shop').replicas <= 8
         unmet:
@@ -348,16 +372,23 @@ spec:
 
       - Servers down = failures per day × days to repair. Eight a day and a week without parts leave 56 servers down.
       - Automate the reports, and alert on the failure rate and the length of the queue.
-      - Run N+2 replicas: one server may be in maintenance when another fails.
+      - Run two more replicas than the traffic needs (N+2): one server may be in maintenance when another fails.
+
+      Read more on kubernetes.io:
+      [Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)
     zh-Hant: |
       **在大型叢集裡，故障是常態**。要針對故障率做規劃，而不是單一事件。
 
       - 停擺的台數 = 每天故障數 × 維修天數。一天八台，一週沒有備品，就是 56 台。
-      - 報修要自動化；告警要看故障率和佇列長度。
-      - 副本數用 N+2：一台在維護的時候，另一台可能剛好壞掉。
+      - 報修要自動化；警報要看故障率和佇列長度。
+      - 副本數要比流量所需多兩個（N+2）：一台在維護的時候，另一台可能剛好壞掉。
+
+      延伸閱讀（kubernetes.io）：[Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)
     zh-Hans: |
       **在大型集群里，故障是常态**。要针对故障率做规划，而不是单一事件。
 
       - 停摆的台数 = 每天故障数 × 维修天数。一天八台，一周没有备件，就是 56 台。
       - 报修要自动化；告警要看故障率和队列长度。
-      - 副本数用 N+2：一台在维护的时候，另一台可能刚好坏掉。
+      - 副本数要比流量所需多两个（N+2）：一台在维护的时候，另一台可能刚好坏掉。
+
+      延伸阅读（kubernetes.io）：[Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: etcd-disk
-  labels: {track: control-plane, level: "4", order: "85"}
+  labels: {track: control-plane, level: "4"}
 spec:
   title:
-    en: Slow disk, full disk
-    zh-Hant: 磁碟太慢，磁碟太滿
-    zh-Hans: 磁盘太慢，磁盘太满
+    en: "etcd: slow disk, full database"
+    zh-Hant: etcd：磁碟太慢與資料庫已滿
+    zh-Hans: etcd：磁盘过慢和数据库写满
   summary:
-    en: A slow disk makes etcd change leaders. A full database stops every write.
-    zh-Hant: 磁碟太慢會讓 etcd 更換 leader；資料庫滿了則會擋下所有寫入。
-    zh-Hans: 磁盘太慢会让 etcd 更换 leader；数据库满了则会挡下所有写入。
+    en: See what a slow disk and a full database do to etcd, and repair both.
+    zh-Hant: 看看太慢的磁碟和塞滿的資料庫對 etcd 有什麼影響，再把兩者修好。
+    zh-Hans: 观察磁盘过慢和数据库写满对 etcd 的影响，并逐一修复。
   minutes: 15
   maps: [CKA/troubleshooting]
+  needs: [quorum, kubeadm]
   cluster:
     controlPlanes: 3
     nodes: [{name: node, count: 1}]
@@ -32,49 +33,66 @@ spec:
   steps:
   - say:
       en: |
-        etcd writes every change to disk before it answers. Make master-1 the leader. Only the present leader can hand
-        over, so name all three members:
+        etcd writes every change to disk before it answers. To see what a slow disk does to the leader, first make
+        master-1 the leader. Only the present leader can pass that role on, so the command names all three members:
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        Press `esc x`, choose **stalling disk** for **master-1**, and watch etcd's leader in the picture. The etcd view (`esc :etcd`) also shows the TERM.
+        Press `esc x`, choose **stalling disk** for **master-1**, and watch etcd's leader in the picture. The etcd
+        view (`esc :etcd`) has the details.
       zh-Hant: |
-        etcd 會先把每個變更寫入磁碟才回應。先讓 master-1 成為 leader。只有現任的 leader 能交棒，所以要列出三個成員：
+        etcd 會先把每個變更寫入磁碟才回應。為了觀察慢速磁碟對 leader 的影響，先讓 master-1 成為 leader。只有現任的 leader 能轉交這個角色，所以要列出三個成員：
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        按 `esc x`，對 **master-1** 選**磁碟停頓**，在圖上觀察 etcd 的 leader。etcd 畫面（`esc :etcd`）還會顯示任期。
+        按 `esc x`，對 **master-1** 選**磁碟停頓**，在圖上觀察 etcd 的 leader。etcd 畫面（`esc :etcd`）有詳細資訊。
       zh-Hans: |
-        etcd 会先把每个变更写入磁盘才响应。先让 master-1 成为 leader。只有现任的 leader 能交棒，所以要列出三个成员：
+        etcd 会先把每个变更写入磁盘才响应。为了观察慢速磁盘对 leader 的影响，先让 master-1 成为 leader。只有现任的 leader 能移交这个角色，所以要列出三个成员：
 
             ssh master-1 etcdctl move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
 
-        按 `esc x`，对 **master-1** 选**磁盘卡顿**，在图上观察 etcd 的 leader。etcd 视图（`esc :etcd`）还会显示任期。
+        按 `esc x`，对 **master-1** 选**磁盘卡顿**，在图上观察 etcd 的 leader。etcd 视图（`esc :etcd`）有详细信息。
     predict:
       ask:
-        en: The leader's disk takes 3 seconds per write. What happens?
+        en: What will happen when the leader's disk takes 3 seconds for each write?
         zh-Hant: leader 的磁碟每次寫入要 3 秒，會發生什麼事？
         zh-Hans: leader 的磁盘每次写入要 3 秒，会发生什么事？
       options:
-      - en: Writes are slower, nothing else
-        zh-Hant: 只是寫入變慢
-        zh-Hans: 只是写入变慢
-      - en: The others elect a new leader
+      - say:
+          en: It stays the leader, and writes get slower
+          zh-Hant: 它仍是 leader，只是寫入變慢
+          zh-Hans: 它仍是 leader，只是写入变慢
+        reply:
+          en: >-
+            That is true of a disk that is only a little slow. But the other members wait just 1 to 2 seconds for a
+            message from the leader.
+          zh-Hant: 磁碟只是稍慢的話，的確如此。但其他成員等 leader 的訊息只等 1 到 2 秒。
+          zh-Hans: 磁盘只是略慢时确实如此。但其他成员等待 leader 的消息只等 1 到 2 秒。
+      - en: The other members elect a new leader
         zh-Hant: 其他成員會選出新的 leader
         zh-Hans: 其他成员会选出新的 leader
-      - en: Data is lost
-        zh-Hant: 資料會遺失
-        zh-Hans: 数据会丢失
+      - say:
+          en: It stays the leader, and loses some writes
+          zh-Hant: 它仍是 leader，但會遺失部分寫入
+          zh-Hans: 它仍是 leader，但会丢失部分写入
+        reply:
+          en: >-
+            A database that answers before it saves can lose writes. etcd answers only when a quorum has a write on
+            disk, so none that it accepted is lost.
+          zh-Hant: 先回應再存檔的資料庫才可能遺失寫入。etcd 要等法定人數的成員都寫入磁碟才回應，所以接受過的寫入不會遺失。
+          zh-Hans: 先响应后落盘的数据库才可能丢失写入。etcd 要等法定人数的成员都落盘才响应，所以已接受的写入不会丢失。
       answer: 1
       because:
-        en: The leader sends no heartbeats while it waits for the disk, so the others assume it has failed.
-        zh-Hant: leader 等待磁碟時不會送出心跳，其他成員因此認為它故障了。
-        zh-Hans: leader 等待磁盘时不会发送心跳，其他成员因此认为它故障了。
+        en: >-
+          The leader regularly sends **heartbeats**, messages which say that it is alive. It sends none while it waits
+          for the disk, so the others assume that it has failed.
+        zh-Hant: leader 會定期送出**心跳**（heartbeat），表示自己還在運作。等待磁碟時它送不出心跳，其他成員因此認為它故障了。
+        zh-Hans: leader 会定期发送**心跳**（heartbeat），表明自己仍在运行。等待磁盘时它发不出心跳，其他成员因此认为它发生了故障。
     goal:
       title:
-        en: master-1 stalls and another member leads
-        zh-Hant: master-1 停頓，由其他成員擔任 leader
-        zh-Hans: master-1 停顿，由其他成员担任 leader
+        en: Make master-1 the leader, then stall its disk
+        zh-Hant: 讓 master-1 成為 leader，再讓磁碟停頓
+        zh-Hans: 让 master-1 成为 leader，再让磁盘卡顿
       parts:
       - expr: problems().exists(p, p.kind == 'SlowDisk' && p.node == 'master-1')
         met: {en: master-1's disk is slow, zh-Hant: master-1 的磁碟很慢, zh-Hans: master-1 的磁盘很慢}
@@ -83,23 +101,23 @@ spec:
           zh-Hant: master-1 的磁碟沒有變慢。
           zh-Hans: master-1 的磁盘没有变慢。
       - expr: etcd().leader != '' && etcd().leader != 'master-1'
-        met: {en: another member leads, zh-Hant: leader 是別的成員, zh-Hans: leader 是别的成员}
+        met: {en: etcd has reacted, zh-Hant: etcd 已有反應, zh-Hans: etcd 已作出反应}
         unmet:
-          en: No other member has taken over from master-1.
-          zh-Hant: 還沒有其他成員接替 master-1。
-          zh-Hans: 还没有其他成员接替 master-1。
+          en: The disk is slow. Keep watching etcd, and check that you chose the fault with 3 seconds.
+          zh-Hant: 磁碟已經變慢。請繼續觀察 etcd，並確認你選的是 3 秒的故障。
+          zh-Hans: 磁盘已变慢。请继续观察 etcd，并确认你选的是 3 秒的故障。
       # The first leader is elected in term 2.
       - expr: etcd().members.exists(m, m.term > 2)
-        met: {en: there was an election, zh-Hant: 發生過選舉, zh-Hans: 发生过选举}
+        met: {en: master-1 was made leader, zh-Hant: 已讓 master-1 當 leader, zh-Hans: 已让 master-1 当 leader}
         unmet:
-          en: There was no election, because master-1 was not the leader. Restore its disk speed, and begin with `move-leader`.
-          zh-Hant: master-1 原本就不是 leader，所以沒有發生選舉。請恢復它的磁碟速度，從 `move-leader` 重新開始。
-          zh-Hans: master-1 原本就不是 leader，所以没有发生选举。请恢复它的磁盘速度，从 `move-leader` 重新开始。
+          en: master-1 was not the leader when its disk became slow. Restore its disk speed, and begin with `move-leader`.
+          zh-Hant: master-1 原本就不是 leader。請恢復它的磁碟速度，從 `move-leader` 重新開始。
+          zh-Hans: master-1 原本就不是 leader。请恢复它的磁盘速度，从 `move-leader` 重新开始。
       hold: 4s
     hints:
-    - en: Followers start an election after 1 to 2 seconds without a heartbeat.
-      zh-Hant: follower 在 1 到 2 秒內收不到心跳，就會發起選舉。
-      zh-Hans: follower 在 1 到 2 秒内收不到心跳，就会发起选举。
+    - en: The other members start an election when they have not heard from the leader for 1 to 2 seconds.
+      zh-Hant: 其他成員 1 到 2 秒沒有收到 leader 的訊息，就會發起選舉。
+      zh-Hans: 其他成员 1 到 2 秒收不到 leader 的消息，就会发起选举。
     - en: At 500 ms per write the leader is slow but stays leader. Choose the fault with 3 seconds.
       zh-Hant: 每次寫入 500 ms 時，leader 雖然慢，卻不會被換掉。請選 3 秒的那個故障。
       zh-Hans: 每次写入 500 ms 时，leader 虽然慢，却不会被换掉。请选 3 秒的那个故障。
@@ -122,7 +140,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任務：**修復磁碟（`esc x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
+        **任務**：修復磁碟（`esc x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
       zh-Hans: |
         两个正常的成员已达法定人数，但经过 master-1 的请求仍要等它的磁盘。它的日志写出了原因：
 
@@ -130,12 +148,12 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任务：**修复磁盘（`esc x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
+        **任务**：修复磁盘（`esc x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
     goal:
       title:
-        en: No slow disk, and 3 ready Pods of web
-        zh-Hant: 沒有慢速磁碟，web 有 3 個就緒的 Pod
-        zh-Hans: 没有慢速磁盘，web 有 3 个就绪的 Pod
+        en: Repair the disk, and scale web to 3
+        zh-Hant: 修復磁碟，並把 web 擴到 3
+        zh-Hans: 修复磁盘，并把 web 扩容到 3
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'SlowDisk')
@@ -149,13 +167,13 @@ spec:
         unmet:
           en: Not all three members are running. The etcd view (`esc :etcd`) says why.
           zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
           en: The etcd view (`esc :etcd`) still lists a problem.
           zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
+          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 3
         met: {en: web asks for 3, zh-Hant: web 要求 3 個副本, zh-Hans: web 要求 3 个副本}
         unmet:
@@ -178,31 +196,44 @@ spec:
       zh-Hant: 執行 `kubectl scale deployment web --replicas=3`。
       zh-Hans: 运行 `kubectl scale deployment web --replicas=3`。
   - say:
-      en: "etcd keeps old revisions of every key, and its database has a quota: 256 MiB here. Press `esc x` and choose **fill etcd**: a faulty client rewrites one large key over and over."
-      zh-Hant: etcd 會保留每個 key 的舊 revision，而資料庫有配額，這裡是 256 MiB。按 `esc x` 選**塞滿 etcd**：一個有問題的用戶端會反覆改寫同一個很大的 key。
-      zh-Hans: etcd 会保留每个 key 的旧 revision，而数据库有配额，这里是 256 MiB。按 `esc x` 选**写满 etcd**：一个有问题的客户端会反复改写同一个很大的 key。
+      en: >-
+        etcd's database has a size limit, its **quota**: 256 MiB here. Press `esc x` and choose **fill etcd**. A
+        faulty client then rewrites one large object over and over, until etcd raises the alarm NOSPACE.
+      zh-Hant: etcd 的資料庫有大小上限，叫做**配額**（quota），這裡是 256 MiB。按 `esc x` 選**塞滿 etcd**。一個有問題的用戶端會反覆改寫同一個很大的物件，直到 etcd 發出 NOSPACE 警報。
+      zh-Hans: etcd 的数据库有大小上限，称为**配额**（quota），这里是 256 MiB。按 `esc x` 选择**写满 etcd**。一个有问题的客户端会反复改写同一个大对象，直到 etcd 发出 NOSPACE 告警。
     predict:
       ask:
-        en: Will deleting objects shrink the database file?
-        zh-Hant: 刪除物件會讓資料庫檔案變小嗎？
-        zh-Hans: 删除对象会让数据库文件变小吗？
+        en: What would happen to the database file if you then deleted that object?
+        zh-Hant: 如果之後刪除那個物件，資料庫檔案會怎麼樣？
+        zh-Hans: 如果之后删除那个对象，数据库文件会怎样？
       options:
-      - en: "Yes"
-        zh-Hant: 會
-        zh-Hans: 会
-      - en: "No"
-        zh-Hant: 不會
-        zh-Hans: 不会
+      - say: {en: It would shrink at once, zh-Hant: 立刻變小, zh-Hans: 立即变小}
+        reply:
+          en: >-
+            Deleting a file frees its space, so one expects the same here. But it is the object's old versions that
+            fill the database, and they stay.
+          zh-Hant: 刪除檔案會釋出空間，所以容易以為這裡也一樣。但佔滿資料庫的是物件的舊版本，它們還留著。
+          zh-Hans: 删除文件会释放空间，所以容易以为这里也一样。但占满数据库的是对象的旧版本，它们仍然保留着。
+      - {en: It would stay as large as it is, zh-Hant: 不會變小, zh-Hans: 不会变小}
+      - say: {en: It would shrink within minutes, zh-Hant: 幾分鐘內變小, zh-Hans: 几分钟内变小}
+        reply:
+          en: >-
+            The API server does have old versions discarded every five minutes. But that only frees space inside the
+            file, which keeps its size.
+          zh-Hant: API server 的確每五分鐘會清掉舊版本。但這只釋出檔案內部的空間，檔案大小不變。
+          zh-Hans: API 服务器确实每五分钟清理一次旧版本。但这只释放文件内部的空间，文件大小不变。
       answer: 1
       because:
-        en: A deletion is one more revision. The old ones stay until they are compacted.
-        zh-Hant: 刪除只是多一個 revision，舊的要等到壓縮（compact）才會清掉。
-        zh-Hans: 删除只是多一个 revision，旧的要等到压缩（compact）才会清掉。
+        en: >-
+          etcd keeps each change as a new revision, and a deletion is one more. **Compaction** discards the old
+          revisions, and only **defragmentation** then makes the file smaller.
+        zh-Hant: etcd 把每個變更都存成新的 revision，刪除也是其中之一。**壓縮**（compaction）會丟棄舊的 revision，之後還要**碎片重組**（defragmentation），檔案才會變小。
+        zh-Hans: etcd 把每次修改都保存为新的 revision，删除也不例外。**压缩**（compaction）会丢弃旧的 revision，之后还要**碎片整理**（defragmentation），文件才会变小。
     goal:
       title:
-        en: etcd raises the NOSPACE alarm
-        zh-Hant: etcd 發出 NOSPACE 警報
-        zh-Hans: etcd 发出 NOSPACE 告警
+        en: Fill etcd's database
+        zh-Hant: 塞滿 etcd 的資料庫
+        zh-Hans: 写满 etcd 的数据库
       expr: problems().exists(p, p.kind == 'NoSpace')
     hints:
     - en: The fault is in the menu (`esc x`).
@@ -220,7 +251,8 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **Your task:** make room on every member. `compact` takes the current REVISION from the etcd view (`esc :etcd`) and frees the older ones. `defrag` then shrinks the files.
+        **Your task:** make room on every member. Read the current REVISION in the etcd view (`esc :etcd`), and give
+        it to `compact`, which discards the older ones. `defrag` then shrinks the files.
 
             ssh master-1
             etcdctl compact …
@@ -231,7 +263,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任務：**讓每個成員都騰出空間。把 etcd 畫面（`esc :etcd`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
+        **任務**：讓每個成員都騰出空間。把 etcd 畫面（`esc :etcd`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
 
             ssh master-1
             etcdctl compact …
@@ -242,7 +274,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任务：**让每个成员都腾出空间。把 etcd 视图（`esc :etcd`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
+        **任务**：让每个成员都腾出空间。把 etcd 视图（`esc :etcd`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
 
             ssh master-1
             etcdctl compact …
@@ -250,16 +282,16 @@ spec:
             exit
     goal:
       title:
-        en: Every database is well below its quota
-        zh-Hant: 每個資料庫都遠低於配額
-        zh-Hans: 每个数据库都远低于配额
+        en: Make room in every member's database
+        zh-Hant: 替每個成員的資料庫騰出空間
+        zh-Hans: 为每个成员的数据库腾出空间
       parts:
       - expr: etcd().up == 3
         met: {en: all three members run, zh-Hant: 三個成員都在運作, zh-Hans: 三个成员都在运行}
         unmet:
           en: Not all three members are running. The etcd view (`esc :etcd`) says why.
           zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
       - expr: etcd().members.all(m, m.inUse * 4 < m.quota * 3)
         met: {en: old revisions are freed, zh-Hant: 舊 revision 已釋放, zh-Hans: 旧 revision 已释放}
         unmet:
@@ -276,8 +308,8 @@ spec:
       zh-Hant: 每執行一個指令，就比較資料庫大小和使用中的空間。
       zh-Hans: 每运行一个命令，就比较数据库大小和使用中的空间。
     - en: Compact first, then defragment. Raising `--quota-backend-bytes` in each etcd manifest also makes room.
-      zh-Hant: 先壓縮，再做碎片重組。調高每份 etcd manifest 裡的 `--quota-backend-bytes` 也能騰出空間。
-      zh-Hans: 先压缩，再做碎片整理。调高每份 etcd manifest 里的 `--quota-backend-bytes` 也能腾出空间。
+      zh-Hant: 先壓縮，再做碎片重組。調高每份 etcd 清單檔案裡的 `--quota-backend-bytes` 也能騰出空間。
+      zh-Hans: 先压缩，再做碎片整理。调高每份 etcd 清单里的 `--quota-backend-bytes` 也能腾出空间。
     - en: "Run `ssh master-1`, then `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`, then `etcdctl defrag --cluster`, then `exit`."
       zh-Hant: "執行 `ssh master-1`，然後 `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`，然後 `etcdctl defrag --cluster`，然後 `exit`。"
       zh-Hans: "运行 `ssh master-1`，然后 `etcdctl compact $(etcdctl get x -w json | jq .header.revision)`，然后 `etcdctl defrag --cluster`，然后 `exit`。"
@@ -287,24 +319,26 @@ spec:
 
             ssh master-1 etcdctl alarm list
 
-        **Your task:** disarm the alarm and scale `web` to 4. The controllers could not renew their leases, so give them a moment.
+        **Your task:** switch the alarm off (etcd says **disarm**) and scale `web` to 4. The controllers could not
+        renew their Leases, so give them a moment.
       zh-Hant: |
         現在有空間了，但警報不會自己解除：
 
             ssh master-1 etcdctl alarm list
 
-        **任務：**解除（disarm）警報，並把 `web` 擴到 4。控制器剛才無法更新 lease，請給它們一點時間。
+        **任務**：解除（disarm）警報，並把 `web` 擴到 4。控制器剛才無法更新 Lease，請給它們一點時間。
       zh-Hans: |
         现在有空间了，但告警不会自己解除：
 
             ssh master-1 etcdctl alarm list
 
-        **任务：**解除（disarm）告警，并把 `web` 扩到 4。控制器刚才无法更新 lease，请给它们一点时间。
+        **任务**：解除（disarm）告警，并把 `web` 扩到 4。控制器刚才无法更新 Lease，请给它们一点时间。
+    unaided: true
     goal:
       title:
-        en: No alarm, and 4 ready Pods of web
-        zh-Hant: 沒有警報，web 有 4 個就緒的 Pod
-        zh-Hans: 没有告警，web 有 4 个就绪的 Pod
+        en: Disarm the alarm, and scale web to 4
+        zh-Hant: 解除警報，並把 web 擴到 4
+        zh-Hans: 解除告警，并把 web 扩容到 4
       parts:
       - expr: >-
           !problems().exists(p, p.kind == 'NoSpace')
@@ -318,7 +352,7 @@ spec:
         unmet:
           en: The etcd view (`esc :etcd`) still lists a problem.
           zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
+          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
         met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:
@@ -404,14 +438,23 @@ spec:
       zh-Hans: 少了一个成员，告警却还在：它对整个集群生效。删除数据目录并不会释放其他成员的空间。
   debrief:
     en: |
-      **Frequent leader changes often mean a slow disk.** Look for `slow fdatasync` in the log, and give etcd an SSD of its own. A write should take less than 10 ms.
+      **Frequent leader changes often mean a slow disk.** Look for `slow fdatasync` in the log, and give etcd an SSD
+      of its own. A write should take less than 10 ms.
 
-      **NOSPACE takes three steps:** compact, defragment every member, disarm. The API server compacts every five minutes, but it never defragments or disarms. Find the client that filled the database, too.
+      **Recovering from NOSPACE takes three steps:** compact, defragment every member, disarm. The API server compacts
+      every five minutes, but it never defragments or disarms. Find the client that filled the database, too.
+
+      Read more on kubernetes.io:
+      [Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/)
     zh-Hant: |
-      **leader 頻繁更換，常常是因為磁碟太慢。**在日誌裡找 `slow fdatasync`，並給 etcd 專用的 SSD。每次寫入應少於 10 ms。
+      **leader 頻繁更換，常常是因為磁碟太慢**。在日誌裡找 `slow fdatasync`，並給 etcd 專用的 SSD。每次寫入應少於 10 ms。
 
-      **處理 NOSPACE 要三步：**壓縮、對每個成員做碎片重組、解除警報。API server 每五分鐘會壓縮一次，但不會做後面兩步。也別忘了找出塞滿資料庫的用戶端。
+      **處理 NOSPACE 要三步**：壓縮、對每個成員做碎片重組、解除警報。API server 每五分鐘會壓縮一次，但不會做後面兩步。也別忘了找出塞滿資料庫的用戶端。
+
+      延伸閱讀（kubernetes.io）：[Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/)
     zh-Hans: |
-      **leader 频繁更换，常常是因为磁盘太慢。**在日志里找 `slow fdatasync`，并给 etcd 专用的 SSD。每次写入应少于 10 ms。
+      **leader 频繁更换，常常是因为磁盘太慢**。在日志里找 `slow fdatasync`，并给 etcd 专用的 SSD。每次写入应少于 10 ms。
 
-      **处理 NOSPACE 要三步：**压缩、对每个成员做碎片整理、解除告警。API server 每五分钟会压缩一次，但不会做后面两步。也别忘了找出写满数据库的客户端。
+      **处理 NOSPACE 要三步**：压缩、对每个成员做碎片整理、解除告警。API 服务器每五分钟会压缩一次，但不会做后面两步。也别忘了找出写满数据库的客户端。
+
+      延伸阅读（kubernetes.io）：[Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: everything-unknown
-  labels: {track: datacenter, level: "4", order: "994"}
+  labels: {track: datacenter, level: "4"}
 spec:
   title:
-    en: Everything is Unknown
-    zh-Hant: 全部都是 Unknown
-    zh-Hans: 全部都是 Unknown
+    en: When all nodes stop reporting
+    zh-Hant: 所有節點都不再回報時
+    zh-Hans: 所有节点都停止上报时
   summary:
-    en: Every node in the hall stops reporting, but no user complains. What you leave alone matters most.
-    zh-Hant: 機房裡所有節點都不再回報，卻沒有使用者抱怨。這時最重要的是不要亂動。
-    zh-Hans: 机房里所有节点都不再上报，却没有用户抱怨。这时最重要的是不要乱动。
+    en: The control plane stops hearing from 5,000 nodes at once. Find out why, and see how zones change what Kubernetes does.
+    zh-Hant: 控制平面同時收不到 5,000 個節點的消息。找出原因，並看看可用區如何改變 Kubernetes 的做法。
+    zh-Hans: 控制平面同时与 5,000 个节点失去联系。找出原因，并观察可用区如何改变 Kubernetes 的行为。
   minutes: 12
   maps: [CKA/troubleshooting]
+  needs: [node-failure, spreading]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: true
@@ -56,50 +57,60 @@ spec:
   steps:
   - say:
       en: |
-        The hall has 5,000 servers. The control plane and its node, `master-1`, are in another room. Customers
-        reach the hall by a separate line.
+        This **hall**, a room of a data centre, has 5,000 servers. The control plane and its node, `master-1`, are in
+        another room. Customers reach the hall by a separate line.
 
-        The hall's heartbeats are about to stop. Speed up time (`esc +`), and compare the nodes with the customers' requests
-        in the view Requests. `esc tab` leads to the view Hall.
+        Each kubelet regularly tells the control plane that its node is alive. These **heartbeats** are about to stop
+        for the whole hall. Speed up time (`esc +`), and compare the nodes with the customers' requests in the view
+        Requests. `esc tab` leads to the view Hall.
 
             kubectl get nodes | grep -c NotReady
       zh-Hant: |
         機房有 5,000 台伺服器。控制平面和它的節點 `master-1` 在另一個房間，顧客則從另一條線路連進機房。
 
-        機房的心跳馬上就會停止。加快時間（`esc +`），比較節點的狀態和「請求」畫面裡顧客的請求。按 `esc tab` 可以切到「機房」畫面。
+        每個 kubelet 都會定期告訴控制平面節點還在運作，這叫做**心跳**（heartbeat）。整間機房的心跳馬上就會停止。加快時間（`esc +`），比較節點的狀態和「請求」畫面裡顧客的請求。按 `esc tab` 可以切到「機房」畫面。
 
             kubectl get nodes | grep -c NotReady
       zh-Hans: |
         机房有 5,000 台服务器。控制平面和它的节点 `master-1` 在另一个房间，顾客则从另一条线路连进机房。
 
-        机房的心跳马上就会停止。加快时间（`esc +`），比较节点的状态和“请求”画面里顾客的请求。按 `esc tab` 可以切到“机房”画面。
+        每个 kubelet 都会定期告知控制平面节点仍在运行，这称为**心跳**（heartbeat）。整个机房的心跳马上就会停止。加快时间（`esc +`），比较节点的状态和“请求”视图里顾客的请求。按 `esc tab` 可以切到“机房”视图。
 
             kubectl get nodes | grep -c NotReady
     picture: {view: requests}
     predict:
       ask:
-        en: A node's Ready condition is Unknown. What does that say about its Pods?
-        zh-Hant: 節點的 Ready 狀態是 Unknown，這代表它的 Pod 怎麼了？
-        zh-Hans: 节点的 Ready 状态是 Unknown，这代表它的 Pod 怎么了？
+        en: Without heartbeats, a node's Ready condition becomes Unknown. What will that tell you about its Pods?
+        zh-Hant: 沒有心跳，節點的 Ready 狀態就會變成 Unknown。這代表它的 Pod 怎麼了？
+        zh-Hans: 没有心跳，节点的 Ready 状况就会变为 Unknown。这说明它的 Pod 怎么了？
       options:
-      - en: They have stopped
-        zh-Hant: 已經停止
-        zh-Hans: 已经停止
-      - en: "Nothing: they may still be serving"
-        zh-Hant: 無法判斷，可能還在服務
-        zh-Hans: 无法判断，可能还在服务
+      - say: {en: They have stopped running, zh-Hant: 已經停止執行, zh-Hans: 已经停止运行}
+        reply:
+          en: >-
+            A node that loses power looks exactly like this. But so does one that only lost its link to the control
+            plane, and here the customers still get answers.
+          zh-Hant: 斷電的節點看起來正是這樣。但只是和控制平面斷線的節點也一樣，而這裡的顧客仍然得到回應。
+          zh-Hans: 断电的节点看起来正是如此。但只是与控制平面断开的节点也一样，而这里的顾客仍能得到响应。
+      - {en: They may still be running, zh-Hant: 可能還在執行, zh-Hans: 可能仍在运行}
+      - say: {en: They have failed their probes, zh-Hant: 沒有通過探測, zh-Hans: 没有通过探测}
+        reply:
+          en: >-
+            NotReady sounds like a failed readiness probe. But the kubelet runs the probes, and no result of theirs
+            reaches the control plane now.
+          zh-Hant: NotReady 聽起來像是就緒探測失敗。但探測由 kubelet 執行，現在任何結果都送不到控制平面。
+          zh-Hans: NotReady 听起来像是就绪态探针失败。但探测由 kubelet 执行，现在任何结果都到不了控制平面。
       answer: 1
       because:
         en: >-
           Unknown, which kubectl lists as NotReady, only means that no heartbeat arrives. Containers keep running, and
-          kube-proxy keeps its last rules.
-        zh-Hant: Unknown（kubectl 顯示為 NotReady）只表示收不到心跳。容器會繼續跑，kube-proxy 也會保留最後的規則。
-        zh-Hans: Unknown（kubectl 显示为 NotReady）只表示收不到心跳。容器会继续跑，kube-proxy 也会保留最后的规则。
+          each node keeps forwarding a Service's traffic as it last did.
+        zh-Hant: Unknown（kubectl 顯示為 NotReady）只表示收不到心跳。容器會繼續跑，每個節點也會照最後的規則轉送 Service 的流量。
+        zh-Hans: Unknown（kubectl 显示为 NotReady）只表示收不到心跳。容器会继续跑，每个节点也会按最后的规则转发 Service 的流量。
     goal:
       title:
-        en: The whole hall is NotReady, and shop still answers
-        zh-Hant: 整個機房 NotReady，shop 仍在回應
-        zh-Hans: 整个机房 NotReady，shop 仍在响应
+        en: Watch the nodes and the customers' requests
+        zh-Hant: 觀察節點和顧客的請求
+        zh-Hans: 观察节点和顾客的请求
       parts:
       - expr: >-
           'uplink' in hall().off || 'uplink' in hall().failed
@@ -119,7 +130,7 @@ spec:
           en: Customers are losing requests.
           zh-Hant: 顧客的請求正在失敗。
           zh-Hans: 顾客的请求正在失败。
-        met: {en: customers are served, zh-Hant: 顧客仍有回應, zh-Hans: 顾客仍有响应}
+        met: {en: requests are being counted, zh-Hant: 正在統計請求, zh-Hans: 正在统计请求}
       hold: 6s
     hints:
     - en: Just watch for now.
@@ -133,47 +144,61 @@ spec:
       zh-Hans: 如果你已经恢复连接，请再切断一次：`dcim power off uplink`
   - say:
       en: |
-        A colleague wants to delete the nodes or power-cycle the hall. First ask a source that doesn't depend on heartbeats:
+        A colleague wants to delete the nodes or switch the hall off and on again. First ask `dcim`, podlab's tool for
+        the hardware, which doesn't depend on heartbeats:
 
             dcim status
 
         **Your task:** make every node Ready again, without restarting or replacing a single Pod.
       zh-Hant: |
-        同事想刪掉這些節點，或是把整個機房斷電重開。先查一個不依賴心跳的來源：
+        同事想刪掉這些節點，或是把整個機房斷電重開。請先問 podlab 管理硬體的工具 `dcim`，它不依賴心跳：
 
             dcim status
 
         **任務**：讓所有節點恢復 Ready，而且不重啟、不替換任何一個 Pod。
       zh-Hans: |
-        同事想删掉这些节点，或是把整个机房断电重开。先查一个不依赖心跳的来源：
+        同事想删掉这些节点，或是把整个机房断电重开。请先查询 podlab 的硬件管理工具 `dcim`，它不依赖心跳：
 
             dcim status
 
         **任务**：让所有节点恢复 Ready，而且不重启、不替换任何一个 Pod。
     predict:
       ask:
-        en: All nodes but one are NotReady. When will their Pods be evicted?
-        zh-Hant: 除了一個節點，其他都是 NotReady。它們的 Pod 什麼時候會被驅逐？
-        zh-Hans: 除了一个节点，其他都是 NotReady。它们的 Pod 什么时候会被驱逐？
+        en: All nodes but one are NotReady. If you did nothing, when would most of their Pods be evicted?
+        zh-Hant: 除了一個節點，其他都是 NotReady。如果你什麼都不做，大多數 Pod 什麼時候會被驅逐？
+        zh-Hans: 除一个节点外，其余都是 NotReady。如果你什么都不做，大多数 Pod 何时会被驱逐？
       options:
-      - en: After five minutes, as usual
-        zh-Hant: 和平常一樣，五分鐘後
-        zh-Hans: 和平常一样，五分钟后
-      - en: Kubernetes holds the evictions back
-        zh-Hant: Kubernetes 會暫緩驅逐
-        zh-Hans: Kubernetes 会暂缓驱逐
+      - say: {en: "After five minutes, as usual", zh-Hant: 和平常一樣，五分鐘後, zh-Hans: 和平常一样，五分钟后}
+        reply:
+          en: >-
+            That is the rule for a single node. The five minutes begin with the node's `NoExecute` taint, and hardly
+            any node got one here.
+          zh-Hant: 那是單一節點的規則。這五分鐘要從節點加上 `NoExecute` 污點算起，而這裡幾乎沒有節點被加上。
+          zh-Hans: 那是单个节点的规则。这五分钟从节点被加上 `NoExecute` 污点算起，而这里几乎没有节点被加上。
+      - {en: "After days, or even never", zh-Hant: 好幾天後，甚至永遠不會, zh-Hans: 几天之后，甚至永远不会}
+      - say:
+          en: At once, with the NotReady status
+          zh-Hant: 變成 NotReady 時就立刻驅逐
+          zh-Hans: 变为 NotReady 时立即驱逐
+        reply:
+          en: >-
+            One expects Kubernetes to replace lost Pods quickly. But even for a single dead node, it waits five
+            minutes in case the node returns.
+          zh-Hant: 一般會以為 Kubernetes 會很快替換失聯的 Pod。但即使只有一個節點故障，它也會等五分鐘，看節點會不會回來。
+          zh-Hans: 人们以为 Kubernetes 会很快替换失联的 Pod。但即使只有一个节点故障，它也会等五分钟，看节点是否恢复。
       answer: 1
       because:
         en: >-
-          When at least 55% of a zone is unhealthy, the node controller brakes. It adds one NoExecute taint every 100
-          seconds, so 5,000 take almost six days. In a zone of up to 50 nodes it adds none.
-        zh-Hant: 一個 zone 有 55% 以上不健康時，節點控制器就會煞車：每 100 秒才加一個 NoExecute taint，5,000 個要將近六天。zone 不超過 50 個節點時則完全不加。
-        zh-Hans: 一个 zone 有 55% 以上不健康时，节点控制器就会刹车：每 100 秒才加一个 NoExecute 污点，5,000 个要将近六天。zone 不超过 50 个节点时则完全不加。
+          When at least 55% of a zone is unhealthy, the node controller suspects the network and slows down. It adds
+          one NoExecute taint every 100 seconds, so 5,000 take almost six days. In a zone of up to 50 nodes it adds
+          none.
+        zh-Hant: 一個可用區有 55% 以上不健康時，節點控制器會懷疑是網路問題而放慢速度：每 100 秒才加一個 NoExecute 污點，5,000 個要將近六天。可用區不超過 50 個節點時則完全不加。
+        zh-Hans: 一个可用区有 55% 以上不健康时，节点控制器会怀疑是网络问题而放慢速度：每 100 秒才加一个 NoExecute 污点，5,000 个要将近六天。可用区不超过 50 个节点时则完全不加。
     goal:
       title:
-        en: All nodes and shop's Pods are ready again
-        zh-Hant: 所有節點和 shop 的 Pod 都恢復就緒
-        zh-Hans: 所有节点和 shop 的 Pod 都恢复就绪
+        en: Make every node Ready, and keep every Pod
+        zh-Hant: 讓所有節點恢復 Ready，並保留每個 Pod
+        zh-Hans: 让所有节点恢复 Ready，并保留每个 Pod
       parts:
       - expr: nodes().all(n, n.ready)
         unmet:
@@ -203,57 +228,67 @@ spec:
       zh-Hans: 输入：`dcim power on uplink`
   - say:
       en: |
-        So far, all nodes have been in one zone. **Your task:** make the hall a zone of its own, repeat the outage as a
-        drill, and watch the view Hall for about 80 seconds (`esc +` speeds up time).
+        So far, all nodes have been in one **zone**, a group of nodes with the same label
+        `topology.kubernetes.io/zone`. **Your task:** make the hall a zone of its own, repeat the outage as a test,
+        and watch the view Hall for about 80 seconds (`esc +` speeds up time).
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hant: |
-        到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察「機房」畫面大約 80 秒（`esc +` 可以加速）。
+        到目前為止，所有節點都在同一個**可用區**（zone），也就是 `topology.kubernetes.io/zone` 標籤相同的一組節點。**任務**：把機房設成獨立的可用區，再演練一次同樣的故障，並觀察「機房」畫面大約 80 秒（`esc +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hans: |
-        到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察“机房”画面大约 80 秒（`esc +` 可以加速）。
+        到目前为止，所有节点都在同一个**可用区**（zone），即 `topology.kubernetes.io/zone` 标签相同的一组节点。**任务**：把机房设成独立的可用区，再演练一次同样的故障，并观察“机房”视图大约 80 秒（`esc +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
     predict:
       ask:
-        en: One zone is completely silent, and another is healthy. What happens?
-        zh-Hant: 一個 zone 完全失聯，另一個 zone 正常。會發生什麼事？
-        zh-Hans: 一个 zone 完全失联，另一个 zone 正常。会发生什么事？
+        en: One zone stops reporting completely, and another is healthy. What will Kubernetes do with the silent nodes?
+        zh-Hant: 一個可用區完全失聯，另一個可用區正常。會發生什麼事？
+        zh-Hans: 一个可用区完全失联，另一个可用区正常。会发生什么事？
       options:
-      - en: Evictions are held back again
-        zh-Hant: 驅逐一樣會暫緩
-        zh-Hans: 驱逐一样会暂缓
-      - en: Nodes are tainted at the normal rate
-        zh-Hant: 節點以正常速率被加上 taint
-        zh-Hans: 节点以正常速率被加上污点
+      - say: {en: It taints them as slowly as before, zh-Hant: 和剛才一樣暫緩加上污點, zh-Hans: 和刚才一样暂缓添加污点}
+        reply:
+          en: >-
+            It is the same outage, so one expects the same caution. But the slow rate is for a zone that is partly
+            healthy, and this one has no Ready node.
+          zh-Hant: 故障是同一個，所以會以為它一樣謹慎。但放慢速度只適用於部分健康的可用區，而這個可用區沒有任何 Ready 的節點。
+          zh-Hans: 故障相同，所以会以为它同样谨慎。但减速只适用于部分健康的可用区，而这个可用区没有任何 Ready 的节点。
+      - {en: It taints them at the normal rate, zh-Hant: 以正常速率加上污點, zh-Hans: 以正常速率添加污点}
+      - say: {en: It taints them all at the same time, zh-Hant: 同時替它們全部加上污點, zh-Hans: 同时给它们全部添加污点}
+        reply:
+          en: >-
+            If the zone is lost, there seems to be no reason to wait. But the normal limit still applies: one node
+            every 10 seconds.
+          zh-Hant: 既然可用區已經失效，似乎沒有理由再等。但正常的速率限制仍然有效：每 10 秒一個節點。
+          zh-Hans: 既然可用区已经失效，似乎没有理由再等。但正常的速率限制依然有效：每 10 秒一个节点。
       answer: 1
       because:
         en: Kubernetes assumes that the zone is lost and that its Pods should move, even if there is no room for them elsewhere.
-        zh-Hant: Kubernetes 會認定這個 zone 已經失效，Pod 應該搬走，即使別的地方根本放不下。
-        zh-Hans: Kubernetes 会认定这个 zone 已经失效，Pod 应该搬走，即使别的地方根本放不下。
+        zh-Hant: Kubernetes 會認定這個可用區已經失效，Pod 應該搬走，即使別的地方根本放不下。
+        zh-Hans: Kubernetes 会认定这个可用区已经失效，Pod 应该搬走，即使别的地方根本放不下。
     goal:
       title:
-        en: Three nodes of the hall's zone have a NoExecute taint
-        zh-Hant: 機房的 zone 有三個節點被加上 NoExecute taint
-        zh-Hans: 机房的 zone 有三个节点被加上 NoExecute 污点
+        en: Make the hall a zone, and repeat the outage
+        zh-Hant: 把機房設成可用區，再重演一次故障
+        zh-Hans: 把机房设为可用区，再重演一次故障
       parts:
       - expr: nodes('hall/rack,topology.kubernetes.io/zone').size() >= 3
         unmet:
           en: The hall's nodes have no zone label.
-          zh-Hant: 機房的節點沒有 zone 標籤。
-          zh-Hans: 机房的节点没有 zone 标签。
-        met: {en: nodes have a zone, zh-Hant: 節點已有 zone, zh-Hans: 节点已有 zone}
+          zh-Hant: 機房的節點沒有可用區標籤。
+          zh-Hans: 机房的节点没有可用区标签。
+        met: {en: nodes have a zone, zh-Hant: 節點已有可用區, zh-Hans: 节点已有可用区}
       - expr: >-
           !nodes('!hall/rack,topology.kubernetes.io/zone').exists(a, nodes('hall/rack,topology.kubernetes.io/zone').exists(n,
           n.labels['topology.kubernetes.io/zone'] == a.labels['topology.kubernetes.io/zone']))
         unmet:
           en: "`master-1` is in the hall's zone too."
-          zh-Hant: "`master-1` 也在機房的 zone 裡。"
-          zh-Hans: "`master-1` 也在机房的 zone 里。"
+          zh-Hant: "`master-1` 也在機房的可用區裡。"
+          zh-Hans: "`master-1` 也在机房的可用区里。"
         met: {en: master-1 is outside it, zh-Hant: master-1 不在其中, zh-Hans: master-1 不在其中}
       - expr: nodes('hall/rack').exists(n, !n.ready)
         unmet:
@@ -265,15 +300,15 @@ spec:
           nodes('topology.kubernetes.io/zone').filter(n, has(n.spec.taints) && n.spec.taints.exists(t,
           t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute')).size() >= 3
         unmet:
-          en: Kubernetes has tainted fewer than three nodes so far.
-          zh-Hant: Kubernetes 目前加上 taint 的節點還不到三個。
-          zh-Hans: Kubernetes 目前加上污点的节点还不到三个。
+          en: There is not enough to see yet. Keep watching the taints in the view Hall.
+          zh-Hant: 目前還看不出結果。請繼續在「機房」畫面觀察污點。
+          zh-Hans: 目前还看不出结果。请继续在“机房”视图中观察污点。
     hints:
     - en: Label the hall's nodes, but not `master-1`.
       zh-Hant: 只替機房的節點加標籤，不包括 `master-1`。
       zh-Hans: 只替机房的节点加标签，不包括 `master-1`。
     - en: After about 50 seconds, one node is tainted every 10 seconds.
-      zh-Hant: 大約 50 秒之後，每 10 秒會有一個節點被加上 taint。
+      zh-Hant: 大約 50 秒之後，每 10 秒會有一個節點被加上污點。
       zh-Hans: 大约 50 秒之后，每 10 秒会有一个节点被加上污点。
     - en: Run both commands above, then press `esc +`.
       zh-Hant: 輸入上面的兩個指令，然後按 `esc +`。
@@ -283,27 +318,28 @@ spec:
         Five minutes after each taint, that node's healthy Pods are deleted. Their kubelet stops them as soon as it
         reconnects.
 
-        **Your task:** end the drill.
+        **Your task:** end the test before that happens.
       zh-Hant: |
-        加上 taint 五分鐘後，那個節點上健康的 Pod 就會被刪除；kubelet 一恢復連線，就會把它們停掉。
+        加上污點五分鐘後，那個節點上健康的 Pod 就會被刪除；kubelet 一恢復連線，就會把它們停掉。
 
-        **任務**：結束演練。
+        **任務**：在那之前結束演練。
       zh-Hans: |
         加上污点五分钟后，那个节点上健康的 Pod 就会被删除；kubelet 一恢复连接，就会把它们停掉。
 
-        **任务**：结束演练。
+        **任务**：在那之前结束演练。
+    unaided: true
     goal:
       title:
-        en: All nodes are Ready
-        zh-Hant: 所有節點都是 Ready
-        zh-Hans: 所有节点都是 Ready
+        en: Make every node Ready again
+        zh-Hant: 讓所有節點恢復 Ready
+        zh-Hans: 让所有节点恢复 Ready
       expr: nodes().all(n, n.ready)
     hints:
     - en: The repair is the same as before.
       zh-Hant: 修復的方法和剛才一樣。
       zh-Hans: 修复的方法和刚才一样。
     - en: The taints are removed once the heartbeats return.
-      zh-Hant: 心跳恢復之後，taint 會自動移除。
+      zh-Hant: 心跳恢復之後，污點會自動移除。
       zh-Hans: 心跳恢复之后，污点会自动移除。
     - en: "Type: `dcim power on uplink`"
       zh-Hant: 輸入：`dcim power on uplink`
@@ -345,7 +381,7 @@ spec:
         Now the outage is real. After a reboot, a kubelet can't start its Pods until it reaches the API server. Rewind with
         `esc {`, then `r`.
       zh-Hant: 這下服務真的中斷了。重新開機後，kubelet 連不上 API server 就無法啟動 Pod。先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API server 就无法启动 Pod。先按 `esc {`，再按 `r` 倒回。
+      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API 服务器就无法启动 Pod。先按 `esc {`，再按 `r` 倒回。
   debrief:
     en: |
       **When everything fails at once, suspect the connection.** Check user traffic, restore the link, and delete nothing.
@@ -358,25 +394,32 @@ spec:
       | all zones completely | none |
 
       podlab's node controller marks 5,000 nodes at once. A real one limits its own requests, and needs minutes.
+
+      Read more on kubernetes.io:
+      [Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)
     zh-Hant: |
       **所有東西同時故障時，先懷疑連線**。確認使用者的流量，恢復連線，什麼都不要刪。
 
-      | NotReady 的節點 | NoExecute taint |
+      | NotReady 的節點 | NoExecute 污點 |
       |---|---|
-      | 不到 zone 的 55% | 每 10 秒一個 |
-      | zone 的 55% 以上 | 每 100 秒一個；50 個節點以下則不加 |
-      | 整個 zone | 每 10 秒一個 |
-      | 所有 zone 的全部節點 | 不加 |
+      | 不到可用區的 55% | 每 10 秒一個 |
+      | 可用區的 55% 以上 | 每 100 秒一個；50 個節點以下則不加 |
+      | 整個可用區 | 每 10 秒一個 |
+      | 所有可用區的全部節點 | 不加 |
 
       podlab 的節點控制器會一口氣標記 5,000 個節點。真正的控制器會限制自己的請求速率，需要好幾分鐘。
+
+      延伸閱讀（kubernetes.io）：[Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)
     zh-Hans: |
       **所有东西同时故障时，先怀疑连接**。确认用户的流量，恢复连接，什么都不要删。
 
       | NotReady 的节点 | NoExecute 污点 |
       |---|---|
-      | 不到 zone 的 55% | 每 10 秒一个 |
-      | zone 的 55% 以上 | 每 100 秒一个；50 个节点以下则不加 |
-      | 整个 zone | 每 10 秒一个 |
-      | 所有 zone 的全部节点 | 不加 |
+      | 不到可用区的 55% | 每 10 秒一个 |
+      | 可用区的 55% 以上 | 每 100 秒一个；50 个节点以下则不加 |
+      | 整个可用区 | 每 10 秒一个 |
+      | 所有可用区的全部节点 | 不加 |
 
       podlab 的节点控制器会一口气标记 5,000 个节点。真正的控制器会限制自己的请求速率，需要好几分钟。
+
+      延伸阅读（kubernetes.io）：[Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: evicted
-  labels: {track: scheduling, level: "3", order: "46"}
+  labels: {track: scheduling, level: "3"}
 spec:
-  title: {en: "Evicted", zh-Hant: "被驅逐", zh-Hans: "被驱逐"}
+  title:
+    en: How the kubelet evicts Pods
+    zh-Hant: kubelet 如何驅逐 Pod
+    zh-Hans: kubelet 如何驱逐 Pod
   summary:
-    en: One Pod uses up its node's memory, but the small ones get evicted.
-    zh-Hant: 一個 Pod 吃光節點的記憶體，被驅逐的卻是小的那些。
-    zh-Hans: 一个 Pod 吃光节点的内存，被驱逐的却是小的那些。
+    en: A node runs low on memory. See which Pod the kubelet removes, and make sure that it needn't remove any.
+    zh-Hant: 節點的記憶體快用完了。看看 kubelet 會移除哪個 Pod，再讓它一個都不必移除。
+    zh-Hans: 节点的内存快用完了。看看 kubelet 会移除哪个 Pod，再让它一个都不必移除。
   minutes: 15
   maps: [CKA/troubleshooting, CKAD/application-environment]
+  needs: [priority, placement, namespace, volume]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -126,59 +130,81 @@ spec:
   steps:
   - say:
       en: |
-        There are two nodes with 1 GiB each. `db` and `shop` request what they use. `thumbs` requests nothing. `reports` has just
-        arrived, with a high priority and an affinity for `db`. It requests 64 MiB but will use 600.
+        When a node runs low on memory, its kubelet **evicts** a Pod: it stops the Pod to protect the node.
+
+        Two nodes have 1Gi each. `db` and `shop` request what they use. `thumbs` requests nothing and uses 150Mi. `reports` has
+        just arrived on the node of `db`. It requests 64Mi but will use 600Mi. It also has a high **priority**, a number that
+        says how important a Pod is; the others have 0.
 
             kubectl get pods -o wide
             kubectl get priorityclasses
 
-        In about 30 seconds its node runs low on memory, and the kubelet has to evict a Pod. Watch:
+        In about 30 seconds that node runs low on memory. Choose an answer, then watch:
 
             kubectl get events -w --field-selector reason=Evicted
       zh-Hant: |
-        兩個節點，各 1 GiB。`db` 用多少就預留多少，`shop` 也是。`thumbs` 什麼都沒要求。剛剛來了 `reports`，帶著高優先權，
-        只要求 64 MiB，之後會吃到 600。它對 `db` 有 affinity。
+        節點的記憶體快用完時，kubelet 會**驅逐**（evict）一個 Pod，也就是停止它來保護節點。
+
+        兩個節點各有 1Gi。`db` 和 `shop` 的資源請求都符合用量。`thumbs` 沒有資源請求，卻用了 150Mi。`reports` 剛被放到 `db` 的節點上，只請求 64Mi，卻會用到 600Mi。它還有很高的**優先權**（priority），這個數字代表 Pod 有多重要；其他 Pod 都是 0。
 
             kubectl get pods -o wide
             kubectl get priorityclasses
 
-        大約半分鐘後，`reports` 所在的節點記憶體就不夠了，那裡的 kubelet 得驅逐一個 Pod。看著：
+        大約 30 秒後，那個節點的記憶體就會不足。先選一個答案，再觀察：
 
             kubectl get events -w --field-selector reason=Evicted
       zh-Hans: |
-        两个节点，各 1 GiB。`db` 用多少就预留多少，`shop` 也是。`thumbs` 什么都没要求。刚刚来了 `reports`，带着高优先级，
-        只要求 64 MiB，之后会吃到 600。它对 `db` 有 affinity。
+        节点的内存快用完时，kubelet 会**驱逐**（evict）一个 Pod，即停止它来保护节点。
+
+        两个节点各有 1Gi。`db` 和 `shop` 的资源请求都符合用量。`thumbs` 没有资源请求，却用了 150Mi。`reports` 刚被放到 `db` 的节点上，只请求 64Mi，却会用到 600Mi。它还有很高的**优先级**（priority），这个数字表示 Pod 有多重要；其他 Pod 都是 0。
 
             kubectl get pods -o wide
             kubectl get priorityclasses
 
-        大约半分钟后，`reports` 所在的节点内存就不够了，那里的 kubelet 得驱逐一个 Pod。看着：
+        大约 30 秒后，那个节点的内存就会不足。先选一个答案，再观察：
 
             kubectl get events -w --field-selector reason=Evicted
     picture: {veil: [namespace/media]}
     predict:
       ask:
-        en: That node runs db, shop, thumbs and reports. Which is evicted first?
-        zh-Hant: 那個節點上有 db、shop 和 thumbs 各一個，還有 reports。誰先被驅逐？
-        zh-Hans: 那个节点上有 db、shop 和 thumbs 各一个，还有 reports。谁先被驱逐？
+        en: That node runs one Pod each of `db`, `shop`, `thumbs` and `reports`. Which will be evicted first?
+        zh-Hant: 那個節點上有 `db`、`shop`、`thumbs` 和 `reports` 各一個 Pod。哪一個會最先被驅逐？
+        zh-Hans: 那个节点上有 `db`、`shop`、`thumbs` 和 `reports` 各一个 Pod。哪一个会最先被驱逐？
       options:
-      - {en: "reports: it uses by far the most", zh-Hant: "reports：它用得最多", zh-Hans: "reports：它用得最多"}
-      - en: "shop: it has the lowest priority and a request"
-        zh-Hant: shop：優先權低，又有 request
-        zh-Hans: shop：优先级低，又有 request
-      - en: "thumbs: it is above its request, and its priority is lower"
-        zh-Hant: thumbs：它用量超過 request，優先權又比較低
-        zh-Hans: thumbs：它用量超过 request，优先级又比较低
+      - say:
+          en: "`reports`, which uses the most memory"
+          zh-Hant: "`reports`，它用的記憶體最多"
+          zh-Hans: "`reports`，它用的内存最多"
+        reply:
+          en: It causes the shortage, so that would seem fair. But the kubelet compares priorities before it compares sizes.
+          zh-Hant: 記憶體不足是它造成的，這樣似乎才公平。但 kubelet 會先比優先權，再比用量。
+          zh-Hans: 内存不足是它造成的，这样似乎才公平。但 kubelet 先比较优先级，再比较用量。
+      - say:
+          en: "`db`, which has the largest request"
+          zh-Hant: "`db`，它的資源請求最大"
+          zh-Hans: "`db`，它的资源请求最大"
+        reply:
+          en: >-
+            Removing it would free the largest reservation, but the node is short of real memory. A Pod that stays within its
+            request is evicted last.
+          zh-Hant: 移除它能釋出最多的保留量，但節點缺的是實際的記憶體。用量沒超過資源請求的 Pod 最後才會被驅逐。
+          zh-Hans: 移除它能释放最多的预留量，但节点缺的是实际内存。用量没超过资源请求的 Pod 最后才被驱逐。
+      - en: "`thumbs`, which has made no request"
+        zh-Hant: "`thumbs`，它沒有資源請求"
+        zh-Hans: "`thumbs`，它没有资源请求"
       answer: 2
       because:
         en: >-
-          The kubelet ranks Pods in three steps. First, is it over its request? Only `thumbs` (0 requested) and `reports` are.
-          Next, which has the lower priority? `thumbs`. How far over it is only counts in a tie. So the small Pod is evicted, not
-          the big one.
-        zh-Hant: kubelet 依序問三個問題。用量超過 request 嗎？`thumbs`（request 是 0）和 `reports` 都超過，`db` 和 `shop` 沒有，暫時安全。誰的優先權低？`thumbs`。都一樣才比超過多少。所以被驅逐的是小的，不是大的。
-        zh-Hans: kubelet 依次问三个问题。用量超过 request 吗？`thumbs`（request 是 0）和 `reports` 都超过，`db` 和 `shop` 没有，暂时安全。谁的优先级低？`thumbs`。都一样才比超过多少。所以被驱逐的是小的，不是大的。
+          The kubelet first looks for Pods that use more than they request. Only `thumbs` and `reports` do. Of those it takes
+          the one with the lower priority, which is `thumbs`. How far a Pod is over its request only counts when priorities are
+          equal.
+        zh-Hant: kubelet 先找用量超過資源請求的 Pod，只有 `thumbs` 和 `reports` 是這樣。其中它會挑優先權較低的，也就是 `thumbs`。優先權相同時，才會比誰超過得多。
+        zh-Hans: kubelet 先找用量超过资源请求的 Pod，只有 `thumbs` 和 `reports` 是这样。其中它选优先级较低的，也就是 `thumbs`。优先级相同时，才比较谁超出得多。
     goal:
-      title: {en: "a Pod has been evicted", zh-Hant: "有 Pod 被驅逐了", zh-Hans: "有 Pod 被驱逐了"}
+      title:
+        en: Wait for the first eviction
+        zh-Hant: 等待第一次驅逐
+        zh-Hans: 等待第一次驱逐
       expr: events('default', 'Evicted').size() > 0
     hints:
     - {en: "Just wait. `esc +` speeds up time.", zh-Hant: "等就好；按 `esc +` 可以加快時間。", zh-Hans: "等就好；按 `esc +` 可以加快时间。"}
@@ -193,42 +219,36 @@ spec:
             kubectl get events --field-selector reason=Evicted
             kubectl get pods
 
-        An evicted Pod stays in the list, as `0/1`. STATUS only shows how its program exited (*Completed*). `describe` shows that
-        the Pod *Failed*, and why. Its Deployment creates a new one, and the cycle repeats.
+        An evicted Pod stays in the list, as `0/1`. STATUS only shows how its program exited (*Completed*). `describe` shows
+        that the Pod *Failed*, and why. Its Deployment creates a new one, which can be evicted again.
 
-        **Your task:** keep every Pod ready for two minutes, with no evictions or OOM kills. `reports` must request its 600 MiB.
-        Everything fits if the Pods request what they use. (After memory pressure, a node turns new Pods away for a minute. `esc +`
-        speeds up time.)
+        **Your task:** keep every Pod ready for two minutes, with none evicted or OOMKilled. `reports` must request its 600Mi.
+        Everything fits if the Pods request what they use. (After running low on memory, a node here refuses new Pods for a
+        minute. `esc +` speeds up time.)
       zh-Hant: |
-        看看 kubelet 怎麼說那個被驅逐的 Pod：缺什麼、數字多少、為什麼是它：
+        kubelet 的事件會說明什麼資源不足，以及為什麼選中這個 Pod：
 
             kubectl get events --field-selector reason=Evicted
             kubectl get pods
 
-        被驅逐的 Pod 會留在清單裡當紀錄，寫著 `0/1`。STATUS 只說它的程式怎麼結束（*Completed*）；Pod 本身是 *Failed*，
-        原因寫在它的 `describe` 裡。Deployment 會建立一個新的，然後又從頭來過。
+        被驅逐的 Pod 會留在列表裡，顯示 `0/1`。STATUS 只表示它的程式怎麼結束（`Completed`）；`describe` 才會顯示 Pod 是 `Failed`，以及原因。Deployment 會建立新的 Pod，而它可能再被驅逐。
 
-        **任務**：連續兩分鐘大家都 ready，沒有 Pod 被驅逐、沒有 Pod 被殺掉，而且 `reports` 的 request 要有它使用的 600 MiB。
-        只要每個 Pod 的 request 都符合用量，這個叢集放得下全部。（記憶體不夠過的節點，要再等一分鐘才收新的 Pod；
-        按 `esc +` 可以加快時間。）
+        **任務**：讓每個 Pod 連續兩分鐘保持就緒，沒有任何一個被驅逐或 OOMKilled。`reports` 必須請求它要用的 600Mi。只要資源請求都符合用量，全部都放得下。（這裡的節點在記憶體不足之後，會有一分鐘不收新的 Pod。`esc +` 可以加快時間。）
       zh-Hans: |
-        看看 kubelet 怎么说那个被驱逐的 Pod：缺什么、数字多少、为什么是它：
+        kubelet 的事件会说明什么资源不足，以及为什么选中这个 Pod：
 
             kubectl get events --field-selector reason=Evicted
             kubectl get pods
 
-        被驱逐的 Pod 会留在列表里当记录，写着 `0/1`。STATUS 只说它的程序怎么结束（*Completed*）；Pod 本身是 *Failed*，
-        原因写在它的 `describe` 里。Deployment 会创建一个新的，然后又从头来过。
+        被驱逐的 Pod 会留在列表里，显示 `0/1`。STATUS 只表示它的程序如何退出（`Completed`）；`describe` 才会显示 Pod 是 `Failed`，以及原因。Deployment 会创建新 Pod，而它可能再次被驱逐。
 
-        **任务**：连续两分钟大家都就绪，没有 Pod 被驱逐、没有 Pod 被杀掉，而且 `reports` 的 request 要有它使用的 600 MiB。
-        只要每个 Pod 的 request 都符合用量，这个集群放得下全部。（内存不够过的节点，要再等一分钟才收新的 Pod；
-        按 `esc +` 可以加快时间。）
+        **任务**：让每个 Pod 连续两分钟保持就绪，没有一个被驱逐或 OOMKilled。`reports` 必须请求它要用的 600Mi。只要资源请求都符合用量，全部都放得下。（这里的节点在内存不足之后，会有一分钟不接收新 Pod。`esc +` 可以加快时间。）
     picture: {veil: [namespace/media]}
     goal:
       title:
-        en: reports requests enough; two minutes without evictions
-        zh-Hant: reports 的 request 足夠，兩分鐘沒有驅逐
-        zh-Hans: reports 的 request 足够，两分钟没有驱逐
+        en: Stop the evictions for two minutes
+        zh-Hant: 讓驅逐連續兩分鐘不再發生
+        zh-Hans: 让驱逐连续两分钟不再发生
       parts:
       - expr: >-
           get('Deployment', 'default', 'reports').spec.template.spec.containers.exists(c, c.image == 'podlab/memory-hog:1' &&
@@ -239,11 +259,11 @@ spec:
           zh-Hant: "`reports` 被改過，不再使用它的 600 MiB。"
           zh-Hans: "`reports` 被改过，不再使用它的 600 MiB。"
       - expr: pods('default', 'app=reports').exists(p, p.phase != 'Failed' && p.requests.memory >= milli('600Mi'))
-        met: {en: it requests that, zh-Hant: 它的 request 夠了, zh-Hans: 它的 request 够了}
+        met: {en: it requests that, zh-Hant: "它的資源請求夠了", zh-Hans: "它的资源请求够了"}
         unmet:
           en: No Pod of `reports` requests the 600 MiB that it uses.
-          zh-Hant: "`reports` 沒有 Pod 的 request 達到它使用的 600 MiB。"
-          zh-Hans: "`reports` 没有 Pod 的 request 达到它使用的 600 MiB。"
+          zh-Hant: "`reports` 沒有 Pod 的資源請求達到它使用的 600 MiB。"
+          zh-Hans: "`reports` 没有 Pod 的资源请求达到它使用的 600 MiB。"
       - expr: pods('default', 'app=reports').exists(p, p.ready && p.restarts == 0 && p.requests.memory >= milli('600Mi'))
         met: {en: it is ready, zh-Hant: 它已就緒, zh-Hans: 它已就绪}
         unmet:
@@ -263,13 +283,13 @@ spec:
         met: {en: no Pod waits, zh-Hant: 沒有 Pod 在等待, zh-Hans: 没有 Pod 在等待}
         unmet:
           en: A Pod in the namespace `default` is not ready.
-          zh-Hant: namespace `default` 裡有 Pod 還沒就緒。
+          zh-Hant: 命名空間 `default` 裡有 Pod 還沒就緒。
           zh-Hans: 命名空间 `default` 里有 Pod 还没就绪。
       hold: 2m
     hints:
     - en: "A request does two things: the scheduler finds room for it, and the kubelet spares Pods that stay within it."
-      zh-Hant: request 有兩個作用：排程器會去找位子，而沒超過 request 的 Pod，kubelet 不會先驅逐。
-      zh-Hans: request 有两个作用：调度器会去找位置，而没超过 request 的 Pod，kubelet 不会先驱逐。
+      zh-Hant: 資源請求有兩個作用：排程器會去找空間，而沒超過資源請求的 Pod，kubelet 不會先驅逐。
+      zh-Hans: 资源请求有两个作用：调度器会去找位置，而没超过资源请求的 Pod，kubelet 不会先驱逐。
     - en: >-
         `reports` requests 64Mi but uses 600Mi, so the scheduler thought it fit next to `db`. `thumbs` requests nothing and uses
         150Mi. Fix both with `kubectl set resources`.
@@ -282,55 +302,78 @@ spec:
       zh-Hans: 输入：`kubectl set resources deployment thumbs --requests=memory=160Mi`，再 `kubectl set resources deployment reports --requests=memory=620Mi`
   - say:
       en: |
-        Memory is fine now. But Pods in the namespace `media` keep getting *Evicted*, although the node has gigabytes of disk
-        left:
+        Memory is fine now. In the namespace `media`, `uploads` stores a new part of 5Mi every three seconds. They go into an
+        emptyDir volume whose `sizeLimit` is 50Mi. The node has gigabytes of free disk.
+
+        Choose an answer, then see what has been happening:
 
             kubectl get pods -n media
-            kubectl get events -n media --field-selector reason=Evicted
+            kubectl get events -n media
             kubectl logs -n media deploy/uploads
 
-        **Your task:** get `uploads` past its twentieth part, within its 50Mi. The program can delete old parts: the variable
+        **Your task:** let `uploads` store its twentieth part, within its 50Mi. The program can delete old parts: the variable
         `KEEP` sets how many to keep.
       zh-Hant: |
-        記憶體沒問題了。但 namespace `media` 裡還是一直有 Pod *Evicted*，節點的磁碟明明還有好幾 GB：
+        記憶體沒問題了。在命名空間 `media` 裡，`uploads` 每三秒存一份 5Mi 的資料，放在 `sizeLimit` 是 50Mi 的 emptyDir 磁碟區裡。節點的磁碟還有好幾 GB 的空間。
+
+        先選一個答案，再看看發生了什麼事：
 
             kubectl get pods -n media
-            kubectl get events -n media --field-selector reason=Evicted
+            kubectl get events -n media
             kubectl logs -n media deploy/uploads
 
-        **任務**：讓 `uploads` 活過第二十份，而且不超過給它的 50Mi。它的程式會自己清理：變數 `KEEP` 說要留幾份。
+        **任務**：讓 `uploads` 存到第二十份，而且不超過它的 50Mi。這個程式可以刪除舊的資料：變數 `KEEP` 決定要留幾份。
       zh-Hans: |
-        内存没问题了。但命名空间 `media` 里还是一直有 Pod *Evicted*，节点的磁盘明明还有好几 GB：
+        内存没问题了。在命名空间 `media` 里，`uploads` 每三秒存一份 5Mi 的数据，放在 `sizeLimit` 为 50Mi 的 emptyDir 卷里。节点的磁盘还有好几 GB 的空间。
+
+        先选一个答案，再看看发生了什么：
 
             kubectl get pods -n media
-            kubectl get events -n media --field-selector reason=Evicted
+            kubectl get events -n media
             kubectl logs -n media deploy/uploads
 
-        **任务**：让 `uploads` 活过第二十份，而且不超过给它的 50Mi。它的程序会自己清理：变量 `KEEP` 说要留几份。
+        **任务**：让 `uploads` 存到第二十份，并且不超过它的 50Mi。这个程序可以删除旧数据：变量 `KEEP` 决定保留几份。
+    unaided: true
     picture: {subject: [deployment/uploads -n media]}
     predict:
       ask:
-        en: An emptyDir exceeds its `sizeLimit`, but the node has plenty of disk. What is evicted?
-        zh-Hant: emptyDir 超過了 `sizeLimit`，但節點磁碟還很多。誰會走？
-        zh-Hans: emptyDir 超过了 `sizeLimit`，但节点磁盘还很多。谁会走？
+        en: What happens when the parts pass the `sizeLimit`?
+        zh-Hant: 資料超過 `sizeLimit` 時會怎樣？
+        zh-Hans: 数据超过 `sizeLimit` 时会怎样？
       options:
-      - en: Nothing, as long as the node has room
-        zh-Hant: 沒有人，節點還有空間就沒事
-        zh-Hans: 没有人，节点还有空间就没事
-      - {en: "Only that Pod", zh-Hant: "只有那個 Pod", zh-Hans: "只有那个 Pod"}
-      - {en: "The Pod with the lowest priority on the node", zh-Hant: "節點上優先權最低的 Pod", zh-Hans: "节点上优先级最低的 Pod"}
+      - say:
+          en: The next write fails, as on a full disk
+          zh-Hant: 下一次寫入失敗，就像磁碟滿了
+          zh-Hans: 下一次写入失败，就像磁盘满了
+        reply:
+          en: >-
+            The limit looks like the size of a disk. But this emptyDir is just a directory on the node, and the log shows that
+            every write succeeds.
+          zh-Hant: 這個上限看起來像磁碟的大小。但這個 emptyDir 只是節點上的一個目錄，日誌顯示每次寫入都成功了。
+          zh-Hans: 这个上限看起来像磁盘的大小。但这个 emptyDir 只是节点上的一个目录，日志显示每次写入都成功了。
+      - en: The Pod that owns the volume is evicted
+        zh-Hant: 擁有這個磁碟區的 Pod 被驅逐
+        zh-Hans: 拥有这个卷的 Pod 被驱逐
+      - say:
+          en: The Pod with the lowest priority is evicted
+          zh-Hant: 優先權最低的 Pod 被驅逐
+          zh-Hans: 优先级最低的 Pod 被驱逐
+        reply:
+          en: Priority did count when the whole node was low on memory. Now the node has room, and the events name only `uploads`.
+          zh-Hant: 整個節點記憶體不足時，優先權的確有影響。但現在節點還有空間，事件裡也只有 `uploads`。
+          zh-Hans: 整个节点内存不足时，优先级的确起作用。但现在节点还有空间，事件里也只有 `uploads`。
       answer: 1
       because:
         en: >-
-          A Pod that exceeds its own limit is evicted, however much the node has left. Ranking only applies when the whole node
-          runs low. (The write itself succeeds. The kubelet only checks every ten seconds.)
-        zh-Hant: limit 是 Pod 和 kubelet 之間的事：超過的就走，不管節點還剩多少。整個節點都不夠了，才會排順序。（寫入本身不會失敗；kubelet 每十秒看一次，所以會超過一陣子才被發現。）
-        zh-Hans: limit 是 Pod 和 kubelet 之间的事：超过的就走，不管节点还剩多少。整个节点都不够了，才会排顺序。（写入本身不会失败；kubelet 每十秒看一次，所以会超过一阵子才被发现。）
+          A Pod that exceeds its own limit is evicted, however much the node has left. The write itself succeeds, and the
+          kubelet notices at one of its next checks. Pods are only ranked when the whole node runs low.
+        zh-Hant: 不管節點還剩多少空間，超過自己上限的 Pod 都會被驅逐。寫入本身會成功，kubelet 要到之後檢查時才發現。只有整個節點資源不足時，才會替 Pod 排順序。
+        zh-Hans: 无论节点还剩多少空间，超过自身上限的 Pod 都会被驱逐。写入本身会成功，kubelet 要到之后检查时才发现。只有整个节点资源不足时，才会给 Pod 排序。
     goal:
       title:
-        en: uploads stores its twentieth part within 50Mi
-        zh-Hant: uploads 存到第二十份，沒超過 50Mi
-        zh-Hans: uploads 存到第二十份，没超过 50Mi
+        en: Let uploads store twenty parts within 50Mi
+        zh-Hant: 讓 uploads 存到第二十份，且不超過 50Mi
+        zh-Hans: 让 uploads 存到第二十份，且不超过 50Mi
       parts:
       - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting)
         met: {en: uploads is ready, zh-Hant: uploads 已就緒, zh-Hans: uploads 已就绪}
@@ -357,9 +400,9 @@ spec:
           zh-Hans: 程序不再把数据存进 `/scratch`。
       - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting && logs('media', p.name).contains('part 20 stored'))
         unmet:
-          en: The present Pod has not stored its twentieth part. That takes a minute without an eviction.
-          zh-Hant: 目前的 Pod 還沒存到第二十份。這需要一分鐘不被驅逐。
-          zh-Hans: 目前的 Pod 还没存到第二十份。这需要一分钟不被驱逐。
+          en: The present Pod has not stored its twentieth part. That takes a minute.
+          zh-Hant: 目前的 Pod 還沒存到第二十份。這需要一分鐘。
+          zh-Hans: 当前的 Pod 还没存到第二十份。这需要一分钟。
     hints:
     - en: Each part is 5 MiB and the limit is 50 MiB. How many fit?
       zh-Hant: 一份 5 MiB，總共 50 MiB。同時最多能留幾份？
@@ -395,8 +438,8 @@ spec:
       has(get('Deployment', 'default', 'thumbs').spec.template.spec.priorityClassName)
     because:
       en: Now they have the same priority, and one is still evicted. Priority decides *which* Pod goes. It doesn't add memory.
-      zh-Hant: 現在大家一樣重要，還是有人得走。優先權決定*誰*被驅逐，變不出記憶體。
-      zh-Hans: 现在大家一样重要，还是有人得走。优先级决定*谁*被驱逐，变不出内存。
+      zh-Hant: 現在兩者的優先權一樣，但還是有一個會被驅逐。優先權只決定驅逐**哪一個** Pod，不會增加記憶體。
+      zh-Hans: 现在两者的优先级相同，但仍有一个会被驱逐。优先级只决定驱逐**哪一个** Pod，不会增加内存。
   - name: a-lid-on-it
     run:
     - wait-goal 120s
@@ -407,8 +450,8 @@ spec:
       exits('default', 'app=reports').exists(e, e.reason == 'OOMKilled')
     because:
       en: The limit protects the other Pods, but `reports` keeps getting killed. It really needs 600 MiB, so request that.
-      zh-Hant: limit 保護了鄰居，卻讓 `reports` 每次要做事就被殺掉。它真的需要 600 MiB，請寫進 request。
-      zh-Hans: limit 保护了邻居，却让 `reports` 每次要做事就被杀掉。它真的需要 600 MiB，请写进 request。
+      zh-Hant: 限制保護了其他 Pod，但 `reports` 會一再被強制終止。它真的需要 600 MiB，請寫進資源請求。
+      zh-Hans: 限制保护了其他 Pod，但 `reports` 会反复被强制终止。它确实需要 600 MiB，请写进资源请求。
   - name: a-bigger-box
     run:
     - wait-goal 120s
@@ -421,63 +464,58 @@ spec:
         has(v.emptyDir) && has(v.emptyDir.sizeLimit) && v.emptyDir.sizeLimit == '50Mi')
     because:
       en: A program that never cleans up will fill any volume. In the end it fills the node's disk, which affects every Pod there.
-      zh-Hant: 從不清理的程式，再大的 volume 也會塞滿，只是晚一點；最後塞滿的是節點的磁碟，連累節點上所有 Pod。
+      zh-Hant: 從不清理的程式，再大的磁碟區也會塞滿，只是晚一點；最後塞滿的是節點的磁碟，連累節點上所有 Pod。
       zh-Hans: 从不清理的程序，再大的卷也会塞满，只是晚一点；最后塞满的是节点的磁盘，连累节点上所有 Pod。
   debrief:
     en: |
-      **Requests protect a Pod.** Under *node pressure*, the kubelet first evicts Pods that exceed their requests: lowest priority
-      first, then furthest over. Usually that means *BestEffort*, then *Burstable* over its request, and last *Guaranteed* and
-      other Pods within their requests. (It uses the numbers, not the QoS class.)
+      **Requests protect a Pod.** When a node runs low, the kubelet first evicts Pods that use more than they request. Among
+      those it begins with the lowest priority, and then with the Pod that is furthest over. So set requests close to real
+      usage, and memory limits equal to requests.
 
-      Don't confuse these two. **Evicted** is the kubelet's decision, at `memory.available<100Mi`. The Pod is *Failed* and its
-      Deployment replaces it. **OOMKilled** (137) is the kernel's. Either a container hit its limit, or the node filled up between
-      the kubelet's 10-second checks. The kernel then picks by `oom_score`, and any Pod can be hit.
+      Don't confuse these two:
 
-      Disk works the same way: `low on resource: ephemeral-storage`, `nodefs.available<10%`. Pods are ranked by their logs,
-      emptyDirs and container files. Exceeding an emptyDir's `sizeLimit` evicts only that Pod. The taint
-      `node.kubernetes.io/memory-pressure` or `disk-pressure` keeps new Pods away until five minutes after the pressure ends
-      (`evictionPressureTransitionPeriod`, one minute here).
+      - **Evicted** is the kubelet's decision, by default when less than 100Mi of memory is available. The Pod is *Failed*, and
+        its Deployment replaces it.
+      - **OOMKilled** (137) is the kernel's. Either a container reached its limit, or the node filled up between two of the
+        kubelet's checks, which are 10 seconds apart. In that case, any Pod can be hit.
 
-      In practice: set requests close to real usage (a VerticalPodAutoscaler can suggest them), set memory limits equal to
-      requests, leave room for the node with `--system-reserved`, and alert on `kube_pod_status_reason{reason="Evicted"}`.
+      The kubelet also evicts when less than 10% of the node's disk is free. It then counts each Pod's logs, emptyDirs and
+      container files. Exceeding an emptyDir's `sizeLimit` evicts only that Pod.
 
-      Look again: rewind to the first eviction and ask **why** (`esc w`) on the evicted Pod. Then fill a disk (`esc x`) and check the
-      node's conditions (select the node with `esc` and the arrow keys, then press `d`).
+      A node that runs low gets the taint `node.kubernetes.io/memory-pressure` or `disk-pressure`. It stays for five minutes
+      after the shortage ends (one minute in this lesson).
+
+      Look again: rewind to the first eviction and ask **why** (`esc w`) on the evicted Pod. Then fill a disk (`esc x`) and
+      check the node's conditions (select the node with `esc` and the arrow keys, then press `d`).
+
+      Read more on kubernetes.io: [Node-pressure Eviction](https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/)
     zh-Hant: |
-      **request 會保護 Pod**。*節點壓力*之下，kubelet 依序問：誰用得比要求的多？其中誰的優先權低？再來，誰超過最多？
-      用 QoS 等級來說：*BestEffort* 最先，
-      再來是超過 request 的 *Burstable*；*Guaranteed* 和沒超過 request 的排在最後。（它其實不看等級，只看數字。）
+      **資源請求會保護 Pod**。節點資源不足時，kubelet 先驅逐用量超過資源請求的 Pod：其中優先權最低的最先，再來是超過最多的。所以資源請求要接近實際用量，記憶體限制要等於資源請求。
 
-      兩件看起來很像的事：**Evicted** 是 kubelet 選的，
-      發生在 `memory.available<100Mi`；Pod 變成 *Failed*，Deployment 會在別處再做一個。**OOMKilled**（137）是核心殺的：
-      容器超過自己的 limit，或是節點滿得比 kubelet 查看（每 10 秒）還快。這時核心照 `oom_score` 挑選，挑到誰都有可能。
+      別把這兩者搞混：
 
-      磁碟也是一樣：`low on resource: ephemeral-storage`、`nodefs.available<10%`，比的是日誌、emptyDir、容器自己的檔案各佔多少。
-      超過 emptyDir `sizeLimit` 的 Pod 會單獨被驅逐。
-      有壓力的節點會帶上 taint：`node.kubernetes.io/memory-pressure` 或 `disk-pressure`，不讓新的 Pod 進來；
-      不缺了以後，taint 還會留五分鐘（`evictionPressureTransitionPeriod`，這一課設成一分鐘）。
+      - **Evicted** 是 kubelet 決定的，預設在可用記憶體少於 100Mi 時發生。Pod 會變成 `Failed`，由 Deployment 補上新的。
+      - **OOMKilled**（137）是核心決定的。可能是容器達到了自己的限制，也可能是節點在 kubelet 兩次檢查之間（相隔 10 秒）就滿了。後者可能波及任何 Pod。
 
-      實務上：request 要接近實際用量（VerticalPodAutoscaler 可以告訴你），記憶體的 limit = request，
-      用 `--system-reserved` 留一點給節點自己，並且對 `kube_pod_status_reason{reason="Evicted"}` 設告警。
+      節點磁碟的可用空間少於 10% 時，kubelet 也會驅逐，這時計算的是每個 Pod 的日誌、emptyDir 和容器裡的檔案。超過 emptyDir 的 `sizeLimit`，則只有那個 Pod 會被驅逐。
 
-      再看一次：倒轉到第一次驅逐之前，在被驅逐的 Pod 上問**為什麼**（`esc w`）。再把一個磁碟塞滿（`esc x`），
-      看看節點的 conditions（按 `esc` 後用方向鍵選取節點，再按 `d`）。
+      資源不足的節點會帶上污點 `node.kubernetes.io/memory-pressure` 或 `disk-pressure`。狀況解除後，污點還會留五分鐘（這一課是一分鐘）。
+
+      再看一次：倒轉到第一次驅逐，對被驅逐的 Pod 問**為什麼**（`esc w`）。再把一個磁碟塞滿（`esc x`），查看節點的 Conditions（用 `esc` 和方向鍵選取節點，再按 `d`）。
+
+      延伸閱讀（kubernetes.io）：[節點壓力驅逐](https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/)
     zh-Hans: |
-      **request 会保护 Pod**。*节点压力*之下，kubelet 依次问：谁用得比要求的多？其中谁的优先级低？其次，谁超过最多？
-      用 QoS 等级来说：*BestEffort* 最先，
-      其次是超过 request 的 *Burstable*；*Guaranteed* 和没超过 request 的排在最后。（它其实不看等级，只看数字。）
+      **资源请求会保护 Pod**。节点资源不足时，kubelet 先驱逐用量超过资源请求的 Pod：其中优先级最低的最先，其次是超出最多的。所以资源请求要接近实际用量，内存限制要等于资源请求。
 
-      两件看起来很像的事：**Evicted** 是 kubelet 选的，
-      发生在 `memory.available<100Mi`；Pod 变成 *Failed*，Deployment 会在别处再做一个。**OOMKilled**（137）是内核杀的：
-      容器超过自己的 limit，或是节点满得比 kubelet 查看（每 10 秒）还快。这时内核照 `oom_score` 挑选，挑到谁都有可能。
+      不要混淆这两者：
 
-      磁盘也是一样：`low on resource: ephemeral-storage`、`nodefs.available<10%`，比的是日志、emptyDir、容器自己的文件各占多少。
-      超过 emptyDir `sizeLimit` 的 Pod 会单独被驱逐。
-      有压力的节点会带上污点：`node.kubernetes.io/memory-pressure` 或 `disk-pressure`，不让新的 Pod 进来；不缺了以后，
-      污点还会留五分钟（`evictionPressureTransitionPeriod`，这一课设成一分钟）。
+      - **Evicted** 由 kubelet 决定，默认在可用内存少于 100Mi 时发生。Pod 变为 `Failed`，由 Deployment 补上新的。
+      - **OOMKilled**（137）由内核决定。要么是容器达到了自己的限制，要么是节点在 kubelet 两次检查之间（相隔 10 秒）就满了。后一种情况可能波及任何 Pod。
 
-      实践中：request 要接近实际用量（VerticalPodAutoscaler 可以告诉你），内存的 limit = request，
-      用 `--system-reserved` 留一点给节点自己，并且对 `kube_pod_status_reason{reason="Evicted"}` 设告警。
+      节点磁盘的可用空间少于 10% 时，kubelet 也会驱逐，这时统计的是每个 Pod 的日志、emptyDir 和容器里的文件。超过 emptyDir 的 `sizeLimit`，则只有那个 Pod 被驱逐。
 
-      再看一次：倒回到第一次驱逐之前，在被驱逐的 Pod 上问**为什么**（`esc w`）。再把一个磁盘塞满（`esc x`），
-      看看节点的 conditions（按 `esc` 后用方向键选中节点，再按 `d`）。
+      资源不足的节点会带上污点 `node.kubernetes.io/memory-pressure` 或 `disk-pressure`。状况解除后，污点还会保留五分钟（本课为一分钟）。
+
+      再看一次：倒回到第一次驱逐，对被驱逐的 Pod 问**为什么**（`esc w`）。再把一个磁盘填满（`esc x`），查看节点的 Conditions（用 `esc` 和方向键选中节点，再按 `d`）。
+
+      延伸阅读（kubernetes.io）：[节点压力驱逐](https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/)

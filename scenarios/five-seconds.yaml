@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: five-seconds
-  labels: {track: services, level: "4", order: "37"}
+  labels: {track: services, level: "4"}
 spec:
-  title: {en: "Exactly five seconds", zh-Hant: "剛剛好五秒", zh-Hans: "刚刚好五秒"}
+  title:
+    en: Five-second DNS lookups
+    zh-Hant: 耗時五秒的 DNS 查詢
+    zh-Hans: 耗时五秒的 DNS 查询
   summary:
-    en: Most pages take 30 ms. A few take five seconds, never four, never six. Nothing looks busy or broken.
-    zh-Hant: 大部分的頁面 30 毫秒。有幾頁要五秒，從來不是四秒，也不是六秒。沒有人在忙，也沒有東西壞掉。
-    zh-Hans: 大部分的页面 30 毫秒。有几页要五秒，从来不是四秒，也不是六秒。没有人在忙，也没有东西坏掉。
+    en: Most pages take 30 ms, but a few take exactly five seconds. Find out where the time goes.
+    zh-Hant: 大部分頁面只要 30 毫秒，少數卻剛好要五秒。查出時間花在哪裡。
+    zh-Hans: 大部分页面只要 30 毫秒，少数却正好要五秒。查出时间花在哪里。
   minutes: 15
   maps: [CKA/troubleshooting, CKA/services-networking]
+  needs: [dns, daemonset]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -92,87 +96,106 @@ spec:
 
         The first number is the time for the **DNS lookup**. The second is the total.
       zh-Hant: |
-        從今天早上開始，有些顧客走了：頁面出不來。肯等的人等得到，要五秒。問個三十次，看看時間花在哪裡：
+        從今天早上開始，有些頁面要五秒才載入，顧客等不及就離開了。送出三十個請求，看看時間花在哪裡：
 
             kubectl exec tools -- sh -c 'for i in $(seq 30); do curl -s -o /dev/null -w "%{time_namelookup} %{time_total}\n" http://stock; done'
 
-        第一個數字是查到**名稱**的位址花了多久，第二個是全部。
+        第一個數字是 **DNS 查詢**花的時間，第二個是總時間。
       zh-Hans: |
-        从今天早上开始，有些顾客走了：页面出不来。肯等的人等得到，要五秒。问个三十次，看看时间花在哪里：
+        从今天早上开始，有些页面要五秒才能加载，顾客等不及就离开了。发送三十个请求，看看时间花在哪里：
 
             kubectl exec tools -- sh -c 'for i in $(seq 30); do curl -s -o /dev/null -w "%{time_namelookup} %{time_total}\n" http://stock; done'
 
-        第一个数字是查到**名称**的地址花了多久，第二个是全部。
+        第一个数字是 **DNS 查询**的耗时，第二个是总耗时。
     picture: {show: []}
     predict:
       ask:
-        en: What takes exactly five seconds, every time?
-        zh-Hant: 什麼東西每次都剛剛好五秒？
-        zh-Hans: 什么东西每次都刚刚好五秒？
+        en: Why do the slow requests take exactly five seconds, and never four or six?
+        zh-Hant: 為什麼慢的請求都剛好五秒，從來不是四秒或六秒？
+        zh-Hans: 为什么慢的请求都正好是五秒，从来不是四秒或六秒？
       options:
-      - {en: "An overloaded server", zh-Hant: "忙不過來的伺服器", zh-Hans: "忙不过来的服务器"}
-      - {en: "A slow disk or network", zh-Hant: "很慢的磁碟或網路", zh-Hans: "很慢的磁盘或网络"}
-      - {en: "A timeout", zh-Hant: "逾時", zh-Hans: "超时"}
+      - say:
+          en: They wait in the queue of an overloaded server
+          zh-Hant: 它們在過載的伺服器上排隊
+          zh-Hans: 它们在过载的服务器上排队
+        reply:
+          en: Overload is the usual cause of slow answers. But a queue grows and shrinks, so you would see many different times.
+          zh-Hant: 過載是回應變慢最常見的原因。但佇列有長有短，你會看到各種不同的時間。
+          zh-Hans: 过载是响应变慢最常见的原因。但队列时长时短，你会看到各种不同的耗时。
+      - say:
+          en: They take a slow route through the network
+          zh-Hant: 它們走了一條很慢的網路路徑
+          zh-Hans: 它们走了一条很慢的网络路径
+        reply:
+          en: >-
+            A slow route does add a steady delay, but inside a cluster that is milliseconds. The other requests go the same
+            way, and are fast.
+          zh-Hant: 較慢的路徑確實會增加固定的延遲，但在叢集裡只是幾毫秒。其他請求走同一條路，卻很快。
+          zh-Hans: 较慢的路径确实会增加固定的延迟，但在集群里只是几毫秒。其他请求走同一条路，却很快。
+      - en: They lose a packet, and wait for a timeout
+        zh-Hant: 它們遺失了封包，只好等到逾時
+        zh-Hans: 它们丢了数据包，只好等到超时
       answer: 2
       because:
         en: >-
-          Real work takes a varying time. A round number means a **timeout**: a packet was lost, and the sender waited, then
-          retried. The resolver's default in `/etc/resolv.conf` is `timeout:5`.
-        zh-Hant: 做事的時間會多一點、少一點。整數就是**逾時**：有東西掉了，有人照規定等了那麼久，再問一次。`/etc/resolv.conf` 沒特別寫的話，resolver 就等 `timeout:5`。
-        zh-Hans: 做事的时间会多一点、少一点。整数就是**超时**：有东西丢了，有人照规定等了那么久，再问一次。`/etc/resolv.conf` 没特别写的话，resolver 就等 `timeout:5`。
+          Real work takes a varying time. A round number means a **timeout**: a packet was lost, and the sender waited and
+          then tried again. The **resolver**, the code in a Pod that looks up names, waits five seconds by default.
+        zh-Hant: 實際工作的耗時有長有短，整數則代表**逾時**：封包遺失了，發送端等了一段時間才重試。**解析器**（resolver）是 Pod 裡負責查詢名稱的程式碼，預設會等五秒。
+        zh-Hans: 实际工作的耗时有长有短，整数则意味着**超时**：数据包丢了，发送端等了一段时间才重试。**解析器**（resolver）是 Pod 里负责查询名称的代码，默认等待五秒。
   - say:
       en: |
-        So some DNS queries are getting lost. CoreDNS is almost idle (`esc :dns`), so look at the path to it. Each node tracks its
-        connections in a table, and `front-0` runs on `node-1`.
+        So some DNS queries are getting lost. CoreDNS is almost idle (`esc :dns`), so look at the path to it. Each node's
+        kernel keeps a table of its connections, called **conntrack**. The requests come from `front-0` on `node-1`, so read
+        that node's counters:
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
 
-        `insert_failed` keeps growing. The C library sends **two** queries at once from the same socket, for IPv4 and IPv6. They
-        race for the same table entry, and older kernels silently drop the loser.
+        `insert_failed` keeps growing. The resolver sends two queries at once from the same socket, for IPv4 and IPv6. Both
+        try to add the same entry to the table, and older kernels drop the one that comes second.
 
-        Until this morning, a cache on every node kept DNS out of that table. Is it still there?
+        Until this morning, a DNS cache on every node kept the queries out of that table. Is it still there?
 
             kubectl get daemonsets -n kube-system
 
         **Your task:** stop the timeouts.
       zh-Hant: |
-        所以是問 DNS 的封包偶爾會掉。不是 CoreDNS 掉的，它閒得很（`esc :dns`）。看看路上：每個節點都有一張表，記著所有連線，
-        而 `front-0` 跑在 `node-1`。
+        可見有些 DNS 查詢遺失了。CoreDNS 幾乎閒置（`esc :dns`），所以要檢查通往它的路徑。每個節點的核心都用一張叫 **conntrack** 的表記錄連線。請求來自 `node-1` 上的 `front-0`，請查看這個節點的計數器：
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
 
-        `insert_failed` 一直增加。C 函式庫查一個名稱，會從同一個 socket 同時送出**兩個**查詢：IPv4 和 IPv6 位址。
-        兩個都要搶表裡同一個位子，舊一點的核心給了其中一個，另一個就默默丟掉。
+        `insert_failed` 一直增加。解析器會從同一個 socket 同時送出兩個查詢，分別查 IPv4 和 IPv6。兩者都要在表裡新增同一筆紀錄，較舊的核心會丟棄晚到的那個。
 
-        到今天早上為止，每個節點上都有一個快取，讓這些查詢不用進那張表。它還在嗎？
+        今天早上之前，每個節點都有 DNS 快取，讓查詢不必經過那張表。它還在嗎？
 
             kubectl get daemonsets -n kube-system
 
         **任務**：不要再有逾時。
       zh-Hans: |
-        所以是问 DNS 的数据包偶尔会丢。不是 CoreDNS 掉的，它闲得很（`esc :dns`）。看看路上：每个节点都有一张表，记着所有连接，
-        而 `front-0` 跑在 `node-1`。
+        可见有些 DNS 查询丢失了。CoreDNS 几乎空闲（`esc :dns`），所以要检查通往它的路径。每个节点的内核都用一张叫 **conntrack** 的表记录连接。请求来自 `node-1` 上的 `front-0`，请查看这个节点的计数器：
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
 
-        `insert_failed` 一直增加。C 库查一个名称，会从同一个 socket 同时发出**两个**查询：IPv4 和 IPv6 地址。
-        两个都要抢表里同一个位置，旧一点的内核给了其中一个，另一个就默默丢掉。
+        `insert_failed` 一直在增加。解析器会从同一个套接字同时发出两个查询，分别查 IPv4 和 IPv6。两者都要在表里添加同一条记录，较旧的内核会丢弃后到的那个。
 
-        到今天早上为止，每个节点上都有一个缓存，让这些查询不用进那张表。它还在吗？
+        今天早上之前，每个节点都有 DNS 缓存，让查询不必经过那张表。它还在吗？
 
             kubectl get daemonsets -n kube-system
 
         **任务**：不要再有超时。
+    unaided: true
     picture: {subject: [daemonset/node-local-dns -n kube-system], show: [dns]}
     goal:
-      title: {en: "no request times out for thirty seconds", zh-Hant: "連續三十秒沒有請求逾時", zh-Hans: "连续三十秒没有请求超时"}
+      title:
+        en: Stop the timeouts for at least 30 seconds
+        zh-Hant: 讓逾時至少 30 秒不再發生
+        zh-Hans: 让超时至少 30 秒不再发生
       parts:
       - expr: load('shoppers').totalSince(5) >= 40
         met: {en: shoppers send requests, zh-Hant: shoppers 在送請求, zh-Hans: shoppers 在发请求}
         unmet:
           en: Too few requests are being sent. They come from `front-0`, which has to be running.
-          zh-Hant: 送出的請求太少。請求來自 `front-0`，它必須在跑。
-          zh-Hans: 送出的请求太少。请求来自 `front-0`，它必须在跑。
+          zh-Hant: 送出的請求太少。請求來自 `front-0`，它必須在執行。
+          zh-Hans: 送出的请求太少。请求来自 `front-0`，它必须在运行。
       - expr: load('shoppers').lostSince(5) == 0
         met: {en: no recent losses, zh-Hant: 最近沒掉請求, zh-Hans: 最近没丢请求}
         unmet:
@@ -182,11 +205,11 @@ spec:
       hold: 30s
     hints:
     - en: "`node-local-dns` wants 0 Pods. A DaemonSet only runs on nodes that match its selector."
-      zh-Hant: "`node-local-dns` 想要 0 個 Pod。DaemonSet 只會去符合 node selector 的節點。"
-      zh-Hans: "`node-local-dns` 想要 0 个 Pod。DaemonSet 只会去符合 node selector 的节点。"
+      zh-Hant: "`node-local-dns` 想要 0 個 Pod。DaemonSet 只會在符合節點選擇器的節點上執行。"
+      zh-Hans: "`node-local-dns` 想要 0 个 Pod。DaemonSet 只会在匹配节点选择算符的节点上运行。"
     - en: "No node has the label `dns-cache=yes` that it selects. (Or make `front` send its two queries separately: `cat apart.yaml`.)"
-      zh-Hant: 它的 selector 要 `dns-cache=yes` 這個標籤，沒有一個節點有。（或者讓 `front` 把兩個查詢分開問：`cat apart.yaml`。）
-      zh-Hans: 它的选择器要 `dns-cache=yes` 这个标签，没有一个节点有。（或者让 `front` 把两个查询分开问：`cat apart.yaml`。）
+      zh-Hant: 它的選擇器要 `dns-cache=yes` 這個標籤，沒有一個節點有。（或者讓 `front` 把兩個查詢分開問：`cat apart.yaml`。）
+      zh-Hans: 它的选择算符要 `dns-cache=yes` 这个标签，没有一个节点有。（或者让 `front` 把两个查询分开问：`cat apart.yaml`。）
     - en: "Type: `kubectl label nodes --all dns-cache=yes`"
       zh-Hant: 輸入：`kubectl label nodes --all dns-cache=yes`
       zh-Hans: 输入：`kubectl label nodes --all dns-cache=yes`
@@ -229,51 +252,58 @@ spec:
       zh-Hans: 超时变短了，但查询照样会丢。这只会让问题更难发现。
   debrief:
     en: |
-      **A round number is a timeout.** Its length tells you what was waiting:
+      **A delay that is always the same round number is a timeout.** Its length tells you what was waiting:
 
       | you see | what is waiting |
       |---|---|
       | 5 s, 10 s | the resolver, for a DNS reply |
-      | 1 s, 3 s, 7 s | the kernel, for a reply to its SYN (the wait doubles) |
-      | 30 s, 60 s | a proxy or load balancer, for its upstream |
+      | 1 s, 3 s, 7 s | the kernel, for a reply to a connection's first packet |
+      | 30 s, 60 s | a proxy or load balancer, for the server behind it |
       | 127 s | the kernel, until it gives up connecting |
 
       - **NodeLocal DNSCache** answers on the node, queries CoreDNS over TCP, and bypasses the table (`NOTRACK`).
-      - `single-request-reopen` uses two sockets for the two queries, and `use-vc` uses TCP. musl (Alpine) supports neither.
-      - Kernels from 5.0 on fix most of these races.
+      - The resolver option `single-request-reopen` uses two sockets for the two queries, and `use-vc` uses TCP. The resolver
+        in Alpine images supports neither.
+      - Kernels from 5.0 on lose far fewer queries in this way.
       - The table can also **fill up**, and then the node drops all new connections. `conntrack -C` counts the entries, and
         `dmesg` says `nf_conntrack: table full`.
 
       Source: kubernetes/kubernetes#56903.
+
+      Read more on kubernetes.io: [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
     zh-Hant: |
-      **整數就是逾時**。問清楚是誰的，就知道是誰在等誰：
+      **延遲總是同一個整數，就代表逾時**。從它的長度可以看出是誰在等：
 
       | 你看到 | 誰在等 |
       |---|---|
-      | 5 秒、10 秒 | resolver 在等 DNS 回答 |
-      | 1 秒、3 秒、7 秒 | 核心在等 SYN 的回應（每次加倍） |
+      | 5 秒、10 秒 | 解析器在等 DNS 回答 |
+      | 1 秒、3 秒、7 秒 | 核心在等連線第一個封包的回應 |
       | 30 秒、60 秒 | 代理或負載平衡器在等後端 |
       | 127 秒 | 核心放棄了一條連線 |
 
       - **NodeLocal DNSCache** 在節點上回答，用 TCP 問 CoreDNS，而且不進那張表（`NOTRACK`）。
-      - `single-request-reopen` 讓兩個查詢從兩個 socket 出去，`use-vc` 改用 TCP 問；musl（Alpine）兩個都不認得。
+      - 解析器選項 `single-request-reopen` 讓兩個查詢從兩個 socket 出去，`use-vc` 改用 TCP 問；Alpine 映像檔的解析器兩個都不支援。
       - 核心 5.0 之後，這種競爭多半已經修好。
       - 同一張表也可能**滿**：那個節點的新連線會全部被丟掉。`conntrack -C` 看數量，`dmesg` 會說 `nf_conntrack: table full`。
 
       來源：kubernetes/kubernetes#56903。
+
+      延伸閱讀（kubernetes.io）：[Service 與 Pod 的 DNS](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
     zh-Hans: |
-      **整数就是超时**。问清楚是谁的，就知道是谁在等谁：
+      **延迟总是同一个整数，就意味着超时**。从它的长度可以看出是谁在等：
 
       | 你看到 | 谁在等 |
       |---|---|
-      | 5 秒、10 秒 | resolver 在等 DNS 回答 |
-      | 1 秒、3 秒、7 秒 | 内核在等 SYN 的响应（每次加倍） |
+      | 5 秒、10 秒 | 解析器在等 DNS 回答 |
+      | 1 秒、3 秒、7 秒 | 内核在等连接第一个数据包的响应 |
       | 30 秒、60 秒 | 代理或负载均衡器在等后端 |
       | 127 秒 | 内核放弃了一条连接 |
 
       - **NodeLocal DNSCache** 在节点上回答，用 TCP 问 CoreDNS，而且不进那张表（`NOTRACK`）。
-      - `single-request-reopen` 让两个查询从两个 socket 出去，`use-vc` 改用 TCP 问；musl（Alpine）两个都不认得。
+      - 解析器选项 `single-request-reopen` 让两个查询使用两个套接字，`use-vc` 改用 TCP 问；Alpine 镜像的解析器两个都不支持。
       - 内核 5.0 之后，这种竞争多半已经修好。
       - 同一张表也可能**满**：那个节点的新连接会全部被丢掉。`conntrack -C` 看数量，`dmesg` 会说 `nf_conntrack: table full`。
 
       来源：kubernetes/kubernetes#56903。
+
+      延伸阅读（kubernetes.io）：[Service 与 Pod 的 DNS](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)

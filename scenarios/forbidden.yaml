@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: forbidden
-  labels: {track: operations, level: "1", order: "91"}
+  labels: {track: operations, level: "1"}
 spec:
-  title: {en: "Forbidden", zh-Hant: "禁止進入", zh-Hans: "禁止进入"}
+  title: {en: "Forbidden: missing permissions", zh-Hant: Forbidden：權限不足, zh-Hans: Forbidden：权限不足}
   summary:
-    en: A dashboard can't see anything, and a bot can do everything. Read the error and give each just what it needs.
-    zh-Hant: 儀表板什麼都不能看，機器人什麼都能做。讀懂訊息，給每個人剛好需要的，一點都不多。
-    zh-Hans: 仪表盘什么都不能看，机器人什么都能做。读懂消息，给每个人刚好需要的，一点都不多。
+    en: One program may not read anything, and another may do everything. Give each just the permissions that it needs.
+    zh-Hant: 一個程式什麼都不能讀，另一個什麼都能做。給它們各自剛好需要的權限。
+    zh-Hans: 一个程序什么都不能读，另一个什么都能做。给它们各自刚好需要的权限。
   minutes: 12
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  needs: [rbac]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -45,54 +46,76 @@ spec:
   steps:
   - say:
       en: |
-        A **dashboard** in the namespace `shop` needs to show Pods. It runs as a ServiceAccount with the same name, which you can
-        impersonate:
+        A dashboard in the namespace `shop` needs to show Pods. It runs as the ServiceAccount `dashboard`. With `--as`, you can
+        send a request in its name:
 
             kubectl get pods -n shop --as=system:serviceaccount:shop:dashboard
 
-        The error tells you everything: the user, verb, resource, API group and namespace.
+        The error names what is missing: the user, verb, resource, API group and namespace.
 
-        **Your task:** let the dashboard **get** and **list** Pods in `shop`. Nothing else: no Secrets, and no other namespace.
+        **Your task:** let the dashboard `get` and `list` Pods in `shop`. It must not read anything else, such as Secrets or the
+        Pods of other namespaces.
       zh-Hant: |
-        namespace `shop` 裡有個**儀表板**（dashboard）想顯示 Pod。它的身分是同名的 ServiceAccount，你可以借它的身分試試：
+        命名空間 `shop` 裡的儀表板需要顯示 Pod，它使用 ServiceAccount `dashboard`。加上 `--as`，你就能以它的身分送出請求：
 
             kubectl get pods -n shop --as=system:serviceaccount:shop:dashboard
 
-        錯誤訊息什麼都說了：誰、哪個動詞、哪種資源、哪個 API group、哪個 namespace。
+        錯誤訊息寫明了缺少什麼：使用者、動詞、資源、API 群組和命名空間。
 
-        **任務**：讓 dashboard 可以 **get**、**list** `shop` 裡的 Pod。其他都不行：不能看 Secret，也不能看別的 namespace。
+        **任務**：讓儀表板可以 `get` 和 `list` `shop` 裡的 Pod。其他東西都不能讀，例如 Secret 或別的命名空間的 Pod。
       zh-Hans: |
-        命名空间 `shop` 里有个**仪表盘**（dashboard）想显示 Pod。它的身份是同名的 ServiceAccount，你可以借它的身份试试：
+        命名空间 `shop` 里的仪表盘需要显示 Pod，它使用 ServiceAccount `dashboard`。加上 `--as`，你就能以它的身份发送请求：
 
             kubectl get pods -n shop --as=system:serviceaccount:shop:dashboard
 
-        错误消息什么都说了：谁、哪个动词、哪种资源、哪个 API group、哪个命名空间。
+        错误消息写明了缺少什么：用户、动词、资源、API 组和命名空间。
 
-        **任务**：让 dashboard 可以 **get**、**list** `shop` 里的 Pod。其他都不行：不能看 Secret，也不能看别的命名空间。
+        **任务**：让仪表盘可以 `get` 和 `list` `shop` 里的 Pod。其他内容都不能读，例如 Secret 或别的命名空间的 Pod。
     predict:
       ask:
-        en: No rule mentions a user. Is their request allowed?
-        zh-Hant: 沒有任何規則提到的使用者，可以嗎？
-        zh-Hans: 没有任何规则提到的用户，可以吗？
+        en: Suppose that you create only a Role `dashboard` in `shop`, which allows listing Pods. Who will gain that permission?
+        zh-Hant: 假設你只在 `shop` 建立一個允許列出 Pod 的 Role，名叫 `dashboard`。誰會得到這個權限？
+        zh-Hans: 假设你只在 `shop` 创建一个允许列出 Pod 的 Role，名叫 `dashboard`。谁会得到这个权限？
       options:
-      - {en: "Yes, unless something forbids it", zh-Hant: "可以，直到有規則禁止", zh-Hans: "可以，直到有规则禁止"}
-      - {en: "No, unless something allows it", zh-Hant: "不行，直到有規則允許", zh-Hans: "不行，直到有规则允许"}
+      - say:
+          en: The ServiceAccount with the same name
+          zh-Hant: 和它同名的 ServiceAccount
+          zh-Hans: 与它同名的 ServiceAccount
+        reply:
+          en: >-
+            Examples often give both the same name, but RBAC never matches names. The request is still Forbidden when only the
+            Role exists.
+          zh-Hant: 範例常替兩者取相同的名稱，但 RBAC 從不比對名稱。只有 Role 的時候，請求仍然是 Forbidden。
+          zh-Hans: 示例常给两者起相同的名称，但 RBAC 从不比对名称。只有 Role 的时候，请求仍然是 Forbidden。
+      - en: No ServiceAccount for the time being
+        zh-Hant: 暫時沒有 ServiceAccount 會得到
+        zh-Hans: 暂时没有 ServiceAccount 会得到
+      - say:
+          en: Each ServiceAccount in that namespace
+          zh-Hant: 那個命名空間裡的每個 ServiceAccount
+          zh-Hans: 那个命名空间里的每个 ServiceAccount
+        reply:
+          en: A Role's namespace says where its rules apply, not who gets them. A Role has no field that names anybody.
+          zh-Hant: Role 的命名空間表示規則在哪裡有效，不是誰能得到。Role 裡沒有任何欄位會指名對象。
+          zh-Hans: Role 的命名空间表示规则在哪里有效，而不是谁能得到。Role 里没有任何字段指明主体。
       answer: 1
       because:
-        en: RBAC only grants; it has no deny rules. Your permissions are the sum of your bindings. With none, you can do nothing.
-        zh-Hant: RBAC 只有允許，沒有禁止。權限是所有 binding 加起來，沒有的就什麼都不能做。
-        zh-Hans: RBAC 只有允许，没有禁止。权限是所有 binding 加起来，没有的就什么都不能做。
+        en: >-
+          A Role only lists actions. It has no effect until a RoleBinding gives it to somebody, and whatever no binding allows
+          is forbidden.
+        zh-Hant: Role 只是列出動作，要由 RoleBinding 交給某個對象才有效果。沒有綁定允許的事，一律禁止。
+        zh-Hans: Role 只是列出操作，要由 RoleBinding 授予某个主体才有效果。没有绑定允许的事，一律禁止。
     goal:
       title:
-        en: the dashboard can read Pods in shop, and no more
-        zh-Hant: dashboard 看得到 shop 的 Pod，只有這些
-        zh-Hans: dashboard 看得到 shop 的 Pod，只有这些
+        en: Let the dashboard read only the Pods in shop
+        zh-Hant: 讓 dashboard 只能讀 shop 的 Pod
+        zh-Hans: 让 dashboard 只能读 shop 的 Pod
       parts:
       - expr: >-
           ['get', 'list'].all(verb, can('system:serviceaccount:shop:dashboard', verb, 'pods', 'shop'))
         met: {en: dashboard reads Pods, zh-Hant: dashboard 能讀 Pod, zh-Hans: dashboard 能读 Pod}
         unmet:
-          en: The ServiceAccount `dashboard` may not both get and list Pods in `shop`.
+          en: The ServiceAccount `dashboard` still lacks `get` or `list` on Pods in `shop`.
           zh-Hant: ServiceAccount `dashboard` 還不能同時 get 和 list `shop` 裡的 Pod。
           zh-Hans: ServiceAccount `dashboard` 还不能同时 get 和 list `shop` 里的 Pod。
       - expr: >-
@@ -108,7 +131,7 @@ spec:
         met: {en: only in shop, zh-Hant: 僅限 shop, zh-Hans: 仅限 shop}
         unmet:
           en: The dashboard can read Pods in another namespace too.
-          zh-Hant: dashboard 也讀得到其他 namespace 的 Pod。
+          zh-Hant: dashboard 也讀得到其他命名空間的 Pod。
           zh-Hans: dashboard 也读得到其他命名空间的 Pod。
       - expr: >-
           !['create', 'update', 'patch', 'delete'].exists(verb,
@@ -120,9 +143,11 @@ spec:
           zh-Hant: dashboard 在 `shop` 裡能做的不只是讀取 Pod。
           zh-Hans: dashboard 在 `shop` 里能做的不只是读取 Pod。
     hints:
-    - en: "Two objects: a Role says *what*, a RoleBinding says *who*. Both live in the namespace."
-      zh-Hant: 兩個物件：Role 說*什麼*，RoleBinding 說*誰*。兩個都在 namespace 裡。
-      zh-Hans: 两个对象：Role 说*什么*，RoleBinding 说*谁*。两个都在命名空间里。
+    - en: >-
+        You need two objects in `shop`: a Role that lists the allowed actions, and a RoleBinding that gives it to the
+        ServiceAccount.
+      zh-Hant: 你需要在 `shop` 建立兩個物件：列出允許動作的 Role，以及把它交給 ServiceAccount 的 RoleBinding。
+      zh-Hans: 你需要在 `shop` 创建两个对象：列出允许操作的 Role，以及把它授予 ServiceAccount 的 RoleBinding。
     - en: >-
         `kubectl create role … --verb=… --resource=…` and `kubectl create rolebinding … --role=… --serviceaccount=NAMESPACE:NAME`,
         each with `-n shop`.
@@ -137,49 +162,54 @@ spec:
         输入：`kubectl create role look --verb=get,list --resource=pods -n shop` 再输入：`kubectl create rolebinding dashboard-looks --role=look --serviceaccount=shop:dashboard -n shop`
   - say:
       en: |
-        Now the opposite problem. The bot **deployer** only changes Deployments in `shop`, but someone in a hurry made it
-        **cluster-admin**:
+        A **ClusterRole** is a role that belongs to no namespace, and a **ClusterRoleBinding** gives it to somebody in the whole
+        cluster. The built-in ClusterRole `cluster-admin` allows everything.
+
+        Somebody gave it to the ServiceAccount `deployer`, whose program only changes Deployments in `shop`:
 
             kubectl auth can-i --list --as=system:serviceaccount:shop:deployer
             kubectl auth can-i delete nodes --as=system:serviceaccount:shop:deployer
 
-        Anyone who steals its token owns the cluster.
+        Anyone who breaks into that program controls the cluster.
 
-        **Your task:** revoke that, and grant what it needs in `shop`: `get`, `list`, `patch` and `update` on Deployments. (They
-        are in the API group `apps`.)
+        **Your task:** take that away, and allow only what `deployer` needs: `get`, `list`, `patch` and `update` on Deployments
+        in `shop`. (They are in the API group `apps`.)
       zh-Hant: |
-        反過來的例子：**deployer** 是個機器人，只需要改 `shop` 裡的 Deployment。有人趕時間，給了它 **cluster-admin**：
+        **ClusterRole** 是不屬於任何命名空間的角色，**ClusterRoleBinding** 則把它交給某個對象，在整個叢集都有效。內建的 ClusterRole `cluster-admin` 允許所有動作。
+
+        有人把它給了 ServiceAccount `deployer`，但那個程式只需要修改 `shop` 裡的 Deployment：
 
             kubectl auth can-i --list --as=system:serviceaccount:shop:deployer
             kubectl auth can-i delete nodes --as=system:serviceaccount:shop:deployer
 
-        誰偷到它的 token，整個叢集就是誰的。
+        只要入侵那個程式，就能控制整個叢集。
 
-        **任務**：把這個拿掉，給它在 `shop` 需要的：
-        對 Deployment 的 `get`、`list`、`patch`、`update`。（`deployments` 屬於 API group `apps`。）
+        **任務**：收回這個權限，只允許 `deployer` 需要的動作：對 `shop` 裡的 Deployment 執行 `get`、`list`、`patch` 和 `update`。（Deployment 屬於 API 群組 `apps`。）
       zh-Hans: |
-        反过来的例子：**deployer** 是个机器人，只需要改 `shop` 里的 Deployment。有人赶时间，给了它 **cluster-admin**：
+        **ClusterRole** 是不属于任何命名空间的角色，**ClusterRoleBinding** 则把它授予某个主体，在整个集群都有效。内置的 ClusterRole `cluster-admin` 允许所有操作。
+
+        有人把它授予了 ServiceAccount `deployer`，但那个程序只需要修改 `shop` 里的 Deployment：
 
             kubectl auth can-i --list --as=system:serviceaccount:shop:deployer
             kubectl auth can-i delete nodes --as=system:serviceaccount:shop:deployer
 
-        谁偷到它的 token，整个集群就是谁的。
+        只要攻破那个程序，就能控制整个集群。
 
-        **任务**：把这个拿掉，给它在 `shop` 需要的：
-        对 Deployment 的 `get`、`list`、`patch`、`update`。（`deployments` 属于 API group `apps`。）
+        **任务**：收回这个权限，只允许 `deployer` 需要的操作：对 `shop` 里的 Deployment 执行 `get`、`list`、`patch` 和 `update`。（Deployment 属于 API 组 `apps`。）
+    unaided: true
     goal:
       title:
-        en: deployer changes Deployments in shop, and no more
-        zh-Hant: deployer 能改 shop 的 Deployment，僅此而已
-        zh-Hans: deployer 能改 shop 的 Deployment，仅此而已
+        en: Limit deployer to changing Deployments in shop
+        zh-Hant: 讓 deployer 只能修改 shop 的 Deployment
+        zh-Hans: 让 deployer 只能修改 shop 的 Deployment
       parts:
       - expr: >-
           !can('system:serviceaccount:shop:deployer', 'delete', 'nodes') && !list('Namespace').exists(n, n.name != 'shop' &&
           ['pods', 'secrets', 'deployments'].exists(kind, ['list', 'patch'].exists(verb,
           can('system:serviceaccount:shop:deployer', verb, kind, n.name))))
-        met: {en: no rights outside shop, zh-Hant: 在 shop 以外沒有權限, zh-Hans: 在 shop 以外没有权限}
+        met: {en: nothing outside shop, zh-Hant: 在 shop 以外沒有權限, zh-Hans: 在 shop 以外没有权限}
         unmet:
-          en: "`deployer` still has rights outside `shop`."
+          en: "`deployer` still has permissions outside `shop`."
           zh-Hant: "`deployer` 在 `shop` 之外仍有權限。"
           zh-Hans: "`deployer` 在 `shop` 之外仍有权限。"
       - expr: >-
@@ -203,8 +233,8 @@ spec:
       zh-Hant: 先找是誰給的：`kubectl get clusterrolebindings -o wide`。
       zh-Hans: 先找是谁给的：`kubectl get clusterrolebindings -o wide`。
     - en: Delete that binding, then make a Role and a RoleBinding as before. `--resource=deployments.apps` names the group.
-      zh-Hant: 刪掉那個 binding，再像剛才那樣做 Role 和 RoleBinding。`--resource=deployments.apps` 會帶上 group。
-      zh-Hans: 删掉那个 binding，再像刚才那样做 Role 和 RoleBinding。`--resource=deployments.apps` 会带上 group。
+      zh-Hant: 刪掉那個綁定，再像剛才那樣做 Role 和 RoleBinding。`--resource=deployments.apps` 可以同時指定 API 群組。
+      zh-Hans: 删掉那个绑定，再像刚才那样做 Role 和 RoleBinding。`--resource=deployments.apps` 可以同时指定 API 组。
     - en: |
         Type: `kubectl delete clusterrolebinding deployer-can-do-it`,
         `kubectl create role deploy --verb=get,list,patch,update --resource=deployments.apps -n shop` and
@@ -244,7 +274,7 @@ spec:
     detect: list('ClusterRoleBinding').exists(b, has(b.subjects) && b.subjects.exists(s, s.name == 'dashboard'))
     because:
       en: It works, but for almost every kind, in every namespace. A ClusterRoleBinding applies everywhere. Use a RoleBinding.
-      zh-Hant: 能用，而且每個 namespace、幾乎每種資源都能看。ClusterRoleBinding 到處有效；RoleBinding 只在所屬的 namespace 有效。
+      zh-Hant: 能用，而且每個命名空間、幾乎每種資源都能看。ClusterRoleBinding 到處有效；RoleBinding 只在所屬的命名空間有效。
       zh-Hans: 能用，而且每个命名空间、几乎每种资源都能看。ClusterRoleBinding 到处有效；RoleBinding 只在所属的命名空间有效。
   - name: edit-is-enough
     run:
@@ -256,7 +286,7 @@ spec:
       en: >-
         `edit` can read Secrets and create Pods, and a Pod can mount any Secret in its namespace. Grant only the verbs that are
         needed.
-      zh-Hant: "`edit` 可以讀 Secret、可以開 Pod；能開 Pod 的人就能掛上這個 namespace 的每個 Secret。只給需要的動詞就好。"
+      zh-Hant: "`edit` 可以讀 Secret、可以開 Pod；能開 Pod 的人就能掛上這個命名空間的每個 Secret。只給需要的動詞就好。"
       zh-Hans: "`edit` 可以读 Secret、可以开 Pod；能开 Pod 的人就能挂上这个命名空间的每个 Secret。只给需要的动词就好。"
   - name: another-identity
     run:
@@ -272,44 +302,49 @@ spec:
       zh-Hans: 名字一样，却是另一个身份。请用 `--serviceaccount=shop:NAME` 绑定 `shop` 里的 ServiceAccount。
   debrief:
     en: |
-      **The error names the missing rule.** *User "…" cannot **list** resource "**pods**" in API group "" in the namespace
-      "**shop**"*: verb, resource, group, namespace. Write that rule, and no other.
+      A Forbidden error (403) means that the API server knows who you are, but no binding allows the request. It names the verb,
+      the resource, the API group and the namespace. Allow that, and nothing more: this is called **least privilege**.
 
-      | | says what | says who |
+      | | lists the actions | gives them to somebody |
       |---|---|---|
-      | in a namespace | Role | RoleBinding |
-      | everywhere | ClusterRole | ClusterRoleBinding |
+      | in one namespace | Role | RoleBinding |
+      | in the whole cluster | ClusterRole | ClusterRoleBinding |
 
-      A RoleBinding may also refer to a ClusterRole. Its rules then apply in that namespace only. Permissions only add up. **401**
-      means *I do not know you*, **403** *I know you, but you may not*. For *least privilege*, name each verb, avoid `*`, and
-      remember that "create pods" is as good as "read secrets".
+      A RoleBinding may also refer to a ClusterRole. Its rules then apply in that namespace only.
 
-      Look again: `kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`, before (rewind) and after.
+      Name each verb, and avoid `*`. Whoever may create Pods or change Deployments can also read the Secrets of that namespace,
+      by mounting them.
+
+      To see what is left, run `kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`.
+
+      Read more on kubernetes.io: [Using RBAC Authorization](https://kubernetes.io/docs/reference/access-authn-authz/rbac/)
     zh-Hant: |
-      **訊息本身就是缺的那條規則**。*User "…" cannot **list** resource "**pods**" in API group "" in the namespace "**shop**"*：
-      動詞、資源、group、namespace。寫那條規則就好，別的不要。
+      Forbidden 錯誤（403）表示 API server 知道你是誰，但沒有任何綁定允許這個請求。訊息會寫明動詞、資源、API 群組和命名空間。只允許這些，其他都不給，這就是**最小權限**（least privilege）。
 
-      | | 說什麼 | 說誰 |
+      | | 列出動作 | 交給某個對象 |
       |---|---|---|
-      | 在 namespace 裡 | Role | RoleBinding |
-      | 到處有效 | ClusterRole | ClusterRoleBinding |
+      | 單一命名空間 | Role | RoleBinding |
+      | 整個叢集 | ClusterRole | ClusterRoleBinding |
 
-      RoleBinding 也可以引用 ClusterRole：那些規則就只在這個 namespace 有效。權限只會加，
-      不會減。**401** 是*我不認識你*，**403** 是*我認識你，但不行*。*最小權限（least privilege）*：動詞一個一個寫，不用 `*`；
-      而且「能建立 Pod」等於「能讀 Secret」。
+      RoleBinding 也可以引用 ClusterRole，這時那些規則只在該命名空間有效。
 
-      再看一次：`kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`，比較之前（倒轉）和之後。
+      請逐一寫出動詞，避免使用 `*`。能建立 Pod 或修改 Deployment 的人，也能透過掛載讀到該命名空間的 Secret。
+
+      想看還剩哪些權限，請執行 `kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`。
+
+      延伸閱讀（kubernetes.io）：[使用 RBAC 授權](https://kubernetes.io/docs/reference/access-authn-authz/rbac/)
     zh-Hans: |
-      **消息本身就是缺的那条规则**。*User "…" cannot **list** resource "**pods**" in API group "" in the namespace "**shop**"*：
-      动词、资源、group、命名空间。写那条规则就好，别的不要。
+      Forbidden 错误（403）表示 API 服务器知道你是谁，但没有任何绑定允许这个请求。消息会写明动词、资源、API 组和命名空间。只允许这些，其他都不给，这就是**最小权限**（least privilege）。
 
-      | | 说什么 | 说谁 |
+      | | 列出操作 | 授予某个主体 |
       |---|---|---|
-      | 在命名空间里 | Role | RoleBinding |
-      | 到处有效 | ClusterRole | ClusterRoleBinding |
+      | 单个命名空间 | Role | RoleBinding |
+      | 整个集群 | ClusterRole | ClusterRoleBinding |
 
-      RoleBinding 也可以引用 ClusterRole：那些规则就只在这个命名空间有效。权限只会加，
-      不会减。**401** 是*我不认识你*，**403** 是*我认识你，但不行*。*最小权限（least privilege）*：动词一个一个写，不用 `*`；
-      而且“能创建 Pod”等于“能读 Secret”。
+      RoleBinding 也可以引用 ClusterRole，这时那些规则只在该命名空间有效。
 
-      再看一次：`kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`，比较之前（倒回）和之后。
+      请逐个写出动词，避免使用 `*`。能创建 Pod 或修改 Deployment 的人，也能通过挂载读到该命名空间的 Secret。
+
+      想看还剩哪些权限，请运行 `kubectl auth can-i --list -n shop --as=system:serviceaccount:shop:deployer`。
+
+      延伸阅读（kubernetes.io）：[使用 RBAC 鉴权](https://kubernetes.io/docs/reference/access-authn-authz/rbac/)

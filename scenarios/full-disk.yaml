@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: full-disk
-  labels: {track: storage, level: "2", order: "65"}
+  labels: {track: storage, level: "2"}
 spec:
   title:
-    en: "Wrong owner, full disk"
-    zh-Hant: "擁有者不對，磁碟又滿了"
-    zh-Hans: "属主不对，磁盘又满了"
+    en: Volume permissions and resizing
+    zh-Hant: 磁碟區的權限與擴充
+    zh-Hans: 卷的权限与扩容
   summary:
-    en: "Two reasons why a Running Pod cannot write to its volume."
-    zh-Hant: "Running 的 Pod 寫不進 volume 的兩個原因。"
-    zh-Hans: "Running 的 Pod 写不进卷的两个原因。"
+    en: An application cannot write to its volume. Give it permission, and then more space.
+    zh-Hant: 應用程式寫不進磁碟區。先給它權限，再給它更多空間。
+    zh-Hans: 应用写不进卷。先给它权限，再给它更多空间。
   minutes: 12
   maps: [CKA/storage, CKA/troubleshooting]
+  needs: [storage-class, deployment]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -83,26 +84,39 @@ spec:
             kubectl logs deploy/orders --tail=2
             kubectl exec deploy/orders -- sh -c 'id; ls -ld /data'
 
-        **Your task:** let it save orders on the disk, without running it as root.
+        A Pod's **securityContext** sets the Linux user and groups of its programs. Here, `runAsUser` is 1000. The same section
+        has a field for the group that owns the Pod's volumes:
+
+            kubectl explain pod.spec.securityContext
+
+        **Your task:** let `orders` save orders on the disk, without running it as root.
       zh-Hant: |
         `orders` 換了新磁碟。Pod 是 Running，訂單卻一筆都沒存下來。看看日誌，再比較它的使用者和目錄的擁有者：
 
             kubectl logs deploy/orders --tail=2
             kubectl exec deploy/orders -- sh -c 'id; ls -ld /data'
 
-        **任務：**讓它把訂單存到磁碟上，但不能用 root 執行。
+        Pod 的 **securityContext** 決定程式以哪個 Linux 使用者和群組執行，這裡的 `runAsUser` 是 1000。其中還有一個欄位，可以指定 Pod 的磁碟區屬於哪個群組：
+
+            kubectl explain pod.spec.securityContext
+
+        **任務**：讓 `orders` 把訂單存到磁碟上，但不能用 root 執行。
       zh-Hans: |
         `orders` 换了新磁盘。Pod 是 Running，订单却一笔都没存下来。看看日志，再比较它的用户和目录的属主：
 
             kubectl logs deploy/orders --tail=2
             kubectl exec deploy/orders -- sh -c 'id; ls -ld /data'
 
-        **任务：**让它把订单存到磁盘上，但不能以 root 运行。
+        Pod 的 **securityContext** 决定程序以哪个 Linux 用户和组运行，这里的 `runAsUser` 是 1000。其中还有一个字段，可以指定 Pod 的卷属于哪个组：
+
+            kubectl explain pod.spec.securityContext
+
+        **任务**：让 `orders` 把订单存到磁盘上，但不能以 root 运行。
     goal:
       title:
-        en: "orders are saved on the disk, and not by root"
-        zh-Hant: "不用 root 也能把訂單存到磁碟"
-        zh-Hans: "不用 root 也能把订单存到磁盘"
+        en: Let orders save without running as root
+        zh-Hant: 讓 orders 不用 root 也能存訂單
+        zh-Hans: 让 orders 不用 root 也能保存订单
       parts:
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
@@ -110,8 +124,8 @@ spec:
         unmet:
           en: No Pod of `orders` is ready with the claim.
           zh-Hant: "`orders` 沒有使用 PVC 的 Pod 就緒。"
-          zh-Hans: "`orders` 没有使用 PVC 的 Pod 就绪。"
-        met: {en: Pod ready with claim, zh-Hant: Pod 掛著 PVC 就緒, zh-Hans: Pod 挂着 PVC 就绪}
+          zh-Hans: "`orders` 没有使用申领的 Pod 就绪。"
+        met: {en: Pod ready with claim, zh-Hant: Pod 掛著 PVC 就緒, zh-Hans: Pod 挂着申领就绪}
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
             logs('default', p.name, 'app').contains('saved by user'))
@@ -133,7 +147,7 @@ spec:
       zh-Hant: "新的檔案系統屬於 root，只有 root 能寫入。"
       zh-Hans: "新的文件系统属于 root，只有 root 能写入。"
     - en: "With `fsGroup` in the Pod's `securityContext`, the kubelet makes the volume writable for that group."
-      zh-Hant: "在 Pod 的 `securityContext` 設定 `fsGroup`，kubelet 就會讓該群組能寫入 volume。"
+      zh-Hant: 在 Pod 的 `securityContext` 設定 `fsGroup`，kubelet 就會讓該群組能寫入磁碟區。
       zh-Hans: "在 Pod 的 `securityContext` 里设置 `fsGroup`，kubelet 就会让该组能写入卷。"
     - en: "Type `kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"fsGroup\":1000}}}}}'`"
       zh-Hant: "輸入 `kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"fsGroup\":1000}}}}}'`"
@@ -153,29 +167,41 @@ spec:
             kubectl exec deploy/orders -- sh /app/import
     predict:
       ask:
-        en: "What does Kubernetes do when the volume is full?"
-        zh-Hant: "volume 滿了，Kubernetes 會怎麼做？"
+        en: What will Kubernetes do when the volume is full?
+        zh-Hant: 磁碟區滿了，Kubernetes 會怎麼做？
         zh-Hans: "卷满了，Kubernetes 会怎么做？"
       options:
-      - en: "It evicts the Pod"
-        zh-Hant: "驅逐 Pod"
-        zh-Hans: "驱逐 Pod"
-      - en: "Nothing"
-        zh-Hant: "什麼都不做"
-        zh-Hans: "什么都不做"
-      - en: "It grows the disk"
-        zh-Hant: "擴充磁碟"
-        zh-Hans: "扩容磁盘"
+      - say:
+          en: It will move the Pod to a new disk
+          zh-Hant: 把 Pod 搬到新的磁碟
+          zh-Hans: 把 Pod 迁到新的磁盘
+        reply:
+          en: >-
+            The kubelet does remove Pods when the node's own disk runs short. It does not do that for a claim, and a new Pod
+            would get the same full disk.
+          zh-Hant: 節點自己的磁碟快滿時，kubelet 確實會移除 Pod。PVC 滿了則不會，而且新的 Pod 拿到的還是同一顆磁碟。
+          zh-Hans: 节点自己的磁盘快满时，kubelet 确实会移除 Pod。申领满了则不会，而且新 Pod 得到的还是同一块磁盘。
+      - en: It will leave the Pod as it is
+        zh-Hant: 讓 Pod 維持原樣
+        zh-Hans: 让 Pod 保持原样
+      - say:
+          en: It will make the disk larger
+          zh-Hant: 自動把磁碟加大
+          zh-Hans: 自动把磁盘扩大
+        reply:
+          en: Cloud disks can grow, but only when you ask for more in the claim. The import stops with `No space left on device`.
+          zh-Hant: 雲端磁碟可以擴充，但你得先在 PVC 裡申請。這次匯入會因為 `No space left on device` 而中止。
+          zh-Hans: 云磁盘可以扩容，但你得先在申领里提出。这次导入会因 `No space left on device` 而中止。
       answer: 1
       because:
-        en: "Eviction protects only the node's own disk. The Pod stays Running, and its writes fail."
-        zh-Hant: "驅逐只保護節點自己的磁碟。Pod 還是 Running，只是寫入會失敗。"
-        zh-Hans: "驱逐只保护节点自己的磁盘。Pod 仍是 Running，只是写入会失败。"
+        en: Kubernetes does not react to a full PersistentVolume. The Pod stays Running, and its writes fail.
+        zh-Hant: PV 滿了，Kubernetes 不會採取任何行動。Pod 還是 Running，只是寫入會失敗。
+        zh-Hans: PV 满了，Kubernetes 不会采取任何行动。Pod 仍是 Running，只是写入会失败。
     goal:
       title:
-        en: "the import has run"
-        zh-Hant: "已執行匯入"
-        zh-Hans: "已执行导入"
+        en: Run the import
+        zh-Hant: 執行匯入
+        zh-Hans: 执行导入
       expr: >-
         pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
         written('default', p.name, 'app', '/data/history') > 0)
@@ -203,7 +229,7 @@ spec:
 
             kubectl exec deploy/orders -- df -h /data
 
-        **任務：**把 PVC `orders` 擴充到 2Gi。如果 API 伺服器拒絕，訊息會告訴你缺了什麼。
+        **任務**：把 PVC `orders` 擴充到 2Gi。如果 API server拒絕，訊息會告訴你缺了什麼。
 
         擴充最多需要一分鐘。在圖上，磁碟的長條表示檔案系統有多滿。
       zh-Hans: |
@@ -211,26 +237,26 @@ spec:
 
             kubectl exec deploy/orders -- df -h /data
 
-        **任务：**把 PVC `orders` 扩容到 2Gi。如果 API 服务器拒绝，报错会告诉你缺了什么。
+        **任务**：把申领 `orders` 扩容到 2Gi。如果 API 服务器拒绝，报错会告诉你缺了什么。
 
         扩容最多需要一分钟。在图上，磁盘的长条表示文件系统有多满。
     goal:
       title:
-        en: "the file system has grown to 2Gi"
-        zh-Hant: "檔案系統已擴充到 2Gi"
-        zh-Hans: "文件系统已扩容到 2Gi"
+        en: Grow the claim to 2Gi
+        zh-Hant: 把 PVC 擴充到 2Gi
+        zh-Hans: 把申领扩容到 2Gi
       parts:
       - expr: amount(get('PersistentVolumeClaim', 'default', 'orders').spec.resources.requests.storage) >= amount('2Gi')
         unmet:
           en: The claim `orders` asks for less than 2Gi.
           zh-Hant: PVC `orders` 要求的容量不到 2Gi。
-          zh-Hans: PVC `orders` 要求的容量不到 2Gi。
-        met: {en: claim asks for enough, zh-Hant: PVC 申請的容量夠了, zh-Hans: PVC 申请的容量够了}
+          zh-Hans: 申领 `orders` 要求的容量不到 2Gi。
+        met: {en: claim asks for enough, zh-Hant: PVC 申請的容量夠了, zh-Hans: 申领的容量够了}
       - expr: amount(get('PersistentVolumeClaim', 'default', 'orders').status.capacity.storage) >= amount('2Gi')
         unmet:
           en: The claim asks for more, but its file system has not grown yet.
           zh-Hant: PVC 已經要求更多容量，但檔案系統還沒變大。
-          zh-Hans: PVC 已经要求更多容量，但文件系统还没变大。
+          zh-Hans: 申领已经要求更多容量，但文件系统还没变大。
         met: {en: file system has grown, zh-Hant: 檔案系統已擴充, zh-Hans: 文件系统已扩容}
       - expr: pods('default', 'app=orders').exists(p, p.ready && !p.deleting)
         unmet:
@@ -240,7 +266,7 @@ spec:
     hints:
     - en: "The size you want goes into `spec.resources.requests.storage` of the claim."
       zh-Hant: "想要的大小要寫在 PVC 的 `spec.resources.requests.storage`。"
-      zh-Hans: "想要的大小要写在 PVC 的 `spec.resources.requests.storage`。"
+      zh-Hans: 想要的大小要写在申领的 `spec.resources.requests.storage`。
     - en: "The StorageClass `ssd` needs `allowVolumeExpansion: true` first."
       zh-Hant: "StorageClass `ssd` 要先設定 `allowVolumeExpansion: true`。"
       zh-Hans: "StorageClass `ssd` 要先设置 `allowVolumeExpansion: true`。"
@@ -249,26 +275,26 @@ spec:
       zh-Hans: "输入 `kubectl patch storageclass ssd -p '{\"allowVolumeExpansion\":true}'`，再输入 `kubectl patch pvc orders -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"2Gi\"}}}}'`"
   - say:
       en: |
-        The driver grew the disk, and then the kubelet grew the file system on it. The events of the claim show both steps. Read
-        them, and repeat the import:
+        The **storage driver**, the program that manages this kind of disk, grew the disk. Then the kubelet grew the file system
+        on it. The events of the claim show both steps. Read them, and repeat the import:
 
             kubectl events --for pvc/orders
             kubectl exec deploy/orders -- sh /app/import
       zh-Hant: |
-        驅動程式先擴充磁碟，kubelet 再擴充上面的檔案系統。PVC 的事件記錄了這兩步。看完之後再匯入一次：
+        **儲存驅動程式**（負責管理這類磁碟的程式）先擴充磁碟，kubelet 再擴充上面的檔案系統。PVC 的事件記錄了這兩步。看完之後再匯入一次：
 
             kubectl events --for pvc/orders
             kubectl exec deploy/orders -- sh /app/import
       zh-Hans: |
-        驱动先扩容磁盘，kubelet 再扩容上面的文件系统。PVC 的事件记录了这两步。看完之后再导入一次：
+        **存储驱动**（负责管理这类磁盘的程序）先扩容磁盘，kubelet 再扩容上面的文件系统。申领的事件记录了这两步。看完之后再导入一次：
 
             kubectl events --for pvc/orders
             kubectl exec deploy/orders -- sh /app/import
     goal:
       title:
-        en: "the import is complete and orders are saved"
-        zh-Hant: "匯入完成，訂單也存得進去"
-        zh-Hans: "导入完成，订单也能保存"
+        en: Run the import again
+        zh-Hant: 再執行一次匯入
+        zh-Hans: 再执行一次导入
       parts:
       - expr: >-
           pods('default', 'app=orders').exists(p, p.ready && !p.deleting &&
@@ -336,7 +362,7 @@ spec:
       logs('default', p.name, 'app').contains('saved by user 0'))
     because:
       en: "It works, but now anyone who breaks into the app is root. Go back to user 1000, and change who may write to the volume."
-      zh-Hant: "這樣是能寫，但入侵程式的人也會變成 root。改回使用者 1000，改的應該是 volume 的權限。"
+      zh-Hant: 這樣是能寫，但入侵程式的人也會變成 root。改回使用者 1000，改的應該是磁碟區的權限。
       zh-Hans: "这样是能写，但入侵应用的人也会成为 root。改回用户 1000，该改的是卷的权限。"
   - name: edit-the-volume
     run:
@@ -354,25 +380,31 @@ spec:
     because:
       en: "A PersistentVolume only describes the disk, and `df` still shows 1Gi. Set it back, and ask for the space in the claim."
       zh-Hant: "PV 只是磁碟的描述，`df` 看到的還是 1Gi。把它改回去，在 PVC 裡申請空間。"
-      zh-Hans: "PV 只是对磁盘的描述，`df` 看到的仍是 1Gi。把它改回去，在 PVC 里申请空间。"
+      zh-Hans: PV 只是对磁盘的描述，`df` 看到的仍是 1Gi。把它改回去，在申领里申请空间。
   debrief:
     en: |
       **Permission denied:** set `fsGroup`. On a large disk add `fsGroupChangePolicy: OnRootMismatch`, or the kubelet visits
       every file at each mount. `fsGroup` has no effect on nfs and hostPath volumes.
 
-      **No space left on device:** raise the request of the claim. The class must allow it, and a volume can never shrink
-      again.
+      **No space left on device:** ask for more storage in the claim. The StorageClass must allow it, and a volume can
+      never shrink again.
 
       The Pod was Running both times, so monitor free space and alert before it runs out.
+
+      Read more on kubernetes.io: [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)
     zh-Hant: |
       **Permission denied**：設定 `fsGroup`。磁碟很大時再加上 `fsGroupChangePolicy: OnRootMismatch`，否則 kubelet 每次掛載都要走訪所有檔案。`fsGroup` 對 nfs 和 hostPath 無效。
 
       **No space left on device**：調高 PVC 的申請量。StorageClass 必須允許擴充，而且擴充後不能再縮小。
 
       兩次 Pod 都是 Running，所以要監控剩餘空間，在用完之前就告警。
+
+      延伸閱讀（kubernetes.io）：[持久磁碟區](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)
     zh-Hans: |
       **Permission denied**：设置 `fsGroup`。磁盘很大时再加上 `fsGroupChangePolicy: OnRootMismatch`，否则 kubelet 每次挂载都要遍历所有文件。`fsGroup` 对 nfs 和 hostPath 无效。
 
-      **No space left on device**：调高 PVC 的请求量。存储类必须允许扩容，而且扩容后不能再缩小。
+      **No space left on device**：调高申领的请求量。StorageClass 必须允许扩容，而且扩容后不能再缩小。
 
       两次 Pod 都是 Running，所以要监控剩余空间，在用完之前就告警。
+
+      延伸阅读（kubernetes.io）：[持久卷](https://kubernetes.io/docs/concepts/storage/persistent-volumes/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: gitops
-  labels: {track: rollouts, level: "4", order: "76"}
+  labels: {track: rollouts, level: "4"}
 spec:
-  title: {en: "GitOps deletes the world", zh-Hant: "GitOps 把世界刪了", zh-Hans: "GitOps 把世界删了"}
+  title: {en: Recovering from a GitOps mistake, zh-Hant: 從 GitOps 的錯誤中復原, zh-Hans: 从 GitOps 错误中恢复}
   summary:
-    en: A replay of 25 August 2021. A tiny template error makes an agent delete every namespace, once a minute.
-    zh-Hant: 重演 2021 年 8 月 25 日。範本錯了兩個字元，聽話的 agent 就把 namespace 全刪了，而且每分鐘再刪一次。
-    zh-Hans: 重演 2021 年 8 月 25 日。模板错了两个字符，听话的 agent 就把命名空间全删了，而且每分钟再删一次。
+    en: A small mistake in a template makes an agent delete the shop's namespaces. Restore them, as a real team had to in 2021.
+    zh-Hant: 範本裡的一個小錯誤讓 agent 刪掉了商店的命名空間。像 2021 年的一個真實團隊那樣，把它們還原。
+    zh-Hans: 模板里的一个小错误让 agent 删除了商店的命名空间。像 2021 年的一个真实团队那样，把它们恢复。
   minutes: 20
   maps: [CKAD/application-deployment, CKA/troubleshooting, KCNA/cloud-native-delivery]
+  needs: [rbac, storage-class, secret]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -289,52 +290,55 @@ spec:
   steps:
   - say:
       en: |
-        Everything here is defined in Git. Once a minute, an **agent** in the namespace `gitops` syncs the cluster with Git. It
-        applies what is missing and deletes (*prunes*) what is no longer there. This morning, someone merged a small clean-up of
-        the root template. It now renders to nothing.
+        This team uses **GitOps**: the manifests are kept in Git, and a program, the **agent**, makes the cluster
+        match them. The agent runs in the namespace `gitops`. Once a minute it **syncs**: it applies what is in Git,
+        and deletes, or **prunes**, what is no longer there. This morning, someone made a small change to the template
+        that generates all manifests. It now generates none.
 
             kubectl get namespaces -w
             kubectl get events -A
 
-        It only takes a few seconds. Watch the customers in the picture too. The same is happening in every region.
+        The next sync is in a few seconds. Watch the client `customers` in the picture too.
       zh-Hant: |
-        這裡跑的一切都寫在 Git 裡。namespace `gitops` 裡有個 **agent**，每分鐘拿 Git 跟叢集比一次：
-        少的就套用，Git 裡沒有的就刪掉（*prune*）。今天早上有人合併了一個小小的整理，動到最上層的範本。現在它算出來是空的，
-        所以叢集也該是空的。
+        這個團隊採用 **GitOps**：清單檔案放在 Git 裡，由一個叫做 **agent** 的程式讓叢集與它們一致。agent 在命名空間 `gitops` 執行，每分鐘**同步**（sync）一次：套用 Git 裡有的，並刪除（**prune**）Git 裡已經沒有的。今天早上，有人稍微改了用來產生所有清單檔案的範本，現在它什麼都產生不出來。
 
             kubectl get namespaces -w
             kubectl get events -A
 
-        看著它發生（幾秒鐘），也看看圖上的顧客。對了，每個區域都在同時發生。
+        幾秒後就是下一次同步。也請觀察圖上的用戶端 `customers`。
       zh-Hans: |
-        这里跑的一切都写在 Git 里。命名空间 `gitops` 里有个 **agent**，每分钟拿 Git 跟集群比一次：
-        少的就应用，Git 里没有的就删掉（*prune*）。今天早上有人合并了一个小小的整理，动到最上层的模板。现在它算出来是空的，
-        所以集群也该是空的。
+        这个团队采用 **GitOps**：清单保存在 Git 里，由一个称为 **agent** 的程序让集群与之保持一致。agent 运行在命名空间 `gitops` 中，每分钟**同步**（sync）一次：应用 Git 里有的，删除（**prune**）Git 里已经没有的。今天早上，有人对生成所有清单的模板做了一处小改动，现在它什么也生成不了。
 
             kubectl get namespaces -w
             kubectl get events -A
 
-        看着它发生（几秒钟），也看看图上的顾客。对了，每个区域都在同时发生。
+        几秒后就是下一次同步。同时观察图上的客户端 `customers`。
     predict:
       ask:
-        en: The manifests are all in your folder. What do you do first?
-        zh-Hant: 所有 manifest 都在你的資料夾裡。第一件事做什麼？
-        zh-Hans: 所有清单都在你的目录里。第一件事做什么？
+        en: You have copies of the manifests. Which first step will get the shop back for good?
+        zh-Hant: 你手上有清單檔案的複本。第一步做什麼，商店才能真正恢復？
+        zh-Hans: 你手里有清单的备份。第一步做什么，商店才能真正恢复？
       options:
-      - en: Apply everything again, customers are waiting
-        zh-Hant: 全部重新套用，顧客在等
-        zh-Hans: 全部重新应用，顾客在等
-      - en: Stop the agent from deleting it all again
-        zh-Hant: 先讓 agent 一分鐘後不能再來一次
-        zh-Hans: 先让 agent 一分钟后不能再来一次
-      - {en: "Restart the agent", zh-Hant: "重啟 agent", zh-Hans: "重启 agent"}
+      - say: {en: Apply the manifests again, zh-Hant: 重新套用清單檔案, zh-Hans: 重新应用清单}
+        reply:
+          en: >-
+            Customers are waiting, so this feels most urgent. But the template still generates nothing, and the next
+            sync deletes your work.
+          zh-Hant: 顧客在等，所以這感覺最緊急。但範本仍然產生不出東西，下一次同步就會刪掉你還原的內容。
+          zh-Hans: 顾客在等，所以这感觉最紧急。但模板仍然生成不出内容，下一次同步就会删掉你恢复的对象。
+      - {en: Forbid the agent to delete objects, zh-Hant: 禁止 agent 刪除物件, zh-Hans: 禁止 agent 删除对象}
+      - say: {en: Restart the agent right away, zh-Hant: 立刻重新啟動 agent, zh-Hans: 立即重启 agent}
+        reply:
+          en: A restart helps a program that is stuck. This agent works as designed, and would read the same template again.
+          zh-Hant: 重新啟動對卡住的程式有用。但這個 agent 完全照設計運作，重新啟動後還是讀同一份範本。
+          zh-Hans: 重启对卡住的程序有用。但这个 agent 完全按设计工作，重启后读到的还是同一个模板。
       answer: 1
       because:
         en: >-
-          Automation repeats its mistakes at full speed. If you restore first, it lasts one minute. And if you switch the agent
-          off completely, no team can deploy.
-        zh-Hant: 自動化會用全速重複同一個錯。先還原的人，只還原了一分鐘。而把 agent 整個關掉，就沒有人能部署了，每個團隊都一樣。
-        zh-Hans: 自动化会用全速重复同一个错。先还原的人，只还原了一分钟。而把 agent 整个关掉，就没有人能部署了，每个团队都一样。
+          The agent repeats the mistake every minute, so stop that before you restore anything. Do not switch it off
+          completely, or no team can deploy.
+        zh-Hant: agent 每分鐘都會重複這個錯誤，所以還原之前要先阻止它。但不要把它整個關掉，否則所有團隊都無法部署。
+        zh-Hans: agent 每分钟都会重复这个错误，所以恢复之前要先阻止它。但不要彻底关掉它，否则所有团队都无法部署。
   - say:
       en: |
         **Your task:** keep the agent syncing, but take away its permission to *delete*. Then recreate the two namespaces and see
@@ -348,17 +352,17 @@ spec:
 
             kubectl apply -f 10-namespaces.yaml
       zh-Hant: |
-        **任務**：讓 agent 照常每分鐘跑，但不准再*刪*東西。然後重建兩個 namespace，看它們活過完整的一輪。
+        **任務**：讓 agent 照常每分鐘跑，但不准再**刪**東西。然後重建兩個命名空間，確認它們在同步之後還在。
 
             kubectl get clusterrole gitops-agent -o yaml
             kubectl auth can-i delete namespaces --as=system:serviceaccount:gitops:agent
 
         用 `KUBE_EDITOR=nano kubectl edit clusterrole gitops-agent`（或 `patch`）改它的權限：`verbs: ["*"]` 就是什麼都行。
-        部署只需要 `get`、`list`、`watch`、`create`、`update`、`patch`。等舊的 namespace 真的消失了，再：
+        部署只需要 `get`、`list`、`watch`、`create`、`update`、`patch`。等舊的命名空間真的消失了，再：
 
             kubectl apply -f 10-namespaces.yaml
       zh-Hans: |
-        **任务**：让 agent 照常每分钟跑，但不准再*删*东西。然后重建两个命名空间，看它们活过完整的一轮。
+        **任务**：让 agent 照常每分钟跑，但不准再**删**东西。然后重建两个命名空间，确认它们在同步之后仍然存在。
 
             kubectl get clusterrole gitops-agent -o yaml
             kubectl auth can-i delete namespaces --as=system:serviceaccount:gitops:agent
@@ -370,17 +374,17 @@ spec:
     picture: {subject: [clusterrole/gitops-agent], show: [access]}
     goal:
       title:
-        en: both namespaces survive a sync
-        zh-Hant: 兩個 namespace 活過 agent 的一輪
-        zh-Hans: 两个命名空间活过 agent 的一轮
+        en: Forbid the agent to delete, and recreate the namespaces
+        zh-Hant: 禁止 agent 刪除，再重建命名空間
+        zh-Hans: 禁止 agent 删除，再重建命名空间
       parts:
       - expr: >-
           !can('system:serviceaccount:gitops:agent', 'delete', 'namespaces')
         unmet:
           en: The agent may still delete namespaces.
-          zh-Hant: agent 還是可以刪除 namespace。
+          zh-Hant: agent 還是可以刪除命名空間。
           zh-Hans: agent 还是可以删除命名空间。
-        met: {en: agent cannot delete namespaces, zh-Hant: agent 不能刪 namespace, zh-Hans: agent 不能删命名空间}
+        met: {en: agent cannot delete namespaces, zh-Hant: agent 不能刪命名空間, zh-Hans: agent 不能删命名空间}
       - expr: >-
           exists('ServiceAccount', 'gitops', 'agent') &&
           ['get', 'create', 'patch'].all(verb, can('system:serviceaccount:gitops:agent', verb, 'deployments', 'shop'))
@@ -394,15 +398,15 @@ spec:
             s.created > now() - since_arrival() + 5))
         unmet:
           en: The namespaces `db` and `shop` have not both been recreated.
-          zh-Hant: namespace `db` 和 `shop` 還沒有都重新建立。
+          zh-Hant: 命名空間 `db` 和 `shop` 還沒有都重新建立。
           zh-Hans: 命名空间 `db` 和 `shop` 还没有都重新创建。
-        met: {en: both namespaces recreated, zh-Hant: 兩個 namespace 已重建, zh-Hans: 两个命名空间已重建}
+        met: {en: both namespaces recreated, zh-Hant: 兩個命名空間已重建, zh-Hans: 两个命名空间已重建}
       - expr: >-
           ['db', 'shop'].all(n, namespaces().exists(s, s.name == n && s.created < now() - 61))
         unmet:
           en: The namespaces are back. They have to last for a minute, which is one sync.
-          zh-Hant: namespace 回來了。它們要撐過一分鐘，也就是 agent 的一輪。
-          zh-Hans: 命名空间回来了。它们要撑过一分钟，也就是 agent 的一轮。
+          zh-Hant: 命名空間回來了。它們要撐過一分鐘，也就是 agent 的一次同步。
+          zh-Hans: 命名空间回来了。它们要撑过一分钟，也就是 agent 的一次同步。
     hints:
     - en: The agent runs as a ServiceAccount. Look at the role it is bound to.
       zh-Hant: 是誰刪的？一個 ServiceAccount。它能做什麼？看看它綁的 role。
@@ -410,8 +414,8 @@ spec:
     - when: namespaces().exists(s, s.name == 'db' && !s.deleting)
       say:
         en: The namespaces exist. If the agent can't delete, just wait a little over a minute for its next sync.
-        zh-Hant: namespace 已經在了。如果 agent 真的不能刪，只要等它下一輪過去就好：一分鐘多一點。
-        zh-Hans: 命名空间已经在了。如果 agent 真的不能删，只要等它下一轮过去就好：一分钟多一点。
+        zh-Hant: 命名空間已經在了。如果 agent 真的不能刪，只要等它下一次同步結束：一分鐘多一點。
+        zh-Hans: 命名空间已经在了。如果 agent 真的不能删，只要等它下一次同步结束：一分钟多一点。
       otherwise:
         en: In the ClusterRole `gitops-agent`, replace the verb `*` with the six it needs. Leave out `delete`.
         zh-Hant: 把 ClusterRole `gitops-agent` 的 verbs 裡的 `*` 拿掉，寫上它需要的六個，裡面沒有 `delete`。
@@ -427,61 +431,70 @@ spec:
         再 `kubectl apply -f 10-namespaces.yaml`，然后等一分钟（按 `esc +` 快一点）。
   - say:
       en: |
-        Now restore in dependency order, starting with the database. Careful: its data isn't in Git. The disk survived because
-        someone chose `persistentVolumeReclaimPolicy: Retain`:
+        Restore the database first, because the shop depends on it. Its data is not in Git. But its PersistentVolume
+        still exists, because it has the reclaim policy `Retain`:
 
             kubectl get pv
 
-        *Released* means that its claim is gone, but no other claim may use its data. The volume still refers to the old claim's
-        **uid**. A new claim with the same name would get a new, empty disk.
+        `Released` means that the volume's claim is gone. In `spec.claimRef`, the volume still has that claim's
+        **uid**, the unique ID that every object gets when it is created.
 
         **Your task:** get `db` running with the old orders in `/data/orders`. First remove the uid from the volume, then:
 
             kubectl apply -f 20-db.yaml
       zh-Hant: |
-        接下來照依賴順序還原，從資料庫開始。但別急：它的磁碟不在 Git 裡，而且還在，
-        因為有人選了 `persistentVolumeReclaimPolicy: Retain`：
+        商店依賴資料庫，所以先還原資料庫。它的資料不在 Git 裡，不過它的 PersistentVolume 還在，因為回收政策是 `Retain`：
 
             kubectl get pv
 
-        *Released*：PVC 不見了，但別人也不能用，因為上面有人家的資料。只要這個 volume 還記得舊 PVC 的 **uid**，
-        同名的新 PVC 就只會拿到一顆新的、空的磁碟。
+        `Released` 表示這個磁碟區的 PVC 已經不在了。磁碟區的 `spec.claimRef` 仍記著那個 PVC 的 **uid**，也就是每個物件建立時得到的唯一 ID。
 
-        **任務**：讓 `db` 重新跑起來，`/data/orders` 裡有這些年來的訂單。先從 volume 移除那個 uid，再：
+        **任務**：讓 `db` 重新跑起來，`/data/orders` 裡有這些年來的訂單。先從磁碟區移除那個 uid，再：
 
             kubectl apply -f 20-db.yaml
       zh-Hans: |
-        接下来照依赖顺序还原，从数据库开始。但别急：它的磁盘不在 Git 里，而且还在，
-        因为有人选了 `persistentVolumeReclaimPolicy: Retain`：
+        商店依赖数据库，所以先恢复数据库。它的数据不在 Git 里，不过它的 PersistentVolume 还在，因为回收策略是 `Retain`：
 
             kubectl get pv
 
-        *Released*：PVC 不见了，但别人也不能用，因为上面有人家的数据。只要这个卷还记得旧 PVC 的 **uid**，
-        同名的新 PVC 就只会拿到一个新的、空的磁盘。
+        `Released` 表示这个卷的 PVC 已不存在。卷的 `spec.claimRef` 里仍记录着那个 PVC 的 **uid**，即每个对象创建时获得的唯一 ID。
 
         **任务**：让 `db` 重新跑起来，`/data/orders` 里有这些年来的订单。先从卷移除那个 uid，再：
 
             kubectl apply -f 20-db.yaml
     predict:
       ask:
-        en: Most storage classes default to the reclaim policy Delete. What would that have done to the disk?
-        zh-Hant: 如果 reclaim policy 是 Delete（多數 StorageClass 的預設），這顆磁碟會怎樣？
-        zh-Hans: 如果 reclaim policy 是 Delete（多数 StorageClass 的默认），这个磁盘会怎样？
+        en: What would happen to the new claim if you left the uid in the volume?
+        zh-Hant: 如果把 uid 留在磁碟區裡，新的 PVC 會怎麼樣？
+        zh-Hans: 如果把 uid 留在卷里，新的 PVC 会怎样？
       options:
-      - {en: "Nothing: disks are never deleted for you", zh-Hant: "一樣：磁碟不會自己被刪", zh-Hans: "一样：磁盘不会自己被删"}
-      - en: It would have been deleted with the namespace
-        zh-Hant: 會跟著 namespace 一起被刪掉
-        zh-Hans: 会跟着命名空间一起被删掉
+      - say: {en: It would be refused by the API server, zh-Hant: 被 API server 拒絕, zh-Hans: 被 API 服务器拒绝}
+        reply:
+          en: >-
+            The name seems to be taken, because the volume still shows it. But the old claim is gone, so a new one is
+            accepted, with a new uid.
+          zh-Hant: 磁碟區上還顯示著這個名稱，看起來像被佔用了。但舊的 PVC 已經不在，新的會被接受，並得到新的 uid。
+          zh-Hans: 卷上还显示着这个名称，看起来像被占用了。但旧 PVC 已不存在，新的会被接受，并获得新的 uid。
+      - {en: "It would get a new, empty volume", zh-Hant: 得到一個新的空磁碟區, zh-Hans: 得到一个新的空卷}
+      - say: {en: It would stay Pending for ever, zh-Hant: 一直停在 Pending, zh-Hans: 一直处于 Pending}
+        reply:
+          en: >-
+            That would happen if nothing could create volumes. This claim names a StorageClass, which creates one when
+            no free volume fits.
+          zh-Hant: 如果沒有東西能建立磁碟區，的確會這樣。但這個 PVC 指定了 StorageClass，沒有合適的磁碟區時它會建立一個。
+          zh-Hans: 如果没有组件能创建卷，确实如此。但这个 PVC 指定了 StorageClass，没有合适的空闲卷时它会创建一个。
       answer: 1
       because:
-        en: "With `Delete`, the deletion cascades: namespace → claim → volume → disk. Then you need a backup, and hours become days."
-        zh-Hant: namespace → PVC → volume → 磁碟：`Delete` 會一路刪到底。那時只剩備份能救，幾個小時就變成好幾天。
-        zh-Hans: 命名空间 → PVC → 卷 → 磁盘：`Delete` 会一路删到底。那时只剩备份能救，几个小时就变成好几天。
+        en: >-
+          A new claim has a new uid, even with the old name, so the old volume does not accept it. The StorageClass
+          would create another volume, and the database would start without its orders.
+        zh-Hant: 新的 PVC 即使同名，uid 也不同，所以舊磁碟區不會接受它。StorageClass 會另外建立一個磁碟區，資料庫啟動後裡面沒有訂單。
+        zh-Hans: 新 PVC 即使同名，uid 也不同，所以旧卷不会接受它。StorageClass 会另建一个卷，数据库启动后里面没有订单。
     goal:
       title:
-        en: the database is back, with the old orders
-        zh-Hant: 資料庫回來了，舊訂單也在
-        zh-Hans: 数据库回来了，旧订单也在
+        en: Restore the database with its old orders
+        zh-Hant: 還原資料庫和原有的訂單
+        zh-Hans: 恢复数据库和原有订单
       parts:
       - expr: exists('PersistentVolumeClaim', 'db', 'orders')
         unmet:
@@ -527,32 +540,34 @@ spec:
         再 `kubectl apply -f 20-db.yaml`。
   - say:
       en: |
-        Finally, the shop. It waits for the database by itself. But it also needs something that was rightly never in Git.
+        Finally, restore the shop. It waits for the database by itself. But it also needs one object that was kept out
+        of Git on purpose.
 
-        **Your task:** serve customers again, and survive the agent's next sync.
+        **Your task:** get the shop to answer its customers, and to keep doing so through the agent's next sync.
 
             kubectl apply -f 30-shop.yaml
             kubectl get pods -n shop
       zh-Hant: |
-        最後是商店。它會自己等資料庫，但還缺一樣從來不在 Git 裡、也不該在 Git 裡的東西。
+        最後還原商店。它會自己等資料庫，但還需要一個刻意不放進 Git 的物件。
 
-        **任務**：顧客又能正常使用，而且全部都活過 agent 的下一輪。
+        **任務**：讓商店重新回應顧客，而且 agent 下一次同步之後仍然正常。
 
             kubectl apply -f 30-shop.yaml
             kubectl get pods -n shop
       zh-Hans: |
-        最后是商店。它会自己等数据库，但还缺一样从来不在 Git 里、也不该在 Git 里的东西。
+        最后恢复商店。它会自己等待数据库，但还需要一个特意没有放进 Git 的对象。
 
-        **任务**：顾客又能正常使用，而且全部都活过 agent 的下一轮。
+        **任务**：让商店重新响应顾客，并且在 agent 下一次同步之后依然正常。
 
             kubectl apply -f 30-shop.yaml
             kubectl get pods -n shop
+    unaided: true
     picture: {puzzle: true}
     goal:
       title:
-        en: the shop serves through a sync with no losses
-        zh-Hant: 顧客一整輪都能正常使用，沒有掉請求
-        zh-Hans: 顾客一整轮都能正常使用，没有丢请求
+        en: Restore the shop, and wait for the next sync
+        zh-Hant: 還原商店，並等待下一次同步
+        zh-Hans: 恢复商店，并等待下一次同步
       parts:
       - expr: pods('shop', 'app=shop').exists(p, p.ready && !p.deleting)
         unmet:
@@ -563,9 +578,9 @@ spec:
       - expr: get('Secret', 'shop', 'bank').data.token == 'czNjcjN0'
         unmet:
           en: The shop runs, but not with its real token for the bank. A made-up one would fail at the first payment.
-          zh-Hant: 商店在跑，但用的不是銀行真正的 token。亂填的 token 在第一筆付款就會失敗。
-          zh-Hans: 商店在跑，但用的不是银行真正的 token。乱填的 token 在第一笔付款就会失败。
-        met: {en: the token is real, zh-Hant: token 是真的, zh-Hans: token 是真的}
+          zh-Hant: 商店在跑，但用的不是銀行真正的權杖。亂填的權杖在第一筆付款就會失敗。
+          zh-Hans: 商店在跑，但用的不是银行真正的令牌。乱填的令牌在第一笔付款就会失败。
+        met: {en: the token is real, zh-Hant: 權杖是真的, zh-Hans: 令牌是真的}
       - expr: pods('db', 'app=db').exists(p, p.ready && file('db', p.name, 'db', '/data/orders').contains('4711'))
         unmet:
           en: No Pod of `db` is ready with the old orders in `/data/orders`.
@@ -577,8 +592,8 @@ spec:
           can('system:serviceaccount:gitops:agent', 'patch', 'deployments', 'shop')
         unmet:
           en: The agent can no longer deploy, so there is no sync to survive.
-          zh-Hant: agent 不能部署了，也就沒有下一輪可以撐過。
-          zh-Hans: agent 不能部署了，也就没有下一轮可以撑过。
+          zh-Hant: agent 不能部署了，也就沒有下一次同步可以撐過。
+          zh-Hans: agent 不能部署了，也就没有下一次同步可以撑过。
         met: {en: agent can deploy, zh-Hant: agent 可以部署, zh-Hans: agent 可以部署}
       - expr: load('customers').totalSince(10) > 20 && load('customers').lostSince(10) == 0
         unmet:
@@ -664,48 +679,54 @@ spec:
       zh-Hans: 数据库起来了，状态正常，里面是空的。PVC 拿到一个新磁盘，装着订单的旧磁盘还在 Released 等着。删掉 Deployment 和 PVC，放开 `orders-disk`，再应用一次。
   debrief:
     en: |
-      **Automation repeats mistakes at full speed.** This happened to Skyscanner on 25 August 2021. A few characters changed in a
-      root template, and were expected to do nothing. The agent deleted every namespace in every region, and the site was down for
-      four and a half hours. Nobody had broken any rule.
+      **Automation repeats a mistake quickly, and everywhere.** This happened to Skyscanner on 25 August 2021. A few
+      characters changed in a template, and were expected to do nothing. The agent deleted every namespace in every
+      region, and the site was down for four and a half hours. Nobody had broken any rule.
 
-      What helps, cheapest first:
+      These measures help, the cheapest first:
 
-      - **Limit pruning.** Argo CD: `Prune=false` on namespaces and claims, `PreserveResourcesOnDeletion`, and `allowEmpty: false`
-        to refuse an empty app. Flux: `kustomize.toolkit.fluxcd.io/prune: disabled`. Or withhold `delete` on critical resources,
-        as you did, or protect labelled namespaces with a ValidatingAdmissionPolicy.
-      - **Roll out in waves**, one cell or region at a time. Otherwise you test on everyone.
-      - **Review a diff** of what the template *renders*. "- 478 namespaces" is hard to miss.
-      - **Use `Retain`**, and keep backups and copies of secrets outside the cluster.
-      - **Rehearse the restore order**: namespaces, roles, secrets, storage, databases, services, and finally ingress.
+      - **Limit pruning.** The agent Argo CD has `Prune=false` for namespaces and claims,
+        `PreserveResourcesOnDeletion`, and `allowEmpty: false` to refuse an empty application. Flux has
+        `kustomize.toolkit.fluxcd.io/prune: disabled`. Or withhold `delete`, as you did, or have an admission policy
+        protect important namespaces.
+      - **Change one cluster or region at a time**, so that a mistake reaches only some users.
+      - **Review the difference in what the template generates.** It is hard to overlook that 478 namespaces would go.
+      - **Use `Retain`.** With the usual reclaim policy, `Delete`, the disk would have gone with its namespace. Keep
+        backups and copies of Secrets outside the cluster.
+      - **Practise the order of a restore**: namespaces, roles, Secrets, storage, databases, applications, and finally
+        traffic from outside.
 
-      Look again: rewind to the Released volume, and type `why pv/orders-disk`. The chain ends at the agent's command.
+      Look again: rewind to when the volume was `Released`, and type `why pv/orders-disk`. It traces the cause back to
+      the agent's command.
+
+      Read more on kubernetes.io:
+      [Declarative Management of Kubernetes
+      Objects](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/)
     zh-Hant: |
-      **自動化會用全速重複錯誤**。這是 2021 年 8 月 25 日的 Skyscanner：最上層的範本改了幾個字元，
-      大家以為不會有任何影響；agent 刪掉了所有區域的所有 namespace，花了四個半小時網站才回來。沒有人做了什麼不該做的事。
+      **自動化會迅速地在每個地方重複同一個錯誤**。Skyscanner 在 2021 年 8 月 25 日就遇到了這件事：範本改了幾個字元，大家以為不會有影響，agent 卻刪掉了所有區域的所有命名空間，網站停擺四個半小時。沒有人違反任何規定。
 
-      有用的東西，從便宜的講起：
+      這些措施有幫助，成本低的排在前面：
 
-      - **限制 prune**。Argo CD：namespace 和 PVC 加上 `Prune=false`、`PreserveResourcesOnDeletion`，
-        應用變成空的就拒絕同步（`allowEmpty: false`）。Flux：`kustomize.toolkit.fluxcd.io/prune: disabled`。或是像你這樣，
-        讓 agent 對關鍵資源沒有 `delete` 這個動詞，或用 ValidatingAdmissionPolicy 保護有標籤的 namespace。
-      - **分波**。先一個 cell、一個區域，再下一個。一次推到全部的改動，就是拿所有人做測試。
-      - **讓人看得懂的 diff**，比的是範本*算出來*的結果，不是範本本身：「- 478 個 namespace」很難看漏。
-      - **`Retain`**、放在叢集外面的備份，還有不靠叢集也拿得回來的 secret。
-      - **演練過的還原順序**：namespace、權限、secret、儲存、資料庫、服務，最後才是對外入口。
+      - **限制 prune**。Argo CD 這個 agent 可以替命名空間和 PVC 設定 `Prune=false`，也有 `PreserveResourcesOnDeletion`，以及拒絕空應用程式的 `allowEmpty: false`。Flux 則有 `kustomize.toolkit.fluxcd.io/prune: disabled`。也可以像你一樣不給 `delete` 權限，或用准入政策保護重要的命名空間。
+      - **一次只改一個叢集或區域**，錯誤就只會影響部分使用者。
+      - **審查範本產生的結果有什麼差異**。478 個命名空間將被刪除，這很難看漏。
+      - **使用 `Retain`**。如果是常見的回收政策 `Delete`，磁碟會跟著命名空間一起被刪除。備份和 Secret 的複本要放在叢集外面。
+      - **演練還原的順序**：命名空間、角色、Secret、儲存、資料庫、應用程式，最後才是外部流量。
 
-      再看一次：倒轉到 volume 還是 Released 的時候，輸入 `why pv/orders-disk`，因果鏈的盡頭是 agent 的那一行。
+      再看一次：倒轉到磁碟區還是 `Released` 的時候，輸入 `why pv/orders-disk`，它會一路追溯到 agent 的指令。
+
+      延伸閱讀（kubernetes.io）：[Declarative Management of Kubernetes Objects](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/)
     zh-Hans: |
-      **自动化会用全速重复错误**。这是 2021 年 8 月 25 日的 Skyscanner：最上层的模板改了几个字符，
-      大家以为不会有任何影响；agent 删掉了所有区域的所有命名空间，花了四个半小时网站才回来。没有人做了什么不该做的事。
+      **自动化会迅速地在所有地方重复同一个错误**。2021 年 8 月 25 日，Skyscanner 就遇到了这件事：模板改动了几个字符，大家以为不会有影响，agent 却删除了所有区域的所有命名空间，网站中断了四个半小时。没有人违反任何规定。
 
-      有用的东西，从便宜的讲起：
+      以下措施有用，按成本从低到高排列：
 
-      - **限制 prune**。Argo CD：命名空间和 PVC 加上 `Prune=false`、`PreserveResourcesOnDeletion`，
-        应用变成空的就拒绝同步（`allowEmpty: false`）。Flux：`kustomize.toolkit.fluxcd.io/prune: disabled`。或是像你这样，
-        让 agent 对关键资源没有 `delete` 这个动词，或用 ValidatingAdmissionPolicy 保护有标签的命名空间。
-      - **分波**。先一个 cell、一个区域，再下一个。一次推到全部的改动，就是拿所有人做测试。
-      - **让人看得懂的 diff**，比的是模板*算出来*的结果，不是模板本身：“- 478 个命名空间”很难看漏。
-      - **`Retain`**、放在集群外面的备份，还有不靠集群也拿得回来的 secret。
-      - **演练过的还原顺序**：命名空间、权限、secret、存储、数据库、服务，最后才是对外入口。
+      - **限制 prune**。Argo CD 这个 agent 可以给命名空间和 PVC 设置 `Prune=false`，还有 `PreserveResourcesOnDeletion`，以及拒绝空应用的 `allowEmpty: false`。Flux 有 `kustomize.toolkit.fluxcd.io/prune: disabled`。也可以像你一样不授予 `delete`，或用准入策略保护重要的命名空间。
+      - **每次只变更一个集群或区域**，这样错误只影响部分用户。
+      - **评审模板生成结果的差异**。478 个命名空间将被删除，这很难被忽略。
+      - **使用 `Retain`**。如果是常见的回收策略 `Delete`，磁盘会随命名空间一起删除。备份和 Secret 的副本要保存在集群之外。
+      - **演练恢复顺序**：命名空间、角色、Secret、存储、数据库、应用，最后是外部流量。
 
-      再看一次：倒回到卷还是 Released 的时候，输入 `why pv/orders-disk`，因果链的尽头是 agent 的那一行。
+      再看一次：倒回到卷还是 `Released` 的时候，输入 `why pv/orders-disk`，它会一直追溯到 agent 的命令。
+
+      延伸阅读（kubernetes.io）：[Declarative Management of Kubernetes Objects](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/)

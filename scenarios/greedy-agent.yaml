@@ -2,18 +2,21 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: greedy-agent
-  labels: {track: operations, level: "4", order: "95"}
+  labels: {track: operations, level: "4"}
 spec:
   title:
-    en: "The agent that listed everything"
-    zh-Hant: "什麼都列出來的 agent"
-    zh-Hans: "什么都列出来的 agent"
+    en: An overloaded API server
+    zh-Hant: API server 過載
+    zh-Hans: API 服务器过载
   summary:
-    en: "A telemetry agent on every node overloads the API server, takes the shop down and locks out the engineer on call."
-    zh-Hant: "每個節點上的遙測 agent 讓 API server 過載，商店停擺，連值班工程師也進不去。"
-    zh-Hans: "每个节点上的遥测 agent 让 API server 过载，商店停摆，连值班工程师也进不去。"
+    en: >-
+      A monitoring agent on every node overloads the API server. Get back in, protect the shop, and make the agent ask
+      for less.
+    zh-Hant: 每個節點上的監控 agent 讓 API server 過載。取回存取權、保護商店，再減少 agent 的查詢量。
+    zh-Hans: 每个节点上的监控 agent 使 API 服务器过载。恢复访问、保护商店，再减少 agent 的查询量。
   minutes: 20
   maps: [CKA/troubleshooting, CKA/cluster-architecture]
+  needs: [user, daemonset, placement]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -149,35 +152,43 @@ spec:
   steps:
   - say:
       en: |
-        A new agent lists all Pods every five seconds. It works well on one canary node. (Each Pod here costs as much to list as 3,000 real ones.)
+        A new monitoring program, the DaemonSet `agent`, lists all Pods every five seconds. It has worked well in a
+        trial on one node. (To imitate a large cluster, each Pod here costs as much to list as 3,000 real ones.)
 
-        **Your task:** roll it out to all six nodes, then watch the shop, which uses the API for service discovery.
+        **Your task:** roll it out to all six nodes, then watch the shop, which asks the API server where other services are.
 
             kubectl label nodes --all telemetry=on
       zh-Hant: |
-        新的 agent 每五秒列出所有 Pod，在一個金絲雀節點上一切正常。（這裡列出一個 Pod 的成本相當於真實的 3,000 個。）
+        新的監控程式 DaemonSet `agent` 每五秒列出所有 Pod，在一個節點上試用時一切正常。（為了模擬大型叢集，這裡列出一個 Pod 的成本相當於真實的 3,000 個。）
 
-        **任務：**把它部署到全部六個節點，然後觀察商店；商店靠 API 做服務發現。
+        **任務**：把它部署到全部六個節點，然後觀察商店；商店要向 API server 查詢其他服務的位置。
 
             kubectl label nodes --all telemetry=on
       zh-Hans: |
-        新的 agent 每五秒列出所有 Pod，在一个金丝雀节点上一切正常。（这里列出一个 Pod 的成本相当于真实的 3,000 个。）
+        新的监控程序 DaemonSet `agent` 每五秒列出所有 Pod，在一个节点上试运行时一切正常。（为了模拟大型集群，这里列出一个 Pod 的开销相当于真实的 3,000 个。）
 
-        **任务：**把它部署到全部六个节点，然后观察商店；商店靠 API 做服务发现。
+        **任务**：把它部署到全部六个节点，然后观察商店；商店需要向 API 服务器查询其他服务的位置。
 
             kubectl label nodes --all telemetry=on
     predict:
       ask:
-        en: "With ten times the nodes and Pods, how much load do the agents cause?"
+        en: With ten times the nodes and ten times the Pods, how much load would the agents cause?
         zh-Hant: "節點和 Pod 都變成十倍時，agent 造成的負載是幾倍？"
         zh-Hans: "节点和 Pod 都变成十倍时，agent 造成的负载是几倍？"
       options:
-      - en: "10 times as much"
-        zh-Hant: "10 倍"
-        zh-Hans: "10 倍"
-      - en: "100 times as much"
-        zh-Hant: "100 倍"
-        zh-Hans: "100 倍"
+      - say: {en: About 10 times as much, zh-Hant: 大約 10 倍, zh-Hans: 大约 10 倍}
+        reply:
+          en: That counts the agents, of which there are ten times as many. But each of their lists is ten times as long, too.
+          zh-Hant: 這只算到 agent 的數量變成十倍。但每個 agent 列出的內容也變成十倍長。
+          zh-Hans: 这只算了 agent 的数量变为十倍。但每个 agent 列出的内容也变成了十倍。
+      - {en: About 100 times as much, zh-Hant: 大約 100 倍, zh-Hans: 大约 100 倍}
+      - say: {en: About as much as before, zh-Hant: 和原本差不多, zh-Hans: 和原来差不多}
+        reply:
+          en: >-
+            The API server has a cache, so repeated lists seem free. But it still has to encode and send every Pod to
+            every agent.
+          zh-Hant: API server 有快取，重複列出似乎不花成本。但它仍要把每個 Pod 編碼，再送給每個 agent。
+          zh-Hans: API 服务器有缓存，重复列出似乎没有开销。但它仍要把每个 Pod 编码并发送给每个 agent。
       answer: 1
       because:
         en: "Ten times as many agents each read ten times as many Pods. A small test cluster does not reveal this."
@@ -185,9 +196,9 @@ spec:
         zh-Hans: "十倍的 agent，每个都读十倍的 Pod。在小型测试集群上看不出来。"
     goal:
       title:
-        en: "Six agents have run for 20 seconds"
-        zh-Hant: "六個 agent 已執行 20 秒"
-        zh-Hans: "六个 agent 已运行 20 秒"
+        en: Run the agent on all six nodes for 20 seconds
+        zh-Hant: 讓 agent 在六個節點上執行 20 秒
+        zh-Hans: 让 agent 在六个节点上运行 20 秒
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
         met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
@@ -217,37 +228,41 @@ spec:
             kubectl label nodes --all telemetry=on
   - say:
       en: |
-        The shop is down, and your own requests wait in the same queue:
+        The shop is down. The API server is so busy that requests wait in a queue, and yours do too. Try one, then
+        switch to the emergency context:
 
             kubectl get nodes
             kubectl config use-context super-admin
 
-        That context, like kubeadm's `super-admin.conf`, is in `system:masters`, which is exempt. A **FlowSchema** sends each request to a **priority level** with a limited number of seats. Open `esc :flows` to see who holds them.
+        That user, like the one in kubeadm's `super-admin.conf`, is in the group `system:masters`, which is
+        **exempt**: its requests never wait. A **FlowSchema** sends every other request to a **priority level**, which
+        handles only so many at once. Those places are its **seats**. Open `esc :flows` to see who holds them.
 
-        **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is an untested draft.
+        **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is
+        an untested draft.
       zh-Hant: |
-        商店停擺了，你自己的請求也卡在同一個佇列裡：
+        商店停擺了。API server 太忙，請求都得排隊，你的也一樣。先試一次，再切換到緊急用的 context：
 
             kubectl get nodes
             kubectl config use-context super-admin
 
-        這個 context 和 kubeadm 的 `super-admin.conf` 一樣屬於 `system:masters`，不受限制。**FlowSchema** 把每個請求分到一個**優先等級**，每級的席位有限。開啟 `esc :flows` 看看被誰佔用。
+        這個使用者和 kubeadm 的 `super-admin.conf` 一樣屬於群組 `system:masters`，享有**豁免**（exempt），請求從來不必排隊。其他請求則由 **FlowSchema** 分到某個**優先等級**（priority level）。每個等級能同時處理的請求有限，這些名額叫做**席位**（seat）。開啟 `esc :flows` 看看被誰佔用。
 
-        **任務：**讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
+        **任務**：讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
       zh-Hans: |
-        商店停摆了，你自己的请求也卡在同一个队列里：
+        商店停了。API 服务器太忙，请求都要排队，你的也不例外。先试一次，再切换到应急用的上下文：
 
             kubectl get nodes
             kubectl config use-context super-admin
 
-        这个上下文和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters`，不受限制。**FlowSchema** 把每个请求分到一个**优先级**，每级的席位有限。打开 `esc :flows` 看看被谁占用。
+        这个用户和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters` 组，享有**豁免**（exempt），请求从不排队。其他请求由 **FlowSchema** 分配到某个**优先级**（priority level）。每个优先级能同时处理的请求有限，这些名额称为**席位**（seat）。打开 `esc :flows` 看看被谁占用。
 
-        **任务：**让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
+        **任务**：让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
     goal:
       title:
-        en: "Customers are served while six agents run"
-        zh-Hant: "六個 agent 執行時，顧客仍得到服務"
-        zh-Hans: "六个 agent 运行时，顾客仍得到服务"
+        en: Bring the shop back while six agents run
+        zh-Hant: 在六個 agent 執行時讓商店恢復
+        zh-Hans: 在六个 agent 运行时恢复商店
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
         met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
@@ -273,9 +288,11 @@ spec:
     - en: "The agents, the shop and you share one queue. `kubectl get flowschemas` shows why."
       zh-Hant: "agent、商店和你共用一個佇列。`kubectl get flowschemas` 看得出原因。"
       zh-Hans: "agent、商店和你共用一个队列。`kubectl get flowschemas` 看得出原因。"
-    - en: "The matching FlowSchema with the **lowest** precedence number wins. Put `agents` ahead of `everyone`, or delete `everyone` to return to the defaults."
-      zh-Hant: "符合的 FlowSchema 中，precedence 數字**最小**的生效。把 `agents` 排到 `everyone` 前面，或刪除 `everyone` 回到預設值。"
-      zh-Hans: "符合的 FlowSchema 中，precedence 数字**最小**的生效。把 `agents` 排到 `everyone` 前面，或删除 `everyone` 回到默认值。"
+    - en: >-
+        If several FlowSchemas match a request, the one with the **lowest** `matchingPrecedence` is used. Put `agents`
+        ahead of `everyone`, or delete `everyone` to return to the defaults.
+      zh-Hant: 符合的 FlowSchema 中，`matchingPrecedence`**最小**的生效。把 `agents` 排到 `everyone` 前面，或刪除 `everyone` 回到預設值。
+      zh-Hans: 符合的 FlowSchema 中，`matchingPrecedence`**最小**的生效。把 `agents` 排到 `everyone` 前面，或删除 `everyone` 回到默认值。
     - en: |
         Run:
 
@@ -300,7 +317,7 @@ spec:
 
             kubectl set env daemonset/agent --list
 
-        `QUERY` is the query string of its request, and may contain `$(NODE)`.
+        `QUERY` is the part of its request's URL after the `?`. In it, `$(NODE)` stands for the name of the agent's node.
 
         **Your task:** have the server read only that node's Pods. Check LAST LIST in `esc :flows`.
       zh-Hant: |
@@ -308,22 +325,23 @@ spec:
 
             kubectl set env daemonset/agent --list
 
-        `QUERY` 是請求的查詢參數，裡面可以用 `$(NODE)`。
+        `QUERY` 是請求的 URL 裡 `?` 後面的部分，其中的 `$(NODE)` 代表 agent 所在節點的名稱。
 
-        **任務：**讓伺服器只讀取該節點的 Pod。在 `esc :flows` 看「上次列出」。
+        **任務**：讓伺服器只讀取該節點的 Pod。在 `esc :flows` 看「上次列出」。
       zh-Hans: |
         商店没事了，但每个 agent 仍然读取所有 Pod，其实它只需要自己节点上的：
 
             kubectl set env daemonset/agent --list
 
-        `QUERY` 是请求的查询参数，里面可以用 `$(NODE)`。
+        `QUERY` 是请求 URL 中 `?` 之后的部分，其中的 `$(NODE)` 表示 agent 所在节点的名称。
 
-        **任务：**让服务器只读取该节点的 Pod。在 `esc :flows` 看“上次列出”。
+        **任务**：让服务器只读取该节点的 Pod。在 `esc :flows` 看“上次列出”。
+    unaided: true
     goal:
       title:
-        en: "Each agent reads only its own node's Pods"
-        zh-Hant: "每個 agent 只讀自己節點的 Pod"
-        zh-Hans: "每个 agent 只读自己节点的 Pod"
+        en: Make each agent list only the Pods of its node
+        zh-Hant: 讓每個 agent 只列出自己節點的 Pod
+        zh-Hans: 让每个 agent 只列出本节点的 Pod
       parts:
       - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
         met: {en: six agents are ready, zh-Hant: 六個 agent 就緒, zh-Hans: 六个 agent 就绪}
@@ -349,9 +367,11 @@ spec:
           zh-Hans: agent 上一次的 list 仍读了所有 Pod，或是一个也没读到。
       hold: 5s
     hints:
-    - en: "The kubelet has the same need. It uses a field selector, for which the server keeps an index."
-      zh-Hant: "kubelet 也有同樣的需求。它用 field selector，伺服器對此有索引。"
-      zh-Hans: "kubelet 也有同样的需求。它用 field selector，服务器对此有索引。"
+    - en: >-
+        The kubelet has the same need. It uses a **field selector**, which picks objects by the value of a field. The
+        API server can look Pods up by their node without reading all of them.
+      zh-Hant: kubelet 也有同樣的需求。它用**欄位選擇器**（field selector），依欄位的值挑選物件。API server 可以直接依節點找出 Pod，不必全部讀一遍。
+      zh-Hans: kubelet 也有同样的需求。它用**字段选择算符**（field selector），按字段的值筛选对象。API 服务器可以直接按节点查找 Pod，不必全部读取。
     - en: "The parameter is `fieldSelector` and the field is `spec.nodeName`. Put single quotes around the argument."
       zh-Hant: "參數是 `fieldSelector`，欄位是 `spec.nodeName`。整段要用單引號括起來。"
       zh-Hans: "参数是 `fieldSelector`，字段是 `spec.nodeName`。整段要用单引号括起来。"
@@ -395,9 +415,9 @@ spec:
       get('FlowSchema', 'agents').spec.matchingPrecedence > get('FlowSchema', 'everyone').spec.matchingPrecedence &&
       now() - get('FlowSchema', 'agents').created > 15
     because:
-      en: "No request reaches the FlowSchema `agents`, because `everyone` has a lower precedence number and matches first."
-      zh-Hant: "沒有請求會用到 FlowSchema `agents`，因為 `everyone` 的 precedence 數字較小，先被選中。"
-      zh-Hans: "没有请求会用到 FlowSchema `agents`，因为 `everyone` 的 precedence 数字较小，先被选中。"
+      en: No request reaches the FlowSchema `agents`, because `everyone` has a lower `matchingPrecedence` and matches first.
+      zh-Hant: 沒有請求會用到 FlowSchema `agents`，因為 `everyone` 的 `matchingPrecedence` 較小，先被選中。
+      zh-Hans: 没有请求会用到 FlowSchema `agents`，因为 `everyone` 的 `matchingPrecedence` 较小，先被选中。
   - name: exempt-everyone
     run:
     - answer 2
@@ -405,34 +425,44 @@ spec:
     - wait 1s
     detect: flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
     because:
-      en: "That removes the 429s but not the load. With no limit, large lists can run a real API server out of memory."
-      zh-Hant: "429 消失了，負載卻還在。沒有限制時，大量的 list 會耗盡真實 API server 的記憶體。"
-      zh-Hans: "429 消失了，负载却还在。没有限制时，大量的 list 会耗尽真实 API server 的内存。"
+      en: >-
+        No request is rejected any more (429, Too Many Requests), but the load remains. With no limit, large lists can
+        run a real API server out of memory.
+      zh-Hant: 請求不再被拒絕（429），負載卻還在。沒有限制時，大量的 list 會耗盡真實 API server 的記憶體。
+      zh-Hans: 请求不再被拒绝（429），负载却还在。没有限制时，大量的 list 会耗尽真实 API 服务器的内存。
   debrief:
     en: |
-      This lesson is modelled on OpenAI's outage of 11 December 2024: a new telemetry service overloaded the API servers, caches hid the damage at first, and the engineers could not get in to remove it.
+      This lesson is modelled on OpenAI's outage of 11 December 2024: a new monitoring service overloaded the API
+      servers, caches hid the damage at first, and the engineers could not get in to remove it.
 
-      - **Cost is nodes × Pods.** Select by node, and watch instead of polling.
+      - **The load is nodes × Pods.** Select by node, and watch for changes instead of listing again and again.
       - **Priority levels isolate clients.** Within a level, separate queues per user keep things fair.
       - **Roll out in stages,** and wait longer than your caches last.
       - **Keep an emergency credential** that is exempt from the limits.
 
       Open `esc :flows` and step back there with `[` to see the queue fill up.
-    zh-Hant: |
-      本課取材自 OpenAI 2024 年 12 月 11 日的事故：新的遙測服務讓 API server 過載，快取一開始掩蓋了問題，工程師也進不去移除它。
 
-      - **成本是節點數 × Pod 數。**按節點篩選，用 watch 取代輪詢。
-      - **優先等級隔離用戶端。**同一級之內，按使用者分佇列才公平。
-      - **分階段部署，**每階段等待的時間要比快取的有效期長。
-      - **保留一份緊急憑證，**讓它不受限制。
+      Read more on kubernetes.io:
+      [The Kubernetes API](https://kubernetes.io/docs/concepts/overview/kubernetes-api/)
+    zh-Hant: |
+      本課取材自 OpenAI 2024 年 12 月 11 日的事故：新的監控服務讓 API server 過載，快取一開始掩蓋了問題，工程師也進不去移除它。
+
+      - **成本是節點數 × Pod 數**。按節點篩選，用 watch 取代輪詢。
+      - **優先等級隔離用戶端**。同一級之內，按使用者分佇列才公平。
+      - **分階段部署**，每階段等待的時間要比快取的有效期長。
+      - **保留一份緊急用的身分**，讓它不受限制。
 
       打開 `esc :flows`，在那裡用 `[` 往回看佇列如何塞滿。
-    zh-Hans: |
-      本课取材自 OpenAI 2024 年 12 月 11 日的事故：新的遥测服务让 API server 过载，缓存一开始掩盖了问题，工程师也进不去移除它。
 
-      - **成本是节点数 × Pod 数。**按节点筛选，用 watch 取代轮询。
-      - **优先级隔离客户端。**同一级之内，按用户分队列才公平。
-      - **分阶段部署，**每阶段等待的时间要比缓存的有效期长。
-      - **保留一份紧急证书，**让它不受限制。
+      延伸閱讀（kubernetes.io）：[The Kubernetes API](https://kubernetes.io/docs/concepts/overview/kubernetes-api/)
+    zh-Hans: |
+      本课取材自 OpenAI 2024 年 12 月 11 日的事故：新的监控服务让 API 服务器过载，缓存一开始掩盖了问题，工程师也进不去移除它。
+
+      - **成本是节点数 × Pod 数**。按节点筛选，用 watch 取代轮询。
+      - **优先级隔离客户端**。同一级之内，按用户分队列才公平。
+      - **分阶段部署**，每阶段等待的时间要比缓存的有效期长。
+      - **保留一份应急凭据**，让它不受限制。
 
       打开 `esc :flows`，在那里用 `[` 往回看队列如何塞满。
+
+      延伸阅读（kubernetes.io）：[The Kubernetes API](https://kubernetes.io/docs/concepts/overview/kubernetes-api/)

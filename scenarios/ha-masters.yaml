@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: ha-masters
-  labels: {track: control-plane, level: "2", order: "83"}
+  labels: {track: control-plane, level: "2"}
 spec:
-  title: {en: "Losing the control plane", zh-Hant: "控制平面節點一台一台倒下", zh-Hans: "控制平面节点一台一台倒下"}
+  title: {en: A highly available control plane, zh-Hant: 高可用的控制平面, zh-Hans: 高可用控制平面}
   summary:
-    en: Three control plane nodes and a busy shop. How many can fail, and what still works?
-    zh-Hant: 三台控制平面節點，一間營業中的商店。可以死幾台？死了之後還有什麼能用？
-    zh-Hans: 三台控制平面节点，一家营业中的商店。可以死几台？死了之后还有什么能用？
+    en: Power off three control-plane nodes, one after another, and see what still works after each.
+    zh-Hant: 把三台控制平面節點逐一關機，看看每少一台之後還有什麼能用。
+    zh-Hans: 依次关闭三台控制平面节点，观察每少一台之后哪些功能还可用。
   minutes: 12
   maps: [CKA/cluster-architecture, KCNA/cloud-native-architecture]
+  teaches: [quorum]
+  needs: [components, node-failure]
   cluster:
     controlPlanes: 3
     controlPlaneNodes: false
@@ -42,70 +44,83 @@ spec:
   steps:
   - say:
       en: |
-        Each of the three control-plane nodes runs etcd, an API server, a scheduler and a controller manager. A load
-        balancer fronts the API servers. Only the scheduler that holds the lease is active:
+        This cluster has three control-plane nodes. Each runs a member of etcd, an API server, a scheduler and a
+        controller manager. A load balancer spreads requests over the API servers. Only one scheduler and one
+        controller manager are active: those that hold a **Lease**, a lock that expires unless its holder keeps
+        renewing it.
 
             kubectl get leases -n kube-system
 
-        The client **shop** keeps calling `http://web`. In the picture, find etcd's leader and the holders of the leases.
+        The client `shop` keeps calling `http://web`. In the picture, find the holders of the Leases, and etcd's
+        **leader**: the member that the others have elected to manage all writes.
       zh-Hant: |
-        三台控制平面節點各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有負載平衡器。scheduler 只有一個在做事，
-        就是握有 lease 的那個：
+        這個叢集有三台控制平面節點，每台都執行一個 etcd 成員、API server、排程器和 controller manager。負載平衡器把請求分給各個 API server。排程器和 controller manager 各只有一個在工作，也就是持有 **Lease**（租約）的那一個。Lease 是一種鎖，持有者不持續更新就會過期。
 
             kubectl get leases -n kube-system
 
-        用戶端 **shop** 一直在連 `http://web`。在圖上找找誰是 etcd 的 leader，誰持有 lease。
+        用戶端 `shop` 不斷連線到 `http://web`。請在圖上找出 Lease 的持有者，以及 etcd 的 **leader**，也就是被選出來負責所有寫入的成員。
       zh-Hans: |
-        三台控制平面节点各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有负载均衡器。scheduler 只有一个在做事，
-        就是握有 lease 的那个：
+        这个集群有三台控制平面节点，每台都运行一个 etcd 成员、API 服务器、调度器和控制器管理器。负载均衡器把请求分发给各个 API 服务器。调度器和控制器管理器各自只有一个在工作，即持有 **Lease**（租约）的那个。Lease 是一种锁，持有者不持续续约就会过期。
 
             kubectl get leases -n kube-system
 
-        客户端 **shop** 一直在连 `http://web`。在图上找找谁是 etcd 的 leader，谁持有 lease。
+        客户端 `shop` 在持续访问 `http://web`。请在图上找到 Lease 的持有者，以及 etcd 的 **leader**，即被选举出来负责所有写入的成员。
     predict:
       ask:
-        en: How many must fail before kubectl can no longer change anything?
-        zh-Hant: 三台裡面死幾台，kubectl 就什麼都改不了？
-        zh-Hans: 三台里面死几台，kubectl 就什么都改不了？
+        en: How many control-plane nodes must fail before kubectl can no longer change anything?
+        zh-Hant: 要有幾台控制平面節點故障，kubectl 才會什麼都改不了？
+        zh-Hans: 几台控制平面节点故障后，kubectl 就无法再做任何修改？
       options:
-      - {en: "One", zh-Hant: "一台", zh-Hans: "一台"}
-      - {en: "Two", zh-Hant: "兩台", zh-Hans: "两台"}
-      - {en: "All three", zh-Hant: "三台全部", zh-Hans: "三台全部"}
+      - say: {en: One node, zh-Hant: 一台, zh-Hans: 一台}
+        reply:
+          en: That would be so if every member had to store each write. But two of the three are enough, as the next step shows.
+          zh-Hant: 如果每次寫入都要所有成員存好，的確會這樣。但三個裡有兩個就夠了，下一步就會看到。
+          zh-Hans: 如果每次写入都要所有成员保存，确实如此。但三个中有两个就够了，下一步就能看到。
+      - {en: Two nodes, zh-Hant: 兩台, zh-Hans: 两台}
+      - say: {en: Three nodes, zh-Hant: 三台, zh-Hans: 三台}
+        reply:
+          en: >-
+            One web server of three can carry on alone, but an etcd member cannot. It does not know whether the other
+            two are dead, or are making changes without it.
+          zh-Hant: 三台網頁伺服器剩一台還能服務，etcd 成員卻不行。它無法知道另外兩個是故障了，還是正在自行修改資料。
+          zh-Hans: 三台 Web 服务器剩一台仍能工作，etcd 成员却不行。它无法判断另外两个是宕机了，还是正在绕开它修改数据。
       answer: 1
       because:
-        en: etcd only commits a write once a majority has stored it. Two of three is a majority; one isn't.
-        zh-Hant: etcd 要多數成員都記下來才算寫入。三台裡的兩台是多數，一台不是。
-        zh-Hans: etcd 要多数成员都记下来才算写入。三台里的两台是多数，一台不是。
+        en: >-
+          etcd accepts a write only when more than half of its members have stored it. This majority is called a
+          **quorum**. Two of three are a quorum, and one is not.
+        zh-Hant: 要有超過半數的成員存好資料，etcd 才接受一次寫入。這個多數叫做**法定人數**（quorum）。三個裡的兩個達到法定人數，一個則不夠。
+        zh-Hans: 只有超过半数的成员保存了数据，etcd 才接受一次写入。这个多数称为**法定人数**（quorum）。三个中的两个构成法定人数，一个则不够。
   - say:
       en: |
         Open the fault menu (`esc x`) and choose **power off** for **master-1**.
 
-        Then carry on as if nothing had happened:
+        Then check that you can still make a change:
 
             kubectl scale deployment web --replicas=3
 
-        This can take 15 seconds. If master-1 held a lease, it has to expire before another node takes over.
+        The new Pod can take 15 seconds to appear. If master-1 held a Lease, that has to expire before another node takes over.
       zh-Hant: |
         關掉第一台控制平面節點。打開故障選單（`esc x`），對 **master-1** 選**關閉電源**。
 
-        然後當作沒事一樣繼續工作：
+        接著確認你仍然可以做變更：
 
             kubectl scale deployment web --replicas=3
 
-        如果十幾秒都沒動靜：master-1 手上握著 lease，要等它過期，別台才能接手。
+        新的 Pod 可能要 15 秒才會出現。如果 master-1 持有 Lease，要等它過期，其他節點才能接手。
       zh-Hans: |
         关掉第一台控制平面节点。打开故障菜单（`esc x`），对 **master-1** 选**关闭电源**。
 
-        然后当作没事一样继续工作：
+        然后确认你仍然可以做修改：
 
             kubectl scale deployment web --replicas=3
 
-        如果十几秒都没动静：master-1 手上握着 lease，要等它过期，别台才能接手。
+        新 Pod 可能要 15 秒才出现。如果 master-1 持有 Lease，要等它过期后其他节点才能接管。
     goal:
       title:
-        en: one control-plane node is down, and web was scaled to 3
-        zh-Hant: 少一台控制平面節點，web 仍擴到 3
-        zh-Hans: 少一台控制平面节点，web 仍扩到 3
+        en: Power off master-1, then scale web to 3
+        zh-Hant: 關閉 master-1，再把 web 擴到 3
+        zh-Hans: 关闭 master-1，再把 web 扩容到 3
       parts:
       - expr: etcd().up < 3
         met: {en: a node is down, zh-Hant: 有節點停機, zh-Hans: 有节点停机}
@@ -143,12 +158,14 @@ spec:
         zh-Hans: "`web` 是在三台控制平面节点都正常时扩容的，这证明不了什么。请倒回，先关闭电源。"
     hints:
     - en: The fault menu can power off control-plane nodes, like any other machine.
-      zh-Hant: 故障選單專門弄壞東西；控制平面節點也是機器。
-      zh-Hans: 故障菜单专门弄坏东西；控制平面节点也是机器。
-    - en: A refused command was sent to the dead control-plane node. The load balancer notices within seconds, so try again.
-      zh-Hant: 指令如果被拒絕，是它正好送到死掉的控制平面節點；負載平衡器幾秒內就會發現。再試一次。
-      zh-Hans: 命令如果被拒绝，是它正好送到死掉的控制平面节点；负载均衡器几秒内就会发现。再试一次。
-    - en: "`esc x`, power off master-1, enter; then `kubectl scale deployment web --replicas=3`"
+      zh-Hant: 故障選單可以關閉控制平面節點的電源，就和其他機器一樣。
+      zh-Hans: 和其他机器一样，控制平面节点也能在故障菜单里关闭电源。
+    - en: >-
+        If the connection is refused, the load balancer sent it to the node that is off. It notices that within
+        seconds, so try again.
+      zh-Hant: 如果連線被拒絕，表示負載平衡器把它送到了已關機的節點。它幾秒內就會發現，請再試一次。
+      zh-Hans: 如果连接被拒绝，说明负载均衡器把它发给了已关机的节点。它几秒内就会发现，请重试。
+    - en: Press `esc x` and power off master-1. Then run `kubectl scale deployment web --replicas=3`.
       zh-Hant: 按 `esc x`，選 master-1 的關閉電源，enter；然後 `kubectl scale deployment web --replicas=3`
       zh-Hans: 按 `esc x`，选 master-1 的关闭电源，enter；然后 `kubectl scale deployment web --replicas=3`
   - say:
@@ -157,39 +174,56 @@ spec:
 
             kubectl scale deployment web --replicas=5
 
-        Read the error. (If it says *refused*, you reached a dead control-plane node. Try again and wait for the last one to answer.) Watch
-        the client **shop** in the picture for 30 seconds.
+        Read the error. If it says `refused`, you reached a node that is off: try again, and wait for the last one to
+        answer. Then watch the client `shop` in the picture for 30 seconds.
       zh-Hant: |
-        三台裡的兩台仍然有共識。現在把 **master-2** 也關掉，試著改點什麼：
+        三台裡的兩台仍達到法定人數。現在把 **master-2** 也關機，再試著做一個變更：
 
             kubectl scale deployment web --replicas=5
 
-        讀讀回來的訊息（如果是 *refused*，那是送到死掉的控制平面節點：再試一次，等最後一台怎麼回答），看看圖上的用戶端 **shop**。給它半分鐘。
+        請閱讀錯誤訊息。如果是 `refused`，表示連到了已關機的節點：再試一次，等最後一台回應。接著觀察圖上的用戶端 `shop` 30 秒。
       zh-Hans: |
-        三台里的两台仍然有共识。现在把 **master-2** 也关掉，试着改点什么：
+        三台中的两台仍构成法定人数。现在把 **master-2** 也关掉，再试着做一次修改：
 
             kubectl scale deployment web --replicas=5
 
-        读读回来的消息（如果是 *refused*，那是送到死掉的控制平面节点：再试一次，等最后一台怎么回答），看看图上的客户端 **shop**。给它半分钟。
+        请阅读错误消息。如果是 `refused`，说明连到了已关机的节点：再试一次，等最后一台响应。然后观察图上的客户端 `shop` 30 秒。
     predict:
-      ask: {en: "What will the customer notice?", zh-Hant: "顧客會察覺到什麼？", zh-Hans: "顾客会察觉到什么？"}
+      ask:
+        en: What will happen to the requests of `shop`?
+        zh-Hant: "`shop` 的請求會怎麼樣？"
+        zh-Hans: "`shop` 的请求会怎样？"
       options:
-      - {en: "Nothing, the Pods keep answering", zh-Hant: "什麼都沒有，Pod 繼續回應", zh-Hans: "什么都没有，Pod 继续响应"}
-      - {en: "Every request fails, the cluster is down", zh-Hant: "每個請求都失敗，叢集掛了", zh-Hans: "每个请求都失败，集群挂了"}
-      - {en: "Requests get slower", zh-Hant: "請求變慢", zh-Hans: "请求变慢"}
+      - {en: They are answered as before, zh-Hant: 和之前一樣得到回應, zh-Hans: 照常得到响应}
+      - say: {en: They fail until etcd is back, zh-Hant: 在 etcd 恢復之前都失敗, zh-Hans: 在 etcd 恢复前都失败}
+        reply:
+          en: >-
+            kubectl fails, so the whole cluster seems to be down. But the Pods run on other nodes, and the picture
+            shows that no request was lost.
+          zh-Hant: kubectl 失敗了，看起來像整個叢集都停了。但 Pod 在別的節點上執行，圖上也沒有任何請求失敗。
+          zh-Hans: kubectl 失败了，看上去整个集群都停了。但 Pod 运行在其他节点上，图上也没有请求丢失。
+      - say: {en: They are answered more slowly, zh-Hant: 得到回應，但是變慢, zh-Hans: 得到响应，但会变慢}
+        reply:
+          en: >-
+            That would be so if a Service asked the API server about each request. But every node already has the
+            addresses of the Pods.
+          zh-Hant: 如果 Service 每個請求都要問 API server，的確會變慢。但每個節點早就有 Pod 的位址了。
+          zh-Hans: 如果 Service 每个请求都要询问 API 服务器，确实会变慢。但每个节点早已保存了 Pod 的地址。
       answer: 0
       because:
-        en: Containers run on the workers, and kube-proxy keeps its rules. Customer requests never pass through a control-plane node.
-        zh-Hant: 容器在 worker 上跑，kube-proxy 也留著手上的規則。顧客的請求從來不經過控制平面節點。
-        zh-Hans: 容器在 worker 上跑，kube-proxy 也留着手上的规则。顾客的请求从来不经过控制平面节点。
+        en: >-
+          The containers run on the worker nodes, and each node keeps the rules that forward a Service's traffic to
+          its Pods. These requests never pass through a control-plane node.
+        zh-Hant: 容器在工作節點上執行，每個節點也都保留著把 Service 流量轉給 Pod 的規則。這些請求從來不經過控制平面節點。
+        zh-Hans: 容器运行在工作节点上，每个节点也都保留着把 Service 流量转发给 Pod 的规则。这些请求从不经过控制平面节点。
     goal:
       title:
-        en: quorum is lost, and shop loses nothing for 20 s
-        zh-Hant: 失去多數，而 shop 20 秒內什麼都沒掉
-        zh-Hans: 失去多数，而 shop 20 秒内什么都没丢
+        en: Power off master-2, and watch the requests
+        zh-Hant: 關閉 master-2，並觀察請求
+        zh-Hans: 关闭 master-2，并观察请求
       parts:
       - expr: etcd().up < 2 && !etcd().quorum
-        met: {en: quorum is lost, zh-Hant: 已失去多數, zh-Hans: 已失去多数}
+        met: {en: quorum is lost, zh-Hant: 已失去法定人數, zh-Hans: 已失去法定人数}
         unmet:
           en: A majority of the control-plane nodes is still running.
           zh-Hant: 多數的控制平面節點還在執行。
@@ -201,20 +235,20 @@ spec:
           zh-Hant: 控制平面節點全都關了。請開啟其中一台：這一步需要剛好一台。
           zh-Hans: 控制平面节点全都关了。请打开其中一台：这一步需要刚好一台。
       - expr: load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
-        met: {en: shop loses nothing, zh-Hant: shop 沒有掉請求, zh-Hans: shop 没有丢请求}
+        met: {en: requests are being counted, zh-Hant: 正在統計請求, zh-Hans: 正在统计请求}
         unmet:
           en: "`shop` has lost requests in the last 10 seconds."
           zh-Hant: "`shop` 在最近 10 秒內有請求失敗。"
           zh-Hans: "`shop` 在最近 10 秒内有请求失败。"
       hold: 20s
     hints:
-    - en: The last control-plane node is running, but it can't commit anything alone.
-      zh-Hant: 三台只剩一台。它活著，但不能獨自決定任何事。
-      zh-Hans: 三台只剩一台。它活着，但不能独自决定任何事。
-    - en: The commands are meant to fail. What matters is that the shop is still served.
-      zh-Hant: 讓指令失敗沒關係；重點是這段時間顧客能正常使用。
-      zh-Hans: 让命令失败没关系；重点是这段时间顾客能正常使用。
-    - en: "`esc x`, power off master-2, enter; then wait 30 seconds."
+    - en: The last control-plane node is running, but its etcd member cannot accept a write alone.
+      zh-Hant: 最後一台控制平面節點還在執行，但它的 etcd 成員無法獨自接受寫入。
+      zh-Hans: 最后一台控制平面节点仍在运行，但它的 etcd 成员无法单独接受写入。
+    - en: The command is meant to fail. Look at the requests of `shop` meanwhile.
+      zh-Hant: 這個指令本來就會失敗。請在這段時間觀察 `shop` 的請求。
+      zh-Hans: 这条命令本来就会失败。请在此期间观察 `shop` 的请求。
+    - en: Press `esc x` and power off master-2. Then wait 30 seconds.
       zh-Hant: 按 `esc x`，選 master-2 的關閉電源，enter；然後等半分鐘。
       zh-Hans: 按 `esc x`，选 master-2 的关闭电源，enter；然后等半分钟。
   - say:
@@ -226,9 +260,9 @@ spec:
         把 **master-3** 也关掉。控制平面完全没了。过个十秒，在图上看看 Pod。
     goal:
       title:
-        en: no control-plane node is left, and shop is still served
-        zh-Hant: 一台控制平面節點都不剩，shop 的請求仍正常
-        zh-Hans: 一台控制平面节点都不剩，shop 的请求仍正常
+        en: Power off master-3, and watch the Pods
+        zh-Hant: 關閉 master-3，並觀察 Pod
+        zh-Hans: 关闭 master-3，并观察 Pod
       parts:
       - expr: etcd().up == 0
         met: {en: all three are down, zh-Hant: 三台都已停機, zh-Hans: 三台都已停机}
@@ -237,40 +271,42 @@ spec:
           zh-Hant: 還有控制平面節點在執行。
           zh-Hans: 还有控制平面节点在运行。
       - expr: load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
-        met: {en: shop loses nothing, zh-Hant: shop 沒有掉請求, zh-Hans: shop 没有丢请求}
+        met: {en: requests are being counted, zh-Hant: 正在統計請求, zh-Hans: 正在统计请求}
         unmet:
           en: "`shop` has lost requests in the last 10 seconds."
           zh-Hant: "`shop` 在最近 10 秒內有請求失敗。"
           zh-Hans: "`shop` 在最近 10 秒内有请求失败。"
       hold: 10s
     hints:
-    - en: Everything that matters to the customer runs on the workers.
-      zh-Hant: 對顧客重要的東西都在 worker 上。
-      zh-Hans: 对顾客重要的东西都在 worker 上。
+    - en: Everything that answers the client runs on the worker nodes.
+      zh-Hant: 回應用戶端的東西都在工作節點上執行。
+      zh-Hans: 响应客户端的程序都运行在工作节点上。
     - en: Power off the third control-plane node like the others.
       zh-Hant: 第三台跟前兩台一樣可以關掉。
       zh-Hans: 第三台跟前两台一样可以关掉。
-    - en: "`esc x`, power off master-3, enter; then wait."
+    - en: Press `esc x` and power off master-3. Then wait ten seconds.
       zh-Hant: 按 `esc x`，選 master-3 的關閉電源，enter；然後等。
       zh-Hans: 按 `esc x`，选 master-3 的关闭电源，enter；然后等。
   - say:
       en: |
-        As long as nothing goes wrong, nobody notices. But lost Pods aren't replaced, and nobody can deploy.
+        The shop still answers. But if a Pod were lost now, nothing would replace it, and nobody can deploy a new version.
 
-        **Your task:** bring back as many control-plane nodes as you need (`esc x`, **power on**), and scale `web` to 4. A new Pod shows that the control plane works again.
+        **Your task:** bring back as many control-plane nodes as you need (`esc x`, **power on**), and scale `web` to 4.
+        A new Pod shows that the control plane works again.
       zh-Hant: |
-        只要不出事，就沒有人察覺。但現在死掉的 Pod 不會有人補，也沒有人能部署。
+        商店仍然有回應。但現在如果少了一個 Pod，不會有新的補上，也沒有人能部署新版本。
 
         **任務**：把需要的控制平面節點救回來（`esc x`，**開啟電源**），把 `web` 擴到 4。有新的 Pod 出現，就表示控制平面恢復了。
       zh-Hans: |
-        只要不出事，就没有人察觉。但现在死掉的 Pod 不会有人补，也没有人能部署。
+        商店仍在响应。但如果现在丢了一个 Pod，不会有新的来替换，也没有人能部署新版本。
 
         **任务**：把需要的控制平面节点救回来（`esc x`，**开启电源**），把 `web` 扩到 4。有新的 Pod 出现，就表示控制平面恢复了。
+    unaided: true
     goal:
       title:
-        en: a leader is elected, and web was scaled to 4
-        zh-Hant: 選出 leader，web 擴到 4
-        zh-Hans: 选出 leader，web 扩到 4
+        en: Bring the control plane back, and scale web to 4
+        zh-Hant: 恢復控制平面，並把 web 擴到 4
+        zh-Hans: 恢复控制平面，并把 web 扩容到 4
       parts:
       - expr: etcd().quorum && etcd().leader != ''
         met: {en: etcd has a leader, zh-Hant: etcd 有 leader, zh-Hans: etcd 有 leader}
@@ -299,14 +335,16 @@ spec:
     - {en: "One control-plane node isn't enough. Why not?", zh-Hant: "只有一台不夠。為什麼？", zh-Hans: "只有一台不够。为什么？"}
     - when: etcd().up == 1
       say:
-        en: One of three isn't a majority, so it can't win an election. Bring back one more.
-        zh-Hant: 三台裡的一台不是多數；選不出 leader。再救一台。
-        zh-Hans: 三台里的一台不是多数；选不出 leader。再救一台。
+        en: One of three is not a quorum, so etcd cannot elect a leader. Power on one more.
+        zh-Hant: 三台裡的一台不到法定人數，etcd 選不出 leader。請再開啟一台。
+        zh-Hans: 三台中的一台不够法定人数，etcd 选不出 leader。请再开启一台。
       otherwise:
-        en: Two of three are a majority. Their disks still hold every committed write.
-        zh-Hant: 三台裡的兩台就是多數。它們的磁碟上還有每一筆確認過的資料。
-        zh-Hans: 三台里的两台就是多数。它们的磁盘上还有每一笔确认过的数据。
-    - en: "`esc x`, power on master-1; `esc x`, power on master-2; wait a bit, then `kubectl scale deployment web --replicas=4`"
+        en: Two of three are a quorum. Their disks still hold every write that etcd accepted.
+        zh-Hant: 三台裡的兩台就達到法定人數。它們的磁碟上還有每一筆確認過的資料。
+        zh-Hans: 三台里的两台就构成法定人数。它们的磁盘上还有每一笔确认过的数据。
+    - en: >-
+        Press `esc x` and power on master-1, then do the same for master-2. Wait a little, and run
+        `kubectl scale deployment web --replicas=4`.
       zh-Hant: 按 `esc x` 開啟 master-1 的電源，再開 master-2 的；等幾秒，再 `kubectl scale deployment web --replicas=4`
       zh-Hans: 按 `esc x` 开启 master-1 的电源，再开 master-2 的；等几秒，再 `kubectl scale deployment web --replicas=4`
   solutions:
@@ -334,30 +372,37 @@ spec:
     - wait 20s
     detect: components('kubelet').exists(c, !c.up)
     because:
-      en: The workers were healthy and serving customers. Switching them off turns a control plane problem into a real outage.
-      zh-Hant: worker 本來好好的，服務顧客的就是它們。把它們關掉，才真的把控制平面的問題變成停機。
-      zh-Hans: worker 本来好好的，服务顾客的就是它们。把它们关掉，才真的把控制平面的问题变成停机。
+      en: >-
+        The worker nodes were healthy and serving customers. Switching them off turns a control plane problem into a
+        real outage.
+      zh-Hant: 工作節點本來好好的，服務顧客的就是它們。把它們關掉，才真的把控制平面的問題變成停機。
+      zh-Hans: 工作节点本来好好的，服务顾客的就是它们。把它们关掉，才真的把控制平面的问题变成停机。
   debrief:
     en: |
-      **The control plane decides, the workers serve.** Without it there is no scheduling, self-healing or rollout. But running
-      Pods keep running.
+      **The control plane makes changes, and the worker nodes answer requests.** Without a control plane, no Pod is
+      scheduled, replaced or updated. But running Pods keep running.
 
-      etcd needs a majority: 3 members tolerate 1 failure, and 5 tolerate 2. An even number is no better than the odd number below
-      it. Without a quorum, writes hang and then fail with `etcdserver: request timed out`.
+      etcd needs a quorum: 3 members survive 1 failure, and 5 survive 2. Without a quorum, writes hang and then fail
+      with `etcdserver: request timed out`.
 
-      Look again: rewind and follow the terms and votes in the **etcd view** (`esc :etcd`). The picture shows when another scheduler took
-      over.
+      Look again: rewind and follow the elections in the etcd view (`esc :etcd`). Each one begins a new **term**. The
+      picture shows when another scheduler took over.
+
+      Read more on kubernetes.io:
+      [Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hant: |
-      **控制平面做決定，worker 做服務**。沒有控制平面，什麼都不會變：不排程、不修復、不上線。正在跑的會繼續跑。
+      **控制平面負責變更，工作節點負責回應請求**。沒有控制平面，Pod 不會被排程、替換或更新，但執行中的 Pod 會繼續執行。
 
-      etcd 需要多數：3 個成員容得下死 1 個，5 個容得下死 2 個。偶數並不會比少一個的奇數更耐用。失去多數之後，寫入會先等待，
-      然後以 `etcdserver: request timed out` 失敗。
+      etcd 需要法定人數：3 個成員可以壞 1 個，5 個可以壞 2 個。失去法定人數之後，寫入會先卡住，再以 `etcdserver: request timed out` 失敗。
 
-      再看一次：一邊倒轉，一邊在 **etcd 畫面**（`esc :etcd`）看任期（term）和投票；在圖上看另一個 scheduler 什麼時候接手。
+      再看一次：一邊倒轉，一邊在 **etcd 畫面**（`esc :etcd`）看選舉的經過，每次選舉都會開始新的**任期**（term）；在圖上看另一個排程器什麼時候接手。
+
+      延伸閱讀（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hans: |
-      **控制平面做决定，worker 做服务**。没有控制平面，什么都不会变：不调度、不修复、不上线。正在跑的会继续跑。
+      **控制平面负责变更，工作节点负责响应请求**。没有控制平面，Pod 不会被调度、替换或更新，但运行中的 Pod 会继续运行。
 
-      etcd 需要多数：3 个成员容得下死 1 个，5 个容得下死 2 个。偶数并不会比少一个的奇数更耐用。失去多数之后，写入会先等待，
-      然后以 `etcdserver: request timed out` 失败。
+      etcd 需要法定人数：3 个成员可容忍 1 个故障，5 个可容忍 2 个。失去法定人数后，写入会先挂起，再以 `etcdserver: request timed out` 失败。
 
-      再看一次：一边倒回，一边在 **etcd 画面**（`esc :etcd`）看任期（term）和投票；在图上看另一个 scheduler 什么时候接手。
+      再看一次：一边倒回，一边在 **etcd 视图**（`esc :etcd`）看选举过程，每次选举都会开始新的**任期**（term）；在图上看另一个调度器什么时候接手。
+
+      延伸阅读（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)

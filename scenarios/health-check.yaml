@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: health-check
-  labels: {track: applications, level: "3", order: "25"}
+  labels: {track: applications, level: "3"}
 spec:
-  title: {en: "Death by health check", zh-Hant: "被健康檢查害死", zh-Hans: "被健康检查害死"}
+  title:
+    en: What a liveness probe checks
+    zh-Hant: 存活探測該檢查什麼
+    zh-Hans: 存活态探针该检查什么
   summary:
-    en: The database is down for a minute. The shop hardly needs it, yet all its Pods go down too.
-    zh-Hant: 資料庫停機一分鐘。幾乎用不到它的商店跟著倒，每個 Pod 一起。
-    zh-Hans: 数据库停机一分钟。几乎用不到它的商店跟着倒，每个 Pod 一起。
+    en: The shop's liveness probe asks the database. See what a minute of database maintenance does, and write a better probe.
+    zh-Hant: 商店的存活探測問的是資料庫。看看資料庫維護一分鐘會怎樣，再寫一個更好的探測。
+    zh-Hans: 商店的存活态探针访问的是数据库。看看数据库维护一分钟会怎样，再写一个更好的探针。
   minutes: 15
   maps: [CKAD/application-observability-maintenance, CKA/troubleshooting]
+  needs: [liveness, deployment]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -75,68 +79,83 @@ spec:
   steps:
   - say:
       en: |
-        Four `shop` Pods serve the catalogue. They only need the database `db` for payments. A careful colleague wrote this
-        **liveness probe**:
+        Four `shop` Pods serve the catalogue. They only need the database `db` for payments. A colleague wrote a liveness probe
+        that runs this command in the shop's container every five seconds:
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        In a few seconds, the database goes down for a minute of maintenance. Change nothing yet. Watch the Pods and the
-        requests of `customers` in the picture until it is back:
+        In a few seconds, the database goes down for a minute of maintenance. Choose an answer, and change nothing yet. Watch
+        the Pods and the requests of `customers` in the picture until the database is back:
 
             kubectl get pods -w
             kubectl events --types=Warning
       zh-Hant: |
-        `shop` 的四個 Pod 負責顯示商品目錄，有人付款時才會問資料庫 `db`。某個細心的人寫了這個 **liveness probe**：
+        `shop` 的四個 Pod 負責顯示商品目錄，只有付款時才需要資料庫 `db`。同事寫了一個存活探測，每五秒在商店的容器裡執行這個指令：
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再過幾秒，資料庫要停機維護一分鐘。先不要改任何東西，看著圖中的 Pod 和 `customers` 的請求，直到它恢復：
+        再過幾秒，資料庫就要停機維護一分鐘。先選一個答案，不要改任何東西。觀察圖中的 Pod 和 `customers` 的請求，直到資料庫恢復：
 
             kubectl get pods -w
             kubectl events --types=Warning
       zh-Hans: |
-        `shop` 的四个 Pod 负责显示商品目录，有人付款时才会问数据库 `db`。某个细心的人写了这个 **存活探针**：
+        `shop` 的四个 Pod 负责显示商品目录，只有付款时才需要数据库 `db`。同事写了一个存活态探针，每五秒在商店的容器里运行这条命令：
 
             wget -q -O /dev/null -T 1 http://db:5432/ready
 
-        再过几秒，数据库要停机维护一分钟。先不要改任何东西，看着图中的 Pod 和 `customers` 的请求，直到它恢复：
+        再过几秒，数据库将停机维护一分钟。先选一个答案，不要做任何修改。观察图中的 Pod 和 `customers` 的请求，直到数据库恢复：
 
             kubectl get pods -w
             kubectl events --types=Warning
     predict:
       ask:
-        en: The catalogue doesn't need the database. What happens to it during the maintenance?
-        zh-Hant: 資料庫停機一分鐘。用不到它的商品目錄會怎樣？
-        zh-Hans: 数据库停机一分钟。用不到它的商品目录会怎样？
+        en: What will happen to the shop's containers during the maintenance?
+        zh-Hant: 維護期間，商店的容器會怎樣？
+        zh-Hans: 维护期间，商店的容器会怎样？
       options:
-      - en: Nothing, a failed probe only takes a Pod out of the Service
-        zh-Hant: 沒事，探測失敗只是把 Pod 從 Service 拿掉
-        zh-Hans: 没事，探测失败只是把 Pod 从 Service 拿掉
-      - en: All Pods restart together, about 15 seconds later
-        zh-Hant: 大約 15 秒後，所有 Pod 一起重啟
-        zh-Hans: 大约 15 秒后，所有 Pod 一起重启
-      - en: The Pods restart one at a time, so the rest keep working
-        zh-Hant: 一個一個重啟，其他的還能工作
-        zh-Hans: 一个一个重启，其他的还能工作
+      - say:
+          en: They keep running, but get no traffic
+          zh-Hant: 繼續執行，但收不到流量
+          zh-Hans: 继续运行，但收不到流量
+        reply:
+          en: That is what a failed readiness probe does. This is a liveness probe, and `RESTARTS` has gone up.
+          zh-Hant: 那是就緒探測失敗的結果。這裡是存活探測，`RESTARTS` 已經增加了。
+          zh-Hans: 那是就绪态探针失败的结果。这里是存活态探针，`RESTARTS` 已经增加了。
+      - en: They are restarted at the same time
+        zh-Hant: 在同一時間被重啟
+        zh-Hans: 在同一时间被重启
+      - say:
+          en: They are restarted one after another
+          zh-Hant: 一個接著一個被重啟
+          zh-Hans: 一个接一个地被重启
+        reply:
+          en: >-
+            A rollout replaces a few Pods at a time, but nothing coordinates restarts. The `Killing` events are only seconds
+            apart.
+          zh-Hant: 更版會分批換掉 Pod，但重啟沒有任何協調。各個 `Killing` 事件只差幾秒。
+          zh-Hans: 上线会分批替换 Pod，但重启没有任何协调。各个 `Killing` 事件只相差几秒。
       answer: 1
       because:
         en: >-
-          After three failures, five seconds apart, the kubelet kills the container. Each kubelet decides alone, and they all see
-          the same outage. Disruption budgets and rolling update limits don't apply.
-        zh-Hant: 隔五秒失敗三次，kubelet 就結束容器。每個 kubelet 自己決定，而它們同時看到同一個死掉的資料庫。中間沒有任何預算，也沒有滾動更新。
-        zh-Hans: 隔五秒失败三次，kubelet 就结束容器。每个 kubelet 自己决定，而它们同时看到同一个死掉的数据库。中间没有任何预算，也没有滚动更新。
+          After three failures, five seconds apart, the kubelet restarts the container. Each kubelet decides alone, and they all
+          see the same outage. So the catalogue goes down, although it doesn't need the database.
+        zh-Hant: 每隔五秒一次、連續失敗三次，kubelet 就重啟容器。每個 kubelet 各自決定，而它們遇到的是同一次停機。所以商品目錄雖然用不到資料庫，也跟著中斷。
+        zh-Hans: 每隔五秒一次、连续失败三次，kubelet 就重启容器。每个 kubelet 各自决定，而它们遇到的是同一次停机。所以商品目录虽然用不到数据库，也跟着中断了。
     goal:
       title:
-        en: every shop Pod restarted, and requests were lost
-        zh-Hant: 商店每個 Pod 都重啟過，也掉了請求
-        zh-Hans: 商店每个 Pod 都重启过，也丢了请求
+        en: Watch the shop during the maintenance
+        zh-Hant: 在維護期間觀察商店
+        zh-Hans: 在维护期间观察商店
       parts:
       - expr: exits('default', 'app=shop').filter(e, !e.deleted).size() >= 4 && load('customers').lost > 0
-        met: {en: the shop went down, zh-Hant: 商店中斷過, zh-Hans: 商店中断过}
+        met:
+          en: maintenance has begun
+          zh-Hant: 維護已開始
+          zh-Hans: 维护已开始
         unmet:
-          en: The shop hasn't gone down yet. If you have already changed its probe, rewind to before that.
-          zh-Hant: 商店還沒有倒下。如果你已經改了它的探測，請倒轉到那之前。
-          zh-Hans: 商店还没有倒下。如果你已经改了它的探测，请倒转到那之前。
+          en: The maintenance has had no effect yet. If you have already changed the shop's probe, rewind to before that.
+          zh-Hant: 維護還沒造成影響。如果你已經改了商店的探測，請倒轉到那之前。
+          zh-Hans: 维护还没有产生影响。如果你已经改了商店的探针，请倒回到那之前。
       - expr: get('Deployment', 'default', 'db').availableReplicas >= 1
         unmet:
           en: The database isn't back yet.
@@ -146,16 +165,16 @@ spec:
     - en: There is nothing to fix yet. Wait 90 seconds (`esc +` speeds up time).
       zh-Hant: 還不用修。等一分半（`esc +` 可以加快時間）。
       zh-Hans: 还不用修。等一分半（`esc +` 可以加快时间）。
-    - en: Look for `Unhealthy` and `Killing` in `kubectl get events`.
-      zh-Hant: "`kubectl get events` 會說誰 `Unhealthy`、誰在 `Killing`。"
-      zh-Hans: "`kubectl get events` 会说谁 `Unhealthy`、谁在 `Killing`。"
+    - en: Read the latest lines of `kubectl get events`.
+      zh-Hant: 讀一讀 `kubectl get events` 最新的幾行。
+      zh-Hans: 读一读 `kubectl get events` 最新的几行。
     - en: "Type: `kubectl get pods -w`, and wait until the database is back."
       zh-Hant: 輸入：`kubectl get pods -w`，等到資料庫回來。
       zh-Hans: 输入：`kubectl get pods -w`，等到数据库回来。
   - say:
       en: |
-        The restarts didn't help the database. They just took the catalogue down too. After a longer outage, the back-off would
-        have kept the shop down for minutes more.
+        The restarts didn't help the database. They only took the catalogue down too. The kubelet waits longer before each
+        restart, so after a longer outage the shop would have stayed down for minutes more.
 
         **Your task:** make the shop survive the next maintenance. Change its probes and wait for the new Pods. Then stop the
         database yourself for a minute:
@@ -165,35 +184,37 @@ spec:
         No request may fail. Keep a liveness probe that asks the shop itself, so that a hung process is still caught. The shop
         serves `/healthz` (*I'm alive*) and `/ready` (*I can take requests*) on port 8080.
       zh-Hant: |
-        重啟並沒有讓資料庫回來，反而把商品目錄也帶走了。要是停機再久一點，資料庫恢復之後，back-off 還會讓商店再倒好幾分鐘。
+        重啟對資料庫毫無幫助，只是讓商品目錄也跟著中斷。kubelet 每次重啟前都會等得更久，所以停機時間再長一點，商店就會多中斷好幾分鐘。
 
-        **任務**：讓商店撐過下一次維護。改它的探測，等新的 Pod 起來，然後證明：自己把資料庫停一分鐘
+        **任務**：讓商店撐過下一次維護。修改它的探測，等新的 Pod 起來，再自己把資料庫停掉一分鐘：
 
             kubectl scale deployment db --replicas=0
 
-        一個請求都不掉。要留著一個詢問商店本身的 liveness probe：卡死的行程還是要有人發現。
-        它的程式在 8080 埠回應 `/healthz`（*我活著*）和 `/ready`（*可以收請求*）。
+        任何請求都不能失敗。要保留一個詢問商店本身的存活探測，這樣行程卡住時才會被發現。商店在連接埠 8080 提供 `/healthz`（**我還活著**）和 `/ready`（**我可以收請求**）。
       zh-Hans: |
-        重启并没有让数据库回来，反而把商品目录也带走了。要是停机再久一点，数据库恢复之后，back-off 还会让商店再倒好几分钟。
+        重启对数据库毫无帮助，只是让商品目录也跟着中断。kubelet 每次重启前都会等得更久，所以停机时间再长一些，商店就会多中断好几分钟。
 
-        **任务**：让商店撑过下一次维护。改它的探测，等新的 Pod 起来，然后证明：自己把数据库停一分钟
+        **任务**：让商店撑过下一次维护。修改它的探针，等新 Pod 起来，再自己把数据库停掉一分钟：
 
             kubectl scale deployment db --replicas=0
 
-        一个请求都不丢。要留着一个询问商店本身的存活探针：卡死的进程还是要有人发现。
-        它的程序在 8080 端口响应 `/healthz`（*我活着*）和 `/ready`（*可以收请求*）。
+        任何请求都不能失败。要保留一个访问商店自身的存活态探针，这样进程卡住时才能被发现。商店在 8080 端口提供 `/healthz`（**我还活着**）和 `/ready`（**我可以接收请求**）。
+    unaided: true
     goal:
       title:
-        en: a minute without the database, no request lost
-        zh-Hant: 一分鐘沒有資料庫，一個請求都沒掉
-        zh-Hans: 一分钟没有数据库，一个请求都没丢
+        en: Keep the shop up for a minute without db
+        zh-Hant: 讓商店在沒有 db 時撐過一分鐘
+        zh-Hans: 让商店在没有 db 时撑过一分钟
       parts:
       - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe)
-        met: {en: liveness is probed, zh-Hant: 有 liveness probe, zh-Hans: 有存活探针}
+        met:
+          en: has a liveness probe
+          zh-Hant: 有存活探測
+          zh-Hans: 有存活态探针
         unmet:
           en: "`shop` has no liveness probe."
-          zh-Hant: "`shop` 沒有 liveness probe。"
-          zh-Hans: "`shop` 没有存活探针。"
+          zh-Hant: "`shop` 沒有存活探測。"
+          zh-Hans: "`shop` 没有存活态探针。"
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, has(c.livenessProbe) &&
           (!has(c.livenessProbe.exec) ||
@@ -201,8 +222,8 @@ spec:
         met: {en: it asks the shop, zh-Hant: 它問的是商店, zh-Hans: 它问的是商店}
         unmet:
           en: The liveness probe doesn't ask the shop in its own Pod.
-          zh-Hant: liveness probe 問的不是同一個 Pod 裡的商店。
-          zh-Hans: 存活探针问的不是同一个 Pod 里的商店。
+          zh-Hant: 存活探測問的不是同一個 Pod 裡的商店。
+          zh-Hans: 存活态探针问的不是同一个 Pod 里的商店。
       - expr: >-
           pods('default', 'app=shop').size() > 0 && pods('default', 'app=shop').all(p, p.ready && !p.deleting &&
           p.spec.containers.all(c, has(c.livenessProbe) && (!has(c.livenessProbe.exec) ||
@@ -211,7 +232,7 @@ spec:
         unmet:
           en: Not every Pod of `shop` is ready and has the new probe.
           zh-Hant: "`shop` 還有 Pod 沒有就緒，或沒有新的探測。"
-          zh-Hans: "`shop` 还有 Pod 没有就绪，或没有新的探测。"
+          zh-Hans: "`shop` 还有 Pod 没有就绪，或没有新的探针。"
       - expr: pods('default', 'app=db').size() == 0
         met: {en: db is off, zh-Hant: db 已停止, zh-Hans: db 已停止}
         unmet:
@@ -226,17 +247,17 @@ spec:
           zh-Hans: 最近五秒内有请求失败。
       hold: 60s
     hints:
-    - en: Does restarting the shop fix the database? Liveness should only check what a restart can fix.
-      zh-Hant: 資料庫不在時，重啟商店能幫到誰？liveness 只該問重啟能解決的事。
-      zh-Hans: 数据库不在时，重启商店能帮到谁？liveness 只该问重启能解决的事。
+    - en: Does restarting the shop fix the database? A liveness probe should only check what a restart can fix.
+      zh-Hant: 重啟商店能修好資料庫嗎？存活探測只該檢查重啟能解決的問題。
+      zh-Hans: 重启商店能修好数据库吗？存活态探针只应检查重启能解决的问题。
     - en: In `KUBE_EDITOR=nano kubectl edit deployment shop`, replace the liveness probe's `exec` with an `httpGet` for `/healthz` on port 8080.
-      zh-Hant: "`KUBE_EDITOR=nano kubectl edit deployment shop`：liveness probe 改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
-      zh-Hans: "`KUBE_EDITOR=nano kubectl edit deployment shop`：存活探针改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit deployment shop`：存活探測改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit deployment shop`：存活态探针改成 `httpGet`，path `/healthz`、port 8080，把 `exec` 拿掉。"
     - en: |
         Type: `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"exec":null,"httpGet":{"path":"/healthz","port":8080}}}]}}}}'`
         When the new Pods are ready: `kubectl scale deployment db --replicas=0`, and wait a minute or two.
       zh-Hant: |
-        輸入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"exec":null,"httpGet":{"path":"/healthz","port":8080}}}]}}}}'` 新的 Pod 都 ready 之後：`kubectl scale deployment db --replicas=0`，
+        輸入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"exec":null,"httpGet":{"path":"/healthz","port":8080}}}]}}}}'` 新的 Pod 都就緒之後：`kubectl scale deployment db --replicas=0`，
         再等一兩分鐘。
       zh-Hans: |
         输入：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"exec":null,"httpGet":{"path":"/healthz","port":8080}}}]}}}}'` 新的 Pod 都就绪之后：`kubectl scale deployment db --replicas=0`，
@@ -282,8 +303,8 @@ spec:
       en: >-
         Nothing restarts now. But all four readiness probes depend on the database, so all four Pods leave the Service at once.
         The catalogue is down even though every Pod could serve it.
-      zh-Hant: 現在沒有人重啟了。但四個的 readiness 都看同一件事，所以四個一起離開 Service。明明每個 Pod 都能顯示目錄，目錄卻不見了。
-      zh-Hans: 现在没有人重启了。但四个的 readiness 都看同一件事，所以四个一起离开 Service。明明每个 Pod 都能显示目录，目录却不见了。
+      zh-Hant: 現在不會重啟了。但四個就緒探測都依賴資料庫，所以四個 Pod 同時被移出 Service。每個 Pod 明明都能顯示目錄，目錄卻中斷了。
+      zh-Hans: 现在不会重启了。但四个就绪态探针都依赖数据库，所以四个 Pod 同时被移出 Service。每个 Pod 明明都能显示目录，目录却中断了。
   - name: no-liveness
     run:
     - answer 2
@@ -294,9 +315,11 @@ spec:
     - wait 60s
     detect: "!has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe)"
     because:
-      en: No probe is better than a bad one, and often enough. But now a hung process is never restarted. Probe the shop itself.
-      zh-Hant: 比錯的好，很多時候也夠用。但卡住又不死的行程就會永遠待著；問它自己的狀況就好。
-      zh-Hans: 比错的好，很多时候也够用。但卡住又不死的进程就会永远待着；问它自己的状况就好。
+      en: >-
+        Having no probe is better than having a bad one. But now a hung process is never restarted. Let the probe ask the shop
+        itself.
+      zh-Hant: 沒有探測比錯誤的探測好，但這樣行程卡住就永遠不會被重啟。請讓探測詢問商店本身。
+      zh-Hans: 没有探针好过错误的探针，但这样进程卡住就永远不会被重启。请让探针访问商店自身。
   - name: more-replicas
     run:
     - answer 2
@@ -306,8 +329,8 @@ spec:
     detect: get('Deployment', 'default', 'shop').replicas > 4
     because:
       en: All the Pods check the same database, so they still restart together. Replicas only help when Pods fail independently.
-      zh-Hant: 所有 Pod 都問同一個死掉的資料庫，再一起重啟。只有各自獨立故障時，多副本才有用。
-      zh-Hans: 所有 Pod 都问同一个死掉的数据库，再一起重启。只有各自独立故障时，多副本才有用。
+      zh-Hant: 所有 Pod 檢查的是同一個資料庫，所以還是會一起重啟。Pod 各自獨立故障時，多副本才有用。
+      zh-Hans: 所有 Pod 检查的是同一个数据库，所以仍会一起重启。Pod 各自独立出故障时，多副本才有用。
   - name: higher-threshold
     run:
     - >-
@@ -318,44 +341,48 @@ spec:
     because:
       en: That survives a short outage, but a longer one still restarts every Pod. And the probe still doesn't check the shop itself.
       zh-Hant: 這樣撐得過短暫的停機，但停得久一點，所有 Pod 還是會重啟。而且探測仍然沒有檢查商店本身。
-      zh-Hans: 这样撑得过短暂的停机，但停得久一点，所有 Pod 还是会重启。而且探测仍然没有检查商店本身。
+      zh-Hans: 这样能撑过短暂的停机，但停得久一点，所有 Pod 还是会重启。而且探针仍然没有检查商店自身。
   debrief:
     en: |
-      **A failed probe has consequences.** *Liveness* restarts the container, *readiness* stops its traffic, *startup* delays the
-      other two.
+      **Let a probe check its own container.** A failed liveness probe restarts the container, and a failed readiness probe
+      stops its traffic.
 
-      | probe | should check | never |
+      | probe | should check | should not check |
       |---|---|---|
-      | liveness | what a restart fixes, such as a deadlock | databases, queues, other services |
-      | readiness | can I serve anything at all? | a dependency that all replicas share |
+      | liveness | what a restart fixes, such as a hung process | databases, queues, other services |
+      | readiness | whether this Pod can serve anything | something that all replicas depend on |
 
-      Checking a shared dependency makes all replicas fail **at the same moment**: a correlated failure. Then comes the thundering
-      herd: they all start and connect at once, and bring the database down again. Handle outages in the application instead, with
-      timeouts, retries with jitter and a reduced page.
+      If a probe checks something that all replicas share, they all fail at the same moment. Then they all start and connect at
+      once, which can bring the database down again. Handle such outages in the application instead: use timeouts, retry after a
+      random delay, and show the parts of the page that still work.
 
-      Look again: compare the restart times in the events (`esc :timeline`). Then rewind and try `failureThreshold: 30`. How long an outage
-      can the shop survive now?
+      Look again: compare the restart times in the events (`esc :timeline`). Then rewind and try `failureThreshold: 30`. How
+      long an outage can the shop survive now?
+
+      Read more on kubernetes.io: [Liveness, Readiness, and Startup Probes](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
     zh-Hant: |
-      **探測失敗是有後果的**。*liveness* 會重啟容器，*readiness* 會停止送流量，*startup* 會延後另外兩種。
+      **讓探測只檢查自己的容器**。存活探測失敗會重啟容器，就緒探測失敗會停止它的流量。
 
-      | 探測 | 可以問 | 絕不問 |
+      | 探測 | 該檢查 | 不該檢查 |
       |---|---|---|
-      | liveness | 重啟能解決的：我是不是卡死了？ | 資料庫、佇列、別的服務 |
-      | readiness | 我還能不能服務任何人？ | 所有副本共用的依賴 |
+      | 存活 | 重啟能解決的問題，例如行程卡住 | 資料庫、佇列、其他服務 |
+      | 就緒 | 這個 Pod 還能不能提供服務 | 所有副本都依賴的東西 |
 
-      檢查共用的東西，所有副本會在**同一瞬間**一起失敗：這叫相關性失效（correlated failure）。接著就是驚群（thundering herd）：
-      一起啟動、一起連線，剛爬起來的資料庫又被壓垮。依賴不在的時候，該由應用程式處理：逾時、帶 jitter 的重試、少顯示一點的頁面。
+      如果探測檢查的是所有副本共用的東西，它們會在同一瞬間失敗，接著又同時啟動、同時連線，可能再次壓垮資料庫。這類停機應該由應用程式處理：設定逾時、隔一段隨機的時間再重試，並顯示頁面中還能用的部分。
 
-      再看一次：在事件（`esc :timeline`）裡比較各個 Pod 的重啟：是不是同時？倒轉，改設 `failureThreshold: 30`，能換到多長的停機？
+      再看一次：在事件（`esc :timeline`）裡比較各次重啟的時間。再倒轉，改試 `failureThreshold: 30`。商店現在能撐過多久的停機？
+
+      延伸閱讀（kubernetes.io）：[存活、就緒與啟動探測](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
     zh-Hans: |
-      **探测失败是有后果的**。*liveness* 会重启容器，*readiness* 会停止送流量，*startup* 会延后另外两种。
+      **让探针只检查自己的容器**。存活态探针失败会重启容器，就绪态探针失败会停止它的流量。
 
-      | 探针 | 可以问 | 绝不问 |
+      | 探针 | 应当检查 | 不应检查 |
       |---|---|---|
-      | liveness | 重启能解决的：我是不是卡死了？ | 数据库、队列、别的服务 |
-      | readiness | 我还能不能服务任何人？ | 所有副本共用的依赖 |
+      | 存活态 | 重启能解决的问题，比如进程卡住 | 数据库、队列、其他服务 |
+      | 就绪态 | 这个 Pod 还能否提供服务 | 所有副本都依赖的东西 |
 
-      检查共用的东西，所有副本会在**同一瞬间**一起失败：这叫相关性失效（correlated failure）。接着就是惊群（thundering herd）：
-      一起启动、一起连接，刚爬起来的数据库又被压垮。依赖不在的时候，该由应用程序处理：超时、带 jitter 的重试、少显示一点的页面。
+      如果探针检查的是所有副本共用的东西，它们会在同一时刻失败，随后又同时启动、同时连接，可能再次压垮数据库。这类停机应由应用程序处理：设置超时、随机等待后再重试，并显示页面中仍然可用的部分。
 
-      再看一次：在事件（`esc :timeline`）里比较各个 Pod 的重启：是不是同时？倒回，改设 `failureThreshold: 30`，能换到多长的停机？
+      再看一次：在事件（`esc :timeline`）里比较各次重启的时间。然后倒回，试试 `failureThreshold: 30`。商店现在能撑过多长的停机？
+
+      延伸阅读（kubernetes.io）：[存活态、就绪态和启动探针](https://kubernetes.io/docs/concepts/workloads/pods/probes/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: heapster
-  labels: {track: operations, level: "2", order: "96"}
+  labels: {track: operations, level: "2"}
 spec:
   title:
-    en: "The watcher that ate the node"
-    zh-Hant: "吃光節點記憶體的監控"
-    zh-Hans: "吃光节点内存的监控"
+    en: Heapster and its memory use
+    zh-Hant: Heapster 的記憶體用量
+    zh-Hans: Heapster 的内存用量
   summary:
-    en: "Heapster caches metrics for the whole cluster in memory. First its neighbours are evicted, then it is OOM-killed."
-    zh-Hant: "Heapster 把整個叢集的指標快取在記憶體。先是旁邊的 Pod 被驅逐，接著它自己被 OOM kill。"
-    zh-Hans: "Heapster 把整个集群的指标缓存在内存。先是旁边的 Pod 被驱逐，接着它自己被 OOM kill。"
+    en: An old monitoring tool keeps the metrics of the whole cluster in memory. Stop it from filling its node.
+    zh-Hant: 一個早期的監控工具把整個叢集的指標都放在記憶體裡。別讓它用光節點的記憶體。
+    zh-Hans: 一个早期的监控工具把整个集群的指标都放在内存里。别让它耗尽节点的内存。
   minutes: 12
   maps: [CKA/troubleshooting]
+  needs: [monitoring, priority]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -72,45 +73,67 @@ spec:
   steps:
   - say:
       en: |
-        In early Kubernetes, **Heapster** collected the cAdvisor metrics of every kubelet and cached them in memory. Here it is a critical add-on with no memory limit, and each container stands for a thousand.
+        In early Kubernetes, **Heapster** collected the metrics of all containers from the kubelets, and kept them in
+        memory. Here it has no memory limit, and its **priority class**, which ranks Pods by importance, is
+        `system-cluster-critical`. To imitate a large cluster, each container counts as a thousand.
 
-        **Your task:** start it, then watch the bar *really used* of node-1 in the picture for a minute. `esc :usage` shows the memory of each Pod. `esc +` speeds up time.
+        **Your task:** start it, then watch the bar *really used* of node-1 in the picture for a minute. `esc :usage`
+        shows the memory of each Pod. `esc +` speeds up time.
 
             kubectl scale deployment heapster --replicas=1
       zh-Hant: |
-        早期的 Kubernetes 用 **Heapster** 收集每個 kubelet 的 cAdvisor 指標，並快取在記憶體。這裡它是關鍵元件，沒有記憶體上限；每個容器代表一千個。
+        早期的 Kubernetes 用 **Heapster** 向 kubelet 收集所有容器的指標，並放在記憶體裡。這裡它沒有記憶體限制，而它的 **PriorityClass**（決定 Pod 有多重要）是 `system-cluster-critical`。為了模擬大型叢集，每個容器算作一千個。
 
-        **任務：**啟動它，再觀察圖上 node-1 的「實際用量」一分鐘。`esc :usage` 會顯示每個 Pod 的記憶體。`esc +` 可以加速。
+        **任務**：啟動它，再觀察圖上 node-1 的「實際用量」一分鐘。`esc :usage` 會顯示每個 Pod 的記憶體。`esc +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
       zh-Hans: |
-        早期的 Kubernetes 用 **Heapster** 收集每个 kubelet 的 cAdvisor 指标，并缓存在内存。这里它是关键组件，没有内存上限；每个容器代表一千个。
+        早期的 Kubernetes 用 **Heapster** 从 kubelet 采集所有容器的指标，并保存在内存中。这里它没有内存限制，它的 **PriorityClass**（决定 Pod 的重要程度）是 `system-cluster-critical`。为了模拟大型集群，每个容器按一千个计算。
 
-        **任务：**启动它，再观察图上 node-1 的“实际用量”一分钟。`esc :usage` 会显示每个 Pod 的内存。`esc +` 可以加速。
+        **任务**：启动它，再观察图上 node-1 的“实际用量”一分钟。`esc :usage` 会显示每个 Pod 的内存。`esc +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
     predict:
       ask:
-        en: "When the node runs short of memory, which Pod does the kubelet evict?"
-        zh-Hant: "節點記憶體不足時，kubelet 會驅逐哪個 Pod？"
-        zh-Hans: "节点内存不足时，kubelet 会驱逐哪个 Pod？"
+        en: What will happen when node-1 runs short of memory?
+        zh-Hant: node-1 的記憶體不足時，會發生什麼事？
+        zh-Hans: node-1 内存不足时会发生什么？
       options:
-      - en: "Heapster, which uses the most"
-        zh-Hant: "用得最多的 Heapster"
-        zh-Hans: "用得最多的 Heapster"
-      - en: "A shop Pod"
-        zh-Hant: "shop 的 Pod"
-        zh-Hans: "shop 的 Pod"
+      - say:
+          en: Heapster is evicted, as it uses the most
+          zh-Hant: Heapster 用得最多，所以被驅逐
+          zh-Hans: Heapster 用得最多，所以被驱逐
+        reply:
+          en: >-
+            An ordinary Pod that uses far more than it requested would go first. But Heapster's priority class marks
+            it as critical, and the events show who went instead.
+          zh-Hant: 用量遠超過資源請求的一般 Pod，的確會最先被驅逐。但 Heapster 的 PriorityClass 把它標成關鍵 Pod，從事件可以看到被驅逐的是誰。
+          zh-Hans: 用量远超资源请求的普通 Pod 确实会最先被驱逐。但 Heapster 的 PriorityClass 把它标记为关键 Pod，从事件里能看到被驱逐的是谁。
+      - en: A shop Pod is evicted, though it is small
+        zh-Hant: shop 的 Pod 雖然小，卻被驅逐
+        zh-Hans: shop 的 Pod 虽然小，却被驱逐
+      - say:
+          en: Heapster is moved to a node with more room
+          zh-Hant: Heapster 被搬到空間較多的節點
+          zh-Hans: Heapster 被迁移到更空闲的节点
+        reply:
+          en: >-
+            It is easy to think that the scheduler keeps balancing the nodes. But it places a Pod only once, and
+            running Pods never move.
+          zh-Hant: 很容易以為排程器會持續平衡各個節點。但它只替 Pod 選一次節點，執行中的 Pod 不會搬家。
+          zh-Hans: 很容易以为调度器会持续平衡各个节点。但它只给 Pod 选一次节点，运行中的 Pod 不会迁移。
       answer: 1
       because:
-        en: "The kubelet never evicts a critical Pod, so it evicts the others, even though they are within their requests."
-        zh-Hant: "kubelet 不會驅逐關鍵 Pod，所以只能驅逐其他的，即使它們沒有超過 request。"
-        zh-Hans: "kubelet 不会驱逐关键 Pod，所以只能驱逐其他的，即使它们没有超过 request。"
+        en: >-
+          A kubelet that is short of memory **evicts** Pods: it stops them to free some. It never evicts a critical
+          Pod, so it takes the others, even though they are within their requests.
+        zh-Hant: 記憶體不足時，kubelet 會**驅逐**（evict）Pod，也就是停掉它們來釋出記憶體。它不會驅逐關鍵 Pod，所以只能驅逐其他的，即使它們沒有超過資源請求。
+        zh-Hans: 内存不足时，kubelet 会**驱逐**（evict）Pod，即停止它们以释放内存。它不会驱逐关键 Pod，所以只能驱逐其他 Pod，即使它们没有超出资源请求。
     goal:
       title:
-        en: "Memory runs out"
-        zh-Hant: "記憶體用完了"
-        zh-Hans: "内存用完了"
+        en: Start Heapster, and watch the memory of node-1
+        zh-Hant: 啟動 Heapster，並觀察 node-1 的記憶體
+        zh-Hans: 启动 Heapster，并观察 node-1 的内存
       parts:
       - expr: events('default', 'Evicted').size() > 0 || exits('default', 'app=heapster').exists(e, e.reason == 'OOMKilled')
         unmet:
@@ -148,18 +171,18 @@ spec:
 
             kubectl events --types=Warning
 
-        **任務：**先保護商店。把 Heapster 的記憶體限制在 **150Mi**，再看看它會怎樣。
+        **任務**：先保護商店。把 Heapster 的記憶體限制在 **150Mi**，再看看它會怎樣。
       zh-Hans: |
         监控自己造成了故障：
 
             kubectl events --types=Warning
 
-        **任务：**先保护商店。把 Heapster 的内存限制在 **150Mi**，再看看它会怎样。
+        **任务**：先保护商店。把 Heapster 的内存限制在 **150Mi**，再看看它会怎样。
     goal:
       title:
-        en: "Heapster is limited, and the shop stays up"
-        zh-Hant: "Heapster 有上限，商店保持正常"
-        zh-Hans: "Heapster 有上限，商店保持正常"
+        en: Limit Heapster to 150Mi of memory
+        zh-Hant: 把 Heapster 的記憶體限制在 150Mi
+        zh-Hans: 把 Heapster 的内存限制为 150Mi
       parts:
       - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
         met: {en: Heapster has a Pod, zh-Hant: Heapster 有 Pod, zh-Hans: Heapster 有 Pod}
@@ -171,8 +194,8 @@ spec:
         met: {en: its memory is limited, zh-Hant: 記憶體有上限, zh-Hans: 内存有上限}
         unmet:
           en: Heapster's Pod has no memory limit of 150Mi or less.
-          zh-Hant: Heapster 的 Pod 沒有 150Mi 以下的記憶體上限。
-          zh-Hans: Heapster 的 Pod 没有 150Mi 以下的内存上限。
+          zh-Hant: Heapster 的 Pod 沒有 150Mi 以下的記憶體限制。
+          zh-Hans: Heapster 的 Pod 没有 150Mi 以下的内存限制。
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
         met: {en: the shop is ready, zh-Hant: 商店已就緒, zh-Hans: 商店已就绪}
         unmet:
@@ -182,8 +205,8 @@ spec:
       hold: 25s
     hints:
     - en: "A limit makes the kernel kill the container before the node is in danger."
-      zh-Hant: "有了 limit，核心會在節點出問題之前先終止容器。"
-      zh-Hans: "有了 limit，内核会在节点出问题之前先终止容器。"
+      zh-Hant: 有了限制，核心會在節點出問題之前先終止容器。
+      zh-Hans: 有了限制，内核会在节点出问题之前先终止容器。
     - en: "`kubectl set resources` takes `--limits=memory=…`."
       zh-Hant: "`kubectl set resources` 可以加 `--limits=memory=…`。"
       zh-Hans: "`kubectl set resources` 可以加 `--limits=memory=…`。"
@@ -201,28 +224,32 @@ spec:
             kubectl set resources deployment heapster --requests=memory=150Mi --limits=memory=150Mi
   - say:
       en: |
-        The shop is safe, but Heapster is now **OOMKilled** over and over. It needs *containers × samples kept*, about 4Gi here.
+        The shop is safe, but Heapster is now `OOMKilled` over and over. Its memory grows with the number of
+        containers, and with the number of measurements that it keeps for each. Here it needs about 4Gi.
 
-        The advice in 2015 was to keep no history in memory, and to run Heapster standalone, away from the workloads. Its variable `CACHE` is the duration for which samples are kept, now `10m`; the patch `dedicated.yaml` moves it to its own machine.
+        In 2015 there were two remedies: keep no history in memory, or run Heapster away from the applications. Its
+        variable `CACHE` says how long it keeps measurements, now `10m`. The file `dedicated.yaml` is a patch for its
+        Deployment that moves it to a node of its own.
 
-        **Your task:** keep Heapster running, either way. It keeps a memory limit.
+        **Your task:** keep Heapster running, with either remedy. It must still have a memory limit.
       zh-Hant: |
-        商店沒事了，Heapster 卻一再被 **OOMKilled**。它需要的記憶體是*容器數 × 保留的樣本數*，這裡大約 4Gi。
+        商店沒事了，Heapster 卻一再 `OOMKilled`。容器越多、每個容器保留的測量值越多，它用的記憶體就越多，這裡大約需要 4Gi。
 
-        2015 年的建議是不在記憶體裡保留歷史資料，並讓 Heapster 離開工作負載獨立執行。變數 `CACHE` 是樣本保留的時間長度，目前是 `10m`；`dedicated.yaml` 這個 patch 會把它移到專用機器。
+        2015 年有兩種解法：不在記憶體裡保留歷史資料，或讓 Heapster 和應用程式分開執行。變數 `CACHE` 決定測量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的 patch，會把它移到專用的節點。
 
-        **任務：**任選一種方法，讓 Heapster 持續執行。記憶體上限仍要保留。
+        **任務**：任選一種方法，讓 Heapster 持續執行。記憶體限制仍要保留。
       zh-Hans: |
-        商店没事了，Heapster 却一再被 **OOMKilled**。它需要的内存是*容器数 × 保留的样本数*，这里大约 4Gi。
+        商店安全了，Heapster 却反复 `OOMKilled`。容器越多、每个容器保留的测量值越多，它占用的内存就越多，这里大约需要 4Gi。
 
-        2015 年的建议是不在内存里保留历史数据，并让 Heapster 离开工作负载独立运行。变量 `CACHE` 是样本保留的时间长度，目前是 `10m`；`dedicated.yaml` 这个 patch 会把它移到专用机器。
+        2015 年有两种办法：不在内存里保留历史数据，或者让 Heapster 与应用分开运行。变量 `CACHE` 决定测量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的补丁，会把它移到专用节点。
 
-        **任务：**任选一种方法，让 Heapster 持续运行。内存上限仍要保留。
+        **任务**：任选一种方法，让 Heapster 持续运行。内存限制仍要保留。
+    unaided: true
     goal:
       title:
-        en: "Heapster and the shop run for 90 seconds"
-        zh-Hant: "Heapster 和商店連續執行 90 秒"
-        zh-Hans: "Heapster 和商店连续运行 90 秒"
+        en: Keep Heapster and the shop running for 90 seconds
+        zh-Hant: 讓 Heapster 和商店連續執行 90 秒
+        zh-Hans: 让 Heapster 和商店连续运行 90 秒
       parts:
       - expr: pods('default', 'app=heapster').exists(p, p.spec.containers[0].image.contains('heapster'))
         met: {en: Heapster has a Pod, zh-Hant: Heapster 有 Pod, zh-Hans: Heapster 有 Pod}
@@ -234,8 +261,8 @@ spec:
         met: {en: its memory is limited, zh-Hant: 記憶體有上限, zh-Hans: 内存有上限}
         unmet:
           en: Heapster has no memory limit any more.
-          zh-Hant: Heapster 沒有記憶體上限了。
-          zh-Hans: Heapster 没有内存上限了。
+          zh-Hant: Heapster 沒有記憶體限制了。
+          zh-Hans: Heapster 没有内存限制了。
       - expr: pods('default', 'app=heapster').exists(p, p.ready && p.restarts == 0)
         met: {en: ready without a restart, zh-Hant: 就緒且未曾重啟, zh-Hans: 就绪且未曾重启}
         unmet:
@@ -305,8 +332,8 @@ spec:
       pods('default', 'app=heapster').exists(p, p.restarts > 0 && amount(p.spec.containers[0].resources.limits.memory) > amount('150Mi'))
     because:
       en: "A higher limit only delays the kill. The full cache is larger than this whole node."
-      zh-Hant: "調高 limit 只是晚一點被終止。完整的快取比這整個節點的記憶體還大。"
-      zh-Hans: "调高 limit 只是晚一点被终止。完整的缓存比这整个节点的内存还大。"
+      zh-Hant: 調高限制只是晚一點被終止。完整的快取比這整個節點的記憶體還大。
+      zh-Hans: 调高限制只是晚一点被终止。完整的缓存比这整个节点的内存还大。
   - name: off-is-no-duration
     run:
     - answer 2
@@ -323,7 +350,7 @@ spec:
     en: |
       Monitoring is a workload too, and it grows with the cluster. Give it limits, and size it for the cluster you will have.
 
-      Heapster was retired with Kubernetes 1.13. Both of your options live on in its successors:
+      Heapster was retired with Kubernetes 1.13. The tools that replaced it use both remedies:
 
       | job | today |
       |---|---|
@@ -331,11 +358,15 @@ spec:
       | current values, no history | metrics-server |
       | history, on disk | Prometheus, often on its own nodes |
 
-      Without its cache, Heapster relied on a backend such as InfluxDB for history. A truly standalone Heapster ran outside Kubernetes; the dedicated node here gives the same isolation of memory.
+      Without its cache, Heapster relied on a database such as InfluxDB for history. It could also run outside
+      Kubernetes, which kept its memory apart from the applications as the node of its own does here.
+
+      Read more on kubernetes.io:
+      [Resource metrics pipeline](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/)
     zh-Hant: |
       監控也是工作負載，而且會隨叢集變大。替它設定上限，並按未來的叢集規模來規劃。
 
-      Heapster 在 Kubernetes 1.13 退役。這兩種做法都留在它的後繼者身上：
+      Heapster 在 Kubernetes 1.13 退役。取代它的工具沿用了這兩種做法：
 
       | 工作 | 現在 |
       |---|---|
@@ -343,11 +374,13 @@ spec:
       | 目前的數值，不留歷史 | metrics-server |
       | 持久保存歷史 | Prometheus，常用專用節點 |
 
-      關掉快取後，Heapster 靠 InfluxDB 這類後端保存歷史。真正的 standalone 是在 Kubernetes 之外執行；這裡的專用節點同樣能隔離記憶體。
+      關掉快取後，Heapster 靠 InfluxDB 這類資料庫保存歷史。它也可以在 Kubernetes 之外執行；這裡的專用節點同樣能隔離記憶體。
+
+      延伸閱讀（kubernetes.io）：[Resource metrics pipeline](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/)
     zh-Hans: |
       监控也是工作负载，而且会随集群变大。替它设置上限，并按未来的集群规模来规划。
 
-      Heapster 在 Kubernetes 1.13 退役。这两种做法都留在它的后继者身上：
+      Heapster 在 Kubernetes 1.13 退役。取代它的工具沿用了这两种做法：
 
       | 工作 | 现在 |
       |---|---|
@@ -355,4 +388,6 @@ spec:
       | 目前的数值，不留历史 | metrics-server |
       | 持久保存历史 | Prometheus，常用专用节点 |
 
-      关掉缓存后，Heapster 靠 InfluxDB 这类后端保存历史。真正的 standalone 是在 Kubernetes 之外运行；这里的专用节点同样能隔离内存。
+      关掉缓存后，Heapster 靠 InfluxDB 这类数据库保存历史。它也可以在 Kubernetes 之外运行；这里的专用节点同样能隔离内存。
+
+      延伸阅读（kubernetes.io）：[Resource metrics pipeline](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/)

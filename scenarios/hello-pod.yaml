@@ -2,18 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: hello-pod
-  labels: {track: first-steps, level: "1", order: "11"}
+  labels: {track: first-steps, level: "1"}
 spec:
   title:
-    en: "Hello, Pod"
-    zh-Hant: "Pod，你好"
-    zh-Hans: "Pod，你好"
+    en: Restart policies
+    zh-Hant: 重啟策略
+    zh-Hans: 重启策略
   summary:
-    en: "Meet your cluster, start your first Pod, and find out why another one keeps restarting."
-    zh-Hant: "認識你的叢集，啟動第一個 Pod，再找出另一個 Pod 一直重啟的原因。"
-    zh-Hans: "认识你的集群，启动第一个 Pod，再找出另一个 Pod 一直重启的原因。"
+    en: Start a Pod that keeps running, and find out why another one keeps restarting.
+    zh-Hant: 啟動一個持續執行的 Pod，再找出另一個 Pod 一直重啟的原因。
+    zh-Hans: 启动一个持续运行的 Pod，再找出另一个 Pod 一直重启的原因。
   minutes: 8
   maps: [KCNA/fundamentals, CKAD/application-design-build]
+  teaches: [restart]
+  needs: [inspecting]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -31,37 +33,29 @@ spec:
   steps:
   - say:
       en: |
-        Docker runs containers on one machine. Kubernetes runs them on a group of machines, called a **cluster**. Yours is
-        simulated, so you can't damage anything.
+        This chapter is about finding faults. The first one concerns what happens when a container's program ends. Before
+        you begin, recall the parts of a cluster:
 
         - The **nodes** are the machines that run your containers. You have two: `node-1` and `node-2`.
-        - The **control plane** manages the nodes. It keeps track of what you asked for and decides where it runs. Here it has
-          a machine of its own, `master-1`.
+        - The **control plane** keeps track of what you asked for and decides where it runs. Here it has a machine of its
+          own, `master-1`.
         - A **Pod** is what you ask for: one container, or a few that belong together, running on one node.
-
-        The **task**, below this text, always says what to do next.
       zh-Hant: |
-        Docker 在一台機器上運行容器。Kubernetes 則在一組機器上運行容器，這組機器叫做**叢集**。你的叢集是模擬的，不用擔心弄壞。
+        這一章要練習找出故障。第一個故障，和容器的程式結束之後會發生什麼有關。開始之前，先複習叢集的組成：
 
-        - **節點**（node）是運行容器的機器。你有兩個：`node-1` 和 `node-2`。
-        - **控制平面**（control plane）管理這些節點：記下你的要求，並決定在哪裡運行。在這裡它有自己的機器 `master-1`。
-        - **Pod** 就是你要求的東西：一個容器，或幾個密切相關的容器，一起在同一個節點上運行。
-
-        這段文字下方的**任務**會隨時告訴你下一步該做什麼。
+        - **節點**是執行容器的機器。你有兩個：`node-1` 和 `node-2`。
+        - **控制平面**記下你的要求，並決定在哪裡執行。在這裡它有自己的機器 `master-1`。
+        - **Pod** 就是你要求的東西：一個容器，或幾個密切相關的容器，一起在同一個節點上執行。
       zh-Hans: |
-        Docker 在一台机器上运行容器。Kubernetes 则在一组机器上运行容器，这组机器叫做**集群**。你的集群是模拟的，不用担心弄坏。
+        这一章练习排查故障。第一个故障，与容器的程序结束之后会发生什么有关。开始之前，先回顾一下集群的组成：
 
-        - **节点**（node）是运行容器的机器。你有两个：`node-1` 和 `node-2`。
-        - **控制平面**（control plane）管理这些节点：记下你的要求，并决定在哪里运行。在这里它有自己的机器 `master-1`。
+        - **节点**是运行容器的机器。你有两个：`node-1` 和 `node-2`。
+        - **控制平面**记下你的要求，并决定在哪里运行。在这里它有自己的机器 `master-1`。
         - **Pod** 就是你要求的东西：一个容器，或几个密切相关的容器，一起在同一个节点上运行。
-
-        这段文字下方的**任务**会随时告诉你下一步该做什么。
   - say:
       en: |
-        The **picture** on the right shows the cluster as it is now.
-
-        Each column is a node with its Pods. On every node, an agent called the **kubelet** looks after them. `greeter` is
-        in trouble; we'll get to that.
+        In the picture, each column is a node with its Pods. The Pod `greeter` keeps restarting; you will come to that in a
+        moment.
 
         At the top is the control plane:
 
@@ -70,75 +64,76 @@ spec:
         - the **scheduler** picks a node for each Pod
         - the **controllers** replace what is missing
       zh-Hant: |
-        右邊的**圖**顯示叢集現在的樣子。
-
-        每一欄是一個節點，裡面是它的 Pod。每個節點上都有一個叫 **kubelet** 的程式負責照顧這些 Pod。`greeter` 這個 Pod 有點問題，我們稍後處理。
+        圖中的每一欄是一個節點和它的 Pod。Pod `greeter` 一直在重啟，稍後就會處理它。
 
         最上面是控制平面：
 
         - **API server** 接收你的請求
         - **etcd** 把請求存起來
-        - **排程器**（scheduler）為 Pod 選擇節點
-        - **控制器**（controller）補上缺少的東西
+        - **排程器**替每個 Pod 選擇節點
+        - **控制器**補上缺少的東西
       zh-Hans: |
-        右边的**图**显示集群现在的样子。
-
-        每一列是一个节点，里面是它的 Pod。每个节点上都有一个叫 **kubelet** 的程序负责照顾这些 Pod。`greeter` 这个 Pod 有点问题，我们稍后处理。
+        图中的每一列是一个节点和它的 Pod。Pod `greeter` 一直在重启，稍后就会处理它。
 
         最上面是控制平面：
 
         - **API server** 接收你的请求
         - **etcd** 把请求存起来
-        - **调度器**（scheduler）为 Pod 选择节点
-        - **控制器**（controller）补上缺少的东西
+        - **调度器**为每个 Pod 选择节点
+        - **控制器**补上缺少的东西
   - say:
       en: |
-        You talk to the cluster with **kubectl**, in the **shell** at the bottom. Start a Pod called `hello` that runs the
-        nginx web server, then see which node it is on. Type a command, or click it:
+        For comparison, start a Pod whose program never ends. Call it `hello`, and run the web server nginx in it. Then
+        compare the two Pods in the column `RESTARTS`:
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
-
-        For podlab's own keys, press `esc` first: `esc h` gives a hint.
       zh-Hant: |
-        你在最下方的 **shell** 裡用 **kubectl** 和叢集溝通。啟動一個名叫 `hello` 的 Pod 來運行 nginx，再看看它在哪個節點上。指令可以自己打，也可以點一下：
+        為了對照，先啟動一個程式不會結束的 Pod。把它命名為 `hello`，在裡面執行網頁伺服器 nginx。然後比較兩個 Pod 的 `RESTARTS` 欄：
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
-
-        要用 podlab 自己的按鍵，先按 `esc`：`esc h` 會給你提示。
       zh-Hans: |
-        你在最下方的 **shell** 里用 **kubectl** 和集群沟通。启动一个名叫 `hello` 的 Pod 来运行 nginx，再看看它在哪个节点上。命令可以自己输入，也可以点一下：
+        为了对照，先启动一个程序不会结束的 Pod。把它命名为 `hello`，在里面运行 Web 服务器 nginx。然后比较两个 Pod 的 `RESTARTS` 列：
 
             kubectl run hello --image=nginx:1.27
             kubectl get pods -o wide
-
-        要用 podlab 自己的按键，先按 `esc`：`esc h` 会给你提示。
     predict:
       ask:
-        en: "Which part actually starts the container?"
-        zh-Hant: "實際啟動容器的是誰？"
-        zh-Hans: "实际启动容器的是谁？"
+        en: Which program will start the container?
+        zh-Hant: 哪個程式會啟動這個容器？
+        zh-Hans: 哪个程序会启动这个容器？
       options:
-      - en: "kubectl, on your computer"
-        zh-Hant: "你電腦上的 kubectl"
-        zh-Hans: "你电脑上的 kubectl"
-      - en: "The API server"
-        zh-Hant: "API server"
-        zh-Hans: "API server"
-      - en: "The kubelet on one of the nodes"
-        zh-Hant: "某個節點上的 kubelet"
-        zh-Hans: "某个节点上的 kubelet"
+      - say: {en: "kubectl, on your own computer", zh-Hant: 你自己電腦上的 kubectl, zh-Hans: 你自己电脑上的 kubectl}
+        reply:
+          en: >-
+            `kubectl run` looks like `docker run`, but it only sends a request. The column `NODE` shows that the container
+            runs on another machine.
+          zh-Hant: "`kubectl run` 看起來像 `docker run`，但它只是送出請求。從 `NODE` 欄可以看到，容器在另一台機器上執行。"
+          zh-Hans: "`kubectl run` 看起来像 `docker run`，但它只是发送请求。从 `NODE` 列可以看到，容器运行在另一台机器上。"
+      - say:
+          en: The API server, on `master-1`
+          zh-Hant: "`master-1` 上的 API server"
+          zh-Hans: "`master-1` 上的 API server"
+        reply:
+          en: >-
+            The API server answers your command, but it only stores the Pod. In `kubectl describe pod hello`, the event
+            `Started` comes from the kubelet.
+          zh-Hant: 回應你的是 API server，但它只負責存放 Pod。在 `kubectl describe pod hello` 裡，`Started` 事件來自 kubelet。
+          zh-Hans: 响应你的是 API server，但它只负责保存 Pod。在 `kubectl describe pod hello` 里，`Started` 事件来自 kubelet。
+      - {en: "The kubelet, on one of the nodes", zh-Hant: 某個節點上的 kubelet, zh-Hans: 某个节点上的 kubelet}
       answer: 2
       because:
-        en: "kubectl only sends a request, and the API server only records it. The scheduler then picks a node, and the kubelet on that node pulls the image and starts the container."
-        zh-Hant: "kubectl 只是送出請求，API server 只是把它記下來。接著排程器選出一個節點，由那個節點上的 kubelet 拉取映像檔並啟動容器。"
-        zh-Hans: "kubectl 只是发送请求，API server 只是把它记下来。接着调度器选出一个节点，由那个节点上的 kubelet 拉取镜像并启动容器。"
+        en: >-
+          The scheduler picks a node. The kubelet there downloads, or **pulls**, the image and starts the container. It also
+          notices when the container exits.
+        zh-Hant: 排程器選出節點，那裡的 kubelet 下載映像檔（稱為**拉取**，pull）並啟動容器。容器結束時，也是它先發現。
+        zh-Hans: 调度器选出节点，那里的 kubelet 下载镜像（称为**拉取**，pull）并启动容器。容器退出时，也是它先发现。
     goal:
       title:
-        en: "hello is running nginx"
-        zh-Hant: "hello 正在運行 nginx"
-        zh-Hans: "hello 正在运行 nginx"
+        en: Run nginx in a Pod called hello
+        zh-Hant: 在 Pod hello 裡執行 nginx
+        zh-Hans: 在 Pod hello 里运行 nginx
       parts:
       - expr: exists('Pod', 'default', 'hello')
         met: {en: hello exists, zh-Hant: hello 已存在, zh-Hans: hello 已存在}
@@ -153,7 +148,7 @@ spec:
           zh-Hant: "`hello` 用的不是 nginx 的映像檔。"
           zh-Hans: "`hello` 用的不是 nginx 的镜像。"
       - expr: get('Pod', 'default', 'hello').ready
-        met: {en: it is running, zh-Hant: 它正在運行, zh-Hans: 它正在运行}
+        met: {en: it is running, zh-Hant: 它正在執行, zh-Hans: 它正在运行}
         unmet:
           en: "`hello` isn't running yet. `kubectl get pods` shows its status."
           zh-Hant: "`hello` 還沒跑起來。`kubectl get pods` 會顯示它的狀態。"
@@ -189,7 +184,7 @@ spec:
             kubectl describe pod greeter
             kubectl logs greeter
 
-        `get` gives a summary, `describe` adds details and recent events, and `logs` shows what the program printed.
+        In the output of `describe`, find the **exit code**: the number that a program returns when it ends.
       zh-Hant: |
         同事建立了 `greeter`，只想讓它印出一句問候，它卻一直重啟。來看看：
 
@@ -197,7 +192,7 @@ spec:
             kubectl describe pod greeter
             kubectl logs greeter
 
-        `get` 顯示摘要，`describe` 加上細節和最近的事件，`logs` 顯示程式印出的內容。
+        在 `describe` 的輸出裡找出**結束碼**（exit code），也就是程式結束時傳回的數字。
       zh-Hans: |
         同事创建了 `greeter`，只想让它打印一句问候，它却一直重启。来看看：
 
@@ -205,22 +200,28 @@ spec:
             kubectl describe pod greeter
             kubectl logs greeter
 
-        `get` 显示摘要，`describe` 加上细节和最近的事件，`logs` 显示程序打印的内容。
+        在 `describe` 的输出里找到**退出码**（exit code），也就是程序结束时返回的数字。
     predict:
       ask:
         en: "`greeter` prints its line and exits with code 0. Why is it restarted?"
         zh-Hant: "`greeter` 印出問候就結束了，結束碼是 0。為什麼它會被重啟？"
         zh-Hans: "`greeter` 打印问候就结束了，退出码是 0。为什么它会被重启？"
       options:
-      - en: "The program crashed"
-        zh-Hant: "程式崩潰了"
-        zh-Hans: "程序崩溃了"
-      - en: "By default, a container is restarted whenever it exits"
-        zh-Hant: "預設情況下，容器只要結束就會被重啟"
-        zh-Hans: "默认情况下，容器只要结束就会被重启"
-      - en: "The node is short of memory"
-        zh-Hant: "節點的記憶體不足"
-        zh-Hans: "节点的内存不足"
+      - say: {en: It crashes after printing the line, zh-Hant: 它印出問候之後就當掉, zh-Hans: 它打印问候之后就崩溃}
+        reply:
+          en: >-
+            The status `CrashLoopBackOff` suggests that. But `describe` shows the reason `Completed`, and a crash would not
+            give exit code 0.
+          zh-Hant: "`CrashLoopBackOff` 這個狀態容易讓人這麼想。但 `describe` 顯示的原因是 `Completed`，當掉的話結束碼也不會是 0。"
+          zh-Hans: "`CrashLoopBackOff` 这个状态容易让人这么想。但 `describe` 显示的原因是 `Completed`，崩溃的话退出码也不会是 0。"
+      - {en: "By default, any exit causes a restart", zh-Hant: 預設只要結束就會重啟, zh-Hans: 默认只要退出就会重启}
+      - say: {en: A controller keeps replacing the Pod, zh-Hant: 控制器一直換掉這個 Pod, zh-Hans: 控制器一直在替换这个 Pod}
+        reply:
+          en: >-
+            Controllers do replace Pods, but `greeter` has no owner. Its age keeps growing, so it is the same Pod with a new
+            container.
+          zh-Hant: 控制器的確會換掉 Pod，但 `greeter` 沒有擁有者。它的 `AGE` 持續增加，可見 Pod 是同一個，只有容器是新的。
+          zh-Hans: 控制器确实会替换 Pod，但 `greeter` 没有属主。它的 `AGE` 一直在增加，可见 Pod 是同一个，只有容器是新的。
       answer: 1
       because:
         en: "Exit code 0 means success. But a Pod's **restart policy** is `Always` unless you choose another, which suits servers. `CrashLoopBackOff` only means that the kubelet is waiting before the next restart."
@@ -236,24 +237,25 @@ spec:
             kubectl delete pod greeter
             kubectl run --help
       zh-Hant: |
-        **任務：**讓 `greeter` 問候一次就結束，`hello` 要繼續運行。
+        **任務**：讓 `greeter` 問候一次就結束，`hello` 要繼續執行。
 
         現有 Pod 的重啟策略不能修改，所以要先刪除再重新建立。映像檔用 `busybox:1.36`，指令是 `echo Good morning`。說明裡有例子：
 
             kubectl delete pod greeter
             kubectl run --help
       zh-Hans: |
-        **任务：**让 `greeter` 问候一次就结束，`hello` 要继续运行。
+        **任务**：让 `greeter` 问候一次就结束，`hello` 要继续运行。
 
-        现有 Pod 的重启策略不能修改，所以要先删除再重新创建。镜像用 `busybox:1.36`，命令是 `echo Good morning`。说明里有例子：
+        现有 Pod 的重启策略不能修改，所以要先删除再重新创建。镜像用 `busybox:1.36`，命令是 `echo Good morning`。帮助里有例子：
 
             kubectl delete pod greeter
             kubectl run --help
+    unaided: true
     goal:
       title:
-        en: "greeter says Good morning and completes"
-        zh-Hant: "greeter 印出 Good morning 後結束"
-        zh-Hans: "greeter 打印 Good morning 后结束"
+        en: Make greeter print once and finish
+        zh-Hant: 讓 greeter 問候一次就結束
+        zh-Hans: 让 greeter 问候一次就结束
       parts:
       - expr: exists('Pod', 'default', 'greeter')
         met: {en: greeter exists, zh-Hant: greeter 已存在, zh-Hans: greeter 已存在}
@@ -281,7 +283,7 @@ spec:
           zh-Hant: "`greeter` 沒有印出 Good morning。"
           zh-Hans: "`greeter` 没有打印 Good morning。"
       - expr: get('Pod', 'default', 'hello').ready
-        met: {en: hello is running, zh-Hant: hello 正在運行, zh-Hans: hello 正在运行}
+        met: {en: hello is running, zh-Hant: hello 正在執行, zh-Hans: hello 正在运行}
         unmet:
           en: "`hello` has to be running too."
           zh-Hant: "`hello` 也必須在跑。"
@@ -400,15 +402,21 @@ spec:
         restarts. Find the cause with `get`, `describe` and `logs`.
 
       To see the events of everything you just did, open `esc :timeline` (`esc` brings you back).
+
+      Read more on kubernetes.io: [Pod Lifecycle](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy)
     zh-Hant: |
       - 你向控制平面要求一個 Pod，排程器選出節點，那裡的 kubelet 啟動容器。
       - 容器結束後怎麼辦，由**重啟策略**決定。伺服器用 `Always`，會結束的工作用 `Never` 或 `OnFailure`。
       - `CrashLoopBackOff` 是症狀，不是原因：kubelet 在兩次重啟之間等待 10 秒、20 秒、40 秒，最多 5 分鐘。原因要用 `get`、`describe` 和 `logs` 去找。
 
       按 `esc`，輸入 `:timeline` 再按 enter，可以看到剛才所有操作的事件（按 `esc` 回來）。
+
+      延伸閱讀（kubernetes.io）：[Pod Lifecycle](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy)
     zh-Hans: |
       - 你向控制平面要求一个 Pod，调度器选出节点，那里的 kubelet 启动容器。
       - 容器结束后怎么办，由**重启策略**决定。服务器用 `Always`，会结束的工作用 `Never` 或 `OnFailure`。
       - `CrashLoopBackOff` 是症状，不是原因：kubelet 在两次重启之间等待 10 秒、20 秒、40 秒，最多 5 分钟。原因要用 `get`、`describe` 和 `logs` 去找。
 
       按 `esc`，输入 `:timeline` 再按 enter，可以看到刚才所有操作的事件（按 `esc` 回来）。
+
+      延伸阅读（kubernetes.io）：[Pod Lifecycle](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy)

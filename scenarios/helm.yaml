@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: helm
-  labels: {track: rollouts, level: "2", order: "77"}
+  labels: {track: rollouts, level: "2"}
 spec:
-  title: {en: "Helm forgets your values", zh-Hant: "Helm 忘了你的值", zh-Hans: "Helm 忘了你的值"}
+  title: {en: "Helm: charts and releases", zh-Hant: Helm：chart 與 release, zh-Hans: Helm：chart 与 release}
   summary:
-    en: Install a chart, lose your settings in an upgrade, and roll back a release that Helm calls a success.
-    zh-Hant: 安裝一個 chart，在升級時弄丟設定，再把 Helm 說成功了的 release 退回去。
-    zh-Hans: 安装一个 chart，在升级时弄丢配置，再回滚一个 Helm 说成功了的 release。
+    en: Install an application with Helm, change its settings, upgrade it and roll it back.
+    zh-Hant: 用 Helm 安裝應用程式，修改設定、升級，再回滾。
+    zh-Hans: 用 Helm 安装应用，修改配置、升级，再回滚。
   minutes: 15
   maps: [CKAD/application-deployment, CKA/cluster-architecture, KCNA/cloud-native-delivery]
+  needs: [packaging, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -33,8 +34,9 @@ spec:
   steps:
   - say:
       en: |
-        A **chart** is a package of manifest templates. Helm fills in **values** and installs the result as a **release**. Add a
-        repository, and see what its chart `hello` lets you set:
+        Helm installs applications from packages. A package is a **chart**: manifests with gaps for your settings, the
+        **values**. An installed copy of a chart is a **release**. Add a repository, a server that offers charts, and see what
+        `hello` lets you set:
 
             helm repo add lab https://charts.podlab.example
             helm search repo lab/hello --versions
@@ -43,29 +45,32 @@ spec:
         **Your task:** install version `1.0.0` as the release `web`, with 3 replicas and the message `Welcome`. `helm install`
         takes a name, a chart, `--version` and `--set KEY=VALUE`.
       zh-Hant: |
-        **chart** 是一包 manifest 範本。Helm 把**值**（values）填進去，安裝的結果叫做 **release**。加入一個儲存庫，看看它的 chart `hello` 有什麼可以設定：
+        Helm 用套件來安裝應用程式。這種套件叫做 **chart**：一組留有空格的清單檔案，空格裡填入你的設定，也就是**值**（values）。chart 安裝後的每一份叫做 **release**。加入一個儲存庫（提供 chart 的伺服器），看看 `hello` 有什麼可以設定：
 
             helm repo add lab https://charts.podlab.example
             helm search repo lab/hello --versions
             helm show values lab/hello --version 1.0.0
 
-        **任務**：把 `1.0.0` 版安裝成 release `web`，要有 3 個副本，訊息是 `Welcome`。`helm install` 後面接名字、chart、`--version` 和 `--set KEY=VALUE`。
+        **任務**：把 `1.0.0` 版安裝成 release `web`，要有 3 個副本，訊息是 `Welcome`。`helm install` 後面接名稱、chart、`--version` 和 `--set KEY=VALUE`。
       zh-Hans: |
-        **chart** 是一包清单模板。Helm 把**值**（values）填进去，安装的结果叫做 **release**。添加一个仓库，看看它的 chart `hello` 有什么可以设置：
+        Helm 用软件包来安装应用。这种包叫做 **chart**：一组留有空位的清单，空位里填入你的配置，也就是**值**（values）。chart 安装后的每一份叫做 **release**。添加一个仓库（提供 chart 的服务器），看看 `hello` 有什么可以设置：
 
             helm repo add lab https://charts.podlab.example
             helm search repo lab/hello --versions
             helm show values lab/hello --version 1.0.0
 
-        **任务**：把 `1.0.0` 版安装成 release `web`，要有 3 个副本，消息是 `Welcome`。`helm install` 后面接名字、chart、`--version` 和 `--set KEY=VALUE`。
+        **任务**：把 `1.0.0` 版安装成 release `web`，要有 3 个副本，消息是 `Welcome`。`helm install` 后面接名称、chart、`--version` 和 `--set KEY=VALUE`。
     goal:
-      title: {en: "three Pods of web say Welcome", zh-Hant: "web 的三個 Pod 說 Welcome", zh-Hans: "web 的三个 Pod 说 Welcome"}
+      title:
+        en: Install the chart as the release web
+        zh-Hant: 把 chart 安裝成 release web
+        zh-Hans: 把 chart 安装成 release web
       parts:
       - &installed
         expr: secrets('default', 'name=web').size() > 0 && exists('Deployment', 'default', 'web-hello')
         unmet:
           en: The namespace `default` has no release `web` with its Deployment `web-hello`.
-          zh-Hant: namespace `default` 裡沒有 release `web` 和它的 Deployment `web-hello`。
+          zh-Hant: 命名空間 `default` 裡沒有 release `web` 和它的 Deployment `web-hello`。
           zh-Hans: 命名空间 `default` 里没有 release `web` 和它的 Deployment `web-hello`。
         met: {en: web is installed, zh-Hant: web 已安裝, zh-Hans: web 已安装}
       - expr: get('Deployment', 'default', 'web-hello').labels['helm.sh/chart'] == 'hello-1.0.0'
@@ -94,8 +99,8 @@ spec:
         unmet:
           en: The rollout of `web-hello` hasn't finished.
           zh-Hant: "`web-hello` 的更版還沒有完成。"
-          zh-Hans: "`web-hello` 的发布还没有完成。"
-        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
+          zh-Hans: "`web-hello` 的上线还没有完成。"
+        met: {en: rollout finished, zh-Hant: 更版已完成, zh-Hans: 上线已完成}
       - script: helm get values web -o json | jq -e '.replicaCount | tostring == "3"'
         unmet: &behind-helm
           en: The Deployment was changed without Helm. The release still has other values.
@@ -103,42 +108,61 @@ spec:
           zh-Hans: Deployment 不是通过 Helm 改的，release 里还是别的值。
     hints:
     - en: The keys are the first two in the output of `helm show values lab/hello`.
-      zh-Hant: 要用的 key 是 `helm show values lab/hello` 輸出的前兩個。
-      zh-Hans: 要用的 key 是 `helm show values lab/hello` 输出的前两个。
+      zh-Hant: 要用的鍵是 `helm show values lab/hello` 輸出的前兩個。
+      zh-Hans: 要用的键是 `helm show values lab/hello` 输出的前两个。
     - en: Set `replicaCount` and `message`. Helm ignores a misspelt key. To start again, run `helm uninstall web`.
-      zh-Hant: 設定 `replicaCount` 和 `message`。拼錯的 key 會被 Helm 忽略。想重來就執行 `helm uninstall web`。
-      zh-Hans: 设置 `replicaCount` 和 `message`。拼错的 key 会被 Helm 忽略。想重来就运行 `helm uninstall web`。
+      zh-Hant: 設定 `replicaCount` 和 `message`。拼錯的鍵會被 Helm 忽略。想重來就執行 `helm uninstall web`。
+      zh-Hans: 设置 `replicaCount` 和 `message`。拼错的键会被 Helm 忽略。想重来就运行 `helm uninstall web`。
     - en: "Type: `helm install web lab/hello --version 1.0.0 --set replicaCount=3,message=Welcome`"
       zh-Hant: 輸入：`helm install web lab/hello --version 1.0.0 --set replicaCount=3,message=Welcome`
       zh-Hans: 输入：`helm install web lab/hello --version 1.0.0 --set replicaCount=3,message=Welcome`
   - say:
       en: |
-        A sale begins. Change the message, then look at the release:
+        A sale begins. `helm upgrade` changes a release, and records the result as a numbered **revision**. Change the message,
+        then look at the release:
 
             helm upgrade web lab/hello --version 1.0.0 --set message=Sale
             kubectl get deployment web-hello
             helm get values web
       zh-Hant: |
-        特賣開始了。把訊息改掉，再看看這個 release：
+        特賣開始了。`helm upgrade` 會修改 release，並把結果記成有編號的**修訂版本**（revision）。把訊息改掉，再看看這個 release：
 
             helm upgrade web lab/hello --version 1.0.0 --set message=Sale
             kubectl get deployment web-hello
             helm get values web
       zh-Hans: |
-        促销开始了。把消息改掉，再看看这个 release：
+        促销开始了。`helm upgrade` 会修改 release，并把结果记为带编号的**修订版本**（revision）。把消息改掉，再看看这个 release：
 
             helm upgrade web lab/hello --version 1.0.0 --set message=Sale
             kubectl get deployment web-hello
             helm get values web
     predict:
       ask:
-        en: How many replicas does `web` have after this upgrade?
-        zh-Hant: 這次升級之後，`web` 有幾個副本？
-        zh-Hans: 这次升级之后，`web` 有几个副本？
+        en: This command does not mention `replicaCount`. What will Helm do?
+        zh-Hant: 這個指令沒有提到 `replicaCount`。Helm 會怎麼做？
+        zh-Hans: 这条命令没有提到 `replicaCount`。Helm 会怎么做？
       options:
-      - {en: "Three, as before", zh-Hant: "三個，和之前一樣", zh-Hans: "三个，和之前一样"}
-      - {en: "One", zh-Hant: "一個", zh-Hans: "一个"}
-      - {en: "None", zh-Hant: "一個都沒有", zh-Hans: "一个都没有"}
+      - say:
+          en: Keep the number that you set before
+          zh-Hant: 沿用你之前設定的數量
+          zh-Hans: 沿用你之前设置的数量
+        reply:
+          en: >-
+            `--set` looks like a change to one setting, but it replaces all your earlier values. `helm get values web` now shows
+            only the message.
+          zh-Hant: "`--set` 看起來只改一項設定，其實會取代你之前所有的值。現在 `helm get values web` 只剩下訊息。"
+          zh-Hans: "`--set` 看起来只改一项配置，其实会取代你之前所有的值。现在 `helm get values web` 只剩下消息。"
+      - en: Use the default number of the chart
+        zh-Hant: 改用 chart 預設的數量
+        zh-Hans: 改用 chart 默认的数量
+      - say:
+          en: Refuse because the number is missing
+          zh-Hant: 因為少了數量而拒絕升級
+          zh-Hans: 因为缺少数量而拒绝升级
+        reply:
+          en: A chart can insist on a value, but most values have a default, as `helm show values` lists. The upgrade succeeded.
+          zh-Hant: chart 可以規定某個值必填，但多數的值都有預設值，`helm show values` 會列出來。這次升級成功了。
+          zh-Hans: chart 可以规定某个值必填，但多数值都有默认值，`helm show values` 会列出来。这次升级成功了。
       answer: 1
       because:
         en: >-
@@ -147,7 +171,7 @@ spec:
         zh-Hant: 帶著 `--set` 或 `-f` 的升級會從 chart 的預設值重新開始，而這個 chart 預設是一個副本。你之前的值都被丟掉了，沒有任何警告。
         zh-Hans: 带着 `--set` 或 `-f` 的升级会从 chart 的默认值重新开始，而这个 chart 默认是一个副本。你之前的值都被丢掉了，没有任何警告。
     goal:
-      title: {en: "web says Sale", zh-Hant: "web 說 Sale", zh-Hans: "web 说 Sale"}
+      title: {en: Change the message to Sale, zh-Hant: 把訊息改成 Sale, zh-Hans: 把消息改成 Sale}
       parts:
       - *installed
       - &sale
@@ -195,9 +219,9 @@ spec:
         **任务**：把 `web` 升级到 chart 的 `1.1.0` 版，并且恢复成 3 个副本。消息仍然要是 `Sale`。
     goal:
       title:
-        en: three Pods from chart 1.1.0 say Sale
-        zh-Hant: chart 1.1.0 的三個 Pod 說 Sale
-        zh-Hans: chart 1.1.0 的三个 Pod 说 Sale
+        en: Upgrade web to chart 1.1.0, with 3 replicas
+        zh-Hant: 把 web 升級到 1.1.0，副本數 3
+        zh-Hans: 把 web 升级到 1.1.0，副本数为 3
       parts:
       - *installed
       - &newer
@@ -224,7 +248,7 @@ spec:
       zh-Hans: "输入：`sed -i '$a replicaCount: 3' values.yaml` 再输入：`helm upgrade web lab/hello --version 1.1.0 -f values.yaml`"
   - say:
       en: |
-        A colleague asks you to ship a hotfix. Nobody has pushed its image:
+        A colleague asks you to release an urgent fix with the tag `hotfix`, but its image is not in the registry:
 
             helm upgrade web lab/hello --version 1.1.0 --reuse-values --set image.tag=hotfix
             kubectl get pods
@@ -232,13 +256,13 @@ spec:
 
         **Your task:** run the upgrade and see what it does. Then take the release back to the revision before it.
       zh-Hant: |
-        同事請你上一個緊急修正，可是沒有人把它的 image 推上去：
+        同事請你上一個緊急修正，可是沒有人把它的映像檔推上去：
 
             helm upgrade web lab/hello --version 1.1.0 --reuse-values --set image.tag=hotfix
             kubectl get pods
             helm history web
 
-        **任務**：執行這次升級，看看結果。然後把 release 退回前一個修訂版本。
+        **任務**：執行這次升級，看看結果。然後把 release 回滾前一個修訂版本。
       zh-Hans: |
         同事请你上线一个紧急修复，可是没有人推送它的镜像：
 
@@ -249,39 +273,59 @@ spec:
         **任务**：运行这次升级，看看结果。然后把 release 回滚到前一个修订版本。
     predict:
       ask:
-        en: The image can't be pulled. What status does the new revision get?
-        zh-Hant: image 拉不下來。新的修訂版本會是什麼狀態？
+        en: The image can't be pulled. What status will the new revision get?
+        zh-Hant: 映像檔拉不下來。新的修訂版本會是什麼狀態？
         zh-Hans: 镜像拉不下来。新的修订版本会是什么状态？
       options:
-      - {en: "`failed`", zh-Hant: "`failed`", zh-Hans: "`failed`"}
-      - {en: "`pending-upgrade`", zh-Hant: "`pending-upgrade`", zh-Hans: "`pending-upgrade`"}
-      - {en: "`deployed`", zh-Hant: "`deployed`", zh-Hans: "`deployed`"}
+      - say:
+          en: "`failed`, because the new Pod cannot start"
+          zh-Hant: "`failed`，因為新的 Pod 無法啟動"
+          zh-Hans: "`failed`，因为新 Pod 无法启动"
+        reply:
+          en: >-
+            With `--wait`, Helm would report that after its timeout. Without it, Helm has finished before the node even tries to
+            pull the image.
+          zh-Hant: 加上 `--wait` 的話，Helm 會在逾時後這樣回報。沒加的話，節點還沒開始下載映像檔，Helm 就結束了。
+          zh-Hans: 加上 `--wait` 的话，Helm 会在超时后这样报告。不加的话，节点还没开始拉取镜像，Helm 就结束了。
+      - say:
+          en: "`pending-upgrade`, until the new Pod is ready"
+          zh-Hant: "`pending-upgrade`，直到新的 Pod 就緒"
+          zh-Hans: "`pending-upgrade`，直到新 Pod 就绪"
+        reply:
+          en: >-
+            That status means that the `helm` command has not finished. Nothing in the cluster updates a release after the
+            command has ended.
+          zh-Hant: 這個狀態表示 `helm` 指令還沒做完。指令結束之後，叢集裡沒有任何東西會更新 release 的狀態。
+          zh-Hans: 这个状态表示 `helm` 命令还没做完。命令结束之后，集群里没有任何东西会更新 release 的状态。
+      - en: "`deployed`, although the new Pod cannot start"
+        zh-Hant: "`deployed`，即使新的 Pod 無法啟動"
+        zh-Hans: "`deployed`，即使新 Pod 无法启动"
       answer: 2
       because:
         en: >-
           `deployed` only means that the API server accepted the objects. Helm checks that the Pods get ready only if you ask it
           to, with `--wait`.
         zh-Hant: "`deployed` 只表示 API server 接受了那些物件。要加上 `--wait`，Helm 才會確認 Pod 有沒有就緒。"
-        zh-Hans: "`deployed` 只表示 API server 接受了那些对象。要加上 `--wait`，Helm 才会确认 Pod 有没有就绪。"
+        zh-Hans: "`deployed` 只表示 API 服务器接受了那些对象。要加上 `--wait`，Helm 才会确认 Pod 有没有就绪。"
     goal:
       title:
-        en: the hotfix was tried, and web is as before
-        zh-Hant: 試過緊急修正，web 也回到原樣
-        zh-Hans: 试过紧急修复，web 也回到原样
+        en: Try the hotfix, then roll web back
+        zh-Hant: 試用 hotfix，再回滾 web
+        zh-Hans: 试用 hotfix，再回滚 web
       parts:
       - *installed
       - expr: replicasets('default').exists(r, r.spec.template.spec.containers[0].image.endsWith(':hotfix'))
         unmet:
           en: "`web` hasn't been upgraded to the tag `hotfix` yet."
-          zh-Hant: "`web` 還沒有升級到 tag `hotfix`。"
-          zh-Hans: "`web` 还没有升级到 tag `hotfix`。"
+          zh-Hant: "`web` 還沒有升級到版本標籤 `hotfix`。"
+          zh-Hans: "`web` 还没有升级到版本标签 `hotfix`。"
         met: {en: hotfix was tried, zh-Hant: 已試過 hotfix, zh-Hans: 已试过 hotfix}
       - expr: get('Deployment', 'default', 'web-hello').spec.template.spec.containers[0].image.endsWith(':2')
         unmet:
           en: "`web` isn't back on the image that it had before the hotfix."
-          zh-Hant: "`web` 還沒有回到緊急修正之前的 image。"
+          zh-Hant: "`web` 還沒有回到緊急修正之前的映像檔。"
           zh-Hans: "`web` 还没有回到紧急修复之前的镜像。"
-        met: {en: earlier image, zh-Hant: 原來的 image, zh-Hans: 原来的镜像}
+        met: {en: earlier image, zh-Hant: 原來的映像檔, zh-Hans: 原来的镜像}
       - *newer
       - *sale
       - *three
@@ -293,7 +337,7 @@ spec:
       zh-Hant: 舊的 Pod 還在服務，Helm 也留著之前的修訂版本。看看 `helm rollback --help`。
       zh-Hans: 旧的 Pod 还在服务，Helm 也留着之前的修订版本。看看 `helm rollback --help`。
     - en: "A rollback copies an old revision into a new one. Without a number, it takes the previous one."
-      zh-Hant: "退回會把舊的修訂版本複製成新的。不給編號就是前一個。"
+      zh-Hant: 回滾會把舊的修訂版本複製成新的。不給編號就是前一個。
       zh-Hans: "回滚会把旧的修订版本复制成新的。不给编号就是前一个。"
     - en: "After the upgrade, type: `helm rollback web`"
       zh-Hant: 升級之後輸入：`helm rollback web`
@@ -307,26 +351,27 @@ spec:
       zh-Hant: |
         另一個團隊在這個叢集的某處有個叫 `menu` 的 release。它本來有 2 個副本，某次升級之後少了一個。
 
-        **任務**：把 `menu` 退回最後一個有 2 個副本的修訂版本。
+        **任務**：把 `menu` 回滾最後一個有 2 個副本的修訂版本。
       zh-Hans: |
         另一个团队在这个集群的某处有个叫 `menu` 的 release。它本来有 2 个副本，某次升级之后少了一个。
 
         **任务**：把 `menu` 回滚到最后一个有 2 个副本的修订版本。
+    unaided: true
     picture: {subject: []}
     goal:
       title:
-        en: menu is back at its last revision with 2 replicas
-        zh-Hant: menu 回到最後一個有 2 個副本的修訂版本
-        zh-Hans: menu 回到最后一个有 2 个副本的修订版本
+        en: Roll menu back to its last revision with 2 replicas
+        zh-Hant: 把 menu 回滾到最後有 2 個副本的修訂版本
+        zh-Hans: 把 menu 回滚到最后有 2 个副本的修订版本
       parts:
       - expr: >-
           secrets('canteen', 'name=menu').size() > 4 &&
           exists('Deployment', 'canteen', 'menu-hello')
         unmet:
           en: Helm hasn't rolled `menu` back. If you uninstalled it, rewind to get its history back.
-          zh-Hant: Helm 還沒有退回 `menu`。如果你把它解除安裝了，請倒轉，把歷史找回來。
+          zh-Hant: Helm 還沒有回滾 `menu`。如果你把它解除安裝了，請倒轉，把歷史找回來。
           zh-Hans: Helm 还没有回滚 `menu`。如果你把它卸载了，请倒回，把历史找回来。
-        met: {en: a new revision exists, zh-Hant: 有新的 revision, zh-Hans: 有新的修订版本}
+        met: {en: a new revision exists, zh-Hant: 有新的修訂版本, zh-Hans: 有新的修订版本}
       - expr: get('Deployment', 'canteen', 'menu-hello').spec.replicas == 2
         unmet:
           en: "`menu` isn't set to 2 replicas."
@@ -347,13 +392,13 @@ spec:
         unmet:
           en: The rollout of `menu-hello` hasn't finished.
           zh-Hant: "`menu-hello` 的更版還沒有完成。"
-          zh-Hans: "`menu-hello` 的发布还没有完成。"
-        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
+          zh-Hans: "`menu-hello` 的上线还没有完成。"
+        met: {en: rollout finished, zh-Hant: 更版已完成, zh-Hans: 上线已完成}
       - script: helm get values menu -n canteen -o json | jq -e '.replicaCount | tostring == "2"'
         unmet: *behind-helm
     hints:
     - en: A release belongs to a namespace. `helm list -A` shows them all.
-      zh-Hant: release 屬於某個 namespace。`helm list -A` 會全部列出來。
+      zh-Hant: release 屬於某個命名空間。`helm list -A` 會全部列出來。
       zh-Hans: release 属于某个命名空间。`helm list -A` 会全部列出来。
     - en: "`helm history menu -n canteen` lists the revisions, and `helm get values menu -n canteen --revision 3` shows one."
       zh-Hant: "`helm history menu -n canteen` 列出修訂版本，`helm get values menu -n canteen --revision 3` 可以看其中一個。"
@@ -443,7 +488,9 @@ spec:
       - `--wait` fails an upgrade whose Pods don't get ready in time. `--rollback-on-failure` (`--atomic` in Helm 3) also undoes it.
       - A rollback restores the chart and the values as a new revision. It doesn't restore data.
 
-      Look again: Helm has no server in the cluster. Each revision is a Secret: `kubectl get secrets -l owner=helm`.
+      Helm has no server in the cluster. Each revision is a Secret: `kubectl get secrets -l owner=helm`.
+
+      Read more on kubernetes.io: [Managing Workloads](https://kubernetes.io/docs/concepts/workloads/management/)
     zh-Hant: |
       | `helm upgrade` 帶著 | 你之前的值 |
       |---|---|
@@ -453,10 +500,12 @@ spec:
       | `--reset-then-reuse-values` | 保留，疊在新 chart 的預設值上 |
 
       - 把值放在檔案裡，每次都帶上 `-f` 和 `--version`。
-      - 加上 `--wait`，Pod 沒有及時就緒，升級就算失敗。`--rollback-on-failure`（Helm 3 的 `--atomic`）還會自動退回。
-      - 退回是把 chart 和值還原成一個新的修訂版本，不會還原資料。
+      - 加上 `--wait`，Pod 沒有及時就緒，升級就算失敗。`--rollback-on-failure`（Helm 3 的 `--atomic`）還會自動回滾。
+      - 回滾是把 chart 和值還原成一個新的修訂版本，不會還原資料。
 
-      再看一次：Helm 在叢集裡沒有伺服器。每個修訂版本都是一個 Secret：`kubectl get secrets -l owner=helm`。
+      Helm 在叢集裡沒有伺服器。每個修訂版本都是一個 Secret：`kubectl get secrets -l owner=helm`。
+
+      延伸閱讀（kubernetes.io）：[管理工作負載](https://kubernetes.io/docs/concepts/workloads/management/)
     zh-Hans: |
       | `helm upgrade` 带着 | 你之前的值 |
       |---|---|
@@ -469,4 +518,6 @@ spec:
       - 加上 `--wait`，Pod 没有及时就绪，升级就算失败。`--rollback-on-failure`（Helm 3 的 `--atomic`）还会自动回滚。
       - 回滚是把 chart 和值恢复成一个新的修订版本，不会恢复数据。
 
-      再看一次：Helm 在集群里没有服务端。每个修订版本都是一个 Secret：`kubectl get secrets -l owner=helm`。
+      Helm 在集群里没有服务端。每个修订版本都是一个 Secret：`kubectl get secrets -l owner=helm`。
+
+      延伸阅读（kubernetes.io）：[管理工作负载](https://kubernetes.io/docs/concepts/workloads/management/)

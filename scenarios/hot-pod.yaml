@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: hot-pod
-  labels: {track: services, level: "3", order: "35"}
+  labels: {track: services, level: "3"}
 spec:
-  title: {en: "One hot Pod", zh-Hant: "只有一個 Pod 在忙", zh-Hans: "只有一个 Pod 在忙"}
+  title:
+    en: How a Service balances load
+    zh-Hant: Service 如何分配負載
+    zh-Hans: Service 如何均衡负载
   summary:
-    en: Four Pods behind one Service, and one of them does all the work. More Pods do not help.
-    zh-Hant: 一個 Service 後面四個 Pod，事情全是其中一個在做。再多加幾個也沒用。
-    zh-Hans: 一个 Service 后面四个 Pod，事情全是其中一个在做。再多加几个也没用。
+    en: A Pod gets more requests than it can handle. Add Pods, and find out how a Service divides the work among them.
+    zh-Hant: 一個 Pod 收到的請求多到處理不完。增加 Pod，看看 Service 怎麼把工作分給它們。
+    zh-Hans: 一个 Pod 收到的请求多得处理不完。增加 Pod，看看 Service 怎样把工作分给它们。
   minutes: 12
   maps: [CKA/services-networking, CKA/troubleshooting, CKAD/services-networking]
+  needs: [service, resources]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -50,38 +54,55 @@ spec:
   steps:
   - say:
       en: |
-        `quotes` handles two requests at a time, 125 ms each: **16** a second. The *brokers* send **24** a second, so one in three
-        gets a 503. The picture counts them as lost.
+        The one Pod of `quotes` can handle **16** requests a second. The client *brokers* sends **24** a second, so one in
+        three gets the error 503. The picture counts them as lost.
 
-        **Your task:** scale to four Pods. They should handle 64 a second.
+        **Your task:** scale `quotes` to four Pods. Together they can handle 64 requests a second.
       zh-Hant: |
-        `quotes` 負責報價：一次算兩筆，一筆 125 毫秒，所以一秒 **16** 筆。*brokers* 一秒要問 **24** 次，每三個就有一個收到 503。
-        圖中把它們算成掉了的請求。
+        `quotes` 唯一的 Pod 每秒能處理 **16** 個請求。用戶端 *brokers* 每秒送出 **24** 個，所以每三個就有一個收到 503 錯誤。圖中把它們算成遺失的請求。
 
-        **任務**：四個 Pod 應該撐得住 64 筆。讓它變成四個。
+        **任務**：把 `quotes` 擴充到四個 Pod，合計每秒能處理 64 個請求。
       zh-Hans: |
-        `quotes` 负责报价：一次算两笔，一笔 125 毫秒，所以一秒 **16** 笔。*brokers* 一秒要问 **24** 次，每三个就有一个收到 503。
-        图中把它们算成丢了的请求。
+        `quotes` 唯一的 Pod 每秒能处理 **16** 个请求。客户端 *brokers* 每秒发送 **24** 个，所以每三个就有一个收到 503 错误。图中把它们算作丢失的请求。
 
-        **任务**：四个 Pod 应该撑得住 64 笔。让它变成四个。
+        **任务**：把 `quotes` 扩容到四个 Pod，合计每秒能处理 64 个请求。
     predict:
       ask:
-        en: The brokers keep 24 connections open and reuse them. What changes with four Pods?
-        zh-Hant: brokers 開著 24 條連線，一直重複用。變成四個 Pod 之後，對他們來說有什麼不同？
-        zh-Hans: brokers 开着 24 条连接，一直重复用。变成四个 Pod 之后，对他们来说有什么不同？
+        en: "*brokers* keeps 24 connections open and reuses them. Where will its requests go when there are four Pods?"
+        zh-Hant: "*brokers* 開著 24 條連線並重複使用。有四個 Pod 之後，它的請求會送到哪裡？"
+        zh-Hans: "*brokers* 保持着 24 个连接并反复使用。有四个 Pod 之后，它的请求会发到哪里？"
       options:
-      - en: Each Pod gets a quarter of the requests
-        zh-Hant: 每個 Pod 分到四分之一的請求
-        zh-Hans: 每个 Pod 分到四分之一的请求
-      - {en: "Nothing at all", zh-Hant: "完全沒有不同", zh-Hans: "完全没有不同"}
-      - {en: "The busiest Pod hands some over", zh-Hant: "最忙的 Pod 會分一些出去", zh-Hans: "最忙的 Pod 会分一些出去"}
+      - say:
+          en: To each of the four Pods in equal shares
+          zh-Hant: 平均分給四個 Pod
+          zh-Hans: 平均分给四个 Pod
+        reply:
+          en: >-
+            It looks that way when every request opens a new connection, as with `curl`. But a Service balances connections,
+            and never sees the requests inside them.
+          zh-Hant: 像 `curl` 那樣每個請求都開新連線時，看起來確實如此。但 Service 分配的是連線，看不到連線裡的請求。
+          zh-Hans: 像 `curl` 那样每个请求都新建连接时，看起来确实如此。但 Service 均衡的是连接，看不到连接里的请求。
+      - en: To the Pod that has been getting them
+        zh-Hant: 仍然送到原本的那個 Pod
+        zh-Hans: 仍然发到原来的那个 Pod
+      - say:
+          en: To whichever Pod is least busy at the time
+          zh-Hant: 送到當下最空閒的那個 Pod
+          zh-Hans: 发到当时最空闲的那个 Pod
+        reply:
+          en: Some proxies work that way. A Service doesn't measure how busy a Pod is, and never moves an open connection.
+          zh-Hant: 有些代理伺服器是這樣運作的。但 Service 不會測量 Pod 有多忙，也不會搬動已建立的連線。
+          zh-Hans: 有些代理是这样工作的。但 Service 不会测量 Pod 有多忙，也不会迁移已建立的连接。
       answer: 1
       because:
         en: A Service picks a Pod once, when a **connection** opens. Every request on that connection goes to the same Pod.
         zh-Hant: Service 只在**建立連線**的那一刻挑一次 Pod。之後走這條連線的請求全到同一個 Pod，不會再挑。
         zh-Hans: Service 只在**建立连接**的那一刻挑一次 Pod。之后走这条连接的请求全到同一个 Pod，不会再挑。
     goal:
-      title: {en: "four Pods are ready", zh-Hant: "四個 Pod 就緒", zh-Hans: "四个 Pod 就绪"}
+      title:
+        en: Scale quotes to four Pods
+        zh-Hant: 把 quotes 擴充到四個 Pod
+        zh-Hans: 把 quotes 扩容到四个 Pod
       parts:
       - expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 4
         unmet:
@@ -96,39 +117,40 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment quotes --replicas=4`
   - say:
       en: |
-        Four Pods, four endpoints, and just as many 503s. In the picture, only one Pod has requests. Wait half a minute, then
-        see which Pods are busy:
+        The Service has four endpoints now, but there are just as many 503s. In the picture, only one Pod gets requests. Wait
+        half a minute, then see which Pods are busy:
 
             kubectl top pods
             kubectl get endpointslices
 
-        All 24 connections were opened when there was only one Pod, and they are still open. (gRPC, HTTP/2 and HTTP keep-alive all
-        work this way.) The server can close them now and then: see `keepalive_requests` in nginx, `max_requests_per_connection`
-        in Envoy, `MAX_CONNECTION_AGE` in gRPC. `quotes` reads the variable `REQUESTS_PER_CONNECTION`.
+        All 24 connections were opened when there was only one Pod, and they are still open. gRPC, HTTP/2 and HTTP keep-alive
+        all reuse connections like this. A server can close a connection after a number of requests, as nginx does with
+        `keepalive_requests`. `quotes` takes that number from the variable `REQUESTS_PER_CONNECTION`.
 
         **Your task:** stop the 503s by spreading the requests over the Pods.
       zh-Hant: |
-        四個 Pod、四個 endpoint，503 卻一個也沒少。圖中只有一個 Pod 收到請求。等個半分鐘，看看是誰在忙：
+        Service 現在有四個端點，503 卻一個也沒少。圖中只有一個 Pod 收到請求。等半分鐘，再看看哪些 Pod 在忙：
 
             kubectl top pods
             kubectl get endpointslices
 
-        那 24 條連線是只有一個 Pod 的時候開的，一直沒斷。（gRPC 和 HTTP/2 天生就是這樣，
-        開了 keep-alive 的 HTTP 也是。）伺服器可以定期關閉連線：nginx 叫 `keepalive_requests`，Envoy 叫 `max_requests_per_connection`，gRPC 叫 `MAX_CONNECTION_AGE`。`quotes` 看的是環境變數 `REQUESTS_PER_CONNECTION`。
+        那 24 條連線是在只有一個 Pod 時建立的，到現在都沒斷。gRPC、HTTP/2 和 HTTP keep-alive 都會這樣重複使用連線。伺服器可以在處理一定數量的請求後關閉連線，例如 nginx 的 `keepalive_requests`。`quotes` 從環境變數 `REQUESTS_PER_CONNECTION` 讀取這個數量。
 
-        **任務**：把請求分散到各個 Pod，不要再有人被拒絕。
+        **任務**：把請求分散到各個 Pod，讓 503 不再出現。
       zh-Hans: |
-        四个 Pod、四个 endpoint，503 却一个也没少。图中只有一个 Pod 收到请求。等个半分钟，看看是谁在忙：
+        Service 现在有四个端点，503 却一个也没少。图中只有一个 Pod 收到请求。等半分钟，再看看哪些 Pod 在忙：
 
             kubectl top pods
             kubectl get endpointslices
 
-        那 24 条连接是只有一个 Pod 的时候开的，一直没断。（gRPC 和 HTTP/2 天生就是这样，
-        开了 keep-alive 的 HTTP 也是。）服务器可以定期关闭连接：nginx 叫 `keepalive_requests`，Envoy 叫 `max_requests_per_connection`，gRPC 叫 `MAX_CONNECTION_AGE`。`quotes` 看的是环境变量 `REQUESTS_PER_CONNECTION`。
+        那 24 个连接是只有一个 Pod 时建立的，至今没有断开。gRPC、HTTP/2 和 HTTP keep-alive 都会这样复用连接。服务器可以在处理一定数量的请求后关闭连接，例如 nginx 的 `keepalive_requests`。`quotes` 从环境变量 `REQUESTS_PER_CONNECTION` 读取这个数量。
 
-        **任务**：把请求分散到各个 Pod，不要再有人被拒绝。
+        **任务**：把请求分散到各个 Pod，让 503 不再出现。
     goal:
-      title: {en: "no request fails for fifteen seconds", zh-Hant: "連續十五秒沒有人被拒絕", zh-Hans: "连续十五秒没有人被拒绝"}
+      title:
+        en: Spread the requests, so that none fails for 15 seconds
+        zh-Hant: 分散請求，連續 15 秒都不失敗
+        zh-Hans: 分散请求，连续 15 秒没有失败
       parts:
       - expr: pods('default', 'app=quotes').filter(p, p.ready && logs('default', p.name).contains('/price')).size() >= 2
         met: {en: several Pods get requests, zh-Hant: 多個 Pod 收到請求, zh-Hans: 多个 Pod 收到请求}
@@ -147,9 +169,9 @@ spec:
     - en: Only new connections are balanced, so clients have to reconnect.
       zh-Hant: 分給誰，是建立連線時決定的。所以要有新的連線。
       zh-Hans: 分给谁，是建立连接时决定的。所以要有新的连接。
-    - en: Try ten requests per connection. Each client then reconnects every ten seconds, which is cheap.
-      zh-Hant: 每條連線跑個十次就換：十秒換一次，幾乎不花成本。
-      zh-Hans: 每条连接跑个十次就换：十秒换一次，几乎不花成本。
+    - en: Try ten requests per connection. Each connection is then replaced every ten seconds, which costs little.
+      zh-Hant: 試試每條連線十個請求。這樣每條連線每十秒換一次，成本很低。
+      zh-Hans: 试试每个连接十个请求。这样每个连接每十秒更换一次，开销很小。
     - en: "Type: `kubectl set env deployment/quotes REQUESTS_PER_CONNECTION=10`"
       zh-Hant: 輸入：`kubectl set env deployment/quotes REQUESTS_PER_CONNECTION=10`
       zh-Hans: 输入：`kubectl set env deployment/quotes REQUESTS_PER_CONNECTION=10`
@@ -162,16 +184,17 @@ spec:
       zh-Hant: |
         錯誤停了。但**新的** Pod 也分得到流量嗎？
 
-        **任務**：再加兩個 Pod，其他都不要動。一分鐘內，六個 Pod 每個都要報過價（看 `kubectl logs` 或 `kubectl top pods`）。
+        **任務**：再加兩個 Pod，其他都不要動。一分鐘內，六個 Pod 每個都要收到請求（看 `kubectl logs` 或 `kubectl top pods`）。
       zh-Hans: |
         错误停了。但**新的** Pod 也分得到流量吗？
 
-        **任务**：再加两个 Pod，其他都不要动。一分钟内，六个 Pod 每个都要报过价（看 `kubectl logs` 或 `kubectl top pods`）。
+        **任务**：再加两个 Pod，其他都不要动。一分钟内，六个 Pod 每个都要收到请求（看 `kubectl logs` 或 `kubectl top pods`）。
+    unaided: true
     goal:
       title:
-        en: six Pods, and the new ones get requests
-        zh-Hant: 六個 Pod，新來的也有事做
-        zh-Hans: 六个 Pod，新来的也有事做
+        en: Scale to six Pods, and get requests to all of them
+        zh-Hant: 擴充到六個 Pod，讓每個都收到請求
+        zh-Hans: 扩容到六个 Pod，让每个都收到请求
       parts:
       - expr: pods('default', 'app=quotes').filter(p, p.ready && !p.deleting).size() >= 6
         met: {en: six Pods are ready, zh-Hant: 六個 Pod 就緒, zh-Hans: 六个 Pod 就绪}
@@ -199,12 +222,12 @@ spec:
     - when: get('Deployment', 'default', 'quotes').spec.template.spec.containers.exists(c, has(c.env) && c.env.exists(e, e.name == 'REQUESTS_PER_CONNECTION'))
       say:
         en: "Use `kubectl scale` again. If the new Pods stay idle, connections last too long: lower `REQUESTS_PER_CONNECTION`."
-        zh-Hant: 再用一次 `kubectl scale`。新的還是沒事做，就是連線活太久：`REQUESTS_PER_CONNECTION` 調小，早點斷。
-        zh-Hans: 再用一次 `kubectl scale`。新的还是没事做，就是连接活太久：`REQUESTS_PER_CONNECTION` 调小，早点断。
+        zh-Hant: 再用一次 `kubectl scale`。如果新的 Pod 一直閒著，表示連線維持太久，請調低 `REQUESTS_PER_CONNECTION`。
+        zh-Hans: 再用一次 `kubectl scale`。如果新 Pod 一直空闲，说明连接保持得太久，请调低 `REQUESTS_PER_CONNECTION`。
       otherwise:
         en: New Pods stay idle until connections close. A restart rebalances them once; the variable keeps doing it.
-        zh-Hant: 連線不關閉，新的 Pod 就一直沒事。重啟只是把連線洗一次牌，設了變數才會一直洗。
-        zh-Hans: 连接不关闭，新的 Pod 就一直没事。重启只是把连接洗一次牌，设了变量才会一直洗。
+        zh-Hant: 連線不關閉，新的 Pod 就會一直閒著。重啟只會重新分配一次連線，設定變數才會持續分配。
+        zh-Hans: 连接不关闭，新 Pod 就会一直空闲。重启只会重新分配一次连接，设置变量才会持续分配。
     - en: "Type: `kubectl scale deployment quotes --replicas=6`"
       zh-Hant: 輸入：`kubectl scale deployment quotes --replicas=6`
       zh-Hans: 输入：`kubectl scale deployment quotes --replicas=6`
@@ -252,36 +275,41 @@ spec:
       zh-Hans: 重启会断掉每一条连接，重连的时候就分散了。但只有这一次。之后才来的新 Pod，只能等下一次重启。
   debrief:
     en: |
-      **Load balancing happens when a connection is made.** A Service (kube-proxy, layer 4) sees connections; it never sees
-      requests.
+      **A Service picks a Pod when a connection is opened.** It never sees the requests inside a connection.
 
-      | balanced by | sees | good for |
+      | who balances | what is balanced | good for |
       |---|---|---|
       | a Service | connections | many short connections |
-      | servers that close connections regularly | new connections | HTTP keep-alive, gRPC, database pools |
-      | the client, with a *headless* Service | every Pod | gRPC with `round_robin` |
-      | an HTTP proxy: Ingress, Gateway, a mesh | every **request** | everything else |
+      | a Service, if servers close connections regularly | new connections | HTTP keep-alive, gRPC, database pools |
+      | the client, which gets every Pod's address from a headless Service | requests | gRPC with `round_robin` |
+      | an HTTP proxy, such as an Ingress controller | requests | other HTTP traffic |
 
-      If a HorizontalPodAutoscaler adds Pods and the average drops but errors continue, look at each Pod separately.
+      If a HorizontalPodAutoscaler adds Pods and the average load drops, but the errors continue, look at each Pod separately.
+
+      Read more on kubernetes.io: [Virtual IPs and Service Proxies](https://kubernetes.io/docs/reference/networking/virtual-ips/)
     zh-Hant: |
-      **負載是在建立連線的時候分的**。Service（kube-proxy，第四層）看得到連線，看不到請求。
+      **Service 在建立連線時挑選 Pod**，看不到連線裡的請求。
 
-      | 誰來分 | 看得到什麼 | 什麼時候用 |
+      | 由誰分配 | 分配什麼 | 適合 |
       |---|---|---|
-      | Service | 連線 | 很多短連線 |
-      | 定期關閉連線的伺服器 | 連線，但會換新的 | HTTP keep-alive、gRPC、有連線池的資料庫 |
-      | 用戶端自己，透過 *headless* Service | 每個 Pod | gRPC 的 `round_robin` |
-      | 聽得懂 HTTP 的代理：Ingress、Gateway、service mesh | 每個**請求** | 其他情況 |
+      | Service | 連線 | 大量的短連線 |
+      | Service，加上定期關閉連線的伺服器 | 新的連線 | HTTP keep-alive、gRPC、資料庫連線池 |
+      | 用戶端，從 headless Service 取得每個 Pod 的位址 | 請求 | 使用 `round_robin` 的 gRPC |
+      | HTTP 代理伺服器，例如 Ingress 控制器 | 請求 | 其他 HTTP 流量 |
 
-      HorizontalPodAutoscaler 加了 Pod，平均降了，錯誤卻還在：看每一個 Pod，不要看平均。
+      如果 HorizontalPodAutoscaler 增加了 Pod，平均負載降了，錯誤卻還在，請逐一查看每個 Pod。
+
+      延伸閱讀（kubernetes.io）：[虛擬 IP 與 Service 代理](https://kubernetes.io/docs/reference/networking/virtual-ips/)
     zh-Hans: |
-      **负载是在建立连接的时候分的**。Service（kube-proxy，第四层）看得到连接，看不到请求。
+      **Service 在建立连接时挑选 Pod**，看不到连接里的请求。
 
-      | 谁来分 | 看得到什么 | 什么时候用 |
+      | 由谁均衡 | 均衡什么 | 适合 |
       |---|---|---|
-      | Service | 连接 | 很多短连接 |
-      | 定期关闭连接的服务器 | 连接，但会换新的 | HTTP keep-alive、gRPC、有连接池的数据库 |
-      | 客户端自己，通过 *headless* Service | 每个 Pod | gRPC 的 `round_robin` |
-      | 听得懂 HTTP 的代理：Ingress、Gateway、service mesh | 每个**请求** | 其他情况 |
+      | Service | 连接 | 大量短连接 |
+      | Service，加上定期关闭连接的服务器 | 新连接 | HTTP keep-alive、gRPC、数据库连接池 |
+      | 客户端，从无头 Service 获得每个 Pod 的地址 | 请求 | 使用 `round_robin` 的 gRPC |
+      | HTTP 代理，例如 Ingress 控制器 | 请求 | 其他 HTTP 流量 |
 
-      HorizontalPodAutoscaler 加了 Pod，平均降了，错误却还在：看每一个 Pod，不要看平均。
+      如果 HorizontalPodAutoscaler 增加了 Pod，平均负载降了，错误却还在，请逐个查看每个 Pod。
+
+      延伸阅读（kubernetes.io）：[虚拟 IP 和服务代理](https://kubernetes.io/docs/reference/networking/virtual-ips/)

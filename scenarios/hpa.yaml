@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: hpa
-  labels: {track: rollouts, level: "2", order: "74"}
+  labels: {track: rollouts, level: "2"}
 spec:
-  title: {en: "The autoscaler that won't scale", zh-Hant: "不會動的自動擴縮", zh-Hans: "不会动的自动扩缩容"}
+  title: {en: Autoscaling by CPU usage, zh-Hant: 依 CPU 用量自動擴縮, zh-Hans: 按 CPU 用量自动扩缩容}
   summary:
-    en: There is plenty of traffic and a HorizontalPodAutoscaler, but the shop stays at one Pod.
-    zh-Hant: 流量來了，HorizontalPodAutoscaler 也在，商店卻一直只有一個 Pod。
-    zh-Hans: 流量来了，HorizontalPodAutoscaler 也在，商店却一直只有一个 Pod。
+    en: See how a HorizontalPodAutoscaler adds Pods, then repair one that leaves a busy shop with a single Pod.
+    zh-Hant: 看看 HorizontalPodAutoscaler 如何增加 Pod，再修好另一個：商店很忙，它卻只給一個 Pod。
+    zh-Hans: 看看 HorizontalPodAutoscaler 怎样增加 Pod，再修好另一个：商店很忙，它却只给一个 Pod。
   minutes: 12
   maps: [CKA/workloads-scheduling, CKAD/application-observability]
+  teaches: [autoscaling]
+  needs: [resources, namespace, multi-container]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -52,8 +54,42 @@ spec:
       metrics:
       - type: Resource
         resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}
+  # An autoscaler that works. The goals look only at the namespace default.
+  - {apiVersion: v1, kind: Namespace, metadata: {name: warehouse}}
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: stock, namespace: warehouse}
+    spec:
+      selector: {app: stock}
+      ports: [{port: 80, targetPort: 8080}]
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: stock, namespace: warehouse}
+    spec:
+      selector: {matchLabels: {app: stock}}
+      template:
+        metadata: {labels: {app: stock}}
+        spec:
+          containers:
+          - name: stock
+            image: podlab/web:1
+            readinessProbe: {httpGet: {path: /ready, port: 8080}, periodSeconds: 5}
+            resources: {requests: {cpu: 20m, memory: 64Mi}}
+  - apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata: {name: stock, namespace: warehouse}
+    spec:
+      scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: stock}
+      minReplicas: 1
+      maxReplicas: 4
+      metrics:
+      - type: Resource
+        resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}
   load:
   - {name: customers, target: "http://shop", rate: 60, oneByOne: 3, dnsCache: 30s, timeout: 2s}
+  - {name: pickers, target: "http://stock.warehouse", rate: 10, timeout: 2s}
+  # Long enough for the autoscaler of stock to have acted before the metrics fail.
+  settle: 2m
   timeline:
   - at: 1s
     run:
@@ -63,78 +99,105 @@ spec:
   steps:
   - say:
       en: |
-        Sixty requests a second, one Pod, and a HorizontalPodAutoscaler that should have reacted by now:
+        A **HorizontalPodAutoscaler** (HPA) sets the replicas of a Deployment from a **metric**, a measurement such as CPU
+        usage. Above its target it adds Pods, and below it removes them.
 
-            kubectl get hpa shop
-            kubectl describe hpa shop
-            kubectl top pods
+        `stock` started with one Pod two minutes ago. Its HPA has a target of 60% CPU. Choose an answer, then see what the HPA
+        did when requests arrived:
 
-        The target shows `<unknown>/60%`. Without metrics, an autoscaler does nothing.
+            kubectl get deployment stock -n warehouse
+            kubectl events -n warehouse --for hpa/stock --types=Normal
       zh-Hant: |
-        每秒六十個請求，一個 Pod，還有一個早該做點什麼的 HorizontalPodAutoscaler：
+        **HorizontalPodAutoscaler**（HPA）會依據**指標**（metric），也就是 CPU 用量這類測量值，設定 Deployment 的副本數。高於目標就增加 Pod，低於目標就減少。
 
-            kubectl get hpa shop
-            kubectl describe hpa shop
-            kubectl top pods
+        `stock` 兩分鐘前啟動時只有一個 Pod，它的 HPA 目標是 60% 的 CPU。先選一個答案，再看看請求進來後 HPA 做了什麼：
 
-        目標那一欄寫著 `<unknown>/60%`。不知道用量的自動擴縮，什麼都不會做。
+            kubectl get deployment stock -n warehouse
+            kubectl events -n warehouse --for hpa/stock --types=Normal
       zh-Hans: |
-        每秒六十个请求，一个 Pod，还有一个早该做点什么的 HorizontalPodAutoscaler：
+        **HorizontalPodAutoscaler**（HPA）会根据**指标**（metric），也就是 CPU 用量这类测量值，设置 Deployment 的副本数。高于目标就增加 Pod，低于目标就减少。
 
-            kubectl get hpa shop
-            kubectl describe hpa shop
-            kubectl top pods
+        `stock` 两分钟前启动时只有一个 Pod，它的 HPA 目标是 60% 的 CPU。先选一个答案，再看看请求到来后 HPA 做了什么：
 
-        目标那一列写着 `<unknown>/60%`。不知道用量的自动扩缩容，什么都不会做。
+            kubectl get deployment stock -n warehouse
+            kubectl events -n warehouse --for hpa/stock --types=Normal
+    picture: {subject: [deployment/stock -n warehouse, deployment/shop]}
     predict:
       ask:
-        en: Where does the autoscaler get a Pod's CPU usage?
-        zh-Hant: 自動擴縮從哪裡知道 Pod 用了多少 CPU？
-        zh-Hans: 自动扩缩容从哪里知道 Pod 用了多少 CPU？
+        en: When will an HPA with a target of 60% add Pods?
+        zh-Hant: 目標是 60% 的 HPA，什麼時候會增加 Pod？
+        zh-Hans: 目标是 60% 的 HPA，什么时候会增加 Pod？
       options:
-      - {en: "From the kubelet, directly", zh-Hant: "直接問 kubelet", zh-Hans: "直接问 kubelet"}
-      - en: From metrics-server, through the API server
-        zh-Hant: 問 API server，背後由 metrics-server 回答
-        zh-Hans: 问 API server，背后由 metrics-server 回答
-      - {en: "From etcd, where the usage is stored", zh-Hant: "從 etcd，用量存在那裡", zh-Hans: "从 etcd，用量存在那里"}
+      - say:
+          en: When the Pods use over 60% of their CPU limit
+          zh-Hant: Pod 用量超過 CPU 限制的 60% 時
+          zh-Hans: Pod 用量超过 CPU 限制的 60% 时
+        reply:
+          en: >-
+            A limit is the most that a container may use, so it sounds like 100%. But `stock` has no limit, and its event says
+            `percentage of request`.
+          zh-Hant: 限制是容器最多能用的量，所以聽起來像是 100%。但 `stock` 沒有設限制，事件寫的也是 `percentage of request`。
+          zh-Hans: 限制是容器最多能用的量，所以听起来像是 100%。但 `stock` 没有设置限制，事件写的也是 `percentage of request`。
+      - en: When the Pods use over 60% of their CPU request
+        zh-Hant: Pod 用量超過 CPU 資源請求的 60% 時
+        zh-Hans: Pod 用量超过 CPU 资源请求的 60% 时
+      - say:
+          en: When the Pods use over 60% of the CPU of their node
+          zh-Hant: Pod 用量超過所在節點全部 CPU 的 60% 時
+          zh-Hans: Pod 用量超过所在节点全部 CPU 的 60% 时
+        reply:
+          en: "Tools such as `top` measure against the machine. An HPA does not: `stock` grew although its nodes are nearly idle."
+          zh-Hant: "`top` 這類工具是以整台機器為基準，HPA 不是：節點幾乎閒置，`stock` 還是擴充了。"
+          zh-Hans: "`top` 这类工具以整台机器为基准，HPA 不是：节点几乎空闲，`stock` 还是扩容了。"
       answer: 1
       because:
         en: >-
-          The API server forwards `metrics.k8s.io` to the Service named in an APIService. There, metrics-server polls every
-          kubelet every 15 seconds. It keeps the last two samples in memory and stores nothing.
-        zh-Hant: "`metrics.k8s.io` 是由別人提供的 API：一個 APIService 寫明背後是哪個 Service。metrics-server 每 15 秒問一次每個 kubelet，只在記憶體裡留最後兩次的答案，什麼都不存。"
-        zh-Hans: "`metrics.k8s.io` 是由别人提供的 API：一个 APIService 写明背后是哪个 Service。metrics-server 每 15 秒问一次每个 kubelet，只在内存里留最后两次的答案，什么都不存。"
+          The HPA divides the CPU usage of the Pods by their requests, and calls that **utilization**. It can be above 100%. One
+          Pod at 180% with a target of 60% becomes three Pods.
+        zh-Hant: HPA 把 Pod 的 CPU 用量除以資源請求，稱為**使用率**（utilization），它可以超過 100%。目標是 60% 時，一個使用率 180% 的 Pod 會變成三個。
+        zh-Hans: HPA 把 Pod 的 CPU 用量除以资源请求，称为**利用率**（utilization），它可以超过 100%。目标是 60% 时，一个利用率 180% 的 Pod 会变成三个。
   - say:
       en: |
-        Follow the chain from the API down to the process:
+        The busy shop has an HPA too, but only one Pod. And the metrics have just stopped. They come from **metrics-server**,
+        which asks every kubelet for them:
 
-            kubectl get apiservice v1beta1.metrics.k8s.io
+            kubectl get hpa shop
+            kubectl top pods
             kubectl get pods -n kube-system -l k8s-app=metrics-server
             kubectl logs -n kube-system deploy/metrics-server
 
-        **Your task:** make `kubectl top pods` work. These kubelets have self-signed certificates, which is kubeadm's default. You
-        must either tell metrics-server to accept them (`--kubelet-insecure-tls`) or give the kubelets proper ones.
+        Each kubelet here proves who it is with a **self-signed certificate**, an identity document that it issued to itself, so
+        metrics-server does not trust it. In a test cluster, the argument `--kubelet-insecure-tls` skips that check.
+
+        **Your task:** make `kubectl top pods` work.
       zh-Hant: |
-        順著這條鏈，從 API 一路查到行程：
+        忙碌的商店也有 HPA，卻只有一個 Pod，而且指標剛剛中斷了。指標來自 **metrics-server**，它會向每個 kubelet 查詢：
 
-            kubectl get apiservice v1beta1.metrics.k8s.io
+            kubectl get hpa shop
+            kubectl top pods
             kubectl get pods -n kube-system -l k8s-app=metrics-server
             kubectl logs -n kube-system deploy/metrics-server
 
-        **任務**：讓 `kubectl top pods` 有答案。這個叢集的 kubelet 憑證是自己簽的，kubeadm 裝好就是這樣；
-        跑 metrics-server 的人要嘛說「這樣就可以」（`--kubelet-insecure-tls`），要嘛給 kubelet 正式的憑證。
+        這裡的 kubelet 用**自簽憑證**（self-signed certificate）證明身分，也就是自己發給自己的身分證明，所以 metrics-server 不信任它。在測試叢集裡，可以用參數 `--kubelet-insecure-tls` 略過這項檢查。
+
+        **任務**：讓 `kubectl top pods` 恢復正常。
       zh-Hans: |
-        顺着这条链，从 API 一路查到进程：
+        繁忙的商店也有 HPA，却只有一个 Pod，而且指标刚刚中断了。指标来自 **metrics-server**，它会向每个 kubelet 查询：
 
-            kubectl get apiservice v1beta1.metrics.k8s.io
+            kubectl get hpa shop
+            kubectl top pods
             kubectl get pods -n kube-system -l k8s-app=metrics-server
             kubectl logs -n kube-system deploy/metrics-server
 
-        **任务**：让 `kubectl top pods` 有答案。这个集群的 kubelet 证书是自己签的，kubeadm 装好就是这样；
-        跑 metrics-server 的人要么说“这样就可以”（`--kubelet-insecure-tls`），要么给 kubelet 正式的证书。
+        这里的 kubelet 用**自签名证书**（self-signed certificate）证明身份，也就是自己发给自己的身份证明，所以 metrics-server 不信任它。在测试集群里，可以用参数 `--kubelet-insecure-tls` 跳过这项检查。
+
+        **任务**：让 `kubectl top pods` 恢复正常。
     picture: {subject: [deployment/metrics-server -n kube-system]}
     goal:
-      title: {en: "the metrics API answers", zh-Hant: "metrics API 有回應", zh-Hans: "metrics API 有响应"}
+      title:
+        en: Make kubectl top pods work
+        zh-Hant: 讓 kubectl top pods 恢復正常
+        zh-Hans: 让 kubectl top pods 恢复正常
       parts:
       - expr: pods('kube-system', 'k8s-app=metrics-server').exists(p, p.ready && p.created > now() - since_arrival())
         unmet:
@@ -146,13 +209,13 @@ spec:
           get('APIService', '', 'v1beta1.metrics.k8s.io').status.conditions.exists(c, c.type == 'Available' &&
             c.status == 'True')
         unmet:
-          en: The APIService `v1beta1.metrics.k8s.io` is not available.
-          zh-Hant: APIService `v1beta1.metrics.k8s.io` 還不能用。
-          zh-Hans: APIService `v1beta1.metrics.k8s.io` 还不能用。
+          en: The API server cannot get metrics from metrics-server yet.
+          zh-Hant: API server 還無法從 metrics-server 取得指標。
+          zh-Hans: API 服务器还无法从 metrics-server 获取指标。
     hints:
-    - en: The APIService points to a Service with no endpoints. Its Pod is running but not ready. The log says why.
-      zh-Hant: APIService 指向一個沒有 endpoint 的 Service。背後的 Pod 在跑，但不 ready。它的日誌說了原因。
-      zh-Hans: APIService 指向一个没有 endpoint 的 Service。背后的 Pod 在跑，但不就绪。它的日志说了原因。
+    - en: The Pod of metrics-server is running, but not ready. Its log says why.
+      zh-Hant: metrics-server 的 Pod 正在執行，但沒有就緒。它的日誌寫了原因。
+      zh-Hans: metrics-server 的 Pod 正在运行，但没有就绪。它的日志写了原因。
     - en: "`x509: cannot validate certificate`: metrics-server does not trust the kubelets. Its container is missing an argument."
       zh-Hant: "`x509: cannot validate certificate`：metrics-server 不信任 kubelet。它的容器少了一個參數。"
       zh-Hans: "`x509: cannot validate certificate`：metrics-server 不信任 kubelet。它的容器少了一个参数。"
@@ -162,31 +225,32 @@ spec:
       zh-Hans: 输入：`kubectl patch deployment metrics-server -n kube-system --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`
   - say:
       en: |
-        `kubectl top pods` shows numbers now, but the autoscaler still says `<unknown>`:
+        The metrics are back. Within a few seconds, the HPA of `stock` shows a percentage again. The shop's still says `<unknown>`:
 
+            kubectl get hpa -A
             kubectl top pods --containers
             kubectl describe hpa shop
 
-        60% *of what?* **Your task:** get the autoscaler working, so that the shop scales to meet demand. Keep both containers:
-        the auditors need the log shipper.
+        **Your task:** get the shop's HPA working, so that it adds Pods. Keep both containers: the team needs the logs that
+        `log-shipper` collects.
       zh-Hant: |
-        `kubectl top pods` 現在有數字了，自動擴縮卻還是 `<unknown>`：
+        指標恢復了。幾秒之內，`stock` 的 HPA 就會再次顯示百分比，商店的卻還是 `<unknown>`：
 
+            kubectl get hpa -A
             kubectl top pods --containers
             kubectl describe hpa shop
 
-        60%，是*什麼*的 60%？**任務**：讓自動擴縮自己重新算得出來，商店擴充到流量需要的大小。
-        兩個容器都要留著，log-shipper 是給稽核用的。
+        **任務**：讓商店的 HPA 正常運作並增加 Pod。兩個容器都要保留，團隊需要 `log-shipper` 收集的日誌。
       zh-Hans: |
-        `kubectl top pods` 现在有数字了，自动扩缩容却还是 `<unknown>`：
+        指标恢复了。几秒之内，`stock` 的 HPA 就会重新显示百分比，商店的却还是 `<unknown>`：
 
+            kubectl get hpa -A
             kubectl top pods --containers
             kubectl describe hpa shop
 
-        60%，是*什么*的 60%？**任务**：让自动扩缩容自己重新算得出来，商店扩容到流量需要的大小。
-        两个容器都要留着，log-shipper 是给审计用的。
+        **任务**：让商店的 HPA 正常工作并增加 Pod。两个容器都要保留，团队需要 `log-shipper` 收集的日志。
     goal:
-      title: {en: "the autoscaler scales up the shop", zh-Hant: "自動擴縮自己動起來", zh-Hans: "自动扩缩容自己动起来"}
+      title: {en: Get the HPA to scale up the shop, zh-Hant: 讓 HPA 擴充商店, zh-Hans: 让 HPA 为商店扩容}
       parts:
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.exists(c, c.name == 'log-shipper') ||
@@ -201,64 +265,81 @@ spec:
           horizontalpodautoscalers('default').exists(h, h.status.conditions.exists(c, c.type == 'ScalingActive' &&
             c.status == 'True'))
         unmet:
-          en: No autoscaler can compute a size for the shop yet.
-          zh-Hant: 自動擴縮還算不出商店該有的大小。
-          zh-Hans: 自动扩缩容还算不出商店该有的大小。
-        met: {en: the autoscaler works, zh-Hant: 自動擴縮正常運作, zh-Hans: 自动扩缩容正常工作}
+          en: The HPA cannot compute a number of replicas for the shop yet.
+          zh-Hant: HPA 還算不出商店該有幾個副本。
+          zh-Hans: HPA 还算不出商店该有几个副本。
+        met: {en: the HPA works, zh-Hant: HPA 正常運作, zh-Hans: HPA 正常工作}
       - expr: >-
           events('default', 'SuccessfulRescale').size() > 0 &&
           horizontalpodautoscalers('default').exists(h, h.status.desiredReplicas > h.spec.minReplicas)
         unmet:
-          en: The autoscaler works, but the load has not made it scale above its minimum. Compare the usage with its target.
-          zh-Hant: 自動擴縮能運作了，但負載還沒讓它超過最小副本數。比較一下用量和目標。
-          zh-Hans: 自动扩缩容能工作了，但负载还没让它超过最小副本数。比较一下用量和目标。
+          en: The HPA works, but the load has not made it scale above its minimum. Compare the usage with its target.
+          zh-Hant: HPA 能運作了，但負載還沒讓它超過最小副本數。比較一下用量和目標。
+          zh-Hans: HPA 能工作了，但负载还没让它超过最小副本数。比较一下用量和目标。
         met: {en: it has scaled up, zh-Hant: 已經擴充, zh-Hans: 已经扩容}
       - expr: >-
           horizontalpodautoscalers('default').exists(h, pods('default', 'app=shop').filter(p, p.ready &&
             !p.deleting).size() >= h.status.desiredReplicas)
         unmet:
-          en: The Pods that the autoscaler added are not all ready yet.
-          zh-Hant: 自動擴縮加上的 Pod 還沒有全部就緒。
-          zh-Hans: 自动扩缩容加上的 Pod 还没有全部就绪。
+          en: The Pods that the HPA added are not all ready yet.
+          zh-Hant: HPA 加上的 Pod 還沒有全部就緒。
+          zh-Hans: HPA 加上的 Pod 还没有全部就绪。
         met: {en: its Pods are ready, zh-Hant: Pod 都已就緒, zh-Hans: Pod 都已就绪}
       hold: 2s
     hints:
-    - en: Utilization is a percentage of the request. Whose request?
-      zh-Hant: 使用率是 request 的百分比。誰的 request？
-      zh-Hans: 使用率是 request 的百分比。谁的 request？
+    - en: Utilization is a percentage of the CPU request. Does every container have one?
+      zh-Hant: 使用率是 CPU 資源請求的百分比。每個容器都有設定資源請求嗎？
+      zh-Hans: 利用率是 CPU 资源请求的百分比。每个容器都设置了资源请求吗？
     - en: >-
         `missing request for cpu in container log-shipper`: every container in every selected Pod needs a request. Or use a metric
         for just one container (`ContainerResource`).
-      zh-Hant: "`missing request for cpu in container log-shipper`：選到的每個 Pod 的每個容器都要有 request，不然就得用只看一個容器的指標（`ContainerResource`）。"
-      zh-Hans: "`missing request for cpu in container log-shipper`：选到的每个 Pod 的每个容器都要有 request，不然就得用只看一个容器的指标（`ContainerResource`）。"
+      zh-Hant: "`missing request for cpu in container log-shipper`：選到的每個 Pod 的每個容器都要有資源請求，不然就得用只看一個容器的指標（`ContainerResource`）。"
+      zh-Hans: "`missing request for cpu in container log-shipper`：选到的每个 Pod 的每个容器都要有资源请求，不然就得用只看一个容器的指标（`ContainerResource`）。"
     - en: "Type: `kubectl set resources deployment shop -c log-shipper --requests=cpu=10m`"
       zh-Hant: 輸入：`kubectl set resources deployment shop -c log-shipper --requests=cpu=10m`
       zh-Hans: 输入：`kubectl set resources deployment shop -c log-shipper --requests=cpu=10m`
   - say:
       en: |
-        One more thing. The team's pipeline still applies a manifest that says `replicas: 1`.
+        The HPA now sets the number of replicas. But the team releases the shop with `kubectl apply`, and its manifest still
+        says `replicas: 1`.
       zh-Hant: |
-        還有一件事。他們的部署流程套用的 manifest 一直寫著 `replicas: 1`。
+        現在副本數由 HPA 設定。不過團隊是用 `kubectl apply` 推出商店的，清單檔案裡還寫著 `replicas: 1`。
       zh-Hans: |
-        还有一件事。他们的部署流程应用的清单一直写着 `replicas: 1`。
+        现在副本数由 HPA 设置。不过团队是用 `kubectl apply` 上线商店的，清单里还写着 `replicas: 1`。
     predict:
       ask:
-        en: Say the shop has four Pods. What happens at the next `kubectl apply`?
+        en: Suppose that the shop has four Pods. What will happen at the next `kubectl apply`?
         zh-Hant: 假設商店有四個 Pod。下一次 `kubectl apply` 會怎樣？
         zh-Hans: 假设商店有四个 Pod。下一次 `kubectl apply` 会怎样？
       options:
-      - {en: "Nothing, the autoscaler owns the number", zh-Hant: "沒事，數量歸自動擴縮管", zh-Hans: "没事，数量归自动扩缩容管"}
-      - en: The shop drops to one Pod, then is scaled up again
-        zh-Hant: 商店先掉到一個 Pod，再由自動擴縮慢慢加回來
-        zh-Hans: 商店先掉到一个 Pod，再由自动扩缩容慢慢加回来
-      - {en: "The apply is refused", zh-Hant: "apply 會被拒絕", zh-Hans: "apply 会被拒绝"}
+      - say:
+          en: It keeps four Pods, because the HPA takes priority
+          zh-Hant: 維持四個 Pod，因為 HPA 優先
+          zh-Hans: 保持四个 Pod，因为 HPA 优先
+        reply:
+          en: >-
+            An HPA seems to own the number, but it only writes `spec.replicas`, as `kubectl scale` does. Anybody can overwrite
+            that field.
+          zh-Hant: 副本數看似歸 HPA 管，但它只是像 `kubectl scale` 那樣寫入 `spec.replicas`，誰都可以覆寫。
+          zh-Hans: 副本数看似归 HPA 管，但它只是像 `kubectl scale` 那样写入 `spec.replicas`，谁都可以覆盖。
+      - en: It drops to one Pod, until the HPA adds more again
+        zh-Hant: 降到一個 Pod，直到 HPA 再加回來
+        zh-Hans: 降到一个 Pod，直到 HPA 再加回来
+      - say:
+          en: It keeps four Pods, because the apply is refused
+          zh-Hant: 維持四個 Pod，因為 apply 會被拒絕
+          zh-Hans: 保持四个 Pod，因为 apply 会被拒绝
+        reply:
+          en: "`kubectl apply --server-side` would report a conflict. A plain `kubectl apply` overwrites the field without asking."
+          zh-Hant: "`kubectl apply --server-side` 會回報衝突，一般的 `kubectl apply` 則會直接覆寫。"
+          zh-Hans: "`kubectl apply --server-side` 会报告冲突，普通的 `kubectl apply` 则会直接覆盖。"
       answer: 1
       because:
         en: >-
-          The last writer wins, and apply writes what the file says. Remove `replicas` from the file, so that the field has one
-          owner. (Careful: the first apply without it resets the field to its default, 1.)
-        zh-Hant: 誰最後寫就算誰的，apply 會照檔案寫。把 `replicas` 從檔案裡拿掉：一個欄位，一個擁有者。（拿掉的那一次要小心：apply 會移除它以前寫的，而預設是 1。）
-        zh-Hans: 谁最后写就算谁的，apply 会照文件写。把 `replicas` 从文件里拿掉：一个字段，一个所有者。（拿掉的那一次要小心：apply 会移除它以前写的，而默认是 1。）
+          `kubectl apply` writes what the file says. Remove `replicas` from the file, so that only the HPA sets it. Do that at a
+          quiet time: the first apply without the field resets it to its default, 1.
+        zh-Hant: "`kubectl apply` 會照檔案的內容寫入。請把 `replicas` 從檔案移除，只讓 HPA 設定它。最好挑離峰時間：移除後第一次套用，這個欄位會回到預設值 1。"
+        zh-Hans: "`kubectl apply` 会按文件的内容写入。请把 `replicas` 从文件中删除，只让 HPA 设置它。最好选在低峰期：删除后第一次应用，这个字段会回到默认值 1。"
   solutions:
   - name: request-for-all
     run:
@@ -292,9 +373,9 @@ spec:
     detect: >-
       get('Deployment', 'default', 'shop').spec.replicas >= 3 && events('default', 'SuccessfulRescale').size() == 0
     because:
-      en: You scaled it by hand, but you won't be there when the load changes. The autoscaler still isn't working.
-      zh-Hant: 這是你手動擴充的，但負載變化時你不一定在。自動擴縮仍然沒有作用。
-      zh-Hans: 这是你手动扩容的，但负载变化时你不一定在。自动扩缩容仍然没有作用。
+      en: You scaled it by hand, but you won't be there when the load changes. The HPA still isn't working.
+      zh-Hant: 這是你手動擴充的，但負載變化時你不一定在。HPA 仍然沒有作用。
+      zh-Hans: 这是你手动扩容的，但负载变化时你不一定在。HPA 仍然没有作用。
   - name: fire-the-shipper
     run:
     - wait 10s
@@ -303,41 +384,39 @@ spec:
     - wait 20s
     detect: "!get('Deployment', 'default', 'shop').spec.template.spec.containers.exists(c, c.name == 'log-shipper')"
     because:
-      en: That fixes the metric, but ends the audit trail. A 10m request is much cheaper.
-      zh-Hant: 數字是出來了，稽核紀錄也到今天為止。要一個 10m 的 request 便宜得多。
-      zh-Hans: 数字是出来了，审计记录也到今天为止。要一个 10m 的 request 便宜得多。
+      en: The HPA can work now, but nobody collects the logs. Put `log-shipper` back, and give it a small CPU request.
+      zh-Hant: HPA 是能運作了，但沒有人收集日誌了。請把 `log-shipper` 放回去，並給它一點 CPU 資源請求。
+      zh-Hans: HPA 是能工作了，但没有人收集日志了。请把 `log-shipper` 放回去，并给它一点 CPU 资源请求。
   debrief:
     en: |
-      **No request, no utilization.** Utilization is a percentage of the request. One container without a request breaks the
-      calculation, even a sidecar or a leftover Pod that matches the selector.
+      - An HPA needs metrics. Without them it keeps the current number of Pods, and `kubectl describe hpa` says why.
+      - Utilization is a percentage of the request, so every container in the Pods needs a CPU request.
+      - Leave `replicas` out of the manifest of a Deployment that has an HPA.
 
-      **No metrics, no scaling.** Without metrics, an autoscaler keeps the current size. `kubectl describe hpa` shows
-      `FailedGetResourceMetric`, with the error from the metrics API or the calculation.
+      Every 15 seconds, the HPA computes `Pods × utilization ÷ target` and rounds up. It ignores differences under 10%. It
+      scales up quickly, but scales down only when fewer Pods would have been enough for five minutes.
 
-      The formula is `ceil(Pods × usage ÷ target)`, every 15 seconds. Differences under 10% are ignored. Scaling up at most
-      doubles the Pods or adds four. Scaling down uses the highest result of the last 5 minutes.
+      In production, give the kubelets certificates that metrics-server can verify, and leave out `--kubelet-insecure-tls`.
 
-      Look again: cut off the traffic and time how long the shop takes to shrink. Then rewind and set
-      `behavior.scaleDown.stabilizationWindowSeconds: 0`.
+      Read more on kubernetes.io:
+      [Horizontal Pod Autoscaling](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)
     zh-Hant: |
-      **沒有 request 就沒有數字**。使用率是 request 的百分比。選到的 Pod 裡只要有一個容器沒寫 request，
-      就什麼都算不出來：sidecar 是這樣，上週留下來的 Pod 也是這樣。
+      - HPA 需要指標。沒有指標時，它會維持目前的 Pod 數量，`kubectl describe hpa` 會說明原因。
+      - 使用率是資源請求的百分比，所以 Pod 裡的每個容器都要設定 CPU 資源請求。
+      - 有 HPA 的 Deployment，清單檔案裡不要寫 `replicas`。
 
-      **沒有指標就不會動**。拿不到答案時，自動擴縮會維持上一次的大小，
-      往上往下都一樣。`kubectl describe hpa` 會說斷在哪一節：`FailedGetResourceMetric` 後面是 metrics API 或計算過程的錯誤訊息。
+      HPA 每 15 秒計算一次 `Pod 數 × 使用率 ÷ 目標`，並無條件進位，10% 以內的差距會忽略。它擴充得很快，但要連續五分鐘都用不到這麼多 Pod，才會縮減。
 
-      算式是 `ceil(Pod 數 × 用量 ÷ 目標)`，每 15 秒算一次；差距在 10% 以內不動，往上一次最多加倍或多四個，
-      往下則取最近 5 分鐘裡最高的答案。
+      在正式環境，請給 kubelet 能讓 metrics-server 驗證的憑證，不要使用 `--kubelet-insecure-tls`。
 
-      再看一次：切斷流量，數數看要幾分鐘商店才會縮小。再倒轉，把 `behavior.scaleDown.stabilizationWindowSeconds` 設成 0 試試。
+      延伸閱讀（kubernetes.io）：[Pod 水平自動擴縮](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)
     zh-Hans: |
-      **没有 request 就没有数字**。使用率是 request 的百分比。选到的 Pod 里只要有一个容器没写 request，
-      就什么都算不出来：sidecar 是这样，上周留下来的 Pod 也是这样。
+      - HPA 需要指标。没有指标时，它会保持当前的 Pod 数量，`kubectl describe hpa` 会说明原因。
+      - 利用率是资源请求的百分比，所以 Pod 里的每个容器都要设置 CPU 资源请求。
+      - 有 HPA 的 Deployment，清单里不要写 `replicas`。
 
-      **没有指标就不会动**。拿不到答案时，自动扩缩容会维持上一次的大小，
-      往上往下都一样。`kubectl describe hpa` 会说断在哪一节：`FailedGetResourceMetric` 后面是 metrics API 或计算过程的错误消息。
+      HPA 每 15 秒计算一次 `Pod 数 × 利用率 ÷ 目标`，并向上取整，10% 以内的差距会忽略。它扩容很快，但要连续五分钟都用不到这么多 Pod，才会缩容。
 
-      公式是 `ceil(Pod 数 × 用量 ÷ 目标)`，每 15 秒算一次；差距在 10% 以内不动，往上一次最多加倍或多四个，
-      往下则取最近 5 分钟里最高的答案。
+      在生产环境，请给 kubelet 配上 metrics-server 能验证的证书，不要使用 `--kubelet-insecure-tls`。
 
-      再看一次：切断流量，数数看要几分钟商店才会缩小。再倒回，把 `behavior.scaleDown.stabilizationWindowSeconds` 设成 0 试试。
+      延伸阅读（kubernetes.io）：[Pod 水平自动扩缩](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: image-pull
-  labels: {track: applications, level: "2", order: "28"}
+  labels: {track: applications, level: "2"}
 spec:
-  title: {en: "The image won't pull", zh-Hant: "拉不到的 image", zh-Hans: "拉不到的镜像"}
+  title: {en: Pull secrets and pull policies, zh-Hant: 映像檔的登入資料與拉取策略, zh-Hans: 镜像拉取凭据与拉取策略}
   summary:
-    en: A private image, a registry outage, and a Pod that runs but can't be restarted.
-    zh-Hant: 一個私有 image、一次倉庫中斷，還有一個正在跑卻無法重啟的 Pod。
-    zh-Hans: 一个私有镜像、一次仓库中断，还有一个正在跑却无法重启的 Pod。
+    en: Pull a private image, and find out which Pods can start while the registry is down.
+    zh-Hant: 拉取私有的映像檔，並看看映像檔倉庫中斷時哪些 Pod 還能啟動。
+    zh-Hans: 拉取私有镜像，并看看镜像仓库中断时哪些 Pod 还能启动。
   minutes: 12
   maps: [CKAD/environment-configuration, CKA/troubleshooting]
+  needs: [registry, secret, deployment]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -50,41 +51,37 @@ spec:
             kubectl get pods
             kubectl describe pod -l app=vault
 
-        The image is private. The registry accepts the user **learner** with the password **podlab**, but the nodes don't know
+        The image is private. The registry accepts the user `learner` with the password `podlab`, but the nodes don't know
         that. Store the login in a *docker-registry* Secret:
 
             kubectl create secret docker-registry regcred --docker-username=learner --docker-password=podlab
 
-        **Your task:** get `vault` running. List the Secret under `imagePullSecrets`, either in the Pod template or on the Pod's
-        ServiceAccount, `default`.
+        **Your task:** get `vault` running. List the Secret under `imagePullSecrets` in the Pod template. Or list it in the
+        **ServiceAccount** `default`: the identity that Pods have in the cluster, which passes its list on to each new Pod.
       zh-Hant: |
-        `vault` 起不來。事件會說誰拒絕了什麼：
+        `vault` 無法啟動，事件裡有原因：
 
             kubectl get pods
             kubectl describe pod -l app=vault
 
-        這個 image 是私有的。倉庫只讓使用者 **learner**、密碼 **podlab** 進去，
-        節點兩個都不知道。*docker-registry* 型的 Secret 可以存放這組帳號密碼：
+        這個映像檔是私有的。映像檔倉庫接受使用者 `learner` 和密碼 `podlab`，但節點不知道。把登入資料存進 *docker-registry* 型的 Secret：
 
             kubectl create secret docker-registry regcred --docker-username=learner --docker-password=podlab
 
-        **任務**：讓 `vault` 跑起來。有兩個地方可以指定這個 Secret：Pod 範本（`imagePullSecrets`），或 Pod 用的 ServiceAccount，
-        這裡是 `default`。
+        **任務**：讓 `vault` 開始執行。在 Pod 範本的 `imagePullSecrets` 列出這個 Secret。也可以列在 **ServiceAccount** `default` 裡：它是 Pod 在叢集裡的身分，會把這份列表傳給每個新的 Pod。
       zh-Hans: |
-        `vault` 起不来。事件会说谁拒绝了什么：
+        `vault` 无法启动，事件里有原因：
 
             kubectl get pods
             kubectl describe pod -l app=vault
 
-        这个镜像是私有的。仓库只让用户 **learner**、密码 **podlab** 进去，
-        节点两个都不知道。*docker-registry* 型的 Secret 可以存放这组账号密码：
+        这个镜像是私有的。镜像仓库接受用户 `learner` 和密码 `podlab`，但节点不知道。把登录凭据存入 *docker-registry* 类型的 Secret：
 
             kubectl create secret docker-registry regcred --docker-username=learner --docker-password=podlab
 
-        **任务**：让 `vault` 跑起来。有两个地方可以指定这个 Secret：Pod 模板（`imagePullSecrets`），或 Pod 用的 ServiceAccount，
-        这里是 `default`。
+        **任务**：让 `vault` 运行起来。在 Pod 模板的 `imagePullSecrets` 里列出这个 Secret。也可以列在 **ServiceAccount** `default` 里：它是 Pod 在集群里的身份，会把这个列表传给每个新的 Pod。
     goal:
-      title: {en: "vault runs its private image", zh-Hant: "vault 用私有 image 跑起來了", zh-Hans: "vault 用私有镜像跑起来了"}
+      title: {en: Let vault pull its private image, zh-Hant: 讓 vault 能拉取私有映像檔, zh-Hans: 让 vault 能拉取私有镜像}
       parts:
       - expr: get('Deployment', 'default', 'vault').spec.template.spec.containers[0].image.contains('podlab/private')
         met: {en: the image is kept, zh-Hant: 映像檔沒變, zh-Hans: 镜像没变}
@@ -129,39 +126,51 @@ spec:
         再 `kubectl patch deployment vault -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"regcred"}]}}}}'`
   - say:
       en: |
-        Now cause a registry outage: `esc x`, **image registries down**. `web` keeps running, of course. Its pull policy is `Always`.
-        Replace its Pod:
+        Now cause a registry outage: press `esc x` and choose **image registries down**. `web` keeps running. Its pull
+        policy is `Always`. Choose an answer, then replace its Pod:
 
             kubectl delete pod -l app=web
       zh-Hant: |
-        現在倉庫出事了：按 `esc x` 選**映像倉庫中斷**。`web` 當然繼續跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 換掉：
+        現在製造一次故障：按 `esc x`，選**映像檔倉庫中斷**。`web` 會繼續執行，它的拉取策略是 `Always`。先選一個答案，再換掉它的 Pod：
 
             kubectl delete pod -l app=web
       zh-Hans: |
-        现在仓库出事了：按 `esc x` 选**镜像仓库中断**。`web` 当然继续跑。它的 imagePullPolicy 是 `Always`。把它的 Pod 换掉：
+        现在制造一次故障：按 `esc x`，选**镜像仓库中断**。`web` 会继续运行，它的拉取策略是 `Always`。先选一个答案，再换掉它的 Pod：
 
             kubectl delete pod -l app=web
     predict:
       ask:
-        en: The image is already on the node. Does the new Pod start?
-        zh-Hant: image 已經在節點上了。新的 Pod 起得來嗎？
-        zh-Hans: 镜像已经在节点上了。新的 Pod 起得来吗？
+        en: The image is already on the node. What will the new Pod do?
+        zh-Hant: 映像檔已經在節點上了。新的 Pod 會怎麼樣？
+        zh-Hans: 镜像已经在节点上了。新的 Pod 会怎样？
       options:
-      - {en: "Yes, from the node's cache", zh-Hant: "可以，節點上有", zh-Hans: "可以，节点上有"}
-      - {en: "No, Always asks the registry first", zh-Hant: "不行，Always 一定先問倉庫", zh-Hans: "不行，Always 一定先问仓库"}
-      - {en: "Only on the other node", zh-Hant: "要在另一個節點上才行", zh-Hans: "要在另一个节点上才行"}
+      - say: {en: Start at once from the node's copy, zh-Hant: 立刻用節點上的映像檔啟動, zh-Hans: 立即用节点上的镜像启动}
+        reply:
+          en: >-
+            That is what `IfNotPresent` does. `Always` uses the node's copy only after the registry has confirmed that it is
+            current.
+          zh-Hant: 那是 `IfNotPresent` 的行為。`Always` 要等映像檔倉庫確認節點上的是最新的，才會使用它。
+          zh-Hans: 那是 `IfNotPresent` 的行为。`Always` 要等镜像仓库确认节点上的是最新的，才会使用它。
+      - {en: Wait until the registry is back, zh-Hant: 等到映像檔倉庫恢復, zh-Hans: 等到镜像仓库恢复}
+      - say: {en: Use the node's copy after a timeout, zh-Hant: 逾時之後改用節點上的映像檔, zh-Hans: 超时之后改用节点上的镜像}
+        reply:
+          en: >-
+            Many caches fall back on an old copy, but the kubelet doesn't. The Pod stays in `ImagePullBackOff`, however long
+            the outage lasts.
+          zh-Hant: 很多快取會退而使用舊的內容，但 kubelet 不會。不論中斷多久，Pod 都停在 `ImagePullBackOff`。
+          zh-Hans: 很多缓存会退而使用旧的内容，但 kubelet 不会。不管中断多久，Pod 都停在 `ImagePullBackOff`。
       answer: 1
       because:
         en: >-
-          On every start, `Always` asks the registry which digest the tag points to. With no answer, the container can't start.
-          You often find this out only when a node fails during a registry outage.
-        zh-Hant: "`Always` 每次啟動都先問倉庫這個 tag 現在是哪個 digest。沒有回答就不啟動。正在跑，跟能不能再啟動，是兩回事；等到倉庫和節點同一天出事，你就知道了。"
-        zh-Hans: "`Always` 每次启动都先问仓库这个 tag 现在是哪个 digest。没有回答就不启动。正在跑，跟能不能再启动，是两回事；等到仓库和节点同一天出事，你就知道了。"
+          On every start, `Always` asks the registry which image the tag stands for now. With no answer, the container can't
+          start.
+        zh-Hant: "`Always` 每次啟動都會問映像檔倉庫，這個 tag 現在代表哪個映像檔。得不到回答，容器就無法啟動。"
+        zh-Hans: "`Always` 每次启动都会询问镜像仓库，这个 tag 现在代表哪个镜像。得不到回答，容器就无法启动。"
     goal:
       title:
-        en: the registries are down and web can't pull its image
-        zh-Hant: 倉庫中斷，web 的新 Pod 在等 image
-        zh-Hans: 仓库中断，web 的新 Pod 在等镜像
+        en: Stop the registries, then replace web's Pod
+        zh-Hant: 中斷映像檔倉庫，再換掉 web 的 Pod
+        zh-Hans: 中断镜像仓库，再换掉 web 的 Pod
       parts:
       - expr: pods('default', 'app=web').all(p, p.spec.containers[0].image == 'podlab/web:1')
         met: {en: web keeps its image, zh-Hant: web 的映像檔沒變, zh-Hans: web 的镜像没变}
@@ -173,37 +182,37 @@ spec:
           pods('default', 'app=web').exists(p, !p.ready && !p.deleting && (p.reason == 'ErrImagePull' ||
           p.reason == 'ImagePullBackOff'))
         unmet:
-          en: No Pod of `web` has failed to pull yet. That takes a new Pod, with `Always`, during the outage.
-          zh-Hant: "`web` 還沒有 Pod 拉取失敗。這需要在中斷期間，有一個用 `Always` 的新 Pod。"
-          zh-Hans: "`web` 还没有 Pod 拉取失败。这需要在中断期间，有一个用 `Always` 的新 Pod。"
+          en: No new Pod of `web`, with the policy `Always`, has been tried during the outage yet.
+          zh-Hant: 還沒有在中斷期間，試過策略為 `Always` 的 `web` 新 Pod。
+          zh-Hans: 还没有在中断期间，试过策略为 `Always` 的 `web` 新 Pod。
     hints:
-    - {en: "Cause the outage first, then delete the Pod.", zh-Hant: "先弄壞，再刪除。", zh-Hans: "先弄坏，再删除。"}
+    - {en: "Cause the outage first, then delete the Pod.", zh-Hant: 先製造故障，再刪除 Pod。, zh-Hans: 先制造故障，再删除 Pod。}
     - en: Press `esc x` for the fault menu and look for the registries.
-      zh-Hant: 按 `esc x` 打開故障選單，找到映像倉庫。
+      zh-Hant: 按 `esc x` 打開故障選單，找到映像檔倉庫。
       zh-Hans: 按 `esc x` 打开故障菜单，找到镜像仓库。
-    - en: "`esc x`, image registries down, enter; then `kubectl delete pod -l app=web`"
-      zh-Hant: 按 `esc x`，選映像倉庫中斷，enter；然後 `kubectl delete pod -l app=web`
-      zh-Hans: 按 `esc x`，选镜像仓库中断，enter；然后 `kubectl delete pod -l app=web`
+    - en: "Press `esc x` and choose *image registries down*. Then type: `kubectl delete pod -l app=web`"
+      zh-Hant: 按 `esc x`，選*映像檔倉庫中斷*。然後輸入：`kubectl delete pod -l app=web`
+      zh-Hans: 按 `esc x`，选*镜像仓库中断*。然后输入：`kubectl delete pod -l app=web`
   - say:
       en: |
-        **Your task:** get `web` running **while the registries are down**. The node has what it needs.
+        **Your task:** get `web` running while the registries are still down. Its node already has the image.
       zh-Hant: |
-        **任務**：在**倉庫中斷的期間**讓 `web` 跑起來。節點上該有的都有。
+        **任務**：在映像檔倉庫仍然中斷時，讓 `web` 開始執行。它的節點上已經有映像檔了。
       zh-Hans: |
-        **任务**：在**仓库中断的期间**让 `web` 跑起来。节点上该有的都有。
+        **任务**：在镜像仓库仍然中断时，让 `web` 运行起来。它的节点上已经有镜像了。
     goal:
-      title: {en: "web runs without the registry", zh-Hant: "沒有倉庫，web 也跑起來了", zh-Hans: "没有仓库，web 也跑起来了"}
+      title: {en: Start web during the outage, zh-Hant: 在中斷期間啟動 web, zh-Hans: 在中断期间启动 web}
       parts:
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].imagePullPolicy != 'Always'
-        met: {en: web needs no registry, zh-Hant: web 不必問倉庫, zh-Hans: web 不必问仓库}
+        met: {en: web needs no registry, zh-Hant: web 不必問映像檔倉庫, zh-Hans: web 不必问镜像仓库}
         unmet:
           en: "`web` still asks the registry on every start."
-          zh-Hant: "`web` 每次啟動還是會去問倉庫。"
-          zh-Hans: "`web` 每次启动还是会去问仓库。"
+          zh-Hant: "`web` 每次啟動還是會去問映像檔倉庫。"
+          zh-Hans: "`web` 每次启动还是会去问镜像仓库。"
       - expr: >-
           pods('default', 'app=web').exists(p, p.ready && !p.deleting && p.spec.containers[0].imagePullPolicy != 'Always') &&
           pods('default', 'app=web').all(p, p.deleting || p.ready)
-        met: {en: its Pod runs, zh-Hant: 它的 Pod 正在運行, zh-Hans: 它的 Pod 正在运行}
+        met: {en: its Pod runs, zh-Hant: 它的 Pod 正在執行, zh-Hans: 它的 Pod 正在运行}
         unmet:
           en: The new Pod of `web` isn't running yet.
           zh-Hant: "`web` 的新 Pod 還沒跑起來。"
@@ -212,16 +221,16 @@ spec:
           # A new Pod that has to ask the registry must not start.
           kubectl run pull-check --image=podlab/web:1 --image-pull-policy=Always
           ! kubectl wait --for=condition=Ready pod/pull-check --timeout=3s
-        met: {en: the registries are down, zh-Hant: 倉庫仍然中斷, zh-Hans: 仓库仍然中断}
+        met: {en: the registries are down, zh-Hant: 映像檔倉庫仍然中斷, zh-Hans: 镜像仓库仍然中断}
         unmet:
           en: The registries are up again. `web` has to run while they are down.
-          zh-Hant: 倉庫已經恢復了。`web` 必須在倉庫中斷時跑起來。
-          zh-Hans: 仓库已经恢复了。`web` 必须在仓库中断时跑起来。
+          zh-Hant: 映像檔倉庫已經恢復了。`web` 必須在映像檔倉庫中斷時跑起來。
+          zh-Hans: 镜像仓库已经恢复了。`web` 必须在镜像仓库中断时跑起来。
       hold: 4s
     hints:
     - en: Which pull policy uses the image that is already there?
-      zh-Hant: 三種 policy 裡，哪種有現成的就夠？
-      zh-Hans: 三种策略里，哪种有现成的就够？
+      zh-Hant: 哪一種拉取策略會直接使用現有的映像檔？
+      zh-Hans: 哪种拉取策略会直接使用现有的镜像？
     - en: "Set `imagePullPolicy: IfNotPresent` in the template. It's the default for every tag but `latest`."
       zh-Hant: "範本裡寫 `imagePullPolicy: IfNotPresent`。除了 `latest`，這本來就是預設值。"
       zh-Hans: "模板里写 `imagePullPolicy: IfNotPresent`。除了 `latest`，这本来就是默认值。"
@@ -231,29 +240,39 @@ spec:
       zh-Hans: 输入：`kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","imagePullPolicy":"IfNotPresent"}]}}}}'`
   - say:
       en: |
-        One more question. Here, `web` is pinned to node-1. Suppose it weren't.
+        Here is one more question. The template of `web` allows only `node-1`, which has the image. Suppose that it allowed
+        any node, and that the registries were still down.
       zh-Hant: |
-        再問一題。這裡的 `web` 固定在 node-1，假設它沒有固定。
+        最後還有一個問題。`web` 的範本只允許使用 `node-1`，而那裡有映像檔。假設它可以用任何節點，而且映像檔倉庫仍然中斷。
       zh-Hans: |
-        再问一题。这里的 `web` 固定在 node-1，假设它没有固定。
+        最后还有一个问题。`web` 的模板只允许使用 `node-1`，而那里有镜像。假设它可以用任何节点，并且镜像仓库仍然中断。
     predict:
       ask:
-        en: With IfNotPresent and no registry, the scheduler picks node-2, which never ran web. What happens?
-        zh-Hant: IfNotPresent，倉庫中斷，排程器選了從沒跑過 web 的 node-2。會怎樣？
-        zh-Hans: IfNotPresent，仓库中断，调度器选了从没跑过 web 的 node-2。会怎样？
+        en: The scheduler picks `node-2`, which has never run `web`. What will happen with `IfNotPresent`?
+        zh-Hant: 排程器選了從未執行過 `web` 的 `node-2`。策略是 `IfNotPresent` 時會怎麼樣？
+        zh-Hans: 调度器选了从未运行过 `web` 的 `node-2`。策略是 `IfNotPresent` 时会怎样？
       options:
-      - {en: "The scheduler notices and uses node-1", zh-Hant: "排程器會發現，改選 node-1", zh-Hans: "调度器会发现，改选 node-1"}
-      - en: The Pod waits on node-2 with ImagePullBackOff
-        zh-Hant: Pod 在 node-2 上等，狀態 ImagePullBackOff
-        zh-Hans: Pod 在 node-2 上等，状态 ImagePullBackOff
-      - {en: "node-2 fetches the image from node-1", zh-Hant: "node-2 會跟 node-1 拿", zh-Hans: "node-2 会跟 node-1 拿"}
+      - say: {en: The Pod is moved to `node-1`, zh-Hant: Pod 會被搬到 `node-1`, zh-Hans: Pod 会被移到 `node-1`}
+        reply:
+          en: It would run there, but the scheduler decides only once. It never looks at a Pod that has a node again.
+          zh-Hant: 它在那裡的確能執行，但排程器只決定一次，不會再理會已經有節點的 Pod。
+          zh-Hans: 它在那里确实能运行，但调度器只决定一次，不会再过问已经有节点的 Pod。
+      - {en: The Pod stays on `node-2` and waits, zh-Hant: Pod 會在 `node-2` 上等待, zh-Hans: Pod 会在 `node-2` 上等待}
+      - say:
+          en: The image is copied from `node-1`
+          zh-Hant: 映像檔會從 `node-1` 複製過去
+          zh-Hans: 镜像会从 `node-1` 复制过去
+        reply:
+          en: A cluster feels like one machine, but each node keeps its own images. A kubelet pulls only from registries.
+          zh-Hant: 叢集用起來像一台機器，但每個節點各自保存映像檔。kubelet 只會從映像檔倉庫拉取。
+          zh-Hans: 集群用起来像一台机器，但每个节点各自保存镜像。kubelet 只会从镜像仓库拉取。
       answer: 1
       because:
         en: >-
-          The scheduler slightly prefers nodes that have the image (ImageLocality), but never checks that a pull would work. And a
-          Pod isn't moved once it is bound.
-        zh-Hant: 排程器只會給有這個 image 的節點加幾分（ImageLocality），從不問拉不拉得到。而 Pod 一旦綁定就不會再搬。
-        zh-Hans: 调度器只会给有这个镜像的节点加几分（ImageLocality），从不问拉不拉得到。而 Pod 一旦绑定就不会再搬。
+          The Pod stays in `ImagePullBackOff`. The scheduler slightly prefers nodes that have the image, but never checks
+          that a pull would work.
+        zh-Hant: Pod 會停在 `ImagePullBackOff`。排程器會稍微偏好已有映像檔的節點，但從不檢查拉取能否成功。
+        zh-Hans: Pod 会停在 `ImagePullBackOff`。调度器会稍微偏向已有镜像的节点，但从不检查拉取能否成功。
   solutions:
   - name: in-the-template
     run:
@@ -288,7 +307,7 @@ spec:
     detect: "!get('Deployment', 'default', 'vault').spec.template.spec.containers[0].image.startsWith('podlab/private')"
     because:
       en: That is a different program. The task is to pull the private image.
-      zh-Hant: 那是另一個程式。任務是要拉到那個私有 image。
+      zh-Hant: 那是另一個程式。任務是要拉到那個私有映像檔。
       zh-Hans: 那是另一个程序。任务是要拉到那个私有镜像。
   - name: the-secret-alone
     run:
@@ -323,57 +342,55 @@ spec:
       events('default', 'Failed').exists(e, e.involvedObject.name == p.name))
     because:
       en: "`web` runs because the registry is back. In a real outage that isn't up to you. Take the registries down again."
-      zh-Hant: "`web` 能跑是因為倉庫恢復了。真正的中斷不是你說了算。請再讓倉庫中斷。"
-      zh-Hans: "`web` 能跑是因为仓库恢复了。真正的中断不是你说了算。请再让仓库中断。"
+      zh-Hant: "`web` 能跑是因為映像檔倉庫恢復了。真正的中斷不是你說了算。請再讓映像檔倉庫中斷。"
+      zh-Hans: "`web` 能跑是因为镜像仓库恢复了。真正的中断不是你说了算。请再让镜像仓库中断。"
   debrief:
     en: |
       The message after `ErrImagePull` tells you the cause:
 
       | message | cause |
       |---|---|
-      | `not found` | no such tag |
-      | `pull access denied`, `authorization failed` | private, or no such repository; registries do not say which |
-      | `toomanyrequests` | rate limit |
-      | `i/o timeout`, `connection refused` | registry or network |
-      | `no match for platform` | another architecture |
+      | `not found` | the tag doesn't exist |
+      | `pull access denied`, `authorization failed` | the image is private, or its name is wrong |
+      | `toomanyrequests` | the registry limits how often you may pull |
+      | `i/o timeout`, `connection refused` | the registry or the network is down |
+      | `no match for platform` | the image was built for another kind of processor |
 
       After a failure, the kubelet waits 10, 20, 40 … 300 seconds. That wait is `ImagePullBackOff`.
 
-      **Running doesn't mean restartable.** A cluster looks fine without its registry, until nodes are replaced. Mirror your
-      images, pin them by digest, and test a cold start.
+      A Pod that runs may not be able to start again. Without its registry, a cluster looks fine until Pods or nodes are
+      replaced. So keep copies of the images that you need in a registry of your own.
 
-      Look again: rewind to the deletion and set the policy first. What does the *Pulled* event say now?
+      Read more on kubernetes.io: [Images](https://kubernetes.io/docs/concepts/containers/images/)
     zh-Hant: |
-      `ErrImagePull` 後面的字能分辨原因：
+      `ErrImagePull` 後面的訊息會告訴你原因：
 
       | 訊息 | 原因 |
       |---|---|
-      | `not found` | 沒有這個 tag |
-      | `pull access denied`、`authorization failed` | 私有，或根本沒這個 repository；倉庫不會說是哪一種 |
-      | `toomanyrequests` | 超過流量限制 |
-      | `i/o timeout`、`connection refused` | 倉庫或網路 |
-      | `no match for platform` | 架構不合 |
+      | `not found` | 這個 tag 不存在 |
+      | `pull access denied`、`authorization failed` | 映像檔是私有的，或名稱寫錯了 |
+      | `toomanyrequests` | 映像檔倉庫限制了拉取的頻率 |
+      | `i/o timeout`、`connection refused` | 映像檔倉庫或網路故障 |
+      | `no match for platform` | 映像檔是為另一種處理器建置的 |
 
-      失敗之後 kubelet 會等 10、20、40 … 300 秒：`ImagePullBackOff` 就是在等。
+      失敗之後，kubelet 會等 10、20、40 … 300 秒。這段等待就是 `ImagePullBackOff`。
 
-      **正在跑，不代表能再啟動**。倉庫不見時，叢集常常還跑得好好的，直到節點被換掉。需要的 image 要自己留一份，用 digest 固定，
-      並且演練一次冷啟動。
+      正在執行的 Pod 不一定能再次啟動。少了映像檔倉庫，叢集看起來一切正常，直到 Pod 或節點被換掉。所以需要的映像檔，請在自己的映像檔倉庫留一份。
 
-      再看一次：倒轉到刪除的時候，先改 policy。這時事件 *Pulled* 怎麼說？
+      延伸閱讀（kubernetes.io）：[Images](https://kubernetes.io/docs/concepts/containers/images/)
     zh-Hans: |
-      `ErrImagePull` 后面的字能分辨原因：
+      `ErrImagePull` 后面的消息会告诉你原因：
 
       | 消息 | 原因 |
       |---|---|
-      | `not found` | 没有这个 tag |
-      | `pull access denied`、`authorization failed` | 私有，或根本没这个 repository；仓库不会说是哪一种 |
-      | `toomanyrequests` | 超过流量限制 |
-      | `i/o timeout`、`connection refused` | 仓库或网络 |
-      | `no match for platform` | 架构不合 |
+      | `not found` | 这个 tag 不存在 |
+      | `pull access denied`、`authorization failed` | 镜像是私有的，或名称写错了 |
+      | `toomanyrequests` | 镜像仓库限制了拉取的频率 |
+      | `i/o timeout`、`connection refused` | 镜像仓库或网络有故障 |
+      | `no match for platform` | 镜像是为另一种处理器构建的 |
 
-      失败之后 kubelet 会等 10、20、40 … 300 秒：`ImagePullBackOff` 就是在等。
+      失败之后，kubelet 会等 10、20、40 … 300 秒。这段等待就是 `ImagePullBackOff`。
 
-      **正在跑，不代表能再启动**。仓库不见时，集群常常还跑得好好的，直到节点被换掉。需要的镜像要自己留一份，用 digest 固定，
-      并且演练一次冷启动。
+      正在运行的 Pod 不一定能再次启动。没有镜像仓库，集群看起来一切正常，直到 Pod 或节点被换掉。所以需要的镜像，要在自己的镜像仓库里留一份。
 
-      再看一次：倒回到删除的时候，先改策略。这时事件 *Pulled* 怎么说？
+      延伸阅读（kubernetes.io）：[Images](https://kubernetes.io/docs/concepts/containers/images/)

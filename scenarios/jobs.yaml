@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: jobs
-  labels: {track: applications, level: "2", order: "27"}
+  labels: {track: applications, level: "2"}
 spec:
-  title: {en: "Jobs and CronJobs", zh-Hant: "Job 與 CronJob", zh-Hans: "Job 与 CronJob"}
+  title: {en: Job retries and overlapping runs, zh-Hant: Job 的重試與重疊執行, zh-Hans: Job 的重试与重叠运行}
   summary:
     en: A Job that keeps failing, and a CronJob whose runs overlap.
     zh-Hant: 一個 Job 一直失敗，一個 CronJob 的每次執行互相重疊。
     zh-Hans: 一个 Job 一直失败，一个 CronJob 的每次执行互相重叠。
   minutes: 10
   maps: [CKAD/application-design-build]
+  needs: [job, config]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -46,7 +47,7 @@ spec:
   steps:
   - say:
       en: |
-        A **Job** runs Pods until enough of them succeed. `migrate` never gets there:
+        The Job `migrate` should update a database, but its Pods keep failing:
 
             kubectl get jobs,pods
             kubectl logs job/migrate
@@ -54,39 +55,49 @@ spec:
 
         Look at the ages of its Pods. The Job waits longer after each failure.
       zh-Hant: |
-        **Job** 會一直跑 Pod，直到夠多個成功結束。`migrate` 一直沒成功：
+        Job `migrate` 應該要更新資料庫，但它的 Pod 一直失敗：
 
             kubectl get jobs,pods
             kubectl logs job/migrate
             kubectl describe job migrate
 
-        注意各個 Pod 的時間：每失敗一次，Job 就等久一點。
+        看看各個 Pod 的 `AGE`。每失敗一次，Job 就等得更久。
       zh-Hans: |
-        **Job** 会一直跑 Pod，直到够多个成功结束。`migrate` 一直没成功：
+        Job `migrate` 本该更新数据库，但它的 Pod 一直失败：
 
             kubectl get jobs,pods
             kubectl logs job/migrate
             kubectl describe job migrate
 
-        注意各个 Pod 的时间：每失败一次，Job 就等久一点。
+        看看各个 Pod 的 `AGE`。每失败一次，Job 就等得更久。
     predict:
       ask:
-        en: "`backoffLimit` is 3. What happens after the fourth failure?"
-        zh-Hant: "`backoffLimit` 是 3。第四次失敗之後會怎樣？"
-        zh-Hans: "`backoffLimit` 是 3。第四次失败之后会怎样？"
+        en: "The Job has `backoffLimit: 3`. What will it do after the fourth failure?"
+        zh-Hant: "這個 Job 設了 `backoffLimit: 3`。第四次失敗之後，它會怎麼做？"
+        zh-Hans: "这个 Job 设置了 `backoffLimit: 3`。第四次失败之后，它会怎么做？"
       options:
-      - {en: "It retries forever, every six minutes", zh-Hant: "永遠試下去，每六分鐘一次", zh-Hans: "永远试下去，每六分钟一次"}
-      - en: The Job fails for good, and its Pods are kept
-        zh-Hant: Job 就此 Failed，Pod 留著給人看
-        zh-Hans: Job 就此 Failed，Pod 留着给人看
-      - {en: "The Job deletes itself", zh-Hant: "Job 把自己刪掉", zh-Hans: "Job 把自己删掉"}
+      - say: {en: "Keep trying, but more slowly", zh-Hant: 繼續重試，只是更慢, zh-Hans: 继续重试，只是更慢}
+        reply:
+          en: >-
+            The kubelet does that for a Deployment's containers. But `backoffLimit` limits the number of retries, not the
+            wait between them.
+          zh-Hant: kubelet 對 Deployment 的容器的確如此。但 `backoffLimit` 限制的是重試次數，而不是等待的時間。
+          zh-Hans: kubelet 对 Deployment 的容器确实如此。但 `backoffLimit` 限制的是重试次数，而不是等待的时间。
+      - {en: "Give up, and keep its Pods", zh-Hant: 放棄，並留下它的 Pod, zh-Hans: 放弃，并保留它的 Pod}
+      - say: {en: "Give up, and delete its Pods", zh-Hant: 放棄，並刪除它的 Pod, zh-Hans: 放弃，并删除它的 Pod}
+        reply:
+          en: >-
+            Failed Pods look like something to tidy up. But their logs would go with them, so they stay, with the status
+            `Error`.
+          zh-Hant: 失敗的 Pod 看起來該清掉，但日誌會跟著消失，所以它們會留著，狀態是 `Error`。
+          zh-Hans: 失败的 Pod 看起来应该清理掉，但日志会随之消失，所以它们会保留，状态是 `Error`。
       answer: 1
       because:
         en: >-
-          `BackoffLimitExceeded` is final. The Pods are kept so that you can read their logs. Unless `ttlSecondsAfterFinished` is
-          set, you have to delete the Job yourself.
-        zh-Hant: "`BackoffLimitExceeded` 是最終狀態。Pod 會留著，因為 log 說得出哪裡錯了；除非設了 `ttlSecondsAfterFinished`，否則要有人去刪 Job。"
-        zh-Hans: "`BackoffLimitExceeded` 是最终状态。Pod 会留着，因为日志说得出哪里错了；除非设了 `ttlSecondsAfterFinished`，否则要有人去删 Job。"
+          After three retries, the Job fails for good, with the reason `BackoffLimitExceeded`. Its Pods are kept, so that
+          you can read their logs, until you delete the Job.
+        zh-Hant: 重試三次之後，Job 就確定失敗，原因是 `BackoffLimitExceeded`。它的 Pod 會留到你刪除 Job 為止，讓你可以查看日誌。
+        zh-Hans: 重试三次之后，Job 就彻底失败，原因是 `BackoffLimitExceeded`。它的 Pod 会保留到你删除 Job 为止，方便你查看日志。
   - say:
       en: |
         The log says what is missing. You can't change a Job's template, so recreate the Job, this time with the variable
@@ -97,7 +108,7 @@ spec:
 
         **Your task:** get `migrate` to Complete. Its log must say which database it is `migrating`.
       zh-Hant: |
-        log 說了缺什麼。Job 的範本不能改，所以要重建一個，帶上環境變數 `DATABASE`：
+        日誌說了缺什麼。Job 的範本不能改，所以要重建一個，帶上環境變數 `DATABASE`：
 
             kubectl delete job migrate
             kubectl create job migrate --image=busybox:1.36 -- sh -c 'DATABASE=shop; echo "migrating $DATABASE"; sleep 2'
@@ -112,9 +123,9 @@ spec:
         **任务**：要有一个 Complete 的 Job `migrate`，日志里要有 `migrating` 和数据库的名字。
     goal:
       title:
-        en: migrate ran with DATABASE set
-        zh-Hant: migrate 帶著 DATABASE 完成了
-        zh-Hans: migrate 带着 DATABASE 完成了
+        en: Run migrate again, with DATABASE set
+        zh-Hant: 設定 DATABASE，重新執行 migrate
+        zh-Hans: 设置 DATABASE，重新运行 migrate
       parts:
       - expr: exists('Job', 'default', 'migrate')
         met: {en: migrate exists, zh-Hant: migrate 已存在, zh-Hans: migrate 已存在}
@@ -137,8 +148,8 @@ spec:
           zh-Hans: 它的日志里没有 `migrating` 和数据库的名字。
     hints:
     - en: Read `kubectl logs job/migrate`. Exit code 3 comes from the script.
-      zh-Hant: 問 Pod：`kubectl logs job/migrate`。exit code 3 是腳本自己給的。
-      zh-Hans: 问 Pod：`kubectl logs job/migrate`。退出码 3 是脚本自己给的。
+      zh-Hant: 看看 `kubectl logs job/migrate`。結束碼 3 來自腳本本身。
+      zh-Hans: 看看 `kubectl logs job/migrate`。退出码 3 来自脚本本身。
     - en: A Job's template is fixed. Delete the Job; its Pods go with it.
       zh-Hant: Job 的範本是固定的。把 Job 刪掉，它的 Pod 會一起刪除。
       zh-Hans: Job 的模板是固定的。把 Job 删掉，它的 Pod 会一起删除。
@@ -147,44 +158,45 @@ spec:
       zh-Hans: 两个命令都在上面，依次执行。
   - say:
       en: |
-        Meanwhile, `report` starts every minute but takes two and a half:
+        The CronJob `report` starts a Job every minute, but each takes two and a half minutes:
 
             kubectl get cronjob report
             kubectl get jobs -w
 
-        Two or three runs overlap, all writing the same report.
+        So two or three runs overlap, and all write the same report.
 
-        **Your task:** keep the CronJob going, at least once an hour. Allow only one `report` at a time, however long it takes,
-        and give each time to finish. Look up your options:
+        **Your task:** make sure that only one report runs at a time, however long it takes, and that each can finish. The
+        CronJob must still run at least once an hour. Look up your options:
 
             kubectl explain cronjob.spec.concurrencyPolicy
       zh-Hant: |
-        同時，`report` 每分鐘啟動一次，一次要兩分半：
+        CronJob `report` 每分鐘啟動一個 Job，但每個都要兩分半鐘：
 
             kubectl get cronjob report
             kubectl get jobs -w
 
-        它們重疊了，同時有兩三個，寫的是同一份報表。
+        所以會有兩三個同時執行，而且寫的是同一份報表。
 
-        **任務**：CronJob 至少每小時跑一次。不管跑多久，同時最多一個 `report`，而且每個都來得及跑完。查查有哪些選擇：
+        **任務**：確保不論要跑多久，同時都只有一個 report 在執行，而且每個都能做完。CronJob 仍然要至少每小時執行一次。查查有哪些選擇：
 
             kubectl explain cronjob.spec.concurrencyPolicy
       zh-Hans: |
-        同时，`report` 每分钟启动一次，一次要两分半：
+        CronJob `report` 每分钟启动一个 Job，但每个都要两分半钟：
 
             kubectl get cronjob report
             kubectl get jobs -w
 
-        它们重叠了，同时有两三个，写的是同一份报表。
+        所以会有两三个同时运行，而且写的是同一份报表。
 
-        **任务**：CronJob 至少每小时跑一次。不管跑多久，同时最多一个 `report`，而且每个都来得及跑完。查查有哪些选择：
+        **任务**：确保不管要运行多久，同时都只有一个 report 在运行，并且每个都能做完。CronJob 仍然要至少每小时运行一次。查一查有哪些选择：
 
             kubectl explain cronjob.spec.concurrencyPolicy
+    unaided: true
     goal:
       title:
-        en: reports still run, one at a time
-        zh-Hant: 同時只有一個 report，而且照常運作
-        zh-Hans: 同时只有一个 report，而且照常运行
+        en: Let only one report run at a time
+        zh-Hant: 讓同時只有一個 report 執行
+        zh-Hans: 让同时只有一个 report 运行
       parts:
       - expr: >-
           (!has(get('CronJob', 'default', 'report').spec.suspend) || !get('CronJob', 'default', 'report').spec.suspend) &&
@@ -207,16 +219,16 @@ spec:
         met: {en: each can finish, zh-Hant: 每次都能跑完, zh-Hans: 每次都能跑完}
         unmet:
           en: With this policy and schedule, each report is stopped before it can finish.
-          zh-Hant: 照這個政策和時間表，每個 report 都來不及跑完就被停掉。
+          zh-Hant: 照這個策略和時間表，每個 report 都來不及跑完就被停掉。
           zh-Hans: 照这个策略和时间表，每个 report 都来不及跑完就被停掉。
       - expr: pods('default', 'app=report').filter(p, p.phase == 'Running').size() <= 1
-        met: {en: at most one runs, zh-Hant: 最多一個在運行, zh-Hans: 最多一个在运行}
+        met: {en: at most one runs, zh-Hant: 最多一個在執行, zh-Hans: 最多一个在运行}
         unmet:
           en: Several reports are still running. Those that have started will finish.
           zh-Hant: 還有好幾個 report 在跑。已經開始的會跑完。
           zh-Hans: 还有好几个 report 在跑。已经开始的会跑完。
       - expr: pods('default', 'app=report').exists(p, p.phase == 'Running')
-        met: {en: a report is running, zh-Hant: 有報表正在運行, zh-Hans: 有报表正在运行}
+        met: {en: a report is running, zh-Hant: 有報表正在執行, zh-Hans: 有报表正在运行}
         unmet:
           en: No report is running. Wait for the next one.
           zh-Hant: 現在沒有 report 在跑。請等下一個。
@@ -224,8 +236,8 @@ spec:
       hold: 70s
     hints:
     - en: The policies are Allow, Forbid and Replace. Which one lets the current report finish?
-      zh-Hant: 三種 policy：Allow、Forbid、Replace。哪一種不會打擾正在寫的報表？
-      zh-Hans: 三种策略：Allow、Forbid、Replace。哪一种不会打扰正在写的报表？
+      zh-Hant: 策略有 Allow、Forbid 和 Replace 三種。哪一種會讓正在執行的 report 做完？
+      zh-Hans: 策略有 Allow、Forbid 和 Replace 三种。哪一种会让正在运行的 report 做完？
     - en: Use `KUBE_EDITOR=nano kubectl edit cronjob report` or a patch. Reports that have already started will finish.
       zh-Hant: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已經在跑的會跑完。"
       zh-Hans: "`KUBE_EDITOR=nano kubectl edit cronjob report`，或者 patch。已经在跑的会跑完。"
@@ -263,9 +275,9 @@ spec:
       kubectl patch cronjob report -p '{"spec":{"suspend":true}}'
     detect: get('CronJob', 'default', 'report').spec.suspend
     because:
-      en: Nothing overlaps because nothing runs. And nobody may notice the missing reports until the end of the month.
-      zh-Hant: 什麼都不啟動，當然不會重疊。暫停的 CronJob，就是到月底才有人發現不見了的報表。
-      zh-Hans: 什么都不启动，当然不会重叠。暂停的 CronJob，就是到月底才有人发现不见了的报表。
+      en: The CronJob is suspended, so no reports are written at all. It has to keep running.
+      zh-Hant: CronJob 被暫停了，所以完全不會產生報表。它必須繼續執行。
+      zh-Hans: CronJob 被挂起了，所以完全不会生成报表。它必须继续运行。
   - name: more-tries
     run:
     - wait 5s
@@ -277,8 +289,8 @@ spec:
       get('Job', 'default', 'migrate').created < now() - since_arrival()
     because:
       en: Every retry is missing the same variable. The limit is there to make someone look at the error.
-      zh-Hant: 第二十次和第一次缺的是同一個變數。設重試上限，就是為了讓人去看一眼。
-      zh-Hans: 第二十次和第一次缺的是同一个变量。设重试上限，就是为了让人去看一眼。
+      zh-Hant: 每次重試都缺少同一個變數。設定上限，就是為了讓人去查看錯誤。
+      zh-Hans: 每次重试都缺少同一个变量。设置上限，就是为了让人去查看错误。
   - name: replace-every-minute
     run:
     - >-
@@ -292,27 +304,28 @@ spec:
       zh-Hans: 现在每份报表跑一分钟就被下一份取代，永远没有一份做得完。
   debrief:
     en: |
-      **A Deployment keeps Pods running. A Job runs them to completion.** `backoffLimit` limits its retries, and
-      `activeDeadlineSeconds` its total time. The delay grows: 10 s, 20 s, 40 s. Anything that can be retried must be safe to run
-      twice. The word for that is *idempotent*.
+      - A Job retries after a failure, and waits longer each time: 10, 20, 40 seconds. `backoffLimit` limits the number of
+        retries, and `activeDeadlineSeconds` the total time.
+      - Work that can be retried must be safe to run twice. The word for that is **idempotent**.
+      - A CronJob's `concurrencyPolicy` says what happens if the last Job is still running: `Allow` runs both, `Forbid`
+        holds back the new one, and `Replace` stops the old one.
 
-      A CronJob creates Jobs on a schedule. You choose what happens if the last one is still running: `Allow` overlaps, `Forbid`
-      skips the new run, and `Replace` stops the old one. The right choice depends on the work.
+      Look again: with `Forbid`, the events of `report` (`esc :timeline`) say `JobAlreadyActive` for runs that were held back.
 
-      Look again: the **events** of `report` (`esc :timeline`) show the skipped runs (`JobAlreadyActive`).
+      Read more on kubernetes.io: [Jobs](https://kubernetes.io/docs/concepts/workloads/controllers/job/)
     zh-Hant: |
-      **Deployment 讓 Pod 持續執行，Job 讓 Pod 執行到完成**。`backoffLimit` 說可以失敗幾次，`activeDeadlineSeconds` 說可以跑多久，
-      等待會越來越長：10 秒、20 秒、40 秒。會被重試的工作必須禁得起重來：同一次 migration 做兩次、同一份報表寫兩次。這就叫*冪等*。
+      - Job 失敗後會重試，而且越等越久：10、20、40 秒。`backoffLimit` 限制重試次數，`activeDeadlineSeconds` 限制總時間。
+      - 可能被重試的工作，執行兩次也必須沒問題。這叫做**冪等**（idempotent）。
+      - CronJob 的 `concurrencyPolicy` 決定上一個 Job 還在執行時怎麼辦：`Allow` 兩個都執行，`Forbid` 先不啟動新的，`Replace` 停止舊的。
 
-      CronJob 按時間表建立 Job。上一個還沒完怎麼辦，是一個決定：`Allow` 重疊，`Forbid` 跳過，`Replace` 停掉正在跑的。哪個才對，
-      只有你知道。
+      再看一次：使用 `Forbid` 時，沒有啟動的那幾次會在 `report` 的事件（`esc :timeline`）裡顯示為 `JobAlreadyActive`。
 
-      再看一次：`report` 的**事件**（`esc :timeline`）會說哪幾次啟動被跳過了（`JobAlreadyActive`）。
+      延伸閱讀（kubernetes.io）：[Jobs](https://kubernetes.io/docs/concepts/workloads/controllers/job/)
     zh-Hans: |
-      **Deployment 让 Pod 持续运行，Job 让 Pod 执行到完成**。`backoffLimit` 说可以失败几次，`activeDeadlineSeconds` 说可以跑多久，
-      等待会越来越长：10 秒、20 秒、40 秒。会被重试的工作必须经得起重来：同一次 migration 做两次、同一份报表写两次。这就叫*幂等*。
+      - Job 失败后会重试，并且越等越久：10、20、40 秒。`backoffLimit` 限制重试次数，`activeDeadlineSeconds` 限制总时间。
+      - 可能被重试的工作，运行两次也必须没问题。这叫**幂等**（idempotent）。
+      - CronJob 的 `concurrencyPolicy` 决定上一个 Job 还在运行时怎么办：`Allow` 两个都运行，`Forbid` 暂不启动新的，`Replace` 停止旧的。
 
-      CronJob 按时间表创建 Job。上一个还没完怎么办，是一个决定：`Allow` 重叠，`Forbid` 跳过，`Replace` 停掉正在跑的。哪个才对，
-      只有你知道。
+      再看一次：使用 `Forbid` 时，没有启动的那几次会在 `report` 的事件（`esc :timeline`）里显示为 `JobAlreadyActive`。
 
-      再看一次：`report` 的**事件**（`esc :timeline`）会说哪几次启动被跳过了（`JobAlreadyActive`）。
+      延伸阅读（kubernetes.io）：[Jobs](https://kubernetes.io/docs/concepts/workloads/controllers/job/)

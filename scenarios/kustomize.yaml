@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: kustomize
-  labels: {track: rollouts, level: "2", order: "78"}
+  labels: {track: rollouts, level: "2"}
 spec:
-  title: {en: "One base, two overlays", zh-Hant: "一個 base，兩個 overlay", zh-Hans: "一个 base，两个 overlay"}
+  title:
+    en: "Kustomize: bases and overlays"
+    zh-Hant: Kustomize：base 與 overlay
+    zh-Hans: Kustomize：base 与 overlay
   summary:
-    en: Run one set of manifests in staging and production with Kustomize. A patch misses, and a ConfigMap starts a rollout.
-    zh-Hant: 用 Kustomize 讓測試環境和正式環境共用一套 manifest。一個 patch 沒對準，一個 ConfigMap 引發了更版。
-    zh-Hans: 用 Kustomize 让测试环境和生产环境共用一套清单。一个 patch 没对准，一个 ConfigMap 触发了发布。
+    en: Run one set of manifests in staging and in production, and write down only what differs.
+    zh-Hant: 讓測試環境和正式環境共用一套清單檔案，只寫下不同的地方。
+    zh-Hans: 让测试环境和生产环境共用一套清单，只写下不同的地方。
   minutes: 15
   maps: [CKAD/application-deployment, CKA/cluster-architecture]
+  teaches: [packaging]
+  needs: [config, namespace, resources, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -76,8 +81,9 @@ spec:
   steps:
   - say:
       en: |
-        Staging and production need almost the same manifests. With **Kustomize**, the common ones are a **base**, and each
-        environment is an **overlay** that lists only what differs. Read the files and the result, then apply it:
+        The shop needs almost the same manifests for testing (`staging`) and for production. With **Kustomize**, which is built
+        into kubectl, the common manifests are a **base**. Each environment is an **overlay**: a folder that lists only what
+        differs. Read the files and the result, then apply it:
 
             cat base/deployment.yaml
             cat base/kustomization.yaml
@@ -85,9 +91,9 @@ spec:
             kubectl kustomize staging
             kubectl apply -k staging
 
-        The overlay sets the namespace, the image's tag and one setting. The base belongs to everyone, so leave it unchanged.
+        This overlay sets the namespace, the image's tag and one setting. Every environment uses the base, so leave it unchanged.
       zh-Hant: |
-        測試環境和正式環境需要的 manifest 幾乎一樣。用 **Kustomize** 時，共用的部分是 **base**，每個環境是一個只列出差異的 **overlay**。把這兩者和結果比一比，再套用：
+        商店在測試環境（`staging`）和正式環境需要的清單檔案幾乎一樣。kubectl 內建的 **Kustomize** 把共用的清單檔案稱為 **base**；每個環境則是一個 **overlay**，也就是只列出差異的資料夾。讀一讀這些檔案和產生的結果，再套用：
 
             cat base/deployment.yaml
             cat base/kustomization.yaml
@@ -95,9 +101,9 @@ spec:
             kubectl kustomize staging
             kubectl apply -k staging
 
-        這個 overlay 指定了 namespace、image 的 tag 和一項設定。base 是大家共用的，請不要改它。
+        這個 overlay 指定了命名空間、映像檔的版本標籤（tag）和一項設定。每個環境都會用到 base，請不要修改它。
       zh-Hans: |
-        测试环境和生产环境需要的清单几乎一样。用 **Kustomize** 时，共用的部分是 **base**，每个环境是一个只列出差异的 **overlay**。把这两者和结果比一比，再应用：
+        商店在测试环境（`staging`）和生产环境需要的清单几乎一样。kubectl 内置的 **Kustomize** 把共用的清单称为 **base**；每个环境则是一个 **overlay**，也就是只列出差异的文件夹。读一读这些文件和生成的结果，再应用：
 
             cat base/deployment.yaml
             cat base/kustomization.yaml
@@ -105,15 +111,15 @@ spec:
             kubectl kustomize staging
             kubectl apply -k staging
 
-        这个 overlay 指定了命名空间、镜像的 tag 和一项配置。base 是大家共用的，请不要改它。
+        这个 overlay 指定了命名空间、镜像的版本标签（tag）和一项配置。每个环境都会用到 base，请不要修改它。
     goal:
-      title: {en: "shop runs in staging", zh-Hant: "shop 在 staging 裡跑起來了", zh-Hans: "shop 在 staging 里跑起来了"}
+      title: {en: Apply the overlay staging, zh-Hant: 套用 overlay staging, zh-Hans: 应用 overlay staging}
       parts:
       - &deployed
         expr: exists('Deployment', 'staging', 'shop')
         unmet:
           en: The namespace `staging` has no Deployment `shop`.
-          zh-Hant: namespace `staging` 裡沒有 Deployment `shop`。
+          zh-Hant: 命名空間 `staging` 裡沒有 Deployment `shop`。
           zh-Hans: 命名空间 `staging` 里没有 Deployment `shop`。
         met: {en: shop exists in staging, zh-Hant: staging 有 shop, zh-Hans: staging 有 shop}
       - &rolled-out
@@ -124,7 +130,7 @@ spec:
           en: Not every Pod of `shop` in `staging` is up to date and ready.
           zh-Hant: "`staging` 裡 `shop` 的 Pod 還沒有全部更新並就緒。"
           zh-Hans: "`staging` 里 `shop` 的 Pod 还没有全部更新并就绪。"
-        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
+        met: {en: Pods are ready, zh-Hant: Pod 都已就緒, zh-Hans: Pod 都已就绪}
       - &applied
         script: kubectl diff -k staging
         unmet:
@@ -143,7 +149,7 @@ spec:
       zh-Hans: 输入：`kubectl apply -k staging`
   - say:
       en: |
-        Other changes take a **patch**: a partial manifest that is merged into the base's. A colleague wrote one for a memory
+        For other changes you write a **patch**: a partial manifest that is merged into the base. A colleague wrote one for a memory
         limit. Uncomment the overlay's last two lines to use it:
 
             cat staging/memory.yaml
@@ -152,42 +158,60 @@ spec:
 
         **Your task:** make the overlay give the container in `staging` its limit of `128Mi`.
       zh-Hant: |
-        其他的修改要用 **patch**：一份不完整的 manifest，會合併到 base 的那一份裡。同事寫了一個加記憶體 limit 的 patch。取消 overlay 最後兩行的註解來啟用它：
+        其他的修改要用 **patch**：一份不完整的清單檔案，會合併到 base 的那一份裡。同事寫了一個加記憶體限制的 patch。取消 overlay 最後兩行的註解來啟用它：
 
             cat staging/memory.yaml
             sed -i 's/^# //' staging/kustomization.yaml
             kubectl apply -k staging
 
-        **任務**：讓 overlay 替 `staging` 裡的容器加上 `128Mi` 的 limit。
+        **任務**：讓 overlay 替 `staging` 裡的容器加上 `128Mi` 的限制。
       zh-Hans: |
-        其他的修改要用 **patch**：一份不完整的清单，会合并到 base 的那一份里。同事写了一个加内存 limit 的 patch。取消 overlay 最后两行的注释来启用它：
+        其他的修改要用**补丁**（patch）：一份不完整的清单，会合并到 base 的那一份里。同事写了一个加内存限制的补丁。取消 overlay 最后两行的注释来启用它：
 
             cat staging/memory.yaml
             sed -i 's/^# //' staging/kustomization.yaml
             kubectl apply -k staging
 
-        **任务**：让 overlay 给 `staging` 里的容器加上 `128Mi` 的 limit。
+        **任务**：让 overlay 给 `staging` 里的容器加上 `128Mi` 的限制。
     predict:
       ask:
-        en: The patch calls the container `app`, and the base calls it `web`. What does Kustomize do?
+        en: The patch calls the container `app`, and the base calls it `web`. What will Kustomize do?
         zh-Hant: patch 裡的容器叫 `app`，base 裡的叫 `web`。Kustomize 會怎麼做？
-        zh-Hans: patch 里的容器叫 `app`，base 里的叫 `web`。Kustomize 会怎么做？
+        zh-Hans: 补丁里的容器叫 `app`，base 里的叫 `web`。Kustomize 会怎么做？
       options:
-      - {en: "It patches the only container", zh-Hant: "修改唯一的那個容器", zh-Hans: "修改唯一的那个容器"}
-      - {en: "It adds a second container", zh-Hant: "加上第二個容器", zh-Hans: "加上第二个容器"}
-      - {en: "It stops with an error", zh-Hant: "報錯並停止", zh-Hans: "报错并停止"}
+      - say:
+          en: Change the only container there is
+          zh-Hant: 修改唯一的那個容器
+          zh-Hans: 修改唯一的那个容器
+        reply:
+          en: A person would see what was meant, but Kustomize does not match containers by position. It goes by `name` alone.
+          zh-Hant: 人看得出原本的意思，但 Kustomize 不是依位置配對容器，它只看 `name`。
+          zh-Hans: 人能看出本来的意思，但 Kustomize 不按位置匹配容器，它只看 `name`。
+      - en: Add a second container to the Pod
+        zh-Hant: 替 Pod 加上第二個容器
+        zh-Hans: 给 Pod 加上第二个容器
+      - say:
+          en: Stop because it finds no such container
+          zh-Hant: 因為找不到那個容器而停止
+          zh-Hans: 因为找不到那个容器而停止
+        reply:
+          en: >-
+            There is an error, but it comes from the API server. `kubectl kustomize` prints the result of the faulty patch
+            without complaint.
+          zh-Hant: 確實有錯誤，但那是 API server 回報的。`kubectl kustomize` 會照常印出這個 patch 的結果，不會報錯。
+          zh-Hans: 确实有错误，但那是 API 服务器返回的。`kubectl kustomize` 会照常打印这个补丁的结果，不会报错。
       answer: 1
       because:
         en: >-
           Containers are matched by name, so a new name is a new container. This one has no image, and the API server refuses the
           Deployment.
-        zh-Hant: 容器是按名字配對的，新的名字就是新的容器。這個容器沒有 image，所以 API server 會拒絕這個 Deployment。
-        zh-Hans: 容器是按名字匹配的，新的名字就是新的容器。这个容器没有镜像，所以 API server 会拒绝这个 Deployment。
+        zh-Hant: 容器是按名字配對的，新的名字就是新的容器。這個容器沒有映像檔，所以 API server 會拒絕這個 Deployment。
+        zh-Hans: 容器是按名字匹配的，新的名字就是新的容器。这个容器没有镜像，所以 API 服务器会拒绝这个 Deployment。
     goal:
       title:
-        en: the overlay limits shop to 128Mi
-        zh-Hant: overlay 把 shop 限制在 128Mi
-        zh-Hans: overlay 把 shop 限制在 128Mi
+        en: Set a memory limit of 128Mi in the overlay
+        zh-Hant: 用 overlay 設定 128Mi 的記憶體限制
+        zh-Hans: 用 overlay 设置 128Mi 的内存限制
       parts:
       - &base-unchanged
         expr: >-
@@ -205,21 +229,21 @@ spec:
           en: "`shop` must have just one container, `web`."
           zh-Hant: "`shop` 只能有 `web` 這一個容器。"
           zh-Hans: "`shop` 只能有 `web` 这一个容器。"
-        met: {en: one container, zh-Hant: 只有一個容器, zh-Hans: 只有一个容器}
+        met: {en: web is there, zh-Hant: 容器 web 還在, zh-Hans: 容器 web 还在}
       - &limited
         expr: amount(get('Deployment', 'staging', 'shop').spec.template.spec.containers[0].resources.limits.memory) == amount('128Mi')
         unmet:
           en: The container `web` in `staging` doesn't have a memory limit of `128Mi`.
-          zh-Hant: "`staging` 裡的容器 `web` 沒有 `128Mi` 的記憶體 limit。"
-          zh-Hans: "`staging` 里的容器 `web` 没有 `128Mi` 的内存 limit。"
-        met: {en: limit is 128Mi, zh-Hant: 上限是 128Mi, zh-Hans: 上限是 128Mi}
+          zh-Hant: "`staging` 裡的容器 `web` 沒有 `128Mi` 的記憶體限制。"
+          zh-Hans: "`staging` 里的容器 `web` 没有 `128Mi` 的内存限制。"
+        met: {en: limit is 128Mi, zh-Hant: 限制是 128Mi, zh-Hans: 限制是 128Mi}
       - *rolled-out
       - script: kubectl kustomize staging | grep limits
         unmet:
           en: The limit is in the cluster, but the overlay doesn't produce it.
-          zh-Hant: 叢集裡有這個 limit，但 overlay 的結果裡沒有。
-          zh-Hans: 集群里有这个 limit，但 overlay 的结果里没有。
-        met: {en: overlay sets a limit, zh-Hant: overlay 設了上限, zh-Hans: overlay 设了上限}
+          zh-Hant: 叢集裡有這個限制，但 overlay 的結果裡沒有。
+          zh-Hans: 集群里有这个限制，但 overlay 的结果里没有。
+        met: {en: overlay sets a limit, zh-Hant: overlay 設了限制, zh-Hans: overlay 设了限制}
       - *applied
     hints:
     - en: Count the containers in `kubectl kustomize staging`.
@@ -255,22 +279,45 @@ spec:
             kubectl get configmaps,pods -n staging
     predict:
       ask:
-        en: You only change a setting. What happens to the running Pod?
-        zh-Hant: 你只改了一項設定。跑著的 Pod 會怎麼樣？
-        zh-Hans: 你只改了一项配置。跑着的 Pod 会怎么样？
+        en: You change only a setting, and apply the overlay. What will happen to the running Pod?
+        zh-Hant: 你只改了一項設定，再套用 overlay。執行中的 Pod 會怎樣？
+        zh-Hans: 你只改了一项配置，再应用 overlay。运行中的 Pod 会怎样？
       options:
-      - {en: "It keeps the old text until you restart it", zh-Hant: "維持舊的文字，直到你重啟它", zh-Hans: "保持旧的文字，直到你重启它"}
-      - {en: "It gets the new text within a minute", zh-Hant: "一分鐘之內拿到新的文字", zh-Hans: "一分钟之内拿到新的文字"}
-      - {en: "A rollout replaces it", zh-Hant: "被一次更版換掉", zh-Hans: "被一次发布换掉"}
+      - say:
+          en: It keeps running with the old text
+          zh-Hant: 繼續執行，維持舊的文字
+          zh-Hans: 继续运行，保持旧的文字
+        reply:
+          en: >-
+            That is what happens when you edit a ConfigMap in place. Kustomize created a second ConfigMap instead, as
+            `kubectl get configmaps -n staging` shows.
+          zh-Hant: 直接修改 ConfigMap 時確實如此。但 Kustomize 是另外建立一個 ConfigMap，用 `kubectl get configmaps -n staging` 就看得到。
+          zh-Hans: 直接修改 ConfigMap 时确实如此。但 Kustomize 是另外创建一个 ConfigMap，用 `kubectl get configmaps -n staging` 就能看到。
+      - say:
+          en: It keeps running and gets the new text
+          zh-Hant: 繼續執行，並取得新的文字
+          zh-Hans: 继续运行，并得到新的文字
+        reply:
+          en: >-
+            Files from a ConfigMap are updated in a running Pod, but variables are read only when a container starts. This Pod
+            has a new name.
+          zh-Hant: 來自 ConfigMap 的檔案會在執行中的 Pod 裡更新，環境變數卻只在容器啟動時讀取。現在這個 Pod 的名稱已經不同了。
+          zh-Hans: 来自 ConfigMap 的文件会在运行中的 Pod 里更新，环境变量却只在容器启动时读取。现在这个 Pod 的名称已经不同了。
+      - en: It is replaced by one with the new text
+        zh-Hant: 被換成使用新文字的 Pod
+        zh-Hans: 被换成使用新文字的 Pod
       answer: 2
       because:
         en: >-
-          The name of a generated ConfigMap ends in a hash of its content. Kustomize writes the new name into the Pod template,
-          and a changed template starts a rollout.
-        zh-Hant: 產生出來的 ConfigMap，名字結尾是內容的雜湊。Kustomize 把新名字寫進 Pod 範本，範本一變就會更版。
-        zh-Hans: 生成的 ConfigMap，名字结尾是内容的哈希。Kustomize 把新名字写进 Pod 模板，模板一变就会触发发布。
+          The name of a generated ConfigMap ends in a hash, a short code computed from its content. Kustomize writes the new
+          name into the Pod template, and a changed template starts a rollout.
+        zh-Hant: 產生出來的 ConfigMap，名稱結尾是雜湊值，也就是由內容算出的一小段代碼。Kustomize 把新名稱寫進 Pod 範本，範本一變就會更版。
+        zh-Hans: 生成的 ConfigMap，名称结尾是哈希值，也就是由内容算出的一小段编码。Kustomize 把新名称写进 Pod 模板，模板一变就会开始上线。
     goal:
-      title: {en: "shop in staging says Sale", zh-Hant: "staging 的 shop 說 Sale", zh-Hans: "staging 的 shop 说 Sale"}
+      title:
+        en: Change TEXT to Sale in staging
+        zh-Hant: 把 staging 的 TEXT 改成 Sale
+        zh-Hans: 把 staging 的 TEXT 改成 Sale
       parts:
       - *base-unchanged
       - *deployed
@@ -309,9 +356,9 @@ spec:
       zh-Hant: |
         **任務**：替 base 寫第二個 overlay `prod/kustomization.yaml`，並且套用。它的 `shop` 要：
 
-        - 在 namespace `prod` 裡，
+        - 在命名空間 `prod` 裡，
         - 有 3 個副本，
-        - 使用 image `podlab/web:3`，
+        - 使用映像檔 `podlab/web:3`，
         - ConfigMap 裡的 `TEXT` 是 `Welcome`。
 
         base 和 staging 都要保持原樣。
@@ -324,11 +371,12 @@ spec:
         - ConfigMap 里的 `TEXT` 是 `Welcome`。
 
         base 和 staging 都要保持原样。
+    unaided: true
     goal:
       title:
-        en: a second overlay runs shop in prod
-        zh-Hant: 第二個 overlay 讓 shop 在 prod 裡執行
-        zh-Hans: 第二个 overlay 让 shop 在 prod 里运行
+        en: Write and apply an overlay for prod
+        zh-Hant: 替 prod 撰寫並套用 overlay
+        zh-Hans: 为 prod 编写并应用 overlay
       parts:
       - *base-unchanged
       - expr: >-
@@ -336,7 +384,7 @@ spec:
           c.image == 'podlab/web:2' && get('ConfigMap', 'staging', c.envFrom[0].configMapRef.name).data.TEXT == 'Sale'))
         unmet:
           en: "`shop` in `staging` must keep its one replica, the image `podlab/web:2` and the text `Sale`."
-          zh-Hant: "`staging` 的 `shop` 要維持一個副本、image `podlab/web:2` 和文字 `Sale`。"
+          zh-Hant: "`staging` 的 `shop` 要維持一個副本、映像檔 `podlab/web:2` 和文字 `Sale`。"
           zh-Hans: "`staging` 的 `shop` 要保持一个副本、镜像 `podlab/web:2` 和文字 `Sale`。"
         met: {en: staging unchanged, zh-Hant: staging 沒有變, zh-Hans: staging 没有变}
       - expr: file('prod/kustomization.yaml').contains('../base')
@@ -348,7 +396,7 @@ spec:
       - expr: exists('Deployment', 'prod', 'shop')
         unmet:
           en: The namespace `prod` has no Deployment `shop`.
-          zh-Hant: namespace `prod` 裡沒有 Deployment `shop`。
+          zh-Hant: 命名空間 `prod` 裡沒有 Deployment `shop`。
           zh-Hans: 命名空间 `prod` 里没有 Deployment `shop`。
         met: {en: shop exists in prod, zh-Hant: prod 有 shop, zh-Hans: prod 有 shop}
       - expr: get('Deployment', 'prod', 'shop').spec.replicas == 3
@@ -360,9 +408,9 @@ spec:
       - expr: get('Deployment', 'prod', 'shop').spec.template.spec.containers.map(c, c.image) == ['podlab/web:3']
         unmet:
           en: "`shop` in `prod` must have one container, with the image `podlab/web:3`."
-          zh-Hant: "`prod` 的 `shop` 要只有一個容器，image 是 `podlab/web:3`。"
+          zh-Hant: "`prod` 的 `shop` 要只有一個容器，映像檔是 `podlab/web:3`。"
           zh-Hans: "`prod` 的 `shop` 要只有一个容器，镜像是 `podlab/web:3`。"
-        met: {en: "image is podlab/web:3", zh-Hant: "image 是 podlab/web:3", zh-Hans: "镜像是 podlab/web:3"}
+        met: {en: "image is podlab/web:3", zh-Hant: "映像檔是 podlab/web:3", zh-Hans: "镜像是 podlab/web:3"}
       - expr: >-
           get('Deployment', 'prod', 'shop').spec.template.spec.containers[0].envFrom.exists(e,
           get('ConfigMap', 'prod', e.configMapRef.name).data.TEXT == 'Welcome')
@@ -378,13 +426,13 @@ spec:
           en: Not every Pod of `shop` in `prod` is up to date and ready.
           zh-Hant: "`prod` 裡 `shop` 的 Pod 還沒有全部更新並就緒。"
           zh-Hans: "`prod` 里 `shop` 的 Pod 还没有全部更新并就绪。"
-        met: {en: rollout finished, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
+        met: {en: rollout finished, zh-Hant: 更版已完成, zh-Hans: 上线已完成}
       - script: "kubectl kustomize prod | grep 'namespace: prod'"
         unmet:
           en: "`kubectl kustomize prod` doesn't print objects in the namespace `prod`."
-          zh-Hant: "`kubectl kustomize prod` 沒有印出 namespace `prod` 裡的物件。"
+          zh-Hant: "`kubectl kustomize prod` 沒有印出命名空間 `prod` 裡的物件。"
           zh-Hans: "`kubectl kustomize prod` 没有打印出命名空间 `prod` 里的对象。"
-        met: {en: overlay sets the namespace, zh-Hant: overlay 設了 namespace, zh-Hans: overlay 设了命名空间}
+        met: {en: overlay sets the namespace, zh-Hant: overlay 設了命名空間, zh-Hans: overlay 设了命名空间}
       - script: kubectl diff -k prod
         unmet:
           en: The cluster doesn't match the overlay. See `kubectl diff -k prod`.
@@ -396,7 +444,7 @@ spec:
       zh-Hans: 从复制开始：`cp staging/* prod`。应用之前，先用 `kubectl kustomize prod` 检查结果。
     - en: "Change `namespace`, `newTag` and `TEXT`. For the replicas, use a patch or `replicas: [{name: shop, count: 3}]`."
       zh-Hant: "改掉 `namespace`、`newTag` 和 `TEXT`。副本數可以用 patch，或寫 `replicas: [{name: shop, count: 3}]`。"
-      zh-Hans: "改掉 `namespace`、`newTag` 和 `TEXT`。副本数可以用 patch，或写 `replicas: [{name: shop, count: 3}]`。"
+      zh-Hans: "改掉 `namespace`、`newTag` 和 `TEXT`。副本数可以用补丁，或写 `replicas: [{name: shop, count: 3}]`。"
     - en: |
         Type:
 
@@ -491,7 +539,7 @@ spec:
       en: >-
         Only an overlay sets the namespace, so this `shop` landed in `default`. Remove it with `kubectl delete deployment shop`,
         and apply an overlay that has a `namespace`.
-      zh-Hant: namespace 是由 overlay 指定的，所以這個 `shop` 跑到 `default` 去了。用 `kubectl delete deployment shop` 刪掉它，再套用有 `namespace` 的 overlay。
+      zh-Hant: 命名空間是由 overlay 指定的，所以這個 `shop` 跑到 `default` 去了。用 `kubectl delete deployment shop` 刪掉它，再套用有 `namespace` 的 overlay。
       zh-Hans: 命名空间是由 overlay 指定的，所以这个 `shop` 跑到 `default` 去了。用 `kubectl delete deployment shop` 删掉它，再应用有 `namespace` 的 overlay。
   - name: give-it-an-image
     run:
@@ -503,8 +551,8 @@ spec:
     detect: get('Deployment', 'staging', 'shop').spec.template.spec.containers.size() > 1
     because:
       en: The error is gone, but now there are two containers, and the limit is on the wrong one. The patch must name `web`.
-      zh-Hant: 錯誤是沒了，但現在有兩個容器，limit 還加錯了對象。patch 裡的名字要是 `web`。
-      zh-Hans: 错误是没了，但现在有两个容器，limit 还加错了对象。patch 里的名字要是 `web`。
+      zh-Hant: 錯誤是沒了，但現在有兩個容器，限制還加錯了對象。patch 裡的名字要是 `web`。
+      zh-Hans: 错误是没了，但现在有两个容器，限制还加错了对象。补丁里的名字要是 `web`。
   - name: edit-the-base
     run:
     - kubectl apply -k staging
@@ -514,8 +562,8 @@ spec:
     detect: file('base/deployment.yaml').contains('limits')
     because:
       en: Every overlay gets what you put in the base, production too. Take the limit out, and patch it in from `staging`.
-      zh-Hant: 寫進 base 的東西每個 overlay 都會拿到，正式環境也一樣。請把 limit 拿掉，改由 `staging` 的 patch 加上。
-      zh-Hans: 写进 base 的东西每个 overlay 都会拿到，生产环境也一样。请把 limit 去掉，改由 `staging` 的 patch 加上。
+      zh-Hant: 寫進 base 的東西每個 overlay 都會拿到，正式環境也一樣。請把限制拿掉，改由 `staging` 的 patch 加上。
+      zh-Hans: 写进 base 的东西每个 overlay 都会拿到，生产环境也一样。请把限制去掉，改由 `staging` 的补丁加上。
   - name: copy-with-its-namespace
     run:
     - cp staging/* prod
@@ -540,22 +588,27 @@ spec:
       | `patches` | changes anything else |
       | `configMapGenerator` | makes a ConfigMap with a hash in its name |
 
-      Read `kubectl kustomize` or `kubectl diff -k` before you apply. Unlike Helm, Kustomize keeps no history: that is Git's job.
+      Read `kubectl kustomize` or `kubectl diff -k` before you apply. Kustomize keeps no history, so keep your files in Git.
 
-      Look again: `kubectl get configmaps -n staging`. `apply` left the old ConfigMap, so `kubectl rollout undo` would bring back
-      the old text too. Cleaning up is your job.
+      `kubectl get configmaps -n staging` shows that the old ConfigMap is still there, so `kubectl rollout undo` would bring back
+      the old text too. You have to delete unused ConfigMaps yourself.
+
+      Read more on kubernetes.io:
+      [Managing objects with Kustomize](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/)
     zh-Hant: |
       | 欄位 | 作用 |
       |---|---|
       | `resources` | 列出檔案和 base |
       | `namespace`、`replicas` | 設定同名的欄位 |
-      | `images` | 更換 image；比對的是 image 的名字，不是容器的 |
+      | `images` | 更換映像檔；比對的是映像檔的名字，不是容器的 |
       | `patches` | 修改其他任何東西 |
       | `configMapGenerator` | 產生名字帶雜湊的 ConfigMap |
 
-      套用之前，先看 `kubectl kustomize` 或 `kubectl diff -k`。Kustomize 和 Helm 不同，不會保留歷史，那是 Git 的工作。
+      套用之前，先看 `kubectl kustomize` 或 `kubectl diff -k`。Kustomize 不會保留歷史，所以請把檔案放進 Git。
 
-      再看一次：`kubectl get configmaps -n staging`。`apply` 留下了舊的 ConfigMap，所以 `kubectl rollout undo` 會連舊的文字一起帶回來。清理要靠你自己。
+      用 `kubectl get configmaps -n staging` 可以看到舊的 ConfigMap 還在，所以 `kubectl rollout undo` 會連舊的文字一起帶回來。用不到的 ConfigMap 要自己刪除。
+
+      延伸閱讀（kubernetes.io）：[用 Kustomize 管理物件](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/)
     zh-Hans: |
       | 字段 | 作用 |
       |---|---|
@@ -565,6 +618,8 @@ spec:
       | `patches` | 修改其他任何东西 |
       | `configMapGenerator` | 生成名字带哈希的 ConfigMap |
 
-      应用之前，先看 `kubectl kustomize` 或 `kubectl diff -k`。Kustomize 和 Helm 不同，不会保留历史，那是 Git 的工作。
+      应用之前，先看 `kubectl kustomize` 或 `kubectl diff -k`。Kustomize 不会保留历史，所以请把文件放进 Git。
 
-      再看一次：`kubectl get configmaps -n staging`。`apply` 留下了旧的 ConfigMap，所以 `kubectl rollout undo` 会连旧的文字一起带回来。清理要靠你自己。
+      用 `kubectl get configmaps -n staging` 可以看到旧的 ConfigMap 还在，所以 `kubectl rollout undo` 会连旧的文字一起带回来。不再使用的 ConfigMap 要自己删除。
+
+      延伸阅读（kubernetes.io）：[使用 Kustomize 管理对象](https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: last-man-out
-  labels: {track: shutdown, level: "3", order: "55"}
+  labels: {track: shutdown, level: "3"}
 spec:
-  title: {en: "The Job that never ends", zh-Hant: "結束不了的 Job", zh-Hans: "结束不了的 Job"}
+  title:
+    en: Sidecars in a Job
+    zh-Hant: Job 裡的 sidecar
+    zh-Hans: Job 中的边车容器
   summary:
-    en: A Job's work is done, but its Pod keeps running. A second container is still waiting.
-    zh-Hant: 工作做完了，Pod 卻不結束。另一個容器還在等。
-    zh-Hans: 工作做完了，Pod 却不结束。另一个容器还在等。
+    en: A Job's Pod has a helper container. Learn when such a Job counts as complete.
+    zh-Hant: Job 的 Pod 裡有一個輔助容器。了解這樣的 Job 什麼時候才算完成。
+    zh-Hans: Job 的 Pod 里有一个辅助容器。了解这样的 Job 什么时候才算完成。
   minutes: 12
   maps: [CKAD/application-design-build]
+  needs: [init-container, job]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -57,22 +61,22 @@ spec:
   steps:
   - say:
       en: |
-        A Job writes a three-page report. A second container in its Pod, `shipper`, sends the pages on. Start the Job and give it
-        30 seconds:
+        A Job writes a three-page report. A second container in its Pod, `shipper`, waits for pages in a loop and sends them on.
+        Choose an answer. Then start the Job, and give it 30 seconds:
 
             kubectl apply -f report.yaml
             kubectl get pods
             kubectl get job report
             kubectl logs job/report -c report
       zh-Hant: |
-        一個 Job 寫三頁報表；同一個 Pod 裡的第二個容器 `shipper` 負責送出去。啟動它，給它半分鐘：
+        一個 Job 會寫三頁報表。同一個 Pod 裡的第二個容器 `shipper` 用迴圈等待頁面，再把它們送出去。先選一個答案，再啟動 Job，並等 30 秒：
 
             kubectl apply -f report.yaml
             kubectl get pods
             kubectl get job report
             kubectl logs job/report -c report
       zh-Hans: |
-        一个 Job 写三页报表；同一个 Pod 里的第二个容器 `shipper` 负责发出去。启动它，给它半分钟：
+        一个 Job 会写三页报表。同一个 Pod 里的第二个容器 `shipper` 循环等待页面，再把它们发出去。先选一个答案，再启动 Job，并等待 30 秒：
 
             kubectl apply -f report.yaml
             kubectl get pods
@@ -80,27 +84,43 @@ spec:
             kubectl logs job/report -c report
     predict:
       ask:
-        en: The report is written after six seconds. When is the Job complete?
-        zh-Hant: 報表六秒就寫完了。Job 什麼時候完成？
-        zh-Hans: 报表六秒就写完了。Job 什么时候完成？
+        en: The container `report` exits with 0 after six seconds. What will the Job do then?
+        zh-Hant: 容器 `report` 六秒後以 0 結束。接著 Job 會怎樣？
+        zh-Hans: 容器 `report` 六秒后以 0 退出。之后 Job 会怎样？
       options:
-      - en: After six seconds, when the first container exits
-        zh-Hant: 六秒後，第一個容器結束時
-        zh-Hans: 六秒后，第一个容器结束时
-      - {en: "Never, as shipper doesn't exit", zh-Hant: "永遠不會，因為 shipper 不結束", zh-Hans: "永远不会，因为 shipper 不结束"}
-      - {en: "After the grace period of 30 seconds", zh-Hant: "30 秒寬限期之後", zh-Hans: "30 秒宽限期之后"}
+      - say:
+          en: Complete at once, as its work is done
+          zh-Hant: 立刻完成，因為工作做完了
+          zh-Hans: 立即完成，因为工作做完了
+        reply:
+          en: To you, `report` is the main container. To Kubernetes, both are equal, and `kubectl get job` still shows `0/1`.
+          zh-Hant: 對你來說 `report` 是主要的容器，但對 Kubernetes 來說兩個都一樣。`kubectl get job` 仍然顯示 `0/1`。
+          zh-Hans: 在你看来 `report` 是主容器，但对 Kubernetes 来说两者没有区别。`kubectl get job` 仍然显示 `0/1`。
+      - en: Stay active, as `shipper` still runs
+        zh-Hant: 繼續執行，因為 `shipper` 還在跑
+        zh-Hans: 继续运行，因为 `shipper` 还在运行
+      - say:
+          en: Complete once the grace period is over
+          zh-Hant: 等寬限期結束後才完成
+          zh-Hans: 等宽限期结束后才完成
+        reply:
+          en: >-
+            The grace period does end containers, but it only begins when a Pod is being stopped. Nothing has asked this one to
+            stop.
+          zh-Hant: 寬限期的確會結束容器，但要 Pod 被要求停止時才開始計算。沒有人要求這個 Pod 停止。
+          zh-Hans: 宽限期的确会结束容器，但它在 Pod 被要求停止时才开始计时。没有谁要求这个 Pod 停止。
       answer: 1
       because:
         en: >-
-          A Pod only succeeds when *all* its regular containers have exited with 0. Nothing tells shipper to stop. Pods like this
-          sit at `1/2 NotReady` for days.
-        zh-Hant: Pod 要*所有*一般容器都以 0 結束才算 Succeeded。沒有人告訴 shipper 該結束了。這種 Pod 會以 `1/2 NotReady` 停留好幾天。
-        zh-Hans: Pod 要*所有*普通容器都以 0 结束才算 Succeeded。没有人告诉 shipper 该结束了。这种 Pod 会以 `1/2 NotReady` 停留好几天。
+          A Pod only succeeds when *all* its regular containers have exited with 0. Nothing tells `shipper` to stop. Pods like
+          this stay at `1/2` for days.
+        zh-Hant: "**所有**一般容器都以 0 結束，Pod 才算成功。沒有人叫 `shipper` 停止，所以這種 Pod 會以 `1/2` 停留好幾天。"
+        zh-Hans: "**所有**普通容器都以 0 退出，Pod 才算成功。没有谁让 `shipper` 停止，所以这种 Pod 会以 `1/2` 停留好几天。"
     goal:
       title:
-        en: the report is written, but the Pod keeps running
-        zh-Hant: 報表寫完了，Pod 卻沒結束
-        zh-Hans: 报表写完了，Pod 却没结束
+        en: Start the Job and watch it
+        zh-Hant: 啟動 Job，並觀察它
+        zh-Hans: 启动 Job，并观察它
       parts:
       - expr: exists('Job', 'default', 'report')
         met: {en: the Job exists, zh-Hant: Job 已存在, zh-Hans: Job 已存在}
@@ -113,13 +133,13 @@ spec:
         met: {en: the report is written, zh-Hant: 報表已寫完, zh-Hans: 报表已写完}
         unmet:
           en: The report has not been written yet.
-          zh-Hant: 報告還沒寫完。
-          zh-Hans: 报告还没写完。
+          zh-Hant: 報表還沒寫完。
+          zh-Hans: 报表还没写完。
       - expr: pods('default', 'job-name=report').exists(p, now() - p.created > 20)
         unmet:
-          en: The report is written. Watch the Pod a little longer.
-          zh-Hant: 報告寫完了。再觀察這個 Pod 一下。
-          zh-Hans: 报告写完了。再观察这个 Pod 一下。
+          en: The report is written. Watch a little longer.
+          zh-Hant: 報表寫完了。再觀察一下。
+          zh-Hans: 报表写完了。再观察一会儿。
     hints:
     - {en: "Apply the file and wait (`esc +`).", zh-Hant: "套用檔案，等一下（`esc +`）。", zh-Hans: "应用文件，等一下（`esc +`）。"}
     - {en: "Give it twenty seconds, to be sure.", zh-Hant: "要二十秒才能確定。", zh-Hans: "要二十秒才能确定。"}
@@ -128,41 +148,37 @@ spec:
       zh-Hans: 输入：`kubectl apply -f report.yaml`
   - say:
       en: |
-        The fix is a native **sidecar**: a container under `initContainers` with `restartPolicy: Always`. It starts first and runs
-        alongside the others. When they have exited, the kubelet stops it.
+        `shipper` should be a sidecar: a container under `initContainers` with `restartPolicy: Always`. A sidecar starts first
+        and runs alongside the other containers. When they have exited, the kubelet stops it.
 
-        **Your task:** make the Job `report` complete by itself, with shipper as a sidecar that logs
-        `shipped 3 pages, bye` last. You can't
-        change a Job's Pod template, so delete the Job and apply it again:
+        **Your task:** make `shipper` a sidecar, so that the Job `report` completes by itself. The last line that `shipper` logs
+        must be `shipped 3 pages, bye`. You can't change a Job's Pod template, so delete the Job and apply it again:
 
             nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
       zh-Hant: |
-        Kubernetes 有了原生 **sidecar** 之後就有解了：放在 `initContainers` 底下、`restartPolicy: Always` 的容器。
-        它比其他容器先啟動，陪著一起跑，不算在結束條件裡，其他容器都結束後才被停止。
+        `shipper` 應該是 sidecar，也就是放在 `initContainers` 底下、帶有 `restartPolicy: Always` 的容器。sidecar 最先啟動，和其他容器一起執行；它們都結束後，kubelet 就會停止它。
 
-        **任務**：Job `report` 自己完成，shipper 作為 sidecar 最後結束，並印出 `shipped 3 pages, bye`。Job 的 Pod 範本不能改，
-        所以刪掉 Job 再套用一次：
+        **任務**：把 `shipper` 改成 sidecar，讓 Job `report` 自己完成。`shipper` 日誌的最後一行必須是 `shipped 3 pages, bye`。Job 的 Pod 範本不能修改，所以要刪除 Job 再重新套用：
 
             nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
       zh-Hans: |
-        Kubernetes 有了原生 **sidecar** 之后就有解了：放在 `initContainers` 底下、`restartPolicy: Always` 的容器。
-        它比其他容器先启动，陪着一起跑，不算在结束条件里，其他容器都结束后才被停止。
+        `shipper` 应当是边车容器，即放在 `initContainers` 下、带有 `restartPolicy: Always` 的容器。边车容器最先启动，与其他容器一起运行；它们都退出后，kubelet 就会停止它。
 
-        **任务**：Job `report` 自己完成，shipper 作为 sidecar 最后结束，并打印出 `shipped 3 pages, bye`。Job 的 Pod 模板不能改，
-        所以删掉 Job 再应用一次：
+        **任务**：把 `shipper` 改成边车容器，让 Job `report` 自行完成。`shipper` 日志的最后一行必须是 `shipped 3 pages, bye`。Job 的 Pod 模板不能修改，所以要删除 Job 再重新应用：
 
             nano report.yaml
             kubectl delete job report
             kubectl apply -f report.yaml
+    unaided: true
     goal:
       title:
-        en: report is complete, and shipper exited last
-        zh-Hant: report 完成，shipper 最後結束
-        zh-Hans: report 完成，shipper 最后结束
+        en: Make the Job complete by itself
+        zh-Hant: 讓 Job 自己完成
+        zh-Hans: 让 Job 自行完成
       parts:
       - expr: exists('Job', 'default', 'report')
         met: {en: the Job exists, zh-Hant: Job 已存在, zh-Hans: Job 已存在}
@@ -173,11 +189,11 @@ spec:
       - expr: >-
           get('Job', 'default', 'report').spec.template.spec.initContainers.exists(c, c.name == 'shipper' &&
             c.restartPolicy == 'Always')
-        met: {en: shipper is a sidecar, zh-Hant: shipper 是 sidecar, zh-Hans: shipper 是 sidecar}
+        met: {en: shipper is a sidecar, zh-Hant: shipper 是 sidecar, zh-Hans: "shipper 是边车容器"}
         unmet:
           en: In the Job `report`, `shipper` is not a sidecar.
           zh-Hant: 在 Job `report` 裡，`shipper` 不是 sidecar。
-          zh-Hans: 在 Job `report` 里，`shipper` 不是 sidecar。
+          zh-Hans: 在 Job `report` 里，`shipper` 不是边车容器。
       - expr: get('Job', 'default', 'report').status.succeeded == 1
         met: {en: the Job is complete, zh-Hant: Job 已完成, zh-Hans: Job 已完成}
         unmet:
@@ -198,7 +214,7 @@ spec:
     - en: >-
         Move `shipper` under `initContainers:` and add `restartPolicy: Always`. Without that, it's a normal init container, and
         the report would wait for it to exit.
-      zh-Hant: "把 `shipper` 放到 `initContainers:` 底下，多一行 `restartPolicy: Always`。少了那行就是普通的 init container，報表會一直等它結束。"
+      zh-Hant: "把 `shipper` 放到 `initContainers:` 底下，多一行 `restartPolicy: Always`。少了那行就是普通的初始化容器，報表會一直等它結束。"
       zh-Hans: "把 `shipper` 放到 `initContainers:` 底下，多一行 `restartPolicy: Always`。少了那行就是普通的 Init 容器，报表会一直等它结束。"
     - en: |
         In `nano report.yaml`, add the line `initContainers:` above `- name: shipper`, lined up with `containers:`. Add
@@ -277,31 +293,33 @@ spec:
       get('Job', 'default', 'report').spec.template.spec.initContainers.exists(c, c.name == 'shipper' && !has(c.restartPolicy))
     because:
       en: An init container must exit before the others start. This one never does, so the report never starts.
-      zh-Hant: init container 要先結束，其他容器才會開始。這個永遠不結束，所以報表永遠不開始。
+      zh-Hant: 初始化容器要先結束，其他容器才會開始。這個永遠不結束，所以報表永遠不開始。
       zh-Hans: Init 容器要先结束，其他容器才会开始。这个永远不结束，所以报表永远不开始。
   debrief:
     en: |
       **Sidecars start first and stop last.** Init containers and sidecars start in list order, then the regular containers
-      together. At the end, the regular containers finish or get TERM. Then the sidecars get TERM, in reverse order. One grace
-      period covers it all.
+      together. At the end, the regular containers finish or get SIGTERM. Then the sidecars get SIGTERM, in reverse order. One
+      grace period covers it all.
 
-      Sidecars can have probes, keep a proxy up for the application's last call, and don't block a Job. Older workarounds use
-      shared files, `/quitquitquit`, or `shareProcessNamespace` with `pkill`. Some charts still do.
+      So a sidecar doesn't keep a Job from completing. In older manifests, the main container has to tell its helper to exit,
+      for example through a file in a shared volume.
 
-      Look again: `esc t` shows how shipper stopped, and `left` shows the previous one. What triggered each shutdown?
+      Look again: `esc t` shows how `shipper` stopped, and `left` shows the shutdown before that. What triggered each one?
+
+      Read more on kubernetes.io: [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hant: |
-      **sidecar 最先啟動、最後停止**。啟動：init container 和 sidecar 照清單順序，然後一般容器一起。結束：
-      一般容器先收到 TERM（或自己做完），全部結束之後，sidecar 才照相反順序收到 TERM。全部都在同一個寬限期之內。
+      **sidecar 最先啟動、最後停止**。初始化容器和 sidecar 照列出的順序啟動，接著一般容器一起啟動。結束時，一般容器先做完或收到 SIGTERM，然後 sidecar 才以相反的順序收到 SIGTERM。整個過程共用一個寬限期。
 
-      sidecar 可以有 probe，能讓 proxy 撐到應用程式最後一次呼叫，也不會卡住 Job。在那之前大家用共用檔案、`/quitquitquit`，
-      或 `shareProcessNamespace` 加 `pkill`，有些 chart 到現在還是。
+      所以 sidecar 不會妨礙 Job 完成。在較舊的清單檔案裡，主要容器得自己通知輔助容器結束，例如透過共用磁碟區裡的檔案。
 
-      再看一次：按 `esc t` 看 shipper 怎麼結束的，再按 `left` 看前一個。各是什麼觸發的？
+      再看一次：`esc t` 會顯示 `shipper` 是怎麼停止的，按 `left` 可以看前一次。這兩次各是什麼觸發的？
+
+      延伸閱讀（kubernetes.io）：[Sidecar 容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hans: |
-      **sidecar 最先启动、最后停止**。启动：Init 容器和 sidecar 照列表顺序，然后普通容器一起。结束：
-      普通容器先收到 TERM（或自己做完），全部结束之后，sidecar 才照相反顺序收到 TERM。全部都在同一个宽限期之内。
+      **边车容器最先启动、最后停止**。Init 容器和边车容器按列表顺序启动，然后普通容器一起启动。结束时，普通容器先完成或收到 SIGTERM，随后边车容器才按相反的顺序收到 SIGTERM。整个过程共用一个宽限期。
 
-      sidecar 可以有探针，能让 proxy 撑到应用程序最后一次调用，也不会卡住 Job。在那之前大家用共用文件、`/quitquitquit`，
-      或 `shareProcessNamespace` 加 `pkill`，有些 chart 到现在还是。
+      所以边车容器不会妨碍 Job 完成。在较旧的清单里，主容器得自己通知辅助容器退出，比如通过共享卷里的文件。
 
-      再看一次：按 `esc t` 看 shipper 怎么结束的，再按 `left` 看前一个。各是什么触发的？
+      再看一次：`esc t` 会显示 `shipper` 是怎样停止的，按 `left` 可以看前一次。这两次分别是什么触发的？
+
+      延伸阅读（kubernetes.io）：[边车容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)

@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: lock-the-network
-  labels: {track: services, level: "2", order: "34"}
+  labels: {track: services, level: "2"}
 spec:
-  title: {en: "Lock down the network", zh-Hant: "鎖上網路", zh-Hans: "锁上网络"}
+  title:
+    en: Network policies
+    zh-Hant: 網路政策
+    zh-Hans: 网络策略
   summary:
-    en: Any Pod can reach the database. Allow only the ones that need it, without locking yourself out.
-    zh-Hant: 任何 Pod 都能連到資料庫。只放需要的進去，別把自己也鎖在外面。
-    zh-Hans: 任何 Pod 都能连到数据库。只放需要的进去，别把自己也锁在外面。
+    en: Any Pod can reach the database. Use NetworkPolicies to allow only the connections that the shop needs.
+    zh-Hant: 任何 Pod 都能連到資料庫。用 NetworkPolicy 只允許商店需要的連線。
+    zh-Hans: 任何 Pod 都能连接数据库。用 NetworkPolicy 只允许商店需要的连接。
   minutes: 15
   maps: [CKA/services-networking, CKAD/services-networking, KCNA/container-orchestration]
+  teaches: [network-policy]
+  needs: [dns]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -111,71 +116,96 @@ spec:
   steps:
   - say:
       en: |
-        The three clients in the picture all get through. **orders** goes from `api` to the database, as it should. **spy**
-        reaches the database from another namespace. **leak** goes from `api` to a drop box in `guests`.
+        The three clients in the picture all get through. *orders* goes from the Pod `api` to the database, as it should.
+        *spy* reaches the database from the namespace `guests`. *leak* sends data from `api` to a Service in `guests`.
 
-        Namespaces don't block traffic. **NetworkPolicies** do. Try one:
+        Namespaces don't block traffic. For that you need a **NetworkPolicy**, which selects Pods and has rules for their
+        connections. Rules for incoming connections are called **ingress**; they have nothing to do with the Ingress object.
+        Try one:
 
             cat db.yaml
             kubectl apply -f db.yaml
       zh-Hant: |
-        圖中的三個用戶端全都連得通：**orders** 從 `api` 到資料庫，
-        本來就該這樣。**spy** 從別的 namespace 到同一個資料庫。**leak** 從 `api` 到 `guests` 的收件箱。
+        圖中的三個用戶端全都連得通。*orders* 從 Pod `api` 連到資料庫，這是正常的。*spy* 從命名空間 `guests` 連到資料庫。*leak* 把資料從 `api` 送到 `guests` 裡的一個 Service。
 
-        Namespace 不會阻擋流量，會阻擋的是 **NetworkPolicy**。先試一條：
+        命名空間不會阻擋流量。要阻擋就得用 **NetworkPolicy**（網路政策）：它選出一些 Pod，並替它們的連線訂規則。連入的規則叫做 **ingress**，和 Ingress 物件無關。先試一個：
 
             cat db.yaml
             kubectl apply -f db.yaml
       zh-Hans: |
-        图中的三个客户端全都连得通：**orders** 从 `api` 到数据库，
-        本来就该这样。**spy** 从别的命名空间到同一个数据库。**leak** 从 `api` 到 `guests` 的收件箱。
+        图中的三个客户端都能连通。*orders* 从 Pod `api` 访问数据库，这是正常的。*spy* 从命名空间 `guests` 访问数据库。*leak* 把数据从 `api` 发到 `guests` 里的一个 Service。
 
-        Namespace 不会阻挡流量，会阻挡的是 **NetworkPolicy**。先试一条：
+        命名空间不会阻挡流量。要阻挡就得用 **NetworkPolicy**（网络策略）：它选中一些 Pod，并为它们的连接制定规则。入站规则叫作 **ingress**，与 Ingress 对象无关。先试一个：
 
             cat db.yaml
             kubectl apply -f db.yaml
     predict:
       ask:
-        en: The policy only allows a label that no Pod has. What about other Pods?
-        zh-Hant: 這條政策只允許一個沒有 Pod 帶的標籤。其他 Pod 呢？
-        zh-Hans: 这条策略只允许一个没有 Pod 带的标签。其他 Pod 呢？
+        en: This policy selects the database, and allows a label that no Pod has. Who will be able to connect to the database?
+        zh-Hant: 這個政策選到資料庫，而它允許的標籤沒有任何 Pod 帶有。之後誰連得到資料庫？
+        zh-Hans: 这个策略选中数据库，而它允许的标签没有任何 Pod 带有。之后谁能连接数据库？
       options:
-      - {en: "They still get in: nothing denies them", zh-Hant: "照舊：沒有東西禁止他們", zh-Hans: "照旧：没有东西禁止他们"}
-      - {en: "All are blocked, including api", zh-Hant: "全部擋在外面，api 也是", zh-Hans: "全部挡在外面，api 也是"}
+      - say:
+          en: Both `api` and the spy, as no rule denies them
+          zh-Hant: "`api` 和 spy 都可以，因為沒有規則拒絕它們"
+          zh-Hans: "`api` 和 spy 都能，因为没有规则拒绝它们"
+        reply:
+          en: >-
+            Many firewalls let through whatever no rule denies. A NetworkPolicy has no deny rules: it blocks whatever it
+            doesn't allow, as the picture shows.
+          zh-Hant: 許多防火牆會放行沒有被規則拒絕的流量。NetworkPolicy 沒有拒絕規則：沒被允許的一律擋下，從圖中就看得到。
+          zh-Hans: 许多防火墙会放行没有被规则拒绝的流量。NetworkPolicy 没有拒绝规则：未被允许的一律拦下，从图中就能看到。
+      - en: Neither `api` nor the spy, as no rule allows them
+        zh-Hant: "`api` 和 spy 都不行，因為沒有規則允許它們"
+        zh-Hans: "`api` 和 spy 都不能，因为没有规则允许它们"
+      - say:
+          en: Only `api`, as it is in the database's namespace
+          zh-Hant: 只有 `api`，因為它和資料庫在同一個命名空間
+          zh-Hans: 只有 `api`，因为它和数据库在同一个命名空间
+        reply:
+          en: >-
+            A namespace feels like a trusted area, but a policy makes no exception for it. *orders* fails too, until a rule
+            allows `api`.
+          zh-Hant: 命名空間感覺像是可以信任的範圍，但政策不會替它開例外。在有規則允許 `api` 之前，*orders* 也會失敗。
+          zh-Hans: 命名空间感觉像是可信区域，但策略不会为它破例。在有规则允许 `api` 之前，*orders* 也会失败。
       answer: 1
       because:
         en: >-
-          A Pod that no policy selects accepts all traffic. Once a policy selects it, only allowed traffic gets through. There are
-          no "deny" rules: selecting a Pod denies everything else.
-        zh-Hant: 沒有政策選到的 Pod，什麼都收。只要有一條選到它，就只有政策允許的才進得來。沒有「拒絕」這種寫法；選中一個 Pod，*就是*拒絕。
-        zh-Hans: 没有策略选到的 Pod，什么都收。只要有一条选到它，就只有策略允许的才进得来。没有“拒绝”这种写法；选中一个 Pod，*就是*拒绝。
+          A Pod that no policy selects accepts every connection. Once an ingress policy selects it, it accepts only the
+          connections that a rule allows.
+        zh-Hant: 沒有被任何政策選到的 Pod 會接受所有連線。一旦被 ingress 政策選到，它就只接受規則允許的連線。
+        zh-Hans: 没有被任何策略选中的 Pod 会接受所有连接。一旦被 ingress 策略选中，它就只接受规则允许的连接。
   - say:
       en: |
-        Blocked packets are dropped, not refused, so clients **wait until they time out**. That is the typical sign of a policy.
+        Blocked packets are dropped without an answer, so clients **wait until they time out**. That is the typical sign of a
+        policy.
 
-        **Your task:** let `api` reach the database, but keep the spy out. Leave `guests` as it is. `nano db.yaml`, then apply
-        it again.
+        **Your task:** let `api` reach the database, but keep *spy* out. Edit the policy with `nano db.yaml`, and apply it
+        again. Leave the namespace `guests` as it is.
       zh-Hant: |
-        被擋的封包是被丟棄，不是被拒絕，所以用戶端會**一直等到逾時**；從外面看，政策就是這個樣子。
+        被擋下的封包會直接丟棄，沒有任何回應，所以用戶端會**一直等到逾時**。這是被政策擋下的典型徵兆。
 
-        **任務**：讓 `api` 連得到資料庫，spy 連不到。不要動 `guests`。`nano db.yaml`，再套用一次。
+        **任務**：讓 `api` 連得到資料庫，*spy* 連不到。用 `nano db.yaml` 修改政策，再套用一次。不要更動命名空間 `guests`。
       zh-Hans: |
-        被挡的数据包是被丢弃，不是被拒绝，所以客户端会**一直等到超时**；从外面看，策略就是这个样子。
+        被拦下的数据包会直接丢弃，没有任何响应，所以客户端会**一直等到超时**。这是被策略拦截的典型迹象。
 
-        **任务**：让 `api` 连得到数据库，spy 连不到。不要动 `guests`。`nano db.yaml`，再应用一次。
+        **任务**：让 `api` 能连接数据库，*spy* 不能。用 `nano db.yaml` 修改策略，再应用一次。不要改动命名空间 `guests`。
     goal:
-      title: {en: "orders arrive, the spy is kept out", zh-Hant: "訂單進得來，spy 進不來", zh-Hans: "订单进得来，spy 进不来"}
+      title:
+        en: Allow only api to reach the database
+        zh-Hant: 只允許 api 連到資料庫
+        zh-Hans: 只允许 api 连接数据库
       parts:
       - expr: get('Pod', 'guests', 'stranger').ready
-        met: {en: stranger is running, zh-Hant: stranger 在跑, zh-Hans: stranger 在跑}
+        met: {en: stranger is running, zh-Hant: stranger 在執行, zh-Hans: stranger 在运行}
         unmet:
           en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
-          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
-          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
+          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續執行。如果刪掉了，請倒轉。"
+          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续运行。如果删掉了，请倒回。"
       - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
-        met: {en: orders arrive, zh-Hant: 訂單進得來, zh-Hans: 订单进得来}
+        met: {en: orders gets through, zh-Hant: orders 的請求成功, zh-Hans: orders 的请求成功}
         unmet:
-          en: "*orders* failed in the last five seconds."
+          en: Requests of *orders* failed in the last five seconds.
           zh-Hant: "*orders* 最近五秒內有請求失敗。"
           zh-Hans: "*orders* 最近五秒内有请求失败。"
       - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
@@ -190,7 +220,7 @@ spec:
       zh-Hant: "`api` 這個 Pod 帶什麼標籤？`kubectl get pods --show-labels`"
       zh-Hans: "`api` 这个 Pod 带什么标签？`kubectl get pods --show-labels`"
     - en: "In `db.yaml`, change `app: nobody-yet` to `app: api`. On its own, a `podSelector` matches Pods in the same namespace."
-      zh-Hant: "`db.yaml` 裡的 `app: nobody-yet` 改成 `app: api`。只寫 `podSelector`，指的是同一個 namespace 的 Pod。"
+      zh-Hant: "`db.yaml` 裡的 `app: nobody-yet` 改成 `app: api`。只寫 `podSelector`，指的是同一個命名空間的 Pod。"
       zh-Hans: "`db.yaml` 里的 `app: nobody-yet` 改成 `app: api`。只写 `podSelector`，指的是同一个命名空间的 Pod。"
     - en: >-
         Type: `kubectl patch networkpolicy db -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"api"}}}]}]}}'`
@@ -198,82 +228,98 @@ spec:
       zh-Hans: 输入：`kubectl patch networkpolicy db -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"api"}}}]}]}}'`
   - say:
       en: |
-        Now the leak. `api` can still connect to anything. `api.yaml` limits it to the database:
+        Now stop *leak*. `api` can still connect to anything. Rules for outgoing connections are called **egress**, and those
+        in `api.yaml` allow only the database:
 
             cat api.yaml
             kubectl apply -f api.yaml
 
-        Watch *orders* for a few seconds before you go on.
+        *orders* calls `http://db:5432`. Watch it for a few seconds before you go on.
       zh-Hant: |
-        接下來是 leak。`api` 現在還能連到任何地方。`api.yaml` 只准它做一件事，連資料庫：
+        接著要擋下 *leak*。`api` 現在還能連到任何地方。連出的規則叫做 **egress**，`api.yaml` 裡的規則只允許連到資料庫：
 
             cat api.yaml
             kubectl apply -f api.yaml
 
-        先看 *orders* 幾秒，再往下。
+        *orders* 連的是 `http://db:5432`。先觀察它幾秒，再繼續。
       zh-Hans: |
-        接下来是 leak。`api` 现在还能连到任何地方。`api.yaml` 只准它做一件事，连数据库：
+        接下来要拦住 *leak*。`api` 现在还能连接任何地方。出站规则叫作 **egress**，`api.yaml` 里的规则只允许连接数据库：
 
             cat api.yaml
             kubectl apply -f api.yaml
 
-        先看 *orders* 几秒，再往下。
+        *orders* 访问的是 `http://db:5432`。先观察它几秒，再继续。
     predict:
       ask:
-        en: The database is allowed. So why do the orders fail?
-        zh-Hant: 明明允許連資料庫。訂單怎麼掉了？
-        zh-Hans: 明明允许连数据库。订单怎么丢了？
+        en: What will happen to *orders* when you apply `api.yaml`?
+        zh-Hant: 套用 `api.yaml` 之後，*orders* 會怎樣？
+        zh-Hans: 应用 `api.yaml` 之后，*orders* 会怎样？
       options:
-      - en: The database's policy must list api's address
-        zh-Hant: 資料庫的政策要寫 api 的位址
-        zh-Hans: 数据库的策略要写 api 的地址
-      - en: "`api` first has to look up the address of `db`"
-        zh-Hant: 往 `db` 的第一個封包之前，得先問一句：它的位址是什麼？
-        zh-Hans: 往 `db` 的第一个数据包之前，得先问一句：它的地址是什么？
-      - {en: "Policies need a Pod restart", zh-Hant: "政策要重啟 Pod 才生效", zh-Hans: "策略要重启 Pod 才生效"}
+      - say:
+          en: It keeps working, as the database is allowed
+          zh-Hant: 照常成功，因為資料庫是允許的
+          zh-Hans: 照常成功，因为数据库是允许的
+        reply:
+          en: The connection to the database is allowed. It is easy to forget the DNS query before it, which goes to other Pods.
+          zh-Hant: 連到資料庫確實是允許的。但連線之前還有一次 DNS 查詢，送往別的 Pod，這一點很容易忘記。
+          zh-Hans: 连接数据库确实是允许的。但连接之前还有一次 DNS 查询，发往别的 Pod，这一点很容易忘记。
+      - en: It fails, as `api` can't look up the name `db`
+        zh-Hant: 會失敗，因為 `api` 查不到名稱 `db`
+        zh-Hans: 会失败，因为 `api` 解析不了名称 `db`
+      - say:
+          en: It fails, as the database's replies are blocked
+          zh-Hant: 會失敗，因為資料庫的回應被擋下
+          zh-Hans: 会失败，因为数据库的响应被拦下
+        reply:
+          en: >-
+            Some firewalls need a rule for each direction. A NetworkPolicy always lets the replies of an allowed connection
+            through.
+          zh-Hant: 有些防火牆兩個方向都要有規則。NetworkPolicy 則一律放行已允許連線的回應。
+          zh-Hans: 有些防火墙两个方向都要有规则。NetworkPolicy 则总是放行已允许连接的响应。
       answer: 1
       because:
         en: >-
           DNS lookups are network traffic too. `api` may only talk to the database, so it can't reach DNS to find out where the
           database is.
-        zh-Hant: 查名稱走的是同一個網路。只准跟資料庫通訊，就不准跟 DNS 通訊，也就永遠不知道資料庫在哪裡。
-        zh-Hans: 查名称走的是同一个网络。只准跟数据库通信，就不准跟 DNS 通信，也就永远不知道数据库在哪里。
+        zh-Hant: DNS 查詢也是網路流量。`api` 只能和資料庫通訊，所以連不到 DNS，也就查不到資料庫的位址。
+        zh-Hans: DNS 查询也是网络流量。`api` 只能和数据库通信，所以连不上 DNS，也就查不到数据库的地址。
   - say:
       en: |
-        This is the most common way to lock yourself out. Names fail, but addresses work:
+        Forgetting DNS is the most common mistake with egress rules. You can tell it by this: names fail, but addresses work.
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **Your task:** let orders through, with leak and spy still blocked, and `guests` left as it is. Policies add up: traffic
-        is allowed if any of them allows it.
+        **Your task:** make *orders* work again, with *leak* and *spy* still blocked, and `guests` left as it is. Policies add
+        up: a connection is allowed if any of them allows it.
       zh-Hant: |
-        把自己鎖在外面，最常見的就是這樣。名稱查不到，位址卻通：
+        忘了 DNS 是 egress 規則最常見的錯誤。它的特徵是：用名稱連不上，用位址卻連得上。
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **任務**：訂單進得來，leak 堵住，spy 仍在外面，不要動 `guests`。政策是相加的：任何一條允許，就是允許。
+        **任務**：讓 *orders* 恢復正常，*leak* 和 *spy* 仍要擋下，也不要更動 `guests`。政策會疊加：只要任何一個政策允許，連線就能通過。
       zh-Hans: |
-        把自己锁在外面，最常见的就是这样。名称查不到，地址却通：
+        忘记 DNS 是 egress 规则最常见的错误。它的特征是：用名称连不上，用地址却能连上。
 
             kubectl exec api -- nslookup db.default.svc.cluster.local
             kubectl exec api -- wget -qO- -T 2 http://$(kubectl get service db -o jsonpath='{.spec.clusterIP}'):5432
 
-        **任务**：订单进得来，leak 堵住，spy 仍在外面，不要动 `guests`。策略是相加的：任何一条允许，就是允许。
+        **任务**：让 *orders* 恢复正常，*leak* 和 *spy* 仍要拦住，也不要改动 `guests`。策略是叠加的：只要任意一个策略允许，连接就能通过。
+    unaided: true
     picture: {show: [labels, dns]}
     goal:
       title:
-        en: orders arrive, leak and spy are blocked
-        zh-Hant: 訂單通，leak 和 spy 都不通
-        zh-Hans: 订单通，leak 和 spy 都不通
+        en: Let orders through, and keep leak and spy blocked
+        zh-Hant: 放行 orders，並繼續擋下 leak 和 spy
+        zh-Hans: 放行 orders，并继续拦住 leak 和 spy
       parts:
       - expr: get('Pod', 'guests', 'stranger').ready
-        met: {en: stranger is running, zh-Hant: stranger 在跑, zh-Hans: stranger 在跑}
+        met: {en: stranger is running, zh-Hant: stranger 在執行, zh-Hans: stranger 在运行}
         unmet:
           en: The Pod `stranger` in `guests` has to keep running. Rewind if you deleted it.
-          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續跑。如果刪掉了，請倒轉。"
-          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续跑。如果删掉了，请倒转。"
+          zh-Hant: "`guests` 裡的 Pod `stranger` 必須繼續執行。如果刪掉了，請倒轉。"
+          zh-Hans: "`guests` 里的 Pod `stranger` 必须继续运行。如果删掉了，请倒回。"
       - expr: list('EndpointSlice', 'guests').exists(s, s.endpoints.size() > 0 && s.ports.exists(p, p.port == 8080))
         met: {en: drop-box is intact, zh-Hant: drop-box 完好, zh-Hans: drop-box 完好}
         unmet:
@@ -281,9 +327,9 @@ spec:
           zh-Hant: "`guests` 裡的 Service `drop-box` 必須維持原樣。"
           zh-Hans: "`guests` 里的 Service `drop-box` 必须维持原样。"
       - expr: load('orders').totalSince(5) >= 20 && load('orders').lostSince(5) == 0
-        met: {en: orders arrive, zh-Hant: 訂單進得來, zh-Hans: 订单进得来}
+        met: {en: orders gets through, zh-Hant: orders 的請求成功, zh-Hans: orders 的请求成功}
         unmet:
-          en: "*orders* failed in the last five seconds."
+          en: Requests of *orders* failed in the last five seconds.
           zh-Hant: "*orders* 最近五秒內有請求失敗。"
           zh-Hans: "*orders* 最近五秒内有请求失败。"
       - expr: load('spy').lostSince(5) >= 5 && load('spy').denied > 0
@@ -301,11 +347,11 @@ spec:
       hold: 5s
     hints:
     - en: Which Pods serve DNS, and on which port? `kubectl get pods -n kube-system --show-labels`
-      zh-Hant: 這裡哪些 Pod 提供 DNS？在哪個埠？`kubectl get pods -n kube-system --show-labels`
+      zh-Hant: 這裡哪些 Pod 提供 DNS？在哪個連接埠？`kubectl get pods -n kube-system --show-labels`
       zh-Hans: 这里哪些 Pod 提供 DNS？在哪个端口？`kubectl get pods -n kube-system --show-labels`
-    - en: There is a third file, `dns.yaml`. It is worth having in every namespace.
-      zh-Hant: 還有第三個檔案 `dns.yaml`。每個 namespace 都值得放一份。
-      zh-Hans: 还有第三个文件 `dns.yaml`。每个命名空间都值得放一份。
+    - en: Read the third file, `dns.yaml`. Every Pod whose egress is restricted needs such a rule.
+      zh-Hant: 看看第三個檔案 `dns.yaml`。egress 受到限制的 Pod 都需要這樣的規則。
+      zh-Hans: 看看第三个文件 `dns.yaml`。egress 受限的 Pod 都需要这样的规则。
     - en: "Type: `kubectl apply -f dns.yaml`"
       zh-Hant: 輸入：`kubectl apply -f dns.yaml`
       zh-Hans: 输入：`kubectl apply -f dns.yaml`
@@ -349,23 +395,29 @@ spec:
     detect: get('NetworkPolicy', 'default', 'api').spec.egress.exists(e, !has(e.to) && !has(e.ports))
     because:
       en: "`egress: [{}]` allows all outgoing traffic. The orders are back, but so is the leak. Allow only what was missing: DNS."
-      zh-Hant: "`egress: [{}]` 等於對誰都全部放行：訂單回來了，leak 也回來了。只要補上少掉的那一樣：問 DNS。"
-      zh-Hans: "`egress: [{}]` 等于对谁都全部放行：订单回来了，leak 也回来了。只要补上少掉的那一样：问 DNS。"
+      zh-Hant: "`egress: [{}]` 會允許所有連出的流量。*orders* 恢復了，但 *leak* 也通了。只要補上缺少的 DNS 就好。"
+      zh-Hans: "`egress: [{}]` 会允许所有出站流量。*orders* 恢复了，但 *leak* 也通了。只需补上缺少的 DNS。"
   debrief:
     en: |
       - A policy **selects** Pods and lists what is allowed. Everything else is denied. Pods that no policy selects stay open.
       - Both ends must allow a connection: the sender's *egress* and the receiver's *ingress*. Replies are always allowed.
-      - In one `from` entry, `namespaceSelector` and `podSelector` mean **and**. As two entries, they mean **or**. One dash makes
-        the difference.
-      - The **network plugin** enforces policies. Plain flannel silently ignores them, so test yours with a connection that should
-        fail.
+      - If one `from` entry has a `namespaceSelector` and a `podSelector`, a Pod has to match **both**. As two entries, each
+        with its own dash, **either** is enough.
+      - Policies are enforced by the **network plugin**, the add-on that connects the Pods. Some plugins, such as plain
+        flannel, ignore them without a warning. So test a policy with a connection that should fail.
+
+      Read more on kubernetes.io: [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/)
     zh-Hant: |
-      - 政策**選出** Pod，列出允許的事。被選中又不在名單上，就是拒絕；沒被選中，就是全開。
-      - 一條連線要兩頭都允許：發送端的 *egress*，和接收端的 *ingress*。回應一律放行。
-      - `from` 的同一項裡，`namespaceSelector` 加 `podSelector` 是**而且**；寫成兩項就是**或者**。差別只在一個減號。
-      - 執行政策的是**網路外掛**。只有 flannel 的話，政策存得進去，卻一聲不吭地被忽略：拿一條「應該失敗」的連線來試試你的。
+      - 政策會**選出** Pod，並列出允許的連線，其餘一律拒絕。沒有被任何政策選到的 Pod 不受限制。
+      - 一條連線要兩端都允許：發送端的 *egress* 和接收端的 *ingress*。回應一律放行。
+      - `from` 的同一項裡同時有 `namespaceSelector` 和 `podSelector` 時，Pod 必須**兩個都符合**。寫成兩項（各有一個減號）時，**符合一個**就夠了。
+      - 政策由**網路外掛**執行，也就是負責連接各個 Pod 的附加元件。有些外掛（例如單獨使用的 flannel）會忽略政策，而且不會警告。所以請用一條應該失敗的連線來測試。
+
+      延伸閱讀（kubernetes.io）：[網路政策](https://kubernetes.io/docs/concepts/services-networking/network-policies/)
     zh-Hans: |
-      - 策略**选出** Pod，列出允许的事。被选中又不在名单上，就是拒绝；没被选中，就是全开。
-      - 一条连接要两头都允许：发送端的 *egress*，和接收端的 *ingress*。响应一律放行。
-      - `from` 的同一项里，`namespaceSelector` 加 `podSelector` 是**而且**；写成两项就是**或者**。差别只在一个减号。
-      - 执行策略的是**网络插件**。只有 flannel 的话，策略存得进去，却一声不吭地被忽略：拿一条“应该失败”的连接来试试你的。
+      - 策略会**选中** Pod，并列出允许的连接，其余一律拒绝。没有被任何策略选中的 Pod 不受限制。
+      - 一个连接要两端都允许：发送端的 *egress* 和接收端的 *ingress*。响应总是放行。
+      - `from` 的同一项里同时有 `namespaceSelector` 和 `podSelector` 时，Pod 必须**两个都匹配**。写成两项（各有一个减号）时，**匹配一个**即可。
+      - 策略由**网络插件**执行，也就是负责连通各个 Pod 的组件。有些插件（例如单独使用的 flannel）会忽略策略，而且没有任何警告。所以请用一个应当失败的连接来测试。
+
+      延伸阅读（kubernetes.io）：[网络策略](https://kubernetes.io/docs/concepts/services-networking/network-policies/)

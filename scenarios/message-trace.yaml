@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: message-trace
-  labels: {track: first-steps, level: "1", order: "15"}
+  labels: {track: first-steps, level: "1"}
 spec:
-  title: {en: "Who talks to whom", zh-Hant: "誰跟誰通訊", zh-Hans: "谁跟谁通信"}
+  title: {en: The components of a cluster, zh-Hant: 叢集的元件, zh-Hans: 集群的组件}
   summary:
-    en: It takes five components to run a Deployment. Two are down. Find out which.
-    zh-Hant: 跑起一個 Deployment 要靠五個元件。有兩個停了，找出是哪兩個。
-    zh-Hans: 跑起一个 Deployment 要靠五个组件。有两个停了，找出是哪两个。
+    en: Follow a Deployment through the five components that run it. Then find the two that have stopped.
+    zh-Hant: 跟著一個 Deployment 走過讓它執行的五個元件，再找出停掉的那兩個。
+    zh-Hans: 跟着一个 Deployment 走过让它运行的五个组件，再找出停掉的那两个。
   minutes: 12
   maps: [KCNA/fundamentals, CKA/cluster-architecture, CKA/troubleshooting]
+  teaches: [components]
+  needs: [controller, service]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -67,44 +69,106 @@ spec:
   steps:
   - say:
       en: |
-        Someone has stopped two components of this cluster. To find out which, create a Deployment and see how far it gets:
+        Five **components** run a Deployment:
+
+        ```text
+         kubectl --> API server --> etcd
+                     ^   ^   ^
+             +-------+   |   +-----+
+         controller  scheduler  kubelet
+          manager
+        ```
+
+        The API server stores every object in the database **etcd**. The controller manager creates the Pods, the
+        **scheduler** picks their nodes, and the **kubelet** on each node starts their containers.
+
+        `shop` was created while all five were healthy. Follow it in the column `From` of its events:
+
+            kubectl describe deployment shop
+            kubectl describe replicasets -l app=shop
+            kubectl describe pods -l app=shop --show-events
+
+        Since then, two components have stopped, but not the API server or etcd. Create another Deployment. **Messages**
+        shows how far it gets.
 
             kubectl apply -f news.yaml
             kubectl get deployment news
-
-        **Messages**, on the right, then shows who wrote what, and why.
       zh-Hant: |
-        有人停掉了這個叢集的兩個元件。建立一個 Deployment，看它停在哪裡，就知道是哪兩個：
+        執行一個 Deployment 要靠五個**元件**（component）：
+
+        ```text
+         kubectl --> API server --> etcd
+                     ^   ^   ^
+             +-------+   |   +-----+
+         controller  scheduler  kubelet
+          manager
+        ```
+
+        API server 把每個物件存進資料庫 **etcd**。controller manager 建立 Pod，**排程器**（scheduler）替它們挑選節點，每個節點上的 **kubelet** 再啟動它們的容器。
+
+        `shop` 是在五個元件都正常時建立的。從事件的 `From` 欄，可以看到它經過了哪些元件：
+
+            kubectl describe deployment shop
+            kubectl describe replicasets -l app=shop
+            kubectl describe pods -l app=shop --show-events
+
+        後來有兩個元件停了，但不是 API server 或 etcd。再建立一個 Deployment，**訊息**畫面會顯示它進行到哪一步。
 
             kubectl apply -f news.yaml
             kubectl get deployment news
-
-        右邊的**訊息**畫面會顯示誰寫了什麼，又是因為什麼。
       zh-Hans: |
-        有人停掉了这个集群的两个组件。创建一个 Deployment，看它停在哪里，就知道是哪两个：
+        运行一个 Deployment 要靠五个**组件**（component）：
+
+        ```text
+         kubectl --> API server --> etcd
+                     ^   ^   ^
+             +-------+   |   +-----+
+         controller  scheduler  kubelet
+          manager
+        ```
+
+        API server 把每个对象存入数据库 **etcd**。控制器管理器创建 Pod，**调度器**（scheduler）为它们选择节点，每个节点上的 **kubelet** 再启动它们的容器。
+
+        `shop` 是在五个组件都正常时创建的。从事件的 `From` 列可以看到它经过了哪些组件：
+
+            kubectl describe deployment shop
+            kubectl describe replicasets -l app=shop
+            kubectl describe pods -l app=shop --show-events
+
+        后来有两个组件停了，但不是 API server 或 etcd。再创建一个 Deployment，**消息**视图会显示它进行到了哪一步。
 
             kubectl apply -f news.yaml
             kubectl get deployment news
-
-        右边的**消息**视图会显示谁写了什么，又是因为什么。
     predict:
       ask:
-        en: Which components talk to etcd, the database?
-        zh-Hant: 哪些元件會跟 etcd（儲存）通訊？
-        zh-Hans: 哪些组件会跟 etcd（存储）通信？
+        en: With two components stopped, what will `kubectl apply` do?
+        zh-Hant: 有兩個元件停了，`kubectl apply` 會怎麼樣？
+        zh-Hans: 有两个组件停了，`kubectl apply` 会怎样？
       options:
-      - {en: "Only the API server", zh-Hant: "只有 API server", zh-Hans: "只有 API server"}
-      - {en: "The API server and the controllers", zh-Hant: "API server 和控制器", zh-Hans: "API server 和控制器"}
-      - {en: "All of them: they share it", zh-Hant: "全部：etcd 是大家共用的", zh-Hans: "全部：etcd 是大家共用的"}
+      - {en: Report success at once, zh-Hant: 立刻回報成功, zh-Hans: 立即报告成功}
+      - say: {en: Report an error at once, zh-Hant: 立刻回報錯誤, zh-Hans: 立即报告错误}
+        reply:
+          en: >-
+            One would expect a warning from a broken cluster. But the API server doesn't ask the controller manager, the
+            scheduler or a kubelet before it stores an object.
+          zh-Hant: 叢集壞了，照理該有警告。但 API server 存放物件之前，不會先問 controller manager、排程器或 kubelet。
+          zh-Hans: 集群坏了，按理应该有警告。但 API server 保存对象之前，不会先询问控制器管理器、调度器或 kubelet。
+      - say: {en: Wait until the Pods run, zh-Hant: 一直等到 Pod 執行, zh-Hans: 一直等到 Pod 运行}
+        reply:
+          en: >-
+            `docker run` waits for its container to start, but `kubectl apply` only waits until the object is stored. `news`
+            has no Pods yet.
+          zh-Hant: "`docker run` 會等容器啟動，`kubectl apply` 卻只等到物件存好。`news` 現在還沒有 Pod。"
+          zh-Hans: "`docker run` 会等容器启动，`kubectl apply` 却只等到对象保存完毕。`news` 现在还没有 Pod。"
       answer: 0
       because:
         en: >-
-          Everything else talks to the API server: kubectl, controllers, the scheduler and kubelets. It checks who you are, what
-          you may do and whether the object is valid, then stores it. The others *watch* and see it within milliseconds.
-        zh-Hant: 其他人都只跟 API server 通訊：kubectl、控制器、排程器、kubelet。它先問你是誰、能不能做、說的合不合理，然後才寫入。其他人都在*看*（watch），幾毫秒內就會知道。
-        zh-Hans: 其他人都只跟 API server 通信：kubectl、控制器、调度器、kubelet。它先问你是谁、能不能做、说的合不合理，然后才写入。其他人都在*看*（watch），几毫秒内就会知道。
+          `created` only means that the API server has checked the object and stored it in etcd. The other components
+          **watch** the API server: it tells them about each change, and they act afterwards.
+        zh-Hant: "`created` 只表示 API server 檢查過物件，並把它存進 etcd。其他元件會**監看**（watch）API server：每有變更就收到通知，之後才動作。"
+        zh-Hans: "`created` 只表示 API server 检查了对象，并把它存入了 etcd。其他组件会**监视**（watch）API server：每次变更都会收到通知，之后才行动。"
     goal:
-      title: {en: "the Deployment news exists", zh-Hant: "Deployment news 已建立", zh-Hans: "Deployment news 已创建"}
+      title: {en: Apply news.yaml, zh-Hant: 套用 news.yaml, zh-Hans: 应用 news.yaml}
       expr: exists('Deployment', 'default', 'news')
     hints:
     - en: The file is in your folder.
@@ -123,47 +187,58 @@ spec:
             kubectl get deployments,replicasets,pods
 
         The Deployment has no ReplicaSet and no Pods. **Your task:** work out which component should act next, and start it:
-        `esc x`, **start component**. The **Cluster** view (`esc tab`) shows which ones are down.
+        `esc x`, **start component**. The **Cluster** view (`esc tab`) shows which ones have stopped.
       zh-Hant: |
-        `kubectl` 說 *created*，卻是 0/2。看看走到哪裡了：
+        `kubectl` 說 *created*，但 `news` 顯示 0/2。看看它進行到哪一步：
 
             kubectl get deployments,replicasets,pods
 
-        有 Deployment `news`，底下什麼都沒有。**任務**：找出現在輪到誰，把那個元件救回來：按 `esc x`，選**啟動元件**。
-        **叢集**畫面（`esc tab`）看得出哪些沒在跑。
+        這個 Deployment 沒有 ReplicaSet，也沒有 Pod。**任務**：想想接下來該由哪個元件動作，並啟動它：按 `esc x`，選**啟動元件**。**叢集**畫面（`esc tab`）會顯示哪些元件停了。
       zh-Hans: |
-        `kubectl` 说 *created*，却是 0/2。看看走到哪里了：
+        `kubectl` 说 *created*，但 `news` 显示 0/2。看看它进行到了哪一步：
 
             kubectl get deployments,replicasets,pods
 
-        有 Deployment `news`，底下什么都没有。**任务**：找出现在轮到谁，把那个组件救回来：按 `esc x`，选**启动组件**。
-        **集群**视图（`esc tab`）看得出哪些没在跑。
+        这个 Deployment 没有 ReplicaSet，也没有 Pod。**任务**：想一想接下来该哪个组件行动，并启动它：按 `esc x`，选**启动组件**。**集群**视图（`esc tab`）会显示哪些组件停了。
     predict:
       ask:
-        en: What turns a Deployment into a ReplicaSet, and a ReplicaSet into Pods?
-        zh-Hant: 誰把 Deployment 變成 ReplicaSet，再把 ReplicaSet 變成 Pod？
-        zh-Hans: 谁把 Deployment 变成 ReplicaSet，再把 ReplicaSet 变成 Pod？
+        en: That component was stopped when you applied the file. What will it do about `news` once it runs?
+        zh-Hant: 你套用檔案時，那個元件是停著的。它啟動後會怎麼處理 `news`？
+        zh-Hans: 你应用文件时，那个组件是停着的。它启动后会怎样处理 `news`？
       options:
-      - {en: "The API server", zh-Hant: "API server", zh-Hans: "API server"}
-      - {en: "The scheduler", zh-Hant: "排程器", zh-Hans: "调度器"}
-      - en: Two controllers in the controller manager
-        zh-Hant: controller manager 裡的兩個控制器
-        zh-Hans: controller manager 里的两个控制器
+      - say: {en: Ignore it until you apply it again, zh-Hant: 不處理，直到你再套用一次, zh-Hans: 不处理，直到你再应用一次}
+        reply:
+          en: >-
+            It did miss the notification. But when it starts, it reads all the objects that exist, so you didn't have to
+            repeat anything.
+          zh-Hant: 它的確錯過了通知。但它啟動時會讀取所有現存的物件，所以你什麼都不必重做。
+          zh-Hans: 它确实错过了通知。但它启动时会读取所有现有的对象，所以你什么都不用重做。
+      - say:
+          en: Mark it as failed, as it is too old
+          zh-Hant: 因為過了太久，把它標為失敗
+          zh-Hans: 因为过了太久，把它标为失败
+        reply:
+          en: >-
+            A request can time out, but a Deployment is a stored object. It stays valid until somebody changes or deletes
+            it.
+          zh-Hant: 請求可能會逾時，但 Deployment 是存放起來的物件，在被修改或刪除之前一直有效。
+          zh-Hans: 请求可能会超时，但 Deployment 是保存下来的对象，在被修改或删除之前一直有效。
+      - {en: "Find it, and create what is missing", zh-Hant: 找到它，並建立缺少的東西, zh-Hans: 找到它，并创建缺少的东西}
       answer: 2
       because:
         en: >-
-          The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates Pods. The API server only stores
-          objects and reports changes.
-        zh-Hant: Deployment 控制器寫出 ReplicaSet，ReplicaSet 控制器寫出 Pod。API server 只管存和通知，從來不會用一個物件做出另一個。
-        zh-Hans: Deployment 控制器写出 ReplicaSet，ReplicaSet 控制器写出 Pod。API server 只管存和通知，从来不会用一个对象做出另一个。
+          The controller manager begins by reading all objects from the API server. Its Deployment controller then creates
+          the ReplicaSet, and its ReplicaSet controller creates the Pods.
+        zh-Hant: controller manager 啟動後，先從 API server 讀取所有物件。接著它的 Deployment 控制器建立 ReplicaSet，ReplicaSet 控制器再建立 Pod。
+        zh-Hans: 控制器管理器启动后，先从 API server 读取所有对象。然后它的 Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建 Pod。
     goal:
       title:
-        en: a controller has created the news Pods
-        zh-Hant: news 有 Pod 了，由控制器寫的
-        zh-Hans: news 有 Pod 了，由控制器写的
+        en: Start the component that acts next
+        zh-Hant: 啟動接下來該動作的元件
+        zh-Hans: 启动接下来该行动的组件
       parts:
       - expr: components('kube-controller-manager').exists(c, c.up)
-        met: {en: controller manager runs, zh-Hant: controller manager 運行中, zh-Hans: controller manager 运行中}
+        met: {en: controller manager runs, zh-Hant: controller manager 執行中, zh-Hans: 控制器管理器运行中}
         unmet:
           en: The component that should act next is still stopped.
           zh-Hant: 下一個該動手的元件還是停著。
@@ -176,77 +251,81 @@ spec:
           zh-Hans: Deployment `news` 必须像 `news.yaml` 那样要求两个 Pod。
       - expr: pods('default', 'app=news').filter(p, has(p.metadata.ownerReferences)).size() >= 2
         unmet:
-          en: The two Pods don't exist yet. The component has to become leader first.
-          zh-Hant: 兩個 Pod 還沒出現。這個元件要先當上 leader。
-          zh-Hans: 两个 Pod 还没出现。这个组件要先当上 leader。
+          en: Wait a little. A component needs up to 30 seconds to begin its work.
+          zh-Hant: 請稍等。元件啟動後，最多要 30 秒才會開始工作。
+          zh-Hans: 请稍等。组件启动后，最多要 30 秒才开始工作。
     hints:
     - en: Nothing has reacted to the Deployment. Which component watches Deployments?
-      zh-Hant: 該看 Deployment 的人沒有看。是誰在看 Deployment？
-      zh-Hans: 该看 Deployment 的人没有看。是谁在看 Deployment？
-    - en: Two components are down. You need the one that creates Pods. Give it up to 30 seconds to become leader.
-      zh-Hant: 有兩個元件沒在跑。輪到的那個負責建立 Pod；給它最多半分鐘當上 leader。
-      zh-Hans: 有两个组件没在跑。轮到的那个负责创建 Pod；给它最多半分钟当上 leader。
-    - en: "`esc x`, *start component kube-controller-manager*, enter; then wait 30 seconds."
-      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，enter；然後等半分鐘。
-      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，enter；然后等半分钟。
+      zh-Hant: 沒有任何元件處理這個 Deployment。是哪個元件在監看 Deployment？
+      zh-Hans: 没有任何组件处理这个 Deployment。是哪个组件在监视 Deployment？
+    - en: Two components have stopped. You need the one that creates Pods. Give it up to 30 seconds to begin its work.
+      zh-Hant: 有兩個元件停了，你需要的是建立 Pod 的那一個。它最多要 30 秒才會開始工作。
+      zh-Hans: 有两个组件停了，你需要的是创建 Pod 的那一个。它最多要 30 秒才开始工作。
+    - en: Press `esc x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
+      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，然後等 30 秒。
+      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，然后等 30 秒。
   - say:
       en: |
-        Now there are two Pods. But they have no node, and no events either:
+        Now there are two Pods. They are **Pending**, which means that they haven't started. They have no node, and no
+        events either:
 
             kubectl get pods -o wide
             kubectl describe pod -l app=news --show-events
 
-        (For several Pods, `describe` needs that flag to show events.) *Pending* with a `FailedScheduling` event means that no
-        node fits. *Pending* with no events means that nothing has tried to place the Pod. **Your task:** start the other
-        stopped component, so that they run.
+        If no node had room, there would be a `FailedScheduling` event. No events means that nothing has tried to find a node.
 
-        To see how far your `apply` has got, go back to it in **Messages** with `esc` and the left arrow.
+        **Your task:** start the other stopped component. Then, in **Messages**, go back to your `apply` with `esc` and the
+        left arrow, and follow it to the containers.
       zh-Hant: |
-        現在有兩個 Pod。可是沒有節點，也沒有任何事件：
+        現在有兩個 Pod 了。它們的狀態是 **Pending**，表示還沒啟動。它們沒有節點，也沒有任何事件：
 
             kubectl get pods -o wide
             kubectl describe pod -l app=news --show-events
 
-        （一次看好幾個 Pod 時，要加上這個旗標，`describe` 才會列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看過，
-        但沒有位子。*Pending* 卻什麼事件都沒有，代表根本沒有人看。**任務**：啟動另一個停掉的元件，讓它們有節點、跑起來。
+        如果是節點都沒有空位，就會有 `FailedScheduling` 事件。完全沒有事件，表示沒有元件試著替它們找節點。
 
-        在**訊息**畫面按 `esc` 和左方向鍵回到你的 `apply`，就能看到它走到哪裡了。
+        **任務**：啟動另一個停掉的元件。然後在**訊息**畫面按 `esc` 和左方向鍵回到你的 `apply`，一路看到容器啟動。
       zh-Hans: |
-        现在有两个 Pod。可是没有节点，也没有任何事件：
+        现在有两个 Pod 了。它们的状态是 **Pending**，表示还没有启动。它们没有节点，也没有任何事件：
 
             kubectl get pods -o wide
             kubectl describe pod -l app=news --show-events
 
-        （一次看好几个 Pod 时，要加上这个参数，`describe` 才会列出事件。）*Pending* 而且有 `FailedScheduling` 事件，代表有人看过，
-        但没有位置。*Pending* 却什么事件都没有，代表根本没有人看。**任务**：启动另一个停掉的组件，让它们有节点、跑起来。
+        如果是节点都没有空间，就会有 `FailedScheduling` 事件。完全没有事件，说明没有组件尝试为它们找节点。
 
-        在**消息**视图按 `esc` 和左方向键回到你的 `apply`，就能看到它走到哪里了。
+        **任务**：启动另一个停掉的组件。然后在**消息**视图按 `esc` 和左方向键回到你的 `apply`，一直看到容器启动。
     predict:
       ask:
-        en: A Pod has been assigned to a node. What starts its containers?
-        zh-Hant: Pod 有了節點的名字之後，是誰啟動它的容器？
-        zh-Hans: Pod 有了节点的名字之后，是谁启动它的容器？
+        en: Once a Pod has a node, how will the kubelet there learn of it?
+        zh-Hant: Pod 分到節點之後，那裡的 kubelet 會怎麼得知？
+        zh-Hans: Pod 分到节点之后，那里的 kubelet 会怎样得知？
       options:
-      - {en: "The scheduler sends it to the node", zh-Hant: "排程器把它送到節點", zh-Hans: "调度器把它送到节点"}
-      - en: That node's kubelet, which watches for Pods assigned to it
-        zh-Hant: 那個節點的 kubelet，它一直在看有沒有 Pod 寫了自己的名字
-        zh-Hans: 那个节点的 kubelet，它一直在看有没有 Pod 写了自己的名字
-      - {en: "The controller that created it", zh-Hant: "做出它的那個控制器", zh-Hans: "做出它的那个控制器"}
+      - say: {en: The scheduler sends it the Pod, zh-Hant: 排程器把 Pod 送給它, zh-Hans: 调度器把 Pod 发给它}
+        reply:
+          en: The scheduler does choose the node, but it never contacts it. In **Messages**, its arrow goes to the API server.
+          zh-Hant: 節點的確是排程器選的，但它從不聯絡節點。在**訊息**畫面裡，它的箭頭指向 API server。
+          zh-Hans: 节点确实是调度器选的，但它从不联系节点。在**消息**视图里，它的箭头指向 API server。
+      - {en: It watches the API server, zh-Hant: 它監看 API server, zh-Hans: 它监视 API server}
+      - say: {en: It reads the Pod from etcd, zh-Hant: 它從 etcd 讀取 Pod, zh-Hans: 它从 etcd 读取 Pod}
+        reply:
+          en: The Pod is stored in etcd, but the components don't share that database. Only the API server talks to it.
+          zh-Hant: Pod 的確存在 etcd 裡，但這個資料庫不是各元件共用的，只有 API server 會連到它。
+          zh-Hans: Pod 确实保存在 etcd 里，但这个数据库不是各组件共用的，只有 API server 会访问它。
       answer: 1
       because:
         en: >-
-          The scheduler only writes a node name into the Pod (a *binding*). Each kubelet watches for its own Pods, pulls images,
-          starts containers and reports their status. The scheduler never contacts a kubelet.
-        zh-Hant: 排程器只在 Pod 裡寫一個名字（*binding*）。每個 kubelet 看著寫了自己名字的 Pod，拉 image、啟動容器，再把狀況寫回去。從排程器到 kubelet，一則訊息也沒有。
-        zh-Hans: 调度器只在 Pod 里写一个名字（*binding*）。每个 kubelet 看着写了自己名字的 Pod，拉镜像、启动容器，再把状况写回去。从调度器到 kubelet，一条消息也没有。
+          The scheduler only has the name of a node written into the Pod, which is called **binding**. Each kubelet watches
+          for Pods with its node's name, starts their containers, and reports their status.
+        zh-Hant: 排程器只是把節點的名字寫進 Pod，這叫做**綁定**（binding）。每個 kubelet 都監看寫著自己節點名字的 Pod，啟動它們的容器，再回報狀態。
+        zh-Hans: 调度器只是把节点的名字写入 Pod，这叫**绑定**（binding）。每个 kubelet 都监视写有自己节点名字的 Pod，启动它们的容器，再报告状态。
     goal:
       title:
-        en: both news Pods are scheduled and running
-        zh-Hant: news 的兩個 Pod 在跑，由排程器安排
-        zh-Hans: news 的两个 Pod 在跑，由调度器安排
+        en: Start the other stopped component
+        zh-Hant: 啟動另一個停掉的元件
+        zh-Hans: 启动另一个停掉的组件
       parts:
       - expr: components('kube-scheduler').exists(c, c.up)
-        met: {en: the scheduler runs, zh-Hant: 排程器運行中, zh-Hans: 调度器运行中}
+        met: {en: the scheduler runs, zh-Hant: 排程器執行中, zh-Hans: 调度器运行中}
         unmet:
           en: The component that places Pods is still stopped.
           zh-Hant: 負責安排 Pod 的元件還是停著。
@@ -254,9 +333,9 @@ spec:
       - expr: pods('default', 'app=news').filter(p, p.node != '' && has(p.metadata.ownerReferences)).size() >= 2
         met: {en: both have a node, zh-Hant: 兩個都有節點, zh-Hans: 两个都有节点}
         unmet:
-          en: The two Pods don't have a node yet. The component has to become leader first.
-          zh-Hant: 兩個 Pod 還沒有節點。這個元件要先當上 leader。
-          zh-Hans: 两个 Pod 还没有节点。这个组件要先当上 leader。
+          en: The two Pods don't have a node yet. The component needs up to 30 seconds to begin its work.
+          zh-Hant: 兩個 Pod 還沒有節點。這個元件最多要 30 秒才會開始工作。
+          zh-Hans: 两个 Pod 还没有节点。这个组件最多要 30 秒才开始工作。
       - expr: pods('default', 'app=news').filter(p, p.ready && has(p.metadata.ownerReferences)).size() >= 2
         unmet:
           en: The Pods have a node, but aren't both running yet.
@@ -267,37 +346,45 @@ spec:
     - en: It's the other stopped component. Its name says what it does.
       zh-Hant: 就是另一個沒在跑的元件。它的名字就說明了它做什麼。
       zh-Hans: 就是另一个没在跑的组件。它的名字就说明了它做什么。
-    - en: "`esc x`, *start component kube-scheduler*, enter; then wait 30 seconds."
-      zh-Hant: 按 `esc x`，選*啟動元件 kube-scheduler*，enter；然後等半分鐘。
-      zh-Hans: 按 `esc x`，选*启动组件 kube-scheduler*，enter；然后等半分钟。
+    - en: Press `esc x` and choose *start component kube-scheduler*. Then wait 30 seconds.
+      zh-Hant: 按 `esc x`，選*啟動元件 kube-scheduler*，然後等 30 秒。
+      zh-Hans: 按 `esc x`，选*启动组件 kube-scheduler*，然后等 30 秒。
   - say:
       en: |
-        All these messages go through one component. Stop it: `esc x`, **stop component**, *kube-apiserver*. Try
+        All these messages go through one component.
 
-            kubectl get pods
-
-        and watch the requests to `shop` in the **Requests** view (`esc tab`, then `tab` again) for ten seconds.
+        **Your task:** stop that component with `esc x`. Then try `kubectl get pods`, and watch the requests to `shop` in
+        the **Requests** view (`esc tab`, then `tab` again) for ten seconds.
       zh-Hant: |
-        這些對話的正中間只有一個元件。拿掉它：按 `esc x`，選**停止元件** *kube-apiserver*。試試
+        這些訊息全都經過同一個元件。
 
-            kubectl get pods
-
-        然後在**請求**畫面（`esc tab`，再按一次 `tab`）看 `shop` 的顧客十秒鐘。
+        **任務**：用 `esc x` 停止那個元件。然後試試 `kubectl get pods`，並在**請求**畫面（`esc tab`，再按一次 `tab`）觀察送往 `shop` 的請求十秒鐘。
       zh-Hans: |
-        这些对话的正中间只有一个组件。拿掉它：按 `esc x`，选**停止组件** *kube-apiserver*。试试
+        这些消息全都经过同一个组件。
 
-            kubectl get pods
-
-        然后在**请求**视图（`esc tab`，再按一次 `tab`）看 `shop` 的顾客十秒钟。
+        **任务**：用 `esc x` 停止那个组件。然后试试 `kubectl get pods`，并在**请求**视图（`esc tab`，再按一次 `tab`）观察发往 `shop` 的请求十秒钟。
+    unaided: true
     predict:
       ask:
-        en: What do the customers notice?
-        zh-Hant: 顧客會察覺到什麼？
-        zh-Hans: 顾客会察觉到什么？
+        en: What will happen to the customers' requests?
+        zh-Hant: 顧客的請求會怎麼樣？
+        zh-Hans: 顾客的请求会怎样？
       options:
-      - {en: "Nothing", zh-Hant: "什麼都沒有", zh-Hans: "什么都没有"}
-      - {en: "Every request fails", zh-Hant: "每個請求都失敗", zh-Hans: "每个请求都失败"}
-      - {en: "Half of the requests fail", zh-Hant: "一半的請求失敗", zh-Hans: "一半的请求失败"}
+      - {en: "They succeed, as they take another path", zh-Hant: 因為走的是別的路徑而成功, zh-Hans: 因为走的是别的路径而成功}
+      - say: {en: "They fail, as they can't be routed", zh-Hant: 因為無法轉送而失敗, zh-Hans: 因为无法转发而失败}
+        reply:
+          en: >-
+            kubectl's requests go through the API server, so it is easy to think that all requests do. The customers'
+            requests go straight to the Pods.
+          zh-Hant: kubectl 的請求會經過 API server，所以很容易以為所有請求都是如此。顧客的請求其實直接送到 Pod。
+          zh-Hans: kubectl 的请求要经过 API server，所以很容易以为所有请求都是这样。顾客的请求其实直接到达 Pod。
+      - say: {en: "They fail, as the Pods are stopped", zh-Hant: 因為 Pod 被停止而失敗, zh-Hans: 因为 Pod 被停止而失败}
+        reply:
+          en: >-
+            A kubelet gets its Pods from the API server, but it doesn't stop them when it loses contact. The containers keep
+            running.
+          zh-Hant: kubelet 的 Pod 來自 API server，但失去聯繫時它不會停止這些 Pod，容器會繼續執行。
+          zh-Hans: kubelet 的 Pod 来自 API server，但失去联系时它不会停止这些 Pod，容器会继续运行。
       answer: 0
       because:
         en: >-
@@ -307,19 +394,19 @@ spec:
         zh-Hans: API server 负责管理集群，应用程序的流量不经过它：顾客的请求经由节点上的规则，直接到 Pod。在跑的继续跑，只是什么都改不了。
     goal:
       title:
-        en: API server off, no request lost for 10 s
-        zh-Hant: 沒有 API server，10 秒內沒有請求失敗
-        zh-Hans: 没有 API server，10 秒内没有请求失败
+        en: Stop the central component, and watch
+        zh-Hant: 停止位於中心的元件並觀察
+        zh-Hans: 停止位于中心的组件并观察
       parts:
       - expr: >-
           !components('kube-apiserver').exists(c, c.up)
         met: {en: API server is off, zh-Hant: API server 已停止, zh-Hans: API server 已停止}
         unmet:
-          en: The API server is still running.
-          zh-Hant: API server 還在執行。
-          zh-Hans: API server 还在运行。
+          en: The component that all messages go through is still running.
+          zh-Hant: 所有訊息都會經過的那個元件還在執行。
+          zh-Hans: 所有消息都要经过的那个组件还在运行。
       - expr: load('customers').totalSince(10) > 50 && load('customers').lostSince(10) == 0
-        met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
+        met: {en: requests are counted, zh-Hant: 已統計請求, zh-Hans: 已统计请求}
         unmet:
           en: Requests to `shop` failed in the last ten seconds.
           zh-Hant: 最近十秒內有送往 `shop` 的請求失敗。
@@ -329,12 +416,12 @@ spec:
     - en: The `esc x` menu also stops components. They are further down.
       zh-Hant: "`esc x` 的選單也能停止元件；往下找。"
       zh-Hans: "`esc x` 的菜单也能停止组件；往下找。"
-    - en: kubectl will say that the connection was refused. That's expected.
-      zh-Hant: kubectl 會說連線被拒絕。這是正常的。
-      zh-Hans: kubectl 会说连接被拒绝。这是正常的。
-    - en: "`esc x`, *stop component kube-apiserver*, enter; then wait ten seconds."
-      zh-Hant: 按 `esc x`，選*停止元件 kube-apiserver*，enter；然後等十秒。
-      zh-Hans: 按 `esc x`，选*停止组件 kube-apiserver*，enter；然后等十秒。
+    - en: Stop the API server. kubectl will then say that the connection was refused, which is expected.
+      zh-Hant: 請停止 API server。之後 kubectl 會說連線被拒絕，這是正常的。
+      zh-Hans: 请停止 API server。之后 kubectl 会说连接被拒绝，这是正常的。
+    - en: Press `esc x` and choose *stop component kube-apiserver*. Then wait ten seconds.
+      zh-Hant: 按 `esc x`，選*停止元件 kube-apiserver*，然後等十秒。
+      zh-Hans: 按 `esc x`，选*停止组件 kube-apiserver*，然后等十秒。
   solutions:
   - name: relay
     run:
@@ -371,8 +458,8 @@ spec:
       !components('kube-controller-manager').exists(c, c.up)
     because:
       en: The API server stored the bigger number too, but no controller is running to read it.
-      zh-Hant: API server 也收下、也寫了。沒有人讀數字的地方，數字再大也沒用。
-      zh-Hans: API server 也收下、也写了。没有人读数字的地方，数字再大也没用。
+      zh-Hant: API server 也存下了較大的數字，但沒有控制器在執行，所以沒有人讀它。
+      zh-Hans: API server 也保存了更大的数字，但没有控制器在运行，所以没有人读它。
   - name: carry-it-yourself
     run:
     - wait 3s
@@ -386,63 +473,52 @@ spec:
       en: >-
         You did the job of two components by hand. That works once, but nothing will replace this Pod if it dies. Start the
         components instead.
-      zh-Hant: 你手動做了兩個元件的工作，一個 Pod 還行。等它死了，沒有人會再做一次。把元件救回來。
-      zh-Hans: 你手动做了两个组件的工作，一个 Pod 还行。等它死了，没有人会再做一次。把组件救回来。
+      zh-Hant: 你手動做了兩個元件的工作。這一次行得通，但這個 Pod 消失後不會被補上。請改成啟動元件。
+      zh-Hans: 你手动做了两个组件的工作。这一次行得通，但这个 Pod 消失后不会被补上。请改为启动组件。
   debrief:
     en: |
-      **Everything goes through the API server.** `kubectl apply` → API server (authentication, authorization, admission,
-      validation) → etcd. Then each component reacts to its own *watch*: Deployment controller → ReplicaSet → ReplicaSet
-      controller → Pods → scheduler → binding → kubelet → containers → status. They never call each other.
+      **Everything goes through the API server**, which stores the objects in etcd. The controller manager, the scheduler
+      and the kubelets each watch it and do one part of the work. They never call each other.
 
-      So where things get stuck tells you what is down:
+      So the place where a Deployment gets stuck tells you which component has stopped:
 
       | you see | look at |
       |---|---|
-      | `connection refused` | kube-apiserver |
-      | a Deployment, no ReplicaSet; nothing is replaced | kube-controller-manager |
-      | Pods Pending, no node, *no event* | kube-scheduler |
-      | Pods with a node, still Pending | that node's kubelet |
+      | kubectl says that the connection was refused | the API server |
+      | a Deployment has no ReplicaSet | the controller manager |
+      | a Pending Pod has no node and no events | the scheduler |
+      | a Pending Pod has a node, but nothing happens | that node's kubelet |
 
-      In real clusters, the control plane runs as static Pods. Use `kubectl get pods -n kube-system`, or `crictl ps` on a control
-      plane node if the API server is down.
+      Look again: ask **why** (`esc w`) on a Pod of `news`. It follows the same steps backwards, to your `apply`.
 
-      Look again: in **Messages**, press `esc` and the left arrow until you reach your `apply`, and follow it to
-      *starts the container*. **why** (`esc w`) on a `news` Pod follows the same chain backwards.
+      Read more on kubernetes.io: [Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hant: |
-      **一切都經過 API server**。`kubectl apply` → API server（認證、授權、admission、驗證）→ etcd。
-      接下來各自靠自己的 *watch*：Deployment 控制器 → ReplicaSet → ReplicaSet 控制器 → Pod → 排程器 → binding → kubelet → 容器 → 狀態。
-      每一個箭頭都經過 API server，元件之間從不互相呼叫。
+      **一切都經過 API server**，由它把物件存進 etcd。controller manager、排程器和 kubelet 各自監看它，各做一部分工作，彼此從不直接呼叫。
 
-      所以流程停在哪裡，就知道少了誰：
+      所以看 Deployment 卡在哪裡，就知道哪個元件停了：
 
-      | 看到的 | 去看 |
+      | 你看到 | 該檢查 |
       |---|---|
-      | `connection refused` | kube-apiserver |
-      | 有 Deployment、沒有 ReplicaSet；死掉的沒人補 | kube-controller-manager |
-      | Pod 是 Pending、沒有節點、*沒有事件* | kube-scheduler |
-      | Pod 有節點，卻還是 Pending | 那個節點的 kubelet |
+      | kubectl 說連線被拒絕 | API server |
+      | Deployment 沒有 ReplicaSet | controller manager |
+      | Pending 的 Pod 沒有節點，也沒有事件 | 排程器 |
+      | Pending 的 Pod 有節點，卻沒有動靜 | 那個節點的 kubelet |
 
-      實務上這些元件是 `kube-system` 裡的 static Pod：用 `kubectl get pods -n kube-system` 看；連 API server 都不在時，
-      就到控制平面節點上用 `crictl ps`。
+      再看一次：在 `news` 的 Pod 上問**為什麼**（`esc w`）。它會把同樣的步驟倒著走一遍，回到你的 `apply`。
 
-      再看一次：在**訊息**畫面按 `esc` 和左方向鍵，回到你的 `apply`，一路跟到*啟動容器*。在 `news` 的 Pod 上問**為什麼**（`esc w`），
-      同一條路會反過來走一遍。
+      延伸閱讀（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hans: |
-      **一切都经过 API server**。`kubectl apply` → API server（认证、授权、admission、验证）→ etcd。
-      接下来各自靠自己的 *watch*：Deployment 控制器 → ReplicaSet → ReplicaSet 控制器 → Pod → 调度器 → binding → kubelet → 容器 → 状态。
-      每一个箭头都经过 API server，组件之间从不互相调用。
+      **一切都经过 API server**，由它把对象存入 etcd。控制器管理器、调度器和 kubelet 各自监视它，各做一部分工作，彼此从不直接调用。
 
-      所以流程停在哪里，就知道少了谁：
+      所以看 Deployment 卡在哪里，就知道哪个组件停了：
 
-      | 看到的 | 去看 |
+      | 你看到 | 该检查 |
       |---|---|
-      | `connection refused` | kube-apiserver |
-      | 有 Deployment、没有 ReplicaSet；死掉的没人补 | kube-controller-manager |
-      | Pod 是 Pending、没有节点、*没有事件* | kube-scheduler |
-      | Pod 有节点，却还是 Pending | 那个节点的 kubelet |
+      | kubectl 说连接被拒绝 | API server |
+      | Deployment 没有 ReplicaSet | 控制器管理器 |
+      | Pending 的 Pod 没有节点，也没有事件 | 调度器 |
+      | Pending 的 Pod 有节点，却没有动静 | 那个节点的 kubelet |
 
-      实践中这些组件是 `kube-system` 里的 static Pod：用 `kubectl get pods -n kube-system` 看；连 API server 都不在时，
-      就到控制平面节点上用 `crictl ps`。
+      再看一次：在 `news` 的 Pod 上问**为什么**（`esc w`）。它会把同样的步骤倒着走一遍，回到你的 `apply`。
 
-      再看一次：在**消息**视图按 `esc` 和左方向键，回到你的 `apply`，一路跟到*启动容器*。在 `news` 的 Pod 上问**为什么**（`esc w`），
-      同一条路会反过来走一遍。
+      延伸阅读（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)

@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: naked-pod
-  labels: {track: first-steps, level: "1", order: "13"}
+  labels: {track: first-steps, level: "1"}
 spec:
-  title: {en: "The Pod that would not come back", zh-Hant: "回不來的 Pod", zh-Hans: "回不来的 Pod"}
+  title: {en: Controllers and their Pods, zh-Hant: 控制器與它的 Pod, zh-Hans: 控制器与它的 Pod}
   summary:
-    en: You delete three Pods. Two are replaced automatically. Why not the third?
-    zh-Hant: 你刪掉三個 Pod，兩個自動補上了。第三個為什麼沒有？
-    zh-Hans: 你删掉三个 Pod，两个自动补上了。第三个为什么没有？
+    en: Find out which Pods are replaced after you delete them, and what replaces them.
+    zh-Hant: 看看哪些 Pod 刪除後會被補上，又是誰補上的。
+    zh-Hans: 看看哪些 Pod 删除后会被补上，又是谁补上的。
   minutes: 8
   maps: [KCNA/fundamentals, CKA/workloads-scheduling]
+  teaches: [controller]
+  needs: [rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -41,71 +43,86 @@ spec:
 
             kubectl get pods -o wide --show-labels
 
-        Delete them all, as a careless colleague might:
+        Choose an answer. Then delete all three Pods, and watch the picture:
 
             kubectl delete pod lonely
             kubectl delete pod -l app=looked-after
       zh-Hant: |
-        這裡跑著 `lonely`，是有人手動建立的 Pod；還有 Deployment `looked-after` 的兩個 Pod。
+        Pod `lonely` 是有人手動建立的，另外兩個 Pod 屬於 Deployment `looked-after`。
 
             kubectl get pods -o wide --show-labels
 
-        像個粗心的同事那樣，把它們全刪掉：
+        先選一個答案，再把三個 Pod 都刪除，看看圖有什麼變化：
 
             kubectl delete pod lonely
             kubectl delete pod -l app=looked-after
       zh-Hans: |
-        这里跑着 `lonely`，是有人手动创建的 Pod；还有 Deployment `looked-after` 的两个 Pod。
+        Pod `lonely` 是有人手动创建的，另外两个 Pod 属于 Deployment `looked-after`。
 
             kubectl get pods -o wide --show-labels
 
-        像个粗心的同事那样，把它们全删掉：
+        先选一个答案，再把三个 Pod 都删除，看看图有什么变化：
 
             kubectl delete pod lonely
             kubectl delete pod -l app=looked-after
     predict:
       ask:
         en: What will be running 30 seconds later?
-        zh-Hant: 半分鐘之後還有什麼？
-        zh-Hans: 半分钟之后还有什么？
+        zh-Hant: 30 秒之後，會有哪些 Pod 在執行？
+        zh-Hans: 30 秒之后，会有哪些 Pod 在运行？
       options:
-      - {en: "All three, with the same names", zh-Hant: "三個都回來，名字一樣", zh-Hans: "三个都回来，名字一样"}
-      - en: Two new looked-after Pods, but no lonely
-        zh-Hant: looked-after 的兩個新 Pod，沒有 lonely
-        zh-Hans: looked-after 的两个新 Pod，没有 lonely
-      - {en: "Nothing", zh-Hant: "什麼都沒有", zh-Hans: "什么都没有"}
+      - say:
+          en: Three Pods, with the same names as before
+          zh-Hant: 三個 Pod，名字和之前一樣
+          zh-Hans: 三个 Pod，名字和之前一样
+        reply:
+          en: >-
+            Kubernetes is known for healing itself, but it never brings back a deleted Pod. The names are new, and `lonely`
+            is missing.
+          zh-Hant: Kubernetes 以自我修復聞名，但它不會讓刪掉的 Pod 復原。名字都是新的，而且少了 `lonely`。
+          zh-Hans: Kubernetes 以自愈著称，但它不会恢复已删除的 Pod。名字都是新的，而且少了 `lonely`。
+      - en: Two Pods of `looked-after`, with new names
+        zh-Hant: "`looked-after` 的兩個新 Pod"
+        zh-Hans: "`looked-after` 的两个新 Pod"
+      - say: {en: "No Pods, until you create them again", zh-Hant: 沒有 Pod，除非你重新建立, zh-Hans: 没有 Pod，除非你重新创建}
+        reply:
+          en: >-
+            In Docker, removing a container removes the application. Here the Deployment still asks for two Pods, so two new
+            ones appeared.
+          zh-Hant: 在 Docker 裡，移除容器就等於移除應用程式。這裡的 Deployment 仍然要求兩個 Pod，所以出現了兩個新的。
+          zh-Hans: 在 Docker 里，删除容器就等于删除应用。这里的 Deployment 仍然要求两个 Pod，所以出现了两个新的。
       answer: 1
       because:
         en: >-
-          Pods are never repaired or moved. When a ReplicaSet has too few, it creates new ones, with new names and IP addresses.
-          Nothing replaces a Pod that has no owner.
-        zh-Hant: Pod 不會被修好，也不會被搬走。ReplicaSet 發現數量不夠就建立新的，名字和位址都是新的。沒有擁有者的 Pod 就沒有人管。
-        zh-Hans: Pod 不会被修好，也不会被搬走。ReplicaSet 发现数量不够就创建新的，名字和地址都是新的。没有所有者的 Pod 就没有人管。
+          A **controller** is a program that keeps comparing what you asked for with what exists. The ReplicaSet controller
+          found two Pods too few, and created new ones. No controller is responsible for `lonely`, so nothing replaced it.
+        zh-Hant: "**控制器**（controller）是一種程式，會不斷比較你要求的和實際存在的東西。ReplicaSet 控制器發現少了兩個 Pod，就建立新的。`lonely` 沒有控制器負責，所以不會被補上。"
+        zh-Hans: "**控制器**（controller）是一种程序，它不断比较你要求的和实际存在的东西。ReplicaSet 控制器发现少了两个 Pod，就创建了新的。`lonely` 没有控制器负责，所以不会被补上。"
     goal:
       title:
-        en: lonely is gone, looked-after has two new Pods
-        zh-Hant: lonely 不見了，looked-after 有兩個新 Pod
-        zh-Hans: lonely 不见了，looked-after 有两个新 Pod
+        en: Delete all three Pods
+        zh-Hant: 刪除全部三個 Pod
+        zh-Hans: 删除全部三个 Pod
       parts:
       - expr: >-
           !exists('Pod', 'default', 'lonely')
-        met: {en: lonely is gone, zh-Hant: lonely 已消失, zh-Hans: lonely 已消失}
+        met: {en: lonely is deleted, zh-Hant: lonely 已刪除, zh-Hans: lonely 已删除}
         unmet:
           en: "`lonely` is still there."
           zh-Hant: "`lonely` 還在。"
           zh-Hans: "`lonely` 还在。"
       - expr: pods('default', 'app=looked-after').all(p, p.created >= step_began())
-        met: {en: old Pods are gone, zh-Hant: 舊的 Pod 已消失, zh-Hans: 旧的 Pod 已消失}
+        met: {en: the others are deleted, zh-Hant: 另外兩個已刪除, zh-Hans: 另外两个已删除}
         unmet:
           en: An old Pod of `looked-after` is still there.
           zh-Hant: "`looked-after` 還有舊的 Pod。"
           zh-Hans: "`looked-after` 还有旧的 Pod。"
       - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
-        met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
+        met: {en: the cluster has settled, zh-Hant: 叢集已穩定, zh-Hans: 集群已稳定}
         unmet:
-          en: "`looked-after` doesn't have two ready Pods."
-          zh-Hant: "`looked-after` 就緒的 Pod 不是兩個。"
-          zh-Hans: "`looked-after` 就绪的 Pod 不是两个。"
+          en: Wait a few seconds. `looked-after` has to stay at two replicas.
+          zh-Hant: 請等幾秒鐘。`looked-after` 的副本數必須維持兩個。
+          zh-Hans: 请等几秒钟。`looked-after` 的副本数必须保持两个。
       hold: 2s
     hints:
     - en: Both commands are shown above. Type them in the shell, or click them.
@@ -122,57 +139,60 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l app=looked-after`
   - say:
       en: |
-        How does a ReplicaSet recognise its Pods? By their **labels**, and by a reference in each Pod:
+        How does a ReplicaSet recognise its Pods? They have the labels that its selector picks, and each names the
+        ReplicaSet as its **owner**. Look for `ownerReferences`:
 
             kubectl get pods -l app=looked-after -o yaml
 
-        Look for `ownerReferences`. Now remove the label from one Pod (use its real name; the minus means "remove"):
-
-            kubectl label pod looked-after-… app-
-
-        **Your task:** end up with one Pod that has no owner, plus two in `looked-after`. Don't scale anything.
+        **Your task:** remove the label `app` from one Pod of `looked-after`. Use `kubectl label`, where a minus after a key
+        means "remove". Don't scale or delete anything. Then look at the Pods and their owners again.
       zh-Hant: |
-        ReplicaSet 怎麼知道哪些 Pod 是它的？看**標籤**，還有每個 Pod 裡的一個記號：
+        ReplicaSet 怎麼認出自己的 Pod？這些 Pod 帶有它的選擇器要找的標籤，而且都註明這個 ReplicaSet 是自己的**擁有者**（owner）。找找看 `ownerReferences`：
 
             kubectl get pods -l app=looked-after -o yaml
 
-        找找 `ownerReferences`。現在把一個 Pod 的標籤拿掉（名字從清單抄，key 後面加一個減號）：
-
-            kubectl label pod looked-after-… app-
-
-        **任務**：多出一個不屬於任何人的 Pod，`looked-after` 仍然有兩個。不要 scale 任何東西。
+        **任務**：從 `looked-after` 的一個 Pod 移除標籤 `app`。請用 `kubectl label`，在鍵後面加減號就表示「移除」。不要調整副本數，也不要刪除任何東西。完成後再看一次 Pod 和它們的擁有者。
       zh-Hans: |
-        ReplicaSet 怎么知道哪些 Pod 是它的？看**标签**，还有每个 Pod 里的一个记号：
+        ReplicaSet 怎样认出自己的 Pod？这些 Pod 带有它的选择算符要找的标签，并且都写明这个 ReplicaSet 是自己的**属主**（owner）。找一找 `ownerReferences`：
 
             kubectl get pods -l app=looked-after -o yaml
 
-        找找 `ownerReferences`。现在把一个 Pod 的标签拿掉（名字从列表抄，key 后面加一个减号）：
-
-            kubectl label pod looked-after-… app-
-
-        **任务**：多出一个不属于任何人的 Pod，`looked-after` 仍然有两个。不要 scale 任何东西。
+        **任务**：从 `looked-after` 的一个 Pod 上去掉标签 `app`。请用 `kubectl label`，在键后面加减号表示“去掉”。不要调整副本数，也不要删除任何东西。完成后再看一次 Pod 和它们的属主。
+    unaided: true
     picture: {show: [labels]}
     predict:
       ask:
-        en: What does the ReplicaSet do when one of its Pods loses the label?
-        zh-Hant: 一個 Pod 少了標籤，ReplicaSet 會怎麼做？
-        zh-Hans: 一个 Pod 少了标签，ReplicaSet 会怎么做？
+        en: What will the ReplicaSet do when one of its Pods loses the label?
+        zh-Hant: 其中一個 Pod 少了標籤之後，ReplicaSet 會怎麼做？
+        zh-Hans: 其中一个 Pod 少了标签之后，ReplicaSet 会怎么做？
       options:
-      - {en: "It puts the label back", zh-Hant: "把標籤貼回去", zh-Hans: "把标签贴回去"}
-      - {en: "It deletes that Pod", zh-Hant: "刪掉那個 Pod", zh-Hans: "删掉那个 Pod"}
-      - {en: "It releases that Pod and creates a new one", zh-Hant: "放手，然後建立一個新的", zh-Hans: "放手，然后创建一个新的"}
+      - say: {en: Put the label back on that Pod, zh-Hant: 把標籤加回那個 Pod, zh-Hans: 把标签加回那个 Pod}
+        reply:
+          en: >-
+            A controller corrects differences, so this seems likely. But it only counts matching Pods, and `--show-labels`
+            shows that the label is still gone.
+          zh-Hant: 控制器會修正差異，所以這聽起來很合理。但它只計算符合的 Pod 有幾個，用 `--show-labels` 可以看到標籤並沒有回來。
+          zh-Hans: 控制器会纠正差异，所以这听起来很合理。但它只统计匹配的 Pod 有几个，用 `--show-labels` 可以看到标签并没有回来。
+      - say: {en: Delete that Pod and create another, zh-Hant: 刪除那個 Pod，再建立一個, zh-Hans: 删除那个 Pod，再创建一个}
+        reply:
+          en: >-
+            The Pod no longer fits the template, but a ReplicaSet deletes Pods only when it has too many. `kubectl get pods`
+            still lists it.
+          zh-Hant: 這個 Pod 的確和範本不同了，但 ReplicaSet 只在 Pod 太多時才會刪除。`kubectl get pods` 仍然列得出它。
+          zh-Hans: 这个 Pod 确实和模板不一样了，但 ReplicaSet 只在 Pod 太多时才删除。`kubectl get pods` 仍然能列出它。
+      - {en: Leave that Pod and create another, zh-Hant: 留著那個 Pod，再建立一個, zh-Hans: 留着那个 Pod，再创建一个}
       answer: 2
       because:
         en: >-
-          A Pod that no longer matches the selector is released and keeps running as an orphan. The ReplicaSet is now one short,
-          so it creates another. This is a handy way to take a faulty Pod out of service for debugging.
-        zh-Hant: 不再符合 selector 的 Pod 會被放開，變成孤兒繼續跑。少了一個，就補一個。有人用這招把不對勁的 Pod 移出服務，慢慢檢查。
-        zh-Hans: 不再符合选择器的 Pod 会被放开，变成孤儿继续跑。少了一个，就补一个。有人用这招把不对劲的 Pod 移出服务，慢慢检查。
+          A Pod that no longer matches the selector loses its owner and keeps running. The ReplicaSet now has one Pod too
+          few, so it creates another.
+        zh-Hant: 不再符合選擇器的 Pod 會失去擁有者，但繼續執行。ReplicaSet 因此少了一個 Pod，就再建立一個。
+        zh-Hans: 不再匹配选择算符的 Pod 会失去属主，但继续运行。ReplicaSet 因此少了一个 Pod，就再创建一个。
     goal:
       title:
-        en: an orphan, and two looked-after Pods
-        zh-Hant: 有孤兒，還有兩個 looked-after 的 Pod
-        zh-Hans: 有孤儿，还有两个 looked-after 的 Pod
+        en: Remove the label from one Pod
+        zh-Hant: 移除一個 Pod 的標籤
+        zh-Hans: 去掉一个 Pod 的标签
       parts:
       - expr: get('Deployment', 'default', 'looked-after').replicas == 2
         met: {en: looked-after wants two, zh-Hant: looked-after 要求兩個, zh-Hans: looked-after 要求两个}
@@ -183,11 +203,11 @@ spec:
       - expr: >-
           pods('default').exists(p, p.name.startsWith('looked-after') && has(p.metadata.generateName) &&
           !has(p.metadata.ownerReferences) && p.ready && !p.deleting)
-        met: {en: an orphan runs, zh-Hant: 孤兒 Pod 正在運行, zh-Hans: 孤儿 Pod 正在运行}
+        met: {en: the label is removed, zh-Hant: 標籤已移除, zh-Hans: 标签已去掉}
         unmet:
-          en: No running Pod from `looked-after` has lost its owner yet.
-          zh-Hant: "`looked-after` 執行中的 Pod 還沒有一個失去擁有者。"
-          zh-Hans: "`looked-after` 运行中的 Pod 还没有一个失去所有者。"
+          en: Every running Pod of `looked-after` still has the label `app`.
+          zh-Hant: "`looked-after` 執行中的 Pod 都還帶著標籤 `app`。"
+          zh-Hans: "`looked-after` 运行中的 Pod 都还带着标签 `app`。"
       - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
         met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
         unmet:
@@ -196,15 +216,15 @@ spec:
           zh-Hans: "`looked-after` 还没有回到两个就绪的 Pod。"
       hold: 2s
     hints:
-    - en: "`kubectl get pods --show-labels` shows the labels the ReplicaSet matches."
-      zh-Hant: "`kubectl get pods --show-labels` 會列出 ReplicaSet 看的東西。"
-      zh-Hans: "`kubectl get pods --show-labels` 会列出 ReplicaSet 看的东西。"
+    - en: "`kubectl get pods --show-labels` shows the names and labels of the Pods."
+      zh-Hant: "`kubectl get pods --show-labels` 會列出 Pod 的名字和標籤。"
+      zh-Hans: "`kubectl get pods --show-labels` 会列出 Pod 的名字和标签。"
     - en: "`kubectl label pod NAME app-` removes the label `app`."
       zh-Hant: "`kubectl label pod 名字 app-` 會拿掉標籤 `app`。"
       zh-Hans: "`kubectl label pod 名字 app-` 会拿掉标签 `app`。"
-    - en: "Type `kubectl label pod …`, then the name of one looked-after Pod (`tab` completes it), then `app-`."
-      zh-Hant: 輸入 `kubectl label pod …`，接著是一個 looked-after Pod 的名字（按 `tab` 會補完），最後是 `app-`。
-      zh-Hans: 输入 `kubectl label pod …`，接着是一个 looked-after Pod 的名字（按 `tab` 会补全），最后是 `app-`。
+    - en: Type `kubectl label pod looked-after-… app-` with the full name of one Pod (`tab` completes it).
+      zh-Hant: 輸入 `kubectl label pod looked-after-… app-`，名字要寫完整（按 `tab` 可以補完）。
+      zh-Hans: 输入 `kubectl label pod looked-after-… app-`，名字要写完整（按 `tab` 可以补全）。
   solutions:
   - name: by-the-book
     run:
@@ -226,27 +246,29 @@ spec:
       zh-Hans: 这样是有三个 Pod，但全都属于 ReplicaSet。请缩回两个，改成拿掉标签。
   debrief:
     en: |
-      **Desired state and actual state.** You don't tell Kubernetes what to do. You tell it what should exist. A controller keeps
-      comparing the two and correcting the difference. It recognises its Pods by two things: labels that match its selector, and
-      an owner reference.
+      - You tell Kubernetes what should exist: the **desired state**. A **controller** keeps comparing it with what does
+        exist, and corrects the difference.
+      - A ReplicaSet recognises its Pods by their labels and their owner. Nothing replaces a Pod without an owner, so run
+        important programs in a Deployment.
+      - To examine a faulty Pod, you can remove its label instead of deleting it. The Service stops sending it requests and
+        a new Pod takes over, while the old one keeps running.
 
-      So don't run anything important as a bare Pod. And before you delete a misbehaving Pod, consider removing its label instead.
-      The Service stops sending it traffic, a new Pod takes over, and you can debug it while it still runs.
+      Look again: select a new Pod and ask **why** (`esc w`). The chain of causes leads back to your own command.
 
-      Look again: rewind to the deletion and ask **why** (`esc w`) on a new Pod. The chain leads back to your own command.
+      Read more on kubernetes.io: [Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
     zh-Hant: |
-      **期望狀態與實際狀態**。你不是告訴 Kubernetes 該做什麼，而是告訴它該有什麼。控制器拿實際的和想要的比較，走一步，再比較，
-      再走一步。它認自己的 Pod 只看兩件事：標籤符合 selector，還有 owner reference 指向自己。
+      - 你告訴 Kubernetes 應該有什麼，這叫**期望狀態**（desired state）。**控制器**不斷拿它和實際狀況比較，並修正差異。
+      - ReplicaSet 靠標籤和擁有者認出自己的 Pod。沒有擁有者的 Pod 不會被補上，所以重要的程式請用 Deployment 執行。
+      - 想檢查有問題的 Pod，可以不刪除它，改成移除它的標籤。Service 不再把請求送給它，新的 Pod 會接手，舊的則繼續執行。
 
-      所以：重要的東西不要用沒有控制器管理的 Pod 來跑。想刪掉一個怪怪的 Pod 之前，也可以改成拿掉它的標籤：Service 會放開它，
-      新的會補上，而你可以趁它還在執行時慢慢除錯。
+      再看一次：選一個新的 Pod，問**為什麼**（`esc w`）。一連串的原因會追溯到你自己的指令。
 
-      再看一次：倒轉到刪除的那一刻，在新的 Pod 上問**為什麼**（`esc w`），因果鏈會一路回到你自己的指令。
+      延伸閱讀（kubernetes.io）：[Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)
     zh-Hans: |
-      **期望状态与实际状态**。你不是告诉 Kubernetes 该做什么，而是告诉它该有什么。控制器拿实际的和想要的比较，走一步，再比较，
-      再走一步。它认自己的 Pod 只看两件事：标签符合选择器，还有 owner reference 指向自己。
+      - 你告诉 Kubernetes 应该有什么，这叫**预期状态**（desired state）。**控制器**不断把它和实际情况比较，并纠正差异。
+      - ReplicaSet 靠标签和属主认出自己的 Pod。没有属主的 Pod 不会被补上，所以重要的程序要用 Deployment 运行。
+      - 想检查有问题的 Pod，可以不删除它，而是去掉它的标签。Service 不再把请求发给它，新的 Pod 会接替它，旧的则继续运行。
 
-      所以：重要的东西不要用没有控制器管理的 Pod 来跑。想删掉一个怪怪的 Pod 之前，也可以改成拿掉它的标签：Service 会放开它，
-      新的会补上，而你可以趁它还在运行时慢慢调试。
+      再看一次：选中一个新的 Pod，问**为什么**（`esc w`）。一连串的原因会追溯到你自己的命令。
 
-      再看一次：倒回到删除的那一刻，在新的 Pod 上问**为什么**（`esc w`），因果链会一路回到你自己的命令。
+      延伸阅读（kubernetes.io）：[Controllers](https://kubernetes.io/docs/concepts/architecture/controller/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: new-door
-  labels: {track: services, level: "2", order: "335"}
+  labels: {track: services, level: "2"}
 spec:
-  title: {en: "From Ingress to Gateway", zh-Hant: "從 Ingress 搬到 Gateway", zh-Hans: "从 Ingress 搬到 Gateway"}
+  title: {en: "From Ingress to Gateway", zh-Hant: "從 Ingress 搬到 Gateway", zh-Hans: "从 Ingress 迁移到 Gateway"}
   summary:
-    en: ingress-nginx is retired. Move a shop to the Gateway API and learn to read the status of its three kinds.
-    zh-Hant: ingress-nginx 退役了。把一家商店搬過去，順便認識 Gateway API 的三種物件，並且讀懂它們的狀態。
-    zh-Hans: ingress-nginx 退役了。把一家商店搬过去，顺便认识 Gateway API 的三种对象，并且读懂它们的状态。
+    en: Move the shop to the Gateway API, the successor to Ingress, and learn to read the status of its three kinds.
+    zh-Hant: 把商店搬到 Ingress 的後繼者 Gateway API，並學會讀懂它三種物件的狀態。
+    zh-Hans: 把商店迁移到 Ingress 的继任者 Gateway API，并学会读懂它三种对象的状态。
   minutes: 15
   maps: [CKA/services-networking, CKAD/services-networking]
+  needs: [ingress, strategy, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -122,79 +123,99 @@ spec:
   steps:
   - say:
       en: |
-        ingress-nginx is retired and gets no more fixes. The successor to Ingress is the **Gateway API**. It has three kinds, for
-        three roles.
+        ingress-nginx is retired and gets no more fixes. The successor to Ingress is the **Gateway API**. It has three kinds
+        of object, each for a different team:
 
-        | kind | defines | owner |
+        | kind | what it defines | who writes it |
         |---|---|---|
         | GatewayClass | which controller | the provider |
         | Gateway | ports, hosts, certificates | the cluster team |
-        | HTTPRoute | paths, headers, weights | the application team |
+        | HTTPRoute | which request goes to which Service | the application team |
 
-        A proxy (Traefik) is running and a Gateway exists, but every reader gets a `404`:
+        The controller Traefik is running and the Gateway `door` exists, but the client *readers* gets only `404`:
 
             kubectl get gateways,httproutes -A
             kubectl describe gateway door
 
-        **Your task:** let the *readers* in. The two missing objects are in `class.yaml` and `shop.yaml`.
+        **Your task:** read `class.yaml` and `shop.yaml`, and apply what is needed to serve *readers*.
       zh-Hant: |
-        ingress-nginx 退休了，壞了也沒有人修。Ingress 之後是 **Gateway API**：一種物件變成三種，分給三種角色管。
+        ingress-nginx 已停止維護，不會再有修正。Ingress 的後繼者是 **Gateway API**，它有三種物件，分別由不同的團隊負責：
 
-        | 物件 | 說的是 | 誰的 |
+        | 物件 | 定義什麼 | 由誰撰寫 |
         |---|---|---|
-        | GatewayClass | *誰*來做 | 供應商 |
-        | Gateway | *在哪裡*：埠、主機名稱、憑證 | 叢集團隊 |
-        | HTTPRoute | *往哪走*：路徑、標頭、比例 | 應用團隊 |
+        | GatewayClass | 使用哪個控制器 | 供應商 |
+        | Gateway | 連接埠、主機名稱、憑證 | 叢集團隊 |
+        | HTTPRoute | 哪個請求送到哪個 Service | 應用程式團隊 |
 
-        代理（Traefik）在跑，Gateway 也有了，讀者卻只看到 `404`：
+        控制器 Traefik 正在執行，Gateway `door` 也已存在，但用戶端 *readers* 只收到 `404`：
 
             kubectl get gateways,httproutes -A
             kubectl describe gateway door
 
-        **任務**：讓 *readers* 進來。缺的兩個檔案都在：`cat class.yaml`、`cat shop.yaml`。
+        **任務**：讀一下 `class.yaml` 和 `shop.yaml`，套用需要的部分，讓 *readers* 的請求成功。
       zh-Hans: |
-        ingress-nginx 退休了，坏了也没有人修。Ingress 之后是 **Gateway API**：一种对象变成三种，分给三种角色管。
+        ingress-nginx 已停止维护，不会再有修复。Ingress 的继任者是 **Gateway API**，它有三种对象，分别由不同的团队负责：
 
-        | 对象 | 说的是 | 谁的 |
+        | 对象 | 定义什么 | 由谁编写 |
         |---|---|---|
-        | GatewayClass | *谁*来做 | 供应商 |
-        | Gateway | *在哪里*：端口、主机名、证书 | 集群团队 |
-        | HTTPRoute | *往哪走*：路径、请求头、比例 | 应用团队 |
+        | GatewayClass | 使用哪个控制器 | 供应商 |
+        | Gateway | 端口、主机名、证书 | 集群团队 |
+        | HTTPRoute | 哪个请求转发到哪个 Service | 应用团队 |
 
-        代理（Traefik）在跑，Gateway 也有了，读者却只看到 `404`：
+        控制器 Traefik 正在运行，Gateway `door` 也已存在，但客户端 *readers* 只收到 `404`：
 
             kubectl get gateways,httproutes -A
             kubectl describe gateway door
 
-        **任务**：让 *readers* 进来。缺的两个文件都在：`cat class.yaml`、`cat shop.yaml`。
+        **任务**：阅读 `class.yaml` 和 `shop.yaml`，应用需要的部分，让 *readers* 的请求成功。
     predict:
       ask:
-        en: The Gateway says `Waiting for controller`. What is it waiting for?
-        zh-Hant: Gateway 說 `Waiting for controller`。它在等誰？
-        zh-Hans: Gateway 说 `Waiting for controller`。它在等谁？
+        en: What will happen if you apply only `shop.yaml`, the HTTPRoute?
+        zh-Hant: 如果只套用 `shop.yaml`（HTTPRoute），會怎樣？
+        zh-Hans: 如果只应用 `shop.yaml`（HTTPRoute），会怎样？
       options:
-      - {en: "A Pod that is still starting", zh-Hant: "還在啟動的 Pod", zh-Hans: "还在启动的 Pod"}
-      - {en: "A controller for its class", zh-Hant: "負責它那個 class 的控制器", zh-Hans: "负责它那个 class 的控制器"}
-      - {en: "An address from MetalLB", zh-Hant: "MetalLB 給的位址", zh-Hans: "MetalLB 给的地址"}
+      - say:
+          en: It is stored, and Traefik starts to use it
+          zh-Hant: 路由存入叢集，Traefik 開始使用它
+          zh-Hans: 路由存入集群，Traefik 开始使用它
+        reply:
+          en: >-
+            Traefik is running, so it seems to be in charge. But it handles only the Gateways whose GatewayClass names it, and
+            that class didn't exist.
+          zh-Hant: Traefik 正在執行，看起來就該由它負責。但它只處理 GatewayClass 指名它的 Gateway，而那個 GatewayClass 原本不存在。
+          zh-Hans: Traefik 正在运行，看起来就该由它负责。但它只处理 GatewayClass 指定了它的 Gateway，而那个 GatewayClass 原本不存在。
+      - en: It is stored, but no controller uses it
+        zh-Hant: 路由存入叢集，但沒有控制器使用它
+        zh-Hans: 路由存入集群，但没有控制器使用它
+      - say:
+          en: It is rejected, as the Gateway isn't ready
+          zh-Hant: 路由被拒絕，因為 Gateway 還沒就緒
+          zh-Hans: 路由被拒绝，因为 Gateway 还没就绪
+        reply:
+          en: >-
+            That would make the mistake easy to find. But the API server doesn't check references between these objects, so
+            you have to read their status.
+          zh-Hant: 那樣的話錯誤就好找了。但 API 伺服器不檢查這些物件之間的參照，所以你得自己看它們的狀態。
+          zh-Hans: 那样的话错误就好找了。但 API 服务器不检查这些对象之间的引用，所以你得自己查看它们的状态。
       answer: 1
       because:
         en: >-
-          A Gateway names a GatewayClass, and the class names a controller. The class `traefik` doesn't exist yet, so no
-          controller picks it up. (A PersistentVolumeClaim with an unknown StorageClass waits the same way.)
-        zh-Hant: Gateway 指名一個 GatewayClass，class 再指名控制器。還沒有叫 `traefik` 的 class，所以沒有控制器接手。（StorageClass 不存在的 PersistentVolumeClaim 也是這樣乾等。）
-        zh-Hans: Gateway 指定一个 GatewayClass，class 再指定控制器。还没有叫 `traefik` 的 class，所以没有控制器接手。（StorageClass 不存在的 PersistentVolumeClaim 也是这样干等。）
+          A route names a Gateway, the Gateway names a GatewayClass, and the class names a controller. Until the class
+          `traefik` exists, the Gateway says `Waiting for controller`, and its routes have no effect.
+        zh-Hant: 路由指名 Gateway，Gateway 指名 GatewayClass，GatewayClass 再指名控制器。在 GatewayClass `traefik` 出現之前，Gateway 會顯示 `Waiting for controller`，它的路由都不會生效。
+        zh-Hans: 路由指定 Gateway，Gateway 指定 GatewayClass，GatewayClass 再指定控制器。在 GatewayClass `traefik` 出现之前，Gateway 会显示 `Waiting for controller`，它的路由都不生效。
     goal:
       title:
-        en: shop serves the readers
-        zh-Hant: shop 在服務讀者
-        zh-Hans: shop 在服务读者
+        en: Serve the shop through the Gateway
+        zh-Hant: 透過 Gateway 提供商店
+        zh-Hans: 通过 Gateway 提供商店
       parts:
       - expr: pods('default', 'app=shop').exists(p, logs('default', p.name).contains('GET /'))
         met: {en: requests reach shop, zh-Hant: 請求到達 shop, zh-Hans: 请求到达 shop}
         unmet:
-          en: No request has reached `shop` yet. That takes a Gateway with a controller, and a route.
-          zh-Hant: 還沒有請求到達 `shop`。這需要一個有控制器的 Gateway，和一條路由。
-          zh-Hans: 还没有请求到达 `shop`。这需要一个有控制器的 Gateway，和一条路由。
+          en: No request has reached `shop` yet.
+          zh-Hant: 還沒有請求到達 `shop`。
+          zh-Hans: 还没有请求到达 `shop`。
       - expr: load('readers').totalSince(5) >= 40 && load('readers').lostSince(5) == 0
         met: {en: readers are served, zh-Hant: readers 的請求成功, zh-Hans: readers 的请求成功}
         unmet:
@@ -203,9 +224,9 @@ spec:
           zh-Hans: "*readers* 最近五秒内有请求失败。"
       hold: 3s
     hints:
-    - en: First the class, then the route. `kubectl get gatewayclasses` shows what is missing.
-      zh-Hant: 先建 class，再建路由。`kubectl get gatewayclasses` 看得出少了什麼。
-      zh-Hans: 先建 class，再建路由。`kubectl get gatewayclasses` 看得出少了什么。
+    - en: You need a GatewayClass and a route. `kubectl get gatewayclasses` shows whether there is a class.
+      zh-Hant: 你需要 GatewayClass 和路由。`kubectl get gatewayclasses` 會顯示有沒有 GatewayClass。
+      zh-Hans: 你需要 GatewayClass 和路由。`kubectl get gatewayclasses` 会显示有没有 GatewayClass。
     - en: "`kubectl apply -f class.yaml` makes the Gateway `Programmed`. You still get 404 until there is a route."
       zh-Hant: "`kubectl apply -f class.yaml` 之後 Gateway 會變成 `Programmed`。這時回的是 404：還沒有路由。"
       zh-Hans: "`kubectl apply -f class.yaml` 之后 Gateway 会变成 `Programmed`。这时回的是 404：还没有路由。"
@@ -214,38 +235,40 @@ spec:
       zh-Hans: 输入：`kubectl apply -f class.yaml -f shop.yaml`
   - say:
       en: |
-        The cart belongs to another team, in its own namespace. It has a route, but *buyers* get the front page instead of their
-        cart. Find out why:
+        The cart belongs to another team, in its own namespace. It has a route, but *buyers* get the front page instead of
+        their cart. Find out why:
 
             curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
-        `NotAllowedByListeners`: by default, a Gateway's listener only accepts routes from its own namespace.
+        The route's status says `NotAllowedByListeners`. A **listener** is an entry of a Gateway, with a port and a protocol.
+        By default, it accepts only routes from the Gateway's own namespace.
 
-        **Your task:** let the `cart` route attach. The namespaces `default` and `cart` both have the label `door=shop`.
+        **Your task:** make the Gateway accept the route `cart` too. The namespaces `default` and `cart` both have the label
+        `door=shop`.
       zh-Hant: |
-        購物車是另一組人的，有自己的 namespace。路由有了，*buyers* 看到的卻是首頁，不是購物車。找出原因：
+        購物車屬於另一個團隊，有自己的命名空間。它已經有路由，*buyers* 看到的卻是首頁，而不是購物車。找出原因：
 
             curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
-        `NotAllowedByListeners`：Gateway 只收自己 namespace 的路由，除非 listener 另外說。
+        路由的狀態顯示 `NotAllowedByListeners`。**監聽器**（listener）是 Gateway 裡的一個項目，指定連接埠和協定。它預設只接受 Gateway 所在命名空間的路由。
 
-        **任務**：讓 `cart` 的路由接得進來。`default` 和 `cart` 這兩個 namespace 都有標籤 `door=shop`。
+        **任務**：讓 Gateway 也接受路由 `cart`。命名空間 `default` 和 `cart` 都有標籤 `door=shop`。
       zh-Hans: |
-        购物车是另一组人的，有自己的命名空间。路由有了，*buyers* 看到的却是首页，不是购物车。找出原因：
+        购物车属于另一个团队，有自己的命名空间。它已经有路由，*buyers* 看到的却是首页，而不是购物车。找出原因：
 
             curl -H 'Host: shop.example' http://192.168.10.240/cart
             kubectl describe httproute cart -n cart
 
-        `NotAllowedByListeners`：Gateway 只收自己命名空间的路由，除非 listener 另外说。
+        路由的状态显示 `NotAllowedByListeners`。**监听器**（listener）是 Gateway 中的一项，指定端口和协议。它默认只接受 Gateway 所在命名空间的路由。
 
-        **任务**：让 `cart` 的路由接得进来。`default` 和 `cart` 这两个命名空间都有标签 `door=shop`。
+        **任务**：让 Gateway 也接受路由 `cart`。命名空间 `default` 和 `cart` 都有标签 `door=shop`。
     goal:
       title:
-        en: /cart reaches cart, and the readers are still served
-        zh-Hant: /cart 到達 cart，讀者也照常有回應
-        zh-Hans: /cart 到达 cart，读者也照常有响应
+        en: Make the Gateway accept the route cart too
+        zh-Hant: 讓 Gateway 也接受路由 cart
+        zh-Hans: 让 Gateway 也接受路由 cart
       parts:
       - expr: pods('cart', 'app=cart').exists(p, p.ready && logs('cart', p.name).contains('GET /cart'))
         met: {en: requests reach cart, zh-Hant: 請求到達 cart, zh-Hans: 请求到达 cart}
@@ -266,36 +289,39 @@ spec:
           zh-Hans: "*readers* 最近五秒内有请求失败。"
     hints:
     - en: A listener has `allowedRoutes`. See what it allows now with `kubectl get gateway door -o yaml`.
-      zh-Hant: listener 有 `allowedRoutes`。`kubectl get gateway door -o yaml`
-      zh-Hans: listener 有 `allowedRoutes`。`kubectl get gateway door -o yaml`
+      zh-Hant: 監聽器有 `allowedRoutes` 欄位。用 `kubectl get gateway door -o yaml` 看看它目前允許什麼。
+      zh-Hans: 监听器有 `allowedRoutes` 字段。用 `kubectl get gateway door -o yaml` 查看它目前允许什么。
     - en: >-
         `KUBE_EDITOR=nano kubectl edit gateway door`: under the listener, set
         `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`. `from: All` allows every
         namespace.
-      zh-Hant: "`KUBE_EDITOR=nano kubectl edit gateway door`：listener 底下寫 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 則是誰都能進。"
-      zh-Hans: "`KUBE_EDITOR=nano kubectl edit gateway door`：listener 底下写 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 则是谁都能进。"
+      zh-Hant: "`KUBE_EDITOR=nano kubectl edit gateway door`：在監聽器底下寫 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 則會允許所有命名空間。"
+      zh-Hans: "`KUBE_EDITOR=nano kubectl edit gateway door`：在监听器下面写 `allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {door: shop}}}}`。`from: All` 则会允许所有命名空间。"
     - en: >-
         Type: `kubectl patch gateway door --type=merge -p '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"Selector","selector":{"matchLabels":{"door":"shop"}}}}}]}}'`
       zh-Hant: 輸入：`kubectl patch gateway door --type=merge -p '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"Selector","selector":{"matchLabels":{"door":"shop"}}}}}]}}'`
       zh-Hans: 输入：`kubectl patch gateway door --type=merge -p '{"spec":{"listeners":[{"name":"web","port":80,"protocol":"HTTP","allowedRoutes":{"namespaces":{"from":"Selector","selector":{"matchLabels":{"door":"shop"}}}}}]}}'`
   - say:
       en: |
-        Unlike Ingress, a route can **split traffic**. Version 2 of the shop runs as `shop-next`, but gets no requests yet.
+        Unlike an Ingress, a route can **split traffic** between Services. Version 2 of the shop runs behind the Service
+        `shop-next`, but gets no requests yet.
 
-        **Your task:** send it a tenth of the readers. Each entry in `backendRefs` has a `weight`.
+        **Your task:** send it a tenth of the requests of *readers*, as a canary. A rule lists its Services under
+        `backendRefs`, and each of them can have a `weight`.
       zh-Hant: |
-        有一樣東西是 Ingress 一直沒有的：**按比例分流**。商店第 2 版已經起來了，叫 `shop-next`，還沒有顧客看過。
+        和 Ingress 不同，路由可以在多個 Service 之間**按比例分流**。商店的第 2 版已在 Service `shop-next` 後面執行，但還沒收到請求。
 
-        **任務**：分給它十分之一的讀者。`backendRefs` 的每一項都有 `weight`。
+        **任務**：把 *readers* 十分之一的請求分給它，當作金絲雀。規則在 `backendRefs` 列出 Service，每一項都可以設定 `weight`（權重）。
       zh-Hans: |
-        有一样东西是 Ingress 一直没有的：**按比例分流**。商店第 2 版已经起来了，叫 `shop-next`，还没有顾客看过。
+        与 Ingress 不同，路由可以在多个 Service 之间**按比例分流**。商店的第 2 版已在 Service `shop-next` 后面运行，但还没收到请求。
 
-        **任务**：分给它十分之一的读者。`backendRefs` 的每一项都有 `weight`。
+        **任务**：把 *readers* 十分之一的请求分给它，作为金丝雀。规则在 `backendRefs` 中列出 Service，每一项都可以设置 `weight`（权重）。
+    unaided: true
     goal:
       title:
-        en: shop-next gets a tenth, and no request is lost
-        zh-Hant: shop-next 分到十分之一，也沒有掉請求
-        zh-Hans: shop-next 分到十分之一，也没有丢请求
+        en: Send a tenth of the requests to shop-next
+        zh-Hant: 把十分之一的請求送到 shop-next
+        zh-Hans: 把十分之一的请求转发到 shop-next
       parts:
       - expr: pods('default', 'app=shop-next').exists(p, logs('default', p.name).contains('GET /'))
         met: {en: requests reach shop-next, zh-Hant: 請求到達 shop-next, zh-Hans: 请求到达 shop-next}
@@ -324,9 +350,9 @@ spec:
     - en: "`KUBE_EDITOR=nano kubectl edit httproute shop`: a rule can have several `backendRefs`."
       zh-Hant: "`KUBE_EDITOR=nano kubectl edit httproute shop`：`backendRefs` 可以有好幾項。"
       zh-Hans: "`KUBE_EDITOR=nano kubectl edit httproute shop`：`backendRefs` 可以有好几项。"
-    - en: "`{name: shop, port: 80, weight: 9}` and `{name: shop-next, port: 80, weight: 1}`."
-      zh-Hant: "`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"
-      zh-Hans: "`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"
+    - en: "List both Services: `{name: shop, port: 80, weight: 9}` and `{name: shop-next, port: 80, weight: 1}`."
+      zh-Hant: "列出兩個 Service：`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"
+      zh-Hans: "列出两个 Service：`{name: shop, port: 80, weight: 9}` 和 `{name: shop-next, port: 80, weight: 1}`。"
     - en: >-
         Type: `kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[{"name":"shop","port":80,"weight":9},{"name":"shop-next","port":80,"weight":1}]}]}}'`
       zh-Hant: 輸入：`kubectl patch httproute shop --type=merge -p '{"spec":{"rules":[{"backendRefs":[{"name":"shop","port":80,"weight":9},{"name":"shop-next","port":80,"weight":1}]}]}}'`
@@ -352,8 +378,8 @@ spec:
     detect: exists('Ingress', 'default', 'shop') && load('readers').lostSince(5) > 0
     because:
       en: The Ingress is stored, but there is no controller for its class any more. Here, Traefik only watches Gateways.
-      zh-Hant: Ingress 存進去了，但沒有人在看：那個 class 的控制器已經不在了。這裡的 Traefik 只處理 Gateway。
-      zh-Hans: Ingress 存进去了，但没有人在看：那个 class 的控制器已经不在了。这里的 Traefik 只处理 Gateway。
+      zh-Hant: Ingress 已經存入叢集，但它的類別已經沒有控制器了。這裡的 Traefik 只處理 Gateway。
+      zh-Hans: Ingress 已经存入集群，但它的类已经没有控制器了。这里的 Traefik 只处理 Gateway。
   - name: no-weights
     run:
     - answer 2
@@ -373,45 +399,53 @@ spec:
       zh-Hans: 没有设置的 `weight` 都是 1，所以现在有一半的读者拿到新版本。
   debrief:
     en: |
-      Read the **conditions** of each kind:
+      When a request doesn't arrive, read the **conditions** of each object: the named checks in its status.
 
-      | kind | condition | meaning |
+      | kind | condition | what it means |
       |---|---|---|
       | GatewayClass | `Accepted` | a controller handles it |
       | Gateway | `Programmed` | the proxy is set up and has an address |
-      | HTTPRoute, per parent | `Accepted` | a listener allows it |
-      | | `ResolvedRefs` | its Services exist and are allowed (`ReferenceGrant` across namespaces) |
+      | HTTPRoute | `Accepted` | a listener of the Gateway allows it |
+      | HTTPRoute | `ResolvedRefs` | its Services exist, and it may use them |
 
-      - Rewrites, redirects, headers, weights and timeouts are now fields, not annotations. They mean the same with every
-        controller.
-      - A namespace selector allows only what it matches. Even the Gateway's own namespace needs the label.
-      - `ingress2gateway` converts your existing Ingresses.
-      - Migrate one host at a time: run both proxies and switch over in DNS.
+      - Redirects, rewritten paths, headers, weights and timeouts are fields of the route. An Ingress needed different
+        settings for each controller.
+      - A listener with a namespace selector allows only the namespaces that match. Even the Gateway's own namespace needs the
+        label.
+      - A route may use a Service in another namespace only if a `ReferenceGrant` there permits it.
+      - The tool `ingress2gateway` converts existing Ingresses. Run both controllers for a while, and move one host name at a
+        time in DNS.
+
+      Read more on kubernetes.io: [Gateway API](https://kubernetes.io/docs/concepts/services-networking/gateway/)
     zh-Hant: |
-      看 **conditions**，每種物件回答一個問題：
+      請求沒有送達時，請看每個物件的**狀況**（condition），也就是 status 裡的各項檢查結果。
 
-      | 在哪裡 | condition | 意思 |
+      | 物件 | 狀況 | 意思 |
       |---|---|---|
       | GatewayClass | `Accepted` | 有控制器負責 |
-      | Gateway | `Programmed` | 代理收到了，位址也有了 |
-      | HTTPRoute（每個 parent 各一份） | `Accepted` | 有 listener 讓它進來 |
-      | | `ResolvedRefs` | 它指的 Service 都在，而且可以用（用別人的要有 `ReferenceGrant`） |
+      | Gateway | `Programmed` | 代理伺服器已設定好，也有位址 |
+      | HTTPRoute | `Accepted` | Gateway 的某個監聽器允許它 |
+      | HTTPRoute | `ResolvedRefs` | 它的 Service 存在，而且可以使用 |
 
-      - 以前 Ingress 靠 annotation 做的事，這裡都是欄位：改路徑、轉址、標頭、比例、逾時。換哪個控制器都是同一個意思。
-      - selector 只收它點名的：Gateway 自己的 namespace 沒有那個標籤，照樣進不來。
-      - `ingress2gateway` 可以把現有的 Ingress 轉換過去。
-      - 一個主機名稱一個主機名稱搬：兩個代理並排跑，由 DNS 決定走哪邊。
+      - 轉址、改寫路徑、標頭、權重和逾時都是路由的欄位。用 Ingress 時，每種控制器的設定方式都不同。
+      - 監聽器設了命名空間選擇器，就只允許相符的命名空間。連 Gateway 自己的命名空間也需要那個標籤。
+      - 路由要使用其他命名空間的 Service，必須由那個命名空間的 `ReferenceGrant` 允許。
+      - `ingress2gateway` 工具可以轉換現有的 Ingress。讓兩個控制器並行一段時間，在 DNS 一次切換一個主機名稱。
+
+      延伸閱讀（kubernetes.io）：[Gateway API](https://kubernetes.io/docs/concepts/services-networking/gateway/)
     zh-Hans: |
-      看 **conditions**，每种对象回答一个问题：
+      请求没有到达时，请查看每个对象的**状况**（condition），也就是 status 里的各项检查结果。
 
-      | 在哪里 | condition | 意思 |
+      | 对象 | 状况 | 含义 |
       |---|---|---|
       | GatewayClass | `Accepted` | 有控制器负责 |
-      | Gateway | `Programmed` | 代理收到了，地址也有了 |
-      | HTTPRoute（每个 parent 各一份） | `Accepted` | 有 listener 让它进来 |
-      | | `ResolvedRefs` | 它指的 Service 都在，而且可以用（用别人的要有 `ReferenceGrant`） |
+      | Gateway | `Programmed` | 代理已配置好，也有地址 |
+      | HTTPRoute | `Accepted` | Gateway 的某个监听器允许它 |
+      | HTTPRoute | `ResolvedRefs` | 它的 Service 存在，而且可以使用 |
 
-      - 以前 Ingress 靠注解做的事，这里都是字段：改路径、重定向、请求头、比例、超时。换哪个控制器都是同一个意思。
-      - 选择器只收它点名的：Gateway 自己的命名空间没有那个标签，照样进不来。
-      - `ingress2gateway` 可以把现有的 Ingress 转换过去。
-      - 一个主机名一个主机名搬：两个代理并排跑，由 DNS 决定走哪边。
+      - 重定向、重写路径、请求头、权重和超时都是路由的字段。用 Ingress 时，每种控制器的配置方式都不同。
+      - 监听器设置了命名空间选择算符，就只允许匹配的命名空间。连 Gateway 自己的命名空间也需要那个标签。
+      - 路由要使用其他命名空间的 Service，必须得到该命名空间里 `ReferenceGrant` 的许可。
+      - `ingress2gateway` 工具可以转换现有的 Ingress。让两个控制器并行一段时间，在 DNS 中逐个切换主机名。
+
+      延伸阅读（kubernetes.io）：[Gateway API](https://kubernetes.io/docs/concepts/services-networking/gateway/)

@@ -2,18 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: new-user
-  labels: {track: operations, level: "2", order: "915"}
+  labels: {track: operations, level: "2"}
 spec:
   title:
-    en: A user with a certificate
-    zh-Hant: 持有憑證的使用者
-    zh-Hans: 持有证书的用户
+    en: Users and client certificates
+    zh-Hant: 使用者與用戶端憑證
+    zh-Hans: 用户与客户端证书
   summary:
-    en: A new colleague needs kubectl. Issue her a certificate, then find out how hard it is to take back.
-    zh-Hant: 新同事要用 kubectl。發一張憑證給她，再看看要收回有多難。
-    zh-Hans: 新同事要用 kubectl。给她签发一张证书，再看看要收回有多难。
+    en: A new colleague needs kubectl. Issue her a certificate, give her team access, and deal with a stolen laptop.
+    zh-Hant: 新同事要用 kubectl。發憑證給她、替她的團隊開權限，再處理筆電被偷的狀況。
+    zh-Hans: 新同事要用 kubectl。给她签发证书、为她的团队授权，再处理笔记本电脑被偷的情况。
   minutes: 15
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  teaches: [user]
+  needs: [rbac, certificate]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -48,54 +50,67 @@ spec:
   steps:
   - say:
       en: |
-        Mina joins the support team today and needs kubectl. She will log in with a **client certificate**.
+        Mina joins the support team today and needs kubectl. She will log in with a **client certificate**, which proves to the
+        API server who she is.
 
-        It starts with a private key, and a **signing request** that holds the public key and a subject. `CN` will be her
-        user name, and each `O` a group. Make both for her:
+        She needs a private key, and a **signing request** that asks for a certificate for that key. In the request's subject,
+        `CN` is her user name, and each `O` is a group. Make both for her:
 
             openssl genrsa -out mina.key 2048
             openssl req -new -key mina.key -subj /CN=mina/O=support -out mina.csr
       zh-Hant: |
-        Mina 今天加入客服團隊，需要用 kubectl。她會用**用戶端憑證**登入。
+        Mina 今天加入客服團隊，需要用 kubectl。她會用**用戶端憑證**（client certificate）登入，向 API server 證明自己是誰。
 
-        先要有一把私鑰，和一份**簽署請求**，裡面是公鑰和主體（subject）。`CN` 會是她的使用者名稱，每個 `O` 是一個群組。幫她把兩樣都做出來：
+        她需要一把私鑰，和一份替這把私鑰申請憑證的**簽署請求**（signing request）。在請求的主體（subject）裡，`CN` 是使用者名稱，每個 `O` 是一個群組。幫她把兩樣都做出來：
 
             openssl genrsa -out mina.key 2048
             openssl req -new -key mina.key -subj /CN=mina/O=support -out mina.csr
       zh-Hans: |
-        Mina 今天加入客服团队，需要用 kubectl。她会用**客户端证书**登录。
+        Mina 今天加入客服团队，需要用 kubectl。她会用**客户端证书**（client certificate）登录，向 API 服务器证明自己是谁。
 
-        先要有一把私钥，和一份**签名请求**，里面是公钥和主体（subject）。`CN` 会是她的用户名，每个 `O` 是一个组。帮她把两样都做出来：
+        她需要一把私钥，和一份为这把私钥申请证书的**签名请求**（signing request）。在请求的主体（subject）里，`CN` 是用户名，每个 `O` 是一个组。帮她把两样都做出来：
 
             openssl genrsa -out mina.key 2048
             openssl req -new -key mina.key -subj /CN=mina/O=support -out mina.csr
     predict:
       ask:
-        en: Where will the cluster keep the user `mina` and her groups?
-        zh-Hant: 叢集會把使用者 `mina` 和她的群組存在哪裡？
-        zh-Hans: 集群会把用户 `mina` 和她所属的组存在哪里？
+        en: When Mina uses kubectl, where will the API server find her groups?
+        zh-Hant: Mina 使用 kubectl 時，API server 會從哪裡得知她的群組？
+        zh-Hans: Mina 使用 kubectl 时，API 服务器会从哪里得知她所属的组？
       options:
-      - en: In a User object
-        zh-Hant: User 物件裡
-        zh-Hans: User 对象里
-      - en: In a Secret in kube-system
-        zh-Hant: kube-system 的 Secret 裡
-        zh-Hans: kube-system 的 Secret 里
-      - en: Nowhere
-        zh-Hant: 哪裡都不存
-        zh-Hans: 哪里都不存
+      - say:
+          en: In a User object with her name
+          zh-Hant: 和她同名的 User 物件
+          zh-Hans: 与她同名的 User 对象
+        reply:
+          en: >-
+            ServiceAccounts are objects, so it is natural to expect the same of people. But `kubectl api-resources` lists no
+            kind User.
+          zh-Hant: ServiceAccount 是物件，所以很容易以為使用者也是。但 `kubectl api-resources` 裡沒有 User 這種物件。
+          zh-Hans: ServiceAccount 是对象，所以很容易以为用户也是。但 `kubectl api-resources` 里没有 User 这种对象。
+      - say:
+          en: In the RoleBindings that name her
+          zh-Hant: 指名她的那些 RoleBinding
+          zh-Hans: 指明她的那些 RoleBinding
+        reply:
+          en: A binding can name a group, but it does not list the members. It says what a group may do, not who is in it.
+          zh-Hant: 綁定可以指名群組，卻不會列出成員。它說的是群組能做什麼，不是誰在群組裡。
+          zh-Hans: 绑定可以指明组，却不会列出成员。它说的是组能做什么，而不是谁在组里。
+      - en: In the certificate that she shows
+        zh-Hant: 她出示的那張憑證
+        zh-Hans: 她出示的那张证书
       answer: 2
       because:
         en: >-
           Kubernetes has no list of users. The API server reads the name and the groups from the certificate, and
           believes them if the cluster's certificate authority (CA) has signed it.
         zh-Hant: Kubernetes 沒有使用者名單。API server 從憑證讀出名稱和群組，只要憑證是叢集的憑證機構（CA）簽的，它就相信。
-        zh-Hans: Kubernetes 没有用户名单。API server 从证书读出名称和组，只要证书是集群的证书颁发机构（CA）签的，它就相信。
+        zh-Hans: Kubernetes 没有用户名单。API 服务器从证书读出名称和组，只要证书是集群的证书颁发机构（CA）签的，它就相信。
     goal:
       title:
-        en: mina.csr asks for mina in the group support
-        zh-Hant: mina.csr 申請的是群組 support 的 mina
-        zh-Hans: mina.csr 申请的是 support 组的 mina
+        en: Create a key and a signing request for Mina
+        zh-Hant: 替 Mina 建立私鑰和簽署請求
+        zh-Hans: 为 Mina 创建私钥和签名请求
       parts:
       - expr: file('mina.key').contains('PRIVATE KEY')
         met: {en: the key exists, zh-Hant: 私鑰已存在, zh-Hans: 私钥已存在}
@@ -167,14 +182,14 @@ spec:
             sed "s|REQUEST|$(base64 -w0 mina.csr)|" csr.yaml | kubectl apply -f -
             kubectl get csr
 
-        管理员批准之前，它一直是 `Pending`。批准之后 controller manager 会签名，把证书以 base64 放进 `status.certificate`。
+        管理员批准之前，它一直是 `Pending`。批准之后控制器管理器会签名，把证书以 base64 放进 `status.certificate`。
 
         **任务**：批准它，把证书保存为 `mina.crt`。
     goal:
       title:
-        en: the certificate is issued and saved
-        zh-Hant: 憑證已簽發並存檔
-        zh-Hans: 证书已签发并保存
+        en: Get the certificate issued, and save it
+        zh-Hant: 讓叢集簽發憑證，並存成檔案
+        zh-Hans: 让集群签发证书，并保存下来
       parts:
       - expr: list('CertificateSigningRequest').size() > 0
         met: {en: the CSR exists, zh-Hant: CSR 已存在, zh-Hans: CSR 已存在}
@@ -217,8 +232,8 @@ spec:
             kubectl get csr mina -o jsonpath='{.status.certificate}' | base64 -d > mina.crt
   - say:
       en: |
-        kubectl takes credentials from its kubeconfig. Add Mina's, and a **context** that pairs them with the cluster. It
-        stands for her laptop:
+        kubectl keeps its contexts and credentials in the **kubeconfig**, the file `~/.kube/config`. Add Mina's certificate and
+        key, and a context `laptop` that uses them. In this lesson, that context plays the part of her laptop:
 
             kubectl config set-credentials mina --embed-certs --client-certificate=mina.crt --client-key=mina.key
             kubectl config set-context laptop --cluster=podlab --user=mina
@@ -228,7 +243,7 @@ spec:
             kubectl --context=laptop auth whoami
             kubectl --context=laptop get pods -n shop
       zh-Hant: |
-        kubectl 從 kubeconfig 取得認證資料。加入 Mina 的，再加一個 **context** 把它和叢集配成一對。這個 context 就代表她的筆電：
+        kubectl 把 context 和認證資料存在 **kubeconfig**，也就是檔案 `~/.kube/config`。加入 Mina 的憑證和私鑰，再加一個使用它們的 context `laptop`。在這一課，這個 context 就代表她的筆電：
 
             kubectl config set-credentials mina --embed-certs --client-certificate=mina.crt --client-key=mina.key
             kubectl config set-context laptop --cluster=podlab --user=mina
@@ -238,7 +253,7 @@ spec:
             kubectl --context=laptop auth whoami
             kubectl --context=laptop get pods -n shop
       zh-Hans: |
-        kubectl 从 kubeconfig 获取凭据。加入 Mina 的，再加一个 **context** 把它和集群配成一对。这个 context 就代表她的笔记本电脑：
+        kubectl 把上下文（context）和凭据保存在 **kubeconfig**，也就是文件 `~/.kube/config` 里。加入 Mina 的证书和私钥，再加一个使用它们的上下文 `laptop`。在这一课，这个上下文就代表她的笔记本电脑：
 
             kubectl config set-credentials mina --embed-certs --client-certificate=mina.crt --client-key=mina.key
             kubectl config set-context laptop --cluster=podlab --user=mina
@@ -250,48 +265,60 @@ spec:
     picture: {show: [access]}
     predict:
       ask:
-        en: An administrator approved her certificate. What does Mina get when she lists Pods?
+        en: An administrator approved her certificate. What will Mina get when she lists Pods?
         zh-Hant: 管理員核准了她的憑證。Mina 列出 Pod 時會得到什麼？
         zh-Hans: 管理员批准了她的证书。Mina 列出 Pod 时会得到什么？
       options:
-      - en: The Pods
-        zh-Hant: Pod 清單
-        zh-Hans: Pod 列表
-      - en: Forbidden (403)
-        zh-Hant: Forbidden（403）
-        zh-Hans: Forbidden（403）
-      - en: Unauthorized (401)
-        zh-Hant: Unauthorized（401）
-        zh-Hans: Unauthorized（401）
+      - say:
+          en: The list of Pods, because she was approved
+          zh-Hant: Pod 清單，因為她已經獲得核准
+          zh-Hans: Pod 列表，因为她已经获得批准
+        reply:
+          en: Approval sounds like permission, but it only gets the certificate signed. The command answers Forbidden.
+          zh-Hant: 核准聽起來像是給了權限，其實只是讓憑證得到簽署。指令的回應是 Forbidden。
+          zh-Hans: 批准听起来像是授予了权限，其实只是让证书得到签名。命令返回的是 Forbidden。
+      - en: Forbidden, because she has no permissions
+        zh-Hant: Forbidden，因為她沒有權限
+        zh-Hans: Forbidden，因为她没有权限
+      - say:
+          en: Unauthorized, because she has no account
+          zh-Hant: Unauthorized，因為她沒有帳號
+          zh-Hans: Unauthorized，因为她没有账号
+        reply:
+          en: >-
+            Unauthorized (401) means that the API server can't tell who you are. Mina needs no account for that: `auth whoami`
+            shows her name.
+          zh-Hant: Unauthorized（401）表示 API server 認不出你是誰。Mina 不需要帳號就能被認出來：`auth whoami` 會顯示她的名稱。
+          zh-Hans: Unauthorized（401）表示 API 服务器认不出你是谁。Mina 不需要账号就能被认出来：`auth whoami` 会显示她的名称。
       answer: 1
       because:
         en: >-
-          The certificate proves who she is, so it isn't 401. But approval grants no permissions. Those come from
-          bindings, and none gives her Pods.
-        zh-Hant: 憑證證明了她是誰，所以不是 401。但核准不會給任何權限。權限來自 binding，而沒有 binding 讓她看 Pod。
-        zh-Hans: 证书证明了她是谁，所以不是 401。但批准不会给任何权限。权限来自 binding，而没有 binding 让她看 Pod。
+          The certificate proves who she is. That is **authentication**. What she may do is a separate question,
+          **authorization**, and no binding lets her read Pods yet.
+        zh-Hant: 憑證證明了她是誰，這是**身分驗證**（authentication）。她能做什麼是另一回事，叫做**授權**（authorization），而目前沒有綁定允許她讀取 Pod。
+        zh-Hans: 证书证明了她是谁，这是**身份认证**（authentication）。她能做什么是另一回事，叫做**鉴权**（authorization），而目前没有绑定允许她读取 Pod。
     goal:
       title:
-        en: the context laptop logs in as mina
-        zh-Hant: context laptop 以 mina 的身分登入
-        zh-Hans: context laptop 以 mina 的身份登录
+        en: Create the context laptop for Mina
+        zh-Hant: 替 Mina 建立 context laptop
+        zh-Hans: 为 Mina 创建上下文 laptop
       parts:
       # For a name that is not a context, whoami() returns that name.
       - expr: whoami('laptop') != 'laptop'
-        met: {en: the context exists, zh-Hant: context 已存在, zh-Hans: context 已存在}
+        met: {en: the context exists, zh-Hant: context 已存在, zh-Hans: 上下文已存在}
         unmet:
           en: "`~/.kube/config` has no context `laptop` yet."
           zh-Hant: "`~/.kube/config` 裡還沒有 context `laptop`。"
-          zh-Hans: "`~/.kube/config` 里还没有 context `laptop`。"
+          zh-Hans: "`~/.kube/config` 里还没有上下文 `laptop`。"
       - expr: whoami('laptop') == 'mina'
         unmet:
-          en: The API server doesn't recognise the context `laptop` as `mina`.
-          zh-Hant: API server 沒有把 context `laptop` 認成 `mina`。
-          zh-Hans: API server 没有把 context `laptop` 识别为 `mina`。
+          en: The context `laptop` isn't set up with Mina's certificate and key yet.
+          zh-Hant: context `laptop` 還沒有正確設定 Mina 的憑證和私鑰。
+          zh-Hans: 上下文 `laptop` 还没有正确配置 Mina 的证书和私钥。
     hints:
     - en: A context names a cluster and a user entry. That entry needs both the certificate and the key.
       zh-Hant: context 指名一個叢集和一筆 user。那筆 user 要同時有憑證和私鑰。
-      zh-Hans: context 指定一个集群和一条 user。那条 user 要同时有证书和私钥。
+      zh-Hans: 上下文指定一个集群和一条 user。那条 user 要同时有证书和私钥。
     - en: "`kubectl config get-contexts` shows what you have so far."
       zh-Hant: "`kubectl config get-contexts` 會列出目前有哪些。"
       zh-Hans: "`kubectl config get-contexts` 会列出目前有哪些。"
@@ -312,30 +339,36 @@ spec:
             kubectl config set-context laptop --cluster=podlab --user=mina
   - say:
       en: |
-        Mina is authenticated, but forbidden. So is her colleague Omar:
+        The API server knows who Mina is, but she may not read anything. The same goes for her colleague Omar:
 
             kubectl --context=omar auth whoami
 
-        **Your task:** give the ClusterRole `view` to the whole support team, in `shop` only. The next person who joins must
-        not need another binding.
+        The built-in ClusterRole `view` allows reading most objects, but not Secrets.
+
+        **Your task:** give `view` to the whole support team, in `shop` only. The next person who joins must not need another
+        binding.
       zh-Hant: |
-        Mina 通過了身分驗證，卻沒有權限。她的同事 Omar 也一樣：
+        API server 知道 Mina 是誰，但她什麼都不能讀。她的同事 Omar 也一樣：
 
             kubectl --context=omar auth whoami
 
-        **任務**：把 ClusterRole `view` 給整個客服團隊，只限 `shop`。之後再有人加入，也不必另外加 binding。
+        內建的 ClusterRole `view` 允許讀取大多數物件，但不包括 Secret。
+
+        **任務**：把 `view` 給整個客服團隊，只限 `shop`。之後再有人加入，也不必另外建立綁定。
       zh-Hans: |
-        Mina 通过了身份认证，却没有权限。她的同事 Omar 也一样：
+        API 服务器知道 Mina 是谁，但她什么都不能读。她的同事 Omar 也一样：
 
             kubectl --context=omar auth whoami
 
-        **任务**：把 ClusterRole `view` 给整个客服团队，只限 `shop`。之后再有人加入，也不必另外加 binding。
+        内置的 ClusterRole `view` 允许读取大多数对象，但不包括 Secret。
+
+        **任务**：把 `view` 授予整个客服团队，仅限 `shop`。之后再有人加入，也不必另外创建绑定。
     picture: {show: [access]}
     goal:
       title:
-        en: the support team can view shop
-        zh-Hant: 客服團隊看得到 shop
-        zh-Hans: 客服团队看得到 shop
+        en: Let the support team view shop
+        zh-Hant: 讓客服團隊能查看 shop
+        zh-Hans: 让客服团队能查看 shop
       parts:
       - expr: "['laptop', 'omar'].all(who, can(who, 'list', 'pods', 'shop') && can(who, 'list', 'services', 'shop'))"
         met: {en: both can view shop, zh-Hant: 兩人都能查看 shop, zh-Hans: 两人都能查看 shop}
@@ -385,69 +418,94 @@ spec:
             kubectl create rolebinding support -n shop --clusterrole=view --group=support
   - say:
       en: |
-        Mina's laptop is stolen, with her key on it. Try the obvious:
+        Mina's laptop is stolen, with her key on it. A colleague suggests deleting her CSR. Try that:
 
             kubectl delete csr mina
             kubectl --context=laptop get pods -n shop
 
-        **Your task:** the stolen certificate must read no Pods in `shop`, while Omar keeps `view`. Then get Mina back in: a
-        context `new-laptop` that logs in as `mina` and can view `shop`. Leave the context `laptop` as it is; it shows what
-        the thief can do.
+        **Your task:**
+
+        1. The stolen certificate must read no Pods in `shop`. Leave the context `laptop` as it is: it shows what the thief can do.
+        2. Omar must keep `view`.
+        3. Mina needs a context `new-laptop` that logs in as `mina` and can view `shop`.
       zh-Hant: |
-        Mina 的筆電被偷了，私鑰就在上面。先試試最直覺的做法：
+        Mina 的筆電被偷了，私鑰就在上面。同事建議刪除她的 CSR，試試看：
 
             kubectl delete csr mina
             kubectl --context=laptop get pods -n shop
 
-        **任務**：被偷的憑證不能再讀 `shop` 的 Pod，Omar 則要保有 `view`。再讓 Mina 回來：做一個 context `new-laptop`，以 `mina` 的身分登入，而且看得到 `shop`。context `laptop` 請保持原樣，它代表小偷能做的事。
+        **任務**：
+
+        1. 被偷的憑證不能讀取 `shop` 的 Pod。context `laptop` 請保持原樣，它代表小偷能做的事。
+        2. Omar 要保有 `view`。
+        3. Mina 需要一個 context `new-laptop`，以 `mina` 的身分登入，而且能查看 `shop`。
       zh-Hans: |
-        Mina 的笔记本电脑被偷了，私钥就在上面。先试试最直接的做法：
+        Mina 的笔记本电脑被偷了，私钥就在上面。同事建议删除她的 CSR，试试看：
 
             kubectl delete csr mina
             kubectl --context=laptop get pods -n shop
 
-        **任务**：被偷的证书不能再读 `shop` 的 Pod，Omar 则要保留 `view`。再让 Mina 回来：做一个 context `new-laptop`，以 `mina` 的身份登录，而且看得到 `shop`。context `laptop` 请保持原样，它代表小偷能做的事。
+        **任务**：
+
+        1. 被偷的证书不能读取 `shop` 的 Pod。上下文 `laptop` 请保持原样，它代表小偷能做的事。
+        2. Omar 要保留 `view`。
+        3. Mina 需要一个上下文 `new-laptop`，以 `mina` 的身份登录，并且能查看 `shop`。
+    unaided: true
     picture: {show: [access]}
     predict:
       ask:
-        en: You delete the CSR. When does the stolen certificate stop working?
+        en: You delete the CSR. When will the stolen certificate stop working?
         zh-Hant: 你刪掉了 CSR。被偷的憑證什麼時候失效？
         zh-Hans: 你删掉了 CSR。被偷的证书什么时候失效？
       options:
-      - en: At once
-        zh-Hant: 立刻
-        zh-Hans: 立刻
-      - en: When the API server restarts
-        zh-Hant: API server 重啟的時候
-        zh-Hans: API server 重启的时候
+      - say:
+          en: As soon as the CSR is gone
+          zh-Hant: CSR 一刪除就失效
+          zh-Hans: CSR 一删除就失效
+        reply:
+          en: >-
+            The CSR looks like her account, but it was only the application for the certificate. The context `laptop` still logs
+            in after you delete it.
+          zh-Hant: CSR 看起來像她的帳號，其實只是憑證的申請書。刪除之後，context `laptop` 仍然能登入。
+          zh-Hans: CSR 看起来像她的账号，其实只是证书的申请表。删除之后，上下文 `laptop` 仍然能登录。
+      - say:
+          en: When the API server next restarts
+          zh-Hant: API server 下次重新啟動時
+          zh-Hans: API 服务器下次重启时
+        reply:
+          en: >-
+            It may look as if the API server remembered her login. But it checks the certificate itself each time, and a restart
+            changes nothing about that.
+          zh-Hant: 看起來像是 API server 記住了她的登入。其實它每次都直接檢查憑證，重新啟動也不會改變結果。
+          zh-Hans: 看起来像是 API 服务器记住了她的登录。其实它每次都直接检查证书，重启也不会改变结果。
       - en: When it expires, in 30 days
-        zh-Hant: 30 天後過期的時候
-        zh-Hans: 30 天后过期的时候
+        zh-Hant: 30 天後過期時
+        zh-Hans: 30 天后过期时
       answer: 2
       because:
         en: >-
           Kubernetes can't revoke a certificate. The API server checks the signature and the dates, and never looks at
           the CSR. You can only take permissions away from the user and the groups that it names.
         zh-Hant: Kubernetes 無法撤銷憑證。API server 檢查的是簽章和日期，從來不看 CSR。你只能拿掉憑證上那個使用者和那些群組的權限。
-        zh-Hans: Kubernetes 无法吊销证书。API server 检查的是签名和日期，从来不看 CSR。你只能收回证书上那个用户和那些组的权限。
+        zh-Hans: Kubernetes 无法吊销证书。API 服务器检查的是签名和日期，从来不看 CSR。你只能收回证书上那个用户和那些组的权限。
     goal:
       title:
-        en: Mina and Omar can view shop, the thief can't
-        zh-Hant: Mina 和 Omar 看得到 shop，小偷不行
-        zh-Hans: Mina 和 Omar 看得到 shop，小偷不行
+        en: Shut out the thief, but not Mina or Omar
+        zh-Hant: 擋住小偷，但不影響 Mina 和 Omar
+        zh-Hans: 挡住小偷，但不影响 Mina 和 Omar
       parts:
       - expr: whoami('laptop') == 'mina'
-        met: {en: laptop is still mina, zh-Hant: laptop 仍是 mina, zh-Hans: laptop 仍是 mina}
+        met: {en: laptop left unchanged, zh-Hant: laptop 保持原樣, zh-Hans: laptop 保持原样}
         unmet:
           en: The context `laptop` no longer logs in as `mina`, but the thief's copy does. Put it back, or rewind.
           zh-Hant: context `laptop` 不再以 `mina` 登入，但小偷手上那份還可以。請把它改回來，或倒轉。
-          zh-Hans: context `laptop` 不再以 `mina` 登录，但小偷手上那份还可以。请把它改回来，或倒转。
+          zh-Hans: 上下文 `laptop` 不再以 `mina` 登录，但小偷手上那份还可以。请把它改回来，或倒回。
       - expr: "!can('laptop', 'list', 'pods', 'shop') && !can('laptop', 'get', 'pods', 'shop')"
         met: {en: laptop is refused, zh-Hant: laptop 被拒絕, zh-Hans: laptop 被拒绝}
         unmet:
-          en: The context `laptop` can still read Pods in `shop`.
-          zh-Hant: context `laptop` 還是讀得到 `shop` 的 Pod。
-          zh-Hans: context `laptop` 还是读得到 `shop` 的 Pod。
+          en: The context `laptop` has not been shut out of `shop` yet.
+          zh-Hant: context `laptop` 還沒有被擋在 `shop` 之外。
+          zh-Hans: 上下文 `laptop` 还没有被挡在 `shop` 之外。
       - expr: whoami('omar') == 'omar' && can('omar', 'list', 'pods', 'shop') && can('omar', 'list', 'services', 'shop')
         met: {en: Omar can view, zh-Hant: Omar 能查看, zh-Hans: Omar 能查看}
         unmet:
@@ -459,13 +517,13 @@ spec:
         unmet:
           en: There is no context `new-laptop` that logs in as `mina` yet.
           zh-Hant: 還沒有以 `mina` 登入的 context `new-laptop`。
-          zh-Hans: 还没有以 `mina` 登录的 context `new-laptop`。
+          zh-Hans: 还没有以 `mina` 登录的上下文 `new-laptop`。
       - expr: can('new-laptop', 'list', 'pods', 'shop') && can('new-laptop', 'list', 'services', 'shop')
         met: {en: new-laptop can view, zh-Hant: new-laptop 能查看, zh-Hans: new-laptop 能查看}
         unmet:
           en: The context `new-laptop` can't view `shop`.
           zh-Hant: context `new-laptop` 看不到 `shop`。
-          zh-Hans: context `new-laptop` 看不到 `shop`。
+          zh-Hans: 上下文 `new-laptop` 看不到 `shop`。
       - expr: >-
           !['new-laptop', 'omar'].exists(who, can(who, 'list', 'pods', 'default') || can(who, 'get', 'secrets', 'shop') ||
           can(who, 'create', 'pods', 'shop'))
@@ -492,9 +550,9 @@ spec:
           zh-Hant: "`new-laptop` 用的是被偷的私鑰。憑證不是祕密，所以新的那張小偷也能用。"
           zh-Hans: "`new-laptop` 用的是被偷的私钥。证书不是秘密，所以新的那张小偷也能用。"
     hints:
-    - en: The thief is `mina` in the group `support`, and RBAC can't deny. So no binding may name either.
-      zh-Hant: 小偷就是群組 `support` 裡的 `mina`，而 RBAC 沒有禁止規則。所以這兩個名字都不能出現在 binding 裡。
-      zh-Hans: 小偷就是 `support` 组里的 `mina`，而 RBAC 没有禁止规则。所以这两个名字都不能出现在 binding 里。
+    - en: The thief is `mina` in the group `support`, and RBAC has no rules that deny. So no binding may name either.
+      zh-Hant: 小偷就是群組 `support` 裡的 `mina`，而 RBAC 沒有禁止規則。所以這兩個名字都不能出現在綁定裡。
+      zh-Hans: 小偷就是 `support` 组里的 `mina`，而 RBAC 没有禁止规则。所以这两个名字都不能出现在绑定里。
     - en: >-
         Give Mina a new key, and a certificate with a new group such as `O=support-2`. Bind that group and the user
         `omar` in place of `support`.
@@ -513,7 +571,7 @@ spec:
             kubectl config set-credentials mina-new --embed-certs --client-certificate=new.crt --client-key=new.key
             kubectl config set-context new-laptop --cluster=podlab --user=mina-new
       zh-Hant: |
-        如果你的 binding 叫 `support`，輸入：
+        如果你的綁定叫 `support`，輸入：
 
             kubectl delete csr mina --ignore-not-found
             kubectl delete rolebinding support -n shop
@@ -525,7 +583,7 @@ spec:
             kubectl config set-credentials mina-new --embed-certs --client-certificate=new.crt --client-key=new.key
             kubectl config set-context new-laptop --cluster=podlab --user=mina-new
       zh-Hans: |
-        如果你的 binding 叫 `support`，输入：
+        如果你的绑定叫 `support`，输入：
 
             kubectl delete csr mina --ignore-not-found
             kubectl delete rolebinding support -n shop
@@ -649,9 +707,13 @@ spec:
       - Read the subject before you approve. Whoever wrote the request chose the name and the groups.
       - **A certificate can't be revoked, and its groups can't be changed.** The thief still logs in as `mina`, so don't bind
         `mina` or `support` until it expires. The only other way out is to replace the cluster's CA.
-      - So keep `expirationSeconds` short. For people, most clusters use an OIDC provider with short-lived tokens instead.
+      - So keep `expirationSeconds` short. For people, most clusters use the company's login service instead (**OIDC**), whose
+        tokens expire quickly.
 
-      Look again: `kubectl --context=laptop auth whoami`
+      To see that the thief can still log in, run `kubectl --context=laptop auth whoami`.
+
+      Read more on kubernetes.io:
+      [Certificates and Certificate Signing Requests](https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/)
     zh-Hant: |
       | 東西 | 作用 |
       |---|---|
@@ -659,26 +721,30 @@ spec:
       | 憑證 | 寫明使用者（`CN`）和群組（`O`） |
       | CSR | 讓憑證得到簽署；大約一小時後會被清掉 |
       | context | 把認證資料和叢集配成一對 |
-      | binding | 把權限給使用者或群組 |
+      | 綁定 | 把權限給使用者或群組 |
 
       - 私鑰應該由使用者自己產生，只把請求交給你。
       - 核准之前先看主體。名稱和群組是寫請求的人自己選的。
       - **憑證無法撤銷，上面的群組也改不了**。小偷仍然能以 `mina` 登入，所以憑證過期之前，不要綁定 `mina` 或 `support`。除此之外，只能換掉叢集的 CA。
-      - 所以 `expirationSeconds` 要設短。給人用的帳號，多數叢集改用 OIDC 供應商和短效的 token。
+      - 所以 `expirationSeconds` 要設短。給人用的帳號，多數叢集改用公司的登入服務（**OIDC**），它發出的權杖很快就會過期。
 
-      再看一次：`kubectl --context=laptop auth whoami`
+      執行 `kubectl --context=laptop auth whoami`，可以看到小偷仍然能登入。
+
+      延伸閱讀（kubernetes.io）：[憑證與憑證簽署請求](https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/)
     zh-Hans: |
       | 东西 | 作用 |
       |---|---|
       | 私钥 | 证明证书是你的 |
       | 证书 | 写明用户（`CN`）和组（`O`） |
       | CSR | 让证书得到签名；大约一小时后会被清理 |
-      | context | 把凭据和集群配成一对 |
-      | binding | 把权限给用户或组 |
+      | 上下文 | 把凭据和集群配成一对 |
+      | 绑定 | 把权限给用户或组 |
 
       - 私钥应该由用户自己生成，只把请求交给你。
       - 批准之前先看主体。名称和组是写请求的人自己选的。
       - **证书无法吊销，上面的组也改不了**。小偷仍然能以 `mina` 登录，所以证书过期之前，不要绑定 `mina` 或 `support`。除此之外，只能换掉集群的 CA。
-      - 所以 `expirationSeconds` 要设短。给人用的账号，多数集群改用 OIDC 提供商和短期的 token。
+      - 所以 `expirationSeconds` 要设短。给人用的账号，多数集群改用公司的登录服务（**OIDC**），它签发的令牌很快就会过期。
 
-      再看一次：`kubectl --context=laptop auth whoami`
+      运行 `kubectl --context=laptop auth whoami`，可以看到小偷仍然能登录。
+
+      延伸阅读（kubernetes.io）：[证书和证书签名请求](https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/)

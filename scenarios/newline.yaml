@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: newline
-  labels: {track: applications, level: "2", order: "23"}
+  labels: {track: applications, level: "2"}
 spec:
-  title: {en: "The invisible newline", zh-Hant: "看不見的換行", zh-Hans: "看不见的换行"}
+  title: {en: Secrets and base64 encoding, zh-Hant: Secret 與 base64 編碼, zh-Hans: Secret 与 base64 编码}
   summary:
     en: Everyone has checked the password, but the database still rejects it.
     zh-Hant: 密碼是對的，大家都比對過了，資料庫還是拒絕。
     zh-Hans: 密码是对的，大家都比对过了，数据库还是拒绝。
   minutes: 8
   maps: [CKAD/environment-configuration]
+  needs: [secret, volume, restart]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -58,30 +59,31 @@ spec:
   steps:
   - say:
       en: |
-        The database password is `tulip`. Everyone agrees that the Secret contains it:
+        The database password is `tulip`. A colleague encoded it with `echo tulip | base64`, and put the result in the
+        Secret `db`. It looks right, but `app` can't log in:
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        A Secret holds base64, and `base64 -d` gives the bytes that the program reads from its file. They look right. Count them:
+        `base64 -d` gives the bytes that the program reads from its file. Choose an answer, then count them:
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
       zh-Hant: |
-        資料庫的密碼是 `tulip`。Secret 就是用這個密碼做的，大家都看過了：
+        資料庫的密碼是 `tulip`。同事用 `echo tulip | base64` 把它編碼，再把結果放進 Secret `db`。看起來沒錯，`app` 卻無法登入：
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        Secret 裡存的是 base64，`base64 -d` 解出來的就是程式從檔案讀到的位元組。看起來沒錯，數數看：
+        `base64 -d` 解出來的，就是程式從檔案讀到的位元組。先選一個答案，再數數看：
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
       zh-Hans: |
-        数据库的密码是 `tulip`。Secret 就是用这个密码做的，大家都看过了：
+        数据库的密码是 `tulip`。同事用 `echo tulip | base64` 把它编码，再把结果放进 Secret `db`。看起来没错，`app` 却无法登录：
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d
             kubectl logs -l app=app --previous
 
-        Secret 里存的是 base64，`base64 -d` 解出来的就是程序从文件读到的字节。看起来没错，数数看：
+        `base64 -d` 解出来的，就是程序从文件读到的字节。先选一个答案，再数一数：
 
             kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | wc -c
     predict:
@@ -90,38 +92,51 @@ spec:
         zh-Hant: "`tulip` 有五個字母。`wc -c` 會數到幾？"
         zh-Hans: "`tulip` 有五个字母。`wc -c` 会数到几？"
       options:
-      - {en: "5", zh-Hant: "5", zh-Hans: "5"}
-      - {en: "6", zh-Hant: "6", zh-Hans: "6"}
-      - {en: "8, the length of the base64", zh-Hant: "8，base64 的長度", zh-Hans: "8，base64 的长度"}
+      - say: {en: 5 bytes, zh-Hant: 5 個位元組, zh-Hans: 5 个字节}
+        reply:
+          en: >-
+            Five letters are all that you see. But a terminal doesn't show every byte: use `od -c` in place of `wc -c` to
+            see the last one.
+          zh-Hant: 你看得到的只有五個字母，但終端機不會顯示每個位元組。把 `wc -c` 換成 `od -c`，就能看到最後那一個。
+          zh-Hans: 你能看到的只有五个字母，但终端不会显示每个字节。把 `wc -c` 换成 `od -c`，就能看到最后那一个。
+      - {en: 6 bytes, zh-Hant: 6 個位元組, zh-Hans: 6 个字节}
+      - say: {en: 8 bytes, zh-Hant: 8 個位元組, zh-Hans: 8 个字节}
+        reply:
+          en: >-
+            That is the length of the encoded value, `dHVsaXAK`. But `wc` counts after decoding, and the program gets the
+            decoded value too.
+          zh-Hant: 那是編碼後的值 `dHVsaXAK` 的長度。但 `wc` 數的是解碼後的內容，程式拿到的也是解碼後的值。
+          zh-Hans: 那是编码后的值 `dHVsaXAK` 的长度。但 `wc` 数的是解码后的内容，程序得到的也是解码后的值。
       answer: 1
       because:
         en: >-
-          Someone encoded it with `echo tulip | base64`, and echo adds a newline. That newline is now part of the password, though
-          you can't see it on screen.
-        zh-Hant: 有人用 `echo tulip | base64` 做的，而 echo 會在行尾換行。換行一起被編碼，成了密碼的一部分。在螢幕上看不到。
-        zh-Hans: 有人用 `echo tulip | base64` 做的，而 echo 会在行尾换行。换行一起被编码，成了密码的一部分。在屏幕上看不到。
+          `echo` adds a newline, and that was encoded too. It is now part of the password, though you can't see it on
+          screen.
+        zh-Hant: "`echo` 會在結尾加上換行，這個換行也被編碼了。它現在是密碼的一部分，只是螢幕上看不到。"
+        zh-Hans: "`echo` 会在末尾加上换行，这个换行也被编码了。它现在是密码的一部分，只是屏幕上看不到。"
   - say:
       en: |
         **Your task:** put just the five bytes of `tulip` in the Secret, so that `app` can log in.
 
         The kubelet updates the file within a minute or so. The container keeps restarting anyway, so it will pick up the change.
       zh-Hant: |
-        **任務**：Secret 裡只有 `tulip` 的五個位元組，`app` 登入成功。
+        **任務**：讓 Secret 裡只有 `tulip` 這五個位元組，使 `app` 能夠登入。
 
-        kubelet 大約一分鐘內會自己把新內容帶到檔案裡；反正一直在重啟的容器，下一次啟動就會讀到。
+        kubelet 大約一分鐘內就會更新檔案。容器本來就一直在重啟，所以會讀到新的內容。
       zh-Hans: |
-        **任务**：Secret 里只有 `tulip` 的五个字节，`app` 登录成功。
+        **任务**：让 Secret 里只有 `tulip` 这五个字节，使 `app` 能够登录。
 
-        kubelet 大约一分钟内会自己把新内容带到文件里；反正一直在重启的容器，下一次启动就会读到。
+        kubelet 大约一分钟内就会更新文件。容器本来就一直在重启，所以会读到新的内容。
+    unaided: true
     goal:
-      title: {en: "app logs in with the right password", zh-Hant: "app 用正確的密碼登入了", zh-Hans: "app 用正确的密码登录了"}
+      title: {en: Correct the password in the Secret, zh-Hant: 改正 Secret 裡的密碼, zh-Hans: 改正 Secret 里的密码}
       parts:
       - expr: has(get('Secret', 'default', 'db').data.password)
         met: {en: db has a password, zh-Hant: db 裡有密碼, zh-Hans: db 里有密码}
         unmet:
           en: There is no Secret `db` with the key `password`.
-          zh-Hant: 沒有帶著 key `password` 的 Secret `db`。
-          zh-Hans: 没有带着 key `password` 的 Secret `db`。
+          zh-Hant: 沒有帶著鍵 `password` 的 Secret `db`。
+          zh-Hans: 没有带着键 `password` 的 Secret `db`。
       - expr: get('Secret', 'default', 'db').data.password == 'dHVsaXA='
         met: {en: it is exactly tulip, zh-Hant: 密碼正好是 tulip, zh-Hans: 密码正好是 tulip}
         unmet:
@@ -170,8 +185,8 @@ spec:
     detect: get('Secret', 'default', 'db').data.password == 'ZEhWc2FYQT0='
     because:
       en: "`stringData` is encoded for you, so this was encoded twice. The program now reads the text `dHVsaXA=`."
-      zh-Hant: "`stringData` 會再編碼一次。base64 的 base64：程式現在讀到的是 `dHVsaXA=` 這八個字元。"
-      zh-Hans: "`stringData` 会再编码一次。base64 的 base64：程序现在读到的是 `dHVsaXA=` 这八个字符。"
+      zh-Hant: "`stringData` 會自動編碼，所以這個值被編碼了兩次。程式現在讀到的是 `dHVsaXA=` 這段文字。"
+      zh-Hans: "`stringData` 会自动编码，所以这个值被编码了两次。程序现在读到的是 `dHVsaXA=` 这段文本。"
   - name: change-the-program
     run:
     - kubectl set env deployment/app LOGIN=tulips
@@ -183,30 +198,22 @@ spec:
       zh-Hans: 换行还在，数据库的密码也仍然是 `tulip`。请还原，改修 Secret。
   debrief:
     en: |
-      **Check the bytes, not the text.** `wc -c`, `od -c` and `xxd` reveal trailing newlines, carriage returns and lookalike
-      spaces. `echo -n` and `printf` add no newline. `--from-literal` and `stringData` avoid the problem. `--from-file` keeps the
-      whole file, including its final newline.
+      - When a value looks right but doesn't work, check its bytes. `wc -c` counts them, and `od -c` shows newlines and
+        other invisible characters.
+      - `echo -n` and `printf` add no newline, and `--from-literal` and `stringData` do the encoding for you. `--from-file`
+        keeps the whole file, including its final newline.
+      - Base64 is not encryption. Anyone who may read the Secret, or create a Pod in its namespace, can get the password.
 
-      **Base64 is not encryption.** It just lets any bytes fit into JSON. Anyone who can read the Secret has the password. Protect
-      it with RBAC on `secrets` and encryption at rest. Also limit who can create Pods, since a Pod can mount any Secret in its
-      namespace.
-
-      Look again: `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`, before and after.
+      Read more on kubernetes.io: [Secrets](https://kubernetes.io/docs/concepts/configuration/secret/)
     zh-Hant: |
-      **看位元組，不要看文字**。`wc -c`、`od -c`、`xxd` 會露出螢幕藏起來的東西：結尾的換行、別的系統帶來的 carriage return、
-      看似空白的字元。`echo -n` 或 `printf` 不寫換行；`--from-literal` 和 `stringData` 沒有這個問題；`--from-file` 則是照檔案原樣，
-      連最後的換行一起收。
+      - 值看起來沒錯卻不能用時，請檢查它的位元組。`wc -c` 可以計數，`od -c` 會顯示換行和其他看不見的字元。
+      - `echo -n` 和 `printf` 不會加上換行，`--from-literal` 和 `stringData` 則會替你編碼。`--from-file` 會保留整個檔案，包括結尾的換行。
+      - base64 不是加密。凡是能讀取這個 Secret，或在它的命名空間建立 Pod 的人，都拿得到密碼。
 
-      **base64 不是加密**。它只是讓任何位元組都塞得進 JSON。能讀 Secret 的人就有密碼。真正的保護是：
-      對 `secrets` 的 RBAC、etcd 的靜態加密，還有不要讓每個人都能建 Pod，因為 Pod 可以掛載同一個 namespace 裡的任何 Secret。
-
-      再看一次：改之前和改之後各做一次 `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`。
+      延伸閱讀（kubernetes.io）：[Secrets](https://kubernetes.io/docs/concepts/configuration/secret/)
     zh-Hans: |
-      **看字节，不要看文字**。`wc -c`、`od -c`、`xxd` 会露出屏幕藏起来的东西：结尾的换行、别的系统带来的 carriage return、
-      看似空白的字符。`echo -n` 或 `printf` 不写换行；`--from-literal` 和 `stringData` 没有这个问题；`--from-file` 则是照文件原样，
-      连最后的换行一起收。
+      - 值看起来没错却不能用时，请检查它的字节。`wc -c` 可以计数，`od -c` 会显示换行和其他不可见字符。
+      - `echo -n` 和 `printf` 不会加换行，`--from-literal` 和 `stringData` 则会替你编码。`--from-file` 会保留整个文件，包括末尾的换行。
+      - base64 不是加密。凡是能读取这个 Secret，或在它的命名空间创建 Pod 的人，都能拿到密码。
 
-      **base64 不是加密**。它只是让任何字节都塞得进 JSON。能读 Secret 的人就有密码。真正的保护是：
-      对 `secrets` 的 RBAC、etcd 的静态加密，还有不要让每个人都能建 Pod，因为 Pod 可以挂载同一个命名空间里的任何 Secret。
-
-      再看一次：改之前和改之后各做一次 `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | od -c`。
+      延伸阅读（kubernetes.io）：[Secrets](https://kubernetes.io/docs/concepts/configuration/secret/)

@@ -2,18 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: not-as-root
-  labels: {track: operations, level: "2", order: "92"}
+  labels: {track: operations, level: "2"}
 spec:
   title:
-    en: "Not as root"
-    zh-Hant: "不用 root 執行"
-    zh-Hans: "不用 root 运行"
+    en: "Pod security: run without root"
+    zh-Hant: Pod 安全：不用 root 執行
+    zh-Hans: Pod 安全：不用 root 运行
   summary:
-    en: "A new security policy breaks nothing until the next Pod has to start. Make nginx run without privileges."
-    zh-Hant: "新的安全政策看似沒有影響，直到需要啟動下一個 Pod。讓 nginx 不靠特權也能執行。"
-    zh-Hans: "新的安全策略看似没有影响，直到需要启动下一个 Pod。让 nginx 不靠特权也能运行。"
+    en: The namespace has a new security policy. Change nginx so that it runs without root or other privileges.
+    zh-Hant: 命名空間有了新的安全政策。修改 nginx，讓它不靠 root 或其他特權也能執行。
+    zh-Hans: 命名空间有了新的安全策略。修改 nginx，让它不靠 root 或其他特权也能运行。
   minutes: 15
   maps: [CKAD/environment-configuration, KCNA/container-orchestration]
+  teaches: [admission]
+  needs: [rbac, volume, restart]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -45,48 +47,72 @@ spec:
   steps:
   - say:
       en: |
-        The security team has just labelled this namespace to enforce the **restricted** Pod Security Standard. `web` runs as root, which that standard forbids:
+        The **Pod Security Standards** are three policies for what Pods may do: `privileged`, `baseline` and the strictest,
+        `restricted`. A label on a namespace chooses one.
+
+        The security team has just chosen `restricted` for this namespace. It forbids running as root, which the two Pods of
+        `web` do:
 
             kubectl exec deploy/web -- id
 
         **Your task:** scale `web` to three replicas and see what happens.
       zh-Hant: |
-        安全團隊剛替這個 namespace 加上標籤，強制採用 **restricted** Pod 安全標準。`web` 以 root 執行，這是該標準禁止的：
+        **Pod 安全標準**（Pod Security Standards）是三種規範 Pod 能做什麼的政策：`privileged`、`baseline`，以及最嚴格的 `restricted`。命名空間用標籤選擇其中一種。
+
+        安全團隊剛替這個命名空間選了 `restricted`。它禁止以 root 執行，而 `web` 的兩個 Pod 正是如此：
 
             kubectl exec deploy/web -- id
 
-        **任務：**把 `web` 擴到三個副本，看看會發生什麼事。
+        **任務**：把 `web` 擴充到三個副本，看看會發生什麼事。
       zh-Hans: |
-        安全团队刚替这个 namespace 加上标签，强制采用 **restricted** Pod 安全标准。`web` 以 root 运行，这是该标准禁止的：
+        **Pod 安全性标准**（Pod Security Standards）是三种规定 Pod 能做什么的策略：`privileged`、`baseline`，以及最严格的 `restricted`。命名空间用标签选择其中一种。
+
+        安全团队刚为这个命名空间选了 `restricted`。它禁止以 root 运行，而 `web` 的两个 Pod 正是如此：
 
             kubectl exec deploy/web -- id
 
-        **任务：**把 `web` 扩到三个副本，看看会发生什么事。
+        **任务**：把 `web` 扩容到三个副本，看看会发生什么。
     predict:
       ask:
         en: "How many Pods will be running afterwards?"
         zh-Hant: "之後會有幾個 Pod 在執行？"
         zh-Hans: "之后会有几个 Pod 在运行？"
       options:
-      - en: "None"
-        zh-Hant: "一個都沒有"
-        zh-Hans: "一个都没有"
-      - en: "Two"
-        zh-Hant: "兩個"
-        zh-Hans: "两个"
-      - en: "Three"
-        zh-Hant: "三個"
-        zh-Hans: "三个"
+      - say:
+          en: Zero, because the old Pods are stopped too
+          zh-Hant: 零個，因為舊的 Pod 也會被停掉
+          zh-Hans: 零个，因为旧 Pod 也会被停掉
+        reply:
+          en: >-
+            To enforce a policy sounds like removing what breaks it. But setting the label only prints warnings about existing
+            Pods, and both are still running.
+          zh-Hant: 強制採用政策，聽起來像是會移除違規的東西。但加上標籤時，現有的 Pod 只會引發警告，兩個都還在執行。
+          zh-Hans: 强制执行策略，听起来像是会移除违规的东西。但加上标签时，现有的 Pod 只会引发警告，两个都还在运行。
+      - en: Two, because only the new Pod is checked
+        zh-Hant: 兩個，因為只有新的 Pod 會被檢查
+        zh-Hans: 两个，因为只有新 Pod 会被检查
+      - say:
+          en: Three, because the Deployment is older than the label
+          zh-Hant: 三個，因為 Deployment 比標籤早建立
+          zh-Hans: 三个，因为 Deployment 比标签创建得早
+        reply:
+          en: >-
+            What exists already is left alone, but the policy is enforced on Pods, not on Deployments. The third Pod is new, so
+            it is rejected.
+          zh-Hant: 已經存在的東西確實不受影響，但政策管的是 Pod，不是 Deployment。第三個 Pod 是新的，所以會被拒絕。
+          zh-Hans: 已经存在的东西确实不受影响，但策略管的是 Pod，不是 Deployment。第三个 Pod 是新的，所以会被拒绝。
       answer: 1
       because:
-        en: "The policy is checked when a Pod is created. Existing Pods keep running, so the problem only appears at the next scale-up, rollout or drain."
-        zh-Hant: "政策在建立 Pod 時才檢查。現有的 Pod 照常執行，所以要到下次擴容、更新或 drain 才會出問題。"
-        zh-Hans: "策略在创建 Pod 时才检查。现有的 Pod 照常运行，所以要到下次扩容、更新或 drain 才会出问题。"
+        en: >-
+          The API server checks a Pod when it is created, after RBAC has allowed the request. Such checks are called
+          **admission**. Existing Pods keep running, so the problem appears only when a new Pod is needed.
+        zh-Hant: RBAC 允許請求之後，API server 還會在建立 Pod 時檢查它，這類檢查叫做**准入控制**（admission）。現有的 Pod 照常執行，所以要等需要新的 Pod 時，問題才會出現。
+        zh-Hans: RBAC 允许请求之后，API 服务器还会在创建 Pod 时检查它，这类检查叫做**准入控制**（admission）。现有的 Pod 照常运行，所以要等需要新 Pod 时，问题才会出现。
     goal:
       title:
-        en: "web has tried to create a Pod"
-        zh-Hant: "web 已嘗試建立 Pod"
-        zh-Hans: "web 已尝试创建 Pod"
+        en: Scale web to three replicas
+        zh-Hant: 把 web 擴充到三個副本
+        zh-Hans: 把 web 扩容到三个副本
       expr: events('default', 'FailedCreate').size() > 0 || pods('default', 'app=web').size() > 2
     hints:
     - en: "The number of replicas is a field of the Deployment."
@@ -113,7 +139,11 @@ spec:
 
             kubectl events --types=Warning
 
-        **Your task:** fix all four in the container's `securityContext`, and set `readOnlyRootFilesystem` to `true` as well. Keep the policy.
+        They are all in the container's **securityContext**, which sets its user and privileges. Among them, `capabilities` are
+        single privileges of root, and `seccompProfile` limits the system calls that a program may make.
+
+        **Your task:** fix all four, and keep the policy. Also set `readOnlyRootFilesystem` to `true`, so that nginx cannot
+        change the files from its image.
 
             KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hant: |
@@ -121,7 +151,9 @@ spec:
 
             kubectl events --types=Warning
 
-        **任務：**在容器的 `securityContext` 修正這四項，並把 `readOnlyRootFilesystem` 設為 `true`。政策要保留。
+        它們都在容器的 **securityContext** 裡，這個區塊設定容器的使用者和特權。其中 `capabilities` 是 root 的各項特權，`seccompProfile` 則限制程式能使用哪些系統呼叫。
+
+        **任務**：修正這四項，政策要保留。另外把 `readOnlyRootFilesystem` 設為 `true`，讓 nginx 無法修改來自映像檔的檔案。
 
             KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hans: |
@@ -129,27 +161,29 @@ spec:
 
             kubectl events --types=Warning
 
-        **任务：**在容器的 `securityContext` 修正这四项，并把 `readOnlyRootFilesystem` 设为 `true`。策略要保留。
+        它们都在容器的 **securityContext** 里，这一部分设置容器的用户和特权。其中 `capabilities` 是 root 的各项特权，`seccompProfile` 则限制程序能使用哪些系统调用。
+
+        **任务**：修正这四项，策略要保留。另外把 `readOnlyRootFilesystem` 设为 `true`，让 nginx 无法修改来自镜像的文件。
 
             KUBE_EDITOR=nano kubectl edit deployment web
     goal:
       title:
-        en: "A Pod with a read-only root passes the policy"
-        zh-Hant: "根檔案系統唯讀的 Pod 通過政策"
-        zh-Hans: "根文件系统只读的 Pod 通过策略"
+        en: Make the Pod template pass the policy
+        zh-Hant: 讓 Pod 範本符合政策
+        zh-Hans: 让 Pod 模板符合策略
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
-        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
+        met: {en: policy still enforced, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
-          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hant: 這個命名空間不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
-        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
+        met: {en: read-only file system, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
-          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
-          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+          zh-Hant: "`web` 的 Pod 範本仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod 模板仍使用可写入的根文件系统。"
       - expr: >-
           pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
           (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot))
@@ -161,9 +195,11 @@ spec:
     - en: "Each violation names the field and the value it must have."
       zh-Hant: "每項違規都寫出了欄位和應有的值。"
       zh-Hans: "每项违规都写出了字段和应有的值。"
-    - en: "Flip the three booleans, drop `ALL` capabilities, and use the seccomp profile `RuntimeDefault`."
-      zh-Hant: "把三個 true/false 反過來，drop `ALL` capabilities，seccomp 改用 `RuntimeDefault`。"
-      zh-Hans: "把三个 true/false 反过来，drop `ALL` capabilities，seccomp 改用 `RuntimeDefault`。"
+    - en: >-
+        Swap `true` and `false` in the three fields that have them. Set `capabilities.drop` to `[ALL]`, and
+        `seccompProfile.type` to `RuntimeDefault`.
+      zh-Hant: 把三個欄位的 `true` 和 `false` 對調。`capabilities.drop` 設為 `[ALL]`，`seccompProfile.type` 設為 `RuntimeDefault`。
+      zh-Hans: 把三个字段的 `true` 和 `false` 对调。`capabilities.drop` 设为 `[ALL]`，`seccompProfile.type` 设为 `RuntimeDefault`。
     - en: |
         Run:
 
@@ -183,39 +219,39 @@ spec:
             kubectl get pods
             kubectl events --types=Warning
 
-        **Your task:** get the container to start. The image has a user `nginx` with UID 101.
+        **Your task:** get the container to start. The image has a user `nginx` with the user ID 101.
       zh-Hant: |
         API server 接受了 Pod，但 kubelet 啟動容器前還有自己的檢查：
 
             kubectl get pods
             kubectl events --types=Warning
 
-        **任務：**讓容器啟動。映像檔裡有個使用者 `nginx`，UID 是 101。
+        **任務**：讓容器啟動。映像檔裡有個使用者 `nginx`，UID 是 101。
       zh-Hans: |
-        API server 接受了 Pod，但 kubelet 启动容器前还有自己的检查：
+        API 服务器接受了 Pod，但 kubelet 启动容器前还有自己的检查：
 
             kubectl get pods
             kubectl events --types=Warning
 
-        **任务：**让容器启动。镜像里有个用户 `nginx`，UID 是 101。
+        **任务**：让容器启动。镜像里有个用户 `nginx`，UID 是 101。
     goal:
       title:
-        en: "The container starts as a non-root user"
-        zh-Hant: "容器以非 root 使用者啟動"
-        zh-Hans: "容器以非 root 用户启动"
+        en: Start the container as a user other than root
+        zh-Hant: 讓容器以非 root 使用者啟動
+        zh-Hans: 让容器以非 root 用户启动
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
-        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
+        met: {en: policy still enforced, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
-          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hant: 這個命名空間不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
-        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
+        met: {en: read-only file system, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
-          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
-          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+          zh-Hant: "`web` 的 Pod 範本仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod 模板仍使用可写入的根文件系统。"
       - expr: >-
           pods('default', 'app=web').exists(p, p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
           (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot) &&
@@ -255,37 +291,38 @@ spec:
 
             kubectl get pods
 
-        **任務：**給 nginx 可以寫入的地方，根檔案系統保持唯讀。它需要兩個目錄。請保留 readiness probe。
+        **任務**：給 nginx 可以寫入的地方，根檔案系統保持唯讀。它需要兩個目錄。請保留就緒探測。
       zh-Hans: |
         现在 nginx 一启动就结束。找出一直重启的 Pod，用 `kubectl logs` 看它被禁止做什么：
 
             kubectl get pods
 
-        **任务：**给 nginx 可以写入的地方，根文件系统保持只读。它需要两个目录。请保留 readiness probe。
+        **任务**：给 nginx 可以写入的地方，根文件系统保持只读。它需要两个目录。请保留就绪态探针。
+    unaided: true
     goal:
       title:
-        en: "Three restricted Pods are ready"
-        zh-Hant: "三個受限的 Pod 都就緒"
-        zh-Hans: "三个受限的 Pod 都就绪"
+        en: Get three restricted Pods ready
+        zh-Hant: 讓三個受限的 Pod 就緒
+        zh-Hans: 让三个受限的 Pod 就绪
       parts:
       - expr: list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
-        met: {en: the policy stands, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
+        met: {en: policy still enforced, zh-Hant: 政策仍有效, zh-Hans: 策略仍有效}
         unmet:
           en: The namespace no longer enforces `restricted`.
-          zh-Hant: 這個 namespace 不再強制執行 `restricted` 了。
+          zh-Hant: 這個命名空間不再強制執行 `restricted` 了。
           zh-Hans: 这个命名空间不再强制执行 `restricted` 了。
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem
-        met: {en: root is read-only, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
+        met: {en: read-only file system, zh-Hant: 根檔案系統唯讀, zh-Hans: 根文件系统只读}
         unmet:
           en: The Pod template of `web` has a writable root file system.
-          zh-Hant: "`web` 的 Pod template 仍使用可寫入的根檔案系統。"
-          zh-Hans: "`web` 的 Pod template 仍使用可写入的根文件系统。"
+          zh-Hant: "`web` 的 Pod 範本仍使用可寫入的根檔案系統。"
+          zh-Hans: "`web` 的 Pod 模板仍使用可写入的根文件系统。"
       - expr: has(get('Deployment', 'default', 'web').spec.template.spec.containers[0].readinessProbe.httpGet)
-        met: {en: the probe is kept, zh-Hant: 探針還在, zh-Hans: 探针还在}
+        met: {en: the probe is kept, zh-Hant: 探測還在, zh-Hans: 探针还在}
         unmet:
           en: The HTTP readiness probe is gone, so nothing shows that nginx answers.
-          zh-Hant: HTTP 的 readiness probe 不見了，無從得知 nginx 是否有回應。
-          zh-Hans: HTTP 的 readiness probe 不见了，无从得知 nginx 是否有响应。
+          zh-Hant: HTTP 的就緒探測不見了，無從得知 nginx 是否有回應。
+          zh-Hans: HTTP 的就绪态探针不见了，无从得知 nginx 是否有响应。
       - expr: >-
           pods('default', 'app=web').exists(p, p.ready && p.spec.containers[0].securityContext.readOnlyRootFilesystem &&
           (has(p.spec.containers[0].securityContext.runAsNonRoot) ? p.spec.containers[0].securityContext.runAsNonRoot : p.spec.securityContext.runAsNonRoot))
@@ -303,8 +340,8 @@ spec:
           zh-Hans: 就绪的受限 Pod 不到三个。
     hints:
     - en: "A volume is writable even when the root file system is not."
-      zh-Hant: "即使根檔案系統唯讀，volume 仍然可以寫入。"
-      zh-Hans: "即使根文件系统只读，volume 仍然可以写入。"
+      zh-Hant: 即使根檔案系統唯讀，磁碟區仍然可以寫入。
+      zh-Hans: 即使根文件系统只读，卷仍然可以写入。
     - en: "Mount an `emptyDir` at `/var/cache/nginx` and another at `/run`."
       zh-Hant: "在 `/var/cache/nginx` 和 `/run` 各掛一個 `emptyDir`。"
       zh-Hans: "在 `/var/cache/nginx` 和 `/run` 各挂一个 `emptyDir`。"
@@ -345,8 +382,8 @@ spec:
       since_arrival() > 2 && !list('Namespace', 'pod-security.kubernetes.io/enforce=restricted').exists(n, n.name == 'default')
     because:
       en: "That lifts the protection from every Pod in the namespace, and nginx is still root. Set the label back to `restricted`."
-      zh-Hant: "這樣整個 namespace 的 Pod 都失去保護，nginx 也還是 root。請把標籤改回 `restricted`。"
-      zh-Hans: "这样整个 namespace 的 Pod 都失去保护，nginx 也还是 root。请把标签改回 `restricted`。"
+      zh-Hant: 這樣整個命名空間的 Pod 都失去保護，nginx 也還是 root。請把標籤改回 `restricted`。
+      zh-Hans: 这样整个命名空间的 Pod 都失去保护，nginx 也还是 root。请把标签改回 `restricted`。
   - name: delete-the-pods
     run: [answer 2, wait 1s, kubectl delete pods -l app=web, wait 3s]
     detect: pods('default', 'app=web').size() == 0
@@ -356,7 +393,7 @@ spec:
       zh-Hans: "那些 Pod 比策略早创建，所以才能运行。替补的 Pod 会被拒绝，模板修好之前网站都无法使用。"
   debrief:
     en: |
-      Three different parts said no, and each reports it in a different place:
+      Three different checks stopped the Pod, and each reports in a different place:
 
       | who | what you see | where |
       |---|---|---|
@@ -364,13 +401,16 @@ spec:
       | kubelet | CreateContainerConfigError | Pod events |
       | kernel | CrashLoopBackOff | container log |
 
-      Before you enforce a level, set the `warn` label and fix what it reports.
+      Before you enforce a policy, set the label `pod-security.kubernetes.io/warn` on the namespace, and fix what it reports.
 
-      Port 80 still works because containerd 2 lets any user bind low ports inside a Pod. With `hostNetwork` or an older runtime you get `Permission denied`, so prefer a port from 1024 up.
+      Normally only root may listen on ports below 1024. Port 80 works here because containerd 2, the program that runs the
+      containers, lifts that rule inside a Pod. Other clusters may answer `Permission denied`, so prefer a port from 1024 up.
 
-      See what is left: `kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`
+      To see which privileges are left, run `kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`.
+
+      Read more on kubernetes.io: [Pod Security Admission](https://kubernetes.io/docs/concepts/security/pod-security-admission/)
     zh-Hant: |
-      三個不同的環節先後拒絕，各自顯示在不同的地方：
+      三道不同的檢查先後擋下了 Pod，各自顯示在不同的地方：
 
       | 誰 | 現象 | 去哪裡看 |
       |---|---|---|
@@ -378,13 +418,15 @@ spec:
       | kubelet | CreateContainerConfigError | Pod 事件 |
       | 核心 | CrashLoopBackOff | 容器日誌 |
 
-      強制採用某個等級之前，先加上 `warn` 標籤，把警告修完。
+      強制採用政策之前，先替命名空間加上 `pod-security.kubernetes.io/warn` 標籤，把警告修完。
 
-      連接埠 80 還能用，是因為 containerd 2 允許 Pod 內任何使用者綁定 1024 以下的連接埠。用 `hostNetwork` 或較舊的 runtime 會得到 `Permission denied`，所以最好用 1024 以上的。
+      通常只有 root 能監聽小於 1024 的連接埠。這裡能用連接埠 80，是因為負責執行容器的 containerd 2 在 Pod 裡取消了這項規定。別的叢集可能回應 `Permission denied`，所以最好用 1024 以上的連接埠。
 
-      看看還剩什麼權限：`kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`
+      想看還剩哪些特權，請執行 `kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`。
+
+      延伸閱讀（kubernetes.io）：[Pod 安全准入控制](https://kubernetes.io/docs/concepts/security/pod-security-admission/)
     zh-Hans: |
-      三个不同的环节先后拒绝，各自显示在不同的地方：
+      三道不同的检查先后拦下了 Pod，各自显示在不同的地方：
 
       | 谁 | 现象 | 去哪里看 |
       |---|---|---|
@@ -392,8 +434,10 @@ spec:
       | kubelet | CreateContainerConfigError | Pod 事件 |
       | 内核 | CrashLoopBackOff | 容器日志 |
 
-      强制采用某个等级之前，先加上 `warn` 标签，把警告修完。
+      强制执行策略之前，先给命名空间加上 `pod-security.kubernetes.io/warn` 标签，把警告修完。
 
-      端口 80 还能用，是因为 containerd 2 允许 Pod 内任何用户绑定 1024 以下的端口。用 `hostNetwork` 或较旧的 runtime 会得到 `Permission denied`，所以最好用 1024 以上的。
+      通常只有 root 能监听小于 1024 的端口。这里能用端口 80，是因为负责运行容器的 containerd 2 在 Pod 里取消了这项规定。别的集群可能返回 `Permission denied`，所以最好用 1024 及以上的端口。
 
-      看看还剩什么权限：`kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`
+      想看还剩哪些特权，请运行 `kubectl exec deploy/web -- grep -E 'Cap|NoNew|Seccomp' /proc/1/status`。
+
+      延伸阅读（kubernetes.io）：[Pod 安全性准入](https://kubernetes.io/docs/concepts/security/pod-security-admission/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: not-ready
-  labels: {track: operations, level: "2", order: "815"}
+  labels: {track: operations, level: "2"}
 spec:
   title:
-    en: The node that is NotReady
-    zh-Hant: NotReady 的節點
-    zh-Hans: NotReady 的节点
+    en: Repair nodes that are NotReady
+    zh-Hant: 修復 NotReady 的節點
+    zh-Hans: 修复 NotReady 的节点
   summary:
-    en: A maintenance script has broken three nodes in three ways. Log in, read the journal, and repair each one.
-    zh-Hant: 一支維護指令稿用三種方式弄壞了三個節點。登入機器、讀 journal，把它們一一修好。
-    zh-Hans: 一个维护脚本用三种方式弄坏了三个节点。登录机器、读 journal，把它们一一修好。
+    en: A maintenance script has broken three nodes in three ways. Log in, read the kubelet's log, and repair each one.
+    zh-Hant: 一支維護指令稿用三種方式弄壞了三個節點。登入機器，讀 kubelet 的日誌，把它們一一修好。
+    zh-Hans: 一个维护脚本用三种方式弄坏了三个节点。登录机器，查看 kubelet 的日志，把它们逐个修好。
   minutes: 15
   maps: [CKA/troubleshooting]
+  needs: [node-failure, kubeadm]
   cluster:
     controlPlanes: 1
     nodes:
@@ -55,29 +56,43 @@ spec:
             kubectl get nodes
     predict:
       ask:
-        en: The kubelet of a node dies. What happens to the containers there?
-        zh-Hant: 節點的 kubelet 掛了。上面的容器會怎樣？
-        zh-Hans: 节点的 kubelet 挂了。上面的容器会怎样？
+        en: The script has stopped the kubelet of `node-1`. What will happen to the containers there?
+        zh-Hant: 指令稿讓 `node-1` 的 kubelet 停止了。上面的容器會怎樣？
+        zh-Hans: 脚本让 `node-1` 的 kubelet 停止了。上面的容器会怎样？
       options:
-      - en: They stop with it
-        zh-Hant: 跟著一起停止
-        zh-Hans: 跟着一起停止
-      - en: They keep running
-        zh-Hant: 繼續執行
-        zh-Hans: 继续运行
-      - en: They move to another node at once
-        zh-Hant: 立刻搬到別的節點
-        zh-Hans: 立刻搬到别的节点
+      - say:
+          en: They stop together with the kubelet
+          zh-Hant: 和 kubelet 一起停止
+          zh-Hans: 和 kubelet 一起停止
+        reply:
+          en: The kubelet has them started, so they seem to depend on it. But containerd runs them, and it is a separate program.
+          zh-Hant: 容器是 kubelet 要求啟動的，看起來就像依賴它。但實際執行容器的是 containerd，那是另一個程式。
+          zh-Hans: 容器是 kubelet 要求启动的，看起来就像依赖它。但实际运行容器的是 containerd，那是另一个程序。
+      - en: They keep running without the kubelet
+        zh-Hant: 沒有 kubelet 也繼續執行
+        zh-Hans: 没有 kubelet 也继续运行
+      - say:
+          en: They move to another node right away
+          zh-Hant: 立刻搬到別的節點
+          zh-Hans: 立刻迁到其他节点
+        reply:
+          en: >-
+            Kubernetes is known for replacing what fails. But it waits for minutes before it gives up on a silent node, and it
+            never moves a running container.
+          zh-Hant: Kubernetes 以自動替換故障的東西聞名。但它要等好幾分鐘才會放棄沒有回應的節點，而且從不搬動執行中的容器。
+          zh-Hans: Kubernetes 以自动替换故障部分著称。但它要等好几分钟才会放弃没有响应的节点，而且从不迁移运行中的容器。
       answer: 1
       because:
-        en: They are not children of the kubelet. `ssh node-1 crictl ps` shows that `web` still runs, but nobody restarts it or reports on it.
-        zh-Hant: 容器不是 kubelet 的子行程。`ssh node-1 crictl ps` 顯示 `web` 還在執行，只是沒有人會重新啟動它或回報它的狀態。
-        zh-Hans: 容器不是 kubelet 的子进程。`ssh node-1 crictl ps` 显示 `web` 还在运行，只是没有人会重启它或上报它的状态。
+        en: >-
+          Containers are not child processes of the kubelet. `ssh node-1 crictl ps` lists the node's containers, and `web`
+          still runs. But nothing would restart it, and nothing reports its state.
+        zh-Hant: 容器不是 kubelet 的子行程。`ssh node-1 crictl ps` 會列出節點上的容器，`web` 還在執行，只是沒有程式會重新啟動它或回報它的狀態。
+        zh-Hans: 容器不是 kubelet 的子进程。`ssh node-1 crictl ps` 会列出节点上的容器，`web` 还在运行，只是没有程序会重启它或上报它的状态。
     goal:
       title:
-        en: The cluster has noticed
-        zh-Hant: 叢集察覺到了
-        zh-Hans: 集群察觉到了
+        en: Watch the nodes for a minute
+        zh-Hant: 觀察節點一分鐘
+        zh-Hans: 观察节点一分钟
       expr: nodes().filter(n, !n.ready).size() == 3 || since_arrival() > 60
     hints:
     - en: The control plane waits 50 seconds for a heartbeat before it gives up on a node.
@@ -91,35 +106,48 @@ spec:
       zh-Hans: 输入：`sleep 60`
   - say:
       en: |
-        All three say `NotReady`, but that word hides two different states. Compare their `Ready` conditions:
+        All three say `NotReady`, but that word covers two different states. A node's status has **conditions**, which are
+        named checks with a value and a reason. Compare the condition `Ready` of two nodes:
 
             kubectl describe node node-1 | grep '^  Ready'
             kubectl describe node node-2 | grep '^  Ready'
       zh-Hant: |
-        三個都顯示 `NotReady`，但這個字背後有兩種不同的狀態。比較它們的 `Ready` condition：
+        三個節點都顯示 `NotReady`，但這個字涵蓋兩種不同的狀態。節點的 status 裡有多個**狀況**（condition），每個都是一項檢查，帶有值和原因。比較兩個節點的 `Ready` 狀況：
 
             kubectl describe node node-1 | grep '^  Ready'
             kubectl describe node node-2 | grep '^  Ready'
       zh-Hans: |
-        三个都显示 `NotReady`，但这个词背后有两种不同的状态。比较它们的 `Ready` condition：
+        三个节点都显示 `NotReady`，但这个词涵盖两种不同的状态。节点的 status 里有多个**状况**（condition），每个都是一项检查，带有值和原因。比较两个节点的 `Ready` 状况：
 
             kubectl describe node node-1 | grep '^  Ready'
             kubectl describe node node-2 | grep '^  Ready'
     predict:
       ask:
-        en: One is `Unknown`, the other `False`. On which node does the kubelet work?
-        zh-Hant: 一個是 `Unknown`，另一個是 `False`。哪個節點的 kubelet 還在運作？
-        zh-Hans: 一个是 `Unknown`，另一个是 `False`。哪个节点的 kubelet 还在工作？
+        en: One node says `Unknown`, and the other `False`. Which of them has a kubelet that still reports?
+        zh-Hant: 一個節點是 `Unknown`，另一個是 `False`。哪個節點的 kubelet 還在回報？
+        zh-Hans: 一个节点是 `Unknown`，另一个是 `False`。哪个节点的 kubelet 还在上报？
       options:
-      - en: On the one with `Unknown`
-        zh-Hant: "`Unknown` 的那個"
-        zh-Hans: "`Unknown` 的那个"
-      - en: On the one with `False`
-        zh-Hant: "`False` 的那個"
-        zh-Hans: "`False` 的那个"
-      - en: On neither
-        zh-Hant: 兩個都沒有
-        zh-Hans: 两个都没有
+      - say:
+          en: Only the node that says `Unknown`
+          zh-Hant: 只有 `Unknown` 的那個節點
+          zh-Hans: 只有 `Unknown` 的那个节点
+        reply:
+          en: "`Unknown` sounds milder than `False`. But its message says that the kubelet has stopped posting the node's status."
+          zh-Hant: "`Unknown` 聽起來比 `False` 輕微。但它的訊息寫著 kubelet 已經停止回報節點狀態。"
+          zh-Hans: "`Unknown` 听起来比 `False` 轻微。但它的消息写着 kubelet 已经停止上报节点状态。"
+      - en: Only the node that says `False`
+        zh-Hant: 只有 `False` 的那個節點
+        zh-Hans: 只有 `False` 的那个节点
+      - say:
+          en: Both nodes, as both have a condition
+          zh-Hant: 兩個節點都是，因為都有狀況
+          zh-Hans: 两个节点都是，因为都有状况
+        reply:
+          en: >-
+            The kubelet normally writes a node's conditions. But when it is silent, the control plane overwrites them with
+            `Unknown`.
+          zh-Hant: 節點的狀況通常由 kubelet 寫入。但它沒有回應時，控制平面會把狀況改寫成 `Unknown`。
+          zh-Hans: 节点的状况通常由 kubelet 写入。但它没有响应时，控制平面会把状况改写成 `Unknown`。
       answer: 1
       because:
         en: A kubelet writes `False` itself, and says why. `Unknown` is written by the control plane when it hears nothing.
@@ -127,41 +155,63 @@ spec:
         zh-Hans: "`False` 是 kubelet 自己写的，还会说明原因。`Unknown` 是控制平面收不到消息时写的。"
   - say:
       en: |
-        `node-1` is silent, so go to the machine. The kubelet is a service of **systemd**. Ask how it is, what it has logged, and how it is started:
+        `node-1` doesn't report, so look on the machine. There, **systemd** starts the kubelet as a service, from a
+        description called a **unit file**. Show the service's state, its log (the **journal**), and its unit file:
 
             ssh node-1 systemctl status kubelet
             ssh node-1 journalctl -u kubelet -n 6
             ssh node-1 systemctl cat kubelet
 
-        The last `ExecStart` counts. **Your task:** get `node-1` Ready.
+        `ExecStart` is the command that starts the service. If there are several, the last one counts.
+
+        **Your task:** get `node-1` Ready.
       zh-Hant: |
-        `node-1` 沒有消息，所以要到機器上看。kubelet 是 **systemd** 的服務。問問它的狀態、日誌，以及它是怎麼啟動的：
+        `node-1` 沒有回報，所以要到機器上查看。機器上的 **systemd** 會依照 **unit 檔**的描述，把 kubelet 當成服務啟動。查看這個服務的狀態、日誌（**journal**）和 unit 檔：
 
             ssh node-1 systemctl status kubelet
             ssh node-1 journalctl -u kubelet -n 6
             ssh node-1 systemctl cat kubelet
 
-        以最後一個 `ExecStart` 為準。**任務**：讓 `node-1` 變成 Ready。
+        `ExecStart` 是啟動服務的指令。如果有好幾個，以最後一個為準。
+
+        **任務**：讓 `node-1` 變成 Ready。
       zh-Hans: |
-        `node-1` 没有消息，所以要到机器上看。kubelet 是 **systemd** 的服务。问问它的状态、日志，以及它是怎么启动的：
+        `node-1` 没有上报，所以要到机器上查看。机器上的 **systemd** 会按照 **unit 文件**的描述，把 kubelet 作为服务启动。查看这个服务的状态、日志（**journal**）和 unit 文件：
 
             ssh node-1 systemctl status kubelet
             ssh node-1 journalctl -u kubelet -n 6
             ssh node-1 systemctl cat kubelet
 
-        以最后一个 `ExecStart` 为准。**任务**：让 `node-1` 变成 Ready。
+        `ExecStart` 是启动服务的命令。如果有多个，以最后一个为准。
+
+        **任务**：让 `node-1` 变成 Ready。
     predict:
       ask:
-        en: You correct a unit file and run `systemctl restart kubelet`. Which version starts?
-        zh-Hant: 你修正了 unit 檔，然後執行 `systemctl restart kubelet`。啟動的是哪個版本？
-        zh-Hans: 你修正了 unit 文件，然后运行 `systemctl restart kubelet`。启动的是哪个版本？
+        en: You correct the unit file, and then run only `systemctl restart kubelet`. What will systemd do?
+        zh-Hant: 你修正了 unit 檔，然後只執行 `systemctl restart kubelet`。systemd 會怎麼做？
+        zh-Hans: 你修正了 unit 文件，然后只运行 `systemctl restart kubelet`。systemd 会怎么做？
       options:
-      - en: The corrected one
-        zh-Hant: 修正後的
-        zh-Hans: 修正后的
-      - en: The old one
-        zh-Hant: 舊的
-        zh-Hans: 旧的
+      - say:
+          en: Run the command from the corrected file
+          zh-Hant: 執行修正後檔案裡的指令
+          zh-Hans: 运行修正后文件里的命令
+        reply:
+          en: >-
+            A restart does make a program read its own files again. But the unit file is read by systemd, which has not been
+            restarted.
+          zh-Hant: 重新啟動確實會讓程式重讀自己的檔案。但 unit 檔是 systemd 讀的，而 systemd 並沒有重新啟動。
+          zh-Hans: 重启确实会让程序重读自己的文件。但 unit 文件是 systemd 读取的，而 systemd 并没有重启。
+      - en: Run the command from before your change
+        zh-Hant: 執行你修改之前的指令
+        zh-Hans: 运行你修改之前的命令
+      - say:
+          en: Refuse to run it, as the file has changed
+          zh-Hant: 拒絕執行，因為檔案變了
+          zh-Hans: 拒绝运行，因为文件变了
+        reply:
+          en: systemd does notice the change. But it only prints a warning, which is easy to miss, and goes on.
+          zh-Hant: systemd 確實會發現檔案變了，但只會印出一行容易忽略的警告，然後照常執行。
+          zh-Hans: systemd 确实会发现文件变了，但只会打印一行容易忽略的警告，然后照常运行。
       answer: 1
       because:
         en: systemd keeps its units in memory. It only warns that the file has changed, until you run `systemctl daemon-reload`.
@@ -169,17 +219,17 @@ spec:
         zh-Hans: systemd 把 unit 留在内存里。在你运行 `systemctl daemon-reload` 之前，它只会警告文件变了。
     goal:
       title:
-        en: node-1 is Ready
-        zh-Hant: node-1 是 Ready
-        zh-Hans: node-1 是 Ready
+        en: Repair the kubelet of node-1
+        zh-Hant: 修好 node-1 的 kubelet
+        zh-Hans: 修复 node-1 的 kubelet
       expr: get('Node', 'node-1').ready
     hints:
     - en: "`203/EXEC` means that systemd could not run the program. Where is it really? `ssh node-1 which kubelet`"
       zh-Hant: "`203/EXEC` 表示 systemd 無法執行那個程式。它到底在哪裡？`ssh node-1 which kubelet`"
       zh-Hans: "`203/EXEC` 表示 systemd 无法运行那个程序。它到底在哪里？`ssh node-1 which kubelet`"
-    - en: The wrong path is in the drop-in `10-kubeadm.conf`. Correct it with `vi` or `sed`, have systemd read it, and restart the kubelet.
-      zh-Hant: 錯誤的路徑在 drop-in 檔 `10-kubeadm.conf` 裡。用 `vi` 或 `sed` 修正，讓 systemd 重新讀取，再重新啟動 kubelet。
-      zh-Hans: 错误的路径在 drop-in 文件 `10-kubeadm.conf` 里。用 `vi` 或 `sed` 修正，让 systemd 重新读取，再重启 kubelet。
+    - en: The wrong path is in `10-kubeadm.conf`, a file that adds to the unit. Correct it with `vi` or `sed`, have systemd read it, and restart the kubelet.
+      zh-Hant: 錯誤的路徑在 unit 的補充檔 `10-kubeadm.conf` 裡。用 `vi` 或 `sed` 修正，讓 systemd 重新讀取，再重新啟動 kubelet。
+      zh-Hans: 错误的路径在 unit 的补充文件 `10-kubeadm.conf` 里。用 `vi` 或 `sed` 修正，让 systemd 重新读取，再重启 kubelet。
     - en: |
         Type:
 
@@ -197,21 +247,22 @@ spec:
             ssh node-1 'systemctl daemon-reload; systemctl restart kubelet'
   - say:
       en: |
-        The kubelet of `node-2` has told you what it lacks: `container runtime is down`. The runtime is **containerd**, a service too, and `crictl` talks to it:
+        The kubelet of `node-2` reports what is wrong: `container runtime is down`. The **container runtime** is the program
+        that runs containers. Here it is containerd, another service of systemd, and `crictl` is its command-line client:
 
             ssh node-2 crictl ps
             ssh node-2 systemctl status containerd
 
         **Your task:** get `node-2` Ready, in a way that survives its next reboot.
       zh-Hant: |
-        `node-2` 的 kubelet 已經說了它缺什麼：`container runtime is down`。容器執行環境是 **containerd**，它也是服務，`crictl` 就是和它溝通：
+        `node-2` 的 kubelet 回報了問題：`container runtime is down`。**容器執行環境**（container runtime）是負責執行容器的程式。這裡用的是 containerd，它也是 systemd 的服務，`crictl` 則是它的命令列用戶端：
 
             ssh node-2 crictl ps
             ssh node-2 systemctl status containerd
 
         **任務**：讓 `node-2` 變成 Ready，而且下次重新開機後依然如此。
       zh-Hans: |
-        `node-2` 的 kubelet 已经说了它缺什么：`container runtime is down`。容器运行时是 **containerd**，它也是服务，`crictl` 就是和它通信：
+        `node-2` 的 kubelet 上报了问题：`container runtime is down`。**容器运行时**（container runtime）是负责运行容器的程序。这里用的是 containerd，它也是 systemd 的服务，`crictl` 则是它的命令行客户端：
 
             ssh node-2 crictl ps
             ssh node-2 systemctl status containerd
@@ -219,9 +270,9 @@ spec:
         **任务**：让 `node-2` 变成 Ready，而且下次重启机器后依然如此。
     goal:
       title:
-        en: node-2 is Ready, also after a reboot
-        zh-Hant: node-2 是 Ready，重新開機後也是
-        zh-Hans: node-2 是 Ready，重启机器后也是
+        en: Repair node-2, also for its next boot
+        zh-Hant: 修好 node-2，下次開機也要正常
+        zh-Hans: 修复 node-2，下次开机也要正常
       parts:
       - expr: get('Node', 'node-2').ready
         met: {en: node-2 is Ready, zh-Hant: node-2 是 Ready, zh-Hans: node-2 是 Ready}
@@ -238,30 +289,33 @@ spec:
     - en: Read both the `Active` line and the `Loaded` line of the status.
       zh-Hant: 狀態裡的 `Active` 和 `Loaded` 兩行都要看。
       zh-Hans: 状态里的 `Active` 和 `Loaded` 两行都要看。
-    - en: "`start` is for now, and `enable` is for every boot. Neither does the other's job."
-      zh-Hant: "`start` 管現在，`enable` 管每次開機。兩者不能互相取代。"
-      zh-Hans: "`start` 管现在，`enable` 管每次开机。两者不能互相代替。"
+    - en: "`systemctl start` starts a service now, and `systemctl enable` starts it at every boot. You need both."
+      zh-Hant: "`systemctl start` 會立即啟動服務，`systemctl enable` 則讓它每次開機都啟動。兩個都需要。"
+      zh-Hans: "`systemctl start` 会立即启动服务，`systemctl enable` 则让它每次开机都启动。两个都需要。"
     - en: "Type: `ssh node-2 systemctl enable --now containerd`"
       zh-Hant: 輸入：`ssh node-2 systemctl enable --now containerd`
       zh-Hans: 输入：`ssh node-2 systemctl enable --now containerd`
   - say:
       en: |
-        `node-3` is yours. The kubelet reads two more files when it starts: its settings in `/var/lib/kubelet/config.yaml`, and its way to the API in `/etc/kubernetes/kubelet.conf`.
+        Now repair `node-3` on your own. The kubelet reads two more files when it starts: its settings in
+        `/var/lib/kubelet/config.yaml`, and its kubeconfig in `/etc/kubernetes/kubelet.conf`.
 
-        **Your task:** get `node-3` Ready. Its kubelet must still log in as `system:node:node-3`, and still have a `clientCAFile` to check its own clients with.
+        **Your task:** get `node-3` Ready. Its kubelet must still log in as `system:node:node-3`. It must also keep a
+        `clientCAFile`, the CA with which it checks the certificates of its own clients.
       zh-Hant: |
-        `node-3` 交給你。kubelet 啟動時還會讀兩個檔案：`/var/lib/kubelet/config.yaml` 是它的設定，`/etc/kubernetes/kubelet.conf` 是它連到 API 的方式。
+        現在自己修復 `node-3`。kubelet 啟動時還會讀兩個檔案：設定檔 `/var/lib/kubelet/config.yaml`，以及它的 kubeconfig `/etc/kubernetes/kubelet.conf`。
 
-        **任務**：讓 `node-3` 變成 Ready。它的 kubelet 仍須以 `system:node:node-3` 登入，也仍須有 `clientCAFile` 來檢查自己的用戶端。
+        **任務**：讓 `node-3` 變成 Ready。它的 kubelet 仍須以 `system:node:node-3` 登入，也必須保留 `clientCAFile`，也就是用來檢查用戶端憑證的 CA。
       zh-Hans: |
-        `node-3` 交给你。kubelet 启动时还会读两个文件：`/var/lib/kubelet/config.yaml` 是它的配置，`/etc/kubernetes/kubelet.conf` 是它连到 API 的方式。
+        现在自己修复 `node-3`。kubelet 启动时还会读两个文件：配置文件 `/var/lib/kubelet/config.yaml`，以及它的 kubeconfig `/etc/kubernetes/kubelet.conf`。
 
-        **任务**：让 `node-3` 变成 Ready。它的 kubelet 仍须以 `system:node:node-3` 登录，也仍须有 `clientCAFile` 来检查自己的客户端。
+        **任务**：让 `node-3` 变成 Ready。它的 kubelet 仍须以 `system:node:node-3` 登录，也必须保留 `clientCAFile`，也就是用来校验客户端证书的 CA。
+    unaided: true
     goal:
       title:
-        en: node-3 is Ready
-        zh-Hant: node-3 是 Ready
-        zh-Hans: node-3 是 Ready
+        en: Repair the kubelet of node-3
+        zh-Hant: 修好 node-3 的 kubelet
+        zh-Hans: 修复 node-3 的 kubelet
       parts:
       - expr: get('Node', 'node-3').ready
         met: {en: node-3 is Ready, zh-Hant: node-3 是 Ready, zh-Hans: node-3 是 Ready}
@@ -385,11 +439,13 @@ spec:
       | `runtime is down` | `systemctl status containerd` |
       | `cni plugin not initialized` | `/etc/cni/net.d`, and the plugin's Pod |
 
-      - `activating (auto-restart)` means that it fails at every start, here every 10 seconds.
+      - `activating (auto-restart)` means that the service fails at every start. Here systemd tries again every 10 seconds.
       - A changed unit needs `daemon-reload` and a restart. The kubelet's own files need only the restart.
       - Check `is-enabled` before you leave, or the next reboot undoes your work.
+
+      Read more on kubernetes.io: [Node Status](https://kubernetes.io/docs/reference/node/node-status/)
     zh-Hant: |
-      先看 `Ready` condition。`False` 會說出原因。如果是 `Unknown`，就到機器上：先 `systemctl status kubelet`，再 `journalctl -u kubelet`。
+      先看 `Ready` 狀況。`False` 會說出原因。如果是 `Unknown`，就到機器上：先 `systemctl status kubelet`，再 `journalctl -u kubelet`。
 
       | 讀到 | 去看 |
       |---|---|
@@ -403,8 +459,10 @@ spec:
       - `activating (auto-restart)` 表示每次啟動都失敗，這裡是每 10 秒一次。
       - 改了 unit 要 `daemon-reload` 再重新啟動。kubelet 自己的檔案只需要重新啟動。
       - 離開前檢查 `is-enabled`，否則下次重新開機就白修了。
+
+      延伸閱讀（kubernetes.io）：[節點狀態](https://kubernetes.io/docs/reference/node/node-status/)
     zh-Hans: |
-      先看 `Ready` condition。`False` 会说出原因。如果是 `Unknown`，就到机器上：先 `systemctl status kubelet`，再 `journalctl -u kubelet`。
+      先看 `Ready` 状况。`False` 会说出原因。如果是 `Unknown`，就到机器上：先 `systemctl status kubelet`，再 `journalctl -u kubelet`。
 
       | 读到 | 去看 |
       |---|---|
@@ -418,3 +476,5 @@ spec:
       - `activating (auto-restart)` 表示每次启动都失败，这里是每 10 秒一次。
       - 改了 unit 要 `daemon-reload` 再重启。kubelet 自己的文件只需要重启。
       - 离开前检查 `is-enabled`，否则下次重启机器就白修了。
+
+      延伸阅读（kubernetes.io）：[节点状态](https://kubernetes.io/docs/reference/node/node-status/)

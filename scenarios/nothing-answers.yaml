@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: nothing-answers
-  labels: {track: services, level: "1", order: "32"}
+  labels: {track: services, level: "1"}
 spec:
-  title: {en: "Nothing answers", zh-Hant: "沒有回應", zh-Hans: "没有响应"}
+  title: {en: Debugging a Service, zh-Hant: 排除 Service 的故障, zh-Hans: 排查 Service 故障}
   summary:
-    en: The Service exists and the Pods are running, but every request is refused. Follow one, hop by hop.
-    zh-Hant: Service 在，Pod 也在跑，請求卻全部被拒絕。跟著其中一個請求，一站一站走。
-    zh-Hans: Service 在，Pod 也在跑，请求却全部被拒绝。跟着其中一个请求，一站一站走。
+    en: The Service exists and the Pods are running, but every request is refused. Follow a request to find each fault.
+    zh-Hant: Service 存在，Pod 也在執行，請求卻全部被拒絕。跟著一個請求，逐一找出故障。
+    zh-Hans: Service 存在，Pod 也在运行，请求却全部被拒绝。跟着一个请求，逐个找出故障。
   minutes: 12
   maps: [CKA/troubleshooting, CKA/services-networking, CKAD/services-networking]
+  needs: [dns, config]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -50,79 +51,91 @@ spec:
   steps:
   - say:
       en: |
-        `shop` moved here over the weekend. Its Pods are running and its Service exists, but every request fails. Try it:
+        The Pods of `shop` are running and its Service exists, but every request fails. Try it from the Pod `tools`.
+        `nslookup` asks DNS for the address of a name:
 
             kubectl exec tools -- nslookup shop.default.svc.cluster.local
             kubectl exec tools -- wget -qO- http://shop
 
-        A request takes **four hops**: the DNS *name*, the *Service* address, an *endpoint*, and the listening *process*. Find
-        where it stops and you know what to fix. Press `esc T` to trace a request.
+        A request passes four stages: the DNS name, the Service's address, an endpoint, and the program that listens there.
+        The stage where it stops tells you what to fix. Press `esc T` to trace a request.
       zh-Hant: |
-        `shop` 週末剛搬過來。Pod 在跑，Service 也有，訪客卻一個都進不去。自己問問看：
+        `shop` 的 Pod 在執行，Service 也存在，但每個請求都失敗。從 Pod `tools` 試試看。`nslookup` 會向 DNS 查詢名稱的位址：
 
             kubectl exec tools -- nslookup shop.default.svc.cluster.local
             kubectl exec tools -- wget -qO- http://shop
 
-        一個請求要過**四站**：*名稱*、*Service* 的位址、其中一個 *endpoint*、在監聽的*行程*。知道它停在哪一站，就知道要修什麼。
-        按 `esc T` 看一個請求怎麼走。
+        請求要經過四個階段：DNS 名稱、Service 的位址、一個端點，以及在那裡監聽的程式。它停在哪個階段，就知道該修什麼。按 `esc T` 可以追蹤一個請求。
       zh-Hans: |
-        `shop` 周末刚搬过来。Pod 在跑，Service 也有，访客却一个都进不去。自己问问看：
+        `shop` 的 Pod 在运行，Service 也存在，但每个请求都失败。从 Pod `tools` 试一试。`nslookup` 会向 DNS 查询名称的地址：
 
             kubectl exec tools -- nslookup shop.default.svc.cluster.local
             kubectl exec tools -- wget -qO- http://shop
 
-        一个请求要过**四站**：*名称*、*Service* 的地址、其中一个 *endpoint*、在监听的*进程*。知道它停在哪一站，就知道要修什么。
-        按 `esc T` 看一个请求怎么走。
+        请求要经过四个阶段：DNS 名称、Service 的地址、一个端点，以及在那里监听的程序。它停在哪个阶段，就知道该修什么。按 `esc T` 可以跟踪一个请求。
     picture: {puzzle: true}
     predict:
       ask:
-        en: The name resolves. What does that prove?
-        zh-Hant: 名稱查得到位址。這證明了什麼？
-        zh-Hans: 名称查得到地址。这证明了什么？
+        en: If `nslookup` finds an address, what will that prove?
+        zh-Hant: 如果 `nslookup` 查得到位址，這能證明什麼？
+        zh-Hans: 如果 `nslookup` 能查到地址，这能证明什么？
       options:
-      - {en: "Only that the Service exists", zh-Hant: "Service 存在，如此而已", zh-Hans: "Service 存在，如此而已"}
-      - {en: "That a Pod is behind it", zh-Hant: "後面有 Pod", zh-Hans: "后面有 Pod"}
-      - {en: "That a process is listening", zh-Hant: "有行程在監聽", zh-Hans: "有进程在监听"}
+      - {en: That the Service exists, zh-Hant: Service 存在, zh-Hans: Service 存在}
+      - say: {en: That the Service has endpoints, zh-Hant: Service 有端點, zh-Hans: Service 有端点}
+        reply:
+          en: >-
+            The address looks like a Pod's, but it is the Service's own. `kubectl describe service shop` shows it, and no
+            endpoints.
+          zh-Hant: 這個位址看起來像 Pod 的，其實是 Service 自己的。`kubectl describe service shop` 會顯示這個位址，卻沒有端點。
+          zh-Hans: 这个地址看起来像 Pod 的，其实是 Service 自己的。`kubectl describe service shop` 会显示这个地址，却没有端点。
+      - say: {en: That the program is listening, zh-Hant: 程式正在監聽, zh-Hans: 程序正在监听}
+        reply:
+          en: An answer feels like a sign of life, but it comes from the DNS server. That server never contacts the program.
+          zh-Hant: 有回應讓人覺得程式是活的，但回應來自 DNS 伺服器，而它從不聯絡程式。
+          zh-Hans: 有响应让人觉得程序是正常的，但响应来自 DNS 服务器，而它从不联系程序。
       answer: 0
       because:
         en: >-
-          A normal Service gets its address when it is created, with or without Pods behind it. A name that resolves only proves
-          the first hop.
-        zh-Hant: 一般的 Service 一建好就有位址，後面有沒有 Pod 都一樣。名稱查得到，只代表第一站沒問題。
-        zh-Hans: 一般的 Service 一建好就有地址，后面有没有 Pod 都一样。名称查得到，只代表第一站没问题。
+          An ordinary Service gets its address when it is created, whether or not it selects any Pods. So only the first
+          stage is known to work.
+        zh-Hant: 一般的 Service 一建立就有位址，不論有沒有選到 Pod。所以這只能確定第一個階段沒問題。
+        zh-Hans: 普通的 Service 一创建就有地址，不管有没有选中 Pod。所以这只能确定第一个阶段没问题。
   - say:
       en: |
-        An immediate `refused` is a reply, so the network works. A Service refuses like this when its **selector** matches no
-        Pods:
+        The request is `refused` at once. That is a reply, so the network works. A Service refuses connections like this
+        when its selector matches no Pods:
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **Your task:** make the Service select the two Pods of the Deployment `shop`. (The picture shows what the Service
-        picks, and the label of the Pods.)
+        **Your task:** make the Service select the two Pods of the Deployment `shop`. You can change a Service with
+        `KUBE_EDITOR=nano kubectl edit`. (The picture shows what the Service picks, and the label of the Pods.)
       zh-Hant: |
-        馬上 `refused`：這也是一種回應，可見網路是通的。**selector** 誰也找不到的 Service 就是這樣拒絕的：
+        請求立刻得到 `refused`。這也是一種回應，可見網路是通的。選擇器選不到任何 Pod 時，Service 就會這樣拒絕連線：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任務**：讓 Service 找到 Deployment `shop` 的兩個 Pod。（圖中有 Service 要找的標籤，也有 Pod 帶的標籤。）
+        **任務**：讓 Service 選到 Deployment `shop` 的兩個 Pod。可以用 `KUBE_EDITOR=nano kubectl edit` 修改 Service。（圖中有 Service 要找的標籤，也有 Pod 帶的標籤。）
       zh-Hans: |
-        马上 `refused`：这也是一种响应，可见网络是通的。**选择器** 谁也找不到的 Service 就是这样拒绝的：
+        请求立即得到 `refused`。这也是一种响应，可见网络是通的。选择算符选不中任何 Pod 时，Service 就会这样拒绝连接：
 
             kubectl describe service shop
             kubectl get pods --show-labels
 
-        **任务**：让 Service 找到 Deployment `shop` 的两个 Pod。（图中有 Service 要找的标签，也有 Pod 带的标签。）
+        **任务**：让 Service 选中 Deployment `shop` 的两个 Pod。可以用 `KUBE_EDITOR=nano kubectl edit` 修改 Service。（图中有 Service 要找的标签，也有 Pod 带的标签。）
     goal:
-      title: {en: "the Service has two endpoints", zh-Hant: "Service 有兩個 endpoint", zh-Hans: "Service 有两个 endpoint"}
+      title:
+        en: Make the Service select the shop's Pods
+        zh-Hant: 讓 Service 選到 shop 的 Pod
+        zh-Hans: 让 Service 选中 shop 的 Pod
       parts:
       - expr: list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() > 0)
-        met: {en: shop has endpoints, zh-Hant: shop 有 endpoint, zh-Hans: shop 有 endpoint}
+        met: {en: shop has endpoints, zh-Hant: shop 有端點, zh-Hans: shop 有端点}
         unmet:
           en: The Service `shop` has no endpoints.
-          zh-Hant: Service `shop` 沒有 endpoint。
-          zh-Hans: Service `shop` 没有 endpoint。
+          zh-Hant: Service `shop` 沒有端點。
+          zh-Hans: Service `shop` 没有端点。
       - expr: >-
           list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() >= 2 &&
           s.endpoints.all(e, pods('default').exists(p, p.name == e.targetRef.name && p.name.startsWith('shop-') &&
@@ -133,58 +146,58 @@ spec:
           zh-Hans: Service 选到的不是 Deployment `shop` 的那两个 Pod。
     hints:
     - en: Compare the Service's selector with the Pods' labels.
-      zh-Hant: 一個字一個字比：Service 的 selector，和 Pod 的標籤。
-      zh-Hans: 一个字一个字比：Service 的选择器，和 Pod 的标签。
+      zh-Hant: 一個字一個字比：Service 的選擇器，和 Pod 的標籤。
+      zh-Hans: 一个字一个字比：Service 的选择算符，和 Pod 的标签。
     - en: >-
         The Service selects `app=shop`, but the Pods have `app=store`. You can change a Service's selector, though not a
         Deployment's.
-      zh-Hant: Service 找的是 `app=shop`，Pod 帶的是 `app=store`。Deployment 的 selector 改不了，Service 的可以。
-      zh-Hans: Service 找的是 `app=shop`，Pod 带的是 `app=store`。Deployment 的选择器改不了，Service 的可以。
+      zh-Hant: Service 找的是 `app=shop`，Pod 帶的是 `app=store`。Deployment 的選擇器改不了，Service 的可以。
+      zh-Hans: Service 找的是 `app=shop`，Pod 带的是 `app=store`。Deployment 的选择算符改不了，Service 的可以。
     - en: "Type: `kubectl set selector service shop app=store`"
       zh-Hant: 輸入：`kubectl set selector service shop app=store`
       zh-Hans: 输入：`kubectl set selector service shop app=store`
   - say:
       en: |
-        Two endpoints, and still `refused`. This time the **Pod** is refusing. Compare the port of the endpoints with the port the
-        program listens on:
+        The Service has two endpoints now, but requests are still `refused`. This time the Pod is refusing them. Compare the
+        port of the endpoints with the port that the program listens on:
 
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
         **Your task:** make the Service forward its port 80 to the port that `shop` listens on.
       zh-Hant: |
-        有兩個 endpoint 了，還是 `refused`。這次拒絕的是 **Pod**。看看 endpoint 用的埠，再看看程式在哪個埠監聽：
+        有兩個端點了，還是 `refused`。這次拒絕的是 **Pod**。看看端點用的連接埠，再看看程式在哪個連接埠監聽：
 
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
-        **任務**：讓 Service 的 80 埠通到 `shop` 在監聽的那個埠。
+        **任務**：讓 Service 的連接埠 80 通到 `shop` 在監聽的那個連接埠。
       zh-Hans: |
-        有两个 endpoint 了，还是 `refused`。这次拒绝的是 **Pod**。看看 endpoint 用的端口，再看看程序在哪个端口监听：
+        有两个端点了，还是 `refused`。这次拒绝的是 **Pod**。看看端点用的端口，再看看程序在哪个端口监听：
 
             kubectl get endpointslices
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
 
         **任务**：让 Service 的 80 端口通到 `shop` 在监听的那个端口。
     goal:
-      title: {en: "the endpoints use port 8080", zh-Hant: "endpoint 通到 8080 埠", zh-Hans: "endpoint 通到 8080 端口"}
+      title: {en: Forward to the port that shop listens on, zh-Hant: 轉送到 shop 監聽的連接埠, zh-Hans: 转发到 shop 监听的端口}
       parts:
       - expr: get('Service', 'default', 'shop').spec.ports.exists(p, p.port == 80)
-        met: {en: shop has port 80, zh-Hant: shop 有 80 埠, zh-Hans: shop 有 80 端口}
+        met: {en: shop has port 80, zh-Hant: shop 有連接埠 80, zh-Hans: shop 有 80 端口}
         unmet:
           en: The Service `shop` has to keep port 80, which the clients call.
-          zh-Hant: Service `shop` 必須保留用戶端連的 80 埠。
+          zh-Hant: Service `shop` 必須保留用戶端連的連接埠 80。
           zh-Hans: Service `shop` 必须保留客户端连的 80 端口。
       - expr: >-
           list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() > 0 &&
           s.ports.exists(p, p.port == 8080))
         unmet:
           en: The Service has no endpoints with port 8080.
-          zh-Hant: Service 沒有用 8080 埠的 endpoint。
-          zh-Hans: Service 没有用 8080 端口的 endpoint。
+          zh-Hant: Service 沒有用連接埠 8080 的端點。
+          zh-Hans: Service 没有用 8080 端口的端点。
     hints:
     - en: A Service has two ports. Clients call `port`, and the Pods listen on `targetPort`.
-      zh-Hant: Service 有兩個埠：用戶端連的 `port`，和 Pod 在監聽的 `targetPort`。
+      zh-Hant: Service 有兩個連接埠：用戶端連的 `port`，和 Pod 在監聽的 `targetPort`。
       zh-Hans: Service 有两个端口：客户端连的 `port`，和 Pod 在监听的 `targetPort`。
     - en: "`KUBE_EDITOR=nano kubectl edit service shop`: `port` stays 80, `targetPort` becomes 8080."
       zh-Hant: "`KUBE_EDITOR=nano kubectl edit service shop`：`port` 留著 80，`targetPort` 改成 8080。"
@@ -195,41 +208,43 @@ spec:
       zh-Hans: 输入：`kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`
   - say:
       en: |
-        The labels and ports are right, and it's still `refused`. Yet the same request just worked inside the Pod! Try both:
+        The labels and ports are right, but requests are still `refused`. Yet a request from inside the Pod just worked. Try
+        both:
 
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
             kubectl exec tools -- wget -qO- http://shop
 
-        One hop is left. Which **address** does the program listen on? Check its variables:
+        Only the last stage is left. Which address does the program listen on? Check its variables:
 
             kubectl set env deployment/shop --list
 
         **Your task:** make the Pods of `shop` answer the requests.
       zh-Hant: |
-        標籤對了，埠對了，又是 `refused`。可是一分鐘前在 Pod 裡面送同樣的請求，明明有回應！兩邊都問問看：
+        標籤和連接埠都對了，請求卻還是 `refused`。可是剛才從 Pod 裡面送出的請求是成功的。兩種都試試：
 
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
             kubectl exec tools -- wget -qO- http://shop
 
-        只剩一站：程式是在哪個**位址**上監聽？它的環境變數會說：
+        只剩最後一個階段了。程式監聽的是哪個位址？檢查它的變數：
 
             kubectl set env deployment/shop --list
 
-        **任務**：讓 `shop` 的 Pod 回應訪客的請求。
+        **任務**：讓 `shop` 的 Pod 回應請求。
       zh-Hans: |
-        标签对了，端口对了，又是 `refused`。可是一分钟前在 Pod 里面送同样的请求，明明有响应！两边都问问看：
+        标签和端口都对了，请求却还是 `refused`。可是刚才从 Pod 内部发出的请求是成功的。两种都试一试：
 
             kubectl exec deploy/shop -- wget -qO- http://127.0.0.1:8080
             kubectl exec tools -- wget -qO- http://shop
 
-        只剩一站：程序是在哪个**地址**上监听？它的环境变量会说：
+        只剩最后一个阶段了。程序监听的是哪个地址？检查它的变量：
 
             kubectl set env deployment/shop --list
 
-        **任务**：让 `shop` 的 Pod 响应访客的请求。
+        **任务**：让 `shop` 的 Pod 响应请求。
+    unaided: true
     picture: {puzzle: true}
     goal:
-      title: {en: "no request is lost for ten seconds", zh-Hant: "連續十秒沒有掉請求", zh-Hans: "连续十秒没有丢请求"}
+      title: {en: Make the shop answer its visitors, zh-Hant: 讓 shop 回應訪客, zh-Hans: 让 shop 响应访客}
       parts:
       - expr: >-
           list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, s.endpoints.size() >= 2 &&
@@ -288,8 +303,8 @@ spec:
         The Service selects them now, but the Deployment doesn't, so it created two more with the old label. The relabelled Pods
         have no owner and would never be replaced. Delete them (`kubectl delete pods -l app=shop`) and change the Service's
         selector instead.
-      zh-Hant: Service 找到它們了，Deployment 卻丟了它們：它又補了兩個帶舊標籤的。正在服務的那兩個成了沒人管的孤兒，死了也不會有人補。把它們刪掉（`kubectl delete pods -l app=shop`），要改的是 Service 的 selector。
-      zh-Hans: Service 找到它们了，Deployment 却丢了它们：它又补了两个带旧标签的。正在服务的那两个成了没人管的孤儿，死了也不会有人补。把它们删掉（`kubectl delete pods -l app=shop`），要改的是 Service 的选择器。
+      zh-Hant: Service 現在選到它們了，Deployment 卻選不到，於是又建立了兩個帶舊標籤的 Pod。改了標籤的 Pod 沒有擁有者，消失後不會被補上。請刪除它們（`kubectl delete pods -l app=shop`），改成修改 Service 的選擇器。
+      zh-Hans: Service 现在选中它们了，Deployment 却选不中，于是又创建了两个带旧标签的 Pod。改了标签的 Pod 没有属主，消失后不会被补上。请删除它们（`kubectl delete pods -l app=shop`），改为修改 Service 的选择算符。
   - name: restart-it
     run:
     - answer 1
@@ -300,40 +315,46 @@ spec:
       !list('EndpointSlice', 'default', 'kubernetes.io/service-name=shop').exists(s, has(s.endpoints) && s.endpoints.size() > 0)
     because:
       en: The new Pods have the same labels, port and variables. A restart can't fix wrong configuration.
-      zh-Hant: Pod 是新的，標籤、埠、變數都沒變。重啟修得好卡住的東西，修不好寫錯的東西。
-      zh-Hans: Pod 是新的，标签、端口、变量都没变。重启修得好卡住的东西，修不好写错的东西。
+      zh-Hant: 新的 Pod 有同樣的標籤、連接埠和變數。重啟無法修正錯誤的設定。
+      zh-Hans: 新的 Pod 有同样的标签、端口和变量。重启无法修正错误的配置。
   debrief:
     en: |
-      Test each hop. The *kind* of failure tells you where to look:
+      Test one stage after another. The way a request fails tells you where to look:
 
       | what you see | what to check |
       |---|---|
-      | `bad address`, `NXDOMAIN` | the name: wrong namespace, no such Service, no DNS |
-      | refused, no endpoints | the selector, and whether Pods are ready |
-      | refused, with endpoints | the port or address the program listens on |
-      | a timeout | the Service's port, a policy, a dead node |
+      | `bad address`, `NXDOMAIN` | the Service's name and namespace, and whether DNS is running |
+      | refused, with no endpoints | the selector, and whether the Pods are ready |
+      | refused, with endpoints | the port and the address that the program listens on |
+      | a timeout | the Service's `port`, and whether the network or a node is down |
 
-      `kubectl port-forward` also reaches programs that listen on `127.0.0.1`. If it works but the Service doesn't, check the last
-      hop first.
+      `kubectl port-forward` also reaches programs that listen on `127.0.0.1`. If it works but the Service doesn't, check
+      the address that the program listens on.
+
+      Read more on kubernetes.io: [Service](https://kubernetes.io/docs/concepts/services-networking/service/)
     zh-Hant: |
-      一站一站問，看*怎麼*失敗的，就知道走到哪裡：
+      一個階段一個階段檢查。從請求失敗的方式，就知道該看哪裡：
 
-      | 你看到 | 停在哪裡 |
+      | 你看到 | 該檢查 |
       |---|---|
-      | `bad address`、`NXDOMAIN` | 名稱：namespace 錯了、沒有這個 Service、DNS 不在 |
-      | 馬上被拒絕，沒有 endpoint | selector，或沒有 Pod 就緒 |
-      | 被拒絕，但有 endpoint | 埠，或程式監聽的位址 |
-      | 沒有回音，直到逾時 | Service 的埠錯了、被政策擋下、節點死了 |
+      | `bad address`、`NXDOMAIN` | Service 的名稱和命名空間，以及 DNS 是否在執行 |
+      | 被拒絕，沒有端點 | 選擇器，以及 Pod 是否就緒 |
+      | 被拒絕，但有端點 | 程式監聽的連接埠和位址 |
+      | 逾時 | Service 的 `port`，以及網路或節點是否故障 |
 
-      `kubectl port-forward` 連只監聽 `127.0.0.1` 的程式也到得了。它通、Service 不通的時候，先看最後一站。
+      `kubectl port-forward` 也連得到只監聽 `127.0.0.1` 的程式。如果它能通而 Service 不通，請檢查程式監聽的位址。
+
+      延伸閱讀（kubernetes.io）：[Service](https://kubernetes.io/docs/concepts/services-networking/service/)
     zh-Hans: |
-      一站一站问，看*怎么*失败的，就知道走到哪里：
+      逐个阶段检查。从请求失败的方式，就知道该看哪里：
 
-      | 你看到 | 停在哪里 |
+      | 你看到 | 该检查 |
       |---|---|
-      | `bad address`、`NXDOMAIN` | 名称：命名空间错了、没有这个 Service、DNS 不在 |
-      | 马上被拒绝，没有 endpoint | 选择器，或没有 Pod 就绪 |
-      | 被拒绝，但有 endpoint | 端口，或程序监听的地址 |
-      | 没有回音，直到超时 | Service 的端口错了、被策略挡下、节点死了 |
+      | `bad address`、`NXDOMAIN` | Service 的名称和命名空间，以及 DNS 是否在运行 |
+      | 被拒绝，没有端点 | 选择算符，以及 Pod 是否就绪 |
+      | 被拒绝，但有端点 | 程序监听的端口和地址 |
+      | 超时 | Service 的 `port`，以及网络或节点是否有故障 |
 
-      `kubectl port-forward` 连只监听 `127.0.0.1` 的程序也到得了。它通、Service 不通的时候，先看最后一站。
+      `kubectl port-forward` 也能访问只监听 `127.0.0.1` 的程序。如果它能通而 Service 不通，请检查程序监听的地址。
+
+      延伸阅读（kubernetes.io）：[Service](https://kubernetes.io/docs/concepts/services-networking/service/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: old-way
-  labels: {track: rollouts, level: "1", order: "70"}
+  labels: {track: rollouts, level: "1"}
 spec:
-  title: {en: "The old way and the new way", zh-Hant: "老辦法與新辦法", zh-Hans: "老办法与新办法"}
+  title: {en: Rollouts before Deployments, zh-Hant: Deployment 出現前的更版, zh-Hans: Deployment 出现前的上线方式}
   summary:
-    en: "The same upgrade twice: 2015-style with two ReplicationControllers, then with a Deployment. What if it gets interrupted?"
-    zh-Hant: 同一次升級做兩遍：2015 年用兩個 ReplicationController，今天用 Deployment。中途被打斷會怎樣？
-    zh-Hans: 同一次升级做两遍：2015 年用两个 ReplicationController，今天用 Deployment。中途被打断会怎样？
+    en: Release a version as people did in 2015, then with a Deployment, and compare the two.
+    zh-Hant: 先用 2015 年的做法推出新版，再用 Deployment 做一次，比較兩者。
+    zh-Hans: 先用 2015 年的做法上线新版，再用 Deployment 做一次，比较两者。
   minutes: 12
   maps: [CKAD/application-deployment, CKA/workloads-scheduling]
+  needs: [rollout, controller]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -62,63 +63,84 @@ spec:
   steps:
   - say:
       en: |
-        Two shops run version 1, with three Pods each. `old` uses a **ReplicationController**, which only keeps a Pod count. `new`
-        uses a **Deployment**.
+        Two shops run version 1. `new` uses a Deployment. `old` uses a **ReplicationController** (`rc`), the forerunner of the
+        ReplicaSet, which only keeps a number of Pods running.
 
             kubectl get rc,deployments,rs
 
-        Until 2016, kubectl did upgrades itself. It created a second controller, then scaled one up and the other down. podlab's
-        kubectl still can. **Your task:** upgrade `old` to version 2 without downtime:
+        Before Deployments, people used `kubectl rolling-update`. The real kubectl no longer has it; podlab keeps it for this
+        comparison.
+
+        **Your task:** update `old` to version 2 without losing a request:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        It reports its progress. The picture shows both controllers, and `esc :releases` shows which version answers and what
-        comes next (`esc` brings you back).
+        Watch the picture. `esc :releases` shows which version answers (`esc` brings you back).
       zh-Hant: |
-        兩間商店都在第 1 版，各有三個 Pod。`old` 屬於 **ReplicationController**，它只會維持 Pod 數量；`new` 屬於 **Deployment**。
+        兩間商店都執行第 1 版。`new` 使用 Deployment；`old` 使用 **ReplicationController**（`rc`），它是 ReplicaSet 的前身，只負責維持 Pod 的數量。
 
             kubectl get rc,deployments,rs
 
-        ReplicationController 不懂版本。2016 年以前，升級是 kubectl 自己做的：在旁邊建第二個 controller，一個擴充，
-        一個縮減。podlab 自己的 kubectl 還會這一招。**任務**：把 `old` 升到第 2 版，服務不能中斷：
+        Deployment 出現之前，大家用的是 `kubectl rolling-update`。真正的 kubectl 已經沒有這個指令，podlab 為了比較才保留它。
+
+        **任務**：把 `old` 更新到第 2 版，而且不掉任何請求：
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        它會回報進度。圖上看得到兩個 ReplicationController；`esc :releases` 會顯示現在是哪一版在回答，接下來在等什麼（按 `esc` 回來）。
+        請觀察圖的變化。`esc :releases` 會顯示是哪一版在回應（按 `esc` 回來）。
       zh-Hans: |
-        两家商店都在第 1 版，各有三个 Pod。`old` 属于 **ReplicationController**，它只会维持 Pod 数量；`new` 属于 **Deployment**。
+        两家商店都运行第 1 版。`new` 使用 Deployment；`old` 使用 **ReplicationController**（`rc`），它是 ReplicaSet 的前身，只负责维持 Pod 的数量。
 
             kubectl get rc,deployments,rs
 
-        ReplicationController 不懂版本。2016 年以前，升级是 kubectl 自己做的：在旁边建第二个 controller，一个扩容，
-        一个缩容。podlab 自己的 kubectl 还会这一招。**任务**：把 `old` 升到第 2 版，服务不能中断：
+        Deployment 出现之前，大家用的是 `kubectl rolling-update`。真实的 kubectl 已经没有这条命令，podlab 为了对比才保留它。
+
+        **任务**：把 `old` 更新到第 2 版，并且不丢任何请求：
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        它会报告进度。图上看得到两个 ReplicationController；`esc :releases` 会显示现在是哪一版在回答，接下来在等什么（按 `esc` 返回）。
+        请观察图的变化。`esc :releases` 会显示是哪一版在响应（按 `esc` 返回）。
     predict:
       ask:
-        en: Your laptop goes to sleep halfway through. What happens to the upgrade?
-        zh-Hant: 做到一半，你的筆電休眠了。升級會怎樣？
-        zh-Hans: 做到一半，你的笔记本电脑休眠了。升级会怎样？
+        en: What will happen to the update if you stop the command halfway, with ctrl-c?
+        zh-Hant: 如果做到一半用 ctrl-c 中斷指令，更新會怎樣？
+        zh-Hans: 如果做到一半用 ctrl-c 中断命令，更新会怎样？
       options:
-      - {en: "The cluster finishes it", zh-Hant: "叢集會把它做完", zh-Hans: "集群会把它做完"}
-      - en: "It stops where it is: two controllers, half and half"
-        zh-Hant: 停在半路：兩個 controller，各一半
-        zh-Hans: 停在半路：两个 controller，各一半
-      - {en: "The cluster rolls it back", zh-Hant: "叢集會退回去", zh-Hans: "集群会退回去"}
+      - say:
+          en: It goes on until every Pod runs version 2
+          zh-Hant: 繼續進行，直到 Pod 都是第 2 版
+          zh-Hans: 继续进行，直到 Pod 都是第 2 版
+        reply:
+          en: >-
+            A Deployment would go on, because its controller runs in the cluster. Here, nothing in the cluster is working
+            towards version 2.
+          zh-Hant: Deployment 會繼續，因為它的控制器在叢集裡執行。這裡的叢集中，沒有任何元件負責推進到第 2 版。
+          zh-Hans: Deployment 会继续，因为它的控制器运行在集群里。这里的集群中，没有任何组件负责推进到第 2 版。
+      - en: It stays as it is, with Pods of both versions
+        zh-Hant: 停在原處，兩個版本的 Pod 並存
+        zh-Hans: 停在原处，两个版本的 Pod 并存
+      - say:
+          en: It goes back until every Pod runs version 1
+          zh-Hant: 自動回滾，直到 Pod 都是第 1 版
+          zh-Hans: 自动回滚，直到 Pod 都是第 1 版
+        reply:
+          en: >-
+            An update is not a database transaction that is cancelled as a whole. Each step is a change of its own, and nothing
+            undoes it.
+          zh-Hant: 更新不像資料庫交易那樣會整筆取消。每一步都是獨立的修改，不會自動復原。
+          zh-Hans: 更新不像数据库事务那样会整体撤销。每一步都是独立的修改，不会自动还原。
       answer: 1
       because:
         en: >-
-          kubectl drives the upgrade from your laptop. The cluster only sees two controllers with a replica count each, and keeps
-          both. Annotations record the progress, so running the command again resumes it.
-        zh-Hant: 推動升級的是 kubectl，在你的筆電上。叢集看到的只是兩個各有一個數字的 controller，兩個都照做。annotation 裡留了紀錄，之後要有人再打一次同樣的指令，才接得下去。
-        zh-Hans: 推动升级的是 kubectl，在你的笔记本电脑上。集群看到的只是两个各有一个数字的 controller，两个都照做。注解里留了记录，之后要有人再打一次同样的命令，才接得下去。
+          kubectl does this update from your computer. It creates a second ReplicationController, and scales one up and the
+          other down. Without kubectl, both keep their current size. Running the command again resumes the update.
+        zh-Hant: 這次更新是 kubectl 在你的電腦上進行的：它建立第二個 ReplicationController，一個擴充，一個縮減。kubectl 停了，兩邊就維持當時的數量。再執行一次指令就會接著做。
+        zh-Hans: 这次更新是 kubectl 在你的电脑上进行的：它创建第二个 ReplicationController，一个扩容，一个缩容。kubectl 停了，两边就保持当时的数量。再运行一次命令就会接着做。
     goal:
       title:
-        en: a rolling update took old to version 2
-        zh-Hant: old 以滾動更新升到了第 2 版
-        zh-Hans: old 以滚动更新升到了第 2 版
+        en: Update old to version 2
+        zh-Hant: 把 old 更新到第 2 版
+        zh-Hans: 把 old 更新到第 2 版
       parts:
       - expr: >-
           pods('default', 'way=old').filter(p, p.ready && p.spec.containers.exists(c, c.image == 'podlab/web:2')).size() == 3
@@ -129,9 +151,9 @@ spec:
         met: {en: three version 2 Pods, zh-Hant: 三個第 2 版 Pod, zh-Hans: 三个第 2 版 Pod}
       - expr: pods('default', 'way=old').size() == 3 && replicationcontrollers('default').size() == 1
         unmet:
-          en: "The update has not finished: an old Pod or a second controller is left."
-          zh-Hant: 更新還沒結束：還剩下舊的 Pod 或第二個 ReplicationController。
-          zh-Hans: 更新还没结束：还剩下旧的 Pod 或第二个 ReplicationController。
+          en: The update has not finished yet.
+          zh-Hant: 更新還沒結束。
+          zh-Hans: 更新还没结束。
         met: {en: nothing old is left, zh-Hant: 舊的都已移除, zh-Hans: 旧的都已移除}
       - expr: pods('default', 'way=old').all(p, 'deployment' in p.labels)
         unmet:
@@ -169,7 +191,7 @@ spec:
 
             kubectl set image deployment/new shop=podlab/web:2
 
-        它馬上就回答了，因為 kubectl 只改了一個欄位。接著是控制器建第二個 **ReplicaSet**，在叢集裡完成擴縮：
+        指令馬上就結束了，因為 kubectl 只改了一個欄位。接著是控制器建第二個 **ReplicaSet**，在叢集裡完成擴縮：
 
             kubectl get rs
             kubectl rollout status deployment/new
@@ -178,15 +200,15 @@ spec:
 
             kubectl set image deployment/new shop=podlab/web:2
 
-        它马上就回答了，因为 kubectl 只改了一个字段。接着是控制器建第二个 **ReplicaSet**，在集群里完成扩缩容：
+        命令马上就结束了，因为 kubectl 只改了一个字段。接着是控制器建第二个 **ReplicaSet**，在集群里完成扩缩容：
 
             kubectl get rs
             kubectl rollout status deployment/new
     goal:
       title:
-        en: new is at version 2, no request lost
-        zh-Hant: new 到了第 2 版，沒有掉請求
-        zh-Hans: new 到了第 2 版，没有丢请求
+        en: Update new to version 2
+        zh-Hant: 把 new 更新到第 2 版
+        zh-Hans: 把 new 更新到第 2 版
       parts:
       - expr: get('Deployment', 'default', 'new').spec.template.spec.containers.exists(c, c.image == 'podlab/web:2')
         unmet:
@@ -199,18 +221,18 @@ spec:
           get('Deployment', 'default', 'new').availableReplicas == 3 &&
           pods('default', 'way=new').size() == 3
         unmet:
-          en: "`new` is not down to three ready Pods of version 2 yet."
-          zh-Hant: "`new` 還沒有只剩三個第 2 版的就緒 Pod。"
-          zh-Hans: "`new` 还没有只剩三个第 2 版的就绪 Pod。"
+          en: "`new` does not have exactly three Pods, all ready and of version 2, yet."
+          zh-Hant: "`new` 還不是剛好三個第 2 版的就緒 Pod。"
+          zh-Hans: "`new` 还不是正好三个第 2 版的就绪 Pod。"
       always: load('new-customers').lostSince(since_arrival()) == 0
       broken:
         en: "`new` lost requests. Rewind (`esc [`, then `r`) to before that."
         zh-Hant: "`new` 掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
         zh-Hans: "`new` 丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。"
     hints:
-    - en: A new image is a new template, and a new template is a new version.
-      zh-Hant: 換 image 就是換 template，換 template 就是新版本。
-      zh-Hans: 换镜像就是换模板，换模板就是新版本。
+    - en: Changing the image changes the template, and that starts a rollout.
+      zh-Hant: 更換映像檔會改變範本，範本一變就開始更版。
+      zh-Hans: 更换镜像会改变模板，模板一变就开始上线。
     - en: "`kubectl set image deployment/NAME CONTAINER=IMAGE`; the container is called `shop`."
       zh-Hant: "`kubectl set image deployment/名字 容器=IMAGE`；容器叫做 `shop`。"
       zh-Hans: "`kubectl set image deployment/名字 容器=IMAGE`；容器叫做 `shop`。"
@@ -219,62 +241,78 @@ spec:
       zh-Hans: 输入：`kubectl set image deployment/new shop=podlab/web:2`
   - say:
       en: |
-        Version 9 was announced, but its image doesn't exist. See how each method copes. The old one gives up after your timeout:
+        Version 9 was announced, but its image doesn't exist. Try it with both methods. `rolling-update` gives up after the
+        timeout that you set:
 
             kubectl rolling-update old --image=podlab/web:9 --update-period=8s --timeout=20s
             kubectl set image deployment/new shop=podlab/web:9
             kubectl get rc,rs,pods
 
-        Neither shop loses a request, because old Pods stay until new ones are ready. But both upgrades are stuck.
+        Neither shop loses a request, because old Pods stay until new ones are ready. But both updates are stuck.
 
         **Your task:** roll both back to version 2, with no version 9 Pods left and still no request lost.
       zh-Hant: |
-        第 9 版已經公告了，卻根本不存在。看看兩種辦法各怎麼面對。老辦法等到你給的時間就放棄：
+        第 9 版已經公告了，它的映像檔卻不存在。用兩種做法各試一次。`rolling-update` 超過你設定的時間就會放棄：
 
             kubectl rolling-update old --image=podlab/web:9 --update-period=8s --timeout=20s
             kubectl set image deployment/new shop=podlab/web:9
             kubectl get rc,rs,pods
 
-        兩間店都沒有掉請求：新的沒 ready，誰也不會讓舊的先走。但兩邊都停在半路。
+        兩間商店都沒有掉請求，因為新的 Pod 就緒之前，舊的會留著。但兩邊的更新都卡住了。
 
-        **任務**：把兩邊都退回第 2 版，第 9 版一點都不留，而且還是不掉請求。
+        **任務**：把兩邊都回滾到第 2 版，不留下第 9 版的 Pod，而且仍然不掉請求。
       zh-Hans: |
-        第 9 版已经公告了，却根本不存在。看看两种办法各怎么面对。老办法等到你给的时间就放弃：
+        第 9 版已经公布了，它的镜像却不存在。用两种做法各试一次。`rolling-update` 超过你设置的时间就会放弃：
 
             kubectl rolling-update old --image=podlab/web:9 --update-period=8s --timeout=20s
             kubectl set image deployment/new shop=podlab/web:9
             kubectl get rc,rs,pods
 
-        两家店都没有丢请求：新的没就绪，谁也不会让旧的先走。但两边都停在半路。
+        两家商店都没有丢请求，因为新 Pod 就绪之前，旧的会保留。但两边的更新都卡住了。
 
-        **任务**：把两边都退回第 2 版，第 9 版一点都不留，而且还是不丢请求。
+        **任务**：把两边都回滚到第 2 版，不留下第 9 版的 Pod，并且仍然不丢请求。
+    unaided: true
     predict:
       ask:
-        en: How does the Deployment know what version 2 was?
-        zh-Hant: Deployment 怎麼知道第 2 版長什麼樣子？
-        zh-Hans: Deployment 怎么知道第 2 版长什么样子？
+        en: When you roll the Deployment back, where will the template of version 2 come from?
+        zh-Hant: 回滾 Deployment 時，第 2 版的範本會從哪裡來？
+        zh-Hans: 回滚 Deployment 时，第 2 版的模板会从哪里来？
       options:
-      - en: From kubectl's history on your laptop
-        zh-Hant: 寫在你筆電上 kubectl 的歷史紀錄裡
-        zh-Hans: 写在你笔记本电脑上 kubectl 的历史记录里
-      - en: The old ReplicaSet still exists, with its whole template
-        zh-Hant: 舊的 ReplicaSet 還在，裡面有整份 template
-        zh-Hans: 旧的 ReplicaSet 还在，里面有整份模板
-      - en: etcd keeps every revision of every object
-        zh-Hant: etcd 留著每個物件的每個版本
-        zh-Hans: etcd 留着每个对象的每个版本
+      - say:
+          en: From kubectl's history on your computer
+          zh-Hant: 你電腦上 kubectl 的歷史紀錄
+          zh-Hans: 你电脑上 kubectl 的历史记录
+        reply:
+          en: >-
+            `kubectl rollout history` sounds like a local record, but it reads from the cluster. A colleague could roll back
+            from another computer.
+          zh-Hant: "`kubectl rollout history` 聽起來像本機紀錄，其實是從叢集讀取的。同事在別台電腦上也能回滾。"
+          zh-Hans: "`kubectl rollout history` 听起来像本地记录，其实是从集群读取的。同事在别的电脑上也能回滚。"
+      - en: From the ReplicaSet of that version
+        zh-Hant: 那個版本的 ReplicaSet
+        zh-Hans: 那个版本的 ReplicaSet
+      - say:
+          en: From etcd's history of the Deployment
+          zh-Hant: etcd 裡 Deployment 的歷史紀錄
+          zh-Hans: etcd 里 Deployment 的历史记录
+        reply:
+          en: >-
+            etcd does hold earlier states of an object, but only for a few minutes. `kubectl get rs -o wide` shows where the old
+            images are recorded.
+          zh-Hant: etcd 確實存有物件先前的狀態，但只留幾分鐘。`kubectl get rs -o wide` 看得到舊的映像檔記在哪裡。
+          zh-Hans: etcd 确实存有对象之前的状态，但只保留几分钟。`kubectl get rs -o wide` 能看到旧镜像记在哪里。
       answer: 1
       because:
         en: >-
-          Ten old ReplicaSets are kept (`revisionHistoryLimit`). An undo just copies one's template back. The old method deletes
-          the old controller when it finishes, so you can only roll back during the update.
-        zh-Hant: 舊的 ReplicaSet 會留十個（`revisionHistoryLimit`），undo 只是把其中一個的 template 抄回來。老辦法做完就什麼都不留：它會刪掉舊的 controller，退路只有在升級還沒做完時才有。
-        zh-Hans: 旧的 ReplicaSet 会留十个（`revisionHistoryLimit`），undo 只是把其中一个的模板抄回来。老办法做完就什么都不留：它会删掉旧的 controller，退路只有在升级还没做完时才有。
+          A Deployment keeps ten old ReplicaSets (`revisionHistoryLimit`), and `undo` copies the template back from one of them.
+          `rolling-update` deletes the old ReplicationController when it finishes, so it can roll back only until then.
+        zh-Hant: Deployment 會保留十個舊的 ReplicaSet（`revisionHistoryLimit`），`undo` 就是把其中一個的範本複製回來。`rolling-update` 完成時會刪除舊的 ReplicationController，所以只能在完成之前回滾。
+        zh-Hans: Deployment 会保留十个旧的 ReplicaSet（`revisionHistoryLimit`），`undo` 就是把其中一个的模板复制回来。`rolling-update` 完成时会删除旧的 ReplicationController，所以只能在完成之前回滚。
     goal:
       title:
-        en: both tried version 9 and are back at 2
-        zh-Hant: 兩邊都試過第 9 版，也都退回第 2 版
-        zh-Hans: 两边都试过第 9 版，也都退回第 2 版
+        en: Try version 9 on both, then roll both back
+        zh-Hant: 兩邊都試第 9 版，再都回滾
+        zh-Hans: 两边都试第 9 版，再都回滚
       parts:
       - expr: events('default').exists(e, e.about.startsWith('pod/old') && e.message.contains('podlab/web:9'))
         unmet:
@@ -293,7 +331,7 @@ spec:
           pods('default', 'way=old').all(p, p.spec.containers.all(c, c.image == 'podlab/web:2')) &&
           pods('default', 'way=old').filter(p, p.ready).size() == 3
         unmet:
-          en: "`old` is not back to one controller with three ready Pods of version 2."
+          en: "`old` is not back to one ReplicationController with three ready Pods of version 2."
           zh-Hant: "`old` 還沒回到一個 ReplicationController、三個第 2 版的就緒 Pod。"
           zh-Hans: "`old` 还没回到一个 ReplicationController、三个第 2 版的就绪 Pod。"
         met: {en: old runs version 2, zh-Hant: old 在跑第 2 版, zh-Hans: old 在跑第 2 版}
@@ -313,8 +351,8 @@ spec:
       hold: 5s
     hints:
     - en: One rolls back with a flag of `rolling-update`, the other with a `rollout` subcommand.
-      zh-Hant: 兩種辦法各有說法：一個是原本那個指令的旗標，另一個在 `rollout` 底下。
-      zh-Hans: 两种办法各有说法：一个是原本那个命令的参数，另一个在 `rollout` 底下。
+      zh-Hant: 一邊用 `rolling-update` 的旗標回滾，另一邊用 `rollout` 的子指令。
+      zh-Hans: 一边用 `rolling-update` 的参数回滚，另一边用 `rollout` 的子命令。
     - when: replicationcontrollers('default').size() > 1
       say:
         en: >-
@@ -354,8 +392,8 @@ spec:
       en: >-
         The template changed, but no Pod did. A ReplicationController, like a ReplicaSet, only uses its template for new Pods, and
         it already has three.
-      zh-Hant: template 改了，Pod 一個也沒變。ReplicationController（ReplicaSet 也一樣）只在要做新 Pod 時才看 template，而它已經數到三個了。
-      zh-Hans: 模板改了，Pod 一个也没变。ReplicationController（ReplicaSet 也一样）只在要做新 Pod 时才看模板，而它已经数到三个了。
+      zh-Hant: 範本改了，Pod 卻沒有變。ReplicationController 和 ReplicaSet 一樣，只在建立新的 Pod 時才使用範本，而它已經有三個 Pod 了。
+      zh-Hans: 模板改了，Pod 却没有变。ReplicationController 和 ReplicaSet 一样，只在创建新 Pod 时才使用模板，而它已经有三个 Pod 了。
   - name: all-at-once
     run:
     - kubectl scale rc old --replicas=0
@@ -373,8 +411,8 @@ spec:
       zh-Hans: 所有 Pod 同时停止，商店就中断了。滚动更新是一个一个换。请倒回（先按 `esc [`，再按 `r`）重试。
   debrief:
     en: |
-      **The same method, moved into the cluster.** A rolling update scales one set of Pods up and another down behind one Service,
-      with labels to tell them apart. All that changed is *what drives it*.
+      Both methods scale one set of Pods up and another down, behind the same Service. The difference is where the program that
+      does this runs.
 
       | | then | now |
       |---|---|---|
@@ -384,39 +422,41 @@ spec:
       | rollback | `--rollback`, during the update | `rollout undo`, ten revisions back |
       | described by | a command | an object you can keep in Git |
 
-      `kubectl rolling-update` was long deprecated, and removed in 1.18. ReplicationControllers still work, but nobody writes new
-      ones. A ReplicaSet is the same with richer selectors (`in`, `notin`), and you rarely write those either.
+      `kubectl rolling-update` was removed in Kubernetes 1.18. ReplicationControllers still work, but use a Deployment for
+      anything new.
 
-      Look again: rewind to the first upgrade and stop kubectl halfway with ctrl-c. Then read both controllers' annotations.
+      To explore, rewind to the first update, and stop kubectl halfway with ctrl-c. Then look at `kubectl get rc`.
+
+      Read more on kubernetes.io: [ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)
     zh-Hant: |
-      **同一套手法，搬進叢集裡**。兩組 Pod，一組增加、一組減少，前面是同一個不變的 Service，用標籤區分版本：滾動更新當年是這樣，
-      現在也是這樣。變的是*由誰推動*。
+      兩種做法都是在同一個 Service 後面，擴充一組 Pod、縮減另一組。差別在於負責這件事的程式在哪裡執行。
 
       | | 當年 | 現在 |
       |---|---|---|
       | 維持 Pod 數量 | ReplicationController | ReplicaSet |
       | 推動更新 | 筆電上的 kubectl | Deployment 控制器 |
-      | 做到一半斷了 | 卡在一半，直到有人再打一次 | 自己繼續 |
-      | 退路 | `--rollback`，趁還沒做完 | `rollout undo`，十個版本 |
-      | 怎麼說出想要的 | 一行指令 | 一個物件，可以放進 Git |
+      | 中途被打斷 | 停住，直到再執行一次 | 自己繼續 |
+      | 回滾 | `--rollback`，限更新期間 | `rollout undo`，最多十個版本 |
+      | 描述方式 | 一行指令 | 可以放進 Git 的物件 |
 
-      `kubectl rolling-update` 後來被棄用，1.18 移除。ReplicationController 還在，給手上還有的人用；
-      新的沒有人會寫。ReplicaSet 是同一種東西，selector 比較好（`in`、`notin`），一般也不會自己動手寫。
+      `kubectl rolling-update` 已在 Kubernetes 1.18 移除。ReplicationController 仍然能用，但新的應用程式請用 Deployment。
 
-      再看一次：倒轉到第一次升級中間，用 ctrl-c 把 kubectl 停在半路，然後讀讀兩個 controller 的 annotation。
+      想多了解的話，可以倒轉到第一次更新，中途用 ctrl-c 停掉 kubectl，再看看 `kubectl get rc`。
+
+      延伸閱讀（kubernetes.io）：[ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)
     zh-Hans: |
-      **同一套手法，搬进集群里**。两组 Pod，一组增加、一组减少，前面是同一个不变的 Service，用标签区分版本：滚动更新当年是这样，
-      现在也是这样。变的是*由谁推动*。
+      两种做法都是在同一个 Service 后面，扩容一组 Pod、缩容另一组。区别在于负责这件事的程序在哪里运行。
 
       | | 当年 | 现在 |
       |---|---|---|
       | 维持 Pod 数量 | ReplicationController | ReplicaSet |
       | 推动更新 | 笔记本电脑上的 kubectl | Deployment 控制器 |
-      | 做到一半断了 | 卡在一半，直到有人再打一次 | 自己继续 |
-      | 退路 | `--rollback`，趁还没做完 | `rollout undo`，十个版本 |
-      | 怎么说出想要的 | 一行命令 | 一个对象，可以放进 Git |
+      | 中途被打断 | 停住，直到再运行一次 | 自己继续 |
+      | 回滚 | `--rollback`，仅限更新期间 | `rollout undo`，最多十个版本 |
+      | 描述方式 | 一行命令 | 可以放进 Git 的对象 |
 
-      `kubectl rolling-update` 后来被弃用，1.18 移除。ReplicationController 还在，给手上还有的人用；
-      新的没有人会写。ReplicaSet 是同一种东西，选择器比较好（`in`、`notin`），一般也不会自己动手写。
+      `kubectl rolling-update` 已在 Kubernetes 1.18 移除。ReplicationController 仍然能用，但新应用请用 Deployment。
 
-      再看一次：倒回到第一次升级中间，用 ctrl-c 把 kubectl 停在半路，然后读读两个 controller 的注解。
+      想进一步了解，可以倒回到第一次更新，中途用 ctrl-c 停掉 kubectl，再看看 `kubectl get rc`。
+
+      延伸阅读（kubernetes.io）：[ReplicaSet](https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/)

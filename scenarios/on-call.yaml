@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: on-call
-  labels: {track: operations, level: "2", order: "94"}
+  labels: {track: operations, level: "2"}
 spec:
-  title: {en: "See it before they call", zh-Hant: "比顧客先發現", zh-Hans: "比顾客先发现"}
+  title: {en: Metrics and alerts in Prometheus, zh-Hant: Prometheus 的指標與警報, zh-Hans: Prometheus 指标和告警}
   summary:
-    en: The pager goes off every night for nothing, but stays silent when the shop is down.
-    zh-Hant: 警報每晚白白響起，商店真的掛了卻沒有動靜。
-    zh-Hans: 告警每晚白白响起，商店真的挂了却没有动静。
+    en: Read a metric and an alert rule, stop a false alarm, and test that a real outage raises an alert.
+    zh-Hant: 讀懂一個指標和一條警報規則、停止誤報，再測試真正的故障會不會觸發警報。
+    zh-Hans: 读懂一个指标和一条告警规则，消除误报，再测试真正的故障能否触发告警。
   minutes: 15
   maps: [CKAD/application-observability, CKA/troubleshooting]
+  teaches: [monitoring]
+  needs: [resources, config, namespace]
   settle: 80s
   cluster:
     controlPlanes: 1
@@ -136,56 +138,85 @@ spec:
   steps:
   - say:
       en: |
-        It's 2 a.m., you are on call, and you have just been paged. What is it this time?
+        The shop is working well. **Prometheus** monitors it by collecting **metrics**: named measurements, with
+        labels that say what was measured. This one counts the seconds of CPU that each container has used:
 
-            kubectl logs -n monitoring deploy/prometheus
+            kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 container_cpu_usage_seconds_total
 
-        (`esc :alerts` lists every alert.) It's only the monthly invoice run. The shop is fine and customers are happy.
+        An **alert rule** is a query that Prometheus repeats. In this one, `rate` turns that count into CPU use. If a
+        Pod stays above half a CPU for 15 seconds, the alert **fires** and wakes the engineer on call:
 
-        **Your task:** stop the false alarm. The rules are in `alerts.yaml`; keep `ShopErrors`. Leave the invoices running: they are due at six.
+            grep -A3 PodUsesCpu alerts.yaml
+
+        It is firing now (`esc :alerts`), only because the monthly invoices are being computed.
+
+        **Your task:** stop this false alarm. Keep the rule `ShopErrors`, and leave the invoices running.
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
       zh-Hant: |
-        半夜兩點，你值班，剛被警報叫醒。這次又是什麼？
+        商店運作正常。**Prometheus** 靠收集**指標**（metric）來監控它。指標是有名稱的測量值，並用標籤註明測量的對象。下面這個指標累計每個容器用掉的 CPU 秒數：
 
-            kubectl logs -n monitoring deploy/prometheus
+            kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 container_cpu_usage_seconds_total
 
-        （`esc :alerts` 會列出每個警報。）原來是在算這個月的帳單，每個月一號都這樣。商店照常賣東西，顧客很滿意。
+        **警報規則**（alert rule）是 Prometheus 反覆執行的查詢。在這條規則裡，`rate` 把累計的秒數換算成 CPU 用量。某個 Pod 連續 15 秒超過半顆 CPU，警報就會**觸發**，叫醒值班工程師：
 
-        **任務**：從現在起，沒事就別把人叫醒。規則在 `alerts.yaml` 裡，`ShopErrors` 要留著；帳單六點以前要算完。
+            grep -A3 PodUsesCpu alerts.yaml
+
+        它現在就在觸發（`esc :alerts`），原因只是每個月的帳單正在計算。
+
+        **任務**：停止這個誤報。保留規則 `ShopErrors`，也讓帳單繼續計算。
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
       zh-Hans: |
-        半夜两点，你值班，刚被告警叫醒。这次又是什么？
+        商店运行正常。**Prometheus** 通过采集**指标**（metric）来监控它。指标是带名称的测量值，用标签注明测量对象。下面这个指标累计每个容器使用的 CPU 秒数：
 
-            kubectl logs -n monitoring deploy/prometheus
+            kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 container_cpu_usage_seconds_total
 
-        （`esc :alerts` 会列出每个告警。）原来是在算这个月的账单，每个月一号都这样。商店照常卖东西，顾客很满意。
+        **告警规则**（alert rule）是 Prometheus 反复执行的查询。在这条规则中，`rate` 把累计秒数换算为 CPU 用量。某个 Pod 持续 15 秒超过半个 CPU，告警就会**触发**，叫醒值班工程师：
 
-        **任务**：从现在起，没事就别把人叫醒。规则在 `alerts.yaml` 里，`ShopErrors` 要留着；账单六点以前要算完。
+            grep -A3 PodUsesCpu alerts.yaml
+
+        它现在正在触发（`esc :alerts`），原因只是在计算每月的账单。
+
+        **任务**：消除这个误报。保留规则 `ShopErrors`，并让账单继续计算。
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
     predict:
       ask:
-        en: Which of these is worth waking someone at 2 a.m.?
+        en: Which of these would be the best reason to wake someone at 2 a.m.?
         zh-Hant: 哪一個值得在半夜兩點把人叫醒？
         zh-Hans: 哪一个值得在半夜两点把人叫醒？
       options:
-      - {en: "A Pod uses 90% of a CPU", zh-Hant: "某個 Pod 用掉 90% 的 CPU", zh-Hans: "某个 Pod 用掉 90% 的 CPU"}
-      - {en: "One of twenty Pods has restarted", zh-Hant: "二十個 Pod 裡有一個重啟了", zh-Hans: "二十个 Pod 里有一个重启了"}
-      - {en: "5% of customers get an error", zh-Hant: "一百個顧客裡有五個看到錯誤", zh-Hans: "一百个顾客里有五个看到错误"}
+      - say: {en: A node uses 80% of its memory, zh-Hant: 某個節點用掉 80% 的記憶體, zh-Hans: 某个节点用掉 80% 的内存}
+        reply:
+          en: >-
+            A high number looks dangerous, but a well-used node can stay there for months. Like the busy Pod here, it
+            does not show that anyone is harmed.
+          zh-Hant: 數字高看起來很危險，但充分利用的節點可以這樣維持好幾個月。就像這裡忙碌的 Pod，它不代表有人受到影響。
+          zh-Hans: 数字高看起来很危险，但充分利用的节点可以这样持续几个月。就像这里繁忙的 Pod，它并不说明有人受到影响。
+      - say:
+          en: One of twenty Pods has restarted
+          zh-Hant: 二十個 Pod 裡有一個重啟了
+          zh-Hans: 二十个 Pod 里有一个重启了
+        reply:
+          en: >-
+            A restart means that something went wrong, but Kubernetes has already dealt with it. The other Pods kept
+            answering, so it can wait until morning.
+          zh-Hant: 重新啟動表示出過問題，但 Kubernetes 已經處理了。其他 Pod 一直在回應，可以等到早上再看。
+          zh-Hans: 重启说明出过问题，但 Kubernetes 已经处理了。其他 Pod 一直在响应，可以等到早上再看。
+      - {en: One of twenty requests fails, zh-Hant: 二十個請求裡有一個失敗, zh-Hans: 二十个请求里有一个失败}
       answer: 2
       because:
         en: >-
-          Page only when a person has to act now. Busy CPUs are what you pay for, and a restart is Kubernetes doing its job.
-          Errors that customers see are a *symptom*. Alert on symptoms, and put causes on dashboards.
-        zh-Hant: 半夜的呼叫必須是*現在就需要人*。CPU 忙是你花錢買來的，Pod 重啟是 Kubernetes 在做事。顧客看到錯誤，那才是*症狀*。原因放在圖表上，給已經醒著的人看。
-        zh-Hans: 半夜的告警必须是*现在就需要人*。CPU 忙是你花钱买来的，Pod 重启是 Kubernetes 在做事。顾客看到错误，那才是*症状*。原因放在图表上，给已经醒着的人看。
+          Wake a person only if somebody has to act now. Alert on **symptoms**, which users notice. Look at possible
+          causes, such as CPU, memory and restarts, afterwards.
+        zh-Hant: 只有必須立刻處理時才把人叫醒。警報要針對**症狀**，也就是使用者察覺得到的問題。CPU、記憶體和重新啟動這類可能的原因，之後再查。
+        zh-Hans: 只有必须立即处理时才叫醒人。告警应针对**症状**，即用户能察觉的问题。CPU、内存和重启等可能的原因，之后再查。
     goal:
-      title: {en: "the false alarm has stopped", zh-Hant: "沒事不再叫醒人", zh-Hans: "没事不再叫醒人"}
+      title: {en: Stop the false alarm, zh-Hant: 停止誤報, zh-Hans: 消除误报}
       parts:
       - expr: pods('monitoring', 'app=prometheus').exists(p, p.ready)
         met: {en: Prometheus is ready, zh-Hant: Prometheus 已就緒, zh-Hans: Prometheus 已就绪}
@@ -213,7 +244,7 @@ spec:
           zh-Hans: 仍有告警在触发。新规则可能要一分钟才会传到 Prometheus。
       hold: 5s
     hints:
-    - en: Which rule is firing, and what would you do about it? If *nothing*, it shouldn't be an alert.
+    - en: Which rule is firing, and what would you do about it? If the answer is nothing, it shouldn't be an alert.
       zh-Hant: 是哪條規則在響？響了你會做什麼？如果答案是「什麼都不做」，那它就不該是警報。
       zh-Hans: 是哪条规则在响？响了你会做什么？如果答案是“什么都不做”，那它就不该是告警。
     - en: >-
@@ -226,38 +257,39 @@ spec:
       zh-Hans: "`nano alerts.yaml`，删掉从 `- alert: PodUsesCpu` 开始的四行，保存，再输入：`kubectl apply -f alerts.yaml`"
   - say:
       en: |
-        It's quiet. But would a real outage page you? Only a **drill** can tell. Your boss has agreed to a few minutes of
-        downtime:
+        No alert fires now. But would one fire in a real outage? To find out, hold a **drill**: cause the outage on
+        purpose. Your boss has agreed to a few minutes of downtime:
 
             kubectl scale deployment shop --replicas=0
 
-        The rule `ShopErrors` should catch this. Ask Prometheus what data it has:
+        The rule `ShopErrors` should catch this. It uses the metric `http_requests_total`, and picks values by the
+        labels in braces. Ask Prometheus what data it has:
 
             kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 'http_requests_total'
 
         **Your task:** make an alert fire while the shop is down.
       zh-Hant: |
-        安靜了。但真的出事會有警報嗎？沒**演習**過，誰都不知道。把商店關幾分鐘，老闆同意了：
+        現在沒有警報了。但真的故障時，警報會觸發嗎？做一次**演練**，也就是故意製造故障，就知道了。老闆同意商店停機幾分鐘：
 
             kubectl scale deployment shop --replicas=0
 
-        這種情況有一條規則：`ShopErrors`。問問 Prometheus，這條規則看到什麼：
+        規則 `ShopErrors` 應該要發現這件事。它使用指標 `http_requests_total`，並依大括號裡的標籤挑選數值。問問 Prometheus 有哪些資料：
 
             kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 'http_requests_total'
 
-        **任務**：商店關著的時候，警報會觸發。
+        **任務**：讓警報在商店停擺時觸發。
       zh-Hans: |
-        安静了。但真的出事会有告警吗？没**演练**过，谁都不知道。把商店关几分钟，老板同意了：
+        现在没有告警了。但真正发生故障时，告警会触发吗？做一次**演练**，即故意制造故障，就能知道。老板同意商店停机几分钟：
 
             kubectl scale deployment shop --replicas=0
 
-        这种情况有一条规则：`ShopErrors`。问问 Prometheus，这条规则看到什么：
+        规则 `ShopErrors` 本应发现这个故障。它使用指标 `http_requests_total`，并按花括号里的标签筛选数值。查一下 Prometheus 有哪些数据：
 
             kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 'http_requests_total'
 
-        **任务**：商店关着的时候，告警会触发。
+        **任务**：让告警在商店停机时触发。
     goal:
-      title: {en: "an alert fires while the shop is down", zh-Hant: "商店關了，警報會觸發", zh-Hans: "商店关了，告警会触发"}
+      title: {en: "Stop the shop, and make an alert fire", zh-Hant: 停止商店，並讓警報觸發, zh-Hans: 停止商店，并让告警触发}
       parts:
       - expr: load('customers').lostSince(20) > 100
         met: {en: the shop is down, zh-Hant: 商店已停擺, zh-Hans: 商店已停摆}
@@ -272,12 +304,12 @@ spec:
           zh-Hans: 商店停摆了，却没有告警通知。新规则可能要一分钟才会传到 Prometheus。
     hints:
     - en: Compare the labels in the rule with those in the result.
-      zh-Hant: 比一比規則裡的 label 和查到的 label。
+      zh-Hant: 比一比規則裡的標籤和查到的標籤。
       zh-Hans: 比一比规则里的标签和查到的标签。
     - en: >-
         A load balancer update renamed the label `backend` to `service`. A query that matches nothing returns nothing, so the
         alert never fires and the graphs look fine.
-      zh-Hant: 負載平衡器更新過，label 現在叫 `service`，不叫 `backend`。什麼都對不到的查詢沒有結果，沒有結果就沒有警報。畫出來的圖看起來也正常。
+      zh-Hant: 負載平衡器更新過，標籤現在叫 `service`，不叫 `backend`。什麼都對不到的查詢沒有結果，沒有結果就沒有警報。畫出來的圖看起來也正常。
       zh-Hans: 负载均衡器更新过，标签现在叫 `service`，不叫 `backend`。什么都对不到的查询没有结果，没有结果就没有告警。画出来的图看起来也正常。
     - en: >-
         In `alerts.yaml` write `service="shop"` instead of `backend="shop"`, and type: `kubectl apply -f alerts.yaml`
@@ -285,44 +317,43 @@ spec:
       zh-Hans: 在 `alerts.yaml` 里把 `backend="shop"` 改成 `service="shop"`，再输入：`kubectl apply -f alerts.yaml`
   - say:
       en: |
-        It fires. Bring the shop back, and the alert should resolve by itself:
+        The alert fires. Bring the shop back, and it should **resolve**, that is, stop firing:
 
             kubectl scale deployment shop --replicas=2
 
-        One renamed label silently broke an alert. A dead exporter would too: *no data* looks like good news. For the second
-        drill, stop the exporter that provides these metrics.
+        A rule that finds no data does not fire. That also happens when the **exporter** fails, the program that
+        offers the metrics to Prometheus. For a second drill, stop the exporter `front-door`, which counts the shop's
+        requests:
 
             kubectl scale deployment front-door -n monitoring --replicas=0
 
         **Your task:** make an alert fire when the metrics are missing.
       zh-Hant: |
-        響了。把商店打開，警報要自己解除：
+        警報觸發了。讓商店恢復，警報應該就會自行**解除**：
 
             kubectl scale deployment shop --replicas=2
 
-        一個改了名字的 label 讓你少了一個警報。這種事還會再來；或者 exporter 自己死掉，這時*沒有消息*看起來就像好消息。
-        第二次演習：把這些數字的來源關掉。
+        找不到資料的規則不會觸發。**exporter**（提供指標給 Prometheus 的程式）故障時也是如此。第二次演練：停止負責統計商店請求的 exporter `front-door`：
 
             kubectl scale deployment front-door -n monitoring --replicas=0
 
-        **任務**：什麼都量不到的時候，也要有人被叫醒。
+        **任務**：讓警報在指標消失時觸發。
       zh-Hans: |
-        响了。把商店打开，告警要自己解除：
+        告警触发了。恢复商店后，告警应该会自行**解除**：
 
             kubectl scale deployment shop --replicas=2
 
-        一个改了名字的标签让你少了一个告警。这种事还会再来；或者 exporter 自己死掉，这时*没有消息*看起来就像好消息。第二次演练：
-        把这些数字的来源关掉。
+        查不到数据的规则不会触发。**exporter**（向 Prometheus 提供指标的程序）故障时也是如此。第二次演练：停止负责统计商店请求的 exporter `front-door`：
 
             kubectl scale deployment front-door -n monitoring --replicas=0
 
-        **任务**：什么都量不到的时候，也要有人被叫醒。
+        **任务**：让告警在指标缺失时触发。
     picture: {subject: [deployment/front-door -n monitoring]}
     goal:
       title:
-        en: an alert fires when metrics are missing
-        zh-Hant: 指標消失時，警報也會觸發
-        zh-Hans: 指标消失时，告警也会触发
+        en: Make an alert fire when metrics are missing
+        zh-Hant: 讓警報在指標消失時觸發
+        zh-Hans: 让告警在指标缺失时触发
       parts:
       - expr: load('customers').lostSince(20) == 0
         met: {en: customers get no errors, zh-Hant: 顧客沒有收到錯誤, zh-Hans: 顾客没有收到错误}
@@ -348,13 +379,12 @@ spec:
           zh-Hant: 指標消失了，卻沒有警報通知。新規則可能要一分鐘才會傳到 Prometheus。
           zh-Hans: 指标消失了，却没有告警通知。新规则可能要一分钟才会传到 Prometheus。
     hints:
-    - {en: "PromQL can test for missing series.", zh-Hant: "PromQL 可以問「什麼不在」。", zh-Hans: "PromQL 可以问“什么不在”。"}
-    - en: >-
-        `absent(http_requests_total{service="shop"})` returns a result only when there is no such series.
-      zh-Hant: >-
-        `absent(http_requests_total{service="shop"})` 只有在找不到這種序列時才有結果。
-      zh-Hans: >-
-        `absent(http_requests_total{service="shop"})` 只有在找不到这种序列时才有结果。
+    - en: PromQL, the query language of Prometheus, has a function that tests for missing data.
+      zh-Hant: Prometheus 的查詢語言 PromQL 有一個函式可以檢查資料是否不存在。
+      zh-Hans: Prometheus 的查询语言 PromQL 有一个函数可以检查数据是否缺失。
+    - en: "`absent(http_requests_total{service=\"shop\"})` returns a result only when there is no such data."
+      zh-Hant: "`absent(http_requests_total{service=\"shop\"})` 只有在找不到這種資料時才有結果。"
+      zh-Hans: "`absent(http_requests_total{service=\"shop\"})` 只有在找不到这种数据时才有结果。"
     - en: |
         Add a rule to `alerts.yaml`, lined up with the other one, and apply the file:
 
@@ -372,54 +402,64 @@ spec:
               expr: absent(http_requests_total{service="shop"})
   - say:
       en: |
-        It's 4 a.m. Marketing wants to count visits *per customer*, and has a manifest ready. It starts the exporter again with
-        one more argument:
+        Marketing wants to count the visits of each customer. Its manifest starts the exporter again, with an argument
+        that adds a metric with the label `customer`:
 
             kubectl apply -f marketing.yaml
 
         Then watch Prometheus in the picture for a minute or two. To look inside its Pod, select it (`esc`, then the arrows) and
         press `i`.
 
-        **Your task:** keep Prometheus monitoring the shop within its 46 MiB. Don't change marketing's exporter.
+        **Your task:** keep Prometheus monitoring the shop within its memory limit of 46 MiB. Don't change marketing's
+        exporter. The configuration of Prometheus is in `prometheus.yaml`, and says which exporters it **scrapes**, or
+        collects metrics from.
       zh-Hant: |
-        清晨四點。行銷部想知道*每一個顧客*多久來一次，檔案都準備好了。它會把 exporter 重新打開，多帶一個參數：
+        行銷部想統計每位顧客的造訪次數。他們的清單檔案會重新啟動 exporter，並用一個參數加入帶有 `customer` 標籤的指標：
 
             kubectl apply -f marketing.yaml
 
         然後在圖上盯著 Prometheus 一兩分鐘。想看 Pod 的內部，就選取它（先按 `esc`，再按方向鍵），然後按 `i`。
 
-        **任務**：行銷部的 exporter 不動，Prometheus 用現有的 46 MiB 繼續監控商店。
+        **任務**：行銷部的 exporter 不動，Prometheus 用現有的 46 MiB 繼續監控商店。Prometheus 的設定在 `prometheus.yaml`，裡面寫著它要**抓取**（scrape）哪些 exporter 的指標。
       zh-Hans: |
-        清晨四点。市场部想知道*每一个顾客*多久来一次，文件都准备好了。它会把 exporter 重新打开，多带一个参数：
+        市场部想统计每位顾客的访问次数。他们的清单会重新启动 exporter，并通过一个参数增加带 `customer` 标签的指标：
 
             kubectl apply -f marketing.yaml
 
         然后在图上盯着 Prometheus 一两分钟。想看 Pod 的内部，就选中它（先按 `esc`，再按方向键），然后按 `i`。
 
-        **任务**：市场部的 exporter 不动，Prometheus 用现有的 46 MiB 继续监控商店。
+        **任务**：市场部的 exporter 不动，Prometheus 用现有的 46 MiB 继续监控商店。Prometheus 的配置在 `prometheus.yaml` 中，其中写明它要**抓取**（scrape）哪些 exporter 的指标。
+    unaided: true
     predict:
       ask:
-        en: What does a `customer` label cost?
-        zh-Hant: 一個 `customer` label 要多少代價？
-        zh-Hans: 一个 `customer` 标签要多少代价？
+        en: How will the label `customer` change the memory that Prometheus needs?
+        zh-Hant: "`customer` 標籤會怎麼影響 Prometheus 需要的記憶體？"
+        zh-Hans: "`customer` 标签会如何影响 Prometheus 所需的内存？"
       options:
-      - {en: "A few bytes per line", zh-Hant: "每一行多幾個位元組", zh-Hans: "每一行多几个字节"}
-      - en: One time series for every customer ever seen
-        zh-Hant: 每個來過的顧客一條時間序列
-        zh-Hans: 每个来过的顾客一条时间序列
-      - {en: "Nothing, labels are free", zh-Hant: "不用錢，label 是免費的", zh-Hans: "不用钱，标签是免费的"}
+      - say: {en: "It grows once, by a few bytes", zh-Hant: 只增加一次，幾個位元組, zh-Hans: 只增加一次，几个字节}
+        reply:
+          en: A label looks like one more column in a table. But Prometheus keeps a separate history for each of its values.
+          zh-Hant: 標籤看起來只是表格多了一欄。但 Prometheus 會替標籤的每個值各保留一份歷史。
+          zh-Hans: 标签看起来只是表里多了一列。但 Prometheus 会为标签的每个值单独保存一份历史。
+      - {en: It grows with each new customer, zh-Hant: 每多一位顧客就增加, zh-Hans: 每多一位顾客就增加}
+      - say: {en: It grows with each single request, zh-Hant: 每多一個請求就增加, zh-Hans: 每多一个请求就增加}
+        reply:
+          en: That is true of a log. A metric is only a count, so another request of a known customer just raises a number.
+          zh-Hant: 日誌的確是這樣。但指標只是計數，已知的顧客再送一個請求，只會讓數字變大。
+          zh-Hans: 日志确实如此。但指标只是计数，已有顾客再发一个请求，只会让数字变大。
       answer: 1
       because:
         en: >-
-          Each combination of label values is a separate series, using about 4 KiB of memory. Status codes, methods and services
-          are few. Customers, addresses, IDs and full paths are unbounded, so they belong in logs or a database.
-        zh-Hant: 每一種 label 值的組合都是一條獨立的序列，每條約佔 4 KiB 記憶體。狀態碼、方法、服務的種類很少；顧客、位址、編號、完整路徑沒有上限，該放進日誌或資料庫。
-        zh-Hans: 每一种标签值的组合都是一条独立的序列，每条约占 4 KiB 内存。状态码、方法、服务的种类很少；顾客、地址、编号、完整路径没有上限，该放进日志或数据库。
+          Each combination of label values is a separate **time series**, a history of values that takes about 4 KiB
+          of memory. Status codes, methods and services are few. Customers, addresses, IDs and full paths have no
+          upper limit, so they belong in logs or a database.
+        zh-Hant: 每一種標籤值的組合都是一條獨立的**時間序列**（time series），每條約佔 4 KiB 記憶體。狀態碼、方法、服務的種類很少；顧客、位址、編號、完整路徑沒有上限，該放進日誌或資料庫。
+        zh-Hans: 每一种标签值的组合都是一条独立的**时间序列**（time series），每条约占 4 KiB 内存。状态码、方法、服务的种类很少；顾客、地址、编号、完整路径没有上限，该放进日志或数据库。
     goal:
       title:
-        en: Prometheus stays up, with no alert firing
-        zh-Hant: Prometheus 持續運作，沒有警報
-        zh-Hans: Prometheus 持续运行，没有告警
+        en: Apply marketing's change, and keep Prometheus running
+        zh-Hant: 套用行銷部的變更，並讓 Prometheus 持續運作
+        zh-Hans: 应用市场部的变更，并让 Prometheus 持续运行
       parts:
       - expr: >-
           get('Deployment', 'monitoring', 'front-door').spec.template.spec.containers.exists(c, has(c.args) &&
@@ -471,10 +511,11 @@ spec:
       hold: 30s
     hints:
     - en: >-
-        Which metric has so many series?
-        `promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'` (while it's up).
-      zh-Hant: 哪個 metric 有這麼多序列？趁它還活著：`promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'`。
-      zh-Hans: 哪个指标有这么多序列？趁它还活着：`promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'`。
+        Find the metric with the most time series. Run this in the Pod of Prometheus:
+        `promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'` (while it is
+        running).
+      zh-Hant: 哪個指標有這麼多序列？趁 Prometheus 還在執行，在它的 Pod 裡查詢：`promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'`。
+      zh-Hans: 哪个指标有这么多序列？趁 Prometheus 还在运行，在它的 Pod 里查询：`promtool query instant http://localhost:9090 'topk(3, count by (__name__) ({__name__=~".+"}))'`。
     - en: >-
         Prometheus doesn't have to store all it scrapes. `metric_relabel_configs` in `prometheus.yaml` can drop
         `http_customer_requests_total`.
@@ -555,16 +596,16 @@ spec:
     - wait 5s
     detect: get('Deployment', 'default', 'invoices').spec.replicas == 0
     because:
-      en: It's quiet, but nobody gets an invoice this month. The problem is the rule, not the work.
-      zh-Hant: 是安靜了，這個月也沒有人收到帳單。有問題的不是工作，是規則。
-      zh-Hans: 是安静了，这个月也没有人收到账单。有问题的不是工作，是规则。
+      en: The alert has stopped, but nobody gets an invoice this month. Start the invoices again, and change the rule instead.
+      zh-Hant: 警報停了，但這個月也沒有人會收到帳單。請重新啟動帳單的計算，改為修改規則。
+      zh-Hans: 告警停了，但这个月也没人能收到账单。请重新启动账单计算，改为修改规则。
   - name: pull-the-plug
     run:
     - kubectl scale deployment prometheus -n monitoring --replicas=0
     - wait 5s
     detect: get('Deployment', 'monitoring', 'prometheus').spec.replicas == 0
     because:
-      en: Without Prometheus, real outages won't page you either.
+      en: Without Prometheus, no alert fires in a real outage either.
       zh-Hant: 沒有 Prometheus，真的出事也不會有警報。
       zh-Hans: 没有 Prometheus，真的出事也不会有告警。
   - name: a-file-that-nobody-can-read
@@ -608,9 +649,9 @@ spec:
     detect: >-
       alerts('ShopErrors').exists(a, a.firing) && load('customers').lostSince(100) == 0
     because:
-      en: It fires even though customers are fine. People soon learn to ignore it.
-      zh-Hant: 顧客明明很滿意，它還是響。響到第三次就沒有人接了。
-      zh-Hans: 顾客明明很满意，它还是响。响到第三次就没有人接了。
+      en: This alert fires even though customers are fine. People soon learn to ignore such an alert.
+      zh-Hant: 顧客沒有受到影響，這個警報卻照樣觸發。大家很快就會習慣忽略它。
+      zh-Hans: 顾客没有受到影响，这个告警却照样触发。大家很快就会习惯性地忽略它。
   debrief:
     en: |
       **Four questions for every alert.** Do customers notice? Must someone act *now*? Has a drill shown that it fires? Who
@@ -618,46 +659,48 @@ spec:
 
       | for | measure | in order to |
       |---|---|---|
-      | services (**RED**) | rate, errors, duration | page someone |
+      | services (**RED**) | rate, errors, duration | wake someone |
       | machines (**USE**) | utilization, saturation, errors | find the cause |
 
-      A ratio (`errors / all > 0.05`) works day and night; a count doesn't. `for:` filters out short blips. `absent()` and
-      `up == 0` catch missing data. Watch Prometheus itself from *outside* the cluster: when it's down, it pages nobody.
+      An alert on a ratio (`errors / all > 0.05`) works with much traffic and with little; one on a count does not.
+      `for:` ignores short spikes. `absent()` and `up == 0` catch missing data. Monitor Prometheus itself from outside
+      the cluster, because it raises no alert while it is down.
 
-      **Labels multiply.** 3 codes × 10 services make 30 series. Add 100,000 customers and you run out of memory. This is the
-      classic way to crash Prometheus, and after a restart it loads them all again.
+      **Each label multiplies the number of time series.** 3 status codes × 10 services make 30 of them. With 100,000
+      customers as well, Prometheus runs out of memory, and after a restart it loads them all again.
 
-      Look again: `esc :usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it 100 MiB. How much
-      longer does it last?
+      Look again: `esc :usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it
+      100 MiB. How much longer does it last?
+
+      Read more on kubernetes.io:
+      [Tools for Monitoring Resources](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/)
     zh-Hant: |
-      **每個警報都要問四件事**。顧客感覺得到嗎？需要人*現在*處理嗎？演習過、真的會響嗎？它的數字停了，誰會發現？
+      **每個警報都要問四件事**。顧客感覺得到嗎？需要人**現在**處理嗎？演練過、真的會響嗎？它的數字停了，誰會發現？
 
       | 看的對象 | 問什麼 | 用來 |
       |---|---|---|
       | 服務（**RED**） | 請求率、錯誤、耗時 | 叫人 |
       | 機器（**USE**） | 使用率、飽和、錯誤 | 找原因 |
 
-      比例（`錯誤 / 全部 > 0.05`）白天晚上都適用，
-      錯誤的個數就不行。`for:` 讓短暫的波動不會響。`absent()` 和 `up == 0` 能發現資料中斷，
-      而叢集*外面*還要有東西監控 Prometheus 本身：死掉的 Prometheus 誰都不會叫。
+      依比例（`錯誤 / 全部 > 0.05`）設定的警報在流量多和少時都適用，依個數設定的則不行。`for:` 會略過短暫的波動，`absent()` 和 `up == 0` 能發現資料中斷。Prometheus 停擺時不會發出警報，所以要從叢集外面監控它。
 
-      **label 會相乘**。3 種狀態碼 × 10 個服務是 30 條序列；再 × 10 萬個顧客，記憶體就用完了。多數 Prometheus 都是這樣死的，
-      重啟之後還會把一切重讀一遍。
+      **每個標籤都會讓時間序列的數量成倍增加**。3 種狀態碼 × 10 個服務是 30 條。再乘上 10 萬位顧客，Prometheus 的記憶體就會用完，而且重新啟動後還會全部再載入一次。
 
-      再看一次：`esc :usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它晚多久才死。
+      再看一次：`esc :usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它能多撐多久。
+
+      延伸閱讀（kubernetes.io）：[Tools for Monitoring Resources](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/)
     zh-Hans: |
-      **每个告警都要问四件事**。顾客感觉得到吗？需要人*现在*处理吗？演练过、真的会响吗？它的数字停了，谁会发现？
+      **每个告警都要问四件事**。顾客感觉得到吗？需要人**现在**处理吗？演练过、真的会响吗？它的数字停了，谁会发现？
 
       | 看的对象 | 问什么 | 用来 |
       |---|---|---|
       | 服务（**RED**） | 请求率、错误、耗时 | 叫人 |
       | 机器（**USE**） | 使用率、饱和、错误 | 找原因 |
 
-      比例（`错误 / 全部 > 0.05`）白天晚上都适用，
-      错误的个数就不行。`for:` 让短暂的波动不会响。`absent()` 和 `up == 0` 能发现数据中断，
-      而集群*外面*还要有东西监控 Prometheus 本身：死掉的 Prometheus 谁都不会叫。
+      基于比例（`错误 / 全部 > 0.05`）的告警在流量大和小时都适用，基于个数的则不行。`for:` 会忽略短暂波动，`absent()` 和 `up == 0` 能发现数据缺失。Prometheus 宕机时不会发出告警，所以要从集群外部监控它。
 
-      **标签会相乘**。3 种状态码 × 10 个服务是 30 条序列；再 × 10 万个顾客，内存就用完了。多数 Prometheus 都是这样死的，
-      重启之后还会把一切重读一遍。
+      **每个标签都会让时间序列的数量成倍增长**。3 种状态码 × 10 个服务是 30 条。再乘以 10 万位顾客，Prometheus 就会耗尽内存，而且重启后还会全部重新加载。
 
-      再看一次：`esc :usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它晚多久才死。
+      再看一次：`esc :usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它能多坚持多久。
+
+      延伸阅读（kubernetes.io）：[Tools for Monitoring Resources](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/)

@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: one-roof
-  labels: {track: first-steps, level: "1", order: "12"}
+  labels: {track: first-steps, level: "1"}
 spec:
-  title: {en: "Two containers, one Pod", zh-Hant: "兩個容器，一個 Pod", zh-Hans: "两个容器，一个 Pod"}
+  title: {en: Pods with several containers, zh-Hant: 有多個容器的 Pod, zh-Hans: 有多个容器的 Pod}
   summary:
-    en: The containers of a Pod share an IP address and volumes. What if both want port 80?
-    zh-Hant: 同一個 Pod 的容器共用 IP 位址和 volume。如果兩個都要 80 埠呢？
-    zh-Hans: 同一个 Pod 的容器共用 IP 地址和卷。如果两个都要 80 端口呢？
+    en: Find out what the containers of a Pod share, and when two programs need separate Pods.
+    zh-Hant: 看看同一個 Pod 的容器共用什麼，以及兩個程式何時該分成不同的 Pod。
+    zh-Hans: 看看同一个 Pod 的容器共享什么，以及两个程序何时应该分成不同的 Pod。
   minutes: 10
   maps: [KCNA/fundamentals, CKAD/application-design-build]
+  teaches: [multi-container]
+  needs: [volume, config, restart]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -94,61 +96,72 @@ spec:
   steps:
   - say:
       en: |
-        The Pod `board` has two containers. `web` is a web server on port 80. `writer` only runs a shell.
+        The Pod `board` has two containers. `web` runs the web server nginx on port 80. `writer` only runs a shell script.
 
             kubectl get pods
             kubectl get pod board -o wide
 
-        It shows **2/2** but only *one* IP. Inside `writer`, request a page from `localhost` and save it as `/tmp/page`:
+        `2/2` means that both are ready. `-c` chooses a container. Inside `writer`, request a page from `localhost` and save
+        it as `/tmp/page`:
 
             kubectl exec board -c writer -- wget -O /tmp/page localhost
             kubectl exec board -c writer -- cat /tmp/page
       zh-Hant: |
-        Pod `board` 有兩個容器：`web` 是 80 埠上的網頁伺服器，`writer` 只有 shell，沒有任何伺服器。
+        Pod `board` 有兩個容器。`web` 在連接埠 80 執行網頁伺服器 nginx，`writer` 只執行一段 shell 腳本。
 
             kubectl get pods
             kubectl get pod board -o wide
 
-        上面寫 **2/2**，IP 卻只有*一個*。從 `writer` 裡面向 `localhost` 要一頁，存成 `/tmp/page`：
+        `2/2` 表示兩個都已就緒。`-c` 用來選擇容器。在 `writer` 裡向 `localhost` 要一個網頁，存成 `/tmp/page`：
 
             kubectl exec board -c writer -- wget -O /tmp/page localhost
             kubectl exec board -c writer -- cat /tmp/page
       zh-Hans: |
-        Pod `board` 有两个容器：`web` 是 80 端口上的网页服务器，`writer` 只有 shell，没有任何服务器。
+        Pod `board` 有两个容器。`web` 在 80 端口运行 Web 服务器 nginx，`writer` 只运行一段 shell 脚本。
 
             kubectl get pods
             kubectl get pod board -o wide
 
-        上面写 **2/2**，IP 却只有*一个*。从 `writer` 里面向 `localhost` 要一页，存成 `/tmp/page`：
+        `2/2` 表示两个都已就绪。`-c` 用来选择容器。在 `writer` 里向 `localhost` 请求一个网页，保存为 `/tmp/page`：
 
             kubectl exec board -c writer -- wget -O /tmp/page localhost
             kubectl exec board -c writer -- cat /tmp/page
     predict:
       ask:
-        en: Nothing in `writer` listens on port 80. What will answer?
-        zh-Hant: 容器 `writer` 裡沒有程式在監聽 80 埠。是誰在回答？
-        zh-Hans: 容器 `writer` 里没有程序在监听 80 端口。是谁在回答？
+        en: Nothing in `writer` listens on port 80. Where will the request go?
+        zh-Hant: "`writer` 裡沒有程式監聽連接埠 80。這個請求會送到哪裡？"
+        zh-Hans: "`writer` 里没有程序监听 80 端口。这个请求会到哪里？"
       options:
-      - {en: "Nothing: connection refused", zh-Hant: "沒有人：connection refused", zh-Hans: "没有人：connection refused"}
-      - {en: "A web server on the node", zh-Hant: "節點上的網頁伺服器", zh-Hans: "节点上的网页服务器"}
-      - {en: "nginx in the other container", zh-Hant: "隔壁容器的 nginx", zh-Hans: "隔壁容器的 nginx"}
+      - say: {en: "To `writer`, which refuses it", zh-Hant: 送到 `writer`，然後被拒絕, zh-Hans: 到 `writer`，然后被拒绝}
+        reply:
+          en: >-
+            In Docker, each container has its own `localhost`. In a Pod they share one, and `/tmp/page` holds the page of
+            nginx.
+          zh-Hant: 在 Docker 裡，每個容器有自己的 `localhost`。在 Pod 裡則是共用一個，`/tmp/page` 裡就是 nginx 的網頁。
+          zh-Hans: 在 Docker 里，每个容器有自己的 `localhost`。在 Pod 里则共用一个，`/tmp/page` 里就是 nginx 的网页。
+      - say: {en: To port 80 of the Pod's node, zh-Hant: 送到 Pod 所在節點的連接埠 80, zh-Hans: 到 Pod 所在节点的 80 端口}
+        reply:
+          en: "`localhost` usually means the machine. But a Pod has a network of its own, apart from the node's."
+          zh-Hant: "`localhost` 通常指這台機器。但 Pod 有自己的網路，和節點的網路是分開的。"
+          zh-Hans: "`localhost` 通常指本机。但 Pod 有自己的网络，与节点的网络是分开的。"
+      - {en: "To nginx, in the container `web`", zh-Hant: 送到容器 `web` 裡的 nginx, zh-Hans: 到容器 `web` 里的 nginx}
       answer: 2
       because:
         en: "The containers of a Pod share one network: one IP address, one set of ports, one `localhost`. Their files stay separate."
-        zh-Hant: 同一個 Pod 的容器共用一個網路：一個位址、一組埠、一個 `localhost`。檔案則是分開的。
+        zh-Hant: 同一個 Pod 的容器共用一個網路：一個位址、一組連接埠、一個 `localhost`。檔案則是分開的。
         zh-Hans: 同一个 Pod 的容器共用一个网络：一个地址、一组端口、一个 `localhost`。文件则是分开的。
     goal:
       title:
-        en: writer reaches web on localhost
-        zh-Hant: writer 經由 localhost 問過 web
-        zh-Hans: writer 经由 localhost 问过 web
+        en: Request localhost from inside writer
+        zh-Hant: 從 writer 裡向 localhost 送出請求
+        zh-Hans: 从 writer 里请求 localhost
       parts:
       - expr: logs('default', 'board', 'web').contains('127.0.0.1 - - "GET /')
-        met: {en: web got a request, zh-Hant: web 收到了請求, zh-Hans: web 收到了请求}
+        met: {en: the request was sent, zh-Hant: 請求已送出, zh-Hans: 请求已发出}
         unmet:
-          en: "`web` hasn't had a request on `localhost` yet."
-          zh-Hant: "`web` 還沒有從 `localhost` 收到請求。"
-          zh-Hans: "`web` 还没有从 `localhost` 收到请求。"
+          en: You haven't requested a page from `localhost` yet.
+          zh-Hant: 你還沒有向 `localhost` 要過網頁。
+          zh-Hans: 你还没有向 `localhost` 请求过网页。
       - expr: file('default', 'board', 'writer', '/tmp/page').contains('<html')
         unmet:
           en: The container `writer` doesn't have the page in `/tmp/page`.
@@ -186,7 +199,7 @@ spec:
             kubectl exec board -c writer -- cat /out/news.txt
             kubectl exec board -c writer -- wget -qO- localhost/news.txt
 
-        容器要看得到彼此的檔案，只能靠**掛同一個 volume**。volume `news` 已經有了，
+        容器要看得到彼此的檔案，只能靠**掛同一個磁碟區**。磁碟區 `news` 已經有了，
         但只有一個容器掛它。nginx 提供的是 `/usr/share/nginx/html` 裡的東西。
 
         **任務**：讓 `web` 提供這則消息。幫 `web` 也加一個掛載，就像 `writer` 那樣，然後重建這個 Pod（執行中的 Pod 不能改掛載）。在編輯器 nano 裡，**ctrl-s** 存檔，**ctrl-x** 離開：
@@ -209,7 +222,7 @@ spec:
             kubectl delete pod board
             kubectl apply -f board.yaml
     goal:
-      title: {en: "web serves what writer writes", zh-Hant: "web 提供 writer 寫的東西", zh-Hans: "web 提供 writer 写的东西"}
+      title: {en: Make web serve the news file, zh-Hant: 讓 web 提供消息檔案, zh-Hans: 让 web 提供消息文件}
       parts:
       - expr: >-
           !get('Pod', 'default', 'board').deleting
@@ -223,13 +236,13 @@ spec:
           get('Pod', 'default', 'board').spec.containers.exists(writer, writer.name == 'writer' &&
           web.volumeMounts.exists(m, m.mountPath.startsWith('/usr/share/nginx') &&
           writer.volumeMounts.exists(n, n.name == m.name))))
-        met: {en: the volume is shared, zh-Hant: volume 已共用, zh-Hans: 卷已共享}
+        met: {en: the volume is shared, zh-Hant: 磁碟區已共用, zh-Hans: 卷已共享}
         unmet:
           en: In the Pod `board`, `web` doesn't mount the volume of `writer` where nginx looks for files.
-          zh-Hant: 在 Pod `board` 裡，`web` 沒有把 `writer` 的 volume 掛載到 nginx 找檔案的地方。
-          zh-Hans: 在 Pod `board` 里，`web` 没有把 `writer` 的 volume 挂载到 nginx 找文件的地方。
+          zh-Hant: 在 Pod `board` 裡，`web` 沒有把 `writer` 的磁碟區掛載到 nginx 找檔案的地方。
+          zh-Hans: 在 Pod `board` 里，`web` 没有把 `writer` 的卷挂载到 nginx 找文件的地方。
       - expr: get('Pod', 'default', 'board').ready
-        met: {en: both containers run, zh-Hant: 兩個容器都在運行, zh-Hans: 两个容器都在运行}
+        met: {en: both containers run, zh-Hant: 兩個容器都在執行, zh-Hans: 两个容器都在运行}
         unmet:
           en: The containers of `board` aren't both running yet.
           zh-Hant: "`board` 的兩個容器還沒有都跑起來。"
@@ -241,7 +254,7 @@ spec:
           zh-Hans: "`web` 的 `/usr/share/nginx/html/news.txt` 里没有消息。"
     hints:
     - en: A Pod declares a volume once. Each container that needs it mounts it, at any path it likes.
-      zh-Hant: volume 在 Pod 裡宣告一次，要用的容器各自掛，各掛各的路徑。
+      zh-Hant: 磁碟區在 Pod 裡宣告一次，要用的容器各自掛，各掛各的路徑。
       zh-Hans: 卷在 Pod 里声明一次，要用的容器各自挂，各挂各的路径。
     - en: "Under `web`, on the same level as `image:`, add `volumeMounts:` with `name: news` and `mountPath: /usr/share/nginx/html`."
       zh-Hant: "在 `web` 底下，跟 `image:` 對齊，加上 `volumeMounts:`，裡面是 `name: news` 和 `mountPath: /usr/share/nginx/html`。"
@@ -260,74 +273,68 @@ spec:
         然后 `kubectl delete pod board`，再 `kubectl apply -f board.yaml`。
   - say:
       en: |
-        The second Pod, `market`, has a problem:
+        The second Pod, `market`, has the containers `front` and `till`. Both programs are set to listen on port 80. Choose
+        an answer, then look:
 
             kubectl get pods
             kubectl logs market -c till --previous
-
-        Both of its programs work on their own, but both want port 80.
       zh-Hant: |
-        第二個 Pod `market` 不太對勁：
+        第二個 Pod `market` 有 `front` 和 `till` 兩個容器，兩個程式都設定成監聽連接埠 80。先選一個答案，再查看：
 
             kubectl get pods
             kubectl logs market -c till --previous
-
-        它的兩個程式各自都沒問題，只是都要 80 埠。
       zh-Hans: |
-        第二个 Pod `market` 不太对劲：
+        第二个 Pod `market` 有 `front` 和 `till` 两个容器，两个程序都配置为监听 80 端口。先选一个答案，再查看：
 
             kubectl get pods
             kubectl logs market -c till --previous
-
-        它的两个程序各自都没问题，只是都要 80 端口。
     picture: {veil: [pod/market]}
     predict:
       ask:
-        en: Which of the two gets the port?
-        zh-Hant: 兩個裡面誰拿到這個埠？
-        zh-Hans: 两个里面谁拿到这个端口？
+        en: What happens when both programs try to listen on port 80?
+        zh-Hant: 兩個程式都要監聽連接埠 80 時，會發生什麼事？
+        zh-Hans: 两个程序都要监听 80 端口时，会发生什么？
       options:
-      - {en: "Each container has its own port 80", zh-Hant: "每個容器都有自己的 80 埠", zh-Hans: "每个容器都有自己的 80 端口"}
-      - en: The first to listen; the other keeps failing
-        zh-Hant: 先開始監聽的那個；另一個一直失敗
-        zh-Hans: 先开始监听的那个；另一个一直失败
-      - en: Kubernetes splits the requests between them
-        zh-Hant: Kubernetes 會一人分一半請求
-        zh-Hans: Kubernetes 会一人分一半请求
+      - say: {en: Each gets a port 80 of its own, zh-Hant: 各自有自己的連接埠 80, zh-Hans: 各自有自己的 80 端口}
+        reply:
+          en: That is so for containers in separate Pods. These two share one address, so they have only one port 80.
+          zh-Hant: 不同 Pod 裡的容器的確如此。但這兩個共用一個位址，所以只有一個連接埠 80。
+          zh-Hans: 不同 Pod 里的容器确实如此。但这两个共用一个地址，所以只有一个 80 端口。
+      - {en: "One gets it, and the other fails", zh-Hant: 一個成功，另一個失敗, zh-Hans: 一个成功，另一个失败}
+      - say: {en: They take turns to answer requests, zh-Hant: 兩個輪流回應請求, zh-Hans: 两个轮流响应请求}
+        reply:
+          en: >-
+            A Service spreads connections over Pods, but nothing does that inside a Pod. The log of `till` shows that it
+            never got the port.
+          zh-Hant: Service 會把連線分給多個 Pod，但 Pod 裡面沒有這種機制。從 `till` 的日誌可以看到，它根本沒拿到連接埠。
+          zh-Hans: Service 会把连接分给多个 Pod，但 Pod 内部没有这种机制。从 `till` 的日志可以看到，它根本没有得到端口。
       answer: 1
       because:
         en: >-
-          One network has one port 80. The second program gets `address already in use` and exits. The kubelet restarts it,
-          waiting longer each time. `containerPort` makes no difference: it only documents the port.
-        zh-Hant: 一個網路只有一個 80 埠。核心對第二個說 `address already in use`，它就結束，kubelet 再啟動它，間隔越來越長。manifest 裡的 `containerPort` 管不了這件事，那只是寫給人看的註記。
-        zh-Hans: 一个网络只有一个 80 端口。内核对第二个说 `address already in use`，它就结束，kubelet 再启动它，间隔越来越长。清单里的 `containerPort` 管不了这件事，那只是写给人看的注释。
+          A Pod has only one port 80. The second program gets `address already in use` and exits, and the kubelet keeps
+          restarting it. `containerPort` in the manifest makes no difference: it only documents the port.
+        zh-Hant: 一個 Pod 只有一個連接埠 80。第二個程式得到 `address already in use` 就結束了，kubelet 則不斷重啟它。清單檔案裡的 `containerPort` 沒有影響，它只是說明用的。
+        zh-Hans: 一个 Pod 只有一个 80 端口。第二个程序得到 `address already in use` 就退出了，kubelet 则不断重启它。清单里的 `containerPort` 没有影响，它只起说明作用。
   - say:
       en: |
-        **Your task:** get both programs serving, with no restarts. The usual answer is two separate Pods, with the same two
-        images. If they do belong together, move one to another port: `till` reads its port from the variable `PORT`.
+        **Your task:** get both programs running, with no restarts. The manifest of the Pod is `market.yaml`.
 
-            nano market.yaml
-            kubectl delete pod market
-            kubectl apply -f market.yaml
+        The usual answer is two separate Pods, with the same two images. If the programs do belong together, move one to
+        another port: `till` reads its port from the variable `PORT`.
       zh-Hant: |
-        **任務**：兩個程式都在服務，也都不再重啟。通常的答案是兩個 Pod，映像檔不變。真的必須放在一起，
-        就讓其中一個監聽別的埠：`till` 會照變數 `PORT` 說的去監聽。
+        **任務**：讓兩個程式都正常執行，而且沒有重啟。這個 Pod 的清單檔案是 `market.yaml`。
 
-            nano market.yaml
-            kubectl delete pod market
-            kubectl apply -f market.yaml
+        通常的做法是分成兩個 Pod，映像檔不變。如果兩個程式必須放在一起，就讓其中一個改用別的連接埠：`till` 會從變數 `PORT` 讀取它的連接埠。
       zh-Hans: |
-        **任务**：两个程序都在服务，也都不再重启。通常的答案是两个 Pod，镜像不变。真的必须放在一起，
-        就让其中一个监听别的端口：`till` 会照变量 `PORT` 说的去监听。
+        **任务**：让两个程序都正常运行，并且没有重启。这个 Pod 的清单是 `market.yaml`。
 
-            nano market.yaml
-            kubectl delete pod market
-            kubectl apply -f market.yaml
+        通常的做法是分成两个 Pod，镜像不变。如果两个程序必须放在一起，就让其中一个改用别的端口：`till` 会从变量 `PORT` 读取它的端口。
+    unaided: true
     goal:
       title:
-        en: front and till both serve, no restarts
-        zh-Hant: front 和 till 都在服務，沒有重啟
-        zh-Hans: front 和 till 都在服务，没有重启
+        en: Run front and till without restarts
+        zh-Hant: 讓 front 和 till 執行而不重啟
+        zh-Hans: 让 front 和 till 运行而不重启
       parts:
       - expr: >-
           pods('default').all(p, p.name == 'board' || p.restarts == 0 ||
@@ -359,11 +366,11 @@ spec:
       zh-Hant: "`till` 和 `front` 一定要在同一台機器上、一起啟動和停止嗎？不必的話，就不用是同一個 Pod。"
       zh-Hans: "`till` 和 `front` 一定要在同一台机器上、一起启动和停止吗？不必的话，就不用是同一个 Pod。"
     - en: The program listens on the port in `PORT`. It never sees `containerPort`.
-      zh-Hant: 算數的是程式監聽哪裡，也就是 `PORT` 的值，不是 `containerPort`。
-      zh-Hans: 算数的是程序监听哪里，也就是 `PORT` 的值，不是 `containerPort`。
+      zh-Hant: 程式監聽的是 `PORT` 指定的連接埠，它看不到 `containerPort`。
+      zh-Hans: 程序监听的是 `PORT` 指定的端口，它看不到 `containerPort`。
     - en: >-
-        `nano market.yaml`, change `value: "80"` to `value: "8080"` (and `containerPort` to match), **ctrl-s**, **ctrl-x**, then
-        `kubectl delete pod market` and `kubectl apply -f market.yaml`.
+        Open `nano market.yaml`, and change `value: "80"` to `value: "8080"`, and the `containerPort` below it to match.
+        Save and leave. Then type `kubectl delete pod market` and `kubectl apply -f market.yaml`.
       zh-Hant: >-
         `nano market.yaml`，把 `value: "80"` 改成 `value: "8080"`（下面的 `containerPort` 也順便改），按 **ctrl-s**、**ctrl-x**，再 `kubectl delete pod market`、`kubectl apply -f market.yaml`。
       zh-Hans: >-
@@ -435,7 +442,7 @@ spec:
         c.env.exists(e, e.name == 'PORT' && e.value == '80') && has(c.ports) && c.ports.exists(q, q.containerPort != 80)))
     because:
       en: "`containerPort` only documents the port. The program reads `PORT`, which is still 80, and that port is taken."
-      zh-Hant: "`containerPort` 只是註記。程式看的是 `PORT`，裡面還是 80，而這個埠已被佔用。"
+      zh-Hant: "`containerPort` 只是註記。程式看的是 `PORT`，裡面還是 80，而這個連接埠已被佔用。"
       zh-Hans: "`containerPort` 只是注释。程序看的是 `PORT`，里面还是 80，而这个端口已被占用。"
   - name: same-again
     run:
@@ -447,39 +454,32 @@ spec:
         p.spec.containers.exists(c, c.name == 'till' && c.ports.exists(q, q.containerPort == 80)))
     because:
       en: The new Pod also has just one port 80, and both programs still want it. Change the manifest before you recreate the Pod.
-      zh-Hant: 新的 Pod 有新的網路，裡面還是只有一個 80 埠。照樣兩個程式搶，請先改 manifest 再重建。
+      zh-Hant: 新的 Pod 有新的網路，裡面還是只有一個連接埠 80。照樣兩個程式搶，請先改清單檔案再重建。
       zh-Hans: 新的 Pod 有新的网络，里面还是只有一个 80 端口。照样两个程序抢，请先改清单再重建。
   debrief:
     en: |
-      **The containers of a Pod share** an IP address, ports, `localhost` and the volumes they mount. They run on one node and are
-      deleted together. Each has its own image, files, processes, resource limits and restart count.
+      - The containers of a Pod share an IP address, its ports, `localhost`, and the volumes that they both mount. They run
+        on one node and are deleted together.
+      - Each container has its own image, files, processes and restart count.
+      - A second container should be a helper, called a **sidecar**, such as a program that forwards logs. Two applications
+        belong in two Pods, so that you can scale and release them separately.
 
-      So a second container should be a **sidecar**, such as a log shipper or a proxy, not a second application. Applications in
-      one Pod can't be scaled, released or scheduled separately. Might you ever want three of one and only one of the other? Then
-      use two Pods.
+      Look again: find the single IP address of `board` in the picture.
 
-      In practice, a sidecar is an init container with `restartPolicy: Always`. It starts before the application and stops after
-      it.
-
-      Look again: find the single IP of `board` in the picture. Press `esc {` to go back to before your change: both
-      containers were ready even without the page.
+      Read more on kubernetes.io: [Pods](https://kubernetes.io/docs/concepts/workloads/pods/)
     zh-Hant: |
-      **同一個 Pod 的容器共用**：IP、埠和 `localhost`；各自掛上的 volume；所在的節點，刪除時也一起刪除。各自的：image 和檔案、
-      行程、CPU 和記憶體上限、重啟次數。
+      - 同一個 Pod 的容器共用 IP 位址、連接埠、`localhost`，以及兩邊都掛載的磁碟區。它們在同一個節點上執行，也一起被刪除。
+      - 每個容器各有自己的映像檔、檔案、行程和重啟次數。
+      - 第二個容器應該是輔助用的，稱為 **sidecar**，例如轉送日誌的程式。兩個應用程式則該放在兩個 Pod，才能分別調整副本數和更版。
 
-      所以第二個容器該是 **sidecar**（送日誌的、代理、幫忙拿檔案的），而不是第二個應用程式。兩個應用程式塞進同一個 Pod，
-      就沒辦法分開擴縮、分開更版、分開擺放。判斷方法：會不會哪天想要這個三份、那個一份？會的話就是兩個 Pod。
+      再看一次：在圖中找出 `board` 唯一的 IP 位址。
 
-      實務上，sidecar 會寫成帶 `restartPolicy: Always` 的 init container：比主程式早啟動，比主程式晚結束。
-
-      再看一次：在圖中找出 `board` 唯一的那個位址。按 `esc {` 回頭看你改之前：兩個容器一樣都就緒，卻沒有那一頁。
+      延伸閱讀（kubernetes.io）：[Pods](https://kubernetes.io/docs/concepts/workloads/pods/)
     zh-Hans: |
-      **同一个 Pod 的容器共用**：IP、端口和 `localhost`；各自挂上的卷；所在的节点，删除时也一起删除。各自的：镜像和文件、
-      进程、CPU 和内存上限、重启次数。
+      - 同一个 Pod 的容器共享 IP 地址、端口、`localhost`，以及双方都挂载的卷。它们运行在同一个节点上，也一起被删除。
+      - 每个容器各有自己的镜像、文件、进程和重启次数。
+      - 第二个容器应该起辅助作用，称为**边车容器**（sidecar），例如转发日志的程序。两个应用则应放在两个 Pod 里，这样才能分别扩缩容和上线。
 
-      所以第二个容器该是 **sidecar**（送日志的、代理、帮忙拿文件的），而不是第二个应用程序。两个应用程序塞进同一个 Pod，
-      就没办法分开扩缩容、分开发布、分开摆放。判断方法：会不会哪天想要这个三份、那个一份？会的话就是两个 Pod。
+      再看一次：在图中找出 `board` 唯一的 IP 地址。
 
-      实践中，sidecar 会写成带 `restartPolicy: Always` 的 Init 容器：比主程序早启动，比主程序晚结束。
-
-      再看一次：在图中找出 `board` 唯一的那个地址。按 `esc {` 回头看你改之前：两个容器一样都就绪，却没有那一页。
+      延伸阅读（kubernetes.io）：[Pods](https://kubernetes.io/docs/concepts/workloads/pods/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: oom
-  labels: {track: scheduling, level: "2", order: "42"}
+  labels: {track: scheduling, level: "2"}
 spec:
-  title: {en: "Exit code 137", zh-Hant: "Exit code 137", zh-Hans: "退出码 137"}
+  title:
+    en: Running out of memory
+    zh-Hant: 記憶體不足（OOM）
+    zh-Hans: 内存不足（OOM）
   summary:
-    en: A worker dies every half minute and logs no error. What is killing it?
-    zh-Hant: 一個 worker 每半分鐘死一次，log 裡一個字也沒留。是誰殺了它？
-    zh-Hans: 一个 worker 每半分钟死一次，日志里一个字也没留。是谁杀了它？
+    en: A worker is killed every half minute and logs no error. Find out what kills it, and keep it running.
+    zh-Hant: worker 每半分鐘就被強制終止一次，日誌裡卻沒有錯誤。找出是誰做的，並讓它持續執行。
+    zh-Hans: worker 每半分钟就被强制终止一次，日志里却没有错误。找出是谁做的，并让它持续运行。
   minutes: 8
   maps: [CKAD/environment-configuration, CKA/troubleshooting]
+  needs: [resources, shutdown]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -35,74 +39,98 @@ spec:
   steps:
   - say:
       en: |
-        `worker` starts, runs for a while and dies. Its log just stops:
+        `worker` starts, uses more and more memory, and then stops without logging an error. Its exit code is 137, which is 128 +
+        9: it got signal 9, SIGKILL.
+
+        Choose an answer, then look:
 
             kubectl get pods -w
             kubectl logs -l app=worker
             kubectl describe pod -l app=worker
 
-        Find *Last State* in the output. It has a reason and an exit code.
+        In the description, *Last State* gives the reason why the container last stopped.
       zh-Hant: |
-        `worker` 啟動，工作一陣子，然後就沒了。log 斷在半路：
+        `worker` 啟動後，記憶體越用越多，接著就停止了，日誌裡沒有任何錯誤。它的結束碼是 137，也就是 128 + 9：收到了 9 號訊號 SIGKILL。
+
+        先選一個答案，再查看：
 
             kubectl get pods -w
             kubectl logs -l app=worker
             kubectl describe pod -l app=worker
 
-        看 describe 裡的 *Last State*：有原因，也有 exit code。
+        描述裡的 `Last State` 會寫出容器上次停止的原因。
       zh-Hans: |
-        `worker` 启动，工作一阵子，然后就没了。日志断在半路：
+        `worker` 启动后，内存越用越多，随后就停止了，日志里没有任何错误。它的退出码是 137，即 128 + 9：收到了 9 号信号 SIGKILL。
+
+        先选一个答案，再查看：
 
             kubectl get pods -w
             kubectl logs -l app=worker
             kubectl describe pod -l app=worker
 
-        看 describe 里的 *Last State*：有原因，也有退出码。
+        描述里的 `Last State` 给出了容器上次停止的原因。
     predict:
       ask:
-        en: "137 is 128 + 9: signal 9, SIGKILL. What sent it?"
-        zh-Hant: 137 是 128 + 9，也就是 9 號訊號 SIGKILL。誰送的？
-        zh-Hans: 137 是 128 + 9，也就是 9 号信号 SIGKILL。谁送的？
+        en: The worker logs no warning first. Why is it killed?
+        zh-Hant: worker 事前沒有留下任何警告。它為什麼會被強制終止？
+        zh-Hans: worker 事先没有留下任何警告。它为什么会被强制终止？
       options:
-      - {en: "The kubelet, because a probe failed", zh-Hant: "kubelet，因為 probe 失敗", zh-Hans: "kubelet，因为探针失败"}
-      - en: The kernel, because the container went over its memory limit
-        zh-Hant: 節點的 kernel，因為容器要的記憶體超過 limit
-        zh-Hans: 节点的内核，因为容器要的内存超过 limit
-      - {en: "The scheduler, because the node was full", zh-Hant: "排程器，因為節點滿了", zh-Hans: "调度器，因为节点满了"}
+      - say:
+          en: The kubelet sent SIGTERM, and the grace period ran out
+          zh-Hant: kubelet 送了 SIGTERM，而寬限期已過
+          zh-Hans: kubelet 发了 SIGTERM，而宽限期已过
+        reply:
+          en: >-
+            That also ends in 137, but with the reason `Error` and an event `Killing`. A container that needs too much memory
+            gets no SIGTERM and no grace period.
+          zh-Hant: 那樣的結束碼也是 137，但原因會是 `Error`，還會有 `Killing` 事件。記憶體用太多的容器不會收到 SIGTERM，也沒有寬限期。
+          zh-Hans: 那样的退出码也是 137，但原因会是 `Error`，还会有 `Killing` 事件。内存用得太多的容器收不到 SIGTERM，也没有宽限期。
+      - en: The node's kernel stops it at the container's limit
+        zh-Hant: 節點的核心在容器達到限制時終止它
+        zh-Hans: 节点的内核在容器达到限制时终止它
+      - say:
+          en: The scheduler stops it when it passes its request
+          zh-Hant: 排程器在它超過資源請求時終止它
+          zh-Hans: 调度器在它超过资源请求时终止它
+        reply:
+          en: >-
+            The scheduler does read requests, but only to choose a node. It doesn't watch running containers, and this one ran
+            on well past its request of 64Mi.
+          zh-Hant: 排程器確實會看資源請求，但只用來挑選節點。它不會監看執行中的容器，而這個容器超過 64Mi 的資源請求後還跑了好一陣子。
+          zh-Hans: 调度器确实会看资源请求，但只用来选择节点。它不监视运行中的容器，而这个容器超过 64Mi 的资源请求后还运行了好一阵。
       answer: 1
       because:
         en: >-
-          The kernel enforces memory limits through cgroups. It kills the process without warning, and Kubernetes reports
-          `OOMKilled` afterwards. Always check that reason: an expired grace period also ends in 137.
-        zh-Hant: 記憶體 limit 透過 cgroup 強制執行。一超過，kernel 不警告就殺，Kubernetes 事後讀到的原因是 `OOMKilled`。光看 137 分不出來：寬限期用完也是 137。
-        zh-Hans: 内存 limit 通过 cgroup 强制执行。一超过，内核不警告就杀，Kubernetes 事后读到的原因是 `OOMKilled`。光看 137 分不出来：宽限期用完也是 137。
+          The Linux kernel enforces memory limits. It kills the process without warning, and Kubernetes then reports the reason
+          **OOMKilled**: out of memory. Always check that reason, because other kills end in 137 too.
+        zh-Hant: 記憶體限制是由 Linux 核心執行的。它會直接終止行程，不先警告，Kubernetes 事後回報的原因是 **OOMKilled**，意思是記憶體不足（out of memory）。一定要看原因，因為其他的強制終止也是 137。
+        zh-Hans: 内存限制由 Linux 内核执行。它不加警告就终止进程，Kubernetes 事后报告的原因是 **OOMKilled**，意为内存不足（out of memory）。一定要看原因，因为其他的强制终止也是 137。
   - say:
       en: |
-        Its owner says: *it needs 200Mi at its peak, and no more*.
+        The worker's developer says that it needs 200Mi at its peak, and no more. See what it is given:
 
             kubectl get deployment worker -o yaml
 
         **Your task:** keep `worker` running for 45 seconds without a restart. Request what it needs at its peak. Keep a memory
-        limit of at most 512Mi, so that a leak would kill the worker and not its neighbours.
+        limit of at most 512Mi, so that a memory leak would kill the worker and not the other Pods on its node.
       zh-Hant: |
-        負責人說：*尖峰要 200Mi，不會更多*。
+        worker 的開發者說，它尖峰時需要 200Mi，不會更多。看看它現在拿到多少：
 
             kubectl get deployment worker -o yaml
 
-        **任務**：讓 `worker` 活 45 秒不重啟，而且仍然有記憶體 limit，最多 512Mi，這樣要是記憶體洩漏，死的是它自己而不是鄰居。
-        尖峰要用的量，也要寫進 request。
+        **任務**：讓 `worker` 連續執行 45 秒不重啟。資源請求要達到尖峰的用量。記憶體限制要留著，最多 512Mi，這樣萬一記憶體洩漏，被終止的是 worker，而不是同節點的其他 Pod。
       zh-Hans: |
-        负责人说：*峰值要 200Mi，不会更多*。
+        worker 的开发者说，它峰值时需要 200Mi，不会更多。看看它现在得到多少：
 
             kubectl get deployment worker -o yaml
 
-        **任务**：让 `worker` 活 45 秒不重启，而且仍然有内存 limit，最多 512Mi，这样要是内存泄漏，死的是它自己而不是邻居。
-        峰值要用的量，也要写进 request。
+        **任务**：让 `worker` 连续运行 45 秒不重启。资源请求要达到峰值用量。保留内存限制，最多 512Mi，这样万一内存泄漏，被终止的是 worker，而不是同节点的其他 Pod。
+    unaided: true
     goal:
       title:
-        en: worker runs for 45 s, with a request and a limit
-        zh-Hant: worker 跑滿 45 秒，有 request 也有 limit
-        zh-Hans: worker 跑满 45 秒，有 request 也有 limit
+        en: Keep worker running for 45 seconds
+        zh-Hant: 讓 worker 連續執行 45 秒
+        zh-Hans: 让 worker 连续运行 45 秒
       parts:
       - expr: pods('default', 'app=worker').size() > 0
         met: {en: worker has a Pod, zh-Hant: worker 有 Pod, zh-Hans: worker 有 Pod}
@@ -113,20 +141,20 @@ spec:
       - expr: >-
           pods('default', 'app=worker').exists(p, !p.deleting &&
           amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi'))
-        met: {en: limit at most 512Mi, zh-Hant: limit 不超過 512Mi, zh-Hans: limit 不超过 512Mi}
+        met: {en: limit at most 512Mi, zh-Hant: "限制不超過 512Mi", zh-Hans: "限制不超过 512Mi"}
         unmet:
           en: "`worker` needs a memory limit of at most 512Mi."
-          zh-Hant: "`worker` 需要一個最多 512Mi 的記憶體 limit。"
-          zh-Hans: "`worker` 需要一个最多 512Mi 的内存 limit。"
+          zh-Hant: "`worker` 需要一個最多 512Mi 的記憶體限制。"
+          zh-Hans: "`worker` 需要一个最多 512Mi 的内存限制。"
       - expr: >-
           pods('default', 'app=worker').exists(p, !p.deleting &&
           amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
           amount(p.spec.containers[0].resources.requests.memory) >= amount('200Mi'))
-        met: {en: it requests its peak, zh-Hant: request 足夠高峰使用, zh-Hans: request 足够峰值使用}
+        met: {en: it requests its peak, zh-Hant: "資源請求足夠高峰使用", zh-Hans: "资源请求足够峰值使用"}
         unmet:
           en: "`worker` requests less memory than the 200Mi it needs at its peak."
-          zh-Hant: "`worker` 的記憶體 request 少於尖峰要用的 200Mi。"
-          zh-Hans: "`worker` 的内存 request 少于峰值要用的 200Mi。"
+          zh-Hant: "`worker` 的記憶體資源請求少於尖峰要用的 200Mi。"
+          zh-Hans: "`worker` 的内存资源请求少于峰值要用的 200Mi。"
       - expr: >-
           pods('default', 'app=worker').exists(p, p.ready && p.restarts == 0 && now() - p.created > 45 &&
           amount(p.spec.containers[0].resources.limits.memory) <= amount('512Mi') &&
@@ -137,11 +165,11 @@ spec:
           zh-Hans: 新的 Pod 还没有不重启地跑满 45 秒。
     hints:
     - en: Compare its peak memory use with its limit.
-      zh-Hant: 比較兩個數字：它會長到多大，limit 是多少。
-      zh-Hans: 比较两个数字：它会长到多大，limit 是多少。
+      zh-Hant: 比較兩個數字：它會長到多大，限制是多少。
+      zh-Hans: 比较两个数字：它会长到多大，限制是多少。
     - en: "`kubectl set resources` sets limits and requests. A limit a little above the peak leaves room for the unexpected."
-      zh-Hant: "`kubectl set resources` 可以設 limit 和 request。limit 比尖峰高一點，替意外留點空間。"
-      zh-Hans: "`kubectl set resources` 可以设 limit 和 request。limit 比峰值高一点，替意外留点空间。"
+      zh-Hant: "`kubectl set resources` 可以設限制和資源請求。限制比尖峰高一點，替意外留點空間。"
+      zh-Hans: "`kubectl set resources` 可以设限制和资源请求。限制比峰值高一点，替意外留点空间。"
     - en: "Type: `kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`, then `esc +` to speed up time."
       zh-Hant: 輸入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快時間。
       zh-Hans: 输入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快时间。
@@ -166,8 +194,8 @@ spec:
     detect: "!has(get('Deployment', 'default', 'worker').spec.template.spec.containers[0].resources.limits)"
     because:
       en: It runs now. But a leak could use up the node's memory, and then the kernel might kill another Pod.
-      zh-Hant: 它是活下來了，但記憶體洩漏也不再受限，直到節點用光記憶體，kernel 隨便挑一個，可能就是鄰居。
-      zh-Hans: 它是活下来了，但内存泄漏也不再受限，直到节点用光内存，内核随便挑一个，可能就是邻居。
+      zh-Hant: 現在能執行了。但記憶體洩漏可能用光節點的記憶體，到時核心終止的可能是別的 Pod。
+      zh-Hans: 现在能运行了。但内存泄漏可能耗尽节点的内存，那时内核终止的可能是别的 Pod。
   - name: restart-it
     run:
     - wait 5s
@@ -178,31 +206,34 @@ spec:
       exits('default', 'app=worker').filter(e, e.reason == 'OOMKilled').size() >= 2
     because:
       en: The new Pod needs just as much and hits the same limit.
-      zh-Hant: 同樣的需求，半分鐘後又會超過同一個 limit。
-      zh-Hans: 同样的需求，半分钟后又会超过同一个 limit。
+      zh-Hant: 同樣的需求，半分鐘後又會超過同一個限制。
+      zh-Hans: 同样的需求，半分钟后又会超过同一个限制。
   debrief:
     en: |
-      **A request is a reservation. A limit is a hard cap.** The scheduler uses requests, and the kernel enforces limits. At its
-      CPU limit, a container is throttled. At its memory limit, it is killed.
+      **A request is a reservation, and a limit is a maximum.** The scheduler uses requests, and the kernel enforces limits. At
+      its CPU limit, a container is slowed down. At its memory limit, it is killed.
 
-      Together they set the QoS class. CPU and memory requests equal to limits give *Guaranteed*, anything less gives *Burstable*,
-      and none at all gives *BestEffort*. When a node runs out of memory, Pods are killed in reverse order.
+      Together they set a Pod's **QoS class** (quality of service). It is *Guaranteed* if CPU and memory requests equal the
+      limits, *BestEffort* if there are no requests or limits, and otherwise *Burstable*. When a whole node runs out of memory,
+      BestEffort Pods are usually killed first, and Guaranteed ones last.
 
-      Look again: on the Pod, `esc d` shows *Last State*, and **why** (`esc w`) traces the restart to the kill. Rewind and try a limit of
-      199Mi. How long does it last?
+      Look again: on the Pod, `esc d` shows *Last State*, and **why** (`esc w`) traces the restart to the kill. Rewind and try a
+      limit of 199Mi. How long does it last?
+
+      Read more on kubernetes.io: [Resource Management](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hant: |
-      **request 是預留，limit 是上限**。排程器只看 request，kernel 執行 limit：CPU 超過 limit 會變慢，記憶體超過 limit 會被殺。
+      **資源請求是保留的量，限制是上限**。排程器看資源請求，核心執行限制。容器碰到 CPU 限制會變慢，碰到記憶體限制會被強制終止。
 
-      兩者合起來決定 QoS：CPU 和記憶體的 request 都等於 limit 是 *Guaranteed*，少一點就是 *Burstable*，什麼都沒寫是 *BestEffort*。
-      節點缺記憶體時，死的順序正好相反。
+      兩者一起決定 Pod 的 **QoS 類別**（服務品質）：CPU 和記憶體的資源請求都等於限制是 `Guaranteed`，兩者都沒設是 `BestEffort`，其餘是 `Burstable`。整個節點記憶體不足時，通常 BestEffort 的 Pod 最先被終止，Guaranteed 的最後。
 
-      再看一次：在 Pod 上按 `esc d` 看 *Last State*，問**為什麼**（`esc w`）會從重啟一路追到行程被殺掉。倒轉，把 limit 設成 199Mi：
-      它能活多久？
+      再看一次：在 Pod 上按 `esc d` 可以看到 `Last State`，**為什麼**（`esc w`）會從重啟一路追到行程被終止。倒轉後把限制設成 199Mi 試試，它能撐多久？
+
+      延伸閱讀（kubernetes.io）：[資源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hans: |
-      **request 是预留，limit 是上限**。调度器只看 request，内核执行 limit：CPU 超过 limit 会变慢，内存超过 limit 会被杀。
+      **资源请求是预留量，限制是上限**。调度器看资源请求，内核执行限制。容器达到 CPU 限制会变慢，达到内存限制会被强制终止。
 
-      两者合起来决定 QoS：CPU 和内存的 request 都等于 limit 是 *Guaranteed*，少一点就是 *Burstable*，什么都没写是 *BestEffort*。
-      节点缺内存时，死的顺序正好相反。
+      两者共同决定 Pod 的 **QoS 类**（服务质量）：CPU 和内存的资源请求都等于限制是 `Guaranteed`，两者都没设置是 `BestEffort`，其余是 `Burstable`。整个节点内存不足时，通常 BestEffort 的 Pod 最先被终止，Guaranteed 的最后。
 
-      再看一次：在 Pod 上按 `esc d` 看 *Last State*，问**为什么**（`esc w`）会从重启一路追到进程被杀掉。倒回，把 limit 设成 199Mi：
-      它能活多久？
+      再看一次：在 Pod 上按 `esc d` 可以看到 `Last State`，**为什么**（`esc w`）会从重启一直追溯到进程被终止。倒回后把限制设为 199Mi 试试，它能坚持多久？
+
+      延伸阅读（kubernetes.io）：[资源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)

@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: opening-the-door
-  labels: {track: services, level: "1", order: "33"}
+  labels: {track: services, level: "1"}
 spec:
-  title: {en: "Opening the door", zh-Hant: "打開大門", zh-Hans: "打开大门"}
+  title:
+    en: NodePort, LoadBalancer, Ingress
+    zh-Hant: NodePort、LoadBalancer、Ingress
+    zh-Hans: NodePort、LoadBalancer、Ingress
   summary:
-    en: It all works inside the cluster. Let customers in with a NodePort, a LoadBalancer and an Ingress.
-    zh-Hant: 叢集裡一切正常。用 NodePort、LoadBalancer 和 Ingress 讓外面的顧客進來。
-    zh-Hans: 集群里一切正常。用 NodePort、LoadBalancer 和 Ingress 让外面的顾客进来。
+    en: The shop works inside the cluster. Let customers reach it from outside with a NodePort, a LoadBalancer and an Ingress.
+    zh-Hant: 商店在叢集內部運作正常。用 NodePort、LoadBalancer 和 Ingress，讓外部的顧客也連得到。
+    zh-Hans: 商店在集群内部运行正常。用 NodePort、LoadBalancer 和 Ingress，让外部的顾客也能访问。
   minutes: 15
   maps: [CKA/services-networking, CKAD/services-networking]
+  teaches: [ingress]
+  needs: [dns, controller]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -79,43 +84,68 @@ spec:
   steps:
   - say:
       en: |
-        Only Pods can reach `shop`: a `ClusterIP` doesn't work outside the cluster. The simplest way in is a **NodePort**. Every
-        node opens the same high port and forwards its traffic.
+        The Service `shop` has the default type, **ClusterIP**, so its address works only inside the cluster. A Service of the
+        type **NodePort** can also be called from outside, at a node's address and a port between 30000 and 32767.
 
-        **Your task:** the client *neighbour* is calling `10.0.1.1:30080`, the first node. Open that port on the Service `shop`.
+        **Your task:** the client *neighbour* calls `10.0.1.1:30080`, which is the address of the first node. Change the
+        Service `shop`, so that it has the node port 30080.
       zh-Hant: |
-        只有 Pod 連得到 `shop`：`ClusterIP` 在叢集外不能用。最簡單的入口是 **NodePort**：每個節點都在同一個高位埠上監聽，
-        把進來的轉進去。
+        Service `shop` 是預設的 **ClusterIP** 類型，位址只能在叢集內部使用。**NodePort** 類型的 Service 還能從外部連線：用節點的位址，加上 30000 到 32767 之間的一個連接埠。
 
-        **任務**：用戶端 *neighbour* 已經在連 `10.0.1.1:30080`（第一個節點）。在 `shop` 這個 Service 上打開那個埠。
+        **任務**：用戶端 *neighbour* 正在連 `10.0.1.1:30080`，這是第一個節點的位址。請修改 Service `shop`，讓它使用節點連接埠 30080。
       zh-Hans: |
-        只有 Pod 连得到 `shop`：`ClusterIP` 在集群外不能用。最简单的入口是 **NodePort**：每个节点都在同一个高位端口上监听，
-        把进来的转进去。
+        Service `shop` 是默认的 **ClusterIP** 类型，地址只在集群内部可用。**NodePort** 类型的 Service 还可以从外部访问：使用节点的地址，加上 30000 到 32767 之间的一个端口。
 
-        **任务**：客户端 *neighbour* 已经在连 `10.0.1.1:30080`（第一个节点）。在 `shop` 这个 Service 上打开那个端口。
+        **任务**：客户端 *neighbour* 正在访问 `10.0.1.1:30080`，这是第一个节点的地址。请修改 Service `shop`，让它使用节点端口 30080。
     predict:
       ask:
-        en: Suppose the first node has no shop Pod. Does neighbour get an answer?
-        zh-Hant: 假設第一個節點上沒有 shop 的 Pod，neighbour 會收到回應嗎？
-        zh-Hans: 假设第一个节点上没有 shop 的 Pod，neighbour 会收到响应吗？
+        en: A client calls the node port on a node that has no Pod of `shop`. What will happen?
+        zh-Hant: 用戶端連到某個節點的節點連接埠，但那個節點上沒有 `shop` 的 Pod。結果會怎樣？
+        zh-Hans: 客户端访问某个节点的节点端口，但该节点上没有 `shop` 的 Pod。结果会怎样？
       options:
-      - {en: "Yes, from a Pod on another node", zh-Hant: "會，由別的節點上的 Pod 回應", zh-Hans: "会，由别的节点上的 Pod 响应"}
-      - {en: "No, only nodes with a Pod answer", zh-Hant: "只有 Pod 所在的節點才會", zh-Hans: "只有 Pod 所在的节点才会"}
+      - en: The node passes the request to a Pod on another node
+        zh-Hant: 節點把請求轉給別的節點上的 Pod
+        zh-Hans: 节点把请求转给其他节点上的 Pod
+      - say:
+          en: The node refuses it, because the port is closed there
+          zh-Hant: 節點拒絕連線，因為這個連接埠沒有開
+          zh-Hans: 节点拒绝连接，因为这个端口没有开放
+        reply:
+          en: >-
+            A port that Docker publishes is open only where the container runs. A node port belongs to the Service, and is
+            open on every node.
+          zh-Hant: Docker 發布的連接埠只開在容器所在的機器上。節點連接埠則屬於 Service，每個節點都會開。
+          zh-Hans: Docker 发布的端口只在容器所在的机器上开放。节点端口则属于 Service，每个节点都会开放。
+      - say:
+          en: The node tells the client to call another node
+          zh-Hant: 節點請用戶端改連別的節點
+          zh-Hans: 节点让客户端改为访问其他节点
+        reply:
+          en: >-
+            A web server could send such a redirect, but a Service doesn't read HTTP. The node forwards the packets itself,
+            and the client doesn't notice.
+          zh-Hant: 網頁伺服器可以這樣轉址，但 Service 不會解讀 HTTP。節點會自己轉送封包，用戶端不會察覺。
+          zh-Hans: Web 服务器可以这样重定向，但 Service 不解析 HTTP。节点会自己转发数据包，客户端察觉不到。
       answer: 0
       because:
-        en: "Every node has rules for every Service. A node sticks to its own Pods only with `externalTrafficPolicy: Local`."
-        zh-Hant: "每個節點都有每個 Service 的規則。只有設成 `externalTrafficPolicy: Local`，節點才只用自己的 Pod。"
-        zh-Hans: "每个节点都有每个 Service 的规则。只有设成 `externalTrafficPolicy: Local`，节点才只用自己的 Pod。"
+        en: >-
+          Every node opens the node port, and by default forwards connections to any ready Pod of the Service. With
+          `externalTrafficPolicy: Local`, a node uses only its own Pods.
+        zh-Hant: "每個節點都會開啟節點連接埠，預設會把連線轉給這個 Service 任何一個就緒的 Pod。如果設了 `externalTrafficPolicy: Local`，節點就只用自己的 Pod。"
+        zh-Hans: "每个节点都会开放节点端口，默认会把连接转给该 Service 任意一个就绪的 Pod。如果设置了 `externalTrafficPolicy: Local`，节点就只用自己的 Pod。"
     goal:
-      title: {en: "neighbour is served", zh-Hant: "neighbour 的請求成功了", zh-Hans: "neighbour 的请求成功了"}
+      title:
+        en: Give the Service shop the node port 30080
+        zh-Hant: 替 Service shop 開啟節點連接埠 30080
+        zh-Hans: 为 Service shop 开放节点端口 30080
       parts:
       - expr: >-
           list('Service', 'default').exists(s, s.spec.selector['app'] == 'shop' &&
           s.spec.ports.exists(p, p.nodePort == 30080))
-        met: {en: node port 30080 open, zh-Hant: 節點的 30080 埠已開, zh-Hans: 节点的 30080 端口已开}
+        met: {en: node port 30080 open, zh-Hant: 節點的 30080 連接埠已開, zh-Hans: 节点的 30080 端口已开}
         unmet:
           en: The node port 30080 doesn't lead to `shop`.
-          zh-Hant: 節點的 30080 埠沒有通到 `shop`。
+          zh-Hant: 節點的 30080 連接埠沒有通到 `shop`。
           zh-Hans: 节点的 30080 端口没有通到 `shop`。
       - expr: load('neighbour').totalSince(5) >= 20 && load('neighbour').lostSince(5) == 0
         met: {en: neighbour is served, zh-Hant: neighbour 的請求成功, zh-Hans: neighbour 的请求成功}
@@ -126,46 +156,48 @@ spec:
       hold: 3s
     hints:
     - en: A Service has a `type`, and each of its ports may have a `nodePort`.
-      zh-Hant: Service 有 `type`，它的每個埠可以有 `nodePort`。
+      zh-Hant: Service 有 `type`，它的每個連接埠可以有 `nodePort`。
       zh-Hans: Service 有 `type`，它的每个端口可以有 `nodePort`。
-    - en: "`KUBE_EDITOR=nano kubectl edit service shop`: `type: NodePort`, and under the port `nodePort: 30080`."
-      zh-Hant: "`KUBE_EDITOR=nano kubectl edit service shop`：`type: NodePort`，埠底下加 `nodePort: 30080`。"
-      zh-Hans: "`KUBE_EDITOR=nano kubectl edit service shop`：`type: NodePort`，端口底下加 `nodePort: 30080`。"
+    - en: "Run `KUBE_EDITOR=nano kubectl edit service shop`. Set `type: NodePort`, and add `nodePort: 30080` to the port."
+      zh-Hant: "執行 `KUBE_EDITOR=nano kubectl edit service shop`，設定 `type: NodePort`，並在連接埠底下加上 `nodePort: 30080`。"
+      zh-Hans: "运行 `KUBE_EDITOR=nano kubectl edit service shop`，设置 `type: NodePort`，并在端口下添加 `nodePort: 30080`。"
     - en: >-
         Type: `kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'`
       zh-Hant: 輸入：`kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'`
       zh-Hans: 输入：`kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}'`
   - say:
       en: |
-        `10.0.1.1:30080` is hard to remember, and it fails if that node goes down. A **LoadBalancer** Service gets its own
-        address. The Ingress controller has asked for one:
+        `10.0.1.1:30080` fails if that node goes down. A Service of the type **LoadBalancer** gets an external address of its
+        own. This cluster has one for its **Ingress controller**, a proxy that passes HTTP requests on to other Services:
 
             kubectl get services -A
 
-        It is `<pending>`. Kubernetes doesn't assign external addresses itself. Here MetalLB does, but it has no address pool.
+        Its address is `<pending>`, because Kubernetes doesn't assign external addresses itself. In a cloud, the provider
+        does. Here the add-on MetalLB does, but it has no addresses to give out yet.
 
-        **Your task:** give it one, so that the controller gets `192.168.10.240`. `cat pool.yaml`, then apply it.
+        **Your task:** read `pool.yaml` and apply it, so that the controller gets `192.168.10.240`.
       zh-Hant: |
-        沒有人記得住 `10.0.1.1:30080`，那台節點一關，就連不上了。要有自己的位址，
-        得靠 **LoadBalancer**。Ingress 控制器已經要了一個：
+        那個節點一故障，`10.0.1.1:30080` 就連不上了。**LoadBalancer** 類型的 Service 會有自己的外部位址。這個叢集的 **Ingress 控制器**就有一個，它是把 HTTP 請求轉給其他 Service 的代理伺服器：
 
             kubectl get services -A
 
-        `<pending>`。叢集自己沒有位址，得有人給。這裡負責給的是 MetalLB，但沒有人告訴它可以給哪些。
+        位址是 `<pending>`，因為 Kubernetes 本身不分配外部位址。在雲端由供應商分配；這裡則由附加元件 MetalLB 負責，但它還沒有位址可以分配。
 
-        **任務**：給它一些位址，讓控制器拿到 `192.168.10.240`。先 `cat pool.yaml`，再套用。
+        **任務**：讀一下 `pool.yaml` 並套用，讓控制器取得 `192.168.10.240`。
       zh-Hans: |
-        没有人记得住 `10.0.1.1:30080`，那台节点一关，就连不上了。要有自己的地址，
-        得靠 **LoadBalancer**。Ingress 控制器已经要了一个：
+        那个节点一旦宕机，`10.0.1.1:30080` 就无法访问。**LoadBalancer** 类型的 Service 会得到自己的外部地址。这个集群的 **Ingress 控制器**就有一个，它是把 HTTP 请求转给其他 Service 的代理：
 
             kubectl get services -A
 
-        `<pending>`。集群自己没有地址，得有人给。这里负责给的是 MetalLB，但没有人告诉它可以给哪些。
+        地址是 `<pending>`，因为 Kubernetes 自己不分配外部地址。在云上由云厂商分配；这里由插件 MetalLB 负责，但它还没有可分配的地址。
 
-        **任务**：给它一些地址，让控制器拿到 `192.168.10.240`。先 `cat pool.yaml`，再应用。
+        **任务**：阅读 `pool.yaml` 并应用，让控制器获得 `192.168.10.240`。
     picture: {subject: [service/ingress-nginx-controller -n ingress-nginx]}
     goal:
-      title: {en: "the Ingress controller has an address", zh-Hant: "Ingress 控制器有位址了", zh-Hans: "Ingress 控制器有地址了"}
+      title:
+        en: Get the Ingress controller an external address
+        zh-Hant: 讓 Ingress 控制器取得外部位址
+        zh-Hans: 让 Ingress 控制器获得外部地址
       parts:
       - expr: get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.size() > 0
         met: {en: it has an address, zh-Hant: 有位址了, zh-Hans: 有地址了}
@@ -177,13 +209,13 @@ spec:
           get('Service', 'ingress-nginx', 'ingress-nginx-controller').status.loadBalancer.ingress.exists(i,
           i.ip == '192.168.10.240')
         unmet:
-          en: The controller got another address than `192.168.10.240`. Rewind, and apply `pool.yaml` as it is.
+          en: The controller got an address other than `192.168.10.240`. Rewind, and apply `pool.yaml` as it is.
           zh-Hant: 控制器拿到的不是 `192.168.10.240`。請倒轉，照原樣套用 `pool.yaml`。
-          zh-Hans: 控制器拿到的不是 `192.168.10.240`。请倒转，照原样应用 `pool.yaml`。
+          zh-Hans: 控制器拿到的不是 `192.168.10.240`。请倒回，照原样应用 `pool.yaml`。
     hints:
-    - en: "`pool.yaml` is a custom resource. Apply it like any other manifest."
-      zh-Hant: "`pool.yaml` 是自訂資源，套用的方法跟別的一樣。"
-      zh-Hans: "`pool.yaml` 是自定义资源，应用的方法跟别的一样。"
+    - en: "`pool.yaml` describes an IPAddressPool, a kind that MetalLB adds to the cluster. Apply it like any other manifest."
+      zh-Hant: "`pool.yaml` 描述一個 IPAddressPool，這是 MetalLB 替叢集新增的物件種類。像其他清單檔案一樣套用即可。"
+      zh-Hans: "`pool.yaml` 描述了一个 IPAddressPool，这是 MetalLB 给集群添加的对象类别。像其他清单一样应用即可。"
     - en: "`kubectl get events -n ingress-nginx` shows why there is no address."
       zh-Hant: "`kubectl get events -n ingress-nginx` 會說為什麼沒有位址。"
       zh-Hans: "`kubectl get events -n ingress-nginx` 会说为什么没有地址。"
@@ -192,47 +224,40 @@ spec:
       zh-Hans: 输入：`kubectl apply -f pool.yaml`
   - say:
       en: |
-        `shop.example` points to that address. Your workstation knows that from a line in `/etc/hosts`, which is also how you
-        test a real cluster without DNS:
+        The name `shop.example` points to that address. Your workstation knows this from a line in `/etc/hosts`:
 
             grep shop /etc/hosts
             curl -i http://shop.example/
 
-        Like you, *readers* now get an HTTP error. The controller returns **404**, because no rule matches that host.
+        You get the error **404**, and so does the client *readers*. The controller has no rule for this host name yet. An
+        **Ingress** holds such rules: which host and path go to which Service. Its **class** says which controller should
+        carry them out.
 
-        An **Ingress** holds those rules: which host and path go to which Service.
-
-        **Your task:** route `shop.example/` to the Service `shop`, and `shop.example/cart` to the Service `cart`. Use the class
-        `nginx`.
+        **Your task:** create an Ingress of the class `nginx`. Send `shop.example/` to the Service `shop`, and
+        `shop.example/cart` to the Service `cart`.
       zh-Hant: |
-        `shop.example` 就是那個位址。你的工作站是從 `/etc/hosts` 的一行得知的；沒有 DNS 時，真實的叢集也可以這樣測試：
+        名稱 `shop.example` 指向那個位址。你的工作站是從 `/etc/hosts` 的一行得知的：
 
             grep shop /etc/hosts
             curl -i http://shop.example/
 
-        *readers* 現在和你一樣收到 HTTP 錯誤。控制器回的是 **404**：沒有規則符合這個 host。
+        你會收到 **404** 錯誤，用戶端 *readers* 也一樣，因為控制器還沒有這個主機名稱的規則。**Ingress** 存放的就是這種規則：哪個主機名稱和路徑要送到哪個 Service。它的**類別**（class）指定由哪個控制器執行。
 
-        **Ingress** 存放這些規則：哪個 host、哪條路徑，通到哪個 Service。
-
-        **任務**：把 `shop.example/` 的讀者帶到 Service `shop`，
-        把 `shop.example/cart` 的買家帶到 Service `cart`。class 是 `nginx`。
+        **任務**：建立類別為 `nginx` 的 Ingress，把 `shop.example/` 送到 Service `shop`，把 `shop.example/cart` 送到 Service `cart`。
       zh-Hans: |
-        `shop.example` 就是那个地址。你的工作站是从 `/etc/hosts` 的一行得知的；没有 DNS 时，真实的集群也可以这样测试：
+        域名 `shop.example` 指向那个地址。你的工作站是从 `/etc/hosts` 的一行得知的：
 
             grep shop /etc/hosts
             curl -i http://shop.example/
 
-        *readers* 现在和你一样收到 HTTP 错误。控制器回的是 **404**：没有规则符合这个 host。
+        你会收到 **404** 错误，客户端 *readers* 也一样，因为控制器还没有这个主机名的规则。**Ingress** 保存的就是这种规则：哪个主机名和路径转发到哪个 Service。它的**类**（class）指定由哪个控制器执行。
 
-        **Ingress** 存放这些规则：哪个 host、哪条路径，通到哪个 Service。
-
-        **任务**：把 `shop.example/` 的读者带到 Service `shop`，
-        把 `shop.example/cart` 的买家带到 Service `cart`。class 是 `nginx`。
+        **任务**：创建类为 `nginx` 的 Ingress，把 `shop.example/` 转发到 Service `shop`，把 `shop.example/cart` 转发到 Service `cart`。
     goal:
       title:
-        en: readers are served, and cart has a rule
-        zh-Hant: readers 的請求成功，cart 也有規則
-        zh-Hans: readers 的请求成功，cart 也有规则
+        en: Create an Ingress with rules for shop and cart
+        zh-Hant: 建立 Ingress，替 shop 和 cart 設定規則
+        zh-Hans: 创建 Ingress，为 shop 和 cart 设置规则
       parts:
       - expr: list('Ingress', 'default').size() > 0
         met: {en: an Ingress exists, zh-Hant: Ingress 已存在, zh-Hans: Ingress 已存在}
@@ -243,11 +268,11 @@ spec:
       - expr: >-
           list('Ingress', 'default').exists(i, i.spec.ingressClassName == 'nginx' ||
           i.annotations['kubernetes.io/ingress.class'] == 'nginx')
-        met: {en: its class is nginx, zh-Hant: class 是 nginx, zh-Hans: class 是 nginx}
+        met: {en: its class is nginx, zh-Hant: 類別是 nginx, zh-Hans: 类是 nginx}
         unmet:
           en: No Ingress has the class `nginx`.
-          zh-Hant: 沒有 Ingress 的 class 是 `nginx`。
-          zh-Hans: 没有 Ingress 的 class 是 `nginx`。
+          zh-Hant: 沒有 Ingress 的類別是 `nginx`。
+          zh-Hans: 没有 Ingress 的类是 `nginx`。
       - expr: >-
           list('Ingress', 'default').exists(i, i.spec.rules.exists(r, (!has(r.host) || r.host == 'shop.example') &&
           r.http.paths.exists(p, p.path == '/' && p.backend.service.name == 'shop'))) ||
@@ -281,8 +306,8 @@ spec:
         en: >-
           Does your Ingress have a class and an ADDRESS? Check `kubectl get ingress`. Without `ingressClassName`, no controller
           picks it up.
-        zh-Hant: Ingress 有了。它有 class 和 ADDRESS 嗎？`kubectl get ingress`。沒有 `ingressClassName`，沒有控制器會接手。
-        zh-Hans: Ingress 有了。它有 class 和 ADDRESS 吗？`kubectl get ingress`。没有 `ingressClassName`，没有控制器会接手。
+        zh-Hant: Ingress 有了。它有 CLASS 和 ADDRESS 嗎？`kubectl get ingress`。沒有 `ingressClassName`，沒有控制器會接手。
+        zh-Hans: Ingress 有了。它有 CLASS 和 ADDRESS 吗？`kubectl get ingress`。没有 `ingressClassName`，没有控制器会接手。
       otherwise:
         en: A `*` at the end of a path matches everything below it.
         zh-Hant: 路徑最後的 `*` 表示：底下的全部都算。
@@ -292,42 +317,66 @@ spec:
       zh-Hans: 输入：`kubectl create ingress shop --class=nginx '--rule=shop.example/*=shop:80' '--rule=shop.example/cart*=cart:80'`
   - say:
       en: |
-        Readers are fine, but buyers get an error. Try it, find it in the controller's log, then fix it:
+        *readers* are served now, but the client *buyers* gets `502 Bad Gateway`. Try it yourself, and read the controller's log:
 
             curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
+
+        **Your task:** find the cause and fix it, so that `cart` answers the requests for `/cart`.
       zh-Hant: |
-        readers 正常了，buyers 卻收到錯誤。自己試一次，從控制器的日誌找出來，再修好它：
+        *readers* 的請求成功了，但用戶端 *buyers* 收到 `502 Bad Gateway`。自己試一次，再看看控制器的日誌：
 
             curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
+
+        **任務**：找出原因並修好，讓 `cart` 回應 `/cart` 的請求。
       zh-Hans: |
-        readers 正常了，buyers 却收到错误。自己试一次，从控制器的日志找出来，再修好它：
+        *readers* 的请求成功了，但客户端 *buyers* 收到 `502 Bad Gateway`。自己试一次，再查看控制器的日志：
 
             curl -i http://shop.example/cart
             kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=5
+
+        **任务**：找出原因并修复，让 `cart` 响应 `/cart` 的请求。
+    unaided: true
     predict:
       ask:
-        en: What does 502 Bad Gateway mean?
-        zh-Hant: 502 Bad Gateway 是什麼意思？
-        zh-Hans: 502 Bad Gateway 是什么意思？
+        en: Why does the controller answer with 502?
+        zh-Hant: 控制器為什麼回應 502？
+        zh-Hans: 控制器为什么返回 502？
       options:
-      - {en: "No rule matches", zh-Hant: "沒有符合的規則", zh-Hans: "没有符合的规则"}
-      - {en: "The Service has no ready Pod", zh-Hant: "Service 後面沒有就緒的 Pod", zh-Hans: "Service 后面没有就绪的 Pod"}
-      - {en: "A Pod refused the connection", zh-Hant: "Pod 拒絕了連線", zh-Hans: "Pod 拒绝了连接"}
-      - {en: "A Pod took too long", zh-Hant: "Pod 太久沒回", zh-Hans: "Pod 太久没回"}
+      - say:
+          en: No rule of the Ingress matches the path
+          zh-Hant: Ingress 沒有規則符合這個路徑
+          zh-Hans: Ingress 没有规则匹配这个路径
+        reply:
+          en: >-
+            The error page comes from the controller, so the rules look guilty. But without a matching rule you get 404, as
+            you did before there was an Ingress.
+          zh-Hant: 錯誤頁面來自控制器，所以容易懷疑規則。但沒有符合的規則時會得到 404，就像還沒有 Ingress 的時候。
+          zh-Hans: 错误页面来自控制器，所以容易怀疑规则。但没有匹配的规则时得到的是 404，就像还没有 Ingress 时那样。
+      - say:
+          en: The Service `cart` has no ready Pod
+          zh-Hant: Service `cart` 沒有就緒的 Pod
+          zh-Hans: Service `cart` 没有就绪的 Pod
+        reply:
+          en: That is a common cause of errors, but it gives 503. The Pod of `cart` was ready all along.
+          zh-Hant: 這是常見的錯誤原因，但它造成的是 503。`cart` 的 Pod 一直都是就緒的。
+          zh-Hans: 这是常见的出错原因，但它导致的是 503。`cart` 的 Pod 一直是就绪的。
+      - en: The Pod refuses the connection
+        zh-Hant: Pod 拒絕了控制器的連線
+        zh-Hans: Pod 拒绝了控制器的连接
       answer: 2
       because:
         en: >-
-          404: no rule matches. 503: a rule matches, but no Pod is ready. 502: the Pod refuses or drops the connection. 504: the
-          Pod doesn't answer in time.
-        zh-Hant: 404：沒有符合的規則。503：有規則，但沒有就緒的 Pod。502：Pod 拒絕或中斷連線。504：Pod 沒在時限內回應。
-        zh-Hans: 404：没有符合的规则。503：有规则，但没有就绪的 Pod。502：Pod 拒绝或中断连接。504：Pod 没在时限内响应。
+          502 means that the controller found a rule and a ready Pod, but the Pod refused or dropped the connection. Here the
+          Service named a port on which nothing listens.
+        zh-Hant: 502 表示控制器找到了規則和就緒的 Pod，但 Pod 拒絕或中斷了連線。這裡是因為 Service 指定的連接埠沒有程式在監聽。
+        zh-Hans: 502 表示控制器找到了规则和就绪的 Pod，但 Pod 拒绝或中断了连接。这里是因为 Service 指定的端口没有程序在监听。
     goal:
       title:
-        en: cart serves buyers, shop serves readers
-        zh-Hant: buyers 由 cart 回應，readers 由 shop 回應
-        zh-Hans: buyers 由 cart 响应，readers 由 shop 响应
+        en: Make shop.example/cart answer
+        zh-Hant: 讓 shop.example/cart 正常回應
+        zh-Hans: 让 shop.example/cart 正常响应
       parts:
       - expr: load('buyers').totalSince(5) >= 20 && load('buyers').lostSince(5) == 0
         met: {en: buyers are served, zh-Hant: buyers 的請求成功, zh-Hans: buyers 的请求成功}
@@ -350,8 +399,8 @@ spec:
       hold: 3s
     hints:
     - en: Which port does the Pod listen on, and which does the Service forward to?
-      zh-Hant: 是 Pod 拒絕的。它在哪個埠監聽？Service 又轉到哪個埠？
-      zh-Hans: 是 Pod 拒绝的。它在哪个端口监听？Service 又转到哪个端口？
+      zh-Hant: Pod 監聽哪個連接埠？Service 又轉送到哪個連接埠？
+      zh-Hans: Pod 监听哪个端口？Service 又转发到哪个端口？
     - en: "`esc :wiring` shows it in red: the Service `cart` forwards to 8000, but the program listens on 8080."
       zh-Hant: "`esc :wiring` 用紅色標出來了：Service `cart` 通到 8000，程式在 8080 監聽。"
       zh-Hans: "`esc :wiring` 用红色标出来了：Service `cart` 通到 8000，程序在 8080 监听。"
@@ -390,8 +439,8 @@ spec:
       en: >-
         No controller picks up an Ingress without a class. Its ADDRESS stays empty and requests still get 404. Add
         `ingressClassName: nginx`.
-      zh-Hant: "沒有 class，就沒有控制器接手，ADDRESS 一直是空的，請求仍然得到 404。補上 `ingressClassName: nginx`。"
-      zh-Hans: "没有 class，就没有控制器接手，ADDRESS 一直是空的，请求仍然得到 404。补上 `ingressClassName: nginx`。"
+      zh-Hant: "沒有類別，就沒有控制器接手，ADDRESS 一直是空的，請求仍然得到 404。補上 `ingressClassName: nginx`。"
+      zh-Hans: "没有指定类，就没有控制器接手，ADDRESS 一直是空的，请求仍然得到 404。补上 `ingressClassName: nginx`。"
   - name: everything-to-shop
     run:
     - answer 1
@@ -410,33 +459,40 @@ spec:
       zh-Hans: buyers 有收到响应，但那是 `shop` 回的，因为 `/` 符合所有路径。请加一条规则把 `/cart` 送到 `cart`。
   debrief:
     en: |
-      | way in | gives you | needs |
+      | way in | what it gives you | what it needs |
       |---|---|---|
       | NodePort | a high port on every node | clients that know a working node |
       | LoadBalancer | an address for each Service | something that assigns addresses |
-      | Ingress, Gateway | hosts and paths: many Services on one address | a controller, and HTTP traffic |
+      | Ingress | many Services on one address, by host and path | a controller, and HTTP traffic |
 
-      Each builds on the one before. The status code tells you what broke: **404** no rule, **503** no ready Pod, **502** the Pod
-      refused, **504** the Pod was too slow.
+      The controller's status code tells you what is wrong. **404**: no rule matches. **503**: no Pod is ready. **502**: the
+      Pod refused the connection. **504**: the Pod didn't answer in time.
 
-      ingress-nginx was retired in 2026. Its successor is the **Gateway API**, which has the same ideas under new names.
+      ingress-nginx, the controller in this lesson, was retired in 2026. A later lesson moves the shop to the **Gateway API**,
+      the successor to Ingress.
+
+      Read more on kubernetes.io: [Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/)
     zh-Hant: |
-      | 入口 | 給你什麼 | 代價 |
+      | 入口 | 提供什麼 | 需要什麼 |
       |---|---|---|
-      | NodePort | 每個節點上的一個高位埠 | 顧客得知道某個節點，而且它得開著 |
-      | LoadBalancer | 每個 Service 一個自己的位址 | 得有人擁有位址 |
-      | Ingress、Gateway | 名稱和路徑，一個位址後面放很多 Service | 得有控制器在跑，而且只管 HTTP |
+      | NodePort | 每個節點上的一個高位連接埠 | 用戶端要知道一個正常運作的節點 |
+      | LoadBalancer | 每個 Service 一個位址 | 負責分配位址的元件 |
+      | Ingress | 多個 Service 共用一個位址，依主機名稱和路徑區分 | 控制器，而且只適用於 HTTP |
 
-      每一種都以前一種為基礎。數字會告訴你壞在哪裡：**404** 沒有規則，**503** 沒有就緒的 Pod，**502** Pod 拒絕，**504** Pod 太慢。
+      控制器的狀態碼會指出問題所在。**404**：沒有符合的規則。**503**：沒有就緒的 Pod。**502**：Pod 拒絕連線。**504**：Pod 沒有及時回應。
 
-      ingress-nginx 在 2026 年退役，接班的是 **Gateway API**：想法一樣，名字換了。
+      本課使用的控制器 ingress-nginx 已在 2026 年停止維護。之後的課程會把商店搬到 Ingress 的後繼者 **Gateway API**。
+
+      延伸閱讀（kubernetes.io）：[Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/)
     zh-Hans: |
-      | 入口 | 给你什么 | 代价 |
+      | 入口 | 提供什么 | 需要什么 |
       |---|---|---|
-      | NodePort | 每个节点上的一个高位端口 | 顾客得知道某个节点，而且它得开着 |
-      | LoadBalancer | 每个 Service 一个自己的地址 | 得有人拥有地址 |
-      | Ingress、Gateway | 名称和路径，一个地址后面放很多 Service | 得有控制器在跑，而且只管 HTTP |
+      | NodePort | 每个节点上的一个高位端口 | 客户端要知道一个正常的节点 |
+      | LoadBalancer | 每个 Service 一个地址 | 负责分配地址的组件 |
+      | Ingress | 多个 Service 共用一个地址，按主机名和路径区分 | 控制器，且只适用于 HTTP |
 
-      每一种都以前一种为基础。数字会告诉你坏在哪里：**404** 没有规则，**503** 没有就绪的 Pod，**502** Pod 拒绝，**504** Pod 太慢。
+      控制器的状态码能说明问题出在哪里。**404**：没有匹配的规则。**503**：没有就绪的 Pod。**502**：Pod 拒绝连接。**504**：Pod 没有及时响应。
 
-      ingress-nginx 在 2026 年退役，接班的是 **Gateway API**：想法一样，名字换了。
+      本课使用的控制器 ingress-nginx 已于 2026 年停止维护。后面的课程会把商店迁移到 Ingress 的继任者 **Gateway API**。
+
+      延伸阅读（kubernetes.io）：[Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/)

@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: operator
-  labels: {track: operations, level: "3", order: "98"}
+  labels: {track: operations, level: "3"}
 spec:
-  title: {en: "An operator in shell", zh-Hant: "用 shell 寫的 operator", zh-Hans: "用 shell 写的 operator"}
+  title: {en: Custom resources and operators, zh-Hant: 自訂資源與 operator, zh-Hans: 自定义资源和 operator}
   summary:
-    en: Add a kind of your own to the cluster, and bring it to life with a short shell loop.
-    zh-Hant: 替叢集加一種自己的物件，再用一小段 shell 迴圈讓它動起來。
-    zh-Hans: 给集群加一种自己的对象，再用一小段 shell 循环让它动起来。
+    en: Add a kind of your own to the cluster, and run a controller for it that is a short shell script.
+    zh-Hant: 替叢集加一種自己的物件，再用一小段 shell 腳本當它的控制器。
+    zh-Hans: 给集群添加一种自己的对象，再用一小段 shell 脚本作为它的控制器。
   minutes: 15
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  teaches: [operator]
+  needs: [rbac, service, config]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -132,21 +134,21 @@ spec:
   - say:
       en: |
         Every team copies the same Deployment and Service for its website. They would rather just write `kind: Website`. A
-        **CustomResourceDefinition** (CRD) adds that kind to the API:
+        **CustomResourceDefinition** (CRD) adds that kind to the API. An object of such a kind is a **custom resource**.
 
             cat crd.yaml blog.yaml
             kubectl apply -f crd.yaml
             kubectl apply -f blog.yaml
             kubectl get websites,pods
       zh-Hant: |
-        每個團隊都為了自己的網站，複製同一份 Deployment 和 Service。他們只想寫 `kind: Website`。**CustomResourceDefinition**（CRD）可以把這種物件加進 API：
+        每個團隊都為了自己的網站，複製同一份 Deployment 和 Service。他們只想寫 `kind: Website`。**CustomResourceDefinition**（CRD）可以把這種物件加進 API。這樣的物件叫做**自訂資源**（custom resource）。
 
             cat crd.yaml blog.yaml
             kubectl apply -f crd.yaml
             kubectl apply -f blog.yaml
             kubectl get websites,pods
       zh-Hans: |
-        每个团队都为了自己的网站，复制同一份 Deployment 和 Service。他们只想写 `kind: Website`。**CustomResourceDefinition**（CRD）可以把这种对象加进 API：
+        每个团队都为了自己的网站，复制同一份 Deployment 和 Service。他们只想写 `kind: Website`。**CustomResourceDefinition**（CRD）可以把这种对象添加到 API。这样的对象称为**自定义资源**（custom resource）。
 
             cat crd.yaml blog.yaml
             kubectl apply -f crd.yaml
@@ -154,20 +156,38 @@ spec:
             kubectl get websites,pods
     predict:
       ask:
-        en: "The Website `blog` says `replicas: 1`. What do you get when you apply it?"
+        en: "The Website `blog` says `replicas: 1`. What will happen when you apply it?"
         zh-Hant: "Website `blog` 寫著 `replicas: 1`。套用之後會得到什麼？"
         zh-Hans: "Website `blog` 写着 `replicas: 1`。应用之后会得到什么？"
       options:
-      - {en: "One Pod", zh-Hant: "一個 Pod", zh-Hans: "一个 Pod"}
-      - {en: "An error: nothing handles Websites", zh-Hant: "錯誤：沒有東西處理 Website", zh-Hans: "错误：没有东西处理 Website"}
-      - {en: "A stored object, and nothing else", zh-Hant: "一個存起來的物件，沒別的", zh-Hans: "一个存起来的对象，没别的"}
+      - say: {en: "It is stored, and one Pod starts", zh-Hant: 被儲存，並啟動一個 Pod, zh-Hans: 被保存，并启动一个 Pod}
+        reply:
+          en: >-
+            In a Deployment, `replicas` leads to Pods because a controller reads it. Nothing reads a Website yet, so
+            the list shows no Pod.
+          zh-Hant: Deployment 的 `replicas` 會產生 Pod，是因為有控制器在讀它。現在還沒有程式讀 Website，所以列表裡沒有 Pod。
+          zh-Hans: Deployment 的 `replicas` 能产生 Pod，是因为有控制器在读取它。现在还没有程序读取 Website，所以列表里没有 Pod。
+      - say:
+          en: It is refused, as nothing handles it
+          zh-Hant: 被拒絕，因為沒有程式處理它
+          zh-Hans: 被拒绝，因为没有程序处理它
+        reply:
+          en: >-
+            An object that nothing acts on looks like a mistake. But the API server does not check for a controller:
+            the CRD is enough.
+          zh-Hant: 沒有程式處理的物件看起來像是錯誤。但 API server 不會檢查有沒有控制器，有 CRD 就夠了。
+          zh-Hans: 没有程序处理的对象看起来像是错误。但 API 服务器不检查有没有控制器，有 CRD 就够了。
+      - {en: "It is stored, but no Pod is started", zh-Hant: 被儲存，但不會啟動 Pod, zh-Hans: 被保存，但不会启动 Pod}
       answer: 2
       because:
         en: The API server stores a custom resource, but doesn't know what it means. Nothing happens until a controller reads it.
         zh-Hant: API server 會把自訂資源存起來，卻不知道它的意思。要有控制器來讀，才會有事發生。
-        zh-Hans: API server 会把自定义资源存起来，却不知道它的意思。要有控制器来读，才会有事发生。
+        zh-Hans: API 服务器会把自定义资源存起来，却不知道它的意思。要有控制器来读，才会有事发生。
     goal:
-      title: {en: "the Website blog exists", zh-Hant: "有了 Website blog", zh-Hans: "有了 Website blog"}
+      title:
+        en: Add the kind Website, and create blog
+        zh-Hant: 加入 Website 這種物件，並建立 blog
+        zh-Hans: 添加 Website 这种对象，并创建 blog
       parts:
       - expr: exists('CustomResourceDefinition', '', 'websites.example.com')
         met: {en: the CRD exists, zh-Hant: CRD 已存在, zh-Hans: CRD 已存在}
@@ -196,7 +216,8 @@ spec:
 
             kubectl apply -f shop.yaml
 
-        Refused, though no controller is running. The API server checks every write against the **schema** in the CRD.
+        It is refused, although no controller is running. The API server checks every write against the **schema** in
+        the CRD, which lists the fields and the values that they may have.
 
         **Your task:** they meant 2 replicas. Create their Website, and leave the schema as it is.
       zh-Hant: |
@@ -204,7 +225,7 @@ spec:
 
             kubectl apply -f shop.yaml
 
-        還沒有控制器在跑，就被拒絕了。API server 會用 CRD 裡的 **schema** 檢查每一次寫入。
+        還沒有控制器在跑，就被拒絕了。API server 會用 CRD 裡的 **schema** 檢查每一次寫入，schema 列出了有哪些欄位，以及允許的值。
 
         **任務**：他們要的其實是 2 個副本。建立他們的 Website，不要改 schema。
       zh-Hans: |
@@ -212,16 +233,19 @@ spec:
 
             kubectl apply -f shop.yaml
 
-        还没有控制器在跑，就被拒绝了。API server 会用 CRD 里的 **schema** 检查每一次写入。
+        还没有控制器在跑，就被拒绝了。API 服务器会用 CRD 里的 **schema** 检查每一次写入，schema 列出了有哪些字段及其允许的值。
 
         **任务**：他们要的其实是 2 个副本。创建他们的 Website，不要改 schema。
     goal:
-      title: {en: "the Website shop passes the schema", zh-Hant: "Website shop 通過 schema 的檢查", zh-Hans: "Website shop 通过 schema 的检查"}
+      title:
+        en: Create the Website shop with 2 replicas
+        zh-Hant: 建立有 2 個副本的 Website shop
+        zh-Hans: 创建有 2 个副本的 Website shop
       parts:
       - expr: >-
           get('CustomResourceDefinition', '', 'websites.example.com').spec.versions.all(v,
           v.schema.openAPIV3Schema.properties.spec.properties.replicas.maximum == 3)
-        met: {en: the schema stands, zh-Hant: schema 的限制還在, zh-Hans: schema 的限制还在}
+        met: {en: the limit is kept, zh-Hant: schema 的限制還在, zh-Hans: schema 的限制还在}
         unmet:
           en: The CRD no longer limits `replicas` to 3.
           zh-Hant: CRD 不再把 `replicas` 限制在 3 以內。
@@ -243,7 +267,7 @@ spec:
       zh-Hans: 输入：`sed -i 's/20/2/' shop.yaml` 再输入：`kubectl apply -f shop.yaml`
   - say:
       en: |
-        An **operator** is a controller for a custom kind. Ours is a shell loop in a Pod. Every five seconds it lists the
+        An **operator** is a controller for custom resources. Ours is a shell loop in a Pod. Every five seconds it lists the
         Websites, and applies a Deployment and a Service for each.
 
             cat operator.yaml
@@ -251,9 +275,9 @@ spec:
             kubectl rollout status deployment operator
             kubectl logs deploy/operator
 
-        Its kubectl acts as the Pod's ServiceAccount, which lacks one right.
+        Its kubectl acts as the Pod's ServiceAccount, which lacks one permission.
 
-        **Your task:** grant that right and no more, so that both sites start.
+        **Your task:** grant that permission and no more, so that both sites start.
       zh-Hant: |
         **operator** 就是自訂資源的控制器。我們的是 Pod 裡的一個 shell 迴圈：每五秒列出所有 Website，替每一個套用 Deployment 和 Service。
 
@@ -278,7 +302,10 @@ spec:
         **任务**：只补上这项权限，让两个网站都跑起来。
     picture: {show: [access], puzzle: true}
     goal:
-      title: {en: "the operator runs blog and shop", zh-Hant: "operator 讓 blog 和 shop 跑起來了", zh-Hans: "operator 让 blog 和 shop 跑起来了"}
+      title:
+        en: Start the operator, and grant what it lacks
+        zh-Hant: 啟動 operator，並補上它缺少的權限
+        zh-Hans: 启动 operator，并授予它缺少的权限
       parts:
       - &running
         expr: pods('default', 'app=operator').exists(p, p.ready && !p.deleting)
@@ -326,45 +353,57 @@ spec:
       zh-Hans: 输入：`kubectl create role sites --verb=list --resource=websites.example.com` 再输入：`kubectl create rolebinding sites --role=sites --serviceaccount=default:operator`
   - say:
       en: |
-        Both sites are up. Now change things behind the operator's back, and look again ten seconds later:
+        Both sites are up. Now change two objects that the operator created, and look again ten seconds later:
 
             kubectl delete service blog
             kubectl scale deployment blog --replicas=3
             kubectl get deployments,services
 
-        **Your task:** give `blog` three Pods for good. The operator has to keep running.
+        **Your task:** make sure that `blog` ends up with three Pods. The operator has to keep running.
       zh-Hant: |
-        兩個網站都起來了。現在背著 operator 動點手腳，十秒後再看一次：
+        兩個網站都在執行了。現在修改 operator 建立的兩個物件，十秒後再看一次：
 
             kubectl delete service blog
             kubectl scale deployment blog --replicas=3
             kubectl get deployments,services
 
-        **任務**：讓 `blog` 一直保有三個 Pod。operator 必須繼續執行。
+        **任務**：確保 `blog` 最後有三個 Pod。operator 必須繼續執行。
       zh-Hans: |
-        两个网站都起来了。现在背着 operator 动点手脚，十秒后再看一次：
+        两个网站都已运行。现在修改 operator 创建的两个对象，十秒后再看一次：
 
             kubectl delete service blog
             kubectl scale deployment blog --replicas=3
             kubectl get deployments,services
 
-        **任务**：让 `blog` 一直保有三个 Pod。operator 必须继续运行。
+        **任务**：确保 `blog` 最终有三个 Pod。operator 必须继续运行。
     predict:
       ask:
-        en: The Website doesn't change. What does the operator do?
-        zh-Hant: Website 本身沒有變。operator 會怎麼做？
-        zh-Hans: Website 本身没有变。operator 会怎么做？
+        en: What will the operator do after these two changes?
+        zh-Hant: 做了這兩個修改之後，operator 會怎麼做？
+        zh-Hans: 这两处修改之后，operator 会怎么做？
       options:
-      - {en: "Nothing", zh-Hant: "什麼都不做", zh-Hans: "什么都不做"}
-      - {en: "It only brings the Service back", zh-Hant: "只把 Service 建回來", zh-Hans: "只把 Service 建回来"}
-      - {en: "It undoes both changes", zh-Hant: "兩個修改都還原", zh-Hans: "两个修改都还原"}
+      - say: {en: It leaves both changes alone, zh-Hant: 兩個修改都不管, zh-Hans: 两处修改都不管}
+        reply:
+          en: >-
+            That would be so if the operator reacted only to changes of a Website. But it applies both objects every
+            five seconds, whatever has happened.
+          zh-Hant: 如果 operator 只在 Website 改變時才動作，的確會這樣。但它每五秒就套用這兩個物件一次，不管發生了什麼。
+          zh-Hans: 如果 operator 只在 Website 变化时才行动，确实如此。但它每五秒就应用一次这两个对象，不管发生了什么。
+      - say: {en: It restores only the Service, zh-Hant: 只把 Service 建回來, zh-Hans: 只把 Service 建回来}
+        reply:
+          en: >-
+            It may seem that an operator only creates what is missing. But `kubectl apply` also resets the fields in
+            its manifest, and `replicas` is one of them.
+          zh-Hant: 你可能以為 operator 只會建立缺少的東西。但 `kubectl apply` 也會把清單檔案裡的欄位設回去，`replicas` 就是其中之一。
+          zh-Hans: 你可能以为 operator 只创建缺少的对象。但 `kubectl apply` 也会把清单里的字段改回去，`replicas` 就是其中之一。
+      - {en: It undoes both changes, zh-Hant: 兩個修改都還原, zh-Hans: 两处修改都还原}
       answer: 2
       because:
         en: The loop never asks what changed. Each round it **reconciles**, making the cluster match the Websites again.
         zh-Hant: 迴圈從來不問什麼變了。它每一輪都在**調和**：讓叢集重新符合 Website 所寫的。
         zh-Hans: 循环从来不问什么变了。它每一轮都在**调谐**：让集群重新符合 Website 所写的。
     goal:
-      title: {en: "blog keeps three Pods", zh-Hant: "blog 保有三個 Pod", zh-Hans: "blog 保有三个 Pod"}
+      title: {en: Give blog three Pods, zh-Hant: 讓 blog 有三個 Pod, zh-Hans: 让 blog 有三个 Pod}
       parts:
       - *running
       - expr: get('Deployment', 'default', 'blog').availableReplicas == 3 && exists('Service', 'default', 'blog')
@@ -375,9 +414,9 @@ spec:
           zh-Hans: "`blog` 的三个就绪的 Pod 和 Service 还没有到齐。"
       - script: kubectl get website blog -n default -o jsonpath='{.spec.replicas}' | grep -qx 3
         unmet:
-          en: That won't last. The Website `blog` doesn't ask for three Pods.
-          zh-Hant: 這撐不了多久。Website `blog` 要的不是三個 Pod。
-          zh-Hans: 这撑不了多久。Website `blog` 要的不是三个 Pod。
+          en: The Website `blog` doesn't ask for three Pods.
+          zh-Hant: Website `blog` 要的不是三個 Pod。
+          zh-Hans: Website `blog` 要的不是三个 Pod。
     hints:
     - en: Where does the operator get the number from?
       zh-Hant: operator 是從哪裡讀到這個數字的？
@@ -412,21 +451,38 @@ spec:
             kubectl get deployments,services
 
         **任务**：清掉商店留下的东西。再修好 `operator.yaml`，让下一个 Website 被删除时，Kubernetes 会全部清干净。`blog` 要留着。
+    unaided: true
     predict:
       ask:
-        en: The script never deletes anything. What happens to the Deployment `shop`?
+        en: The operator's script never deletes anything. What will happen to the Deployment `shop`?
         zh-Hant: 這個腳本從來不刪東西。Deployment `shop` 會怎麼樣？
         zh-Hans: 这个脚本从来不删东西。Deployment `shop` 会怎么样？
       options:
-      - {en: "It keeps running", zh-Hant: "繼續執行", zh-Hans: "继续运行"}
-      - {en: "It is deleted anyway", zh-Hant: "還是會被刪掉", zh-Hans: "还是会被删掉"}
+      - say: {en: It keeps running as before, zh-Hant: 照常繼續執行, zh-Hans: 照常继续运行}
+        reply:
+          en: >-
+            That is what happens to the Service, which names no owner. The script gives the Deployment an owner, so
+            Kubernetes deletes it.
+          zh-Hant: 沒有寫明擁有者的 Service 的確會這樣。但腳本替 Deployment 指定了擁有者，所以 Kubernetes 會刪除它。
+          zh-Hans: 没有注明所有者的 Service 确实如此。但脚本给 Deployment 指定了所有者，所以 Kubernetes 会删除它。
+      - {en: It is deleted with the Website, zh-Hant: 跟著 Website 被刪除, zh-Hans: 随 Website 一起被删除}
+      - say: {en: It is scaled down to zero replicas, zh-Hant: 被縮減為零個副本, zh-Hans: 被缩容到零个副本}
+        reply:
+          en: >-
+            No Website asks for replicas any more, so zero seems natural. But the operator only visits the Websites
+            that exist, and never sees this one again.
+          zh-Hant: 已經沒有 Website 要求副本，變成零似乎很合理。但 operator 只處理現存的 Website，不會再看到這一個。
+          zh-Hans: 已经没有 Website 要求副本，变成零似乎很合理。但 operator 只处理现存的 Website，不会再看到这一个。
       answer: 1
       because:
         en: Its `ownerReferences` name the Website. Kubernetes' **garbage collector** deletes an object once its owners are gone.
-        zh-Hant: 它的 `ownerReferences` 指向那個 Website。擁有者都不在了，Kubernetes 的 **garbage collector** 就會刪掉這個物件。
+        zh-Hant: 它的 `ownerReferences` 指向那個 Website。擁有者都不在了，Kubernetes 的**垃圾收集器**（garbage collector）就會刪掉這個物件。
         zh-Hans: 它的 `ownerReferences` 指向那个 Website。所有者都不在了，Kubernetes 的**垃圾收集器**就会删掉这个对象。
     goal:
-      title: {en: "a deleted Website leaves nothing behind", zh-Hant: "刪掉的 Website 不留下任何東西", zh-Hans: "删掉的 Website 不留下任何东西"}
+      title:
+        en: Delete shop, and fix the operator's clean-up
+        zh-Hant: 刪除 shop，並修正 operator 的清理
+        zh-Hans: 删除 shop，并修复 operator 的清理
       parts:
       - expr: exists('Deployment', 'default', 'blog')
         met: {en: blog is kept, zh-Hant: blog 還在, zh-Hans: blog 还在}
@@ -584,37 +640,45 @@ spec:
       | part | its job | who does it |
       |---|---|---|
       | CRD | stores and validates the kind | the API server |
-      | operator | makes the cluster match | a Pod, with its RBAC |
+      | operator | creates and repairs what an object asks for | a Pod, with its RBAC |
       | owner reference | cleans up | the garbage collector |
 
-      Real operators **watch** instead of polling, and report in the object's `status`. To clean up outside the cluster, they
-      use a finalizer.
+      Real operators do not list objects every few seconds. They **watch** them, so that the API server reports each
+      change, and write their results into the object's `status`. To clean up outside the cluster they add a
+      **finalizer**, a mark that delays an object's deletion until they remove it.
 
       When a custom resource does nothing, check that its operator runs, and read its log. And be careful: **deleting a CRD
       deletes all its objects**, and everything they own.
 
       Look again: `kubectl get service blog -o yaml` shows the owner.
+
+      Read more on kubernetes.io:
+      [Operator pattern](https://kubernetes.io/docs/concepts/extend-kubernetes/operator/)
     zh-Hant: |
       | 部分 | 工作 | 誰來做 |
       |---|---|---|
       | CRD | 儲存並檢查這種物件 | API server |
       | operator | 讓叢集符合物件所寫的 | 一個 Pod，靠它的 RBAC |
-      | owner reference | 清理 | garbage collector |
+      | owner reference | 清理 | 垃圾收集器 |
 
-      真正的 operator 用 **watch** 而不是輪詢，並把結果寫在物件的 `status`。要清理叢集外的東西，它們會用 finalizer。
+      真正的 operator 不會每隔幾秒列出物件，而是 **watch** 它們，由 API server 通知每個變更，再把結果寫進物件的 `status`。要清理叢集外的東西時，它們會加上 **finalizer**：這個標記移除之前，物件不會真的被刪除。
 
       自訂資源沒有反應時，先確認它的 operator 在執行，再看日誌。還要小心：**刪掉 CRD，這種物件會全部被刪掉**，它們擁有的東西也一樣。
 
       再看一次：`kubectl get service blog -o yaml` 看得到擁有者。
+
+      延伸閱讀（kubernetes.io）：[Operator pattern](https://kubernetes.io/docs/concepts/extend-kubernetes/operator/)
     zh-Hans: |
       | 部分 | 工作 | 谁来做 |
       |---|---|---|
-      | CRD | 存储并检查这种对象 | API server |
+      | CRD | 存储并检查这种对象 | API 服务器 |
       | operator | 让集群符合对象所写的 | 一个 Pod，靠它的 RBAC |
       | owner reference | 清理 | 垃圾收集器 |
 
-      真正的 operator 用 **watch** 而不是轮询，并把结果写在对象的 `status`。要清理集群外的东西，它们会用 finalizer。
+      真正的 operator 不会每隔几秒列出对象，而是 **watch** 它们，由 API 服务器通知每次变化，再把结果写入对象的 `status`。要清理集群外的资源时，它们会添加 **finalizer**：在这个标记被移除前，对象不会真正删除。
 
       自定义资源没有反应时，先确认它的 operator 在运行，再看日志。还要小心：**删掉 CRD，这种对象会全部被删掉**，它们拥有的东西也一样。
 
       再看一次：`kubectl get service blog -o yaml` 看得到所有者。
+
+      延伸阅读（kubernetes.io）：[Operator pattern](https://kubernetes.io/docs/concepts/extend-kubernetes/operator/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: patch-tuesday
-  labels: {track: datacenter, level: "4", order: "995"}
+  labels: {track: datacenter, level: "4"}
 spec:
   title:
-    en: Patch Tuesday
-    zh-Hant: 週二更新日
-    zh-Hans: 周二更新日
+    en: Patching 5,000 nodes
+    zh-Hant: 更新 5,000 個節點的核心
+    zh-Hans: 给 5,000 个节点更新内核
   summary:
     en: Every server needs a new kernel this week. Start with one rack, and check the disruption budgets first.
     zh-Hant: 這一週每台伺服器都要換新的核心。先從一個機櫃開始，並事先檢查中斷預算。
-    zh-Hans: 这一周每台服务器都要换新的内核。先从一个机柜开始，并事先检查中断预算。
+    zh-Hans: 这一周每台服务器都要换新的内核。先从一个机柜开始，并事先检查干扰预算。
   minutes: 15
   maps: [CKA/cluster-architecture]
+  needs: [drain]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
@@ -80,35 +81,37 @@ spec:
   steps:
   - say:
       en: |
-        Kernel `6.8.0-50` fixes a security hole. All 200 racks of 25 servers need it. Here a reboot takes only 15 to
-        20 seconds.
+        The Linux kernel `6.8.0-50` fixes a security hole. Every server in this **hall**, a room of a data centre,
+        needs it. They stand in 200 cabinets, or **racks**, of 25 servers each. Here a reboot takes only 15 to 20
+        seconds.
 
-        `dcim patch KERNEL rack-N` installs a kernel and reboots the rack at once. It doesn't move any Pods.
+        `dcim` is podlab's tool for the hardware. `dcim patch KERNEL rack-N` installs a kernel and reboots the rack at
+        once. It doesn't move any Pods.
 
             kubectl get nodes -l hall/rack=1
 
         **Your task:** try `6.8.0-50` on **rack 1** only. In this lesson, no server may go down while it has Pods.
       zh-Hant: |
-        核心 `6.8.0-50` 修正了一個安全漏洞。200 個機櫃、每櫃 25 台伺服器都要更新。在這裡，重新開機只要 15 到 20 秒。
+        Linux 核心 `6.8.0-50` 修正了一個安全漏洞，這間**機房**的每台伺服器都要更新。機房有 200 個**機櫃**（rack），每櫃 25 台。在這裡，重新開機只要 15 到 20 秒。
 
-        `dcim patch KERNEL rack-N` 會安裝核心，並立刻讓整櫃重新開機，但不會搬走任何 Pod。
+        `dcim` 是 podlab 管理硬體的工具。`dcim patch KERNEL rack-N` 會安裝核心，並立刻讓整櫃重新開機，但不會搬走任何 Pod。
 
             kubectl get nodes -l hall/rack=1
 
         **任務**：只在 **1 號機櫃**試用 `6.8.0-50`。在這一課裡，伺服器上還有 Pod 時就不可以停機。
       zh-Hans: |
-        内核 `6.8.0-50` 修正了一个安全漏洞。200 个机柜、每柜 25 台服务器都要更新。在这里，重启只要 15 到 20 秒。
+        Linux 内核 `6.8.0-50` 修复了一个安全漏洞，这间**机房**的每台服务器都需要更新。机房有 200 个**机柜**（rack），每柜 25 台。在这里，重启只需 15 到 20 秒。
 
-        `dcim patch KERNEL rack-N` 会安装内核，并立刻让整柜重启，但不会搬走任何 Pod。
+        `dcim` 是 podlab 的硬件管理工具。`dcim patch KERNEL rack-N` 会安装内核，并立刻让整柜重启，但不会搬走任何 Pod。
 
             kubectl get nodes -l hall/rack=1
 
         **任务**：只在 **1 号机柜**试用 `6.8.0-50`。在这一课里，服务器上还有 Pod 时就不可以停机。
     goal:
       title:
-        en: Rack 1 has booted kernel 6.8.0-50
-        zh-Hant: 1 號機櫃已用核心 6.8.0-50 開機
-        zh-Hans: 1 号机柜已用内核 6.8.0-50 开机
+        en: Try kernel 6.8.0-50 on rack 1
+        zh-Hant: 在 1 號機櫃試用核心 6.8.0-50
+        zh-Hans: 在 1 号机柜试用内核 6.8.0-50
       parts:
       - expr: servers().all(s, s.rack == 1 || s.kernel != '6.8.0-50')
         unmet:
@@ -133,7 +136,7 @@ spec:
       zh-Hans: 输入：`kubectl drain -l hall/rack=1`，然后 `dcim patch 6.8.0-50 rack-1`
   - say:
       en: |
-        Check the canary rack before you go on:
+        Rack 1 is your **canary**: the small part that gets a change first. Check it before you go on:
 
             dcim servers rack-1
 
@@ -142,7 +145,7 @@ spec:
 
         **Your task:** put rack 1 back in service with that kernel.
       zh-Hant: |
-        繼續之前，先檢查這個金絲雀機櫃：
+        1 號機櫃是你的**金絲雀**（canary），也就是最先套用變更的一小部分。繼續之前先檢查它：
 
             dcim servers rack-1
 
@@ -150,7 +153,7 @@ spec:
 
         **任務**：換上這個核心，讓 1 號機櫃恢復服務。
       zh-Hans: |
-        继续之前，先检查这个金丝雀机柜：
+        1 号机柜是你的**金丝雀**（canary），即最先应用变更的一小部分。继续之前先检查它：
 
             dcim servers rack-1
 
@@ -159,16 +162,28 @@ spec:
         **任务**：换上这个内核，让 1 号机柜恢复服务。
     predict:
       ask:
-        en: Right after a reboot, a node is listed as Ready. Did the patch work?
-        zh-Hant: 剛重新開機完，節點顯示 Ready。這表示更新成功了嗎？
-        zh-Hans: 刚重启完，节点显示 Ready。这表示更新成功了吗？
+        en: Right after you reboot a node, kubectl lists it as Ready. What does that prove?
+        zh-Hant: 剛讓節點重新開機，kubectl 就顯示它是 Ready。這證明了什麼？
+        zh-Hans: 刚重启完节点，kubectl 就显示它是 Ready。这能证明什么？
       options:
-      - en: Yes, go on to the next rack
-        zh-Hant: 是，可以換下一個機櫃
-        zh-Hans: 是，可以换下一个机柜
-      - en: You can't tell yet
-        zh-Hant: 還不能確定
-        zh-Hans: 还不能确定
+      - say: {en: That it works with the new kernel, zh-Hant: 它用新核心運作正常, zh-Hans: 它用新内核运行正常}
+        reply:
+          en: >-
+            Ready looks like the result of a fresh check. But it is a stored status, which stays until the control
+            plane misses the node's reports.
+          zh-Hant: Ready 看起來像是剛檢查出來的結果。其實它是存起來的狀態，要等控制平面發現節點沒有回報才會改變。
+          zh-Hans: Ready 看起来像是刚检查出的结果。其实它是保存下来的状态，直到控制平面发现节点不再上报才会改变。
+      - {en: That it reported in the last minute, zh-Hant: 它在最近一分鐘內回報過, zh-Hans: 它在最近一分钟内上报过}
+      - say:
+          en: That it has finished booting the kernel
+          zh-Hant: 它已經用新核心完成開機
+          zh-Hans: 它已经用新内核完成启动
+        reply:
+          en: >-
+            One expects a node to be NotReady while it reboots. But that takes about 50 seconds of silence, so a node
+            can be off and still be listed as Ready.
+          zh-Hant: 一般會以為節點重新開機時是 NotReady。但那要失聯大約 50 秒，所以節點即使關著，也可能顯示 Ready。
+          zh-Hans: 人们以为节点重启期间是 NotReady。但那需要失联大约 50 秒，所以节点即使关着也可能显示为 Ready。
       answer: 1
       because:
         en: The status may be 50 seconds old. Wait until the node itself reports the new kernel in `kubectl get nodes -o wide`.
@@ -176,9 +191,9 @@ spec:
         zh-Hans: 这个状态可能是 50 秒前的。要等节点自己在 `kubectl get nodes -o wide` 里上报新的内核。
     goal:
       title:
-        en: Rack 1 is Ready and schedulable with 6.8.0-51
-        zh-Hant: 1 號機櫃使用 6.8.0-51，Ready 且可排程
-        zh-Hans: 1 号机柜使用 6.8.0-51，Ready 且可调度
+        en: Put rack 1 back in service with 6.8.0-51
+        zh-Hant: 讓 1 號機櫃換上 6.8.0-51 並恢復服務
+        zh-Hans: 让 1 号机柜换上 6.8.0-51 并恢复服务
       parts:
       - expr: nodes('hall/rack=1').all(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51')
         unmet:
@@ -196,8 +211,8 @@ spec:
       zh-Hant: "`dcim` 走獨立的管理網路，所以還連得到這些伺服器。"
       zh-Hans: "`dcim` 走独立的管理网络，所以还连得到这些服务器。"
     - en: A drained node stays cordoned after a reboot.
-      zh-Hant: 清空過的節點，重新開機後仍然是 cordon 狀態。
-      zh-Hans: 清空过的节点，重启后仍然是 cordon 状态。
+      zh-Hant: 排空過的節點，重新開機後仍然是 cordon 狀態。
+      zh-Hans: 腾空过的节点，重启后仍然是 cordon 状态。
     - en: "Type: `dcim patch 6.8.0-51 rack-1`, then `kubectl uncordon -l hall/rack=1`"
       zh-Hant: 輸入：`dcim patch 6.8.0-51 rack-1`，然後 `kubectl uncordon -l hall/rack=1`
       zh-Hans: 输入：`dcim patch 6.8.0-51 rack-1`，然后 `kubectl uncordon -l hall/rack=1`
@@ -207,25 +222,25 @@ spec:
 
             kubectl get pdb
 
-        **Your task:** make every budget allow a disruption. `billing` must always keep one Pod available.
+        **Your task:** make every PodDisruptionBudget allow at least one eviction. `billing` must always keep one Pod available.
       zh-Hant: |
-        要在一週 40 小時內更新 200 個機櫃，每櫃只有 12 分鐘。只要有一次 drain 卡住，進度就趕不上。
+        要在一週 40 小時內更新 200 個機櫃，每櫃只有 12 分鐘。只要有一次排空卡住，進度就趕不上。
 
             kubectl get pdb
 
-        **任務**：讓每個預算都允許至少一次中斷。`billing` 必須隨時保有一個可用的 Pod。
+        **任務**：讓每個中斷預算都允許至少驅逐一個 Pod。`billing` 必須隨時保有一個可用的 Pod。
       zh-Hans: |
-        要在一周 40 小时内更新 200 个机柜，每柜只有 12 分钟。只要有一次 drain 卡住，进度就赶不上。
+        要在一周 40 小时内更新 200 个机柜，每柜只有 12 分钟。只要有一次腾空卡住，进度就赶不上。
 
             kubectl get pdb
 
-        **任务**：让每个预算都允许至少一次中断。`billing` 必须随时保有一个可用的 Pod。
+        **任务**：让每个干扰预算都允许至少驱逐一个 Pod。`billing` 必须随时保有一个可用的 Pod。
     picture: {subject: [deployment/shop, deployment/billing], view: cluster}
     goal:
       title:
-        en: Both budgets allow a disruption and keep a Pod
-        zh-Hant: 兩個預算都允許中斷，也都仍有保護作用
-        zh-Hans: 两个预算都允许中断，也都仍有保护作用
+        en: Make every disruption budget allow an eviction
+        zh-Hant: 讓每個中斷預算都允許驅逐
+        zh-Hans: 让每个干扰预算都允许驱逐
       parts:
       - expr: >-
           ['shop', 'billing'].all(app, poddisruptionbudgets('default').exists(b,
@@ -238,8 +253,8 @@ spec:
       - expr: poddisruptionbudgets('default').all(b, b.status.desiredHealthy > 0)
         unmet:
           en: A budget would let a drain take its last Pod.
-          zh-Hant: 有預算會讓 drain 連最後一個 Pod 都驅逐。
-          zh-Hans: 有预算会让 drain 连最后一个 Pod 都驱逐。
+          zh-Hant: 有預算會讓排空連最後一個 Pod 都驅逐。
+          zh-Hans: 有预算会让腾空连最后一个 Pod 都驱逐。
         met: {en: each keeps a Pod, zh-Hant: 各自保留 Pod, zh-Hans: 各自保留 Pod}
       - expr: poddisruptionbudgets('default').all(b, b.status.disruptionsAllowed > 0)
         unmet:
@@ -258,30 +273,32 @@ spec:
       zh-Hans: 输入：`kubectl scale deployment billing --replicas=2`
   - say:
       en: |
-        **Your task:** bring the whole hall to `6.8.0-51`, in waves: drain, patch, wait until the servers are back, and
-        uncordon. As before, no server may go down with Pods on it, and `billing` keeps a Pod.
+        **Your task:** bring the whole hall to `6.8.0-51`, one group of racks at a time. For each such **wave**:
+        drain, patch, wait until the servers are back, and uncordon. As before, no server may go down with Pods on it,
+        and `billing` keeps a Pod.
 
         Nobody types that 200 times; write a loop. The hall has ten rows of 20 racks. Row 3 has the label `hall/row=3`, and
-        `dcim` reaches it as `pdu-3`.
+        `dcim` calls it `pdu-3`, after the power distribution unit that supplies it.
 
         To see the kernel of each rack, open `esc :topology`, and go to the layer Versions with `esc tab`.
       zh-Hant: |
-        **任務**：把整間機房分批更新到 `6.8.0-51`：drain、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
+        **任務**：把整間機房分批更新到 `6.8.0-51`：排空、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
 
-        沒有人會把這些打 200 次，寫個迴圈吧。機房有十排，每排 20 個機櫃。第 3 排的標籤是 `hall/row=3`，在 `dcim` 裡則是 `pdu-3`。
+        沒有人會把這些打 200 次，寫個迴圈吧。機房有十排，每排 20 個機櫃。第 3 排的標籤是 `hall/row=3`，在 `dcim` 裡則依供電的配電單元叫做 `pdu-3`。
 
         想看每個機櫃的核心版本，請開啟 `esc :topology`，再用 `esc tab` 切到「版本」圖層。
       zh-Hans: |
-        **任务**：把整间机房分批更新到 `6.8.0-51`：drain、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
+        **任务**：把整间机房分批更新到 `6.8.0-51`：腾空、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
 
-        没有人会把这些敲 200 次，写个循环吧。机房有十排，每排 20 个机柜。第 3 排的标签是 `hall/row=3`，在 `dcim` 里则是 `pdu-3`。
+        没有人会把这些敲 200 次，写个循环吧。机房有十排，每排 20 个机柜。第 3 排的标签是 `hall/row=3`，在 `dcim` 里则按为它供电的配电单元称为 `pdu-3`。
 
         想看每个机柜的内核版本，请打开 `esc :topology`，再用 `esc tab` 切到“版本”图层。
+    unaided: true
     goal:
       title:
-        en: All nodes are in service with 6.8.0-51
-        zh-Hant: 所有節點都以 6.8.0-51 提供服務
-        zh-Hans: 所有节点都以 6.8.0-51 提供服务
+        en: Bring every node to kernel 6.8.0-51
+        zh-Hant: 把所有節點更新到核心 6.8.0-51
+        zh-Hans: 把所有节点更新到内核 6.8.0-51
       parts:
       - expr: nodes().filter(n, n.ready && n.status.nodeInfo.kernelVersion == '6.8.0-51').size() == 5000
         unmet:
@@ -352,16 +369,16 @@ spec:
     detect: "[hall().down].exists(down, pods('default').exists(p, p.ready && p.node in down))"
     because:
       en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `esc {`, then `r`.
-      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先 drain。先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先 drain。先按 `esc {`，再按 `r` 倒回。
+      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先排空。先按 `esc {`，再按 `r` 倒轉。
+      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先腾空。先按 `esc {`，再按 `r` 倒回。
   - name: delete-the-budget
     run:
     - kubectl delete pdb billing
     detect: poddisruptionbudgets('default').size() < 2
     because:
       en: Without its budget, a drain takes the service down. Rewind with `esc {`, then `r`, and give it a Pod to spare.
-      zh-Hant: 沒有預算，drain 就會讓服務中斷。先按 `esc {`，再按 `r` 倒轉，多給它一個 Pod。
-      zh-Hans: 没有预算，drain 就会让服务中断。先按 `esc {`，再按 `r` 倒回，多给它一个 Pod。
+      zh-Hant: 沒有預算，排空就會讓服務中斷。先按 `esc {`，再按 `r` 倒轉，多給它一個 Pod。
+      zh-Hans: 没有预算，腾空就会让服务中断。先按 `esc {`，再按 `r` 倒回，多给它一个 Pod。
   - name: stop-billing
     run:
     - kubectl scale deployment billing --replicas=0
@@ -372,23 +389,30 @@ spec:
       zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请先按 `esc {`，再按 `r` 倒回。
   debrief:
     en: |
-      **A change made everywhere at once defeats every kind of redundancy.**
+      **If you change every server at once, one bad change takes down all replicas together.**
 
       - Start with a canary rack, verify it, then continue in growing waves.
       - Turn off unattended upgrades that run at the same time on every server.
       - Look for budgets that allow no disruption before the maintenance begins.
       - Treat DaemonSets the same way: one update means 5,000 image pulls, so keep `maxUnavailable` small.
+
+      Read more on kubernetes.io:
+      [Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)
     zh-Hant: |
-      **同時套用到所有地方的變更，會讓任何冗餘都失效**。
+      **如果同時變更所有伺服器，一個有問題的變更就會讓所有副本一起停擺**。
 
       - 先從金絲雀機櫃開始，確認沒問題，再逐批擴大。
       - 關掉在每台伺服器上同時進行的自動更新。
       - 維護開始之前，先找出不允許任何中斷的預算。
       - DaemonSet 也一樣：更新一次就要拉取 5,000 次映像檔，所以 `maxUnavailable` 要設小一點。
+
+      延伸閱讀（kubernetes.io）：[Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)
     zh-Hans: |
-      **同时应用到所有地方的变更，会让任何冗余都失效**。
+      **如果同时变更所有服务器，一个有问题的变更就会让所有副本一起停机**。
 
       - 先从金丝雀机柜开始，确认没问题，再逐批扩大。
       - 关掉在每台服务器上同时进行的自动更新。
       - 维护开始之前，先找出不允许任何中断的预算。
       - DaemonSet 也一样：更新一次就要拉取 5,000 次镜像，所以 `maxUnavailable` 要设小一点。
+
+      延伸阅读（kubernetes.io）：[Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/)

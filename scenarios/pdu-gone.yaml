@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: pdu-gone
-  labels: {track: datacenter, level: "4", order: "993"}
+  labels: {track: datacenter, level: "4"}
 spec:
   title:
-    en: PDU gone
-    zh-Hant: PDU 掛了
-    zh-Hans: PDU 挂了
+    en: When 500 nodes lose power
+    zh-Hant: 500 個節點斷電時
+    zh-Hans: 500 个节点断电时
   summary:
-    en: 500 servers lose power. Evictions are slow, and there is no room for the replacements.
-    zh-Hant: 500 台伺服器斷電。驅逐很慢，補上的 Pod 也沒有地方放。
-    zh-Hans: 500 台服务器断电。驱逐很慢，补上的 Pod 也没有地方放。
+    en: A tenth of the servers lose power. Get their Pods replaced, and decide which Pods get the room that is left.
+    zh-Hant: 十分之一的伺服器斷電了。讓上面的 Pod 被替換，並決定剩下的空間要給哪些 Pod。
+    zh-Hans: 十分之一的服务器断电了。让其上的 Pod 得到替换，并决定剩余空间留给哪些 Pod。
   minutes: 12
   maps: [CKA/troubleshooting]
+  needs: [node-failure, priority]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
@@ -90,40 +91,47 @@ spec:
   steps:
   - say:
       en: |
-        A power distribution unit (PDU) has failed, and the repair will take six hours. It supplies 500 of the hall's
-        5,000 servers.
+        This **hall**, a room of a data centre, has 5,000 servers in cabinets called **racks**. A **power distribution
+        unit** (PDU) that supplies 500 of them has failed, and the repair will take six hours. podlab's tool for the
+        hardware, `dcim`, shows it:
 
             dcim status
 
-        Pods are evicted only from nodes with a `NoExecute` taint. Speed up time (`esc +`), and watch the view Hall count
-        those taints.
+        Kubernetes evicts the Pods of a dead node only after it has given that node a `NoExecute` taint. Speed up time
+        (`esc +`), and watch the view Hall count those taints.
       zh-Hant: |
-        一台配電單元（PDU）故障了，要六小時才能修好。它供電給機房 5,000 台伺服器中的 500 台。
+        這間**機房**有 5,000 台伺服器，裝在一座座**機櫃**（rack）裡。供電給其中 500 台的**配電單元**（PDU）故障了，要六小時才能修好。用 podlab 管理硬體的工具 `dcim` 就看得到：
 
             dcim status
 
-        節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。加快時間（`esc +`），在「機房」畫面看這些 taint 的數量怎麼增加。
+        節點有了 `NoExecute` 污點，上面的 Pod 才會被驅逐。加快時間（`esc +`），在「機房」畫面看這些污點的數量怎麼增加。
       zh-Hans: |
-        一台配电单元（PDU）故障了，要六小时才能修好。它供电给机房 5,000 台服务器中的 500 台。
+        这间**机房**有 5,000 台服务器，安装在一个个**机柜**（rack）中。为其中 500 台供电的**配电单元**（PDU）发生故障，需要六小时才能修好。用 podlab 的硬件管理工具 `dcim` 可以看到：
 
             dcim status
 
-        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。加快时间（`esc +`），在“机房”画面看这些污点的数量怎么增加。
+        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。加快时间（`esc +`），在“机房”视图看这些污点的数量怎么增加。
     predict:
       ask:
         en: How long will it take to taint 500 dead nodes?
-        zh-Hant: 替 500 個斷電的節點加上 taint 要多久？
+        zh-Hant: 替 500 個斷電的節點加上污點要多久？
         zh-Hans: 替 500 个断电的节点加上污点要多久？
       options:
-      - en: About one minute
-        zh-Hant: 大約一分鐘
-        zh-Hans: 大约一分钟
-      - en: About six minutes
-        zh-Hant: 大約六分鐘
-        zh-Hans: 大约六分钟
-      - en: Almost an hour and a half
-        zh-Hant: 將近一個半小時
-        zh-Hans: 将近一个半小时
+      - say: {en: About one minute, zh-Hant: 大約一分鐘, zh-Hans: 大约一分钟}
+        reply:
+          en: >-
+            The nodes do become NotReady together, after about a minute. But the taints are added one node at a time,
+            as the count in the view Hall shows.
+          zh-Hant: 節點的確會在大約一分鐘後一起變成 NotReady。但污點是一個節點一個節點加上去的，從「機房」畫面的數字就看得出來。
+          zh-Hans: 节点确实会在大约一分钟后同时变为 NotReady。但污点是逐个节点添加的，从“机房”视图的计数就能看出。
+      - say: {en: About six minutes, zh-Hant: 大約六分鐘, zh-Hans: 大约六分钟}
+        reply:
+          en: >-
+            That is how long it takes to replace the Pods of a single dead node. When many die together, each has to
+            wait for its turn first.
+          zh-Hant: 那是只有一個節點故障時，替換 Pod 所需的時間。很多節點一起故障時，每個都得先排隊。
+          zh-Hans: 那是单个节点故障时替换 Pod 所需的时间。大量节点同时故障时，每个节点都要先排队。
+      - {en: About 80 minutes, zh-Hant: 大約八十分鐘, zh-Hans: 大约八十分钟}
       answer: 2
       because:
         en: >-
@@ -133,30 +141,31 @@ spec:
         zh-Hans: 节点控制器每 10 秒只处理一个节点（`--node-eviction-rate=0.1`），500 个就是 83 分钟。之后每个 Pod 还要再等五分钟。
     goal:
       title:
-        en: The first four dead nodes have a NoExecute taint
-        zh-Hant: 前四個斷電的節點有了 NoExecute taint
-        zh-Hans: 前四个断电的节点有了 NoExecute 污点
+        en: Watch Kubernetes taint the dead nodes
+        zh-Hant: 觀察 Kubernetes 替斷電的節點加上污點
+        zh-Hans: 观察 Kubernetes 给断电节点添加污点
       parts:
       - expr: >-
           nodes('hall/pdu=2').filter(n, has(n.spec.taints) && n.spec.taints.exists(t,
           t.key == 'node.kubernetes.io/unreachable' && t.effect == 'NoExecute')).size() >= 4
         unmet:
-          en: Kubernetes has not tainted four nodes yet. That takes about 90 seconds.
-          zh-Hant: Kubernetes 還沒有替四個節點加上 taint。這大約需要 90 秒。
-          zh-Hans: Kubernetes 还没有替四个节点加上污点。这大约需要 90 秒。
+          en: There is not enough to see yet. Keep watching the number of taints.
+          zh-Hant: 目前還看不出結果。請繼續觀察污點的數量。
+          zh-Hans: 目前还看不出结果。请继续观察污点的数量。
     hints:
     - en: There is nothing to fix yet.
       zh-Hant: 現在還不用修任何東西。
       zh-Hans: 现在还不用修任何东西。
     - en: The nodes become NotReady together, but are tainted one by one.
-      zh-Hant: 節點會一起變成 NotReady，taint 卻是一個一個加上去。
+      zh-Hant: 節點會一起變成 NotReady，污點卻是一個一個加上去。
       zh-Hans: 节点会一起变成 NotReady，污点却是一个一个加上去。
     - en: Press `esc +` and wait about 90 seconds.
       zh-Hant: 按 `esc +`，等大約 90 秒。
       zh-Hans: 按 `esc +`，等大约 90 秒。
   - say:
       en: |
-        The rate limit protects you from false alarms, but this one is real:
+        Kubernetes goes slowly because the nodes might only have lost their connection. You can check that they really
+        have no power:
 
             dcim status
             kubectl get nodes -l hall/pdu=2 | head
@@ -164,14 +173,14 @@ spec:
         **Your task:** give the dead nodes the taint `node.kubernetes.io/out-of-service:NoExecute`. Kubernetes then
         removes their Pods without waiting for the kubelets.
       zh-Hant: |
-        這個速率限制是為了防止誤判，但這次是真的斷電：
+        Kubernetes 放慢速度，是因為節點可能只是斷線。你可以確認它們是真的斷電了：
 
             dcim status
             kubectl get nodes -l hall/pdu=2 | head
 
-        **任務**：替斷電的節點加上 `node.kubernetes.io/out-of-service:NoExecute` taint，Kubernetes 就會直接移除上面的 Pod，不再等 kubelet。
+        **任務**：替斷電的節點加上 `node.kubernetes.io/out-of-service:NoExecute` 污點，Kubernetes 就會直接移除上面的 Pod，不再等 kubelet。
       zh-Hans: |
-        这个速率限制是为了防止误判，但这次是真的断电：
+        Kubernetes 放慢速度，是因为节点可能只是断网。你可以确认它们确实断电了：
 
             dcim status
             kubectl get nodes -l hall/pdu=2 | head
@@ -179,16 +188,16 @@ spec:
         **任务**：给断电的节点加上 `node.kubernetes.io/out-of-service:NoExecute` 污点，Kubernetes 就会直接移除上面的 Pod，不再等 kubelet。
     goal:
       title:
-        en: No Pods are left on the dead nodes
-        zh-Hant: 斷電的節點上不再有 Pod
-        zh-Hans: 断电的节点上不再有 Pod
+        en: Mark the dead nodes as out of service
+        zh-Hant: 把斷電的節點標為停止服務
+        zh-Hans: 把断电节点标记为停止服务
       parts:
       - expr: nodes('hall/pdu=2').all(n, n.spec.taints.exists(t, t.key == 'node.kubernetes.io/out-of-service'))
         unmet:
           en: A dead node does not have the `out-of-service` taint.
-          zh-Hant: 仍有斷電的節點沒有 `out-of-service` taint。
+          zh-Hant: 仍有斷電的節點沒有 `out-of-service` 污點。
           zh-Hans: 仍有断电的节点没有 `out-of-service` 污点。
-        met: {en: dead nodes are tainted, zh-Hant: 斷電的節點都有 taint, zh-Hans: 断电的节点都有污点}
+        met: {en: dead nodes are tainted, zh-Hant: 斷電的節點都有污點, zh-Hans: 断电的节点都有污点}
       - expr: >-
           !pods('default').exists(p, p.node.startsWith('r21-'))
         unmet:
@@ -197,8 +206,8 @@ spec:
           zh-Hans: 断电的节点上仍有 Pod。移除它们可能需要半分钟。
     hints:
     - en: A drain would wait for kubelets that can't answer.
-      zh-Hant: drain 會一直等那些無法回應的 kubelet。
-      zh-Hans: drain 会一直等那些无法响应的 kubelet。
+      zh-Hant: 排空會一直等那些無法回應的 kubelet。
+      zh-Hans: 腾空会一直等那些无法响应的 kubelet。
     - en: Use `kubectl taint nodes`, and select the nodes by label.
       zh-Hant: 使用 `kubectl taint nodes`，並用標籤選擇節點。
       zh-Hans: 使用 `kubectl taint nodes`，并用标签选择节点。
@@ -208,7 +217,8 @@ spec:
   - say:
       en: |
         The replacements are Pending. Each Pod needs a whole server in one of your team's racks, and a third of those are
-        gone. Customers depend on `checkout`; `reports` can wait.
+        gone. Customers depend on `checkout`; `reports` can wait. A **PriorityClass** says how important a Pod is. To
+        make room for it, the scheduler **preempts**, or removes, less important Pods.
 
             kubectl get deployments
             kubectl get priorityclasses
@@ -216,25 +226,26 @@ spec:
         **Your task:** run all `checkout` Pods in the racks that you have left, without lowering their requests. Leave the
         other servers there to `reports`.
       zh-Hant: |
-        補上的 Pod 都是 Pending。每個 Pod 需要你們團隊機櫃裡的一整台伺服器，而其中三分之一已經斷電。顧客需要 `checkout`，`reports` 則可以等。
+        補上的 Pod 都是 Pending。每個 Pod 需要你們團隊機櫃裡的一整台伺服器，而其中三分之一已經斷電。顧客需要 `checkout`，`reports` 則可以等。**PriorityClass** 表示 Pod 有多重要。為了替它騰出空間，排程器會**搶占**（preempt），也就是移除較不重要的 Pod。
 
             kubectl get deployments
             kubectl get priorityclasses
 
-        **任務**：只用你們剩下的機櫃，也不調低 requests，讓所有 `checkout` Pod 都跑起來。其餘的伺服器留給 `reports`。
+        **任務**：只用你們剩下的機櫃，也不調低資源請求，讓所有 `checkout` Pod 都跑起來。其餘的伺服器留給 `reports`。
       zh-Hans: |
-        补上的 Pod 都是 Pending。每个 Pod 需要你们团队机柜里的一整台服务器，而其中三分之一已经断电。顾客需要 `checkout`，`reports` 则可以等。
+        补上的 Pod 都是 Pending。每个 Pod 需要你们团队机柜里的一整台服务器，而其中三分之一已经断电。顾客需要 `checkout`，`reports` 则可以等。**PriorityClass** 表示 Pod 的重要程度。为了给它腾出空间，调度器会**抢占**（preempt），即移除较不重要的 Pod。
 
             kubectl get deployments
             kubectl get priorityclasses
 
-        **任务**：只用你们剩下的机柜，也不调低 requests，让所有 `checkout` Pod 都跑起来。其余的服务器留给 `reports`。
+        **任务**：只用你们剩下的机柜，也不调低资源请求，让所有 `checkout` Pod 都跑起来。其余的服务器留给 `reports`。
+    unaided: true
     picture: {subject: [deployment/checkout, deployment/reports], view: cluster}
     goal:
       title:
-        en: All of checkout is ready, and reports has the rest
-        zh-Hant: checkout 全部就緒，其餘留給 reports
-        zh-Hans: checkout 全部就绪，其余留给 reports
+        en: Make room for all Pods of checkout
+        zh-Hant: 替 checkout 的所有 Pod 騰出空間
+        zh-Hans: 为 checkout 的所有 Pod 腾出空间
       parts:
       - expr: >-
           'pdu-2' in hall().failed
@@ -259,9 +270,9 @@ spec:
       - expr: pods('default', 'app=checkout').all(p, p.deleting || p.requests.cpu >= 3000)
         unmet:
           en: The CPU request of `checkout` has been lowered.
-          zh-Hant: "`checkout` 的 CPU request 被調低了。"
-          zh-Hans: "`checkout` 的 CPU request 被调低了。"
-        met: {en: request not lowered, zh-Hant: request 沒有調低, zh-Hans: request 没有调低}
+          zh-Hant: "`checkout` 的 CPU 資源請求被調低了。"
+          zh-Hans: "`checkout` 的 CPU 资源请求被调低了。"
+        met: {en: request not lowered, zh-Hant: 資源請求沒有調低, zh-Hans: 资源请求没有调低}
       - expr: pods('default', 'app=reports').filter(p, p.ready && !p.deleting).size() >= 10
         unmet:
           en: Too few `reports` Pods are ready; some of your servers are idle.
@@ -310,7 +321,7 @@ spec:
       zh-Hans: 增加副本只会多出 Pending 的 Pod。必须有别的工作让出服务器。
   debrief:
     en: |
-      **The rate limit that protects you from false alarms also delays real recoveries.**
+      **Kubernetes taints dead nodes slowly. That limits the harm of a false alarm, but delays the recovery from a real failure.**
 
       - Confirm that the power is off, then add the `out-of-service` taint. Remove it when the servers return.
       - Keep one PDU's worth of capacity free, or fill it with work that may be preempted.
@@ -318,19 +329,26 @@ spec:
 
       Not simulated here: replicated storage starts copying the lost servers' data, which can overload the rest. Delay and
       throttle that rebuild.
-    zh-Hant: |
-      **防止誤判的速率限制，也會拖慢真正的復原**。
 
-      - 先確認真的斷電，再加上 `out-of-service` taint。伺服器回來之後記得移除。
+      Read more on kubernetes.io:
+      [Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
+    zh-Hant: |
+      **Kubernetes 替故障節點加污點的速度很慢。這能減少誤判的傷害，卻也拖慢真正故障時的復原**。
+
+      - 先確認真的斷電，再加上 `out-of-service` 污點。伺服器回來之後記得移除。
       - 保留一台 PDU 份量的容量，或只用可以被搶占的工作填滿它。
       - 優先權要在故障之前設好：修改它會換掉每一個 Pod。
 
       這裡沒有模擬的是：多副本的儲存系統會開始重建失去的資料，可能拖垮其他伺服器。重建應該延後並限速。
+
+      延伸閱讀（kubernetes.io）：[Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
     zh-Hans: |
-      **防止误判的速率限制，也会拖慢真正的恢复**。
+      **Kubernetes 给故障节点添加污点的速度很慢。这能减少误判的危害，却也拖慢了真实故障的恢复**。
 
       - 先确认真的断电，再加上 `out-of-service` 污点。服务器回来之后记得移除。
       - 保留一台 PDU 的容量，或只用可以被抢占的工作填满它。
       - 优先级要在故障之前设好：修改它会换掉每一个 Pod。
 
       这里没有模拟的是：多副本的存储系统会开始重建失去的数据，可能拖垮其他服务器。重建应该延后并限速。
+
+      延伸阅读（kubernetes.io）：[Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: pending-cpu
-  labels: {track: scheduling, level: "1", order: "41"}
+  labels: {track: scheduling, level: "1"}
 spec:
-  title: {en: "Full but idle", zh-Hant: "滿了，卻閒著", zh-Hans: "满了，却闲着"}
+  title:
+    en: Pending on idle nodes
+    zh-Hant: 節點閒置，Pod 卻 Pending
+    zh-Hans: 节点空闲，Pod 却 Pending
   summary:
-    en: A Pod stays Pending even though every node is idle.
-    zh-Hant: 每個節點都沒事做，Pod 卻一直是 Pending。
-    zh-Hans: 每个节点都没事做，Pod 却一直是 Pending。
+    en: A Pod stays Pending even though every node is idle. Find out why, and make room for it.
+    zh-Hant: 每個節點都很閒，Pod 卻一直是 Pending。找出原因，並替它騰出空間。
+    zh-Hans: 每个节点都很空闲，Pod 却一直是 Pending。找出原因，并为它腾出空间。
   minutes: 5
   maps: [CKA/workloads-scheduling, CKA/troubleshooting, KCNA/fundamentals]
+  needs: [resources]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: true
@@ -45,46 +49,61 @@ spec:
   steps:
   - say:
       en: |
-        Here are three nodes with 2 CPUs each, all nearly idle. Yet one Pod doesn't fit.
-
-        Take a look in the shell:
+        Three worker nodes have 2 CPUs each, and little of that is in use. Each runs one Pod of `reports`. Yet the Pod of `web`
+        is Pending, and has no node:
 
             kubectl get pods -o wide
 
-        `web` is **Pending** and has no node. Before you look for the reason, make a guess.
+        Choose an answer before you look for the reason.
       zh-Hant: |
-        這裡有三個節點，每個 2 顆 CPU，幾乎沒有人在用。但有一個 Pod 就是進不去。
-
-        在 shell 裡看看：
+        三個工作節點各有 2 個 CPU，實際用掉的很少。每個節點上各有一個 `reports` 的 Pod。但 `web` 的 Pod 卻是 Pending，沒有分到節點：
 
             kubectl get pods -o wide
 
-        `web` 是 **Pending**，也沒有節點。先猜猜原因，再去找。
+        先選一個答案，再去找原因。
       zh-Hans: |
-        这里有三个节点，每个 2 个 CPU，几乎没有人在用。但有一个 Pod 就是进不去。
-
-        在 shell 里看看：
+        三个工作节点各有 2 个 CPU，实际用掉的很少。每个节点上各有一个 `reports` 的 Pod。但 `web` 的 Pod 却是 Pending，没有分到节点：
 
             kubectl get pods -o wide
 
-        `web` 是 **Pending**，也没有节点。先猜猜原因，再去找。
+        先选一个答案，再去找原因。
     picture: {show: []}
     predict:
       ask:
-        en: How does the scheduler decide whether a node has room?
-        zh-Hant: 排程器憑什麼判斷節點還有沒有位子？
-        zh-Hans: 调度器凭什么判断节点还有没有位置？
+        en: Why can the scheduler find no room on an idle node?
+        zh-Hant: 節點明明閒置，排程器為什麼會找不到空間？
+        zh-Hans: 节点明明空闲，调度器为什么会找不到空间？
       options:
-      - {en: "By the CPU that is being used right now", zh-Hant: "看現在用了多少 CPU", zh-Hans: "看现在用了多少 CPU"}
-      - en: By the CPU that Pods have requested
-        zh-Hant: 看 Pod 要求（request）了多少 CPU
-        zh-Hans: 看 Pod 要求（request）了多少 CPU
-      - {en: "By the number of Pods on the node", zh-Hant: "看節點上有幾個 Pod", zh-Hans: "看节点上有几个 Pod"}
+      - say:
+          en: It counts the most CPU that Pods have used
+          zh-Hant: 它算的是 Pod 用過的最高 CPU 用量
+          zh-Hans: 它算的是 Pod 用过的最高 CPU 用量
+        reply:
+          en: >-
+            Planning by real use sounds sensible, but the scheduler never reads measurements. These Pods have been idle since
+            they started.
+          zh-Hant: 照實際用量來安排聽起來合理，但排程器從不讀取量測值。這些 Pod 從啟動以來一直是閒置的。
+          zh-Hans: 按实际用量来安排听起来合理，但调度器从不读取测量值。这些 Pod 从启动起就一直空闲。
+      - en: It counts the CPU that the Pods have requested
+        zh-Hant: 它算的是 Pod 的 CPU 資源請求
+        zh-Hans: 它算的是 Pod 的 CPU 资源请求
+      - say:
+          en: It counts the CPU limits of the Pods
+          zh-Hant: 它算的是 Pod 的 CPU 限制
+          zh-Hans: 它算的是 Pod 的 CPU 限制
+        reply:
+          en: >-
+            A limit is the most that a container may use, so it looks like its size. But it reserves nothing, and these Pods
+            have no limits.
+          zh-Hant: 限制是容器最多能用的量，看起來就像它的大小。但限制不會保留任何東西，而且這些 Pod 根本沒設限制。
+          zh-Hans: 限制是容器最多能用的量，看起来就像它的大小。但限制不预留任何资源，而且这些 Pod 根本没有设置限制。
       answer: 1
       because:
-        en: It adds up the requests of the Pods on a node. Actual usage doesn't count, so a node can be both full and idle.
-        zh-Hant: 它把節點上各個 Pod 的 request 加起來。實際用了多少並不算數，所以節點可以又滿又閒。
-        zh-Hans: 它把节点上各个 Pod 的 request 加起来。实际用了多少并不算数，所以节点可以又满又闲。
+        en: >-
+          The scheduler adds up the requests of the Pods on a node. What they really use doesn't count, so a node can be fully
+          reserved and idle at once.
+        zh-Hant: 排程器會把節點上各個 Pod 的資源請求加起來，不看實際用量。所以節點可能已被保留光，卻仍然閒置。
+        zh-Hans: 调度器把节点上各个 Pod 的资源请求加起来，不看实际用量。所以节点可能已被预留完，却仍然空闲。
   - say:
       en: |
         Each node in the picture now has two bars. *cpu requested* is what its Pods have reserved. *really used* is nearly empty.
@@ -93,43 +112,42 @@ spec:
 
             kubectl describe pod -l app=web
 
-        The last lines say how many nodes failed for each reason, and whether preemption would help. Then see what is reserved on
-        a node, under *Allocated resources*:
+        The last lines say how many nodes were ruled out for each reason. Then see what is reserved on a node, under *Allocated
+        resources*:
 
             kubectl describe node node-1
 
         **Your task:** get `web` running, and keep all three `reports` Pods.
       zh-Hant: |
-        圖中每個節點現在有兩條量表：*已請求 CPU* 是它的 Pod 預留的量，*實際用量*則幾乎是空的。
+        圖中每個節點現在有兩個長條：**已請求 CPU** 是它的 Pod 保留的量，**實際用量**則幾乎是空的。
 
-        現在直接問排程器。它會把原因寫成 Pod 的事件：
+        排程器會把原因寫在 Pod 的事件裡：
 
             kubectl describe pod -l app=web
 
-        最後幾行慢慢讀：一共幾個節點、各個原因各有幾個節點、搶占（preemption）有沒有用。再看看一個節點已經預留了多少，
-        在 *Allocated resources* 那一段：
+        最後幾行列出每個原因各排除了幾個節點。再看看節點上已經保留了多少，就在 `Allocated resources` 那一段：
 
             kubectl describe node node-1
 
-        **任務**：讓 `web` 跑起來，而 `reports` 仍然有三個在跑。
+        **任務**：讓 `web` 執行起來，並保留 `reports` 的三個 Pod。
       zh-Hans: |
-        图中每个节点现在有两个用量条：*已请求 CPU* 是它的 Pod 预留的量，*实际用量*则几乎是空的。
+        图中每个节点现在有两个用量条：**已请求 CPU** 是它的 Pod 预留的量，**实际用量**则几乎是空的。
 
-        现在直接问调度器。它会把原因写成 Pod 的事件：
+        调度器把原因写在 Pod 的事件里：
 
             kubectl describe pod -l app=web
 
-        最后几行慢慢读：一共几个节点、各个原因各有几个节点、抢占（preemption）有没有用。再看看一个节点已经预留了多少，
-        在 *Allocated resources* 那一段：
+        最后几行列出了每个原因各排除了几个节点。再看看节点上已经预留了多少，就在 `Allocated resources` 那一段：
 
             kubectl describe node node-1
 
-        **任务**：让 `web` 跑起来，而 `reports` 仍然有三个在跑。
+        **任务**：让 `web` 运行起来，并保留 `reports` 的三个 Pod。
+    unaided: true
     goal:
       title:
-        en: web runs, and so do three Pods of reports
-        zh-Hant: web 在跑，reports 的三個 Pod 也在跑
-        zh-Hans: web 在跑，reports 的三个 Pod 也在跑
+        en: Get web running beside the three reports Pods
+        zh-Hant: 讓 web 和三個 reports Pod 一起執行
+        zh-Hans: 让 web 与三个 reports Pod 一起运行
       parts:
       - expr: get('Deployment', 'default', 'reports').replicas >= 3
         met: {en: reports is kept, zh-Hant: reports 沒有縮減, zh-Hans: reports 没有缩减}
@@ -144,7 +162,7 @@ spec:
           zh-Hant: Deployment `web` 還沒有 Pod 分到節點。
           zh-Hans: Deployment `web` 还没有 Pod 分到节点。
       - expr: pods('default', 'app=web').exists(p, p.ready && has(p.metadata.ownerReferences))
-        met: {en: web is running, zh-Hant: web 正在運行, zh-Hans: web 正在运行}
+        met: {en: web is running, zh-Hant: "web 正在執行", zh-Hans: web 正在运行}
         unmet:
           en: "`web` has a node, but isn't running yet."
           zh-Hant: "`web` 有節點了，但還沒跑起來。"
@@ -152,21 +170,21 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'reports').availableReplicas >= 3 &&
           get('Deployment', 'default', 'reports').updatedReplicas >= 3
-        met: {en: reports is running, zh-Hant: reports 正在運行, zh-Hans: reports 正在运行}
+        met: {en: reports is running, zh-Hant: "reports 正在執行", zh-Hans: reports 正在运行}
         unmet:
           en: "`reports` doesn't have three running, up-to-date Pods."
           zh-Hant: "`reports` 沒有三個執行中而且是最新版的 Pod。"
           zh-Hans: "`reports` 没有三个运行中而且是最新版的 Pod。"
       hold: 3s
     hints:
-    - en: Compare two numbers, what `web` requests and what a `reports` Pod leaves of a node's 2 CPUs.
-      zh-Hant: 比較兩個數字：`web` 要求多少，以及 2 顆 CPU 扣掉 `reports` 的一個 Pod 之後還剩多少。
-      zh-Hans: 比较两个数字：`web` 要求多少，以及 2 个 CPU 扣掉 `reports` 的一个 Pod 之后还剩多少。
+    - en: Compare what `web` requests with what is left of a node's 2 CPUs after the request of `reports`.
+      zh-Hant: 節點的 2 個 CPU 扣掉 `reports` 的資源請求後還剩多少？和 `web` 的資源請求比一比。
+      zh-Hans: 节点的 2 个 CPU 减去 `reports` 的资源请求后还剩多少？与 `web` 的资源请求比一比。
     - en: >-
         Every node has 500m left, and these Pods request more than they need. `kubectl set resources` changes a Deployment's
         requests.
-      zh-Hant: 每個節點只剩 500m。這些 Pod 要得比需要的多。`kubectl set resources` 可以改 Deployment 的 request。
-      zh-Hans: 每个节点只剩 500m。这些 Pod 要得比需要的多。`kubectl set resources` 可以改 Deployment 的 request。
+      zh-Hant: 每個節點只剩 500m。這些 Pod 要得比需要的多。`kubectl set resources` 可以改 Deployment 的資源請求。
+      zh-Hans: 每个节点只剩 500m。这些 Pod 要得比需要的多。`kubectl set resources` 可以改 Deployment 的资源请求。
     - en: "Type: `kubectl set resources deployment web --requests=cpu=250m`"
       zh-Hant: 輸入：`kubectl set resources deployment web --requests=cpu=250m`
       zh-Hans: 输入：`kubectl set resources deployment web --requests=cpu=250m`
@@ -187,41 +205,42 @@ spec:
     detect: get('Deployment', 'default', 'web').replicas > 1
     because:
       en: Each replica has the same request. Now you have several Pods that don't fit.
-      zh-Hant: 多幾個副本就是再要好幾份。原本一個放不下，現在好幾個放不下。
-      zh-Hans: 多几个副本就是再要好几份。原本一个放不下，现在好几个放不下。
+      zh-Hant: 每個副本的資源請求都一樣。現在變成好幾個 Pod 都放不下。
+      zh-Hans: 每个副本的资源请求都一样。现在变成好几个 Pod 都放不下。
   - name: less-reports
     run:
     - kubectl scale deployment reports --replicas=2
     detect: get('Deployment', 'default', 'reports').replicas < 3
     because:
       en: That makes room, but only by stopping a working Pod. None of them needs 1500m. Lower a request instead.
-      zh-Hant: 位子是有了，卻是停掉一個正在工作的 Pod 換來的。其實根本沒有人需要 1500m，少要一點就好。
-      zh-Hans: 位置是有了，却是停掉一个正在工作的 Pod 换来的。其实根本没有人需要 1500m，少要一点就好。
+      zh-Hant: 空間是有了，卻停掉了一個正在工作的 Pod。它們都用不到 1500m，請改為調低資源請求。
+      zh-Hans: 空间是有了，却停掉了一个正在工作的 Pod。它们都用不到 1500m，请改为调低资源请求。
   debrief:
     en: |
-      **A request is a reservation.** The scheduler counts requests, not usage. Their total must fit in the node's *allocatable*.
+      **A request is a reservation.** The scheduler counts requests, not usage. Their total must fit in the node's
+      **allocatable** resources, the part of the machine that Pods may have.
 
-      `FailedScheduling` counts nodes by reason. Three had `Insufficient cpu`, and the control plane node has a taint that `web`
-      doesn't tolerate. Preemption couldn't help: no Pod has a lower priority. Removing the taint makes room too, but then any
-      Pod can crowd out the control plane.
+      The event `FailedScheduling` counts nodes by reason. Three had `Insufficient cpu`. The fourth runs the control plane, and
+      has a **taint**, a mark that keeps ordinary Pods away. Removing it makes room too, but then any Pod can take resources
+      that the control plane needs.
 
-      Look again: look back with `esc [` to when `web` was Pending. The picture shows why each worker node said no, and
+      Look again: look back with `esc [` to when `web` was Pending. The picture shows why each worker node was ruled out, and
       **why** (then press `w`) shows what request would have fit. Rewind and try the other fix: lower the request of `reports`.
+
+      Read more on kubernetes.io: [Resource Management](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hant: |
-      **request 就是預留**。排程器只算 request，不看用量；一個節點上所有 request 的總和不會超過它的 *allocatable*。
+      **資源請求就是保留**。排程器只算資源請求，不看用量。總和不能超過節點的**可分配**（allocatable）資源，也就是機器上可以給 Pod 用的部分。
 
-      `FailedScheduling` 裡的數字是每個原因各有幾個節點：三個是 `Insufficient cpu`，另一個是控制平面節點，
-      它有 `web` 不容忍的 taint。搶占也沒有用：沒有 Pod 的優先權比 `web` 低。
-      拿掉那個 taint 也能騰出位子，但這樣任何 Pod 都能跟控制平面搶資源。
+      `FailedScheduling` 事件會依原因統計節點。三個是 `Insufficient cpu`。第四個執行控制平面，帶有**污點**（taint），這種標記會擋住一般的 Pod。拿掉它也能騰出空間，但這樣任何 Pod 都能占用控制平面需要的資源。
 
-      再看一次：按 `esc [` 往回看 `web` 還是 Pending 的時候。圖中寫著每個工作節點拒絕的原因；再按 `w` 問**為什麼**，會說它要小到多少才放得下。倒轉時間，試試另一條路：
-      讓 `reports` 只要它需要的量。
+      再看一次：按 `esc [` 查看較早，回到 `web` 還是 Pending 的時候。圖中寫著每個工作節點被排除的原因；再按 `w` 問**為什麼**，會顯示多大的資源請求才放得下。倒轉後試試另一種解法：調低 `reports` 的資源請求。
+
+      延伸閱讀（kubernetes.io）：[資源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hans: |
-      **request 就是预留**。调度器只算 request，不看用量；一个节点上所有 request 的总和不会超过它的 *allocatable*。
+      **资源请求就是预留**。调度器只算资源请求，不看用量。总和不能超过节点的**可分配**（allocatable）资源，即机器上可供 Pod 使用的部分。
 
-      `FailedScheduling` 里的数字是每个原因各有几个节点：三个是 `Insufficient cpu`，另一个是控制平面节点，
-      它有 `web` 不容忍的污点。抢占也没有用：没有 Pod 的优先级比 `web` 低。
-      去掉那个污点也能腾出位置，但这样任何 Pod 都能跟控制平面抢资源。
+      `FailedScheduling` 事件按原因统计节点。三个是 `Insufficient cpu`。第四个运行控制平面，带有**污点**（taint），这种标记会挡住普通的 Pod。去掉它也能腾出空间，但这样任何 Pod 都能占用控制平面需要的资源。
 
-      再看一次：按 `esc [` 往回看 `web` 还是 Pending 的时候。图中写着每个工作节点拒绝的原因；再按 `w` 问**为什么**，会说它要小到多少才放得下。倒回时间，试试另一条路：
-      让 `reports` 只要它需要的量。
+      再看一次：按 `esc [` 查看更早，回到 `web` 还是 Pending 的时候。图中写着每个工作节点被排除的原因；再按 `w` 问**为什么**，会显示多大的资源请求才放得下。倒回后试试另一种解法：调低 `reports` 的资源请求。
+
+      延伸阅读（kubernetes.io）：[资源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)

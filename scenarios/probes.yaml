@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: probes
-  labels: {track: applications, level: "2", order: "24"}
+  labels: {track: applications, level: "2"}
 spec:
-  title: {en: "Three probes", zh-Hant: "三種探測", zh-Hans: "三种探针"}
+  title:
+    en: Probes for a slow start
+    zh-Hant: 啟動緩慢時的三種探測
+    zh-Hans: 启动缓慢时的三种探针
   summary:
-    en: One probe restarts, one stops traffic, one allows time to start. Mix them up and a healthy app never comes up.
-    zh-Hant: 一種會重啟，一種會移出服務，一種給時間。搞混了，健康的程式也起不來。
-    zh-Hans: 一种会重启，一种会移出服务，一种给时间。搞混了，健康的程序也起不来。
+    en: A shop that starts slowly never comes up. Learn what startup, liveness and readiness probes are each for.
+    zh-Hant: 啟動緩慢的商店一直起不來。學會啟動、存活、就緒三種探測各自的用途。
+    zh-Hans: 启动缓慢的商店一直起不来。学会启动、存活态、就绪态三种探针各自的用途。
   minutes: 12
   maps: [CKAD/application-observability-maintenance, CKA/troubleshooting]
+  needs: [liveness, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -70,86 +74,108 @@ spec:
   steps:
   - say:
       en: |
-        `shop` loads its catalogue for 40 seconds before it listens. Someone added a **liveness probe** "to be on the safe side":
+        `shop` loads its catalogue for 40 seconds before it listens. Someone added a liveness probe, which asks `/healthz` every
+        5 seconds. Since then, the Pods keep restarting and `customers` get no answers.
+
+        Choose an answer, then check it against the events:
 
             kubectl get pods
             kubectl events --types=Warning
-
-        Look at the events, the *Restarts* column and, in the picture, the requests of `customers`.
       zh-Hant: |
-        `shop` 要先花 40 秒讀商品目錄，才開始監聽。有人「為了保險」給它加了 **liveness probe**：
+        `shop` 要先花 40 秒載入商品目錄，才開始監聽。有人替它加了存活探測，每 5 秒詢問一次 `/healthz`。從那之後，Pod 就一直重啟，`customers` 也得不到回應。
+
+        先選一個答案，再用事件來驗證：
 
             kubectl get pods
             kubectl events --types=Warning
-
-        看看事件、*Restarts*，還有圖中 `customers` 的請求。
       zh-Hans: |
-        `shop` 要先花 40 秒读商品目录，才开始监听。有人“为了保险”给它加了 **存活探针**：
+        `shop` 要先花 40 秒加载商品目录，才开始监听。有人给它加了存活态探针，每 5 秒访问一次 `/healthz`。此后 Pod 就不断重启，`customers` 也得不到响应。
+
+        先选一个答案，再对照事件验证：
 
             kubectl get pods
             kubectl events --types=Warning
-
-        看看事件、*Restarts*，还有图中 `customers` 的请求。
     predict:
       ask:
-        en: The probe runs every 5 seconds, with a threshold of 3 failures. When is the container restarted?
-        zh-Hant: 每 5 秒探測一次，連續失敗 3 次。需要 40 秒啟動的容器，什麼時候會被重啟？
-        zh-Hans: 每 5 秒探测一次，连续失败 3 次。需要 40 秒启动的容器，什么时候会被重启？
+        en: Why does the kubelet restart the container?
+        zh-Hant: kubelet 為什麼會重啟容器？
+        zh-Hans: kubelet 为什么会重启容器？
       options:
-      - {en: "Never, it just starts slowly", zh-Hant: "不會，只是慢一點", zh-Hans: "不会，只是慢一点"}
-      - en: After 10 to 15 seconds, so it never reaches 40
-        zh-Hant: 大約 10 到 15 秒，所以永遠到不了 40 秒
-        zh-Hans: 大约 10 到 15 秒，所以永远到不了 40 秒
-      - {en: "After 40 seconds", zh-Hant: "40 秒之後", zh-Hans: "40 秒之后"}
+      - say:
+          en: The probe makes the loading program crash
+          zh-Hant: 探測害載入中的程式當掉了
+          zh-Hans: 探针导致加载中的程序崩溃
+        reply:
+          en: >-
+            Restarts often mean a crash. But the event `Killing` shows that the kubelet stopped a program that was still
+            running.
+          zh-Hant: 重啟常常代表程式當掉。但 `Killing` 事件顯示，是 kubelet 停掉了還在執行的程式。
+          zh-Hans: 重启往往意味着崩溃。但 `Killing` 事件表明，是 kubelet 停掉了仍在运行的程序。
+      - en: The probe fails before the shop listens
+        zh-Hant: 商店還沒監聽，探測就失敗了
+        zh-Hans: 商店还没监听，探针就失败了
+      - say:
+          en: The probe keeps the Pod unready too long
+          zh-Hant: 探測讓 Pod 太久沒有就緒
+          zh-Hans: 探针让 Pod 长时间未就绪
+        reply:
+          en: >-
+            A Pod that is not ready looks broken, but it only gets no traffic, however long that lasts. And a liveness probe
+            does not decide whether a Pod is ready.
+          zh-Hant: 沒就緒的 Pod 看起來像壞了，但不管拖多久，它都只是收不到流量。而且 Pod 是否就緒，不是由存活探測決定的。
+          zh-Hans: 未就绪的 Pod 看着像坏了，但无论持续多久，它都只是收不到流量。而且 Pod 是否就绪，并不由存活态探针决定。
       answer: 1
       because:
         en: >-
-          Probing begins when the container starts, and the third failure in a row kills it. A healthy program has to start over
-          before it can finish loading. With each restart, the back-off gets longer too.
-        zh-Hant: 連續第三次失敗就定案，而探測從容器一啟動就開始。快要就緒的程式被殺掉重來，而且每次重啟 back-off 還要再等。
-        zh-Hans: 连续第三次失败就定案，而探测从容器一启动就开始。快要就绪的程序被杀掉重来，而且每次重启 back-off 还要再等。
+          Probing begins when the container starts. The third failure in a row comes after 10 to 15 seconds, and the kubelet
+          restarts the container. So a healthy program has to start over before it can finish loading.
+        zh-Hant: 容器一啟動，探測就開始了。10 到 15 秒後連續失敗第三次，kubelet 便重啟容器。所以程式明明正常，卻每次都來不及載入完就得重來。
+        zh-Hans: 容器一启动，探针就开始检查。10 到 15 秒后连续失败第三次，kubelet 便重启容器。所以程序虽然正常，却总是没加载完就得重来。
   - say:
       en: |
-        A **startup probe** holds off the other probes until it succeeds once. The container gets
+        A **startup probe** checks whether a container has finished starting. The other probes wait until it has succeeded once.
+        It runs every `periodSeconds`, and may fail `failureThreshold` times, so the container gets
         `failureThreshold × periodSeconds` to start.
 
-        **Your task:** give `shop` a startup probe that allows at least a minute. Leave the liveness probe as it is. Both Pods
+        **Your task:** give `shop` a `startupProbe` that allows at least a minute. Leave the liveness probe as it is. Both Pods
         must come up without a restart.
 
             KUBE_EDITOR=nano kubectl edit deployment shop
       zh-Hant: |
-        **startup probe** 給的是時間：它成功一次之前，
-        其他探測都不執行。`failureThreshold × periodSeconds` 就是能容忍的最長啟動時間。
+        **啟動探測**（startup probe）檢查容器是否已經啟動完成。它成功一次之前，其他探測都不會執行。它每隔 `periodSeconds` 秒執行一次，連續失敗 `failureThreshold` 次才重啟，所以容器有 `failureThreshold × periodSeconds` 秒可以啟動。
 
-        **任務**：給 `shop` 加上能容忍一分鐘以上的 startup probe，liveness probe 保持原樣。兩個 Pod 都要起得來，沒有重啟。
+        **任務**：替 `shop` 加上至少容許一分鐘的 `startupProbe`，存活探測保持原樣。兩個 Pod 都要順利啟動，不能重啟。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
       zh-Hans: |
-        **启动探针** 给的是时间：它成功一次之前，其他探针都不执行。`failureThreshold × periodSeconds` 就是能容忍的最长启动时间。
+        **启动探针**（startup probe）检查容器是否已经启动完毕。在它成功一次之前，其他探针都不运行。它每隔 `periodSeconds` 秒运行一次，连续失败 `failureThreshold` 次才重启，因此容器有 `failureThreshold × periodSeconds` 秒用来启动。
 
-        **任务**：给 `shop` 加上能容忍一分钟以上的启动探针，存活探针保持原样。两个 Pod 都要起得来，没有重启。
+        **任务**：给 `shop` 加上至少允许一分钟的 `startupProbe`，存活态探针保持不变。两个 Pod 都要顺利启动，不能重启。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
     goal:
       title:
-        en: both Pods get 60 s to start; liveness is unchanged
-        zh-Hant: 兩個 Pod 都有 60 秒可以啟動，liveness 不變
-        zh-Hans: 两个 Pod 都有 60 秒可以启动，liveness 不变
+        en: Add a startup probe that allows a minute
+        zh-Hant: 加上容許一分鐘的啟動探測
+        zh-Hans: 添加允许一分钟的启动探针
       parts:
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.livenessProbe.httpGet.path == '/healthz' &&
           c.livenessProbe.periodSeconds <= 5 && c.livenessProbe.failureThreshold <= 3 &&
           (!has(c.livenessProbe.initialDelaySeconds) || c.livenessProbe.initialDelaySeconds == 0))
-        met: {en: liveness is unchanged, zh-Hant: liveness 沒變, zh-Hans: 存活探针没变}
+        met: {en: liveness is unchanged, zh-Hant: "存活探測沒變", zh-Hans: "存活态探针没变"}
         unmet:
           en: The liveness probe has been changed. Put it back as it was.
-          zh-Hant: liveness probe 被改過了。請改回原樣。
-          zh-Hans: 存活探针被改过了。请改回原样。
+          zh-Hant: 存活探測被改過了。請改回原樣。
+          zh-Hans: 存活态探针被改过了。请改回原样。
       - expr: has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
-        met: {en: startup is probed, zh-Hant: 有 startup probe, zh-Hans: 有启动探针}
+        met:
+          en: startup probe added
+          zh-Hant: 有啟動探測
+          zh-Hans: 有启动探针
         unmet:
           en: "`shop` has no startup probe."
-          zh-Hant: "`shop` 沒有 startup probe。"
+          zh-Hant: "`shop` 沒有啟動探測。"
           zh-Hans: "`shop` 没有启动探针。"
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c,
@@ -157,13 +183,13 @@ spec:
         met: {en: it allows 60 s, zh-Hant: 它容許 60 秒, zh-Hans: 它允许 60 秒}
         unmet:
           en: The startup probe allows less than 60 seconds.
-          zh-Hant: startup probe 容許的時間不到 60 秒。
+          zh-Hant: 啟動探測容許的時間不到 60 秒。
           zh-Hans: 启动探针容许的时间不到 60 秒。
       - expr: pods('default', 'app=shop').all(p, p.deleting || p.restarts == 0 || !has(p.spec.containers[0].startupProbe))
         met: {en: no new Pod restarted, zh-Hant: 新的 Pod 沒有重啟, zh-Hans: 新的 Pod 没有重启}
         unmet:
           en: A Pod was restarted in spite of its startup probe. Its events say why.
-          zh-Hant: 有 Pod 雖然有 startup probe 還是被重啟了。它的事件會說明原因。
+          zh-Hant: 有 Pod 雖然有啟動探測還是被重啟了。它的事件會說明原因。
           zh-Hans: 有 Pod 虽然有启动探针还是被重启了。它的事件会说明原因。
       - expr: >-
           get('Deployment', 'default', 'shop').updatedReplicas >= 2 && pods('default', 'app=shop').filter(p, p.ready &&
@@ -174,11 +200,11 @@ spec:
           zh-Hans: 还没有两个新的 Pod 起来。每个大约要 45 秒。
     hints:
     - en: "`kubectl explain pod.spec.containers.startupProbe` lists its fields. They are the same for every probe."
-      zh-Hant: "`kubectl explain pod.spec.containers.startupProbe` 會列出欄位，跟 liveness probe 一樣。"
-      zh-Hans: "`kubectl explain pod.spec.containers.startupProbe` 会列出字段，跟存活探针一样。"
-    - en: "Use the same request as the liveness probe, and allow at least 60 seconds: 5 s × 12."
-      zh-Hant: 跟 liveness probe 同樣的請求，門檻要湊到 60 秒以上：5 秒 × 12。
-      zh-Hans: 跟存活探针同样的请求，阈值要凑到 60 秒以上：5 秒 × 12。
+      zh-Hant: "`kubectl explain pod.spec.containers.startupProbe` 會列出欄位，跟存活探測一樣。"
+      zh-Hans: "`kubectl explain pod.spec.containers.startupProbe` 会列出字段，跟存活态探针一样。"
+    - en: Use the same `httpGet` as the liveness probe. Twelve tries, 5 seconds apart, allow 60 seconds.
+      zh-Hant: "`httpGet` 照存活探測的寫。每 5 秒一次、試 12 次，就是 60 秒。"
+      zh-Hans: "`httpGet` 与存活态探针的相同。每 5 秒一次、试 12 次，就是 60 秒。"
     - en: |
         In `KUBE_EDITOR=nano kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
 
@@ -211,115 +237,143 @@ spec:
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
   - say:
       en: |
-        They are up. Now replace them, as a release would:
+        Both Pods are up. Once the shop listens, `/healthz` succeeds. But the shop then spends 20 seconds filling a cache, and
+        cannot serve its pages until that is done.
+
+        Choose an answer. Then replace the Pods, as a new version would:
 
             kubectl rollout restart deployment shop
 
-        Watch the chart in **Requests** for a minute. `esc tab` leads on to the other views.
+        Watch the chart in **Requests** for a minute. (`esc tab` goes to the other views.)
       zh-Hant: |
-        起來了。現在像更版一樣把它們換掉：
+        兩個 Pod 都起來了。商店一開始監聽，`/healthz` 就會成功。但它接著還要花 20 秒填快取，填完才能提供頁面。
+
+        先選一個答案，再像更版那樣把 Pod 換掉：
 
             kubectl rollout restart deployment shop
 
-        看**請求**畫面的圖表一分鐘。按 `esc tab` 可以切換到其他畫面。
+        觀察**請求**畫面的圖表一分鐘。（按 `esc tab` 可以切換到其他畫面。）
       zh-Hans: |
-        起来了。现在像发布一样把它们换掉：
+        两个 Pod 都起来了。商店一开始监听，`/healthz` 就会成功。但它随后还要花 20 秒填充缓存，填完才能提供页面。
+
+        先选一个答案，再像上线新版本那样替换 Pod：
 
             kubectl rollout restart deployment shop
 
-        看**请求**视图的图表一分钟。按 `esc tab` 可以切换到其他视图。
+        观察**请求**视图的图表一分钟。（按 `esc tab` 可以切换到其他视图。）
     picture: {view: requests}
     predict:
       ask:
-        en: Both probes now pass. What do customers see during the rollout?
-        zh-Hant: liveness 沒問題，startup 沒問題。重啟期間顧客會收到什麼？
-        zh-Hans: liveness 没问题，startup 没问题。重启期间顾客会收到什么？
+        en: What will customers get during this rollout?
+        zh-Hant: 這次更版期間，顧客會得到什麼？
+        zh-Hans: 这次上线期间，顾客会得到什么？
       options:
-      - {en: "No difference", zh-Hant: "一切如常", zh-Hans: "一切如常"}
-      - en: Errors for a while, even though every Pod is Ready
-        zh-Hant: 有一段時間收到錯誤，雖然每個 Pod 都說自己就緒
-        zh-Hans: 有一段时间收到错误，虽然每个 Pod 都说自己就绪
-      - {en: "A delay, while the Service waits", zh-Hant: "回應變慢，Service 會等", zh-Hans: "响应变慢，Service 会等"}
+      - say:
+          en: Normal answers, from the old Pods
+          zh-Hant: 正常的回應，來自舊的 Pod
+          zh-Hans: 正常的响应，来自旧 Pod
+        reply:
+          en: >-
+            A rollout does keep old Pods until new ones are ready. But here a new Pod counts as ready 20 seconds before it can
+            serve.
+          zh-Hant: 更版確實會留著舊的 Pod，直到新的就緒。但在這裡，新的 Pod 還差 20 秒才能服務，就已經算就緒了。
+          zh-Hans: 上线确实会保留旧 Pod，直到新 Pod 就绪。但在这里，新 Pod 还差 20 秒才能服务，就已经算作就绪了。
+      - en: Error answers, from the new Pods
+        zh-Hant: 錯誤的回應，來自新的 Pod
+        zh-Hans: 错误的响应，来自新 Pod
+      - say:
+          en: Late answers, held by the Service
+          zh-Hant: 較慢的回應，被 Service 暫留
+          zh-Hans: 较慢的响应，被 Service 暂存
+        reply:
+          en: Some proxies hold requests back, but a Service has no queue. It passes each connection to a ready Pod at once.
+          zh-Hant: 有些代理伺服器會先留住請求，但 Service 沒有佇列，每個連線都會立刻交給就緒的 Pod。
+          zh-Hans: 有些代理会先暂存请求，但 Service 没有队列，每个连接都会立即转给就绪的 Pod。
       answer: 1
       because:
         en: >-
-          Without a readiness probe, a container is Ready as soon as its startup probe succeeds. But the shop then spends 20 more
-          seconds filling its cache, and returns 503. Nothing checks whether it can take traffic.
-        zh-Hant: 沒有 readiness probe 的話，startup probe 一成功就算就緒，在這裡就是一開始監聽的時候。但商店之後還要花 20 秒填快取，這段時間都回 503。沒有人問過它能不能接收流量。
-        zh-Hans: 没有就绪探针的话，启动探针一成功就算就绪，在这里就是一开始监听的时候。但商店之后还要花 20 秒填缓存，这段时间都回 503。没有人问过它能不能接收流量。
+          Without a readiness probe, a container is ready as soon as its startup probe succeeds. The Service sends it customers,
+          and for 20 seconds the shop answers them with the error 503.
+        zh-Hant: 沒有就緒探測時，啟動探測一成功，容器就算就緒。Service 開始把顧客送過去，而商店有 20 秒都只能回應 503 錯誤。
+        zh-Hans: 没有就绪态探针时，启动探针一成功，容器就算就绪。Service 开始把顾客转过去，而商店有 20 秒只能返回 503 错误。
   - say:
       en: |
-        A **readiness probe** asks: *can you take requests?* A Pod that isn't ready is not restarted. It just gets no traffic, and
-        a rollout waits for it.
+        The shop needs a readiness probe as well. A Pod that isn't ready gets no traffic, and a rollout waits for it. The shop's
+        `/ready` succeeds once the cache is full.
 
-        **Your task:** give `shop` a readiness probe on `/ready`, and keep the other two. This starts another rollout, which
-        must not lose a single request.
+        **Your task:** give `shop` a readiness probe on `/ready`, and keep the other two probes. This starts another rollout,
+        which must not lose a single request.
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
-        (The old Pods lose nothing, thanks to a five-second `preStop` hook. The lesson *Zero lost requests* explains why.)
+        (The old Pods lose nothing as they stop, because their `preStop` hook delays SIGTERM by five seconds. A later lesson
+        explains this.)
       zh-Hant: |
-        說得準確一點：*我可以收請求了嗎*？是 **readiness probe** 的問題。沒就緒的 Pod 不會被重啟，只是收不到請求，而更版會等它們。
+        商店還需要就緒探測。沒就緒的 Pod 收不到流量，更版也會等它。快取填滿後，商店的 `/ready` 才會成功。
 
-        **任務**：給 `shop` 加上 `/ready` 的 readiness probe，另外兩個留著。改了就會更版：從頭到尾，一個請求都不掉。
+        **任務**：替 `shop` 加上檢查 `/ready` 的就緒探測，另外兩個探測要留著。這會再觸發一次更版，過程中一個請求都不能掉。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
-        （要走的 Pod 不會掉請求：它們有一個會等五秒的 `preStop`。為什麼需要它，《一個請求都不掉》會講。）
+        （舊的 Pod 停止時不會掉請求，因為它們的 `preStop` hook 會把 SIGTERM 延後五秒。之後的課會說明。）
       zh-Hans: |
-        说得准确一点：*我可以收请求了吗*？是 **就绪探针** 的问题。没就绪的 Pod 不会被重启，只是收不到请求，而发布会等它们。
+        商店还需要就绪态探针。未就绪的 Pod 收不到流量，上线也会等它。缓存填满后，商店的 `/ready` 才会成功。
 
-        **任务**：给 `shop` 加上 `/ready` 的就绪探针，另外两个留着。改了就会发布：从头到尾，一个请求都不丢。
+        **任务**：给 `shop` 加上检查 `/ready` 的就绪态探针，并保留另外两个探针。这会再触发一次上线，期间不能丢失任何请求。
 
             KUBE_EDITOR=nano kubectl edit deployment shop
 
-        （要走的 Pod 不会丢请求：它们有一个会等五秒的 `preStop`。为什么需要它，《一个请求都不丢》会讲。）
+        （旧 Pod 停止时不会丢请求，因为它们的 `preStop` 回调会把 SIGTERM 推迟五秒。后面的课会讲到。）
+    unaided: true
     goal:
       title:
-        en: a readiness probe, and a rollout with no losses
-        zh-Hant: 有 readiness probe，更版時沒有掉請求
-        zh-Hans: 有就绪探针，发布时没有丢请求
+        en: Add a readiness probe without losing a request
+        zh-Hant: 加上就緒探測，且不掉任何請求
+        zh-Hans: 添加就绪态探针，且不丢任何请求
       parts:
       - expr: >-
           has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe) &&
           has(get('Deployment', 'default', 'shop').spec.template.spec.containers[0].startupProbe)
-        met: {en: both probes are kept, zh-Hant: 兩個 probe 都還在, zh-Hans: 两个探针都还在}
+        met: {en: both probes are kept, zh-Hant: "兩個探測都還在", zh-Hans: 两个探针都还在}
         unmet:
           en: "`shop` has to keep its startup probe and its liveness probe."
-          zh-Hant: "`shop` 必須保留 startup probe 和 liveness probe。"
-          zh-Hans: "`shop` 必须保留启动探针和存活探针。"
+          zh-Hant: "`shop` 必須保留啟動探測和存活探測。"
+          zh-Hans: "`shop` 必须保留启动探针和存活态探针。"
       - expr: >-
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, c.readinessProbe.httpGet.path == '/ready' ||
           c.readinessProbe.exec.command.exists(word, word.contains('/ready')))
-        met: {en: readiness asks /ready, zh-Hant: readiness 檢查 /ready, zh-Hans: 就绪探针检查 /ready}
+        met: {en: readiness asks /ready, zh-Hant: "就緒探測檢查 /ready", zh-Hans: "就绪态探针检查 /ready"}
         unmet:
           en: "`shop` has no readiness probe on `/ready`."
-          zh-Hant: "`shop` 沒有檢查 `/ready` 的 readiness probe。"
-          zh-Hans: "`shop` 没有检查 `/ready` 的就绪探针。"
+          zh-Hant: "`shop` 沒有檢查 `/ready` 的就緒探測。"
+          zh-Hans: "`shop` 没有检查 `/ready` 的就绪态探针。"
       - expr: >-
           get('Deployment', 'default', 'shop').updatedReplicas >= 2 &&
           pods('default', 'app=shop').size() == get('Deployment', 'default', 'shop').updatedReplicas &&
           pods('default', 'app=shop').all(p, p.ready && !p.deleting && has(p.spec.containers[0].readinessProbe))
-        met: {en: the rollout has ended, zh-Hant: 更新已完成, zh-Hans: 更新已完成}
+        met:
+          en: the rollout has ended
+          zh-Hant: 更版已完成
+          zh-Hans: 上线已完成
         unmet:
           en: The rollout hasn't ended with two ready Pods yet. Each needs a minute.
           zh-Hant: 更版還沒有以兩個就緒的 Pod 結束。每個要一分鐘。
-          zh-Hans: 发布还没有以两个就绪的 Pod 结束。每个要一分钟。
+          zh-Hans: 上线还没有以两个就绪的 Pod 结束。每个要一分钟。
       # In the first 35 s of a new Pod, its predecessors may still be filling their caches.
       - expr: pods('default', 'app=shop').all(p, load('customers').lostSince(int(now() - p.created) - 35) == 0)
         unmet:
           en: Requests were lost during this rollout. It takes another one without losses.
           zh-Hant: 這次更版掉了請求。需要再來一次不掉請求的更版。
-          zh-Hans: 这次发布丢了请求。需要再来一次不丢请求的发布。
+          zh-Hans: 这次上线丢了请求。需要再来一次不丢请求的上线。
     hints:
     - en: Keep all three probes. Each checks something different.
-      zh-Hant: 三種探測並列，各問各的問題。
-      zh-Hans: 三种探针并列，各问各的问题。
+      zh-Hant: 三種探測都要留著，它們檢查的事情各不相同。
+      zh-Hans: 三种探针都要保留，它们检查的内容各不相同。
     - en: >-
         Write it like the startup probe, with a different name and path. If requests were still lost, try again with
         `kubectl rollout restart deployment shop`.
-      zh-Hant: 寫法跟 startup probe 一樣，只是名字和路徑不同。如果還是掉了，`kubectl rollout restart deployment shop` 可以再更版一次。
-      zh-Hans: 写法跟启动探针一样，只是名字和路径不同。如果还是丢了，`kubectl rollout restart deployment shop` 可以再发布一次。
+      zh-Hant: 寫法跟啟動探測一樣，只是名字和路徑不同。如果還是掉了，`kubectl rollout restart deployment shop` 可以再更版一次。
+      zh-Hans: 写法跟启动探针一样，只是名字和路径不同。如果还是丢了，`kubectl rollout restart deployment shop` 可以再上线一次。
     - en: |
         In `KUBE_EDITOR=nano kubectl edit deployment shop`, add this above `livenessProbe:`, lined up with it:
 
@@ -381,8 +435,8 @@ spec:
       en: >-
         That allows the slow start, but a later hang now goes unnoticed for minutes too. A startup probe allows extra time only at
         startup.
-      zh-Hant: 現在啟動 40 秒沒問題了，但任何時候卡住兩分半鐘也都沒人管。startup probe 只在一開始有耐心。
-      zh-Hans: 现在启动 40 秒没问题了，但任何时候卡住两分半钟也都没人管。启动探针只在一开始有耐心。
+      zh-Hant: 這樣是能慢慢啟動了，但之後程式卡住，也要好幾分鐘才會被發現。啟動探測只在啟動時多給時間。
+      zh-Hans: 这样确实能慢慢启动，但之后程序卡住，也要几分钟才会被发现。启动探针只在启动时多给时间。
   - name: liveness-that-waits
     run:
     - >-
@@ -391,40 +445,44 @@ spec:
     detect: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].livenessProbe.initialDelaySeconds > 0
     because:
       en: "A fixed delay is a guess: a slower start is killed again, and after a faster one nothing is checked. Remove it, and let a startup probe ask the shop."
-      zh-Hant: 固定的延遲只是猜測：啟動慢一點又會被殺掉，快一點則有一段時間沒人檢查。請拿掉它，讓 startup probe 去問商店。
+      zh-Hant: 固定的延遲只是猜測：啟動慢一點又會被殺掉，快一點則有一段時間沒人檢查。請拿掉它，讓啟動探測去問商店。
       zh-Hans: 固定的延迟只是猜测：启动慢一点又会被杀掉，快一点则有一段时间没人检查。请拿掉它，让启动探针去问商店。
   debrief:
     en: |
       | probe | asks | if it fails |
       |---|---|---|
       | startup | have you started? | other probes wait; restart after `failureThreshold` |
-      | liveness | are you still working? | restart the container, with TERM and the grace period |
+      | liveness | are you still working? | restart the container, with SIGTERM and the grace period |
       | readiness | can you take requests? | remove the Pod from Services; no restart |
 
-      Keep **liveness** simple. If it checks the database, a slow database restarts all your Pods. Make **readiness** accurate.
-      With no probes, a container counts as ready as soon as it runs.
+      Keep the liveness probe simple. If it checks the database, a slow database restarts all your Pods. Let the readiness probe
+      succeed only when the program can really serve. With no probes, a container counts as ready as soon as it runs.
 
-      Look again: in the events (`esc :timeline`), count the seconds from *Started* to *Killing* before your change. The probes ran at 0, 5
-      and 10 seconds, plus a random offset.
+      Look again: in the events (`esc :timeline`), count the seconds from *Started* to *Killing* before your change. The probes
+      ran at 0, 5 and 10 seconds, plus a random offset.
+
+      Read more on kubernetes.io: [Liveness, Readiness, and Startup Probes](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
     zh-Hant: |
-      | 探測 | 問什麼 | 答案是「否」的時候 |
+      | 探測 | 問什麼 | 失敗時 |
       |---|---|---|
-      | startup | 起來了嗎？ | 再等，其他探測不執行；超過 `failureThreshold` 就重啟 |
-      | liveness | 還正常嗎？ | 重啟容器，照樣有 TERM 和寬限期 |
-      | readiness | 可以收請求嗎？ | 移出 Service，不動它 |
+      | 啟動 | 啟動完成了嗎？ | 其他探測先等著；失敗 `failureThreshold` 次就重啟 |
+      | 存活 | 還正常運作嗎？ | 重啟容器，一樣有 SIGTERM 和寬限期 |
+      | 就緒 | 可以收請求嗎？ | 把 Pod 移出 Service，不重啟 |
 
-      **liveness** 要簡單：不能去問資料庫，不然資料庫一慢，所有 Pod 都會被重啟。**readiness** 要準確。什麼探測都沒有的話，
-      容器一跑起來就算就緒。
+      存活探測要保持簡單：如果它去檢查資料庫，資料庫一慢，所有 Pod 都會被重啟。就緒探測要等程式真的能服務才成功。完全沒有探測時，容器一執行就算就緒。
 
-      再看一次：在事件（`esc :timeline`）裡數數你改之前，從 *Started* 到 *Killing* 隔幾秒：探測在第 0、5、10 秒，再加減一點隨機的起點。
+      再看一次：在事件（`esc :timeline`）裡，數數修改前從 *Started* 到 *Killing* 隔了幾秒。探測是在第 0、5、10 秒執行的，再加上一點隨機的延遲。
+
+      延伸閱讀（kubernetes.io）：[存活、就緒與啟動探測](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
     zh-Hans: |
-      | 探针 | 问什么 | 答案是“否”的时候 |
+      | 探针 | 问什么 | 失败时 |
       |---|---|---|
-      | startup | 起来了吗？ | 再等，其他探针不执行；超过 `failureThreshold` 就重启 |
-      | liveness | 还正常吗？ | 重启容器，照样有 TERM 和宽限期 |
-      | readiness | 可以收请求吗？ | 移出 Service，不动它 |
+      | 启动 | 启动完毕了吗？ | 其他探针先等待；失败 `failureThreshold` 次后重启 |
+      | 存活态 | 还在正常工作吗？ | 重启容器，同样有 SIGTERM 和宽限期 |
+      | 就绪态 | 可以接收请求吗？ | 把 Pod 移出 Service，不重启 |
 
-      **liveness** 要简单：不能去问数据库，不然数据库一慢，所有 Pod 都会被重启。**readiness** 要准确。什么探测都没有的话，
-      容器一跑起来就算就绪。
+      存活态探针要保持简单：如果它去检查数据库，数据库一慢，所有 Pod 都会被重启。就绪态探针应当等程序真正能服务时才成功。没有任何探针时，容器一运行就算就绪。
 
-      再看一次：在事件（`esc :timeline`）里数数你改之前，从 *Started* 到 *Killing* 隔几秒：探测在第 0、5、10 秒，再加减一点随机的起点。
+      再看一次：在事件（`esc :timeline`）里，数一数修改前从 *Started* 到 *Killing* 隔了几秒。探针在第 0、5、10 秒运行，另加一点随机的延迟。
+
+      延伸阅读（kubernetes.io）：[存活态、就绪态和启动探针](https://kubernetes.io/docs/concepts/workloads/pods/probes/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: quorum
-  labels: {track: control-plane, level: "3", order: "84"}
+  labels: {track: control-plane, level: "3"}
 spec:
   title:
-    en: Quorum
-    zh-Hant: 法定人數
-    zh-Hans: 法定人数
+    en: Backing up and restoring etcd
+    zh-Hant: 備份與還原 etcd
+    zh-Hans: 备份和恢复 etcd
   summary:
-    en: Replace an etcd member, lose the majority, and recover from a snapshot.
-    zh-Hant: 替換一個 etcd 成員、失去多數，再從快照還原。
-    zh-Hans: 替换一个 etcd 成员、失去多数，再从快照恢复。
+    en: Save a snapshot of etcd, replace a broken member, and restore the cluster after two disks fail.
+    zh-Hant: 儲存 etcd 快照、替換故障的成員，並在兩顆磁碟故障後還原叢集。
+    zh-Hans: 保存 etcd 快照、替换故障成员，并在两块磁盘故障后恢复集群。
   minutes: 20
   maps: [CKA/cluster-architecture, CKA/troubleshooting]
+  needs: [quorum, kubeadm]
   cluster:
     controlPlanes: 3
     nodes: [{name: node, count: 1}]
@@ -31,21 +32,23 @@ spec:
   steps:
   - say:
       en: |
-        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. `ssh` logs you in to a node, even when kubectl does not work. `exit` brings you back:
+        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes.
+        Before you break anything, save a **snapshot**, a file with all of etcd's data. etcd's own client, `etcdctl`,
+        is installed on those nodes:
 
             ssh master-1
             etcdctl member list
             etcdctl snapshot save backup.db
             exit
       zh-Hant: |
-        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。用 `ssh` 登入節點，即使 kubectl 不能用也一樣；`exit` 會回到工作站：
+        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先儲存一份**快照**（snapshot），也就是含有 etcd 全部資料的檔案。這些節點上裝有 etcd 的用戶端 `etcdctl`：
 
             ssh master-1
             etcdctl member list
             etcdctl snapshot save backup.db
             exit
       zh-Hans: |
-        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。用 `ssh` 登录节点，即使 kubectl 不能用也一样；`exit` 会回到工作站：
+        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先保存一份**快照**（snapshot），即包含 etcd 全部数据的文件。这些节点上装有 etcd 的客户端 `etcdctl`：
 
             ssh master-1
             etcdctl member list
@@ -53,29 +56,35 @@ spec:
             exit
     predict:
       ask:
-        en: Three members survive one failure. How many do four survive?
+        en: Three members survive one failure. How many failures would four members survive?
         zh-Hant: 三個成員可以容忍一個故障。四個成員可以容忍幾個？
         zh-Hans: 三个成员可以容忍一个故障。四个成员可以容忍几个？
       options:
-      - en: One
-        zh-Hant: 一個
-        zh-Hans: 一个
-      - en: Two
-        zh-Hant: 兩個
-        zh-Hans: 两个
-      - en: Three
-        zh-Hant: 三個
-        zh-Hans: 三个
+      - {en: One failure, zh-Hant: 一個, zh-Hans: 一个}
+      - say: {en: Two failures, zh-Hant: 兩個, zh-Hans: 两个}
+        reply:
+          en: >-
+            One more member seems to allow one more failure. But two of four are only half, and the other two could be
+            making different changes.
+          zh-Hant: 多一個成員，似乎就能多壞一個。但四個裡的兩個只是一半，另外兩個可能正在做不同的變更。
+          zh-Hans: 多一个成员，似乎就能多容忍一个故障。但四个中的两个只是一半，另外两个可能正在做不同的修改。
+      - say: {en: Three failures, zh-Hant: 三個, zh-Hans: 三个}
+        reply:
+          en: Every member has all the data, so one seems to be enough. But having the data is not enough to accept a write.
+          zh-Hant: 每個成員都有完整的資料，看起來剩一個就夠。但光有資料還不能接受寫入。
+          zh-Hans: 每个成员都有完整数据，似乎剩一个就够了。但只有数据还不足以接受写入。
       answer: 0
       because:
-        en: "A write needs a quorum: more than half of the members. That is 2 of 2, 2 of 3, 3 of 4 and 3 of 5."
-        zh-Hant: 寫入需要法定人數（quorum），也就是超過半數的成員：2 取 2、3 取 2、4 取 3、5 取 3。
-        zh-Hans: 写入需要法定人数（quorum），也就是超过半数的成员：2 取 2、3 取 2、4 取 3、5 取 3。
+        en: >-
+          A write needs a quorum: more than half of the members. That is 2 of 3, but 3 of 4. So four members are no
+          safer than three.
+        zh-Hant: 寫入需要法定人數（quorum），也就是超過半數的成員：三個裡要兩個，四個裡要三個。所以四個成員並不比三個安全。
+        zh-Hans: 写入需要法定人数（quorum），即超过半数的成员：三个中要两个，四个中要三个。所以四个成员并不比三个更安全。
     goal:
       title:
-        en: A snapshot is saved
-        zh-Hant: 已儲存快照
-        zh-Hans: 已保存快照
+        en: Save a snapshot of etcd
+        zh-Hant: 儲存 etcd 的快照
+        zh-Hans: 保存 etcd 快照
       expr: etcd().snapshots > 0
     hints:
     - en: "`etcdctl` is installed on the control-plane nodes."
@@ -89,28 +98,29 @@ spec:
       zh-Hans: 运行 `ssh master-1 etcdctl snapshot save backup.db`。
   - say:
       en: |
-        A disk fails. Press `esc x` and choose **lose etcd data** for **master-3**. The etcd view (`esc :etcd`) shows why that member cannot simply start again.
+        A disk fails. Press `esc x` and choose **lose etcd data** for **master-3**. The etcd view (`esc :etcd`) shows
+        why that member cannot simply start again.
 
-        **Your task:** remove the broken member. Its ID is the first column of the list.
+        **Your task:** remove the broken member. Its ID is the first column of `etcdctl member list`.
 
             ssh master-1 etcdctl member remove …
       zh-Hant: |
         有一顆磁碟壞了。按 `esc x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`esc :etcd`）會顯示這個成員為什麼無法直接重新啟動。
 
-        **任務：**移除壞掉的成員。它的 ID 在成員清單每一筆的開頭。
+        **任務**：移除壞掉的成員。它的 ID 在成員清單每一筆的開頭。
 
             ssh master-1 etcdctl member remove …
       zh-Hans: |
         有一块磁盘坏了。按 `esc x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`esc :etcd`）会显示这个成员为什么无法直接重启。
 
-        **任务：**移除坏掉的成员。它的 ID 在成员列表每一行的开头。
+        **任务**：移除坏掉的成员。它的 ID 在成员列表每一行的开头。
 
             ssh master-1 etcdctl member remove …
     goal:
       title:
-        en: master-3 lost its data and was removed
-        zh-Hant: master-3 已遺失資料並被移除
-        zh-Hans: master-3 已丢失数据并被移除
+        en: Destroy master-3's data, and remove that member
+        zh-Hant: 讓 master-3 遺失資料，再移除該成員
+        zh-Hans: 让 master-3 丢失数据，再移除该成员
       parts:
       - expr: problems().exists(p, p.node == 'master-3' && p.kind == 'CannotStart')
         met: {en: master-3's etcd cannot start, zh-Hant: master-3 的 etcd 無法啟動, zh-Hans: master-3 的 etcd 无法启动}
@@ -130,9 +140,9 @@ spec:
           zh-Hant: master-1 和 master-2 必須留下，而且成員只有它們兩個。
           zh-Hans: master-1 和 master-2 必须留下，而且成员只有它们两个。
     hints:
-    - en: A member that has forgotten its votes and its log must not return under the same ID.
-      zh-Hant: 忘了自己的投票和日誌的成員，不能用同一個 ID 回來。
-      zh-Hans: 忘了自己的投票和日志的成员，不能用同一个 ID 回来。
+    - en: The other members rely on what this one had stored. Without that data, it must not return under the same ID.
+      zh-Hant: 其他成員依賴這個成員存過的資料。資料沒了，它就不能用同一個 ID 回來。
+      zh-Hans: 其他成员依赖这个成员保存过的数据。数据丢失后，它不能再用同一个 ID 加入。
     - en: In the fault menu, type `etcd master-3` to find the fault. The member has ID 3.
       zh-Hant: 在故障選單輸入 `etcd master-3` 就能找到這個故障。該成員的 ID 是 3。
       zh-Hans: 在故障菜单输入 `etcd master-3` 就能找到这个故障。该成员的 ID 是 3。
@@ -141,22 +151,24 @@ spec:
       zh-Hans: 运行 `ssh master-1 etcdctl member remove 3`。
   - say:
       en: |
-        Two members are left, and both are needed for every write. Add master-3 as a new member. It starts with an empty data directory and gets its data from the leader.
+        Two members are left, and both are needed for every write. Add master-3 as a new member, with its **peer
+        URL**: the address at which the other members reach it. It starts with an empty data directory and gets its
+        data from the leader.
 
             ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
       zh-Hant: |
-        現在剩下兩個成員，每次寫入都缺一不可。把 master-3 加為新成員。它會從空的資料目錄啟動，再向 leader 取得資料。
+        現在剩下兩個成員，每次寫入都缺一不可。把 master-3 加為新成員，並指定 **peer URL**，也就是其他成員連到它的位址。它會從空的資料目錄啟動，再向 leader 取得資料。
 
             ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
       zh-Hans: |
-        现在剩下两个成员，每次写入都缺一不可。把 master-3 加为新成员。它会从空的数据目录启动，再向 leader 获取数据。
+        现在剩下两个成员，每次写入都缺一不可。把 master-3 添加为新成员，并指定 **peer URL**，即其他成员访问它的地址。它会从空的数据目录启动，再向 leader 获取数据。
 
             ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380
     goal:
       title:
-        en: Three voting members are running
-        zh-Hant: 三個有投票權的成員都在運作
-        zh-Hans: 三个有投票权的成员都在运行
+        en: Add master-3 as a new member
+        zh-Hant: 把 master-3 加為新成員
+        zh-Hans: 把 master-3 添加为新成员
       parts:
       - expr: etcd().size == 3
         met: {en: three members vote, zh-Hant: 三個成員有投票權, zh-Hans: 三个成员有投票权}
@@ -169,12 +181,12 @@ spec:
         unmet:
           en: Not all three members are running. The etcd view (`esc :etcd`) says why.
           zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
         unmet:
           en: The etcd view (`esc :etcd`) still lists a problem.
           zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
+          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
     hints:
     - en: If master-3 does not start, the etcd view (`esc :etcd`) says why.
       zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`esc :etcd`）會說明原因。
@@ -187,45 +199,58 @@ spec:
       zh-Hans: 运行 `ssh master-1 etcdctl member add master-3 --peer-urls=https://10.0.0.13:2380`。
   - say:
       en: |
-        Make a change that your backup does not contain:
+        Make a change that your snapshot does not contain:
 
             kubectl scale deployment web --replicas=3
 
         Then choose **lose etcd data** (`esc x`) for both **master-2** and **master-3**, and try any kubectl command.
       zh-Hant: |
-        先做一個備份裡沒有的變更：
+        先做一個快照裡沒有的變更：
 
             kubectl scale deployment web --replicas=3
 
         接著對 **master-2** 和 **master-3** 都選**遺失 etcd 資料**（`esc x`），再隨便試一個 kubectl 指令。
       zh-Hans: |
-        先做一个备份里没有的变更：
+        先做一个快照里没有的变更：
 
             kubectl scale deployment web --replicas=3
 
         接着对 **master-2** 和 **master-3** 都选**丢失 etcd 数据**（`esc x`），再随便试一个 kubectl 命令。
     predict:
       ask:
-        en: Can you then remove the two broken members, as before?
-        zh-Hant: 之後還能像剛才那樣移除兩個壞掉的成員嗎？
-        zh-Hans: 之后还能像刚才那样移除两个坏掉的成员吗？
+        en: What will happen if you then try to remove the two broken members?
+        zh-Hant: 之後如果試著移除兩個壞掉的成員，會怎麼樣？
+        zh-Hans: 之后如果尝试移除两个故障成员，会怎样？
       options:
-      - en: Yes, master-1 still has all the data
-        zh-Hant: 可以，master-1 還有完整的資料
-        zh-Hans: 可以，master-1 还有完整的数据
-      - en: No, that needs a quorum too
-        zh-Hant: 不行，這也需要法定人數
-        zh-Hans: 不行，这也需要法定人数
+      - say:
+          en: It works, because master-1 has the data
+          zh-Hant: 會成功，因為 master-1 有資料
+          zh-Hans: 会成功，因为 master-1 有数据
+        reply:
+          en: It worked before, but then two of three members could agree to it. Now master-1 has the data, and no quorum.
+          zh-Hant: 剛才會成功，是因為三個成員裡有兩個能同意。現在 master-1 雖然有資料，卻不到法定人數。
+          zh-Hans: 之前能成功，是因为三个成员中有两个可以同意。现在 master-1 虽有数据，却不够法定人数。
+      - en: It fails, because master-1 cannot act alone
+        zh-Hant: 會失敗，因為只剩 master-1
+        zh-Hans: 会失败，因为只剩 master-1
+      - say:
+          en: It fails, because etcd has dropped them itself
+          zh-Hant: 會失敗，因為 etcd 已自行移除它們
+          zh-Hans: 会失败，因为 etcd 已自动移除它们
+        reply:
+          en: A load balancer drops dead servers by itself, but etcd never does. A dead member counts until somebody removes it.
+          zh-Hant: 負載平衡器會自動排除故障的伺服器，etcd 卻不會。故障的成員在有人移除之前都算在總數裡。
+          zh-Hans: 负载均衡器会自动剔除故障服务器，etcd 却不会。故障成员在被人移除前一直计入总数。
       answer: 1
       because:
-        en: A membership change is a write like any other.
-        zh-Hant: 變更成員也是一種寫入。
-        zh-Hans: 变更成员也是一种写入。
+        en: Removing a member is a write like any other, so it needs a quorum too.
+        zh-Hant: 移除成員也是一種寫入，所以同樣需要法定人數。
+        zh-Hans: 移除成员也是一次写入，因此同样需要法定人数。
     goal:
       title:
-        en: Two members lost their data
-        zh-Hant: 兩個成員遺失了資料
-        zh-Hans: 两个成员丢失了数据
+        en: Destroy the data of master-2 and master-3
+        zh-Hant: 讓 master-2 和 master-3 遺失資料
+        zh-Hans: 让 master-2 和 master-3 丢失数据
       parts:
       - expr: problems().filter(p, p.kind == 'CannotStart').size() >= 2 && !etcd().quorum
         unmet:
@@ -244,45 +269,52 @@ spec:
       zh-Hans: 按 `esc x`，找到 `etcd 数据 master-2` 并选择它。对 master-3 再做一次。
   - say:
       en: |
-        The quorum will not come back, so start a new etcd cluster on master-1. Restore the snapshot into a new directory, then point etcd's manifest at it:
+        The quorum will not come back, so start a new etcd cluster on master-1. Restore the snapshot into a new
+        directory, then point etcd's manifest at it:
 
             ssh master-1
             etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --name=master-1 --initial-cluster=master-1=https://10.0.0.11:2380 --initial-advertise-peer-urls=https://10.0.0.11:2380 --bump-revision=1000000 --mark-compacted
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        The name and the peer URL are what other members will call it by; the default, `localhost`, would keep them from joining.
-        Bumping the revision makes every client discard its cache. Without it, kubelets and controllers miss later changes until you restart them.
+        The name and the peer URL must be set, because with the default, `localhost`, no other member could join.
+
+        etcd numbers its changes, and that number is the **revision**. The last two flags raise it, which makes every
+        client read the data afresh. Without them, kubelets and controllers miss later changes until you restart them.
       zh-Hant: |
-        法定人數不會自己回來，所以要在 master-1 上建立新的 etcd 叢集。把快照還原到新目錄，再讓 etcd 的 manifest 指向它：
+        法定人數不會自己回來，所以要在 master-1 上建立新的 etcd 叢集。把快照還原到新目錄，再讓 etcd 的清單檔案指向它：
 
             ssh master-1
             etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --name=master-1 --initial-cluster=master-1=https://10.0.0.11:2380 --initial-advertise-peer-urls=https://10.0.0.11:2380 --bump-revision=1000000 --mark-compacted
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        名稱和 peer URL 是其他成員找它的依據；預設的 `localhost` 會讓它們無法加入。調高 revision 會讓所有用戶端丟棄快取。否則 kubelet 和控制器會漏掉之後的變更，直到重新啟動為止。
+        名稱和 peer URL 一定要設定，因為使用預設的 `localhost` 時，其他成員無法加入。
+
+        etcd 會替每個變更編號，這個編號叫做 **revision**（修訂）。最後兩個旗標把它調高，讓所有用戶端重新讀取資料。少了它們，kubelet 和控制器會漏掉之後的變更，直到重新啟動為止。
       zh-Hans: |
-        法定人数不会自己回来，所以要在 master-1 上创建新的 etcd 集群。把快照恢复到新目录，再让 etcd 的 manifest 指向它：
+        法定人数不会自己回来，所以要在 master-1 上创建新的 etcd 集群。把快照恢复到新目录，再让 etcd 的清单指向它：
 
             ssh master-1
             etcdutl snapshot restore backup.db --data-dir=/var/lib/restored --name=master-1 --initial-cluster=master-1=https://10.0.0.11:2380 --initial-advertise-peer-urls=https://10.0.0.11:2380 --bump-revision=1000000 --mark-compacted
             sed -i s,lib/etcd,lib/restored, /etc/kubernetes/manifests/etcd.yaml
             exit
 
-        名称和 peer URL 是其他成员找它的依据；默认的 `localhost` 会让它们无法加入。调高 revision 会让所有客户端丢弃缓存。否则 kubelet 和控制器会漏掉之后的变更，直到重启为止。
+        必须设置名称和 peer URL，因为使用默认的 `localhost` 时，其他成员无法加入。
+
+        etcd 给每次修改编号，这个编号称为 **revision**（修订）。最后两个参数把它调高，使所有客户端重新读取数据。没有它们，kubelet 和控制器会漏掉之后的修改，直到被重启。
     goal:
       title:
-        en: etcd has a leader again
-        zh-Hant: etcd 又有 leader 了
-        zh-Hans: etcd 又有 leader 了
+        en: Restore etcd from the snapshot
+        zh-Hant: 從快照還原 etcd
+        zh-Hans: 从快照恢复 etcd
       parts:
       - expr: etcd().quorum && etcd().leader != ''
         met: {en: etcd has a leader, zh-Hant: etcd 有 leader, zh-Hans: etcd 有 leader}
         unmet:
           en: etcd has no leader. It starts anew only when its manifest changes.
-          zh-Hant: etcd 沒有 leader。manifest 改變時它才會重新啟動。
-          zh-Hans: etcd 没有 leader。manifest 改变时它才会重启。
+          zh-Hant: etcd 沒有 leader。清單檔案改變時它才會重新啟動。
+          zh-Hans: etcd 没有 leader。清单改变时它才会重启。
       - expr: >-
           !problems().exists(p, p.kind == 'SeparateEtcd')
         unmet:
@@ -291,8 +323,8 @@ spec:
           zh-Hans: 有两个各自独立的 etcd 集群在运行。
     hints:
     - en: The restore only writes files. The kubelet restarts etcd when its manifest changes.
-      zh-Hant: 還原只會寫入檔案。manifest 改變時，kubelet 才會重新啟動 etcd。
-      zh-Hans: 恢复只会写入文件。manifest 改变时，kubelet 才会重启 etcd。
+      zh-Hant: 還原只會寫入檔案。清單檔案改變時，kubelet 才會重新啟動 etcd。
+      zh-Hans: 恢复只会写入文件。清单改变时，kubelet 才会重启 etcd。
     - en: "There is a second way that keeps the latest data: start the survivor once with `--force-new-cluster`."
       zh-Hant: 還有一個能保留最新資料的方法：用 `--force-new-cluster` 啟動倖存的成員一次。
       zh-Hans: 还有一个能保留最新数据的方法：用 `--force-new-cluster` 启动幸存的成员一次。
@@ -311,18 +343,19 @@ spec:
 
             kubectl get deployment web
 
-        **任務：**把 master-2（10.0.0.12）和 master-3（10.0.0.13）逐一加回來，然後把 `web` 擴到 4。
+        **任務**：把 master-2（10.0.0.12）和 master-3（10.0.0.13）逐一加回來，然後把 `web` 擴到 4。
       zh-Hans: |
         恢复会撤销快照之后的所有变更。看看 `web` 现在有几个副本：
 
             kubectl get deployment web
 
-        **任务：**把 master-2（10.0.0.12）和 master-3（10.0.0.13）逐一加回来，然后把 `web` 扩到 4。
+        **任务**：把 master-2（10.0.0.12）和 master-3（10.0.0.13）逐一加回来，然后把 `web` 扩到 4。
+    unaided: true
     goal:
       title:
-        en: Three members, and 4 ready Pods of web
-        zh-Hant: 三個成員，web 有 4 個就緒的 Pod
-        zh-Hans: 三个成员，web 有 4 个就绪的 Pod
+        en: Add the two members again, and scale web to 4
+        zh-Hant: 加回兩個成員，並把 web 擴到 4
+        zh-Hans: 加回两个成员，并把 web 扩容到 4
       parts:
       - expr: etcd().size == 3
         met: {en: three members vote, zh-Hant: 三個成員有投票權, zh-Hans: 三个成员有投票权}
@@ -335,13 +368,13 @@ spec:
         unmet:
           en: Not all three members are running. The etcd view (`esc :etcd`) says why.
           zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 画面（`esc :etcd`）会说明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
           en: The etcd view (`esc :etcd`) still lists a problem.
           zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 画面（`esc :etcd`）仍列出问题。
+          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
         met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:
@@ -462,23 +495,33 @@ spec:
     because:
       en: A restore starts a new etcd cluster. Other members still run with different data, so the API servers now disagree. Stop them before you restore.
       zh-Hant: 還原會建立新的 etcd 叢集。其他成員仍帶著不同的資料在運作，所以各 API server 的回應不一致。還原之前要先停止它們。
-      zh-Hans: 恢复会创建新的 etcd 集群。其他成员仍带着不同的数据在运行，所以各 API server 的响应不一致。恢复之前要先停止它们。
+      zh-Hans: 恢复会创建新的 etcd 集群。其他成员仍带着不同的数据在运行，所以各 API 服务器的响应不一致。恢复之前要先停止它们。
   debrief:
     en: |
       **With a quorum, replace the member:** remove the old one first, then add the new one. No data is lost.
 
-      **Without a quorum, start a new cluster:** from a snapshot, which loses every later change, or from a survivor with `--force-new-cluster`.
+      **Without a quorum, start a new cluster:** from a snapshot, which loses every later change, or from a survivor
+      with `--force-new-cluster`.
 
-      Keep snapshots on another machine, and practise restoring them. On real machines, a joining member also needs the `ETCD_INITIAL_CLUSTER` settings that `member add` prints.
+      Keep snapshots on another machine, and practise restoring them. On real machines, a joining member also needs
+      the `ETCD_INITIAL_CLUSTER` settings that `member add` prints.
+
+      Read more on kubernetes.io:
+      [Backing up an etcd
+      cluster](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster)
     zh-Hant: |
-      **還有法定人數時，替換成員：**先移除舊的，再加入新的，不會遺失資料。
+      **還有法定人數時，替換成員**：先移除舊的，再加入新的，不會遺失資料。
 
-      **失去法定人數時，建立新叢集：**從快照還原（之後的變更都會遺失），或用 `--force-new-cluster` 從倖存的成員重建。
+      **失去法定人數時，建立新叢集**：從快照還原（之後的變更都會遺失），或用 `--force-new-cluster` 從倖存的成員重建。
 
       快照要放在別台機器上，並定期演練還原。在真實機器上，新成員還需要 `member add` 輸出的 `ETCD_INITIAL_CLUSTER` 設定。
-    zh-Hans: |
-      **还有法定人数时，替换成员：**先移除旧的，再加入新的，不会丢失数据。
 
-      **失去法定人数时，创建新集群：**从快照恢复（之后的变更都会丢失），或用 `--force-new-cluster` 从幸存的成员重建。
+      延伸閱讀（kubernetes.io）：[Backing up an etcd cluster](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster)
+    zh-Hans: |
+      **还有法定人数时，替换成员**：先移除旧的，再加入新的，不会丢失数据。
+
+      **失去法定人数时，创建新集群**：从快照恢复（之后的变更都会丢失），或用 `--force-new-cluster` 从幸存的成员重建。
 
       快照要放在别台机器上，并定期演练恢复。在真实机器上，新成员还需要 `member add` 输出的 `ETCD_INITIAL_CLUSTER` 设置。
+
+      延伸阅读（kubernetes.io）：[Backing up an etcd cluster](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster)

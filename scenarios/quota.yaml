@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: quota
-  labels: {track: scheduling, level: "2", order: "45"}
+  labels: {track: scheduling, level: "2"}
 spec:
-  title: {en: "The Deployment with no Pods", zh-Hant: "沒有 Pod 的 Deployment", zh-Hans: "没有 Pod 的 Deployment"}
+  title:
+    en: Resource quotas
+    zh-Hant: 資源配額
+    zh-Hans: 资源配额
   summary:
-    en: The Deployment was accepted, but it has no Pods, not even Pending ones.
-    zh-Hant: Deployment 被接受了，卻連一個 Pending 的 Pod 都沒有。
-    zh-Hans: Deployment 被接受了，却连一个 Pending 的 Pod 都没有。
+    en: Cap what one namespace may ask for, and see what happens when it asks for more.
+    zh-Hant: 替命名空間能要求的資源設上限，再看看超過時會怎樣。
+    zh-Hans: 给命名空间能申请的资源设上限，再看看超出时会怎样。
   minutes: 6
   maps: [CKAD/environment-configuration, CKA/troubleshooting]
+  teaches: [quota]
+  needs: [resources, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -57,78 +62,111 @@ spec:
   steps:
   - say:
       en: |
-        Your team just deployed `web`: *deployment.apps/web created*, no error. But nothing answers.
+        A **ResourceQuota** caps what one namespace may ask for in total: CPU, memory, or a number of objects. Allow a new
+        namespace two Pods, and fill that quota. (The namespace `team` is for the next step.)
 
-            kubectl get deployments,pods -n team
+            kubectl create namespace trial
+            kubectl create quota small --hard=pods=2 -n trial
+            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
+            kubectl get quota -n trial
 
-        `web` shows **0/2**. Its Pods aren't Pending or crashing. They don't exist.
+        `pods: 2/2` means that two are used, of two allowed. Choose an answer, then ask for a third:
+
+            kubectl scale deployment hello --replicas=3 -n trial
+            kubectl get deployments,pods -n trial
       zh-Hant: |
-        你們團隊的 `web` 剛剛上線：*deployment.apps/web created*，沒有錯誤。但沒有回應。
+        **ResourceQuota**（資源配額）限制一個命名空間總共能要求多少 CPU、記憶體或物件。讓一個新的命名空間最多只能有兩個 Pod，再把配額用滿。（命名空間 `team` 留到下一步。）
 
-            kubectl get deployments,pods -n team
+            kubectl create namespace trial
+            kubectl create quota small --hard=pods=2 -n trial
+            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
+            kubectl get quota -n trial
 
-        `web` 是 **0/2**，而且一個 Pod 也沒有：不是 Pending，也不是 crash，就是沒有。
+        `pods: 2/2` 表示允許兩個，已用掉兩個。先選一個答案，再要求第三個：
+
+            kubectl scale deployment hello --replicas=3 -n trial
+            kubectl get deployments,pods -n trial
       zh-Hans: |
-        你们团队的 `web` 刚刚上线：*deployment.apps/web created*，没有错误。但没有响应。
+        **ResourceQuota**（资源配额）限制一个命名空间总共能申请多少 CPU、内存或对象。让一个新的命名空间最多只能有两个 Pod，再把配额用满。（命名空间 `team` 留到下一步。）
 
-            kubectl get deployments,pods -n team
+            kubectl create namespace trial
+            kubectl create quota small --hard=pods=2 -n trial
+            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
+            kubectl get quota -n trial
 
-        `web` 是 **0/2**，而且一个 Pod 也没有：不是 Pending，也不是崩溃，就是没有。
+        `pods: 2/2` 表示允许两个，已用两个。先选一个答案，再申请第三个：
+
+            kubectl scale deployment hello --replicas=3 -n trial
+            kubectl get deployments,pods -n trial
     predict:
       ask:
-        en: Who knows why there are no Pods?
-        zh-Hant: 為什麼沒有 Pod，誰知道原因？
-        zh-Hans: 为什么没有 Pod，谁知道原因？
+        en: What will happen when you scale `hello` to three replicas?
+        zh-Hant: 把 `hello` 調整成三個副本，會發生什麼事？
+        zh-Hans: 把 `hello` 扩到三个副本，会发生什么？
       options:
-      - {en: "The scheduler: it found no node", zh-Hant: "排程器，它找不到節點", zh-Hans: "调度器，它找不到节点"}
-      - en: "The ReplicaSet: it wasn't allowed to create them"
-        zh-Hant: ReplicaSet，它建立 Pod 的請求被拒絕了
-        zh-Hans: ReplicaSet，它创建 Pod 的请求被拒绝了
-      - {en: "The kubelet: it couldn't start them", zh-Hant: "kubelet，它啟動不了 Pod", zh-Hans: "kubelet，它启动不了 Pod"}
+      - say:
+          en: The command succeeds, and a third Pod is Pending
+          zh-Hant: 指令成功，第三個 Pod 是 Pending
+          zh-Hans: 命令成功，第三个 Pod 是 Pending
+        reply:
+          en: >-
+            That happens when no node has room. A quota is checked earlier, before the Pod exists, so the list has only two
+            Pods.
+          zh-Hant: 節點沒有空間時才會這樣。配額檢查得更早，那時 Pod 還不存在，所以列出來的只有兩個 Pod。
+          zh-Hans: 节点没有空间时才会这样。配额检查得更早，那时 Pod 还不存在，所以列表里只有两个 Pod。
+      - en: The command succeeds, and no third Pod appears
+        zh-Hant: 指令成功，但沒有第三個 Pod
+        zh-Hans: 命令成功，但没有第三个 Pod
+      - say:
+          en: The command fails, and `hello` keeps two replicas
+          zh-Hant: 指令失敗，`hello` 維持兩個副本
+          zh-Hans: 命令失败，`hello` 保持两个副本
+        reply:
+          en: >-
+            You would get an error if you created the Pod yourself. But this command only changes a number in the Deployment,
+            which then shows `2/3`.
+          zh-Hant: 如果是你自己建立 Pod，就會看到錯誤。但這個指令只是改了 Deployment 裡的一個數字，之後它會顯示 `2/3`。
+          zh-Hans: 如果是你自己创建 Pod，就会看到错误。但这条命令只是改了 Deployment 里的一个数字，之后它会显示 `2/3`。
       answer: 1
       because:
         en: >-
-          A Deployment creates a ReplicaSet, which asks the API server to create Pods. If it refuses, the scheduler and kubelet
-          never see a Pod.
-        zh-Hant: Deployment 產生 ReplicaSet，由 ReplicaSet 向 API server 要 Pod。在那裡被拒絕，就沒有 Pod 可以讓其他人看到。
-        zh-Hans: Deployment 产生 ReplicaSet，由 ReplicaSet 向 API server 要 Pod。在那里被拒绝，就没有 Pod 可以让其他人看到。
+          The API server checks the quota when a Pod is created. It is the Deployment's ReplicaSet that tries to create the
+          third Pod, so the ReplicaSet gets the error, and you don't see it.
+        zh-Hant: API server 會在建立 Pod 時檢查配額。嘗試建立第三個 Pod 的是 Deployment 的 ReplicaSet，所以收到錯誤的是它，你不會看到。
+        zh-Hans: API 服务器在创建 Pod 时检查配额。尝试创建第三个 Pod 的是 Deployment 的 ReplicaSet，所以收到错误的是它，你看不到。
   - say:
       en: |
-        Look at the ReplicaSet:
+        Your team deployed `web` in the namespace `team` without an error, but it has no Pods at all. Its ReplicaSet's events
+        quote the API server, with the requested, used and maximum amounts:
 
+            kubectl get deployments,pods -n team
             kubectl describe replicaset -n team -l app=web
-
-        Its events quote the API server: *exceeded quota*, with the requested, used and maximum amounts. Here is the quota itself:
-
             kubectl describe quota team-quota -n team
 
         **Your task:** run two `web` Pods next to the two `batch` Pods, and keep the CPU quota. You can raise it, as an
         administrator, or request less.
       zh-Hant: |
-        看看 ReplicaSet：
+        你的團隊在命名空間 `team` 部署了 `web`，沒有出現錯誤，卻連一個 Pod 都沒有。它的 ReplicaSet 的事件引用了 API server 的回覆，列出要求的量、已用的量和上限：
 
+            kubectl get deployments,pods -n team
             kubectl describe replicaset -n team -l app=web
-
-        它的事件引用了 API server 的話：*exceeded quota*，後面是要了多少、已經用了多少、上限多少。配額在這裡：
-
             kubectl describe quota team-quota -n team
 
-        **任務**：`web` 有兩個 Pod 在跑，`batch` 的兩個照常，而且 CPU 配額還在。你可以用管理員身分提高配額，也可以少要一點。
+        **任務**：讓 `web` 的兩個 Pod 和 `batch` 的兩個 Pod 一起執行，並保留 CPU 配額。你可以用管理員身分提高配額，也可以調低資源請求。
       zh-Hans: |
-        看看 ReplicaSet：
+        你的团队在命名空间 `team` 部署了 `web`，没有报错，却连一个 Pod 都没有。它的 ReplicaSet 的事件引用了 API 服务器的答复，列出了申请量、已用量和上限：
 
+            kubectl get deployments,pods -n team
             kubectl describe replicaset -n team -l app=web
-
-        它的事件引用了 API server 的话：*exceeded quota*，后面是要了多少、已经用了多少、上限多少。配额在这里：
-
             kubectl describe quota team-quota -n team
 
-        **任务**：`web` 有两个 Pod 在跑，`batch` 的两个照常，而且 CPU 配额还在。你可以用管理员身份提高配额，也可以少要一点。
+        **任务**：让 `web` 的两个 Pod 与 `batch` 的两个 Pod 一起运行，并保留 CPU 配额。你可以用管理员身份提高配额，也可以调低资源请求。
+    unaided: true
     goal:
       title:
-        en: two Pods of web, two of batch, and a quota
-        zh-Hant: web 兩個、batch 兩個，配額還在
-        zh-Hans: web 两个、batch 两个，配额还在
+        en: Run two web Pods within the quota
+        zh-Hant: 在配額內執行兩個 web Pod
+        zh-Hans: 在配额内运行两个 web Pod
       parts:
       - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard && q.used['requests.cpu'] > 0)
         met: {en: a quota limits CPU, zh-Hant: 有配額限制 CPU, zh-Hans: 有配额限制 CPU}
@@ -137,7 +175,10 @@ spec:
           zh-Hant: 沒有配額在限制團隊 Pod 的 `requests.cpu`。
           zh-Hans: 没有配额在限制团队 Pod 的 `requests.cpu`。
       - expr: get('Deployment', 'team', 'web').replicas == 2 && get('Deployment', 'team', 'batch').replicas == 2
-        met: {en: each wants two, zh-Hant: 各要求兩個, zh-Hans: 各要求两个}
+        met:
+          en: two replicas each
+          zh-Hant: 各有兩個副本
+          zh-Hans: 各有两个副本
         unmet:
           en: "`web` and `batch` must each have two replicas."
           zh-Hant: "`web` 和 `batch` 都必須是兩個副本。"
@@ -198,8 +239,8 @@ spec:
     detect: "!list('ResourceQuota', 'team').exists(q, 'requests.cpu' in q.hard)"
     because:
       en: The Pods will start, but now one team's mistake can use up the whole cluster. Raise the quota instead of removing it.
-      zh-Hant: Pod 是會來，但團隊之間的隔離沒了，下一個失誤就會拖垮整個叢集。上限可以調高，不要拆掉。
-      zh-Hans: Pod 是会来，但团队之间的隔离没了，下一个失误就会拖垮整个集群。上限可以调高，不要拆掉。
+      zh-Hant: Pod 是會啟動，但這樣一個團隊的失誤就可能用光整個叢集。請提高配額，不要移除它。
+      zh-Hans: Pod 是会启动，但这样一个团队的失误就可能耗尽整个集群。请提高配额，而不是删除它。
   - name: scale-up
     run:
     - wait 5s
@@ -211,24 +252,29 @@ spec:
       zh-Hans: 问题从来不在数量。每个 Pod 都会因为同一个原因被拒绝。
   debrief:
     en: |
-      **Check the last object that exists** in the chain Deployment → ReplicaSet → Pod. Its events give the reason. The API server
-      checks quotas when an object is *created*, before the scheduler sees it.
+      **A quota caps the total of one namespace.** The API server checks it when an object is created, before the scheduler sees
+      that object.
 
-      A ReplicaSet retries with growing delays, so a raised quota may take a while to have an effect.
+      So when a Deployment has too few Pods, and none is Pending, read the events of its ReplicaSet. A ReplicaSet retries with
+      growing delays, so a raised quota may take a while to have an effect.
 
       Look again: rewind to before your repair. The picture shows the refused Pods and who fills the quota, and the **Messages**
       view (`esc tab`) shows the ReplicaSet's event `FailedCreate` with *exceeded quota*. Then try the other solution.
-    zh-Hant: |
-      **去問失敗的那個控制器**。Deployment → ReplicaSet → Pod：原因就在最後一個存在的環節上。
-      配額是在物件*建立*時由 API server 檢查的，那時排程器還沒看到它。
 
-      被拒絕的 ReplicaSet 會自己再試，間隔越來越長。所以提高配額之後，可能要等一下才看得到效果。
+      Read more on kubernetes.io: [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
+    zh-Hant: |
+      **配額限制的是一個命名空間的總量**。API server 在物件建立時就會檢查，那時排程器還沒看到它。
+
+      所以當 Deployment 的 Pod 不夠，又沒有任何一個是 Pending 時，請查看它的 ReplicaSet 的事件。ReplicaSet 重試的間隔會越來越長，提高配額後可能要等一下才有效果。
 
       再看一次：倒轉到修好之前。圖上看得到被拒絕的 Pod，以及是誰占滿了配額；**訊息**畫面（`esc tab`）會顯示 ReplicaSet 的事件 `FailedCreate`，寫著 *exceeded quota*。再試試另一個解法。
-    zh-Hans: |
-      **去问失败的那个控制器**。Deployment → ReplicaSet → Pod：原因就在最后一个存在的环节上。
-      配额是在对象*创建*时由 API server 检查的，那时调度器还没看到它。
 
-      被拒绝的 ReplicaSet 会自己再试，间隔越来越长。所以提高配额之后，可能要等一下才看得到效果。
+      延伸閱讀（kubernetes.io）：[資源配額](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
+    zh-Hans: |
+      **配额限制的是一个命名空间的总量**。API 服务器在对象创建时就会检查，那时调度器还没看到它。
+
+      所以当 Deployment 的 Pod 不够，又没有一个是 Pending 时，请查看它的 ReplicaSet 的事件。ReplicaSet 重试的间隔会越来越长，提高配额后可能要过一会儿才见效。
 
       再看一次：倒回到修好之前。图上看得到被拒绝的 Pod，以及是谁占满了配额；**消息**视图（`esc tab`）会显示 ReplicaSet 的事件 `FailedCreate`，写着 *exceeded quota*。再试试另一个解法。
+
+      延伸阅读（kubernetes.io）：[资源配额](https://kubernetes.io/docs/concepts/policy/resource-quotas/)

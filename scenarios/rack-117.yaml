@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: rack-117
-  labels: {track: datacenter, level: "3", order: "992"}
+  labels: {track: datacenter, level: "3"}
 spec:
   title:
-    en: Rack 117
-    zh-Hant: 117 號機櫃
-    zh-Hans: 117 号机柜
+    en: Spreading Pods over racks
+    zh-Hant: 把 Pod 分散到不同機櫃
+    zh-Hans: 把 Pod 分布到不同机柜
   summary:
-    en: Every node is Ready, yet requests time out. And three replicas on three servers can still fail together.
-    zh-Hant: 每個節點都是 Ready，請求卻一直逾時。而且分在三台伺服器上的三個副本，還是可能一起消失。
-    zh-Hans: 每个节点都是 Ready，请求却一直超时。而且分在三台服务器上的三个副本，还是可能一起消失。
+    en: Find the rack whose network switch loses packets, and spread a database so that it survives the loss of a rack.
+    zh-Hant: 找出交換器會遺失封包的機櫃，再把資料庫分散開來，讓它能承受一整個機櫃故障。
+    zh-Hans: 找出交换机丢包的机柜，再把数据库分散部署，使它能承受整个机柜故障。
   minutes: 12
   maps: [CKA/troubleshooting]
+  needs: [spreading, quorum, drain]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
@@ -86,8 +87,9 @@ spec:
   steps:
   - say:
       en: |
-        The hall has 200 racks, and the 25 servers of a rack share one switch. Those of rack 7 are `r7-1` to `r7-25`, with
-        the label `hall/rack=7`; `dcim` calls the rack `rack-7`.
+        This **hall**, a room of a data centre, has 200 **racks**: cabinets whose 25 servers share one network switch.
+        The servers of rack 7 are the nodes `r7-1` to `r7-25`, with the label `hall/rack=7`. podlab's tool for the
+        hardware, `dcim`, calls that rack `rack-7`.
 
         `shop` has a Pod in every rack. One request in 400 times out, although nothing is down. `esc tab` leads to the view
         Requests, which shows the losses.
@@ -97,7 +99,7 @@ spec:
 
         **Your task:** find the faulty rack and take its nodes out of service. A new switch won't arrive until tomorrow.
       zh-Hant: |
-        機房有 200 個機櫃，每櫃的 25 台伺服器共用一台交換器。7 號機櫃的伺服器是 `r7-1` 到 `r7-25`，標籤是 `hall/rack=7`；`dcim` 則把這個機櫃叫做 `rack-7`。
+        這間**機房**有 200 個**機櫃**（rack），每櫃的 25 台伺服器共用一台網路交換器。7 號機櫃的伺服器是節點 `r7-1` 到 `r7-25`，標籤是 `hall/rack=7`。podlab 管理硬體的工具 `dcim` 把這個機櫃叫做 `rack-7`。
 
         `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時。按 `esc tab` 切到「請求」畫面就看得到。
 
@@ -106,9 +108,9 @@ spec:
 
         **任務**：找出有問題的機櫃，讓它的節點退出服務。新的交換器明天才會到。
       zh-Hans: |
-        机房有 200 个机柜，每柜的 25 台服务器共用一台交换机。7 号机柜的服务器是 `r7-1` 到 `r7-25`，标签是 `hall/rack=7`；`dcim` 则把这个机柜叫做 `rack-7`。
+        这间**机房**有 200 个**机柜**（rack），每柜的 25 台服务器共用一台网络交换机。7 号机柜的服务器是节点 `r7-1` 到 `r7-25`，标签为 `hall/rack=7`。podlab 的硬件管理工具 `dcim` 把这个机柜称为 `rack-7`。
 
-        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时。按 `esc tab` 切到“请求”画面就看得到。
+        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时。按 `esc tab` 切到“请求”视图就看得到。
 
             kubectl get deployment shop
             dcim status
@@ -117,26 +119,42 @@ spec:
     picture: {puzzle: true}
     predict:
       ask:
-        en: If a switch loses packets, would a readiness probe take its Pods out of the Service?
-        zh-Hant: 交換器發生封包遺失時，readiness probe 能把受影響的 Pod 從 Service 移除嗎？
-        zh-Hans: 交换机发生丢包时，readiness probe 能把受影响的 Pod 从 Service 移除吗？
+        en: A rack's switch loses packets. Would a readiness probe take the Pods of that rack out of the Service?
+        zh-Hant: 交換器發生封包遺失時，就緒探測能把受影響的 Pod 從 Service 移除嗎？
+        zh-Hans: 交换机发生丢包时，就绪态探针能把受影响的 Pod 从 Service 移除吗？
       options:
-      - en: Yes, it would time out too
-        zh-Hant: 能，它也會逾時
-        zh-Hans: 能，它也会超时
-      - en: No, it never passes through the switch
-        zh-Hant: 不能，它根本不經過交換器
-        zh-Hans: 不能，它根本不经过交换机
+      - say: {en: "Yes, because the probe times out too", zh-Hant: 能，因為探測也會逾時, zh-Hans: 能，因为探测也会超时}
+        reply:
+          en: >-
+            A probe looks like a customer's request, so it seems to take the same path. But it comes from the node's
+            own kubelet, and never crosses the switch.
+          zh-Hant: 探測看起來就像顧客的請求，似乎會走同一條路。但它來自節點自己的 kubelet，不會經過交換器。
+          zh-Hans: 探测看起来和顾客的请求一样，似乎走同一条路径。但它来自节点自己的 kubelet，不经过交换机。
+      - en: No, because the probe stays on the node
+        zh-Hant: 不能，因為探測不會離開節點
+        zh-Hans: 不能，因为探测不出节点
+      - say:
+          en: No, because the probe runs only at startup
+          zh-Hant: 不能，因為只在啟動時探測
+          zh-Hans: 不能，因为只在启动时探测
+        reply:
+          en: >-
+            The name suggests a check at the start. But a readiness probe repeats for as long as the container runs,
+            and here it would keep passing.
+          zh-Hant: 名稱聽起來像是啟動時的檢查。其實只要容器在執行，就緒探測就會一直重複，而且在這裡會一直通過。
+          zh-Hans: 名字听起来像是启动时的检查。其实只要容器在运行，就绪态探针就会反复执行，而且在这里会一直通过。
       answer: 1
       because:
-        en: The kubelet probes Pods on its own node. A failure that users see but health checks miss is called a gray failure.
-        zh-Hant: kubelet 探測的是自己節點上的 Pod。使用者感覺得到、健康檢查卻看不到的故障，叫做灰色故障。
-        zh-Hans: kubelet 探测的是自己节点上的 Pod。用户感觉得到、健康检查却看不到的故障，叫做灰色故障。
+        en: >-
+          The kubelet probes Pods on its own node. A failure that users see but health checks miss is called a **gray
+          failure**.
+        zh-Hant: kubelet 探測的是自己節點上的 Pod。使用者感覺得到、健康檢查卻看不到的故障，叫做**灰色故障**（gray failure）。
+        zh-Hans: kubelet 探测的是自己节点上的 Pod。用户感觉得到、健康检查却看不到的故障，叫做**灰色故障**（gray failure）。
     goal:
       title:
-        en: The faulty rack is drained, and no requests are lost
-        zh-Hant: 有問題的機櫃已清空，請求不再失敗
-        zh-Hans: 有问题的机柜已清空，请求不再失败
+        en: Find the faulty rack, and drain its nodes
+        zh-Hant: 找出有問題的機櫃，並排空它的節點
+        zh-Hans: 找出故障机柜，并腾空它的节点
       parts:
       - expr: >-
           nodes('hall/rack=116').all(n, !n.schedulable || (has(n.spec.taints) && n.spec.taints.exists(t,
@@ -145,7 +163,7 @@ spec:
           en: New Pods can still be placed in the rack that loses packets.
           zh-Hant: 新的 Pod 仍可能被放進會掉封包的機櫃。
           zh-Hans: 新的 Pod 仍可能被放进会丢包的机柜。
-        met: {en: faulty rack is closed, zh-Hant: 故障機櫃不收新 Pod, zh-Hans: 故障机柜不收新 Pod}
+        met: {en: it takes no new Pods, zh-Hant: 故障機櫃不收新 Pod, zh-Hans: 故障机柜不收新 Pod}
       - expr: >-
           !pods('default').exists(p, p.node.startsWith('r116-'))
         unmet:
@@ -158,7 +176,7 @@ spec:
           en: "`shop` has fewer ready Pods than before."
           zh-Hant: "`shop` 就緒的 Pod 比原本少。"
           zh-Hans: "`shop` 就绪的 Pod 比原来少。"
-        met: {en: shop at full strength, zh-Hant: shop 的 Pod 都就緒, zh-Hans: shop 的 Pod 都就绪}
+        met: {en: shop's Pods are ready, zh-Hant: shop 的 Pod 都就緒, zh-Hans: shop 的 Pod 都就绪}
       - expr: load('customers').lostSince(5) == 0
         unmet:
           en: Requests were lost in the last 5 seconds.
@@ -176,36 +194,36 @@ spec:
       zh-Hans: 输入：`kubectl drain -l hall/rack=116`
   - say:
       en: |
-        The switch of rack 117 comes from the same batch and must be replaced too. This runs there:
+        The switch of rack 117 comes from the same batch and must be replaced too. These Pods run there:
 
             kubectl get pods -l app=ledger -o wide
 
-        `ledger` stands in for a database that needs two of its three members. Its spread constraint puts them on different
-        **servers**.
+        `ledger` stands in for a database that needs two of its three members. Its topology spread constraint puts
+        them on different **servers**.
 
         **Your task:** change the StatefulSet so that its members are always placed in different racks.
       zh-Hant: |
-        117 號機櫃的交換器是同一批貨，也要更換。那裡跑著這個：
+        117 號機櫃的交換器是同一批貨，也要更換。那裡執行著這些 Pod：
 
             kubectl get pods -l app=ledger -o wide
 
-        `ledger` 代表一個資料庫，三個成員裡至少要有兩個在。它的分散限制把成員放在不同的**伺服器**上。
+        `ledger` 代表一個資料庫，三個成員裡至少要有兩個在。它的拓撲分散限制把成員放在不同的**伺服器**上。
 
         **任務**：修改 StatefulSet，讓成員一定會放在不同的機櫃。
       zh-Hans: |
-        117 号机柜的交换机是同一批货，也要更换。那里跑着这个：
+        117 号机柜的交换机是同一批货，也要更换。那里运行着这些 Pod：
 
             kubectl get pods -l app=ledger -o wide
 
-        `ledger` 代表一个数据库，三个成员里至少要有两个在。它的分布约束把成员放在不同的**服务器**上。
+        `ledger` 代表一个数据库，三个成员里至少要有两个在。它的拓扑分布约束把成员放在不同的**服务器**上。
 
         **任务**：修改 StatefulSet，让成员一定会放在不同的机柜。
     picture: {subject: [statefulset/ledger], view: cluster}
     goal:
       title:
-        en: ledger is spread over three racks
-        zh-Hant: ledger 分散在三個機櫃
-        zh-Hans: ledger 分散在三个机柜
+        en: Spread ledger over three racks
+        zh-Hant: 把 ledger 分散到三個機櫃
+        zh-Hans: 把 ledger 分布到三个机柜
       parts:
       - expr: >-
           (has(get('StatefulSet', 'default', 'ledger').spec.template.spec.topologySpreadConstraints) &&
@@ -241,16 +259,16 @@ spec:
       zh-Hans: "输入：`kubectl patch sts ledger --type=json -p '[{\"op\": \"replace\", \"path\": \"/spec/template/spec/topologySpreadConstraints/0/topologyKey\", \"value\": \"hall/rack\"}]'`"
   - say:
       en: |
-        Test it before a real failure does. **Your task:** turn off the switch without draining the rack, and wait until
-        Kubernetes notices (`esc +` speeds up time).
+        Test whether `ledger` now survives the loss of a rack. **Your task:** turn off the switch without draining the
+        rack, and wait until Kubernetes notices (`esc +` speeds up time).
 
             dcim power off switch-117
       zh-Hant: |
-        別等真正的故障來驗證。**任務**：不清空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`esc +` 可以加速）。
+        測試 `ledger` 現在能不能承受一整個機櫃故障。**任務**：不排空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`esc +` 可以加速）。
 
             dcim power off switch-117
       zh-Hans: |
-        别等真正的故障来验证。**任务**：不清空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`esc +` 可以加速）。
+        测试 `ledger` 现在能否承受整个机柜故障。**任务**：不腾空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`esc +` 可以加速）。
 
             dcim power off switch-117
     predict:
@@ -259,22 +277,31 @@ spec:
         zh-Hant: Kubernetes 會回報什麼？
         zh-Hans: Kubernetes 会上报什么？
       options:
-      - en: One failed switch
-        zh-Hant: 一台交換器故障
-        zh-Hans: 一台交换机故障
-      - en: Several nodes that stop responding at about the same time
-        zh-Hant: 幾個節點幾乎同時失去回應
-        zh-Hans: 几个节点几乎同时失去响应
+      - say: {en: That a network switch has failed, zh-Hant: 一台網路交換器故障了, zh-Hans: 一台网络交换机发生故障}
+        reply:
+          en: >-
+            `dcim` knows that, so one expects the cluster to know it too. But Kubernetes has no object for a switch,
+            and sees only nodes that stop reporting.
+          zh-Hant: "`dcim` 知道這件事，所以會以為叢集也知道。但 Kubernetes 沒有代表交換器的物件，只看得到節點不再回報。"
+          zh-Hans: "`dcim` 知道这件事，所以会以为集群也知道。但 Kubernetes 没有表示交换机的对象，只能看到节点不再上报。"
+      - {en: That several nodes are NotReady, zh-Hant: 好幾個節點是 NotReady, zh-Hans: 多个节点变为 NotReady}
+      - say: {en: That several containers have crashed, zh-Hant: 好幾個容器當掉了, zh-Hans: 多个容器发生崩溃}
+        reply:
+          en: >-
+            The Pods stop answering, which looks like a crash. But their containers still run, and only a kubelet
+            could report a crash.
+          zh-Hant: Pod 不再回應，看起來像當掉了。但它們的容器還在執行，而且只有 kubelet 才能回報容器當掉。
+          zh-Hans: Pod 不再响应，看起来像是崩溃了。但它们的容器仍在运行，而且只有 kubelet 才能上报崩溃。
       answer: 1
       because:
         en: Kubernetes knows nothing about switches. Group NotReady nodes by their rack label to turn 25 alerts into one.
-        zh-Hant: Kubernetes 不知道交換器的存在。把 NotReady 的節點按機櫃標籤歸類，25 個告警就會變成一個。
+        zh-Hant: Kubernetes 不知道交換器的存在。把 NotReady 的節點按機櫃標籤歸類，25 個警報就會變成一個。
         zh-Hans: Kubernetes 不知道交换机的存在。把 NotReady 的节点按机柜标签归类，25 个告警就会变成一个。
     goal:
       title:
-        en: Rack 117 is NotReady, and ledger keeps its majority
-        zh-Hant: 117 號機櫃 NotReady，ledger 仍保有多數
-        zh-Hans: 117 号机柜 NotReady，ledger 仍保有多数
+        en: Turn off the switch of rack 117, and wait
+        zh-Hant: 關閉 117 號機櫃的交換器，並等待
+        zh-Hans: 关闭 117 号机柜的交换机，并等待
       parts:
       - expr: nodes('hall/rack=117').all(n, n.schedulable)
         unmet:
@@ -284,10 +311,10 @@ spec:
         met: {en: rack 117 not cordoned, zh-Hant: 117 號機櫃未 cordon, zh-Hans: 117 号机柜未 cordon}
       - expr: nodes('hall/rack=117').all(n, !n.ready)
         unmet:
-          en: The nodes of rack 117 are still Ready. Kubernetes notices a silent node after about 50 seconds.
-          zh-Hant: 117 號機櫃的節點仍是 Ready。Kubernetes 大約 50 秒後才會發現節點失聯。
-          zh-Hans: 117 号机柜的节点仍是 Ready。Kubernetes 大约 50 秒后才会发现节点失联。
-        met: {en: rack 117 is NotReady, zh-Hant: 117 號機櫃 NotReady, zh-Hans: 117 号机柜 NotReady}
+          en: Kubernetes has not noticed yet. That takes about 50 seconds once the switch is off.
+          zh-Hant: Kubernetes 還沒有發現。關閉交換器之後大約需要 50 秒。
+          zh-Hans: Kubernetes 还没有发现。关闭交换机后大约需要 50 秒。
+        met: {en: Kubernetes has noticed, zh-Hant: Kubernetes 已經發現, zh-Hans: Kubernetes 已经发现}
       - expr: pods('default', 'app=ledger').filter(p, p.ready && !p.node.startsWith('r117-')).size() >= 2
         unmet:
           en: Fewer than two members of `ledger` are ready outside rack 117.
@@ -296,7 +323,7 @@ spec:
     hints:
     - en: The view Hall shows the failure at once.
       zh-Hant: 「機房」畫面會立刻顯示故障。
-      zh-Hans: “机房”画面会立刻显示故障。
+      zh-Hans: “机房”视图会立刻显示故障。
     - en: Nodes become NotReady after about 50 seconds without a heartbeat.
       zh-Hant: 大約 50 秒沒有心跳，節點才會變成 NotReady。
       zh-Hans: 大约 50 秒没有心跳，节点才会变成 NotReady。
@@ -335,26 +362,35 @@ spec:
       zh-Hans: Pod 本身没有问题。只要那个机柜还能调度，新的 Pod 就可能又被放进去。
   debrief:
     en: |
-      **A rack is a failure domain**: its servers share a switch and their power.
+      A rack is a **failure domain**: its servers can fail together, because they share a switch and their power.
 
       - Label nodes with their rack, and spread replicas by that label. Different hostnames are not enough.
-      - Never put the majority of a quorum in one rack.
-      - Kubernetes stops sending traffic to a dead rack within a minute. A rack that loses packets stays in service until you drain it.
+      - If a database needs a majority of its members, never put that many in one rack.
+      - Kubernetes stops sending traffic to a dead rack within a minute. A rack that loses packets stays in service
+        until you drain it.
 
-      In podlab, packet loss spares the heartbeats. Real nodes may also flap between Ready and NotReady.
+      In podlab, the kubelets' reports get through in spite of packet loss. Real nodes may also switch back and forth
+      between Ready and NotReady.
+
+      Read more on kubernetes.io:
+      [Pod Topology Spread Constraints](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hant: |
-      **機櫃是一個故障域**：裡面的伺服器共用交換器和電源。
+      機櫃是一個**故障域**（failure domain）：裡面的伺服器共用交換器和電源，可能一起故障。
 
       - 用標籤記下節點的機櫃，並按這個標籤分散副本。只有主機名稱不同是不夠的。
-      - 不要把 quorum 的多數放在同一個機櫃。
-      - 機櫃完全失聯時，Kubernetes 一分鐘內就不再送流量過去；只是封包遺失的機櫃，則會一直服務到你清空它。
+      - 需要多數成員才能運作的資料庫，不要把多數成員放在同一個機櫃。
+      - 機櫃完全失聯時，Kubernetes 一分鐘內就不再送流量過去；只是封包遺失的機櫃，則會一直服務到你排空它。
 
       在 podlab 裡，封包遺失不影響心跳。真實的節點還可能在 Ready 和 NotReady 之間反覆變化。
+
+      延伸閱讀（kubernetes.io）：[Pod Topology Spread Constraints](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hans: |
-      **机柜是一个故障域**：里面的服务器共用交换机和电源。
+      机柜是一个**故障域**（failure domain）：其中的服务器共用交换机和电源，可能同时故障。
 
       - 用标签记下节点的机柜，并按这个标签分散副本。只有主机名不同是不够的。
-      - 不要把 quorum 的多数放在同一个机柜。
-      - 机柜完全失联时，Kubernetes 一分钟内就不再送流量过去；只是丢包的机柜，则会一直服务到你清空它。
+      - 需要多数成员才能工作的数据库，不要把多数成员放在同一个机柜。
+      - 机柜完全失联时，Kubernetes 一分钟内就不再送流量过去；只是丢包的机柜，则会一直服务到你腾空它。
 
       在 podlab 里，丢包不影响心跳。真实的节点还可能在 Ready 和 NotReady 之间反复变化。
+
+      延伸阅读（kubernetes.io）：[Pod Topology Spread Constraints](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: rollout-undo
-  labels: {track: applications, level: "1", order: "26"}
+  labels: {track: applications, level: "1"}
 spec:
-  title: {en: "Roll out, roll back", zh-Hant: "第一次更版，再退回去", zh-Hans: "第一次发布，再退回去"}
+  title: {en: Rolling back a failed rollout, zh-Hant: 回滾失敗的更版, zh-Hans: 回滚失败的上线}
   summary:
-    en: A new version won't start. Customers haven't noticed. Keep it that way.
-    zh-Hant: 新版本起不來。外面還沒有人發現，也不該有人發現。
-    zh-Hans: 新版本起不来。外面还没有人发现，也不该有人发现。
+    en: A new version won't start. Go back to one that works, without closing the shop.
+    zh-Hant: 新版本無法啟動。回到能用的版本，而且不讓商店中斷。
+    zh-Hans: 新版本无法启动。回到能用的版本，并且不让商店中断。
   minutes: 8
   maps: [CKAD/application-deployment, CKA/workloads-scheduling]
+  needs: [rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -43,7 +44,8 @@ spec:
   steps:
   - say:
       en: |
-        `shop` runs three replicas of nginx 1.26 and gets ten requests a second. Roll out 1.27:
+        `shop` runs three replicas of nginx 1.26 and gets ten requests a second. Roll out 1.27. `set image` changes the
+        image in the template:
 
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
@@ -52,41 +54,53 @@ spec:
 
             kubectl get replicasets
       zh-Hant: |
-        `shop` 用 nginx 1.26 跑了三份，每秒有十個請求。把 1.27 推出去：
+        `shop` 有三個 nginx 1.26 的副本，每秒收到十個請求。把它更版到 1.27。`set image` 會修改範本裡的映像檔：
 
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
 
-        過程中看看 ReplicaSet，一個版本一個（圖中看得到新版怎麼接手）：
+        每個版本都有自己的 ReplicaSet。從圖中或用下面的指令，看新的如何接手：
 
             kubectl get replicasets
       zh-Hans: |
-        `shop` 用 nginx 1.26 跑了三份，每秒有十个请求。把 1.27 推出去：
+        `shop` 有三个 nginx 1.26 的副本，每秒收到十个请求。现在上线 1.27。`set image` 会修改模板里的镜像：
 
             kubectl set image deployment/shop shop=nginx:1.27
             kubectl rollout status deployment/shop
 
-        过程中看看 ReplicaSet，一个版本一个（图中看得到新版怎么接手）：
+        每个版本都有自己的 ReplicaSet。从图中或用下面的命令，看新的怎样接替旧的：
 
             kubectl get replicasets
     predict:
       ask:
-        en: With three replicas and the default strategy, how many may be unavailable at a time?
-        zh-Hant: 三個副本，預設策略。同一時間最多可以有幾個不可用？
-        zh-Hans: 三个副本，默认策略。同一时间最多可以有几个不可用？
+        en: What will the Deployment do first?
+        zh-Hant: Deployment 會先做什麼？
+        zh-Hans: Deployment 会先做什么？
       options:
-      - {en: "None", zh-Hant: "一個也不行", zh-Hans: "一个也不行"}
-      - {en: "One", zh-Hant: "一個", zh-Hans: "一个"}
-      - {en: "All three", zh-Hant: "三個都可以", zh-Hans: "三个都可以"}
+      - {en: Start a single new Pod, zh-Hant: 啟動一個新的 Pod, zh-Hans: 启动一个新的 Pod}
+      - say: {en: Stop one old Pod, zh-Hant: 停止一個舊的 Pod, zh-Hans: 停止一个旧的 Pod}
+        reply:
+          en: >-
+            That would make room, and it does happen with four or more replicas. With three, the default allows no Pod to be
+            missing.
+          zh-Hant: 這樣可以騰出空間，副本有四個以上時也的確會發生。但只有三個時，預設不允許少掉任何 Pod。
+          zh-Hans: 这样可以腾出空间，副本有四个或更多时也确实会发生。但只有三个时，默认不允许缺少任何 Pod。
+      - say: {en: Start three new Pods, zh-Hant: 啟動三個新的 Pod, zh-Hans: 启动三个新的 Pod}
+        reply:
+          en: >-
+            That would be fastest, but it would need twice the room on the nodes. The new ReplicaSet grew by one Pod at a
+            time.
+          zh-Hant: 這樣最快，但節點上需要兩倍的空間。新的 ReplicaSet 是一次增加一個 Pod。
+          zh-Hans: 这样最快，但节点上需要两倍的空间。新的 ReplicaSet 是一次增加一个 Pod。
       answer: 0
       because:
         en: >-
-          maxUnavailable is 25%, rounded down: 0 out of 3. maxSurge is 25%, rounded up: one extra Pod. So a new Pod must be ready
-          before an old one is removed.
-        zh-Hant: maxUnavailable 是 25%，往下取整，3 的 25% 就是 0。maxSurge 是 25%，往上取整，所以可以多一個。新的 ready 了，舊的才會走。
-        zh-Hans: maxUnavailable 是 25%，向下取整，3 的 25% 就是 0。maxSurge 是 25%，向上取整，所以可以多一个。新的就绪了，旧的才会走。
+          **`maxSurge`** says how many extra Pods there may be: 25%, rounded up to 1 here. **`maxUnavailable`** says how many may be
+          missing: 25%, rounded down to 0. So a new Pod must be ready before an old one stops.
+        zh-Hant: "**`maxSurge`** 規定最多可以多出幾個 Pod：25%，在這裡進位成 1。**`maxUnavailable`** 規定最多可以少幾個：25%，捨去後是 0。所以新的 Pod 就緒之後，舊的才會停止。"
+        zh-Hans: "**`maxSurge`** 规定最多可以多出几个 Pod：25%，在这里向上取整为 1。**`maxUnavailable`** 规定最多可以少几个：25%，向下取整为 0。所以新的 Pod 就绪之后，旧的才会停止。"
     goal:
-      title: {en: "shop runs nginx 1.27", zh-Hant: "shop 跑的是 nginx 1.27", zh-Hans: "shop 跑的是 nginx 1.27"}
+      title: {en: Roll out nginx 1.27, zh-Hant: 更版到 nginx 1.27, zh-Hans: 上线 nginx 1.27}
       parts:
       - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.27')
         met: {en: shop asks for 1.27, zh-Hant: shop 要求 1.27, zh-Hans: shop 要求 1.27}
@@ -100,7 +114,7 @@ spec:
         unmet:
           en: The rollout hasn't ended with three ready Pods of 1.27 yet.
           zh-Hant: 更版還沒有以三個就緒的 1.27 Pod 結束。
-          zh-Hans: 发布还没有以三个就绪的 1.27 Pod 结束。
+          zh-Hans: 上线还没有以三个就绪的 1.27 Pod 结束。
     hints:
     - en: "`kubectl set image` changes the template of a Deployment."
       zh-Hant: "`kubectl set image` 會改 Deployment 的範本。"
@@ -111,58 +125,69 @@ spec:
       zh-Hans: 输入：`kubectl set image deployment/shop shop=nginx:1.27`
   - say:
       en: |
-        That went well. Now it's Friday evening, and you're in a hurry:
+        That went well. Now make a typo on purpose. There is no version 1.72:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        Wait a little (`esc +` speeds up time), then see what happened:
+        This Deployment has a **progress deadline** of 30 seconds: a rollout that gets no further for that long counts as
+        failed. Wait for it (`esc +` speeds up time), then see what happened:
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
             kubectl events --types=Warning
       zh-Hant: |
-        很順利。星期五傍晚，你趕著下班：
+        很順利。現在故意打錯字，1.72 這個版本並不存在：
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        等一下（`esc +` 可以加快時間），然後看看發生了什麼：
+        這個 Deployment 的**進度期限**（progress deadline）是 30 秒：更版這麼久都沒有進展，就算失敗。等期限過去（`esc +` 可以加快時間），再看看發生了什麼：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
             kubectl events --types=Warning
       zh-Hans: |
-        很顺利。星期五傍晚，你赶着下班：
+        很顺利。现在故意打错字，1.72 这个版本并不存在：
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        等一下（`esc +` 可以加快时间），然后看看发生了什么：
+        这个 Deployment 的**进度期限**（progress deadline）是 30 秒：上线这么久都没有进展，就算失败。等期限过去（`esc +` 可以加快时间），再看看发生了什么：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
             kubectl events --types=Warning
     predict:
       ask:
-        en: After 30 seconds the rollout misses its deadline. What happens then?
-        zh-Hant: 過了 30 秒，這次更版超過期限。接下來會怎樣？
-        zh-Hans: 过了 30 秒，这次发布超过期限。接下来会怎样？
+        en: What will the Deployment do when the deadline has passed?
+        zh-Hant: 期限過了之後，Deployment 會怎麼做？
+        zh-Hans: 期限过了之后，Deployment 会怎么做？
       options:
-      - {en: "Kubernetes rolls back to 1.27", zh-Hant: "Kubernetes 自動退回 1.27", zh-Hans: "Kubernetes 自动退回 1.27"}
-      - en: The Deployment only reports it in a condition
-        zh-Hant: Deployment 在 condition 裡說一聲，除此之外什麼都不做
-        zh-Hans: Deployment 在 condition 里说一声，除此之外什么都不做
-      - {en: "The three old Pods are stopped as well", zh-Hant: "三個舊 Pod 也會被停掉", zh-Hans: "三个旧 Pod 也会被停掉"}
+      - say: {en: Roll back to 1.27 by itself, zh-Hant: 自動回滾到 1.27, zh-Hans: 自动回滚到 1.27}
+        reply:
+          en: >-
+            Some release tools do that, but a Deployment doesn't. Its template still says 1.72, and the new Pod is still
+            there.
+          zh-Hant: 有些發布工具會這麼做，但 Deployment 不會。它的範本仍然寫著 1.72，新的 Pod 也還在。
+          zh-Hans: 有些发布工具会这么做，但 Deployment 不会。它的模板仍然写着 1.72，新的 Pod 也还在。
+      - {en: "Report it, and keep waiting", zh-Hant: 回報失敗，然後繼續等, zh-Hans: 报告失败，然后继续等}
+      - say: {en: Stop the old Pods regardless, zh-Hant: 照樣停止舊的 Pod, zh-Hans: 照样停止旧的 Pod}
+        reply:
+          en: >-
+            A deadline sounds like the end of waiting. But an old Pod stops only when a new one is ready, so all three still
+            run.
+          zh-Hant: 期限聽起來像是不再等了。但新的 Pod 就緒後，舊的才會停止，所以三個都還在執行。
+          zh-Hans: 期限听起来像是不再等了。但新的 Pod 就绪后，旧的才会停止，所以三个都还在运行。
       answer: 1
       because:
         en: >-
-          `ProgressDeadlineExceeded` is only a report. You decide whether to roll back or fix forward. Meanwhile the controller
-          keeps trying and the old ReplicaSet keeps serving.
-        zh-Hant: "`ProgressDeadlineExceeded` 只是回報。要退還是要進，得有人決定；控制器會繼續試，舊的 ReplicaSet 會繼續服務。"
-        zh-Hans: "`ProgressDeadlineExceeded` 只是报告。要退还是要进，得有人决定；控制器会继续试，旧的 ReplicaSet 会继续服务。"
+          The Deployment only writes `ProgressDeadlineExceeded` into its status. The old Pods keep answering, and it is up
+          to you to roll back or to correct the template.
+        zh-Hant: Deployment 只會在 status 裡寫下 `ProgressDeadlineExceeded`。舊的 Pod 繼續回應，要回滾還是改正範本，由你決定。
+        zh-Hans: Deployment 只会在 status 里写下 `ProgressDeadlineExceeded`。旧的 Pod 继续响应，是回滚还是改正模板，由你决定。
     goal:
       title:
-        en: the 1.72 rollout is stuck, and the shop still serves
-        zh-Hant: 1.72 的更版卡住了，商店仍在服務
-        zh-Hans: 1.72 的发布卡住了，商店仍在服务
+        en: Roll out 1.72, and wait for the deadline
+        zh-Hant: 更版到 1.72，並等期限過去
+        zh-Hans: 上线 1.72，并等期限过去
       parts:
       - expr: get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
         met: {en: shop asks for 1.72, zh-Hant: shop 要求 1.72, zh-Hans: shop 要求 1.72}
@@ -175,14 +200,16 @@ spec:
         unmet:
           en: The rollout hasn't missed its deadline of 30 seconds yet.
           zh-Hant: 更版還沒有超過 30 秒的期限。
-          zh-Hans: 发布还没有超过 30 秒的期限。
+          zh-Hans: 上线还没有超过 30 秒的期限。
       - expr: load('customers').lostSince(20) == 0
         unmet:
           en: The shop lost requests in the last 20 seconds.
           zh-Hant: 商店最近 20 秒內掉了請求。
           zh-Hans: 商店最近 20 秒内丢了请求。
     hints:
-    - {en: "Break it on purpose: the tag is 1.72.", zh-Hant: "故意弄壞：tag 是 1.72。", zh-Hans: "故意弄坏：tag 是 1.72。"}
+    - en: "Make the typo on purpose: the image is `nginx:1.72`."
+      zh-Hant: 請故意打錯：映像檔是 `nginx:1.72`。
+      zh-Hans: 请故意打错：镜像是 `nginx:1.72`。
     - en: This Deployment's deadline is 30 s. `esc +` speeds up time, and then `-` slows it down again.
       zh-Hant: 這個 Deployment 的期限是 30 秒。`esc +` 可以加快時間，接著按 `-` 就慢一點。
       zh-Hans: 这个 Deployment 的期限是 30 秒。`esc +` 可以加快时间，接着按 `-` 就慢一点。
@@ -191,28 +218,30 @@ spec:
       zh-Hans: 输入：`kubectl set image deployment/shop shop=nginx:1.72`，然后等。
   - say:
       en: |
-        The new Pod can't pull its image, but the three old ones are still serving every request. Now roll back:
+        The new Pod can't pull its image, but the three old ones still answer every request. The Deployment keeps its
+        earlier templates as numbered **revisions**:
 
             kubectl rollout history deployment/shop
 
         **Your task:** finish the rollout on a version that works, with three Pods. The shop must not go down at any time.
       zh-Hant: |
-        一個新 Pod 拉不到 image，三個舊的在服務，沒有顧客掉過一個請求。現在退回去：
+        新的 Pod 拉取不到映像檔，但三個舊的仍然回應每個請求。Deployment 會保留先前的範本，每份是一個有編號的**修訂版本**（revision）：
 
             kubectl rollout history deployment/shop
 
-        **任務**：更版在一個能用的版本上完成，有三個 Pod，而且商店一刻都不能中斷。
+        **任務**：讓更版在能用的版本上完成，要有三個 Pod。商店一刻都不能中斷。
       zh-Hans: |
-        一个新 Pod 拉不到镜像，三个旧的在服务，没有顾客丢过一个请求。现在退回去：
+        新的 Pod 拉取不到镜像，但三个旧的仍然响应每个请求。Deployment 会保留以前的模板，每份是一个带编号的**修订版本**（revision）：
 
             kubectl rollout history deployment/shop
 
-        **任务**：发布在一个能用的版本上完成，有三个 Pod，而且商店一刻都不能中断。
+        **任务**：让上线在能用的版本上完成，要有三个 Pod。商店一刻都不能中断。
+    unaided: true
     goal:
       title:
-        en: three working Pods, no request lost for 20 s
-        zh-Hant: 三個能用的 Pod，20 秒沒有掉請求
-        zh-Hans: 三个能用的 Pod，20 秒没有丢请求
+        en: Return to a version that works
+        zh-Hant: 回到能用的版本
+        zh-Hans: 回到能用的版本
       parts:
       - expr: >-
           !get('Deployment', 'default', 'shop').spec.template.spec.containers[0].image.contains('nginx:1.72')
@@ -229,7 +258,7 @@ spec:
         unmet:
           en: The rollout hasn't ended with three ready Pods yet.
           zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
-          zh-Hans: 发布还没有以三个就绪的 Pod 结束。
+          zh-Hans: 上线还没有以三个就绪的 Pod 结束。
       - expr: load('customers').lostSince(20) == 0
         met: {en: no recent losses, zh-Hant: 最近沒有請求失敗, zh-Hans: 最近没有请求失败}
         unmet:
@@ -244,8 +273,8 @@ spec:
       hold: 3s
     hints:
     - en: Old revisions are kept as ReplicaSets. One command brings an earlier one back.
-      zh-Hant: 每個版本都留著，是沒有 Pod 的 ReplicaSet。有個指令可以把以前的變成現在的。
-      zh-Hans: 每个版本都留着，是没有 Pod 的 ReplicaSet。有个命令可以把以前的变成现在的。
+      zh-Hant: 舊的修訂版本以 ReplicaSet 的形式保留著。有個指令可以回到先前的版本。
+      zh-Hans: 旧的修订版本以 ReplicaSet 的形式保留着。有一条命令可以回到以前的版本。
     - en: "`kubectl rollout --help` lists history, pause, restart, resume, status and undo."
       zh-Hant: "`kubectl rollout --help` 列出 history、pause、restart、resume、status、undo。"
       zh-Hans: "`kubectl rollout --help` 列出 history、pause、restart、resume、status、undo。"
@@ -296,28 +325,32 @@ spec:
     detect: get('Deployment', 'default', 'shop').replicas == 0
     because:
       en: Scaling to zero is only safe when nobody uses the service. Here it fails ten requests a second.
-      zh-Hant: 縮到零再放大，是用來重啟沒人在用的東西的。這裡每秒有十個顧客被拒於門外。
-      zh-Hans: 缩到零再放大，是用来重启没人在用的东西的。这里每秒有十个顾客被拒于门外。
+      zh-Hant: 只有沒人在用的時候，把副本數調到零才安全。在這裡，每秒會有十個請求失敗。
+      zh-Hans: 只有没人使用的时候，缩容到零才安全。在这里，每秒会有十个请求失败。
   debrief:
     en: |
-      **A Deployment keeps its history.** Each template gets a ReplicaSet. A rollout scales one up and the other down, as fast as
-      `maxSurge`, `maxUnavailable` and readiness allow. `undo` makes an old template the newest revision.
+      - Each template gets a ReplicaSet. A rollout scales one up and the other down, as fast as `maxSurge`, `maxUnavailable`
+        and the readiness of the new Pods allow.
+      - A failed rollout stays stuck until you act. `kubectl rollout undo` makes an earlier template the newest revision.
+      - With a wrong image name, the new Pod never starts, so the old ones stay. To catch a version that starts but doesn't
+        work, you need a readiness probe.
 
-      A bad image costs you one Pod that never starts. For other bugs you need a readiness probe. Without one, a Pod counts as
-      ready as soon as it runs, and a broken version replaces the good one.
+      Look again: the **Requests** view (`esc tab`) shows whether any requests were lost.
 
-      Look again: check **Requests** (`esc tab`) for lost requests. Then rewind to Friday evening and try `strategy: Recreate`.
+      Read more on kubernetes.io: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hant: |
-      **Deployment 會保留歷史**。每份範本有一個 ReplicaSet；更版就是把 Pod 從一個移到另一個，快慢看 `maxSurge`、`maxUnavailable`，
-      也看 Pod 什麼時候 ready。`undo` 把舊範本變成最新的版本。
+      - 每份範本都有一個 ReplicaSet。更版時一個增加、另一個減少，速度取決於 `maxSurge`、`maxUnavailable`，以及新的 Pod 何時就緒。
+      - 失敗的更版會一直卡著，直到你處理。`kubectl rollout undo` 會把先前的範本變成最新的修訂版本。
+      - 映像檔名稱寫錯時，新的 Pod 不會啟動，所以舊的會留著。要擋下能啟動卻不能用的版本，就需要就緒探測。
 
-      壞的 image 只損失一個起不來的 Pod。其他的錯誤就要靠 readinessProbe：沒有它，Pod 一開始跑就算 ready，壞版本就會把好的換掉。
+      再看一次：**請求**畫面（`esc tab`）會顯示有沒有遺失請求。
 
-      再看一次：在**請求**畫面（`esc tab`）檢查有沒有掉請求；倒轉到星期五傍晚，試試 `strategy: Recreate`。
+      延伸閱讀（kubernetes.io）：[Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hans: |
-      **Deployment 会保留历史**。每份模板有一个 ReplicaSet；发布就是把 Pod 从一个移到另一个，快慢看 `maxSurge`、`maxUnavailable`，
-      也看 Pod 什么时候就绪。`undo` 把旧模板变成最新的版本。
+      - 每份模板都有一个 ReplicaSet。上线时一个扩容、另一个缩容，速度取决于 `maxSurge`、`maxUnavailable`，以及新的 Pod 何时就绪。
+      - 失败的上线会一直卡着，直到你处理。`kubectl rollout undo` 会把以前的模板变成最新的修订版本。
+      - 镜像名称写错时，新的 Pod 不会启动，所以旧的会留着。要拦住能启动却不能用的版本，就需要就绪态探针。
 
-      坏的镜像只损失一个起不来的 Pod。其他的错误就要靠 readinessProbe：没有它，Pod 一开始跑就算就绪，坏版本就会把好的换掉。
+      再看一次：**请求**视图（`esc tab`）会显示有没有丢失请求。
 
-      再看一次：在**请求**视图（`esc tab`）检查有没有丢请求；倒回到星期五傍晚，试试 `strategy: Recreate`。
+      延伸阅读（kubernetes.io）：[Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)

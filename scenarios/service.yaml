@@ -2,15 +2,17 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: service
-  labels: {track: services, level: "1", order: "31"}
+  labels: {track: services, level: "1"}
 spec:
-  title: {en: "Addresses change", zh-Hant: "位址會變", zh-Hans: "地址会变"}
+  title: {en: Services and DNS names, zh-Hant: Service 與 DNS 名稱, zh-Hans: Service 与 DNS 名称}
   summary:
-    en: Pods come and go, and so do their addresses. A Service gives them a stable name.
-    zh-Hant: Pod 來來去去，位址也跟著變。Service 給它們一個固定的名字。
-    zh-Hans: Pod 来来去去，地址也跟着变。Service 给它们一个固定的名字。
+    en: Create a Service on your own, call it by name from two namespaces, and replace its Pods.
+    zh-Hant: 自己建立一個 Service，從兩個命名空間用名稱連到它，再換掉它的 Pod。
+    zh-Hans: 自己创建一个 Service，从两个命名空间用名称访问它，再换掉它的 Pod。
   minutes: 8
   maps: [CKA/services-networking, CKAD/services-networking, KCNA/container-orchestration]
+  teaches: [dns]
+  needs: [rollout, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -45,36 +47,36 @@ spec:
   steps:
   - say:
       en: |
-        Three `web` Pods listen on port 8080, each with its own IP address:
+        Three Pods of `web` listen on port 8080, each with its own IP address:
 
             kubectl get pods -o wide
 
-        Note the addresses. Then delete the Pods, and the Deployment will replace them:
+        Note the addresses. Then delete the Pods, and list the ones that replace them:
 
             kubectl delete pods -l app=web
 
-        List them again. Meanwhile, the client **shop** requests `http://web` twenty times a second. That name doesn't exist yet,
-        so every request fails.
+        Meanwhile, the client `shop` requests `http://web` twenty times a second. That name doesn't exist yet, so every
+        request fails.
       zh-Hant: |
-        `web` 有三個 Pod，在 8080 埠回應，各有各的位址：
+        `web` 的三個 Pod 監聽連接埠 8080，各有自己的 IP 位址：
 
             kubectl get pods -o wide
 
-        記下其中一個位址，然後把 Pod 刪掉，Deployment 會補新的：
+        記下這些位址。接著刪除 Pod，再列出補上來的那幾個：
 
             kubectl delete pods -l app=web
 
-        再看一次。這段時間，用戶端 **shop** 每秒問二十次 `http://web`。這個名字還不存在，所以每個請求都失敗。
+        同時，用戶端 `shop` 每秒向 `http://web` 送出二十個請求。這個名稱還不存在，所以每個請求都失敗。
       zh-Hans: |
-        `web` 有三个 Pod，在 8080 端口响应，各有各的地址：
+        `web` 的三个 Pod 监听 8080 端口，各有自己的 IP 地址：
 
             kubectl get pods -o wide
 
-        记下其中一个地址，然后把 Pod 删掉，Deployment 会补新的：
+        记下这些地址。然后删除 Pod，再列出补上来的那几个：
 
             kubectl delete pods -l app=web
 
-        再看一次。这段时间，客户端 **shop** 每秒问二十次 `http://web`。这个名字还不存在，所以每个请求都失败。
+        与此同时，客户端 `shop` 每秒向 `http://web` 发送二十个请求。这个名称还不存在，所以每个请求都失败。
     picture: {show: []}
     predict:
       ask:
@@ -82,18 +84,29 @@ spec:
         zh-Hant: 補上來的 Pod 會是什麼位址？
         zh-Hans: 补上来的 Pod 会是什么地址？
       options:
-      - {en: "The same one: the Deployment keeps it", zh-Hant: "一樣，Deployment 會留著", zh-Hans: "一样，Deployment 会留着"}
-      - {en: "A new one: it's a different Pod", zh-Hant: "換一個，它是另一個 Pod", zh-Hans: "换一个，它是另一个 Pod"}
+      - say: {en: The address of the Pod it replaces, zh-Hant: 被取代的那個 Pod 的位址, zh-Hans: 被替换的那个 Pod 的地址}
+        reply:
+          en: A server keeps its address when it restarts, but this is a different Pod. The Deployment remembers no addresses.
+          zh-Hant: 伺服器重新開機後位址不變，但這是另一個 Pod。Deployment 不會記住任何位址。
+          zh-Hans: 服务器重启后地址不变，但这是另一个 Pod。Deployment 不会记住任何地址。
+      - {en: An address that is newly assigned, zh-Hant: 一個新分配的位址, zh-Hans: 一个新分配的地址}
+      - say: {en: The address of the node it runs on, zh-Hant: 它所在節點的位址, zh-Hans: 它所在节点的地址}
+        reply:
+          en: >-
+            With `docker run -p` you reach a container at its machine's address. A Pod has its own: compare with
+            `kubectl get nodes -o wide`.
+          zh-Hant: 用 `docker run -p` 時，是透過機器的位址連到容器。Pod 則有自己的位址，可以和 `kubectl get nodes -o wide` 比較看看。
+          zh-Hans: 用 `docker run -p` 时，是通过机器的地址访问容器。Pod 则有自己的地址，可以和 `kubectl get nodes -o wide` 比较一下。
       answer: 1
       because:
-        en: Pods are replaced, never moved. A new Pod has a new name, a new UID and a new address.
-        zh-Hant: Pod 是被取代，不是被搬走。新的 Pod 有新的名字、新的 UID、新的位址。
-        zh-Hans: Pod 是被取代，不是被搬走。新的 Pod 有新的名字、新的 UID、新的地址。
+        en: Pods are replaced, never moved. A new Pod gets a new name and a free address, so clients can't rely on either.
+        zh-Hant: Pod 只會被取代，不會被搬移。新的 Pod 會拿到新的名字和一個沒人用的位址，所以用戶端不能依賴這兩者。
+        zh-Hans: Pod 只会被替换，不会被移动。新的 Pod 会得到新的名字和一个空闲的地址，所以客户端不能依赖这两者。
     goal:
       title:
-        en: the old Pods are gone and three new ones are ready
-        zh-Hant: 舊的 Pod 走了，三個新的就緒
-        zh-Hans: 旧的 Pod 走了，三个新的就绪
+        en: Delete the three Pods of web
+        zh-Hant: 刪除 web 的三個 Pod
+        zh-Hans: 删除 web 的三个 Pod
       parts:
       - expr: pods('default', 'app=web').all(p, p.created >= step_began())
         met: {en: no old Pod left, zh-Hant: 沒有舊的 Pod, zh-Hans: 没有旧的 Pod}
@@ -118,26 +131,25 @@ spec:
       zh-Hans: 输入：`kubectl delete pods -l app=web`
   - say:
       en: |
-        Clients can't keep up with changing addresses. A **Service** has a stable name and address, and finds its current Pods by
-        their *labels*.
+        The client needs a name and an address that stay the same. You gave the shop such a name earlier; this time the
+        commands are up to you.
 
-        **Your task:** create a Service `web` on port **80**, which shop calls. It should forward to port **8080**, where the Pods
-        listen. Watch the failures stop in the picture.
+        **Your task:** create a Service `web`, so that `http://web` answers. The client calls port 80, and the Pods listen
+        on port 8080. Watch the failures stop in the picture.
       zh-Hant: |
-        這樣的位址沒人追得上。**Service** 有一個不變的位址和名字，靠*標籤*找到它的 Pod，不管今天是哪幾個。
+        用戶端需要不會變的名稱和位址。你之前替商店做過這件事，這次指令由你自己決定。
 
-        **任務**：建立一個叫 `web` 的 Service，在 **80** 埠監聽（shop 連的埠），轉到 Pod 在監聽的 **8080** 埠。看著圖中的 shop：
-        請求不可以再掉。
+        **任務**：建立 Service `web`，讓 `http://web` 有回應。用戶端連的是連接埠 80，Pod 監聽的是連接埠 8080。留意圖中的請求何時不再失敗。
       zh-Hans: |
-        这样的地址没人追得上。**Service** 有一个不变的地址和名字，靠*标签*找到它的 Pod，不管今天是哪几个。
+        客户端需要不会变的名称和地址。你之前为商店做过这件事，这次命令由你自己决定。
 
-        **任务**：创建一个叫 `web` 的 Service，在 **80** 端口监听（shop 连的端口），转到 Pod 在监听的 **8080** 端口。
-        看着图中的 shop：请求不可以再丢。
+        **任务**：创建 Service `web`，让 `http://web` 有响应。客户端访问 80 端口，Pod 监听 8080 端口。留意图中的请求何时不再失败。
+    unaided: true
     goal:
       title:
-        en: shop loses no request for ten seconds
-        zh-Hant: 連續十秒，shop 沒有掉任何請求
-        zh-Hans: 连续十秒，shop 没有丢任何请求
+        en: Make http://web answer
+        zh-Hant: 讓 http://web 有回應
+        zh-Hans: 让 http://web 有响应
       parts:
       - expr: exists('Service', 'default', 'web')
         met: {en: Service web exists, zh-Hant: Service web 已存在, zh-Hans: Service web 已存在}
@@ -146,10 +158,10 @@ spec:
           zh-Hant: 還沒有叫 `web` 的 Service。
           zh-Hans: 还没有叫 `web` 的 Service。
       - expr: get('Service', 'default', 'web').spec.ports.exists(p, p.port == 80)
-        met: {en: it has port 80, zh-Hant: 有 80 埠, zh-Hans: 有 80 端口}
+        met: {en: it has port 80, zh-Hant: 有連接埠 80, zh-Hans: 有 80 端口}
         unmet:
           en: The Service doesn't have port 80, which shop calls.
-          zh-Hant: Service 沒有 shop 連的 80 埠。
+          zh-Hant: Service 沒有 shop 連的連接埠 80。
           zh-Hans: Service 没有 shop 连的 80 端口。
       - expr: >-
           has(get('Service', 'default', 'web').spec.selector) && pods('default', 'app=web').size() > 0 &&
@@ -164,7 +176,7 @@ spec:
         met: {en: it forwards to 8080, zh-Hant: 轉到 8080, zh-Hans: 转到 8080}
         unmet:
           en: The Service doesn't forward to port 8080.
-          zh-Hant: Service 沒有轉到 8080 埠。
+          zh-Hant: Service 沒有轉到連接埠 8080。
           zh-Hans: Service 没有转到 8080 端口。
       - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
         met: {en: shop is served, zh-Hant: shop 的請求成功, zh-Hans: shop 的请求成功}
@@ -174,86 +186,133 @@ spec:
           zh-Hans: shop 最近五秒内有请求失败。
       hold: 10s
     hints:
-    - en: "`kubectl expose` creates a Service for a Deployment and copies its selector."
-      zh-Hant: "`kubectl expose` 會替 Deployment 建一個 Service，並抄下它的 selector。"
-      zh-Hans: "`kubectl expose` 会替 Deployment 建一个 Service，并抄下它的选择器。"
+    - en: >-
+        Write a manifest (`docs service` has one), or use `kubectl expose`, which
+        creates a Service with a Deployment's selector.
+      zh-Hant: 可以寫清單檔案（`docs service` 有範例），也可以用 `kubectl expose`，它會沿用 Deployment 的選擇器來建立 Service。
+      zh-Hans: 可以写清单（`docs service` 有示例），也可以用 `kubectl expose`，它会沿用 Deployment 的选择算符来创建 Service。
     - when: exists('Service', 'default', 'web')
       say:
         en: >-
           The Service exists. Do its ports match what shop and the Pods use? `kubectl describe service web` shows its ports and
           endpoints.
-        zh-Hant: Service 已經有了。把它的埠跟 shop、Pod 用的比一比：`kubectl describe service web`。endpoints 會告訴你它通到哪裡。
-        zh-Hans: Service 已经有了。把它的端口跟 shop、Pod 用的比一比：`kubectl describe service web`。endpoints 会告诉你它通到哪里。
+        zh-Hant: Service 已經有了。把它的連接埠跟 shop、Pod 用的比一比：`kubectl describe service web`。端點會告訴你它通到哪裡。
+        zh-Hans: Service 已经有了。把它的端口跟 shop、Pod 用的比一比：`kubectl describe service web`。端点会告诉你它通到哪里。
       otherwise:
         en: A Service has two ports. Clients call `--port`, and the Pods listen on `--target-port`.
-        zh-Hant: Service 有兩個埠：`--port` 是它自己監聽的，`--target-port` 是 Pod 的。
+        zh-Hant: Service 有兩個連接埠：`--port` 是它自己監聽的，`--target-port` 是 Pod 的。
         zh-Hans: Service 有两个端口：`--port` 是它自己监听的，`--target-port` 是 Pod 的。
     - en: "Type: `kubectl expose deployment web --port=80 --target-port=8080`"
       zh-Hant: 輸入：`kubectl expose deployment web --port=80 --target-port=8080`
       zh-Hans: 输入：`kubectl expose deployment web --port=80 --target-port=8080`
   - say:
       en: |
-        A Pod can find a Service in two ways: by its DNS name, or through variables such as `WEB_SERVICE_HOST`. The Pod `early` is
-        older than the Service:
+        The cluster's name server, its **DNS**, turns a Service's name into its address. Call `web` from the Pod `early`,
+        which is also in the namespace `default`:
 
-            kubectl exec early -- env
             kubectl exec early -- wget -qO- http://web
+
+        Now start a Pod in another namespace:
+
+            kubectl create namespace test
+            kubectl run guest -n test --image=busybox:1.36 -- sleep 3600
+
+        When it runs, try two names from there:
+
+            kubectl exec -n test guest -- wget -qO- http://web
+            kubectl exec -n test guest -- wget -qO- http://web.default
       zh-Hant: |
-        要知道 Service 的位址有兩種方法：DNS 名稱，以及 `WEB_SERVICE_HOST` 這類環境變數。Pod `early` 比 Service 還早出現：
+        叢集的名稱伺服器叫做 **DNS**，它把 Service 的名稱轉成位址。Pod `early` 也在命名空間 `default` 裡，從它連到 `web` 看看：
 
-            kubectl exec early -- env
             kubectl exec early -- wget -qO- http://web
+
+        接著在另一個命名空間啟動一個 Pod：
+
+            kubectl create namespace test
+            kubectl run guest -n test --image=busybox:1.36 -- sleep 3600
+
+        等它開始執行，再從那裡試試兩個名稱：
+
+            kubectl exec -n test guest -- wget -qO- http://web
+            kubectl exec -n test guest -- wget -qO- http://web.default
       zh-Hans: |
-        要知道 Service 的地址有两种方法：DNS 名称，以及 `WEB_SERVICE_HOST` 这类环境变量。Pod `early` 比 Service 还早出现：
+        集群的域名服务器叫 **DNS**，它把 Service 的名称解析成地址。Pod `early` 也在命名空间 `default` 里，从它访问一下 `web`：
 
-            kubectl exec early -- env
             kubectl exec early -- wget -qO- http://web
+
+        然后在另一个命名空间启动一个 Pod：
+
+            kubectl create namespace test
+            kubectl run guest -n test --image=busybox:1.36 -- sleep 3600
+
+        等它运行起来，再从那里试试两个名称：
+
+            kubectl exec -n test guest -- wget -qO- http://web
+            kubectl exec -n test guest -- wget -qO- http://web.default
     predict:
       ask:
-        en: Which of the two works in early?
-        zh-Hant: 在 early 裡，哪一種方法可以用？
-        zh-Hans: 在 early 里，哪一种方法可以用？
+        en: What will happen to the two calls from `guest`?
+        zh-Hant: 從 `guest` 送出的兩個請求會怎麼樣？
+        zh-Hans: 从 `guest` 发出的两个请求会怎样？
       options:
-      - {en: "Both the variable and the name", zh-Hant: "變數和名稱都有", zh-Hans: "变量和名称都有"}
-      - {en: "Only the name, not the variable", zh-Hant: "只有名稱，沒有變數", zh-Hans: "只有名称，没有变量"}
-      - {en: "Only the variable, not the name", zh-Hant: "只有變數，沒有名稱", zh-Hans: "只有变量，没有名称"}
+      - say:
+          en: They work, as names are cluster-wide
+          zh-Hant: 都成功，因為名稱在整個叢集通用
+          zh-Hans: 都成功，因为名称在整个集群通用
+        reply:
+          en: >-
+            One DNS serves the whole cluster, but each namespace can have its own `web`. `test` has none, so `wget` says
+            `bad address`.
+          zh-Hant: 整個叢集共用一個 DNS，但每個命名空間都可以有自己的 `web`。`test` 裡沒有，所以 `wget` 會說 `bad address`。
+          zh-Hans: 整个集群共用一个 DNS，但每个命名空间都可以有自己的 `web`。`test` 里没有，所以 `wget` 会报 `bad address`。
+      - en: Only the call to `web.default` works
+        zh-Hant: 只有連到 `web.default` 的會成功
+        zh-Hans: 只有访问 `web.default` 的会成功
+      - say:
+          en: They fail, as namespaces block traffic
+          zh-Hant: 都失敗，因為命名空間會阻擋流量
+          zh-Hans: 都失败，因为命名空间会阻挡流量
+        reply:
+          en: >-
+            Namespaces separate names, so they look like separate networks. By themselves they block nothing, and
+            `web.default` answers.
+          zh-Hant: 命名空間把名稱分開，看起來就像不同的網路。但它本身不阻擋任何流量，`web.default` 會回應。
+          zh-Hans: 命名空间把名称分开，看起来就像不同的网络。但它本身不阻挡任何流量，`web.default` 会响应。
       answer: 1
       because:
-        en: Variables are set once, when a container starts. DNS names are looked up every time.
-        zh-Hant: 變數只在容器啟動時寫一次；DNS 每次都重新問。
-        zh-Hans: 变量只在容器启动时写一次；DNS 每次都重新问。
+        en: >-
+          A short name means a Service in the caller's own namespace. From elsewhere, add the Service's namespace:
+          `web.default`. The full name is `web.default.svc.cluster.local`.
+        zh-Hant: 簡短的名稱指的是呼叫端自己命名空間裡的 Service。從別處呼叫時，要加上 Service 的命名空間：`web.default`。完整名稱是 `web.default.svc.cluster.local`。
+        zh-Hans: 短名称指的是调用方自己命名空间里的 Service。从别处访问时，要加上 Service 的命名空间：`web.default`。完整名称是 `web.default.svc.cluster.local`。
   - say:
       en: |
-        Now test it. Replace the Pods one at a time, while shop keeps sending requests:
+        The name `web` should keep working while the Pods behind it change.
 
-            kubectl rollout restart deployment web
-
-        New Pods, new addresses, same name.
+        **Your task:** replace every Pod of `web` with a rollout, while `shop` keeps sending requests. You don't need a new
+        image: the help of `kubectl rollout` lists a subcommand for this.
       zh-Hant: |
-        現在來證明。shop 還在送請求，你再一個接一個換掉 Pod：
+        就算後面的 Pod 換了，`web` 這個名稱也應該照常可用。
 
-            kubectl rollout restart deployment web
-
-        新的 Pod、新的位址、同一個名字。
+        **任務**：在 `shop` 持續送出請求的同時，用一次更版換掉 `web` 的每個 Pod。不需要新的映像檔：`kubectl rollout` 的說明裡有一個子指令可以做到。
       zh-Hans: |
-        现在来证明。shop 还在发请求，你再一个接一个换掉 Pod：
+        即使后面的 Pod 换了，`web` 这个名称也应该照常可用。
 
-            kubectl rollout restart deployment web
-
-        新的 Pod、新的地址、同一个名字。
+        **任务**：在 `shop` 持续发送请求的同时，用一次上线换掉 `web` 的每个 Pod。不需要新的镜像：`kubectl rollout` 的帮助里有一个子命令可以做到。
+    unaided: true
     picture: {show: []}
     goal:
       title:
-        en: a rollout replaced every Pod, and shop is served
-        zh-Hant: 滾動更新換掉了所有 Pod，shop 的請求正常
-        zh-Hans: 滚动更新换掉了所有 Pod，shop 的请求正常
+        en: Replace the Pods of web with a rollout
+        zh-Hant: 用更版換掉 web 的 Pod
+        zh-Hans: 用上线换掉 web 的 Pod
       parts:
       - expr: list('ReplicaSet', 'default', 'app=web').exists(r, r.replicas > 0 && r.created >= step_began())
-        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: 发布已开始}
+        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: 上线已开始}
         unmet:
           en: No rollout of `web` has begun in this step.
           zh-Hant: 這一步還沒有開始 `web` 的更版。
-          zh-Hans: 这一步还没有开始 `web` 的发布。
+          zh-Hans: 这一步还没有开始 `web` 的上线。
       - expr: >-
           list('ReplicaSet', 'default', 'app=web').exists(r, r.readyReplicas == pods('default', 'app=web').size() &&
           r.readyReplicas >= 3 && r.created >= step_began())
@@ -261,7 +320,7 @@ spec:
         unmet:
           en: The rollout hasn't ended with three ready Pods yet.
           zh-Hant: 更版還沒有以三個就緒的 Pod 結束。
-          zh-Hans: 发布还没有以三个就绪的 Pod 结束。
+          zh-Hans: 上线还没有以三个就绪的 Pod 结束。
       - expr: load('shop').totalSince(5) >= 50 && load('shop').lostSince(5) == 0
         met: {en: shop is served, zh-Hant: shop 的請求成功, zh-Hans: shop 的请求成功}
         unmet:
@@ -273,9 +332,9 @@ spec:
     - en: A Deployment replaces its Pods one by one when its template changes.
       zh-Hant: Deployment 的範本一改，它就會一個一個換掉 Pod。
       zh-Hans: Deployment 的模板一改，它就会一个一个换掉 Pod。
-    - en: One `kubectl rollout` subcommand just changes a timestamp in the template.
-      zh-Hant: 有個指令只改範本裡的一個日期：看看 `kubectl rollout`。
-      zh-Hans: 有个命令只改模板里的一个日期：看看 `kubectl rollout`。
+    - en: Read `kubectl rollout --help`. One subcommand starts a rollout by writing the time into the template.
+      zh-Hant: 看看 `kubectl rollout --help`。有個子指令會把目前時間寫進範本，藉此開始更版。
+      zh-Hans: 看看 `kubectl rollout --help`。有个子命令会把当前时间写入模板，从而开始上线。
     - en: "Type: `kubectl rollout restart deployment web`"
       zh-Hant: 輸入：`kubectl rollout restart deployment web`
       zh-Hans: 输入：`kubectl rollout restart deployment web`
@@ -299,7 +358,7 @@ spec:
       en: >-
         Without `--target-port`, the Service forwards to port 80 of the Pods. Nothing listens there, so connections are refused.
         Delete the Service and try again.
-      zh-Hant: 沒寫 `--target-port`，Service 就會通到 Pod 的 80 埠，那裡沒有程式在監聽，連線會被拒絕。刪掉重建。
+      zh-Hant: 沒寫 `--target-port`，Service 就會通到 Pod 的連接埠 80，那裡沒有程式在監聽，連線會被拒絕。刪掉重建。
       zh-Hans: 没写 `--target-port`，Service 就会通到 Pod 的 80 端口，那里没有程序在监听，连接会被拒绝。删掉重建。
   - name: wrong-door
     run:
@@ -309,7 +368,7 @@ spec:
     detect: exists('Service', 'default', 'web') && !get('Service', 'default', 'web').spec.ports.exists(p, p.port == 80)
     because:
       en: This Service finds the Pods, but shop calls port 80 and the Service uses a different port.
-      zh-Hant: Pod 是找得到，但 shop 連的是 80 埠，這個 Service 只在別的埠上監聽，那裡沒有回應。
+      zh-Hant: Pod 是找得到，但 shop 連的是連接埠 80，這個 Service 只在別的連接埠上監聽，那裡沒有回應。
       zh-Hans: Pod 是找得到，但 shop 连的是 80 端口，这个 Service 只在别的端口上监听，那里没有响应。
   - name: all-at-once
     run:
@@ -323,30 +382,33 @@ spec:
       !pods('default', 'app=web').exists(p, p.ready && !p.deleting)
     because:
       en: All the Pods were deleted at once, so the Service had nowhere to send requests. A rollout replaces them one at a time.
-      zh-Hant: 所有 Pod 同時被刪掉，Service 就沒有地方可以送請求。滾動更新才會一個一個換。
-      zh-Hans: 所有 Pod 同时被删掉，Service 就没有地方可以发请求。滚动更新才会一个一个换。
+      zh-Hant: 所有 Pod 同時被刪掉，Service 就沒有地方可以送請求。更版才會一個一個換。
+      zh-Hans: 所有 Pod 同时被删掉，Service 就没有地方可以发请求。上线才会一个一个换。
   debrief:
     en: |
-      **A Service is a name, an address and a rule on every node.** It isn't a process. It only sends requests to Pods that match
-      its selector and are ready.
+      - A Service keeps its name and its address while its Pods change. Rules on every node pass its connections to the
+        ready Pods that its selector picks.
+      - The cluster's **DNS** turns the name into the address. Use `web` in the same namespace, and `web.default` from another.
+      - Containers also get variables such as `WEB_SERVICE_HOST`, but only for Services that existed when they started, so
+        prefer DNS. The Pod `early` is older than `web`, and has no such variable.
 
-      Prefer DNS to variables. Variables only list the Services that existed when the container started.
+      Look again: the **Requests** view (`esc tab`) shows whether the rollout lost any requests. That can happen, because
+      nodes learn about a deleted Pod a little late. A later lesson shows how to prevent it.
 
-      Look again: the **Requests** view (`esc tab`) shows answered and lost requests. Were any lost in the restart? Nodes learn
-      about a deleted Pod a little late. *Zero lost requests* shows how to fix that.
+      Read more on kubernetes.io: [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
     zh-Hant: |
-      **Service 是一個名字、一個位址，加上每個節點上的一條規則**，不是行程。它靠標籤和就緒狀態挑 Pod；標籤不合或還沒就緒的，
-      收不到請求。
+      - Pod 換了，Service 的名稱和位址仍然不變。每個節點上都有規則，把連線轉給選擇器選到而且就緒的 Pod。
+      - 叢集的 **DNS** 把名稱轉成位址。在同一個命名空間用 `web`，從別的命名空間則用 `web.default`。
+      - 容器也會拿到 `WEB_SERVICE_HOST` 這類變數，但只限啟動時已存在的 Service，所以請優先用 DNS。Pod `early` 比 `web` 早建立，就沒有這個變數。
 
-      用 DNS，少用變數：變數只包含容器啟動時已存在的 Service。
+      再看一次：**請求**畫面（`esc tab`）會顯示更版時有沒有遺失請求。節點會稍晚才得知 Pod 已刪除，所以這有可能發生。之後的課程會說明如何避免。
 
-      再看一次：**請求**畫面（`esc tab`）會顯示成功和掉了的請求。重啟時有沒有掉幾個？節點得知 Pod 走了，總會晚一點；要做到一個都不掉，
-      請看《一個請求都不掉》。
+      延伸閱讀（kubernetes.io）：[DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
     zh-Hans: |
-      **Service 是一个名字、一个地址，加上每个节点上的一条规则**，不是进程。它靠标签和就绪状态挑 Pod；标签不合或还没就绪的，
-      收不到请求。
+      - Pod 换了，Service 的名称和地址仍然不变。每个节点上都有规则，把连接转给选择算符选中并且就绪的 Pod。
+      - 集群的 **DNS** 把名称解析成地址。在同一个命名空间用 `web`，从别的命名空间则用 `web.default`。
+      - 容器也会得到 `WEB_SERVICE_HOST` 这类变量，但仅限启动时已存在的 Service，所以应优先用 DNS。Pod `early` 比 `web` 创建得早，就没有这个变量。
 
-      用 DNS，少用变量：变量只包含容器启动时已存在的 Service。
+      再看一次：**请求**视图（`esc tab`）会显示上线时有没有丢失请求。节点会稍晚才得知 Pod 已删除，所以这有可能发生。后面的课程会说明怎样避免。
 
-      再看一次：**请求**画面（`esc tab`）会显示成功和丢了的请求。重启时有没有丢几个？节点得知 Pod 走了，总会晚一点；要做到一个都不丢，
-      请看《一个请求都不丢》。
+      延伸阅读（kubernetes.io）：[DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: shell
-  labels: {track: first-steps, level: "2", order: "17"}
+  labels: {track: first-steps, level: "2"}
 spec:
-  title: {en: "Fast at the shell", zh-Hant: "用 shell 做得更快", zh-Hans: "用 shell 做得更快"}
+  title: {en: kubectl shortcuts and queries, zh-Hant: kubectl 的捷徑與查詢, zh-Hans: kubectl 的快捷用法与查询}
   summary:
     en: Let kubectl write your YAML, look up fields, and get answers into files. Habits that save minutes in an exam.
     zh-Hant: 讓 kubectl 替你寫 YAML、查欄位、把答案寫進檔案。這些習慣在考試時能省下好幾分鐘。
     zh-Hans: 让 kubectl 替你写 YAML、查字段、把答案写进文件。这些习惯在考试时能省下好几分钟。
   minutes: 15
   maps: [CKAD/application-design-build, CKAD/application-observability-maintenance, CKA/workloads-scheduling]
+  needs: [deployment, inspecting, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -70,7 +71,7 @@ spec:
             k config set-context --current --namespace=depot
             k get pods
       zh-Hant: |
-        考試時每一題只有幾分鐘，所以要少打字。`k` 是 `kubectl` 的簡寫。今天的工作都在 namespace `depot` 裡。把它設成預設值，就不必再寫 `-n depot`：
+        考試時每一題只有幾分鐘，所以要少打字。`k` 是 `kubectl` 的簡寫。今天的工作都在命名空間 `depot` 裡。把它設成預設值，就不必再寫 `-n depot`：
 
             k config set-context --current --namespace=depot
             k get pods
@@ -81,12 +82,33 @@ spec:
             k get pods
     predict:
       ask:
-        en: Then you open a second terminal. Which namespace does kubectl use there?
-        zh-Hant: 接著你開了第二個終端機。kubectl 在那裡用哪個 namespace？
-        zh-Hans: 接着你开了第二个终端。kubectl 在那里用哪个命名空间？
+        en: If you then open a second terminal, which namespace will kubectl use there?
+        zh-Hant: 如果接著開第二個終端機，kubectl 在那裡會用哪個命名空間？
+        zh-Hans: 如果接着打开第二个终端，kubectl 在那里会用哪个命名空间？
       options:
-      - {en: "`default`", zh-Hant: "`default`", zh-Hans: "`default`"}
-      - {en: "`depot`", zh-Hant: "`depot`", zh-Hans: "`depot`"}
+      - say:
+          en: "`default`, as each shell has its own setting"
+          zh-Hant: "`default`，因為每個 shell 各有設定"
+          zh-Hans: "`default`，因为每个 shell 各有配置"
+        reply:
+          en: >-
+            That is true of a variable, but this setting is not one. `grep namespace ~/.kube/config` shows where it was
+            saved.
+          zh-Hant: 變數是這樣沒錯，但這個設定不是變數。`grep namespace ~/.kube/config` 可以看到它存在哪裡。
+          zh-Hans: 变量确实是这样，但这个配置不是变量。`grep namespace ~/.kube/config` 可以看到它保存在哪里。
+      - en: "`depot`, as a file on your machine has it"
+        zh-Hant: "`depot`，因為它存在你電腦的檔案裡"
+        zh-Hans: "`depot`，因为它保存在你电脑的文件里"
+      - say:
+          en: "`depot`, as the cluster has stored it"
+          zh-Hant: "`depot`，因為它存在叢集裡"
+          zh-Hans: "`depot`，因为它保存在集群里"
+        reply:
+          en: >-
+            Most kubectl commands change the cluster, but `kubectl config` only changes a file on your machine. Your
+            colleagues are not affected.
+          zh-Hant: 大多數 kubectl 指令會改動叢集，但 `kubectl config` 只改你電腦上的檔案，不會影響同事。
+          zh-Hans: 大多数 kubectl 命令会改动集群，但 `kubectl config` 只修改你电脑上的文件，不会影响同事。
       answer: 1
       because:
         en: >-
@@ -95,67 +117,69 @@ spec:
         zh-Hant: 這個設定存在 `~/.kube/config` 裡。在你改掉之前，每個讀這個檔案的 shell 都會用它，做下一題時也一樣。
         zh-Hans: 这个设置保存在 `~/.kube/config` 里。在你改掉之前，每个读这个文件的 shell 都会用它，做下一题时也一样。
     goal:
-      title: {en: "depot is the default namespace", zh-Hant: "depot 是預設的 namespace", zh-Hans: "depot 是默认的命名空间"}
+      title: {en: Make depot your default namespace, zh-Hant: 把 depot 設為預設的命名空間, zh-Hans: 把 depot 设为默认的命名空间}
       parts:
       - expr: file('.kube/config').contains('depot')
-        met: {en: the kubeconfig names depot, zh-Hant: kubeconfig 裡有 depot, zh-Hans: kubeconfig 里有 depot}
+        met: {en: a context names depot, zh-Hant: 有 context 指定 depot, zh-Hans: 有上下文指定 depot}
         unmet:
-          en: No context in `~/.kube/config` has the namespace `depot`.
-          zh-Hant: "`~/.kube/config` 裡沒有任何 context 的 namespace 是 `depot`。"
-          zh-Hans: "`~/.kube/config` 里没有任何上下文的命名空间是 `depot`。"
+          en: No context has the namespace `depot`.
+          zh-Hant: 沒有任何 context 的命名空間是 `depot`。
+          zh-Hans: 没有任何上下文的命名空间是 `depot`。
       - script: |
           kubectl --kubeconfig ~/.kube/config config view --minify | grep -qx ' *namespace: depot'
         unmet:
           en: The namespace of the current context isn't `depot`.
-          zh-Hant: 目前 context 的 namespace 不是 `depot`。
+          zh-Hant: 目前 context 的命名空間不是 `depot`。
           zh-Hans: 当前上下文的命名空间不是 `depot`。
     hints:
     - en: A context is a cluster, a user and a default namespace.
-      zh-Hant: 一個 context 包含叢集、使用者和預設的 namespace。
+      zh-Hant: 一個 context 包含叢集、使用者和預設的命名空間。
       zh-Hans: 一个上下文包含集群、用户和默认的命名空间。
     - en: "`k config get-contexts` marks the current one and shows its namespace."
-      zh-Hant: "`k config get-contexts` 會標出目前的 context，並列出它的 namespace。"
+      zh-Hant: "`k config get-contexts` 會標出目前的 context，並列出它的命名空間。"
       zh-Hans: "`k config get-contexts` 会标出当前的上下文，并列出它的命名空间。"
     - en: "Type: `k config set-context --current --namespace=depot`"
       zh-Hant: 輸入：`k config set-context --current --namespace=depot`
       zh-Hans: 输入：`k config set-context --current --namespace=depot`
   - say:
       en: |
-        Let kubectl write your YAML. With these two flags it prints an object and creates nothing:
+        Let kubectl write your YAML. With these two flags it prints an object and creates nothing, which is called a **dry
+        run**:
 
             export do="--dry-run=client -o yaml"
             k create deploy web --image=nginx:1.27 $do > web.yaml
 
-        **Your task:** a new Pod of `web` must be ready for 5 seconds before it counts as available. There is no flag for that.
-        Find the field, add it to `web.yaml`, and apply the file.
+        **Your task:** a new Pod of `web` must be ready for 5 seconds before the Deployment counts it as available. There is
+        no flag for that. Find the field with `explain`, which describes the fields of an object. Add it to `web.yaml`, and
+        apply the file.
 
             k explain deploy.spec
             nano web.yaml
       zh-Hant: |
-        讓 kubectl 替你寫 YAML。加上這兩個旗標，它只會印出物件，什麼都不建立：
+        讓 kubectl 替你寫 YAML。加上這兩個旗標，它只會印出物件，什麼都不建立，這叫做**試執行**（dry run）：
 
             export do="--dry-run=client -o yaml"
             k create deploy web --image=nginx:1.27 $do > web.yaml
 
-        **任務**：`web` 的新 Pod 要就緒滿 5 秒才算可用。這沒有對應的旗標。找出欄位，加進 `web.yaml`，再套用這個檔案。
+        **任務**：`web` 的新 Pod 要就緒滿 5 秒，Deployment 才把它算作可用。這沒有對應的旗標。`explain` 會說明物件的欄位，用它找出該用的欄位，加進 `web.yaml`，再套用檔案。
 
             k explain deploy.spec
             nano web.yaml
       zh-Hans: |
-        让 kubectl 替你写 YAML。加上这两个参数，它只会打印对象，什么都不创建：
+        让 kubectl 替你写 YAML。加上这两个参数，它只打印对象，什么都不创建，这叫**试运行**（dry run）：
 
             export do="--dry-run=client -o yaml"
             k create deploy web --image=nginx:1.27 $do > web.yaml
 
-        **任务**：`web` 的新 Pod 要就绪满 5 秒才算可用。这没有对应的参数。找出字段，加进 `web.yaml`，再应用这个文件。
+        **任务**：`web` 的新 Pod 要就绪满 5 秒，Deployment 才把它算作可用。这没有对应的参数。`explain` 会说明对象的字段，用它找出该用的字段，加进 `web.yaml`，再应用文件。
 
             k explain deploy.spec
             nano web.yaml
     goal:
       title:
-        en: web runs from web.yaml, with the new field
-        zh-Hant: web 依照 web.yaml 執行，帶著新欄位
-        zh-Hans: web 按照 web.yaml 运行，带着新字段
+        en: Add the field to web.yaml and apply it
+        zh-Hant: 把欄位加進 web.yaml 並套用
+        zh-Hans: 把字段加进 web.yaml 并应用
       parts:
       - expr: file('web.yaml').contains('Deployment')
         met: {en: web.yaml has a Deployment, zh-Hant: web.yaml 裡有 Deployment, zh-Hans: web.yaml 里有 Deployment}
@@ -192,38 +216,49 @@ spec:
       zh-Hans: "输入：`sed -i 's/^spec:/&\\n  minReadySeconds: 5/' web.yaml` 再输入：`k apply -f web.yaml`"
   - say:
       en: |
-        Now a Pod with a command, typed in a hurry:
+        Now a Pod that runs a command of your choice. Choose an answer, and try it:
 
             k run nap --image=busybox:1.36 -- sleep 3600 $do > nap.yaml
             cat nap.yaml
             k get pod nap
 
         **Your task:** end up with a running Pod `nap` whose command is just `sleep 3600`, and its manifest in `nap.yaml`.
+        A Pod's command can't be changed later; that takes a new Pod.
       zh-Hant: |
-        再來是一個帶指令的 Pod，打得很匆忙：
+        接著是一個執行自訂指令的 Pod。先選一個答案，再試試看：
 
             k run nap --image=busybox:1.36 -- sleep 3600 $do > nap.yaml
             cat nap.yaml
             k get pod nap
 
-        **任務**：最後要有一個執行中的 Pod `nap`，指令只有 `sleep 3600`，而且它的 manifest 在 `nap.yaml` 裡。
+        **任務**：最後要有一個執行中的 Pod `nap`，指令只有 `sleep 3600`，而且它的清單檔案是 `nap.yaml`。Pod 的指令事後不能修改，只能換一個新的 Pod。
       zh-Hans: |
-        接下来是一个带命令的 Pod，打得很匆忙：
+        接下来是一个运行自定义命令的 Pod。先选一个答案，再试一试：
 
             k run nap --image=busybox:1.36 -- sleep 3600 $do > nap.yaml
             cat nap.yaml
             k get pod nap
 
-        **任务**：最后要有一个运行中的 Pod `nap`，命令只有 `sleep 3600`，而且它的清单在 `nap.yaml` 里。
+        **任务**：最后要有一个运行中的 Pod `nap`，命令只有 `sleep 3600`，并且它的清单在 `nap.yaml` 里。Pod 的命令事后不能修改，只能换一个新的 Pod。
     predict:
       ask:
-        en: What does the first command do?
+        en: What will the first command do?
         zh-Hant: 第一個指令會做什麼？
         zh-Hans: 第一条命令会做什么？
       options:
-      - {en: "It writes a manifest and creates nothing", zh-Hant: "寫出 manifest，什麼都不建立", zh-Hans: "写出清单，什么都不创建"}
-      - {en: "It fails with a usage error", zh-Hant: "因為用法錯誤而失敗", zh-Hans: "因为用法错误而失败"}
-      - {en: "It creates a Pod", zh-Hant: "建立一個 Pod", zh-Hans: "创建一个 Pod"}
+      - say: {en: Only write a manifest to the file, zh-Hant: 只把清單檔案寫出來, zh-Hans: 只把清单写入文件}
+        reply:
+          en: "`$do` did that in the last step. Here it stands after `--`, where kubectl no longer looks for its own flags."
+          zh-Hant: 上一步的 `$do` 的確如此。但這裡它放在 `--` 後面，kubectl 不會在那裡找自己的旗標。
+          zh-Hans: 上一步的 `$do` 确实如此。但这里它在 `--` 后面，kubectl 不会在那里找自己的参数。
+      - say: {en: Fail with a usage error, zh-Hant: 因為用法錯誤而失敗, zh-Hans: 因为用法错误而失败}
+        reply:
+          en: >-
+            The flags are in the wrong place, but kubectl can't know that. Any words after `--` could be meant for the
+            container.
+          zh-Hant: 旗標的確放錯了位置，但 kubectl 無從得知：`--` 後面的任何字都可能是給容器的。
+          zh-Hans: 参数确实放错了位置，但 kubectl 无从知道：`--` 后面的任何词都可能是给容器的。
+      - {en: Create a Pod in the cluster, zh-Hant: 在叢集裡建立一個 Pod, zh-Hans: 在集群里创建一个 Pod}
       answer: 2
       because:
         en: >-
@@ -233,21 +268,21 @@ spec:
         zh-Hans: "`--` 后面的东西全都交给容器。kubectl 没看到 dry run，就真的创建了 Pod，而 `sleep` 因为多出来的参数而失败。文件里只有 `pod/nap created`。"
     goal:
       title:
-        en: nap sleeps, and nap.yaml is its manifest
-        zh-Hant: nap 在睡覺，nap.yaml 是它的 manifest
-        zh-Hans: nap 在睡觉，nap.yaml 是它的清单
+        en: Run nap, and save its manifest
+        zh-Hant: 執行 nap，並存下它的清單檔案
+        zh-Hans: 运行 nap，并保存它的清单
       parts:
       - expr: "['Pod', 'nap', 'sleep', '3600'].all(word, file('nap.yaml').contains(word))"
         met: {en: nap.yaml describes nap, zh-Hant: nap.yaml 描述了 nap, zh-Hans: nap.yaml 描述了 nap}
         unmet:
           en: "`nap.yaml` doesn't hold the manifest of a Pod `nap` that runs `sleep 3600`."
-          zh-Hant: "`nap.yaml` 裡不是執行 `sleep 3600` 的 Pod `nap` 的 manifest。"
+          zh-Hant: "`nap.yaml` 裡不是執行 `sleep 3600` 的 Pod `nap` 的清單檔案。"
           zh-Hans: "`nap.yaml` 里不是运行 `sleep 3600` 的 Pod `nap` 的清单。"
       - expr: "!file('nap.yaml').contains('--dry-run')"
         met: {en: no stray flags, zh-Hant: 沒有多餘的選項, zh-Hans: 没有多余的选项}
         unmet:
           en: The manifest in `nap.yaml` passes kubectl's flags to the container.
-          zh-Hant: "`nap.yaml` 裡的 manifest 把 kubectl 的旗標交給了容器。"
+          zh-Hant: "`nap.yaml` 裡的清單檔案把 kubectl 的旗標交給了容器。"
           zh-Hans: "`nap.yaml` 里的清单把 kubectl 的参数交给了容器。"
       - expr: >-
           pods('depot').exists(p, p.name == 'nap' && !p.deleting && p.spec.containers.exists(c,
@@ -281,7 +316,9 @@ spec:
             k get pods -o jsonpath='{.items[*].metadata.name}'
             k get pods -o json | jq '.items[].spec.containers[0].resources'
 
-        **Your task:** which Pod in `depot` requests the most memory? Write its name, and nothing else, to
+        A container's **memory request** is the memory that it reserves on its node.
+
+        **Your task:** which Pod in `depot` has the largest? Write its name, and nothing else, to
         `/opt/answers/biggest.txt`.
       zh-Hant: |
         有些題目要你把答案寫進檔案。物件 YAML 裡的任何路徑都可以拿來排序或印出：
@@ -290,7 +327,9 @@ spec:
             k get pods -o jsonpath='{.items[*].metadata.name}'
             k get pods -o json | jq '.items[].spec.containers[0].resources'
 
-        **任務**：`depot` 裡哪個 Pod 的記憶體 request 最大？把它的名字寫進 `/opt/answers/biggest.txt`，別的都不要寫。
+        容器的**記憶體請求**（memory request）是它在節點上保留的記憶體。
+
+        **任務**：`depot` 裡哪個 Pod 的記憶體請求最大？把它的名字寫進 `/opt/answers/biggest.txt`，別的都不要寫。
       zh-Hans: |
         有些题目要你把答案写进文件。对象 YAML 里的任何路径都可以用来排序或打印：
 
@@ -298,12 +337,14 @@ spec:
             k get pods -o jsonpath='{.items[*].metadata.name}'
             k get pods -o json | jq '.items[].spec.containers[0].resources'
 
-        **任务**：`depot` 里哪个 Pod 的内存 request 最大？把它的名字写进 `/opt/answers/biggest.txt`，别的都不要写。
+        容器的**内存请求**（memory request）是它在节点上预留的内存。
+
+        **任务**：`depot` 里哪个 Pod 的内存请求最大？把它的名字写进 `/opt/answers/biggest.txt`，别的都不要写。
     goal:
       title:
-        en: biggest.txt names the Pod with the largest request
-        zh-Hant: biggest.txt 寫著 request 最大的 Pod
-        zh-Hans: biggest.txt 写着 request 最大的 Pod
+        en: Name the Pod that reserves the most memory
+        zh-Hant: 找出保留最多記憶體的 Pod
+        zh-Hans: 找出预留内存最多的 Pod
       parts:
       - expr: file_exists('/opt/answers/biggest.txt')
         met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
@@ -320,8 +361,8 @@ spec:
       - expr: trim(file('/opt/answers/biggest.txt')) == 'scanner'
         unmet:
           en: That isn't the Pod with the largest memory request.
-          zh-Hant: 這不是記憶體 request 最大的 Pod。
-          zh-Hans: 这不是内存 request 最大的 Pod。
+          zh-Hant: 這不是記憶體請求最大的 Pod。
+          zh-Hans: 这不是内存请求最大的 Pod。
     hints:
     - en: The path is `.spec.containers[0].resources.requests.memory`.
       zh-Hant: 路徑是 `.spec.containers[0].resources.requests.memory`。
@@ -338,15 +379,16 @@ spec:
         **Your task:** the image `busybox:1.35` is to be retired. Find every Pod in the cluster that uses it. Write them to
         `/opt/answers/old.txt`, one on each line, as `NAMESPACE/NAME`.
       zh-Hant: |
-        **任務**：image `busybox:1.35` 要淘汰了。找出叢集裡每一個用到它的 Pod，寫進 `/opt/answers/old.txt`，一行一個，格式是 `NAMESPACE/NAME`。
+        **任務**：映像檔 `busybox:1.35` 要淘汰了。找出叢集裡每一個用到它的 Pod，寫進 `/opt/answers/old.txt`，一行一個，格式是 `NAMESPACE/NAME`。
       zh-Hans: |
         **任务**：镜像 `busybox:1.35` 要淘汰了。找出集群里每一个用到它的 Pod，写进 `/opt/answers/old.txt`，一行一个，格式是 `NAMESPACE/NAME`。
+    unaided: true
     picture: {puzzle: true}
     goal:
       title:
-        en: old.txt lists the Pods that use busybox:1.35
-        zh-Hant: old.txt 列出用到 busybox:1.35 的 Pod
-        zh-Hans: old.txt 列出用到 busybox:1.35 的 Pod
+        en: List the Pods that use busybox:1.35
+        zh-Hant: 列出使用 busybox:1.35 的 Pod
+        zh-Hans: 列出使用 busybox:1.35 的 Pod
       parts:
       - expr: file_exists('/opt/answers/old.txt')
         met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
@@ -368,7 +410,7 @@ spec:
           zh-Hans: 每一行只能有一个用到 `busybox:1.35` 的 Pod，不能有别的，引号也不行。
     hints:
     - en: "`-A` lists all namespaces. A Pod can have more than one container."
-      zh-Hant: "`-A` 會列出所有 namespace。一個 Pod 可以有不只一個容器。"
+      zh-Hant: "`-A` 會列出所有命名空間。一個 Pod 可以有不只一個容器。"
       zh-Hans: "`-A` 会列出所有命名空间。一个 Pod 可以有不止一个容器。"
     - en: "Make a table: `k get pods -A -o custom-columns='NS:.metadata.namespace,POD:.metadata.name,IMAGES:.spec.containers[*].image'`"
       zh-Hant: 做一張表：`k get pods -A -o custom-columns='NS:.metadata.namespace,POD:.metadata.name,IMAGES:.spec.containers[*].image'`
@@ -429,8 +471,8 @@ spec:
     detect: trim(file('/opt/answers/biggest.txt')) == 'sorter'
     because:
       en: "`sorter` requests 512Mi, and 1Gi is more. `sort` and jq compare these as text; `--sort-by` knows the units."
-      zh-Hant: "`sorter` 的 request 是 512Mi，而 1Gi 更大。`sort` 和 jq 把它們當成文字來比，`--sort-by` 才認得單位。"
-      zh-Hans: "`sorter` 的 request 是 512Mi，而 1Gi 更大。`sort` 和 jq 把它们当成文本来比，`--sort-by` 才认得单位。"
+      zh-Hant: "`sorter` 請求 512Mi，而 1Gi 更大。`sort` 和 jq 把它們當成文字來比，`--sort-by` 才認得單位。"
+      zh-Hans: "`sorter` 请求 512Mi，而 1Gi 更大。`sort` 和 jq 把它们当成文本来比，`--sort-by` 才认得单位。"
   - name: one-namespace
     run:
     - k config set-context --current --namespace=depot
@@ -440,7 +482,7 @@ spec:
     detect: trim(file('/opt/answers/old.txt')) == 'depot/sorter'
     because:
       en: That is only your default namespace. For the whole cluster, add `-A`.
-      zh-Hant: 這只是你預設的 namespace。要看整個叢集，請加上 `-A`。
+      zh-Hant: 這只是你預設的命名空間。要看整個叢集，請加上 `-A`。
       zh-Hans: 这只是你默认的命名空间。要看整个集群，请加上 `-A`。
   - name: first-container
     run:
@@ -464,21 +506,25 @@ spec:
       | pick out values | `-o jsonpath`, or `-o json` and `jq -r` |
 
       - Check the namespace at the start of each task, and `cat` each answer at the end.
-      - `$do` belongs to one shell. In a new terminal or after `ssh` it is empty, and the command really creates the object.
+      - `$do` belongs to one shell. In a new terminal it is empty, and the command really creates the object.
       - On your own machine, add `alias k=kubectl` to `~/.bashrc`.
+
+      Read more on kubernetes.io: [kubectl Quick Reference](https://kubernetes.io/docs/reference/kubectl/quick-reference/)
     zh-Hant: |
       | 要做什麼 | 用什麼 |
       |---|---|
-      | 寫 manifest | `$do`，放在 `--` 前面 |
+      | 寫清單檔案 | `$do`，放在 `--` 前面 |
       | 找欄位 | `k explain`，也可以加 `--recursive` |
       | 找旗標或範例 | `--help` |
       | 改 Pod 的指令 | 改它的檔案，再 `k replace --force -f` |
       | 比較物件 | `--sort-by`、`-o custom-columns` |
       | 挑出值 | `-o jsonpath`，或 `-o json` 加 `jq -r` |
 
-      - 每一題開始時先確認 namespace，結束時用 `cat` 看一下答案。
-      - `$do` 只屬於一個 shell。在新的終端機或 `ssh` 之後它是空的，指令就會真的建立物件。
+      - 每一題開始時先確認命名空間，結束時用 `cat` 看一下答案。
+      - `$do` 只屬於一個 shell。在新的終端機裡它是空的，指令就會真的建立物件。
       - 在自己的電腦上，把 `alias k=kubectl` 加進 `~/.bashrc`。
+
+      延伸閱讀（kubernetes.io）：[kubectl Quick Reference](https://kubernetes.io/docs/reference/kubectl/quick-reference/)
     zh-Hans: |
       | 要做什么 | 用什么 |
       |---|---|
@@ -490,5 +536,7 @@ spec:
       | 挑出值 | `-o jsonpath`，或 `-o json` 加 `jq -r` |
 
       - 每道题开始时先确认命名空间，结束时用 `cat` 看一下答案。
-      - `$do` 只属于一个 shell。在新的终端或 `ssh` 之后它是空的，命令就会真的创建对象。
+      - `$do` 只属于一个 shell。在新的终端里它是空的，命令就会真的创建对象。
       - 在自己的电脑上，把 `alias k=kubectl` 加进 `~/.bashrc`。
+
+      延伸阅读（kubernetes.io）：[kubectl Quick Reference](https://kubernetes.io/docs/reference/kubectl/quick-reference/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: sidecar
-  labels: {track: shutdown, level: "3", order: "551"}
+  labels: {track: shutdown, level: "3"}
 spec:
-  title: {en: "The proxy stops first", zh-Hant: "代理先停了", zh-Hans: "代理先停了"}
+  title:
+    en: Sidecar containers
+    zh-Hant: Sidecar 容器
+    zh-Hans: 边车容器
   summary:
-    en: A proxy stops before the program that needs it, and the last batch is lost.
-    zh-Hant: 代理比依賴它的程式先停，最後一批資料就丟了。
-    zh-Hans: 代理比依赖它的程序先停，最后一批数据就丢了。
+    en: A program needs its proxy until the very end. Control the order in which a Pod's containers stop.
+    zh-Hant: 程式直到最後一刻都需要它的代理伺服器。學會控制 Pod 裡各容器停止的順序。
+    zh-Hans: 程序直到最后一刻都需要它的代理。学会控制 Pod 中各容器停止的顺序。
   minutes: 10
   maps: [CKAD/application-design-build, CKA/workloads-scheduling]
+  needs: [init-container, shutdown]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -86,50 +90,69 @@ spec:
   steps:
   - say:
       en: |
-        `agent` is a Pod with two containers. **app** collects data, and **proxy** carries all its outgoing traffic. On SIGTERM,
-        app takes two seconds to pack its last batch, then sends it through the proxy at `localhost:9000`. If that fails, it
-        exits with code 7.
+        The Pod of `agent` has two containers. `app` collects data, and `proxy` passes on everything that `app` sends. On
+        SIGTERM, `app` takes two seconds to pack its last batch, then sends it through the proxy at `localhost:9000`. If that
+        fails, it exits with code 7.
 
-        Delete the Pod and watch (ctrl+c stops watching):
+        Choose an answer. Then delete the Pod and watch (ctrl+c stops watching):
 
             kubectl delete pod -l app=agent --wait=false
             kubectl get pods -l app=agent -w
       zh-Hant: |
-        `agent` 是一個 Pod、兩個容器：**app** 收集資料，**proxy** 負責轉送它對外的流量。
-        收到 SIGTERM 時，app 會花兩秒把最後一批包好，透過 `localhost:9000` 的 proxy 交出去。交不出去就以 7 結束。
+        `agent` 的 Pod 有兩個容器：`app` 收集資料，`proxy` 轉送 `app` 送出的所有東西。收到 SIGTERM 時，`app` 會花兩秒打包最後一批資料，再透過 `localhost:9000` 的 `proxy` 送出。送不出去就以結束碼 7 結束。
 
-        刪掉 Pod，看著它（ctrl+c 結束）：
+        先選一個答案，再刪除 Pod 並觀察（按 ctrl+c 停止觀察）：
 
             kubectl delete pod -l app=agent --wait=false
             kubectl get pods -l app=agent -w
       zh-Hans: |
-        `agent` 是一个 Pod、两个容器：**app** 收集数据，**proxy** 负责转发它对外的流量。
-        收到 SIGTERM 时，app 会花两秒把最后一批包好，通过 `localhost:9000` 的 proxy 交出去。交不出去就以 7 结束。
+        `agent` 的 Pod 有两个容器：`app` 收集数据，`proxy` 转发 `app` 发出的所有内容。收到 SIGTERM 时，`app` 用两秒打包最后一批数据，再通过 `localhost:9000` 的 `proxy` 发出。发送失败就以退出码 7 退出。
 
-        删掉 Pod，看着它（ctrl+c 结束）：
+        先选一个答案，再删除 Pod 并观察（按 ctrl+c 停止观察）：
 
             kubectl delete pod -l app=agent --wait=false
             kubectl get pods -l app=agent -w
     predict:
       ask:
-        en: In which order do the two containers get SIGTERM?
-        zh-Hant: 兩個容器以什麼順序收到 SIGTERM？
-        zh-Hans: 两个容器以什么顺序收到 SIGTERM？
+        en: When will `proxy` get SIGTERM?
+        zh-Hant: "`proxy` 什麼時候會收到 SIGTERM？"
+        zh-Hans: "`proxy` 什么时候会收到 SIGTERM？"
       options:
-      - en: "In manifest order: app, then proxy"
-        zh-Hant: 照 manifest 的順序：先 app 再 proxy
-        zh-Hans: 照清单的顺序：先 app 再 proxy
-      - {en: "Both at the same time", zh-Hant: "同時", zh-Hans: "同时"}
-      - {en: "In reverse: proxy, then app", zh-Hant: "反過來：先 proxy 再 app", zh-Hans: "反过来：先 proxy 再 app"}
+      - say:
+          en: After `app`, which is listed first
+          zh-Hant: 比 `app` 晚，因為 `app` 列在前面
+          zh-Hans: 晚于 `app`，因为 `app` 列在前面
+        reply:
+          en: >-
+            Init containers do run in the order of their list, but `containers` has no order for stopping. Otherwise the batch
+            would have arrived.
+          zh-Hant: 初始化容器確實照列出的順序執行，但 `containers` 沒有停止的順序，否則那批資料就送到了。
+          zh-Hans: Init 容器确实按列表顺序运行，但 `containers` 没有停止顺序，否则那批数据就送到了。
+      - en: Together with `app`, in no fixed order
+        zh-Hant: 和 `app` 同時，沒有先後
+        zh-Hans: 与 `app` 同时，不分先后
+      - say:
+          en: Before `app`, which started first
+          zh-Hant: 比 `app` 早，因為 `app` 先啟動
+          zh-Hans: 早于 `app`，因为 `app` 先启动
+        reply:
+          en: >-
+            `proxy` does exit first, but only because it has nothing to finish. `esc t` shows that both got the signal at the
+            same moment.
+          zh-Hant: "`proxy` 的確先結束，但那只是因為它沒有東西要收尾。`esc t` 顯示兩者是同時收到訊號的。"
+          zh-Hans: "`proxy` 的确先退出，但那只是因为它不需要收尾。`esc t` 显示两者是同时收到信号的。"
       answer: 1
       because:
         en: >-
-          Regular containers have no shutdown order. The kubelet signals them all at once. The proxy has nothing to finish, so it
-          exits first.
-        zh-Hant: Pod 裡的一般容器沒有關閉順序。kubelet 同時送出訊號，proxy 沒有東西要包，所以先結束了。
-        zh-Hans: Pod 里的普通容器没有关闭顺序。kubelet 同时发出信号，proxy 没有东西要包，所以先结束了。
+          The kubelet signals all the entries of `containers` at once. `proxy` has nothing to finish, so it exits first. Two
+          seconds later, `app` cannot send its batch, and exits with 7.
+        zh-Hant: kubelet 會同時對 `containers` 裡的所有容器送出訊號。`proxy` 不用收尾，所以先結束。兩秒後，`app` 送不出資料，便以 7 結束。
+        zh-Hans: kubelet 同时向 `containers` 里的所有容器发出信号。`proxy` 不需要收尾，所以先退出。两秒后，`app` 发不出数据，便以 7 退出。
     goal:
-      title: {en: "the last batch was lost: exit code 7", zh-Hant: "最後一批丟了：exit code 7", zh-Hans: "最后一批丢了：退出码 7"}
+      title:
+        en: Delete the Pod and watch it stop
+        zh-Hant: 刪除 Pod，並觀察它停止
+        zh-Hans: 删除 Pod，并观察它停止
       expr: exits('default', 'app=agent').exists(e, e.deleted && e.container == 'app' && e.code == 7)
     hints:
     - {en: "Nothing to fix yet.", zh-Hant: "還不用修。", zh-Hans: "还不用修。"}
@@ -139,46 +162,46 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l app=agent`
   - say:
       en: |
-        A **sidecar** is an entry in `initContainers` with `restartPolicy: Always`. It starts before the regular containers, runs
-        alongside them, and is only stopped after the last one has exited.
+        A **sidecar** is a helper container, written as an entry in `initContainers` with `restartPolicy: Always`. It starts
+        before the regular containers, runs alongside them, and is only stopped after the last one has exited.
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **Your task:** when the Pod is deleted, app should deliver its last batch and exit with **0**. Leave its script as it is.
+        **Your task:** when the Pod is deleted, `app` should deliver its last batch and exit with **0**. Leave its script as it
+        is.
 
             nano agent.yaml
             kubectl apply -f agent.yaml
 
         The old Pod still loses its batch. Once the new one is ready, delete it to test your fix.
       zh-Hant: |
-        最先啟動、最後停止的，叫 **sidecar**：`initContainers` 裡一個有 `restartPolicy: Always` 的項目。它在容器之前啟動，
-        在旁邊一直跑，等最後一個容器結束了才被停止。
+        **sidecar** 是輔助用的容器，寫在 `initContainers` 裡，並加上 `restartPolicy: Always`。它比一般容器先啟動，和它們一起執行，等最後一個一般容器結束後才會被停止。
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **任務**：agent 的 Pod 被刪除時，最後一批要交得出去：app 以 **0** 結束。不要修改它的腳本。
+        **任務**：Pod 被刪除時，`app` 要送出最後一批資料，並以 **0** 結束。不要修改它的腳本。
 
             nano agent.yaml
             kubectl apply -f agent.yaml
 
-        舊的 Pod 還是會丟資料。等新的 ready 了，再刪掉它來測試。
+        舊的 Pod 還是會遺失資料。等新的 Pod 就緒，再刪除它來測試。
       zh-Hans: |
-        最先启动、最后停止的，叫 **sidecar**：`initContainers` 里一个有 `restartPolicy: Always` 的条目。它在容器之前启动，
-        在旁边一直跑，等最后一个容器结束了才被停止。
+        **边车容器**（sidecar）是一种辅助容器，写在 `initContainers` 里，并带有 `restartPolicy: Always`。它先于普通容器启动，与它们一起运行，等最后一个普通容器退出后才会被停止。
 
             kubectl explain pod.spec.initContainers.restartPolicy
 
-        **任务**：agent 的 Pod 被删除时，最后一批要交得出去：app 以 **0** 结束。不要修改它的脚本。
+        **任务**：Pod 被删除时，`app` 要发出最后一批数据，并以 **0** 退出。不要修改它的脚本。
 
             nano agent.yaml
             kubectl apply -f agent.yaml
 
-        旧的 Pod 还是会丢数据。等新的就绪了，再删掉它来测试。
+        旧 Pod 仍会丢失数据。等新 Pod 就绪后，再删除它来测试。
+    unaided: true
     goal:
       title:
-        en: "the last batch is delivered: app exits with 0"
-        zh-Hant: 最後一批交出去了：app 以 0 結束
-        zh-Hans: 最后一批交出去了：app 以 0 结束
+        en: Let app deliver its last batch
+        zh-Hant: 讓 app 送出最後一批資料
+        zh-Hans: 让 app 发出最后一批数据
       parts:
       - expr: >-
           get('Deployment', 'default', 'agent').spec.template.spec.containers.exists(c, c.name == 'app' &&
@@ -198,9 +221,9 @@ spec:
           zh-Hant: 還沒有被刪除的 Pod 包好並交出最後一批。修正之後，新的 Pod 也要刪一次。
           zh-Hans: 还没有被删除的 Pod 包好并交出最后一批。修正之后，新的 Pod 也要删一次。
     hints:
-    - en: The proxy must outlive app. The kubelet only guarantees that for sidecars.
-      zh-Hant: proxy 要活得比 app 久。kubelet 只替 sidecar 做這件事。
-      zh-Hans: proxy 要活得比 app 久。kubelet 只替 sidecar 做这件事。
+    - en: "`proxy` must keep running until `app` has exited. The kubelet only guarantees that for sidecars."
+      zh-Hant: "`proxy` 必須一直執行到 `app` 結束。kubelet 只對 sidecar 保證這一點。"
+      zh-Hans: "`proxy` 必须一直运行到 `app` 退出。kubelet 只对边车容器保证这一点。"
     - en: "Move the whole `proxy` entry from `containers:` to `initContainers:` and add the line `restartPolicy: Always` to it."
       zh-Hant: "把整個 `proxy` 從 `containers:` 搬到 `initContainers:`，再加一行 `restartPolicy: Always`。"
       zh-Hans: "把整个 `proxy` 从 `containers:` 搬到 `initContainers:`，再加一行 `restartPolicy: Always`。"
@@ -210,7 +233,7 @@ spec:
         `kubectl delete pod -l app=agent`.
       zh-Hant: |
         在 `agent.yaml`：`- name: proxy` 上面加一行 `initContainers:`，跟 `containers:` 對齊；
-        名字下面加 `restartPolicy: Always`。`kubectl apply -f agent.yaml`，等新的 Pod ready，
+        名字下面加 `restartPolicy: Always`。`kubectl apply -f agent.yaml`，等新的 Pod 就緒，
         再 `kubectl delete pod -l app=agent`。
       zh-Hans: |
         在 `agent.yaml`：`- name: proxy` 上面加一行 `initContainers:`，跟 `containers:` 对齐；
@@ -282,42 +305,44 @@ spec:
     detect: get('Deployment', 'default', 'agent').spec.template.spec.terminationGracePeriodSeconds > 30
     because:
       en: Time isn't the problem. The proxy exits within a second, however long you allow.
-      zh-Hant: 時間從來不缺。不管准它待 30 秒還是 120 秒，proxy 第一秒就結束了。
-      zh-Hans: 时间从来不缺。不管准它待 30 秒还是 120 秒，proxy 第一秒就结束了。
+      zh-Hant: 問題不在時間。不管你給多久，`proxy` 都會在一秒內結束。
+      zh-Hans: 问题不在时间。无论你给多久，`proxy` 都会在一秒内退出。
   debrief:
     en: |
-      **Regular containers stop together. Sidecars stop last.** A Pod only succeeds when all its regular containers have exited. A
-      *native sidecar* (an init container with `restartPolicy: Always`, stable since v1.33)
+      **Regular containers stop together. Sidecars stop last.** A sidecar is an init container with `restartPolicy: Always`
+      (stable since v1.33). Sidecars
 
-      - starts before them, in list order, and can delay them with a startup probe;
-      - is stopped after the last of them, in reverse order;
-      - doesn't keep a Job from completing.
+      - start before the regular containers, in list order, and can delay them with a startup probe;
+      - are stopped after the last regular container, in reverse order;
+      - don't keep a Job from completing.
 
-      You will still see older workarounds: a `preStop` sleep in the proxy, a file in a shared volume, or `/quitquitquit`. The
-      Pod's grace period has to cover both the app **and** the sidecar.
+      The Pod's grace period has to cover both the application and its sidecars. Older manifests keep a proxy running in other
+      ways, for example with a `preStop` sleep.
 
       Look again: `esc t` shows when each container got SIGTERM. `left` goes back to the first Pod, which had no sidecar.
+
+      Read more on kubernetes.io: [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hant: |
-      **一般容器一起停，sidecar 最後停**。一般容器會同時被停止，
-      而且全部結束，Pod 才算成功。*原生 sidecar*（有 `restartPolicy: Always` 的 init container，v1.33 起 stable）
+      **一般容器一起停止，sidecar 最後停止**。sidecar 是帶有 `restartPolicy: Always` 的初始化容器（v1.33 起為穩定功能）。sidecar：
 
-      - 照清單順序比容器先啟動，還能用 startup probe 讓容器等它；
-      - 在最後一個容器結束後才被停止，順序相反；
-      - 不會擋住 Job 完成。
+      - 照列出的順序，比一般容器先啟動，還能用啟動探測讓它們等待；
+      - 在最後一個一般容器結束後，才以相反的順序被停止；
+      - 不會妨礙 Job 完成。
 
-      以前沒有這個，大家各想辦法：proxy 裡放 `preStop` sleep、共用 volume 裡放一個檔案、`/quitquitquit`。
-      你還是會遇到。Pod 的寬限期要涵蓋全部：app **加** sidecar。
+      Pod 的寬限期必須涵蓋應用程式和它的 sidecar。較舊的清單檔案會用別的方法讓代理伺服器多撐一下，例如 `preStop` sleep。
 
-      再看一次：按 `esc t` 看每個 Pod 是怎麼結束的：誰在什麼時候收到 SIGTERM？按 `left` 可以回到第一個，那時還沒有 sidecar。
+      再看一次：`esc t` 會顯示每個容器何時收到 SIGTERM。按 `left` 可以回到第一個 Pod，那時還沒有 sidecar。
+
+      延伸閱讀（kubernetes.io）：[Sidecar 容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hans: |
-      **普通容器一起停，sidecar 最后停**。普通容器会同时被停止，
-      而且全部结束，Pod 才算成功。*原生 sidecar*（有 `restartPolicy: Always` 的 Init 容器，v1.33 起 stable）
+      **普通容器一起停止，边车容器最后停止**。边车容器是带有 `restartPolicy: Always` 的 Init 容器（v1.33 起为稳定特性）。边车容器：
 
-      - 照列表顺序比容器先启动，还能用启动探针让容器等它；
-      - 在最后一个容器结束后才被停止，顺序相反；
-      - 不会挡住 Job 完成。
+      - 按列表顺序先于普通容器启动，还能用启动探针让它们等待；
+      - 在最后一个普通容器退出后，才按相反的顺序被停止；
+      - 不会妨碍 Job 完成。
 
-      以前没有这个，大家各想办法：proxy 里放 `preStop` sleep、共用卷里放一个文件、`/quitquitquit`。
-      你还是会遇到。Pod 的宽限期要涵盖全部：app **加** sidecar。
+      Pod 的宽限期必须涵盖应用程序和它的边车容器。较旧的清单会用别的办法让代理多运行一会儿，比如 `preStop` sleep。
 
-      再看一次：按 `esc t` 看每个 Pod 是怎么结束的：谁在什么时候收到 SIGTERM？按 `left` 可以回到第一个，那时还没有 sidecar。
+      再看一次：`esc t` 会显示每个容器何时收到 SIGTERM。按 `left` 可以回到第一个 Pod，那时还没有边车容器。
+
+      延伸阅读（kubernetes.io）：[边车容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: sigterm
-  labels: {track: shutdown, level: "3", order: "51"}
+  labels: {track: shutdown, level: "3"}
 spec:
-  title: {en: "Thirty seconds", zh-Hant: "三十秒", zh-Hans: "三十秒"}
+  title:
+    en: Handling SIGTERM
+    zh-Hant: 處理 SIGTERM
+    zh-Hans: 处理 SIGTERM
   summary:
-    en: Every worker Pod takes 30 seconds to stop and loses its last job. Make its script handle SIGTERM.
-    zh-Hant: worker 的每個 Pod 都要半分鐘才停，手上的工作也丟了。讓它的腳本處理 SIGTERM。
-    zh-Hans: worker 的每个 Pod 都要半分钟才停，手上的工作也丢了。让它的脚本处理 SIGTERM。
+    en: See how a shell script stops when its Pod is deleted, and make it shut down cleanly.
+    zh-Hant: 看看 Pod 被刪除時 shell 腳本如何停止，再讓它優雅終止。
+    zh-Hans: 看看 Pod 被删除时 shell 脚本如何停止，再让它体面终止。
   minutes: 12
   maps: [CKAD/application-design, CKAD/observability]
+  needs: [shutdown, config, deployment, registry]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -82,50 +86,73 @@ spec:
 
             kubectl describe configmap worker-script
 
-        Delete its Pod and watch the ruler that appears in the picture:
+        When a Pod is deleted, the kubelet sends SIGTERM to **PID 1**, the first process in the container. Here that is the
+        shell `sh`, which runs the script. The grace period is 30 seconds.
+
+        Choose an answer. Then delete the Pod, and watch the timeline that appears in the picture:
 
             kubectl delete pod -l app=worker
-
-        The API server records the deletion. The kubelet sends **SIGTERM** to the container's first process (PID 1), here the
-        shell `sh`. Anything still running after the grace period gets **SIGKILL**.
       zh-Hant: |
-        一個 worker 接著一件一件地做工作。全部的程式就這些：
+        worker 會一件接一件地處理工作。這是它的腳本：
 
             kubectl describe configmap worker-script
 
-        刪掉它的 Pod，並看著圖中出現的時間尺：
+        Pod 被刪除時，kubelet 會把 SIGTERM 送給 **PID 1**，也就是容器裡的第一個行程。在這裡，它是執行腳本的 shell `sh`。寬限期是 30 秒。
+
+        先選一個答案，再刪除 Pod，並觀察圖中出現的時間軸：
 
             kubectl delete pod -l app=worker
-
-        API server 記下這個要求，kubelet 送 **SIGTERM** 給容器的第一個行程（PID 1），在這裡就是 `sh`。
-        寬限期（grace period）結束還在的，就會收到 **SIGKILL**。
       zh-Hans: |
-        一个 worker 接着一件一件地做工作。全部的程序就这些：
+        worker 一件接一件地处理工作。这是它的脚本：
 
             kubectl describe configmap worker-script
 
-        删掉它的 Pod，并看着图中出现的时间尺：
+        Pod 被删除时，kubelet 把 SIGTERM 发给 **PID 1**，即容器里的第一个进程。在这里，它是运行脚本的 shell `sh`。宽限期是 30 秒。
+
+        先选一个答案，再删除 Pod，并观察图中出现的时间轴：
 
             kubectl delete pod -l app=worker
-
-        API server 记下这个要求，kubelet 送 **SIGTERM** 给容器的第一个进程（PID 1），在这里就是 `sh`。
-        宽限期（grace period）结束还在的，就会收到 **SIGKILL**。
     predict:
-      ask: {en: "How long until the container is gone?", zh-Hant: "容器要多久才會消失？", zh-Hans: "容器要多久才会消失？"}
+      ask:
+        en: When will the container stop?
+        zh-Hant: 容器什麼時候會停止？
+        zh-Hans: 容器什么时候会停止？
       options:
-      - {en: "No time: SIGTERM ends a process", zh-Hant: "馬上，SIGTERM 會結束行程", zh-Hans: "马上，SIGTERM 会结束进程"}
-      - {en: "Until the current job is done", zh-Hant: "等手上的工作做完", zh-Hans: "等手上的工作做完"}
-      - {en: "The whole grace period, 30 seconds", zh-Hant: "整個寬限期，30 秒", zh-Hans: "整个宽限期，30 秒"}
+      - say:
+          en: As soon as SIGTERM has arrived
+          zh-Hant: 一收到 SIGTERM 就停止
+          zh-Hans: 一收到 SIGTERM 就停止
+        reply:
+          en: >-
+            On your own machine, SIGTERM ends such a script at once. In a container the script is PID 1, and it ran on for 30
+            seconds.
+          zh-Hant: 在你自己的電腦上，SIGTERM 會立刻結束這種腳本。但在容器裡它是 PID 1，結果又多跑了 30 秒。
+          zh-Hans: 在你自己的电脑上，SIGTERM 会立即结束这样的脚本。但在容器里它是 PID 1，结果又运行了 30 秒。
+      - say:
+          en: When the current job is done
+          zh-Hant: 等手上的工作做完
+          zh-Hans: 等手头的工作做完
+        reply:
+          en: >-
+            That would be a clean shutdown, but the script has to arrange it. Kubernetes knows nothing about its jobs, and the
+            loop began the next one.
+          zh-Hant: 那樣才是優雅終止，但得由腳本自己安排。Kubernetes 不知道它在做什麼工作，迴圈照樣開始了下一件。
+          zh-Hans: 那样才是体面终止，但要靠脚本自己实现。Kubernetes 不了解它的工作，循环照常开始了下一件。
+      - en: When the grace period is over
+        zh-Hant: 等寬限期結束
+        zh-Hans: 等宽限期结束
       answer: 2
       because:
-        en: The kernel doesn't apply a signal's default action to PID 1. The shell has no handler, so SIGTERM is ignored.
-        zh-Hant: 核心不會對 PID 1 套用訊號的預設動作。shell 自己沒有 handler，連察覺都沒有。
-        zh-Hans: 内核不会对 PID 1 应用信号的默认动作。shell 自己没有 handler，连察觉都没有。
+        en: >-
+          Linux treats PID 1 specially. It ignores SIGTERM unless it has a **handler**, code that runs when the signal arrives.
+          This script has none, so it runs until it gets SIGKILL.
+        zh-Hant: Linux 對 PID 1 有特別待遇：除非它有**處理常式**（handler），也就是收到訊號時執行的程式碼，否則 SIGTERM 會被忽略。這個腳本沒有，所以一直跑到收到 SIGKILL。
+        zh-Hans: Linux 对 PID 1 有特殊处理：除非它有**处理函数**（handler），即收到信号时运行的代码，否则 SIGTERM 会被忽略。这个脚本没有，所以一直运行到收到 SIGKILL。
     goal:
       title:
-        en: the Pod was deleted and its container is gone
-        zh-Hant: Pod 被刪除，容器也沒了
-        zh-Hans: Pod 被删除，容器也没了
+        en: Delete the Pod and wait until it is gone
+        zh-Hant: 刪除 Pod，並等它消失
+        zh-Hans: 删除 Pod，并等它消失
       parts:
       - expr: pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted)
         met: {en: the Pod was deleted, zh-Hant: Pod 已刪除, zh-Hans: Pod 已删除}
@@ -142,65 +169,52 @@ spec:
     - en: Nothing to fix yet. Delete the Pod and wait.
       zh-Hant: 現在還不用修。刪掉 Pod，等。
       zh-Hans: 现在还不用修。删掉 Pod，等。
-    - en: The kubelet waits out the grace period. `esc +` speeds up time.
-      zh-Hant: 可以加快時間；kubelet 會等到寬限期結束。
-      zh-Hans: 可以加快时间；kubelet 会等到宽限期结束。
+    - en: Wait until the old Pod has left the picture. `esc +` speeds up time.
+      zh-Hant: 等舊的 Pod 從圖中消失。`esc +` 可以加快時間。
+      zh-Hans: 等旧 Pod 从图中消失。`esc +` 可以加快时间。
     - en: "Type: `kubectl delete pod -l app=worker`"
       zh-Hant: 輸入：`kubectl delete pod -l app=worker`
       zh-Hans: 输入：`kubectl delete pod -l app=worker`
   - say:
       en: |
-        Press `esc t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed.
-        The last log line was *job … begins*, and that job is lost.
+        Press `esc t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed
+        by signal 9, SIGKILL. The last job is lost.
 
-        **Your task:** on SIGTERM, the worker should log a line about its unfinished job, and exit with code **0** within
-        5 seconds. Edit the script:
+        In a shell, `trap 'commands' TERM` sets a handler. The shell only runs it after the foreground command has finished.
 
-            KUBE_EDITOR=nano kubectl edit configmap worker-script
+        **Your task:** on SIGTERM, the worker should log a line about its unfinished job, and exit with **0** within 5 seconds.
+        Only a new Pod runs a changed script, so replace the Pod, then delete the new one as a test. Choose one way:
 
-        Or use `nano worker-script.yaml` and `kubectl apply -f worker-script.yaml`. A running shell doesn't reload its script.
-        Replace the Pod (that still takes 30 seconds), then delete the new one to test it.
-
-        You need `trap 'commands' TERM`. Note that a shell only runs a trap after the foreground command has finished.
-
-        Or build the fix into an image: `worker/` has the script and a Dockerfile. Push to `registry.lab.example`, and take
-        `command` and the mount out of the Deployment.
+        - Edit `worker-script.yaml` and apply it.
+        - Build an image from `worker/`, whose script must be PID 1: check the Dockerfile's `ENTRYPOINT`. Push it to
+          `registry.lab.example`, and use it in the Deployment without `command` and the mount.
       zh-Hant: |
-        按 `esc t` 看看這三十秒（按 `esc` 返回）。最後的 exit code 是 **137** = 128 + 9：被殺掉的。
-        它最後一行是 *job … begins*，那件工作丟了。
+        按 `esc t` 查看這 30 秒（按 `esc` 返回）。最後的結束碼是 **137**，也就是 128 + 9：被 9 號訊號 SIGKILL 強制終止。最後一件工作遺失了。
 
-        **任務**：worker 收到 SIGTERM 後 5 秒內結束，exit code 是 **0**。結束前要在日誌裡交代手上的工作怎麼了。修改腳本：
+        在 shell 裡，`trap '指令' TERM` 可以設定處理常式。shell 要等前景的指令結束，才會執行它。
 
-            KUBE_EDITOR=nano kubectl edit configmap worker-script
+        **任務**：worker 收到 SIGTERM 時，要用一行日誌記下沒做完的工作，並在 5 秒內以 **0** 結束。只有新的 Pod 才會執行改過的腳本，所以先換掉 Pod，再刪除新的那個來測試。做法二選一：
 
-        或是在命令列 `nano worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不會重讀腳本：
-        先把 Pod 換掉（舊腳本還是要 30 秒），再刪新的那個來測試。
-
-        你會用到 `trap '指令' TERM`。注意一點：前景的指令結束之後，shell 才會執行 trap。
-
-        也可以把修正做進映像檔：`worker/` 裡有腳本和 Dockerfile。推送到 `registry.lab.example`，再把 Deployment 的 `command` 和掛載拿掉。
+        - 編輯 `worker-script.yaml` 並套用。
+        - 用 `worker/` 建置映像檔，腳本必須是 PID 1：請檢查 Dockerfile 的 `ENTRYPOINT`。推送到 `registry.lab.example`，讓 Deployment 改用它，並拿掉 `command` 和掛載。
       zh-Hans: |
-        按 `esc t` 看看这三十秒（按 `esc` 返回）。最后的退出码是 **137** = 128 + 9：被杀掉的。
-        它最后一行是 *job … begins*，那件工作丢了。
+        按 `esc t` 查看这 30 秒（按 `esc` 返回）。最后的退出码是 **137**，即 128 + 9：被 9 号信号 SIGKILL 强制终止。最后一件工作丢失了。
 
-        **任务**：worker 收到 SIGTERM 后 5 秒内结束，退出码是 **0**。结束前要在日志里交代手上的工作怎么了。修改脚本：
+        在 shell 里，`trap '命令' TERM` 用来设置处理函数。shell 要等前台命令结束后才会运行它。
 
-            KUBE_EDITOR=nano kubectl edit configmap worker-script
+        **任务**：worker 收到 SIGTERM 时，要用一行日志记下未完成的工作，并在 5 秒内以 **0** 退出。只有新 Pod 才会运行修改后的脚本，所以先替换 Pod，再删除新的那个来测试。两种做法任选其一：
 
-        或是在命令行 `nano worker-script.yaml`，再 `kubectl apply -f worker-script.yaml`。正在跑的 shell 不会重读脚本：
-        先把 Pod 换掉（旧脚本还是要 30 秒），再删新的那个来测试。
-
-        你会用到 `trap '命令' TERM`。注意一点：前台的命令结束之后，shell 才会执行 trap。
-
-        也可以把修正做进镜像：`worker/` 里有脚本和 Dockerfile。推送到 `registry.lab.example`，再把 Deployment 的 `command` 和挂载去掉。
+        - 编辑 `worker-script.yaml` 并应用。
+        - 用 `worker/` 构建镜像，脚本必须是 PID 1：请检查 Dockerfile 的 `ENTRYPOINT`。推送到 `registry.lab.example`，让 Deployment 改用它，并去掉 `command` 和挂载。
+    unaided: true
     goal:
       title:
-        en: a deleted worker logs its job and exits with 0 within 5 seconds
-        zh-Hant: 被刪除的 worker 留下日誌，5 秒內以 0 結束
-        zh-Hans: 被删除的 worker 留下日志，5 秒内以 0 结束
+        en: Make the worker exit cleanly on SIGTERM
+        zh-Hant: 讓 worker 收到 SIGTERM 時正常結束
+        zh-Hans: 让 worker 收到 SIGTERM 时正常退出
       parts:
       - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0)
-        met: {en: exit code 0, zh-Hant: exit code 是 0, zh-Hans: 退出码是 0}
+        met: {en: exit code 0, zh-Hant: "結束碼是 0", zh-Hans: 退出码是 0}
         unmet:
           en: No deleted worker has exited with 0 yet. Only a Pod that started after your change runs the new script.
           zh-Hant: 還沒有被刪除的 worker 以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
@@ -293,8 +307,8 @@ spec:
     detect: get('Deployment', 'default', 'worker').spec.template.spec.terminationGracePeriodSeconds < 30
     because:
       en: Now it is just killed sooner. The job is still lost, and the exit code is still 137.
-      zh-Hant: 只是早一點被殺掉。工作照樣丟，只是丟得快；exit code 還是 137。
-      zh-Hans: 只是早一点被杀掉。工作照样丢，只是丢得快；退出码还是 137。
+      zh-Hant: 這樣只是提早被強制終止。工作照樣遺失，結束碼也還是 137。
+      zh-Hans: 这样只是提前被强制终止。工作照样丢失，退出码也还是 137。
   - name: trap-in-the-foreground
     run:
     - kubectl delete pod -l app=worker
@@ -343,31 +357,51 @@ spec:
       en: >-
         Without brackets, `ENTRYPOINT` runs in `/bin/sh -c`. Debian's `sh` stays PID 1, so your script never gets the signal.
         Write `ENTRYPOINT ["/scripts/run.sh"]`, and push with a new tag.
-      zh-Hant: 沒有中括號時，`ENTRYPOINT` 是透過 `/bin/sh -c` 執行的。Debian 的 `sh` 會留著當 PID 1，你的腳本收不到訊號。改成 `ENTRYPOINT ["/scripts/run.sh"]`，再用新的 tag 推送。
-      zh-Hans: 没有方括号时，`ENTRYPOINT` 是通过 `/bin/sh -c` 运行的。Debian 的 `sh` 会留着当 PID 1，你的脚本收不到信号。改成 `ENTRYPOINT ["/scripts/run.sh"]`，再用新的 tag 推送。
+      zh-Hant: 沒有中括號時，`ENTRYPOINT` 是透過 `/bin/sh -c` 執行的。Debian 的 `sh` 會留著當 PID 1，你的腳本收不到訊號。改成 `ENTRYPOINT ["/scripts/run.sh"]`，再用新的標籤推送。
+      zh-Hans: 没有方括号时，`ENTRYPOINT` 是通过 `/bin/sh -c` 运行的。Debian 的 `sh` 会留着当 PID 1，你的脚本收不到信号。改成 `ENTRYPOINT ["/scripts/run.sh"]`，再用新的标签推送。
   debrief:
     en: |
-      **Signals go to PID 1, which ignores them unless it has a handler.** 137 is 128 + 9 (KILL), 143 is 128 + 15 (TERM), and 0 is
-      a clean exit.
+      **SIGTERM goes to PID 1, which ignores it unless it has a handler.** Exit code 137 is 128 + 9 (SIGKILL), 143 is 128 + 15
+      (SIGTERM), and 0 is a clean exit.
 
-      Three approaches work. The program handles TERM and runs as PID 1 (`exec program` as the last line). Or a script uses
-      `trap`, a background child and `wait`. Or a small init such as tini runs first.
+      Three approaches work:
 
-      Look again: `esc t` shows each shutdown, signal by signal (`tab` compares two). Then look back with `esc {`, and repeat `{`
-      until a Pod is about to stop. Press `r` to rewind, and see how a foreground command delays a trap.
+      - The program handles SIGTERM and is PID 1 itself. A start script ends with `exec program`, which replaces the shell.
+      - A script sets a `trap`, starts its work in the background, and calls `wait`.
+      - A small program such as tini is PID 1, and passes signals on.
+
+      In a Dockerfile, write `ENTRYPOINT ["/scripts/run.sh"]`, as a JSON list. Without the brackets it runs in `/bin/sh -c`, and
+      Debian's `sh` stays PID 1 and doesn't pass SIGTERM on.
+
+      Look again: `esc t` shows each shutdown, signal by signal (`tab` compares two). Then look back with `esc {`, and repeat
+      `{` until a Pod is about to stop. Press `r` to rewind, and see how a foreground command delays a trap.
+
+      Read more on kubernetes.io: [Termination of Pods](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hant: |
-      **訊號送給 PID 1，而 PID 1 只會處理自己有 handler 的訊號**。137 是 128 + 9（KILL），143 是 128 + 15（TERM），0 是正常結束。
+      **SIGTERM 會送給 PID 1；它沒有處理常式的話，訊號就會被忽略**。結束碼 137 是 128 + 9（SIGKILL），143 是 128 + 15（SIGTERM），0 是正常結束。
 
-      三種行得通的做法：程式自己處理 TERM，並且是 PID 1（最後一行用 `exec program`）；腳本用 `trap`、背景的子行程和 `wait`；
-      或是在前面放一個小小的 init，例如 tini。
+      有三種做法行得通：
 
-      再看一次：按 `esc t` 看你的 Pod 各自怎麼結束的，每個訊號到了誰手上、後來怎麼了（按 `tab` 把另一次放在旁邊比）。
-      再按 `esc {` 往回看，繼續按 `{` 回到某個 Pod 正要結束的時候，按 `r` 倒轉到那裡，看看前景的 trap 為什麼太晚。
+      - 程式自己處理 SIGTERM，而且它就是 PID 1。啟動腳本最後一行寫 `exec program`，用程式取代 shell。
+      - 腳本設定 `trap`，把工作放到背景，再呼叫 `wait`。
+      - 讓 tini 這類小程式當 PID 1，由它轉送訊號。
+
+      Dockerfile 裡要寫成 JSON 陣列：`ENTRYPOINT ["/scripts/run.sh"]`。少了中括號就會透過 `/bin/sh -c` 執行，Debian 的 `sh` 會留著當 PID 1，而且不轉送 SIGTERM。
+
+      再看一次：`esc t` 會逐個訊號顯示每次終止的經過（`tab` 可以比較兩次）。再按 `esc {` 查看較早，重複按 `{` 直到某個 Pod 即將停止。按 `r` 倒轉，看看前景指令如何拖延 trap。
+
+      延伸閱讀（kubernetes.io）：[Pod 的終止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hans: |
-      **信号送给 PID 1，而 PID 1 只会处理自己有 handler 的信号**。137 是 128 + 9（KILL），143 是 128 + 15（TERM），0 是正常结束。
+      **SIGTERM 发给 PID 1；它如果没有处理函数，就会忽略这个信号**。退出码 137 是 128 + 9（SIGKILL），143 是 128 + 15（SIGTERM），0 是正常退出。
 
-      三种行得通的做法：程序自己处理 TERM，并且是 PID 1（最后一行用 `exec program`）；脚本用 `trap`、后台的子进程和 `wait`；
-      或是在前面放一个小小的 init，例如 tini。
+      有三种可行的做法：
 
-      再看一次：按 `esc t` 看你的 Pod 各自怎么结束的，每个信号到了谁手上、后来怎么了（按 `tab` 把另一次放在旁边比）。
-      再按 `esc {` 往回看，继续按 `{` 回到某个 Pod 正要结束的时候，按 `r` 倒回到那里，看看前台的 trap 为什么太晚。
+      - 程序自己处理 SIGTERM，并且它就是 PID 1。启动脚本以 `exec program` 结尾，用程序替换 shell。
+      - 脚本设置 `trap`，把工作放到后台，再调用 `wait`。
+      - 让 tini 之类的小程序当 PID 1，由它转发信号。
+
+      Dockerfile 里要写成 JSON 列表：`ENTRYPOINT ["/scripts/run.sh"]`。没有方括号就会通过 `/bin/sh -c` 运行，Debian 的 `sh` 会一直是 PID 1，而且不转发 SIGTERM。
+
+      再看一次：`esc t` 会逐个信号显示每次终止的过程（`tab` 可以比较两次）。再按 `esc {` 查看更早，重复按 `{` 直到某个 Pod 即将停止。按 `r` 倒回，看看前台命令如何推迟 trap。
+
+      延伸阅读（kubernetes.io）：[Pod 的终止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)

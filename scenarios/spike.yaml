@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: spike
-  labels: {track: rollouts, level: "3", order: "75"}
+  labels: {track: rollouts, level: "3"}
 spec:
-  title: {en: "Up and down and up", zh-Hant: "忽大忽小", zh-Hans: "忽大忽小"}
+  title: {en: Autoscaling for uneven traffic, zh-Hant: 流量起伏時的自動擴縮, zh-Hans: 流量起伏时的自动扩缩容}
   summary:
-    en: Traffic comes in waves, and the autoscaler scales the shop down between them.
-    zh-Hant: 流量一波一波地來，自動擴縮卻在兩波之間把商店縮小。
-    zh-Hans: 流量一波一波地来，自动扩缩容却在两波之间把商店缩小。
+    en: Traffic comes in waves, and each wave finds the shop with too few Pods. Tune its HorizontalPodAutoscaler.
+    zh-Hant: 流量一波一波地來，每一波來時商店的 Pod 都不夠。請調整它的 HorizontalPodAutoscaler。
+    zh-Hans: 流量一波一波地来，每一波到来时商店的 Pod 都不够。请调整它的 HorizontalPodAutoscaler。
   minutes: 12
   maps: [CKA/workloads-scheduling]
+  needs: [autoscaling, readiness]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -77,77 +78,95 @@ spec:
   steps:
   - say:
       en: |
-        The shop is busy for about a minute, quiet for a minute, then busy again. Watch two waves (`esc +` speeds up
-        time):
+        The shop is busy for about a minute, quiet for a minute, then busy again. It has a HorizontalPodAutoscaler (HPA). Watch
+        two of these waves (`esc +` speeds up time):
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
             kubectl get events --field-selector reason=SuccessfulRescale
 
-        Each wave hits a single Pod, and new ones take a while to start.
+        Each wave begins with a single Pod, and new ones take a while to start.
       zh-Hant: |
-        商店忙上一分鐘左右，接著一分鐘沒有人，然後顧客又回來。看兩波（按 `esc +`，時間會走快一點）：
+        商店忙碌約一分鐘，安靜一分鐘，然後又忙起來。它有一個 HorizontalPodAutoscaler（HPA）。觀察兩波流量（按 `esc +` 可以加快時間）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
             kubectl get events --field-selector reason=SuccessfulRescale
 
-        每一波來的時候都只有一個 Pod，而新的 Pod 要花時間啟動。
+        每一波開始時都只有一個 Pod，而新的 Pod 要花時間啟動。
       zh-Hans: |
-        商店忙上一分钟左右，接着一分钟没有人，然后顾客又回来。看两波（按 `esc +`，时间会走快一点）：
+        商店繁忙约一分钟，空闲一分钟，然后又忙起来。它有一个 HorizontalPodAutoscaler（HPA）。观察两波流量（按 `esc +` 可以加快时间）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
             kubectl get events --field-selector reason=SuccessfulRescale
 
-        每一波来的时候都只有一个 Pod，而新的 Pod 要花时间启动。
+        每一波开始时都只有一个 Pod，而新 Pod 要花时间启动。
     predict:
       ask:
-        en: Why is the shop so small again when the next wave comes?
-        zh-Hant: 為什麼下一波來的時候，商店又變小了？
-        zh-Hans: 为什么下一波来的时候，商店又变小了？
+        en: Why is there only one Pod left when the next wave comes?
+        zh-Hant: 為什麼下一波來的時候，只剩一個 Pod？
+        zh-Hans: 为什么下一波到来时，只剩一个 Pod？
       options:
-      - {en: "The Pods crash when they are idle", zh-Hant: "沒人用的時候 Pod 會 crash", zh-Hans: "没人用的时候 Pod 会崩溃"}
-      - en: The autoscaler scales down on the latest reading alone
-        zh-Hant: 往下縮的時候，自動擴縮也只看最後一次的數值
-        zh-Hans: 往下缩的时候，自动扩缩容也只看最后一次的数值
-      - {en: "The metrics are too old", zh-Hant: "指標太舊了", zh-Hans: "指标太旧了"}
+      - say:
+          en: Idle Pods exit, and nothing replaces them
+          zh-Hant: 閒置的 Pod 自行結束，沒有補上
+          zh-Hans: 空闲的 Pod 自行退出，没有补上
+        reply:
+          en: >-
+            Some platforms stop idle programs, but a Deployment keeps its Pods running. The `SuccessfulRescale` events show that
+            the HPA removed them.
+          zh-Hant: 有些平台會停掉閒置的程式，但 Deployment 會讓 Pod 持續執行。`SuccessfulRescale` 事件顯示是 HPA 移除了它們。
+          zh-Hans: 有些平台会停掉空闲的程序，但 Deployment 会让 Pod 持续运行。`SuccessfulRescale` 事件表明是 HPA 移除了它们。
+      - en: The HPA acts on the latest metric alone
+        zh-Hant: HPA 只依最新的指標行動
+        zh-Hans: HPA 只按最新的指标行动
+      - say:
+          en: The metrics reach the HPA a whole wave late
+          zh-Hant: 指標晚了一整波才送到 HPA
+          zh-Hans: 指标晚了一整波才到达 HPA
+        reply:
+          en: >-
+            Metrics do lag, but by seconds: they are collected every 15. The HPA is right that the shop is idle when it scales
+            down.
+          zh-Hant: 指標確實有延遲，但每 15 秒就收集一次。HPA 縮減的時候，商店的確是閒置的。
+          zh-Hans: 指标确实有延迟，但每 15 秒就采集一次。HPA 缩容的时候，商店的确是空闲的。
       answer: 1
       because:
         en: >-
-          With `scaleDown.stabilizationWindowSeconds: 0`, 15 quiet seconds are enough to scale down. The default is 300: a Pod is
-          only removed if it hasn't been needed for five minutes.
-        zh-Hant: "`scaleDown.stabilizationWindowSeconds: 0` 讓每個安靜的 15 秒都算數。沒寫 behavior 的話是 300：五分鐘內都沒人需要的，才會縮掉。"
-        zh-Hans: "`scaleDown.stabilizationWindowSeconds: 0` 让每个安静的 15 秒都算数。没写 behavior 的话是 300：五分钟内都没人需要的，才会缩掉。"
+          An HPA removes a Pod only if it has not been needed for a while, the **stabilization window**. The default is 300
+          seconds. This HPA sets `scaleDown.stabilizationWindowSeconds: 0`, so one quiet reading is enough.
+        zh-Hant: "Pod 要連續一段時間都用不到，HPA 才會移除它，這段時間叫做**穩定時間窗**（stabilization window），預設是 300 秒。這個 HPA 設了 `scaleDown.stabilizationWindowSeconds: 0`，所以量到一次閒置就會縮減。"
+        zh-Hans: "Pod 要连续一段时间都用不到，HPA 才会移除它，这段时间叫做**稳定窗口**（stabilization window），默认是 300 秒。这个 HPA 设置了 `scaleDown.stabilizationWindowSeconds: 0`，所以测到一次空闲就会缩容。"
   - say:
       en: |
-        **Your task:** keep at least three shop Pods ready for four minutes, even between waves. Leave the autoscaler in charge:
-        at night, with no traffic, it must still scale down to one. Do not change the traffic, the CPU request or the 60% target.
+        **Your task:** keep at least three shop Pods ready for four minutes, even between waves. The HPA must still decide the
+        number: at night, with no traffic, it must be able to scale down to one. Do not change the traffic, the CPU request or
+        the 60% target.
       zh-Hant: |
-        **任務**：不管有沒有人潮，連續四分鐘商店至少有三個 Pod ready，而且還是由自動擴縮決定：到了晚上完全沒有人來的時候，
-        仍要能縮到一個 Pod。不要改變流量、CPU request 和 60% 的目標。
+        **任務**：讓商店連續四分鐘至少有三個 Pod 就緒，兩波之間也一樣。數量仍然要由 HPA 決定：晚上沒有流量時，它要能縮減到一個 Pod。不要改變流量、CPU 資源請求和 60% 的目標。
       zh-Hans: |
-        **任务**：不管有没有流量高峰，连续四分钟商店至少有三个 Pod 就绪，而且还是由自动扩缩容决定：到了晚上完全没有人来的时候，
-        仍要能缩到一个 Pod。不要改变流量、CPU request 和 60% 的目标。
+        **任务**：让商店连续四分钟至少有三个 Pod 就绪，两波之间也一样。数量仍然要由 HPA 决定：夜里没有流量时，它要能缩容到一个 Pod。不要改变流量、CPU 资源请求和 60% 的目标。
+    unaided: true
     goal:
       title:
-        en: three Pods ready for four minutes, one at night
-        zh-Hant: 三個 Pod ready 四分鐘，晚上一個就夠
-        zh-Hans: 三个 Pod 就绪四分钟，晚上一个就够
+        en: Keep three Pods ready for four minutes
+        zh-Hant: 讓三個 Pod 持續就緒四分鐘
+        zh-Hans: 让三个 Pod 持续就绪四分钟
       parts:
       - expr: get('HorizontalPodAutoscaler', 'default', 'shop').spec.minReplicas == 1
         unmet:
-          en: There is no autoscaler `shop` that may go down to one Pod.
-          zh-Hant: 沒有可以縮到一個 Pod 的自動擴縮 `shop`。
-          zh-Hans: 没有可以缩到一个 Pod 的自动扩缩容 `shop`。
+          en: There is no HPA `shop` that may go down to one Pod.
+          zh-Hant: 沒有可以縮到一個 Pod 的 HPA `shop`。
+          zh-Hans: 没有可以缩到一个 Pod 的 HPA `shop`。
         met: {en: minimum is one Pod, zh-Hant: 下限是一個 Pod, zh-Hans: 下限是一个 Pod}
       - expr: >-
           !horizontalpodautoscalers('default').exists(h, has(h.spec.behavior) &&
             h.spec.behavior.scaleDown.selectPolicy == 'Disabled')
         unmet:
-          en: The autoscaler may not scale down at all.
-          zh-Hant: 自動擴縮完全不能縮減。
-          zh-Hans: 自动扩缩容完全不能缩容。
+          en: The HPA is not allowed to scale down at all.
+          zh-Hant: HPA 完全不能縮減。
+          zh-Hans: HPA 完全不能缩容。
         met: {en: may scale down, zh-Hant: 允許縮減, zh-Hans: 允许缩容}
       - expr: >-
           get('HorizontalPodAutoscaler', 'default', 'shop').spec.metrics.all(m, m.resource.name == 'cpu' &&
@@ -155,8 +174,8 @@ spec:
           get('Deployment', 'default', 'shop').spec.template.spec.containers.all(c, milli(c.resources.requests.cpu) >= 10)
         unmet:
           en: The target is no longer 60% of the CPU request that the shop had.
-          zh-Hant: 目標不再是商店原本 CPU request 的 60%。
-          zh-Hans: 目标不再是商店原本 CPU request 的 60%。
+          zh-Hant: 目標不再是商店原本 CPU 資源請求的 60%。
+          zh-Hans: 目标不再是商店原本 CPU 资源请求的 60%。
         met: {en: target not lowered, zh-Hant: 目標沒有調低, zh-Hans: 目标没有调低}
       - expr: get('Deployment', 'default', 'crowd').replicas == 1
         unmet:
@@ -168,9 +187,9 @@ spec:
           get('HorizontalPodAutoscaler', 'default', 'shop').status.conditions.exists(c, c.type == 'ScalingActive' &&
             c.status == 'True')
         unmet:
-          en: The autoscaler has no metrics at the moment.
-          zh-Hant: 自動擴縮目前拿不到指標。
-          zh-Hans: 自动扩缩容目前拿不到指标。
+          en: The HPA has no metrics at the moment.
+          zh-Hant: HPA 目前拿不到指標。
+          zh-Hans: HPA 目前拿不到指标。
         met: {en: metrics arrive, zh-Hant: 有指標, zh-Hans: 有指标}
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 3
         unmet:
@@ -183,9 +202,11 @@ spec:
     - en: Scaling up is fine. Scaling down happens too soon.
       zh-Hant: 擴充沒問題，是縮減得太早。
       zh-Hans: 扩容没问题，是缩容得太早。
-    - en: A stabilization window uses the highest recent recommendation. Make it longer than the gap between two waves.
-      zh-Hant: stabilization window 會保留最近一段時間裡最高的建議值。它要比兩波之間的空檔更長。
-      zh-Hans: stabilization window 会保留最近一段时间里最高的建议值。它要比两波之间的间隙更长。
+    - en: >-
+        The HPA keeps the highest number of Pods that it wanted during the stabilization window. Make the window longer than the
+        gap between two waves.
+      zh-Hant: HPA 會採用穩定時間窗內算出的最大 Pod 數量。請讓時間窗比兩波之間的空檔更長。
+      zh-Hans: HPA 会采用稳定窗口内算出的最大 Pod 数量。请让窗口比两波之间的间隙更长。
     - en: >-
         Type: `kubectl patch hpa shop -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":300}}}}'`
       zh-Hant: 輸入：`kubectl patch hpa shop -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":300}}}}'`
@@ -208,9 +229,9 @@ spec:
       kubectl patch hpa shop --type=merge -p '{"spec":{"minReplicas":4}}'
     detect: get('HorizontalPodAutoscaler', 'default', 'shop').spec.minReplicas > 1
     because:
-      en: That is stable, but now you pay for peak capacity all night.
-      zh-Hant: 是平靜了，但整個晚上每個小時都在付尖峰的錢。
-      zh-Hans: 是平静了，但整个晚上每个小时都在付峰值的钱。
+      en: The shop stays large now, but also at night, when you pay for Pods that nobody uses. Set `minReplicas` back to 1.
+      zh-Hant: 商店是不會變小了，但晚上也一樣，你得為沒人用的 Pod 付費。請把 `minReplicas` 改回 1。
+      zh-Hans: 商店是不会变小了，但夜里也一样，你得为没人用的 Pod 付费。请把 `minReplicas` 改回 1。
   - name: without-the-autoscaler
     run:
     - kubectl delete hpa shop
@@ -244,36 +265,30 @@ spec:
       zh-Hans: 目标越低，同样的工作就要越多 Pod；低于闲置 Pod 的用量时，商店就永远不会缩小。该改的是*什么时候*缩容。
   debrief:
     en: |
-      **A control loop needs damping.** Scale up fast and down slowly: spare Pods cost a little, but too few cost you customers.
-      The window must be longer than the gap between waves, and startup must be shorter than a wave.
+      Scale up quickly and down slowly: spare Pods cost a little, but too few cost you customers. The stabilization window must
+      be longer than the gap between waves, and a Pod must start in less time than a wave lasts.
 
-      The algorithm also resists flapping. It ignores differences under 10%, ignores the CPU of starting Pods when scaling up, and
-      counts Pods without metrics against the change.
+      An HPA only changes the number of Pods. It can't make room on the nodes, so new Pods may stay Pending. It can't speed up a
+      slow database either: more Pods just open more connections to it.
 
-      A Pod autoscaler can't make room on nodes (new Pods stay Pending) or speed up your database. More Pods in front of a slow
-      backend just open more connections to it.
+      To explore, compare the `SuccessfulRescale` events before and after your change. Then rewind, and use `scaleDown.policies`
+      to remove one Pod a minute instead.
 
-      Look again: compare the `SuccessfulRescale` **events** before and after. Rewind and try `scaleDown.policies` of one Pod a
-      minute instead of a window.
+      Read more on kubernetes.io:
+      [Horizontal Pod Autoscaling](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)
     zh-Hant: |
-      **控制迴路需要阻尼**。往上要快，往下要有耐心：多跑五分鐘的 Pod 花不了多少，少了卻會失去顧客。時間窗要比兩波之間的空檔長，
-      啟動要比一波人潮短。
+      擴充要快，縮減要慢：多餘的 Pod 花不了多少錢，Pod 不夠卻會失去顧客。穩定時間窗要比兩波之間的空檔長，Pod 的啟動時間則要比一波流量短。
 
-      算式本身也會防止忽大忽小：差距在 10% 以內不算；正在啟動的 Pod，它的 CPU 不會拿來當作往上擴的原因；沒有指標的 Pod，
-      一律當成反對改變。
+      HPA 只會改變 Pod 的數量。它無法在節點上騰出空間，所以新的 Pod 可能停在 Pending。它也無法讓緩慢的資料庫變快：Pod 越多，只是開越多連線。
 
-      Pod 的自動擴縮做不到的事：在節點上變出空位（新的 Pod 會 Pending），或讓後面的資料庫變快。慢的那層前面放再多 Pod，
-      只會多開連線。
+      想多了解的話，可以比較修改前後的 `SuccessfulRescale` 事件。再倒轉，改用 `scaleDown.policies` 每分鐘移除一個 Pod。
 
-      再看一次：比較前後的 `SuccessfulRescale` 事件。倒轉，試試不用時間窗，改用每分鐘縮一個 Pod 的 `scaleDown.policies`。
+      延伸閱讀（kubernetes.io）：[Pod 水平自動擴縮](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)
     zh-Hans: |
-      **控制循环需要阻尼**。往上要快，往下要有耐心：多跑五分钟的 Pod 花不了多少，少了却会失去顾客。时间窗要比两波之间的间隙长，
-      启动要比一波流量高峰短。
+      扩容要快，缩容要慢：多余的 Pod 花不了多少钱，Pod 不够却会失去顾客。稳定窗口要比两波之间的间隙长，Pod 的启动时间则要比一波流量短。
 
-      公式本身也会防止忽大忽小：差距在 10% 以内不算；正在启动的 Pod，它的 CPU 不会拿来当作往上扩的原因；没有指标的 Pod，
-      一律当成反对改变。
+      HPA 只会改变 Pod 的数量。它无法在节点上腾出空间，所以新 Pod 可能停在 Pending。它也无法让缓慢的数据库变快：Pod 越多，只是打开越多连接。
 
-      Pod 的自动扩缩容做不到的事：在节点上变出空位（新的 Pod 会 Pending），或让后面的数据库变快。慢的那层前面放再多 Pod，
-      只会多开连接。
+      想进一步了解，可以比较修改前后的 `SuccessfulRescale` 事件。再倒回，改用 `scaleDown.policies` 每分钟移除一个 Pod。
 
-      再看一次：比较前后的 `SuccessfulRescale` 事件。倒回，试试不用时间窗，改用每分钟缩一个 Pod 的 `scaleDown.policies`。
+      延伸阅读（kubernetes.io）：[Pod 水平自动扩缩](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)

@@ -2,18 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: statefulset
-  labels: {track: storage, level: "2", order: "63"}
+  labels: {track: storage, level: "2"}
 spec:
   title:
     en: "StatefulSets"
     zh-Hant: "StatefulSet"
     zh-Hans: "StatefulSet"
   summary:
-    en: "Pods that keep their names and disks, and a rollback that does not finish by itself."
-    zh-Hant: "名稱和磁碟都固定的 Pod，以及一次不會自己完成的回滾。"
-    zh-Hans: "名称和磁盘都固定的 Pod，以及一次不会自己完成的回滚。"
+    en: Run a database whose replicas each have their own data. Scale it, give it DNS names, and repair a failed rollout.
+    zh-Hant: 執行每個副本各有資料的資料庫：擴充它、給它 DNS 名稱，再修好失敗的更版。
+    zh-Hans: 运行每个副本各有数据的数据库：为它扩容、配上 DNS 名称，再修复失败的上线。
   minutes: 12
   maps: [CKA/storage, CKA/workloads-scheduling, CKAD/application-design-build]
+  teaches: [statefulset]
+  needs: [storage-class, dns, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -53,31 +55,46 @@ spec:
 
             kubectl scale statefulset db --replicas=3
       zh-Hans: |
-        数据库的副本不能互换，每个都有自己的数据。**StatefulSet** 会给每个 Pod 一个序号和专属的 PVC。扩容 `db`，并在图上观察 Pod 和 PVC：
+        数据库的副本不能互换，每个都有自己的数据。**StatefulSet** 会给每个 Pod 一个序号和专属的持久卷申领（PVC）。扩容 `db`，并在图上观察 Pod 和申领：
 
             kubectl scale statefulset db --replicas=3
     predict:
       ask:
-        en: "When is `db-2` created?"
-        zh-Hant: "`db-2` 什麼時候建立？"
-        zh-Hans: "`db-2` 什么时候创建？"
+        en: When will `db-2` be created?
+        zh-Hant: "`db-2` 會在什麼時候建立？"
+        zh-Hans: "`db-2` 会在什么时候创建？"
       options:
-      - en: "Together with db-1"
-        zh-Hant: "和 db-1 同時"
-        zh-Hans: "和 db-1 同时"
-      - en: "Once db-1 is ready"
-        zh-Hant: "等 db-1 就緒之後"
-        zh-Hans: "等 db-1 就绪之后"
+      - say:
+          en: At the same time as db-1
+          zh-Hant: 和 db-1 同時建立
+          zh-Hans: 与 db-1 同时创建
+        reply:
+          en: >-
+            A Deployment creates its Pods together. A StatefulSet creates one at a time, because a database replica may need the
+            earlier ones.
+          zh-Hant: Deployment 會同時建立 Pod。StatefulSet 則一次建立一個，因為資料庫的副本可能要依靠前面的副本。
+          zh-Hans: Deployment 会同时创建 Pod。StatefulSet 则一次创建一个，因为数据库的副本可能依赖前面的副本。
+      - en: As soon as db-1 is ready
+        zh-Hant: 等 db-1 就緒之後
+        zh-Hans: 等 db-1 就绪之后
+      - say:
+          en: As soon as db-1 has a node
+          zh-Hant: 等 db-1 分配到節點之後
+          zh-Hans: 等 db-1 分配到节点之后
+        reply:
+          en: The Pods do come in order, but a node is not enough. `db-2` appears only when `db-1` is running and ready.
+          zh-Hant: Pod 確實依序建立，但只分配到節點還不夠。`db-1` 開始執行而且就緒後，`db-2` 才會出現。
+          zh-Hans: Pod 确实按顺序创建，但只分配到节点还不够。`db-1` 运行并就绪后，`db-2` 才会出现。
       answer: 1
       because:
-        en: "With the default policy, `OrderedReady`, each Pod waits for all those before it."
-        zh-Hant: "預設的 `OrderedReady` 會讓每個 Pod 等前面的都就緒。"
-        zh-Hans: "默认的 `OrderedReady` 会让每个 Pod 等前面的都就绪。"
+        en: "By default (`podManagementPolicy: OrderedReady`), a Pod is created only when all Pods with lower numbers are ready."
+        zh-Hant: "預設情況下（`podManagementPolicy: OrderedReady`），編號較小的 Pod 全部就緒後，才會建立下一個。"
+        zh-Hans: "默认情况下（`podManagementPolicy: OrderedReady`），序号更小的 Pod 全部就绪后，才会创建下一个。"
     goal:
       title:
-        en: "three Pods of db are ready"
-        zh-Hant: "db 的三個 Pod 都就緒"
-        zh-Hans: "db 的三个 Pod 都已就绪"
+        en: Scale db to three Pods
+        zh-Hant: 把 db 擴充到三個 Pod
+        zh-Hans: 把 db 扩容到三个 Pod
       expr: >-
         pods('default', 'app=db').filter(p, p.ready && !p.deleting).size() == 3
     hints:
@@ -108,83 +125,95 @@ spec:
             kubectl delete pod db-1
     predict:
       ask:
-        en: "What replaces it?"
-        zh-Hant: "取代它的是什麼？"
-        zh-Hans: "取代它的是什么？"
+        en: Which Pod will replace it?
+        zh-Hant: 取代它的會是哪個 Pod？
+        zh-Hans: 取代它的会是哪个 Pod？
       options:
-      - en: "db-1, with the file"
-        zh-Hant: "db-1，檔案還在"
-        zh-Hans: "db-1，文件还在"
-      - en: "db-1, with an empty disk"
-        zh-Hant: "db-1，磁碟是空的"
-        zh-Hans: "db-1，磁盘是空的"
-      - en: "db-3, with an empty disk"
-        zh-Hant: "db-3，磁碟是空的"
-        zh-Hans: "db-3，磁盘是空的"
+      - en: db-1, with the same disk
+        zh-Hant: db-1，沿用原本的磁碟
+        zh-Hans: db-1，沿用原来的磁盘
+      - say:
+          en: db-1, with an empty disk
+          zh-Hant: db-1，換上空的磁碟
+          zh-Hans: db-1，换上空的磁盘
+        reply:
+          en: >-
+            The claim was created for this Pod, but it is not deleted with it. `kubectl exec db-1 -- cat /data/user` still
+            prints `Ada`.
+          zh-Hant: PVC 是為這個 Pod 建立的，卻不會跟著它刪除。`kubectl exec db-1 -- cat /data/user` 仍然會印出 `Ada`。
+          zh-Hans: 申领是为这个 Pod 创建的，却不会随它删除。`kubectl exec db-1 -- cat /data/user` 仍会打印 `Ada`。
+      - say:
+          en: db-3, with an empty disk
+          zh-Hant: db-3，換上空的磁碟
+          zh-Hans: db-3，换上空的磁盘
+        reply:
+          en: A Deployment gives each replacement a new name. A StatefulSet with three replicas always uses the numbers 0, 1 and 2.
+          zh-Hant: Deployment 會替新的 Pod 取新名稱。三個副本的 StatefulSet 則固定使用編號 0、1、2。
+          zh-Hans: Deployment 会给新 Pod 起新名称。三个副本的 StatefulSet 则始终使用序号 0、1、2。
       answer: 0
       because:
         en: "The new Pod has the same name, and so the same claim, `data-db-1`. Its IP address may change."
         zh-Hant: "新的 Pod 名稱相同，所以用的還是 `data-db-1` 這個 PVC，但 IP 位址可能會變。"
-        zh-Hans: "新 Pod 名称相同，所以用的还是 `data-db-1` 这个 PVC，但 IP 地址可能会变。"
+        zh-Hans: 新 Pod 名称相同，所以用的还是 `data-db-1` 这个申领，但 IP 地址可能会变。
     goal:
       title:
-        en: "a file was written and its Pod replaced"
-        zh-Hant: "檔案已寫入，Pod 也換新了"
-        zh-Hans: "文件已写入，Pod 也已重建"
+        en: Write a file, then delete its Pod
+        zh-Hant: 寫入檔案，再刪除它的 Pod
+        zh-Hans: 写入文件，再删除它的 Pod
       parts:
       - expr: get('Pod', 'default', 'db-1').ready
         unmet:
-          en: "`db-1` is not ready."
-          zh-Hant: "`db-1` 還沒就緒。"
-          zh-Hans: "`db-1` 还没就绪。"
-        met: {en: db-1 is ready, zh-Hant: db-1 已就緒, zh-Hans: db-1 已就绪}
+          en: The Pod is not ready yet.
+          zh-Hant: Pod 還沒就緒。
+          zh-Hans: Pod 还没就绪。
+        met: {en: the Pod is ready, zh-Hant: Pod 已就緒, zh-Hans: Pod 已就绪}
       - expr: written('default', 'db-1', 'app', '/data/user') > 0
         unmet:
           en: "`db-1` has no file `/data/user`."
           zh-Hant: "`db-1` 裡沒有檔案 `/data/user`。"
           zh-Hans: "`db-1` 里没有文件 `/data/user`。"
-        met: {en: the file exists, zh-Hant: 檔案已存在, zh-Hans: 文件已存在}
+        met: {en: file was written, zh-Hant: 檔案已寫入, zh-Hans: 文件已写入}
       - expr: written('default', 'db-1', 'app', '/data/user') <= get('Pod', 'default', 'db-1').created
         unmet:
-          en: "`db-1` is still the Pod that wrote the file."
-          zh-Hant: "`db-1` 還是寫入檔案的那個 Pod。"
-          zh-Hans: "`db-1` 还是写入文件的那个 Pod。"
+          en: The Pod that wrote the file has not been replaced yet.
+          zh-Hant: 寫入檔案的 Pod 還沒有被換掉。
+          zh-Hans: 写入文件的 Pod 还没有被替换。
     hints:
     - en: "The order matters: write first, then delete."
       zh-Hant: "順序很重要：先寫入，再刪除。"
       zh-Hans: "顺序很重要：先写入，再删除。"
     - en: "`kubectl get pvc` shows that the claim stays when the Pod goes."
       zh-Hant: "`kubectl get pvc` 可以看到 Pod 刪掉後 PVC 還在。"
-      zh-Hans: "`kubectl get pvc` 可以看到 Pod 删除后 PVC 还在。"
+      zh-Hans: "`kubectl get pvc` 可以看到 Pod 删除后申领还在。"
     - en: "Type `kubectl exec db-1 -- sh -c 'echo Ada > /data/user'`, then `kubectl delete pod db-1`"
       zh-Hant: "輸入 `kubectl exec db-1 -- sh -c 'echo Ada > /data/user'`，再輸入 `kubectl delete pod db-1`"
       zh-Hans: "输入 `kubectl exec db-1 -- sh -c 'echo Ada > /data/user'`，再输入 `kubectl delete pod db-1`"
   - say:
       en: |
-        Writes must go to the primary, so the client `writer` calls it by name: `db-0.db`. All its requests fail, because that
-        name does not resolve. In the picture, its line stops short.
+        In this database, only `db-0` accepts writes, so the client `writer` calls that Pod by name: `db-0.db`. All its requests
+        fail, because DNS does not know that name.
 
-        Pods get such names from a **headless Service**, one with `clusterIP: None`. It must be called `db`, like the
-        StatefulSet's `serviceName`, and select `app=db`.
+        Pods get such names from a **headless Service**, which has no address of its own (`clusterIP: None`). It must be
+        called `db`, like the StatefulSet's `serviceName`, and select `app=db`.
 
         **Your task:** create it with `kubectl create service clusterip`.
       zh-Hant: |
-        寫入必須送到主要副本，所以用戶端 `writer` 直接用名稱 `db-0.db` 連線。這個名稱解析不到，請求全都失敗。在圖上，它的線是斷的。
+        這個資料庫只有 `db-0` 接受寫入，所以用戶端 `writer` 直接用名稱 `db-0.db` 連到那個 Pod。DNS 查不到這個名稱，請求全都失敗。
 
-        這種名稱來自 **headless Service**，也就是 `clusterIP: None` 的 Service。它必須和 StatefulSet 的 `serviceName` 一樣叫 `db`，並選取 `app=db`。
+        這種名稱來自 **headless Service**，也就是沒有自己位址（`clusterIP: None`）的 Service。它必須和 StatefulSet 的 `serviceName` 一樣叫 `db`，並選取 `app=db`。
 
-        **任務：**用 `kubectl create service clusterip` 建立它。
+        **任務**：用 `kubectl create service clusterip` 建立它。
       zh-Hans: |
-        写入必须发到主副本，所以客户端 `writer` 直接用名称 `db-0.db` 连接。这个名称解析不了，请求全部失败。在图上，它的线是断的。
+        这个数据库只有 `db-0` 接受写入，所以客户端 `writer` 直接用名称 `db-0.db` 连接那个 Pod。DNS 查不到这个名称，请求全部失败。
 
-        这种名称来自**无头 Service**，也就是 `clusterIP: None` 的 Service。它必须和 StatefulSet 的 `serviceName` 一样叫 `db`，并选择 `app=db`。
+        这种名称来自**无头 Service**（headless Service），也就是自己没有地址（`clusterIP: None`）的 Service。它必须和 StatefulSet 的 `serviceName` 一样叫 `db`，并选择 `app=db`。
 
-        **任务：**用 `kubectl create service clusterip` 创建它。
+        **任务**：用 `kubectl create service clusterip` 创建它。
     goal:
       title:
-        en: "writer reaches db-0.db"
-        zh-Hant: "writer 連得到 db-0.db"
-        zh-Hans: "writer 能访问 db-0.db"
+        en: Let writer reach db-0.db
+        zh-Hant: 讓 writer 連得到 db-0.db
+        zh-Hans: 让 writer 能访问 db-0.db
       parts:
       - expr: exists('Service', 'default', 'db')
         unmet:
@@ -196,8 +225,8 @@ spec:
         unmet:
           en: The Service `db` is not headless. That cannot be changed, so delete it first.
           zh-Hant: Service `db` 不是 headless。這一點不能修改，要先刪掉它。
-          zh-Hans: Service `db` 不是 headless。这一点不能修改，要先删掉它。
-        met: {en: it is headless, zh-Hant: 是 headless Service, zh-Hans: 是 headless Service}
+          zh-Hans: Service `db` 不是无头 Service。这一点不能修改，要先删掉它。
+        met: {en: it is headless, zh-Hant: 是 headless Service, zh-Hans: 是无头 Service}
       - expr: >-
           get('Service', 'default', 'db').spec.selector.size() > 0 &&
           get('Service', 'default', 'db').spec.selector.all(key, pods('default', 'app=db').exists(p, key in p.labels &&
@@ -215,7 +244,7 @@ spec:
     hints:
     - en: "The command sets the selector `app=NAME` for you."
       zh-Hant: "這個指令會自動設定選擇器 `app=名稱`。"
-      zh-Hans: "这个命令会自动设置选择器 `app=名称`。"
+      zh-Hans: 这个命令会自动设置选择算符 `app=名称`。
     - en: "Add the name and `--clusterip=None`. DNS may remember the missing name for a few seconds."
       zh-Hant: "加上名稱和 `--clusterip=None`。DNS 可能還會快取查無此名的結果幾秒鐘。"
       zh-Hans: "加上名称和 `--clusterip=None`。DNS 可能还会把查无此名的结果缓存几秒钟。"
@@ -228,38 +257,48 @@ spec:
 
             kubectl set image statefulset db app=podlab/web:22
       zh-Hant: |
-        現在發布第 2 版，但標籤打錯了：
+        現在發布第 2 版，但映像檔的版本標籤（tag）打錯了：
 
             kubectl set image statefulset db app=podlab/web:22
       zh-Hans: |
-        现在发布第 2 版，但标签写错了：
+        现在上线第 2 版，但镜像的版本标签（tag）写错了：
 
             kubectl set image statefulset db app=podlab/web:22
     predict:
       ask:
-        en: "Which Pods break?"
-        zh-Hant: "哪些 Pod 會壞掉？"
-        zh-Hans: "哪些 Pod 会出故障？"
+        en: Which Pods will get the bad image?
+        zh-Hant: 哪些 Pod 會換上錯誤的映像檔？
+        zh-Hans: 哪些 Pod 会换上错误的镜像？
       options:
-      - en: "All three"
-        zh-Hant: "三個都會"
-        zh-Hans: "三个都会"
-      - en: "Only db-0"
-        zh-Hant: "只有 db-0"
-        zh-Hans: "只有 db-0"
-      - en: "Only db-2"
-        zh-Hant: "只有 db-2"
-        zh-Hans: "只有 db-2"
+      - say:
+          en: Each of the three Pods in turn
+          zh-Hant: 三個 Pod 會輪流換上
+          zh-Hans: 三个 Pod 会依次换上
+        reply:
+          en: All three come from one template, but the StatefulSet waits for each new Pod to be ready before it replaces the next.
+          zh-Hant: 三個 Pod 來自同一份範本，但 StatefulSet 要等新的 Pod 就緒，才會更換下一個。
+          zh-Hans: 三个 Pod 来自同一个模板，但 StatefulSet 要等新 Pod 就绪，才会替换下一个。
+      - say:
+          en: Only the first Pod, db-0
+          zh-Hant: 只有第一個 Pod，db-0
+          zh-Hans: 只有第一个 Pod，db-0
+        reply:
+          en: Pods are created from 0 upwards, but they are updated in the opposite order. `db-0` is still running.
+          zh-Hant: Pod 從 0 開始依序建立，更新的順序卻相反。`db-0` 仍然正常執行。
+          zh-Hans: Pod 从 0 开始依次创建，更新的顺序却相反。`db-0` 仍在正常运行。
+      - en: Only the last Pod, db-2
+        zh-Hant: 只有最後的 Pod，db-2
+        zh-Hans: 只有最后的 Pod，db-2
       answer: 2
       because:
-        en: "An update starts at the highest number, and stops at the first Pod that does not become ready."
-        zh-Hant: "更新從編號最大的開始，遇到第一個無法就緒的 Pod 就停下來。"
-        zh-Hans: "更新从序号最大的开始，遇到第一个无法就绪的 Pod 就停下。"
+        en: A rollout starts at the highest number, and stops at the first Pod that does not become ready.
+        zh-Hant: 更版從編號最大的 Pod 開始，遇到第一個無法就緒的 Pod 就停下來。
+        zh-Hans: 上线从序号最大的 Pod 开始，遇到第一个无法就绪的 Pod 就停下。
     goal:
       title:
-        en: "the rollout has hit the bad image"
-        zh-Hant: "更新碰到了錯誤的映像檔"
-        zh-Hans: "更新遇到了错误的镜像"
+        en: Set the bad image, and watch the Pods
+        zh-Hant: 設定錯誤的映像檔，並觀察 Pod
+        zh-Hans: 设置错误的镜像，并观察 Pod
       expr: >-
         pods('default', 'app=db').exists(p, p.reason in ['ErrImagePull', 'ImagePullBackOff'])
     hints:
@@ -290,7 +329,7 @@ spec:
 
         換成 Deployment 這樣就修好了，但 `db-2` 還是用錯誤的映像檔。
 
-        **任務：**讓三個 Pod 恢復就緒，而且不能遺失資料。
+        **任務**：讓三個 Pod 恢復就緒，而且不能遺失資料。
       zh-Hans: |
         回滚，然后看看 Pod：
 
@@ -299,12 +338,13 @@ spec:
 
         换成 Deployment 这样就修好了，但 `db-2` 仍在用错误的镜像。
 
-        **任务：**让三个 Pod 恢复就绪，并且不能丢数据。
+        **任务**：让三个 Pod 恢复就绪，并且不能丢数据。
+    unaided: true
     goal:
       title:
-        en: "three Pods are ready and db-1 has its file"
-        zh-Hant: "三個 Pod 就緒，db-1 的檔案還在"
-        zh-Hans: "三个 Pod 就绪，db-1 的文件还在"
+        en: Get three Pods ready, and keep their data
+        zh-Hant: 讓三個 Pod 就緒，並保住資料
+        zh-Hans: 让三个 Pod 就绪，并保住数据
       parts:
       - expr: >-
           persistentvolumeclaims('default').filter(c, c.name.startsWith('data-db-') && !c.deleting &&
@@ -312,8 +352,8 @@ spec:
         unmet:
           en: A claim of `db` has been deleted, and its data goes with it. Rewind (`esc [`, then `r`) to before that.
           zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
-          zh-Hans: "`db` 有 PVC 被删除了，数据也会跟着消失。请倒回（先按 `esc [`，再按 `r`）到那之前。"
-        met: {en: all claims kept, zh-Hant: PVC 都還在, zh-Hans: PVC 都还在}
+          zh-Hans: "`db` 有申领被删除了，数据也会跟着消失。请倒回（先按 `esc [`，再按 `r`）到那之前。"
+        met: {en: all claims kept, zh-Hant: PVC 都還在, zh-Hans: 申领都还在}
       - expr: get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image != 'podlab/web:22'
         unmet:
           en: The StatefulSet still names the bad image.
@@ -324,10 +364,10 @@ spec:
           pods('default', 'app=db').all(p,
             p.spec.containers[0].image == get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image)
         unmet:
-          en: A Pod still has another image than its StatefulSet.
+          en: A Pod's image still differs from the one in the StatefulSet's template.
           zh-Hant: 還有 Pod 的映像檔和 StatefulSet 的不一樣。
           zh-Hans: 还有 Pod 的镜像和 StatefulSet 的不一样。
-        met: {en: all images match, zh-Hant: image 都一致, zh-Hans: 镜像都一致}
+        met: {en: all images match, zh-Hant: 映像檔都一致, zh-Hans: 镜像都一致}
       - expr: pods('default', 'app=db').filter(p, p.ready && !p.deleting).size() >= 3
         unmet:
           en: Fewer than three Pods are ready.
@@ -404,9 +444,9 @@ spec:
       pods('default', 'app=db').exists(p, p.reason in ['ErrImagePull', 'ImagePullBackOff'] &&
       p.created < get('Pod', 'default', 'db-0').created)
     because:
-      en: "That restarted the healthy primary and changed nothing else. The rollout is waiting for `db-2`."
-      zh-Hant: "這只是重啟了正常的主要副本，其他什麼都沒變。更新在等的是 `db-2`。"
-      zh-Hans: "这只是重启了正常的主副本，其他什么都没变。更新在等的是 `db-2`。"
+      en: That replaced `db-0`, which was healthy, and changed nothing else. The rollout is waiting for `db-2`.
+      zh-Hant: 這只是換掉了正常的 `db-0`，其他什麼都沒變。更版在等的是 `db-2`。
+      zh-Hans: 这只是替换了正常的 `db-0`，其他什么都没变。上线在等的是 `db-2`。
   - name: delete-the-claim
     run:
     - answer 2
@@ -427,7 +467,7 @@ spec:
     because:
       en: "The disk was not the problem. The claim is now Terminating, and its data will be destroyed as soon as its Pod is gone."
       zh-Hant: "問題不在磁碟。這個 PVC 現在是 Terminating，Pod 一消失，資料就會被銷毀。"
-      zh-Hans: "问题不在磁盘。这个 PVC 现在是 Terminating，Pod 一消失，数据就会被销毁。"
+      zh-Hans: 问题不在磁盘。这个申领现在是 Terminating，Pod 一消失，数据就会被销毁。
   - name: a-service-with-an-address
     run:
     - kubectl create service clusterip db --tcp=8080
@@ -437,7 +477,7 @@ spec:
         This Service has an address of its own, which spreads requests over all replicas. Kubernetes promises a name for each
         Pod only with a headless Service.
       zh-Hant: 這個 Service 有自己的 IP，會把請求分給所有副本。只有 headless Service，Kubernetes 才保證每個 Pod 都有名稱。
-      zh-Hans: 这个 Service 有自己的 IP，会把请求分给所有副本。只有 headless Service，Kubernetes 才保证每个 Pod 都有名称。
+      zh-Hans: 这个 Service 有自己的 IP，会把请求分给所有副本。只有无头 Service，Kubernetes 才保证每个 Pod 都有名称。
   debrief:
     en: |
       A StatefulSet gives each Pod three things that outlive it: a **name** (`db-1`), a **claim** (`data-db-1`) and, with a
@@ -448,15 +488,21 @@ spec:
 
       By default the claims stay when you scale down or delete the StatefulSet. Copying data between replicas is up to the
       database.
+
+      Read more on kubernetes.io: [StatefulSets](https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/)
     zh-Hant: |
       StatefulSet 給每個 Pod 三樣重建後也不變的東西：**名稱**（`db-1`）、**PVC**（`data-db-1`），以及搭配 headless Service 的 **DNS 名稱**（`db-1.db`）。
 
       Pod 依編號由小到大啟動，由大到小更新。更新出錯時，先修正範本，再刪掉壞掉的 Pod。
 
       縮減或刪除 StatefulSet 時，PVC 預設會保留。副本之間的資料複寫要靠資料庫自己。
+
+      延伸閱讀（kubernetes.io）：[StatefulSet](https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/)
     zh-Hans: |
-      StatefulSet 给每个 Pod 三样重建后也不变的东西：**名称**（`db-1`）、**PVC**（`data-db-1`），以及配合无头 Service 的 **DNS 名称**（`db-1.db`）。
+      StatefulSet 给每个 Pod 三样重建后也不变的东西：**名称**（`db-1`）、**申领**（`data-db-1`），以及配合无头 Service 的 **DNS 名称**（`db-1.db`）。
 
       Pod 按序号从小到大启动，从大到小更新。更新出错时，先修正模板，再删除故障的 Pod。
 
-      缩容或删除 StatefulSet 时，PVC 默认会保留。副本之间的数据复制要靠数据库自己。
+      缩容或删除 StatefulSet 时，申领默认会保留。副本之间的数据复制要靠数据库自己。
+
+      延伸阅读（kubernetes.io）：[StatefulSet](https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/)

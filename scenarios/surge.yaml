@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: surge
-  labels: {track: rollouts, level: "2", order: "71"}
+  labels: {track: rollouts, level: "2"}
 spec:
-  title: {en: "No room to surge", zh-Hant: "新 Pod 沒有位子", zh-Hans: "新 Pod 没有位置"}
+  title: {en: Rolling update settings, zh-Hant: 滾動更新的設定, zh-Hans: 滚动更新的设置}
   summary:
-    en: The shop is fine and so is the release, but the rollout is stuck.
-    zh-Hant: 商店沒問題，新版也沒問題，更版卻卡住了。
-    zh-Hans: 商店没问题，新版也没问题，发布却卡住了。
+    en: The shop works and so does its new version, but the rollout is stuck. Find out why, and finish it.
+    zh-Hant: 商店和新版都沒問題，更版卻卡住了。找出原因，並完成更版。
+    zh-Hans: 商店和新版都没问题，上线却卡住了。找出原因，并完成上线。
   minutes: 8
   maps: [CKAD/application-deployment, CKA/workloads-scheduling]
+  needs: [strategy, spreading]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -54,69 +55,87 @@ spec:
   steps:
   - say:
       en: |
-        Release 2 of `shop` has just started rolling out. For safety, each of the three nodes runs one Pod.
+        The rollout of release 2 of `shop` has just begun. The shop has three replicas, and the cluster has three nodes.
+        Customers notice nothing, but the rollout is stuck: its first new Pod is Pending.
+
+        Choose an answer, then check it:
 
             kubectl rollout status deployment/shop --timeout=10s
             kubectl get pods -o wide
             kubectl events --types=Warning
-
-        Customers notice nothing, but the rollout is stuck.
       zh-Hant: |
-        剛剛推出了 `shop` 的第 2 版。三個節點，三個 Pod，為了安全一個節點一個。
+        `shop` 第 2 版的更版剛剛開始。商店有三個副本，叢集有三個節點。顧客沒有受到影響，更版卻卡住了：第一個新的 Pod 停在 Pending。
+
+        先選一個答案，再動手確認：
 
             kubectl rollout status deployment/shop --timeout=10s
             kubectl get pods -o wide
             kubectl events --types=Warning
-
-        顧客什麼都沒感覺到。更版卻停住了。
       zh-Hans: |
-        刚刚推出了 `shop` 的第 2 版。三个节点，三个 Pod，为了安全一个节点一个。
+        `shop` 第 2 版刚刚开始上线。商店有三个副本，集群有三个节点。顾客没有受到影响，上线却卡住了：第一个新 Pod 停在 Pending。
+
+        先选一个答案，再动手确认：
 
             kubectl rollout status deployment/shop --timeout=10s
             kubectl get pods -o wide
             kubectl events --types=Warning
-
-        顾客什么都没感觉到。发布却停住了。
     predict:
       ask:
-        en: What is the new Pod waiting for?
-        zh-Hant: 新的 Pod 在等什麼？
-        zh-Hans: 新的 Pod 在等什么？
+        en: Why is the new Pod Pending?
+        zh-Hant: 新的 Pod 為什麼停在 Pending？
+        zh-Hans: 新 Pod 为什么停在 Pending？
       options:
-      - {en: "A node without a shop Pod", zh-Hant: "等一個沒有 shop 的節點", zh-Hans: "等一个没有 shop 的节点"}
-      - {en: "More CPU", zh-Hant: "等更多 CPU", zh-Hans: "等更多 CPU"}
-      - {en: "Its image", zh-Hant: "等 image", zh-Hans: "等镜像"}
+      - en: Every node already has a shop Pod
+        zh-Hant: 每個節點都已經有商店的 Pod
+        zh-Hans: 每个节点都已经有商店的 Pod
+      - say:
+          en: No node has enough CPU left for it
+          zh-Hant: 沒有節點剩下足夠的 CPU 給它
+          zh-Hans: 没有节点剩下足够的 CPU 给它
+        reply:
+          en: That is a common reason for Pending, but the event would say `Insufficient cpu`. This Pod requests only `100m`.
+          zh-Hant: 這是 Pending 常見的原因，但那樣事件會寫 `Insufficient cpu`。這個 Pod 的資源請求只有 `100m`。
+          zh-Hans: 这是 Pending 的常见原因，但那样事件会写 `Insufficient cpu`。这个 Pod 的资源请求只有 `100m`。
+      - say:
+          en: Its node is still pulling the image
+          zh-Hant: 它的節點還在下載映像檔
+          zh-Hans: 它的节点还在拉取镜像
+        reply:
+          en: A slow pull does delay a Pod, but only once it has a node. This Pod's NODE column says `<none>`.
+          zh-Hant: 下載太慢確實會拖延 Pod，但那是分配到節點之後的事。這個 Pod 的 NODE 欄是 `<none>`。
+          zh-Hans: 拉取太慢确实会拖延 Pod，但那是分配到节点之后的事。这个 Pod 的 NODE 列是 `<none>`。
       answer: 0
       because:
         en: >-
-          The anti-affinity allows one `app=shop` Pod per node, old ones included. The strategy removes no old Pod until a new one
-          is ready: 25% of 3 rounds down to 0. Each rule makes sense, but together they deadlock.
-        zh-Hant: 反親和規則讓一個節點只能有一個 `app=shop`，舊的也算。更版策略又不准舊的先停：3 的 25%，往下取整是 0。兩條規則各自都有道理，湊在一起卻無解。
-        zh-Hans: 反亲和规则让一个节点只能有一个 `app=shop`，旧的也算。发布策略又不准旧的先停：3 的 25%，向下取整是 0。两条规则各自都有道理，凑在一起却无解。
+          The template has an **anti-affinity** rule, which allows only one `app=shop` Pod per node, old or new. And the
+          Deployment stops no old Pod until a new one is ready. So each waits for the other.
+        zh-Hant: 範本裡有一條**反親和性**（anti-affinity）規則：每個節點只能有一個 `app=shop` 的 Pod，不分新舊。而 Deployment 要等新的 Pod 就緒，才會停掉舊的。於是雙方互相等待。
+        zh-Hans: 模板里有一条**反亲和性**（anti-affinity）规则：每个节点只能有一个 `app=shop` 的 Pod，不分新旧。而 Deployment 要等新 Pod 就绪，才会停掉旧的。于是双方互相等待。
   - say:
       en: |
-        **Your task:** get release 2 onto all three nodes without downtime. Keep the rule of one Pod per node.
-
-        Look up the strategy's settings:
+        A Deployment's **strategy** says how it replaces its Pods. Look up the settings of a rolling update:
 
             kubectl explain deployment.spec.strategy.rollingUpdate
+
+        **Your task:** get release 2 onto all three nodes without losing a request. Keep the rule of one Pod per node.
       zh-Hant: |
-        **任務**：第 2 版跑在三個節點上，一個節點一個，過程中服務不中斷。「一個節點一個」的規則要留著。
-
-        更版策略的設定：
+        Deployment 的**更版策略**（strategy）決定它如何更換 Pod。查一下滾動更新有哪些設定：
 
             kubectl explain deployment.spec.strategy.rollingUpdate
+
+        **任務**：讓三個節點都執行第 2 版，而且不能掉任何請求。「每個節點一個 Pod」的規則要保留。
       zh-Hans: |
-        **任务**：第 2 版跑在三个节点上，一个节点一个，过程中服务不中断。“一个节点一个”的规则要留着。
-
-        发布策略的配置：
+        Deployment 的**上线策略**（strategy）决定它怎样替换 Pod。查一下滚动更新有哪些设置：
 
             kubectl explain deployment.spec.strategy.rollingUpdate
+
+        **任务**：让三个节点都运行第 2 版，并且不能丢任何请求。“每个节点一个 Pod”的规则要保留。
+    unaided: true
     goal:
       title:
-        en: release 2 on three nodes, without downtime
-        zh-Hant: 第 2 版跑在三個節點，服務不中斷
-        zh-Hans: 第 2 版跑在三个节点，服务不中断
+        en: Finish the rollout without losing a request
+        zh-Hant: 完成更版，且不掉任何請求
+        zh-Hans: 完成上线，且不丢任何请求
       parts:
       - expr: >-
           has(get('Deployment', 'default', 'shop').spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution)
@@ -153,8 +172,8 @@ spec:
       hold: 3s
     hints:
     - en: Either an old Pod has to stop first, or you need room for a fourth.
-      zh-Hant: 要嘛准一個舊的先停，要嘛得有第四個位子。
-      zh-Hans: 要么准一个旧的先停，要么得有第四个位置。
+      zh-Hant: 要嘛先停掉一個舊的 Pod，要嘛得有地方放第四個 Pod。
+      zh-Hans: 要么先停掉一个旧 Pod，要么得有地方放第四个 Pod。
     - en: "`maxUnavailable: 1` lets one old Pod stop before a new one is ready. With `maxSurge: 0`, no fourth Pod is created."
       zh-Hant: "`maxUnavailable: 1` 讓一個舊的可以先停。配上 `maxSurge: 0`，就根本不會試著多出第四個。"
       zh-Hans: "`maxUnavailable: 1` 让一个旧的可以先停。配上 `maxSurge: 0`，就根本不会试着多出第四个。"
@@ -195,34 +214,34 @@ spec:
     detect: "!has(get('Deployment', 'default', 'shop').spec.template.spec.affinity)"
     because:
       en: The rollout continues, but now one node failure could take out two Pods. Keep the rule and change the strategy.
-      zh-Hant: 更版動了，但下次節點掛掉，可能一次帶走兩個 Pod。規則是對的，該改的是策略。
-      zh-Hans: 发布动了，但下次节点挂掉，可能一次带走两个 Pod。规则是对的，该改的是策略。
+      zh-Hant: 更版是繼續了，但現在一個節點故障就可能同時失去兩個 Pod。請保留規則，修改更版策略。
+      zh-Hans: 上线是继续了，但现在一个节点故障就可能同时失去两个 Pod。请保留规则，修改上线策略。
   debrief:
     en: |
-      **Zero downtime needs spare capacity.** A rollout needs room for a new Pod, or permission to stop an old one. With 3
-      replicas, `maxSurge: 25%` is 1 (rounded up) and `maxUnavailable: 25%` is 0 (rounded down). A full quota or a full cluster
-      blocks a rollout in the same way.
+      A rollout needs either room for an extra Pod (`maxSurge`), or permission to stop an old Pod first (`maxUnavailable`). Both
+      are 25% by default. With 3 replicas, that is 1 extra Pod (rounded up) and 0 unavailable Pods (rounded down). A full quota
+      or a full cluster blocks a rollout in the same way.
 
-      Two things made it safe to stop a Pod. The preStop sleep gave the endpoints time to update, and the readiness probe held
-      back the next step.
+      Two things made it safe to stop a Pod. Its preStop hook kept it answering until it got no more requests. And the next old
+      Pod was stopped only when the new one had passed its readiness probe.
 
-      Look again: **why** (`esc w`) on the Pending Pod names both rules. Rewind and try `preferredDuringScheduling…`, which gives way
-      when it can't be met.
+      To explore, rewind and ask *why* (`esc w`) about the Pending Pod. Then try a rule with `preferredDuringScheduling…`, which
+      the scheduler may break when no node fits.
+
+      Read more on kubernetes.io: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hant: |
-      **零停機要用多餘的容量換**。更版需要給新 Pod 一個位子，
-      或者准一個舊的先停。3 個副本時，`maxSurge: 25%` 是 1（往上取整），`maxUnavailable: 25%` 是 0（往下取整）。配額滿了、
-      叢集滿了，更版也會同樣停住。
+      更版需要有地方多放一個 Pod（`maxSurge`），或是允許先停掉舊的 Pod（`maxUnavailable`）。兩者預設都是 25%。3 個副本時，就是可以多 1 個（無條件進位）、可以少 0 個（無條件捨去）。配額或叢集滿了，更版也會這樣卡住。
 
-      讓一個先停之所以安全，靠的是 preStop 的停頓（這段時間 endpoint 會收到通知），還有 readinessProbe（它沒過，下一個就不會走）。
+      先停掉一個 Pod 之所以安全，有兩個原因：preStop 讓它繼續回應，直到不再收到請求；而且新的 Pod 通過就緒探測後，才會停掉下一個舊的。
 
-      再看一次：在 Pending 的 Pod 上問**為什麼**（`esc w`），兩條規則都會被點名。倒轉，試試 `preferredDuringScheduling…`：它會讓步，
-      而不是卡死。
+      想多了解的話，可以倒轉，對 Pending 的 Pod 問**為什麼**（`esc w`）。再試試 `preferredDuringScheduling…` 規則：沒有合適的節點時，排程器可以不遵守它。
+
+      延伸閱讀（kubernetes.io）：[Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hans: |
-      **零停机要用多余的容量换**。发布需要给新 Pod 一个位置，
-      或者准一个旧的先停。3 个副本时，`maxSurge: 25%` 是 1（向上取整），`maxUnavailable: 25%` 是 0（向下取整）。配额满了、
-      集群满了，发布也会同样停住。
+      上线需要有地方多放一个 Pod（`maxSurge`），或者允许先停掉旧 Pod（`maxUnavailable`）。两者默认都是 25%。3 个副本时，就是可以多 1 个（向上取整）、可以少 0 个（向下取整）。配额或集群满了，上线也会这样卡住。
 
-      让一个先停之所以安全，靠的是 preStop 的停顿（这段时间 endpoint 会收到通知），还有 readinessProbe（它没过，下一个就不会走）。
+      先停掉一个 Pod 之所以安全，有两个原因：preStop 让它继续响应，直到不再收到请求；而且新 Pod 通过就绪态探针的检查后，才会停掉下一个旧的。
 
-      再看一次：在 Pending 的 Pod 上问**为什么**（`esc w`），两条规则都会被点名。倒回，试试 `preferredDuringScheduling…`：它会让步，
-      而不是卡死。
+      想进一步了解，可以倒回，对 Pending 的 Pod 问**为什么**（`esc w`）。再试试 `preferredDuringScheduling…` 规则：没有合适的节点时，调度器可以不遵守它。
+
+      延伸阅读（kubernetes.io）：[Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)

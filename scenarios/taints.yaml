@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: taints
-  labels: {track: scheduling, level: "1", order: "43"}
+  labels: {track: scheduling, level: "1"}
 spec:
-  title: {en: "Attract and repel", zh-Hant: "吸引與排斥", zh-Hans: "吸引与排斥"}
+  title:
+    en: Node selectors and taints
+    zh-Hant: 節點選擇器與污點
+    zh-Hans: 节点选择算符与污点
   summary:
-    en: Three nodes, three reasons to reject a Pod. Labels attract, taints repel, and one node is cordoned.
-    zh-Hant: 三個節點，三個拒絕 Pod 的原因。標籤吸引，taint 排斥，還有一個節點被 cordon 了。
-    zh-Hans: 三个节点，三个拒绝 Pod 的原因。标签吸引，污点排斥，还有一个节点被 cordon 了。
+    en: Control which nodes a Pod may run on. Then find out why a database fits on none of three.
+    zh-Hant: 控制 Pod 可以在哪些節點上執行，再找出資料庫為什麼三個節點都去不了。
+    zh-Hans: 控制 Pod 可以在哪些节点上运行，再找出数据库为什么三个节点都去不了。
   minutes: 8
   maps: [CKA/workloads-scheduling, CKA/troubleshooting]
+  teaches: [placement]
+  needs: [components]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -18,6 +23,18 @@ spec:
     - {name: plain, count: 1}
     - {name: ssd, count: 1, labels: {disktype: ssd}, taints: ["team=db:NoSchedule"]}
     - {name: spare, count: 1, labels: {disktype: ssd}}
+  files:
+    hello.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: hello
+      spec:
+        nodeSelector:
+          room: east
+        containers:
+        - name: hello
+          image: podlab/idle:1
   timeline:
   - at: 0s
     run: [kubectl cordon spare-1]
@@ -38,77 +55,137 @@ spec:
   steps:
   - say:
       en: |
-        The database needs a node with an SSD. There are two, yet it is Pending:
+        Nodes have labels too. A Pod's **node selector** names the labels that its node must have. `hello.yaml` asks for
+        `room: east`. Give a node that label, and watch the Pod go there. (`db` is for the next step.)
 
-            kubectl describe pod -l app=db
-            kubectl get nodes --show-labels
+            cat hello.yaml
+            kubectl label node plain-1 room=east
+            kubectl apply -f hello.yaml
 
-        Read the `FailedScheduling` message. It says how many nodes failed for each reason.
+        A **taint** is a mark with which a node refuses Pods. It is written `key=value:effect`. Choose an answer. Then taint the
+        node, look, and remove the taint again with a `-`:
+
+            kubectl taint node plain-1 repair=disk:NoSchedule
+            kubectl get pods -o wide
+            kubectl taint node plain-1 repair-
       zh-Hant: |
-        資料庫要一個有 SSD 的節點。明明有兩個，它還是 Pending：
+        節點也有標籤。Pod 的**節點選擇器**（node selector）指定它的節點必須有哪些標籤。`hello.yaml` 要求 `room: east`。替一個節點加上這個標籤，看著 Pod 被放過去。（`db` 留到下一步。）
 
-            kubectl describe pod -l app=db
-            kubectl get nodes --show-labels
+            cat hello.yaml
+            kubectl label node plain-1 room=east
+            kubectl apply -f hello.yaml
 
-        讀一讀 `FailedScheduling` 那一句：每個原因前面都有節點數。
+        **污點**（taint）是節點用來拒絕 Pod 的標記，寫成 `key=value:effect`。先選一個答案，再替節點加上污點，查看結果，最後用 `-` 把污點移除：
+
+            kubectl taint node plain-1 repair=disk:NoSchedule
+            kubectl get pods -o wide
+            kubectl taint node plain-1 repair-
       zh-Hans: |
-        数据库要一个有 SSD 的节点。明明有两个，它还是 Pending：
+        节点也有标签。Pod 的**节点选择算符**（node selector，也叫节点选择器）指定它的节点必须带有哪些标签。`hello.yaml` 要求 `room: east`。给一个节点打上这个标签，看着 Pod 被放过去。（`db` 留到下一步。）
 
-            kubectl describe pod -l app=db
-            kubectl get nodes --show-labels
+            cat hello.yaml
+            kubectl label node plain-1 room=east
+            kubectl apply -f hello.yaml
 
-        读一读 `FailedScheduling` 那一句：每个原因前面都有节点数。
+        **污点**（taint）是节点用来拒绝 Pod 的标记，写作 `key=value:effect`。先选一个答案，再给节点加上污点，查看结果，最后用 `-` 去掉污点：
+
+            kubectl taint node plain-1 repair=disk:NoSchedule
+            kubectl get pods -o wide
+            kubectl taint node plain-1 repair-
     predict:
       ask:
-        en: "The Pod asks for `disk: ssd`. Which label do the nodes have?"
-        zh-Hant: "Pod 要的是 `disk: ssd`。節點上的標籤怎麼寫？"
-        zh-Hans: "Pod 要的是 `disk: ssd`。节点上的标签怎么写？"
+        en: "`hello` is running on `plain-1`. What will happen to it when the node gets this taint?"
+        zh-Hant: "`hello` 正在 `plain-1` 上執行。節點加上這個污點後，它會怎樣？"
+        zh-Hans: "`hello` 正在 `plain-1` 上运行。节点加上这个污点后，它会怎样？"
       options:
-      - {en: "disk=ssd", zh-Hant: "disk=ssd", zh-Hans: "disk=ssd"}
-      - {en: "disktype=ssd", zh-Hant: "disktype=ssd", zh-Hans: "disktype=ssd"}
-      - {en: "Nothing about disks", zh-Hant: "沒有提到硬碟", zh-Hans: "没有提到硬盘"}
+      - say:
+          en: It is removed from the node
+          zh-Hant: 被移出這個節點
+          zh-Hans: 被移出这个节点
+        reply:
+          en: >-
+            A taint with the effect `NoExecute` does that. This one has `NoSchedule`, and `kubectl get pods` still lists `hello`
+            as Running.
+          zh-Hant: 效果是 `NoExecute` 的污點才會這樣。這個是 `NoSchedule`，`kubectl get pods` 仍會顯示 `hello` 是 Running。
+          zh-Hans: 效果为 `NoExecute` 的污点才会这样。这个是 `NoSchedule`，`kubectl get pods` 仍会显示 `hello` 是 Running。
+      - en: It keeps running on the node
+        zh-Hant: 繼續在這個節點上執行
+        zh-Hans: 继续在这个节点上运行
+      - say:
+          en: It is moved to a different node
+          zh-Hant: 被搬到另一個節點上
+          zh-Hans: 被迁移到另一个节点上
+        reply:
+          en: >-
+            It is easy to imagine that the scheduler keeps rearranging Pods. But it places each Pod once, and a Pod never
+            changes its node.
+          zh-Hant: 大家很容易以為排程器會不斷重新安排 Pod。其實每個 Pod 只會被安排一次，之後永遠不會換節點。
+          zh-Hans: 人们容易以为调度器会不断重新安排 Pod。其实每个 Pod 只被调度一次，之后永远不会换节点。
       answer: 1
       because:
         en: >-
-          Labels are just a convention, and nothing checks them. A selector that matches nothing isn't an error. The Pod simply
-          waits for a matching node to appear.
-        zh-Hant: 標籤是人跟人之間的約定，沒有人檢查。什麼都選不到的 selector 不算錯誤，Pod 就一直等那個也許有一天會來的節點。
-        zh-Hans: 标签是人跟人之间的约定，没有人检查。什么都选不到的选择器不算错误，Pod 就一直等那个也许有一天会来的节点。
+          The effect `NoSchedule` only tells the scheduler to put no new Pods on the node. Those that are already there stay. A
+          second Pod like `hello` would be Pending until the taint is removed.
+        zh-Hant: "`NoSchedule` 這個效果只是叫排程器別再放新的 Pod 上去，已經在上面的會留著。再建立一個像 `hello` 的 Pod，它就會一直 Pending，直到污點被移除。"
+        zh-Hans: "`NoSchedule` 这个效果只是让调度器不再把新 Pod 放上去，已经在上面的会留下。再创建一个像 `hello` 这样的 Pod，它就会一直 Pending，直到污点被去掉。"
   - say:
       en: |
-        `spare-1` was cordoned for maintenance days ago (*SchedulingDisabled*). `ssd-1` has a **taint**: `team=db:NoSchedule`
-        keeps out Pods that don't tolerate it.
+        The database `db` needs a node with an SSD. There are two, yet it is Pending:
+
+            kubectl describe pod -l app=db
+            kubectl get nodes --show-labels
+
+        `spare-1` was **cordoned** for maintenance that is long over: `kubectl cordon` closes a node to new Pods until you
+        `uncordon` it.
+
+        `ssd-1` has a taint. A **toleration** in a Pod's spec lets the Pod ignore one. This would match the taint of the last
+        step:
+
+            tolerations:
+            - {key: repair, value: disk, effect: NoSchedule}
 
         **Your task:** run `db` on a node with an SSD, and keep it from landing on any other. `ssd-1` is reserved for the
-        database team and must keep its taint. There are several ways to do it. To open the manifest:
-
-            KUBE_EDITOR=nano kubectl edit deployment db
+        database team, and must keep its taint `team=db:NoSchedule`. There are several ways.
       zh-Hant: |
-        `spare-1` 幾天前因為維護關起來了（*SchedulingDisabled*）。`ssd-1` 有個 **taint**：`team=db:NoSchedule`，
-        不容忍它的都進不去。
+        資料庫 `db` 需要有 SSD 的節點。這樣的節點有兩個，它卻還是 Pending：
 
-        **任務**：讓 `db` 跑在有 SSD 的節點上，而且不會落到別的節點。`ssd-1` 的 taint 要留著：那台是為資料庫團隊買的。做法不只一種。
-        整份 manifest 用這個打開：
+            kubectl describe pod -l app=db
+            kubectl get nodes --show-labels
 
-            KUBE_EDITOR=nano kubectl edit deployment db
+        `spare-1` 先前為了維護被 **cordon**，而維護早就結束了：`kubectl cordon` 會讓節點不再接收新的 Pod，直到你 `uncordon` 它。
+
+        `ssd-1` 有污點。Pod spec 裡的**容忍度**（toleration）可以讓 Pod 忽略某個污點。下面這段對應的是上一步的污點：
+
+            tolerations:
+            - {key: repair, value: disk, effect: NoSchedule}
+
+        **任務**：讓 `db` 在有 SSD 的節點上執行，而且不會落到其他節點。`ssd-1` 是保留給資料庫團隊的，污點 `team=db:NoSchedule` 必須留著。做法不只一種。
       zh-Hans: |
-        `spare-1` 几天前因为维护关起来了（*SchedulingDisabled*）。`ssd-1` 有个 **污点**：`team=db:NoSchedule`，
-        不容忍它的都进不去。
+        数据库 `db` 需要带 SSD 的节点。这样的节点有两个，它却仍是 Pending：
 
-        **任务**：让 `db` 跑在有 SSD 的节点上，而且不会落到别的节点。`ssd-1` 的污点要留着：那台是为数据库团队买的。做法不只一种。整份清单用这个打开：
+            kubectl describe pod -l app=db
+            kubectl get nodes --show-labels
 
-            KUBE_EDITOR=nano kubectl edit deployment db
+        `spare-1` 之前因维护被 **cordon**，而维护早已结束：`kubectl cordon` 让节点不再接收新 Pod，直到你 `uncordon` 它。
+
+        `ssd-1` 有污点。Pod spec 里的**容忍度**（toleration）可以让 Pod 忽略某个污点。下面这段对应的是上一步的污点：
+
+            tolerations:
+            - {key: repair, value: disk, effect: NoSchedule}
+
+        **任务**：让 `db` 在带 SSD 的节点上运行，并且不会落到其他节点。`ssd-1` 是留给数据库团队的，必须保留污点 `team=db:NoSchedule`。做法不止一种。
+    unaided: true
     goal:
       title:
-        en: db runs on an SSD, and ssd-1 keeps its taint
-        zh-Hant: db 跑在 SSD 上，ssd-1 的 taint 還在
-        zh-Hans: db 跑在 SSD 上，ssd-1 的污点还在
+        en: Run db on a node with an SSD
+        zh-Hant: 讓 db 在有 SSD 的節點上執行
+        zh-Hans: 让 db 在带 SSD 的节点上运行
       parts:
       - expr: get('Node', 'ssd-1').spec.taints.exists(t, t.key == 'team' && t.effect == 'NoSchedule')
-        met: {en: ssd-1 keeps its taint, zh-Hant: ssd-1 的 taint 還在, zh-Hans: ssd-1 的污点还在}
+        met: {en: ssd-1 keeps its taint, zh-Hant: "ssd-1 的污點還在", zh-Hans: ssd-1 的污点还在}
         unmet:
           en: "`ssd-1` has lost its taint `team=db:NoSchedule`."
-          zh-Hant: "`ssd-1` 的 taint `team=db:NoSchedule` 不見了。"
+          zh-Hant: "`ssd-1` 的污點 `team=db:NoSchedule` 不見了。"
           zh-Hans: "`ssd-1` 的污点 `team=db:NoSchedule` 不见了。"
       - expr: >-
           has(get('Deployment', 'default', 'db').spec.template.spec.nodeSelector) ||
@@ -128,25 +205,29 @@ spec:
       - expr: >-
           get('Deployment', 'default', 'db').updatedReplicas >= 1 && pods('default', 'app=db').all(p, p.deleting ||
           p.ready && (p.node == 'ssd-1' || p.node == 'spare-1'))
-        met: {en: it is running, zh-Hant: 它正在運行, zh-Hans: 它正在运行}
+        met: {en: it is running, zh-Hant: "它正在執行", zh-Hans: 它正在运行}
         unmet:
           en: Not every Pod of `db` is running there yet.
           zh-Hant: "`db` 還有 Pod 沒有在那裡跑起來。"
           zh-Hans: "`db` 还有 Pod 没有在那里跑起来。"
       hold: 2s
     hints:
-    - en: There are two problems. The selector has the wrong key, and each SSD node is cordoned or tainted.
-      zh-Hant: 有兩個障礙：selector 裡的 key，還有後面那個關著的、或有 taint 的節點。
-      zh-Hans: 有两个障碍：选择器里的 key，还有后面那个关着的、或有污点的节点。
+    - en: >-
+        There are two problems. The node selector of `db` asks for a label that no node has, and each SSD node is cordoned or
+        tainted.
+      zh-Hant: 有兩個問題：`db` 的節點選擇器要求的標籤沒有任何節點有；而且兩個 SSD 節點，一個被 cordon，一個有污點。
+      zh-Hans: 有两个问题：`db` 的节点选择算符要求的标签，哪个节点都没有；而且两个 SSD 节点，一个被 cordon，一个有污点。
     - when: pods('default', 'app=db').exists(p, p.spec.nodeSelector['disktype'] == 'ssd')
       say:
         en: The selector is right. Now let the Pod tolerate `team=db`, or reopen the other node with `kubectl uncordon spare-1`.
-        zh-Hant: selector 已經對了。接下來，要嘛讓 Pod 容忍 `team=db`，要嘛用 `kubectl uncordon spare-1` 打開另一個節點。
-        zh-Hans: 选择器已经对了。接下来，要么让 Pod 容忍 `team=db`，要么用 `kubectl uncordon spare-1` 打开另一个节点。
+        zh-Hant: 選擇器已經對了。接下來，要嘛讓 Pod 容忍 `team=db`，要嘛用 `kubectl uncordon spare-1` 打開另一個節點。
+        zh-Hans: 选择算符已经对了。接下来，要么让 Pod 容忍 `team=db`，要么用 `kubectl uncordon spare-1` 打开另一个节点。
       otherwise:
-        en: "Change the selector to `disktype: ssd`, or give a node the label `disk=ssd`."
-        zh-Hant: "把 selector 改成 `disktype: ssd`，或者幫節點貼上 `disk=ssd`。"
-        zh-Hans: "把选择器改成 `disktype: ssd`，或者帮节点打上 `disk=ssd`。"
+        en: >-
+          Change the node selector to `disktype: ssd` in `KUBE_EDITOR=nano kubectl edit deployment db`, or give a node the label
+          `disk=ssd`.
+        zh-Hant: "在 `KUBE_EDITOR=nano kubectl edit deployment db` 裡把節點選擇器改成 `disktype: ssd`，或是替節點加上標籤 `disk=ssd`。"
+        zh-Hans: "在 `KUBE_EDITOR=nano kubectl edit deployment db` 里把节点选择算符改成 `disktype: ssd`，或者给节点打上标签 `disk=ssd`。"
     - en: "Type: `kubectl label node spare-1 disk=ssd` and `kubectl uncordon spare-1`"
       zh-Hant: 輸入：`kubectl label node spare-1 disk=ssd` 和 `kubectl uncordon spare-1`
       zh-Hans: 输入：`kubectl label node spare-1 disk=ssd` 和 `kubectl uncordon spare-1`
@@ -170,8 +251,8 @@ spec:
     detect: list('Node').filter(n, has(n.spec.taints) && n.spec.taints.exists(t, t.key == 'team')).size() == 0
     because:
       en: The database can run there now, but so can everything else. Keep the taint and give the database a toleration.
-      zh-Hant: 資料庫進去了，但從此誰都進得去。taint 放在那裡是有原因的，讓資料庫去容忍它。
-      zh-Hans: 数据库进去了，但从此谁都进得去。污点放在那里是有原因的，让数据库去容忍它。
+      zh-Hant: 資料庫是能放上去了，但其他 Pod 也都可以。請留著污點，改替資料庫加上容忍度。
+      zh-Hans: 数据库是能放上去了，但其他 Pod 也都可以。请保留污点，改为给数据库加上容忍度。
   - name: any-node
     run:
     - wait 3s
@@ -185,32 +266,41 @@ spec:
       has(get('Deployment', 'default', 'db').spec.template.spec.nodeName))
     because:
       en: Now `db` can land on a node without an SSD. The selector was there for a reason.
-      zh-Hant: 現在 `db` 可能跑到沒有 SSD 的節點上。那個 selector 是有原因的。
-      zh-Hans: 现在 `db` 可能跑到没有 SSD 的节点上。那个选择器是有原因的。
+      zh-Hant: 現在 `db` 可能跑到沒有 SSD 的節點上。那個選擇器是有原因的。
+      zh-Hans: 现在 `db` 可能跑到没有 SSD 的节点上。那个选择算符是有原因的。
   debrief:
     en: |
-      **Three ways to rule out a node.** A `nodeSelector` (or node affinity) lets a Pod choose nodes. A taint lets a node reject
-      Pods. A toleration only permits, so the Pod may still land elsewhere. `cordon` keeps new Pods off a node until someone
-      remembers to `uncordon` it.
+      - A node selector lets a Pod choose nodes by their labels. **Node affinity** does the same with richer rules. If no node
+        matches, that is not an error: the Pod waits.
+      - A taint lets a node refuse Pods. A toleration allows a Pod on that node, but doesn't send it there. For that, add a node
+        selector too.
+      - `kubectl cordon` keeps new Pods off a node until someone runs `kubectl uncordon`.
 
-      The event counted them for you: `1 node(s) had untolerated taint(s)`, `1 node(s) were unschedulable`, and the rest
-      `didn't match Pod's node affinity/selector`. Each node counts under the first check it fails.
+      The event `FailedScheduling` counted the nodes for you: `1 node(s) had untolerated taint(s)`,
+      `1 node(s) were unschedulable` (cordoned), and the third `didn't match Pod's node affinity/selector`. Each node counts
+      under the first check that it fails.
 
-      Look again: look back with `esc [` to when `db` was Pending. The picture shows why each node said no, and **why** (then
-      press `w`) shows what would have to change.
+      Look again: look back with `esc [` to when `db` was Pending. The picture shows why each node was ruled out, and **why**
+      (then press `w`) shows how to fix it.
+
+      Read more on kubernetes.io: [Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
     zh-Hant: |
-      **排除節點的三種方式**。`nodeSelector`（或 node affinity）是 Pod 對標籤的要求。taint 是節點對 Pod 的要求：toleration 只是允許，
-      並不吸引，只有 toleration 的資料庫還是可能跑到別處。`cordon` 把節點關起來不收新的 Pod，直到有人 `uncordon`，而大家常常忘記。
+      - 節點選擇器讓 Pod 依標籤挑選節點；**節點親和性**（node affinity）作用相同，但規則更豐富。沒有節點符合不算錯誤，Pod 只會一直等。
+      - 污點讓節點拒絕 Pod。容忍度只是允許 Pod 放上那個節點，並不會把它送過去；要送過去，還得加上節點選擇器。
+      - `kubectl cordon` 讓節點不再接收新的 Pod，直到有人執行 `kubectl uncordon`。
 
-      事件已經幫你數好了：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`，
-      其餘的 `didn't match Pod's node affinity/selector`。一個節點只算在第一個反對它的原因下。
+      `FailedScheduling` 事件已經替你統計了節點：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`（被 cordon），第三個則是 `didn't match Pod's node affinity/selector`。每個節點只算在它第一個沒通過的檢查底下。
 
-      再看一次：按 `esc [` 往回看 `db` 還是 Pending 的時候。圖中寫著每個節點拒絕的原因；再按 `w` 問**為什麼**，會說要改什麼才行。
+      再看一次：按 `esc [` 查看較早，回到 `db` 還是 Pending 的時候。圖中寫著每個節點被排除的原因；再按 `w` 問**為什麼**，會說明怎麼修。
+
+      延伸閱讀（kubernetes.io）：[污點與容忍度](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
     zh-Hans: |
-      **排除节点的三种方式**。`nodeSelector`（或 node affinity）是 Pod 对标签的要求。污点是节点对 Pod 的要求：容忍度只是允许，
-      并不吸引，只有容忍度的数据库还是可能跑到别处。`cordon` 把节点关起来不收新的 Pod，直到有人 `uncordon`，而大家常常忘记。
+      - 节点选择算符让 Pod 按标签选择节点；**节点亲和性**（node affinity）作用相同，但规则更丰富。没有节点匹配不算错误，Pod 只会一直等待。
+      - 污点让节点拒绝 Pod。容忍度只是允许 Pod 放到那个节点上，并不会把它送过去；要送过去，还得加上节点选择算符。
+      - `kubectl cordon` 让节点不再接收新 Pod，直到有人运行 `kubectl uncordon`。
 
-      事件已经帮你数好了：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`，
-      其余的 `didn't match Pod's node affinity/selector`。一个节点只算在第一个反对它的原因下。
+      `FailedScheduling` 事件已经替你统计了节点：`1 node(s) had untolerated taint(s)`、`1 node(s) were unschedulable`（被 cordon），第三个则是 `didn't match Pod's node affinity/selector`。每个节点只计入它第一个没通过的检查。
 
-      再看一次：按 `esc [` 往回看 `db` 还是 Pending 的时候。图中写着每个节点拒绝的原因；再按 `w` 问**为什么**，会说要改什么才行。
+      再看一次：按 `esc [` 查看更早，回到 `db` 还是 Pending 的时候。图中写着每个节点被排除的原因；再按 `w` 问**为什么**，会说明如何修复。
+
+      延伸阅读（kubernetes.io）：[污点和容忍度](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: ten-thousand-services
-  labels: {track: services, level: "4", order: "38"}
+  labels: {track: services, level: "4"}
 spec:
   title:
-    en: "Ten thousand Services"
-    zh-Hant: "一萬個 Service"
-    zh-Hans: "一万个 Service"
+    en: kube-proxy and 10,000 Services
+    zh-Hant: kube-proxy 與一萬個 Service
+    zh-Hans: kube-proxy 与一万个 Service
   summary:
-    en: "In a large cluster, kube-proxy needs seconds to apply one change. Bypass it, then make it faster."
-    zh-Hant: "在大型叢集裡，kube-proxy 套用一次變更要好幾秒。先繞過它，再讓它變快。"
-    zh-Hans: "在大型集群里，kube-proxy 应用一次变更要好几秒。先绕过它，再让它变快。"
+    en: See what 10,000 Services do to kube-proxy. Bypass it with a load balancer, then change its mode.
+    zh-Hant: 看看一萬個 Service 對 kube-proxy 有什麼影響。先用負載平衡器繞過它，再更改它的模式。
+    zh-Hans: 看看一万个 Service 对 kube-proxy 有什么影响。先用负载均衡器绕过它，再更改它的模式。
   minutes: 12
   maps: [CKA/services-networking, CKA/troubleshooting]
+  needs: [daemonset, shutdown, rollout, config, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -49,46 +50,61 @@ spec:
   steps:
   - say:
       en: |
-        Other teams run 10,000 Services here. You cannot list them, but kube-proxy writes iptables rules for all of them on
-        every node.
+        **kube-proxy** runs on every node, and turns each Service into rules for the kernel's packet filter, **iptables**.
+        Other teams run 10,000 Services here. You cannot list them, but every node has rules for all of them.
 
         An old Pod of `shop` keeps serving for one second after it is deleted. In a small cluster that was enough. Try it here:
 
             kubectl rollout restart deployment shop
       zh-Hant: |
-        其他團隊在這裡有一萬個 Service。你列不出它們，但 kube-proxy 會在每個節點替它們全部寫入 iptables 規則。
+        **kube-proxy** 在每個節點上執行，把每個 Service 轉成核心封包過濾器 **iptables** 的規則。其他團隊在這裡有一萬個 Service。你列不出它們，但每個節點都有它們全部的規則。
 
         `shop` 的舊 Pod 被刪除後還會繼續服務一秒，這在小叢集裡已經夠用。在這裡試試看：
 
             kubectl rollout restart deployment shop
       zh-Hans: |
-        其他团队在这里有一万个 Service。你列不出它们，但 kube-proxy 会在每个节点为它们全部写入 iptables 规则。
+        **kube-proxy** 运行在每个节点上，把每个 Service 转换成内核包过滤器 **iptables** 的规则。其他团队在这里有一万个 Service。你列不出它们，但每个节点都有它们全部的规则。
 
         `shop` 的旧 Pod 被删除后还会继续服务一秒，这在小集群里已经够用。在这里试试：
 
             kubectl rollout restart deployment shop
     predict:
       ask:
-        en: "What do so many rules hurt most?"
-        zh-Hant: "這麼多規則，影響最大的是什麼？"
-        zh-Hans: "这么多规则，影响最大的是什么？"
+        en: What will so many rules slow down most?
+        zh-Hant: 這麼多規則，最會拖慢什麼？
+        zh-Hans: 这么多规则，最会拖慢什么？
       options:
-      - en: "The speed of each request"
-        zh-Hant: "每個請求的速度"
-        zh-Hans: "每个请求的速度"
-      - en: "The time to apply a change"
-        zh-Hant: "套用變更所需的時間"
-        zh-Hans: "应用变更所需的时间"
+      - say:
+          en: Passing each request on to a Pod
+          zh-Hant: 把每個請求轉給 Pod
+          zh-Hans: 把每个请求转给 Pod
+        reply:
+          en: >-
+            The kernel does search the rules one by one. But it does so only for the first packet of a connection, and in less
+            than a millisecond.
+          zh-Hant: 核心確實會逐條搜尋規則，但只針對連線的第一個封包，而且不到一毫秒。
+          zh-Hans: 内核确实会逐条查找规则，但只针对连接的第一个数据包，而且不到一毫秒。
+      - en: Switching a Service to a new Pod
+        zh-Hant: 讓 Service 改用新的 Pod
+        zh-Hans: 让 Service 改用新的 Pod
+      - say:
+          en: Looking up a Service's name in DNS
+          zh-Hant: 在 DNS 查詢 Service 的名稱
+          zh-Hans: 在 DNS 中解析 Service 的名称
+        reply:
+          en: More Services do mean more names. But CoreDNS finds a name in an index, and doesn't read these rules.
+          zh-Hant: Service 越多，名稱確實越多。但 CoreDNS 是從索引裡找名稱，不會讀這些規則。
+          zh-Hans: Service 越多，名称确实越多。但 CoreDNS 是从索引里查找名称，不会读这些规则。
       answer: 1
       because:
-        en: "Searching them takes a third of a millisecond. Rewriting them takes seconds, and meanwhile requests go to the old Pod."
-        zh-Hant: "查詢規則只要三分之一毫秒，重寫卻要好幾秒，這段時間請求還是會送到舊的 Pod。"
-        zh-Hans: "查找规则只要三分之一毫秒，重写却要好几秒，这段时间请求仍会发到旧 Pod。"
+        en: "Searching them takes a third of a millisecond. Rewriting them all takes seconds, and meanwhile requests go to the old Pod. A real kube-proxy skips many unchanged rules, but its updates still slow down as Services are added."
+        zh-Hant: "查詢規則只要三分之一毫秒，全部重寫卻要好幾秒，這段時間請求還是會送到舊的 Pod。真正的 kube-proxy 會略過許多沒變的規則，但 Service 越多，更新還是越慢。"
+        zh-Hans: "查找规则只要三分之一毫秒，全部重写却要好几秒，这段时间请求仍会发到旧 Pod。真实的 kube-proxy 会跳过许多未变的规则，但 Service 越多，更新仍然越慢。"
     goal:
       title:
-        en: "the Pod of shop was replaced"
-        zh-Hant: "shop 的 Pod 已換新"
-        zh-Hans: "shop 的 Pod 已替换"
+        en: Restart the Deployment shop
+        zh-Hant: 重新啟動 Deployment shop
+        zh-Hans: 重启 Deployment shop
       expr: >-
         exits('default', 'app=shop').exists(e, e.deleted)
       hold: 4s
@@ -104,8 +120,8 @@ spec:
       zh-Hans: "输入 `kubectl rollout restart deployment shop`"
   - say:
       en: |
-        The **Requests** view shows that the client `via-service` lost requests. `esc :network` shows why: one sync of kube-proxy
-        takes over two seconds.
+        The **Requests** view shows that the client `via-service` lost requests. `esc :network` shows why: one **sync**, in which
+        kube-proxy rewrites the rules, takes over two seconds.
 
         A load balancer such as HAProxy watches the endpoints itself and connects straight to the Pods. The client `via-haproxy`
         already calls it, but there is no route yet. Add one:
@@ -114,27 +130,27 @@ spec:
 
         **Your task:** once that client gets answers, restart `shop` again and compare the two.
       zh-Hant: |
-        從**請求**畫面看得到，用戶端 `via-service` 掉了請求。`esc :network` 顯示了原因：kube-proxy 同步一次要兩秒多。
+        從**請求**畫面看得到，用戶端 `via-service` 掉了請求。`esc :network` 顯示了原因：kube-proxy **同步**一次，也就是重寫規則，要兩秒多。
 
         HAProxy 這類負載平衡器會自己監看端點，直接連到 Pod。用戶端 `via-haproxy` 已經在呼叫它，只是還沒有路由。加上一條：
 
             kubectl create ingress shop --class=haproxy --rule="/*=shop:80"
 
-        **任務：**等這個用戶端收到回應後，再重啟一次 `shop`，比較兩者。
+        **任務**：等這個用戶端收到回應後，再重啟一次 `shop`，比較兩者。
       zh-Hans: |
-        从**请求**画面看得到，客户端 `via-service` 丢了请求。`esc :network` 显示了原因：kube-proxy 同步一次要两秒多。
+        从**请求**视图看得到，客户端 `via-service` 丢了请求。`esc :network` 显示了原因：kube-proxy **同步**一次，也就是重写规则，要两秒多。
 
         HAProxy 这类负载均衡器会自己监听端点，直接连到 Pod。客户端 `via-haproxy` 已经在调用它，只是还没有路由。添加一条：
 
             kubectl create ingress shop --class=haproxy --rule="/*=shop:80"
 
-        **任务：**等这个客户端收到响应后，再重启一次 `shop`，比较两者。
+        **任务**：等这个客户端收到响应后，再重启一次 `shop`，比较两者。
     picture: {view: requests}
     goal:
       title:
-        en: "via-haproxy loses nothing in a rollout"
-        zh-Hant: "更新期間 via-haproxy 沒掉請求"
-        zh-Hans: "更新期间 via-haproxy 没丢请求"
+        en: Add the Ingress, then restart shop again
+        zh-Hant: 加上 Ingress，再重新啟動一次 shop
+        zh-Hans: 添加 Ingress，再重启一次 shop
       parts:
       - expr: load('via-haproxy').ok > 0
         met: {en: via-haproxy got an answer, zh-Hant: via-haproxy 收到回應, zh-Hans: via-haproxy 收到响应}
@@ -149,7 +165,7 @@ spec:
         unmet:
           en: There is no recent rollout of `shop` in which `via-haproxy` lost nothing.
           zh-Hant: 最近沒有一次 `shop` 的更版是 `via-haproxy` 不掉請求的。
-          zh-Hans: 最近没有一次 `shop` 的发布是 `via-haproxy` 不丢请求的。
+          zh-Hans: 最近没有一次 `shop` 的上线是 `via-haproxy` 不丢请求的。
       - expr: >-
           pods('default', 'app=shop').all(p, p.ready && !p.deleting && now() - p.created >= 8 && now() - p.created < 30 &&
           load('via-haproxy').lostSince(int(now() - p.created)) == 0)
@@ -159,18 +175,18 @@ spec:
           zh-Hans: "`shop` 的 Pod 还没有全部换新、就绪并跑满八秒。"
     hints:
     - en: "Only a rollout that starts after the Ingress works counts."
-      zh-Hant: "Ingress 生效之後才開始的更新才算數。"
-      zh-Hans: "Ingress 生效之后才开始的更新才算数。"
+      zh-Hant: "Ingress 生效之後才開始的更版才算數。"
+      zh-Hans: "Ingress 生效之后才开始的上线才算数。"
     - en: "The **Requests** view shows both clients. `esc tab` goes to the next view."
       zh-Hant: "**請求**畫面會顯示兩個用戶端。按 `esc tab` 可以換到下一個畫面。"
-      zh-Hans: "**请求**画面会显示两个客户端。按 `esc tab` 可以换到下一个画面。"
+      zh-Hans: "**请求**视图会显示两个客户端。按 `esc tab` 可以换到下一个视图。"
     - en: "Type `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`, then `kubectl rollout restart deployment shop`"
       zh-Hant: "輸入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再輸入 `kubectl rollout restart deployment shop`"
       zh-Hans: "输入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再输入 `kubectl rollout restart deployment shop`"
   - say:
       en: |
-        HAProxy helps only those who call it. To help everybody, change the `mode` of kube-proxy: `nftables` and `ipvs` update
-        just the Service that changed.
+        HAProxy helps only the clients that call it. To help all of them, change the `mode` of kube-proxy. The modes `nftables`
+        and `ipvs` use other parts of the kernel, and update only the Service that has changed.
 
             KUBE_EDITOR=nano kubectl -n kube-system edit cm kube-proxy
 
@@ -184,7 +200,7 @@ spec:
 
         kube-proxy 以同名的 DaemonSet 執行，啟動時會讀取這個檔案。
 
-        **任務：**讓每個節點的 kube-proxy 都改用其中一種模式。
+        **任務**：讓每個節點的 kube-proxy 都改用其中一種模式。
       zh-Hans: |
         HAProxy 只能帮到调用它的客户端。要让所有人受益，就得改 kube-proxy 的 `mode`：`nftables` 和 `ipvs` 只会更新有变化的 Service。
 
@@ -192,13 +208,13 @@ spec:
 
         kube-proxy 以同名的 DaemonSet 运行，启动时会读取这个文件。
 
-        **任务：**让每个节点的 kube-proxy 都改用其中一种模式。
+        **任务**：让每个节点的 kube-proxy 都改用其中一种模式。
     picture: {subject: [daemonset/kube-proxy -n kube-system], view: cluster}
     goal:
       title:
-        en: "every kube-proxy runs in a faster mode"
-        zh-Hant: "每個 kube-proxy 都改用較快的模式"
-        zh-Hans: "每个 kube-proxy 都改用更快的模式"
+        en: Switch every kube-proxy to nftables or ipvs
+        zh-Hant: 把每個 kube-proxy 改成 nftables 或 ipvs 模式
+        zh-Hans: 把每个 kube-proxy 切换到 nftables 或 ipvs 模式
       parts:
       - expr: >-
           pods('kube-system', 'k8s-app=kube-proxy').exists(p, ['nftables', 'ipvs'].exists(mode,
@@ -242,9 +258,9 @@ spec:
     picture: {view: requests}
     goal:
       title:
-        en: "via-service loses nothing in a rollout"
-        zh-Hant: "更新期間 via-service 沒掉請求"
-        zh-Hans: "更新期间 via-service 没丢请求"
+        en: Restart shop, and watch the client via-service
+        zh-Hant: 重新啟動 shop，並觀察用戶端 via-service
+        zh-Hans: 重启 shop，并观察客户端 via-service
       parts:
       - expr: >-
           pods('default', 'app=shop').exists(p, now() - p.created < 30 &&
@@ -254,7 +270,7 @@ spec:
         unmet:
           en: There is no recent rollout of `shop` in which `via-service` lost nothing.
           zh-Hant: 最近沒有一次 `shop` 的更版是 `via-service` 不掉請求的。
-          zh-Hans: 最近没有一次 `shop` 的发布是 `via-service` 不丢请求的。
+          zh-Hans: 最近没有一次 `shop` 的上线是 `via-service` 不丢请求的。
       - expr: >-
           pods('default', 'app=shop').all(p, p.ready && !p.deleting && now() - p.created >= 8 && now() - p.created < 30 &&
           load('via-service').lostSince(int(now() - p.created)) == 0 &&
@@ -313,8 +329,8 @@ spec:
       get('Deployment', 'default', 'shop').spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds > 1
     because:
       en: "A longer sleep does protect the rollouts of `shop`. But the rules are as late as before, for every crashed Pod and for 10,000 other Services."
-      zh-Hant: "等久一點確實能保護 `shop` 的更新。但規則還是一樣慢，當掉的 Pod 和其他一萬個 Service 都照樣受影響。"
-      zh-Hans: "多等一会儿确实能保护 `shop` 的更新。但规则还是一样慢，崩溃的 Pod 和其他一万个 Service 都照样受影响。"
+      zh-Hant: "等久一點確實能保護 `shop` 的更版。但規則還是一樣慢，當掉的 Pod 和其他一萬個 Service 都照樣受影響。"
+      zh-Hans: "多等一会儿确实能保护 `shop` 的上线。但规则还是一样慢，崩溃的 Pod 和其他一万个 Service 都照样受影响。"
   - name: unknown-mode
     run:
     - >-
@@ -328,7 +344,7 @@ spec:
       zh-Hans: "kube-proxy 不接受这份配置，该节点的规则完全不再更新。看看它的日志，修正 ConfigMap 后再重启。"
   debrief:
     en: |
-      | one change | 10 Services | 10,000 |
+      | time for one change | 10 Services | 10,000 Services |
       |---|---|---|
       | iptables | 2.2 ms | 2.2 s |
       | ipvs | 0.22 ms | 0.22 ms |
@@ -338,7 +354,10 @@ spec:
       These are podlab's estimates; `podlab proxies` prints them for any size. The iptables figure is for a full sync, which
       kube-proxy has avoided for most changes since v1.28.
 
-      Prefer nftables: ipvs is deprecated. A balancer costs an extra hop.
+      Prefer nftables, because ipvs is deprecated. A load balancer is quick to update, but every request has to pass through
+      one more program.
+
+      Read more on kubernetes.io: [Virtual IPs and Service Proxies](https://kubernetes.io/docs/reference/networking/virtual-ips/)
     zh-Hant: |
       | 一次變更 | 10 個 Service | 10,000 個 |
       |---|---|---|
@@ -350,6 +369,8 @@ spec:
       這些是 podlab 的估計值，`podlab proxies` 可以算出任何規模的數字。iptables 的數字是完整同步的時間；從 v1.28 起，大多數變更只需要部分同步。
 
       建議用 nftables，ipvs 已被棄用。負載平衡器則會多一次轉送。
+
+      延伸閱讀（kubernetes.io）：[虛擬 IP 與 Service 代理](https://kubernetes.io/docs/reference/networking/virtual-ips/)
     zh-Hans: |
       | 一次变更 | 10 个 Service | 10,000 个 |
       |---|---|---|
@@ -361,3 +382,5 @@ spec:
       这些是 podlab 的估算值，`podlab proxies` 可以算出任意规模的数字。iptables 的数字是全量同步的时间；从 v1.28 起，大多数变更只需要部分同步。
 
       建议用 nftables，ipvs 已被弃用。负载均衡器则会多一跳。
+
+      延伸阅读（kubernetes.io）：[虚拟 IP 和服务代理](https://kubernetes.io/docs/reference/networking/virtual-ips/)

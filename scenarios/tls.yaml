@@ -2,20 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: tls
-  labels: {track: services, level: "2", order: "333"}
+  labels: {track: services, level: "2"}
 spec:
   title:
-    en: TLS at the Ingress
-    zh-Hant: Ingress 上的 TLS
-    zh-Hans: Ingress 上的 TLS
+    en: HTTPS and TLS certificates
+    zh-Hant: HTTPS 與 TLS 憑證
+    zh-Hans: HTTPS 与 TLS 证书
   summary:
-    en: >-
-      Customers get a certificate warning. Give the Ingress a certificate, and find out why it still serves a fake
-      one.
-    zh-Hant: 顧客看到憑證警告。給 Ingress 一張憑證，再查出它為什麼還是拿出假的那張。
-    zh-Hans: 顾客看到证书警告。给 Ingress 一张证书，再查出它为什么还是拿出假的那张。
+    en: Customers can't use the shop over HTTPS. Make a certificate, store it in a Secret, and give it to the Ingress.
+    zh-Hant: 顧客無法透過 HTTPS 使用商店。製作一張憑證，存進 Secret，再交給 Ingress。
+    zh-Hans: 顾客无法通过 HTTPS 访问商店。生成一张证书，存入 Secret，再交给 Ingress。
   minutes: 14
   maps: [CKA/services-networking, CKAD/services-networking]
+  teaches: [certificate]
+  needs: [ingress, secret, namespace]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -80,87 +80,121 @@ spec:
   steps:
   - say:
       en: |
+        HTTPS is HTTP over **TLS**, which encrypts the connection. The server has to prove its name with a **certificate**: a
+        signed file that ties the name to the server's key.
+
         The shop works over HTTP, through the Ingress `shop` in the namespace `shop`. But *customers* use HTTPS, and their
-        browsers turn them away, as the picture shows. See for yourself:
+        requests fail. See for yourself:
 
             curl http://shop.example
             curl https://shop.example
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        `-k` skips the check of the certificate, and `-v` shows whose it is.
+        `-k` turns off curl's security checks, and `-v` prints the details of the connection.
       zh-Hant: |
-        商店透過 namespace `shop` 裡的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，從圖中看得到，他們被瀏覽器擋了下來。自己看看：
+        HTTPS 就是透過 **TLS** 傳送的 HTTP，TLS 負責加密連線。伺服器必須用**憑證**（certificate）證明自己的名稱：憑證是經過簽署的檔案，把名稱和伺服器的金鑰綁在一起。
+
+        商店透過命名空間 `shop` 裡的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，請求都失敗了。自己看看：
 
             curl http://shop.example
             curl https://shop.example
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        `-k` 會跳過憑證檢查，`-v` 會顯示憑證是誰的。
+        `-k` 會關閉 curl 的安全檢查，`-v` 會印出連線的細節。
       zh-Hans: |
-        商店通过命名空间 `shop` 里的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，从图中看得到，他们被浏览器拦了下来。自己看看：
+        HTTPS 就是通过 **TLS** 传输的 HTTP，TLS 负责加密连接。服务器必须用**证书**（certificate）证明自己的名称：证书是经过签名的文件，把名称和服务器的密钥绑定在一起。
+
+        商店通过命名空间 `shop` 里的 Ingress `shop` 提供 HTTP，一切正常。但 *customers* 用的是 HTTPS，请求都失败了。自己看看：
 
             curl http://shop.example
             curl https://shop.example
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        `-k` 会跳过证书检查，`-v` 会显示证书是谁的。
+        `-k` 会关闭 curl 的安全检查，`-v` 会打印连接的细节。
     predict:
       ask:
-        en: The Ingress says nothing about TLS. What happens on port 443?
-        zh-Hant: Ingress 完全沒提到 TLS。連到 443 埠會怎樣？
-        zh-Hans: Ingress 完全没提到 TLS。连到 443 端口会怎样？
+        en: The Ingress says nothing about TLS. What will happen to a connection to port 443, the port of HTTPS?
+        zh-Hant: Ingress 完全沒提到 TLS。連到 HTTPS 的連接埠 443 會怎樣？
+        zh-Hans: Ingress 完全没提到 TLS。连接 HTTPS 的端口 443 会怎样？
       options:
-      - en: The connection is refused
-        zh-Hant: 連線被拒絕
-        zh-Hans: 连接被拒绝
-      - en: The Pod has to handle TLS
-        zh-Hant: 得由 Pod 處理 TLS
-        zh-Hans: 得由 Pod 处理 TLS
-      - en: The controller answers with a made-up certificate
-        zh-Hant: 控制器拿一張自己編的憑證回應
-        zh-Hans: 控制器拿一张自己编的证书响应
+      - say:
+          en: The controller refuses it, because the port is closed
+          zh-Hant: 控制器拒絕連線，因為連接埠沒有開
+          zh-Hans: 控制器拒绝连接，因为端口没有开放
+        reply:
+          en: >-
+            A web server usually opens 443 only once it has a certificate. The controller serves many Ingresses, and always
+            listens there: `curl -k` gets the page.
+          zh-Hant: 一般的網頁伺服器有了憑證才會開 443。控制器要服務許多 Ingress，所以一直都在監聽：`curl -k` 拿得到網頁。
+          zh-Hans: 普通的 Web 服务器有了证书才会开放 443。控制器要服务许多 Ingress，所以一直在监听：`curl -k` 能拿到网页。
+      - say:
+          en: The controller passes it to the Pod, still encrypted
+          zh-Hant: 控制器不解密，直接轉給 Pod
+          zh-Hans: 控制器不解密，直接转给 Pod
+        reply:
+          en: >-
+            A Service would do that. The controller has to decrypt a request to read its path, so the certificate that you see
+            is the controller's.
+          zh-Hant: Service 會這麼做。但控制器必須解密才讀得到路徑，所以你看到的是控制器的憑證。
+          zh-Hans: Service 会这样做。但控制器必须解密才能读到路径，所以你看到的是控制器的证书。
+      - en: The controller answers with its own certificate
+        zh-Hant: 控制器用它自己的憑證回應
+        zh-Hans: 控制器用它自己的证书响应
       answer: 2
       because:
         en: >-
-          TLS ends at the controller. When ingress-nginx has no certificate for a host, it uses one that it made
-          itself, the `Kubernetes Ingress Controller Fake Certificate`.
-        zh-Hant: TLS 在控制器終止。ingress-nginx 沒有某個 host 的憑證時，就用自己做的那張：`Kubernetes Ingress Controller Fake Certificate`。
-        zh-Hans: TLS 在控制器终止。ingress-nginx 没有某个 host 的证书时，就用自己做的那张：`Kubernetes Ingress Controller Fake Certificate`。
+          The controller decrypts the connection. When ingress-nginx has no certificate for a host, it uses one that it made
+          itself, the `Kubernetes Ingress Controller Fake Certificate`. Clients don't trust that one.
+        zh-Hant: 連線由控制器解密。ingress-nginx 沒有某個主機名稱的憑證時，會用自己產生的假憑證 `Kubernetes Ingress Controller Fake Certificate`，而用戶端不信任它。
+        zh-Hans: 连接由控制器解密。ingress-nginx 没有某个主机名的证书时，会用自己生成的假证书 `Kubernetes Ingress Controller Fake Certificate`，而客户端不信任它。
   - say:
       en: |
-        The shop needs its own key and certificate. In production a certificate authority (CA) signs it. Here you sign it
-        yourself, and the simulated customers will accept that:
+        The shop needs its own private key and certificate. In production, a **certificate authority** (CA) that browsers
+        trust signs the certificate. Here you sign it yourself, and the simulated customers will accept that:
 
             openssl req -x509 -newkey rsa:2048 -nodes -days 90 -keyout tls.key -out tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example
 
-        `-x509` makes a certificate instead of a request. `-nodes` leaves the key without a pass phrase.
+        `-x509` makes a finished certificate, instead of a request to a CA. `-nodes` leaves the key without a password. The
+        host name goes into two fields: the common name (`CN`) and `subjectAltName`.
       zh-Hant: |
-        商店需要自己的私鑰和憑證。正式環境的憑證由憑證機構（CA）簽署。這裡你自己簽，模擬的顧客會接受：
+        商店需要自己的私鑰和憑證。正式環境的憑證由瀏覽器信任的**憑證機構**（CA）簽署。這裡由你自己簽，模擬的顧客會接受：
 
             openssl req -x509 -newkey rsa:2048 -nodes -days 90 -keyout tls.key -out tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example
 
-        `-x509` 表示做的是憑證，不是請求。`-nodes` 表示私鑰不設密碼。
+        `-x509` 會直接做出憑證，而不是給 CA 的簽署請求。`-nodes` 表示私鑰不設密碼。主機名稱寫在兩個欄位裡：一般名稱（`CN`）和 `subjectAltName`。
       zh-Hans: |
-        商店需要自己的私钥和证书。生产环境的证书由证书颁发机构（CA）签名。这里你自己签，模拟的顾客会接受：
+        商店需要自己的私钥和证书。生产环境的证书由浏览器信任的**证书颁发机构**（CA）签名。这里由你自己签名，模拟的顾客会接受：
 
             openssl req -x509 -newkey rsa:2048 -nodes -days 90 -keyout tls.key -out tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example
 
-        `-x509` 表示做的是证书，不是请求。`-nodes` 表示私钥不设密码。
+        `-x509` 直接生成证书，而不是发给 CA 的签名请求。`-nodes` 表示私钥不设密码。主机名写在两个字段里：通用名称（`CN`）和 `subjectAltName`。
     predict:
       ask:
-        en: The command names the host twice. Which one does a browser check?
-        zh-Hant: 指令裡寫了兩次 host。瀏覽器檢查的是哪一個？
-        zh-Hans: 命令里写了两次 host。浏览器检查的是哪一个？
+        en: Which of the two fields will a browser compare with the host name?
+        zh-Hant: 瀏覽器會拿哪個欄位和主機名稱比對？
+        zh-Hans: 浏览器会拿哪个字段与主机名比对？
       options:
-      - en: The CN
-        zh-Hant: CN
-        zh-Hans: CN
-      - en: The subjectAltName
-        zh-Hant: subjectAltName
-        zh-Hans: subjectAltName
-      - en: Either will do
-        zh-Hant: 哪一個都可以
-        zh-Hans: 哪一个都可以
+      - say:
+          en: Only the common name, `CN`
+          zh-Hant: 只比對一般名稱 `CN`
+          zh-Hans: 只比对通用名称 `CN`
+        reply:
+          en: >-
+            Old guides set only the `CN`, and that used to work. Today's browsers reject a certificate that has no
+            `subjectAltName`.
+          zh-Hant: 舊的教學只設定 `CN`，以前確實行得通。現在的瀏覽器會拒絕沒有 `subjectAltName` 的憑證。
+          zh-Hans: 旧教程只设置 `CN`，过去确实可行。现在的浏览器会拒绝没有 `subjectAltName` 的证书。
+      - en: Only the `subjectAltName`
+        zh-Hant: 只比對 `subjectAltName`
+        zh-Hans: 只比对 `subjectAltName`
+      - say:
+          en: Both, and one match is enough
+          zh-Hant: 兩個都比對，有一個相符就可以
+          zh-Hans: 两个都比对，有一个匹配就行
+        reply:
+          en: "\"Alt\" sounds like an addition to the `CN`. But the `subjectAltName` replaces it, so it has to list every host name."
+          zh-Hant: 「Alt」聽起來像是 `CN` 的補充，其實 `subjectAltName` 會取代 `CN`，所以必須列出每個主機名稱。
+          zh-Hans: “Alt”听起来像是 `CN` 的补充，其实 `subjectAltName` 会取代 `CN`，所以必须列出每个主机名。
       answer: 1
       because:
         en: >-
@@ -170,9 +204,9 @@ spec:
         zh-Hans: 浏览器和 Go 程序都不看 CN。有些客户端（例如 curl）会退而看 CN，但只限证书没有 subjectAltName 的时候。
     goal:
       title:
-        en: tls.crt is a certificate for shop.example
-        zh-Hant: tls.crt 是 shop.example 的憑證
-        zh-Hans: tls.crt 是 shop.example 的证书
+        en: Create a key and a certificate for shop.example
+        zh-Hant: 替 shop.example 建立私鑰和憑證
+        zh-Hans: 为 shop.example 生成私钥和证书
       parts:
       - expr: file('tls.key').contains('PRIVATE KEY')
         met: {en: tls.key has a key, zh-Hant: tls.key 有私鑰, zh-Hans: tls.key 有私钥}
@@ -212,58 +246,70 @@ spec:
             openssl req -x509 -newkey rsa:2048 -nodes -days 90 -keyout tls.key -out tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example
   - say:
       en: |
-        Both files go into a **Secret**, and the Ingress names it under `spec.tls` (`cat tls.yaml`). A colleague's notes say
-        how, but they have a mistake. Try them:
+        Both files go into a Secret, and the Ingress names that Secret under `spec.tls` (`cat tls.yaml`). These commands come
+        from a colleague's notes, and they have a mistake. Try them:
 
             kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
             kubectl patch ingress shop -n shop --patch-file tls.yaml
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        **Your task:** find out why it is still the fake certificate, and get *customers* served.
+        **Your task:** find the mistake and correct it, so that *customers* are served over HTTPS.
       zh-Hant: |
-        兩個檔案要放進 **Secret**，再由 Ingress 在 `spec.tls` 指名它（`cat tls.yaml`）。同事的筆記寫了做法，但裡面有個錯。照著試試：
+        兩個檔案要放進 Secret，再由 Ingress 在 `spec.tls` 指名這個 Secret（`cat tls.yaml`）。下面的指令來自同事的筆記，裡面有一個錯誤。照著試試：
 
             kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
             kubectl patch ingress shop -n shop --patch-file tls.yaml
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        **任務**：查出為什麼還是假憑證，讓 *customers* 的請求成功。
+        **任務**：找出錯誤並改正，讓 *customers* 的 HTTPS 請求成功。
       zh-Hans: |
-        两个文件要放进 **Secret**，再由 Ingress 在 `spec.tls` 指定它（`cat tls.yaml`）。同事的笔记写了做法，但里面有个错。照着试试：
+        两个文件要放进 Secret，再由 Ingress 在 `spec.tls` 中指定这个 Secret（`cat tls.yaml`）。下面的命令来自同事的笔记，其中有一处错误。照着试试：
 
             kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
             kubectl patch ingress shop -n shop --patch-file tls.yaml
             curl -skv https://shop.example 2>&1 | grep subject:
 
-        **任务**：查出为什么还是假证书，让 *customers* 的请求成功。
+        **任务**：找出错误并改正，让 *customers* 的 HTTPS 请求成功。
     picture: {puzzle: true}
     predict:
       ask:
-        en: An Ingress names a Secret that can't be found. Where is the error?
-        zh-Hant: Ingress 指名的 Secret 找不到。錯誤會出現在哪裡？
-        zh-Hans: Ingress 指定的 Secret 找不到。错误会出现在哪里？
+        en: If an Ingress can't use the Secret that it names, where will the error appear?
+        zh-Hant: 如果 Ingress 用不了它指名的 Secret，錯誤會出現在哪裡？
+        zh-Hans: 如果 Ingress 用不了它指定的 Secret，错误会出现在哪里？
       options:
-      - en: kubectl refuses the change
-        zh-Hant: kubectl 會拒絕這個修改
-        zh-Hans: kubectl 会拒绝这个修改
-      - en: In the status of the Ingress
-        zh-Hant: Ingress 的 status 裡
-        zh-Hans: Ingress 的 status 里
-      - en: In the controller's log
-        zh-Hant: 控制器的日誌裡
-        zh-Hans: 控制器的日志里
+      - say:
+          en: In the output of `kubectl patch`
+          zh-Hant: "`kubectl patch` 的輸出裡"
+          zh-Hans: "`kubectl patch` 的输出里"
+        reply:
+          en: >-
+            kubectl does report invalid fields. But the API server doesn't look up the Secret, because you may still create it
+            later.
+          zh-Hant: 欄位不合法時 kubectl 確實會報錯。但 API 伺服器不會去查那個 Secret，因為你可能稍後才建立它。
+          zh-Hans: 字段不合法时 kubectl 确实会报错。但 API 服务器不会去查那个 Secret，因为你可能稍后才创建它。
+      - say:
+          en: In the status of the Ingress
+          zh-Hant: Ingress 的 status 欄位裡
+          zh-Hans: Ingress 的 status 字段里
+        reply:
+          en: A Pod shows its problems in its status. The status of an Ingress holds only its address, so it looks healthy.
+          zh-Hant: Pod 的問題會顯示在 status 裡。但 Ingress 的 status 只記錄位址，所以看起來一切正常。
+          zh-Hans: Pod 的问题会显示在 status 里。但 Ingress 的 status 只记录地址，所以看起来一切正常。
+      - en: In the log of the controller
+        zh-Hant: Ingress 控制器的日誌裡
+        zh-Hans: Ingress 控制器的日志里
       answer: 2
       because:
         en: >-
-          The API server doesn't check the reference, and the Ingress looks fine. The controller logs a warning and
-          keeps using the fake certificate.
-        zh-Hant: API server 不檢查這個參照，Ingress 看起來也正常。控制器只記一筆警告，然後繼續用假憑證。
-        zh-Hans: API server 不检查这个引用，Ingress 看起来也正常。控制器只记一条警告，然后继续用假证书。
+          Only the controller reads the Secret. If it finds none in the namespace of the Ingress, it logs a warning and keeps
+          using the fake certificate.
+        zh-Hant: 只有控制器會讀取 Secret。它在 Ingress 所在的命名空間找不到時，只會記一筆警告，然後繼續用假憑證。
+        zh-Hans: 只有控制器会读取 Secret。它在 Ingress 所在的命名空间里找不到时，只会记一条警告，然后继续用假证书。
     goal:
       title:
-        en: customers are served over HTTPS
-        zh-Hant: customers 的 HTTPS 請求成功
-        zh-Hans: customers 的 HTTPS 请求成功
+        en: Serve shop.example over HTTPS
+        zh-Hant: 透過 HTTPS 提供 shop.example
+        zh-Hans: 通过 HTTPS 提供 shop.example
       parts:
       - expr: list('Ingress').exists(i, has(i.spec.tls) && i.spec.tls.exists(t, 'shop.example' in t.hosts))
         met: {en: spec.tls lists shop.example, zh-Hant: spec.tls 列了 shop.example, zh-Hans: spec.tls 列了 shop.example}
@@ -293,7 +339,7 @@ spec:
       zh-Hant: 控制器找的是 `shop/shop-tls`。和 `kubectl get secrets -A` 比對一下。
       zh-Hans: 控制器找的是 `shop/shop-tls`。和 `kubectl get secrets -A` 对比一下。
     - en: |
-        Run the notes, then type:
+        Run the commands from the notes, then type:
 
             kubectl delete secret shop-tls
             kubectl create secret tls shop-tls -n shop --cert=tls.crt --key=tls.key
@@ -309,77 +355,86 @@ spec:
             kubectl create secret tls shop-tls -n shop --cert=tls.crt --key=tls.key
   - say:
       en: |
-        The name is right now, but curl also asks who signed the certificate. `--cacert` says whom to trust. Unlike `-k`, it
-        keeps every check:
+        The certificate has the right name now, but curl also checks who signed it. `--cacert` tells curl whom to trust.
+        Unlike `-k`, it keeps every check:
 
             curl https://shop.example
             curl --cacert tls.crt https://shop.example
 
-        Then try plain HTTP again. `-L` follows a redirect:
+        Then try plain HTTP again. `-I` shows only the headers of the answer:
 
             curl -I http://shop.example
-            curl -L --cacert tls.crt http://shop.example
       zh-Hant: |
-        名稱對了，但 curl 還會問憑證是誰簽的。`--cacert` 告訴它要信任誰。它和 `-k` 不同，每項檢查都照做：
+        憑證上的名稱對了，但 curl 還會檢查是誰簽的。`--cacert` 告訴 curl 要信任誰。它和 `-k` 不同，每項檢查都照做：
 
             curl https://shop.example
             curl --cacert tls.crt https://shop.example
 
-        再試一次一般的 HTTP。`-L` 會跟著轉址走：
+        再試一次一般的 HTTP。`-I` 只顯示回應的標頭：
 
             curl -I http://shop.example
-            curl -L --cacert tls.crt http://shop.example
       zh-Hans: |
-        名称对了，但 curl 还会问证书是谁签的。`--cacert` 告诉它要信任谁。它和 `-k` 不同，每项检查都照做：
+        证书上的名称对了，但 curl 还会检查是谁签的名。`--cacert` 告诉 curl 要信任谁。它和 `-k` 不同，每项检查都照做：
 
             curl https://shop.example
             curl --cacert tls.crt https://shop.example
 
-        再试一次普通的 HTTP。`-L` 会跟随重定向：
+        再试一次普通的 HTTP。`-I` 只显示响应头：
 
             curl -I http://shop.example
-            curl -L --cacert tls.crt http://shop.example
     predict:
       ask:
-        en: You only added `spec.tls`. What does `http://shop.example` return now?
-        zh-Hant: 你只加了 `spec.tls`。現在 `http://shop.example` 會回什麼？
-        zh-Hans: 你只加了 `spec.tls`。现在 `http://shop.example` 会返回什么？
+        en: You only added `spec.tls`. What will a client get from `http://shop.example` now?
+        zh-Hant: 你只加了 `spec.tls`。現在用戶端連到 `http://shop.example` 會得到什麼？
+        zh-Hans: 你只加了 `spec.tls`。现在客户端访问 `http://shop.example` 会得到什么？
       options:
-      - en: The page, as before
-        zh-Hant: 和之前一樣的網頁
-        zh-Hans: 和之前一样的网页
-      - en: A redirect to HTTPS
-        zh-Hant: 轉址到 HTTPS
-        zh-Hans: 重定向到 HTTPS
-      - en: Nothing, port 80 is closed
-        zh-Hant: 什麼都沒有，80 埠關了
-        zh-Hans: 什么都没有，80 端口关了
+      - say:
+          en: The same page as before
+          zh-Hant: 和之前一樣的網頁
+          zh-Hans: 和之前一样的网页
+        reply:
+          en: You changed no rule, and some controllers do keep serving the page. With ingress-nginx, the answer is now `308`.
+          zh-Hant: 你沒有改規則，有些控制器也確實會繼續提供網頁。但 ingress-nginx 現在回應的是 `308`。
+          zh-Hans: 你没有改规则，有些控制器也确实会继续提供网页。但 ingress-nginx 现在返回的是 `308`。
+      - en: A redirect to the HTTPS address
+        zh-Hant: 轉址到 HTTPS 的網址
+        zh-Hans: 重定向到 HTTPS 地址
+      - say:
+          en: A refused connection on port 80
+          zh-Hant: 連接埠 80 拒絕連線
+          zh-Hans: 端口 80 拒绝连接
+        reply:
+          en: HTTPS seems to replace HTTP. But all Ingresses share the controller's ports, so one of them can't close port 80.
+          zh-Hant: HTTPS 看似取代了 HTTP。但所有 Ingress 共用控制器的連接埠，單一 Ingress 關不了連接埠 80。
+          zh-Hans: HTTPS 看似取代了 HTTP。但所有 Ingress 共用控制器的端口，单个 Ingress 关不掉端口 80。
       answer: 1
       because:
         en: >-
-          ingress-nginx answers `308 Permanent Redirect` for every host under `spec.tls`. That is this controller's
-          default, not a rule of Kubernetes. A script that doesn't follow redirects stops getting the page.
-        zh-Hant: 對 `spec.tls` 裡的每個 host，ingress-nginx 都回 `308 Permanent Redirect`。這是這個控制器的預設行為，不是 Kubernetes 的規定。不跟著轉址走的腳本，從此就拿不到網頁。
-        zh-Hans: 对 `spec.tls` 里的每个 host，ingress-nginx 都返回 `308 Permanent Redirect`。这是这个控制器的默认行为，不是 Kubernetes 的规定。不跟随重定向的脚本，从此就拿不到网页。
+          ingress-nginx answers `308 Permanent Redirect` for every host under `spec.tls`. That is this controller's default,
+          not a rule of Kubernetes. A client has to follow the redirect to get the page:
+          `curl -L --cacert tls.crt http://shop.example`
+        zh-Hant: 對 `spec.tls` 裡的每個主機名稱，ingress-nginx 都回應 `308 Permanent Redirect`。這是這個控制器的預設行為，不是 Kubernetes 的規定。用戶端要跟著轉址才拿得到網頁：`curl -L --cacert tls.crt http://shop.example`
+        zh-Hans: 对 `spec.tls` 里的每个主机名，ingress-nginx 都返回 `308 Permanent Redirect`。这是该控制器的默认行为，不是 Kubernetes 的规定。客户端要跟随重定向才能拿到网页：`curl -L --cacert tls.crt http://shop.example`
   - say:
       en: |
-        *visitors* type `www.shop.example`. The Ingress has a rule for that host, but they still get the warning.
+        *visitors* type `www.shop.example`. The Ingress has a rule for that host, but their requests still fail.
 
         **Your task:** list that host under `spec.tls` too, with a certificate that is valid for it. `shop.example` must work
         as well.
       zh-Hant: |
-        *visitors* 輸入的是 `www.shop.example`。Ingress 有這個 host 的規則，他們卻還是看到警告。
+        *visitors* 輸入的是 `www.shop.example`。Ingress 有這個主機名稱的規則，他們的請求卻還是失敗。
 
-        **任務**：把這個 host 也列進 `spec.tls`，並給它一張對它有效的憑證。`shop.example` 也要照常運作。
+        **任務**：把這個主機名稱也列進 `spec.tls`，並給它一張對它有效的憑證。`shop.example` 也要照常運作。
       zh-Hans: |
-        *visitors* 输入的是 `www.shop.example`。Ingress 有这个 host 的规则，他们却还是看到警告。
+        *visitors* 输入的是 `www.shop.example`。Ingress 有这个主机名的规则，他们的请求却仍然失败。
 
-        **任务**：把这个 host 也列进 `spec.tls`，并给它一张对它有效的证书。`shop.example` 也要照常工作。
+        **任务**：把这个主机名也列进 `spec.tls`，并给它一张对它有效的证书。`shop.example` 也要照常工作。
+    unaided: true
     goal:
       title:
-        en: both hosts are served over HTTPS
-        zh-Hant: 兩個 host 的 HTTPS 請求都成功
-        zh-Hans: 两个 host 的 HTTPS 请求都成功
+        en: Serve both host names over HTTPS
+        zh-Hant: 透過 HTTPS 提供兩個主機名稱
+        zh-Hans: 通过 HTTPS 提供两个主机名
       parts:
       - expr: >-
           list('Ingress').exists(i, has(i.spec.tls) &&
@@ -411,8 +466,8 @@ spec:
     - en: >-
         `subjectAltName=DNS:one,DNS:two` gives two names. The Secret holds a copy of the files, so replace it too.
         Then add the host in `tls.yaml`.
-      zh-Hant: "`subjectAltName=DNS:one,DNS:two` 可以給兩個名稱。Secret 裡是檔案的副本，所以也要換掉。再把 host 加進 `tls.yaml`。"
-      zh-Hans: "`subjectAltName=DNS:one,DNS:two` 可以给两个名称。Secret 里是文件的副本，所以也要换掉。再把 host 加进 `tls.yaml`。"
+      zh-Hant: "`subjectAltName=DNS:one,DNS:two` 可以給兩個名稱。Secret 裡是檔案的副本，所以也要換掉。再把主機名稱加進 `tls.yaml`。"
+      zh-Hans: "`subjectAltName=DNS:one,DNS:two` 可以给两个名称。Secret 里是文件的副本，所以也要换掉。再把主机名加进 `tls.yaml`。"
     - en: |
         Type:
 
@@ -507,7 +562,7 @@ spec:
       en: >-
         The controller reads the Secret, but not from its own namespace. `secretName` means a Secret in the namespace
         of the Ingress.
-      zh-Hant: 讀 Secret 的是控制器，但不是從它自己的 namespace 讀。`secretName` 指的是 Ingress 所在 namespace 裡的 Secret。
+      zh-Hant: 讀 Secret 的是控制器，但不是從它自己的命名空間讀。`secretName` 指的是 Ingress 所在命名空間裡的 Secret。
       zh-Hans: 读 Secret 的是控制器，但不是从它自己的命名空间读。`secretName` 指的是 Ingress 所在命名空间里的 Secret。
   - name: only-a-wildcard
     run:
@@ -548,37 +603,44 @@ spec:
       | the Secret | the namespace of the Ingress, `tls.crt` and `tls.key` |
       | the certificate | the host as a subjectAltName |
 
-      - The client names the host in the TLS handshake (SNI), and the controller picks the certificate by it. `-H Host:` comes
-        too late for that, so test without DNS with `curl --resolve`.
+      - The client names the host while it sets up the connection (SNI), and the controller picks the certificate by that
+        name. A `Host` header comes too late for that. To test without DNS, use `curl --resolve`.
       - Test with `--cacert`. With `-k`, the fake certificate passes too.
-      - TLS ends at the controller. From there to the Pod it is plain HTTP by default.
-      - To renew, replace the Secret; nothing needs a restart. In production, cert-manager usually does that.
-      - A Gateway uses the same kind of Secret, in a listener's `tls.certificateRefs`.
+      - The controller decrypts the requests. By default, it sends them to the Pod as plain HTTP.
+      - A certificate expires. To renew it, replace the Secret; nothing needs a restart. The add-on cert-manager can do that
+        for you.
+      - A **Gateway**, the successor to Ingress, uses the same kind of Secret, under `tls.certificateRefs`.
+
+      Read more on kubernetes.io: [TLS for an Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/#tls)
     zh-Hant: |
       看到**假憑證**時，檢查三樣東西：
 
       | 哪裡 | 必須有 |
       |---|---|
-      | Ingress | 規則和 `spec.tls` 裡都有這個 host |
-      | Secret | 和 Ingress 同一個 namespace，有 `tls.crt` 和 `tls.key` |
-      | 憑證 | subjectAltName 裡有這個 host |
+      | Ingress | 規則和 `spec.tls` 裡都有這個主機名稱 |
+      | Secret | 和 Ingress 同一個命名空間，有 `tls.crt` 和 `tls.key` |
+      | 憑證 | subjectAltName 裡有這個主機名稱 |
 
-      - 用戶端在 TLS 交握時就說出 host（SNI），控制器靠它挑憑證。`-H Host:` 來得太晚，所以沒有 DNS 時要用 `curl --resolve` 測試。
+      - 用戶端在 TLS 交握時就說出主機名稱（SNI），控制器靠它挑憑證。`-H Host:` 來得太晚，所以沒有 DNS 時要用 `curl --resolve` 測試。
       - 請用 `--cacert` 測試。用 `-k` 的話，假憑證也會過關。
-      - TLS 在控制器終止。從那裡到 Pod，預設是未加密的 HTTP。
-      - 更新憑證只要換掉 Secret，什麼都不必重啟。正式環境通常交給 cert-manager 做。
-      - Gateway 用的是同一種 Secret，寫在 listener 的 `tls.certificateRefs`。
+      - 請求由控制器解密。從控制器到 Pod，預設是未加密的 HTTP。
+      - 憑證會過期。更新時只要換掉 Secret，什麼都不必重啟。正式環境通常交給附加元件 cert-manager 做。
+      - Ingress 的後繼者 **Gateway** 用的是同一種 Secret，寫在 `tls.certificateRefs`。
+
+      延伸閱讀（kubernetes.io）：[Ingress 的 TLS](https://kubernetes.io/docs/concepts/services-networking/ingress/#tls)
     zh-Hans: |
       看到**假证书**时，检查三样东西：
 
       | 哪里 | 必须有 |
       |---|---|
-      | Ingress | 规则和 `spec.tls` 里都有这个 host |
+      | Ingress | 规则和 `spec.tls` 里都有这个主机名 |
       | Secret | 和 Ingress 同一个命名空间，有 `tls.crt` 和 `tls.key` |
-      | 证书 | subjectAltName 里有这个 host |
+      | 证书 | subjectAltName 里有这个主机名 |
 
-      - 客户端在 TLS 握手时就说出 host（SNI），控制器靠它挑证书。`-H Host:` 来得太晚，所以没有 DNS 时要用 `curl --resolve` 测试。
+      - 客户端在 TLS 握手时就说出主机名（SNI），控制器靠它挑证书。`-H Host:` 来得太晚，所以没有 DNS 时要用 `curl --resolve` 测试。
       - 请用 `--cacert` 测试。用 `-k` 的话，假证书也会过关。
-      - TLS 在控制器终止。从那里到 Pod，默认是未加密的 HTTP。
-      - 更新证书只要换掉 Secret，什么都不必重启。生产环境通常交给 cert-manager 做。
-      - Gateway 用的是同一种 Secret，写在 listener 的 `tls.certificateRefs`。
+      - 请求由控制器解密。从控制器到 Pod，默认是未加密的 HTTP。
+      - 证书会过期。更新时只要换掉 Secret，什么都不必重启。生产环境通常交给插件 cert-manager 做。
+      - Ingress 的继任者 **Gateway** 用的是同一种 Secret，写在 `tls.certificateRefs`。
+
+      延伸阅读（kubernetes.io）：[Ingress 的 TLS](https://kubernetes.io/docs/concepts/services-networking/ingress/#tls)

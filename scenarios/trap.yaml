@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: trap
-  labels: {track: shutdown, level: "3", order: "52"}
+  labels: {track: shutdown, level: "3"}
 spec:
-  title: {en: "The trap in the trap", zh-Hant: "陷阱裡的陷阱", zh-Hans: "陷阱里的陷阱"}
+  title:
+    en: Shell scripts and SIGTERM
+    zh-Hant: Shell 腳本與 SIGTERM
+    zh-Hans: Shell 脚本与 SIGTERM
   summary:
-    en: A widely copied snippet, started in three ways. Two never react to SIGTERM, and the third skips its clean-up.
-    zh-Hant: 一段大家都在抄的腳本，用三種方式啟動。兩種對 SIGTERM 沒反應，第三種忘了清理。
-    zh-Hans: 一段大家都在抄的脚本，用三种方式启动。两种对 SIGTERM 没反应，第三种忘了清理。
+    en: Compare three ways in which a script can start a program. Then write one that stops the program and cleans up after it.
+    zh-Hant: 比較腳本啟動程式的三種方式，再寫一個能停止程式並做好清理的腳本。
+    zh-Hans: 比较脚本启动程序的三种方式，再写一个能停止程序并做好清理的脚本。
   minutes: 15
   maps: [CKAD/application-design-build, CKAD/application-observability-maintenance]
+  needs: [shutdown, config, claim]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -159,72 +163,105 @@ spec:
   steps:
   - say:
       en: |
-        Half the internet copies this into its entrypoint:
+        Many start scripts clean up like this:
 
             function shutdown { …clean up… }
             trap shutdown SIGTERM SIGINT
 
-        Here, the function releases a lock. The script then starts a ledger, which needs three seconds after SIGTERM to close its
-        book. Three Pods start it in three ways:
+        Here, the function releases a lock by removing a file. The script then starts `ledger.sh`, a bookkeeping program. On
+        SIGTERM, that program needs three seconds to close its book. Three Pods start it in three ways:
 
-        - **ledger-0**: `bash /app/ledger.sh`, in the foreground
-        - **by-exec-0**: `exec bash /app/ledger.sh`
-        - **by-sh-c-0**: all of that inside `sh -c "…; echo left with $?"`
+        - `ledger-0` runs `bash /app/ledger.sh` in the foreground.
+        - `by-exec-0` runs `exec bash /app/ledger.sh`.
+        - `by-sh-c-0` does the same, but its script is started by `sh -c "…; echo left with $?"`.
 
-        Read the script (`kubectl describe configmap entry`). To see a Pod's processes, select it with `esc` and the arrows, then
-        press `i`. Make a guess, then delete all three:
+        Read the script (`kubectl describe configmap entry`). To see a Pod's processes, select it with `esc` and the arrows,
+        then press `i`. Choose an answer, then delete all three:
 
             kubectl delete pod -l task=book
       zh-Hant: |
-        半個網路都把這段抄進自己的 entrypoint：
+        很多啟動腳本都這樣做清理：
 
             function shutdown { …清理… }
             trap shutdown SIGTERM SIGINT
 
-        在這裡它負責釋放鎖，接著才啟動真正的工作：一本帳（ledger），收到 SIGTERM 後要花三秒把帳本關好。三個 Pod 用三種方式啟動它：
+        這裡的函式會刪除一個檔案來釋放鎖。腳本接著啟動記帳程式 `ledger.sh`，它收到 SIGTERM 後要花三秒把帳本關好。三個 Pod 用三種方式啟動它：
 
-        - **ledger-0**：`bash /app/ledger.sh`，在前景
-        - **by-exec-0**：`exec bash /app/ledger.sh`
-        - **by-sh-c-0**：整個包在 `sh -c "…; echo left with $?"` 裡
+        - `ledger-0` 在前景執行 `bash /app/ledger.sh`。
+        - `by-exec-0` 執行 `exec bash /app/ledger.sh`。
+        - `by-sh-c-0` 也一樣，但它的腳本是由 `sh -c "…; echo left with $?"` 啟動的。
 
-        讀一讀（`kubectl describe configmap entry`；用 `esc` 和方向鍵選一個 Pod，再按 `i` 看得到它的行程），先猜，再把三個都刪掉：
+        先讀一讀腳本（`kubectl describe configmap entry`）。想看 Pod 的行程，可以用 `esc` 和方向鍵選取它，再按 `i`。選一個答案，然後把三個都刪除：
 
             kubectl delete pod -l task=book
       zh-Hans: |
-        半个互联网都把这段抄进自己的 entrypoint：
+        很多启动脚本都这样做清理：
 
             function shutdown { …清理… }
             trap shutdown SIGTERM SIGINT
 
-        在这里它负责释放锁，接着才启动真正的工作：一本账（ledger），收到 SIGTERM 后要花三秒把账本关好。三个 Pod 用三种方式启动它：
+        这里的函数通过删除一个文件来释放锁。脚本随后启动记账程序 `ledger.sh`，它收到 SIGTERM 后需要三秒来关好账本。三个 Pod 用三种方式启动它：
 
-        - **ledger-0**：`bash /app/ledger.sh`，在前台
-        - **by-exec-0**：`exec bash /app/ledger.sh`
-        - **by-sh-c-0**：整个包在 `sh -c "…; echo left with $?"` 里
+        - `ledger-0` 在前台运行 `bash /app/ledger.sh`。
+        - `by-exec-0` 运行 `exec bash /app/ledger.sh`。
+        - `by-sh-c-0` 也一样，但它的脚本由 `sh -c "…; echo left with $?"` 启动。
 
-        读一读（`kubectl describe configmap entry`；用 `esc` 和方向键选一个 Pod，再按 `i` 看得到它的进程），先猜，再把三个都删掉：
+        先读一读脚本（`kubectl describe configmap entry`）。要查看 Pod 的进程，可以用 `esc` 和方向键选中它，再按 `i`。选一个答案，然后把三个都删除：
 
             kubectl delete pod -l task=book
     predict:
       ask:
-        en: Which of the three releases its lock?
-        zh-Hant: 三個裡面，哪個會釋放鎖？
-        zh-Hans: 三个里面，哪个会释放锁？
+        en: What will `by-exec-0` leave behind when it has stopped?
+        zh-Hant: "`by-exec-0` 停止後會留下什麼？"
+        zh-Hans: "`by-exec-0` 停止后会留下什么？"
       options:
-      - {en: "All three: the trap is set in each of them", zh-Hant: "三個都會：trap 都設了", zh-Hans: "三个都会：trap 都设了"}
-      - {en: "Only by-exec-0", zh-Hant: "只有 by-exec-0", zh-Hans: "只有 by-exec-0"}
-      - {en: "Only ledger-0", zh-Hant: "只有 ledger-0", zh-Hans: "只有 ledger-0"}
-      - {en: "None", zh-Hant: "一個也沒有", zh-Hans: "一个也没有"}
+      - say:
+          en: A closed book, with the lock released
+          zh-Hant: 帳本已關好，鎖已釋放
+          zh-Hans: 账本已关好，锁已释放
+        reply:
+          en: >-
+            The trap was set before `exec`, so it looks as if it still applies. But no shell is left to run it: the next start
+            finds *lock left behind*.
+          zh-Hant: trap 是在 `exec` 之前設的，看起來應該還有效。但已經沒有 shell 可以執行它了：下次啟動會看到 `lock left behind`。
+          zh-Hans: trap 是在 `exec` 之前设置的，看起来应该仍然有效。但已经没有 shell 来运行它了：下次启动会看到 `lock left behind`。
+      - say:
+          en: An open book, with the lock released
+          zh-Hant: 帳本沒關好，鎖已釋放
+          zh-Hans: 账本没关好，锁已释放
+        reply:
+          en: >-
+            That happens when a script runs its trap and exits before the program. After `exec`, the program gets the signal
+            instead of the script.
+          zh-Hant: 腳本執行完 trap、比程式先結束時才會這樣。`exec` 之後，收到訊號的是程式，不是腳本。
+          zh-Hans: 脚本运行完 trap、先于程序退出时才会这样。`exec` 之后，收到信号的是程序，而不是脚本。
+      - say:
+          en: An open book, with the lock still held
+          zh-Hant: 帳本沒關好，鎖沒釋放
+          zh-Hans: 账本没关好，锁没释放
+        reply:
+          en: >-
+            That is how the other two Pods end, because their program never gets SIGTERM. With `exec` it is PID 1, and stops
+            after a few seconds.
+          zh-Hant: 另外兩個 Pod 是這樣，因為它們的程式收不到 SIGTERM。用了 `exec`，程式就是 PID 1，幾秒後便停止了。
+          zh-Hans: 另外两个 Pod 是这样，因为它们的程序收不到 SIGTERM。用了 `exec`，程序就是 PID 1，几秒后便停止了。
+      - en: A closed book, with the lock still held
+        zh-Hant: 帳本已關好，鎖沒釋放
+        zh-Hans: 账本已关好，锁没释放
       answer: 3
       because:
         en: >-
-          ledger-0: the trap waits for the foreground child, which never gets the signal, so SIGKILL ends both. by-exec-0: exec
-          replaces the shell, traps and all. The ledger closes its book, but nothing releases the lock. by-sh-c-0: PID 1 is an
-          `sh` with no trap, so the signal is ignored.
-        zh-Hant: ledger-0：bash 有 trap，卻在等前景的子行程；子行程沒收到訊號，所以一直等到 SIGKILL。by-exec-0：exec 取代了 shell，函式和 trap 也跟著消失；帳本收到訊號也關好了，但沒有人釋放鎖。by-sh-c-0：PID 1 是一個沒有 trap 的 `sh`，訊號到那裡就沒了。
-        zh-Hans: ledger-0：bash 有 trap，却在等前台的子进程；子进程没收到信号，所以一直等到 SIGKILL。by-exec-0：exec 取代了 shell，函数和 trap 也跟着消失；账本收到信号也关好了，但没有人释放锁。by-sh-c-0：PID 1 是一个没有 trap 的 `sh`，信号到那里就没了。
+          `exec` replaces the shell with the program. So the program gets SIGTERM and closes its book, but the trap that
+          releases the lock is gone. The other two Pods do neither, and are killed. In `ledger-0`, the trap waits for the
+          foreground program, which never gets the signal. In `by-sh-c-0`, PID 1 is an `sh` without a trap, which ignores the
+          signal.
+        zh-Hant: "`exec` 會用程式取代 shell。所以程式收到 SIGTERM 並關好帳本，但負責釋放鎖的 trap 已經不在了。另外兩個 Pod 兩件事都沒做，最後被強制終止：`ledger-0` 的 trap 在等前景的程式，而程式收不到訊號；`by-sh-c-0` 的 PID 1 是沒有 trap 的 `sh`，會忽略訊號。"
+        zh-Hans: "`exec` 用程序替换了 shell。所以程序收到 SIGTERM 并关好账本，但负责释放锁的 trap 已经不存在了。另外两个 Pod 两件事都没做，最后被强制终止：`ledger-0` 的 trap 在等前台的程序，而程序收不到信号；`by-sh-c-0` 的 PID 1 是没有 trap 的 `sh`，会忽略信号。"
     goal:
-      title: {en: "all three were deleted and are gone", zh-Hant: "三個都刪了，也都走了", zh-Hans: "三个都删了，也都走了"}
+      title:
+        en: Delete the three Pods and wait until they stop
+        zh-Hant: 刪除三個 Pod，並等它們停止
+        zh-Hans: 删除三个 Pod，并等它们停止
       parts:
       - expr: exits('default', 'app=by-exec').exists(e, e.deleted)
         met: {en: by-exec-0 has stopped, zh-Hant: by-exec-0 已停止, zh-Hans: by-exec-0 已停止}
@@ -255,52 +292,48 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l task=book`
   - say:
       en: |
-        Press `esc t` to see each shutdown in detail (`tab` compares two). Each Pod also keeps a record on its disk. What did the
-        last run leave behind?
+        Press `esc t` to see each shutdown in detail (`tab` compares two). Each Pod has been replaced by one with the same name
+        and the same claim. The file `/data/book` records what the last run left behind:
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
 
-        *closed* means that the ledger finished. *lock free* means that the clean-up ran. by-exec-0 managed the first, ledger-0
-        neither.
+        *closed* means that the program closed its book. *lock free* means that the lock was not held when the script started.
+        `by-exec-0` closed its book but kept the lock. `ledger-0` did not close its book, and kept the lock too.
 
         **Your task:** on SIGTERM, `ledger-0` should close the book, release the lock and exit with **0** within 10 seconds.
-        `nano entry.yaml`, `kubectl apply -f entry.yaml`, then delete the Pod **twice** (the first one still runs the old script).
+        Edit `entry.yaml` and apply it. Then delete the Pod twice, because the first one still runs the old script.
 
-        Start the ledger in the **background** and **wait**. In the trap, **forward** the signal, **wait again**, and only then
-        clean up.
+        Start the program in the background and wait for it. In the trap, forward the signal, wait again, and only then clean up.
       zh-Hant: |
-        按 `esc t`：它們各自怎麼結束的（`tab` 可以把兩個並排）。另外，每個 Pod 在磁碟上都有一份紀錄。上一次執行留下了什麼？
+        按 `esc t` 查看每次終止的細節（`tab` 可以比較兩次）。每個 Pod 都被同名、使用同一個 PVC 的新 Pod 取代了。檔案 `/data/book` 記錄著上一次執行留下了什麼：
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
 
-        *closed* 表示帳本關好了；*lock free* 表示清理過了。by-exec-0 只做到一半，ledger-0 兩樣都沒有。
+        `closed` 表示程式關好了帳本，`lock free` 表示腳本啟動時鎖沒被占用。`by-exec-0` 關好了帳本，但沒有釋放鎖。`ledger-0` 既沒關好帳本，也沒釋放鎖。
 
-        **任務**：讓 `ledger-0` 兩樣都有：收到 SIGTERM 後，關好帳本、
-        釋放鎖，10 秒內以 **0** 結束。`nano entry.yaml`、`kubectl apply -f entry.yaml`，然後刪 **兩次** Pod：第一次走的那個，
-        跑的還是舊腳本。
+        **任務**：`ledger-0` 收到 SIGTERM 時，要關好帳本、釋放鎖，並在 10 秒內以 **0** 結束。編輯 `entry.yaml` 並套用，然後刪除 Pod 兩次，因為第一個執行的還是舊腳本。
 
-        四個步驟，照順序：丟到**背景**啟動，然後**等**；在 trap 裡把訊號**轉送**，**再等一次**；最後才清理。
+        把程式放到背景啟動並等待它。在 trap 裡先轉送訊號，再等一次，最後才清理。
       zh-Hans: |
-        按 `esc t`：它们各自怎么结束的（`tab` 可以把两个并排）。另外，每个 Pod 在磁盘上都有一份记录。上一次执行留下了什么？
+        按 `esc t` 查看每次终止的细节（`tab` 可以比较两次）。每个 Pod 都被同名、使用同一个持久卷申领的新 Pod 替换了。文件 `/data/book` 记录了上一次运行留下了什么：
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
 
-        *closed* 表示账本关好了；*lock free* 表示清理过了。by-exec-0 只做到一半，ledger-0 两样都没有。
+        `closed` 表示程序关好了账本，`lock free` 表示脚本启动时锁未被占用。`by-exec-0` 关好了账本，但没有释放锁。`ledger-0` 既没关好账本，也没释放锁。
 
-        **任务**：让 `ledger-0` 两样都有：收到 SIGTERM 后，关好账本、
-        释放锁，10 秒内以 **0** 结束。`nano entry.yaml`、`kubectl apply -f entry.yaml`，然后删 **两次** Pod：第一次走的那个，
-        跑的还是旧脚本。
+        **任务**：`ledger-0` 收到 SIGTERM 时，要关好账本、释放锁，并在 10 秒内以 **0** 退出。编辑 `entry.yaml` 并应用，然后删除 Pod 两次，因为第一个运行的还是旧脚本。
 
-        四个步骤，照顺序：丢到**后台**启动，然后**等**；在 trap 里把信号**转发**，**再等一次**；最后才清理。
+        在后台启动程序并等待它。在 trap 里先转发信号，再等一次，最后才清理。
+    unaided: true
     picture: {subject: [pod/ledger-0]}
     goal:
       title:
-        en: the book is closed, the lock is free, exit code 0
-        zh-Hant: 帳本關好，鎖已釋放，exit code 0
-        zh-Hans: 账本关好，锁已释放，退出码 0
+        en: Make ledger-0 close its book and release the lock
+        zh-Hant: 讓 ledger-0 關好帳本並釋放鎖
+        zh-Hans: 让 ledger-0 关好账本并释放锁
       parts:
       - expr: exits('default', 'app=ledger').exists(e, e.deleted && e.code == 0 && e.seconds <= 10)
         met: {en: exited 0 in time, zh-Hant: 及時以 0 結束, zh-Hans: 及时以 0 结束}
@@ -494,52 +527,56 @@ spec:
       en: >-
         It exits quickly with 0 and releases the lock, but the book was never closed. When PID 1 exits, the kernel kills the rest
         of the container. Forward the signal and wait for the child first.
-      zh-Hant: 很快、exit code 0、鎖也釋放了，帳本卻沒有關好。PID 1 一結束，核心就把容器裡其他行程全殺掉。結束之前先把訊號轉給子行程，等它結束。
+      zh-Hant: 很快、結束碼 0、鎖也釋放了，帳本卻沒有關好。PID 1 一結束，核心就把容器裡其他行程全殺掉。結束之前先把訊號轉給子行程，等它結束。
       zh-Hans: 很快、退出码 0、锁也释放了，账本却没有关好。PID 1 一结束，内核就把容器里其他进程全杀掉。结束之前先把信号转给子进程，等它结束。
   debrief:
     en: |
-      **A trap only catches a signal. It doesn't forward it, wait, or survive `exec`.**
+      **A trap only catches a signal. It doesn't forward the signal or wait for the program, and `exec` removes it.**
 
       | PID 1 | after SIGTERM |
       |---|---|
-      | script, child in the foreground | trap waits for the child: SIGKILL, 137 |
-      | `exec program` | the program decides; the script's trap is gone |
-      | `sh -c "a; b"` | a shell without a trap: 137 |
-      | `trap` … `&` … `wait` | trap runs at once; exiting now kills the child |
-      | … and `kill` + `wait` in the trap | both clean: 0 |
+      | a script, with the program in the foreground | the trap waits for the program; both are killed (137) |
+      | `exec program` | the program gets the signal; the script's trap is gone |
+      | `sh -c "a; b"` | the shell ignores the signal, and is killed (137) |
+      | a script with `trap`, `&` and `wait` | the trap runs at once; its `exit` kills the program |
+      | the same, with `kill` and `wait` in the trap | both finish their work (0) |
 
-      Nothing to clean up? End with `exec "$@"`. Otherwise: **background, wait, forward, wait again, clean up.** Or use a small
-      init (tini, dumb-init) that forwards for you. In plain POSIX `sh` write `shutdown() { … }` and `trap shutdown TERM INT`:
-      `function` and the prefix `SIG` need bash.
+      If there is nothing to clean up, end the script with `exec "$@"`. Otherwise, start the program in the background and wait;
+      in the trap, forward the signal, wait again and clean up. In plain POSIX `sh`, write `shutdown() { … }` and
+      `trap shutdown TERM INT`, because `function` and the prefix `SIG` need bash.
 
       Look again: rewind to the deletion and type `why pod/ledger-0`: which process got which signal?
+
+      Read more on kubernetes.io: [Termination of Pods](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hant: |
-      **trap 只負責接住訊號；它不會轉送、不會等，也活不過 `exec`**。
+      **trap 只會接住訊號。它不會轉送訊號，也不會等程式結束，而且 `exec` 之後就消失了**。
 
       | PID 1 | 收到 SIGTERM 之後 |
       |---|---|
-      | 腳本，子行程在前景 | trap 等子行程：SIGKILL，137 |
-      | `exec program` | 由程式決定；腳本的 trap 沒了 |
-      | `sh -c "a; b"` | 沒有 trap 的 shell：137 |
-      | `trap` … `&` … `wait` | trap 馬上執行；這時結束會殺掉子行程 |
-      | … 在 trap 裡再 `kill` + `wait` | 兩邊都乾淨：0 |
+      | 腳本，程式在前景 | trap 等著程式；兩者都被強制終止（137） |
+      | `exec program` | 程式收到訊號；腳本的 trap 已消失 |
+      | `sh -c "a; b"` | shell 忽略訊號，被強制終止（137） |
+      | 用了 `trap`、`&` 和 `wait` 的腳本 | trap 立刻執行；它一 `exit`，程式就被強制終止 |
+      | 同上，且 trap 裡有 `kill` 和 `wait` | 兩者都做完收尾（0） |
 
-      事後沒事要做？最後一行用 `exec "$@"`。有事要做？**背景、等、轉送、再等、清理**。或用小小的 init（tini、dumb-init）替你轉送。
-      純 POSIX 的 `sh` 要寫成 `shutdown() { … }` 和 `trap shutdown TERM INT`：`function` 和 `SIG` 開頭是 bash 的寫法。
+      沒有東西要清理的話，腳本最後一行用 `exec "$@"`。否則就把程式放到背景並等待；在 trap 裡轉送訊號、再等一次，然後清理。純 POSIX 的 `sh` 要寫成 `shutdown() { … }` 和 `trap shutdown TERM INT`，因為 `function` 和 `SIG` 開頭是 bash 的寫法。
 
       再看一次：倒轉到刪除的時候，輸入 `why pod/ledger-0`：哪個行程收到哪個訊號？
+
+      延伸閱讀（kubernetes.io）：[Pod 的終止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hans: |
-      **trap 只负责接住信号；它不会转发、不会等，也活不过 `exec`**。
+      **trap 只负责捕获信号。它不转发信号，不等待程序，而且 `exec` 之后就不存在了**。
 
       | PID 1 | 收到 SIGTERM 之后 |
       |---|---|
-      | 脚本，子进程在前台 | trap 等子进程：SIGKILL，137 |
-      | `exec program` | 由程序决定；脚本的 trap 没了 |
-      | `sh -c "a; b"` | 没有 trap 的 shell：137 |
-      | `trap` … `&` … `wait` | trap 马上执行；这时结束会杀掉子进程 |
-      | … 在 trap 里再 `kill` + `wait` | 两边都干净：0 |
+      | 脚本，程序在前台 | trap 等待程序；两者都被强制终止（137） |
+      | `exec program` | 程序收到信号；脚本的 trap 已不存在 |
+      | `sh -c "a; b"` | shell 忽略信号，被强制终止（137） |
+      | 使用 `trap`、`&` 和 `wait` 的脚本 | trap 立即运行；它一 `exit`，程序就被强制终止 |
+      | 同上，且 trap 里有 `kill` 和 `wait` | 两者都完成收尾（0） |
 
-      事后没事要做？最后一行用 `exec "$@"`。有事要做？**后台、等、转发、再等、清理**。或用小小的 init（tini、dumb-init）替你转发。
-      纯 POSIX 的 `sh` 要写成 `shutdown() { … }` 和 `trap shutdown TERM INT`：`function` 和 `SIG` 开头是 bash 的写法。
+      如果没有东西要清理，脚本以 `exec "$@"` 结尾即可。否则就在后台启动程序并等待；在 trap 里转发信号、再等一次，然后清理。纯 POSIX 的 `sh` 要写成 `shutdown() { … }` 和 `trap shutdown TERM INT`，因为 `function` 和 `SIG` 前缀是 bash 的写法。
 
       再看一次：倒回到删除的时候，输入 `why pod/ledger-0`：哪个进程收到哪个信号？
+
+      延伸阅读（kubernetes.io）：[Pod 的终止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)

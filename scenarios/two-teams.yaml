@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: two-teams
-  labels: {track: operations, level: "2", order: "93"}
+  labels: {track: operations, level: "2"}
 spec:
   title:
-    en: "Two teams, one cluster"
-    zh-Hant: "兩個團隊，一個叢集"
-    zh-Hans: "两个团队，一个集群"
+    en: Sharing a cluster between teams
+    zh-Hant: 多個團隊共用叢集
+    zh-Hans: 多个团队共用集群
   summary:
     en: "One team takes all the CPU and can reach the other's database. Namespaces alone do not keep them apart."
-    zh-Hant: "一個團隊用光了 CPU，還連得到另一個團隊的資料庫。光靠 namespace 隔不開他們。"
-    zh-Hans: "一个团队用光了 CPU，还连得到另一个团队的数据库。光靠 namespace 隔不开他们。"
+    zh-Hant: 一個團隊用光了 CPU，還連得到另一個團隊的資料庫。光靠命名空間隔不開他們。
+    zh-Hans: 一个团队用光了 CPU，还连得到另一个团队的数据库。光靠命名空间隔不开他们。
   minutes: 15
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  needs: [quota, network-policy, user]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -90,36 +91,60 @@ spec:
   steps:
   - say:
       en: |
-        Teams **shop** and **data** share a node. Data's `batch` Pods have no requests or limits: the scheduler counts them as zero, yet they use all the CPU. The bar *cpu requested* in the picture shows what the scheduler counts. Open `esc :usage` to see what they really use.
+        The teams `shop` and `data` share a node. The `batch` Pods of `data` have no requests or limits, so the scheduler counts
+        them as zero. Yet they use all the CPU, as `esc :usage` shows.
+
+        A **LimitRange** sets default requests and limits for the containers of a namespace. Here is one:
 
             cat defaults.yaml
 
-        **Your task:** give namespace `data` these defaults, and make sure that the running `batch` Pods get them.
+        **Your task:** apply it to the namespace `data`, and see to it that every `batch` Pod has this CPU limit.
       zh-Hant: |
-        **shop** 和 **data** 兩個團隊共用一個節點。data 的 `batch` Pod 沒有 request 和 limit：排程器把它們算成零，實際上卻用光了 CPU。圖上的「已請求 CPU」是排程器算的量。開啟 `esc :usage` 看看它們實際用了多少。
+        `shop` 和 `data` 兩個團隊共用一個節點。`data` 的 `batch` Pod 沒有設定資源請求和限制，所以排程器把它們算成零。但從 `esc :usage` 可以看到，它們用光了 CPU。
+
+        **LimitRange** 會替命名空間裡的容器設定預設的資源請求和限制。這裡有一個：
 
             cat defaults.yaml
 
-        **任務：**替 namespace `data` 加上這些預設值，並讓正在執行的 `batch` Pod 也用上。
+        **任務**：把它套用到命名空間 `data`，並確認每個 `batch` Pod 都有這個 CPU 限制。
       zh-Hans: |
-        **shop** 和 **data** 两个团队共用一个节点。data 的 `batch` Pod 没有 request 和 limit：调度器把它们算成零，实际上却用光了 CPU。图上的“已请求 CPU”是调度器算的量。打开 `esc :usage` 看看它们实际用了多少。
+        `shop` 和 `data` 两个团队共用一个节点。`data` 的 `batch` Pod 没有设置资源请求和限制，所以调度器把它们算成零。但从 `esc :usage` 可以看到，它们用光了 CPU。
+
+        **LimitRange** 会为命名空间里的容器设置默认的资源请求和限制。这里有一个：
 
             cat defaults.yaml
 
-        **任务：**替 namespace `data` 加上这些默认值，并让正在运行的 `batch` Pod 也用上。
+        **任务**：把它应用到命名空间 `data`，并确认每个 `batch` Pod 都有这个 CPU 限制。
     picture: {subject: [deployment/batch -n data], show: [meters]}
     predict:
       ask:
-        en: "What does a new LimitRange do to running Pods?"
-        zh-Hant: "新的 LimitRange 對正在執行的 Pod 有什麼影響？"
-        zh-Hans: "新的 LimitRange 对正在运行的 Pod 有什么影响？"
+        en: What will happen to the running Pods when you apply the LimitRange?
+        zh-Hant: 套用 LimitRange 時，執行中的 Pod 會怎樣？
+        zh-Hans: 应用 LimitRange 时，运行中的 Pod 会怎样？
       options:
-      - en: "It throttles them"
-        zh-Hant: "限制它們的用量"
-        zh-Hans: "限制它们的用量"
-      - en: "Nothing"
-        zh-Hant: "沒有影響"
-        zh-Hans: "没有影响"
+      - say:
+          en: They keep running, with the new limit
+          zh-Hant: 繼續執行，並套上新的限制
+          zh-Hans: 继续运行，并加上新的限制
+        reply:
+          en: >-
+            A LimitRange sounds like a cap on the namespace, but the kubelet never reads it. It enforces only the limits that
+            are written in a Pod.
+          zh-Hant: LimitRange 聽起來像整個命名空間的上限，但 kubelet 從不讀取它，只執行寫在 Pod 裡的限制。
+          zh-Hans: LimitRange 听起来像整个命名空间的上限，但 kubelet 从不读取它，只执行写在 Pod 里的限制。
+      - en: They keep running, without any limit
+        zh-Hant: 繼續執行，仍然沒有限制
+        zh-Hans: 继续运行，仍然没有限制
+      - say:
+          en: They are replaced by Pods with the limit
+          zh-Hant: 被換成帶有限制的新 Pod
+          zh-Hans: 被换成带有限制的新 Pod
+        reply:
+          en: >-
+            A Deployment replaces its Pods when its template changes. A LimitRange does not touch the template, so no rollout
+            starts.
+          zh-Hant: 範本改變時，Deployment 才會更換 Pod。LimitRange 不會改動範本，所以不會開始更版。
+          zh-Hans: 模板改变时，Deployment 才会替换 Pod。LimitRange 不会改动模板，所以不会开始上线。
       answer: 1
       because:
         en: "Defaults are written into a Pod when it is created, so existing Pods have to be replaced."
@@ -127,15 +152,15 @@ spec:
         zh-Hans: "默认值是在创建 Pod 时写进去的，所以现有的 Pod 必须换掉。"
     goal:
       title:
-        en: "batch runs with default CPU limits"
-        zh-Hant: "batch 帶著預設的 CPU limit 執行"
-        zh-Hans: "batch 带着默认的 CPU limit 运行"
+        en: Give the batch Pods the default CPU limit
+        zh-Hant: 讓 batch 的 Pod 套上預設的 CPU 限制
+        zh-Hans: 让 batch 的 Pod 用上默认的 CPU 限制
       parts:
       - expr: limitranges('data').size() > 0
         met: {en: data has a LimitRange, zh-Hant: data 有 LimitRange, zh-Hans: data 有 LimitRange}
         unmet:
           en: The namespace `data` has no LimitRange.
-          zh-Hant: namespace `data` 沒有 LimitRange。
+          zh-Hant: 命名空間 `data` 沒有 LimitRange。
           zh-Hans: 命名空间 `data` 没有 LimitRange。
       - expr: pods('data', 'app=batch').exists(p, p.ready)
         met: {en: batch runs, zh-Hant: batch 在執行, zh-Hans: batch 在运行}
@@ -145,13 +170,13 @@ spec:
           zh-Hans: 没有就绪的 `batch` Pod。
       - expr: pods('data', 'app=batch').all(p, milli(p.spec.containers[0].resources.limits.cpu) <= 500)
         unmet:
-          en: A `batch` Pod still runs without the default CPU limit.
-          zh-Hant: 仍有 `batch` Pod 沒有預設的 CPU limit。
-          zh-Hans: 仍有 `batch` Pod 没有默认的 CPU limit。
+          en: Not every `batch` Pod has the default CPU limit yet.
+          zh-Hant: 還不是每個 `batch` Pod 都有預設的 CPU 限制。
+          zh-Hans: 还不是每个 `batch` Pod 都有默认的 CPU 限制。
     hints:
     - en: "Apply the file, then look at a Pod's limits with `kubectl describe`."
-      zh-Hant: "套用這個檔案，再用 `kubectl describe` 看 Pod 的 limit。"
-      zh-Hans: "应用这个文件，再用 `kubectl describe` 看 Pod 的 limit。"
+      zh-Hant: 套用這個檔案，再用 `kubectl describe` 看 Pod 的限制。
+      zh-Hans: 应用这个文件，再用 `kubectl describe` 看 Pod 的限制。
     - en: "Delete the batch Pods. Their ReplicaSet creates new ones."
       zh-Hant: "刪除 batch 的 Pod，ReplicaSet 會建立新的。"
       zh-Hans: "删除 batch 的 Pod，ReplicaSet 会创建新的。"
@@ -172,36 +197,38 @@ spec:
             kubectl delete pods -n data -l app=batch
   - say:
       en: |
-        Each Pod is limited now, but the team is not: four Pods reserve two of the three CPUs. The shop needs to grow, and its new Pods will not fit:
+        Each Pod is limited now, but the team is not: four Pods reserve two of the three CPUs. The shop needs to grow, and its
+        new Pods will not fit:
 
             kubectl scale deployment web -n shop --replicas=3
 
-        **Your task:** cap the CPU requests of `data` at **1** with a ResourceQuota, and get three `web` Pods running. `batch` must keep working.
+        **Your task:** cap the CPU requests of `data` at 1 CPU with a ResourceQuota, and get three `web` Pods running. `batch`
+        must keep working.
       zh-Hant: |
         每個 Pod 都有上限了，團隊卻沒有：四個 Pod 預留了三顆 CPU 中的兩顆。shop 需要擴容，新的 Pod 卻放不下：
 
             kubectl scale deployment web -n shop --replicas=3
 
-        **任務：**用 ResourceQuota 把 `data` 的 CPU request 限制在 **1**，並讓三個 `web` Pod 執行。`batch` 不能停。
+        **任務**：用 ResourceQuota 把 `data` 的 CPU 資源請求限制在 **1**，並讓三個 `web` Pod 執行。`batch` 不能停。
       zh-Hans: |
         每个 Pod 都有上限了，团队却没有：四个 Pod 预留了三颗 CPU 中的两颗。shop 需要扩容，新的 Pod 却放不下：
 
             kubectl scale deployment web -n shop --replicas=3
 
-        **任务：**用 ResourceQuota 把 `data` 的 CPU request 限制在 **1**，并让三个 `web` Pod 运行。`batch` 不能停。
+        **任务**：用 ResourceQuota 把 `data` 的 CPU 资源请求限制在 **1**，并让三个 `web` Pod 运行。`batch` 不能停。
     picture: {subject: [deployment/batch -n data, deployment/web -n shop], show: [meters]}
     goal:
       title:
-        en: "data is within its quota, and web has three Pods"
-        zh-Hant: "data 不超過配額，web 有三個 Pod"
-        zh-Hans: "data 不超过配额，web 有三个 Pod"
+        en: Set a quota for data, and run three web Pods
+        zh-Hant: 替 data 設定配額，並執行三個 web Pod
+        zh-Hans: 为 data 设置配额，并运行三个 web Pod
       parts:
       - expr: resourcequotas('data').exists(q, ['requests.cpu', 'cpu'].exists(r, r in q.hard && q.hard[r] <= 1000))
-        met: {en: the quota stands, zh-Hant: 配額已設定, zh-Hans: 配额已设置}
+        met: {en: the quota is set, zh-Hant: 配額已設定, zh-Hans: 配额已设置}
         unmet:
           en: No ResourceQuota caps the CPU requests of `data` at 1.
-          zh-Hant: 沒有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
-          zh-Hans: 没有 ResourceQuota 把 `data` 的 CPU request 限制在 1。
+          zh-Hant: 沒有 ResourceQuota 把 `data` 的 CPU 資源請求限制在 1。
+          zh-Hans: 没有 ResourceQuota 把 `data` 的 CPU 资源请求限制在 1。
       - expr: pods('data', 'app=batch').exists(p, p.ready)
         met: {en: batch runs, zh-Hant: batch 在執行, zh-Hans: batch 在运行}
         unmet:
@@ -233,9 +260,9 @@ spec:
     - en: "`kubectl create quota` takes `--hard=requests.cpu=…`. The picture then shows its usage."
       zh-Hant: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。之後圖上會顯示用量。"
       zh-Hans: "`kubectl create quota` 可以加 `--hard=requests.cpu=…`。之后图上会显示用量。"
-    - en: "A quota evicts nothing. Scale batch down, or replace its Pods."
-      zh-Hant: "配額不會驅逐 Pod。請縮減 batch，或換掉它的 Pod。"
-      zh-Hans: "配额不会驱逐 Pod。请缩减 batch，或换掉它的 Pod。"
+    - en: A quota does not stop Pods that are already running. Scale `batch` down, or replace its Pods.
+      zh-Hant: 配額不會停掉已經在執行的 Pod。請縮減 `batch`，或換掉它的 Pod。
+      zh-Hans: 配额不会停掉已经在运行的 Pod。请为 `batch` 缩容，或替换它的 Pod。
     - en: |
         Run:
 
@@ -256,38 +283,41 @@ spec:
             kubectl scale deployment web -n shop --replicas=3
   - say:
       en: |
-        RBAC keeps data's lead out of the shop's objects, but not out of its database:
+        The context `data-lead` logs in as the leader of the team `data`. RBAC keeps this user away from the shop's objects, but
+        not from its database:
 
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **Your task:** only Pods in `shop` may reach `db`. There is a draft with one mistake: fix it with `nano policy.yaml`, then apply it.
+        **Your task:** let only Pods in `shop` reach `db`. `policy.yaml` is a draft of a NetworkPolicy, with one mistake.
+        Correct it and apply it.
       zh-Hant: |
-        RBAC 讓 data 的負責人碰不到 shop 的物件，卻擋不住他連到資料庫：
+        context `data-lead` 會以 `data` 團隊負責人的身分登入。RBAC 讓這位使用者碰不到 shop 的物件，卻擋不住連往資料庫的連線：
 
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **任務：**只有 `shop` 裡的 Pod 可以連到 `db`。草稿有一個錯誤：用 `nano policy.yaml` 修正後再套用。
+        **任務**：只讓 `shop` 裡的 Pod 連到 `db`。`policy.yaml` 是 NetworkPolicy 的草稿，裡面有一個錯誤。修正後再套用。
       zh-Hans: |
-        RBAC 让 data 的负责人碰不到 shop 的对象，却挡不住他连到数据库：
+        上下文 `data-lead` 会以 `data` 团队负责人的身份登录。RBAC 让这个用户碰不到 shop 的对象，却挡不住通往数据库的连接：
 
             kubectl --context=data-lead get pods -n shop
             kubectl --context=data-lead exec notebook -- wget -qO- -T1 db.shop
 
-        **任务：**只有 `shop` 里的 Pod 可以连到 `db`。草稿有一个错误：用 `nano policy.yaml` 修正后再应用。
+        **任务**：只让 `shop` 里的 Pod 连接 `db`。`policy.yaml` 是 NetworkPolicy 的草稿，里面有一个错误。修正后再应用。
+    unaided: true
     picture: {subject: [pod/db -n shop], puzzle: true}
     goal:
       title:
-        en: "orders reaches db, and notebook does not"
-        zh-Hant: "orders 連得到 db，notebook 連不到"
-        zh-Hans: "orders 连得到 db，notebook 连不到"
+        en: Let only Pods in shop reach db
+        zh-Hant: 只讓 shop 的 Pod 連到 db
+        zh-Hans: 只让 shop 的 Pod 连接 db
       parts:
       - expr: networkpolicies('shop').size() > 0
         met: {en: a policy exists, zh-Hant: 已有 NetworkPolicy, zh-Hans: 已有 NetworkPolicy}
         unmet:
           en: The namespace `shop` has no NetworkPolicy.
-          zh-Hant: namespace `shop` 沒有 NetworkPolicy。
+          zh-Hant: 命名空間 `shop` 沒有 NetworkPolicy。
           zh-Hans: 命名空间 `shop` 没有 NetworkPolicy。
       - expr: get('Pod', 'data', 'notebook').ready
         met: {en: notebook runs, zh-Hant: notebook 在執行, zh-Hans: notebook 在运行}
@@ -307,7 +337,7 @@ spec:
         met: {en: not open to all, zh-Hant: 沒有全面開放, zh-Hans: 没有全面开放}
         unmet:
           en: A policy in `shop` still admits Pods from every namespace.
-          zh-Hant: "`shop` 裡仍有政策允許所有 namespace 的 Pod 連入。"
+          zh-Hant: "`shop` 裡仍有政策允許所有命名空間的 Pod 連入。"
           zh-Hans: "`shop` 里仍有策略允许所有命名空间的 Pod 连入。"
       - expr: load('orders').totalSince(5) > 0 && load('orders').lostSince(5) == 0
         met: {en: orders reaches db, zh-Hant: orders 連得到 db, zh-Hans: orders 连得上 db}
@@ -318,11 +348,11 @@ spec:
       hold: 3s
     hints:
     - en: "An empty selector matches everything. What does the one under `from` select?"
-      zh-Hant: "空的 selector 會選中全部。`from` 下面那個選的是什麼？"
-      zh-Hans: "空的 selector 会选中全部。`from` 下面那个选的是什么？"
+      zh-Hant: 空的選擇器會選中全部。`from` 下面那個選的是什麼？
+      zh-Hans: 空的选择算符会选中全部。`from` 下面那个选的是什么？
     - en: "`podSelector: {}` means every Pod in the policy's own namespace."
-      zh-Hant: "`podSelector: {}` 代表政策所在 namespace 的所有 Pod。"
-      zh-Hans: "`podSelector: {}` 代表策略所在 namespace 的所有 Pod。"
+      zh-Hant: "`podSelector: {}` 代表政策所在命名空間的所有 Pod。"
+      zh-Hans: "`podSelector: {}` 代表策略所在命名空间的所有 Pod。"
     - en: |
         Run:
 
@@ -395,11 +425,14 @@ spec:
       | access to the API | RoleBinding |
       | traffic between Pods | NetworkPolicy |
 
-      Create all four together with the namespace, because the first two do not affect existing Pods. The teams still share a kernel; if they do not trust each other, give them separate nodes.
+      Create all four together with the namespace, because the first two do not affect existing Pods. The teams still share a
+      kernel; if they do not trust each other, give them separate nodes.
 
-      Open `esc :users` and select `data-lead`: a project admin manages the namespace, but cannot raise its quota.
+      Open `esc :users` and select `data-lead`: this user manages the namespace, but cannot raise its quota.
+
+      Read more on kubernetes.io: [Namespaces](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
     zh-Hant: |
-      namespace 只隔開名稱，其他都要另外加上：
+      命名空間只隔開名稱，其他都要另外加上：
 
       | 要控制的 | 使用 |
       |---|---|
@@ -408,11 +441,13 @@ spec:
       | API 的存取 | RoleBinding |
       | Pod 之間的流量 | NetworkPolicy |
 
-      建立 namespace 時就把四樣一起建好，因為前兩樣不影響現有的 Pod。各團隊仍共用同一個核心；彼此不信任的話，請分開節點。
+      建立命名空間時就把四樣一起建好，因為前兩樣不影響現有的 Pod。各團隊仍共用同一個核心；彼此不信任的話，請分開節點。
 
-      開啟 `esc :users`，選 `data-lead`：專案管理員能管理 namespace，卻不能調高配額。
+      開啟 `esc :users`，選 `data-lead`：這位使用者能管理命名空間，卻不能調高配額。
+
+      延伸閱讀（kubernetes.io）：[命名空間](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
     zh-Hans: |
-      namespace 只隔开名称，其他都要另外加上：
+      命名空间只隔开名称，其他都要另外加上：
 
       | 要控制的 | 使用 |
       |---|---|
@@ -421,6 +456,8 @@ spec:
       | API 的访问 | RoleBinding |
       | Pod 之间的流量 | NetworkPolicy |
 
-      创建 namespace 时就把四样一起建好，因为前两样不影响现有的 Pod。各团队仍共用同一个内核；彼此不信任的话，请分开节点。
+      创建命名空间时就把四样一起建好，因为前两样不影响现有的 Pod。各团队仍共用同一个内核；彼此不信任的话，请分开节点。
 
-      打开 `esc :users`，选 `data-lead`：项目管理员能管理 namespace，却不能调高配额。
+      打开 `esc :users`，选 `data-lead`：这个用户能管理命名空间，却不能调高配额。
+
+      延伸阅读（kubernetes.io）：[命名空间](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)

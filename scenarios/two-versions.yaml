@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: two-versions
-  labels: {track: rollouts, level: "3", order: "73"}
+  labels: {track: rollouts, level: "3"}
 spec:
-  title: {en: "Two versions at once", zh-Hant: "兩個版本同時在線", zh-Hans: "两个版本同时在线"}
+  title: {en: Database changes in a rollout, zh-Hant: 更版時修改資料庫, zh-Hans: 上线时修改数据库}
   summary:
-    en: The new version renames a database column. During the rollout, the old version is still serving.
-    zh-Hant: 新版要把資料庫的欄位改名。更版的過程中，舊版還在服務。
-    zh-Hans: 新版要把数据库的字段改名。发布的过程中，旧版还在服务。
+    en: The new version needs a database column renamed. Release it without losing a request.
+    zh-Hant: 新版需要把資料庫欄位改名。推出新版，而且不掉任何請求。
+    zh-Hans: 新版需要给数据库字段改名。让它上线，并且不丢任何请求。
   minutes: 12
   maps: [CKAD/application-deployment]
+  needs: [strategy, job]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -148,63 +149,74 @@ spec:
   steps:
   - say:
       en: |
-        Four `orders` Pods run version 1, which reads the column `name`. Version 2 reads `full_name`. (Here the database is a
-        shared directory, and each column is a subdirectory.)
+        Four `orders` Pods run version 1, which reads the database column `name`. Version 2 reads `full_name`. (Here the
+        database is a shared directory, and each column is a subdirectory.)
 
             kubectl exec db -- ls /db
             kubectl get pods -l app=orders
 
-        Version 2 comes with a one-line migration, `rename.yaml`. Read it, but don't apply it:
+        Version 2 comes with a **migration**: a change to the structure of the database. It is the Job in `rename.yaml`. Read
+        it, but don't apply it:
 
             cat rename.yaml
       zh-Hant: |
-        `orders` 有四份第 1 版在跑，讀的是欄位 `name`。第 2 版做好了，
-        讀的是 `full_name`。（這裡的資料庫是所有 Pod 共用的一個資料夾，欄位就是裡面的資料夾。）
+        `orders` 的四個 Pod 執行第 1 版，讀取資料庫欄位 `name`。第 2 版讀的是 `full_name`。（這裡的資料庫是一個共用目錄，每個欄位是一個子目錄。）
 
             kubectl exec db -- ls /db
             kubectl get pods -l app=orders
 
-        跟著第 2 版來的有一個 migration，`rename.yaml`，只有一行。先讀，不要套用：
+        第 2 版附帶一個**資料庫遷移**（migration），也就是對資料庫結構的修改。它是 `rename.yaml` 裡的 Job。先讀一讀，不要套用：
 
             cat rename.yaml
       zh-Hans: |
-        `orders` 有四份第 1 版在跑，读的是字段 `name`。第 2 版做好了，
-        读的是 `full_name`。（这里的数据库是所有 Pod 共用的一个目录，字段就是里面的目录。）
+        `orders` 的四个 Pod 运行第 1 版，读取数据库字段 `name`。第 2 版读的是 `full_name`。（这里的数据库是一个共享目录，每个字段是一个子目录。）
 
             kubectl exec db -- ls /db
             kubectl get pods -l app=orders
 
-        跟着第 2 版来的有一个 migration，`rename.yaml`，只有一行。先读，不要应用：
+        第 2 版附带一个**数据库迁移**（migration），也就是对数据库结构的修改。它是 `rename.yaml` 里的 Job。先读一读，不要应用：
 
             cat rename.yaml
     predict:
       ask:
-        en: When should you rename the column?
-        zh-Hant: 什麼時候改欄位的名字才對？
-        zh-Hans: 什么时候改字段的名字才对？
+        en: What would happen if you renamed the column and started the rollout at the same moment?
+        zh-Hant: 如果在欄位改名的同一刻開始更版，會發生什麼事？
+        zh-Hans: 如果在字段改名的同一刻开始上线，会发生什么？
       options:
-      - en: Before the rollout, so that version 2 finds it
-        zh-Hant: 更版之前，第 2 版才找得到
-        zh-Hans: 发布之前，第 2 版才找得到
-      - en: After the rollout, when version 1 is gone
-        zh-Hant: 更版之後，等第 1 版全部結束
-        zh-Hans: 发布之后，等第 1 版全部结束
-      - en: "Never: while both versions run, one of them breaks"
-        zh-Hant: 沒有對的時候：只要兩版同時在跑，總有一版壞掉
-        zh-Hans: 没有对的时候：只要两版同时在跑，总有一版坏掉
+      - say:
+          en: "Requests succeed: the Service switches to version 2"
+          zh-Hant: 請求都成功：Service 會切換到第 2 版
+          zh-Hans: 请求都成功：Service 会切换到第 2 版
+        reply:
+          en: >-
+            A rollout is one command, but not one moment. The Service selects the ready Pods of both versions until the last old
+            one stops.
+          zh-Hant: 更版只要一個指令，卻不是一瞬間完成。最後一個舊 Pod 停止之前，Service 會同時選取兩個版本的就緒 Pod。
+          zh-Hans: 上线只要一条命令，却不是一瞬间完成。最后一个旧 Pod 停止之前，Service 会同时选中两个版本的就绪 Pod。
+      - say:
+          en: "Requests succeed: the old Pods stop being ready"
+          zh-Hant: 請求都成功：舊的 Pod 會變成未就緒
+          zh-Hans: 请求都成功：旧 Pod 会变成未就绪
+        reply:
+          en: A readiness probe notices only what it tests. This one asks for `/alive`, which does not read the column.
+          zh-Hant: 就緒探測只會發現它測試的東西。這裡測的是 `/alive`，不會讀取那個欄位。
+          zh-Hans: 就绪态探针只能发现它检测的东西。这里检测的是 `/alive`，不会读取那个字段。
+      - en: "Some requests fail: the old Pods still get them"
+        zh-Hant: 部分請求失敗：舊的 Pod 仍會收到
+        zh-Hans: 部分请求失败：旧 Pod 仍会收到
       answer: 2
       because:
         en: >-
-          During a rolling update, both versions run. Rename first, and the old Pods fail. Rename afterwards, and the new ones
-          fail until you do. The schema has to work for *both*.
-        zh-Hant: 滾動更新就是一個同時有兩個版本的系統。先改，舊的 Pod 全壞；後改，新的 Pod 在那之前全壞。兩版都在的時候，資料庫給的東西要*兩邊*都能用。
-        zh-Hans: 滚动更新就是一个同时有两个版本的系统。先改，旧的 Pod 全坏；后改，新的 Pod 在那之前全坏。两版都在的时候，数据库给的东西要*两边*都能用。
+          During a rolling update, both versions run. If you rename first, the old Pods fail. If you rename afterwards, the new
+          ones fail until you do. The database has to work for both.
+        zh-Hant: 滾動更新期間，兩個版本會同時執行。先改名，舊的 Pod 會失敗；後改名，新的 Pod 在那之前會失敗。資料庫必須讓兩個版本都能用。
+        zh-Hans: 滚动更新期间，两个版本会同时运行。先改名，旧 Pod 会失败；后改名，新 Pod 在那之前会失败。数据库必须让两个版本都能用。
   - say:
       en: |
         The safe way has three steps and no rename. **Expand**: add the new column and keep both in sync. **Migrate**: roll out
         the new version. **Contract**: drop the old column once nothing reads it.
 
-        **Your task, expand:** add the new column while version 1 keeps serving.
+        **Your task:** add the new column while version 1 keeps serving.
 
             cat expand.yaml
             kubectl apply -f expand.yaml
@@ -212,7 +224,7 @@ spec:
         安全的做法有三步，沒有一步是改名：**擴充**（加新欄位，兩邊保持一致）、**遷移**（推出新版）、**收縮**（沒有人讀舊欄位之後，
         才拿掉它）。
 
-        **任務**（擴充）：兩個欄位都在，第 1 版照常，沒有顧客察覺。
+        **任務**：加入新欄位，同時讓第 1 版繼續服務。
 
             cat expand.yaml
             kubectl apply -f expand.yaml
@@ -220,15 +232,15 @@ spec:
         安全的做法有三步，没有一步是改名：**扩展**（加新字段，两边保持一致）、**迁移**（推出新版）、**收缩**（没有人读旧字段之后，
         才拿掉它）。
 
-        **任务**（扩展）：两个字段都在，第 1 版照常，没有顾客察觉。
+        **任务**：添加新字段，同时让第 1 版继续服务。
 
             cat expand.yaml
             kubectl apply -f expand.yaml
     goal:
       title:
-        en: both columns, version 1 serves, no request lost
-        zh-Hant: 兩個欄位都在，第 1 版照常，沒有掉請求
-        zh-Hans: 两个字段都在，第 1 版照常，没有丢请求
+        en: Add the new column
+        zh-Hant: 加入新欄位
+        zh-Hans: 添加新字段
       parts:
       - expr: file('default', 'db', 'db', '/db/name/index.html') != ''
         unmet:
@@ -251,8 +263,8 @@ spec:
       hold: 2s
     hints:
     - en: Here, a migration is a Job. `kubectl get jobs` shows whether it has finished.
-      zh-Hant: 這裡的 migration 是一個 Job。`kubectl get jobs` 看得到做完了沒。
-      zh-Hans: 这里的 migration 是一个 Job。`kubectl get jobs` 看得到做完了没。
+      zh-Hant: 這裡的資料庫遷移是一個 Job。`kubectl get jobs` 看得到做完了沒。
+      zh-Hans: 这里的数据库迁移是一个 Job。`kubectl get jobs` 看得到做完了没。
     - when: file('default', 'db', 'db', '/db/name/index.html') != ''
       say:
         en: Use the file that only adds something.
@@ -289,22 +301,43 @@ spec:
         `esc :releases` 会显示是哪一版在回答（按 `esc` 返回）。
     predict:
       ask:
-        en: Halfway through, you find a bug in version 2. Is `kubectl rollout undo` safe now?
-        zh-Hant: 做到一半，發現第 2 版有 bug。現在 `kubectl rollout undo` 安全嗎？
-        zh-Hans: 做到一半，发现第 2 版有 bug。现在 `kubectl rollout undo` 安全吗？
+        en: Suppose that you find a bug in version 2 halfway through. What will `kubectl rollout undo` do?
+        zh-Hant: 假設更版到一半，你發現第 2 版有 bug。`kubectl rollout undo` 會有什麼結果？
+        zh-Hans: 假设上线到一半，你发现第 2 版有 bug。`kubectl rollout undo` 会有什么结果？
       options:
-      - {en: "Yes: the old column is still there", zh-Hant: "安全：舊欄位還在", zh-Hans: "安全：旧字段还在"}
-      - {en: "No: the schema has changed", zh-Hant: "不安全：schema 已經變了", zh-Hans: "不安全：schema 已经变了"}
+      - en: Bring back version 1, which works as before
+        zh-Hant: 回到第 1 版，它照常運作
+        zh-Hans: 回到第 1 版，它照常工作
+      - say:
+          en: Bring back version 1, which fails on the new column
+          zh-Hant: 回到第 1 版，它因為新欄位而失敗
+          zh-Hans: 回到第 1 版，它因为新字段而失败
+        reply:
+          en: >-
+            The database has changed, but only by an addition. Version 1 ignores `full_name`, and has been answering since you
+            added it.
+          zh-Hant: 資料庫是變了，但只是多了東西。第 1 版不理會 `full_name`，加入之後它一直正常回應。
+          zh-Hans: 数据库是变了，但只是多了东西。第 1 版不理会 `full_name`，添加之后它一直正常响应。
+      - say:
+          en: Refuse to act until the rollout has finished
+          zh-Hant: 拒絕執行，要等更版完成
+          zh-Hans: 拒绝执行，要等上线完成
+        reply:
+          en: >-
+            A rollout is not locked while it runs. You can change the template at any time, and the Deployment turns to the
+            latest one.
+          zh-Hant: 更版進行中並不會上鎖。你隨時可以修改範本，Deployment 會改用最新的那一份。
+          zh-Hans: 上线过程中并不会加锁。你随时可以修改模板，Deployment 会转向最新的那一份。
       answer: 0
       because:
         en: That's why you keep both columns. Until you contract, each version finds its own, so you can roll forward or back freely.
-        zh-Hant: 第二個欄位就是為了這個。收縮之前，兩版都找得到自己要讀的東西，所以愛怎麼推、怎麼退都行。
-        zh-Hans: 第二个字段就是为了这个。收缩之前，两版都找得到自己要读的东西，所以爱怎么推、怎么退都行。
+        zh-Hant: 這就是保留兩個欄位的原因。收縮之前，兩個版本都找得到自己的欄位，所以可以放心更版或回滾。
+        zh-Hans: 这就是保留两个字段的原因。收缩之前，两个版本都能找到自己的字段，所以可以放心上线或回滚。
     goal:
       title:
-        en: all four Pods run version 2, no request lost
-        zh-Hant: 四個第 2 版、沒有第 1 版，沒有掉請求
-        zh-Hans: 四个第 2 版、没有第 1 版，没有丢请求
+        en: Roll out version 2 without losing a request
+        zh-Hant: 推出第 2 版，且不掉任何請求
+        zh-Hans: 上线第 2 版，且不丢任何请求
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
@@ -328,7 +361,7 @@ spec:
         met: {en: version 1 is gone, zh-Hant: 第 1 版已移除, zh-Hans: 第 1 版已移除}
       hold: 2s
     hints:
-    - {en: "Change the image, as in any rollout.", zh-Hant: "跟任何一次更版一樣換 image。", zh-Hans: "跟任何一次发布一样换镜像。"}
+    - {en: "Change the image, as in any rollout.", zh-Hant: 和平常更版一樣，更換映像檔。, zh-Hans: 和平常上线一样，更换镜像。}
     - en: "`rollout status` shows the progress. The last old Pods take five more seconds to stop."
       zh-Hant: "`rollout status` 會顯示進度。最後幾個舊 Pod 還要五秒才會停。"
       zh-Hans: "`rollout status` 会显示进度。最后几个旧 Pod 还要五秒才会停。"
@@ -351,26 +384,45 @@ spec:
             kubectl apply -f contract.yaml
     predict:
       ask:
-        en: And after this, is `kubectl rollout undo` still safe?
-        zh-Hant: 做完之後，`kubectl rollout undo` 還安全嗎？
-        zh-Hans: 做完之后，`kubectl rollout undo` 还安全吗？
+        en: What would `kubectl rollout undo` do after this step?
+        zh-Hant: 這一步做完之後，`kubectl rollout undo` 會有什麼結果？
+        zh-Hans: 这一步做完之后，`kubectl rollout undo` 会有什么结果？
       options:
-      - en: "Yes: Kubernetes keeps ten versions"
-        zh-Hant: 安全：Kubernetes 會留十個版本
-        zh-Hans: 安全：Kubernetes 会留十个版本
-      - en: "No: version 1 would be Ready but fail every request"
-        zh-Hant: 不安全：第 1 版會起來、說自己 ready，然後每個請求都失敗
-        zh-Hans: 不安全：第 1 版会起来、说自己就绪，然后每个请求都失败
+      - say:
+          en: Bring back version 1 together with its column
+          zh-Hant: 第 1 版和它的欄位都會回來
+          zh-Hans: 第 1 版和它的字段都会回来
+        reply:
+          en: >-
+            The word undo suggests that everything goes back. A Deployment remembers only its earlier Pod templates, and knows
+            nothing of the database.
+          zh-Hant: undo 聽起來像是全部還原。但 Deployment 只記得先前的 Pod 範本，對資料庫一無所知。
+          zh-Hans: undo 听起来像是全部还原。但 Deployment 只记得之前的 Pod 模板，对数据库一无所知。
+      - en: Bring back version 1, whose requests fail
+        zh-Hant: 回到第 1 版，請求都會失敗
+        zh-Hans: 回到第 1 版，请求都会失败
+      - say:
+          en: Get stuck, because version 1 is never ready
+          zh-Hant: 卡住，因為第 1 版無法就緒
+          zh-Hans: 卡住，因为第 1 版无法就绪
+        reply:
+          en: >-
+            That would need a probe that reads the column. This one asks only for `/alive`, so the broken Pods would replace the
+            good ones.
+          zh-Hant: 除非探測會讀取那個欄位才會這樣。這裡只測 `/alive`，所以有問題的 Pod 會換掉正常的 Pod。
+          zh-Hans: 只有探针会读取那个字段时才会这样。这里只检测 `/alive`，所以有问题的 Pod 会替换掉正常的 Pod。
       answer: 1
       because:
-        en: "`undo` restores the program, not the data. Contracting is the point of no return, so it is a separate, final step."
-        zh-Hant: "`undo` 帶回來的是程式，從來不是資料。收縮之後就沒有回頭路，所以它要單獨做，而且放在最後。"
-        zh-Hans: "`undo` 带回来的是程序，从来不是数据。收缩之后就没有回头路，所以它要单独做，而且放在最后。"
+        en: >-
+          `undo` restores the program, not the data. Once the old column is gone, version 1 cannot work, so dropping it is a
+          separate, final step.
+        zh-Hant: "`undo` 還原的是程式，不是資料。舊欄位移除後，第 1 版就無法運作，所以這一步要單獨做，而且放在最後。"
+        zh-Hans: "`undo` 恢复的是程序，不是数据。旧字段删除后，第 1 版就无法工作，所以这一步要单独做，并且放在最后。"
     goal:
       title:
-        en: only the new column, version 2 serves, no request lost
-        zh-Hant: 只剩新欄位，第 2 版在服務，沒有掉請求
-        zh-Hans: 只剩新字段，第 2 版在服务，没有丢请求
+        en: Drop the old column
+        zh-Hant: 移除舊欄位
+        zh-Hans: 删除旧字段
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
@@ -393,8 +445,8 @@ spec:
       hold: 10s
     hints:
     - en: There is one more file to apply.
-      zh-Hant: 還有一個沒套用、可以套用的檔案。
-      zh-Hans: 还有一个没应用、可以应用的文件。
+      zh-Hant: 還有一個檔案要套用。
+      zh-Hans: 还有一个文件要应用。
     - en: First check that no version 1 Pod is left.
       zh-Hant: 先看一眼：不能還有第 1 版的 Pod。
       zh-Hans: 先看一眼：不能还有第 1 版的 Pod。
@@ -448,8 +500,8 @@ spec:
       en: >-
         Version 2 started before its column existed. Its Pods are Ready but return 404, and they get more and more of the traffic.
         Run `kubectl rollout undo deployment/orders`, then expand first.
-      zh-Hant: 第 2 版比它要的欄位先到。它是 Ready，卻對分到的請求回 404，每多一個 Pod 就更多。先 `kubectl rollout undo deployment/orders`，再從擴充做起。
-      zh-Hans: 第 2 版比它要的字段先到。它是 Ready，却对分到的请求回 404，每多一个 Pod 就更多。先 `kubectl rollout undo deployment/orders`，再从扩展做起。
+      zh-Hant: 第 2 版啟動時，它的欄位還不存在。這些 Pod 雖然就緒，卻只會回 404，而且分到的請求越來越多。先 `kubectl rollout undo deployment/orders`，再從擴充做起。
+      zh-Hans: 第 2 版启动时，它的字段还不存在。这些 Pod 虽然就绪，却只会返回 404，而且分到的请求越来越多。先 `kubectl rollout undo deployment/orders`，再从扩展做起。
   - name: contract-too-early
     run:
     - wait 5s
@@ -466,48 +518,40 @@ spec:
       zh-Hans: 第 1 版还在读那个字段。收缩要放最后，等一个第 1 版都不剩，也不会再回来。
   debrief:
     en: |
-      **A rolling update runs two versions at once.** For a minute or an hour, they share databases, queues and caches. So every
-      change must work with both the previous version and the next.
+      During a rolling update, two versions share the same databases, queues and caches. So every change has to work with both.
 
-      **Expand, migrate, contract** (*parallel change*) takes three releases, and only the last can't be undone. In a real
-      database, the columns must *stay* in sync while both versions write. Use a trigger, or a version 1.5 that writes both and
-      reads the old one. The same goes for fields in APIs, events and queues: first everyone accepts both, then you send the new
-      one.
+      **Expand, migrate, contract** does this in three steps, and only the last can't be undone. In a real database, both
+      columns must stay in sync while both versions write. Use a database trigger, or an intermediate version that writes both.
 
-      Kubernetes won't protect you here. The Pods stay Ready, because the probe only checks `/alive`. You need error rates per
-      version (by `pod-template-hash` or a `version` label), and a canary.
+      Kubernetes won't notice such a mistake, because the Pods stay ready. Watch the error rate of each version, and start with
+      a canary. The strategy `Recreate` stops all old Pods before it starts new ones, but the application is down in between.
 
-      `strategy: Recreate` avoids mixing versions, at the cost of downtime. A migration in an init container runs once per Pod,
-      often concurrently. A Job or a deployment hook runs it just once.
+      Run a migration as a Job. In an init container it would run once for every Pod, often at the same time.
 
-      Look again: rewind to the start, apply `rename.yaml`, and count the failed requests in the view Requests (`esc tab`).
+      To explore, rewind to the start, apply `rename.yaml`, and count the failures in the view Requests (`esc tab`).
+
+      Read more on kubernetes.io: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hant: |
-      **滾動更新就是同時有兩個版本的系統**。可能一分鐘，也可能一小時，新舊兩版共用同一個資料庫、佇列、快取，還會收到彼此的訊息。
-      所以每次改動都要讓前一版和後一版都能用。
+      滾動更新期間，兩個版本共用同一個資料庫、佇列和快取，所以每次修改都必須讓兩個版本都能用。
 
-      **擴充、遷移、收縮**（*expand–contract*，又叫 *parallel change*）：先加、再搬、最後拿掉。分三次發布，除了最後一次都可以退。
-      真的資料庫裡，兩版都在寫的期間，兩個欄位要*一直*保持一致：用 trigger，或先出一個 1.5 版，兩邊都寫、讀舊的。API 的欄位、
-      事件、佇列也一樣：先讓大家兩種都看得懂，再讓人送新的。
+      **擴充、遷移、收縮**（expand, migrate, contract）分三步做到這一點，只有最後一步無法復原。在真正的資料庫裡，兩個版本都在寫入時，兩個欄位必須保持一致。可以用資料庫的觸發程序，或先推出兩邊都寫的過渡版本。
 
-      這裡 Kubernetes 不會保護你：所有 Pod 從頭到尾都是 Ready，因為 readiness 只檢查 `/alive`。
-      能告訴你的是按版本分開的錯誤率（用 `pod-template-hash` 或 `version` 標籤），還有金絲雀發布。
+      Pod 一直是就緒的，所以 Kubernetes 不會發現這類錯誤。請觀察各版本的錯誤率，並先用金絲雀部署。`Recreate` 策略會先停掉所有舊 Pod 再啟動新的，但中間服務會中斷。
 
-      `strategy: Recreate` 不會有混在一起的時候，代價是停機。migration 放在 init container 裡，會每個 Pod 跑一次，還可能同時跑；
-      用 Job 或部署工具的 hook，才只跑一次。
+      資料庫遷移請用 Job 執行。放在 init container 裡，每個 Pod 都會執行一次，還常常同時執行。
 
-      再看一次：倒轉到開頭，套用 `rename.yaml`，在「請求」畫面（`esc tab`）數數看失敗的請求。
+      想多了解的話，可以倒轉到開頭，套用 `rename.yaml`，在「請求」畫面（`esc tab`）數數失敗的請求。
+
+      延伸閱讀（kubernetes.io）：[Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hans: |
-      **滚动更新就是同时有两个版本的系统**。可能一分钟，也可能一小时，新旧两版共用同一个数据库、队列、缓存，还会收到彼此的消息。
-      所以每次改动都要让前一版和后一版都能用。
+      滚动更新期间，两个版本共用同一个数据库、队列和缓存，所以每次修改都必须让两个版本都能用。
 
-      **扩展、迁移、收缩**（*expand–contract*，又叫 *parallel change*）：先加、再搬、最后拿掉。分三次发布，除了最后一次都可以退。
-      真的数据库里，两版都在写的期间，两个字段要*一直*保持一致：用 trigger，或先出一个 1.5 版，两边都写、读旧的。API 的字段、
-      事件、队列也一样：先让大家两种都看得懂，再让人送新的。
+      **扩展、迁移、收缩**（expand, migrate, contract）分三步做到这一点，只有最后一步无法撤销。在真实的数据库里，两个版本都在写入时，两个字段必须保持一致。可以用数据库触发器，或先上线一个两边都写的过渡版本。
 
-      这里 Kubernetes 不会保护你：所有 Pod 从头到尾都是 Ready，因为 readiness 只检查 `/alive`。
-      能告诉你的是按版本分开的错误率（用 `pod-template-hash` 或 `version` 标签），还有金丝雀发布。
+      Pod 一直是就绪的，所以 Kubernetes 不会发现这类错误。请观察各版本的错误率，并先用金丝雀部署。`Recreate` 策略会先停掉所有旧 Pod 再启动新的，但中间服务会中断。
 
-      `strategy: Recreate` 不会有混在一起的时候，代价是停机。migration 放在 Init 容器里，会每个 Pod 跑一次，还可能同时跑；
-      用 Job 或部署工具的 hook，才只跑一次。
+      数据库迁移请用 Job 执行。放在 Init 容器里，每个 Pod 都会执行一次，还常常同时执行。
 
-      再看一次：倒回到开头，应用 `rename.yaml`，在“请求”画面（`esc tab`）数数看失败的请求。
+      想进一步了解，可以倒回到开头，应用 `rename.yaml`，在“请求”视图（`esc tab`）里数数失败的请求。
+
+      延伸阅读（kubernetes.io）：[Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)

@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: typos
-  labels: {track: first-steps, level: "1", order: "16"}
+  labels: {track: first-steps, level: "1"}
 spec:
-  title: {en: "Typos", zh-Hant: "打錯字", zh-Hans: "打错字"}
+  title: {en: Typos in manifests and images, zh-Hant: 清單檔案與映像檔名稱的錯字, zh-Hans: 清单和镜像名称里的拼写错误}
   summary:
     en: A misspelt image name and a number without quotes. Where does each error show up?
-    zh-Hant: image 錯一個字母，數字少了引號。誰會報錯？在哪裡報錯？
-    zh-Hans: 镜像错一个字母，数字少了引号。谁会报错？在哪里报错？
+    zh-Hant: 映像檔名稱拼錯了，數字少了引號。這兩種錯誤各會出現在哪裡？
+    zh-Hans: 镜像名称拼错了，数字少了引号。这两种错误各会出现在哪里？
   minutes: 8
   maps: [CKAD/application-observability-maintenance]
+  needs: [deployment, config, components]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -44,40 +45,45 @@ spec:
   steps:
   - say:
       en: |
-        `web` was accepted without an error, but it isn't running.
+        The Deployment `web` was accepted without an error, but its Pods aren't running.
 
             kubectl get pods
             kubectl events --types=Warning
 
-        The API server doesn't know which images exist. The kubelet finds out when it tries to pull one, and reports it in the
-        Pod's events: first `ErrImagePull`, then `ImagePullBackOff` while it waits to retry.
+        The API server doesn't know which images exist. The kubelet finds out when it pulls one from a **registry**, a server
+        that stores images. The Pod then shows `ErrImagePull`, and `ImagePullBackOff` between attempts.
 
-        **Your task:** get both `web` Pods running nginx 1.27.
+        **Your task:** get both Pods of `web` running nginx 1.27. It has no file, so use `edit`, which opens the object
+        itself. Save and leave to apply your changes.
+
+            KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hant: |
-        `web` 一聲不響地被接受了，卻跑不起來。
+        Deployment `web` 建立時沒有任何錯誤，它的 Pod 卻沒有執行。
 
             kubectl get pods
             kubectl events --types=Warning
 
-        API server 不知道有哪些 image。發現的是 kubelet，在它去拉的時候，並且寫在 Pod 的事件裡：第一次是 `ErrImagePull`，
-        等下一次再試的期間是 `ImagePullBackOff`。
+        API server 不知道有哪些映像檔。要等 kubelet 向**映像檔倉庫**（registry）拉取時才會發現問題，那是存放映像檔的伺服器。這時 Pod 會顯示 `ErrImagePull`；kubelet 等待重試的期間，則顯示 `ImagePullBackOff`。
 
-        **任務**：`web` 的兩個 Pod 都跑 nginx 1.27。
+        **任務**：讓 `web` 的兩個 Pod 都執行 nginx 1.27。它沒有檔案，所以要用 `edit` 直接開啟物件。存檔並離開，修改就會套用。
+
+            KUBE_EDITOR=nano kubectl edit deployment web
       zh-Hans: |
-        `web` 一声不响地被接受了，却跑不起来。
+        Deployment `web` 创建时没有任何错误，它的 Pod 却没有运行。
 
             kubectl get pods
             kubectl events --types=Warning
 
-        API server 不知道有哪些镜像。发现的是 kubelet，在它去拉的时候，并且写在 Pod 的事件里：第一次是 `ErrImagePull`，
-        等下一次再试的期间是 `ImagePullBackOff`。
+        API server 不知道有哪些镜像。要等 kubelet 从**镜像仓库**（registry）拉取时才会发现问题，那是存放镜像的服务器。这时 Pod 会显示 `ErrImagePull`；kubelet 等待重试期间，则显示 `ImagePullBackOff`。
 
-        **任务**：`web` 的两个 Pod 都跑 nginx 1.27。
+        **任务**：让 `web` 的两个 Pod 都运行 nginx 1.27。它没有文件，所以要用 `edit` 直接打开对象。保存并退出，修改就会应用。
+
+            KUBE_EDITOR=nano kubectl edit deployment web
     goal:
       title:
-        en: two Pods of web run nginx:1.27
-        zh-Hant: web 的兩個 Pod 都跑 nginx:1.27
-        zh-Hans: web 的两个 Pod 都跑 nginx:1.27
+        en: Make web run nginx:1.27
+        zh-Hant: 讓 web 執行 nginx:1.27
+        zh-Hans: 让 web 运行 nginx:1.27
       parts:
       - expr: get('Deployment', 'default', 'web').spec.template.spec.containers[0].image.contains('nginx:1.27')
         met: {en: "web asks for nginx:1.27", zh-Hant: "web 要求 nginx:1.27", zh-Hans: "web 要求 nginx:1.27"}
@@ -94,104 +100,99 @@ spec:
           zh-Hans: "`web` 还没有两个用这个镜像的就绪 Pod。"
     hints:
     - en: Read the image name letter by letter.
-      zh-Hant: 一個字母一個字母讀 image 的名字。
+      zh-Hant: 一個字母一個字母讀映像檔的名字。
       zh-Hans: 一个字母一个字母读镜像的名字。
-    - en: Use `kubectl set image` or `KUBE_EDITOR=nano kubectl edit`. The container was named after the image, typo and all. `*` means every container.
-      zh-Hant: "`kubectl set image` 可以改，`KUBE_EDITOR=nano kubectl edit` 也行。容器的名字是從 image 來的，連錯字一起；`*` 代表所有容器。"
-      zh-Hans: "`kubectl set image` 可以改，`KUBE_EDITOR=nano kubectl edit` 也行。容器的名字是从镜像来的，连错字一起；`*` 代表所有容器。"
+    - en: >-
+        Change the image with `KUBE_EDITOR=nano kubectl edit deployment web`, or with `kubectl set image`. That takes
+        `CONTAINER=IMAGE`, where `*` means every container.
+      zh-Hant: 可以用 `KUBE_EDITOR=nano kubectl edit deployment web` 修改映像檔，也可以用 `kubectl set image`。後者的寫法是 `容器=映像檔`，`*` 代表所有容器。
+      zh-Hans: 可以用 `KUBE_EDITOR=nano kubectl edit deployment web` 修改镜像，也可以用 `kubectl set image`。后者的写法是 `容器=镜像`，`*` 表示所有容器。
     - en: "Type: `kubectl set image deployment/web '*=nginx:1.27'`"
       zh-Hant: 輸入：`kubectl set image deployment/web '*=nginx:1.27'`
       zh-Hans: 输入：`kubectl set image deployment/web '*=nginx:1.27'`
   - say:
       en: |
-        The second kind of typo never gets that far. Try the file `api.yaml`:
+        The file `api.yaml` has two lines that look suspicious: `replica: 1` and `value: 8080`. Choose an answer, and try it:
 
             kubectl apply -f api.yaml
 
-        It is rejected, and the error names the field. Before you fix it, read:
+        `explain` shows the name and the type of a field:
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
 
         **Messages**, on the right, shows how far a command got. `esc tab` goes back to the picture.
       zh-Hant: |
-        第二種錯字根本走不到那一步。這裡有個檔案 `api.yaml`：
+        檔案 `api.yaml` 裡有兩行看起來不太對：`replica: 1` 和 `value: 8080`。先選一個答案，再試試看：
 
             kubectl apply -f api.yaml
 
-        它被拒絕了，還附上錯在哪裡。改之前先看看：
+        `explain` 會顯示欄位的名稱和型別：
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
 
-        右邊的**訊息**畫面顯示指令走到了哪裡。按 `esc tab` 回到叢集的圖。
+        右邊的**訊息**畫面會顯示指令進行到哪一步。按 `esc tab` 回到叢集的圖。
       zh-Hans: |
-        第二种错字根本走不到那一步。这里有个文件 `api.yaml`：
+        文件 `api.yaml` 里有两行看起来不太对：`replica: 1` 和 `value: 8080`。先选一个答案，再试一试：
 
             kubectl apply -f api.yaml
 
-        它被拒绝了，还附上错在哪里。改之前先看看：
+        `explain` 会显示字段的名称和类型：
 
             kubectl explain deployment.spec.replicas
             kubectl explain pod.spec.containers.env.value
 
-        右边的**消息**视图显示命令走到了哪里。按 `esc tab` 回到集群的图。
+        右边的**消息**视图会显示命令进行到了哪一步。按 `esc tab` 回到集群的图。
     picture: {view: messages}
     predict:
       ask:
-        en: "The file says `value: 8080` and `replica: 1`. Which does the API server reject?"
-        zh-Hant: "檔案裡寫了 `value: 8080` 和 `replica: 1`。API server 會拒絕哪個？"
-        zh-Hans: "文件里写了 `value: 8080` 和 `replica: 1`。API server 会拒绝哪个？"
+        en: What will you have to correct before the API server accepts the file?
+        zh-Hant: 要改正哪些地方，API server 才會接受這個檔案？
+        zh-Hans: 要改正哪些地方，API server 才会接受这个文件？
       options:
-      - en: "Only the number: a variable's value is a string"
-        zh-Hant: 只拒絕數字：環境變數的值是字串
-        zh-Hans: 只拒绝数字：环境变量的值是字符串
-      - en: "Only `replica`: there is no such field"
-        zh-Hant: 只拒絕 `replica`：沒有這個欄位
-        zh-Hans: 只拒绝 `replica`：没有这个字段
-      - {en: "Both", zh-Hant: "兩個都拒絕", zh-Hans: "两个都拒绝"}
+      - say:
+          en: The number, as unknown fields are ignored
+          zh-Hant: 只有數字，因為不認得的欄位會被忽略
+          zh-Hans: 只有数字，因为不认识的字段会被忽略
+        reply:
+          en: >-
+            The first error names only the number. But kubectl asks for a strict check, so once you fix that, `replica` is
+            rejected too.
+          zh-Hant: 第一個錯誤只提到數字。但 kubectl 會要求嚴格檢查，所以改好數字之後，`replica` 也會被拒絕。
+          zh-Hans: 第一条错误只提到数字。但 kubectl 会要求严格检查，所以改好数字之后，`replica` 也会被拒绝。
+      - say:
+          en: The field name, as numbers become text
+          zh-Hant: 只有欄位名稱，因為數字會轉成文字
+          zh-Hans: 只有字段名，因为数字会转成文本
+        reply:
+          en: >-
+            A shell doesn't tell numbers from text, but the API server does. It converts nothing, and the error says that it
+            expected a string.
+          zh-Hant: shell 不區分數字和文字，但 API server 會區分。它不做任何轉換，錯誤訊息會說這裡需要字串。
+          zh-Hans: shell 不区分数字和文本，但 API server 会区分。它不做任何转换，错误消息会说这里需要字符串。
+      - en: Both lines, as types and names are checked
+        zh-Hant: 兩行都要改，因為型別和名稱都會檢查
+        zh-Hans: 两行都要改，因为类型和名称都会检查
       answer: 2
       because:
         en: >-
-          Both, one at a time. YAML reads 8080 as a number, but the field takes a string, so it needs quotes. Once that is fixed,
-          strict validation (kubectl's default) rejects the unknown field `replica`. Without strict validation, the field would be
-          silently dropped.
-        zh-Hant: 兩個都拒絕，一個一個來。YAML 把 8080 讀成數字，而欄位要字串，所以得加引號；這一點沒改好之前，其他的都不會看。改好之後，kubectl 要求的嚴格檢查會拒絕 `replica`，因為沒有這個欄位；少了這道檢查，它就會無聲無息地消失。
-        zh-Hans: 两个都拒绝，一个一个来。YAML 把 8080 读成数字，而字段要字符串，所以得加引号；这一点没改好之前，其他的都不会看。改好之后，kubectl 要求的严格检查会拒绝 `replica`，因为没有这个字段；少了这道检查，它就会无声无息地消失。
+          The API server reports them one at a time. YAML reads 8080 as a number, but a variable's value is a string, so it
+          needs quotes. Then it rejects `replica`, because the field is called `replicas`.
+        zh-Hant: API server 會一次回報一個。YAML 把 8080 當成數字，但變數的值必須是字串，所以要加引號。接著它會拒絕 `replica`，因為這個欄位叫做 `replicas`。
+        zh-Hans: API server 会一次报告一个。YAML 把 8080 当成数字，但变量的值必须是字符串，所以要加引号。接着它会拒绝 `replica`，因为这个字段叫 `replicas`。
   - say:
       en: |
-        **Your task:** run `api` with one Pod and the variable `PORT` set to 8080. Fix the file and apply it,
-
-            nano api.yaml
-            kubectl apply -f api.yaml
-
-        or create the Deployment with commands:
-
-            kubectl create deployment api --image=podlab/web:1
-            kubectl set env deployment/api PORT=8080
+        **Your task:** run the Deployment `api` with one Pod, and with the variable `PORT` set to 8080. Correct `api.yaml`
+        until the API server accepts it.
       zh-Hant: |
-        **任務**：`api` 跑起來，一個 Pod，環境變數 `PORT` 是 8080。可以改好檔案再套用，
-
-            nano api.yaml
-            kubectl apply -f api.yaml
-
-        或用別的方式建立：
-
-            kubectl create deployment api --image=podlab/web:1
-            kubectl set env deployment/api PORT=8080
+        **任務**：執行 Deployment `api`，要有一個 Pod，而且變數 `PORT` 是 8080。請修改 `api.yaml`，直到 API server 接受為止。
       zh-Hans: |
-        **任务**：`api` 跑起来，一个 Pod，环境变量 `PORT` 是 8080。可以改好文件再应用，
-
-            nano api.yaml
-            kubectl apply -f api.yaml
-
-        或用别的方式创建：
-
-            kubectl create deployment api --image=podlab/web:1
-            kubectl set env deployment/api PORT=8080
+        **任务**：运行 Deployment `api`，要有一个 Pod，并且变量 `PORT` 是 8080。请修改 `api.yaml`，直到 API server 接受为止。
+    unaided: true
     picture: {view: messages}
     goal:
-      title: {en: "api is running with PORT set", zh-Hant: "api 在跑，也知道 PORT", zh-Hans: "api 在跑，也知道 PORT"}
+      title: {en: Run api with PORT set to 8080, zh-Hant: 執行 api，並把 PORT 設為 8080, zh-Hans: 运行 api，并把 PORT 设为 8080}
       parts:
       - expr: exists('Deployment', 'default', 'api')
         met: {en: api exists, zh-Hant: api 已存在, zh-Hans: api 已存在}
@@ -215,15 +216,19 @@ spec:
           zh-Hant: "`api` 還沒有帶著這個變數在跑的 Pod。"
           zh-Hans: "`api` 还没有带着这个变量在跑的 Pod。"
     hints:
-    - en: "Fix two things: `replicas`, and quotes around 8080."
-      zh-Hant: 兩個地方：`replicas`，還有 8080 的引號。
-      zh-Hans: 两个地方：`replicas`，还有 8080 的引号。
-    - en: With `--dry-run=server`, the API server checks everything but stores nothing.
-      zh-Hant: "`--dry-run=server` 讓 API server 檢查一切但不儲存。"
-      zh-Hans: "`--dry-run=server` 让 API server 检查一切但不存储。"
-    - en: "Type: `kubectl create deployment api --image=podlab/web:1`, then `kubectl set env deployment/api PORT=8080`"
-      zh-Hant: 輸入：`kubectl create deployment api --image=podlab/web:1`，再 `kubectl set env deployment/api PORT=8080`
-      zh-Hans: 输入：`kubectl create deployment api --image=podlab/web:1`，再 `kubectl set env deployment/api PORT=8080`
+    - en: Open the file with `nano api.yaml`. Each error from `kubectl apply -f api.yaml` names a field to correct.
+      zh-Hant: 用 `nano api.yaml` 開啟檔案。`kubectl apply -f api.yaml` 的每個錯誤都會指出一個要改的欄位。
+      zh-Hans: 用 `nano api.yaml` 打开文件。`kubectl apply -f api.yaml` 的每条错误都会指出一个要改的字段。
+    - en: >-
+        Write `replicas` and `"8080"`, and apply the file. With `--dry-run=server`, the API server checks it but stores
+        nothing.
+      zh-Hant: 改成 `replicas` 和 `"8080"`，再套用檔案。加上 `--dry-run=server`，API server 就只檢查而不儲存。
+      zh-Hans: 改成 `replicas` 和 `"8080"`，再应用文件。加上 `--dry-run=server`，API server 就只检查而不保存。
+    - en: >-
+        Or do without the file. Type: `kubectl create deployment api --image=podlab/web:1`, then
+        `kubectl set env deployment/api PORT=8080`
+      zh-Hant: 也可以不用檔案。輸入：`kubectl create deployment api --image=podlab/web:1`，再 `kubectl set env deployment/api PORT=8080`
+      zh-Hans: 也可以不用文件。输入：`kubectl create deployment api --image=podlab/web:1`，再 `kubectl set env deployment/api PORT=8080`
   solutions:
   - name: by-commands
     run:
@@ -242,32 +247,29 @@ spec:
       get('Deployment', 'default', 'web').spec.template.spec.containers[0].image == 'ngnix:1.27'
     because:
       en: A restart creates new Pods from the same template, so they have the same misspelt image name.
-      zh-Hant: 重啟只是用同一份範本建立新的 Pod。image 名字還是拼錯的。
+      zh-Hant: 重啟只是用同一份範本建立新的 Pod。映像檔名字還是拼錯的。
       zh-Hans: 重启只是用同一份模板创建新的 Pod。镜像名字还是拼错的。
   debrief:
     en: |
-      **Each layer checks what it can.** kubectl and the API server know the fields and their types. They complain at once and
-      give you a path: `spec.template.spec.containers[0].env[0].value`. Only the registry knows whether an image exists, so that
-      mistake shows up later, as an event.
+      - The API server knows the fields and their types. It rejects a wrong one at once, and the error gives the path of the
+        field. `--dry-run=server` runs this check without storing anything.
+      - Only the registry knows whether an image exists. That mistake shows up later, in the events of `kubectl describe pod`.
 
-      Read the path in an error first. Check manifests with `--dry-run=server`. For problems at run time, use
-      `kubectl describe pod`.
+      Look again: in **Messages**, press `esc` and the left arrow to go back through your commands. One that was rejected
+      ends at the API server. Those that were accepted go on to a kubelet.
 
-      Look again: in **Messages**, press `esc` and the left arrow to go back through your commands. The last one that was
-      refused ends at the API server, with the code 400. Those that were accepted go on to a kubelet.
+      Read more on kubernetes.io: [Debug Pods](https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/)
     zh-Hant: |
-      **每一層只檢查自己能知道的**。kubectl 和 API server 知道欄位和型別，會立刻報錯，
-      而且附上路徑：`spec.template.spec.containers[0].env[0].value`。image 存不存在只有 registry 知道，
-      所以那個錯誤要過一會兒才出現，寫在節點上的事件裡。
+      - API server 知道有哪些欄位和它們的型別。寫錯的會立刻被拒絕，錯誤訊息還會指出欄位的路徑。`--dry-run=server` 只做這項檢查，不儲存任何東西。
+      - 映像檔存不存在，只有映像檔倉庫知道。這種錯誤要稍後才會出現在 `kubectl describe pod` 的事件裡。
 
-      所以：先讀錯誤的路徑再讀文字，讓 `--dry-run=server` 先看一遍，執行期的事就看 `kubectl describe pod`。
+      再看一次：在**訊息**畫面按 `esc` 和左方向鍵，回顧你的指令。被拒絕的停在 API server，被接受的則一路到達 kubelet。
 
-      再看一次：在**訊息**畫面按 `esc` 和左方向鍵，回顧你的指令。最後一個被拒絕的停在 API server，代碼是 400；被接受的則一路走到 kubelet。
+      延伸閱讀（kubernetes.io）：[Debug Pods](https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/)
     zh-Hans: |
-      **每一层只检查自己能知道的**。kubectl 和 API server 知道字段和类型，会立刻报错，
-      而且附上路径：`spec.template.spec.containers[0].env[0].value`。镜像存不存在只有镜像仓库知道，所以那个错误要过一会儿才出现，
-      写在节点上的事件里。
+      - API server 知道有哪些字段和它们的类型。写错的会立即被拒绝，错误消息还会给出字段的路径。`--dry-run=server` 只做这项检查，不保存任何东西。
+      - 镜像是否存在，只有镜像仓库知道。这种错误要稍后才会出现在 `kubectl describe pod` 的事件里。
 
-      所以：先读错误的路径再读文字，让 `--dry-run=server` 先看一遍，运行时的事就看 `kubectl describe pod`。
+      再看一次：在**消息**视图按 `esc` 和左方向键，回顾你的命令。被拒绝的停在 API server，被接受的则一直到达 kubelet。
 
-      再看一次：在**消息**视图按 `esc` 和左方向键，回顾你的命令。最后一个被拒绝的停在 API server，状态码是 400；被接受的则一路走到 kubelet。
+      延伸阅读（kubernetes.io）：[Debug Pods](https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/)

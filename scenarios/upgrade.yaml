@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: upgrade
-  labels: {track: control-plane, level: "3", order: "87"}
+  labels: {track: control-plane, level: "3"}
 spec:
   title:
-    en: The upgrade
-    zh-Hant: 升級
-    zh-Hans: 升级
+    en: Upgrading a cluster with kubeadm
+    zh-Hant: 用 kubeadm 升級叢集
+    zh-Hans: 用 kubeadm 升级集群
   summary:
-    en: "Take a cluster from v1.31 to v1.32: the control plane first, then one node at a time."
-    zh-Hant: 把叢集從 v1.31 升到 v1.32：先升級控制平面，再逐一升級節點。
-    zh-Hans: 把集群从 v1.31 升到 v1.32：先升级控制平面，再逐一升级节点。
+    en: Take a cluster from v1.31 to v1.32 while its shop keeps running.
+    zh-Hant: 在商店持續運作的情況下，把叢集從 v1.31 升級到 v1.32。
+    zh-Hans: 在商店不停机的情况下，把集群从 v1.31 升级到 v1.32。
   minutes: 20
   maps: [CKA/cluster-architecture]
+  needs: [kubeadm, drain]
   cluster:
     version: v1.31.4
     nodes: [{name: node, count: 2}]
@@ -56,45 +57,60 @@ spec:
   steps:
   - say:
       en: |
-        This cluster runs v1.31. Before you upgrade, check whether your manifests use an API that the next release removes. Apply this one and read the warning:
+        This cluster runs v1.31, and you will take it to the next **minor version**, v1.32. First check whether your
+        manifests use a **deprecated** API: one that a later version removes. `flow.yaml` holds a **FlowSchema**, a
+        rule for queuing requests in the API server. Only its `apiVersion` matters here. Apply it, and read the
+        warning:
 
             kubectl get nodes
             kubectl apply -f flow.yaml
       zh-Hant: |
-        這個叢集的版本是 v1.31。升級之前，先檢查 manifest 是否用到下一版會移除的 API。套用這一份，並閱讀警告：
+        這個叢集的版本是 v1.31，你要把它升級到下一個**次要版本**（minor version）v1.32。先檢查清單檔案是否用到**已棄用**（deprecated）的 API，也就是之後的版本會移除的 API。`flow.yaml` 裡是一個 **FlowSchema**，它是 API server 替請求排隊的規則，這裡只需要注意它的 `apiVersion`。請套用它，並閱讀警告：
 
             kubectl get nodes
             kubectl apply -f flow.yaml
       zh-Hans: |
-        这个集群的版本是 v1.31。升级之前，先检查 manifest 是否用到下一版会移除的 API。应用这一份，并阅读警告：
+        这个集群的版本是 v1.31，你要把它升级到下一个**次要版本**（minor version）v1.32。先检查清单是否用到了**已弃用**（deprecated）的 API，即后续版本会移除的 API。`flow.yaml` 里是一个 **FlowSchema**，它是 API 服务器给请求排队的规则，这里只需关注它的 `apiVersion`。请应用它，并阅读警告：
 
             kubectl get nodes
             kubectl apply -f flow.yaml
     predict:
       ask:
-        en: What do you upgrade first?
-        zh-Hant: 應該先升級什麼？
-        zh-Hans: 应该先升级什么？
+        en: In which order will you have to upgrade the components?
+        zh-Hant: 你必須依照什麼順序升級各個元件？
+        zh-Hans: 你必须按什么顺序升级各个组件？
       options:
-      - en: The kubelets
-        zh-Hant: kubelet
-        zh-Hans: kubelet
-      - en: The control plane
-        zh-Hant: 控制平面
-        zh-Hans: 控制平面
-      - en: The order does not matter
-        zh-Hant: 順序無所謂
-        zh-Hans: 顺序无所谓
+      - say:
+          en: The kubelets, then the control plane
+          zh-Hant: 先 kubelet，再控制平面
+          zh-Hans: 先 kubelet，后控制平面
+        reply:
+          en: >-
+            It feels safer to try a new version on one node first. But a newer kubelet may use fields that the older
+            API server does not know.
+          zh-Hant: 先在一個節點試用新版，感覺比較安全。但較新的 kubelet 可能用到舊版 API server 不認得的欄位。
+          zh-Hans: 先在一个节点上试用新版本，感觉更稳妥。但较新的 kubelet 可能用到旧版 API 服务器不认识的字段。
+      - {en: "The control plane, then the kubelets", zh-Hant: 先控制平面，再 kubelet, zh-Hans: 先控制平面，后 kubelet}
+      - say:
+          en: Both at once, so that the versions match
+          zh-Hant: 兩者同時，版本才會一致
+          zh-Hans: 两者同时，以保持版本一致
+        reply:
+          en: >-
+            Many systems need the same version everywhere. Kubernetes supports older kubelets, so that you can upgrade
+            one node at a time.
+          zh-Hant: 很多系統要求各處版本相同。Kubernetes 則支援較舊的 kubelet，讓你可以逐一升級節點。
+          zh-Hans: 很多系统要求各处版本一致。Kubernetes 则支持较旧的 kubelet，这样你才能逐个升级节点。
       answer: 1
       because:
         en: A kubelet may be up to three minor versions older than the API server, but never newer.
         zh-Hant: kubelet 最多可以比 API server 舊三個次要版本，但絕不能比它新。
-        zh-Hans: kubelet 最多可以比 API server 旧三个次要版本，但绝不能比它新。
+        zh-Hans: kubelet 最多可以比 API 服务器旧三个次要版本，但绝不能比它新。
     goal:
       title:
-        en: The FlowSchema reports exists
-        zh-Hant: FlowSchema reports 已存在
-        zh-Hans: FlowSchema reports 已存在
+        en: Apply flow.yaml
+        zh-Hant: 套用 flow.yaml
+        zh-Hans: 应用 flow.yaml
       expr: exists('FlowSchema', 'reports')
     hints:
     - en: "`cat flow.yaml` shows the file."
@@ -122,7 +138,7 @@ spec:
             apt-get install -y kubeadm=1.32.9-1.1
             kubeadm upgrade plan
 
-        **任務：**執行計畫建議的指令，並加上 `--yes`，然後用 `exit` 離開 master-1。
+        **任務**：執行計畫建議的指令，並加上 `--yes`，然後用 `exit` 離開 master-1。
       zh-Hans: |
         kubeadm 一次只能升级一个次要版本。在控制平面节点上安装新版 kubeadm，并查看升级计划：
 
@@ -130,12 +146,12 @@ spec:
             apt-get install -y kubeadm=1.32.9-1.1
             kubeadm upgrade plan
 
-        **任务：**运行计划建议的命令，并加上 `--yes`，然后用 `exit` 离开 master-1。
+        **任务**：运行计划建议的命令，并加上 `--yes`，然后用 `exit` 离开 master-1。
     goal:
       title:
-        en: The control plane runs v1.32
-        zh-Hant: 控制平面已是 v1.32
-        zh-Hans: 控制平面已是 v1.32
+        en: Upgrade the control plane to v1.32
+        zh-Hant: 把控制平面升級到 v1.32
+        zh-Hans: 把控制平面升级到 v1.32
       parts:
       - expr: >-
           pods('kube-system', 'tier=control-plane').filter(p, p.ready &&
@@ -144,7 +160,7 @@ spec:
         unmet:
           en: The API server, the controller manager and the scheduler do not all run v1.32 yet.
           zh-Hant: API server、controller manager 和排程器還沒有全部執行 v1.32。
-          zh-Hans: API server、controller manager 和调度器还没有全部运行 v1.32。
+          zh-Hans: API 服务器、控制器管理器和调度器还没有全部运行 v1.32。
       - script: ssh master-1 kubeadm version -o short | grep -q ^v1.32
         unmet:
           en: master-1 still has the old kubeadm. Changing the images by hand is only part of an upgrade.
@@ -176,7 +192,7 @@ spec:
             kubectl delete flowschema reports
             kubectl apply -f flow.yaml
 
-        **任務：**修正檔案並套用。
+        **任務**：修正檔案並套用。
 
             nano flow.yaml
       zh-Hans: |
@@ -185,14 +201,14 @@ spec:
             kubectl delete flowschema reports
             kubectl apply -f flow.yaml
 
-        **任务：**修正文件并应用。
+        **任务**：修正文件并应用。
 
             nano flow.yaml
     goal:
       title:
-        en: The FlowSchema's file works on v1.32
-        zh-Hant: FlowSchema 的檔案能在 v1.32 上使用
-        zh-Hans: FlowSchema 的文件能在 v1.32 上使用
+        en: Make flow.yaml work on v1.32, and apply it
+        zh-Hant: 讓 flow.yaml 適用於 v1.32 並套用
+        zh-Hans: 让 flow.yaml 适用于 v1.32 并应用
       parts:
       - expr: >-
           (exists('FlowSchema', 'reports') &&
@@ -251,17 +267,17 @@ spec:
             kubectl uncordon node-1
     goal:
       title:
-        en: node-1 is drained, upgraded and back in use
-        zh-Hant: node-1 已排空、升級並恢復使用
-        zh-Hans: node-1 已排空、升级并恢复使用
+        en: Drain, upgrade and uncordon node-1
+        zh-Hant: 排空、升級 node-1，再恢復排程
+        zh-Hans: 腾空、升级 node-1，再恢复调度
       parts:
       - expr: >-
           !pods('default', 'app=web').exists(p, p.node == 'node-1' && p.created < now() - since_arrival())
-        met: {en: node-1 was drained, zh-Hant: node-1 已 drain, zh-Hans: node-1 已 drain}
+        met: {en: node-1 was drained, zh-Hant: node-1 已排空, zh-Hans: node-1 已腾空}
         unmet:
           en: "node-1 has not been drained: a Pod from before the upgrade is still on it."
           zh-Hant: node-1 還沒有排空：上面仍有升級之前的 Pod。
-          zh-Hans: node-1 还没有排空：上面仍有升级之前的 Pod。
+          zh-Hans: node-1 还没有腾空：上面仍有升级之前的 Pod。
       - expr: get('Node', 'node-1').status.nodeInfo.kubeletVersion.startsWith('v1.32.')
         met: {en: its kubelet is v1.32, zh-Hant: kubelet 是 v1.32, zh-Hans: kubelet 是 v1.32}
         unmet:
@@ -291,19 +307,20 @@ spec:
       zh-Hans: 安装软件包不会换掉运行中的 kubelet，重启才会。
     - en: A drained node stays `SchedulingDisabled` until you uncordon it.
       zh-Hant: 排空的節點在 uncordon 之前會一直是 `SchedulingDisabled`。
-      zh-Hans: 排空的节点在 uncordon 之前会一直是 `SchedulingDisabled`。
+      zh-Hans: 腾空的节点在 uncordon 之前会一直是 `SchedulingDisabled`。
     - en: Run `kubectl drain node-1 --ignore-daemonsets`, then `ssh node-1`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon node-1`.
       zh-Hant: 執行 `kubectl drain node-1 --ignore-daemonsets`，然後 `ssh node-1`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon node-1`。
       zh-Hans: 运行 `kubectl drain node-1 --ignore-daemonsets`，然后 `ssh node-1`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon node-1`。
   - say:
       en: "**Your task:** upgrade the kubelets of node-2 and master-1 in the same way."
-      zh-Hant: "**任務：**用同樣的方法升級 node-2 和 master-1 的 kubelet。"
-      zh-Hans: "**任务：**用同样的方法升级 node-2 和 master-1 的 kubelet。"
+      zh-Hant: "**任務**：用同樣的方法升級 node-2 和 master-1 的 kubelet。"
+      zh-Hans: "**任务**：用同样的方法升级 node-2 和 master-1 的 kubelet。"
+    unaided: true
     goal:
       title:
-        en: Every node runs v1.32 and web answers
-        zh-Hant: 所有節點都是 v1.32，web 正常回應
-        zh-Hans: 所有节点都是 v1.32，web 正常响应
+        en: Upgrade node-2 and master-1
+        zh-Hant: 升級 node-2 和 master-1
+        zh-Hans: 升级 node-2 和 master-1
       parts:
       - expr: nodes().size() == 3
         met: {en: three nodes exist, zh-Hant: 三個節點都在, zh-Hans: 三个节点都在}
@@ -319,11 +336,11 @@ spec:
           zh-Hans: 还有 kubelet 不是 v1.32，`kubectl get nodes` 会显示是哪一个。
       - expr: >-
           !pods('default', 'app=web').exists(p, p.created < now() - since_arrival())
-        met: {en: workers were drained, zh-Hant: 工作節點都已 drain, zh-Hans: 工作节点都已 drain}
+        met: {en: workers were drained, zh-Hant: 工作節點都已排空, zh-Hans: 工作节点都已腾空}
         unmet:
           en: "A node was not drained: a Pod from before the upgrade is still on it."
           zh-Hant: 有節點沒有排空：上面仍有升級之前的 Pod。
-          zh-Hans: 有节点没有排空：上面仍有升级之前的 Pod。
+          zh-Hans: 有节点没有腾空：上面仍有升级之前的 Pod。
       - expr: nodes().all(n, n.ready && n.schedulable)
         met: {en: all are schedulable, zh-Hant: 都可以排程, zh-Hans: 都可以调度}
         unmet:
@@ -350,10 +367,10 @@ spec:
     hints:
     - en: "For each node: drain, install, `kubeadm upgrade node`, restart, uncordon."
       zh-Hant: 每個節點都一樣：排空、安裝、`kubeadm upgrade node`、重新啟動、uncordon。
-      zh-Hans: 每个节点都一样：排空、安装、`kubeadm upgrade node`、重启、uncordon。
+      zh-Hans: 每个节点都一样：腾空、安装、`kubeadm upgrade node`、重启、uncordon。
     - en: The drain waits while the disruption budget protects the last ready Pod.
       zh-Hant: 中斷預算保護最後一個就緒的 Pod 時，排空會暫停等待。
-      zh-Hans: 中断预算保护最后一个就绪的 Pod 时，排空会暂停等待。
+      zh-Hans: 干扰预算保护最后一个就绪的 Pod 时，腾空会暂停等待。
     - en: Run `kubectl drain node-2 --ignore-daemonsets`, then `ssh node-2`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon node-2`, then `kubectl drain master-1 --ignore-daemonsets`, then `ssh master-1`, then `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`, then `kubeadm upgrade node && systemctl restart kubelet`, then `exit`, then `kubectl uncordon master-1`.
       zh-Hant: 執行 `kubectl drain node-2 --ignore-daemonsets`，然後 `ssh node-2`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon node-2`，然後 `kubectl drain master-1 --ignore-daemonsets`，然後 `ssh master-1`，然後 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然後 `kubeadm upgrade node && systemctl restart kubelet`，然後 `exit`，然後 `kubectl uncordon master-1`。
       zh-Hans: 运行 `kubectl drain node-2 --ignore-daemonsets`，然后 `ssh node-2`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon node-2`，然后 `kubectl drain master-1 --ignore-daemonsets`，然后 `ssh master-1`，然后 `apt-get install -y kubeadm=1.32.9-1.1 kubelet=1.32.9-1.1`，然后 `kubeadm upgrade node && systemctl restart kubelet`，然后 `exit`，然后 `kubectl uncordon master-1`。
@@ -403,7 +420,7 @@ spec:
     because:
       en: "This kubelet is newer than the API server. It may seem to work, but it is unsupported: it can rely on API fields that do not exist yet. Upgrade the control plane first."
       zh-Hant: 這個 kubelet 比 API server 新。看起來也許能用，但並不受支援：它可能依賴還不存在的 API 欄位。請先升級控制平面。
-      zh-Hans: 这个 kubelet 比 API server 新。看起来也许能用，但并不受支持：它可能依赖还不存在的 API 字段。请先升级控制平面。
+      zh-Hans: 这个 kubelet 比 API 服务器新。看起来也许能用，但并不受支持：它可能依赖还不存在的 API 字段。请先升级控制平面。
   - name: without-draining
     run:
     - ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
@@ -416,7 +433,7 @@ spec:
     because:
       en: This node still runs Pods that the old kubelet started. Changing the minor version under running Pods is unsupported. Drain the node, then uncordon it.
       zh-Hant: 這個節點上還有舊 kubelet 啟動的 Pod。在 Pod 運作時更換次要版本並不受支援。請排空節點，再 uncordon。
-      zh-Hans: 这个节点上还有旧 kubelet 启动的 Pod。在 Pod 运行时更换次要版本并不受支持。请排空节点，再 uncordon。
+      zh-Hans: 这个节点上还有旧 kubelet 启动的 Pod。在 Pod 运行时更换次要版本并不受支持。请腾空节点，再 uncordon。
   - name: only-the-packages
     run:
     - ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
@@ -437,25 +454,33 @@ spec:
     - kubectl cordon node-2
     detect: nodes('!node-role.kubernetes.io/control-plane').all(n, has(n.spec.unschedulable))
     because:
-      en: With both workers cordoned, evicted Pods cannot be replaced and the drain cannot finish. Uncordon one first.
-      zh-Hant: 兩個 worker 都停止排程時，被驅逐的 Pod 無法補上，排空也就無法完成。請先 uncordon 其中一個。
-      zh-Hans: 两个 worker 都停止调度时，被驱逐的 Pod 无法补上，排空也就无法完成。请先 uncordon 其中一个。
+      en: With both worker nodes cordoned, evicted Pods cannot be replaced and the drain cannot finish. Uncordon one first.
+      zh-Hant: 兩個工作節點都停止排程時，被驅逐的 Pod 無法補上，排空也就無法完成。請先 uncordon 其中一個。
+      zh-Hans: 两个工作节点都停止调度时，被驱逐的 Pod 无法补上，腾空也就无法完成。请先 uncordon 其中一个。
   debrief:
     en: |
-      **The order:** fix deprecated APIs, save an etcd snapshot, upgrade the control plane, then drain and upgrade one node at a time. Never skip a minor version.
+      **The order:** fix deprecated APIs, save an etcd snapshot, upgrade the control plane, then drain and upgrade one
+      node at a time. Never skip a minor version.
 
       A removed API breaks manifests and clients, not stored objects, so you may notice only at the next deployment.
 
       With several control-plane nodes, the first runs `kubeadm upgrade apply` and the others `kubeadm upgrade node`.
-    zh-Hant: |
-      **順序：**修正已棄用的 API、儲存 etcd 快照、升級控制平面，再逐一排空並升級節點。不要跳過次要版本。
 
-      API 被移除時，壞掉的是 manifest 和用戶端，而不是已儲存的物件，所以可能到下次部署才會發現。
+      Read more on kubernetes.io:
+      [Upgrading kubeadm clusters](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/)
+    zh-Hant: |
+      **順序**：修正已棄用的 API、儲存 etcd 快照、升級控制平面，再逐一排空並升級節點。不要跳過次要版本。
+
+      API 被移除時，壞掉的是清單檔案和用戶端，而不是已儲存的物件，所以可能到下次部署才會發現。
 
       有多台控制平面節點時，第一台執行 `kubeadm upgrade apply`，其他的執行 `kubeadm upgrade node`。
-    zh-Hans: |
-      **顺序：**修正已弃用的 API、保存 etcd 快照、升级控制平面，再逐一排空并升级节点。不要跳过次要版本。
 
-      API 被移除时，坏掉的是 manifest 和客户端，而不是已保存的对象，所以可能到下次部署才会发现。
+      延伸閱讀（kubernetes.io）：[Upgrading kubeadm clusters](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/)
+    zh-Hans: |
+      **顺序**：修正已弃用的 API、保存 etcd 快照、升级控制平面，再逐一腾空并升级节点。不要跳过次要版本。
+
+      API 被移除时，坏掉的是清单和客户端，而不是已保存的对象，所以可能到下次部署才会发现。
 
       有多台控制平面节点时，第一台运行 `kubeadm upgrade apply`，其他的运行 `kubeadm upgrade node`。
+
+      延伸阅读（kubernetes.io）：[Upgrading kubeadm clusters](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/)

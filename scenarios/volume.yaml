@@ -2,15 +2,16 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: volume
-  labels: {track: storage, level: "1", order: "61"}
+  labels: {track: storage, level: "1"}
 spec:
-  title: {en: "Where did my upload go?", zh-Hant: "我上傳的檔案呢？", zh-Hans: "我上传的文件呢？"}
+  title: {en: How long files last, zh-Hant: 檔案能保留多久, zh-Hans: 文件能保留多久}
   summary:
-    en: A file in a container, in an emptyDir, on a PersistentVolume. Three places, three lifetimes.
-    zh-Hant: 檔案放在容器裡、emptyDir 裡、PersistentVolume 上。三個地方，三種壽命。
-    zh-Hans: 文件放在容器里、emptyDir 里、PersistentVolume 上。三个地方，三种寿命。
+    en: Store a file in a container, in an emptyDir and on a claim, and compare how long each copy lasts.
+    zh-Hant: 把檔案分別存在容器、emptyDir 和 PVC 上，比較各自能保留多久。
+    zh-Hans: 把文件分别存到容器、emptyDir 和持久卷申领上，比较各自能保留多久。
   minutes: 10
   maps: [CKA/storage, CKAD/application-design]
+  needs: [claim, restart, deployment]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -81,23 +82,23 @@ spec:
   steps:
   - say:
       en: |
-        The app `uploads` stores what people send it. Write one photo to the container's own filesystem, and one to `/data`, where
-        an **emptyDir** volume is mounted:
+        The application `uploads` stores what people send it. Write one photo to `/tmp`, which is part of the container's own
+        file system, and one to `/data`, where an emptyDir volume is mounted:
 
             kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
       zh-Hant: |
-        應用程式 `uploads` 會保存大家傳給它的東西。傳點東西給它：一份寫進容器自己的檔案，一份寫進掛著 **emptyDir** 的資料夾：
+        應用程式 `uploads` 會保存大家上傳的東西。寫入兩張照片：一張放在 `/tmp`，那是容器自己的檔案系統；另一張放在 `/data`，那裡掛載了 emptyDir 磁碟區：
 
             kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
       zh-Hans: |
-        应用程序 `uploads` 会保存大家传给它的东西。传点东西给它：一份写进容器自己的文件，一份写进挂着 **emptyDir** 的目录：
+        应用 `uploads` 会保存大家上传的内容。写入两张照片：一张放到 `/tmp`，它属于容器自己的文件系统；另一张放到 `/data`，那里挂载了 emptyDir 卷：
 
             kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
     goal:
       title:
-        en: there is a photo in /tmp and one in /data
-        zh-Hant: /tmp 和 /data 各有一張照片
-        zh-Hans: /tmp 和 /data 各有一张照片
+        en: Write a photo to /tmp and one to /data
+        zh-Hant: 在 /tmp 和 /data 各寫入一張照片
+        zh-Hans: 向 /tmp 和 /data 各写入一张照片
       parts:
       - expr: pods('default', 'app=uploads').exists(p, written('default', p.name, 'app', '/tmp/photo') > 0)
         unmet:
@@ -122,48 +123,71 @@ spec:
       zh-Hans: 照着上面的那一行输入就好。
   - say:
       en: |
-        Now make the program crash:
+        Now stop the program, as if it had crashed:
 
             kubectl exec deploy/uploads -- kill 1
 
-        The kubelet restarts the container in the same Pod. Once it's running, take a look:
+        The kubelet restarts the container. Once it is running again, look for the photos:
 
             kubectl exec deploy/uploads -- ls /tmp /data
       zh-Hant: |
-        現在讓程式當掉：
+        現在讓程式結束，就當作它當掉了：
 
             kubectl exec deploy/uploads -- kill 1
 
-        kubelet 會在同一個 Pod 裡重新啟動容器。等它跑起來，看看：
+        kubelet 會重新啟動容器。等它再次執行後，找找那兩張照片：
 
             kubectl exec deploy/uploads -- ls /tmp /data
       zh-Hans: |
-        现在让程序崩溃：
+        现在让程序退出，就当它崩溃了：
 
             kubectl exec deploy/uploads -- kill 1
 
-        kubelet 会在同一个 Pod 里重新启动容器。等它跑起来，看看：
+        kubelet 会重启容器。等它再次运行后，找找那两张照片：
 
             kubectl exec deploy/uploads -- ls /tmp /data
     predict:
-      ask: {en: "What is left after the restart?", zh-Hant: "重新啟動之後還剩什麼？", zh-Hans: "重新启动之后还剩什么？"}
+      ask:
+        en: What will happen to the photos when the container restarts?
+        zh-Hant: 容器重新啟動時，照片會怎樣？
+        zh-Hans: 容器重启时，照片会怎样？
       options:
-      - {en: "Both photos", zh-Hant: "兩張都在", zh-Hans: "两张都在"}
-      - {en: "Only the one in /data", zh-Hant: "只有 /data 那張", zh-Hans: "只有 /data 那张"}
-      - {en: "Neither", zh-Hant: "都沒了", zh-Hans: "都没了"}
+      - say:
+          en: They stay in both /tmp and /data
+          zh-Hant: /tmp 和 /data 的照片都會留著
+          zh-Hans: /tmp 和 /data 的照片都会保留
+        reply:
+          en: >-
+            `docker restart` reuses the container and its files. The kubelet creates a new container from the image instead, so
+            `/tmp` is empty.
+          zh-Hant: "`docker restart` 會沿用原本的容器和檔案。kubelet 則是用映像檔建立新的容器，所以 `/tmp` 是空的。"
+          zh-Hans: "`docker restart` 会沿用原来的容器和文件。kubelet 却是用镜像新建一个容器，所以 `/tmp` 是空的。"
+      - en: Only the one in /data stays
+        zh-Hant: 只有 /data 的照片會留著
+        zh-Hans: 只有 /data 的照片会保留
+      - say:
+          en: They go from both /tmp and /data
+          zh-Hant: /tmp 和 /data 的照片都會消失
+          zh-Hans: /tmp 和 /data 的照片都会消失
+        reply:
+          en: >-
+            The name emptyDir suggests that it is emptied at every start. It is empty only when the Pod is new, and `ls` still
+            shows the photo.
+          zh-Hant: emptyDir 這個名字讓人以為每次啟動都會清空。其實只有 Pod 剛建立時它才是空的，`ls` 仍然看得到照片。
+          zh-Hans: emptyDir 这个名字让人以为每次启动都会清空。其实它只在 Pod 刚创建时是空的，`ls` 仍能看到照片。
       answer: 1
       because:
         en: A new container starts with the files from its image. An emptyDir belongs to the Pod, and this is still the same Pod.
-        zh-Hant: 新的容器從 image 裡的檔案重新開始。emptyDir 屬於 Pod，而 Pod 還是同一個。
+        zh-Hant: 新的容器從映像檔裡的檔案重新開始。emptyDir 屬於 Pod，而 Pod 還是同一個。
         zh-Hans: 新的容器从镜像里的文件重新开始。emptyDir 属于 Pod，而 Pod 还是同一个。
     goal:
-      title: {en: "the container was restarted", zh-Hant: "容器重新啟動了", zh-Hans: "容器重新启动了"}
+      title: {en: Make the container restart, zh-Hant: 讓容器重新啟動, zh-Hans: 让容器重启}
       parts:
       - expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && p.ready)
         unmet:
-          en: The container has not been restarted inside its Pod yet.
-          zh-Hant: 容器還沒有在原來的 Pod 裡重新啟動。
-          zh-Hans: 容器还没有在原来的 Pod 里重新启动。
+          en: The container has not restarted yet.
+          zh-Hant: 容器還沒有重新啟動。
+          zh-Hans: 容器还没有重启。
     hints:
     - en: A container's main process has PID 1.
       zh-Hant: 在容器裡，第一個行程的 PID 是 1。
@@ -176,34 +200,64 @@ spec:
       zh-Hans: 输入：`kubectl exec deploy/uploads -- kill 1`
   - say:
       en: |
-        Pods don't just crash. They also get replaced: in a rollout, when a node dies, or by hand:
+        Pods also get replaced: in a rollout, when their node fails, or when somebody deletes them. Delete this one:
 
             kubectl delete pod -l app=uploads
+
+        When the new Pod is ready, look for the photo:
+
+            kubectl exec deploy/uploads -- ls /data
       zh-Hant: |
-        Pod 不是只會 crash。它還會被換掉：上線新版、節點壞了，或是有人動手：
+        Pod 也可能整個被換掉：更版、節點故障，或是有人刪除它。刪除這個 Pod：
 
             kubectl delete pod -l app=uploads
+
+        等新的 Pod 就緒後，找找照片：
+
+            kubectl exec deploy/uploads -- ls /data
       zh-Hans: |
-        Pod 不是只会崩溃。它还会被换掉：上线新版、节点坏了，或是有人动手：
+        Pod 也可能整个被替换：上线新版本、节点故障，或者有人删除它。删除这个 Pod：
 
             kubectl delete pod -l app=uploads
+
+        等新 Pod 就绪后，找找照片：
+
+            kubectl exec deploy/uploads -- ls /data
     predict:
       ask:
-        en: And what is left of /data in the new Pod?
-        zh-Hant: 新的 Pod 裡，/data 還剩什麼？
-        zh-Hans: 新的 Pod 里，/data 还剩什么？
+        en: Will the new Pod have the photo in `/data`?
+        zh-Hant: 新 Pod 的 `/data` 裡會有照片嗎？
+        zh-Hans: 新 Pod 的 `/data` 里会有照片吗？
       options:
-      - {en: "The photo, it was in a volume", zh-Hant: "照片還在，它在 volume 裡", zh-Hans: "照片还在，它在卷里"}
-      - en: Nothing, the emptyDir was deleted with its Pod
-        zh-Hant: 什麼都沒有，emptyDir 跟著 Pod 走了
-        zh-Hans: 什么都没有，emptyDir 跟着 Pod 走了
+      - say:
+          en: Yes, because it mounts the same volume
+          zh-Hant: 會，因為它掛載同一個磁碟區
+          zh-Hans: 会，因为它挂载的是同一个卷
+        reply:
+          en: Both Pods call their volume `data`, but that name only counts inside one Pod. Each Pod gets its own emptyDir.
+          zh-Hant: 兩個 Pod 的磁碟區都叫 `data`，但這個名稱只在各自的 Pod 裡有意義。每個 Pod 都有自己的 emptyDir。
+          zh-Hans: 两个 Pod 的卷都叫 `data`，但这个名称只在各自的 Pod 内有意义。每个 Pod 都有自己的 emptyDir。
+      - en: No, because it gets a new volume
+        zh-Hant: 不會，因為它拿到新的磁碟區
+        zh-Hans: 不会，因为它得到一个新卷
+      - say:
+          en: Yes, if it runs on the same node
+          zh-Hant: 會，只要它在同一個節點執行
+          zh-Hans: 会，只要它在同一个节点上运行
+        reply:
+          en: An emptyDir is stored on the node's disk, but the kubelet deletes it together with its Pod.
+          zh-Hant: emptyDir 確實存放在節點的磁碟上，但 kubelet 會把它和 Pod 一起刪除。
+          zh-Hans: emptyDir 确实存放在节点的磁盘上，但 kubelet 会把它和 Pod 一起删除。
       answer: 1
       because:
         en: An emptyDir is created and deleted with its Pod.
         zh-Hant: emptyDir 和它的 Pod 一起建立、一起刪除。
         zh-Hans: emptyDir 和它的 Pod 一起创建、一起删除。
     goal:
-      title: {en: "a replacement Pod is ready", zh-Hant: "換了另一個 Pod，也就緒了", zh-Hans: "换了另一个 Pod，也就绪了"}
+      title:
+        en: Delete the Pod, and wait for the new one
+        zh-Hant: 刪除 Pod，並等待新的 Pod
+        zh-Hans: 删除 Pod，并等待新的 Pod
       parts:
       - expr: exits('default', 'app=uploads').exists(e, e.deleted)
         unmet:
@@ -218,8 +272,8 @@ spec:
           zh-Hans: 还没有新的 Pod 就绪。
     hints:
     - en: The Deployment replaces any Pod you delete.
-      zh-Hant: 走一個 Pod，Deployment 就補一個新的。
-      zh-Hans: 走一个 Pod，Deployment 就补一个新的。
+      zh-Hant: 你刪掉任何一個 Pod，Deployment 都會補上新的。
+      zh-Hans: 无论你删除哪个 Pod，Deployment 都会补上新的。
     - en: "`kubectl delete pod` takes a name, or `-l` and a label."
       zh-Hant: "`kubectl delete pod` 後面放名字，或是 `-l` 加標籤。"
       zh-Hans: "`kubectl delete pod` 后面放名字，或是 `-l` 加标签。"
@@ -228,54 +282,32 @@ spec:
       zh-Hans: 输入：`kubectl delete pod -l app=uploads`
   - say:
       en: |
-        The photo needs storage that outlives Pods: a **PersistentVolume**. You request one with a *claim* (PVC). There is one in
-        `claim.yaml`:
+        The photo needs storage that outlives Pods. The file `claim.yaml` holds a claim (PersistentVolumeClaim) for 1Gi, and
+        `uploads.yaml` holds the Deployment.
 
-            kubectl apply -f claim.yaml
-
-        Now make the Deployment use it. Run `nano uploads.yaml` and replace `emptyDir: {}` with
-
-            persistentVolumeClaim: {claimName: uploads}
-
-        then `kubectl apply -f uploads.yaml`. (Or just use `KUBE_EDITOR=nano kubectl edit deployment uploads`.)
-
-        **Your task:** write `/data/photo` again, delete the Pod, and find the photo in the next one.
+        **Your task:** make `uploads` keep `/data` on that claim. Then prove that it works: write `/data/photo` again, replace
+        the Pod, and find the photo in the new one.
       zh-Hant: |
-        照片需要一個比 Pod 活得久的地方：**PersistentVolume**。要用 *claim*（PVC）來申請，已經寫在你的檔案 `claim.yaml` 裡：
+        照片需要在 Pod 消失後仍保留的儲存空間。`claim.yaml` 裡有一個 1Gi 的 PVC（PersistentVolumeClaim），`uploads.yaml` 則是這個 Deployment。
 
-            kubectl apply -f claim.yaml
-
-        然後讓 Deployment 用它：在命令列輸入 `nano uploads.yaml`，把 `emptyDir: {}` 換成
-
-            persistentVolumeClaim: {claimName: uploads}
-
-        再 `kubectl apply -f uploads.yaml`（或用 `KUBE_EDITOR=nano kubectl edit deployment uploads` 一次做完）。
-
-        **任務**：再上傳一次到 `/data/photo`，刪掉 Pod，然後在下一個 Pod 裡找到同一張照片。
+        **任務**：讓 `uploads` 把 `/data` 存在這個 PVC 上。接著驗證結果：再寫一次 `/data/photo`，換掉 Pod，然後在新的 Pod 裡找到照片。
       zh-Hans: |
-        照片需要一个比 Pod 活得久的地方：**PersistentVolume**。要用 *claim*（PVC）来申请，已经写在你的文件 `claim.yaml` 里：
+        照片需要在 Pod 消失后仍然保留的存储。`claim.yaml` 里有一个 1Gi 的持久卷申领（PersistentVolumeClaim），`uploads.yaml` 里是这个 Deployment。
 
-            kubectl apply -f claim.yaml
-
-        然后让 Deployment 用它：在命令行输入 `nano uploads.yaml`，把 `emptyDir: {}` 换成
-
-            persistentVolumeClaim: {claimName: uploads}
-
-        再 `kubectl apply -f uploads.yaml`（或用 `KUBE_EDITOR=nano kubectl edit deployment uploads` 一次做完）。
-
-        **任务**：再上传一次到 `/data/photo`，删掉 Pod，然后在下一个 Pod 里找到同一张照片。
+        **任务**：让 `uploads` 把 `/data` 保存在这个申领上。然后验证效果：再写一次 `/data/photo`，替换 Pod，并在新 Pod 里找到照片。
+    unaided: true
     goal:
       title:
-        en: a photo on a PersistentVolume outlived its Pod
-        zh-Hant: PersistentVolume 上，照片活得比 Pod 久
-        zh-Hans: PersistentVolume 上，照片活得比 Pod 久
+        en: Keep a photo while its Pod is replaced
+        zh-Hant: 換掉 Pod，並保住照片
+        zh-Hans: 替换 Pod，并保住照片
       parts:
       - expr: persistentvolumeclaims('default').size() > 0
         unmet:
           en: There is no claim.
           zh-Hant: 還沒有 PVC。
-          zh-Hans: 还没有 PVC。
-        met: {en: a claim exists, zh-Hant: PVC 已存在, zh-Hans: PVC 已存在}
+          zh-Hans: 还没有申领。
+        met: {en: a claim exists, zh-Hant: PVC 已存在, zh-Hans: 申领已存在}
       - expr: >-
           [get('Deployment', 'default', 'uploads').spec.template.spec].exists(s, s.volumes.exists(v,
             has(v.persistentVolumeClaim) && s.containers[0].volumeMounts.exists(m, m.name == v.name &&
@@ -283,24 +315,24 @@ spec:
         unmet:
           en: The Deployment does not mount a claim at `/data`.
           zh-Hant: Deployment 沒有把 PVC 掛載到 `/data`。
-          zh-Hans: Deployment 没有把 PVC 挂载到 `/data`。
-        met: {en: claim mounted at /data, zh-Hant: PVC 掛在 /data, zh-Hans: PVC 挂在 /data}
+          zh-Hans: Deployment 没有把申领挂载到 `/data`。
+        met: {en: claim mounted at /data, zh-Hant: PVC 掛在 /data, zh-Hans: 申领挂在 /data}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
             has(v.persistentVolumeClaim)))
         unmet:
           en: No Pod with the claim is ready yet.
           zh-Hant: 還沒有使用 PVC 的 Pod 就緒。
-          zh-Hans: 还没有使用 PVC 的 Pod 就绪。
+          zh-Hans: 还没有使用申领的 Pod 就绪。
         met: {en: its Pod is ready, zh-Hant: Pod 已就緒, zh-Hans: Pod 已就绪}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting &&
             written('default', p.name, 'app', '/data/photo') > 0)
         unmet:
           en: There is no `/data/photo` on the new volume.
-          zh-Hant: 新的 PV 上沒有 `/data/photo`。
-          zh-Hans: 新的 PV 上没有 `/data/photo`。
-        met: {en: photo on the volume, zh-Hant: PV 上有照片, zh-Hans: PV 上有照片}
+          zh-Hant: 新的磁碟區上沒有 `/data/photo`。
+          zh-Hans: 新的卷上没有 `/data/photo`。
+        met: {en: photo on the volume, zh-Hant: 磁碟區上有照片, zh-Hans: 卷上有照片}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
             has(v.persistentVolumeClaim)) && written('default', p.name, 'app', '/data/photo') <= p.created)
@@ -310,19 +342,19 @@ spec:
           zh-Hans: 写入照片的那个 Pod 还在跑。
     hints:
     - en: Create the claim, mount it in the Deployment, and write the photo. Then delete the Pod.
-      zh-Hant: 依序三件事：PVC、掛上它的 Deployment、上傳。最後刪掉 Pod。
-      zh-Hans: 依次三件事：PVC、挂上它的 Deployment、上传。最后删掉 Pod。
+      zh-Hant: 先建立 PVC，在 Deployment 裡掛載它，再寫入照片。最後刪除 Pod。
+      zh-Hans: 先创建申领，在 Deployment 里挂载它，再写入照片。最后删除 Pod。
     - when: exists('PersistentVolumeClaim', 'default', 'uploads')
       say:
         en: >-
-          The claim exists, and waits for a Pod to use it (*WaitForFirstConsumer*). Put `persistentVolumeClaim` in the
-          Deployment's volume.
-        zh-Hant: PVC 有了。還沒有人掛它之前，它會等（*WaitForFirstConsumer*）。在 Deployment 的 volume 裡寫上 `persistentVolumeClaim`。
-        zh-Hans: PVC 有了。还没有人挂它之前，它会等（*WaitForFirstConsumer*）。在 Deployment 的卷里写上 `persistentVolumeClaim`。
+          The claim exists, and waits for a Pod to use it. In `uploads.yaml`, replace `emptyDir: {}` with
+          `persistentVolumeClaim: {claimName: uploads}`, and apply the file.
+        zh-Hant: "PVC 已經建立，正在等 Pod 使用它。把 `uploads.yaml` 裡的 `emptyDir: {}` 換成 `persistentVolumeClaim: {claimName: uploads}`，再套用。"
+        zh-Hans: "申领已经创建，正在等 Pod 使用它。把 `uploads.yaml` 里的 `emptyDir: {}` 换成 `persistentVolumeClaim: {claimName: uploads}`，再应用。"
       otherwise:
         en: Apply the file with the claim first.
-        zh-Hant: 先套用 PVC 那個檔案。
-        zh-Hans: 先应用 PVC 那个文件。
+        zh-Hant: 先套用 `claim.yaml`。
+        zh-Hans: 先应用 `claim.yaml`。
     - en: |
         `kubectl apply -f claim.yaml`, then
         `kubectl patch deployment uploads -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":null,"persistentVolumeClaim":{"claimName":"uploads"}}]}}}}'`,
@@ -396,37 +428,38 @@ spec:
       zh-Hans: 这张照片是这个 Pod 自己写的。能不能活得比 Pod 久，要等这个 Pod 走了才知道：删掉它，看看下一个。
   debrief:
     en: |
-      | where | lives as long as |
+      | Files in | last until |
       |---|---|
-      | the container's own files | the container |
-      | `emptyDir` | the Pod |
-      | `hostPath` | the node |
-      | PersistentVolume | until you delete the claim |
+      | the container's own file system | the container stops |
+      | an emptyDir | the Pod is deleted |
+      | a claim | the claim is deleted |
 
-      A claim is a request for a disk, and the StorageClass says how to create one. This class waits for the first Pod, so that
-      the disk is created where the Pod will run.
+      A **hostPath** volume, which is a directory of the node, is no substitute for a claim: the next Pod may run on another node.
 
-      Look again: the picture shows the claim and its disk, and `kubectl get pvc,pv` lists both. Type `why pvc/uploads` to see
-      where the claim came from.
+      The picture shows the claim and its disk. Type `why pvc/uploads` to see where the claim came from.
+
+      Read more on kubernetes.io: [Volumes](https://kubernetes.io/docs/concepts/storage/volumes/)
     zh-Hant: |
-      | 放在哪裡 | 活多久 |
+      | 檔案放在 | 保留到 |
       |---|---|
-      | 容器自己的檔案 | 跟容器一樣久 |
-      | `emptyDir` | 跟 Pod 一樣久 |
-      | `hostPath` | 跟節點一樣久 |
-      | PersistentVolume | 直到你刪掉 PVC |
+      | 容器自己的檔案系統 | 容器停止 |
+      | emptyDir | Pod 被刪除 |
+      | PVC | PVC 被刪除 |
 
-      PVC 是對磁碟的申請，StorageClass 決定怎麼建立磁碟。這個 class 會等第一個 Pod 出現，好把磁碟建在 Pod 要跑的地方。
+      **hostPath** 磁碟區是節點上的一個目錄，不能取代 PVC：下一個 Pod 可能在別的節點執行。
 
-      再看一次：圖上看得到 PVC 和它的磁碟，`kubectl get pvc,pv` 也會列出兩者。輸入 `why pvc/uploads`，看看這個 PVC 是怎麼來的。
+      圖上看得到 PVC 和它的磁碟。輸入 `why pvc/uploads`，看看這個 PVC 是怎麼來的。
+
+      延伸閱讀（kubernetes.io）：[磁碟區](https://kubernetes.io/docs/concepts/storage/volumes/)
     zh-Hans: |
-      | 放在哪里 | 活多久 |
+      | 文件放在 | 保留到 |
       |---|---|
-      | 容器自己的文件 | 跟容器一样久 |
-      | `emptyDir` | 跟 Pod 一样久 |
-      | `hostPath` | 跟节点一样久 |
-      | PersistentVolume | 直到你删掉 PVC |
+      | 容器自己的文件系统 | 容器停止 |
+      | emptyDir | Pod 被删除 |
+      | 申领 | 申领被删除 |
 
-      PVC 是对磁盘的申请，StorageClass 决定怎么创建磁盘。这个 class 会等第一个 Pod 出现，好把磁盘建在 Pod 要跑的地方。
+      **hostPath** 卷是节点上的一个目录，不能代替申领：下一个 Pod 可能运行在别的节点上。
 
-      再看一次：图上看得到 PVC 和它的磁盘，`kubectl get pvc,pv` 也会列出两者。输入 `why pvc/uploads`，看看这个 PVC 是怎么来的。
+      图上能看到申领和它的磁盘。输入 `why pvc/uploads`，看看这个申领是怎么来的。
+
+      延伸阅读（kubernetes.io）：[卷](https://kubernetes.io/docs/concepts/storage/volumes/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: ways-to-go
-  labels: {track: shutdown, level: "2", order: "54"}
+  labels: {track: shutdown, level: "2"}
 spec:
-  title: {en: "nginx, Java, workers", zh-Hant: "nginx、Java、worker", zh-Hans: "nginx、Java、worker"}
+  title:
+    en: Stopping nginx, Java and workers
+    zh-Hant: 停止 nginx、Java 與 worker
+    zh-Hans: 停止 nginx、Java 和 worker
   summary:
-    en: Three programs can shut down gracefully, each in its own way. None of them gets the chance.
-    zh-Hant: 三個程式都能優雅關閉，各有各的方式，卻都沒有機會做到。
-    zh-Hans: 三个程序都能优雅关闭，各有各的方式，却都没有机会做到。
+    en: Three programs can shut down gracefully, each in its own way. Give each one what it needs for that.
+    zh-Hant: 三個程式都能優雅終止，但方式各不相同。替它們各自準備好所需的條件。
+    zh-Hans: 三个程序都能体面终止，但方式各不相同。为它们各自准备好所需的条件。
   minutes: 15
   maps: [CKAD/application-design-build, CKAD/application-observability-maintenance]
+  needs: [shutdown, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -121,60 +125,76 @@ spec:
             kubectl rollout restart deployment files
             kubectl logs -l app=files
 
-        nginx stops **immediately** on `TERM` and **gracefully** on `QUIT`. The official image sets `STOPSIGNAL SIGQUIT`, but this
-        one doesn't.
+        On SIGTERM, nginx stops at once. On another signal, **SIGQUIT**, it first finishes its downloads. The official image
+        asks for that signal with `STOPSIGNAL SIGQUIT` in its Dockerfile, but this one doesn't.
 
-        **Your task:** restart `files` without losing a download. You can set a container's stop signal in its manifest:
+        **Your task:** restart `files` without losing a download. A `preStop` hook can run a command in the container, and that
+        command can send a signal:
 
-            kubectl explain pod.spec.containers.lifecycle.stopSignal
+            kubectl explain pod.spec.containers.lifecycle.preStop
       zh-Hant: |
-        **files** 是一個 nginx，每次下載要 18 秒。它有 readiness probe，也有等 endpoint 生效的 `preStop`。
-        可是每次重啟還是會斷掉幾個：
+        **files** 執行的是 nginx，每次下載要 18 秒。它有就緒探測，也有 `preStop` sleep，但每次重啟還是會中斷一些下載：
 
             kubectl rollout restart deployment files
             kubectl logs -l app=files
 
-        nginx 收到 `TERM` 是**快速**結束，收到 `QUIT` 才是**優雅**結束。官方 image 要的是 QUIT（`STOPSIGNAL SIGQUIT`），
-        做這個 image 的人漏了那行。
+        nginx 收到 SIGTERM 會立刻停止；收到另一個訊號 **SIGQUIT**，才會先把下載做完。官方映像檔的 Dockerfile 用 `STOPSIGNAL SIGQUIT` 指定了這個訊號，這個映像檔卻沒有。
 
-        **任務**：重啟 `files`，一個下載都不掉。容器可以自己指定訊號：
+        **任務**：重啟 `files`，且不中斷任何下載。`preStop` hook 可以在容器裡執行指令，而指令可以送出訊號：
 
-            kubectl explain pod.spec.containers.lifecycle.stopSignal
+            kubectl explain pod.spec.containers.lifecycle.preStop
       zh-Hans: |
-        **files** 是一个 nginx，每次下载要 18 秒。它有就绪探针，也有等 endpoint 生效的 `preStop`。可是每次重启还是会断丢几个：
+        **files** 运行的是 nginx，每次下载需要 18 秒。它有就绪态探针，也有 `preStop` sleep，但每次重启仍会中断一些下载：
 
             kubectl rollout restart deployment files
             kubectl logs -l app=files
 
-        nginx 收到 `TERM` 是**快速**结束，收到 `QUIT` 才是**优雅**结束。官方镜像要的是 QUIT（`STOPSIGNAL SIGQUIT`），
-        做这个镜像的人漏了那行。
+        nginx 收到 SIGTERM 会立即停止；收到另一个信号 **SIGQUIT**，才会先完成下载。官方镜像的 Dockerfile 用 `STOPSIGNAL SIGQUIT` 指定了这个信号，而这个镜像没有。
 
-        **任务**：重启 `files`，一个下载都不丢。容器可以自己指定信号：
+        **任务**：重启 `files`，且不中断任何下载。`preStop` 回调可以在容器里运行命令，而命令可以发送信号：
 
-            kubectl explain pod.spec.containers.lifecycle.stopSignal
+            kubectl explain pod.spec.containers.lifecycle.preStop
     predict:
       ask:
-        en: What decides a container's stop signal?
-        zh-Hant: 容器先收到哪個訊號，由誰決定？
-        zh-Hans: 容器先收到哪个信号，由谁决定？
+        en: Your fix to the Deployment starts a rollout. How will the old Pods be stopped in it?
+        zh-Hant: 你修正 Deployment 會觸發一次更版。這次更版會怎麼停止舊的 Pod？
+        zh-Hans: 你修复 Deployment 会触发一次上线。这次上线会怎样停止旧 Pod？
       options:
-      - {en: "It is always SIGTERM", zh-Hant: "一律是 SIGTERM", zh-Hans: "一律是 SIGTERM"}
-      - en: The manifest, then the image; SIGTERM by default
-        zh-Hant: 先看 manifest，再看 image，都沒有就是 SIGTERM
-        zh-Hans: 先看清单，再看镜像，都没有就是 SIGTERM
-      - {en: "The node", zh-Hant: "節點", zh-Hans: "节点"}
+      - say:
+          en: With the new hook, from the Deployment
+          zh-Hant: 用 Deployment 裡的新 hook
+          zh-Hans: 用 Deployment 里的新回调
+        reply:
+          en: >-
+            The Deployment has the new hook at once, but its template only applies to new Pods. `kubectl logs` of an old Pod
+            still shows SIGTERM.
+          zh-Hant: Deployment 確實馬上有了新的 hook，但範本只用在新的 Pod。舊 Pod 的日誌裡仍然是 SIGTERM。
+          zh-Hans: Deployment 确实立即有了新回调，但模板只用于新 Pod。旧 Pod 的日志里仍然是 SIGTERM。
+      - en: With the old hook, from their own spec
+        zh-Hant: 用它們自己 spec 裡的舊 hook
+        zh-Hans: 用它们自己 spec 里的旧回调
+      - say:
+          en: With no hook, because they are outdated
+          zh-Hant: 不用 hook，因為它們已過時
+          zh-Hans: 不用回调，因为它们已过时
+        reply:
+          en: >-
+            A rollout can look like a forced replacement. But it deletes Pods in the ordinary way, so each one runs its hook and
+            gets its grace period.
+          zh-Hant: 更版看起來像是強制替換，其實它只是照一般方式刪除 Pod，每個 Pod 都會執行 hook，也都有寬限期。
+          zh-Hans: 上线看起来像强制替换，其实它只是按普通方式删除 Pod，每个 Pod 都会运行回调，也都有宽限期。
       answer: 1
       because:
         en: >-
-          The container's `lifecycle.stopSignal` overrides the image's `STOPSIGNAL`. A Pod that sets it must also name its
-          operating system: `os: {name: linux}`.
-        zh-Hant: "容器的 `lifecycle.stopSignal` 優先於 image 的 `STOPSIGNAL`。指定訊號的 Pod 還要寫明作業系統：`os: {name: linux}`。"
-        zh-Hans: "容器的 `lifecycle.stopSignal` 优先于镜像的 `STOPSIGNAL`。指定信号的 Pod 还要写明操作系统：`os: {name: linux}`。"
+          A Pod keeps the spec that it was created with. So the rollout that brings a shutdown fix still loses downloads, and
+          only the next one shows that the fix works.
+        zh-Hant: Pod 會保留建立時的 spec。所以帶來修正的那次更版仍然會中斷下載，要到下一次才看得出修正有效。
+        zh-Hans: Pod 会保留创建时的 spec。所以带来修复的那次上线仍会中断下载，要到下一次才能看出修复有效。
     goal:
       title:
-        en: files restarts without losing a download
-        zh-Hant: 重啟 files，沒有掉下載
-        zh-Hans: 重启 files，没有丢下载
+        en: Restart files without losing a download
+        zh-Hant: 重啟 files，且不中斷下載
+        zh-Hans: 重启 files，且不中断下载
       parts:
       - expr: pods('default', 'app=files').exists(p, p.created >= step_began())
         met: {en: a restart has begun, zh-Hant: 重啟已開始, zh-Hans: 重启已开始}
@@ -191,14 +211,14 @@ spec:
       - expr: pods('default', 'app=files').all(p, load('downloads').lostSince(now() - p.created) == 0)
         met: {en: no download lost, zh-Hant: 沒有掉下載, zh-Hans: 没有丢下载}
         unmet:
-          en: Downloads were lost since the last restart began. A fix only helps the Pods that already have it.
-          zh-Hant: 上一次重啟開始後有下載中斷。修正只對已經帶著它的 Pod 有效。
-          zh-Hans: 上一次重启开始后有下载中断。修正只对已经带着它的 Pod 有效。
+          en: Downloads were lost since the last restart began. It takes another restart without losses.
+          zh-Hant: 上一次重啟開始後有下載中斷。需要再來一次沒有中斷的重啟。
+          zh-Hans: 上一次重启开始后有下载中断。需要再来一次没有中断的重启。
       hold: 3s
     hints:
-    - en: TERM cuts off running downloads. Which signal lets nginx finish them?
-      zh-Hant: 下載到一半，TERM 太快了。nginx 收到哪個訊號才會等下載完成？
-      zh-Hans: 下载到一半，TERM 太快了。nginx 收到哪个信号才会等下载完成？
+    - en: SIGTERM cuts off running downloads. Send SIGQUIT to nginx, which is PID 1, and delay SIGTERM until they have finished.
+      zh-Hant: SIGTERM 會切斷進行中的下載。先把 SIGQUIT 送給 nginx（它是 PID 1），並把 SIGTERM 延到下載完成之後。
+      zh-Hans: SIGTERM 会切断进行中的下载。先把 SIGQUIT 发给 nginx（它是 PID 1），并把 SIGTERM 推迟到下载完成之后。
     - when: get('Deployment', 'default', 'files').spec.template.spec.containers.exists(c, has(c.lifecycle) && has(c.lifecycle.stopSignal))
       say:
         en: The signal is right, but the Pods you just replaced didn't have it yet. Restart once more and wait a minute.
@@ -206,21 +226,24 @@ spec:
         zh-Hans: 信号对了。刚才换掉的是还没应用的 Pod；现在再重启一次，等一分钟。
       otherwise:
         en: >-
-          `KUBE_EDITOR=nano kubectl edit deployment files`: add `stopSignal: SIGQUIT` under `lifecycle`, and `os: {name: linux}` beside
-          `containers`. Then restart once more: the first Pods still had the old signal.
-        zh-Hant: "`KUBE_EDITOR=nano kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁邊加 `os: {name: linux}`。然後再重啟一次：第一輪的 Pod 還是舊訊號。"
-        zh-Hans: "`KUBE_EDITOR=nano kubectl edit deployment files`：在 `lifecycle` 底下加 `stopSignal: SIGQUIT`，在 `containers` 旁边加 `os: {name: linux}`。然后再重启一次：第一轮的 Pod 还是旧信号。"
+          In `KUBE_EDITOR=nano kubectl edit deployment files`, replace the hook's `sleep` with an `exec`. Its command sleeps 5
+          seconds, runs `kill -QUIT 1`, and sleeps longer than a download takes. Then restart once more.
+        zh-Hant: 在 `KUBE_EDITOR=nano kubectl edit deployment files` 裡，把 hook 的 `sleep` 換成 `exec`。它的指令先等 5 秒，執行 `kill -QUIT 1`，再等超過一次下載的時間。然後再重啟一次。
+        zh-Hans: 在 `KUBE_EDITOR=nano kubectl edit deployment files` 里，把回调的 `sleep` 换成 `exec`。它的命令先等 5 秒，运行 `kill -QUIT 1`，再等待超过一次下载的时间。然后再重启一次。
     - en: |
-        Type: `kubectl patch deployment files -p '{"spec":{"template":{"spec":{"os":{"name":"linux"},"containers":[{"name":"nginx","lifecycle":{"stopSignal":"SIGQUIT"}}]}}}}'`
+        Type:
+        `kubectl patch deployment files -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":null,"exec":{"command":["sh","-c","sleep 5; kill -QUIT 1; sleep 22"]}}}}]}}}}'`
         A minute later: `kubectl rollout restart deployment files`.
       zh-Hant: |
-        輸入：`kubectl patch deployment files -p '{"spec":{"template":{"spec":{"os":{"name":"linux"},"containers":[{"name":"nginx","lifecycle":{"stopSignal":"SIGQUIT"}}]}}}}'` 一分鐘後：`kubectl rollout restart deployment files`。
+        輸入：`kubectl patch deployment files -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":null,"exec":{"command":["sh","-c","sleep 5; kill -QUIT 1; sleep 22"]}}}}]}}}}'`
+        一分鐘後：`kubectl rollout restart deployment files`。
       zh-Hans: |
-        输入：`kubectl patch deployment files -p '{"spec":{"template":{"spec":{"os":{"name":"linux"},"containers":[{"name":"nginx","lifecycle":{"stopSignal":"SIGQUIT"}}]}}}}'` 一分钟后：`kubectl rollout restart deployment files`。
+        输入：`kubectl patch deployment files -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":null,"exec":{"command":["sh","-c","sleep 5; kill -QUIT 1; sleep 22"]}}}}]}}}}'`
+        一分钟后：`kubectl rollout restart deployment files`。
   - say:
       en: |
-        **orders** is a Java program. On SIGTERM, a JVM runs its shutdown hooks and exits with **143**. Here the hooks take four
-        seconds to save open orders. But try it:
+        **orders** is a Java program. On SIGTERM, Java runs the program's clean-up code and exits with **143**. Here that code
+        takes four seconds to save the open orders. But try it:
 
             kubectl exec deploy/orders -- cat /start.sh
             kubectl delete pod -l app=orders
@@ -229,31 +252,29 @@ spec:
 
         **Your task:** make a deleted `orders` Pod save its orders and exit with 143 within 10 seconds.
       zh-Hant: |
-        **orders** 是 Java 程式。JVM 收到 SIGTERM 會執行 shutdown hook，這裡是花四秒把未完成的訂單存起來，然後以 **143** 結束。
-        可是：
+        **orders** 是 Java 程式。Java 收到 SIGTERM 會執行程式的收尾程式碼，然後以 **143** 結束。這裡的收尾要花四秒，把未完成的訂單存起來。不過，實際試試看：
 
             kubectl exec deploy/orders -- cat /start.sh
             kubectl delete pod -l app=orders
 
-        要三十秒，訂單也沒了。
+        結果花了 30 秒，訂單也遺失了。
 
-        **任務**：被刪除的 `orders` 存好訂單，在 10 秒內以 143 結束。
+        **任務**：讓被刪除的 `orders` Pod 存好訂單，並在 10 秒內以 143 結束。
       zh-Hans: |
-        **orders** 是 Java 程序。JVM 收到 SIGTERM 会执行 shutdown hook，这里是花四秒把未完成的订单存起来，然后以 **143** 结束。
-        可是：
+        **orders** 是 Java 程序。Java 收到 SIGTERM 会运行程序的清理代码，然后以 **143** 退出。这里的清理需要四秒，用来保存未完成的订单。不过，实际试一试：
 
             kubectl exec deploy/orders -- cat /start.sh
             kubectl delete pod -l app=orders
 
-        要三十秒，订单也没了。
+        结果花了 30 秒，订单也丢失了。
 
-        **任务**：被删除的 `orders` 存好订单，在 10 秒内以 143 结束。
+        **任务**：让被删除的 `orders` Pod 保存好订单，并在 10 秒内以 143 退出。
     picture: {puzzle: true}
     goal:
       title:
-        en: orders exits with 143 within 10 seconds
-        zh-Hant: orders 在 10 秒內以 143 結束
-        zh-Hans: orders 在 10 秒内以 143 结束
+        en: Make orders save its work when it is deleted
+        zh-Hant: 讓 orders 被刪除時存好訂單
+        zh-Hans: 让 orders 被删除时保存好订单
       parts:
       - expr: exits('default', 'app=orders').exists(e, e.deleted && e.code == 143 && e.seconds <= 10)
         met: {en: exited 143 in time, zh-Hant: 及時以 143 結束, zh-Hans: 及时以 143 结束}
@@ -273,7 +294,7 @@ spec:
     - en: >-
         A start script should end with `exec java …`. You can't change the script in the image, but the container's `command` can
         skip it.
-      zh-Hant: 啟動腳本的最後一行該是 `exec java …`。image 裡的腳本你不能改，但容器的 `command` 可以不用它。
+      zh-Hant: 啟動腳本的最後一行該是 `exec java …`。映像檔裡的腳本你不能改，但容器的 `command` 可以不用它。
       zh-Hans: 启动脚本的最后一行该是 `exec java …`。镜像里的脚本你不能改，但容器的 `command` 可以不用它。
     - en: |
         Type: `kubectl patch deployment orders -p '{"spec":{"template":{"spec":{"containers":[{"name":"orders","command":["/opt/java/bin/java","-Xmx256m","-jar","/app.jar"]}]}}}}'`
@@ -284,57 +305,76 @@ spec:
         输入：`kubectl patch deployment orders -p '{"spec":{"template":{"spec":{"containers":[{"name":"orders","command":["/opt/java/bin/java","-Xmx256m","-jar","/app.jar"]}]}}}}'` 新的 Pod 跑起来之后：`kubectl delete pod -l app=orders`。
   - say:
       en: |
-        **encoder** takes films from a queue and spends 45 seconds on each. It does handle SIGTERM: it finishes the current film
-        and exits. It only *acknowledges* a film to the queue when it's done.
+        **encoder** takes films from a queue and spends 45 seconds on each. On SIGTERM, it finishes the current film and exits.
+        Only when a film is finished does it **acknowledge** it, which tells the queue that the work is done.
 
             kubectl delete pod -l app=encoder
             kubectl logs -l app=encoder
 
         **Your task:** let the encoder finish its film and exit with **0**, whenever it is deleted.
       zh-Hant: |
-        **encoder** 從佇列一部一部拿影片來轉檔，一部 45 秒。它會處理 SIGTERM：會把手上的做完再結束，做完才向佇列*確認*（ack）。
+        **encoder** 從佇列取出影片來轉檔，每部要 45 秒。收到 SIGTERM 時，它會做完手上的影片再結束。影片做完它才會**確認**（acknowledge），也就是告訴佇列這件工作完成了。
 
             kubectl delete pod -l app=encoder
             kubectl logs -l app=encoder
 
-        **任務**：被刪除的 encoder 要把影片做完：以 **0** 結束，不管何時刪除。
+        **任務**：不管何時被刪除，都要讓 encoder 做完手上的影片，並以 **0** 結束。
       zh-Hans: |
-        **encoder** 从队列一部一部拿视频来转码，一部 45 秒。它会处理 SIGTERM：会把手上的做完再结束，做完才向队列*确认*（ack）。
+        **encoder** 从队列取出视频来转码，每部需要 45 秒。收到 SIGTERM 时，它会做完手头的视频再退出。视频做完后它才**确认**（acknowledge），即告诉队列这件工作已完成。
 
             kubectl delete pod -l app=encoder
             kubectl logs -l app=encoder
 
-        **任务**：被删除的 encoder 要把视频做完：以 **0** 结束，不管何时删除。
+        **任务**：无论何时被删除，都要让 encoder 做完手头的视频，并以 **0** 退出。
+    unaided: true
     predict:
       ask:
-        en: Its Pod has a grace period of 10 seconds. What happens to the film?
-        zh-Hant: 它的 Pod 只有 10 秒寬限期。影片會怎樣？
-        zh-Hans: 它的 Pod 只有 10 秒宽限期。视频会怎样？
+        en: Suppose that an encoder is killed halfway through a film. What will happen to that film?
+        zh-Hant: 假設 encoder 做到一半被強制終止，那部影片會怎樣？
+        zh-Hans: 假设 encoder 做到一半被强制终止，那部视频会怎样？
       options:
-      - {en: "It is finished, since SIGTERM is handled", zh-Hant: "會做完，訊號有處理", zh-Hans: "会做完，信号有处理"}
-      - en: The worker is killed, and the queue hands the film out again
-        zh-Hant: 做到一半被殺；佇列會交給別人，從頭再做
-        zh-Hans: 做到一半被杀；队列会交给别人，从头再做
-      - {en: "It is silently lost", zh-Hant: "丟了，沒有人知道", zh-Hans: "丢了，没有人知道"}
+      - say:
+          en: The next encoder continues where it stopped
+          zh-Hant: 下一個 encoder 從中斷處接著做
+          zh-Hans: 下一个 encoder 从中断处继续做
+        reply:
+          en: >-
+            The Pod is replaced, so it seems as if its work goes on. But the new Pod starts with empty memory, and the queue
+            knows nothing about progress.
+          zh-Hant: Pod 會被補上，感覺工作也會接下去。但新的 Pod 記憶體是空的，佇列也不知道進度。
+          zh-Hans: Pod 会被补上，感觉工作也会继续。但新 Pod 的内存是空的，队列也不知道进度。
+      - en: The next encoder starts it from the beginning
+        zh-Hant: 下一個 encoder 從頭再做一次
+        zh-Hans: 下一个 encoder 从头再做一遍
+      - say:
+          en: The next encoder skips it and takes a new one
+          zh-Hant: 下一個 encoder 跳過它，做下一部
+          zh-Hans: 下一个 encoder 跳过它，做下一部
+        reply:
+          en: >-
+            That happens if a worker acknowledges work as soon as it takes it. This one acknowledges at the end, so the queue
+            still has the film.
+          zh-Hant: worker 一拿到工作就確認的話，才會這樣。這個 worker 最後才確認，所以影片還在佇列裡。
+          zh-Hans: 如果 worker 一取到工作就确认，才会这样。这个 worker 最后才确认，所以视频还在队列里。
       answer: 1
       because:
         en: >-
-          The film was never acknowledged, so the queue delivers it again. That's why workers acknowledge last, and why their work
-          must be safe to repeat (idempotent).
-        zh-Hant: 因為最後才 ack，佇列會再送一次。所以 worker 要最後才確認，而且同一件事做兩次也要無害（idempotent）。
-        zh-Hans: 因为最后才 ack，队列会再送一次。所以 worker 要最后才确认，而且同一件事做两次也要无害（idempotent）。
+          The film was never acknowledged, so the queue hands it out again. That's why workers acknowledge last, and why their
+          work must be safe to repeat.
+        zh-Hant: 影片沒有被確認，所以佇列會再發一次。因此 worker 要最後才確認，而且同一件工作重做也不能出問題。
+        zh-Hans: 视频没有被确认，所以队列会再分发一次。因此 worker 要最后才确认，而且同一件工作重做也不能出问题。
     goal:
       title:
-        en: a deleted encoder finishes and exits with 0
-        zh-Hant: 被刪除的 encoder 做完才結束，exit code 0
-        zh-Hans: 被删除的 encoder 做完才结束，退出码 0
+        en: Let a deleted encoder finish its film
+        zh-Hant: 讓被刪除的 encoder 做完影片
+        zh-Hans: 让被删除的 encoder 做完视频
       parts:
       - expr: replicasets('default', 'app=encoder').exists(r, r.spec.template.spec.terminationGracePeriodSeconds >= 45)
         met: {en: enough time per film, zh-Hant: 時間夠做完影片, zh-Hans: 时间够做完视频}
         unmet:
           en: A deleted encoder does not get the 45 seconds that a film can take.
           zh-Hant: 被刪除的 encoder 得不到一部影片所需的 45 秒。
-          zh-Hans: 被删除的 encoder 得不到一部影片所需的 45 秒。
+          zh-Hans: 被删除的 encoder 得不到一部视频所需的 45 秒。
       - expr: >-
           exits('default', 'app=encoder').exists(e, e.deleted && e.code == 0 &&
             replicasets('default', 'app=encoder').exists(r, e.pod.startsWith(r.name) &&
@@ -345,7 +385,7 @@ spec:
           zh-Hans: 还没有带着新设置的 encoder 被删除并以 0 结束。
     hints:
     - en: "Delete the Pod and press `esc t`. Exit code 137 after 10 seconds means that time was up."
-      zh-Hant: 刪除 Pod 後按 `esc t`。10 秒後 exit code 137，表示時間到了。
+      zh-Hant: 刪除 Pod 後按 `esc t`。10 秒後結束碼 137，表示時間到了。
       zh-Hans: 删除 Pod 后按 `esc t`。10 秒后退出码 137，表示时间到了。
     - en: The grace period must cover the longest job. Set `terminationGracePeriodSeconds` in the template.
       zh-Hant: 寬限期要涵蓋最長的一件工作：範本裡的 `terminationGracePeriodSeconds`。
@@ -429,47 +469,60 @@ spec:
     - wait 60s
     detect: get('Deployment', 'default', 'orders').spec.template.spec.terminationGracePeriodSeconds > 30
     because:
-      en: The JVM never gets the signal, so it never starts saving. Now you just wait longer for SIGKILL. Make java PID 1.
-      zh-Hant: JVM 什麼都沒收到，四秒的工作根本沒開始。現在你要等兩分鐘才等到 SIGKILL。讓 java 當 PID 1。
-      zh-Hans: JVM 什么都没收到，四秒的工作根本没开始。现在你要等两分钟才等到 SIGKILL。让 java 当 PID 1。
+      en: Java never gets the signal, so it never starts saving. Now you just wait longer for SIGKILL. Make `java` PID 1.
+      zh-Hant: Java 收不到訊號，所以根本不會開始儲存。現在只是要等更久才等到 SIGKILL。請讓 `java` 當 PID 1。
+      zh-Hans: Java 收不到信号，所以根本不会开始保存。现在只是要更久才等到 SIGKILL。请让 `java` 成为 PID 1。
   debrief:
     en: |
       **Send each program the right signal, and give it enough time.**
 
-      | program | signal | exit code | note |
+      | program | stops gracefully on | exit code | what to do |
       |---|---|---|---|
-      | nginx | QUIT graceful, TERM fast | 0 | `STOPSIGNAL`, `lifecycle.stopSignal`, or a `preStop` hook |
-      | Java | TERM runs the shutdown hooks | 143, a success | `exec java`; hooks and drain shorter than the grace period |
-      | node, Python | TERM, only with a handler | yours | never `npm start` as PID 1 |
-      | queue worker | TERM: finish, or hand back | 0 | acknowledge last; idempotent; grace ≥ the longest job |
+      | nginx | SIGQUIT | 0 | set `STOPSIGNAL` in the image, or send it from a `preStop` hook |
+      | Java | SIGTERM | 143, which is normal | start it with `exec java`, so that it is PID 1 |
+      | Node.js, Python | SIGTERM, if it has a handler | its own choice | start it directly, not through `npm start` |
+      | queue worker | SIGTERM | 0 | acknowledge last, and allow time for the longest job |
 
-      The grace period covers `preStop` **and** everything after the signal.
+      The grace period covers the `preStop` hook and everything after the signal.
+
+      A container's `lifecycle.stopSignal` can name the signal too. It works in podlab, but a real v1.36 cluster drops the field
+      unless the alpha feature `ContainerStopSignals` is switched on.
 
       Look again: rewind to a deletion of `orders`, select the Pod with `esc` and the arrows, then press `w`. Which process got
       SIGTERM?
+
+      Read more on kubernetes.io: [Termination of Pods](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hant: |
       **給每個程式送對的訊號，並給它足夠的時間**。
 
-      | 程式 | 訊號 | exit code | 注意 |
+      | 程式 | 優雅終止的訊號 | 結束碼 | 該怎麼做 |
       |---|---|---|---|
-      | nginx | QUIT 優雅，TERM 快速 | 0 | `STOPSIGNAL`、`lifecycle.stopSignal`，或 `preStop` |
-      | Java | TERM 會執行 shutdown hook | 143，算成功 | `exec java`；hook 和 drain 要比寬限期短 |
-      | node、Python | TERM，要有 handler 才行 | 自己定 | 別讓 `npm start` 當 PID 1 |
-      | 佇列 worker | TERM：做完，或還回去 | 0 | 最後才 ack；idempotent；寬限期 ≥ 最長的工作 |
+      | nginx | SIGQUIT | 0 | 在映像檔設定 `STOPSIGNAL`，或由 `preStop` hook 送出 |
+      | Java | SIGTERM | 143，屬於正常 | 用 `exec java` 啟動，讓它當 PID 1 |
+      | Node.js、Python | SIGTERM，要有處理常式 | 由程式決定 | 直接啟動，不要透過 `npm start` |
+      | 佇列 worker | SIGTERM | 0 | 最後才確認，並留時間給最久的工作 |
 
-      寬限期要涵蓋 `preStop` **加上**訊號之後的一切。
+      寬限期涵蓋 `preStop` hook，以及訊號之後的所有事情。
+
+      容器的 `lifecycle.stopSignal` 也能指定訊號。它在 podlab 裡有效，但真正的 v1.36 叢集會丟掉這個欄位，除非開啟 alpha 功能 `ContainerStopSignals`。
 
       再看一次：倒轉到刪除 `orders` 的時候，用 `esc` 和方向鍵選那個 Pod，再按 `w`：是哪個行程收到 SIGTERM？
+
+      延伸閱讀（kubernetes.io）：[Pod 的終止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hans: |
-      **给每个程序送对的信号，并给它足够的时间**。
+      **给每个程序发送正确的信号，并给它足够的时间**。
 
-      | 程序 | 信号 | 退出码 | 注意 |
+      | 程序 | 体面终止的信号 | 退出码 | 该怎么做 |
       |---|---|---|---|
-      | nginx | QUIT 优雅，TERM 快速 | 0 | `STOPSIGNAL`、`lifecycle.stopSignal`，或 `preStop` |
-      | Java | TERM 会执行 shutdown hook | 143，算成功 | `exec java`；hook 和 drain 要比宽限期短 |
-      | node、Python | TERM，要有 handler 才行 | 自己定 | 别让 `npm start` 当 PID 1 |
-      | 队列 worker | TERM：做完，或还回去 | 0 | 最后才 ack；idempotent；宽限期 ≥ 最长的工作 |
+      | nginx | SIGQUIT | 0 | 在镜像里设置 `STOPSIGNAL`，或由 `preStop` 回调发送 |
+      | Java | SIGTERM | 143，属于正常 | 用 `exec java` 启动，让它成为 PID 1 |
+      | Node.js、Python | SIGTERM，需有处理函数 | 由程序决定 | 直接启动，不要通过 `npm start` |
+      | 队列 worker | SIGTERM | 0 | 最后才确认，并为最长的工作留足时间 |
 
-      宽限期要涵盖 `preStop` **加上**信号之后的一切。
+      宽限期涵盖 `preStop` 回调，以及信号之后的全部过程。
+
+      容器的 `lifecycle.stopSignal` 也能指定信号。它在 podlab 里有效，但真实的 v1.36 集群会丢弃这个字段，除非开启 alpha 特性 `ContainerStopSignals`。
 
       再看一次：倒回到删除 `orders` 的时候，用 `esc` 和方向键选那个 Pod，再按 `w`：是哪个进程收到 SIGTERM？
+
+      延伸阅读（kubernetes.io）：[Pod 的终止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: webhook-lockout
-  labels: {track: control-plane, level: "4", order: "88"}
+  labels: {track: control-plane, level: "4"}
 spec:
   title:
-    en: Locked out by a webhook
-    zh-Hant: 被 webhook 鎖在門外
-    zh-Hans: 被 webhook 锁在门外
+    en: When an admission webhook fails
+    zh-Hant: 准入 webhook 故障時
+    zh-Hans: 准入 webhook 故障时
   summary:
-    en: An admission webhook is down, and its own Pod needs its approval to start.
-    zh-Hant: admission webhook 停擺了，而它自己的 Pod 也要經過它核准才能啟動。
-    zh-Hans: admission webhook 停摆了，而它自己的 Pod 也要经过它批准才能启动。
+    en: Register a webhook that checks new Pods, see what happens when it restarts, and make it safe to run.
+    zh-Hant: 註冊一個檢查新 Pod 的 webhook，看看它重新啟動時會怎樣，再讓它能安全運作。
+    zh-Hans: 注册一个检查新 Pod 的 webhook，观察它重启时会怎样，再让它能安全运行。
   minutes: 15
   maps: [CKA/troubleshooting]
+  needs: [admission, service]
   cluster:
     controlPlaneNodes: false
     nodes: [{name: node, count: 2}]
@@ -77,30 +78,32 @@ spec:
   steps:
   - say:
       en: |
-        Your team runs an admission webhook in the namespace `policy`. It rejects images tagged `latest`. Register it with the API server:
+        An **admission webhook** is a server that the API server asks before it stores an object. Your team runs one
+        in the namespace `policy`, which rejects Pods whose image has the tag `latest`. A
+        **ValidatingWebhookConfiguration** registers it with the API server:
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
       zh-Hant: |
-        你的團隊在 `policy` 命名空間執行一個 admission webhook，它會拒絕標籤為 `latest` 的映像。把它註冊到 API server：
+        **准入 webhook**（admission webhook）是一個伺服器，API server 儲存物件之前會先詢問它。你的團隊在命名空間 `policy` 執行了一個，它會拒絕映像檔標籤為 `latest` 的 Pod。用 **ValidatingWebhookConfiguration** 把它註冊到 API server：
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
       zh-Hans: |
-        你的团队在 `policy` 命名空间运行一个 admission webhook，它会拒绝标签为 `latest` 的镜像。把它注册到 API server：
+        **准入 webhook**（admission webhook）是一个服务，API 服务器保存对象前会先询问它。你的团队在命名空间 `policy` 里运行着一个，它会拒绝镜像标签为 `latest` 的 Pod。用 **ValidatingWebhookConfiguration** 把它注册到 API 服务器：
 
             cat webhook.yaml
             kubectl apply -f webhook.yaml
     goal:
       title:
-        en: The webhook is registered
-        zh-Hant: webhook 已註冊
-        zh-Hans: webhook 已注册
+        en: Register the webhook
+        zh-Hant: 註冊 webhook
+        zh-Hans: 注册 webhook
       expr: exists('ValidatingWebhookConfiguration', 'policy')
     hints:
     - en: The configuration says which requests the API server sends to the webhook.
       zh-Hant: 這份設定決定 API server 要把哪些請求交給 webhook。
-      zh-Hans: 这份配置决定 API server 要把哪些请求交给 webhook。
+      zh-Hans: 这份配置决定 API 服务器要把哪些请求交给 webhook。
     - en: Apply the file as it is.
       zh-Hant: 直接套用這個檔案即可。
       zh-Hans: 直接应用这个文件即可。
@@ -131,30 +134,41 @@ spec:
             kubectl scale deployment web --replicas=3
     predict:
       ask:
-        en: Will the webhook come back?
-        zh-Hant: webhook 會恢復嗎？
-        zh-Hans: webhook 会恢复吗？
+        en: What will happen to the webhook's new Pod?
+        zh-Hant: webhook 的新 Pod 會怎麼樣？
+        zh-Hans: webhook 的新 Pod 会怎样？
       options:
-      - en: Yes, its Deployment creates a Pod
-        zh-Hant: 會，Deployment 會建立新的 Pod
-        zh-Hans: 会，Deployment 会创建新的 Pod
-      - en: No, its new Pod needs its approval
-        zh-Hant: 不會，新的 Pod 需要它自己核准
-        zh-Hans: 不会，新的 Pod 需要它自己批准
+      - say: {en: It starts as usual, zh-Hant: 照常啟動, zh-Hans: 照常启动}
+        reply:
+          en: >-
+            One expects a check to be skipped while its server is down. That takes `failurePolicy: Ignore`, and this
+            configuration says `Fail`.
+          zh-Hant: "一般會以為伺服器停擺時，檢查就會被略過。那需要 `failurePolicy: Ignore`，而這份設定寫的是 `Fail`。"
+          zh-Hans: "人们会以为服务停机时检查就会被跳过。那需要 `failurePolicy: Ignore`，而这份配置写的是 `Fail`。"
+      - {en: It is not even created, zh-Hant: 根本不會被建立, zh-Hans: 根本不会被创建}
+      - say: {en: It waits as Pending, zh-Hant: 停在 Pending, zh-Hans: 停在 Pending}
+        reply:
+          en: >-
+            A Pod that cannot run is often Pending. But admission comes before an object is stored, so
+            `kubectl get pods -n policy` lists no new Pod.
+          zh-Hant: 跑不起來的 Pod 常常是 Pending。但准入發生在物件儲存之前，所以 `kubectl get pods -n policy` 不會列出新的 Pod。
+          zh-Hans: 无法运行的 Pod 往往处于 Pending。但准入发生在对象保存之前，所以 `kubectl get pods -n policy` 列不出新 Pod。
       answer: 1
       because:
-        en: "With `failurePolicy: Fail`, a webhook that cannot be reached rejects every matching request."
-        zh-Hant: "設定 `failurePolicy: Fail` 時，只要連不上 webhook，所有符合的請求都會被拒絕。"
-        zh-Hans: "设置 `failurePolicy: Fail` 时，只要连不上 webhook，所有符合的请求都会被拒绝。"
+        en: >-
+          With `failurePolicy: Fail`, the API server rejects every matching request while it cannot reach the webhook.
+          That includes the request to create the webhook's own Pod.
+        zh-Hant: "設定 `failurePolicy: Fail` 時，只要連不上 webhook，所有符合的請求都會被拒絕，包括建立 webhook 自己的 Pod 的請求。"
+        zh-Hans: "设置 `failurePolicy: Fail` 时，只要连不上 webhook，所有符合的请求都会被拒绝，包括创建 webhook 自身 Pod 的请求。"
     goal:
       title:
-        en: The webhook is down and web cannot grow
-        zh-Hant: webhook 停擺，web 無法擴充
-        zh-Hans: webhook 停摆，web 无法扩容
+        en: Stop and start the webhook, then scale web
+        zh-Hant: 停止再啟動 webhook，然後擴充 web
+        zh-Hans: 停止再启动 webhook，然后扩容 web
       parts:
       - expr: >-
           !pods('policy', 'app=webhook').exists(p, p.ready)
-        met: {en: the webhook is down, zh-Hant: webhook 已停擺, zh-Hans: webhook 已停摆}
+        met: {en: the webhook was stopped, zh-Hant: webhook 已停止過, zh-Hans: webhook 已被停止过}
         unmet:
           en: The webhook is still running.
           zh-Hant: webhook 還在執行。
@@ -188,19 +202,19 @@ spec:
             kubectl events -n policy --types=Warning
             kubectl get validatingwebhookconfigurations
 
-        **任務：**讓 webhook 和 `web` 的三個 Pod 都運作起來。變更 webhook 設定本身時，永遠不會呼叫 webhook。
+        **任務**：讓 webhook 和 `web` 的三個 Pod 都運作起來。變更 webhook 設定本身時，永遠不會呼叫 webhook。
       zh-Hans: |
         缺少的 Pod 并不是 Pending，而是根本没有被创建。ReplicaSet 上报了原因：
 
             kubectl events -n policy --types=Warning
             kubectl get validatingwebhookconfigurations
 
-        **任务：**让 webhook 和 `web` 的三个 Pod 都运行起来。变更 webhook 配置本身时，永远不会调用 webhook。
+        **任务**：让 webhook 和 `web` 的三个 Pod 都运行起来。变更 webhook 配置本身时，永远不会调用 webhook。
     goal:
       title:
-        en: The webhook and 3 Pods of web are ready
-        zh-Hant: webhook 和 web 的 3 個 Pod 都已就緒
-        zh-Hans: webhook 和 web 的 3 个 Pod 都已就绪
+        en: Get the webhook and 3 Pods of web running
+        zh-Hant: 讓 webhook 和 web 的 3 個 Pod 執行
+        zh-Hans: 让 webhook 和 web 的 3 个 Pod 运行
       parts:
       - expr: get('Deployment', 'policy', 'webhook').spec.replicas > 0
         met: {en: webhook wants a Pod, zh-Hant: webhook 要求了 Pod, zh-Hans: webhook 要求了 Pod}
@@ -237,22 +251,22 @@ spec:
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
       zh-Hant: |
-        **任務：**繼續強制執行規則，同時排除這個風險。保留 `failurePolicy: Fail`，但把 `policy` 加入要略過的命名空間。然後再停掉 webhook 一次來測試。
+        **任務**：繼續強制執行規則，同時排除這個風險。保留 `failurePolicy: Fail`，但把 `policy` 加入要略過的命名空間。然後再停掉 webhook 一次來測試。
 
             nano webhook.yaml
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
       zh-Hans: |
-        **任务：**继续强制执行规则，同时排除这个风险。保留 `failurePolicy: Fail`，但把 `policy` 加入要跳过的命名空间。然后再停掉 webhook 一次来测试。
+        **任务**：继续强制执行规则，同时排除这个风险。保留 `failurePolicy: Fail`，但把 `policy` 加入要跳过的命名空间。然后再停掉 webhook 一次来测试。
 
             nano webhook.yaml
             kubectl apply -f webhook.yaml
             kubectl scale deployment webhook -n policy --replicas=0
     goal:
       title:
-        en: The policy is enforced, the webhook is stopped
-        zh-Hant: 規則仍強制執行，webhook 已停止
-        zh-Hans: 规则仍强制执行，webhook 已停止
+        en: Exempt the webhook's namespace, and stop the webhook
+        zh-Hant: 略過 webhook 的命名空間，再停止 webhook
+        zh-Hans: 跳过 webhook 的命名空间，再停止 webhook
       parts:
       - expr: exists('ValidatingWebhookConfiguration', 'policy')
         met: {en: the configuration exists, zh-Hant: 設定已存在, zh-Hans: 配置已存在}
@@ -308,9 +322,9 @@ spec:
             kubectl scale deployment webhook -n policy --replicas=2
     goal:
       title:
-        en: Two webhook Pods start under the policy
-        zh-Hant: 規則生效時，兩個 webhook Pod 順利啟動
-        zh-Hans: 规则生效时，两个 webhook Pod 顺利启动
+        en: Start two Pods of the webhook
+        zh-Hant: 啟動兩個 webhook Pod
+        zh-Hans: 启动两个 webhook Pod
       parts:
       - expr: exists('ValidatingWebhookConfiguration', 'policy')
         met: {en: the configuration exists, zh-Hant: 設定已存在, zh-Hans: 配置已存在}
@@ -462,23 +476,32 @@ spec:
     because:
       en: The API server keeps calling the webhook as long as its configuration exists. Deleting the Deployment only ensures that nobody answers. Rewind (`esc [`, then `r`) to get it back.
       zh-Hant: 只要設定還在，API server 就會繼續呼叫 webhook。刪除 Deployment 只會讓它永遠得不到回應。請倒轉（先按 `esc [`，再按 `r`）把它找回來。
-      zh-Hans: 只要配置还在，API server 就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒转（先按 `esc [`，再按 `r`）把它找回来。
+      zh-Hans: 只要配置还在，API 服务器就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒回（先按 `esc [`，再按 `r`）把它找回来。
   debrief:
     en: |
-      **A webhook must not be needed to start itself.** Exempt its own namespace and `kube-system`, run several replicas, and restrict who may create Pods in the exempt namespaces.
+      **A webhook must be able to start without its own approval.** Exempt its own namespace and `kube-system`, run
+      several replicas, and restrict who may create Pods in the exempt namespaces.
 
-      In an emergency, delete or edit the webhook configuration. `failurePolicy: Ignore` also ends the outage, but lets everything through whenever the webhook is down.
+      In an emergency, delete or edit the webhook configuration. `failurePolicy: Ignore` also ends the outage, but
+      lets everything through whenever the webhook is down.
 
-      A simple rule like this one fits in a ValidatingAdmissionPolicy, which needs no Pod.
+      A simple rule like this one fits in a **ValidatingAdmissionPolicy**, which the API server checks by itself, without any Pod.
+
+      Read more on kubernetes.io:
+      [Admission Control in Kubernetes](https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/)
     zh-Hant: |
-      **webhook 的啟動不能依賴它自己。**略過它自己的命名空間和 `kube-system`、執行多個副本，並限制誰能在這些命名空間建立 Pod。
+      **webhook 的啟動不能依賴它自己**。略過它自己的命名空間和 `kube-system`、執行多個副本，並限制誰能在這些命名空間建立 Pod。
 
       緊急時，刪除或修改 webhook 設定。`failurePolicy: Ignore` 也能解除故障，但 webhook 停擺時所有請求都會被放行。
 
-      像這樣簡單的規則可以改用 ValidatingAdmissionPolicy，完全不需要 Pod。
+      像這樣簡單的規則可以改用 **ValidatingAdmissionPolicy**，它由 API server 自己檢查，完全不需要 Pod。
+
+      延伸閱讀（kubernetes.io）：[Admission Control in Kubernetes](https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/)
     zh-Hans: |
-      **webhook 的启动不能依赖它自己。**跳过它自己的命名空间和 `kube-system`、运行多个副本，并限制谁能在这些命名空间创建 Pod。
+      **webhook 的启动不能依赖它自己**。跳过它自己的命名空间和 `kube-system`、运行多个副本，并限制谁能在这些命名空间创建 Pod。
 
       紧急时，删除或修改 webhook 配置。`failurePolicy: Ignore` 也能解除故障，但 webhook 停摆时所有请求都会被放行。
 
-      像这样简单的规则可以改用 ValidatingAdmissionPolicy，完全不需要 Pod。
+      像这样简单的规则可以改用 **ValidatingAdmissionPolicy**，它由 API 服务器自行检查，完全不需要 Pod。
+
+      延伸阅读（kubernetes.io）：[Admission Control in Kubernetes](https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: which-volume
-  labels: {track: storage, level: "2", order: "66"}
+  labels: {track: storage, level: "2"}
 spec:
   title:
-    en: "Which volume for what"
-    zh-Hant: "哪種 volume 用在哪裡"
-    zh-Hans: "哪种卷用在哪里"
+    en: Types of volume compared
+    zh-Hant: 比較各種磁碟區
+    zh-Hans: 比较各种卷
   summary:
-    en: "Put a file into each type of volume, then lose the container, the Pod and the node."
-    zh-Hant: "在每一種 volume 裡放一個檔案，再依序失去容器、Pod 和節點。"
-    zh-Hans: "在每种卷里放一个文件，再依次失去容器、Pod 和节点。"
+    en: Put a file into each type of volume. See which files are left after you lose the container, the Pod and the node.
+    zh-Hant: 在每一種磁碟區裡放一個檔案，再依序失去容器、Pod 和節點，看看哪些檔案還在。
+    zh-Hans: 在每种卷里放一个文件，再依次失去容器、Pod 和节点，看看哪些文件还在。
   minutes: 15
   maps: [CKA/storage, CKAD/application-design-build]
+  needs: [node-failure, statefulset]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -132,30 +133,56 @@ spec:
   steps:
   - say:
       en: |
-        The Pod `box-0` mounts eight volumes under `/v`: an **emptyDir** on disk and one in **memory**, a **hostPath** of the
-        node, an **nfs** export, an **iscsi** disk, cloud disks from **gce** and **ebs**, and a **claim**. The picture shows only
-        the claim; `esc :storage` lists them all (`esc` brings you back).
+        The Pod `box-0` mounts eight volumes under `/v`:
 
-        Write a file to each, and one to the **container**'s own file system:
+        | name | what it is |
+        |---|---|
+        | `emptyDir`, `memory` | an emptyDir on disk, and one in memory |
+        | `hostPath` | a directory of the node |
+        | `nfs` | a directory of a file server |
+        | `iscsi` | a disk on a storage server |
+        | `gce`, `ebs` | cloud disks from Google and Amazon |
+        | `claim` | a PersistentVolumeClaim |
+
+        The picture shows only the claim; `esc :storage` lists them all (`esc` brings you back). Write a file to each, and one
+        to `container`, a directory in the container's own file system:
 
             kubectl exec box-0 -- sh /app/write
       zh-Hant: |
-        Pod `box-0` 在 `/v` 底下掛了八個 volume：磁碟上的 **emptyDir** 和記憶體裡的（**memory**）、節點的 **hostPath**、**nfs** 共用目錄、**iscsi** 磁碟、**gce** 和 **ebs** 雲端磁碟，還有一個 PVC（**claim**）。圖上只有 PVC，`esc :storage` 會列出全部（按 `esc` 回來）。
+        Pod `box-0` 在 `/v` 底下掛載了八個磁碟區：
 
-        在每個裡面寫一個檔案，容器自己的檔案系統（**container**）也寫一個：
+        | 名稱 | 是什麼 |
+        |---|---|
+        | `emptyDir`、`memory` | 磁碟上的 emptyDir，和記憶體裡的 emptyDir |
+        | `hostPath` | 節點上的目錄 |
+        | `nfs` | 檔案伺服器上的目錄 |
+        | `iscsi` | 儲存伺服器上的磁碟 |
+        | `gce`、`ebs` | Google 和 Amazon 的雲端磁碟 |
+        | `claim` | 一個 PVC |
+
+        圖上只有 PVC，`esc :storage` 會列出全部（按 `esc` 回來）。在每個磁碟區寫一個檔案，也在 `container` 寫一個，那是容器自己檔案系統裡的目錄：
 
             kubectl exec box-0 -- sh /app/write
       zh-Hans: |
-        Pod `box-0` 在 `/v` 下挂载了八个卷：磁盘上的 **emptyDir** 和内存里的（**memory**）、节点的 **hostPath**、**nfs** 共享目录、**iscsi** 磁盘、**gce** 和 **ebs** 云盘，还有一个 PVC（**claim**）。图上只有 PVC，`esc :storage` 会列出全部（按 `esc` 返回）。
+        Pod `box-0` 在 `/v` 下挂载了八个卷：
 
-        在每个里面写一个文件，容器自己的文件系统（**container**）也写一个：
+        | 名称 | 是什么 |
+        |---|---|
+        | `emptyDir`、`memory` | 磁盘上的 emptyDir，和内存里的 emptyDir |
+        | `hostPath` | 节点上的目录 |
+        | `nfs` | 文件服务器上的目录 |
+        | `iscsi` | 存储服务器上的磁盘 |
+        | `gce`、`ebs` | Google 和 Amazon 的云盘 |
+        | `claim` | 一个持久卷申领（PVC） |
+
+        图上只有 PVC，`esc :storage` 会列出全部（按 `esc` 返回）。在每个卷里写一个文件，也在 `container` 里写一个，那是容器自己文件系统里的目录：
 
             kubectl exec box-0 -- sh /app/write
     goal:
       title:
-        en: "there is a file in all nine places"
-        zh-Hant: "九個地方都有檔案"
-        zh-Hans: "九个地方都有文件"
+        en: Write a file to each of the nine places
+        zh-Hant: 在九個地方各寫一個檔案
+        zh-Hans: 在九个地方各写一个文件
       expr: >-
         ['container', 'emptyDir', 'memory', 'hostPath', 'nfs', 'iscsi', 'gce', 'ebs', 'claim'].all(place,
         file('default', 'box-0', 'app', '/v/' + place + '/file') != '')
@@ -164,7 +191,7 @@ spec:
       zh-Hant: "這一步不用修任何東西，執行指令並觀察就好。"
       zh-Hans: "这一步不用修任何东西，运行命令并观察即可。"
     - en: "The script comes from one more volume, a read-only `configMap`."
-      zh-Hant: "這個指令碼來自另一個 volume：唯讀的 `configMap`。"
+      zh-Hant: "這個指令碼來自另一個磁碟區：唯讀的 `configMap`。"
       zh-Hans: "这个脚本来自另一个卷：只读的 `configMap`。"
     - en: "Type `kubectl exec box-0 -- sh /app/write`"
       zh-Hant: "輸入 `kubectl exec box-0 -- sh /app/write`"
@@ -187,26 +214,41 @@ spec:
             kubectl exec box-0 -- sh /app/check
     predict:
       ask:
-        en: "Which files are lost?"
-        zh-Hant: "哪些檔案會不見？"
-        zh-Hans: "哪些文件会丢失？"
+        en: Which files will be lost when the container restarts?
+        zh-Hant: 容器重新啟動後，哪些檔案會不見？
+        zh-Hans: 容器重启后，哪些文件会丢失？
       options:
-      - en: "Only the container's own"
-        zh-Hant: "只有容器自己的"
-        zh-Hans: "只有容器自己的"
-      - en: "That one, and the one in memory"
-        zh-Hant: "容器自己的和記憶體裡的"
-        zh-Hans: "容器自己的和内存里的"
+      - en: Only the one in the container itself
+        zh-Hant: 只有容器自己的那個
+        zh-Hans: 只有容器自己的那个
+      - say:
+          en: Those in the container and in memory
+          zh-Hant: 容器自己的和記憶體裡的
+          zh-Hans: 容器自己的和内存里的
+        reply:
+          en: A program's memory is lost when it exits. But this volume is in the node's memory, and belongs to the Pod.
+          zh-Hant: 程式結束時，它的記憶體確實會消失。但這個磁碟區在節點的記憶體裡，而且屬於 Pod。
+          zh-Hans: 程序退出时，它的内存确实会丢失。但这个卷在节点的内存里，而且属于 Pod。
+      - say:
+          en: Those in the container and in both emptyDirs
+          zh-Hant: 容器自己的和兩個 emptyDir 裡的
+          zh-Hans: 容器自己的和两个 emptyDir 里的
+        reply:
+          en: >-
+            The name suggests that it is empty at every start. It is empty only when the Pod is new, and this is still the
+            same Pod.
+          zh-Hant: 從名稱看，好像每次啟動都是空的。其實只有 Pod 剛建立時才是空的，而這還是同一個 Pod。
+          zh-Hans: 从名称看，好像每次启动都是空的。其实只有 Pod 刚创建时才是空的，而这还是同一个 Pod。
       answer: 0
       because:
         en: "Every volume outlives the container, even an emptyDir in memory."
-        zh-Hant: "所有 volume 都不受容器重啟影響，記憶體裡的 emptyDir 也一樣。"
+        zh-Hant: "所有磁碟區都不受容器重啟影響，記憶體裡的 emptyDir 也一樣。"
         zh-Hans: "所有卷都不受容器重启影响，内存里的 emptyDir 也一样。"
     goal:
       title:
-        en: "checked after a container restart"
-        zh-Hant: "容器重啟後檢查過了"
-        zh-Hans: "容器重启后已检查"
+        en: Restart the container, and check the files
+        zh-Hant: 重新啟動容器，再檢查檔案
+        zh-Hans: 重启容器，再检查文件
       parts:
       - expr: >-
           file('default', 'box-0', 'app', '/tmp/report').contains('lost: container')
@@ -242,16 +284,31 @@ spec:
             kubectl exec box-0 -- sh /app/check
     predict:
       ask:
-        en: "Which files are lost this time?"
-        zh-Hant: "這次哪些檔案會不見？"
-        zh-Hans: "这次哪些文件会丢失？"
+        en: Which volumes will lose their file when the Pod is replaced?
+        zh-Hant: Pod 被替換後，哪些磁碟區的檔案會不見？
+        zh-Hans: Pod 被替换后，哪些卷里的文件会丢失？
       options:
-      - en: "Both emptyDirs and the hostPath"
-        zh-Hant: "兩個 emptyDir 和 hostPath"
-        zh-Hans: "两个 emptyDir 和 hostPath"
-      - en: "Both emptyDirs"
-        zh-Hant: "兩個 emptyDir"
-        zh-Hans: "两个 emptyDir"
+      - say:
+          en: Both emptyDirs, and the hostPath too
+          zh-Hant: 兩個 emptyDir，還有 hostPath
+          zh-Hans: 两个 emptyDir，还有 hostPath
+        reply:
+          en: >-
+            All three are stored on the node, so they look alike. But a hostPath is the node's own directory, and the kubelet
+            never empties it.
+          zh-Hant: 三者都存在節點上，看起來很像。但 hostPath 是節點自己的目錄，kubelet 不會清空它。
+          zh-Hans: 三者都存在节点上，看起来很像。但 hostPath 是节点自己的目录，kubelet 不会清空它。
+      - en: Both emptyDirs, on disk and in memory
+        zh-Hant: 磁碟上和記憶體裡的兩個 emptyDir
+        zh-Hans: 磁盘上和内存里的两个 emptyDir
+      - say:
+          en: Only the emptyDir that is in memory
+          zh-Hant: 只有記憶體裡的 emptyDir
+          zh-Hans: 只有内存里的 emptyDir
+        reply:
+          en: The new Pod has the same name and the same node. But it is a different Pod, and gets new emptyDirs of its own.
+          zh-Hant: 新 Pod 的名稱和節點都一樣，但它是另一個 Pod，會有自己全新的 emptyDir。
+          zh-Hans: 新 Pod 的名称和节点都一样，但它是另一个 Pod，会得到自己全新的 emptyDir。
       answer: 1
       because:
         en: "An emptyDir is deleted with its Pod. A hostPath stays on the node."
@@ -259,9 +316,9 @@ spec:
         zh-Hans: "emptyDir 会随 Pod 删除，hostPath 则留在节点上。"
     goal:
       title:
-        en: "checked in a new Pod"
-        zh-Hant: "在新的 Pod 裡檢查過了"
-        zh-Hans: "已在新 Pod 里检查"
+        en: Delete the Pod, and check the files
+        zh-Hant: 刪除 Pod，再檢查檔案
+        zh-Hans: 删除 Pod，再检查文件
       parts:
       - expr: >-
           file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory')
@@ -282,49 +339,68 @@ spec:
   - say:
       en: |
         Press `esc x`, type `node-3`, and choose **power off** for that node.
-        Mark it as out of service, so that its Pod and disks may move. That takes about 90
+        Mark it as out of service, so that its Pod can be replaced on another node. That takes about 90
         seconds (`esc +` speeds time up); then check:
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hant: |
-        按 `esc x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 和磁碟才能移走。這大約要 90 秒（按 `esc +` 加快時間），之後再檢查：
+        按 `esc x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 才能在別的節點補上。這大約要 90 秒（按 `esc +` 加快時間），之後再檢查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hans: |
-        按 `esc x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 和磁盘才能迁走。这大约要 90 秒（按 `esc +` 加快时间），之后再检查：
+        按 `esc x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 才能在其他节点补上。这大约要 90 秒（按 `esc +` 加快时间），之后再检查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
     predict:
       ask:
-        en: "Which files are lost with the node?"
-        zh-Hant: "哪些檔案會跟著節點不見？"
-        zh-Hans: "哪些文件会随节点丢失？"
+        en: Which of the remaining files will be missing on the new node?
+        zh-Hant: 剩下的檔案裡，哪些在新的節點上會找不到？
+        zh-Hans: 剩下的文件里，哪些在新节点上会找不到？
       options:
-      - en: "Only the hostPath"
-        zh-Hant: "只有 hostPath"
-        zh-Hans: "只有 hostPath"
-      - en: "All but nfs"
-        zh-Hant: "除了 nfs 以外全部"
-        zh-Hans: "除 nfs 以外全部"
+      - en: Only the one in the hostPath
+        zh-Hant: 只有 hostPath 裡的
+        zh-Hans: 只有 hostPath 里的
+      - say:
+          en: Those in the hostPath and on the disks
+          zh-Hant: hostPath 裡的和各個磁碟上的
+          zh-Hans: hostPath 里的和各块磁盘上的
+        reply:
+          en: >-
+            The disks were attached to `node-3`, so they seem to be part of it. But they are reached over the network, and
+            another node can attach them.
+          zh-Hant: 這些磁碟連接在 `node-3` 上，看起來像是它的一部分。其實它們是透過網路存取的，別的節點也能連接。
+          zh-Hans: 这些磁盘挂接在 `node-3` 上，看起来像是它的一部分。其实它们是通过网络访问的，其他节点也能挂接。
+      - say:
+          en: Only the one in the claim
+          zh-Hant: 只有 PVC 裡的
+          zh-Hans: 只有 PVC 里的
+        reply:
+          en: >-
+            `ReadWriteOnce` sounds as if it tied the claim to one node for good. It means one node at a time, so this disk
+            follows the Pod.
+          zh-Hant: "`ReadWriteOnce` 聽起來像是把 PVC 永遠綁在一個節點上。其實是一次一個節點，所以這個磁碟會跟著 Pod 走。"
+          zh-Hans: "`ReadWriteOnce` 听起来像是把 PVC 永远绑在一个节点上。其实是一次一个节点，所以这块磁盘会跟着 Pod 走。"
       answer: 0
       because:
-        en: "Network disks are only attached to a node. Their data is stored elsewhere."
-        zh-Hant: "網路磁碟只是連接到節點，資料存在別的地方。"
-        zh-Hans: "网络磁盘只是挂接到节点，数据存在别处。"
+        en: >-
+          A hostPath is a different directory on every node. The other volumes keep their data elsewhere in the network, so
+          the new node can reach it.
+        zh-Hant: hostPath 在每個節點上都是不同的目錄。其他磁碟區的資料存在網路上的別處，所以新的節點也存取得到。
+        zh-Hans: hostPath 在每个节点上都是不同的目录。其他卷的数据存在网络上的别处，所以新节点也能访问。
     goal:
       title:
-        en: "checked on another node"
-        zh-Hant: "在另一個節點上檢查過了"
-        zh-Hans: "已在另一个节点上检查"
+        en: Move the Pod to another node, and check the files
+        zh-Hant: 把 Pod 移到別的節點，再檢查檔案
+        zh-Hans: 把 Pod 迁到其他节点，再检查文件
       parts:
       - expr: get('Pod', 'default', 'box-0').ready && get('Pod', 'default', 'box-0').node != 'node-3'
         unmet:
           en: "`box-0` is not running on another node yet."
-          zh-Hant: "`box-0` 還沒有在另一個節點上跑起來。"
-          zh-Hans: "`box-0` 还没有在另一个节点上跑起来。"
+          zh-Hant: "`box-0` 還沒有在另一個節點上執行起來。"
+          zh-Hans: "`box-0` 还没有在另一个节点上运行起来。"
         met: {en: box-0 on another node, zh-Hant: box-0 在別的節點上, zh-Hans: box-0 在别的节点上}
       - expr: >-
           file('default', 'box-0', 'app', '/tmp/report').contains('lost: container emptyDir memory hostPath')
@@ -349,7 +425,7 @@ spec:
 
             kubectl apply -f old.yaml
       zh-Hant: |
-        比較舊的教學還會用到 `glusterfs`、`rbd` 和 `gitRepo`。套用一份三種都有的 2015 年設定檔，並看看警告：
+        比較舊的教學還會用到 `glusterfs`、`rbd` 和 `gitRepo`。套用一份三種都有的 2015 年清單檔案，並看看警告：
 
             kubectl apply -f old.yaml
       zh-Hans: |
@@ -359,9 +435,9 @@ spec:
     picture: {subject: [deployment/gallery, pod/mysql, pod/site]}
     goal:
       title:
-        en: "the kubelet has tried the old volumes"
-        zh-Hant: "kubelet 試過掛載舊的 volume"
-        zh-Hans: "kubelet 已尝试挂载旧的卷"
+        en: Apply old.yaml, and watch its Pods
+        zh-Hant: 套用 old.yaml，並觀察它的 Pod
+        zh-Hans: 应用 old.yaml，并观察它的 Pod
       expr: >-
         events('default', 'FailedMount').exists(e, e.message.contains('no volume plugin matched'))
     hints:
@@ -387,19 +463,20 @@ spec:
 
         `gallery` 的兩個 Pod 在不同節點上，要共用照片。照片已經複製到檔案伺服器 `files` 的 `/photos` 目錄。
 
-        **任務：**替 `gallery` 換一個能用的 volume。用 `nano old.yaml` 修改後再套用一次。
+        **任務**：替 `gallery` 換一個能用的磁碟區。用 `nano old.yaml` 修改後再套用一次。
       zh-Hans: |
         这些 Pod 都启动不了。在 `esc :storage` 末尾逐个选中，看看各自的替代方案。
 
         `gallery` 的两个 Pod 在不同节点上，要共享照片。照片已经复制到文件服务器 `files` 的 `/photos` 目录。
 
-        **任务：**给 `gallery` 换一个能用的卷。用 `nano old.yaml` 修改后再应用一次。
+        **任务**：给 `gallery` 换一个能用的卷。用 `nano old.yaml` 修改后再应用一次。
+    unaided: true
     picture: {subject: [deployment/gallery, pod/mysql, pod/site]}
     goal:
       title:
-        en: "both Pods of gallery see the photos"
-        zh-Hant: "gallery 的兩個 Pod 都看得到照片"
-        zh-Hans: "gallery 的两个 Pod 都能看到照片"
+        en: Give both Pods of gallery the photos
+        zh-Hant: 讓 gallery 的兩個 Pod 都讀得到照片
+        zh-Hans: 让 gallery 的两个 Pod 都能读到照片
       parts:
       - expr: >-
           get('Deployment', 'default', 'gallery').spec.template.spec.volumes.exists(v, has(v.nfs) ||
@@ -407,7 +484,7 @@ spec:
             has(get('PersistentVolume', get('PersistentVolumeClaim', 'default', v.persistentVolumeClaim.claimName).volume).spec.nfs)))
         unmet:
           en: "`gallery` has no working volume from the file server."
-          zh-Hant: "`gallery` 還沒有來自檔案伺服器、可以用的 volume。"
+          zh-Hant: "`gallery` 還沒有來自檔案伺服器、可以用的磁碟區。"
           zh-Hans: "`gallery` 还没有来自文件服务器、可以用的卷。"
         met: {en: uses the file server, zh-Hant: 已使用檔案伺服器, zh-Hans: 已使用文件服务器}
       - expr: pods('default', 'app=gallery').filter(p, p.ready).size() >= 2
@@ -421,8 +498,8 @@ spec:
             file('default', p.name, 'app', '/data/cat.jpg') == 'a cat').size() >= 2
         unmet:
           en: The Pods run, but the photos are not in their `/data`.
-          zh-Hant: Pod 在跑，但它們的 `/data` 裡沒有照片。
-          zh-Hans: Pod 在跑，但它们的 `/data` 里没有照片。
+          zh-Hant: Pod 在執行，但它們的 `/data` 裡沒有照片。
+          zh-Hans: Pod 在运行，但它们的 `/data` 里没有照片。
     hints:
     - en: "Only one of the types you tried lets several nodes write at once."
       zh-Hant: "剛才試過的類型裡，只有一種能讓多個節點同時寫入。"
@@ -529,15 +606,17 @@ spec:
       | volume | lost with | use it for |
       |---|---|---|
       | emptyDir | the Pod | scratch files |
-      | hostPath | the node | node agents |
+      | hostPath | the node | programs that manage the node |
       | configMap, secret | its object | settings |
       | cloud disk, iscsi | the disk | one writer |
       | nfs | the server | shared files |
 
-      `gcePersistentDisk` and `awsElasticBlockStore` worked only because this cluster has their CSI drivers. In new manifests
-      use a **claim**: it says what you need, and leaves the type to the cluster.
+      `gcePersistentDisk` and `awsElasticBlockStore` worked only because this cluster has their **CSI drivers**, the add-ons
+      that attach such disks. In new manifests use a **claim**: it says what you need, and leaves the type to the cluster.
+
+      Read more on kubernetes.io: [Volumes](https://kubernetes.io/docs/concepts/storage/volumes/)
     zh-Hant: |
-      | volume | 跟著誰消失 | 用途 |
+      | 磁碟區 | 跟著誰消失 | 用途 |
       |---|---|---|
       | emptyDir | Pod | 暫存檔 |
       | hostPath | 節點 | 節點代理程式 |
@@ -545,7 +624,9 @@ spec:
       | 雲端磁碟、iscsi | 磁碟 | 單一寫入者 |
       | nfs | 伺服器 | 共用檔案 |
 
-      `gcePersistentDisk` 和 `awsElasticBlockStore` 能用，是因為這個叢集裝了它們的 CSI 驅動程式。新的設定檔請用 **PVC**：只說明需求，類型交給叢集決定。
+      `gcePersistentDisk` 和 `awsElasticBlockStore` 能用，是因為這個叢集裝了它們的 **CSI 驅動程式**，也就是負責連接這類磁碟的附加元件。新的清單檔案請用 **PVC**：只說明需求，類型交給叢集決定。
+
+      延伸閱讀（kubernetes.io）：[磁碟區](https://kubernetes.io/docs/concepts/storage/volumes/)
     zh-Hans: |
       | 卷 | 随谁消失 | 用途 |
       |---|---|---|
@@ -555,4 +636,6 @@ spec:
       | 云盘、iscsi | 磁盘 | 单个写入者 |
       | nfs | 服务器 | 共享文件 |
 
-      `gcePersistentDisk` 和 `awsElasticBlockStore` 能用，是因为这个集群装了它们的 CSI 驱动。新的清单请用 **PVC**：只说明需求，类型交给集群决定。
+      `gcePersistentDisk` 和 `awsElasticBlockStore` 能用，是因为这个集群装了它们的 **CSI 驱动**，也就是负责挂接这类磁盘的插件。新的清单请用 **PVC**：只说明需求，类型交给集群决定。
+
+      延伸阅读（kubernetes.io）：[卷](https://kubernetes.io/docs/concepts/storage/volumes/)

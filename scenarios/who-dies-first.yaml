@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: who-dies-first
-  labels: {track: scheduling, level: "3", order: "47"}
+  labels: {track: scheduling, level: "3"}
 spec:
-  title: {en: "Who dies first", zh-Hant: "誰先被搶占", zh-Hans: "谁先被抢占"}
+  title:
+    en: Priority and preemption
+    zh-Hant: 優先權與搶占
+    zh-Hans: 优先级与抢占
   summary:
-    en: A new priority class seems harmless, until you notice that nothing else has one.
-    zh-Hant: 加一個優先權是好主意，直到有人發現誰沒有優先權。
-    zh-Hans: 加一个优先级是好主意，直到有人发现谁没有优先级。
+    en: A team wants to add urgent Pods to a full cluster. Decide which Pods give way, and keep the shop running.
+    zh-Hant: 有個團隊想把緊急的 Pod 放進已滿的叢集。決定哪些 Pod 該讓位，並讓商店持續運作。
+    zh-Hans: 有个团队想把紧急的 Pod 放进已满的集群。决定哪些 Pod 该让位，并让商店持续运行。
   minutes: 10
   maps: [CKA/workloads-scheduling]
+  teaches: [priority]
+  needs: [resources, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -54,67 +59,81 @@ spec:
   steps:
   - say:
       en: |
-        Two nodes with 2 CPUs each are nearly full. They run two Pods of `shop`, which earns the money, and two of `thumbnails`,
-        which can wait.
+        Two nodes with 2 CPUs each are almost fully reserved. They run two Pods of `shop`, which serves customers, and two of
+        `thumbnails`, which can wait. Each requests 900m, and none has a priority class.
 
-            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
+        A **PriorityClass** gives Pods a number, and higher means more important. When a Pod fits on no node, the scheduler may
+        delete Pods of lower priority to make room. That is **preemption**.
 
-        The metrics team urgently needs two 900m Pods, and brings its own priority class:
+        The metrics team urgently needs two 900m Pods. Choose an answer. Then create the team's class, but not its Pods yet:
 
             kubectl create priorityclass metrics --value=1000
-            kubectl create deployment metrics --image=podlab/idle:1 --replicas=2 --dry-run=client -o yaml
-
-        Don't create the Deployment yet. Guess first.
+            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
       zh-Hant: |
-        兩個節點，各 2 顆 CPU，快滿了：`shop` 兩個 Pod，負責賺錢；`thumbnails` 兩個，可以等。
+        兩個節點各有 2 個 CPU，幾乎都被保留光了。上面有兩個服務顧客的 `shop` Pod，和兩個可以等的 `thumbnails` Pod。每個都請求 900m，也都沒有指定優先權。
 
-            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
+        **PriorityClass** 會給 Pod 一個數字，越大越重要。Pod 在哪個節點都放不下時，排程器可以刪除優先權較低的 Pod 來騰出空間，這叫做**搶占**（preemption）。
 
-        監控團隊現在就要兩個 900m 的 Pod，還帶了自己的優先權：
+        監控團隊急需兩個 900m 的 Pod。先選一個答案，再建立他們的 PriorityClass，但先不要建立 Pod：
 
             kubectl create priorityclass metrics --value=1000
-            kubectl create deployment metrics --image=podlab/idle:1 --replicas=2 --dry-run=client -o yaml
-
-        先別建立 Deployment，先猜。
+            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
       zh-Hans: |
-        两个节点，各 2 个 CPU，快满了：`shop` 两个 Pod，负责赚钱；`thumbnails` 两个，可以等。
+        两个节点各有 2 个 CPU，几乎都被预留完了。上面有两个为顾客服务的 `shop` Pod，和两个可以等待的 `thumbnails` Pod。每个都请求 900m，也都没有指定优先级。
 
-            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
+        **PriorityClass** 给 Pod 一个数字，越大越重要。Pod 在哪个节点都放不下时，调度器可以删除优先级较低的 Pod 来腾出空间，这叫作**抢占**（preemption）。
 
-        监控团队现在就要两个 900m 的 Pod，还带了自己的优先级：
+        监控团队急需两个 900m 的 Pod。先选一个答案，再创建他们的 PriorityClass，但先不要创建 Pod：
 
             kubectl create priorityclass metrics --value=1000
-            kubectl create deployment metrics --image=podlab/idle:1 --replicas=2 --dry-run=client -o yaml
-
-        先别创建 Deployment，先猜。
+            kubectl get pods -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority,NODE:.spec.nodeName
     predict:
       ask:
-        en: Two Pods with priority 1000 arrive in a full cluster. What is preempted?
-        zh-Hant: 兩個優先權 1000 的 Pod 要進一個滿的叢集。誰得走？
-        zh-Hans: 两个优先级 1000 的 Pod 要进一个满的集群。谁得走？
+        en: If two Pods with priority 1000 arrived now, which Pods could be preempted?
+        zh-Hant: 如果現在來了兩個優先權 1000 的 Pod，哪些 Pod 可能被搶占？
+        zh-Hans: 如果现在来了两个优先级 1000 的 Pod，哪些 Pod 可能被抢占？
       options:
-      - en: thumbnails, because it is less important
-        zh-Hant: thumbnails，因為比較不重要
-        zh-Hans: thumbnails，因为比较不重要
-      - en: "Any of the others: all of them have priority 0"
-        zh-Hant: 其他任何一個：它們的優先權都是 0
-        zh-Hans: 其他任何一个：它们的优先级都是 0
-      - {en: "Nothing: the new Pods wait", zh-Hant: "沒有人，新來的要等", zh-Hans: "没有人，新来的要等"}
+      - say:
+          en: Only `thumbnails`, as it serves no requests
+          zh-Hant: 只有 `thumbnails`，因為它沒在處理請求
+          zh-Hans: 只有 `thumbnails`，因为它没在处理请求
+        reply:
+          en: >-
+            You know that it matters less, but the scheduler doesn't look at traffic. The column `PRIORITY` is the same for all
+            four Pods.
+          zh-Hant: 你知道它比較不重要，但排程器不看流量。四個 Pod 的 `PRIORITY` 欄都一樣。
+          zh-Hans: 你知道它没那么重要，但调度器不看流量。四个 Pod 的 `PRIORITY` 列都一样。
+      - en: Either kind, as both have a priority below 1000
+        zh-Hant: 兩種都可能，因為優先權都比較低
+        zh-Hans: 两种都可能，因为优先级都更低
+      - say:
+          en: Neither kind, as they have no priority class
+          zh-Hant: 兩種都不會，因為沒有指定優先權
+          zh-Hans: 两种都不会，因为没有指定优先级
+        reply:
+          en: >-
+            It may seem that only Pods with a class take part. But a Pod without one has a priority too, as the column
+            `PRIORITY` shows: 0.
+          zh-Hant: 看起來好像只有指定了 PriorityClass 的 Pod 才會參與。但沒指定的 Pod 也有優先權，`PRIORITY` 欄寫著 0。
+          zh-Hans: 看起来好像只有指定了 PriorityClass 的 Pod 才参与。但没指定的 Pod 也有优先级，`PRIORITY` 列显示为 0。
       answer: 1
       because:
         en: >-
-          Kubernetes doesn't know what earns the money. A Pod without a class has priority 0, and among equals the scheduler
-          removes whatever is cheapest. If you give one workload a priority, you have to rank them all.
-        zh-Hant: Kubernetes 不會知道誰在賺錢。沒有 class 的 Pod 優先權是 0，同樣是 0 的，排程器挑代價最小的移走。優先權決定誰會被搶占，所以每個工作負載都要分級。
-        zh-Hans: Kubernetes 不会知道谁在赚钱。没有 class 的 Pod 优先级是 0，同样是 0 的，调度器挑代价最小的移走。优先级决定谁会被抢占，所以每个工作负载都要分级。
+          A Pod without a class has priority 0, so the scheduler sees no difference between `shop` and `thumbnails`. If you give
+          one application a priority, you have to rank the others too.
+        zh-Hant: 沒有 PriorityClass 的 Pod，優先權是 0，所以在排程器眼中 `shop` 和 `thumbnails` 沒有差別。只要給了一個應用程式優先權，其他的也都得排出高低。
+        zh-Hans: 没有 PriorityClass 的 Pod 优先级为 0，所以在调度器看来 `shop` 和 `thumbnails` 没有区别。只要给一个应用设了优先级，其他的也都得排出高低。
     goal:
       title:
-        en: a priority class metrics, value 1000
-        zh-Hant: 有 PriorityClass metrics，值是 1000
-        zh-Hans: 有 PriorityClass metrics，值是 1000
+        en: Create the priority class metrics
+        zh-Hant: 建立 PriorityClass metrics
+        zh-Hans: 创建 PriorityClass metrics
       parts:
       - expr: exists('PriorityClass', 'metrics')
-        met: {en: the class metrics exists, zh-Hant: metrics 這個 class 已存在, zh-Hans: metrics 这个 class 已存在}
+        met:
+          en: the class metrics exists
+          zh-Hant: metrics 已存在
+          zh-Hans: metrics 已存在
         unmet:
           en: There is no priority class `metrics`.
           zh-Hant: 還沒有 PriorityClass `metrics`。
@@ -136,40 +155,43 @@ spec:
       zh-Hans: 输入：`kubectl create priorityclass metrics --value=1000`
   - say:
       en: |
-        **Your task:** run both `metrics` Pods (900m each, class `metrics`) without an outage of `shop`. `thumbnails` keeps
-        its two replicas, but they can wait. So *first* give `shop` a class above 1000. Changing its template starts a rollout
-        in a full cluster, and its new Pods may preempt `thumbnails` to make room.
+        **Your task:** run both `metrics` Pods (900m each, class `metrics`) without an outage of `shop`. `thumbnails` must keep
+        its two replicas, but they may be Pending.
 
-        When `shop` is safe, let the metrics team in:
+        First give `shop` a class above 1000, with `priorityClassName` in its Pod template. That starts a rollout in a full
+        cluster, and its new Pods may preempt `thumbnails` to make room.
+
+        Only then create the metrics team's Pods:
 
             kubectl create deployment metrics --image=podlab/idle:1 --replicas=2
             kubectl set resources deployment metrics --requests=cpu=900m
             kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"priorityClassName":"metrics"}}}}'
       zh-Hant: |
-        **任務**：`metrics` 的兩個 Pod（各 900m，class 是 `metrics`）要跑起來，`shop` 不能中斷，`thumbnails` 保留兩個副本，但可以等。
-        所以要在新來的到之前，*先*給 `shop` 一個高於 1000 的 class。注意：改 `shop` 的範本就是在滿的叢集裡更版，
-        新的 Pod 有資格的話會搶占 `thumbnails`。
+        **任務**：讓 `metrics` 的兩個 Pod（各 900m，PriorityClass 是 `metrics`）執行起來，而且 `shop` 不能中斷。`thumbnails` 必須保留兩個副本，但它們可以是 Pending。
 
-        `shop` 安全之後，讓監控團隊進來：
+        先在 `shop` 的 Pod 範本裡用 `priorityClassName` 給它高於 1000 的優先權。這會在已滿的叢集裡觸發更版，新的 Pod 可能會搶占 `thumbnails` 來騰出空間。
+
+        做完之後，才建立監控團隊的 Pod：
 
             kubectl create deployment metrics --image=podlab/idle:1 --replicas=2
             kubectl set resources deployment metrics --requests=cpu=900m
             kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"priorityClassName":"metrics"}}}}'
       zh-Hans: |
-        **任务**：`metrics` 的两个 Pod（各 900m，class 是 `metrics`）要跑起来，`shop` 不能中断，`thumbnails` 保留两个副本，但可以等。
-        所以要在新来的到之前，*先*给 `shop` 一个高于 1000 的 class。注意：改 `shop` 的模板就是在满的集群里发布，
-        新的 Pod 有资格的话会抢占 `thumbnails`。
+        **任务**：让 `metrics` 的两个 Pod（各 900m，PriorityClass 为 `metrics`）运行起来，并且 `shop` 不能中断。`thumbnails` 必须保留两个副本，但它们可以是 Pending。
 
-        `shop` 安全之后，让监控团队进来：
+        先在 `shop` 的 Pod 模板里用 `priorityClassName` 给它高于 1000 的优先级。这会在已满的集群里触发上线，新 Pod 可能会抢占 `thumbnails` 来腾出空间。
+
+        完成之后，再创建监控团队的 Pod：
 
             kubectl create deployment metrics --image=podlab/idle:1 --replicas=2
             kubectl set resources deployment metrics --requests=cpu=900m
             kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"priorityClassName":"metrics"}}}}'
+    unaided: true
     goal:
       title:
-        en: metrics and shop run, thumbnails waits
-        zh-Hant: metrics 和 shop 在跑，thumbnails 在等
-        zh-Hans: metrics 和 shop 在跑，thumbnails 在等
+        en: Run metrics without interrupting the shop
+        zh-Hant: 執行 metrics，且不中斷商店
+        zh-Hans: 运行 metrics，且不中断商店
       parts:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
         met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
@@ -181,14 +203,14 @@ spec:
         met: {en: shop ranks higher, zh-Hant: shop 優先權較高, zh-Hans: shop 优先级较高}
         unmet:
           en: "`shop` does not have two ready Pods with a priority above 1000."
-          zh-Hant: "`shop` 還沒有兩個 priority 高於 1000 的就緒 Pod。"
+          zh-Hant: "`shop` 還沒有兩個優先權高於 1000 的就緒 Pod。"
           zh-Hans: "`shop` 还没有两个优先级高于 1000 的就绪 Pod。"
       - expr: pods('default', 'app=metrics').exists(p, p.spec.priority == 1000 && p.requests.cpu >= 900)
         met: {en: metrics is set up, zh-Hant: metrics 已設定, zh-Hans: metrics 已设置}
         unmet:
           en: No Pod labelled `app=metrics` has the class `metrics` and requests 900m.
-          zh-Hant: 沒有標籤為 `app=metrics` 的 Pod 同時使用 class `metrics` 並要求 900m。
-          zh-Hans: 没有标签为 `app=metrics` 的 Pod 同时使用 class `metrics` 并要求 900m。
+          zh-Hant: 沒有標籤為 `app=metrics` 的 Pod 同時使用 PriorityClass `metrics` 並要求 900m。
+          zh-Hans: 没有标签为 `app=metrics` 的 Pod 同时使用 PriorityClass `metrics` 并要求 900m。
       - expr: pods('default', 'app=metrics').filter(p, p.ready && p.spec.priority == 1000 && p.requests.cpu >= 900).size() == 2
         met: {en: two are ready, zh-Hant: 兩個已就緒, zh-Hans: 两个已就绪}
         unmet:
@@ -215,8 +237,8 @@ spec:
         zh-Hans: "`shop` 安全了。接着是监控团队的三个命令。`metrics` 一直 Pending 的话，看看它的优先级：patch 之前做的 Pod 没有。"
       otherwise:
         en: Create a class for `shop` with a value above 1000, then `KUBE_EDITOR=nano kubectl edit deployment shop`.
-        zh-Hant: 先替 `shop` 建一個數字大於 1000 的 class，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
-        zh-Hans: 先替 `shop` 建一个数字大于 1000 的 class，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
+        zh-Hant: 先替 `shop` 建一個數字大於 1000 的 PriorityClass，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
+        zh-Hans: 先替 `shop` 建一个数字大于 1000 的 PriorityClass，再 `KUBE_EDITOR=nano kubectl edit deployment shop`。
     - en: >-
         Type: `kubectl create priorityclass shop --value=100000`, then
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"priorityClassName":"shop"}}}}'`, then the three commands
@@ -263,32 +285,35 @@ spec:
     detect: "!deployments('default').exists(d, d.name == 'thumbnails' && d.replicas >= 2)"
     because:
       en: That makes room, but `thumbnails` won't come back. With priorities, it would return by itself as soon as there is space.
-      zh-Hant: 位子是有了，但 `thumbnails` 不會再回來。用優先權的話，一有空位它就會自己恢復。
+      zh-Hant: 空間是有了，但 `thumbnails` 不會再回來。用優先權的話，一有空位它就會自己恢復。
       zh-Hans: 位置是有了，但 `thumbnails` 不会再回来。用优先级的话，一有空位它就会自己恢复。
   debrief:
     en: |
-      **Priority decides which Pods are preempted.** When a Pod doesn't fit, the scheduler looks for the cheapest way to make room
-      by removing *lower*-priority Pods. They get their grace period, and then the new Pod is placed.
+      **Priority decides which Pods are preempted.** When a Pod doesn't fit, the scheduler looks for a node where it can make
+      room by deleting Pods of lower priority, as unimportant and as few as possible. They get their grace period, and then the
+      new Pod is placed.
 
-      In 2019, a team added one high class to a full cluster that had no others, and services failed one by one. So assign classes
-      to existing workloads first. `preemptionPolicy: Never` moves a Pod up the queue without preempting anything. A few
-      placeholder Pods with negative priority are cheap headroom.
+      In 2019, a team added one high class to a full cluster that had no others, and its services failed one by one. So give
+      classes to your existing applications first. A class with `preemptionPolicy: Never` lets its Pods be scheduled before
+      other waiting Pods, without preempting any.
 
       Look again: the `Preempted` **events** (`esc :timeline`) show which Pod displaced which. Ask **why** (`esc w`) on a
       `thumbnails` Pod.
+
+      Read more on kubernetes.io: [Pod Priority and Preemption](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/)
     zh-Hant: |
-      **優先權決定誰會被搶占**。一個 Pod 放不下時，排程器會找一個「移走優先權*較低*的 Pod 就有位子」的節點，挑代價最小的。
-      被選上的會得到寬限期，之後新來的才進去。
+      **優先權決定哪些 Pod 會被搶占**。Pod 放不下時，排程器會找一個刪除較低優先權的 Pod 就能騰出空間的節點，而且被刪的越不重要、越少越好。它們會得到寬限期，之後新的 Pod 才放上去。
 
-      2019 年有個團隊在一個滿的叢集加了一個高優先權，其他人都沒有，結果服務一個接一個倒下。正確的順序：先幫現有的都分好級，
-      最高的最後才加。`preemptionPolicy: Never` 讓 Pod 排在最前面但不搶占任何 Pod；放幾個負優先權的備用 Pod，就是便宜的緩衝。
+      2019 年，有個團隊在已滿、又沒有其他 PriorityClass 的叢集裡加了一個高優先權，結果服務一個接一個中斷。所以要先替現有的應用程式設好優先權。帶有 `preemptionPolicy: Never` 的 PriorityClass，能讓 Pod 比其他等待中的 Pod 先排程，但不搶占任何 Pod。
 
-      再看一次：`Preempted` **事件**（`esc :timeline`）寫著誰佔了誰的位子；在 `thumbnails` 的 Pod 上問**為什麼**（`esc w`）。
+      再看一次：`Preempted` **事件**（`esc :timeline`）會顯示哪個 Pod 搶占了哪個。再對 `thumbnails` 的 Pod 問**為什麼**（`esc w`）。
+
+      延伸閱讀（kubernetes.io）：[Pod 優先權與搶占](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/)
     zh-Hans: |
-      **优先级决定谁会被抢占**。一个 Pod 放不下时，调度器会找一个“移走优先级*较低*的 Pod 就有位置”的节点，挑代价最小的。
-      被选上的会得到宽限期，之后新来的才进去。
+      **优先级决定哪些 Pod 会被抢占**。Pod 放不下时，调度器会找一个删除较低优先级的 Pod 就能腾出空间的节点，并且被删的越不重要、越少越好。它们会得到宽限期，之后新 Pod 才放上去。
 
-      2019 年有个团队在一个满的集群加了一个高优先级，其他人都没有，结果服务一个接一个倒下。正确的顺序：先帮现有的都分好级，
-      最高的最后才加。`preemptionPolicy: Never` 让 Pod 排在最前面但不抢占任何 Pod；放几个负优先级的备用 Pod，就是便宜的缓冲。
+      2019 年，有个团队在已满、又没有其他 PriorityClass 的集群里加了一个高优先级，结果服务一个接一个中断。所以要先给现有的应用设好优先级。带有 `preemptionPolicy: Never` 的 PriorityClass，能让 Pod 先于其他等待中的 Pod 被调度，但不抢占任何 Pod。
 
-      再看一次：`Preempted` **事件**（`esc :timeline`）写着谁占了谁的位置；在 `thumbnails` 的 Pod 上问**为什么**（`esc w`）。
+      再看一次：`Preempted` **事件**（`esc :timeline`）会显示哪个 Pod 抢占了哪个。再对 `thumbnails` 的 Pod 问**为什么**（`esc w`）。
+
+      延伸阅读（kubernetes.io）：[Pod 优先级和抢占](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/)

@@ -2,18 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: who-may-what
-  labels: {track: operations, level: "3", order: "97"}
+  labels: {track: operations, level: "3"}
 spec:
   title:
-    en: "Four ways to say who you are, four to say what you may"
-    zh-Hant: "四種認證，四種授權"
-    zh-Hans: "四种认证，四种授权"
+    en: Authentication and authorization
+    zh-Hant: 認證與授權
+    zh-Hans: 认证和鉴权
   summary:
-    en: "An old cluster has collected certificates, tokens, passwords and four authorizers. Find out who gets in, and why."
-    zh-Hant: "一個老叢集累積了憑證、權杖、密碼和四個授權器。查清楚誰進得來，以及為什麼。"
-    zh-Hans: "一个老集群累积了证书、令牌、密码和四个鉴权器。查清楚谁进得来，以及为什么。"
+    en: An old cluster has four kinds of credentials and four ways to grant access. Find out who gets in, and why.
+    zh-Hant: 一個老叢集有四種身分證明和四種授權方式。查清楚誰進得來，以及為什麼。
+    zh-Hans: 一个老集群有四种凭据和四种鉴权方式。查清谁能访问，以及为什么。
   minutes: 20
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
+  needs: [kubeadm]
   cluster:
     controlPlanes: 1
     nodes:
@@ -72,63 +73,74 @@ spec:
   steps:
   - say:
       en: |
-        First the API server asks **who you are**. Dana has a client certificate, `ci` a static token, every Pod a ServiceAccount token, and the old `backup` script a password:
+        The API server first finds out who sent a request, which is called **authentication**. Dana has a client
+        certificate, and every Pod has a ServiceAccount token. `ci` has a **static token**, one that is listed in a
+        file of the API server. The old `backup` script has a password:
 
             kubectl --context=dana auth whoami
             kubectl --context=ci auth whoami
             kubectl --context=backup get pods
 
-        **Your task:** get `backup` recognised again. A token for it is in the server's file:
+        **Your task:** make the context `backup` log in with a token instead. Its token is in that file:
 
             ssh master-1 cat /etc/kubernetes/tokens.csv
       zh-Hant: |
-        API server 先問**你是誰**。Dana 用用戶端憑證，`ci` 用靜態權杖，每個 Pod 有 ServiceAccount 權杖，老舊的 `backup` 腳本則用密碼：
+        API server 會先確認請求是誰送的，這叫做**認證**（authentication）。Dana 有用戶端憑證，每個 Pod 有 ServiceAccount 權杖。`ci` 有**靜態權杖**（static token），也就是列在 API server 某個檔案裡的權杖。老舊的 `backup` 腳本則用密碼：
 
             kubectl --context=dana auth whoami
             kubectl --context=ci auth whoami
             kubectl --context=backup get pods
 
-        **任務：**讓伺服器重新認得 `backup`。伺服器的檔案裡有它的權杖：
+        **任務**：讓 context `backup` 改用權杖登入。它的權杖就在那個檔案裡：
 
             ssh master-1 cat /etc/kubernetes/tokens.csv
       zh-Hans: |
-        API server 先问**你是谁**。Dana 用客户端证书，`ci` 用静态令牌，每个 Pod 有 ServiceAccount 令牌，老旧的 `backup` 脚本则用密码：
+        API 服务器首先确认请求是谁发的，这称为**认证**（authentication）。Dana 有客户端证书，每个 Pod 有 ServiceAccount 令牌。`ci` 有**静态令牌**（static token），即列在 API 服务器某个文件里的令牌。老旧的 `backup` 脚本则使用密码：
 
             kubectl --context=dana auth whoami
             kubectl --context=ci auth whoami
             kubectl --context=backup get pods
 
-        **任务：**让服务器重新认得 `backup`。服务器的文件里有它的令牌：
+        **任务**：让上下文 `backup` 改用令牌登录。它的令牌就在那个文件里：
 
             ssh master-1 cat /etc/kubernetes/tokens.csv
     predict:
       ask:
-        en: "What happens to a request with a correct password?"
-        zh-Hant: "帶著正確密碼的請求會怎樣？"
-        zh-Hans: "带着正确密码的请求会怎样？"
+        en: What will the API server do with the request that has a password?
+        zh-Hant: API server 會怎麼處理帶著密碼的請求？
+        zh-Hans: API 服务器会如何处理带密码的请求？
       options:
-      - en: "It is authenticated"
-        zh-Hant: "通過認證"
-        zh-Hans: "通过认证"
-      - en: "It is treated as anonymous"
-        zh-Hant: "被當成匿名請求"
-        zh-Hans: "被当成匿名请求"
+      - say: {en: Treat it as coming from `backup`, zh-Hant: 當成 `backup` 送來的, zh-Hans: 视为来自 `backup`}
+        reply:
+          en: >-
+            A kubeconfig still has fields for a password, and kubectl sends it. But the API server no longer has a way
+            to check one.
+          zh-Hant: kubeconfig 仍有密碼欄位，kubectl 也會送出密碼。但 API server 已經沒有檢查密碼的功能了。
+          zh-Hans: kubeconfig 仍有密码字段，kubectl 也会发送密码。但 API 服务器已经没有校验密码的功能了。
+      - {en: Treat it as an anonymous request, zh-Hant: 當成匿名的請求, zh-Hans: 视为匿名请求}
+      - say: {en: Reject it as a failed login attempt, zh-Hant: 當成登入失敗而拒絕, zh-Hans: 视为登录失败并拒绝}
+        reply:
+          en: >-
+            A wrong token is rejected like that, with `Unauthorized`. A password is not even looked at, so the error
+            here is `Forbidden`.
+          zh-Hant: 錯誤的權杖會這樣被拒絕，訊息是 `Unauthorized`。密碼則根本不會被檢查，所以這裡的錯誤是 `Forbidden`。
+          zh-Hans: 错误的令牌会这样被拒绝，提示 `Unauthorized`。密码则根本不会被检查，所以这里的错误是 `Forbidden`。
       answer: 1
       because:
-        en: "Basic authentication was removed in v1.19. The server ignores the password and sees `system:anonymous`."
-        zh-Hant: "基本認證在 v1.19 移除了。伺服器不看密碼，只看到 `system:anonymous`。"
-        zh-Hans: "基本认证在 v1.19 移除了。服务器不看密码，只看到 `system:anonymous`。"
+        en: Logging in with a password was removed in v1.19. The server ignores the password and sees `system:anonymous`.
+        zh-Hant: 密碼登入在 v1.19 移除了。伺服器不看密碼，只看到 `system:anonymous`。
+        zh-Hans: 密码登录在 v1.19 移除了。服务器不看密码，只看到 `system:anonymous`。
     goal:
       title:
-        en: "The server recognises backup"
-        zh-Hant: "伺服器認得 backup"
-        zh-Hans: "服务器认得 backup"
+        en: Make backup log in with its token
+        zh-Hant: 讓 backup 用自己的權杖登入
+        zh-Hans: 让 backup 用自己的令牌登录
       parts:
       - expr: whoami('backup') == 'backup'
         unmet:
-          en: The context `backup` does not authenticate as the user `backup`.
-          zh-Hant: context `backup` 還不能以使用者 `backup` 的身分通過認證。
-          zh-Hans: context `backup` 还不能以用户 `backup` 的身份通过认证。
+          en: The context `backup` does not use the token of the user `backup` yet.
+          zh-Hant: context `backup` 還沒有使用使用者 `backup` 的權杖。
+          zh-Hans: 上下文 `backup` 还没有使用用户 `backup` 的令牌。
     hints:
     - en: "The columns are token, user, UID and groups."
       zh-Hant: "每行依序是權杖、使用者、UID、群組。"
@@ -150,29 +162,32 @@ spec:
             kubectl config set-credentials backup --token=b4ck-7f3a
   - say:
       en: |
-        Next it asks **what you may do**. Open `esc :users` to compare the users; Enter makes you one of them.
+        Next the API server decides what that user may do, which is called **authorization**. Open `esc :users` to
+        compare the users; choose one with enter to act as that user.
 
-        Ada is an **Administrator** (`cluster-admin`). Pat is the **Project Admin** of `shop` (`admin`). Dana is new and has no role.
+        Ada is an **Administrator** (`cluster-admin`). Pat is the **Project Admin** of `shop` (`admin`). Dana is new
+        and has no role.
 
-        **Your task:** become Pat and make Dana a **Developer**: bind the ClusterRole `edit` to the user `dana` in `shop`. Then become Dana.
+        **Your task:** become Pat and make Dana a **Developer**: bind the ClusterRole `edit` to the user `dana` in
+        `shop`. Then become Dana.
       zh-Hant: |
-        接著它問**你可以做什麼**。開啟 `esc :users` 比較各個使用者，按 Enter 切換身分。
+        接著 API server 決定這個使用者可以做什麼，這叫做**授權**（authorization）。開啟 `esc :users` 比較各個使用者，按 Enter 切換身分。
 
         Ada 是**管理員**（`cluster-admin`），Pat 是 `shop` 的**專案管理員**（`admin`）。Dana 剛來，還沒有角色。
 
-        **任務：**切換成 Pat，讓 Dana 成為**開發者**：在 `shop` 把 ClusterRole `edit` 綁定給使用者 `dana`。然後切換成 Dana。
+        **任務**：切換成 Pat，讓 Dana 成為**開發者**：在 `shop` 把 ClusterRole `edit` 綁定給使用者 `dana`。然後切換成 Dana。
       zh-Hans: |
-        接着它问**你可以做什么**。打开 `esc :users` 比较各个用户，按 Enter 切换身份。
+        接着 API 服务器判断这个用户可以做什么，这称为**鉴权**（authorization）。打开 `esc :users` 比较各个用户，按 Enter 切换身份。
 
         Ada 是**管理员**（`cluster-admin`），Pat 是 `shop` 的**项目管理员**（`admin`）。Dana 刚来，还没有角色。
 
-        **任务：**切换成 Pat，让 Dana 成为**开发者**：在 `shop` 把 ClusterRole `edit` 绑定给用户 `dana`。然后切换成 Dana。
+        **任务**：切换成 Pat，让 Dana 成为**开发者**：在 `shop` 把 ClusterRole `edit` 绑定给用户 `dana`。然后切换成 Dana。
     picture: {show: [access]}
     goal:
       title:
-        en: "You are Dana, a developer in shop only"
-        zh-Hant: "你是 Dana，只是 shop 的開發者"
-        zh-Hans: "你是 Dana，只是 shop 的开发者"
+        en: Make Dana a Developer in shop, then become Dana
+        zh-Hant: 讓 Dana 成為 shop 的開發者，再切換成 Dana
+        zh-Hans: 让 Dana 成为 shop 的开发者，再切换为 Dana
       parts:
       - expr: can('dana', 'create', 'deployments', 'shop')
         met: {en: Dana may deploy, zh-Hant: Dana 能部署, zh-Hans: Dana 能部署}
@@ -201,8 +216,8 @@ spec:
           zh-Hans: 你还不是 Dana。
     hints:
     - en: "A RoleBinding can refer to a ClusterRole. Its rules then apply in that namespace only."
-      zh-Hant: "RoleBinding 可以引用 ClusterRole，規則就只在該 namespace 生效。"
-      zh-Hans: "RoleBinding 可以引用 ClusterRole，规则就只在该 namespace 生效。"
+      zh-Hant: RoleBinding 可以引用 ClusterRole，規則就只在該命名空間生效。
+      zh-Hans: RoleBinding 可以引用 ClusterRole，规则就只在该命名空间生效。
     - en: "`kubectl create rolebinding` takes `--clusterrole` and `--user`."
       zh-Hant: "`kubectl create rolebinding` 可以加 `--clusterrole` 和 `--user`。"
       zh-Hans: "`kubectl create rolebinding` 可以加 `--clusterrole` 和 `--user`。"
@@ -225,7 +240,9 @@ spec:
       en: |
         The picture now shows only what Dana may list. Use `esc :users` to become **Ada**.
 
-        An intern left years ago and has no binding, yet `esc :users` shows full access. It comes from **ABAC**, a policy file that the server reads only when it starts:
+        RBAC is only one of several **authorizers**, which the API server asks in turn. An intern who left years ago
+        has no binding, yet `esc :users` shows full access. It comes from the authorizer **ABAC**, whose rules are in
+        a file that the API server reads only when it starts:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
@@ -238,11 +255,11 @@ spec:
       zh-Hant: |
         現在圖上只顯示 Dana 能列出的東西。請用 `esc :users` 切換成 **Ada**。
 
-        有位實習生（intern）幾年前就離職了，也沒有任何 binding，`esc :users` 卻顯示他什麼都能做。權限來自 **ABAC** 政策檔，伺服器只在啟動時讀取：
+        API server 會依序詢問好幾個**授權器**（authorizer），RBAC 只是其中之一。有位實習生（intern）幾年前就離職了，也沒有任何綁定，`esc :users` 卻顯示他什麼都能做。權限來自授權器 **ABAC**，它的規則寫在檔案裡，API server 只在啟動時讀取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
-        **任務：**收回實習生的權限，`ci` 的要保留。在 master-1 上修改檔案，再重新啟動伺服器：
+        **任務**：收回實習生的權限，`ci` 的要保留。在 master-1 上修改檔案，再重新啟動伺服器：
 
             ssh master-1
             nano /etc/kubernetes/abac.jsonl
@@ -251,11 +268,11 @@ spec:
       zh-Hans: |
         现在图上只显示 Dana 能列出的东西。请用 `esc :users` 切换成 **Ada**。
 
-        有位实习生（intern）几年前就离职了，也没有任何 binding，`esc :users` 却显示他什么都能做。权限来自 **ABAC** 策略文件，服务器只在启动时读取：
+        API 服务器会依次询问多个**鉴权器**（authorizer），RBAC 只是其中之一。一位实习生（intern）几年前就已离职，也没有任何绑定，`esc :users` 却显示他拥有全部权限。权限来自鉴权器 **ABAC**，它的规则写在文件里，API 服务器只在启动时读取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
-        **任务：**收回实习生的权限，`ci` 的要保留。在 master-1 上修改文件，再重启服务器：
+        **任务**：收回实习生的权限，`ci` 的要保留。在 master-1 上修改文件，再重启服务器：
 
             ssh master-1
             nano /etc/kubernetes/abac.jsonl
@@ -264,16 +281,25 @@ spec:
     picture: {show: [access]}
     predict:
       ask:
-        en: "Would AlwaysDeny at the front of the chain stop the intern?"
-        zh-Hant: "把 AlwaysDeny 放在最前面，擋得住實習生嗎？"
-        zh-Hans: "把 AlwaysDeny 放在最前面，挡得住实习生吗？"
+        en: There is also an authorizer called AlwaysDeny. What would happen if it were asked first?
+        zh-Hant: 還有一個叫做 AlwaysDeny 的授權器。如果最先詢問它，會怎麼樣？
+        zh-Hans: 还有一个名为 AlwaysDeny 的鉴权器。如果最先询问它，会怎样？
       options:
-      - en: "Yes, and everyone else too"
-        zh-Hant: "可以，其他人也一起被擋"
-        zh-Hans: "可以，其他人也一起被挡"
-      - en: "No, it stops nobody"
-        zh-Hant: "不行，誰都擋不住"
-        zh-Hans: "不行，谁都挡不住"
+      - say: {en: Every user would be refused, zh-Hant: 每個使用者都被拒絕, zh-Hans: 每个用户都被拒绝}
+        reply:
+          en: >-
+            The name says so, and it is true when AlwaysDeny is the only authorizer. Here RBAC and ABAC would still be
+            asked, and would allow requests.
+          zh-Hant: 名稱看起來是這樣，只有 AlwaysDeny 一個授權器時也的確如此。但這裡仍會詢問 RBAC 和 ABAC，而它們會允許請求。
+          zh-Hans: 从名字看是这样，只有 AlwaysDeny 一个鉴权器时也确实如此。但这里仍会询问 RBAC 和 ABAC，它们会允许请求。
+      - {en: Users would keep their access, zh-Hant: 使用者的權限都不變, zh-Hans: 用户的权限保持不变}
+      - say: {en: Users with no binding would be refused, zh-Hant: 沒有綁定的使用者被拒絕, zh-Hans: 没有绑定的用户被拒绝}
+        reply:
+          en: >-
+            It sounds like a default that only bindings override. But an allowance from any later authorizer counts,
+            and ABAC allows the intern.
+          zh-Hant: 它聽起來像是只有綁定才能推翻的預設值。其實後面任何授權器的允許都算數，而 ABAC 允許這位實習生。
+          zh-Hans: 它听起来像是只有绑定才能覆盖的默认规则。其实后面任何鉴权器的允许都有效，而 ABAC 允许这位实习生。
       answer: 1
       because:
         en: "Despite its name, AlwaysDeny answers “no opinion”, so the next authorizer is asked. It only blocks requests when nothing else allows them."
@@ -281,9 +307,9 @@ spec:
         zh-Hans: "AlwaysDeny 的回答其实是“没有意见”，所以会继续问下一个鉴权器。只有全都不允许时，请求才会被拒绝。"
     goal:
       title:
-        en: "The intern is out, and ci still reads Pods"
-        zh-Hant: "實習生進不來，ci 仍能讀取 Pod"
-        zh-Hans: "实习生进不来，ci 仍能读取 Pod"
+        en: Take the intern's access away
+        zh-Hant: 收回實習生的權限
+        zh-Hans: 收回实习生的权限
       parts:
       - expr: >-
           !can('intern', 'list', 'secrets', 'shop') && !can('intern', 'list', 'pods', 'shop')
@@ -291,7 +317,7 @@ spec:
         unmet:
           en: No running API server refuses the intern yet. It reads the policy file only when it starts.
           zh-Hant: 還沒有執行中的 API server 拒絕實習生。它只在啟動時讀取政策檔案。
-          zh-Hans: 还没有运行中的 API server 拒绝实习生。它只在启动时读取策略文件。
+          zh-Hans: 还没有运行中的 API 服务器拒绝实习生。它只在启动时读取策略文件。
       - expr: can('ci', 'list', 'pods', 'shop')
         unmet:
           en: "`ci` can no longer list the Pods in `shop`."
@@ -327,37 +353,41 @@ spec:
             exit
   - say:
       en: |
-        The company's **webhook** denies developers access to Secrets, but Dana can read them anyway. Authorizers are asked in order, and the first to allow or deny decides:
+        Another authorizer is a **webhook**: a server of the company's own, which the API server calls over HTTPS. It
+        denies developers access to Secrets, but Dana can read them anyway. Authorizers are asked in order, and the
+        first to allow or deny decides:
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **Your task:** change the order in that file; the server then restarts by itself. Pat must keep access. Prove that Dana is refused:
+        **Your task:** change the order in that file; the server then restarts by itself. Pat must keep access. Prove
+        that Dana is refused:
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
       zh-Hant: |
-        公司的 **webhook** 禁止開發者存取 Secret，Dana 卻還是讀得到。授權器依序被詢問，第一個允許或拒絕的說了算：
+        另一個授權器是 **webhook**，也就是由 API server 透過 HTTPS 呼叫的公司自有伺服器。它禁止開發者存取 Secret，Dana 卻還是讀得到。授權器依序被詢問，第一個允許或拒絕的說了算：
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **任務：**修改該檔案裡的順序，伺服器會自動重新啟動。Pat 的權限要保留。然後證明 Dana 被拒絕：
+        **任務**：修改該檔案裡的順序，伺服器會自動重新啟動。Pat 的權限要保留。然後證明 Dana 被拒絕：
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
       zh-Hans: |
-        公司的 **webhook** 禁止开发者访问 Secret，Dana 却还是读得到。鉴权器依次被询问，第一个允许或拒绝的说了算：
+        另一个鉴权器是 **webhook**，即 API 服务器通过 HTTPS 调用的公司自有服务。它禁止开发者访问 Secret，Dana 却还是读得到。鉴权器依次被询问，第一个允许或拒绝的说了算：
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 
-        **任务：**修改该文件里的顺序，服务器会自动重启。Pat 的权限要保留。然后证明 Dana 被拒绝：
+        **任务**：修改该文件里的顺序，服务器会自动重启。Pat 的权限要保留。然后证明 Dana 被拒绝：
 
             ssh -t master-1 nano /etc/kubernetes/manifests/kube-apiserver.yaml
             kubectl --context=dana get secrets
+    unaided: true
     goal:
       title:
-        en: "Dana is refused Secrets, but can still deploy"
-        zh-Hant: "Dana 讀不到 Secret，但仍能部署"
-        zh-Hans: "Dana 读不到 Secret，但仍能部署"
+        en: Make the webhook keep Dana from the Secrets
+        zh-Hant: 讓 webhook 阻止 Dana 讀取 Secret
+        zh-Hans: 让 webhook 阻止 Dana 读取 Secret
       parts:
       - expr: >-
           get('Pod', 'kube-system', 'kube-apiserver-master-1').spec.containers[0].command.exists(flag,
@@ -365,9 +395,9 @@ spec:
           flag.contains(order)) && !flag.contains('RBAC,Webhook'))
         met: {en: the order is changed, zh-Hant: 順序已更改, zh-Hans: 顺序已更改}
         unmet:
-          en: The API server does not run with an order in which the webhook gets its say.
+          en: The API server does not run with an order in which the webhook can refuse Dana.
           zh-Hant: API server 目前的授權順序還輪不到 webhook。
-          zh-Hans: API server 目前的授权顺序还轮不到 webhook。
+          zh-Hans: API 服务器目前的授权顺序还轮不到 webhook。
       - expr: >-
           !can('dana', 'list', 'secrets', 'shop')
         met: {en: Dana is refused Secrets, zh-Hant: Dana 不能讀 Secret, zh-Hans: Dana 不能读 Secret}
@@ -463,36 +493,40 @@ spec:
       !can('anybody', 'delete', 'nodes') && (can('dana', 'list', 'pods', 'default') || can('dana', 'create', 'rolebindings', 'shop'))
     because:
       en: "That is more than a developer needs. Delete the binding, and use a RoleBinding to `edit` in `shop`."
-      zh-Hant: "這超過開發者的需要。請刪除該 binding，改在 `shop` 用 RoleBinding 綁定 `edit`。"
-      zh-Hans: "这超过开发者的需要。请删除该 binding，改在 `shop` 用 RoleBinding 绑定 `edit`。"
+      zh-Hant: 這超過開發者的需要。請刪除該綁定，改在 `shop` 用 RoleBinding 綁定 `edit`。
+      zh-Hans: 这超过开发者的需要。请删除该绑定，改在 `shop` 用 RoleBinding 绑定 `edit`。
   debrief:
     en: |
-      | who you are | to take it away |
+      | credential | how to revoke it |
       |---|---|
       | certificate | wait for it to expire |
       | static token | edit a file and restart |
       | ServiceAccount token | delete the account |
       | password | gone since v1.19 |
 
-      | what you may do | rules | can deny |
+      | authorizer | its rules | can deny |
       |---|---|---|
       | Node | built in, for kubelets | no |
       | ABAC | a file, read at start | no |
       | RBAC | API objects | no |
       | Webhook | your own server | yes |
 
-      AlwaysAllow and AlwaysDeny are for tests. `system:masters` skips the whole chain.
+      AlwaysAllow and AlwaysDeny are for tests. For members of the group `system:masters`, no authorizer is asked.
 
-      Two gaps remain. A webhook that is down has no opinion, so RBAC decides again. And Dana can still mount the Secret in a Pod, which only admission control can prevent.
+      Two gaps remain. A webhook that is down has no opinion, so RBAC decides again. And Dana can still mount the
+      Secret in a Pod, which only admission control can prevent.
+
+      Read more on kubernetes.io:
+      [Authenticating](https://kubernetes.io/docs/reference/access-authn-authz/authentication/)
     zh-Hant: |
-      | 你是誰 | 如何收回 |
+      | 身分證明 | 如何收回 |
       |---|---|
       | 憑證 | 等它過期 |
       | 靜態權杖 | 改檔案並重新啟動 |
       | ServiceAccount 權杖 | 刪除 ServiceAccount |
       | 密碼 | v1.19 起已移除 |
 
-      | 你可以做什麼 | 規則 | 能拒絕 |
+      | 授權器 | 規則 | 能拒絕 |
       |---|---|---|
       | Node | 固定，給 kubelet 用 | 否 |
       | ABAC | 啟動時讀取的檔案 | 否 |
@@ -502,15 +536,17 @@ spec:
       AlwaysAllow 和 AlwaysDeny 供測試使用。`system:masters` 不經過任何授權器。
 
       還有兩個漏洞。webhook 故障時等於沒有意見，又由 RBAC 決定。另外 Dana 仍能把 Secret 掛進 Pod，這只有准入控制擋得住。
+
+      延伸閱讀（kubernetes.io）：[Authenticating](https://kubernetes.io/docs/reference/access-authn-authz/authentication/)
     zh-Hans: |
-      | 你是谁 | 如何收回 |
+      | 凭据 | 如何收回 |
       |---|---|
       | 证书 | 等它过期 |
       | 静态令牌 | 改文件并重启 |
       | ServiceAccount 令牌 | 删除 ServiceAccount |
       | 密码 | v1.19 起已移除 |
 
-      | 你可以做什么 | 规则 | 能拒绝 |
+      | 鉴权器 | 规则 | 能拒绝 |
       |---|---|---|
       | Node | 固定，给 kubelet 用 | 否 |
       | ABAC | 启动时读取的文件 | 否 |
@@ -520,3 +556,5 @@ spec:
       AlwaysAllow 和 AlwaysDeny 供测试使用。`system:masters` 不经过任何鉴权器。
 
       还有两个漏洞。webhook 故障时等于没有意见，又由 RBAC 决定。另外 Dana 仍能把 Secret 挂进 Pod，这只有准入控制挡得住。
+
+      延伸阅读（kubernetes.io）：[Authenticating](https://kubernetes.io/docs/reference/access-authn-authz/authentication/)

@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: will-not-die
-  labels: {track: shutdown, level: "2", order: "56"}
+  labels: {track: shutdown, level: "2"}
 spec:
-  title: {en: "Stuck in Terminating", zh-Hant: "卡在 Terminating", zh-Hans: "卡在 Terminating"}
+  title:
+    en: Finalizers and forced deletion
+    zh-Hant: Finalizer 與強制刪除
+    zh-Hans: Finalizer 与强制删除
   summary:
-    en: A namespace that won't go away, a Pod on a dead node, and what --force really does.
-    zh-Hant: 刪不掉的 namespace、故障節點上的 Pod，以及 --force 到底做了什麼。
-    zh-Hans: 删不掉的命名空间、故障节点上的 Pod，以及 --force 到底做了什么。
+    en: Delete a namespace, and a Pod on a node without power. Learn what a deletion involves, and what --force really does.
+    zh-Hant: 刪除一個命名空間，以及斷電節點上的 Pod。了解刪除的過程，以及 --force 實際上做了什麼。
+    zh-Hans: 删除一个命名空间，以及断电节点上的 Pod。了解删除的过程，以及 --force 实际做了什么。
   minutes: 12
   maps: [CKA/troubleshooting]
+  needs: [node-failure, statefulset, shutdown]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -30,7 +34,7 @@ spec:
   - apiVersion: v1
     kind: ConfigMap
     metadata: {name: notes, namespace: demo}
-    data: {text: "the operator that looks after cloud-disk was uninstalled last week"}
+    data: {text: "the controller that looks after cloud-disk was uninstalled last week"}
   - apiVersion: apps/v1
     kind: StatefulSet
     metadata: {name: db}
@@ -49,100 +53,117 @@ spec:
   steps:
   - say:
       en: |
-        Time to tidy up. The namespace `demo` is no longer needed:
+        The namespace `demo` is no longer needed. It holds two ConfigMaps, `notes` and `cloud-disk`. `cloud-disk` has a
+        **finalizer**: an entry in its metadata that asks a controller to clean up when the object is deleted. That controller
+        was uninstalled last week.
+
+        Delete the namespace, and look at it after a few seconds:
 
             kubectl delete namespace demo --wait=false
             kubectl get namespace demo
             kubectl describe namespace demo
-
-        After a few seconds, its conditions show what is left and why.
       zh-Hant: |
-        該清理了。namespace `demo` 不需要了：
+        命名空間 `demo` 已經用不到了。裡面有兩個 ConfigMap：`notes` 和 `cloud-disk`。`cloud-disk` 帶有 **finalizer**（終結器）：這是 metadata 裡的一個項目，要求控制器在物件刪除時進行清理。那個控制器上週已被移除。
+
+        刪除這個命名空間，過幾秒再看看它：
 
             kubectl delete namespace demo --wait=false
             kubectl get namespace demo
             kubectl describe namespace demo
-
-        過幾秒，conditions 會說還剩什麼，在等什麼。
       zh-Hans: |
-        该清理了。命名空间 `demo` 不需要了：
+        命名空间 `demo` 已经用不到了。里面有两个 ConfigMap：`notes` 和 `cloud-disk`。`cloud-disk` 带有 **finalizer**（终结器）：这是 metadata 里的一项，要求控制器在对象删除时做清理。那个控制器上周已被卸载。
+
+        删除这个命名空间，过几秒再查看它：
 
             kubectl delete namespace demo --wait=false
             kubectl get namespace demo
             kubectl describe namespace demo
-
-        过几秒，conditions 会说还剩什么，在等什么。
     picture: {subject: [namespace/demo]}
     predict:
       ask:
-        en: It holds two ConfigMaps. What happens to them?
-        zh-Hant: 裡面有兩個 ConfigMap。它們會怎樣？
-        zh-Hans: 里面有两个 ConfigMap。它们会怎样？
+        en: What will happen to the namespace and its two ConfigMaps?
+        zh-Hant: 命名空間和裡面的兩個 ConfigMap 會怎樣？
+        zh-Hans: 命名空间和其中的两个 ConfigMap 会怎样？
       options:
-      - en: Both are gone at once, and the namespace too
-        zh-Hant: 兩個馬上消失，namespace 也是
-        zh-Hans: 两个马上消失，命名空间也是
-      - en: "`notes` goes, `cloud-disk` stays, and the namespace stays Terminating"
-        zh-Hant: "`notes` 消失，`cloud-disk` 留下，namespace 停在 Terminating"
-        zh-Hans: "`notes` 消失，`cloud-disk` 留下，命名空间停在 Terminating"
-      - en: Both stay until the namespace is empty
-        zh-Hant: 兩個都留著，直到 namespace 清空
-        zh-Hans: 两个都留着，直到命名空间清空
+      - say:
+          en: The namespace goes, with both ConfigMaps
+          zh-Hant: 命名空間和兩個 ConfigMap 都消失
+          zh-Hans: 命名空间和两个 ConfigMap 都消失
+        reply:
+          en: >-
+            One expects a clean-up to be skipped if its controller is gone. But the API server doesn't know who should do it,
+            and waits without a time limit.
+          zh-Hant: 一般會以為控制器不在，清理就會略過。但 API 伺服器不知道該由誰清理，只會無限期等待。
+          zh-Hans: 一般会以为控制器不在，清理就会跳过。但 API 服务器不知道该由谁清理，只会无限期等待。
+      - en: The namespace stays, with only `cloud-disk`
+        zh-Hant: 命名空間留下，只剩 `cloud-disk`
+        zh-Hans: 命名空间保留，只剩 `cloud-disk`
+      - say:
+          en: The namespace stays, with both ConfigMaps
+          zh-Hant: 命名空間和兩個 ConfigMap 都留下
+          zh-Hans: 命名空间和两个 ConfigMap 都保留
+        reply:
+          en: >-
+            The deletion looks like one operation that fails as a whole. But each object is deleted separately, so `notes` is
+            already gone.
+          zh-Hant: 刪除看起來像是一個整體，要失敗就全部失敗。其實每個物件是分別刪除的，所以 `notes` 已經消失了。
+          zh-Hans: 删除看起来像一个整体，要失败就全部失败。其实每个对象是分别删除的，所以 `notes` 已经消失了。
       answer: 1
       because:
         en: >-
-          A finalizer means that a controller has to clean up first. The API server only records the time of the deletion, then
-          waits for the list of finalizers to be empty. The controller for this one no longer exists.
-        zh-Hant: finalizer 表示有控制器要先做清理。API server 只記下什麼時候要求刪除，然後等 finalizer 清單變空。該去清空它的控制器已經不在了。
-        zh-Hans: finalizer 表示有控制器要先做清理。API server 只记下什么时候要求删除，然后等 finalizer 列表变空。该去清空它的控制器已经不在了。
+          For an object with a finalizer, the API server only records the time of the deletion. The object stays until its
+          controller has cleaned up and removed the finalizer. The namespace stays Terminating until it is empty.
+        zh-Hant: 對帶有 finalizer 的物件，API 伺服器只會記下刪除的時間。物件要等控制器清理完並移除 finalizer 才會消失。命名空間在清空之前會一直是 Terminating。
+        zh-Hans: 对带有 finalizer 的对象，API 服务器只会记下删除的时间。对象要等控制器清理完并移除 finalizer 才会消失。命名空间在清空之前会一直是 Terminating。
     goal:
       title:
-        en: demo is Terminating, and only cloud-disk is left
-        zh-Hant: demo 停在 Terminating，只剩 cloud-disk
-        zh-Hans: demo 停在 Terminating，只剩 cloud-disk
+        en: Delete the namespace demo, and look at it
+        zh-Hant: 刪除命名空間 demo，再看看它
+        zh-Hans: 删除命名空间 demo，再查看它
       parts:
       - expr: >-
           !namespaces().exists(n, n.name == 'demo' && !n.deleting)
         met: {en: deletion was requested, zh-Hant: 已要求刪除, zh-Hans: 已要求删除}
         unmet:
           en: The namespace `demo` has not been deleted.
-          zh-Hant: namespace `demo` 還沒被刪除。
+          zh-Hant: 命名空間 `demo` 還沒被刪除。
           zh-Hans: 命名空间 `demo` 还没被删除。
       - expr: >-
           !exists('ConfigMap', 'demo', 'notes')
-        met: {en: notes is gone, zh-Hant: notes 已消失, zh-Hans: notes 已消失}
+        met: {en: contents were processed, zh-Hant: 已處理裡面的物件, zh-Hans: 已处理其中的对象}
         unmet:
           en: The cluster is still deleting what is in `demo`.
           zh-Hant: 叢集還在刪除 `demo` 裡的東西。
           zh-Hans: 集群还在删除 `demo` 里的东西。
       hold: 5s
     hints:
-    - {en: "Delete the namespace and look at it.", zh-Hant: "刪掉 namespace，看看它。", zh-Hans: "删掉命名空间，看看它。"}
+    - {en: "Delete the namespace and look at it.", zh-Hant: "刪掉命名空間，看看它。", zh-Hans: "删掉命名空间，看看它。"}
     - en: "`--wait=false` returns at once. Without it, kubectl waits too."
-      zh-Hant: "`--wait=false` 會馬上還你命令列；不加的話 kubectl 也會一起等。"
-      zh-Hans: "`--wait=false` 会马上还你命令行；不加的话 kubectl 也会一起等。"
+      zh-Hant: 加上 `--wait=false`，指令會立刻結束；否則 kubectl 也會一起等。
+      zh-Hans: 加上 `--wait=false`，命令会立刻返回；否则 kubectl 也会一起等。
     - en: "Type: `kubectl delete namespace demo --wait=false`"
       zh-Hant: 輸入：`kubectl delete namespace demo --wait=false`
       zh-Hans: 输入：`kubectl delete namespace demo --wait=false`
   - say:
       en: |
-        The operator behind `example.com/give-back-disk` was uninstalled. Before you remove a finalizer, do its clean-up by hand.
-        Assume that you have just released `disk-0815` at the cloud provider.
+        No controller will remove the finalizer `example.com/give-back-disk`, so you have to. Before you remove a finalizer,
+        do its clean-up by hand. Assume that you have just released `disk-0815` at the cloud provider.
 
         **Your task:** get rid of the namespace `demo`.
       zh-Hant: |
-        負責 `example.com/give-back-disk` 的 operator 已經不在了。移除 finalizer 之前，它的清理工作要先手動做完：
-        假設你剛剛已經把 `disk-0815` 還給雲端了。
+        沒有控制器會來移除 finalizer `example.com/give-back-disk`，所以得由你來做。移除 finalizer 之前，要先手動完成它的清理工作。假設你剛剛已經把 `disk-0815` 還給雲端供應商。
 
-        **任務**：讓 namespace `demo` 消失。
+        **任務**：讓命名空間 `demo` 消失。
       zh-Hans: |
-        负责 `example.com/give-back-disk` 的 operator 已经不在了。移除 finalizer 之前，它的清理工作要先手动做完：
-        假设你刚刚已经把 `disk-0815` 还给云端了。
+        没有控制器会来移除 finalizer `example.com/give-back-disk`，所以得由你来做。移除 finalizer 之前，要先手动完成它的清理工作。假设你刚刚已经在云平台释放了 `disk-0815`。
 
         **任务**：让命名空间 `demo` 消失。
     picture: {subject: [namespace/demo]}
     goal:
-      title: {en: "demo is gone", zh-Hant: "demo 消失了", zh-Hans: "demo 消失了"}
+      title:
+        en: Finish the deletion of demo
+        zh-Hant: 完成 demo 的刪除
+        zh-Hans: 完成 demo 的删除
       parts:
       - expr: >-
           !exists('ConfigMap', 'demo', 'cloud-disk')
@@ -155,11 +176,11 @@ spec:
           !exists('Namespace', '', 'demo')
         unmet:
           en: "`cloud-disk` is gone, but the namespace still exists."
-          zh-Hant: "`cloud-disk` 不見了，但 namespace 還在。"
+          zh-Hant: "`cloud-disk` 不見了，但命名空間還在。"
           zh-Hans: "`cloud-disk` 不见了，但命名空间还在。"
     hints:
     - en: The namespace is waiting for an object inside it.
-      zh-Hant: 卡住的不是 namespace，是裡面的東西。
+      zh-Hant: 卡住的不是命名空間，是裡面的東西。
       zh-Hans: 卡住的不是命名空间，是里面的东西。
     - en: Remove the line under `finalizers` with `KUBE_EDITOR=nano kubectl edit configmap cloud-disk -n demo`, or use a merge patch with `null`.
       zh-Hant: "`KUBE_EDITOR=nano kubectl edit configmap cloud-disk -n demo`，把 `finalizers` 底下那行拿掉；或用帶 `null` 的 merge patch。"
@@ -170,45 +191,62 @@ spec:
       zh-Hans: 输入：`kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`
   - say:
       en: |
-        Next case. `db-0` runs on node-2. Press `esc x`, type `node-2`, and choose **power off** for that node. Then delete the Pod:
+        Now delete a Pod whose node has failed. `db-0` runs on `node-2`. Press `esc x`, type `node-2`, and choose **power off**
+        for that node. Then delete the Pod:
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hant: |
-        第二個案例。`db-0` 在 node-2 上跑。按 `esc x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
+        接著刪除故障節點上的 Pod。`db-0` 在 `node-2` 上執行。按 `esc x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hans: |
-        第二个案例。`db-0` 在 node-2 上跑。按 `esc x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
+        接下来删除故障节点上的 Pod。`db-0` 在 `node-2` 上运行。按 `esc x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
     predict:
       ask:
-        en: How long does db-0 stay Terminating?
-        zh-Hant: db-0 會停在 Terminating 多久？
-        zh-Hans: db-0 会停在 Terminating 多久？
+        en: How long will `db-0` stay in Terminating?
+        zh-Hant: "`db-0` 會停在 Terminating 多久？"
+        zh-Hans: "`db-0` 会停在 Terminating 多久？"
       options:
-      - {en: "5 seconds, its grace period", zh-Hant: "5 秒，它的寬限期", zh-Hans: "5 秒，它的宽限期"}
-      - en: 5 minutes, then the node controller gives up
-        zh-Hant: 5 分鐘，之後節點控制器放棄
-        zh-Hans: 5 分钟，之后节点控制器放弃
-      - en: Until its node confirms that it stopped, maybe forever
-        zh-Hant: 直到它的節點說行程結束了，所以可能是永遠
-        zh-Hans: 直到它的节点说进程结束了，所以可能是永远
+      - say:
+          en: Until its grace period of five seconds is over
+          zh-Hant: 直到五秒的寬限期結束
+          zh-Hans: 直到五秒的宽限期结束
+        reply:
+          en: >-
+            That holds on a working node. But it is the kubelet that stops the container and reports it, and this kubelet has
+            no power.
+          zh-Hant: 在正常的節點上確實如此。但停止容器並回報的是 kubelet，而這個 kubelet 已經斷電了。
+          zh-Hans: 在正常的节点上确实如此。但停止容器并上报的是 kubelet，而这个 kubelet 已经断电了。
+      - say:
+          en: Until the cluster gives up after five minutes
+          zh-Hant: 直到五分鐘後叢集放棄等待
+          zh-Hans: 直到五分钟后集群放弃等待
+        reply:
+          en: >-
+            After five minutes, the cluster evicts the Pods of a silent node. But an eviction is only another deletion, and
+            waits for the same kubelet.
+          zh-Hant: 五分鐘後，叢集確實會驅逐沒有回應的節點上的 Pod。但驅逐也只是一種刪除，同樣要等那個 kubelet。
+          zh-Hans: 五分钟后，集群确实会驱逐无响应节点上的 Pod。但驱逐也只是一种删除，同样要等那个 kubelet。
+      - en: Until someone confirms that it has stopped
+        zh-Hant: 直到有人確認它已經停止
+        zh-Hans: 直到有人确认它已经停止
       answer: 2
       because:
         en: >-
           Only the kubelet knows whether the process is still running and writing to its disk, and it isn't answering. A
           StatefulSet won't create a second db-0 while the first might exist.
-        zh-Hant: 只有 kubelet 知道行程是不是還在跑、還在寫磁碟，而它不回應。只要第一個可能還在，StatefulSet 就不會做第二個 db-0。
-        zh-Hans: 只有 kubelet 知道进程是不是还在跑、还在写磁盘，而它不响应。只要第一个可能还在，StatefulSet 就不会做第二个 db-0。
+        zh-Hant: 只有 kubelet 知道行程是不是還在執行、還在寫磁碟，而它不回應。只要第一個可能還在，StatefulSet 就不會建立第二個 db-0。
+        zh-Hans: 只有 kubelet 知道进程是不是还在运行、还在写磁盘，而它不响应。只要第一个可能还在，StatefulSet 就不会创建第二个 db-0。
     goal:
       title:
-        en: node-2 is off, and db-0 is stuck in Terminating
-        zh-Hant: node-2 關機，db-0 超過寬限期還在 Terminating
-        zh-Hans: node-2 关机，db-0 超过宽限期还在 Terminating
+        en: Power off node-2, delete db-0, and watch
+        zh-Hant: 關閉 node-2 的電源，刪除 db-0，再觀察
+        zh-Hans: 关闭 node-2 的电源，删除 db-0，再观察
       parts:
       - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
         met: {en: node-2 is off, zh-Hant: node-2 已關機, zh-Hans: node-2 已关机}
@@ -233,27 +271,26 @@ spec:
       zh-Hans: 按 `esc x`，关闭 node-2 的电源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
   - say:
       en: |
-        You pulled the plug yourself, so you **know** that the old db-0 isn't running. You can force the deletion. Or you can add
-        the taint `node.kubernetes.io/out-of-service`, which tells the cluster to release everything on that node.
+        You switched `node-2` off yourself, so you know that the old `db-0` isn't running. You can force its deletion. Or you
+        can add the taint `node.kubernetes.io/out-of-service`, which tells the cluster to remove every Pod of that node.
 
-        **Your task:** get a new db-0 while node-2 stays off. (It will be Pending, because its manifest pins it to node-2. That's
-        fine.)
+        **Your task:** get a new `db-0` while `node-2` stays off. It will be Pending, because its manifest allows only
+        `node-2`. That is fine here.
       zh-Hant: |
-        你走到機器前面拔了插頭，所以你**確定**沒有舊的 db-0 在跑。有兩條路：強制刪除，
-        或用 taint `node.kubernetes.io/out-of-service` 把你知道的事告訴叢集，讓它放開那個節點上的所有東西。
+        `node-2` 是你親手關掉的，所以你確定舊的 `db-0` 沒有在執行。你可以強制刪除它，也可以加上污點 `node.kubernetes.io/out-of-service`，讓叢集移除那個節點的所有 Pod。
 
-        **任務**：node-2 保持關機，讓新的 db-0 出現。（它會等 node-2，沒關係：它的 manifest 就是要在那裡。）
+        **任務**：`node-2` 保持關機，讓新的 `db-0` 出現。它會是 Pending，因為清單檔案只允許它在 `node-2` 上執行，這沒有關係。
       zh-Hans: |
-        你走到机器前面拔了插头，所以你**确定**没有旧的 db-0 在跑。有两条路：强制删除，
-        或用污点 `node.kubernetes.io/out-of-service` 把你知道的事告诉集群，让它放开那个节点上的所有东西。
+        `node-2` 是你亲手关掉的，所以你确定旧的 `db-0` 没有在运行。你可以强制删除它，也可以添加污点 `node.kubernetes.io/out-of-service`，让集群移除该节点的所有 Pod。
 
-        **任务**：node-2 保持关机，让新的 db-0 出现。（它会等 node-2，没关系：它的清单就是要在那里。）
+        **任务**：`node-2` 保持关机，让新的 `db-0` 出现。它会是 Pending，因为清单只允许它在 `node-2` 上运行，这没有关系。
+    unaided: true
     picture: {show: [ruler, taints]}
     goal:
       title:
-        en: a new db-0, with node-2 still off
-        zh-Hant: 有新的 db-0，node-2 仍然關機
-        zh-Hans: 有新的 db-0，node-2 仍然关机
+        en: Get a new db-0, and leave node-2 off
+        zh-Hant: 讓新的 db-0 出現，node-2 保持關機
+        zh-Hans: 让新的 db-0 出现，node-2 保持关机
       parts:
       - expr: components('kubelet').exists(c, c.node == 'node-2' && !c.up)
         met: {en: node-2 is off, zh-Hant: node-2 已關機, zh-Hans: node-2 已关机}
@@ -280,7 +317,7 @@ spec:
       zh-Hant: 兩種做法都只有在確定節點已關機時才安全。
       zh-Hans: 两种做法都只有在确定节点已关机时才安全。
     - en: Use `--force` with `--grace-period=0`. Or use `kubectl taint node` with the effect NoExecute.
-      zh-Hant: "`--force` 要跟 `--grace-period=0` 一起用；taint 用 `kubectl taint node` 設，effect 是 NoExecute。"
+      zh-Hant: "`--force` 要跟 `--grace-period=0` 一起用；污點用 `kubectl taint node` 設，effect 是 NoExecute。"
       zh-Hans: "`--force` 要跟 `--grace-period=0` 一起用；污点用 `kubectl taint node` 设，effect 是 NoExecute。"
     - en: "Type: `kubectl delete pod db-0 --force --grace-period=0`"
       zh-Hant: 輸入：`kubectl delete pod db-0 --force --grace-period=0`
@@ -314,40 +351,46 @@ spec:
       en: >-
         The node is still up. A forced deletion creates a new db-0 while the old process may still be running. Two databases on
         one disk is just what a StatefulSet is meant to prevent.
-      zh-Hant: 節點還開著。強制刪除會在舊行程可能還在跑的時候就建立新的 db-0。一個磁碟、兩個資料庫，正是 StatefulSet 要防止的事。
-      zh-Hans: 节点还开着。强制删除会在旧进程可能还在跑的时候就创建新的 db-0。一个磁盘、两个数据库，正是 StatefulSet 要防止的事。
+      zh-Hant: 節點還開著。強制刪除會在舊行程可能還在執行的時候就建立新的 db-0。一個磁碟、兩個資料庫，正是 StatefulSet 要防止的事。
+      zh-Hans: 节点还开着。强制删除会在旧进程可能还在运行的时候就创建新的 db-0。一个磁盘、两个数据库，正是 StatefulSet 要防止的事。
   debrief:
     en: |
-      **Deletion is a request.** It sets `deletionTimestamp`. The object disappears once its finalizers are gone and, for a Pod,
-      the kubelet confirms that it has stopped. So always ask: *what is it still waiting for?*
+      **A deletion is a request.** It sets the object's `deletionTimestamp`. The object disappears once its finalizers are
+      gone and, for a Pod, the kubelet confirms that it has stopped. So when something stays Terminating, find out what it is
+      waiting for.
 
-      - *Namespace Terminating*: check its conditions, then what is left in it. An unavailable API (`kubectl get apiservices`)
-        blocks it too.
-      - *Pod Terminating on a dead node*: fence the node, then use `--force` or the `out-of-service` taint.
-      - `--force --grace-period=0` doesn't kill any faster. It only **removes the API object**.
+      - For a namespace, read its conditions, and list what is left in it. An add-on's API that doesn't answer blocks it too
+        (`kubectl get apiservices`).
+      - For a Pod on a failed node, make sure that the machine is off. Then use `--force` or the `out-of-service` taint.
+      - `--force --grace-period=0` doesn't wait for the container to stop. It only **removes the object from the API**.
 
       If you remove a finalizer, do its work yourself. Otherwise you may keep paying for a forgotten cloud disk.
 
-      Look again: power node-2 back on, and watch in the events (`esc :timeline`) what its kubelet does with the old and the new db-0.
+      Look again: power node-2 back on, and watch in the events (`esc :timeline`) what its kubelet does with the old and the
+      new db-0.
+
+      Read more on kubernetes.io: [Finalizers](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
     zh-Hant: |
-      **刪除是一個請求**。先寫下 `deletionTimestamp`；等 finalizer 清空，Pod 還要等 kubelet 說行程結束了，物件才消失。
-      所以遇到刪不掉的，就問：*它還在等什麼*？
+      **刪除是一個請求**，它會設定物件的 `deletionTimestamp`。等 finalizer 都移除了，物件才會消失；Pod 還要等 kubelet 確認它已經停止。所以物件停在 Terminating 時，請查出它在等什麼。
 
-      - *Namespace Terminating*：看它的 conditions，再看裡面還剩什麼。伺服器不在了的 API（`kubectl get apiservices`）也會卡住它。
-      - *Pod 在死掉的節點上 Terminating*：沒有回應。先隔離節點，再 `--force`，或用 taint `out-of-service`。
-      - `--force --grace-period=0` 不是殺得更快，只是**移除 API 物件**。
+      - 如果是命名空間，請看它的狀況（condition），並列出裡面還剩什麼。附加元件的 API 沒有回應也會卡住它（`kubectl get apiservices`）。
+      - 如果是故障節點上的 Pod，請先確定機器已關機，再用 `--force` 或 `out-of-service` 污點。
+      - `--force --grace-period=0` 不會等容器停止，只是**從 API 移除物件**。
 
-      拿掉 finalizer，等於你要自己把它的事做完，不然就會留下一顆有人在付錢的雲端磁碟。
+      自己移除 finalizer 時，也要自己完成它的工作，否則可能一直替被遺忘的雲端磁碟付費。
 
       再看一次：強制刪除之後把 node-2 的電源打開，在事件（`esc :timeline`）裡看它的 kubelet 怎麼處理新舊兩個 db-0。
+
+      延伸閱讀（kubernetes.io）：[Finalizer](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
     zh-Hans: |
-      **删除是一个请求**。先写下 `deletionTimestamp`；等 finalizer 清空，Pod 还要等 kubelet 说进程结束了，对象才消失。
-      所以遇到删不掉的，就问：*它还在等什么*？
+      **删除是一个请求**，它会设置对象的 `deletionTimestamp`。等 finalizer 都移除了，对象才会消失；Pod 还要等 kubelet 确认它已经停止。所以对象停在 Terminating 时，请查出它在等什么。
 
-      - *Namespace Terminating*：看它的 conditions，再看里面还剩什么。服务器不在了的 API（`kubectl get apiservices`）也会卡住它。
-      - *Pod 在死掉的节点上 Terminating*：没有响应。先隔离节点，再 `--force`，或用污点 `out-of-service`。
-      - `--force --grace-period=0` 不是杀得更快，只是**移除 API 对象**。
+      - 如果是命名空间，请查看它的状况（condition），并列出其中还剩什么。插件的 API 没有响应也会卡住它（`kubectl get apiservices`）。
+      - 如果是故障节点上的 Pod，请先确认机器已关机，再用 `--force` 或 `out-of-service` 污点。
+      - `--force --grace-period=0` 不会等容器停止，只是**从 API 中移除对象**。
 
-      拿掉 finalizer，等于你要自己把它的事做完，不然就会留下一个有人在付钱的云端磁盘。
+      自己移除 finalizer 时，也要自己完成它的工作，否则可能一直为被遗忘的云盘付费。
 
       再看一次：强制删除之后把 node-2 的电源打开，在事件（`esc :timeline`）里看它的 kubelet 怎么处理新旧两个 db-0。
+
+      延伸阅读（kubernetes.io）：[Finalizer](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)

@@ -2,15 +2,20 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: worker-dies
-  labels: {track: operations, level: "2", order: "81"}
+  labels: {track: operations, level: "2"}
 spec:
-  title: {en: "A worker dies", zh-Hant: "一台 worker 死了", zh-Hans: "一台 worker 死了"}
+  title:
+    en: When a node fails
+    zh-Hant: 節點故障時
+    zh-Hans: 节点故障时
   summary:
-    en: A node stops responding. The cluster waits longer than you'd think, and never replaces one of its Pods.
-    zh-Hant: 一個節點沒有回應了。叢集等得比你想的久，還有一個 Pod 它根本不補。
-    zh-Hans: 一个节点没有响应了。集群等得比你想的久，还有一个 Pod 它根本不补。
+    en: A node loses power. Watch what the cluster does with the Pods of a Deployment and of a StatefulSet.
+    zh-Hant: 一個節點斷電了。看看叢集怎麼處理 Deployment 和 StatefulSet 的 Pod。
+    zh-Hans: 一个节点断电了。看看集群怎样处理 Deployment 和 StatefulSet 的 Pod。
   minutes: 12
   maps: [CKA/troubleshooting, CKA/cluster-architecture]
+  teaches: [node-failure]
+  needs: [spreading, statefulset]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -70,57 +75,73 @@ spec:
   steps:
   - say:
       en: |
-        `shop` has one Pod on each of three nodes, and the database `db-0` is on node-1. In a few seconds, someone trips over the
-        power cord of **node-1**. All the control plane sees is that its heartbeats stop:
+        `shop` has one Pod on each of three nodes, and the database `db-0` is on `node-1`. Every kubelet sends the control
+        plane a regular sign of life, its **heartbeat**. In a few seconds `node-1` loses power, and its heartbeats stop:
 
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        Speed up time (`esc +`) until `shop` has three ready Pods again. Watch the clock. The picture shows at once that the
+        Watch the clock until `shop` has three ready Pods again (`esc +` speeds up time). The picture shows at once that the
         power is off, but the control plane does not know that.
       zh-Hant: |
-        `shop` 有三個 Pod，一個節點一個；資料庫 `db-0` 在 node-1。再過幾秒，有人會踢掉 **node-1** 的電源線。沒有人會通知控制平面，
-        它只會發現心跳停了：
+        `shop` 在三個節點上各有一個 Pod，資料庫 `db-0` 在 `node-1`。每個 kubelet 都會定期向控制平面回報自己還在，這叫做**心跳**（heartbeat）。再過幾秒 `node-1` 就會斷電，心跳也跟著停止：
 
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        讓時間跑（`esc +`），直到 `shop` 又有三個 ready 的 Pod，同時看著時鐘。圖上會立刻顯示斷電，但控制平面並不知道。
+        看著時鐘，直到 `shop` 又有三個就緒的 Pod（`esc +` 可以加快時間）。圖上會立刻顯示斷電，但控制平面並不知道。
       zh-Hans: |
-        `shop` 有三个 Pod，一个节点一个；数据库 `db-0` 在 node-1。再过几秒，有人会踢掉 **node-1** 的电源线。没有人会通知控制平面，
-        它只会发现心跳停了：
+        `shop` 在三个节点上各有一个 Pod，数据库 `db-0` 在 `node-1`。每个 kubelet 都会定期向控制平面报告自己还在，这叫作**心跳**（heartbeat）。再过几秒 `node-1` 就会断电，心跳也随之停止：
 
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        让时间跑（`esc +`），直到 `shop` 又有三个就绪的 Pod，同时看着时钟。图上会立刻显示断电，但控制平面并不知道。
+        看着时钟，直到 `shop` 又有三个就绪的 Pod（`esc +` 可以加快时间）。图上会立刻显示断电，但控制平面并不知道。
     predict:
       ask:
-        en: How long until the lost shop Pod is replaced?
-        zh-Hant: shop 的那個 Pod 要多久才會補上？
-        zh-Hans: shop 的那个 Pod 要多久才会补上？
+        en: How long will it take until the Pod of `shop` on `node-1` is replaced?
+        zh-Hant: "`node-1` 上 `shop` 的 Pod 要多久才會被補上？"
+        zh-Hans: "`node-1` 上 `shop` 的 Pod 要多久才会被补上？"
       options:
-      - {en: "A few seconds", zh-Hant: "幾秒", zh-Hans: "几秒"}
-      - {en: "About 50 seconds", zh-Hant: "大約 50 秒", zh-Hans: "大约 50 秒"}
-      - {en: "Almost six minutes", zh-Hant: "將近六分鐘", zh-Hans: "将近六分钟"}
+      - say:
+          en: About five seconds
+          zh-Hant: 大約五秒鐘
+          zh-Hans: 大约五秒钟
+        reply:
+          en: >-
+            A deleted Pod is replaced that quickly. But nobody has deleted this one, and its kubelet can't report that it has
+            stopped.
+          zh-Hant: 被刪除的 Pod 確實這麼快就會補上。但沒有人刪除這個 Pod，它的 kubelet 也無法回報它已經停止。
+          zh-Hans: 被删除的 Pod 确实这么快就会补上。但没有人删除这个 Pod，它的 kubelet 也无法报告它已经停止。
+      - say:
+          en: About one minute
+          zh-Hant: 大約一分鐘
+          zh-Hans: 大约一分钟
+        reply:
+          en: That is when the node becomes NotReady. The cluster then waits five more minutes, in case the node comes back.
+          zh-Hant: 那是節點變成 NotReady 的時間。之後叢集還會再等五分鐘，看節點會不會恢復。
+          zh-Hans: 那是节点变成 NotReady 的时间。之后集群还会再等五分钟，看节点会不会恢复。
+      - en: About six minutes
+        zh-Hant: 大約六分鐘
+        zh-Hans: 大约六分钟
       answer: 2
       because:
         en: >-
-          After about 50 seconds (`node-monitor-grace-period`), the node is marked unreachable and its Pods are removed from
-          Services. They tolerate the `unreachable` taint for another 300 seconds, in case it comes back. Only then are they
-          replaced.
-        zh-Hant: 大約 50 秒後，節點才算死了（`node-monitor-grace-period`）；這時它的 Pod 會離開 Service。之後每個 Pod 還會容忍 `unreachable` 這個 taint 300 秒，等節點回來；過了才會補新的。
-        zh-Hans: 大约 50 秒后，节点才算死了（`node-monitor-grace-period`）；这时它的 Pod 会离开 Service。之后每个 Pod 还会容忍 `unreachable` 这个污点 300 秒，等节点回来；过了才会补新的。
+          After about 50 seconds without a heartbeat, the node becomes NotReady and gets the taint `unreachable`, and Services
+          stop using its Pods. By default, Pods tolerate that taint for 300 seconds, in case the node comes back. Only then
+          are they evicted and replaced.
+        zh-Hant: 大約 50 秒沒有心跳，節點就會變成 NotReady 並加上 `unreachable` 污點，Service 也不再使用它的 Pod。Pod 預設會容忍這個污點 300 秒，等節點恢復，之後才會被驅逐並補上。
+        zh-Hans: 大约 50 秒没有心跳，节点就会变成 NotReady 并被加上 `unreachable` 污点，Service 也不再使用它的 Pod。Pod 默认容忍这个污点 300 秒，等待节点恢复，之后才会被驱逐并补上。
     goal:
       title:
-        en: the Pods of node-1 are evicted, and shop has three ready elsewhere
-        zh-Hant: node-1 的 Pod 已被驅逐，shop 在別處有三個 ready 的 Pod
-        zh-Hans: node-1 的 Pod 已被驱逐，shop 在别处有三个就绪的 Pod
+        en: Wait until shop has three ready Pods on other nodes
+        zh-Hant: 等到 shop 在其他節點有三個就緒的 Pod
+        zh-Hans: 等到 shop 在其他节点有三个就绪的 Pod
       parts:
       - expr: nodes().exists(n, n.name == 'node-1' && !n.ready)
         met: {en: node-1 is NotReady, zh-Hant: node-1 是 NotReady, zh-Hans: node-1 是 NotReady}
         unmet:
-          en: The cluster still takes node-1 to be Ready.
+          en: The cluster still shows node-1 as Ready.
           zh-Hant: 叢集還認為 node-1 是 Ready。
           zh-Hans: 集群还认为 node-1 是 Ready。
       - expr: pods('default').all(p, p.node != 'node-1' || p.deleting)
@@ -135,11 +156,11 @@ spec:
           zh-Hant: "`shop` 在其他節點上就緒的 Pod 不到三個。"
           zh-Hans: "`shop` 在其他节点上就绪的 Pod 不到三个。"
     hints:
-    - en: Nothing to fix. Just wait; `esc +` speeds up time.
-      zh-Hant: 不用修：等。`esc +` 可以加快時間。
-      zh-Hans: 不用修：等。`esc +` 可以加快时间。
+    - en: There is nothing to fix in this step. Just wait; `esc +` speeds up time.
+      zh-Hant: 這一步不用修任何東西，等待就好。`esc +` 可以加快時間。
+      zh-Hans: 这一步不用修任何东西，等待即可。`esc +` 可以加快时间。
     - en: "`kubectl describe node node-1` shows the taints and the condition `Ready Unknown`."
-      zh-Hant: "`kubectl describe node node-1` 看得到 taint 和 `Ready Unknown`。"
+      zh-Hant: "`kubectl describe node node-1` 看得到污點和 `Ready Unknown`。"
       zh-Hans: "`kubectl describe node node-1` 看得到污点和 `Ready Unknown`。"
     - en: "Type: `kubectl get pods -o wide -w` and wait six minutes."
       zh-Hant: 輸入：`kubectl get pods -o wide -w`，等六分鐘。
@@ -150,53 +171,69 @@ spec:
 
             kubectl get pods -o wide
 
-        `db-0` is stuck in **Terminating**. Only node-1's kubelet can confirm that it has stopped, and it isn't answering. Until
-        then, the StatefulSet won't create a new `db-0`. Two databases with one identity would be worse than none.
+        `db-0` stays in **Terminating**: it has been deleted, but no kubelet has confirmed that it has stopped. Until then,
+        the StatefulSet won't create a new `db-0`, because two databases with one name could damage the data.
 
-        You have checked: the machine really **is** off. **Your task:** tell the cluster, so that `db-0` starts on another node.
+        **Your task:** you have checked that the machine really is off. Tell the cluster so, and get `db-0` running on another
+        node. The taint `node.kubernetes.io/out-of-service` is meant for this. Give it the effect **NoExecute**, which also
+        removes the Pods that are already on a node.
       zh-Hant: |
-        `shop` 沒事了。那資料庫呢？
+        `shop` 恢復了。那資料庫呢？
 
             kubectl get pods -o wide
 
-        `db-0` 是 **Terminating**，而且一直是：只有 node-1 的 kubelet 能說容器沒了，
-        而它不回答。StatefulSet 要確定舊的 `db-0` 不在了，才會建立新的。同一個名字有兩個資料庫，比沒有還糟。
+        `db-0` 一直停在 **Terminating**：它已被刪除，但沒有 kubelet 確認它已經停止。在那之前，StatefulSet 不會建立新的 `db-0`，因為兩個同名的資料庫可能損壞資料。
 
-        你去現場看過了：機器**真的**關了。**任務**：把這件事告訴叢集，讓 `db-0` 在別的節點跑起來。
+        **任務**：你已確認機器真的關機了。把這件事告訴叢集，讓 `db-0` 在別的節點執行。污點 `node.kubernetes.io/out-of-service` 就是為此設計的。效果請用 **NoExecute**，它連已經在節點上的 Pod 也會移除。
       zh-Hans: |
-        `shop` 没事了。那数据库呢？
+        `shop` 恢复了。那数据库呢？
 
             kubectl get pods -o wide
 
-        `db-0` 是 **Terminating**，而且一直是：只有 node-1 的 kubelet 能说容器没了，
-        而它不回答。StatefulSet 要确定旧的 `db-0` 不在了，才会创建新的。同一个名字有两个数据库，比没有还糟。
+        `db-0` 一直停在 **Terminating**：它已被删除，但没有 kubelet 确认它已经停止。在此之前，StatefulSet 不会创建新的 `db-0`，因为两个同名的数据库可能损坏数据。
 
-        你去现场看过了：机器**真的**关了。**任务**：把这件事告诉集群，让 `db-0` 在别的节点跑起来。
+        **任务**：你已确认机器真的关机了。把这件事告诉集群，让 `db-0` 在其他节点运行。污点 `node.kubernetes.io/out-of-service` 就是为此设计的。效果请用 **NoExecute**，它连已经在节点上的 Pod 也会移除。
     predict:
       ask:
-        en: How does the control plane tell a dead node from a disconnected one?
-        zh-Hant: 從控制平面看，死掉的節點和網路線斷掉的節點差在哪？
-        zh-Hans: 从控制平面看，死掉的节点和网线断掉的节点差在哪？
+        en: Suppose that `node-1` were still running, and had only lost its network. What would `kubectl get nodes` show for it?
+        zh-Hant: 假設 `node-1` 還開著，只是網路斷了。`kubectl get nodes` 會顯示它是什麼狀態？
+        zh-Hans: 假设 `node-1` 还开着，只是网络断了。`kubectl get nodes` 会显示它是什么状态？
       options:
-      - en: Dead is NotReady, disconnected is Unknown
-        zh-Hant: 死掉的是 NotReady，斷線的是 Unknown
-        zh-Hans: 死掉的是 NotReady，断线的是 Unknown
-      - {en: "It can't: both are silent", zh-Hant: "沒有差別：都沒有回應", zh-Hans: "没有差别：都没有响应"}
-      - en: A disconnected node's Pods stay Ready
-        zh-Hant: 斷線節點上的 Pod 還是 Ready
-        zh-Hans: 断线节点上的 Pod 还是 Ready
+      - say:
+          en: Unreachable, instead of NotReady
+          zh-Hant: Unreachable，而不是 NotReady
+          zh-Hans: Unreachable，而不是 NotReady
+        reply:
+          en: >-
+            `unreachable` sounds like a network fault, but it is a taint that every silent node gets. `node-1` got it when it
+            lost power.
+          zh-Hant: "`unreachable` 聽起來像網路故障，其實是每個沒有回應的節點都會有的污點。`node-1` 斷電後也加上了它。"
+          zh-Hans: "`unreachable` 听起来像网络故障，其实是每个没有响应的节点都会有的污点。`node-1` 断电后也被加上了它。"
+      - en: NotReady, as it does without power
+        zh-Hant: NotReady，和斷電時一樣
+        zh-Hans: NotReady，和断电时一样
+      - say:
+          en: Ready, because its kubelet still runs
+          zh-Hant: Ready，因為它的 kubelet 還在執行
+          zh-Hans: Ready，因为它的 kubelet 还在运行
+        reply:
+          en: >-
+            The kubelet would still run, but its heartbeats wouldn't arrive. They are all that the control plane knows of a
+            node.
+          zh-Hant: kubelet 確實還在執行，但心跳送不到。控制平面只能靠心跳了解節點。
+          zh-Hans: kubelet 确实还在运行，但心跳送不到。控制平面只能靠心跳了解节点。
       answer: 1
       because:
         en: >-
-          They look the same, but on a disconnected node the database keeps writing. That's why the cluster waits for someone to
-          confirm.
-        zh-Hant: 兩者看起來一樣；如果只是斷線，那邊的資料庫還在寫。所以叢集要等人來確認。
-        zh-Hans: 两者看起来一样；如果只是断线，那边的数据库还在写。所以集群要等人来确认。
+          The control plane can't tell the two apart, because both nodes are silent. On a node without a network, the database
+          may still be writing. That is why the cluster waits for someone to confirm that it has stopped.
+        zh-Hant: 控制平面分不出這兩種情況，因為節點都沒有回應。如果只是網路斷了，資料庫可能還在寫入，所以叢集要等人確認它已經停止。
+        zh-Hans: 控制平面分不清这两种情况，因为节点都没有响应。如果只是网络断了，数据库可能还在写入，所以集群要等人确认它已经停止。
     goal:
       title:
-        en: db-0 runs elsewhere, with node-1 still off
-        zh-Hant: node-1 仍然關機，db-0 在別的節點上跑
-        zh-Hans: node-1 仍然关机，db-0 在别的节点上跑
+        en: Get db-0 running elsewhere, and leave node-1 off
+        zh-Hant: 讓 db-0 在別的節點執行，node-1 保持關機
+        zh-Hans: 让 db-0 在其他节点运行，node-1 保持关机
       parts:
       - expr: >-
           !pods('default', 'app=db').exists(p, p.name == 'db-0' && p.node == 'node-1')
@@ -222,43 +259,68 @@ spec:
       zh-Hant: 等沒有用。要有人確認機器真的關了。
       zh-Hans: 等没有用。要有人确认机器真的关了。
     - en: >-
-        The taint `node.kubernetes.io/out-of-service` confirms it. The node's Pods are then force-deleted and their volumes
-        detached.
-      zh-Hant: 節點上的 taint `node.kubernetes.io/out-of-service` 就是用來確認的。上面的 Pod 會真正移除，磁碟也會卸離。
-      zh-Hans: 节点上的污点 `node.kubernetes.io/out-of-service` 就是用来确认的。上面的 Pod 会真正移除，磁盘也会卸载。
+        The form is `kubectl taint node NAME KEY=VALUE:EFFECT`, and any value will do. The cluster then removes the node's
+        Pods without waiting for its kubelet.
+      zh-Hant: 格式是 `kubectl taint node NAME KEY=VALUE:EFFECT`，值可以隨意填。之後叢集不等 kubelet，就會移除這個節點的 Pod。
+      zh-Hans: 格式是 `kubectl taint node NAME KEY=VALUE:EFFECT`，值可以随意填。之后集群不等 kubelet，就会移除该节点的 Pod。
     - en: "Type: `kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`, and wait 30 seconds."
       zh-Hant: 輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`，等半分鐘。
       zh-Hans: 输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`，等半分钟。
   - say:
       en: |
-        The cord is plugged back in. Press `esc x`, type `node-1`, and choose **power on** for that node.
+        The power supply has been repaired. Press `esc x`, type `node-1`, and choose **power on** for that node.
 
-        **Your task:** put node-1 back in service: ready, schedulable and with no taints left.
+        **Your task:** put `node-1` back in service. It has to be Ready, accept new Pods, and have no taints left.
       zh-Hant: |
-        電源線插回去了：按 `esc x`，輸入 `node-1`，選這個節點的**開啟電源**。
+        電源修好了。按 `esc x`，輸入 `node-1`，選這個節點的**開啟電源**。
 
-        **任務**：node-1 恢復服務：ready、可以收新的 Pod，不留任何 taint。
+        **任務**：讓 `node-1` 恢復服務。它必須是 Ready、能接收新的 Pod，而且不留任何污點。
       zh-Hans: |
-        电源线插回去了：按 `esc x`，输入 `node-1`，选这个节点的**开启电源**。
+        电源修好了。按 `esc x`，输入 `node-1`，选这个节点的**开启电源**。
 
-        **任务**：node-1 恢复服务：就绪、可以收新的 Pod，不留任何污点。
+        **任务**：让 `node-1` 恢复服务。它必须是 Ready、能接收新 Pod，而且不留任何污点。
+    unaided: true
     predict:
       ask:
-        en: Will any shop Pods move back to node-1?
-        zh-Hant: shop 的 Pod 會搬回 node-1 嗎？
-        zh-Hans: shop 的 Pod 会搬回 node-1 吗？
+        en: "`shop` asks for its Pods to be spread over the nodes. What will happen to them when `node-1` is back?"
+        zh-Hant: "`shop` 要求把 Pod 分散到各個節點。`node-1` 恢復之後，這些 Pod 會怎樣？"
+        zh-Hans: "`shop` 要求把 Pod 分散到各个节点。`node-1` 恢复之后，这些 Pod 会怎样？"
       options:
-      - en: Yes, the spread constraint wants one per node
-        zh-Hant: 會，分散規則要一個節點一個
-        zh-Hans: 会，分散规则要一个节点一个
-      - {en: "No, running Pods are never moved", zh-Hant: "不會，跑著的 Pod 不會被搬", zh-Hans: "不会，跑着的 Pod 不会被搬"}
+      - say:
+          en: One moves to `node-1`, to even them out
+          zh-Hant: 其中一個搬到 `node-1`，恢復平均
+          zh-Hans: 其中一个迁到 `node-1`，恢复均衡
+        reply:
+          en: >-
+            Controllers keep correcting other things, so one expects it here too. But the scheduler reads this rule only when
+            it places a new Pod.
+          zh-Hant: 控制器會不斷修正其他事情，所以容易以為這裡也一樣。但排程器只在安排新的 Pod 時才讀這條規則。
+          zh-Hans: 控制器会不断纠正其他事情，所以容易以为这里也一样。但调度器只在调度新 Pod 时才读这条规则。
+      - en: They stay on the nodes where they are now
+        zh-Hant: 它們都留在目前的節點上
+        zh-Hans: 它们都留在目前的节点上
+      - say:
+          en: The old Pod on `node-1` starts up again
+          zh-Hant: "`node-1` 上原本的 Pod 重新啟動"
+          zh-Hans: "`node-1` 上原来的 Pod 重新启动"
+        reply:
+          en: >-
+            After a short outage it would. But this Pod has been deleted and replaced, so the kubelet only cleans up what is
+            left of it.
+          zh-Hant: 如果只是短暫斷電，確實會這樣。但這個 Pod 已經被刪除並補上了，kubelet 只會清掉它的殘留。
+          zh-Hans: 如果只是短暂断电，确实会这样。但这个 Pod 已经被删除并补上了，kubelet 只会清理它的残留。
       answer: 1
       because:
-        en: Placement rules only apply when a Pod is scheduled. The next rollout, or a descheduler, restores the balance.
-        zh-Hant: 放置規則只在排程時讀一次。要恢復平衡，等下次更版，或用 descheduler。
-        zh-Hans: 放置规则只在调度时读一次。要恢复平衡，等下次发布，或用 descheduler。
+        en: >-
+          Running Pods are never moved. The rules for placing a Pod apply only when it is scheduled, so `node-1` gets a Pod of
+          `shop` only when a new one is created, as in the next rollout.
+        zh-Hant: 執行中的 Pod 不會被搬動。安排位置的規則只在排程時生效，所以要等到有新的 Pod 建立（例如下次更版），`node-1` 才會有 `shop` 的 Pod。
+        zh-Hans: 运行中的 Pod 不会被迁移。放置规则只在调度时生效，所以要等到有新 Pod 创建（例如下次上线），`node-1` 才会有 `shop` 的 Pod。
     goal:
-      title: {en: "node-1 is ready, and has no taint", zh-Hant: "node-1 ready，沒有 taint", zh-Hans: "node-1 就绪，没有污点"}
+      title:
+        en: Put node-1 back in service
+        zh-Hant: 讓 node-1 恢復服務
+        zh-Hans: 让 node-1 恢复服务
       parts:
       - expr: nodes().exists(n, n.name == 'node-1' && n.ready)
         met: {en: node-1 is Ready, zh-Hant: node-1 是 Ready, zh-Hans: node-1 是 Ready}
@@ -273,18 +335,20 @@ spec:
           zh-Hant: node-1 還在 cordon 狀態。
           zh-Hans: node-1 还在 cordon 状态。
       - expr: nodes().exists(n, n.name == 'node-1' && (!has(n.spec.taints) || n.spec.taints.size() == 0))
-        met: {en: no taint is left, zh-Hant: 沒有 taint, zh-Hans: 没有污点}
+        met: {en: no taint is left, zh-Hant: 沒有污點, zh-Hans: 没有污点}
         unmet:
           en: node-1 still has a taint.
-          zh-Hant: node-1 上還有 taint。
+          zh-Hant: node-1 上還有污點。
           zh-Hans: node-1 上还有污点。
       hold: 3s
     hints:
-    - en: The taints `not-ready` and `unreachable` are removed for you. Yours isn't.
-      zh-Hant: "`not-ready` 和 `unreachable` 會自己消失，你的不會。"
-      zh-Hans: "`not-ready` 和 `unreachable` 会自己消失，你的不会。"
+    - en: >-
+        The cluster removes the taints `not-ready` and `unreachable` by itself. A taint that you added stays until you remove
+        it.
+      zh-Hant: 叢集會自己移除 `not-ready` 和 `unreachable` 污點。你加上的污點則要由你移除。
+      zh-Hans: 集群会自己移除 `not-ready` 和 `unreachable` 污点。你添加的污点则要由你移除。
     - en: "`kubectl describe node node-1` shows what is left. A trailing minus removes a taint."
-      zh-Hant: "`kubectl describe node node-1` 看還剩什麼。taint 後面加一個減號就是移除。"
+      zh-Hant: "`kubectl describe node node-1` 看還剩什麼。污點後面加一個減號就是移除。"
       zh-Hans: "`kubectl describe node node-1` 看还剩什么。污点后面加一个减号就是移除。"
     - en: "`esc x`, power on, node-1. Then type: `kubectl taint node node-1 node.kubernetes.io/out-of-service-`"
       zh-Hant: 按 `esc x`，開啟電源，node-1。再輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
@@ -322,8 +386,8 @@ spec:
     detect: get('StatefulSet', 'default', 'db').spec.replicas > 1
     because:
       en: A StatefulSet starts its Pods in order. There is no db-1 until db-0 is ready.
-      zh-Hant: StatefulSet 從 0 開始，照順序。db-0 沒 ready，就不會有 db-1。
-      zh-Hans: StatefulSet 从 0 开始，照顺序。db-0 没就绪，就不会有 db-1。
+      zh-Hant: StatefulSet 會依序啟動 Pod。db-0 就緒之前，不會有 db-1。
+      zh-Hans: StatefulSet 会按顺序启动 Pod。db-0 就绪之前，不会有 db-1。
   - name: a-request
     run:
     - answer 3
@@ -340,46 +404,50 @@ spec:
       zh-Hans: Pod 早就在删除中。缺的是它的 kubelet 的回答，换一个新版本也换不来。
   debrief:
     en: |
-      **The cluster can't see that a node is dead**, only that it is silent:
+      **The cluster can't see that a node has failed**, only that its heartbeats have stopped:
 
-      | after | what happens |
+      | when | what happens |
       |---|---|
-      | 0 s | heartbeats stop; requests to its Pods fail |
-      | ~50 s | `Ready` becomes `Unknown`, taint `unreachable`, endpoints are removed |
-      | +300 s | tolerations expire: Pods are deleted and Deployments replace them |
-      | never | StatefulSet Pods wait until someone confirms that they have stopped |
+      | at once | requests to the node's Pods fail |
+      | after about 50 s | the node is NotReady, and Services stop using its Pods |
+      | 300 s later | its Pods are evicted, and Deployments replace them |
+      | when you confirm that it is off | StatefulSets replace their Pods |
 
-      You confirm it with the `out-of-service` taint, by deleting the Node, or with `kubectl delete --force`. Each promises that
-      **nothing is running there**, so cut the power first (fencing). To replace stateless Pods sooner, set `tolerationSeconds` in
-      their template.
+      You confirm it with the `out-of-service` taint, by deleting the Node, or with `kubectl delete pod --force`. Each
+      promises that nothing is running there, so cut the power first. That is called **fencing**. To have a Deployment's Pods
+      replaced sooner, give them a toleration for `unreachable` with a lower `tolerationSeconds`.
 
-      Look again: find the 50 seconds of failures in the **Requests** view (`esc tab`). Rewind and cut the network instead of the power. What
-      keeps running on node-1?
+      Look again: find the 50 seconds of failures in the **Requests** view (`esc tab`). Then rewind, and cut the network
+      instead of the power. What keeps running on `node-1`?
+
+      Read more on kubernetes.io: [Node Status](https://kubernetes.io/docs/reference/node/node-status/)
     zh-Hant: |
-      **「死了」是推論，不是觀察**。worker 死掉之後的經過：
+      **叢集看不到節點故障**，只知道它的心跳停了：
 
-      | 之後 | 發生什麼 |
+      | 時間 | 發生什麼 |
       |---|---|
-      | 0 秒 | 沒有回應；送給它的 Pod 的請求都掉了 |
-      | 約 50 秒 | `Ready` 變 `Unknown`，加上 `unreachable` taint，endpoint 離開 Service |
-      | 再 300 秒 | Pod 的容忍期滿：被刪除，Deployment 補新的 |
-      | 永遠不會 | StatefulSet 的 Pod 不會補，除非有人確認舊的不在了 |
+      | 立刻 | 送往這個節點上 Pod 的請求失敗 |
+      | 約 50 秒後 | 節點變成 NotReady，Service 不再使用它的 Pod |
+      | 再過 300 秒 | 它的 Pod 被驅逐，Deployment 補上新的 |
+      | 你確認它已關機時 | StatefulSet 補上新的 Pod |
 
-      確認的方式：`out-of-service` taint、刪掉 Node，或 `kubectl delete --force`。每一種都是在保證**那裡沒有東西在跑**：
-      先斷電（fencing）。無狀態的程式想快一點，就在範本裡設 `tolerationSeconds`。
+      確認的方式有三種：加上 `out-of-service` 污點、刪除 Node，或執行 `kubectl delete pod --force`。每一種都等於保證那裡沒有程式在執行，所以要先切斷電源，這叫做**隔離**（fencing）。想讓 Deployment 的 Pod 早點補上，可以替它們設定 `unreachable` 的容忍度，並調低 `tolerationSeconds`。
 
-      再看一次：在**請求**畫面（`esc tab`）看看是哪 50 秒掉了請求。倒轉，改成斷網路而不是斷電：那時 node-1 上還有什麼在跑？
+      再看一次：在**請求**畫面（`esc tab`）找出請求失敗的那 50 秒。然後倒轉，改成切斷網路而不是電源。`node-1` 上還有什麼在執行？
+
+      延伸閱讀（kubernetes.io）：[節點狀態](https://kubernetes.io/docs/reference/node/node-status/)
     zh-Hans: |
-      **“死了”是推论，不是观察**。worker 死掉之后的经过：
+      **集群看不到节点故障**，只知道它的心跳停了：
 
-      | 之后 | 发生什么 |
+      | 时间 | 发生什么 |
       |---|---|
-      | 0 秒 | 没有响应；送给它的 Pod 的请求都丢了 |
-      | 约 50 秒 | `Ready` 变 `Unknown`，加上 `unreachable` 污点，endpoint 离开 Service |
-      | 再 300 秒 | Pod 的容忍期满：被删除，Deployment 补新的 |
-      | 永远不会 | StatefulSet 的 Pod 不会补，除非有人确认旧的不在了 |
+      | 立刻 | 发往该节点上 Pod 的请求失败 |
+      | 约 50 秒后 | 节点变成 NotReady，Service 不再使用它的 Pod |
+      | 再过 300 秒 | 它的 Pod 被驱逐，Deployment 补上新的 |
+      | 你确认它已关机时 | StatefulSet 补上新 Pod |
 
-      确认的方式：`out-of-service` 污点、删掉 Node，或 `kubectl delete --force`。每一种都是在保证**那里没有东西在跑**：
-      先断电（fencing）。无状态的程序想快一点，就在模板里设 `tolerationSeconds`。
+      确认的方式有三种：添加 `out-of-service` 污点、删除 Node，或运行 `kubectl delete pod --force`。每一种都等于保证那里没有程序在运行，所以要先切断电源，这叫作**隔离**（fencing）。想让 Deployment 的 Pod 早点补上，可以给它们设置 `unreachable` 的容忍度，并调低 `tolerationSeconds`。
 
-      再看一次：在**请求**视图（`esc tab`）看看是哪 50 秒丢了请求。倒回，改成断网络而不是断电：那时 node-1 上还有什么在跑？
+      再看一次：在**请求**视图（`esc tab`）中找出请求失败的那 50 秒。然后倒回，改为切断网络而不是电源。`node-1` 上还有什么在运行？
+
+      延伸阅读（kubernetes.io）：[节点状态](https://kubernetes.io/docs/reference/node/node-status/)

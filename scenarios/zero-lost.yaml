@@ -2,15 +2,19 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: zero-lost
-  labels: {track: shutdown, level: "3", order: "53"}
+  labels: {track: shutdown, level: "3"}
 spec:
-  title: {en: "Zero lost requests", zh-Hant: "一個請求都不掉", zh-Hans: "一个请求都不丢"}
+  title:
+    en: Rollouts without lost requests
+    zh-Hant: 不掉請求的更版
+    zh-Hans: 不丢请求的上线
   summary:
-    en: Every release loses a few requests. Find out exactly when, and get to zero.
-    zh-Hant: 每次更版都會掉幾個請求。找出是在哪幾秒掉的，讓它變成零。
-    zh-Hans: 每次发布都会丢几个请求。找出是在哪几秒丢的，让它变成零。
+    en: Every rollout loses a few requests. Find out when that happens, and prevent it.
+    zh-Hant: 每次更版都會掉幾個請求。找出是什麼時候掉的，並防止它發生。
+    zh-Hans: 每次上线都会丢几个请求。找出是什么时候丢的，并防止它发生。
   minutes: 15
   maps: [CKAD/application-deployment, CKAD/application-observability-maintenance]
+  needs: [shutdown, rollout]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false
@@ -67,49 +71,66 @@ spec:
   steps:
   - say:
       en: |
-        `checkout` handles 20 purchases a second and never loses one, until there is a release:
+        `checkout` handles 20 purchases a second, and only loses some during a rollout. Choose an answer, then start one:
 
             kubectl rollout restart deployment checkout
 
-        Try it, and watch the **Requests** view while the Pods are replaced. Requests fail in two different ways: `refused` and
-        `reset`.
+        Watch the **Requests** view while the Pods are replaced. A request is `refused` when nothing listens at the Pod's
+        address, and `reset` when its connection is cut before the answer.
       zh-Hant: |
-        `checkout` 每秒結帳 20 次，從來不掉。直到有人更版：
+        `checkout` 每秒處理 20 筆結帳，只有更版時才會掉幾筆。先選一個答案，再觸發一次更版：
 
             kubectl rollout restart deployment checkout
 
-        做做看，Pod 被換掉的時候看著**請求**畫面。`refused` 和 `reset` 是兩種不同的掉法。
+        Pod 被換掉時，觀察**請求**畫面。`refused` 表示 Pod 的位址上沒有程式在監聽，`reset` 表示還沒回應，連線就被切斷了。
       zh-Hans: |
-        `checkout` 每秒结账 20 次，从来不丢。直到有人发布：
+        `checkout` 每秒处理 20 笔结账，只有上线时才会丢几笔。先选一个答案，再触发一次上线：
 
             kubectl rollout restart deployment checkout
 
-        做做看，Pod 被换掉的时候看着**请求**画面。`refused` 和 `reset` 是两种不同的丢失方式。
+        替换 Pod 期间，观察**请求**视图。`refused` 表示 Pod 的地址上没有程序在监听，`reset` 表示还没响应，连接就被切断了。
     predict:
       ask:
-        en: A Pod is deleted. Which stops first, its process or its incoming requests?
-        zh-Hant: 一個 Pod 被刪除。哪個先發生：行程結束，還是新的請求不再進來？
-        zh-Hans: 一个 Pod 被删除。哪个先发生：进程结束，还是新的请求不再进来？
+        en: When an old Pod is deleted, when is it removed from the Service's endpoints?
+        zh-Hant: 舊的 Pod 被刪除時，什麼時候會被移出 Service 的端點？
+        zh-Hans: 旧 Pod 被删除时，什么时候会被移出 Service 的端点？
       options:
-      - {en: "First the requests, then the process", zh-Hant: "先沒有請求，再結束行程", zh-Hans: "先没有请求，再结束进程"}
-      - en: Both begin to stop at once; neither waits
-        zh-Hant: 兩件事同時開始，誰也不等誰
-        zh-Hans: 两件事同时开始，谁也不等谁
-      - en: First the process, then the Service notices
-        zh-Hant: 行程先結束，Service 才發現
-        zh-Hans: 进程先结束，Service 才发现
+      - say:
+          en: Before its process gets SIGTERM
+          zh-Hant: 在行程收到 SIGTERM 之前
+          zh-Hans: 在进程收到 SIGTERM 之前
+        reply:
+          en: >-
+            That would be the safe order, so many people assume it. But the kubelet doesn't wait for the endpoints, and requests
+            still reach a Pod that has stopped listening.
+          zh-Hant: 這個順序最安全，所以很多人以為是這樣。但 kubelet 不會等端點更新，Pod 停止監聽後還是有請求送過來。
+          zh-Hans: 这个顺序最安全，所以很多人以为如此。但 kubelet 不会等端点更新，Pod 停止监听后仍有请求发过来。
+      - en: While its process gets SIGTERM
+        zh-Hant: 與行程收到 SIGTERM 同時
+        zh-Hans: 与进程收到 SIGTERM 同时
+      - say:
+          en: After its process has exited
+          zh-Hant: 在行程完全結束之後
+          zh-Hans: 在进程完全退出之后
+        reply:
+          en: >-
+            The lost requests make it look so. But the deletion starts the removal, even if the process runs on; it just takes a
+            moment to reach every node.
+          zh-Hant: 看到請求掉了，很容易這樣想。但就算行程還在跑，刪除當下就開始移除了，只是要一點時間才會傳到每個節點。
+          zh-Hans: 看到请求丢失，很容易这样想。但即使进程还在运行，删除时就开始移除了，只是要过一会儿才传到每个节点。
       answer: 1
       because:
         en: >-
-          The kubelet and the endpoint controller see the deletion at the same time. One sends SIGTERM right away. The other
-          updates the EndpointSlice, and then every node has to update its rules. It's a race, and neither side waits.
-        zh-Hant: kubelet 和 endpoint 控制器讀到的是同一個物件的同一個變更。一個馬上送 SIGTERM；另一個把 Pod 移出 EndpointSlice，然後每個節點都要得知、改規則。這是一場賽跑，而且沒有確認機制。
-        zh-Hans: kubelet 和 endpoint 控制器读到的是同一个对象的同一个变更。一个马上送 SIGTERM；另一个把 Pod 移出 EndpointSlice，然后每个节点都要得知、改规则。这是一场赛跑，而且没有确认机制。
+          The deletion starts two things at once, and neither waits for the other. The kubelet sends SIGTERM right away. A
+          controller updates the Service's endpoints, and then every node has to update its forwarding rules. Until they all
+          have, the Pod still gets requests.
+        zh-Hant: 刪除會同時觸發兩件事，彼此互不等待。kubelet 立刻送出 SIGTERM；控制器則更新 Service 的端點，接著每個節點都要更新轉送規則。全部更新完之前，這個 Pod 還是會收到請求。
+        zh-Hans: 删除会同时触发两件事，彼此互不等待。kubelet 立即发出 SIGTERM；控制器则更新 Service 的端点，随后每个节点都要更新转发规则。全部更新完之前，这个 Pod 仍会收到请求。
     goal:
       title:
-        en: every Pod was replaced, and requests were lost
-        zh-Hant: 所有 Pod 都換過，也掉了請求
-        zh-Hans: 所有 Pod 都换过，也丢了请求
+        en: Replace the Pods and watch the requests
+        zh-Hant: 換掉 Pod，並觀察請求
+        zh-Hans: 替换 Pod，并观察请求
       parts:
       - expr: pods('default', 'app=checkout').filter(p, p.ready && !p.deleting && p.created >= step_began()).size() >= 3
         met: {en: all Pods are replaced, zh-Hant: Pod 都已換新, zh-Hans: Pod 都已换新}
@@ -127,7 +148,7 @@ spec:
     - en: >-
         `esc tab` goes to the next view: **Requests** has the losses, **Cluster** the Pods. `esc -` slows time down.
       zh-Hant: 按 `esc tab` 換畫面：**請求**畫面看掉了多少，**叢集**畫面看 Pod。按 `esc -` 讓時間走慢一點。
-      zh-Hans: 按 `esc tab` 换画面：**请求**画面看丢了多少，**集群**画面看 Pod。按 `esc -` 让时间走慢一点。
+      zh-Hans: 按 `esc tab` 切换视图：**请求**视图显示丢失的请求，**集群**视图显示 Pod。按 `esc -` 可以放慢时间。
     - en: "Type: `kubectl rollout restart deployment checkout`"
       zh-Hant: 輸入：`kubectl rollout restart deployment checkout`
       zh-Hans: 输入：`kubectl rollout restart deployment checkout`
@@ -135,38 +156,36 @@ spec:
       en: |
         Requests are lost in three ways (`esc t` shows a Pod's shutdown and its losses). Each has a fix:
 
-        1. A **new** Pod gets requests before it listens. Add a readiness probe on `/ready`.
-        2. An **old** Pod still gets requests while the nodes update their rules. Keep it running a few more seconds with a
-           `preStop` sleep.
-        3. A purchase takes 300 ms, so some are **in flight** at SIGTERM. This program finishes them if you set `DRAIN`, for
-           example to `25s`.
+        1. A **new** Pod gets requests before it listens. Add a readiness probe on `/ready`, port 8080.
+        2. An **old** Pod still gets requests while the nodes update their rules. Add a **`preStop` hook**, an action that the
+           kubelet runs before it sends SIGTERM, and let it sleep a few seconds. `docs prestop` has an example.
+        3. A purchase takes 300 ms, so some are **unfinished** at SIGTERM. This program finishes them if you set the variable
+           **`DRAIN`**, for example to `25s`.
 
-        **Your task:** change the Deployment until a `rollout restart` loses **nothing**, from its start until ten seconds after
-        it ends. You can try one fix at a time: the **Requests** view shows each of your actions with the requests
-        that it cost.
+        **Your task:** change the Deployment until a `rollout restart` loses nothing, from its start until ten seconds after it
+        ends. You can try one fix at a time: the **Requests** view shows how many requests were lost after each of your actions.
       zh-Hant: |
-        掉請求的原因有三種（按 `esc t` 看一個 Pod 怎麼結束、其間掉了什麼），各有一種解法：
+        掉請求的原因有三種（`esc t` 會顯示 Pod 的終止過程和其間掉的請求），各有一種解法：
 
-        1. **新的** Pod 還沒開始監聽就收到請求。先問過 `/ready`（readiness probe）就不會。
-        2. 節點還在改規則時，**舊的** Pod 仍會收到請求。它應該當作沒事再撐幾秒：用執行 sleep 的 `preStop`。
-        3. 結帳要 300 ms。收到 SIGTERM 時**正在處理的**應該做完：這個程式看 `DRAIN`（例如 `25s`）決定。
+        1. **新的** Pod 還沒開始監聽就收到請求。加上檢查連接埠 8080 上 `/ready` 的就緒探測。
+        2. 節點還在更新規則時，**舊的** Pod 仍會收到請求。加上 **`preStop` hook**，也就是 kubelet 送出 SIGTERM 前先執行的動作，讓它等個幾秒。`docs prestop` 有範例。
+        3. 一筆結帳要 300 ms，所以收到 SIGTERM 時有些**還沒做完**。設定變數 **`DRAIN`**（例如 `25s`），這個程式就會把它們做完。
 
-        **任務**：改 Deployment，直到一次 `rollout restart` **一個都不掉**。目標從更版開始算到結束後十秒。想的話一次試一項修正：
-        **請求**畫面會標出你的每個動作，以及它掉了幾個請求。
+        **任務**：修改 Deployment，直到一次 `rollout restart` 從開始到結束後十秒都不掉請求。你可以一次試一項：**請求**畫面會顯示你每個動作之後掉了幾個請求。
       zh-Hans: |
-        丢请求的原因有三种（按 `esc t` 看一个 Pod 怎么结束、其间丢了什么），各有一种解法：
+        丢请求的原因有三种（`esc t` 会显示 Pod 的终止过程和其间丢失的请求），各有一种解法：
 
-        1. **新的** Pod 还没开始监听就收到请求。先问过 `/ready`（就绪探针）就不会。
-        2. 节点还在改规则时，**旧的** Pod 仍会收到请求。它应该当作没事再撑几秒：用执行 sleep 的 `preStop`。
-        3. 结账要 300 ms。收到 SIGTERM 时**正在处理的**应该做完：这个程序看 `DRAIN`（例如 `25s`）决定。
+        1. **新** Pod 还没开始监听就收到请求。添加检查 8080 端口上 `/ready` 的就绪态探针。
+        2. 节点还在更新规则时，**旧** Pod 仍会收到请求。添加 **`preStop` 回调**（hook），即 kubelet 发出 SIGTERM 之前先执行的动作，让它等待几秒。`docs prestop` 里有示例。
+        3. 一笔结账需要 300 ms，所以收到 SIGTERM 时有些**还没完成**。设置变量 **`DRAIN`**（例如 `25s`），这个程序就会把它们做完。
 
-        **任务**：改 Deployment，直到一次 `rollout restart` **一个都不丢**。目标从发布开始算到结束后十秒。想的话一次试一项修正：
-        **请求**画面会标出你的每个动作，以及它丢了几个请求。
+        **任务**：修改 Deployment，直到一次 `rollout restart` 从开始到结束后十秒都不丢请求。你可以每次试一项：**请求**视图会显示你每个操作之后丢了几个请求。
+    unaided: true
     goal:
       title:
-        en: a rollout without a single lost request
-        zh-Hant: 一次更版，一個請求都沒掉
-        zh-Hans: 一次发布，一个请求都没丢
+        en: Replace the Pods without losing a request
+        zh-Hant: 換掉 Pod，且不掉任何請求
+        zh-Hans: 替换 Pod，且不丢任何请求
       parts:
       - expr: get('Service', 'default', 'checkout').spec.selector.app == 'checkout'
         met: {en: the Service is intact, zh-Hant: Service 完好, zh-Hans: Service 完好}
@@ -175,11 +194,11 @@ spec:
           zh-Hant: Service 不再把顧客送到 `checkout`。
           zh-Hans: Service 不再把顾客送到 `checkout`。
       - expr: pods('default', 'app=checkout').exists(p, p.created > step_began())
-        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: 发布已开始}
+        met: {en: a rollout has begun, zh-Hant: 更版已開始, zh-Hans: "上线已开始"}
         unmet:
           en: No rollout has begun in this step.
           zh-Hant: 這一步還沒有開始更版。
-          zh-Hans: 这一步还没有开始发布。
+          zh-Hans: 这一步还没有开始上线。
       - expr: >-
           get('Deployment', 'default', 'checkout').updatedReplicas == pods('default', 'app=checkout').size() &&
           pods('default', 'app=checkout').all(p, p.ready && !p.deleting && p.created > step_began())
@@ -193,7 +212,7 @@ spec:
         unmet:
           en: Requests were lost since the last rollout began. A fix only helps the Pods that already have it.
           zh-Hant: 上一次更版開始後掉了請求。修正只對已經帶著它的 Pod 有效。
-          zh-Hans: 上一次发布开始后丢了请求。修正只对已经带着它的 Pod 有效。
+          zh-Hans: 上一次上线开始后丢了请求。修正只对已经带着它的 Pod 有效。
       - expr: >-
           pods('default', 'app=checkout').all(p, p.spec.containers.exists(c, has(c.readinessProbe) || has(c.startupProbe) ||
             (has(c.lifecycle) && has(c.lifecycle.postStart))))
@@ -205,8 +224,8 @@ spec:
       hold: 10s
     hints:
     - en: "*When* are requests lost: as a new Pod starts, or as an old one stops? And how: refused or reset?"
-      zh-Hant: 看看請求是*什麼時候*掉的：新的 Pod 起來時，還是舊的結束時？又是怎麼掉的：refused 還是 reset？
-      zh-Hans: 看看请求是*什么时候*掉的：新的 Pod 起来时，还是旧的结束时？又是怎么丢的：refused 还是 reset？
+      zh-Hant: 請求是**什麼時候**掉的：新的 Pod 啟動時，還是舊的停止時？又是怎麼掉的：`refused` 還是 `reset`？
+      zh-Hans: 请求是**什么时候**丢的：新 Pod 启动时，还是旧 Pod 停止时？又是怎么丢的：`refused` 还是 `reset`？
     - when: get('Deployment', 'default', 'checkout').spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.lifecycle) && has(c.env))
       say:
         en: >-
@@ -262,42 +281,46 @@ spec:
     - wait 10s
     detect: get('Deployment', 'default', 'checkout').replicas > 3
     because:
-      en: Each Pod loses fewer requests, but there are more Pods. The race happens every time one is replaced.
-      zh-Hant: 每個 Pod 掉得少了，但會掉的 Pod 變多了。換幾個 Pod，就賽跑幾次。
-      zh-Hans: 每个 Pod 丢得少了，但会丢的 Pod 变多了。换几个 Pod，就赛跑几次。
+      en: Each Pod loses fewer requests, but there are more Pods. Every one still gets requests after it has stopped listening.
+      zh-Hant: 每個 Pod 掉的請求變少了，但 Pod 變多了。每一個在停止監聽後還是會收到請求。
+      zh-Hans: 每个 Pod 丢的请求变少了，但 Pod 变多了。每一个在停止监听后仍会收到请求。
   debrief:
     en: |
-      **Zero takes several fixes.** Deleting a Pod starts two things at once: SIGTERM, and the removal of its endpoint from every
-      node. So you need:
+      **Deleting a Pod starts two things at once:** SIGTERM, and the removal of its endpoint from every node. To lose no
+      requests in a rollout, you need:
 
-      - *readiness*: a new Pod is checked before it gets traffic;
-      - *preStop sleep*: longer than the slowest endpoint update (a second or two for kube-proxy, up to a minute for ingress
-        controllers and cloud load balancers);
-      - *draining*: on SIGTERM, finish requests in flight, then exit with 0. The grace period must cover this and the sleep.
+      - a readiness probe, so that a new Pod gets traffic only when it can answer;
+      - a `preStop` sleep that lasts longer than the slowest endpoint update: a second or two inside the cluster, and up to a
+        minute for a load balancer in front of it;
+      - a program that finishes its open requests on SIGTERM. The grace period must cover this and the sleep.
 
-      No single one is enough. (Here the sleep outlasts any purchase, so there is nothing left to drain. Requests that take a
-      minute would need it.) Even all three can't rule out losses: a node that dies sends no SIGTERM.
+      Here the sleep outlasts any purchase, so the first two are enough. Requests that take a minute would need the third. Even
+      all three don't help when a node loses power, because then no SIGTERM is sent.
 
-      Look again: fork before the restart (`esc f`) and remove one fix in one of the two copies. Which kind of loss comes back?
+      Look again: fork before the restart (`esc f`), and remove one fix in one of the two branches. Which kind of loss comes back?
+
+      Read more on kubernetes.io: [Container Lifecycle Hooks](https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/)
     zh-Hant: |
-      **要做到零，得同時做好幾件事**。刪除會同時啟動兩件事：節點上的 SIGTERM，以及把 endpoint 從每個節點的規則裡拿掉。所以
+      **刪除 Pod 會同時觸發兩件事**：送出 SIGTERM，以及從每個節點移除它的端點。更版要不掉請求，你需要：
 
-      - *readiness*：新的 Pod 先通過檢查，才有流量；
-      - *preStop sleep*：要比最慢的 endpoint 更新還久（kube-proxy 一兩秒，ingress controller 和雲端負載平衡器可能要一分鐘）；
-      - *drain*：收到 SIGTERM 先把手上的做完，再以 0 結束；寬限期要涵蓋全部，包含 sleep 的時間。
+      - 就緒探測，讓新的 Pod 能回應了才收到流量；
+      - `preStop` sleep，時間要比最慢的端點更新還長：叢集內是一兩秒，叢集前面的負載平衡器可能要一分鐘；
+      - 收到 SIGTERM 會把手上請求做完的程式。寬限期要涵蓋這段時間加上 sleep。
 
-      單獨一項都不夠。（這裡 sleep 的時間比任何一次結帳都長，收到 SIGTERM 時手上已經沒有東西，所以用不到 drain。
-      換成要花一分鐘的事，就需要了。）而且三項都有，也只是讓損失變得不太可能，不是不可能：死掉的節點不會送 SIGTERM。
+      這裡的 sleep 比任何一筆結帳都久，所以前兩項就夠了。要花一分鐘的請求才需要第三項。節點斷電時不會送出 SIGTERM，三項都有也幫不上忙。
 
-      再看一次：重啟之前分岔（`esc f`），在其中一個分支拿掉一項修正。哪一種掉法會回來？
+      再看一次：在重啟之前建立分支（`esc f`），並在其中一個分支拿掉一項修正。哪一種失敗會再出現？
+
+      延伸閱讀（kubernetes.io）：[容器生命週期 hook](https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/)
     zh-Hans: |
-      **要做到零，得同时做好几件事**。删除会同时启动两件事：节点上的 SIGTERM，以及把 endpoint 从每个节点的规则里拿掉。所以
+      **删除 Pod 会同时触发两件事**：发出 SIGTERM，以及从每个节点移除它的端点。要让上线不丢请求，你需要：
 
-      - *readiness*：新的 Pod 先通过检查，才有流量；
-      - *preStop sleep*：要比最慢的 endpoint 更新还久（kube-proxy 一两秒，ingress controller 和云端负载均衡器可能要一分钟）；
-      - *drain*：收到 SIGTERM 先把手上的做完，再以 0 结束；宽限期要涵盖全部，包含 sleep 的时间。
+      - 就绪态探针，让新 Pod 能响应时才收到流量；
+      - `preStop` sleep，时间要长于最慢的端点更新：集群内是一两秒，集群前面的负载均衡器可能要一分钟；
+      - 收到 SIGTERM 后会处理完现有请求的程序。宽限期要涵盖这段时间和 sleep。
 
-      单独一项都不够。（这里 sleep 的时间比任何一次结账都长，收到 SIGTERM 时手上已经没有东西，所以用不到 drain。
-      换成要花一分钟的事，就需要了。）而且三项都有，也只是让损失变得不太可能，不是不可能：死掉的节点不会送 SIGTERM。
+      这里的 sleep 比任何一笔结账都长，所以前两项就够了。耗时一分钟的请求才需要第三项。节点断电时不会发出 SIGTERM，三项齐全也无济于事。
 
-      再看一次：重启之前分叉（`esc f`），在其中一个分支拿掉一项修正。哪一种丢失方式会回来？
+      再看一次：在重启之前创建分支（`esc f`），并在其中一个分支去掉一项修复。哪一种失败会再次出现？
+
+      延伸阅读（kubernetes.io）：[容器生命周期回调](https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/)

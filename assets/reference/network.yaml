@@ -18,33 +18,22 @@ entries:
 
       Service 与 Deployment 无关：同一命名空间中，标签匹配且已就绪的 Pod 都会收到流量。它均衡的是连接而不是请求，因此保持长连接的客户端始终访问同一个 Pod。它通常不响应 `ping`，请直接测试端口。
   diagram: |2
-    client --> Service shop:8080
+    client --> Service shop:80
                  |  app=shop
            +-----+-----+
            v           v
-        Pod :80     Pod :80
+       Pod :8080   Pod :8080
   manifest: |
     apiVersion: v1
     kind: Service
     metadata:
-      name: shop        # 1
+      name: shop          # 1
     spec:
       selector:
-        app: shop       # 2
+        app: shop         # 2
       ports:
-      - port: 8080      # 3
-        targetPort: 80  # 4
-    ---
-    apiVersion: v1
-    kind: Pod
-    metadata:
-      name: shop
-      labels:
-        app: shop
-    spec:
-      containers:
-      - name: shop
-        image: nginx:1.27
+      - port: 80          # 3
+        targetPort: 8080  # 4
   notes:
   - en: Clients call the Service by this name.
     zh-Hant: 用戶端用這個名稱連到 Service。
@@ -64,16 +53,16 @@ entries:
       en: Shows its selector, its ports and the addresses behind it.
       zh-Hant: 顯示它的選擇器、連接埠，以及背後的位址。
       zh-Hans: 显示它的选择算符、端口和后端地址。
-  - run: kubectl run try --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- http://shop:8080
+  - run: kubectl run try --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- http://shop
     does:
       en: Calls the Service from a temporary Pod.
       zh-Hant: 從臨時的 Pod 連到這個 Service。
       zh-Hans: 从临时 Pod 访问这个 Service。
-  - run: kubectl expose pod shop --name=shop-2 --port=80
+  - run: kubectl expose deployment shop --port=80 --target-port=8080
     does:
-      en: Creates a Service without a manifest. It works for a Deployment too.
-      zh-Hant: 不寫清單檔案就建立 Service，對 Deployment 也適用。
-      zh-Hans: 不写清单直接创建 Service，对 Deployment 同样适用。
+      en: Creates a Service without a manifest, with the selector of the Deployment.
+      zh-Hant: 不用清單檔案就建立 Service，並沿用 Deployment 的選擇器。
+      zh-Hans: 不用清单就创建 Service，并沿用 Deployment 的选择算符。
   lessons: [service, nothing-answers, hot-pod]
   see: [endpointslice, dns, nodeport, ingress]
   link: https://kubernetes.io/docs/concepts/services-networking/service/

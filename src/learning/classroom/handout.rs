@@ -122,6 +122,7 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed, is_ex
         // No option has this number.
         step["predict"]["answer"] = json!(options);
         step["predict"]["because"] = placeholder();
+        withhold_replies(&mut step["predict"]);
     }
 
     if !disclosed.debrief
@@ -129,6 +130,17 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed, is_ex
     {
         withhold(task, "explanation");
         task["review"] = json!([]);
+    }
+}
+
+/// The option without a reply would be the right one, so all get one.
+fn withhold_replies(predict: &mut Value) {
+    if items(predict, "options").all(|option| option.get("reply").is_none()) {
+        return;
+    }
+    for option in items(predict, "options") {
+        let say = option.get("say").unwrap_or(option).clone();
+        *option = json!({"say": say, "reply": placeholder()});
     }
 }
 

@@ -2,8 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use podlab_engine::Sort;
-
+use super::course::Course;
 use super::load::{LoadError, read};
 use super::scenario::Scenario;
 use super::size::Size;
@@ -21,6 +20,21 @@ macro_rules! embedded {
 /// Every scenario file, embedded so that the binary needs nothing beside it. A test checks that
 /// none is forgotten.
 pub const FILES: &[(&str, &str)] = embedded![
+    "capstone-guestbook",
+    "capstone-production",
+    "capstone-team",
+    "first-config",
+    "first-deployment",
+    "first-job",
+    "first-manifest",
+    "first-namespace",
+    "first-pod",
+    "first-request",
+    "first-role",
+    "first-rollout",
+    "first-service",
+    "first-volume",
+    "pod-life",
     "hello-pod",
     "one-roof",
     "naked-pod",
@@ -106,18 +120,13 @@ pub const FILES: &[(&str, &str)] = embedded![
     "operator",
 ];
 
-/// Loads every scenario that comes with podlab, in the order of tracks and numbers.
+/// Loads every scenario that comes with podlab, in the order of the course.
 ///
 /// # Errors
 /// When one does not load, which a test rules out.
 pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
-    let mut scenarios = Vec::with_capacity(FILES.len());
-    for index in 0..FILES.len() {
-        scenarios.push(lesson(index)?);
-    }
-
-    scenarios.stable_sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
-    Ok(scenarios)
+    let indexes = Course::get().lessons().map(|name| index_of(name).expect("a test finds each"));
+    indexes.map(lesson).collect()
 }
 
 /// The lesson, exam, on-call night or sandbox of that name.
@@ -203,12 +212,12 @@ mod tests {
     }
 
     #[test]
-    fn every_scenario_is_called_like_its_file_and_has_an_order() {
+    fn every_scenario_is_called_like_its_file_and_is_in_the_course() {
         for ((file, _), scenario) in
             FILES.iter().zip(FILES.iter().map(|(file, text)| read(file, text).unwrap()))
         {
             assert_eq!(*file, format!("scenarios/{}.yaml", scenario.name()));
-            assert!(scenario.label("order").is_some(), "{file}");
+            assert!(Course::get().lessons().any(|name| name == scenario.name()), "{file}");
         }
     }
 }

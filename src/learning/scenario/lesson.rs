@@ -15,6 +15,7 @@ use super::pages::{PageAction, PageProgress};
 use super::scenario::Scenario;
 use super::spec::{Goal, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
+use super::teaching;
 use super::timeline::Timeline;
 use super::tries::Tries;
 use super::words::Words;
@@ -220,9 +221,10 @@ impl Lesson {
         self.steps.iter().any(|step| matches!(step.goal, GoalState::Missed { .. }))
     }
 
+    /// Asking *why* counts as the first of its step.
     #[must_use]
     pub fn hints_taken(&self) -> usize {
-        self.steps.iter().map(|step| step.hints.len()).sum()
+        self.steps.iter().map(teaching::help_taken).sum()
     }
 
     #[must_use]

@@ -7,7 +7,7 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], `goal_parts`, [`staging`], [`text`], [`load`](mod@load) with `shorthand` and
+//! Reading order: [`spec`], `goal_parts`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `shorthand` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
@@ -19,6 +19,7 @@ pub mod bundle;
 pub mod catalog;
 pub mod command;
 mod compat;
+pub mod course;
 mod diagnosis;
 pub mod draw;
 mod exported_manifest;
@@ -55,6 +56,7 @@ mod solution_text;
 pub mod spec;
 pub mod staging;
 pub mod step_progress;
+pub mod teaching;
 pub mod test;
 pub mod text;
 pub mod timeline;

@@ -21,6 +21,8 @@ use super::scenario::Scenario;
 use super::size::{self, SmallSize};
 use super::spec::{ScenarioFile, TimelineEntry};
 use super::staging::Staging;
+use super::teaching::{StepTeaching, Teaching};
+use super::text::Text;
 use super::{borrowed_image, bundle, exported_manifest, shorthand};
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -202,6 +204,7 @@ fn only_document(
 fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Scenario, LoadError> {
     let mut plain = document.clone();
     let small = take_small_size(&origins, document, &mut plain)?;
+    let teaching = take_teaching(&origins, document, &mut plain)?;
     shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
     shorthand::number_answer_commands(&mut plain);
     let early_entries = shorthand::take_early_entries(&mut plain);
@@ -229,6 +232,7 @@ fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Sc
     let mut scenario = Scenario::new(source, Arc::new(origins), decoded, parts, early_entries);
     scenario.small = small.map(Arc::new);
     scenario.stagings = stagings.into();
+    scenario.teaching = Arc::new(teaching);
     Ok(scenario.with_pages(pages))
 }
 
@@ -264,6 +268,42 @@ fn take_stagings(
         stagings.push(own.unwrap_or_default().or(&general));
     }
     Ok(stagings)
+}
+
+/// Takes `teaches` and `needs` out of `spec`, and `unaided` and the replies out of its steps.
+fn take_teaching(
+    origins: &Origins,
+    document: &Value,
+    plain: &mut Value,
+) -> Result<Teaching, LoadError> {
+    let teaches = take_field("/spec", "teaches", origins, document, plain)?.unwrap_or_default();
+    let needs = take_field("/spec", "needs", origins, document, plain)?.unwrap_or_default();
+    let count = |plain: &Value, list: &str| {
+        plain.pointer(list).and_then(Value::as_array).map_or(0, Vec::len)
+    };
+
+    let mut steps = Vec::new();
+    for step in 0..count(plain, "/spec/steps") {
+        let parent = format!("/spec/steps/{step}");
+        let is_unaided = take_field(&parent, "unaided", origins, document, plain)? == Some(true);
+
+        let mut replies: Vec<Text> = Vec::new();
+        for option in 0..count(plain, &format!("{parent}/predict/options")) {
+            let at = format!("{parent}/predict/options/{option}");
+            replies.push(take_field(&at, "reply", origins, document, plain)?.unwrap_or_default());
+
+            // With any other field, it stays as it is and is refused as a text.
+            let option = plain.pointer_mut(&at).expect("it was counted");
+            if option.as_object().is_some_and(|it| it.len() == 1 && it.contains_key("say")) {
+                *option = option["say"].take();
+            }
+        }
+        if replies.iter().all(Text::is_empty) {
+            replies.clear();
+        }
+        steps.push(StepTeaching { is_unaided, replies });
+    }
+    Ok(Teaching { teaches, needs, steps })
 }
 
 /// Takes a field that the type of the value at the pointer `parent` does not have.

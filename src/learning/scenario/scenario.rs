@@ -23,6 +23,7 @@ use super::size::{Size, SmallSize};
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::staging::Staging;
+use super::teaching::Teaching;
 use super::text::Text;
 use super::{host, prelude};
 
@@ -62,6 +63,7 @@ pub struct Scenario {
     pub(super) small: Option<Arc<SmallSize>>,
     /// By step.
     pub(super) stagings: Arc<[Staging]>,
+    pub(super) teaching: Arc<Teaching>,
 }
 
 impl Scenario {
@@ -80,6 +82,7 @@ impl Scenario {
             pages: None,
             small: None,
             stagings: Arc::default(),
+            teaching: Arc::default(),
             source: source.file,
             text: source.text,
             file: Arc::new(file),

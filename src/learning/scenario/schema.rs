@@ -72,12 +72,36 @@ fn format_schema() -> Value {
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
     allow_shorthand(&mut schema["$defs"]);
+    allow_teaching(&mut schema["$defs"]);
     allow_pages(&mut schema["$defs"]["ScenarioSpec"], pages.to_value());
     schema["$defs"]["ScenarioSpec"]["properties"]["small"] = small.to_value();
     for parent in ["ScenarioSpec", "Step"] {
         schema["$defs"][parent]["properties"]["picture"] = picture.clone();
     }
     schema
+}
+
+/// What the loader takes out for [`Teaching`](super::teaching::Teaching).
+fn allow_teaching(definitions: &mut Value) {
+    for (field, description) in [
+        ("teaches", "The concepts that this lesson introduces."),
+        ("needs", "The concepts that it takes for granted."),
+    ] {
+        definitions["ScenarioSpec"]["properties"][field] =
+            json!({"description": description, "type": "array", "items": {"type": "string"}});
+    }
+    definitions["Step"]["properties"]["unaided"] =
+        json!({"description": "The prompt suggests no command in this step.", "type": "boolean"});
+
+    let option = &mut definitions["Predict"]["properties"]["options"]["items"];
+    let text = option.take();
+    *option = json!({"anyOf": [text, {
+        "description": "A wrong option, with the reply to whoever has chosen it.",
+        "type": "object",
+        "properties": {"say": text, "reply": text},
+        "required": ["say"],
+        "additionalProperties": false,
+    }]});
 }
 
 /// The loader turns `pages` into `steps`, so the type of `spec` has no such field.

@@ -18,6 +18,8 @@ pub struct StepProgress {
     pub hints: Vec<Text>,
     /// Whether the learner has marked this task of an exam, to come back to it.
     pub is_flagged: bool,
+    /// Whether the learner has asked *why* while its goal was open.
+    pub(super) has_asked_why: bool,
     /// `None` until the task is missed.
     pub(super) mismatches: Option<Vec<Mismatch>>,
     /// For each hint that was taken, whether its condition held then.
@@ -78,6 +80,7 @@ impl StepProgress {
             answer: None,
             hints: Vec::new(),
             is_flagged: false,
+            has_asked_why: false,
             mismatches: None,
             hint_conditions_held: Vec::new(),
             expr: goals.expr.clone().map(CachedExpression::new),

@@ -17,6 +17,7 @@ use super::lesson::Lesson;
 use super::lesson_action::LessonAction;
 use super::pages::PageAction;
 use super::script::{WAIT_GOAL_TIMEOUT, parse_option};
+use super::teaching::Asked;
 
 pub(super) const NOT_REACHED: &str = "the goal was not reached";
 pub(super) const NO_OPTION: &str = "there is no question with that option here";
@@ -169,7 +170,7 @@ impl Lesson {
                 return Err(Refusal::new("podlab: this word is for the learner"));
             }
             Word::Check => return self.check_word(&argument),
-            Word::Answer => Some(self.answer_word(&argument)?),
+            Word::Answer => Some(self.answer_word(&argument, cluster)?),
             Word::Hint => Some(self.hint_word()?),
             Word::Next => self.next_word()?,
             Word::Finish if self.assessment().is_some() && !self.is_finished() => {
@@ -181,7 +182,7 @@ impl Lesson {
         Ok(Outcome::Done(action.map(LessonAction::to_input)))
     }
 
-    fn answer_word(&self, argument: &str) -> Result<LessonAction, Refusal> {
+    fn answer_word(&self, argument: &str, cluster: &Cluster) -> Result<LessonAction, Refusal> {
         let option = parse_option(argument).map_err(Refusal::usage)?;
         if self.assessment().is_some() {
             // Only the screen knows which question a learner has chosen.
@@ -192,7 +193,10 @@ impl Lesson {
         let (question, action) = if self.words.is_scripted {
             (self.question(), LessonAction::Answer(option))
         } else {
-            (self.shown_question(), self.answer_action(option))
+            // A learner counts the options as they are shown, and an author as they are written.
+            let asked = Asked::of(self, self.shown(), cluster.seed());
+            let written = asked.and_then(|asked| asked.order.get(option).copied());
+            (self.shown_question(), self.answer_action(written.unwrap_or(option)))
         };
 
         let exists = question.is_some_and(|question| option < question.options.len());

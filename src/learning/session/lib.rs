@@ -8,7 +8,7 @@
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
 //! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
-//! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
+//! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`], [`help`], [`review`].
 
 pub mod attempt;
 pub mod bench;
@@ -18,6 +18,7 @@ mod external_requests;
 mod files;
 mod front;
 pub mod grade;
+pub mod help;
 pub mod history;
 mod note;
 pub mod pace;
@@ -25,6 +26,7 @@ pub mod progress;
 pub mod recording;
 pub mod releases;
 mod reload;
+pub mod review;
 pub mod script;
 pub mod session;
 pub mod teacher;

@@ -8,6 +8,7 @@ use super::teacher::Author;
 
 const EVALUATE: &str = "lesson: evaluate";
 const STAY: &str = "lesson: stay";
+const WHY: &str = "lesson: why";
 const TEACHER: &str = "class: teacher";
 const LEARNER: &str = "class: learner";
 const TEACHERS_FAULT: &str = "class: teacher's fault";
@@ -19,6 +20,8 @@ pub(crate) enum Note {
     Evaluate,
     /// Keeps the step on the screen when its goal is reached. The cluster never sees it.
     Stay,
+    /// The learner has asked *why* about the open task. The cluster never sees it.
+    Why,
     /// Who gives the inputs from here on. The cluster never sees it.
     Turn(Author),
     /// The next input is a fault that the teacher has sent. The cluster never sees it.
@@ -32,6 +35,7 @@ impl Note {
         match input {
             Input::Note(text) if text == EVALUATE => Some(Self::Evaluate),
             Input::Note(text) if text == STAY => Some(Self::Stay),
+            Input::Note(text) if text == WHY => Some(Self::Why),
             Input::Note(text) if text == TEACHER => Some(Self::Turn(Author::Teacher)),
             Input::Note(text) if text == LEARNER => Some(Self::Turn(Author::Learner)),
             Input::Note(text) if text == TEACHERS_FAULT => Some(Self::TeachersFault),
@@ -49,6 +53,7 @@ impl Note {
         match self {
             Self::Evaluate => Input::Note(EVALUATE.to_owned()),
             Self::Stay => Input::Note(STAY.to_owned()),
+            Self::Why => Input::Note(WHY.to_owned()),
             Self::Turn(Author::Teacher) => Input::Note(TEACHER.to_owned()),
             Self::Turn(Author::Learner) => Input::Note(LEARNER.to_owned()),
             Self::TeachersFault => Input::Note(TEACHERS_FAULT.to_owned()),
@@ -66,6 +71,7 @@ mod tests {
         for (text, note) in [
             ("lesson: evaluate", Note::Evaluate),
             ("lesson: stay", Note::Stay),
+            ("lesson: why", Note::Why),
             ("class: teacher", Note::Turn(Author::Teacher)),
             ("class: learner", Note::Turn(Author::Learner)),
             ("class: teacher's fault", Note::TeachersFault),

@@ -369,6 +369,7 @@ impl Session {
         match Note::of(&input) {
             Some(Note::Evaluate) => self.observe(),
             Some(Note::Stay) => self.lesson.stay(),
+            Some(Note::Why) => podlab_scenario::teaching::note_why(&mut self.lesson),
             Some(Note::Turn(_) | Note::TeachersFault) => {}
             _ => self.lesson.submit(&mut self.cluster, input),
         }

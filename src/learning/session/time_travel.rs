@@ -115,6 +115,7 @@ impl Session {
             match Note::of(&entry.input) {
                 Some(Note::Evaluate) => _ = lesson.evaluate(&mut cluster),
                 Some(Note::Stay) => lesson.stay(),
+                Some(Note::Why) => podlab_scenario::teaching::note_why(&mut lesson),
                 Some(Note::Turn(_) | Note::TeachersFault) => {}
                 _ => lesson.submit(&mut cluster, entry.input.clone()),
             }

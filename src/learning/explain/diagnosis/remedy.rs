@@ -9,7 +9,7 @@ use super::message::Message;
 /// A proposal. Whether it cures anything is known only after its [`Trial`](super::Trial).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
-    /// What to do, in the imperative: "Ask port 80."
+    /// What to do, in the imperative: "Make the probe check port 80."
     pub advice: Message,
     /// `None` where that is not one change, or podlab cannot know the right value.
     pub change: Option<Change>,

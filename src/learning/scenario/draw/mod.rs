@@ -1,6 +1,9 @@
 //! Draws exams, drills and on-call nights from the pools in `assets/pools`. A draw is an ordinary
 //! scenario, and its name holds its seed: `exam-cka-7`, `exam-cka-full-7`, `night-7`.
 
+pub mod card;
+#[cfg(test)]
+mod card_tests;
 mod full;
 mod question;
 mod task;
@@ -17,6 +20,7 @@ use podlab_engine::random::Stream;
 use podlab_engine::{Seed, SimDuration, Sort};
 use podlab_model::yaml;
 
+use self::card::CardDraw;
 pub use self::full::{competency_title, drill_name, full_exam_name};
 use self::task::{PoolTask, VARIANTS, extend, last_task};
 use super::learning_path::{self, LearningPath, Section};
@@ -89,9 +93,13 @@ pub fn night_name(seed: u64) -> String {
     format!("night-{seed}")
 }
 
-/// The exam, drill or night of that name; without a number, the first.
+/// The exam, drill, night or card of that name; without a number, the first exam, drill or night.
 #[must_use]
 pub fn find(name: &str) -> Option<Arc<Scenario>> {
+    if let Some(card) = CardDraw::named(name) {
+        return Some(card.scenario());
+    }
+
     let numbered = name.rsplit_once('-').and_then(|(kind, seed)| Some((kind, seed.parse().ok()?)));
     let (kind, seed) = numbered.unwrap_or((name, 1));
     if kind == "night" {
@@ -251,7 +259,7 @@ fn apportion(weights: &[u32], total: u32) -> Vec<u32> {
     counts
 }
 
-fn shuffle<T>(items: &mut [T], stream: &mut Stream) {
+pub(super) fn shuffle<T>(items: &mut [T], stream: &mut Stream) {
     for last in (1..items.len()).rev() {
         items.swap(last, stream.below(last as u64 + 1) as usize);
     }

@@ -119,7 +119,7 @@ impl PoolTask {
 }
 
 /// A string that is nothing but the placeholder becomes the value, which may be a number.
-fn fill(template: &mut Value, placeholder: &str, value: &Value) {
+pub(super) fn fill(template: &mut Value, placeholder: &str, value: &Value) {
     let word = || value.as_str().map_or_else(|| value.to_string(), str::to_owned);
 
     match template {

@@ -1,8 +1,10 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
 //! Reading order: [`finding`], `texts`, `commands`, `manifests`, `needs`, `references`, `names`, `goals`.
+//! [`course`] checks several lessons together.
 
 mod commands;
+pub mod course;
 pub mod finding;
 mod goals;
 mod manifests;
@@ -52,6 +54,8 @@ struct Lint<'s> {
     text_count: usize,
     /// The pointers of the texts that lack a language.
     untranslated: SortedMap<Language, Vec<String>>,
+    /// The texts that were checked.
+    prose: Vec<course::Prose>,
 }
 
 /// Checks the text of a file; one that does not load has exactly one finding.
@@ -121,7 +125,13 @@ pub fn is_valid_name(name: &str) -> bool {
 
 impl<'s> Lint<'s> {
     fn new(scenario: &'s Scenario) -> Self {
-        Self { scenario, findings: Vec::new(), text_count: 0, untranslated: SortedMap::new() }
+        Self {
+            scenario,
+            findings: Vec::new(),
+            text_count: 0,
+            untranslated: SortedMap::new(),
+            prose: Vec::new(),
+        }
     }
 
     /// Checks one cluster, with the commands and the goals that are meant for it.

@@ -6,9 +6,11 @@ use podlab_engine::SortedSet;
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
 use crate::spec::Hint;
+use crate::teaching::Teaching;
 use crate::text::{Language, Text};
 
 use super::Lint;
+use super::course::Prose;
 use super::finding::MISSING_TRANSLATIONS;
 
 /// The first hints must not contain a whole command of a solution.
@@ -38,6 +40,9 @@ impl Lint<'_> {
                 self.text(&format!("{at}/predict/because"), &predict.because, false);
                 for (number, option) in predict.options.iter().enumerate() {
                     self.text(&format!("{at}/predict/options/{number}"), option, true);
+                }
+                for (number, reply) in Teaching::of(scenario).replies(index).iter().enumerate() {
+                    self.text(&format!("{at}/predict/options/{number}/reply"), reply, false);
                 }
             }
             if let Some(goal) = &step.goal {
@@ -109,6 +114,8 @@ impl Lint<'_> {
             }
             return;
         }
+
+        self.prose.push(Prose::new(at, text.get(Language::English)));
 
         // A hint that lacks a field of its `when` form is decoded as a text by language.
         if text.tags().contains(&"when") {

@@ -4,6 +4,7 @@ mod actions;
 mod csv;
 
 use podlab_engine::SimDuration;
+use podlab_scenario::teaching::{self, Teaching};
 use podlab_scenario::{GoalState, Language, Lesson, Miss};
 use serde::{Deserialize, Serialize};
 
@@ -52,6 +53,8 @@ pub struct Details {
     pub teachers_wrong_answers: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     recorded: Option<RecordedResult>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    concepts: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -185,6 +188,7 @@ impl Grade {
                 teachers_steps,
                 teachers_wrong_answers,
                 recorded,
+                concepts: Teaching::of(session.scenario()).concepts().to_vec(),
             }),
             ..Self::default()
         })
@@ -201,6 +205,12 @@ impl Grade {
 #[must_use]
 pub fn recorded_result(grade: &Grade) -> Option<&RecordedResult> {
     grade.details.as_ref()?.recorded.as_ref()
+}
+
+/// The concepts that the lesson of a grade is about.
+#[must_use]
+pub fn concepts(grade: &Grade) -> &[String] {
+    grade.details.as_ref().map_or(&[], |details| &details.concepts)
 }
 
 fn recorded_note(recorded: &RecordedResult, points_max: u32) -> String {
@@ -294,7 +304,8 @@ fn add_hints_and_questions(
         // A rewind removes hints from the inputs; the class's server remembers them.
         let handed_out = class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len());
         let teachers = share.hints.get(&index).copied().unwrap_or(0);
-        goal.hints += (lesson.steps()[index].hints.len() - teachers).max(handed_out);
+        let state = &lesson.steps()[index];
+        goal.hints += (teaching::help_taken(state) - teachers).max(handed_out);
     }
 
     for question in questions {

@@ -222,7 +222,7 @@ mod tests {
         assert_snapshot!(why_after(script, "kube-apiserver"), @"
         Unwell
         kube-apiserver: kube-apiserver on master-1 cannot start: open /etc/kubernetes/t.csv: no such file or directory
-        note: `--token-auth-file` names /etc/kubernetes/t.csv. The machine has that, but no volume brings it into the container.
+        note: `--token-auth-file` names /etc/kubernetes/t.csv. That path exists on the machine, but it is not mounted into the container.
         root: master-1:/etc/kubernetes/manifests/kube-apiserver.yaml
         remedy: Add a hostPath volume and a volumeMount for /etc/kubernetes/t.csv to the manifest, or use a path that is mounted already.
         ");
@@ -237,7 +237,7 @@ mod tests {
         kube-apiserver: kube-apiserver on master-1 cannot start: failed to parse service-account-issuer-key-file: open /etc/kubernetes/pki/sa.key: no such file or directory
         note: The fault is in /etc/kubernetes/pki/sa.key, which `--service-account-signing-key-file` names.
         root: master-1:/etc/kubernetes/pki/sa.key
-        remedy: Move /etc/kubernetes/pki/sa.key.old back, and restart the kubelet so that it does not wait for its back-off.
+        remedy: Move /etc/kubernetes/pki/sa.key.old back, and restart the kubelet so that it tries again at once.
           $ ssh master-1 'mv /etc/kubernetes/pki/sa.key.old /etc/kubernetes/pki/sa.key; systemctl restart kubelet'
           cured after 4s
         ");

@@ -105,8 +105,8 @@ fn a_probe_asks_the_wrong_port_or_path() {
         lab.why("pod/kube-scheduler-master-1 -n kube-system").lines().nth(1).unwrap().to_owned()
     });
     assert_snapshot!(why.join("\n"), @"
-    pod/kube-scheduler-master-1: The startup probe asks port 10251. kube-scheduler listens on 10259.
-    pod/kube-scheduler-master-1: The startup probe asks for /livezz. kube-scheduler answers 403.
+    pod/kube-scheduler-master-1: The startup probe fails: it checks port 10251, but kube-scheduler listens on 10259.
+    pod/kube-scheduler-master-1: The startup probe fails: it requests /livezz, and kube-scheduler answers 403.
     ");
 }
 
@@ -117,7 +117,7 @@ fn a_typo_in_the_manifest_of_the_api_server_silences_every_node() {
     lab.sh(&format!("ssh master-1 \"sed -i '{edit}' {MANIFESTS}/kube-apiserver.yaml\"; sleep 5"));
     assert_snapshot!(lab.why("node/node-1"), @r#"
     Unwell
-    node/node-1: node-1 still shows Ready, but its heartbeats do not arrive. The status stays stale while the controller manager cannot work.
+    node/node-1: node-1 still shows Ready, but its heartbeats do not arrive. Its status is not updated while the controller manager cannot work.
     kubelet/node-1: The kubelet on node-1 runs, but no API server takes its reports.
     kube-apiserver: kube-apiserver on master-1 cannot start: authorization-mode "RBCA" is not a valid mode
     note: Line 17 of its manifest is `- --authorization-mode=Node,RBCA`. kubeadm wrote `- --authorization-mode=Node,RBAC`.
@@ -139,9 +139,9 @@ fn another_instance_takes_over_when_the_lease_has_run_out() {
     lab.fault(stop(ComponentName::KubeScheduler, Some(&leader)));
     assert_snapshot!(lab.why("kube-scheduler"), @"
     Progressing
-    kube-scheduler: kube-scheduler has no leader yet. The one on master-1 takes over when the old Lease has run out.
+    kube-scheduler: kube-scheduler has no leader yet. The instance on master-1 takes over when the previous leader's Lease has expired.
     note: kube-scheduler does not work on master-3.
-    remedy: Nothing: it only needs time.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 16s
     ");
     assert_snapshot!(lab.why(&format!("kube-scheduler/{leader}")), @"
@@ -164,7 +164,7 @@ fn etcd_loses_its_quorum_with_two_machines() {
     Unwell
     kube-apiserver: None of the 3 API servers works as it should.
     kube-apiserver/master-1: The API server on master-1 runs, but cannot write to etcd.
-    etcd: etcd has no quorum: 1 of 3 members can work together, and it takes 2. Nothing can be written.
+    etcd: Nothing can be written, because etcd has no quorum: 1 of 3 members can work together, and a majority of 2 is needed.
     etcd/master-2: etcd on master-2 does not run: its machine is off.
     machine/master-2: master-2 has lost its power.
     root: fault NodeDown master-2
@@ -196,10 +196,10 @@ fn a_member_without_data_joins_again_while_there_is_a_quorum() {
     Unwell
     kube-apiserver: None of the 3 API servers works as it should.
     kube-apiserver/master-1: The API server on master-1 runs, but cannot write to etcd.
-    etcd: etcd has no quorum: 1 of 3 members can work together, and it takes 2. Nothing can be written.
+    etcd: Nothing can be written, because etcd has no quorum: 1 of 3 members can work together, and a majority of 2 is needed.
     etcd/master-2: The etcd member on master-2 cannot start: its data in /var/lib/etcd is gone.
     root: fault LoseEtcdData master-2
-    remedy: Restore a snapshot, or start the survivor on master-1 once as a cluster of its own. Writes that it has missed are lost. Then add the others again.
+    remedy: Restore a snapshot, or start the surviving member on master-1 once with --force-new-cluster. Writes that this member never received are lost. Then add the other members again.
       $ ssh master-1 "sed -i '/--data-dir/{p;s/--data-dir.*/--force-new-cluster/}' /etc/kubernetes/manifests/etcd.yaml"
       $ sleep 30
       $ ssh master-1 sed -i /--force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml
@@ -232,7 +232,7 @@ fn etcd_is_full_or_slow() {
     assert_snapshot!(lab.why("kube-apiserver"), @"
     Unwell
     kube-apiserver: The API server on master-1 runs, but cannot write to etcd.
-    etcd: etcd refuses writes until its NOSPACE alarm is disarmed. Its database has 256.3Mi, and its quota is 256Mi.
+    etcd: etcd refuses writes until its NOSPACE alarm is disarmed. Its database takes up 256.3Mi, and its quota is 256Mi.
     root: fault FillEtcd the whole cluster
     remedy: Compact the old revisions, defragment every member, and disarm the alarm.
       $ ssh master-1 'etcdctl compact $(etcdctl get x -w json | jq .header.revision)'
@@ -273,7 +273,7 @@ fn certificates_expire_and_are_renewed_one_after_the_other() {
     lab.sh("ssh master-1 kubeadm certs renew all; sleep 2");
     assert_snapshot!(lab.why("kube-scheduler"), @"
     Unwell
-    kube-scheduler: kube-scheduler on master-1 still uses its expired certificate. The file is renewed, but it reads that only when it starts.
+    kube-scheduler: kube-scheduler on master-1 still uses its expired certificate. The file has been renewed, but the program reads it only when it starts.
     root: fault AgeCertificates 366 days
     remedy: Restart kube-scheduler.
       $ ssh master-1 'crictl stop $(crictl ps -q --name kube-scheduler)'

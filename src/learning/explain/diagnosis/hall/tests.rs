@@ -131,7 +131,7 @@ fn a_switch_or_the_uplink_cuts_servers_off() {
 fn a_server_without_cooling_throttles() {
     assert_snapshot!(after_failure("cooling-1", 240).why("machine/r1-1"), @"
     Unwell
-    machine/r1-1: r1-1 runs at half speed: the air in rack-1 has 37 °C.
+    machine/r1-1: r1-1 runs at half speed: the air in rack-1 is at 37 °C.
     cooling-1: cooling-1 has failed. It serves 4 servers.
     root: fault EquipmentDown cooling-1
     remedy: Repair cooling-1.

@@ -45,13 +45,13 @@ fn a_kubelet_fails_by_its_unit_and_files() {
     remedy: Correct /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf on the machine, run systemctl daemon-reload, then restart kubelet.
     # rm /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
     Unwell
-    kubelet/node-1: The kubelet on node-1 is given no --kubeconfig, so it knows of no cluster.
+    kubelet/node-1: The kubelet on node-1 does not contact the cluster: it was started without --kubeconfig.
     note: The error is: Standalone mode, no API client
     root: node-1:/usr/lib/systemd/system/kubelet.service
     remedy: Correct /usr/lib/systemd/system/kubelet.service on the machine, run systemctl daemon-reload, then restart kubelet.
     # systemctl mask --now kubelet
     Unwell
-    kubelet/node-1: The unit of kubelet on node-1 is masked, so nothing can start it.
+    kubelet/node-1: kubelet on node-1 cannot be started: its systemd unit is masked.
     root: node-1:/etc/systemd/system/kubelet.service
     remedy: Unmask kubelet and start it.
       $ ssh node-1 'systemctl unmask kubelet && systemctl restart kubelet'
@@ -100,7 +100,7 @@ fn a_kubelet_fails_by_its_unit_and_files() {
     # systemctl stop containerd
     Unwell
     kubelet/node-1: The kubelet on node-1 cannot start: the container runtime does not answer.
-    machine/node-1: containerd on node-1 is stopped. Its containers run on, but the kubelet cannot start, stop or see any.
+    machine/node-1: containerd on node-1 is stopped. The containers there keep running, but the kubelet cannot start, stop or inspect containers.
     root: containerd stop node-1
     remedy: Start containerd.
       $ ssh node-1 systemctl start containerd
@@ -146,7 +146,7 @@ fn a_pod_suffers_from_the_settings_of_its_kubelet_or_a_stopped_runtime() {
     Unwell
     pod/app: The kubelet on node-1 can neither start nor stop the Pod: the container runtime does not answer.
     node/node-1: node-1 shows Ready, but its machine has a problem.
-    machine/node-1: containerd on node-1 is stopped. Its containers run on, but the kubelet cannot start, stop or see any.
+    machine/node-1: containerd on node-1 is stopped. The containers there keep running, but the kubelet cannot start, stop or inspect containers.
     root: containerd stop node-1
     remedy: Start containerd.
       $ ssh node-1 systemctl start containerd
@@ -163,7 +163,7 @@ fn a_pod_suffers_from_the_settings_of_its_kubelet_or_a_stopped_runtime() {
     http://kubernetes.default:80: A request from pod/app for http://kubernetes.default:80 fails: the name does not resolve.
     http://kubernetes.default:80: The kubelet on node-1 gives its Pods wrong DNS settings: its clusterDNS is not 10.96.0.10.
     note: A Pod keeps the DNS settings that it was created with, so it has to be replaced afterwards.
-    note: The last words of app: wget: download timed out
+    note: From the end of the log of app: wget: download timed out
     root: node-1:/var/lib/kubelet/config.yaml
     remedy: Correct /var/lib/kubelet/config.yaml on the machine, then restart kubelet.
     ");

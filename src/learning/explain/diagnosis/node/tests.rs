@@ -27,7 +27,7 @@ fn a_sound_node_is_healthy_even_with_a_taint() {
     node/node-1: node-1 is Ready, and runs no Pod.
     note: Its taints keep away Pods that do not tolerate them: team=shop:NoSchedule.
     Healthy
-    machine/node-1: node-1 has power, a sound network, and enough disk and memory.
+    machine/node-1: node-1 has power, a working network, and enough disk and memory.
     Healthy
     kubelet: All 2 kubelets run, and reach the API.
     Healthy
@@ -42,7 +42,7 @@ fn a_node_without_power_is_unwell_before_kubernetes_notices() {
     let mut lab = after(Fault::NodeDown { node: node() }, 10);
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
-    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes marks it NotReady 50s after the last heartbeat.
     machine/node-1: node-1 has lost its power.
     note: The last heartbeat of node-1 was 13s ago.
     root: fault NodeDown node-1
@@ -94,7 +94,7 @@ fn a_machine_was_shut_down_or_cut_off() {
     assert_snapshot!(lab.why("kubelet/node-1"), @"
     Unwell
     kubelet/node-1: The kubelet on node-1 cannot report: its machine is off or cut off.
-    machine/node-1: A network partition cuts node-1 off from the rest. Whatever runs there runs on.
+    machine/node-1: node-1 cannot reach the other machines: the network is partitioned. The programs on it keep running.
     root: fault Partition node-1
     remedy: Repair the network.
       Heal 
@@ -108,7 +108,7 @@ fn a_bad_link_does_not_show_in_the_status() {
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
     node/node-1: node-1 shows Ready, but its machine has a problem.
-    machine/node-1: The link of node-1 loses 30% of the packets of its Pods.
+    machine/node-1: The network link of node-1 loses 30% of the packets of its Pods.
     root: fault LossyNetwork node-1 (30 %)
     remedy: Repair the network.
       Heal 
@@ -118,7 +118,7 @@ fn a_bad_link_does_not_show_in_the_status() {
     let lab = after(Fault::SlowNetwork { nodes: vec![node()], millis: 150 }, 1);
     assert_snapshot!(lab.why("machine/node-1"), @"
     Unwell
-    machine/node-1: The link of node-1 delays every packet by 150ms.
+    machine/node-1: The network link of node-1 delays every packet by 150ms.
     root: fault SlowNetwork node-1 (150 ms)
     remedy: Repair the network.
       Heal 
@@ -128,7 +128,7 @@ fn a_bad_link_does_not_show_in_the_status() {
     let lab = after(Fault::SmallPackets { nodes: vec![node()], mtu: 1400 }, 1);
     assert_snapshot!(lab.why("machine/node-1"), @"
     Unwell
-    machine/node-1: The link of node-1 drops packets larger than 1400 bytes, and those of its Pods have up to 1500. Small requests pass; large ones hang.
+    machine/node-1: Large requests hang on node-1, while small ones pass. Its network link drops packets larger than 1400 bytes, and its Pods send packets of up to 1500 bytes.
     root: fault SmallPackets node-1 (1400 bytes)
     remedy: Repair the network.
       Heal 
@@ -144,7 +144,7 @@ fn a_service_of_the_machine_was_stopped_by_a_command_or_a_fault() {
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
     node/node-1: node-1 is NotReady: its heartbeats do not arrive.
-    kubelet/node-1: The kubelet on node-1 is stopped. Its containers run on, but nothing starts, stops or reports them.
+    kubelet/node-1: The kubelet on node-1 is stopped. The containers there keep running, but nothing starts or stops containers, or reports their status.
     note: The last heartbeat of node-1 was 1m4s ago.
     note: The Pods of node-1 are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
     root: kubelet stop node-1
@@ -158,7 +158,7 @@ fn a_service_of_the_machine_was_stopped_by_a_command_or_a_fault() {
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
     node/node-1: node-1 is Ready, but kube-proxy on it has a problem.
-    kube-proxy/node-1: kube-proxy on node-1 stopped 5s ago. Its rules stay as they were then, whatever has become of the Pods.
+    kube-proxy/node-1: kube-proxy on node-1 stopped 5s ago. The node's rules for Services have not been updated since, even if their Pods have changed.
     root: fault StopComponent kube-proxy on node-1
     remedy: Start kube-proxy.
       $ ssh node-1 systemctl start kube-proxy
@@ -178,7 +178,7 @@ fn a_network_plugin_is_set_up_again_by_its_agent() {
     machine/node-1: The network plugin flannel is broken on node-1. Running Pods keep their network; new ones get none.
     note: The plugin says: plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory
     root: fault BreakNetworkPlugin node-1
-    remedy: Delete the plugin's Pod on that node. Its successor sets the node up again.
+    remedy: Delete the plugin's Pod on that node. The Pod that replaces it sets the node up again.
       $ kubectl delete pod/kube-flannel-ds-zr9w4 -n kube-flannel
       cured after 4s
     "#);
@@ -191,7 +191,7 @@ fn a_network_plugin_is_set_up_again_by_its_agent() {
     node/node-1: node-1 is NotReady.
     machine/node-1: /etc/cni/net.d on node-1 has no configuration of a network plugin. Running Pods keep their network; new ones get none.
     root: fault LoseNetworkPlugin node-1
-    remedy: Delete the plugin's Pod on that node. Its successor sets the node up again.
+    remedy: Delete the plugin's Pod on that node. The Pod that replaces it sets the node up again.
       $ kubectl delete pod/kube-flannel-ds-zr9w4 -n kube-flannel
       cured after 5s
     ");
@@ -214,7 +214,7 @@ fn a_full_disk_names_what_has_filled_it() {
     lab.sh("ssh node-1 fallocate -l 47G /var/log/debug.log; sleep 15");
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
-    node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new ones away.
+    node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new Pods off the node.
     machine/node-1: node-1 is short of disk space: 3Gi of 50Gi are left. /var/log/debug.log takes 47Gi.
     note: The kubelet evicts Pods while imagefs.available is below 7.5Gi.
     root: node-1:/var/log/debug.log
@@ -257,7 +257,7 @@ fn a_shortage_names_the_pod_that_uses_the_most() {
     lab.wait(25);
     assert_snapshot!(lab.why("node/node-1"), @r#"
     Unwell
-    node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new ones away.
+    node/node-1: node-1 has DiskPressure: its kubelet evicts Pods, and a taint keeps new Pods off the node.
     machine/node-1: node-1 is short of disk space: 2.9Gi of 50Gi are left. pod/hog uses the most: 47Gi.
     note: The kubelet evicts Pods while imagefs.available is below 7.5Gi.
     root: pod/hog .spec.containers[0].resources.limits["ephemeral-storage"] = absent
@@ -270,9 +270,9 @@ fn a_cordon_and_an_evicting_taint_are_fields_that_somebody_wrote() {
     let lab = after(Fault::Cordon { node: node() }, 1);
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
-    node/node-1: node-1 is cordoned: its Pods run on, and no new Pod is scheduled there.
+    node/node-1: node-1 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     root: node/node-1 .spec.unschedulable = true
-    remedy: Uncordon it, if its maintenance is over.
+    remedy: If the node's maintenance is over, uncordon it so that it takes new Pods again.
       $ kubectl uncordon node/node-1
       cured after 1s
     ");
@@ -298,9 +298,9 @@ fn a_kubelet_is_too_new_for_the_api_server() {
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
     node/node-1: node-1 is Ready, but kubelet on it has a problem.
-    kubelet/node-1: kubelet v1.36.2 on node-1 is newer than the skew policy allows beside the API server v1.35.2.
+    kubelet/node-1: kubelet v1.36.2 on node-1 is too new for the API server v1.35.2. Kubernetes' version skew policy does not allow this difference.
     root: node-1:/usr/bin/kubelet
-    remedy: Install the kubelet v1.35.2, after draining the node. In an upgrade the control plane goes first.
+    remedy: Drain the node, then install the kubelet v1.35.2. In an upgrade, the control plane is upgraded before the kubelets.
       $ ssh node-1 apt-get install -y --allow-downgrades kubelet=1.35.2-1.1
       $ ssh node-1 systemctl restart kubelet
       cured after 1s
@@ -313,7 +313,7 @@ fn a_deleted_node_comes_back_when_its_kubelet_restarts() {
     lab.sh("kubectl delete node node-1");
     assert_snapshot!(lab.why("node/node-1"), @"
     Unwell
-    node/node-1: The Node node-1 was deleted. Its kubelet runs on, but registers only when it starts.
+    node/node-1: The Node node-1 was deleted. Its kubelet is still running, but a kubelet creates its Node only when it starts.
     root: the deletion of node/node-1
     remedy: Restart the kubelet.
       $ ssh node-1 systemctl restart kubelet

@@ -44,18 +44,18 @@ fn no_controller_serves_a_gateway() {
     assert_snapshot!(door(&[("gateway-controller", "gateway")]).why("httproute/shop"), @r#"
     Unwell
     httproute/shop: httproute/shop gets no requests, since gateway/door does not work.
-    gateway/door: No controller serves gateway/door, which is of gatewayclass/traefik.
+    gateway/door: No controller serves gateway/door, which belongs to gatewayclass/traefik.
     gatewayclass/traefik: gatewayclass/traefik is for the controller traefik.io/gateway, and none of that name runs here.
     root: gatewayclass/traefik .spec.controllerName = "traefik.io/gateway"
-    remedy: Create the class again for traefik.io/gateway-controller.
+    remedy: Create the GatewayClass again, with the controllerName traefik.io/gateway-controller.
       $ kubectl get gatewayclass/traefik -o json | jq '.spec.controllerName = "traefik.io/gateway-controller"' | kubectl replace --force -f -
       cured after 1s
     "#);
     assert_snapshot!(door(&[("ClassName: traefik", "ClassName: treafik")]).why("gateway/door"), @r#"
     Unwell
-    gateway/door: gateway/door names the class treafik, which does not exist, so no controller serves it.
+    gateway/door: No controller serves gateway/door: it names the GatewayClass treafik, which does not exist.
     root: gateway/door .spec.gatewayClassName = "treafik"
-    remedy: Name the class traefik.
+    remedy: Set gatewayClassName to traefik.
       $ kubectl patch gateway/door --type=merge -p '{"spec":{"gatewayClassName":"traefik"}}'
       cured after 1s
     "#);
@@ -90,7 +90,7 @@ fn a_route_does_not_attach() {
     Unwell
     httproute/shop: httproute/shop asks for the listener http of gateway/door, which has only web (80).
     root: httproute/shop .spec.parentRefs[0].sectionName = "http"
-    remedy: Ask for the listener web.
+    remedy: Set the route's sectionName to the listener web.
       $ kubectl patch httproute/shop --type=json -p '[{"op":"replace","path":"/spec/parentRefs/0/sectionName","value":"web"}]'
       cured after 1s
     "#);
@@ -139,8 +139,8 @@ fn one_of_two_backends_is_missing() {
     assert_snapshot!(lab.why_url("http://traefik.traefik"), @r#"
     Unwell
     http://traefik.traefik: A request from pod/client for http://traefik.traefik gets 500.
-    httproute/shop: httproute/shop sends */ to service/canary, which does not exist.
-    note: This concerns 1 of 2 backends, so some requests get through.
+    httproute/shop: httproute/shop sends requests for */ to service/canary, which does not exist.
+    note: This affects 1 of 2 backends, so some requests get through.
     root: httproute/shop .spec.rules[0].backendRefs[1].name = "canary"
     "#);
 }

@@ -27,16 +27,16 @@ fn an_ingress_that_works_says_so() {
 fn no_controller_serves_an_ingress() {
     assert_snapshot!(web().after("kubectl create ingress shop --rule=/*=web:80").why("ing/shop"), @"
     Unwell
-    ingress/shop: ingress/shop names no class, so no controller serves it.
+    ingress/shop: No controller serves ingress/shop: it has no ingressClassName.
     root: ingress/shop .spec.ingressClassName = absent
     remedy: Install an ingress controller and its IngressClass. An Ingress does nothing by itself.
     ");
     assert_snapshot!(ingress("--class=ngnix --rule=/*=web:80").why("ing/shop"), @r#"
     Unwell
-    ingress/shop: ingress/shop names the class ngnix, which does not exist, so no controller serves it.
+    ingress/shop: No controller serves ingress/shop: it names the IngressClass ngnix, which does not exist.
     note: The cluster has these IngressClasses: nginx.
     root: ingress/shop .spec.ingressClassName = "ngnix"
-    remedy: Name the class nginx.
+    remedy: Use the IngressClass nginx.
       $ kubectl patch ingress/shop --type=merge -p '{"spec":{"ingressClassName":"nginx"}}'
       cured after 1s
     "#);
@@ -44,10 +44,10 @@ fn no_controller_serves_an_ingress() {
         .after("kubectl scale deploy --all -n ingress-nginx --replicas=0; sleep 15");
     assert_snapshot!(lab.why("ing/shop"), @"
     Unwell
-    ingress/shop: No controller serves ingress/shop, which is of ingressclass/nginx.
+    ingress/shop: No controller serves ingress/shop, which belongs to ingressclass/nginx.
     ingressclass/nginx: ingress-nginx does not run: deployment/ingress-nginx-controller is scaled to 0 replicas.
     root: deployment/ingress-nginx-controller .spec.replicas = 0
-    remedy: Give deployment/ingress-nginx-controller a replica.
+    remedy: Scale deployment/ingress-nginx-controller up to 1 replica.
       $ kubectl scale deployment/ingress-nginx-controller -n ingress-nginx --replicas=1
       cured after 1s
     ");
@@ -57,7 +57,7 @@ fn no_controller_serves_an_ingress() {
 fn the_backend_of_an_ingress_is_wrong() {
     assert_snapshot!(ingress("--class=nginx --rule=/*=webb:80").why("ing/shop"), @r#"
     Unwell
-    ingress/shop: ingress/shop sends */ to service/webb, which does not exist.
+    ingress/shop: ingress/shop sends requests for */ to service/webb, which does not exist.
     note: There is service/web, whose name is nearly the same.
     root: ingress/shop .spec.rules[0].http.paths[0].backend.service.name = "webb"
     remedy: Send the requests to service/web.
@@ -70,7 +70,7 @@ fn the_backend_of_an_ingress_is_wrong() {
     ingress/shop: ingress/shop asks for port 8080 of service/web, which has only 80.
     note: 8080 is the Service's targetPort. A backend names the port of the Service itself.
     root: ingress/shop .spec.rules[0].http.paths[0].backend.service.port = {"number":8080}
-    remedy: Ask for port 80.
+    remedy: Set the backend's port to 80.
       $ kubectl patch ingress/shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/port","value":{"number":80}}]'
       cured after 1s
     "#);
@@ -78,8 +78,8 @@ fn the_backend_of_an_ingress_is_wrong() {
     assert_snapshot!(through_nginx(&lab.after(r#"kubectl patch svc web --type=merge -p '{"spec":{"ports":[{"port":80}]}}'"#), "shop.example", "/"), @r#"
     Unwell
     http://shop.example:30691/: A request from outside the cluster for http://shop.example:30691/ gets 502.
-    ingress/shop: ingress/shop sends */ to service/web, which does not work.
-    service/web: service/web sends requests to port 80 of its Pods. web listens on 8080.
+    ingress/shop: ingress/shop sends requests for */ to service/web, which does not work.
+    service/web: The Pods of service/web refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
     root: service/web .spec.ports[0].targetPort = 80
     remedy: Set targetPort to 8080.
       $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
@@ -94,9 +94,9 @@ fn no_rule_takes_a_request() {
     Unwell
     http://shop.example:30691/cart/7: A request from outside the cluster for http://shop.example:30691/cart/7 gets 404.
     ingress/shop: No rule of ingress/shop for shop.example takes the path /cart/7. It has rules only for /cart.
-    note: The rule for /cart is Exact, so it takes nothing below that path.
+    note: The rule for /cart is Exact, so it matches only that path, and no path below it.
     root: ingress/shop .spec.rules[0].http.paths[0].pathType = "Exact"
-    remedy: Make /cart a prefix.
+    remedy: Make the rule for /cart a prefix match, so that it also takes the paths below.
       $ kubectl patch ingress/shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/pathType","value":"Prefix"}]'
       cured after 1s
     "#);
@@ -114,7 +114,7 @@ fn no_rule_takes_a_request() {
     http://10.0.1.1:30691/cart: A request from outside the cluster for http://10.0.1.1:30691/cart gets 404.
     pod/ingress-nginx-controller-6d77dc967f-2lv6s: The controller answers 404: no Ingress has a rule for the host 10.0.1.1.
     note: There are rules for shop.example.
-    remedy: Send one of these names, as with curl -H 'Host: shop.example'.
+    remedy: Send the request with one of these host names, for example with curl -H 'Host: shop.example'.
     ");
 }
 
@@ -147,7 +147,7 @@ fn an_older_ingress_has_the_same_rule() {
     Unwell
     ingress/new: The rule */ of ingress/new is never used: the older ingress/shop in default has the same one.
     root: ingress/new .spec.rules[0].http.paths[0].path = "/"
-    remedy: Remove the rule from one of the two, or give it another host or path.
+    remedy: Remove the rule from one of the two Ingresses, or give it another host or path.
     "#);
 }
 
@@ -160,8 +160,8 @@ fn the_backend_of_a_canary_is_missing() {
     assert_snapshot!(lab.why_url("http://ingress-nginx-controller.ingress-nginx"), @r#"
     Unwell
     http://ingress-nginx-controller.ingress-nginx: A request from pod/client for http://ingress-nginx-controller.ingress-nginx gets 503.
-    ingress/shop: ingress/next sends */ to service/next, which does not exist.
-    note: This concerns 1 of 2 backends, so some requests get through.
+    ingress/shop: ingress/next sends requests for */ to service/next, which does not exist.
+    note: This affects 1 of 2 backends, so some requests get through.
     root: ingress/next .spec.rules[0].http.paths[0].backend.service.name = "next"
     "#);
 }

@@ -32,9 +32,9 @@ fn a_client_loses_requests_and_recovers() {
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
     load/customers: The client customers has lost 10 of its last 25 requests for http://web: connection refused.
-    service/web: service/web selects app=wbe, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
     root: service/web .spec.selector = {"app":"wbe"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 3s
     "#);
@@ -55,7 +55,7 @@ fn a_server_is_overloaded() {
     remedy: If it is overloaded, scale deployment/shop to 3 replicas.
       $ kubectl scale deployment/shop --replicas=3
       cured after 15s
-    remedy: If this began with the last rollout of deployment/shop, undo that.
+    remedy: If this began with the last rollout of deployment/shop, roll it back.
       $ kubectl rollout undo deployment/shop
       cured after 7s
     ");
@@ -71,15 +71,15 @@ fn a_rollout_loses_requests() {
     load/customers: The client customers has lost 5 of its last 100 requests for http://shop: connection refused.
     service/shop: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     root: deployment/shop .spec.template.spec.containers[0].lifecycle.preStop = absent
-    remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+    remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     remedy: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
     ");
     assert_snapshot!(lab.after("sleep 10").why("load/customers"), @"
     Healthy
     load/customers: The client customers has sent 201 requests for http://shop in the last 10s, and lost none.
-    note: It has lost 5 in all, the last one 12s ago.
+    note: It has lost 5 of its requests in total, the last one 12s ago.
     note: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
-    note: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+    note: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     note: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
     ");
 }
@@ -90,7 +90,7 @@ fn the_kernel_drops_dns_queries() {
     assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @r#"
     Unwell
     load/customers: The client customers has lost 5 of its last 23 requests for http://web: they time out.
-    load/customers: The kernel of node-1 has dropped 6 DNS queries: the A and the AAAA query race for one conntrack entry. The resolver asks again only after 5s.
+    load/customers: The kernel of node-1 has dropped 6 DNS queries: the queries for the IPv4 address (A) and the IPv6 address (AAAA) are sent together, and compete for one entry in its table of connections (conntrack). The client asks again only after 5s.
     remedy: Let the client send the two queries one after the other.
       $ kubectl get pod/client -o json | jq '.spec.dnsConfig.options += [{"name":"single-request-reopen"}]' | kubectl replace --force -f -
       cured after 3s
@@ -104,7 +104,7 @@ fn the_conntrack_table_is_full() {
     assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @"
     Unwell
     load/customers: The client customers has lost 10 of its last 20 requests for http://web: they time out.
-    machine/node-1: The conntrack table of node-1 is full at 20 entries, so its kernel drops new connections.
+    machine/node-1: The kernel of node-1 drops new connections: its table of connections (conntrack) is full, at 20 entries.
     remedy: Let the clients reuse their connections, or raise nf_conntrack_max.
     ");
 }
@@ -120,13 +120,13 @@ fn the_name_server_is_overloaded() {
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
     load/customers: The client customers has lost 63 of its last 64 requests for http://web.default.svc.cluster.local: they time out.
-    pod/coredns-859d44d8db-bfl8p: The name server pod/coredns-859d44d8db-bfl8p gets more queries than it can answer. Each waits for 11s.
+    pod/coredns-859d44d8db-bfl8p: The name server pod/coredns-859d44d8db-bfl8p gets more queries than it can answer. Each query has to wait 11s.
     note: Its CPU limit is 1m.
     note: web.default.svc.cluster.local has fewer dots than ndots, so each lookup first tries 3 search domains in vain.
     root: deployment/coredns .spec.template.spec.containers[0].resources.limits.cpu = "1m"
-    remedy: Lift the name server's CPU limit.
+    remedy: Remove the name server's CPU limit.
       $ kubectl patch deployment/coredns -n kube-system --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits/cpu"}]'
       cured after 15s
-    remedy: Ask less: end the name with a dot, or lower ndots in the client's dnsConfig.
+    remedy: Send fewer DNS queries: end the name with a dot, or lower ndots in the client's dnsConfig.
     "#);
 }

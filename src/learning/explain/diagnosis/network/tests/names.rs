@@ -11,20 +11,20 @@ fn a_name_is_misspelt_or_in_another_namespace() {
     assert_snapshot!(lab.why_url("http://cart"), @"
     Unwell
     http://cart: A request from pod/client for http://cart fails: the name does not resolve.
-    http://cart: cart is looked up in the client's namespace, default. service/cart is in shop.
-    remedy: Ask for cart.shop.
+    http://cart: cart does not resolve: it is looked up in the client's namespace, default, but service/cart is in shop.
+    remedy: Use the name cart.shop.
     ");
     assert_snapshot!(lab.why_url("http://cart.shpo"), @"
     Unwell
     http://cart.shpo: A request from pod/client for http://cart.shpo fails: the name does not resolve.
     http://cart.shpo: No Service has the name cart.shpo. The nearest is service/cart in the namespace shop.
-    remedy: Ask for cart.shop.
+    remedy: Use the name cart.shop.
     ");
     assert_snapshot!(lab.why_url("http://web.default.svc.cluster.locl"), @"
     Unwell
     http://web.default.svc.cluster.locl: A request from pod/client for http://web.default.svc.cluster.locl fails: the name does not resolve.
     http://web.default.svc.cluster.locl: web.default.svc.cluster.locl does not resolve: the cluster's domain is cluster.local.
-    remedy: Ask for web.default.svc.cluster.local.
+    remedy: Use the name web.default.svc.cluster.local.
     ");
     assert_snapshot!(lab.why_url("http://web.example.com"), @"
     Unwell
@@ -75,7 +75,7 @@ fn a_headless_service_has_no_rules() {
     Unwell
     http://peers: A request from pod/client for http://peers is refused.
     pod/web: Nothing in pod/web listens on port 80. web listens on 8080.
-    note: service/peers is headless, so nothing turns its port 80 into the targetPort. Ask for port 8080.
+    note: service/peers is headless, so clients connect straight to its Pods, and port 80 is not forwarded to the targetPort. Connect to port 8080.
     ");
     assert_snapshot!(lab.why_url("http://web.peers:8080"), @"
     Unwell
@@ -112,7 +112,7 @@ fn the_name_server_is_scaled_to_zero() {
     http://web: The name server 10.96.0.10 does not answer.
     service/kube-dns: service/kube-dns has no endpoints: deployment/coredns is scaled to 0 replicas.
     root: deployment/coredns .spec.replicas = 0
-    remedy: Give deployment/coredns a replica.
+    remedy: Scale deployment/coredns up to 1 replica.
       $ kubectl scale deployment/coredns -n kube-system --replicas=1
       cured after 12s
     ");

@@ -42,9 +42,9 @@ fn a_policy_says_what_it_shuts_out() {
     ");
     assert_snapshot!(lab.why("svc/web"), @"
     Unwell
-    service/web: networkpolicy/rules isolates the Pods of service/web, and no rule lets anybody in on their port 8080.
+    service/web: Requests to service/web are dropped: networkpolicy/rules applies to its Pods, and no rule allows connections to their port 8080.
     root: networkpolicy/rules .spec.ingress = absent
-    remedy: If this is meant to pass, allow port 8080.
+    remedy: If this connection should be allowed, add port 8080 to a rule.
     ");
     assert_snapshot!(lab.why_url("http://web"), @r#"
     Unwell
@@ -61,9 +61,9 @@ fn a_policy_says_what_it_shuts_out() {
 fn a_policy_has_no_effect() {
     assert_snapshot!(policy("podSelector: {matchLabels: {app: wbe}}").why("netpol/rules"), @r#"
     Unwell
-    networkpolicy/rules: networkpolicy/rules selects app=wbe, which matches no Pod. The nearest is pod/web, with app=web.
+    networkpolicy/rules: networkpolicy/rules matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
     root: networkpolicy/rules .spec.podSelector.matchLabels = {"app":"wbe"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/podSelector/matchLabels","value":{"app":"web"}}]'
       cured after 1s
     "#);
@@ -83,9 +83,9 @@ fn a_rule_nearly_lets_the_packet_in() {
     Unwell
     http://web: A request from pod/client for http://web times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/client reach pod/web on TCP port 8080.
-    note: A rule allows port 80, which is the Service's. A policy sees the Pod's port, 8080.
+    note: A rule allows port 80, which is the Service's port. A NetworkPolicy checks the Pod's port, which is 8080.
     root: networkpolicy/rules .spec.ingress[0].ports[0].port = 80
-    remedy: If this is meant to pass, allow port 8080.
+    remedy: If this connection should be allowed, add port 8080 to a rule.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/ingress/0/ports/0/port","value":8080}]'
       cured after 1s
     "#);
@@ -93,9 +93,9 @@ fn a_rule_nearly_lets_the_packet_in() {
     Unwell
     http://web: A request from pod/client for http://web times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/client reach pod/web on TCP port 8080.
-    note: A rule names the Pods with app=cleint. pod/client has app=client.
+    note: A rule names the Pods with app=cleint, but pod/client has the labels app=client.
     root: networkpolicy/rules .spec.ingress[0].from[0].podSelector.matchLabels = {"app":"cleint"}
-    remedy: If this is meant to pass, select app=client in that rule.
+    remedy: If this connection should be allowed, select app=client in that rule.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector/matchLabels","value":{"app":"client"}}]'
       cured after 1s
     "#);
@@ -105,7 +105,7 @@ fn a_rule_nearly_lets_the_packet_in() {
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/client reach pod/web on TCP port 8080.
     note: A rule names the namespaces with name=default. Neither default nor any other has these labels.
     root: networkpolicy/rules .spec.ingress[0].from[0].namespaceSelector = {"matchLabels":{"name":"default"}}
-    remedy: If this is meant to pass, select the namespace default in that rule.
+    remedy: If this connection should be allowed, select the namespace default in that rule.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/namespaceSelector","value":{"matchLabels":{"kubernetes.io/metadata.name":"default"}}}]'
       cured after 1s
     "#);
@@ -118,7 +118,7 @@ fn no_rule_is_near() {
     http://web: A request from pod/client for http://web times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/client reach pod/web on TCP port 8080.
     root: networkpolicy/rules .spec.ingress = [{"from":[{"podSelector":{"matchLabels":{"app":"api"}}}]}]
-    remedy: If this is meant to pass, add a rule for pod/client and port 8080.
+    remedy: If this connection should be allowed, add a rule for pod/client and port 8080.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"podSelector":{"matchLabels":{"app":"client"}}}],"ports":[{"port":8080,"protocol":"TCP"}]}}]'
       cured after 1s
     "#);
@@ -127,7 +127,7 @@ fn no_rule_is_near() {
     http://web: A request from pod/client for http://web times out.
     networkpolicy/rules: networkpolicy/rules drops the packet as it leaves pod/client: no egress rule allows TCP port 8080 of pod/web.
     root: networkpolicy/rules .spec.egress = [{"ports":[{"port":53,"protocol":"UDP"}]}]
-    remedy: If this is meant to pass, add a rule for pod/web and port 8080.
+    remedy: If this connection should be allowed, add a rule for pod/web and port 8080.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"ports":[{"port":8080,"protocol":"TCP"}],"to":[{"podSelector":{"matchLabels":{"app":"web"}}}]}}]'
       cured after 1s
     "#);
@@ -141,9 +141,9 @@ fn a_node_port_hides_the_client_from_the_policy() {
     Unwell
     http://node-1:30080/: A request from outside the cluster for http://node-1:30080/ times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets node-1 (10.0.1.1) reach pod/web on TCP port 8080.
-    note: node-1 passes the request on with its own address as the source. With externalTrafficPolicy Local, the policy would see the client's.
+    note: node-1 passes the request on with its own address as the source. With externalTrafficPolicy Local, the policy would see the client's address.
     root: networkpolicy/rules .spec.ingress = [{"from":[{"ipBlock":{"cidr":"203.0.113.0/24"}}]}]
-    remedy: If this is meant to pass, add a rule for node-1 (10.0.1.1) and port 8080.
+    remedy: If this connection should be allowed, add a rule for node-1 (10.0.1.1) and port 8080.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/ingress/-","value":{"from":[{"ipBlock":{"cidr":"10.0.1.1/32"}}],"ports":[{"port":8080,"protocol":"TCP"}]}}]'
       cured after 1s
     "#);

@@ -37,7 +37,7 @@ fn a_request_asks_the_wrong_port() {
     service/web: service/web has no TCP port 8080, only 80.
     note: 8080 is the port of its Pods. The Service itself takes requests on 80.
     root: service/web .spec.ports[0].port = 80
-    remedy: Let the client ask port 80.
+    remedy: Make the client connect to port 80.
     remedy: If the client is right, change the Service's port to 8080.
       $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":8080}]'
       cured after 1s
@@ -51,7 +51,7 @@ fn a_request_asks_the_wrong_port() {
     Unwell
     https://web:80: A request from pod/client for https://web:80 fails in the TLS handshake.
     pod/web: web in pod/web does not speak TLS on port 8080.
-    remedy: Ask with http://, or give the server a certificate.
+    remedy: Send the request with http://, or give the server a certificate.
     ");
 }
 
@@ -62,7 +62,7 @@ fn a_local_traffic_policy_drops_requests_at_other_nodes() {
     assert_snapshot!(lab.why_url("http://web"), @r#"
     Unwell
     http://web: A request from pod/client for http://web times out.
-    service/web: The internalTrafficPolicy of service/web is Local, and none of its Pods is on node-1, so that node drops the request.
+    service/web: node-1 drops the request: the internalTrafficPolicy of service/web is Local, and none of its Pods is on that node.
     root: service/web .spec.internalTrafficPolicy = "Local"
     remedy: Run one of its Pods on that node, or set internalTrafficPolicy to Cluster.
       $ kubectl patch service/web --type=merge -p '{"spec":{"internalTrafficPolicy":"Cluster"}}'
@@ -86,7 +86,7 @@ fn a_link_is_lossy_slow_or_narrow() {
     assert_snapshot!(with(Fault::LossyNetwork { nodes: nodes.clone(), percent: 30 }).why_url("http://web"), @"
     Unwell
     http://web: A request from pod/client for http://web is often lost or late.
-    machine/node-2: The link of node-2 loses 30 % of its packets. Each loss costs a second or more.
+    machine/node-2: The network link of node-2 loses 30 % of its packets. Each lost packet delays a request by a second or more.
     root: fault LossyNetwork node-2 (30 %)
     remedy: Repair the link.
       Heal 
@@ -95,7 +95,7 @@ fn a_link_is_lossy_slow_or_narrow() {
     assert_snapshot!(with(Fault::SlowNetwork { nodes: nodes.clone(), millis: 6_000 }).why_url("http://web"), @"
     Unwell
     http://web: A request from pod/client for http://web times out.
-    machine/node-2: The link of node-2 delays every packet by 6s, so the client gives up before the answer is back.
+    machine/node-2: The network link of node-2 delays every packet by 6s, so the client gives up before the answer is back.
     root: fault SlowNetwork node-2 (6000 ms)
     remedy: Repair the link.
       Heal 
@@ -116,7 +116,7 @@ fn a_link_is_lossy_slow_or_narrow() {
     assert_snapshot!(lab.why_url("http://big:8080"), @"
     Unwell
     http://big:8080: A request from pod/client for http://big:8080 times out.
-    machine/node-2: The answer of 2292 bytes is lost: Pods send packets of up to 1450 bytes plus the tunnel's header, and the link of node-2 carries only 1400. Small answers pass.
+    machine/node-2: The answer of 2292 bytes is lost: Pods send packets of up to 1450 bytes plus the tunnel's header, and the network link of node-2 carries packets of only 1400 bytes. Small answers pass.
     root: fault SmallPackets node-2 (1400 bytes)
     remedy: Repair the link.
       Heal 
@@ -152,10 +152,10 @@ fn an_error_is_followed_to_what_the_server_calls() {
     http://front: A request from pod/client for http://front gets 502.
     pod/front: nginx in pod/front answers 502 for /.
     http://web:80/: A request from pod/front for http://web:80/ is refused.
-    service/web: service/web selects app=wbe, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
     note: Its log: [error] 1#1: connect() failed (Connection refused) while connecting to upstream
     root: service/web .spec.selector = {"app":"wbe"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
@@ -170,15 +170,15 @@ fn the_last_failed_request_of_the_learner_is_remembered() {
     Unwell
     http://wbe:80/cart: A request from pod/client for http://wbe:80/cart fails: the name does not resolve.
     http://wbe:80/cart: No Service has the name wbe. The nearest is service/web in the namespace default.
-    remedy: Ask for web.
+    remedy: Use the name web.
     ");
     assert_snapshot!(lab.why_last("kubectl run tmp --rm -i --restart=Never --image=busybox -- wget -T 2 -qO- web:81"), @r#"
     Unwell
     http://web:81/: A request from pod/tmp for http://web:81/ times out.
     service/web: service/web has no TCP port 81, only 80.
-    note: pod/tmp has ended, so the request was followed from a node, with the DNS settings of a Pod in default. NetworkPolicies may have treated the Pod differently.
+    note: pod/tmp has ended, so podlab followed a request from a node instead, with the DNS settings of a Pod in default. NetworkPolicies may have treated the Pod differently.
     root: service/web .spec.ports[0].port = 80
-    remedy: Let the client ask port 80.
+    remedy: Make the client connect to port 80.
     remedy: If the client is right, change the Service's port to 81.
       $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":81}]'
       cured after 1s
@@ -187,7 +187,7 @@ fn the_last_failed_request_of_the_learner_is_remembered() {
     Unwell
     http://web: A request from outside the cluster for http://web fails: the name does not resolve.
     http://web: web is a name in the cluster's DNS, which only Pods use.
-    remedy: Ask from a Pod, or use kubectl port-forward or a NodePort.
+    remedy: Send the request from a Pod, or use kubectl port-forward or a NodePort.
     ");
     assert_snapshot!(lab.why_last("curl -sm 1 $(kubectl get svc web -o jsonpath={.spec.clusterIP})"), @"
     Unwell

@@ -39,33 +39,33 @@ fn a_service_that_works_says_so() {
 fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     assert_snapshot!(web().after("kubectl set selector svc web app=wbe").why("svc/web"), @r#"
     Unwell
-    service/web: service/web selects app=wbe, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
     root: service/web .spec.selector = {"app":"wbe"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
     assert_snapshot!(web().after("kubectl set selector svc web name=web").why("svc/web"), @r#"
     Unwell
-    service/web: service/web selects name=web, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is name=web. The closest match is pod/web, with the labels app=web.
     root: service/web .spec.selector = {"name":"web"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
     assert_snapshot!(web().after("kubectl set selector svc web app=web,tier=front").why("svc/web"), @r#"
     Unwell
-    service/web: service/web selects app=web,tier=front, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is app=web,tier=front. The closest match is pod/web, with the labels app=web.
     root: service/web .spec.selector = {"app":"web","tier":"front"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
     assert_snapshot!(web().after("kubectl set selector svc web app=store").why("svc/web"), @r#"
     Unwell
-    service/web: service/web selects app=store, which matches no Pod. The nearest is pod/web, with app=web.
+    service/web: service/web matches no Pod: its selector is app=store. The closest match is pod/web, with the labels app=web.
     root: service/web .spec.selector = {"app":"store"}
-    remedy: If pod/web is meant, select app=web.
+    remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
       cured after 1s
     "#);
@@ -75,7 +75,7 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     );
     assert_snapshot!(lab.why("svc/door -n shop"), @r#"
     Unwell
-    service/door: service/door is in the namespace shop, and the Pods with app=web are in default. A selector reaches only its own namespace.
+    service/door: service/door is in the namespace shop, and the Pods with app=web are in default. A selector finds only Pods in its own namespace.
     root: service/door .metadata.namespace = "shop"
     remedy: Create it in the namespace default.
     "#);
@@ -88,7 +88,7 @@ fn a_service_without_pods_leads_to_their_workload() {
     Unwell
     service/shop: service/shop has no endpoints: deployment/shop is scaled to 0 replicas.
     root: deployment/shop .spec.replicas = 0
-    remedy: Give deployment/shop a replica.
+    remedy: Scale deployment/shop up to 1 replica.
       $ kubectl scale deployment/shop --replicas=1
       cured after 4s
     ");
@@ -105,9 +105,9 @@ fn a_selector_matches_pods_that_were_not_meant() {
     let lab = web().after("kubectl label pod web role=server; kubectl run backup --image=podlab/idle:1 -l app=web; sleep 8");
     assert_snapshot!(lab.why("svc/web"), @r#"
     Unwell
-    service/web: The selector app=web of service/web also matches pod/backup, which does not listen on port 8080. Its share of the requests is refused.
+    service/web: Some requests to service/web are refused: its selector app=web also matches pod/backup, which does not listen on port 8080.
     root: service/web .spec.selector = {"app":"web"}
-    remedy: Select app=web,role=server, so that only pod/web matches.
+    remedy: Change the selector to app=web,role=server, so that only pod/web matches.
       $ kubectl set selector service/web app=web,role=server
       cured after 1s
     "#);
@@ -117,7 +117,7 @@ fn a_selector_matches_pods_that_were_not_meant() {
 fn the_target_port_is_not_where_the_pods_listen() {
     assert_snapshot!(web().after(r#"kubectl patch svc web --type=merge -p '{"spec":{"ports":[{"port":80}]}}'"#).why("svc/web"), @r#"
     Unwell
-    service/web: service/web sends requests to port 80 of its Pods. web listens on 8080.
+    service/web: The Pods of service/web refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
     root: service/web .spec.ports[0].targetPort = 80
     remedy: Set targetPort to 8080.
       $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
@@ -155,7 +155,7 @@ fn a_server_listens_on_loopback_because_a_config_map_says_so() {
     pod/shop-cdb49649d-ftfv8: web in pod/shop-cdb49649d-ftfv8 listens on 127.0.0.1:8080, so only its own Pod can connect.
     note: The address comes from the key BIND of configmap/shop.
     root: configmap/shop .data.BIND = "127.0.0.1"
-    remedy: Let it listen on 0.0.0.0, and restart the Pods so that they read that.
+    remedy: Let it listen on 0.0.0.0, and restart the Pods so that they read the new setting.
       $ kubectl patch configmap/shop -p '{"data":{"BIND":"0.0.0.0"}}'
       $ kubectl rollout restart deployment/shop
       cured after 2s
@@ -177,7 +177,7 @@ fn a_service_without_a_selector_needs_endpoints() {
     );
     assert_snapshot!(lab.why("svc/db"), @r#"
     Unwell
-    service/db: The port of service/db is named "sql", but its EndpointSlice has only "". They are matched by name.
+    service/db: The port of service/db is named "sql", but its EndpointSlice has only "". A Service finds the port in its EndpointSlice by name, so the names must be the same.
     root: service/db .spec.ports = [{"name":"sql","port":5432,"protocol":"TCP","targetPort":5432}]
     remedy: Give the port the same name in the Service and in its endpoints.
     "#);
@@ -189,7 +189,7 @@ fn an_alias_needs_a_full_name() {
     Unwell
     service/old: service/old is an alias for web.default, and that name does not resolve.
     root: service/old .spec.externalName = "web.default"
-    remedy: Write the name in full, since no search list applies to it: web.default.svc.cluster.local.
+    remedy: Set externalName to the full name, web.default.svc.cluster.local. Short names are not completed in that field.
       $ kubectl patch service/old --type=merge -p '{"spec":{"externalName":"web.default.svc.cluster.local"}}'
       cured after 1s
     "#);
@@ -226,7 +226,7 @@ fn endpoints_are_stale_while_the_controller_manager_is_down() {
     let lab = lab.after("kubectl label pod client app=web --overwrite");
     assert_snapshot!(lab.why("svc/web"), @"
     Unwell
-    service/web: The endpoints of service/web are stale, since no controller manager updates them. Ready Pods that are missing: 1; addresses that are no longer ready: 0.
+    service/web: The endpoints of service/web are out of date, since no controller manager updates them. Ready Pods that are missing: 1; addresses that are no longer ready: 0.
     kube-controller-manager: kube-controller-manager on master-1 is stopped.
     root: fault StopComponent kube-controller-manager on every machine
     remedy: Start kube-controller-manager.
@@ -246,8 +246,8 @@ fn a_stopped_proxy_keeps_its_old_rules() {
     assert_snapshot!(lab.why_url("http://web"), @"
     Unwell
     http://web: A request from pod/client for http://web finds no route to the host.
-    service/web: The rules on node-1 have not been updated for 6s. They send service/web to 10.244.1.2, but its endpoints are now 10.244.1.3.
-    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. Its rules stay as they were then, whatever has become of the Pods.
+    service/web: node-1 sends requests for service/web to 10.244.1.2, but the endpoints are now 10.244.1.3. The node's rules for Services have not been updated for 6s.
+    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. The node's rules for Services have not been updated since, even if their Pods have changed.
     root: fault StopComponent kube-proxy on node-1
     remedy: Start kube-proxy.
       $ ssh node-1 systemctl start kube-proxy
@@ -255,8 +255,8 @@ fn a_stopped_proxy_keeps_its_old_rules() {
     ");
     assert_snapshot!(lab.why("svc/new"), @"
     Unwell
-    service/new: node-1 has no rules for service/new: they have not been updated for 6s, and the Service is newer.
-    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. Its rules stay as they were then, whatever has become of the Pods.
+    service/new: node-1 has no rules for service/new: its rules were last updated 6s ago, before the Service was created.
+    kube-proxy/node-1: kube-proxy on node-1 stopped 6s ago. The node's rules for Services have not been updated since, even if their Pods have changed.
     root: fault StopComponent kube-proxy on node-1
     remedy: Start kube-proxy.
       $ ssh node-1 systemctl start kube-proxy

@@ -17,10 +17,10 @@ fn a_named_port_has_the_wrong_number() {
     assert_snapshot!(lab.why_url("http://shop"), @r#"
     Unwell
     http://shop: A request from pod/client for http://shop is refused.
-    service/shop: service/shop sends requests to port 80 of its Pods. web listens on 8080.
+    service/shop: The Pods of service/shop refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
     note: The Service asks for the port named http, which pod/shop-6bc4b76f97-m8p7b declares as 80.
     root: deployment/shop .spec.template.spec.containers[0].ports[0].containerPort = 80
-    remedy: Declare containerPort 8080.
+    remedy: Set that containerPort to 8080.
       $ kubectl patch deployment/shop --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/ports/0/containerPort","value":8080}]'
       cured after 3s
     "#);
@@ -56,7 +56,7 @@ fn a_proxy_remembers_the_address_of_a_service_that_was_created_again() {
     pod/front: nginx in pod/front takes the request for /, and does not answer within 10s.
     http://10.98.176.129:80/: A request from pod/front for http://10.98.176.129:80/ times out.
     http://10.98.176.129:80/: No Service has the address 10.98.176.129. A Service that is created again gets a new one, which a client has to look up again.
-    remedy: If pod/front has looked that address up when it started, restart it.
+    remedy: If pod/front looked that address up only when it started, restart the Pod so that it looks it up again.
       $ kubectl get pod/front -o json | kubectl replace --force -f -
       cured after 5s
     ");
@@ -75,7 +75,7 @@ fn a_stateful_set_names_another_service() {
     http://db-0.db:8080: A request from pod/client for http://db-0.db:8080 fails: the name does not resolve.
     http://db-0.db:8080: db-0.db does not resolve: the subdomain of pod/db-0 is "database", not db.
     root: statefulset/db .spec.serviceName = "database"
-    remedy: Set it to db, the name of the Service.
+    remedy: Set the Pod's subdomain to db, the name of the Service.
       $ kubectl get statefulset/db -o json | jq '.spec.serviceName = "db"' | kubectl replace --force --cascade=foreground -f -
       cured after 4s
     "#);
@@ -141,9 +141,9 @@ fn a_rule_forgets_the_namespace_of_its_peer() {
     Unwell
     http://web.default/: A request from pod/guest for http://web.default/ times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/guest reach pod/web on TCP port 8080.
-    note: A rule names the Pods with run=guest, but without a namespaceSelector that means only those in default. This one is in kube-public.
+    note: A rule names the Pods with run=guest, but without a namespaceSelector that means only those in default. This Pod is in kube-public.
     root: networkpolicy/rules .spec.ingress[0].from[0].namespaceSelector = absent
-    remedy: If this is meant to pass, select the namespace kube-public in that rule.
+    remedy: If this connection should be allowed, select the namespace kube-public in that rule.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/ingress/0/from/0/namespaceSelector","value":{"matchLabels":{"kubernetes.io/metadata.name":"kube-public"}}}]'
       cured after 1s
     "#);
@@ -159,9 +159,9 @@ fn a_load_balancer_lets_in_other_sources() {
     assert_snapshot!(lab.why_last("curl -m 1 $(kubectl get svc web -o jsonpath={.status.loadBalancer.ingress[0].ip})"), @r#"
     Unwell
     http://10.0.9.2/: A request from outside the cluster for http://10.0.9.2/ times out.
-    service/web: service/web lets in only 10.1.0.0/16, and the client is 203.0.113.7.
+    service/web: service/web drops the request: its loadBalancerSourceRanges allow only 10.1.0.0/16, and the client's address is 203.0.113.7.
     root: service/web .spec.loadBalancerSourceRanges = ["10.1.0.0/16"]
-    remedy: If this is meant to pass, add 203.0.113.7/32 to loadBalancerSourceRanges.
+    remedy: If this connection should be allowed, add 203.0.113.7/32 to loadBalancerSourceRanges.
       $ kubectl patch service/web --type=json -p '[{"op":"add","path":"/spec/loadBalancerSourceRanges/-","value":"203.0.113.7/32"}]'
       cured after 1s
     "#);

@@ -63,7 +63,7 @@ fn a_sub_path_is_not_there() {
             volumeMounts: [{name: files, mountPath: /app.conf, subPath: app.cfg}]}]";
     assert_snapshot!(lab.why_pod(spec, 10), @r#"
     Unwell
-    pod/app: The container app mounts the subPath app.cfg of configmap/settings, whose files are app.conf.
+    pod/app: The container app cannot start: it mounts the subPath app.cfg of configmap/settings, which has no such file. Its files are app.conf.
     root: pod/app .spec.containers[0].volumeMounts[0].subPath = "app.cfg"
     remedy: Mount the subPath app.conf.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].volumeMounts[0].subPath = "app.conf"' | kubectl replace --force -f -
@@ -111,7 +111,7 @@ fn an_image_runs_as_root_and_must_not() {
     let fields = "image: podlab/idle, securityContext: {runAsNonRoot: true}";
     assert_snapshot!(why(fields, 10), @"
     Unwell
-    pod/app: The container app has runAsNonRoot, and its image podlab/idle runs as root. The kubelet refuses to start it.
+    pod/app: The kubelet refuses to start the container app: it has runAsNonRoot, and its image podlab/idle runs as root.
     root: pod/app .spec.containers[0].securityContext.runAsNonRoot = true
     remedy: Run it as user 1000. The image has to work without root.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.runAsUser = 1000' | kubectl replace --force -f -
@@ -125,7 +125,7 @@ fn a_seccomp_profile_is_not_on_the_node() {
         securityContext: {seccompProfile: {type: Localhost, localhostProfile: audit.json}}";
     assert_snapshot!(why(fields, 10), @r#"
     Unwell
-    pod/app: The container app asks for the seccomp profile audit.json, which node-2 cannot load.
+    pod/app: The container app cannot start: it asks for the seccomp profile audit.json, which node-2 cannot load.
     root: pod/app .spec.containers[0].securityContext.seccompProfile.localhostProfile = "audit.json"
     remedy: Install the profile on every node that may run the Pod, or correct its name.
     "#);
@@ -136,7 +136,7 @@ fn a_post_start_hook_fails() {
     let fields = "image: podlab/web, lifecycle: {postStart: {exec: {command: [cat, /none]}}}";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The postStart hook of app fails, so the kubelet kills the container. The hook: cat /none
+    pod/app: The kubelet kills the container app, because its postStart hook fails: cat /none
     root: pod/app .spec.containers[0].lifecycle.postStart = {"exec":{"command":["cat","/none"]}}
     remedy: Correct the hook, so that it ends soon and with success.
     "#);
@@ -148,11 +148,11 @@ fn a_server_cannot_write_to_its_read_only_root() {
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    pod/app: The container app writes to its root file system, which readOnlyRootFilesystem forbids.
-    note: The last words of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)
+    pod/app: The container app fails: it writes to its root file system, which readOnlyRootFilesystem forbids.
+    note: From the end of the log of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)
     root: pod/app .spec.containers[0].securityContext.readOnlyRootFilesystem = true
     remedy: Mount an emptyDir on each folder that it writes to: /run, /var/cache/nginx.
-    remedy: Let it write there.
+    remedy: Allow the container to write there.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.readOnlyRootFilesystem = false' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -165,7 +165,7 @@ fn a_server_cannot_run_as_another_user() {
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
     pod/app: The container app fails as user 1000. As the image's own user, 0, it works.
-    note: The last words of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)
+    note: From the end of the log of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)
     root: pod/app .spec.containers[0].securityContext.runAsUser = 1000
     remedy: Use an image that is made to run without root, or give user 1000 the files and ports that it needs.
     remedy: Run it as the image's own user.
@@ -185,7 +185,7 @@ fn a_config_map_holds_a_broken_file() {
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
     pod/app: The container app fails with the files of configmap/site at /etc/nginx/conf.d. With the image's own files there it works.
-    note: The last words of app: nginx: [emerg] unknown directive "lisen" in /etc/nginx/conf.d/default.conf:1
+    note: From the end of the log of app: nginx: [emerg] unknown directive "lisen" in /etc/nginx/conf.d/default.conf:1
     root: configmap/site .data["default.conf"] = "server { lisen 80; }"
     remedy: Correct the files in configmap/site. If the mount hides files that the program needs, use subPath.
     "#);

@@ -12,12 +12,12 @@ fn the_greeter_ends_with_0_and_is_restarted() {
     assert_snapshot!(why(fields, 30), @r#"
     Unwell
     pod/app: The container app does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
-    note: The last words of app: Good morning
+    note: From the end of the log of app: Good morning
     root: pod/app .spec.restartPolicy = "Always"
     remedy: If it is meant to run once, set restartPolicy to OnFailure or Never.
       $ kubectl get pod/app -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
       cured after 5s
-    remedy: If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+    remedy: If it is meant to keep running, give it a command that stays in the foreground. For work that ends, use a Job.
     "#);
 }
 
@@ -28,9 +28,9 @@ fn a_crashing_container_is_unwell_also_while_it_runs() {
     assert_snapshot!(lab.why_pod(&spec, 20), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 after 3s, and has been restarted 2 times.
-    note: The last words of app: crasher: fatal: connection refused
+    note: From the end of the log of app: crasher: fatal: connection refused
     root: pod/app .spec.containers[0].image = "podlab/crasher"
-    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/app -c app --previous
+    remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/app -c app --previous
     "#);
 
     for _ in 0..30 {
@@ -45,8 +45,8 @@ fn a_database_lacks_its_password() {
     assert_snapshot!(why(fields, 40), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 3 times.
-    pod/app: The container app needs the variable POSTGRES_PASSWORD, which is not set.
-    note: The last words of app: Error: Database is uninitialized and superuser password is not specified.
+    pod/app: The container app fails: it needs the variable POSTGRES_PASSWORD, which is not set.
+    note: From the end of the log of app: Error: Database is uninitialized and superuser password is not specified.
     root: pod/app .spec.containers[0].env = absent
     remedy: Set POSTGRES_PASSWORD, to its real value.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].env += [{"name":"POSTGRES_PASSWORD","value":"change-me"}]' | kubectl replace --force -f -
@@ -65,7 +65,7 @@ fn the_variables_of_a_service_confuse_a_program() {
     assert_snapshot!(lab.why("pod/web-"), @r#"
     Unwell
     pod/web-7df6799549-8xtcn: The container web ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    pod/web-7df6799549-8xtcn: The kubelet gives web variables for every Service, like CACHE_PORT=tcp://10.97.225.255:6379, and the program takes one for its own setting.
+    pod/web-7df6799549-8xtcn: The container web fails: the kubelet sets variables for every Service, such as CACHE_PORT=tcp://10.97.225.255:6379, and the program mistakes one of them for its own setting.
     root: deployment/web .spec.template.spec.enableServiceLinks = absent
     remedy: Set enableServiceLinks to false.
       $ kubectl patch deployment/web --type=merge -p '{"spec":{"template":{"spec":{"enableServiceLinks":false}}}}'
@@ -79,8 +79,8 @@ fn two_containers_want_one_port() {
     let spec = "containers: [{name: one, image: podlab/web}, {name: two, image: podlab/web}]";
     assert_snapshot!(lab.why_pod(spec, 20), @r#"
     Unwell
-    pod/app: The container two cannot listen on port 8080: the container one has it. The containers of a Pod share their ports.
-    note: The last words of two: listen tcp :8080: bind: address already in use
+    pod/app: The container two cannot listen on port 8080: the container one already uses that port. The containers of a Pod share their ports.
+    note: From the end of the log of two: listen tcp :8080: bind: address already in use
     root: pod/app .spec.containers[1].image = "podlab/web"
     remedy: Have one of the two programs listen on another port. containerPort alone does not change that.
     "#);
@@ -96,7 +96,7 @@ fn a_container_ends_without_its_server() {
     pod/app: The container app ends with exit code 1. It needs db:8080, which does not answer.
     http://db:8080: A request from pod/app for http://db:8080 is refused.
     service/db: service/db selects app=db, and no Pod in its namespace has these labels.
-    note: The last words of app: wget: can't connect to remote host (10.97.225.255): Connection refused
+    note: From the end of the log of app: wget: can't connect to remote host (10.97.225.255): Connection refused
     root: service/db .spec.selector = {"app":"db"}
     "#);
 }
@@ -106,7 +106,7 @@ fn a_container_needs_more_memory_than_its_limit() {
     let fields = "image: podlab/memory-hog, resources: {limits: {memory: 64Mi}}";
     assert_snapshot!(why(fields, 30), @r#"
     Unwell
-    pod/app: The container app needs 200Mi of memory. Its limit is 64Mi, so the kernel kills it (OOMKilled).
+    pod/app: The kernel kills the container app (OOMKilled): it needs 200Mi of memory, and its limit is 64Mi.
     root: pod/app .spec.containers[0].resources.limits.memory = "64Mi"
     remedy: Raise the memory limit to 256Mi.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].resources.limits.memory = "256Mi"' | kubectl replace --force -f -
@@ -125,7 +125,7 @@ fn an_init_container_waits_for_a_name() {
     pod/app: The init container wait waits for db, and that name does not resolve.
     tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
     tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
-    note: The last words of wait: nc: bad address 'db'
+    note: From the end of the log of wait: nc: bad address 'db'
     ");
 }
 
@@ -137,9 +137,9 @@ fn an_init_container_fails() {
     assert_snapshot!(lab.why_pod(spec, 20), @r#"
     Unwell
     pod/app: The init container migrate ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    note: The last words of migrate: cat: can't open '/schema.sql': No such file or directory
+    note: From the end of the log of migrate: cat: can't open '/schema.sql': No such file or directory
     root: pod/app .spec.initContainers[0].command = ["cat","/schema.sql"]
-    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/app -c migrate
+    remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/app -c migrate
     "#);
 }
 
@@ -150,8 +150,8 @@ fn an_init_container_only_needs_time() {
         containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 10), @"
     Progressing
-    pod/app: The init container warm has been at work for 8s. The other containers start when it has ended.
-    remedy: Nothing: it only needs time.
+    pod/app: The init container warm has been running for 8s. The other containers start when it has ended.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 14s
     ");
 }
@@ -183,7 +183,7 @@ fn a_container_that_was_killed_once_is_healthy_again() {
     Progressing
     pod/app: The container app was stopped from outside, and has ended with exit code 137.
     root: fault KillContainer default/app
-    remedy: Nothing: it only needs time.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 2s
     ");
     lab.wait(5);
@@ -207,8 +207,8 @@ fn a_password_with_a_line_break_is_pointed_out() {
     assert_snapshot!(lab.why("pod/app"), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    secret/db: The value of password in secret/db ends with a line break, as echo without -n leaves one. The program gets it as part of the value.
-    note: The last words of app: denied
+    secret/db: The value of password in secret/db ends with a line break; echo adds one unless it is given -n. The program gets the line break as part of the value.
+    note: From the end of the log of app: denied
     root: secret/db .data.password = "dHVsaXAK"
     remedy: Store the value without the line break.
       $ kubectl get secret/db -o json | jq '.data.password |= (@base64d | rtrimstr("\n") | @base64)' | kubectl replace -f -

@@ -16,10 +16,10 @@ fn the_node_is_off_and_the_status_is_stale() {
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod does not run: its node node-1 is off.
-    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes marks it NotReady 50s after the last heartbeat.
     machine/node-1: node-1 has lost its power.
     note: The last heartbeat of node-1 was 3s ago.
-    note: The Pod's status is stale: it still says Running and Ready.
+    note: The Pod's status is out of date: it still says Running and Ready.
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
@@ -30,14 +30,14 @@ fn the_node_is_off_and_the_status_is_stale() {
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod was deleted, and stays Terminating until the kubelet of node-1 confirms that it has stopped.
-    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes marks it NotReady 50s after the last heartbeat.
     machine/node-1: node-1 has lost its power.
     note: The last heartbeat of node-1 was 3s ago.
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
       cured after 2s
-    remedy: Only if the node is off for certain, delete the Pod by force. Otherwise it may run twice, and damage its data.
+    remedy: Delete the Pod by force only if you are sure that its node is off. Otherwise the Pod and its replacement may run at the same time, and damage their data.
       $ kubectl delete pod/app --force --grace-period=0
       cured after 1s
     ");
@@ -53,10 +53,10 @@ fn the_kubelet_is_stopped() {
     assert_snapshot!(lab.why("pod/app"), @"
     Unwell
     pod/app: The Pod's containers still run, but the kubelet of node-1 does not. Nobody probes or restarts them.
-    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes notices 50s after the last one.
-    kubelet/node-1: The kubelet on node-1 is stopped. Its containers run on, but nothing starts, stops or reports them.
+    node/node-1: node-1 still shows Ready, but its heartbeats have stopped. Kubernetes marks it NotReady 50s after the last heartbeat.
+    kubelet/node-1: The kubelet on node-1 is stopped. The containers there keep running, but nothing starts or stops containers, or reports their status.
     note: The last heartbeat of node-1 was 3s ago.
-    note: The Pod's status is stale: it still says Running and Ready.
+    note: The Pod's status is out of date: it still says Running and Ready.
     root: fault StopComponent kubelet on every machine
     remedy: Start the kubelet.
       $ ssh node-1 systemctl start kubelet
@@ -97,7 +97,7 @@ fn the_kubelet_refuses_a_pod_that_does_not_fit() {
     Unwell
     pod/app: The kubelet of node-1 has refused the Pod. Node didn't have enough resource: cpu, requested: 2000, used: 3000, capacity: 4000
     root: pod/app .spec.nodeName = "node-1"
-    remedy: Remove nodeName. The scheduler checks first whether a Pod fits.
+    remedy: Remove nodeName, so that the scheduler chooses a node on which the Pod fits.
       $ kubectl get pod/app -o json | jq 'del(.spec.nodeName)' | kubectl replace --force -f -
       cured after 3s
     "#);
@@ -121,12 +121,12 @@ fn a_pod_has_failed_for_want_of_a_variable() {
     assert_snapshot!(lab.why_pod(spec, 10), @r#"
     Unwell
     pod/app: The container app ends with exit code 2 as soon as it starts.
-    pod/app: The container app needs the variable TARGET, which is not set.
-    note: The last words of app: sh: TARGET: parameter not set or null
+    pod/app: The container app fails: it needs the variable TARGET, which is not set.
+    note: From the end of the log of app: sh: TARGET: parameter not set or null
     note: It has the variable TARGT, whose name is nearly the same.
     note: The Pod has failed for good. The kubelet does not start it again.
     root: pod/app .spec.containers[0].env[0].name = "TARGT"
-    remedy: Call the variable TARGET.
+    remedy: Rename the variable to TARGET.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].name = "TARGET"' | kubectl replace --force -f -
       cured after 3s
     "#);
@@ -170,9 +170,9 @@ fn pid_1_has_no_handler_for_the_stop_signal() {
     lab.sh("kubectl delete pod app --wait=false; sleep 5");
     assert_snapshot!(lab.why("pod/app"), @r#"
     Progressing
-    pod/app: The Pod was deleted, but "sleep 1000" has no handler for SIGTERM, and as PID 1 it is not ended by it. It gets SIGKILL in 25s.
+    pod/app: The Pod was deleted, but "sleep 1000" has no handler for SIGTERM, and a process with PID 1 ignores a signal that it has no handler for. It gets SIGKILL in 25s.
     root: pod/app .spec.containers[0].command = ["sleep","1000"]
-    remedy: Nothing: it only needs time.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 28s
     "#);
 }
@@ -189,7 +189,7 @@ fn a_pre_stop_hook_has_an_hour() {
     Unwell
     pod/app: The Pod was deleted, and waits for the preStop hook of app. Its grace period ends in 49m55s.
     root: pod/app .spec.containers[0].lifecycle.preStop = {"sleep":{"seconds":3000}}
-    remedy: Delete it again with a shorter grace period. Work in hand is lost.
+    remedy: Delete it again with a shorter grace period. Any work that it has not finished is lost.
       $ kubectl delete pod/app --grace-period=1
       cured after 3s
     "#);
@@ -228,7 +228,7 @@ fn a_resize_does_not_fit() {
     Unwell
     pod/app: The Pod runs with its old resources, because its resize is stuck (Deferred): Node didn't have enough resource: cpu, requested: 2000, used: 3000, capacity: 4000
     root: pod/app .spec.containers[0].resources = {"requests":{"cpu":"2"}}
-    remedy: Take the resize back, or make room on the node.
+    remedy: Set the Pod's resources back to what they were, or make room on the node.
       $ kubectl patch pod/app --subresource=resize -p '{"spec":{"containers":[{"name":"app","resources":{"requests":{"cpu":"100m"}}}]}}'
       cured after 1s
     "#);

@@ -23,7 +23,7 @@ fn an_option_is_given_as_the_command() {
     let fields = "image: redis, command: [--port, '7000']";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The container app cannot start: its command begins with the option --port, not with a program. command replaces the image's entrypoint.
+    pod/app: The container app cannot start: its command begins with the option --port, not with a program. The command field replaces the image's entrypoint.
     root: pod/app .spec.containers[0].command = ["--port","7000"]
     remedy: Put the image's program before the options, or give them as args.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].command = ["docker-entrypoint.sh","--port","7000"]' | kubectl replace --force -f -
@@ -37,7 +37,7 @@ fn a_variable_makes_the_health_check_fail() {
         readinessProbe: {httpGet: {port: 8080, path: /healthz}, initialDelaySeconds: 3}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe asks for /healthz. web answers 500.
+    pod/app: The readiness probe fails: it requests /healthz, and web answers 500.
     pod/app: The container app fails with FAIL_AFTER=1s. Without that variable it works.
     root: pod/app .spec.containers[0].env[0].value = "1s"
     remedy: Give FAIL_AFTER a value that works, or remove it.
@@ -51,9 +51,9 @@ fn a_server_goes_into_the_background() {
     let fields = "image: nginx, command: [nginx]";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The container app runs "nginx", which ends with exit code 0, so it is restarted again and again. The image's own "nginx -g daemon off;" stays in the foreground.
+    pod/app: The container app is restarted again and again: it runs "nginx", which ends with exit code 0. The image's own command, "nginx -g daemon off;", keeps running in the foreground.
     root: pod/app .spec.containers[0].command = ["nginx"]
-    remedy: Run the image's own command. A container ends with its first process.
+    remedy: Run the image's own command. A container stops as soon as its first process ends.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].command)' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -65,8 +65,8 @@ fn a_server_has_lost_its_capabilities() {
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    pod/app: The container app needs a capability that its securityContext drops.
-    note: The last words of app: nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)
+    pod/app: The container app fails: it needs a Linux capability that its securityContext drops.
+    note: From the end of the log of app: nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)
     root: pod/app .spec.containers[0].securityContext.capabilities.drop = ["ALL"]
     remedy: Keep the default capabilities, or add back the ones that it needs.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].securityContext.capabilities.drop)' | kubectl replace --force -f -
@@ -80,9 +80,9 @@ fn a_startup_probe_gives_up_too_soon() {
         startupProbe: {tcpSocket: {port: 8080}, periodSeconds: 5, failureThreshold: 4}";
     assert_snapshot!(why(fields, 40), @"
     Unwell
-    pod/app: The container app needs about 1m0s to start. Its startup probe has it killed after 15s.
+    pod/app: The container app is killed before it has finished starting: it needs about 1m0s, and its startup probe allows only 15s.
     root: pod/app .spec.containers[0].startupProbe.failureThreshold = 4
-    remedy: Have the startup probe allow 2m0s.
+    remedy: Change the startup probe so that the container has 2m0s to start.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].startupProbe.failureThreshold = 24' | kubectl replace --force -f -
       cured after 66s
     ");
@@ -96,7 +96,7 @@ fn an_empty_dir_hides_the_pages_of_a_server() {
             volumeMounts: [{name: html, mountPath: /usr/share/nginx/html}]}]";
     assert_snapshot!(lab.why_pod(spec, 20), @r#"
     Unwell
-    pod/app: The readiness probe asks for /. nginx answers 403.
+    pod/app: The readiness probe fails: it requests /, and nginx answers 403.
     pod/app: The container app fails with the volume html at /usr/share/nginx/html. With the image's own files there it works.
     root: pod/app .spec.containers[0].volumeMounts[0].mountPath = "/usr/share/nginx/html"
     remedy: Check what the volume holds, and who may write to it. A mount hides what the image has at that path.
@@ -111,10 +111,10 @@ fn a_sidecar_never_starts() {
         containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 20), @"
     Unwell
-    pod/app: The startup probe asks port 15021. web listens on 8080.
+    pod/app: The startup probe fails: it checks port 15021, but web listens on 8080.
     note: The kubelet kills a container that keeps failing this probe.
     root: pod/app .spec.initContainers[0].startupProbe.httpGet.port = 15021
-    remedy: Ask port 8080.
+    remedy: Make the probe check port 8080.
       $ kubectl get pod/app -o json | jq '.spec.initContainers[0].startupProbe.httpGet.port = 8080' | kubectl replace --force -f -
       cured after 6s
     ");
@@ -128,7 +128,7 @@ fn a_secret_is_in_another_namespace() {
     assert_snapshot!(lab.why_pod(&spec, 10), @r#"
     Unwell
     pod/app: The container app cannot start: its environment needs secret/db, which does not exist.
-    note: There is secret/db in the namespace kube-public, but a name reaches only its own namespace.
+    note: There is secret/db in the namespace kube-public, but a name is looked up only in the namespace where it is used.
     root: pod/app .spec.containers[0].envFrom[0].secretRef.name = "db"
     remedy: Create secret/db, with the data that the program needs.
       $ kubectl create secret generic db
@@ -144,8 +144,8 @@ fn a_toleration_has_the_wrong_effect() {
         containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
-    note: The Pod tolerates team=a:NoExecute, which is not quite the same.
+    pod/app: The Pod is Pending: it would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
+    note: The Pod tolerates team=a:NoExecute, which is similar to the taint but does not match it.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
     root: pod/app .spec.tolerations[0] = {"effect":"NoExecute","key":"team","value":"a"}
     remedy: Tolerate team=a:NoSchedule, if the Pod is meant for those nodes.
@@ -170,15 +170,15 @@ fn pods_of_higher_priority_have_taken_the_room() {
     lab.wait(15);
     assert_snapshot!(lab.why_pending(), @"
     Unwell
-    pod/web-7b6c7544f4-mb9mr: The Pod requests 2 cpu. The most that is free on a node that could take it is 0, on node-1.
-    deployment/load: 4 Pods of deployment/load have taken the room. Their priority is 1000, and that of the waiting Pod 0.
+    pod/web-7b6c7544f4-mb9mr: The Pod is Pending: it requests 2 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 0.
+    deployment/load: 4 Pods of deployment/load have taken the room. Their priority is 1000, and the waiting Pod's is 0.
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
     root: deployment/load .spec.replicas = 4
     remedy: Scale deployment/load down to 3.
       $ kubectl scale deployment/load --replicas=3
       cured after 3s
     remedy: Add a node, or remove Pods that are not needed.
-    remedy: Give the Pod a priority above 1000. Then these have to go: default/load-bf997fc4d-pmhxk.
+    remedy: Give the Pod a priority above 1000. The scheduler then removes these Pods to make room: default/load-bf997fc4d-pmhxk.
     ");
 }
 
@@ -201,8 +201,8 @@ fn the_system_pods_of_a_whole_cluster_are_healthy_until_one_is_misconfigured() {
     assert_snapshot!(lab.why("pod/coredns- -n kube-system"), @r#"
     Unwell
     pod/coredns-589f44dc88-8q6pl: The container coredns ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    pod/coredns-589f44dc88-8q6pl: The container coredns complains of a file in /etc/coredns, which comes from configmap/coredns.
-    note: The last words of coredns: /etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'oops'
+    pod/coredns-589f44dc88-8q6pl: The container coredns reports an error about a file in /etc/coredns, which comes from configmap/coredns.
+    note: From the end of the log of coredns: /etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'oops'
     root: configmap/coredns .data.Corefile = ".:53 {\n oops\n}"
     remedy: Correct the files in configmap/coredns. If the mount hides files that the program needs, use subPath.
     "#);
@@ -229,6 +229,6 @@ fn a_client_of_redis_gives_up() {
     pod/app: The container app ends with exit code 1. It needs cache, and that name does not resolve.
     tcp://cache:6379: A request from pod/app for tcp://cache:6379 fails: the name does not resolve.
     tcp://cache:6379: cache does not resolve: there is no Service cache in the namespace default.
-    note: The last words of app: Could not connect to Redis at cache:6379: Name or service not known
+    note: From the end of the log of app: Could not connect to Redis at cache:6379: Name or service not known
     ");
 }

@@ -49,7 +49,7 @@ fn a_name_is_not_valid() {
     let fields = "image: Nginx";
     assert_snapshot!(why(fields, 10), @r#"
     Unwell
-    pod/app: "Nginx" is no valid name of an image: invalid reference format: repository name (library/Nginx) must be lowercase.
+    pod/app: "Nginx" is not a valid image name: invalid reference format: repository name (library/Nginx) must be lowercase.
     root: pod/app .spec.containers[0].image = "Nginx"
     remedy: Use the image nginx.
       $ kubectl set image pod/app app=nginx
@@ -79,7 +79,7 @@ fn a_registry_is_down() {
     Unwell
     pod/app: The image podlab/idle cannot be pulled: the name of the registry docker.io does not resolve.
     root: fault RegistryDown the whole cluster
-    remedy: docker.io has to work again. Until then, only a mirror helps.
+    remedy: Wait until docker.io works again. Until then, the image can only be pulled from a mirror, a registry that has a copy of it.
       RegistryUp docker.io
       cured after 8s
     ");
@@ -91,7 +91,7 @@ fn a_private_image_needs_the_right_login() {
     let spec = container("image: podlab/private");
     assert_snapshot!(lab.why_pod(&spec, 10), @"
     Unwell
-    pod/app: docker.io wants a login for the image podlab/private, and the Pod has no imagePullSecrets.
+    pod/app: The image podlab/private cannot be pulled: docker.io requires a login, and the Pod has no imagePullSecrets.
     root: pod/app .spec.imagePullSecrets = absent
     remedy: Put a valid login for docker.io into a Secret with kubectl create secret docker-registry, and name that in imagePullSecrets.
     ");
@@ -105,7 +105,7 @@ fn a_private_image_needs_the_right_login() {
     Unwell
     pod/app: The image cannot be pulled: docker.io refuses the user name or the password in secret/guess.
     root: secret/guess .data = {".dockerconfigjson":"eyJhdXRocyI6eyJodHRwczovL2luZGV4LmRvY2tlci5pby92MS8iOnsidXNlcm5hbWUiOiJsZWFybmVyIiwicGFzc3dvcmQiOiJndWVzcyIsImF1dGgiOiJiR1ZoY201bGNqcG5kV1Z6Y3c9PSJ9fX0="}
-    remedy: Name secret/podlab in imagePullSecrets.
+    remedy: Add secret/podlab to the Pod's imagePullSecrets.
       $ kubectl get pod/app -o json | jq '.spec.imagePullSecrets = [{"name":"podlab"}]' | kubectl replace --force -f -
       cured after 3s
     "#);
@@ -117,9 +117,9 @@ fn an_image_is_for_another_processor() {
     assert_snapshot!(why(fields, 10), @r#"
     Unwell
     pod/app: The image podlab/arm-only is built for arm64, and the node's processor cannot run it.
-    note: The last words of app: exec /service: exec format error
+    note: From the end of the log of app: exec /service: exec format error
     root: pod/app .spec.containers[0].image = "podlab/arm-only"
-    remedy: Use an image that is built for the node's architecture, or a node of the image's.
+    remedy: Use an image that is built for the node's architecture, or a node that has the image's architecture.
     "#);
 }
 

@@ -64,7 +64,7 @@ fn a_tag_was_pushed_again() {
     remedy: Set the pull policy to Always, so that every start asks the registry.
       $ kubectl patch deployment/app --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/imagePullPolicy","value":"Always"}]'
       cured after 6s
-    remedy: Better: give every build a new tag, and change the image to it.
+    remedy: It is better to give every build a new tag, and to put that tag into the Pod's image field.
     "#);
 }
 

@@ -13,9 +13,9 @@ fn a_readiness_probe_asks_the_wrong_port() {
     lab.wait(20);
     assert_snapshot!(lab.why("pod/web-"), @r#"
     Unwell
-    pod/web-58cc4fd86-rhslw: The readiness probe asks port 8080. nginx listens on 80.
+    pod/web-58cc4fd86-rhslw: The readiness probe fails: it checks port 8080, but nginx listens on 80.
     root: deployment/web .spec.template.spec.containers[0].readinessProbe.httpGet.port = 8080
-    remedy: Ask port 80.
+    remedy: Make the probe check port 80.
       $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":80}]'
       cured after 5s
     "#);
@@ -26,9 +26,9 @@ fn a_probe_asks_for_a_path_that_is_not_there() {
     let fields = "image: nginx, readinessProbe: {httpGet: {port: 80, path: /healthz}}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe asks for /healthz. nginx answers 404.
+    pod/app: The readiness probe fails: it requests /healthz, and nginx answers 404.
     root: pod/app .spec.containers[0].readinessProbe.httpGet.path = "/healthz"
-    remedy: Ask for /.
+    remedy: Set the probe's path to /.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.httpGet.path = "/"' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -39,9 +39,9 @@ fn a_probe_names_a_port_that_is_not_declared() {
     let fields = "image: podlab/web, readinessProbe: {tcpSocket: {port: http}}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe asks the port named http. The container app has no port of that name.
+    pod/app: The readiness probe fails: it checks the port named http, but the container app has no port of that name.
     root: pod/app .spec.containers[0].readinessProbe.tcpSocket.port = "http"
-    remedy: Ask port 8080.
+    remedy: Make the probe check port 8080.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -53,7 +53,7 @@ fn a_server_listens_only_on_loopback() {
         readinessProbe: {httpGet: {port: 8080}}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe asks port 8080 of the Pod's address. web listens only on 127.0.0.1.
+    pod/app: The readiness probe fails: it checks port 8080 at the Pod's address, but web listens only on 127.0.0.1.
     root: pod/app .spec.containers[0].env[0].value = "127.0.0.1"
     remedy: Have the program listen on 0.0.0.0.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].value = "0.0.0.0"' | kubectl replace --force -f -
@@ -66,9 +66,9 @@ fn a_probe_does_not_wait_long_enough() {
     let fields = "image: podlab/web, readinessProbe: {httpGet: {port: 8080, path: '/slow?for=2s'}}";
     assert_snapshot!(why(fields, 20), @"
     Unwell
-    pod/app: The readiness probe waits 1s for its answer. That takes 2s.
+    pod/app: The readiness probe times out: the answer takes 2s, and the probe waits only 1s.
     root: pod/app .spec.containers[0].readinessProbe.timeoutSeconds = 1
-    remedy: Wait 4s for the answer, or ask something that answers faster.
+    remedy: Raise the probe's timeout to 4s, or make it check something that answers faster.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.timeoutSeconds = 4' | kubectl replace --force -f -
       cured after 7s
     ");
@@ -79,7 +79,7 @@ fn the_command_of_a_probe_is_missing() {
     let fields = "image: podlab/web, readinessProbe: {exec: {command: [curl, localhost]}}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe runs "curl". The image podlab/web has no executable of that name.
+    pod/app: The readiness probe fails: it runs "curl", but the image podlab/web has no executable of that name.
     root: pod/app .spec.containers[0].readinessProbe.exec.command = ["curl","localhost"]
     remedy: Probe with a program that the image has, or with httpGet or tcpSocket, which need none.
     "#);
@@ -90,7 +90,7 @@ fn the_command_of_a_probe_fails() {
     let fields = "image: podlab/web, readinessProbe: {exec: {command: [cat, /tmp/ready]}}";
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
-    pod/app: The readiness probe runs "cat /tmp/ready", which ends with exit code 1.
+    pod/app: The readiness probe fails: it runs "cat /tmp/ready", which ends with exit code 1.
     note: The probe prints: cat: can't open '/tmp/ready': No such file or directory
     root: pod/app .spec.containers[0].readinessProbe.exec.command = ["cat","/tmp/ready"]
     "#);
@@ -102,10 +102,10 @@ fn a_liveness_probe_kills_a_slow_starter() {
     let spec = container("image: podlab/slow-starter, livenessProbe: {httpGet: {port: 8080}}");
     assert_snapshot!(lab.why_pod(&spec, 50), @r#"
     Unwell
-    pod/app: The container app needs about 1m0s to start. Its liveness probe has it killed after 20s.
+    pod/app: The container app is killed before it has finished starting: it needs about 1m0s, and its liveness probe allows only 20s.
     note: The kubelet kills a container that keeps failing this probe. It has been restarted once.
     root: pod/app .spec.containers[0].livenessProbe = {"failureThreshold":3,"httpGet":{"path":"/","port":8080,"scheme":"HTTP"},"periodSeconds":10,"successThreshold":1,"timeoutSeconds":1}
-    remedy: Add a startup probe that allows 2m0s. The liveness probe waits for it.
+    remedy: Add a startup probe that gives the container 2m0s to start. The liveness probe begins only after the startup probe has passed.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].startupProbe = {"failureThreshold":12,"httpGet":{"path":"/","port":8080,"scheme":"HTTP"},"periodSeconds":10}' | kubectl replace --force -f -
       cured after 66s
     "#);
@@ -116,10 +116,10 @@ fn a_wrong_liveness_probe_is_found_before_it_kills() {
     let fields = "image: podlab/web, livenessProbe: {tcpSocket: {port: 80}}";
     assert_snapshot!(why(fields, 8), @"
     Unwell
-    pod/app: The liveness probe asks port 80. web listens on 8080.
+    pod/app: The liveness probe fails: it checks port 80, but web listens on 8080.
     note: The kubelet kills a container that keeps failing this probe.
     root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
-    remedy: Ask port 8080.
+    remedy: Make the probe check port 8080.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].livenessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
       cured after 5s
     ");
@@ -130,10 +130,10 @@ fn a_wrong_liveness_probe_is_found_during_the_back_off() {
     let fields = "image: podlab/web, livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}";
     assert_snapshot!(why(fields, 45), @"
     Unwell
-    pod/app: The liveness probe asks port 80. web listens on 8080.
+    pod/app: The liveness probe fails: it checks port 80, but web listens on 8080.
     note: The kubelet kills a container that keeps failing this probe. It has been restarted 4 times.
     root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
-    remedy: Ask port 8080.
+    remedy: Make the probe check port 8080.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].livenessProbe.tcpSocket.port = 8080' | kubectl replace --force -f -
       cured after 5s
     ");
@@ -146,7 +146,7 @@ fn a_server_that_warms_up_only_needs_time() {
     assert_snapshot!(why(fields, 10), @"
     Progressing
     pod/app: The container app is starting. Its readiness probe will pass in about 23s.
-    remedy: Nothing: it only needs time.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 22s
     ");
 }

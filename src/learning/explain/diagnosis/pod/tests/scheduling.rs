@@ -12,7 +12,7 @@ fn a_pod_is_larger_than_every_node() {
     let spec = "containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '64'}}}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod requests 64 cpu. The largest node that could take it has only 4 in all.
+    pod/app: The Pod is Pending: it requests 64 cpu, and the largest node that it may use has only 4 in total.
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
     root: pod/app .spec.containers[0].resources.requests.cpu = "64"
     remedy: Request 4 cpu, if that is enough for the program.
@@ -32,7 +32,7 @@ fn others_have_requested_the_room() {
     lab.wait(2);
     assert_snapshot!(lab.why_pending(), @r#"
     Unwell
-    pod/web-7b6c7544f4-75cnc: The Pod requests 2 cpu. The most that is free on a node that could take it is 1, on node-1.
+    pod/web-7b6c7544f4-75cnc: The Pod is Pending: it requests 2 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 1.
     note: On those nodes, deployment/batch has requested 6 cpu.
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
     root: deployment/web .spec.template.spec.containers[0].resources.requests.cpu = "2"
@@ -48,7 +48,7 @@ fn no_node_has_a_resource() {
     let spec = "containers: [{name: app, image: podlab/idle, resources: {limits: {x.io/gpu: 1}}}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod requests x.io/gpu, and no node that could take it has any.
+    pod/app: The Pod is Pending: it requests x.io/gpu, and no node that it may use offers that resource.
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient x.io/gpu.
     root: pod/app .spec.containers[0].resources.requests["x.io/gpu"] = "1"
     "#);
@@ -61,14 +61,14 @@ fn a_selector_nearly_matches() {
     let spec = "nodeSelector: {disk: sdd}, containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod's nodeSelector asks for the label disk=sdd, and no node has it.
+    pod/app: The Pod is Pending: its nodeSelector asks for the label disk=sdd, and no node has it.
     note: node-2 has the label disk=ssd, which is nearly the same.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector.
     root: pod/app .spec.nodeSelector.disk = "sdd"
-    remedy: Ask for the label disk=ssd.
+    remedy: Change the nodeSelector to disk=ssd.
       $ kubectl get pod/app -o json | jq '.spec.nodeSelector.disk = "ssd"' | kubectl replace --force -f -
       cured after 3s
-    remedy: Label node-1 with disk=sdd, if that is true of it.
+    remedy: Label node-1 with disk=sdd, if those labels really describe the node.
       $ kubectl label node/node-1 disk=sdd --overwrite
       cured after 3s
     remedy: Let the Pod run on any node.
@@ -84,7 +84,7 @@ fn all_nodes_have_a_taint() {
     let spec = "containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
+    pod/app: The Pod is Pending: it would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
     root: node/node-1 .spec.taints = [{"effect":"NoSchedule","key":"team","value":"a"}]
     remedy: Tolerate team=a:NoSchedule, if the Pod is meant for those nodes.
@@ -103,11 +103,11 @@ fn the_only_fitting_node_is_cordoned() {
     let spec = "nodeSelector: {kubernetes.io/hostname: node-2}, containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @"
     Unwell
-    pod/app: The Pod would fit on node-2, but that node is cordoned.
-    node/node-2: node-2 is cordoned: its Pods run on, and no new Pod is scheduled there.
+    pod/app: The Pod is Pending: it would fit on node-2, but that node is cordoned.
+    node/node-2: node-2 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     note: The scheduler says: 0/2 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) were unschedulable.
     root: node/node-2 .spec.unschedulable = true
-    remedy: Uncordon it, if its maintenance is over.
+    remedy: If the node's maintenance is over, uncordon it so that it takes new Pods again.
       $ kubectl uncordon node/node-2
       cured after 3s
     ");
@@ -122,10 +122,10 @@ fn a_host_port_is_taken_everywhere() {
     lab.wait(2);
     assert_snapshot!(lab.why_pod(spec, 2), @"
     Unwell
-    pod/app: The Pod asks for host port 9100, which is taken on every node that could take it. On node-1, pod/exporter-8bf674dfd-k4bs8 has it.
+    pod/app: The Pod is Pending: its hostPort 9100 is taken on every node that it may use. On node-1, pod/exporter-8bf674dfd-k4bs8 uses that port.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't have free ports for the requested pod ports.
     root: pod/app .spec.containers[0].ports[0].hostPort = 9100
-    remedy: Do without host port 9100. A Service reaches the Pod without it.
+    remedy: Remove hostPort 9100. A Service can reach the Pod without it.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].ports[0].hostPort)' | kubectl replace --force -f -
       cured after 3s
     ");
@@ -141,7 +141,7 @@ fn anti_affinity_wants_more_nodes_than_there_are() {
     lab.wait(5);
     assert_snapshot!(lab.why_pending(), @r#"
     Unwell
-    pod/web-5b44cc47f4-96d6f: The Pod must not share its kubernetes.io/hostname with a Pod that has the labels app=web. That rules out every node that could take it (2).
+    pod/web-5b44cc47f4-96d6f: The Pod is Pending: its podAntiAffinity forbids nodes with the same kubernetes.io/hostname as a Pod with the labels app=web. That rules out every node that it could otherwise use (2 in all).
     note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules.
     root: deployment/web .spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0] = {"labelSelector":{"matchLabels":{"app":"web"}},"topologyKey":"kubernetes.io/hostname"}
     remedy: Add a node, or scale deployment/web down to 2.
@@ -158,7 +158,7 @@ fn the_nodes_lack_the_key_of_a_spread() {
             whenUnsatisfiable: DoNotSchedule, labelSelector: {}}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod is placed by the topologyKey rack, and the nodes that could take it have no such label.
+    pod/app: The Pod is Pending: its topologyKey is rack, and the nodes that it may use have no such label.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod topology spread constraints (missing required label).
     root: pod/app .spec.topologySpreadConstraints[0].topologyKey = "rack"
     "#);
@@ -171,11 +171,11 @@ fn a_claim_does_not_exist() {
         containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod gets no node because of its volume data.
+    pod/app: The Pod is Pending: it gets no node because of its volume data.
     volume data: The volume data names persistentvolumeclaim/data, which does not exist.
     note: The scheduler says: 0/2 nodes are available: persistentvolumeclaim "data" not found.
     root: pod/app .spec.volumes[0].persistentVolumeClaim.claimName = "data"
-    remedy: Create the claim, here with 1Gi. Its volume begins empty.
+    remedy: Create the claim, for example with 1Gi. Its volume will be empty at first.
       $ echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data","namespace":"default"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -
       NOT CURED: persistentvolumeclaim/data: persistentvolumeclaim/data names no StorageClass, the cluster has no default one, and no volume fits.
     "#);
@@ -188,9 +188,9 @@ fn a_gate_holds_a_pod_back() {
         "schedulingGates: [{name: x.io/quota}], containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: No scheduler looks at the Pod while it has scheduling gates: x.io/quota.
+    pod/app: The Pod is Pending: it gets no node while it has these schedulingGates: x.io/quota.
     root: pod/app .spec.schedulingGates = [{"name":"x.io/quota"}]
-    remedy: Remove the gates, once what they wait for is done.
+    remedy: Remove the schedulingGates once the work that they wait for is done.
       $ kubectl patch pod/app --type=merge -p '{"spec":{"schedulingGates":null}}'
       cured after 3s
     "#);
@@ -202,10 +202,10 @@ fn the_scheduler_is_misspelt() {
     let spec = "schedulerName: default-schedular, containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod asks for the scheduler default-schedular, and none has that name. So nobody gives it a node.
+    pod/app: The Pod is Pending: its schedulerName is default-schedular, and no such scheduler is running.
     note: There is a scheduler default-scheduler, whose name is nearly the same.
     root: pod/app .spec.schedulerName = "default-schedular"
-    remedy: Ask for the scheduler default-scheduler.
+    remedy: Set schedulerName to default-scheduler.
       $ kubectl get pod/app -o json | jq '.spec.schedulerName = "default-scheduler"' | kubectl replace --force -f -
       cured after 3s
     "#);
@@ -218,7 +218,7 @@ fn the_scheduler_is_stopped() {
     let spec = "containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @"
     Unwell
-    pod/app: The Pod has no node, because no scheduler is at work on it.
+    pod/app: The Pod is Pending: no scheduler is working on it, so it gets no node.
     kube-scheduler: kube-scheduler on master-1 is stopped.
     root: fault StopComponent kube-scheduler on every machine
     remedy: Start kube-scheduler.
@@ -233,10 +233,10 @@ fn the_named_node_does_not_exist() {
     let spec = "nodeName: node1, containers: [{name: app, image: podlab/idle}]";
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
-    pod/app: The Pod is bound to the node node1, which does not exist. No kubelet will run it.
+    pod/app: The Pod cannot run: its nodeName is node1, and there is no such node.
     note: There is node/node-1, whose name is nearly the same.
     root: pod/app .spec.nodeName = "node1"
-    remedy: Name the node node-1.
+    remedy: Set nodeName to node-1.
       $ kubectl get pod/app -o json | jq '.spec.nodeName = "node-1"' | kubectl replace --force -f -
       cured after 60s
     "#);

@@ -35,7 +35,7 @@ fn a_pod_is_evicted_for_the_memory_of_its_node() {
     Unwell
     pod/app: The kubelet of node-2 has evicted the Pod. The node was low on resource: memory. Threshold quantity: 100Mi, available: 89600Ki. Container app was using 8299008Ki, request is 0, has larger consumption of memory.
     root: pod/app .spec.containers[0].resources = {}
-    remedy: Request what the Pod really uses. The kubelet first evicts the Pods that are above their requests.
+    remedy: Set the Pod's resource requests to what it really uses. The kubelet first evicts the Pods that use more than they request.
     ");
 }
 
@@ -59,8 +59,8 @@ fn two_pods_in_the_network_of_a_node_want_one_port() {
     lab.wait(10);
     assert_snapshot!(lab.why_pod(spec, 15), @"
     Unwell
-    pod/app: The container app cannot listen on port 8080: pod/first-56759d569c-rhslw has it. Both use the node's own network.
-    note: The last words of app: listen tcp :8080: bind: address already in use
+    pod/app: The container app cannot listen on port 8080: pod/first-56759d569c-rhslw already uses that port. Both use the node's own network.
+    note: From the end of the log of app: listen tcp :8080: bind: address already in use
     root: pod/app .spec.hostNetwork = true
     remedy: Have one of the two programs listen on another port. containerPort alone does not change that.
     ");
@@ -78,10 +78,10 @@ fn a_victim_of_a_preemption_is_on_its_way_out() {
         containers: [{name: app, image: podlab/idle, resources: {requests: {cpu: '3'}}}]";
     assert_snapshot!(lab.why_pod(spec, 5), @"
     Progressing
-    pod/app: The Pod gets node-2 as soon as the Pods that it has preempted are gone: batch-587585c97c-slwbn.
+    pod/app: The Pod is waiting for room on node-2. It gets that node once these Pods of lower priority, which it has preempted, are gone: batch-587585c97c-slwbn.
     pod/batch-587585c97c-slwbn: The Pod was deleted, and app has not ended yet. It gets SIGKILL in 25s at the latest.
-    note: The scheduler has preempted it for default/app, whose priority is 1000. Its own is 0.
-    remedy: Nothing: it only needs time.
+    note: The scheduler has preempted the Pod to make room for default/app, whose priority is 1000. The Pod's own priority is 0.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 28s
     ");
 }
@@ -109,7 +109,7 @@ fn a_server_hangs_and_nothing_restarts_it() {
         readinessProbe: {httpGet: {port: 8080}, periodSeconds: 2}";
     assert_snapshot!(why(fields, 25), @r#"
     Unwell
-    pod/app: The container app runs, but its readiness probe gets no answer at all: it hangs.
+    pod/app: The container app runs, but its readiness probe gets no answer at all: the program hangs.
     root: pod/app .spec.containers[0].image = "podlab/deadlocker"
     remedy: Replace the Pod. With a liveness probe, the kubelet would restart a container that hangs.
     "#);
@@ -126,7 +126,7 @@ fn an_init_container_never_ends() {
     pod/app: The init container wait has not ended after 38s. The other containers cannot start before it does.
     note: It is running: sleep 1
     root: pod/app .spec.initContainers[0].command = ["sh","-c","until test -f /go; do sleep 1; done"]
-    remedy: Provide what it waits for, or give it a command that ends. One that is meant to stay needs restartPolicy: Always.
+    remedy: Provide what it waits for, or give it a command that ends. An init container that is meant to keep running needs restartPolicy: Always.
     "#);
 }
 

@@ -45,7 +45,7 @@ fn a_subject_of_another_kind_or_spelling_is_pointed_out() {
     command: system:serviceaccount:default:robot may not list pods in the namespace default.
     rolebinding/robot: rolebinding/robot grants that to the User robot. The caller is the ServiceAccount default/robot.
     root: rolebinding/robot .subjects[0] = {"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"robot"}
-    remedy: Name the ServiceAccount default/robot in the binding.
+    remedy: Change the binding's subject to the ServiceAccount default/robot.
       $ kubectl patch rolebinding/robot --type=json -p '[{"op":"replace","path":"/subjects/0","value":{"kind":"ServiceAccount","name":"robot","namespace":"default"}}]'
       cured after 1s
     "#);
@@ -54,7 +54,7 @@ fn a_subject_of_another_kind_or_spelling_is_pointed_out() {
     command: robto may not list pods in the namespace default.
     rolebinding/robot: rolebinding/robot grants that to the User robot. The caller is the User robto.
     root: rolebinding/robot .subjects[0] = {"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"robot"}
-    remedy: Name the User robto in the binding.
+    remedy: Change the binding's subject to the User robto.
       $ kubectl patch rolebinding/robot --type=json -p '[{"op":"replace","path":"/subjects/0","value":{"kind":"User","name":"robto"}}]'
       cured after 1s
     "#);

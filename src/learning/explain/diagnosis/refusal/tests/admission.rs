@@ -43,7 +43,7 @@ fn a_pod_needs_its_account_and_its_classes() {
     replicaset/web-7f7fc776d7: The API refuses to create a Pod for replicaset/web-7f7fc776d7.
     priorityclass/gold: The Pod needs priorityclass/gold, which does not exist.
     root: deployment/web .spec.template.spec.priorityClassName = "gold"
-    remedy: Do without priorityclass/gold, or else create it.
+    remedy: Remove the reference to priorityclass/gold, or create that object.
       $ kubectl patch deployment/web --type=merge -p '{"spec":{"template":{"spec":{"priorityClassName":null}}}}'
       cured after 3s
     "#);
@@ -78,13 +78,13 @@ fn a_controller_that_has_failed_for_long_has_to_be_woken() {
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
-    resourcequota/none: resourcequota/none limits pods to 0. With 0 in use, it refuses 1 more.
+    resourcequota/none: resourcequota/none refuses a request for 1 more: it limits pods to 0, with 0 already in use.
     root: resourcequota/none .spec.hard.pods = "0"
     remedy: Raise the quota to pods=1.
       $ kubectl patch resourcequota/none --type=merge -p '{"spec":{"hard":{"pods":"1"}}}'
       $ kubectl annotate replicaset/web-7887448d46 retried=15 --overwrite
       cured after 5s
-    remedy: Ask for less, or free some of the quota.
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 
     lab.sh("kubectl delete quota none");
@@ -93,7 +93,7 @@ fn a_controller_that_has_failed_for_long_has_to_be_woken() {
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-7887448d46: replicaset/web-7887448d46 has 0 of 1 Pod ready.
     replicaset/web-7887448d46: The last request for replicaset/web-7887448d46 was refused 18s ago. It would pass now, but the controller waits longer after each failure.
-    remedy: Any change of the object makes the controller try at once.
+    remedy: Make any change to the object, so that its controller tries again at once.
       $ kubectl annotate replicaset/web-7887448d46 retried=15 --overwrite
       cured after 5s
     ");
@@ -118,7 +118,7 @@ fn a_limit_range_bounds_a_container_and_gives_it_defaults() {
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-599cddcf44: The API refuses to create a Pod for replicaset/web-599cddcf44.
-    limitrange/limits: The container main requests 300m of cpu and has no limit. limitrange/limits gives it the default limit 200m, which is less.
+    limitrange/limits: The container main requests 300m of cpu and has no limit. limitrange/limits gives it the default limit 200m, which is less than its request.
     root: limitrange/limits .spec.limits = [{"default":{"cpu":"200m"},"defaultRequest":{"cpu":"200m"},"type":"Container"}]
     remedy: Give the container main a limit of its own.
       $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources/limits","value":{"cpu":"300m"}}]'
@@ -134,7 +134,7 @@ fn pod_security_names_the_checks_that_fail() {
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-6b975fb8b9: The API refuses to create a Pod for replicaset/web-6b975fb8b9.
-    namespace/default: The namespace default enforces the Pod Security level restricted. The Pod fails on: allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile.
+    namespace/default: The Pod is refused: the namespace default enforces the Pod Security level restricted, and the Pod fails these checks: allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile.
     root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "restricted"
     remedy: Run the container without root and without privileges.
       $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext","value":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}}}]'

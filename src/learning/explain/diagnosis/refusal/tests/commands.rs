@@ -24,7 +24,7 @@ fn a_refusal_is_remembered_until_the_same_line_succeeds() {
     lab.sh("kubectl create cm settings");
     assert_snapshot!(lab.why_of(&Subject::Refusal), @r#"
     Healthy
-    command: What stopped "kubectl get cm settings" is gone. Try it again.
+    command: The problem that stopped "kubectl get cm settings" is gone. Run the command again.
     "#);
 
     lab.sh("kubectl get cm settings");
@@ -127,7 +127,7 @@ fn a_drain_waits_for_a_budget() {
     remedy: Give deployment/web one replica more than the budget needs.
       $ kubectl scale deployment/web --replicas=3
       cured after 2s
-    remedy: Let the budget spare one Pod.
+    remedy: Change the budget so that it allows one Pod to be evicted.
       $ kubectl patch poddisruptionbudget/web --type=merge -p '{"spec":{"minAvailable":1}}'
       cured after 1s
     "#);

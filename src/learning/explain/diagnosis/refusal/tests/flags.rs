@@ -42,7 +42,7 @@ fn a_lost_key_is_the_cause_for_a_command_and_for_a_pod() {
     command: The API refused "kubectl get secret db".
     kube-apiserver/master-1: kube-apiserver on master-1 can't read secret/db, which was stored with a key or provider that it no longer has: no matching key was found for the provided AES transformer
     root: master-1:/etc/keys.yaml
-    remedy: List the old key, or identity for what isn't encrypted, in the file of --encryption-provider-config. Then restart kube-apiserver.
+    remedy: Add the old key to the file that --encryption-provider-config names. For objects that are not encrypted, add the provider identity. Then restart kube-apiserver.
     "#);
 
     lab.apply(
@@ -56,6 +56,6 @@ fn a_lost_key_is_the_cause_for_a_command_and_for_a_pod() {
     pod/web: The kubelet can't get secret/db from the API server.
     kube-apiserver/master-1: kube-apiserver on master-1 can't read secret/db, which was stored with a key or provider that it no longer has: no matching key was found for the provided AES transformer
     root: master-1:/etc/keys.yaml
-    remedy: List the old key, or identity for what isn't encrypted, in the file of --encryption-provider-config. Then restart kube-apiserver.
+    remedy: Add the old key to the file that --encryption-provider-config names. For objects that are not encrypted, add the provider identity. Then restart kube-apiserver.
     ");
 }

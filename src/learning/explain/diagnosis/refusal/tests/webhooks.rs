@@ -36,7 +36,7 @@ fn a_webhook_denies_or_is_called_on_the_wrong_port() {
     let mut lab = guarded();
     assert_snapshot!(lab.why("validatingwebhookconfiguration/guard"), @"
     Healthy
-    validatingwebhookconfiguration/guard: validatingwebhookconfiguration/guard has 1 webhook, and nothing is in the way of a call.
+    validatingwebhookconfiguration/guard: validatingwebhookconfiguration/guard has 1 webhook, and no problem was found that would stop a call.
     ");
     assert_snapshot!(lab.why_refused("kubectl run bad --image=nginx"), @r#"
     Unwell
@@ -86,7 +86,7 @@ fn a_webhook_can_lock_out_its_own_pod() {
     replicaset/guard-6f956ddd77: The API refuses to create a Pod for replicaset/guard-6f956ddd77.
     validatingwebhookconfiguration/guard: The webhook pods.example.com is served by service/guard in the namespace default, which has no ready endpoint.
     service/guard: service/guard has no endpoints: deployment/guard has no Pod for it.
-    note: This Pod would serve the webhook pods.example.com itself, so it can never come back. Exempt its namespace with a namespaceSelector.
+    note: This Pod cannot be created until the webhook pods.example.com answers, but it is the Pod that runs that webhook. Exempt its namespace with a namespaceSelector.
     remedy: Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
       $ kubectl patch validatingwebhookconfiguration/guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'
       cured after 2s

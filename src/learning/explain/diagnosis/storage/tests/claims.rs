@@ -36,7 +36,7 @@ fn a_class_is_misspelt_or_not_the_default() {
     persistentvolumeclaim/data: persistentvolumeclaim/data asks for the StorageClass fsat, which does not exist.
     note: There is storageclass/fast, whose name is nearly the same.
     root: persistentvolumeclaim/data .spec.storageClassName = "fsat"
-    remedy: Ask for the class fast. That takes a new claim.
+    remedy: Set storageClassName to fast. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = "fast"' | kubectl replace --force -f -
       cured after 6s
     "#);
@@ -59,7 +59,7 @@ fn a_class_names_a_provisioner_that_does_not_run() {
     persistentvolumeclaim/data: persistentvolumeclaim/data is Pending: storageclass/fast cannot make its volume.
     storageclass/fast: storageclass/fast names the provisioner rancher.io/local-path, which does not run in this cluster.
     root: storageclass/fast .provisioner = "rancher.io/local-path"
-    remedy: Name the provisioner podlab.dev/disk. That takes a new class.
+    remedy: Set provisioner to podlab.dev/disk. To change it, you have to delete the StorageClass and create it again.
       $ kubectl get storageclass/fast -o json | jq '.provisioner = "podlab.dev/disk"' | kubectl replace --force -f -
       cured after 1s
     "#);
@@ -70,25 +70,25 @@ fn the_nearest_volume_differs_in_size_access_class_or_labels() {
     let disk = volume(HOST_PATH);
     assert_snapshot!(with(&[&disk, &claim("").replace("1Gi", "5Gi")]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data asks for 5Gi. persistentvolume/disk has only 1Gi.
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim asks for 5Gi, and the volume has only 1Gi.
     root: persistentvolumeclaim/data .spec.resources.requests.storage = "5Gi"
-    remedy: Ask for `storage: "1Gi"`. That takes a new claim.
+    remedy: Make the claim ask for `storage: "1Gi"`. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.resources.requests.storage = "1Gi"' | kubectl replace --force -f -
       cured after 2s
     "#);
     assert_snapshot!(with(&[&disk, &claim("").replace("Once", "Many")]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data asks for ReadWriteMany. persistentvolume/disk offers only ReadWriteOnce.
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim asks for ReadWriteMany, and the volume offers only ReadWriteOnce.
     root: persistentvolumeclaim/data .spec.accessModes = ["ReadWriteMany"]
-    remedy: Ask for `accessModes: ["ReadWriteOnce"]`. That takes a new claim.
+    remedy: Make the claim ask for `accessModes: ["ReadWriteOnce"]`. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.accessModes = ["ReadWriteOnce"]' | kubectl replace --force -f -
       cured after 2s
     "#);
     assert_snapshot!(with(&[&disk, &claim("storageClassName: manual")]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data asks for the class "manual". persistentvolume/disk has the class "".
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim asks for the class "manual", and the volume has the class "".
     root: persistentvolumeclaim/data .spec.storageClassName = "manual"
-    remedy: Ask for `storageClassName: ""`. That takes a new claim.
+    remedy: Make the claim ask for `storageClassName: ""`. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = ""' | kubectl replace --force -f -
       cured after 2s
     "#);
@@ -96,7 +96,7 @@ fn the_nearest_volume_differs_in_size_access_class_or_labels() {
     let selective = claim("selector: {matchLabels: {tier: gold}}");
     assert_snapshot!(with(&[&disk, &selective]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data selects volumes with tier=gold. The labels of persistentvolume/disk are <none>.
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim selects volumes with tier=gold, and the volume's labels are <none>.
     root: persistentvolumeclaim/data .spec.selector = {"matchLabels":{"tier":"gold"}}
     remedy: Label persistentvolume/disk with tier=gold, if it is the one that was meant.
       $ kubectl label --overwrite persistentvolume/disk tier=gold
@@ -110,7 +110,7 @@ fn a_released_volume_binds_to_no_new_claim() {
     lab.sh("kubectl delete pvc data");
     assert_snapshot!(add(lab, &[&claim("")]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data cannot have persistentvolume/disk, which an earlier claim has used.
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk, which an earlier claim has used.
     persistentvolume/disk: persistentvolume/disk is Released: it keeps the data of the deleted persistentvolumeclaim/data, and binds to no other claim while its claimRef names that one.
     root: persistentvolume/disk .spec.claimRef = {"apiVersion":"v1","kind":"PersistentVolumeClaim","name":"data","namespace":"default","resourceVersion":"257","uid":"60404187-6b4f-47e8-8117-d86964386a38"}
     remedy: Remove its claimRef. The next claim gets the volume with the old data.
@@ -185,7 +185,7 @@ fn a_full_volume_names_its_largest_file() {
     persistentvolumeclaim/data: The disk of persistentvolumeclaim/data is full: its 1Gi are used, and writes fail with "No space left on device".
     note: /log on that disk takes 1020Mi.
     root: persistentvolumeclaim/data .spec.resources.requests.storage = "1Gi"
-    remedy: Allow expansion in storageclass/fast, and ask for 2Gi.
+    remedy: Set allowVolumeExpansion to true in storageclass/fast, and raise the claim's storage request to 2Gi.
       $ kubectl patch storageclass/fast --type=merge -p '{"allowVolumeExpansion":true}'
       $ kubectl patch persistentvolumeclaim/data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
       cured after 1s
@@ -211,7 +211,7 @@ fn a_snapshot_has_no_class_and_so_its_copy_waits() {
     persistentvolumeclaim/copy: persistentvolumeclaim/copy is to be a copy of volumesnapshot/monday, which is not ready.
     volumesnapshot/monday: volumesnapshot/monday names no VolumeSnapshotClass, and the driver podlab.dev/disk has no default one.
     root: volumesnapshot/monday .spec.volumeSnapshotClassName = absent
-    remedy: Name volumesnapshotclass/plain, in a new snapshot.
+    remedy: Create the snapshot again, and refer to volumesnapshotclass/plain in it.
       $ kubectl get volumesnapshot/monday -o json | jq '.spec.volumeSnapshotClassName = "plain"' | kubectl replace --force -f -
       cured after 2s
     "#);
@@ -228,9 +228,9 @@ fn the_class_of_a_statefulset_is_written_in_its_template() {
     Unwell
     persistentvolumeclaim/data-db-0: persistentvolumeclaim/data-db-0 asks for the StorageClass fsat, which does not exist.
     note: There is storageclass/fast, whose name is nearly the same.
-    note: persistentvolumeclaim/data-db-0 was made from a template in statefulset/db. Correct that too, or the next claim is the same.
+    note: persistentvolumeclaim/data-db-0 was made from a template in statefulset/db. Correct the template too, or the next claim will have the same problem.
     root: statefulset/db .spec.volumeClaimTemplates[0].spec.storageClassName = "fsat"
-    remedy: Ask for the class fast. That takes a new claim.
+    remedy: Set storageClassName to fast. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data-db-0 -o json | jq '.spec.storageClassName = "fast"' | kubectl replace --force -f -
       cured after 2s
     "#);
@@ -242,10 +242,10 @@ fn a_claim_differs_from_its_volume_in_two_ways() {
     let large = claim("storageClassName: manul").replace("1Gi", "2Gi");
     assert_snapshot!(with(&[&disk, &large]).why("pvc/data"), @r#"
     Unwell
-    persistentvolumeclaim/data: persistentvolumeclaim/data asks for the class "manul". persistentvolume/disk has the class "manual".
-    note: persistentvolumeclaim/data asks for 2Gi. persistentvolume/disk has only 1Gi.
+    persistentvolumeclaim/data: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim asks for the class "manul", and the volume has the class "manual".
+    note: persistentvolumeclaim/data cannot bind to persistentvolume/disk: the claim asks for 2Gi, and the volume has only 1Gi.
     root: persistentvolumeclaim/data .spec.storageClassName = "manul"
-    remedy: Ask for `storageClassName: "manual", storage: "1Gi"`. That takes a new claim.
+    remedy: Make the claim ask for `storageClassName: "manual", storage: "1Gi"`. To change this, you have to delete the claim and create it again.
       $ kubectl get persistentvolumeclaim/data -o json | jq '.spec.storageClassName = "manual" | .spec.resources.requests.storage = "1Gi"' | kubectl replace --force -f -
       cured after 2s
     "#);

@@ -38,7 +38,7 @@ fn a_claim_is_misspelt_or_was_deleted() {
     volume files: The volume files names persistentvolumeclaim/dato, which does not exist.
     note: There is persistentvolumeclaim/data, whose name is nearly the same.
     root: pod/web .spec.volumes[0].persistentVolumeClaim.claimName = "dato"
-    remedy: Name persistentvolumeclaim/data.
+    remedy: Set claimName to the name of persistentvolumeclaim/data.
       $ kubectl get pod/web -o json | jq '.spec.volumes[0].persistentVolumeClaim.claimName = "data"' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -49,7 +49,7 @@ fn a_claim_is_misspelt_or_was_deleted() {
     Unwell
     volume files: The volume files names persistentvolumeclaim/data, which was deleted.
     root: the deletion of persistentvolumeclaim/data
-    remedy: persistentvolume/disk still has the data. Free it, and create the claim again for it.
+    remedy: persistentvolume/disk still has the data. Remove its claimRef, and create the claim again with this volume as its volumeName.
       $ kubectl patch persistentvolume/disk --type=merge -p '{"spec":{"claimRef":null}}'
       $ echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data","namespace":"default"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}},"storageClassName":"","volumeName":"disk"}}' | kubectl create -f -
       cured after 5s
@@ -62,7 +62,7 @@ fn a_rolling_update_waits_for_its_own_disk() {
     lab.sh("kubectl cordon node-1; kubectl rollout restart deployment/web; sleep 5");
     assert_snapshot!(why_files(&lab, "web"), @r#"
     Unwell
-    volume files: The disk of persistentvolumeclaim/data attaches to one node at a time. node-1 has it, for pod/web-6cb8ddbf49-s8k5f.
+    volume files: The disk of persistentvolumeclaim/data is still attached to node-1, where pod/web-6cb8ddbf49-s8k5f uses it. It can be attached to only one node at a time.
     deployment/web: The rolling update of deployment/web keeps the old Pod until the new one is ready, and the new one waits for the old one's volume.
     root: deployment/web .spec.strategy.type = "RollingUpdate"
     remedy: Use the strategy Recreate, which ends the old Pod first.
@@ -88,7 +88,7 @@ fn a_node_without_power_does_not_let_go_of_its_disk() {
     remedy: Power node-1 on.
       NodeUp node-1
       cured after 4s
-    remedy: If node-1 stays off, declare it out of service. That frees its disks at once.
+    remedy: If node-1 stays off, give it the out-of-service taint. That frees its disks at once.
       $ kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
       cured after 9s
     ");
@@ -101,7 +101,7 @@ fn two_pods_on_two_nodes_want_one_disk() {
     let lab = add(lab, &[&pod("second", USES_CLAIM, "nodeName: node-2")]);
     assert_snapshot!(why_files(&lab, "second"), @r#"
     Unwell
-    volume files: The disk of persistentvolumeclaim/data attaches to one node at a time. node-1 has it, for pod/first.
+    volume files: The disk of persistentvolumeclaim/data is still attached to node-1, where pod/first uses it. It can be attached to only one node at a time.
     root: persistentvolumeclaim/data .spec.accessModes = ["ReadWriteOnce"]
     remedy: Run this Pod on node-1 too: the Pods of one node can share the disk.
       $ kubectl get pod/second -o json | jq '.spec.nodeSelector["kubernetes.io/hostname"] = "node-1" | del(.spec.nodeName)' | kubectl replace --force -f -
@@ -117,7 +117,7 @@ fn a_local_volume_ties_its_pod_to_a_node() {
     Unwell
     volume files: persistentvolume/disk can be used only on node-1, and the Pod's nodeSelector rules that out.
     root: pod/web .spec.nodeSelector = {"kubernetes.io/hostname":"node-2"}
-    remedy: Remove the nodeSelector, so that the Pod follows its volume.
+    remedy: Remove the nodeSelector, so that the Pod can run on a node where its volume is available.
       $ kubectl get pod/web -o json | jq 'del(.spec.nodeSelector)' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -127,9 +127,9 @@ fn a_local_volume_ties_its_pod_to_a_node() {
     assert_snapshot!(why_files(&add(lab, &[&pod("web", USES_CLAIM, "")]), "web"), @"
     Unwell
     volume files: persistentvolume/disk can be used only on node-1, which takes no Pods now.
-    node/node-1: node-1 is cordoned: its Pods run on, and no new Pod is scheduled there.
+    node/node-1: node-1 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     root: node/node-1 .spec.unschedulable = true
-    remedy: Uncordon it, if its maintenance is over.
+    remedy: If the node's maintenance is over, uncordon it so that it takes new Pods again.
       $ kubectl uncordon node/node-1
       cured after 5s
     ");
@@ -139,7 +139,7 @@ fn a_local_volume_ties_its_pod_to_a_node() {
     persistentvolume/disk: persistentvolume/disk can be used only on a node with kubernetes.io/hostname=node1, and there is none.
     note: The nodes have these values of kubernetes.io/hostname: node-1, node-2.
     root: persistentvolume/disk .spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0] = "node1"
-    remedy: If the data is on node-1, name that. It takes a new PersistentVolume.
+    remedy: If the data is on node-1, put that value into the volume's nodeAffinity. To change it, you have to delete the PersistentVolume and create it again.
       $ kubectl get persistentvolume/disk -o json | jq '.spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0] = "node-1"' | kubectl replace --force -f -
       cured after 1s
     "#);
@@ -175,9 +175,9 @@ fn a_disk_is_in_another_zone_or_does_not_exist() {
     assert_snapshot!(why_files(&lab, "web"), @r#"
     Unwell
     volume files: The NFS server 10.0.0.5 does not export /export.
-    note: These exist: 10.0.0.5:/exports.
+    note: These disks exist: 10.0.0.5:/exports.
     root: pod/web .spec.volumes[0].nfs.path = "/export"
-    remedy: Name /exports.
+    remedy: Point the volume to /exports.
       $ kubectl get pod/web -o json | jq '.spec.volumes[0].nfs.path = "/exports"' | kubectl replace --force -f -
       cured after 7s
     "#);
@@ -252,6 +252,6 @@ fn the_node_of_a_local_volume_has_a_taint() {
     volume files: persistentvolume/disk can be used only on node-1, and the Pod does not fit there.
     note: The scheduler says: 0/2 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.
     root: persistentvolume/disk .spec.nodeAffinity = {"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["node-1"]}]}]}}
-    remedy: Make the Pod fit there. The volume does not move.
+    remedy: Make it possible for the Pod to be scheduled there. The volume cannot move to another node.
     "#);
 }

@@ -36,7 +36,7 @@ fn an_autoscaler_needs_its_target_and_metrics_server() {
     horizontalpodautoscaler/web: horizontalpodautoscaler/web targets deployment/wbe, which does not exist.
     note: There is deployment/web, whose name is nearly the same.
     root: horizontalpodautoscaler/web .spec.scaleTargetRef.name = "wbe"
-    remedy: Target deployment/web.
+    remedy: Point its scaleTargetRef to deployment/web.
       $ kubectl patch horizontalpodautoscaler/web --type=merge -p '{"spec":{"scaleTargetRef":{"name":"web"}}}'
       NOT CURED: horizontalpodautoscaler/web: Nothing serves metrics.k8s.io: metrics-server is not installed.
     "#);
@@ -75,7 +75,7 @@ fn an_idle_autoscaler_waits_for_its_window_and_fights_another_writer() {
     Progressing
     horizontalpodautoscaler/web: horizontalpodautoscaler/web holds 3 replicas for now. It scales down only once the load has been low for its whole stabilization window.
     note: The Pods use 0% of their cpu request; the target is 50%.
-    remedy: Nothing: it only needs time.
+    remedy: Nothing needs to be changed. Wait a little longer.
       cured after 259s
     ");
 
@@ -100,18 +100,18 @@ fn an_api_service_that_is_down_holds_an_autoscaler_and_a_namespace() {
     apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
     service/metrics-server: service/metrics-server has no endpoints: deployment/metrics-server is scaled to 0 replicas.
     root: deployment/metrics-server .spec.replicas = 0
-    remedy: Give deployment/metrics-server a replica.
+    remedy: Scale deployment/metrics-server up to 1 replica.
       $ kubectl scale deployment/metrics-server -n kube-system --replicas=1
       NOT CURED: deployment/web: The container nginx has no cpu request. Utilization is a percentage of the request, so it cannot be computed.
     ");
     assert_snapshot!(lab.why("ns/old"), @"
     Unwell
-    namespace/old: namespace/old was deleted, but stays while apiservice/v1beta1.metrics.k8s.io is down: nobody can tell whether that API has objects in it.
+    namespace/old: namespace/old was deleted, but stays while apiservice/v1beta1.metrics.k8s.io is down: Kubernetes cannot check whether the namespace still holds objects of that API.
     apiservice/v1beta1.metrics.k8s.io: apiservice/v1beta1.metrics.k8s.io is not available, so every request to that API fails.
     apiservice/v1beta1.metrics.k8s.io: The API v1beta1.metrics.k8s.io is served by service/metrics-server in the namespace kube-system, which has no ready endpoint.
     service/metrics-server: service/metrics-server has no endpoints: deployment/metrics-server is scaled to 0 replicas.
     root: deployment/metrics-server .spec.replicas = 0
-    remedy: Give deployment/metrics-server a replica.
+    remedy: Scale deployment/metrics-server up to 1 replica.
       $ kubectl scale deployment/metrics-server -n kube-system --replicas=1
       cured after 33s
     remedy: If that API is no longer needed, delete apiservice/v1beta1.metrics.k8s.io.

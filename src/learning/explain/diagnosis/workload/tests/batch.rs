@@ -24,7 +24,7 @@ fn a_job_that_has_reached_its_back_off_limit_hands_over_to_its_pod() {
     pod/work-gjg6r: The container main ends with exit code 3 as soon as it starts.
     note: The Pod has failed for good. The kubelet does not start it again.
     root: job/work .spec.template.spec.containers[0].command = ["sh","-c","exit 3"]
-    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/work-gjg6r -c main
+    remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/work-gjg6r -c main
     "#);
 }
 
@@ -38,7 +38,7 @@ fn a_failure_policy_ends_a_job_at_once() {
     pod/work-gjg6r: The container main ends with exit code 3 as soon as it starts.
     note: The Pod has failed for good. The kubelet does not start it again.
     root: job/work .spec.template.spec.containers[0].command = ["sh","-c","exit 3"]
-    remedy: Fix what the program complains of. Its whole log: kubectl logs pod/work-gjg6r -c main
+    remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/work-gjg6r -c main
     "#);
 }
 
@@ -112,7 +112,7 @@ fn a_running_job_blocks_a_cron_job_that_forbids_concurrency() {
     assert_snapshot!(lab.why("cronjob/tick"), @r#"
     Unwell
     cronjob/tick: cronjob/tick was due 5s ago and has started no Job.
-    job/tick-29460001: job/tick-29460001 has not ended after 1m5s, and concurrencyPolicy: Forbid allows only one at a time.
+    job/tick-29460001: job/tick-29460001 has not ended after 1m5s, and concurrencyPolicy: Forbid allows only one Job at a time.
     root: cronjob/tick .spec.concurrencyPolicy = "Forbid"
     remedy: If job/tick-29460001 hangs, delete it; its work is lost. activeDeadlineSeconds would end such a run by itself.
       $ kubectl delete job/tick-29460001
@@ -143,7 +143,7 @@ fn a_cron_job_is_as_well_as_its_last_job() {
     cronjob/tick: The last run of cronjob/tick, job/tick-29460001, has not succeeded.
     job/tick-29460001: job/tick-29460001 has failed for good: its Pods failed more often than its backoffLimit of 0 allows.
     job/tick-29460001: A container of pod/tick-29460001-6rhsl ended with exit code 1 (Error).
-    note: With restartPolicy: OnFailure the Job deletes its Pod when it gives up, and the logs with it.
+    note: With restartPolicy: OnFailure the Job deletes its Pod when it gives up, so the logs are gone too.
     root: kubelet node-2 container exited pods/default/tick-29460001-6rhsl
     remedy: Run it again with restartPolicy: Never, which keeps the failed Pods to look at.
     ");

@@ -17,14 +17,14 @@ fn without_a_controller_manager_nothing_scales() {
     assert_snapshot!(lab.why("deploy/web"), @"
     Healthy
     deployment/web: deployment/web has all its 2 Pods ready.
-    note: No controller manager is at work. Nothing would replace a Pod that is lost.
+    note: No controller manager is working. Nothing would replace a Pod that is lost.
     ");
 
     lab.sh("kubectl scale deploy/web --replicas=3");
     assert_snapshot!(lab.why("deploy/web"), @"
     Unwell
     deployment/web: deployment/web has 2 of 3 Pods ready.
-    deployment/web: No controller manager is at work, so nothing acts on deployment/web.
+    deployment/web: No controller manager is working, so nothing acts on deployment/web.
     kube-controller-manager: kube-controller-manager on master-1 is stopped.
     root: fault StopComponent kube-controller-manager on every machine
     remedy: Start kube-controller-manager.
@@ -45,10 +45,10 @@ fn after_a_restore_without_a_bump_the_controller_believes_its_cache() {
     assert_snapshot!(lab.why("deploy/web"), @"
     Unwell
     deployment/web: deployment/web has 2 of 4 Pods ready.
-    kube-controller-manager: The controller manager's cache is stale. It believes that deployment/web wants 3 Pods and has 3; in etcd it wants 4 and has 2.
-    note: It has seen revision 515, and etcd is back at 379: etcd was restored without --bump-revision. Its watches wait for later revisions and miss every change until then.
+    kube-controller-manager: The controller manager's cache is out of date. It believes that deployment/web wants 3 Pods and has 3; in etcd it wants 4 and has 2.
+    note: The controller manager misses every change: it has seen revision 515 and waits for later ones, but etcd is back at revision 379. etcd was restored without --bump-revision.
     root: ssh run master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored
-    remedy: Restart the controller manager, the scheduler and the kubelets, so that they list everything anew.
+    remedy: Restart the controller manager, the scheduler and the kubelets, so that they read all objects again.
       $ for node in master-1; do ssh $node 'cd /etc/kubernetes/manifests; mv kube-controller-manager.yaml kube-scheduler.yaml ..; sleep 20; mv ../kube-*.yaml .'; done
       $ for node in master-1 node-1 node-2; do ssh $node systemctl restart kubelet; done
       cured after 42s

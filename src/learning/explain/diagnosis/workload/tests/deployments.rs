@@ -54,7 +54,7 @@ fn a_rollout_that_is_stuck_names_its_pod_and_can_be_undone() {
     remedy: Use the image nginx:alpine.
       $ kubectl set image deployment/web nginx=nginx:alpine
       cured after 8s
-    remedy: Go back to revision 1, whose Pods work.
+    remedy: Roll back to revision 1, whose Pods work.
       $ kubectl rollout undo deployment/web --to-revision=1
       cured after 1s
     "#);
@@ -68,14 +68,14 @@ fn a_rollout_without_room_to_surge_can_remove_a_pod_first() {
     Unwell
     deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
     replicaset/web-7cb8bb777b: The API refuses to create a Pod for replicaset/web-7cb8bb777b.
-    resourcequota/pods: resourcequota/pods limits pods to 2. With 2 in use, it refuses 1 more.
+    resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
     note: No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Raise the quota to pods=3.
       $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"3"}}}'
       cured after 6s
-    remedy: Ask for less, or free some of the quota.
-    remedy: Let the rollout remove an old Pod first. One Pod fewer serves meanwhile.
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
+    remedy: Let the rollout remove an old Pod first. Until its replacement is ready, one Pod fewer answers requests.
       $ kubectl patch deployment/web --type=merge -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
       cured after 24s
     "#);

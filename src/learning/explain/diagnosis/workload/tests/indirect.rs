@@ -15,28 +15,28 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     lab.sh("kubectl create deployment web --image=nginx
         kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 40");
 
-    assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small limits requests.storage to 1Gi. With 0 in use, it refuses 5Gi more.");
+    assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small refuses a request for 5Gi more: it limits requests.storage to 1Gi, with 0 already in use.");
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     deployment/web: The API refuses to create a ReplicaSet for deployment/web.
-    resourcequota/small: resourcequota/small limits count/replicasets.apps to 0. With 0 in use, it refuses 1 more.
+    resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/replicasets.apps to 0, with 0 already in use.
     root: resourcequota/small .spec.hard["count/replicasets.apps"] = "0"
     remedy: Raise the quota to count/replicasets.apps=1.
       $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/replicasets.apps":"1"}}}'
       cured after 6s
-    remedy: Ask for less, or free some of the quota.
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
     assert_snapshot!(lab.why("cronjob/tick"), @r#"
     Unwell
     cronjob/tick: cronjob/tick was due 6s ago and has started no Job.
     cronjob/tick: The API refuses to create a Job for cronjob/tick.
-    resourcequota/small: resourcequota/small limits count/jobs.batch to 0. With 0 in use, it refuses 1 more.
+    resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/jobs.batch to 0, with 0 already in use.
     root: resourcequota/small .spec.hard["count/jobs.batch"] = "0"
     remedy: Raise the quota to count/jobs.batch=1.
       $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/jobs.batch":"1"}}}'
       cured after 5s
-    remedy: Ask for less, or free some of the quota.
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 }
 
@@ -73,7 +73,7 @@ fn a_daemon_set_on_the_host_network_violates_the_baseline() {
     Unwell
     daemonset/agent: daemonset/agent has 0 of 2 Pods ready.
     daemonset/agent: The API refuses to create a Pod for daemonset/agent.
-    namespace/default: The namespace default enforces the Pod Security level baseline. The Pod fails on: host namespaces.
+    namespace/default: The Pod is refused: the namespace default enforces the Pod Security level baseline, and the Pod fails these checks: host namespaces.
     root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "baseline"
     remedy: Change the Pod so that it meets the level baseline.
     remedy: Only if the Pod really needs it, lower the level to privileged. That holds for every Pod of the namespace.
@@ -96,7 +96,7 @@ fn a_replication_controller_names_a_runtime_class_that_is_missing() {
     replicationcontroller/web: The API refuses to create a Pod for replicationcontroller/web.
     runtimeclass/gvisor: The Pod needs runtimeclass/gvisor, which does not exist.
     root: replicationcontroller/web .spec.template.spec.runtimeClassName = "gvisor"
-    remedy: Do without runtimeclass/gvisor, or else create it.
+    remedy: Remove the reference to runtimeclass/gvisor, or create that object.
       $ kubectl patch replicationcontroller/web --type=merge -p '{"spec":{"template":{"spec":{"runtimeClassName":null}}}}'
       cured after 5s
     "#);
@@ -115,7 +115,7 @@ fn a_definition_waits_for_the_finalizer_of_an_instance() {
     lab.sh("kubectl delete crd things.x.io --wait=false; sleep 3");
     assert_snapshot!(lab.why("crd/things.x.io"), @r#"
     Unwell
-    customresourcedefinition/things.x.io: customresourcedefinition/things.x.io was deleted, and waits for thing/a to go.
+    customresourcedefinition/things.x.io: customresourcedefinition/things.x.io was deleted, and waits for thing/a to be removed.
     thing/a: thing/a was deleted, but stays until its finalizers are removed: x.io/keep.
     root: thing/a .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
@@ -132,7 +132,7 @@ fn a_budget_cannot_count_pods_without_a_controller() {
     Unwell
     poddisruptionbudget/solo: poddisruptionbudget/solo allows no eviction: its Pods have no controller, so it cannot tell how many there should be.
     root: poddisruptionbudget/solo .spec = {"maxUnavailable":1,"selector":{"matchLabels":{"run":"solo"}}}
-    remedy: Give such Pods a budget with a plain number for minAvailable, or run them by a Deployment.
+    remedy: Give such Pods a budget with a plain number for minAvailable, or run them with a Deployment.
     "#);
 }
 

@@ -18,7 +18,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
     remedy: Give deployment/web one replica more than the budget needs.
       $ kubectl scale deployment/web --replicas=3
       cured after 2s
-    remedy: Let the budget spare one Pod.
+    remedy: Change the budget so that it allows one Pod to be evicted.
       $ kubectl patch poddisruptionbudget/web --type=merge -p '{"spec":{"minAvailable":1}}'
       cured after 1s
     "#);
@@ -41,7 +41,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
     poddisruptionbudget/typo: poddisruptionbudget/typo protects nothing: no Pod matches its selector app=wbe.
     note: pod/web-7887448d46-4bs8k has app=web, which is nearly the same.
     root: poddisruptionbudget/typo .spec.selector = {"matchLabels":{"app":"wbe"}}
-    remedy: Select app=web.
+    remedy: Change the budget's selector to app=web.
       $ kubectl patch poddisruptionbudget/typo --type=merge -p '{"spec":{"selector":{"matchLabels":{"app":"web"}}}}'
       cured after 1s
     "#);
@@ -52,7 +52,7 @@ fn a_quota_is_unwell_only_while_it_refuses_a_workload() {
     let mut lab = after(&format!("kubectl create quota pods --hard=pods=2; {WEB}"), 1);
     assert_snapshot!(lab.why("quota/pods"), @"
     Healthy
-    resourcequota/pods: resourcequota/pods holds back no workload. In use: pods 2/2.
+    resourcequota/pods: resourcequota/pods is not blocking any workload. In use: pods 2/2.
     note: Nothing is left of pods: the next request for that is refused.
     ");
 
@@ -61,12 +61,12 @@ fn a_quota_is_unwell_only_while_it_refuses_a_workload() {
     Unwell
     resourcequota/pods: resourcequota/pods keeps replicaset/web-7887448d46 from creating what it needs.
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
-    resourcequota/pods: resourcequota/pods limits pods to 2. With 2 in use, it refuses 1 more.
+    resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Raise the quota to pods=4.
       $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"4"}}}'
       cured after 1s
-    remedy: Ask for less, or free some of the quota.
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 }
 
@@ -77,7 +77,7 @@ fn a_namespace_waits_for_the_finalizer_of_its_content() {
     lab.sh("kubectl delete namespace old --wait=false; sleep 10");
     assert_snapshot!(lab.why("ns/old"), @r#"
     Unwell
-    namespace/old: namespace/old was deleted, and waits for configmap/a to go.
+    namespace/old: namespace/old was deleted, and waits for configmap/a to be removed.
     configmap/a: configmap/a was deleted, but stays until its finalizers are removed: x.io/keep.
     root: configmap/a .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
@@ -109,7 +109,7 @@ fn a_binding_needs_its_role_and_its_account() {
     rolebinding/name: rolebinding/name names serviceaccount/robto in the namespace default, which does not exist.
     note: There is serviceaccount/robot, whose name is nearly the same.
     root: rolebinding/name .subjects[0] = {"kind":"ServiceAccount","name":"robto","namespace":"default"}
-    remedy: Name the ServiceAccount default/robot.
+    remedy: Change the binding's subject to the ServiceAccount default/robot.
       $ kubectl patch rolebinding/name --type=json -p '[{"op":"replace","path":"/subjects/0","value":{"kind":"ServiceAccount","name":"robot","namespace":"default"}}]'
       cured after 1s
     "#);
@@ -131,7 +131,7 @@ fn a_signing_request_waits_for_approval() {
     assert_snapshot!(lab.why("csr/ann"), @"
     Unwell
     certificatesigningrequest/ann: certificatesigningrequest/ann from kubernetes-admin waits for somebody to approve it.
-    remedy: Check whom the certificate would name, then approve it.
+    remedy: Check which user and groups the certificate would be for, then approve the request.
       $ kubectl certificate approve ann
       cured after 1s
     ");

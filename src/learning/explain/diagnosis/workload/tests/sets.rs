@@ -25,7 +25,7 @@ fn a_stateful_set_never_replaces_an_old_pod_that_is_not_ready() {
       $ kubectl set image statefulset/db main=nginx:alpine
       $ kubectl delete pod/db-1
       cured after 11s
-    remedy: Go back to the previous revision, and delete the Pod that is stuck.
+    remedy: Roll back to the previous revision, and delete the Pod that is stuck.
       $ kubectl rollout undo statefulset/db
       $ kubectl delete pod/db-1
       cured after 4s
@@ -48,7 +48,7 @@ fn a_partition_and_on_delete_keep_the_old_template() {
     lab.sh("kubectl set env sts/db A=1; sleep 1");
     assert_snapshot!(lab.why("sts/db"), @r#"
     Unwell
-    statefulset/db: statefulset/db has the partition 2, so 2 Pods below it keep the old template.
+    statefulset/db: statefulset/db has the partition 2, so 2 Pods with lower numbers keep the old template.
     root: statefulset/db .spec.updateStrategy.rollingUpdate.partition = 2
     remedy: Lower the partition to 0.
       $ kubectl patch statefulset/db --type=merge -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'
@@ -95,7 +95,7 @@ fn a_daemon_set_whose_selector_is_misspelt_has_no_pods() {
     daemonset/agent: daemonset/agent has no Pods: it asks for nodes with disk=sdd, and no node has that label.
     note: node-1 has disk=ssd, which is nearly the same.
     root: daemonset/agent .spec.template.spec.nodeSelector.disk = "sdd"
-    remedy: Select disk=ssd.
+    remedy: Change the nodeSelector to disk=ssd.
       $ kubectl patch daemonset/agent --type=json -p '[{"op":"replace","path":"/spec/template/spec/nodeSelector","value":{"disk":"ssd"}}]'
       cured after 5s
     "#);
@@ -118,6 +118,6 @@ fn a_daemon_set_leaves_out_tainted_nodes() {
     assert_snapshot!(lab.why("ds/agent"), @"
     Healthy
     daemonset/agent: daemonset/agent has its 1 Pod ready.
-    note: It leaves out 1 node for a taint that it does not tolerate: node-2 has gpu=yes:NoSchedule.
+    note: It runs no Pod on 1 node because of a taint that it does not tolerate: node-2 has gpu=yes:NoSchedule.
     ");
 }

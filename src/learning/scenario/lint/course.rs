@@ -1,0 +1,144 @@
+//! Checks lessons as a course: none may need a concept, or use one of its terms, before another has
+//! taught it.
+
+use super::{Finding, Lint};
+use crate::course::Course;
+use crate::scenario::Scenario;
+use crate::teaching::Teaching;
+
+/// A lesson in its place in a course.
+#[derive(Clone, Copy)]
+pub struct Placed<'s> {
+    pub lesson: &'s Scenario,
+    /// Only other extras may rely on what an extra teaches.
+    pub is_extra: bool,
+}
+
+/// The English of a text, without its blocks of code and the targets of its links.
+pub(super) struct Prose {
+    pointer: String,
+    words: String,
+}
+
+impl Prose {
+    pub(super) fn new(pointer: &str, markdown: &str) -> Self {
+        let lines = markdown.split("```").step_by(2).flat_map(str::lines);
+        let words = lines.filter(|line| !line.starts_with("    ")).flat_map(str::split_whitespace);
+        let words =
+            words.filter_map(|word| word.split("](").next().filter(|it| !it.contains("://")));
+        Self { pointer: pointer.to_owned(), words: Vec::from_iter(words).join(" ") }
+    }
+
+    fn defines(&self, term: &str) -> bool {
+        self.words.split("**").skip(1).step_by(2).any(|bold| has_term(bold, term))
+    }
+}
+
+/// Whoever plays a course is taken to know those of podlab's concepts that it does not teach.
+#[must_use]
+pub fn lint_course(lessons: &[Placed<'_>]) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for (index, placed) in lessons.iter().enumerate() {
+        let is_behind = |at: usize| at <= index && (placed.is_extra || !lessons[at].is_extra);
+        let taught = lessons.iter().enumerate().flat_map(|(at, it)| {
+            Teaching::of(it.lesson).teaches.iter().map(move |concept| (concept, at))
+        });
+        let (known, mut unknown): (Vec<_>, Vec<_>) = taught.partition(|(_, at)| is_behind(*at));
+        unknown.retain(|(concept, _)| known.iter().all(|(it, _)| it != concept));
+
+        let mut lint = Lint::new(placed.lesson);
+        lint.texts();
+        lint.findings.clear();
+
+        for (number, need) in Teaching::of(placed.lesson).needs.iter().enumerate() {
+            let message = match unknown.iter().find(|(concept, _)| *concept == need) {
+                Some((_, at)) => format!("which {} teaches later", lessons[*at].lesson.name()),
+                None if known.iter().any(|(concept, _)| *concept == need) => continue,
+                None if Course::get().concept(need).is_some() => continue,
+                None => "which no lesson teaches".to_owned(),
+            };
+            let hint = "an earlier lesson has to name it in `teaches`".to_owned();
+            let message = format!("this lesson needs \"{need}\", {message}");
+            lint.warning(&format!("/spec/needs/{number}"), message, hint);
+        }
+        for (concept, at) in unknown {
+            lint.early_terms(concept, lessons[at].lesson.name());
+        }
+        findings.append(&mut lint.findings);
+    }
+    findings
+}
+
+impl Lint<'_> {
+    fn early_terms(&mut self, concept: &str, teacher: &str) {
+        let own_term = [concept.replace('-', " ")];
+        let terms = Course::get().concept(concept).map_or(own_term.as_slice(), |it| &it.terms);
+
+        for term in terms {
+            let Some(first) = self.prose.iter().find(|it| has_term(&it.words, term)) else {
+                continue;
+            };
+            if !self.prose.iter().any(|prose| prose.defines(term)) {
+                let message = format!("\"{term}\" is used before {teacher} introduces it");
+                let hint = "do without it, or explain it here and write it in **bold**".to_owned();
+                self.warning(&first.pointer.clone(), message, hint);
+            }
+        }
+    }
+}
+
+/// As a whole word, or its plural. A term with a capital, such as `Job`, has to be written so.
+fn has_term(text: &str, term: &str) -> bool {
+    let lowered = (!term.contains(char::is_uppercase)).then(|| text.to_lowercase());
+    let text = lowered.as_deref().unwrap_or(text);
+    let is_of_word = |letter: char| letter.is_alphanumeric() || "-_".contains(letter);
+
+    text.match_indices(term).any(|(at, _)| {
+        let ending = text[at + term.len()..].split(|letter| !is_of_word(letter)).next();
+        !text[..at].ends_with(is_of_word) && matches!(ending, Some("" | "s" | "es"))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{catalog, load};
+
+    fn findings(lessons: &[&Scenario]) -> String {
+        let is_extra = |lesson: &Scenario| Course::get().is_extra(lesson.name());
+        let placed = lessons.iter().map(|lesson| Placed { lesson, is_extra: is_extra(lesson) });
+        lint_course(&Vec::from_iter(placed)).iter().map(|it| format!("{it}\n")).collect()
+    }
+
+    fn lesson(name: &str, fields: &str, say: &str) -> Scenario {
+        let text = format!(
+            "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: {name}}}\nspec:\n  \
+             title: A\n  {fields}\n  steps:\n  - say: '{say}'\n"
+        );
+        load(&format!("{name}.yaml"), &text).unwrap()
+    }
+
+    #[test]
+    fn no_lesson_of_podlab_uses_a_term_before_the_course_has_introduced_it() {
+        let lessons = catalog::all().unwrap();
+        assert_eq!(findings(&Vec::from_iter(lessons.iter().map(AsRef::as_ref))), "");
+    }
+
+    #[test]
+    fn an_author_is_told_what_comes_too_early() {
+        let early = lesson("one", "needs: [tea-pot, pod, milk]", "Fill the Tea pots and Jobs.");
+        let defined = lesson("two", "needs: []", "A **tea pot** holds tea. It is a good job.");
+        let teacher = lesson("three", "teaches: [tea-pot, job]", "A tea pot and a Job.");
+
+        let found = findings(&[&early, &defined, &teacher]);
+        assert_eq!(
+            Vec::from_iter(found.lines().step_by(2)),
+            [
+                "one.yaml:6:11: warning: this lesson needs \"tea-pot\", which three teaches later",
+                "one.yaml:6:25: warning: this lesson needs \"milk\", which no lesson teaches",
+                "one.yaml:8:10: warning: \"tea pot\" is used before three introduces it",
+                "one.yaml:8:10: warning: \"Job\" is used before three introduces it",
+            ]
+        );
+    }
+}
