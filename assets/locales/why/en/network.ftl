@@ -14,19 +14,19 @@ service-none-ready = { $service } has no ready endpoint: { $pods ->
         [one] its only Pod is not ready
        *[other] none of its { $pods } Pods is ready
     }.
-service-some-unready = Not ready, and so without requests: { $pods }.
+service-some-unready = These Pods are not ready, so they get no requests: { $pods }.
 service-several-workloads = The selector { $selector } matches the Pods of several workloads: { $workloads }.
 service-pod-unreachable = { $service } still sends requests to { $pod }, which counts as ready although its machine cannot be reached.
 service-own-endpoints = { $service } has no selector. Its EndpointSlices send requests to { $addresses }.
 service-no-selector = { $service } has no selector, and nobody has given it a ready endpoint.
-service-add-selector = Select the Pods of { $workload }.
+service-add-selector = Give the Service a selector that matches the Pods of { $workload }.
 service-add-endpoints = For an address outside the cluster, use a Service without a selector and an EndpointSlice with the label kubernetes.io/service-name={ $name }.
-service-slice-port = The port of { $service } is named { $name }, but its EndpointSlice has only { $names }. They are matched by name.
+service-slice-port = The port of { $service } is named { $name }, but its EndpointSlice has only { $names }. A Service finds the port in its EndpointSlice by name, so the names must be the same.
 service-name-slice-port = Give the port the same name in the Service and in its endpoints.
 service-alias = { $service } is an alias in DNS for { $target }.
 service-alias-is-address = The externalName of { $service } is { $target }. It is looked up as a DNS name, so an IP address does not work.
 service-alias-dangles = { $service } is an alias for { $target }, and that name does not resolve.
-service-alias-in-full = Write the name in full, since no search list applies to it: { $target }.
+service-alias-in-full = Set externalName to the full name, { $target }. Short names are not completed in that field.
 endpoints-of-service = { $object } belongs to { $service }, which has { $ready ->
         [0] no ready endpoint
         [one] 1 ready endpoint
@@ -38,19 +38,19 @@ endpoints-without-label = Nothing uses { $object }: it lacks the label kubernete
 ## Selectors
 
 selector-no-pod = { $object } selects { $selector }, and no Pod in its namespace has these labels.
-selector-near-miss = { $object } selects { $selector }, which matches no Pod. The nearest is { $workload }, with { $labels }.
-selector-correct = If { $workload } is meant, select { $selector }.
-selector-other-namespace = { $object } is in the namespace { $own }, and the Pods with { $selector } are in { $namespace }. A selector reaches only its own namespace.
+selector-near-miss = { $object } matches no Pod: its selector is { $selector }. The closest match is { $workload }, with the labels { $labels }.
+selector-correct = If you mean { $workload }, change the selector to { $selector }.
+selector-other-namespace = { $object } is in the namespace { $own }, and the Pods with { $selector } are in { $namespace }. A selector finds only Pods in its own namespace.
 selector-move = Create it in the namespace { $namespace }.
 selector-workload = { $object } has no endpoints: { $workload } has no Pod for it.
 selector-scaled-to-zero = { $object } has no endpoints: { $workload } is scaled to 0 replicas.
-selector-scale-up = Give { $workload } a replica.
+selector-scale-up = Scale { $workload } up to 1 replica.
 selector-pod-gone = { $object } has no endpoints: { $pod } has ended or is being deleted, and nothing replaces it.
 selector-workload-deleted = { $workload }, which had the Service's name, was deleted.
 
 ## Target ports and sockets
 
-target-port-closed = { $service } sends requests to port { $target } of its Pods. { $program } listens on { $ports }.
+target-port-closed = The Pods of { $service } refuse its requests: it sends them to port { $target } (its targetPort), but { $program } listens on { $ports }.
 target-port-step = { $service } sends requests to port { $target }, which { $pods ->
         [one] its only ready Pod refuses
        *[other] is closed in { $failing } of its { $pods } ready Pods
@@ -59,15 +59,15 @@ target-port-use = Set targetPort to { $target }.
 target-port-no-name = { $service } sends requests to the port named { $name }, and { $pod } has no port of that name.
 target-port-names = The Pod's ports are named { $names }.
 target-port-declared = The Service asks for the port named { $name }, which { $pod } declares as { $number }.
-target-port-declare = Declare containerPort { $number }.
+target-port-declare = Set that containerPort to { $number }.
 target-port-protocol = { $service } forwards { $protocol } to port { $target }. Its Pods listen there for { $heard } only.
 target-port-use-protocol = Set the port's protocol to { $protocol }.
-target-port-strangers = The selector { $selector } of { $service } also matches { $stranger }, which does not listen on port { $target }. Its share of the requests is refused.
-target-port-narrow = Select { $selector }, so that only { $workload } matches.
+target-port-strangers = Some requests to { $service } are refused: its selector { $selector } also matches { $stranger }, which does not listen on port { $target }.
+target-port-narrow = Change the selector to { $selector }, so that only { $workload } matches.
 socket-loopback = { $program } in { $pod } listens on 127.0.0.1:{ $port }, so only its own Pod can connect.
 socket-bind-source = The address comes from the key { $key } of { $object }.
 socket-bind-all = Let it listen on 0.0.0.0.
-socket-bind-all-and-restart = Let it listen on 0.0.0.0, and restart the Pods so that they read that.
+socket-bind-all-and-restart = Let it listen on 0.0.0.0, and restart the Pods so that they read the new setting.
 socket-old-setting = { $name } in { $object } has been changed since, but a container reads its environment only when it starts.
 socket-restart = Restart the Pods.
 socket-other-ports = Nothing in { $pod } listens on port { $port }. { $program } listens on { $ports }.
@@ -78,12 +78,12 @@ socket-wait = It has run for only { $age } and may still be starting. A readines
 
 ## Stale endpoints and rules
 
-endpoints-stale = The endpoints of { $service } are stale, since no controller manager updates them. Ready Pods that are missing: { $missing }; addresses that are no longer ready: { $gone }.
+endpoints-stale = The endpoints of { $service } are out of date, since no controller manager updates them. Ready Pods that are missing: { $missing }; addresses that are no longer ready: { $gone }.
 endpoints-behind = The Pods of { $service } are ready, but not yet in its EndpointSlices.
-proxy-stale = The rules on { $node } have not been updated for { $age }. They send { $service } to { $old }, but its endpoints are now { $new }.
-proxy-old-ports = The rules on { $node } have not been updated for { $age }, so they still have the old ports of { $service }.
-proxy-no-rules = { $node } has no rules for { $service }: they have not been updated for { $age }, and the Service is newer.
-proxy-behind = kube-proxy on { $node } has yet to program the last change of { $service }.
+proxy-stale = { $node } sends requests for { $service } to { $old }, but the endpoints are now { $new }. The node's rules for Services have not been updated for { $age }.
+proxy-old-ports = { $node } still uses the old ports of { $service }: the node's rules for Services have not been updated for { $age }.
+proxy-no-rules = { $node } has no rules for { $service }: its rules were last updated { $age } ago, before the Service was created.
+proxy-behind = kube-proxy on { $node } has not yet applied the last change of { $service } to the node's rules.
 
 ## LoadBalancers and traffic policies
 
@@ -96,7 +96,7 @@ load-balancer-no-pool = { $service } gets no external address: MetalLB has no IP
 load-balancer-add-pool = Create an IPAddressPool in metallb-system, with free addresses of the nodes' network.
 load-balancer-taken = { $service } asks for the address { $address }, which is taken or outside MetalLB's pools: { $ranges }.
 load-balancer-any-address = Let MetalLB choose the address.
-load-balancer-exhausted = { $service } gets no external address: all of MetalLB's are taken ({ $ranges }).
+load-balancer-exhausted = { $service } gets no external address: all of MetalLB's addresses are taken ({ $ranges }).
 traffic-policy-local-note = Its { $field } is Local, so requests are dropped at the nodes without one of its Pods: { $nodes }.
 
 ## Controllers, backends and certificates
@@ -106,17 +106,17 @@ controller-install = Install { $name }.
 controller-down = { $name } does not run: { $workload } has no running Pod.
 controller-scaled-to-zero = { $name } does not run: { $workload } is scaled to 0 replicas.
 controller-no-address = The controller's Service { $service } in { $namespace } has no external address. From outside, only its node ports work: { $ports }.
-backend-step = { $object } sends { $rule } to { $service }, which does not work.
-backend-missing = { $object } sends { $rule } to { $service }, which does not exist.
+backend-step = { $object } sends requests for { $rule } to { $service }, which does not work.
+backend-missing = { $object } sends requests for { $rule } to { $service }, which does not exist.
 backend-use-service = Send the requests to { $service }.
 backend-expose = Create { $service } for the Deployment of that name.
 backend-no-port = { $object } asks for port { $port } of { $service }, which has only { $ports }.
 backend-target-port = { $port } is the Service's targetPort. A backend names the port of the Service itself.
-backend-use-port = Ask for port { $port }.
+backend-use-port = Set the backend's port to { $port }.
 tls-no-secret = { $object } takes its certificate from { $secret }, which does not exist.
 tls-use-secret = Use { $secret }.
 tls-create-secret = Create it with kubectl create secret tls { $name } --cert=FILE --key=FILE.
-tls-no-certificate = { $object } takes its certificate from { $secret }, which has no readable one in tls.crt.
+tls-no-certificate = { $object } takes its certificate from { $secret }, which has no readable certificate in tls.crt.
 tls-other-names = The certificate of { $holder } is for { $names }, not for { $host }.
 tls-out-of-date = The certificate of { $holder } { $expired ->
         [yes] has expired
@@ -127,32 +127,32 @@ tls-issue = Replace it with a valid certificate that has { $host } among its sub
 ## Ingresses
 
 ingress-works = { $controller } serves { $ingress }, and its backends are ready: { $rules }.
-ingress-no-class = { $ingress } names no class, so no controller serves it.
-ingress-unknown-class = { $ingress } names the class { $class }, which does not exist, so no controller serves it.
+ingress-no-class = No controller serves { $ingress }: it has no ingressClassName.
+ingress-unknown-class = No controller serves { $ingress }: it names the IngressClass { $class }, which does not exist.
 ingress-classes = The cluster has these IngressClasses: { $classes }.
-ingress-use-class = Name the class { $class }.
+ingress-use-class = Use the IngressClass { $class }.
 ingress-install = Install an ingress controller and its IngressClass. An Ingress does nothing by itself.
-ingress-unserved = No controller serves { $ingress }, which is of { $class }.
+ingress-unserved = No controller serves { $ingress }, which belongs to { $class }.
 ingress-class-works = { $controller } runs and serves { $class }.
 ingress-class-foreign = { $class } is for the controller { $controller }, and none of that name runs here.
-ingress-class-near = The name is nearly { $controller }.
+ingress-class-near = That name is nearly the same as { $controller }.
 ingress-shadowed = The rule { $rule } of { $ingress } is never used: the older { $older } in { $namespace } has the same one.
-ingress-settle = Remove the rule from one of the two, or give it another host or path.
+ingress-settle = Remove the rule from one of the two Ingresses, or give it another host or path.
 
 ## Gateways and routes
 
 gateway-class-works = Traefik runs and serves { $class }.
 gateway-class-foreign = { $class } is for the controller { $controller }, and none of that name runs here.
-gateway-class-use = Create the class again for { $controller }.
+gateway-class-use = Create the GatewayClass again, with the controllerName { $controller }.
 gateway-works = { $gateway } listens on { $listeners }, with { $routes ->
         [0] no route
         [one] 1 route
        *[other] { $routes } routes
     } attached.
-gateway-unknown-class = { $gateway } names the class { $class }, which does not exist, so no controller serves it.
-gateway-use-class = Name the class { $class }.
+gateway-unknown-class = No controller serves { $gateway }: it names the GatewayClass { $class }, which does not exist.
+gateway-use-class = Set gatewayClassName to { $class }.
 gateway-create-class = Create that GatewayClass. For Traefik, its controllerName is { $controller }.
-gateway-unserved = No controller serves { $gateway }, which is of { $class }.
+gateway-unserved = No controller serves { $gateway }, which belongs to { $class }.
 gateway-port = The listener { $listener } of { $gateway } wants port { $port }. Traefik uses only the ports that it was started with: { $ports }.
 gateway-use-port = Listen on port { $port }.
 gateway-listener = The listener { $listener } of { $gateway } is not valid: { $message }
@@ -165,7 +165,7 @@ route-unknown-parent = { $route } wants to attach to { $gateway } in { $namespac
 route-use-parent = Attach it to { $gateway } in { $namespace }.
 route-parent-step = { $route } gets no requests, since { $gateway } does not work.
 route-no-listener = { $route } asks for the listener { $wanted } of { $gateway }, which has only { $listeners }.
-route-use-listener = Ask for the listener { $listener }.
+route-use-listener = Set the route's sectionName to the listener { $listener }.
 route-not-allowed = The listener { $listener } of { $gateway } does not take { $route } from { $namespace }: { $from ->
         [kinds] it is not for HTTPRoutes
         [Selector] it allows only namespaces with { $selector }
@@ -206,21 +206,21 @@ policy-use-plugin = Use a network plugin that enforces them, such as Calico.
 policy-selects-nothing = { $policy } has no effect: no Pod in its namespace matches { $selector }.
 policy-type-missing = The { $direction } rules of { $policy } have no effect, since policyTypes does not list { $direction }.
 policy-add-type = Add { $direction } to policyTypes.
-policy-shuts-service = { $policy } isolates the Pods of { $service }, and no rule lets anybody in on their port { $port }.
+policy-shuts-service = Requests to { $service } are dropped: { $policy } applies to its Pods, and no rule allows connections to their port { $port }.
 denied-ingress = { $policy } drops the packet: no rule lets { $peer } reach { $pod } on { $protocol } port { $port }.
 denied-egress = { $policy } drops the packet as it leaves { $pod }: no egress rule allows { $protocol } port { $port } of { $peer }.
 denied-dns = { $policy } drops the DNS queries of { $pod }: no egress rule allows UDP port 53 of the name server.
 denied-also-by = These policies select the Pod too, and do not allow it either: { $policies }.
 denied-other-ports = The nearest rule allows only { $ports }.
-denied-service-port = A rule allows port { $port }, which is the Service's. A policy sees the Pod's port, { $target }.
-denied-own-namespace = A rule names the Pods with { $selector }, but without a namespaceSelector that means only those in { $own }. This one is in { $namespace }.
+denied-service-port = A rule allows port { $port }, which is the Service's port. A NetworkPolicy checks the Pod's port, which is { $target }.
+denied-own-namespace = A rule names the Pods with { $selector }, but without a namespaceSelector that means only those in { $own }. This Pod is in { $namespace }.
 denied-namespace-labels = A rule names the namespaces with { $selector }. Neither { $namespace } nor any other has these labels.
-denied-pod-labels = A rule names the Pods with { $selector }. { $peer } has { $labels }.
-denied-allow = If this is meant to pass, add a rule for { $peer } and port { $port }.
+denied-pod-labels = A rule names the Pods with { $selector }, but { $peer } has the labels { $labels }.
+denied-allow = If this connection should be allowed, add a rule for { $peer } and port { $port }.
 denied-allow-dns = Allow port 53, UDP and TCP, to the cluster's DNS.
-denied-allow-port = If this is meant to pass, allow port { $port }.
-denied-allow-namespace = If this is meant to pass, select the namespace { $namespace } in that rule.
-denied-correct-labels = If this is meant to pass, select { $selector } in that rule.
+denied-allow-port = If this connection should be allowed, add port { $port } to a rule.
+denied-allow-namespace = If this connection should be allowed, select the namespace { $namespace } in that rule.
+denied-correct-labels = If this connection should be allowed, select { $selector } in that rule.
 
 ## Requests
 
@@ -245,17 +245,17 @@ request-fails = A request from { $from ->
         [status] gets { $status }
        *[timeout] times out
     }.
-request-share = This concerns { $failing } of { $backends } backends, so some requests get through.
+request-share = This affects { $failing } of { $backends } backends, so some requests get through.
 request-no-sender = No request is sent, since { $from } does not run.
-request-no-url = { $url } is no URL that podlab can follow.
-request-sibling = { $pod } has ended, so the request was followed from { $sibling }.
-request-stand-in = { $pod } has ended, so the request was followed from a node, with the DNS settings of a Pod in { $namespace }. NetworkPolicies may have treated the Pod differently.
+request-no-url = podlab cannot follow a request to { $url }: it does not understand that URL.
+request-sibling = { $pod } has ended, so podlab followed a request from { $sibling } instead.
+request-stand-in = { $pod } has ended, so podlab followed a request from a node instead, with the DNS settings of a Pod in { $namespace }. NetworkPolicies may have treated the Pod differently.
 
 ## A scenario's clients
 
 load-works = The client { $name } has sent { $requests } requests for { $url } in the last { $window }, and lost none.
 load-recovered = The requests of the client { $name } for { $url } get through again.
-load-idle = The client { $name } has not finished a request for { $url } lately. Nothing is in the way of one.
+load-idle = The client { $name } has not finished a request for { $url } lately. A request that is sent now would get through.
 load-unknown = There is no client { $name }.
 load-loses = The client { $name } has lost { $lost } of its last { $requests } requests for { $url }: { $outcome ->
         [name] the name does not resolve
@@ -266,70 +266,70 @@ load-loses = The client { $name } has lost { $lost } of its last { $requests } r
        *[timeout] they time out
     }.
 load-waits = The requests of the client { $name } for { $url } will not get through.
-load-lost-earlier = It has lost { $lost } in all, the last one { $ago } ago.
+load-lost-earlier = It has lost { $lost } of its requests in total, the last one { $ago } ago.
 load-not-now = A request that is sent at this moment gets through.
-load-keeps-connections = It keeps { $connections } connections open. A Service balances connections, not requests, so they stay with their Pods.
+load-keeps-connections = It keeps { $connections } connections open. A Service balances connections, not requests, so all requests on one connection go to the same Pod.
 load-pod-left = Requests were lost while { $pod } left { $service }. { $outcome ->
         [reset] Its process ended before it had answered them.
        *[other] For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     }
-load-pre-stop = Give { $workload } a preStop hook that sleeps for a few seconds, so that its Pods serve until every node knows.
+load-pre-stop = Give { $workload } a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
 load-drain = Let the server finish its open requests on SIGTERM, within terminationGracePeriodSeconds.
 load-readiness = Give { $workload } a readiness probe, so that a new Pod gets requests only when it can answer them.
 
 ## Names
 
 dns-only-for-pods = { $host } is a name in the cluster's DNS, which only Pods use.
-dns-ask-from-pod = Ask from a Pod, or use kubectl port-forward or a NodePort.
+dns-ask-from-pod = Send the request from a Pod, or use kubectl port-forward or a NodePort.
 dns-unknown = No name server knows { $host }.
 dns-no-service = { $host } does not resolve: there is no Service { $name } in the namespace { $namespace }.
-dns-other-namespace = { $host } is looked up in the client's namespace, { $own }. { $service } is in { $namespace }.
+dns-other-namespace = { $host } does not resolve: it is looked up in the client's namespace, { $own }, but { $service } is in { $namespace }.
 dns-near-name = No Service has the name { $host }. The nearest is { $service } in the namespace { $namespace }.
 dns-other-domain = { $host } does not resolve: the cluster's domain is { $domain }.
-dns-use-name = Ask for { $name }.
+dns-use-name = Use the name { $name }.
 dns-expose = Create { $service } for the Deployment of that name.
 dns-no-record = { $host } has no address: { $service } is headless, so only its ready Pods are in DNS.
 dns-not-headless = { $host } does not resolve: Pods get such names from a headless Service, and { $service } has a cluster IP.
-dns-pod-record = { $host } resolves only while { $pod } is a ready endpoint of its Service, and it is not.
+dns-pod-record = { $host } does not resolve: { $pod } has that name only while it is a ready endpoint of its Service, and it is not one now.
 dns-subdomain = { $host } does not resolve: the subdomain of { $pod } is { $subdomain }, not { $name }.
 dns-no-hostname = { $host } does not resolve: a Pod gets such a name only from its fields hostname and subdomain, and { $pod } has no hostname.
 dns-set-hostname = Give the Pod hostname { $hostname } and subdomain { $name }, or use a StatefulSet, which sets both.
-dns-set-subdomain = Set it to { $name }, the name of the Service.
+dns-set-subdomain = Set the Pod's subdomain to { $name }, the name of the Service.
 dns-policy = With dnsPolicy { $policy }, { $pod }{ $policy ->
         [ClusterFirst] {" "}in its node's network
        *[other] {""}
     } asks the name server { $server }, which does not know the cluster's names.
 dns-set-policy = Set dnsPolicy to { $policy }.
-dns-headless-port = { $service } is headless, so nothing turns its port { $port } into the targetPort. Ask for port { $target }.
+dns-headless-port = { $service } is headless, so clients connect straight to its Pods, and port { $port } is not forwarded to the targetPort. Connect to port { $target }.
 name-server-silent = The name server { $server } does not answer.
 name-server-upstream = The cluster's DNS forwards { $host } to { $upstream }, which does not answer, and returns SERVFAIL.
 name-server-fails = The cluster's DNS answers SERVFAIL for { $host }.
 name-server-ignorant = { $service } exists, but the cluster's DNS has no address for { $host }.
 name-server-check-corefile = Check the kubernetes and forward lines of the Corefile, and CoreDNS's log.
-name-server-overloaded = The name server { $pod } gets more queries than it can answer. Each waits for { $wait }.
+name-server-overloaded = The name server { $pod } gets more queries than it can answer. Each query has to wait { $wait }.
 name-server-limit = Its CPU limit is { $limit }.
 name-server-search-list = { $host } has fewer dots than ndots, so each lookup first tries { $names } search domains in vain.
-name-server-more-cpu = Lift the name server's CPU limit.
-name-server-fewer-questions = Ask less: end the name with a dot, or lower ndots in the client's dnsConfig.
-name-server-race = The kernel of { $node } has dropped { $lost } DNS queries: the A and the AAAA query race for one conntrack entry. The resolver asks again only after { $timeout }.
+name-server-more-cpu = Remove the name server's CPU limit.
+name-server-fewer-questions = Send fewer DNS queries: end the name with a dot, or lower ndots in the client's dnsConfig.
+name-server-race = The kernel of { $node } has dropped { $lost } DNS queries: the queries for the IPv4 address (A) and the IPv6 address (AAAA) are sent together, and compete for one entry in its table of connections (conntrack). The client asks again only after { $timeout }.
 name-server-one-at-a-time = Let the client send the two queries one after the other.
 name-server-local-cache = Run a DNS cache on every node; queries to it bypass conntrack.
 
 ## Paths and links
 
-path-conntrack-full = The conntrack table of { $node } is full at { $entries } entries, so its kernel drops new connections.
+path-conntrack-full = The kernel of { $node } drops new connections: its table of connections (conntrack) is full, at { $entries } entries.
 path-keep-connections = Let the clients reuse their connections, or raise nf_conntrack_max.
 path-no-port = { $service } has no { $protocol } port { $port }, only { $ports }.
 path-is-target-port = { $port } is the port of its Pods. The Service itself takes requests on { $own }.
 path-is-node-port = { $port } is its node port, which works only at a node's address. The Service itself takes requests on { $own }.
-path-ask-port = Let the client ask port { $port }.
+path-ask-port = Make the client connect to port { $port }.
 path-change-port = If the client is right, change the Service's port to { $port }.
 path-change-protocol = Set the port's protocol to { $protocol }.
 path-no-endpoints = The node's rules have no ready endpoint for this port of { $service }.
-path-local-policy = The { $field } of { $service } is Local, and none of its Pods is on { $node }, so that node drops the request.
+path-local-policy = { $node } drops the request: the { $field } of { $service } is Local, and none of its Pods is on that node.
 path-cluster-policy = Run one of its Pods on that node, or set { $field } to Cluster.
-path-source-ranges = { $service } lets in only { $ranges }, and the client is { $address }.
-path-add-range = If this is meant to pass, add { $range } to loadBalancerSourceRanges.
+path-source-ranges = { $service } drops the request: its loadBalancerSourceRanges allow only { $ranges }, and the client's address is { $address }.
+path-add-range = If this connection should be allowed, add { $range } to loadBalancerSourceRanges.
 path-no-service = No Service has the address { $address }. A Service that is created again gets a new one, which a client has to look up again.
 path-no-route = No machine and no Pod has the address { $address }, and the cluster has no route to anything else.
 path-private = { $owner ->
@@ -344,16 +344,16 @@ path-machine-port = Nothing listens on port { $port } of { $machine }, and it is
 path-node-ports = The cluster has these node ports: { $ports }.
 path-api-down = The API server at { $address } does not run.
 path-loopback = localhost is the client's own Pod or machine, and nothing there listens on port { $port }.
-path-masqueraded = { $node } passes the request on with its own address as the source. With externalTrafficPolicy Local, the policy would see the client's.
+path-masqueraded = { $node } passes the request on with its own address as the source. With externalTrafficPolicy Local, the policy would see the client's address.
 path-policy-changing = A NetworkPolicy that has just been deleted still drops the packet.
 link-no-power = The request goes to { $machine }, which is switched off.
 link-cut = The request has to pass { $machine }, which is cut off from the network.
-link-segment = { $plugin } only sets routes, which works within one network segment. { $from } and { $target } are in different ones.
+link-segment = { $from } cannot reach { $target }: they are in different network segments, and { $plugin } only sets routes, which work within one segment.
 link-encapsulate = Let the network plugin encapsulate its packets, with VXLAN or IP-in-IP.
-link-loss = The link of { $machine } loses { $percent } % of its packets. Each loss costs a second or more.
-link-switch-loss = { $switch }, to which { $machine } is connected, loses { $percent } % of its packets. Each loss costs a second or more.
-link-delay = The link of { $machine } delays every packet by { $delay }, so the client gives up before the answer is back.
-link-mtu = The answer of { $bytes } bytes is lost: Pods send packets of up to { $pods } bytes plus the tunnel's header, and the link of { $machine } carries only { $link }. Small answers pass.
+link-loss = The network link of { $machine } loses { $percent } % of its packets. Each lost packet delays a request by a second or more.
+link-switch-loss = { $switch }, to which { $machine } is connected, loses { $percent } % of its packets. Each lost packet delays a request by a second or more.
+link-delay = The network link of { $machine } delays every packet by { $delay }, so the client gives up before the answer is back.
+link-mtu = The answer of { $bytes } bytes is lost: Pods send packets of up to { $pods } bytes plus the tunnel's header, and the network link of { $machine } carries packets of only { $link } bytes. Small answers pass.
 link-lower-mtu = Lower the MTU of the Pod network, so that its packets fit the link.
 link-repair = Repair the link.
 link-repair-switch = Repair the switch.
@@ -366,16 +366,16 @@ balancer-no-tls = { $object } has no tls entry for { $host }, so the controller 
 balancer-forbidden = An annotation of { $object } lets in only some source addresses, and the controller sees the client as { $address }.
 balancer-answers = The controller itself answers { $status } for the rule of { $object }.
 balancer-passes-on = { $object } passes the request on with the path { $path }. If the server expects another, rewrite it.
-balancer-read-timeout = For { $object } the controller waits only { $timeout }.
+balancer-read-timeout = For { $object } the controller waits only { $timeout } for an answer.
 balancer-no-host = The controller answers 404: no { $kind } has a rule for the host { $host }.
 balancer-hosts = There are rules for { $hosts }.
 balancer-near-host = The request is for the host { $host }, and the rule of { $object } is for { $near }.
 balancer-use-host = If the client is right, change the rule's host to { $host }.
-balancer-send-host = Send one of these names, as with curl -H 'Host: { $host }'.
+balancer-send-host = Send the request with one of these host names, for example with curl -H 'Host: { $host }'.
 balancer-no-path = No rule of { $object } for { $host } takes the path { $path }. It has rules only for { $paths }.
 balancer-no-match = { $object } has a rule for { $path }, but it does not apply to this request on port { $port }: it needs another controller, listener, header, method or query.
-balancer-exact = The rule for { $path } is Exact, so it takes nothing below that path.
-balancer-use-prefix = Make { $path } a prefix.
+balancer-exact = The rule for { $path } is Exact, so it matches only that path, and no path below it.
+balancer-use-prefix = Make the rule for { $path } a prefix match, so that it also takes the paths below.
 balancer-use-path = If the client is right, change the rule's path to { $path }.
 
 ## Servers
@@ -384,7 +384,7 @@ server-status = { $program } in { $pod } answers { $status } for { $path }.
 server-slow = { $program } in { $pod } takes the request for { $path }, and does not answer within { $patience }.
 server-reset = { $program } in { $pod } takes the request for { $path }, and closes the connection without an answer.
 server-no-tls = { $program } in { $pod } does not speak TLS on port { $port }.
-server-use-http = Ask with http://, or give the server a certificate.
+server-use-http = Send the request with http://, or give the server a certificate.
 server-says = Its answer: { $text }
 server-logs = Its log: { $text }
 server-busy = It has { $open } requests open.
@@ -392,5 +392,5 @@ server-busier = It has { $open } requests open; the least busy Pod has { $others
 server-cpu-limit = It uses all of its CPU limit of { $limit }m.
 server-more-cpu = Raise its CPU limit to { $limit }m.
 server-more-replicas = If it is overloaded, scale { $workload } to { $replicas } replicas.
-server-resolve-again = If { $pod } has looked that address up when it started, restart it.
-server-undo = If this began with the last rollout of { $workload }, undo that.
+server-resolve-again = If { $pod } looked that address up only when it started, restart the Pod so that it looks it up again.
+server-undo = If this began with the last rollout of { $workload }, roll it back.

@@ -9,38 +9,38 @@ node-healthy = { $node } is Ready, and runs { $pods ->
 }.
 node-repels = Its taints keep away Pods that do not tolerate them: { $taints }.
 node-without-machine = There is a Node { $node }, but no machine of that name, so no kubelet reports for it.
-node-delete = Delete the Node. A kubelet registers its own.
-node-looks-ready = { $node } still shows Ready, but its heartbeats have stopped. Kubernetes notices { $grace } after the last one.
-node-stays-ready = { $node } still shows Ready, but its heartbeats do not arrive. The status stays stale while the controller manager cannot work.
+node-delete = Delete the Node. When a real machine joins, its kubelet creates the Node for it.
+node-looks-ready = { $node } still shows Ready, but its heartbeats have stopped. Kubernetes marks it NotReady { $grace } after the last heartbeat.
+node-stays-ready = { $node } still shows Ready, but its heartbeats do not arrive. Its status is not updated while the controller manager cannot work.
 node-silent = { $node } is NotReady: its heartbeats do not arrive.
 node-last-heartbeat = The last heartbeat of { $node } was { $ago } ago.
 node-evicts-later = The Pods of { $node } are evicted when their toleration runs out, by default 5 minutes after it became NotReady.
 node-not-ready = { $node } is NotReady.
 node-without-range = { $node } is NotReady until the controller manager gives it a range of Pod addresses.
 node-becoming-ready = { $node } is NotReady, but nothing keeps its kubelet from reporting now. The last status was: { $message }
-node-under-pressure = { $node } has { $condition }: its kubelet evicts Pods, and a taint keeps new ones away.
-node-pressure-over = { $node } is no longer short of anything. Its kubelet keeps { $condition } for { $period } after that.
+node-under-pressure = { $node } has { $condition }: its kubelet evicts Pods, and a taint keeps new Pods off the node.
+node-pressure-over = { $node } still shows { $condition }, although the shortage is over. Its kubelet clears that condition { $period } after the shortage has ended.
 node-machine-unwell = { $node } shows Ready, but its machine has a problem.
 node-component-unwell = { $node } is Ready, but { $component } on it has a problem.
-node-cordoned = { $node } is cordoned: its Pods run on, and no new Pod is scheduled there.
-node-uncordon = Uncordon it, if its maintenance is over.
+node-cordoned = { $node } is cordoned: its Pods keep running, and no new Pod is scheduled there.
+node-uncordon = If the node's maintenance is over, uncordon it so that it takes new Pods again.
 node-taint-stays = { $node } is Ready again, but still has the taint { $taint }, which the controller manager removes.
 node-evicting-taint = { $node } has the taint { $taint }, which evicts every Pod that does not tolerate it.
 node-untaint = Remove the taint.
 
 ## Machines
 
-machine-healthy = { $node } has power, a sound network, and enough disk and memory.
+machine-healthy = { $node } has power, a working network, and enough disk and memory.
 machine-no-power = { $node } has lost its power.
 machine-shut-down = { $node } was shut down.
 machine-shutting-down = { $node } is shutting down. Its kubelet ends the Pods first.
 machine-power-on = Power { $node } on.
 machine-power-on-later = Power it on again once it is off.
 machine-component-unwell = { $node } runs, but { $component } on it has a problem.
-machine-partitioned = A network partition cuts { $node } off from the rest. Whatever runs there runs on.
-machine-loses-packets = The link of { $node } loses { $percent }% of the packets of its Pods.
-machine-small-packets = The link of { $node } drops packets larger than { $mtu } bytes, and those of its Pods have up to { $needed }. Small requests pass; large ones hang.
-machine-slow-link = The link of { $node } delays every packet by { $delay }.
+machine-partitioned = { $node } cannot reach the other machines: the network is partitioned. The programs on it keep running.
+machine-loses-packets = The network link of { $node } loses { $percent }% of the packets of its Pods.
+machine-small-packets = Large requests hang on { $node }, while small ones pass. Its network link drops packets larger than { $mtu } bytes, and its Pods send packets of up to { $needed } bytes.
+machine-slow-link = The network link of { $node } delays every packet by { $delay }.
 machine-repair-link = Repair the network.
 machine-lower-mtu = Set the MTU of the network plugin to { $mtu } or less.
 machine-short-pod = { $node } is short of { $resource ->
@@ -86,7 +86,7 @@ cni-run-agent-here = Let { $set } run on every node: check its node selector and
 cni-configuration-lost = /etc/cni/net.d on { $node } has no configuration of a network plugin. Running Pods keep their network; new ones get none.
 cni-broken = The network plugin { $plugin } is broken on { $node }. Running Pods keep their network; new ones get none.
 cni-error = The plugin says: { $error }
-cni-restart-agent = Delete the plugin's Pod on that node. Its successor sets the node up again.
+cni-restart-agent = Delete the plugin's Pod on that node. The Pod that replaces it sets the node up again.
 cni-set-up-again = Set the network plugin of { $node } up again. In this cluster it has no Pod that could be restarted.
 
 ## The kubelet and kube-proxy
@@ -97,13 +97,13 @@ kubelet-all-healthy = { $count ->
    *[other] All { $count } kubelets run, and reach
 } the API.
 kubelet-machine-down = The kubelet on { $node } cannot report: its machine is off or cut off.
-kubelet-stopped = The kubelet on { $node } is stopped. Its containers run on, but nothing starts, stops or reports them.
+kubelet-stopped = The kubelet on { $node } is stopped. The containers there keep running, but nothing starts or stops containers, or reports their status.
 kubelet-start = Start the kubelet.
-kubelet-node-deleted = The Node { $node } was deleted. Its kubelet runs on, but registers only when it starts.
+kubelet-node-deleted = The Node { $node } was deleted. Its kubelet is still running, but a kubelet creates its Node only when it starts.
 kubelet-restart = Restart the kubelet.
 kubelet-without-api = The kubelet on { $node } runs, but no API server takes its reports.
 unit-invalid = systemd cannot start { $service } on { $node }: its unit is missing or wrong.
-unit-masked = The unit of { $service } on { $node } is masked, so nothing can start it.
+unit-masked = { $service } on { $node } cannot be started: its systemd unit is masked.
 unit-no-program = { $service } on { $node } cannot start: systemd cannot run the program that ExecStart names.
 unit-disabled = { $service } on { $node } does not run. It is disabled, so it does not start with the machine either.
 unit-outdated = { $service } on { $node } would work now, but it has not been restarted since the repair.
@@ -119,7 +119,7 @@ kubelet-wrong-configuration = The kubelet on { $node } cannot start: its configu
 kubelet-no-client-ca = The kubelet on { $node } cannot start: there is no certificate where clientCAFile points.
 kubelet-no-kubeconfig = The kubelet on { $node } cannot start: it has no usable kubeconfig or client certificate.
 kubelet-wrong-server = The kubelet on { $node } does not get through to the API with its kubeconfig.
-kubelet-standalone = The kubelet on { $node } is given no --kubeconfig, so it knows of no cluster.
+kubelet-standalone = The kubelet on { $node } does not contact the cluster: it was started without --kubeconfig.
 kubelet-wrong-endpoint = The kubelet on { $node } cannot start: it looks for the container runtime at the wrong socket.
 kubelet-without-runtime = The kubelet on { $node } cannot start: the container runtime does not answer.
 kubelet-swap = The kubelet on { $node } refuses to start because swap is on.
@@ -127,15 +127,15 @@ kubelet-swap-off = Turn swap off, and take it out of /etc/fstab so that it stays
 kubelet-other-manifests = The kubelet on { $node } does not read the manifest of { $component }: its staticPodPath is not /etc/kubernetes/manifests.
 kubelet-other-dns = The kubelet on { $node } gives its Pods wrong DNS settings: its { $field } is not { $wanted }.
 kubelet-recreate-pods = A Pod keeps the DNS settings that it was created with, so it has to be replaced afterwards.
-runtime-stopped = containerd on { $node } is stopped. Its containers run on, but the kubelet cannot start, stop or see any.
+runtime-stopped = containerd on { $node } is stopped. The containers there keep running, but the kubelet cannot start, stop or inspect containers.
 runtime-start = Start containerd.
 kube-proxy-healthy = kube-proxy on { $node } runs, and keeps the rules of the Services up to date.
 kube-proxy-all-healthy = kube-proxy runs on { $count ->
     [one] the one node
    *[other] all { $count } nodes
 }.
-kube-proxy-machine-down = kube-proxy on { $node } learns of no change: its machine is off or cut off.
-kube-proxy-not-running = kube-proxy on { $node } stopped { $ago } ago. Its rules stay as they were then, whatever has become of the Pods.
+kube-proxy-machine-down = kube-proxy on { $node } gets no updates about Services: its machine is off or cut off.
+kube-proxy-not-running = kube-proxy on { $node } stopped { $ago } ago. The node's rules for Services have not been updated since, even if their Pods have changed.
 kube-proxy-start-service = Start kube-proxy.
 kube-proxy-restart-pod = Delete its Pod, so that a new one starts.
 
@@ -149,12 +149,12 @@ component-start = Start { $component }.
 component-needs-kubelet = { $component } on { $node } is a static Pod, and no kubelet runs there to start it.
 component-cannot-start = { $component } on { $node } cannot start: { $error }
 component-leads = { $component } on { $node } runs, and is the leader.
-component-stands-by = { $component } on { $node } stands by. The one on { $leader } is the leader.
+component-stands-by = { $component } on { $node } is on standby. The instance on { $leader } is the leader, and does the work.
 component-spares-down = { $component } does not work on { $nodes }.
 component-none-runs = None of the { $all } instances of { $component } works.
 component-without-api = { $component } on { $node } can do nothing: no API server takes its writes.
 component-restarting = { $component } on { $node } has exited, and waits for its restart.
-component-no-leader = { $component } has no leader yet. The one on { $node } takes over when the old Lease has run out.
+component-no-leader = { $component } has no leader yet. The instance on { $node } takes over when the previous leader's Lease has expired.
 component-forbidden = { $component } has lost its permissions: { $object } was deleted.
 component-restore-policy = Create { $object } again.
 manifest-missing = { $component } on { $node } does not run: its manifest { $path } is gone.
@@ -168,10 +168,10 @@ manifest-restore-line = Correct line { $line }, or put back what kubeadm wrote.
 manifest-remove-line = Correct line { $line }, or remove it.
 manifest-line-removed = Its manifest lacks the line `{ $original }`, which kubeadm wrote.
 manifest-insert-line = Put the line back.
-manifest-file-unmounted = `--{ $flag }` names { $path }. The machine has that, but no volume brings it into the container.
+manifest-file-unmounted = `--{ $flag }` names { $path }. That path exists on the machine, but it is not mounted into the container.
 manifest-mount-file = Add a hostPath volume and a volumeMount for { $path } to the manifest, or use a path that is mounted already.
 manifest-file-at-fault = The fault is in { $path }, which `--{ $flag }` names.
-manifest-move-file-back = Move { $found } back, and restart the kubelet so that it does not wait for its back-off.
+manifest-move-file-back = Move { $found } back, and restart the kubelet so that it tries again at once.
 manifest-restore-server = Set its `server` to { $server }, and restart the container.
 manifest-restore-file = Correct or restore { $path }, then restart the kubelet. `kubeadm init phase` writes a missing certificate or kubeconfig anew.
 manifest-correct = Correct { $path }, or the file that it names. The kubelet starts the Pod again by itself.
@@ -191,16 +191,16 @@ api-server-starting = The API server on { $node } runs. The load balancer uses i
 certificate-serving-expired = The certificate of the API server on { $node } has expired, so no client trusts it.
 certificate-client-expired = The client certificate of { $component } on { $node } has expired, so the API answers Unauthorized.
 certificate-file-missing = { $component } on { $node } has no certificate: { $path } is gone.
-certificate-not-reloaded = { $component } on { $node } still uses its expired certificate. The file is renewed, but it reads that only when it starts.
+certificate-not-reloaded = { $component } on { $node } still uses its expired certificate. The file has been renewed, but the program reads it only when it starts.
 certificate-not-rotated = This kubelet does not renew its certificate: rotateCertificates is off in { $path }.
 certificate-kubeconfig-expired = The certificate in your own kubeconfig has expired. Once it is renewed, copy { $node }:/etc/kubernetes/admin.conf to ~/.kube/config.
 certificate-renew = Renew kubeadm's certificates, restart the components, and fetch the new kubeconfig.
 certificate-new-kubeconfig = Issue a new kubeconfig for { $component }, and restart it.
 certificate-restart = Restart { $component }.
-version-too-new = { $component } { $version } on { $node } is newer than the skew policy allows beside the API server { $server }.
-version-too-old = { $component } { $version } on { $node } is older than the skew policy allows beside the API server { $server }.
-version-install-kubelet = Install the kubelet { $server }, after draining the node. In an upgrade the control plane goes first.
-version-align = Run { $component } in the release of the API server, { $server }. `kubeadm upgrade` changes them together.
+version-too-new = { $component } { $version } on { $node } is too new for the API server { $server }. Kubernetes' version skew policy does not allow this difference.
+version-too-old = { $component } { $version } on { $node } is too old for the API server { $server }. Kubernetes' version skew policy does not allow this difference.
+version-install-kubelet = Drain the node, then install the kubelet { $server }. In an upgrade, the control plane is upgraded before the kubelets.
+version-align = Run { $component } in the same version as the API server, { $server }. `kubeadm upgrade` upgrades them together.
 
 ## etcd
 
@@ -209,11 +209,11 @@ etcd-healthy = etcd takes writes. { $voters ->
    *[other] All { $voters } members work, and { $leader } leads.
 }
 etcd-electing = etcd has a quorum, and is electing a leader.
-etcd-quorum-lost = etcd has no quorum: { $connected } of { $voters } members can work together, and it takes { $quorum }. Nothing can be written.
+etcd-quorum-lost = Nothing can be written, because etcd has no quorum: { $connected } of { $voters } members can work together, and a majority of { $quorum } is needed.
 etcd-degraded = etcd has a quorum, but its member on { $node } has a problem.
 etcd-member-unstarted = The etcd member { $id } was added for { $address }, and has never started.
 etcd-remove-unstarted = Remove that member, unless it is about to start.
-etcd-quota-exceeded = etcd refuses writes until its NOSPACE alarm is disarmed. Its database has { $used }, and its quota is { $quota }.
+etcd-quota-exceeded = etcd refuses writes until its NOSPACE alarm is disarmed. Its database takes up { $used }, and its quota is { $quota }.
 etcd-compact = Compact the old revisions, defragment every member, and disarm the alarm.
 etcd-member-healthy = The etcd member on { $node } works, and { $leads ->
     [yes] is the leader
@@ -224,9 +224,9 @@ etcd-data-lost = The etcd member on { $node } cannot start: its data in { $path 
 etcd-member-removed = The etcd member on { $node } was removed from the cluster, and cannot start with its old data.
 etcd-member-separate = etcd on { $node } belongs to another etcd cluster than the others, and has other data.
 etcd-rejoin = Let { $node } join as a new member. It gets the data from the leader.
-etcd-force-new-cluster = Restore a snapshot, or start the survivor on { $node } once as a cluster of its own. Writes that it has missed are lost. Then add the others again.
+etcd-force-new-cluster = Restore a snapshot, or start the surviving member on { $node } once with --force-new-cluster. Writes that this member never received are lost. Then add the other members again.
 etcd-restore = Restore the snapshot { $path }. Whatever was written after it is lost.
-etcd-no-snapshot = Restore a snapshot with `etcdutl snapshot restore`. This machine has none, and without one the cluster's objects are lost.
+etcd-no-snapshot = Restore a snapshot with `etcdutl snapshot restore`. No snapshot was found on this machine, and without one the cluster's objects are lost.
 etcd-disk-slow = A write to the disk of etcd on { $node } takes { $fsync }. Meanwhile it sends no heartbeat, which is due every { $heartbeat }.
 etcd-faster-disk = Give etcd a fast disk of its own.
 
@@ -257,9 +257,9 @@ equipment-without-feed = { $unit } is off: both power feeds are down.
 equipment-loses-packets = { $unit } loses { $percent }% of the packets of the Pods in its rack.
 rack-no-power = { $unit } gets no power from { $supply }.
 rack-no-network = { $unit } has no network: it depends on { $supply }.
-rack-hot = The air in { $unit } has { $celsius } °C. { $off ->
-    [yes] Its servers stay off until that is below 27 °C.
-   *[other] Servers throttle from 35 °C, and shut down at 45 °C.
+rack-hot = The air in { $unit } is at { $celsius } °C. { $off ->
+    [yes] Its servers stay off until it cools to below 27 °C.
+   *[other] Servers slow down at 35 °C, and shut down at 45 °C.
 }
 rack-servers-down = { $down } of the { $servers } servers in { $unit } { $down ->
     [one] is
@@ -268,8 +268,8 @@ rack-servers-down = { $down } of the { $servers } servers in { $unit } { $down -
 hall-server-no-power = { $node } gets no power from { $supply }.
 hall-server-no-network = { $node } runs, but has no network: it depends on { $supply }.
 hall-server-loses-packets = The Pods on { $node } lose packets at { $supply }.
-hall-server-overheated = { $node } has shut down from heat. The air in { $rack } has { $celsius } °C, and it starts again below 27 °C.
-hall-server-throttled = { $node } runs at half speed: the air in { $rack } has { $celsius } °C.
+hall-server-overheated = { $node } has shut down because it overheated. The air in { $rack } is at { $celsius } °C, and the server starts again when that falls below 27 °C.
+hall-server-throttled = { $node } runs at half speed: the air in { $rack } is at { $celsius } °C.
 hall-server-rebooting = { $node } is rebooting into the kernel { $kernel }.
 hall-server-bad-kernel = { $node } has no network with the kernel { $kernel }.
 hall-server-other-kernel = Go back to the kernel { $kernel }.

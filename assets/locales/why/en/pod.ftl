@@ -2,76 +2,76 @@
 
 ## Quotations
 
-last-words = The last words of { $container }: { $words }
+last-words = From the end of the log of { $container }: { $words }
 pod-warning = The latest Event { $reason } says: { $message }
 
 ## Without a node
 
-pod-has-gates = No scheduler looks at the Pod while it has scheduling gates: { $gates }.
-pod-unknown-scheduler = The Pod asks for the scheduler { $name }, and none has that name. So nobody gives it a node.
-pod-without-scheduler = The Pod has no node, because no scheduler is at work on it.
+pod-has-gates = The Pod is Pending: it gets no node while it has these schedulingGates: { $gates }.
+pod-unknown-scheduler = The Pod is Pending: its schedulerName is { $name }, and no such scheduler is running.
+pod-without-scheduler = The Pod is Pending: no scheduler is working on it, so it gets no node.
 pod-is-being-scheduled = The Pod is about to get a node.
 pod-binding-fails = The scheduler has found a node, but cannot bind the Pod to it: { $message }
-pod-preempts = The Pod gets { $node } as soon as the Pods that it has preempted are gone: { $victims }.
-pod-volume-holds-scheduling = The Pod gets no node because of its volume { $volume }.
+pod-preempts = The Pod is waiting for room on { $node }. It gets that node once these Pods of lower priority, which it has preempted, are gone: { $victims }.
+pod-volume-holds-scheduling = The Pod is Pending: it gets no node because of its volume { $volume }.
 near-scheduler = There is a scheduler { $name }, whose name is nearly the same.
-remove-gates = Remove the gates, once what they wait for is done.
-use-scheduler = Ask for the scheduler { $name }.
+remove-gates = Remove the schedulingGates once the work that they wait for is done.
+use-scheduler = Set schedulerName to { $name }.
 pod-has-no-nodes = The cluster has no node to put the Pod on.
 pod-node-unavailable = { $is_cordoned ->
-    [yes] The Pod would fit on { $node }, but that node is cordoned.
-   *[no] The Pod would fit on { $node }, but that node is unwell and takes no new Pods.
+    [yes] The Pod is Pending: it would fit on { $node }, but that node is cordoned.
+   *[no] The Pod is Pending: it would fit on { $node }, but that node has a problem and takes no new Pods.
   }
 pod-taint-not-tolerated = { $count ->
-    [one] The Pod would fit on { $node }, but does not tolerate its taint { $taint }.
-   *[other] The Pod would fit on { $count } nodes, but does not tolerate their taint { $taint }.
+    [one] The Pod is Pending: it would fit on { $node }, but does not tolerate that node's taint { $taint }.
+   *[other] The Pod is Pending: it would fit on { $count } nodes, but does not tolerate their taint { $taint }.
   }
-pod-selector-matches-no-node = The Pod's nodeSelector asks for the label { $label }, and no node has it.
-pod-selector-matches-no-one-node = No node has all the labels of the Pod's nodeSelector: { $labels }.
-pod-affinity-matches-no-node = No node matches the Pod's required node affinity: { $terms }.
+pod-selector-matches-no-node = The Pod is Pending: its nodeSelector asks for the label { $label }, and no node has it.
+pod-selector-matches-no-one-node = The Pod is Pending: no node has all the labels in its nodeSelector: { $labels }.
+pod-affinity-matches-no-node = The Pod is Pending: no node matches its required node affinity: { $terms }.
 pod-filtered = The scheduler's plugin { $plugin } finds no node for the Pod: { $message }
 node-has-near-label = { $node } has the label { $label }, which is nearly the same.
-pod-has-near-toleration = The Pod tolerates { $toleration }, which is not quite the same.
+pod-has-near-toleration = The Pod tolerates { $toleration }, which is similar to the taint but does not match it.
 scheduler-says = The scheduler says: { $message }
-select-label = Ask for the label { $label }.
-pod-requests-too-much = The Pod requests { $wanted } { $resource }. The most that is free on a node that could take it is { $free }, on { $node }.
-pod-larger-than-nodes = The Pod requests { $wanted } { $resource }. The largest node that could take it has only { $largest } in all.
-pod-resource-not-offered = The Pod requests { $resource }, and no node that could take it has any.
-pod-slots-used-up = Every node that could take the Pod runs as many Pods as it may; on { $node } that is { $slots }.
+select-label = Change the nodeSelector to { $label }.
+pod-requests-too-much = The Pod is Pending: it requests { $wanted } { $resource }. Of the nodes that it may use, { $node } has the most left, and that is only { $free }.
+pod-larger-than-nodes = The Pod is Pending: it requests { $wanted } { $resource }, and the largest node that it may use has only { $largest } in total.
+pod-resource-not-offered = The Pod is Pending: it requests { $resource }, and no node that it may use offers that resource.
+pod-slots-used-up = The Pod is Pending: every node that it may use already has its maximum number of Pods. On { $node }, the maximum is { $slots }.
 room-taken-by = { $resource ->
     [pods] { $owner } has { $pods } of the Pods on those nodes.
    *[other] On those nodes, { $owner } has requested { $amount } { $resource }.
   }
 room-taken-by-priority = { $pods ->
-    [one] { $owner } has taken the room. Its priority is { $priority }, and that of the waiting Pod { $own }.
-   *[other] { $pods } Pods of { $owner } have taken the room. Their priority is { $priority }, and that of the waiting Pod { $own }.
+    [one] { $owner } has taken the room. Its priority is { $priority }, and the waiting Pod's is { $own }.
+   *[other] { $pods } Pods of { $owner } have taken the room. Their priority is { $priority }, and the waiting Pod's is { $own }.
   }
 request-less = Request { $amount } { $resource }, if that is enough for the program.
 scale-down-neighbour = Scale { $owner } down to { $replicas }.
 scale-to-the-nodes = Add a node, or scale { $owner } down to { $replicas }.
 add-a-node = Add a node, or remove Pods that are not needed.
-pod-host-port-taken = The Pod asks for host port { $port }, which is taken on every node that could take it. On { $node }, { $holder } has it.
-pod-affinity-has-no-partner = The Pod must run near a Pod with the labels { $selector }, and no such Pod is on any node.
-pod-affinity-partner-elsewhere = The Pod must share its { $key } with a Pod that has the labels { $selector }, like { $partner }. No node there can take it.
-pod-anti-affinity = The Pod must not share its { $key } with a Pod that has the labels { $selector }. That rules out every node that could take it ({ $count }).
-pod-is-avoided = The anti-affinity of { $other } keeps Pods with the labels { $selector } out of its { $key }, and no other node is left.
-pod-topology-key-missing = The Pod is placed by the topologyKey { $key }, and the nodes that could take it have no such label.
-pod-spread-too-uneven = On every node that could take it, the Pod would make the spread over { $key } more uneven than maxSkew { $skew } allows.
+pod-host-port-taken = The Pod is Pending: its hostPort { $port } is taken on every node that it may use. On { $node }, { $holder } uses that port.
+pod-affinity-has-no-partner = The Pod is Pending: its podAffinity requires it to run near a Pod with the labels { $selector }, and no such Pod is on any node.
+pod-affinity-partner-elsewhere = The Pod is Pending: its podAffinity requires a node with the same { $key } as a Pod with the labels { $selector }, such as { $partner }. No such node can take it.
+pod-anti-affinity = The Pod is Pending: its podAntiAffinity forbids nodes with the same { $key } as a Pod with the labels { $selector }. That rules out every node that it could otherwise use ({ $count } in all).
+pod-is-avoided = The Pod is Pending: the podAntiAffinity of { $other } keeps Pods with the labels { $selector } off nodes with the same { $key }, and no other node is left.
+pod-topology-key-missing = The Pod is Pending: its topologyKey is { $key }, and the nodes that it may use have no such label.
+pod-spread-too-uneven = The Pod is Pending: on any node that it may use, the Pods would be spread over { $key } more unevenly than its maxSkew of { $skew } allows.
 tolerate-taint = Tolerate { $taint }, if the Pod is meant for those nodes.
 remove-taint = Remove the taint { $taint } from { $node }, if it is not needed any more.
-label-node = Label { $node } with { $labels }, if that is true of it.
+label-node = Label { $node } with { $labels }, if those labels really describe the node.
 drop-node-selection = Let the Pod run on any node.
 raise-max-skew = Allow a maxSkew of { $skew }.
 prefer-instead = { $is_anti ->
     [yes] Make the anti-affinity preferred instead of required.
    *[no] Make the affinity preferred instead of required.
   }
-drop-host-port = Do without host port { $port }. A Service reaches the Pod without it.
-raise-priority = Give the Pod a priority above { $priority }. Then these have to go: { $victims }.
+drop-host-port = Remove hostPort { $port }. A Service can reach the Pod without it.
+raise-priority = Give the Pod a priority above { $priority }. The scheduler then removes these Pods to make room: { $victims }.
 
 ## The node
 
-pod-node-missing = The Pod is bound to the node { $node }, which does not exist. No kubelet will run it.
+pod-node-missing = The Pod cannot run: its nodeName is { $node }, and there is no such node.
 pod-node-off = The Pod does not run: its node { $node } is off.
 pod-kubelet-stopped = { $is_running ->
     [yes] The Pod's containers still run, but the kubelet of { $node } does not. Nobody probes or restarts them.
@@ -81,20 +81,20 @@ pod-node-silent = { $is_running ->
     [yes] The Pod's containers still run, but the control plane hears nothing from its node { $node }.
    *[no] The Pod does not run, and the control plane hears nothing from its node { $node }.
   }
-pod-not-taken-up = The Pod is bound to { $node }, and no kubelet has taken it up yet.
+pod-not-taken-up = The Pod is assigned to { $node }, but no kubelet has begun to start it yet.
 pod-no-runtime = The kubelet on { $node } can neither start nor stop the Pod: the container runtime does not answer.
 pod-status-stale = { $is_ready ->
-    [yes] The Pod's status is stale: it still says { $phase } and Ready.
-   *[no] The Pod's status is stale: { $phase } is the last that its kubelet has reported.
+    [yes] The Pod's status is out of date: it still says { $phase } and Ready.
+   *[no] The Pod's status is out of date: { $phase } is the last status that its kubelet has reported.
   }
-use-node = Name the node { $node }.
+use-node = Set nodeName to { $node }.
 leave-to-scheduler = Remove nodeName, and let the scheduler choose.
 
 ## Volumes and network
 
 pod-waits-for-volume = The Pod cannot start until its volume { $volume } is mounted.
 pod-has-no-network = The Pod cannot start: the network plugin of { $node } does not give it a network.
-pod-addresses-used-up = The Pod gets no IP address. The range { $range } of { $node } has { $count } for Pods, and all are taken.
+pod-addresses-used-up = The Pod gets no IP address. The range { $range } of { $node } has { $count } addresses for Pods, and all are taken.
 pod-is-being-set-up = The kubelet of { $node } is setting the Pod up.
 free-addresses = Run fewer Pods on that node, and keep its maxPods below the number of its addresses.
 
@@ -117,7 +117,7 @@ add-key = Add the key { $key } to { $object }, with its real value.
 ## Images
 
 image-is-pulled = { $node } is pulling the image { $image }.
-image-name-invalid = "{ $image }" is no valid name of an image: { $reason }.
+image-name-invalid = "{ $image }" is not a valid image name: { $reason }.
 image-never-pulled = The image { $image } is not on { $node }, and the pull policy Never forbids pulling it.
 image-tag-missing = The image cannot be pulled: { $repository } has no tag { $tag }.
 image-repository-missing = The image { $image } cannot be pulled: { $registry } has no repository of that name.
@@ -128,19 +128,19 @@ registry-fails = { $state ->
    *[silent] The image { $image } cannot be pulled: the registry { $registry } does not answer.
   }
 registry-slow = The image { $image } is being pulled, and the registry { $registry } has only { $percent } % of its usual speed.
-image-needs-login = { $registry } wants a login for the image { $image }, and the Pod has no imagePullSecrets.
-pull-secret-missing = The image { $image } needs a login, and the Pod's pull secret { $secret } does not exist.
-pull-secret-other-registry = The image needs a login for { $registry }, and the pull secret { $secret } has none for that registry.
+image-needs-login = The image { $image } cannot be pulled: { $registry } requires a login, and the Pod has no imagePullSecrets.
+pull-secret-missing = The image { $image } cannot be pulled: it needs a login, and { $secret } in the Pod's imagePullSecrets does not exist.
+pull-secret-other-registry = The image cannot be pulled: it needs a login for { $registry }, and { $secret } in the Pod's imagePullSecrets has none for that registry.
 pull-secret-refused = The image cannot be pulled: { $registry } refuses the user name or the password in { $secret }.
 image-disk-full = The image { $image } does not fit on the disk of { $node }.
-image-pull-retried = The last pull of { $image } has failed. Nothing is in the way now, and the kubelet will try again after its back-off.
+image-pull-retried = The last pull of { $image } has failed. Nothing prevents the pull any more, and the kubelet will try again after a delay (its back-off).
 image-has-tags = Among its tags are { $tags }.
 use-image = Use the image { $image }.
 correct-image = Correct the name of the image, or push an image of that name.
 allow-pull = Set the pull policy to IfNotPresent.
 use-cached-image = Set the pull policy to IfNotPresent: the node has the image already.
-registry-returns = { $registry } has to work again. Until then, only a mirror helps.
-use-pull-secret = Name { $secret } in imagePullSecrets.
+registry-returns = Wait until { $registry } works again. Until then, the image can only be pulled from a mirror, a registry that has a copy of it.
+use-pull-secret = Add { $secret } to the Pod's imagePullSecrets.
 create-pull-secret = Put a valid login for { $registry } into a Secret with kubectl create secret docker-registry, and name that in imagePullSecrets.
 image-not-pushed = The image { $image } cannot be pulled: { $tool } has it on the workstation, but it has not been pushed.
 image-only-local = The image { $image } cannot be pulled: { $local } exists only in { $tool } on the workstation, and nodes pull from registries.
@@ -151,7 +151,7 @@ image-user-unknown = The container { $container } cannot be created: the image {
 push-image = Push the image.
 push-and-use-image = Push the image as { $image }, and use that name.
 pull-always = Set the pull policy to Always, so that every start asks the registry.
-use-new-tag = Better: give every build a new tag, and change the image to it.
+use-new-tag = It is better to give every build a new tag, and to put that tag into the Pod's image field.
 replace-old-pods = Replace the Pods.
 copy-executable = Make the file executable in the Dockerfile, with COPY --chmod=755, and push the image with a new tag.
 add-image-user = Give USER a number, or create the user with RUN adduser. Then push the image with a new tag.
@@ -160,14 +160,14 @@ add-image-user = Give USER a number, or create the user with RUN adduser. Then p
 
 container-starts = The container { $container } is being started.
 container-gets-image = The container { $container } is about to start again with the image { $image }.
-image-runs-as-root = The container { $container } has runAsNonRoot, and its image { $image } runs as root. The kubelet refuses to start it.
-user-is-root = The container { $container } has both runAsNonRoot and runAsUser 0, which is root. The kubelet refuses to start it.
-image-user-is-a-name = The container { $container } has runAsNonRoot, and { $image } gives its user by name ({ $user }). Without a number the kubelet cannot tell that this is not root.
-missing-sub-path = The container { $container } mounts the subPath { $path } of { $object }, whose files are { $keys }.
-missing-profile = The container { $container } asks for the { $kind } profile { $profile }, which { $node } cannot load.
+image-runs-as-root = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and its image { $image } runs as root.
+user-is-root = The kubelet refuses to start the container { $container }: it has both runAsNonRoot and runAsUser 0, which is root.
+image-user-is-a-name = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and { $image } gives its user by name ({ $user }). Without a number the kubelet cannot tell that this is not root.
+missing-sub-path = The container { $container } cannot start: it mounts the subPath { $path } of { $object }, which has no such file. Its files are { $keys }.
+missing-profile = The container { $container } cannot start: it asks for the { $kind } profile { $profile }, which { $node } cannot load.
 container-not-created = The container { $container } cannot be created: { $message }
 container-is-retried = The container { $container } could not be created ({ $message }). All that it refers to is there now, and the kubelet will try again.
-post-start-fails = The postStart hook of { $container } fails, so the kubelet kills the container. The hook: { $message }
+post-start-fails = The kubelet kills the container { $container }, because its postStart hook fails: { $message }
 post-start-runs = The postStart hook of { $container } has been running for { $time }. The container counts as started only when it ends.
 run-as-user = Run it as user { $user }. The image has to work without root.
 use-sub-path = Mount the subPath { $path }.
@@ -179,14 +179,14 @@ command-is-hidden = The container { $container } cannot start: the volume at { $
 command-not-in-volume = The container { $container } cannot start: { $command } is not in its volume { $volume }.
 command-not-executable = The container { $container } cannot start: it has no permission to execute { $command }.
 command-cannot-start = The container { $container } cannot start: { $message }
-command-is-an-option = The container { $container } cannot start: its command begins with the option { $command }, not with a program. command replaces the image's entrypoint.
-command-leaves-foreground = The container { $container } runs "{ $command }", which ends with exit code 0, so it is restarted again and again. The image's own "{ $own }" stays in the foreground.
+command-is-an-option = The container { $container } cannot start: its command begins with the option { $command }, not with a program. The command field replaces the image's entrypoint.
+command-leaves-foreground = The container { $container } is restarted again and again: it runs "{ $command }", which ends with exit code 0. The image's own command, "{ $own }", keeps running in the foreground.
 keep-entrypoint = Put the image's program before the options, or give them as args.
-stay-in-foreground = Run the image's own command. A container ends with its first process.
+stay-in-foreground = Run the image's own command. A container stops as soon as its first process ends.
 use-command = Run { $command }, which the image has.
 run-in-shell = Give the line to a shell, with sh -c.
-split-command = Make each word an item of the list.
-use-image-command = Run the image's own command, or use an image that has this one.
+split-command = Make each word a separate item of the command list.
+use-image-command = Run the image's own command, or use an image that has this program.
 mount-elsewhere = Mount the volume elsewhere, or only single files of it with subPath.
 make-executable = Make the files of the volume executable, with defaultMode 0755 (493).
 command-lacks-interpreter = The container { $container } cannot run { $command }: the script is there, but the image lacks the program in its #! line.
@@ -194,11 +194,11 @@ change-interpreter = Begin the script with #!/bin/sh, or use an image that has t
 
 ## Init containers, and servers that a container needs
 
-init-works = The init container { $container } has been at work for { $time }. The other containers start when it has ended.
+init-works = The init container { $container } has been running for { $time }. The other containers start when it has ended.
 init-does-not-end = The init container { $container } has not ended after { $time }. The other containers cannot start before it does.
 init-is-a-server = The init container { $container } is a server on port { $port }, and never ends. So the other containers never start.
 init-runs-command = It is running: { $command }
-let-init-end = Provide what it waits for, or give it a command that ends. One that is meant to stay needs restartPolicy: Always.
+let-init-end = Provide what it waits for, or give it a command that ends. An init container that is meant to keep running needs restartPolicy: Always.
 make-sidecar = If it is meant to keep running, make it a sidecar with restartPolicy: Always.
 waits-for-server = { $is_lookup ->
     [yes] The { $is_init ->
@@ -240,22 +240,22 @@ container-ends-and-restarts = The container { $container } does its work and end
 container-was-killed = The container { $container } was stopped from outside, and has ended with exit code { $code }.
 container-was-lost = The container { $container } has ended because its node went down.
 wrong-architecture = The image { $image } is built for { $architecture }, and the node's processor cannot run it.
-port-taken-in-pod = The container { $container } cannot listen on port { $port }: the container { $other } has it. The containers of a Pod share their ports.
-port-taken-on-node = The container { $container } cannot listen on port { $port }: { $other } has it. Both use the node's own network.
-runs-in-a-copy = Started again in a copy of its node, where no requests come in and every call succeeds, it does not fail.
+port-taken-in-pod = The container { $container } cannot listen on port { $port }: the container { $other } already uses that port. The containers of a Pod share their ports.
+port-taken-on-node = The container { $container } cannot listen on port { $port }: { $other } already uses that port. Both use the node's own network.
+runs-in-a-copy = podlab tried the container in a copy of its node, where no requests come in and all its calls to other servers succeed. It did not fail there.
 shell-without-input = Its command is only a shell, and a shell without input ends at once.
 restart-on-failure = If it is meant to run once, set restartPolicy to OnFailure or Never.
-keep-running = If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
-use-other-architecture = Use an image that is built for the node's architecture, or a node of the image's.
+keep-running = If it is meant to keep running, give it a command that stays in the foreground. For work that ends, use a Job.
+use-other-architecture = Use an image that is built for the node's architecture, or a node that has the image's architecture.
 use-other-port = Have one of the two programs listen on another port. containerPort alone does not change that.
 await-restart = Wait for the next restart.
-read-the-log = Fix what the program complains of. Its whole log: { $command }
-oom-needs-more = The container { $container } needs { $needed } of memory. Its limit is { $limit }, so the kernel kills it (OOMKilled).
+read-the-log = Fix the error that the program reports. To read its whole log, run: { $command }
+oom-needs-more = The kernel kills the container { $container } (OOMKilled): it needs { $needed } of memory, and its limit is { $limit }.
 oom-keeps-growing = The container { $container } is OOMKilled at its memory limit of { $limit }. Without a limit it takes { $needed } within { $time }, and is still growing.
 oom-under-load = The container { $container } went over its memory limit of { $limit } after { $lifetime }, so the kernel killed it (OOMKilled).
 oom-of-node = { $node } ran out of memory, and its kernel killed the container { $container } (OOMKilled).
-memory-limit-too-small = The Pod cannot start: its memory limit in bytes is { $limit }, too little even for its sandbox. The suffix m means thousandths; mebibytes are Mi.
-memory-without-load = Alone and without requests to serve, it takes { $needed }.
+memory-limit-too-small = The Pod cannot start: its memory limit in bytes is { $limit }, too little even to set the Pod up. The suffix m means thousandths of a byte; for mebibytes, write Mi.
+memory-without-load = When it runs alone and serves no requests, the container uses { $needed } of memory.
 memory-beyond-node = Even alone on the node, it takes more memory than there is.
 raise-memory-limit = Raise the memory limit to { $limit }.
 find-the-leak = Find out why the program keeps taking memory. A higher limit only delays the kill.
@@ -263,30 +263,30 @@ request-memory = Give the Pods on that node memory requests and limits that matc
 
 ## The setting that breaks a container
 
-needs-writable-root = The container { $container } writes to its root file system, which readOnlyRootFilesystem forbids.
+needs-writable-root = The container { $container } fails: it writes to its root file system, which readOnlyRootFilesystem forbids.
 needs-other-user = The container { $container } fails as user { $user }. As the image's own user, { $own }, it works.
-needs-capabilities = The container { $container } needs a capability that its securityContext drops.
-blocked-by-profile = The { $profile } profile of { $container } forbids something that the program needs.
-confused-by-service-links = The kubelet gives { $container } variables for every Service, like { $variable }, and the program takes one for its own setting.
-needs-variable = The container { $container } needs the variable { $variable }, which is not set.
+needs-capabilities = The container { $container } fails: it needs a Linux capability that its securityContext drops.
+blocked-by-profile = The container { $container } fails: its { $profile } profile forbids something that the program needs.
+confused-by-service-links = The container { $container } fails: the kubelet sets variables for every Service, such as { $variable }, and the program mistakes one of them for its own setting.
+needs-variable = The container { $container } fails: it needs the variable { $variable }, which is not set.
 bad-variable = The container { $container } fails with { $variable }={ $value }. Without that variable it works.
 bad-variable-source = The container { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
 bad-mount = The container { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
 bad-mount-source = The container { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
-complains-of-mount = The container { $container } complains of a file in { $path }, which comes from { $object }.
-read-only-mount = The container { $container } writes to { $path }, which is mounted read-only.
+complains-of-mount = The container { $container } reports an error about a file in { $path }, which comes from { $object }.
+read-only-mount = The container { $container } fails: it writes to { $path }, which is mounted read-only.
 near-variable = It has the variable { $variable }, whose name is nearly the same.
 mount-empty-dirs = Mount an emptyDir on each folder that it writes to: { $folders }.
-allow-writing = Let it write there.
+allow-writing = Allow the container to write there.
 prepare-for-user = Use an image that is made to run without root, or give user { $user } the files and ports that it needs.
 run-as-image-user = Run it as the image's own user.
 keep-capabilities = Keep the default capabilities, or add back the ones that it needs.
 correct-profile = Allow it in the profile, or choose another profile.
 disable-service-links = Set enableServiceLinks to false.
 set-variable = Set { $variable }, to its real value.
-rename-variable = Call the variable { $variable }.
+rename-variable = Rename the variable to { $variable }.
 correct-variable = Give { $variable } a value that works, or remove it.
-secret-ends-in-line-break = The value of { $key } in { $secret } ends with a line break, as echo without -n leaves one. The program gets it as part of the value.
+secret-ends-in-line-break = The value of { $key } in { $secret } ends with a line break; echo adds one unless it is given -n. The program gets the line break as part of the value.
 remove-line-break = Store the value without the line break.
 correct-files = Correct the files in { $object }. If the mount hides files that the program needs, use subPath.
 correct-mount = Check what the volume holds, and who may write to it. A mount hides what the image has at that path.
@@ -294,41 +294,41 @@ correct-mount = Check what the volume holds, and who may write to it. A mount hi
 ## Probes
 
 probe-passes-later = The container { $container } is starting. Its { $probe } probe will pass in about { $wait }.
-probe-passes = The { $probe } probe of { $container } would pass now. The kubelet has yet to see that.
+probe-passes = The { $probe } probe of { $container } would pass now. The kubelet has not run it again yet.
 probe-initial-delay = The { $probe } probe of { $container } first runs { $delay } after the start. Until then the Pod is not ready.
 probe-fails = The { $probe } probe of { $container } fails.
-slow-starter = The container { $container } needs about { $needed } to start. Its { $probe } probe has it killed after { $allowed }.
+slow-starter = The container { $container } is killed before it has finished starting: it needs about { $needed }, and its { $probe } probe allows only { $allowed }.
 killed-by-probe = The kubelet has killed { $container } after { $lifetime }, because its { $probe } probe failed. After a fresh start the probe passes.
 probe-restarts = { $restarts ->
     [0] The kubelet kills a container that keeps failing this probe.
     [one] The kubelet kills a container that keeps failing this probe. It has been restarted once.
    *[other] The kubelet kills a container that keeps failing this probe. It has been restarted { $restarts } times.
   }
-add-startup-probe = Add a startup probe that allows { $allowed }. The liveness probe waits for it.
-allow-longer-start = Have the startup probe allow { $allowed }.
+add-startup-probe = Add a startup probe that gives the container { $allowed } to start. The liveness probe begins only after the startup probe has passed.
+allow-longer-start = Change the startup probe so that the container has { $allowed } to start.
 drop-initial-delay = Remove initialDelaySeconds: the probe would pass already.
-probe-wrong-port = The { $probe } probe asks port { $port }. { $program } listens on { $ports }.
-probe-no-listener = The { $probe } probe asks port { $port }. The container { $container } listens on no port at all.
-probe-loopback = The { $probe } probe asks port { $port } of the Pod's address. { $program } listens only on 127.0.0.1.
-probe-port-name = The { $probe } probe asks the port named { $name }. The container { $container } has no port of that name.
-probe-status = The { $probe } probe asks for { $path }. { $program } answers { $status }.
-probe-plain-text = The { $probe } probe speaks plain HTTP. On port { $port }, { $program } expects HTTPS.
-probe-grpc = The { $probe } probe asks gRPC's health service. { $program } does not answer SERVING.
-probe-timeout = The { $probe } probe waits { $timeout } for its answer. That takes { $took }.
-probe-no-answer = The container { $container } runs, but its { $probe } probe gets no answer at all: it hangs.
-probe-no-command = The { $probe } probe runs "{ $command }". The image { $image } has no executable of that name.
-probe-command-fails = The { $probe } probe runs "{ $command }", which ends with exit code { $code }.
+probe-wrong-port = The { $probe } probe fails: it checks port { $port }, but { $program } listens on { $ports }.
+probe-no-listener = The { $probe } probe fails: it checks port { $port }, but the container { $container } listens on no port at all.
+probe-loopback = The { $probe } probe fails: it checks port { $port } at the Pod's address, but { $program } listens only on 127.0.0.1.
+probe-port-name = The { $probe } probe fails: it checks the port named { $name }, but the container { $container } has no port of that name.
+probe-status = The { $probe } probe fails: it requests { $path }, and { $program } answers { $status }.
+probe-plain-text = The { $probe } probe fails: it uses plain HTTP, but { $program } expects HTTPS on port { $port }.
+probe-grpc = The { $probe } probe fails: it calls gRPC's health service, and { $program } does not answer SERVING.
+probe-timeout = The { $probe } probe times out: the answer takes { $took }, and the probe waits only { $timeout }.
+probe-no-answer = The container { $container } runs, but its { $probe } probe gets no answer at all: the program hangs.
+probe-no-command = The { $probe } probe fails: it runs "{ $command }", but the image { $image } has no executable of that name.
+probe-command-fails = The { $probe } probe fails: it runs "{ $command }", which ends with exit code { $code }.
 probe-output = The probe prints: { $output }
 probe-old-variable = The { $probe } probe fails with the { $variable } that { $container } got at its start. { $object } has another value now.
-ask-port = Ask port { $port }.
-ask-path = Ask for { $path }.
-raise-timeout = Wait { $timeout } for the answer, or ask something that answers faster.
+ask-port = Make the probe check port { $port }.
+ask-path = Set the probe's path to { $path }.
+raise-timeout = Raise the probe's timeout to { $timeout }, or make it check something that answers faster.
 listen-everywhere = Have the program listen on 0.0.0.0.
-kubelets-self-signed = metrics-server verifies the certificates of the kubelets. Each kubelet has signed its own, so no node can be scraped.
+kubelets-self-signed = metrics-server gets no metrics from any node: it verifies the certificates of the kubelets, and each kubelet has signed its certificate itself.
 skip-kubelet-verification = Let metrics-server accept any certificate. That is for test clusters only.
 sign-kubelet-certificates = Or set serverTLSBootstrap in the configuration of each kubelet, and approve its certificate request.
 probe-other-command = Probe with a program that the image has, or with httpGet or tcpSocket, which need none.
-await-liveness-kill = Wait until the liveness probe has it restarted.
+await-liveness-kill = Wait until the liveness probe fails often enough for the kubelet to restart the container.
 add-liveness-probe = Replace the Pod. With a liveness probe, the kubelet would restart a container that hangs.
 restart-for-variable = Replace the Pod. A container reads its environment only when it starts.
 
@@ -359,23 +359,23 @@ readiness-gate = { $is_set ->
   }
 resize-is-stuck = The Pod runs with its old resources, because its resize is stuck ({ $reason }): { $message }
 set-gate = Bring back the controller that sets { $gate }. For this one Pod you can set it yourself.
-take-resize-back = Take the resize back, or make room on the node.
+take-resize-back = Set the Pod's resources back to what they were, or make room on the node.
 
 ## Terminating
 
 pod-deletion-unconfirmed = The Pod was deleted, and stays Terminating until the kubelet of { $node } confirms that it has stopped.
 pod-in-pre-stop = The Pod was deleted, and waits for the preStop hook of { $container }. Its grace period ends in { $left }.
 pod-ignores-signal = The Pod was deleted, but "{ $command }" { $why ->
-    [unhandled] has no handler for { $signal }, and as PID 1 it is not ended by it
+    [unhandled] has no handler for { $signal }, and a process with PID 1 ignores a signal that it has no handler for
     [waits] waits for a command to end before it handles { $signal }
    *[ignored] ignores { $signal }
   }. It gets SIGKILL in { $left }.
 pod-shuts-down = The Pod was deleted, and { $container } has not ended yet. It gets SIGKILL in { $left } at the latest.
 pod-network-not-removed = The Pod was deleted and its containers have ended, but the network plugin of { $node } cannot remove its network.
 pod-awaits-job-controller = The Pod was deleted, and stays until the Job controller has counted it.
-pod-is-being-removed = The Pod was deleted, and is about to go.
-force-deletion = Only if the node is off for certain, delete the Pod by force. Otherwise it may run twice, and damage its data.
-shorten-grace = Delete it again with a shorter grace period. Work in hand is lost.
+pod-is-being-removed = The Pod was deleted, and will be gone in a moment.
+force-deletion = Delete the Pod by force only if you are sure that its node is off. Otherwise the Pod and its replacement may run at the same time, and damage their data.
+shorten-grace = Delete it again with a shorter grace period. Any work that it has not finished is lost.
 
 ## Ended for good
 
@@ -387,11 +387,11 @@ pod-evicted = The kubelet of { $node } has evicted the Pod. { $message }
 pod-over-storage-limit = The Pod was evicted, because it wrote more than its own limit allows. { $message }
 pod-rejected = The kubelet of { $node } has refused the Pod. { $message }
 pod-ended-by-kubelet = The kubelet of { $node } has ended the Pod. { $message }
-pod-preempted = The scheduler has preempted it for { $preemptor }, whose priority is { $priority }. Its own is { $own }.
+pod-preempted = The scheduler has preempted the Pod to make room for { $preemptor }, whose priority is { $priority }. The Pod's own priority is { $own }.
 pod-disrupted = It was disrupted ({ $reason }): { $message }
 raise-deadline = Allow it more time, or remove the deadline.
 raise-storage-limit = Raise the limit, or have the program write less.
-request-what-it-uses = Request what the Pod really uses. The kubelet first evicts the Pods that are above their requests.
-unbind-pod = Remove nodeName. The scheduler checks first whether a Pod fits.
+request-what-it-uses = Set the Pod's resource requests to what it really uses. The kubelet first evicts the Pods that use more than they request.
+unbind-pod = Remove nodeName, so that the scheduler chooses a node on which the Pod fits.
 drop-sysctl = Do without the sysctl, or allow it on the node with allowedUnsafeSysctls.
-delete-ended-pod = Delete the Pod. It is only a record now, and its controller makes a new one.
+delete-ended-pod = Delete the Pod. It will never run again, and its controller creates a new Pod in its place.

@@ -5,11 +5,11 @@
 command-none-refused = The API has refused no command.
 command-refused = The API refused "{ $line }".
 command-unanswered = "{ $line }" reached no API server.
-command-would-pass = What stopped "{ $line }" is gone. Try it again.
+command-would-pass = The problem that stopped "{ $line }" is gone. Run the command again.
 command-no-server = The kubeconfig names no server: { $message }
 command-wrong-address = The kubeconfig names { $url }, and that is not the API server: { $message }
 command-path-broken = The certificate of { $url } is not valid: { $message }
-command-untrusted = The kubeconfig does not fit the server at { $url }: { $message }
+command-untrusted = kubectl cannot make a trusted connection to { $url } with this kubeconfig: { $message }
 command-certificate-expired = The client certificate in the kubeconfig expired at { $date }.
 command-certificate-early = The client certificate in the kubeconfig is not valid yet.
 command-certificate-foreign = The client certificate in the kubeconfig was not signed by the cluster's authority.
@@ -24,9 +24,9 @@ command-install-definition = Install its CustomResourceDefinition first.
 ## The control plane
 
 server-failed = The request failed in the control plane: { $message }
-server-overloaded = The API server is shedding load. All { $seats } seats of the priority level { $level } are taken, and { $waiting } requests wait.
-server-busiest-user = { $user } has used the most seat time, by the FlowSchema { $schema }.
-server-limit-user = Make the busiest client ask for less, or give it a small priority level of its own.
+server-overloaded = The API server is overloaded and refuses requests. The priority level { $level } has { $seats } seats for requests in progress. All are taken, and { $waiting } more requests are waiting.
+server-busiest-user = The requests of { $user } have occupied seats for the longest time. They match the FlowSchema { $schema }.
+server-limit-user = Make the busiest client send fewer requests, or give it a small priority level of its own.
 
 ## Authentication and authorisation
 
@@ -56,7 +56,7 @@ grant-other-name = { $role } allows that only for the { $resource } named { $nam
 grant-binding-deleted = { $binding } was deleted, so { $account } has lost its rights.
 grant-bind-again = Create the binding again.
 grant-bind-role = Bind { $role }. A roleRef cannot be changed, so the binding is created anew.
-grant-name-subject = Name the { $caller } in the binding.
+grant-name-subject = Change the binding's subject to the { $caller }.
 grant-add-rule = If the caller is meant to do this, add the rule to { $role }.
 
 ## Admission
@@ -65,22 +65,22 @@ flag-plugin-refuses = The admission plugin { $plugin } refuses it: { $message }
 flag-meet-plugin = Change the request, or take { $plugin } out of --enable-admission-plugins.
 flag-lacks-key = kube-apiserver on { $node } can't read { $object }, which was stored with a key or provider that it no longer has: { $error }
 flag-kubelet-cannot-watch = The kubelet can't get { $object } from the API server.
-flag-restore-key = List the old key, or identity for what isn't encrypted, in the file of --encryption-provider-config. Then restart kube-apiserver.
+flag-restore-key = Add the old key to the file that --encryption-provider-config names. For objects that are not encrypted, add the provider identity. Then restart kube-apiserver.
 
 admission-names-missing = The Pod needs { $object }, which does not exist.
 admission-name-other = Use { $object }.
 admission-create = Create { $object }.
-admission-drop-class = Do without { $object }, or else create it.
-admission-pod-security = The namespace { $namespace } enforces the Pod Security level { $level }. The Pod fails on: { $checks }.
+admission-drop-class = Remove the reference to { $object }, or create that object.
+admission-pod-security = The Pod is refused: the namespace { $namespace } enforces the Pod Security level { $level }, and the Pod fails these checks: { $checks }.
 admission-harden = Run the container without root and without privileges.
 admission-meet-level = Change the Pod so that it meets the level { $level }.
 admission-lower-level = Only if the Pod really needs it, lower the level to { $level }. That holds for every Pod of the namespace.
 admission-policy = { $policy } denies it: { $message }
 admission-policy-binding = { $binding } applies the policy here.
 admission-meet-policy = Change the object so that it meets the policy.
-quota-exceeded = { $quota } limits { $resource } to { $hard }. With { $used } in use, it refuses { $added } more.
+quota-exceeded = { $quota } refuses a request for { $added } more: it limits { $resource } to { $hard }, with { $used } already in use.
 quota-raise = Raise the quota to { $amounts }.
-quota-use-less = Ask for less, or free some of the quota.
+quota-use-less = Request less, or free some of the quota by removing what is no longer needed.
 quota-unspecified = { $quota } counts { $resources }, so every container must specify that. The container { $container } does not.
 quota-specify = Specify the resources of the container { $container }.
 quota-give-defaults = Give the namespace a LimitRange with defaults.
@@ -92,7 +92,7 @@ limit-range-bound = { $range } allows { $is_maximum ->
        *[no] request
     } of { $amount }.
 limit-range-violated = { $range } refuses it: { $violations }
-limit-range-default-too-low = The container { $container } requests { $request } of { $resource } and has no limit. { $range } gives it the default limit { $limit }, which is less.
+limit-range-default-too-low = The container { $container } requests { $request } of { $resource } and has no limit. { $range } gives it the default limit { $limit }, which is less than its request.
 limit-range-keep-within = Keep the container { $container } within the bounds.
 limit-range-set-limit = Give the container { $container } a limit of its own.
 
@@ -124,8 +124,8 @@ webhook-fails-closed = With failurePolicy: Fail, a webhook that does not answer 
 webhook-callable = { $object } has { $count ->
         [one] 1 webhook
        *[other] { $count } webhooks
-    }, and nothing is in the way of a call.
-webhook-locked-out = This Pod would serve the webhook { $webhook } itself, so it can never come back. Exempt its namespace with a namespaceSelector.
+    }, and no problem was found that would stop a call.
+webhook-locked-out = This Pod cannot be created until the webhook { $webhook } answers, but it is the Pod that runs that webhook. Exempt its namespace with a namespaceSelector.
 webhook-comply = Change the object as the webhook demands.
 webhook-ignore-failures = Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
 webhook-remove = Install the webhook's server. If it is gone for good, delete its configuration.

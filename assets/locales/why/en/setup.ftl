@@ -3,17 +3,17 @@
 setup-no-cluster = There is no cluster yet: kubeadm init has not set { $node } up.
 setup-init = Prepare { $node }, and run kubeadm init there.
 setup-not-joined = { $node } is no part of the cluster: it has never joined, or was reset.
-setup-join = Run kubeadm join on { $node }. On a control plane node, kubeadm token create --print-join-command prints the whole line.
+setup-join = Run kubeadm join on { $node }. On a control plane node, kubeadm token create --print-join-command prints the complete join command.
 setup-error = kubeadm's last error there: { $error }
-setup-swap = Swap is on, so the kubelet would not start: swapoff -a, and take it out of /etc/fstab.
+setup-swap = Swap is on, so the kubelet would not start. Run swapoff -a, and remove the swap line from /etc/fstab.
 setup-forwarding = IP forwarding is off: set net.ipv4.ip_forward to 1 in /etc/sysctl.d, and run sysctl --system.
-setup-runtime = containerd does not run: systemctl start containerd.
+setup-runtime = containerd is not running. Start it with systemctl start containerd.
 setup-module = The module br_netfilter is not loaded. kubeadm does not check that, but flannel needs it.
-setup-no-kubeconfig = There is no ~/.kube/config, so kubectl tries localhost:8080. kubeadm init has left the administrator's kubeconfig on its own machine.
-setup-copy-kubeconfig = Copy admin.conf.
+setup-no-kubeconfig = kubectl tries localhost:8080, because there is no ~/.kube/config. The administrator's kubeconfig is on the machine where kubeadm init was run.
+setup-copy-kubeconfig = Copy admin.conf from that machine to ~/.kube/config.
 flannel-no-module = flannel exits on { $node }, because the module br_netfilter is not loaded. No new Pod gets an address there.
 flannel-load-module = Load the module, and restart flannel's Pod. A file in /etc/modules-load.d loads it at every boot.
-flannel-no-range = flannel exits on { $node }, because the Node has no podCIDR. The controller manager assigns those only if kubeadm init was given --pod-network-cidr.
+flannel-no-range = flannel exits on { $node }, because the Node has no podCIDR. The controller manager assigns these address ranges only if kubeadm init was given --pod-network-cidr.
 flannel-give-range = Add --allocate-node-cidrs=true and --cluster-cidr=10.244.0.0/16 to the controller manager's manifest. Or run kubeadm reset, and begin again.
 flannel-other-network = flannel exits on { $node }: the Node's range { $range } is not in flannel's network { $network }.
 flannel-set-network = In flannel's ConfigMap, set Network to the range that kubeadm init was given, and restart flannel's Pods.

@@ -3,16 +3,16 @@
 ## The volumes of a Pod
 
 volume-mounted = The volume { $volume } is mounted on { $node }.
-volume-unhindered = Nothing stands in the way of the volume { $volume }.
+volume-unhindered = No problem was found with the volume { $volume }.
 volume-mounting = The kubelet on { $node } has not mounted the volume { $volume } yet.
 volume-claim-missing = The volume { $volume } names { $claim }, which does not exist.
 volume-claim-deleted = The volume { $volume } names { $claim }, which was deleted.
 volume-claim-leaving = The volume { $volume } names { $claim }, which is being deleted. No new Pod can use it.
 volume-claim-unusable = The volume { $volume } needs { $claim }, which is not bound.
 volume-claim-awaited = The volume { $volume } waits for the controller manager to create { $claim }.
-volume-use-claim = Name { $claim }.
-volume-create-claim = Create the claim, here with 1Gi. Its volume begins empty.
-volume-recover-claim = { $kept } still has the data. Free it, and create the claim again for it.
+volume-use-claim = Set claimName to the name of { $claim }.
+volume-create-claim = Create the claim, for example with 1Gi. Its volume will be empty at first.
+volume-recover-claim = { $kept } still has the data. Remove its claimRef, and create the claim again with this volume as its volumeName.
 volume-type-removed = Volumes of the type { $kind } stopped working in Kubernetes { $since }.
 volume-use-driver = Use the CSI driver { $driver }.
 volume-use-init-container = Clone the repository into an emptyDir with an init container.
@@ -21,8 +21,8 @@ volume-type-not-modelled = podlab does not model volumes of the type { $kind }.
 volume-disk-missing = The volume names the disk { $disk }, which does not exist.
 volume-export-missing = The NFS server { $server } does not export { $path }.
 volume-server-silent = No NFS server answers at { $server }.
-volume-disks = These exist: { $disks }.
-volume-use-disk = Name { $disk }.
+volume-disks = These disks exist: { $disks }.
+volume-use-disk = Point the volume to { $disk }.
 volume-path-missing = The hostPath { $path } does not exist on { $node }, and the type { $kind } does not create it.
 volume-path-other-type = The hostPath { $path } on { $node } is a { $is_file ->
     [yes] file
@@ -38,8 +38,8 @@ volume-create-path = Create the { $is_file ->
 } on { $node }. It begins empty.
 volume-full = The disk of { $disk } is full: its { $size } are used, and writes fail with "No space left on device".
 volume-largest = { $path } on that disk takes { $size }.
-volume-grow = Ask for { $size }. A volume can grow while it is in use, but never shrink.
-volume-allow-and-grow = Allow expansion in { $class }, and ask for { $size }.
+volume-grow = Raise the claim's storage request to { $size }. A volume can grow while it is in use, but never shrink.
+volume-allow-and-grow = Set allowVolumeExpansion to true in { $class }, and raise the claim's storage request to { $size }.
 volume-make-room = Delete files that nobody needs.
 
 ## Where a volume can be used
@@ -53,8 +53,8 @@ volume-wrong-node = { $holder } can be used only on { $nodes }, but the Pod is o
 volume-other-zone = The disk is in the zone { $zone }, and the Pod's node { $node } is not. A disk attaches only within its zone.
 volume-nodes-full = { $holder } can be used only on { $nodes }, and the Pod does not fit there.
 volume-scheduler-says = The scheduler says: { $message }
-volume-make-pod-fit = Make the Pod fit there. The volume does not move.
-volume-follow = Remove the { $field }, so that the Pod follows its volume.
+volume-make-pod-fit = Make it possible for the Pod to be scheduled there. The volume cannot move to another node.
+volume-follow = Remove the { $field }, so that the Pod can run on a node where its volume is available.
 volume-select-zone = Run the Pod in the zone { $zone }.
 volume-scheduler-bypassed = { $claim } gets its volume when the scheduler chooses a node. The Pod sets nodeName, so the scheduler never sees it.
 volume-select-node = Choose the node with a nodeSelector instead.
@@ -67,10 +67,10 @@ disk-attached = The disk of { $disk } is attached to { $node }.
 disk-attaching = The disk of { $disk } is not attached to { $node } yet.
 disk-attach-failed = The disk of { $disk } cannot be attached to { $node }: { $message }
 disk-detaching = The disk of { $disk } is still being detached from { $node }.
-disk-held-by-pod = The disk of { $disk } attaches to one node at a time. { $node } has it, for { $pod }.
+disk-held-by-pod = The disk of { $disk } is still attached to { $node }, where { $pod } uses it. It can be attached to only one node at a time.
 disk-held-by-lost-node = The disk of { $disk } is still attached to { $node }, which cannot confirm that it has unmounted it.
 disk-forced-detach = Kubernetes detaches it by force { $wait } after the old Pod's object is gone.
-disk-out-of-service = If { $node } stays off, declare it out of service. That frees its disks at once.
+disk-out-of-service = If { $node } stays off, give it the out-of-service taint. That frees its disks at once.
 disk-rollout-waits = The rolling update of { $workload } keeps the old Pod until the new one is ready, and the new one waits for the old one's volume.
 disk-recreate = Use the strategy Recreate, which ends the old Pod first.
 disk-replicas-share = All replicas of { $workload } name the same volume, but it cannot serve them all.
@@ -90,7 +90,7 @@ claim-in-use = { $claim } was deleted, but stays while { $pods } { $count ->
     [one] uses
    *[other] use
 } it.
-claim-leaving = { $claim } was deleted, and no Pod uses it. The controller manager lets it go.
+claim-leaving = { $claim } was deleted, and no Pod uses it. The controller manager will now remove it.
 claim-delete-users = A deletion cannot be taken back. To finish it, delete { $count ->
     [one] that Pod
    *[other] those Pods
@@ -109,22 +109,22 @@ claim-class-missing = { $claim } asks for the StorageClass { $class }, which { $
 }.
 claim-no-static-volume = { $claim } asks for the class { $class }, which makes no volumes, and there is no volume of that class.
 claim-classes = The classes are: { $classes }.
-claim-from-template = { $claim } was made from a template in { $owner }. Correct that too, or the next claim is the same.
-claim-use-class = Ask for the class { $class }. That takes a new claim.
-claim-use-volume = Name { $volume }. That takes a new claim.
+claim-from-template = { $claim } was made from a template in { $owner }. Correct the template too, or the next claim will have the same problem.
+claim-use-class = Set storageClassName to { $class }. To change this, you have to delete the claim and create it again.
+claim-use-volume = Set volumeName to the name of { $volume }. To change this, you have to delete the claim and create it again.
 claim-make-default = Make { $class } the default.
 claim-create-volume = Create a PersistentVolume that fits the claim.
 claim-create-class = Create the StorageClass { $class }, or a PersistentVolume with that storageClassName.
-claim-other-class = { $claim } asks for the class { $wanted }. { $volume } has the class { $offered }.
-claim-too-large = { $claim } asks for { $wanted }. { $volume } has only { $offered }.
-claim-other-access = { $claim } asks for { $wanted }. { $volume } offers only { $offered }.
-claim-other-field = { $claim } asks for the { $field } { $wanted }. { $volume } has { $offered }.
-claim-other-labels = { $claim } selects volumes with { $wanted }. The labels of { $volume } are { $offered }.
-claim-volume-released = { $claim } cannot have { $volume }, which an earlier claim has used.
-claim-volume-taken = { $claim } cannot have { $volume }, which belongs to { $other }. A volume serves one claim.
-claim-volume-leaving = { $claim } cannot have { $volume }, which is being deleted.
-claim-ask-for = Ask for `{ $value }`. That takes a new claim.
-claim-drop-selector = Remove the selector. That takes a new claim.
+claim-other-class = { $claim } cannot bind to { $volume }: the claim asks for the class { $wanted }, and the volume has the class { $offered }.
+claim-too-large = { $claim } cannot bind to { $volume }: the claim asks for { $wanted }, and the volume has only { $offered }.
+claim-other-access = { $claim } cannot bind to { $volume }: the claim asks for { $wanted }, and the volume offers only { $offered }.
+claim-other-field = { $claim } cannot bind to { $volume }: the claim asks for the { $field } { $wanted }, and the volume has { $offered }.
+claim-other-labels = { $claim } cannot bind to { $volume }: the claim selects volumes with { $wanted }, and the volume's labels are { $offered }.
+claim-volume-released = { $claim } cannot bind to { $volume }, which an earlier claim has used.
+claim-volume-taken = { $claim } cannot bind to { $volume }, which belongs to { $other }. A volume can belong to only one claim.
+claim-volume-leaving = { $claim } cannot bind to { $volume }, which is being deleted.
+claim-ask-for = Make the claim ask for `{ $value }`. To change this, you have to delete the claim and create it again.
+claim-drop-selector = Remove the selector. To change this, you have to delete the claim and create it again.
 claim-label-volume = Label { $volume } with { $labels }, if it is the one that was meant.
 claim-own-volume = Create another PersistentVolume for this claim.
 claim-class-unwell = { $claim } is Pending: { $class } cannot make its volume.
@@ -135,8 +135,8 @@ claim-read-write-once = Ask for ReadWriteOnce. To share files between nodes, use
 claim-source-missing = { $claim } is to be a copy of { $source }, which does not exist.
 claim-source-unready = { $claim } is to be a copy of { $source }, which is not ready.
 claim-source-larger = { $claim } asks for { $wanted }, but a copy of { $source } needs { $needed }.
-claim-use-source = Copy { $source }. That takes a new claim.
-claim-as-large-as-source = Ask for { $needed }. That takes a new claim.
+claim-use-source = Set the claim's dataSource to { $source }. To change this, you have to delete the claim and create it again.
+claim-as-large-as-source = Raise the claim's storage request to { $needed }. To change this, you have to delete the claim and create it again.
 claim-resizing = { $claim } waits for its driver to grow the disk to { $size }.
 claim-resize-awaits-pod = The disk of { $claim } has grown to { $size }, but its file system grows only while a Pod has it mounted.
 claim-resize-awaits-node = The disk of { $claim } has grown to { $size }. The kubelet on { $node } has yet to grow its file system.
@@ -158,16 +158,16 @@ pv-in-use = { $volume } was deleted, but stays while { $claim } is bound to it.
 pv-delete-claim = A deletion cannot be taken back. To finish it, save the data and delete { $claim }.
 pv-no-node = { $volume } can be used only on a node with { $wanted }, and there is none.
 pv-node-values = The nodes have these values of { $key }: { $values }.
-pv-use-value = If the data is on { $value }, name that. It takes a new PersistentVolume.
-pv-restore-node = Bring such a node back. The data is there, and does not move.
+pv-use-value = If the data is on { $value }, put that value into the volume's nodeAffinity. To change it, you have to delete the PersistentVolume and create it again.
+pv-restore-node = Bring back a node with that label. The data is stored on that node, and Kubernetes does not move it.
 
 ## Classes and drivers
 
 class-healthy = { $class } can make volumes: its driver { $driver } runs.
-class-static = { $class } makes no volumes. Its claims bind to those that somebody has created.
-class-other-default = { $other } is marked as the default too. Claims get that one.
+class-static = { $class } makes no volumes. Its claims bind only to PersistentVolumes that somebody has created beforehand.
+class-other-default = { $other } is marked as the default too. Claims that name no class get that one.
 class-unknown-provisioner = { $class } names the provisioner { $driver }, which does not run in this cluster.
-class-use-provisioner = Name the provisioner { $driver }. That takes a new class.
+class-use-provisioner = Set provisioner to { $driver }. To change it, you have to delete the StorageClass and create it again.
 class-no-topology = No node matches the allowedTopologies of { $class }.
 class-drop-topologies = Name a zone that has nodes, or remove allowedTopologies.
 driver-not-installed = The CSI driver { $driver } is not installed.
@@ -188,8 +188,8 @@ snapshot-failed = { $snapshot } has failed: { $message }
 snapshot-no-controller = { $snapshot } is not taken: no snapshot controller runs.
 snapshot-names-missing = { $snapshot } names { $object }, which does not exist.
 snapshot-claim-unbound = { $snapshot } has nothing to copy: { $claim } is not bound.
-snapshot-not-csi = { $snapshot } cannot be taken: { $volume } is no CSI volume.
+snapshot-not-csi = { $snapshot } cannot be taken: { $volume } is not a CSI volume.
 snapshot-no-default-class = { $snapshot } names no VolumeSnapshotClass, and the driver { $driver } has no default one.
-snapshot-other-driver = { $class } is for the driver { $wanted }. The volume is one of { $driver }.
-snapshot-use = Name { $object }, in a new snapshot.
+snapshot-other-driver = { $class } is for the driver { $wanted }, but the volume belongs to the driver { $driver }.
+snapshot-use = Create the snapshot again, and refer to { $object } in it.
 snapshot-create-class = Create a VolumeSnapshotClass for the driver { $driver }.

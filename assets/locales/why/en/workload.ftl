@@ -16,23 +16,23 @@ workload-surplus = { $object } has { $pods ->
     } and wants only { $wanted }.
 workload-zero = { $object } is scaled to 0, so it has no Pods.
 workload-scale-up = If it should run, scale it up.
-workload-status-stale = The API still shows { $claimed } as ready: it has not noticed yet that a node is gone.
+workload-status-stale = The API still shows { $claimed } of the Pods as ready: it has not noticed yet that a node is gone.
 workload-on-delete = { $old ->
         [one] 1 Pod of { $object } has
        *[other] { $old } Pods of { $object } have
     } the old template. With the strategy OnDelete, a Pod is replaced only when you delete it.
 workload-delete-old = Delete the old Pods.
-controller-absent = No controller manager is at work, so nothing acts on { $object }.
-controller-absent-for-now = No controller manager is at work. Nothing would replace a Pod that is lost.
+controller-absent = No controller manager is working, so nothing acts on { $object }.
+controller-absent-for-now = No controller manager is working. Nothing would replace a Pod that is lost.
 controller-cannot-create = The API refuses to create a { $kind } for { $object }.
 controller-refused = The API refuses its controller's request to { $verb } { $resource }.
 controller-backs-off = The last request for { $object } was refused { $ago } ago. It would pass now, but the controller waits longer after each failure.
-controller-wake = Any change of the object makes the controller try at once.
-stale-cache-counts = The controller manager's cache is stale. It believes that { $object } wants { $believed_wanted } Pods and has { $believed }; in etcd it wants { $wanted } and has { $pods }.
-stale-cache-object = The controller manager's cache is stale. What it believes of { $object } and its Pods is not what etcd has.
-stale-cache-ahead = It has seen revision { $seen }, and etcd is back at { $revision }: etcd was restored without --bump-revision. Its watches wait for later revisions and miss every change until then.
-stale-cache-missed = Its watches have missed changes, as they do after a restore of etcd without --bump-revision.
-stale-cache-restart = Restart the controller manager, the scheduler and the kubelets, so that they list everything anew.
+controller-wake = Make any change to the object, so that its controller tries again at once.
+stale-cache-counts = The controller manager's cache is out of date. It believes that { $object } wants { $believed_wanted } Pods and has { $believed }; in etcd it wants { $wanted } and has { $pods }.
+stale-cache-object = The controller manager's cache is out of date: its copy of { $object } and of the Pods differs from what is stored in etcd.
+stale-cache-ahead = The controller manager misses every change: it has seen revision { $seen } and waits for later ones, but etcd is back at revision { $revision }. etcd was restored without --bump-revision.
+stale-cache-missed = The controller manager has missed changes. That happens when etcd is restored without --bump-revision.
+stale-cache-restart = Restart the controller manager, the scheduler and the kubelets, so that they read all objects again.
 
 ## Deployments and ReplicaSets
 
@@ -47,10 +47,10 @@ deployment-deadline = It has made no progress for { $deadline }, its deadline. K
 deployment-recreate = With the strategy Recreate, no new Pod starts until { $pod } is gone.
 deployment-min-ready = A new Pod counts only once it has been ready for { $time } (minReadySeconds).
 deployment-no-room-to-surge = No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
-deployment-replace-first = Let the rollout remove an old Pod first. One Pod fewer serves meanwhile.
-deployment-undo = Go back to revision { $revision }, whose Pods work.
+deployment-replace-first = Let the rollout remove an old Pod first. Until its replacement is ready, one Pod fewer answers requests.
+deployment-undo = Roll back to revision { $revision }, whose Pods work.
 deployment-overlap = Its selector also matches the Pods of { $other }. Services, budgets and autoscalers that use it count those too.
-replica-set-retired = { $object } has no Pods, as { $owner } wants it.
+replica-set-retired = { $object } has no Pods, because { $owner } has scaled it to 0.
 replica-set-old-pod = { $pod } still has the image { $image }, not { $wanted }. A new template applies only to Pods that are created later.
 replica-set-delete-old = Delete the old Pods, so that they are created from the new template.
 
@@ -62,17 +62,17 @@ stateful-set-waits = It starts its Pods in order, so { $later ->
     } for { $pod }.
 stateful-set-old-pod-stuck = { $pod } has an old template and is not ready. A StatefulSet waits for it to be ready before it updates anything, so it is never replaced.
 stateful-set-delete-pod = Delete { $pod }. It comes back with the same name and claims.
-stateful-set-undo = Go back to the previous revision, and delete the Pod that is stuck.
-stateful-set-updating = { $object } replaces its Pods one by one; { $old } to go.
+stateful-set-undo = Roll back to the previous revision, and delete the Pod that is stuck.
+stateful-set-updating = { $object } replaces its Pods one by one, and has { $old } left to replace.
 stateful-set-partition = { $object } has the partition { $partition }, so { $old ->
-        [one] 1 Pod below it keeps
-       *[other] { $old } Pods below it keep
+        [one] 1 Pod with a lower number keeps
+       *[other] { $old } Pods with lower numbers keep
     } the old template.
 stateful-set-lower-partition = Lower the partition to 0.
 stateful-set-no-service = The Pods of { $object } are ready but have no DNS names: their headless { $service } does not exist.
 stateful-set-service-not-headless = { $service } is not headless. A StatefulSet's Service should have clusterIP: None.
 stateful-set-create-service = Create the headless { $service }.
-stateful-set-name-service = Name { $service }. That field cannot be changed, so the StatefulSet and its Pods are created anew.
+stateful-set-name-service = Set serviceName to the name of { $service }. That field cannot be changed, so the StatefulSet and its Pods are created anew.
 
 ## DaemonSets
 
@@ -80,15 +80,15 @@ daemon-set-no-label = { $object } has no Pods: it asks for nodes with { $label }
 daemon-set-no-match = { $object } has no Pods: no node matches its node selector and affinity.
 daemon-set-near-label = { $node } has { $label }, which is nearly the same.
 daemon-set-tainted = { $object } has no Pods: the nodes that it selects are tainted. { $node } has { $taint }, which it does not tolerate.
-daemon-set-leaves-out = It leaves out { $count ->
+daemon-set-leaves-out = It runs no Pod on { $count ->
         [one] 1 node
        *[other] { $count } nodes
-    } for a taint that it does not tolerate: { $node } has { $taint }.
-daemon-set-updating = { $object } replaces its Pods node by node; { $old } to go.
+    } because of a taint that it does not tolerate: { $node } has { $taint }.
+daemon-set-updating = { $object } replaces its Pods node by node, and has { $old } left to replace.
 daemon-set-tolerate = Tolerate the taint.
-daemon-set-select = Select { $label }.
+daemon-set-select = Change the nodeSelector to { $label }.
 daemon-set-label-node = Label the nodes on which it should run, such as { $node }.
-daemon-set-undo = Go back to the previous revision, whose Pods work.
+daemon-set-undo = Roll back to the previous revision, whose Pods work.
 
 ## Jobs and CronJobs
 
@@ -107,8 +107,8 @@ job-retrying = { $failed ->
     } failed. It tries again up to { $limit } times, and waits longer each time.
 job-backoff-limit = { $object } has failed for good: its Pods failed more often than its backoffLimit of { $limit } allows.
 job-pods-gone = { $restarts_in_place ->
-        [yes] With restartPolicy: OnFailure the Job deletes its Pod when it gives up, and the logs with it
-       *[no] Its failed Pods were deleted, and their logs with them
+        [yes] With restartPolicy: OnFailure the Job deletes its Pod when it gives up, so the logs are gone too
+       *[no] Its failed Pods were deleted, so their logs are gone too
     }.
 job-deadline = { $object } has failed for good: it was not done within { $deadline }, its activeDeadlineSeconds, so its Pods were stopped.
 job-failure-policy = { $object } has failed for good, by its podFailurePolicy: { $message }
@@ -127,7 +127,7 @@ cron-job-on-schedule = { $object } is on schedule. Its next run is in { $wait }.
 cron-job-suspended = { $object } is suspended, so it starts no Jobs.
 cron-job-never-due = { $object } never runs: no date matches its schedule "{ $schedule }".
 cron-job-overdue = { $object } was due { $ago } ago and has started no Job.
-cron-job-blocked = { $job } has not ended after { $age }, and concurrencyPolicy: Forbid allows only one at a time.
+cron-job-blocked = { $job } has not ended after { $age }, and concurrencyPolicy: Forbid allows only one Job at a time.
 cron-job-missed = A run that cannot start within { $deadline } seconds is skipped (startingDeadlineSeconds).
 cron-job-last-unwell = The last run of { $object }, { $job }, has not succeeded.
 cron-job-changed = The last run of { $object }, { $job }, has failed. The template has changed since, and the next run is in { $wait }.
@@ -137,7 +137,7 @@ cron-job-drop-deadline = Let a late run start anyway.
 
 ## Autoscalers
 
-autoscaler-works = { $object } keeps { $target } at { $replicas }, between { $min } and { $max } replicas.
+autoscaler-works = { $object } keeps { $target } at a replica count of { $replicas }, within its range of { $min } to { $max }.
 autoscaler-inactive = { $object } cannot scale.
 autoscaler-no-kind = { $object } targets the kind { $kind } in "{ $version }". The cluster has no such kind that can be scaled.
 autoscaler-no-target = { $object } targets { $target }, which does not exist.
@@ -163,8 +163,8 @@ autoscaler-disabled = { $object } would scale { $is_down ->
     }, but its behavior has selectPolicy: Disabled for that.
 autoscaler-fights = { $object } and { $writer } both set the replicas of { $target }. { $writer } has overwritten them { $times } times in the last minutes.
 autoscaler-target-short = { $object } has { $target } at { $replicas } replicas, but not all of them work.
-autoscaler-name-target = Target { $target }.
-autoscaler-keep-one = Keep one autoscaler: delete { $other }. One can have several metrics.
+autoscaler-name-target = Point its scaleTargetRef to { $target }.
+autoscaler-keep-one = Keep one autoscaler: delete { $other }. A single autoscaler can use several metrics.
 autoscaler-set-request = Give the container a { $resource } request.
 autoscaler-install-server = Install metrics-server.
 autoscaler-raise-maximum = Raise the maximum to { $max }.
@@ -188,15 +188,15 @@ budget-too-strict = { $object } needs { $pods ->
        *[other] { $pods } healthy Pods
     }, and there are no more than that. It never allows an eviction, so a drain waits for ever.
 budget-bare-pods = { $object } allows no eviction: its Pods have no controller, so it cannot tell how many there should be.
-budget-use-number = Give such Pods a budget with a plain number for minAvailable, or run them by a Deployment.
+budget-use-number = Give such Pods a budget with a plain number for minAvailable, or run them with a Deployment.
 budget-cannot-count = { $object } allows no eviction, because it cannot tell how many Pods there should be: { $message }
 budget-not-counted = { $object } allows no eviction until its controller has counted its Pods.
-budget-select = Select { $label }.
+budget-select = Change the budget's selector to { $label }.
 budget-keep-one = Keep one budget: delete { $other }.
 budget-add-replica = Give { $workload } one replica more than the budget needs.
-budget-allow-one = Let the budget spare one Pod.
+budget-allow-one = Change the budget so that it allows one Pod to be evicted.
 limits-refuse = { $object } keeps { $workload } from creating what it needs.
-limits-quota-usage = { $object } holds back no workload. In use: { $usage }.
+limits-quota-usage = { $object } is not blocking any workload. In use: { $usage }.
 limits-quota-used-up = Nothing is left of { $resources }: the next request for that is refused.
 limits-quota-not-counted = The controller has not yet counted the usage of { $object }.
 
@@ -205,9 +205,9 @@ limits-quota-not-counted = The controller has not yet counted the usage of { $ob
 deletion-waits = { $object } was deleted, and waits for { $remaining }{ $others ->
         [0] { "" }
        *[other] { " " }and { $others } more
-    } to go.
+    } to be removed.
 deletion-under-way = { $object } is being deleted.
-deletion-unserved = { $object } was deleted, but stays while { $service } is down: nobody can tell whether that API has objects in it.
+deletion-unserved = { $object } was deleted, but stays while { $service } is down: Kubernetes cannot check whether the namespace still holds objects of that API.
 deletion-own-finalizer = { $object } is empty, but stays until the finalizer { $finalizer } is removed from its spec.
 deletion-remove-service = If that API is no longer needed, delete { $service }.
 
@@ -219,12 +219,12 @@ extension-names-taken = { $object } is not served, because another definition ha
 binding-grants = { $object } grants { $role } to: { $subjects }.
 binding-no-subjects = { $object } has no subjects, so it grants nothing.
 binding-no-account = { $object } names { $account } in the namespace { $namespace }, which does not exist.
-binding-name-account = Name the ServiceAccount { $account }.
+binding-name-account = Change the binding's subject to the ServiceAccount { $account }.
 signing-issued = { $object } has its certificate.
 signing-pending = { $object } from { $user } waits for somebody to approve it.
 signing-denied = { $object } was denied, and that is final.
 signing-failed = The signer has refused { $object }: { $message }
 signing-approved = { $object } is approved, and waits to be signed.
 signing-no-signer = { $object } is approved, but nothing in the cluster signs for { $signer }.
-signing-approve = Check whom the certificate would name, then approve it.
+signing-approve = Check which user and groups the certificate would be for, then approve the request.
 signing-ask-again = Delete it and create a new request.

@@ -1,9 +1,9 @@
 missing = { $object } 不存在。
 deleted = { $object } 已被删除。
 near-name = 有一个 { $object }，名称几乎一样。
-other-namespace = 命名空间 { $namespace } 里有 { $object }，但名称只在自己的命名空间里有效。
+other-namespace = 命名空间 { $namespace } 里有 { $object }，但名称只会在引用它的那个命名空间里查找。
 finalizers = { $object } 已被删除，但要等这些 finalizer 移除后才会消失：{ $finalizers }。
 remove-finalizers = 让负责移除 finalizer 的控制器恢复运行。如果没有这个控制器，就自己移除；它本该清理的东西会留下来。
 condition = { $object } 的状况 { $condition } 不成立：{ $message }
 nothing-wrong = { $object } 没有问题。
-only-time = 什么都不必改，只需要时间。
+only-time = 不需要修改任何东西，再等一会儿即可。

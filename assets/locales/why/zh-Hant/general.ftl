@@ -1,9 +1,9 @@
 missing = { $object } 不存在。
 deleted = { $object } 已被刪除。
 near-name = 有一個 { $object }，名稱幾乎一樣。
-other-namespace = 命名空間 { $namespace } 裡有 { $object }，但名稱只在自己的命名空間裡有效。
+other-namespace = 命名空間 { $namespace } 裡有 { $object }，但名稱只會在引用它的那個命名空間裡尋找。
 finalizers = { $object } 已被刪除，但要等這些 finalizer 移除後才會消失：{ $finalizers }。
 remove-finalizers = 讓負責移除 finalizer 的控制器恢復運作。如果沒有這個控制器，就自己移除；它本該清理的東西會留下來。
 condition = { $object } 的條件 { $condition } 不成立：{ $message }
 nothing-wrong = { $object } 沒有問題。
-only-time = 什麼都不必改，只需要時間。
+only-time = 不需要修改任何東西，再等一下就好。
