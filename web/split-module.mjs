@@ -10,9 +10,9 @@ const I32_CONST = 0x41;
 const I32_STORE8 = 0x3a;
 
 const TERMINAL = { type: "terminalView", columns: 140, rows: 40 };
-const MOVING = ["\x1b[B", "\x1b[A", "\x1b[6~", "\x1b[5~"];
+const MOVING = ["\x1b[B", "\x1b[A", "\x1b[D", "\x1b[C", "\x1b[6~", "\x1b[5~"];
 /** One search that is given up, and one of several words that is kept. */
-const SEARCHING = [..."/p\x7f\x1b", ..."/full but idle\r"];
+const SEARCHING = [..."/p\x7f\x1b", ..."/pending idle\r"];
 const BROWSING = [
   ...[...MOVING, ...SEARCHING].map((data) => ({ type: "keys", data })),
   ...["move", "wheelDown", "wheelUp"].map((action) => ({ type: "mouse", action, column: 5, row: 20 })),
@@ -30,6 +30,7 @@ const VISITS = [
 function arrival(language, view, seconds) {
   return [
     { type: "start", progress: null, language },
+    { type: "clock", seconds: 1_800_000_000 },
     { type: "reduceMotion", isReduced: false },
     { type: "chooseSize", isSmall: false },
     { type: "keepAttempts", attempts: {}, last: null },

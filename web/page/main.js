@@ -182,6 +182,7 @@ async function startSimulation() {
   simulation = new Simulation({ onDownload: showProgress, onDownloaded, onResponse, onCrash });
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
+  tellTime();
   applyMotion();
   // The hall of 5,000 servers takes hundreds of megabytes.
   send({ type: "chooseSize", isSmall: isPhone || navigator.deviceMemory < 4 });
@@ -315,6 +316,12 @@ prefersStillness.onchange = applyMotion;
 document.onvisibilitychange = () => send({ type: "focus", hasFocus: !document.hidden });
 onFile($("#file"), openFile);
 onFolder($("#folder"), openFolder);
+/** The review goes by the calendar, which the simulation cannot read. */
+function tellTime() {
+  send({ type: "clock", seconds: Math.floor(Date.now() / 1000) });
+}
+setInterval(tellTime, 60_000);
+
 onStoredByOtherTab("progress", (progress) => send({ type: "mergeProgress", file: "progress", text: progress }));
 onStoredByOtherTab(attemptKey(""), (attempt, lesson) => send({ type: "attemptStored", lesson, text: attempt }));
 addEventListener("hashchange", isClass ? () => location.reload() : onAddressChanged);

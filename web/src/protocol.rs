@@ -18,6 +18,10 @@ pub(crate) enum Request {
         progress: Option<String>,
         language: String,
     },
+    /// The seconds since 1970, by which the review goes.
+    Clock {
+        seconds: u64,
+    },
     /// From now on attempts are kept. These are the stored ones by lesson, and the lesson that was
     /// played last.
     KeepAttempts {

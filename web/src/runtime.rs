@@ -1,7 +1,9 @@
 //! Handles the requests of the page: the browser's counterpart of the terminal's event loop.
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::mem::take;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
@@ -12,7 +14,7 @@ use podlab_scenario::{Language, Size, load, load_stored};
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
-use podlab_tui::app::{App, Start};
+use podlab_tui::app::{App, Start, history};
 use podlab_tui::attempts::Opening;
 use podlab_tui::event::Event;
 use podlab_tui::lesson_list::LessonList;
@@ -38,6 +40,9 @@ pub(crate) struct Runtime {
     view: Option<View>,
     page: Page,
     stored_progress: Progress,
+    stored_history_size: usize,
+    /// As the page has last told it.
+    seconds: Rc<Cell<u64>>,
 }
 
 impl Runtime {
@@ -50,6 +55,8 @@ impl Runtime {
             view: None,
             page: Page::default(),
             stored_progress: Progress::default(),
+            stored_history_size: 0,
+            seconds: Rc::default(),
         }
     }
 
@@ -97,6 +104,7 @@ impl Runtime {
     fn execute(&mut self, request: Request, response: &mut Response) -> Result<(), String> {
         match request {
             Request::Start { progress, language } => self.start(progress.as_deref(), &language)?,
+            Request::Clock { seconds } => self.set_clock(seconds)?,
             Request::TerminalView { columns, rows } => {
                 self.view = Some(View::terminal(columns, rows));
                 self.app.on(Event::Resize(columns, rows));
@@ -185,7 +193,15 @@ impl Runtime {
         let tag = progress.language.as_deref().unwrap_or(browser_language);
         self.app.set_language(Language::from_tag(tag));
         self.app.set_progress(progress);
-        Ok(())
+        stored.map_or(Ok(()), |text| history::merge(&mut self.app, text))
+    }
+
+    fn set_clock(&mut self, seconds: u64) -> Result<(), String> {
+        if self.seconds.replace(seconds) > 0 {
+            return Ok(());
+        }
+        let seconds = Rc::clone(&self.seconds);
+        history::keep(&mut self.app, Box::new(move || seconds.get()), None)
     }
 
     fn open_folder(&mut self, name: &str, files: BTreeMap<String, String>) -> Result<(), String> {
@@ -212,11 +228,7 @@ impl Runtime {
     }
 
     fn merge_progress(&mut self, file: &str, text: &str) -> Result<(), String> {
-        let other = Progress::from_json(text).map_err(|error| format!("{file}: {error}"))?;
-        let mut progress = self.app.lesson_list().progress.clone();
-        progress.merge(&other);
-        self.app.set_progress(progress);
-        Ok(())
+        history::merge(&mut self.app, text).map_err(|error| format!("{file}: {error}"))
     }
 
     fn join(&mut self, seat: &str, client: u32) -> Result<(), String> {
@@ -247,11 +259,13 @@ impl Runtime {
     /// The progress as JSON, if the page has not been given it yet.
     fn changed_progress(&mut self) -> Option<String> {
         let progress = &self.app.lesson_list().progress;
-        if *progress == self.stored_progress {
+        let history_size = history::size(&self.app);
+        if *progress == self.stored_progress && history_size == self.stored_history_size {
             return None;
         }
         self.stored_progress = progress.clone();
-        Some(progress.to_json())
+        self.stored_history_size = history_size;
+        Some(history::to_json(&self.app))
     }
 
     fn solution_history(&self, name: &str, solution: usize) -> Result<Vec<String>, String> {

@@ -115,7 +115,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   const downloads = [];
   ada.context().on("request", (request) => downloads.push(request.url().split("/").pop()));
   await ada.goto(printed("Address"));
-  await sees(ada, /Full but idle[^]*Need help/);
+  await sees(ada, /Pending on idle nodes[^]*Need help/);
   assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
   await press(ada, "Escape", "+", "+", "+", "+", "Escape");
   await ada.keyboard.type(`${SOLUTION}\n`);

@@ -12,7 +12,7 @@ await visit({ executablePath: findChromium({ isWhole: true }) }, async ({ page, 
   // Times are taken in the page, from the last key (or the navigation) until the text is in the document.
   await page.addInitScript(() => {
     let start = 0;
-    Object.assign(window, { awaited: "Scenarios", took: null });
+    Object.assign(window, { awaited: "Chapters", took: null });
     addEventListener("keydown", () => (start = performance.now()), { capture: true });
     new MutationObserver(() => {
       if (document.querySelector(".xterm-rows")?.textContent.includes(window.awaited)) window.took ??= performance.now() - start;

@@ -28,10 +28,10 @@ spec:
 test("a lesson is played by keyboard from home to solved, with a reload in the middle and no server after it", () =>
   visit(INSTALLING, async ({ context, page, url, sees, press, picture, stopServer }) => {
     await page.goto(url);
-    await sees("Scenarios");
+    await sees("Chapters");
     await picture("home");
-    await page.keyboard.type("/full but idle\n");
-    await sees("▶ ○ Full but idle");
+    await page.keyboard.type("/pending idle\n");
+    await sees("○ Pending on idle nodes");
     await press("Enter");
     await sees("GUESS FIRST");
     await press("1", "Enter");
@@ -76,18 +76,18 @@ test("the first screen takes keys as soon as it is there", () =>
     faults.clear();
     setTimeout(() => response.end('{"version": 1, "lessons": []}'), 2000);
 
-    await sees("Scenarios");
-    await page.keyboard.type("/full but idle\n");
-    await sees("▶ ○ Full but idle");
+    await sees("Chapters");
+    await page.keyboard.type("/pending idle\n");
+    await sees("○ Pending on idle nodes");
   }));
 
 test("home needs only the first part of the module, and a lesson waits for the second", () =>
   visit({}, async ({ page, faults, url, sees, press, picture }) => {
     const asked = new Promise((resolve) => faults.set(PARTS.second.name, resolve));
     await page.goto(url);
-    await sees("Scenarios");
-    await page.keyboard.type("/full but idle\n");
-    await sees("▶ ○ Full but idle");
+    await sees("Chapters");
+    await page.keyboard.type("/pending idle\n");
+    await sees("○ Pending on idle nodes");
 
     await press("Enter");
     const packed = readFromSite(PARTS.second.name);
@@ -100,7 +100,7 @@ test("home needs only the first part of the module, and a lesson waits for the s
     // The whole module knows what the first part was told: which lesson is selected.
     response.end(packed.subarray(packed.length / 2));
     await sees("GUESS FIRST");
-    assert.equal(await page.title(), "Full but idle · podlab");
+    assert.equal(await page.title(), "Pending on idle nodes · podlab");
   }));
 
 test("a second part that broke off is fetched again, and without it the attempt stays as it is", () =>
@@ -108,11 +108,11 @@ test("a second part that broke off is fetched again, and without it the attempt 
     const refuse = (response) => response.writeHead(503).end();
     const refused = new Promise((resolve) => faults.set(PARTS.second.name, (response) => resolve(refuse(response))));
     await page.goto(url);
-    await sees("Scenarios");
+    await sees("Chapters");
     await refused;
     faults.clear();
     await press("Enter");
-    await sees("○ 1/5");
+    await sees("○ 1/6");
 
     faults.set(PARTS.second.name, refuse);
     await page.reload();
@@ -124,7 +124,7 @@ test("a second part that broke off is fetched again, and without it the attempt 
 
     faults.clear();
     await page.reload();
-    await sees("○ 1/5");
+    await sees("○ 1/6");
     problems.length = 0;
   }));
 
@@ -136,13 +136,13 @@ test("attempts of earlier releases go on, and one that replays differently is se
     const same = released("d709d36/attempts/hello-pod-1").replace(/,"history":\d+/g, "");
     const different = released("dd9b91ed/attempts/helm-1");
     await page.goto(url);
-    await sees("Scenarios");
+    await sees("Chapters");
     await page.evaluate(
       (attempts) => attempts.forEach(([lesson, text]) => localStorage.setItem(`podlab:attempt:${lesson}`, text)),
       [["hello-pod", same], ["helm", different]],
     );
     await page.reload();
-    await sees("Scenarios");
+    await sees("Chapters");
 
     await page.goto(`${url}#hello-pod`);
     await sees("This lesson has a newer text");
@@ -173,11 +173,11 @@ test("an attempt waits at home, and travels as a file and as a link without repl
 
     for (const open of [() => page.goto(link), async () => drop("a.jsonl", fs.readFileSync(await download.path(), "utf8"))]) {
       await open();
-      await sees("A replay of");
+      await sees("This replay is");
       await page.keyboard.type("get namespace shared later\n");
       await sees(/shared\s+Active[^]*"later" not found/);
       await press("Escape", "q");
-      await sees("Go on where you were: Full but idle");
+      await sees("Go on where you were: Pending on idle nodes");
     }
     await page.goto(link.slice(0, -5));
     await sees("This link is incomplete");
@@ -212,7 +212,7 @@ test("three lessons are played from home to solved with the mouse alone", async 
       for (const step of lesson.split(/\r?\n/)) await steps[step.split(" ")[0]](step.replace(/^\w+ /, ""));
       await picture(`mouse-${index}`);
       await page.goBack();
-      await sees("Scenarios");
+      await sees("Chapters");
     }
     assert.equal(await page.title(), "podlab: a Kubernetes cluster that you may break");
   });
@@ -247,8 +247,8 @@ test("on a phone a lesson is solved by taps, and a screen reader gets it as text
     await cluster.getByText(/\/s lost/).first().waitFor();
     await picture("phone-home");
     await page.getByRole("searchbox").fill("idle");
-    await page.getByRole("button", { name: "Hello, Pod" }).waitFor({ state: "hidden" });
-    await tap("Full but idle");
+    await page.getByRole("button", { name: "Restart policies" }).waitFor({ state: "hidden" });
+    await tap("Pending on idle nodes");
     await sees("Step 1/2");
     await picture("phone-story");
     await tap("kubectl get pods -o wide");
@@ -354,9 +354,9 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
   visit({}, async ({ page, url, sees, drop, picture }) => {
     await page.clock.install();
     await page.goto(url);
-    await sees("Scenarios");
+    await sees("Chapters");
     await drop("progress.json", '\ufeff{"scenarios": {"hello-pod": {"stepsDone": 3, "isSolved": true, "bestSeconds": 60}}}');
-    await sees("✔ Hello, Pod");
+    await sees("✔ Restart policies");
     await drop("mine.yaml", scenario("stepz: []"));
     await sees(/mine.yaml:7:3: unknown field `stepz`\s+did you mean `steps`/);
     await picture("damaged");
@@ -442,7 +442,7 @@ test("a start that fails says why, a system without a locale is English, and Saf
     problems.length = 0;
 
     await page.goto(url);
-    await sees("Scenarios");
+    await sees("Chapters");
     await press("Enter");
     await sees("Safari deletes your progress after seven days");
 

@@ -1,10 +1,15 @@
 //! `podlab lint`: what is wrong with scenario files.
 
 use std::io::Write;
+use std::path::Path;
 
 use serde_json::json;
 
+use podlab_engine::Sort;
+use podlab_scenario::Scenario;
+use podlab_scenario::course::Course;
 use podlab_scenario::killercoda::Converted;
+use podlab_scenario::lint::course::{Placed, lint_course};
 use podlab_scenario::lint::{Finding, Severity};
 
 use super::BAD_INPUT;
@@ -21,6 +26,7 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     let (converted, lessons) = killercoda::with_lessons(&args.paths)?;
     let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
     findings.extend(lessons.iter().flat_map(LessonFile::lint));
+    findings.extend(course_findings(&lessons));
 
     for finding in &findings {
         print(finding, args.output, out)?;
@@ -40,6 +46,30 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     }
 
     Ok(if findings.iter().any(is_error) { BAD_INPUT } else { 0 })
+}
+
+/// The lessons of a folder are a course, in the order of their labels `order`.
+fn course_findings(files: &[LessonFile]) -> Vec<Finding> {
+    let declaring =
+        files.iter().filter(|it| it.text.contains("teaches") || it.text.contains("needs"));
+    if declaring.count() < 2 {
+        return Vec::new();
+    }
+    // One that does not load has its finding already.
+    let mut lessons = Vec::from_iter(files.iter().filter_map(|file| file.load().ok()));
+
+    let course = Course::get();
+    let folder = |lesson: &Scenario| Path::new(&*lesson.source).parent().map(Path::to_owned);
+    let place = |lesson: &Scenario| course.lessons().position(|name| name == lesson.name());
+    lessons.stable_sort_by_key(|lesson| (folder(lesson), lesson.order(), place(lesson)));
+
+    let in_folder = |lessons: &[Scenario]| {
+        let placed = lessons
+            .iter()
+            .map(|lesson| Placed { lesson, is_extra: course.is_extra(lesson.name()) });
+        lint_course(&Vec::from_iter(placed))
+    };
+    lessons.chunk_by(|one, other| folder(one) == folder(other)).flat_map(in_folder).collect()
 }
 
 fn is_error(finding: &Finding) -> bool {

@@ -18,7 +18,7 @@ use super::event_loop::{Keyboard, run};
 use super::event_reader::has_to_end;
 use super::failure::{Failure, warn};
 use super::local_host::LocalHost;
-use super::progress_file::ProgressFile;
+use super::progress_file::{ProgressFile, keep_history};
 use super::terminal::TerminalGuard;
 use super::{args, environment, killercoda, plain, progress_line, signals, sources};
 
@@ -160,7 +160,12 @@ pub(super) fn save_at_end(app: &mut App) {
 /// The app at home, with the user's attempts, and with the lessons of `folders` and of the data
 /// folder.
 pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App, Failure> {
+    let progress = options.progress.clone();
     let mut app = app(None, options)?;
+    if let Some(path) = progress {
+        keep_history(&mut app, &path).map_err(io::Error::other)?;
+    }
+
     let mut lessons = Vec::new();
     for folder in folders {
         lessons.extend(sources::lessons_in(folder)?);

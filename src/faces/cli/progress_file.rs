@@ -2,11 +2,15 @@
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::time::{SystemTime, UNIX_EPOCH};
 
 use podlab_model::text;
+use podlab_session::review::{Log, LogStore};
 use podlab_session::{Progress, ProgressStore};
+use podlab_tui::app::{App, history};
 
+use super::failure::warn;
 use super::files;
 
 pub struct ProgressFile(pub PathBuf);
@@ -39,6 +43,50 @@ impl ProgressFile {
             Err(error) => return Err(error),
         };
         files::write_atomically(&self.0, text.as_bytes())
+    }
+
+    fn merge_log(&self, log: &Log) -> io::Result<Log> {
+        // To read it, the folder need neither exist nor be writable.
+        let _lock = (log.size() > 0).then(|| self.lock()).transpose()?;
+        let stored = match self.read() {
+            Err(error) if error.kind() == ErrorKind::NotFound => "{}".to_owned(),
+            stored => stored?,
+        };
+
+        let mut all = Log::from_json(&stored).map_err(io::Error::other)?;
+        let size = all.size();
+        all.merge(log);
+        if all.size() > size {
+            let text = log.merged_into(&stored).map_err(io::Error::other)?;
+            files::write_atomically(&self.0, text.as_bytes())?;
+        }
+        Ok(all)
+    }
+}
+
+/// Lets the app keep its history in the file at `path`. The progress of other devices is merged
+/// in: each file beside it with a name such as `progress-laptop.json`.
+pub(super) fn keep_history(app: &mut App, path: &Path) -> Result<(), String> {
+    #[expect(clippy::disallowed_methods, reason = "the review goes by the calendar")]
+    let clock = || SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
+    history::keep(app, Box::new(clock), Some(Box::new(ProgressFile(path.to_owned()))))?;
+
+    // The folder is made when something is saved.
+    for entry in fs::read_dir(files::folder_of(path)).into_iter().flatten().flatten() {
+        let (name, other) = (entry.file_name().display().to_string(), entry.path());
+        if name.starts_with("progress") && name.ends_with(".json") && other != path {
+            let text = ProgressFile(other.clone()).read().map_err(|error| error.to_string());
+            if let Err(error) = text.and_then(|text| history::merge(app, &text)) {
+                warn(format_args!("{} is left out: {error}", other.display()));
+            }
+        }
+    }
+    Ok(())
+}
+
+impl LogStore for ProgressFile {
+    fn merge(&self, log: &Log) -> Result<Log, String> {
+        self.merge_log(log).map_err(|error| format!("{}: {error}", self.0.display()))
     }
 }
 

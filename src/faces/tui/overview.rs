@@ -1,5 +1,5 @@
 //! A small picture of a cluster as data: its nodes with their Pods, what has just changed, and where
-//! requests go. Home draws it in cells, and the text view of the browser as boxes to tap.
+//! requests go. The text view of the browser draws it as boxes to tap.
 
 use std::sync::Arc;
 
@@ -136,10 +136,6 @@ impl NodeView {
             pods.truncate(PODS_MAX);
         }
         Self { pods, more_pods, ..self }
-    }
-
-    pub(crate) fn requests(&self) -> Requests {
-        self.pods.iter().map(|pod| pod.requests).max().unwrap_or(Requests::None)
     }
 }
 

@@ -1,5 +1,7 @@
 //! What an action does on every screen that does not handle it itself.
 
+use podlab_scenario::draw::card::CardDraw;
+
 use super::ui::Ui;
 use crate::action::{Action, ClassCommand, TimeCommand, View};
 use crate::guidance::ending;
@@ -93,7 +95,8 @@ fn loss_on_leaving(ui: &Ui) -> Option<&'static str> {
     if ui.has_unsaved_work() {
         return Some("confirm-unsaved");
     }
-    if ui.attempts.is_viewing || ui.class.is_some() {
+    let is_card = CardDraw::named(session.scenario().name()).is_some();
+    if ui.attempts.is_viewing || ui.class.is_some() || is_card {
         return None;
     }
 

@@ -31,6 +31,7 @@ mod default_action;
 mod early_command;
 mod editing;
 mod frame;
+pub mod history;
 mod host;
 pub mod keyboard;
 pub(crate) mod layout;

@@ -6,7 +6,7 @@ use podlab_engine::SimTime;
 use ratatui::layout::Rect;
 
 use podlab_scenario::{Language, Scenario};
-use podlab_session::{Session, SessionError};
+use podlab_session::{Session, SessionError, help};
 
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
@@ -60,6 +60,8 @@ pub(crate) struct Ui {
     pub(super) ends_on_leave: bool,
     /// Whether the keys come from the plain mode, where a new step takes nothing away.
     pub(crate) is_plain: bool,
+    /// Whether an answer of *why* was shown that the journal does not have yet.
+    pub(crate) has_asked_why: bool,
     pub(super) is_over: bool,
     pub(super) is_dirty: bool,
     start: Start,
@@ -88,6 +90,7 @@ impl Ui {
             shell_requested: false,
             ends_on_leave: false,
             is_plain: false,
+            has_asked_why: false,
             is_over: false,
             is_dirty: true,
             start,
@@ -257,7 +260,10 @@ impl Ui {
     pub(crate) fn execute(&mut self, command: UiCommand) {
         match command {
             UiCommand::Handled => {}
-            UiCommand::Open(screen) => self.stack.push(screen),
+            UiCommand::Open(screen) => {
+                self.has_asked_why |= screen.name() == ScreenName::Why;
+                self.stack.push(screen);
+            }
             // Closing the view of a session shows the lesson, not home.
             UiCommand::Close if self.active.is_some() && !self.stack.is_over_view() => {
                 self.show(View::Lesson)
@@ -342,6 +348,10 @@ impl Ui {
 
         let is_viewing = self.attempts.is_viewing;
         let session = &mut active.session;
+        // An input would end a look at the past, so it waits for the present.
+        if !is_viewing && !session.is_in_the_past() && std::mem::take(&mut self.has_asked_why) {
+            help::note_why(session);
+        }
         let is_progress = !is_viewing && self.lesson_list.record(session.lesson());
 
         // A raised speed returns to the usual one, so that the next step is not missed.
@@ -397,6 +407,7 @@ impl Ui {
 
         self.sessions_opened += 1;
         self.newer_lesson = None;
+        self.has_asked_why = false;
         self.preview.close();
         let active = self.active.insert(ActiveSession::new(session));
         active.preferences = self.preferences;

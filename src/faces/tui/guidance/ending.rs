@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_scenario::Lesson;
+use podlab_scenario::draw::card::CardDraw;
 use podlab_scenario::script::Effect;
 use podlab_session::Input;
 use podlab_session::teacher::Author;
@@ -14,6 +15,7 @@ use crate::action::ClassCommand;
 use crate::locale::minutes_and_seconds;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
+use crate::state::course;
 use crate::wording::fault_effect;
 
 /// Of more deeds, only the last are listed.
@@ -74,10 +76,32 @@ fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
 
 /// How long the lesson took, and with how many hints.
 pub(crate) fn solved_sentence(context: &ScreenContext<'_>, lesson: &Lesson) -> String {
+    if let Some(sentence) = card_sentence(context, lesson) {
+        return sentence;
+    }
+
     let took = lesson.solved_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
     let time = minutes_and_seconds(took);
     let values = [("time", time.into()), ("hints", lesson.hints_taken().into())];
     context.locale.with("lesson-solved", &values)
+}
+
+/// What a card has achieved, and when it comes back.
+fn card_sentence(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
+    let draw = CardDraw::named(lesson.scenario().name())?;
+    let review = &context.lesson_list.review;
+    let standing = review.standing();
+
+    let lessons = &draw.card.lessons;
+    let is_mastered =
+        draw.card.is_task() && lessons.iter().any(|it| standing.mastered.contains(it));
+    let id = match (review.log.result_of(&draw)?, draw.skips) {
+        (false, Some(_)) => "review-not-skipped",
+        (false, None) => "review-failed",
+        (true, _) if is_mastered => "review-mastered",
+        (true, _) => "review-passed",
+    };
+    Some(context.locale.with(id, &[("days", standing.days_until(draw.card).unwrap_or(1).into())]))
 }
 
 /// The lesson that follows a finished one.
@@ -103,8 +127,24 @@ pub(crate) fn next_lesson<'c>(context: &ScreenContext<'c>) -> Option<NextLesson<
         });
     }
 
-    let is_free = !context.active?.is_only_lesson;
-    let next = context.lesson_list.next_after(session.scenario().name()).filter(|_| is_free)?;
+    let list = context.lesson_list;
+    let name = session.scenario().name();
+    let next = match CardDraw::named(name) {
+        _ if context.active?.is_only_lesson => return None,
+        None => course::next_after(list, name)?,
+        Some(CardDraw { skips: Some(it), .. }) if list.is_solved(it) => {
+            course::next_after(list, it)?
+        }
+        Some(CardDraw { skips: Some(it), .. }) => list.get(it)?,
+        Some(_) => {
+            let standing = list.review.standing();
+            return Some(NextLesson {
+                title: standing.due.first()?.card.title.get(language),
+                minutes: if standing.due[0].card.is_task() { 2 } else { 1 },
+                command: UiCommand::Resume(list.next_card()?),
+            });
+        }
+    };
     let command = UiCommand::Play(Arc::clone(next));
     Some(NextLesson {
         title: next.spec().title.get(language),
@@ -113,7 +153,7 @@ pub(crate) fn next_lesson<'c>(context: &ScreenContext<'c>) -> Option<NextLesson<
     })
 }
 
-/// `Next: Full but idle (5 min)`
+/// `Next: Pending on idle nodes (5 min)`
 pub(crate) fn next_title(context: &ScreenContext<'_>, next: &NextLesson<'_>) -> String {
     let values = [("title", next.title.into()), ("minutes", next.minutes.into())];
     context.locale.with("lesson-next", &values)

@@ -9,6 +9,7 @@ pub mod instruction;
 pub(crate) mod keys;
 pub(crate) mod node_shell;
 pub(crate) mod pages;
+pub(crate) mod question;
 pub(crate) mod secrets;
 pub(crate) mod story_code;
 pub mod story_commands;

@@ -1,7 +1,10 @@
 //! The commands in the text of a lesson, which the prompt suggests.
 
+use podlab_engine::{SimTime, Sort};
+use podlab_scenario::LessonAction;
 use podlab_scenario::script::only_looks;
 use podlab_scenario::spec::Step;
+use podlab_scenario::teaching::Teaching;
 use podlab_session::Session;
 
 use super::node_shell::{self, EXIT};
@@ -13,8 +16,11 @@ const PROGRAMS: [&str; 20] = [
     "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
     "jq", "yq", "sed", "curl", "export", "docker", "podman", "docs",
 ];
+/// A block of code that begins with one of these is not meant for the node of the block before.
+const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
 
 /// A command for the workstation.
+#[derive(Clone, PartialEq)]
 struct StoryCommand {
     line: String,
     /// After a bare `ssh HOST`: the commands for that node, with the `exit`.
@@ -46,11 +52,11 @@ pub(crate) fn keeps_step(context: &ScreenContext<'_>) -> bool {
     let Some(session) = context.session().filter(|it| !it.is_in_the_past()) else { return false };
     let lesson = session.lesson();
     let is_in_story = lesson.assessment().is_none() && !lesson.is_behind();
-    let Some(step) = lesson.step().filter(|step| is_in_story && step.goal.is_some()) else {
+    if !is_in_story || lesson.step().is_none_or(|step| step.goal.is_none()) {
         return false;
-    };
+    }
 
-    let commands = commands_of(context, step);
+    let commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.current()]);
     if lesson.current() + 1 < lesson.steps().len() {
         return !commands.is_empty();
     }
@@ -68,56 +74,55 @@ fn shows_result(line: &str) -> bool {
 /// Whether the story has a command that changes something, and that was not run yet.
 pub(crate) fn has_change_left(context: &ScreenContext<'_>) -> bool {
     let commands = for_workstation(context);
-    commands.iter().any(|command| !only_looks(&command.line) && !is_done(context, command))
+    left(context, &commands).into_iter().any(|index| !only_looks(&commands[index].line))
 }
 
 fn present_host(context: &ScreenContext<'_>) -> Option<String> {
     node_shell::prompt(context.active?.terminal()?).map(|line| line.host)
 }
 
-/// Where the story has nothing to do on this node, or nothing more, it leads back.
+/// Where the story goes on elsewhere, it leads back.
 fn for_node(context: &ScreenContext<'_>, host: &str) -> Vec<String> {
     let commands = for_workstation(context);
-    let is_behind = context.session().is_some_and(|session| session.lesson().is_behind());
-    let goes_on = is_behind || !commands.is_empty();
+    let is_here = |command: &StoryCommand| node_shell::login_host(&command.line) == Some(host);
+    let goes_on = left(context, &commands).into_iter().any(|index| !is_here(&commands[index]));
 
-    let logins =
-        commands.into_iter().filter(|command| node_shell::login_host(&command.line) == Some(host));
-    let lines: Vec<String> = logins.flat_map(|login| login.on_node).collect();
-    if lines.is_empty() && goes_on { vec![EXIT.to_owned()] } else { lines }
+    let mut lines = Vec::from_iter(commands.into_iter().filter(is_here).flat_map(|it| it.on_node));
+    if goes_on && lines.last().is_none_or(|last| last != EXIT) {
+        lines.push(EXIT.to_owned());
+    }
+    lines
 }
 
-/// The commands of the present step and of its hints that were taken. Before them come read-only
-/// commands of the previous step that the learner has skipped. Once the goal is reached, only
-/// read-only commands are left.
+/// The commands of the shown step and of its hints that were taken. Once the goal is reached, only
+/// read-only commands are left. A step that the learner is to do alone has none.
 fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
     let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
-    let steps = &lesson.scenario().spec().steps;
-    let mut commands = Vec::new();
-    if let Some(before) = lesson.shown().checked_sub(1) {
-        commands.extend(skipped_commands(context, &steps[before]));
-    }
-    if let Some(step) = steps.get(lesson.shown()) {
-        commands.extend(commands_of(context, step));
+    let Some(state) = lesson.steps().get(lesson.shown()) else { return Vec::new() };
+    if Teaching::of(lesson.scenario()).is_unaided(lesson.shown()) {
+        return Vec::new();
     }
 
-    let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
-    commands.extend(hints.flat_map(|hint| {
+    let mut commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.shown()]);
+    for hint in &state.hints {
         // Every second piece stands between back-quotes.
         let pieces = hint.get(context.language()).split('`').skip(1).step_by(2);
         // A single word is the name of something.
-        parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT))
-    }));
+        let mut new = parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT));
+        new.retain(|command| !commands.contains(command));
+        commands.extend(new);
+    }
 
     if lesson.is_behind() {
-        commands.retain(|command| shows_result(&command.line));
+        for login in &mut commands {
+            login.on_node.retain(|line| shows_result(line) && line != EXIT);
+        }
+        commands.retain(|command| !command.on_node.is_empty() || shows_result(&command.line));
     }
     commands
 }
 
-/// The index of the first command that begins with `typed` and has not been run yet. A command that
-/// changes something is suggested again when the command before it was run again: after a second
-/// delete comes a second create.
+/// The index of the first command that begins with `typed` and is still to be run.
 #[must_use]
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     if let Some(commands) = of_page(context) {
@@ -126,26 +131,61 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     if let Some(host) = present_host(context) {
         return next_on_node(context, &host, typed);
     }
+
     let commands = for_workstation(context);
+    left(context, &commands).into_iter().find(|index| extends(&commands[*index].line, typed))
+}
 
-    let last = context.active.and_then(|active| {
-        let latest = active.commands().max_by_key(|command| command.started_at);
-        latest.map(|command| &*command.line).or(active.console.last_run())
-    });
-    let behind = last
-        .and_then(|last| commands.iter().position(|it| command_line::is_same(&it.line, last)))
-        .map(|place| place + 1);
-    let again = behind.filter(|place| {
-        commands.get(*place).is_some_and(|next| {
-            extends(&next.line, typed) && !only_looks(&next.line) && next.on_node.is_empty()
-        })
-    });
+/// The indexes of the commands that are still to be run. Each line that was entered in this step
+/// ticks off one of them, so following the suggestions comes to an end.
+fn left(context: &ScreenContext<'_>, commands: &[StoryCommand]) -> Vec<usize> {
+    let is_change = |index: usize| !only_looks(&commands[index].line);
+    let is_plain = |index: &usize| commands[*index].on_node.is_empty();
+    let mut left = Vec::from_iter(0..commands.len());
+    left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
 
-    again.or_else(|| {
-        commands
-            .iter()
-            .position(|command| extends(&command.line, typed) && !is_done(context, command))
-    })
+    for line in entered_in_step(context) {
+        let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
+        let found = left.iter().copied().find(is_it);
+        let Some(index) = found.or_else(|| (0..commands.len()).rfind(is_it)) else { continue };
+
+        // A look before the change that it is to show comes too early.
+        if !is_change(index) && left.iter().any(|it| *it < index && is_change(*it)) {
+            continue;
+        }
+        // Looks that the learner has passed over do not come back.
+        left.retain(|it| *it > index || *it < index && is_change(*it));
+
+        // After a second delete comes a second create.
+        let next = index + 1;
+        let is_again =
+            next < commands.len() && is_plain(&next) && is_change(index) && is_change(next);
+        if is_again && !left.contains(&next) {
+            left.insert(left.partition_point(|it| *it < next), next);
+        }
+    }
+    left
+}
+
+/// When the shown step came onto the screen.
+fn shown_since(session: &Session) -> SimTime {
+    let lesson = session.lesson();
+    let began_at = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
+
+    let mut entries = session.journal().entries().iter().rev().filter(|it| it.at <= session.now());
+    let continued =
+        entries.find(|it| LessonAction::of_input(&it.input) == Some(LessonAction::Continue));
+    began_at.max(continued.map(|entry| entry.at)).unwrap_or(session.arrived_at())
+}
+
+/// In all terminals, the oldest first. A pasted block is one command for the shell.
+fn entered_in_step<'c>(context: &ScreenContext<'c>) -> Vec<&'c str> {
+    let Some(active) = context.active else { return Vec::new() };
+    let since = shown_since(&active.session);
+
+    let mut commands = Vec::from_iter(active.commands().filter(|it| it.started_at >= since));
+    commands.stable_sort_by_key(|command| command.started_at);
+    commands.into_iter().flat_map(|command| command.line.lines()).collect()
 }
 
 /// The command that an empty prompt suggests.
@@ -177,38 +217,60 @@ fn is_entered_as(command: &str, line: &str) -> bool {
 }
 
 /// Several steps may log in to one node, so a login is told from others by what is done there.
-fn is_done(context: &ScreenContext<'_>, command: &StoryCommand) -> bool {
-    let host = node_shell::login_host(&command.line).filter(|_| !command.on_node.is_empty());
-    let (Some(active), Some(host)) = (context.active, host) else {
-        return has_run(context, &command.line);
+fn has_worked_on_node(context: &ScreenContext<'_>, login: &StoryCommand) -> bool {
+    let (Some(active), Some(host)) = (context.active, node_shell::login_host(&login.line)) else {
+        return false;
     };
-    if node_shell::is_logged_in(active, host) {
-        return true;
-    }
 
     let entered = node_shell::ever_entered(active, host);
-    let mut work = command.on_node.iter().filter(|line| line.as_str() != EXIT);
-    work.any(|wanted| entered.iter().any(|line| is_entered_as(wanted, line)))
+    let mut work = login.on_node.iter().filter(|line| *line != EXIT && !line.starts_with("cd "));
+    let has_only_looked_in = work.clone().next().is_none() && !entered.is_empty();
+    node_shell::is_logged_in(active, host)
+        || has_only_looked_in
+        || work.any(|wanted| entered.iter().any(|line| is_entered_as(wanted, line)))
 }
 
 fn extends(command: &str, typed: &str) -> bool {
     command_line::rest(command, typed).is_some()
 }
 
+/// Whether a command of the story has its tick. One that the shown step asks for again has none.
 pub(crate) fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
     let Some(active) = context.active else { return false };
-    // A pasted block is one command for the shell.
-    let mut lines = active.commands().flat_map(|command| command.line.lines());
-    lines.any(|line| command_line::is_same(line, command))
+    let is_it = |line: &str| command_line::is_same(line, command);
+    let lesson = active.session.lesson();
+    let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
+    if commands_of(context, so_far).iter().any(|it| it.on_node.is_empty() && is_it(&it.line)) {
+        return entered_in_step(context).into_iter().any(is_it);
+    }
+
+    active.commands().flat_map(|command| command.line.lines()).any(is_it)
         || active.console.has_run(command_line::without_kubectl(command.trim_end()))
 }
 
-fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryCommand> {
-    let mut commands = Vec::new();
-    // A login without `exit` ends with its block of code.
-    for block in step.say.get(context.language()).split("\n\n") {
-        // In Markdown, a line that is indented by four spaces is code.
-        commands.extend(parse_commands(block.lines().filter_map(|line| line.strip_prefix("    "))));
+/// The commands of the last of these steps. A login without `exit` goes on in later blocks of code,
+/// until one begins with a program of the workstation's own.
+fn commands_of(context: &ScreenContext<'_>, steps: &[Step]) -> Vec<StoryCommand> {
+    let mut commands: Vec<StoryCommand> = Vec::new();
+    let mut open_login: Option<StoryCommand> = None;
+    for step in steps {
+        commands.clear();
+        for block in step.say.get(context.language()).split("\n\n") {
+            // In Markdown, a line that is indented by four spaces is code.
+            let mut lines = Vec::from_iter(block.lines().filter_map(|it| it.strip_prefix("    ")));
+            let Some(first) = lines.first() else { continue };
+
+            let leaves_node = OF_WORKSTATION.iter().any(|it| first.split(' ').next() == Some(it));
+            let resumed = open_login.take().filter(|_| !leaves_node);
+            if let Some(login) = &resumed {
+                let way_back = login.on_node.iter().filter(|line| line.starts_with("cd "));
+                lines.splice(0..0, [&login.line].into_iter().chain(way_back).map(String::as_str));
+            }
+
+            commands.extend(parse_commands(lines.into_iter()));
+            let is_open = |it: &&StoryCommand| it.on_node.last().is_some_and(|line| line != EXIT);
+            open_login = commands.last().filter(is_open).cloned();
+        }
     }
     commands
 }
@@ -243,13 +305,4 @@ fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<StoryCommand>
         }
     }
     commands
-}
-
-/// The read-only commands of a step after the last one that was run.
-fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<StoryCommand> {
-    let commands = commands_of(context, step);
-    let Some(last) = commands.iter().rposition(|command| is_done(context, command)) else {
-        return Vec::new();
-    };
-    commands.into_iter().skip(last + 1).filter(|command| shows_result(&command.line)).collect()
 }

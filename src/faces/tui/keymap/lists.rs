@@ -4,8 +4,14 @@ use super::chord::{key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::FRONT;
 use crate::action::{Action, ClassCommand};
-use crate::event::KeyCode;
+use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 use crate::screen_name::ScreenName as S;
+
+// `Action` is released, and so cannot have variants for these.
+pub(crate) const REVIEW: Action =
+    Action::Key(KeyEvent { code: KeyCode::Char('r'), modifiers: KeyModifiers::NONE });
+pub(crate) const SKIP: Action =
+    Action::Key(KeyEvent { code: KeyCode::Char('t'), modifiers: KeyModifiers::NONE });
 
 pub(super) fn home() -> Vec<Entry> {
     let scope = Scope::On(&[S::Home]);
@@ -14,6 +20,8 @@ pub(super) fn home() -> Vec<Entry> {
         entry(letter('/'), Action::Filter, "key-search", scope, 1),
         entry(key(KeyCode::Esc), Action::Back, "key-end-search", scope, 9),
         entry(key(KeyCode::Tab), Action::NextPane, "key-paths", scope, 1),
+        entry(letter('r'), REVIEW, "key-review", scope, 2),
+        entry(letter('t'), SKIP, "key-skip-to-task", scope, 2),
         entry(letter('R'), Action::StartOver, "key-start-over", scope, 2),
         entry(letter('S'), Action::NewSandbox, "key-new-sandbox", scope, 3),
         entry(letter('s'), Action::Sandbox, "key-sandbox", scope, 1),

@@ -22,6 +22,7 @@ mod typing;
 
 pub use chord::{Chord, Ctrl};
 pub use entry::{Danger, Entry, Scope};
+pub(crate) use lists::{REVIEW, SKIP};
 pub use screen_groups::is_base;
 pub use table::{action, entries, has_prompt, is_of_the_past, on};
 pub use topic::Topic;

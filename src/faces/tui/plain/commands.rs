@@ -18,6 +18,7 @@ use crate::app::App;
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::{ClassCommand, ClassLink};
+use crate::guidance::question;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::{ScreenName, fault, fault_options};
 use crate::why::Reader;
@@ -142,6 +143,7 @@ impl PlainMode {
             // Quotes are the shell's to read.
             ("why", words) if !words.contains(['\'', '"']) => {
                 let words: Vec<String> = words.split_whitespace().map(str::to_owned).collect();
+                app.ui.has_asked_why = true;
                 blocks = why(app, &words).unwrap_or_else(|offers| offers);
             }
             ("fault", words) if let Some(answer) = inject_fault(app, words) => blocks = answer,
@@ -198,7 +200,7 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Handled {
         return Handled::Silently;
     }
 
-    let lesson = session(app).lesson();
+    let lesson = app.session().expect("at home, a line is the name of a lesson").lesson();
     let options = lesson.shown_question().map_or(0, |question| question.options.len());
 
     match (word, rest) {
@@ -218,10 +220,12 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Handled {
         }
         ("hint", "") => app.ui.execute(UiCommand::Lesson(LessonAction::Hint)),
         (number, "") | ("answer", number) if let Ok(number) = number.parse::<usize>() => {
-            if !(1..=options).contains(&number) {
+            let context = app.ui.context(ScreenName::Lesson);
+            let choose = |it| question::choose(&context, lesson, it);
+            let answer = number.checked_sub(1).and_then(choose);
+            let Some(answer) = answer else {
                 return Handled::With(app.ui.locale.text("plain-no-option"));
-            }
-            let answer = lesson.answer_action(number - 1);
+            };
             app.ui.execute(UiCommand::Lesson(answer));
         }
         _ if change_time(app, word, rest) => return Handled::With(clock(app)),

@@ -4,16 +4,17 @@ use std::ops::Range;
 
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::spec::Predict;
+use podlab_scenario::teaching::{self, Asked};
 use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
 use super::block::{AnswerOption, Block, LessonEntry, from_markdown};
 use super::page::Device;
 use super::{exam, pages};
 use crate::guidance::ending::solved_sentence;
-use crate::guidance::{assessment, ending, unmet};
-use crate::screen::home::{other_entries, searched_text, track_title};
+use crate::guidance::{assessment, ending, question, unmet};
+use crate::screen::home::{OtherEntries, heading_title, searched_text};
 use crate::screen_context::ScreenContext;
+use crate::state::course;
 
 /// A part of the story that is printed once. The first number is the index of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,6 +22,8 @@ pub(super) enum Part {
     Title,
     Step(usize),
     Options(usize),
+    /// A prediction has been made, and the cluster has yet to answer it.
+    Noted(usize),
     Explanation(usize),
     Goal(usize),
     /// The offer to go to the next step.
@@ -78,7 +81,9 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
         if is_present && lesson.shown_question().is_some() {
             parts.push(Part::Options(index));
         } else {
-            parts.extend(step.predict.as_ref().map(|_| Part::Explanation(index)));
+            let is_revealed = teaching::is_revealed(lesson, index);
+            let told = if is_revealed { Part::Explanation(index) } else { Part::Noted(index) };
+            parts.extend(step.predict.as_ref().map(|_| told));
             let end =
                 if lesson.next_action().is_some() { Part::Next(index) } else { Part::Goal(index) };
             parts.extend(is_present.then_some(end));
@@ -153,15 +158,17 @@ pub(super) fn blocks(
             blocks
         }
         Part::Options(step) => {
-            let options = &question(lesson, step).options;
-            let labels = options.iter().map(|option| option.get(language).replace('`', ""));
+            let Asked { predict, order, .. } = asked(context, lesson, step);
+            let labels = order.iter().map(|it| predict.options[*it].get(language).replace('`', ""));
             labels
                 .zip(1..)
                 .map(|(label, number)| Block::Choice { line: format!("{number}"), label })
                 .collect()
         }
+        Part::Noted(_) => vec![Block::Text(context.text("lesson-noted"))],
         Part::Explanation(step) => {
-            let question = question(lesson, step);
+            let asked = asked(context, lesson, step);
+            let question = asked.predict;
             let id = match lesson.steps()[step].answer {
                 Some(answer) if answer.is_right => "plain-right",
                 Some(_) => "plain-wrong",
@@ -172,13 +179,14 @@ pub(super) fn blocks(
             let text = context.locale.with(id, &[("answer", right.into())]);
 
             let chosen = lesson.steps()[step].answer.map(|answer| answer.option);
-            let options = question.options.iter().enumerate().map(|(index, option)| AnswerOption {
-                label: option.get(language).replace('`', ""),
+            let options = asked.order.iter().copied().map(|index| AnswerOption {
+                label: question.options[index].get(language).replace('`', ""),
                 is_chosen: chosen == Some(index),
                 is_right: index == question.answer,
             });
             let verdict = Block::Verdict { text, options: options.collect() };
-            [vec![verdict], from_markdown(question.because.get(language))].concat()
+            let reply = from_markdown(asked.reply().map_or("", |reply| reply.get(language)));
+            [vec![verdict], reply, from_markdown(question.because.get(language))].concat()
         }
         Part::Goal(step) => about_goal(context, lesson, "plain-goal", step),
         Part::Next(_) => vec![choice(context, "next", "plain-next")],
@@ -298,8 +306,8 @@ fn choice(context: &ScreenContext<'_>, line: &str, label: &str) -> Block {
     Block::Choice { line: line.to_owned(), label: context.text(label) }
 }
 
-fn question(lesson: &Lesson, step: usize) -> &Predict {
-    lesson.scenario().spec().steps[step].predict.as_ref().expect("`parts` has seen the question")
+fn asked<'l>(context: &ScreenContext<'_>, lesson: &'l Lesson, step: usize) -> Asked<'l> {
+    question::asked(context, lesson, step).expect("only a step with a question has this part")
 }
 
 fn goal_title<'l>(context: &ScreenContext<'_>, lesson: &'l Lesson, step: usize) -> Option<&'l str> {
@@ -323,17 +331,16 @@ pub(super) fn home(context: &ScreenContext<'_>, device: Option<Device>) -> Vec<B
         Block::Text(introduction(context, ("plain-home", "page-home"), device)),
     ];
 
-    let mut others =
-        other_entries(context).into_iter().map(|(line, label)| Block::Choice { line, label });
-    // If there is an attempt to continue, it is the first of these, and goes to the top.
-    blocks.extend(list.last_unfinished().and_then(|_| others.next()));
-    for track in list.tracks() {
-        blocks.push(Block::Heading(track_title(context, track.name)));
-        let lessons = track.scenarios.iter().map(|index| &list.scenarios[*index]);
-        blocks.extend(lessons.map(|lesson| Block::Lesson(entry(context, lesson))));
+    let choice = |(line, label)| Block::Choice { line, label };
+    let OtherEntries { first, practice } = OtherEntries::of(context);
+    blocks.extend(first.into_iter().map(choice));
+    for group in course::groups(list, None) {
+        blocks.push(Block::Heading(heading_title(context, group.heading)));
+        blocks.extend(group.all().map(|lesson| Block::Lesson(entry(context, lesson))));
     }
 
-    blocks.extend([Block::Heading(context.text("track-practice"))].into_iter().chain(others));
+    blocks.push(Block::Heading(context.text("track-practice")));
+    blocks.extend(practice.into_iter().map(choice));
     blocks.extend([Block::Heading(context.text("track-sandbox")), Block::command("sandbox")]);
     blocks
 }
@@ -343,7 +350,11 @@ fn entry(context: &ScreenContext<'_>, lesson: &Scenario) -> LessonEntry {
     let title = spec.title.get(context.language());
     let is_solved = context.lesson_list.is_solved(lesson.name());
 
-    let id = if is_solved { "plain-listed-solved" } else { "plain-listed" };
+    let id = match course::mark(context.lesson_list, lesson.name()) {
+        course::Mark::Mastered => "plain-listed-mastered",
+        course::Mark::Solved => "plain-listed-solved",
+        _ => "plain-listed",
+    };
     LessonEntry {
         name: lesson.name().to_owned(),
         title: title.to_owned(),

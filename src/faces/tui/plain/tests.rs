@@ -57,7 +57,7 @@ fn a_lesson_is_played_line_by_line() {
         "set resources deployment web --requests=cpu=250m",
         "wait 30s",
     ]));
-    assert!(learner.types(&["home"]).contains("  pending-cpu: Full but idle (solved)\n"));
+    assert!(learner.types(&["home"]).contains("  pending-cpu: Pending on idle nodes (solved)\n"));
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn words_follow_the_rules_of_an_exam_and_are_replayed() {
     learner.types(&["exam-ckad-1"]);
     let transcript = learner.types(&["true; fault Heal", "true; why pod/a", "true; rewind 1s"]);
     assert!(transcript.contains("fault: not during an exam"), "{transcript}");
-    assert_eq!(transcript.matches("Not while the clock runs").count(), 2, "{transcript}");
+    assert_eq!(transcript.matches("not available while the clock runs").count(), 2, "{transcript}");
 
     learner.types(&["true; finish"]);
     let session = learner.app.session().unwrap();

@@ -38,6 +38,8 @@ pub(crate) fn answer_words(app: &mut App) {
         let subject = subject_for_pane(app, &call);
         let lookup = docs_arguments(&call).filter(|_| is_for_pane(app, DOCS)).map(Lookup::parse);
         app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
+        // A list of the objects that have a problem is help too.
+        app.ui.has_asked_why |= call.word == Word::Why;
         if code == 0 {
             subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
             carry_out(app, &call);

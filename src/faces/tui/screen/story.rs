@@ -5,10 +5,10 @@ use std::ops::Range;
 use ratatui::text::{Line, Span};
 
 use podlab_classroom::handout::is_withheld;
-use podlab_scenario::spec::Predict;
-use podlab_scenario::{Answer, GoalState, Lesson, Miss};
+use podlab_scenario::teaching::{Asked, Teaching};
+use podlab_scenario::{GoalState, Lesson, Miss};
 
-use crate::guidance::{ending, unmet};
+use crate::guidance::{ending, question, unmet};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::typeset::markdown;
@@ -92,13 +92,22 @@ impl Story<'_> {
             story
                 .begin_step(self.rule(index), self.markdown(step.say.get(self.context.language())));
             let is_open = index == lesson.shown() && question.is_some();
-            if let Some(predict) = step.predict.as_ref().filter(|_| !is_open) {
-                self.add_answered(predict, state.answer, &mut story);
-            }
+            let asked = question::asked(self.context, lesson, index).filter(|_| !is_open);
+            // The verdict on a prediction comes last, since it is the newest.
+            let is_late = !Teaching::of(lesson.scenario()).replies(index).is_empty();
+            let (late, early) = match asked {
+                Some(asked) if is_late && asked.is_revealed => (Some(asked), None),
+                asked => (None, asked),
+            };
+            early.iter().for_each(|asked| self.add_answered(asked, &mut story));
             for (number, hint) in (1..).zip(&state.hints) {
                 let heading = format!("{} {number}", self.context.text("lesson-hint"));
                 let text = hint.get(self.context.language());
                 story.add_remark(self.section(&heading, Meaning::Key, text));
+            }
+            if let Some(asked) = late {
+                self.add_answered(&asked, &mut story);
+                story.parts.remark.clone_from(&story.parts.explanation);
             }
             self.add_missed_goal(index, &mut story);
         }
@@ -184,25 +193,27 @@ impl Story<'_> {
     }
 
     pub(super) fn open_question(&self) -> Option<Question> {
-        let marks = |number: usize| match self.option {
-            Some(selected) if selected == number => {
+        self.lesson.shown_question()?;
+        let asked = question::asked(self.context, self.lesson, self.lesson.shown())?;
+        let marks = |place: usize| match self.option {
+            Some(selected) if selected == place => {
                 (self.context.theme.pointer(true).to_owned(), Meaning::Selected)
             }
-            _ => ((number + 1).to_string(), Meaning::Text),
+            _ => ((place + 1).to_string(), Meaning::Text),
         };
-        Some(self.question(self.lesson.shown_question()?, marks))
+        Some(self.question(&asked, marks))
     }
 
-    /// `marks` gives what stands before each option, and its colour.
-    fn question(&self, predict: &Predict, marks: impl Fn(usize) -> (String, Meaning)) -> Question {
-        let context = self.context;
+    /// `marks` gives what stands before the option at each place, and its colour.
+    fn question(&self, asked: &Asked<'_>, marks: impl Fn(usize) -> (String, Meaning)) -> Question {
+        let (context, predict) = (self.context, asked.predict);
         let language = context.language();
         let heading = context.text("lesson-predict");
         let mut text = self.section(&heading, Meaning::Key, predict.ask.get(language));
 
         let mut options = Vec::new();
-        for (number, option) in predict.options.iter().enumerate() {
-            let (mark, meaning) = marks(number);
+        for (place, option) in asked.order.iter().map(|it| &predict.options[*it]).enumerate() {
+            let (mark, meaning) = marks(place);
             let head = format!("{mark} ");
             let mut lines = self.item(&head, option.get(language), meaning);
             if let Some(first) = lines.first_mut().filter(|_| meaning == Meaning::Text) {
@@ -215,26 +226,34 @@ impl Story<'_> {
     }
 
     /// A question with its explanation. A recorded attempt may have skipped it.
-    fn add_answered(&self, predict: &Predict, answer: Option<Answer>, story: &mut Draft) {
-        let context = self.context;
-        let marks = |number: usize| {
-            let meaning = match answer.filter(|given| given.option == number) {
-                // In a class the right answer comes from the server, and is not known yet.
-                Some(_) if is_withheld(&predict.because) => Meaning::Busy,
+    fn add_answered(&self, asked: &Asked<'_>, story: &mut Draft) {
+        let (context, predict) = (self.context, asked.predict);
+        // In a class the right answer comes from the server, and is not known at first.
+        let is_known = asked.is_revealed && !is_withheld(&predict.because);
+
+        let marks = |place: usize| {
+            let option = asked.order[place];
+            let meaning = match asked.answer.filter(|given| given.option == option) {
+                Some(_) if !is_known => Meaning::Busy,
                 Some(given) if !given.is_right => Meaning::Bad,
-                _ if number == predict.answer => Meaning::Good,
+                _ if is_known && option == predict.answer => Meaning::Good,
                 _ => return (context.theme.symbol(Meaning::Gone).to_owned(), Meaning::Muted),
             };
             (context.theme.symbol(meaning).to_owned(), meaning)
         };
-        story.text.append_paragraph(self.question(predict, marks).text);
+        story.text.append_paragraph(self.question(asked, marks).text);
 
         let because = predict.because.get(context.language());
-        let explanation = match answer.filter(|_| !is_withheld(&predict.because)) {
+        let explanation = match asked.answer.filter(|_| is_known) {
+            _ if !asked.is_revealed => self.tinted(&context.text("lesson-noted"), Meaning::Muted),
             Some(given) if given.is_right => {
                 self.section(&context.text("lesson-right"), Meaning::Good, because)
             }
-            Some(_) => self.section(&context.text("lesson-wrong"), Meaning::Warning, because),
+            Some(_) => {
+                let reply = asked.reply().map_or("", |reply| reply.get(context.language()));
+                let text = format!("{reply}\n\n{because}");
+                self.section(&context.text("lesson-wrong"), Meaning::Warning, &text)
+            }
             None => self.markdown(because),
         };
         story.parts.explanation = Some(story.text.append_paragraph(explanation));

@@ -5,14 +5,14 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_scenario::Lesson;
+use podlab_scenario::{Lesson, teaching};
 
 use super::story::{RenderedStory, Story, Typeset};
 use super::story_links::{PlacedCommand, Prose};
 use super::ui_command::UiCommand;
 use super::{panes, story_links};
 use crate::action::Action;
-use crate::guidance::{ending, story_commands};
+use crate::guidance::{ending, question, story_commands};
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::typeset::passage::Code;
@@ -34,6 +34,7 @@ pub struct StoryPane {
 struct Content {
     step: usize,
     remarks: usize,
+    is_revealed: bool,
     columns: u16,
 }
 
@@ -172,7 +173,8 @@ impl StoryPane {
     fn refreshed(self, lesson: &Lesson, area: Rect) -> Self {
         let mistakes = lesson.mistakes().filter(|(_, mistake)| mistake.is_present).count();
         let remarks = lesson.hints_taken() + mistakes + usize::from(lesson.is_lost());
-        let content = Content { step: lesson.shown(), remarks, columns: area.width };
+        let is_revealed = teaching::is_revealed(lesson, lesson.shown());
+        let content = Content { step: lesson.shown(), remarks, is_revealed, columns: area.width };
 
         // The answer to a long question makes the story narrow again.
         let is_same_step = (content.step, remarks) == (self.content.step, self.content.remarks);
@@ -226,11 +228,11 @@ impl StoryPane {
         let top = match action {
             Action::Answer(option) => {
                 page.story.question.as_ref().and(page.story.options.get(*option))?;
-                return Some(self.answer(lesson, *option));
+                return self.answer(context, lesson, *option);
             }
             // Enter does the first of these that is possible: answer, read on, leave the step.
             Action::Enter if let Some(option) = self.option => {
-                return Some(self.answer(lesson, option));
+                return self.answer(context, lesson, option);
             }
             Action::Enter if let Some(top) = page.next_top() => top,
             Action::Enter if let Some(next) = ending::next_lesson(context) => {
@@ -257,10 +259,15 @@ impl StoryPane {
         Some(UiCommand::Handled)
     }
 
-    fn answer(&mut self, lesson: &Lesson, option: usize) -> UiCommand {
+    fn answer(
+        &mut self,
+        context: &ScreenContext<'_>,
+        lesson: &Lesson,
+        place: usize,
+    ) -> Option<UiCommand> {
         self.option = None;
         self.position = Position::Explanation;
-        UiCommand::Lesson(lesson.answer_action(option))
+        question::choose(context, lesson, place).map(UiCommand::Lesson)
     }
 
     /// Moves towards the question or among its options; returns the first visible line.

@@ -2,6 +2,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_scenario::Scenario;
+use podlab_scenario::draw::card::CardDraw;
 use podlab_session::Session;
 use podlab_session::attempt::{
     Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
@@ -142,7 +143,9 @@ impl Attempts {
     pub(crate) fn begin(&mut self, session: &mut Session, opening: Opening) {
         self.is_viewing = matches!(opening, Opening::Viewed(_));
 
+        // A card takes a minute or two, and is drawn anew each time.
         if !self.is_viewing
+            && CardDraw::named(session.scenario().name()).is_none()
             && let Some(store) = &mut self.store
         {
             store.begin(session.scenario().name(), opening == Opening::Continued);

@@ -3,17 +3,20 @@
 use std::sync::Arc;
 
 use podlab_model::suggest;
+use podlab_scenario::draw::card::{self, CardDraw};
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
 use podlab_session::attempt::Summary;
 use podlab_session::{Lesson, Progress, ProgressStore};
 
+use super::review::Review;
+
 /// The scenarios to choose from, and the progress of the learner.
 pub struct LessonList {
-    /// In the order of tracks and numbers.
+    /// The user's own, and then those of the course in its order.
     pub scenarios: Vec<Arc<Scenario>>,
     pub progress: Progress,
-    /// The order of the lessons on the home screen; `None` is by track.
+    /// The order of the lessons on the home screen; `None` is the course.
     pub path: Option<&'static LearningPath>,
     /// The latest kept attempt of each lesson, the most recent last.
     attempts: Vec<(String, Summary)>,
@@ -21,6 +24,7 @@ pub struct LessonList {
     own: usize,
     /// In which the scenarios are played.
     pub size: Size,
+    pub(crate) review: Review,
     store: Option<Box<dyn ProgressStore>>,
     /// Whether the learner has chosen a language that the store does not have yet.
     is_language_unsaved: bool,
@@ -52,6 +56,7 @@ impl LessonList {
             attempts: Vec::new(),
             own: 0,
             size: Size::default(),
+            review: Review::default(),
             store,
             is_language_unsaved: false,
             save_error: None,
@@ -93,6 +98,10 @@ impl LessonList {
             self.scenarios.remove(index);
             self.own -= 1;
         }
+    }
+
+    pub(crate) fn is_own(&self, name: &str) -> bool {
+        self.scenarios[..self.own].iter().any(|own| own.name() == name)
     }
 
     #[must_use]
@@ -154,7 +163,7 @@ impl LessonList {
         catalog::sandbox()
     }
 
-    /// The lesson, exam or night of that name, or the sandbox.
+    /// The lesson, exam, night or card of that name, or the sandbox. `review` is the next card.
     ///
     /// # Errors
     /// A message with the nearest name.
@@ -163,12 +172,21 @@ impl LessonList {
             return Self::sandbox().map_err(|error| error.to_string());
         }
 
-        self.get(name).cloned().or_else(|| catalog::find(name).ok()?).ok_or_else(|| {
+        let drawn = || match self.next_card().filter(|_| name == "review") {
+            Some(card) => catalog::find(&card).ok()?,
+            None => catalog::find(name).ok()?,
+        };
+        self.get(name).cloned().or_else(drawn).ok_or_else(|| {
             let close =
                 suggest::closest(name, self.scenarios.iter().map(|scenario| scenario.name()));
             let hint = close.map(|close| format!("; did you mean {close}?")).unwrap_or_default();
             format!("there is no scenario \"{name}\"{hint}")
         })
+    }
+
+    /// The name of the next card of today's review.
+    pub(crate) fn next_card(&self) -> Option<String> {
+        Some(card::review_name(self.review.standing().due.first()?.card, self.review.next_seed()))
     }
 
     /// The tracks, in the order of their first scenarios.
@@ -199,23 +217,6 @@ impl LessonList {
         self.unfinished(name).is_some() || record.is_some_and(|record| record.steps_done > 0)
     }
 
-    /// The next unsolved lesson in the order of home, and after the last one the first. `None` if
-    /// all are solved, or if `name` is none of them.
-    pub(crate) fn next_after(&self, name: &str) -> Option<&Arc<Scenario>> {
-        let mut order: Vec<&Arc<Scenario>> = Vec::new();
-        for section in self.path.iter().flat_map(|path| &path.sections) {
-            order.extend(self.scenarios.iter().filter(|lesson| section.contains(lesson)));
-        }
-        if order.iter().all(|lesson| lesson.name() != name) {
-            let indexes = self.tracks().into_iter().flat_map(|track| track.scenarios);
-            order = indexes.map(|index| &self.scenarios[index]).collect();
-        }
-
-        let place = order.iter().position(|lesson| lesson.name() == name)?;
-        order.rotate_left(place);
-        order.into_iter().find(|lesson| lesson.name() != name && !self.is_solved(lesson.name()))
-    }
-
     /// Records which scenario was opened last; returns whether that has changed.
     pub fn open_at(&mut self, name: &str) -> bool {
         let is_listed = self.scenarios.iter().any(|scenario| scenario.name() == name);
@@ -228,19 +229,30 @@ impl LessonList {
 
     /// Records the progress of a lesson; returns whether that has changed.
     pub fn record(&mut self, lesson: &Lesson) -> bool {
-        let before = self.progress.clone();
+        let before = (self.progress.clone(), self.review.log.size());
+        self.review.record(lesson);
+
         let seconds = lesson.solved_at().map_or(0, |at| at.since(lesson.arrived_at()).as_secs());
         let name = lesson.scenario().name();
-        self.progress.record(
-            name,
-            lesson.current(),
-            lesson.is_solved(),
-            lesson.hints_taken(),
-            seconds,
-        );
-        self.progress.record_result(lesson);
+        match CardDraw::named(name) {
+            // A card leaves nothing but its entry in the history, unless it stands for a lesson.
+            Some(draw) => {
+                let is_passed = self.review.log.result_of(&draw) != Some(false)
+                    && lesson.is_solved()
+                    && lesson.hints_taken() == 0;
+                if let Some(skipped) = draw.skips.filter(|it| is_passed && !self.is_solved(it)) {
+                    self.progress.record(skipped, 0, true, 0, seconds);
+                    self.open_at(skipped);
+                }
+            }
+            None => {
+                let hints = lesson.hints_taken();
+                self.progress.record(name, lesson.current(), lesson.is_solved(), hints, seconds);
+                self.progress.record_result(lesson);
+            }
+        }
 
-        self.progress != before
+        self.progress != before.0 || self.review.log.size() != before.1
     }
 
     /// Writes the progress to its store, if there is one.
@@ -261,7 +273,7 @@ impl LessonList {
         });
 
         self.is_language_unsaved &= saved.is_err();
-        self.save_error = saved.err();
+        self.save_error = saved.and_then(|()| self.review.merge_and_save()).err();
     }
 
     /// Why the store lacks some of the progress, if it does.

@@ -44,8 +44,6 @@ pub(crate) struct Preview {
     /// Whether the last frame had a place for it.
     has_place: bool,
     is_unfocused: bool,
-    /// Counts the frames, for what moves.
-    pub(crate) frame: u64,
 }
 
 pub(crate) struct Shown {
@@ -122,7 +120,6 @@ impl Preview {
         }
         if preferences.motion == Motion::Full {
             shown.play(micros);
-            self.frame += 1;
         }
         true
     }

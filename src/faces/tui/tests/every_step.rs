@@ -1,5 +1,6 @@
 //! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII.
-//! The lessons are played at the keyboard, with their first solution.
+//! The lessons are played at the keyboard, with their first solution. On a copy of each step, the
+//! suggestions of the prompt are followed to their end.
 
 use std::sync::Arc;
 
@@ -7,7 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 
 use super::learner::{Learner, Look};
-use super::{LARGE, SMALL};
+use super::{LARGE, SMALL, suggestions};
 use crate::action::Action;
 use crate::guidance::task::{Next, Task};
 use crate::screen::ScreenName;
@@ -90,6 +91,9 @@ fn draw_all(part: usize, parts: usize) {
         let mut steps = std::collections::BTreeSet::new();
         play(scenario, &mut |learner, command| {
             steps.insert(learner.session().lesson().shown());
+            if command.is_none() {
+                found.extend(suggestions::dead_end(learner.session()));
+            }
             // What a command changes is the task, so one look at the small screen is enough then.
             let languages = &Language::ALL[..if command.is_some() { 1 } else { 3 }];
             for (index, language) in languages.iter().enumerate() {

@@ -26,12 +26,9 @@ pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
 fn a_question_waits_although_the_goal_is_reached() {
     let mut app = hello();
     expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &[" 3/5 ", "A question follows."]);
-    expect(&mut app, "enter enter enter", &["Which part", "Type the number of your guess"]);
-    expect(
-        &mut app,
-        "down enter",
-        &["Not quite.", "kubectl only sends", "Goal reached. Press enter"],
-    );
+    expect(&mut app, "enter enter enter", &["Which program", "Type the number of your guess"]);
+    expect(&mut app, "down enter", &["Not quite."]);
+    expect(&mut app, "enter", &["Goal reached. Press enter"]);
     expect(&mut app, "enter", &[" 4/5 "]);
     let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text())
         .unwrap()
@@ -70,7 +67,7 @@ fn a_question_waits_in_the_plain_mode_too() {
     let mut enter =
         |line| mode.enter(&mut app, line).iter().map(Block::to_string).collect::<String>();
     enter("run hello --image=nginx:1.27");
-    assert!(enter("wait 10s").ends_with("Goal reached: hello is running nginx\n"));
+    assert!(enter("wait 10s").ends_with("Goal reached: Run nginx in a Pod called hello\n"));
     assert!(enter("3").starts_with("Right:"));
     assert!(enter("next").contains("Step 4/5"));
 }
@@ -128,8 +125,8 @@ fn a_fault_says_what_it_costs_and_how_to_undo_it() {
 #[test]
 fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
-    expect(&mut app, "x 'stop manager' enter > x enter > > > > >", &["nobody at work", " 9s "]);
-    assert!(!expect(&mut app, "space wait:15s 2", &["● master-1"]).contains("nobody at work"));
+    expect(&mut app, "x 'stop manager' enter > x enter > > > > >", &["none is active", " 9s "]);
+    assert!(!expect(&mut app, "space wait:15s 2", &["● master-1"]).contains("none is active"));
 }
 
 #[test]

@@ -159,8 +159,8 @@ fn a_step_waits_for_enter_while_its_commands_are_tried() {
 fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
     let mut app = tea();
     let plate = format!("; {GREEN} enter 'create configmap plate' enter wait:1s");
-    expect(&mut app, &plate, &["Not yet: The goal has 2 conditions, and 1 holds."]);
-    expect(&mut app, "'create configmap fork' enter wait:5s", &["stay so: 4 of 20 s"]);
+    expect(&mut app, &plate, &["Not yet: The goal has 2 conditions, and 1 is met."]);
+    expect(&mut app, "'create configmap fork' enter wait:5s", &["it lasts: 4 of 20 s"]);
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn a_goal_that_is_lost_says_how_and_the_way_back() {
 
     // Its step is not shown yet.
     let broken = "; 'delete configmap pot' enter wait:1s esc";
-    expect(&mut tea(), broken, &[" 1/2 ", "Lost at 0:00: The pot is", "Look back with esc and ["]);
+    expect(&mut tea(), broken, &[" 1/2 ", "Failed at 0:00: The pot", "Look back with esc and ["]);
 }
 
 #[test]
@@ -221,10 +221,10 @@ fn the_plain_mode_tells_each_reason_once_it_has_settled() {
     $ create configmap plate; kubectl create configmap fork
     configmap/plate created
     configmap/fork created
-    All is in place. It has to stay so for another 0:16.
+    That works. Checking that it lasts: 0:16 left.
     $ delete configmap pot
     configmap "pot" deleted from default namespace
-    Lost at 0:19: The `pot` is gone.
+    Failed at 0:19: The `pot` is gone.
     This goal can no longer be reached: The table is laid. `rewind 1m` goes back a minute.
     "#
     );
@@ -282,8 +282,12 @@ fn the_palette_acts_only_on_a_target_that_was_chosen() {
 fn the_old_lease_is_a_wait_only_for_whoever_has_started_its_next_holder() {
     let restart = "x 'stop manager' enter wait:1s x 'start manager' enter wait:2s";
     // The story has a command left.
-    expect_no(&mut tea(), restart, "Waiting for the old lease");
-    expect(&mut tea(), &format!("; {GREEN} enter {restart}"), &["Waiting for the old lease"]);
+    expect_no(&mut tea(), restart, "Waiting for the old leader's lease");
+    expect(
+        &mut tea(),
+        &format!("; {GREEN} enter {restart}"),
+        &["Waiting for the old leader's lease"],
+    );
 }
 
 #[test]

@@ -39,42 +39,31 @@ fn the_first_frame_does_not_wait_for_the_cluster() {
 }
 
 #[test]
-fn enter_is_said_to_start_the_first_lesson_only_while_that_is_selected() {
-    for keys in ["down", "tab tab"] {
-        let mut app = home();
-        assert_shows(&mut app, "the first lesson starts from scratch");
-
-        frame(&mut app, keys, LARGE);
-        assert_shows(&mut app, "choose with the arrows and enter");
-    }
-}
-
-#[test]
 fn a_node_fails_requests_are_lost_a_pod_moves_and_it_all_begins_again() {
     let mut app = home();
     for expected in [
         "Three Pods answer",
         "node-2 loses power",
-        "/s lost",
+        "no answer",
         "Kubernetes waits 50 s",
-        "from node-2",
+        "A new Pod starts",
         "Rewind: it never happened",
         "Three Pods answer",
     ] {
         watch_for(&mut app, expected);
     }
-    assert!(!screen(&mut app).contains("/s lost"));
+    assert!(!screen(&mut app).contains("no answer"));
 }
 
 #[test]
 fn pointing_at_a_lesson_shows_its_cluster_and_a_click_opens_it() {
     let mut app = home();
-    let lesson = place(&mut app, "Roll out, roll back");
+    let lesson = place(&mut app, "Rolling back a failed rollout");
     send(&mut app, MouseAction::Move, lesson);
-    watch_for(&mut app, "Cluster: Roll out, roll back");
-    watch_for(&mut app, "✔ shop");
+    watch_for(&mut app, "The cluster as this lesson begins");
+    watch_for(&mut app, "shop");
 
-    click(&mut app, "○ Roll out, roll back", 1);
+    click(&mut app, "○ Rolling back a failed rollout", 1);
     assert_eq!(app.session().unwrap().scenario().name(), "rollout-undo");
 }
 
@@ -112,14 +101,47 @@ fn with_reduced_motion_the_cluster_is_a_still_picture() {
 fn a_search_finds_lessons_by_their_words() {
     let mut app = home();
     frame(&mut app, "/ 'QUORUM' enter", LARGE);
-    assert!(!screen(&mut app).contains("Hello, Pod"));
+    assert!(!screen(&mut app).contains("Restart policies"));
 
     frame(&mut app, "esc", LARGE);
-    assert_shows(&mut app, "Hello, Pod");
+    assert_shows(&mut app, "Restart policies");
 
     frame(&mut app, "/ 'no such words' enter enter", LARGE);
     assert!(app.session().is_none());
 
-    frame(&mut app, "esc / 'idle full' enter enter", LARGE);
+    frame(&mut app, "esc / 'idle pending' enter enter", LARGE);
     assert_eq!(app.session().unwrap().scenario().name(), "pending-cpu");
+}
+
+#[test]
+fn chapters_and_extras_unfold_and_nothing_is_locked() {
+    let list = LessonList::built_in(None).unwrap();
+    let mut app =
+        App::new(list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 });
+    assert_shows(&mut app, "NEXT  Build a shop, lesson 1 of 8");
+
+    frame(&mut app, "left down down enter", LARGE);
+    assert!(!screen(&mut app).contains("○ Run your first Pod"));
+    assert!(!screen(&mut app).contains("○ Pull secrets"));
+
+    click(&mut app, "2 extra lessons", 1);
+    click(&mut app, "○ Pull secrets", 1);
+    assert_eq!(app.session().unwrap().scenario().name(), "image-pull");
+}
+
+#[test]
+fn a_search_lists_the_lesson_that_teaches_a_word_first() {
+    for (word, lesson) in
+        [("service", "first-service"), ("taint", "taints"), ("pvc", "first-volume")]
+    {
+        let list = LessonList::built_in(None).unwrap();
+        let mut app = App::new(
+            list,
+            plain(),
+            Locale::new(Language::English),
+            Start { seed: 1, speed: 1_000 },
+        );
+        frame(&mut app, &format!("/ '{word}' enter enter"), LARGE);
+        assert_eq!(app.session().unwrap().scenario().name(), lesson);
+    }
 }

@@ -105,7 +105,7 @@ fn only_what_was_chosen_can_be_deleted() {
 #[test]
 fn a_number_answers_and_enter_goes_on_but_a_step_never_goes_by_itself() {
     let mut learner = Learner::at("service", LARGE);
-    assert!(learner.press("2 enter").contains("Correct."));
+    assert!(learner.press("2 enter").contains("Your guess is noted"));
     assert_eq!(typed(&learner), "");
 
     learner.press("'kubectl delete pods -l app=web' enter wait:15s");

@@ -133,12 +133,6 @@ fn the_prompt_offers_the_next_command_of_the_story() {
 }
 
 #[test]
-fn what_the_story_wanted_to_be_looked_at_is_offered_although_the_goal_was_quicker() {
-    let shown = first_lesson("down enter ; right enter esc > > > > > > > > ; enter ;", SMALL);
-    assert!(shown.contains(" 4/5 ") && shown.contains(" kubectl get pods -o wide  ("), "{shown}");
-}
-
-#[test]
 fn what_never_happened_is_offered_again() {
     let shown = first_lesson("> ; right enter esc > { r ;", SMALL);
     assert!(shown.contains(" kubectl run hello --image=nginx:1.27  ("), "{shown}");
@@ -147,8 +141,8 @@ fn what_never_happened_is_offered_again() {
 #[test]
 fn the_story_stays_beside_or_above_the_editor() {
     let keys = "; 'vi note' enter";
-    assert!(first_lesson(keys, LARGE).contains("You talk to the cluster"));
-    assert!(first_lesson(keys, SMALL).contains("You talk to the cluster"));
+    assert!(first_lesson(keys, LARGE).contains("For comparison, start"));
+    assert!(first_lesson(keys, SMALL).contains("For comparison, start"));
 }
 
 #[test]

@@ -109,9 +109,9 @@ fn home_remembers_which_lesson_was_played_last() {
         );
         picture::text(&frame(&mut app, keys, SMALL))
     };
-    let hello = "▶ ○ Hello, Pod";
+    let hello = "▶     ○ Restart policies";
     assert!(!seen(lesson_list(), "").contains(hello));
-    let back = seen(lesson_list(), "down enter q enter");
+    let back = seen(lesson_list(), "down enter down enter q enter");
     assert!(back.contains(hello), "{back}");
     let restarted = seen(lesson_list(), "");
     assert!(restarted.contains(hello), "{restarted}");
@@ -119,7 +119,7 @@ fn home_remembers_which_lesson_was_played_last() {
     let mut solved = lesson_list();
     solved.progress.record("hello-pod", 3, true, 0, 60);
     let next = seen(solved, "");
-    assert!(next.contains("▶ ○ The Pod that would not come"), "{next}");
+    assert!(next.contains("▶     ○ Pods with several containers"), "{next}");
 }
 
 #[test]

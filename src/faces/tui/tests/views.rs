@@ -168,7 +168,7 @@ fn both_views_draw_in_ascii_in_chinese_and_at_any_size() {
 fn the_costs_of_the_actions_add_up_to_what_was_lost() {
     let lost = ROLLOUTS.cluster().loads()[0].since(ROLLOUTS.arrived_at()).lost();
     let shown = Bench::requests(ROLLOUTS.clone())
-        .shows(LARGE, &[&format!("{lost} lost in all"), "1  restart", "2  patch", "3  restart"]);
+        .shows(LARGE, &[&format!("{lost} lost in total"), "1  restart", "2  patch", "3  restart"]);
 
     let costs = shown.lines().find(|line| line.contains("✔ 0 lost")).unwrap();
     let numbers =

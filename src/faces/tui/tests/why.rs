@@ -53,6 +53,10 @@ fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
 fn the_answer_is_in_the_learners_language() {
     for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
         let screen = screen(&mut asked(language), "wait:10s");
-        assert!(screen.contains("副本") && !screen.contains("requests 1 cpu"), "{screen}");
+        assert!(
+            (screen.contains("複製出來") || screen.contains("复制出"))
+                && !screen.contains("requests 1 cpu"),
+            "{screen}"
+        );
     }
 }

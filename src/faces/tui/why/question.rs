@@ -23,7 +23,7 @@ pub enum QuestionError {
     TooManyWords,
     #[error("--from {0}: expected pod/NAME, node/NAME or outside")]
     BadSender(String),
-    #[error("--from says who requests a URL, and there is no URL")]
+    #[error("--from names the sender of a request, so it needs a URL to ask about")]
     SenderWithoutUrl,
     /// There are no words, and nothing of the learner's has failed.
     #[error("name what to explain, as KIND/NAME")]

@@ -7,7 +7,6 @@ pub mod input;
 pub(crate) mod key_columns;
 pub(crate) mod key_sheet;
 pub mod output;
-pub(crate) mod overview;
 pub mod pane;
 pub mod plot;
 pub mod scroll;

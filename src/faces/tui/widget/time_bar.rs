@@ -89,25 +89,6 @@ fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
     parts
 }
 
-/// The clock, the speed and the line, for a cluster that is only watched.
-pub(crate) fn draw_small(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-    let Some(session) = context.session() else { return };
-    let (symbol, _, meaning) = state(context, session);
-    let clock = minutes_and_seconds(session.now().since(session.arrived_at()));
-
-    let line = context.spans(vec![
-        (format!(" {symbol} "), meaning),
-        (clock, Meaning::Text),
-        (format!(" {:>3} ", speed(context, session)), Meaning::Muted),
-    ]);
-    text::put(buffer, area, 0, &line);
-
-    let used = line.width() as u16;
-    if let width @ TRACK_MIN.. = area.width.saturating_sub(used + 1) {
-        draw_track(context, session, Rect { x: area.x + used, width, ..area }, buffer);
-    }
-}
-
 fn speed(context: &ScreenContext<'_>, session: &Session) -> String {
     session.pace().to_string().replace('×', context.theme.pick("×", "x"))
 }

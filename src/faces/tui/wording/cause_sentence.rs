@@ -4,6 +4,7 @@ use podlab_engine::SimTime;
 use podlab_explain::{Actor, CauseDetail, WhyLink};
 use podlab_model::ObjectKey;
 
+use super::cause_remark;
 use crate::locale::Locale;
 
 /// The longest cycle of causes that is recognised as a repetition: a restart has two.
@@ -42,6 +43,7 @@ pub(crate) fn describe(
     if text.is_empty() || sentence.contains(text) {
         return sentence;
     }
+    let text = cause_remark::translated(locale, link.verb, text);
     locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
 }
 
@@ -65,6 +67,7 @@ fn fault(locale: &Locale, link: &WhyLink) -> String {
     if text.is_empty() {
         sentence
     } else {
+        let text = cause_remark::translated(locale, link.verb, text);
         locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
     }
 }

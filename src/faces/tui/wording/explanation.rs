@@ -264,12 +264,12 @@ mod tests {
             rivals: vec![rival],
         };
         insta::assert_snapshot!(in_every_language(|locale| super::preemption(locale, "shop/pay", &info).join("\n")), @r"
-        shop/batch (0) has to leave node-2 for shop/pay (1000)
-        node-1 would have cost shop/web (100): its most important victim has a higher priority
+        shop/batch (0) has to leave node-2 to make room for shop/pay (1000)
+        node-1 was not chosen, where shop/web (100) would have had to leave: the highest priority among those Pods is higher
         shop/batch (0) 必須離開 node-2，讓位給 shop/pay (1000)
-        node-1 的代價是 shop/web (100)：其中最重要的受害者優先權更高
+        沒有選 node-1，那裡得讓 shop/web (100) 離開：那些 Pod 的最高優先權更高
         shop/batch (0) 必须离开 node-2，让位给 shop/pay (1000)
-        node-1 的代价是 shop/web (100)：其中最重要的受害者优先级更高
+        没有选 node-1，那里需要 shop/web (100) 离开：那些 Pod 的最高优先级更高
         ");
     }
 }

@@ -2,6 +2,7 @@
 //! them colour and symbol.
 
 pub(crate) mod activity;
+mod cause_remark;
 pub mod cause_sentence;
 pub(crate) mod control_plane_problem;
 pub(crate) mod exceeded_limit;

@@ -29,7 +29,7 @@ fn symptoms_say_that_something_fails_but_not_why() {
         ),
         ("quota", &["wait 12s"], "0 of 2 ready", &["exceeded quota", "would need"]),
         ("pending-cpu", &["wait 5s"], "Pending", &["no room", "500m left"]),
-        ("nothing-answers", &["wait 5s"], "no endpoints", &["picks", "app="]),
+        ("nothing-answers", &["wait 5s"], "no endpoints", &["selects", "app="]),
     ];
 
     for (name, commands, symptom, reasons) in cases {

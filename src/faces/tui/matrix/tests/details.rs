@@ -40,7 +40,7 @@ fn a_budget_says_how_many_pods_may_go() {
         "kubectl create pdb web --selector=app=web --min-available=2",
         "wait 15s",
     ]);
-    assert_explains(&run, &["needs 2, 1 may go"]);
+    assert_explains(&run, &["needs 2, 1 spare"]);
 }
 
 #[test]

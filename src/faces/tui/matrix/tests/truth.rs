@@ -35,7 +35,7 @@ fn row_of(shown: &str, words: &str) -> usize {
 #[test]
 fn a_service_whose_workload_has_no_pods_does_not_blame_labels() {
     let run = two_nodes(&[WEB, EXPOSE, "kubectl scale deployment web --replicas=0", "wait 9s"]);
-    assert_says(&run, &["no ready Pod"], &["picks", "label"]);
+    assert_says(&run, &["no ready Pod"], &["selects", "label"]);
 }
 
 #[test]

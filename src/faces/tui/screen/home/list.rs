@@ -1,26 +1,23 @@
-//! Draws the list of home, with the paths as its tabs.
+//! Draws the list of home: each row with its title, a detail, and a figure at the right.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 
-use podlab_scenario::Scenario;
-use podlab_scenario::learning_path::{self, LearningPath};
+use podlab_scenario::course::Course;
 
 use super::rows::{Row, results, row_title, scenario_name};
-use crate::action::Action;
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
-use crate::state::lesson_list::LessonList;
-use crate::theme::{Meaning, Theme};
+use crate::state::course::{self, Group, Heading, Mark};
+use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
-/// The number of stars of the highest level.
-const LEVEL_MAX: usize = 5;
-/// A narrower list leaves the stars and the minutes to the description.
-const WITH_STARS_MIN: u16 = 54;
-const WITH_MINUTES_MIN: u16 = 46;
-/// The column of a pane at which its caption begins.
-const CAPTION_COLUMN: u16 = 2;
+/// The details begin in this column, in a list that has room for them.
+const DETAIL_COLUMN: usize = 42;
+const MARKS_COLUMN: usize = 34;
+
+/// A text in one colour.
+type Piece = (String, Meaning);
 
 /// The visible part of the list.
 pub(super) struct List<'l> {
@@ -31,173 +28,184 @@ pub(super) struct List<'l> {
     pub(super) search: &'l str,
 }
 
+#[derive(Default)]
+struct Entry {
+    /// What stands before the title.
+    head: Vec<Piece>,
+    detail: Vec<Piece>,
+    figure: Option<Piece>,
+}
+
 impl List<'_> {
-    pub(super) fn draw(
+    pub(super) fn paint_heading(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+    ) {
+        let list = context.lesson_list;
+        let title = match list.path {
+            _ if !self.search.is_empty() => {
+                context.sentence("home-found", &[("words", self.search)])
+            }
+            Some(path) => path.title.get(context.language()).to_owned(),
+            None => context.text("home-chapters"),
+        };
+        text::put_at(buffer, area, (1, 0), &title, context.theme.strong());
+
+        let marks = Vec::from_iter(list.scenarios.iter().map(|it| course::mark(list, it.name())));
+        let [solved, mastered] = tally(&marks).map(Into::into);
+        let values = [("solved", solved), ("mastered", mastered), ("count", marks.len().into())];
+        let total = context.locale.with("home-total", &values);
+        if let Some(free) = usize::from(area.width).checked_sub(text::width(&total) + 2)
+            && free > text::width(&title) + 2
+        {
+            text::put_at(buffer, area, (free as u16, 0), &total, context.style(Meaning::Muted));
+        }
+    }
+
+    pub(super) fn paint(
         &self,
         context: &ScreenContext<'_>,
         area: Rect,
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let inside = self.draw_frame(context, area, buffer, hits);
         if self.rows.is_empty() {
-            return pane::placeholder(
-                buffer,
-                inside,
-                context.theme,
-                &context.text("home-no-match"),
-            );
+            return pane::placeholder(buffer, area, context.theme, &context.text("home-no-match"));
         }
 
         // Choices count only the rows that can be selected.
         let mut choice = self.rows[..self.first].iter().filter(|row| row.is_selectable()).count();
-        let visible = self.rows.iter().enumerate().skip(self.first);
-        for (line, (index, row)) in inside.rows().zip(visible) {
-            if let Row::Heading { solved, count, .. } = row {
-                let progress =
-                    if *count > 0 { format!("  {solved}/{count}") } else { String::new() };
-                let pieces =
-                    vec![(row_title(context, row), Meaning::Accent), (progress, Meaning::Muted)];
-                text::put(buffer, line, 0, &context.spans(pieces));
-                continue;
+        let lines = Rect { width: area.width.saturating_sub(1), ..area }.rows();
+        for (line, (index, row)) in lines.zip(self.rows.iter().enumerate().skip(self.first)) {
+            paint_row(context, row, self.selected == Some(index), line, buffer);
+            if row.is_selectable() {
+                hits.add(line, Target::Choice(choice));
+                choice += 1;
             }
-
-            draw_entry(context, row, self.selected == Some(index), line, buffer);
-            hits.add(line, Target::Choice(choice));
-            choice += 1;
         }
-        scroll::bar(buffer, inside, context.theme, self.first, self.rows.len());
-    }
-
-    /// Returns the area inside.
-    fn draw_frame(
-        &self,
-        context: &ScreenContext<'_>,
-        area: Rect,
-        buffer: &mut Buffer,
-        hits: &mut HitAreas,
-    ) -> Rect {
-        let mut tabs = if self.search.is_empty() {
-            path_tabs(context)
-        } else {
-            let title = format!(" /{} ", self.search);
-            vec![Tab { title, meaning: Meaning::Key, action: Action::Filter }]
-        };
-
-        // In a narrow list the first tabs give way, so that the open one and the next are seen.
-        let room = usize::from(area.width.saturating_sub(2 * CAPTION_COLUMN));
-        while let Some(open) = tabs.iter().position(|tab| tab.meaning == Meaning::Selected)
-            && open > 0
-            && tabs.iter().take(open + 2).map(Tab::width).sum::<usize>() > room
-        {
-            tabs.remove(0);
-        }
-
-        let mut at = Position::new(CAPTION_COLUMN, 0);
-        for tab in &tabs {
-            hits.add_text(area, at, tab.width(), Target::Button(tab.action.clone()));
-            at.x = at.x.saturating_add(tab.width() as u16);
-        }
-
-        let caption = context.spans(tabs.into_iter().map(|tab| (tab.title, tab.meaning)).collect());
-        pane::framed(buffer, area, context.theme, &caption, context.style(Meaning::Accent))
+        scroll::bar(buffer, area, context.theme, self.first, self.rows.len());
     }
 }
 
-/// A part of the list's caption that can be clicked.
-struct Tab {
-    title: String,
-    meaning: Meaning,
-    action: Action,
+/// With a blank after it.
+pub(super) fn symbol(context: &ScreenContext<'_>, mark: Mark) -> Piece {
+    let (symbol, ascii, meaning) = match mark {
+        Mark::Mastered => ("★ ", "* ", Meaning::Good),
+        Mark::Solved => ("● ", "+ ", Meaning::Accent),
+        Mark::Begun => ("◐ ", "~ ", Meaning::Key),
+        Mark::NotYet => ("○ ", "- ", Meaning::Muted),
+    };
+    (context.theme.pick(symbol, ascii).to_owned(), meaning)
 }
 
-impl Tab {
-    fn width(&self) -> usize {
-        text::width(&self.title)
-    }
+/// How many are solved, and how many of those mastered.
+fn tally(marks: &[Mark]) -> [usize; 2] {
+    [Mark::Solved, Mark::Mastered].map(|least| marks.iter().filter(|it| **it >= least).count())
 }
 
-fn path_tabs(context: &ScreenContext<'_>) -> Vec<Tab> {
-    let mut tabs = Vec::new();
-    for (index, path) in paths().enumerate() {
-        let title = match path {
-            Some(path) => path.title.get(context.language()).to_owned(),
-            None => context.text("home-scenarios"),
-        };
-        let is_open = is_shown(context.lesson_list, path);
-        let meaning = if is_open { Meaning::Selected } else { Meaning::Muted };
-        tabs.push(Tab { title: format!(" {title} "), meaning, action: Action::SelectPath(index) });
-    }
-    tabs
-}
-
-/// The tabs of home. `None` is the list by track.
-pub(super) fn paths() -> impl Iterator<Item = Option<&'static LearningPath>> {
-    [None].into_iter().chain(learning_path::all().iter().map(Some))
-}
-
-pub(super) fn is_shown(list: &LessonList, path: Option<&LearningPath>) -> bool {
-    path.map(|path| &path.name) == list.path.map(|path| &path.name)
-}
-
-pub(super) fn stars(theme: Theme, scenario: &Scenario) -> String {
-    let level = scenario.label("level").and_then(|level| level.parse().ok());
-    let level = level.unwrap_or(1).min(LEVEL_MAX);
-    theme.pick("★", "*").repeat(level) + &theme.pick("☆", ".").repeat(LEVEL_MAX - level)
-}
-
-fn draw_entry(
+fn paint_row(
     context: &ScreenContext<'_>,
-    entry: &Row<'_>,
+    row: &Row<'_>,
     is_selected: bool,
     line: Rect,
     buffer: &mut Buffer,
 ) {
     let theme = context.theme;
-    let mut facts = Vec::new();
-    if let Row::Lesson(scenario, _) = entry {
-        if line.width >= WITH_STARS_MIN {
-            facts.push((format!(" {}", stars(theme, scenario)), Meaning::Busy));
-        }
-        if line.width >= WITH_MINUTES_MIN {
-            facts.push((format!(" {:>3} min", scenario.spec().minutes), Meaning::Muted));
-        }
-    }
+    let Entry { mut head, detail, figure } = Entry::of(context, row);
+    let figure = figure.unwrap_or((String::new(), Meaning::Muted));
+    let width = |pieces: &[Piece]| pieces.iter().map(|(it, _)| text::width(it)).sum::<usize>();
 
-    if let Some((_, last)) = results(context.lesson_list, entry).first() {
-        let meaning = if last.is_passed() { Meaning::Good } else { Meaning::Warning };
-        facts.push((format!(" {:>3} %", last.score.percent()), meaning));
-    }
+    // With tints, the selection needs no pointer.
+    head.insert(0, (theme.pointer(is_selected && !theme.has_tints()).to_owned(), Meaning::Text));
+    let end = usize::from(line.width).saturating_sub(text::width(&figure.0) + 2);
+    let column = if matches!(row, Row::Group { .. }) { MARKS_COLUMN } else { DETAIL_COLUMN };
+    let title = row_title(context, row);
+    let column = column.max(width(&head) + text::width(&title) + 2);
+    let has_detail = !detail.is_empty() && column + width(&detail) <= end;
 
-    // The pointer and the symbol take five columns, and one stays free at the right.
-    let taken: usize = facts.iter().map(|(fact, _)| text::width(fact)).sum();
-    let room = usize::from(line.width).saturating_sub(taken + 6);
-    let (symbol, meaning) = progress_symbol(context, entry);
-    let mut pieces = vec![
-        (format!(" {} ", theme.pointer(is_selected)), Meaning::Text),
-        (format!("{symbol} "), meaning),
-        (text::fit(&row_title(context, entry), room, theme.ellipsis()), Meaning::Text),
-    ];
-    pieces.extend(facts);
+    let meaning = match row {
+        Row::Extras(_) => Meaning::Muted,
+        _ if row.is_selectable() => Meaning::Text,
+        _ => Meaning::Accent,
+    };
+    let room = if has_detail { column } else { end }.saturating_sub(width(&head));
+    let mut pieces = head;
+    pieces.push((text::fit(&title, room, theme.ellipsis()), meaning));
+    pieces.extend(detail.into_iter().filter(|_| has_detail));
+    pieces.push((" ".repeat((end + 1).saturating_sub(width(&pieces))), Meaning::Text));
+    pieces.push(figure);
 
+    let mut spans = context.spans(pieces);
     if is_selected {
         buffer.set_style(line, context.style(Meaning::Selected));
-        for (_, meaning) in &mut pieces {
-            *meaning = Meaning::Selected;
-        }
+        spans.iter_mut().for_each(|span| span.style = theme.on_selected(span.style));
     }
-    text::put(buffer, line, 0, &context.spans(pieces));
+    text::put(buffer, line, 0, &spans);
 }
 
-fn progress_symbol(context: &ScreenContext<'_>, entry: &Row<'_>) -> (&'static str, Meaning) {
-    let list = context.lesson_list;
-    let name = scenario_name(list, entry);
+impl Entry {
+    fn of(context: &ScreenContext<'_>, row: &Row<'_>) -> Self {
+        let list = context.lesson_list;
+        let indent = || (" ".repeat(5), Meaning::Text);
+        let head = match row {
+            Row::Group { group, is_open } => return Self::of_group(context, group, *is_open),
+            Row::Practice { is_open } => vec![fold(context, *is_open, "")],
+            Row::Extras(_) => vec![indent(), ("+ ".to_owned(), Meaning::Muted)],
+            _ => {
+                let mark = scenario_name(list, row).map(|name| course::mark(list, &name));
+                vec![indent(), symbol(context, mark.unwrap_or(Mark::NotYet))]
+            }
+        };
 
-    if list.is_solved(&name) && !matches!(entry, Row::Continue(_)) {
-        (context.theme.symbol(Meaning::Good), Meaning::Good)
-    } else if list.is_begun(&name) {
-        (context.theme.symbol(Meaning::Busy), Meaning::Busy)
-    } else {
-        (context.theme.pick("○", "-"), Meaning::Muted)
+        let mut entry = Self { head, ..Self::default() };
+        if let Row::Lesson(lesson) = row {
+            let is_extra = Course::get().is_extra(lesson.name());
+            entry.detail.extend(is_extra.then(|| (context.text("home-extra"), Meaning::Muted)));
+            let minutes =
+                context.locale.with("home-minutes", &[("minutes", lesson.spec().minutes.into())]);
+            entry.figure = Some((minutes, Meaning::Muted));
+        }
+        if let Some((_, last)) = results(list, row).first() {
+            let meaning = if last.is_passed() { Meaning::Good } else { Meaning::Warning };
+            entry.figure = Some((format!("{} %", last.score.percent()), meaning));
+        }
+        entry
     }
+
+    fn of_group(context: &ScreenContext<'_>, group: &Group<'_>, is_open: bool) -> Self {
+        let list = context.lesson_list;
+        // An extra is counted once it is begun, unless the chapter has nothing else.
+        let mut marks = Vec::new();
+        for (index, lesson) in group.all().enumerate() {
+            let mark = course::mark(list, lesson.name());
+            let is_counted = index < group.lessons.len() || group.lessons.is_empty();
+            marks.extend((is_counted || mark > Mark::NotYet).then_some(mark));
+        }
+
+        let [solved, mastered] = tally(&marks);
+        let is_here = course::next(list).is_some_and(|next| group.has(next.name()));
+        let (id, done, meaning) = match group.heading {
+            Heading::Chapter(..) if is_here => ("home-here", 0, Meaning::Key),
+            _ if mastered > 0 => ("home-some-mastered", mastered, Meaning::Muted),
+            _ if solved > 0 => ("home-some-solved", solved, Meaning::Muted),
+            _ => ("home-lessons", 0, Meaning::Muted),
+        };
+        let words =
+            context.locale.with(id, &[("done", done.into()), ("count", marks.len().into())]);
+
+        let mut entry = Self { figure: Some((words, meaning)), ..Self::default() };
+        if let Heading::Chapter(number, _) = group.heading {
+            entry.head.push(fold(context, is_open, &number.to_string()));
+            entry.detail = marks.into_iter().map(|mark| symbol(context, mark)).collect();
+        }
+        entry
+    }
+}
+
+fn fold(context: &ScreenContext<'_>, is_open: bool, number: &str) -> Piece {
+    let theme = context.theme;
+    let arrow = if is_open { theme.pick("▾", "v") } else { theme.pick("▸", ">") };
+    (format!("{arrow} {number:>2} "), Meaning::Muted)
 }

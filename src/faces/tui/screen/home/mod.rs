@@ -1,39 +1,46 @@
-//! Home: the scenarios by track or along a path, with the progress of the learner, beside a running
-//! cluster.
+//! Home is the course: the selected lesson beside its running cluster, the review, and the chapters
+//! with what the learner has mastered.
 
 mod about;
-mod banner;
+mod header;
 mod list;
 pub(crate) mod preview;
+mod review;
 mod rows;
+mod search;
 
 use std::cell::Cell;
 use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Margin, Rect};
 
 use super::filter::Filter;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::hit::{HitAreas, Target};
+use crate::keymap;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
+use crate::state::course::{self, Heading};
 use crate::state::lesson_list::LessonList;
-use crate::theme::Meaning;
-use crate::widget::{pane, scroll, text};
-use list::{List, is_shown, paths};
+use crate::theme::{Meaning, Surface};
+use crate::widget::{scroll, text};
+use header::{is_shown, paths};
+use list::List;
 pub use preview::PreviewPlace;
-use rows::{Row, row_title, rows, scenario_name};
-pub(crate) use rows::{searched_text, track_title};
+pub(crate) use rows::heading_title;
+use rows::{Row, Unfolded, row_title, rows, scenario_name};
+pub(crate) use search::searched_text;
 
-/// From this width on, the description stands below the cluster and not below the list.
-const WIDE_MIN: u16 = 100;
+/// From this width on, the review has a column of its own.
+const WIDE_MIN: u16 = 110;
+const REVIEW_WIDTH: u16 = 40;
+/// From this height on, the parts have empty rows between them.
+const HIGH_MIN: u16 = 30;
 /// A smaller home has no room for the cluster.
-const PREVIEW_WIDTH_MIN: u16 = 72;
-const PREVIEW_HEIGHT_MIN: u16 = 16;
-/// Three boxes of nodes in a frame.
-const NARROW_PREVIEW_WIDTH: u16 = 41;
+const PREVIEW_WIDTH_MIN: u16 = 78;
+const PREVIEW_HEIGHT_MIN: u16 = 20;
 
 #[derive(Default)]
 pub struct Home {
@@ -42,84 +49,104 @@ pub struct Home {
     /// The first visible row. It moves only as far as it has to, so that a row stays under the
     /// mouse.
     top: Cell<Option<usize>>,
+    unfolded: Unfolded,
     search: String,
-    /// Until the learner has picked a row, the tour plays.
+    /// Until the learner has picked a row or played a lesson, the tour plays.
     has_picked: bool,
 }
 
 /// The parts of the screen.
 struct Areas {
-    list: Rect,
-    preview: Option<Rect>,
+    header: Rect,
+    /// The ground of the next two.
+    card: Rect,
     about: Rect,
-    welcome: Rect,
+    preview: Option<Rect>,
+    /// The review has this row, or else a column.
+    offer: Rect,
+    review: Option<Rect>,
+    heading: Rect,
+    list: Rect,
 }
 
 impl Areas {
-    fn new(context: &ScreenContext<'_>, area: Rect) -> Self {
-        let banner = banner::height(context, area);
-        let rest =
-            Rect { y: area.y + banner, height: area.height.saturating_sub(banner + 1), ..area };
-        let welcome = Rect { y: area.bottom().saturating_sub(1), height: 1, ..area };
-        let has_preview = area.width >= PREVIEW_WIDTH_MIN && rest.height >= PREVIEW_HEIGHT_MIN;
+    fn new(area: Rect) -> Self {
+        let gap = u16::from(area.height >= HIGH_MIN);
+        let mut rest = area;
+        let header = take_rows(&mut rest, 1);
+        let card = take_rows(&mut rest, if gap > 0 { 13 } else { (area.height / 2).min(9) });
+        let offer = take_rows(&mut rest, 1);
 
-        if area.width >= WIDE_MIN && has_preview {
-            let (list, right) = split_columns(rest, area.width / 2);
-            let (preview, about) = split_rows(right, (rest.height / 3).min(8));
-            return Self { list, preview: Some(preview), about, welcome };
-        }
+        let mut about = card.inner(Margin::new(1 + gap, gap));
+        let has_preview = area.width >= PREVIEW_WIDTH_MIN && area.height >= PREVIEW_HEIGHT_MIN;
+        let preview = has_preview.then(|| {
+            let width = about.width * 11 / 20;
+            let preview = Rect { x: about.right() - width, width, ..about };
+            about.width -= width + 2;
+            preview
+        });
+        let about = about.inner(Margin::new(0, u16::from(about.height > 8)));
 
-        let (above, about) = split_rows(rest, (rest.height / 4).min(6));
-        let (list, preview) =
-            split_columns(above, if has_preview { NARROW_PREVIEW_WIDTH } else { 0 });
-        Self { list, preview: has_preview.then_some(preview), about, welcome }
+        let review = (area.width >= WIDE_MIN && gap > 0).then(|| {
+            let review = Rect { x: rest.x + 2, width: REVIEW_WIDTH - 3, ..rest };
+            rest =
+                Rect { x: rest.x + REVIEW_WIDTH + 1, width: rest.width - REVIEW_WIDTH - 1, ..rest };
+            Rect { height: review.height.saturating_sub(1), ..review }
+        });
+        let heading = take_rows(&mut rest, 1 + gap);
+        Self { header, card, about, preview, offer, review, heading, list: rest }
     }
 }
 
-fn split_columns(area: Rect, right: u16) -> (Rect, Rect) {
-    let left = Rect { width: area.width - right, ..area };
-    (left, Rect { x: left.right(), width: right, ..area })
-}
-
-fn split_rows(area: Rect, below: u16) -> (Rect, Rect) {
-    let above = Rect { height: area.height - below, ..area };
-    (above, Rect { y: above.bottom(), height: below, ..area })
+/// Cuts the first rows off `rest`, as far as it has them.
+fn take_rows(rest: &mut Rect, rows: u16) -> Rect {
+    let taken = Rect { height: rows.min(rest.height), ..*rest };
+    *rest = Rect { y: taken.bottom(), height: rest.height - taken.height, ..*rest };
+    taken
 }
 
 impl Home {
-    /// Selects the attempt to go on with, or the scenario that was played last or, if that is
-    /// solved, the next unsolved one.
+    /// Selects what was left unfinished, or else the next lesson.
     #[must_use]
     pub fn new(list: &LessonList) -> Self {
-        let rows = rows(list, list.path);
-        let names: Vec<String> = rows
-            .iter()
-            .filter(|row| row.is_selectable())
-            .map(|row| scenario_name(list, row))
-            .collect();
+        // A path to a certificate begins with its exam.
+        let is_begun = list.path.is_none() || list.progress.last.is_some();
+        let next = course::next(list).filter(|_| is_begun).map(|lesson| lesson.name());
+        let mut home = Self { has_picked: list.progress.last.is_some(), ..Self::default() };
 
-        let last = list.last_unfinished().or(list.progress.last.as_deref());
-        let last = names.iter().position(|name| Some(name.as_str()) == last).unwrap_or(0);
-        let mut places = (last..names.len()).chain(0..last);
-        let open = places.find(|place| {
-            let name = &names[*place];
-            !list.is_solved(name) || list.last_unfinished() == Some(name)
+        for group in course::groups(list, list.path) {
+            if let Heading::Chapter(number, chapter) = group.heading
+                && let Some(next) = next.filter(|next| group.has(next))
+            {
+                let with_extras = chapter.extras.iter().any(|extra| extra == next);
+                home.unfolded = Unfolded::Chapter { number, with_extras };
+            }
+        }
+        home.select(list, |row| match row {
+            Row::Lesson(lesson) => Some(lesson.name()) == next,
+            _ => matches!(row, Row::Continue(_)),
         });
-        Self { cursor: open.unwrap_or(last), ..Self::default() }
+        home
+    }
+
+    fn select(&mut self, list: &LessonList, is_wanted: impl Fn(&Row<'_>) -> bool) {
+        let rows = rows(list, self.unfolded);
+        self.cursor =
+            rows.iter().filter(|row| row.is_selectable()).position(is_wanted).unwrap_or(0);
     }
 
     fn rows<'l>(&self, context: &ScreenContext<'l>) -> Vec<Row<'l>> {
-        let list = context.lesson_list;
         if self.search.is_empty() {
-            rows(list, list.path)
+            rows(context.lesson_list, self.unfolded)
         } else {
-            rows::found(context, &self.search)
+            search::found(context, &self.search)
         }
     }
 
     /// The index of the selected row. A search may have found none.
     fn selected(&self, rows: &[Row<'_>]) -> Option<usize> {
-        (0..rows.len()).filter(|index| rows[*index].is_selectable()).nth(self.cursor)
+        let selectable = (0..rows.len()).filter(|index| rows[*index].is_selectable());
+        selectable.take(self.cursor + 1).last()
     }
 
     /// The first visible row of a list of this height.
@@ -152,27 +179,76 @@ impl Home {
         true
     }
 
+    /// Returns whether the action has folded or unfolded something.
+    fn fold(&mut self, action: &Action, row: &Row<'_>, list: &LessonList) -> bool {
+        let is_in_course = self.search.is_empty() && list.path.is_none();
+        let (own, is_open) = match (row, self.unfolded) {
+            (Row::Extras(_), Unfolded::Chapter { number, .. }) if *action != Action::Left => {
+                let is_unfolded = matches!(action, Action::Enter | Action::Right);
+                self.unfolded = Unfolded::Chapter { number, with_extras: is_unfolded };
+                return is_unfolded;
+            }
+            (Row::Group { group, is_open }, _)
+                if let Heading::Chapter(number, _) = group.heading =>
+            {
+                (Unfolded::Chapter { number, with_extras: false }, *is_open)
+            }
+            (Row::Practice { is_open }, _) => (Unfolded::Practice, *is_open),
+            _ if *action == Action::Left && is_in_course => (self.unfolded, true),
+            _ => return false,
+        };
+
+        self.unfolded = match action {
+            Action::Enter | Action::Right if !is_open => own,
+            Action::Enter | Action::Left if is_open => Unfolded::Nothing,
+            _ => return false,
+        };
+        self.select(list, |row| match (row, own) {
+            (Row::Group { group, .. }, Unfolded::Chapter { number, .. }) => {
+                matches!(group.heading, Heading::Chapter(it, _) if it == number)
+            }
+            _ => matches!((row, own), (Row::Practice { .. }, Unfolded::Practice)),
+        });
+
+        // What was unfolded comes into view.
+        let heading = self.selected(&rows(list, self.unfolded)).unwrap_or(0);
+        self.top.set(Some(heading.saturating_sub(1)));
+        true
+    }
+
     fn show_path(&mut self, index: usize) -> UiCommand {
-        *self = Self::default();
-        // After the last path comes `None`: the list by track.
+        *self = Self { unfolded: self.unfolded, ..Self::default() };
+        // After the last path comes `None`: the course.
         UiCommand::SelectPath(paths().nth(index).flatten())
     }
 }
 
-/// For the plain mode: the name and the title of each row that is no lesson.
-pub(crate) fn other_entries(context: &ScreenContext<'_>) -> Vec<(String, String)> {
-    let rows = rows(context.lesson_list, None)
-        .into_iter()
-        .filter(|row| !matches!(row, Row::Heading { .. } | Row::Lesson(..)));
-    let entries = rows.map(|row| {
-        let mut title = row_title(context, &row);
-        if let Some((_, last)) = rows::results(context.lesson_list, &row).first() {
-            let values = [("title", title.into()), ("percent", last.score.percent().into())];
-            title = context.locale.with("plain-listed-result", &values);
+/// For the plain mode, the name and the title of the rows that are no lessons.
+pub(crate) struct OtherEntries {
+    /// The attempt to go on with, and the review.
+    pub(crate) first: Vec<(String, String)>,
+    pub(crate) practice: Vec<(String, String)>,
+}
+
+impl OtherEntries {
+    pub(crate) fn of(context: &ScreenContext<'_>) -> Self {
+        let list = context.lesson_list;
+        let entry = |row: Row<'_>| {
+            let mut title = row_title(context, &row);
+            if let Some((_, last)) = rows::results(list, &row).first() {
+                let values = [("title", title.into()), ("percent", last.score.percent().into())];
+                title = context.locale.with("plain-listed-result", &values);
+            }
+            Some((scenario_name(list, &row)?, title))
+        };
+
+        let unfinished = list.last_unfinished().map(Row::Continue).and_then(entry);
+        let review = review::offer(context).map(|offer| ("review".to_owned(), offer));
+        Self {
+            first: unfinished.into_iter().chain(review).collect(),
+            practice: rows::practice(list).into_iter().filter_map(entry).collect(),
         }
-        (scenario_name(context.lesson_list, &row), title)
-    });
-    entries.collect()
+    }
 }
 
 impl Screen for Home {
@@ -187,21 +263,29 @@ impl Screen for Home {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let list = context.lesson_list;
         let rows = self.rows(context);
-        let height = pane::inside(Areas::new(context, context.body).list).height;
-        if self.move_cursor(action, &rows, height.into()) {
+        let row = self.selected(&rows).map(|index| &rows[index]);
+        let height = Areas::new(context.body).list.height.into();
+        if self.move_cursor(action, &rows, height)
+            || row.is_some_and(|row| self.fold(action, row, list))
+        {
             return vec![UiCommand::Handled];
         }
 
-        let row = self.selected(&rows).map(|index| &rows[index]);
-        let name = row.map(|row| scenario_name(list, row));
-        let command = match (action, name) {
+        let command = match (action, row.and_then(|row| scenario_name(list, row))) {
             (Action::Enter | Action::Right, Some(name))
-                if matches!(row, Some(Row::Continue(_))) =>
+                if list.last_unfinished() == Some(&name) =>
             {
                 Ok(UiCommand::Resume(name))
             }
             (Action::Enter | Action::Right, Some(name)) => list.find(&name).map(UiCommand::Play),
             (Action::StartOver, Some(name)) => list.find(&name).map(UiCommand::Begin),
+            _ if *action == keymap::REVIEW => list
+                .next_card()
+                .map(UiCommand::Resume)
+                .ok_or_else(|| context.text("home-review-nothing")),
+            _ if *action == keymap::SKIP => (row.and_then(|row| rows::skip_name(list, row)))
+                .map(UiCommand::Resume)
+                .ok_or_else(|| context.text("home-skip-nothing")),
             (Action::Sandbox, _) => list.find("sandbox").map(UiCommand::Play),
             (Action::NewSandbox, _) => list.find("sandbox").map(UiCommand::Begin),
             (Action::SelectPath(index), _) => Ok(self.show_path(*index)),
@@ -222,18 +306,21 @@ impl Screen for Home {
     fn receive_text(&mut self, words: &str) {
         let search = words.trim().to_owned();
         if search != self.search {
-            *self = Self { has_picked: !search.is_empty(), search, ..Self::default() };
+            let has_picked = !search.is_empty();
+            *self = Self { has_picked, search, unfolded: self.unfolded, ..Self::default() };
         }
     }
 
     fn preview_place(&self, context: &ScreenContext<'_>, area: Rect) -> Option<PreviewPlace> {
         let rows = self.rows(context);
-        // An exam's cluster would give its tasks away.
+        // An exam's cluster would give its tasks away, and an empty one shows nothing.
         let lesson = match self.selected(&rows).map(|index| &rows[index]) {
-            Some(Row::Lesson(lesson, _)) if self.has_picked => Some(Arc::clone(lesson)),
+            Some(Row::Lesson(lesson)) if self.has_picked && !lesson.spec().manifests.is_empty() => {
+                Some(Arc::clone(lesson))
+            }
             _ => None,
         };
-        Some(PreviewPlace { area: Areas::new(context, area).preview?, lesson })
+        Some(PreviewPlace { area: Areas::new(area).preview?, lesson })
     }
 
     fn paint(
@@ -243,27 +330,38 @@ impl Screen for Home {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let areas = Areas::new(context, area);
-        banner::draw(context, area, buffer);
+        let areas = Areas::new(area);
+        header::paint(context, areas.header, buffer, hits);
 
         let rows = self.rows(context);
         let selected = self.selected(&rows);
-        let first = self.first(&rows, pane::inside(areas.list).height.into());
-        self.top.set(Some(first));
-        List { rows: &rows, first, selected, search: &self.search }
-            .draw(context, areas.list, buffer, hits);
-
+        buffer.set_style(areas.card, context.theme.surface(Surface::Task));
+        hits.add(areas.card, Target::Pane);
         if let Some(selected) = selected {
-            about::draw(context, &rows[selected], areas.about, buffer);
-            hits.add(areas.about, Target::Pane);
+            about::paint(context, &rows[selected], areas.about, buffer, hits);
         }
 
-        let is_new = context.lesson_list.progress.scenarios.is_empty();
-        let is_at_first_lesson = self.cursor == 0
-            && self.search.is_empty()
-            && selected.is_some_and(|index| matches!(rows[index], Row::Lesson(..)));
-        let welcome = if is_new && is_at_first_lesson { "home-first" } else { "home-welcome" };
-        let welcome = context.text(welcome);
-        text::put_at(buffer, areas.welcome, (1, 0), &welcome, context.style(Meaning::Key));
+        if areas.review.is_none() {
+            review::paint_offer(context, areas.offer, buffer, hits);
+        }
+        if let Some(column) = areas.review {
+            review::paint(context, column, buffer, hits);
+            let rule = Rect { x: area.x + REVIEW_WIDTH, width: 1, ..column };
+            for row in 0..rule.height {
+                text::put_at(
+                    buffer,
+                    rule,
+                    (0, row),
+                    context.theme.pick("│", "|"),
+                    context.style(Meaning::Frame),
+                );
+            }
+        }
+
+        let first = self.first(&rows, areas.list.height.into());
+        self.top.set(Some(first));
+        let list = List { rows: &rows, first, selected, search: &self.search };
+        list.paint_heading(context, areas.heading, buffer);
+        list.paint(context, areas.list, buffer, hits);
     }
 }

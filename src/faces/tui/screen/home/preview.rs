@@ -1,23 +1,24 @@
-//! The pane of home with the running cluster.
+//! The running cluster of home.
 
 use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_picture::Picture;
+use podlab_picture::options::Options;
 use podlab_scenario::Scenario;
+use podlab_scenario::staging::{ObjectName, Staging};
 
+use crate::matrix::{Density, Drawing};
 use crate::overview::Overview;
-use crate::screen::topology::recent_events;
+use crate::screen::topology::scene;
 use crate::screen_context::ScreenContext;
 use crate::state::preferences::Motion;
 use crate::state::preview::{Preview, Shown, Subject};
 use crate::state::tour;
-use crate::theme::Meaning;
-use crate::widget::{overview, pane, text, time_bar};
-
-/// Two rows of words, and the time bar.
-const TOUR_ROWS: u16 = 3;
+use crate::theme::{Meaning, Surface};
+use crate::widget::text;
 
 /// Where a screen has room for the running cluster, and which one it wants there.
 pub struct PreviewPlace {
@@ -32,51 +33,58 @@ pub(crate) fn draw(
     area: Rect,
     buffer: &mut Buffer,
 ) {
-    let title = match preview.shown.as_ref().and_then(Shown::lesson) {
-        Some(lesson) => {
-            let title = lesson.spec().title.get(context.language());
-            context.sentence("home-cluster-of", &[("title", title)])
-        }
-        None => context.text("tour-title"),
-    };
-    let inside = pane::frame(buffer, area, context.theme, &title, pane::Focus::Elsewhere);
-    let Some(shown) = &preview.shown else { return };
-
+    buffer.set_style(area, context.theme.surface(Surface::Ground));
+    let area = Rect { x: area.x + 1, width: area.width.saturating_sub(1), ..area };
+    let Some(shown) = visible(context, preview) else { return };
     let context = &ScreenContext { active: Some(&shown.active), ..*context };
-    let Some(picture) = picture(context, preview) else { return };
+    let session = &shown.active.session;
 
-    let below = if picture.caption.is_some() { TOUR_ROWS.min(inside.height) } else { 0 };
-    let above = Rect { height: inside.height - below, ..inside };
-    let used = overview::draw(context, &picture, preview.frame, above, buffer);
-    recent_events::draw(context, used, above, buffer);
+    // The caption takes the place of the picture's own sentence, which is its last row.
+    let caption = caption(context, preview, shown);
+    let lines = text::paragraph(&caption, area.width.into(), context.style(Meaning::Muted));
+    let above = Rect { height: area.height.saturating_sub(lines.len() as u16), ..area };
+    let mut size = above.as_size();
+    size.height += 1;
 
-    if let Some(caption) = &picture.caption {
-        let words = Rect { x: inside.x + 1, y: above.bottom(), ..inside };
-        let words = Rect { width: inside.width.saturating_sub(2), height: below, ..words };
-        let style = context.style(Meaning::Accent);
-        text::put_lines(buffer, words, &text::paragraph(caption, words.width.into(), style));
+    let picture =
+        Picture::of(session.cluster(), &shown.lesson().map(|it| options(it)).unwrap_or_default());
+    let drawing = Drawing::fit(&picture, &scene::look(context, session), size, Density::Airy);
+    drawing.paint(context.theme, None, 0, above, buffer);
 
-        let bar = Rect { y: inside.bottom().saturating_sub(1), height: below.min(1), ..inside };
-        time_bar::draw_small(context, bar, buffer);
+    let below = Rect { y: above.bottom(), height: area.height - above.height, ..area };
+    text::put_lines(buffer, below, &lines);
+}
+
+/// It shows no more than the lesson's first step does, and no cause of a fault.
+fn options(lesson: &Scenario) -> Options {
+    let keys =
+        |names: &Option<Vec<ObjectName>>| names.iter().flatten().map(|it| it.0.clone()).collect();
+    let mut options = Options { symptoms_only: true, ..Options::default() };
+    if let Some(staging) = Staging::of(lesson, 0) {
+        (options.subject, options.veil) = (keys(&staging.subject), keys(&staging.veil));
+    }
+    options
+}
+
+/// Without motion, a cluster is shown only once it has settled.
+fn visible<'p>(context: &ScreenContext<'_>, preview: &'p Preview) -> Option<&'p Shown> {
+    let is_still = context.preferences().motion == Motion::Reduced;
+    preview.shown.as_ref().filter(|shown| !(is_still && shown.settles()))
+}
+
+fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> String {
+    let is_still = shown.active.preferences.motion == Motion::Reduced;
+    match &shown.subject {
+        Subject::Lesson { .. } => context.text("home-its-cluster"),
+        Subject::Tour(_) if is_still => context.text("tour-still"),
+        Subject::Tour(_) if preview.is_resting() => context.text("tour-resting"),
+        Subject::Tour(tour) => context.sentence(tour.stage.caption(), &[("node", tour::NODE)]),
     }
 }
 
-/// The picture of the preview's cluster, which `context` has as its session.
+/// For the page: the picture of the preview's cluster, which `context` has as its session.
 pub(crate) fn picture(context: &ScreenContext<'_>, preview: &Preview) -> Option<Overview> {
-    let shown = preview.shown.as_ref()?;
-    let is_still = context.preferences().motion == Motion::Reduced;
-    // Without motion, a cluster is shown only once it has settled.
-    if is_still && shown.settles() {
-        return None;
-    }
-
-    let caption = match &shown.subject {
-        Subject::Lesson { .. } => None,
-        Subject::Tour(_) if is_still => Some(context.text("tour-still")),
-        Subject::Tour(_) if preview.is_resting() => Some(context.text("tour-resting")),
-        Subject::Tour(tour) => {
-            Some(context.sentence(tour.stage.caption(), &[("node", tour::NODE)]))
-        }
-    };
+    let shown = visible(context, preview)?;
+    let caption = shown.lesson().is_none().then(|| caption(context, preview, shown));
     Some(Overview { caption, ..Overview::of(context)? })
 }

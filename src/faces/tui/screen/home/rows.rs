@@ -1,27 +1,33 @@
-//! The rows of home: the lessons by track or along a path, with the exams and the attempt to go on
-//! with.
+//! The rows of home: the lessons below their headings, and the exams.
 
 use std::sync::Arc;
 
+use podlab_scenario::Scenario;
 use podlab_scenario::assessment::Score;
-use podlab_scenario::learning_path::{LearningPath, Section};
-use podlab_scenario::{Scenario, draw, learning_path};
+use podlab_scenario::draw::{self, card};
+use podlab_scenario::learning_path::{self, LearningPath};
 use podlab_session::progress::ExamResult;
 
 use crate::guidance::exam_report::competency_title;
 use crate::screen_context::ScreenContext;
+use crate::state::course::{self, Group, Heading};
 use crate::state::lesson_list::LessonList;
 
 pub(super) enum Row<'l> {
-    /// With how many of the lessons below it are solved, and how many there are.
-    Heading {
-        title: Heading<'l>,
-        solved: usize,
-        count: usize,
-    },
-    /// The name of the lesson that was played last and is not finished.
+    /// The name of an unfinished exam or file that was played last.
     Continue(&'l str),
-    Lesson(&'l Arc<Scenario>, Option<&'static Section>),
+    /// A chapter folds. The lessons of other groups are always shown.
+    Group {
+        group: Group<'l>,
+        is_open: bool,
+    },
+    Lesson(&'l Arc<Scenario>),
+    /// So many extras of the open chapter are folded away.
+    Extras(usize),
+    /// The heading of the rest.
+    Practice {
+        is_open: bool,
+    },
     Exam(&'static LearningPath),
     FullExam(&'static LearningPath),
     /// The weakest competency, with its points in the last exam that had it.
@@ -29,52 +35,70 @@ pub(super) enum Row<'l> {
     Night,
 }
 
-pub(super) enum Heading<'l> {
-    Track(&'l str),
-    Section(&'static Section),
+/// What is unfolded in the course.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Unfolded {
+    #[default]
+    Nothing,
+    Chapter {
+        number: usize,
+        with_extras: bool,
+    },
+    Practice,
 }
 
 impl Row<'_> {
     pub(super) fn is_selectable(&self) -> bool {
-        !matches!(self, Self::Heading { .. })
+        !matches!(self, Self::Group { group, .. } if !matches!(group.heading, Heading::Chapter(..)))
     }
 }
 
-/// The rows along a path, or without one by track.
-pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>) -> Vec<Row<'l>> {
-    match path {
-        Some(path) => along_path(list, path),
-        None => by_track(list),
-    }
-}
-
-fn by_track(list: &LessonList) -> Vec<Row<'_>> {
-    let mut rows = Vec::from_iter(list.last_unfinished().map(Row::Continue));
-    for track in list.tracks() {
-        let lessons = track.scenarios.iter().map(|index| &list.scenarios[*index]).collect();
-        rows.extend(group(list, Heading::Track(track.name), lessons));
-    }
-
-    rows.push(Row::Heading { title: Heading::Track("practice"), solved: 0, count: 0 });
-    let certificates = learning_path::all().iter().filter(|path| path.pass_mark.is_some());
-    rows.extend(certificates.flat_map(|path| [Row::Exam(path), Row::FullExam(path)]));
-    rows.extend(drill(list, None));
-    rows.push(Row::Night);
-    rows
-}
-
-fn along_path<'l>(list: &'l LessonList, path: &'static LearningPath) -> Vec<Row<'l>> {
-    // Only a path to a certificate has an exam.
+/// The rows along the chosen path, or without one those of the course.
+pub(super) fn rows(list: &LessonList, unfolded: Unfolded) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
-    if path.pass_mark.is_some() {
-        rows.extend([Row::Exam(path), Row::FullExam(path)]);
-        rows.extend(drill(list, Some(path)));
+    match list.path {
+        // Only a path to a certificate has an exam.
+        Some(path) if path.pass_mark.is_some() => {
+            rows.extend([Row::Exam(path), Row::FullExam(path)]);
+            rows.extend(drill(list, Some(path)));
+        }
+        Some(_) => {}
+        None => {
+            let unlisted = list.last_unfinished().filter(|name| list.get(name).is_none());
+            rows.extend(unlisted.map(Row::Continue));
+        }
     }
-    for section in &path.sections {
-        let lessons = list.scenarios.iter().filter(|lesson| section.contains(lesson)).collect();
-        rows.extend(group(list, Heading::Section(section), lessons));
+
+    for group in course::groups(list, list.path) {
+        let (is_open, with_extras) = match (group.heading, unfolded) {
+            (Heading::Chapter(own, _), Unfolded::Chapter { number, with_extras }) => {
+                (own == number, with_extras || group.lessons.is_empty())
+            }
+            (Heading::Chapter(..), _) => (false, false),
+            _ => (true, true),
+        };
+
+        let count = group.lessons.len() + if with_extras { group.extras.len() } else { 0 };
+        let mut below = Vec::from_iter(group.all().take(count).map(Row::Lesson));
+        below.extend(
+            (!with_extras && !group.extras.is_empty()).then_some(Row::Extras(group.extras.len())),
+        );
+        rows.push(Row::Group { group, is_open });
+        rows.extend(below.into_iter().filter(|_| is_open));
+    }
+
+    if list.path.is_none() {
+        let is_open = unfolded == Unfolded::Practice;
+        rows.push(Row::Practice { is_open });
+        rows.extend(practice(list).into_iter().filter(|_| is_open));
     }
     rows
+}
+
+pub(super) fn practice(list: &LessonList) -> Vec<Row<'_>> {
+    let certificates = learning_path::all().iter().filter(|path| path.pass_mark.is_some());
+    let exams = certificates.flat_map(|path| [Row::Exam(path), Row::FullExam(path)]);
+    exams.chain(drill(list, None)).chain([Row::Night]).collect()
 }
 
 /// The drill of the weakest competency of one certificate, or of all.
@@ -92,11 +116,9 @@ fn drill<'l>(list: &'l LessonList, path: Option<&LearningPath>) -> Option<Row<'l
 
 /// The results of the exams or drills that a row stands for, with their numbers; the latest first.
 pub(super) fn results<'l>(list: &'l LessonList, row: &Row<'_>) -> Vec<(&'l str, &'l ExamResult)> {
-    if !matches!(row, Row::Exam(_) | Row::FullExam(_) | Row::Drill(..)) {
-        return Vec::new();
-    }
+    let is_exam = matches!(row, Row::Exam(_) | Row::FullExam(_) | Row::Drill(..));
+    let Some(next) = scenario_name(list, row).filter(|_| is_exam) else { return Vec::new() };
 
-    let next = scenario_name(list, row);
     let kind = next.rsplit_once('-').map(|(kind, _)| kind);
     let numbered = list.progress.results().into_iter().filter_map(|(name, result)| {
         let (own, number) = name.rsplit_once('-')?;
@@ -105,91 +127,41 @@ pub(super) fn results<'l>(list: &'l LessonList, row: &Row<'_>) -> Vec<(&'l str, 
     numbered.collect()
 }
 
-/// A heading and its lessons.
-fn group<'l>(
-    list: &LessonList,
-    title: Heading<'l>,
-    lessons: Vec<&'l Arc<Scenario>>,
-) -> Vec<Row<'l>> {
-    let section = match title {
-        Heading::Section(section) => Some(section),
-        Heading::Track(_) => None,
-    };
-    let solved = lessons.iter().filter(|lesson| list.is_solved(lesson.name())).count();
-
-    let mut rows = vec![Row::Heading { title, solved, count: lessons.len() }];
-    rows.extend(lessons.into_iter().map(|lesson| Row::Lesson(lesson, section)));
-    rows
-}
-
-/// The lessons and exams that have all of these words, by track.
-pub(super) fn found<'l>(context: &ScreenContext<'l>, search: &str) -> Vec<Row<'l>> {
-    let search = search.to_lowercase();
-    let is_found = |row: &Row<'_>| {
-        let text = match row {
-            Row::Lesson(lesson, _) => searched_text(context, lesson),
-            _ => row_title(context, row).to_lowercase(),
-        };
-        search.split_whitespace().all(|word| text.contains(word))
-    };
-
-    let mut rows = by_track(context.lesson_list);
-    rows.retain(|row| !row.is_selectable() || !matches!(row, Row::Continue(_)) && is_found(row));
-
-    // A heading stays only above something that was found.
-    let mut found: Vec<Row<'l>> = Vec::new();
-    for row in rows {
-        if !row.is_selectable() {
-            found.pop_if(|last| !last.is_selectable());
-        }
-        found.push(row);
-    }
-    found.pop_if(|last| !last.is_selectable());
-    found
-}
-
-/// What a search looks at, in lower case. The debrief has the terms that a lesson teaches.
-pub(crate) fn searched_text(context: &ScreenContext<'_>, lesson: &Scenario) -> String {
-    let spec = lesson.spec();
-    let language = context.language();
-    let track = track_title(context, lesson.label("track").unwrap_or_default());
-
-    let texts = [&spec.title, &spec.summary, &spec.debrief].map(|text| text.get(language));
-    [lesson.name(), &track, &spec.maps.join(" "), &texts.join(" ")].join(" ").to_lowercase()
-}
-
-/// The name of the scenario that a row opens; empty for a heading.
-pub(super) fn scenario_name(list: &LessonList, row: &Row<'_>) -> String {
-    match row {
-        Row::Heading { .. } => String::new(),
+/// The name of the scenario that a row opens.
+pub(super) fn scenario_name(list: &LessonList, row: &Row<'_>) -> Option<String> {
+    Some(match row {
+        Row::Group { .. } | Row::Extras(_) | Row::Practice { .. } => return None,
         Row::Continue(name) => (*name).to_owned(),
-        Row::Lesson(scenario, _) => scenario.name().to_owned(),
+        Row::Lesson(scenario) => scenario.name().to_owned(),
         Row::Exam(path) => list.next_draw(|seed| draw::exam_name(path, seed)),
         Row::FullExam(path) => list.next_draw(|seed| draw::full_exam_name(path, seed)),
         Row::Drill(competency, _) => list.next_draw(|seed| draw::drill_name(competency, seed)),
         Row::Night => list.next_draw(draw::night_name),
-    }
+    })
+}
+
+/// The name of the task that takes the place of a row's lesson, for somebody who knows the topic.
+pub(super) fn skip_name(list: &LessonList, row: &Row<'_>) -> Option<String> {
+    let Row::Lesson(lesson) = row else { return None };
+    let is_offered = course::is_of_course(list, lesson.name()) && !list.is_solved(lesson.name());
+    is_offered.then(|| card::skip_name(lesson.name(), list.review.next_seed()))
 }
 
 pub(super) fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
     let language = context.language();
     match row {
-        Row::Heading { title: Heading::Track(name), .. } => track_title(context, name),
-        Row::Heading { title: Heading::Section(section), .. } => match section.weight {
-            Some(weight) => format!("{} ({weight} %)", section.title.get(language)),
-            None => section.title.get(language).to_owned(),
-        },
         Row::Continue(name) => {
             let title = context
                 .lesson_list
                 .get(name)
                 .map_or(*name, |lesson| lesson.spec().title.get(language));
-            context.locale.with("home-continue", &[("title", title.into())])
+            context.sentence("home-continue", &[("title", title)])
         }
-        Row::Lesson(scenario, _) => scenario.spec().title.get(language).to_owned(),
-        Row::Exam(path) => {
-            context.locale.with("home-exam", &[("name", path.title.get(language).into())])
-        }
+        Row::Group { group, .. } => heading_title(context, group.heading),
+        Row::Lesson(scenario) => scenario.spec().title.get(language).to_owned(),
+        Row::Extras(count) => context.locale.with("home-extras", &[("count", (*count).into())]),
+        Row::Practice { .. } => context.text("track-practice"),
+        Row::Exam(path) => context.sentence("home-exam", &[("name", path.title.get(language))]),
         Row::FullExam(path) => {
             context.sentence("home-full-exam", &[("name", path.title.get(language))])
         }
@@ -200,8 +172,18 @@ pub(super) fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
     }
 }
 
-/// The translated name of a track, or else its label.
-pub(crate) fn track_title(context: &ScreenContext<'_>, name: &str) -> String {
-    let id = format!("track-{name}");
-    if context.locale.has(&id) { context.text(&id) } else { name.to_owned() }
+pub(crate) fn heading_title(context: &ScreenContext<'_>, heading: Heading<'_>) -> String {
+    let language = context.language();
+    match heading {
+        // A track of the user's has no translation.
+        Heading::Track(name) => {
+            let id = format!("track-{name}");
+            if context.locale.has(&id) { context.text(&id) } else { name.to_owned() }
+        }
+        Heading::Chapter(_, chapter) => chapter.title.get(language).to_owned(),
+        Heading::Section(section) => match section.weight {
+            Some(weight) => format!("{} ({weight} %)", section.title.get(language)),
+            None => section.title.get(language).to_owned(),
+        },
+    }
 }

@@ -1,0 +1,70 @@
+//! The first row of home: the name, the course and the other paths as tabs, and the language.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+
+use podlab_scenario::learning_path::{self, LearningPath};
+
+use crate::action::Action;
+use crate::hit::{HitAreas, Target};
+use crate::screen_context::ScreenContext;
+use crate::state::lesson_list::LessonList;
+use crate::theme::Meaning;
+use crate::widget::text;
+
+const NAME: &str = " podlab ";
+
+/// The tabs. `None` is the course.
+pub(super) fn paths() -> impl Iterator<Item = Option<&'static LearningPath>> {
+    [None].into_iter().chain(learning_path::all().iter().map(Some))
+}
+
+pub(super) fn is_shown(list: &LessonList, path: Option<&LearningPath>) -> bool {
+    path.map(|path| &path.name) == list.path.map(|path| &path.name)
+}
+
+pub(super) fn paint(
+    context: &ScreenContext<'_>,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let theme = context.theme;
+    let mut tabs = Vec::new();
+    for (index, path) in paths().enumerate() {
+        let title = path
+            .map_or(context.text("home-course"), |it| it.title.get(context.language()).to_owned());
+        let (caption, style) = match is_shown(context.lesson_list, path) {
+            false => (format!(" {title} "), theme.style(Meaning::Muted)),
+            true if theme.has_tints() => (format!(" {title} "), theme.style(Meaning::Selected)),
+            true => (format!("[{title}]"), theme.strong()),
+        };
+        tabs.push((caption, style, Action::SelectPath(index)));
+    }
+    for (id, action) in [("track-sandbox", Action::Sandbox), ("home-language", Action::Language)] {
+        tabs.push((format!("  {} ", context.text(id)), theme.style(Meaning::Muted), action));
+    }
+
+    let width: usize = tabs.iter().map(|(caption, ..)| text::width(caption)).sum();
+    let mut column = usize::from(area.width).saturating_sub(width).max(NAME.len());
+
+    buffer.set_style(area, theme.style(Meaning::Bar));
+    text::put_at(buffer, area, (0, 0), NAME, theme.strong());
+    let tagline = context.text("home-tagline");
+    if NAME.len() + text::width(&tagline) + 2 < column {
+        text::put_at(
+            buffer,
+            area,
+            (NAME.len() as u16 + 1, 0),
+            &tagline,
+            theme.style(Meaning::Muted),
+        );
+    }
+
+    for (caption, style, action) in tabs {
+        let width = text::width(&caption);
+        text::put_at(buffer, area, (column as u16, 0), &caption, style);
+        hits.add_text(area, Position::new(column as u16, 0), width, Target::Button(action));
+        column += width;
+    }
+}

@@ -1,0 +1,76 @@
+//! A prediction: the learner guesses, the cluster answers, and only then the story explains.
+
+use podlab_scenario::load;
+
+use super::LARGE;
+use super::learner::Learner;
+
+const LESSON: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: tea}
+spec:
+  title: Tea
+  settle: 1s
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  steps:
+  - say: |
+      Make a room.
+
+          kubectl create namespace tea
+    predict:
+      ask: What will be in it?
+      options:
+      - {say: A Pod, reply: Nobody has asked for one.}
+      - A ServiceAccount
+      - {say: A Service, reply: Only default has one.}
+      answer: A ServiceAccount
+      because: Every namespace gets one.
+    goal: {title: Create the namespace, expr: "exists('Namespace', 'tea')"}
+  - say: |
+      Now make another. This lists them:
+
+          kubectl get namespaces
+    unaided: true
+    goal: {title: Create cake, expr: "exists('Namespace', 'cake')"}
+"#;
+
+fn after_guessing(option: &str) -> Learner {
+    let mut learner = Learner::of(load("tea.yaml", LESSON).unwrap().into(), LARGE);
+    let story = learner.panes().story;
+    let row = story.lines().find(|row| row.trim_end().ends_with(option)).unwrap();
+    learner.press(&format!("'{}' enter", &row.trim_start()[..1]));
+    learner
+}
+
+#[test]
+fn the_reply_and_the_explanation_wait_until_the_goal_is_reached() {
+    let mut learner = after_guessing("A Pod");
+    let before = learner.screen();
+    assert!(before.contains("Your guess is noted"), "{before}");
+    assert!(!before.contains("Not quite") && !before.contains("✔ A ServiceAccount"), "{before}");
+
+    learner.run("kubectl create namespace tea");
+    let after = learner.screen();
+    for told in ["✘ A Pod", "✔ A ServiceAccount", "Nobody has asked for one.", "Every namespace"]
+    {
+        assert!(after.contains(told), "{told}\n{after}");
+    }
+    assert!(!after.contains("Only default"), "{after}");
+}
+
+#[test]
+fn the_number_on_the_screen_chooses_the_option_beside_it() {
+    let learner = after_guessing("A ServiceAccount");
+    assert!(learner.session().lesson().steps()[0].answer.unwrap().is_right);
+}
+
+#[test]
+fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
+    let mut learner = after_guessing("A Service");
+    assert!(learner.screen().contains("right arrow accepts"));
+
+    learner.run("kubectl create namespace tea");
+    let alone = learner.press("enter");
+    assert!(alone.contains("Create cake") && !alone.contains("right arrow accepts"), "{alone}");
+}

@@ -1,0 +1,98 @@
+//! Following the suggestions of the prompt leads through a step, and then ends.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::Language;
+use podlab_session::Session;
+
+use super::learner::Learner;
+use super::{LARGE, app, plain};
+use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
+use crate::guidance::story_commands;
+use crate::screen::ScreenName;
+
+/// No step has so many commands.
+const LINES_MAX: usize = 25;
+
+/// Enters what the prompt suggests until it suggests nothing, and returns those lines. An editor is
+/// left at once, and a command that takes long is interrupted.
+pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
+    let mut lines = Vec::new();
+    while lines.len() < LINES_MAX
+        && let Some(line) = story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt))
+    {
+        learner.app.on(Event::Paste(line.clone()));
+        learner.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
+        for millis in [200, 500, 1_000, 3_000, 0] {
+            learner.wait(SimDuration::from_millis(millis));
+            let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+            let keys = match terminal.is_full_screen() {
+                true if line.starts_with("nano") => "ctrl-x",
+                true => "ctrl-c ':q!' enter",
+                _ if terminal.is_at_prompt() || terminal.is_at_prompt_of_program() => break,
+                _ if millis == 0 => "ctrl-c",
+                _ => continue,
+            };
+            learner.press(keys);
+        }
+        lines.push(line);
+    }
+    lines
+}
+
+/// What goes wrong for somebody who follows the suggestions of the shown step and of all its hints.
+pub(super) fn dead_end(session: &Session) -> Option<String> {
+    let mut copy = app(Language::English, plain());
+    copy.attach(session.clone());
+    let mut learner = Learner::with(copy, LARGE);
+    let step = session.lesson().shown();
+    learner.session_mut().stay_at_step();
+
+    let mut lines = follow(&mut learner);
+    while learner.session().lesson().hints_left() > 0
+        && learner.session().lesson().current() == step
+    {
+        learner.session_mut().perform(podlab_scenario::LessonAction::Hint);
+    }
+    lines.extend(follow(&mut learner));
+
+    let screen = learner.screen();
+    let flaw = match () {
+        () if lines.len() >= LINES_MAX => "they do not end",
+        () if screen.contains("command not found") => "one is for another machine",
+        () => return None,
+    };
+    let lesson = session.scenario().name();
+    Some(format!("{lesson}, step {}: of the suggestions {lines:#?} {flaw}\n{screen}", step + 1))
+}
+
+#[test]
+fn a_login_that_the_next_step_needs_is_kept() {
+    let mut learner = Learner::at("api-down", LARGE);
+    learner.press("'1' enter");
+    let first = follow(&mut learner);
+    assert_eq!(
+        (first[0].as_str(), first.last().unwrap().as_str()),
+        ("ssh master-1", "kubectl get nodes")
+    );
+
+    learner.wait(SimDuration::from_secs(30));
+    assert_eq!(follow(&mut learner), [""; 0]);
+    learner.leave_step();
+    assert_eq!(follow(&mut learner)[0], "crictl ps -a --name apiserver");
+}
+
+#[test]
+fn each_step_suggests_its_own_commands_and_none_that_was_skipped_before() {
+    let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
+        settle: 1s\n  steps:\n  \
+        - say: \"One\\n\\n    kubectl create ns a\\n    kubectl get ns\\n    kubectl get nodes\"\n    \
+          goal: {title: A, expr: \"exists('Namespace', 'a')\"}\n  \
+        - say: \"Two\\n\\n    kubectl get ns\\n    kubectl create ns b\\n    kubectl get ns\"\n    \
+          goal: {title: B, expr: \"exists('Namespace', 'c')\"}\n";
+    let mut learner = Learner::of(podlab_scenario::load("tea.yaml", text).unwrap().into(), LARGE);
+    learner.run("kubectl create ns a");
+    learner.run("kubectl get ns");
+    learner.press("enter");
+
+    assert_eq!(follow(&mut learner), ["kubectl get ns", "kubectl create ns b", "kubectl get ns"]);
+}
