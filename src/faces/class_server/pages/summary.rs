@@ -1,6 +1,7 @@
 //! A report as a page: who has passed, what was hardest, and a row for each person.
 
 use podlab_scenario::Language;
+use podlab_scenario::course::Course;
 
 use super::{Words, captions, escaped, with_code};
 use crate::report::{Answers, Item, ItemKind, Person, Report, Verdict};
@@ -40,6 +41,13 @@ const RESULT_COLUMNS: [Words; 7] = [
 ];
 const BY_TEACHER: Words =
     Words("Goals done by the teacher:", "由老師完成的目標：", "由老师完成的目标：");
+const HARDEST_CONCEPTS: Words = Words("The hardest concepts", "最難的概念", "最难的概念");
+const CONCEPT_COLUMNS: [Words; 4] = [
+    Words("Concept", "概念", "概念"),
+    Words("People who struggled", "遇到困難的人數", "遇到困难的人数"),
+    Words("Wrong answers", "答錯", "答错"),
+    Words("Hints", "提示", "提示"),
+];
 const HARDEST_GOALS: Words = Words("The hardest goals", "最難的目標", "最难的目标");
 const GOAL_COLUMNS: [Words; 5] = [
     Words("Goal", "目標", "目标"),
@@ -67,6 +75,7 @@ pub(super) fn body(report: &Report, files: &[&str], language: Language) -> Strin
         format!("<nav>{}</nav>", links.join(" · ")),
         figures(report, language),
         lessons(report, language),
+        concepts(report, language),
         hardest(&items, ItemKind::Goal, language),
         hardest(&items, ItemKind::Question, language),
         people(report, language),
@@ -134,6 +143,22 @@ fn lessons(report: &Report, language: Language) -> String {
 }
 
 /// Nothing if everybody has managed everything of that kind without a hint.
+fn concepts(report: &Report, language: Language) -> String {
+    let mut rows = String::new();
+    for it in report.hard_concepts().into_iter().take(HARDEST_MAX) {
+        // An author's own concept has no title.
+        let title =
+            Course::get().concept(it.concept).map_or(it.concept, |it| it.title.get(language));
+        let share = format!("{} / {}", it.struggling, it.people);
+        rows += &row(&[escaped(title), share, it.wrong_answers.to_string(), it.hints.to_string()]);
+    }
+
+    if rows.is_empty() {
+        return rows;
+    }
+    table(HARDEST_CONCEPTS.get(language), "figures", &captions(&CONCEPT_COLUMNS, language), &rows)
+}
+
 fn hardest(items: &[Item<'_>], kind: ItemKind, language: Language) -> String {
     let of_kind = items.iter().filter(|item| item.kind == kind);
     let hard = of_kind.filter(|item| item.answers.right < item.people() || item.hints > 0);

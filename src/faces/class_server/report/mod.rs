@@ -1,6 +1,7 @@
 //! The results of a whole class: a row for each person, and what was hardest. It only adds up
 //! grades, so it is quick for any number of them.
 
+mod concepts;
 mod csv;
 mod hardest;
 
