@@ -37,20 +37,20 @@ fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     press(&mut started(folder.path()), keys);
 
     let mut app = started(folder.path());
-    assert_shows(&mut app, "", "Go on where you were: Hello, Pod");
+    assert_shows(&mut app, "", "Go on at step 1 of 6");
     assert_shows(&mut app, "enter", "Replaying the attempt");
     assert_shows(&mut app, "wait:100ms", "You are back at 0:21.");
     let screen = press(&mut app, "; 'get configmaps -o name' enter wait:1s");
     assert!(screen.contains("configmap/kept\n") && !screen.contains("undone"), "{screen}");
-    assert_shows(&mut app, "esc q", "Enter goes on, R starts over");
+    assert_shows(&mut app, "esc q", "Go on at step 1 of 6");
     assert_shows(&mut app, "R ; 'get configmap kept' enter wait:1s", "NotFound");
-    assert_eq!(names(folder.path()), ["hello-pod-2.jsonl", "hello-pod-3.jsonl"]);
+    assert_eq!(names(folder.path()), ["first-pod-2.jsonl", "first-pod-3.jsonl"]);
 }
 
 #[test]
 fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone() {
     let folder = tempfile::tempdir().unwrap();
-    fs::write(folder.path().join("hello-pod-1.jsonl"), "{damaged\n").unwrap();
+    fs::write(folder.path().join("first-pod-1.jsonl"), "{damaged\n").unwrap();
     let mut first = started(folder.path());
     assert_shows(&mut first, "enter", "the saved attempt cannot be read");
     press(&mut started(folder.path()), "enter ; 'get second' enter esc q");
@@ -83,14 +83,14 @@ fn a_look_from_a_second_window_leaves_nothing_behind() {
     press(&mut second, "wait:2s");
     second.close_attempt();
 
-    assert_eq!(names(folder.path()), ["hello-pod-1.jsonl"]);
-    assert_eq!(latest_keys(folder.path(), "hello-pod"), "echo before\recho after\r");
+    assert_eq!(names(folder.path()), ["first-pod-1.jsonl"]);
+    assert_eq!(latest_keys(folder.path(), "first-pod"), "echo before\recho after\r");
 }
 
 #[test]
 fn the_window_that_was_worked_in_last_has_the_latest_attempt() {
     let folder = tempfile::tempdir().unwrap();
-    let latest = || latest_keys(folder.path(), "hello-pod");
+    let latest = || latest_keys(folder.path(), "first-pod");
     let mut first = started(folder.path());
     press(&mut first, "enter ; 'echo both' enter wait:1s");
     let mut second = started(folder.path());
@@ -133,12 +133,12 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
 #[cfg(unix)] // `Terminal` needs perl.
 fn another_seed_begins_a_new_attempt_and_says_so() {
     let folder = tempfile::tempdir().unwrap();
-    Terminal::start(folder.path(), "play hello-pod --seed 7")
+    Terminal::start(folder.path(), "play first-pod --seed 7")
         .sees("all keys")
         .types("create configmap one\r")
         .sees("one created");
 
-    Terminal::start(folder.path(), "play hello-pod").sees("the seed 7");
+    Terminal::start(folder.path(), "play first-pod").sees("the seed 7");
     assert_eq!(names(&folder.path().join("attempts")).len(), 2);
 }
 
@@ -178,7 +178,7 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
     let mut app = at_home();
     let store = || AttemptFolder::new(folder.path().to_owned());
     let commands =
-        || replay(&store().latest("hello-pod").unwrap().unwrap()).learner_actions().count();
+        || replay(&store().latest("first-pod").unwrap().unwrap()).learner_actions().count();
     app.keep_attempts_in(Box::new(Disk(store(), Rc::clone(&is_full))));
     press(&mut app, "enter ; 'get pods' enter wait:1s");
     is_full.set(true);
@@ -235,8 +235,8 @@ fn after_fifty_kills_too() {
 #[cfg(unix)]
 fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
     let folder = tempfile::tempdir().unwrap();
-    let lesson =
-        include_str!("../../../scenarios/pending-cpu.yaml").replace("Full but idle", "Our own");
+    let lesson = include_str!("../../../scenarios/pending-cpu.yaml")
+        .replace("Pending on idle nodes", "Our own");
     for (path, text) in [
         ("private/secret-project.yaml", lesson.replace("name: pending-cpu", "name: ../ours")),
         ("private/manifest.yaml", "kind: Pod".to_owned()),
@@ -261,10 +261,10 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
     let report = fs::read_to_string(folder.path().join("podlab-report.jsonl")).unwrap();
     assert!(!report.contains("secret-project") && !report.contains("private"));
     Terminal::start(folder.path(), "replay podlab-report.jsonl")
-        .sees("A replay of")
+        .sees("This replay is")
         .sees("create configmap oops");
     Terminal::start(folder.path(), "replay old/sample.jsonl --at 2s")
-        .sees("A replay of")
+        .sees("This replay is")
         .sees("0:02");
     assert!(
         podlab(folder.path(), "replay old/sample.jsonl --at 2h")

@@ -1,6 +1,7 @@
 //! What the author of a lesson does: new, lint, test, watch, record, and files for kubectl.
 
 mod beside;
+mod course;
 mod files;
 mod playing;
 mod shorthand;

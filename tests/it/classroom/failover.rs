@@ -121,10 +121,10 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     room.does(ada, "; 'create namespace of-ada' enter", "created");
     room.does(ada, "esc ctrl-o enter", "Your hand is up");
     room.does(TEACHER, "", "(?s)Ada +hand up.*Bob");
-    room.does(TEACHER, "x enter", "On its way");
+    room.does(TEACHER, "x enter", "Sending");
     room.does(ada, "", "The teacher did this");
     room.does(TEACHER, "down space n enter", "Bob .*hello-pod");
-    room.does(bob, "", "Hello, Pod");
+    room.does(bob, "", "Restart policies");
     room.does(bob, "; 'create namespace of-bob' enter", "created");
     room.does(TEACHER, "p", "Bob +paused");
     room.does(bob, "", "The teacher has paused");
@@ -139,10 +139,10 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     room.does(TEACHER, "", "(?s)Ada +hand up.*Cy +working.*Keys act on everybody");
     let bob = room.sit_down(bobs_laptop);
     room.does(TEACHER, "", "Bob +paused.*hello-pod");
-    room.does(bob, "", "(?s)Hello, Pod.*The teacher has paused");
+    room.does(bob, "", "(?s)Restart policies.*The teacher has paused");
 
     // The fault is not repeated, and the next one is not taken for done.
-    room.does(TEACHER, "x down enter", "On its way");
+    room.does(TEACHER, "x down enter", "Sending");
     room.until(|apps| {
         apps[ada].session().unwrap().cluster().is_on("node-1")
             && !apps.iter().any(|app| app.has_unsent_inputs())

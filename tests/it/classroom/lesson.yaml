@@ -4,6 +4,7 @@ kind: Scenario
 metadata: {name: flag}
 spec:
   title: Raise the flag
+  teaches: [config]
   cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
   settle: 0s
   steps:

@@ -40,7 +40,7 @@ fn homework_goes_on_after_a_night_and_an_exam_is_read_once_it_is_released() {
     assert!(!room.apps[ada].session().unwrap().scenario().text.contains("SECRET"), "{people}");
 
     room.does(TEACHER, "ctrl-o down down down enter", "The quiz");
-    room.does(TEACHER, "enter", "On its way");
+    room.does(TEACHER, "enter", "Sending");
     room.does(ada, "", "(?s)Passed: 1 of 2 points.*SECRET scheduler");
     assert_eq!(room.server.page("Results", "results.csv").matches("\nAda,").count(), 3);
 }

@@ -66,6 +66,6 @@ fn the_teacher_is_told_and_the_seat_goes_on_before_that_input() {
     let join =
         format!("join {} {eve} --fingerprint {}", server.socket(), server.printed("Certificate"));
     let mut seat = Terminal::start(folder.path(), &join);
-    seat.sees("was taken back").types("get namespace kept\r").sees("Active");
+    seat.sees("was undone").types("get namespace kept\r").sees("Active");
     teacher.sees("Eve's cluster, live").sees("Active");
 }

@@ -49,7 +49,7 @@ fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     take_over(&mut room);
     room.does(TEACHER, "; 'create namespace shown' enter", "shown created");
     room.does(TEACHER, "esc q", "Keys act on everybody");
-    room.does(TEACHER, "x enter", "On its way");
+    room.does(TEACHER, "x enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
     let ending =

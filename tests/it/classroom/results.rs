@@ -99,6 +99,7 @@ fn each_person_has_a_total_and_a_verdict_and_unanswered_is_not_wrong() {
     for part in [
         "Results: &lt;b&gt;March DATE",
         "People 3 Passed 1 Average 55 %",
+        "The hardest concepts Concept People who struggled Wrong answers Hints ConfigMaps 1 / 3 1 1",
         "Question Right Wrong Unanswered Who binds Pods? The quiz 1 2 0",
         "Ada 1 1 2/3 66 Passed 2 1 0 0 Bob 1 0 1/3 33 Not passed 1 1 1 0",
     ] {

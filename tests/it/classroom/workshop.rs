@@ -106,9 +106,9 @@ fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     room.does(ada, "", "Need help");
     room.does(ada, "; 'get namespace shown' enter", "shown +Active");
 
-    room.does(TEACHER, "space m 'Try <b>another</b> kind' enter", "On its way to Ada");
+    room.does(TEACHER, "space m 'Try <b>another</b> kind' enter", "Sending to Ada");
     room.does(ada, "esc", "Teacher: Try <b>another</b> kind");
-    room.does(TEACHER, "ctrl-o end up up up enter enter", "On its way to Ada");
+    room.does(TEACHER, "ctrl-o end up up up enter enter", "Sending to Ada");
     room.does(ada, "", "back to the start of this step");
     room.does(ada, "; 'get secret flag' enter", "NotFound");
     room.does(ada, "'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
@@ -164,11 +164,11 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     room.does(late, "esc", "Need help");
     room.does(TEACHER, "ctrl-o enter esc q n enter", "hello-pod");
     for seat in [ada, late] {
-        room.does(seat, "", "(?s)Hello, Pod.*Need help");
+        room.does(seat, "", "(?s)Restart policies.*Need help");
     }
     let projector = room.server.page("Projector", "");
     assert!(
-        projector.contains("Hello, Pod")
+        projector.contains("Restart policies")
             && projector.contains("<th>2</th>")
             && !projector.contains("Ada"),
         "{projector}"
@@ -204,7 +204,7 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     room.does(TEACHER, "", "Seats: 1");
     room.does(TEACHER, "n enter", "hello-pod");
     std::mem::swap(&mut room.apps[laptop], &mut asleep);
-    room.does(laptop, "", "Hello, Pod");
+    room.does(laptop, "", "Restart policies");
     assert!(room.server.page("Results", "results.csv").contains("Ada,flag,true"));
 }
 
@@ -243,7 +243,7 @@ fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
     assert!(!room.apps[ada].session().unwrap().scenario().text.contains("keeps them in etcd"));
 
     room.does(ada, "H enter", "releases them");
-    room.does(TEACHER, "esc q ctrl-o down down down enter enter", "On its way");
+    room.does(TEACHER, "esc q ctrl-o down down down enter enter", "Sending");
     room.does(ada, "", "3 of 7 points");
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,hosts,false,3,7,3,Where are objects stored?,reached"), "{csv}");

@@ -26,12 +26,12 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
         screen.contains("podlab's own limit is reached: 256 MiB of files and logs"),
         "{screen}"
     );
-    assert!(screen.contains("r rewinds there"), "{screen}");
+    assert!(screen.contains("your last action"), "{screen}");
     assert!(app.session().unwrap().pace().is_paused());
     let exceeded = app.session().unwrap().exceeded_limit();
     drop(app);
 
-    let (_, grade) = crate::harness::podlab(folder.path(), "grade -o json hello-pod-1.jsonl");
+    let (_, grade) = crate::harness::podlab(folder.path(), "grade -o json first-pod-1.jsonl");
     assert!(grade.contains("podlab holds at most 256 MiB of files and logs"), "{grade}");
 
     let mut app = started();

@@ -13,7 +13,7 @@ use crate::harness::{Terminal, command};
 #[test]
 fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
     for (line, shown) in [
-        ("", "Scenarios"),
+        ("", "Chapters"),
         ("play flag.yaml", "all keys"),
         ("play --plain flag.yaml", "flag"),
         ("watch flag.yaml", "flag"),

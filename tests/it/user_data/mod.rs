@@ -8,6 +8,8 @@ mod endings;
 #[cfg(unix)]
 mod files;
 #[cfg(unix)]
+mod history;
+#[cfg(unix)]
 mod kubeconfig;
 mod pasting;
 mod progress;

@@ -18,17 +18,17 @@ fn the_answer_has_the_problem_its_root_a_tried_cure_and_the_history() {
     assert_snapshot!(text, @r#"
     pod/greeter  CrashLoopBackOff
     The container greeter does its work and ends with exit code 0. But its restartPolicy is Always, so the kubelet starts it again: 2 times so far.
-    - The last words of greeter: Good morning
+    - From the end of the log of greeter: Good morning
 
     Where it comes from
     pod/greeter has spec.restartPolicy: "Always"
-      That is how the scenario begins.
+      It has been like this since the scenario began.
 
-    What would have to be different
+    How to fix it
     - If it is meant to run once, set restartPolicy to OnFailure or Never.
       Tried in a copy of the cluster: the problem is gone after 4s.
       kubectl get pod/greeter -o json | jq '.spec.restartPolicy = "OnFailure"' | kubectl replace --force -f -
-    - If it is meant to stay, give it a command that keeps running in the foreground. Work that ends belongs in a Job.
+    - If it is meant to keep running, give it a command that stays in the foreground. For work that ends, use a Job.
 
     What Kubernetes says
     - CrashLoopBackOff: back-off 20s restarting failed container=greeter pod=greeter_default(60404187-6b4f-47e8-8117-d86964386a38)
@@ -42,7 +42,7 @@ fn the_answer_has_the_problem_its_root_a_tried_cure_and_the_history() {
      -0:29.999  the scheduler binds it to node-2
      -0:30.002  kubectl creates it
      -0:30.004  the manifests of this scenario are applied
-    and that is how the scenario begins
+    The scenario's set-up started all this.
     "#);
     assert_eq!(code, 1);
 
@@ -54,7 +54,7 @@ fn the_answer_has_the_problem_its_root_a_tried_cure_and_the_history() {
 fn a_command_of_the_timeline_was_not_typed_at_the_prompt() {
     let (_, text) = podlab(&["why", "--in", "typos", "--at", "10s", "deploy", "web"]);
     assert!(text.contains("The scenario's timeline did that at 0:00: kubectl create"), "{text}");
-    assert!(text.ends_with("and that was run by the scenario's timeline\n"), "{text}");
+    assert!(text.ends_with("The scenario's timeline started all this.\n"), "{text}");
 }
 
 #[test]
@@ -64,18 +64,18 @@ fn a_command_of_dcim_is_named_as_the_root() {
         command.env("PODLAB_SIZE", "small").args(["sh", "--in", lesson, "-c", script]);
         let text = String::from_utf8(command.output().unwrap().stdout).unwrap();
         text.lines()
-            .skip_while(|line| !line.starts_with("At the root"))
+            .skip_while(|line| !line.starts_with("The first cause"))
             .take(2)
             .collect::<Vec<_>>()
             .join("\n")
     };
 
     assert_snapshot!(why("patch-tuesday", "dcim power off uplink; sleep 70; why node r1-1"), @"
-    At the root: dcim runs: power off uplink
+    The first cause: dcim runs: power off uplink
       You did that at 0:00.
     ");
     assert_snapshot!(why("everything-unknown", "sleep 70; why node r1-1"), @"
-    At the root: dcim runs: power off uplink
+    The first cause: dcim runs: power off uplink
       The scenario's timeline did that at 0:01: dcim power off uplink
     ");
 }
@@ -103,7 +103,7 @@ fn the_answer_as_json() {
           "namespace": "default",
           "reason": "pod-requests-too-much",
           "subject": "pod/web-bf8d8c599-chlvf",
-          "text": "The Pod requests 1 cpu. The most that is free on a node that could take it is 500m, on node-1.",
+          "text": "The Pod is Pending: it requests 1 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 500m.",
           "values": {
             "free": "500m",
             "node": "node-1",
@@ -139,7 +139,7 @@ fn the_answer_as_json() {
           }
         }
       ],
-      "problem": "deployment/web has 0 of 1 Pod ready. pod/web-bf8d8c599-chlvf: The Pod requests 1 cpu. The most that is free on a node that could take it is 500m, on node-1.",
+      "problem": "deployment/web has 0 of 1 Pod ready. pod/web-bf8d8c599-chlvf: The Pod is Pending: it requests 1 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 500m.",
       "remedies": [
         {
           "command": "kubectl patch deployment/web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/resources/requests/cpu\",\"value\":\"500m\"}]'",
@@ -197,14 +197,14 @@ fn what_is_healthy_says_so_and_bad_input_is_refused() {
     error: there is no kind "thing"
     [exit 2]
     $ why pod/greeter --from outside
-    error: --from says who requests a URL, and there is no URL
+    error: --from names the sender of a request, so it needs a URL to ask about
     [exit 2]
     $ why --after kubectl get nothing pod/greeter
     error: --after "kubectl get nothing" ended with exit code 1:
     error: the server doesn't have a resource type "nothing"
     [exit 2]
     $ why 
-    error: These are unwell. Ask about one:
+    error: These objects have a problem. Ask about one of them:
       why pod/greeter
     [exit 2]
     "#);
