@@ -64,7 +64,7 @@
 //!
 //! | to add | write | and put it into |
 //! |---|---|---|
-//! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], the table in `docs/lessons.md` |
+//! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], `assets/course.yaml`, a task in `assets/cards`, the table in `docs/lessons.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
