@@ -10,12 +10,17 @@ use ratatui::Terminal;
 use ratatui::backend::Backend;
 
 use podlab_tui::App;
+use podlab_tui::app::is_only_watched;
 
 use super::event_reader::{BURST_EVENTS_MAX, EventReader};
 use super::{progress_line, signals, terminal};
 
 /// Time between two frames while the simulation runs: thirty a second.
 const FRAME: Duration = Duration::from_millis(33);
+/// The same while the learner only watches. Requests move by one cell in this time.
+const CALM_FRAME: Duration = Duration::from_millis(150);
+/// So long after the last key, the learner counts as only watching.
+const CALM_AFTER_MICROS: u64 = 2_000_000;
 /// The longest wall time that one frame simulates. On a slow machine the simulation falls behind,
 /// and keys still work.
 const FRAME_TIME_MAX_MICROS: u64 = 100_000;
@@ -150,15 +155,18 @@ pub fn run<B: Backend>(
 where
     B::Error: Send + Sync + 'static,
 {
+    let mut micros_since_event: u64 = 0;
     while !app.is_over() {
         if app.take_dirty() {
             draw(app, terminal)?;
         }
 
-        let timeout = wait_time(app);
+        let is_calm = micros_since_event >= CALM_AFTER_MICROS && is_only_watched(app);
+        let timeout = if is_calm { Some(CALM_FRAME) } else { wait_time(app) };
 
         match input.next(timeout)? {
             Next::Event(event) => {
+                micros_since_event = 0;
                 let mut burst = vec![event];
                 while burst.len() < BURST_EVENTS_MAX
                     && let Some(event) = input.pending_event()?
@@ -178,8 +186,10 @@ where
 
         // The clock is read even while paused, so that the pause is not simulated afterwards.
         let elapsed = input.elapsed();
-        if timeout.is_some() {
-            app.tick(elapsed.min(FRAME_TIME_MAX_MICROS));
+        if let Some(timeout) = timeout {
+            let waited = if is_calm { timeout.as_micros() as u64 } else { 0 };
+            micros_since_event = micros_since_event.saturating_add(elapsed);
+            app.tick(elapsed.min(waited + FRAME_TIME_MAX_MICROS));
         }
         app.handle_requests();
 

@@ -507,3 +507,15 @@ impl App {
         }
     }
 }
+
+/// Whether the cluster runs at no more than its usual speed, and nothing waits for the next frame.
+#[must_use]
+pub fn is_only_watched(app: &App) -> bool {
+    let is_slow = app.session().is_some_and(|session| session.pace().speed() <= 1_000);
+    let is_awaited = app.is_command_running()
+        || app.is_loading()
+        || app.is_serving()
+        || app.ui.class.is_some()
+        || app.ui.screen_with_work().is_some();
+    app.is_running() && is_slow && !is_awaited
+}
