@@ -1,4 +1,4 @@
-# A class on Kubernetes; docs/classroom.md has the steps. Replace the two hosts under example.com, the class of the Ingress, and
+# A class on Kubernetes; docs/guides/classroom.md has the steps. Replace the two hosts under example.com, the class of the Ingress, and
 # the lessons.
 apiVersion: v1
 kind: Namespace

@@ -64,10 +64,10 @@
 //!
 //! | to add | write | and put it into |
 //! |---|---|---|
-//! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], `assets/course.yaml`, a task in `assets/cards`, the table in `docs/lessons.md` |
+//! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], `assets/course.yaml`, a task in `assets/cards`, the table in `docs/reference/lessons.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
-//! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
+//! | an image | an entry in `assets/images/`, as `docs/reference/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |
 //! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/all/lib.rs` |
 //! | a kubectl verb | a file in `components/kubectl/cmd/` with its flags as a struct | the table in `commands/table.rs` beside it; an example and its flags in `assets/kubectl-help.txt` |
@@ -78,7 +78,7 @@
 //! | a cause that *why* names | a finding of an examiner in `learning/explain/diagnosis/` | its three files in `assets/locales/why/` |
 //! | something in the picture | its data in `learning/picture/`, its drawing in `faces/tui/matrix/` | `secrecy.rs`, if it is a reason that an exam must not show |
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
-//! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
+//! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/how-it-works/fidelity.md` |
 //!
 //! # What is exported
 //! This crate exports what podlab 0.3 did, as `podlab::engine` and so on, and nothing that is

@@ -1,4 +1,4 @@
-# What all practice exams have in common. src/learning/scenario/draw adds tasks from the folder beside this file; docs/exams.md has their form.
+# What all practice exams have in common. src/learning/scenario/draw adds tasks from the folder beside this file; docs/guides/exams.md has their form.
 title:
   en: ${exam} practice exam ${number}
   zh-Hant: ${exam} 模擬考 ${number}

@@ -25,7 +25,7 @@ const EXPECTED_TO_FAIL: [&str; 2] =
 
 #[test]
 fn every_command_of_the_page_does_what_it_says() {
-    let text = read_page("docs/commands.md");
+    let text = read_page("docs/reference/commands.md");
     // Every second piece between fences is code.
     let code = text.split("```").skip(1).step_by(2);
     let commands: Vec<&str> =
@@ -83,7 +83,7 @@ fn a_wrong_script_for_a_moving_picture_is_refused_with_its_line() {
 
 #[test]
 fn every_lesson_is_named() {
-    let lessons = read_page("docs/lessons.md");
+    let lessons = read_page("docs/reference/lessons.md");
     for scenario in podlab::scenario::catalog::all().unwrap() {
         assert!(
             lessons.contains(&format!("| `{}` |", scenario.name())),
@@ -157,7 +157,7 @@ fn every_link_leads_somewhere() {
 
 #[test]
 fn authors_find_every_function_and_fault() {
-    let scenarios = read_page("docs/scenarios.md");
+    let scenarios = read_page("docs/reference/scenarios.md");
     for function in podlab::scenario::goal::FUNCTIONS {
         assert!(
             scenarios.contains(&format!("| `{}` | {} |", function.usage, function.about)),
@@ -177,7 +177,7 @@ fn authors_find_every_function_and_fault() {
 fn the_scenario_of_the_page_works() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("first.yaml");
-    let text = read_page("docs/scenarios.md");
+    let text = read_page("docs/reference/scenarios.md");
     std::fs::write(&file, text.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap())
         .unwrap();
     let (code, out, err) = podlab(&format!("podlab test {}", file.display()));

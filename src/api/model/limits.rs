@@ -1,5 +1,5 @@
 //! podlab's own limits, which keep a simulation from exhausting the host's memory. A real cluster
-//! has none of them. `docs/limits.md` lists them.
+//! has none of them. `docs/reference/limits.md` lists them.
 //!
 //! All are counts of simulated things, never measurements of the host, so every run meets them at
 //! the same instant.

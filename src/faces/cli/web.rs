@@ -23,7 +23,7 @@ const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
 /// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes
 /// the list.
 const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
-/// The file of a site that has its own lessons; `docs/browser.md` describes it.
+/// The file of a site that has its own lessons; `docs/guides/browser.md` describes it.
 const LESSONS_FILE: &str = "lessons.json";
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {

@@ -8,7 +8,7 @@
 //! **Why no library.** helm is written in Go, and its SDK needs a real API server and real files.
 //!
 //! **Not modelled:** plugins and post-renderers, OCI registries, signatures, Artifact Hub, and
-//! other storage than Secrets; each says so. `docs/helm.md` has the details.
+//! other storage than Secrets; each says so. `docs/reference/helm.md` has the details.
 //!
 //! Reading order: `arguments`, `flags`, `commands`, `chart`, `values`, `render`, `functions`,
 //! `release`, `cluster`, `repositories`.

@@ -1,4 +1,4 @@
-//! What one command may use, besides the limits of templates. `docs/helm.md` lists them.
+//! What one command may use, besides the limits of templates. `docs/reference/helm.md` lists them.
 
 use podlab_gotemplate::limits::ITEM_BYTES;
 use podlab_kubectl::Failure;

@@ -1,4 +1,5 @@
-//! `jq` 1.7.1, as Ubuntu 24.04 has it, and mikefarah's `yq` 4.53. `docs/jq.md` is their manual.
+//! `jq` 1.7.1, as Ubuntu 24.04 has it, and mikefarah's `yq` 4.53. `docs/reference/jq.md` is their
+//! manual.
 //!
 //! Not the `jaq` crates: jaq 2.3 disagrees with jq on a quarter of jq's tests, overflows the stack
 //! on deep recursion, and runs as borrowing iterators that can be neither suspended nor cloned.

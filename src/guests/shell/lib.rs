@@ -9,8 +9,8 @@
 //! neither suspended nor cloned. Its parser alone would bring 77 crates, and this one has to read
 //! three dialects a line at a time, with the messages of each.
 //!
-//! **Not modelled.** Aliases in dash and ash, `coproc`; `docs/jobs.md` has the list. These are
-//! either reported or taken literally.
+//! **Not modelled.** Aliases in dash and ash, `coproc`; `docs/reference/bash.md` has the list.
+//! These are either reported or taken literally.
 //!
 //! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
 //! [`interactive`].

@@ -1,5 +1,5 @@
-//! What authors look up. `podlab explain` prints these tables; a test compares `docs/scenarios.md`
-//! with them.
+//! What authors look up. `podlab explain` prints these tables; a test compares
+//! `docs/reference/scenarios.md` with them.
 
 use serde::Serialize;
 
@@ -64,7 +64,7 @@ mod tests {
     fn the_page_has_every_function_command_fault_and_addon() {
         let page = std::fs::read_to_string(concat!(
             env!("CARGO_MANIFEST_DIR"),
-            "/../../../docs/scenarios.md"
+            "/../../../docs/reference/scenarios.md"
         ))
         .unwrap();
         let rows = goals()
@@ -79,7 +79,7 @@ mod tests {
             .chain(names.map(|name| format!("`{name}`")))
             .filter(|text| !page.contains(text))
             .collect();
-        assert!(missing.is_empty(), "docs/scenarios.md lacks:\n{}", missing.join("\n"));
+        assert!(missing.is_empty(), "docs/reference/scenarios.md lacks:\n{}", missing.join("\n"));
     }
 
     #[test]

@@ -99,7 +99,7 @@ pub(crate) fn note(image: &str, expected: &Expectations) -> String {
         "listens on the declared ports, answers probes and ends on SIGTERM"
     };
     format!(
-        "the image \"{image}\" is not in the catalogue. A stand-in runs instead of its command: it {does}. Describe the image under spec.images of a scenario (docs/images.md)."
+        "the image \"{image}\" is not in the catalogue. A stand-in runs instead of its command: it {does}. Describe the image under spec.images of a scenario (docs/reference/images.md)."
     )
 }
 

@@ -23,7 +23,7 @@ fn team(changes: &[(&str, &str)]) -> Folder {
 
 #[test]
 fn the_lesson_of_the_page_passes_and_is_the_only_one_in_its_folder() {
-    assert!(include_str!("../../../docs/lesson-folders.md").contains(LESSON));
+    assert!(include_str!("../../../docs/guides/lesson-folders.md").contains(LESSON));
 
     let folder = team(&[]);
     assert_has(&folder.podlab("test @"), &[", all pass\n[exit 0]"]);

@@ -92,7 +92,7 @@ fn a_new_lesson_passes_and_is_never_overwritten() {
 
 #[test]
 fn the_lesson_of_the_guide_passes() {
-    let blocks = include_str!("../../../docs/authoring.md").split("```yaml\n").skip(1);
+    let blocks = include_str!("../../../docs/guides/authoring.md").split("```yaml\n").skip(1);
     let lesson: String = blocks.map(|block| block.split("```").next().unwrap()).collect();
     assert_has(&Folder::with(&[("a.yaml", &lesson)]).podlab("test @a.yaml"), &["[exit 0]"]);
 }

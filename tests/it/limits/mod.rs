@@ -17,15 +17,15 @@ const FILL_FILES: &str = "i=0; while truncate -s 15M /f$i && echo x >> /f$i; do 
 
 #[test]
 fn the_tables_in_the_docs_have_the_values_of_the_code() {
-    let docs = include_str!("../../../docs/limits.md");
+    let docs = include_str!("../../../docs/reference/limits.md");
     let mebibytes = |bytes: u64| format!("{} MiB", bytes >> 20);
 
     let mut rows = vec![
         format!("aliases written out | {} |", mebibytes(limits::DOCUMENT_BYTES as u64)),
         format!("values in such a text | {} |", limits::DOCUMENT_VALUES),
-        format!("(importing.md) cluster | {} |", limits::IMPORTED_PODS),
+        format!("(../guides/importing.md) cluster | {} |", limits::IMPORTED_PODS),
         format!("without `.git` | {} |", limits::FOLDER_ENTRIES),
-        format!("(lesson-folders.md) | {} |", mebibytes(limits::BUNDLE_BYTES as u64)),
+        format!("(../guides/lesson-folders.md) | {} |", mebibytes(limits::BUNDLE_BYTES as u64)),
         format!("bytes of a file | {} |", mebibytes(limits::FILE_BYTES)),
         format!("`logs -f` | {} |", mebibytes(limits::OUTPUT_BYTES as u64)),
         format!("`base64` | {} |", mebibytes(limits::TOOL_INPUT_BYTES)),
@@ -48,7 +48,7 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
         rows.push(format!("| {limit} | {} |", values.join(" | ")));
     }
     for row in rows {
-        assert!(docs.contains(&row), "docs/limits.md lacks {row}");
+        assert!(docs.contains(&row), "docs/reference/limits.md lacks {row}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Measures the table "Which file survives what" of `docs/storage.md`.
+//! Measures the table "Which file survives what" of `docs/how-it-works/storage.md`.
 
 use serde_json::json;
 
@@ -155,7 +155,13 @@ fn the_documented_table_is_what_the_simulation_does() {
     let captions = EVENTS.map(|(event, _)| event).join(" | ");
     let table =
         format!("| volume | {captions} |\n|---|---|---|---|---|---|\n{}\n", rows.join("\n"));
-    let page =
-        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/storage.md")).unwrap();
-    assert!(page.replace('\r', "").contains(&table), "put this into docs/storage.md:\n{table}");
+    let page = std::fs::read_to_string(concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/docs/how-it-works/storage.md"
+    ))
+    .unwrap();
+    assert!(
+        page.replace('\r', "").contains(&table),
+        "put this into docs/how-it-works/storage.md:\n{table}"
+    );
 }

@@ -1,5 +1,5 @@
 //! How faithful podlab is, kind by kind: the table behind `podlab fidelity` and the page
-//! `docs/fidelity.md`.
+//! `docs/how-it-works/fidelity.md`.
 //!
 //! A kind without a controller is still stored, defaulted, validated and printed. The table lists
 //! these kinds so that users do not mistake the lack of a reaction for real behaviour.
@@ -15,7 +15,7 @@ use serde::Serialize;
 
 use super::kind::Kind;
 
-/// A section of `docs/fidelity.md`. A test prints the text that the page must contain.
+/// A section of `docs/how-it-works/fidelity.md`. A test prints the text that the page must contain.
 struct Area {
     title: &'static str,
     rows: &'static [Row],
@@ -88,7 +88,7 @@ pub fn rows() -> Vec<Row> {
     AREAS.iter().flat_map(|area| area.rows).copied().chain(others).collect()
 }
 
-/// The sections of `docs/fidelity.md`.
+/// The sections of `docs/how-it-works/fidelity.md`.
 #[must_use]
 pub fn markdown() -> String {
     let mut text = String::new();
@@ -120,8 +120,8 @@ mod tests {
 
     #[test]
     fn docs_page_matches_the_table() {
-        let page = include_str!("../../../../docs/fidelity.md");
+        let page = include_str!("../../../../docs/how-it-works/fidelity.md");
         let table = markdown();
-        assert!(page.contains(&table), "put this into docs/fidelity.md:\n{table}");
+        assert!(page.contains(&table), "put this into docs/how-it-works/fidelity.md:\n{table}");
     }
 }

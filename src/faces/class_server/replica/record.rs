@@ -11,7 +11,7 @@ use podlab_classroom::recovery::{Repair, WriterId};
 
 use crate::database::Row;
 
-/// The first line of every row; `docs/classroom.md` describes the format.
+/// The first line of every row; `docs/guides/classroom.md` describes the format.
 const FORMAT: &str = "podlab.dev/class 3\n";
 /// Later versions only add to these, so they are read in the same way.
 const EARLIER_FORMATS: [&str; 2] = ["podlab.dev/class 1\n", "podlab.dev/class 2\n"];

@@ -1,4 +1,4 @@
-//! A report as two tables for a spreadsheet. `docs/classroom.md` describes their columns.
+//! A report as two tables for a spreadsheet. `docs/guides/classroom.md` describes their columns.
 
 use podlab_session::grade::csv_text;
 

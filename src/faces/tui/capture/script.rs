@@ -1,6 +1,6 @@
 //! Plays a script of keys, clicks and waits on the app, and films it.
 //!
-//! A script has one step on each line. `docs/commands.md` lists them.
+//! A script has one step on each line. `docs/reference/commands.md` lists them.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};

@@ -1,4 +1,5 @@
-//! `openssl` 3.0: keys, certificate requests and certificates. `docs/certificates.md` is its manual.
+//! `openssl` 3.0: keys, certificate requests and certificates. `docs/reference/openssl.md` is its
+//! manual.
 //!
 //! A subcommand is a plain function. When it needs input that has not come, it stops; the process
 //! reads that input and runs it again from the start, with the same random numbers.

@@ -1,5 +1,5 @@
 //! The cards of the review in `assets/cards`: small tasks and questions, with new names and numbers
-//! in each draw. `docs/course.md` has their form.
+//! in each draw. `docs/guides/course.md` has their form.
 
 use std::sync::{Arc, LazyLock};
 

@@ -246,6 +246,6 @@ fn the_docs_have_the_lessons_and_tasks_of_every_competency() {
         }
     }
 
-    let page = include_str!("../../../../docs/curriculum.md").replace("\r\n", "\n");
-    assert!(page.ends_with(&tables), "docs/curriculum.md has to end with:\n{tables}");
+    let page = include_str!("../../../../docs/reference/curriculum.md").replace("\r\n", "\n");
+    assert!(page.ends_with(&tables), "docs/reference/curriculum.md has to end with:\n{tables}");
 }

@@ -14,7 +14,7 @@ use super::session::{Session, SessionError};
 use super::teacher::TeachersShare;
 use actions::Actions;
 
-/// `docs/attempts.md` describes the fields.
+/// `docs/guides/attempts.md` describes the fields.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Grade {

@@ -118,8 +118,11 @@ fn the_page_on_fidelity_lists_the_warnings() {
         table += &format!("| {} | {fields} | {} |\n", row.types.join(", "), row.text);
     }
 
-    let page = include_str!("../../../../../../docs/fidelity.md");
-    assert!(page.contains(&format!("{table}\n")), "put this into docs/fidelity.md:\n{table}");
+    let page = include_str!("../../../../../../docs/how-it-works/fidelity.md");
+    assert!(
+        page.contains(&format!("{table}\n")),
+        "put this into docs/how-it-works/fidelity.md:\n{table}"
+    );
 }
 
 fn warnings(server: &mut Standalone, request: Request) -> Vec<String> {
