@@ -1,5 +1,5 @@
-//! Many seats that type at once, while servers are killed. `docs/guides/classroom.md` has the
-//! figures of the large runs.
+//! Many seats that type at once, while servers are killed. `docs/how-it-works/performance.md` has
+//! the figures of the large runs.
 
 use std::io::Write;
 use std::sync::{Arc, Mutex};
@@ -284,7 +284,7 @@ fn three_replicas_share_a_class_and_survive_the_loss_of_one_and_a_crash_of_postg
 }
 
 #[test]
-#[ignore = "a measurement; see docs/guides/classroom.md"]
+#[ignore = "a measurement; see docs/how-it-works/performance.md"]
 fn three_thousand_seats() {
     RUNTIME.block_on(kill_the_server(3_000, Duration::from_secs(60)));
     RUNTIME.block_on(kill_a_replica(1_000, Duration::from_secs(10)));

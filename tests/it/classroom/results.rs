@@ -198,7 +198,7 @@ fn attempts_are_graded_unasked_and_the_results_need_no_replay() {
 }
 
 #[test]
-#[ignore = "a measurement; see docs/guides/classroom.md"]
+#[ignore = "a measurement; see docs/how-it-works/performance.md"]
 fn results_of_a_large_class() {
     open_results(3_000);
 }
