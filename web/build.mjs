@@ -2,12 +2,12 @@
 // Builds the browser version into a folder of static files.
 
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
 import fs from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import zlib from "node:zlib";
+import { hash, serviceWorker } from "./offline.mjs";
 import { splitModule } from "./split-module.mjs";
 
 const USAGE = `Usage: node web/build.mjs [--quick] [--debug] [--url=ADDRESS] [FOLDER]
@@ -39,7 +39,6 @@ const LICENSE_FILES = [
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const read = (...names) => fs.readFileSync(path.join(here, ...names));
-const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash("sha256")).digest("hex").slice(0, 16);
 
 function fail(message) {
   console.error(`error: ${message}`);
@@ -103,10 +102,9 @@ async function siteFiles(module, { quick: isQuick, url }) {
   const { first, second } = splitModule(module);
   files.set("module-file.js", `export default ${JSON.stringify({ first: addPart(first), second: addPart(second) })};\n`);
 
-  const site = { version: hash(...files.values()), files: [...files.keys()] };
-  files.set("service-worker.js", `const SITE = ${JSON.stringify(site)};\n${files.get("service-worker.js")}`);
+  files.set("service-worker.js", serviceWorker(files));
 
-  // These come last, since they are not kept for use offline. The import needs what npm has just installed.
+  // These come last, since the app's worker does not keep them. The import needs what npm has just installed.
   const { documentation } = await import("./docs.mjs");
   return new Map([...files, ...documentation(path.join(here, "..")), [LINK_PREVIEW, read("../assets", LINK_PREVIEW)]]);
 }

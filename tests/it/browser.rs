@@ -62,6 +62,14 @@ fn a_class_is_played_in_chromium() {
     assert_passes("web/tests/class.test.mjs");
 }
 
+/// The script builds the manual itself. Of the site it needs only what comes with it: Node,
+/// Chromium and `web/node_modules`.
+#[needs(site)]
+#[test]
+fn the_manual_works_in_chromium() {
+    assert_passes("web/tests/docs.test.mjs");
+}
+
 fn assert_passes(script: &str) {
     let mut node = node(script);
     let output = node.env("PODLAB", crate::harness::program()).output().unwrap();

@@ -173,7 +173,9 @@ async function loadLessons() {
 /** Only now, so that the service worker finds the module in the HTTP cache. Without one the page works, but only online. */
 function onDownloaded() {
   // A class has none, since the page must have the version of the server.
-  if (!isClass) navigator.serviceWorker?.register("service-worker.js").catch(console.warn);
+  if (isClass) return;
+  navigator.serviceWorker?.register("service-worker.js").catch(console.warn);
+  navigator.serviceWorker?.ready.then(() => navigator.serviceWorker.register("manual-worker.js", { scope: "docs" })).catch(console.warn);
 }
 
 async function startSimulation() {

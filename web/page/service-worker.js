@@ -1,4 +1,5 @@
-// Keeps the site for use offline. The build puts `SITE`, its version and files, before this text.
+// Keeps the site for use offline. The build puts `SITE`, its version and files, before this text: once for the app, and once
+// for the manual, whose readers need not download the module.
 //
 // A new version takes over when the last tab of the old one has closed, so a page never mixes the files of two.
 
@@ -29,7 +30,9 @@ async function respond(request) {
   const lessons = request.url.endsWith("/lessons.json") && (await fetchLessons(request));
   if (lessons) return lessons;
   const options = { cacheName: CACHE, ignoreSearch: true, ignoreVary: true };
-  return (await caches.match(request.url.replace("/index.html", "/"), options)) ?? fetch(request);
+  const kept = await caches.match(request.url.replace("/index.html", "/"), options);
+  // Some hosts redirect NAME.html to NAME, and a browser refuses a page that a worker got through a redirect.
+  return kept?.redirected ? new Response(kept.body, kept) : (kept ?? fetch(request));
 }
 
 addEventListener("install", (event) => event.waitUntil(install()));

@@ -42,6 +42,10 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
 
     // Unlike `serviceWorker.ready`, this gives up if the installation has failed.
     await page.waitForFunction(() => navigator.serviceWorker.controller);
+    await page.evaluate(async () => {
+      const hasManual = async () => (await navigator.serviceWorker.getRegistration("docs.html")).active?.scriptURL.endsWith("manual-worker.js");
+      for (let tries = 0; tries < 600 && !(await hasManual()); tries++) await new Promise((resolve) => setTimeout(resolve, 100));
+    });
     const devtools = await context.newCDPSession(page);
     assert.deepEqual((await devtools.send("Page.getInstallabilityErrors")).installabilityErrors, []);
     await devtools.send("Network.clearBrowserCache");
@@ -64,6 +68,8 @@ test("a lesson is played by keyboard from home to solved, with a reload in the m
     await page.close();
     await tab.goto(url);
     await sees("Solved in", tab);
+    await tab.goto(`${url}docs.html`);
+    await tab.getByRole("navigation", { name: "Manual" }).waitFor();
   }));
 
 test("the first screen takes keys as soon as it is there", () =>
@@ -234,8 +240,9 @@ test("the time bar is dragged, and the page leads to its docs and has a preview"
     assert.ok((await fetch(url + preview)).ok);
     await page.goto(url + (await page.getByRole("link", { name: "Docs" }).getAttribute("href")));
     await picture("docs");
-    await page.getByRole("link", { name: "Installing" }).click();
-    await page.getByRole("heading", { name: "From source" }).waitFor();
+    await page.getByRole("link", { name: "Open podlab" }).click();
+    await page.goto(url + (await page.getByRole("link", { name: "Install" }).getAttribute("href")));
+    await page.getByRole("heading", { level: 1, name: "Install" }).waitFor();
   }));
 
 test("on a phone a lesson is solved by taps, and a screen reader gets it as text", () =>

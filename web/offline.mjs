@@ -1,0 +1,15 @@
+// Makes the service workers that keep the app and the manual for use offline.
+
+import { createHash } from "node:crypto";
+import fs from "node:fs";
+
+export const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash("sha256")).digest("hex").slice(0, 16);
+
+/**
+ * @param {Map<string, Buffer | string>} files contents by file name
+ * @returns {string} the script of a worker that keeps them
+ */
+export function serviceWorker(files) {
+  const site = { version: hash(...files.values()), files: [...files.keys()] };
+  return `const SITE = ${JSON.stringify(site)};\n${fs.readFileSync(new URL("page/service-worker.js", import.meta.url))}`;
+}
