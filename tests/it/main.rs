@@ -117,6 +117,8 @@ mod storage;
 mod terminal;
 /// Source conventions: crate dependencies, file sizes, module docs.
 mod tidy;
+/// The pictures and the output that the tutorials show.
+mod tutorials;
 /// Kubeconfigs, progress, attempts and pasted text, however podlab ends.
 mod user_data;
 /// CSI drivers, attachments, snapshots, and which file survives what.
