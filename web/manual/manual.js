@@ -17,7 +17,8 @@ function setUpTheme(button) {
 /** A section may have gone to another page than the rest of its old one. It is found if only one page has such a heading. */
 async function followMovedSection() {
   const id = decodeURIComponent(location.hash.slice(1));
-  if (!id || document.getElementById(id)) return;
+  // A heading of one word, such as "Files", is about something else on another page.
+  if (!id.includes("-") || document.getElementById(id)) return;
   const found = (await loadSections()).filter((section) => section.id === id);
   if (found.length === 1) location.replace(found[0].file + location.hash);
 }

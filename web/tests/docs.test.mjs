@@ -67,7 +67,7 @@ test("an old address leads to the new one, and its anchor to the page that has t
     await page.waitForURL(`${url}${SCENARIOS}#${id}`);
     await page.waitForFunction(() => scrollY > 0);
 
-    const moved = sections.find(({ file, id }) => file === FIRST_HOUR && sections.filter((other) => other.id === id).length === 1);
+    const moved = sections.find(({ file, id }) => file === FIRST_HOUR && id.includes("-") && sections.filter((other) => other.id === id).length === 1);
     await page.goto(`${url}docs-jobs.html#${moved.id}`, { waitUntil: "commit" });
     await page.waitForURL(`${url}${FIRST_HOUR}#${moved.id}`);
     await page.goBack();
