@@ -130,13 +130,15 @@ fn bad_input_is_told_on_standard_error_with_what_to_do() {
 
 #[test]
 fn every_link_leads_somewhere() {
-    let mut pages = vec!["README.md".to_owned()];
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/docs");
-    pages.extend(
-        std::fs::read_dir(folder)
-            .unwrap()
-            .map(|entry| format!("docs/{}", entry.unwrap().file_name().display())),
-    );
+    let mut pages = vec!["README.md".to_owned(), "docs/README.md".to_owned()];
+    for part in ["start", "guides", "how-it-works", "reference"] {
+        let folder = format!("{}/docs/{part}", env!("CARGO_MANIFEST_DIR"));
+        pages.extend(
+            std::fs::read_dir(folder)
+                .unwrap()
+                .map(|entry| format!("docs/{part}/{}", entry.unwrap().file_name().display())),
+        );
+    }
     for name in &pages {
         for link in
             read_page(name).split("](").skip(1).map(|rest| rest.split([')', '#']).next().unwrap())
@@ -149,9 +151,10 @@ fn every_link_leads_somewhere() {
             );
         }
     }
-    let readme = read_page("README.md");
-    for name in pages.iter().skip(1) {
-        assert!(readme.contains(&format!("({name})")), "README does not name {name}");
+    let index = read_page("docs/README.md");
+    for name in pages.iter().skip(2) {
+        let path = name.trim_start_matches("docs/");
+        assert!(index.contains(&format!("({path})")), "the index does not name {name}");
     }
 }
 
