@@ -36,6 +36,7 @@ function arrival(language, view, seconds) {
     { type: "keepAttempts", attempts: {}, last: null },
     view,
     ...Array(10 * seconds).fill({ type: "tick", micros: 100_000 }),
+    { type: "clock", seconds: 1_800_000_060 },
     { type: "focus", hasFocus: true },
   ];
 }

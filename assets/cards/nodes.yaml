@@ -33,9 +33,9 @@
   title: {en: Right after kubeadm init, zh-Hant: kubeadm init 剛完成時, zh-Hans: kubeadm init 刚完成时}
   setup: {cluster: {nodes: [], controlPlaneSetup: [prepared]}, settle: 1s}
   say:
-    en: '`kubeadm init` has just succeeded on a fresh machine, and you have done nothing else. kubectl works, but the node is **NotReady** (it takes no Pods) and CoreDNS is Pending.'
-    zh-Hant: '`kubeadm init` 剛在一台全新的機器上成功，你還沒做其他事。kubectl 能用，但節點是 **NotReady**（不接受 Pod），CoreDNS 是 Pending。'
-    zh-Hans: '`kubeadm init` 刚在一台全新的机器上成功，你还没做别的事。kubectl 可用，但节点是 **NotReady**（不接受 Pod），CoreDNS 是 Pending。'
+    en: '`kubeadm init` has just succeeded on the fresh machine `${word}-1`, and you have done nothing else. kubectl works, but the node is **NotReady** (it takes no Pods) and CoreDNS is Pending.'
+    zh-Hant: '`kubeadm init` 剛在全新的機器 `${word}-1` 上成功，你還沒做其他事。kubectl 能用，但節點是 **NotReady**（不接受 Pod），CoreDNS 是 Pending。'
+    zh-Hans: '`kubeadm init` 刚在全新的机器 `${word}-1` 上成功，你还没做别的事。kubectl 可用，但节点是 **NotReady**（不接受 Pod），CoreDNS 是 Pending。'
   question:
     ask: {en: 'Why is the node NotReady?', zh-Hant: 節點為什麼是 NotReady？, zh-Hans: 节点为什么是 NotReady？}
     right: {en: No network plugin is installed yet, zh-Hant: 還沒有安裝網路外掛, zh-Hans: 还没有安装网络插件}

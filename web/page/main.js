@@ -318,9 +318,10 @@ prefersStillness.onchange = applyMotion;
 document.onvisibilitychange = () => send({ type: "focus", hasFocus: !document.hidden });
 onFile($("#file"), openFile);
 onFolder($("#folder"), openFolder);
+
 /** The review goes by the calendar, which the simulation cannot read. */
 function tellTime() {
-  send({ type: "clock", seconds: Math.floor(Date.now() / 1000) });
+  simulation?.send({ type: "clock", seconds: Math.floor(Date.now() / 1000) });
 }
 setInterval(tellTime, 60_000);
 

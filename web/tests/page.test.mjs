@@ -183,7 +183,7 @@ test("an attempt waits at home, and travels as a file and as a link without repl
       await page.keyboard.type("get namespace shared later\n");
       await sees(/shared\s+Active[^]*"later" not found/);
       await press("Escape", "q");
-      await sees("Go on where you were: Pending on idle nodes");
+      await sees(/Pending on idle nodes[^]*Go on at step/);
     }
     await page.goto(link.slice(0, -5));
     await sees("This link is incomplete");
@@ -250,7 +250,7 @@ test("on a phone a lesson is solved by taps, and a screen reader gets it as text
     const tap = (name) => page.getByRole("button", { name }).last().tap();
     const cluster = page.getByRole("region", { name: "Cluster" });
     await page.goto(url);
-    await sees("First steps");
+    await sees("Build a shop");
     await cluster.getByText(/\/s lost/).first().waitFor();
     await picture("phone-home");
     await page.getByRole("searchbox").fill("idle");
@@ -260,10 +260,10 @@ test("on a phone a lesson is solved by taps, and a screen reader gets it as text
     await picture("phone-story");
     await tap("kubectl get pods -o wide");
     await sees("NOMINATED NODE");
-    assert.match(await page.getByRole("log").ariaSnapshot(), /heading "Step 1\/2"[^]*paragraph: Here are three nodes[^]*web-\S+ 0\/1 Pending/);
+    assert.match(await page.getByRole("log").ariaSnapshot(), /heading "Step 1\/2"[^]*paragraph: "?Three worker nodes[^]*web-\S+ 0\/1 Pending/);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
-    await tap("By the number of Pods");
-    assert.match(await page.locator(".answers [aria-current=true]").innerText(), /✘ By the number of Pods/);
+    await tap("It counts the most CPU");
+    assert.match(await page.locator(".answers [aria-current=true]").innerText(), /✘ It counts the most CPU/);
     await picture("phone-output");
     await tap("Go on");
 
@@ -282,15 +282,15 @@ test("on a phone a lesson is solved by taps, and a screen reader gets it as text
     await sees("Solved in");
     await cluster.getByRole("button", { name: /web-.*Running/ }).waitFor();
     await picture("phone-end");
-    await tap("Next: Exit code 137");
-    await page.getByRole("heading", { name: "Exit code 137" }).waitFor();
+    await tap("Next: Running out of memory");
+    await page.getByRole("heading", { name: "Running out of memory" }).waitFor();
   }));
 
 test("links, Chinese, paste, copy, mouse and the window's size", () =>
   visit({ locale: "zh-TW", colorScheme: "light", permissions: ["clipboard-read", "clipboard-write"] }, async (visitor) => {
     const { context, page, url, sees, press, picture } = visitor;
     await page.goto(`${url}#pending-cpu@30s`);
-    await sees("滿了，卻閒著");
+    await sees("節點閒置");
     await sees("0:30");
     await page.evaluate(() => navigator.clipboard.writeText("kubectl create configmap a -o yaml --from-literal=word="));
     await press("Control+v");
@@ -363,7 +363,7 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     await page.goto(url);
     await sees("Chapters");
     await drop("progress.json", '\ufeff{"scenarios": {"hello-pod": {"stepsDone": 3, "isSolved": true, "bestSeconds": 60}}}');
-    await sees("✔ Restart policies");
+    await sees("1 of 98 solved");
     await drop("mine.yaml", scenario("stepz: []"));
     await sees(/mine.yaml:7:3: unknown field `stepz`\s+did you mean `steps`/);
     await picture("damaged");

@@ -67,18 +67,27 @@ fn sixty_days(percent: u64) -> Days {
 #[test]
 fn for_sixty_days_the_review_takes_about_five_minutes_and_what_was_wrong_comes_back_sooner() {
     let mean = |values: &[u64]| values.iter().sum::<u64>() as f64 / values.len() as f64;
+    let mut figures = Vec::new();
     for percent in [90, 50] {
         let Days { seconds, after_pass, after_failure, mastered } = sixty_days(percent);
         let (daily, passed, failed) =
             (mean(&seconds[7..]), mean(&after_pass), mean(&after_failure));
-        println!(
-            "{percent} %: {daily:.0} s a day, back after {passed:.1} or {failed:.1} days, {mastered} mastered"
-        );
+        let days = format!("back after {passed:.0} or {failed:.0} days");
+        figures.push(format!("{:.1} minutes, {days}, {mastered} mastered", daily / 60.0));
 
         assert_eq!(seconds.len(), 60);
         assert!(seconds.iter().all(|seconds| *seconds <= 330) && daily > 210.0);
         assert!(2.0 * failed < passed);
     }
+
+    // `docs/guides/course.md` has these.
+    assert_eq!(
+        figures,
+        [
+            "5.1 minutes, back after 13 or 2 days, 55 mastered",
+            "5.5 minutes, back after 11 or 4 days, 42 mastered",
+        ]
+    );
 }
 
 #[test]
