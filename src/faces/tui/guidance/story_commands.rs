@@ -109,7 +109,7 @@ fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
         let pieces = hint.get(context.language()).split('`').skip(1).step_by(2);
         // A single word is the name of something.
         let mut new = parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT));
-        new.retain(|command| !commands.contains(command));
+        new.retain(|command| !commands.contains(command) && !is_only_a_name(&command.line));
         commands.extend(new);
     }
 
@@ -120,6 +120,12 @@ fn for_workstation(context: &ScreenContext<'_>) -> Vec<StoryCommand> {
         commands.retain(|command| !command.on_node.is_empty() || shows_result(&command.line));
     }
     commands
+}
+
+/// A hint may name a command, such as `kubectl set image`, without what it is to change.
+fn is_only_a_name(line: &str) -> bool {
+    let is_bare = line.chars().all(|letter| letter.is_ascii_lowercase() || letter == ' ');
+    line.starts_with("kubectl ") && is_bare && line.split(' ').count() <= 3 && !only_looks(line)
 }
 
 /// The index of the first command that begins with `typed` and is still to be run.

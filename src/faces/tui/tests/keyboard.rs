@@ -76,10 +76,10 @@ fn the_habits_of_vim_delete_and_break_nothing() {
 #[test]
 fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
     let mut learner = Learner::at("service", LARGE);
-    assert!(learner.press("esc").contains("ONE KEY"));
+    assert!(learner.press("esc").contains("PRESS A KEY"));
 
     let screen = learner.press("h");
-    assert!(screen.contains("Hint 1") && !screen.contains("ONE KEY"), "{screen}");
+    assert!(screen.contains("Hint 1") && !screen.contains("PRESS A KEY"), "{screen}");
     learner.press("h");
     assert_eq!((typed(&learner).as_str(), learner.session().lesson().hints_taken()), ("h", 1));
 
@@ -90,8 +90,8 @@ fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
 fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
     let mut learner = in_sandbox(LARGE);
     let screen = learner.press("esc + + - up");
-    assert!(screen.contains("ONE KEY") && screen.contains("2×"), "{screen}");
-    assert!(!learner.press("esc").contains("ONE KEY"));
+    assert!(screen.contains("PRESS A KEY") && screen.contains("2×"), "{screen}");
+    assert!(!learner.press("esc").contains("PRESS A KEY"));
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
             "{}",
             learner.screen()
         );
-        assert!(learner.press("ctrl-]").contains("ONE KEY"));
+        assert!(learner.press("ctrl-]").contains("PRESS A KEY"));
         assert!(learner.press("esc ':wq' enter wait:1s 'cat a.yaml' enter").contains("kind: Pod"));
     }
 }
@@ -225,9 +225,9 @@ fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
 #[test]
 fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
     let mut learner = in_sandbox(LARGE);
-    assert!(learner.click("esc all keys").contains("ONE KEY"));
+    assert!(learner.click("esc all keys").contains("PRESS A KEY"));
     assert!(learner.click("pause").contains("paused"));
-    assert!(!learner.click("back to the shell").contains("ONE KEY"));
+    assert!(!learner.click("back to the shell").contains("PRESS A KEY"));
     assert!(learner.click("Requests  Messages").contains("[Requests]"));
 }
 
@@ -235,5 +235,5 @@ fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
 fn esc_opens_the_sheet_in_a_session_that_has_arrived_paused_since_the_last_key() {
     let mut learner = Learner::with(app(Language::English, plain()), LARGE);
     learner.app.attach(super::SANDBOX.clone());
-    assert!(learner.press("esc").contains("ONE KEY"));
+    assert!(learner.press("esc").contains("PRESS A KEY"));
 }

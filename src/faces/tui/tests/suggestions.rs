@@ -26,7 +26,7 @@ pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
             learner.wait(SimDuration::from_millis(millis));
             let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
             let keys = match terminal.is_full_screen() {
-                true if line.starts_with("nano") => "ctrl-x",
+                true if line.contains("nano") => "ctrl-x",
                 true => "ctrl-c ':q!' enter",
                 _ if terminal.is_at_prompt() || terminal.is_at_prompt_of_program() => break,
                 _ if millis == 0 => "ctrl-c",
