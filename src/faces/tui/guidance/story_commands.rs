@@ -88,9 +88,11 @@ fn for_node(context: &ScreenContext<'_>, host: &str) -> Vec<String> {
     let goes_on = left(context, &commands).into_iter().any(|index| !is_here(&commands[index]));
 
     let mut lines = Vec::from_iter(commands.into_iter().filter(is_here).flat_map(|it| it.on_node));
-    if goes_on && lines.last().is_none_or(|last| last != EXIT) {
-        lines.push(EXIT.to_owned());
-    }
+
+    // A hint may have more for this node, so the way out comes last.
+    let leaves = goes_on || lines.last().is_some_and(|last| last == EXIT);
+    lines.retain(|line| line != EXIT);
+    lines.extend(leaves.then(|| EXIT.to_owned()));
     lines
 }
 

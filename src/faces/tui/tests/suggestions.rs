@@ -82,6 +82,19 @@ fn a_login_that_the_next_step_needs_is_kept() {
 }
 
 #[test]
+fn the_command_of_a_hint_for_the_same_node_comes_before_exit() {
+    let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
+        settle: 1s\n  steps:\n  \
+        - say: \"One\\n\\n    ssh master-1\\n    crictl ps\\n    exit\"\n    \
+          hints: ['Run `ssh master-1`, `crictl images` and `exit`.']\n    \
+          goal: {title: A, expr: \"exists('Namespace', 'a')\"}\n";
+    let mut learner = Learner::of(podlab_scenario::load("tea.yaml", text).unwrap().into(), LARGE);
+    learner.press("alt-h");
+
+    assert_eq!(follow(&mut learner), ["ssh master-1", "crictl ps", "crictl images", "exit"]);
+}
+
+#[test]
 fn each_step_suggests_its_own_commands_and_none_that_was_skipped_before() {
     let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
         settle: 1s\n  steps:\n  \
