@@ -188,7 +188,7 @@ test("an attempt waits at home, and travels as a file and as a link without repl
     await page.goto(link.slice(0, -5));
     await sees("This link is incomplete");
     await page.goto(url);
-    await sees("Go on where you were");
+    await sees("Go on at step");
     await press("Enter");
     await sees("You are back at");
     await sees("namespace/later created");
@@ -223,6 +223,23 @@ test("three lessons are played from home to solved with the mouse alone", async 
     assert.equal(await page.title(), "podlab: a Kubernetes cluster that you may break");
   });
 });
+
+test("a lesson that was solved days ago comes up for review, and the answer is stored", () =>
+  visit({}, async ({ page, url, sees, press, drop, picture }) => {
+    const solved = { at: Math.floor(Date.now() / 1000) - 2 * 86400, event: "solved", lesson: "first-deployment", hints: 0, wrongAnswers: 1 };
+    await page.goto(url);
+    await sees("Chapters");
+    await drop("progress.json", JSON.stringify({ version: 2, scenarios: { "first-deployment": { isSolved: true } }, history: [solved] }));
+    await sees("a wrong prediction 2 days ago");
+    await picture("review");
+
+    await page.reload();
+    await sees("Start the review");
+    await press("r");
+    await sees("GUESS FIRST");
+    await press("1", "Enter");
+    await page.waitForFunction(() => localStorage["podlab:progress"].includes('"event": "reviewed"'));
+  }));
 
 test("the time bar is dragged, and the page leads to its docs and has a preview", () =>
   visit({}, async ({ page, url, sees, place, picture }) => {
@@ -260,7 +277,7 @@ test("on a phone a lesson is solved by taps, and a screen reader gets it as text
     await picture("phone-story");
     await tap("kubectl get pods -o wide");
     await sees("NOMINATED NODE");
-    assert.match(await page.getByRole("log").ariaSnapshot(), /heading "Step 1\/2"[^]*paragraph: "?Three worker nodes[^]*web-\S+ 0\/1 Pending/);
+    assert.match(await page.getByRole("log").ariaSnapshot(), /heading "Step 1\/2"[^]*text: Three worker nodes[^]*web-\S+ 0\/1 Pending/);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
     await tap("It counts the most CPU");
     assert.match(await page.locator(".answers [aria-current=true]").innerText(), /✘ It counts the most CPU/);
