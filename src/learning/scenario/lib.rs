@@ -56,6 +56,7 @@ mod solution_text;
 pub mod spec;
 pub mod staging;
 pub mod step_progress;
+mod story_images;
 pub mod teaching;
 pub mod test;
 pub mod text;

@@ -214,7 +214,7 @@ fn unreadable(error: FolderError) -> LoadError {
     }
 }
 
-fn parent(path: &str) -> &str {
+pub(crate) fn parent(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(parent, _)| parent)
 }
 

@@ -1,14 +1,16 @@
-//! Texts of a lesson that are Markdown files, or sections of one.
+//! Texts of a lesson that are Markdown files, or sections of one, and the pictures in them.
 
 use serde_json::Value;
 
-use super::{Bundler, has_extension};
+use super::{Bundler, has_extension, parent};
 use crate::load::LoadError;
 use crate::origins::items;
+use crate::story_images::StoryImages;
 use crate::text::Language;
 
 impl Bundler<'_> {
     pub(super) fn story(&mut self, document: &mut Value) -> Result<(), LoadError> {
+        let mut images = StoryImages::new();
         for text in long_texts(document) {
             // A hint may well be the name of a file, but no step is only that.
             let takes_bare_name = text == "/spec/debrief" || is_say_of_step(&text);
@@ -17,8 +19,17 @@ impl Bundler<'_> {
             for pointer in translations.into_iter().chain([text]) {
                 let Some(value) = document.pointer_mut(&pointer) else { continue };
                 let bare = value.as_str().filter(|name| takes_bare_name && is_markdown_name(name));
+                let mut base = String::new();
                 if let Some(name) = self.path_in(value, &pointer)?.or(bare) {
+                    base = parent(name.split_once('#').map_or(name, |(file, _)| file)).to_owned();
                     *value = self.markdown(name, &pointer)?.into();
+                }
+
+                let (Some(folder), Some(written)) = (self.folder, value.as_str()) else { continue };
+                let embedded = images.embed(written, folder, &base);
+                if embedded != written {
+                    self.bytes_read.get_or_insert(0);
+                    *value = embedded.into();
                 }
             }
         }

@@ -181,3 +181,20 @@ fn lint_names_the_line_of_a_manifest_a_base_and_a_template() {
     let base = "team/k8s/base/web.yaml:11";
     assert_eq!(places, ["team/a.yaml:6", "team/chart/templates/settings.yaml:5", base]);
 }
+
+#[test]
+fn a_picture_beside_the_story_is_put_into_it_and_any_other_stays_as_written() {
+    let large = "x".repeat((1 << 20) + 1);
+    let others = "![](gone.png) ![](../../out.png) ![](large.png) ![](https://example.org/a.png)\n\
+        ```\n![](../map.svg)\n```\n";
+    let story = format!("![The shop](../map.svg \"title\") {others}");
+    let files =
+        [("text/one.md", story.as_str()), ("map.svg", "<svg/>"), ("text/large.png", &large)];
+
+    let scenario = open("steps: [{say: text/one.md}, {say: '![](map.svg)'}]", &files).unwrap();
+
+    let said = |step: usize| scenario.spec().steps[step].say.get(Language::English);
+    let address = "data:image/svg+xml;base64,PHN2Zy8+";
+    assert_eq!(said(0), format!("![The shop]({address}) {others}"));
+    assert_eq!(said(1), format!("![map.svg]({address})"));
+}

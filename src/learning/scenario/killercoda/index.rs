@@ -7,9 +7,11 @@ use podlab_model::{suggest, yaml};
 
 use super::course::Member;
 use super::{Converted, INDEX, Refusal};
+use crate::bundle::parent;
 use crate::folder::{Folder, join};
 use crate::lint::{Finding, Severity};
 use crate::pages::{Page, Pages, Source};
+use crate::story_images::StoryImages;
 
 /// Keeps the names of these scenarios apart from those of podlab's lessons.
 const NAME_PREFIX: &str = "kc";
@@ -49,6 +51,7 @@ pub(super) struct Index<'f> {
     pub(super) path: &'f str,
     text: String,
     findings: Vec<Finding>,
+    images: StoryImages,
 }
 
 pub(super) fn convert(
@@ -65,7 +68,13 @@ pub(super) fn convert(
         }
     };
 
-    let mut index = Index { folder, path: &member.path, text, findings: Vec::new() };
+    let mut index = Index {
+        folder,
+        path: &member.path,
+        text,
+        findings: Vec::new(),
+        images: StoryImages::new(),
+    };
     let backend = index.string(&value["backend"], "imageid").unwrap_or("none");
     let Some(workers) = workers_of(backend) else {
         let refusal = Refusal::NotKubernetes { index: index.file(), backend: backend.to_owned() };
@@ -212,6 +221,9 @@ impl Index<'_> {
             text.content +=
                 &format!("\n<details><summary>Solution</summary>\n\n{content}\n</details>\n");
         }
+
+        let file = join(self.path, &text.file);
+        text.content = self.images.embed(&text.content, self.folder, parent(&file));
 
         let mut verify = self.source(page, &["verify"]);
         if name != "steps" && verify.take().is_some() {

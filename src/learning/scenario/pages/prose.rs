@@ -30,7 +30,7 @@ pub(super) fn read(text: &str, line: usize, builder: &mut Builder) {
         let is_read = match letter {
             '`' => reader.code_span(),
             '<' => reader.comment().or_else(|| reader.tag()),
-            '!' | '[' => reader.link(),
+            '!' | '[' => reader.embedded_image().or_else(|| reader.link()),
             '{' => reader.traffic(),
             _ => None,
         };
@@ -273,6 +273,21 @@ impl<'r> Reader<'r> {
             _ if BLOCK_TAGS.contains(&name.trim_start_matches('/')) => self.separate("\n\n"),
             _ => {}
         }
+    }
+
+    /// A picture that the text holds is kept, with the words that a terminal shows in its place.
+    fn embedded_image(&mut self) -> Option<()> {
+        let (description, behind) = self.ahead().strip_prefix("![")?.split_once(']')?;
+        behind.strip_prefix("(data:image/")?;
+        let from_address = &self.rest["![](".len() + description.len()..];
+        let end =
+            from_address.find(|it: char| !it.is_ascii_alphanumeric() && !":/;,+=".contains(it))?;
+        let (address, behind) = from_address.split_at(end);
+        behind.strip_prefix(')')?;
+
+        self.take("![]()".len() + description.len() + address.len());
+        self.write(&format!("![*\\[image: {description}\\]*]({address})"));
+        Some(())
     }
 
     fn link(&mut self) -> Option<()> {
