@@ -22,10 +22,10 @@
 //! | [`screen_context`] | what a screen may read of all that |
 //! | [`wording`] | from the data of a cluster to sentences |
 //! | [`guidance`] | what the learner is offered next |
-//! | [`overview`] | a small picture of the cluster, as data |
 //! | [`widget`] | parts of screens |
 //! | `matrix` | the picture of the cluster, drawn in cells |
 //! | [`why`] | the answer of *why*, for every face |
+//! | [`web`] | what a web page shows and sends, as data |
 //! | [`screen`] | the screens, and the commands that they return |
 //! | [`app`] | events in, frames out; start reading here |
 //! | [`capture`] | frames without a terminal |
@@ -43,7 +43,6 @@ pub mod host_services;
 pub mod keymap;
 pub mod locale;
 mod matrix;
-pub mod overview;
 pub mod plain;
 pub mod screen;
 pub mod screen_context;
@@ -53,6 +52,7 @@ mod tab;
 pub mod theme;
 mod topology_item;
 pub mod typeset;
+pub mod web;
 pub mod why;
 pub mod widget;
 pub mod wording;

@@ -20,6 +20,8 @@ pub struct Locale {
     bundles: Vec<FluentBundle<FluentResource>>,
     /// The findings of *why*. They are many, so they are read when the first is needed.
     findings: OnceLock<FluentBundle<FluentResource>>,
+    /// A text that tells which key to press may have a wording for a web page, as `ID-on-page`.
+    pub(crate) is_for_page: bool,
 }
 
 impl Locale {
@@ -29,7 +31,11 @@ impl Locale {
         if language != Language::English {
             bundles.push(bundle(Language::English, &[ENGLISH]));
         }
-        Self { language, bundles, findings: OnceLock::new() }
+        Self { language, bundles, findings: OnceLock::new(), is_for_page: false }
+    }
+
+    pub(crate) fn in_language(&self, language: Language) -> Self {
+        Self { is_for_page: self.is_for_page, ..Self::new(language) }
     }
 
     #[must_use]
@@ -90,6 +96,9 @@ impl Locale {
     }
 
     fn format(&self, id: &str, args: Option<&FluentArgs<'_>>) -> String {
+        let on_page = self.is_for_page.then(|| format!("{id}-on-page")).filter(|id| self.has(id));
+        let id = on_page.as_deref().unwrap_or(id);
+
         for bundle in &self.bundles {
             if let Some(pattern) = bundle.get_message(id).and_then(|message| message.value()) {
                 // A text with an error is shown as far as possible; a test finds such errors.

@@ -87,6 +87,11 @@ impl<'a> ScreenContext<'a> {
         self.active.map(|active| active.preferences).unwrap_or_default()
     }
 
+    /// Whether the open session is shown on a web page, and not in a terminal.
+    pub(crate) fn is_on_page(&self) -> bool {
+        self.preferences().page.is_some()
+    }
+
     /// Whether the keys go to a program like vim in the shell's pane.
     pub(crate) fn is_in_program(&self) -> bool {
         self.front == ScreenName::Prompt

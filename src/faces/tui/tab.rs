@@ -1,7 +1,10 @@
 //! The views that have their name in the header.
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tab {
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Tab {
     /// Only where there is no room for the story beside the others.
     Story,
     Hall,

@@ -171,7 +171,7 @@ fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -
     depths
 }
 
-fn draw_screen(
+pub(super) fn draw_screen(
     ui: &Ui,
     layout: Layout,
     context: &ScreenContext<'_>,
@@ -189,6 +189,7 @@ fn draw_screen(
     let halves = panes::halves(context, body);
     let mut later = screens[depth + 1..].iter().filter(|it| it.cover(context) == Cover::Whole);
     let is_half = screen.name() == ScreenName::Lesson
+        && !context.is_on_page()
         && later.any(|it| Some(layout.area_of(it.as_ref(), context)) == halves.side);
     let area = if is_half { halves.story } else { body };
 

@@ -33,6 +33,12 @@ pub(crate) struct Layout {
 impl Layout {
     /// `context.body` is the whole terminal.
     pub(super) fn of(context: &ScreenContext<'_>, stack: &ScreenStack) -> Self {
+        if let Some(page) = context.preferences().page {
+            let (body, shell, nothing) = (page.side.area(), page.shell.area(), Rect::default());
+            let footer = Rect { y: body.bottom(), height: 0, ..body };
+            return Self { header: nothing, body, task: nothing, shell, footer };
+        }
+
         let area = context.body;
         let Some(active) = context.active else {
             let (body, footer) = split_below(area, 1);

@@ -13,6 +13,7 @@
 //! | `session_command` | interrupts, faults and changes of time |
 //! | `host` | what the caller has to do for the API server and the user's shell |
 //! | `page` | what a web page shows and offers around the app |
+//! | [`web`] | the app as a web page |
 //! | `burst` `early_command` | keys that turn out to be a paste, or in a script a command for the prompt |
 //! | `shell` | types into the workstation's terminals, and gives them their size |
 //! | `task_hosts` | follows the learner from host to host in an exam |
@@ -47,6 +48,7 @@ mod shell;
 mod task_hosts;
 pub(crate) mod ui;
 mod views;
+pub mod web;
 
 use std::sync::Arc;
 
@@ -224,7 +226,9 @@ impl App {
 
     fn choose_preview(&mut self) {
         if self.ui.active.is_none() {
-            let lesson = self.ui.preview_place().and_then(|place| place.lesson);
+            // A page always plays the tour.
+            let place = self.ui.preview_place().filter(|_| self.ui.preferences.page.is_none());
+            let lesson = place.and_then(|place| place.lesson);
             self.ui.preview.choose(lesson);
         }
     }
@@ -478,7 +482,7 @@ impl App {
     }
 
     pub fn set_language(&mut self, language: Language) {
-        self.ui.locale = Locale::new(language);
+        self.ui.locale = self.ui.locale.in_language(language);
         self.ui.is_dirty = true;
     }
 

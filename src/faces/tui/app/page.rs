@@ -1,5 +1,4 @@
-//! What a web page shows and offers around the app: a picture of the cluster, the next lesson, and
-//! the way home.
+//! What a web page shows and offers around the app: the next lesson, and the way home.
 
 use std::sync::Arc;
 
@@ -8,28 +7,10 @@ use podlab_scenario::Scenario;
 use super::App;
 use crate::action::Action;
 use crate::guidance::ending;
-use crate::overview::Overview;
 use crate::screen::ScreenName;
-use crate::screen::home::preview;
 use crate::screen::ui_command::UiCommand;
-use crate::screen_context::ScreenContext;
 
 impl App {
-    /// The picture of the open cluster, or at home of the tour, which the first call starts.
-    pub fn overview(&mut self) -> Option<Overview> {
-        let ui = &mut self.ui;
-        ui.preview.set_place(ui.active.is_none() && ui.class.is_none());
-
-        let context = ui.context(ScreenName::Lesson);
-        match &ui.preview.shown {
-            Some(shown) => preview::picture(
-                &ScreenContext { active: Some(&shown.active), ..context },
-                &ui.preview,
-            ),
-            None => Overview::of(&context),
-        }
-    }
-
     /// Whether the open lesson has been played to its end.
     #[must_use]
     pub fn is_finished(&self) -> bool {

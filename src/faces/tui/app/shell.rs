@@ -104,34 +104,64 @@ fn exit(ui: &mut Ui) {
 /// Puts a command of the story at the prompt of `node`, or else of the workstation, in place of what
 /// was typed there. If it stands there already, it is run.
 pub(super) fn offer(ui: &mut Ui, command: &str, node: Option<&str>) {
-    // From an ellipsis on, the learner has to complete the command.
+    match put_at_prompt(ui, command, node) {
+        Some(Offered::Already) => ui.dispatch(&Action::Enter),
+        Some(Offered::Whole) => {
+            ui.notifier.show(ui.locale.text("said-click-again"), Meaning::Accent)
+        }
+        Some(Offered::Begun) | None => {}
+    }
+}
+
+/// The same for a button that says "Run", which needs no second click.
+pub(super) fn run_from_story(ui: &mut Ui, command: &str, node: Option<&str>) {
+    if matches!(put_at_prompt(ui, command, node), Some(Offered::Already | Offered::Whole)) {
+        keep_step(ui);
+        type_keys(ui, b"\r".to_vec());
+    }
+}
+
+/// How a command has come to stand at the prompt.
+enum Offered {
+    Already,
+    Whole,
+    /// The learner has to complete it, from where the story has an ellipsis.
+    Begun,
+}
+
+/// `None` if no terminal has taken it. The learner is told why.
+fn put_at_prompt(ui: &mut Ui, command: &str, node: Option<&str>) -> Option<Offered> {
     let (line, is_whole) =
         command.split_once('…').map_or((command, true), |(start, _)| (start, false));
-    let Some(active) = &mut ui.active else { return };
+    let active = ui.active.as_mut()?;
     active.session.look_at_present();
 
     let host = active.terminal().and_then(node_shell::prompt).map(|prompt| prompt.host);
     if let Some(node) = node.filter(|node| host.as_deref() != Some(node)) {
         let advice = ui.locale.sentence("said-log-in-first", &[("node", node)]);
-        return ui.notifier.show(advice, Meaning::Warning);
+        ui.notifier.show(advice, Meaning::Warning);
+        return None;
     }
     let is_ready = node.is_some() || active.terminal().is_some_and(Terminal::is_at_prompt);
 
     open(ui);
     let typed = prompt::typed(&ui.context(ScreenName::Prompt)).filter(|_| is_ready);
     if typed.is_some_and(|typed| is_whole && typed.split_whitespace().eq(line.split_whitespace())) {
-        return ui.dispatch(&Action::Enter);
+        return Some(Offered::Already);
     }
 
     if is_ready {
         clear_line(ui);
     } else if !use_free_tab(ui) {
-        return;
+        return None;
     }
     ui.dispatch(&Action::Paste(line.to_owned()));
 
-    let advice = if is_whole { "said-click-again" } else { "said-complete-command" };
-    ui.notifier.show(ui.locale.text(advice), Meaning::Accent);
+    if is_whole {
+        return Some(Offered::Whole);
+    }
+    ui.notifier.show(ui.locale.text("said-complete-command"), Meaning::Accent);
+    Some(Offered::Begun)
 }
 
 /// Shows the pane for what the learner has begun to type or has pasted on another screen. That is
@@ -278,7 +308,10 @@ fn fit(ui: &mut Ui, number: u8) {
     let terminal = active.tabs().find(|(open, _)| *open == number).map(|(_, terminal)| terminal);
 
     let context = ui.context_in(ui.area, ScreenName::Prompt);
-    let inside = prompt::inside(&context, Layout::around_terminal(&context, terminal).shell);
+    let inside = match ui.preferences.page {
+        Some(page) => page.shell.area(),
+        None => prompt::inside(&context, Layout::around_terminal(&context, terminal).shell),
+    };
     let (columns, rows) = Terminal::possible_size(inside.width, inside.height);
 
     if terminal.map(Terminal::size) != Some((columns, rows))

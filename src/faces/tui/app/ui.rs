@@ -527,7 +527,7 @@ impl Ui {
     }
 
     fn choose_language(&mut self, language: Language) {
-        self.locale = Locale::new(language);
+        self.locale = self.locale.in_language(language);
         self.lesson_list.choose_language(language);
         self.save_progress();
     }

@@ -2,6 +2,7 @@
 
 pub(crate) mod drawing;
 pub mod node_boxes;
+pub mod overview;
 pub mod pod_strip;
 pub mod story_caption;
 

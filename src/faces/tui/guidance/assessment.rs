@@ -1,14 +1,17 @@
 //! Exams and on-call nights in the app: what is not allowed, and their texts as Markdown.
 
+use std::sync::Arc;
+
 use podlab_classroom::handout::is_withheld;
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{GoalState, Language, Lesson};
+use podlab_scenario::{GoalState, Language, Lesson, Scenario};
 use podlab_session::Session;
 
 use super::{exam_report, node_shell, unmet};
 use crate::action::Action;
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
+use crate::theme::Meaning;
 
 /// The kind of the assessment that is under way.
 #[must_use]
@@ -169,6 +172,27 @@ pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usiz
     context.locale.with(id, &values)
 }
 
+pub(crate) fn incident_meaning(state: &GoalState) -> Meaning {
+    match state {
+        GoalState::Reached { .. } => Meaning::Good,
+        GoalState::Holding { .. } => Meaning::Busy,
+        _ => Meaning::Bad,
+    }
+}
+
+/// What stands below the pages of a night, in Markdown.
+pub(crate) fn pager_advice(context: &ScreenContext<'_>, lesson: &Lesson) -> String {
+    let states = || lesson.goals().map(|(.., state)| state);
+    if states().any(|state| *state == GoalState::Open) {
+        return context.text("night-tools");
+    }
+    let quiet = context.text("night-quiet");
+    match states().all(|state| *state == GoalState::Ahead) {
+        true => format!("{}\n\n{quiet}", lesson.scenario().spec().summary.get(context.language())),
+        false => quiet,
+    }
+}
+
 /// The result first, also by competency, then what to repeat, then each task that has something to teach.
 #[must_use]
 pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
@@ -183,13 +207,10 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         return context.text("class-exam-withheld");
     }
 
-    let mut review = Vec::new();
     let mut reached = String::new();
     for (index, title, state) in lesson.tasks() {
         let step = &spec.steps[index];
-        if !matches!(state, GoalState::Reached { .. }) {
-            review.extend(step.task.iter().flat_map(|task| &task.review));
-        } else if is_exam && step.goal.is_some() {
+        if matches!(state, GoalState::Reached { .. }) && is_exam && step.goal.is_some() {
             reached += &format!("- {} (+{})\n", title.get(language), step.points());
         }
     }
@@ -201,12 +222,7 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         incidents(context, session)
     };
 
-    let lessons = context
-        .lesson_list
-        .scenarios
-        .iter()
-        .filter(|lesson| review.iter().any(|name| *name == lesson.name()));
-    let review: String = lessons
+    let review: String = lessons_to_repeat(context, lesson)
         .map(|lesson| format!("- {} (`{}`)\n", lesson.spec().title.get(language), lesson.name()))
         .collect();
 
@@ -218,6 +234,22 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         exam_report::points_by_competency(context, lesson),
         spec.debrief.get(language)
     )
+}
+
+/// The lessons that teach what the missed tasks ask for, in the order of the course.
+pub(crate) fn lessons_to_repeat<'c>(
+    context: &ScreenContext<'c>,
+    lesson: &Lesson,
+) -> impl Iterator<Item = &'c Arc<Scenario>> {
+    let steps = &lesson.scenario().spec().steps;
+    let missed = lesson.tasks().filter(|(.., state)| !matches!(state, GoalState::Reached { .. }));
+    let names: Vec<&String> =
+        missed.flat_map(|(index, ..)| &steps[index].task).flat_map(|task| &task.review).collect();
+    context
+        .lesson_list
+        .scenarios
+        .iter()
+        .filter(move |it| names.iter().any(|name| *name == it.name()))
 }
 
 fn incidents(context: &ScreenContext<'_>, session: &Session) -> String {

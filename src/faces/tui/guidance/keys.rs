@@ -318,7 +318,7 @@ pub(crate) fn is_away_from_host(context: &ScreenContext<'_>) -> bool {
 }
 
 /// Whether an action would do nothing now, so that its key is not offered.
-fn is_useless(context: &ScreenContext<'_>, action: &Action) -> bool {
+pub(crate) fn is_useless(context: &ScreenContext<'_>, action: &Action) -> bool {
     let Some(active) = context.active else { return false };
     let session = &active.session;
     let lesson = session.lesson();

@@ -104,17 +104,22 @@ fn draw_holder(pen: &mut Pen<'_>, holder: &Holder) {
         draw_grant(pen, grant, Columns::new(width, pen.y));
     }
 
-    let more = Some(holder.more_grants as u64).filter(|more| *more > 0);
-    let more = more.map(|more| Ink::Muted.say(look.counted("picture-more", more)));
-    let is_idle = holder.is_unbound && holder.forbidden.is_none();
-    let unbound = is_idle.then(|| Ink::Muted.say(look.word("picture-no-binding")));
-    let refusal = holder.forbidden.as_ref().map(|it| refusal(look, it, holder.is_unbound));
-    for note in more.into_iter().chain(unbound).chain(refusal) {
+    for note in notes(look, holder) {
         branch(pen, Wire::Dashed(Ink::Faint));
         pen.write(Rect::new(x + LINK_WIDTH + 1, pen.y, width, 1), note);
         pen.y += 1;
     }
     pen.y = pen.y.max(card.bottom());
+}
+
+/// What is said of a subject besides its grants.
+pub(super) fn notes(look: &Look<'_>, holder: &Holder) -> Vec<Phrase> {
+    let more = Some(holder.more_grants as u64).filter(|more| *more > 0);
+    let more = more.map(|more| Ink::Muted.say(look.counted("picture-more", more)));
+    let is_idle = holder.is_unbound && holder.forbidden.is_none();
+    let unbound = is_idle.then(|| Ink::Muted.say(look.word("picture-no-binding")));
+    let refusal = holder.forbidden.as_ref().map(|it| refusal(look, it, holder.is_unbound));
+    more.into_iter().chain(unbound).chain(refusal).collect()
 }
 
 fn subject_title(look: &Look<'_>, holder: &Holder) -> Phrase {

@@ -138,14 +138,13 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     }
 
     let first_fill = pen.sheet.fills.len();
-    let long = Ink::Muted.say(look.word("picture-namespace")).and(name.clone());
     let width = if band.quotas.is_empty() && band.ending.is_none() {
         pen.plan.width
     } else {
         pen.plan.left
     };
     let label = Rect::new(1, top, width.saturating_sub(1), 1);
-    let used = pen.write(label, long.or(Ink::Muted.say("ns").and(name.clone())).or(name));
+    let used = pen.write(label, title(look, band));
     pen.place(used, &band.id);
 
     if band.ending.is_some() {
@@ -162,8 +161,13 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     }
 }
 
+pub(super) fn title(look: &Look<'_>, band: &Band) -> Phrase {
+    let with = |kind: &str| Ink::Muted.say(kind).and(Ink::Strong.say(&*band.id.name));
+    with(&look.word("picture-namespace")).or(with("ns")).or(with(""))
+}
+
 /// `▼ Terminating, waits for finalizer example.com/disk`.
-fn ending(look: &Look<'_>, band: &Band) -> Phrase {
+pub(super) fn ending(look: &Look<'_>, band: &Band) -> Phrase {
     let Some(finalizers) = &band.ending else { return Phrase::default() };
     let state = look.mark(Mark::Terminating).and(Ink::Busy.say("Terminating"));
     if finalizers.is_empty() {

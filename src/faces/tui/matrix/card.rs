@@ -185,25 +185,10 @@ fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner
             _ => long.or(Ink::Strong.say(ports)),
         });
     }
-    if show.meters && (pod.cpu_request > 0 || pod.memory_request > 0) {
-        let is_memory = lanes::is_about_memory(pen);
-        let amount =
-            if is_memory { words::memory(pod.memory_request) } else { words::cpu(pod.cpu_request) };
-        let bare = Ink::Strong.say(amount.clone());
-        let request = labelled("picture-request", amount.clone());
-        let short = labelled("picture-req", amount);
-        let limit = labelled("picture-limit", words::memory(pod.memory_limit));
-        let both =
-            short.clone().and(limit).whole(u16::MAX).filter(|_| is_memory && pod.memory_limit > 0);
-        facts.push(
-            both.into_iter().chain([request, short, bare]).reduce(Phrase::or).unwrap_or_default(),
-        );
+    if show.meters {
+        facts.extend(look.request(pod, lanes::is_about_memory(pen.picture)));
     }
-    if pod.restarts > 0 {
-        let long = look.counted("picture-restarts", pod.restarts.unsigned_abs().into());
-        let short = format!("{}{}", look.theme.pick("↻ ", "x"), pod.restarts);
-        facts.push(Ink::Busy.say(long).or(Ink::Busy.say(short)));
-    }
+    facts.extend(look.restarts(pod));
     if pod.traffic.answered > 0 && corner != Corner::Rate {
         facts.push(Ink::Muted.say(words::per_second(pod.traffic.answered)));
     }

@@ -14,7 +14,7 @@ use super::workload::Socket;
 use super::{Look, marks, words};
 
 /// Disks that are so full say so.
-const FILL_SHOWN_FROM: u64 = 50;
+pub(super) const FILL_SHOWN_FROM: u64 = 50;
 
 pub(super) fn disk_symbol(look: &Look<'_>) -> &'static str {
     look.theme.pick("≣", "#")
@@ -106,7 +106,7 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
 }
 
 /// A full disk is still mounted.
-fn is_cut(mount: &Mount) -> bool {
+pub(super) fn is_cut(mount: &Mount) -> bool {
     mount.fault.as_ref().is_some_and(|fault| *fault != DiskFault::Full)
 }
 

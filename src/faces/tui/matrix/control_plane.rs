@@ -25,13 +25,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let plane = pen.picture.control_plane.as_ref().filter(|plane| !plane.machines.is_empty());
     let Some(plane) = plane else { return };
     let density = pen.plan.density;
-    let is_chosen = match pen.look.chosen {
-        Some(TopologyItem::Component { .. }) => true,
-        Some(TopologyItem::Node(name)) => plane.machines.iter().any(|it| it.name == *name),
-        _ => false,
-    };
 
-    let is_open = is_chosen
+    let is_open = is_chosen(pen.look, plane)
         || !plane.is_well() && density <= Density::Marks
         || pen.picture.show.control_plane && density <= Density::Brief;
     match &plane.machines[..] {
@@ -48,6 +43,14 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         draw_choices(pen);
     }
     pen.gap();
+}
+
+pub(super) fn is_chosen(look: &Look<'_>, plane: &ControlPlane) -> bool {
+    match look.chosen {
+        Some(TopologyItem::Component { .. }) => true,
+        Some(TopologyItem::Node(name)) => plane.machines.iter().any(|it| it.name == *name),
+        _ => false,
+    }
 }
 
 /// `▼ hello goes here`, in the blank line above each lane that the scheduler has just chosen.
@@ -84,7 +87,7 @@ fn part_spot(machine: &Machine, component: ComponentName) -> Spot {
     Spot::Item(TopologyItem::Component { node: Arc::clone(&machine.name), component })
 }
 
-fn machine_spot(machine: &Machine) -> Spot {
+pub(super) fn machine_spot(machine: &Machine) -> Spot {
     Spot::Item(TopologyItem::Node(Arc::clone(&machine.name)))
 }
 
@@ -276,7 +279,7 @@ fn draw_replication(pen: &mut Pen<'_>, plane: &ControlPlane, areas: &[Rect]) {
 }
 
 /// How many of a part work, in its wordings, and what that means.
-fn summary(
+pub(super) fn summary(
     look: &Look<'_>,
     plane: &ControlPlane,
     part: ComponentName,

@@ -36,18 +36,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, workload: &Workload, direction: Direction)
     let label = pen.write(Rect { width: label.width.min(left - 1), ..label }, title(gate));
     pen.place(label, &gate.policies[0]);
 
-    let verdict = match &dropped[..] {
-        _ if !gate.is_enforced => Ink::Busy.say(look.word("picture-not-enforced")),
-        [] => Phrase::default(),
-        names => {
-            let drops =
-                |names: String| look.broken(look.with("picture-drops", &[("names", &names)]));
-            drops(names.join(", "))
-                .or(look.broken(words::first_of(names)))
-                .or(look.mark(Mark::Broken))
-        }
-    };
-    let verdict = verdict.fit(across.width * 2 / 5, look.theme);
+    let verdict = verdict(look, gate, &dropped).fit(across.width * 2 / 5, look.theme);
     let taken = pen.write_right(across, verdict).width;
 
     // The fence passes behind the wires, and its words leave room for that of the first lane.
@@ -59,7 +48,19 @@ pub(super) fn draw(pen: &mut Pen<'_>, workload: &Workload, direction: Direction)
     pen.y += 1;
 }
 
-fn title(gate: &Gate) -> Phrase {
+/// `✘ drops shop`, for the names of the clients whose requests end at the gate.
+pub(super) fn verdict(look: &Look<'_>, gate: &Gate, dropped: &[String]) -> Phrase {
+    match dropped {
+        _ if !gate.is_enforced => Ink::Busy.say(look.word("picture-not-enforced")),
+        [] => Phrase::default(),
+        names => {
+            let long = look.broken(look.with("picture-drops", &[("names", &names.join(", "))]));
+            long.or(look.broken(words::first_of(names))).or(look.mark(Mark::Broken))
+        }
+    }
+}
+
+pub(super) fn title(gate: &Gate) -> Phrase {
     let names = names(&gate.policies);
     let with = |kind, names: String| Ink::Link.say(kind).and(Ink::Strong.say(names));
     let short = words::short_kind(Kind::NetworkPolicy);

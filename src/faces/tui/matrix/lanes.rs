@@ -2,9 +2,9 @@
 
 use ratatui::layout::Rect;
 
-use podlab_picture::Mark;
 use podlab_picture::lane::{Lane, LaneUnit, Meter, NodeState, Power};
 use podlab_picture::placement::Misfit;
+use podlab_picture::{Mark, Picture};
 
 use super::Look;
 use super::palette::{Ink, Tint};
@@ -114,7 +114,7 @@ fn cordon_symbol(look: &Look<'_>) -> &'static str {
     look.theme.pick("◔", "~")
 }
 
-fn is_dead(lane: &Lane) -> bool {
+pub(super) fn is_dead(lane: &Lane) -> bool {
     lane.nodes.well == 0 || lane.nodes.count == 1 && lane.power != Power::On
 }
 
@@ -142,7 +142,7 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     }
 
     let mut notes = Vec::new();
-    let size = Ink::Muted.say(if is_about_memory(pen) {
+    let size = Ink::Muted.say(if is_about_memory(pen.picture) {
         words::memory(lane.memory.allocatable)
     } else {
         format!("{} cpu", words::cores(lane.cpu.allocatable))
@@ -196,7 +196,7 @@ pub(super) fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
 }
 
 /// `taint gpu=true:NoSchedule`, down to `taint gpu`.
-fn taint_note(look: &Look<'_>, taint: &str) -> Phrase {
+pub(super) fn taint_note(look: &Look<'_>, taint: &str) -> Phrase {
     let with = |text: &str| Ink::Muted.say(look.word("picture-taint")).and(Ink::Busy.say(text));
     let short = taint.rsplit('/').next().unwrap_or(taint);
     let before = |end: &[char]| short.split(end).next().unwrap_or(short);
@@ -230,8 +230,7 @@ fn draw_zones(pen: &mut Pen<'_>) {
 }
 
 /// Whether memory, and not CPU, is what the picture's meters and requests are about.
-pub(super) fn is_about_memory(pen: &Pen<'_>) -> bool {
-    let picture = pen.picture;
+pub(super) fn is_about_memory(picture: &Picture) -> bool {
     let lacks = |misfit| picture.pods().flat_map(|pod| &pod.refusals).any(|it| it.why == misfit);
     let is_pressed = |lane: &Lane| lane.state == NodeState::Pressure("MemoryPressure".to_owned());
 
@@ -258,7 +257,7 @@ fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {
         return Vec::new();
     }
 
-    let requested = if is_about_memory(pen) {
+    let requested = if is_about_memory(pen.picture) {
         Gauge {
             caption: "picture-memory-requested",
             short_caption: "picture-requested",

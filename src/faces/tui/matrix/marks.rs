@@ -193,7 +193,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
         pen.write(pen.plan.across(y), look.broken(look.gap(gap)));
         return;
     }
-    if let Some(obstacle) = requests::failed_lookup(pen).filter(|_| service.is_dns()) {
+    if let Some(obstacle) = requests::failed_lookup(pen.picture).filter(|_| service.is_dns()) {
         pen.write(pen.plan.across(y), look.broken(look.obstacle(obstacle)));
         return;
     }

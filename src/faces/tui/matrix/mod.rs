@@ -13,13 +13,14 @@
 //! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
 //! | [`marks`] | the rows, where it has not |
-//! | [`reading`] | the same picture as sentences |
+//! | [`reading`] [`figure`] | the same picture as sentences; as cards and wires for a web page |
 
 mod access;
 mod bands;
 mod card;
 mod claims;
 mod control_plane;
+pub(crate) mod figure;
 mod gates;
 mod headline;
 mod lanes;

@@ -1,13 +1,15 @@
 //! The colours and marks of the picture. A colour never stands alone.
 
 use ratatui::style::{Color, Modifier, Style};
+use serde::Serialize;
 
 use podlab_picture::Mark;
 
 use crate::theme::{Colours, Theme};
 
 /// The colour of a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub(crate) enum Ink {
     Plain,
     /// A name, or the figure that matters.

@@ -2,12 +2,13 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::style::Color;
+use serde::{Serialize, Serializer};
 
 use super::palette::Ink;
 use crate::theme::Theme;
 use crate::widget::text;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Phrase {
     pieces: Vec<(String, Ink)>,
     shorter: Option<Box<Phrase>>,
@@ -106,5 +107,13 @@ impl Phrase {
 impl std::fmt::Display for Phrase {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         self.pieces.iter().try_for_each(|(words, _)| out.write_str(words))
+    }
+}
+
+/// A list of its wordings, of which each is a list of words with their ink.
+impl Serialize for Phrase {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let wordings = std::iter::successors(Some(self), |it| it.shorter.as_deref());
+        serializer.collect_seq(wordings.map(|it| &it.pieces))
     }
 }

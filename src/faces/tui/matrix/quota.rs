@@ -14,7 +14,7 @@ const METERS_MAX: usize = 5;
 /// A narrower share has no room for a name.
 const SHARE_WIDTH_MIN: u16 = 4;
 
-fn is_exhausted(meter: &QuotaMeter) -> bool {
+pub(super) fn is_exhausted(meter: &QuotaMeter) -> bool {
     meter.next.is_some() || meter.used.milli >= meter.hard.milli
 }
 
@@ -27,7 +27,7 @@ fn urgency(meter: &QuotaMeter) -> (bool, i128) {
 }
 
 /// `800m of 1000m`.
-fn figure(look: &Look<'_>, meter: &QuotaMeter) -> Phrase {
+pub(super) fn figure(look: &Look<'_>, meter: &QuotaMeter) -> Phrase {
     let is_milli = meter.used.text.ends_with('m');
     let hard = if is_milli { format!("{}m", meter.hard.milli) } else { meter.hard.text.clone() };
     let ink = if is_exhausted(meter) { Ink::Strong } else { Ink::Muted };

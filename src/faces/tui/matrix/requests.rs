@@ -2,12 +2,12 @@
 
 use ratatui::layout::Rect;
 
-use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group};
 use podlab_picture::client::{Client, Loss, Traffic};
 use podlab_picture::entrance::{Acceptance, Entrance, Route};
 use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
+use podlab_picture::{Mark, Picture};
 
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
@@ -241,7 +241,7 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
 /// Above the Service of the DNS servers, in the place of a client.
 fn draw_lookups(pen: &mut Pen<'_>) {
     let look = pen.look;
-    if let Some(obstacle) = failed_lookup(pen) {
+    if let Some(obstacle) = failed_lookup(pen.picture) {
         pen.write(pen.plan.across(pen.y), look.broken(look.obstacle(obstacle)));
     }
     let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
@@ -250,14 +250,13 @@ fn draw_lookups(pen: &mut Pen<'_>) {
 }
 
 /// What is wrong with the DNS servers, as a client has found.
-pub(super) fn failed_lookup<'a>(pen: &Pen<'a>) -> Option<&'a Obstacle> {
-    let mut obstacles = pen.picture.clients().filter_map(|client| client.obstacle.as_ref());
+pub(super) fn failed_lookup(picture: &Picture) -> Option<&Obstacle> {
+    let mut obstacles = picture.clients().filter_map(|client| client.obstacle.as_ref());
     obstacles.find(|it| matches!(it, Obstacle::Lookup(fault) if *fault != LookupFault::NoSuchName))
 }
 
-/// `/cart 5/s 0 lost`, above the Service to which the path leads.
-fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
-    let look = pen.look;
+/// The first few different paths of some routes, each with its requests.
+pub(super) fn paths(routes: &[&Route]) -> Vec<(String, Traffic)> {
     let mut shown: Vec<(String, Traffic)> = Vec::new();
     for route in routes {
         let path = if route.path.is_empty() { "*" } else { &route.path };
@@ -267,8 +266,14 @@ fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
             None => shown.push((label, route.traffic)),
         }
     }
+    shown.truncate(ROUTES_MAX);
+    shown
+}
 
-    for (label, traffic) in shown.into_iter().take(ROUTES_MAX) {
+/// `/cart 5/s 0 lost`, above the Service to which the path leads.
+fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
+    let look = pen.look;
+    for (label, traffic) in paths(routes) {
         let label = Ink::Plain.say(label);
         let room = pen.label(pen.y).width.saturating_sub(label.width() + 1);
         let fate = Some(look.traffic(traffic, traffic.total())).filter(|_| traffic.total() > 0);

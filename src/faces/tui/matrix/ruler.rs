@@ -3,15 +3,57 @@
 use ratatui::layout::Rect;
 
 use podlab_engine::SimTime;
-use podlab_picture::Mark;
 use podlab_picture::ruler::{Ruler, Stop};
+use podlab_picture::{Mark, Picture};
 
+use super::Look;
 use super::palette::{Ink, Tint};
 use super::pen::Pen;
 use super::phrase::Phrase;
 use super::plan::Density;
 
 const SCALE_WIDTH_MIN: u16 = 24;
+
+/// The signal that asks the containers to end.
+pub(super) struct Signal {
+    /// `None` while it is not known when it will be sent.
+    pub(super) at: Option<SimTime>,
+    pub(super) words: Phrase,
+    /// The text id of what the time after it is for.
+    pub(super) after: &'static str,
+}
+
+impl Signal {
+    pub(super) fn of(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> Self {
+        let named = |text, signal: &str| look.with(text, &[("signal", signal)]);
+        let (at, words) = match &ruler.stop {
+            Stop::Sent { signal, at, is_ignored: true } => {
+                let words = Ink::Alarm.say(named("picture-signal-ignored", signal));
+                return Self { at: Some(*at), words, after: "picture-runs-on" };
+            }
+            Stop::Sent { signal, at, .. } => {
+                (Some(*at), Ink::Busy.say(named("picture-signal-sent", signal)))
+            }
+            Stop::Due(Some(at)) => (Some(*at), Ink::Busy.say(due(picture, look, "SIGTERM", *at))),
+            Stop::Due(None) => (None, Ink::Muted.say(look.word("picture-signal-later"))),
+        };
+        Self { at, words, after: "picture-finish" }
+    }
+}
+
+fn due(picture: &Picture, look: &Look<'_>, signal: &str, at: SimTime) -> String {
+    let seconds = at.max(picture.now).since(picture.now).as_millis().div_ceil(1_000).to_string();
+    look.with("picture-signal-in", &[("signal", signal), ("seconds", &seconds)])
+}
+
+pub(super) fn kill(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> Phrase {
+    Ink::Bad.say(due(picture, look, "SIGKILL", ruler.grace.until)).or(Ink::Bad.say("SIGKILL"))
+}
+
+pub(super) fn name(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> String {
+    let card = picture.pods().find(|pod| pod.id == ruler.pod);
+    card.map_or_else(|| ruler.pod.name.to_string(), |card| look.short_name(card))
+}
 
 fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
     let has_room =
@@ -36,8 +78,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let area = Rect::new(0, y, pen.plan.width, rows(pen));
     pen.sheet.fills.push((area, Tint::Band));
 
-    let card = pen.picture.pods().find(|pod| pod.id == ruler.pod);
-    let name = card.map_or_else(|| ruler.pod.name.to_string(), |card| look.short_name(card));
+    let name = name(pen.picture, look, ruler);
     let head = look.mark(Mark::Terminating).and(Ink::Strong.say(name));
     let seconds = ruler.grace.until.since(ruler.grace.from).as_secs();
     let grace = |text| Ink::Muted.say(look.counted(text, seconds));
@@ -65,27 +106,7 @@ fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
         let gone = at.max(ruler.grace.from).since(ruler.grace.from).as_millis().min(whole);
         (gone * u64::from(last) / whole) as u16
     };
-    let due = |signal: &str, at: SimTime| {
-        let seconds = at.max(now).since(now).as_millis().div_ceil(1_000).to_string();
-        look.with("picture-signal-in", &[("signal", signal), ("seconds", &seconds)])
-    };
-
-    let (signal_at, signal, after) = match &ruler.stop {
-        Stop::Sent { signal, at, is_ignored: true } => (
-            Some(*at),
-            Ink::Alarm.say(look.with("picture-signal-ignored", &[("signal", signal)])),
-            "picture-runs-on",
-        ),
-        Stop::Sent { signal, at, .. } => (
-            Some(*at),
-            Ink::Busy.say(look.with("picture-signal-sent", &[("signal", signal)])),
-            "picture-finish",
-        ),
-        Stop::Due(Some(at)) => (Some(*at), Ink::Busy.say(due("SIGTERM", *at)), "picture-finish"),
-        Stop::Due(None) => {
-            (None, Ink::Muted.say(look.word("picture-signal-later")), "picture-finish")
-        }
-    };
+    let Signal { at: signal_at, words: signal, after } = Signal::of(pen.picture, look, ruler);
     let signal_offset = signal_at.filter(|_| ruler.has_pre_stop).map_or(0, offset);
 
     let line = (0..=last).fold(Phrase::default(), |line, cell| {
@@ -101,7 +122,7 @@ fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
     pen.write(Rect { y: scale.y + 1, ..scale }, line);
 
     // The words of the signal stand at its tick, unless those before or behind them are in the way.
-    let kill = Ink::Bad.say(due("SIGKILL", ruler.grace.until)).or(Ink::Bad.say("SIGKILL"));
+    let kill = kill(pen.picture, look, ruler);
     let kill = pen.write_right(
         Rect { x: scale.x + scale.width / 2, width: scale.width.div_ceil(2), ..scale },
         kill,

@@ -79,6 +79,30 @@ impl Look<'_> {
         status(&pod.status, ink)
     }
 
+    /// `request 250m`, if the Pod requests anything.
+    pub(super) fn request(&self, pod: &PodCard, is_memory: bool) -> Option<Phrase> {
+        if pod.cpu_request == 0 && pod.memory_request == 0 {
+            return None;
+        }
+        let labelled =
+            |label, value: &str| Ink::Muted.say(self.word(label)).and(Ink::Strong.say(value));
+        let amount = if is_memory { memory(pod.memory_request) } else { cpu(pod.cpu_request) };
+        let short = labelled("picture-req", &amount);
+        let limit = labelled("picture-limit", &memory(pod.memory_limit));
+
+        let both = Some(short.clone().and(limit)).filter(|_| is_memory && pod.memory_limit > 0);
+        let wordings = [labelled("picture-request", &amount), short, Ink::Strong.say(amount)];
+        both.into_iter().chain(wordings).reduce(Phrase::or)
+    }
+
+    pub(super) fn restarts(&self, pod: &PodCard) -> Option<Phrase> {
+        (pod.restarts > 0).then(|| {
+            let long = self.counted("picture-restarts", pod.restarts.unsigned_abs().into());
+            let short = format!("{}{}", self.theme.pick("↻ ", "x"), pod.restarts);
+            Ink::Busy.say(long).or(Ink::Busy.say(short))
+        })
+    }
+
     /// `20/s 0 lost`, for a client that sends `rate` requests a second.
     pub(super) fn traffic(&self, traffic: Traffic, rate: u64) -> Phrase {
         let sent = Ink::Muted.say(per_second(rate));

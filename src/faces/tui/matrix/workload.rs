@@ -9,6 +9,7 @@ use podlab_model::Kind;
 use podlab_picture::attachment::Attachment;
 use podlab_picture::band::Group;
 use podlab_picture::gate::Direction;
+use podlab_picture::lane::Lane;
 use podlab_picture::placement::Misfit;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::Gap;
@@ -26,7 +27,7 @@ use super::{Look, card, claims, gates, marks, words};
 const STACK_MAX: u32 = 3;
 /// More Pods without a node are only counted.
 const WAITING_MAX: usize = 2;
-const ATTACHMENTS_MAX: usize = 4;
+pub(super) const ATTACHMENTS_MAX: usize = 4;
 
 /// Where a wire can end.
 pub(super) struct Socket<'p> {
@@ -164,7 +165,9 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
         pen.line(labels, None);
     }
     if let Some(autoscaler) = workload.autoscaler.as_ref().filter(|_| density <= Density::Brief) {
-        draw_autoscaler(pen, autoscaler);
+        for (index, line) in autoscaler_lines(look, autoscaler).into_iter().enumerate() {
+            pen.line(line, Some(&autoscaler.id).filter(|_| index == 0));
+        }
     }
 
     for name in workload.empty_dirs.iter().take(2).filter(|_| density.has_details()) {
@@ -174,14 +177,7 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     let is_shown =
         |it: &&Attachment| it.is_missing() || it.budget.is_some() || density.has_details();
     for attachment in workload.attachments.iter().filter(is_shown).take(ATTACHMENTS_MAX) {
-        let lead = match attachment.mark {
-            Mark::Ready => Ink::Faint.say("+"),
-            Mark::Missing => look.mark(Mark::Broken),
-            mark => look.mark(mark),
-        };
-        let ink = if attachment.is_missing() { Ink::Bad } else { Ink::Muted };
-        let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
-        let line = with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)));
+        let line = attachment_line(look, attachment);
         pen.line(line, Some(&attachment.id).filter(|_| !attachment.is_missing()));
         if let Some(budget) = attachment.budget {
             pen.line(look.budget(budget), None);
@@ -222,41 +218,56 @@ fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> 
     let long = ink.say(text);
     let short = ink.say(format!("{some}/{all}"));
 
-    let mut marks = Phrase::default();
-    if workload.has_all_cards() && workload.missing < u32::from(width) {
-        let staying =
-            workload.pods.iter().map(|pod| pod.mark).filter(|it| *it != Mark::Terminating);
-        let (well, unwell): (Vec<Mark>, Vec<Mark>) = staying.partition(|mark| mark.is_well());
-        let missing = std::iter::repeat_n(Mark::Missing, workload.missing as usize);
-        marks = well
-            .into_iter()
-            .chain(unwell)
-            .chain(missing)
-            .fold(marks, |all, it| all.join(look.mark(it)));
-    }
+    let marks = marks_of(workload, width.into()).into_iter();
+    let marks = marks.fold(Phrase::default(), |all, it| all.join(look.mark(it)));
     Some(marks.clone().and(long.clone()).or(marks.and(short.clone())).or(long).or(short))
 }
 
+/// A mark for each Pod that it asks for, those that are well first; none if there are too many.
+pub(super) fn marks_of(workload: &Workload, most: usize) -> Vec<Mark> {
+    let staying = workload.pods.iter().map(|pod| pod.mark).filter(|it| *it != Mark::Terminating);
+    let count = staying.clone().count().saturating_add(workload.missing as usize);
+    if !workload.has_all_cards() || count > most {
+        return Vec::new();
+    }
+
+    let (well, unwell): (Vec<Mark>, Vec<Mark>) = staying.partition(|mark| mark.is_well());
+    let missing = std::iter::repeat_n(Mark::Missing, workload.missing as usize);
+    well.into_iter().chain(unwell).chain(missing).collect()
+}
+
+/// `+ ConfigMap settings`.
+pub(super) fn attachment_line(look: &Look<'_>, attachment: &Attachment) -> Phrase {
+    let lead = match attachment.mark {
+        Mark::Ready => Ink::Faint.say("+"),
+        Mark::Missing => look.mark(Mark::Broken),
+        mark => look.mark(mark),
+    };
+    let ink = if attachment.is_missing() { Ink::Bad } else { Ink::Muted };
+    let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
+    with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)))
+}
+
 /// `hpa 2-10` and `80% of 50%`.
-fn draw_autoscaler(pen: &mut Pen<'_>, autoscaler: &Autoscaler) {
-    let look = pen.look;
+pub(super) fn autoscaler_lines(look: &Look<'_>, autoscaler: &Autoscaler) -> Vec<Phrase> {
     let range = Ink::Plain.say(format!("{}-{}", autoscaler.min, autoscaler.max));
     let long = Ink::Muted.say(look.word("picture-autoscaler")).and(range.clone());
-    pen.line(long.or(Ink::Muted.say("hpa").and(range)), Some(&autoscaler.id));
+    let mut lines = vec![long.or(Ink::Muted.say("hpa").and(range))];
 
-    let Some(target) = autoscaler.target else { return };
-    let Some(current) = autoscaler.current else {
-        pen.line(Ink::Busy.say(format!("<unknown>/{target}%")), None);
-        if let Some(blindness) = autoscaler.blindness {
-            pen.line(look.broken(look.blindness(blindness)), None);
+    match (autoscaler.current, autoscaler.target) {
+        (_, None) => {}
+        (None, Some(target)) => {
+            lines.push(Ink::Busy.say(format!("<unknown>/{target}%")));
+            lines.extend(autoscaler.blindness.map(|it| look.broken(look.blindness(it))));
         }
-        return;
-    };
-    let ink = if current > target { Ink::Busy } else { Ink::Plain };
-    let current = format!("{current}%");
-    let aim = look.with("picture-aim", &[("target", &target.to_string())]);
-    let long = ink.say(current.clone()).join(Ink::Muted.say(aim));
-    pen.line(long.or(ink.say(format!("{current}/{target}%"))), None);
+        (Some(current), Some(target)) => {
+            let ink = if current > target { Ink::Busy } else { Ink::Plain };
+            let aim = look.with("picture-aim", &[("target", &target.to_string())]);
+            let long = ink.say(format!("{current}%")).join(Ink::Muted.say(aim));
+            lines.push(long.or(ink.say(format!("{current}%/{target}%"))));
+        }
+    }
+    lines
 }
 
 /// Each ReplicaSet of a rollout has a row of its own.
@@ -375,11 +386,8 @@ fn draw_refusals(pen: &mut Pen<'_>, pod: &PodCard, card: Rect) -> u16 {
         from = pen.write(cell, look.broken(look.misfit(&refusal.why))).right() + 1;
 
         let lane = &pen.picture.lanes[refusal.lane];
-        let left = match refusal.why {
-            _ if card.height < 2 || lane.nodes.count > 1 => continue,
-            Misfit::NoCpu => words::cpu(lane.cpu.allocatable - lane.cpu.requested),
-            Misfit::NoMemory => words::memory(lane.memory.allocatable - lane.memory.requested),
-            _ => continue,
+        let Some(left) = room_left(lane, &refusal.why).filter(|_| card.height >= 2) else {
+            continue;
         };
         let words = Ink::Muted.say(look.with("picture-left", &[("amount", &left)]));
         let indented = Ink::Plain.say("  ").join(words.clone());
@@ -387,4 +395,14 @@ fn draw_refusals(pen: &mut Pen<'_>, pod: &PodCard, card: Rect) -> u16 {
         bottom = card.y + 2;
     }
     bottom
+}
+
+/// What a single node has left of the resource for which it has refused a Pod.
+pub(super) fn room_left(lane: &Lane, why: &Misfit) -> Option<String> {
+    match why {
+        _ if lane.nodes.count > 1 => None,
+        Misfit::NoCpu => Some(words::cpu(lane.cpu.allocatable - lane.cpu.requested)),
+        Misfit::NoMemory => Some(words::memory(lane.memory.allocatable - lane.memory.requested)),
+        _ => None,
+    }
 }

@@ -72,7 +72,7 @@ enum Place {
 }
 
 impl PlainMode {
-    /// For the text view of the browser.
+    /// For a program that shows the blocks as a web page.
     #[must_use]
     pub fn on_page(device: Device) -> Self {
         Self { device: Some(device), ..Self::default() }

@@ -15,9 +15,13 @@ use super::topology::scene;
 use super::ui_command::{TimeCommand, UiCommand};
 use super::{Screen, ScreenName};
 use crate::action::Action;
+use crate::matrix::figure::Figure;
 use crate::matrix::{Density, Drawing};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::web::ForPage;
+use crate::web::command::{Button, Command, Key};
+use crate::web::content::{self, Difference, Remark, View};
 use crate::widget::{scroll, text};
 use crate::wording::status;
 
@@ -199,6 +203,10 @@ fn draw_pictures(
     }
 }
 
+fn state_in(context: &ScreenContext<'_>, states: &States, name: &String) -> (String, Meaning) {
+    states.get(name).cloned().unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone))
+}
+
 /// Draws the states of one branch.
 fn draw_rows(
     context: &ScreenContext<'_>,
@@ -209,10 +217,7 @@ fn draw_rows(
 ) {
     let ellipsis = context.theme.ellipsis();
     for (row, name) in (0..inside.height).zip(names) {
-        let (state, meaning) = own
-            .get(*name)
-            .cloned()
-            .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
+        let (state, meaning) = state_in(context, own, name);
         let symbol = if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) };
 
         // The name gets at least half of the line.
@@ -270,5 +275,34 @@ impl Screen for Compare {
         for (branch, area) in branches.iter().zip(areas.rows) {
             draw_rows(context, &names[top..], &branch.states, area, buffer);
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let both = branches(context)?;
+        let differences = differences(&both).into_iter().map(|name| {
+            let states = both.iter().map(|branch| state_in(context, &branch.states, name));
+            Difference {
+                name: name.clone(),
+                states: states.map(|(text, meaning)| Remark { text, meaning }).collect(),
+            }
+        });
+        let differences: Vec<Difference> = differences.collect();
+
+        let branches = both.iter().map(|Branch { caption, session, is_in_front, .. }| {
+            let picture = Picture::of(session.cluster(), &scene::options(context, session));
+            let figure = Figure::of(&picture, &scene::look(context, session));
+            content::Branch { name: caption.clone(), is_in_front: *is_in_front, figure }
+        });
+        let button = |text, key| Button::new(context.text(text), Command::Press { key });
+        View::Branches {
+            branches: branches.collect(),
+            summary: context.locale.with("compare-count", &[("count", differences.len().into())]),
+            differences,
+            buttons: vec![
+                button("page-swap", Key::SwapBranches),
+                button("page-drop", Key::DropBranch),
+            ],
+        }
+        .into()
     }
 }

@@ -9,6 +9,9 @@ use crate::action::Action;
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::web::ForPage;
+use crate::web::command::{Button, Command, Key};
+use crate::web::content::{Dialog, Remark};
 use crate::widget::{pane, text};
 
 /// A question, and the command to execute if the answer is yes.
@@ -75,5 +78,13 @@ impl Screen for Confirm {
             hits.add_text(inside, at, text::width(&label), Target::Button(action));
             at.x += text::width(&label) as u16 + 3;
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let button = |text, key| Button::new(context.text(text), Command::ToFront { key });
+        let remarks = vec![Remark { text: self.question.clone(), meaning: Meaning::Text }];
+        let buttons =
+            vec![button("page-no", Key::Back), button("page-yes", Key::Enter).main_if(true)];
+        Dialog { title: self.title(context), remarks, buttons, ..Dialog::default() }.into()
     }
 }

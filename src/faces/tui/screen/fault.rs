@@ -14,6 +14,9 @@ use crate::action::Action;
 use crate::hit::{HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::web::ForPage;
+use crate::web::command::{Button, Command, Key};
+use crate::web::content::{self, Dialog, Remark};
 use crate::widget::input::Input;
 use crate::widget::{pane, scroll, text};
 use crate::wording::fault_effect;
@@ -55,6 +58,18 @@ struct Row {
 }
 
 impl Row {
+    /// Its one target, or how many it has.
+    fn targets(&self, context: &ScreenContext<'_>) -> String {
+        match self.others.len() {
+            0 => self.first.target.clone(),
+            others => {
+                let targets =
+                    context.locale.with("fault-targets", &[("count", (others + 1).into())]);
+                targets + context.theme.ellipsis()
+            }
+        }
+    }
+
     fn key(&self) -> RowKey {
         let target = self.others.is_empty().then(|| self.first.target.clone());
         RowKey { caption: caption(&self.first.fault), target }
@@ -174,6 +189,10 @@ impl Screen for FaultPalette {
         vec![UiCommand::Handled]
     }
 
+    fn receive_text(&mut self, words: &str) {
+        *self.list_mut() = List { filter: Input::of(words), chosen: None };
+    }
+
     fn paint(
         &self,
         context: &ScreenContext<'_>,
@@ -204,16 +223,7 @@ impl Screen for FaultPalette {
         text::put_at(buffer, below, (0, 0), &rule, context.style(Meaning::Frame));
 
         let columns = usize::from(below.width).saturating_sub(2);
-        let preview = match cursor.map(|cursor| &rows[cursor]) {
-            Some(row) if row.others.is_empty() => effect(context, &row.first),
-            Some(row) => {
-                let general = fault_effect::general_effect(context, &row.first.fault);
-                let next = (context.text("fault-then-target"), Meaning::Key);
-                general.map(|text| (text, Meaning::Warning)).into_iter().chain([next]).collect()
-            }
-            None if rows.is_empty() => vec![(context.text("filter-no-match"), Meaning::Muted)],
-            None => vec![(context.text("fault-choose"), Meaning::Key)],
-        };
+        let preview = preview(context, &rows, cursor);
         let lines = preview
             .iter()
             .flat_map(|(words, meaning)| text::paragraph(words, columns, context.style(*meaning)));
@@ -225,6 +235,39 @@ impl Screen for FaultPalette {
                 &line,
             );
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let rows = self.rows(context);
+        let cursor = self.cursor_in(&rows);
+        let shown = rows.iter().enumerate().map(|(index, row)| {
+            // The first click shows what a fault would hit, and only a button causes it.
+            let command = Command::Row { index, opens: !row.others.is_empty() };
+            let button = Button::new(context.text(caption(&row.first.fault)), command);
+            content::Row {
+                button: button.main_if(cursor == Some(index)),
+                detail: row.targets(context),
+                meaning: if row.first.is_repair { Meaning::Good } else { Meaning::Bad },
+            }
+        });
+
+        let button = |text, key| Button::new(context.text(text), Command::ToFront { key });
+        let chosen = cursor.map(|cursor| &rows[cursor]).filter(|row| row.others.is_empty());
+        let text =
+            chosen.map(|row| if row.first.is_repair { "page-repair" } else { "page-break-it" });
+        let back = self.targets.as_ref().map(|_| button("page-back", Key::Back));
+        let remarks = preview(context, &rows, cursor).into_iter();
+        Dialog {
+            title: self.targets.as_ref().map_or(self.title(context), |(it, _)| context.text(it)),
+            filter: Some(context.text("fault-type")),
+            rows: shown.collect(),
+            remarks: remarks.map(|(text, meaning)| Remark { text, meaning }).collect(),
+            buttons: back
+                .into_iter()
+                .chain(text.map(|it| button(it, Key::Enter).main_if(true)))
+                .collect(),
+        }
+        .into()
     }
 }
 
@@ -241,13 +284,7 @@ fn row_line(
     };
     let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
 
-    let target = match row.others.len() {
-        0 => row.first.target.clone(),
-        others => {
-            let targets = context.locale.with("fault-targets", &[("count", (others + 1).into())]);
-            targets + context.theme.ellipsis()
-        }
-    };
+    let target = row.targets(context);
 
     // A long target moves to the left, since its end tells the machine.
     let name = context.text(caption(&row.first.fault));
@@ -260,6 +297,24 @@ fn row_line(
         (name, meaning),
         (target, if is_selected { meaning } else { Meaning::Muted }),
     ])
+}
+
+/// What is said below the list about the row with the cursor.
+fn preview(
+    context: &ScreenContext<'_>,
+    rows: &[Row],
+    cursor: Option<usize>,
+) -> Vec<(String, Meaning)> {
+    match cursor.map(|cursor| &rows[cursor]) {
+        Some(row) if row.others.is_empty() => effect(context, &row.first),
+        Some(row) => {
+            let general = fault_effect::general_effect(context, &row.first.fault);
+            let next = (context.text("fault-then-target"), Meaning::Key);
+            general.map(|text| (text, Meaning::Warning)).into_iter().chain([next]).collect()
+        }
+        None if rows.is_empty() => vec![(context.text("filter-no-match"), Meaning::Muted)],
+        None => vec![(context.text("fault-choose"), Meaning::Key)],
+    }
 }
 
 /// What the fault would affect and how to undo it, or why it is not possible.

@@ -16,6 +16,7 @@ use crate::action::{Action, Half};
 use crate::hit::{Border, HitAreas, Target};
 use crate::screen_context::ScreenContext;
 use crate::state::preferences::Keyboard;
+use crate::web::ForPage;
 use crate::widget::pane;
 
 #[derive(Default)]
@@ -148,7 +149,8 @@ impl Screen for LessonScreen {
         hits: &mut HitAreas,
     ) {
         let Halves { story, side } = panes::halves(context, context.body);
-        if side.is_none() && self.half == Half::Cluster && !context.is_beside_program() {
+        let is_alone = side.is_none() && self.half == Half::Cluster && !context.is_beside_program();
+        if is_alone || context.is_on_page() {
             return self.paint_cluster(context, area, buffer, hits);
         }
 
@@ -164,5 +166,9 @@ impl Screen for LessonScreen {
         if side.intersects(area) {
             self.paint_cluster(context, side, buffer, hits);
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        context.hall().is_none().then(|| self.topology.for_page(context))?
     }
 }

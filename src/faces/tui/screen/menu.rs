@@ -9,6 +9,9 @@ use crate::action::Action;
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::web::ForPage;
+use crate::web::command::{Button, Command};
+use crate::web::content::{Dialog, Remark, Row};
 use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
@@ -95,5 +98,19 @@ impl Screen for Menu {
 
         hits.shrink_box(area, used);
         hits.add_choices(inside, first..self.items.len());
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let rows = self.items.iter().enumerate().map(|(index, (label, _))| {
+            // A key may stand behind a label, in a column of its own.
+            let (label, detail) = label.split_once("  ").unwrap_or((label, ""));
+            let button = Button::new(label, Command::Row { index, opens: true })
+                .main_if(index == self.cursor);
+            Row { button, detail: detail.trim().to_owned(), meaning: Meaning::Text }
+        });
+        let note = Some(self.note.clone()).filter(|note| !note.is_empty());
+        let remarks = Vec::from_iter(note.map(|text| Remark { text, meaning: Meaning::Muted }));
+        Dialog { title: self.title(context), rows: rows.collect(), remarks, ..Dialog::default() }
+            .into()
     }
 }

@@ -10,6 +10,7 @@ use crate::screen::home::PreviewPlace;
 use crate::screen::ui_command::{EditResult, UiCommand};
 use crate::screen_context::ScreenContext;
 use crate::state::preferences::Preferences;
+use crate::web::ForPage;
 
 pub mod alerts;
 mod canvas;
@@ -159,6 +160,13 @@ pub trait Screen {
 
     /// The part of `area` that it leaves to the running cluster of home.
     fn preview_place(&self, _context: &ScreenContext<'_>, _area: Rect) -> Option<PreviewPlace> {
+        None
+    }
+
+    /// What a web page shows of it. With `None` the page shows the cells that it paints.
+    // The trait is released, and this is no part of that.
+    #[doc(hidden)]
+    fn for_page(&self, _context: &ScreenContext<'_>) -> Option<ForPage> {
         None
     }
 

@@ -20,6 +20,9 @@ const REFERENCE_COLUMNS: u16 = 52;
 /// A narrower picture is of no use.
 const SIDE_COLUMNS_MIN: u16 = 30;
 
+/// A web page scrolls the story itself, so there all of it counts as in sight.
+const STORY_ON_PAGE: Rect = Rect::new(0, 0, 200, 10_000);
+
 pub(crate) struct Halves {
     pub(crate) story: Rect,
     /// `None` if the story needs all columns.
@@ -27,6 +30,10 @@ pub(crate) struct Halves {
 }
 
 pub(crate) fn halves(context: &ScreenContext<'_>, body: Rect) -> Halves {
+    if context.is_on_page() {
+        return Halves { story: STORY_ON_PAGE, side: Some(body) };
+    }
+
     let columns = story_columns(context, body);
     if context.is_beside_program() || body.width - columns < SIDE_COLUMNS_MIN {
         return Halves { story: body, side: None };

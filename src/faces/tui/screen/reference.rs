@@ -15,6 +15,10 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::typeset::passage::Passage;
+use crate::web::ForPage;
+use crate::web::command::Command;
+use crate::web::markdown::Reader;
+use crate::web::markup::{Document, Node};
 use crate::widget::{scroll, text};
 use crate::wording::reference;
 
@@ -136,5 +140,29 @@ impl Screen for ReferenceScreen {
                 hits,
             );
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let mut reader = Reader::new(context);
+        reader.links_names = true;
+        let mut nodes = match self.entry {
+            Some(entry) => {
+                reader.pass_over(entry);
+                reader.read(&reference::entry(entry, context.locale))
+            }
+            None => reader.read(&reference::index(context.session()?.lesson(), context.locale)),
+        };
+
+        // The example is copied without the numbers of its notes.
+        for node in &mut nodes {
+            if let (Node::Listing(listing), Some(entry)) = (node, self.entry)
+                && listing.copied.as_deref().map(str::trim) == entry.annotated().map(str::trim)
+            {
+                listing.copied = entry.example();
+                listing.on_copy = entry.example().map(|text| Command::Paste { text });
+            }
+        }
+        let (label, title) = (context.text("page-reference"), self.title(context));
+        Document { key: format!("entry {title}"), label, title, back: None, nodes }.into()
     }
 }

@@ -23,6 +23,7 @@ use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
 use crate::theme::Meaning;
 use crate::typeset::markdown;
+use crate::web::ForPage;
 use crate::widget::{pane, scroll, text};
 
 #[derive(Default)]
@@ -81,11 +82,7 @@ fn pager_lines(
 
     let mut lines = Vec::new();
     for (index, goal, state) in &pages {
-        let meaning = match state {
-            GoalState::Reached { .. } => Meaning::Good,
-            GoalState::Holding { .. } => Meaning::Busy,
-            _ => Meaning::Bad,
-        };
+        let meaning = assessment::incident_meaning(state);
         lines.push(context.line(
             format!("{} {}", context.theme.symbol(meaning), goal.title.get(language)),
             meaning,
@@ -106,11 +103,7 @@ fn pager_lines(
         lines.push(Line::default());
     }
 
-    let closing = match pages.first() {
-        Some((_, _, GoalState::Open)) => context.text("night-tools"),
-        Some(_) => context.text("night-quiet"),
-        None => format!("{}\n\n{}", spec.summary.get(language), context.text("night-quiet")),
-    };
+    let closing = assessment::pager_advice(context, session.lesson());
     lines.extend(markdown::lines(&closing, columns, context.theme));
     lines
 }
@@ -202,7 +195,12 @@ impl Screen for TasksScreen {
         let Halves { story, side } = panes::halves(context, context.body);
         let is_for_picture = matches!(
             action,
-            Action::SelectItem(_) | Action::Menu | Action::Why | Action::Describe | Action::Fault
+            Action::SelectItem(_)
+                | Action::Menu
+                | Action::Why
+                | Action::Describe
+                | Action::Logs
+                | Action::Fault
         );
         match action {
             Action::Focus(_) => return vec![UiCommand::Handled],
@@ -256,6 +254,9 @@ impl Screen for TasksScreen {
             let focus = pane::Focus::here_if(self.topology.has_choice());
             self.topology.paint_in(context, side, focus, buffer, hits);
         }
+        if context.is_on_page() {
+            return;
+        }
 
         hits.add(area, Target::Pane);
         let inside = pane::below_margin(panes::paint_ground(context, area, buffer));
@@ -272,5 +273,9 @@ impl Screen for TasksScreen {
             lines.len()
         };
         scroll::bar(buffer, inside, context.theme, last_top(count), count);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        self.topology.for_page(context)
     }
 }

@@ -18,6 +18,8 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::typeset::line_wrap::{Piece, wrap};
 use crate::typeset::markdown::paint_yaml;
+use crate::web::content::View;
+use crate::web::{ForPage, cells};
 use crate::widget::{output, pane, scroll, text};
 use crate::wording::status;
 
@@ -230,5 +232,11 @@ impl Screen for TextScreen {
             }
         }
         scroll::bar(buffer, inside, context.theme, top, rows.len());
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let lines =
+            self.painted(context, context.body.width.into()).into_iter().map(cells::of_pieces);
+        View::Text { lines: lines.collect(), follows: self.follows }.into()
     }
 }

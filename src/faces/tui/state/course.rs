@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use serde::Serialize;
+
 use podlab_scenario::Scenario;
 use podlab_scenario::course::{Chapter, Course};
 use podlab_scenario::learning_path::{LearningPath, Section};
@@ -24,7 +26,8 @@ pub(crate) enum Heading<'l> {
     Section(&'static Section),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub(crate) enum Mark {
     NotYet,
     Begun,

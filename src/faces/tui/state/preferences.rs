@@ -2,6 +2,7 @@
 //! may move.
 
 use ratatui::layout::Rect;
+use serde::{Deserialize, Serialize};
 
 /// Whether the app may animate what is only decoration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -24,11 +25,39 @@ pub(crate) enum Keyboard {
     Sheet,
 }
 
+/// The room that a web page has for text in cells.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PageSizes {
+    pub shell: CellSize,
+    /// Beside the story.
+    pub side: CellSize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CellSize {
+    pub columns: u16,
+    pub rows: u16,
+}
+
+impl Default for CellSize {
+    fn default() -> Self {
+        Self { columns: 80, rows: 24 }
+    }
+}
+
+impl CellSize {
+    pub(crate) fn area(self) -> Rect {
+        Rect::new(0, 0, self.columns, self.rows)
+    }
+}
+
 /// They last until the app ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Preferences {
     pub(crate) motion: Motion,
     pub(crate) keyboard: Keyboard,
+    /// `None` in a terminal.
+    pub(crate) page: Option<PageSizes>,
     /// The story's share of the width, in thousandths, once its edge has been dragged.
     story_share: Option<u32>,
     /// The shell's share of the terminal's height, in thousandths.
@@ -40,6 +69,7 @@ impl Default for Preferences {
         Self {
             motion: Motion::Full,
             keyboard: Keyboard::Script,
+            page: None,
             story_share: None,
             shell_share: 300,
         }

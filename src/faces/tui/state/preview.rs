@@ -12,7 +12,7 @@ use podlab_session::Session;
 use super::active_session::ActiveSession;
 use super::pod_changes::PodChanges;
 use super::preferences::{Motion, Preferences};
-use super::tour::Tour;
+use super::tour::{Deed, Stage, Tour};
 
 /// Ten frames a second.
 pub(crate) const FRAME_MICROS: u64 = 100_000;
@@ -87,7 +87,22 @@ impl Preview {
 
     pub(crate) fn needs_ticks(&self, motion: Motion) -> bool {
         let is_unfinished = self.is_outdated() || self.shown.as_ref().is_some_and(Shown::settles);
-        self.has_place && (is_unfinished || motion == Motion::Full && !self.is_resting())
+        self.has_place && (is_unfinished || self.may_move(motion) && !self.is_resting())
+    }
+
+    /// What a visitor has set going is no decoration.
+    fn may_move(&self, motion: Motion) -> bool {
+        let subject = self.shown.as_ref().map(|shown| &shown.subject);
+        motion == Motion::Full
+            || matches!(subject, Some(Subject::Tour(it)) if it.stage == Stage::Yours)
+    }
+
+    pub(crate) fn act(&mut self, deed: Deed, preferences: Preferences) {
+        let Shown { active, subject } =
+            self.shown.get_or_insert_with(|| Shown::of_tour(preferences));
+        if let Subject::Tour(tour) = subject {
+            tour.act(deed, active);
+        }
     }
 
     fn is_outdated(&self) -> bool {
@@ -113,12 +128,13 @@ impl Preview {
             return true;
         }
 
+        let may_move = self.may_move(preferences.motion);
         let Some(shown) = &mut self.shown else { return false };
         if shown.settles() {
             shown.settle();
             return preferences.motion == Motion::Full || !shown.settles();
         }
-        if preferences.motion == Motion::Full {
+        if may_move {
             shown.play(micros);
         }
         true

@@ -1,6 +1,6 @@
-//! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII.
-//! The lessons are played at the keyboard, with their first solution. On a copy of each step, the
-//! suggestions of the prompt are followed to their end.
+//! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII,
+//! and once as a web page. The lessons are played at the keyboard, with their first solution. On a
+//! copy of each step, the suggestions of the prompt are followed to their end.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 
 use super::learner::{Learner, Look};
-use super::{LARGE, SMALL, suggestions};
+use super::{LARGE, SMALL, suggestions, web_page};
 use crate::action::Action;
 use crate::guidance::task::{Next, Task};
 use crate::screen::ScreenName;
@@ -93,6 +93,8 @@ fn draw_all(part: usize, parts: usize) {
             steps.insert(learner.session().lesson().shown());
             if command.is_none() {
                 found.extend(suggestions::dead_end(learner.session()));
+                let on_page = web_page::flaws(&mut learner.app).into_iter();
+                found.extend(on_page.map(|flaw| format!("{}: {flaw}", scenario.name())));
             }
             // What a command changes is the task, so one look at the small screen is enough then.
             let languages = &Language::ALL[..if command.is_some() { 1 } else { 3 }];

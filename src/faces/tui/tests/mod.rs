@@ -42,6 +42,7 @@ mod story;
 mod suggestions;
 mod users;
 mod views;
+mod web_page;
 mod why;
 
 const SMALL: (u16, u16) = (80, 24);

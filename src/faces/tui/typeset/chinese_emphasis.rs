@@ -20,7 +20,7 @@ pub(crate) fn with_separators(text: &str) -> String {
 }
 
 /// Whether a character takes two columns, as Chinese characters do.
-pub(super) fn is_wide(letter: char) -> bool {
+pub(crate) fn is_wide(letter: char) -> bool {
     letter.width() == Some(2)
 }
 

@@ -142,20 +142,34 @@ fn progress(context: &ScreenContext<'_>, session: &Session) -> [Line<'static>; 2
 }
 
 /// The user and the namespace that commands apply to, unless they are the usual ones.
+pub(crate) struct Badges {
+    pub(crate) user: Option<String>,
+    pub(crate) namespace: Option<String>,
+}
+
+impl Badges {
+    pub(crate) fn of(context: &ScreenContext<'_>, session: &Session) -> Self {
+        let cluster = session.cluster();
+        let short = |name: &str| text::cut(name, NAME_MAX, context.theme.ellipsis());
+        let user = access::acting_as(cluster).map(|user| {
+            let user = short(user.trim_start_matches("system:serviceaccount:"));
+            context.sentence("users-badge", &[("user", &user)])
+        });
+        let is_usual = cluster.namespace() == "default" || session.lesson().is_at_base();
+        Self { user, namespace: (!is_usual).then(|| format!("-n {}", short(cluster.namespace()))) }
+    }
+}
+
 fn badges(context: &ScreenContext<'_>, session: &Session) -> Line<'static> {
-    let cluster = session.cluster();
-    let short = |name: &str| text::cut(name, NAME_MAX, context.theme.ellipsis());
+    let Badges { user, namespace } = Badges::of(context, session);
     let mut line = Line::default();
 
-    if let Some(user) = access::acting_as(cluster) {
-        let user = short(user.trim_start_matches("system:serviceaccount:"));
-        let badge = context.sentence("users-badge", &[("user", &user)]);
+    if let Some(user) = user {
         let style = context.style(Meaning::Warning).add_modifier(Modifier::REVERSED);
-        line.extend([Span::raw(" "), Span::styled(format!(" {badge} "), style)]);
+        line.extend([Span::raw(" "), Span::styled(format!(" {user} "), style)]);
     }
-    if cluster.namespace() != "default" && !session.lesson().is_at_base() {
-        let namespace = format!(" -n {} ", short(cluster.namespace()));
-        line.push_span(Span::styled(namespace, context.style(Meaning::Accent)));
-    }
+    line.extend(
+        namespace.map(|it| Span::styled(format!(" {it} "), context.style(Meaning::Accent))),
+    );
     line
 }

@@ -22,11 +22,11 @@ const AIRY_ROWS_MIN: u16 = 8;
 const SKIP_ROWS_MIN: u16 = 7;
 
 #[derive(Default)]
-struct About {
+pub(super) struct About {
     is_next: bool,
     /// Where it belongs.
-    place: String,
-    text: String,
+    pub(super) place: String,
+    pub(super) text: String,
     /// What enter does, and a remark beside that.
     button: String,
     remark: String,
@@ -94,7 +94,7 @@ pub(super) fn paint(
 }
 
 impl About {
-    fn of(context: &ScreenContext<'_>, row: &Row<'_>) -> Self {
+    pub(super) fn of(context: &ScreenContext<'_>, row: &Row<'_>) -> Self {
         let (list, locale) = (context.lesson_list, context.locale);
         let mut about = Self { button: context.text("home-start"), ..Self::default() };
 

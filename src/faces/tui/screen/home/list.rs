@@ -53,10 +53,7 @@ impl List<'_> {
         };
         text::put_at(buffer, area, (1, 0), &title, context.theme.strong());
 
-        let marks = Vec::from_iter(list.scenarios.iter().map(|it| course::mark(list, it.name())));
-        let [solved, mastered] = tally(&marks).map(Into::into);
-        let values = [("solved", solved), ("mastered", mastered), ("count", marks.len().into())];
-        let total = context.locale.with("home-total", &values);
+        let total = total(context);
         if let Some(free) = usize::from(area.width).checked_sub(text::width(&total) + 2)
             && free > text::width(&title) + 2
         {
@@ -208,4 +205,13 @@ fn fold(context: &ScreenContext<'_>, is_open: bool, number: &str) -> Piece {
     let theme = context.theme;
     let arrow = if is_open { theme.pick("▾", "v") } else { theme.pick("▸", ">") };
     (format!("{arrow} {number:>2} "), Meaning::Muted)
+}
+
+/// `3 of 98 solved, 1 of them mastered`
+pub(super) fn total(context: &ScreenContext<'_>) -> String {
+    let list = context.lesson_list;
+    let marks = Vec::from_iter(list.scenarios.iter().map(|it| course::mark(list, it.name())));
+    let [solved, mastered] = tally(&marks).map(Into::into);
+    let values = [("solved", solved), ("mastered", mastered), ("count", marks.len().into())];
+    context.locale.with("home-total", &values)
 }

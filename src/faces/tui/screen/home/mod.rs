@@ -2,6 +2,7 @@
 //! with what the learner has mastered.
 
 mod about;
+pub(crate) mod catalogue;
 mod header;
 mod list;
 pub(crate) mod preview;

@@ -11,7 +11,6 @@ use podlab_scenario::Scenario;
 use podlab_scenario::staging::{ObjectName, Staging};
 
 use crate::matrix::{Density, Drawing};
-use crate::overview::Overview;
 use crate::screen::topology::scene;
 use crate::screen_context::ScreenContext;
 use crate::state::preferences::Motion;
@@ -67,12 +66,12 @@ fn options(lesson: &Scenario) -> Options {
 }
 
 /// Without motion, a cluster is shown only once it has settled.
-fn visible<'p>(context: &ScreenContext<'_>, preview: &'p Preview) -> Option<&'p Shown> {
+pub(crate) fn visible<'p>(context: &ScreenContext<'_>, preview: &'p Preview) -> Option<&'p Shown> {
     let is_still = context.preferences().motion == Motion::Reduced;
     preview.shown.as_ref().filter(|shown| !(is_still && shown.settles()))
 }
 
-fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> String {
+pub(crate) fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> String {
     let is_still = shown.active.preferences.motion == Motion::Reduced;
     match &shown.subject {
         Subject::Lesson { .. } => context.text("home-its-cluster"),
@@ -80,11 +79,4 @@ fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> Str
         Subject::Tour(_) if preview.is_resting() => context.text("tour-resting"),
         Subject::Tour(tour) => context.sentence(tour.stage.caption(), &[("node", tour::NODE)]),
     }
-}
-
-/// For the page: the picture of the preview's cluster, which `context` has as its session.
-pub(crate) fn picture(context: &ScreenContext<'_>, preview: &Preview) -> Option<Overview> {
-    let shown = visible(context, preview)?;
-    let caption = shown.lesson().is_none().then(|| caption(context, preview, shown));
-    Some(Overview { caption, ..Overview::of(context)? })
 }

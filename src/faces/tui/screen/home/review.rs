@@ -43,19 +43,9 @@ pub(super) fn paint(
     let mut heading = Line::from(Span::styled(context.text("home-review"), context.theme.strong()));
     let mut lines = vec![Line::default()];
     if standing.due.is_empty() {
-        let words = match standing.days_until_any() {
-            Some(days) => context.locale.with("home-review-later", &[("days", days.into())]),
-            None => context.text("home-review-none"),
-        };
-        lines.extend(text::paragraph(&words, columns, muted));
+        lines.extend(text::paragraph(&summary(context), columns, muted));
     } else {
-        let values = [("count", standing.due.len().into()), ("minutes", standing.minutes().into())];
-        heading.extend(
-            context.line(
-                format!("  {}", context.locale.with("home-review-due", &values)),
-                Meaning::Busy,
-            ),
-        );
+        heading.extend(context.line(format!("  {}", summary(context)), Meaning::Busy));
 
         let room = usize::from(above.height).saturating_sub(2 + 1) / CARD_ROWS;
         lines.extend(standing.due.iter().take(room).flat_map(|due| card(context, due, columns)));
@@ -69,6 +59,19 @@ pub(super) fn paint(
 
     lines.insert(0, heading);
     text::put_lines(buffer, above, &lines);
+}
+
+/// How many cards are due, or else when the next ones come.
+pub(super) fn summary(context: &ScreenContext<'_>) -> String {
+    let standing = context.lesson_list.review.standing();
+    if !standing.due.is_empty() {
+        let values = [("count", standing.due.len().into()), ("minutes", standing.minutes().into())];
+        return context.locale.with("home-review-due", &values);
+    }
+    match standing.days_until_any() {
+        Some(days) => context.locale.with("home-review-later", &[("days", days.into())]),
+        None => context.text("home-review-none"),
+    }
 }
 
 /// Today's review in one line, if there is any.
@@ -92,7 +95,8 @@ pub(super) fn paint_offer(
     }
 }
 
-fn card(context: &ScreenContext<'_>, due: &Due, columns: usize) -> [Line<'static>; CARD_ROWS] {
+/// Why a card is due.
+pub(super) fn reason(context: &ScreenContext<'_>, due: &Due) -> String {
     let id = match due.reason {
         Reason::Solved => "home-due-solved",
         Reason::SolvedWithHelp => "home-due-helped",
@@ -102,6 +106,10 @@ fn card(context: &ScreenContext<'_>, due: &Due, columns: usize) -> [Line<'static
         Reason::Failed => "home-due-failed",
     };
     let when = context.locale.with("home-days-ago", &[("days", due.days_ago.into())]);
+    context.sentence(id, &[("when", &when)])
+}
+
+fn card(context: &ScreenContext<'_>, due: &Due, columns: usize) -> [Line<'static>; CARD_ROWS] {
     let cut = |words: &str| text::cut(words, columns.saturating_sub(2), context.theme.ellipsis());
 
     [
@@ -109,8 +117,7 @@ fn card(context: &ScreenContext<'_>, due: &Due, columns: usize) -> [Line<'static
             (context.theme.pick("↻ ", "@ ").to_owned(), Meaning::Busy),
             (cut(due.card.title.get(context.language())), Meaning::Text),
         ]),
-        context
-            .line(format!("  {}", cut(&context.sentence(id, &[("when", &when)]))), Meaning::Muted),
+        context.line(format!("  {}", cut(&reason(context, due))), Meaning::Muted),
         Line::default(),
     ]
 }

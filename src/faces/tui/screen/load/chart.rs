@@ -16,7 +16,6 @@ use crate::matrix::phrase::Phrase;
 use crate::screen::canvas::Canvas;
 use crate::screen_context::ScreenContext;
 use crate::theme::{Glyphs, Theme};
-use crate::wording::cause_sentence::fault_name;
 
 /// The columns of the scale at the left.
 pub(super) const GUTTER: u16 = 7;
@@ -170,11 +169,7 @@ impl Chart<'_> {
             }
             canvas.put(left, rows.actions, &number, badge);
 
-            let word = Ink::Yours.say(if cost.action.is_fault() {
-                fault_name(self.context.locale, cost.action.cause.verb)
-            } else {
-                cost.action.verb().to_owned()
-            });
+            let word = Ink::Yours.say(cost.action.name(self.context.locale));
             let room = end.saturating_sub(right + 1);
             end = left;
             if index == 0 && word.width() > room && word.width() < left {

@@ -5,8 +5,10 @@
 //! |---|---|
 //! | `series` `pod_lines` | the requests, the costs and the Pods, as plain data |
 //! | `words` `chart` | the lines of text; the chart between them |
+//! | `page` | the same as data for a web page |
 
 mod chart;
+mod page;
 mod pod_lines;
 mod series;
 mod words;
@@ -31,6 +33,8 @@ use crate::matrix::palette::Ink;
 use crate::matrix::phrase::Phrase;
 use crate::screen_context::ScreenContext;
 use crate::state::active_session::ActiveSession;
+use crate::web::ForPage;
+use crate::web::content::View;
 use crate::widget::scroll;
 use chart::Chart;
 use pod_lines::Lives;
@@ -212,5 +216,9 @@ impl Screen for LoadScreen {
         self.columns.store(columns, Ordering::Relaxed);
         let top = self.list(context, active, &mut canvas, hits);
         self.details(context, active, load, &mut canvas, top);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        View::Requests(Box::new(page::requests(self, context)?)).into()
     }
 }

@@ -98,13 +98,25 @@ fn labels(context: &ScreenContext<'_>, active: &ActiveSession, width: u16) -> Ve
     let count = active.tabs().count();
     let columns = (usize::from(width) / count).saturating_sub(4).min(TITLE_COLUMNS_MAX);
     let labels = active.tabs().map(|(number, terminal)| {
-        let line = terminal.running().and_then(|command| command.line.lines().next());
-        let title = command_line::without_kubectl(line.unwrap_or("bash"));
+        let title = tab_title(terminal);
         let label =
             format!("{} {}", number + 1, text::cut(title, columns, context.theme.ellipsis()));
         (number, if number == active.tab() { format!("[{label}]") } else { format!(" {label} ") })
     });
     labels.collect()
+}
+
+/// What runs in a terminal.
+pub(crate) fn tab_title(terminal: &Terminal) -> &str {
+    let line = terminal.running().and_then(|command| command.line.lines().next());
+    command_line::without_kubectl(line.unwrap_or("bash"))
+}
+
+/// What is said until the first command. Whoever has logged in to the host of a task knows the shell.
+pub(crate) fn welcome(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
+    let is_new = active.commands().next().is_none() && active.console.shown().is_empty();
+    let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
+    (is_new && active.host.is_none()).then(|| context.text(id))
 }
 
 /// The first visible row of a program's screen. In the past, and in somebody else's session, the
@@ -143,12 +155,9 @@ fn transcript(
         }
     }
 
-    // Whoever has logged in to the host of a task knows the shell.
-    let is_new = active.commands().next().is_none() && active.console.shown().is_empty();
-    if is_new && active.host.is_none() {
-        let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
+    if let Some(welcome) = welcome(context, active) {
         let columns = usize::from(area.width).saturating_sub(1);
-        let hint = text::paragraph(&context.text(id), columns, context.style(Meaning::Gone));
+        let hint = text::paragraph(&welcome, columns, context.style(Meaning::Gone));
         if let Some(free) = page.height.checked_sub(hint.len()).filter(|free| *free > visible.len())
         {
             let below = Rect { y: area.y + free as u16, height: hint.len() as u16, ..area };
@@ -201,7 +210,8 @@ fn behind_cursor(
     context.spans(vec![(rest, Meaning::Gone), (hint, Meaning::Key)])
 }
 
-fn status(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
+/// What a running command is waiting for.
+pub(crate) fn status(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
     let terminal = active.terminal()?;
     let command = terminal.running()?;
     if terminal.cursor_line() != (String::new(), String::new()) {

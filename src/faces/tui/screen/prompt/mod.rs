@@ -6,7 +6,7 @@
 mod draw;
 mod keys;
 mod page;
-mod suggestion;
+pub(crate) mod suggestion;
 
 use podlab_scenario::LessonAction;
 use podlab_terminal::{ShellState, Terminal};
@@ -24,7 +24,9 @@ use crate::state::active_session::ActiveSession;
 use crate::state::reading::PageCommand;
 use crate::state::{command_line, terminals};
 use crate::widget::scroll;
+pub(crate) use draw::{status, tab_title, welcome};
 use page::{Anchor, Page};
+pub(crate) use page::{FIRST_PROMPT, has_failed};
 pub(crate) use suggestion::typed;
 
 pub struct Prompt {

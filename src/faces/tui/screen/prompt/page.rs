@@ -17,7 +17,7 @@ use crate::theme::{Meaning, Theme};
 use crate::widget::{output, text};
 
 /// The first prompt of `assets/workstation/bashrc`. It is shown until a key starts the shell.
-const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
+pub(crate) const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
 
 /// A row, in terms that hold while output is added.
 #[derive(Clone, Copy)]
@@ -241,16 +241,19 @@ fn exact_rows(lines: &[emulator::Line], columns: usize, meaning: Meaning) -> Vec
     rows
 }
 
+/// From the status 128 on, a signal has ended it, and that is mostly the user's ctrl-c.
+pub(crate) fn has_failed(command: &Command) -> bool {
+    let status = command.ending.and_then(|ending| ending.status);
+    matches!(status, Some(1..128)) && !command.has_got_keys
+}
+
 fn output_rows(
     context: &ScreenContext<'_>,
     lines: &[emulator::Line],
     command: &Command,
     columns: usize,
 ) -> Vec<Row> {
-    // From 128 on, a signal has ended it, and that is mostly the user's ctrl-c.
-    let status = command.ending.and_then(|ending| ending.status);
-    let has_failed = matches!(status, Some(1..128)) && !command.has_got_keys;
-    let meaning = if has_failed { Meaning::Warning } else { Meaning::Text };
+    let meaning = if has_failed(command) { Meaning::Warning } else { Meaning::Text };
 
     let mut rows = Vec::new();
     // Text in colours of its own stays as it was printed.

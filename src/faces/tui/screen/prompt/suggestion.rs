@@ -24,7 +24,7 @@ pub(crate) fn typed(context: &ScreenContext<'_>) -> Option<String> {
 }
 
 /// If what is typed is the beginning of the next command of the story: the rest of that command.
-pub(super) fn rest(context: &ScreenContext<'_>) -> Option<String> {
+pub(crate) fn rest(context: &ScreenContext<'_>) -> Option<String> {
     let typed = typed(context)?;
     let command = story_commands::all(context).swap_remove(story_commands::next(context, &typed)?);
     command_line::rest(&command, &typed).map(str::to_owned)

@@ -16,6 +16,7 @@ use crate::screen::ui_command::UiCommand;
 use crate::screen::{ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
+use crate::web::command::{Button, Command, Key};
 use crate::widget::text;
 
 /// These have buttons, and come first in the menu.
@@ -68,6 +69,26 @@ fn menu(item: &TopologyItem, context: &ScreenContext<'_>) -> Menu {
         Some((label, commands(&entry.action, item, context).pop()?))
     });
     Menu::new(item.target(), items.collect())
+}
+
+/// For a web page.
+pub(super) fn buttons(item: &TopologyItem, context: &ScreenContext<'_>) -> Vec<Button> {
+    let is_object = item.key().is_some();
+    let is_pod = item.key().is_some_and(|key| key.kind == Kind::Pod);
+    let all = [
+        ("page-why", Key::Why, is_object),
+        ("page-describe", Key::Describe, is_object),
+        ("page-logs", Key::Logs, is_pod),
+        ("page-break", Key::Fault, true),
+        ("page-more", Key::Menu, matches!(item, TopologyItem::Pod(_))),
+    ];
+
+    let is_allowed =
+        |key: Key| !context.session().is_some_and(|it| assessment::forbids(it, &key.action()));
+    let offered = all.into_iter().filter(|(_, key, applies)| *applies && is_allowed(*key));
+    offered
+        .map(|(text, key, _)| Button::new(context.text(text), Command::ToFront { key }))
+        .collect()
 }
 
 /// At the right end of `edge`.

@@ -1,7 +1,7 @@
 //! The topology: the picture of the cluster, with the selection that keys and clicks move in it.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Rect, Size};
 use ratatui::widgets::{Clear, Widget};
 
 use super::{Screen, ScreenName};
@@ -13,6 +13,8 @@ use crate::screen_context::ScreenContext;
 use crate::state::preferences::Keyboard;
 use crate::tab::Tab;
 use crate::topology_item::TopologyItem;
+use crate::web::ForPage;
+use crate::web::content::{Chosen, View};
 use crate::widget::{pane, scroll};
 
 mod item_actions;
@@ -22,6 +24,8 @@ pub(crate) mod scene;
 pub mod selection;
 
 use scene::{Scene, Steadiness};
+
+const ROOMY: Size = Size::new(240, 400);
 
 /// The topology with the selected item.
 #[derive(Default)]
@@ -41,8 +45,8 @@ impl Topology {
         self.chosen.is_some()
     }
 
-    fn scene(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Scene> {
-        Scene::new(context, picture_area(area).as_size(), self.chosen.as_ref(), &self.steadiness)
+    fn scene(&self, context: &ScreenContext<'_>, size: Size) -> Option<Scene> {
+        Scene::new(context, size, self.chosen.as_ref(), &self.steadiness)
     }
 
     pub(crate) fn paint_in(
@@ -53,9 +57,9 @@ impl Topology {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let Some(scene) = self.scene(context, area) else { return };
-        let selected = scene.selected(self.chosen.as_ref());
         let inside = picture_area(area);
+        let Some(scene) = self.scene(context, inside.as_size()) else { return };
+        let selected = scene.selected(self.chosen.as_ref());
 
         // A change is brought into view, unless the learner is looking at something else.
         let is_chosen = focus == pane::Focus::Here && self.chosen.is_some();
@@ -102,11 +106,15 @@ impl Topology {
         area: Rect,
     ) -> Vec<UiCommand> {
         if let Action::SelectItem(item) = action {
-            self.chosen = Some(item.clone());
+            // A page has no other way to choose nothing.
+            let is_let_go = context.is_on_page() && self.chosen.as_ref() == Some(item);
+            self.chosen = (!is_let_go).then(|| item.clone());
             return vec![UiCommand::Handled];
         }
 
-        let Some(scene) = self.scene(context, area) else { return Vec::new() };
+        // On a page, keys move among all that the picture has, however little room that takes.
+        let size = if context.is_on_page() { ROOMY } else { picture_area(area).as_size() };
+        let Some(scene) = self.scene(context, size) else { return Vec::new() };
         let selected = scene.selected(self.chosen.as_ref());
 
         // Keys that move the selection come first; the others apply to what is selected.
@@ -143,5 +151,16 @@ impl Screen for Topology {
         let has_keys = context.is_front && context.preferences().keyboard != Keyboard::Shell;
         let focus = pane::Focus::here_if(has_keys || self.chosen.is_some());
         self.paint_in(context, area, focus, buffer, hits);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        let figure = Box::new(scene::figure(context, self.chosen.as_ref(), &self.steadiness)?);
+        let chosen = self.chosen.as_ref().and_then(|item| {
+            let (summary, _) = selection::summary(context, item)?;
+            let mut facts = summary.split("  ").map(str::to_owned);
+            let buttons = item_actions::buttons(item, context);
+            Some(Chosen { name: facts.next()?, facts: facts.collect(), buttons })
+        });
+        View::Picture { figure, chosen }.into()
     }
 }

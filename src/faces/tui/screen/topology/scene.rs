@@ -13,6 +13,7 @@ use podlab_scenario::staging::{Detail, ObjectName, Staging};
 use podlab_session::Session;
 
 use crate::guidance::{assessment, secrets};
+use crate::matrix::figure::Figure;
 use crate::matrix::{Density, Drawing, Look, RecentChange};
 use crate::screen_context::ScreenContext;
 use crate::state::pod_changes::Change;
@@ -59,15 +60,9 @@ impl Scene {
     ) -> Option<Self> {
         let active = context.active?;
         let session = &active.session;
-
         let mut options = options(context, session);
         let named = options.subject.iter().cloned().map(TopologyItem::Pod).collect();
-        if let Some(TopologyItem::Pod(key)) = chosen {
-            options.subject.insert(0, key.clone());
-            options.show.ruler |= key.kind == Kind::Pod;
-        }
-        let mut picture =
-            Picture::of_lists(session.cluster(), &|kind| context.objects(kind), &options);
+        let mut picture = picture(context, session, &mut options, chosen);
 
         // A Pod that is drawn may have the name of one that has gone.
         let present = active.pod_changes.all().filter(|mark| mark.change != Change::Gone);
@@ -101,6 +96,32 @@ impl Scene {
             lacking.map(|it| ((false, true, Some(usize::MAX)), TopologyItem::Pod(it.id.0.clone())));
         pods.chain(workloads).min_by_key(|(rank, _)| *rank).map(|(_, item)| item)
     }
+}
+
+/// What the learner has chosen becomes the first subject.
+fn picture(
+    context: &ScreenContext<'_>,
+    session: &Session,
+    options: &mut Options,
+    chosen: Option<&TopologyItem>,
+) -> Picture {
+    if let Some(TopologyItem::Pod(key)) = chosen {
+        options.subject.insert(0, key.clone());
+        options.show.ruler |= key.kind == Kind::Pod;
+    }
+    Picture::of_lists(session.cluster(), &|kind| context.objects(kind), options)
+}
+
+/// The picture for a web page. `None` without a session.
+pub(super) fn figure(
+    context: &ScreenContext<'_>,
+    chosen: Option<&TopologyItem>,
+    steadiness: &Steadiness,
+) -> Option<Figure> {
+    let session = context.session()?;
+    let mut picture = picture(context, session, &mut options(context, session), chosen);
+    steadiness.0.lock().unwrap_or_else(PoisonError::into_inner).slots.keep(&mut picture);
+    Some(Figure::of(&picture, &Look { chosen, ..look(context, session) }))
 }
 
 /// Nothing is selected in it, and nothing has just changed.

@@ -78,24 +78,31 @@ pub(super) fn paint(
     row: Rect,
     buffer: &mut Buffer,
 ) -> u16 {
-    let label = match selected {
-        Some(TopologyItem::Pod(key)) if key.kind != Kind::Pod => {
-            context.cluster().and_then(|cluster| Some(other(&cluster.object(key)?, cluster.now())))
-        }
-        Some(TopologyItem::Pod(key)) => {
-            let is_it = |it: &&Object| it.name() == &*key.name && it.namespace() == &*key.namespace;
-            let mut pods = context.objects(Kind::Pod).iter().filter(is_it);
-            pods.find_map(Pod::of).map(|found| pod(context, found))
-        }
-        Some(TopologyItem::Node(name)) => {
-            let mut nodes = context.objects(Kind::Node).iter().filter_map(Node::of);
-            nodes.find(|node| node.metadata.name() == &**name).map(|found| node(found))
-        }
-        item => item.map(|item| (item.target(), Meaning::Text)),
-    };
-    let Some((label, meaning)) = label else { return 0 };
+    let Some((label, meaning)) = selected.and_then(|item| summary(context, item)) else { return 0 };
 
     let label = text::cut(&label, row.width.into(), context.theme.ellipsis());
     text::put_at(buffer, row, (0, 0), &label, context.style(meaning));
     text::width(&label) as u16
+}
+
+/// Its name and some facts, with two spaces between them. `None` if it has gone.
+pub(super) fn summary(
+    context: &ScreenContext<'_>,
+    item: &TopologyItem,
+) -> Option<(String, Meaning)> {
+    match item {
+        TopologyItem::Pod(key) if key.kind != Kind::Pod => {
+            context.cluster().and_then(|cluster| Some(other(&cluster.object(key)?, cluster.now())))
+        }
+        TopologyItem::Pod(key) => {
+            let is_it = |it: &&Object| it.name() == &*key.name && it.namespace() == &*key.namespace;
+            let mut pods = context.objects(Kind::Pod).iter().filter(is_it);
+            pods.find_map(Pod::of).map(|found| pod(context, found))
+        }
+        TopologyItem::Node(name) => {
+            let mut nodes = context.objects(Kind::Node).iter().filter_map(Node::of);
+            nodes.find(|node| node.metadata.name() == &**name).map(|found| node(found))
+        }
+        TopologyItem::Component { .. } => Some((item.target(), Meaning::Text)),
+    }
 }

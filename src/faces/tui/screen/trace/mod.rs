@@ -8,10 +8,10 @@
 //! | `words` `drawing` | their labels and sentences; their arrows |
 
 mod diagram;
-pub(super) mod digest;
+pub(crate) mod digest;
 mod drawing;
 pub(super) mod gist;
-pub(super) mod origin;
+pub(crate) mod origin;
 mod words;
 
 use std::sync::Arc;

@@ -6,6 +6,8 @@ use podlab_scenario::script::Effect;
 use podlab_session::{Input, Session};
 
 use super::digest::Summary;
+use crate::locale::Locale;
+use crate::wording::cause_sentence::fault_name;
 
 /// The options that take a value and are often typed before the verb.
 const LEADING_OPTIONS: [&str; 5] = ["-n", "--namespace", "--context", "--kubeconfig", "--as"];
@@ -37,6 +39,11 @@ impl Origin {
         } else {
             format!("{actor} {verb} {object}")
         }
+    }
+
+    /// The name of a fault, or the [verb](Self::verb) of a command.
+    pub(crate) fn name(&self, locale: &Locale) -> String {
+        if self.is_fault() { fault_name(locale, self.cause.verb) } else { self.verb().to_owned() }
     }
 
     /// The one word of a command that says what it does: `scale`, `restart`, `ssh`.

@@ -1,6 +1,8 @@
 //! Shows the [answer](crate::why) of *why* in the place of the story, and marks the objects that
 //! it names in the picture. Numbers unfold its sections, and its links and commands can be opened.
 
+mod page;
+
 use std::cell::RefCell;
 
 use ratatui::buffer::Buffer;
@@ -24,6 +26,7 @@ use crate::state::preferences::Keyboard;
 use crate::theme::Meaning;
 use crate::typeset::line_wrap;
 use crate::typeset::shell_wrap::ShellWrap;
+use crate::web::ForPage;
 use crate::why::{Answer, Mark, Reader, Row};
 use crate::widget::{scroll, text};
 
@@ -48,6 +51,16 @@ enum Unfolded {
     Source,
     Section(String),
     Nothing,
+}
+
+impl Unfolded {
+    fn is(&self, title: &str, context: &ScreenContext<'_>) -> bool {
+        match self {
+            Self::Source => title == context.text("why-source"),
+            Self::Section(unfolded) => title == unfolded,
+            Self::Nothing => false,
+        }
+    }
 }
 
 struct Section {
@@ -120,12 +133,7 @@ impl WhyScreen {
         let mut page = Page { lines: self.heading(context, columns), ..Page::default() };
         for row in self.with_answer(&reader, |answer| answer.rows(&reader)) {
             if let (Row::Heading(title), true) = (&row, folds) {
-                let is_unfolded = match unfolded {
-                    Unfolded::Source => *title == context.text("why-source"),
-                    Unfolded::Section(unfolded) => title == unfolded,
-                    Unfolded::Nothing => false,
-                };
-                self.add_section(context, title, is_unfolded, columns, &mut page);
+                self.add_section(context, title, unfolded.is(title, context), columns, &mut page);
                 continue;
             }
             if page.sections.last().is_some_and(|section| !section.is_unfolded) {
@@ -151,6 +159,14 @@ impl WhyScreen {
         hanging(context, (&head, Meaning::Key), (&self.subject.to_string(), Meaning::Text), columns)
     }
 
+    /// Whether unfolding the section with this title would show a fix that has not been paid for.
+    fn costs_hint(&self, context: &ScreenContext<'_>, title: &str) -> bool {
+        let lesson = context.session().map(|session| session.lesson());
+        let has_hints = lesson.is_some_and(|it| !it.is_behind() && it.hints_left() > 0);
+        let is_fix = ["why-remedies", "why-if"].iter().any(|id| title == context.text(id));
+        is_fix && has_hints && !self.has_paid
+    }
+
     fn add_section(
         &self,
         context: &ScreenContext<'_>,
@@ -159,11 +175,7 @@ impl WhyScreen {
         columns: usize,
         page: &mut Page,
     ) {
-        let lesson = context.session().map(|session| session.lesson());
-        let has_hints = lesson.is_some_and(|it| !it.is_behind() && it.hints_left() > 0);
-        let is_fix = ["why-remedies", "why-if"].iter().any(|id| title == context.text(id));
-        let costs_hint = is_fix && has_hints && !self.has_paid;
-
+        let costs_hint = self.costs_hint(context, title);
         if page.sections.last().is_none_or(|last| last.is_unfolded) {
             page.lines.push(Line::default());
         }
@@ -453,5 +465,9 @@ impl Screen for WhyScreen {
                 hits.add(row, hit::Target::Button(Action::Answer(index)));
             }
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+        page::document(self, context)?.into()
     }
 }

@@ -1,5 +1,5 @@
 //! A small picture of a cluster as data: its nodes with their Pods, what has just changed, and where
-//! requests go. The text view of the browser draws it as boxes to tap.
+//! requests go. Released versions exported it; the page draws `matrix::figure`.
 
 use std::sync::Arc;
 
@@ -9,7 +9,10 @@ use podlab_engine::Sort;
 use podlab_model::{Meta, Pod};
 use podlab_session::{Cluster, Outcome};
 
+use crate::app::App;
 use crate::locale::minutes_and_seconds;
+use crate::screen::ScreenName;
+use crate::screen::home::preview;
 use crate::screen_context::ScreenContext;
 use crate::state::pod_changes::Change;
 use crate::theme::Meaning;
@@ -242,4 +245,20 @@ fn loads(context: &ScreenContext<'_>, cluster: &Cluster, flows: &Flows) -> Vec<L
 
     views.stable_sort_by_key(|view| view.loss.is_none());
     views
+}
+
+impl App {
+    /// The picture of the open cluster, or at home of the tour, which the first call starts.
+    pub fn overview(&mut self) -> Option<Overview> {
+        let ui = &mut self.ui;
+        ui.preview.set_place(ui.active.is_none() && ui.class.is_none());
+
+        let context = ui.context(ScreenName::Lesson);
+        let Some(shown) = &ui.preview.shown else { return Overview::of(&context) };
+        let context = ScreenContext { active: Some(&shown.active), ..context };
+        let shown = preview::visible(&context, &ui.preview)?;
+        let caption =
+            shown.lesson().is_none().then(|| preview::caption(&context, &ui.preview, shown));
+        Some(Overview { caption, ..Overview::of(&context)? })
+    }
 }

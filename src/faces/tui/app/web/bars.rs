@@ -1,0 +1,244 @@
+//! The bars of the page: the header, the task, the class, and the key sheet.
+
+use serde::Serialize;
+
+use podlab_scenario::Lesson;
+
+use super::views;
+use crate::action::{Action, View};
+use crate::app::ui::Ui;
+use crate::guidance::keys::{self, Group, is_useless};
+use crate::guidance::task::{Next, Task};
+use crate::guidance::{assessment, ending, instruction, tabs};
+use crate::hit::{Seen, Target};
+use crate::screen::ScreenName;
+use crate::screen_context::ScreenContext;
+use crate::state::preferences::Keyboard;
+use crate::theme::Meaning;
+use crate::web::command::{Button, Command, Key};
+use crate::web::content::Remark;
+use crate::widget::top_bar::{Badges, Current};
+
+/// A lesson with more steps has no dash for each.
+const DASHES_MAX: usize = 10;
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Header {
+    steps: Option<Steps>,
+    time_left: Option<String>,
+    /// The user and the namespace that commands apply to, unless they are the usual ones.
+    badges: Vec<String>,
+    tabs: Vec<Button>,
+    hint: Option<Button>,
+    why: Option<Button>,
+    fault: Option<Button>,
+    /// For the menu.
+    more: Vec<Button>,
+    /// The views that have no tab.
+    views: Vec<Button>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+struct Steps {
+    done: usize,
+    count: usize,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(super) struct TaskBar {
+    label: String,
+    title: String,
+    /// The parts of the goal that hold. One may have no words.
+    met: Vec<String>,
+    next: Option<Remark>,
+    button: Option<Button>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(super) struct ClassBar {
+    remarks: Vec<Remark>,
+    buttons: Vec<Button>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(super) struct KeyGroup {
+    title: String,
+    keys: Vec<Button>,
+}
+
+/// The button of a key, unless that would do nothing now.
+pub(super) fn press(
+    context: &ScreenContext<'_>,
+    text: &str,
+    key: Key,
+    keys: &str,
+) -> Option<Button> {
+    let button = Button::new(context.text(text), Command::Press { key }).with_keys(keys);
+    (!is_useless(context, &key.action())).then_some(button)
+}
+
+impl Header {
+    pub(super) fn of(ui: &Ui) -> Option<Self> {
+        let session = ui.session()?;
+        let lesson = session.lesson();
+        let context = &ui.context(ScreenName::Lesson);
+        let has_cluster = tabs::is_offered(context, View::Topology, 2);
+
+        let header = crate::app::views::header(ui);
+        let tabs = header.tabs.iter().filter(|_| has_cluster).map(|tab| {
+            let button = Button::new(context.text(tab.caption()), Command::Tab { tab: *tab });
+            button.main_if(header.current == Current::Tab(*tab))
+        });
+        let others = View::all().filter(|view| {
+            has_cluster && !matches!(view, View::Lesson | View::Topology | View::Trace | View::Load)
+        });
+        let to_view = |view: View| {
+            Button::new(context.text(view.caption()), Command::View { word: view.word().into() })
+        };
+
+        let reference =
+            Button::new(context.text("page-reference"), Command::Reference { name: None });
+        let start_over = Command::StartOver { name: session.scenario().name().to_owned() };
+        let can_start_over =
+            ui.class.is_none() && ui.lesson_list.get(session.scenario().name()).is_some();
+        let mut more = vec![reference.with_keys("esc /")];
+        more.extend(press(context, "page-keys", Key::Keys, "esc"));
+        more.extend(
+            can_start_over.then(|| Button::new(context.text("page-start-over"), start_over)),
+        );
+
+        let Badges { user, namespace } = Badges::of(context, session);
+        let count = lesson.steps().len();
+        let has_steps =
+            lesson.assessment().is_none() && !lesson.is_sandbox() && count <= DASHES_MAX;
+        let with_cluster = |button: Option<Button>| button.filter(|_| has_cluster);
+        Some(Self {
+            steps: has_steps.then(|| Steps { done: lesson.shown().min(count), count }),
+            time_left: assessment::time_left(context, session),
+            badges: user.into_iter().chain(namespace).collect(),
+            tabs: tabs.collect(),
+            hint: press(context, "page-hint", Key::Hint, "esc h")
+                .filter(|_| lesson.scenario().pages().is_none()),
+            why: with_cluster(press(context, "page-why", Key::Why, "esc w")),
+            fault: with_cluster(press(context, "fault-title", Key::Fault, "esc x")),
+            more,
+            views: others.map(to_view).collect(),
+        })
+    }
+}
+
+impl TaskBar {
+    /// An exam has its task in the story's pane, and a story in pages has its buttons there.
+    pub(super) fn of(ui: &Ui) -> Option<Self> {
+        let context = &ui.context(ScreenName::Lesson);
+        let lesson = ui.session()?.lesson();
+        if lesson.assessment().is_some() || lesson.scenario().pages().is_some() {
+            return None;
+        }
+        let task = Task::of(context, &Seen::default())?;
+
+        let button = way_on(context, lesson);
+        let next = match task.next {
+            Next::Nothing => None,
+            Next::Unmet(reason) => {
+                Some((context.sentence("goal-not-yet", &[("reason", &reason)]), Meaning::Busy))
+            }
+            // The button says the same.
+            Next::Advice(_, Meaning::Key, _) if button.is_some() => None,
+            Next::Advice(..) if lesson.is_finished() && button.is_some() => None,
+            Next::Advice(text, meaning, _) => Some((text, meaning)),
+        };
+        Some(Self {
+            label: context.text(task.label),
+            title: task.title,
+            met: task.met.into_iter().map(Option::unwrap_or_default).collect(),
+            next: next
+                .map(|(text, meaning)| Remark { text: text.replace(['`', '*'], ""), meaning }),
+            button,
+        })
+    }
+}
+
+/// The button that does what enter does now.
+pub(super) fn way_on(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Button> {
+    let (label, command) = match ending::next_lesson(context) {
+        Some(next) => (ending::next_title(context, &next), Command::NextLesson),
+        None if lesson.is_finished() && context.class.is_some() => return None,
+        None if lesson.is_finished() => (context.text("page-all-lessons"), Command::GoOn),
+        None if lesson.is_lost() => {
+            return press(context, "page-look-back", Key::LastAction, "esc {");
+        }
+        None if lesson.shown_question().is_some() || !instruction::awaits_key(lesson) => {
+            return None;
+        }
+        None => (context.text("page-go-on"), Command::GoOn),
+    };
+    Some(Button::new(label, command).with_keys("enter").main_if(true))
+}
+
+impl ClassBar {
+    pub(super) fn of(ui: &Ui) -> Option<Self> {
+        let link = ui.class.as_ref()?;
+        let button = |text, key| Button::new(ui.locale.text(text), Command::Press { key });
+        let hand = link.seat().map(|seat| match seat.client.state.is_hand_up {
+            true => button("class-lower-hand", Key::Hand),
+            false => button("class-raise-hand", Key::Hand),
+        });
+
+        let remarks = link.status(&ui.locale, ui.session()).into_iter();
+        let menu = button("class-title", Key::ClassMenu).with_keys("ctrl-o");
+        Some(Self {
+            remarks: remarks.map(|(text, meaning)| Remark { text, meaning }).collect(),
+            buttons: hand.into_iter().chain([menu]).collect(),
+        })
+    }
+}
+
+/// A browser has neither the user's own shell nor a port for the real kubectl.
+fn buttons(ui: &Ui, keys: Vec<keys::Key>) -> Vec<Button> {
+    let is_native = |key: &keys::Key| matches!(&key.target, Some(Target::Key(it) | Target::Button(it)) if matches!(it, Action::OwnShell | Action::Serve));
+    let button = |key: keys::Key| {
+        Button::new(ui.locale.text(key.hint), Command::Offered { name: key.name.clone() })
+            .with_keys(key.name)
+    };
+    keys.into_iter().filter(|key| !is_native(key)).map(button).collect()
+}
+
+fn sheet_groups(ui: &Ui) -> Option<Vec<Group>> {
+    let front = ui.stack.front().name();
+    let is_open = ui.active.is_some() && ui.preferences.keyboard == Keyboard::Sheet;
+    is_open.then(|| keys::groups(&ui.context(front), front, None))
+}
+
+pub(super) fn sheet(ui: &Ui) -> Option<Vec<KeyGroup>> {
+    let group = |group: Group| KeyGroup { title: group.title, keys: buttons(ui, group.keys) };
+    Some(sheet_groups(ui)?.into_iter().map(group).collect())
+}
+
+/// The keys of a screen that has the keyboard. Those of the header and the time bar are left out.
+fn own_keys(ui: &Ui, screen: ScreenName) -> Vec<keys::Key> {
+    let context = ui.context(screen);
+    let is_own = |key: &keys::Key| {
+        !matches!(&key.target, Some(Target::Button(action)) if matches!(action,
+            Action::Back | Action::Quit | Action::TogglePause | Action::Fault | Action::Prompt))
+    };
+    let has_keyboard = crate::screen::panes::keeps_keyboard(&context, screen);
+    keys::of_screen(&context, screen)
+        .into_iter()
+        .filter(|key| has_keyboard && is_own(key))
+        .collect()
+}
+
+pub(super) fn keys_of(ui: &Ui, screen: ScreenName) -> Vec<Button> {
+    buttons(ui, own_keys(ui, screen))
+}
+
+/// What a key of the sheet, or else of the screen in front, does.
+pub(super) fn offered(ui: &Ui, name: &str) -> Option<Target> {
+    let keys = match sheet_groups(ui) {
+        Some(groups) => groups.into_iter().flat_map(|group| group.keys).collect(),
+        None => own_keys(ui, ui.stack.screens()[views::front_depth(ui)].name()),
+    };
+    keys.into_iter().find(|key| key.name == name)?.target
+}

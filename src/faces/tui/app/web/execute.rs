@@ -1,0 +1,171 @@
+//! Carries out the commands of the page. Nearly all become what a click in a terminal becomes.
+
+use ratatui::layout::{Position, Rect};
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, glossary, learning_path};
+
+use super::bars;
+use super::views::{self, Side};
+use crate::action::{Action, Half, TimeCommand, View};
+use crate::app::screen_stack::LESSON_DEPTH;
+use crate::app::ui::Ui;
+use crate::app::{click, default_action, pages, shell};
+use crate::guidance::story_code::named_key;
+use crate::hit::{HitArea, Target};
+use crate::matrix::Spot;
+use crate::screen::ScreenName;
+use crate::screen::ui_command::{ShellCommand, UiCommand};
+use crate::state::reading::{Item, PageCommand};
+use crate::tab::Tab;
+use crate::web::command::{Command, Key};
+
+/// `side` is what the page shows beside the story.
+pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
+    ui.notifier.dismiss();
+    match command {
+        Command::Play { name } if ui.lesson_list.last_unfinished() != Some(&name) => {
+            let command = ui.lesson_list.find(&name).map(UiCommand::Play);
+            ui.execute(command.unwrap_or_else(UiCommand::ShowMessage));
+        }
+        Command::Play { name } | Command::Card { name } => ui.execute(UiCommand::Resume(name)),
+        Command::StartOver { .. } if ui.active.is_some() => {
+            ui.execute(default_action::confirm(ui, "confirm-restart", UiCommand::Restart));
+        }
+        Command::StartOver { name } => {
+            let command = ui.lesson_list.find(&name).map(UiCommand::Begin);
+            ui.execute(command.unwrap_or_else(UiCommand::ShowMessage));
+        }
+        Command::Path { index } => {
+            let path = index.checked_sub(1).and_then(|index| learning_path::all().get(index));
+            ui.execute(UiCommand::SelectPath(path));
+        }
+        Command::Tour { deed } => ui.preview.act(deed, ui.preferences),
+        Command::Language { tag } => ui.execute(UiCommand::SetLanguage(Language::from_tag(&tag))),
+        Command::Press { key: key @ (Key::Hand | Key::ClassMenu) } => match key.action() {
+            Action::Class(command) => ui.execute(UiCommand::Class(command)),
+            _ => unreachable!("these keys are those of a class"),
+        },
+        Command::ToFront { key: Key::Back } if views::hide_shared_screen(ui) => {}
+        Command::ToFront { key } => to_screen(ui, views::front_depth(ui), &[key.action()]),
+        Command::Row { index, opens } => {
+            let actions = [Action::Select(index), Action::Enter];
+            to_screen(ui, views::front_depth(ui), &actions[..1 + usize::from(opens)]);
+        }
+        Command::Filter { text } => ui.stack.send_text(&text, 0),
+        // A click may have been on its way while the lesson was closed.
+        _ if ui.active.is_none() => {}
+        command => in_session(ui, command, side),
+    }
+}
+
+fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
+    let on_page = |ui: &mut Ui, item| pages::execute(ui, PageCommand::Choose(item));
+    match command {
+        Command::GoOn => {
+            ui.stack.remove(ScreenName::Why);
+            story_action(ui, Action::Enter);
+        }
+        Command::NextLesson => ui.dispatch_to_app(&Action::NextLesson),
+        Command::Answer { place } => story_action(ui, Action::Answer(place)),
+        Command::Task { index } => story_action(ui, Action::Select(index)),
+        Command::Follow { index } => {
+            to_screen(ui, ui.stack.story_depth(), &[Action::Select(index), Action::Enter]);
+        }
+        Command::Run { line, node } => shell::run_from_story(ui, &line, node.as_deref()),
+        Command::Paste { text } => {
+            if ui.active.as_ref().is_some_and(|active| active.has_full_screen_program()) {
+                pages::copy_file(ui, &text);
+            }
+        }
+        Command::NamedKey { name } => {
+            named_key(&name).into_iter().for_each(|key| perform(ui, Target::Key(key.action)));
+        }
+        Command::Reference { name } => {
+            crate::app::reference::open(ui, name.as_deref().and_then(glossary::named));
+        }
+        Command::BackToStory => ui.stack.remove(ScreenName::Why),
+        Command::Part { index } => on_page(ui, Item::Part(index)),
+        Command::Check => on_page(ui, Item::Check),
+        Command::Skip => on_page(ui, Item::Skip),
+        Command::Turn { page } => pages::execute(ui, PageCommand::Turn(page)),
+
+        Command::Tab { tab } => perform(ui, Target::Tab(tab)),
+        Command::View { word } => View::from_word(&word).into_iter().for_each(|it| ui.show(it)),
+        Command::Choose { key } => match side.and_then(|side| side.spot(&key)) {
+            Some(Spot::Item(item)) => {
+                ui.keys.has_chosen = true;
+                let actions = [Action::Focus(Half::Cluster), Action::SelectItem(item.clone())];
+                let depth = views::base_depth(ui);
+                for action in &actions {
+                    ui.offer_at(depth, action);
+                }
+            }
+            Some(Spot::Client) => perform(ui, Target::Tab(Tab::Requests)),
+            None => {}
+        },
+        Command::Click { column, row } => {
+            if let Some(hit) = views::draw(ui).hits.at(Position::new(column, row)) {
+                click::perform(ui, hit);
+            }
+        }
+        Command::Wheel { is_up } => {
+            let direction = if is_up { Action::Up } else { Action::Down };
+            ui.offer_at(views::front_depth(ui), &direction);
+        }
+
+        Command::Press { key: key @ (Key::NewShell | Key::LargeShell) } => {
+            shell::open(ui);
+            ui.dispatch(&key.action());
+        }
+        Command::Press { key: Key::SwapBranches } => time(ui, TimeCommand::SwapBranches),
+        Command::Press { key: Key::DropBranch } => time(ui, TimeCommand::DropBranch),
+        Command::Press { key } => perform(ui, Target::Key(key.action())),
+        Command::Offered { name } => {
+            bars::offered(ui, &name).into_iter().for_each(|it| perform(ui, it))
+        }
+        Command::LookAt { .. } if ui.refuses(&Action::ScrubBack) => {}
+        Command::LookAt { millis } => {
+            let session = ui.session().expect("a lesson is open");
+            let span = SimDuration::from_millis(millis.min(session.elapsed().as_millis() + 1));
+            time(ui, TimeCommand::LookAt((session.arrived_at() + span).min(session.present())));
+        }
+        Command::Present => time(ui, TimeCommand::ReturnToPresent),
+        Command::Speed { speed } if speed < 1_000 && ui.refuses(&Action::ScrubBack) => {}
+        Command::Speed { speed } => time(ui, TimeCommand::SetSpeed(speed)),
+        Command::ShellTab { number } => shell::execute(ui, ShellCommand::SelectTab(number)),
+        _ => {}
+    }
+}
+
+fn time(ui: &mut Ui, command: TimeCommand) {
+    ui.execute(UiCommand::Time(command));
+}
+
+fn perform(ui: &mut Ui, target: Target) {
+    click::perform(ui, &HitArea { area: Rect::ZERO, target, screen: None, half: None });
+}
+
+/// Gives an action to what is in the story's pane.
+fn story_action(ui: &mut Ui, action: Action) {
+    match action {
+        Action::Enter => perform(ui, Target::ForStory(action)),
+        _ => {
+            ui.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
+            ui.offer_at(ui.stack.story_depth(), &action);
+        }
+    }
+}
+
+/// The shell gives way, since a screen may open another in front of itself.
+fn to_screen(ui: &mut Ui, depth: usize, actions: &[Action]) {
+    ui.stack.remove(ScreenName::Prompt);
+    if depth == LESSON_DEPTH && ui.active.is_some() {
+        ui.offer_at(depth, &Action::Focus(Half::Cluster));
+    }
+    for action in actions {
+        if depth < ui.stack.screens().len() {
+            ui.dispatch_at(depth, action);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! The time bar: the clock, the pace, and the run as a line with actions and lost requests.
+
+use serde::Serialize;
+
+use podlab_engine::{SimTime, SortedSet};
+use podlab_session::Session;
+
+use super::bars::press;
+use crate::action::Action;
+use crate::app::ui::Ui;
+use crate::guidance::assessment;
+use crate::locale::minutes_and_seconds;
+use crate::screen::trace::digest::Digest;
+use crate::screen::trace::origin::{Author, Origins};
+use crate::screen::{ScreenName, speeds};
+use crate::state::active_session::ActiveSession;
+use crate::web::command::{Button, Command, Key};
+
+/// Of more actions, only the last have a mark.
+const MARKS_MAX: usize = 40;
+
+/// Its times are milliseconds since the learner's arrival.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct TimeBar {
+    state: State,
+    now: u64,
+    present: u64,
+    clock: String,
+    /// `false` in an exam.
+    can_look_back: bool,
+    pause: Option<Button>,
+    /// The one in force is the main one.
+    speeds: Vec<Button>,
+    marks: Vec<Mark>,
+    /// The times in which requests were lost; `None` if nobody sends any.
+    losses: Option<Vec<Span>>,
+    /// What ends a look at the past.
+    ways_out: Vec<Button>,
+    buttons: Vec<Button>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+enum State {
+    Running,
+    Paused,
+    Past,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct Mark {
+    at: u64,
+    name: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+struct Span {
+    from: u64,
+    to: u64,
+}
+
+impl TimeBar {
+    pub(super) fn is_present(&self) -> bool {
+        self.state != State::Past
+    }
+
+    /// The cluster of the past knows nothing of what came after, so that is kept from the `last` bar.
+    pub(super) fn of(ui: &Ui, origins: &Digest<Origins>, last: Option<&Self>) -> Option<Self> {
+        let active = ui.active.as_ref()?;
+        let session = &active.session;
+        let context = &ui.context(ScreenName::Lesson);
+        let state = match session.pace().is_paused() {
+            _ if session.is_in_the_past() => State::Past,
+            true => State::Paused,
+            false => State::Running,
+        };
+
+        let can_look_back = !assessment::forbids(session, &Action::ScrubBack);
+        let (marks, losses) = match last.filter(|_| state == State::Past) {
+            Some(last) => (last.marks.clone(), last.losses.clone()),
+            None if session.lesson().assessment().is_some() => (Vec::new(), None),
+            None => (marks(ui, active, origins), losses(session)),
+        };
+
+        let mut ways_out = Vec::new();
+        if state == State::Past {
+            ways_out.extend(
+                press(context, "page-rewind", Key::Rewind, "esc r").map(|it| it.main_if(true)),
+            );
+            ways_out.push(
+                Button::new(context.text("page-present"), Command::Present).with_keys("enter"),
+            );
+        }
+        let fork = match (&active.other, active.is_fork) {
+            (None, _) => "page-fork",
+            (Some(_), true) => "page-branch-b",
+            (Some(_), false) => "page-branch-a",
+        };
+
+        let pause = if state == State::Running { "page-pause" } else { "page-resume" };
+        let to_speed = |speed: u64| {
+            let button = Button::new(speeds::label(speed), Command::Speed { speed });
+            button.main_if(speed == session.pace().speed())
+        };
+        let mut offered: SortedSet<u64> = speeds::offered(session).collect();
+        offered.insert(session.pace().speed());
+
+        let now = session.now().since(session.arrived_at());
+        Some(Self {
+            state,
+            // Whole seconds, so that the bar of a running lesson changes only once in each.
+            now: if state == State::Running { now.as_secs() * 1_000 } else { now.as_millis() },
+            present: if state == State::Running {
+                now.as_secs() * 1_000
+            } else {
+                session.elapsed().as_millis()
+            },
+            clock: minutes_and_seconds(now),
+            can_look_back,
+            pause: press(context, pause, Key::Pause, "esc space"),
+            speeds: offered.iter().copied().map(to_speed).collect(),
+            marks,
+            losses,
+            ways_out,
+            buttons: Vec::from_iter(press(context, fork, Key::Fork, "esc f")),
+        })
+    }
+}
+
+fn marks(ui: &Ui, active: &ActiveSession, origins: &Digest<Origins>) -> Vec<Mark> {
+    let session = &active.session;
+    let mark = |at: SimTime, name| Mark { at: at.since(session.arrived_at()).as_millis(), name };
+
+    let origins = origins.read(active, ());
+    let own = origins.0.iter().rev().filter(|it| it.author == Author::Learner).take(MARKS_MAX);
+    let mut marks = Vec::from_iter(own.map(|it| mark(it.cause.at, it.name(&ui.locale))));
+    marks.reverse();
+    marks.extend(session.bookmarks().iter().map(|(at, name)| mark(*at, format!("⚑ {name}"))));
+    marks
+}
+
+fn losses(session: &Session) -> Option<Vec<Span>> {
+    let loads = Some(session.cluster().loads()).filter(|loads| !loads.is_empty())?;
+    let first = session.arrived_at().as_secs();
+    let seconds =
+        loads.iter().flat_map(|load| load.seconds().rev().take_while(|(at, _)| *at >= first));
+    let bad: SortedSet<u64> =
+        seconds.filter(|(_, stats)| stats.lost() > 0).map(|(at, _)| at).collect();
+
+    let mut spans: Vec<Span> = Vec::new();
+    for from in bad.iter().map(|second| (second - first) * 1_000) {
+        match spans.last_mut().filter(|last| last.to == from) {
+            Some(last) => last.to += 1_000,
+            None => spans.push(Span { from, to: from + 1_000 }),
+        }
+    }
+    Some(spans)
+}

@@ -1,0 +1,163 @@
+//! What the open screens show: in the place of the story, beside it, and in a dialog.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Position;
+use serde::Serialize;
+
+use super::{bars, exam, pages, story};
+use crate::action;
+use crate::app::frame;
+use crate::app::screen_stack::LESSON_DEPTH;
+use crate::app::ui::Ui;
+use crate::class::{ClassLink, Role};
+use crate::guidance::tabs;
+use crate::hit::HitAreas;
+use crate::matrix::Spot;
+use crate::screen::{Cover, Screen, ScreenName, panes};
+use crate::web::cells;
+use crate::web::command::{Button, Command, Key};
+use crate::web::content::{Cell, Content, Dialog, View};
+use crate::web::markup::Document;
+use crate::widget::shared_screen;
+
+/// What stands beside the story.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(super) struct Side {
+    title: String,
+    /// For a screen that has no tab.
+    close: Option<Button>,
+    view: View,
+}
+
+/// The screens beside the story, in cells.
+pub(super) struct Drawn {
+    buffer: Buffer,
+    cursor: Option<Position>,
+    pub(super) hits: HitAreas,
+}
+
+fn is_dialog(screen: &dyn Screen) -> bool {
+    matches!(screen.name(), ScreenName::Menu | ScreenName::Confirm | ScreenName::Fault)
+}
+
+fn is_beside_story(screen: &dyn Screen) -> bool {
+    !is_dialog(screen) && !matches!(screen.name(), ScreenName::Prompt | ScreenName::Why)
+}
+
+/// The place of the screen in front, apart from the shell and what is in the story's pane.
+pub(super) fn front_depth(ui: &Ui) -> usize {
+    let mut screens = ui.stack.screens().iter();
+    screens.rposition(|it| is_beside_story(it.as_ref()) || is_dialog(it.as_ref())).unwrap_or(0)
+}
+
+/// The place of the last screen that fills the room beside the story.
+pub(super) fn base_depth(ui: &Ui) -> usize {
+    let context = ui.context(ScreenName::Lesson);
+    let fills = |it: &dyn Screen| matches!(it.cover(&context), Cover::Whole | Cover::Beside);
+    let mut screens = ui.stack.screens().iter();
+    screens.rposition(|it| is_beside_story(it.as_ref()) && fills(it.as_ref())).unwrap_or(0)
+}
+
+fn content(ui: &Ui, depth: usize) -> Option<Content> {
+    let screen = &ui.stack.screens()[depth];
+    Some(screen.for_page(&ui.context(screen.name()))?.0)
+}
+
+pub(super) fn story(ui: &Ui) -> Option<Document> {
+    let active = ui.active.as_ref()?;
+    let depth = ui.stack.story_depth();
+    if depth != LESSON_DEPTH
+        && let Some(Content::Document(document)) = content(ui, depth)
+    {
+        let back = Button::new(ui.locale.text("page-back-to-story"), Command::BackToStory);
+        return Some(Document { back: Some(back), ..document });
+    }
+
+    let context = ui.context(ScreenName::Lesson);
+    let lesson = active.session.lesson();
+    let document = match lesson.scenario().pages() {
+        _ if lesson.assessment().is_some() => exam::document(&context, active),
+        Some(all) => pages::document(&context, active, all),
+        None => story::document(&context, lesson),
+    };
+    Some(Document { key: format!("{} {}", ui.sessions_opened, document.key), ..document })
+}
+
+pub(super) fn dialog(ui: &Ui) -> Option<Dialog> {
+    let depth = front_depth(ui);
+    match is_dialog(ui.stack.screens()[depth].as_ref()).then(|| content(ui, depth))?? {
+        Content::Dialog(dialog) => Some(dialog),
+        _ => None,
+    }
+}
+
+/// Returns whether the teacher's screen was shown.
+pub(super) fn hide_shared_screen(ui: &mut Ui) -> bool {
+    let Some(ClassLink { role: Role::Seat(seat), .. }) = &mut ui.class else { return false };
+    let was_shown = seat.shared_screen().is_some();
+    seat.hides_screen |= was_shown;
+    was_shown
+}
+
+pub(super) fn draw(ui: &Ui) -> Drawn {
+    let layout = ui.layout();
+    let context = ui.context(ui.stack.front().name());
+    let (mut buffer, mut hits) = (Buffer::empty(layout.body), HitAreas::default());
+
+    let mut cursor = None;
+    for (depth, screen) in ui.stack.screens().iter().enumerate().skip(base_depth(ui)) {
+        if is_beside_story(screen.as_ref()) {
+            cursor = frame::draw_screen(ui, layout, &context, depth, &mut buffer, &mut hits);
+        }
+    }
+    Drawn { buffer, cursor, hits }
+}
+
+impl Side {
+    /// `None` without a cluster to look at.
+    pub(super) fn of(ui: &Ui) -> Option<Self> {
+        let close = Button::new(ui.locale.text("page-close"), Command::ToFront { key: Key::Back });
+        let close = close.with_keys("esc");
+        if let Some(screen) = ui.class.as_ref().and_then(|link| link.seat()?.shared_screen()) {
+            let area = shared_screen::AREA;
+            let mut buffer = Buffer::empty(area);
+            shared_screen::draw(screen, area, &mut buffer);
+            let view =
+                View::Cells { rows: cells::of_buffer(&buffer), cursor: None, keys: Vec::new() };
+            return Some(Self {
+                title: ui.locale.text("page-teachers-screen"),
+                close: Some(close),
+                view,
+            });
+        }
+
+        ui.active.as_ref()?;
+        let context = ui.context(ScreenName::Lesson);
+        let screens = ui.stack.screens();
+        let base = base_depth(ui);
+        let top = screens.iter().rposition(|it| is_beside_story(it.as_ref()))?;
+        if top == LESSON_DEPTH && !tabs::is_offered(&context, action::View::Topology, 2) {
+            return None;
+        }
+
+        let front = screens[top].name();
+        let view = match (top == base).then(|| content(ui, base)).flatten() {
+            Some(Content::View(view)) => view,
+            _ => {
+                let Drawn { buffer, cursor, .. } = draw(ui);
+                let cursor = cursor.map(|it| Cell { column: it.x, row: it.y });
+                View::Cells {
+                    rows: cells::of_buffer(&buffer),
+                    cursor,
+                    keys: bars::keys_of(ui, front),
+                }
+            }
+        };
+        let can_close = top != LESSON_DEPTH && panes::keeps_keyboard(&context, front);
+        Some(Self { title: screens[top].title(&context), close: can_close.then_some(close), view })
+    }
+
+    pub(super) fn spot(&self, key: &str) -> Option<&Spot> {
+        if let View::Picture { figure, .. } = &self.view { figure.spot(key) } else { None }
+    }
+}

@@ -1,0 +1,65 @@
+//! The requests of a client as data for a web page, which draws the chart itself.
+
+use podlab_engine::{SimDuration, SimTime};
+
+use super::series::{self, Axis};
+use super::{LoadScreen, pod_lines, words};
+use crate::locale::minutes_and_seconds;
+use crate::matrix::palette::Ink;
+use crate::screen::trace::origin::Author;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::web::command::{Button, Command};
+use crate::web::content::{Column, Cost, Remark, Requests, Stretch};
+
+const COLUMNS: u16 = 90;
+
+/// `None` if no client sends any.
+pub(super) fn requests(screen: &LoadScreen, context: &ScreenContext<'_>) -> Option<Requests> {
+    let active = context.active?;
+    let (loads, arrived_at) =
+        (active.session.cluster().loads(), active.session.cluster_arrived_at());
+    let chosen = screen.client.min(loads.len().checked_sub(1)?);
+    let load = &loads[chosen];
+    let axis = Axis::new(arrived_at, context.now(), COLUMNS);
+
+    let clients = loads.iter().enumerate().map(|(index, load)| {
+        let label = words::client(context, load, Ink::Plain).to_string();
+        Button::new(label, Command::Row { index, opens: false }).main_if(index == chosen)
+    });
+    let columns = series::columns(load, context.now(), axis).into_iter().map(|second| {
+        second.map(|second| Column {
+            clock: minutes_and_seconds(SimDuration::from_secs(second.at - axis.first)),
+            answered: second.answered(),
+            lost: second.stats.lost(),
+        })
+    });
+
+    let origins = screen.origins.read(active, ());
+    let own = Vec::from_iter(origins.0.iter().filter(|it| it.author == Author::Learner));
+    let actions = series::costs(load, &own, axis).into_iter().map(|it| {
+        let meaning = if it.lost == 0 { Meaning::Good } else { Meaning::Bad };
+        let cost = Remark { text: words::counted(context, "load-cost", it.lost), meaning };
+        Cost { column: it.column, name: it.action.name(context.locale), cost }
+    });
+
+    let column = |at: SimTime| axis.column(at.as_secs());
+    let pods = pod_lines::of(context, &screen.lives, &load.spec.name).into_iter().map(|line| {
+        Vec::from_iter(line.iter().map(|span| Stretch {
+            from: column(span.from),
+            to: column(span.until.unwrap_or(context.now())),
+            is_new: span.is_new && span.from.as_secs() > axis.first,
+        }))
+    });
+
+    let stats = load.since(arrived_at);
+    Some(Requests {
+        clients: clients.collect(),
+        standing: words::standing(context, load, stats),
+        rate: load.spec.rate,
+        columns: columns.collect(),
+        actions: actions.collect(),
+        pods: pods.collect(),
+        sentences: vec![words::losses(context, stats), words::figures(context, load)],
+    })
+}

@@ -1,0 +1,158 @@
+//! The app as a web page: commands in, and out the parts as JSON. `web/tests` has the page itself.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use podlab_scenario::{Language, Scenario, catalog, load};
+
+use super::{app, plain};
+use crate::app::App;
+use crate::app::web::{Occasion, Page};
+use crate::event::Event;
+use crate::state::lesson_list::LessonList;
+
+struct Visitor {
+    app: App,
+    page: Page,
+    /// All parts, as the page has them after the changes so far.
+    parts: Value,
+}
+
+impl Visitor {
+    fn at(lesson: &str) -> Self {
+        Self::of(catalog::find(lesson).unwrap().unwrap())
+    }
+
+    fn of(scenario: Arc<Scenario>) -> Self {
+        let mut app = app(Language::English, plain());
+        app.ui.lesson_list = LessonList::open(catalog::all().unwrap(), None).unwrap();
+        app.open(scenario).unwrap();
+        let page = Page::open(&mut app);
+        let mut visitor = Self { app, page, parts: json!({}) };
+        visitor.update(Occasion::Other);
+        visitor
+    }
+
+    /// Returns the names of the parts that have changed.
+    fn update(&mut self, occasion: Occasion) -> Vec<String> {
+        let Value::Object(changes) = json!(self.page.update(&mut self.app, occasion)) else {
+            panic!("changes are an object");
+        };
+        let names = changes.keys().cloned().collect();
+        self.parts.as_object_mut().unwrap().extend(changes);
+        names
+    }
+
+    fn send(&mut self, command: &Value) {
+        self.page.execute(&mut self.app, serde_json::from_value(command.clone()).unwrap());
+        self.update(Occasion::Other);
+    }
+
+    fn click(&mut self, label: &str) {
+        let button = objects(&self.parts).into_iter().find(|it| it["label"] == label);
+        let command =
+            button.unwrap_or_else(|| panic!("no {label} in {}", self.parts))["command"].clone();
+        self.send(&command);
+    }
+}
+
+fn objects(value: &Value) -> Vec<&Value> {
+    match value {
+        Value::Array(items) => items.iter().flat_map(objects).collect(),
+        Value::Object(fields) => fields.values().flat_map(objects).chain([value]).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// A field of each node of one kind.
+fn each<'v>(part: &'v Value, kind: &str, field: &str) -> Vec<&'v str> {
+    let nodes = objects(part).into_iter().filter(|it| it["kind"] == kind);
+    nodes.map(|it| it[field].as_str().unwrap()).collect()
+}
+
+fn story_of(markdown: &str) -> Value {
+    let lesson = json!({"apiVersion": "podlab.dev/v1", "kind": "Scenario", "metadata": {"name": "mine"},
+        "spec": {"title": "Mine", "steps": [{"say": markdown}]}});
+    Visitor::of(Arc::new(load("mine.yaml", &lesson.to_string()).unwrap())).parts["story"].take()
+}
+
+/// What is wrong with the page that shows the app as it is now.
+pub(super) fn flaws(app: &mut App) -> Vec<String> {
+    let mut page = Page::open(app);
+    let parts = json!(page.update(app, Occasion::Other));
+    page.close(app);
+
+    let all = objects(&parts["side"]);
+    let cards = all.iter().filter(|it| it["shape"].is_string() && it["shape"] != "hole");
+    let mut flaws = Vec::new();
+    let mut keys = Vec::new();
+    for key in cards.map(|card| &card["key"]) {
+        if keys.contains(&key) {
+            flaws.push(format!("two cards of the page have the key {key}"));
+        }
+        keys.push(key);
+    }
+    if parts["story"]["nodes"].as_array().is_none_or(Vec::is_empty) {
+        flaws.push("the page has no story".to_owned());
+    }
+    flaws
+}
+
+#[test]
+fn a_link_leads_only_to_the_web_and_a_picture_is_shown_only_if_the_text_holds_it() {
+    let story = story_of(
+        "[a](javascript:alert(1)) [b](data:text/html,x) [c](//example.org) [d](https://example.org/d) \
+         ![e](https://example.org/e.png) ![f](f.png) ![g](data:image/png;base64,AAAA) \
+         <img src=x onerror=alert(1)>",
+    );
+
+    let links = ["https://example.org/d", "https://example.org/e.png"];
+    assert_eq!(each(&story, "link", "address"), links);
+    assert_eq!(each(&story, "image", "source"), ["data:image/png;base64,AAAA"]);
+    assert!(story.to_string().contains("<img src=x onerror=alert(1)>"), "{story}");
+}
+
+#[test]
+fn markdown_that_is_nested_a_thousand_deep_is_still_shown() {
+    let story = story_of(&format!("{} deep", ">".repeat(1000)));
+    assert!(story.to_string().contains("deep"));
+    assert!(each(&story, "element", "tag").len() < 20);
+}
+
+#[test]
+fn only_the_first_mention_of_a_term_opens_its_entry() {
+    let story = story_of("A Pod runs on a node, and another Pod may too.");
+    assert_eq!(each(&story, "term", "text"), ["Pod", "node"]);
+}
+
+#[test]
+fn a_letter_sends_only_the_line_that_it_is_on() {
+    let mut visitor = Visitor::at("first-pod");
+    visitor.app.on(Event::Paste("x".to_owned()));
+    visitor.update(Occasion::Typing);
+
+    visitor.app.on(Event::Paste("y".to_owned()));
+
+    assert_eq!(visitor.update(Occasion::Typing), ["lines"]);
+    assert_eq!(visitor.parts["lines"]["lines"].as_array().unwrap().len(), 1);
+}
+
+#[test]
+fn an_exam_neither_offers_nor_gives_help_and_its_report_leads_to_the_lessons_to_repeat() {
+    let exam = LessonList::open(catalog::all().unwrap(), None).unwrap().find("exam-ckad-1");
+    let mut visitor = Visitor::of(exam.unwrap());
+    let sheet = visitor.parts["story"].clone();
+    for key in ["hint", "why", "fault"] {
+        assert_eq!(visitor.parts["header"][key], Value::Null);
+        visitor.send(&json!({"do": "press", "key": key}));
+        assert_eq!((&visitor.parts["story"], &visitor.parts["dialog"]), (&sheet, &Value::Null));
+    }
+
+    visitor.click("Hand in");
+    visitor.click("Yes");
+
+    assert_eq!(visitor.parts["story"]["title"], "Report");
+    let all = objects(&visitor.parts["story"]);
+    assert!(all.contains(&&json!({"do": "play", "name": "helm"})));
+}
