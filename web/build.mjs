@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import zlib from "node:zlib";
 import { hash, serviceWorker } from "./offline.mjs";
-import { splitModule } from "./split-module.mjs";
+import { recordHome } from "./record-home.mjs";
 
 const USAGE = `Usage: node web/build.mjs [--quick] [--debug] [--url=ADDRESS] [FOLDER]
 
@@ -21,16 +21,14 @@ const TARGET = "wasm32-unknown-unknown";
 const STACK_BYTES = 4 << 20;
 // A scenario that needs more ends with a message before the browser kills the tab.
 const MEMORY_BYTES = 1 << 30;
-const LIBRARY_FILES = {
-  "xterm.js": "@xterm/xterm/lib/xterm.mjs",
-  "xterm.css": "@xterm/xterm/css/xterm.css",
-  "xterm-fit.js": "@xterm/addon-fit/lib/addon-fit.mjs",
-  "xterm-unicode.js": "@xterm/addon-unicode11/lib/addon-unicode11.mjs",
-  "brotli.js": "brotli-dec-wasm/pkg/brotli_dec_wasm.js",
-  "brotli.wasm": "brotli-dec-wasm/pkg/brotli_dec_wasm_bg.wasm",
-};
+const BROTLI_DECODER = "brotli-dec-wasm/pkg/brotli_dec_wasm_bg.wasm";
 const LINK_PREVIEW = "link-preview.png";
 const LICENSE_FILES = [
+  "preact/LICENSE",
+  "@preact/signals/LICENSE",
+  "@preact/signals-core/LICENSE",
+  "@fontsource-variable/inter/LICENSE",
+  "@fontsource-variable/jetbrains-mono/LICENSE",
   "@xterm/xterm/LICENSE",
   "@xterm/addon-fit/LICENSE",
   "@xterm/addon-unicode11/LICENSE",
@@ -82,8 +80,11 @@ function licenses() {
 
 /** @returns {Map<string, Buffer | string>} the contents of the site, by file name */
 async function siteFiles(module, { quick: isQuick, url }) {
-  const files = new Map(fs.readdirSync(path.join(here, "page")).map((name) => [name, read("page", name)]));
-  for (const [name, source] of Object.entries(LIBRARY_FILES)) files.set(name, read("node_modules", source));
+  // These imports need what npm has just installed.
+  const [{ bundle }, { documentation }] = await Promise.all([import("./bundle.mjs"), import("./docs.mjs")]);
+  const unchanged = fs.readdirSync(path.join(here, "static")).map((name) => [name, read("static", name)]);
+  const files = new Map([...unchanged, ...(await bundle()), ...recordHome(module)]);
+  files.set("brotli.wasm", read("node_modules", BROTLI_DECODER));
   files.set("licenses.txt", licenses());
   if (url) {
     const picture = new URL(LINK_PREVIEW, url.replace(/\/?$/, "/")).href;
@@ -93,19 +94,14 @@ async function siteFiles(module, { quick: isQuick, url }) {
   // The page unpacks the module itself, since plain file servers do not compress. A name with .br would make some of them
   // send a Content-Encoding.
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN } = zlib.constants;
-  const addPart = (part) => {
-    const packed = zlib.brotliCompressSync(part, { params: { [BROTLI_PARAM_QUALITY]: isQuick ? 5 : 11, [BROTLI_PARAM_LGWIN]: 24 } });
-    const name = `podlab-${hash(packed)}.bin`;
-    files.set(name, packed);
-    return { name, bytes: packed.length };
-  };
-  const { first, second } = splitModule(module);
-  files.set("module-file.js", `export default ${JSON.stringify({ first: addPart(first), second: addPart(second) })};\n`);
+  const packed = zlib.brotliCompressSync(module, { params: { [BROTLI_PARAM_QUALITY]: isQuick ? 5 : 11, [BROTLI_PARAM_LGWIN]: 24 } });
+  const name = `podlab-${hash(packed)}.bin`;
+  files.set(name, packed);
+  files.set("module-file.js", `export default ${JSON.stringify({ name, bytes: packed.length })};\n`);
 
   files.set("service-worker.js", serviceWorker(files));
 
-  // These come last, since the app's worker does not keep them. The import needs what npm has just installed.
-  const { documentation } = await import("./docs.mjs");
+  // These come last, since the app's worker does not keep them.
   return new Map([...files, ...documentation(path.join(here, "..")), [LINK_PREVIEW, read("../assets", LINK_PREVIEW)]]);
 }
 
@@ -124,6 +120,6 @@ const module = compileModule(targetFolder, values);
 run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
 const files = await siteFiles(module, values);
 fs.mkdirSync(folder, { recursive: true });
-for (const old of present.filter((name) => /^podlab-[0-9a-f]{16}\.bin$/.test(name))) fs.rmSync(path.join(folder, old));
+for (const old of present.filter((name) => /^podlab-[0-9a-f]{16}\.bin$|-[0-9A-Z]{8}\.js$/.test(name))) fs.rmSync(path.join(folder, old));
 for (const [name, contents] of files) fs.writeFileSync(path.join(folder, name), contents);
 console.log(folder);

@@ -11,8 +11,9 @@ const INDEX = "docs/README.md";
 const INDEX_ENTRY = /^- \[(?<title>.+?)\]\((?<target>.+?)\): (?<summary>.*)/;
 const PROJECT_PAGES = { "README.md": "About podlab", "CHANGELOG.md": "Changelog", "CONTRIBUTING.md": "Contributing", "SECURITY.md": "Security" };
 const STATIC_FILES = [
-  ...["manual.css", "manual.js", "manual-moved.js", "manual-search.js", "manual-theme.js"].map((name) => `manual/${name}`),
-  ...["class-mode.js", "dom.js", "icon.svg", "storage.js"].map((name) => `page/${name}`),
+  ...["dom.js", "manual.css", "manual.js", "manual-moved.js", "manual-search.js", "manual-theme.js"].map((name) => `manual/${name}`),
+  ...["class-mode.js", "icon.svg"].map((name) => `static/${name}`),
+  ...["inter", "jetbrains-mono"].map((font) => `node_modules/@fontsource-variable/${font}/files/${font}-latin-wght-normal.woff2`),
 ];
 /** What is coloured in a block of code, by language. The name of a group is its class. */
 const COLOURED = {

@@ -11,5 +11,5 @@ export const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), 
  */
 export function serviceWorker(files) {
   const site = { version: hash(...files.values()), files: [...files.keys()] };
-  return `const SITE = ${JSON.stringify(site)};\n${fs.readFileSync(new URL("page/service-worker.js", import.meta.url))}`;
+  return `const SITE = ${JSON.stringify(site)};\n${fs.readFileSync(new URL("static/service-worker.js", import.meta.url))}`;
 }

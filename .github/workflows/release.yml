@@ -43,6 +43,7 @@ jobs:
           echo "RELEASE_MODULE_BYTES: $bytes of $RELEASE_MODULE_BYTES"
           [ "$bytes" -le "$RELEASE_MODULE_BYTES" ]
       - run: PODLAB_SITE=target/site node web/tests/page.test.mjs
+      - run: PODLAB_SITE=target/site node web/tests/lessons.test.mjs
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: site

@@ -58,6 +58,12 @@ fn the_page_works_in_chromium() {
 
 #[needs(site)]
 #[test]
+fn lessons_are_played_in_chromium() {
+    assert_passes("web/tests/lessons.test.mjs");
+}
+
+#[needs(site)]
+#[test]
 fn a_class_is_played_in_chromium() {
     assert_passes("web/tests/class.test.mjs");
 }

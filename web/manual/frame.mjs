@@ -2,7 +2,7 @@
 
 export const escaped = (text) => text.replace(/[&<>"]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" })[sign]);
 
-const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
 const ICONS = {
   menu: "M3 5h14M3 10h14M3 15h14",
   search: "M14 9A5 5 0 1 1 4 9a5 5 0 0 1 10 0zm-1.4 3.6L17 17",

@@ -2,7 +2,6 @@
 
 import isClass from "./class-mode.js";
 import { loadSections, setUpSearch } from "./manual-search.js";
-import { store } from "./storage.js";
 
 function setUpTheme(button) {
   const { classList } = document.documentElement;
@@ -10,7 +9,11 @@ function setUpTheme(button) {
   button.onclick = () => {
     const isDark = classList.toggle("dark");
     button.setAttribute("aria-pressed", isDark);
-    store("theme", isDark ? "dark" : "light");
+    try {
+      localStorage.setItem("podlab:theme", isDark ? "dark" : "light");
+    } catch {
+      // The browser stores nothing for this site, so the choice lasts as long as the page.
+    }
   };
 }
 

@@ -2,7 +2,7 @@
 //! [`Response`](protocol::Response) out, both as JSON.
 //!
 //! The module imports nothing, so it needs no generated glue and cannot reach the network or the
-//! page. `page/module.js` calls it: [`reserve`], write the request there, [`call`], then read
+//! page. `page/simulation/module.js` calls it: [`reserve`], write the request there, [`call`], then read
 //! [`output_length`] bytes at [`output`].
 //!
 //! Reading order: [`protocol`], [`runtime`], [`view`], [`page`], [`link`], [`folder`], [`keys`], [`ansi`].

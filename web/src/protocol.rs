@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use podlab_classroom::connection::{Call, Reply};
+use podlab_tui::app::web::Changes;
 use podlab_tui::event::MouseAction;
 use podlab_tui::hit::Gesture;
-use podlab_tui::overview::Overview;
-use podlab_tui::plain::page::{Device, PageBlock};
+use podlab_tui::web::command::Command;
 
 #[derive(Debug, Deserialize)]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
@@ -62,9 +62,11 @@ pub(crate) enum Request {
         columns: u16,
         rows: u16,
     },
-    /// Answer with blocks of the plain mode, from the beginning of the story.
-    TextView {
-        device: Device,
+    /// Answer with the parts of the page, beginning with all of them.
+    PageView,
+    /// What a button of the page carries.
+    Command {
+        command: Command,
     },
     /// Whether the system asks for less motion.
     ReduceMotion {
@@ -80,7 +82,6 @@ pub(crate) enum Request {
     },
     /// Leaves the open lesson.
     Home,
-    NextLesson,
     /// Opens a built-in lesson; with `at`, such as `30s`, paused at that instant.
     Open {
         name: String,
@@ -124,14 +125,6 @@ pub(crate) enum Request {
         column: u16,
         row: u16,
     },
-    /// A line of the plain mode.
-    Line {
-        text: String,
-    },
-    /// The editor of the text view was closed; without a text, cancelled.
-    Edited {
-        text: Option<String>,
-    },
     /// Runs a solution of a lesson, to compare its history with that of the native program.
     History {
         name: String,
@@ -154,21 +147,16 @@ pub(crate) struct Response {
     pub(crate) ansi: String,
     /// Those of the present frame; only when they have changed. Later ones cover earlier ones.
     pub(crate) hit_areas: Option<Vec<HitArea>>,
-    pub(crate) blocks: Vec<PageBlock>,
-    /// The picture of the cluster for the text view; only when it has changed.
-    pub(crate) overview: Option<Overview>,
-    /// Whether the page has to send ticks.
+    pub(crate) changes: Changes,
+    /// Whether the page has to send ticks, and whether few of them are enough.
     pub(crate) is_running: bool,
+    pub(crate) is_calm: bool,
     pub(crate) replay_percent: Option<u64>,
     /// The name of the open scenario.
     pub(crate) lesson: Option<String>,
     pub(crate) title: Option<String>,
     pub(crate) is_finished: bool,
-    /// A line that names the lesson after a finished one.
-    pub(crate) next_lesson: Option<String>,
     pub(crate) language: &'static str,
-    /// The text in the open editor.
-    pub(crate) editor: Option<String>,
     /// Whether closing the tab would lose something that the attempt does not hold.
     pub(crate) has_unsaved_work: bool,
     /// Whether the next tick should come at once.

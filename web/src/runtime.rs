@@ -14,7 +14,8 @@ use podlab_scenario::{Language, Size, load, load_stored};
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
-use podlab_tui::app::{App, Start, history};
+use podlab_tui::app::web::{self, Occasion};
+use podlab_tui::app::{App, Start, history, is_only_watched};
 use podlab_tui::attempts::Opening;
 use podlab_tui::event::Event;
 use podlab_tui::lesson_list::LessonList;
@@ -61,19 +62,21 @@ impl Runtime {
     }
 
     pub(crate) fn handle(&mut self, request: Request) -> Response {
+        let occasion = match &request {
+            Request::Tick { micros } => Occasion::Tick { micros: *micros },
+            Request::Keys { data } if !data.contains(|it: char| it < ' ') => Occasion::Typing,
+            _ => Occasion::Other,
+        };
         let mut response = Response::default();
         response.error = self.execute(request, &mut response).err();
 
         // A hidden tab sends no ticks.
         self.app.sync_class(0);
-        match self.view {
-            Some(View::Terminal(_)) => self.app.redirect_shell_request(),
-            _ => self.app.refuse_shell_request(),
-        }
+        self.app.redirect_shell_request();
         self.app.go_home_if_over();
 
         if let Some(view) = &mut self.view {
-            view.update(&mut self.app, &mut response);
+            view.update(&mut self.app, occasion, &mut response);
         }
 
         let scenario = self.app.session().map(|session| Arc::clone(session.scenario()));
@@ -82,15 +85,14 @@ impl Runtime {
         let mut page = self.page.0.borrow_mut();
         Response {
             is_running: self.app.needs_ticks(),
+            is_calm: is_only_watched(&self.app) || self.app.idle_tick_micros().is_some(),
             is_loading: self.app.is_loading(),
             is_viewing: self.app.is_viewing(),
             replay_percent: self.app.loading_percent(),
             lesson: scenario.as_ref().map(|scenario| scenario.name().to_owned()),
             title: scenario.map(|scenario| scenario.spec().title.get(language).to_owned()),
             is_finished: self.app.is_finished(),
-            next_lesson: self.app.next_lesson(),
             language: language.tag(),
-            editor: self.app.edited_text(),
             has_unsaved_work: self.app.has_unsaved_work() || self.app.has_unsent_inputs(),
             calls: take(&mut page.calls),
             attempts: take(&mut page.changed_attempts),
@@ -106,11 +108,20 @@ impl Runtime {
             Request::Start { progress, language } => self.start(progress.as_deref(), &language)?,
             Request::Clock { seconds } => self.set_clock(seconds)?,
             Request::TerminalView { columns, rows } => {
-                self.view = Some(View::terminal(columns, rows));
+                if let Some(View::Page(page)) = self.view.replace(View::terminal(columns, rows)) {
+                    page.close(&mut self.app);
+                }
                 self.app.on(Event::Resize(columns, rows));
                 podlab_tui::app::keyboard::give_to_shell(&mut self.app);
             }
-            Request::TextView { device } => self.view = Some(View::text(device)),
+            Request::PageView => {
+                self.view = Some(View::Page(web::Page::open(&mut self.app).into()))
+            }
+            Request::Command { command } => {
+                if let Some(View::Page(page)) = &mut self.view {
+                    page.execute(&mut self.app, command);
+                }
+            }
             Request::ReduceMotion { is_reduced } => {
                 self.app.set_motion(if is_reduced { Motion::Reduced } else { Motion::Full })
             }
@@ -119,7 +130,6 @@ impl Runtime {
             }
             Request::Focus { has_focus } => self.app.on(Event::Focus(has_focus)),
             Request::Home => self.app.go_home(),
-            Request::NextLesson => self.app.open_next_lesson(),
             Request::KeepAttempts { attempts, last } => {
                 self.page.0.borrow_mut().attempts = attempts;
                 self.page.0.borrow_mut().lesson = last.unwrap_or_default();
@@ -175,12 +185,6 @@ impl Runtime {
             Request::Mouse { action, column, row } => {
                 self.app.on(Event::Mouse { action, column, row })
             }
-            Request::Line { text } => {
-                if let Some(View::Text(view)) = &mut self.view {
-                    view.enter(&mut self.app, &text, response);
-                }
-            }
-            Request::Edited { text } => self.app.close_editor(text),
         }
         Ok(())
     }

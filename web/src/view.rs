@@ -1,26 +1,19 @@
-//! The two views of the page. Each remembers what it has sent, and sends only what has changed.
+//! The two views: the page, and the terminal. Each remembers what it has sent, and sends only what has changed.
 
 use podlab_tui::app::App;
-use podlab_tui::overview::Overview;
-use podlab_tui::plain::PlainMode;
-use podlab_tui::plain::page::Device;
+use podlab_tui::app::web::{Occasion, Page};
 
 use crate::ansi::AnsiScreen;
 use crate::protocol::{HitArea, Response};
 
 pub(crate) enum View {
     Terminal(TerminalView),
-    Text(Box<TextView>),
+    Page(Box<Page>),
 }
 
 pub(crate) struct TerminalView {
     screen: AnsiScreen,
     hit_areas: Vec<HitArea>,
-}
-
-pub(crate) struct TextView {
-    plain: PlainMode,
-    overview: Option<Overview>,
 }
 
 impl View {
@@ -31,16 +24,11 @@ impl View {
         })
     }
 
-    pub(crate) fn text(device: Device) -> Self {
-        Self::Text(Box::new(TextView { plain: PlainMode::on_page(device), overview: None }))
-    }
-
-    pub(crate) fn update(&mut self, app: &mut App, response: &mut Response) {
-        let is_dirty = app.take_dirty();
+    pub(crate) fn update(&mut self, app: &mut App, occasion: Occasion, response: &mut Response) {
         match self {
-            Self::Terminal(view) if is_dirty => view.draw(app, response),
+            Self::Terminal(view) if app.take_dirty() => view.draw(app, response),
             Self::Terminal(_) => {}
-            Self::Text(view) => view.update(app, is_dirty, response),
+            Self::Page(page) => response.changes = page.update(app, occasion),
         }
     }
 }
@@ -60,28 +48,6 @@ impl TerminalView {
         if areas != self.hit_areas {
             self.hit_areas.clone_from(&areas);
             response.hit_areas = Some(areas);
-        }
-    }
-}
-
-impl TextView {
-    pub(crate) fn enter(&mut self, app: &mut App, line: &str, response: &mut Response) {
-        let blocks = self.plain.enter(app, line);
-        response.blocks = self.plain.for_page(app, blocks);
-        // A line may have changed the cluster without a tick.
-        self.overview = None;
-    }
-
-    fn update(&mut self, app: &mut App, is_dirty: bool, response: &mut Response) {
-        let blocks = self.plain.poll(app);
-        response.blocks.extend(self.plain.for_page(app, blocks));
-
-        if is_dirty || self.overview.is_none() {
-            let overview = app.overview();
-            if overview != self.overview {
-                self.overview.clone_from(&overview);
-                response.overview = overview;
-            }
         }
     }
 }

@@ -7,7 +7,7 @@ import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
-import { findChromium } from "./harness.mjs";
+import { assertAccessible, findChromium } from "./harness.mjs";
 
 const SEATS = Number(process.env.PODLAB_SEATS ?? 2);
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
@@ -25,7 +25,7 @@ async function startServer(t) {
 }
 
 async function sees(page, text) {
-  const found = page.locator(".xterm-rows, #log, #join, .projector, .results").filter({ hasText: text, visible: true });
+  const found = page.locator("#page > *, .toast, .projector, .results").filter({ hasText: text, visible: true });
   await found.first().waitFor().catch(async () => assert.fail(`no ${text} in\n${await page.locator("body").innerText()}`));
 }
 
@@ -45,7 +45,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
     page.setDefaultTimeout(60_000 + SEATS * 4_000);
     page.on("pageerror", (error) => errors.push(error.stack));
     await page.goto(url);
-    await page.locator("#join:visible, .xterm-rows, table").first().waitFor();
+    await page.locator("#join, .xterm-rows, .class-bar, table").first().waitFor();
     return page;
   };
   const teacher = await open(`${printed("Address")}#teach=MIST-YPED`);
@@ -60,45 +60,52 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   const ada = await open(printed("Address").replace("https", "http"));
   await press(ada, "X", "Tab", "A", "d", "a", "Enter");
   await sees(ada, "not the code of the class");
+  await assertAccessible(ada);
   await picture(ada, "class-join");
   await ada.getByLabel("Code").fill(printed("Code").toLowerCase());
   await press(ada, "Enter");
-  await sees(ada, /1\/2[^]*paused your cluster/);
+  await sees(ada, /paused your cluster[^]*step 1 of 2/i);
   // The others scan the QR code with their phones.
   const phones = [];
   const began = performance.now();
   for (let number = 2; number <= SEATS; number++) {
     const phone = await open(`${printed("Address")}#${printed("Code")}`, { viewport: { width: 390, height: 780 } });
     await phone.keyboard.type(`Learner ${number}\n`);
-    await sees(phone, "Step 1/2");
+    await sees(phone, "step 1 of 2");
     phones.push(phone);
   }
   t.diagnostic(`${Math.round((performance.now() - began) / phones.length)} ms a seat from a new browser to the lesson`);
-  const enter = (...lines) => Promise.all(phones.map((phone) => phone.keyboard.type(lines.join("\n") + "\n")));
+  const enter = (line) => Promise.all(phones.map((phone) => phone.keyboard.type(`${line}\n`)));
+  const allClick = (name) => Promise.all(phones.map((phone) => phone.getByRole("button", { name }).click()));
   const allSee = (text) => Promise.all(phones.map((phone) => sees(phone, text)));
   await sees(teacher, `Seats: ${SEATS}`);
   await press(teacher, "p");
 
   await sees(ada, "Need help");
   await press(ada, "1", "Enter");
-  await sees(ada, "Press enter to go on");
+  await sees(ada, "Go on");
   await press(ada, "Enter", "Alt+h");
   await ada.keyboard.type("scale deployment web --replicas=3\n");
   await sees(ada, "web scaled");
-  await press(ada, "Control+o", "Enter");
+  await ada.getByRole("button", { name: "Raise your hand" }).click();
+  await assertAccessible(ada);
   await sees(teacher, /▶\s+Ada\s+hand up\s+2\/2\s+\S+\s+1\s+more-replicas/);
   await picture(teacher, "class-teacher");
   await press(teacher, "Enter");
   await sees(teacher, /web scaled[^]*Ada's cluster, live/);
   await picture(teacher, "class-looking");
-  await press(teacher, "Escape", "q", "x", "Enter", "x", "ArrowDown", "Enter", "m");
+  await Promise.all([allSee("did this to your cluster"), press(teacher, "Escape", "q", "x", "Enter", "x", "ArrowDown", "Enter", "m")]);
   await teacher.keyboard.type("Ask for <b>less</b>\n");
-  await allSee(/did this to your cluster[^]*Teacher: Ask for <b>less<\/b>/);
+  await allSee("Teacher: Ask for <b>less</b>");
   await sees(ada, "Teacher: Ask for <b>less</b>");
   await picture(ada, "class-seat");
 
-  await enter("2", "next", SOLUTION, "wait 2m");
-  await allSee(/✔ [^]*Solved in/);
+  await enter("2");
+  await allClick("Go on");
+  await enter(SOLUTION);
+  await Promise.all(phones.map((phone) => phone.getByRole("combobox", { name: "Speed" }).selectOption("30×")));
+  await allClick("Go on");
+  await allSee("Solved in");
   await picture(phones[0], "class-phone");
   const projector = await open(printed("Projector"), { viewport: { width: 1280, height: 720 } });
   await sees(projector, new RegExp(`Finished\\s*${SEATS - 1}`));
@@ -115,7 +122,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   const downloads = [];
   ada.context().on("request", (request) => downloads.push(request.url().split("/").pop()));
   await ada.goto(printed("Address"));
-  await sees(ada, /Pending on idle nodes[^]*Need help/);
+  await sees(ada, /Need help[^]*Pending on idle nodes/);
   assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
   await press(ada, "Escape", "+", "+", "+", "+", "Escape");
   await ada.keyboard.type(`${SOLUTION}\n`);

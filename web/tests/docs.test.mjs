@@ -6,9 +6,8 @@ import os from "node:os";
 import path from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import axe from "axe-core";
 import { documentation } from "../docs.mjs";
-import { visit } from "./harness.mjs";
+import { assertAccessible, visit } from "./harness.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const COMPUTER = { viewport: { width: 1440, height: 900 }, serviceWorkers: "block" };
@@ -32,13 +31,6 @@ async function search(page, words) {
   await results(page).first().waitFor();
 }
 
-async function assertAccessible(page) {
-  await page.evaluate(axe.source);
-  // To preload, axe would fetch the styles.
-  const { violations } = await page.evaluate(() => axe.run({ preload: false, rules: { "target-size": { enabled: true } } }));
-  assert.deepEqual(violations.map(({ id, nodes }) => `${page.url()}: ${id}: ${nodes[0].html}`), []);
-}
-
 test("the next links lead through every page of docs/", () => {
   const reached = [];
   for (let name = "docs.html"; name; name = files.get(name).match(/rel="next" href="(.*?)"/)?.[1]) {
@@ -51,7 +43,7 @@ test("the next links lead through every page of docs/", () => {
 
 test("every link, anchor and picture is on the site, also those of old addresses and of the app", () => {
   const pages = [...files].filter(([name]) => name.endsWith(".html"));
-  const inApp = fs.readFileSync(path.join(ROOT, "web/page/index.html"), "utf8").match(/href="docs.*?"/g).join(" ");
+  const inApp = ["home", "menu"].map((name) => fs.readFileSync(path.join(ROOT, `web/page/ui/${name}.tsx`), "utf8")).join().match(/href="docs.*?"/g).join(" ");
   const broken = [...pages, ["index.html", inApp]].flatMap(([name, html]) =>
     [...html.matchAll(/(?:href|src)="(?!\w+:|\.\/")([^"#]*)#?([^"]*)"/g)]
       .filter(([, file, id]) => !files.has(file || name) || (id && !files.get(file || name).includes(` id="${id}"`)))

@@ -5,16 +5,25 @@ import { once } from "node:events";
 import fs from "node:fs";
 import http from "node:http";
 import path from "node:path";
+import axe from "axe-core";
 import { chromium } from "playwright-core";
 
 const SUB_PATH = "/courses/podlab/";
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".png": "image/png" };
+const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".png": "image/png", ".woff2": "font/woff2" };
 
 /** @param {{isWhole?: boolean}} needs `isWhole` skips the headless shell, which is faster but lacks some features */
 export function findChromium({ isWhole = false } = {}) {
   const names = [...(isWhole ? [] : ["chromium-headless-shell"]), "chromium", "google-chrome", "chromium-browser"];
   const candidates = names.flatMap((name) => process.env.PATH.split(path.delimiter).map((folder) => path.join(folder, name)));
   return process.env.CHROMIUM ?? candidates.find(fs.existsSync) ?? assert.fail("no Chromium in PATH; set CHROMIUM");
+}
+
+/** By the rules of WCAG 2.2 AA, and axe's own advice. */
+export async function assertAccessible(page) {
+  await page.evaluate(axe.source);
+  // To preload, axe would fetch the styles.
+  const { violations } = await page.evaluate(() => axe.run({ preload: false, rules: { "target-size": { enabled: true } } }));
+  assert.deepEqual(violations.map(({ id, nodes }) => `${page.url()}: ${id}: ${nodes[0].html}`), []);
 }
 
 /** `faults` maps the name of a file to a function that answers in its place. */
@@ -46,10 +55,12 @@ export async function visit(options, play) {
   page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
   context.on("request", (request) => request.url().startsWith(url) || problems.push(request.url()));
 
-  const sees = (text, tab = page) => tab.locator(".xterm-rows, #log, #notice").filter({ hasText: text, visible: true }).first().waitFor();
+  const sees = (text, tab = page) => tab.locator("#page > *, .toast, #failure").filter({ hasText: text, visible: true }).first().waitFor();
   const press = async (...keys) => {
     for (const key of keys) await page.keyboard.press(key);
   };
+  const enter = (line) => page.keyboard.type(`${line}\n`);
+  const click = (name) => page.getByRole("button", { name }).first().click();
   /** The middle of the first letter of a text in the terminal view. */
   const place = async (text) => {
     const find = (text) => {
@@ -78,7 +89,7 @@ export async function visit(options, play) {
   const pictures = process.env.PODLAB_PICTURES;
   const picture = (name) => pictures && page.screenshot({ path: path.join(pictures, `${name}.png`), caret: "initial" });
   try {
-    await play({ context, page, faults, problems, url, sees, press, place, drop, picture, stopServer });
+    await play({ context, page, faults, problems, url, sees, press, enter, click, place, drop, picture, stopServer });
     assert.deepEqual(problems, []);
   } catch (error) {
     console.error(problems, await page.locator("body").innerText().catch(String));

@@ -1,7 +1,7 @@
 // Runs lessons in the module for tests/it/browser.rs: a request per line in, a reply per line out.
 
 import readline from "node:readline";
-import { call } from "../page/module.js";
+import { call } from "../page/simulation/module.js";
 import { instantiateModule } from "./site-module.mjs";
 
 const instance = await instantiateModule();

@@ -93,6 +93,7 @@ impl Site {
             Some("css") => ("text/css", "no-cache"),
             Some("json") => ("application/json", "no-cache"),
             Some("svg") => ("image/svg+xml", "no-cache"),
+            Some("woff2") => ("font/woff2", "no-cache"),
             Some("png") => ("image/png", "no-cache"),
             Some("wasm") => ("application/wasm", "no-cache"),
             // The name of the module contains its hash.

@@ -1,0 +1,67 @@
+// What the learner gives to the page and takes from it: scenarios, folders, attempts and progress.
+
+import isClass from "site:class-mode.js";
+import { ask, openOwn } from "../app.ts";
+import { messageOf, notice, notify } from "../state.ts";
+import { text } from "../texts.ts";
+import { download, readText } from "./files.ts";
+import { droppedFolder, type Folder, readFolder } from "./folder.ts";
+import { toLink } from "./link.ts";
+import { load } from "./storage.ts";
+
+const tell = (error: unknown) => notify(messageOf(error));
+
+/** Opens a scenario or an attempt, or merges a progress.json. */
+export async function openFile(file: File) {
+  notice.value = null;
+  const contents = await readText(file).catch(tell);
+  if (contents === undefined) return;
+
+  const request = { file: file.name, text: contents };
+  const isAttempt = /^\s*\{[^\n]*"format": ?"podlab.dev\/attempt"/.test(contents);
+  if (!isAttempt && file.name.endsWith(".json") && !contents.includes('"apiVersion"')) {
+    const { error } = await ask({ type: "mergeProgress", ...request });
+    if (!error) notify(text("imported"));
+  } else if (!isClass) {
+    await openOwn({ type: isAttempt ? "viewAttempt" : "openFile", ...request });
+  }
+}
+
+/** Opens a lesson with its files, a Killercoda scenario, or a course of either. */
+export async function openFolder(folder: Folder) {
+  if (isClass) return;
+  notice.value = null;
+  const files = await readFolder(folder).catch(tell);
+  if (files) await openOwn({ type: "openFolder", name: folder.name, files });
+}
+
+export function acceptDrops() {
+  addEventListener("dragover", (event) => event.preventDefault());
+  addEventListener("drop", (event) => {
+    const file = event.dataTransfer?.files[0];
+    if (!file) return;
+    event.preventDefault();
+
+    const entry = [...event.dataTransfer.items].find(({ kind }) => kind === "file")?.webkitGetAsEntry();
+    if (entry?.isDirectory) openFolder(droppedFolder(entry as FileSystemDirectoryEntry));
+    else openFile(file);
+  });
+}
+
+export function exportProgress() {
+  download("progress.json", load("progress") ?? "{}");
+}
+
+export async function exportAttempt() {
+  const { lesson, exported } = await ask({ type: "exportAttempt", isForLink: false });
+  if (exported !== null) download(`${lesson}.jsonl`, exported);
+}
+
+export async function linkToAttempt() {
+  const { exported } = await ask({ type: "exportAttempt", isForLink: true });
+  const link = exported !== null && (await toLink(exported).catch(tell));
+  if (!link) return;
+  notify(text("linkReady"), link);
+  // It can still be copied from the notice.
+  navigator.clipboard?.writeText(link).catch(console.warn);
+}

@@ -1,0 +1,57 @@
+// What the page keeps in localStorage. Writes are synchronous, so closing the tab cannot lose one.
+
+const PREFIX = "podlab:";
+/** Values that the browser has refused. They last as long as the tab. */
+const refused = new Map<string, string | null>();
+
+export function load(key: string) {
+  if (refused.has(key)) return refused.get(key) ?? null;
+  try {
+    return localStorage.getItem(PREFIX + key);
+  } catch {
+    return null;
+  }
+}
+
+/** null removes the key. Returns whether the browser has stored it. */
+export function store(key: string, value: string | null) {
+  try {
+    if (value === null) localStorage.removeItem(PREFIX + key);
+    else localStorage.setItem(PREFIX + key, value);
+    refused.delete(key);
+    return true;
+  } catch {
+    refused.set(key, value);
+    return false;
+  }
+}
+
+/** Moves a value that cannot be used out of the way, so that it is not overwritten. */
+export function setAside(key: string) {
+  store(`unusable:${key}`, load(key));
+  store(key, null);
+}
+
+/** The values whose keys begin with `start`, by the rest of the key. */
+export function loadAll(start: string): Record<string, string> {
+  const keys = [...refused.keys()];
+  try {
+    keys.push(
+      ...Object.keys(localStorage)
+        .filter((key) => key.startsWith(PREFIX))
+        .map((key) => key.slice(PREFIX.length)),
+    );
+  } catch {
+    // The browser stores nothing for this site.
+  }
+  return Object.fromEntries(
+    keys.filter((key) => key.startsWith(start) && load(key)).map((key) => [key.slice(start.length), load(key) ?? ""]),
+  );
+}
+
+/** Listens for the keys that begin with `start`. */
+export function onStoredByOtherTab(start: string, listener: (value: string, rest: string) => void) {
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key?.startsWith(PREFIX + start) && newValue) listener(newValue, key.slice((PREFIX + start).length));
+  });
+}

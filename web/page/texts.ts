@@ -1,0 +1,241 @@
+// The texts of the page around the app. Those of the app itself are in assets/locales.
+
+import { signal } from "@preact/signals";
+import { load } from "./site/storage.ts";
+
+/** Each in its own name, in the order of the texts. */
+export const LANGUAGES = { en: "English", "zh-Hant": "繁體中文", "zh-Hans": "简体中文" };
+
+const TEXTS = {
+  title: [
+    "podlab: a Kubernetes cluster that you may break",
+    "podlab：可以讓你弄壞的 Kubernetes 叢集",
+    "podlab：可以让你弄坏的 Kubernetes 集群",
+  ],
+  headline: ["Learn Kubernetes by ", "想學 Kubernetes，", "想学 Kubernetes，"],
+  headlineEnd: ["breaking it.", "就把它弄壞。", "就把它弄坏。"],
+  lead: [
+    "A whole cluster is simulated in this tab. Type real commands, pull a plug, and watch what happens. Then rewind, and ask why.",
+    "整個叢集就在這個分頁裡模擬。輸入真正的指令、拔掉電源，看看會發生什麼事，然後倒轉時間，問問為什麼。",
+    "整个集群就在这个标签页里模拟。输入真正的命令、拔掉电源，看看会发生什么，然后倒回时间，问问为什么。",
+  ],
+  noAccount: [
+    "It takes {} minutes. There is no account, and nothing to install.",
+    "只要 {} 分鐘。不需要帳號，也不必安裝。",
+    "只要 {} 分钟。不需要账号，也不必安装。",
+  ],
+  preparing: ["Preparing for the CKA, CKAD or KCNA? ", "正在準備 CKA、CKAD 或 KCNA 嗎？", "正在准备 CKA、CKAD 或 KCNA 吗？"],
+  takeExam: ["Take a practice exam.", "來做一份模擬考。", "来做一份模拟考试。"],
+  openSandbox: ["Open the sandbox", "開啟沙盒", "打开沙盒"],
+  sandbox: ["Sandbox", "沙盒", "沙盒"],
+  yourTurn: ["Your turn", "換你了", "轮到你了"],
+  liveCluster: ["A cluster that you may break", "可以讓你弄壞的叢集", "可以让你弄坏的集群"],
+  course: ["Course", "課程", "课程"],
+  theCourse: ["The course", "課程", "课程"],
+  exams: ["Exams", "考試", "考试"],
+  practice: ["Exams and practice", "考試與練習", "考试与练习"],
+  review: ["Review", "複習", "复习"],
+  teachers: ["For teachers", "給老師", "给老师"],
+  language: ["Language", "語言", "语言"],
+  search: ["Search the lessons", "搜尋課程", "搜索课程"],
+  noMatch: ["No lesson has these words.", "沒有課程包含這些字。", "没有课程包含这些词。"],
+  order: ["Order of the lessons", "課程的順序", "课程的顺序"],
+  notYet: ["not begun", "尚未開始", "尚未开始"],
+  begun: ["begun", "進行中", "进行中"],
+  solved: ["solved", "已完成", "已完成"],
+  mastered: ["mastered", "已精通", "已掌握"],
+  youAreHere: ["You are here", "你在這裡", "你在这里"],
+  home: ["podlab: all lessons", "podlab：所有課程", "podlab：所有课程"],
+  story: ["Story", "課文", "课文"],
+  views: ["Views", "檢視", "视图"],
+  otherViews: ["Other views", "其他檢視", "其他视图"],
+  steps: ["Steps done: {}", "已完成的步驟：{}", "已完成的步骤：{}"],
+  picture: ["The picture of the cluster", "叢集的圖", "集群的图"],
+  showPicture: ["Show the picture", "顯示圖", "显示图"],
+  time: ["Time", "時間", "时间"],
+  speed: ["Speed", "速度", "速度"],
+  timeBar: ["The instant that is shown", "目前顯示的時刻", "当前显示的时刻"],
+  past: ["in the past", "過去", "过去"],
+  paused: ["paused", "已暫停", "已暂停"],
+  task: ["Task", "任務", "任务"],
+  flagged: ["flagged", "已標記", "已标记"],
+  answered: ["answered", "已作答", "已作答"],
+  yourAnswer: ["your answer", "你的答案", "你的答案"],
+  right: ["right", "正確", "正确"],
+  wrong: ["wrong", "錯誤", "错误"],
+  ran: ["ran", "已執行", "已运行"],
+  runAgain: ["Run again", "再執行一次", "再运行一次"],
+  copy: ["Copy", "複製", "复制"],
+  copied: ["Copied", "已複製", "已复制"],
+  shell: ["Shell", "Shell", "Shell"],
+  shellInput: [
+    "The shell. Tab completes, and shift-tab leaves it.",
+    "Shell。Tab 可以補全，shift-tab 可以離開。",
+    "Shell。Tab 可以补全，shift-tab 可以离开。",
+  ],
+  shellSize: ["The height of the shell", "Shell 的高度", "Shell 的高度"],
+  newShell: ["New terminal", "新的終端機", "新的终端"],
+  largeShell: ["Large shell", "放大 shell", "放大 shell"],
+  takeSuggestion: ["Take the suggestion", "採用建議", "采用建议"],
+  hideKeyboard: ["Done", "完成", "完成"],
+  keysLead: [
+    "Press one of these keys, or esc to return to the shell.",
+    "按下其中一個鍵，或按 esc 回到 shell。",
+    "按下其中一个键，或按 esc 回到 shell。",
+  ],
+  requestsAnswered: ["answered", "已回應", "已响应"],
+  requestsLost: ["lost", "遺失", "丢失"],
+  readyPods: ["ready Pods", "就緒的 Pod", "就绪的 Pod"],
+  pageView: ["Back to the page", "回到網頁檢視", "回到网页视图"],
+  dark: ["Dark colours", "深色", "深色"],
+  light: ["Light colours", "淺色", "浅色"],
+  downloading: ["Downloading the simulator", "正在下載模擬器", "正在下载模拟器"],
+  loading: ["Loading the cluster", "正在載入叢集", "正在加载集群"],
+  terminalLabel: [
+    "Terminal. With a screen reader, press shift and tab, and go back to the page.",
+    "終端機。使用螢幕閱讀器時，請按 shift 加 tab，回到網頁檢視。",
+    "终端。使用屏幕阅读器时，请按 shift 加 tab，回到网页视图。",
+  ],
+  install: ["Install", "安裝", "安装"],
+  docs: ["Docs", "文件", "文档"],
+  share: ["Copy a link to what you did", "複製你這次操作的連結", "复制你这次操作的链接"],
+  leaveUnsaved: [
+    "Leave the lesson? The other branch, or the text in the editor, will be lost.",
+    "要離開這堂課嗎？另一個分支或編輯器裡的文字會遺失。",
+    "要离开这堂课吗？另一个分支或编辑器里的文字会丢失。",
+  ],
+  terminalView: ["Terminal view", "終端機檢視", "终端视图"],
+  menu: ["Menu", "選單", "菜单"],
+  open: ["Open a scenario or an attempt", "開啟情境檔或紀錄", "打开场景文件或记录"],
+  openFolder: ["Open a folder of lessons", "開啟課程資料夾", "打开课程文件夹"],
+  export: ["Export progress", "匯出進度", "导出进度"],
+  import: ["Import progress", "匯入進度", "导入进度"],
+  imported: ["The progress of the file was added.", "已加入檔案中的進度。", "已加入文件中的进度。"],
+  licenses: ["Licences", "授權", "许可证"],
+  close: ["Close", "關閉", "关闭"],
+  run: ["Run", "執行", "执行"],
+  exportAttempt: ["Export this attempt", "匯出這次的紀錄", "导出这次的记录"],
+  link: ["Link to this attempt", "取得這次紀錄的連結", "取得这次记录的链接"],
+  linkReady: [
+    "This address shows what happened in your cluster:",
+    "這個網址會重現你的叢集發生過的事：",
+    "这个网址会重现你的集群发生过的事：",
+  ],
+  linkTooLong: [
+    "This attempt is too long for a link. Export it and send the file.",
+    "這次的紀錄太長，放不進連結。請匯出後傳送檔案。",
+    "这次的记录太长，放不进链接。请导出后发送文件。",
+  ],
+  linkDamaged: [
+    "This link is incomplete. Ask for it again, or for the exported file.",
+    "這個連結不完整。請對方再傳一次，或改傳匯出的檔案。",
+    "这个链接不完整。请对方再传一次，或改传导出的文件。",
+  ],
+  joinTitle: ["Join the class", "加入課堂", "加入课堂"],
+  code: ["Code", "代碼", "代码"],
+  firstName: ["First name", "名字", "名字"],
+  join: ["Join", "加入", "加入"],
+  joinNote: [
+    "The teacher sees your name and what you do in the lessons. Coming from another device? Enter the code of your seat instead.",
+    "老師會看到你的名字和你在課程中的操作。從另一台裝置換過來嗎？請改為輸入座位的代碼。",
+    "老师会看到你的名字和你在课程中的操作。从另一台设备换过来吗？请改为输入座位的代码。",
+  ],
+  wrongCode: ["This is not the code of the class.", "這不是這個課堂的代碼。", "这不是这个课堂的代码。"],
+  wrongSecret: [
+    "The address does not have the teacher's secret of this class. Open the Teacher address that podlab has printed, or join as an attendee.",
+    "這個網址裡不是這個課堂的老師密鑰。請開啟 podlab 印出的 Teacher 網址，或以學員身分加入。",
+    "这个网址里不是这个课堂的老师密钥。请打开 podlab 打印的 Teacher 网址，或以学员身份加入。",
+  ],
+  unknownSeat: [
+    "The class does not know your seat any more. Join it again.",
+    "課堂裡已經沒有你的座位，請重新加入。",
+    "课堂里已经没有你的座位，请重新加入。",
+  ],
+  noLessons: ["The lessons of this site could not be loaded.", "無法載入這個網站的課程。", "无法加载这个网站的课程。"],
+  noClass: ["The class cannot be reached. Try again.", "連不上課堂，請再試一次。", "连不上课堂，请再试一次。"],
+  leave: ["Leave the class", "離開課堂", "离开课堂"],
+  leaveQuestion: [
+    "Leave the class on this device? To come back you need the code of your seat, which the teacher can tell you.",
+    "要在這台裝置上離開課堂嗎？回來時需要座位的代碼，可以問老師。",
+    "要在这台设备上离开课堂吗？回来时需要座位的代码，可以问老师。",
+  ],
+  replace: [
+    "You are in the middle of this lesson. Start it again at the instant of the link?",
+    "這堂課還在進行中。要從連結指定的時間重新開始嗎？",
+    "这堂课还在进行中。要从链接指定的时间重新开始吗？",
+  ],
+  folderTooLarge: [
+    "the folder has more than 30 MB or 20,000 files, the limits of this page. Open one of its subfolders.",
+    "資料夾超過本頁的上限 30 MB 或 20,000 個檔案。請開啟其中一個子資料夾。",
+    "文件夹超过本页的上限 30 MB 或 20,000 个文件。请打开其中一个子文件夹。",
+  ],
+  tooLarge: ["the file is larger than 1 MB, the limit of this page.", "檔案超過本頁的上限 1 MB。", "文件超过本页的上限 1 MB。"],
+  notText: [
+    "the file cannot be read as text. Save it as UTF-8.",
+    "無法以文字讀取這個檔案。請存成 UTF-8。",
+    "无法以文本读取这个文件。请保存为 UTF-8。",
+  ],
+  notStored: [
+    "The browser refuses to store more. Export your progress before you close this tab.",
+    "瀏覽器無法再儲存資料。關閉分頁前請先匯出進度。",
+    "浏览器无法再保存数据。关闭标签页前请先导出进度。",
+  ],
+  safariForgets: [
+    "Safari deletes your progress after seven days without a visit. Export it from the menu, or add this page to the Home Screen or Dock and import it there.",
+    "七天沒有造訪，Safari 就會刪除你的進度。請從選單匯出，或將本頁加入主畫面或 Dock 後在那裡匯入。",
+    "七天没有访问，Safari 就会删除你的进度。请从菜单导出，或将本页添加到主屏幕或程序坞后在那里导入。",
+  ],
+  seatFails: [
+    "If you had opened a seat, its inputs are the cause. Mark it and send it a lesson; the class goes on.",
+    "如果你剛才開啟了某個座位，原因就是它的操作。請標記它並派發課程；課堂會繼續進行。",
+    "如果你刚才打开了某个座位，原因就是它的操作。请标记它并派发课程；课堂会继续进行。",
+  ],
+  notLoaded: [
+    "podlab could not be loaded. Check the connection and reload the page.",
+    "無法載入 podlab。請檢查連線後重新整理頁面。",
+    "无法加载 podlab。请检查连接后刷新页面。",
+  ],
+  panic: [
+    "The simulation stopped because of an error in podlab.",
+    "模擬因 podlab 的錯誤而停止。",
+    "模拟因 podlab 的错误而停止。",
+  ],
+  memory: [
+    "The simulation ran out of memory; it may use 1 GB.",
+    "模擬的記憶體用完了；上限是 1 GB。",
+    "模拟的内存用完了；上限是 1 GB。",
+  ],
+  timeout: [
+    "The simulation did not answer for 20 seconds and was stopped. The scenario may be too large, or endless.",
+    "模擬 20 秒沒有回應，已被停止。情境可能太大，或永遠不會結束。",
+    "模拟 20 秒没有响应，已被停止。场景可能太大，或永远不会结束。",
+  ],
+  recovered: ["Your lesson goes on where it was.", "課程會從原來的地方繼續。", "课程会从原来的地方继续。"],
+  rewound: [
+    "Your lesson is back as it was shortly before, with time paused.",
+    "課程已回到稍早的狀態，時間暫停中。",
+    "课程已回到稍早的状态，时间暂停中。",
+  ],
+} satisfies Record<string, [string, string, string]>;
+
+export type TextId = keyof typeof TEXTS;
+
+export const language = signal(firstLanguage());
+
+/** `value` takes the place of `{}`. */
+export function text(id: TextId, value: string | number = "") {
+  const wording = TEXTS[id][Object.keys(LANGUAGES).indexOf(language.value)] ?? TEXTS[id][0];
+  return wording.replace("{}", String(value));
+}
+
+/** Until the module is there, which decides it in the same way. */
+function firstLanguage() {
+  try {
+    const tag: string = JSON.parse(load("progress") ?? "{}").language ?? navigator.language;
+    const { language, script } = new Intl.Locale(tag.replace(/@.*/, "")).maximize();
+    return Object.keys(LANGUAGES).find((known) => known === `${language}-${script}`) ?? "en";
+  } catch {
+    // A system without a locale says "C", which is no language tag.
+    return "en";
+  }
+}

@@ -1,0 +1,284 @@
+// Home: what podlab is, a cluster to break, and below it the course, the review and the exams.
+
+import { useState } from "preact/hooks";
+import { perform } from "../app.ts";
+import { News, Picture } from "../picture/picture.tsx";
+import type { Catalogue, Chapter, Command, Entry } from "../protocol.ts";
+import { parts } from "../state.ts";
+import { text } from "../texts.ts";
+import { Action, Tabs } from "./action.tsx";
+import { Icon, type IconName, Logo } from "./icon.tsx";
+import { LanguageChoice, Menu } from "./menu.tsx";
+
+/** In the order of assets/course.yaml. */
+const CHAPTER_ICONS: IconName[] = [
+  "pod",
+  "loop",
+  "search",
+  "job",
+  "power",
+  "queue",
+  "disk",
+  "workload",
+  "service",
+  "shield",
+  "node",
+  "plane",
+  "terminal",
+  "bolt",
+];
+const MARK_ICONS = { notYet: "circle", begun: "half", solved: "check", mastered: "star" } as const;
+
+/** The address names the lesson, so that a link can be copied or opened in another tab. */
+function LessonLink({
+  name,
+  command,
+  class: look,
+  children,
+}: {
+  name: string;
+  command?: Command;
+  class?: string;
+  children: preact.ComponentChildren;
+}) {
+  const onClick = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    perform(command ?? { do: "play", name });
+  };
+  return (
+    <a href={`#${encodeURIComponent(name)}`} class={look} onClick={onClick}>
+      {children}
+    </a>
+  );
+}
+
+/** An anchor would be taken for the name of a lesson. */
+function Jump({ to, children }: { to: string; children: preact.ComponentChildren }) {
+  return (
+    <button type="button" class="link" onClick={() => document.getElementById(to)?.focus()}>
+      {children}
+    </button>
+  );
+}
+
+export function Home() {
+  const catalogue = parts.catalogue.value;
+  return (
+    <div class="home">
+      <header>
+        <div class="logo">
+          <Logo />
+        </div>
+        <nav>
+          <Jump to="course">{text("course")}</Jump>
+          <Jump to="practice">{text("exams")}</Jump>
+          <LessonLink name="sandbox">{text("sandbox")}</LessonLink>
+          <a href="docs-start-first-workshop.html">{text("teachers")}</a>
+          <a href="docs.html">{text("docs")}</a>
+          <LanguageChoice />
+          <a class="button" href="docs-start-install.html">
+            <Icon name="terminal" />
+            {text("install")}
+          </a>
+        </nav>
+        <Menu />
+      </header>
+      <main>
+        <section class="hero">
+          <Welcome next={catalogue?.next} />
+          <Showcase />
+        </section>
+        {catalogue?.review.start && <Review review={catalogue.review} />}
+        {catalogue && <Course catalogue={catalogue} />}
+        {catalogue && (
+          <section>
+            <h2 id="practice" tabIndex={-1}>
+              {text("practice")}
+            </h2>
+            <Entries entries={catalogue.practice} class="cards" />
+          </section>
+        )}
+        {catalogue && !catalogue.review.start && <Review review={catalogue.review} />}
+      </main>
+    </div>
+  );
+}
+
+function Welcome({ next }: { next?: Catalogue["next"] }) {
+  return (
+    <div class="welcome">
+      <h1>
+        {text("headline")}
+        <em>{text("headlineEnd")}</em>
+      </h1>
+      <p class="lead">{text("lead")}</p>
+      <div class="buttons">
+        {next && (
+          <Action button={next.button} class="large">
+            <Icon name="right" />
+          </Action>
+        )}
+        <LessonLink name="sandbox" class="button large">
+          {text("openSandbox")}
+        </LessonLink>
+      </div>
+      {next?.isFirst && <p class="small">{text("noAccount", next.minutes)}</p>}
+      <p class="small">
+        {text("preparing")}
+        <Jump to="practice">{text("takeExam")}</Jump>
+      </p>
+    </div>
+  );
+}
+
+function Showcase() {
+  const showcase = parts.showcase.value;
+  const icons: IconName[] = ["cross", "power", "up"];
+  return (
+    <section class="showcase" aria-label={text("liveCluster")}>
+      {showcase && (
+        <>
+          <Picture figure={showcase.figure} />
+          <News news={showcase.caption === null ? showcase.figure.news : [[[showcase.caption, "plain"]]]} />
+          <div class="turn">
+            <b>{text("yourTurn")}</b>
+            {showcase.faults.map((button, index) => (
+              <Action button={button} icon={icons[index]} class="fault" />
+            ))}
+            <span class="spacer" />
+            {showcase.tools.map((button, index) => (
+              <Action button={button} icon={index === 0 ? "back" : undefined} />
+            ))}
+          </div>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Course({ catalogue: { total, paths, chapters, found } }: { catalogue: Catalogue }) {
+  const [chosen, choose] = useState<string | null>(null);
+  const folding = chapters.filter((chapter) => !chapter.isOpen);
+  const open = folding.find(({ title }) => title === chosen) ?? folding.find(({ hasNext }) => hasNext) ?? folding[0];
+  const show = (title: string) => {
+    choose(title);
+    requestAnimationFrame(() => document.querySelector("#chapter")?.scrollIntoView({ block: "nearest" }));
+  };
+
+  return (
+    <section>
+      <div class="heading">
+        <h2 id="course" tabIndex={-1}>
+          {text("theCourse")}
+        </h2>
+        <span class="total">{total}</span>
+        <Tabs tabs={paths} label={text("order")} />
+        <input
+          type="search"
+          placeholder={text("search")}
+          aria-label={text("search")}
+          autocomplete="off"
+          onInput={(event) => perform({ do: "search", words: event.currentTarget.value })}
+        />
+      </div>
+      {found && (found.length > 0 ? <Entries entries={found} class="list" /> : <p role="status">{text("noMatch")}</p>)}
+      {!found && (
+        <>
+          {chapters
+            .filter((chapter) => chapter.isOpen)
+            .map((chapter) => (
+              <div class="chapter">
+                <h3>{chapter.title}</h3>
+                <Entries entries={chapter.entries} class="list" />
+              </div>
+            ))}
+          <ul class="chapters">
+            {folding.map((chapter) => (
+              <li>
+                <ChapterCard chapter={chapter} isOpen={chapter === open} onClick={() => show(chapter.title)} />
+              </li>
+            ))}
+          </ul>
+          {open && (
+            <div id="chapter" class="chapter">
+              <h3>{open.title}</h3>
+              <Entries entries={open.entries} class="list" />
+            </div>
+          )}
+        </>
+      )}
+    </section>
+  );
+}
+
+function ChapterCard({ chapter, isOpen, onClick }: { chapter: Chapter; isOpen: boolean; onClick(): void }) {
+  return (
+    <button type="button" aria-expanded={isOpen} aria-controls="chapter" onClick={onClick}>
+      <b>
+        <Icon name={CHAPTER_ICONS[(chapter.number ?? 0) - 1] ?? "folder"} />
+        {chapter.title}
+      </b>
+      <span class="about">{chapter.about}</span>
+      <span class="progress">
+        <span class="dashes">
+          {chapter.entries.map(({ mark }) => (
+            <i class={mark} />
+          ))}
+        </span>
+        {chapter.hasNext ? text("youAreHere") : chapter.count}
+      </span>
+    </button>
+  );
+}
+
+function Entries({ entries, class: look }: { entries: Entry[]; class: string }) {
+  return (
+    <ul class={`entries ${look}`}>
+      {entries.map(({ name, title, about, note, mark, command, others }) => (
+        <li key={name} class={mark}>
+          <Icon name={MARK_ICONS[mark]} label={text(mark)} />
+          <div>
+            <LessonLink name={name} command={command}>
+              {title}
+            </LessonLink>{" "}
+            <small>{note}</small>
+            <p>{about}</p>
+            {others && (
+              <div class="others">
+                {others.map((button) => (
+                  <Action button={button} class="plain" />
+                ))}
+              </div>
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Review({ review: { summary, cards, start } }: { review: Catalogue["review"] }) {
+  return (
+    <section class={start ? "review due" : "review"}>
+      <div class="heading">
+        <h2>{text("review")}</h2>
+        <span class="total">{summary}</span>
+        {start && <Action button={start} />}
+      </div>
+      {cards.length > 0 && (
+        <ul class="entries cards">
+          {cards.map(({ title, reason }) => (
+            <li>
+              <Icon name="loop" />
+              <div>
+                <b>{title}</b>
+                <p>{reason}</p>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

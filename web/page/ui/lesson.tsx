@@ -1,0 +1,171 @@
+// A lesson: the story on the left, and on the right the picture, the time, the task and the shell.
+
+import isClass from "site:class-mode.js";
+import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { goHome } from "../app.ts";
+import type { Header as HeaderPart, Node } from "../protocol.ts";
+import { linkToAttempt } from "../site/exchange.ts";
+import { lesson, parts } from "../state.ts";
+import { text } from "../texts.ts";
+import { Action, MEANING_ICONS, Tabs } from "./action.tsx";
+import { ClassBar } from "./class.tsx";
+import { Icon, Logo } from "./icon.tsx";
+import { Markup } from "./markup.tsx";
+import { Menu } from "./menu.tsx";
+import { Shell } from "./shell.tsx";
+import { Side } from "./side.tsx";
+import { TimeBar } from "./time-bar.tsx";
+
+export function Lesson() {
+  const header = parts.header.value;
+  /** On a phone, where the picture takes its room from the story. */
+  const hidesPicture = useSignal(false);
+  if (!header) return null;
+
+  return (
+    <div class={`lesson ${hidesPicture.value ? "hides-picture" : ""}`}>
+      <Header header={header}>
+        <button
+          type="button"
+          class="button square on-phone"
+          aria-label={text("showPicture")}
+          aria-pressed={!hidesPicture.value}
+          onClick={() => (hidesPicture.value = !hidesPicture.value)}
+        >
+          <Icon name="node" />
+        </button>
+      </Header>
+      <ClassBar />
+      <main>
+        <Story />
+        <Side />
+        <TimeBar />
+        <Task />
+        <Shell />
+      </main>
+    </div>
+  );
+}
+
+function Header({ header, children }: { header: HeaderPart; children: preact.ComponentChildren }) {
+  const { steps, timeLeft, badges, tabs, hint, why, fault } = header;
+  const onHome = (event: MouseEvent) => {
+    event.preventDefault();
+    goHome();
+  };
+  return (
+    <header>
+      <div class="where">
+        {isClass ? (
+          <div class="logo">
+            <Logo />
+          </div>
+        ) : (
+          <a class="logo" href="./" aria-label={text("home")} onClick={onHome}>
+            <Logo />
+          </a>
+        )}
+        {steps && (
+          <span class="dashes" role="img" aria-label={text("steps", `${steps.done}/${steps.count}`)}>
+            {Array.from({ length: steps.count }, (_, step) => (
+              <i class={step < steps.done ? "solved" : step === steps.done ? "begun" : ""} />
+            ))}
+          </span>
+        )}
+        {timeLeft && (
+          <span class="time-left" role="timer">
+            {timeLeft}
+          </span>
+        )}
+      </div>
+      {tabs.length > 1 && <Tabs tabs={tabs} label={text("views")} />}
+      {badges.map((badge) => (
+        <span class="badge">{badge}</span>
+      ))}
+      <span class="spacer" />
+      {hint && <Action button={hint} />}
+      {why && <Action button={why} />}
+      {fault && <Action button={fault} icon="bolt" class="fault" />}
+      {children}
+      <Menu />
+    </header>
+  );
+}
+
+const countNotes = (nodes: Node[]) => nodes.filter((node) => typeof node !== "string" && node.kind === "note").length;
+
+function Story() {
+  const story = parts.story.value;
+  const element = useRef<HTMLElement>(null);
+  const notes = countNotes(story?.nodes ?? []);
+  const seen = useRef({ key: "", notes: 0 });
+  /** Where each document was left, so that the story is found again after a look at the reference. */
+  const places = useRef(new Map<string, number>());
+
+  useLayoutEffect(() => {
+    if (!story || !element.current) return;
+    if (seen.current.key !== story.key) element.current.scrollTop = story.back ? 0 : (places.current.get(story.key) ?? 0);
+    else if (notes > seen.current.notes)
+      [...element.current.querySelectorAll(".prose > .note")].at(-1)?.scrollIntoView({ block: "nearest" });
+    seen.current = { key: story.key, notes };
+  }, [story?.key, notes]);
+
+  if (!story) return null;
+  const canShare = lesson.value?.isFinished && !lesson.value.isViewing && !isClass && !story.back;
+  return (
+    <article
+      id="story"
+      ref={element}
+      tabIndex={0}
+      aria-label={text("story")}
+      aria-live="polite"
+      onScroll={(event) => places.current.set(story.key, event.currentTarget.scrollTop)}
+    >
+      <div key={story.key} class="prose">
+        {story.back && <Action button={story.back} icon="left" class="plain back" />}
+        {story.label && <div class="eyebrow">{story.label}</div>}
+        <h1>{story.title}</h1>
+        <Markup nodes={story.nodes} />
+        {canShare && (
+          <div class="buttons">
+            <button type="button" class="button" onClick={linkToAttempt}>
+              {text("share")}
+            </button>
+          </div>
+        )}
+      </div>
+    </article>
+  );
+}
+
+function Task() {
+  const task = parts.task.value;
+  if (!task) return null;
+  const { label, title, met, next, button } = task;
+  const icon = next && MEANING_ICONS[next.meaning];
+  return (
+    <section class="task" aria-label={text("task")}>
+      <span class="eyebrow">{label}</span>
+      <div>
+        <b>{title}</b>
+        {/* A countdown would be read out each second. */}
+        <ul aria-live={next && /\d/.test(next.text) ? "off" : "polite"}>
+          {met.map((words) => (
+            <li class="good met">
+              <Icon name="check" label={text("solved")} />
+              <span>{words}</span>
+            </li>
+          ))}
+          {next && (
+            <li class={next.meaning}>
+              {icon && <Icon name={icon} />}
+              {next.text}
+            </li>
+          )}
+        </ul>
+      </div>
+      {button && <Action button={button} />}
+    </section>
+  );
+}

@@ -1,0 +1,106 @@
+// The whole page: home, a lesson, the form of a class or the terminal view, with what may lie over any of them.
+
+import isClass from "site:class-mode.js";
+import { chooseView, perform } from "../app.ts";
+import { isTeacher, joinForm } from "../site/class.ts";
+import { lesson, notice, parts, view, waiting } from "../state.ts";
+import { text } from "../texts.ts";
+import { focusShell, MEANING_ICONS } from "./action.tsx";
+import { ClassBar, JoinForm } from "./class.tsx";
+import { Dialog } from "./dialog.tsx";
+import { Home } from "./home.tsx";
+import { Icon, Logo } from "./icon.tsx";
+import { Lesson } from "./lesson.tsx";
+import { Menu } from "./menu.tsx";
+
+export function Page() {
+  const isTerminal = view.value === "terminal" && !joinForm.value;
+  return (
+    <>
+      {joinForm.value ? <JoinForm form={joinForm.value} /> : !isTerminal && <Screen />}
+      <TerminalFrame isShown={isTerminal} />
+      {!isTerminal && <Dialog />}
+      <div class="overlays">
+        <Progress />
+        <Notice />
+        <div role="status">{!isTerminal && <Message />}</div>
+      </div>
+    </>
+  );
+}
+
+function Screen() {
+  if (parts.header.value) return <Lesson key={lesson.value?.name} />;
+  if (isClass) return <ClassBar />;
+  // A link to a lesson shows no home on its way there.
+  return parts.catalogue.value || parts.showcase.value || !waiting.value ? <Home /> : null;
+}
+
+/** It is always there, since xterm.js keeps its element. */
+function TerminalFrame({ isShown }: { isShown: boolean }) {
+  return (
+    <div class="terminal-view" hidden={!isShown}>
+      {isShown && (
+        <header>
+          <h1 class="logo">
+            <Logo />
+          </h1>
+          {!(isClass && isTeacher()) && (
+            <button type="button" class="button" onClick={() => chooseView("page")}>
+              {text("pageView")}
+            </button>
+          )}
+          <Menu />
+        </header>
+      )}
+      <main id="terminal" />
+    </div>
+  );
+}
+
+function Progress() {
+  if (!waiting.value || joinForm.value) return null;
+  const { percent, isForDownload } = waiting.value;
+  return (
+    <label id="loading" class="toast">
+      {text(isForDownload && percent < 100 ? "downloading" : "loading")}
+      <progress max={100} value={percent} />
+    </label>
+  );
+}
+
+function Notice() {
+  const close = () => {
+    notice.value = null;
+    focusShell();
+  };
+  if (notice.value === null) return null;
+  return (
+    <div id="notice" class="toast">
+      <p role="alert">{notice.value}</p>
+      <button type="button" class="button" onClick={close}>
+        {text("close")}
+      </button>
+    </div>
+  );
+}
+
+function Message() {
+  const message = parts.message.value;
+  if (!message) return null;
+  const icon = MEANING_ICONS[message.meaning];
+  return (
+    <div class={`toast message ${message.meaning}`}>
+      {icon && <Icon name={icon} />}
+      <p>{message.text}</p>
+      <button
+        type="button"
+        class="button square plain"
+        aria-label={text("close")}
+        onClick={() => perform({ do: "dismiss" }).then(focusShell)}
+      >
+        <Icon name="cross" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,303 @@
+// The shell. The module has the terminal; this shows its lines as text, which can be scrolled, found and copied, and sends it keys.
+
+import { useSignal } from "@preact/signals";
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { ask, perform } from "../app.ts";
+import type { ShellLine, Shell as ShellPart } from "../protocol.ts";
+import { parts, transcript } from "../state.ts";
+import { text } from "../texts.ts";
+import { Action, act, focusShell, isTouch, Tabs } from "./action.tsx";
+import { cellsIn, report } from "./cell-size.ts";
+import { Icon } from "./icon.tsx";
+import { Lines, RunText } from "./runs.tsx";
+import { encodeKey, keysBetween } from "./terminal-keys.ts";
+import { useSize } from "./use-size.ts";
+
+/** On a phone, commands print as on a terminal of this width, and the shell scrolls sideways. */
+const COLUMNS_MIN = 80;
+/** The shell's share of the window's height, in percent. */
+const HEIGHT = { least: 12, usual: 24, most: 70, step: 4 };
+/** The keys that a phone's keyboard lacks. */
+const TOUCH_KEYS = {
+  tab: "\t",
+  "↑": "\x1b[A",
+  "↓": "\x1b[B",
+  "←": "\x1b[D",
+  "→": "\x1b[C",
+  "ctrl-c": "\x03",
+  "-": "-",
+  "|": "|",
+};
+const PROGRAM_KEYS = {
+  esc: "\x1b",
+  "↑": "\x1b[A",
+  "↓": "\x1b[B",
+  "←": "\x1b[D",
+  "→": "\x1b[C",
+  "ctrl-o": "\x0f",
+  "ctrl-x": "\x18",
+  "ctrl-k": "\x0b",
+};
+
+const type = (data: string) => ask({ type: "keys", data });
+const input = () => document.querySelector<HTMLTextAreaElement>("#shell-input");
+
+export function Shell() {
+  const shell = parts.shell.value;
+  const height = useSignal(HEIGHT.usual);
+  if (!shell) return null;
+
+  const look = `shell ${shell.isLarge ? "large" : ""} ${shell.isIdle ? "idle" : ""} ${shell.isProgram ? "program" : ""}`;
+  const button = (key: "newShell" | "largeShell", icon: "plus" | "expand") => (
+    <button
+      type="button"
+      class="button square plain"
+      aria-label={text(key)}
+      title={text(key)}
+      onClick={(event) => act({ do: "press", key }, event)}
+    >
+      <Icon name={icon} />
+    </button>
+  );
+  return (
+    <section class={look} aria-label={text("shell")} style={{ "--height": `${height.value}dvh` }}>
+      <Edge
+        height={height.value}
+        onMove={(percent) => (height.value = Math.round(Math.max(HEIGHT.least, Math.min(HEIGHT.most, percent))))}
+      />
+      {shell.tabs.length > 0 && <Tabs tabs={shell.tabs} label={text("shell")} />}
+      <div class="tools">
+        {button("newShell", "plus")}
+        {button("largeShell", "expand")}
+      </div>
+      <Screen shell={shell} />
+      <KeySheet />
+      <Input isProgram={shell.isProgram} />
+      <TouchKeys keys={shell.isProgram ? PROGRAM_KEYS : TOUCH_KEYS} />
+    </section>
+  );
+}
+
+function Edge({ height, onMove }: { height: number; onMove(percent: number): void }) {
+  const onPointerMove = (event: PointerEvent) => {
+    if ((event.currentTarget as Element).hasPointerCapture(event.pointerId)) onMove(100 - (100 * event.clientY) / innerHeight);
+  };
+  const onKeyDown = ({ key }: KeyboardEvent) => {
+    if (key === "ArrowUp" || key === "ArrowDown") onMove(height + (key === "ArrowUp" ? HEIGHT.step : -HEIGHT.step));
+  };
+  return (
+    <hr
+      class="edge"
+      tabIndex={0}
+      aria-label={text("shellSize")}
+      aria-valuenow={height}
+      aria-valuemin={HEIGHT.least}
+      aria-valuemax={HEIGHT.most}
+      onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+      onPointerMove={onPointerMove}
+      onKeyDown={onKeyDown}
+    />
+  );
+}
+
+/** Preact does not look into an element that it is given again, so a key costs as little after a thousand lines as after one. */
+const drawn = new WeakMap<ShellLine, VNode>();
+const hasCursor = (line: ShellLine) => line.runs.some((run) => run.traits?.includes("cursor"));
+
+function drawLine(line: ShellLine, number: number) {
+  const element = drawn.get(line) ?? (
+    <div key={number} class={line.isRigid ? "rigid" : ""}>
+      {line.runs.map((run) => (
+        <RunText run={run} />
+      ))}
+    </div>
+  );
+  drawn.set(line, element);
+  return element;
+}
+
+function Screen({ shell }: { shell: ShellPart }) {
+  const { first, cleared, lines } = transcript.value;
+  const [element, size] = useSize<HTMLDivElement>();
+  const isAtEnd = useRef(true);
+
+  const start = Math.max(0, cleared - first);
+  const cursorAt = shell.isProgram ? -1 : lines.findLastIndex(hasCursor);
+  const current = lines[cursorAt];
+  const done = lines.slice(start, current ? cursorAt : undefined).map((line, index) => drawLine(line, first + start + index));
+  const typed = current?.runs.map((run) => run.text).join("");
+
+  useLayoutEffect(() => {
+    if (!element.current || size.width === 0) return;
+    const { columns, rows } = cellsIn(element.current);
+    report("shell", { columns: shell.isProgram ? columns : Math.max(columns, COLUMNS_MIN), rows: Math.max(rows, 2) });
+  }, [size, shell.isProgram]);
+
+  // Output does not take the learner away from what they have scrolled back to, but typing does.
+  useLayoutEffect(() => {
+    isAtEnd.current = true;
+    element.current?.scrollTo({ left: 0 });
+  }, [typed]);
+  useLayoutEffect(() => {
+    if (isAtEnd.current && !shell.isProgram) element.current?.scrollTo({ top: element.current.scrollHeight });
+  });
+  const onScroll = ({ currentTarget: it }: { currentTarget: Element }) => {
+    isAtEnd.current = it.scrollTop + it.clientHeight >= it.scrollHeight - 30;
+  };
+
+  const onClick = () => {
+    if (!getSelection()?.isCollapsed) return;
+    input()?.focus({ preventScroll: true });
+    if (shell.isIdle) perform({ do: "press", key: "shell" });
+  };
+  return (
+    // biome-ignore lint/a11y: the keys go to the input below
+    <div class="screen" ref={element} tabIndex={0} onScroll={onScroll} onClick={onClick}>
+      {shell.earlier.length > 0 && cleared === 0 && (
+        <div class="rigid">
+          <Lines lines={shell.earlier} />
+        </div>
+      )}
+      {shell.welcome && <div class="hint">{shell.welcome}</div>}
+      <div role={shell.isProgram ? undefined : "log"}>{done}</div>
+      {current && (
+        <div class="current">
+          {current.runs.map((run) => (
+            <RunText run={run} />
+          ))}
+          {shell.suggestion && (
+            // biome-ignore lint/a11y: the right arrow does the same
+            <span class="suggestion" title={text("takeSuggestion")} onClick={() => type("\x1b[C")}>
+              {shell.suggestion}
+              <kbd>→</kbd>
+            </span>
+          )}
+          {shell.status && <span class="waiting"> {shell.status}</span>}
+        </div>
+      )}
+      {current && lines.slice(cursorAt + 1).map((line, index) => drawLine(line, first + cursorAt + 1 + index))}
+    </div>
+  );
+}
+
+const isField = (target: EventTarget | null) =>
+  target instanceof Element && target.closest("input:not([type=range]), textarea, select, dialog") !== null;
+
+/** It cannot be seen, and holds only what an input method or a phone's keyboard is composing. */
+function Input({ isProgram }: { isProgram: boolean }) {
+  /** What of its text has been typed at the terminal. */
+  const sent = useRef("");
+  const empty = (field: HTMLTextAreaElement) => {
+    field.value = "";
+    sent.current = "";
+  };
+
+  // Before the first paint, so that no key is lost.
+  useLayoutEffect(() => {
+    focusShell();
+    // Letters and pastes are meant for the shell, wherever the last click has left the focus.
+    const onKey = (event: KeyboardEvent) => {
+      const isLetter = /^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey;
+      const isAdrift = event.target === document.body || (event.target as Element).matches(".shell .screen, .cells");
+      const isKey = isAdrift && encodeKey(event, false) !== null && !/^(Tab|Page.*)$/.test(event.key);
+      if (isField(event.target) || !(isLetter || isKey)) return;
+      input()?.focus({ preventScroll: true });
+      event.preventDefault();
+      input()?.dispatchEvent(new KeyboardEvent("keydown", event));
+    };
+    const onPaste = (event: ClipboardEvent) => {
+      if (isField(event.target) && event.target !== input()) return;
+      event.preventDefault();
+      focusShell();
+      ask({ type: "paste", text: event.clipboardData?.getData("text/plain") ?? "" });
+    };
+    addEventListener("keydown", onKey);
+    addEventListener("paste", onPaste);
+    return () => {
+      removeEventListener("keydown", onKey);
+      removeEventListener("paste", onPaste);
+    };
+  }, []);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const scrolled = scrolledBy(event, isProgram);
+    const data = scrolled ? null : encodeKey(event, isProgram);
+    if (scrolled || data !== null) event.preventDefault();
+    scrolled?.scrollBy({ top: (event.key.endsWith("Up") ? -0.8 : 0.8) * scrolled.clientHeight });
+    if (data === null) return;
+    empty(event.currentTarget as HTMLTextAreaElement);
+    type(data);
+  };
+  const onInput = (event: Event) => {
+    const field = event.currentTarget as HTMLTextAreaElement;
+    const isComposing = event instanceof InputEvent && event.isComposing;
+    // A phone's keyboard composes every word. An input method's letters are not yet the text that is meant.
+    if (isComposing && !(isTouch.matches && /^[ -~]*$/.test(field.value))) return;
+
+    const data = keysBetween(sent.current, field.value);
+    sent.current = field.value;
+    if (!isComposing) empty(field);
+    if (data) type(data);
+  };
+  return (
+    <textarea
+      id="shell-input"
+      rows={1}
+      aria-label={text("shellInput")}
+      autocomplete="off"
+      autocapitalize="off"
+      {...{ autocorrect: "off" }}
+      spellcheck={false}
+      enterkeyhint="go"
+      onKeyDown={onKeyDown}
+      onInput={onInput}
+      onCompositionEnd={onInput}
+    />
+  );
+}
+
+/** The element that a key scrolls, where a terminal would scroll a pane. */
+function scrolledBy({ key, shiftKey }: KeyboardEvent, isProgram: boolean) {
+  const isArrow = key === "ArrowUp" || key === "ArrowDown";
+  const isPage = key === "PageUp" || key === "PageDown";
+  if (isArrow && shiftKey) return document.querySelector("#story");
+  if (parts.shell.value?.isIdle) return isArrow || isPage ? document.querySelector(".long-text") : null;
+  return isPage && !isProgram ? document.querySelector(".shell .screen") : null;
+}
+
+function TouchKeys({ keys }: { keys: Record<string, string> }) {
+  // The input keeps the focus, so that the keyboard stays.
+  const keepFocus = (event: Event) => event.preventDefault();
+  return (
+    <div class="touch-keys" onPointerDown={keepFocus}>
+      {Object.entries(keys).map(([name, data]) => (
+        <button type="button" onClick={() => type(data)}>
+          {name}
+        </button>
+      ))}
+      <button type="button" class="done" onClick={() => input()?.blur()}>
+        {text("hideKeyboard")}
+      </button>
+    </div>
+  );
+}
+
+/** What esc opens. */
+function KeySheet() {
+  const groups = parts.sheet.value;
+  if (!groups) return null;
+  return (
+    <div class="key-sheet">
+      <p role="status">{text("keysLead")}</p>
+      {groups.map(({ title, keys }) => (
+        <fieldset>
+          <legend>{title}</legend>
+          {keys.map((button) => (
+            <Action button={button} class="plain" />
+          ))}
+        </fieldset>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,289 @@
+// Lessons, exams and the reference on the page, played with a mouse, with a keyboard and by touch. PODLAB_SITE names the site.
+
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { test } from "node:test";
+import YAML from "yaml";
+import { assertAccessible, visit } from "./harness.mjs";
+
+const COMPUTER = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"], serviceWorkers: "block" };
+const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, colorScheme: "light", serviceWorkers: "block" };
+const CHAPTER = ["first-pod", "first-manifest", "first-deployment", "first-service", "first-config", "first-volume", "first-rollout", "capstone-guestbook"];
+const SOLUTION = "kubectl set resources deployment web --requests=cpu=250m";
+
+const readFromRoot = (file) => fs.readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
+const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
+
+/** Waits until the shell has run all that it was given, and shows an empty prompt. */
+const prompted = (page) =>
+  page.waitForFunction(() => [...document.querySelectorAll(".shell .current > .run")].map((run) => run.textContent).join("").trimEnd().endsWith("$"));
+
+/** Clicks whatever the story offers for a line of a solution. What a learner has to write is pasted. */
+async function follow(page, line) {
+  const wayOn = page.getByRole("region", { name: "Task" }).getByRole("button");
+  const seconds = async () => (await page.locator(".clock b").innerText()).split(":").reduce((sum, part) => 60 * sum + Number(part), 0);
+  const step = () => page.locator("#story .eyebrow").first().innerText();
+  const goOn = async () => {
+    const before = await step();
+    await wayOn.click();
+    await page.locator("#story .eyebrow").first().filter({ hasNotText: before }).waitFor();
+  };
+
+  const [word, argument] = line.split(/\s/);
+  // Each goal that is reached sets the speed back.
+  if (word.startsWith("wait")) await page.getByRole("combobox", { name: "Speed" }).selectOption("10×");
+  if (word === "wait-goal") return goOn();
+  if (word === "wait") {
+    for (const until = (await seconds()) + Number.parseInt(argument, 10); (await seconds()) < until; ) await page.waitForTimeout(100);
+    return;
+  }
+  if (await page.getByText("Goal reached.").isVisible()) await goOn();
+  if (await page.locator("button.choice").first().isVisible()) await page.locator("button.choice").first().click();
+  if (word === "next") return goOn();
+
+  const written = word === "write" ? `cat > ${argument} <<'EOF'${line.slice(line.indexOf("\n"))}EOF` : line;
+  const command = written.replace("pod $(pod app=shop)", "$(kubectl get pods -l app=shop -o name | head -1)");
+  const offered = page.locator("#story").getByRole("button", { name: `Run ${command}`, exact: true });
+  const echoes = page.getByRole("log").locator("div", { hasText: command.split("\n")[0] });
+  const before = await echoes.count();
+  if (await offered.first().isVisible()) {
+    await offered.first().click();
+  } else {
+    await page.evaluate((text) => navigator.clipboard.writeText(text), command);
+    await page.locator(".shell .screen").click({ position: { x: 5, y: 5 } });
+    await page.keyboard.press("Control+v");
+    await page.keyboard.press("Enter");
+  }
+  await echoes.nth(before).waitFor({ state: "attached" });
+  // A job in the background prints behind the prompt.
+  if (!command.endsWith("&")) await prompted(page);
+}
+
+test("the first chapter is played from home to its end with the mouse", () =>
+  visit(COMPUTER, async ({ page, url, sees, click, picture }) => {
+    await page.goto(url);
+    await click("Run your first Pod");
+
+    for (const name of CHAPTER) {
+      const { spec } = YAML.parse(readFromRoot(`scenarios/${name}.yaml`));
+      await page.getByRole("heading", { level: 1, name: spec.title.en }).waitFor();
+      for (const line of spec.solutions[0].run) await follow(page, line);
+      await follow(page, "wait-goal");
+      await sees("Solved in");
+      await picture(`chapter-${name}`);
+      if (name !== CHAPTER.at(-1)) await click(/^Next: /);
+    }
+
+    await page.getByRole("link", { name: "podlab: all lessons" }).click();
+    await sees(`${CHAPTER.length} of 98 solved`);
+  }));
+
+test("a lesson is found and solved with the keyboard alone, and the tab key reaches the picture", () =>
+  visit(COMPUTER, async ({ page, url, sees, press, enter }) => {
+    const tabTo = async (target, key = "Tab") => {
+      await target.waitFor();
+      for (let presses = 0; !(await target.evaluate((element) => element === document.activeElement)); presses++) {
+        assert.ok(presses < 40, `the keyboard does not reach ${target}`);
+        await press(key);
+      }
+    };
+    await page.goto(url);
+    await tabTo(page.getByRole("searchbox"));
+    await page.keyboard.type("pending idle");
+    await page.getByRole("link", { name: "Run your first Pod" }).waitFor({ state: "hidden" });
+    await tabTo(page.getByRole("link", { name: "Pending on idle nodes" }));
+    await press("Enter");
+    await sees("Guess first");
+
+    await tabTo(page.locator(".card[tabindex='0']"), "Shift+Tab");
+    await press("ArrowDown", "Enter");
+    await page.locator(".card-menu").waitFor();
+    await press("Escape");
+
+    await enter("1");
+    await sees("Go on");
+    await press("Enter");
+    await sees("step 2 of 2");
+    await press("Escape", "w");
+    await sees("node-1 is Ready");
+    await press("Enter");
+    await sees("step 2 of 2");
+    await enter(SOLUTION);
+    await press("Escape", "+", "+", "+", "Escape");
+    await sees("Goal reached");
+    await press("Enter");
+    await sees("Solved in");
+  }));
+
+test("on a phone a lesson is solved by taps, commands complete, wide output scrolls and a container's shell echoes", () =>
+  visit(PHONE, async ({ page, url, sees, enter, picture }) => {
+    const tap = (name) => page.getByRole("button", { name, exact: typeof name === "string" }).last().tap();
+    const shell = page.locator(".shell .screen");
+    await page.goto(url);
+    await page.getByRole("searchbox").fill("pending idle");
+    await page.getByRole("link", { name: "Pending on idle nodes" }).tap();
+    await tap("Run kubectl get pods -o wide");
+    await sees("NOMINATED NODE");
+    assert.ok(await shell.evaluate((element) => element.scrollWidth > 2 * element.clientWidth));
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+    await tap(/It counts the most CPU/);
+    await tap("Go on");
+
+    await tap(/^Pod .*Pending/);
+    await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
+    await sees("Insufficient cpu");
+    await picture("phone-why");
+    await tap("Back to the story");
+
+    for (const name of ["Hint", "Hint", "Hint", SOLUTION]) await tap(name);
+    await page.getByRole("combobox", { name: "Speed" }).selectOption("10×");
+    await tap("Go on");
+    await sees("Solved in");
+
+    await shell.tap();
+    await page.keyboard.insertText("kubectl exe");
+    await tap("tab");
+    await sees("$ kubectl exec ");
+    await enter("-it deploy/web -- sh");
+    await sees("# ");
+    await enter("echo $((6 * 7))");
+    await sees(/# echo \$\(\(6 \* 7\)\)\s*42/);
+    await picture("phone-shell");
+    await enter("exit");
+    await prompted(page);
+    await tap("Done");
+    await tap(/^Next: Running out of memory/);
+    await page.getByRole("heading", { name: "Running out of memory" }).waitFor();
+  }));
+
+test("YAML goes from the reference into vim and back out, unchanged and without what stands beside it", () =>
+  visit(COMPUTER, async ({ page, url, sees, press, click, enter }) => {
+    await page.goto(`${url}#sandbox`);
+    await prompted(page);
+    await enter("docs probes");
+    await click("Copy");
+    await sees("Copied");
+    const example = await clipboard(page);
+    assert.equal(YAML.parse(example).kind, "Pod");
+
+    await enter("vim probe.yaml");
+    const rows = page.getByRole("region", { name: "Shell" }).locator(".screen > div > div");
+    await rows.nth(25).waitFor();
+    await press("i", "Control+v");
+    await page.locator(".shell").getByText("readinessProbe").waitFor();
+    const lines = example.trimEnd().split("\n");
+    const [first, last] = [await rows.first().boundingBox(), await rows.nth(lines.length - 1).boundingBox()];
+    await page.mouse.move(first.x + 1, first.y + 10);
+    await page.mouse.down();
+    await page.mouse.move(last.x + last.width - 100, last.y + 10, { steps: 3 });
+    await page.mouse.up();
+    await page.evaluate(() => navigator.clipboard.writeText(""));
+    await press("Control+c");
+    assert.equal((await clipboard(page)).trimEnd(), example.trimEnd());
+
+    await press("Escape");
+    await enter(":wq");
+    await prompted(page);
+    await enter("kubectl apply -f probe.yaml");
+    await sees("pod/shop created");
+  }));
+
+test("ctrl-w in the shell asks before the tab closes, and any other way out does not", () =>
+  visit(COMPUTER, async ({ page, url }) => {
+    const questions = [];
+    page.on("dialog", (dialog) => questions.push(dialog.type()) && dialog.accept());
+    await page.goto(`${url}#sandbox`);
+    await prompted(page);
+    await page.keyboard.type("get pods");
+    await page.reload();
+    assert.deepEqual(questions, []);
+
+    // A headless browser has no shortcut to close a tab, but the page sees the same: ctrl goes down, and it is left.
+    await prompted(page);
+    await page.keyboard.type("get pods");
+    await page.keyboard.down("Control");
+    await page.goto("about:blank");
+    assert.deepEqual(questions, ["beforeunload"]);
+  }));
+
+test("the time bar is dragged into the past, from where the cluster is rewound and forked", () =>
+  visit(COMPUTER, async ({ page, url, sees, click, enter }) => {
+    await page.goto(`${url}#sandbox@20s`);
+    await sees("0:20");
+    const { x, y, width, height } = await page.getByRole("slider").boundingBox();
+    await page.mouse.move(x + width - 7, y + height - 12);
+    await page.mouse.down();
+    await page.mouse.move(x + 0.53 * width, y + height - 12, { steps: 5 });
+    await page.mouse.up();
+    await sees(/0:10\s*in the past/);
+
+    await click("Rewind to here");
+    await sees(/0:10\s*paused/);
+    await click("Fork");
+    await enter("kubectl run only-in-b --image=nginx");
+    await page.locator(".comparison").getByRole("cell", { name: /only-in-b/ }).waitFor();
+  }));
+
+for (const [device, options, colorScheme] of [["computer", COMPUTER, "light"], ["computer", COMPUTER, "dark"], ["phone", PHONE, "light"]]) {
+  test(`axe finds nothing on a ${device} in ${colorScheme} colours, and with reduced motion nothing moves`, () =>
+    visit({ ...options, colorScheme, reducedMotion: "reduce" }, async ({ page, url, sees, click, picture }) => {
+      const check = async (text) => {
+        await sees(text);
+        await assertAccessible(page);
+        assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
+        assert.equal(await page.locator(".requests[style]").count(), 0);
+        await picture(`${device}-${colorScheme}-${text}`);
+      };
+      await page.goto(url);
+      await check("Build a shop");
+
+      await page.goto(`${url}#pending-cpu`);
+      await check("Guess first");
+      await click("Why?");
+      await check("Back to the story");
+      await click("Break something");
+      await page.getByRole("dialog").waitFor();
+      await check("Break something");
+
+      await page.goto(`${url}#exam-ckad-1`);
+      await check("The whole exam");
+      await click("Hand in");
+      await click("Yes");
+      await check("Lessons to repeat");
+    }));
+}
+
+test("in the terminal view, three lessons are played from home to solved with the mouse alone", async () => {
+  const lessons = readFromRoot("tests/it/mouse/lessons.txt").trim().split(/\r?\n\r?\n/).filter((paragraph) => !paragraph.startsWith("#"));
+  assert.equal(lessons.length, 3);
+
+  await visit({ viewport: { width: 1280, height: 1000 } }, async ({ page, url, sees, click: clickButton, place, picture }) => {
+    const click = async (text) => page.mouse.click(...(await place(text)));
+    const steps = {
+      click,
+      see: sees,
+      run: async (text) => page.mouse.dblclick(...(await place(text))),
+      async until(text) {
+        await click("‖ paused");
+        await sees(text);
+        await click("▶ ");
+        await sees("‖ paused");
+      },
+    };
+
+    await page.goto(url);
+    await clickButton("Menu");
+    await clickButton("Terminal view");
+    for (const [index, lesson] of lessons.entries()) {
+      for (const step of lesson.split(/\r?\n/)) await steps[step.split(" ")[0]](step.replace(/^\w+ /, ""));
+      await picture(`mouse-${index}`);
+      await page.goBack();
+      await sees("Chapters");
+    }
+
+    await page.reload();
+    await sees("Chapters");
+    await clickButton("Back to the page");
+    await sees("3 of 98 solved");
+  });
+});
