@@ -23,6 +23,15 @@ const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
 /// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes
 /// the list.
 const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
+const NO_SITE: &str = "this podlab came without its browser version, which is built separately.
+Run this in podlab's source folder. It needs Node 20 and Python 3, and takes about ten minutes:
+
+  rustup target add wasm32-unknown-unknown
+  node web/build.mjs --quick --debug
+  cargo run -- web
+
+A podlab that is installed elsewhere finds the result with `podlab web --site target/site`.
+The packages in docs/start/install.md come with the browser version";
 /// The file of a site that has its own lessons; `docs/guides/browser.md` describes it.
 const LESSONS_FILE: &str = "lessons.json";
 
@@ -114,10 +123,7 @@ fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
     // The program may have been started through a link.
     let program = std::env::current_exe()?.canonicalize()?;
     let mut folders = SITE_FOLDERS.into_iter().map(|folder| program.with_file_name(folder));
-    folders.find(|folder| is_site(folder)).context(
-        "this podlab came without its browser version; install a package, or run `node web/build.mjs` in the source folder \
-         and name the result with --site",
-    )
+    folders.find(|folder| is_site(folder)).context(NO_SITE)
 }
 
 fn is_site(folder: &Path) -> bool {
