@@ -43,7 +43,7 @@ export function Picture({ figure, onChoose, overlay }: Props) {
   const boxOf = (key: string) => drawing?.layout.cards.find(({ card }) => card.key === key);
   const scrolls = drawing && (drawing.layout.height > height || drawing.layout.width > width);
   return (
-    <div class="picture" ref={element} tabIndex={scrolls && !onChoose ? 0 : undefined}>
+    <div class={scrolls ? "picture scrolls" : "picture"} ref={element} tabIndex={scrolls && !onChoose ? 0 : undefined}>
       {drawing && <Drawing {...drawing} onChoose={onChoose} />}
       {drawing && overlay?.(boxOf, { x: 0, y: element.current?.scrollTop ?? 0, width, height })}
       <div class="unseen">
