@@ -127,6 +127,13 @@ fn only_the_first_mention_of_a_term_opens_its_entry() {
 }
 
 #[test]
+fn a_single_sign_is_a_key_only_in_a_paragraph_that_has_named_esc() {
+    let story =
+        story_of("Press `esc +`, and then `-`.\n\nRemove the taint with a `-`, and ask for `/`.");
+    assert_eq!(each(&story, "action", "keys"), ["esc +", "-"]);
+}
+
+#[test]
 fn a_letter_sends_only_the_line_that_it_is_on() {
     let mut visitor = Visitor::at("first-pod");
     visitor.app.on(Event::Paste("x".to_owned()));

@@ -3,7 +3,7 @@
 //! The Markdown may be a stranger's. HTML in it stays text, a link leads only to the web or to mail,
 //! and an image is shown only if the text itself holds it.
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag as Start};
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag as Start, TagEnd};
 use ratatui::style::Style;
 
 use podlab_scenario::glossary::{self, Entry};
@@ -33,6 +33,8 @@ pub(crate) struct Reader<'r> {
     pub(crate) links_names: bool,
     /// Whether the text will stand in a button or a definition, where nothing can be clicked.
     is_inert: bool,
+    /// Whether the paragraph has named esc. Only then is a single sign, such as `-`, taken for a key.
+    follows_esc: bool,
 }
 
 /// An element whose end has not come yet.
@@ -49,7 +51,15 @@ impl<'r> Reader<'r> {
 
     pub(crate) fn inert(context: &'r ScreenContext<'r>) -> Self {
         let (marked, claimed) = (Vec::new(), Vec::new());
-        Self { context, marked, suggested: None, claimed, links_names: false, is_inert: true }
+        Self {
+            context,
+            marked,
+            suggested: None,
+            claimed,
+            links_names: false,
+            is_inert: true,
+            follows_esc: false,
+        }
     }
 
     /// The term of this entry is not marked from now on.
@@ -115,7 +125,8 @@ impl<'r> Reader<'r> {
                 }
                 Event::Start(_) => too_deep += 1,
                 Event::End(_) if too_deep > 0 => too_deep -= 1,
-                Event::End(_) => {
+                Event::End(end) => {
+                    self.follows_esc &= !matches!(end, TagEnd::Paragraph | TagEnd::Item);
                     let closed =
                         self.close(open.pop().expect("an end follows its start"), is_in_head);
                     open.last_mut().map_or(&mut nodes, |it| &mut it.children).extend(closed);
@@ -226,6 +237,9 @@ impl<'r> Reader<'r> {
             named.or_else(|| glossary::find(code.strip_prefix("docs ")?))
         };
 
+        self.follows_esc |= code.split(' ').next() == Some("esc");
+        let key = named_key(code).filter(|_| self.follows_esc || code.len() > 1);
+
         Node::Action(match self.claimed.iter().position(|it| it.label == code.trim()) {
             _ if self.is_inert => return Tag::Code.with_text(code),
             Some(place) => self.claimed.remove(place),
@@ -233,7 +247,7 @@ impl<'r> Reader<'r> {
             None if is_inline_command(code) => {
                 Button::new(code, Command::Run { line: code.to_owned(), node: None })
             }
-            None if let Some(key) = named_key(code) => {
+            None if let Some(key) = key => {
                 let command = Command::NamedKey { name: code.to_owned() };
                 Button::new(self.context.text(key.hint), command).with_keys(code)
             }
