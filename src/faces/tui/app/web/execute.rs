@@ -73,10 +73,10 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
             to_screen(ui, ui.stack.story_depth(), &[Action::Select(index), Action::Enter]);
         }
         Command::Run { line, node } => shell::run_from_story(ui, &line, node.as_deref()),
-        Command::Paste { text } => {
-            if ui.active.as_ref().is_some_and(|active| active.has_full_screen_program()) {
-                pages::copy_file(ui, &text);
-            }
+        Command::Paste { text }
+            if ui.active.as_ref().is_some_and(|it| it.has_full_screen_program()) =>
+        {
+            pages::copy_file(ui, &text);
         }
         Command::NamedKey { name } => {
             named_key(&name).into_iter().for_each(|key| perform(ui, Target::Key(key.action)));
