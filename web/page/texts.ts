@@ -64,7 +64,6 @@ const TEXTS = {
   right: ["right", "正確", "正确"],
   wrong: ["wrong", "錯誤", "错误"],
   ran: ["ran", "已執行", "已运行"],
-  runAgain: ["Run again", "再執行一次", "再运行一次"],
   copy: ["Copy", "複製", "复制"],
   copied: ["Copied", "已複製", "已复制"],
   shell: ["Shell", "Shell", "Shell"],
