@@ -194,7 +194,8 @@ test("ctrl-w in the shell asks before the tab closes, and any other way out does
     page.on("dialog", (dialog) => questions.push(dialog.type()) && dialog.accept());
     await page.goto(`${url}#sandbox`);
     await prompted(page);
-    await page.keyboard.type("get pods");
+    // A browser only asks after a key. This one leaves nothing at the prompt, which the reload would restore.
+    await page.keyboard.press("Enter");
     await page.reload();
     assert.deepEqual(questions, []);
 
