@@ -6,26 +6,38 @@
 
 use std::collections::VecDeque;
 
+use podlab_engine::SimDuration;
 use podlab_guest_common::stdio::{LineReader, terminal};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, SocketOutcome};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Context, Guest, GuestContext, Output, Reply};
+use podlab_machine::http;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::OpenKind;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
-use podlab_machine::{http, ready};
 
 use super::CommandError;
 use super::options::Options;
+
+/// With `-k`, the command runs for so many clients at once. Source: ncat's default of `--max-conns`.
+const CLIENTS_MAX: usize = 100;
+/// A process waits for one pipe only, so it looks at those of further clients this often.
+const POLL_INTERVAL: SimDuration = SimDuration::from_millis(50);
 
 #[derive(Clone, Debug)]
 pub(crate) struct Listener {
     /// Empty without `-e` and `-c`.
     command: Vec<String>,
     keeps_listening: bool,
-    clients: VecDeque<(SocketId, HttpRequest)>,
-    /// The descriptor that the answer to the first client comes from.
+    clients: VecDeque<Client>,
+}
+
+#[derive(Clone, Debug)]
+struct Client {
+    socket: SocketId,
+    request: HttpRequest,
+    /// The descriptor that its answer comes from, once it is being served.
     answer: Option<(i32, LineReader)>,
 }
 
@@ -63,12 +75,12 @@ impl Listener {
 
         context.kernel.listen(context.host, port).map_err(|error| (1, format!("bind: {error}")))?;
         let keeps_listening = options.has('k');
-        Ok(Self { command, keeps_listening, clients: VecDeque::new(), answer: None })
+        Ok(Self { command, keeps_listening, clients: VecDeque::new() })
     }
 
     /// Queues a connection to the port that it listens on.
     pub(crate) fn accept(&mut self, socket: SocketId, request: &HttpRequest) {
-        self.clients.push_back((socket, request.clone()));
+        self.clients.push_back(Client { socket, request: request.clone(), answer: None });
     }
 
     /// Gives what a client has sent to the command, or prints it. Returns the descriptor that the
@@ -93,51 +105,62 @@ impl Listener {
     }
 }
 
-impl Guest for Listener {
-    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let (host, kernel, out) = ctx.split();
-
-        kernel.reap_children(host);
-        let Some((socket, request)) = self.clients.front() else {
-            return Step::Wait(WaitReason::Time, None);
-        };
-        let Some((fd, reader)) = &mut self.answer else {
-            return match self.pass_on(http::format_request(request), host, kernel, out) {
-                Ok(fd) => {
-                    self.answer = Some((fd, LineReader::from_fd(fd)));
-                    Step::Again
-                }
-                Err(error) => {
-                    out.eprint(&format!("nc: can't execute '{}': {error}\n", self.command[0]));
-                    Step::exit(1)
-                }
-            };
-        };
-
+impl Client {
+    /// Sends the answer once all of it has been read from `fd`.
+    fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        let (fd, reader) = self.answer.as_mut().expect("it is being served");
         // The input of a terminal does not end, so there the answer is empty.
-        let bytes = if terminal(*fd, host, kernel).is_some() {
-            Vec::new()
-        } else {
-            ready!(reader.read_to_end(host, kernel))
-        };
+        let is_terminal = terminal(*fd, host, kernel).is_some();
+        let bytes = if is_terminal { Vec::new() } else { reader.read_to_end(host, kernel)? };
         if *fd != 0 {
             kernel.close(host, *fd);
         }
 
-        let response = if http::is_http(request) {
+        let response = if http::is_http(&self.request) {
             http::parse_response(&bytes)
         } else {
             Some(HttpResponse::text(200, bytes))
         };
-        kernel.finish_socket(
-            *socket,
-            response.map_or(SocketOutcome::Reset, SocketOutcome::Answered),
-            None,
-        );
+        let outcome = response.map_or(SocketOutcome::Reset, SocketOutcome::Answered);
+        kernel.finish_socket(self.socket, outcome, None);
+        Ok(())
+    }
+}
 
-        self.clients.pop_front();
-        self.answer = None;
-        if self.keeps_listening { Step::Again } else { Step::exit(0) }
+impl Guest for Listener {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+        kernel.reap_children(host);
+
+        let forks = self.keeps_listening && !self.command.is_empty();
+        let served = self.clients.len().min(if forks { CLIENTS_MAX } else { 1 });
+        let mut wait = Step::Wait(WaitReason::Time, None);
+        for index in 0..served {
+            let client = &self.clients[index];
+            if client.answer.is_none() {
+                match self.pass_on(http::format_request(&client.request), host, kernel, out) {
+                    Ok(fd) => self.clients[index].answer = Some((fd, LineReader::from_fd(fd))),
+                    Err(error) => {
+                        out.eprint(&format!("nc: can't execute '{}': {error}\n", self.command[0]));
+                        return Step::exit(1);
+                    }
+                }
+                return Step::Again;
+            }
+
+            match self.clients[index].finish(host, kernel) {
+                Ok(()) => {
+                    self.clients.remove(index);
+                    return if self.keeps_listening { Step::Again } else { Step::exit(0) };
+                }
+                // The newest client is the likeliest to be done soon, if the others are stuck.
+                Err(Step::Wait(reason, _)) => {
+                    wait = Step::Wait(reason, (served > 1).then(|| kernel.now + POLL_INTERVAL));
+                }
+                Err(other) => return other,
+            }
+        }
+        wait
     }
 
     fn serve(
