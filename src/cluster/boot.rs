@@ -45,6 +45,7 @@ use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
+use crate::trace::contacts::Contacts;
 use crate::trace::last_request::LastRequest;
 use crate::workstation::{self, Workplace, WorkstationState};
 
@@ -97,6 +98,7 @@ impl Cluster {
             loads: LoadClients::new(&spec.dns.domain),
             reverse_proxy: ReverseProxy::default(),
             last_request: LastRequest::default(),
+            contacts: Contacts::default(),
             rehearsal: None,
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),

@@ -28,6 +28,7 @@ use crate::signal::Signal;
 use crate::spec::ClusterSpec;
 use crate::storage::Storage;
 use crate::timeline::Timeline;
+use crate::trace::contacts::Contacts;
 use crate::trace::last_request::LastRequest;
 use crate::trace::rehearsal::Stage;
 use crate::workstation::{Workplace, WorkstationState};
@@ -54,6 +55,7 @@ pub struct Cluster {
     pub(crate) loads: LoadClients,
     pub(crate) reverse_proxy: ReverseProxy,
     pub(crate) last_request: LastRequest,
+    pub(crate) contacts: Contacts,
     /// Only a copy has one.
     pub(crate) rehearsal: Option<Box<Stage>>,
     pub(crate) monitoring: Monitoring,

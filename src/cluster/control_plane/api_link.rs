@@ -136,6 +136,7 @@ impl Cluster {
         self.actors[actor].is_up = true;
         self.actors[actor].server = Some(server);
 
+        self.contacts.on_api_request(connection.origin, &request);
         let call_id = self.transport().send_as(actor, cause, request);
         self.control_plane.https_clients.wait(actor, call_id, connection, format);
     }

@@ -12,7 +12,7 @@ use podlab_machine::cri::Message;
 
 use super::Kubectl;
 use super::dial::Dialer;
-use super::refused::CommandLog;
+use super::refused::{CommandLog, Runner};
 use super::request_ids::RequestIds;
 use super::requests::Waiting;
 use crate::actor::{ActorId, Role};
@@ -44,7 +44,7 @@ pub(super) struct Connection {
     /// The error is why the process has no server.
     pub(super) dialer: Result<Arc<Dialer>, String>,
     pub(super) waiting: Waiting,
-    /// Only for the commands of the workstation.
+    /// Only for the commands of the learner, and of the programs in Pods.
     pub(super) log: Option<CommandLog>,
 }
 
@@ -78,7 +78,7 @@ impl Cluster {
                 self.get_api_document(peer, id, &uri, credentials)
             }
             ToServer::Tunnel { id, tunnel } => self.open_tunnel(peer, id, *tunnel, cause),
-            ToServer::Exit { code, error } => self.kubectl.note_exit(peer, code, &error, self.now),
+            ToServer::Exit { code, error } => self.note_command_exit(peer, code, &error),
             ToServer::Cancel { id } => {
                 if let Some(call_id) = connection.requests.call_of(id) {
                     self.close_stream(StreamId::of(actor.0, call_id.0), cause);
@@ -109,6 +109,7 @@ impl Cluster {
         let is_learners = is_shown
             && self.is_on_workstation(peer)
             && !session.is_some_and(Session::is_of_scenario);
+        let runner = if is_learners { Some(Runner::Learner) } else { self.runner_in_pod(peer) };
         let connections = &mut self.kubectl.connections;
         let connection = Connection {
             actor,
@@ -116,7 +117,7 @@ impl Cluster {
             requests: RequestIds::default(),
             dialer: Err("no configuration has been provided".to_owned()),
             waiting: Waiting::default(),
-            log: is_learners.then(|| CommandLog::new(program, line)),
+            log: runner.map(|runner| CommandLog::new(runner, program, line)),
         };
         connections.open.insert(peer, connection);
         connections.peers.insert(actor, peer);

@@ -20,7 +20,7 @@ pub use crate::workstation::invocation::RunningInvocation;
 pub use config_file::ADMIN_KUBECONFIG;
 use config_file::ConfigFile;
 use connections::Connections;
-pub use refused::{CommandFailure, Obstacle, RefusedCommand};
+pub use refused::{CommandFailure, FailedCommand, Obstacle, RefusedCommand, last_failed_command};
 use tunnels::Tunnels;
 
 /// Invocations and scripts from this number on belong to a scenario. They run as the administrator,
@@ -35,6 +35,7 @@ pub(crate) struct Kubectl {
     connections: Connections,
     pub(crate) tunnels: Tunnels,
     last_refused: Option<Arc<RefusedCommand>>,
+    last_failed: Option<Arc<FailedCommand>>,
 }
 
 impl Kubectl {
@@ -45,6 +46,7 @@ impl Kubectl {
             connections: Connections::default(),
             tunnels: Tunnels::default(),
             last_refused: None,
+            last_failed: None,
         }
     }
 

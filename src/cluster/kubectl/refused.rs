@@ -1,4 +1,4 @@
-//! Remembers the last command of the workstation that the API has refused, for *why*.
+//! Remembers the last kubectl or helm that has failed, of the learner and of each Pod, for *why*.
 //!
 //! Nothing in the simulation reads this, so it is no part of any history.
 
@@ -9,8 +9,10 @@ use podlab_engine::{SimTime, SortedMap};
 
 use super::Kubectl;
 use super::dial::Refusal;
-use crate::channels::Peer;
+use crate::channels::{MachineId, Peer};
+use crate::index::NodeIndex;
 use crate::state::Cluster;
+use crate::trace::last_request::is_started_by_learner;
 
 /// A command of kubectl or helm that did not get what it asked for.
 #[derive(Clone, Debug)]
@@ -53,18 +55,35 @@ pub enum Obstacle {
     ForeignCertificate,
 }
 
-/// What is known about a running command of the workstation.
+/// A command of the learner that has failed although the API has refused nothing.
+#[derive(Clone, Debug)]
+pub struct FailedCommand {
+    pub at: SimTime,
+    pub line: Arc<str>,
+    /// What it has last written to its standard error.
+    pub error: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Runner {
+    Learner,
+    /// A program in a Pod on this node.
+    Pod(NodeIndex),
+}
+
+/// What is known about a running command.
 #[derive(Clone, Debug)]
 pub(super) struct CommandLog {
+    runner: Runner,
     line: Arc<str>,
     unanswered: SortedMap<u64, Request>,
     last_failure: Option<Arc<RefusedCommand>>,
 }
 
 impl CommandLog {
-    pub(super) fn new(program: &str, arguments: &str) -> Self {
+    pub(super) fn new(runner: Runner, program: &str, arguments: &str) -> Self {
         let line = format!("{program} {arguments}").into();
-        Self { line, unanswered: SortedMap::new(), last_failure: None }
+        Self { runner, line, unanswered: SortedMap::new(), last_failure: None }
     }
 
     pub(super) fn note_request(&mut self, id: u64, request: &Request) {
@@ -81,6 +100,18 @@ impl CommandLog {
             _ => false,
         });
     }
+
+    /// The refusal that has made the command fail. helm asks for much that it can do without, so
+    /// there only a refusal counts that its error quotes.
+    fn reason_of_failure(&self, error: &str) -> Option<Arc<RefusedCommand>> {
+        let command = self.last_failure.clone()?;
+        match &command.failure {
+            CommandFailure::Refused { status, .. } if self.line.starts_with("helm ") => {
+                error.contains(&status.message).then_some(command)
+            }
+            _ => Some(command),
+        }
+    }
 }
 
 /// Commands provoke these on purpose, so only the exit code tells whether one is a refusal.
@@ -95,6 +126,52 @@ impl Cluster {
     pub fn last_refused_command(&self) -> Option<&RefusedCommand> {
         self.kubectl.last_refused.as_deref()
     }
+
+    /// `None` for a command that the learner runs there with `kubectl exec`.
+    pub(super) fn runner_in_pod(&self, peer: Peer) -> Option<Runner> {
+        let MachineId::Node(node) = peer.machine else { return None };
+        let sandbox = self.nodes[node].machine.sandbox(peer.sandbox).filter(|it| !it.is_login())?;
+        let process = podlab_machine::kernel::channel::process_of(sandbox, peer.channel)?;
+        (!is_started_by_learner(sandbox, process)).then_some(Runner::Pod(node))
+    }
+
+    /// `error` is what the command has last written to its standard error.
+    pub(super) fn note_command_exit(&mut self, peer: Peer, code: i32, error: &str) {
+        let at = self.now;
+        if let Some(failure) = unknown_kind(error).filter(|_| code != 0) {
+            self.kubectl.note_failure(peer, failure, at);
+        }
+
+        let Some(log) = self.kubectl.connection(peer).log.take() else { return };
+        let refusal = log.reason_of_failure(error).filter(|_| code != 0);
+        let last_refused = match log.runner {
+            Runner::Learner => &mut self.kubectl.last_refused,
+            Runner::Pod(node) => {
+                &mut self.contacts.of_pod(node, &self.nodes[node], peer.sandbox).refused
+            }
+        };
+        match &refusal {
+            Some(refusal) => *last_refused = Some(Arc::clone(refusal)),
+            None => drop(last_refused.take_if(|command| command.line == log.line)),
+        }
+
+        if log.runner == Runner::Learner {
+            self.kubectl.last_failed.take_if(|command| command.line == log.line);
+            // `diff` and `exec` have other exit codes than 0 without having failed themselves.
+            let is_error = error.get(..5).is_some_and(|word| word.eq_ignore_ascii_case("error"));
+            if code != 0 && is_error && refusal.is_none() {
+                let command = FailedCommand { at, line: log.line, error: error.to_owned() };
+                self.kubectl.last_failed = Some(Arc::new(command));
+            }
+        }
+    }
+}
+
+/// The learner's last kubectl or helm that has failed for a reason of its own, such as a file that
+/// it cannot read, unless the same line has succeeded since.
+#[must_use]
+pub fn last_failed_command(cluster: &Cluster) -> Option<&FailedCommand> {
+    cluster.kubectl.last_failed.as_deref()
 }
 
 impl Kubectl {
@@ -129,22 +206,8 @@ impl Kubectl {
         }
 
         // `drain` tries again until it is interrupted, so a refusal counts before the exit.
-        if !is_doubtful {
+        if !is_doubtful && log.runner == Runner::Learner {
             self.last_refused = Some(command);
-        }
-    }
-
-    /// `error` is what the command has last written to its standard error.
-    pub(super) fn note_exit(&mut self, peer: Peer, code: i32, error: &str, at: SimTime) {
-        if let Some(failure) = unknown_kind(error).filter(|_| code != 0) {
-            self.note_failure(peer, failure, at);
-        }
-
-        let Some(log) = self.connection(peer).log.take() else { return };
-        if code == 0 {
-            self.last_refused.take_if(|command| command.line == log.line);
-        } else if log.last_failure.is_some() {
-            self.last_refused = log.last_failure;
         }
     }
 

@@ -91,6 +91,7 @@ impl Cluster {
     pub(crate) fn on_hop(&mut self, hop: Hop) {
         if let Hop::Return { origin, result } = &hop {
             self.last_request.on_result(*origin, result);
+            self.contacts.on_result(*origin, result);
             if let Some(stage) = &mut self.rehearsal {
                 stage.on_result(*origin, result);
             }
@@ -101,6 +102,7 @@ impl Cluster {
     pub(crate) fn on_outgoing(&mut self, requester: Requester, outgoing: Outgoing) {
         let node = &self.nodes[requester.node];
         self.last_request.on_outgoing(Attempt::in_pod(node, requester, &outgoing, self.now));
+        self.contacts.on_outgoing(node, requester, &outgoing, self.now);
         if let Some(stage) = &mut self.rehearsal {
             stage.on_outgoing(requester, &outgoing);
         }

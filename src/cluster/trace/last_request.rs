@@ -124,7 +124,7 @@ fn http_client(sandbox: &Sandbox, id: OutgoingId) -> Option<&Process> {
     matches!(process.name(), "curl" | "wget").then_some(process)
 }
 
-fn is_started_by_learner(sandbox: &Sandbox, process: &Process) -> bool {
+pub(crate) fn is_started_by_learner(sandbox: &Sandbox, process: &Process) -> bool {
     let ancestors = std::iter::successors(Some(process), |it| sandbox.processes.get(&it.parent?));
     match ancestors.take(ANCESTORS_MAX).find_map(|process| process.exec) {
         // The exec of a probe has a time limit.

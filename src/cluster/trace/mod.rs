@@ -5,9 +5,11 @@
 //! that the next request would get. The cluster is not modified.
 //!
 //! Reading order: `report`, `request`, `path`, `arrival`. `prober` gives the same steps as
-//! values, `rehearsal` lets a server answer in a copy, and `last_request` remembers the learner's.
+//! values, `rehearsal` lets a server answer in a copy, `last_request` remembers the learner's
+//! request, and `contacts` those of Pods.
 
 mod arrival;
+pub(crate) mod contacts;
 pub(crate) mod last_request;
 mod path;
 mod prober;
@@ -23,9 +25,10 @@ use crate::networking::dns::Resolver;
 use crate::state::Cluster;
 
 pub use crate::networking::connection_path::{ConnectionPath, PathEnd};
+pub use contacts::{CallResult, Contact, PodContacts, contacts_of};
 pub use last_request::FailedRequest;
 pub use prober::{LookupFailure, Prober, Resolved};
-pub use rehearsal::{Call, Rehearsal};
+pub use rehearsal::{Call, Rehearsal, rehearse_in_copy};
 pub use report::{Source, Target, Trace, TraceHop, Waypoint};
 
 /// Asks the router and the resolver what they would do, and puts it into words.

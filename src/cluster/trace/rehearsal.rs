@@ -94,37 +94,49 @@ impl Cluster {
         request: &HttpRequest,
         patience: SimDuration,
     ) -> Option<Rehearsal> {
-        let sandbox = self.sandbox_at(node, to)?;
-        let container = sandbox.processes.get(sandbox.listeners.get(&to.port())?)?.container?;
-        let lines_before = sandbox.containers.get(&container)?.log.lines_written();
-
-        let mut copy = self.clone();
-        let stage = Stage { node, sandbox: sandbox.id, seen: Rehearsal::default() };
-        copy.rehearsal = Some(Box::new(stage));
-        copy.on_hop(Hop::Arrive {
-            origin: Origin::Forward { call: CALL, connection: 0, port: to.port() },
-            node_index: node,
-            to,
-            request: Some(HttpRequest { port: to.port(), ..request.clone() }),
-            cause: CauseId::NONE,
-        });
-
-        let end = self.now + patience;
-        for _ in 0..SIGNALS_MAX {
-            if copy.rehearsal.as_ref()?.seen.outcome.is_some() {
-                break;
-            }
-            if copy.next_at().is_none_or(|next| next > end) {
-                copy.run_until(end);
-                break;
-            }
-            copy.step();
-        }
-
-        let seen = copy.rehearsal.take()?.seen;
-        let container = copy.nodes[node].machine.container(container);
-        let lines = container.into_iter().flat_map(|found| found.log.lines_from(lines_before));
-        let log = lines.map(|line| line.text.to_string()).collect();
-        Some(Rehearsal { took: copy.now.since(self.now), log, ..seen })
+        rehearse_in_copy(self, node, to, request, patience).map(|(rehearsal, _)| rehearsal)
     }
+}
+
+/// Like [`Cluster::rehearse`], with the copy, which has the calls that the server made in vain.
+#[must_use]
+pub fn rehearse_in_copy(
+    cluster: &Cluster,
+    node: NodeIndex,
+    to: SocketAddr,
+    request: &HttpRequest,
+    patience: SimDuration,
+) -> Option<(Rehearsal, Cluster)> {
+    let sandbox = cluster.sandbox_at(node, to)?;
+    let container = sandbox.processes.get(sandbox.listeners.get(&to.port())?)?.container?;
+    let lines_before = sandbox.containers.get(&container)?.log.lines_written();
+
+    let mut copy = cluster.clone();
+    let stage = Stage { node, sandbox: sandbox.id, seen: Rehearsal::default() };
+    copy.rehearsal = Some(Box::new(stage));
+    copy.on_hop(Hop::Arrive {
+        origin: Origin::Forward { call: CALL, connection: 0, port: to.port() },
+        node_index: node,
+        to,
+        request: Some(HttpRequest { port: to.port(), ..request.clone() }),
+        cause: CauseId::NONE,
+    });
+
+    let end = cluster.now + patience;
+    for _ in 0..SIGNALS_MAX {
+        if copy.rehearsal.as_ref()?.seen.outcome.is_some() {
+            break;
+        }
+        if copy.next_at().is_none_or(|next| next > end) {
+            copy.run_until(end);
+            break;
+        }
+        copy.step();
+    }
+
+    let seen = copy.rehearsal.take()?.seen;
+    let container = copy.nodes[node].machine.container(container);
+    let lines = container.into_iter().flat_map(|found| found.log.lines_from(lines_before));
+    let log = lines.map(|line| line.text.to_string()).collect();
+    Some((Rehearsal { took: copy.now.since(cluster.now), log, ..seen }, copy))
 }

@@ -22,6 +22,12 @@ pub struct Channel {
     unread_bytes: usize,
 }
 
+/// The process that has opened a channel.
+#[must_use]
+pub fn process_of(sandbox: &super::Sandbox, id: ChannelId) -> Option<&super::process::Process> {
+    sandbox.processes.get(&sandbox.channels.get(&id)?.process)
+}
+
 #[derive(Clone, Debug)]
 pub enum Received {
     Message(Message),
