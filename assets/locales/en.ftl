@@ -1683,3 +1683,4 @@ docs-offers = The reference has no entry for "{ $word }". Try { $names }.
 docs-no-example = The entry { $name } has no manifest. Read it with `docs { $name }`.
 docs-save-on-page = Copy the example, or save it with `docs { $name } --yaml > FILE`.
 docs-opened-on-page = The reference is shown in place of the story.
+why-seen = What podlab has seen

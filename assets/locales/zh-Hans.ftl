@@ -1622,3 +1622,4 @@ docs-offers = 参考资料里没有“{ $word }”。可以试试 { $names }。
 docs-no-example = 条目 { $name } 没有清单。请用 `docs { $name }` 阅读。
 docs-save-on-page = 复制这个示例，或用 `docs { $name } --yaml > FILE` 保存。
 docs-opened-on-page = 参考资料显示在课文的位置。
+why-seen = podlab 看到了什么

@@ -1622,3 +1622,4 @@ docs-offers = 參考資料裡沒有「{ $word }」。可以試試 { $names }。
 docs-no-example = 條目 { $name } 沒有清單檔案。請用 `docs { $name }` 閱讀。
 docs-save-on-page = 複製這個範例，或用 `docs { $name } --yaml > FILE` 存檔。
 docs-opened-on-page = 參考資料顯示在課文的位置。
+why-seen = podlab 看到了什麼

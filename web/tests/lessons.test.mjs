@@ -131,7 +131,7 @@ test("on a phone a lesson is solved by taps, commands complete, wide output scro
 
     await tap(/^Pod .*Pending/);
     await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
-    await sees("Insufficient cpu");
+    await sees("has the most left");
     await picture("phone-why");
     await tap("Back to the story");
 

@@ -116,6 +116,7 @@ fn document(reader: &Reader<'_>, answer: &Answer) -> Value {
     let mut remedies = Vec::new();
     for (index, remedy) in diagnosis.remedies.iter().enumerate() {
         let mut entry = message(reader, &remedy.advice);
+        entry["givesUp"] = remedy.loss().map(|loss| message(reader, loss)).into();
         entry["command"] = remedy.change.as_ref().and_then(Answer::command).into();
         entry["trial"] = answer.outcome(index).map(|outcome| trial(reader, outcome)).into();
         remedies.push(entry);

@@ -142,7 +142,8 @@ fn the_answer_as_json() {
       "problem": "deployment/web has 0 of 1 Pod ready. pod/web-bf8d8c599-chlvf: The Pod is Pending: it requests 1 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 500m.",
       "remedies": [
         {
-          "command": "kubectl patch deployment/web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/resources/requests/cpu\",\"value\":\"500m\"}]'",
+          "command": "kubectl set resources deployment/web -c web --requests=cpu=500m",
+          "givesUp": null,
           "reason": "request-less",
           "text": "Request 500m cpu, if that is enough for the program.",
           "trial": {

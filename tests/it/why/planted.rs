@@ -214,6 +214,7 @@ const LESSONS: &[(&str, &str, &str)] = &[
     ("not-ready", "node/node-1", "10-kubeadm.conf"),
     ("nothing-answers", "load/visitors", "service/shop has spec.selector"),
     ("one-roof", "pod/market", "containers[1].env[0]"),
+    ("oom", "deployment/worker", "resources.limits.memory: \"128Mi\""),
     ("opening-the-door", "service/cart", "spec.ports[0].targetPort: 8000"),
     ("pdu-gone", "deployment/checkout", "The injected fault EquipmentDown pdu-2"),
     ("pending-cpu", "deployment/web", "resources.requests.cpu: \"1\""),

@@ -163,7 +163,10 @@ container-gets-image = The container { $container } is about to start again with
 image-runs-as-root = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and its image { $image } runs as root.
 user-is-root = The kubelet refuses to start the container { $container }: it has both runAsNonRoot and runAsUser 0, which is root.
 image-user-is-a-name = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and { $image } gives its user by name ({ $user }). Without a number the kubelet cannot tell that this is not root.
-missing-sub-path = The container { $container } cannot start: it mounts the subPath { $path } of { $object }, which has no such file. Its files are { $keys }.
+missing-sub-path = The container { $container } cannot start: it mounts the subPath { $path } of { $object }, which has no such file. { $count ->
+    [0] It is empty.
+   *[other] Its files are { $keys }.
+}
 missing-profile = The container { $container } cannot start: it asks for the { $kind } profile { $profile }, which { $node } cannot load.
 container-not-created = The container { $container } cannot be created: { $message }
 container-is-retried = The container { $container } could not be created ({ $message }). All that it refers to is there now, and the kubelet will try again.
@@ -395,3 +398,67 @@ request-what-it-uses = Set the Pod's resource requests to what it really uses. T
 unbind-pod = Remove nodeName, so that the scheduler chooses a node on which the Pod fits.
 drop-sysctl = Do without the sysctl, or allow it on the node with allowedUnsafeSysctls.
 delete-ended-pod = Delete the Pod. It will never run again, and its controller creates a new Pod in its place.
+reads-unset-variable = The container { $container } reads the variable { $variable }, which is not set.
+variable-source-optional = It is meant to come from { $object }, which lacks it. The reference is optional, so the container starts without it.
+variable-not-imported = { $object } has the key { $variable }, but the container does not import it.
+import-variables = Give the container the keys of { $object } as variables.
+correct-value = Correct the value of { $variable }.
+file-elsewhere = The container { $container } cannot open { $path }. That file is in the volume { $volume }, which is mounted at { $mount }.
+file-not-mounted = The container { $container } cannot open { $path }. That file is in the volume { $volume }, which the container does not mount.
+file-not-in-object = The container { $container } cannot open { $path }. That folder comes from { $object }, which has no such file.
+file-nowhere = The container { $container } cannot open { $path }. Its image has no such file, and no volume is mounted there.
+file-near = There is a file { $path }.
+file-in-read-only-mount = The container { $container } cannot write { $path }, because the volume { $volume } is mounted read-only.
+file-in-object = The container { $container } cannot write { $path }, because { $object } is mounted there, and such a volume is always read-only.
+file-in-read-only-root = The container { $container } cannot write { $path }. Its root file system is read-only, and no volume is mounted there.
+file-denied = The container { $container } may not use { $path }. It runs as user { $user }, and the files of the volume { $volume } belong to root.
+file-no-token = The container { $container } cannot log in to the Kubernetes API, because the token of { $object } is not mounted.
+volume-unused = The Pod declares the volume { $volume }, but no container mounts it, so { $container } does not see its files.
+volume-misplaced = The container { $container } mounts the volume { $volume } at { $mount }, but its program uses { $path }.
+volume-empty = The container { $container } mounts { $object } at { $mount }, and that has no files in it.
+mount-volume-at = Mount the volume { $volume } at { $path }.
+mount-volume = Mount the volume { $volume } where the program looks for its files.
+add-file = Add the file { $key } to { $object }.
+use-file = Use the path { $path }.
+mount-writable = Allow the container to write there.
+set-file-group = Set fsGroup to { $group }, so that the kubelet gives the volume's files to that group.
+mount-token = Have the token mounted in this Pod.
+login-differs = { $is_password ->
+    [yes] The container { $container } reaches { $server }, but the two are given different passwords.
+   *[no] The container { $container } reaches { $server }, but logs in as a user that the server was not told to create.
+}
+login-lacking = { $is_password ->
+    [yes] The container { $container } reaches { $server }, but is not given that server's password.
+   *[no] The container { $container } reaches { $server }, but is not given the name of that server's user.
+}
+login-server-suspect = The container { $container } reaches { $server }, which answers with an error.
+login-password-unread = The container { $container } is given a password in { $variable }, but no argument passes it on, so the server runs without one.
+login-make-same = { $is_password ->
+    [yes] Give both the same password, best from one Secret. A database that was created already keeps its first password.
+   *[no] Give both the same user name.
+}
+call-fails = { $result ->
+    [name] The container { $container } looks up { $target }, and gets no address.
+    [connection] The container { $container } calls { $target }, and gets no connection.
+    [status] The container { $container } calls { $target }, and gets the status { $status }.
+   *[silence] The container { $container } calls { $target }, and gets no answer.
+}
+call-refused-by-api = The Kubernetes API refuses a request of the container { $container }.
+neighbour-shares = podlab has seen no call of { $workload } fail. But { $other } is unwell, and both use { $object }, so one may depend on the other.
+neighbour-unwell = podlab does not know the cause. In the same namespace, { $other } is unwell too.
+port-from-default = The container { $container } listens on its default port, because { $variable } is not set.
+use-setting = Write { $value } there.
+origin-dockerfile = The image gets that from { $file }, line { $line }: { $text }
+origin-dockerfile-lacks = The image was built from { $file }, which has no { $instruction } { $word }.
+log-line = { $text }
+log-end = podlab cannot tell why. The log of { $container } ends with these lines:
+restore-referenced = Create { $object } with the content that the application expects. podlab cannot know that content.
+swapped-mounts = The container { $container } has the volumes { $one } and { $other } in each other's place. With the two swapped, it works.
+swap-mounts = Swap the two mount paths.
+use-data-subfolder = Keep the data in a folder inside the volume, by setting PGDATA to { $folder }.
+container-has-no-command = The container { $container } cannot be created: neither its spec nor its image { $image } says what to run.
+pod-suffers = The Pod runs on { $node } and is ready, but something goes wrong that its status does not show.
+container-is-throttled = The container { $container } is throttled: it uses all of its CPU limit of { $limit }m, and has to wait for more.
+neighbour-job = podlab has seen no call of { $workload } fail. But { $other } in the same namespace cannot finish, and may be meant to prepare what it needs.
+volume-unshared = The Pod has the volume { $volume }, and the container { $container } does not mount it.
+program-lacks-argument = The script { $program } reads an argument, and the container { $container } starts it without any.

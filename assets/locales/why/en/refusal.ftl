@@ -151,3 +151,19 @@ request-mostly-immutable = Only a few fields in the spec of { $object } can be c
 request-replace = Delete it and create it anew, as "kubectl replace --force" does. What it runs or stores is lost.
 request-invalid = The field { $field } is not valid. { $problem }
 request-eviction-blocked = { $budget } does not allow the eviction of { $pod }.
+command-failed = "{ $line }" has failed.
+command-error = { $program } itself reports: { $error }
+command-bad-line = Line { $line } of { $file } is: { $text }
+command-near-file = There is a file { $file }.
+command-correct-yaml = { $has_tab ->
+    [yes] Indent the file with spaces. YAML allows no tabs there.
+   *[no] Check the indentation, quotes and colons of that line and of the one before it.
+}
+command-correct-template = Correct that line of the template, or give it the value that it needs. helm template shows the result without installing it.
+command-one-namespace = Leave out -n, or make it the same as metadata.namespace in the file.
+quota-stray-defaults = No LimitRange in this namespace gives defaults. There is { $range } in the namespace default, where it does not help.
+grant-unused-account = { $binding } gives that right to { $account }, but the Pod runs as the ServiceAccount default.
+grant-unbound = { $role } has that right, but no binding gives the role to anybody.
+grant-no-rule = The caller has { $role }, but none of its rules allows the verb { $verb } on { $resource }.
+grant-run-as = Run the Pod as { $account }.
+grant-bind = Bind { $role } to the caller.

@@ -134,7 +134,10 @@ container-gets-image = 容器 { $container } 即将用镜像 { $image } 重新�
 image-runs-as-root = kubelet 拒绝启动容器 { $container }：它设置了 runAsNonRoot，但镜像 { $image } 以 root 运行。
 user-is-root = kubelet 拒绝启动容器 { $container }：它同时设置了 runAsNonRoot 和 runAsUser 0（也就是 root）。
 image-user-is-a-name = kubelet 拒绝启动容器 { $container }：它设置了 runAsNonRoot，但 { $image } 用名称（{ $user }）指定用户。没有数字，kubelet 无法确定它不是 root。
-missing-sub-path = 容器 { $container } 无法启动：它挂载 { $object } 的 subPath { $path }，但里面没有这个文件。现有的文件是：{ $keys }。
+missing-sub-path = 容器 { $container } 无法启动：它挂载 { $object } 的 subPath { $path }，但里面没有这个文件。{ $count ->
+    [0] 它是空的。
+   *[other] 现有的文件是：{ $keys }。
+}
 missing-profile = 容器 { $container } 无法启动：它要求 { $kind } 配置文件 { $profile }，但 { $node } 加载不了。
 container-not-created = 无法创建容器 { $container }：{ $message }
 container-is-retried = 之前无法创建容器 { $container }（{ $message }）。它引用的东西现在都在了，kubelet 会重试。
@@ -407,3 +410,67 @@ request-what-it-uses = 按 Pod 的实际用量设置资源请求。kubelet 会�
 unbind-pod = 移除 nodeName，让调度器选一个放得下这个 Pod 的节点。
 drop-sysctl = 不要用这个 sysctl，或在节点上用 allowedUnsafeSysctls 允许它。
 delete-ended-pod = 删除这个 Pod。它不会再运行，控制器会创建新的 Pod 来接替。
+reads-unset-variable = 容器 { $container } 会读取变量 { $variable }，但它没有被设置。
+variable-source-optional = 它应该来自 { $object }，但那里没有它。这个引用是 optional 的，所以容器照样启动。
+variable-not-imported = { $object } 有 { $variable } 这个键，但容器没有导入它。
+import-variables = 把 { $object } 的键当作变量提供给容器。
+correct-value = 改正 { $variable } 的值。
+file-elsewhere = 容器 { $container } 打不开 { $path }。那个文件在卷 { $volume } 里，而它挂载在 { $mount }。
+file-not-mounted = 容器 { $container } 打不开 { $path }。那个文件在卷 { $volume } 里，但容器没有挂载它。
+file-not-in-object = 容器 { $container } 打不开 { $path }。那个文件夹来自 { $object }，而它没有这个文件。
+file-nowhere = 容器 { $container } 打不开 { $path }。它的镜像里没有这个文件，那里也没有挂载卷。
+file-near = 有一个文件 { $path }。
+file-in-read-only-mount = 容器 { $container } 无法写入 { $path }，因为卷 { $volume } 是以只读方式挂载的。
+file-in-object = 容器 { $container } 无法写入 { $path }，因为那里挂载的是 { $object }，而这种卷一律是只读的。
+file-in-read-only-root = 容器 { $container } 无法写入 { $path }。它的根文件系统是只读的，那里也没有挂载卷。
+file-denied = 容器 { $container } 无权使用 { $path }。它以用户 { $user } 运行，而卷 { $volume } 里的文件属于 root。
+file-no-token = 容器 { $container } 无法登录 Kubernetes API，因为没有挂载 { $object } 的 token。
+volume-unused = Pod 声明了卷 { $volume }，但没有容器挂载它，所以 { $container } 看不到里面的文件。
+volume-misplaced = 容器 { $container } 把卷 { $volume } 挂载在 { $mount }，但它的程序使用的是 { $path }。
+volume-empty = 容器 { $container } 把 { $object } 挂载在 { $mount }，但里面没有任何文件。
+mount-volume-at = 把卷 { $volume } 挂载在 { $path }。
+mount-volume = 把卷 { $volume } 挂载在程序找文件的地方。
+add-file = 把文件 { $key } 加进 { $object }。
+use-file = 改用路径 { $path }。
+mount-writable = 允许容器写入那里。
+set-file-group = 把 fsGroup 设为 { $group }，让 kubelet 把卷里的文件交给这个群组。
+mount-token = 让这个 Pod 挂载 token。
+login-differs = { $is_password ->
+    [yes] 容器 { $container } 连得到 { $server }，但两者拿到的密码不一样。
+   *[no] 容器 { $container } 连得到 { $server }，但它用来登录的用户不是服务器被要求创建的那一个。
+}
+login-lacking = { $is_password ->
+    [yes] 容器 { $container } 连得到 { $server }，但没有拿到那台服务器的密码。
+   *[no] 容器 { $container } 连得到 { $server }，但没有拿到那台服务器的用户名。
+}
+login-server-suspect = 容器 { $container } 连得到 { $server }，但得到的响应是错误。
+login-password-unread = 容器 { $container } 从 { $variable } 拿到密码，但没有任何参数把它传下去，所以服务器没有设置密码。
+login-make-same = { $is_password ->
+    [yes] 让两者使用同一个密码，最好来自同一个 Secret。已经创建好的数据库会保留它最初的密码。
+   *[no] 让两者使用同一个用户名。
+}
+call-fails = { $result ->
+    [name] 容器 { $container } 查找 { $target }，但查不到地址。
+    [connection] 容器 { $container } 调用 { $target }，但连不上。
+    [status] 容器 { $container } 调用 { $target }，得到状态码 { $status }。
+   *[silence] 容器 { $container } 调用 { $target }，但没有得到响应。
+}
+call-refused-by-api = Kubernetes API 拒绝了容器 { $container } 的一个请求。
+neighbour-shares = podlab 没有看到 { $workload } 的调用失败。但 { $other } 有问题，而且两者都使用 { $object }，所以其中一个可能依赖另一个。
+neighbour-unwell = podlab 不知道原因。在同一个命名空间里，{ $other } 也有问题。
+port-from-default = 容器 { $container } 监听的是它的默认端口，因为没有设置 { $variable }。
+use-setting = 在那里改写成 { $value }。
+origin-dockerfile = 镜像的这项内容来自 { $file } 的第 { $line } 行：{ $text }
+origin-dockerfile-lacks = 镜像是由 { $file } 构建的，而它里面没有 { $instruction } { $word }。
+log-line = { $text }
+log-end = podlab 看不出原因。{ $container } 的日志最后几行是：
+restore-referenced = 创建 { $object }，并放入应用程序需要的内容。podlab 无法得知那些内容。
+swapped-mounts = 容器 { $container } 把卷 { $one } 和 { $other } 的位置放反了。两者对调之后，它就能运作。
+swap-mounts = 把两个挂载路径对调。
+use-data-subfolder = 把 PGDATA 设为 { $folder }，让数据放在卷内的一个文件夹里。
+container-has-no-command = 无法创建容器 { $container }：它的 spec 和镜像 { $image } 都没有说要运行什么。
+pod-suffers = Pod 在 { $node } 上运行，也已就绪，但有个问题没有反映在它的状态里。
+container-is-throttled = 容器 { $container } 被节流了：它用满了 { $limit }m 的 CPU 限制，只能等待。
+neighbour-job = podlab 没有看到 { $workload } 的调用失败。但同一个命名空间里的 { $other } 无法完成，而它可能负责准备所需的东西。
+volume-unshared = 这个 Pod 有卷 { $volume }，但容器 { $container } 没有挂载它。
+program-lacks-argument = 脚本 { $program } 会读取一个参数，但容器 { $container } 启动它时没有给任何参数。

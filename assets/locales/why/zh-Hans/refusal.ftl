@@ -134,3 +134,19 @@ request-mostly-immutable = { $object } 的 spec 只有少数字段可以修改�
 request-replace = 删除后重新创建，例如用“kubectl replace --force”。它正在运行或存储的东西会丢失。
 request-invalid = 字段 { $field } 不合法。{ $problem }
 request-eviction-blocked = { $budget } 不允许驱逐 { $pod }。
+command-failed = “{ $line }”失败了。
+command-error = { $program } 自己报告：{ $error }
+command-bad-line = { $file } 的第 { $line } 行是：{ $text }
+command-near-file = 有一个文件 { $file }。
+command-correct-yaml = { $has_tab ->
+    [yes] 请用空格缩进。YAML 不允许在那里使用 tab。
+   *[no] 检查那一行和前一行的缩进、引号和冒号。
+}
+command-correct-template = 改正范本的那一行，或提供它需要的值。helm template 可以只显示结果而不安装。
+command-one-namespace = 拿掉 -n，或让它和文件里的 metadata.namespace 一致。
+quota-stray-defaults = 这个命名空间里没有提供默认值的 LimitRange。命名空间 default 里有 { $range }，但放在那里帮不上忙。
+grant-unused-account = { $binding } 把这项权限授予 { $account }，但 Pod 是以 ServiceAccount default 运行的。
+grant-unbound = { $role } 有这项权限，但没有任何 binding 把这个角色授予任何人。
+grant-no-rule = 调用者拥有 { $role }，但它没有任何规则允许对 { $resource } 运行 { $verb }。
+grant-run-as = 让 Pod 以 { $account } 运行。
+grant-bind = 把 { $role } 绑定给调用者。

@@ -134,7 +134,10 @@ container-gets-image = 容器 { $container } 即將以映像檔 { $image } 重�
 image-runs-as-root = kubelet 拒絕啟動容器 { $container }：它設定了 runAsNonRoot，但映像檔 { $image } 以 root 執行。
 user-is-root = kubelet 拒絕啟動容器 { $container }：它同時設定了 runAsNonRoot 和 runAsUser 0（也就是 root）。
 image-user-is-a-name = kubelet 拒絕啟動容器 { $container }：它設定了 runAsNonRoot，但 { $image } 用名稱（{ $user }）指定使用者。沒有數字，kubelet 無法確定它不是 root。
-missing-sub-path = 容器 { $container } 無法啟動：它掛載 { $object } 的 subPath { $path }，但裡面沒有這個檔案。現有的檔案是：{ $keys }。
+missing-sub-path = 容器 { $container } 無法啟動：它掛載 { $object } 的 subPath { $path }，但裡面沒有這個檔案。{ $count ->
+    [0] 它是空的。
+   *[other] 現有的檔案是：{ $keys }。
+}
 missing-profile = 容器 { $container } 無法啟動：它要求 { $kind } 設定檔 { $profile }，但 { $node } 載入不了。
 container-not-created = 無法建立容器 { $container }：{ $message }
 container-is-retried = 先前無法建立容器 { $container }（{ $message }）。它引用的東西現在都在了，kubelet 會重試。
@@ -407,3 +410,67 @@ request-what-it-uses = 依 Pod 的實際用量設定資源請求。kubelet 會�
 unbind-pod = 移除 nodeName，讓排程器選一個放得下這個 Pod 的節點。
 drop-sysctl = 不要用這個 sysctl，或在節點上用 allowedUnsafeSysctls 允許它。
 delete-ended-pod = 刪除這個 Pod。它不會再執行，控制器會建立新的 Pod 來接替。
+reads-unset-variable = 容器 { $container } 會讀取變數 { $variable }，但它沒有被設定。
+variable-source-optional = 它應該來自 { $object }，但那裡沒有它。這個引用是 optional 的，所以容器照樣啟動。
+variable-not-imported = { $object } 有 { $variable } 這個鍵，但容器沒有匯入它。
+import-variables = 把 { $object } 的鍵當作變數提供給容器。
+correct-value = 改正 { $variable } 的值。
+file-elsewhere = 容器 { $container } 打不開 { $path }。那個檔案在磁碟區 { $volume } 裡，而它掛載在 { $mount }。
+file-not-mounted = 容器 { $container } 打不開 { $path }。那個檔案在磁碟區 { $volume } 裡，但容器沒有掛載它。
+file-not-in-object = 容器 { $container } 打不開 { $path }。那個資料夾來自 { $object }，而它沒有這個檔案。
+file-nowhere = 容器 { $container } 打不開 { $path }。它的映像檔裡沒有這個檔案，那裡也沒有掛載磁碟區。
+file-near = 有一個檔案 { $path }。
+file-in-read-only-mount = 容器 { $container } 無法寫入 { $path }，因為磁碟區 { $volume } 是以唯讀方式掛載的。
+file-in-object = 容器 { $container } 無法寫入 { $path }，因為那裡掛載的是 { $object }，而這種磁碟區一律是唯讀的。
+file-in-read-only-root = 容器 { $container } 無法寫入 { $path }。它的根檔案系統是唯讀的，那裡也沒有掛載磁碟區。
+file-denied = 容器 { $container } 無權使用 { $path }。它以使用者 { $user } 執行，而磁碟區 { $volume } 裡的檔案屬於 root。
+file-no-token = 容器 { $container } 無法登入 Kubernetes API，因為沒有掛載 { $object } 的 token。
+volume-unused = Pod 宣告了磁碟區 { $volume }，但沒有容器掛載它，所以 { $container } 看不到裡面的檔案。
+volume-misplaced = 容器 { $container } 把磁碟區 { $volume } 掛載在 { $mount }，但它的程式使用的是 { $path }。
+volume-empty = 容器 { $container } 把 { $object } 掛載在 { $mount }，但裡面沒有任何檔案。
+mount-volume-at = 把磁碟區 { $volume } 掛載在 { $path }。
+mount-volume = 把磁碟區 { $volume } 掛載在程式找檔案的地方。
+add-file = 把檔案 { $key } 加進 { $object }。
+use-file = 改用路徑 { $path }。
+mount-writable = 允許容器寫入那裡。
+set-file-group = 把 fsGroup 設為 { $group }，讓 kubelet 把磁碟區裡的檔案交給這個群組。
+mount-token = 讓這個 Pod 掛載 token。
+login-differs = { $is_password ->
+    [yes] 容器 { $container } 連得到 { $server }，但兩者拿到的密碼不一樣。
+   *[no] 容器 { $container } 連得到 { $server }，但它用來登入的使用者不是伺服器被要求建立的那一個。
+}
+login-lacking = { $is_password ->
+    [yes] 容器 { $container } 連得到 { $server }，但沒有拿到那台伺服器的密碼。
+   *[no] 容器 { $container } 連得到 { $server }，但沒有拿到那台伺服器的使用者名稱。
+}
+login-server-suspect = 容器 { $container } 連得到 { $server }，但得到的回應是錯誤。
+login-password-unread = 容器 { $container } 從 { $variable } 拿到密碼，但沒有任何參數把它傳下去，所以伺服器沒有設定密碼。
+login-make-same = { $is_password ->
+    [yes] 讓兩者使用同一個密碼，最好來自同一個 Secret。已經建立好的資料庫會保留它最初的密碼。
+   *[no] 讓兩者使用同一個使用者名稱。
+}
+call-fails = { $result ->
+    [name] 容器 { $container } 查詢 { $target }，但查不到位址。
+    [connection] 容器 { $container } 呼叫 { $target }，但連不上。
+    [status] 容器 { $container } 呼叫 { $target }，得到狀態碼 { $status }。
+   *[silence] 容器 { $container } 呼叫 { $target }，但沒有得到回應。
+}
+call-refused-by-api = Kubernetes API 拒絕了容器 { $container } 的一個請求。
+neighbour-shares = podlab 沒有看到 { $workload } 的呼叫失敗。但 { $other } 有問題，而且兩者都使用 { $object }，所以其中一個可能依賴另一個。
+neighbour-unwell = podlab 不知道原因。在同一個命名空間裡，{ $other } 也有問題。
+port-from-default = 容器 { $container } 監聽的是它的預設連接埠，因為沒有設定 { $variable }。
+use-setting = 在那裡改寫成 { $value }。
+origin-dockerfile = 映像檔的這項內容來自 { $file } 的第 { $line } 行：{ $text }
+origin-dockerfile-lacks = 映像檔是由 { $file } 建置的，而它裡面沒有 { $instruction } { $word }。
+log-line = { $text }
+log-end = podlab 看不出原因。{ $container } 的日誌最後幾行是：
+restore-referenced = 建立 { $object }，並放入應用程式需要的內容。podlab 無法得知那些內容。
+swapped-mounts = 容器 { $container } 把磁碟區 { $one } 和 { $other } 的位置放反了。兩者對調之後，它就能運作。
+swap-mounts = 把兩個掛載路徑對調。
+use-data-subfolder = 把 PGDATA 設為 { $folder }，讓資料放在磁碟區內的一個資料夾裡。
+container-has-no-command = 無法建立容器 { $container }：它的 spec 和映像檔 { $image } 都沒有說要執行什麼。
+pod-suffers = Pod 在 { $node } 上執行，也已就緒，但有個問題沒有反映在它的狀態裡。
+container-is-throttled = 容器 { $container } 被節流了：它用滿了 { $limit }m 的 CPU 限制，只能等待。
+neighbour-job = podlab 沒有看到 { $workload } 的呼叫失敗。但同一個命名空間裡的 { $other } 無法完成，而它可能負責準備所需的東西。
+volume-unshared = 這個 Pod 有磁碟區 { $volume }，但容器 { $container } 沒有掛載它。
+program-lacks-argument = 指令碼 { $program } 會讀取一個引數，但容器 { $container } 啟動它時沒有給任何引數。

@@ -134,3 +134,19 @@ request-mostly-immutable = { $object } 的 spec 只有少數欄位可以修改�
 request-replace = 刪除後重新建立，例如用「kubectl replace --force」。它正在執行或儲存的東西會消失。
 request-invalid = 欄位 { $field } 不合法。{ $problem }
 request-eviction-blocked = { $budget } 不允許驅逐 { $pod }。
+command-failed = 「{ $line }」失敗了。
+command-error = { $program } 自己回報：{ $error }
+command-bad-line = { $file } 的第 { $line } 行是：{ $text }
+command-near-file = 有一個檔案 { $file }。
+command-correct-yaml = { $has_tab ->
+    [yes] 請用空格縮排。YAML 不允許在那裡使用 tab。
+   *[no] 檢查那一行和前一行的縮排、引號和冒號。
+}
+command-correct-template = 改正範本的那一行，或提供它需要的值。helm template 可以只顯示結果而不安裝。
+command-one-namespace = 拿掉 -n，或讓它和檔案裡的 metadata.namespace 一致。
+quota-stray-defaults = 這個命名空間裡沒有提供預設值的 LimitRange。命名空間 default 裡有 { $range }，但放在那裡幫不上忙。
+grant-unused-account = { $binding } 把這項權限授予 { $account }，但 Pod 是以 ServiceAccount default 執行的。
+grant-unbound = { $role } 有這項權限，但沒有任何 binding 把這個角色授予任何人。
+grant-no-rule = 呼叫者擁有 { $role }，但它沒有任何規則允許對 { $resource } 執行 { $verb }。
+grant-run-as = 讓 Pod 以 { $account } 執行。
+grant-bind = 把 { $role } 綁定給呼叫者。

@@ -21,7 +21,7 @@ use crate::service_table::{ServiceName, Version, load_balancer_ips};
 use crate::verdict::in_range;
 
 /// Source: kubeadm's default `networking.serviceSubnet`.
-const SERVICE_RANGE: &str = "10.96.0.0/12";
+pub const SERVICE_RANGE: &str = "10.96.0.0/12";
 /// The default session affinity timeout. Source: `DefaultClientIPServiceAffinitySeconds`.
 const AFFINITY_SECONDS: i32 = 10_800;
 

@@ -184,10 +184,10 @@ fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
     learner.press("2 enter enter 'why deployment/web' enter");
     let panes = learner.panes();
     assert!(panes.story.contains("WHY") && panes.side.contains("node-1"), "{}", learner.screen());
-    assert!(!learner.screen().contains("kubectl patch"));
+    assert!(!learner.screen().contains("kubectl set resources"));
 
     learner.press("2 enter");
-    assert!(learner.panes().story.contains("kubectl patch"), "{}", learner.screen());
+    assert!(learner.panes().story.contains("kubectl set resources"), "{}", learner.screen());
     assert_eq!(learner.session().lesson().hints_taken(), 1);
 
     assert!(!learner.press("enter").contains("WHY"));

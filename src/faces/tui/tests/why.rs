@@ -45,8 +45,8 @@ fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
     assert!(screen(&mut app, "").contains("WHY pod/web-"));
 
     let prompt = screen(&mut app, "esc tab enter wait:1s");
-    assert!(prompt.contains("$ kubectl patch deployment/web"), "{prompt}");
-    assert!(!prompt.contains("patched"), "{prompt}");
+    assert!(prompt.contains("$ kubectl set resources deployment/web"), "{prompt}");
+    assert!(!prompt.contains("requirements updated"), "{prompt}");
 }
 
 #[test]

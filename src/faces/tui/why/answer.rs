@@ -155,9 +155,10 @@ impl Answer {
         rows.extend(self.problem_rows(reader));
         rows.extend(self.chain_rows(reader));
         rows.extend(self.remedy_rows(reader));
+        rows.extend(self.evidence_rows(reader));
 
         if let Subject::Object(key) = &self.subject {
-            rows.extend(history::rows(reader, key, self.diagnosis.health));
+            rows.extend(history::rows(reader, key, &self.diagnosis));
         }
         rows
     }
@@ -190,9 +191,25 @@ impl Answer {
         let summary = self.summary(reader).into_iter();
         let mut rows: Vec<Row> = summary.map(|text| Row::Paragraph(text, self.meaning())).collect();
 
-        let notes = self.diagnosis.notes.iter().map(|note| reader.locale.finding(note));
-        rows.extend(notes.map(|note| Row::Item(note, Meaning::Text)));
+        rows.extend(self.note_rows(reader).take(self.notes_shown()));
         rows
+    }
+
+    fn evidence_rows(&self, reader: &Reader<'_>) -> Vec<Row> {
+        let folded = self.note_rows(reader).skip(self.notes_shown());
+        history::section(reader, "why-seen", folded.collect())
+    }
+
+    /// Without a root, what podlab has seen is all that the learner can go on, so none is folded.
+    fn notes_shown(&self) -> usize {
+        if self.diagnosis.root.is_some() { 1 } else { self.diagnosis.notes.len() }
+    }
+
+    /// The notes that do not stand below the root.
+    fn note_rows(&self, reader: &Reader<'_>) -> impl Iterator<Item = Row> {
+        let Diagnosis { notes, root, .. } = &self.diagnosis;
+        let others = notes.iter().filter(move |note| root.is_none() || !note.is_about_root());
+        others.map(|note| Row::Item(reader.locale.finding(note), Meaning::Text))
     }
 
     fn chain_rows(&self, reader: &Reader<'_>) -> Vec<Row> {
@@ -214,25 +231,24 @@ impl Answer {
         if let Some(root) = root {
             rows.push(Row::Root(reader.root_sentence(root)));
             rows.extend(reader.author_sentence(root).map(|text| Row::Detail(text, Meaning::Muted)));
+
+            let notes = self.diagnosis.notes.iter().filter(|note| note.is_about_root());
+            rows.extend(notes.map(|note| Row::Detail(reader.locale.finding(note), Meaning::Text)));
         }
-        if !rows.is_empty() {
-            rows.insert(0, Row::Heading(reader.locale.text("why-source")));
-        }
-        rows
+        history::section(reader, "why-source", rows)
     }
 
     fn remedy_rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let mut rows = Vec::new();
         for (remedy, progress) in self.diagnosis.remedies.iter().zip(&self.trials) {
             rows.push(Row::Item(reader.locale.finding(&remedy.advice), Meaning::Text));
+            rows.extend(
+                remedy.loss().map(|it| Row::Detail(reader.locale.finding(it), Meaning::Warning)),
+            );
             rows.extend(self.trial_row(reader, remedy, progress));
             rows.extend(remedy.change.as_ref().and_then(Self::command).map(Row::Command));
         }
-
-        if !rows.is_empty() {
-            rows.insert(0, Row::Heading(reader.locale.text("why-remedies")));
-        }
-        rows
+        history::section(reader, "why-remedies", rows)
     }
 
     /// The line that makes a change.

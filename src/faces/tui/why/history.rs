@@ -1,6 +1,6 @@
 //! The last part of an answer: what Kubernetes says about an object, and what has led to its state.
 
-use podlab_explain::diagnosis::Health;
+use podlab_explain::diagnosis::{Diagnosis, Health, Value};
 use podlab_explain::refusal::Refusal;
 use podlab_explain::why::why;
 use podlab_explain::{Why, WhyLink};
@@ -17,8 +17,8 @@ use crate::wording::{control_plane_problem, explanation, signal_outcome, status}
 /// The number of Pods listed in the deletion order.
 const ORDER_MAX: usize = 4;
 
-pub(super) fn rows(reader: &Reader<'_>, key: &ObjectKey, health: Health) -> Vec<Row> {
-    let locale = reader.locale;
+pub(super) fn rows(reader: &Reader<'_>, key: &ObjectKey, diagnosis: &Diagnosis) -> Vec<Row> {
+    let (locale, health) = (reader.locale, diagnosis.health);
     let why = why(reader.cluster, key);
 
     let problems = reader.cluster.control_plane_problems();
@@ -27,7 +27,11 @@ pub(super) fn rows(reader: &Reader<'_>, key: &ObjectKey, health: Health) -> Vec<
     let sections = [
         ("why-control-plane", Meaning::Bad, control_plane_problem::sentences(locale, &problems)),
         ("why-if", Meaning::Text, changes.collect()),
-        ("why-state", Meaning::Text, state(reader, key, &why).into_iter().collect()),
+        (
+            "why-state",
+            Meaning::Text,
+            state(reader, key, &why).filter(|it| !is_quoted(it, diagnosis)).into_iter().collect(),
+        ),
         ("why-waits", Meaning::Text, waiting_reasons(reader, &why, health)),
         ("why-room", Meaning::Text, preemption.collect()),
         ("why-refused", Meaning::Text, why.refusals.iter().map(Refusal::sentence).collect()),
@@ -39,14 +43,16 @@ pub(super) fn rows(reader: &Reader<'_>, key: &ObjectKey, health: Health) -> Vec<
         rows.extend(section(reader, title, items.collect()));
     }
 
-    rows.extend(section(reader, "why-order", deletion_order(reader, key, &why)));
+    if health != Health::Unwell {
+        rows.extend(section(reader, "why-order", deletion_order(reader, key, &why)));
+    }
     rows.extend(section(reader, "why-signals", signals(reader, &why)));
     rows.extend(section(reader, "why-chain", chain(reader, &why.chain, key)));
     rows
 }
 
 /// Rows under a title, unless there are none.
-fn section(reader: &Reader<'_>, title: &str, mut rows: Vec<Row>) -> Vec<Row> {
+pub(super) fn section(reader: &Reader<'_>, title: &str, mut rows: Vec<Row>) -> Vec<Row> {
     if !rows.is_empty() {
         rows.insert(0, Row::Heading(reader.locale.text(title)));
     }
@@ -62,6 +68,13 @@ fn state(reader: &Reader<'_>, key: &ObjectKey, why: &Why) -> Option<String> {
     (!why.state.is_empty() && !repeats_title).then(|| why.state.clone())
 }
 
+/// Whether the diagnosis has shown the message in this state already, such as the scheduler's.
+fn is_quoted(state: &str, diagnosis: &Diagnosis) -> bool {
+    let messages = diagnosis.links.iter().map(|link| &link.finding).chain(&diagnosis.notes);
+    let mut values = messages.flat_map(|message| &message.values);
+    values.any(|(_, value)| matches!(value, Value::Text(it) if it.contains(": ") && state.contains(it.as_str())))
+}
+
 /// A component that does not run, or else what the workload waits for. Without its controller the
 /// status of a workload is stale.
 fn waiting_reasons(reader: &Reader<'_>, why: &Why, health: Health) -> Vec<String> {
@@ -69,6 +82,7 @@ fn waiting_reasons(reader: &Reader<'_>, why: &Why, health: Health) -> Vec<String
         (Some(absent), _) => vec![explanation::absent_component(reader.locale, absent)],
         // The controller believes that it is done; the diagnosis knows better.
         (None, Some(RolloutStatus::Complete)) if health != Health::Healthy => Vec::new(),
+        (None, Some(RolloutStatus::Progressing)) if health == Health::Unwell => Vec::new(),
         (None, Some(rollout)) => {
             explanation::rollout_sentences(reader.locale, reader.arrived_at, rollout)
         }

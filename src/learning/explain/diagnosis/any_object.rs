@@ -2,13 +2,14 @@
 //! its conditions is false.
 
 use podlab_cluster::Cluster;
-use podlab_model::{Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::Value;
 
+use super::custom;
 use super::field::Field;
 use super::lookup::near_miss;
 use super::message::findings;
-use super::remedy::Remedy;
+use super::remedy::{Loss, Remedy};
 use super::root::Culprit;
 use super::verdict::Verdict;
 
@@ -55,6 +56,9 @@ pub(super) fn near_note(cluster: &Cluster, missing: &ObjectKey) -> Option<Genera
 pub(super) fn examine(cluster: &Cluster, object: &Object) -> Verdict {
     held_by_finalizers(cluster, object)
         .or_else(|| false_condition(object))
+        .or_else(|| {
+            matches!(object.kind(), Kind::Custom(_)).then(|| custom::unattended(cluster, object))?
+        })
         .unwrap_or_else(|| Verdict::healthy(GeneralFinding::NothingWrong { object: object.key() }))
 }
 
@@ -66,7 +70,8 @@ pub(super) fn held_by_finalizers(cluster: &Cluster, object: &Object) -> Option<V
     }
 
     let field = Field::new(&object.key(), "/metadata/finalizers");
-    let remedy = Remedy::remove(GeneralFinding::RemoveFinalizers {}, cluster, &field);
+    let remedy = Remedy::remove(GeneralFinding::RemoveFinalizers {}, cluster, &field)
+        .losing(Loss::CleanUp {});
     let finding = GeneralFinding::Finalizers { object: object.key(), finalizers };
     Some(Verdict::unwell(finding).at_field(field).remedy(remedy))
 }

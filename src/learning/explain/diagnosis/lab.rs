@@ -164,6 +164,9 @@ impl Lab {
 
         for remedy in &diagnosis.remedies {
             writeln!(text, "remedy: {}", english(&remedy.advice)).unwrap();
+            if let Some(loss) = remedy.loss() {
+                writeln!(text, "  gives up: {}", english(loss)).unwrap();
+            }
             match &remedy.change {
                 Some(Change::Commands(commands)) => {
                     commands.lines().for_each(|line| writeln!(text, "  $ {line}").unwrap());

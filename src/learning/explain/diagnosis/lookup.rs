@@ -1,14 +1,15 @@
 //! What examiners look up in a cluster.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::Cluster;
 use podlab_engine::Sort;
 use podlab_kubectl::words::quoted;
-use podlab_model::core::Event;
+use podlab_model::core::{Event, Service};
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 pub(super) use crate::volume_chain::read;
 
@@ -72,6 +73,31 @@ pub(super) fn near_miss(cluster: &Cluster, missing: &ObjectKey) -> Option<Object
         return Some(ObjectKey::new(missing.kind, Arc::clone(&missing.namespace), name));
     }
     objects.iter().find(|object| *object.name() == *missing.name).map(Object::key)
+}
+
+/// Whether one name is the other with a slip in it, or with something added.
+pub(super) fn is_misspelt(typed: &str, meant: &str) -> bool {
+    let is_part =
+        typed.len().min(meant.len()) > 2 && (typed.contains(meant) || meant.contains(typed));
+    typed != meant && (is_part || closest(typed, [meant]).is_some())
+}
+
+/// The Pod that has an address, or the ready Pods of the Service that has it.
+pub(super) fn pods_behind(cluster: &Cluster, address: IpAddr) -> Vec<Arc<Pod>> {
+    let network = cluster.network();
+    let Some((namespace, name)) = network.table().by_ip(address) else {
+        let mut pods =
+            network.node_by_pod_ip(address).map(|it| cluster.pods_on(it)).unwrap_or_default();
+        pods.retain(|pod| pod.is_active() && pod.ip() == address.to_string());
+        return pods;
+    };
+
+    let service = read::<Service>(cluster, namespace, name);
+    let labels = service.as_ref().and_then(|it| it.spec.as_ref()?.selector.as_ref());
+    let selector = labels.map_or(Selector::nothing(), Selector::from_labels);
+    let mut pods = in_namespace::<Pod>(cluster, namespace);
+    pods.retain(|pod| pod.is_ready() && selector.matches(pod.metadata.label_map()));
+    pods
 }
 
 /// A command of kubectl about one object: `kubectl delete pod/web -n shop`.

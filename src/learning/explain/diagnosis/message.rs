@@ -25,6 +25,12 @@ pub enum Value {
 }
 
 impl Message {
+    /// Whether it is a note that says where the root is written, or what else could be the root.
+    #[must_use]
+    pub fn is_about_root(&self) -> bool {
+        ["origin-", "other-side"].iter().any(|prefix| self.id.starts_with(prefix))
+    }
+
     /// Whether both quote the same error. Unlike a name, that has a colon and a space in it.
     pub(super) fn quotes_the_same_as(&self, other: &Self) -> bool {
         let is_quotation = |value: &Value| matches!(value, Value::Text(it) if it.contains(": "));

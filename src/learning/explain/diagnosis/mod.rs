@@ -15,8 +15,10 @@
 
 mod any_object;
 mod control_plane;
+mod custom;
 mod examine;
 mod field;
+mod field_command;
 mod hall;
 #[cfg(test)]
 mod lab;
@@ -24,6 +26,7 @@ mod lookup;
 mod message;
 mod network;
 mod node;
+mod origin;
 mod pod;
 mod refusal;
 mod remedy;
@@ -35,10 +38,13 @@ mod survey;
 mod tests;
 mod texts;
 mod trial;
+#[cfg(test)]
+mod truth_tests;
 mod verdict;
 mod workload;
 
 use podlab_cluster::Cluster;
+use podlab_engine::Sort;
 
 pub use field::Field;
 pub use message::{Message, Value};
@@ -65,7 +71,7 @@ pub struct Diagnosis {
     pub notes: Vec<Message>,
     /// The field that somebody wrote, or the fault that somebody caused.
     pub root: Option<Root>,
-    /// What could be different, the nearest to the root first.
+    /// What could be different: the nearest to the root first, and those last that give something up.
     pub remedies: Vec<Remedy>,
 }
 
@@ -116,7 +122,11 @@ pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
         let next = match add(&mut diagnosis, about, verdict) {
             Because::Unknown => break,
             Because::Root(culprit) => {
-                diagnosis.root = Some(Root::find(cluster, culprit));
+                let root = Root::find(cluster, culprit);
+                if let Culprit::Field(field) = &root.culprit {
+                    diagnosis.notes.extend(origin::in_files(cluster, field));
+                }
+                diagnosis.root = Some(root);
                 break;
             }
             Because::Of(next) if seen.contains(&next) || seen.len() == SUBJECTS_MAX => break,
@@ -131,6 +141,7 @@ pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
         seen.push(next);
     }
 
+    diagnosis.remedies.stable_sort_by_key(|remedy| remedy.loss().is_some());
     if diagnosis.health == Health::Progressing && diagnosis.remedies.is_empty() {
         diagnosis.remedies.push(Remedy::wait(GeneralFinding::OnlyTime {}));
     }
@@ -149,6 +160,7 @@ fn add(diagnosis: &mut Diagnosis, about: &Subject, verdict: Verdict) -> Because 
     diagnosis.links.push(Link { subject: about.clone(), finding: verdict.finding });
     diagnosis.links.extend(verdict.further);
     // Two examiners may quote the same message.
+    diagnosis.notes.retain(|old| !verdict.notes.contains(old));
     diagnosis.notes.retain(|old| !verdict.notes.iter().any(|new| new.quotes_the_same_as(old)));
     diagnosis.notes.splice(0..0, verdict.notes);
     diagnosis.remedies.splice(0..0, verdict.remedies);

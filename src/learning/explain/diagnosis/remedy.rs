@@ -1,10 +1,32 @@
 //! What would have to be different.
 
 use podlab_cluster::{Cluster, Fault};
+use podlab_model::ObjectKey;
 use serde_json::Value;
 
 use super::field::Field;
-use super::message::Message;
+use super::field_command::{command, merge_into_pod};
+use super::message::{Message, findings};
+
+findings! {
+    /// What a remedy gives up.
+    pub(super) enum Loss {
+        "loses-placeholder" => Placeholder {},
+        "loses-read-only-root" => ReadOnlyRoot {},
+        "loses-user" => User {},
+        "loses-capabilities" => Capabilities {},
+        "loses-pod-security" => PodSecurity {},
+        "loses-budget" => Budget {},
+        "loses-replicas" => Replicas {},
+        "loses-placement" => Placement {},
+        "loses-taint" => Taint {},
+        "loses-webhook" => Webhook {},
+        "loses-separation" => Separation { workload: ObjectKey },
+        "loses-clean-up" => CleanUp {},
+        "loses-quota" => Quota {},
+        "loses-data" => Data {},
+    }
+}
 
 /// A proposal. Whether it cures anything is known only after its [`Trial`](super::Trial).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +37,7 @@ pub struct Remedy {
     pub change: Option<Change>,
     /// A script that succeeds once the problem is gone. Without it the subject is examined again.
     pub(super) proof: Option<String>,
+    loss: Option<Message>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +51,16 @@ pub enum Change {
 }
 
 impl Remedy {
+    /// What it gives up, if it weakens something or does not keep what the author meant.
+    #[must_use]
+    pub fn loss(&self) -> Option<&Message> {
+        self.loss.as_ref()
+    }
+
+    pub(super) fn losing(self, loss: Loss) -> Self {
+        Self { loss: Some(loss.into()), ..self }
+    }
+
     /// Advice that cannot be tried.
     pub(super) fn advice(advice: impl Into<Message>) -> Self {
         Self::new(advice.into(), None)
@@ -52,15 +85,25 @@ impl Remedy {
         field: &Field,
         value: Value,
     ) -> Self {
-        Self::new(advice.into(), field.command(cluster, Some(&value)).map(Change::Commands))
+        Self::new(advice.into(), command(cluster, field, Some(&value)).map(Change::Commands))
     }
 
     pub(super) fn remove(advice: impl Into<Message>, cluster: &Cluster, field: &Field) -> Self {
-        Self::new(advice.into(), field.command(cluster, None).map(Change::Commands))
+        Self::new(advice.into(), command(cluster, field, None).map(Change::Commands))
+    }
+
+    /// Adds several fields to the spec of a Pod at once, in the template from which it comes.
+    pub(super) fn merge(
+        advice: impl Into<Message>,
+        cluster: &Cluster,
+        pod: &ObjectKey,
+        spec: Value,
+    ) -> Self {
+        Self::new(advice.into(), merge_into_pod(cluster, pod, spec).map(Change::Commands))
     }
 
     fn new(advice: Message, change: Option<Change>) -> Self {
-        Self { advice, change, proof: None }
+        Self { advice, change, proof: None, loss: None }
     }
 
     pub(super) fn proved_by(mut self, script: String) -> Self {

@@ -10,6 +10,7 @@ use podlab_model::ObjectKey;
 use serde_json::Value;
 
 use super::field::Field;
+use super::origin;
 use crate::{CauseDetail, CauseVerb};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,7 +93,9 @@ impl Root {
     pub(super) fn find(cluster: &Cluster, culprit: Culprit) -> Self {
         match culprit {
             Culprit::Field(field) => {
+                // A value that the template has too was written there, whatever the defaults are.
                 let source = field.source(cluster);
+                let source = origin::admitted_from(cluster, &source).unwrap_or(source);
                 let cause = write_of(cluster, &source);
                 Self { culprit: Culprit::Field(source), cause }
             }

@@ -1,8 +1,10 @@
 //! Finds something to ask about, for a learner who has named nothing.
 
 use podlab_cluster::Cluster;
+use podlab_cluster::kubectl::last_failed_command;
 use podlab_model::{Kind, Meta};
 
+use super::examine::examine;
 use super::{Health, Subject, diagnose};
 
 /// What people deploy and call, with the nodes last: those are more often a cause than a symptom.
@@ -23,7 +25,8 @@ const KINDS: [Kind; 12] = [
 /// Of one kind, no more are examined. podlab's own limit, which keeps a large cluster quick.
 const EXAMINED_MAX: usize = 200;
 
-/// The first `count` things that are unwell, without those that a controller speaks for.
+/// The first `count` things that are unwell, without those that a controller speaks for, and those
+/// whose problem many live with.
 #[must_use]
 pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
     let loads = cluster.loads().iter().map(|load| Subject::Load(load.spec.name.clone()));
@@ -38,7 +41,11 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
     let bare = bare.take(EXAMINED_MAX).map(|node| Subject::Machine(node.name.clone()));
 
     let subjects = loads.chain(objects).chain(bare);
-    let unwell = subjects.filter(|subject| diagnose(cluster, subject).health == Health::Unwell);
+    let unwell = subjects.filter(|subject| {
+        let verdict = examine(cluster, subject);
+        let is_suspect = verdict.health != Health::Healthy && !verdict.is_minor;
+        is_suspect && diagnose(cluster, subject).health == Health::Unwell
+    });
     unwell.take(count).collect()
 }
 
@@ -46,6 +53,7 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
 #[must_use]
 pub fn last_failure(cluster: &Cluster) -> Option<Subject> {
     let refused_at = cluster.last_refused_command().map(|command| command.at);
+    let refused_at = refused_at.max(last_failed_command(cluster).map(|command| command.at));
     match cluster.last_failed_request() {
         Some(request) if refused_at.is_none_or(|at| at < request.at) => {
             Some(Subject::Request { from: request.from.clone(), url: request.url.clone() })

@@ -14,7 +14,7 @@ fn a_finalizer_holds_an_object_until_it_is_removed() {
     lab.apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: a, finalizers: [x.io/keep]}}");
     assert_snapshot!(lab.why("cm/a"), @"
     Healthy
-    configmap/a: Nothing is wrong with configmap/a.
+    configmap/a: podlab has found nothing wrong with configmap/a. For this kind it checks only the conditions and the finalizers.
     ");
 
     lab.sh("kubectl delete cm a --wait=false");
@@ -23,6 +23,7 @@ fn a_finalizer_holds_an_object_until_it_is_removed() {
     configmap/a: configmap/a was deleted, but stays until its finalizers are removed: x.io/keep.
     root: configmap/a .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      gives up: This skips the clean-up that the finalizer stands for.
       $ kubectl patch configmap/a --type=merge -p '{"metadata":{"finalizers":null}}'
       cured after 1s
     "#);
@@ -60,7 +61,8 @@ fn a_field_is_changed_where_it_was_written() {
             ("/spec/nodeSelector/a.io~1disk", Some(json!("ssd"))),
         ] {
             let field = Field::new(&pod.key(), pointer);
-            let command = field.command(&lab.cluster, value.as_ref()).unwrap();
+            let command =
+                super::field_command::command(&lab.cluster, &field, value.as_ref()).unwrap();
             lab.clone().sh(&command);
             commands.push_str(&format!("{command}\n"));
         }
@@ -73,10 +75,10 @@ fn a_field_is_changed_where_it_was_written() {
     kubectl get pod/solo -o json | jq '.spec.containers[0].env += [{"name":"A","value":"it'\''s"}]' | kubectl replace --force -f -
     kubectl get pod/solo -o json | jq '.spec.nodeSelector["a.io/disk"] = "ssd"' | kubectl replace --force -f -
     kubectl set image deployment/web nginx=nginx:1.27
-    kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/env","value":[{"name":"A","value":"it'\''s"}]}]'
+    kubectl set env deployment/web -c nginx 'A=it'\''s'
     kubectl patch deployment/web --type=merge -p '{"spec":{"template":{"spec":{"nodeSelector":{"a.io/disk":"ssd"}}}}}'
     "#);
 
     let missing = Field::new(&ObjectKey::new(Kind::Pod, "default", "none"), "/spec");
-    assert_eq!(missing.command(&lab.cluster, None), None);
+    assert_eq!(super::field_command::command(&lab.cluster, &missing, None), None);
 }

@@ -1,9 +1,12 @@
 //! Tries a remedy in a copy of the cluster.
 
+use std::sync::Arc;
+
 use podlab_cluster::workstation::{AS_ADMINISTRATOR, ScriptInput};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_network::Load;
 
 use super::examine::examine;
 use super::lookup::workload_of;
@@ -21,6 +24,8 @@ const TIME_MAX: SimDuration = SimDuration::from_secs(7 * 60);
 const HEALTHY_FOR: SimDuration = SimDuration::from_secs(40);
 /// The subject is examined this often at first, and less often the longer the trial takes.
 const INTERVAL_MIN: SimDuration = SimDuration::from_secs(1);
+/// A client is judged by its requests in this time.
+const LOAD_WINDOW: SimDuration = SimDuration::from_secs(5);
 /// podlab's own limit, for large clusters.
 const SIGNALS_MAX: u64 = 500_000;
 
@@ -29,6 +34,8 @@ const SIGNALS_MAX: u64 = 500_000;
 pub struct Trial {
     copy: Cluster,
     goal: Goal,
+    /// The clients that have to be served: those that are, and those that fail for the same root.
+    loads: Vec<Arc<str>>,
     began_at: SimTime,
     signals_left: u64,
     /// The script that makes the change, while it runs.
@@ -82,6 +89,7 @@ impl Trial {
         let mut trial = Self {
             copy,
             goal: Goal::new(cluster, subject, remedy),
+            loads: loads_to_serve(cluster, subject),
             began_at: cluster.now(),
             signals_left: SIGNALS_MAX,
             change: None,
@@ -143,7 +151,7 @@ impl Trial {
         }
 
         // Until the commands have ended, the subject may only look healthy because it is gone.
-        let is_cured = self.change.is_none() && self.is_cured();
+        let is_cured = self.change.is_none() && self.is_cured() && self.failing_load().is_none();
         self.healthy_since = is_cured.then(|| self.healthy_since.unwrap_or(now));
         match self.healthy_since {
             Some(since) => {
@@ -152,12 +160,19 @@ impl Trial {
                 has_lasted.then(|| Outcome::Cured { after: since.since(self.began_at) })
             }
             None if elapsed >= TIME_MAX => {
-                let judged = self.goal.judged(&self.copy);
+                let is_well = self.is_cured();
+                let load = self.failing_load().filter(|_| is_well).map(Subject::Load);
+                let judged = load.unwrap_or_else(|| self.goal.judged(&self.copy));
                 let cause = diagnose(&self.copy, &judged).cause().clone();
                 Some(Outcome::NotCured { after: TIME_MAX, cause })
             }
             None => None,
         }
+    }
+
+    fn failing_load(&self) -> Option<Arc<str>> {
+        let mut loads = self.copy.loads().iter().filter(|it| self.loads.contains(&it.spec.name));
+        loads.find(|load| is_losing(&self.copy, load)).map(|load| Arc::clone(&load.spec.name))
     }
 
     /// Notes the end of the commands, and returns their last line if they have failed.
@@ -236,6 +251,24 @@ impl Goal {
             Self::Healthy { subject, .. } | Self::Succeeds { subject, .. } => subject.clone(),
         }
     }
+}
+
+/// A few lost requests are normal while Pods are replaced.
+fn is_losing(cluster: &Cluster, load: &Load) -> bool {
+    let recent = load.since(cluster.now().saturating_sub(LOAD_WINDOW));
+    recent.lost() * 4 > recent.total()
+}
+
+fn loads_to_serve(cluster: &Cluster, subject: &Subject) -> Vec<Arc<str>> {
+    let culprit = |subject: &Subject| diagnose(cluster, subject).root.map(|root| root.culprit);
+    let counts = |load: &&Load| {
+        let same_root = || {
+            culprit(&Subject::Load(Arc::clone(&load.spec.name)))
+                .is_some_and(|it| Some(it) == culprit(subject))
+        };
+        !is_losing(cluster, load) || same_root()
+    };
+    cluster.loads().iter().filter(counts).map(|load| Arc::clone(&load.spec.name)).collect()
 }
 
 fn is_gone(cluster: &Cluster, subject: &Subject) -> bool {

@@ -1,11 +1,29 @@
 //! What an examiner returns about one subject.
 
+use podlab_cluster::Cluster;
+use podlab_model::ObjectKey;
+
 use super::field::Field;
-use super::message::Message;
+use super::message::{Message, findings};
 use super::remedy::Remedy;
 use super::root::Culprit;
 use super::subject::Subject;
 use super::{Health, Link};
+
+findings! {
+    enum Finding {
+        "other-side" => OtherSide {
+            object: ObjectKey,
+            path: String,
+            pointer: String,
+            state: &'static str,
+            value: String,
+        },
+    }
+}
+
+/// Of a value, a note shows this many characters.
+const VALUE_MAX: usize = 80;
 
 #[derive(Clone, Debug)]
 pub(super) struct Verdict {
@@ -60,6 +78,18 @@ impl Verdict {
         self
     }
 
+    /// Goes on with a verdict about another subject, which only this examiner could ask for: one about
+    /// a certain port, host or packet.
+    pub(super) fn followed_by(self, subject: impl Into<Subject>, next: Self) -> Self {
+        let mut joined = self.then(subject, next.finding);
+        joined.health = next.health;
+        joined.because = next.because;
+        joined.further.extend(next.further);
+        joined.notes.splice(0..0, next.notes);
+        joined.remedies.splice(0..0, next.remedies);
+        joined
+    }
+
     pub(super) fn note(mut self, note: impl Into<Message>) -> Self {
         self.notes.push(note.into());
         self
@@ -80,6 +110,29 @@ impl Verdict {
     /// Ends the chain at a field, or at the template from which it was copied.
     pub(super) fn at_field(self, field: Field) -> Self {
         self.rooted_in(Culprit::Field(field))
+    }
+
+    /// Names a field that the root disagrees with. Only their author knows which of them is meant.
+    pub(super) fn or_at(self, cluster: &Cluster, field: &Field) -> Self {
+        let field = field.source(cluster);
+        let field = super::origin::admitted_from(cluster, &field).unwrap_or(field);
+        let (state, value) = match field.value(cluster) {
+            None => ("absent", String::new()),
+            Some(value) => match value.to_string() {
+                text if field.is_secret() || text.chars().count() > VALUE_MAX => {
+                    ("unseen", String::new())
+                }
+                text => ("set", text),
+            },
+        };
+
+        let path = field.path().trim_start_matches('.').to_owned();
+        let Field { object, pointer } = field;
+        self.note(Finding::OtherSide { object, path, pointer, state, value })
+    }
+
+    pub(super) fn without_remedies(self) -> Self {
+        Self { remedies: Vec::new(), ..self }
     }
 
     pub(super) fn rooted_in(mut self, culprit: Culprit) -> Self {

@@ -32,6 +32,8 @@ use crate::widget::{scroll, text};
 
 /// A trial handles this many signals between two frames: a few milliseconds of work.
 const SIGNALS_PER_FRAME: u64 = 800;
+/// The fix is unfolded at first if so many of its lines are in sight.
+const FIX_LINES_MIN: usize = 3;
 
 pub struct WhyScreen {
     subject: Subject,
@@ -40,7 +42,6 @@ pub struct WhyScreen {
     top: usize,
     /// The index among the links and commands.
     selected: Option<usize>,
-    /// The title of the section that is unfolded. At first that is the one about the source.
     unfolded: Unfolded,
     /// Whether a fix has been shown, which costs a hint once.
     has_paid: bool,
@@ -48,7 +49,10 @@ pub struct WhyScreen {
 
 #[derive(PartialEq)]
 enum Unfolded {
+    /// At first: the source and the fix, as far as there is room and the fix costs no hint.
+    Opening,
     Source,
+    Fix,
     Section(String),
     Nothing,
 }
@@ -56,7 +60,9 @@ enum Unfolded {
 impl Unfolded {
     fn is(&self, title: &str, context: &ScreenContext<'_>) -> bool {
         match self {
+            Self::Opening => Self::Source.is(title, context) || Self::Fix.is(title, context),
             Self::Source => title == context.text("why-source"),
+            Self::Fix => title == context.text("why-remedies"),
             Self::Section(unfolded) => title == unfolded,
             Self::Nothing => false,
         }
@@ -97,7 +103,7 @@ impl WhyScreen {
     }
 
     fn about(subject: Subject) -> Self {
-        let (answer, unfolded) = (RefCell::new(None), Unfolded::Source);
+        let (answer, unfolded) = (RefCell::new(None), Unfolded::Opening);
         Self { subject, answer, top: 0, selected: None, unfolded, has_paid: false }
     }
 
@@ -114,14 +120,29 @@ impl WhyScreen {
     }
 
     fn page(&self, context: &ScreenContext<'_>, inside: Rect) -> Page {
-        let page = self.page_with(&self.unfolded, context, inside);
-
-        // At first every heading is in sight, so that the learner knows what there is.
-        let is_crowded = page.sections.last().is_some_and(|it| it.line >= inside.height.into());
-        if self.unfolded == Unfolded::Source && is_crowded {
-            return self.page_with(&Unfolded::Nothing, context, inside);
+        if self.unfolded != Unfolded::Opening {
+            return self.page_with(&self.unfolded, context, inside);
         }
-        page
+
+        // Every heading should be in sight, so that the learner knows what there is.
+        let is_in_sight =
+            |line: usize| context.preferences().page.is_some() || line < inside.height.into();
+        let is_free = !self.costs_hint(context, &context.text("why-remedies"));
+        let whole = self.page_with(
+            if is_free { &Unfolded::Opening } else { &Unfolded::Source },
+            context,
+            inside,
+        );
+        if whole.sections.last().is_none_or(|last| is_in_sight(last.line)) {
+            return whole;
+        }
+
+        // But the fix matters more than the headings after it.
+        let fix = is_free.then(|| self.page_with(&Unfolded::Fix, context, inside));
+        let shows_fix = |page: &Page| {
+            page.sections.iter().any(|it| it.is_unfolded && is_in_sight(it.line + FIX_LINES_MIN))
+        };
+        fix.filter(shows_fix).unwrap_or_else(|| self.page_with(&Unfolded::Nothing, context, inside))
     }
 
     fn page_with(&self, unfolded: &Unfolded, context: &ScreenContext<'_>, inside: Rect) -> Page {

@@ -16,7 +16,8 @@ pub(super) fn document(screen: &WhyScreen, context: &ScreenContext<'_>) -> Optio
 
     for row in screen.with_answer(&reader, |answer| answer.rows(&reader)) {
         if let Row::Heading(title) = row {
-            let is_open = screen.unfolded.is(&title, context);
+            let is_open =
+                screen.unfolded.is(&title, context) && !screen.costs_hint(context, &title);
             let title = match screen.costs_hint(context, &title) {
                 true => context.sentence("why-costs-hint", &[("title", &title)]),
                 false => title,

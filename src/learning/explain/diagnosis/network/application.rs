@@ -5,7 +5,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_cluster::index::NodeIndex;
-use podlab_cluster::trace::{PathEnd, Rehearsal, Source};
+use podlab_cluster::trace::{Call, rehearse_in_copy};
+use podlab_cluster::trace::{CallResult, PathEnd, Rehearsal, Source, contacts_of};
 use podlab_cluster::{Cluster, ClusterNode};
 use podlab_engine::{SimDuration, Sort};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketOutcome};
@@ -17,6 +18,7 @@ use super::walk::{Failure, Symptom, Walk, Way};
 use super::{link, socket, tls};
 use crate::diagnosis::lookup::{controller_of, kubectl, read, workload_of};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::{is_alarm, of_server, or_at_setting, with_neighbour};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy, Subject};
 
@@ -43,6 +45,8 @@ findings! {
 const SERVERS_ASKED: usize = 4;
 /// A server that has more requests open than this is busy.
 const OPEN_USUAL: usize = 2;
+/// A call that has succeeded within this time would succeed again.
+const JUST_NOW: SimDuration = SimDuration::from_secs(2);
 const QUOTE_MAX: usize = 160;
 
 /// A Pod at which a request arrives.
@@ -69,11 +73,12 @@ pub(super) fn ask(walk: &Walk<'_>, ways: &[Way]) -> Result<Option<u16>, Box<Fail
     let mut status = None;
     let mut failures = Vec::new();
     for server in &asked {
-        let Some(rehearsal) = cluster.rehearse(server.index, server.to, request, walk.patience)
+        let Some((rehearsal, copy)) =
+            rehearse_in_copy(cluster, server.index, server.to, request, walk.patience)
         else {
             continue;
         };
-        match server.judge(walk, request, &rehearsal, least_open) {
+        match server.judge(walk, request, &rehearsal, &copy, least_open) {
             Ok(answer) => status = answer,
             Err(failure) => failures.push(failure),
         }
@@ -121,6 +126,7 @@ impl<'a> Server<'a> {
         walk: &Walk<'_>,
         request: &HttpRequest,
         rehearsal: &Rehearsal,
+        copy: &Cluster,
         least_open: usize,
     ) -> Result<Option<u16>, Box<Failure>> {
         let cluster = walk.cluster;
@@ -156,12 +162,28 @@ impl<'a> Server<'a> {
         };
 
         let verdict = with_last_words(Verdict::unwell(finding), rehearsal);
-        let verdict = match self.failed_dependency(cluster, rehearsal) {
-            Some(dependency) => {
-                with_restart(cluster, verdict, &pod, rehearsal).because_of(dependency)
+        let verdict = with_restart(cluster, verdict, &pod, rehearsal);
+
+        // Where the server has not logged an error, the client may just have asked for the wrong thing.
+        let errors: Vec<&str> = errors_of(rehearsal).collect();
+        let is_own = matches!(
+            symptom,
+            Symptom::Status(403 | 404 | 500..) | Symptom::Reset | Symptom::Timeout
+        );
+        let container = socket::container_on(self.sandbox, self.to.port()).filter(|_| is_own);
+        let cause = container.and_then(|it| of_server(copy, &pod, &it.config.name, &errors));
+
+        let verdict = match (cause, self.failed_dependency(copy, request, rehearsal)) {
+            (Some(cause), _) => verdict.followed_by(pod.clone(), cause),
+            (None, Some(dependency)) => verdict.because_of(dependency),
+            (None, None) if matches!(symptom, Symptom::Status(..500)) => verdict,
+            (None, None) => self.with_own_cause(cluster, verdict, symptom, least_open),
+        };
+        let verdict = match (symptom, walk.client.sandbox()) {
+            (Symptom::Status(404), Some(client)) if request.path.len() > 1 => {
+                or_at_setting(cluster, &sandbox_key(client), &request.path, verdict)
             }
-            None if matches!(symptom, Symptom::Status(..500)) => verdict,
-            None => self.with_own_cause(cluster, verdict, symptom, least_open),
+            _ => verdict,
         };
         Err(Failure::at(symptom, pod, verdict))
     }
@@ -187,10 +209,27 @@ impl<'a> Server<'a> {
     }
 
     /// The request of its own that the server has sent in vain.
-    fn failed_dependency(&self, cluster: &Cluster, rehearsal: &Rehearsal) -> Option<Subject> {
+    fn failed_dependency(
+        &self,
+        cluster: &Cluster,
+        request: &HttpRequest,
+        rehearsal: &Rehearsal,
+    ) -> Option<Subject> {
         let config = &self.sandbox.config;
         let from = Source::Pod(Arc::clone(&config.namespace), Arc::clone(&config.name));
-        let Some(call) = rehearsal.calls.iter().find(|call| !call.has_succeeded) else {
+        // A call for another request may just have been open when this one was answered.
+        let contacts = contacts_of(cluster, cluster.node_at(self.index), self.sandbox.id)
+            .map_or(&[][..], |it| &it.contacts);
+        let works = |to: SocketAddr| {
+            contacts.iter().any(|it| {
+                it.to == Some(to)
+                    && it.result(cluster.now()) == CallResult::Fine
+                    && cluster.now().since(it.at) < JUST_NOW
+            })
+        };
+        let is_own = |call: &Call| call.path.as_ref() == Some(&request.path) || !works(call.to);
+        let Some(call) = rehearsal.calls.iter().find(|call| !call.has_succeeded && is_own(call))
+        else {
             // A name that was looked up and never dialled has not resolved.
             let name = rehearsal.lookups.first().filter(|_| rehearsal.calls.is_empty())?;
             let suffix = config.dns.searches.first().map(|domain| format!(".{domain}"));
@@ -237,7 +276,11 @@ impl<'a> Server<'a> {
         }
 
         if !has_earlier_revision(cluster, &pod, &workload) {
-            return verdict;
+            return if verdict.remedies.is_empty() {
+                with_neighbour(cluster, &pod, verdict)
+            } else {
+                verdict
+            };
         }
         if !is_busy && verdict.remedies.is_empty() {
             verdict = verdict.at_field(Field::new(&workload, "/spec/template/spec/containers"));
@@ -315,7 +358,7 @@ fn has_earlier_revision(cluster: &Cluster, pod: &ObjectKey, workload: &ObjectKey
         && own.is_some_and(|revision| revision != "1")
 }
 
-/// Quotes the body of the error, or else what the server has logged meanwhile.
+/// Quotes the error that the server has logged meanwhile, or else the body of its answer.
 fn with_last_words(verdict: Verdict, rehearsal: &Rehearsal) -> Verdict {
     let body = match &rehearsal.outcome {
         Some(SocketOutcome::Answered(response)) => {
@@ -326,12 +369,15 @@ fn with_last_words(verdict: Verdict, rehearsal: &Rehearsal) -> Verdict {
         Some(_) => String::new(),
     };
 
-    // A page in HTML says no more than its status.
-    if let Some(line) =
-        body.lines().next().filter(|line| !line.is_empty() && !line.starts_with('<'))
-    {
-        return verdict.note(Finding::Says { text: line.chars().take(QUOTE_MAX).collect() });
+    if let Some(line) = errors_of(rehearsal).next() {
+        return verdict.note(Finding::Logs { text: line.chars().take(QUOTE_MAX).collect() });
     }
-    let line = rehearsal.log.first();
-    verdict.note_if(line.map(|line| Finding::Logs { text: line.chars().take(QUOTE_MAX).collect() }))
+
+    // A page in HTML says no more than its status.
+    let line = body.lines().next().filter(|line| !line.is_empty() && !line.starts_with('<'));
+    verdict.note_if(line.map(|line| Finding::Says { text: line.chars().take(QUOTE_MAX).collect() }))
+}
+
+fn errors_of(rehearsal: &Rehearsal) -> impl Iterator<Item = &str> {
+    rehearsal.log.iter().map(String::as_str).filter(|line| is_alarm(line))
 }

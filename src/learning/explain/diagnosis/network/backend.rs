@@ -6,7 +6,7 @@ use podlab_model::core::{Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 use serde_json::{Value, json};
 
-use super::objects::{chain, gets_requests, port_text, ports_of, selected_pods};
+use super::objects::{gets_requests, port_text, ports_of, selected_pods};
 use super::{service, target_port};
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::lookup::{near_miss, read};
@@ -61,7 +61,7 @@ impl Backend {
         let object = self.name_field.object.clone();
         let step = Finding::Step { object, rule: self.rule.clone(), service: key.clone() };
         (verdict.health != Health::Healthy)
-            .then(|| chain(Verdict::unwell(step), key.clone(), verdict))
+            .then(|| Verdict::unwell(step).followed_by(key.clone(), verdict))
     }
 
     fn names(&self, port: &ServicePort) -> bool {
@@ -116,6 +116,7 @@ impl Backend {
             .note_if(by_target.map(|_| Finding::TargetPort { port }))
             .at_field(self.port_field.clone());
         let Some(meant) = by_target.or(ports.first()) else { return verdict };
+        let verdict = verdict.or_at(cluster, &Field::new(&self.service, "/spec/ports"));
 
         // An Ingress wraps the number, since it may give a name instead.
         let is_wrapped = self.port_field.value(cluster).is_some_and(|value| value.is_object());

@@ -4,8 +4,9 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
+use podlab_kubectl::words::quoted;
 use podlab_model::core::Namespace;
-use podlab_model::metav1::IntOrString;
+use podlab_model::metav1::{IntOrString, LabelSelector};
 use podlab_model::networking::{NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort};
 use podlab_model::selector::{Labels, format_labels, format_typed};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
@@ -14,9 +15,9 @@ use podlab_network::{CLUSTER_DNS, Denial, Direction};
 use serde_json::{Value, json};
 
 use super::objects::own_labels;
-use super::policy::{Rule, peers_name, rules_field, rules_of, selects};
+use super::policy::{Rule, key_of, peers_name, pod_selector, rules_field, rules_of, selects};
 use super::selector::{Likeness, corrected};
-use crate::diagnosis::lookup::{pod_key, read};
+use crate::diagnosis::lookup::{in_namespace, is_misspelt, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
@@ -26,12 +27,15 @@ findings! {
         "denied-ingress" => Incoming { policy: ObjectKey, pod: ObjectKey, peer: String, protocol: String, port: u16 },
         "denied-egress" => Outgoing { policy: ObjectKey, pod: ObjectKey, peer: String, protocol: String, port: u16 },
         "denied-dns" => Dns { policy: ObjectKey, pod: ObjectKey },
+        "denied-no-exception" => NoException { policy: ObjectKey },
         "denied-also-by" => AlsoBy { policies: Vec<String> },
         "denied-other-ports" => OtherPorts { ports: Vec<String> },
         "denied-service-port" => ServicePort { port: u16, target: u16 },
         "denied-own-namespace" => OwnNamespace { selector: String, own: String, namespace: String },
         "denied-namespace-labels" => NamespaceLabels { selector: String, namespace: String },
         "denied-pod-labels" => PodLabels { selector: String, peer: String, labels: String },
+        "denied-unselected" => Unselected { policy: ObjectKey, selector: String, labels: String },
+        "denied-select" => Select { policy: ObjectKey },
         "denied-allow" => Allow { peer: String, port: u16 },
         "denied-allow-dns" => AllowDns {},
         "denied-allow-port" => AllowPort { port: u16 },
@@ -119,6 +123,10 @@ impl Party {
         peer.pod_selector.as_ref().is_none_or(|selector| selects(selector, labels))
     }
 
+    fn labels_field(&self) -> Option<Field> {
+        Some(Field::new(&pod_key(self.pod.as_ref()?), "/metadata/labels"))
+    }
+
     fn namespace_selector(&self) -> Value {
         json!({"matchLabels": {NAMESPACE_LABEL: self.namespace}})
     }
@@ -156,6 +164,8 @@ struct Case<'a> {
 struct Advice {
     note: Option<Finding>,
     field: Field,
+    /// What may be wrong instead.
+    other: Option<Field>,
     remedy: Remedy,
 }
 
@@ -180,10 +190,29 @@ pub(super) fn explain(
     let mut rules = policies.iter().flat_map(|policy| rules_of(policy, direction));
     let near = rules.find_map(|rule| case.near_miss(&rule, namespace));
     // A policy without rules is there to close everything, so the exception belongs in another.
-    let fullest = policies.iter().max_by_key(|policy| rules_of(policy, direction).len())?;
-    let advice = near.unwrap_or_else(|| case.new_rule(fullest));
+    let fullness = |policy: &&Arc<NetworkPolicy>| {
+        (rules_of(policy, direction).len(), pod_selector(policy) != LabelSelector::default())
+    };
+    let fullest = policies.iter().max_by_key(fullness)?;
+    let unselecting = isolated.as_deref().and_then(|pod| case.unselecting(pod));
+    let advice = match (near, unselecting) {
+        (Some(near), _) => near,
+        (None, Some(advice)) if advice.other.is_none() => advice,
+        (None, None) if fullness(&fullest) == (0, false) => {
+            let (policy, pod) = (key_of(fullest), isolated.as_deref()?);
+            let verdict = Verdict::unwell(case.finding(policy.clone(), pod_key(pod)));
+            let note = Finding::NoException { policy: policy.clone() };
+            return Some((policy, verdict.note(note).remedy(case.new_policy(pod))));
+        }
+        (None, advice) => {
+            let other = case.lacking_label(&policies, namespace).or(advice.map(|it| it.field));
+            Advice { other, ..case.new_rule(fullest) }
+        }
+    };
 
-    let policy = advice.field.object.clone();
+    // A policy that does not select the Pod is the root, but drops nothing.
+    let is_dropping = policies.iter().any(|it| key_of(it) == advice.field.object);
+    let policy = if is_dropping { advice.field.object.clone() } else { key_of(fullest) };
     let others = policies.iter().map(|it| it.metadata.name().to_owned());
     let others: Vec<String> = others.filter(|name| **name != *policy.name).collect();
     let verdict =
@@ -192,7 +221,10 @@ pub(super) fn explain(
             .note_if((!others.is_empty()).then_some(Finding::AlsoBy { policies: others }))
             .at_field(advice.field)
             .remedy(advice.remedy);
-    Some((policy, verdict))
+    Some((
+        policy,
+        advice.other.iter().fold(verdict, |verdict, other| verdict.or_at(cluster, other)),
+    ))
 }
 
 /// Ends the verdict about a port that these policies open for nobody.
@@ -284,7 +316,7 @@ impl Case<'_> {
         let field = field.child("namespaceSelector");
         let advice = Finding::AllowNamespace { namespace };
         let remedy = Remedy::set(advice, self.cluster, &field, self.party.namespace_selector());
-        Some(Advice { note: Some(note), field, remedy })
+        Some(Advice { note: Some(note), field, other: None, remedy })
     }
 
     /// The peer names the Pod's namespace, and nearly its labels.
@@ -303,10 +335,63 @@ impl Case<'_> {
         let field = field.child("podSelector").child("matchLabels");
         let advice = Finding::CorrectLabels { selector: format_labels(&labels) };
         let remedy = Remedy::set(advice, self.cluster, &field, json!(labels));
-        Some(Advice { note: Some(note), field, remedy })
+        Some(Advice { note: Some(note), field, other: self.party.labels_field(), remedy })
     }
 
-    fn new_rule(&self, policy: &NetworkPolicy) -> Advice {
+    /// A policy that would let the packet pass if it selected the Pod. `other` is set unless its
+    /// selector is plainly a mistake.
+    fn unselecting(&self, pod: &Pod) -> Option<Advice> {
+        let namespace = pod.metadata.namespace();
+        let allows = |rule: &Rule<'_>| {
+            self.party.is_among(rule, namespace)
+                && rule.allows_port(self.packet.protocol, self.packet.port, self.receiver)
+        };
+        let mut policies = in_namespace::<NetworkPolicy>(self.cluster, namespace);
+        policies.retain(|policy| rules_of(policy, self.direction).iter().any(allows));
+
+        let pods = in_namespace::<Pod>(self.cluster, namespace);
+        let is_mistaken = |policy: &Arc<NetworkPolicy>| {
+            let selector = pod_selector(policy);
+            let mut values = selector
+                .match_expressions
+                .iter()
+                .flatten()
+                .flat_map(|it| it.values.iter().flatten());
+            values.any(|value| pod.metadata.label_map().values().any(|own| is_misspelt(value, own)))
+                || !pods.iter().any(|it| selects(&selector, it.metadata.label_map()))
+        };
+        let mistaken = policies.iter().find(|policy| is_mistaken(policy));
+        let policy = mistaken.or(policies.first())?;
+
+        let key = key_of(policy);
+        let selector = format_typed(Some(&pod_selector(policy)));
+        let labels = format_labels(&own_labels(pod));
+        let field = Field::new(&key, "/spec/podSelector");
+        Some(Advice {
+            note: Some(Finding::Unselected { policy: key.clone(), selector, labels }),
+            other: mistaken.is_none().then(|| field.clone()),
+            field,
+            remedy: Remedy::advice(Finding::Select { policy: key }),
+        })
+    }
+
+    /// The labels of the other Pod, if a rule for this port asks for a label that it has not at all.
+    fn lacking_label(&self, policies: &[Arc<NetworkPolicy>], namespace: &str) -> Option<Field> {
+        let rules = policies.iter().flat_map(|policy| rules_of(policy, self.direction));
+        let open = rules
+            .filter(|rule| rule.allows_port(self.packet.protocol, self.packet.port, self.receiver));
+        let peers = open
+            .flat_map(|rule| rule.peers)
+            .filter(|peer| self.party.has_namespace(peer, namespace));
+        let mut wanted =
+            peers.filter_map(|peer| peer.pod_selector.as_ref()?.match_labels.as_ref()).flatten();
+        wanted
+            .any(|(key, _)| !self.party.labels.contains_key(key))
+            .then(|| self.party.labels_field())?
+    }
+
+    /// The rule that lets just this packet pass, for a policy in `namespace`.
+    fn exception(&self, namespace: &str) -> (Finding, Value) {
         let port = self.packet.port;
         let (advice, protocols) = match self.is_dns() {
             true => (Finding::AllowDns {}, vec!["UDP", "TCP"]),
@@ -316,12 +401,42 @@ impl Case<'_> {
         };
         let ports: Vec<Value> =
             protocols.iter().map(|it| json!({"protocol": it, "port": port})).collect();
-        let peer = self.party.as_peer(policy.metadata.namespace());
-        let rule = json!({peers_name(self.direction): [peer], "ports": ports});
+        (
+            advice,
+            json!({peers_name(self.direction): [self.party.as_peer(namespace)], "ports": ports}),
+        )
+    }
 
+    /// A rule in a policy for all Pods would open all of them, so the exception gets its own.
+    fn new_policy(&self, pod: &Pod) -> Remedy {
+        let namespace = pod.metadata.namespace();
+        let (advice, rule) = self.exception(namespace);
+        let (kind, rules) = match self.direction {
+            Direction::Ingress => ("Ingress", "ingress"),
+            Direction::Egress => ("Egress", "egress"),
+        };
+        let name = format!(
+            "{}-{rules}-{}",
+            workload_of(self.cluster, &pod_key(pod)).name,
+            self.packet.port
+        );
+        let policy = json!({
+            "apiVersion": "networking.k8s.io/v1",
+            "kind": "NetworkPolicy",
+            "metadata": {"name": name, "namespace": namespace},
+            "spec": {"podSelector": {"matchLabels": own_labels(pod)}, "policyTypes": [kind], rules: [rule]},
+        });
+        Remedy::commands(
+            advice,
+            format!("echo {} | kubectl create -f -", quoted(&policy.to_string())),
+        )
+    }
+
+    fn new_rule(&self, policy: &NetworkPolicy) -> Advice {
+        let (advice, rule) = self.exception(policy.metadata.namespace());
         let field = rules_field(policy, self.direction);
         let remedy = Remedy::set(advice, self.cluster, &field.child("-"), rule);
-        Advice { note: None, field, remedy }
+        Advice { note: None, field, other: None, remedy }
     }
 }
 
@@ -346,6 +461,7 @@ fn port_advice(cluster: &Cluster, rule: &Rule<'_>, packet: &Packet<'_>) -> Advic
         return Advice {
             note: Some(Finding::ServicePort { port, target: packet.port }),
             field,
+            other: None,
             remedy,
         };
     }
@@ -353,7 +469,7 @@ fn port_advice(cluster: &Cluster, rule: &Rule<'_>, packet: &Packet<'_>) -> Advic
     let entry = json!({"protocol": packet.protocol, "port": packet.port});
     let remedy = Remedy::set(advice, cluster, &ports.child("-"), entry);
     let note = Finding::OtherPorts { ports: rule.ports.iter().map(port_text).collect() };
-    Advice { note: Some(note), field: ports, remedy }
+    Advice { note: Some(note), field: ports, other: None, remedy }
 }
 
 /// `TCP 80`

@@ -8,16 +8,20 @@ use podlab_cluster::trace::{LookupFailure, PathEnd};
 use podlab_engine::SimDuration;
 use podlab_model::core::{Namespace, Service};
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 use podlab_network::CLUSTER_DNS;
 
 use super::denial::{Packet, Party};
-use super::objects::{is_headless, ports_of, sandbox_key, selected_pods, target_in};
+use super::objects::{
+    is_headless, pods_matching, ports_of, sandbox_key, selected_pods, selector_of, service_key,
+    target_in,
+};
 use super::walk::{Failure, Symptom, Walk};
 use super::{name_server, path, service};
 use crate::diagnosis::lookup::{in_namespace, near_miss, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::service::other_dns;
+use crate::diagnosis::pod::{at_setting, or_at_setting};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Health, Message, Remedy};
 
@@ -26,9 +30,10 @@ findings! {
         "dns-only-for-pods" => OnlyForPods { host: String },
         "dns-ask-from-pod" => AskFromPod {},
         "dns-unknown" => Unknown { host: String },
-        "dns-no-service" => NoService { host: String, name: Arc<str>, namespace: Arc<str> },
+        "dns-no-service" => NoService { host: String, service: ObjectKey, name: Arc<str>, namespace: Arc<str> },
         "dns-other-namespace" => OtherNamespace { host: String, own: Arc<str>, service: ObjectKey, namespace: Arc<str> },
         "dns-near-name" => NearName { host: String, service: ObjectKey, namespace: Arc<str> },
+        "dns-misplaced" => Misplaced { service: ObjectKey, namespace: Arc<str> },
         "dns-other-domain" => OtherDomain { host: String, domain: String },
         "dns-use-name" => UseName { name: String },
         "dns-expose" => Expose { service: ObjectKey },
@@ -181,8 +186,8 @@ fn unknown_name(walk: &Walk<'_>, host: &str, port: u16) -> Box<Failure> {
     if let (Some(key), Some(service)) = (&named, found) {
         return without_record(cluster, host, key, &service);
     }
-    let verdict = pod_name(cluster, host, &own)
-        .unwrap_or_else(|| missing_service(cluster, (host, port), own));
+    let verdict =
+        pod_name(cluster, host, &own).unwrap_or_else(|| missing_service(walk, (host, port), own));
     Failure::new(Symptom::NoName, verdict)
 }
 
@@ -202,17 +207,34 @@ fn without_record(
                 Verdict::unwell(Finding::NoRecord { host: host.to_owned(), service: key.clone() });
             return match is_alias {
                 true => Failure::at(Symptom::NoName, key.clone(), backends),
-                false => Failure::new(
-                    Symptom::NoName,
-                    super::objects::chain(step, key.clone(), backends),
-                ),
+                false => Failure::new(Symptom::NoName, step.followed_by(key.clone(), backends)),
             };
         }
     }
     name_server::ignorant(cluster, host, key)
 }
 
-fn missing_service(cluster: &Cluster, (host, port): (&str, u16), own: Arc<str>) -> Verdict {
+/// Roots a verdict in the setting from which the client has the host.
+fn at_host(walk: &Walk<'_>, host: &str, right: Option<&str>, verdict: Verdict) -> Verdict {
+    match walk.client.sandbox() {
+        Some(client) => at_setting(walk.cluster, &sandbox_key(client), host, right, verdict),
+        None => verdict,
+    }
+}
+
+/// A Service of that name in another namespace, whose Pods are in the one where it is missing.
+fn misplaced(cluster: &Cluster, missing: &ObjectKey) -> Option<ObjectKey> {
+    let namesakes =
+        cluster.all::<Service>().into_iter().filter(|it| it.metadata.name() == &*missing.name);
+    let mut idle = namesakes.filter(|service| selected_pods(cluster, service).is_empty());
+    let has_pods =
+        |selector: Selector| !pods_matching(cluster, &missing.namespace, &selector).is_empty();
+    idle.find(|service| selector_of(service).map(Selector::from_labels).is_some_and(has_pods))
+        .map(|service| service_key(&service))
+}
+
+fn missing_service(walk: &Walk<'_>, (host, port): (&str, u16), own: Arc<str>) -> Verdict {
+    let cluster = walk.cluster;
     let text = host.to_owned();
     let named = service_named(host, &own)
         .filter(|key| read::<Namespace>(cluster, "", &key.namespace).is_some());
@@ -220,7 +242,13 @@ fn missing_service(cluster: &Cluster, (host, port): (&str, u16), own: Arc<str>) 
     let expose = named.as_ref().and_then(|key| service::expose_command(cluster, key, port));
 
     // The name is no mistake if it had a Service, or if a Deployment is waiting for one.
-    let is_intended = deleted.is_some() || expose.is_some();
+    let misplaced = named.as_ref().and_then(|key| misplaced(cluster, key));
+    let has_workload = named.iter().any(|key| {
+        [Kind::StatefulSet, Kind::DaemonSet]
+            .iter()
+            .any(|kind| cluster.object(&ObjectKey { kind: *kind, ..key.clone() }).is_some())
+    });
+    let is_intended = deleted.is_some() || expose.is_some() || misplaced.is_some() || has_workload;
     if let Some(meant) = service_meant(cluster, host, &own).filter(|_| !is_intended) {
         let namespace = Arc::clone(&meant.namespace);
         let name = if namespace == own {
@@ -232,18 +260,34 @@ fn missing_service(cluster: &Cluster, (host, port): (&str, u16), own: Arc<str>) 
             true => Finding::OtherNamespace { host: text, own, service: meant, namespace },
             false => Finding::NearName { host: text, service: meant, namespace },
         };
-        return Verdict::unwell(finding).remedy(Remedy::advice(Finding::UseName { name }));
+        let verdict = Verdict::unwell(finding)
+            .remedy(Remedy::advice(Finding::UseName { name: name.clone() }));
+        return at_host(walk, host, Some(&name), verdict);
     }
 
-    let Some(key) = named else { return Verdict::unwell(Finding::Unknown { host: text }) };
+    let Some(key) = named else {
+        return at_host(walk, host, None, Verdict::unwell(Finding::Unknown { host: text }));
+    };
     let ObjectKey { name, namespace, .. } = key.clone();
-    let mut verdict = Verdict::unwell(Finding::NoService { host: text, name, namespace });
+    let mut verdict =
+        Verdict::unwell(Finding::NoService { host: text, service: key.clone(), name, namespace });
     if let Some(command) = expose {
         verdict = verdict.remedy(Remedy::commands(Finding::Expose { service: key }, command));
     }
-    match deleted {
-        Some(key) => verdict.because_of(key),
-        None => verdict,
+    match (deleted, misplaced) {
+        (Some(key), _) => verdict.because_of(key),
+        (None, Some(service)) => verdict
+            .note(Finding::Misplaced {
+                service: service.clone(),
+                namespace: Arc::clone(&service.namespace),
+            })
+            .at_field(Field::new(&service, "/metadata/namespace")),
+        (None, None) if is_intended => verdict,
+        // The name may be right, and the Service not be made yet.
+        (None, None) => match walk.client.sandbox() {
+            Some(client) => or_at_setting(cluster, &sandbox_key(client), host, verdict),
+            None => verdict,
+        },
     }
 }
 
@@ -262,7 +306,8 @@ fn pod_name(cluster: &Cluster, host: &str, own: &str) -> Option<Verdict> {
     let subdomain = pod.and_then(|pod| pod.full_spec().subdomain.clone()).unwrap_or_default();
     let Some(service) = read::<Service>(cluster, &key.namespace, &key.name) else {
         let ObjectKey { name, namespace, .. } = key.clone();
-        let verdict = Verdict::unwell(Finding::NoService { host, name, namespace });
+        let verdict =
+            Verdict::unwell(Finding::NoService { host, service: key.clone(), name, namespace });
         return (*subdomain == *key.name).then(|| verdict.because_of(key));
     };
 

@@ -58,7 +58,7 @@ pub(super) fn missing_address(cluster: &Cluster, service: &Service) -> Option<Ve
         );
     }
     if let Some(absent) = METAL_LB.absence(cluster) {
-        return Some(super::objects::chain(Verdict::unwell(pending), key, absent));
+        return Some(Verdict::unwell(pending).followed_by(key, absent));
     }
 
     let ranges = pool_ranges(cluster);

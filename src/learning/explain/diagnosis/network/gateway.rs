@@ -10,7 +10,7 @@ use podlab_model::{Kind, Object, ObjectKey};
 use serde_json::{Value, json};
 
 use super::controller::TRAEFIK;
-use super::objects::{chain, custom_kind};
+use super::objects::custom_kind;
 use super::tls;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
@@ -90,7 +90,7 @@ pub(super) fn class_problem(cluster: &Cluster, object: &Object) -> Option<Verdic
     if let Some(class) = classes.iter().find(|class| class.name() == name) {
         let verdict = examine_class(cluster, class);
         let step = Verdict::unwell(Finding::Unserved { gateway, class: class.key() });
-        return (verdict.health != Health::Healthy).then(|| chain(step, class.key(), verdict));
+        return (verdict.health != Health::Healthy).then(|| step.followed_by(class.key(), verdict));
     }
 
     let field = Field::new(&gateway, "/spec/gatewayClassName");

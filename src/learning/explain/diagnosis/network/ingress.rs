@@ -8,7 +8,6 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, well_known};
 
 use super::backend::Backend;
 use super::controller::{Controller, INGRESS_CONTROLLERS};
-use super::objects::chain;
 use super::tls;
 use crate::diagnosis::lookup::{in_namespace, read};
 use crate::diagnosis::message::findings;
@@ -98,7 +97,7 @@ pub(super) fn controller_of(
         let class_key = ObjectKey::new(Kind::IngressClass, "", class.metadata.name());
         let step = Verdict::unwell(Finding::Unserved { ingress: key, class: class_key.clone() });
         return running_controller(cluster, &class)
-            .map_err(|problem| chain(step, class_key, *problem).into());
+            .map_err(|problem| step.followed_by(class_key, *problem).into());
     }
 
     let is_annotated = ingress.metadata.annotation(well_known::INGRESS_CLASS_ANNOTATION).is_some();

@@ -15,8 +15,8 @@ use super::walk::{Failure, Symptom, Walk, Walked, http_request};
 use super::{dns, name_server};
 use crate::diagnosis::lookup::{pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy, Subject};
+use crate::diagnosis::verdict::{Because, Verdict};
+use crate::diagnosis::{Culprit, Field, Health, Remedy, Root, Subject, diagnose};
 
 findings! {
     enum Finding {
@@ -30,6 +30,8 @@ findings! {
         "load-not-now" => NotNow {},
         "load-keeps-connections" => KeepsConnections { connections: u32 },
         "load-pod-left" => PodLeft { pod: ObjectKey, service: ObjectKey, outcome: &'static str },
+        "load-only-pod" => OnlyPod { workload: ObjectKey, pod: ObjectKey },
+        "load-two-replicas" => TwoReplicas { workload: ObjectKey },
         "load-pre-stop" => PreStop { workload: ObjectKey },
         "load-drain" => Drain {},
         "load-readiness" => Readiness { workload: ObjectKey },
@@ -102,7 +104,8 @@ fn judge_losses(walk: &Walk<'_>, load: &Load, recent: LoadStats, walked: Walked)
 
     let is_calm = cluster.now().since(failed_at) >= CALM;
     let failure = match walked {
-        Err(failure) => Some(failure),
+        // A gap that is closing by itself comes from the Pod that has left.
+        Err(failure) => Some(gap(cluster, load, &failure).unwrap_or(failure)),
         Ok(arrival) => match sporadic(walk, load, outcome) {
             None if is_calm => {
                 let verdict = Verdict::healthy(Finding::Recovered { name, url });
@@ -191,6 +194,10 @@ fn departure(cluster: &Cluster, load: &Load, services: &[ObjectKey]) -> Option<B
     {
         return Some(Failure::at(Symptom::Flaky, key.clone(), verdict.because_of(pod)));
     }
+    // With one Pod there is a gap until the next is ready, however gracefully it leaves.
+    if let Some(single) = single_replica(cluster, &workload, &pod) {
+        return Some(Failure::at(Symptom::Flaky, key.clone(), single));
+    }
     if outcome == Outcome::Reset {
         verdict = verdict.remedy(Remedy::advice(Finding::Drain {}));
     }
@@ -202,6 +209,33 @@ fn departure(cluster: &Cluster, load: &Load, services: &[ObjectKey]) -> Option<B
         verdict = verdict.remedy(Remedy::advice(Finding::Readiness { workload }));
     }
     Some(Failure::at(Symptom::Flaky, key.clone(), verdict))
+}
+
+/// For a Service that has no endpoints while the only Pod of its workload is being replaced.
+fn gap(cluster: &Cluster, load: &Load, failure: &Failure) -> Option<Box<Failure>> {
+    let service = failure.subject.as_ref()?.key().filter(|key| key.kind == Kind::Service)?;
+    let is_waiting = match &failure.verdict.because {
+        Because::Of(next) => diagnose(cluster, next).health != Health::Unwell,
+        Because::Unknown | Because::Root(_) => failure.verdict.health != Health::Unwell,
+    };
+    let left = departure(cluster, load, std::slice::from_ref(service)).filter(|_| is_waiting)?;
+    matches!(&left.verdict.because, Because::Root(Culprit::Field(it)) if it.pointer == "/spec/replicas").then_some(left)
+}
+
+/// `None` unless the workload has one replica, whose Pod was evicted or deleted. In a rollout the
+/// new Pod comes first.
+fn single_replica(cluster: &Cluster, workload: &ObjectKey, pod: &ObjectKey) -> Option<Verdict> {
+    let field = Field::new(workload, "/spec/replicas");
+    field.value(cluster).filter(|replicas| *replicas == 1)?;
+    let deletion = Root::find(cluster, Culprit::deletion(cluster, pod)?).cause?;
+    if cluster.trace().get(deletion)?.actor.contains("controller") {
+        return None;
+    }
+
+    let remedy =
+        Remedy::set(Finding::TwoReplicas { workload: workload.clone() }, cluster, &field, 2.into());
+    let finding = Finding::OnlyPod { workload: workload.clone(), pod: pod.clone() };
+    Some(Verdict::unwell(finding).at_field(field).remedy(remedy))
 }
 
 /// A process stops a moment before the EndpointSlice says so.

@@ -41,6 +41,7 @@ use podlab_model::{Kind, Object, gateway::GROUP};
 
 pub(super) use load::examine as examine_load;
 pub(super) use request::examine as examine_request;
+pub(super) use target_port::missed_by_service;
 
 use super::any_object::held_by_finalizers;
 use super::verdict::Verdict;

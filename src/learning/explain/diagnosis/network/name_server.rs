@@ -9,7 +9,7 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_network::CLUSTER_DNS;
 use serde_json::json;
 
-use super::objects::{chain, sandbox_key};
+use super::objects::sandbox_key;
 use super::walk::{Failure, Symptom, Walk};
 use crate::diagnosis::lookup::workload_of;
 use crate::diagnosis::message::findings;
@@ -46,7 +46,7 @@ pub(super) fn behind(server: IpAddr, mut failure: Box<Failure>) -> Box<Failure> 
         failure.subject.take_if(|it| it.key().is_none_or(|key| key.kind != Kind::NetworkPolicy));
     if let Some(subject) = subject {
         let step = Verdict::unwell(Finding::Silent { server: server.to_string() });
-        failure.verdict = chain(step, subject, failure.verdict);
+        failure.verdict = step.followed_by(subject, failure.verdict);
     }
     failure
 }

@@ -137,7 +137,10 @@ impl Visit<'_> {
 
         let field = claim.path_field.clone();
         if path == "/" || closest(&path, [claim.path.as_str()]).is_none() {
-            return verdict.at_field(field);
+            // No path is misspelt, so one is missing from the list.
+            let list = field.pointer.split_once("/paths/").map(|(rule, _)| format!("{rule}/paths"));
+            return verdict
+                .at_field(Field::new(&field.object, list.unwrap_or("/spec/rules".to_owned())));
         }
         let remedy =
             Remedy::set(Finding::UsePath { path: path.clone() }, cluster, &field, path.into());

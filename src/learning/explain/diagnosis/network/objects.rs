@@ -10,13 +10,11 @@ use podlab_model::metav1::IntOrString;
 use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector, custom_kind, well_known};
 
-use crate::diagnosis::Subject;
 use crate::diagnosis::lookup::{in_namespace, read};
-use crate::diagnosis::verdict::Verdict;
 use crate::inspect::sandboxes_of;
 
-/// Labels that controllers add, and that change from Pod to Pod or from rollout to rollout.
-const GENERATED_LABELS: [&str; 7] = [
+/// Labels that Kubernetes adds, and that change with the Pod, its rollout or its node.
+const GENERATED_LABELS: [&str; 9] = [
     well_known::POD_TEMPLATE_HASH_LABEL,
     well_known::STATEFUL_SET_POD_NAME_LABEL,
     well_known::JOB_CONTROLLER_UID_LABEL,
@@ -24,19 +22,9 @@ const GENERATED_LABELS: [&str; 7] = [
     "controller-revision-hash",
     "pod-template-generation",
     "apps.kubernetes.io/pod-index",
+    "topology.kubernetes.io/zone",
+    "topology.kubernetes.io/region",
 ];
-
-/// Goes on with a verdict about another subject, which only this examiner could ask for: one about
-/// a certain port, host or packet.
-pub(super) fn chain(first: Verdict, subject: impl Into<Subject>, next: Verdict) -> Verdict {
-    let mut joined = first.then(subject, next.finding);
-    joined.health = next.health;
-    joined.because = next.because;
-    joined.further.extend(next.further);
-    joined.notes.splice(0..0, next.notes);
-    joined.remedies.splice(0..0, next.remedies);
-    joined
-}
 
 pub(super) fn sandbox_key(sandbox: &Sandbox) -> ObjectKey {
     ObjectKey::new(Kind::Pod, &*sandbox.config.namespace, &*sandbox.config.name)

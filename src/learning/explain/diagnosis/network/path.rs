@@ -18,8 +18,9 @@ use super::objects::{
 };
 use super::walk::{Arrival, Failure, Symptom, Walk, Walked, Way, service_of};
 use super::{freshness, link, service, socket, target_port};
-use crate::diagnosis::lookup::{in_namespace, read};
+use crate::diagnosis::lookup::{in_namespace, pods_behind, read};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::or_at_setting;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy, Subject};
 
@@ -156,6 +157,14 @@ fn destination(way: &Way) -> SocketAddr {
 fn denied(walk: &Walk<'_>, protocol: &'static str, way: &Way, denial: &Denial) -> Box<Failure> {
     let cluster = walk.cluster;
     let to = destination(way);
+    // A policy that closes a port on which nothing listens is not what is wrong.
+    let receivers = pods_behind(cluster, to.ip());
+    if let Some((key, verdict)) =
+        receivers.iter().find_map(|it| target_port::missed_by_service(cluster, it))
+    {
+        return Failure::at(Symptom::Timeout, key, verdict);
+    }
+
     let (service_port, masquerader) = match &way.path.route {
         Some(Route::Chosen(choice)) => (Some(way.to.port()), choice.masqueraded_by.as_ref()),
         _ => (None, None),
@@ -170,6 +179,11 @@ fn denied(walk: &Walk<'_>, protocol: &'static str, way: &Way, denial: &Denial) -
 
     let packet = Packet { protocol, port: to.port(), service_port };
     let mut failure = denial_failure(cluster, denial, &Party::at(cluster, other), &packet);
+    let is_heard =
+        receivers.iter().all(|it| target_port::open_ports(cluster, it).contains(&to.port()));
+    if service_port.is_none() && !is_heard {
+        failure.verdict = with_dialled_port(walk, to.port(), failure.verdict);
+    }
     if let Some(node) = node.filter(|_| denial.direction == Direction::Ingress) {
         failure.verdict.notes.push(Finding::Masqueraded { node: Arc::clone(&node.name) }.into());
     }
@@ -231,13 +245,26 @@ fn blocked(
     };
 
     let verdict = match reason {
-        BlockReason::NoSuchPort => no_such_port(cluster, &key, &service, (protocol, way.to.port())),
+        BlockReason::NoSuchPort => {
+            let port = way.to.port();
+            with_dialled_port(walk, port, no_such_port(cluster, &key, &service, (protocol, port)))
+        }
         BlockReason::NotAllowed => not_allowed(cluster, &key, &service, walk.client.ip()),
         BlockReason::NoLocalEndpoints => local_policy(cluster, &key, &service, way),
         BlockReason::NoEndpoints | BlockReason::NoRule => behind(cluster, &service, way)
             .unwrap_or_else(|| Verdict::unwell(Finding::NoEndpoints { service: key.clone() })),
     };
     Failure::at(symptom, key, verdict)
+}
+
+/// Names the setting from which the client has the port, which may be what is wrong.
+fn with_dialled_port(walk: &Walk<'_>, port: u16, verdict: Verdict) -> Verdict {
+    match walk.client.sandbox() {
+        Some(client) => {
+            or_at_setting(walk.cluster, &sandbox_key(client), &port.to_string(), verdict)
+        }
+        None => verdict,
+    }
 }
 
 /// What is wrong behind the port of a Service that a request has used.
@@ -348,7 +375,9 @@ fn at_machine(walk: &Walk<'_>, way: &Way, node: NodeIndex, to: SocketAddr) -> Bo
     match sandbox {
         _ if is_node_address => closed_on_machine(cluster, machine, to.port()),
         Some(sandbox) => {
-            Failure::at(symptom, sandbox_key(sandbox), socket::closed(cluster, sandbox, to.port()))
+            let verdict =
+                with_dialled_port(walk, to.port(), socket::closed(cluster, sandbox, to.port()));
+            Failure::at(symptom, sandbox_key(sandbox), verdict)
         }
         None => {
             let verdict =

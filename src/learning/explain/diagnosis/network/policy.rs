@@ -100,7 +100,7 @@ pub(super) fn selects(selector: &LabelSelector, labels: &Labels) -> bool {
     Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(labels))
 }
 
-fn pod_selector(policy: &NetworkPolicy) -> LabelSelector {
+pub(super) fn pod_selector(policy: &NetworkPolicy) -> LabelSelector {
     policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default()
 }
 

@@ -8,7 +8,6 @@ use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::link;
-use super::objects::chain;
 use super::walk::{Failure, Symptom, Walk, http_request};
 use crate::diagnosis::Subject;
 use crate::diagnosis::lookup::{in_namespace, pod_key, read, workload_of};
@@ -71,7 +70,7 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, source: &Source, url: &st
 /// Adds the reason to the verdict about a request, or about a client's requests.
 pub(super) fn with_failure(verdict: Verdict, own: Subject, failure: Failure) -> Verdict {
     let share = failure.share.map(|(failing, backends)| Finding::Share { failing, backends });
-    chain(verdict.note_if(share), failure.subject.unwrap_or(own), failure.verdict)
+    verdict.note_if(share).followed_by(failure.subject.unwrap_or(own), failure.verdict)
 }
 
 /// `outside` for a text to choose by, or what kubectl calls it.

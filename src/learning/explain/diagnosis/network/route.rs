@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 
 use super::backend::Backend;
 use super::gateway;
-use super::objects::chain;
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::lookup::near_miss;
 use crate::diagnosis::message::findings;
@@ -31,6 +30,7 @@ findings! {
         "route-label-namespace" => LabelNamespace { namespace: String },
         "route-other-hosts" => OtherHosts { route: ObjectKey, hosts: Vec<String>, gateway: ObjectKey, host: String },
         "route-use-host" => UseHost { host: String },
+        "route-no-backend" => NoBackend { route: ObjectKey },
         "route-refused" => Refused { route: ObjectKey, reason: String, message: String },
     }
 }
@@ -89,11 +89,21 @@ pub(super) fn backend_problem(
 ) -> Option<Verdict> {
     let mut backends = backends_of(route);
     backends.retain(|it| names.is_empty() || names.iter().any(|name| **name == *it.service.name));
-    backends.iter().find_map(|backend| {
+    let problem = backends.iter().find_map(|backend| {
         let reference = backend.name_field.pointer.replace("/name", "/namespace");
         gateway::grant_problem(cluster, Field::new(&route.key(), reference), &backend.service)
             .or_else(|| backend.problem(cluster))
-    })
+    });
+    problem.or_else(|| names.is_empty().then(|| rule_without_backend(route))?)
+}
+
+/// A route without rules gets such a rule as its default.
+fn rule_without_backend(route: &Object) -> Option<Verdict> {
+    let leads_nowhere =
+        |rule: &Value| rule["backendRefs"][0].is_null() && rule["filters"][0].is_null();
+    let index = route.to_value()["spec"]["rules"].as_array()?.iter().position(leads_nowhere)?;
+    let field = Field::new(&route.key(), format!("/spec/rules/{index}/backendRefs"));
+    Some(Verdict::unwell(Finding::NoBackend { route: route.key() }).at_field(field))
 }
 
 /// The paths that a rule takes.
@@ -139,7 +149,7 @@ impl Attachment<'_> {
         let step =
             Verdict::unwell(Finding::ParentStep { route: self.route.key(), gateway: key.clone() });
         if let Some(problem) = gateway::class_problem(self.cluster, &object) {
-            return Some(chain(step, key, problem));
+            return Some(step.followed_by(key, problem));
         }
 
         let listeners = spec::<GatewaySpec>(&object).listeners;
@@ -154,7 +164,9 @@ impl Attachment<'_> {
             _ if accepted["status"] == "True" => None,
             Some("NotAllowedByListeners") => Some(self.not_allowed(key, index, &listeners[index])),
             Some("NoMatchingListenerHostname") => Some(self.other_hosts(key, &listeners[index])),
-            _ => Some(chain(step, key, gateway::listener_problem(self.cluster, &object, index)?)),
+            _ => Some(
+                step.followed_by(key, gateway::listener_problem(self.cluster, &object, index)?),
+            ),
         }
     }
 

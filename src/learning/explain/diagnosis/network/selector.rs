@@ -5,12 +5,11 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_model::core::Service;
 use podlab_model::selector::{Labels, format_labels};
-use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 use serde_json::json;
 
 use super::objects::{namespace_flag, own_labels, selector_of, service_key};
-use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key, workload_of};
+use crate::diagnosis::lookup::{in_namespace, is_misspelt, kubectl, pod_key, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
@@ -75,12 +74,6 @@ pub(super) fn corrected(selector: &Labels, labels: &Labels) -> Option<(Likeness,
     Some((likeness, rest))
 }
 
-fn is_misspelt(typed: &str, meant: &str) -> bool {
-    let is_part =
-        typed.len().min(meant.len()) > 2 && (typed.contains(meant) || meant.contains(typed));
-    is_part || closest(typed, [meant]).is_some()
-}
-
 /// The Pod for which a selector was most likely meant.
 pub(super) struct Candidate {
     pub(super) likeness: Likeness,
@@ -113,7 +106,8 @@ impl Candidate {
             Kind::Service => Remedy::commands(advice, set_selector(&field.object, &self.selector)),
             _ => Remedy::set(advice, cluster, &field, json!(self.selector)),
         };
-        Verdict::unwell(finding).at_field(field).remedy(remedy)
+        let labels = Field::new(&pod_key(&self.pod), "/metadata/labels");
+        Verdict::unwell(finding).at_field(field).or_at(cluster, &labels).remedy(remedy)
     }
 }
 

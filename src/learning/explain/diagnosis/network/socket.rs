@@ -12,6 +12,7 @@ use serde_json::json;
 use super::objects::sandbox_key;
 use crate::diagnosis::lookup::{kubectl, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::with_listener;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -53,7 +54,11 @@ pub(super) fn likeliest(open: &[u16], asked: u16) -> Option<u16> {
 
 pub(super) fn program_on(sandbox: &Sandbox, port: u16) -> String {
     let process = sandbox.listeners.get(&port).and_then(|pid| sandbox.processes.get(pid));
-    process.map(|process| process.name().to_owned()).unwrap_or_default()
+    match (process.map(|process| process.name()), container_on(sandbox, port)) {
+        // It only passes requests on to a script.
+        (Some("nc" | "ncat"), Some(container)) => container.config.name.to_string(),
+        (name, _) => name.unwrap_or_default().to_owned(),
+    }
 }
 
 pub(super) fn container_on(sandbox: &Sandbox, port: u16) -> Option<&Container> {
@@ -81,7 +86,9 @@ pub(super) fn closed(cluster: &Cluster, sandbox: &Sandbox, port: u16) -> Verdict
     if let Some(other) = likeliest(&open, port) {
         let program = program_on(sandbox, other);
         let ports = open.iter().map(u16::to_string).collect();
-        return Verdict::unwell(Finding::OtherPorts { pod: key, port, program, ports });
+        let verdict =
+            Verdict::unwell(Finding::OtherPorts { pod: key.clone(), port, program, ports });
+        return with_listener(cluster, &key, (port, other), verdict);
     }
 
     let has_probe = pod.spec.containers.iter().any(|container| container.readiness_probe.is_some());

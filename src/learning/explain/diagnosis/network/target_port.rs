@@ -8,15 +8,16 @@ use podlab_model::core::{Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 use podlab_model::selector::format_labels;
 use podlab_model::suggest::closest;
-use podlab_model::{Meta, ObjectKey, Pod};
+use podlab_model::{Meta, ObjectKey, Pod, Selector};
 
 use super::objects::{
-    chain, declared_ports, is_headless, own_labels, ports_of, protocol_of, sandbox_of, selector_of,
+    declared_ports, is_headless, own_labels, ports_of, protocol_of, sandbox_of, selector_of,
     service_key, target_in,
 };
 use super::{selector, socket};
-use crate::diagnosis::lookup::{pod_key, workload_of};
+use crate::diagnosis::lookup::{in_namespace, pod_key, workload_of};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::with_listener;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -62,6 +63,31 @@ pub(super) fn problem(
     wanted.find_map(|(index, port)| Port { cluster, service, index, port }.problem(ready))
 }
 
+/// A Service that selects a Pod and sends all its requests to ports on which the Pod does not listen.
+pub(in crate::diagnosis) fn missed_by_service(
+    cluster: &Cluster,
+    pod: &Pod,
+) -> Option<(ObjectKey, Verdict)> {
+    let key = pod_key(pod);
+    let sandbox = sandbox_of(cluster, pod, &key)?;
+    in_namespace::<Service>(cluster, &key.namespace).iter().find_map(|service| {
+        Selector::from_labels(selector_of(service)?)
+            .matches(pod.metadata.label_map())
+            .then_some(())?;
+        let ports = ports_of(service).iter().enumerate();
+        let ports: Vec<_> =
+            ports.map(|(index, port)| Port { cluster, service, index, port }).collect();
+        if is_headless(service) || ports.iter().any(|port| port.is_heard(pod)) {
+            return None;
+        }
+
+        let first = ports.first().filter(|it| protocol_of(it.port) == "TCP")?;
+        let target =
+            target_in(pod, first.port).filter(|it| socket::listens_elsewhere(sandbox, *it))?;
+        Some((service_key(service), first.closed(pod, sandbox, target)))
+    })
+}
+
 /// The TCP ports on which a Pod takes connections from others.
 pub(super) fn open_ports(cluster: &Cluster, pod: &Pod) -> Vec<u16> {
     sandbox_of(cluster, pod, &pod_key(pod)).map(socket::open_ports).unwrap_or_default()
@@ -98,7 +124,9 @@ impl Port<'_> {
         }
         // Where other Pods listen on the port, the Service is right and this Pod is not.
         if !working.is_empty() || !socket::listens_elsewhere(sandbox, target) {
-            return Some(chain(step, key.clone(), socket::closed(self.cluster, sandbox, target)));
+            return Some(
+                step.followed_by(key.clone(), socket::closed(self.cluster, sandbox, target)),
+            );
         }
         Some(self.closed(pod, sandbox, target))
     }
@@ -144,6 +172,11 @@ impl Port<'_> {
             ports: open.iter().map(u16::to_string).collect(),
         });
 
+        let verdict = self.with_root(pod, verdict, (target, meant));
+        with_listener(self.cluster, &pod_key(pod), (target, meant), verdict)
+    }
+
+    fn with_root(self, pod: &Pod, verdict: Verdict, (target, meant): (u16, u16)) -> Verdict {
         // Behind a name, the number is the Pod's.
         if let Some(IntOrString::String(name)) = &self.port.target_port
             && let Some(field) = declaration(pod, name)

@@ -111,7 +111,7 @@ fn not_found(member: Member<'_>, instance: &Instance, field: Field) -> Verdict {
 
     let verdict = Verdict::unwell(finding).at_field(field.clone());
     let Some(written) = member.spec.command.as_ref().or(member.spec.args.as_ref()) else {
-        return verdict;
+        return verdict.note_if(super::own_image::in_dockerfile(member, &["COPY", "ADD"], program));
     };
     verdict.remedy(correction(member, instance, &field, written).unwrap_or_else(|| {
         Remedy::remove(CommandFinding::UseImageCommand {}, member.cluster(), &field)

@@ -10,8 +10,8 @@ use serde_json::json;
 
 use super::dependency::{self, Need};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, field_of, is_component, last_words, latest_warning, one_line};
-use super::{command, creation, memory, probe, variation};
+use super::site::{Member, field_of, is_component, last_words, latest_warning, log_end, one_line};
+use super::{command, complaint, creation, memory, probe, variation};
 use crate::Actor;
 use crate::diagnosis::Health;
 use crate::diagnosis::field::Field;
@@ -44,6 +44,7 @@ findings! {
         "use-other-architecture" => OtherArchitecture {},
         "use-other-port" => OtherPort {},
         "await-restart" => AwaitRestart {},
+        "log-end" => LogEnd { container: String },
         "read-the-log" => ReadLog { command: String },
     }
 }
@@ -182,6 +183,11 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
         restarts: member.restarts(),
     });
     let verdict = verdict.note_if(last_words(instance));
+    let errors = complaint::last_errors(instance);
+    if let Some(cause) = complaint::stated(member, instance, &errors) {
+        return verdict.followed_by(member.site.key(), cause);
+    }
+
     let span = lifetime.min(STABLE_AFTER) + MARGIN;
     let Some(stage) = Stage::new(member, instance) else {
         return unexplained(member, instance, verdict);
@@ -209,6 +215,10 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
             return unexplained(member, instance, verdict);
         }
 
+        if let Some(cause) = complaint::suspected(member, instance, &errors) {
+            return verdict.followed_by(member.site.key(), cause);
+        }
+
         let restarts = restart_policy::should_restart(member.site.pod, member.spec, exit.code);
         let verdict = verdict.note(CrashFinding::RunsInCopy {});
         let wait = restarts.then(|| Remedy::wait(CrashFinding::AwaitRestart {}));
@@ -220,7 +230,7 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
         stage.is_complete(instance) || again.exit().is_some_and(|it| it.code == exit.code);
     let judge = |rehearsal: Rehearsal| is_well(member, &rehearsal.run_for(span));
     match is_alike.then(|| variation::find(member, instance, &stage, &judge)).flatten() {
-        Some(variation) => variation.add_to(verdict),
+        Some(cause) => verdict.followed_by(member.site.key(), cause),
         None => lacks_server.unwrap_or_else(|| unexplained(member, instance, verdict)),
     }
 }
@@ -243,8 +253,11 @@ fn has_same_end(one: &Instance, other: &Instance) -> bool {
 
 /// For a crash that no rehearsal has explained. Only its log can.
 fn unexplained(member: Member<'_>, instance: &Instance, verdict: Verdict) -> Verdict {
-    if let Some(variation) = variation::named_in_log(member, instance) {
-        return variation.add_to(verdict);
+    let errors = complaint::last_errors(instance);
+    let cause = variation::named_in_log(member, instance)
+        .or_else(|| complaint::suspected(member, instance, &errors));
+    if let Some(cause) = cause {
+        return verdict.followed_by(member.site.key(), cause);
     }
 
     if let Some(verdict) = super::line_break::blame(member, &verdict) {
@@ -254,9 +267,15 @@ fn unexplained(member: Member<'_>, instance: &Instance, verdict: Verdict) -> Ver
     let logs = kubectl("logs", &member.site.key());
     let previous = if member.is_running() { " --previous" } else { "" };
     let command = format!("{logs} -c {}{previous}", member.spec.name);
-    verdict
-        .at_field(member.program_field())
-        .remedy(Remedy::advice(CrashFinding::ReadLog { command }))
+    let mut verdict = verdict.remedy(Remedy::advice(CrashFinding::ReadLog { command }));
+    if let lines @ [_, _, ..] = &log_end(instance)[..] {
+        verdict.notes = vec![CrashFinding::LogEnd { container: member.name() }.into()];
+        verdict.notes.extend(lines.iter().cloned().map(Into::into));
+    }
+
+    // A script in the spec is the program. An image says nothing of why its own has failed.
+    let is_written = member.spec.command.is_some() || member.spec.args.is_some();
+    if is_written { verdict.at_field(member.program_field()) } else { verdict }
 }
 
 fn wrong_architecture(member: Member<'_>, instance: &Instance) -> Option<Verdict> {

@@ -11,9 +11,10 @@ use podlab_model::suggest::closest;
 use serde_json::{Value, json};
 
 use super::image::in_catalogue;
-use super::references;
 use super::site::{Member, last_words, one_line};
 use super::variation::security_field;
+use super::{own_image, references};
+use crate::diagnosis::field::Field;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -27,7 +28,7 @@ findings! {
             container: String,
             path: String,
             object: ObjectKey,
-            keys: Vec<String>,
+            keys: Vec<String>, count: usize
         },
         "missing-profile" => Profile {
             container: String,
@@ -35,6 +36,7 @@ findings! {
             profile: String,
             node: Arc<str>,
         },
+        "container-has-no-command" => NoCommand { container: String, image: String },
         "container-not-created" => NotCreated { container: String, message: String },
         "container-is-retried" => Retried { container: String, message: String },
         "post-start-fails" => HookFails { container: String, message: String },
@@ -66,12 +68,27 @@ pub(super) fn examine(member: Member<'_>) -> Option<Verdict> {
         }
         "CreateContainerError" => Some(
             missing_profile(member)
-                .or_else(|| super::own_image::unknown_user(member))
+                .or_else(|| own_image::unknown_user(member))
+                .or_else(|| without_command(member))
                 .unwrap_or(Verdict::unwell(CreationFinding::NotCreated { container, message })),
         ),
         "PostStartHookError" => Some(hook_fails(member, message)),
         _ => None,
     }
+}
+
+/// Neither the image nor the spec says what to run.
+fn without_command(member: Member<'_>) -> Option<Verdict> {
+    let image = member.spec.image.clone()?;
+    let spec = &in_catalogue(member, &image)?.spec;
+    let is_written = member.spec.command.is_some() || member.spec.args.is_some();
+    (!is_written && spec.entrypoint.is_empty() && spec.cmd.is_empty()).then(|| {
+        let dockerfile = own_image::in_dockerfile(member, &["CMD", "ENTRYPOINT"], "");
+        let root = member.field(if dockerfile.is_some() { "/image" } else { "/command" });
+        Verdict::unwell(CreationFinding::NoCommand { container: member.name(), image })
+            .note_if(dockerfile)
+            .at_field(root)
+    })
 }
 
 /// What the kubelet has complained of may have been put right since.
@@ -110,12 +127,14 @@ fn root_user(member: Member<'_>) -> Option<Verdict> {
     let user = found.info.user.split(':').next().unwrap_or_default().to_owned();
     if found.user == 0 {
         let verdict = Verdict::unwell(CreationFinding::ImageIsRoot { container, image });
-        return Some(verdict.at_field(non_root).remedy(run_as(SOME_USER)));
+        let dockerfile = own_image::in_dockerfile(member, &["USER"], "");
+        let root = if dockerfile.is_some() { member.field("/image") } else { user_field.clone() };
+        return Some(verdict.at_field(root).note_if(dockerfile).remedy(run_as(SOME_USER)));
     }
 
     user.parse::<u32>().is_err().then(|| {
         let verdict = Verdict::unwell(CreationFinding::NamedUser { container, image, user });
-        verdict.at_field(non_root).remedy(run_as(found.user))
+        verdict.at_field(user_field.clone()).remedy(run_as(found.user))
     })
 }
 
@@ -150,8 +169,13 @@ fn missing_sub_path(member: Member<'_>, index: usize, mount: &VolumeMount) -> Op
         Remedy::set(advice, member.cluster(), &field, json!(near))
     });
 
-    let finding = CreationFinding::SubPath { container: member.name(), path, object, keys };
-    Some(remedy.into_iter().fold(Verdict::unwell(finding).at_field(field), Verdict::remedy))
+    // Without a key that could have been meant, it is more likely the key that is missing.
+    let key = Field::new(&object, "/data").child(&path);
+    let (root, other) = if remedy.is_some() { (field, key) } else { (key, field) };
+    let count = keys.len();
+    let finding = CreationFinding::SubPath { container: member.name(), path, object, keys, count };
+    let verdict = Verdict::unwell(finding).at_field(root).or_at(member.cluster(), &other);
+    Some(remedy.into_iter().fold(verdict, Verdict::remedy))
 }
 
 /// The runtime refuses a container only for a profile that it cannot load.

@@ -12,7 +12,7 @@ use super::obstacle::{CONDITION_TAINTS, CONTROL_PLANE_TAINT, Case};
 use super::site::field_of;
 use crate::diagnosis::lookup::{kubectl, node_key};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::remedy::{Loss, Remedy};
 use crate::diagnosis::verdict::Verdict;
 
 findings! {
@@ -71,11 +71,12 @@ fn remedies(case: &Case<'_>, change: Counterfactual) -> Vec<Remedy> {
             let has_selector = case.pod.spec.node_selector.is_some();
             let pointer =
                 if has_selector { "/spec/nodeSelector" } else { "/spec/affinity/nodeAffinity" };
-            Some(Remedy::remove(
+            let remedy = Remedy::remove(
                 FitAdvice::DropSelection {},
                 case.cluster,
                 &field_of(case.pod, pointer),
-            ))
+            );
+            Some(remedy.losing(Loss::Placement {}))
         }
         Counterfactual::MaxSkewAtLeast { key, skew, .. } => {
             let mut constraints = case.pod.spec.topology_spread_constraints.iter().flatten();
@@ -83,6 +84,7 @@ fn remedies(case: &Case<'_>, change: Counterfactual) -> Vec<Remedy> {
                 let field =
                     field_of(case.pod, &format!("/spec/topologySpreadConstraints/{index}/maxSkew"));
                 Remedy::set(FitAdvice::RaiseSkew { skew }, case.cluster, &field, json!(skew))
+                    .losing(Loss::Placement {})
             })
         }
         Counterfactual::WithoutPodAffinity { is_anti, .. } => prefer(case, is_anti),
@@ -128,6 +130,7 @@ fn for_taint(case: &Case<'_>, taints: &[String], nodes: &[Arc<str>]) -> Vec<Reme
             FitAdvice::Untaint { node: Arc::clone(node), taint: taint.clone() },
             command,
         )
+        .losing(Loss::Taint {})
     });
     [tolerate].into_iter().chain(untaint).collect()
 }
@@ -145,5 +148,8 @@ fn prefer(case: &Case<'_>, is_anti: bool) -> Option<Remedy> {
     let field = field_of(pod, rules);
     let mut all = field.child(preferred).value(case.cluster).unwrap_or(json!([]));
     all.as_array_mut()?.extend(weighted);
-    Some(Remedy::set(FitAdvice::Prefer { is_anti }, case.cluster, &field, json!({preferred: all})))
+    Some(
+        Remedy::set(FitAdvice::Prefer { is_anti }, case.cluster, &field, json!({preferred: all}))
+            .losing(Loss::Placement {}),
+    )
 }

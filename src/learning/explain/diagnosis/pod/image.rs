@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::Fault;
+use podlab_cluster::{Cluster, Fault};
 use podlab_engine::Sort;
 use podlab_kubelet::pod::worker::Step;
 use podlab_machine::RegistryState;
 use podlab_machine::image::{Image, Reference};
-use podlab_model::core::Secret;
+use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::suggest::{closest, edit_distance};
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use serde_json::{Value, json};
 
 use super::own_image;
@@ -17,7 +17,7 @@ use super::site::{Member, field_of, one_line};
 use crate::diagnosis::Health;
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{in_namespace, read};
+use crate::diagnosis::lookup::{in_namespace, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::root::{Culprit, fault_kind};
@@ -271,7 +271,21 @@ impl<'c> Wanted<'c> {
                 Verdict::unwell(ImageFinding::NeedsLogin { image, registry: registry.to_owned() });
             let verdict = match Culprit::fault(cluster, fault_kind!(RegistryPrivate), registry) {
                 Some(fault) if found.spec.credentials.is_none() => verdict.rooted_in(fault),
-                _ => verdict.at_field(list.clone()),
+                // A Pod that names none gets those of its ServiceAccount.
+                _ => {
+                    let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
+                    let account = ObjectKey::new(Kind::ServiceAccount, namespace, account);
+                    let workload = workload_of(cluster, &pod_key(pod));
+                    let has_template = !matches!(workload.kind, Kind::Pod | Kind::CronJob);
+                    let lacks_account = has_template
+                        && *account.name == *"default"
+                        && has_idle_account(cluster, namespace);
+                    let other = match lacks_account {
+                        true => Field::new(&workload, "/spec/template/spec/serviceAccountName"),
+                        false => Field::new(&account, "/imagePullSecrets"),
+                    };
+                    verdict.at_field(list.clone()).or_at(cluster, &other)
+                }
             };
             return Some(verdict.remedy(self.use_secret(registry, found, &list).unwrap_or(create)));
         };
@@ -346,4 +360,14 @@ fn opens(secret: &Secret, registry: &str, image: &Image) -> bool {
         Some(password) => *password == *login.password && entry["username"] == *login.username,
         None => entry["auth"] == auth,
     }
+}
+
+/// Whether a ServiceAccount has pull secrets, and no Pod uses it.
+fn has_idle_account(cluster: &Cluster, namespace: &str) -> bool {
+    let pods = in_namespace::<Pod>(cluster, namespace);
+    in_namespace::<ServiceAccount>(cluster, namespace).iter().any(|account| {
+        let name = Some(account.metadata.name());
+        account.image_pull_secrets.is_some()
+            && pods.iter().all(|it| it.spec.service_account_name.as_deref() != name)
+    })
 }

@@ -12,24 +12,29 @@
 //! | `init`, `dependency` | has one that waits, or needs a server that does not answer |
 //! | `crash`, with `variation`, `memory`, `line_break` | has one that has ended |
 //! | `probe`, with `probe_failure`, `metrics_server` | has one whose probe fails |
-//! | `running` | has containers that are all well |
+//! | `complaint`, with `variables`, `files`, `login` | has one whose program reports an error |
+//! | `running`, with `calls` | has containers that all run |
 //! | `terminating`, `ended` | is on its way out, or has ended for good |
 //!
-//! `site` is what the node knows of the Pod. What a container would do is not guessed but tried:
+//! `site` is what the node knows of the Pod, and `settings` what a container is told. What a container would do is not guessed but tried:
 //! `rehearsal` runs it in a copy of its machine, and `attempt` probes it there.
 
 mod attempt;
+mod calls;
 mod command;
+mod complaint;
 mod contact;
 mod container;
 mod crash;
 mod creation;
 mod dependency;
 mod ended;
+mod files;
 mod fit_remedies;
 mod image;
 mod init;
 mod line_break;
+mod login;
 mod memory;
 mod metrics_server;
 mod neighbours;
@@ -41,12 +46,14 @@ mod references;
 mod rehearsal;
 mod running;
 mod sandbox;
+mod settings;
 mod shortage;
 mod site;
 mod terminating;
 #[cfg(test)]
 mod tests;
 mod unscheduled;
+mod variables;
 mod variation;
 
 use podlab_cluster::{Cluster, ComponentName};
@@ -55,8 +62,10 @@ use podlab_model::{Meta, Pod};
 use super::Health;
 use super::subject::Subject;
 use super::verdict::Verdict;
-pub(super) use own_image::with_old_images_of;
+pub(super) use complaint::{at_setting, of_server, or_at_setting, with_listener, with_neighbour};
+pub(super) use running::with_trouble_of;
 use site::Site;
+pub(super) use site::is_alarm;
 
 pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
     if pod.metadata.is_terminating() {
@@ -85,6 +94,12 @@ pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
         }
         _ => verdict,
     }
+}
+
+/// Whether only stand-ins run in a Pod, in place of images that podlab does not know.
+pub(super) fn is_stand_in(cluster: &Cluster, pod: &Pod) -> bool {
+    let mut members = Site::find(cluster, pod).into_iter().flat_map(Site::members);
+    members.all(|member| member.current().is_some_and(|it| it.image.info.is_stand_in))
 }
 
 /// The component of the control plane that a static Pod runs.

@@ -20,7 +20,7 @@ use serde_json::json;
 use super::site::{field_of, one_line};
 use super::{fit_remedies, neighbours, shortage, unscheduled};
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::node_key;
+use crate::diagnosis::lookup::{is_misspelt, node_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -230,11 +230,14 @@ impl<'a> Case<'a> {
             Verdict::unwell(ObstacleFinding::Tainted { node, count, taint: taint_text(taint) });
 
         let tolerations = self.pod.spec.tolerations.as_deref().unwrap_or_default();
-        let near = closest(&taint.key, tolerations.iter().filter_map(|it| it.key.as_deref()));
+        let mut keys = tolerations.iter().filter_map(|it| it.key.as_deref());
+        let near = keys.find(|key| *key == taint.key || is_misspelt(key, &taint.key));
         let Some(index) =
             near.and_then(|near| tolerations.iter().position(|it| it.key.as_deref() == Some(near)))
         else {
-            return verdict.at_field(taints);
+            return verdict
+                .at_field(taints)
+                .or_at(self.cluster, &field_of(self.pod, "/spec/tolerations"));
         };
 
         let own = &tolerations[index];

@@ -5,16 +5,16 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_cluster::workstation::LocalImage;
 use podlab_machine::image::{OWN_REGISTRY, Reference};
-use podlab_model::{Kind, Pod};
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::site::{Member, Site};
-use crate::diagnosis::Health;
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{kubectl, workload_of};
 use crate::diagnosis::message::{Message, findings};
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
+use crate::diagnosis::{Health, field_command, origin};
 
 findings! {
     enum OwnImageFinding {
@@ -29,6 +29,8 @@ findings! {
         "use-new-tag" => NewTag {},
         "replace-old-pods" => ReplacePods {},
         "copy-executable" => CopyExecutable {},
+        "origin-dockerfile" => InDockerfile { file: String, line: usize, text: String },
+        "origin-dockerfile-lacks" => NotInDockerfile { file: String, instruction: &'static str, word: String },
         "add-image-user" => AddUser {},
         "image-user-unknown" => UnknownUser { container: String, image: String, user: String },
     }
@@ -65,7 +67,7 @@ pub(super) fn not_pushed(member: Member<'_>, field: &Field, wanted: &Reference) 
     commands.extend((pushed != reference).then(|| format!("{tool} tag {name} {pushed}")));
     commands.push(format!("{tool} push {pushed}"));
     if pushed != *wanted {
-        commands.extend(field.command(cluster, Some(&json!(pushed.to_string()))));
+        commands.extend(field_command::command(cluster, field, Some(&json!(pushed.to_string()))));
     }
 
     let advice = OwnImageFinding::PushAndUse { image: pushed.to_string() };
@@ -149,23 +151,55 @@ pub(super) fn with_old_images(site: Site<'_>, verdict: Verdict) -> Verdict {
     verdict.note_if(site.members().find_map(rebuilt))
 }
 
-/// The same for a workload, all of whose Pods are ready.
-pub(in crate::diagnosis) fn with_old_images_of(
-    cluster: &Cluster,
-    pods: &[Arc<Pod>],
-    verdict: Verdict,
-) -> Verdict {
-    let has_own_image = |pod: &&Arc<Pod>| {
-        let mut images = pod.spec.containers.iter().filter_map(|it| it.image.as_deref());
-        images.any(|image| image.starts_with(OWN_REGISTRY))
-    };
-    let sites = pods.iter().filter(has_own_image).filter_map(|pod| Site::find(cluster, pod));
-    let sites: Vec<Site<'_>> = sites.collect();
+/// A note for a workload whose image has been built again, but not pushed again.
+pub(super) fn rebuilt_in(site: Site<'_>) -> Option<Message> {
+    site.members().find_map(rebuilt)
+}
 
-    match sites.iter().find(|site| site.members().any(|member| outdated(member).is_some())) {
-        Some(site) => Verdict { health: Health::Unwell, ..verdict }.because_of(site.key()).minor(),
-        None => verdict.note_if(sites.first().and_then(|site| site.members().find_map(rebuilt))),
+/// The Dockerfile of an image that was built on the workstation: the only one there, or that in a
+/// folder which is named like the image.
+fn dockerfile(member: Member<'_>) -> Option<origin::HomeFile> {
+    let reference = own_reference(member)?;
+    local_like(member.cluster(), &reference).filter(|local| local.reference == reference)?;
+
+    let mut all = origin::home_files(member.cluster(), &|name| {
+        matches!(name, "Dockerfile" | "Containerfile")
+    });
+    let name = reference.repository.rsplit('/').next()?;
+    if all.len() > 1 {
+        all.retain(|file| file.path.rsplit('/').nth(1) == Some(name));
     }
+    all.pop()
+}
+
+fn line_with(file: &origin::HomeFile, is_wanted: &dyn Fn(&str) -> bool) -> Option<Message> {
+    let (index, text) = file.text.lines().enumerate().filter(|(_, line)| is_wanted(line)).last()?;
+    let text = text.trim().to_owned();
+    Some(OwnImageFinding::InDockerfile { file: file.path.clone(), line: index + 1, text }.into())
+}
+
+/// A note with the line of the image's Dockerfile that has this word.
+pub(super) fn in_dockerfile_if_there(member: Member<'_>, word: &str) -> Option<Message> {
+    line_with(&dockerfile(member)?, &|line| super::settings::position_of(line, word).is_some())
+}
+
+/// A note with the instruction of the image's Dockerfile that is about `word`, or that says that it
+/// has none. An empty word stands for any.
+pub(super) fn in_dockerfile(
+    member: Member<'_>,
+    instructions: &[&'static str],
+    word: &str,
+) -> Option<Message> {
+    let file = dockerfile(member)?;
+    let name = word.rsplit('/').next().unwrap_or(word);
+    let is_about =
+        |line: &str| instructions.iter().any(|it| line.starts_with(it)) && line.contains(name);
+    let lacks = OwnImageFinding::NotInDockerfile {
+        file: file.path.clone(),
+        instruction: instructions[0],
+        word: word.to_owned(),
+    };
+    line_with(&file, &is_about).or(Some(lacks.into()))
 }
 
 /// Advice for a command that may not be executed, if the image is the learner's own.

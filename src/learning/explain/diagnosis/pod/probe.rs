@@ -9,8 +9,10 @@ use serde_json::json;
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_probe_warning, latest_warning};
-use super::{dependency, probe_failure};
+use super::{dependency, probe_failure, settings};
 use crate::CauseVerb;
+use crate::diagnosis::Health;
+use crate::diagnosis::lookup::is_misspelt;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -47,7 +49,12 @@ pub(super) fn of_running(member: Member<'_>, instance: &Instance) -> Option<Verd
     if !member.slot.is_started
         && let Some(startup) = Check::of(member, ProbeKind::Startup)
     {
-        return Some(not_passed_yet(startup, instance));
+        // A container that is only starting again may have been killed by its liveness probe.
+        let verdict = not_passed_yet(startup, instance);
+        let killed = member.previous().filter(|_| verdict.health == Health::Progressing);
+        return Some(
+            killed.and_then(|it| lasting_cause(killer(member, it)?, it)).unwrap_or(verdict),
+        );
     }
 
     let liveness = Check::of(member, ProbeKind::Liveness);
@@ -133,11 +140,27 @@ fn passes_in_rehearsal(check: Check<'_>, instance: &Instance, rehearsal: &Rehear
     let is_pretended =
         !rehearsal.calls.is_empty() || check.other_host().is_some() || check.asks_component();
     if is_pretended && warning.is_some() {
-        let verdict = probe_failure::changed_variable(check, instance)
-            .unwrap_or_else(|| Verdict::unwell(ProbeFinding::Fails { probe, container }));
+        let fails =
+            || with_near_path(check, Verdict::unwell(ProbeFinding::Fails { probe, container }));
+        let verdict = probe_failure::changed_variable(check, instance).unwrap_or_else(fails);
         return verdict.note_if(warning);
     }
     Verdict::progressing(ProbeFinding::Passes { probe, container }).note_if(warning)
+}
+
+/// Ends a verdict at the probe's path, if the container is configured with nearly that path.
+fn with_near_path(check: Check<'_>, verdict: Verdict) -> Verdict {
+    let asked = check.path();
+    let mut all = settings::all(check.member).into_iter();
+    let near = all.find(|it| {
+        settings::paths_in(&it.value).any(|path| path != asked && is_misspelt(asked, path))
+    });
+    match near.filter(|_| check.probe.http_get.is_some()) {
+        Some(setting) => verdict
+            .at_field(check.field("/httpGet/path"))
+            .or_at(check.member.cluster(), &setting.field),
+        None => verdict,
+    }
 }
 
 fn failure(
@@ -189,6 +212,17 @@ pub(super) fn lasting_cause(check: Check<'_>, instance: &Instance) -> Option<Ver
         answer => Some(failure(check, instance, &rehearsal, answer)),
     };
     Some(verdict?.note(ProbeFinding::Restarts { restarts: check.member.restarts() }))
+}
+
+/// Whether the probe that has killed an instance fails a new one at the same age.
+pub(super) fn fails_again(member: Member<'_>, killed: &Instance) -> bool {
+    let answer = killer(member, killed).and_then(|check| {
+        let mut again = Stage::new(member, killed)?.start()?.run_for(member.lifetime(killed));
+        Some(check.attempt(&mut again))
+    });
+    // A program that hangs is what the probe is there for.
+    answer
+        .is_some_and(|answer| !matches!(answer, Answer::Passed | Answer::Unknown | Answer::Silence))
 }
 
 /// For an instance that was well at first.
@@ -244,6 +278,11 @@ fn slow_starter(check: Check<'_>, needed: SimDuration) -> Option<Verdict> {
         needed,
         allowed: allowed(check),
     };
-    let root = if check.kind == ProbeKind::Startup { threshold } else { check.field("") };
-    Some(Verdict::unwell(finding).at_field(root).remedy(remedy))
+    let verdict = Verdict::unwell(finding).remedy(remedy);
+    Some(match check.kind {
+        ProbeKind::Startup => verdict.at_field(threshold),
+        _ => verdict
+            .at_field(check.field(""))
+            .or_at(member.cluster(), &member.field("/startupProbe")),
+    })
 }

@@ -13,7 +13,7 @@ use serde_json::json;
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{is_component, last_words, one_line};
-use super::{command, metrics_server, references, variation};
+use super::{command, complaint, files, metrics_server, references, variation};
 use crate::diagnosis::Health;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -78,9 +78,13 @@ pub(super) fn explain(
         Answer::Failed { code, output } => {
             let note = (!output.is_empty()).then_some(FailureFinding::Output { output });
             let command = one_line(&check.command().join(" "));
+            let fails = Verdict::unwell(FailureFinding::CommandFails { probe, command, code });
+            let errors = complaint::last_errors(instance);
             let verdict = changed_variable(check, instance).unwrap_or_else(|| {
-                Verdict::unwell(FailureFinding::CommandFails { probe, command, code })
-                    .at_field(check.field("/exec/command"))
+                match complaint::stated(check.member, instance, &errors) {
+                    Some(cause) => fails.followed_by(check.member.site.key(), cause),
+                    None => fails.at_field(check.field("/exec/command")),
+                }
             });
             verdict.note_if(note)
         }
@@ -162,8 +166,17 @@ fn refused(check: Check<'_>, instance: &Instance, rehearsal: &Rehearsal, port: u
     let field = check.field("").child(check.action()).child("port");
     let Some(first) = open.first().copied() else {
         let finding = FailureFinding::NoListener { probe, port, container: member.name() };
-        let root = if member.spec.command.is_some() { member.program_field() } else { field };
-        return Verdict::unwell(finding).note_if(last_words(instance)).at_field(root);
+        let verdict = Verdict::unwell(finding).note_if(last_words(instance));
+        if let Some(cause) =
+            files::oddity(member, instance).or_else(|| curing_variation(check, instance))
+        {
+            return verdict.followed_by(site.key(), cause);
+        }
+        return verdict.at_field(if member.spec.command.is_some() {
+            member.program_field()
+        } else {
+            field
+        });
     };
 
     let program = listener(rehearsal.home(), first).unwrap_or_else(|| member.name());
@@ -171,16 +184,30 @@ fn refused(check: Check<'_>, instance: &Instance, rehearsal: &Rehearsal, port: u
     let verdict = Verdict::unwell(FailureFinding::WrongPort { probe, port, program, ports });
 
     // A named port is wrong where it gets its number, and a Service may use it too.
-    let Some(IntOrString::String(name)) = check.port() else {
-        return verdict.at_field(field).remedy(ask_port(check, first));
-    };
     let mut declared = member.spec.ports.iter().flatten();
-    let Some(index) = declared.position(|it| it.name.as_ref() == Some(&name)) else {
-        return verdict.at_field(field).remedy(ask_port(check, first));
+    let named = declared.position(|it| it.name.clone().map(IntOrString::String) == check.port());
+    let field = named.map_or(field, |index| member.field(&format!("/ports/{index}/containerPort")));
+    let remedy = Remedy::set(
+        FailureFinding::AskPort { port: first },
+        member.cluster(),
+        &field,
+        json!(first),
+    );
+    complaint::with_listener(
+        member.cluster(),
+        &site.key(),
+        (port, first),
+        verdict.at_field(field).remedy(remedy),
+    )
+}
+
+/// A setting without which the probe passes.
+fn curing_variation(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
+    let passes = |mut again: Rehearsal| {
+        again = again.run_for(check.member.lifetime(instance).max(check.period()));
+        check.attempt(&mut again) == Answer::Passed
     };
-    let field = member.field(&format!("/ports/{index}/containerPort"));
-    let advice = FailureFinding::AskPort { port: first };
-    verdict.remedy(Remedy::set(advice, member.cluster(), &field, json!(first))).at_field(field)
+    variation::find(check.member, instance, &Stage::new(check.member, instance)?, &passes)
 }
 
 fn component_status(check: Check<'_>, port: u16, status: u16) -> Verdict {
@@ -235,6 +262,14 @@ fn bad_status(
         return verdict.because_of(Subject::Request { from, url: format!("https://{host}") });
     }
 
+    // A server of files has the path only if its volume has the file.
+    let errors = complaint::last_errors(instance);
+    let stated = complaint::stated(check.member, instance, &errors);
+    if let Some(cause) = stated.or_else(|| files::oddity(check.member, instance)) {
+        let verdict = verdict.followed_by(check.member.site.key(), cause);
+        return if status == 404 { verdict.or_at(check.member.cluster(), &field) } else { verdict };
+    }
+
     // Any other status means that the server knows the path, and another would only hide that.
     if status == 404
         && let Some(path) = working_path(check, get, rehearsal)
@@ -244,13 +279,8 @@ fn bad_status(
         return verdict.at_field(field).remedy(remedy);
     }
 
-    let passes = |mut again: Rehearsal| {
-        again = again.run_for(check.member.lifetime(instance).max(check.period()));
-        check.attempt(&mut again) == Answer::Passed
-    };
-    let stage = Stage::new(check.member, instance);
-    match stage.and_then(|stage| variation::find(check.member, instance, &stage, &passes)) {
-        Some(variation) => variation.add_to(verdict),
+    match curing_variation(check, instance) {
+        Some(cause) => verdict.followed_by(check.member.site.key(), cause),
         None if status == 404 => verdict.at_field(field),
         None => verdict.at_field(check.member.program_field()),
     }

@@ -1,21 +1,25 @@
 //! The ConfigMaps and Secrets that a Pod names: whether they exist, have its keys, or have changed.
 
+use std::sync::Arc;
+
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
 use podlab_machine::kernel::Container as Instance;
 use podlab_model::core::{KeyToPath, Volume};
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use serde_json::json;
 
 use super::site::{Member, Site, field_of};
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
-use crate::diagnosis::lookup::{kubectl, near_miss, owner_of};
+use crate::diagnosis::lookup::{
+    in_namespace, is_misspelt, kubectl, near_miss, owner_of, pod_key, workload_of,
+};
 use crate::diagnosis::message::{Message, findings};
 use crate::diagnosis::refusal::flags;
-use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::remedy::{Loss, Remedy};
 use crate::diagnosis::root::Culprit;
 use crate::diagnosis::subject::Subject;
 use crate::diagnosis::verdict::Verdict;
@@ -34,6 +38,7 @@ findings! {
         "refer-to-object" => ReferTo { object: ObjectKey },
         "refer-to-key" => ReferToKey { key: String },
         "create-referenced" => Create { object: ObjectKey },
+        "restore-referenced" => Restore { object: ObjectKey },
         "add-key" => AddKey { object: ObjectKey, key: String },
     }
 }
@@ -51,6 +56,8 @@ pub(super) struct Reference {
     /// The keys that it needs, with the field of each.
     keys: Vec<(String, Field)>,
     is_optional: bool,
+    /// The paths of the keys, if it is a volume that chooses some.
+    items: Vec<KeyToPath>,
 }
 
 #[derive(Clone)]
@@ -59,12 +66,37 @@ enum User {
     Container(String),
 }
 
-/// A variable of a container, and where its value is written.
+/// A variable of a container or another setting, and where its value is written.
+#[derive(Clone)]
 pub(super) struct Variable {
     pub(super) name: String,
     pub(super) value: String,
     /// In the Pod, or in a ConfigMap or a Secret.
     pub(super) field: Field,
+}
+
+impl Reference {
+    /// Whether it is written inside this field.
+    pub(super) fn is_at(&self, field: &Field) -> bool {
+        self.name_field.pointer.starts_with(&format!("{}/", field.pointer))
+    }
+
+    /// The files that it puts into its volume.
+    pub(super) fn files(&self, cluster: &Cluster) -> Vec<Variable> {
+        let Some(object) = cluster.object(&self.object) else { return Vec::new() };
+        let files = keys_of(&object).into_iter().filter_map(|key| {
+            let item = self.items.iter().find(|item| item.key == key).map(|item| item.path.clone());
+            let name = if self.items.is_empty() { key.clone() } else { item? };
+            Variable::of_key(name, &object, &key)
+        });
+        files.collect()
+    }
+}
+
+/// The ConfigMaps and Secrets of which a container gets all keys as variables.
+pub(super) fn imports(member: Member<'_>) -> Vec<ObjectKey> {
+    let all = of_environment(member).into_iter();
+    all.filter(|it| it.is_at(&member.field("/envFrom"))).map(|it| it.object).collect()
 }
 
 /// Those of the volume with this index.
@@ -82,6 +114,7 @@ pub(super) fn of_volume(site: Site<'_>, index: usize, volume: &Volume) -> Vec<Re
             name_field: place.child(name_key),
             keys: keys.collect(),
             is_optional: optional == Some(true),
+            items: items.clone().unwrap_or_default(),
         });
     };
 
@@ -118,6 +151,7 @@ pub(super) fn of_environment(member: Member<'_>) -> Vec<Reference> {
             name_field: place.child("name"),
             keys: key.map(|key| (key.clone(), place.child("key"))).into_iter().collect(),
             is_optional: optional == Some(true),
+            items: Vec::new(),
         });
     };
 
@@ -183,16 +217,43 @@ fn missing_object(cluster: &Cluster, reference: &Reference, all: &[Reference]) -
             near_miss(cluster, &object).filter(|it| it.namespace == object.namespace)
         {
             let name = json!(&*near.name);
-            let advice = ReferenceFinding::ReferTo { object: near };
-            return verdict.remedy(Remedy::set(advice, cluster, &reference.name_field, name));
+            let advice = ReferenceFinding::ReferTo { object: near.clone() };
+            let remedy = Remedy::set(advice, cluster, &reference.name_field, name);
+            match other_user(cluster, &near, &reference.name_field.object) {
+                Some(workload) => {
+                    verdict = verdict.remedy(remedy.losing(Loss::Separation { workload }))
+                }
+                None => return verdict.remedy(remedy),
+            }
         }
     }
 
     let users = all.iter().filter(|other| other.object == object);
     let keys: SortedSet<&String> =
         users.flat_map(|user| user.keys.iter().map(|(key, _)| key)).collect();
+    let restore = Remedy::advice(ReferenceFinding::Restore { object: object.clone() });
+    // An empty one would let the Pod start, and hide that its files or variables are missing.
+    if keys.is_empty() {
+        return verdict.remedy(restore);
+    }
+
     let command = creation(&object, keys.into_iter());
-    verdict.remedy(Remedy::commands(ReferenceFinding::Create { object }, command))
+    let create = Remedy::commands(ReferenceFinding::Create { object }, command);
+    verdict.remedy(restore).remedy(create.losing(Loss::Placeholder {}))
+}
+
+/// Another workload that has this Secret, if the Pod's own has not.
+fn other_user(cluster: &Cluster, secret: &ObjectKey, pod: &ObjectKey) -> Option<ObjectKey> {
+    let name = format!("\"{}\"", secret.name);
+    let names_it = |pod: &&Arc<Pod>| {
+        let spec = serde_json::to_string(&pod.spec.as_ref()).expect("a spec is plain data");
+        ["\"secretName\":", "\"name\":"].iter().any(|key| spec.contains(&format!("{key}{name}")))
+    };
+
+    let pods = in_namespace::<Pod>(cluster, &secret.namespace);
+    let users = pods.iter().filter(|_| secret.kind == Kind::Secret).filter(names_it);
+    let users: Vec<ObjectKey> = users.map(|user| workload_of(cluster, &pod_key(user))).collect();
+    users.first().filter(|_| !users.contains(&workload_of(cluster, pod))).cloned()
 }
 
 fn creation<'k>(object: &ObjectKey, keys: impl Iterator<Item = &'k String>) -> String {
@@ -215,7 +276,11 @@ fn missing_key(
     present: Vec<String>,
 ) -> Verdict {
     let object = reference.object.clone();
-    let remedy = match closest(key, present.iter().map(String::as_str)) {
+    let data = Field::new(&object, "/data").child(key);
+    let near = closest(key, present.iter().map(String::as_str));
+    let is_misspelt = near.is_some()
+        || present.iter().any(|other| key.starts_with(other.as_str()) && is_misspelt(key, other));
+    let remedy = match near {
         Some(near) => {
             let advice = ReferenceFinding::ReferToKey { key: near.to_owned() };
             Remedy::set(advice, cluster, field, json!(near))
@@ -223,6 +288,7 @@ fn missing_key(
         None => {
             let advice = ReferenceFinding::AddKey { object: object.clone(), key: key.to_owned() };
             Remedy::commands(advice, patch_of_key(&object, key, PLACEHOLDER))
+                .losing(Loss::Placeholder {})
         }
     };
 
@@ -233,7 +299,8 @@ fn missing_key(
         User::Volume(volume) => ReferenceFinding::MountsMissingKey { volume, object, key },
         User::Container(container) => ReferenceFinding::ReadsMissingKey { container, object, key },
     };
-    Verdict::unwell(finding).note(note).at_field(field.clone()).remedy(remedy)
+    let (root, other) = if is_misspelt { (field, &data) } else { (&data, field) };
+    Verdict::unwell(finding).note(note).at_field(root.clone()).or_at(cluster, other).remedy(remedy)
 }
 
 fn patch_of_key(object: &ObjectKey, key: &str, value: &str) -> String {

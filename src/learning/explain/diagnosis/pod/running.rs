@@ -1,22 +1,25 @@
-//! A Pod whose containers are all well: its readiness gates, a resize, and restarts of late.
+//! A Pod whose containers all run: its readiness gates, a resize, and what it has suffered of late.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
-use podlab_cluster::ComponentName;
-use podlab_engine::SimDuration;
+use podlab_cluster::{Cluster, ComponentName};
+use podlab_engine::{SimDuration, Sort};
 use podlab_kubectl::words::quoted;
 use podlab_kubelet::container::slot::Role;
 use podlab_machine::ExitReason;
+use podlab_model::Pod;
 use serde_json::{Value, json};
 
-use super::crash;
-use super::probe;
+use super::calls::{self, FailedCall};
 use super::site::{Member, Site, field_of, last_probe_warning, last_words, one_line};
-use crate::diagnosis::lookup::kubectl;
+use super::{crash, own_image, probe};
+use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::subject::Subject;
 use crate::diagnosis::verdict::Verdict;
+use crate::diagnosis::{Health, network};
 
 findings! {
     enum RunningFinding {
@@ -28,6 +31,9 @@ findings! {
             why: String,
             code: i32,
         },
+        "pod-suffers" => Suffers { node: Arc<str> },
+        "container-is-throttled" => Throttled { container: String, limit: u64 },
+        "server-more-cpu" => MoreCpu { limit: u64 },
         "pod-status-lags" => StatusLags {},
         "pod-is-finishing" => Finishing {},
         "pod-partly-done" => PartlyDone { container: String },
@@ -38,6 +44,8 @@ findings! {
     }
 }
 
+/// The Pods of a workload are alike, so only a few are examined.
+const PODS_EXAMINED: usize = 3;
 /// A restart is worth telling of for this long.
 const LATELY: SimDuration = SimDuration::from_secs(30 * 60);
 
@@ -59,10 +67,82 @@ pub(super) fn examine(site: Site<'_>) -> Verdict {
         return Verdict::progressing(RunningFinding::StatusLags {}).because_of(server);
     }
 
-    site.members().find_map(restarted).unwrap_or_else(|| {
+    suffering(site).or_else(|| site.members().find_map(restarted)).unwrap_or_else(|| {
         let containers = site.members().filter(|member| member.is_running()).count();
         Verdict::healthy(RunningFinding::Ready { node: Arc::clone(&site.node.name), containers })
     })
+}
+
+/// What goes wrong in a Pod that is ready, and that its status does not show.
+fn suffering(site: Site<'_>) -> Option<Verdict> {
+    let cause = site
+        .members()
+        .find_map(keeps_ending)
+        .or_else(|| site.members().find_map(calls::refused_by_api))
+        .or_else(|| calls::failed(site).iter().find(|it| it.is_certain()).map(FailedCall::verdict));
+    let verdict = Verdict::unwell(RunningFinding::Suffers { node: Arc::clone(&site.node.name) });
+    if let Some(cause) = cause {
+        return Some(verdict.followed_by(site.key(), cause));
+    }
+    if let Some((service, cause)) = network::missed_by_service(site.cluster, site.pod) {
+        return Some(verdict.followed_by(service, cause));
+    }
+
+    // A limit is there to hold a container back, so its author may want just this.
+    Some(verdict.followed_by(site.key(), site.members().find_map(throttled)?).minor())
+}
+
+/// A container that its probe or its memory limit has ended more than once, and that is not yet
+/// older than it became the last time.
+fn keeps_ending(member: Member<'_>) -> Option<Verdict> {
+    let (current, previous) = (member.current()?, member.previous()?);
+    let exit = previous.exit.as_ref()?;
+    let is_killed =
+        exit.reason == ExitReason::OomKilled || probe::killer(member, previous).is_some();
+    let is_young = member.lifetime(current) <= member.lifetime(previous);
+    let is_same = previous.config.image == current.config.image;
+
+    // Once may be an accident, unless a rehearsal shows that the probe will fail again.
+    let is_habit = member.restarts() > 1 || probe::fails_again(member, previous);
+    (is_killed && is_young && is_same && is_habit)
+        .then(|| crash::examine(member, previous, exit))?
+}
+
+/// A container that uses all the processor time that its limit allows.
+fn throttled(member: Member<'_>) -> Option<Verdict> {
+    let instance = member.current().filter(|_| member.is_running())?;
+    let limit = instance.config.cpu_limit_milli.filter(|limit| *limit > 0)?;
+    let used = member.site.machine().container_usage(instance.id).cpu_milli;
+
+    (used.saturating_mul(100) >= limit.saturating_mul(95)).then(|| {
+        let field = member.field("/resources/limits/cpu");
+        let raised = limit.saturating_mul(4);
+        let advice = RunningFinding::MoreCpu { limit: raised };
+        let remedy = Remedy::set(advice, member.cluster(), &field, json!(format!("{raised}m")));
+        Verdict::unwell(RunningFinding::Throttled { container: member.name(), limit })
+            .at_field(field)
+            .remedy(remedy)
+    })
+}
+
+/// Turns the verdict on a workload whose Pods are all ready, if one of them is in trouble.
+pub(in crate::diagnosis) fn with_trouble_of(
+    cluster: &Cluster,
+    pods: &[Arc<Pod>],
+    verdict: Verdict,
+) -> Verdict {
+    let restarts = |pod: &Pod| pod.container_statuses().iter().map(|it| it.restart_count).max();
+    let mut pods: Vec<&Arc<Pod>> = pods.iter().filter(|pod| pod.is_active()).collect();
+    pods.stable_sort_by_key(|pod| Reverse(restarts(pod)));
+    pods.truncate(PODS_EXAMINED);
+
+    let mut verdicts = pods.iter().map(|pod| (pod, super::examine(cluster, pod)));
+    match verdicts.find(|(_, own)| own.health == Health::Unwell) {
+        Some((pod, own)) => Verdict { health: Health::Unwell, is_minor: own.is_minor, ..verdict }
+            .because_of(pod_key(pod)),
+        None => verdict
+            .note_if(pods.first().and_then(|pod| own_image::rebuilt_in(Site::find(cluster, pod)?))),
+    }
 }
 
 fn restarted(member: Member<'_>) -> Option<Verdict> {

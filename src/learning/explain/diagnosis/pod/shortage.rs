@@ -14,6 +14,7 @@ use super::site::field_of;
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{kubectl, owner_of, pod_key};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
 
@@ -164,7 +165,8 @@ fn crowded(
     let own = taken_by(case.info, resource).unsigned_abs();
     let replicas = (pods as u64).saturating_sub(own.div_ceil(each) * waiting_siblings(case) as u64);
     let command = format!("{} --replicas={replicas}", kubectl("scale", &owner));
-    let scale = Remedy::commands(ShortageFinding::ScaleDown { owner, replicas }, command);
+    let scale = Remedy::commands(ShortageFinding::ScaleDown { owner, replicas }, command)
+        .losing(Loss::Replicas {});
     verdict.at_field(field).remedy(scale).remedy(add_node)
 }
 
@@ -179,7 +181,10 @@ pub(super) fn fewer_replicas(case: &Case<'_>) -> Option<Remedy> {
     }
 
     let command = format!("{} --replicas={replicas}", kubectl("scale", &owner));
-    Some(Remedy::commands(ShortageFinding::FewerReplicas { owner, replicas }, command))
+    Some(
+        Remedy::commands(ShortageFinding::FewerReplicas { owner, replicas }, command)
+            .losing(Loss::Replicas {}),
+    )
 }
 
 fn taken_by(pod: &PodInfo, resource: &str) -> i64 {

@@ -15,8 +15,10 @@ use crate::diagnosis::lookup::{pod_key, warnings};
 use crate::diagnosis::message::findings;
 
 findings! {
+    #[derive(Clone)]
     pub(super) enum Quotation {
         "last-words" => LastWords { container: String, words: String },
+        "log-line" => Line { text: String },
         "pod-warning" => Warning { reason: String, message: String },
     }
 }
@@ -25,8 +27,13 @@ findings! {
 const QUOTATION_MAX: usize = 200;
 /// The last words are chosen from this many lines.
 const LAST_LINES: usize = 12;
+/// Of a crash that nothing explains, so many lines are shown.
+const LINES_SHOWN: usize = 5;
 /// Programs put these into the line that says what is wrong, and often go on with advice.
 const ALARMS: [&str; 6] = ["error", "fatal", "emerg", "panic", "exception", "denied"];
+/// Tools of the shell say that something is wrong without any of those.
+const COMPLAINTS: [&str; 7] =
+    ["no such", "can't", "cannot", "not set", "failed", "read-only", "auth"];
 
 /// A Pod that a kubelet has taken up.
 #[derive(Clone, Copy)]
@@ -189,6 +196,21 @@ pub(super) fn last_words(instance: &Instance) -> Option<Quotation> {
 
     let words = one_line(&line.unwrap_or(last).text);
     Some(Quotation::LastWords { container: instance.config.name.to_string(), words })
+}
+
+/// Whether a line of a log reports an error.
+pub(in crate::diagnosis) fn is_alarm(line: &str) -> bool {
+    let line = line.to_lowercase();
+    ALARMS.iter().chain(&COMPLAINTS).any(|word| line.contains(word))
+}
+
+/// The last lines of a log, for a container of which podlab can say no more.
+pub(super) fn log_end(instance: &Instance) -> Vec<Quotation> {
+    let newest = instance.log.lines().rev().filter(|line| !line.text.trim().is_empty());
+    let mut lines: Vec<_> =
+        newest.take(LINES_SHOWN).map(|it| Quotation::Line { text: one_line(&it.text) }).collect();
+    lines.reverse();
+    lines
 }
 
 /// A text of any length, made fit for a sentence.

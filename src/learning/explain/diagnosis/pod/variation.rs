@@ -5,16 +5,17 @@ use podlab_machine::fs::{Directory, Node};
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{ContainerConfig, Privileges, SecurityProfile, ServiceVariables};
 use podlab_model::ObjectKey;
-use podlab_model::suggest::closest;
 use serde_json::{Value, json};
 
+use super::files;
 use super::references::{self, PLACEHOLDER};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, field_of, one_line};
+use super::variables::{self, Proof};
+use super::{complaint, settings};
 use crate::diagnosis::field::Field;
-use crate::diagnosis::message::{Message, findings};
-use crate::diagnosis::remedy::Remedy;
-use crate::diagnosis::subject::Subject;
+use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::{Loss, Remedy};
 use crate::diagnosis::verdict::Verdict;
 
 findings! {
@@ -24,7 +25,6 @@ findings! {
         "needs-capabilities" => Capabilities { container: String },
         "blocked-by-profile" => Profile { container: String, profile: &'static str },
         "confused-by-service-links" => ServiceLinks { container: String, variable: String },
-        "needs-variable" => NeedsVariable { container: String, variable: String },
         "bad-variable" => BadVariable { container: String, variable: String, value: String },
         "bad-variable-source" => BadSource {
             container: String,
@@ -35,46 +35,24 @@ findings! {
         "bad-mount-source" => BadFiles { container: String, object: ObjectKey, path: String },
         "complains-of-mount" => Named { container: String, object: ObjectKey, path: String },
         "read-only-mount" => ReadOnlyMount { container: String, path: String },
-        "near-variable" => NearVariable { variable: String },
-        "mount-empty-dirs" => MountEmptyDirs { folders: Vec<String> },
+        "swapped-mounts" => Swapped { container: String, one: String, other: String },
+        "swap-mounts" => Swap {},
+        "correct-value" => CorrectValue { variable: String },
         "allow-writing" => AllowWriting {},
         "prepare-for-user" => PrepareForUser { user: u32 },
         "run-as-image-user" => RunAsImageUser {},
         "keep-capabilities" => KeepCapabilities {},
         "correct-profile" => CorrectProfile {},
         "disable-service-links" => DisableLinks {},
-        "set-variable" => SetVariable { variable: String },
-        "rename-variable" => RenameVariable { variable: String },
-        "correct-variable" => CorrectVariable { variable: String },
         "correct-files" => CorrectFiles { object: ObjectKey },
+        "use-data-subfolder" => UseSubfolder { folder: String },
         "correct-mount" => CorrectMount {},
     }
 }
 
 /// Of variables, and of mounts, only this many are tried.
 const TRIES_MAX: usize = 8;
-
-/// A setting without which the container is well.
-pub(super) struct Variation {
-    pod: ObjectKey,
-    finding: Message,
-    note: Option<Message>,
-    field: Field,
-    remedies: Vec<Remedy>,
-}
-
-impl Variation {
-    /// Makes it the cause of what a verdict has found.
-    pub(super) fn add_to(self, verdict: Verdict) -> Verdict {
-        let verdict = verdict.then(Subject::Object(self.pod), self.finding).note_if(self.note);
-        self.remedies.into_iter().fold(verdict.at_field(self.field), Verdict::remedy)
-    }
-
-    fn remedy(mut self, remedy: Remedy) -> Self {
-        self.remedies.push(remedy);
-        self
-    }
-}
+const WRITING_TIME_MAX: SimDuration = SimDuration::from_secs(60);
 
 struct Search<'a> {
     member: Member<'a>,
@@ -89,7 +67,7 @@ pub(super) fn find(
     instance: &Instance,
     stage: &Stage,
     is_well: &dyn Fn(Rehearsal) -> bool,
-) -> Option<Variation> {
+) -> Option<Verdict> {
     let search = Search { member, instance, stage, is_well };
     // If it is well as it is, every variation would seem to help.
     if search.helps(&|_| {}) {
@@ -103,8 +81,26 @@ pub(super) fn find(
         .or_else(|| search.capabilities())
         .or_else(|| search.profile())
         .or_else(|| search.service_links())
+        .or_else(|| search.swapped_mounts())
         .or_else(|| search.variable())
         .or_else(|| search.mount())
+}
+
+/// Where a container writes in its first seconds, with a change that lets it.
+pub(super) fn written_folders(
+    member: Member<'_>,
+    instance: &Instance,
+    stage: &Stage,
+    change: &dyn Fn(&mut ContainerConfig),
+) -> Vec<String> {
+    let mut config = stage.config.clone();
+    change(&mut config);
+    let span = member.lifetime(instance).min(WRITING_TIME_MAX) + SimDuration::from_secs(1);
+    let mut folders = Vec::new();
+    if let Some(run) = stage.start_with(config).map(|it| it.run_for(span)) {
+        add_written("", &run.instance().root, &run.instance().image.root, &mut folders);
+    }
+    folders
 }
 
 impl Search<'_> {
@@ -121,9 +117,8 @@ impl Search<'_> {
         self.stage.start_with(config).is_some_and(self.is_well)
     }
 
-    fn found(&self, finding: VariationFinding, field: Field) -> Variation {
-        let pod = self.member.site.key();
-        Variation { pod, finding: finding.into(), note: None, field, remedies: Vec::new() }
+    fn found(&self, finding: VariationFinding, field: Field) -> Verdict {
+        Verdict::unwell(finding).at_field(field)
     }
 
     fn set(&self, advice: VariationFinding, field: &Field, value: Value) -> Remedy {
@@ -134,58 +129,57 @@ impl Search<'_> {
         Remedy::remove(advice, self.member.cluster(), field)
     }
 
-    fn read_only_root(&self) -> Option<Variation> {
+    fn read_only_root(&self) -> Option<Verdict> {
         self.cures(&|config| config.read_only_root = false).then(|| {
-            let field = self.member.field("/securityContext/readOnlyRootFilesystem");
-            let allow = self.set(VariationFinding::AllowWriting {}, &field, json!(false));
-            self.found(VariationFinding::WritableRoot { container: self.member.name() }, field)
-                .remedy(Remedy::advice(VariationFinding::MountEmptyDirs {
-                    folders: self.written_folders(),
-                }))
-                .remedy(allow)
+            let finding = VariationFinding::WritableRoot { container: self.member.name() };
+            files::with_scratch_space(
+                self.member,
+                Verdict::unwell(finding),
+                self.written_folders(&|it| it.read_only_root = false),
+            )
         })
     }
 
-    /// Where it writes in its first seconds if it may.
-    fn written_folders(&self) -> Vec<String> {
-        let config = ContainerConfig { read_only_root: false, ..self.stage.config.clone() };
-        let span = self.member.lifetime(self.instance) + SimDuration::from_secs(1);
-        let mut folders = Vec::new();
-        if let Some(run) = self.stage.start_with(config).map(|it| it.run_for(span)) {
-            add_written("", &run.instance().root, &run.instance().image.root, &mut folders);
-        }
-        folders
+    fn written_folders(&self, change: &dyn Fn(&mut ContainerConfig)) -> Vec<String> {
+        written_folders(self.member, self.instance, self.stage, change)
     }
 
-    fn user(&self) -> Option<Variation> {
+    fn user(&self) -> Option<Verdict> {
         self.cures(&|config| config.user = None).then(|| {
             let user = self.instance.user();
             let own = self.instance.image.user;
             let field = security_field(self.member, "runAsUser");
             let finding = VariationFinding::OtherUser { container: self.member.name(), user, own };
-            let variation = self
-                .found(finding, field.clone())
-                .remedy(Remedy::advice(VariationFinding::PrepareForUser { user }));
+            let mut variation = self.found(finding, field.clone());
+            let folders = self.written_folders(&|config| config.user = None);
+            if !folders.is_empty() {
+                variation = variation.remedy(files::empty_dirs(self.member, folders));
+            }
+            variation = variation.remedy(Remedy::advice(VariationFinding::PrepareForUser { user }));
 
             let non_root = security_field(self.member, "runAsNonRoot").value(self.member.cluster());
             if own == 0 && non_root == Some(json!(true)) {
                 return variation;
             }
-            variation.remedy(self.remove(VariationFinding::RunAsImageUser {}, &field))
+            variation.remedy(
+                self.remove(VariationFinding::RunAsImageUser {}, &field).losing(Loss::User {}),
+            )
         })
     }
 
-    fn capabilities(&self) -> Option<Variation> {
+    fn capabilities(&self) -> Option<Verdict> {
         let usual = Privileges::default().capabilities;
         self.cures(&|config| config.privileges.capabilities |= usual).then(|| {
             let field = self.member.field("/securityContext/capabilities/drop");
-            let keep = self.remove(VariationFinding::KeepCapabilities {}, &field);
+            let keep = self
+                .remove(VariationFinding::KeepCapabilities {}, &field)
+                .losing(Loss::Capabilities {});
             self.found(VariationFinding::Capabilities { container: self.member.name() }, field)
                 .remedy(keep)
         })
     }
 
-    fn profile(&self) -> Option<Variation> {
+    fn profile(&self) -> Option<Verdict> {
         let (profile, name) = if self.cures(&|it| it.seccomp = SecurityProfile::Unconfined) {
             ("seccomp", "seccompProfile")
         } else if self.cures(&|it| it.apparmor = SecurityProfile::Unconfined) {
@@ -199,7 +193,7 @@ impl Search<'_> {
         Some(variation.remedy(Remedy::advice(VariationFinding::CorrectProfile {})))
     }
 
-    fn service_links(&self) -> Option<Variation> {
+    fn service_links(&self) -> Option<Verdict> {
         if !self.cures(&|config| config.service_env = ServiceVariables::default()) {
             return None;
         }
@@ -242,7 +236,7 @@ impl Search<'_> {
         names
     }
 
-    fn missing_variable(&self) -> Option<Variation> {
+    fn missing_variable(&self) -> Option<Verdict> {
         let mut unset = self.mentioned_names();
         unset.retain(|name| self.instance.env.get(name).is_none_or(String::is_empty));
         unset.truncate(TRIES_MAX);
@@ -259,47 +253,17 @@ impl Search<'_> {
             unset.iter().find(|name| self.cures(&|config| assign(config, name))).or_else(|| {
                 unset.iter().find(|name| !with_all_but(Some(name)) && with_all_but(None))
             })?;
-        Some(self.needs(variable))
+        Some(variables::unset_variable(self.member, self.instance, variable, Proof::Needed))
     }
 
-    fn needs(&self, variable: &str) -> Variation {
-        let member = self.member;
-        let finding = VariationFinding::NeedsVariable {
-            container: member.name(),
-            variable: variable.to_owned(),
-        };
-        let own = member.spec.env.as_deref().unwrap_or_default();
-        let near = closest(variable, own.iter().map(|it| it.name.as_str()));
-
-        let Some(index) = own.iter().position(|it| Some(it.name.as_str()) == near) else {
-            let entry = json!({"name": variable, "value": PLACEHOLDER});
-            let advice = VariationFinding::SetVariable { variable: variable.to_owned() };
-            let remedy = self.set(advice, &member.field("/env/-"), entry);
-            return self.found(finding, member.field("/env")).remedy(remedy);
-        };
-
-        // It is there, but empty: its optional source may be missing.
-        let entry = member.field(&format!("/env/{index}"));
-        if own[index].name == variable {
-            let advice = VariationFinding::CorrectVariable { variable: variable.to_owned() };
-            return self.found(finding, entry).remedy(Remedy::advice(advice));
-        }
-
-        let field = entry.child("name");
-        let advice = VariationFinding::RenameVariable { variable: variable.to_owned() };
-        let remedy = self.set(advice, &field, json!(variable));
-        let note = VariationFinding::NearVariable { variable: own[index].name.clone() };
-        Variation { note: Some(note.into()), ..self.found(finding, field).remedy(remedy) }
-    }
-
-    fn variable(&self) -> Option<Variation> {
+    fn variable(&self) -> Option<Verdict> {
         let mut all = references::variables(self.member).into_iter().take(TRIES_MAX);
         let culprit =
             all.find(|it| self.cures(&|config| config.env.retain(|(name, _)| *name != it.name)))?;
 
         let container = self.member.name();
         let variable = culprit.name.clone();
-        let advice = VariationFinding::CorrectVariable { variable: variable.clone() };
+        let advice = VariationFinding::CorrectValue { variable: variable.clone() };
         let Some(entry) =
             culprit.field.pointer.strip_suffix("/value").filter(|_| culprit.is_in_pod())
         else {
@@ -314,7 +278,44 @@ impl Search<'_> {
         Some(self.found(finding, culprit.field).remedy(remedy))
     }
 
-    fn mount(&self) -> Option<Variation> {
+    fn swapped_mounts(&self) -> Option<Verdict> {
+        let mounts = self.member.spec.volume_mounts.as_deref()?;
+        let written = settings::volumes(self.member).iter().filter(|it| it.mount.is_some()).count();
+        let count = written.min(TRIES_MAX / 2);
+
+        // A program that complains of a mounted file has found it, and a swap would only hide it.
+        let errors = complaint::last_errors(self.instance);
+        let mut files =
+            settings::all(self.member).into_iter().filter(|it| it.name.starts_with('/'));
+        if files.any(|file| errors.iter().any(|line| line.contains(&file.name))) {
+            return None;
+        }
+
+        let mut pairs = (0..count).flat_map(|one| (0..one).map(move |other| (other, one)));
+        let (one, other) = pairs.find(|(one, other)| {
+            let paths = [&mounts[*one].mount_path, &mounts[*other].mount_path];
+            self.cures(&|config| {
+                for mount in &mut config.mounts {
+                    let own = paths.iter().position(|path| **path == mount.path);
+                    mount.path = own.map_or(&mount.path, |own| paths[1 - own]).clone();
+                }
+            })
+        })?;
+
+        let list = self.member.field("/volumeMounts");
+        let mut written = list.source(self.member.cluster()).value(self.member.cluster())?;
+        written.get(other)?;
+        written[one]["mountPath"] = json!(mounts[other].mount_path);
+        written[other]["mountPath"] = json!(mounts[one].mount_path);
+
+        let [first, second] = [one, other].map(|index| mounts[index].name.clone());
+        let finding =
+            VariationFinding::Swapped { container: self.member.name(), one: first, other: second };
+        let remedy = self.set(VariationFinding::Swap {}, &list, written);
+        Some(self.found(finding, list.child(&one.to_string()).child("mountPath")).remedy(remedy))
+    }
+
+    fn mount(&self) -> Option<Verdict> {
         let mounts = self.member.spec.volume_mounts.iter().flatten().enumerate();
         mounts.take(TRIES_MAX).find_map(|(index, mount)| {
             let path = &mount.mount_path;
@@ -337,14 +338,39 @@ impl Search<'_> {
         })
     }
 
+    /// A new disk has `lost+found`, and PostgreSQL wants an empty folder. Source: the image's
+    /// documentation of `PGDATA`.
+    fn with_data_folder(&self, verdict: Verdict) -> Verdict {
+        let mut mounts = self.member.spec.volume_mounts.iter().flatten();
+        let folder = self
+            .instance
+            .env
+            .get("PGDATA")
+            .filter(|it| mounts.any(|mount| mount.mount_path == **it));
+        let Some(folder) = folder else { return verdict };
+
+        let value = format!("{folder}/pgdata");
+        let advice = VariationFinding::UseSubfolder { folder: value.clone() };
+        let remedy = self.set(
+            advice,
+            &self.member.field("/env/-"),
+            json!({"name": "PGDATA", "value": value}),
+        );
+        verdict
+            .without_remedies()
+            .or_at(self.member.cluster(), &self.member.field("/env"))
+            .remedy(remedy)
+    }
+
     /// A volume either brings bad files, or hides good ones.
-    fn bad_mount(&self, volume: &str, path: &str, field: Field) -> Variation {
+    fn bad_mount(&self, volume: &str, path: &str, field: Field) -> Verdict {
         let container = self.member.name();
         let path = path.to_owned();
         let Some(object) = source_of(self.member, volume) else {
             let finding = VariationFinding::BadMount { container, volume: volume.to_owned(), path };
             let advice = Remedy::advice(VariationFinding::CorrectMount {});
-            return self.found(finding, field.child("mountPath")).remedy(advice);
+            let verdict = self.found(finding, field.child("mountPath")).remedy(advice);
+            return self.with_data_folder(verdict);
         };
 
         let finding = VariationFinding::BadFiles { container, object: object.clone(), path };
@@ -353,7 +379,7 @@ impl Search<'_> {
 }
 
 /// A ConfigMap or a Secret of whose files the last line of the log speaks.
-pub(super) fn named_in_log(member: Member<'_>, instance: &Instance) -> Option<Variation> {
+pub(super) fn named_in_log(member: Member<'_>, instance: &Instance) -> Option<Verdict> {
     let line = &instance.log.lines().next_back()?.text;
     member.spec.volume_mounts.iter().flatten().find_map(|mount| {
         let path = Some(mount.mount_path.clone()).filter(|path| line.contains(path.as_str()))?;
@@ -371,7 +397,7 @@ fn source_of(member: Member<'_>, name: &str) -> Option<ObjectKey> {
     Some(references::of_volume(member.site, index, volume).pop()?.object)
 }
 
-fn in_files(member: Member<'_>, finding: VariationFinding, object: ObjectKey) -> Variation {
+fn in_files(member: Member<'_>, finding: VariationFinding, object: ObjectKey) -> Verdict {
     let data = Field::new(&object, "/data");
     let keys = member.cluster().object(&object).map(|it| references::keys_of(&it));
     let field = match keys.as_deref() {
@@ -379,8 +405,9 @@ fn in_files(member: Member<'_>, finding: VariationFinding, object: ObjectKey) ->
         _ => data,
     };
 
-    let remedies = vec![Remedy::advice(VariationFinding::CorrectFiles { object })];
-    Variation { pod: member.site.key(), finding: finding.into(), note: None, field, remedies }
+    Verdict::unwell(finding)
+        .at_field(field)
+        .remedy(Remedy::advice(VariationFinding::CorrectFiles { object }))
 }
 
 /// Adds the folders of the image in which an entry is new or has changed.

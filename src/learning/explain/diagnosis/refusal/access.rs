@@ -81,16 +81,17 @@ fn forbidden(cluster: &Cluster, attempt: &Attempt<'_>, user: &User) -> Verdict {
         return symptom.then(attempt.sender.clone(), finding);
     }
 
-    let verdict = grants::near_miss(cluster, &action, &symptom).unwrap_or_else(|| {
-        let finding = Finding::NoBinding {
-            user: user.name.to_string(),
-            verb: action.verb.to_owned(),
-            resource: resource_of(&action),
-        };
-        let groups = user.groups.iter().map(ToString::to_string).collect();
-        let note = Finding::Groups { user: user.name.to_string(), groups };
-        symptom.then(attempt.sender.clone(), finding).note(note)
-    });
+    let verdict =
+        grants::near_miss(cluster, &action, &symptom, &attempt.sender).unwrap_or_else(|| {
+            let finding = Finding::NoBinding {
+                user: user.name.to_string(),
+                verb: action.verb.to_owned(),
+                resource: resource_of(&action),
+            };
+            let groups = user.groups.iter().map(ToString::to_string).collect();
+            let note = Finding::Groups { user: user.name.to_string(), groups };
+            symptom.then(attempt.sender.clone(), finding).note(note)
+        });
 
     let has_cure = verdict.remedies.iter().any(|remedy| remedy.change.is_some());
     if has_cure { verdict } else { verdict.remedy(grant(&action, &attempt.sender)) }

@@ -1,5 +1,4 @@
-//! Admission refuses: the Pod names an object that does not exist, violates Pod Security, or
-//! fails a policy.
+//! Admission refuses: the Pod names an object that does not exist, or fails a policy.
 
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_kubectl::words::quoted;
@@ -8,7 +7,7 @@ use serde_json::json;
 
 use super::{Attempt, namespace_option};
 use crate::diagnosis::any_object::near_note;
-use crate::diagnosis::lookup::{kubectl, near_miss};
+use crate::diagnosis::lookup::near_miss;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy, Subject};
@@ -19,26 +18,11 @@ findings! {
         "admission-name-other" => NameOther { object: ObjectKey },
         "admission-create" => Create { object: ObjectKey },
         "admission-drop-class" => DropClass { object: ObjectKey },
-        "admission-pod-security" => PodSecurity { namespace: String, level: String, checks: Vec<String> },
-        "admission-harden" => Harden {},
-        "admission-meet-level" => MeetLevel { level: String },
-        "admission-lower-level" => LowerLevel { level: String },
         "admission-policy" => Policy { policy: ObjectKey, message: String },
         "admission-policy-binding" => PolicyBinding { binding: ObjectKey },
         "admission-meet-policy" => MeetPolicy {},
     }
 }
-
-const ENFORCE_LABEL: &str = "pod-security.kubernetes.io/enforce";
-/// The checks of the level `restricted` that a plain container fails.
-const HARDENING_CHECKS: [&str; 4] = [
-    "allowPrivilegeEscalation != false",
-    "unrestricted capabilities",
-    "runAsNonRoot != true",
-    "seccompProfile",
-];
-/// Any user but root will do.
-const USER_ID: u32 = 1000;
 
 pub(super) fn missing(cluster: &Cluster, attempt: &Attempt<'_>, key: &ObjectKey) -> Verdict {
     let mut verdict = attempt.because(key.clone(), Finding::NamesMissing { object: key.clone() });
@@ -77,52 +61,6 @@ pub(super) fn missing(cluster: &Cluster, attempt: &Attempt<'_>, key: &ObjectKey)
         Some(culprit) => verdict.remedy(remedy).rooted_in(culprit),
         None => verdict.remedy(remedy),
     }
-}
-
-pub(super) fn pod_security(
-    cluster: &Cluster,
-    attempt: &Attempt<'_>,
-    level: &str,
-    checks: &[&'static str],
-) -> Verdict {
-    let name = &attempt.request.namespace;
-    let namespace = ObjectKey::new(Kind::Namespace, "", name.clone());
-    let level = level.trim_end_matches(":latest").to_owned();
-    let is_only_plain = checks.iter().all(|check| HARDENING_CHECKS.contains(check));
-
-    let comply = hardening(cluster, attempt)
-        .filter(|_| is_only_plain)
-        .unwrap_or_else(|| Remedy::advice(Finding::MeetLevel { level: level.clone() }));
-    let lower = if is_only_plain { "baseline" } else { "privileged" };
-    let relabel = format!("{} {ENFORCE_LABEL}={lower} --overwrite", kubectl("label", &namespace));
-
-    let checks = checks.iter().map(|check| (*check).to_owned()).collect();
-    let finding = Finding::PodSecurity { namespace: name.to_string(), level, checks };
-    attempt
-        .because(namespace.clone(), finding)
-        .at_field(Field::new(&namespace, "/metadata/labels").child(ENFORCE_LABEL))
-        .remedy(comply)
-        .remedy(Remedy::commands(Finding::LowerLevel { level: lower.to_owned() }, relabel))
-}
-
-/// `None` unless there is a template with a single container.
-fn hardening(cluster: &Cluster, attempt: &Attempt<'_>) -> Option<Remedy> {
-    let spec = attempt.field("/spec")?.value(cluster)?;
-    if spec["containers"].as_array()?.len() > 1 || !spec["initContainers"].is_null() {
-        return None;
-    }
-
-    let mut context = spec["containers"][0]["securityContext"].clone();
-    context["allowPrivilegeEscalation"] = json!(false);
-    context["capabilities"] = json!({"drop": ["ALL"]});
-    context["runAsNonRoot"] = json!(true);
-    context["seccompProfile"] = json!({"type": "RuntimeDefault"});
-    if context["runAsUser"].is_null() && spec["securityContext"]["runAsUser"].is_null() {
-        context["runAsUser"] = json!(USER_ID);
-    }
-
-    let field = attempt.field("/spec/containers/0/securityContext")?;
-    Some(Remedy::set(Finding::Harden {}, cluster, &field, context))
 }
 
 pub(super) fn policy(

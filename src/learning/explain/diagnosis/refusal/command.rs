@@ -1,6 +1,6 @@
 //! The learner's last refused command, and what keeps a client from reaching any server.
 
-use podlab_cluster::kubectl::{CommandFailure, Obstacle, RefusedCommand};
+use podlab_cluster::kubectl::{CommandFailure, Obstacle, RefusedCommand, last_failed_command};
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_model::Kind;
 use podlab_model::apiextensions::CustomResourceDefinition;
@@ -8,7 +8,7 @@ use podlab_model::custom_kind::kinds_of;
 use podlab_model::suggest::closest;
 use podlab_model::time::{self, Timestamp};
 
-use super::{Attempt, server};
+use super::{Attempt, client_error, server};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
@@ -41,7 +41,13 @@ findings! {
 const LINE_CHARACTERS: usize = 60;
 
 pub(in crate::diagnosis) fn examine(cluster: &Cluster) -> Verdict {
-    let Some(command) = cluster.last_refused_command() else {
+    let refused = cluster.last_refused_command();
+    if let Some(failed) =
+        last_failed_command(cluster).filter(|it| refused.is_none_or(|other| other.at < it.at))
+    {
+        return client_error::examine(cluster, failed, shortened(&failed.line));
+    }
+    let Some(command) = refused else {
         return Verdict::healthy(Finding::NoneRefused {});
     };
 

@@ -4,15 +4,17 @@ use podlab_apiserver::User;
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::authorization::rbac::rule::{allows, or_empty};
 use podlab_cluster::Cluster;
-use podlab_model::rbac::{PolicyRule, RoleRef, Subject as Grantee};
+use podlab_kubectl::words::quoted;
+use podlab_model::rbac::{PolicyRule, Role, RoleRef, Subject as Grantee};
 use podlab_model::suggest::closest;
-use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use serde_json::json;
 
+use super::namespace_option;
 use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Culprit, Field, Remedy, lookup};
+use crate::diagnosis::{Culprit, Field, Remedy, Subject, lookup};
 
 findings! {
     enum Finding {
@@ -25,6 +27,11 @@ findings! {
         "grant-other-resource" => OtherResource { role: ObjectKey, named: String, resource: String },
         "grant-other-name" => OtherName { role: ObjectKey, names: Vec<String>, resource: String },
         "grant-binding-deleted" => BindingDeleted { binding: ObjectKey, account: String },
+        "grant-unused-account" => UnusedAccount { binding: ObjectKey, account: ObjectKey },
+        "grant-unbound" => Unbound { role: ObjectKey },
+        "grant-no-rule" => NoRule { role: ObjectKey, resource: String, verb: String },
+        "grant-run-as" => RunAs { account: ObjectKey },
+        "grant-bind" => Bind { role: ObjectKey },
         "grant-bind-again" => BindAgain {},
         "grant-bind-role" => BindRole { role: ObjectKey },
         "grant-name-subject" => NameSubject { caller: String },
@@ -152,6 +159,7 @@ pub(super) fn near_miss(
     cluster: &Cluster,
     action: &Attributes<'_>,
     symptom: &Verdict,
+    sender: &Subject,
 ) -> Option<Verdict> {
     let objects = [Kind::RoleBinding, Kind::ClusterRoleBinding].map(|kind| cluster.objects(kind));
     let bindings = objects.iter().flatten().filter_map(|object| Binding::of(cluster, object));
@@ -164,7 +172,97 @@ pub(super) fn near_miss(
         .or_else(|| lost_controller_binding(cluster, action, symptom))
         .or_else(|| others.iter().find_map(|it| other_subject(cluster, it, action, symptom)))
         .or_else(|| here.iter().find_map(|it| other_rule(cluster, it, action, symptom)))
-        .or_else(|| elsewhere.iter().find_map(|it| other_namespace(it, action, symptom)))
+        .or_else(|| elsewhere.iter().find_map(|it| other_namespace(cluster, it, action, symptom)))
+        .or_else(|| {
+            others.iter().find_map(|it| unused_account(cluster, it, action, symptom, sender))
+        })
+        .or_else(|| unbound_role(cluster, [&here, &elsewhere, &others], action, symptom))
+        .or_else(|| lacking_rule(cluster, &here, action, symptom))
+}
+
+/// For a Pod that runs as `default`, while the right belongs to an account that no Pod has.
+fn unused_account(
+    cluster: &Cluster,
+    binding: &Binding,
+    action: &Attributes<'_>,
+    symptom: &Verdict,
+    sender: &Subject,
+) -> Option<Verdict> {
+    let pod = sender.key().filter(|key| key.kind == Kind::Pod)?;
+    let (namespace, "default") = account_of(&action.user.name)? else { return None };
+    if binding.is_built_in() || !binding.applies_in(action.namespace) || !binding.allows(action) {
+        return None;
+    }
+
+    let pods = lookup::in_namespace::<Pod>(cluster, namespace);
+    let is_used =
+        |name: &str| pods.iter().any(|it| it.spec.service_account_name.as_deref() == Some(name));
+    let mut accounts = binding.grantees.iter().filter_map(|grantee| binding.account(grantee));
+    let account = accounts.find(|it| *it.namespace == *namespace && !is_used(&it.name))?;
+
+    // Only the Pod has the default of this field, so a neighbour leads to the template.
+    let neighbour = Field::new(pod, "/spec/dnsPolicy").source(cluster);
+    let field =
+        Field::new(&neighbour.object, neighbour.pointer.replace("dnsPolicy", "serviceAccountName"));
+    let remedy = Remedy::set(
+        Finding::RunAs { account: account.clone() },
+        cluster,
+        &field,
+        json!(*account.name),
+    );
+    let finding = Finding::UnusedAccount { binding: binding.key.clone(), account };
+    Some(symptom.clone().then(binding.key.clone(), finding).at_field(field).remedy(remedy))
+}
+
+/// A Role that has the right, and that no binding gives to anybody.
+fn unbound_role(
+    cluster: &Cluster,
+    bindings: [&Vec<Binding>; 3],
+    action: &Attributes<'_>,
+    symptom: &Verdict,
+) -> Option<Verdict> {
+    let roles = lookup::in_namespace::<Role>(cluster, action.namespace).into_iter();
+    let allowing =
+        roles.filter(|role| role.rules.iter().flatten().any(|rule| allows(rule, action)));
+    let role = allowing
+        .map(|role| Object::from(role).key())
+        .find(|key| bindings.into_iter().flatten().all(|it| it.role != *key))?;
+
+    let caller = match account_of(&action.user.name) {
+        Some((namespace, name)) => format!("--serviceaccount={namespace}:{name}"),
+        None => format!("--user={}", quoted(&action.user.name)),
+    };
+    let name = quoted(&role.name);
+    let command = format!(
+        "kubectl create rolebinding {name} --role={name} {caller}{}",
+        namespace_option(&role.namespace)
+    );
+    let remedy = Remedy::commands(Finding::Bind { role: role.clone() }, command);
+    Some(symptom.clone().then(role.clone(), Finding::Unbound { role }).remedy(remedy))
+}
+
+/// The caller has roles, and none of them has a rule that comes near.
+fn lacking_rule(
+    cluster: &Cluster,
+    own: &[Binding],
+    action: &Attributes<'_>,
+    symptom: &Verdict,
+) -> Option<Verdict> {
+    let is_written = |role: &Object| role.meta().label("kubernetes.io/bootstrapping").is_none();
+    let written = own.iter().filter(|it| {
+        !it.is_built_in() && cluster.object(&it.role).as_ref().is_some_and(is_written)
+    });
+    let has_group =
+        |rule: &PolicyRule| or_empty(&rule.api_groups).iter().any(|it| it == action.group);
+    let role = &written.max_by_key(|it| it.rules.iter().flatten().all(has_group))?.role;
+
+    let finding = Finding::NoRule {
+        role: role.clone(),
+        resource: resource_in_rule(action),
+        verb: action.verb.to_owned(),
+    };
+    let verdict = symptom.clone().then(role.clone(), finding).at_field(Field::new(role, "/rules"));
+    Some(with_rule(cluster, verdict, role, action))
 }
 
 /// Each controller has an account, and a role and a binding that are named after it.
@@ -189,6 +287,7 @@ fn lost_controller_binding(
 }
 
 fn other_namespace(
+    cluster: &Cluster,
     binding: &Binding,
     action: &Attributes<'_>,
     symptom: &Verdict,
@@ -197,7 +296,13 @@ fn other_namespace(
     let finding =
         Finding::OtherNamespace { binding: key.clone(), namespace: key.namespace.to_string() };
     let field = Field::new(key, "/metadata/namespace");
-    binding.allows(action).then(|| symptom.clone().then(key.clone(), finding).at_field(field))
+    // It may name a Role that exists only where it was meant to be.
+    let role = lookup::read::<Role>(cluster, action.namespace, &binding.role.name)
+        .filter(|_| binding.rules.is_none());
+    let would_allow =
+        role.is_some_and(|role| role.rules.iter().flatten().any(|rule| allows(rule, action)));
+    (binding.allows(action) || would_allow)
+        .then(|| symptom.clone().then(key.clone(), finding).at_field(field))
 }
 
 /// The right is granted to a name that is misspelt, of another kind, or in another namespace.
@@ -217,7 +322,7 @@ fn other_subject(
     let (index, grantee) = binding.grantees.iter().enumerate().find(|(_, grantee)| {
         // An account that exists under a similar name is somebody else.
         let exists = binding.account(grantee).is_some_and(|key| cluster.object(&key).is_some());
-        let is_alike = closest(&grantee.name, [short_name]).is_some();
+        let is_alike = lookup::is_misspelt(&grantee.name, short_name);
         grantee.name == short_name || (is_alike && !exists)
     })?;
 
@@ -253,16 +358,25 @@ fn other_rule(
         rules.find_map(|(index, rule)| Some((index, difference(role, rule, action)?)))?;
     let field = Field::new(role, format!("/rules/{index}/{part}"));
     let verdict = symptom.clone().then(role.clone(), finding).at_field(field);
+    Some(with_rule(cluster, verdict, role, action))
+}
 
+/// Offers a rule with just the one right.
+fn with_rule(
+    cluster: &Cluster,
+    verdict: Verdict,
+    role: &ObjectKey,
+    action: &Attributes<'_>,
+) -> Verdict {
     // Others are bound to a ClusterRole too, and Kubernetes resets its own.
     if role.kind == Kind::ClusterRole {
-        return Some(verdict);
+        return verdict;
     }
     let rule = json!({
         "apiGroups": [action.group], "resources": [resource_in_rule(action)], "verbs": [action.verb],
     });
     let advice = Finding::AddRule { role: role.clone() };
-    Some(verdict.remedy(Remedy::set(advice, cluster, &Field::new(role, "/rules/-"), rule)))
+    verdict.remedy(Remedy::set(advice, cluster, &Field::new(role, "/rules/-"), rule))
 }
 
 /// `pods/log`

@@ -6,9 +6,10 @@
 //! | file | what refuses |
 //! |---|---|
 //! | `command` | the way from the learner's kubectl to a server |
+//! | `client_error` | kubectl or helm itself |
 //! | `server` | a control plane that is down or overloaded |
 //! | `access` | authentication and authorisation; `grants` finds the near miss in RBAC |
-//! | `admission` | a missing object, Pod Security, a policy |
+//! | `admission`, `pod_security` | a missing object, a policy, Pod Security |
 //! | `flags` | an optional admission plug-in, or a missing encryption key |
 //! | `quota`, `limit_range` | the limits of a namespace |
 //! | `webhook` | a webhook, or its `backend` |
@@ -17,11 +18,13 @@
 mod access;
 mod admission;
 pub(super) mod backend;
+mod client_error;
 pub(super) mod command;
 pub(super) mod flags;
 pub(super) mod grants;
 mod limit_range;
 mod object;
+mod pod_security;
 mod quota;
 mod server;
 #[cfg(test)]
@@ -101,7 +104,7 @@ fn explain_objection(
         Objection::Plugin(name) => flags::plugin(cluster, attempt, name),
         Objection::Missing(key) => admission::missing(cluster, attempt, key),
         Objection::PodSecurity { level, checks } => {
-            admission::pod_security(cluster, attempt, level, checks)
+            pod_security::violated(cluster, attempt, level, checks)
         }
         Objection::Policy { policy, binding, message } => {
             admission::policy(attempt, policy, binding, message)

@@ -4,14 +4,15 @@ use podlab_apiserver::admission::resource_quota::Usage;
 use podlab_cluster::Cluster;
 use podlab_kubectl::words::quoted;
 use podlab_model::core::ResourceQuota;
-use podlab_model::{ObjectKey, Quantity};
+use podlab_model::{Kind, ObjectKey, Quantity};
 use serde_json::{Map, Value, json};
 
 use super::{Attempt, namespace_option};
 use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy};
+use crate::diagnosis::{Field, Remedy, origin};
 
 findings! {
     enum Finding {
@@ -19,6 +20,7 @@ findings! {
         "quota-raise" => Raise { amounts: Vec<String> },
         "quota-use-less" => UseLess {},
         "quota-unspecified" => Unspecified { quota: ObjectKey, resources: Vec<String>, container: String },
+        "quota-stray-defaults" => StrayDefaults { range: ObjectKey },
         "quota-specify" => Specify { container: String },
         "quota-give-defaults" => GiveDefaults {},
     }
@@ -69,12 +71,23 @@ pub(super) fn exceeded(
         added: added.to_string(),
     };
     let verdict = attempt.because(key.clone(), finding);
-    let verdict = verdict.at_field(Field::new(key, "/spec/hard").child(resource));
-    Some(
-        verdict
-            .remedy(Remedy::commands(advice, command))
-            .remedy(Remedy::advice(Finding::UseLess {})),
-    )
+    let limit = Field::new(key, "/spec/hard").child(resource);
+    let verdict = match demand_field(cluster, attempt, resource) {
+        // One Pod that wants more than the whole namespace may have has probably mistyped it.
+        Some(demand) if added > hard => verdict.at_field(demand).or_at(cluster, &limit),
+        Some(demand) => verdict.at_field(limit).or_at(cluster, &demand),
+        None => verdict.at_field(limit),
+    };
+    let raise = Remedy::commands(advice, command).losing(Loss::Quota {});
+    Some(verdict.remedy(Remedy::advice(Finding::UseLess {})).remedy(raise))
+}
+
+/// The request or limit that the first container of a Pod has of what a quota counts.
+fn demand_field(cluster: &Cluster, attempt: &Attempt<'_>, counted: &str) -> Option<Field> {
+    let (side, resource) = counted.split_once('.').unwrap_or(("requests", counted));
+    let own = attempt.field(&format!("/spec/containers/0/resources/{side}"))?.child(resource);
+    let own = Some(own).filter(|field| field.value(cluster).is_some());
+    own.or_else(|| origin::default_of(cluster, &attempt.request.namespace, side, resource))
 }
 
 pub(super) fn unspecified(
@@ -99,7 +112,12 @@ pub(super) fn unspecified(
         }
         None => verdict.remedy(Remedy::advice(advice)).at_field(Field::new(key, "/spec/hard")),
     };
-    verdict.remedy(default_limits(&key.namespace))
+    // A manifest without a namespace ends up in `default`.
+    let ranges = cluster.objects(Kind::LimitRange);
+    let is_alone = ranges.iter().all(|range| range.namespace() != &*key.namespace);
+    let stray = ranges.iter().find(|range| is_alone && range.namespace() == "default");
+    let note = stray.map(|range| Finding::StrayDefaults { range: range.key() });
+    verdict.note_if(note).remedy(default_limits(&key.namespace))
 }
 
 /// The `resources` of a container, in the template.

@@ -13,6 +13,7 @@ use super::backend::Backend;
 use super::{Attempt, written_at};
 use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -187,10 +188,17 @@ fn failed_call(
     let is_orphan = service.is_some_and(|service| cluster.object(&service).is_none());
     if is_orphan && verdict.remedies.is_empty() {
         let command = kubectl("delete", &hook.configuration());
-        return Some(verdict.remedy(Remedy::commands(Finding::Remove {}, command)));
+        return Some(
+            verdict.remedy(Remedy::commands(Finding::Remove {}, command).losing(Loss::Webhook {})),
+        );
     }
     let policy = hook.field.child("failurePolicy");
-    Some(verdict.remedy(Remedy::set(Finding::IgnoreFailures {}, cluster, &policy, json!("Ignore"))))
+    Some(
+        verdict.remedy(
+            Remedy::set(Finding::IgnoreFailures {}, cluster, &policy, json!("Ignore"))
+                .losing(Loss::Webhook {}),
+        ),
+    )
 }
 
 /// Whether the refused Pod would be an endpoint of the Service.

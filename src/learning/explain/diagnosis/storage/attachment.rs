@@ -19,6 +19,7 @@ use crate::diagnosis::lookup::{node_key, owner_of, pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{anywhere, is_reachable};
 use crate::diagnosis::node::kubelet;
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 use crate::volume_chain::VolumeChain;
@@ -172,7 +173,8 @@ pub(super) fn shared_by_workload(
     }
 
     replicas.value(cluster)?;
-    let remedy = Remedy::set(Finding::OneReplica {}, cluster, &replicas, json!(1));
+    let remedy =
+        Remedy::set(Finding::OneReplica {}, cluster, &replicas, json!(1)).losing(Loss::Replicas {});
     let verdict = verdict.then(workload.clone(), Finding::ReplicasShare { workload });
     Some(verdict.at_field(replicas).remedy(remedy))
 }

@@ -10,9 +10,11 @@ use serde_json::json;
 
 use super::source::Source;
 use super::{attachment, claim, driver, key_of, placement, source, space};
+use crate::diagnosis::field_command;
 use crate::diagnosis::lookup::{near_miss, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{anywhere, component_on};
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy, any_object};
 use crate::volume_chain::{ChainStart, VolumeChain};
@@ -175,7 +177,11 @@ fn new_claim(cluster: &Cluster, key: &ObjectKey) -> Remedy {
             "storageClassName": own.storage_class_name.as_deref().unwrap_or_default(),
             "volumeName": &*volume.name,
         });
-        commands.extend(Field::new(&volume, "/spec/claimRef").command(cluster, None));
+        commands.extend(field_command::command(
+            cluster,
+            &Field::new(&volume, "/spec/claimRef"),
+            None,
+        ));
         advice = Finding::RecoverClaim { kept: volume };
     }
 
@@ -186,5 +192,6 @@ fn new_claim(cluster: &Cluster, key: &ObjectKey) -> Remedy {
         "spec": spec,
     });
     commands.push(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string())));
-    Remedy::commands(advice, commands.join("\n"))
+    let remedy = Remedy::commands(advice, commands.join("\n"));
+    if kept.is_some() { remedy } else { remedy.losing(Loss::Data {}) }
 }

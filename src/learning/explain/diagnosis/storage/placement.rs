@@ -14,6 +14,7 @@ use podlab_storage::Driver;
 use serde_json::json;
 
 use super::{attachment, claim, key_of, mismatch, persistent, provisioning, text};
+use crate::diagnosis::field_command::command;
 use crate::diagnosis::lookup::{kubectl, node_key, pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
@@ -258,7 +259,7 @@ pub(super) fn reschedule(
     let node_name = Field::new(&entry.object, "/spec/nodeName");
     if pod.metadata.controller().is_some() {
         let commands =
-            [node_name.command(cluster, None), entry.command(cluster, Some(&json!(value)))];
+            [command(cluster, &node_name, None), command(cluster, entry, Some(&json!(value)))];
         let commands: Vec<String> = commands.into_iter().flatten().collect();
         return if commands.is_empty() {
             Remedy::advice(advice)

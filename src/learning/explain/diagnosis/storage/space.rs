@@ -9,6 +9,7 @@ use podlab_model::{ObjectKey, Quantity};
 use serde_json::json;
 
 use super::{claim, key_of};
+use crate::diagnosis::field_command::command;
 use crate::diagnosis::lookup::{kubectl, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::{bytes_of, component_on, heaviest, size};
@@ -63,8 +64,8 @@ pub(super) fn full(chain: &VolumeChain<'_>) -> Option<Verdict> {
         Remedy::commands(Finding::Grow { size }, grow)
     } else {
         let class = key_of(&*class);
-        let allow = Field::new(&class, "/allowVolumeExpansion")
-            .command(chain.cluster, Some(&json!(true)))?;
+        let allow = Field::new(&class, "/allowVolumeExpansion");
+        let allow = command(chain.cluster, &allow, Some(&json!(true)))?;
         Remedy::commands(Finding::AllowAndGrow { class, size }, format!("{allow}\n{grow}"))
     };
     Some(verdict.remedy(remedy).remedy(make_room))

@@ -11,6 +11,7 @@ use super::controller;
 use super::pods::{self, Pods, count};
 use crate::diagnosis::lookup::{controller_of, in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -148,6 +149,7 @@ fn allows_nothing(
     };
     let field = Field::new(&key, "/spec").child(name);
     let loosen = Remedy::set(Finding::AllowOne {}, cluster, &field, value);
+    let loosen = if expected == 1 { loosen.losing(Loss::Budget {}) } else { loosen };
     let mut verdict =
         Verdict::unwell(Finding::TooStrict { object: key, pods: needed }).at_field(field);
 

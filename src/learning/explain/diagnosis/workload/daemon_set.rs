@@ -72,7 +72,7 @@ pub(super) fn examine(cluster: &Cluster, object: &Object, set: &DaemonSet) -> Ve
             node: (*node).to_owned(),
             taint: taint_text(taint),
         });
-        return controller::with_warning(cluster, pods::all_ready(object, wanted)).note_if(note);
+        return pods::all_ready(cluster, object, &pods, wanted).note_if(note);
     }
 
     let strategy = set.spec.as_ref().and_then(|it| it.update_strategy.as_ref()?.type_.as_deref());
@@ -106,7 +106,9 @@ fn waits_for(
         return verdict;
     }
 
-    let Some(pod) = unready.or(pods.terminating()) else { return symptom };
+    // A kubelet that is short of something turns each new Pod away.
+    let failed = pods.0.iter().find(|pod| pod.is_terminal());
+    let Some(pod) = unready.or(pods.terminating()).or(failed) else { return symptom };
     let verdict = symptom.because_of(pod_key(pod));
     let is_new = pod.is_active() && !old.0.iter().any(|it| Arc::ptr_eq(it, pod));
     if is_new && old.ready(cluster) > 0 && pods::is_in_trouble(cluster, pod) {

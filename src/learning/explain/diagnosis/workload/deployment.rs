@@ -56,8 +56,7 @@ pub(super) fn examine(cluster: &Cluster, object: &Object, deployment: &Arc<Deplo
         return pods::scaled_to_zero(object);
     }
     if updated == wanted && all.active() == wanted {
-        let verdict = controller::with_warning(cluster, pods::all_ready(object, wanted));
-        let verdict = crate::diagnosis::pod::with_old_images_of(cluster, &all.0, verdict);
+        let verdict = pods::all_ready(cluster, object, all, wanted);
         let paused = is_paused.then_some(Finding::PausedButDone {});
         return verdict.note_if(paused).note_if(overlap(cluster, deployment));
     }

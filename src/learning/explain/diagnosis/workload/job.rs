@@ -13,7 +13,7 @@ use serde_json::json;
 use super::controller::{self, Wanted};
 use super::pods::{Pods, count};
 use super::stale_cache;
-use crate::diagnosis::field::JOB_SELECTOR;
+use crate::diagnosis::field_command::JOB_SELECTOR;
 use crate::diagnosis::lookup::{controller_of, kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
@@ -94,8 +94,15 @@ pub(super) fn examine(cluster: &Cluster, object: &Object, job: &Job) -> Verdict 
         return symptom.because_of(pod_key(pod));
     }
     if pods.active() > 0 {
+        // Some Pods run, and the API may refuse the others.
         let active = pods.active();
-        return Verdict::healthy(Finding::Running { object: key, active, succeeded, wanted });
+        let left = spec.completions.map_or(usize::MAX, |_| wanted.saturating_sub(succeeded));
+        let lacking = count(spec.parallelism.unwrap_or(1)).min(left).saturating_sub(active);
+        let missing = Wanted::pods(object, Some(&spec.template), lacking);
+        let refused =
+            (lacking > 0).then(|| controller::obstacle(cluster, object, &symptom, missing));
+        let running = Verdict::healthy(Finding::Running { object: key, active, succeeded, wanted });
+        return refused.flatten().unwrap_or(running);
     }
 
     let missing = Wanted::pods(object, Some(&spec.template), 1);

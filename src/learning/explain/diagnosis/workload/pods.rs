@@ -9,6 +9,7 @@ use podlab_model::{Meta, Object, ObjectKey, Pod};
 use crate::diagnosis::examine::examine;
 use crate::diagnosis::lookup::{in_namespace, kubectl, pod_key};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::with_trouble_of;
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Health, Remedy};
 
@@ -99,8 +100,10 @@ pub(super) fn replicas(object: &Object) -> Option<usize> {
     Some(count(replicas.unwrap_or(1)))
 }
 
-pub(super) fn all_ready(object: &Object, ready: usize) -> Verdict {
-    Verdict::healthy(Finding::Ready { object: object.key(), ready })
+/// It is healthy unless a Pod is in a trouble that its status does not show.
+pub(super) fn all_ready(cluster: &Cluster, object: &Object, pods: &Pods, ready: usize) -> Verdict {
+    let verdict = Verdict::healthy(Finding::Ready { object: object.key(), ready });
+    with_trouble_of(cluster, &pods.0, super::controller::with_warning(cluster, verdict))
 }
 
 /// It counts as progressing until something is found to be in its way.

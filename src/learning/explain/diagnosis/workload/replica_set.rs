@@ -32,7 +32,7 @@ pub(super) fn examine(cluster: &Cluster, object: &Object) -> Verdict {
 
     let template = template_of(object);
     if pods.ready(cluster) == wanted && pods.active() == wanted {
-        let verdict = controller::with_warning(cluster, pods::all_ready(object, wanted));
+        let verdict = pods::all_ready(cluster, object, &pods, wanted);
         return verdict.note_if(pods.0.iter().find_map(|pod| old_image(pod, template?)));
     }
 

@@ -19,7 +19,7 @@ use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::lookup::{kubectl, near_miss, pod_key, read};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Culprit, Field, Remedy};
+use crate::diagnosis::{Culprit, Field, Health, Remedy};
 
 findings! {
     enum Finding {
@@ -157,9 +157,10 @@ impl Set<'_> {
         let key = object.key();
         let old = self.pods.only(&|pod| self.is_old(pod));
         if old.0.is_empty() {
-            return self.service_fault().unwrap_or_else(|| {
-                controller::with_warning(cluster, pods::all_ready(object, self.pods.0.len()))
-            });
+            // Many StatefulSets never need the names of their Pods.
+            let verdict = pods::all_ready(cluster, object, &self.pods, self.pods.0.len());
+            let nameless = self.service_fault().filter(|_| verdict.health == Health::Healthy);
+            return nameless.map_or(verdict, Verdict::minor);
         }
 
         let strategy = self.spec.update_strategy.as_ref().and_then(|it| it.type_.as_deref());
@@ -190,7 +191,7 @@ impl Set<'_> {
         let service = ObjectKey::new(Kind::Service, self.object.namespace(), name);
         if let Some(found) = read::<Service>(cluster, &service.namespace, name) {
             let is_headless = found.spec.as_ref()?.cluster_ip.as_deref() == Some("None");
-            let verdict = pods::all_ready(self.object, self.pods.0.len());
+            let verdict = pods::all_ready(cluster, self.object, &self.pods, self.pods.0.len());
             return (!is_headless).then(|| verdict.note(Finding::ServiceNotHeadless { service }));
         }
 

@@ -69,6 +69,7 @@ fn the_backend_of_an_ingress_is_wrong() {
     http://shop.example:30691/: A request from outside the cluster for http://shop.example:30691/ gets 503.
     ingress/shop: ingress/shop asks for port 8080 of service/web, which has only 80.
     note: 8080 is the Service's targetPort. A backend names the port of the Service itself.
+    note: If that is as intended, the mistake is on the other side: service/web has spec.ports: [{"port":80,"protocol":"TCP","targetPort":8080}]
     root: ingress/shop .spec.rules[0].http.paths[0].backend.service.port = {"number":8080}
     remedy: Set the backend's port to 80.
       $ kubectl patch ingress/shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/port","value":{"number":80}}]'
@@ -80,9 +81,11 @@ fn the_backend_of_an_ingress_is_wrong() {
     http://shop.example:30691/: A request from outside the cluster for http://shop.example:30691/ gets 502.
     ingress/shop: ingress/shop sends requests for */ to service/web, which does not work.
     service/web: The Pods of service/web refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
+    note: The container web listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/web has no spec.containers[0].env.
     root: service/web .spec.ports[0].targetPort = 80
     remedy: Set targetPort to 8080.
-      $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
+      $ kubectl patch service/web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
       cured after 1s
     "#);
 }

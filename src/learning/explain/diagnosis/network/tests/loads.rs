@@ -33,10 +33,11 @@ fn a_client_loses_requests_and_recovers() {
     Unwell
     load/customers: The client customers has lost 10 of its last 25 requests for http://web: connection refused.
     service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"app":"wbe"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
-      cured after 3s
+      cured after 5s
     "#);
 }
 
@@ -125,8 +126,29 @@ fn the_name_server_is_overloaded() {
     note: web.default.svc.cluster.local has fewer dots than ndots, so each lookup first tries 3 search domains in vain.
     root: deployment/coredns .spec.template.spec.containers[0].resources.limits.cpu = "1m"
     remedy: Remove the name server's CPU limit.
-      $ kubectl patch deployment/coredns -n kube-system --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits/cpu"}]'
-      cured after 15s
+      $ kubectl patch deployment/coredns -n kube-system -p '{"spec":{"template":{"spec":{"containers":[{"name":"coredns","resources":{"limits":{"cpu":null}}}]}}}}'
+      cured after 16s
     remedy: Send fewer DNS queries: end the name with a dot, or lower ndots in the client's dnsConfig.
     "#);
+}
+
+#[test]
+fn a_drain_that_takes_the_only_pod_is_put_down_to_the_number_of_replicas() {
+    let lab = web().after(
+        "kubectl create deployment shop --image=podlab/web:1
+        kubectl expose deployment shop --port=80 --target-port=8080; sleep 10
+        kubectl get pod client -o jsonpath='{.spec.nodeName}' > own
+        kubectl cordon $(cat own); kubectl delete pod -l app=shop; kubectl uncordon $(cat own); sleep 10",
+    );
+    let lab = with_client(lab, "shop", 5).after(
+        "sleep 5; node=$(kubectl get pod -l app=shop -o jsonpath='{.items[0].spec.nodeName}')
+        kubectl drain $node --pod-selector=app=shop; sleep 4",
+    );
+    assert_snapshot!(lab.why("load/customers"), @"
+    Healthy
+    load/customers: The requests of the client customers for http://shop get through again.
+    note: It has lost 8 of its requests in total, the last one 4s ago.
+    note: deployment/shop has one replica, so nothing served the requests between the end of pod/shop-6c99c686c8-gzkxb and the start of its successor.
+    note: Run two replicas of deployment/shop on different nodes, and add a PodDisruptionBudget that keeps one of them.
+    ");
 }

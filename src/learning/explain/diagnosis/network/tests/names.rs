@@ -75,6 +75,8 @@ fn a_headless_service_has_no_rules() {
     Unwell
     http://peers: A request from pod/client for http://peers is refused.
     pod/web: Nothing in pod/web listens on port 80. web listens on 8080.
+    note: The container web listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/web has no spec.containers[0].env.
     note: service/peers is headless, so clients connect straight to its Pods, and port 80 is not forwarded to the targetPort. Connect to port 8080.
     ");
     assert_snapshot!(lab.why_url("http://web.peers:8080"), @"

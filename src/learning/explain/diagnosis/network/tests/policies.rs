@@ -50,10 +50,10 @@ fn a_policy_says_what_it_shuts_out() {
     Unwell
     http://web: A request from pod/client for http://web fails: the name does not resolve.
     networkpolicy/rules: networkpolicy/rules drops the DNS queries of pod/client: no egress rule allows UDP port 53 of the name server.
-    root: networkpolicy/rules .spec.egress = absent
+    note: networkpolicy/rules is there to close everything. What is missing is a policy that makes an exception for this connection.
     remedy: Allow port 53, UDP and TCP, to the cluster's DNS.
-      $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"add","path":"/spec/egress","value":[{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}],"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}},"podSelector":{"matchLabels":{"k8s-app":"kube-dns"}}}]}]}]'
-      NOT CURED: networkpolicy/rules: networkpolicy/rules drops the packet as it leaves pod/client: no egress rule allows TCP port 8080 of pod/web.
+      $ echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"client-egress-53","namespace":"default"},"spec":{"egress":[{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}],"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}},"podSelector":{"matchLabels":{"k8s-app":"kube-dns"}}}]}],"podSelector":{"matchLabels":{"app":"client"}},"policyTypes":["Egress"]}}' | kubectl create -f -
+      NOT CURED: networkpolicy/client-egress-53: networkpolicy/client-egress-53 drops the packet as it leaves pod/client: no egress rule allows TCP port 8080 of pod/web.
     "#);
 }
 
@@ -62,6 +62,7 @@ fn a_policy_has_no_effect() {
     assert_snapshot!(policy("podSelector: {matchLabels: {app: wbe}}").why("netpol/rules"), @r#"
     Unwell
     networkpolicy/rules: networkpolicy/rules matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: networkpolicy/rules .spec.podSelector.matchLabels = {"app":"wbe"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/podSelector/matchLabels","value":{"app":"web"}}]'
@@ -94,6 +95,7 @@ fn a_rule_nearly_lets_the_packet_in() {
     http://web: A request from pod/client for http://web times out.
     networkpolicy/rules: networkpolicy/rules drops the packet: no rule lets pod/client reach pod/web on TCP port 8080.
     note: A rule names the Pods with app=cleint, but pod/client has the labels app=client.
+    note: If that is as intended, the mistake is on the other side: pod/client has metadata.labels: {"app":"client"}
     root: networkpolicy/rules .spec.ingress[0].from[0].podSelector.matchLabels = {"app":"cleint"}
     remedy: If this connection should be allowed, select app=client in that rule.
       $ kubectl patch networkpolicy/rules --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector/matchLabels","value":{"app":"client"}}]'

@@ -133,12 +133,11 @@ fn a_server_is_slow_or_ends() {
     pod/web: web in pod/web takes the request for /slow?for=20s, and does not answer within 10s.
     ");
     let lab = web().after("kubectl run files --image=nginx --port=80 --expose; sleep 15");
-    assert_snapshot!(lab.why_url("http://files/nothing"), @r#"
+    assert_snapshot!(lab.why_url("http://files/nothing"), @r"
     Unwell
     http://files/nothing: A request from pod/client for http://files/nothing gets 404.
     pod/files: nginx in pod/files answers 404 for /nothing.
-    note: Its log: 10.244.0.2 - - "GET /nothing HTTP/1.1" 404
-    "#);
+    ");
 }
 
 #[test]
@@ -151,8 +150,10 @@ fn an_error_is_followed_to_what_the_server_calls() {
     Unwell
     http://front: A request from pod/client for http://front gets 502.
     pod/front: nginx in pod/front answers 502 for /.
+    pod/front: The container nginx calls http://web:80/, and gets no connection.
     http://web:80/: A request from pod/front for http://web:80/ is refused.
     service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     note: Its log: [error] 1#1: connect() failed (Connection refused) while connecting to upstream
     root: service/web .spec.selector = {"app":"wbe"}
     remedy: If you mean pod/web, change the selector to app=web.

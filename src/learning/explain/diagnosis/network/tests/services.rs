@@ -40,6 +40,7 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     assert_snapshot!(web().after("kubectl set selector svc web app=wbe").why("svc/web"), @r#"
     Unwell
     service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"app":"wbe"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
@@ -48,6 +49,7 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     assert_snapshot!(web().after("kubectl set selector svc web name=web").why("svc/web"), @r#"
     Unwell
     service/web: service/web matches no Pod: its selector is name=web. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"name":"web"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
@@ -56,6 +58,7 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     assert_snapshot!(web().after("kubectl set selector svc web app=web,tier=front").why("svc/web"), @r#"
     Unwell
     service/web: service/web matches no Pod: its selector is app=web,tier=front. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"app":"web","tier":"front"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
@@ -64,6 +67,7 @@ fn a_service_without_endpoints_names_the_near_miss_of_its_selector() {
     assert_snapshot!(web().after("kubectl set selector svc web app=store").why("svc/web"), @r#"
     Unwell
     service/web: service/web matches no Pod: its selector is app=store. The closest match is pod/web, with the labels app=web.
+    note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"app":"store"}
     remedy: If you mean pod/web, change the selector to app=web.
       $ kubectl set selector service/web app=web
@@ -118,9 +122,11 @@ fn the_target_port_is_not_where_the_pods_listen() {
     assert_snapshot!(web().after(r#"kubectl patch svc web --type=merge -p '{"spec":{"ports":[{"port":80}]}}'"#).why("svc/web"), @r#"
     Unwell
     service/web: The Pods of service/web refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
+    note: The container web listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/web has no spec.containers[0].env.
     root: service/web .spec.ports[0].targetPort = 80
     remedy: Set targetPort to 8080.
-      $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
+      $ kubectl patch service/web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
       cured after 1s
     "#);
     assert_snapshot!(web().after(r#"kubectl patch svc web --type=merge -p '{"spec":{"ports":[{"port":80,"targetPort":"htp"}]}}'"#).why("svc/web"), @r#"
@@ -129,7 +135,7 @@ fn the_target_port_is_not_where_the_pods_listen() {
     note: The Pod's ports are named http.
     root: service/web .spec.ports[0].targetPort = "htp"
     remedy: Set targetPort to http.
-      $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":"http"}]'
+      $ kubectl patch service/web -p '{"spec":{"ports":[{"port":80,"targetPort":"http"}]}}'
       cured after 1s
     "#);
     assert_snapshot!(web().after(r#"kubectl patch svc web --type=merge -p '{"spec":{"ports":[{"port":80,"targetPort":8080,"protocol":"UDP"}]}}'"#).why("svc/web"), @r#"
@@ -137,7 +143,7 @@ fn the_target_port_is_not_where_the_pods_listen() {
     service/web: service/web forwards UDP to port 8080. Its Pods listen there for TCP only.
     root: service/web .spec.ports[0].protocol = "UDP"
     remedy: Set the port's protocol to TCP.
-      $ kubectl patch service/web --type=json -p '[{"op":"replace","path":"/spec/ports/0/protocol","value":"TCP"}]'
+      $ kubectl patch service/web -p '{"spec":{"ports":[{"port":80,"protocol":"TCP"}]}}'
       cured after 1s
     "#);
 }

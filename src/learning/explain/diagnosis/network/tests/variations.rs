@@ -19,6 +19,8 @@ fn a_named_port_has_the_wrong_number() {
     http://shop: A request from pod/client for http://shop is refused.
     service/shop: The Pods of service/shop refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
     note: The Service asks for the port named http, which pod/shop-6bc4b76f97-m8p7b declares as 80.
+    note: The container web listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: deployment/shop has no spec.template.spec.containers[0].env.
     root: deployment/shop .spec.template.spec.containers[0].ports[0].containerPort = 80
     remedy: Set that containerPort to 8080.
       $ kubectl patch deployment/shop --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/ports/0/containerPort","value":8080}]'
@@ -54,6 +56,7 @@ fn a_proxy_remembers_the_address_of_a_service_that_was_created_again() {
     Unwell
     http://front: A request from pod/client for http://front times out.
     pod/front: nginx in pod/front takes the request for /, and does not answer within 10s.
+    pod/front: The container nginx calls http://10.98.176.129:80/, and gets no answer.
     http://10.98.176.129:80/: A request from pod/front for http://10.98.176.129:80/ times out.
     http://10.98.176.129:80/: No Service has the address 10.98.176.129. A Service that is created again gets a new one, which a client has to look up again.
     remedy: If pod/front looked that address up only when it started, restart the Pod so that it looks it up again.
@@ -112,13 +115,12 @@ fn the_service_of_the_name_server_was_deleted() {
 fn an_ingress_does_not_rewrite_the_path() {
     let lab = ingress("--class=nginx --rule=/docs*=files:80")
         .after("kubectl run files --image=nginx --port=80 --expose; sleep 15");
-    assert_snapshot!(through_nginx(&lab, "shop.example", "/docs"), @r#"
+    assert_snapshot!(through_nginx(&lab, "shop.example", "/docs"), @r"
     Unwell
     http://shop.example:30691/docs: A request from outside the cluster for http://shop.example:30691/docs gets 404.
     pod/files: nginx in pod/files answers 404 for /docs.
-    note: Its log: 10.244.1.2 - - "GET /docs HTTP/1.1" 404
     note: ingress/shop passes the request on with the path /docs. If the server expects another, rewrite it.
-    "#);
+    ");
 }
 
 #[test]

@@ -14,9 +14,7 @@ fn a_pod_mounts_a_secret_that_does_not_exist() {
     Unwell
     pod/app: The Pod cannot start: its volume files needs secret/tls, which does not exist.
     root: pod/app .spec.volumes[0].secret.secretName = "tls"
-    remedy: Create secret/tls, with the data that the program needs.
-      $ kubectl create secret generic tls
-      cured after 8s
+    remedy: Create secret/tls with the content that the application expects. podlab cannot know that content.
     "#);
 }
 
@@ -47,8 +45,10 @@ fn a_volume_needs_a_key_that_is_not_there() {
     Unwell
     pod/app: The Pod cannot start: its volume files needs the key mode, which configmap/settings does not have.
     note: The only key of configmap/settings is a.
-    root: pod/app .spec.volumes[0].configMap.items[0].key = "mode"
+    note: If that is as intended, the mistake is on the other side: pod/app has spec.volumes[0].configMap.items[0].key: "mode"
+    root: configmap/settings .data.mode = absent
     remedy: Add the key mode to configmap/settings, with its real value.
+      gives up: The value is only a placeholder. The container starts with it, but needs the real value to do its work.
       $ kubectl patch configmap/settings -p '{"data":{"mode":"change-me"}}'
       cured after 8s
     "#);
@@ -64,6 +64,7 @@ fn a_sub_path_is_not_there() {
     assert_snapshot!(lab.why_pod(spec, 10), @r#"
     Unwell
     pod/app: The container app cannot start: it mounts the subPath app.cfg of configmap/settings, which has no such file. Its files are app.conf.
+    note: If that is as intended, the mistake is on the other side: configmap/settings has no data["app.cfg"].
     root: pod/app .spec.containers[0].volumeMounts[0].subPath = "app.cfg"
     remedy: Mount the subPath app.conf.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].volumeMounts[0].subPath = "app.conf"' | kubectl replace --force -f -
@@ -83,6 +84,7 @@ fn a_variable_misspells_its_key() {
     Unwell
     pod/app: The container app cannot start: its environment needs the key PASSWORD, which secret/db does not have.
     note: The only key of secret/db is password.
+    note: If that is as intended, the mistake is on the other side: secret/db has no data.PASSWORD.
     root: pod/app .spec.containers[0].env[0].valueFrom.secretKeyRef.key = "PASSWORD"
     remedy: Refer to the key password.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].env[0].valueFrom.secretKeyRef.key = "password"' | kubectl replace --force -f -
@@ -100,9 +102,7 @@ fn the_source_of_an_environment_was_deleted() {
     pod/app: The container app cannot start: its environment needs configmap/settings, which does not exist.
     configmap/settings: configmap/settings was deleted.
     root: the deletion of configmap/settings
-    remedy: Create configmap/settings, with the data that the program needs.
-      $ kubectl create configmap settings
-      cured after 9s
+    remedy: Create configmap/settings with the content that the application expects. podlab cannot know that content.
     ");
 }
 
@@ -112,7 +112,7 @@ fn an_image_runs_as_root_and_must_not() {
     assert_snapshot!(why(fields, 10), @"
     Unwell
     pod/app: The kubelet refuses to start the container app: it has runAsNonRoot, and its image podlab/idle runs as root.
-    root: pod/app .spec.containers[0].securityContext.runAsNonRoot = true
+    root: pod/app .spec.containers[0].securityContext.runAsUser = absent
     remedy: Run it as user 1000. The image has to work without root.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.runAsUser = 1000' | kubectl replace --force -f -
       cured after 5s
@@ -148,11 +148,15 @@ fn a_server_cannot_write_to_its_read_only_root() {
     assert_snapshot!(why(fields, 20), @r#"
     Unwell
     pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted 2 times.
-    pod/app: The container app fails: it writes to its root file system, which readOnlyRootFilesystem forbids.
+    pod/app: The container app cannot write /var/cache/nginx/client_temp. Its root file system is read-only, and no volume is mounted there.
+    note: If that is as intended, the mistake is on the other side, in spec.containers[0].volumeMounts of pod/app.
     note: From the end of the log of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)
     root: pod/app .spec.containers[0].securityContext.readOnlyRootFilesystem = true
     remedy: Mount an emptyDir on each folder that it writes to: /run, /var/cache/nginx.
+      $ kubectl patch pod/app -p '{"spec":{"containers":[{"name":"app","volumeMounts":[{"mountPath":"/run","name":"run"},{"mountPath":"/var/cache/nginx","name":"var-cache-nginx"}]}],"volumes":[{"emptyDir":{},"name":"run"},{"emptyDir":{},"name":"var-cache-nginx"}]}}' --dry-run=client -o yaml | kubectl replace --force -f -
+      cured after 5s
     remedy: Allow the container to write there.
+      gives up: This gives up a protection: an intruder could then change the container's programs.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].securityContext.readOnlyRootFilesystem = false' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -167,8 +171,12 @@ fn a_server_cannot_run_as_another_user() {
     pod/app: The container app fails as user 1000. As the image's own user, 0, it works.
     note: From the end of the log of app: nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)
     root: pod/app .spec.containers[0].securityContext.runAsUser = 1000
+    remedy: Mount an emptyDir on each folder that it writes to: /run, /var/cache/nginx.
+      $ kubectl patch pod/app -p '{"spec":{"containers":[{"name":"app","volumeMounts":[{"mountPath":"/run","name":"run"},{"mountPath":"/var/cache/nginx","name":"var-cache-nginx"}]}],"volumes":[{"emptyDir":{},"name":"run"},{"emptyDir":{},"name":"var-cache-nginx"}]}}' --dry-run=client -o yaml | kubectl replace --force -f -
+      cured after 5s
     remedy: Use an image that is made to run without root, or give user 1000 the files and ports that it needs.
     remedy: Run it as the image's own user.
+      gives up: This gives up a protection: the container then runs as the image's user, which is often root.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].securityContext.runAsUser)' | kubectl replace --force -f -
       cured after 5s
     "#);

@@ -25,13 +25,14 @@ fn the_greeter_ends_with_0_and_is_restarted() {
 fn a_crashing_container_is_unwell_also_while_it_runs() {
     let mut lab = Lab::new();
     let spec = container("image: podlab/crasher");
-    assert_snapshot!(lab.why_pod(&spec, 20), @r#"
+    assert_snapshot!(lab.why_pod(&spec, 20), @r"
     Unwell
     pod/app: The container app ends with exit code 1 after 3s, and has been restarted 2 times.
-    note: From the end of the log of app: crasher: fatal: connection refused
-    root: pod/app .spec.containers[0].image = "podlab/crasher"
+    note: podlab cannot tell why. The log of app ends with these lines:
+    note: crasher: connecting to the database
+    note: crasher: fatal: connection refused
     remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/app -c app --previous
-    "#);
+    ");
 
     for _ in 0..30 {
         lab.wait(1);
@@ -49,6 +50,7 @@ fn a_database_lacks_its_password() {
     note: From the end of the log of app: Error: Database is uninitialized and superuser password is not specified.
     root: pod/app .spec.containers[0].env = absent
     remedy: Set POSTGRES_PASSWORD, to its real value.
+      gives up: The value is only a placeholder. The container starts with it, but needs the real value to do its work.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].env += [{"name":"POSTGRES_PASSWORD","value":"change-me"}]' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -120,13 +122,14 @@ fn an_init_container_waits_for_a_name() {
     let spec = "initContainers: [{name: wait, image: busybox,
         command: [sh, -c, 'until nc -z db 5432; do echo waiting; sleep 2; done']}],
         containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 20), @"
+    assert_snapshot!(lab.why_pod(spec, 20), @r#"
     Unwell
     pod/app: The init container wait waits for db, and that name does not resolve.
     tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
     tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
+    note: If that is as intended, the mistake is on the other side: pod/app has spec.initContainers[0].command[2]: "until nc -z db 5432; do echo waiting; sleep 2; done"
     note: From the end of the log of wait: nc: bad address 'db'
-    ");
+    "#);
 }
 
 #[test]
@@ -137,9 +140,9 @@ fn an_init_container_fails() {
     assert_snapshot!(lab.why_pod(spec, 20), @r#"
     Unwell
     pod/app: The init container migrate ends with exit code 1 as soon as it starts, and has been restarted 2 times.
+    pod/app: The container migrate cannot open /schema.sql. Its image has no such file, and no volume is mounted there.
     note: From the end of the log of migrate: cat: can't open '/schema.sql': No such file or directory
-    root: pod/app .spec.initContainers[0].command = ["cat","/schema.sql"]
-    remedy: Fix the error that the program reports. To read its whole log, run: kubectl logs pod/app -c migrate
+    root: pod/app .spec.initContainers[0].command[1] = "/schema.sql"
     "#);
 }
 

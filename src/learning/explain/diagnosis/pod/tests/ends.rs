@@ -122,8 +122,8 @@ fn a_pod_has_failed_for_want_of_a_variable() {
     Unwell
     pod/app: The container app ends with exit code 2 as soon as it starts.
     pod/app: The container app fails: it needs the variable TARGET, which is not set.
-    note: From the end of the log of app: sh: TARGET: parameter not set or null
     note: It has the variable TARGT, whose name is nearly the same.
+    note: From the end of the log of app: sh: TARGET: parameter not set or null
     note: The Pod has failed for good. The kubelet does not start it again.
     root: pod/app .spec.containers[0].env[0].name = "TARGT"
     remedy: Rename the variable to TARGET.
@@ -207,6 +207,7 @@ fn a_finalizer_holds_a_pod() {
     pod/app: pod/app was deleted, but stays until its finalizers are removed: x.io/keep.
     root: pod/app .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      gives up: This skips the clean-up that the finalizer stands for.
       $ kubectl patch pod/app --type=merge -p '{"metadata":{"finalizers":null}}'
       cured after 1s
     "#);

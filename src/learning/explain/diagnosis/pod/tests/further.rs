@@ -10,12 +10,13 @@ use crate::diagnosis::lab::Lab;
 fn a_server_waits_for_its_database_before_it_listens() {
     let fields = "image: podlab/web, readinessProbe: {tcpSocket: {port: 8080}},
         command: [sh, -c, 'until nc -z db 5432; do sleep 2; done; exec /web']";
-    assert_snapshot!(why(fields, 20), @"
+    assert_snapshot!(why(fields, 20), @r#"
     Unwell
     pod/app: The container app waits for db, and that name does not resolve.
     tcp://db:5432: A request from pod/app for tcp://db:5432 fails: the name does not resolve.
     tcp://db:5432: db does not resolve: there is no Service db in the namespace default.
-    ");
+    note: If that is as intended, the mistake is on the other side: pod/app has spec.containers[0].command[2]: "until nc -z db 5432; do sleep 2; done; exec /web"
+    "#);
 }
 
 #[test]
@@ -40,7 +41,7 @@ fn a_variable_makes_the_health_check_fail() {
     pod/app: The readiness probe fails: it requests /healthz, and web answers 500.
     pod/app: The container app fails with FAIL_AFTER=1s. Without that variable it works.
     root: pod/app .spec.containers[0].env[0].value = "1s"
-    remedy: Give FAIL_AFTER a value that works, or remove it.
+    remedy: Correct the value of FAIL_AFTER.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].env[0])' | kubectl replace --force -f -
       cured after 7s
     "#);
@@ -69,6 +70,7 @@ fn a_server_has_lost_its_capabilities() {
     note: From the end of the log of app: nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)
     root: pod/app .spec.containers[0].securityContext.capabilities.drop = ["ALL"]
     remedy: Keep the default capabilities, or add back the ones that it needs.
+      gives up: This gives up a protection: the container gets all default capabilities back, and not only the one that it needs.
       $ kubectl get pod/app -o json | jq 'del(.spec.containers[0].securityContext.capabilities.drop)' | kubectl replace --force -f -
       cured after 5s
     "#);
@@ -112,6 +114,8 @@ fn a_sidecar_never_starts() {
     assert_snapshot!(lab.why_pod(spec, 20), @"
     Unwell
     pod/app: The startup probe fails: it checks port 15021, but web listens on 8080.
+    note: The container proxy listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/app has no spec.initContainers[0].env.
     note: The kubelet kills a container that keeps failing this probe.
     root: pod/app .spec.initContainers[0].startupProbe.httpGet.port = 15021
     remedy: Make the probe check port 8080.
@@ -130,9 +134,7 @@ fn a_secret_is_in_another_namespace() {
     pod/app: The container app cannot start: its environment needs secret/db, which does not exist.
     note: There is secret/db in the namespace kube-public, but a name is looked up only in the namespace where it is used.
     root: pod/app .spec.containers[0].envFrom[0].secretRef.name = "db"
-    remedy: Create secret/db, with the data that the program needs.
-      $ kubectl create secret generic db
-      cured after 9s
+    remedy: Create secret/db with the content that the application expects. podlab cannot know that content.
     "#);
 }
 
@@ -152,6 +154,7 @@ fn a_toleration_has_the_wrong_effect() {
       $ kubectl get pod/app -o json | jq '.spec.tolerations += [{"effect":"NoSchedule","key":"team","value":"a"}]' | kubectl replace --force -f -
       cured after 3s
     remedy: Remove the taint team=a:NoSchedule from node-1, if it is not needed any more.
+      gives up: This gives up a protection: any Pod may then be scheduled on that node.
       $ kubectl taint node node-1 team=a:NoSchedule-
       cured after 3s
     "#);
@@ -174,11 +177,12 @@ fn pods_of_higher_priority_have_taken_the_room() {
     deployment/load: 4 Pods of deployment/load have taken the room. Their priority is 1000, and the waiting Pod's is 0.
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
     root: deployment/load .spec.replicas = 4
-    remedy: Scale deployment/load down to 3.
-      $ kubectl scale deployment/load --replicas=3
-      cured after 3s
     remedy: Add a node, or remove Pods that are not needed.
     remedy: Give the Pod a priority above 1000. The scheduler then removes these Pods to make room: default/load-bf997fc4d-pmhxk.
+    remedy: Scale deployment/load down to 3.
+      gives up: This gives up capacity: fewer Pods then carry the load.
+      $ kubectl scale deployment/load --replicas=3
+      cured after 3s
     ");
 }
 
@@ -224,11 +228,12 @@ fn a_liveness_probe_depends_on_another_server() {
 fn a_client_of_redis_gives_up() {
     let fields = "image: redis,
         command: [sh, -c, 'redis-cli -h cache ping | grep PONG || { echo no cache; exit 1; }']";
-    assert_snapshot!(why(fields, 25), @"
+    assert_snapshot!(why(fields, 25), @r#"
     Unwell
     pod/app: The container app ends with exit code 1. It needs cache, and that name does not resolve.
     tcp://cache:6379: A request from pod/app for tcp://cache:6379 fails: the name does not resolve.
     tcp://cache:6379: cache does not resolve: there is no Service cache in the namespace default.
+    note: If that is as intended, the mistake is on the other side: pod/app has spec.containers[0].command[2]: "redis-cli -h cache ping | grep PONG || { echo no cache; exit 1; }"
     note: From the end of the log of app: Could not connect to Redis at cache:6379: Name or service not known
-    ");
+    "#);
 }

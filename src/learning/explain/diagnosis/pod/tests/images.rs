@@ -92,6 +92,7 @@ fn a_private_image_needs_the_right_login() {
     assert_snapshot!(lab.why_pod(&spec, 10), @"
     Unwell
     pod/app: The image podlab/private cannot be pulled: docker.io requires a login, and the Pod has no imagePullSecrets.
+    note: If that is as intended, the mistake is on the other side: serviceaccount/default has no imagePullSecrets.
     root: pod/app .spec.imagePullSecrets = absent
     remedy: Put a valid login for docker.io into a Secret with kubectl create secret docker-registry, and name that in imagePullSecrets.
     ");

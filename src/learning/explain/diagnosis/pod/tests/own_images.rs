@@ -62,8 +62,8 @@ fn a_tag_was_pushed_again() {
     pod/app-88c7cb68c-rhslw: The container app has an old registry.lab.example/app:1. The tag was pushed again, but node-2 has an image of that name already, so it does not pull.
     root: deployment/app .spec.template.spec.containers[0].imagePullPolicy = "IfNotPresent"
     remedy: Set the pull policy to Always, so that every start asks the registry.
-      $ kubectl patch deployment/app --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/imagePullPolicy","value":"Always"}]'
-      cured after 6s
+      $ kubectl patch deployment/app -p '{"spec":{"template":{"spec":{"containers":[{"imagePullPolicy":"Always","name":"app"}]}}}}'
+      cured after 3s
     remedy: It is better to give every build a new tag, and to put that tag into the Pod's image field.
     "#);
 }

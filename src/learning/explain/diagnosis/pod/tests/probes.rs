@@ -16,7 +16,7 @@ fn a_readiness_probe_asks_the_wrong_port() {
     pod/web-58cc4fd86-rhslw: The readiness probe fails: it checks port 8080, but nginx listens on 80.
     root: deployment/web .spec.template.spec.containers[0].readinessProbe.httpGet.port = 8080
     remedy: Make the probe check port 80.
-      $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":80}]'
+      $ kubectl patch deployment/web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"port":80}}}]}}}}'
       cured after 5s
     "#);
 }
@@ -103,6 +103,7 @@ fn a_liveness_probe_kills_a_slow_starter() {
     assert_snapshot!(lab.why_pod(&spec, 50), @r#"
     Unwell
     pod/app: The container app is killed before it has finished starting: it needs about 1m0s, and its liveness probe allows only 20s.
+    note: If that is as intended, the mistake is on the other side: pod/app has no spec.containers[0].startupProbe.
     note: The kubelet kills a container that keeps failing this probe. It has been restarted once.
     root: pod/app .spec.containers[0].livenessProbe = {"failureThreshold":3,"httpGet":{"path":"/","port":8080,"scheme":"HTTP"},"periodSeconds":10,"successThreshold":1,"timeoutSeconds":1}
     remedy: Add a startup probe that gives the container 2m0s to start. The liveness probe begins only after the startup probe has passed.
@@ -117,6 +118,8 @@ fn a_wrong_liveness_probe_is_found_before_it_kills() {
     assert_snapshot!(why(fields, 8), @"
     Unwell
     pod/app: The liveness probe fails: it checks port 80, but web listens on 8080.
+    note: The container app listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/app has no spec.containers[0].env.
     note: The kubelet kills a container that keeps failing this probe.
     root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
     remedy: Make the probe check port 8080.
@@ -131,6 +134,8 @@ fn a_wrong_liveness_probe_is_found_during_the_back_off() {
     assert_snapshot!(why(fields, 45), @"
     Unwell
     pod/app: The liveness probe fails: it checks port 80, but web listens on 8080.
+    note: The container app listens on its default port, because PORT is not set.
+    note: If that is as intended, the mistake is on the other side: pod/app has no spec.containers[0].env.
     note: The kubelet kills a container that keeps failing this probe. It has been restarted 4 times.
     root: pod/app .spec.containers[0].livenessProbe.tcpSocket.port = 80
     remedy: Make the probe check port 8080.

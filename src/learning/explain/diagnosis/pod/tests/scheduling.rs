@@ -37,7 +37,7 @@ fn others_have_requested_the_room() {
     note: The scheduler says: 0/2 nodes are available: 2 Insufficient cpu.
     root: deployment/web .spec.template.spec.containers[0].resources.requests.cpu = "2"
     remedy: Request 500m cpu, if that is enough for the program.
-      $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/resources/requests/cpu","value":"500m"}]'
+      $ kubectl set resources deployment/web -c app --requests=cpu=500m
       cured after 7s
     "#);
 }
@@ -72,6 +72,7 @@ fn a_selector_nearly_matches() {
       $ kubectl label node/node-1 disk=sdd --overwrite
       cured after 3s
     remedy: Let the Pod run on any node.
+      gives up: This gives up a rule about where the Pods run, which somebody wrote for a reason.
       $ kubectl get pod/app -o json | jq 'del(.spec.nodeSelector)' | kubectl replace --force -f -
       cured after 3s
     "#);
@@ -85,12 +86,14 @@ fn all_nodes_have_a_taint() {
     assert_snapshot!(lab.why_pod(spec, 2), @r#"
     Unwell
     pod/app: The Pod is Pending: it would fit on 2 nodes, but does not tolerate their taint team=a:NoSchedule.
+    note: If that is as intended, the mistake is on the other side, in spec.tolerations of pod/app.
     note: The scheduler says: 0/2 nodes are available: 2 node(s) had untolerated taint(s).
     root: node/node-1 .spec.taints = [{"effect":"NoSchedule","key":"team","value":"a"}]
     remedy: Tolerate team=a:NoSchedule, if the Pod is meant for those nodes.
       $ kubectl get pod/app -o json | jq '.spec.tolerations += [{"effect":"NoSchedule","key":"team","value":"a"}]' | kubectl replace --force -f -
       cured after 3s
     remedy: Remove the taint team=a:NoSchedule from node-1, if it is not needed any more.
+      gives up: This gives up a protection: any Pod may then be scheduled on that node.
       $ kubectl taint node node-1 team=a:NoSchedule-
       cured after 3s
     "#);
@@ -145,6 +148,7 @@ fn anti_affinity_wants_more_nodes_than_there_are() {
     note: The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules.
     root: deployment/web .spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0] = {"labelSelector":{"matchLabels":{"app":"web"}},"topologyKey":"kubernetes.io/hostname"}
     remedy: Add a node, or scale deployment/web down to 2.
+      gives up: This gives up capacity: fewer Pods then carry the load.
       $ kubectl scale deployment/web --replicas=2
       cured after 1s
     "#);
@@ -176,6 +180,7 @@ fn a_claim_does_not_exist() {
     note: The scheduler says: 0/2 nodes are available: persistentvolumeclaim "data" not found.
     root: pod/app .spec.volumes[0].persistentVolumeClaim.claimName = "data"
     remedy: Create the claim, for example with 1Gi. Its volume will be empty at first.
+      gives up: The new claim is empty. If the application had data, it does not get that back.
       $ echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data","namespace":"default"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl create -f -
       NOT CURED: persistentvolumeclaim/data: persistentvolumeclaim/data names no StorageClass, the cluster has no default one, and no volume fits.
     "#);

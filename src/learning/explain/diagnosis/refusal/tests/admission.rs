@@ -34,7 +34,7 @@ fn a_pod_needs_its_account_and_its_classes() {
     note: There is serviceaccount/robot, whose name is nearly the same.
     root: deployment/web .spec.template.spec.serviceAccountName = "robto"
     remedy: Use serviceaccount/robot.
-      $ kubectl patch deployment/web --type=merge -p '{"spec":{"template":{"spec":{"serviceAccountName":"robot"}}}}'
+      $ kubectl set serviceaccount deployment/web robot
       cured after 3s
     "#);
     assert_snapshot!(deploy(&mut Lab::new(), "priorityClassName: gold,", ""), @r#"
@@ -80,11 +80,12 @@ fn a_controller_that_has_failed_for_long_has_to_be_woken() {
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
     resourcequota/none: resourcequota/none refuses a request for 1 more: it limits pods to 0, with 0 already in use.
     root: resourcequota/none .spec.hard.pods = "0"
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=1.
+      gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/none --type=merge -p '{"spec":{"hard":{"pods":"1"}}}'
       $ kubectl annotate replicaset/web-7887448d46 retried=15 --overwrite
       cured after 5s
-    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 
     lab.sh("kubectl delete quota none");
@@ -121,7 +122,7 @@ fn a_limit_range_bounds_a_container_and_gives_it_defaults() {
     limitrange/limits: The container main requests 300m of cpu and has no limit. limitrange/limits gives it the default limit 200m, which is less than its request.
     root: limitrange/limits .spec.limits = [{"default":{"cpu":"200m"},"defaultRequest":{"cpu":"200m"},"type":"Container"}]
     remedy: Give the container main a limit of its own.
-      $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources/limits","value":{"cpu":"300m"}}]'
+      $ kubectl set resources deployment/web -c main --limits=cpu=300m
       cured after 3s
     "#);
 }
@@ -135,11 +136,12 @@ fn pod_security_names_the_checks_that_fail() {
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-6b975fb8b9: The API refuses to create a Pod for replicaset/web-6b975fb8b9.
     namespace/default: The Pod is refused: the namespace default enforces the Pod Security level restricted, and the Pod fails these checks: allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile.
-    root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "restricted"
+    root: deployment/web .spec.template.spec.containers[0].securityContext.allowPrivilegeEscalation = absent
     remedy: Run the container without root and without privileges.
-      $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext","value":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}}}]'
+      $ kubectl patch deployment/web -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}],"securityContext":{"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}}}}}}'
       cured after 3s
     remedy: Only if the Pod really needs it, lower the level to baseline. That holds for every Pod of the namespace.
+      gives up: This gives up a protection for every Pod in the namespace.
       $ kubectl label namespace/default pod-security.kubernetes.io/enforce=baseline --overwrite
       cured after 3s
     "#);

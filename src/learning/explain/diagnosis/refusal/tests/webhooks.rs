@@ -71,6 +71,7 @@ fn a_webhook_without_a_server_refuses_every_pod() {
     note: With failurePolicy: Fail, a webhook that does not answer refuses every request that it matches.
     root: validatingwebhookconfiguration/guard .webhooks[0].clientConfig.service = {"name":"nobody","namespace":"default","path":"/validate","port":443}
     remedy: Install the webhook's server. If it is gone for good, delete its configuration.
+      gives up: This gives up a protection: requests then pass without the webhook's check.
       $ kubectl delete validatingwebhookconfiguration/guard
       cured after 5s
     "#);
@@ -88,6 +89,7 @@ fn a_webhook_can_lock_out_its_own_pod() {
     service/guard: service/guard has no endpoints: deployment/guard has no Pod for it.
     note: This Pod cannot be created until the webhook pods.example.com answers, but it is the Pod that runs that webhook. Exempt its namespace with a namespaceSelector.
     remedy: Set failurePolicy: Ignore until the webhook is back. Requests pass unchecked meanwhile.
+      gives up: This gives up a protection: requests then pass without the webhook's check.
       $ kubectl patch validatingwebhookconfiguration/guard --type=json -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'
       cured after 2s
     "#);

@@ -138,15 +138,15 @@ fn the_controller_of_the_driver_is_scaled_down() {
     let mut lab = cloud();
     lab.sh("kubectl scale -n kube-system deployment/csi-gce-pd-controller --replicas=0; sleep 35");
     let lab = add(lab, &[&claim("storageClassName: standard-rwo"), &pod("web", USES_CLAIM, "")]);
-    assert_snapshot!(lab.why("pvc/data"), @r#"
+    assert_snapshot!(lab.why("pvc/data"), @r"
     Unwell
     persistentvolumeclaim/data: persistentvolumeclaim/data is Pending: storageclass/standard-rwo cannot make its volume.
     storageclass/standard-rwo: deployment/csi-gce-pd-controller, the controller of the CSI driver pd.csi.storage.gke.io, is scaled to 0.
     root: deployment/csi-gce-pd-controller .spec.replicas = 0
     remedy: Scale it to 1.
-      $ kubectl patch deployment/csi-gce-pd-controller -n kube-system --type=merge -p '{"spec":{"replicas":1}}'
+      $ kubectl scale deployment/csi-gce-pd-controller -n kube-system --replicas=1
       cured after 2s
-    "#);
+    ");
 }
 
 #[test]

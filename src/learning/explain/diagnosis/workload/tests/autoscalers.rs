@@ -44,15 +44,15 @@ fn an_autoscaler_needs_its_target_and_metrics_server() {
 
 #[test]
 fn utilization_needs_a_request() {
-    assert_snapshot!(with_metrics(WEB, 30).why("hpa/web"), @r#"
+    assert_snapshot!(with_metrics(WEB, 30).why("hpa/web"), @r"
     Unwell
     horizontalpodautoscaler/web: horizontalpodautoscaler/web cannot scale.
     deployment/web: The container nginx has no cpu request. Utilization is a percentage of the request, so it cannot be computed.
     root: deployment/web .spec.template.spec.containers[0].resources.requests.cpu = absent
     remedy: Give the container a cpu request.
-      $ kubectl patch deployment/web --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/resources/requests","value":{"cpu":"100m"}}]'
+      $ kubectl set resources deployment/web -c nginx --requests=cpu=100m
       cured after 33s
-    "#);
+    ");
 }
 
 #[test]

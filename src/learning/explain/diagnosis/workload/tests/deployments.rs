@@ -71,13 +71,14 @@ fn a_rollout_without_room_to_surge_can_remove_a_pod_first() {
     resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
     note: No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
     root: resourcequota/pods .spec.hard.pods = "2"
-    remedy: Raise the quota to pods=3.
-      $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"3"}}}'
-      cured after 6s
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Let the rollout remove an old Pod first. Until its replacement is ready, one Pod fewer answers requests.
       $ kubectl patch deployment/web --type=merge -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
       cured after 24s
+    remedy: Raise the quota to pods=3.
+      gives up: This raises what the namespace may take from the others, which its owner has to agree to.
+      $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"3"}}}'
+      cured after 6s
     "#);
 }
 

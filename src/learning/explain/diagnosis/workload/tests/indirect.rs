@@ -22,10 +22,11 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     deployment/web: The API refuses to create a ReplicaSet for deployment/web.
     resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/replicasets.apps to 0, with 0 already in use.
     root: resourcequota/small .spec.hard["count/replicasets.apps"] = "0"
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to count/replicasets.apps=1.
+      gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/replicasets.apps":"1"}}}'
       cured after 6s
-    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
     assert_snapshot!(lab.why("cronjob/tick"), @r#"
     Unwell
@@ -33,10 +34,11 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     cronjob/tick: The API refuses to create a Job for cronjob/tick.
     resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/jobs.batch to 0, with 0 already in use.
     root: resourcequota/small .spec.hard["count/jobs.batch"] = "0"
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to count/jobs.batch=1.
+      gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/jobs.batch":"1"}}}'
       cured after 5s
-    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 }
 
@@ -69,17 +71,18 @@ fn a_daemon_set_on_the_host_network_violates_the_baseline() {
     let mut lab = after("kubectl label ns default pod-security.kubernetes.io/enforce=baseline", 0);
     lab.apply(&workload("DaemonSet", "agent", "", "hostNetwork: true,"));
     lab.wait(1);
-    assert_snapshot!(lab.why("ds/agent"), @r#"
+    assert_snapshot!(lab.why("ds/agent"), @r"
     Unwell
     daemonset/agent: daemonset/agent has 0 of 2 Pods ready.
     daemonset/agent: The API refuses to create a Pod for daemonset/agent.
     namespace/default: The Pod is refused: the namespace default enforces the Pod Security level baseline, and the Pod fails these checks: host namespaces.
-    root: namespace/default .metadata.labels["pod-security.kubernetes.io/enforce"] = "baseline"
+    root: daemonset/agent .spec.template.spec.hostNetwork = true
     remedy: Change the Pod so that it meets the level baseline.
     remedy: Only if the Pod really needs it, lower the level to privileged. That holds for every Pod of the namespace.
+      gives up: This gives up a protection for every Pod in the namespace.
       $ kubectl label namespace/default pod-security.kubernetes.io/enforce=privileged --overwrite
       cured after 5s
-    "#);
+    ");
 }
 
 #[test]
@@ -119,6 +122,7 @@ fn a_definition_waits_for_the_finalizer_of_an_instance() {
     thing/a: thing/a was deleted, but stays until its finalizers are removed: x.io/keep.
     root: thing/a .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      gives up: This skips the clean-up that the finalizer stands for.
       $ kubectl patch thing/a --type=merge -p '{"metadata":{"finalizers":null}}'
       cured after 3s
     "#);

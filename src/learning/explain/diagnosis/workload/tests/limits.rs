@@ -63,10 +63,11 @@ fn a_quota_is_unwell_only_while_it_refuses_a_workload() {
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
     resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
     root: resourcequota/pods .spec.hard.pods = "2"
+    remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=4.
+      gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/pods --type=merge -p '{"spec":{"hard":{"pods":"4"}}}'
       cured after 1s
-    remedy: Request less, or free some of the quota by removing what is no longer needed.
     "#);
 }
 
@@ -81,6 +82,7 @@ fn a_namespace_waits_for_the_finalizer_of_its_content() {
     configmap/a: configmap/a was deleted, but stays until its finalizers are removed: x.io/keep.
     root: configmap/a .metadata.finalizers = ["x.io/keep"]
     remedy: Bring back the controller that removes the finalizer. If there is none, remove it yourself; whatever it was to clean up stays behind.
+      gives up: This skips the clean-up that the finalizer stands for.
       $ kubectl patch configmap/a -n old --type=merge -p '{"metadata":{"finalizers":null}}'
       cured after 1s
     "#);

@@ -1,0 +1,265 @@
+//! Where a field comes from, if nobody has written it into the object: a LimitRange, a
+//! ServiceAccount, or a line of a manifest, an overlay or a file of values on the workstation.
+
+use podlab_cluster::Cluster;
+use podlab_cluster::workstation::HOME;
+use podlab_machine::fs::{Directory, Node};
+use podlab_model::core::LimitRange;
+use podlab_model::yaml::{self, Document};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
+use serde_json::Value;
+
+use super::field::Field;
+use super::lookup::in_namespace;
+use super::message::{Message, findings};
+
+findings! {
+    enum Finding {
+        "origin-line" => Line { file: String, line: usize },
+        "origin-place" => Place { file: String, line: usize },
+    }
+}
+
+/// podlab's own limits on the search of the home folder.
+const FILES_MAX: usize = 300;
+const FILE_BYTES_MAX: u64 = 256 << 10;
+const LIMIT_RANGER: &str = "kubernetes.io/limit-ranger";
+
+/// A text file in the learner's home folder.
+pub(super) struct HomeFile {
+    /// From the home folder.
+    pub(super) path: String,
+    pub(super) text: String,
+}
+
+/// For a field of a Pod that admission has set: the field that it was copied from.
+pub(super) fn admitted_from(cluster: &Cluster, field: &Field) -> Option<Field> {
+    let pod = cluster.object(&field.object).filter(|it| it.kind() == Kind::Pod)?;
+    let value = field.value(cluster)?;
+
+    if let Some(rest) = field.pointer.strip_prefix("/spec/imagePullSecrets") {
+        let account = Field::new(&account_of(&pod), format!("/imagePullSecrets{rest}"));
+        return (account.value(cluster)? == value).then_some(account);
+    }
+
+    let (_, rest) = field.pointer.split_once("/resources/")?;
+    let (side, resource) = rest.split_once('/')?;
+    pod.meta().annotation(LIMIT_RANGER).filter(|it| it.contains(resource))?;
+    default_of(cluster, pod.namespace(), side, resource)
+        .filter(|it| it.value(cluster) == Some(value))
+}
+
+pub(super) fn account_of(pod: &Object) -> ObjectKey {
+    let document = pod.to_value();
+    let name = document["spec"]["serviceAccountName"].as_str().unwrap_or("default");
+    ObjectKey::new(Kind::ServiceAccount, pod.namespace(), name)
+}
+
+/// The default that a LimitRange gives to containers. `side` is `requests` or `limits`.
+pub(super) fn default_of(
+    cluster: &Cluster,
+    namespace: &str,
+    side: &str,
+    resource: &str,
+) -> Option<Field> {
+    let defaults = if side == "limits" { "default" } else { "defaultRequest" };
+    in_namespace::<LimitRange>(cluster, namespace).into_iter().find_map(|range| {
+        let count = range.spec.as_ref()?.limits.len();
+        let key = Object::from(range).key();
+        let fields = (0..count).map(|it| Field::new(&key, format!("/spec/limits/{it}/{defaults}")));
+        fields.map(|it| it.child(resource)).find(|field| field.value(cluster).is_some())
+    })
+}
+
+/// The files of the home folder whose names are wanted, without the hidden ones.
+pub(super) fn home_files(cluster: &Cluster, is_wanted: &dyn Fn(&str) -> bool) -> Vec<HomeFile> {
+    fn add(
+        folder: &Directory,
+        path: &str,
+        is_wanted: &dyn Fn(&str) -> bool,
+        found: &mut Vec<HomeFile>,
+    ) {
+        for (name, node) in folder.iter().filter(|(name, _)| !name.starts_with('.')) {
+            match node {
+                _ if found.len() == FILES_MAX => return,
+                Node::Directory(inner) => add(inner, &format!("{path}{name}/"), is_wanted, found),
+                Node::File(file) if is_wanted(name) && file.len() <= FILE_BYTES_MAX => {
+                    let text = String::from_utf8_lossy(&file.bytes()).into_owned();
+                    found.push(HomeFile { path: format!("{path}{name}"), text });
+                }
+                Node::File(_) | Node::Link(_) => {}
+            }
+        }
+    }
+
+    let mut found = Vec::new();
+    if let Some(Node::Directory(home)) = cluster.workstation().machine().host_files().follow(HOME) {
+        add(home, "", is_wanted, &mut found);
+    }
+    found
+}
+
+/// The line of the learner's files that has the field's value, or at which the field is left out.
+pub(super) fn in_files(cluster: &Cluster, field: &Field) -> Option<Message> {
+    let object = cluster.object(&field.object).filter(|it| it.meta().controller().is_none())?;
+    let search =
+        Search { whole: object.to_value(), object: &object, field, value: field.value(cluster) };
+    let files = home_files(cluster, &|name| name.ends_with(".yaml") || name.ends_with(".yml"));
+
+    // What is no YAML, such as a template of a chart, has no line that could be named.
+    let read =
+        files.iter().filter_map(|file| Some((file, yaml::read(&file.path, &file.text).ok()?)));
+    let mut matches = Vec::new();
+    for (file, documents) in read {
+        let found = documents.iter().filter_map(|document| search.in_document(document));
+        // An overlay wins over its base, and given values win over the defaults of their chart.
+        let is_default = file.path.contains("base/") || file.path.ends_with("/values.yaml");
+        matches.extend(found.map(|(fit, line)| ((fit, !is_default), file, line)));
+    }
+
+    let ((fit, _), file, line) = matches.into_iter().max_by_key(|(rank, ..)| *rank)?;
+    let file = file.path.clone();
+    Some(
+        if fit == Fit::LeftOut {
+            Finding::Place { file, line }
+        } else {
+            Finding::Line { file, line }
+        }
+        .into(),
+    )
+}
+
+/// How well a line fits a field; the best is the greatest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    LeftOut,
+    /// The line has a part of the value, such as the tag of an image.
+    Part,
+    Whole,
+}
+
+struct Search<'a> {
+    object: &'a Object,
+    whole: Value,
+    field: &'a Field,
+    value: Option<Value>,
+}
+
+impl Search<'_> {
+    fn in_document(&self, document: &Document) -> Option<(Fit, usize)> {
+        let written = &document.value;
+        let is_of_chart = self.object.meta().label("app.kubernetes.io/managed-by") == Some("Helm");
+        let (fit, pointer) = match written["kind"].as_str() {
+            Some(kind) if kind == self.object.kind().name() => self.in_manifest(written)?,
+            Some("Kustomization") if !is_of_chart => self.in_settings(written)?,
+            None if is_of_chart => self.in_settings(written)?,
+            _ => return None,
+        };
+
+        let span = document.spans.nearest(&pointer);
+        Some((fit, span.key.unwrap_or(span.value).start.line))
+    }
+
+    /// A whole object, or a patch of one.
+    fn in_manifest(&self, written: &Value) -> Option<(Fit, String)> {
+        let metadata = &written["metadata"];
+        let is_same = metadata["name"] == self.object.name()
+            && metadata["namespace"].as_str().is_none_or(|it| it == self.object.namespace());
+        let pointer = Some(self.pointer_in(written)).filter(|_| is_same)?;
+        let pointer = if self.field.is_secret() && written["data"].is_null() {
+            pointer.replacen("/data", "/stringData", 1)
+        } else {
+            pointer
+        };
+
+        let fit = match (written.pointer(&pointer), &self.value) {
+            (Some(_), Some(_)) if self.field.is_secret() => Fit::Whole,
+            (Some(own), Some(value)) if is_part_of(own, value) => Fit::Whole,
+            (None, None) => Fit::LeftOut,
+            _ => return None,
+        };
+        Some((fit, pointer))
+    }
+
+    /// The field's pointer in a patch, whose lists have only some of the items, found by their names.
+    fn pointer_in(&self, written: &Value) -> String {
+        let (mut own, mut theirs) = (String::new(), String::new());
+        for step in self.field.pointer.split('/').skip(1) {
+            let name =
+                self.whole.pointer(&format!("{own}/{step}")).and_then(|item| item.get("name"));
+            let items = written.pointer(&theirs).and_then(Value::as_array);
+            let index = items
+                .zip(name)
+                .and_then(|(items, name)| items.iter().position(|it| it["name"] == *name));
+
+            own = format!("{own}/{step}");
+            theirs =
+                format!("{theirs}/{}", index.map_or_else(|| step.to_owned(), |it| it.to_string()));
+        }
+        theirs
+    }
+
+    /// A file of values or a kustomization, whose keys are not those of the object.
+    fn in_settings(&self, written: &Value) -> Option<(Fit, String)> {
+        let text = scalar_text(self.value.as_ref()?)?;
+        let steps: Vec<String> = self.field.pointer.split('/').map(str::to_lowercase).collect();
+        let own_key = self.field.pointer.rsplit('/').next()?;
+
+        let candidates =
+            scalars(written, String::new()).into_iter().filter_map(|(pointer, own)| {
+                let is_literal = own == format!("{own_key}={text}");
+                let fit = match own.as_str() {
+                    _ if own == text || is_literal => Fit::Whole,
+                    part if part.len() > 1 && text.split([':', '/']).any(|it| it == part) => {
+                        Fit::Part
+                    }
+                    _ => return None,
+                };
+
+                // A number such as 80 stands in many places, so the keys around it have to fit too.
+                let keys = pointer.split('/').skip(1).map(str::to_lowercase);
+                let shared = keys
+                    .filter(|key| {
+                        steps.iter().any(|it| !it.is_empty() && it.starts_with(key.as_str()))
+                    })
+                    .count();
+                let is_telling = own.len() > 4 || shared > 0;
+                is_telling.then_some(((fit, shared, own.len()), pointer))
+            });
+        candidates.max_by_key(|(rank, _)| *rank).map(|((fit, ..), pointer)| (fit, pointer))
+    }
+}
+
+/// Whether what was written is in the stored value, to which the API has added its defaults.
+fn is_part_of(written: &Value, stored: &Value) -> bool {
+    match (written, stored) {
+        (Value::Object(fields), Value::Object(_)) => {
+            fields.iter().all(|(key, it)| is_part_of(it, &stored[key]))
+        }
+        (Value::Array(own), Value::Array(all)) => {
+            own.len() == all.len() && own.iter().zip(all).all(|(one, other)| is_part_of(one, other))
+        }
+        _ => scalar_text(written) == scalar_text(stored),
+    }
+}
+
+fn scalar_text(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
+        _ => None,
+    }
+}
+
+/// The pointer and the text of each scalar.
+fn scalars(value: &Value, pointer: String) -> Vec<(String, String)> {
+    let inner =
+        |step: &str, value| scalars(value, format!("{pointer}/{}", step.replace('/', "~1")));
+    match value {
+        Value::Object(fields) => fields.iter().flat_map(|(key, value)| inner(key, value)).collect(),
+        Value::Array(items) => {
+            items.iter().enumerate().flat_map(|(it, value)| inner(&it.to_string(), value)).collect()
+        }
+        _ => scalar_text(value).map(|text| (pointer.clone(), text)).into_iter().collect(),
+    }
+}
