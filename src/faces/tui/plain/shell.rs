@@ -4,6 +4,7 @@
 
 use std::collections::VecDeque;
 
+use podlab_engine::SimDuration;
 use podlab_engine::SortedSet;
 use podlab_scenario::host::RunningHost;
 use podlab_terminal::{Command, ShellState, Terminal};
@@ -17,6 +18,8 @@ use crate::state::command_line;
 const SIZE: (u16, u16) = (80, 24);
 const CTRL_C: &[u8] = b"\x03";
 const CTRL_D: &[u8] = b"\x04";
+/// A command over ssh that has not ended after this time is taken to wait for input.
+const SSH_TIME: SimDuration = SimDuration::from_secs(20);
 
 #[derive(Default)]
 pub(super) struct Shell {
@@ -73,9 +76,15 @@ fn is_reading(active: &ActiveSession) -> bool {
         return false;
     };
     let workstation = active.session.cluster().workstation();
+
+    // ssh reads the terminal from the start, also for a command that wants no input.
+    let is_connecting = terminal.running().is_some_and(|command| {
+        command.line.starts_with("ssh ")
+            && active.session.now().since(command.started_at) < SSH_TIME
+    });
     terminal.is_full_screen()
         || terminal.is_at_prompt_of_program()
-        || workstation.awaits_keys(active.tab())
+        || workstation.awaits_keys(active.tab()) && !is_connecting
 }
 
 impl Shell {
