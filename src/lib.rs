@@ -66,6 +66,7 @@
 //! |---|---|---|
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], `assets/course.yaml`, a task in `assets/cards`, the table in `docs/reference/lessons.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
+//! | an application or a kind of mistake for incidents | a file in `assets/incidents/applications/`, or a function in `learning/scenario/incident/` | `FILES` in `application.rs`, or `Operator` and `assets/incidents/words.yaml` |
 //! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
 //! | an image | an entry in `assets/images/`, as `docs/reference/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |

@@ -29,6 +29,11 @@ home-full-exam-about = { $path ->
 home-drill = Drill: { $name }
 home-drill-about = Your weakest competency ({ $exam }): it got { $points } of { $most } points last time. The drill is a short exam on this alone.
 home-results = Your results: { $results }
+home-incident = { $count ->
+    [1] An incident with one mistake
+    [2] An incident with two mistakes
+   *[other] An incident with three mistakes
+}
 home-night = On-call night
 home-night-about = Three faults and no story: only the pager, the clock, and a report of what your customers lost. Each night is a new draw.
 track-own = Your lessons
@@ -75,7 +80,7 @@ home-extras = { $count ->
    *[other] { $count } extra lessons
 }
 home-extras-about = These go deeper into the topics of this chapter. The rest of the course does not rely on them.
-home-practice-about = Practice exams for the CKA, CKAD and KCNA, and a night on call.
+home-practice-about = Incidents on what you have learned, practice exams for the CKA, CKAD and KCNA, and a night on call.
 home-mark-mastered = mastered: redone later, no help
 home-mark-solved = solved
 home-mark-begun = begun
@@ -1684,3 +1689,12 @@ docs-no-example = The entry { $name } has no manifest. Read it with `docs { $nam
 docs-save-on-page = Copy the example, or save it with `docs { $name } --yaml > FILE`.
 docs-opened-on-page = The reference is shown in place of the story.
 why-seen = What podlab has seen
+home-incident-about = Users of { $application } report a problem. Find its cause and repair it. It needs only what you have learned.
+home-incident-images = An incident about images
+home-incident-config = An incident about configuration
+home-incident-network = An incident about the network
+home-incident-probes = An incident about probes
+home-incident-resources = An incident about resources
+home-incident-storage = An incident about storage
+home-incident-security = An incident about security
+home-incident-nodes = An incident about nodes

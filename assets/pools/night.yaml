@@ -1,4 +1,4 @@
-# The incidents of on-call nights; src/learning/scenario/draw.rs gives one to each team. The first defines what all of them share.
+# The incidents of on-call nights; src/learning/scenario/draw/night.rs gives one to each team. The first defines what all of them share.
 base:
   title:
     en: On-call night ${number}
@@ -460,3 +460,15 @@ tasks:
         rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
   - {at: 2s, run: ['kubectl -n ${team} delete pods -l app=web --wait=false']}
   solution: [kubectl delete validatingwebhookconfiguration image-policy, 'kubectl -n ${team} rollout restart deployment/web']
+
+# A generated incident adds its files, its timeline, its cause and its solution to this.
+release:
+  name: release
+  review: [nothing-answers]
+  say:
+    en: Customers of `http://web.${team}` are getting errors. The application runs in the namespace `${team}`, and is deployed from the folder `~/${team}`.
+    zh-Hant: '`http://web.${team}` 的顧客正收到錯誤。應用程式在命名空間 `${team}` 中執行，是從資料夾 `~/${team}` 部署的。'
+    zh-Hans: '`http://web.${team}` 的顾客正收到错误。应用程序在命名空间 `${team}` 中运行，是从文件夹 `~/${team}` 部署的。'
+  goal: *goal
+  nodes: [{name: '${team}', count: 2, labels: {team: '${team}'}, allocatable: {cpu: '2', memory: 4Gi}}]
+  load: *customers

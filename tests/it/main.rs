@@ -54,6 +54,8 @@ mod harness;
 mod images;
 /// Lessons that are made of dumps and of manifests.
 mod import;
+/// Generated incidents, and *why* on them.
+mod incidents;
 /// Several API servers whose steps happen in any order.
 mod interleaving;
 /// Invariants under random commands and faults.

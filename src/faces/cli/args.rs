@@ -118,8 +118,9 @@ pub enum Command {
 #[derive(Debug, Args)]
 pub struct Play {
     /// A scenario that comes with podlab, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
-    /// full exam (such as exam-cka-full-N) or an on-call night (night-N).
-    #[arg(required_unless_present_any = ["plain", "from"], conflicts_with = "from")]
+    /// full exam (such as exam-cka-full-N), an on-call night (night-N) or an incident (incident-N,
+    /// or with a topic and a level, incident-network-level2-N). Only an incident goes with --from.
+    #[arg(required_unless_present_any = ["plain", "from"])]
     pub scenario: Option<String>,
     #[command(flatten)]
     pub fetch: FetchOptions,
@@ -260,7 +261,8 @@ pub struct List {
 /// Arguments of `lint` and `test`.
 #[derive(Debug, Args)]
 pub struct Paths {
-    /// Files or folders; the scenarios that come with podlab when there are none.
+    /// Files or folders, or for `test` an incident (incident-N); the scenarios that come with podlab
+    /// when there are none.
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub fetch: FetchOptions,

@@ -36,6 +36,12 @@ impl Origin {
         self.from.iter().any(|source| source == "-")
     }
 
+    /// An application only works with its own settings. Those of a live cluster still take the flag.
+    pub(super) fn with_values_of_folders(&self) -> Self {
+        let keep_values = self.keep_values || self.from.iter().all(|source| source.is_dir());
+        Self { from: self.from.clone(), namespace: self.namespace.clone(), keep_values }
+    }
+
     pub(super) fn import(&self, name: &str, purpose: Purpose) -> Result<Import, Failure> {
         let mut dump = Dump::default();
         for source in &self.from {

@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::ProgressStore;
 use podlab_tui::app::keyboard;
@@ -113,14 +114,24 @@ fn play_imported(
             "the app reads its keys from standard input; save the dump, and write --from FILE",
         ));
     }
+    let named = |name| IncidentName::parse(name).ok_or_else(|| sources::no_incident(name));
+    let asked = args.scenario.as_deref().map(named).transpose()?;
     if !args.plain {
         needs_terminal()?;
     }
 
-    let import = args.origin.import(IMPORTED_NAME, podlab_import::Purpose::Inspection)?;
-    let scenario = podlab_scenario::load(IMPORTED_NAME, &import.text).map_err(Failure::input)?;
+    let origin = if asked.is_some() { &args.origin.with_values_of_folders() } else { &args.origin };
+    let import = origin.import(IMPORTED_NAME, podlab_import::Purpose::Inspection)?;
+    let mut scenario =
+        Arc::new(podlab_scenario::load(IMPORTED_NAME, &import.text).map_err(Failure::input)?);
+    if let Some(asked) = asked {
+        let application = Application::of_scenario(IMPORTED_NAME, &scenario);
+        scenario =
+            incident::scenario_in(&application, &asked, IMPORTED_NAME).map_err(Failure::input)?;
+    }
+
     let options = Options { progress: None, ..options(args.seed, args.speed, language) };
-    let mut app = app(Some(Arc::new(scenario)), options)?;
+    let mut app = app(Some(scenario), options)?;
     if args.serve {
         app.serve();
     }

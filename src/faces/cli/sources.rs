@@ -7,6 +7,7 @@ use std::sync::Arc;
 use podlab_engine::Sort;
 use podlab_model::suggest;
 use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::incident::{self, IncidentName, LEVEL_MAX, Topic};
 use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, lint_in, load_in};
 
 use super::disk_folder::{self, Visits};
@@ -42,6 +43,10 @@ fn as_written(name: &str) -> Result<Arc<Scenario>, Failure> {
         return from_file(path);
     }
 
+    if let Some(asked) = IncidentName::parse(name) {
+        return incident::scenario(&asked)
+            .map_err(|error| Failure::input(format!("{name}: {error}")));
+    }
     if let Some(found) = catalog::find(name).map_err(Failure::input)? {
         return Ok(found);
     }
@@ -58,12 +63,24 @@ fn as_written(name: &str) -> Result<Arc<Scenario>, Failure> {
     if name.contains('/') || name.ends_with(".yaml") || name.ends_with(".yml") {
         return Err(Failure::input(format!("{name}: no such file")));
     }
+    if name.starts_with("incident") {
+        return Err(no_incident(name));
+    }
     let all = catalog::all().map_err(Failure::input)?;
     let hint = suggest::closest(name, all.iter().map(|scenario| scenario.name())).map_or_else(
         || "`podlab list` shows them all".to_owned(),
         |close| format!("did you mean {close}?"),
     );
     Err(Failure::input(format!("there is no scenario \"{name}\"; {hint}")))
+}
+
+/// Says how incidents are named.
+pub(super) fn no_incident(name: &str) -> Failure {
+    Failure::input(format!(
+        "\"{name}\" is not the name of an incident. Write incident-7, incident-network-7 or \
+         incident-network-level2-7. The levels go up to {LEVEL_MAX}, and the topics are {}",
+        Topic::ALL.map(Topic::as_str).join(", ")
+    ))
 }
 
 /// Like [`scenario`]; without a name, the sandbox.

@@ -1,10 +1,12 @@
 //! `podlab test`: the proof that scenarios work.
 
 use std::io::Write;
+use std::path::Path;
 use std::sync::Arc;
 
 use serde_json::json;
 
+use podlab_scenario::incident::{IncidentName, prove};
 use podlab_scenario::test::{Check, Report, test_explained};
 use podlab_scenario::{Scenario, Size, mutation};
 
@@ -38,7 +40,19 @@ pub struct Test {
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
-    let (converted, lessons) = killercoda::with_lessons(&args.files.paths)?;
+    let mut paths = args.files.paths.clone();
+    let incident = |path: &Path| IncidentName::parse(path.to_str()?).filter(|_| !path.exists());
+    let incidents: Vec<IncidentName> = paths.iter().filter_map(|it| incident(it)).collect();
+    paths.retain(|path| incident(path).is_none());
+
+    let is_all = paths.is_empty() && !incidents.is_empty();
+    let (converted, lessons) =
+        if is_all { Default::default() } else { killercoda::with_lessons(&paths)? };
+    for name in &incidents {
+        let (scenario, proof) =
+            prove(name).map_err(|error| Failure::input(format!("{name}: {error}")))?;
+        all_passed &= test_one(&scenario, proof, args, out)?;
+    }
 
     let mut pages = PagesTest::new(args);
     if args.mutate && !converted.is_empty() {
@@ -61,34 +75,43 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
             continue;
         }
 
-        let mut report = test_explained(&scenario, args.seed, &test_why::explain);
-
-        // Other seeds would mostly repeat the failures of the first.
-        let has_passed = report.is_passed();
-        if has_passed {
-            report.checks.extend(
-                (1..args.seeds)
-                    .flat_map(|more| other_seed(&scenario, args.seed.wrapping_add(more))),
-            );
-        }
-
-        all_passed &= report.is_passed();
-        print(&report, format, out)?;
-        if has_passed && args.mutate {
-            print_weaknesses(&scenario, args, out)?;
-        }
+        all_passed &= test_one(&scenario, Vec::new(), args, out)?;
     }
 
     all_passed &= !pages.has_failure;
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
         let verdict = pages.summary().unwrap_or_else(|| verdict.to_owned());
-        match lessons.len() + converted.len() {
+        match lessons.len() + converted.len() + incidents.len() {
             1 => writeln!(out, "1 scenario, {verdict}")?,
             count => writeln!(out, "{count} scenarios, {verdict}")?,
         }
     }
     Ok(if all_passed { 0 } else { NOT_MET })
+}
+
+/// Prints the checks that were made before, and those of the scenario. `true` if all pass.
+fn test_one(
+    scenario: &Arc<Scenario>,
+    before: Vec<Check>,
+    args: &Test,
+    out: &mut dyn Write,
+) -> Result<bool, Failure> {
+    let mut report = test_explained(scenario, args.seed, &test_why::explain);
+    report.checks.splice(..0, before);
+
+    // Other seeds would mostly repeat the failures of the first.
+    let has_passed = report.is_passed();
+    if has_passed {
+        let seeds = (1..args.seeds).map(|more| args.seed.wrapping_add(more));
+        report.checks.extend(seeds.flat_map(|seed| other_seed(scenario, seed)));
+    }
+
+    print(&report, args.files.output, out)?;
+    if has_passed && args.mutate {
+        print_weaknesses(scenario, args, out)?;
+    }
+    Ok(report.is_passed())
 }
 
 /// The checks that fail with this seed, or one that stands for all.

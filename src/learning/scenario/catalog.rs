@@ -2,7 +2,10 @@
 
 use std::sync::{Arc, OnceLock};
 
+use podlab_model::yaml::Place;
+
 use super::course::Course;
+use super::incident::{self, IncidentError, IncidentName};
 use super::load::{LoadError, read};
 use super::scenario::Scenario;
 use super::size::Size;
@@ -129,15 +132,20 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
     indexes.map(lesson).collect()
 }
 
-/// The lesson, exam, on-call night or sandbox of that name.
+/// The lesson, exam, on-call night, incident or sandbox of that name.
 ///
 /// # Errors
-/// When one does not load, which a test rules out.
+/// When its application has no such incident.
 pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
     match name {
         "sandbox" => return sandbox().map(Some),
         "hall" => return hall().map(Some),
         _ => {}
+    }
+    if let Some(asked) = IncidentName::parse(name) {
+        let failed =
+            |error: IncidentError| LoadError::at(name, Place::START, "", error.to_string(), None);
+        return incident::scenario(&asked).map(Some).map_err(failed);
     }
     if let Some(drawn) = super::draw::find(name) {
         return Ok(Some(drawn));

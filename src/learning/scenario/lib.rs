@@ -11,7 +11,7 @@
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`], [`lint`](mod@lint), [`command`], [`script`], [`run`], [`test`](mod@test),
-//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`], [`glossary`], [`pages`], [`killercoda`].
+//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
 
 pub mod assessment;
 mod borrowed_image;
@@ -32,6 +32,7 @@ mod goal_parts;
 pub mod goals;
 pub mod history;
 pub mod host;
+pub mod incident;
 pub mod killercoda;
 pub mod learning_path;
 pub mod lesson;

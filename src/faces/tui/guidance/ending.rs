@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_scenario::Lesson;
 use podlab_scenario::draw::card::CardDraw;
+use podlab_scenario::incident::IncidentName;
 use podlab_scenario::script::Effect;
 use podlab_session::Input;
 use podlab_session::teacher::Author;
@@ -15,11 +16,12 @@ use crate::action::ClassCommand;
 use crate::locale::minutes_and_seconds;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::state::course;
+use crate::state::{course, incidents};
 use crate::wording::fault_effect;
 
 /// Of more deeds, only the last are listed.
 const DEEDS_MAX: usize = 8;
+const INCIDENT_DEEDS_MAX: usize = 40;
 
 /// A command or a fault that has changed something.
 pub(crate) struct Deed {
@@ -35,9 +37,17 @@ pub(crate) fn deeds(context: &ScreenContext<'_>) -> Vec<Deed> {
     let solved_at = session.lesson().solved_at().unwrap_or(session.now());
 
     let teachers_turns = session.teachers_turns();
+    // In an incident the search is the work, so commands that only look are listed too.
+    let name = session.scenario().name();
+    let is_incident = IncidentName::parse(name).is_some()
+        || CardDraw::named(name).is_some_and(|it| it.card.is_incident());
     let mut deeds: Vec<(SimTime, String)> = Vec::new();
     for terminal in active.screens() {
-        deeds.extend(terminal.commands().iter().flat_map(|command| changes(terminal, command)));
+        let commands = terminal.commands().iter();
+        deeds.extend(
+            commands
+                .flat_map(|it| if is_incident { vec![typed(it)] } else { changes(terminal, it) }),
+        );
     }
     deeds.retain(|(at, _)| !teachers_turns.contain(*at));
     for (author, entry) in session.authored_inputs() {
@@ -49,7 +59,9 @@ pub(crate) fn deeds(context: &ScreenContext<'_>) -> Vec<Deed> {
 
     deeds.retain(|(at, _)| *at <= solved_at);
     deeds.stable_sort_by_key(|(at, _)| *at);
-    let last = deeds.split_off(deeds.len().saturating_sub(DEEDS_MAX));
+    deeds.retain(|(_, text)| !text.is_empty());
+    let most = if is_incident { INCIDENT_DEEDS_MAX } else { DEEDS_MAX };
+    let last = deeds.split_off(deeds.len().saturating_sub(most));
     let deed = |(at, text): (SimTime, String)| Deed {
         clock: minutes_and_seconds(at.since(session.arrived_at())),
         text,
@@ -70,8 +82,12 @@ fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
     if has_failed || Effect::of(&command.line) < Effect::Change {
         return Vec::new();
     }
+    vec![typed(command)]
+}
+
+fn typed(command: &Command) -> (SimTime, String) {
     let first_line = command.line.lines().next().unwrap_or_default();
-    vec![(command.started_at, first_line.trim().to_owned())]
+    (command.started_at, first_line.trim().to_owned())
 }
 
 /// How long the lesson took, and with how many hints.
@@ -129,6 +145,17 @@ pub(crate) fn next_lesson<'c>(context: &ScreenContext<'c>) -> Option<NextLesson<
 
     let list = context.lesson_list;
     let name = session.scenario().name();
+    if let Some(last) =
+        IncidentName::parse(name).filter(|_| context.active.is_some_and(|it| !it.is_only_lesson))
+    {
+        let next = incidents::after(list, &last);
+        return Some(NextLesson {
+            title: next.application().title.get(language),
+            minutes: next.minutes(),
+            command: UiCommand::Resume(next.to_string()),
+        });
+    }
+
     let next = match CardDraw::named(name) {
         _ if context.active?.is_only_lesson => return None,
         None => course::next_after(list, name)?,
@@ -140,7 +167,7 @@ pub(crate) fn next_lesson<'c>(context: &ScreenContext<'c>) -> Option<NextLesson<
             let standing = list.review.standing();
             return Some(NextLesson {
                 title: standing.due.first()?.card.title.get(language),
-                minutes: if standing.due[0].card.is_task() { 2 } else { 1 },
+                minutes: standing.due[0].card.minutes(),
                 command: UiCommand::Resume(list.next_card()?),
             });
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_model::suggest;
 use podlab_scenario::draw::card::{self, CardDraw};
+use podlab_scenario::incident::{self, IncidentName};
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
 use podlab_session::attempt::Summary;
@@ -163,13 +164,17 @@ impl LessonList {
         catalog::sandbox()
     }
 
-    /// The lesson, exam, night or card of that name, or the sandbox. `review` is the next card.
+    /// The lesson, exam, night, incident or card of that name, or the sandbox. `review` is the next card.
     ///
     /// # Errors
     /// A message with the nearest name.
     pub fn find(&self, name: &str) -> Result<Arc<Scenario>, String> {
         if name == "sandbox" {
             return Self::sandbox().map_err(|error| error.to_string());
+        }
+
+        if let Some(asked) = IncidentName::parse(name).filter(|_| self.get(name).is_none()) {
+            return incident::scenario(&asked).map_err(|error| format!("{name}: {error}"));
         }
 
         let drawn = || match self.next_card().filter(|_| name == "review") {

@@ -8,6 +8,7 @@ mod autosave;
 pub(crate) mod command_line;
 pub mod console;
 pub(crate) mod course;
+pub(crate) mod incidents;
 pub mod lesson_list;
 pub(crate) mod loading;
 pub mod notification;

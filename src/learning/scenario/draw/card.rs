@@ -10,12 +10,13 @@ use podlab_engine::Seed;
 
 use super::task::fill;
 use super::{finish, shuffle};
+use crate::incident::{self, Topic};
 use crate::load::decode_asset;
 use crate::scenario::Scenario;
 use crate::text::{Language, Text};
 use crate::typed_solution::typed;
 
-/// By chapter of the course.
+/// By chapter of the course, and then those that draw an incident.
 const FILES: &[&str] = &[
     include_str!("../../../../assets/cards/build-a-shop.yaml"),
     include_str!("../../../../assets/cards/how-kubernetes-works.yaml"),
@@ -31,6 +32,7 @@ const FILES: &[&str] = &[
     include_str!("../../../../assets/cards/the-control-plane.yaml"),
     include_str!("../../../../assets/cards/extending-and-observing.yaml"),
     include_str!("../../../../assets/cards/the-data-centre.yaml"),
+    include_str!("../../../../assets/cards/incidents.yaml"),
 ];
 
 const APPLICATIONS: &str = "mail billing search gallery tickets orders weather forum wiki maps \
@@ -46,6 +48,8 @@ pub struct Card {
     /// It comes up once one of these is solved.
     pub lessons: Vec<String>,
     pub title: Text,
+    /// The topic of the incident that it draws, instead of having content of its own.
+    incident: Option<Topic>,
     /// Lists of equal length, which a draw reads at one index.
     #[serde(default)]
     vary: Map<String, Value>,
@@ -100,7 +104,21 @@ impl Card {
 
     #[must_use]
     pub fn is_task(&self) -> bool {
-        self.content.contains_key("goal")
+        self.content.contains_key("goal") || self.is_incident()
+    }
+
+    #[must_use]
+    pub fn is_incident(&self) -> bool {
+        self.incident.is_some()
+    }
+
+    #[must_use]
+    pub fn minutes(&self) -> u32 {
+        match (self.is_incident(), self.is_task()) {
+            (true, _) => 4,
+            (false, true) => 2,
+            (false, false) => 1,
+        }
     }
 }
 
@@ -128,7 +146,7 @@ impl CardDraw {
             }
             "skip" => {
                 // A task that was written for the lesson names it first.
-                let tasks = Card::all().iter().filter(|card| card.is_task());
+                let tasks = Card::all().iter().filter(|card| card.is_task() && !card.is_incident());
                 let named = tasks.filter_map(|card| {
                     Some((card.lessons.iter().position(|lesson| lesson == subject)?, card))
                 });
@@ -149,10 +167,14 @@ impl CardDraw {
 
     #[must_use]
     pub fn scenario(&self) -> Arc<Scenario> {
+        if let Some(topic) = self.card.incident {
+            return incident::for_review(topic, self.seed, &self.name());
+        }
+
         let content = self.content();
         let mut spec = json!({
             "title": self.card.title,
-            "minutes": if self.card.is_task() { 2 } else { 1 },
+            "minutes": self.card.minutes(),
             "cluster": {
                 "controlPlanes": 1,
                 "controlPlaneNodes": false,

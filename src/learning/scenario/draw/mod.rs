@@ -5,6 +5,7 @@ pub mod card;
 #[cfg(test)]
 mod card_tests;
 mod full;
+mod night;
 mod question;
 mod task;
 #[cfg(test)]
@@ -13,7 +14,6 @@ mod tests;
 use std::cmp::Reverse;
 use std::sync::{Arc, LazyLock};
 
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use podlab_engine::random::Stream;
@@ -22,7 +22,7 @@ use podlab_model::yaml;
 
 use self::card::CardDraw;
 pub use self::full::{competency_title, drill_name, full_exam_name};
-use self::task::{PoolTask, VARIANTS, extend, last_task};
+use self::task::{PoolTask, VARIANTS, last_task};
 use super::learning_path::{self, LearningPath, Section};
 use super::load::{decode_asset, read};
 use super::scenario::Scenario;
@@ -49,20 +49,7 @@ const EXAM_TASK_FILES: [&str; 17] = [
     include_str!("../../../../assets/pools/exam/storage.yaml"),
     include_str!("../../../../assets/pools/exam/workloads.yaml"),
 ];
-const NIGHT: &str = include_str!("../../../../assets/pools/night.yaml");
 const EXAM_TASKS: u32 = 10;
-/// Each has a namespace, two nodes, customers, and one incident a night.
-const TEAMS: [&str; 3] = ["shop", "search", "payments"];
-/// The earliest and the latest second of each incident. A slow repair overlaps with the next one.
-const INCIDENT_SECONDS: [(u64, u64); 3] = [(10, 20), (70, 110), (150, 200)];
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct NightPool {
-    /// The scenario without any task.
-    base: Value,
-    tasks: Vec<PoolTask>,
-}
 
 /// The tasks of all files, before a variant is chosen.
 static EXAM_POOL: LazyLock<Vec<Value>> =
@@ -103,7 +90,7 @@ pub fn find(name: &str) -> Option<Arc<Scenario>> {
     let numbered = name.rsplit_once('-').and_then(|(kind, seed)| Some((kind, seed.parse().ok()?)));
     let (kind, seed) = numbered.unwrap_or((name, 1));
     if kind == "night" {
-        return Some(night(seed));
+        return Some(night::night(seed));
     }
 
     if let Some(competency) = kind.strip_prefix("drill-") {
@@ -204,40 +191,7 @@ fn exam_of(tasks: &[PoolTask]) -> Arc<Scenario> {
     finish("all-tasks", &spec)
 }
 
-/// Nights with consecutive seeds go through the whole pool before an incident returns.
-fn night(seed: u64) -> Arc<Scenario> {
-    let NightPool { base: mut spec, tasks } =
-        decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
-
-    let nights_per_round = (tasks.len() / TEAMS.len()) as u64;
-    // All nights of a round share one order of the pool, and each takes its own part.
-    let round = seed.wrapping_sub(1) / nights_per_round;
-    let place = seed.wrapping_sub(1) % nights_per_round;
-
-    let mut order: Vec<usize> = (0..tasks.len()).collect();
-    shuffle(&mut order, &mut Seed(round).stream("incidents"));
-
-    let mut stream = Seed(seed).stream("night");
-    let mut teams = TEAMS;
-    let mut previous_start = 0;
-    shuffle(&mut teams, &mut stream);
-    for ((team, (earliest, latest)), index) in
-        teams.iter().zip(INCIDENT_SECONDS).zip(&order[place as usize * TEAMS.len()..])
-    {
-        // The pool is decoded for each team, because its placeholders are replaced in the text.
-        let pool: NightPool = decode_asset(&NIGHT.replace("${team}", team));
-        let start = earliest + stream.below(latest - earliest);
-        // The recorded solution acts once the page has come.
-        let wait = start - previous_start + if previous_start == 0 { 30 } else { 0 };
-        extend(&mut spec["solutions"][0]["run"], [json!(format!("wait {wait}s"))]);
-        pool.tasks[*index].add_to(&mut spec, 1, SimDuration::from_secs(start));
-        previous_start = start;
-    }
-
-    finish(&night_name(seed), &spec)
-}
-
-fn finish(name: &str, spec: &Value) -> Arc<Scenario> {
+pub(super) fn finish(name: &str, spec: &Value) -> Arc<Scenario> {
     let file = json!({"apiVersion": "podlab.dev/v1", "kind": "Scenario", "metadata": {"name": name}, "spec": spec});
     Arc::new(
         read(&format!("{name}.yaml"), &yaml::write(&file))

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use podlab_engine::SimDuration;
 
 use crate::host::OWN_FIELDS;
+use crate::incident::Release;
 use crate::spec::Duration;
 use crate::text::{Language, Text};
 use crate::typed_solution::typed;
@@ -37,6 +38,9 @@ pub(super) struct PoolTask {
     pub(super) cause: Text,
     /// The report prints it.
     pub(super) solution: Vec<String>,
+    /// What it prints instead, where the solution writes whole files.
+    #[serde(skip)]
+    printed: Option<String>,
     /// Another right way, and a plausible wrong one. Only the tests play them.
     pub(super) alternative: Vec<String>,
     pub(super) wrong: Vec<String>,
@@ -52,6 +56,17 @@ impl PoolTask {
         }
 
         podlab_model::from_value(task).expect("a test reads every variant of every task")
+    }
+
+    pub(super) fn with_release(self, release: Release) -> Self {
+        Self {
+            files: release.files.into_iter().map(|(path, text)| (path, json!(text))).collect(),
+            timeline: vec![json!({"at": "0s", "run": [release.script]})],
+            cause: release.cause,
+            solution: release.solution,
+            printed: Some(release.deploy),
+            ..self
+        }
     }
 
     pub(super) fn add_to(&self, spec: &mut Value, points: u32, start: SimDuration) {
@@ -80,7 +95,10 @@ impl PoolTask {
     fn add_step(&self, spec: &mut Value, points: u32) {
         extend(&mut spec["solutions"][0]["run"], self.solution.iter().map(|line| json!(line)));
 
-        let commands = format!("```sh\n{}\n```", typed(&self.solution));
+        let commands = format!(
+            "```sh\n{}\n```",
+            self.printed.clone().unwrap_or_else(|| typed(&self.solution))
+        );
         let explained = |language: Language| {
             (language.tag(), format!("{}\n\n{commands}", self.cause.get(language)))
         };

@@ -1,6 +1,8 @@
 //! Every task of the exams is played: untouched, by two routes, and with a wrong answer. The tasks
 //! of a file share a cluster, as those of a short exam do; one that is `alone` has a host.
 
+use serde::Deserialize;
+
 use podlab_engine::{SortedMap, SortedSet};
 
 use super::question::{PoolQuestion, QUESTION_POOL};

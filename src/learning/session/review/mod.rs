@@ -20,6 +20,7 @@ const SLACK: u64 = DAY / 3;
 
 /// The review of one day takes five minutes, or a little more if a task then still fits.
 const SECONDS_PER_DAY: u64 = 330;
+const INCIDENT_SECONDS: u64 = 210;
 const TASK_SECONDS: u64 = 90;
 const QUESTION_SECONDS: u64 = 20;
 
@@ -194,5 +195,9 @@ fn days_between(earlier: u64, later: u64) -> u64 {
 }
 
 fn seconds(card: &Card) -> u64 {
-    if card.is_task() { TASK_SECONDS } else { QUESTION_SECONDS }
+    match (card.is_incident(), card.is_task()) {
+        (true, _) => INCIDENT_SECONDS,
+        (false, true) => TASK_SECONDS,
+        (false, false) => QUESTION_SECONDS,
+    }
 }

@@ -84,8 +84,8 @@ fn for_sixty_days_the_review_takes_about_five_minutes_and_what_was_wrong_comes_b
     assert_eq!(
         figures,
         [
-            "5.1 minutes, back after 13 or 2 days, 54 mastered",
-            "5.5 minutes, back after 12 or 4 days, 41 mastered",
+            "5.2 minutes, back after 15 or 3 days, 56 mastered",
+            "5.5 minutes, back after 12 or 4 days, 45 mastered",
         ]
     );
 }

@@ -127,6 +127,10 @@ impl About {
                 locale.with("home-drill-about", &values)
             }
             Row::Night => context.text("home-night-about"),
+            Row::Incident(name) => {
+                let application = name.application().title.get(context.language());
+                context.sentence("home-incident-about", &[("application", application)])
+            }
         };
 
         about.place = results(context, row).unwrap_or_default();

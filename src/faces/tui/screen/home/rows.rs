@@ -1,16 +1,18 @@
-//! The rows of home: the lessons below their headings, and the exams.
+//! The rows of home: the lessons below their headings, the incidents and the exams.
 
 use std::sync::Arc;
 
 use podlab_scenario::Scenario;
 use podlab_scenario::assessment::Score;
 use podlab_scenario::draw::{self, card};
+use podlab_scenario::incident::IncidentName;
 use podlab_scenario::learning_path::{self, LearningPath};
 use podlab_session::progress::ExamResult;
 
 use crate::guidance::exam_report::competency_title;
 use crate::screen_context::ScreenContext;
 use crate::state::course::{self, Group, Heading};
+use crate::state::incidents;
 use crate::state::lesson_list::LessonList;
 
 pub(super) enum Row<'l> {
@@ -33,6 +35,7 @@ pub(super) enum Row<'l> {
     /// The weakest competency, with its points in the last exam that had it.
     Drill(&'l str, Score),
     Night,
+    Incident(IncidentName),
 }
 
 /// What is unfolded in the course.
@@ -98,7 +101,8 @@ pub(super) fn rows(list: &LessonList, unfolded: Unfolded) -> Vec<Row<'_>> {
 pub(super) fn practice(list: &LessonList) -> Vec<Row<'_>> {
     let certificates = learning_path::all().iter().filter(|path| path.pass_mark.is_some());
     let exams = certificates.flat_map(|path| [Row::Exam(path), Row::FullExam(path)]);
-    exams.chain(drill(list, None)).chain([Row::Night]).collect()
+    let incidents = incidents::offered(list).into_iter().map(Row::Incident);
+    incidents.chain(exams).chain(drill(list, None)).chain([Row::Night]).collect()
 }
 
 /// The drill of the weakest competency of one certificate, or of all.
@@ -137,6 +141,7 @@ pub(super) fn scenario_name(list: &LessonList, row: &Row<'_>) -> Option<String> 
         Row::FullExam(path) => list.next_draw(|seed| draw::full_exam_name(path, seed)),
         Row::Drill(competency, _) => list.next_draw(|seed| draw::drill_name(competency, seed)),
         Row::Night => list.next_draw(draw::night_name),
+        Row::Incident(name) => name.to_string(),
     })
 }
 
@@ -169,6 +174,12 @@ pub(super) fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
             context.sentence("home-drill", &[("name", competency_title(context, competency))])
         }
         Row::Night => context.text("home-night"),
+        Row::Incident(IncidentName { topic: Some(topic), .. }) => {
+            context.text(&format!("home-incident-{}", topic.as_str()))
+        }
+        Row::Incident(name) => {
+            context.locale.with("home-incident", &[("count", name.level.into())])
+        }
     }
 }
 

@@ -1,0 +1,61 @@
+//! *Why* is asked about the symptom of an incident, and never sees what was planted.
+
+use std::collections::BTreeMap;
+use std::io::{Write, stdout};
+
+use podlab_explain::diagnosis::unwell;
+use podlab_scenario::incident::{Application, Incident, IncidentName, Stage};
+
+use super::judge::{Judgement, ask_why, judge};
+use crate::harness::sweep;
+
+/// The incidents with the numbers up to `count`, of which three in ten have several mistakes.
+fn judgements(count: u64) -> Vec<(IncidentName, Judgement)> {
+    let of_application = |application: &'static Application| {
+        let stage = Stage::new(application).unwrap();
+        let healthy = stage.install(&[]).unwrap();
+        assert_eq!(stage.symptom(&healthy), None, "{}", application.name);
+        assert_eq!(unwell(&healthy, 3), [], "{} is healthy", application.name);
+
+        let level = |number| [1, 1, 1, 2, 1, 1, 1, 2, 1, 3][number as usize % 10];
+        let names =
+            (1..=count).map(|number| IncidentName { topic: None, level: level(number), number });
+        let own = names.filter(|name| name.application().name == application.name);
+        Vec::from_iter(own.map(|name| {
+            let incident = Incident::find(&stage, &name, &|_| true).unwrap();
+            let mistakes = Vec::from_iter(incident.planted.iter().map(|it| &it.mistake));
+            let answer = ask_why(&incident.broken, &incident.symptom);
+            (name, judge(&healthy, &incident.broken, &mistakes, &answer))
+        }))
+    };
+    Application::built_in().iter().flat_map(of_application).collect()
+}
+
+fn is_right(judgement: Judgement) -> bool {
+    matches!(judgement, Judgement::Named | Judgement::NamedAsOtherSide)
+}
+
+#[test]
+fn why_finds_nothing_in_the_healthy_applications_and_names_what_was_planted() {
+    let mut wrong = judgements(sweep(2, 14));
+    wrong.retain(|(_, judgement)| !is_right(*judgement));
+    assert_eq!(wrong, []);
+}
+
+#[test]
+#[ignore = "takes an hour; it measures the rate in docs/guides/why.md"]
+fn why_names_the_cause_of_95_percent_of_2000_incidents() {
+    let all = judgements(2_000);
+    let mut counts = BTreeMap::<Judgement, usize>::new();
+    for (name, judgement) in &all {
+        *counts.entry(*judgement).or_default() += 1;
+        if !is_right(*judgement) {
+            writeln!(stdout(), "{name}: {judgement:?}").unwrap();
+        }
+    }
+
+    writeln!(stdout(), "{counts:?}").unwrap();
+    assert!(all.iter().filter(|(_, it)| is_right(*it)).count() * 100 >= all.len() * 95);
+    assert_eq!(counts.get(&Judgement::CalledHealthy), None);
+    assert_eq!(counts.get(&Judgement::BlamedInnocent), None);
+}
