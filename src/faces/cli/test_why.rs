@@ -53,7 +53,8 @@ fn distinct_problems(
 }
 
 fn text(reader: &Reader<'_>, problem: &Diagnosis) -> String {
-    let findings = problem.links.iter().map(|link| &link.finding).chain(&problem.notes);
+    let notes = problem.notes.iter().filter(|note| !note.is_about_root());
+    let findings = problem.links.iter().map(|link| &link.finding).chain(notes);
     let sentences = findings.map(|finding| reader.locale.finding(finding));
     let root = problem.root.as_ref().map(|root| format!("root: {}", reader.root_sentence(root)));
 
