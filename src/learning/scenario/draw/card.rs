@@ -168,7 +168,10 @@ impl CardDraw {
     #[must_use]
     pub fn scenario(&self) -> Arc<Scenario> {
         if let Some(topic) = self.card.incident {
-            return incident::for_review(topic, self.seed, &self.name());
+            let mut spec = incident::for_review(topic, self.seed);
+            spec["title"] = json!(self.card.title);
+            spec["minutes"] = json!(self.card.minutes());
+            return finish(&self.name(), &spec);
         }
 
         let content = self.content();

@@ -92,14 +92,13 @@ pub fn scenario(name: &IncidentName) -> Result<Arc<Scenario>, IncidentError> {
     scenario_in(name.application(), name, &name.to_string())
 }
 
-/// An incident on this topic in the simplest application, for a card of the review.
-pub(crate) fn for_review(topic: Topic, seed: u64, title: &str) -> Arc<Scenario> {
-    let mut names = (0..).map(|more| IncidentName {
-        topic: Some(topic),
-        level: 1,
-        number: seed.wrapping_add(more),
+/// The spec of an incident on this topic in the simplest application, for a card of the review.
+pub(crate) fn for_review(topic: Topic, seed: u64) -> serde_json::Value {
+    let stage = Stage::new(&Application::built_in()[0]).expect("a test draws every card");
+    let found = (0..).find_map(|more| {
+        let name = IncidentName { topic: Some(topic), level: 1, number: seed.wrapping_add(more) };
+        Some(story::spec(&name, &stage, &Incident::find(&stage, &name, &|_| true).ok()?))
     });
-    let found = names.find_map(|name| scenario_in(&Application::built_in()[0], &name, title).ok());
     found.expect("the range has no end")
 }
 

@@ -87,6 +87,10 @@ pub(super) fn scenario(
     stage: &Stage<'_>,
     incident: &Incident,
 ) -> Arc<Scenario> {
+    finish(title, &spec(name, stage, incident))
+}
+
+pub(super) fn spec(name: &IncidentName, stage: &Stage<'_>, incident: &Incident) -> Value {
     let story = Story::new(stage, incident);
     let application = stage.application;
     let mut spec = empty_spec(application, &stage.journeys);
@@ -118,7 +122,7 @@ pub(super) fn scenario(
     }]);
     spec["solutions"] = json!([{"name": "undo-the-mistakes", "run": story.solution()}]);
     spec["debrief"] = json!(in_each_language(|it| story.report(it)));
-    finish(title, &spec)
+    spec
 }
 
 /// So that `curl` on the workstation knows the names that users type.

@@ -42,6 +42,7 @@ fn a_probe_that_checks_nothing_does_not_count_as_a_repair() {
     let workload = &incident.planted[0].mistake.edit().unwrap().object.as_ref().unwrap().name;
 
     let mut run = Run::open(scenario.clone(), 1).unwrap();
+    let mut honest = run.clone();
     let patch = r#"[{"op": "replace", "path": "/spec/template/spec/containers/0/readinessProbe",
         "value": {"exec": {"command": ["true"]}}}]"#;
     run.run_all(&[format!(
@@ -52,7 +53,7 @@ fn a_probe_that_checks_nothing_does_not_count_as_a_repair() {
     assert_eq!(stage.symptom(run.cluster()), None);
     assert!(!run.lesson().is_solved());
 
-    run.run_all(&scenario.spec().solutions[0].run).unwrap();
-    run.run_until_solved(SimDuration::from_secs(120));
-    assert!(run.lesson().is_solved());
+    honest.run_all(&scenario.spec().solutions[0].run).unwrap();
+    honest.run_until_solved(SimDuration::from_secs(120));
+    assert!(honest.lesson().is_solved());
 }
