@@ -43,7 +43,7 @@ fn why_finds_nothing_in_the_healthy_applications_and_names_what_was_planted() {
 }
 
 #[test]
-#[ignore = "takes an hour; it measures the rate in docs/guides/why.md"]
+#[ignore = "takes a quarter of an hour when optimised; it measures the rate in docs/guides/why.md"]
 fn why_names_the_cause_of_95_percent_of_2000_incidents() {
     let all = judgements(2_000);
     let mut counts = BTreeMap::<Judgement, usize>::new();
