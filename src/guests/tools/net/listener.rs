@@ -20,7 +20,7 @@ use podlab_machine::kernel::run::Step;
 use super::CommandError;
 use super::options::Options;
 
-/// With `-k`, the command runs for so many clients at once. Source: ncat's default of `--max-conns`.
+/// With `-k`, the command runs for so many clients at once. The limit is podlab's own.
 const CLIENTS_MAX: usize = 100;
 /// A process waits for one pipe only, so it looks at those of further clients this often.
 const POLL_INTERVAL: SimDuration = SimDuration::from_millis(50);
