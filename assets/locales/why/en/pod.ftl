@@ -111,7 +111,7 @@ object-has-keys = { $count ->
   }
 refer-to-object = Refer to { $object }.
 refer-to-key = Refer to the key { $key }.
-create-referenced = Create { $object }, with the data that the program needs.
+create-referenced = If you only want to see whether the Pod starts, create { $object } with placeholders.
 add-key = Add the key { $key } to { $object }, with its real value.
 
 ## Images

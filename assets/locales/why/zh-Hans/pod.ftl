@@ -88,7 +88,7 @@ object-has-keys = { $count ->
   }
 refer-to-object = 改成引用 { $object }。
 refer-to-key = 改成引用键 { $key }。
-create-referenced = 创建 { $object }，放入程序需要的数据。
+create-referenced = 如果你只想看看 Pod 能不能启动，可以用占位值创建 { $object }。
 add-key = 在 { $object } 中加上键 { $key }，填入真正的值。
 image-is-pulled = { $node } 正在拉取镜像 { $image }。
 image-name-invalid = “{ $image }”不是有效的镜像名称：{ $reason }。

@@ -88,7 +88,7 @@ object-has-keys = { $count ->
   }
 refer-to-object = 改成引用 { $object }。
 refer-to-key = 改成引用鍵 { $key }。
-create-referenced = 建立 { $object }，放入程式需要的資料。
+create-referenced = 如果你只想看看 Pod 能不能啟動，可以用佔位值建立 { $object }。
 add-key = 在 { $object } 加上鍵 { $key }，填入真正的值。
 image-is-pulled = { $node } 正在拉取映像檔 { $image }。
 image-name-invalid = 「{ $image }」不是有效的映像檔名稱：{ $reason }。
