@@ -76,16 +76,16 @@ firstHint:
   zh-Hans: 先运行 `kubectl get pods -n ${namespace} -o wide`。如果有 Pod 没就绪，就 describe 它并读它的日志。如果全都就绪，就跟着请求从一个 Service 走到下一个，并读沿途每个程序的日志。
 secondHint: {en: "These commands lead to it:", zh-Hant: 這些指令會帶你找到它：, zh-Hans: 这些命令会带你找到它：}
 inFile:
-  en: "${what} See line ${line} of `${file}`:"
-  zh-Hant: ${what}請看 `${file}` 的第 ${line} 行：
-  zh-Hans: ${what}请看 `${file}` 的第 ${line} 行：
+  en: "${what} See line ${line} of `${file}`, where minus is wrong and plus is right:"
+  zh-Hant: ${what}請看 `${file}` 的第 ${line} 行，減號是錯的，加號是對的：
+  zh-Hans: ${what}请看 `${file}` 的第 ${line} 行，减号是错的，加号是对的：
 onNodes: {en: "On ${nodes}: ${what}", zh-Hant: "在 ${nodes} 上：${what}", zh-Hans: "在 ${nodes} 上：${what}"}
 causeHeading: {en: The cause, zh-Hant: 原因, zh-Hans: 原因}
 wayHeading: {en: The shortest way to find it, zh-Hant: 最快找到它的方法, zh-Hans: 最快找到它的方法}
 repairHeading: {en: One repair, zh-Hant: 一種修法, zh-Hans: 一种修法}
 repairOfFiles: {en: "Correct the file, and deploy it:", zh-Hant: 改正檔案，然後部署：, zh-Hans: 改正文件，然后部署：}
 thenRestart:
-  en: "Pods that run already do not read the change, and those that back off take their time. So replace them:"
+  en: "A running Pod does not notice the change, and one that keeps crashing waits minutes for its next try. So replace the Pods:"
   zh-Hant: 已在執行的 Pod 不會讀到這項變更，正在退避的 Pod 也要等很久，所以把它們換掉：
   zh-Hans: 已在运行的 Pod 不会读到这项变更，正在退避的 Pod 也要等很久，所以把它们换掉：
 operators:

@@ -45,6 +45,11 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     let incidents: Vec<IncidentName> = paths.iter().filter_map(|it| incident(it)).collect();
     paths.retain(|path| incident(path).is_none());
 
+    let mut names = paths.iter().filter(|path| !path.exists()).filter_map(|path| path.to_str());
+    if let Some(name) = names.find(|it| it.starts_with("incident-") && !it.contains(['.', '/'])) {
+        return Err(sources::no_incident(name));
+    }
+
     let is_all = paths.is_empty() && !incidents.is_empty();
     let (converted, lessons) =
         if is_all { Default::default() } else { killercoda::with_lessons(&paths)? };

@@ -12,7 +12,7 @@ fn podlab_test_shows_the_proof_of_an_incident() {
     insta::assert_snapshot!(report, @r#"
     incident-1
       ok    healthy  without the mistakes, every user is served
-      ok    planted  A password was changed on one side only. See line 7 of `notes/manifests/store.yaml`:
+      ok    planted  A password was changed on one side only. See line 7 of `notes/manifests/store.yaml`, where minus is wrong and plus is right:
             - password: silver-canyon-30
             + password: walnut-harbour-41
       ok    symptom  most requests of the client "save" fail
@@ -29,8 +29,13 @@ fn podlab_test_shows_the_proof_of_an_incident() {
 #[test]
 fn a_wrong_name_is_answered_with_the_form_of_names() {
     let folder = tempfile::tempdir().unwrap();
-    let (code, message) = podlab(folder.path(), "run incident-netwrok-1");
-    assert!(code == 2 && message.contains("the topics are images, config, network"), "{message}");
+    for line in ["run incident-netwrok-1", "test incident-netwrok-1"] {
+        let (code, message) = podlab(folder.path(), line);
+        assert!(
+            code == 2 && message.contains("the topics are images, config, network"),
+            "{message}"
+        );
+    }
 }
 
 #[test]
