@@ -15,6 +15,7 @@ spec:
   minutes: 15
   maps: [CKA/storage, CKA/troubleshooting]
   needs: [node-failure, storage-class, strategy]
+  leaves: [machine-no-power]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

@@ -16,6 +16,7 @@ spec:
   maps: [CKA/cluster-architecture, CKA/troubleshooting]
   teaches: [drain]
   needs: [placement, shutdown, daemonset, rollout]
+  leaves: [node-cordoned]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

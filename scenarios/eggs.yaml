@@ -16,6 +16,7 @@ spec:
   maps: [CKA/workloads-scheduling]
   teaches: [spreading]
   needs: [placement, rollout]
+  leaves: [machine-no-power]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

@@ -333,7 +333,15 @@ spec:
         en: Make every node Ready again
         zh-Hant: 讓所有節點恢復 Ready
         zh-Hans: 让所有节点恢复 Ready
-      expr: nodes().all(n, n.ready)
+      parts:
+      - expr: nodes().all(n, n.ready)
+        unmet: {en: Not all nodes are Ready., zh-Hant: 還不是所有節點都 Ready。, zh-Hans: 还不是所有节点都 Ready。}
+        met: {en: all nodes are Ready, zh-Hant: 所有節點都 Ready, zh-Hans: 所有节点都 Ready}
+      - expr: load('customers').lostSince(15) == 0
+        unmet:
+          en: Requests of the customers have failed in the last 15 seconds.
+          zh-Hant: 過去 15 秒內仍有顧客的請求失敗。
+          zh-Hans: 过去 15 秒内仍有顾客的请求失败。
     hints:
     - en: The repair is the same as before.
       zh-Hant: 修復的方法和剛才一樣。

@@ -15,6 +15,7 @@ spec:
   minutes: 15
   maps: [CKAD/application-observability-maintenance, CKA/troubleshooting]
   needs: [liveness, deployment]
+  leaves: [selector-scaled-to-zero, workload-zero]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

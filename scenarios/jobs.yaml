@@ -12,6 +12,7 @@ spec:
   minutes: 10
   maps: [CKAD/application-design-build]
   needs: [job, config]
+  leaves: [cron-job-blocked]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

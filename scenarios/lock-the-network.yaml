@@ -16,6 +16,7 @@ spec:
   maps: [CKA/services-networking, CKAD/services-networking, KCNA/container-orchestration]
   teaches: [network-policy]
   needs: [dns]
+  leaves: [denied-ingress, denied-egress]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

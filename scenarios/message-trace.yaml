@@ -13,6 +13,7 @@ spec:
   maps: [KCNA/fundamentals, CKA/cluster-architecture, CKA/troubleshooting]
   teaches: [components]
   needs: [controller, service]
+  leaves: [component-stopped]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

@@ -15,6 +15,7 @@ spec:
   minutes: 12
   maps: [CKA/troubleshooting]
   needs: [node-failure, priority]
+  leaves: [equipment-failed]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi

@@ -15,6 +15,7 @@ spec:
   minutes: 12
   maps: [CKA/troubleshooting]
   needs: [spreading, quorum, drain]
+  leaves: [equipment-switched-off, node-cordoned]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi

@@ -15,6 +15,7 @@ spec:
   minutes: 12
   maps: [CKA/services-networking, CKA/troubleshooting]
   needs: [daemonset, shutdown, rollout, config, namespace]
+  leaves: [load-balancer-nobody]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

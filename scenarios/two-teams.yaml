@@ -15,6 +15,7 @@ spec:
   minutes: 15
   maps: [CKA/cluster-architecture, CKAD/environment-configuration]
   needs: [quota, network-policy, user]
+  leaves: [denied-ingress, quota-exceeded]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

@@ -15,6 +15,7 @@ spec:
   minutes: 15
   maps: [CKA/storage, CKAD/application-design-build]
   needs: [node-failure, statefulset]
+  leaves: [machine-no-power, volume-type-removed]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

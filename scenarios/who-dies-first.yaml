@@ -16,6 +16,7 @@ spec:
   maps: [CKA/workloads-scheduling]
   teaches: [priority]
   needs: [resources, rollout]
+  leaves: [room-taken-by-priority]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

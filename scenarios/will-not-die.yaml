@@ -15,6 +15,7 @@ spec:
   minutes: 12
   maps: [CKA/troubleshooting]
   needs: [node-failure, statefulset, shutdown]
+  leaves: [machine-no-power]
   cluster:
     controlPlanes: 1
     controlPlaneNodes: false

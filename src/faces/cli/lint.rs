@@ -6,11 +6,13 @@ use std::path::Path;
 use serde_json::json;
 
 use podlab_engine::Sort;
+use podlab_explain::diagnosis::TEXTS;
 use podlab_scenario::Scenario;
 use podlab_scenario::course::Course;
 use podlab_scenario::killercoda::Converted;
 use podlab_scenario::lint::course::{Placed, lint_course};
 use podlab_scenario::lint::{Finding, Severity};
+use podlab_scenario::teaching::Teaching;
 
 use super::BAD_INPUT;
 use super::args::{Format, Paths};
@@ -27,6 +29,7 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
     findings.extend(lessons.iter().flat_map(LessonFile::lint));
     findings.extend(course_findings(&lessons));
+    findings.extend(lessons.iter().flat_map(unknown_reasons));
 
     for finding in &findings {
         print(finding, args.output, out)?;
@@ -46,6 +49,34 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     }
 
     Ok(if findings.iter().any(is_error) { BAD_INPUT } else { 0 })
+}
+
+/// The entries of `leaves` that *why* never gives. The crate of the other lints does not know *why*.
+fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
+    // One that does not load has its finding already.
+    let Some(Ok(lesson)) = file.text.contains("leaves:").then(|| file.load()) else {
+        return Vec::new();
+    };
+    let is_known = |reason: &str| {
+        TEXTS
+            .iter()
+            .any(|it| it.english.lines().any(|line| line.starts_with(&format!("{reason} ="))))
+    };
+
+    let reasons = Teaching::of(&lesson).leaves.iter().enumerate();
+    let findings = reasons.filter(|(_, reason)| !is_known(reason)).map(|(index, reason)| {
+        let place = lesson.spans.nearest(&format!("/spec/leaves/{index}")).value.start;
+        Finding {
+            severity: Severity::Error,
+            file: lesson.source.to_string(),
+            line: place.line,
+            column: place.column,
+            path: format!("spec.leaves[{index}]"),
+            message: format!("{reason} is not one of the reasons that `why` gives"),
+            hint: Some("`podlab why -o json` prints the `reason` of each finding".to_owned()),
+        }
+    });
+    findings.collect()
 }
 
 /// The lessons of a folder are a course, in the order of their labels `order`.

@@ -14,7 +14,7 @@ use podlab_session::Language;
 use podlab_tui::locale::Locale;
 use podlab_tui::plain::Block;
 use podlab_tui::plain::why::{answer_blocks, reply};
-use podlab_tui::why::{Answer, Origin, Question, QuestionError, Reader};
+use podlab_tui::why::{Answer, Intended, Origin, Question, QuestionError, Reader};
 
 use super::args::{self, Format};
 use super::failure::Failure;
@@ -42,7 +42,8 @@ pub(super) fn why(
     }
     run.run_for(args.at);
 
-    let reader = Reader { cluster: run.cluster(), locale: &locale, arrived_at };
+    let intended = Intended::of(run.scenario(), run.lesson().solved_at());
+    let reader = Reader { cluster: run.cluster(), locale: &locale, arrived_at, intended };
     let answer = Answer::complete(reader.cluster, subject(args, &reader)?);
     match args.output {
         Format::Json => writeln!(out, "{}", document(&reader, &answer))?,

@@ -86,6 +86,7 @@ fn allow_teaching(definitions: &mut Value) {
     for (field, description) in [
         ("teaches", "The concepts that this lesson introduces."),
         ("needs", "The concepts that it takes for granted."),
+        ("leaves", "What is broken on purpose at its end, as reasons of `podlab why -o json`."),
     ] {
         definitions["ScenarioSpec"]["properties"][field] =
             json!({"description": description, "type": "array", "items": {"type": "string"}});

@@ -19,6 +19,8 @@ pub struct Teaching {
     pub teaches: Vec<String>,
     /// The concepts that it takes for granted, without those that they need in turn.
     pub needs: Vec<String>,
+    /// The reasons of *why* for what the story leaves broken on purpose, such as `node-cordoned`.
+    pub leaves: Vec<String>,
     pub steps: Vec<StepTeaching>,
 }
 

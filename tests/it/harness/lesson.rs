@@ -5,24 +5,11 @@ use std::sync::Arc;
 use podlab::scenario::test::check_solution;
 use podlab::scenario::{Run, Scenario, Size, catalog};
 use podlab::session::history::history;
-use podlab_explain::diagnosis::unwell;
+use podlab_explain::diagnosis::{diagnose, unwell};
+use podlab_scenario::teaching::Teaching;
+use podlab_tui::why::Intended;
 
 use super::memo::Memo;
-
-/// What is still wrong when a lesson is solved, because its story wants it so.
-const LEFT_BROKEN: [(&str, &[&str]); 8] = [
-    (
-        "a machine has no power",
-        &["disk-elsewhere", "eggs", "pdu-gone", "which-volume", "will-not-die"],
-    ),
-    ("a switch or the API server is off", &["message-trace", "rack-117"]),
-    ("a policy keeps a client out", &["lock-the-network", "two-teams"]),
-    ("a node is cordoned, or a database is scaled to zero", &["drain", "health-check"]),
-    ("Pods of low priority have no room", &["who-dies-first"]),
-    ("a CronJob skips a run", &["jobs"]),
-    ("nothing gives a LoadBalancer an address", &["ten-thousand-services"]),
-    ("requests were lost until a moment ago", &["everything-unknown"]),
-];
 
 /// A lesson in its small size, if it has two.
 pub(crate) fn small_lesson(name: &str) -> Arc<Scenario> {
@@ -48,12 +35,8 @@ pub(crate) fn play_solution(lesson: &str, index: usize) -> Vec<String> {
         if let Err(why) = check_solution(&mut run) {
             panic!("{lesson}, solution {}: {why}", solution.name);
         }
-        if index == 0 && !LEFT_BROKEN.iter().any(|(_, lessons)| lessons.contains(&lesson)) {
-            assert_eq!(
-                unwell(run.cluster(), 3),
-                [],
-                "*why* finds a problem in the solved {lesson}"
-            );
+        if index == 0 {
+            assert_why_is_content(&run);
         }
 
         let mut lines = Vec::new();
@@ -63,4 +46,18 @@ pub(crate) fn play_solution(lesson: &str, index: usize) -> Vec<String> {
         lines.extend(run.transcript().iter().map(|entry| entry.output.clone()));
         lines
     })
+}
+
+/// It reports no problem, and the lesson `leaves` nothing that is not really so.
+fn assert_why_is_content(run: &Run) {
+    let lesson = run.scenario();
+    let survey = Intended::of(lesson, run.lesson().solved_at()).survey(run.cluster());
+    assert_eq!(survey.problems, [], "*why* finds a problem in the solved {}", lesson.name());
+
+    let found = unwell(run.cluster(), usize::MAX);
+    let causes: Vec<_> =
+        found.iter().map(|it| diagnose(run.cluster(), it).cause().finding.id).collect();
+    for reason in &Teaching::of(lesson).leaves {
+        assert!(causes.contains(&&**reason), "{} does not leave {reason}", lesson.name());
+    }
 }

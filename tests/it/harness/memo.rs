@@ -5,16 +5,16 @@ use std::sync::{Arc, Mutex, PoisonError};
 type Slot<T> = Arc<Mutex<Option<T>>>;
 
 /// Makes the value of a key for the first test that asks, and gives every test a clone.
-pub(super) struct Memo<T> {
+pub(crate) struct Memo<T> {
     slots: Mutex<Vec<(String, Slot<T>)>>,
 }
 
 impl<T: Clone> Memo<T> {
-    pub(super) const fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         Self { slots: Mutex::new(Vec::new()) }
     }
 
-    pub(super) fn get(&self, key: &str, make: impl FnOnce() -> T) -> T {
+    pub(crate) fn get(&self, key: &str, make: impl FnOnce() -> T) -> T {
         let slot = self.slot(key);
 
         // If `make` has panicked, the slot is still empty, and the next test fails in the same way.

@@ -210,3 +210,34 @@ fn what_is_healthy_says_so_and_bad_input_is_refused() {
     [exit 2]
     "#);
 }
+
+#[test]
+fn what_a_solved_lesson_has_left_on_purpose_is_no_problem_but_a_later_fault_is() {
+    let lesson = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: cordon}\nspec:\n  title: Cordon\n  \
+        cluster: {nodes: [{name: node, count: 2}]}\n  leaves: [node-cordoned]\n  \
+        steps: [{say: Cordon it., goal: {title: Cordon, expr: \"!get('Node', 'node-1').schedulable\", hold: 9s}}]\n";
+    let script =
+        "k cordon node-1; why; sleep 20; why; why node/node-1 | head -3; k cordon node-2; why";
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("cordon.yaml"), lesson).unwrap();
+    std::fs::write(folder.path().join("script"), format!("exec 2>&1; {script}")).unwrap();
+
+    insta::assert_snapshot!(crate::harness::podlab(folder.path(), "sh --in cordon.yaml script").1, @"
+    node/node-1 cordoned
+    These objects have a problem. Ask about one of them:
+      why node/node-1
+    Nothing has a problem. The lesson has left these as they are on purpose:
+      why node/node-1
+    node/node-1
+    node-1 is cordoned: its Pods keep running, and no new Pod is scheduled there.
+    That is no mistake: the lesson has left it so on purpose.
+    node/node-2 cordoned
+    These objects have a problem. Ask about one of them:
+      why node/node-2
+    ");
+
+    std::fs::write(folder.path().join("cordon.yaml"), lesson.replace("node-cordoned", "cordoned"))
+        .unwrap();
+    let (code, printed) = crate::harness::podlab(folder.path(), "lint cordon.yaml");
+    assert!(code == 2 && printed.contains("cordoned is not one of the reasons"), "{printed}");
+}

@@ -1,10 +1,10 @@
 //! An answer as lines of text, for the word `why` and for `podlab why`.
 
-use podlab_explain::diagnosis::{self, Subject};
+use podlab_explain::diagnosis::Subject;
 use podlab_model::Kind;
 
 use super::Block;
-use crate::why::{Answer, Question, QuestionError, Reader, Row, command_for};
+use crate::why::{Answer, Question, QuestionError, Reader, Row, Survey, command_for};
 
 /// A question without a subject is answered with at most this many to choose from.
 const OFFERS_MAX: usize = 12;
@@ -24,21 +24,24 @@ pub fn reply(reader: &Reader<'_>, arguments: &[String]) -> Result<Vec<Block>, Ve
     }
 }
 
-/// What is unwell, or else the Pods of the namespace.
+/// What is unwell, or else what the lesson has left broken, or else the Pods of the namespace.
 fn offers(reader: &Reader<'_>) -> Vec<Block> {
     let cluster = reader.cluster;
-    let mut subjects = diagnosis::unwell(cluster, OFFERS_MAX);
-    let title = if subjects.is_empty() { "plain-why-which" } else { "plain-why-unwell" };
+    let Survey { problems, on_purpose } = reader.intended.survey(cluster);
 
-    if subjects.is_empty() {
+    let (title, subjects) = if !problems.is_empty() {
+        ("plain-why-unwell", problems)
+    } else if !on_purpose.is_empty() {
+        ("plain-why-on-purpose", on_purpose.iter().map(|it| it.symptom().subject.clone()).collect())
+    } else {
         let pods = cluster.objects(Kind::Pod).into_iter();
         let own = pods.filter(|pod| pod.namespace() == cluster.namespace());
-        subjects.extend(own.take(OFFERS_MAX).map(|pod| Subject::Object(pod.key())));
-    }
+        ("plain-why-which", own.take(OFFERS_MAX).map(|pod| Subject::Object(pod.key())).collect())
+    };
 
     let commands = subjects.iter().filter_map(|subject| command_for(subject, cluster));
     let mut blocks = vec![Block::Text(reader.locale.text(title))];
-    blocks.extend(commands.map(Block::command));
+    blocks.extend(commands.take(OFFERS_MAX).map(Block::command));
     blocks
 }
 

@@ -136,6 +136,9 @@ impl Answer {
         if self.diagnosis.links.len() > 1 {
             sentences.push(self.sentence_with_name(reader, cause));
         }
+        if reader.intended.covers(reader.cluster, &self.diagnosis) {
+            sentences.push(reader.locale.text("why-on-purpose"));
+        }
         sentences
     }
 
@@ -163,8 +166,9 @@ impl Answer {
         rows
     }
 
-    fn meaning(&self) -> Meaning {
+    fn meaning(&self, reader: &Reader<'_>) -> Meaning {
         match self.diagnosis.health {
+            _ if reader.intended.covers(reader.cluster, &self.diagnosis) => Meaning::Text,
             Health::Healthy => Meaning::Good,
             Health::Progressing => Meaning::Busy,
             Health::Unwell => Meaning::Bad,
@@ -184,12 +188,13 @@ impl Answer {
             Subject::Refusal => reader.locale.text("why-command"),
             _ => self.subject.to_string(),
         };
-        Row::Title { subject, status, meaning: self.meaning() }
+        Row::Title { subject, status, meaning: self.meaning(reader) }
     }
 
     fn problem_rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let summary = self.summary(reader).into_iter();
-        let mut rows: Vec<Row> = summary.map(|text| Row::Paragraph(text, self.meaning())).collect();
+        let mut rows: Vec<Row> =
+            summary.map(|text| Row::Paragraph(text, self.meaning(reader))).collect();
 
         rows.extend(self.note_rows(reader).take(self.notes_shown()));
         rows

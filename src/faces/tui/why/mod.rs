@@ -6,12 +6,14 @@
 
 mod answer;
 mod history;
+mod intended;
 mod question;
 mod root;
 mod row;
 
 pub use answer::Answer;
-pub(crate) use question::command_for;
+pub use intended::{Intended, Survey};
+pub use question::command_for;
 pub use question::{Question, QuestionError};
 pub use root::Origin;
 pub(crate) use row::{Mark, Row};
@@ -28,14 +30,22 @@ pub struct Reader<'a> {
     pub locale: &'a Locale,
     /// When the learner arrived; the clock counts from there.
     pub arrived_at: SimTime,
+    pub intended: Intended<'a>,
 }
 
 impl<'a> Reader<'a> {
+    /// For a cluster in which nothing is broken on purpose.
+    #[must_use]
+    pub fn new(cluster: &'a Cluster, locale: &'a Locale, arrived_at: SimTime) -> Self {
+        Self { cluster, locale, arrived_at, intended: Intended::default() }
+    }
+
     /// `None` at home.
     pub(crate) fn of(context: &crate::screen_context::ScreenContext<'a>) -> Option<Self> {
         let session = context.session()?;
         let arrived_at = session.cluster_arrived_at();
-        Some(Self { cluster: session.cluster(), locale: context.locale, arrived_at })
+        let intended = Intended::of(session.scenario(), session.lesson().solved_at());
+        Some(Self { cluster: session.cluster(), locale: context.locale, arrived_at, intended })
     }
 
     fn clock(&self, at: SimTime) -> String {

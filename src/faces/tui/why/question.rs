@@ -97,7 +97,8 @@ impl Question {
 }
 
 /// The command that asks about a subject; `None` if there is none.
-pub(crate) fn command_for(subject: &Subject, cluster: &Cluster) -> Option<String> {
+#[must_use]
+pub fn command_for(subject: &Subject, cluster: &Cluster) -> Option<String> {
     let in_namespace = |namespace: &str| match namespace {
         _ if namespace.is_empty() || namespace == cluster.namespace() => String::new(),
         _ => format!(" -n {namespace}"),
