@@ -45,7 +45,8 @@ impl Cluster {
             return;
         }
 
-        if host.server.is_auditing() {
+        self.restore_api_service_after(&inbound.request, inbound.cause);
+        if self.control_plane[server].server.is_auditing() {
             let source = self.router().source_of(&inbound, server, &self.actors);
             self.with_server(server, |server, ctx| server.handle_from(inbound, source, ctx));
         } else {

@@ -1,16 +1,27 @@
 //! The kube-apiserver post-start hook that creates a cluster's initial objects through ordinary API
-//! requests.
+//! requests, and the controller that creates the Service `kubernetes` again.
 
 use std::net::IpAddr;
 
-use podlab_apiserver::{CallId, Reason, Verb, bootstrap_objects};
+use podlab_apiserver::{CallId, Reason, Request, Verb, bootstrap_objects};
 use podlab_client::{Component, Ctx, Incoming, Timer};
-use podlab_engine::{Seed, SimDuration, SortedMap};
-use podlab_model::Object;
+use podlab_engine::{CauseId, Seed, SimDuration, SortedMap};
+use podlab_model::{Kind, Object};
+
+use super::installation::hooks_actor;
+use crate::signal::Signal;
+use crate::state::Cluster;
 
 /// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of
 /// kube-apiserver poll every second.
 const RETRY_INTERVAL: SimDuration = SimDuration::from_secs(1);
+
+/// Source: `DefaultEndpointReconcilerInterval` in `pkg/controlplane/instance.go`.
+const SERVICE_INTERVAL: SimDuration = SimDuration::from_secs(10);
+
+/// The purposes of timers.
+const RETRY: u16 = 0;
+const RESTORE_SERVICE: u16 = 1;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Bootstrap {
@@ -61,9 +72,15 @@ impl Component for Bootstrap {
                 if outcome.is_err_and(|status| !status.is(Reason::AlreadyExists)) {
                     // One timer serves all failures.
                     if self.failed.is_empty() {
-                        ctx.timer(RETRY_INTERVAL, Timer::new(0, 0));
+                        ctx.timer(RETRY_INTERVAL, Timer::new(RETRY, 0));
                     }
                     self.failed.push(object);
+                }
+            }
+            Incoming::Timer(timer) if timer.purpose == RESTORE_SERVICE => {
+                let objects = bootstrap_objects(&self.servers).into_iter();
+                for object in objects.filter(|object| object.namespace() == "default") {
+                    self.create(object, ctx);
                 }
             }
             Incoming::Timer(_) => {
@@ -73,5 +90,34 @@ impl Component for Bootstrap {
             }
             _ => {}
         }
+    }
+}
+
+impl Cluster {
+    /// The real API server looks for its Service every ten seconds. That would be an idle cluster's
+    /// busiest request, so here the next round happens only after a request that may delete it.
+    ///
+    /// Source: `pkg/controlplane/controller/kubernetesservice`, `Run`.
+    pub(super) fn restore_api_service_after(&mut self, request: &Request, cause: CauseId) {
+        let is_deletion = matches!(request.verb, Verb::Delete | Verb::DeleteCollection);
+        let is_its_kind =
+            matches!(request.kind, Kind::Service | Kind::Endpoints | Kind::EndpointSlice);
+        let may_be_it =
+            &*request.namespace == "default" && matches!(&*request.name, "" | "kubernetes");
+        if !(is_deletion && is_its_kind && may_be_it) {
+            return;
+        }
+
+        // The deletion needs a moment itself.
+        let period = SERVICE_INTERVAL.as_micros();
+        let into_round = (self.now + RETRY_INTERVAL).as_micros() % period;
+        let delay = RETRY_INTERVAL + SimDuration::from_micros(period - into_round);
+
+        let actor = hooks_actor(&self.actors);
+        let incarnation = self.actors[actor].incarnation;
+        self.schedule_after(
+            delay,
+            Signal::Timer { actor, incarnation, cause, purpose: RESTORE_SERVICE, number: 0 },
+        );
     }
 }

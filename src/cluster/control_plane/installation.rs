@@ -86,7 +86,7 @@ impl Transport<'_> {
     }
 }
 
-fn hooks_actor(actors: &Actors) -> ActorId {
+pub(super) fn hooks_actor(actors: &Actors) -> ActorId {
     actors.position(|actor| actor.role == Role::Bootstrap).expect("every cluster has it")
 }
 

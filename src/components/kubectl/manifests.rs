@@ -86,6 +86,25 @@ impl FileFlags {
             Ok((select(manifests, selector)?.into(), failures))
         })
     }
+
+    /// For `--local`: the objects as they are written, without asking the server for their kinds.
+    pub(crate) fn local_objects(
+        &self,
+        session: &mut Session<'_>,
+    ) -> Result<Vec<(Kind, Value)>, Failure> {
+        let documents = session.once(|session| documents(session, self))?;
+        let objects = documents.iter().cloned().map(|document| {
+            let (_, value) = document?;
+            let kind = crate::output::kind_of(&value);
+            Ok((
+                kind.ok_or_else(|| {
+                    Failure::not_modelled("--local for a kind that is not built in")
+                })?,
+                value,
+            ))
+        });
+        objects.collect()
+    }
 }
 
 /// An object with the name of its file, or the syntax error of a file.

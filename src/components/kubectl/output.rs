@@ -255,7 +255,7 @@ pub fn print(
             None => print_name(session, kind, value),
             Some(items) => {
                 for item in items {
-                    print_name(session, kind_of(item).unwrap_or(kind), item);
+                    print_name(session, kind, item);
                 }
             }
         },
@@ -284,9 +284,16 @@ pub fn print(
     Ok(())
 }
 
+/// `kind` counts only if the object does not name its own, since a list may have several.
 fn print_name(session: &mut Session<'_>, kind: Kind, object: &Value) {
     let name = text_at(object, "/metadata/name");
-    session.line(&format!("{}/{name}", kind.qualified_singular()));
+    let own = text_at(object, "/kind").to_lowercase();
+    let resource = match text_at(object, "/apiVersion").split_once('/') {
+        _ if own.is_empty() => kind.qualified_singular(),
+        Some((group, _)) => format!("{own}.{group}"),
+        None => own,
+    };
+    session.line(&format!("{resource}/{name}"));
 }
 
 pub fn print_columns_without_headers(

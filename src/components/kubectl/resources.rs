@@ -113,19 +113,25 @@ pub(crate) fn find_kind(session: &mut Session<'_>, word: &str) -> Result<Option<
 fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Failure> {
     let mut kinds = Vec::new();
     for word in list.split(',').filter(|word| !word.is_empty()) {
-        let found = if word == "all" { category_all() } else { vec![resolve_kind(session, word)?] };
+        let mut found =
+            if builtin_kind(word).is_ok() { Vec::new() } else { category(session, word)? };
+        if found.is_empty() {
+            found.push(resolve_kind(session, word)?);
+        }
         // `all,pods` must not list the Pods twice.
         kinds.extend(found.into_iter().filter(|found| !kinds.contains(found)).collect::<Vec<_>>());
     }
     Ok(kinds)
 }
 
-/// The kinds of `get all`, in the order of discovery: the core group first.
-fn category_all() -> Vec<Kind> {
-    let mut kinds: Vec<Kind> =
-        Kind::all().filter(|kind| kind.info().categories.contains(&"all")).collect();
+/// The kinds of a category such as `all`, in the order of discovery: the core group first, and
+/// custom kinds last.
+fn category(session: &mut Session<'_>, name: &str) -> Result<Vec<Kind>, Failure> {
+    let mut kinds: Vec<Kind> = Kind::all().collect();
     kinds.stable_sort_by_key(|kind| (kind.info().group, kind.plural()));
-    kinds
+    kinds.extend(session.custom_kinds()?);
+    kinds.retain(|kind| kind.info().categories.contains(&name));
+    Ok(kinds)
 }
 
 flags! {

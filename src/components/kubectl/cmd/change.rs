@@ -10,7 +10,8 @@ use podlab_printers::manifest as printed;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
-use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::manifests::FileFlags;
+use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::resources::FetchResult;
 use crate::session::{Session, into_object};
 
@@ -144,6 +145,33 @@ pub(crate) fn patch_each(
         output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)
+}
+
+/// `--local`: applies `change` to the objects of the files and prints them, without a server.
+pub(crate) fn change_locally(
+    session: &mut Session<'_>,
+    flags: &ChangeFlags,
+    files: &FileFlags,
+    operation: &str,
+    change: impl Fn(&mut Value) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    if dry_run == DryRun::Server {
+        return Err(Failure::client(
+            "cannot specify --local and --dry-run=server - did you mean --dry-run=client?",
+        ));
+    }
+
+    let documents = files.local_objects(session)?;
+    for (index, (kind, mut value)) in documents.into_iter().enumerate() {
+        change(&mut value)?;
+        if index > 0 && matches!(format, Format::Yaml) {
+            session.line("---");
+        }
+        output::print_changed(session, &format, kind, &value, operation, dry_run)?;
+    }
+    Ok(())
 }
 
 /// The Pod spec inside a Pod or the template of a workload.

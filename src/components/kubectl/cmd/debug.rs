@@ -49,7 +49,7 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), Failure> {
     let (targets, command) = flags.args.split_at_dash();
-    validate(flags, targets)?;
+    validate(flags, targets, command)?;
 
     let key = target_pods::parse_key(session, &targets[0])?;
     let object = session.get(&key)?;
@@ -82,14 +82,26 @@ struct DebugContainer {
     name: String,
 }
 
-fn validate(flags: &DebugFlags, targets: &[String]) -> Result<(), Failure> {
+fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Result<(), Failure> {
     let copies = !flags.copy_to.or_empty().is_empty();
 
     if targets.len() != 1 {
         return Err(Failure::client("NAME or filename is required for debug"));
     }
-    if flags.image.or_empty().is_empty() && !(copies && flags.set_image.is_given()) {
-        return Err(Failure::client("you must specify --image or --set-image"));
+    if flags.image.or_empty().is_empty() {
+        let wanted = match (copies, command) {
+            (false, _) => Some("--image when not using --copy-to"),
+            (true, []) if !flags.set_image.is_given() => {
+                Some("--image, --set-image or command arguments")
+            }
+            (true, [_, ..]) if flags.container.or_empty().is_empty() => {
+                Some("an existing container or a new image when specifying args")
+            }
+            _ => None,
+        };
+        if let Some(wanted) = wanted {
+            return Err(Failure::client(format!("you must specify {wanted}.")));
+        }
     }
     if flags.target.is_given() && copies {
         return Err(Failure::client(
@@ -247,30 +259,13 @@ impl Debugger<'_> {
         }
 
         self.set_images(&mut spec)?;
-        let adds = !self.flags.image.or_empty().is_empty();
-        // A container of that name is changed, otherwise one is added.
-        let mut name = self.flags.container.or_empty().to_owned();
-        if adds {
-            match pod.spec.containers.iter().position(|container| container.name == name) {
-                Some(index) => {
-                    let wanted = self.container(&name)?;
-                    for (field, value) in wanted.as_object().into_iter().flatten() {
-                        spec["containers"][index][field] = value.clone();
-                    }
-                }
-                None => {
-                    name = self.name(session);
-                    let mut container = self.container(&name)?;
-                    container["securityContext"] = self.security_context();
-                    if let Some(containers) = spec["containers"].as_array_mut() {
-                        containers.push(container);
-                    }
-                }
-            }
+        let name = self.put_container(session, pod, &mut spec)?;
+        let is_debugged = !name.is_empty();
+        if is_debugged {
             self.remove_probes(&mut spec);
         }
         // The debugger is meant to see the processes of the other containers.
-        if adds && self.flags.share_processes.unwrap_or(true) {
+        if is_debugged && self.flags.share_processes.unwrap_or(true) {
             spec["shareProcessNamespace"] = true.into();
         }
 
@@ -279,7 +274,7 @@ impl Debugger<'_> {
         for (field, is_kept) in
             [("labels", self.flags.keep_labels), ("annotations", self.flags.keep_annotations)]
         {
-            if (!adds || is_kept) && !old["metadata"][field].is_null() {
+            if (!is_debugged || is_kept) && !old["metadata"][field].is_null() {
                 meta[field] = old["metadata"][field].clone();
             }
         }
@@ -294,6 +289,49 @@ impl Debugger<'_> {
             session.call(request.named(pod.metadata.name()).body(Body::Delete(options)))?;
         }
         Ok(DebugContainer { pod: created, name })
+    }
+
+    /// Changes the container that `--container` names, or adds one. Returns its name, which is
+    /// empty if the copy only gets other images.
+    fn put_container(
+        &self,
+        session: &mut Session<'_>,
+        pod: &Pod,
+        spec: &mut Value,
+    ) -> Result<String, Failure> {
+        let has_image = !self.flags.image.or_empty().is_empty();
+        let given = self.flags.container.or_empty();
+        let existing = pod.spec.containers.iter().position(|container| container.name == given);
+
+        let Some(index) = existing else {
+            if !has_image && self.flags.set_image.is_given() {
+                return Ok(String::new());
+            } else if !has_image {
+                return Err(Failure::client("you must specify image when creating new container"));
+            }
+            let name = self.name(session);
+            let mut container = self.container(&name)?;
+            container["securityContext"] = self.security_context();
+            if let Some(containers) = spec["containers"].as_array_mut() {
+                containers.push(container);
+            }
+            return Ok(name);
+        };
+
+        let wanted = self.container(given)?;
+        let container = &mut spec["containers"][index];
+        if !wanted["command"].is_null() {
+            container["args"] = Value::Null;
+        }
+        for field in ["command", "args", "env", "imagePullPolicy", "stdin", "tty"] {
+            if !wanted[field].is_null() {
+                container[field] = wanted[field].clone();
+            }
+        }
+        if has_image {
+            container["image"] = wanted["image"].clone();
+        }
+        Ok(given.to_owned())
     }
 
     /// `--set-image=app=image`, or `*=image` for all.

@@ -314,6 +314,38 @@ fn display_name(object: &Object) -> String {
     format!("{} {:?}", object.kind().group_resource(), object.name())
 }
 
+/// `create --edit`: the object as the user has saved it; `None` if they have emptied the file. Unlike
+/// the real one, the editor is not opened again after a mistake.
+pub(super) fn before_creation(
+    session: &mut Session<'_>,
+    value: &Value,
+) -> Result<Option<Value>, Failure> {
+    let saved = Editor::from_environment(session)?.edit(
+        session,
+        &format!("{HEADER}{}", yaml::write(value)),
+        "yaml",
+    )?;
+    if without_comments(&saved.text).trim().is_empty() {
+        remove(session, &saved);
+        session.err_line("Edit cancelled, saved file was empty.");
+        return Ok(None);
+    }
+
+    let why = match parse(session, &saved.text) {
+        Ok(mut objects) if objects.len() == 1 => {
+            remove(session, &saved);
+            return Ok(objects.pop());
+        }
+        Ok(_) => "it has to hold one object".to_owned(),
+        Err(why) => why,
+    };
+    Err(preserve(
+        session,
+        Some(&saved),
+        Failure::client(format!("The edited file failed validation: {why}")),
+    ))
+}
+
 /// The objects of a file, or why it fails kubectl's own validation.
 fn parse(session: &mut Session<'_>, text: &str) -> Result<Vec<Value>, String> {
     // The lines of an error are counted without the header.

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use podlab_apiserver::PatchType;
+use podlab_apiserver::{Body, PatchType, Payload, Subresource, Verb};
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
@@ -14,7 +14,7 @@ use crate::failure::Failure;
 use crate::file_content;
 use crate::flags::{Args, Text, flags};
 use crate::manifests::{self, FileFlags};
-use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::resources::Query;
 use crate::session::Session;
 
@@ -38,7 +38,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
         return Err(Failure::not_modelled("patch --local"));
     }
 
-    let subresource = change::subresource(flags.subresource.get())?;
+    let subresource = match flags.subresource.get() {
+        Some("scale") => Subresource::Scale,
+        other => change::subresource(other)?,
+    };
     let type_ = match flags.r#type.get().unwrap_or("strategic") {
         "json" => PatchType::Json,
         "merge" => PatchType::Merge,
@@ -67,6 +70,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
     };
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
+        if subresource == Subresource::Scale {
+            return patch_scale(session, &item.object, patcher, (type_, &patch), &format);
+        }
+
         let value = match dry_run {
             DryRun::Client => patch_locally(&item.object, type_, &patch)?,
             _ => patcher.send_patch(session, &item.object.key(), type_, patch.clone())?,
@@ -78,6 +85,35 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
         output::print_changed(session, &format, item.object.kind(), &value, operation, DryRun::None)
     })?;
     Failure::aggregate(failures)
+}
+
+fn patch_scale(
+    session: &mut Session<'_>,
+    object: &Object,
+    patcher: Patcher<'_>,
+    (type_, patch): (PatchType, &Value),
+    format: &Format,
+) -> Result<(), Failure> {
+    if patcher.dry_run == DryRun::Client {
+        return Err(Failure::not_modelled("--subresource=scale with --dry-run=client"));
+    }
+
+    let mut request = session.request_for(Verb::Patch, &object.key()).part(Subresource::Scale);
+    request.options.dry_run = patcher.dry_run == DryRun::Server;
+    request.options.field_manager = patcher.field_manager.map(Into::into);
+    let Payload::Scale(scale) =
+        session.call(request.body(Body::Patch(type_, patch.clone())))?.payload
+    else {
+        return Err(Failure::client("the server answered with something else than a scale"));
+    };
+
+    if !format.is_human() {
+        return output::print(session, format, object.kind(), &scale.to_value());
+    }
+    let is_same = printed::value(object)["spec"]["replicas"] == scale.spec_replicas;
+    let operation = if is_same { "patched (no change)" } else { "patched" };
+    session.line(&format!("scale.autoscaling/{} {operation}", object.name()));
+    Ok(())
 }
 
 fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Value, Failure> {

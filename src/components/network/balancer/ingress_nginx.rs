@@ -12,6 +12,7 @@ use podlab_engine::SortedMap;
 use regex::RegexBuilder;
 
 use podlab_client::{Component, Ctx, EventType, Incoming, Recorder};
+use podlab_engine::Seed;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 use podlab_model::networking::{HTTPIngressPath, Ingress, IngressBackend, IngressRule};
 use podlab_model::{Meta, Object};
@@ -23,6 +24,7 @@ use super::ingresses::{
     rules_of, tls_of,
 };
 use super::nginx_annotations::Annotations;
+use super::routing::HeaderChange;
 use super::routing::{
     AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError, header,
     https_url, round_robin,
@@ -211,10 +213,22 @@ impl IngressNginx {
             );
         }
 
+        let mut endpoints = round_robin(endpoints, request_number);
+        let mut response_headers = HeaderChange::default();
+        if let Some(cookie) = annotations.session_cookie() {
+            let matched = found.rule.as_ref().and_then(|rule| rule.path.as_deref());
+            let path = annotations.session_cookie_path().or(matched).unwrap_or("/");
+            let new = stick(&mut endpoints, cookie, request);
+            response_headers.add.extend(
+                new.map(|it| ("Set-Cookie".to_owned(), format!("{it}; Path={path}; HttpOnly"))),
+            );
+        }
+
         RoutingDecision::Forward(Box::new(Upstream {
             name,
             reason,
-            endpoints: round_robin(endpoints, request_number),
+            endpoints,
+            response_headers,
             path: annotations
                 .rewrite_target()
                 .and_then(|to| rewrite_path(found.rule.as_ref()?, &request.path, to)),
@@ -224,6 +238,22 @@ impl IngressNginx {
             ..Upstream::default()
         }))
     }
+}
+
+/// Moves the endpoint that the client's cookie names to the front. If it names none, this returns the
+/// cookie for the first. The real value is a random key, and no session moves here when Pods are added.
+fn stick(endpoints: &mut [SocketAddr], name: &str, request: &HttpRequest) -> Option<String> {
+    let cookie_of = |to: &SocketAddr| {
+        format!("{name}={}", Seed(0).stream(&to.to_string()).uuid().replace('-', ""))
+    };
+    let sent = header(request, "cookie").unwrap_or_default();
+    let is_named = |to: &SocketAddr| sent.split(';').any(|cookie| cookie.trim() == cookie_of(to));
+
+    let Some(index) = endpoints.iter().position(is_named) else {
+        return endpoints.first().map(cookie_of);
+    };
+    endpoints.rotate_left(index);
+    None
 }
 
 impl HttpBalancer for IngressNginx {

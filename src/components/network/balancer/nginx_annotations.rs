@@ -14,6 +14,7 @@ use crate::verdict::in_range;
 
 const PREFIX: &str = "nginx.ingress.kubernetes.io/";
 const SUPPORTED: &[&str] = &[
+    "affinity",
     "allowlist-source-range",
     "app-root",
     "canary",
@@ -31,6 +32,8 @@ const SUPPORTED: &[&str] = &[
     "proxy-next-upstream-tries",
     "proxy-read-timeout",
     "rewrite-target",
+    "session-cookie-name",
+    "session-cookie-path",
     "ssl-redirect",
     "temporal-redirect",
     "temporal-redirect-code",
@@ -70,6 +73,16 @@ impl<'a> Annotations<'a> {
             .filter_map(|name| name.strip_prefix(PREFIX))
             .filter(|name| !SUPPORTED.contains(name))
             .collect()
+    }
+
+    /// The name of the cookie that ties a client to one Pod, if there is one.
+    pub(super) fn session_cookie(self) -> Option<&'a str> {
+        let name = self.text("session-cookie-name").unwrap_or("INGRESSCOOKIE");
+        (self.text("affinity") == Some("cookie")).then_some(name)
+    }
+
+    pub(super) fn session_cookie_path(self) -> Option<&'a str> {
+        self.text("session-cookie-path")
     }
 
     /// Replaces the whole request path.

@@ -11,7 +11,9 @@ use std::sync::Arc;
 
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
+use podlab_model::Meta;
 use podlab_model::core::Service;
+use podlab_model::core::ServicePort;
 
 use super::corefile::{Directive, is_in_zone};
 use crate::endpoint::Endpoint;
@@ -203,6 +205,11 @@ impl<'a> Lookup<'a> {
 
         let is_empty = published_endpoints(version, service).next().is_none();
         match spec.cluster_ip.as_deref() {
+            // Without a port in the name, every port matches.
+            Some(ip) if self.record == RecordType::Srv && !(is_empty && ip == "None") => {
+                let ports = spec.ports.iter().flatten();
+                Some(self.srv_records(namespace, version, service, &Vec::from_iter(ports)))
+            }
             // A headless Service without a ready endpoint has no name at all.
             Some("None") => (!is_empty).then(|| {
                 self.addresses(
@@ -245,26 +252,41 @@ impl<'a> Lookup<'a> {
             return Some(Vec::new());
         }
 
-        let base = format!("{service}.{namespace}.svc.{}", self.zone);
-        if spec.cluster_ip.as_deref() != Some("None") {
-            let number = u16::try_from(found.port).ok()?;
-            return Some(vec![self.new_record(DnsData::Service(0, 100, number, base))]);
+        Some(self.srv_records(namespace, version, object, &[found]))
+    }
+
+    fn srv_records(
+        &self,
+        namespace: &str,
+        version: &Version,
+        service: &Service,
+        ports: &[&ServicePort],
+    ) -> Vec<DnsRecord> {
+        let base = format!("{}.{namespace}.svc.{}", service.metadata.name(), self.zone);
+        let is_headless =
+            service.spec.as_ref().is_some_and(|it| it.cluster_ip.as_deref() == Some("None"));
+
+        let mut targets: Vec<(String, u16)> = Vec::new();
+        for port in ports {
+            if !is_headless {
+                targets.extend(u16::try_from(port.port).map(|number| (base.clone(), number)));
+                continue;
+            }
+
+            // A headless Service has a record for each endpoint, with the Pod's port and not the
+            // Service's.
+            let name = port.name.as_deref().unwrap_or_default();
+            targets.extend(published_endpoints(version, service).filter_map(|one| {
+                Some((format!("{}.{base}", self.host_of(one)), *one.ports.get(name)?))
+            }));
         }
 
-        let port_name = found.name.as_deref().unwrap_or_default();
-        // A headless Service has a record for each endpoint, with the Pod's port and not the
-        // Service's.
-        let targets: Vec<(String, u16)> = published_endpoints(version, object)
-            .filter_map(|one| {
-                Some((format!("{}.{base}", self.host_of(one)), *one.ports.get(port_name)?))
-            })
-            .collect();
         // Source: `plugin/backend_lookup.go`, `SRV`: the weight is shared out.
         let weight = 100 / u16::try_from(targets.len().max(1)).unwrap_or(100);
         let records = targets
             .into_iter()
             .map(|(target, number)| DnsData::Service(0, weight.max(1), number, target));
-        Some(records.map(|data| self.new_record(data)).collect())
+        records.map(|data| self.new_record(data)).collect()
     }
 
     /// Reverse lookup of a Service or endpoint address.

@@ -10,6 +10,7 @@ use podlab_printers::manifest as printed;
 use serde_json::{Value, json};
 
 use super::apply::with_last_applied;
+use super::edit;
 use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Args, FlagSet, FlagSpec, Line, Text, flags};
@@ -120,9 +121,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
     if !flags.files.are_given() {
         return Err(Failure::client("must specify one of -f and -k"));
     }
-    if flags.edit {
-        return Err(Failure::not_modelled("create --edit"));
-    }
     if let Some(uri) = flags.raw.non_empty() {
         if flags.selector.is_given() {
             return Err(Failure::client("--raw and --selector (-l) are mutually exclusive"));
@@ -140,6 +138,13 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
 
     session.each(&manifests, &mut failures, |session, manifest| {
         let mut value = manifest.value.clone();
+        if flags.edit {
+            let Some(edited) = session.once(|session| edit::before_creation(session, &value))?
+            else {
+                return Ok(());
+            };
+            value = edited;
+        }
         if flags.save_config {
             check_shape(&value)?;
             value = with_last_applied(&value);

@@ -15,12 +15,17 @@ use crate::manifests::FileFlags;
 use crate::resources::Query;
 use crate::session::Session;
 
+/// Source: `cli-runtime/pkg/resource/builder.go`, `LocalResourceError`.
+const LOCAL_NEEDS_FILES: &str = "error: you must specify resources by --filename when --local is set.\n\
+    Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'";
+
 flags! {
     pub(crate) struct SelectorFlags {
         args: Args,
         filename: List as 'f',
         recursive: bool as 'R',
         all: bool,
+        local: bool,
         change: ChangeFlags,
         resource_version: Text,
     }
@@ -41,6 +46,19 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &SelectorFlags) -> Result<()
     let labels = as_map(&selector)?;
 
     let files = FileFlags::from_filename(&flags.filename, flags.recursive);
+    if flags.local {
+        if !resources.is_empty() || !files.are_given() {
+            return Err(Failure::client(LOCAL_NEEDS_FILES));
+        }
+        return change::change_locally(
+            session,
+            &flags.change,
+            &files,
+            "selector updated",
+            |value| set_selector(value, &labels),
+        );
+    }
+
     let query = Query { all: flags.all, ..Query::files(&files) };
     let found = query.fetch_targets(session, resources)?;
     change::patch_each(session, &flags.change, &found, "selector updated", |value| {
