@@ -1,34 +1,5 @@
 # Databases, queues and other servers that keep something. They listen, take their time and memory, and end as the real ones do; what is
 # written to them is not kept, except by MariaDB and ZooKeeper.
-- name: mongo
-  about: A document database on 27017.
-  tags: ["4.2", "4.4", "5.0", "6.0", "7.0", "8.0", "6", "7", "8", latest]
-  versions: ["3-8.0-6.0-40"]
-  variants: [focal, jammy, noble]
-  size: 262000000
-  entrypoint: [docker-entrypoint.sh]
-  cmd: [mongod]
-  expose: [27017]
-  shell: dash
-  bash: true
-  tools: gnu
-  volumes: [/data/db, /data/configdb]
-  users: {mongodb: 999}
-  programs:
-  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: mongod}
-  - path: /usr/bin/mongod
-    log:
-    - {text: '{"s":"I","c":"CONTROL","ctx":"initandlisten","msg":"MongoDB starting"}', after: 200ms}
-    - {text: '{"s":"I","c":"NETWORK","ctx":"listener","msg":"Waiting for connections","attr":{"port":27017,"ssl":"off"}}', after: 1200ms}
-    listen: [{port: 27017, after: 1200ms}]
-    memory: {start: 70Mi, growTo: 140Mi, over: 5s}
-    cpu: {idle: 6m}
-    signals: {TERM: {exit: 0, after: 300ms}, INT: {exit: 0, after: 300ms}}
-  - path: /usr/bin/mongosh
-    needs: {server: "127.0.0.1:27017", message: "MongoNetworkError: connect ECONNREFUSED 127.0.0.1:27017", exit: 1}
-    log: [{text: "{ ok: 1 }", after: 600ms}]
-    ends: {after: 600ms, exit: 0}
-
 - name: mariadb
   about: A database on 3306; it needs to be told a root password.
   tags: ["10.6", "10.11", "11.4", "11", "12", lts, latest]

@@ -27,7 +27,7 @@
 - name: registry.k8s.io/busybox
   about: The busybox of the pages about probes and ConfigMaps.
   tags: ["1.24", "1.27", "1.27.2", latest]
-  aliases: [k8s.gcr.io/busybox, gcr.io/google-containers/busybox]
+  aliases: [k8s.gcr.io/busybox, gcr.io/google-containers/busybox, gcr.io/google_containers/busybox]
   busyboxVersion: "1.27"
   size: 720000
   cmd: [sh]
@@ -130,8 +130,31 @@
     cpu: {idle: 1m, perRequest: 1ms}
 
 - name: registry.k8s.io/echoserver
+  about: Answers with the client's address and its request, in the tutorial about source addresses. It does not repeat headers or the body.
+  tags: ["1.4"]
+  aliases: [k8s.gcr.io/echoserver, gcr.io/google_containers/echoserver]
+  size: 44000000
+  cmd: [nginx, -g, daemon off;]
+  expose: [8080]
+  shell: dash
+  bash: true
+  tools: gnu
+  extraTools: [curl]
+  programs:
+  - path: /usr/sbin/nginx
+    requestLog: '${from} - - "${method} ${path} HTTP/1.1" ${status}'
+    listen:
+    - port: 8080
+      after: 50ms
+      routes:
+      - path: "*"
+        body: "CLIENT VALUES:\nclient_address=${from}\ncommand=${method}\nreal path=${path}\nrequest_version=1.1\n\nSERVER VALUES:\nserver_version=nginx: 1.10.0 - lua: 10001\n"
+    memory: {start: 6Mi}
+    signals: {TERM: {exit: 0, after: 20ms}, QUIT: {exit: 0, after: 20ms, drain: true}}
+
+- name: registry.k8s.io/echoserver
   about: Answers with what it was asked.
-  tags: ["1.4", "1.10"]
+  tags: ["1.10"]
   aliases: [k8s.gcr.io/echoserver, gcr.io/google_containers/echoserver]
   size: 44000000
   cmd: [nginx, -g, daemon off;]
@@ -284,7 +307,7 @@
         echo "completed OK!" >&2
 
 - name: gcr.io/google-samples/cassandra
-  about: One of the ring in the page about Cassandra; whether it is in the ring is not looked at.
+  about: A member of the ring in the page about Cassandra. It stores nothing, and `nodetool status` lists the ready Pods of its StatefulSet, up to sixteen.
   tags: [v12, v13, v14]
   env: {PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/apache-cassandra/bin"}
   size: 127000000
@@ -294,6 +317,28 @@
   shell: dash
   bash: true
   tools: gnu
+  files:
+    /usr/local/apache-cassandra/bin/nodetool:
+      mode: "755"
+      text: |
+        #!/bin/bash
+        case $1 in
+          status) ;;
+          drain) exit 0 ;;
+          *) echo "podlab models of nodetool only status and drain" >&2; exit 1 ;;
+        esac
+        host=$(hostname) domain=$(hostname -d)
+        members=$({ hostname -i; for n in {0..15}; do getent hosts "${host%-*}-$n.$domain"; done; } | awk '{print $1}' | sort -u)
+        share=$((1000 / $(echo "$members" | wc -l)))
+        title="Datacenter: ${CASSANDRA_DC:-datacenter1}"
+        printf '%s\n' "$title" "${title//?/=}" Status=Up/Down '|/ State=Normal/Leaving/Joining/Moving'
+        row='%-3s %-13s %-10s %-7s %-17s %-37s %s\n'
+        printf "$row" -- Address Load Tokens 'Owns (effective)' 'Host ID' Rack
+        for address in $members; do
+          id=$(echo "$address" | md5sum)
+          printf "$row" UN "$address" '80.00 KiB' 32 "$((share / 10)).$((share % 10))%" \
+            "${id:0:8}-${id:8:4}-${id:12:4}-${id:16:4}-${id:20:12}" "${CASSANDRA_RACK:-rack1}"
+        done
   programs:
   - path: /run.sh
     log:
@@ -305,7 +350,6 @@
     cpu: {idle: 40m}
     signals: {TERM: {exit: 143, after: 1s}}
   - {path: /ready-probe.sh, needs: {server: "127.0.0.1:9042", exit: 1}, ends: {after: 300ms, exit: 0}}
-  - {path: /usr/local/apache-cassandra/bin/nodetool, ends: {after: 800ms, exit: 0}}
 
 - name: registry.k8s.io/kubernetes-zookeeper
   about: One server of the ensemble in the page about ZooKeeper.
@@ -446,40 +490,6 @@
     cpu: {idle: 1m, perRequest: 15ms}
     signals: {WINCH: {exit: 0, after: 50ms, drain: true}, TERM: {exit: 0, after: 50ms}}
 
-- name: gcr.io/kuar-demo/kuard-amd64
-  about: The demonstration of the book "Kubernetes Up and Running".
-  tags: ["1", "2", "3", blue, green, purple]
-  size: 11000000
-  expose: [8080]
-  shell: ash
-  tools: busybox
-  cmd: [/kuard]
-  user: nobody:nobody
-  programs:
-  - path: /kuard
-    log: [{text: "Serving on HTTP on :8080", stderr: true, after: 10ms}]
-    requestLog: "${from} ${method} ${path}"
-    listen: [{port: 8080, after: 10ms, routes: [{path: /healthy, body: ok}, {path: /ready, body: ok}, {path: "*", body: "<title>KUAR Demo</title> ${hostname}\n"}]}]
-    memory: {start: 5Mi}
-    signals: {TERM: {exit: 2}}
-
-- name: luksa/kubia
-  about: The application of the book "Kubernetes in Action".
-  tags: [latest, v1, v2]
-  size: 250000000
-  entrypoint: [node, app.js]
-  shell: dash
-  bash: true
-  tools: gnu
-  extraTools: [curl]
-  programs:
-  - path: /usr/local/bin/node
-    log: [{text: "Kubia server starting...", after: 200ms}]
-    requestLog: "Received request from ${from}"
-    listen: [{port: 8080, after: 200ms, routes: [{path: "*", body: "You've hit ${hostname}\n"}]}]
-    memory: {start: 30Mi}
-    cpu: {idle: 1m, perRequest: 1ms}
-
 # Source: `Dockerfile` and `server.js` of github.com/dgkanatsios/simpleapp.
 - name: dgkanatsios/simpleapp
   about: Answers with the name of its Pod, in the CKAD exercises about Services.
@@ -587,6 +597,8 @@
       - {path: /readyz, body: "{\n  \"status\": \"OK\"\n}"}
       - {path: /delay/*, body: "{}", latency: 1s}
       - {path: "*", body: "{\n  \"hostname\": \"${hostname}\",\n  \"message\": \"${env:PODINFO_UI_MESSAGE:-greetings from podinfo}\"\n}"}
+    - {port: "${arg:port-metrics}", after: 20ms, routes: [{path: /healthz, body: OK}]}
+    - {port: "${arg:grpc-port}", after: 20ms, routes: [{path: /grpc.health.v1.Health/Check, body: SERVING}]}
     memory: {start: 14Mi}
     cpu: {idle: 1m, perRequest: 300us}
     signals: {TERM: {log: ['{"level":"info","msg":"Shutting down HTTP/HTTPS server"}'], exit: 0, after: 3s, drain: true}}

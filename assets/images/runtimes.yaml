@@ -44,11 +44,14 @@
   bash: true
   tools: gnu
   users: {node: 1000}
+  env: {NODE_VERSION: "${tag:-24.11.1}"}
   programs:
   - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: node}
   - path: /usr/local/bin/node
     subcommands:
       -e: {builtin: node, memory: {start: 12Mi}}
+      -v: {log: [{text: "v${env:NODE_VERSION}"}], ends: {after: 10ms, exit: 0}}
+      --version: {log: [{text: "v${env:NODE_VERSION}"}], ends: {after: 10ms, exit: 0}}
       <file>: {builtin: node, memory: {start: 45Mi}}
     listen:
     - {port: "${env:PORT:-3000}", after: 400ms, routes: [{path: "*", body: "hello from ${hostname}\n", latency: 10ms}]}

@@ -304,6 +304,7 @@
   about: A proxy beside an application, with its admin port on 9901. TERM stops it at once.
   tags: ["v1.33-latest", "v1.34-latest", "v1.35-latest", distroless-v1.35-latest]
   versions: ["v1.10-38.0-14"]
+  variants: [latest]
   size: 78000000
   entrypoint: [/docker-entrypoint.sh]
   cmd: [envoy, -c, /etc/envoy/envoy.yaml]

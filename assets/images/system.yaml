@@ -514,9 +514,13 @@
     log:
     - {text: "INF Traefik version 3.7.0 built on 2026-05-11T13:25:21Z version=3.7.0", stderr: true, after: 20ms}
     - {text: "INF Starting provider *gateway.Provider", stderr: true, after: 60ms}
+    - {text: "podlab: this Traefik follows only Gateways and HTTPRoutes. Of its options, only the address of the entry point traefik, which answers /ping, has an effect.", stderr: true, after: 60ms}
     listen:
     - {port: 80, after: 100ms}
     - {port: 443, after: 100ms}
+    - port: "${arg:entryPoints.traefik.address:-${arg:entrypoints.traefik.address:-:8080}}"
+      after: 100ms
+      routes: [{path: /ping, body: OK}]
     memory: {start: 45Mi}
     cpu: {idle: 4m}
     signals: {TERM: {exit: 0, after: 100ms}, INT: {exit: 0, after: 100ms}}

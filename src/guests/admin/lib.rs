@@ -1,6 +1,6 @@
 //! The tools with which nodes and the control plane are administered: `crictl`, `etcdctl`,
 //! `openssl`, and the processes of `kubeadm`, `apt` and `systemctl`, whose work
-//! [`podlab_host`] does.
+//! [`podlab_host`] does. `packages` has the package managers of containers.
 //!
 //! **Why no library.** These tools act on simulated nodes, files and etcd members. The real ones,
 //! and their client libraries, need real ones.
@@ -9,20 +9,22 @@ pub mod crictl;
 mod etcdctl;
 mod host_tool;
 mod openssl;
+mod packages;
 mod ssh;
 
 use self::etcdctl::Etcdctl;
 use self::openssl::Openssl;
 use self::ssh::{Scp, Ssh};
 use podlab_host::protocol::Tool;
-use podlab_machine::guest::Installed::Nodes;
+use podlab_machine::guest::Installed::{Nodes, OnRequest};
 use podlab_machine::guest::{Command, CommandError, Context, Guest, boxed_or_message};
 
 /// The tools of this crate, for the registry.
 pub const COMMANDS: &[Command] = &[
-    Command::guest("apt", Nodes, |context| host_tool::start(Tool::Apt, context)),
+    Command::immediate("apk", OnRequest, packages::apk),
+    Command::guest("apt", Nodes, |context| apt(Tool::Apt, context)),
     Command::guest("apt-cache", Nodes, |context| host_tool::start(Tool::AptCache, context)),
-    Command::guest("apt-get", Nodes, |context| host_tool::start(Tool::AptGet, context)),
+    Command::guest("apt-get", Nodes, |context| apt(Tool::AptGet, context)),
     Command::guest("apt-mark", Nodes, |context| host_tool::start(Tool::AptMark, context)),
     Command::guest("containerd", Nodes, |context| host_tool::start(Tool::Containerd, context)),
     Command::immediate("crictl", Nodes, crictl::crictl),
@@ -42,6 +44,14 @@ pub const COMMANDS: &[Command] = &[
     Command::guest("scp", Nodes, |context| boxed_or_message(Scp::new(context))),
     Command::guest("ssh", Nodes, |context| boxed_or_message(Ssh::new(context))),
 ];
+
+/// A Pod that debugs a node sees the node's processes, but has its own files until it calls `chroot`.
+fn apt(tool: Tool, context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    if context.view().is_ok_and(|view| view.find("/usr/bin/apt-mark").is_ok()) {
+        return host_tool::start(tool, context);
+    }
+    Ok(Box::new(packages::Apt::run(context)))
+}
 
 fn etcdctl(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     boxed_or_message(Etcdctl::new(context))

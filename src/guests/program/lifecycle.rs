@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::cri::Certificate;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::guest::{Guest, write_line};
@@ -15,11 +16,15 @@ use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
 use super::dependency::DependencyCheck;
+use super::options;
 use super::prometheus::Monitor;
+use super::scripts::Scripts;
 use super::shutdown::Shutdown;
 use super::template::{Scope, fill};
 
 const FILE_SUBCOMMAND: &str = "<file>";
+/// Begins a port like `tls=/tls/server.crt:8443`.
+const TLS_PREFIX: &str = "tls=";
 
 /// A running program of the catalogue.
 #[derive(Clone, Debug)]
@@ -53,6 +58,9 @@ pub struct Program {
     pub(super) builtin: Option<Box<dyn Guest>>,
     /// Set while connecting to the server in the spec's `needs`.
     pub(super) dependency_check: Option<DependencyCheck>,
+    pub(super) scripts: Scripts,
+    /// Until its first step.
+    unread_options: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,12 +78,13 @@ impl Program {
         now: SimTime,
         data_server: fn(DataServerKind) -> Box<dyn Guest>,
     ) -> Self {
+        let unread_options = options::unread(spec, argv);
         let spec = match argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg)) {
             Some(subcommand) => Arc::new(subcommand.clone()),
             None => Arc::clone(spec),
         };
         let data = spec.keeps.map(data_server);
-        Self::with_data_server(spec, data, now)
+        Self { unread_options, ..Self::with_data_server(spec, data, now) }
     }
 
     pub(super) fn with_data_server(
@@ -106,6 +115,8 @@ impl Program {
             monitor: None,
             builtin: None,
             dependency_check: None,
+            scripts: Scripts::default(),
+            unread_options: Vec::new(),
         }
     }
 
@@ -137,7 +148,9 @@ impl Program {
         if self.stage == Stage::New {
             self.stage = Stage::Up;
             self.choose_by_file(host, kernel);
-            if let Some(status) = self.missing_environment(host, kernel) {
+            let unread = std::mem::take(&mut self.unread_options);
+            let refusal = options::report(unread, &mut GuestContext::new(host, kernel));
+            if let Some(status) = refusal.or_else(|| self.missing_environment(host, kernel)) {
                 return Step::Exit(status);
             }
             self.start_dependency_check(host, kernel);
@@ -175,6 +188,7 @@ impl Program {
             Step::Wait(_, at) => at,
             step => return step,
         };
+        let next_of_scripts = self.scripts.advance(host, kernel);
         let next_growth = ready!(self.update_memory(host, kernel));
 
         self.start_scheduled_exit(host, kernel);
@@ -188,6 +202,7 @@ impl Program {
             next_line,
             next_port,
             next_of_builtin,
+            next_of_scripts,
             next_growth,
             exit_at,
             scheduled_exit,
@@ -203,6 +218,7 @@ impl Program {
         let operand = argv.iter().skip(1).find(|arg| !arg.starts_with('-'));
         if operand.is_some_and(|file| ctx.read(file).is_ok()) {
             self.spec = Arc::new(subcommand.clone());
+            self.unread_options.clear();
         }
     }
 
@@ -295,14 +311,23 @@ impl Program {
 
             self.ports_opened += 1;
             let Some(port) = self.resolve_port(&listen.port, host, kernel) else { continue };
+            let address = Scope::for_process(host, kernel).expand(&listen.port.0);
+            let file =
+                address.strip_prefix(TLS_PREFIX).and_then(|rest| Some(rest.rsplit_once(':')?.0));
+            let certificate = file.and_then(|file| certificate_in(file, host, kernel));
+            if file.is_some() && certificate.is_none() {
+                continue;
+            }
+
             if let Err(error) = kernel.listen(host, port) {
                 let text = format!("listen tcp :{port}: bind: {}", error.go_message());
                 write_line(host, 2, &text, kernel);
                 return Err(ExitStatus::Code(1));
             }
-            if Scope::for_process(host, kernel).expand(&listen.port.0).starts_with("127.") {
+            if address.starts_with("127.") || address.starts_with("localhost:") {
                 kernel.sandbox.loopback_ports.push(port);
             }
+            kernel.sandbox.certificates.extend(certificate.map(|it| (port, it.into())));
         }
         Ok(None)
     }
@@ -356,8 +381,13 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) -> Option<u16> {
         let filled = Scope::for_process(host, kernel).expand(&template.0);
-        filled.rsplit(':').next()?.trim().parse().ok()
+        filled.rsplit(':').next()?.trim().trim_end_matches("/tcp").parse().ok()
     }
+}
+
+fn certificate_in(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Certificate> {
+    let pem = GuestContext::new(host, kernel).read(file).ok()?;
+    Certificate::parse_chain(&pem).into_iter().next()
 }
 
 /// Whether an entrypoint script takes its first argument for one of `server`, not for a command.

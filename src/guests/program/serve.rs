@@ -12,8 +12,8 @@ use podlab_machine::image::stand_in;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
-use super::Program;
 use super::template::Scope;
+use super::{Program, scripts};
 
 const FILE_LATENCY: SimDuration = SimDuration::from_millis(1);
 const NGINX_NOT_FOUND: &str = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
@@ -58,6 +58,7 @@ impl Program {
         let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
         let (path, _) = http::split_target(&request.path);
         let route = listen.routes.iter().find(|route| matches(route, path, &request.method));
+        let route = route.filter(|_| !stand_in::is_review(listen, &request.body));
 
         // The API of a Prometheus comes before the routes of its image.
         let api_response =
@@ -97,6 +98,11 @@ impl Program {
 
         // The request has changed its memory, which the next step charges.
         kernel.sandbox.make_ready(host);
+        let script = route.and_then(|route| scripts::named_in(&route.body));
+        if let Some(path) = script.filter(|_| response.status == 200) {
+            self.scripts.queue(path, socket, request, response.headers);
+            return None;
+        }
         Some((response, latency))
     }
 

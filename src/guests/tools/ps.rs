@@ -154,6 +154,9 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         let total = context.kernel.shared.memory_capacity.max(1);
         "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n".to_owned()
             + &rows.iter().map(|row| user_format_line(row, total)).collect::<String>()
+    } else if arguments.operands.iter().any(|arg| arg.contains(['a', 'x'])) {
+        "    PID TTY      STAT   TIME COMMAND\n".to_owned()
+            + &rows.iter().map(bsd_line).collect::<String>()
     } else if has('f') && has('l') {
         "F S UID          PID    PPID  C PRI  NI ADDR SZ WCHAN  STIME TTY          TIME CMD\n"
             .to_owned()
@@ -189,6 +192,14 @@ fn format_start_time(seconds: i64) -> String {
     let time = jiff::Timestamp::from_second(seconds);
     time.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M").to_string())
         .unwrap_or_default()
+}
+
+fn bsd_line(row: &ProcessRow) -> String {
+    let ProcessRow { pid, state, .. } = row;
+    let terminal = terminal_name(row);
+    let seconds = row.cpu_micros / 1_000_000;
+    let command = mark_defunct(row, &row.command);
+    format!("{pid:>7} {terminal:<8} {state:<4} {:>3}:{:02} {command}\n", seconds / 60, seconds % 60)
 }
 
 fn full_format_line(row: &ProcessRow) -> String {

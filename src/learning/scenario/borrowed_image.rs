@@ -1,11 +1,11 @@
 //! An image of a scenario with `from:`, which behaves like a known one but for what it says itself.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use podlab_engine::SortedSet;
 use podlab_machine::Catalogue;
-use podlab_machine::image::{ImageSpec, Reference};
-use podlab_model::{from_value, suggest};
+use podlab_machine::image::{ImageSpec, Reference, borrow};
+use podlab_model::suggest;
 
 use super::load::Flaw;
 use super::origins::{items, set_ups};
@@ -33,7 +33,7 @@ pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(),
 
         let base = base(&own["from"], &catalogue, format!("/spec/images/{index}/from"))?;
         let image = &mut images[index];
-        *image = merge(&base, own);
+        *image = borrow::merge(&base, own).expect("both are images, field by field");
         if image.tags.is_empty() && image.versions.is_empty() {
             image.tags = tags_in_use(&image.name, document);
         }
@@ -41,7 +41,6 @@ pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(),
     Ok(())
 }
 
-/// The description of a known image, without what only its own repository has.
 fn base(from: &Value, catalogue: &Catalogue, pointer: String) -> Result<ImageSpec, Flaw> {
     let name = from.as_str().map_or_else(|| from.to_string(), str::to_owned);
     let reference = Reference::parse(&name).ok();
@@ -52,16 +51,7 @@ fn base(from: &Value, catalogue: &Catalogue, pointer: String) -> Result<ImageSpe
         return Err(Flaw { pointer, message, hint: Some(hint) });
     };
 
-    Ok(ImageSpec {
-        name: String::new(),
-        about: format!("Behaves like {name}."),
-        aliases: Vec::new(),
-        tags: Vec::new(),
-        versions: Vec::new(),
-        variants: Vec::new(),
-        credentials: None,
-        ..ImageSpec::clone(&image.spec)
-    })
+    Ok(borrow::base(&name, &image.spec))
 }
 
 /// What to tell of an unknown image whose name or tag is probably mistyped.
@@ -73,36 +63,6 @@ pub(super) fn near_miss(image: &str, catalogue: &Catalogue) -> Option<String> {
     } else {
         format!("did you mean {close}?")
     })
-}
-
-/// Mappings such as `env` are added to, and so is a program of the same path. The rest is replaced.
-fn merge(base: &ImageSpec, own: &Value) -> ImageSpec {
-    let mut merged = json!(base);
-    for (field, value) in fields(own).filter(|(field, _)| *field != "from") {
-        match (&mut merged[field], value) {
-            (Value::Object(known), Value::Object(more)) => known.extend(more.clone()),
-            (Value::Array(known), Value::Array(programs)) if field == "programs" => {
-                for program in programs {
-                    merge_program(known, program);
-                }
-            }
-            (known, _) => known.clone_from(value),
-        }
-    }
-    from_value(merged).expect("both are images, field by field")
-}
-
-fn merge_program(known: &mut Vec<Value>, own: &Value) {
-    let Some(program) = known.iter_mut().find(|program| program["path"] == own["path"]) else {
-        return known.push(own.clone());
-    };
-    for (field, value) in fields(own) {
-        program[field] = value.clone();
-    }
-}
-
-fn fields(mapping: &Value) -> impl Iterator<Item = (&String, &Value)> {
-    mapping.as_object().into_iter().flat_map(Map::iter).filter(|(_, value)| !value.is_null())
 }
 
 /// `latest`, and the tags with which the set-up names the image. Solutions do not count: a seat of
@@ -132,7 +92,12 @@ mod tests {
     #[test]
     fn every_known_image_can_be_borrowed_as_it_is() {
         for image in Catalogue::built_in().unwrap().iter() {
-            assert_eq!(merge(&image.spec, &json!({})), *image.spec, "{}", image.reference);
+            assert_eq!(
+                borrow::merge(&image.spec, &json!({})).unwrap(),
+                *image.spec,
+                "{}",
+                image.reference
+            );
         }
     }
 }

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use podlab_engine::{SortedMap, SortedSet, hex};
 use podlab_model::{from_value, yaml};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::behaviour::Behaviour;
@@ -12,7 +13,7 @@ use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
 use super::tags::with_tag;
-use super::{mirror, stand_in};
+use super::{borrow, mirror, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
@@ -26,8 +27,10 @@ const BUILT_IN: &[(&str, &str)] = &[
     ("tests.yaml", include_str!("../../../assets/images/tests.yaml")),
     ("documentation.yaml", include_str!("../../../assets/images/documentation.yaml")),
     ("databases.yaml", include_str!("../../../assets/images/databases.yaml")),
+    ("mongo.yaml", include_str!("../../../assets/images/mongo.yaml")),
     ("languages.yaml", include_str!("../../../assets/images/languages.yaml")),
     ("installers.yaml", include_str!("../../../assets/images/installers.yaml")),
+    ("books.yaml", include_str!("../../../assets/images/books.yaml")),
     ("lessons.yaml", include_str!("../../../assets/images/lessons.yaml")),
 ];
 
@@ -206,13 +209,37 @@ impl Catalogue {
     /// Names the invalid file. A test parses them all.
     pub fn with_built_in_images(mut self) -> Result<Self, String> {
         for (name, text) in BUILT_IN {
-            let specs = Self::read(text).map_err(|error| format!("{name}: {error}"))?;
-            for spec in specs {
-                let source = Source::new(spec, &self.guests);
-                self.insert(source).map_err(|error| format!("{name}: {error}"))?;
-            }
+            self.add_built_in(text).map_err(|error| format!("{name}: {error}"))?;
         }
         Ok(self)
+    }
+
+    fn add_built_in(&mut self, text: &str) -> Result<(), String> {
+        let entries: Vec<Value> =
+            from_value(yaml::plain::read(text)?).map_err(|it| it.to_string())?;
+        for entry in entries {
+            let spec = match entry["from"].as_str() {
+                Some(from) => {
+                    let known =
+                        self.spec_of(from).ok_or_else(|| format!("{from} is not listed above"))?;
+                    borrow::merge(&borrow::base(from, known), &entry)?
+                }
+                None => from_value(entry).map_err(|error| error.to_string())?,
+            };
+            self.insert(Source::new(spec, &self.guests))?;
+        }
+        Ok(())
+    }
+
+    /// The description that lists this tag. Building its image would slow every start down.
+    fn spec_of(&self, image: &str) -> Option<&ImageSpec> {
+        let reference = Reference::parse(image).ok()?;
+        let mut sources = self.repositories.get(&reference.name())?.sources.iter();
+        Some(
+            &sources
+                .rfind(|it| it.spec.tags.iter().any(|tag| Some(tag) == reference.tag.as_ref()))?
+                .spec,
+        )
     }
 
     pub(crate) fn guests(&self) -> &Arc<Registry> {
@@ -322,7 +349,9 @@ impl Catalogue {
         let source = self.stand_in.as_ref()?;
         let is_own =
             reference.registry == OWN_REGISTRY || self.withheld.contains(&reference.name());
-        let is_unreachable = self.is_like_internet && stand_in::is_made_up(&reference.registry);
+        let is_unreachable = self.is_like_internet
+            && (stand_in::is_made_up(&reference.registry)
+                || stand_in::extends_official(reference, self.repositories.keys()));
         if is_own || is_unreachable || !stand_in::is_plausible(reference, self.repositories.keys())
         {
             return None;

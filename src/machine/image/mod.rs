@@ -8,6 +8,7 @@
 //! **Not modelled.** Layers, which only the builder knows, and architectures.
 
 mod behaviour;
+pub mod borrow;
 pub mod catalogue;
 pub mod executable;
 mod mirror;

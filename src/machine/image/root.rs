@@ -61,6 +61,10 @@ pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Director
         root.add("/bin/bash", Node::executable(Executable::Shell(Dialect::Bash)))?;
     }
 
+    for path in package_managers(spec) {
+        root.add(path, Node::executable(Executable::Tool(tool(path, Flavour::Gnu))))?;
+    }
+
     for path in &spec.root_directories {
         root.add(path, Node::Directory(Directory::default()))?;
     }
@@ -96,6 +100,19 @@ fn os_release(spec: &ImageSpec) -> Option<String> {
         _ => return None,
     };
     Some(format!("PRETTY_NAME=\"{name}\"\nNAME=\"{name}\"\nID={id}\n"))
+}
+
+/// The paths of the distribution's package manager.
+fn package_managers(spec: &ImageSpec) -> &'static [&'static str] {
+    let release = match spec.files.get("/etc/os-release") {
+        Some(FileSpec::Text(text)) => Some(text.clone()),
+        _ => os_release(spec),
+    };
+    match release.iter().flat_map(|text| text.lines()).find_map(|line| line.strip_prefix("ID=")) {
+        Some("debian" | "ubuntu") if spec.shell.is_some() => &["/bin/apt", "/bin/apt-get"],
+        Some("alpine") => &["/sbin/apk"],
+        _ => &[],
+    }
 }
 
 fn build_file(spec: &FileSpec) -> Result<File, String> {

@@ -12,14 +12,17 @@ use crate::cri::Expectations;
 use crate::signal::Signal;
 
 /// Tags without a number that projects commonly publish.
-const NAMED_TAGS: [&str; 15] = [
-    "latest", "stable", "main", "master", "edge", "lts", "dev", "prod", "local", "nightly",
-    "alpine", "slim", "debug", "nonroot", "canary",
-];
+const NAMED_TAGS: [&str; 5] = ["latest", "stable", "alpine", "nightly", "staging"];
+/// The start of the names of Docker's official images.
+const LIBRARY: &str = "docker.io/library/";
+/// Official images whose names begin with the name of another.
+const LONGER_OFFICIAL_NAMES: [&str; 4] =
+    ["mongo-express", "nats-streaming", "php-zendserver", "phpmyadmin"];
 /// An empty list of admission rules, so that a stand-in for a webhook admits everything.
 const RULES: &str = "/etc/stand-in/rules.yaml";
 /// Parts of names that say that an image is meant not to exist.
-const FAILING_WORDS: [&str; 5] = ["invalid", "nonexist", "notexist", "doesntexist", "nosuch"];
+const FAILING_WORDS: [&str; 8] =
+    ["invalid", "nonexist", "notexist", "doesntexist", "nosuch", "notfound", "wrongtag", "badtag"];
 const RESERVED_DOMAINS: [&str; 7] =
     [".example.com", ".example.net", ".example.org", ".example", ".invalid", ".local", ".test"];
 /// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a
@@ -38,10 +41,26 @@ pub(super) fn is_plausible<'a>(
     mut known: impl Iterator<Item = &'a String>,
 ) -> bool {
     let name = reference.name();
-    let plain = name.replace(['-', '_'], "");
-    reference.tag.as_deref().is_none_or(is_plausible_tag)
+    let tag = reference.tag.as_deref().unwrap_or_default();
+    let plain = format!("{name}:{tag}").replace(['-', '_'], "");
+    let without_number =
+        name.trim_end_matches(|it: char| it.is_ascii_digit() || "-_.".contains(it));
+
+    is_plausible_tag(tag)
         && !FAILING_WORDS.iter().any(|word| plain.contains(word))
-        && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
+        && !known.any(|known| known == without_number || is_typo(name.as_bytes(), known.as_bytes()))
+}
+
+/// Whether this is the name of an official image with more letters, such as `nginx-broken`. Nobody
+/// can publish such a name, but people give it to the images that they build.
+pub(super) fn extends_official<'a>(
+    reference: &Reference,
+    mut known: impl Iterator<Item = &'a String>,
+) -> bool {
+    let name = reference.name();
+    let is_unofficial =
+        name.strip_prefix(LIBRARY).is_some_and(|it| !LONGER_OFFICIAL_NAMES.contains(&it));
+    is_unofficial && known.any(|known| name.starts_with(known.as_str()))
 }
 
 /// Whether the public DNS cannot have this registry. Source: RFC 2606 and RFC 6762.
@@ -51,13 +70,8 @@ pub(super) fn is_made_up(registry: &str) -> bool {
 }
 
 fn is_plausible_tag(tag: &str) -> bool {
-    match tag.parse::<u32>() {
-        Ok(number) => number != 404,
-        Err(_) => {
-            tag.contains(|letter: char| letter.is_ascii_digit())
-                || tag.split('-').any(|word| NAMED_TAGS.contains(&word))
-        }
-    }
+    let is_misspelt = |named: &str| tag != named && is_typo(tag.as_bytes(), named.as_bytes());
+    tag != "404" && !NAMED_TAGS.into_iter().any(is_misspelt)
 }
 
 /// Whether one letter was added, dropped, changed or swapped with the next.
@@ -130,23 +144,27 @@ pub fn takes_any_port(program: &ProgramSpec) -> bool {
 /// A port that passes gRPC and HTTP probes, and admits everything if it is called as a webhook.
 #[must_use]
 pub fn listener(image: &str, port: u16) -> ListenSpec {
-    let mut routes = vec![RouteSpec {
+    let health = RouteSpec {
         path: "/grpc.health.v1.Health/Check".into(),
         body: "SERVING".into(),
         ..RouteSpec::default()
-    }];
-    for method in ["GET", "HEAD"] {
-        routes.push(RouteSpec {
-            method: Some(method.into()),
-            body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
-            ..RouteSpec::default()
-        });
-    }
+    };
+    let others = RouteSpec {
+        body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
+        ..RouteSpec::default()
+    };
 
     ListenSpec {
         port: Template(port.to_string()),
-        routes,
+        routes: vec![health, others],
         admission: Some(RULES.into()),
         ..ListenSpec::default()
     }
+}
+
+/// Whether the API server calls a stand-in as a webhook. Any other request gets the usual answer.
+#[must_use]
+pub fn is_review(listen: &ListenSpec, body: &[u8]) -> bool {
+    const KIND: &[u8] = b"\"AdmissionReview\"";
+    listen.admission.as_deref() == Some(RULES) && body.windows(KIND.len()).any(|it| it == KIND)
 }

@@ -162,9 +162,7 @@ impl Machine {
     pub fn import_image(&mut self, image: &str) -> Result<(), RuntimeError> {
         let reference = parse(image)?;
         let found = self.catalogue.get(&reference).map(Arc::unwrap_or_clone);
-        let mut found = found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?;
-        found.info.digest = Arc::clone(&found.info.id);
-        self.store_image(Arc::new(found));
+        import(self, found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?);
         Ok(())
     }
 
@@ -181,6 +179,12 @@ impl Machine {
             self.shared.disk.used = self.shared.disk.used.saturating_sub(image.info.size);
         }
     }
+}
+
+/// Like [`Machine::import_image`], for an image that no registry has.
+pub fn import(machine: &mut Machine, mut image: Image) {
+    image.info.digest = Arc::clone(&image.info.id);
+    machine.store_image(Arc::new(image));
 }
 
 fn parse(image: &str) -> Result<Reference, RuntimeError> {

@@ -5,6 +5,7 @@ mod agnhost;
 mod arguments;
 mod catalogue;
 mod databases;
+mod described;
 mod nginx;
 mod tools;
 mod web_servers;

@@ -53,7 +53,8 @@ fn listen(port: u16, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
 }
 
 /// The port on which a script seems to listen: the first number in a call such as
-/// `HTTPServer(("", 8080), Handler)`, or else the one that it assigns to `PORT`.
+/// `HTTPServer(("", 8080), Handler)`, or else the one that it assigns to a variable such as `PORT`
+/// or `listenPort`.
 pub(super) fn port_in(source: &str) -> Option<u16> {
     let calls = LISTENING.iter().filter_map(|call| Some(source.split_once(call)?.1));
     let mut arguments = calls.map(|rest| rest.split(['\n', ';']).next().unwrap_or(rest)).peekable();
@@ -61,7 +62,11 @@ pub(super) fn port_in(source: &str) -> Option<u16> {
 
     let assignments = source.lines().filter(|line| {
         let name = line.split_once('=').and_then(|(left, _)| left.split_whitespace().last());
-        name.is_some_and(|name| name.eq_ignore_ascii_case("port"))
+        name.is_some_and(|name| {
+            name.eq_ignore_ascii_case("port")
+                || name.ends_with("Port")
+                || name.to_ascii_lowercase().ends_with("_port")
+        })
     });
     arguments.chain(assignments).find_map(first_port)
 }

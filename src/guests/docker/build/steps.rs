@@ -411,7 +411,7 @@ fn run_failed(tool: Tool, argv: &[String], code: i32) -> Stop {
         format!("while running runtime: exit status {code}"),
     );
     let note = (code == NOT_FOUND).then(|| {
-        "the real image may have this command. podlab's images have no package managers or \
+        "the real image may have this command. podlab's images have no \
          compilers, and a build has no internet."
             .to_owned()
     });

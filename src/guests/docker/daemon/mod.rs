@@ -148,6 +148,19 @@ impl Daemon {
         found
     }
 
+    /// The image that `docker` or `podman` has under a name, as a node would run it.
+    #[must_use]
+    pub fn runnable(
+        &self,
+        name: &str,
+        reference: &Reference,
+    ) -> Option<podlab_machine::image::Image> {
+        let found =
+            Tool::ALL.into_iter().find_map(|tool| self.store(tool).find_image(tool, name))?;
+        let tag = reference.tag.clone().or_else(|| Some("latest".to_owned()));
+        Some(found.stored.image.runnable(Reference { tag, ..reference.clone() }))
+    }
+
     pub(crate) fn store(&self, tool: Tool) -> &Store {
         tool.pick(&self.docker, &self.podman)
     }

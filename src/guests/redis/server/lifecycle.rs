@@ -169,7 +169,14 @@ impl Redis {
 
     fn listen_and_load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let port = self.settings.number("port");
-        if u16::try_from(port).map_or(Err(Errno::Invalid), |port| ctx.listen(port)).is_err() {
+        // A dash marks an address that may be missing.
+        let mut addresses =
+            self.settings.text("bind").split_whitespace().map(|it| it.trim_start_matches('-'));
+        let is_loopback =
+            addresses.all(|it| it.starts_with("127.") || it == "::1" || it == "localhost");
+
+        let listen = |port| ctx.set_listeners(&[(port, is_loopback)]).map_err(|(_, error)| error);
+        if u16::try_from(port).map_or(Err(Errno::Invalid), listen).is_err() {
             let text = format!(
                 "# Warning: Could not create server TCP listening socket *:{port}: bind: Address already in use"
             );

@@ -210,18 +210,17 @@ impl Printf<'_> {
                 let number = self.next_integer();
                 zero_pad(sign_prefix(number < 0, spec), &number.unsigned_abs().to_string(), spec)
             }
-            'u' => self.next_integer().to_string(),
-            'x' => format!(
-                "{}{:x}",
-                if spec.flags.contains('#') { "0x" } else { "" },
-                self.next_integer()
-            ),
-            'X' => format!(
-                "{}{:X}",
-                if spec.flags.contains('#') { "0X" } else { "" },
-                self.next_integer()
-            ),
-            'o' => format!("{:o}", self.next_integer()),
+            'u' | 'o' | 'x' | 'X' => {
+                let number = self.next_integer();
+                let (prefix, digits) = match letter {
+                    'u' => ("", number.to_string()),
+                    'o' => ("0", format!("{number:o}")),
+                    'x' => ("0x", format!("{number:x}")),
+                    _ => ("0X", format!("{number:X}")),
+                };
+                let has_prefix = spec.flags.contains('#') && number != 0;
+                zero_pad(if has_prefix { prefix } else { "" }, &digits, spec)
+            }
             'e' | 'E' | 'f' | 'F' | 'g' | 'G' => {
                 let number = self.next_float();
                 let digits = format_float(number.abs(), letter, spec.precision);

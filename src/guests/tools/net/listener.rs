@@ -30,6 +30,8 @@ pub(crate) struct Listener {
     /// Empty without `-e` and `-c`.
     command: Vec<String>,
     keeps_listening: bool,
+    /// `ncat --send-only`
+    only_sends: bool,
     clients: VecDeque<Client>,
 }
 
@@ -75,7 +77,8 @@ impl Listener {
 
         context.kernel.listen(context.host, port).map_err(|error| (1, format!("bind: {error}")))?;
         let keeps_listening = options.has('k');
-        Ok(Self { command, keeps_listening, clients: VecDeque::new() })
+        let only_sends = options.has_long("--send-only");
+        Ok(Self { command, keeps_listening, only_sends, clients: VecDeque::new() })
     }
 
     /// Queues a connection to the port that it listens on.
@@ -92,6 +95,7 @@ impl Listener {
         kernel: &mut Kernel<'_>,
         out: &mut Output,
     ) -> Result<i32, Errno> {
+        let received = if self.only_sends { Vec::new() } else { received };
         if self.command.is_empty() {
             out.stdout.extend(received);
             return Ok(0);

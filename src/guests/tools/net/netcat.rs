@@ -27,6 +27,8 @@ pub(super) struct Netcat {
     only_connects: bool,
     /// `ncat --recv-only`
     only_receives: bool,
+    /// `ncat --send-only`
+    only_sends: bool,
     is_openbsd: bool,
 }
 
@@ -56,6 +58,7 @@ impl Netcat {
             is_verbose: options.has('v'),
             only_connects: options.has('z'),
             only_receives: options.has_long("--recv-only"),
+            only_sends: options.has_long("--send-only"),
             is_openbsd: context.flavour == Flavour::Gnu,
         })
     }
@@ -131,7 +134,9 @@ impl Guest for Netcat {
         if self.is_verbose {
             out.eprint(&self.describe(None));
         }
-        if let (Some(response), Stage::Sent { is_http }) = (response, self.stage) {
+        if let (Some(response), Stage::Sent { is_http }) =
+            (response.filter(|_| !self.only_sends), self.stage)
+        {
             if is_http {
                 out.print(&http::format_head(&response));
             }

@@ -16,6 +16,7 @@ pub(super) enum Verdict<'s> {
     Respond(HttpResponse),
     Error(u16),
     Proxy(&'s [(String, u32)]),
+    SetDraining(bool),
     Exit,
 }
 
@@ -24,6 +25,7 @@ pub(super) enum Verdict<'s> {
 pub(super) struct Exchange {
     pub(super) request: HttpRequest,
     pub(super) response_headers: Vec<(String, String)>,
+    is_draining: bool,
     root: String,
     /// The groups of the last pattern that matched.
     groups: Vec<String>,
@@ -38,8 +40,9 @@ pub(super) fn set_header(headers: &mut Vec<(String, String)>, name: &str, value:
 }
 
 impl Exchange {
-    pub(super) fn new(request: &HttpRequest) -> Self {
+    pub(super) fn new(request: &HttpRequest, is_draining: bool) -> Self {
         Self {
+            is_draining,
             request: request.clone(),
             response_headers: Vec::new(),
             root: ".".into(),
@@ -63,6 +66,7 @@ impl Exchange {
             Condition::FolderExists(path) => ctx.list(&self.file(&self.expand(path, ctx))).is_ok(),
             Condition::All(parts) => parts.iter().all(|part| self.holds(part, ctx)),
             Condition::Any(parts) => parts.iter().any(|part| self.holds(part, ctx)),
+            Condition::Draining => self.is_draining,
             Condition::Not(inner) => !self.holds(inner, ctx),
         }
     }
@@ -111,6 +115,7 @@ impl Exchange {
                 );
             }
             Action::Proxy(pools) => return Some(Verdict::Proxy(pools)),
+            Action::SetDraining(is_on) => return Some(Verdict::SetDraining(*is_on)),
             Action::Exit => return Some(Verdict::Exit),
         }
         None

@@ -67,6 +67,8 @@ struct WebServer {
     /// A configuration whose names are being resolved.
     loading: Option<Loaded>,
     must_load: bool,
+    /// Whether it has been told to fail its health checks.
+    is_draining: bool,
     exit_at: Option<SimTime>,
     calls: Calls<Client>,
 }
@@ -93,6 +95,7 @@ fn start(dialect: &'static dyn Dialect) -> Started {
         active: None,
         loading: None,
         must_load: true,
+        is_draining: false,
         exit_at: None,
         calls: Calls::default(),
     }))
@@ -147,7 +150,7 @@ impl Guest for WebServer {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let Loaded { settings, balancer } = self.active.as_mut()?;
-        let mut exchange = Exchange::new(request);
+        let mut exchange = Exchange::new(request, self.is_draining);
         let site = settings
             .sites
             .iter()
@@ -171,6 +174,10 @@ impl Guest for WebServer {
             None => Ok(HttpResponse::text(200, "")),
             Some(Verdict::Respond(response)) => Ok(response),
             Some(Verdict::Error(status)) => Ok(self.dialect.error_page(status)),
+            Some(Verdict::SetDraining(is_on)) => {
+                self.is_draining = is_on;
+                Ok(HttpResponse::text(200, "OK\n"))
+            }
             Some(Verdict::Exit) => {
                 // It exits only after the response has gone out.
                 self.exit_at = Some(ctx.now() + LATENCY * 2);
@@ -223,6 +230,11 @@ impl WebServer {
         let ports: Vec<_> =
             settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
         ctx.set_listeners(&ports).map_err(|(port, _)| fail(&self.dialect.bind_error(port), ctx))?;
+        let certificates = settings.certificates.iter();
+        ctx.kernel
+            .sandbox
+            .certificates
+            .extend(certificates.map(|(port, it)| (*port, it.clone().into())));
 
         if !settings.not_modelled.is_empty() {
             let names: Vec<&str> = settings.not_modelled.iter().map(String::as_str).collect();

@@ -4,6 +4,7 @@
 use regex::Regex;
 
 use podlab_engine::{SimDuration, SortedMap, SortedSet};
+use podlab_machine::cri::Certificate;
 
 #[derive(Debug, Default)]
 pub(super) struct Settings {
@@ -13,6 +14,8 @@ pub(super) struct Settings {
     /// resolved for each request.
     pub(super) hosts: Vec<(String, String)>,
     pub(super) logs_requests: bool,
+    /// By port, for those that speak TLS.
+    pub(super) certificates: SortedMap<u16, Certificate>,
     /// Directives that would change responses; the user is told that they do not.
     pub(super) not_modelled: SortedSet<String>,
 }
@@ -43,6 +46,8 @@ pub(super) enum Condition {
     All(Vec<Condition>),
     Any(Vec<Condition>),
     Not(Box<Condition>),
+    /// Since [`Action::SetDraining`].
+    Draining,
 }
 
 pub(super) const ALWAYS: Condition = Condition::All(Vec::new());
@@ -69,6 +74,7 @@ pub(super) enum Action {
     },
     /// Pools and their weights.
     Proxy(Vec<(String, u32)>),
+    SetDraining(bool),
     Exit,
 }
 

@@ -23,6 +23,7 @@ findings! {
         "remove-finalizers" => RemoveFinalizers {},
         "condition" => Condition { object: ObjectKey, condition: String, message: String },
         "nothing-wrong" => NothingWrong { object: ObjectKey },
+        "stand-in" => StandIn { image: String },
         "only-time" => OnlyTime {},
     }
 }

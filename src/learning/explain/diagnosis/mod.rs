@@ -48,6 +48,7 @@ use podlab_engine::Sort;
 
 pub use field::Field;
 pub use message::{Message, Value};
+pub use pod::stand_in_images;
 pub use remedy::{Change, Remedy};
 pub use root::{Culprit, Root};
 pub use subject::{Subject, SubjectError};

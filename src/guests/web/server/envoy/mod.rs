@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use podlab_engine::SimDuration;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
-use podlab_machine::cri::HttpResponse;
+use podlab_machine::cri::{Certificate, HttpResponse};
 use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::parse_duration;
@@ -16,7 +16,9 @@ use serde_json::Value as Json;
 
 use super::Dialect;
 use super::lines::is_among;
-use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
+use super::settings::{
+    ALWAYS, Action, Check, Condition, Member, Pool, Rule, Settings, Site, Text, Value,
+};
 use crate::addresses::is_loopback;
 
 /// The default `timeout` of a route.
@@ -44,9 +46,49 @@ fn read_bootstrap(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<S
 
     let documents = podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())?;
     match documents.first() {
-        Some(document) if document.value.is_object() => parse(&document.value),
+        Some(document) if document.value.is_object() => {
+            let mut settings = parse(&document.value)?;
+            read_certificates(&document.value, &mut settings, ctx)?;
+            Ok(settings)
+        }
         _ => Err("Unable to convert YAML as JSON".into()),
     }
+}
+
+/// A listener speaks TLS with the first certificate of its first chain, if that is in a file.
+fn read_certificates(
+    bootstrap: &Json,
+    settings: &mut Settings,
+    ctx: &mut GuestContext<'_, '_>,
+) -> Result<(), String> {
+    for listener in list(&bootstrap["static_resources"]["listeners"]) {
+        let Some(socket) = first_chain(listener).and_then(|chain| chain.get("transport_socket"))
+        else {
+            continue;
+        };
+        let context = &socket["typed_config"]["common_tls_context"];
+        let pair = list(&context["tls_certificates"]).first().unwrap_or(&Json::Null);
+        let [Some(file), Some(key)] =
+            ["certificate_chain", "private_key"].map(|it| pair[it]["filename"].as_str())
+        else {
+            settings.leave_out("transport_socket");
+            continue;
+        };
+        note_other_fields(context, "tls_certificates", settings);
+
+        let pem = ctx.read(file).map_err(|_| format!("Invalid path: {file}"))?;
+        ctx.read(key).map_err(|_| format!("Invalid path: {key}"))?;
+        let certificate = Certificate::parse_chain(&pem).into_iter().next();
+        let certificate =
+            certificate.ok_or_else(|| format!("Failed to load certificate chain from {file}"))?;
+        settings.certificates.insert(socket_address(listener)?.1, certificate);
+    }
+    Ok(())
+}
+
+/// Only this one is used: `filter_chain_match` is not modelled.
+fn first_chain(listener: &Json) -> Option<&Json> {
+    list(&listener["filter_chains"]).first().or(listener.get("default_filter_chain"))
 }
 
 impl Dialect for Envoy {
@@ -216,12 +258,10 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
 
 fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, String> {
     let (address, port) = socket_address(listener)?;
-    // Only the first chain is used: `filter_chain_match` is not modelled.
-    let chain = list(&listener["filter_chains"]).first().or(listener.get("default_filter_chain"));
-    let chain = chain.ok_or_else(|| {
+    let chain = first_chain(listener).ok_or_else(|| {
         format!("error adding listener '{address}:{port}': no filter chains specified")
     })?;
-    note_other_fields(chain, "name filters", settings);
+    note_other_fields(chain, "name filters transport_socket", settings);
 
     // The last filter of a chain is the one that handles the connection.
     let config =
@@ -257,12 +297,24 @@ fn posted(action: Action, settings: &mut Settings) -> Action {
 }
 
 fn admin(settings: &mut Settings) -> Action {
+    let ready = vec![
+        Rule::new(Condition::Draining, page(503, "DRAINING\n")),
+        Rule::new(ALWAYS, page(200, "LIVE\n")),
+    ];
     let pages = [
-        ("/ready", page(200, "LIVE\n")),
+        ("/ready", Action::First(ready)),
+        ("/healthcheck/fail", posted(Action::SetDraining(true), settings)),
+        ("/healthcheck/ok", posted(Action::SetDraining(false), settings)),
         ("/server_info", page(200, "{\"state\":\"LIVE\"}\n")),
         ("/drain_listeners", posted(page(200, "OK\n"), settings)),
         ("/quitquitquit", posted(Action::Exit, settings)),
-        ("*", page(404, "podlab models only /ready, /server_info and /quitquitquit\n")),
+        (
+            "*",
+            page(
+                404,
+                "podlab models only /ready, /healthcheck/fail, /healthcheck/ok, /server_info and /quitquitquit\n",
+            ),
+        ),
     ];
     Action::First(
         pages.map(|(path, action)| Rule::new(settings.glob(Value::Path, path), action)).into(),

@@ -60,6 +60,7 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_model::{Meta, Pod};
 
 use super::Health;
+use super::any_object::GeneralFinding;
 use super::subject::Subject;
 use super::verdict::Verdict;
 pub(super) use complaint::{at_setting, of_server, or_at_setting, with_listener, with_neighbour};
@@ -86,7 +87,7 @@ pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
         .or_else(|| sandbox::examine(site))
         .or_else(|| container::first_problem(site))
         .unwrap_or_else(|| running::examine(site));
-    let verdict = own_image::with_old_images(site, verdict);
+    let verdict = own_image::with_old_images(site, verdict).note_if(stand_in_note(cluster, pod));
     match component_in(site) {
         // Its spec is a file on the node, so no change through the API helps.
         Some(component) if verdict.health == Health::Unwell => {
@@ -100,6 +101,21 @@ pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
 pub(super) fn is_stand_in(cluster: &Cluster, pod: &Pod) -> bool {
     let mut members = Site::find(cluster, pod).into_iter().flat_map(Site::members);
     members.all(|member| member.current().is_some_and(|it| it.image.info.is_stand_in))
+}
+
+/// The images of a Pod that podlab does not know, and for which stand-ins run.
+#[must_use]
+pub fn stand_in_images(cluster: &Cluster, pod: &Pod) -> Vec<String> {
+    let members = Site::find(cluster, pod).into_iter().flat_map(Site::members);
+    let containers = members.filter_map(|member| member.current());
+    containers
+        .filter(|it| it.image.info.is_stand_in)
+        .map(|it| it.config.image.to_string())
+        .collect()
+}
+
+fn stand_in_note(cluster: &Cluster, pod: &Pod) -> Option<GeneralFinding> {
+    Some(GeneralFinding::StandIn { image: stand_in_images(cluster, pod).into_iter().next()? })
 }
 
 /// The component of the control plane that a static Pod runs.

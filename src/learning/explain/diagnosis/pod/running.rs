@@ -141,7 +141,8 @@ pub(in crate::diagnosis) fn with_trouble_of(
         Some((pod, own)) => Verdict { health: Health::Unwell, is_minor: own.is_minor, ..verdict }
             .because_of(pod_key(pod)),
         None => verdict
-            .note_if(pods.first().and_then(|pod| own_image::rebuilt_in(Site::find(cluster, pod)?))),
+            .note_if(pods.first().and_then(|pod| own_image::rebuilt_in(Site::find(cluster, pod)?)))
+            .note_if(pods.first().and_then(|pod| super::stand_in_note(cluster, pod))),
     }
 }
 
