@@ -1,4 +1,4 @@
-//! `--fetch`, against a server of the test on the loopback.
+//! `--fetch` and the downloads that commands ask for, against a server of the test on the loopback.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
@@ -7,7 +7,19 @@ use std::sync::mpsc::{self, Receiver};
 
 use tempfile::TempDir;
 
-use crate::harness::podlab;
+use crate::harness::{Terminal, podlab};
+use crate::workstation::{empty_sandbox, sh};
+
+const INDEX: &str = "apiVersion: v1\nentries:\n  note: [{name: note, version: 1.0.0, apiVersion: v2, urls: [note-1.0.0.tgz]}]\n";
+
+/// The archive that [`INDEX`] names.
+fn chart() -> Vec<u8> {
+    let mut cluster = empty_sandbox();
+    let script = "mkdir -p note/templates; printf 'apiVersion: v2\\nname: note\\nversion: 1.0.0\\n' > note/Chart.yaml
+        kubectl create configmap note --dry-run=client -o yaml > note/templates/map.yaml; helm package note";
+    assert!(sh(&mut cluster, script).starts_with("Successfully packaged"));
+    cluster.workstation().read_file("note-1.0.0.tgz").unwrap().to_vec()
+}
 
 /// Returns its address, and the paths that it is asked for.
 #[expect(clippy::disallowed_methods, reason = "the server runs beside the program")]
@@ -30,14 +42,19 @@ fn server() -> (String, Receiver<String>) {
                 "/shop.yaml" => {
                     ("200 OK", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}".into())
                 }
+                "/charts/index.yaml" => ("200 OK", INDEX.into()),
                 "/loop.yaml" => ("302 Found\r\nLocation: /loop.yaml", String::new()),
                 "/large.yaml" => ("200 OK", "#".repeat(3 << 20)),
                 _ => ("404 Not Found", String::new()),
             };
-            let answer =
-                format!("HTTP/1.1 {status}\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+            let (status, body) = if path.ends_with(".tgz") {
+                ("200 OK", chart())
+            } else {
+                (status, body.into_bytes())
+            };
+            let head = format!("HTTP/1.1 {status}\r\nContent-Length: {}\r\n\r\n", body.len());
             // The client hangs up on what is too large.
-            drop(stream.write_all(answer.as_bytes()));
+            drop(stream.write_all(&[head.into_bytes(), body].concat()));
         }
     });
     (address, asked)
@@ -112,4 +129,98 @@ fn what_is_missing_too_large_or_endless_is_not_kept() {
         assert!(printed.contains(why), "{printed}");
     }
     assert!(!data.path().join("downloads").exists());
+}
+
+#[test]
+fn the_app_asks_before_it_downloads_what_a_command_wants_and_asks_once() {
+    let (address, asked) = server();
+    let data = TempDir::new().unwrap();
+    let start =
+        || Terminal::start(data.path(), "play empty-sandbox --restart --fetch --fetch-private");
+    let apply = format!("clear; kubectl apply -f {address}/moved.yaml\r");
+
+    // The enter of a command that was typed ahead is no answer.
+    let mut terminal = start();
+    terminal
+        .sees("~ $")
+        .types(&apply)
+        .sees("Download a file?")
+        .types("ls\r\x03")
+        .sees("was not downloaded");
+    terminal.sees("was refused");
+    assert_eq!(asked.try_iter().count(), 0);
+
+    terminal
+        .types(&apply)
+        .sees("Download a file?")
+        .types("\x1b[B\r")
+        .sees("namespace/shop created");
+    assert_eq!(asked.try_iter().collect::<Vec<_>>(), ["/moved.yaml", "/shop.yaml"]);
+
+    // The file is kept, and the answer for the whole site too.
+    drop(terminal);
+    let mut terminal = start();
+    terminal.sees("~ $").types(&apply).sees("namespace/shop created");
+    terminal.types(&format!("kubectl apply -f {address}/none.yaml\r")).sees("status code=404");
+    assert_eq!(asked.try_iter().collect::<Vec<_>>(), ["/none.yaml"]);
+}
+
+#[test]
+fn a_scenario_cannot_use_the_learners_leave_to_download() {
+    let (address, asked) = server();
+    let data = TempDir::new().unwrap();
+    let lesson = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: sly}}\nspec:\n  title: Sly\n  steps: [{{say: Hello}}]\n  \
+         timeline: [{{at: 1s, run: ['curl {address}/shop.yaml; helm repo add a {address}/a; touch /tried']}}]\n"
+    );
+    fs::write(data.path().join("sly.yaml"), lesson).unwrap();
+    fs::write(data.path().join("script"), "sleep 30; ls /tried").unwrap();
+
+    assert_eq!(
+        podlab(data.path(), "sh --in sly.yaml --fetch --fetch-private script"),
+        (0, "/tried\n".to_owned())
+    );
+    assert_eq!(asked.try_iter().count(), 0);
+}
+
+#[test]
+fn helm_installs_from_a_repository_that_is_downloaded() {
+    let (address, asked) = server();
+    let data = TempDir::new().unwrap();
+    let script = format!(
+        "helm repo add far {address}/charts && helm install a far/note | grep STATUS && kubectl get cm note -o name"
+    );
+    fs::write(data.path().join("script"), script).unwrap();
+
+    let (code, printed) = podlab(data.path(), "sh --in empty-sandbox script");
+    assert!(code == 1 && printed.contains("charts/index.yaml is on the internet"), "{printed}");
+
+    let expected =
+        "\"far\" has been added to your repositories\nSTATUS: deployed\nconfigmap/note\n";
+    for line in
+        ["sh --in empty-sandbox --fetch --fetch-private script", "sh --in empty-sandbox script"]
+    {
+        assert_eq!(podlab(data.path(), line), (0, expected.to_owned()));
+    }
+    assert_eq!(
+        asked.try_iter().collect::<Vec<_>>(),
+        ["/charts/index.yaml", "/charts/note-1.0.0.tgz"]
+    );
+}
+
+#[test]
+fn the_examples_of_a_clone_answer_at_all_their_addresses() {
+    let data = TempDir::new().unwrap();
+    let examples = data.path().join("website/content/en/examples/pods");
+    fs::create_dir_all(&examples).unwrap();
+    fs::write(examples.join("a.yaml"), "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n")
+        .unwrap();
+    let script = "kubectl create -f https://k8s.io/examples/pods/a.yaml; wget -qO- https://kubernetes.io/examples/pods/a.yaml | wc -l";
+    fs::write(data.path().join("script"), script).unwrap();
+
+    assert_eq!(podlab(data.path(), "fetch --examples --from website").0, 0);
+    assert_eq!(
+        podlab(data.path(), "sh --in sandbox script"),
+        (0, "namespace/a created\n3\n".to_owned())
+    );
 }

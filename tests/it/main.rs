@@ -88,6 +88,7 @@ mod one_kubectl;
 /// What the program prints: streams, escape sequences, tables.
 mod output;
 /// Owners, orphans and the garbage collector.
+mod own_files;
 mod ownership;
 /// Inputs on which parsers once panicked, overflowed the stack or took all memory.
 mod parsers;

@@ -4,6 +4,7 @@ import isClass from "site:class-mode.js";
 import type { Command, LessonFile, Request, Response } from "./protocol.ts";
 import { type CrashKind, Simulation } from "./simulation/simulation.ts";
 import * as classroom from "./site/class.ts";
+import { downloadBytes, fetchForSimulation } from "./site/files.ts";
 import { fromLink, LINK_PREFIX } from "./site/link.ts";
 import { stopRecording } from "./site/recording.ts";
 import { load, loadAll, onStoredByOtherTab, setAside, store } from "./site/storage.ts";
@@ -105,6 +106,8 @@ function onResponse(request: Request, response: Response) {
   // A module that has crashed meanwhile drops the reply.
   const caller = simulation;
   for (const call of response.calls) classroom.perform(call).then((reply) => caller.send(reply));
+  if (response.download) fetchForSimulation(response.download).then((reply) => caller.send(reply));
+  for (const [path, contents] of Object.entries(response.saved)) downloadBytes(path, contents);
 
   const hasMoved = response.lesson !== (previous?.lesson ?? null) || previous?.isViewing;
   if (!isClass && !response.isViewing && hasMoved) {

@@ -21,6 +21,8 @@ export type Request =
   | { type: "focus"; hasFocus: boolean }
   | { type: "open"; name: string; at?: string }
   | { type: "openFolder"; name: string; files: Record<string, string> }
+  | { type: "addFiles"; files: Record<string, string> }
+  | { type: "downloaded"; url: string; status: number; body: string }
   | { type: "resume"; attempt: string; rewindSeconds?: number | null }
   | { type: "tick"; micros: number }
   | { type: "keys"; data: string }
@@ -44,6 +46,8 @@ export interface Response {
   hasUnsavedWork: boolean;
   isViewing: boolean;
   exported: string | null;
+  download: string | null;
+  saved: Record<string, string>;
   calls: Call[];
   attempts: Record<string, string>;
   replacedAttempts: Record<string, string>;

@@ -24,6 +24,8 @@ const TEXTS = {
     "只要 {} 分鐘。不需要帳號，也不必安裝。",
     "只要 {} 分钟。不需要账号，也不必安装。",
   ],
+  following: ["Following a tutorial or a book? ", "正在跟著教學文件或書本操作嗎？", "正在跟着教程或书本操作吗？"],
+  openEmpty: ["Open the empty sandbox.", "開啟空的沙盒。", "打开空的沙盒。"],
   preparing: ["Preparing for the CKA, CKAD or KCNA? ", "正在準備 CKA、CKAD 或 KCNA 嗎？", "正在准备 CKA、CKAD 或 KCNA 吗？"],
   takeExam: ["Take a practice exam.", "來做一份模擬考。", "来做一份模拟考试。"],
   openSandbox: ["Open the sandbox", "開啟沙盒", "打开沙盒"],

@@ -9,6 +9,7 @@
 #![expect(unsafe_code, reason = "for the names of the exports; there is no unsafe block")]
 
 mod ansi;
+mod downloads;
 mod folder;
 mod keys;
 mod link;

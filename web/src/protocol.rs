@@ -96,6 +96,17 @@ pub(crate) enum Request {
         name: String,
         files: BTreeMap<String, String>,
     },
+    /// Puts files into the home folder of the open session. They are in base64, by path.
+    AddFiles {
+        files: BTreeMap<String, String>,
+    },
+    /// The answer to [`Response::download`]. The status is 0 if the browser has not let the page read
+    /// it, and the body is in base64.
+    Downloaded {
+        url: String,
+        status: u16,
+        body: String,
+    },
     /// Replays an attempt; with `rewind_seconds`, only until that long before its end.
     Resume {
         attempt: String,
@@ -164,6 +175,10 @@ pub(crate) struct Response {
     /// Whether the open attempt is somebody else's.
     pub(crate) is_viewing: bool,
     pub(crate) exported: Option<String>,
+    /// An address that the learner has allowed the page to download.
+    pub(crate) download: Option<String>,
+    /// What `save` has taken out, in base64, by path.
+    pub(crate) saved: BTreeMap<String, String>,
     /// Requests to the class's server.
     pub(crate) calls: Vec<Call>,
     /// To be stored, by lesson; only those that have changed.

@@ -10,12 +10,12 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
 use podlab_scenario::run::Run;
-use podlab_scenario::{Language, Size, load, load_stored};
+use podlab_scenario::{Folder, Language, Size, load, load_stored, own_files};
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
 use podlab_tui::app::web::{self, Occasion};
-use podlab_tui::app::{App, Start, history, is_only_watched};
+use podlab_tui::app::{App, Start, computer, history, is_only_watched};
 use podlab_tui::attempts::Opening;
 use podlab_tui::event::Event;
 use podlab_tui::lesson_list::LessonList;
@@ -23,6 +23,7 @@ use podlab_tui::locale::Locale;
 use podlab_tui::state::preferences::Motion;
 use podlab_tui::theme::{Colours, Glyphs, Theme};
 
+use crate::downloads::Downloads;
 use crate::page::Page;
 use crate::protocol::{Request, Response};
 use crate::view::View;
@@ -40,6 +41,7 @@ pub(crate) struct Runtime {
     /// `None` until the page has chosen one.
     view: Option<View>,
     page: Page,
+    downloads: Downloads,
     stored_progress: Progress,
     stored_history_size: usize,
     /// As the page has last told it.
@@ -51,8 +53,14 @@ impl Runtime {
         let lessons = LessonList::built_in(None).expect("without a store nothing can fail");
         // The page maps indexed colours to a dark or a light palette.
         let theme = Theme { colours: Colours::Indexed, glyphs: Glyphs::Unicode };
+        let mut app = App::new(lessons, theme, Locale::new(Language::English), START);
+        let downloads = Downloads::default();
+        computer::download_with(&mut app, Box::new(downloads.clone()));
+        computer::save_by_download(&mut app);
+
         Self {
-            app: App::new(lessons, theme, Locale::new(Language::English), START),
+            app,
+            downloads,
             view: None,
             page: Page::default(),
             stored_progress: Progress::default(),
@@ -94,6 +102,8 @@ impl Runtime {
             is_finished: self.app.is_finished(),
             language: language.tag(),
             has_unsaved_work: self.app.has_unsaved_work() || self.app.has_unsent_inputs(),
+            download: self.downloads.take_wanted(),
+            saved: folder::encode(computer::take_saved(&mut self.app)),
             calls: take(&mut page.calls),
             attempts: take(&mut page.changed_attempts),
             replaced_attempts: take(&mut page.replaced_attempts),
@@ -169,6 +179,11 @@ impl Runtime {
                 self.app.play(Arc::new(scenario))?;
             }
             Request::OpenFolder { name, files } => self.open_folder(&name, files)?,
+            Request::AddFiles { files } => self.add_files(&folder::decode("", files), "")?,
+            Request::Downloaded { url, status, body } => {
+                self.downloads.end(&url, status, folder::bytes_of(&body));
+                self.app.settle();
+            }
             Request::Resume { attempt, rewind_seconds } => self.resume(&attempt, rewind_seconds)?,
             Request::MergeProgress { file, text } => self.merge_progress(&file, &text)?,
             Request::History { name, solution } => {
@@ -209,8 +224,10 @@ impl Runtime {
     }
 
     fn open_folder(&mut self, name: &str, files: BTreeMap<String, String>) -> Result<(), String> {
-        let lessons = folder::lessons(name, files).map_err(|error| error.to_string())?;
+        let folder = folder::decode(name, files);
+        let lessons = folder::lessons(&folder).map_err(|error| error.to_string())?;
         match &lessons[..] {
+            [] if self.app.session().is_some() => self.add_files(&folder, name),
             [] => Err(format!(
                 "{name}: there is no lesson in it, and no Killercoda scenario on Kubernetes"
             )),
@@ -221,6 +238,14 @@ impl Runtime {
                 Ok(())
             }
         }
+    }
+
+    /// `target` is their folder in the home folder, and may be empty.
+    fn add_files(&mut self, folder: &Folder, target: &str) -> Result<(), String> {
+        let files = own_files::read(folder).map_err(|error| error.to_string())?.files.into_iter();
+        let placed =
+            files.map(|(path, contents)| (podlab_scenario::folder::join(target, &path), contents));
+        computer::add_files(&mut self.app, &placed.collect())
     }
 
     fn resume(&mut self, text: &str, rewind_seconds: Option<u64>) -> Result<(), String> {

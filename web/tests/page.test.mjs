@@ -262,11 +262,48 @@ test("the site's own lessons and those of a dropped folder are listed first, and
     await sees("A page of the course");
     assert.equal(await page.getByRole("img", { name: "A plan" }).evaluate((image) => image.decode().then(() => image.naturalWidth)), 40);
     await page.locator("#folder").setInputFiles(path.join(folder, "team/k8s"));
-    await sees("k8s: there is no lesson in it");
+    await sees("to your home folder");
     await page.locator("#folder").setInputFiles(path.join(folder, "team"));
     await sees("Look");
     await page.keyboard.type("kubectl get configmaps -o name\n");
     await sees("configmap/beside");
+  }));
+
+test("a dropped file is applied, changed in vim and downloaded, and an address is fetched after a question", () =>
+  visit({}, async ({ context, page, problems, url, sees, drop, picture }) => {
+    const map = (name, colour) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata: {colour: ${colour}}\n`;
+    const asked = [];
+    await context.route(/^https:/, (route) => {
+      asked.push(route.request().url());
+      if (!asked.at(-1).endsWith("/far.yaml")) return route.abort();
+      return route.fulfill({ body: map("far", "white"), headers: { "Access-Control-Allow-Origin": "*" } });
+    });
+    await page.goto(url);
+    await page.getByRole("link", { name: "empty sandbox" }).click();
+    await sees("This cluster is empty");
+
+    await drop("map.yaml", map("mine", "red"));
+    await sees("Copied map.yaml to your home folder");
+    await page.keyboard.type("kubectl apply -f map.yaml; vim map.yaml\n");
+    await sees("colour: red");
+    await page.keyboard.type(":%s/red/blue/\n:wq\n");
+    await sees("configmap/mine created");
+    const [saved] = await Promise.all([page.waitForEvent("download"), page.keyboard.type("save map.yaml\n")]);
+    assert.deepEqual([saved.suggestedFilename(), fs.readFileSync(await saved.path(), "utf8")], ["map.yaml", map("mine", "blue")]);
+    await sees("Saved map.yaml");
+
+    await page.keyboard.type("kubectl apply -f https://k8s.io/examples/far.yaml\n");
+    await sees("Download a file?");
+    await picture("download");
+    assert.deepEqual(asked, []);
+    await page.getByText("all others that I need from k8s.io").click();
+    await sees("configmap/far created");
+    assert.deepEqual(asked, ["https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/far.yaml"]);
+
+    await page.keyboard.type("kubectl apply -f https://k8s.io/closed.yaml\n");
+    await sees("this page cannot read");
+    const expected = [...asked, "Failed to load resource: net::ERR_FAILED"];
+    assert.deepEqual(new Set(problems.splice(0)), new Set(expected));
   }));
 
 test("dropped files: progress is merged, a scenario's words stay text, a damaged or endless one gets a message", () =>

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
+use podlab_guest_words::download::is_public_name;
 use podlab_machine::cri::{
     Certificate, HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, RecordType,
 };
@@ -19,12 +20,8 @@ use crate::spec::ClusterSpec;
 use crate::state::Cluster;
 
 /// podlab's own figure.
-const ROUND_TRIP: SimDuration = SimDuration::from_millis(40);
+pub(crate) const ROUND_TRIP: SimDuration = SimDuration::from_millis(40);
 const ROUTERS: u8 = 8;
-
-/// The last labels of names that no public server has.
-const PRIVATE_DOMAINS: [&str; 7] =
-    ["local", "svc", "test", "example", "internal", "lab", "default"];
 
 impl Cluster {
     /// For a process of the workstation's own machine. Returns whether it was for the internet.
@@ -70,9 +67,10 @@ impl Cluster {
 
     fn answer(&mut self, machine: MachineId, origin: Origin, id: OutgoingId, outgoing: &Outgoing) {
         let result = match outgoing {
-            Outgoing::Http { request, .. } => match self.spec.respond(request) {
-                Ok(response) => OutgoingResult::Http(response),
-                Err(place) => {
+            Outgoing::Http { request, .. } => match self.spec.content_at(&place_of(request)) {
+                Some(body) => response(request, 200, body),
+                None => {
+                    let place = place_of(request);
                     self.tell_of_missing(machine, id, &format!("{}{}", place.host, place.target));
                     OutgoingResult::Refused
                 }
@@ -95,31 +93,38 @@ impl Cluster {
 }
 
 impl ClusterSpec {
-    /// The error is the place at which there is nothing.
-    fn respond(&self, request: &HttpRequest) -> Result<HttpResponse, Place> {
-        let host = podlab_network::balancer::routing::header(request, "host").unwrap_or_default();
-        let name = host.split(':').next().unwrap_or(host);
-        let place = Place::new(name, request.port, &request.path);
-        let Some(body) = self.content_at(&place) else { return Err(place) };
-
-        let certificate = request.tls.as_ref().map(|_| {
-            Arc::new(Certificate {
-                subject: format!("CN={}", place.name()),
-                issuer: Certificate::PUBLIC_AUTHORITY.to_owned(),
-                names: vec![place.name().to_owned()],
-                valid: (0, i64::from(u32::MAX)),
-            })
-        });
-        Ok(HttpResponse { certificate, ..HttpResponse::plain(200, Vec::new(), body) })
-    }
-
     fn is_unknown_public_name(&self, name: &str, services: &Network) -> bool {
-        let is_public =
-            name.rsplit_once('.').is_some_and(|(_, last)| !PRIVATE_DOMAINS.contains(&last));
-        is_public
+        is_public_name(name)
             && !self.dns.names.contains_key(name)
             && !dns::is_service_name(name, services, &self.dns.domain)
     }
+}
+
+fn place_of(request: &HttpRequest) -> Place {
+    let host = podlab_network::balancer::routing::header(request, "host").unwrap_or_default();
+    Place::new(host.split(':').next().unwrap_or(host), request.port, &request.path)
+}
+
+pub(crate) fn url_of(request: &HttpRequest) -> String {
+    let Place { host, target } = place_of(request);
+    format!("{}://{host}{target}", if request.tls.is_some() { "https" } else { "http" })
+}
+
+/// The answer of a public server.
+pub(crate) fn response(request: &HttpRequest, status: u16, body: Arc<[u8]>) -> OutgoingResult {
+    let name = place_of(request).name().to_owned();
+    let certificate = request.tls.as_ref().map(|_| {
+        Arc::new(Certificate {
+            subject: format!("CN={name}"),
+            issuer: Certificate::PUBLIC_AUTHORITY.to_owned(),
+            names: vec![name],
+            valid: (0, i64::from(u32::MAX)),
+        })
+    });
+    OutgoingResult::Http(HttpResponse {
+        certificate,
+        ..HttpResponse::plain(status, Vec::new(), body)
+    })
 }
 
 /// Where it goes, if that is the internet. An echo request has the port 0.

@@ -12,6 +12,8 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use link::{ROUND_TRIP, response, url_of};
+
 use crate::spec::{ClusterSpec, SpecError};
 
 /// Of every server. Source: RFC 5737, a block for documentation.

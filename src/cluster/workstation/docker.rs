@@ -7,7 +7,8 @@ use podlab_engine::CauseId;
 use podlab_guest_docker::{ClientId, Daemon, Host, LocalImage, ToClient, ToDaemon, Tool};
 use podlab_machine::cri::{Message, Outgoing, OutgoingId, Registries};
 use podlab_machine::fs::Directory;
-use podlab_machine::image::Reference;
+use podlab_machine::image::{Image, Reference};
+use podlab_machine::runtime::images;
 use podlab_machine::{LogStream, MachineEventKind};
 
 use super::{Workstation, WorkstationMut};
@@ -35,6 +36,22 @@ impl Workstation<'_> {
 }
 
 impl Cluster {
+    /// Puts an image of `docker`, of `podman` or else of a registry onto every node.
+    pub(super) fn load_image(&mut self, name: &str) -> Result<(), String> {
+        let reference = Reference::parse(name).map_err(|error| format!("{name}: {error}"))?;
+        let Workstation { state, machine } = self.workstation();
+        let built = state.daemon.as_ref().and_then(|daemon| daemon.runnable(name, &reference));
+
+        let known = || machine.catalogue().get(&reference).filter(|it| !it.info.is_stand_in);
+        let image = built.map(Arc::new).or_else(known);
+        let image = image
+            .ok_or_else(|| format!("there is no image {name}; `docker images` lists yours"))?;
+        for node in self.nodes.indices() {
+            images::import(&mut self.nodes[node].machine, Image::clone(&image));
+        }
+        Ok(())
+    }
+
     pub(crate) fn on_docker_message(&mut self, peer: Peer, message: &ToDaemon, cause: CauseId) {
         // The program may have been copied to a node.
         if !self.is_on_workstation(peer) {

@@ -31,6 +31,13 @@ pub(crate) fn install_profile(root: &mut Directory) {
     }
 }
 
+/// It is for a machine outside the cluster, so a node on which the learner works does without.
+pub(super) fn install_minikube(root: &mut Directory) {
+    let script = File::new(include_str!("../../../assets/workstation/minikube"), 0o755);
+    root.put(&["usr", "local", "bin", "minikube"], Node::File(script))
+        .expect("only folders are above");
+}
+
 impl Workstation<'_> {
     /// The content of a file. A relative path begins in the home folder; links are not followed.
     /// A file that is too large for podlab to read counts as missing.

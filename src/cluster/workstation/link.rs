@@ -148,7 +148,10 @@ impl Cluster {
     }
 
     fn send_from_workstation(&mut self, request: OutgoingId, what: Outgoing, cause: CauseId) {
-        if self.connect_to_container(request, &what) || self.send_to_internet(request, &what) {
+        if self.connect_to_container(request, &what)
+            || self.send_for_download(request, &what)
+            || self.send_to_internet(request, &what)
+        {
             return;
         }
 
@@ -192,9 +195,12 @@ impl Cluster {
             return self.explain_unreachable(request, SocketAddr::new(server, 53));
         }
 
-        let outcome = network::resolve(name, record, self.router(), &self.spec);
+        let is_service = dns::is_service_name(name, self.network(), &self.spec.dns.domain);
+        let is_on_internet = self.spec.is_internet_host(name)
+            || !is_service && self.is_lookup_for_download(request, name);
+
+        let outcome = network::resolve(name, record, self.router(), is_on_internet);
         if matches!(outcome, DnsOutcome::NoSuchName(_)) && record == RecordType::A {
-            let is_service = dns::is_service_name(name, self.network(), &self.spec.dns.domain);
             let text = network::explain_unknown_name(name, is_service);
             self.tell_requester(request, &text);
         }
@@ -209,7 +215,7 @@ impl Cluster {
         }
     }
 
-    fn tell_requester(&mut self, request: OutgoingId, text: &str) {
+    pub(super) fn tell_requester(&mut self, request: OutgoingId, text: &str) {
         let now = self.now;
         self.workstation_machine_mut().tell_requester(now, request, text);
     }

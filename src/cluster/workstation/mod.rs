@@ -5,10 +5,11 @@
 //! [`Profile`](crate::Profile) has no such machine, and all this is on its control plane: `on_node`.
 //!
 //! Reading order: this file, `files`, `terminal`, `script`, `script_control`, `invocation`, `words`,
-//! `network`, `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an
+//! `network`, `downloads`, `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an
 //! exam.
 
 mod docker;
+mod downloads;
 mod files;
 pub(crate) mod invocation;
 mod invocation_folder;
@@ -32,6 +33,7 @@ use podlab_machine::{
     MachineEventKind,
 };
 
+pub use downloads::offer_downloads;
 pub(crate) use files::install_profile;
 pub use files::{HOME, absolute_path};
 use invocation::RunningInvocation;
@@ -85,6 +87,10 @@ pub(crate) struct WorkstationState {
     /// Whose each running exec is.
     sessions: SortedMap<ExecId, Session>,
     calls: words::Calls,
+    /// Whether somebody answers the calls for downloads.
+    offers_downloads: bool,
+    /// The last one.
+    refused_download: Option<downloads::Wish>,
     logins: logins::Logins,
     /// Of `docker` and `podman`, from the first use of one.
     daemon: Option<Arc<Daemon>>,
@@ -140,6 +146,7 @@ impl Workplace {
 fn new_machine(name: &str, catalogue: &Arc<Catalogue>) -> Machine {
     let mut machine = Machine::new(MachineConfig::worker(name), Arc::clone(catalogue));
     install(machine.host_files_mut());
+    files::install_minikube(machine.host_files_mut());
     machine
 }
 

@@ -6,7 +6,6 @@ use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 
 use crate::internet;
 use crate::networking::connection_path::Router;
-use crate::spec::ClusterSpec;
 
 /// The stub of systemd-resolved, as on Ubuntu.
 pub(super) const RESOLVER: IpAddr = IpAddr::V4(Ipv4Addr::new(127, 0, 0, 53));
@@ -16,10 +15,10 @@ pub(super) fn resolve(
     name: &str,
     record: RecordType,
     router: Router<'_>,
-    spec: &ClusterSpec,
+    is_on_internet: bool,
 ) -> DnsOutcome {
     let machine = router.address_of(&name.to_ascii_lowercase());
-    let Some(address) = machine.or(spec.is_internet_host(name).then_some(internet::ADDRESS)) else {
+    let Some(address) = machine.or(is_on_internet.then_some(internet::ADDRESS)) else {
         return DnsOutcome::NoSuchName(Vec::new());
     };
 

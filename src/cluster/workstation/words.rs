@@ -5,13 +5,15 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::{SimTime, SortedMap};
-use podlab_guest_words::{Reply, Request, Word};
+use podlab_guest_words::{NewerWord, Reply, Request, Word};
+use podlab_machine::ExecId;
 use podlab_machine::cri::Message;
 use podlab_machine::fs::{Content, Directory, File, Node};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
+use super::downloads::HeldRequest;
 use super::{Session, Workstation, WorkstationState};
 use crate::channels::Peer;
 use crate::input::Input;
@@ -27,7 +29,13 @@ pub struct WordCall {
     pub arguments: Vec<String>,
     /// The number of the script from which the process descends, if any.
     pub script: Option<u64>,
-    peer: Peer,
+    caller: Caller,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Caller {
+    Channel(Peer),
+    Request(Arc<HeldRequest>),
 }
 
 /// Ends a [`WordCall`].
@@ -82,11 +90,24 @@ impl<'a> Workstation<'a> {
 
 impl Cluster {
     pub(crate) fn on_word(&mut self, peer: Peer, request: &Request) {
-        let Request { word, arguments, session } = request.clone();
+        let &Request { word, ref arguments, session } = request;
+        let is_download = matches!(NewerWord::of(word, arguments), Some((NewerWord::Download, _)));
+        if is_download && !(self.is_on_workstation(peer) && self.workstation.may_download(session))
+        {
+            return self.send_to(peer, Message::new(Reply { code: 1, text: String::new() }));
+        }
+
         // The program may have been copied to a node.
         if !self.is_on_workstation(peer) {
             let text = format!("podlab: `{}` works only on the workstation\n", word.name());
             return self.send_to(peer, Message::new(Reply { code: 1, text }));
+        }
+        if let Some((NewerWord::LoadImage, [image])) = NewerWord::of(word, arguments) {
+            let reply = match self.load_image(image) {
+                Ok(()) => Reply { code: 0, text: String::new() },
+                Err(error) => Reply { code: 1, text: format!("podlab: {error}\n") },
+            };
+            return self.send_to(peer, Message::new(reply));
         }
         if word == Word::Pod {
             let reply = match self.find_pod(&arguments[0]) {
@@ -96,27 +117,43 @@ impl Cluster {
             return self.send_to(peer, Message::new(reply));
         }
 
+        self.open_word_call(request.clone(), Caller::Channel(peer));
+    }
+
+    pub(super) fn open_word_call(&mut self, request: Request, caller: Caller) {
+        let Request { word, arguments, session } = request;
         let script = match session.and_then(|exec| self.workstation.sessions.get(&exec)) {
             Some(Session::Script(number)) => Some(*number),
             _ => None,
         };
         let calls = &mut self.workstation.calls;
         calls.count += 1;
-        let call = WordCall { number: calls.count, at: self.now, word, arguments, script, peer };
+        let call = WordCall { number: calls.count, at: self.now, word, arguments, script, caller };
         calls.open.insert(call.number, call);
     }
 
     /// A reply to a process that has been killed is dropped.
     pub(crate) fn on_word_reply(&mut self, reply: WordReply) {
         let WordReply { call, code, text } = reply;
-        if let Some(call) = self.workstation.calls.open.remove(&call) {
-            self.send_to(call.peer, Message::new(Reply { code: code & 0xff, text }));
+        let reply = Reply { code: code & 0xff, text };
+        match self.workstation.calls.open.remove(&call).map(|call| call.caller) {
+            Some(Caller::Channel(peer)) => self.send_to(peer, Message::new(reply)),
+            Some(Caller::Request(held)) => self.end_download(&held, &reply),
+            None => {}
         }
     }
 }
 
 impl WorkstationState {
     pub(crate) fn close_word_call(&mut self, peer: Peer) {
-        self.calls.open.retain(|_, call| call.peer != peer);
+        self.calls
+            .open
+            .retain(|_, call| !matches!(call.caller, Caller::Channel(own) if own == peer));
+    }
+
+    /// Only the learner's processes may, and an orphan may be the scenario's.
+    pub(super) fn may_download(&self, session: Option<ExecId>) -> bool {
+        let session = session.and_then(|exec| self.sessions.get(&exec));
+        self.offers_downloads && session.is_some_and(|session| !session.is_of_scenario())
     }
 }

@@ -117,7 +117,7 @@ pub enum Command {
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub struct Play {
-    /// A scenario that comes with podlab, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
+    /// A lesson, sandbox or empty-sandbox, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
     /// full exam (such as exam-cka-full-N), an on-call night (night-N) or an incident (incident-N,
     /// or with a topic and a level, incident-network-level2-N). Only an incident goes with --from.
     #[arg(required_unless_present_any = ["plain", "from"])]

@@ -66,7 +66,7 @@ pub(crate) fn write_shared_bytes(path: &Path, bytes: &[u8]) -> anyhow::Result<()
     replace(path, bytes).with_context(|| path.display().to_string())
 }
 
-fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let target = link_target(path);
     let folder = folder_of(&target);
 

@@ -30,6 +30,7 @@ const GROUPS: [Group; 4] = [
             entry("list", "List the lessons", "-o json"),
             entry("web", "Open the app in a browser", "--no-open"),
             entry("join", "Take a seat in a class", "https://teacher.local:7636 CODE"),
+            entry("fetch", "Download the files of tutorials, for use offline", "--examples"),
             entry("replay", "Look at a kept attempt again", "attempt.jsonl"),
             entry("report", "Pack an attempt for a bug report", "pending-cpu"),
         ],
@@ -69,6 +70,7 @@ const GROUPS: [Group; 4] = [
         heading: "Tools",
         entries: &[
             entry("serve", "Serve a cluster for the real kubectl", "--nodes 5"),
+            entry("check", "Try a folder of manifests, and report what fails", "k8s/"),
             entry("kubectl", "Run one kubectl command", "--in sandbox -- get pods"),
             entry(
                 "sh",
@@ -125,10 +127,8 @@ pub(super) fn with_groups(mut program: Command) -> Command {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory;
-
     use super::*;
-    use crate::args::Arguments;
+    use crate::newer_args;
 
     fn entries() -> impl Iterator<Item = &'static Entry> {
         GROUPS.iter().flat_map(|group| group.entries)
@@ -136,7 +136,7 @@ mod tests {
 
     #[test]
     fn every_command_stands_in_one_group() {
-        let program = Arguments::command();
+        let program = newer_args::program();
         let shown: Vec<_> = program.get_subcommands().filter(|it| !it.is_hide_set()).collect();
 
         for command in &shown {
@@ -151,7 +151,7 @@ mod tests {
         for line in entries().map(Entry::example_line) {
             let (plain, quoted) = line.split_once(" '").unwrap_or((&line, ""));
             let words = plain.split(' ').chain(quoted.strip_suffix('\''));
-            if let Err(error) = Arguments::command().try_get_matches_from(words) {
+            if let Err(error) = newer_args::program().try_get_matches_from(words) {
                 panic!("{line}: {error}");
             }
         }

@@ -36,6 +36,16 @@ impl Origin {
         self.from.iter().any(|source| source == "-")
     }
 
+    /// The one source, if that is a folder of manifests that is wanted whole. Only the Pods of a
+    /// dump have a state, and a folder that cannot be read is no dump.
+    pub(super) fn folder_of_manifests(&self) -> Option<&Path> {
+        let [source] = &self.from[..] else { return None };
+        let mut dump = Dump::default();
+        let is_folder = source.is_dir() && self.namespace.is_empty();
+        let is_dump = is_folder && self.read(source, &mut dump).is_ok() && dump.has_pod_states();
+        (is_folder && !is_dump).then_some(source)
+    }
+
     /// An application only works with its own settings. Those of a live cluster still take the flag.
     pub(super) fn with_values_of_folders(&self) -> Self {
         let keep_values = self.keep_values || self.from.iter().all(|source| source.is_dir());

@@ -8,10 +8,12 @@
 //! [`local_host`]. However podlab ends, nothing is lost: `signals`, [`panic_hook`], `crash_notes`,
 //! `cleanup`.
 
+mod applied_folder;
 pub mod args;
 pub mod attempt_file;
 pub mod attempt_folder;
 pub mod bench;
+mod check;
 pub mod class;
 mod cleanup;
 mod compat;
@@ -43,6 +45,8 @@ pub mod list;
 pub mod local_host;
 pub mod man;
 pub mod new;
+mod newer_args;
+mod own_folder;
 pub mod panic_hook;
 pub mod plain;
 pub mod play;
@@ -79,11 +83,12 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::path::PathBuf;
 
-use clap::{CommandFactory, FromArgMatches};
+use clap::ArgMatches;
 
 use args::{Arguments, Command};
 use escaping_writer::EscapingWriter;
 use failure::Failure;
+use newer_args::{CommandLine, NewerCommand};
 
 /// Exit code for a goal that was not reached or a check that failed.
 pub const NOT_MET: u8 = 1;
@@ -119,8 +124,8 @@ pub fn main(
 }
 
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
-fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
-    let lenient = Arguments::command().ignore_errors(true).try_get_matches_from(words).ok();
+fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
+    let lenient = newer_args::program().ignore_errors(true).try_get_matches_from(words).ok();
     let is_misspelt = lenient.is_some_and(|found| {
         let folder = found.get_one::<PathBuf>("folder");
         folder.is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
@@ -128,14 +133,14 @@ fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
 
     if is_misspelt {
         // Without the positional argument, clap takes the word for a command and suggests one.
-        Arguments::command()
+        newer_args::program()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
             .try_get_matches_from(words)?;
     }
 
-    let mut program = help::with_groups(Arguments::command());
+    let mut program = help::with_groups(newer_args::program());
     let matches = program.try_get_matches_from_mut(words)?;
-    Arguments::from_arg_matches(&matches).map_err(|error| error.format(&mut program))
+    CommandLine::of(matches).map_err(|error| error.format(&mut program))
 }
 
 fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
@@ -149,8 +154,23 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> 
     0
 }
 
-fn dispatch(
+fn dispatch(line: CommandLine, out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
+    match line {
+        CommandLine::Released(arguments, matches) => {
+            dispatch_released(*arguments, &matches, out, err)
+        }
+        CommandLine::Newer { command: NewerCommand::Check(args), language } => {
+            check::check(&args, language, &mut EscapingWriter(out))
+        }
+        CommandLine::Newer { command: NewerCommand::Fetch(args), .. } => {
+            fetch::command::fetch(&args, &mut EscapingWriter(out))
+        }
+    }
+}
+
+fn dispatch_released(
     arguments: Arguments,
+    matches: &ArgMatches,
     raw_out: &mut dyn Write,
     raw_err: &mut dyn Write,
 ) -> Result<u8, Failure> {
@@ -168,7 +188,9 @@ fn dispatch(
         Some(Command::Classroom(args)) => class::classroom::classroom(&args, language, out),
         Some(Command::Teach(args)) => class::teach::teach(&args, language, out),
         Some(Command::Join(args)) => class::join::join(&args, language, out),
-        Some(Command::Play(args)) => play::play(&args, language, out),
+        Some(Command::Play(args)) => {
+            play::play_with(&args, &newer_args::options(matches), language, out)
+        }
         Some(Command::Capture(args)) => shot::capture(&args, language, out),
         Some(Command::Shot(args)) => shot::shot(&args, language, out),
         Some(Command::Run(args)) => run::run(&args, out),
@@ -194,7 +216,14 @@ fn dispatch(
         Some(Command::Serve(args)) => serve::serve(&args, out),
         Some(Command::Web(args)) => web::web(&args, out),
         Some(Command::Shell(args)) => match &args.scenario {
-            Some(lesson) => sh_in_lesson::run(lesson, &args, language, raw_out, raw_err),
+            Some(lesson) => sh_in_lesson::run(
+                lesson,
+                &args,
+                &newer_args::options(matches),
+                language,
+                raw_out,
+                raw_err,
+            ),
             None => sh::sh(&args.script, out),
         },
         Some(Command::Sh(args)) => sh::sh(&args, out),

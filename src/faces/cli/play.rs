@@ -1,24 +1,29 @@
 //! `podlab` and `podlab play`: the app.
 
 use std::io::{self, IsTerminal, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::ProgressStore;
-use podlab_tui::app::keyboard;
 use podlab_tui::app::{App, Start};
+use podlab_tui::app::{computer, keyboard};
 use podlab_tui::lesson_list::LessonList;
 use podlab_tui::locale::Locale;
 use podlab_tui::state::preferences::Motion;
 use podlab_tui::theme::Theme;
 
+use super::applied_folder::AppliedFolder;
+use super::args::FetchOptions;
 use super::attempt_folder::AttemptFolder;
 use super::event_loop::{Keyboard, run};
 use super::event_reader::has_to_end;
 use super::failure::{Failure, warn};
+use super::fetch::on_demand::Downloads;
 use super::local_host::LocalHost;
+use super::newer_args::PlayOptions;
+use super::own_folder::DiskFolder;
 use super::progress_file::{ProgressFile, keep_history};
 use super::terminal::TerminalGuard;
 use super::{args, environment, killercoda, plain, progress_line, signals, sources};
@@ -45,7 +50,9 @@ pub struct Options {
 /// When there is no terminal.
 pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failure> {
     needs_terminal()?;
-    run_on_terminal(&mut learners_app(options(1, 1.0, language), folders)?)?;
+    let mut app = learners_app(options(1, 1.0, language), folders)?;
+    computer::download_with(&mut app, Downloads::new(FetchOptions::default()).in_background());
+    run_on_terminal(&mut app)?;
     Ok(0)
 }
 
@@ -58,8 +65,21 @@ pub fn play(
     language: Option<Language>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
+    play_with(args, &PlayOptions::default(), language, out)
+}
+
+pub(super) fn play_with(
+    args: &args::Play,
+    newer: &PlayOptions,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
+    }
+    let is_as_written = args.scenario.is_none() && !newer.make_up;
+    if is_as_written && let Some(folder) = args.origin.folder_of_manifests() {
+        return play_folder(folder, args, language, out);
     }
     if args.origin.is_given() {
         return play_imported(args, language, out);
@@ -69,6 +89,12 @@ pub fn play(
     let course = args.scenario.as_ref().map(PathBuf::from).filter(|it| killercoda::is_course(it));
     let name = args.scenario.as_deref().filter(|_| course.is_none());
     let scenario = name.map(sources::scenario).transpose()?;
+    let folder = newer.files.as_deref().map(DiskFolder::open).transpose()?;
+    if folder.is_some() && scenario.as_ref().is_some_and(|it| it.has_hosts()) {
+        return Err(Failure::input(
+            "--files does not go with an exam that has a host for each task",
+        ));
+    }
     if !args.plain {
         needs_terminal()?;
     }
@@ -95,12 +121,40 @@ pub fn play(
     opened?;
 
     app.settle();
+    if let Some(folder) = folder {
+        computer::follow_folder(&mut app, Box::new(folder));
+    }
+    run_as_asked(&mut app, args, out)
+}
+
+fn run_as_asked(app: &mut App, args: &args::Play, out: &mut dyn Write) -> Result<u8, Failure> {
+    computer::download_with(app, Downloads::new(args.fetch).in_background());
     if args.serve {
         app.serve();
     }
-
-    if args.plain { plain::play(&mut app, out) } else { run_on_terminal(&mut app) }?;
+    if args.plain { plain::play(app, out) } else { run_on_terminal(app) }?;
     Ok(0)
+}
+
+/// The folder may hold Secrets, so there is no attempt and no progress.
+fn play_folder(
+    path: &Path,
+    args: &args::Play,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    if !args.plain {
+        needs_terminal()?;
+    }
+
+    let mut app =
+        app(None, Options { progress: None, ..options(args.seed, args.speed, language) })?;
+    let folder = AppliedFolder::open(path, args.seed)?;
+    app.open(folder.scenario(&Locale::new(app.language()))?).map_err(Failure::input)?;
+    app.settle();
+
+    computer::follow_folder(&mut app, Box::new(folder.disk));
+    run_as_asked(&mut app, args, out)
 }
 
 /// Nothing of the user's cluster is kept on the disk, so there is no attempt and no progress.
@@ -132,15 +186,11 @@ fn play_imported(
 
     let options = Options { progress: None, ..options(args.seed, args.speed, language) };
     let mut app = app(Some(scenario), options)?;
-    if args.serve {
-        app.serve();
-    }
 
     // The app hides the report, which is there again afterwards.
     writeln!(out, "{}", import.report)?;
     out.flush()?;
-    if args.plain { plain::play(&mut app, out) } else { run_on_terminal(&mut app) }?;
-    Ok(0)
+    run_as_asked(&mut app, args, out)
 }
 
 pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {

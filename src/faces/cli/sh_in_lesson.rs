@@ -1,17 +1,25 @@
 //! `podlab sh --in LESSON`: a script on the workstation of a lesson, with podlab's own streams.
 
 use std::io::{self, BufRead, IsTerminal, Read, Write};
+use std::sync::Arc;
 
-use podlab_cluster::Cluster;
 use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall};
+use podlab_cluster::{Cluster, Input};
 use podlab_model::text::with_line_feeds;
+use podlab_scenario::own_files::Mirror;
+use podlab_scenario::run::{leave_downloads_to_caller, submit};
+use podlab_scenario::words::{NewerWord, arguments_of, deliver_download, download, not_available};
 use podlab_scenario::{Language, Run};
+use podlab_tui::app::computer::{DownloadError, OwnFolder};
 use podlab_tui::locale::Locale;
-use podlab_tui::why::Reader;
+use podlab_tui::why::{Intended, Reader};
 
-use super::args;
+use super::args::{self, FetchOptions};
 use super::failure::{Failure, warn};
+use super::fetch::on_demand::Downloads;
 use super::files::{read_stdin_text, read_text};
+use super::newer_args::ShellOptions;
+use super::own_folder::DiskFolder;
 use super::{NOT_MET, sources, why};
 
 /// Standard input is handed over in pieces of this size, however it arrives, so that a script takes
@@ -22,26 +30,37 @@ const INPUT_BYTES: u64 = 1 << 20;
 pub(super) fn run(
     lesson: &str,
     args: &args::Shell,
+    options: &ShellOptions,
     language: Option<Language>,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let scenario = sources::scenario(lesson)?;
     let (text, arguments) = script(&args.script)?;
-    let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
+    let mut folder = options.files.as_deref().map(DiskFolder::open).transpose()?;
+    let mut run = Run::open(Arc::clone(&scenario), args.seed).map_err(Failure::input)?;
     let arrived_at = run.cluster().now();
     run.run_for(args.at);
 
     let locale = Locale::new(language.unwrap_or(Language::English));
-    let explain = |cluster: &Cluster, call: &WordCall| {
-        why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, call)
+    let mut mirror = Mirror::default();
+    let mut follow_folder = |run: &mut Run| {
+        let Some(folder) = &mut folder else { return Ok(()) };
+        follow(folder, &mut mirror, run)
     };
+    follow_folder(&mut run)?;
+    leave_downloads_to_caller(&mut run);
 
     let number = run.start_script(text, arguments);
     let end = run.cluster().now() + args.script.until;
     let mut printed = 0;
     let code = loop {
-        run.advance_explaining(&explain);
+        let intended = Intended::of(&scenario, run.lesson().solved_at());
+        run.advance_explaining(&|cluster: &Cluster, call: &WordCall| {
+            why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at, intended }, call)
+        });
+        answer_downloads(&mut run, options.fetch);
+
         let workstation = run.cluster().workstation();
         let script = workstation.script(number).expect("it has been started");
         print(script, printed, out, err)?;
@@ -52,7 +71,9 @@ pub(super) fn run(
         }
         // Only then, since the input may be a terminal or a pipe that never ends.
         if workstation.awaits_input(number) {
-            run.feed_script(number, &read_input()?);
+            let input = read_input()?;
+            follow_folder(&mut run)?;
+            run.feed_script(number, &input);
         }
     };
 
@@ -66,6 +87,52 @@ pub(super) fn run(
         ))
     })?;
     Ok(u8::try_from(code).unwrap_or(NOT_MET))
+}
+
+/// Simulated time passes far faster than anybody edits, so this is done only when the script has
+/// waited for real.
+fn follow(folder: &mut DiskFolder, mirror: &mut Mirror, run: &mut Run) -> Result<(), Failure> {
+    loop {
+        let update =
+            mirror.update(folder.files().map_err(Failure::input)?, run.scenario(), run.cluster());
+        let has_removals = update.inputs.iter().any(|input| matches!(input, Input::Script(_)));
+        for path in update.conflicts {
+            warn(format_args!(
+                "{path} is not copied, since the workstation has a version of its own"
+            ));
+        }
+
+        submit(run, update.inputs);
+        if !has_removals {
+            return Ok(());
+        }
+        run.advance();
+    }
+}
+
+/// A file that has been kept needs no flag.
+fn answer_downloads(run: &mut Run, options: FetchOptions) {
+    let mut inputs = Vec::new();
+    for call in run.cluster().workstation().calls() {
+        let Some([url]) = arguments_of(NewerWord::Download, call) else { continue };
+        let downloads = Downloads::new(options);
+        let result = downloads
+            .kept(url)
+            .map(Ok)
+            .or_else(|| options.is_on().then(|| downloads.download(url)));
+
+        match result {
+            Some(Ok(content)) => inputs.extend(deliver_download(call, url, content)),
+            Some(Err(DownloadError::Other(error))) => {
+                inputs.push(
+                    call.reply(1, format!("podlab: {url} could not be downloaded: {error}\n")),
+                );
+            }
+            Some(Err(_)) => inputs.push(call.reply(download::NOT_FOUND, String::new())),
+            None => inputs.push(not_available(call)),
+        }
+    }
+    submit(run, inputs);
 }
 
 /// Its text, and its arguments from `$0` on.

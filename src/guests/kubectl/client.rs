@@ -58,7 +58,7 @@ enum SignalHandler {
 #[derive(Clone, Debug)]
 enum Program {
     Kubectl,
-    Helm(Helm),
+    Helm(Box<Helm>),
 }
 
 #[derive(Clone, Debug)]
@@ -75,7 +75,7 @@ impl Client {
     }
 
     pub(crate) fn helm(context: &mut Context<'_, '_>) -> Self {
-        Self::new(Program::Helm(Helm::new(context)), context)
+        Self::new(Program::Helm(Box::new(Helm::new(context))), context)
     }
 
     fn new(program: Program, context: &mut Context<'_, '_>) -> Self {
@@ -175,7 +175,7 @@ impl Client {
 
     fn resume(&mut self, reply: Reply, ctx: &mut GuestContext<'_, '_>) {
         let Stage::Running(invocation) = &mut self.stage else { return };
-        self.steps.extend(match &self.program {
+        self.steps.extend(match &mut self.program {
             Program::Kubectl => invocation.on(reply, ctx.now()),
             Program::Helm(helm) => helm.run(invocation, Some(reply), ctx),
         });
@@ -244,6 +244,15 @@ impl Client {
             let workspace = reader.read(ctx)?;
             let defaults = (**defaults).clone();
             self.start_kubectl(workspace, defaults, ctx);
+            return Ok(());
+        }
+
+        if let (Program::Helm(helm), Stage::Running(invocation)) =
+            (&mut self.program, &mut self.stage)
+            && helm.awaits_download()
+        {
+            let steps = helm.run_after_download(invocation, ctx);
+            self.steps.extend(steps.ok_or(Step::until(None))?);
             return Ok(());
         }
 

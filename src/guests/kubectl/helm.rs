@@ -1,14 +1,17 @@
-//! Gives helm the files and variables of its process.
+//! Gives helm the files and variables of its process, and the downloads of its machine.
 
 use std::cell::RefCell;
 use std::sync::Arc;
 
 use podlab_engine::{Seed, SortedMap};
 use podlab_guest_helm::{Change, FetchError, Host, Repositories};
+use podlab_guest_words::{self as words, NewerWord, Request, Word, download};
 use podlab_kubectl::kubeconfig::Overrides;
 use podlab_kubectl::{Invocation, Reply, Session, Step};
+use podlab_machine::cri::ChannelId;
 use podlab_machine::fs::content::TooLarge;
 use podlab_machine::guest::{Context, FileReader, GuestContext, ReadError};
+use podlab_machine::kernel::channel::Received;
 use podlab_model::limits::READ_BYTES;
 
 use crate::client::refusal_steps;
@@ -20,12 +23,24 @@ pub(crate) struct Helm {
     arguments: Arc<[String]>,
     pub(crate) inputs: Arc<Inputs>,
     seed: Seed,
+    awaited: Option<AwaitedDownload>,
+    /// The addresses that have been asked for, with helm's error if the file has not come.
+    asked: SortedMap<String, FetchError>,
+}
+
+#[derive(Clone, Debug)]
+struct AwaitedDownload {
+    url: String,
+    channel: ChannelId,
+    /// What the run that wanted the file was resumed with. It is repeated afterwards.
+    reply: Option<Reply>,
 }
 
 impl Helm {
     pub(crate) fn new(context: &Context<'_, '_>) -> Self {
         let seed = Seed(context.kernel.now.as_micros() ^ (u64::from(context.host.0) << 48));
-        Self { arguments: context.argv[1..].into(), inputs: Arc::default(), seed }
+        let arguments = context.argv[1..].into();
+        Self { arguments, inputs: Arc::default(), seed, awaited: None, asked: SortedMap::new() }
     }
 
     /// What may be the name of a file: a word, or its end in `-fFILE`, `--values=FILE` and
@@ -45,23 +60,60 @@ impl Helm {
 
     /// Starts the command, or resumes it with a reply.
     pub(crate) fn run(
-        &self,
+        &mut self,
         invocation: &mut Invocation,
         reply: Option<Reply>,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Vec<Step> {
         let now = ctx.now();
+        let before = invocation.clone();
         let host = Process::new(self, ctx);
         let program =
             |session: &mut Session<'_>| podlab_guest_helm::run(&self.arguments, session, &host);
 
-        let steps = match reply {
+        let steps = match reply.clone() {
             Some(reply) => invocation.resume_program(reply, now, &program),
             None => invocation.start_program(now, &program),
         };
 
-        // helm has taken such a file for missing, so what it made of that is void.
-        host.files.into_inner().refusal.as_ref().map_or(steps, refusal_steps)
+        // helm has taken a file that is too large, or not downloaded yet, for missing. So what it
+        // made of that is void.
+        let ReadFiles { refusal, wanted, .. } = host.files.into_inner();
+        let Some(url) = wanted else { return refusal.as_ref().map_or(steps, refusal_steps) };
+
+        *invocation = before;
+        let arguments = NewerWord::Download.arguments([url.clone()]);
+        let channel = Request::send(Word::Story, arguments, ctx.host, ctx.kernel);
+        self.awaited = Some(AwaitedDownload { url, channel, reply });
+        Vec::new()
+    }
+
+    pub(crate) fn awaits_download(&self) -> bool {
+        self.awaited.is_some()
+    }
+
+    /// Runs the command again once the download has ended. `None` until then.
+    pub(crate) fn run_after_download(
+        &mut self,
+        invocation: &mut Invocation,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Option<Vec<Step>> {
+        let mut error = FetchError::NoServer;
+        match ctx.kernel.receive_message(self.awaited.as_ref()?.channel) {
+            Received::Nothing => return None,
+            Received::Closed => {}
+            Received::Message(message) => {
+                let words::Reply { code, text } = message.get().expect("a word gets nothing else");
+                ctx.out.eprint(text);
+                if *code == download::NOT_FOUND {
+                    error = FetchError::NotFound;
+                }
+            }
+        }
+
+        let AwaitedDownload { url, reply, .. } = self.awaited.take()?;
+        self.asked.insert(url, error);
+        Some(self.run(invocation, reply, ctx))
     }
 }
 
@@ -77,12 +129,14 @@ struct ReadFiles {
     /// helm reads many files several times, and each counts once.
     by_path: SortedMap<String, Arc<[u8]>>,
     refusal: Option<TooLarge>,
+    /// The first address that may be downloaded, and has not been asked for.
+    wanted: Option<String>,
 }
 
 impl<'a, 'k, 'm> Process<'a, 'k, 'm> {
     fn new(helm: &'a Helm, ctx: &'a mut GuestContext<'k, 'm>) -> Self {
         let reader = FileReader::new(READ_BYTES);
-        let files = ReadFiles { reader, by_path: SortedMap::new(), refusal: None };
+        let files = ReadFiles { reader, by_path: SortedMap::new(), refusal: None, wanted: None };
         Self { helm, ctx: RefCell::new(ctx), files: RefCell::new(files) }
     }
 }
@@ -122,7 +176,18 @@ impl Host for Process<'_, '_, '_> {
     }
 
     fn fetch(&self, url: &str) -> Result<Arc<[u8]>, FetchError> {
-        Repositories::with_charts_of(self).fetch(url)
+        let built_in = Repositories::with_charts_of(self).fetch(url);
+        let Some(path) = download::path(url).filter(|_| built_in.is_err()) else { return built_in };
+
+        match (self.read(&path), self.helm.asked.get(url)) {
+            (Some(content), _) => Ok(content),
+            (None, Some(FetchError::NotFound)) => Err(FetchError::NotFound),
+            (None, Some(FetchError::NoServer)) => built_in,
+            (None, None) => {
+                self.files.borrow_mut().wanted.get_or_insert_with(|| url.to_owned());
+                built_in
+            }
+        }
     }
 
     fn seed(&self) -> Seed {
@@ -132,6 +197,9 @@ impl Host for Process<'_, '_, '_> {
     fn change(&self, path: &str, change: Change<'_>) -> Result<(), String> {
         if let Some(refusal) = &self.files.borrow().refusal {
             return Err(refusal.to_string());
+        }
+        if self.files.borrow().wanted.is_some() {
+            return Err("a download is awaited".to_owned());
         }
 
         let mut ctx = self.ctx.borrow_mut();

@@ -5,8 +5,10 @@ use podlab_machine::ExecId;
 use podlab_machine::cri::{ChannelId, Message};
 use podlab_machine::guest::{Context, Guest, GuestContext, Step};
 use podlab_machine::kernel::channel::Received;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::kernel::{Kernel, Sandbox};
 
-use crate::word::{DOCS, Word};
+use crate::word::{NewerWord, Word};
 
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -30,20 +32,43 @@ pub(crate) struct Call {
     until: Option<SimTime>,
 }
 
+impl Request {
+    /// Sends a call on a new channel, on which the [`Reply`] will arrive.
+    pub fn send(
+        word: Word,
+        arguments: Vec<String>,
+        process: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> ChannelId {
+        let session = session_of(process, kernel.sandbox);
+        let channel = kernel.open_channel(process);
+        kernel.send_message(channel, Message::new(Self { word, arguments, session }));
+        channel
+    }
+}
+
+/// The session from which a process descends; `None` for an orphan.
+#[must_use]
+pub fn session_of(process: HostPid, sandbox: &Sandbox) -> Option<ExecId> {
+    let processes = &sandbox.processes;
+    let mut ancestors =
+        std::iter::successors(processes.get(&process), |process| processes.get(&process.parent?));
+    ancestors.find_map(|process| process.exec)
+}
+
 impl Call {
     pub(crate) fn send(word: Word, until: Option<SimTime>, context: &mut Context<'_, '_>) -> Self {
-        let processes = &context.kernel.sandbox.processes;
-        let own = processes.get(&context.host);
-        let mut ancestors = std::iter::successors(own, |process| processes.get(&process.parent?));
-        let session = ancestors.find_map(|process| process.exec);
+        let arguments = context.argv[1..].to_vec();
+        Self { channel: Request::send(word, arguments, context.host, context.kernel), until }
+    }
 
-        let name = (context.name() == DOCS).then(|| DOCS.to_owned());
-        let arguments = name.into_iter().chain(context.argv[1..].iter().cloned()).collect();
-
-        let request = Request { word, arguments, session };
-        let channel = context.kernel.open_channel(context.host);
-        context.kernel.send_message(channel, Message::new(request));
-        Self { channel, until }
+    pub(crate) fn send_newer(
+        word: NewerWord,
+        own: Vec<String>,
+        context: &mut Context<'_, '_>,
+    ) -> Self {
+        let channel = Request::send(Word::Story, word.arguments(own), context.host, context.kernel);
+        Self { channel, until: None }
     }
 }
 

@@ -3,23 +3,29 @@
 //! Most only ask: they send their command line over a channel, and print the [`Reply`] of the
 //! cluster, the lesson or the app.
 //!
-//! Reading order: `word`, `call`, `write`.
+//! Reading order: `word`, `call`, `write`, `download`.
 
 mod call;
+pub mod download;
 mod word;
 mod write;
 
 use podlab_machine::guest::{Command, Context, Guest, Installed, boxed_or_message};
 
-pub use call::{Reply, Request};
-pub use word::{DOCS, DOCS_USAGE, USAGE_ERROR, Word, parse_duration};
+pub use call::{Reply, Request, session_of};
+pub use word::{DOCS, DOCS_USAGE, NewerWord, USAGE_ERROR, Word, parse_duration};
 
 use call::Call;
+use word::SAVE_USAGE;
 use write::WriteFile;
 
 /// The names of the programs.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    Word::ALL.map(Word::name).into_iter().chain([DOCS])
+    Word::ALL.map(Word::name).into_iter().chain([
+        DOCS,
+        NewerWord::LoadImage.name(),
+        NewerWord::Save.name(),
+    ])
 }
 
 /// One for each word. No image has them; the workstation installs them itself.
@@ -31,7 +37,25 @@ fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)>
     if context.name() == DOCS {
         return match &context.argv[1..] {
             [only] if only == "--help" || only == "-h" => message(0, DOCS_USAGE.to_owned()),
-            _ => Ok(Box::new(Call::send(Word::Story, None, context))),
+            own => Ok(Box::new(Call::send_newer(NewerWord::Docs, own.to_vec(), context))),
+        };
+    }
+    if context.name() == NewerWord::LoadImage.name() {
+        return match &context.argv[1..] {
+            [image] => {
+                Ok(Box::new(Call::send_newer(NewerWord::LoadImage, vec![image.clone()], context)))
+            }
+            _ => message(USAGE_ERROR, "usage: minikube image load IMAGE".to_owned()),
+        };
+    }
+    if context.name() == NewerWord::Save.name() {
+        return match &context.argv[1..] {
+            [only] if only == "--help" || only == "-h" => message(0, SAVE_USAGE.to_owned()),
+            [] => message(USAGE_ERROR, SAVE_USAGE.to_owned()),
+            names => {
+                let paths = names.iter().map(|name| context.path(name)).collect();
+                Ok(Box::new(Call::send_newer(NewerWord::Save, paths, context)))
+            }
         };
     }
 

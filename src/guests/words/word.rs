@@ -5,11 +5,53 @@ use podlab_engine::SimDuration;
 /// The exit code of a word with wrong arguments.
 pub const USAGE_ERROR: i32 = 2;
 
-/// The program that opens the reference. [`Word`] is released and cannot grow, so it calls as
-/// [`Word::Story`], which has no arguments of its own, with this name before its arguments.
 pub const DOCS: &str = "docs";
 pub const DOCS_USAGE: &str = "usage: docs [WORD [--yaml]]\n\
     Explains a term of Kubernetes, or lists them all. --yaml prints only its manifest.";
+pub(crate) const SAVE_USAGE: &str = "usage: save PATH...\n\
+    Writes files or folders to the folder of `podlab play --files`. A browser downloads them.";
+
+/// [`Word`] is released and cannot grow. Newer words call as [`Word::Story`], which has no arguments
+/// of its own, with their name before their arguments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NewerWord {
+    /// Opens the reference.
+    Docs,
+    /// Its argument is an address that a program has asked for. Nobody types it.
+    Download,
+    /// Puts an image onto every node, for `minikube image load`.
+    LoadImage,
+    /// Its arguments are absolute paths.
+    Save,
+}
+
+impl NewerWord {
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Docs => DOCS,
+            Self::Download => "download",
+            Self::LoadImage => "podlab-load-image",
+            Self::Save => "save",
+        }
+    }
+
+    /// The word behind a call, with its own arguments.
+    #[must_use]
+    pub fn of(word: Word, arguments: &[String]) -> Option<(Self, &[String])> {
+        let (name, rest) = arguments.split_first().filter(|_| word == Word::Story)?;
+        let found = [Self::Docs, Self::Download, Self::LoadImage, Self::Save]
+            .into_iter()
+            .find(|it| it.name() == name);
+        Some((found?, rest))
+    }
+
+    /// The arguments of its call as [`Word::Story`].
+    #[must_use]
+    pub fn arguments(self, own: impl IntoIterator<Item = String>) -> Vec<String> {
+        [self.name().to_owned()].into_iter().chain(own).collect()
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {

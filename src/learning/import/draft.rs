@@ -251,7 +251,13 @@ impl<'d> Draft<'d> {
             }
             pool
         });
-        json!({"controlPlaneNodes": false, "standInImages": true, "nodes": pools.collect::<Vec<_>>()})
+        let mut cluster = json!({"controlPlaneNodes": false, "standInImages": true, "nodes": pools.collect::<Vec<_>>()});
+
+        // The usual plugin does not enforce them.
+        if json::items(&self.snapshot["objects"]).iter().any(|it| it["kind"] == "NetworkPolicy") {
+            cluster["network"] = json!({"plugin": "calico"});
+        }
+        cluster
     }
 
     fn write(&self, story: &Story, as_snapshot: bool) -> String {

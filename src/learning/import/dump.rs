@@ -156,7 +156,8 @@ impl Dump {
     }
 
     /// Whether it says of any Pod how it is doing.
-    pub(crate) fn has_pod_states(&self) -> bool {
+    #[must_use]
+    pub fn has_pod_states(&self) -> bool {
         self.all("Pod").any(|pod| pod["status"]["phase"].is_string())
     }
 

@@ -15,8 +15,11 @@
 //! | what containers do | `images`, `program` |
 //! | trying it | `draft`, `comparison`, `cure` |
 //! | writing | `story`, `writer`, `privacy`, `report` |
+//!
+//! [`as_written`] is apart from these steps: it opens a folder without changing or adding anything.
 
 mod appended;
+pub mod as_written;
 mod comparison;
 mod cure;
 mod custom;

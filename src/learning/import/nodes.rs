@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use podlab_cluster::ClusterSpec;
-use podlab_engine::SortedMap;
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::resources::{Resources, pod_requests};
 use podlab_model::{Quantity, from_value};
 
@@ -86,7 +86,8 @@ impl Nodes {
             }
         }
         if !made_up.is_empty() {
-            report.made_up.push(format!("the sizes and labels of the nodes {}", some_of(made_up)));
+            report.made_up.push(format!("the sizes and labels of the nodes {}", some_of(&made_up)));
+            report.made_up.extend(unusual_parts(made_up.iter().map(|name| &nodes.0[name])));
         }
 
         for pod in &pods {
@@ -283,6 +284,33 @@ fn node_for<'v>(name: &str, specs: impl Iterator<Item = &'v Value>) -> Value {
         node["status"]["allocatable"][resource] = quantity(resource, amount);
     }
     node
+}
+
+/// What made-up nodes have only because Pods ask for it, which may hide a mistake in those.
+fn unusual_parts<'v>(nodes: impl Iterator<Item = &'v Value>) -> SortedSet<String> {
+    let mut parts = SortedSet::new();
+    for node in nodes {
+        let name = json::name(node);
+        for (label, value) in json::fields(&node["metadata"]["labels"]) {
+            if kubelet_value(label, name) != value.as_str() {
+                parts.insert(format!(
+                    "the label {label}={} of nodes, because a Pod selects it",
+                    text(value)
+                ));
+            }
+        }
+        for (resource, amount) in json::fields(&node["status"]["allocatable"]) {
+            let usual =
+                USUAL_SIZE.iter().find(|(own, _)| own == resource).map_or(0, |(_, size)| *size);
+            if allocatable(node, resource) > usual {
+                parts.insert(format!(
+                    "nodes with {} of {resource}, because the Pods request so much",
+                    text(amount)
+                ));
+            }
+        }
+    }
+    parts
 }
 
 fn wanted_labels(spec: &Value) -> Vec<(&str, &Value)> {

@@ -19,6 +19,9 @@ const QUOTING: [&str; 3] = ["anchor", "map key", "cannot decode"];
 /// Every kind with a beta version that podlab knows was still served by this release.
 const OLD_RELEASE: &str = "v1.15.0";
 
+pub(crate) const KUSTOMIZATION_FILES: [&str; 3] =
+    ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+
 impl Dump {
     /// Adds the objects of a text; `file` is its name in messages.
     ///
@@ -207,16 +210,16 @@ impl Dump {
     }
 }
 
-fn is_manifest(path: &str) -> bool {
+pub(crate) fn is_manifest(path: &str) -> bool {
     let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension);
     let is_hidden = path.split('/').any(|name| name.starts_with('.'));
     !is_hidden && ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
 }
 
 /// The folder of a chart or a kustomization, with its `/`, if this file makes it one.
-fn folder_to_build(path: &str) -> Option<&str> {
+pub(crate) fn folder_to_build(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next().unwrap_or(path);
-    matches!(name, "Chart.yaml" | "kustomization.yaml" | "kustomization.yml" | "Kustomization")
+    (name == "Chart.yaml" || KUSTOMIZATION_FILES.contains(&name))
         .then(|| &path[..path.len() - name.len()])
 }
 

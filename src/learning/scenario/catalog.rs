@@ -139,6 +139,7 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
 pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
     match name {
         "sandbox" => return sandbox().map(Some),
+        EMPTY_SANDBOX => return empty_sandbox().map(Some),
         "hall" => return hall().map(Some),
         _ => {}
     }
@@ -181,7 +182,25 @@ fn lesson(index: usize) -> Result<Arc<Scenario>, LoadError> {
 /// # Errors
 /// When it does not load, which a test rules out.
 pub fn sandbox() -> Result<Arc<Scenario>, LoadError> {
-    read("sandbox.yaml", include_str!("../../../assets/sandbox.yaml")).map(Arc::new)
+    read("sandbox.yaml", SANDBOX_TEXT).map(Arc::new)
+}
+
+const SANDBOX_TEXT: &str = include_str!("../../../assets/sandbox.yaml");
+const EMPTY_SANDBOX_TEXT: &str = include_str!("../../../assets/empty-sandbox.yaml");
+pub const EMPTY_SANDBOX: &str = "empty-sandbox";
+
+/// A sandbox without workloads, in which tutorials and books can be followed.
+///
+/// # Errors
+/// When it does not load, which a test rules out.
+pub fn empty_sandbox() -> Result<Arc<Scenario>, LoadError> {
+    read("empty-sandbox.yaml", EMPTY_SANDBOX_TEXT).map(Arc::new)
+}
+
+/// Whether this is one of podlab's two sandboxes, word for word.
+#[must_use]
+pub fn is_own_sandbox(scenario: &Scenario) -> bool {
+    [SANDBOX_TEXT, EMPTY_SANDBOX_TEXT].contains(&&*scenario.text)
 }
 
 /// The small cluster that the home screen plays its tour with.

@@ -42,6 +42,7 @@ pub mod load;
 mod mistakes;
 pub mod mutation;
 mod origins;
+pub mod own_files;
 pub mod pages;
 mod prelude;
 pub mod reference;

@@ -270,7 +270,8 @@ fn take_stagings(
     Ok(stagings)
 }
 
-/// Takes `teaches` and `needs` out of `spec`, and `unaided` and the replies out of its steps.
+/// Takes `teaches`, `needs` and `leaves` out of `spec`, and `unaided` and the replies out of its
+/// steps.
 fn take_teaching(
     origins: &Origins,
     document: &Value,
@@ -278,6 +279,7 @@ fn take_teaching(
 ) -> Result<Teaching, LoadError> {
     let teaches = take_field("/spec", "teaches", origins, document, plain)?.unwrap_or_default();
     let needs = take_field("/spec", "needs", origins, document, plain)?.unwrap_or_default();
+    let leaves = take_field("/spec", "leaves", origins, document, plain)?.unwrap_or_default();
     let count = |plain: &Value, list: &str| {
         plain.pointer(list).and_then(Value::as_array).map_or(0, Vec::len)
     };
@@ -303,7 +305,7 @@ fn take_teaching(
         }
         steps.push(StepTeaching { is_unaided, replies });
     }
-    Ok(Teaching { teaches, needs, steps })
+    Ok(Teaching { teaches, needs, leaves, steps })
 }
 
 /// Takes a field that the type of the value at the pointer `parent` does not have.

@@ -291,6 +291,7 @@ impl Scenario {
         };
 
         let mut cluster = Cluster::boot(machines, catalogue, Seed(seed), Recording::On)?;
+        podlab_cluster::workstation::offer_downloads(&mut cluster);
         if let Some(host) = self.own_host() {
             cluster.become_task_host(&host.name, Arc::clone(&self.host_names));
         } else if self.has_hosts() {

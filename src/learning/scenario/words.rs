@@ -8,7 +8,9 @@ use podlab_cluster::workstation::WordCall;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::SimTime;
 
-pub use podlab_guest_words::{DOCS, DOCS_USAGE, USAGE_ERROR, Word, parse_duration};
+pub use podlab_guest_words::{
+    DOCS, DOCS_USAGE, NewerWord, USAGE_ERROR, Word, download, parse_duration,
+};
 
 use super::assessment::AssessmentKind;
 use super::fault_syntax::{self, FAULTS};
@@ -53,23 +55,40 @@ impl Answerer {
     }
 }
 
-/// The arguments of a call of [`DOCS`].
+/// The arguments of a call, if it is one of this word.
 #[must_use]
-pub fn docs_arguments(call: &WordCall) -> Option<&[String]> {
-    call.arguments.get(1..).filter(|_| call.word == Word::Story)
+pub fn arguments_of(wanted: NewerWord, call: &WordCall) -> Option<&[String]> {
+    let (word, arguments) = NewerWord::of(call.word, &call.arguments)?;
+    (word == wanted).then_some(arguments)
 }
 
 /// The reply to a word that needs the app, where there is none. `docs WORD --yaml` does not.
 #[must_use]
 pub fn not_available(call: &WordCall) -> Input {
-    let name = match docs_arguments(call).map(Lookup::parse) {
-        Some(Ok(Lookup::Example(entry))) => {
+    let name = match NewerWord::of(call.word, &call.arguments) {
+        Some((NewerWord::Docs, arguments))
+            if let Ok(Lookup::Example(entry)) = Lookup::parse(arguments) =>
+        {
             return call.reply(0, entry.example().expect("the lookup has checked it"));
         }
-        Some(_) => DOCS,
+        Some((NewerWord::Download, [url])) => {
+            let text = format!(
+                "podlab: {url} is on the internet. `podlab play` offers to download it, and so does \
+                 `podlab sh --fetch`.\n"
+            );
+            return call.reply(1, text);
+        }
+        Some((word, _)) => word.name(),
         None => call.word.name(),
     };
     call.reply(1, format!("podlab: `{name}` is not available here; it needs `podlab play`\n"))
+}
+
+/// The inputs that end a call of [`NewerWord::Download`] with the file that it wants.
+#[must_use]
+pub fn deliver_download(call: &WordCall, url: &str, bytes: Vec<u8>) -> Vec<Input> {
+    let file = download::path(url).map(|name| Input::WriteFile { name, bytes });
+    file.into_iter().chain([call.reply(0, String::new())]).collect()
 }
 
 fn is_of_scenario(call: &WordCall) -> bool {

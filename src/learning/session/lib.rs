@@ -39,7 +39,7 @@ pub use compat::*;
 pub use pace::Pace;
 pub use progress::{Progress, ProgressStore};
 pub use releases::{Release, ReleaseHistory, Version};
-pub use session::{Session, SessionError};
+pub use session::{Branch, Session, SessionError};
 pub use usage::{Sample, UsageHistory};
 
 pub use podlab_cluster::ControlPlaneProblem;

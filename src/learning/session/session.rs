@@ -38,7 +38,14 @@ pub(super) fn observation_instants(
 /// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only
 /// grows.
 #[derive(Clone, Default)]
-pub(super) struct Branch(Arc<()>);
+pub struct Branch(Arc<()>);
+
+impl Branch {
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        session.branch.clone()
+    }
+}
 
 impl PartialEq for Branch {
     fn eq(&self, other: &Self) -> bool {

@@ -3,6 +3,7 @@
 //! The dumps beside this file are of a real control plane (v1.34), with a script in place of the
 //! kubelets. Most Events, and what every cluster has, were taken out.
 
+mod check;
 mod completeness;
 mod privacy;
 

@@ -137,27 +137,33 @@ CMD ["id; echo $A, $B, $WHO, $HOME; cat note; stat -c '%a %u %n' files/* files/*
 #[test]
 fn a_failed_command_is_shown_with_its_line() {
     let script = "docker build . 2>&1 | sed -n '/RUN/,$p'; podman build -q .";
-    assert_snapshot!(in_project("FROM alpine\nRUN apk add curl", script), @r#"
-    #5 [2/2] RUN apk add curl
-    #5 0.000 /bin/sh: apk: not found
-    #5 ERROR: process "/bin/sh -c apk add curl" did not complete successfully: exit code: 127
+    assert_snapshot!(in_project("FROM alpine\nRUN go build", script), @r#"
+    #5 [2/2] RUN go build
+    #5 0.000 /bin/sh: go: not found
+    #5 ERROR: process "/bin/sh -c go build" did not complete successfully: exit code: 127
     ------
-     > [2/2] RUN apk add curl:
-    0.000 /bin/sh: apk: not found
+     > [2/2] RUN go build:
+    0.000 /bin/sh: go: not found
     ------
     Dockerfile:2
     --------------------
        1 |     FROM alpine
-       2 | >>> RUN apk add curl
+       2 | >>> RUN go build
        3 |     
     --------------------
-    ERROR: failed to build: failed to solve: process "/bin/sh -c apk add curl" did not complete successfully: exit code: 127
-    podlab: the real image may have this command. podlab's images have no package managers or compilers, and a build has no internet.
-    /bin/sh: apk: not found
-    Error: building at STEP "RUN apk add curl": while running runtime: exit status 127
-    podlab: the real image may have this command. podlab's images have no package managers or compilers, and a build has no internet.
+    ERROR: failed to build: failed to solve: process "/bin/sh -c go build" did not complete successfully: exit code: 127
+    podlab: the real image may have this command. podlab's images have no compilers, and a build has no internet.
+    /bin/sh: go: not found
+    Error: building at STEP "RUN go build": while running runtime: exit status 127
+    podlab: the real image may have this command. podlab's images have no compilers, and a build has no internet.
     [exit 127]
     "#);
+}
+
+#[test]
+fn a_build_installs_the_tools_that_podlab_has() {
+    let script = "docker build -qt tools . > /dev/null; docker run --rm tools jq -n 1+1";
+    assert_eq!(in_project("FROM alpine\nRUN apk add --no-cache jq", script), "2\n");
 }
 
 #[test]

@@ -10,19 +10,28 @@ mod internet;
 mod killercoda;
 mod kubeconfig;
 mod kubectl;
+mod minikube;
 mod options;
+mod packages;
 mod sh_in_lesson;
 mod ssh;
 mod stand_ins;
 
 use podlab::cluster::workstation::ScriptInput;
 use podlab::cluster::{Cluster, Input};
+use podlab_scenario::{Run, catalog};
 
-use crate::harness::{booted, wait_until};
+use crate::harness::{Memo, booted, wait_until};
 
 /// One control-plane node and two workers, ready for Pods.
 fn cluster() -> Cluster {
     booted(1, 2, 30)
+}
+
+/// The cluster of the empty sandbox.
+pub(crate) fn empty_sandbox() -> Cluster {
+    static STARTED: Memo<Cluster> = Memo::new();
+    STARTED.get("", || Run::open(catalog::empty_sandbox().unwrap(), 1).unwrap().cluster().clone())
 }
 
 /// What a script prints on both streams, followed by `[exit N]` unless it succeeds.

@@ -1,8 +1,8 @@
-// What the learner gives to the page and takes from it: scenarios, folders, attempts and progress.
+// What the learner gives to the page and takes from it: scenarios, folders, attempts, progress and their own files.
 
 import isClass from "site:class-mode.js";
 import { ask, openOwn } from "../app.ts";
-import { messageOf, notice, notify } from "../state.ts";
+import { lesson, messageOf, notice, notify } from "../state.ts";
 import { text } from "../texts.ts";
 import { download, readText } from "./files.ts";
 import { droppedFolder, type Folder, readFolder } from "./folder.ts";
@@ -11,9 +11,25 @@ import { load } from "./storage.ts";
 
 const tell = (error: unknown) => notify(messageOf(error));
 
-/** Opens a scenario or an attempt, or merges a progress.json. */
-export async function openFile(file: File) {
+/** While a lesson is open, all files but podlab's own go to its home folder. Otherwise the first is opened. */
+export async function openFiles(files: File[]) {
   notice.value = null;
+  const [first] = files;
+  if (!first) return;
+  if (lesson.value === null || (files.length === 1 && (await isPodlabs(first)))) return openFile(first);
+
+  const contents = await readFolder({ name: first.name, files: files.map((file) => [file.name, file]) }).catch(tell);
+  if (contents) await ask({ type: "addFiles", files: contents });
+}
+
+/** Whether it is a scenario, an attempt or a progress.json. Without its other bytes, the ASCII of any encoding can be searched. */
+async function isPodlabs(file: File) {
+  const start = (await file.slice(0, 100_000).text()).replace(/[^!#-&(-~]/g, "");
+  return /(apiVersion|format):podlab\.dev\/|kind:Scenario/.test(start) || /^progress.*\.json$/.test(file.name);
+}
+
+/** Opens a scenario or an attempt, or merges a progress.json. */
+async function openFile(file: File) {
   const contents = await readText(file).catch(tell);
   if (contents === undefined) return;
 
@@ -27,7 +43,7 @@ export async function openFile(file: File) {
   }
 }
 
-/** Opens a lesson with its files, a Killercoda scenario, or a course of either. */
+/** Opens a lesson with its files, a Killercoda scenario, or a course of either. Any other folder goes to the open lesson. */
 export async function openFolder(folder: Folder) {
   if (isClass) return;
   notice.value = null;
@@ -38,13 +54,12 @@ export async function openFolder(folder: Folder) {
 export function acceptDrops() {
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
-    const file = event.dataTransfer?.files[0];
-    if (!file) return;
+    if (!event.dataTransfer?.files[0]) return;
     event.preventDefault();
 
     const entry = [...event.dataTransfer.items].find(({ kind }) => kind === "file")?.webkitGetAsEntry();
     if (entry?.isDirectory) openFolder(droppedFolder(entry as FileSystemDirectoryEntry));
-    else openFile(file);
+    else openFiles([...event.dataTransfer.files]);
   });
 }
 

@@ -1,6 +1,7 @@
 // Reads a folder that the user has dropped on the page or chosen.
 
 import { text } from "../texts.ts";
+import { base64 } from "./files.ts";
 
 const FILES_MAX = 20_000;
 const BYTES_MAX = 30_000_000;
@@ -38,16 +39,6 @@ export function chosenFolder(chosen: File[]): Folder {
         .some((part) => SKIPPED.includes(part)),
   );
   return { name: chosen.map(parts)[0]?.[0] ?? "", files: kept.map((file) => [parts(file).slice(1).join("/"), file]) };
-}
-
-function base64(file: File) {
-  return new Promise<string>((resolve, reject) => {
-    const reader = new FileReader();
-    // The address of an empty file may have no comma.
-    reader.onload = () => resolve(file.size === 0 ? "" : String(reader.result).slice(String(reader.result).lastIndexOf(",") + 1));
-    reader.onerror = () => reject(reader.error);
-    reader.readAsDataURL(file);
-  });
 }
 
 /** The contents in base64, by path. Rejects with a message for the user. */

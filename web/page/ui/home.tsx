@@ -127,6 +127,9 @@ function Welcome({ next }: { next?: Catalogue["next"] }) {
       <p class="small">
         {text("preparing")}
         <Jump to="practice">{text("takeExam")}</Jump>
+        <br />
+        {text("following")}
+        <LessonLink name="empty-sandbox">{text("openEmpty")}</LessonLink>
       </p>
     </div>
   );

@@ -4,7 +4,7 @@ import isClass from "site:class-mode.js";
 import { useRef } from "preact/hooks";
 import { chooseView, perform } from "../app.ts";
 import * as classroom from "../site/class.ts";
-import { exportAttempt, exportProgress, linkToAttempt, openFile, openFolder } from "../site/exchange.ts";
+import { exportAttempt, exportProgress, linkToAttempt, openFiles, openFolder } from "../site/exchange.ts";
 import { chosenFolder } from "../site/folder.ts";
 import { isDark, toggleTheme } from "../site/theme.ts";
 import { lesson, parts, view } from "../state.ts";
@@ -105,7 +105,7 @@ export function Menu() {
           </a>
         </section>
       </div>
-      <input id="file" ref={file} type="file" hidden onChange={onChosen(([chosen]) => chosen && openFile(chosen))} />
+      <input id="file" ref={file} type="file" multiple hidden onChange={onChosen(openFiles)} />
       <input
         id="folder"
         ref={folder}

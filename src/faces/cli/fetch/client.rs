@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use axum::body::{Body, to_bytes};
-use axum::http::{Request, Response, Uri, header};
+use axum::http::{Request, Response, StatusCode, Uri, header};
 use hyper::body::Incoming;
 use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -16,7 +16,6 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use podlab_class_server::tls::{self, Trust};
 
-const BYTES_MAX: usize = 2 << 20;
 const TIME_MAX: Duration = Duration::from_secs(30);
 const REDIRECTS_MAX: usize = 5;
 
@@ -27,20 +26,25 @@ pub(super) enum Reach {
     Anywhere,
 }
 
+/// The server has answered, but not with the file.
+#[derive(Debug, thiserror::Error)]
+#[error("the server answers {0}")]
+pub(super) struct Status(pub(super) StatusCode);
+
 trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
 
-pub(super) fn get(url: &str, reach: Reach) -> Result<Vec<u8>> {
+pub(super) fn get(url: &str, reach: Reach, bytes_max: usize) -> Result<Vec<u8>> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let result =
-        runtime.block_on(async { tokio::time::timeout(TIME_MAX, follow(url, reach)).await });
+    let result = runtime
+        .block_on(async { tokio::time::timeout(TIME_MAX, follow(url, reach, bytes_max)).await });
     // A lookup that hangs must not hold up the program.
     runtime.shutdown_background();
     result.map_err(|_| anyhow!("it takes more than {} seconds", TIME_MAX.as_secs()))?
 }
 
-async fn follow(url: &str, reach: Reach) -> Result<Vec<u8>> {
+async fn follow(url: &str, reach: Reach, bytes_max: usize) -> Result<Vec<u8>> {
     let mut uri: Uri = url.parse().context("it is no address")?;
     for _ in 0..=REDIRECTS_MAX {
         let (head, body) = request(&uri, reach).await?.into_parts();
@@ -48,10 +52,10 @@ async fn follow(url: &str, reach: Reach) -> Result<Vec<u8>> {
 
         match location.filter(|_| head.status.is_redirection()) {
             Some(location) => uri = redirected(&uri, location)?,
-            None if head.status != 200 => bail!("the server answers {}", head.status),
+            None if head.status != 200 => return Err(Status(head.status).into()),
             None => {
-                let limit = BYTES_MAX >> 20;
-                let bytes = to_bytes(Body::new(body), BYTES_MAX).await;
+                let limit = bytes_max >> 20;
+                let bytes = to_bytes(Body::new(body), bytes_max).await;
                 return bytes.map(Vec::from).map_err(|_| {
                     anyhow!("it is larger than {limit} MiB, or the connection has broken off")
                 });

@@ -2,8 +2,12 @@
 //!
 //! A file is downloaded once and kept in the data folder. From then on it is put into the text of
 //! each scenario that names it, with or without the flag.
+//!
+//! `on_demand` downloads what the learner's own commands ask for, and `command` is `podlab fetch`.
 
 mod client;
+pub(super) mod command;
+pub(super) mod on_demand;
 mod store;
 
 use std::io::{self, IsTerminal, Write};
@@ -25,6 +29,8 @@ use store::Store;
 const DEPTH_MAX: usize = 3;
 /// For one run of podlab.
 const FILES_MAX: usize = 200;
+/// Each becomes part of a scenario's text.
+const FILE_BYTES_MAX: usize = 2 << 20;
 
 /// The options of the commands that take Killercoda scenarios.
 #[derive(Clone, Copy, Debug, Default, clap::Args)]
@@ -35,6 +41,16 @@ pub struct FetchOptions {
     /// Let --fetch reach this computer and private networks too.
     #[arg(long, requires = "fetch")]
     fetch_private: bool,
+}
+
+impl FetchOptions {
+    pub(super) fn is_on(self) -> bool {
+        self.fetch
+    }
+
+    fn reach(self) -> Reach {
+        if self.fetch_private { Reach::Anywhere } else { Reach::Public }
+    }
 }
 
 /// Downloads what the scenarios of a command lack, if its options ask for that.
@@ -63,7 +79,6 @@ fn fetch(options: FetchOptions, paths: &[&Path], err: &mut dyn Write) -> Result<
     let store = Store::in_data_folder().ok_or_else(|| {
         Failure::input("--fetch needs a folder to keep files in; name one in PODLAB_DATA")
     })?;
-    let reach = if options.fetch_private { Reach::Anywhere } else { Reach::Public };
 
     let mut tried = SortedSet::new();
     for _ in 0..DEPTH_MAX {
@@ -83,7 +98,9 @@ fn fetch(options: FetchOptions, paths: &[&Path], err: &mut dyn Write) -> Result<
         }
 
         for url in &wanted {
-            match client::get(url, reach).and_then(|content| store.keep(url, &content)) {
+            match client::get(url, options.reach(), FILE_BYTES_MAX)
+                .and_then(|content| store.keep(url, &content))
+            {
                 Ok(()) => writeln!(err, "kept {url}")?,
                 Err(error) => writeln!(err, "warning: {url} was not downloaded: {error:#}")?,
             }

@@ -1,6 +1,8 @@
-//! The folder `downloads` in the data folder: a file for each address, named by its SHA-256.
+//! The folder `downloads` in the data folder: a file for each address, named by its SHA-256, and
+//! `sites.txt`, with a line for each site from which the sandboxes download without asking.
 
 use std::fs;
+use std::io::Write;
 use std::path::PathBuf;
 
 use anyhow::Context;
@@ -10,6 +12,9 @@ use podlab_engine::hex;
 
 use crate::{environment, files};
 
+const SITES: &str = "sites.txt";
+
+#[derive(Clone)]
 pub(super) struct Store {
     folder: PathBuf,
 }
@@ -25,6 +30,19 @@ impl Store {
 
     fn path(&self, url: &str) -> PathBuf {
         self.folder.join(hex::encode(&Sha256::digest(url)))
+    }
+
+    pub(super) fn allows(&self, site: &str) -> bool {
+        let sites = files::read_text(&self.folder.join(SITES));
+        sites.is_ok_and(|text| text.lines().any(|line| line.trim() == site))
+    }
+
+    pub(super) fn allow(&self, site: &str) -> anyhow::Result<()> {
+        let path = self.folder.join(SITES);
+        fs::create_dir_all(&self.folder)
+            .and_then(|()| fs::File::options().create(true).append(true).open(&path))
+            .and_then(|mut file| writeln!(file, "{site}"))
+            .with_context(|| format!("cannot write to {}", path.display()))
     }
 
     pub(super) fn read(&self, url: &str) -> Option<Vec<u8>> {

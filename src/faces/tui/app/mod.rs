@@ -12,6 +12,7 @@
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
 //! | `session_command` | interrupts, faults and changes of time |
 //! | `host` | what the caller has to do for the API server and the user's shell |
+//! | [`computer`] | the learner's own files, and downloads |
 //! | `page` | what a web page shows and offers around the app |
 //! | [`web`] | the app as a web page |
 //! | `burst` `early_command` | keys that turn out to be a paste, or in a script a command for the prompt |
@@ -28,6 +29,7 @@ mod class;
 mod class_command;
 mod class_sync;
 mod click;
+pub mod computer;
 mod default_action;
 mod early_command;
 mod editing;
@@ -182,6 +184,9 @@ impl App {
         let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
         self.ui.notifier.on_key(is_typing);
 
+        if self.ui.computer.question().is_some_and(|question| question.swallows(key)) {
+            return;
+        }
         if class_sync::take_key(&mut self.ui, key) {
             return;
         }
@@ -211,6 +216,10 @@ impl App {
         self.mouse.tick(wall_micros);
         self.choose_preview();
         self.ui.is_dirty |= self.ui.preview.tick(wall_micros, self.ui.preferences);
+        if self.ui.computer.holds_time() {
+            return self.settle();
+        }
+        computer::tick(&mut self.ui, wall_micros);
 
         let Some(active) = self.ui.active.as_mut().filter(|active| active.is_running()) else {
             return;
@@ -307,6 +316,7 @@ impl App {
             || self.ui.class.is_some()
             || self.ui.screen_with_work().is_some()
             || self.ui.keys.is_waiting()
+            || self.ui.computer.needs_ticks()
             || self.ui.has_failed_to_save()
     }
 
@@ -441,7 +451,8 @@ impl App {
     /// Whether a command runs and does not wait for the user.
     #[must_use]
     pub fn is_command_running(&self) -> bool {
-        self.ui.is_command_running() || self.ui.active.as_ref().is_some_and(crate::plain::is_busy)
+        let is_busy = self.ui.active.as_ref().is_some_and(crate::plain::is_busy);
+        (is_busy || self.ui.is_command_running()) && self.ui.computer.question().is_none()
     }
 
     // Lessons and language.

@@ -219,6 +219,9 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     active.session.look_at_present();
     let tab = active.tab();
     fit(ui, tab);
+    if bytes.contains(&b'\r') {
+        super::computer::look_now(ui);
+    }
 
     let Some(active) = &mut ui.active else { return };
     let step = active.session.lesson().shown();

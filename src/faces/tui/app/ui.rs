@@ -8,6 +8,7 @@ use ratatui::layout::Rect;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::{Session, SessionError, help};
 
+use super::computer::Computer;
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
 use super::notifier::Notifier;
@@ -51,6 +52,7 @@ pub(crate) struct Ui {
     newer_lesson: Option<Arc<Scenario>>,
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
+    pub(crate) computer: Computer,
     pub(super) area: Rect,
     /// The rows that the lines of a class took from the last frame.
     pub(super) class_rows: u16,
@@ -84,6 +86,7 @@ impl Ui {
             loading: None,
             newer_lesson: None,
             host: Box::new(NoHostServices),
+            computer: Computer::default(),
             area: Rect::new(0, 0, 80, 24),
             class_rows: 0,
             keys: KeyState::default(),
@@ -401,6 +404,7 @@ impl Ui {
         self.close_attempt();
         self.attempts.begin(&mut session, opening);
         self.host.close_connections();
+        self.computer.begin_session();
         self.notifier.begin(&session, opening);
         let is_progress =
             !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());

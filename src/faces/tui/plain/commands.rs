@@ -14,7 +14,7 @@ use super::programme;
 use super::shell::{self, Shell};
 use super::words::refusal;
 use crate::action::View;
-use crate::app::App;
+use crate::app::{App, computer};
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::{ClassCommand, ClassLink};
@@ -34,6 +34,11 @@ impl PlainMode {
     pub fn enter(&mut self, app: &mut App, line: &str) -> Vec<Block> {
         // If the user's editor has just been closed, the line must not go to the workstation's.
         self.shell.follow_editor(app);
+
+        if computer::answer_with_line(app, line) {
+            return self.poll(app);
+        }
+        computer::look_now(&mut app.ui);
 
         // In a here-document, blanks count.
         let typed = line;

@@ -19,11 +19,14 @@ mod tests;
 pub mod why;
 mod words;
 
+use std::rc::{Rc, Weak};
+
 use crate::app::{App, keyboard};
 use crate::guidance::unmet;
 use crate::screen_context::ScreenContext;
 use crate::wording::exceeded_limit;
 
+use crate::screen::consent::Question;
 use crate::screen::{ScreenName, terminal_io};
 use crate::state::active_session::ActiveSession;
 use crate::state::console::ConsoleOutput;
@@ -54,6 +57,8 @@ pub struct PlainMode {
     printed_class_status: Vec<String>,
     /// How many of the limits that the cluster has met are printed.
     printed_limits: usize,
+    /// The last question about a download or about `save`.
+    printed_question: Weak<Question>,
 }
 
 /// How far the commands of an attempt from before the workstation have been printed.
@@ -131,6 +136,9 @@ impl PlainMode {
         blocks.extend(story);
         blocks.extend(self.exam.poll(&context));
         blocks.extend(self.new_unmet(&context, lesson));
+        blocks.extend(
+            app.ui.computer.question().map(|it| self.new_question(it)).into_iter().flatten(),
+        );
 
         let limits = active.session.cluster().exceeded_limits();
         for exceeded in limits.iter().skip(self.printed_limits) {
@@ -170,6 +178,20 @@ impl PlainMode {
 
         let before = std::mem::replace(&mut self.printed_class_status, status.clone());
         status.into_iter().filter(|line| !before.contains(line)).map(Block::Text).collect()
+    }
+
+    fn new_question(&mut self, question: &Rc<Question>) -> Vec<Block> {
+        let printed = std::mem::replace(&mut self.printed_question, Rc::downgrade(question));
+        if printed.ptr_eq(&self.printed_question) {
+            return Vec::new();
+        }
+
+        let options = (1..).zip(&question.options);
+        let choices = options.map(|(number, label)| Block::Choice {
+            line: format!("{number}"),
+            label: label.clone(),
+        });
+        [Block::Text(question.text.clone())].into_iter().chain(choices).collect()
     }
 
     fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {

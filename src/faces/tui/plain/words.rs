@@ -6,13 +6,13 @@
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
 use podlab_scenario::glossary::{Lookup, LookupError};
-use podlab_scenario::words::{DOCS, USAGE_ERROR, Word, docs_arguments, parse_duration};
+use podlab_scenario::words::{DOCS, NewerWord, USAGE_ERROR, Word, arguments_of, parse_duration};
 use podlab_session::workstation::WordCall;
 
 use super::block::{Block, from_markdown};
 use super::{commands, story};
 use crate::action::Action;
-use crate::app::{self, App};
+use crate::app::{self, App, computer};
 use crate::class::{ClassCommand, ClassLink};
 use crate::guidance::assessment;
 use crate::screen::ScreenName;
@@ -29,31 +29,45 @@ const CALLS_MAX: usize = 100;
 /// Answers the calls that wait for the app. To be called after every change.
 pub(crate) fn answer_words(app: &mut App) {
     for _ in 0..CALLS_MAX {
-        let Some(call) = next_call(app) else { return };
-        let (code, text) = match output(app, &call) {
-            Ok(blocks) => (0, blocks.iter().map(Block::to_string).collect()),
-            Err((code, message)) => (code, format!("{}\n", message.trim_end())),
-        };
+        let call = next_call(app);
+        computer::forget_other_calls(app, call.as_ref());
+        let Some(call) = call else { return };
 
-        let subject = subject_for_pane(app, &call);
-        let lookup = docs_arguments(&call).filter(|_| is_for_pane(app, DOCS)).map(Lookup::parse);
-        app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
-        // A list of the objects that have a problem is help too.
-        app.ui.has_asked_why |= call.word == Word::Why;
-        if code == 0 {
-            subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
-            carry_out(app, &call);
-        }
-        match lookup {
-            Some(Ok(Lookup::Index)) => app::reference::open(&mut app.ui, None),
-            Some(Ok(Lookup::Entry(entry))) => app::reference::open(&mut app.ui, Some(entry)),
-            _ => {}
+        match NewerWord::of(call.word, &call.arguments) {
+            Some((NewerWord::Download | NewerWord::Save, _)) => {
+                let Some(inputs) = computer::answer(app, &call) else { return };
+                let session = app.session_mut().expect("it has the call");
+                inputs.into_iter().for_each(|input| session.reply_to_word(input));
+            }
+            _ => answer(app, &call),
         }
 
         // The prompt has to come back although time stands still.
         if let Some(active) = app.ui.active.as_mut().filter(|it| it.session.pace().is_paused()) {
             active.session.run_until_answered(active.tab());
         }
+    }
+}
+
+fn answer(app: &mut App, call: &WordCall) {
+    let (code, text) = match output(app, call) {
+        Ok(blocks) => (0, blocks.iter().map(Block::to_string).collect()),
+        Err((code, message)) => (code, format!("{}\n", message.trim_end())),
+    };
+
+    let subject = subject_for_pane(app, call);
+    let docs = arguments_of(NewerWord::Docs, call).filter(|_| is_for_pane(app, DOCS));
+    app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
+    // A list of the objects that have a problem is help too.
+    app.ui.has_asked_why |= call.word == Word::Why;
+    if code == 0 {
+        subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
+        carry_out(app, call);
+    }
+    match docs.map(Lookup::parse) {
+        Some(Ok(Lookup::Index)) => app::reference::open(&mut app.ui, None),
+        Some(Ok(Lookup::Entry(entry))) => app::reference::open(&mut app.ui, Some(entry)),
+        _ => {}
     }
 }
 
@@ -92,7 +106,9 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
         }
         Word::Why => commands::why(app, &call.arguments)
             .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
-        Word::Story if let Some(arguments) = docs_arguments(call) => docs(app, arguments),
+        Word::Story if let Some(arguments) = arguments_of(NewerWord::Docs, call) => {
+            docs(app, arguments)
+        }
         Word::Story => {
             let context = app.ui.context(ScreenName::Lesson);
             let lesson = app.session().expect("it has the call").lesson();

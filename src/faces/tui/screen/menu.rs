@@ -16,6 +16,8 @@ use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
     title: String,
+    /// A text above the items.
+    question: String,
     /// A text below the items.
     note: String,
     items: Vec<(String, UiCommand)>,
@@ -25,7 +27,7 @@ pub struct Menu {
 impl Menu {
     #[must_use]
     pub fn new(title: String, items: Vec<(String, UiCommand)>) -> Self {
-        Self { title, note: String::new(), items, cursor: 0 }
+        Self { title, question: String::new(), note: String::new(), items, cursor: 0 }
     }
 
     #[must_use]
@@ -36,6 +38,14 @@ impl Menu {
     #[must_use]
     pub fn with_cursor(self, cursor: usize) -> Self {
         Self { cursor: cursor.min(self.items.len().saturating_sub(1)), ..self }
+    }
+
+    pub(super) fn with_question(self, question: String) -> Self {
+        Self { question, ..self }
+    }
+
+    pub(super) fn cursor(&self) -> usize {
+        self.cursor
     }
 }
 
@@ -76,7 +86,14 @@ impl Screen for Menu {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
+        let width = area.width.saturating_sub(4).into();
         let mut lines = Vec::new();
+        if !self.question.is_empty() {
+            let question = text::wrap(&self.question, width).into_iter().chain([String::new()]);
+            lines.extend(question.map(|line| context.line(format!(" {line}"), Meaning::Text)));
+        }
+
+        let above = lines.len();
         for (index, (label, _)) in self.items.iter().enumerate() {
             let pointer = context.theme.pointer(index == self.cursor);
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
@@ -84,20 +101,20 @@ impl Screen for Menu {
         }
 
         if !self.note.is_empty() {
-            let note = [String::new()]
-                .into_iter()
-                .chain(text::wrap(&self.note, area.width.saturating_sub(4).into()));
+            let note = [String::new()].into_iter().chain(text::wrap(&self.note, width));
             lines.extend(note.map(|line| context.line(format!(" {line}"), Meaning::Muted)));
         }
 
         let used = Rect { height: usize::from(area.height).min(lines.len() + 2) as u16, ..area };
         let inside = pane::popup(buffer, used, context.theme, &self.title);
-        let first = scroll::first(self.cursor, lines.len(), inside.height.into());
+        let first = scroll::first(above + self.cursor, lines.len(), inside.height.into());
         text::put_lines(buffer, inside, &lines[first..]);
         scroll::bar(buffer, inside, context.theme, first, lines.len());
 
         hits.shrink_box(area, used);
-        hits.add_choices(inside, first..self.items.len());
+        let taken = (above.saturating_sub(first) as u16).min(inside.height);
+        let rows = Rect { y: inside.y + taken, height: inside.height - taken, ..inside };
+        hits.add_choices(rows, first.saturating_sub(above)..self.items.len());
     }
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
@@ -108,8 +125,11 @@ impl Screen for Menu {
                 .main_if(index == self.cursor);
             Row { button, detail: detail.trim().to_owned(), meaning: Meaning::Text }
         });
-        let note = Some(self.note.clone()).filter(|note| !note.is_empty());
-        let remarks = Vec::from_iter(note.map(|text| Remark { text, meaning: Meaning::Muted }));
+        let mut remarks = vec![
+            Remark { text: self.question.clone(), meaning: Meaning::Text },
+            Remark { text: self.note.clone(), meaning: Meaning::Muted },
+        ];
+        remarks.retain(|remark| !remark.text.is_empty());
         Dialog { title: self.title(context), rows: rows.collect(), remarks, ..Dialog::default() }
             .into()
     }

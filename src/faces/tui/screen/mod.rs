@@ -18,6 +18,7 @@ pub(crate) mod class;
 pub mod command;
 pub mod compare;
 pub mod confirm;
+pub(crate) mod consent;
 pub mod dns;
 pub mod editor;
 pub mod etcd;

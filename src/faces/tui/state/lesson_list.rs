@@ -131,7 +131,8 @@ impl LessonList {
     /// The lesson that was played last, if it is not finished.
     #[must_use]
     pub fn last_unfinished(&self) -> Option<&str> {
-        let (name, summary) = self.attempts.iter().rfind(|(name, _)| name != "sandbox")?;
+        let is_sandbox = |name: &str| name == "sandbox" || name == catalog::EMPTY_SANDBOX;
+        let (name, summary) = self.attempts.iter().rfind(|(name, _)| !is_sandbox(name))?;
         (!summary.finished).then_some(name)
     }
 

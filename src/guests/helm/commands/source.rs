@@ -40,16 +40,15 @@ pub(super) fn find_url(
     let registry = reference.strip_prefix("oci://").and_then(|rest| rest.rsplit_once('/'));
     if let Some((registry, name)) = registry {
         let url = format!("https://{registry}");
-        let index = helm.remote_index(&url).ok();
+        let is_known = is_built_in(&index::below(&url, "index.yaml"));
+        let index = is_known.then(|| helm.remote_index(&url).ok()).flatten();
         let listed =
             index.and_then(|it| Some(index::archive_url(&url, it.find(name, range).ok()?)));
-        return Ok(listed
-            .or_else(|| pinned(helm, &url, name, range))
-            .unwrap_or(reference.to_owned()));
+        return Ok(listed.or_else(|| pinned(&url, name, range)).unwrap_or(reference.to_owned()));
     }
 
     if let Some(url) = flags.repo.get() {
-        if let Some(archive) = pinned(helm, url, reference, range) {
+        if let Some(archive) = pinned(url, reference, range) {
             return Ok(archive);
         }
         return match helm.remote_index(url)?.find(reference, range) {
@@ -75,7 +74,7 @@ pub(super) fn find_url(
     let index =
         helm.cached_index(repository).context("no cached repo found. (try 'helm repo update')")?;
     if index.find(name, range).is_err()
-        && let Some(archive) = pinned(helm, &known.url, name, range)
+        && let Some(archive) = pinned(&known.url, name, range)
     {
         return Ok(archive);
     }
@@ -96,7 +95,12 @@ pub(super) fn find_url(
 }
 
 /// The archive of an exact version, which podlab's repositories have without listing it.
-fn pinned(helm: &Helm<'_>, repository: &str, name: &str, version: &str) -> Option<String> {
+fn pinned(repository: &str, name: &str, version: &str) -> Option<String> {
     let url = index::below(repository, &format!("{name}-{version}.tgz"));
-    helm.files.fetch(&url).is_ok().then_some(url)
+    is_built_in(&url).then_some(url)
+}
+
+/// Asking the host for an address that was only guessed would offer it to the user as a download.
+fn is_built_in(url: &str) -> bool {
+    crate::Repositories::default().fetch(url).is_ok()
 }

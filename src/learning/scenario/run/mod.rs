@@ -9,6 +9,7 @@ mod tests;
 
 use std::sync::Arc;
 
+use podlab_cluster::workstation::WordCall;
 use podlab_cluster::{Cluster, Input, SpecError};
 use podlab_engine::{SimDuration, SimTime};
 
@@ -23,7 +24,8 @@ use super::script::ScriptReader;
 use super::step_progress::GoalState;
 use super::text::Language;
 use super::timeline::TimelineWatch;
-use super::words::{self, Answerer, Word};
+use super::words::{self, Answerer, NewerWord, Word};
+pub use script::{leave_downloads_to_caller, submit};
 use shell::Shell;
 
 /// Source: ssh(1), "EXIT STATUS".
@@ -43,6 +45,7 @@ pub struct Run {
     prints_hints: bool,
     /// Whether the caller replies to the word `why`, which needs texts that this crate has not.
     caller_explains: bool,
+    caller_downloads: bool,
     transcript: Vec<TranscriptEntry>,
     /// For each step that has begun: whether its goal was true at once.
     held_at_start: Vec<bool>,
@@ -92,6 +95,7 @@ impl Run {
             base_shell: None,
             prints_hints: false,
             caller_explains: false,
+            caller_downloads: false,
             transcript: Vec::new(),
             held_at_start: Vec::new(),
             timeline: TimelineWatch::default(),
@@ -356,7 +360,11 @@ impl Run {
     fn refuse_words_of_the_app(&mut self) {
         let calls = self.cluster().workstation().calls();
         let of_face = calls.filter(|call| Answerer::of(call) == Answerer::Face);
-        let refused = of_face.filter(|call| !(self.caller_explains && call.word == Word::Why));
+        let is_for_caller = |call: &WordCall| {
+            self.caller_explains && call.word == Word::Why
+                || self.caller_downloads && words::arguments_of(NewerWord::Download, call).is_some()
+        };
+        let refused = of_face.filter(|call| !is_for_caller(call));
         for reply in refused.map(words::not_available).collect::<Vec<_>>() {
             self.cluster_mut().submit(reply);
         }

@@ -44,3 +44,16 @@ impl Run {
         self.run_for(OBSERVE_INTERVAL);
     }
 }
+
+/// From now on the run does not refuse calls for downloads. The caller has to [`submit`] the replies.
+pub fn leave_downloads_to_caller(run: &mut Run) {
+    run.caller_downloads = true;
+}
+
+/// Gives the cluster inputs from outside the script, and lets them take effect.
+pub fn submit(run: &mut Run, inputs: Vec<Input>) {
+    for input in inputs {
+        run.cluster.submit(input);
+    }
+    run.cluster.run_until(run.cluster.now());
+}

@@ -1,0 +1,106 @@
+//! Asks the learner whether a file of the internet may be downloaded, and hands it to the simulation.
+
+use podlab_scenario::catalog::is_own_sandbox;
+use podlab_scenario::words::{deliver_download, download};
+use podlab_session::workstation::WordCall;
+
+use super::{Outcome, Stage};
+use crate::app::App;
+use crate::app::ui::Ui;
+use crate::screen::consent::Question;
+use crate::theme::Meaning;
+
+/// The options of the question, in their order.
+const ONCE: usize = 0;
+const WHOLE_SITE: usize = 1;
+
+/// The network of the learner's computer, and what it has kept.
+pub trait Downloader {
+    /// The file of an earlier download.
+    fn kept(&self, url: &str) -> Option<Vec<u8>>;
+
+    /// Whether the learner has allowed this site in an earlier run.
+    fn remembers(&self, site: &str) -> bool;
+
+    /// # Errors
+    /// A message for the user.
+    fn remember(&mut self, site: &str) -> Result<(), String>;
+
+    /// A download that is still under way is dropped.
+    fn start(&mut self, url: &str);
+
+    /// `None` while the download is under way.
+    fn take_result(&mut self) -> Option<Result<Vec<u8>, DownloadError>>;
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DownloadError {
+    NotFound,
+    /// The browser gives no reason. Most sites do not let other pages read their files.
+    Blocked,
+    Other(String),
+}
+
+pub fn download_with(app: &mut App, downloader: Box<dyn Downloader>) {
+    app.ui.computer.downloader = Some(downloader);
+}
+
+pub(super) fn answer(ui: &mut Ui, call: &WordCall, url: &str, stage: Stage) -> Outcome {
+    let session = ui.session().expect("it has the call");
+    let is_exam = session.lesson().assessment().is_some();
+    // A stranger's scenario could put a download behind any command, so it is asked about anew.
+    let is_trusted = is_own_sandbox(session.scenario());
+    let is_allowed_here = !is_exam && ui.class.is_none() && !ui.attempts.is_viewing;
+
+    let Ui { computer, locale, notifier, .. } = ui;
+    let site = download::site_of(url).unwrap_or_default();
+    let text = |id| locale.sentence(id, &[("url", url), ("site", &site)]);
+    let Some(downloader) = computer.downloader.as_mut().filter(|_| is_allowed_here) else {
+        return Outcome::refused(call, &text("download-not-here"));
+    };
+
+    match stage {
+        Stage::New if let Some(content) = downloader.kept(url) => {
+            return Outcome::Done(deliver_download(call, url, content));
+        }
+        Stage::New if computer.allowed_sites.contains(&site) => {}
+        Stage::New if is_trusted && downloader.remembers(&site) => {}
+        Stage::New => {
+            return Outcome::Ask(Question::new(
+                locale.text("download-title"),
+                text("download-question"),
+                ["download-once", "download-site", "download-never"].map(text).into(),
+            ));
+        }
+
+        Stage::Answered(Some(ONCE)) => {}
+        Stage::Answered(Some(WHOLE_SITE)) => {
+            computer.allowed_sites.insert(site.clone());
+            if is_trusted && let Err(error) = downloader.remember(&site) {
+                return Outcome::refused(call, &format!("podlab: {error}"));
+            }
+        }
+        Stage::Answered(_) => return Outcome::refused(call, &text("download-refused")),
+
+        Stage::Downloading => {
+            let Some(result) = downloader.take_result() else { return Outcome::Downloading };
+            notifier.dismiss();
+            return match result {
+                Ok(content) => Outcome::Done(deliver_download(call, url, content)),
+                Err(DownloadError::NotFound) => {
+                    Outcome::Done(vec![call.reply(download::NOT_FOUND, String::new())])
+                }
+                Err(DownloadError::Blocked) => Outcome::refused(call, &text("download-blocked")),
+                Err(DownloadError::Other(error)) => {
+                    let values = [("url", url), ("error", &error)];
+                    Outcome::refused(call, &locale.sentence("download-failed", &values))
+                }
+            };
+        }
+    }
+
+    downloader.start(url);
+    notifier.show_persistent(text("download-running"), Meaning::Busy);
+    ui.is_dirty = true;
+    Outcome::Downloading
+}

@@ -1,0 +1,284 @@
+//! Brings the learner's own files to the workstation, and takes them back with `save`.
+
+use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
+use podlab_session::workstation::WordCall;
+use podlab_session::{Branch, Input, Session};
+
+use super::{Outcome, Stage};
+use crate::app::App;
+use crate::app::ui::Ui;
+use crate::locale::Locale;
+use crate::screen::consent::Question;
+use crate::theme::Meaning;
+
+/// The folder is looked at this often, in wall time, and before each command.
+const LOOK_INTERVAL_MICROS: u64 = 500_000;
+/// A message names no more files.
+const NAMES_MAX: usize = 3;
+/// The option of the question that lets `save` go on. The first one, which enter takes, does not.
+const YES: usize = 1;
+
+/// The folder of `--files`. Paths begin in it, and errors are messages for the user.
+pub trait OwnFolder {
+    /// What to call it in messages.
+    fn name(&self) -> &str;
+
+    /// What is in it now.
+    fn files(&mut self) -> Result<&Files, String>;
+
+    /// Also a file that [`Self::files`] leaves out. `None` if there is none.
+    fn read(&self, path: &str) -> Result<Option<Vec<u8>>, String>;
+
+    fn write(&mut self, path: &str, content: &[u8]) -> Result<(), String>;
+}
+
+/// Where `save` puts files.
+#[derive(Default)]
+pub(super) enum Destination {
+    #[default]
+    Nowhere,
+    Folder(Followed),
+    /// With the files that the page has yet to offer.
+    Browser(Files),
+}
+
+pub(super) struct Followed {
+    folder: Box<dyn OwnFolder>,
+    mirror: Mirror,
+    /// The history that `mirror` belongs to.
+    branch: Option<Branch>,
+    micros_since_look: u64,
+    /// The warning that is in force, which is shown only once.
+    warning: Option<String>,
+}
+
+impl Destination {
+    pub(super) fn is_folder(&self) -> bool {
+        matches!(self, Self::Folder(_))
+    }
+}
+
+/// From now on the home folder of every session follows this folder.
+pub fn follow_folder(app: &mut App, folder: Box<dyn OwnFolder>) {
+    let mirror = Mirror::default();
+    let followed = Followed { folder, mirror, branch: None, micros_since_look: 0, warning: None };
+    app.ui.computer.destination = Destination::Folder(followed);
+    look_now(&mut app.ui);
+}
+
+/// From now on `save` leaves its files for [`take_saved`].
+pub fn save_by_download(app: &mut App) {
+    app.ui.computer.destination = Destination::Browser(Files::new());
+}
+
+pub fn take_saved(app: &mut App) -> Files {
+    match &mut app.ui.computer.destination {
+        Destination::Browser(saved) => std::mem::take(saved),
+        _ => Files::new(),
+    }
+}
+
+/// Puts files that were dropped on a page into the home folder.
+///
+/// # Errors
+/// A message for the user, if no session of theirs is open.
+pub fn add_files(app: &mut App, files: &Files) -> Result<(), String> {
+    let Ui { active, attempts, locale, notifier, .. } = &mut app.ui;
+    let active = active.as_mut().filter(|_| !attempts.is_viewing);
+    let session = &mut active.ok_or_else(|| locale.text("files-no-session"))?.session;
+
+    for (path, content) in files {
+        session.submit(Input::WriteFile { name: format!("./{path}"), bytes: content.to_vec() });
+    }
+    let names = Vec::from_iter(files.keys().filter(|path| !path.ends_with('/')).cloned());
+    notifier.show(about(locale, "files-added", &names, ""), Meaning::Good);
+
+    app.ui.is_dirty = true;
+    app.settle();
+    Ok(())
+}
+
+pub(crate) fn tick(ui: &mut Ui, wall_micros: u64) {
+    let Destination::Folder(followed) = &mut ui.computer.destination else { return };
+    followed.micros_since_look = followed.micros_since_look.saturating_add(wall_micros);
+    if followed.micros_since_look >= LOOK_INTERVAL_MICROS {
+        look_now(ui);
+    }
+}
+
+/// Gives the session what has changed in the folder.
+pub(crate) fn look_now(ui: &mut Ui) {
+    let Ui { computer, active, attempts, locale, notifier, is_dirty, .. } = ui;
+    let (Destination::Folder(followed), Some(active)) = (&mut computer.destination, active) else {
+        return;
+    };
+    // An input would end a look at the past.
+    if attempts.is_viewing || active.session.is_in_the_past() {
+        return;
+    }
+
+    let is_first = followed.branch.is_none();
+    let folder = followed.folder.name().to_owned();
+    let warning = match followed.apply_changes(&mut active.session) {
+        Ok(Update { written, removed, conflicts, .. }) => {
+            let (id, names) = match is_first {
+                _ if written.is_empty() => ("files-removed", removed),
+                true => ("files-followed", written),
+                false => ("files-changed", written),
+            };
+            if !names.is_empty() {
+                notifier.show(about(locale, id, &names, &folder), Meaning::Good);
+                *is_dirty = true;
+            }
+            conflicts
+                .first()
+                .map(|name| about(locale, "files-conflict", std::slice::from_ref(name), &folder))
+        }
+        Err(error) => Some(error),
+    };
+
+    if warning != followed.warning
+        && let Some(text) = &warning
+    {
+        notifier.show(text.clone(), Meaning::Warning);
+        *is_dirty = true;
+    }
+    followed.warning = warning;
+}
+
+impl Followed {
+    fn apply_changes(&mut self, session: &mut Session) -> Result<Update, String> {
+        self.micros_since_look = 0;
+        let branch = Branch::of(session);
+        if self.branch.as_ref() != Some(&branch) {
+            let inputs = session.learner_inputs().map(|entry| &entry.input);
+            self.mirror = Mirror::after(inputs, session.cluster());
+            self.branch = Some(branch);
+        }
+
+        let mut update =
+            self.mirror.update(self.folder.files()?, session.scenario(), session.cluster());
+        for input in update.inputs.drain(..) {
+            session.submit(input);
+        }
+        Ok(update)
+    }
+
+    /// The files that would be replaced although podlab has not seen them as they are now.
+    fn changed_meanwhile(&self, files: &Files) -> Result<Vec<String>, String> {
+        let mut changed = Vec::new();
+        for (path, content) in files.iter().filter(|(path, _)| !path.ends_with('/')) {
+            if self
+                .folder
+                .read(path)?
+                .is_some_and(|now| now != **content && !self.mirror.knows(path, &now))
+            {
+                changed.push(path.clone());
+            }
+        }
+        Ok(changed)
+    }
+
+    fn write(&mut self, files: &Files) -> Result<(), String> {
+        for (path, content) in files {
+            self.folder.write(path, content)?;
+        }
+        self.mirror.note_saved(files);
+        Ok(())
+    }
+}
+
+pub(super) fn save(ui: &mut Ui, call: &WordCall, paths: &[String], stage: Stage) -> Outcome {
+    try_save(ui, call, paths, stage)
+        .unwrap_or_else(|text| Outcome::refused(call, &format!("save: {text}")))
+}
+
+fn try_save(
+    ui: &mut Ui,
+    call: &WordCall,
+    paths: &[String],
+    stage: Stage,
+) -> Result<Outcome, String> {
+    let Ui { computer, active, attempts, locale, .. } = ui;
+    let active = active.as_ref().expect("it has the call");
+
+    let line = active.terminal().and_then(|terminal| terminal.running()).map_or("", |it| &it.line);
+    let is_in_line =
+        line.split([';', '&', '|', '\n']).any(|it| it.trim_start().starts_with("save "));
+    if call.script.is_some() || !is_in_line || attempts.is_viewing {
+        return Err(locale.text("save-not-typed"));
+    }
+
+    let files = own_files::to_save(active.session.cluster(), paths)
+        .map_err(|it| error_text(&it, locale))?;
+    let names = Vec::from_iter(files.keys().filter(|path| !path.ends_with('/')).cloned());
+    let (folder, changed) = match &computer.destination {
+        Destination::Nowhere => return Err(locale.text("save-nowhere")),
+        Destination::Browser(_) if names.len() != files.len() => {
+            return Err(locale.text("save-no-folders"));
+        }
+        Destination::Browser(_) => (locale.text("save-downloads"), Vec::new()),
+        Destination::Folder(it) => (it.folder.name().to_owned(), it.changed_meanwhile(&files)?),
+    };
+
+    let ask = |id, names: &[String], yes| {
+        Outcome::Ask(Question::new(
+            locale.text("save-title"),
+            about(locale, id, names, &folder),
+            vec![locale.text("save-no"), locale.text(yes)],
+        ))
+    };
+    match stage {
+        Stage::New if !changed.is_empty() => {
+            return Ok(ask("save-changed", &changed, "save-replace"));
+        }
+        Stage::New if !has_typed_save(&active.session) => {
+            return Ok(ask("save-question", &names, "save-yes"));
+        }
+        Stage::New | Stage::Answered(Some(YES)) => {}
+        Stage::Answered(_) | Stage::Downloading => return Err(locale.text("save-cancelled")),
+    }
+
+    match &mut computer.destination {
+        Destination::Folder(followed) => followed.write(&files)?,
+        Destination::Browser(saved) => saved.extend(files),
+        Destination::Nowhere => unreachable!("it was refused above"),
+    }
+    let text = about(locale, "save-done", &names, &folder);
+    Ok(Outcome::Done(vec![call.reply(0, format!("{text}\n"))]))
+}
+
+/// Whether the word is among the learner's keys for the last line. The shell says which line runs,
+/// but a scenario can make it say anything. A line from the history is not typed either.
+fn has_typed_save(session: &Session) -> bool {
+    let mut typed = Vec::new();
+    for entry in session.learner_inputs() {
+        if let Input::Keys { bytes, .. } = &entry.input {
+            if typed.ends_with(b"\r") {
+                typed.clear();
+            }
+            typed.extend_from_slice(bytes);
+        }
+    }
+    typed.windows(5).any(|keys| keys == b"save ")
+}
+
+fn error_text(error: &SaveError, locale: &Locale) -> String {
+    let (id, path) = match error {
+        SaveError::Missing(path) => ("save-missing", path.as_str()),
+        SaveError::OutsideHome(path) => ("save-outside", path.as_str()),
+        SaveError::NotAFile(path) => ("save-not-a-file", path.as_str()),
+        SaveError::ForbiddenName(path) => ("save-forbidden", path.as_str()),
+        SaveError::TooLarge => ("save-too-large", ""),
+    };
+    locale.sentence(id, &[("path", path)])
+}
+
+/// A text about some files, which are counted if they are many.
+fn about(locale: &Locale, id: &str, names: &[String], folder: &str) -> String {
+    let files = match names.len() {
+        1..=NAMES_MAX => names.join(", "),
+        count => locale.with("files-count", &[("count", count.into())]),
+    };
+    locale.sentence(id, &[("files", &files), ("folder", folder)])
+}

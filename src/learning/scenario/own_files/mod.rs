@@ -1,0 +1,108 @@
+//! The learner's own files: a folder of their computer, copied to the home folder of the workstation.
+//!
+//! Reading order: this file reads the folder, without what `gitignore` matches; `mirror` makes inputs
+//! of its changes; `saving` collects what goes back.
+
+mod gitignore;
+mod mirror;
+mod saving;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use podlab_engine::SortedMap;
+use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
+
+use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
+use gitignore::Rules;
+
+pub use mirror::{Mirror, Update};
+pub use saving::{SaveError, to_save};
+
+/// Contents by path. The path of a folder ends with `/`, and its content is empty.
+pub type Files = SortedMap<String, Arc<Vec<u8>>>;
+
+#[derive(Clone, Debug, Default)]
+pub struct OwnFiles {
+    pub files: Files,
+    /// What cannot be read, such as a link that leads out of the folder.
+    pub unreadable: Vec<FolderError>,
+}
+
+/// Reads a folder without `.git`, what its `.gitignore` files match, and the working files of editors.
+///
+/// # Errors
+/// When the folder cannot be listed, or has too many files or bytes.
+pub fn read(folder: &Folder) -> Result<OwnFiles, FolderError> {
+    let mut own = OwnFiles::default();
+    let mut bytes = 0;
+    let mut unread = vec![(String::new(), Rules::default())];
+
+    while let Some((parent, mut rules)) = unread.pop() {
+        let entries = match folder.entries(&parent) {
+            Ok(entries) => entries,
+            Err(error) if parent.is_empty() || error.problem == FolderProblem::TooManyEntries => {
+                return Err(error);
+            }
+            Err(error) => {
+                own.unreadable.push(error);
+                continue;
+            }
+        };
+        if entries.iter().any(|entry| entry.name == gitignore::FILE) {
+            rules.add(&parent, &folder.text(&folder::join(&parent, gitignore::FILE))?);
+        }
+
+        for entry in entries {
+            let path = folder::join(&parent, &entry.name);
+            if is_of_editor(&entry.name) || rules.ignore(&path, entry.kind) {
+                continue;
+            }
+
+            if entry.kind == EntryKind::Folder {
+                own.files.insert(format!("{path}/"), Arc::default());
+                unread.push((path, rules.clone()));
+                continue;
+            }
+            match folder.bytes(&path) {
+                Ok(content) => {
+                    bytes += content.len();
+                    own.files.insert(path, Arc::new(content));
+                }
+                Err(error) => own.unreadable.push(error),
+            }
+            if bytes > BUNDLE_BYTES {
+                return Err(too_large(folder, &own.files));
+            }
+        }
+
+        if own.files.len() > FOLDER_ENTRIES {
+            return Err(FolderError {
+                path: folder.display(""),
+                problem: FolderProblem::TooManyEntries,
+            });
+        }
+    }
+    Ok(own)
+}
+
+/// vim and Emacs write these while a file is being edited.
+fn is_of_editor(name: &str) -> bool {
+    let is_swap =
+        name.starts_with('.') && [".swp", ".swo", ".swx"].iter().any(|end| name.ends_with(end));
+    is_swap
+        || name.ends_with('~')
+        || name.starts_with(".#")
+        || name.starts_with('#') && name.ends_with('#')
+}
+
+fn too_large(folder: &Folder, files: &Files) -> FolderError {
+    let (largest, _) = files.iter().max_by_key(|(_, content)| content.len()).expect("it has bytes");
+    let text = format!(
+        "its files have more than {} MiB, and {largest} is among the largest; name a smaller \
+         folder, or list what is not needed in a .gitignore",
+        BUNDLE_BYTES >> 20
+    );
+    FolderError { path: folder.display(""), problem: FolderProblem::Unreadable(text) }
+}

@@ -1,0 +1,222 @@
+//! `podlab check` and `podlab play --from` with a folder of manifests, in which nothing is made up.
+
+use std::fs;
+
+use tempfile::TempDir;
+
+use crate::harness::podlab;
+
+const SHOP: &str = "\
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata: {labels: {app: shop}}
+    spec:
+      containers:
+      - name: shop
+        image: acme/shop:staging
+        ports: [{containerPort: 8080}]
+        readinessProbe: {httpGet: {path: /ready, port: 8080}, initialDelaySeconds: 130}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: shop}
+spec:
+  type: LoadBalancer
+  selector: {app: shop}
+  ports: [{port: 80, targetPort: 8080}]
+";
+
+fn folder(files: &[(&str, &str)]) -> TempDir {
+    let data = TempDir::new().unwrap();
+    for (name, text) in files {
+        let path = data.path().join("app").join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    data
+}
+
+/// Without the lines that every report has.
+fn problems_in(files: &[(&str, &str)]) -> String {
+    let (code, printed) = podlab(folder(files).path(), "check app");
+    assert_eq!(code, 1, "{printed}");
+    let (steps, _) = printed.split_once("\nAssumed:").unwrap();
+    steps
+        .lines()
+        .filter(|line| line.starts_with("  ") && !line.starts_with("  ok"))
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+#[test]
+fn a_healthy_folder_passes_and_the_report_says_what_is_out_of_reach() {
+    let monitor =
+        "apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: shop}";
+    let data =
+        folder(&[("shop.yaml", SHOP), ("monitor.yaml", monitor), ("values.yaml", "colour: red")]);
+
+    let (code, printed) = podlab(data.path(), "check app");
+    assert_eq!(code, 0, "{printed}");
+    insta::assert_snapshot!(printed, @"
+    Apply
+      ok    kubectl apply -f monitor.yaml
+      ok    kubectl apply -f shop.yaml
+
+    Start, and wait for the probes (220 s)
+      ok    everything has started
+
+    Restart each workload
+      ok    deployment/shop
+
+    Drain each node
+      ok    node-1
+      ok    node-2
+      ok    node-3
+
+    Assumed:
+      The cluster is Kubernetes v1.36 with three workers of 4 CPUs and 8 GiB, without labels or taints of their own.
+      It enforces NetworkPolicies. It has metrics-server, the default StorageClass standard, the default IngressClass
+      nginx, and addresses for LoadBalancers. It has nothing else that is not in the folder.
+
+    Out of podlab's reach:
+      No requests were sent through Ingresses, or from one workload to another, except by the programs themselves.
+      The folder does not define these kinds, so their objects were left out:
+        ServiceMonitor (monitoring.coreos.com/v1)
+      podlab does not know these images, so stand-ins ran in their place:
+        acme/shop:staging
+      A stand-in answers on the ports that its container declares or probes, and passes every probe. So podlab cannot
+      tell whether these images exist, or whether their commands, ports, probe paths, variables, mounted files, memory
+      limits and permissions are right, or whether they find and may reach the Services that they call.
+
+    No problem was found.
+    ");
+}
+
+#[test]
+fn secrets_labels_and_room_are_not_made_up() {
+    let variant = |name: &str, from, to| {
+        SHOP.replace("shop", name).replace(from, to).replace(", initialDelaySeconds: 130", "")
+    };
+    let secret = variant(
+        "a",
+        "        ports: [{c",
+        "        envFrom: [{secretRef: {name: db}}]\n        ports: [{c",
+    );
+    let label =
+        variant("b", "      containers:", "      nodeSelector: {disk: ssd}\n      containers:");
+    let room = variant(
+        "c",
+        "        ports: [{c",
+        "        resources: {requests: {cpu: 100}}\n        ports: [{c",
+    );
+    insta::assert_snapshot!(problems_in(&[("a.yaml", &secret), ("b.yaml", &label), ("c.yaml", &room)]), @r#"
+    FAIL  service/a
+          service/a has no ready endpoint: none of its 2 Pods is ready.
+          The container a cannot start: its environment needs secret/db, which does not exist.
+          deployment/a has spec.template.spec.containers[0].envFrom[0].secretRef.name: "db"
+          That value is written in a.yaml, line 13.
+          Create secret/db with the content that the application expects. podlab cannot know that content.
+    FAIL  service/b
+          service/b has no ready endpoint: none of its 2 Pods is ready.
+          The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it.
+          The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 node(s) didn't match Pod's node affinity/selector.
+          deployment/b has spec.template.spec.nodeSelector.disk: "ssd"
+          That value is written in b.yaml, line 10.
+          Label node-1 with disk=ssd, if those labels really describe the node.
+    FAIL  service/c
+          service/c has no ready endpoint: none of its 2 Pods is ready.
+          The Pod is Pending: it requests 100 cpu, and the largest node that it may use has only 4 in total.
+          The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu.
+          deployment/c has spec.template.spec.containers[0].resources.requests.cpu: "100"
+          That value is written in c.yaml, line 13.
+          Request 3750m cpu, if that is enough for the program.
+    --    deployment/a is not healthy to begin with
+    --    deployment/b is not healthy to begin with
+    --    deployment/c is not healthy to begin with
+    "#);
+}
+
+#[test]
+fn a_refusal_a_restart_without_room_and_a_drain_that_never_ends_are_found() {
+    let shop = SHOP.replace(", initialDelaySeconds: 130", "");
+    let limits = "\
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: shop}
+spec: {minAvailable: 2, selector: {matchLabels: {app: shop}}}
+---
+apiVersion: v1
+kind: ResourceQuota
+metadata: {name: pods}
+spec: {hard: {pods: 2}}
+";
+    let old = "apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: shop}\n";
+    insta::assert_snapshot!(problems_in(&[("shop.yaml", &shop), ("limits.yaml", &limits), ("old.yaml", old)]), @r#"
+    FAIL  kubectl apply -f old.yaml
+          error: resource mapping not found for name: "shop" namespace: "" from "old.yaml": no matches for kind "Ingress" in version "extensions/v1beta1"
+    FAIL  deployment/shop
+          error: timed out waiting for the condition
+          The rollout of deployment/shop has 0 of 2 new Pods ready. 2 old Pods still serve.
+          The API refuses to create a Pod for replicaset/shop-6f494fb886.
+          resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
+          No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
+          resourcequota/pods has spec.hard.pods: "2"
+          That value is written in limits.yaml, line 9.
+          Request less, or free some of the quota by removing what is no longer needed.
+    FAIL  node-1
+          error when evicting pods/"shop-6f666cc648-fwnwb" -n "default": global timeout reached: 10m0s
+          The API refused "kubectl drain node-1 --ignore-daemonsets --delete-emptydir-d…".
+          poddisruptionbudget/shop does not allow the eviction of pod/shop-6f666cc648-fwnwb.
+          poddisruptionbudget/shop needs 2 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
+          poddisruptionbudget/shop has spec.minAvailable: 2
+          That value is written in limits.yaml, line 4.
+          Give deployment/shop one replica more than the budget needs.
+    FAIL  node-3, for the same reason
+    "#);
+}
+
+#[test]
+fn an_overlay_is_applied_with_the_base_above_it() {
+    let data = folder(&[
+        ("base/shop.yaml", &SHOP.replace(", initialDelaySeconds: 130", "")),
+        ("base/kustomization.yaml", "resources: [shop.yaml]"),
+        ("overlays/prod/kustomization.yaml", "resources: [../../base]\nnamePrefix: prod-"),
+    ]);
+
+    for line in ["check app/overlays/prod", "check app"] {
+        let (code, printed) = podlab(data.path(), line);
+        let start = "Apply\n  ok    kubectl apply -k overlays/prod\n\n";
+        assert!(
+            code == 0 && printed.starts_with(start) && printed.contains("deployment/prod-shop"),
+            "{printed}"
+        );
+    }
+}
+
+#[test]
+fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked() {
+    let shop =
+        SHOP.replace("      containers:", "      nodeSelector: {disk: ssd}\n      containers:");
+    let data = folder(&[("shop.yaml", &shop)]);
+
+    let (code, printed) = podlab(data.path(), "play --plain --from app");
+    assert_eq!(code, 0, "{printed}");
+    insta::assert_snapshot!(printed, @"
+
+    Sandbox
+    Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
+    podlab has applied the manifests of app to an empty cluster, exactly as they are. The files are in your home folder, and follow the changes that you make in your own editor.
+    This is not working:
+    service/shop has no ready endpoint: none of its 2 Pods is ready. pod/shop-7bdc97b474-jt8gn: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it.
+    why service/shop
+    If your real cluster has something that is missing here, such as a Secret or a label of a node, create it. Or let podlab make up what is missing, by starting it with `--make-up`.
+    ");
+
+    let (_, printed) = podlab(data.path(), "play --plain --from app --make-up");
+    assert!(printed.contains("the label disk=ssd of nodes, because a Pod selects it"), "{printed}");
+}
