@@ -86,6 +86,7 @@ mod node_files;
 /// Every way to run kubectl leads to the same process.
 mod one_kubectl;
 /// What the program prints: streams, escape sequences, tables.
+mod originals;
 mod output;
 /// Owners, orphans and the garbage collector.
 mod own_files;

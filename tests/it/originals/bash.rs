@@ -1,0 +1,5 @@
+//! bash.
+
+use insta::assert_snapshot;
+
+use super::run;

@@ -1,0 +1,5 @@
+//! The controllers.
+
+use insta::assert_snapshot;
+
+use super::run;

@@ -1,0 +1,5 @@
+//! The commands of kubectl that read, wait and connect.
+
+use insta::assert_snapshot;
+
+use super::run;

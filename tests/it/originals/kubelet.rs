@@ -1,0 +1,5 @@
+//! The kubelet and storage.
+
+use insta::assert_snapshot;
+
+use super::run;

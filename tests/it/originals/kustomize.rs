@@ -1,0 +1,5 @@
+//! kustomize.
+
+use insta::assert_snapshot;
+
+use super::run;

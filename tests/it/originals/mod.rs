@@ -1,0 +1,18 @@
+//! Cases in which podlab once differed from the program that it imitates. Each expects the original's result.
+
+mod bash;
+mod controllers;
+mod kubectl_changing;
+mod kubectl_reading;
+mod kubelet;
+mod kustomize;
+mod node;
+mod tools;
+
+use crate::workstation::{empty_sandbox, sh};
+
+/// What a script prints in the empty sandbox, as `podlab sh --in empty-sandbox` would run it.
+#[track_caller]
+fn run(script: &str) -> String {
+    sh(&mut empty_sandbox(), script)
+}

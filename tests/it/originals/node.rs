@@ -1,0 +1,5 @@
+//! kubeadm, docker and the programs of a node.
+
+use insta::assert_snapshot;
+
+use super::run;

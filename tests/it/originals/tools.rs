@@ -1,0 +1,5 @@
+//! The tools of busybox and GNU.
+
+use insta::assert_snapshot;
+
+use super::run;
