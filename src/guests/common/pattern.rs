@@ -215,19 +215,23 @@ fn match_bracket(pattern: &[char], p: usize, c: char) -> Option<(bool, usize)> {
                 found |= in_named_class(&name, c);
                 at = end + 2;
             }
-            low => {
-                if pattern.get(at + 1) == Some(&'-')
-                    && pattern.get(at + 2).is_some_and(|high| *high != ']')
-                {
-                    found |= (*low..=pattern[at + 2]).contains(&c);
-                    at += 3;
-                } else {
-                    found |= *low == c;
-                    at += 1;
-                }
+            _ => {
+                let (low, next) = bracket_member(pattern, at)?;
+                let is_range = pattern.get(next) == Some(&'-')
+                    && pattern.get(next + 1).is_some_and(|high| *high != ']');
+                let (high, next) =
+                    if is_range { bracket_member(pattern, next + 1)? } else { (low, next) };
+                found |= (low..=high).contains(&c);
+                at = next;
             }
         }
     }
+}
+
+/// The character at `at`, which a backslash may escape, and where the next one begins.
+fn bracket_member(pattern: &[char], at: usize) -> Option<(char, usize)> {
+    let at = at + usize::from(pattern.get(at) == Some(&'\\'));
+    Some((*pattern.get(at)?, at + 1))
 }
 
 fn in_named_class(name: &str, c: char) -> bool {

@@ -12,6 +12,8 @@ pub(super) struct Field {
     pub(super) pattern: String,
     /// Where `pattern` has quoted characters that only extended patterns would take for more.
     pub(super) quoted_at: Vec<usize>,
+    /// Whether an unquoted `[` has come, after which more characters are special.
+    has_bracket: bool,
 }
 
 impl Field {
@@ -20,11 +22,18 @@ impl Field {
         match kind {
             PieceKind::Quoted => {
                 let start = self.pattern.len();
-                self.pattern.push_str(&pattern::escape(text));
+                let mut escaped = pattern::escape(text);
+                if self.has_bracket {
+                    escaped = escaped.replace('-', "\\-").replace('^', "\\^");
+                }
+                self.pattern.push_str(&escaped);
                 let special = self.pattern[start..].match_indices(['(', '|', ')', '+', '@', '!']);
                 self.quoted_at.extend(special.map(|(at, _)| start + at));
             }
-            PieceKind::Literal | PieceKind::Expanded => self.pattern.push_str(text),
+            PieceKind::Literal | PieceKind::Expanded => {
+                self.has_bracket |= text.contains('[');
+                self.pattern.push_str(text);
+            }
         }
     }
 }
