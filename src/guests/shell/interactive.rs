@@ -68,6 +68,10 @@ impl Shell {
                 LineRead::Complete => {
                     input.is_prompted = false;
                     if let Some(frames) = self.parse_buffered(&mut input, false, host, kernel) {
+                        // A syntax error has ended the script.
+                        if frames.is_empty() {
+                            return Flow::Continue;
+                        }
                         // The command goes on top, so that reading resumes after it.
                         self.frames.push(Frame::Stdin(input));
                         self.frames.extend(frames);
