@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use super::ast::{AssignedValue, Assignment};
 use super::expand::{Expander, MemoValue, Pause, text_of};
-use super::state::{State, Subscript};
+use super::frame::Shadowed;
+use super::parameter::source_text;
+use super::state::{State, Subscript, Variable};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExpandedAssignment {
@@ -44,6 +46,21 @@ impl Expander<'_, '_> {
         assignments: &[Assignment],
         applies: bool,
     ) -> Result<Vec<ExpandedAssignment>, Pause> {
+        let mut hidden = Shadowed::new();
+        let changes = self.expand_in_order(assignments, applies, &mut hidden);
+        for (name, variable) in hidden.into_iter().rev() {
+            self.state.restore(&name, variable);
+        }
+        changes
+    }
+
+    /// Assignments before a command are seen by the later ones only; `hidden` gets what to put back.
+    fn expand_in_order(
+        &mut self,
+        assignments: &[Assignment],
+        applies: bool,
+        hidden: &mut Shadowed,
+    ) -> Result<Vec<ExpandedAssignment>, Pause> {
         let mut changes = Vec::new();
         for assignment in assignments {
             let change = self.expand_assignment(assignment, false)?;
@@ -57,6 +74,13 @@ impl Expander<'_, '_> {
                         Err(this.read_only_error(&change.name))
                     }
                 })?;
+            } else if let Value::Text(text) = &change.value
+                && changes.len() + 1 < assignments.len()
+            {
+                hidden.push((change.name.clone(), self.state.variables.get(&change.name).cloned()));
+                let variable =
+                    Variable { value: Some(text.as_str().into()), ..Variable::default() };
+                self.state.restore(&change.name, Some(variable));
             }
             changes.push(change);
         }
@@ -86,6 +110,18 @@ impl Expander<'_, '_> {
             .as_ref()
             .map(|subscript| self.subscript(&name, subscript))
             .transpose()?;
+        if let Some(at) = &assignment.subscript {
+            let complaint = match (&assignment.value, &subscript) {
+                (AssignedValue::List(_), _) => Some("cannot assign list to array member"),
+                (_, Some(Subscript::Index(index))) if *index < 0 || at.parts.is_empty() => {
+                    Some("bad array subscript")
+                }
+                _ => None,
+            };
+            if let Some(complaint) = complaint {
+                return Err(Pause::Fail(format!("{name}[{}]: {complaint}", source_text(at)), 1));
+            }
+        }
 
         let value = match &assignment.value {
             AssignedValue::Text(word) => {
@@ -162,6 +198,18 @@ impl State {
                 elements.insert(subscript.clone(), text.as_str().into());
             }
             (Value::Text(_), None) => {}
+            // `(key value key value)`
+            (Value::List(list), _)
+                if variable.is_associative && matches!(list.first(), Some((None, _))) =>
+            {
+                if !is_append {
+                    elements.clear();
+                }
+                for pair in list.chunks(2) {
+                    let value = pair.get(1).map_or("", |(_, value)| value.as_str());
+                    elements.insert(Subscript::Name(pair[0].1.as_str().into()), value.into());
+                }
+            }
             (Value::List(list), _) => {
                 if !is_append {
                     elements.clear();

@@ -6,7 +6,8 @@ use podlab_machine::image::Dialect;
 
 use crate::arithmetic;
 use crate::assign::{ExpandedAssignment, Value};
-use crate::state::{State, Subscript};
+use crate::parse::name_length;
+use crate::state::{State, Subscript, Variable};
 
 /// How many references may follow each other. Source: `NAMEREF_MAX` of bash.
 const REFERENCES_MAX: usize = 8;
@@ -123,9 +124,48 @@ impl State {
         Ok(Subscript::Index(match elements.and_then(|elements| elements.last_key_value()) {
             // Negative indexes count from the end.
             Some((Subscript::Index(last), _)) if index < 0 => last.saturating_add(1 + index),
-            None if index == -1 => 0,
+            None if index == -1 && elements.is_none() => 0,
             _ => index,
         }))
+    }
+
+    /// Expands `$key` and `${key}` in a subscript that a builtin is given, as in `unset 'a[$key]'`.
+    pub(crate) fn expanded_subscript(&self, text: &str) -> String {
+        if text.starts_with('\'') {
+            return text.to_owned();
+        }
+
+        let mut pieces = text.split('$');
+        let mut expanded = pieces.next().unwrap_or_default().to_owned();
+        for piece in pieces {
+            let braced = piece.strip_prefix('{').and_then(|inner| inner.split_once('}'));
+            let digit = usize::from(piece.starts_with(|c: char| c.is_ascii_digit()));
+            let (name, after) =
+                braced.unwrap_or_else(|| piece.split_at(name_length(piece).max(digit)));
+            match name.parse::<usize>() {
+                _ if name.is_empty() => expanded.push('$'),
+                Ok(number @ 1..) => {
+                    expanded += self.positional.get(number - 1).map_or("", String::as_str)
+                }
+                _ => expanded += &self.value(name).unwrap_or_default(),
+            }
+            expanded += after;
+        }
+        expanded
+    }
+
+    /// The options of `declare` that would give a variable its attributes.
+    pub(crate) fn attribute_letters(&self, name: &str, variable: &Variable) -> String {
+        let attribute = self.bash.attributes.of(name);
+        let arrays = [
+            (variable.elements.is_some() && !variable.is_associative, 'a'),
+            (variable.is_associative, 'A'),
+        ];
+        let others = Attribute::BY_LETTER.map(|(letter, own)| (attribute == Some(own), letter));
+        let flags = [(variable.is_readonly, 'r'), (variable.is_exported, 'x')];
+
+        let all = arrays.into_iter().chain(others).chain(flags);
+        all.filter(|(is_on, _)| *is_on).map(|(_, letter)| letter).collect()
     }
 
     /// The value of `name` or `name[subscript]`.
@@ -133,7 +173,7 @@ impl State {
         match self.split_place(place) {
             Some((name, "@" | "*")) => self.elements(name).into_iter().next().map(|(_, it)| it),
             Some((name, text)) => {
-                let subscript = self.subscript(name, text).ok()?;
+                let subscript = self.subscript(name, &self.expanded_subscript(text)).ok()?;
                 self.element(name, &subscript)
             }
             None => self.value(place),
@@ -143,7 +183,9 @@ impl State {
     /// Assigns to `name` or `name[subscript]`; `false` if that is impossible.
     pub(crate) fn set_place(&mut self, place: &str, value: &str) -> bool {
         let Some((name, text)) = self.split_place(place) else { return self.set(place, value) };
-        let Ok(subscript) = self.subscript(name, text) else { return false };
+        let Ok(subscript) = self.subscript(name, &self.expanded_subscript(text)) else {
+            return false;
+        };
         self.apply(&ExpandedAssignment {
             name: name.to_owned(),
             subscript: Some(subscript),

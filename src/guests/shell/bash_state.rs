@@ -1,18 +1,19 @@
 //! The part of a shell's state that only bash has.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_machine::kernel::descriptor::PipeId;
 use podlab_machine::signal::Signal;
 
-use crate::ast::Simple;
+use crate::ast::Command;
 use crate::attributes::Attributes;
 use crate::builtin::shopt::Shopts;
 use crate::job_control::table::JobTable;
 use crate::readline::completion::spec::Specs;
 use crate::readline::history::History;
-use crate::state::{Job, State};
+use crate::state::{Job, State, TrapCondition};
 
 /// Source: Knuth's multiplicative hash, 2³² divided by the golden ratio.
 const FORK_SCRAMBLER: u32 = 2_654_435_761;
@@ -40,7 +41,12 @@ pub(crate) struct BashState {
     /// `$_`
     pub(crate) last_argument: Arc<str>,
     /// `$BASH_COMMAND`
-    pub(crate) command: Option<Arc<Simple>>,
+    pub(crate) command: Option<Command>,
+    /// The running functions, innermost last, with those of the parent of a subshell. All dialects
+    /// keep them.
+    pub(crate) calls: Vec<Call>,
+    /// What `$(trap)` lists, until the subshell sets a trap of its own.
+    pub(crate) traps_of_parent: Option<BTreeMap<TrapCondition, Arc<str>>>,
     /// The instant of this step, for `$SECONDS`.
     pub(crate) now: SimTime,
     /// What was last assigned to `$SECONDS`.
@@ -56,6 +62,13 @@ pub(crate) struct BashState {
     pub(crate) fatal_signal: Option<Signal>,
 }
 
+#[derive(Clone, Debug)]
+pub(crate) struct Call {
+    pub(crate) name: Arc<str>,
+    /// Where the function was called.
+    pub(crate) line: usize,
+}
+
 impl State {
     /// Makes this copy of `parent` the state of its subshell. `jobs` are those of the parent.
     pub(crate) fn become_subshell(&mut self, jobs: Vec<Job>, parent: &mut Self) {
@@ -63,6 +76,7 @@ impl State {
             self.bash.jobs_of_parent = jobs;
             self.bash.jobs_of_parent.retain(|job| !job.is_waited);
         }
+        self.bash.traps_of_parent.get_or_insert_with(|| parent.traps.clone());
         if self.bash.terminal.take().is_some() {
             self.options.monitor = false;
         }

@@ -4,15 +4,17 @@
 use std::sync::Arc;
 
 use podlab_guest_common::escape::quote;
+use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::BUILTIN_COST;
 use podlab_machine::kernel::process::HostPid;
 
 use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Word};
+use super::ending::UNSET_PARAMETER;
 use super::expand::{Expander, Memo, Pause};
 use super::frame::Frame;
 use super::select::Menu;
-use super::step::Flow;
+use super::step::{Flow, fails_as_a_whole};
 use super::{Shell, parse};
 
 impl Shell {
@@ -69,6 +71,10 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        if fails_as_a_whole(node) {
+            self.note_command(&Command::Compound(Arc::clone(node), Arc::new([])));
+        }
+
         match &**node {
             Compound::Group(items) => self.frames.push(Frame::list(Arc::clone(items))),
             Compound::Subshell(items) => return self.subshell(Arc::clone(items), host, kernel),
@@ -161,6 +167,7 @@ impl Shell {
             // `for x; do` goes through the positional parameters.
             (None, None) => self.state.positional.to_vec(),
             (None, Some(words)) => {
+                self.state.line = *line;
                 let found = self.expander(&mut memo, host, kernel).arguments(words);
                 match found {
                     Ok(values) => {
@@ -256,24 +263,28 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         self.cpu_micros += BUILTIN_COST;
-        let mut trace = String::new();
+        let mut trace = Vec::new();
         let mut expander = self.expander(&mut memo, host, kernel);
         let outcome = match &*node {
             Compound::Case { .. } => select_case_bodies(&mut expander, &node, &mut trace),
             Compound::Arithmetic(word) => {
                 eval_arithmetic(&mut expander, word, &mut trace).map(|status| (status, Vec::new()))
             }
-            Compound::Test(test) => expander.test_status(test).map(|status| (status, Vec::new())),
+            Compound::Test(test) => {
+                expander.test_status(test, &mut trace).map(|status| (status, Vec::new()))
+            }
             _ => Ok((0, Vec::new())),
         };
 
-        if !trace.is_empty() && outcome.is_ok() {
-            self.trace_compound(&trace, host, kernel);
+        for text in trace.iter().filter(|_| outcome.is_ok()) {
+            self.trace_compound(text, host, kernel);
         }
 
         match outcome {
             // An invalid expression fails the command without exiting the shell.
-            Err(Pause::Fail(text, _)) if matches!(&*node, Compound::Arithmetic(_)) => {
+            Err(Pause::Fail(text, code))
+                if code != UNSET_PARAMETER && matches!(&*node, Compound::Arithmetic(_)) =>
+            {
                 self.report_error(&format!("((: {text}"), host, kernel);
                 self.state.status = 1;
                 Flow::Continue
@@ -311,6 +322,10 @@ impl Shell {
                 Err(text) => {
                     self.report_error(&text, host, kernel);
                     self.state.status = self.redirect_failure_status();
+                    // None of its parts has run, so nothing else would notice the failure.
+                    if !fails_as_a_whole(&node) && self.state.dialect != Dialect::Ash {
+                        self.handle_failure(host, kernel);
+                    }
                     Flow::Continue
                 }
             },
@@ -355,7 +370,13 @@ impl Shell {
     /// `return`: `false` when there is nothing to return from.
     pub fn leave_function(&mut self, status: i32, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
         if !self.frames.iter().any(Frame::is_call) {
-            return false;
+            // In a subshell of a function or of a sourced file, it ends the subshell.
+            let is_inherited = self.state.subshell_depth > 0
+                && (!self.state.bash.calls.is_empty() || self.state.source.is_some());
+            if is_inherited {
+                self.exit(status, host, kernel);
+            }
+            return is_inherited;
         }
         while let Some(frame) = self.frames.pop() {
             let found = frame.is_call();
@@ -373,11 +394,11 @@ impl Shell {
 fn select_case_bodies(
     expander: &mut Expander<'_, '_>,
     node: &Compound,
-    trace: &mut String,
+    trace: &mut Vec<String>,
 ) -> Result<(i32, Vec<super::ast::List>), Pause> {
     let Compound::Case { word, branches } = node else { return Ok((0, Vec::new())) };
     let subject = expander.text(word)?;
-    *trace = format!("case {} in", quote(&subject));
+    trace.push(format!("case {} in", quote(&subject)));
 
     let is_extended = expander.state.has_extended_globs();
     let mut bodies = Vec::new();
@@ -404,9 +425,9 @@ fn select_case_bodies(
 fn eval_arithmetic(
     expander: &mut Expander<'_, '_>,
     word: &Word,
-    trace: &mut String,
+    trace: &mut Vec<String>,
 ) -> Result<i32, Pause> {
     let text = expander.text(word)?;
-    *trace = format!("(( {} ))", text.trim());
+    trace.push(format!("(( {} ))", text.trim()));
     Ok(i32::from(expander.eval_arithmetic(&text)? == 0))
 }

@@ -15,20 +15,40 @@ use crate::utility::test;
 const BAD_REGEX: i32 = 2;
 
 impl Expander<'_, '_> {
-    pub(crate) fn test_status(&mut self, test: &Test) -> Result<i32, Pause> {
+    /// `trace` gets the lines for `set -x`.
+    pub(crate) fn test_status(
+        &mut self,
+        test: &Test,
+        trace: &mut Vec<String>,
+    ) -> Result<i32, Pause> {
+        if self.state.options.xtrace {
+            // The memo is read again from here, so that no word is expanded twice.
+            let cursor = self.memo_cursor;
+            trace.extend(self.traced(test)?.map(|text| format!("[[ {text} ]]")));
+            self.memo_cursor = cursor;
+        }
+
         Ok(match test {
             Test::All(tests) | Test::Any(tests) => {
                 // The first true test decides `||`, and the first false one `&&`.
                 let mut status = 0;
                 for inner in tests {
-                    status = self.test_status(inner)?;
+                    status = self.test_status(inner, trace)?;
                     if (status == 0) == matches!(test, Test::Any(_)) {
                         break;
                     }
                 }
                 status
             }
-            Test::Not(inner) => i32::from(self.test_status(inner)? == 0),
+            Test::Not(inner) => {
+                let status = self.test_status(inner, trace)?;
+                if let (Test::Unary(..) | Test::Binary(..), Some(text)) =
+                    (&**inner, trace.last_mut())
+                {
+                    text.insert_str("[[ ".len(), "! ");
+                }
+                i32::from(status == 0)
+            }
             Test::Unary(operator, operand) => i32::from(!self.unary(operator, operand)?),
             Test::Binary(operator, left, right) => {
                 let left = self.text(left)?;
@@ -37,6 +57,30 @@ impl Expander<'_, '_> {
                 }
                 i32::from(!self.binary(&left, operator, right)?)
             }
+        })
+    }
+
+    /// A single test as `set -x` shows it; `None` for a combination.
+    fn traced(&mut self, test: &Test) -> Result<Option<String>, Pause> {
+        let shown = |text: String| if text.is_empty() { "''".to_owned() } else { text };
+        Ok(match test {
+            Test::Unary(operator, operand) => {
+                Some(format!("{operator} {}", shown(self.text(operand)?)))
+            }
+            Test::Binary(operator, left, right) => {
+                let left = shown(self.text(left)?);
+                let is_pattern = matches!(operator.as_str(), "==" | "=" | "!=");
+                let mut text = String::new();
+                for piece in self.pieces(right)? {
+                    if is_pattern && piece.kind == PieceKind::Quoted {
+                        text.extend(piece.text.chars().flat_map(|c| ['\\', c]));
+                    } else {
+                        text += &piece.text;
+                    }
+                }
+                Some(format!("{left} {operator} {}", shown(text)))
+            }
+            Test::All(_) | Test::Any(_) | Test::Not(_) => None,
         })
     }
 
@@ -77,13 +121,14 @@ impl Expander<'_, '_> {
         // Both sides are arithmetic expressions, so an empty one is 0.
         let mut numbers = Vec::new();
         for side in [left, &right] {
-            match crate::arithmetic::evaluate(side, dialect, self.state) {
+            match self.eval_arithmetic(side) {
                 Ok(number) => numbers.push(number.to_string()),
-                Err(error) => {
+                Err(Pause::Fail(error, 1)) => {
                     let text = self.state.format_builtin_error("[[", &error);
                     Shell::write_stderr(&text, self.host, self.kernel);
                     return Ok(false);
                 }
+                Err(pause) => return Err(pause),
             }
         }
         Ok(test::binary(&numbers[0], operator, &numbers[1]).unwrap_or(false))

@@ -11,7 +11,7 @@ use crate::frame::Frame;
 use crate::state::TrapCondition;
 
 /// The status of a parameter that must be set and is not. Only `bash -c` exits with it.
-const UNSET_PARAMETER: i32 = 127;
+pub(crate) const UNSET_PARAMETER: i32 = 127;
 
 impl Shell {
     /// After a failed expansion or assignment, with which dash and busybox exit.

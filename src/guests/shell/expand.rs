@@ -12,7 +12,6 @@ use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
-use super::arithmetic;
 use super::ast::{List, Name, Part, Quotes, Word};
 use super::builtin::shopt::Shopt;
 use super::frame::Frame;
@@ -208,6 +207,11 @@ impl Expander<'_, '_> {
     }
 
     fn part(&mut self, part: &Part) -> Result<Vec<Piece>, Pause> {
+        if let Some(line) = part.line() {
+            self.state.line = line;
+            return Ok(Vec::new());
+        }
+
         Ok(match part {
             Part::Text(text) => vec![Piece::new(text, PieceKind::Literal)],
             Part::Quoted(text) => vec![Piece::new(text, PieceKind::Quoted)],
@@ -247,12 +251,6 @@ impl Expander<'_, '_> {
             }
             Part::Parameter(parameter, quotes) => self.parameter(parameter, *quotes)?,
         })
-    }
-
-    pub fn eval_arithmetic(&mut self, text: &str) -> Result<i64, Pause> {
-        let dialect = self.state.dialect;
-        arithmetic::evaluate(text, dialect, self.state)
-            .map_err(|error| Pause::Fail(error, self.state.status_by_dialect(2, 1)))
     }
 
     /// `~` is `$HOME`, and `~name` the home of that user. An unknown one stays as it is.

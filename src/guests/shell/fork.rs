@@ -28,6 +28,12 @@ impl Shell {
         // Charged first, so that the child inherits the cost and a chain of forks cannot run in
         // zero time.
         kernel.charge_cpu(host, FORK_COST);
+
+        // After `set -E` a subshell has the `ERR` trap too. The failure of a lone command in a
+        // pipeline or in the background is the parent's business.
+        let is_lone = matches!(&frames[..], [Frame::Chain { chain, .. }] if chain.rest.is_empty() && matches!(chain.first.commands[..], [Command::Simple(_)]));
+        let keeps_err_trap = self.state.bash.errtrace && !is_lone && !self.is_in_trap();
+
         let mut child = Self {
             state: self.state.clone(),
             frames,
@@ -50,10 +56,11 @@ impl Shell {
         }
         child.state.is_interactive = false;
         // What was trapped has its default action again; what was ignored stays ignored.
-        child
-            .state
-            .traps
-            .retain(|condition, action| *condition != TrapCondition::Exit && action.is_empty());
+        child.state.traps.retain(|condition, action| match condition {
+            TrapCondition::Exit => false,
+            TrapCondition::Err => keeps_err_trap,
+            TrapCondition::Signal(_) => action.is_empty(),
+        });
 
         kernel.fork(host, Body::new(child))
     }
@@ -190,6 +197,7 @@ impl Shell {
         for (index, command) in pipeline.commands.iter().enumerate() {
             let is_last = index + 1 == pipeline.commands.len();
             let pipe = (!is_last).then(|| kernel.pipe());
+            self.note_command(command);
             let chain = AndOrList {
                 first: Pipeline { is_negated: false, commands: vec![command.clone()] },
                 rest: Vec::new(),

@@ -53,6 +53,7 @@ pub mod string_ops;
 mod substitution;
 mod timing;
 pub mod trace;
+mod transform;
 pub mod utility;
 pub mod wait;
 

@@ -3,11 +3,13 @@
 use podlab_machine::image::Dialect;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
+use super::assign::{ExpandedAssignment, Value};
 use super::ast::{Colon, Name, Operation, Parameter, Part, Quotes, Word};
 use super::expand::{Expander, Pause, Piece, PieceKind};
 use super::frame::Frame;
 use super::state::{State, Subscript};
 use super::string_ops::substring;
+use super::transform::{self, Transform};
 
 impl Expander<'_, '_> {
     /// Expands a parameter; `$@` and arrays give several pieces.
@@ -24,8 +26,9 @@ impl Expander<'_, '_> {
         if self.is_multi_valued(name, operation, quotes) {
             return self.expand_multi_valued(name, operation, quotes);
         }
-        // `"${x[*]:1:2}"` selects elements too, and joins them.
-        if matches!(operation, Operation::Substring(..))
+        // In `"${x[*]:1:2}"` and its like the operator works on the elements, which are then joined.
+        if *operation != Operation::Value
+            && !has_own_rule(operation)
             && matches!(name, Name::Joined | Name::Elements(_, true))
             && self.state.dialect == Dialect::Bash
         {
@@ -57,15 +60,34 @@ impl Expander<'_, '_> {
             Operation::Assign(colon, word) if is_missing(colon) => {
                 let text = self.text(word)?;
                 // Set again on a second attempt, to the same text.
-                if let Name::Variable(name) = name
-                    && !self.state.set(name, &text)
-                {
-                    return Err(self.read_only_error(name));
+                if let Name::Variable(variable) | Name::Element(variable, _) = name {
+                    let subscript = match name {
+                        Name::Element(_, at) => Some(self.subscript(variable, at)?),
+                        _ => None,
+                    };
+                    let value = Value::Text(text.clone());
+                    let change = ExpandedAssignment {
+                        name: variable.clone(),
+                        subscript,
+                        value,
+                        is_append: false,
+                    };
+                    if !self.state.apply(&change) {
+                        return Err(self.read_only_error(variable));
+                    }
                 }
                 return Ok(vec![Piece::expanded(text, quotes)]);
             }
             Operation::ErrorIfUnset(colon, word) if is_missing(colon) => {
                 return Err(self.unset_error(name, *colon, word.as_ref())?);
+            }
+            // Like `"${list[@]}"`, `"${list[@]+word}"` of an empty list is no word at all.
+            Operation::Alternative(..)
+                if value.is_none()
+                    && matches!(name, Name::Each | Name::Elements(_, false))
+                    && self.state.dialect == Dialect::Bash =>
+            {
+                return Ok(Vec::new());
             }
             Operation::Alternative(colon, _) if is_missing(colon) => {
                 return Ok(vec![Piece::expanded("", quotes)]);
@@ -86,7 +108,14 @@ impl Expander<'_, '_> {
             _ => {}
         }
 
-        let value = self.apply_operation(value.unwrap_or_default(), operation)?;
+        // What is not set is not quoted either.
+        let is_quoting = *operation == Operation::Quoted
+            || matches!(Transform::of(operation), Some(Transform::Letter('A' | 'K' | 'k')));
+        if value.is_none() && is_quoting {
+            return Ok(vec![Piece::expanded("", quotes)]);
+        }
+
+        let value = self.apply_operation(name, value.unwrap_or_default(), operation)?;
         Ok(vec![Piece::expanded(value, quotes)])
     }
 
@@ -98,16 +127,7 @@ impl Expander<'_, '_> {
             Name::Joined | Name::Elements(_, true) => quotes == Quotes::Outside && !self.is_text,
             _ => false,
         };
-        let has_own_rule = matches!(
-            operation,
-            Operation::Length
-                | Operation::Default(..)
-                | Operation::Assign(..)
-                | Operation::ErrorIfUnset(..)
-                | Operation::Alternative(..)
-                | Operation::Indirect
-        );
-        (is_each || *operation == Operation::Keys) && !has_own_rule
+        is_each && !has_own_rule(operation)
     }
 
     fn expand_multi_valued(
@@ -123,6 +143,18 @@ impl Expander<'_, '_> {
                 .into_iter()
                 .map(|(subscript, _)| subscript_text(subscript))
                 .collect(),
+            (_, Name::Elements(prefix, _))
+                if Transform::of(operation) == Some(Transform::Names) =>
+            {
+                let set = self
+                    .state
+                    .variables
+                    .iter()
+                    .filter(|(_, it)| it.value.is_some() || it.elements.is_some());
+                set.map(|(name, _)| name.clone())
+                    .filter(|name| name.starts_with(prefix.as_str()))
+                    .collect()
+            }
             _ => self.list_values(name)?,
         };
 
@@ -136,8 +168,13 @@ impl Expander<'_, '_> {
                 values.insert(0, self.state.name.to_string());
             }
 
-            let count = i64::try_from(values.len()).unwrap_or(i64::MAX);
-            let start = if offset < 0 { count + offset } else { offset };
+            if let Some(length) =
+                length.filter(|length| *length < 0 && self.state.dialect == Dialect::Bash)
+            {
+                return Err(Pause::Fail(format!("{length}: substring expression < 0"), 1));
+            }
+
+            let start = self.position_of(name, offset, values.len());
             let length = usize::try_from(length.unwrap_or(i64::MAX).max(0)).unwrap_or(usize::MAX);
             values = match usize::try_from(start) {
                 Ok(start) => values.into_iter().skip(start).take(length).collect(),
@@ -147,16 +184,44 @@ impl Expander<'_, '_> {
             // Any other operation applies to each value by itself.
             values = values
                 .into_iter()
-                .map(|value| self.apply_operation(value, operation))
+                .map(|value| self.apply_operation(name, value, operation))
                 .collect::<Result<_, _>>()?;
+        }
+
+        // bash joins the values and splits them again, which keeps empty ones between separators.
+        let separator = self.join_separator();
+        let is_split = quotes == Quotes::Outside && !self.is_text;
+        if is_split && self.state.dialect == Dialect::Bash && !separator.trim().is_empty() {
+            return Ok(vec![Piece::expanded(values.join(&separator), quotes)]);
         }
 
         let pieces = values.into_iter().enumerate().map(|(index, value)| Piece {
             starts_field: index > 0,
             ..Piece::expanded(value, quotes)
         });
-        // Outside quotes, empty values vanish.
-        Ok(pieces.filter(|piece| quotes == Quotes::Inside || !piece.text.is_empty()).collect())
+        Ok(pieces.collect())
+    }
+
+    /// Which of the `count` values of a list is the first at or after an offset; negative if none.
+    fn position_of(&self, name: &Name, offset: i64, count: usize) -> i64 {
+        let elements = match name {
+            Name::Elements(name, _) => {
+                self.state.variable(name).and_then(|it| it.elements.as_ref())
+            }
+            _ => None,
+        };
+        // The offset into an array is an index, and the indexes may have gaps.
+        if let Some(elements) = elements
+            && let Some((Subscript::Index(last), _)) = elements.last_key_value()
+        {
+            let index = if offset < 0 { last.saturating_add(offset + 1) } else { offset };
+            return if index < 0 {
+                index
+            } else {
+                elements.range(..Subscript::Index(index)).count() as i64
+            };
+        }
+        if offset < 0 { count as i64 + offset } else { offset }
     }
 
     /// `${#x}`: the characters of a value, or the elements of a list.
@@ -201,9 +266,10 @@ impl Expander<'_, '_> {
 
         Ok(match (self.state.split_place(&target), target.parse::<usize>()) {
             (Some((list, all @ ("@" | "*"))), _) => Name::Elements(list.to_owned(), all == "*"),
-            (Some((list, at)), _) => {
-                Name::Element(list.to_owned(), Box::new(Word::new(vec![Part::Quoted(at.into())])))
-            }
+            (Some((list, at)), _) => Name::Element(
+                list.to_owned(),
+                Box::new(Word::new(vec![Part::Quoted(self.state.expanded_subscript(at))])),
+            ),
             (None, Ok(number)) if number > 0 => Name::Positional(number),
             (None, _) => Name::Variable(target.clone()),
         })
@@ -235,15 +301,26 @@ impl Expander<'_, '_> {
         Pause::Fail(format!("{name}: {text}"), self.state.status_by_dialect(2, 1))
     }
 
-    fn apply_operation(&mut self, value: String, operation: &Operation) -> Result<String, Pause> {
+    fn apply_operation(
+        &mut self,
+        name: &Name,
+        value: String,
+        operation: &Operation,
+    ) -> Result<String, Pause> {
         self.state.effort += value.len();
+        if let Some(transform) = Transform::of(operation) {
+            return self.transformed(name, value, transform);
+        }
+
         Ok(match operation {
             Operation::TrimPrefix(extent, word) => self.without_prefix(value, word, *extent)?,
             Operation::TrimSuffix(extent, word) => self.without_suffix(value, word, *extent)?,
             Operation::Substring(offset, length) => {
                 let offset = self.number(offset)?;
                 let length = length.as_ref().map(|length| self.number(length)).transpose()?;
-                substring(&value, offset, length)
+                // An offset before the start selects nothing.
+                let is_outside = offset < -(value.chars().count() as i64);
+                if is_outside { String::new() } else { substring(&value, offset, length) }
             }
             Operation::Replace { pattern, replacement, is_everywhere, anchor } => {
                 self.replaced(value, pattern, replacement, *is_everywhere, *anchor)?
@@ -256,7 +333,7 @@ impl Expander<'_, '_> {
             Operation::Lower(true) => {
                 map_first_char(&value, |first| first.to_lowercase().collect())
             }
-            Operation::Quoted => format!("'{}'", value.replace('\'', "'\\''")),
+            Operation::Quoted => transform::quoted(&value),
             _ => value,
         })
     }
@@ -317,7 +394,7 @@ impl Expander<'_, '_> {
                 if name == "LINES" { rows } else { columns }.to_string()
             }
             "_" if is_bash => self.state.bash.last_argument.to_string(),
-            "BASH_COMMAND" if is_bash => crate::print::simple(self.state.bash.command.as_ref()?),
+            "BASH_COMMAND" if is_bash => crate::print::command(self.state.bash.command.as_ref()?),
             "OSTYPE" if is_bash => "linux-gnu".into(),
             "HOSTTYPE" if is_bash => "x86_64".into(),
             "UID" | "EUID" if is_bash => process?.user.to_string(),
@@ -339,11 +416,11 @@ impl Expander<'_, '_> {
         match name {
             "PIPESTATUS" => self.state.pipe_status.iter().map(i32::to_string).collect(),
             "FUNCNAME" => {
-                let called = self.frames.iter().rev().filter_map(|frame| match frame {
-                    Frame::Function { name, .. } => Some(name.to_string()),
-                    _ => None,
-                });
-                called.collect()
+                self.state.bash.calls.iter().rev().map(|call| call.name.to_string()).collect()
+            }
+            "BASH_LINENO" => {
+                let lines = self.state.bash.calls.iter().rev().map(|call| call.line);
+                lines.chain([0]).map(|line| line.to_string()).collect()
             }
             "BASH_SOURCE" => {
                 let State { source, name, is_command, is_interactive, .. } = &*self.state;
@@ -361,6 +438,19 @@ impl Expander<'_, '_> {
             _ => Vec::new(),
         }
     }
+}
+
+/// Whether an operator is about a list as a whole, not about each of its values.
+fn has_own_rule(operation: &Operation) -> bool {
+    matches!(
+        operation,
+        Operation::Length
+            | Operation::Default(..)
+            | Operation::Assign(..)
+            | Operation::ErrorIfUnset(..)
+            | Operation::Alternative(..)
+            | Operation::Indirect
+    )
 }
 
 fn subscript_text(subscript: Subscript) -> String {

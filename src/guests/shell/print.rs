@@ -4,6 +4,7 @@
 //! typed. The meaning is the same.
 
 use crate::ast::*;
+use crate::transform::Transform;
 
 const INDENT: &str = "    ";
 
@@ -356,6 +357,7 @@ fn quoted(parts: &[Part], special: &str) -> String {
     let mut out = String::new();
     for (index, part) in parts.iter().enumerate() {
         match part {
+            Part::Bad(_) if part.line().is_some() => {}
             Part::Text(text) | Part::Bad(text) => out += text,
             Part::Quoted(text) => {
                 for c in text.chars() {
@@ -385,6 +387,18 @@ fn parameter(parameter: &Parameter, quotes: Quotes, next: Option<&Part>) -> Stri
         if text.starts_with(|c: char| c.is_alphanumeric() || c == '_'));
     let is_short = name.len() == 1 || matches!(parameter.name, Name::Variable(_));
 
+    match (Transform::of(&parameter.operation), &parameter.name) {
+        (Some(Transform::Names), Name::Elements(prefix, is_joined)) => {
+            return format!("${{!{prefix}{}}}", if *is_joined { '*' } else { '@' });
+        }
+        (Some(Transform::Letter(letter)), _) => return format!("${{{name}@{letter}}}"),
+        (Some(Transform::Case { sign, is_all, pattern }), _) => {
+            let signs = sign.to_string().repeat(1 + usize::from(is_all));
+            return format!("${{{name}{signs}{}}}", word(pattern));
+        }
+        _ => {}
+    }
+
     let operation = match &parameter.operation {
         Operation::Value if is_short && !goes_on => return format!("${name}"),
         Operation::Indirect | Operation::Keys => return format!("${{!{name}}}"),
@@ -405,7 +419,7 @@ fn parameter(parameter: &Parameter, quotes: Quotes, next: Option<&Part>) -> Stri
         Operation::Replace { pattern, replacement, is_everywhere, anchor } => {
             let mark =
                 anchor.or(is_everywhere.then_some('/')).map(String::from).unwrap_or_default();
-            format!("/{mark}{}/{}", word(pattern), operand(replacement, quotes))
+            format!("/{mark}{}/{}", word(pattern), word(replacement))
         }
         Operation::Upper(is_first) => "^".repeat(2 - usize::from(*is_first)),
         Operation::Lower(is_first) => ",".repeat(2 - usize::from(*is_first)),

@@ -47,17 +47,26 @@ impl Expander<'_, '_> {
                 RedirectAction::Append(word) => self.file(output, word, OpenMode::Append)?,
                 RedirectAction::ReadWrite(word) => self.file(input, word, OpenMode::ReadWrite)?,
                 RedirectAction::Duplicate { is_input, target } => {
-                    Target::Duplicate(if *is_input { input } else { output }, self.text(target)?)
+                    let Target::File(_, text, _) = self.file(output, target, new)? else {
+                        targets.push(Target::Ambiguous(source_text(target)));
+                        continue;
+                    };
+                    // `>& file` is the old way to write `&> file`.
+                    let is_file = !text.trim_end_matches('-').bytes().all(|it| it.is_ascii_digit());
+                    if is_file && !is_input && output == 1 && self.state.dialect != Dialect::Dash {
+                        Target::Both(text, new)
+                    } else {
+                        Target::Duplicate(if *is_input { input } else { output }, text)
+                    }
                 }
                 RedirectAction::HereString(word) => Target::Text(input, self.text(word)?),
                 RedirectAction::HereDocument(document) => {
                     let text = document.get().map(|word| self.text(word)).transpose()?;
                     Target::Text(input, text.unwrap_or_default())
                 }
-                RedirectAction::Both(word, appends) => Target::Both(
-                    self.text(word)?,
-                    if *appends { OpenMode::Append } else { OpenMode::Write },
-                ),
+                RedirectAction::Both(word, appends) => {
+                    Target::Both(self.text(word)?, if *appends { OpenMode::Append } else { new })
+                }
             });
         }
         Ok(targets)

@@ -11,7 +11,8 @@ use podlab_machine::kernel::process::HostPid;
 
 use super::Shell;
 use super::assign::{ExpandedAssignment, Value};
-use super::ast::{Function, Simple};
+use super::ast::{Command, Function, Simple};
+use super::bash_state::Call;
 use super::builtin::{self, Outcome};
 use super::expand::{Memo, Pause};
 use super::frame::{Frame, SavedDescriptors, Shadowed};
@@ -37,11 +38,8 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        self.state.line = command.line;
+        self.note_command(&Command::Simple(Arc::clone(&command)));
         let is_bash = self.state.dialect == Dialect::Bash;
-        if is_bash && !self.frames.iter().any(|frame| matches!(frame, Frame::Trap { .. })) {
-            self.state.bash.command = Some(Arc::clone(&command));
-        }
 
         let mut expanded = match self.expand(&command, &mut memo, host, kernel) {
             Ok(expanded) => expanded,
@@ -110,6 +108,16 @@ impl Shell {
         flow
     }
 
+    /// Sets `$LINENO` and `$BASH_COMMAND`. In a trap, the latter stays the interrupted command.
+    pub(crate) fn note_command(&mut self, command: &Command) {
+        if let Command::Simple(simple) = command {
+            self.state.line = simple.line;
+        }
+        if self.state.dialect == Dialect::Bash && !self.is_in_trap() {
+            self.state.bash.command = Some(command.clone());
+        }
+    }
+
     fn expand(
         &mut self,
         command: &Simple,
@@ -161,8 +169,8 @@ impl Shell {
     /// Sets variables for one command only. The error is the name of a read-only one.
     fn shadow(&mut self, assignments: &[ExpandedAssignment]) -> Result<Shadowed, String> {
         let mut shadowed = Shadowed::new();
-        for ExpandedAssignment { name, value, .. } in assignments {
-            let Value::Text(value) = value else { continue };
+        for ExpandedAssignment { name, value, subscript, .. } in assignments {
+            let (Value::Text(value), None) = (value, subscript) else { continue };
             if self.state.is_readonly(name) {
                 self.unshadow(shadowed);
                 return Err(name.clone());
@@ -216,6 +224,7 @@ impl Shell {
             self.state.source = function.source.clone();
         }
         self.state.bash.attributes.enter_function();
+        self.state.bash.calls.push(Call { name: Arc::clone(&name), line: self.state.line });
         self.frames.push(Frame::Function { name, positional, locals: Shadowed::new(), source });
 
         if !function.redirects.is_empty() {

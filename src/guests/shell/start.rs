@@ -144,6 +144,11 @@ impl Shell {
         let mut variables = inherited_variables(env, dialect);
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
+        if dialect == Dialect::Bash {
+            // Source: `env -i bash -c 'echo $PATH'` on Debian.
+            let search = "/usr/local/bin:/usr/local/sbin:/usr/bin:/usr/sbin:/bin:/sbin:.";
+            variables.entry("PATH".into()).or_insert_with(|| unexported(search));
+        }
 
         let mut startup = invocation.startup;
         startup.is_login |= called.starts_with('-');
@@ -280,8 +285,10 @@ impl Shell {
                 let (at, line) = parser.position();
                 // Parsing costs more than expanding the same text.
                 self.state.effort += 4 * (at - before);
-                // After a trailing newline, busybox has not yet seen EOF.
+                // After a trailing newline, busybox has not yet seen EOF. bash's `eval` keeps its
+                // frame, at which an error in its last line stops.
                 let is_done = at == text.len()
+                    && (self.state.dialect != Dialect::Bash || origin != ScriptOrigin::Eval)
                     && (self.state.dialect != Dialect::Ash || !text.ends_with('\n'));
                 if self.state.options.verbose {
                     Self::write_stderr(&format!("{}\n", text[before..at].trim_end()), host, kernel);

@@ -226,6 +226,11 @@ pub struct State {
 }
 
 impl Variable {
+    /// The element that an array's name stands for without a subscript.
+    pub(crate) fn first_subscript(&self) -> Subscript {
+        if self.is_associative { Subscript::Name("0".into()) } else { Subscript::Index(0) }
+    }
+
     fn bytes(&self) -> usize {
         let elements = self.elements.iter().flat_map(|elements| elements.values());
         self.value.iter().chain(elements).map(|text| text.len()).sum()
@@ -276,7 +281,11 @@ impl State {
     /// The value of a variable; that of a list is its first element.
     #[must_use]
     pub fn value(&self, name: &str) -> Option<Arc<str>> {
-        self.element(name, &Subscript::Index(0))
+        let variable = self.variable(name)?;
+        match &variable.elements {
+            Some(elements) => elements.get(&variable.first_subscript()).cloned(),
+            None => variable.value.clone(),
+        }
     }
 
     /// A scalar counts as element 0.
@@ -359,11 +368,10 @@ impl State {
             return false;
         };
 
+        let first = variable.first_subscript();
         match &mut variable.elements {
             // Assigning to an array without a subscript sets its element 0.
-            Some(elements) => {
-                drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into()))
-            }
+            Some(elements) => drop(Arc::make_mut(elements).insert(first, value.into())),
             None => variable.value = Some(value.into()),
         }
         true

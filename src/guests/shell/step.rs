@@ -204,6 +204,9 @@ impl Shell {
                 self.state.source = source;
                 self.unshadow(locals);
                 self.state.bash.attributes.leave_function();
+                if let Some(call) = self.state.bash.calls.pop() {
+                    self.state.line = call.line;
+                }
             }
             Frame::Sourced { source, line, positional } => {
                 self.state.source = source;
@@ -323,7 +326,13 @@ impl Shell {
                 return self.step_load(open, text, origin, host, kernel);
             }
             Frame::Trap { status } => self.state.status = status,
-            Frame::Wait { pids } => return self.step_wait(pids, host, kernel),
+            Frame::Wait { pids } => {
+                let flow = self.step_wait(pids, host, kernel);
+                if flow == Flow::Continue {
+                    self.state.pipe_status = Arc::new([self.state.status]);
+                }
+                return flow;
+            }
             Frame::WaitAny => return self.step_wait_any(host, kernel),
             Frame::Read(request) => return self.step_read(request, host, kernel),
             Frame::Write { open, bytes, status } => {
@@ -400,7 +409,7 @@ impl Shell {
         self.pipeline(&pipeline, host, kernel)
     }
 
-    /// On an untested failure, runs the `ERR` trap and, with `set -e`, exits.
+    /// Handles the failure of a chain that has run to its end.
     fn check_errexit(&mut self, chain: &ast::AndOrList, host: HostPid, kernel: &mut Kernel<'_>) {
         if self.state.status == 0 {
             return;
@@ -408,22 +417,26 @@ impl Shell {
 
         // A group, a loop or an `if` has had its own commands checked already.
         let last = chain.rest.last().map_or(&chain.first, |(_, pipeline)| pipeline);
-        let triggers_errexit = match last.commands.as_slice() {
-            [ast::Command::Compound(node, _)] => {
-                matches!(
-                    **node,
-                    ast::Compound::Subshell(_)
-                        | ast::Compound::Arithmetic(_)
-                        | ast::Compound::Test(_)
-                )
-            }
+        let is_checked = match last.commands.as_slice() {
+            [ast::Command::Compound(node, _)] => fails_as_a_whole(node),
             _ => true,
         };
-        let is_tested = self.errexit_ignored || self.frames.iter().any(Frame::suppresses_errexit);
-        if !triggers_errexit || last.is_negated || is_tested {
+        if is_checked && !last.is_negated {
+            self.handle_failure(host, kernel);
+        }
+    }
+
+    pub(crate) fn is_in_trap(&self) -> bool {
+        self.frames.iter().any(|frame| matches!(frame, Frame::Trap { .. }))
+    }
+
+    /// Runs the `ERR` trap and obeys `set -e`, unless the failure is being tested.
+    pub(crate) fn handle_failure(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        if self.errexit_ignored || self.frames.iter().any(Frame::suppresses_errexit) {
             return;
         }
 
+        let line = self.state.line;
         let status = self.state.status;
         // Functions inherit the `ERR` trap only after `set -E`, and a trap does not trigger itself.
         let is_hidden = self.frames.iter().any(|frame| match frame {
@@ -439,10 +452,18 @@ impl Shell {
             self.push_trap(&action, ScriptOrigin::Trap);
             // `$LINENO` tells the trap which line has failed.
             if let Some(Frame::Parse(cursor)) = self.frames.last_mut() {
-                cursor.line = self.state.line;
+                cursor.line = line;
             }
         }
     }
+}
+
+/// Whether `set -e` looks at the status of this command, rather than at those of its parts.
+pub(crate) fn fails_as_a_whole(node: &ast::Compound) -> bool {
+    matches!(
+        node,
+        ast::Compound::Subshell(_) | ast::Compound::Arithmetic(_) | ast::Compound::Test(_)
+    )
 }
 
 fn words_bytes(words: &[String]) -> usize {

@@ -1,9 +1,11 @@
 //! String operators of parameter expansion: `${x#…}`, `${x%…}`, `${x:…}` and `${x/…}`.
 
 use podlab_guest_common::pattern::{self, Pattern};
+use podlab_machine::image::Dialect;
 
 use super::ast::{Extent, Word};
-use super::expand::{Expander, Pause};
+use super::builtin::shopt::Shopt;
+use super::expand::{Expander, Pause, PieceKind};
 
 /// The most characters examined for one replacement.
 const EFFORT_MAX: usize = 4_000_000;
@@ -49,13 +51,19 @@ impl Expander<'_, '_> {
         anchor: Option<char>,
     ) -> Result<String, Pause> {
         let field = self.joined(pattern)?;
-        let text = self.text(replacement)?;
+        let texts = self.around_matches(replacement)?;
         let extended = self.state.extended_pattern(&field)?;
         let effort = &mut self.state.effort;
 
         let Some(extended) = extended else {
-            let change = Replacement { pattern: &field.pattern, text: &text, is_everywhere };
+            let change = Change { pattern: &field.pattern, texts: &texts, is_everywhere };
             return Ok(change.apply(&value, anchor, effort));
+        };
+        let Ok([text]) = <[String; 1]>::try_from(texts) else {
+            return Err(Pause::Fail(
+                "podlab does not model & in the replacement of an extended pattern".into(),
+                1,
+            ));
         };
         Ok(match anchor {
             Some('%') => {
@@ -68,6 +76,38 @@ impl Expander<'_, '_> {
             }
             None => extended.replace(&value, &text, is_everywhere, effort)?,
         })
+    }
+
+    /// Expands a replacement, and splits it where bash's unquoted `&` stands for the match.
+    fn around_matches(&mut self, replacement: &Word) -> Result<Vec<String>, Pause> {
+        // The memo is read twice, and only the first reading checks the length.
+        let cursor = self.memo_cursor;
+        let whole = self.text(replacement)?;
+        if !whole.contains('&')
+            || self.state.dialect != Dialect::Bash
+            || self.state.bash.shopts.has(Shopt::LiteralAmpersand)
+        {
+            return Ok(vec![whole]);
+        }
+        self.memo_cursor = cursor;
+
+        let mut texts = Vec::new();
+        let mut text = String::new();
+        for piece in self.pieces(replacement)? {
+            let mut chars = piece.text.chars().peekable();
+            while let Some(c) = chars.next() {
+                match c {
+                    _ if piece.kind == PieceKind::Quoted => text.push(c),
+                    '&' => texts.push(std::mem::take(&mut text)),
+                    '\\' => {
+                        text.push(chars.next_if(|next| matches!(next, '&' | '\\')).unwrap_or(c))
+                    }
+                    _ => text.push(c),
+                }
+            }
+        }
+        texts.push(text);
+        Ok(texts)
     }
 }
 
@@ -136,6 +176,22 @@ impl Replacement<'_> {
     #[must_use]
     pub fn apply(self, value: &str, anchor: Option<char>, effort: &mut usize) -> String {
         let Self { pattern, text, is_everywhere } = self;
+        Change { pattern, texts: &[text.to_owned()], is_everywhere }.apply(value, anchor, effort)
+    }
+}
+
+/// A [`Replacement`] that may repeat the match.
+#[derive(Clone, Copy)]
+struct Change<'t> {
+    pattern: &'t str,
+    /// The match goes between each two.
+    texts: &'t [String],
+    is_everywhere: bool,
+}
+
+impl Change<'_> {
+    fn apply(self, value: &str, anchor: Option<char>, effort: &mut usize) -> String {
+        let Self { pattern, texts, is_everywhere } = self;
         if let Some(anchor) = anchor {
             let trim = if anchor == '%' { trim_suffix } else { trim_prefix };
             let rest = trim(value, pattern, Extent::Longest, effort);
@@ -143,14 +199,18 @@ impl Replacement<'_> {
             if rest.len() == value.len() && !pattern.is_empty() {
                 return value.to_owned();
             }
-            return if anchor == '%' { format!("{rest}{text}") } else { format!("{text}{rest}") };
+            return if anchor == '%' {
+                rest.to_owned() + &texts.join(&value[rest.len()..])
+            } else {
+                texts.join(&value[..value.len() - rest.len()]) + rest
+            };
         }
 
         // Plain text needs no matcher.
-        let plain = (!pattern::is_pattern(pattern)).then(|| pattern.replace('\\', ""));
+        let plain = (!pattern::is_pattern(pattern)).then(|| unescaped(pattern));
         match plain.filter(|plain| !plain.is_empty()) {
-            Some(plain) if is_everywhere => value.replace(&plain, text),
-            Some(plain) => value.replacen(&plain, text, 1),
+            Some(plain) if is_everywhere => value.replace(&plain, &texts.join(&plain)),
+            Some(plain) => value.replacen(&plain, &texts.join(&plain), 1),
             None => self.by_pattern(value, effort),
         }
     }
@@ -167,8 +227,9 @@ impl Replacement<'_> {
                 .filter(|count| *count > 0)
             {
                 Some(count) => {
-                    out.push_str(self.text);
-                    rest = skip_chars(rest, count);
+                    let after = skip_chars(rest, count);
+                    out += &self.texts.join(&rest[..rest.len() - after.len()]);
+                    rest = after;
                     if !self.is_everywhere {
                         break;
                     }
@@ -185,6 +246,16 @@ impl Replacement<'_> {
 
         out + rest
     }
+}
+
+/// The text that a pattern without wildcards matches.
+fn unescaped(pattern: &str) -> String {
+    let mut text = String::new();
+    let mut chars = pattern.chars();
+    while let Some(c) = chars.next() {
+        text.push(if c == '\\' { chars.next().unwrap_or(c) } else { c });
+    }
+    text
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ pub(super) enum ErrorKind {
     ExpectedOperand,
     TrailingInput,
     DivisionByZero,
+    NegativeExponent,
     /// The value of a variable is no number.
     NotANumber,
     /// `08`
@@ -34,6 +35,7 @@ impl ArithmeticError {
             (Dialect::Ash, ErrorKind::DivisionByZero) => "divide by zero".into(),
             (Dialect::Ash, ErrorKind::TooDeep) => "expression recursion loop detected".into(),
             (Dialect::Ash, ErrorKind::ExpectedColon) => "malformed ?: operator".into(),
+            (Dialect::Ash, ErrorKind::NegativeExponent) => "exponent less than 0".into(),
             (Dialect::Ash, _) => "arithmetic syntax error".into(),
             (Dialect::Dash, ErrorKind::NotANumber) => format!("Illegal number: {token}"),
             (Dialect::Dash, ErrorKind::DivisionByZero) => {
@@ -64,6 +66,7 @@ impl ArithmeticError {
                     ErrorKind::TrailingInput => "syntax error: invalid arithmetic operator",
                     ErrorKind::ExpectedColon => "`:' expected for conditional expression",
                     ErrorKind::DivisionByZero => "division by 0",
+                    ErrorKind::NegativeExponent => "exponent less than 0",
                     ErrorKind::InvalidDigit => {
                         return format!(
                             "{token}: value too great for base (error token is \"{token}\")"

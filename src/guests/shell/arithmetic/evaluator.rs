@@ -196,6 +196,9 @@ impl Evaluator<'_> {
             return Ok(base);
         }
         let exponent = self.nested(Self::power)?;
+        if exponent < 0 && self.skip_depth == 0 {
+            return Err(self.error(ErrorKind::NegativeExponent));
+        }
         Ok(base.wrapping_pow(u32::try_from(exponent).unwrap_or(0)))
     }
 
@@ -282,11 +285,9 @@ impl Evaluator<'_> {
 
         // Letters are taken too, for `0xff` and so that `12ab` is one bad number.
         let start = self.at;
-        while self
-            .text
-            .get(self.at)
-            .is_some_and(|c| c.is_ascii_alphanumeric() || (*c == '#' && self.has_extensions()))
-        {
+        while self.text.get(self.at).is_some_and(|c| {
+            c.is_ascii_alphanumeric() || (matches!(c, '#' | '@' | '_') && self.has_extensions())
+        }) {
             self.at += 1;
         }
         if start == self.at {
@@ -336,6 +337,11 @@ impl Evaluator<'_> {
 
     /// The value of a variable: a number, or to bash and busybox another expression.
     fn value_of(&mut self, place: &Place) -> Result<i64, ArithmeticError> {
+        // A branch that is not taken reads nothing, so `set -u` does not apply to it.
+        if self.skip_depth > 0 && self.dialect == Dialect::Bash {
+            return Ok(0);
+        }
+
         let text = match &place.key {
             Some(key) => self.variables.get_element(&place.name, key),
             None => self.variables.draw(&place.name),

@@ -4,6 +4,7 @@ mod error;
 mod evaluator;
 mod number;
 mod operator;
+mod scope;
 
 use self::error::{ArithmeticError, ErrorKind};
 use self::evaluator::Evaluator;

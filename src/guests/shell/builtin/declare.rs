@@ -45,6 +45,9 @@ impl Shell {
         if letters.on.contains(['f', 'F']) {
             return self.declare_functions(words, &letters.on);
         }
+        if argv.len() == 1 && builtin != "local" {
+            return self.builtin_set(&[]);
+        }
         if words.is_empty() {
             return Outcome::output(self.list_declarations(builtin, &letters.on));
         }
@@ -60,6 +63,16 @@ impl Shell {
     fn declare(&mut self, builtin: &str, word: &str, letters: &Letters) -> Option<Outcome> {
         let Letters { on, off } = letters;
         let (target, value) = split_assignment(word);
+        if let (Some((name, _)), Some(value)) = (self.state.split_place(target), value) {
+            let failure = self.declare(builtin, name, letters);
+            return failure.or_else(|| {
+                (!self.state.set_place(target, value))
+                    .then(|| self.bash_error(builtin, &format!("{target}: bad array subscript")))
+            });
+        }
+        if let Some(feature) = value.and_then(|value| unmodelled(on, value)) {
+            return Some(Outcome::error(1, format!("podlab: its bash does not model {feature}\n")));
+        }
         if let Some(failure) = self.invalid_name_error(builtin, target, word) {
             return Some(failure);
         }
@@ -87,7 +100,7 @@ impl Shell {
         let variable = self.state.writable(name)?;
         variable.is_associative |= on.contains('A');
         if on.contains(['a', 'A']) && variable.elements.is_none() {
-            let first = variable.value.take().map(|value| (Subscript::Index(0), value));
+            let first = variable.value.take().map(|value| (variable.first_subscript(), value));
             variable.elements = Some(Arc::new(first.into_iter().collect()));
         }
         match value {
@@ -135,7 +148,7 @@ impl Shell {
         let locals = self.local_names();
         let mut out = String::new();
         for (name, variable) in self.state.variables.iter() {
-            let own = self.attribute_letters(name, variable);
+            let own = self.state.attribute_letters(name, variable);
             let is_wanted =
                 letters.chars().all(|letter| "pg".contains(letter) || own.contains(letter));
             if is_wanted && (builtin != "local" || locals.contains(&name.as_str())) {
@@ -159,33 +172,33 @@ impl Shell {
         Outcome::Done { status: i32::from(!err.is_empty()), out: out.into_bytes(), err }
     }
 
-    fn attribute_letters(&self, name: &str, variable: &Variable) -> String {
-        let attribute = self.state.bash.attributes.of(name);
-        let arrays = [
-            (variable.elements.is_some() && !variable.is_associative, 'a'),
-            (variable.is_associative, 'A'),
-        ];
-        let others = Attribute::BY_LETTER.map(|(letter, own)| (attribute == Some(own), letter));
-        let flags = [(variable.is_readonly, 'r'), (variable.is_exported, 'x')];
-
-        let all = arrays.into_iter().chain(others).chain(flags);
-        all.filter(|(is_on, _)| *is_on).map(|(_, letter)| letter).collect()
-    }
-
     /// `declare -x NAME="value"`
     pub(super) fn format_declaration(&self, name: &str, variable: &Variable) -> String {
-        let flags = self.attribute_letters(name, variable);
+        let flags = self.state.attribute_letters(name, variable);
         let flags = if flags.is_empty() { "-" } else { &flags };
 
-        let value = match (&variable.elements, &variable.value) {
-            (Some(elements), _) => {
-                let elements: Vec<String> = elements.iter().map(format_element).collect();
-                format!("=({})", elements.join(if variable.is_associative { "" } else { " " }))
-            }
-            (None, Some(value)) => format!("={}", quoted(value)),
-            (None, None) => String::new(),
-        };
-        format!("declare -{flags} {name}{value}\n")
+        format!("declare -{flags} {name}{}\n", format_value(variable))
+    }
+}
+
+/// What podlab lacks of a declaration with these letters and this value.
+fn unmodelled(letters: &str, value: &str) -> Option<&'static str> {
+    if letters.contains('n') && value.contains('[') {
+        return Some("a reference to an element of an array");
+    }
+    let is_list = letters.contains(['a', 'A']) && value.starts_with('(') && value.ends_with(')');
+    is_list.then_some("the elements of an array in a quoted word; use eval")
+}
+
+/// What follows the name in a declaration.
+pub(super) fn format_value(variable: &Variable) -> String {
+    match (&variable.elements, &variable.value) {
+        (Some(elements), _) => {
+            let elements: Vec<String> = elements.iter().map(format_element).collect();
+            format!("=({})", elements.join(if variable.is_associative { "" } else { " " }))
+        }
+        (None, Some(value)) => format!("={}", quoted(value)),
+        (None, None) => String::new(),
     }
 }
 

@@ -99,10 +99,25 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
+        if self.state.dialect == Dialect::Bash && argv.len() > 2 {
+            self.report_error(&format!("{}: too many arguments", argv[0]), host, kernel);
+            self.give_up(1, host, kernel);
+            return Outcome::Unwound;
+        }
+
         let levels = match argv.get(1) {
             None => 1,
             Some(arg) => match arg.parse::<usize>() {
                 Ok(levels) if levels > 0 => levels,
+                Err(_)
+                    if self.state.dialect == Dialect::Bash
+                        && arg.parse::<i64>().is_err()
+                        && !self.state.is_interactive =>
+                {
+                    let text = format!("{arg}: numeric argument required");
+                    let err = self.state.format_builtin_error(&argv[0], &text);
+                    return Outcome::Fatal { status: self.state.status | 128, err };
+                }
                 _ => {
                     let outcome = self.number_error(
                         &argv[0],
@@ -136,7 +151,9 @@ impl Shell {
     }
 
     pub(super) fn builtin_eval(&mut self, arguments: &[String]) -> Outcome {
-        let text = arguments.join(" ").into();
+        let has_dashes =
+            self.state.dialect == Dialect::Bash && arguments.first().is_some_and(|it| it == "--");
+        let text = arguments[usize::from(has_dashes)..].join(" ").into();
         self.state.status = 0;
         Outcome::Push(vec![Frame::parse(text, ScriptOrigin::Eval)])
     }
@@ -148,8 +165,17 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
-        let Some(file) = argv.get(1) else {
+        let operands = &argv[1 + usize::from(argv.get(1).is_some_and(|it| it == "--"))..];
+        let Some((file, arguments)) = operands.split_first() else {
             let message = "filename argument required";
+            if self.state.dialect == Dialect::Bash {
+                let usage = if argv[0] == "." {
+                    ". filename [arguments]"
+                } else {
+                    "source filename [arguments]"
+                };
+                return self.usage_error(&argv[0], message, &Syntax { letters: "", usage });
+            }
             return self.builtin_error(&argv[0], message, message, message);
         };
 
@@ -181,9 +207,9 @@ impl Shell {
             Ok(script) => {
                 let State { dialect, source, line, positional, .. } = &mut self.state;
                 // dash ignores arguments, and the file sees those of the caller.
-                let takes_arguments = argv.len() > 2 && *dialect != Dialect::Dash;
+                let takes_arguments = !arguments.is_empty() && *dialect != Dialect::Dash;
                 let saved_positional =
-                    takes_arguments.then(|| std::mem::replace(positional, argv[2..].into()));
+                    takes_arguments.then(|| std::mem::replace(positional, arguments.into()));
                 let before = Frame::Sourced {
                     source: source.replace(file.as_str().into()),
                     line: *line,

@@ -24,6 +24,10 @@ impl Shell {
             };
         };
 
+        if let Some(failure) = self.invalid_name_error("getopts", name, name) {
+            return failure;
+        }
+
         let args: Vec<String> = if explicit_args.is_empty() {
             self.state.positional.to_vec()
         } else {
@@ -34,7 +38,7 @@ impl Shell {
             .value("OPTIND")
             .and_then(|value| value.parse::<usize>().ok())
             .unwrap_or(1)
-            .max(1);
+            .clamp(1, args.len() + 1);
 
         // `OPTIND` counts words; within `-abc` the shell keeps the place itself.
         let letter_at = std::mem::take(&mut self.state.getopts_offset).max(1);

@@ -197,6 +197,9 @@ impl Shell {
             "let" => self.builtin_let(arguments),
             "local" => self.builtin_local(argv),
             "mapfile" | "readarray" => self.builtin_mapfile(argv),
+            "printf" if is_bash => self
+                .refusal_of_zone(argv)
+                .unwrap_or_else(|| self.run_tool_as_builtin(argv, host, kernel)),
             "read" => self.builtin_read(argv, kernel.now),
             "return" => self.builtin_return(arguments, host, kernel),
             "set" => self.builtin_set(arguments),
@@ -232,15 +235,31 @@ impl Shell {
         }
     }
 
-    /// bash's `test`. The program cannot know whether a variable is set, so `-v` is answered here.
+    /// bash's `test`. The program cannot know variables and options, so `-v` and `-o` are answered here.
     fn builtin_test(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         let words: Vec<&str> = argv.iter().map(String::as_str).collect();
-        let (name, is_negated) = match words[..] {
-            ["test", "-v", name] | ["[", "-v", name, "]"] => (name, false),
-            ["test", "!", "-v", name] | ["[", "!", "-v", name, "]"] => (name, true),
+        let (operator, name, is_negated) = match words[..] {
+            ["test", it @ ("-v" | "-o"), name] | ["[", it @ ("-v" | "-o"), name, "]"] => {
+                (it, name, false)
+            }
+            ["test", "!", it @ "-v", name] | ["[", "!", it @ "-v", name, "]"] => (it, name, true),
             _ => return self.run_tool_as_builtin(argv, host, kernel),
         };
-        Outcome::status(i32::from(self.state.place_value(name).is_some() == is_negated))
+        let holds = match operator {
+            "-v" => self.state.place_value(name).is_some(),
+            _ => self.state.options.option(name).is_some_and(|option| *option),
+        };
+        Outcome::status(i32::from(holds == is_negated))
+    }
+
+    /// The refusal of a `printf` that would need a time zone.
+    fn refusal_of_zone(&self, argv: &[String]) -> Option<Outcome> {
+        let zone = self.state.variable("TZ").filter(|it| it.is_exported)?.text()?;
+        let is_utc = matches!(&**zone, "" | "UTC" | "UTC0" | "Etc/UTC" | "GMT");
+        let prints_time = argv.iter().any(|word| word.contains("%(") && word.contains(")T"));
+        (prints_time && !is_utc).then(|| {
+            Outcome::error(1, "podlab: its printf does not model time zones; unset TZ\n".to_owned())
+        })
     }
 
     /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`,
@@ -269,6 +288,10 @@ impl Shell {
 
         if let Some(name) = target {
             // `printf -v name`
+            if !self.is_assignable(&name) {
+                let text = format!("`{name}': not a valid identifier");
+                return Outcome::error(2, self.state.format_builtin_error("printf", &text));
+            }
             self.state.set_place(&name, &escaped_bytes::decode(&out));
             return Outcome::error(status, err);
         }
@@ -292,7 +315,7 @@ impl Shell {
     }
 
     fn in_function(&self) -> bool {
-        self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }))
+        !self.state.bash.calls.is_empty()
     }
 
     /// Fails with the dialect's message. Fatal for special builtins, except in bash.

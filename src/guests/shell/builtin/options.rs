@@ -13,6 +13,7 @@ fn bash_syntax(builtin: &str) -> Option<Syntax> {
     let (letters, usage) = match builtin {
         "." => ("", ". filename [arguments]"),
         "cd" => ("LPe@", "cd [-L|[-P [-e]] [-@]] [dir]"),
+        "eval" => ("", "eval [arg ...]"),
         "export" => ("aAfnp", "export [-fn] [name[=value] ...] or export -p"),
         "getopts" => ("", "getopts optstring name [arg ...]"),
         "printf" => ("v:", "printf [-v var] format [arguments]"),

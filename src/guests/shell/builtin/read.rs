@@ -170,7 +170,7 @@ impl Shell {
         word.parse().map_err(|_| self.bash_error(builtin, &text))
     }
 
-    fn is_assignable(&self, place: &str) -> bool {
+    pub(super) fn is_assignable(&self, place: &str) -> bool {
         let name = self.state.split_place(place).map_or(place, |(name, _)| name);
         !name.is_empty() && name_length(name) == name.len()
     }

@@ -13,12 +13,16 @@ use podlab_machine::kernel::process::HostPid;
 use super::Outcome;
 use crate::Shell;
 use crate::state::OPTIONS;
+use crate::utility::test;
 
 impl Shell {
     pub(super) fn builtin_set(&mut self, arguments: &[String]) -> Outcome {
         if arguments.is_empty() {
             let show = if self.state.dialect == Dialect::Bash { quote } else { quote_always };
             let lines = self.state.variables.iter().filter_map(|(name, variable)| {
+                if variable.elements.is_some() {
+                    return Some(format!("{name}{}\n", super::declare::format_value(variable)));
+                }
                 Some(format!("{name}={}\n", show(variable.text()?)))
             });
             return Outcome::output(lines.collect());
@@ -36,11 +40,16 @@ impl Shell {
                 self.state.positional = rest.as_slice().into();
                 return Outcome::status(0);
             }
-            if arg == "-" && rest.len() > 1 {
-                self.state.positional = rest.as_slice()[1..].into();
+            // A lone `-` also turns tracing off, and keeps the parameters if none follow.
+            if arg == "-" {
+                self.state.options.xtrace = false;
+                self.state.options.verbose = false;
+                if rest.len() > 1 {
+                    self.state.positional = rest.as_slice()[1..].into();
+                }
                 return Outcome::status(0);
             }
-            if arg.len() < 2 || !(on || arg.starts_with('+')) {
+            if !(on || arg.starts_with('+')) {
                 self.state.positional = rest.as_slice().into();
                 return Outcome::status(0);
             }
@@ -157,7 +166,7 @@ impl Shell {
             return self.builtin_error("cd", "", "too many arguments", "");
         }
 
-        let (target, is_back) = match operands.first().map(|arg| arg.as_str()) {
+        let (target, mut is_printed) = match operands.first().map(|arg| arg.as_str()) {
             Some("-") => match self.state.value("OLDPWD") {
                 Some(before) => (before.to_string(), true),
                 None if self.state.dialect == Dialect::Bash => {
@@ -177,13 +186,27 @@ impl Shell {
 
         let Some(process) = kernel.sandbox.processes.get(&host) else { return Outcome::status(1) };
         let cwd = process.cwd.clone();
-        let next = path::absolute(&cwd, &target);
+        let mut next = path::absolute(&cwd, &target);
+        if let Some(found) = self.search_cd_path(&target, &cwd, host, kernel) {
+            is_printed |= found != next;
+            next = found;
+        }
         let Ok(view) = kernel.view_for(host, &[&next]) else {
             return Outcome::status(1);
         };
 
         // Entering a directory takes the permission to execute it.
-        let failure = match view.find(&next) {
+        let found = view.find(&next).and_then(|found| {
+            // bash wants the directory before a `..` to exist.
+            for (at, _) in target.match_indices("/..").filter(|(at, _)| {
+                self.state.dialect == Dialect::Bash
+                    && matches!(target.as_bytes().get(at + 3), None | Some(b'/'))
+            }) {
+                view.find(&path::absolute(&cwd, &target[..at]))?;
+            }
+            Ok(found)
+        });
+        let failure = match found {
             Ok(NodeRef::Directory(folder)) if view.has_permission(folder.meta, 1) => None,
             Ok(NodeRef::Directory(_)) => Some(podlab_machine::fs::Errno::Denied),
             Ok(_) => Some(podlab_machine::fs::Errno::NotDirectory),
@@ -199,12 +222,36 @@ impl Shell {
             );
         }
 
+        let mode = arguments.iter().rfind(|arg| *arg == "-P" || *arg == "-L");
+        if mode.is_some_and(|mode| mode == "-P") {
+            // Here `..` is the parent of the directory that a link leads to.
+            let is_direct = next == path::absolute(&cwd, &target) && !target.starts_with('/');
+            let written = if is_direct { format!("{cwd}/{target}") } else { next.clone() };
+            next = view.canonical(&written).unwrap_or(next);
+        }
+
         if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
             process.cwd = next.as_str().into();
         }
         self.state.set("OLDPWD", &cwd);
+        self.state.variable_mut("OLDPWD").is_exported = true;
         self.state.set("PWD", &next);
-        if is_back { Outcome::output(format!("{next}\n")) } else { Outcome::status(0) }
+        if is_printed { Outcome::output(format!("{next}\n")) } else { Outcome::status(0) }
+    }
+
+    /// The directory that `$CDPATH` finds for a relative name.
+    fn search_cd_path(
+        &self,
+        target: &str,
+        cwd: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<String> {
+        let is_searched = !matches!(target.split('/').next(), Some("" | "." | ".."));
+        let search = self.state.value("CDPATH").filter(|_| is_searched)?;
+        let mut places =
+            search.split(':').map(|folder| path::absolute(&path::absolute(cwd, folder), target));
+        places.find(|place| test::unary("-d", place, host, kernel) == Some(true))
     }
 
     /// `alias [name[=value]…]`, `unalias name…` of dash and busybox, which never expand them here.

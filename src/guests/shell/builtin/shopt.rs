@@ -34,12 +34,14 @@ pub(crate) enum Shopt {
     FailGlob,
     GlobStar,
     InheritErrexit,
+    /// `patsub_replacement`, turned off.
+    LiteralAmpersand,
     NoCaseMatch,
     NullGlob,
 }
 
 impl Shopt {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Implied,
         Self::ExpandAliases,
         Self::DotGlob,
@@ -47,6 +49,7 @@ impl Shopt {
         Self::FailGlob,
         Self::GlobStar,
         Self::InheritErrexit,
+        Self::LiteralAmpersand,
         Self::NoCaseMatch,
         Self::NullGlob,
     ];
@@ -60,6 +63,7 @@ impl Shopt {
             Self::FailGlob => "failglob",
             Self::GlobStar => "globstar",
             Self::InheritErrexit => "inherit_errexit",
+            Self::LiteralAmpersand => "patsub_replacement",
             Self::NoCaseMatch => "nocasematch",
             Self::NullGlob => "nullglob",
         }

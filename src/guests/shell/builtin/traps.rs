@@ -78,6 +78,7 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) {
+        self.state.bash.traps_of_parent = None;
         match action {
             Some(action) => drop(self.state.traps.insert(condition, action.into())),
             None => drop(self.state.traps.remove(&condition)),
@@ -99,9 +100,10 @@ impl Shell {
     /// Without names, all of them.
     fn list_traps(&self, names: &[&str]) -> String {
         let wanted: Vec<_> = names.iter().map(|name| self.parse_trap_condition(name)).collect();
+        let traps = self.state.bash.traps_of_parent.as_ref().unwrap_or(&self.state.traps);
         // `ERR` is listed after the signals.
         let (err, rest): (Vec<_>, Vec<_>) =
-            self.state.traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
+            traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
         let is_bash = self.state.dialect == Dialect::Bash;
         rest.into_iter()
             .chain(err)

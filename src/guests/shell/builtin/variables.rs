@@ -8,7 +8,7 @@ use podlab_machine::image::Dialect;
 use super::Outcome;
 use crate::frame::Frame;
 use crate::parse::name_length;
-use crate::state::State;
+use crate::state::{State, Subscript, Variable};
 use crate::{Shell, arithmetic};
 
 /// Splits at the first `=`.
@@ -177,13 +177,18 @@ impl Shell {
                 && let Some((list, subscript)) =
                     name.strip_suffix(']').and_then(|name| name.split_once('['))
             {
-                self.unset_element(list, subscript);
+                if self.unset_element(list, subscript).is_none() {
+                    return self
+                        .bash_error("unset", &format!("[{subscript}]: bad array subscript"));
+                }
                 continue;
             }
             // Without `-n`, a reference stands for its variable here too.
             let referent = self.state.referent(name).filter(|_| arguments[0] != "-n");
             let name = referent.as_deref().unwrap_or(name);
-            if !is_bash && let Some(outcome) = self.invalid_name_error("unset", name, name) {
+            if (!is_bash || is_variable)
+                && let Some(outcome) = self.invalid_name_error("unset", name, name)
+            {
                 return outcome;
             }
 
@@ -202,20 +207,45 @@ impl Shell {
                 Arc::make_mut(&mut self.state.functions).remove(name);
             }
             self.state.bash.attributes.set(name, None, false);
-            self.state.restore(name, None);
+            let outer = self.uncover(name);
+            self.state.restore(name, outer);
         }
         Outcome::status(0)
     }
 
-    fn unset_element(&mut self, name: &str, subscript: &str) {
-        let Ok(subscript) = self.state.subscript(name, subscript) else { return };
-        let referent = self.state.referent(name);
-        let Some(variable) = self.state.writable(referent.as_deref().unwrap_or(name)) else {
-            return;
-        };
-        if let Some(elements) = &mut variable.elements {
-            Arc::make_mut(elements).remove(&subscript);
+    /// In bash, unsetting a variable that a caller has set for this function brings back the one
+    /// that it hides, which this returns.
+    fn uncover(&mut self, name: &str) -> Option<Variable> {
+        if self.state.dialect != Dialect::Bash || self.local_names().contains(&name) {
+            return None;
         }
+        let found = self.frames.iter_mut().rev().find_map(|frame| {
+            let (Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden)) = frame else {
+                return None;
+            };
+            let at = hidden.iter().position(|(own, _)| own == name)?;
+            Some(hidden.remove(at))
+        });
+        found?.1
+    }
+
+    /// `None` for a bad subscript.
+    fn unset_element(&mut self, name: &str, subscript: &str) -> Option<()> {
+        let is_all = matches!(subscript, "@" | "*") && !self.state.is_associative(name);
+        let text = if is_all { "0".to_owned() } else { self.state.expanded_subscript(subscript) };
+        let subscript = self.state.subscript(name, &text).ok()?;
+        if matches!(subscript, Subscript::Index(..0)) {
+            return None;
+        }
+
+        let referent = self.state.referent(name);
+        let variable = self.state.writable(referent.as_deref().unwrap_or(name));
+        match variable.and_then(|variable| variable.elements.as_mut()) {
+            Some(elements) if is_all => *elements = Arc::default(),
+            Some(elements) => drop(Arc::make_mut(elements).remove(&subscript)),
+            None => {}
+        }
+        Some(())
     }
 
     pub(super) fn builtin_shift(&mut self, arguments: &[String]) -> Outcome {

@@ -117,7 +117,20 @@ fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
     // Counted before they are made, so that `{1..9999999999}` fails at once.
     let count = usize::try_from(count_words(&units)).map_err(|_| TooLarge)?;
     *words_left = words_left.checked_sub(count).ok_or(TooLarge)?;
-    Ok(expand_units(&units)?.into_iter().map(Word::new).collect())
+    Ok(expand_units(&units)?.into_iter().map(with_tilde).collect())
+}
+
+/// A tilde that the braces have brought to the start of a word is expanded: `{~,/opt}/bin`.
+fn with_tilde(mut parts: Vec<Part>) -> Word {
+    if let Some(Part::Text(text)) = parts.first()
+        && let Some(after) = text.strip_prefix('~')
+        && (after.contains('/') || parts.len() == 1)
+    {
+        let (user, rest) = after.split_at(after.find('/').unwrap_or(after.len()));
+        let replaced = [Part::Tilde(user.to_owned()), Part::Text(rest.to_owned())];
+        parts.splice(..1, replaced);
+    }
+    Word::new(parts)
 }
 
 /// Where the first valid pair of braces opens and closes, and what it holds.

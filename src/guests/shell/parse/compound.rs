@@ -111,7 +111,7 @@ impl Parser<'_> {
                 return Err(self.unclosed(')'));
             }
             self.at += 2;
-            return Ok(unredirected(Compound::Arithmetic(Word::new(inner))));
+            return Ok(unredirected(Compound::Arithmetic(Word::new(inner).on_line(self.line))));
         }
 
         let items = self.list(false)?;
@@ -196,15 +196,17 @@ impl Parser<'_> {
         }
 
         self.skip_newlines()?;
-        // bash also takes braces for `do` and `done`.
-        let body = if self.is_bash() && self.take_keyword("{")? {
-            let body = self.list(false)?;
-            self.expect("}")?;
-            body
-        } else {
-            self.body()?
-        };
-        Ok(WordLoop { name: name.into(), words, body })
+        Ok(WordLoop { name: name.into(), words, body: self.for_body()? })
+    }
+
+    /// bash also takes braces for `do` and `done`.
+    fn for_body(&mut self) -> ParseResult<List> {
+        if !self.is_bash() || !self.take_keyword("{")? {
+            return self.body();
+        }
+        let body = self.list(false)?;
+        self.expect("}")?;
+        Ok(body)
     }
 
     /// `for ((a; b; c))` is `a; while b; do …; c; done`, where `continue` does not skip `c`.
@@ -230,7 +232,7 @@ impl Parser<'_> {
 
         self.take_operator(";")?;
         self.skip_newlines()?;
-        let body = self.body()?;
+        let body = self.for_body()?;
 
         let run = Compound::Loop { is_until: false, condition, body, step: Some(step) };
         let items: Vec<Item> = first.iter().cloned().chain([item(unredirected(run))]).collect();
@@ -242,8 +244,8 @@ impl Parser<'_> {
         let text = if text.trim().is_empty() { empty } else { text };
         let mut parser = Parser::new(text, 0, self.line, self.dialect);
         parser.depth = self.depth;
-        let word = Word::new(parser.parts(Until::End)?);
-        Ok(Arc::new([item(unredirected(Compound::Arithmetic(word)))]))
+        let word = Word::new(parser.parts(Until::Parentheses)?);
+        Ok(Arc::new([item(unredirected(Compound::Arithmetic(word.on_line(self.line))))]))
     }
 
     fn case_clause(&mut self) -> ParseResult<Compound> {
@@ -257,7 +259,7 @@ impl Parser<'_> {
         loop {
             self.skip_newlines()?;
             if self.take_keyword("esac")? {
-                return Ok(Compound::Case { word: subject.word, branches });
+                return Ok(Compound::Case { word: subject.word.on_line(subject.line), branches });
             }
             branches.push(self.branch()?);
         }

@@ -156,6 +156,10 @@ impl Parser<'_> {
             return Ok(Token::Newline);
         }
 
+        if self.is_bash() && names_descriptor(rest) {
+            return Err(self.error(SyntaxErrorKind::NotModelled("{name}>file")));
+        }
+
         // Before the operators, since `&>` begins like `&`.
         if let Some(token) = self.redirect(rest) {
             return Ok(token);
@@ -198,7 +202,16 @@ impl Parser<'_> {
         let mut value = None;
         if let Some(length) = assignment_prefix_len {
             // The value is parsed as a new word, so that `a=~/x` gets tilde expansion.
-            parts.push(Part::Text(self.text[start..start + length].to_owned()));
+            let prefix = &self.text[start..start + length];
+            match &subscript {
+                // As an argument, `a[$i]=x` is expanded like any other word.
+                Some(subscript) => {
+                    parts.push(Part::Text(prefix[..=name_length(prefix)].to_owned()));
+                    parts.extend(subscript.parts.iter().cloned());
+                    parts.push(Part::Text(prefix[head - 1..].to_owned()));
+                }
+                None => parts.push(Part::Text(prefix.to_owned())),
+            }
             self.at = start + length;
             let found = self.parts(Until::Blank)?;
             value = Some(Word::new(found.clone()));
@@ -318,4 +331,11 @@ impl Parser<'_> {
             let _first = document.text.set(word);
         }
     }
+}
+
+/// Whether `text` begins with `{name}>` or `{name}<`.
+fn names_descriptor(text: &str) -> bool {
+    let Some(text) = text.strip_prefix('{') else { return false };
+    let (name, after) = text.split_at(name_length(text));
+    !name.is_empty() && (after.starts_with("}>") || after.starts_with("}<"))
 }

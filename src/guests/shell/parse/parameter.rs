@@ -3,6 +3,7 @@
 use super::word::{Until, is_name};
 use super::{ParseResult, Parser};
 use crate::ast::{Colon, Extent, Name, Operation, Parameter, Part, Quotes, Word};
+use crate::transform::{self, Transform};
 
 impl Parser<'_> {
     /// Parses what follows a `$`; `None` if the `$` is literal.
@@ -64,6 +65,13 @@ impl Parser<'_> {
         let Some(name) = self.braced_name()? else { return Ok(None) };
         if is_length {
             return Ok(Some(Parameter { name, operation: Operation::Length }));
+        }
+        if let (true, Name::Variable(prefix), Some(sign @ ("@}" | "*}"))) =
+            (is_indirect, &name, self.rest().get(..2))
+        {
+            let name = Name::Elements(prefix.clone(), sign == "*}");
+            self.at += 1;
+            return Ok(Some(Parameter { name, operation: Transform::Names.operation() }));
         }
         if is_indirect && !self.rest().starts_with('}') {
             let name = Name::Indirect(Box::new(name));
@@ -165,10 +173,15 @@ impl Parser<'_> {
                 }
             }
             Some('/') if self.has_bashisms() => return self.replacement(quotes).map(Some),
-            Some(case @ ('^' | ',')) if self.is_bash() => {
+            Some(case @ ('^' | ',' | '~')) if self.is_bash() => {
                 let is_all = after[1..].starts_with(case);
                 self.at += 1 + usize::from(is_all);
-                if case == '^' { Operation::Upper(!is_all) } else { Operation::Lower(!is_all) }
+                let pattern = self.operand(Quotes::Outside)?;
+                match case {
+                    '^' if pattern.parts.is_empty() => Operation::Upper(!is_all),
+                    ',' if pattern.parts.is_empty() => Operation::Lower(!is_all),
+                    sign => Transform::Case { sign, is_all, pattern: &pattern }.operation(),
+                }
             }
             Some('@') if self.is_bash() => {
                 let operation = match after.as_bytes().get(1) {
@@ -176,6 +189,9 @@ impl Parser<'_> {
                     Some(b'U') => Operation::Upper(false),
                     Some(b'u') => Operation::Upper(true),
                     Some(b'L') => Operation::Lower(false),
+                    Some(&letter) if transform::LETTERS.contains(&char::from(letter)) => {
+                        Transform::Letter(char::from(letter)).operation()
+                    }
                     _ => return Ok(None),
                 };
                 self.at += 2;
@@ -187,7 +203,7 @@ impl Parser<'_> {
 
     /// `${x:offset:length}`
     fn substring(&mut self) -> ParseResult<Option<Operation>> {
-        if !self.has_bashisms() {
+        if !self.has_bashisms() || (self.is_bash() && self.rest().starts_with(":}")) {
             return Ok(None);
         }
 
@@ -206,12 +222,20 @@ impl Parser<'_> {
         self.at += 1;
         let mark = self.rest().chars().next().filter(|c| matches!(c, '/' | '#' | '%'));
         self.at += usize::from(mark.is_some());
-        let pattern = Word::new(self.parts(Until::Slash)?);
+
+        // After `//` the pattern cannot be empty, so a third slash belongs to it.
+        let mut pattern = Word::default();
+        if mark == Some('/') && self.rest().starts_with('/') {
+            self.at += 1;
+            pattern.parts.push(Part::Text("/".into()));
+        }
+        pattern.parts.extend(self.parts(Until::Slash)?);
 
         let mut replacement = Word::default();
         if self.rest().starts_with('/') {
             self.at += 1;
-            replacement = self.operand(quotes)?;
+            // bash reads quotes here even if the expansion is in double quotes.
+            replacement = self.operand(if self.is_bash() { Quotes::Outside } else { quotes })?;
         }
         let is_everywhere = mark == Some('/');
         let anchor = mark.filter(|c| *c != '/');

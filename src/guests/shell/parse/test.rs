@@ -5,6 +5,8 @@ use super::word::Until;
 use super::{ExtendedGlobs, ParseResult, Parser};
 use crate::ast::{Part, Test, Word};
 
+/// Source: bash(1), "Conditional Expressions".
+const UNARY: &[u8] = b"abcdefghknoprstuvwxzGLNORS";
 const BINARY: [&str; 15] = [
     "==", "=~", "=", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef",
 ];
@@ -71,20 +73,27 @@ impl Parser<'_> {
         }
 
         let first = self.test_word(Until::Blank)?;
-        // An operator with nothing after it, as in `[[ -n ]]`, is taken as a word.
+        let line = self.line;
+        // Only busybox takes an operator with nothing after it, as in `[[ -n ]]`, for a word.
         if let [Part::Text(operator)] = first.parts.as_slice()
-            && operator.len() == 2
-            && operator.starts_with('-')
-            && !self.rest().trim_start().starts_with("]]")
+            && matches!(operator.as_bytes(), [b'-', letter] if UNARY.contains(letter))
         {
-            let operator = operator.clone();
-            return Ok(Test::Unary(operator, self.test_word(Until::Blank)?));
+            if !self.rest().trim_start().starts_with("]]") {
+                let operand = self.test_word(Until::Blank)?;
+                return Ok(Test::Unary(operator.clone(), operand.on_line(line)));
+            }
+            if self.is_bash() {
+                return self.unexpected(None);
+            }
         }
 
+        let first = first.on_line(line);
         self.skip_lines();
         let rest = self.rest();
         let operator = BINARY.iter().find(|operator| {
-            rest.strip_prefix(**operator).is_some_and(|after| after.starts_with([' ', '\t', '\n']))
+            rest.strip_prefix(**operator).is_some_and(|after| {
+                after.starts_with([' ', '\t', '\n']) || matches!(**operator, "<" | ">")
+            })
         });
         let Some(operator) = operator else {
             // A word alone is true if it is not empty.

@@ -51,7 +51,9 @@ impl Until {
             Self::Blank => {
                 open == 0 && rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')'])
             }
-            Self::Regex => open == 0 && rest.starts_with([' ', '\t', '\n', ')']),
+            Self::Regex => {
+                open == 0 && rest.starts_with([' ', '\t', '\n', ')', ';', '&', '<', '>'])
+            }
             Self::Quote => rest.starts_with('"'),
             Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
             Self::Slash => rest.starts_with(['/', '}']),
@@ -117,19 +119,20 @@ impl Parser<'_> {
         let start = self.at;
         let mut parts = PartsBuilder::default();
         let mut open = 0;
+        let mut in_inner_quotes = false;
 
         // These are special only at the start of a word.
         if until == Until::Blank {
             self.process_substitution(&mut parts)?;
         }
-        if matches!(until, Until::Blank | Until::Brace | Until::Regex) {
+        if matches!(until, Until::Blank | Until::Brace | Until::Regex | Until::Slash) {
             self.tilde(&mut parts);
         }
 
         loop {
             let rest = self.rest();
             let Some(c) = rest.chars().next() else { break };
-            if until.is_end(rest, open) {
+            if until.is_end(rest, open) && !in_inner_quotes {
                 break;
             }
             if until == Until::Blank && self.begins_group(rest) {
@@ -141,6 +144,11 @@ impl Parser<'_> {
             if let Some((opening, closing)) = until.pair() {
                 open += usize::from(c == opening);
                 open -= usize::from(c == closing && open > 0);
+            }
+
+            if until == Until::Colon {
+                open += usize::from(c == '?');
+                open -= usize::from(c == ':' && open > 0);
             }
 
             match c {
@@ -160,8 +168,11 @@ impl Parser<'_> {
                         }
                     }
                 }
-                // Quotes within quotes, as in `"${x:-"a"}"`, just disappear.
-                '"' if until != Until::End => self.at += 1,
+                // Quotes within quotes, as in `"${x:-"a"}"`, disappear, but protect a brace.
+                '"' if until != Until::End => {
+                    self.at += 1;
+                    in_inner_quotes ^= until == Until::QuotedBrace;
+                }
                 '$' => self.dollar(quotes, &mut parts)?,
                 '`' => {
                     let part = self.backquoted(quotes, until)?;
@@ -302,12 +313,20 @@ impl Parser<'_> {
                 let list = file_content(&list).filter(|_| self.is_bash()).unwrap_or(list);
                 parts.push(Part::Substitution(list, quotes));
             }
+            // `$[…]` is the old way to write `$((…))`.
+            '[' if self.is_bash() => {
+                self.at += 1;
+                parts.push(Part::Arithmetic(self.subscript()?, quotes));
+            }
             '\'' if quotes == Quotes::Outside && self.dialect != Dialect::Dash => {
                 self.at += 1;
                 let inside = &self.rest()[1..];
                 let Some(end) = find_unescaped(inside, '\'') else {
                     return Err(self.unclosed('\''));
                 };
+                if self.is_bash() && inside[..end].replace("\\\\", "").contains("\\c") {
+                    return Err(self.error(SyntaxErrorKind::NotModelled("\\c in $'…'")));
+                }
                 self.at += end + 2;
                 parts.add(&escape::ansi_c(&inside[..end]), Quotes::Inside);
             }

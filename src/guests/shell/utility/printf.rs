@@ -130,7 +130,11 @@ impl Printf<'_> {
                     return self.reject_directive("(", "(");
                 };
                 rest = after;
-                let text = self.format_time(format);
+                let text: String = self
+                    .format_time(format)
+                    .chars()
+                    .take(spec.precision.unwrap_or(usize::MAX))
+                    .collect();
                 self.out.extend(pad_to_width(&text, &spec).bytes());
                 continue;
             }
@@ -175,7 +179,9 @@ impl Printf<'_> {
     }
 
     fn parse_spec<'f>(&mut self, text: &'f str) -> (Spec, &'f str) {
-        let flags = text.find(|c: char| !"-+ 0#".contains(c)).unwrap_or(text.len());
+        // `'` groups digits as the locale says, and that of C does not.
+        let known = if self.kind == Implementation::Bash { "-+ 0#'" } else { "-+ 0#" };
+        let flags = text.find(|c: char| !known.contains(c)).unwrap_or(text.len());
         let mut spec = Spec { flags: text[..flags].to_owned(), ..Spec::default() };
         let (width, mut rest) = self.parse_count(&text[flags..]);
         if let Some(width) = width {
@@ -213,7 +219,7 @@ impl Printf<'_> {
             'u' | 'o' | 'x' | 'X' => {
                 let number = self.next_integer();
                 let (prefix, digits) = match letter {
-                    'u' => ("", number.to_string()),
+                    'u' => ("", (number as u64).to_string()),
                     'o' => ("0", format!("{number:o}")),
                     'x' => ("0x", format!("{number:x}")),
                     _ => ("0X", format!("{number:X}")),
@@ -223,7 +229,10 @@ impl Printf<'_> {
             }
             'e' | 'E' | 'f' | 'F' | 'g' | 'G' => {
                 let number = self.next_float();
-                let digits = format_float(number.abs(), letter, spec.precision);
+                let mut digits = format_float(number.abs(), letter, spec.precision);
+                if letter.is_ascii_uppercase() {
+                    digits.make_ascii_uppercase();
+                }
                 zero_pad(
                     sign_prefix(number.is_sign_negative(), spec),
                     &digits,
@@ -239,12 +248,12 @@ impl Printf<'_> {
                 .collect(),
             'b' => {
                 let (text, is_cut) = unescape_text(
-                    &self.next_arg().unwrap_or_default(),
+                    &with_octal_zeros(&self.next_arg().unwrap_or_default()),
                     true,
                     self.kind != Implementation::Dash,
                 );
                 self.is_done = is_cut;
-                text
+                text.chars().take(spec.precision.unwrap_or(usize::MAX)).collect()
             }
             'q' if self.kind == Implementation::Bash => {
                 let word = self.next_arg().unwrap_or_default();
@@ -254,8 +263,7 @@ impl Printf<'_> {
                 } else if word.is_empty() {
                     "''".into()
                 } else if word.contains(char::is_control) {
-                    // The tab makes `quote` choose `$'…'`, which it does not for a newline alone.
-                    quote(&format!("\t{word}")).replacen("\\t", "", 1)
+                    crate::transform::quoted(&word)
                 } else {
                     shell_escape(&word)
                 }
@@ -346,6 +354,20 @@ impl Printf<'_> {
             .and_then(|time| jiff::fmt::strtime::format(format, &time).ok())
             .unwrap_or_default()
     }
+}
+
+/// `%b` reads `\101` as well as the `\0101` of `echo`.
+fn with_octal_zeros(text: &str) -> String {
+    let mut out = String::new();
+    let mut is_escaped = false;
+    for c in text.chars() {
+        if is_escaped && matches!(c, '1'..='7') {
+            out.push('0');
+        }
+        out.push(c);
+        is_escaped = c == '\\' && !is_escaped;
+    }
+    out
 }
 
 /// A backslash before everything special: `%q`.

@@ -63,6 +63,7 @@ impl Parser<'_, '_> {
             [word] => return Ok(!word.is_empty()),
             ["!", word] => return Ok(word.is_empty()),
             [operator, operand] if self.kind == Dialect::Bash => {
+                let operator = if *operator == "-a" { "-e" } else { *operator };
                 let found = unary(operator, operand, self.host, self.kernel);
                 return found.ok_or_else(|| format!("{operator}: unary operator expected"));
             }
@@ -296,12 +297,13 @@ pub fn unary(
         );
     }
 
-    let found = view.find(&file).ok();
+    let found = view.find(&file).ok().filter(|_| !operand.is_empty());
     let meta = match found {
         Some(NodeRef::File(file)) => Some(file.meta),
         Some(NodeRef::Directory(directory)) => Some(directory.meta),
         _ => None,
     };
+    let has_bit = |bit: u16| meta.is_some_and(|meta| meta.mode & bit != 0);
     let may = |bit| meta.is_some_and(|meta| view.has_permission(meta, bit));
 
     Some(match operator {
@@ -314,6 +316,10 @@ pub fn unary(
             found => found.is_some(),
         },
         "-O" => meta.is_some_and(|meta| meta.owner == view.user),
+        "-G" => meta.is_some_and(|meta| meta.group == view.group),
+        "-u" => has_bit(0o4000),
+        "-g" => has_bit(0o2000),
+        "-k" => has_bit(0o1000),
         "-r" => may(4),
         "-w" => may(2) && view.check_writable(&file) != Err(podlab_machine::fs::Errno::ReadOnly),
         "-x" => may(1),
