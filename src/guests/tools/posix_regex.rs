@@ -5,6 +5,7 @@
 use std::iter::Peekable;
 use std::str::Chars;
 
+use podlab_guest_common::escaped_bytes;
 use podlab_guest_regex::{PatternError, Regex};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,12 +26,39 @@ pub(super) fn compile(translated: &str) -> Result<Regex, PatternError> {
 /// For awk, which has no back references.
 #[must_use]
 pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
-    translate(pattern, syntax, false)
+    translate(&decode_hex_escapes(pattern, br"\.*[]^$(){}|+?"), syntax, false)
 }
 
 #[must_use]
 pub(super) fn translate_with_references(pattern: &str, syntax: Syntax) -> String {
     translate(pattern, syntax, true)
+}
+
+/// Replaces each `\x27` by its byte, with a backslash if it is among `special`. GNU sed and awk do
+/// so before they read a pattern.
+pub(super) fn decode_hex_escapes(text: &str, special: &[u8]) -> String {
+    let mut bytes = Vec::new();
+    let mut rest = text;
+
+    while let Some((before, after)) = rest.split_once('\\') {
+        escaped_bytes::encode(before.as_bytes(), &mut bytes);
+        let digits = after.strip_prefix('x').unwrap_or("");
+        let count = digits.bytes().take(2).take_while(u8::is_ascii_hexdigit).count();
+        if let Ok(byte) = u8::from_str_radix(&digits[..count], 16) {
+            bytes.extend(special.contains(&byte).then_some(b'\\'));
+            bytes.push(byte);
+            rest = &digits[count..];
+        } else {
+            // The second of two backslashes begins no escape.
+            let (second, others) = after.split_at(usize::from(after.starts_with('\\')));
+            bytes.push(b'\\');
+            bytes.extend(second.bytes());
+            rest = others;
+        }
+    }
+
+    escaped_bytes::encode(rest.as_bytes(), &mut bytes);
+    escaped_bytes::decode(&bytes).into_owned()
 }
 
 fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {

@@ -9,6 +9,7 @@ use podlab_machine::kernel::descriptor::OpenMode;
 use podlab_machine::options::{Arguments, Syntax};
 use podlab_model::limits::FILE_BYTES;
 
+use crate::filters::Filter as _;
 use crate::filters::sed::{self, Sed};
 use crate::paced::{EachOperand, Planned, run_to_end};
 use crate::run::LINE_COST_FACTOR;
@@ -35,6 +36,15 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>
             return Some(Err(1));
         }
     };
+
+    if files.is_empty() {
+        let (text, code) = match context.flavour {
+            Flavour::Gnu => ("no input files", 4),
+            Flavour::Busybox => ("-i requires an argument", 1),
+        };
+        context.print_error(text);
+        return Some(Err(code));
+    }
 
     Some(Ok(EachOperand::new(&files, move |file, context, pace| {
         let text = match edit_file(file, &suffix, sed.clone(), context, pace) {
@@ -82,8 +92,10 @@ fn edit_file(
 
     let mut out = Vec::new();
     let mut rounds = 0;
-    for line in text.split_terminator('\n') {
-        let wants_more = sed.feed_line(line.to_owned(), &mut out);
+    let line_end = char::from(sed.line_end());
+    for line in text.split_inclusive(line_end) {
+        let ended = line.strip_suffix(line_end);
+        let wants_more = sed.feed(ended.unwrap_or(line).to_owned(), ended.is_some(), &mut out);
         finish_cycle(&mut sed, &mut rounds, &mut out);
         if !wants_more || sed.is_busy() || has_too_many_steps(&sed) {
             break;
@@ -104,10 +116,6 @@ fn edit_file(
     sed.finish(&mut out);
     if has_too_many_steps(&sed) {
         return Ok(Outcome::TooManySteps);
-    }
-    if !text.ends_with('\n') && out.ends_with(b"\n") {
-        // Preserve a missing final newline.
-        out.pop();
     }
 
     if !suffix.is_empty() {

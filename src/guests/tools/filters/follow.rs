@@ -143,7 +143,11 @@ fn apply(mut filter: Box<dyn Filter>, bytes: &[u8], out: &mut Vec<u8>) {
         filter.on_input(bytes, out);
     } else {
         for line in lines(bytes) {
-            filter.on_input(line.text, out);
+            if line.end.is_empty() {
+                filter.on_unended_line(line.text, out);
+            } else {
+                filter.on_input(line.text, out);
+            }
         }
     }
     filter.on_end(out);

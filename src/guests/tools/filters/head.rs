@@ -90,6 +90,16 @@ impl Filter for Head {
         }
     }
 
+    fn on_unended_line(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
+        let prints_it =
+            matches!(self, Self::Lines { left: 1.. } | Self::AllButLastLines { count: 0, .. });
+        let demand = self.on_input(line, out);
+        if prints_it {
+            out.pop();
+        }
+        demand
+    }
+
     fn held_bytes(&self) -> usize {
         match self {
             Self::AllButLastLines { held, .. } => {

@@ -61,6 +61,16 @@ pub(crate) trait Filter: Any + CloneFilter + Debug + Send + Sync {
     /// Takes a line without its newline, or any run of bytes if [`Profile::takes_bytes`].
     fn on_input(&mut self, input: &[u8], out: &mut Vec<u8>) -> Demand;
 
+    /// Takes the last line of an input that does not end with a newline.
+    fn on_unended_line(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
+        self.on_input(line, out)
+    }
+
+    /// The byte that ends a line.
+    fn line_end(&self) -> u8 {
+        b'\n'
+    }
+
     /// With [`Effect::Count`]: the input, which has just had a zero byte, goes on with this many.
     fn on_more_zeros(&mut self, _count: u64) {}
 

@@ -160,12 +160,13 @@ impl Stream {
 
     /// Feeds complete lines until the filter is suspended or has had enough.
     fn feed_lines(&mut self, out: &mut Vec<u8>) -> Demand {
+        let line_end = self.filter.line_end();
         let mut line_start = 0;
         let mut demand = Demand::More;
         while demand == Demand::More && !self.filter.is_suspended() {
             // A long line arrives in many reads, and is not searched again for each.
             let from = line_start.max(self.searched);
-            let Some(length) = self.line_buffer[from..].iter().position(|byte| *byte == b'\n')
+            let Some(length) = self.line_buffer[from..].iter().position(|byte| *byte == line_end)
             else {
                 self.searched = self.line_buffer.len();
                 break;
@@ -307,7 +308,7 @@ impl Stream {
         if !self.line_buffer.is_empty() {
             let line = std::mem::take(&mut self.line_buffer);
             self.searched = 0;
-            let demand = self.filter.on_input(&line, &mut ctx.out.stdout);
+            let demand = self.filter.on_unended_line(&line, &mut ctx.out.stdout);
             if demand == Demand::Enough && self.initial_filter.is_none() {
                 return self.stop_reading(ctx);
             }

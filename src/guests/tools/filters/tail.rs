@@ -86,6 +86,17 @@ impl Filter for Tail {
         Demand::More
     }
 
+    fn on_unended_line(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
+        // Each file has a filter of its own, so this is the last line, and ends whatever is printed.
+        let printed_before = out.len();
+        self.on_input(line, out);
+        self.on_end(out);
+        if out.len() > printed_before {
+            out.pop();
+        }
+        Demand::More
+    }
+
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
         match self {
             Self::LastLines { held, .. } => {

@@ -72,12 +72,16 @@ pub(super) enum Action {
     GetAppend,
     /// `x`
     Exchange,
+    /// `z`
+    Clear,
     /// A label or a comment. It does nothing.
     Label,
     /// To a label, or to the end of the script.
     Branch(Option<usize>),
     /// `t`
     BranchIfSubstituted(Option<usize>),
+    /// `T`
+    BranchUnlessSubstituted(Option<usize>),
 }
 
 #[derive(Clone, Debug)]

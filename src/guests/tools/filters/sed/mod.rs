@@ -1,11 +1,13 @@
 //! `sed`: addresses, ranges, the pattern space and the hold space, branches.
 //!
-//! **Not modelled.** `r`, `w`, `e`, `l`, NUL-terminated lines (`-z`).
+//! **Not modelled.** The commands `r`, `R`, `w`, `W`, `e`, `F`, `l` and `v`, and the flags `w`, `e`
+//! and `M`.
 
 mod command;
 mod replace;
 mod run;
 mod script;
+mod text;
 
 pub(crate) use run::GAVE_UP;
 pub use run::Sed;
@@ -55,6 +57,14 @@ impl Filter for Sed {
         Demand::more_if(self.feed_line(escaped_bytes::decode(line).into_owned(), out))
     }
 
+    fn on_unended_line(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
+        Demand::more_if(self.feed(escaped_bytes::decode(line).into_owned(), false, out))
+    }
+
+    fn line_end(&self) -> u8 {
+        self.printer.line_end
+    }
+
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
         self.finish(out)
     }
@@ -87,7 +97,11 @@ pub(crate) fn compile(
     flavour: Flavour,
 ) -> Result<Sed, String> {
     let (script, is_extended) = sed_script(arguments, files)?;
-    Sed::new(&script, is_extended, arguments.letters.contains('n'), flavour)
+    let mut sed = Sed::new(&script, is_extended, arguments.letters.contains('n'), flavour)?;
+    if arguments.letters.contains('z') {
+        sed.printer.line_end = 0;
+    }
+    Ok(sed)
 }
 
 /// The script of `sed`, and whether its patterns are extended ones. Without `-e`, the script is

@@ -1,6 +1,7 @@
 //! Parses and expands the replacement of `s/…/…/`.
 
 use podlab_guest_regex::{Captures, LimitExceeded, Search};
+use podlab_machine::image::executable::Flavour;
 
 use super::run::SPACE_MAX;
 
@@ -12,6 +13,8 @@ pub(super) enum Piece {
     Group(usize),
     /// Applies to the pieces after it.
     Case(Case),
+    /// `\u` and `\l`: applies to the next character.
+    CaseOfNext(Case),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,6 +27,16 @@ pub(super) enum Case {
     Unchanged,
 }
 
+impl Case {
+    fn append(self, text: &str, out: &mut String) {
+        match self {
+            Self::Upper => *out += &text.to_uppercase(),
+            Self::Lower => *out += &text.to_lowercase(),
+            Self::Unchanged => *out += text,
+        }
+    }
+}
+
 /// The offset of the first unescaped delimiter.
 pub(super) fn find_end(text: &str, delimiter: char) -> Option<usize> {
     let mut is_escaped = false;
@@ -34,17 +47,21 @@ pub(super) fn find_end(text: &str, delimiter: char) -> Option<usize> {
     })
 }
 
-pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
+pub(super) fn parse(text: &str, delimiter: char, flavour: Flavour) -> Vec<Piece> {
+    let is_gnu = flavour == Flavour::Gnu;
     let mut pieces = Vec::new();
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         match c {
             '&' if delimiter != '&' => pieces.push(Piece::Group(0)),
             '\\' => match chars.next() {
+                Some(c) if c == delimiter && c != 'n' => push_char(c, &mut pieces),
                 Some(digit @ '0'..='9') => pieces.push(Piece::Group(digit as usize - '0' as usize)),
                 Some('U') => pieces.push(Piece::Case(Case::Upper)),
                 Some('L') => pieces.push(Piece::Case(Case::Lower)),
                 Some('E') => pieces.push(Piece::Case(Case::Unchanged)),
+                Some('u') if is_gnu => pieces.push(Piece::CaseOfNext(Case::Upper)),
+                Some('l') if is_gnu => pieces.push(Piece::CaseOfNext(Case::Lower)),
                 Some('n') => push_char('\n', &mut pieces),
                 Some('r') => push_char('\r', &mut pieces),
                 Some('t') => push_char('\t', &mut pieces),
@@ -66,6 +83,7 @@ fn push_char(c: char, pieces: &mut Vec<Piece>) {
 
 fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
     let mut case = Case::Unchanged;
+    let mut case_of_next = None;
     for piece in pieces {
         if out.len() > SPACE_MAX {
             return;
@@ -77,12 +95,16 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
                 case = *wanted;
                 continue;
             }
+            Piece::CaseOfNext(wanted) => {
+                case_of_next = Some(*wanted);
+                continue;
+            }
         };
-        match case {
-            Case::Upper => *out += &text.to_uppercase(),
-            Case::Lower => *out += &text.to_lowercase(),
-            Case::Unchanged => *out += text,
-        }
+
+        let Some(first) = text.chars().next() else { continue };
+        let (first, rest) = text.split_at(first.len_utf8());
+        case_of_next.take().unwrap_or(case).append(first, out);
+        case.append(rest, out);
     }
 }
 

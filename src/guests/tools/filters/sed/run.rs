@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use podlab_guest_common::escaped_bytes;
 use podlab_guest_regex::{Budget, LimitExceeded};
 use podlab_machine::image::executable::Flavour;
 
 use super::command::{Action, Address, Command, RangeEnd};
 use super::replace::substitute;
 use super::script::parse_script;
+use super::text::{Printer, Space};
 
 /// Execution yields after this many commands, because a script may loop forever.
 const COMMANDS_PER_SLICE: usize = 2_000;
@@ -25,6 +25,8 @@ enum RangeState {
     Inside,
     /// Up to this line.
     To(usize),
+    /// It has ended. If it began with a line number, it cannot begin again.
+    Closed,
 }
 
 /// An `n` or `N` that waits for the next line.
@@ -53,13 +55,15 @@ pub struct Sed {
     script: Arc<Vec<Command>>,
     ranges: Vec<RangeState>,
     is_quiet: bool,
+    flavour: Flavour,
+    pub(super) printer: Printer,
     /// The script uses the address `$`, so each line is held back until the next arrives.
     looks_ahead: bool,
-    lookahead: Option<String>,
+    lookahead: Option<Space>,
     line_number: usize,
     is_last: bool,
-    pattern_space: String,
-    hold_space: String,
+    pattern_space: Space,
+    hold_space: Space,
     /// Text queued by `a` for the end of the cycle.
     appended: String,
     /// What `t` tests: `s` has replaced something since the cycle began, or since the last `t`.
@@ -87,12 +91,14 @@ impl Sed {
             ranges: script.iter().map(|command| initial_range_state(command, flavour)).collect(),
             script: Arc::new(script),
             is_quiet,
+            flavour,
+            printer: Printer::new(),
             looks_ahead,
             lookahead: None,
             line_number: 0,
             is_last: false,
-            pattern_space: String::new(),
-            hold_space: String::new(),
+            pattern_space: Space::empty(),
+            hold_space: Space::empty(),
             appended: String::new(),
             has_replaced: false,
             resume_at: None,
@@ -111,15 +117,21 @@ impl Sed {
 
     #[must_use]
     pub fn is_out_of_memory(&self) -> bool {
-        self.pattern_space.len() + self.hold_space.len() + self.appended.len() > SPACE_MAX
+        self.pattern_space.text.len() + self.hold_space.text.len() + self.appended.len() > SPACE_MAX
     }
 
     /// Returns `false` if no more input is needed.
     pub fn feed_line(&mut self, line: String, out: &mut Vec<u8>) -> bool {
+        self.feed(line, true, out)
+    }
+
+    /// Like [`Self::feed_line`], for a line that may lack its newline.
+    pub(crate) fn feed(&mut self, text: String, is_ended: bool, out: &mut Vec<u8>) -> bool {
         if self.quit_code.is_some() {
             return false;
         }
 
+        let line = Space { text, is_ended };
         let line = if self.looks_ahead { self.lookahead.replace(line) } else { Some(line) };
         if let Some(line) = line {
             self.process_line(line, out);
@@ -142,16 +154,16 @@ impl Sed {
         self.quit_code.unwrap_or(0)
     }
 
-    fn process_line(&mut self, line: String, out: &mut Vec<u8>) {
+    fn process_line(&mut self, line: Space, out: &mut Vec<u8>) {
         self.line_number += 1;
         let from = match self.pending_read.take() {
             Some(PendingRead { resume_at, appends: true }) => {
-                self.pattern_space.push('\n');
-                self.pattern_space += &line;
+                self.pattern_space.append(&line, self.printer.line_end);
                 resume_at
             }
             Some(PendingRead { resume_at, appends: false }) => {
                 self.pattern_space = line;
+                self.has_replaced = false;
                 resume_at
             }
             None => {
@@ -215,7 +227,7 @@ impl Sed {
         Ok(match address {
             Address::Line(line) => *line == self.line_number,
             Address::Last => self.is_last,
-            Address::Match(regex) => regex.is_match(&self.pattern_space, &mut self.budget)?,
+            Address::Match(regex) => regex.is_match(&self.pattern_space.text, &mut self.budget)?,
             Address::Step(first, 0) => *first == self.line_number,
             Address::Step(first, step) => {
                 self.line_number >= *first && (self.line_number - first).is_multiple_of(*step)
@@ -229,10 +241,22 @@ impl Sed {
         let Some(until) = &command.until else { return self.matches(first) };
 
         match self.ranges[at] {
-            RangeState::Outside => {
-                if !self.matches(first)? {
+            state @ (RangeState::Outside | RangeState::Closed) => {
+                let begins = match first {
+                    // The line itself may never have come this far, because of `d` or `n`.
+                    Address::Line(line @ 1..) => {
+                        state == RangeState::Outside && self.line_number >= *line
+                    }
+                    _ => self.matches(first)?,
+                };
+                if !begins {
                     return Ok(false);
                 }
+                if self.has_missed_range(first, until) {
+                    self.ranges[at] = RangeState::Closed;
+                    return Ok(false);
+                }
+
                 self.ranges[at] = match until {
                     RangeEnd::Count(count) => {
                         RangeState::To(self.line_number.saturating_add(*count))
@@ -249,8 +273,12 @@ impl Sed {
                 if let RangeEnd::Address(address) = until
                     && self.matches(address)?
                 {
-                    self.ranges[at] = RangeState::Outside;
+                    self.ranges[at] = RangeState::Closed;
                 }
+            }
+            RangeState::To(line) if self.line_number > line => {
+                self.ranges[at] = RangeState::Closed;
+                return Ok(false);
             }
             RangeState::To(_) => {}
         }
@@ -258,29 +286,63 @@ impl Sed {
         if let RangeState::To(line) = self.ranges[at]
             && self.line_number >= line
         {
-            self.ranges[at] = RangeState::Outside;
+            self.ranges[at] = RangeState::Closed;
         }
         Ok(true)
     }
 
+    /// Whether all lines of a range of numbers have passed. busybox then takes the next instead.
+    fn has_missed_range(&self, first: &Address, until: &RangeEnd) -> bool {
+        let (Address::Line(first), RangeEnd::Address(Address::Line(last))) = (first, until) else {
+            return false;
+        };
+        self.flavour == Flavour::Gnu && self.line_number > *first.max(last)
+    }
+
     fn end_cycle(&mut self, out: &mut Vec<u8>) {
         if !self.is_quiet {
-            print_line(&self.pattern_space, out);
+            self.printer.print_space(&self.pattern_space, out);
         }
         self.print_appended(out);
     }
 
     fn print_appended(&mut self, out: &mut Vec<u8>) {
-        out.extend_from_slice(std::mem::take(&mut self.appended).as_bytes());
+        if !self.appended.is_empty() {
+            self.printer.print(&std::mem::take(&mut self.appended), out);
+        }
+    }
+
+    /// `P`
+    fn print_first_line(&mut self, out: &mut Vec<u8>) {
+        let text = &self.pattern_space.text;
+        match (text.split_once(char::from(self.printer.line_end)), self.flavour) {
+            (Some((first, _)), _) => self.printer.print_line(first, out),
+            (None, Flavour::Busybox) => self.printer.print_line(text, out),
+            (None, Flavour::Gnu) => self.printer.print_space(&self.pattern_space, out),
+        }
+    }
+
+    /// `g`, `G` and `x`. In busybox the hold space does not know of a missing newline.
+    fn take_from_hold_space(&mut self, action: &Action) {
+        let was_ended = self.pattern_space.is_ended;
+        match action {
+            Action::Get => self.pattern_space.clone_from(&self.hold_space),
+            Action::GetAppend => self.pattern_space.append(&self.hold_space, self.printer.line_end),
+            _ => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
+        }
+
+        if self.flavour == Flavour::Busybox {
+            self.pattern_space.is_ended = was_ended || !matches!(action, Action::Get);
+        }
     }
 
     /// Takes the result of `s`, which is `None` if nothing was replaced.
     fn take_replaced(&mut self, text: Option<String>, prints: bool, out: &mut Vec<u8>) {
         let Some(text) = text else { return };
-        self.pattern_space = text;
+        self.pattern_space.text = text;
         self.has_replaced = true;
         if prints {
-            print_line(&self.pattern_space, out);
+            self.printer.print_space(&self.pattern_space, out);
         }
     }
 
@@ -291,17 +353,23 @@ impl Sed {
         next: usize,
         out: &mut Vec<u8>,
     ) -> Result<Option<usize>, LimitExceeded> {
+        let line_end = self.printer.line_end;
         match action {
             Action::Group(_) | Action::EndGroup | Action::Label => {}
             Action::Substitute { regex, replacement, occurrence, is_global, prints } => {
-                let matches = regex.search(&self.pattern_space, &mut self.budget);
-                let text =
-                    substitute(&self.pattern_space, matches, replacement, *occurrence, *is_global)?;
+                let matches = regex.search(&self.pattern_space.text, &mut self.budget);
+                let text = substitute(
+                    &self.pattern_space.text,
+                    matches,
+                    replacement,
+                    *occurrence,
+                    *is_global,
+                )?;
                 self.take_replaced(text, *prints, out);
             }
             Action::Translate(pairs) => {
-                self.pattern_space =
-                    self.pattern_space.chars().map(|c| translate(c, pairs)).collect();
+                self.pattern_space.text =
+                    self.pattern_space.text.chars().map(|c| translate(c, pairs)).collect();
             }
             Action::Delete => {
                 self.print_appended(out);
@@ -310,31 +378,33 @@ impl Sed {
             Action::DeleteFirst => {
                 self.print_appended(out);
                 // Restart the cycle on the remainder, without reading a line.
-                let Some((_, rest)) = self.pattern_space.split_once('\n') else { return Ok(None) };
-                self.pattern_space = rest.to_owned();
+                let Some((_, rest)) = self.pattern_space.text.split_once(char::from(line_end))
+                else {
+                    return Ok(None);
+                };
+                self.pattern_space.text = rest.to_owned();
                 return Ok(Some(0));
             }
-            Action::Print => print_line(&self.pattern_space, out),
-            Action::PrintFirst => {
-                print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out)
-            }
+            Action::Print => self.printer.print_space(&self.pattern_space, out),
+            Action::PrintFirst => self.print_first_line(out),
             Action::Quit { code, prints } => {
                 if *prints {
+                    self.pattern_space.is_ended |= self.flavour == Flavour::Gnu;
                     self.end_cycle(out);
                 }
                 self.quit_code = Some(*code);
                 return Ok(None);
             }
             Action::Append(text) => self.appended.extend([text, "\n"]),
-            Action::Insert(text) => print_line(text, out),
+            Action::Insert(text) => self.printer.print_line(text, out),
             Action::Change(text) => {
                 // For a range, the text is printed once, at its last line.
-                if self.ranges[next - 1] == RangeState::Outside {
-                    print_line(text, out);
+                if matches!(self.ranges[next - 1], RangeState::Outside | RangeState::Closed) {
+                    self.printer.print_line(text, out);
                 }
                 return Ok(None);
             }
-            Action::PrintLineNumber => print_line(&self.line_number.to_string(), out),
+            Action::PrintLineNumber => self.printer.print_line(&self.line_number.to_string(), out),
             Action::Next => {
                 self.end_cycle(out);
                 self.pending_read = Some(PendingRead { resume_at: next, appends: false });
@@ -345,17 +415,13 @@ impl Sed {
                 return Ok(None);
             }
             Action::Hold => self.hold_space.clone_from(&self.pattern_space),
-            Action::HoldAppend => {
-                self.hold_space = format!("{}\n{}", self.hold_space, self.pattern_space)
-            }
-            Action::Get => self.pattern_space.clone_from(&self.hold_space),
-            Action::GetAppend => {
-                self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space)
-            }
-            Action::Exchange => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
+            Action::HoldAppend => self.hold_space.append(&self.pattern_space, line_end),
+            Action::Get | Action::GetAppend | Action::Exchange => self.take_from_hold_space(action),
+            Action::Clear => self.pattern_space.text.clear(),
             Action::Branch(to) => return Ok(Some(to.unwrap_or(self.script.len()))),
-            Action::BranchIfSubstituted(to) => {
-                if std::mem::take(&mut self.has_replaced) {
+            Action::BranchIfSubstituted(to) | Action::BranchUnlessSubstituted(to) => {
+                let is_wanted = matches!(action, Action::BranchIfSubstituted(_));
+                if std::mem::take(&mut self.has_replaced) == is_wanted {
                     return Ok(Some(to.unwrap_or(self.script.len())));
                 }
             }
@@ -371,9 +437,4 @@ fn addresses_last_line(command: &Command) -> bool {
 
 fn translate(c: char, pairs: &[(char, char)]) -> char {
     pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to)
-}
-
-fn print_line(text: &str, out: &mut Vec<u8>) {
-    escaped_bytes::encode(text.as_bytes(), out);
-    out.push(b'\n');
 }

@@ -18,7 +18,7 @@ struct Parser<'t> {
     commands: Vec<Command>,
     open_groups: Vec<usize>,
     labels: SortedMap<String, usize>,
-    /// The index of each `b` or `t` with a label, and that label.
+    /// The index of each `b`, `t` or `T` with a label, and that label.
     jumps: Vec<(usize, String)>,
 }
 
@@ -72,6 +72,11 @@ impl<'t> Parser<'t> {
             }
             Flavour::Busybox => busybox.to_owned(),
         })
+    }
+
+    fn not_modelled<T>(&self, kind: &str, letter: char) -> ParseResult<T> {
+        let text = format!("podlab does not model the {kind} `{letter}'");
+        self.error(&text, &text)
     }
 
     fn number(&mut self) -> Option<usize> {
@@ -140,6 +145,14 @@ impl<'t> Parser<'t> {
         self.error("unterminated address regex", &format!("unmatched '{delimiter}'"))
     }
 
+    /// Only GNU reads `\x27`. In a pattern, the result keeps its special meaning.
+    fn decode(&self, text: &str, special: &[u8]) -> String {
+        match self.flavour {
+            Flavour::Gnu => posix_regex::decode_hex_escapes(text, special),
+            Flavour::Busybox => text.to_owned(),
+        }
+    }
+
     fn regex(&mut self, pattern: &str, ignores_case: bool) -> ParseResult<Regex> {
         // An empty regex stands for the previous one.
         if pattern.is_empty() {
@@ -150,7 +163,7 @@ impl<'t> Parser<'t> {
         }
 
         let case = if ignores_case { "(?i)" } else { "" };
-        let translated = translate_with_references(pattern, self.syntax);
+        let translated = translate_with_references(&self.decode(pattern, b""), self.syntax);
         let regex = posix_regex::compile(&format!("{case}{translated}")).or_else(|error| {
             let gnu = match error {
                 PatternError::NoSuchGroup => "Invalid back reference",
@@ -228,25 +241,30 @@ impl<'t> Parser<'t> {
             'g' => Action::Get,
             'G' => Action::GetAppend,
             'x' => Action::Exchange,
+            'z' if self.flavour == Flavour::Gnu => Action::Clear,
             ':' => {
                 let label = self.label();
                 self.labels.insert(label, self.commands.len());
                 Action::Label
             }
-            'b' | 't' => {
+            'b' | 't' | 'T' => {
                 let label = self.label();
                 if !label.is_empty() {
                     self.jumps.push((self.commands.len(), label));
                 }
-                if letter == 'b' { Action::Branch(None) } else { Action::BranchIfSubstituted(None) }
+                match letter {
+                    'b' => Action::Branch(None),
+                    't' => Action::BranchIfSubstituted(None),
+                    _ => Action::BranchUnlessSubstituted(None),
+                }
             }
             '#' => {
                 self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
                 Action::Label
             }
-            'r' | 'R' | 'w' | 'W' | 'l' => {
-                let text = format!("podlab does not model the command `{letter}'");
-                return self.error(&text, &text);
+            'r' | 'R' | 'w' | 'W' | 'l' => return self.not_modelled("command", letter),
+            'e' | 'F' | 'v' if self.flavour == Flavour::Gnu => {
+                return self.not_modelled("command", letter);
             }
             other => {
                 return self.error(
@@ -315,7 +333,8 @@ impl<'t> Parser<'t> {
             self.rest = "";
             return self.unterminated_substitution(delimiter);
         };
-        let replacement = replace::parse(&self.rest[..end], delimiter);
+        let replacement =
+            replace::parse(&self.decode(&self.rest[..end], br"\&"), delimiter, self.flavour);
         self.rest = &self.rest[end + delimiter.len_utf8()..];
 
         let mut occurrence = 1;
@@ -336,6 +355,10 @@ impl<'t> Parser<'t> {
             }
         }
 
+        let other_flags = if self.flavour == Flavour::Gnu { "wemM" } else { "w" };
+        if let Some(flag) = self.rest.chars().next().filter(|c| other_flags.contains(*c)) {
+            return self.not_modelled("flag", flag);
+        }
         if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
             return self.error_at_offset(
                 1,
@@ -386,8 +409,9 @@ impl<'t> Parser<'t> {
                     Flavour::Busybox => format!("can't find label for jump to '{label}'"),
                 });
             };
-            if let Action::Branch(target) | Action::BranchIfSubstituted(target) =
-                &mut self.commands[at].action
+            if let Action::Branch(target)
+            | Action::BranchIfSubstituted(target)
+            | Action::BranchUnlessSubstituted(target) = &mut self.commands[at].action
             {
                 *target = Some(to);
             }
