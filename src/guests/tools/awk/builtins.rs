@@ -12,7 +12,7 @@ use super::bytecode::{Slot, Target, slot};
 use super::interpreter::{Awk, Interrupt, MEMORY_MAX};
 use super::record::split;
 use super::streams::spawn_shell;
-use super::text::replace_matches;
+use super::text::{replace_matches, replace_with_groups};
 use super::value::{Value, to_integer};
 
 /// `x ^ y`. Integer exponents use repeated squaring, so that the result is the same on every
@@ -80,6 +80,7 @@ impl Awk {
         let number = |index: usize| values.get(index).map_or(0.0, Value::number);
         let text =
             |index: usize| values.get(index).map_or_else(|| "".into(), |value| self.text(value));
+        let bits = |index: usize| to_integer(number(index)).cast_unsigned();
         let seconds = EPOCH_UNIX_SECONDS + i64::try_from(kernel.now.as_secs()).unwrap_or(0);
 
         Ok(match function {
@@ -112,6 +113,13 @@ impl Awk {
             "sin" => Value::Number(libm::sin(number(0))),
             "cos" => Value::Number(libm::cos(number(0))),
             "atan2" => Value::Number(libm::atan2(number(0), number(1))),
+            "and" => Value::Number((bits(0) & bits(1)) as f64),
+            "or" => Value::Number((bits(0) | bits(1)) as f64),
+            "xor" => Value::Number((bits(0) ^ bits(1)) as f64),
+            "compl" => Value::Number((!bits(0)) as f64),
+            "lshift" => Value::Number((bits(0) << (bits(1) % 64)) as f64),
+            "rshift" => Value::Number((bits(0) >> (bits(1) % 64)) as f64),
+            "gensub" => return self.gensub(values),
             "rand" => Value::Number(self.random()),
             "srand" => {
                 let seed = if values.is_empty() { seconds as f64 } else { number(0) };
@@ -164,6 +172,24 @@ impl Awk {
         self.set_global(slot::RSTART, Value::Number(at));
         self.set_global(slot::RLENGTH, Value::Number(length));
         Ok(Value::Number(at))
+    }
+
+    /// `gensub(pattern, replacement, which, text)`. A `which` that is no number means all matches.
+    fn gensub(&mut self, values: &[Value]) -> Result<Value, Interrupt> {
+        let [pattern, replacement, which, rest @ ..] = values else {
+            return Err(Interrupt::RuntimeError("Too few arguments".to_owned()));
+        };
+        let text = match rest.first() {
+            Some(value) => self.text(value),
+            None => self.record_text(),
+        };
+
+        let pattern = self.text(pattern);
+        let pattern = self.regexes.get(&pattern, self.flavour).map_err(Interrupt::RuntimeError)?;
+        let only = usize::try_from(to_integer(which.number())).ok().filter(|only| *only > 0);
+        let text = replace_with_groups(&text, &pattern, &self.text(replacement), only, MEMORY_MAX);
+        self.charge_string(&text)?;
+        Ok(Value::from_text(text))
     }
 
     pub(super) fn split(&mut self, array: Slot, has_separator: bool) -> Result<(), Interrupt> {

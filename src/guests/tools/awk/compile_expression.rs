@@ -176,7 +176,7 @@ impl Compiler {
             }
             _ => {
                 for (index, argument) in arguments.iter().enumerate() {
-                    if function == "match" && index == 1 {
+                    if matches!((function, index), ("match", 1) | ("gensub", 0)) {
                         self.pattern(argument)
                     } else {
                         self.expression(argument)

@@ -41,6 +41,7 @@ impl Awk {
             Instruction::Pop => drop(self.pop()),
             Instruction::Duplicate => self.push(self.peek(0).clone()),
             Instruction::Load(target) => {
+                self.check_field_index(*target)?;
                 let value = self.load(*target);
                 self.push(value);
             }

@@ -9,13 +9,13 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::descriptor::OpenMode;
 use podlab_machine::kernel::process::HostPid;
 
-use super::bytecode::slot;
+use super::bytecode::{Target, slot};
 use super::interpreter::{Awk, Interrupt};
 use super::options::parse_assignment;
 use super::record::FieldSeparator;
 use super::regex_cache::compile_bytes_regex;
 use super::streams::{Reader, RecordSeparator, open};
-use super::value::Value;
+use super::value::{Value, to_integer};
 
 impl Awk {
     pub(super) fn field_separator(&mut self) -> Result<FieldSeparator, Interrupt> {
@@ -123,6 +123,19 @@ impl Awk {
             Flavour::Gnu => Interrupt::OpenError(format!("cannot open {file} ({error})")),
             Flavour::Busybox => Interrupt::OpenError(format!("{file}: {error}")),
         }
+    }
+
+    /// Refuses a negative number on top of the stack, as of `$(NF-1)` in an empty line.
+    pub(super) fn check_field_index(&self, target: Target) -> Result<(), Interrupt> {
+        if !matches!(target, Target::Field) {
+            return Ok(());
+        }
+        let text = match (to_integer(self.peek(0).number()), self.flavour) {
+            (0.., _) => return Ok(()),
+            (index, Flavour::Gnu) => format!("negative field index ${index}"),
+            (_, Flavour::Busybox) => "Access to negative field".to_owned(),
+        };
+        Err(Interrupt::RuntimeError(text))
     }
 
     /// Sets `$0`.

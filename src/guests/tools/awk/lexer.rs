@@ -1,5 +1,8 @@
 //! The awk lexer.
 
+use podlab_guest_common::escape::unescape_text;
+use podlab_machine::image::executable::Flavour;
+
 use super::value::{LeadingNumber, leading_number};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,11 +32,18 @@ const KEYWORDS: &[&str] = &[
     "continue", "next", "nextfile", "exit", "return", "delete", "getline", "print", "printf",
 ];
 
-pub(super) const BUILTINS: &[&str] = &[
+const BUILTINS: &[&str] = &[
     "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "sin", "cos", "atan2",
     "exp", "log", "sqrt", "int", "rand", "srand", "tolower", "toupper", "system", "close",
     "fflush", "strftime", "systime",
 ];
+
+/// In mawk these are ordinary names.
+const BUSYBOX_BUILTINS: &[&str] = &["and", "or", "xor", "compl", "lshift", "rshift", "gensub"];
+
+pub(super) fn is_builtin(symbol: &str) -> bool {
+    BUILTINS.contains(&symbol) || BUSYBOX_BUILTINS.contains(&symbol)
+}
 
 /// Longest first.
 const PUNCTUATION: &[&str] = &[
@@ -50,8 +60,8 @@ pub(super) struct InvalidToken {
     pub(super) near: String,
 }
 
-pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, InvalidToken> {
-    let mut lexer = Lexer { text, at: 0, line: 1, lexemes: Vec::new() };
+pub(super) fn tokenize(text: &str, flavour: Flavour) -> Result<Vec<Lexeme>, InvalidToken> {
+    let mut lexer = Lexer { text, flavour, at: 0, line: 1, lexemes: Vec::new() };
     while lexer.scan_token()? {}
     lexer.push(Token::End);
     Ok(lexer.lexemes)
@@ -59,6 +69,7 @@ pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, InvalidToken> {
 
 struct Lexer<'t> {
     text: &'t str,
+    flavour: Flavour,
     at: usize,
     line: usize,
     lexemes: Vec<Lexeme>,
@@ -100,7 +111,9 @@ impl Lexer<'_> {
             {
                 let LeadingNumber { number, length, .. } = leading_number(rest);
                 self.at += length.max(1);
-                self.push(Token::Number(number));
+                let is_octal = first == '0' && self.flavour == Flavour::Busybox;
+                let octal = u32::from_str_radix(&rest[..length], 8).ok().filter(|_| is_octal);
+                self.push(Token::Number(octal.map_or(number, f64::from)));
             }
             c if c.is_ascii_alphabetic() || c == '_' => {
                 let end = rest
@@ -108,7 +121,10 @@ impl Lexer<'_> {
                     .unwrap_or(rest.len());
                 let name = &rest[..end];
                 self.at += end;
-                let known = KEYWORDS.iter().chain(BUILTINS).find(|known| **known == name);
+                let own: &[&'static str] =
+                    if self.flavour == Flavour::Busybox { BUSYBOX_BUILTINS } else { &[] };
+                let known =
+                    KEYWORDS.iter().chain(BUILTINS).chain(own).find(|known| **known == name);
                 self.push(
                     known
                         .map_or_else(|| Token::Name(name.to_owned()), |known| Token::Symbol(known)),
@@ -168,6 +184,17 @@ impl Lexer<'_> {
 /// Interprets the escapes of a string literal, including `\/` and `\"`. Unknown escapes keep their
 /// backslash.
 pub(super) fn unescape(text: &str) -> String {
-    let text = text.replace("\\\"", "\"").replace("\\/", "/").replace("\\\n", "");
-    podlab_guest_common::escape::unescape_with(&text, false, false).0
+    let mut plain = String::with_capacity(text.len());
+    let mut chars = text.chars();
+    while let Some(c) = chars.next() {
+        match (c == '\\').then(|| chars.next()).flatten() {
+            None => plain.push(c),
+            Some('\n') => {}
+            Some(sign @ ('"' | '/')) => plain.push(sign),
+            // These are escapes only in a shell.
+            Some(letter @ ('c' | 'e' | 'u' | 'U')) => plain.extend(['\\', '\\', letter]),
+            Some(other) => plain.extend(['\\', other]),
+        }
+    }
+    unescape_text(&plain, false, true).0
 }

@@ -44,7 +44,7 @@ pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 /// # Errors
 /// The first syntax error.
 pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
-    let lexemes = tokenize(text)
+    let lexemes = tokenize(text, flavour)
         .map_err(|InvalidToken { line, near }| SyntaxError { line, text: unexpected(&near) })?;
     let mut parser = Parser {
         lexemes,
@@ -185,6 +185,9 @@ impl Parser {
             if !self.is_at(")") {
                 self.expect_symbol(",")?;
                 self.skip_newlines();
+                if self.is_at(")") {
+                    return Err(self.syntax_error());
+                }
             }
         }
 

@@ -1,7 +1,7 @@
 //! The awk expression parser, from the lowest precedence to the highest.
 
 use super::ast::{Expression, Lvalue, Operator, Source};
-use super::lexer::{BUILTINS, Token};
+use super::lexer::{Token, is_builtin};
 use super::parse::{ParseResult, Parser};
 
 const ASSIGNMENTS: &[(&str, Option<Operator>)] = &[
@@ -148,7 +148,7 @@ impl Parser {
         match self.peek() {
             Token::Number(_) | Token::Text(_) | Token::Name(_) | Token::Regex(_) => true,
             Token::Symbol(symbol) => {
-                ["$", "(", "!", "++", "--"].contains(symbol) || BUILTINS.contains(symbol)
+                ["$", "(", "!", "++", "--"].contains(symbol) || is_builtin(symbol)
             }
             Token::Newline | Token::End => false,
         }
@@ -270,7 +270,7 @@ impl Parser {
                 };
                 Ok(Expression::Getline(source, place))
             }
-            Token::Symbol(function) if BUILTINS.contains(&function) => {
+            Token::Symbol(function) if is_builtin(function) => {
                 self.next();
                 let arguments = if self.eat("(") { self.expression_list(")")? } else { Vec::new() };
                 // Only `length` may be used without parentheses.

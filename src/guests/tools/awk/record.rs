@@ -128,7 +128,8 @@ impl Record {
     /// `$n`, from 1.
     pub(super) fn field(&mut self, index: usize) -> Value {
         self.ensure_split();
-        self.fields.get(index.wrapping_sub(1)).cloned().unwrap_or(Value::Unset)
+        // Unlike an unset variable, a missing field is not equal to 0.
+        self.fields.get(index.wrapping_sub(1)).cloned().unwrap_or_else(|| Value::from_text(""))
     }
 
     /// `$n = …`, from 1.

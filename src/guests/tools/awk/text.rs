@@ -168,3 +168,39 @@ fn expand_replacement(replacement: &str, found: &str, out: &mut String) {
         }
     }
 }
+
+/// `gensub`: replaces match number `only`, or all. `\1` stands for a group, and `&` for the match.
+/// Replacing stops once the output exceeds `max_len`.
+pub(super) fn replace_with_groups(
+    text: &str,
+    pattern: &Regex,
+    replacement: &str,
+    only: Option<usize>,
+    max_len: usize,
+) -> String {
+    let mut out = String::with_capacity(text.len());
+    let mut from = 0;
+    for (count, groups) in (1..).zip(pattern.captures_iter(text)) {
+        let is_wanted = only.is_none_or(|only| only == count);
+        let Some(whole) = groups.get(0).filter(|_| is_wanted) else { continue };
+        out += &text[from..whole.start()];
+        from = whole.end();
+
+        let mut chars = replacement.chars().peekable();
+        while let Some(c) = chars.next() {
+            if out.len() > max_len {
+                return out;
+            }
+            let escaped = chars.next_if(|next| c == '\\' && matches!(next, '0'..='9' | '&' | '\\'));
+            match (c, escaped) {
+                ('&', _) => out += whole.as_str(),
+                (_, Some(digit @ '0'..='9')) => {
+                    let group = groups.get(digit as usize - '0' as usize);
+                    out += group.map_or("", |group| group.as_str());
+                }
+                _ => out.push(escaped.unwrap_or(c)),
+            }
+        }
+    }
+    out + &text[from..]
+}

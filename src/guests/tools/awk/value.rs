@@ -93,8 +93,9 @@ impl Value {
     }
 }
 
-/// The largest number that mawk of Debian writes without an exponent: what fits in an `int`.
-const MAWK_INTEGER_MAX: f64 = 2_147_483_647.0;
+/// The largest number that mawk writes without an exponent: an `unsigned long`. Source: mawk of
+/// 2024, `print_cell`.
+const MAWK_INTEGER_MAX: f64 = 18_446_744_073_709_549_568.0;
 /// The limit of busybox: a `long long`.
 const BUSYBOX_INTEGER_MAX: f64 = 9_223_372_036_854_774_784.0;
 
@@ -108,8 +109,8 @@ pub(super) fn format_number(number: f64, flavour: Flavour, format: &str) -> Stri
     }
 
     let integer_max = if flavour == Flavour::Gnu { MAWK_INTEGER_MAX } else { BUSYBOX_INTEGER_MAX };
-    if number.trunc() == number && number.abs() <= integer_max {
-        return format!("{}", to_integer(number));
+    if number.trunc() == number && (-BUSYBOX_INTEGER_MAX..=integer_max).contains(&number) {
+        return (number as i128).to_string();
     }
 
     let spec = Spec::default();
