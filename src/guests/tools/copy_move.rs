@@ -7,7 +7,7 @@ use podlab_machine::fs::{Errno, Meta, Node, View, content, path};
 use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
-use super::files::destination;
+use super::files::{destination, link_at};
 use crate::paced::{FileWork, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
@@ -41,6 +41,7 @@ enum Task {
         node: Node,
     },
     Copy {
+        from: String,
         to: String,
         node: Node,
     },
@@ -121,7 +122,7 @@ impl Transfers {
     /// Does the next task, and returns the transfer unless that was its last. The error is the
     /// message to print.
     fn go_on(
-        &self,
+        &mut self,
         mut transfer: Transfer,
         context: &mut Context<'_, '_>,
     ) -> Result<Option<Transfer>, String> {
@@ -130,7 +131,23 @@ impl Transfers {
         let preserves = self.line.has("-a") || self.line.has("-p");
         let preserved = if preserves { Preserved::All } else { Preserved::Nothing };
 
-        if let Some(task) = tasks.pop() {
+        let mut task = tasks.pop();
+        if let Some(Task::Copy { from, node: node @ Node::Link(_), .. }) = &mut task
+            && link_option(&self.line, context.flavour) == Some("-L")
+        {
+            let below = from.strip_prefix(&context.path(source)).unwrap_or("");
+            let shown = format!("{}{below}", source.trim_end_matches('/'));
+            match behind_link(context, from, &shown) {
+                Ok(target) => *node = target,
+                Err(message) => {
+                    context.print_error(&message);
+                    self.status = 1;
+                    task = None;
+                }
+            }
+        }
+
+        if let Some(task) = task {
             let done = context.view().and_then(|mut view| task.run(&mut view, preserved, tasks));
             done.map_err(|error| match (is_gnu, self.is_move) {
                 (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
@@ -161,7 +178,16 @@ fn prepare(
     let is_recursive = is_move || line.has("-r") || line.has("-a");
     let is_gnu = context.flavour == Flavour::Gnu;
     let from = context.path(source);
-    let found = if source.is_empty() { Err(Errno::NotFound) } else { node_at(context, &from) };
+    let follows_link = source.ends_with('/')
+        || source.ends_with("/.")
+        || source == "."
+        || link_option(line, context.flavour)
+            .map_or(!is_recursive, |key| key == "-L" || key == "-H");
+    let found = if source.is_empty() {
+        Err(Errno::NotFound)
+    } else {
+        node_at(context, &from, follows_link)
+    };
     let node = found.map_err(|error| match (is_gnu, is_move) {
         (true, _) => format!("cannot stat '{source}': {error}"),
         (false, true) => format!("can't rename '{source}': {error}"),
@@ -219,7 +245,7 @@ fn prepare(
         return Err(format!("{action}: {}", Errno::Denied));
     }
 
-    let task = if is_move { Task::Move { from, to, node } } else { Task::Copy { to, node } };
+    let task = if is_move { Task::Move { from, to, node } } else { Task::Copy { from, to, node } };
     Ok(Some(Transfer { source: source.to_owned(), name, tasks: vec![task] }))
 }
 
@@ -243,7 +269,7 @@ impl Task {
                 view.put_node(&to, node)?;
                 view.remove(&from).map(drop)
             }
-            Self::Copy { to, node: Node::File(mut file) } => {
+            Self::Copy { to, node: Node::File(mut file), .. } => {
                 let mode = file.meta.mode & 0o777 & !view.umask;
                 let group = view.group_for_new_file(&to);
                 let fresh = Meta { mode, owner: view.user, group, modified: view.now };
@@ -252,7 +278,7 @@ impl Task {
                 view.put_node(&to, Node::File(file))
             }
             // It merges into a directory that exists.
-            Self::Copy { to, node: Node::Directory(directory) } => {
+            Self::Copy { from, to, node: Node::Directory(directory) } => {
                 if meta_at(view, &to).is_none() {
                     // Its owner must be able to fill it, whatever mode it has in the end.
                     view.make_directory(&to, directory.meta.mode & 0o777 | 0o700)?;
@@ -261,12 +287,16 @@ impl Task {
 
                 let first = tasks.len();
                 for (name, node) in directory.iter() {
-                    tasks.push(Self::Copy { to: path::absolute(&to, name), node: node.clone() });
+                    tasks.push(Self::Copy {
+                        from: path::absolute(&from, name),
+                        to: path::absolute(&to, name),
+                        node: node.clone(),
+                    });
                 }
                 tasks[first..].reverse();
                 Ok(())
             }
-            Self::Copy { to, node: link @ Node::Link(_) } => view.put_node(&to, link),
+            Self::Copy { to, node: link @ Node::Link(_), .. } => view.put_node(&to, link),
             Self::Finish { to, source } => {
                 let Some(made) = meta_at(view, &to) else { return Ok(()) };
                 let mode = made.mode & (source.mode | !0o700);
@@ -298,8 +328,38 @@ fn meta_of_copy(source: Meta, target: Meta, preserved: Preserved, view: &View<'_
     }
 }
 
-fn node_at(context: &mut Context<'_, '_>, file: &str) -> Result<Node, Errno> {
+/// The option that decides which symbolic links are followed.
+fn link_option(line: &CommandLine, flavour: Flavour) -> Option<&'static str> {
+    let keys = ["-L", "-H", "-P", "-a"];
+    match flavour {
+        Flavour::Gnu => line.last_of(&keys).map(|given| given.key),
+        Flavour::Busybox => keys.into_iter().find(|key| line.has(key)),
+    }
+}
+
+/// What `-L` copies in place of a link. The error is the message to print.
+fn behind_link(context: &mut Context<'_, '_>, link: &str, shown: &str) -> Result<Node, String> {
+    let verb = if context.flavour == Flavour::Gnu { "cannot" } else { "can't" };
+    let failure = |error: Errno| format!("{verb} stat '{shown}': {error}");
+
+    // A link to a directory that is being copied would never end.
+    let is_cyclic = context.view().and_then(|view| {
+        let target = view.canonical(link)?;
+        let mut above = link.match_indices('/').map(|(at, _)| &link[..at.max(1)]);
+        Ok(above.any(|directory| view.canonical(directory).is_ok_and(|real| real == target)))
+    });
+    if is_cyclic.map_err(failure)? {
+        return Err(format!("{verb} copy cyclic symbolic link '{shown}'"));
+    }
+    node_at(context, link, true).map_err(failure)
+}
+
+fn node_at(context: &mut Context<'_, '_>, file: &str, follows_link: bool) -> Result<Node, Errno> {
     let view = context.view()?;
+    if !follows_link && let Some(target) = link_at(&view, file) {
+        return Ok(Node::Link(target.into()));
+    }
+
     Ok(match view.find(file)? {
         NodeRef::File(file) => Node::File(file.clone()),
         NodeRef::Directory(directory) => Node::Directory(directory.clone()),

@@ -1,4 +1,4 @@
-//! `date`, in UTC, as containers have it.
+//! `date`, in UTC or in the zone of `TZ`.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -12,7 +12,7 @@ use crate::date_input::parse_date;
 use crate::ls::lstat;
 use crate::usage::{CommandLine, fail_usage};
 
-const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
+const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S %Z %Y";
 
 fn set_date(context: &mut Context<'_, '_>) -> i32 {
     let result = context.kernel.check_privileged_call(context.host, Syscall::SetTime, "SYS_TIME");
@@ -35,7 +35,8 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
         return set_date(context);
     }
 
-    let time = match chosen_time(&line, now, context) {
+    let zone = if line.has("-u") { TimeZone::UTC } else { local_zone(context) };
+    let time = match chosen_time(&line, now, &zone, context) {
         Ok(time) => time,
         Err(text) => {
             context.print_error(&text);
@@ -47,7 +48,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
         Err(text) => return fail_usage(&text, context),
     };
 
-    match format_time(format, time) {
+    match format_time(format, time, zone) {
         Some(text) => {
             context.print_line(&text);
             0
@@ -59,9 +60,19 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
     }
 }
 
+/// As in the C library, a `TZ` that cannot be understood means UTC. Images with busybox have no
+/// database of zones, so there it has to be a rule such as `JST-9`.
+fn local_zone(context: &Context<'_, '_>) -> TimeZone {
+    let Some(name) = context.env.get("TZ") else { return TimeZone::UTC };
+    let name = name.trim_start_matches(':');
+    let known = TimeZone::get(name).ok().filter(|_| context.flavour == Flavour::Gnu);
+    known.or_else(|| TimeZone::posix(name).ok()).unwrap_or(TimeZone::UTC)
+}
+
 fn chosen_time(
     line: &CommandLine,
     now: Timestamp,
+    zone: &TimeZone,
     context: &mut Context<'_, '_>,
 ) -> Result<Timestamp, String> {
     if let Some(file) = line.value("-r") {
@@ -75,7 +86,7 @@ fn chosen_time(
     }
 
     let Some(text) = line.value("-d") else { return Ok(now) };
-    parse_date(text, now).ok_or_else(|| format!("invalid date '{text}'"))
+    parse_date(text, now, zone).ok_or_else(|| format!("invalid date '{text}'"))
 }
 
 fn chosen_format(line: &CommandLine) -> Result<&str, String> {
@@ -100,12 +111,12 @@ fn chosen_format(line: &CommandLine) -> Result<&str, String> {
     })
 }
 
-fn format_time(format: &str, time: Timestamp) -> Option<String> {
+fn format_time(format: &str, time: Timestamp, zone: TimeZone) -> Option<String> {
     let nanos = format!("{:09}", time.subsec_nanosecond());
     let format = format
         .replace("%3N", &nanos[..3])
         .replace("%6N", &nanos[..6])
         .replace("%9N", &nanos)
         .replace("%N", &nanos);
-    jiff::fmt::strtime::format(format.as_bytes(), &time.to_zoned(TimeZone::UTC)).ok()
+    jiff::fmt::strtime::format(format.as_bytes(), &time.to_zoned(zone)).ok()
 }

@@ -32,7 +32,8 @@ struct Items {
     month: Option<i8>,
     day: Option<i8>,
     time: Option<Time>,
-    offset_seconds: i32,
+    /// Without one, the time is local.
+    offset_seconds: Option<i32>,
     has_weekday: bool,
     shifts: Vec<Shift>,
 }
@@ -68,7 +69,7 @@ impl Shift {
 
 /// `@1767225600`, `2026-01-01 12:00`, `Jan 1 12:00:00 2026 GMT`, `yesterday`, `2 hours ago`,
 /// `2026-01-01 +3 days`.
-pub(crate) fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
+pub(crate) fn parse_date(text: &str, now: Timestamp, zone: &TimeZone) -> Option<Timestamp> {
     if let Some(seconds) = text.trim().strip_prefix('@') {
         return Timestamp::from_second(seconds.parse().ok()?).ok();
     }
@@ -95,13 +96,14 @@ pub(crate) fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
             _ => items.read(word)?,
         }
     }
-    items.resolve(now)
+    items.resolve(now, zone)
 }
 
 impl Items {
     fn read(&mut self, word: &str) -> Option<()> {
         match word {
-            "now" | "today" | "utc" | "gmt" | "z" => {}
+            "now" | "today" => {}
+            "utc" | "gmt" | "z" => self.offset_seconds = Some(0),
             "yesterday" => self.shifts.push(Shift::Seconds(-DAY)),
             "tomorrow" => self.shifts.push(Shift::Seconds(DAY)),
             "ago" => {
@@ -111,7 +113,7 @@ impl Items {
             _ if position(word, &WEEKDAYS).is_some() => self.has_weekday = true,
             _ if position(word, &MONTHS).is_some() => self.month = position(word, &MONTHS),
             _ if word.starts_with(['+', '-']) && self.time.is_some() && offset(word).is_some() => {
-                self.offset_seconds = offset(word)?;
+                self.offset_seconds = Some(offset(word)?);
             }
             _ if word.ends_with(|c: char| c.is_ascii_digit() || c == 'z') => {
                 self.read_numbers(word)?
@@ -153,14 +155,18 @@ impl Items {
         let (time, zone) = word.split_at(word.find(['+', '-', 'z']).unwrap_or(word.len()));
         let padding = if time.find(':') == Some(1) { "0" } else { "" };
         self.time = Some(format!("{padding}{time}").parse().ok()?);
-        if !zone.is_empty() && zone != "z" {
-            self.offset_seconds = offset(zone)?;
+        if !zone.is_empty() {
+            self.offset_seconds = Some(if zone == "z" { 0 } else { offset(zone)? });
         }
         Some(())
     }
 
-    fn resolve(self, now: Timestamp) -> Option<Timestamp> {
-        let now = now.to_zoned(TimeZone::UTC).datetime();
+    fn resolve(self, now: Timestamp, local: &TimeZone) -> Option<Timestamp> {
+        let zone = match self.offset_seconds {
+            Some(seconds) => TimeZone::fixed(Offset::from_seconds(seconds).ok()?),
+            None => local.clone(),
+        };
+        let now = zone.to_datetime(now);
         let (date, usual_time) = match self.month.zip(self.day) {
             Some((month, day)) => {
                 (Date::new(self.year.unwrap_or(now.year()), month, day).ok()?, Time::midnight())
@@ -170,8 +176,14 @@ impl Items {
         };
 
         let mut civil = date.to_datetime(self.time.unwrap_or(usual_time));
+        let mut elapsed = SignedDuration::ZERO;
         for shift in self.shifts {
             civil = match shift {
+                // Unlike days, hours are not stretched by a change to summer time.
+                Shift::Seconds(seconds) if seconds % DAY != 0 => {
+                    elapsed = elapsed.checked_add(SignedDuration::from_secs(seconds))?;
+                    Ok(civil)
+                }
                 Shift::Seconds(seconds) => civil.checked_add(SignedDuration::from_secs(seconds)),
                 // A day that the month lacks runs over into the next.
                 Shift::Months(months) => {
@@ -182,7 +194,7 @@ impl Items {
             }
             .ok()?;
         }
-        Offset::from_seconds(self.offset_seconds).ok()?.to_timestamp(civil).ok()
+        zone.to_timestamp(civil).ok()?.checked_add(elapsed).ok()
     }
 }
 

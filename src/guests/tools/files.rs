@@ -2,7 +2,7 @@
 
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
 use podlab_machine::fs::view::NodeRef;
-use podlab_machine::fs::{Errno, Node, path};
+use podlab_machine::fs::{Errno, Node, View, path};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
@@ -246,4 +246,12 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
 /// `mktemp [-d] [-p directory] [template]`
 pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
     crate::utilities::random::mktemp(context)
+}
+
+/// The target of the symbolic link at `path`, if it is one.
+pub(crate) fn link_at<'v>(view: &'v View<'_>, path: &str) -> Option<&'v str> {
+    match view.node_at(&view.resolve_link(path).ok()?)? {
+        NodeRef::Link(target) => Some(target),
+        _ => None,
+    }
 }

@@ -285,9 +285,14 @@ impl Filter {
             Self::Checksum(checksum) => Box::new(checksum),
             Self::Sort(sort) => Box::new(sort),
             Self::Sed(sed) => sed,
-            Self::Uniq { last, count, shows_count, only_repeated } => {
-                Box::new(Uniq { last, count, shows_count, ignores_case: false, only_repeated })
-            }
+            Self::Uniq { last, count, shows_count, only_repeated } => Box::new(Uniq {
+                last,
+                count,
+                shows_count,
+                ignores_case: false,
+                only_repeated,
+                prints_nothing: false,
+            }),
             Self::Cut { delimiter, ranges, is_chars, only_delimited } => {
                 let unit = if is_chars { Unit::Bytes } else { Unit::Fields };
                 Box::new(Cut {

@@ -62,6 +62,8 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
     // No pattern matches no line, which is what the opposite of the empty pattern does.
     if has_no_pattern && line.values("-e").len() == 1 {
         line.toggle("-v");
+        line.remove("-x");
+        line.remove("-w");
     }
     with_arguments(&line.argv(context.name()), context, super::start::<Grep>)
 }
@@ -122,6 +124,8 @@ pub struct Grep {
     line_number: u64,
     match_count: u64,
     has_found: bool,
+    /// With busybox's `-L`, whose success is to name a file: whether it has named one.
+    has_listed: Option<bool>,
     /// Recent lines with their numbers, for `-B`.
     before_context: VecDeque<(u64, String)>,
     after_context_left: usize,
@@ -165,6 +169,7 @@ impl Grep {
             line_number: 0,
             match_count: 0,
             has_found: false,
+            has_listed: None,
             before_context: VecDeque::new(),
             after_context_left: 0,
             last_shown: 0,
@@ -183,6 +188,7 @@ impl Grep {
         match self.mode {
             OutputMode::Count => print_line(format!("{name}{}", self.match_count), out),
             OutputMode::FilesWithoutMatch if self.match_count == 0 => {
+                self.has_listed = self.has_listed.and(Some(true));
                 print_line(self.paint(&self.file, NAME_COLOUR), out)
             }
             _ => {}
@@ -329,10 +335,11 @@ impl Filter for Grep {
         let mut grep = Self::new(&arguments, &mut inputs.files)?;
         grep.has_colours = line.value("--color") == Some("always");
         grep.separates_groups = !line.has("--no-group-separator");
+        grep.has_listed = (!is_gnu && grep.mode == OutputMode::FilesWithoutMatch).then_some(false);
 
         inputs.is_silent = arguments.letters.contains('s');
         inputs.is_recursive = arguments.letters.contains(['r', 'R']);
-        inputs.selection = FileSelection::new(&arguments);
+        inputs.selection = FileSelection::new(&arguments, invocation.flavour);
         match &inputs.files[..] {
             [] if inputs.is_recursive => {
                 inputs.files.push(".".to_owned());
@@ -372,7 +379,11 @@ impl Filter for Grep {
 
     fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
         self.end_file(out);
-        if self.has_given_up { TROUBLE } else { i32::from(!self.has_found) }
+        if self.has_given_up {
+            TROUBLE
+        } else {
+            i32::from(!self.has_listed.unwrap_or(self.has_found))
+        }
     }
 
     fn take_work(&mut self) -> u64 {

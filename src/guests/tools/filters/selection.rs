@@ -4,9 +4,11 @@ use podlab_engine::SortedSet;
 use podlab_guest_common::pattern::matches;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{View, path};
+use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
 use super::invocation::values_of;
+use crate::files::link_at;
 
 /// The files and directories that `grep` searches.
 #[derive(Clone, Debug, Default)]
@@ -17,17 +19,35 @@ pub struct FileSelection {
     exclude: Vec<String>,
     /// `--exclude-dir`
     exclude_directories: Vec<String>,
+    links: FollowedLinks,
+}
+
+/// The links below an operand that are followed.
+#[derive(Clone, Copy, Debug, Default)]
+enum FollowedLinks {
+    /// GNU's `-r`
+    #[default]
+    None,
+    /// busybox's `-r`
+    ToFiles,
+    /// `-R`
+    All,
 }
 
 impl FileSelection {
     /// The letters under which [`Arguments`] reports the three options, which have no short form.
     pub(super) const OPTIONS: &str = "&!/";
 
-    pub(super) fn new(arguments: &Arguments) -> Self {
+    pub(super) fn new(arguments: &Arguments, flavour: Flavour) -> Self {
         Self {
             include: patterns(arguments, '&'),
             exclude: patterns(arguments, '!'),
             exclude_directories: patterns(arguments, '/'),
+            links: match flavour {
+                _ if arguments.letters.contains('R') => FollowedLinks::All,
+                Flavour::Busybox => FollowedLinks::ToFiles,
+                Flavour::Gnu => FollowedLinks::None,
+            },
         }
     }
 
@@ -49,7 +69,17 @@ impl FileSelection {
 
         while let Some(file) = pending.pop() {
             let absolute = path::absolute(cwd, &file);
-            if !matches!(view.find(&absolute), Ok(NodeRef::Directory(_))) {
+            let is_directory = matches!(view.find(&absolute), Ok(NodeRef::Directory(_)));
+            let follows_link = match self.links {
+                FollowedLinks::None => false,
+                FollowedLinks::ToFiles => !is_directory,
+                FollowedLinks::All => true,
+            };
+            if !follows_link && !roots.contains(&file) && link_at(view, &absolute).is_some() {
+                continue;
+            }
+
+            if !is_directory {
                 // A missing file stays in the list, so that opening it reports the error.
                 if self.includes(&file, false) {
                     files.push(file);

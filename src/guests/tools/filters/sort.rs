@@ -205,7 +205,8 @@ fn compare_with_flags(mut left: &str, mut right: &str, flags: &str) -> Ordering 
     } else if flags.contains('g') {
         general_number(left).total_cmp(&general_number(right))
     } else if flags.contains('h') {
-        human_number(left).total_cmp(&human_number(right))
+        let by_number = leading_number(left).total_cmp(&leading_number(right));
+        magnitude(left).cmp(&magnitude(right)).then(by_number)
     } else if flags.contains('V') {
         compare_versions(left, right)
     } else if flags.contains('f') {
@@ -233,17 +234,16 @@ fn general_number(text: &str) -> f64 {
     number.parse().unwrap_or(f64::NEG_INFINITY)
 }
 
-/// `-h`: `2K` is less than `1M`.
-fn human_number(text: &str) -> f64 {
+/// `-h`: the rank of the suffix, which counts before the number, so that `3000` is less than `2K`.
+fn magnitude(text: &str) -> i32 {
     let suffix = text.trim_start()[number_length(text)..].chars().next();
-    let factor = match suffix.map(|c| c.to_ascii_uppercase()) {
-        Some('K') => 1e3,
-        Some('M') => 1e6,
-        Some('G') => 1e9,
-        Some('T') => 1e12,
-        _ => 1.0,
-    };
-    leading_number(text) * factor
+    let suffix = suffix.map(|c| if c == 'k' { 'K' } else { c });
+    let ranked = (1..).zip("KMGTPEZY".chars()).find(|(_, unit)| Some(*unit) == suffix);
+    match (ranked, leading_number(text).partial_cmp(&0.0)) {
+        (Some((rank, _)), Some(Ordering::Greater)) => rank,
+        (Some((rank, _)), Some(Ordering::Less)) => -rank,
+        _ => 0,
+    }
 }
 
 /// `-V`: runs of digits compare numerically.

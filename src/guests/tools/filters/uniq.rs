@@ -17,12 +17,16 @@ pub(crate) struct Uniq {
     pub(crate) ignores_case: bool,
     /// `Some(true)` for `-d`, `Some(false)` for `-u`.
     pub(crate) only_repeated: Option<bool>,
+    /// Both `-d` and `-u`, which no run satisfies.
+    pub(crate) prints_nothing: bool,
 }
 
 impl Uniq {
     fn end_run(&mut self, out: &mut Vec<u8>) {
         let Some(line) = self.last.take() else { return };
-        if self.only_repeated.is_some_and(|is_repeated| is_repeated != (self.count > 1)) {
+        if self.prints_nothing
+            || self.only_repeated.is_some_and(|is_repeated| is_repeated != (self.count > 1))
+        {
             return;
         }
 
@@ -52,6 +56,7 @@ impl Filter for Uniq {
             shows_count: letters.contains('c'),
             ignores_case: letters.contains('i'),
             only_repeated,
+            prints_nothing: letters.contains('u') && letters.contains('d'),
         })
     }
 

@@ -18,6 +18,7 @@ use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 
 use super::find_expression::{Expression, ModeMatch, Options, parse_options};
+use super::find_format;
 
 /// CPU time is charged after each slice.
 const FILES_PER_SLICE: usize = 50;
@@ -26,18 +27,27 @@ const FILE_COST_MICROS: u64 = 5;
 const STEPS_PER_MICROSECOND: u64 = 50;
 
 #[derive(Clone, Debug)]
-struct Entry {
+pub(super) struct Entry {
     /// The path as printed, beginning with the starting point as given.
-    display_path: String,
+    pub(super) display_path: String,
     path: String,
-    depth: usize,
+    pub(super) depth: usize,
     /// As in `-type`: `f`, `d` or `l`.
-    kind: char,
-    meta: Meta,
-    size: u64,
+    pub(super) kind: char,
+    pub(super) meta: Meta,
+    pub(super) size: u64,
     is_empty: bool,
     /// With `-depth`: the directory's children have already been queued.
     is_expanded: bool,
+}
+
+impl Entry {
+    pub(super) fn name(&self) -> &str {
+        match path::base_name(&self.display_path) {
+            "" => "/",
+            name => name,
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -244,10 +254,15 @@ impl Guest for Find {
                     ready!(self.run_batches(host, kernel, out));
                     return Step::exit(self.status);
                 }
-                let Some(entry) = self.pending.pop_front() else {
+                let Some(mut entry) = self.pending.pop_front() else {
                     self.start_next_root(host, kernel, out);
                     continue;
                 };
+                // The actions for its content may have emptied a directory.
+                if entry.is_expanded && self.child.is_none() && self.action_results.is_empty() {
+                    let names = view_of(host, kernel).and_then(|view| view.list(&entry.path).ok());
+                    entry.is_empty = names.is_some_and(|names| names.is_empty());
+                }
                 if let Err(step) = self.visit(&entry, host, kernel, out) {
                     // The same file is visited again after the wait.
                     self.pending.push_front(entry);
@@ -284,7 +299,8 @@ fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize
 }
 
 fn read_entry(view: &View<'_>, path: String, shown: String, depth: usize) -> Result<Entry, Errno> {
-    let place = view.resolve_link(&path)?;
+    // A slash after the name of a link stands for what it leads to.
+    let place = if shown.ends_with('/') { view.resolve(&path)? } else { view.resolve_link(&path)? };
     let found = view.node_at(&place).map_or_else(|| view.find(&path), Ok)?;
     let (kind, meta, size, is_empty) = match found {
         NodeRef::File(file) => ('f', file.meta, file.len(), file.is_empty()),
@@ -319,11 +335,9 @@ impl Evaluation<'_, '_> {
             }
             Expression::Not(inner) => !self.evaluate(inner)?,
             Expression::True => true,
-            Expression::Name(pattern) => matches(pattern, path::base_name(&entry.display_path)),
+            Expression::Name(pattern) => matches(pattern, entry.name()),
             Expression::Path(pattern) => matches(pattern, &entry.display_path),
-            Expression::NameIgnoringCase(pattern) => {
-                matches(pattern, &path::base_name(&entry.display_path).to_lowercase())
-            }
+            Expression::NameIgnoringCase(pattern) => matches(pattern, &entry.name().to_lowercase()),
             Expression::PathIgnoringCase(pattern) => {
                 matches(pattern, &entry.display_path.to_lowercase())
             }
@@ -334,7 +348,7 @@ impl Evaluation<'_, '_> {
                     Step::exit(1)
                 })?
             }
-            Expression::Kind(kind) => entry.kind == *kind,
+            Expression::Kind(kinds) => kinds.contains(entry.kind),
             Expression::Empty => entry.is_empty,
             // busybox compares bytes; GNU rounds up to whole units.
             Expression::Size(comparison, wanted, unit) if self.find.flavour == Flavour::Busybox => {
@@ -384,6 +398,10 @@ impl Evaluation<'_, '_> {
         let result = match action {
             Expression::Print(end) => {
                 self.out.print(&format!("{shown}{end}"));
+                true
+            }
+            Expression::Format(pieces) => {
+                self.out.print(&find_format::expand(pieces, self.entry));
                 true
             }
             Expression::Quit => {

@@ -4,6 +4,7 @@ use podlab_engine::SimDuration;
 use podlab_guest_regex::Regex;
 use podlab_machine::image::executable::Flavour;
 
+use super::find_format::{self, Piece};
 use crate::posix_regex::{self, Syntax, translate_with_references};
 
 /// How deeply parentheses may nest, since parsing and evaluation recurse.
@@ -12,6 +13,14 @@ const DEPTH_MAX: usize = 100;
 /// The tests and options that take an argument.
 const WITH_ARGUMENT: &str = "-name -iname -path -ipath -wholename -regex -type -size -perm -user \
     -group -uid -gid -mtime -mmin -newer -maxdepth -mindepth";
+
+/// What the real programs have besides. Source: `--help` of GNU find 4.9, and busybox's `find.c`.
+const GNU_OTHERS: &str = "-H -L -D -follow -daystart -nowarn -warn -regextype -files0-from -noleaf \
+    -ignore_readdir_race -noignore_readdir_race -amin -anewer -atime -cmin -cnewer -context -ctime \
+    -fstype -ilname -inum -iwholename -iregex -links -lname -nouser -nogroup -readable -writable \
+    -executable -samefile -used -xtype -fprintf -fprint0 -fprint -ls -fls -ok -execdir -okdir";
+const BUSYBOX_OTHERS: &str =
+    "-H -L -follow -amin -atime -cmin -ctime -inum -links -executable -samefile -ok";
 
 /// How `-perm` compares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,8 +55,8 @@ pub(super) enum Expression {
     /// `-ipath`, with the pattern in lower case.
     PathIgnoringCase(String),
     Regex(Regex),
-    /// `f`, `d`, `l`
-    Kind(char),
+    /// Any of these letters: `f`, `d`, `l`
+    Kind(String),
     Empty,
     /// The count, and the unit in bytes.
     Size(Comparison, u64, u64),
@@ -60,6 +69,8 @@ pub(super) enum Expression {
     Prune,
     /// With the character that ends the name.
     Print(char),
+    /// `-printf`
+    Format(Vec<Piece>),
     Delete,
     Quit,
     /// `-exec … ;`
@@ -88,6 +99,8 @@ struct Parser<'w> {
 }
 
 pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options, String> {
+    // `-P` asks for what find does anyway.
+    let args = &args[args.iter().take_while(|word| *word == "-P").count()..];
     let count = args.iter().take_while(|word| !starts_expression(word)).count();
     let roots = if count == 0 { vec![".".to_owned()] } else { args[..count].to_vec() };
 
@@ -137,7 +150,18 @@ impl<'w> Parser<'w> {
     }
 
     fn unknown_predicate(&self, word: &str) -> String {
+        let is_gnu = self.flavour == Flavour::Gnu;
+        let others = if is_gnu { GNU_OTHERS } else { BUSYBOX_OTHERS };
+        // GNU has a family of tests such as `-newermt`.
+        let is_real = others.split(' ').any(|other| other == word)
+            || is_gnu
+                && (word == "," || word.strip_prefix("-newer").is_some_and(|it| it.len() == 2));
+
         match self.flavour {
+            _ if is_real => format!("podlab does not model {word}"),
+            Flavour::Gnu if !word.starts_with('-') => {
+                format!("paths must precede expression: `{word}'")
+            }
             Flavour::Gnu => format!("unknown predicate `{word}'"),
             Flavour::Busybox => format!("unrecognized: {word}"),
         }
@@ -184,7 +208,15 @@ impl<'w> Parser<'w> {
                 self.depth -= 1;
                 if self.eat(&[")"]) { Ok(inner) } else { Err("expected `)'".to_owned()) }
             }
-            "-exec" | "-ok" | "-execdir" => self.exec_action(),
+            "-exec" => self.exec_action(),
+            "-printf" if self.flavour == Flavour::Gnu => {
+                self.has_action = true;
+                let format = self.next().ok_or("missing argument to `-printf'")?;
+                find_format::parse(format).map(Expression::Format)
+            }
+            "-false" if self.flavour == Flavour::Gnu => {
+                Ok(Expression::Not(Box::new(Expression::True)))
+            }
             "-print" | "-print0" | "-delete" | "-quit" => {
                 self.has_action = true;
                 // A directory can only be deleted after its content.
@@ -198,7 +230,7 @@ impl<'w> Parser<'w> {
             }
             "-prune" => Ok(Expression::Prune),
             "-empty" => Ok(Expression::Empty),
-            "-true" | "-xdev" | "-mount" | "-follow" | "-L" | "-H" | "-P" => Ok(Expression::True),
+            "-true" | "-xdev" | "-mount" => Ok(Expression::True),
             "-depth" => {
                 self.options.is_depth_first = true;
                 Ok(Expression::True)
@@ -228,7 +260,7 @@ impl<'w> Parser<'w> {
                         .map_err(|_| format!("invalid regular expression `{value}'"))?,
                 )
             }
-            "-type" => Expression::Kind(value.chars().next().unwrap_or('f')),
+            "-type" => Expression::Kind(value.clone()),
             "-size" => {
                 parse_size(value).ok_or_else(|| format!("Invalid argument `{value}' to -size"))?
             }

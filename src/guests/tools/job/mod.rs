@@ -4,6 +4,7 @@ pub(super) mod dd;
 pub(super) mod exec;
 mod find;
 mod find_expression;
+mod find_format;
 mod getent;
 mod ping;
 mod seq;

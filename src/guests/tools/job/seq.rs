@@ -1,6 +1,7 @@
 //! `seq [-w] [-s separator] [first [step]] last`: prints a sequence of integers.
 
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+use podlab_machine::image::executable::Flavour;
 
 use crate::run::LINE_COST_FACTOR;
 use crate::usage::{CommandLine, usage_error};
@@ -40,11 +41,20 @@ impl Seq {
         let (first, step, last) = match numbers.as_deref() {
             Some(&[last]) => (1, 1, last),
             Some(&[first, last]) => (first, 1, last),
-            Some(&[first, step, last]) if step != 0 => (first, step, last),
+            Some(&[first, step, last]) if step != 0 || context.flavour == Flavour::Busybox => {
+                (first, step, last)
+            }
+            Some(&[_, _, _]) => {
+                let text = format!("invalid Zero increment value: '{}'", args[1]);
+                return Err((1, usage_error(&text, "seq", context.flavour)));
+            }
             _ => return Err((1, "invalid number".to_owned())),
         };
 
-        let width = if is_padded { first.to_string().len().max(last.to_string().len()) } else { 0 };
+        // Zeros that were typed before the first or the last number count.
+        let ends = args.first().into_iter().chain(args.last());
+        let widest = ends.map(|arg| arg.trim_start_matches('+').len()).max();
+        let width = widest.filter(|_| is_padded).unwrap_or(0);
         let mut seq = Self {
             next: None,
             step,
@@ -61,7 +71,7 @@ impl Seq {
     }
 
     fn is_in_range(&self, number: i64) -> bool {
-        if self.step > 0 { number <= self.last } else { number >= self.last }
+        if self.step >= 0 { number <= self.last } else { number >= self.last }
     }
 
     /// Empty when the sequence is exhausted.

@@ -72,7 +72,9 @@ impl Walk {
 
     /// The names of a path below the roots, on both sides.
     fn names(&self, below: &str) -> [String; 2] {
-        self.roots.each_ref().map(|root| child_path(root, below))
+        self.roots.each_ref().map(|root| {
+            if root.ends_with('/') { format!("{root}{below}") } else { child_path(root, below) }
+        })
     }
 
     /// Adds the entries of a directory, whose path is empty or ends with a slash.

@@ -110,6 +110,11 @@ impl TextTool {
             ));
         }
 
+        // Standard input is the same as itself, so it is not read.
+        if matches!(&*name, "diff" | "cmp") && pending == ["-", "-"] {
+            pending.fill("/dev/null".to_owned());
+        }
+
         let directories =
             if name == "diff" { diff_directories::plan(&mut pending, context) } else { None };
         let options = diff::option_args(&context.argv[1..]);

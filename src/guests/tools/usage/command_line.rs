@@ -112,6 +112,10 @@ impl CommandLine {
         if !self.has(key) {
             return self.options.push(Given::new(key, None));
         }
+        self.remove(key);
+    }
+
+    pub(crate) fn remove(&mut self, key: &str) {
         self.options.retain(|given| given.key != key);
         for given in &mut self.options {
             given.is_bundled = false;
@@ -168,7 +172,13 @@ impl Usage {
                 }
                 Arg::Operand(operand) => (None, operand.to_owned()),
                 Arg::Long("help") => return Ok(Request::Help),
-                Arg::Long("version") if flavour == Flavour::Gnu => return Ok(Request::Version),
+                // Of busybox's tools, only sed answers.
+                Arg::Long("version")
+                    if flavour == Flavour::Gnu
+                        || self.version.is_some_and(|it| it.starts_with("(GNU sed)")) =>
+                {
+                    return Ok(Request::Version);
+                }
                 Arg::Short(letter) => (Some(self.short(letter, flavour)?), format!("-{letter}")),
                 Arg::Long(name) => {
                     let (option, spelling) = self.long(name, word, flavour)?;

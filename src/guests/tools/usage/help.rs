@@ -131,6 +131,10 @@ fn curl_error(refusal: &Refusal) -> String {
 /// The version that the model follows.
 pub(super) fn version(usage: &Usage, context: &Context<'_, '_>) -> String {
     let name = context.name();
+    if name == "sed" && context.flavour == Flavour::Busybox {
+        return "This is not GNU sed version 4.0\n".to_owned();
+    }
+
     let version = match usage.wording {
         Wording::Curl => crate::net::curl::Version::of(context.kernel).number(),
         _ => usage.version.unwrap_or("(GNU coreutils) 9.1"),
