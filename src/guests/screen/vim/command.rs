@@ -207,6 +207,11 @@ impl Parser<'_> {
             '\'' | '`' => Some(Motion::Mark { name: self.letter()?, is_linewise: letter == '\'' }),
             '/' | '?' => Some(Motion::Search { is_forward: letter == '/', text: None }),
             'g' => match self.keys.clone().next().ok_or(Stop::Incomplete)? {
+                Key::Char(second @ ('n' | 'N')) => {
+                    return Err(Stop::Refused(Error::NotModelled(format!(
+                        "the command g{second}"
+                    ))));
+                }
                 Key::Char(second) if "geE_jk*#".contains(*second) => Some(Motion::G(*second)),
                 _ => None,
             },

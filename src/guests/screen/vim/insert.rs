@@ -91,6 +91,7 @@ impl Vim {
 
     pub(super) fn insert_key(&mut self, key: Key) -> Outcome {
         match (self.inserting().awaited.take(), key) {
+            (Some(Key::Ctrl('r')), Key::Char('=')) => Err(not_modelled(&[Key::Ctrl('r'), key])),
             (Some(Key::Ctrl('r')), Key::Char(name)) => self.insert_register(name),
             (Some(Key::Ctrl('r')), _) => Ok(()),
             (Some(quote), _) => {
