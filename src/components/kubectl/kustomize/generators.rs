@@ -174,5 +174,7 @@ pub(super) fn append_hash(resource: &mut Resource) {
     let digest = Sha256::digest(json_text::compact(&content).trim_end());
     let nibbles = digest.iter().take(5).flat_map(|byte| [byte >> 4, byte & 15]);
     let hash: String = nibbles.map(|nibble| char::from(HASH_DIGITS[usize::from(nibble)])).collect();
-    resource.rename(format!("{}-{hash}", resource.name()));
+    let name = format!("{}-{hash}", resource.name());
+    resource.remember_id();
+    resource.value["metadata"]["name"] = name.into();
 }

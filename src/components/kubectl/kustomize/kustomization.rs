@@ -3,17 +3,34 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use podlab_model::value_reader;
 
-use super::Folder;
+use super::fields::FieldSpec;
+use super::replacements::Replacement;
+use super::vars::Var;
+use super::{Folder, plugins};
 use crate::manifests;
 
 pub(crate) const FILE_NAMES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-const NOT_MODELLED: &str = "replacements vars helmCharts helmGlobals generators transformers \
-    validators configurations crds openapi sortOptions buildMetadata options fields tagSuffix";
+const NOT_MODELLED: &str = "helmCharts helmGlobals helmChartInflationGenerator generators \
+    validators configurations crds openapi sortOptions buildMetadata imageTags tagSuffix";
+
+/// The names of all fields, at any depth.
+const FIELDS: &str = "allowKindChange allowNameChange annotations annotationSelector apiVersion \
+    bases behavior commonAnnotations commonLabels components configMapGenerator count create \
+    delimiter digest disableNameSuffixHash encoding env envs fieldPath fieldPaths fieldref fields \
+    fieldSpecs files generatorOptions group images imageTag immutable includeSelectors \
+    includeTemplates index jsonOp kind labels labelSelector literals metadata name namePrefix \
+    namespace nameSuffix newName newTag objref options pairs patch patches patchesJson6902 \
+    patchesStrategicMerge path paths prefix reject replacements replica replicas resources \
+    secretGenerator select setRoleBindingSubjects source sourceValue suffix target targets \
+    transformers type unsetOnly vars version";
+/// As mappings, these have keys that the user chooses.
+const PAIRS: [&str; 5] = ["labels", "annotations", "pairs", "commonLabels", "commonAnnotations"];
 
 pub(super) type Pairs = BTreeMap<String, String>;
 
@@ -37,6 +54,9 @@ pub(super) struct Kustomization {
     pub(super) patches: Vec<Patch>,
     pub(super) patches_strategic_merge: Vec<String>,
     pub(super) patches_json6902: Vec<Patch>,
+    pub(super) replacements: Vec<Replacement>,
+    pub(super) transformers: Vec<String>,
+    pub(super) vars: Vec<Var>,
 }
 
 #[derive(Default, Deserialize)]
@@ -45,6 +65,7 @@ pub(super) struct Labels {
     pub(super) pairs: Pairs,
     pub(super) include_selectors: bool,
     pub(super) include_templates: bool,
+    pub(super) fields: Vec<FieldSpec>,
 }
 
 #[derive(Default, Deserialize)]
@@ -92,6 +113,14 @@ pub(super) struct Patch {
     pub(super) path: Option<String>,
     pub(super) patch: String,
     pub(super) target: Option<Target>,
+    pub(super) options: PatchOptions,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub(super) struct PatchOptions {
+    pub(super) allow_name_change: bool,
+    pub(super) allow_kind_change: bool,
 }
 
 /// All but the selectors are regular expressions.
@@ -127,14 +156,13 @@ impl Kustomization {
     fn parse(documents: Vec<Value>) -> Result<Self, String> {
         let mut value = documents.into_iter().next().ok_or("kustomization.yaml is empty")?;
         if let Some(fields) = value.as_object_mut() {
-            fields.retain(|name, value| {
-                !value.is_null() && !matches!(name.as_str(), "apiVersion" | "kind" | "metadata")
-            });
+            let head = ["apiVersion", "kind", "metadata"];
+            fields.retain(|name, _| !head.iter().any(|known| known.eq_ignore_ascii_case(name)));
         }
 
         let mut unknown = Vec::new();
-        let file = value_reader::read(value, &mut unknown)
-            .map_err(|error| format!("invalid Kustomization: {error}"))?;
+        let file =
+            decode(value, &mut unknown).map_err(|why| format!("invalid Kustomization: {why}"))?;
 
         match unknown.first().and_then(|path| path.rsplit('.').next()) {
             None => Ok(file),
@@ -151,27 +179,69 @@ impl Kustomization {
             (self.common_labels.len(), "commonLabels", "labels"),
             (self.patches_json6902.len(), "patchesJson6902", "patches"),
             (self.patches_strategic_merge.len(), "patchesStrategicMerge", "patches"),
+            (self.vars.len(), "vars", "replacements"),
         ];
         fields.into_iter().filter(|(entries, ..)| *entries > 0).map(|(_, old, new)| {
+            let caveat = if old == "vars" { "[EXPERIMENTAL] " } else { "" };
             format!(
-                "# Warning: '{old}' is deprecated. Please use '{new}' instead. Run 'kustomize edit \
-                 fix' to update your Kustomization automatically."
+                "# Warning: '{old}' is deprecated. Please use '{new}' instead. {caveat}Run \
+                 'kustomize edit fix' to update your Kustomization automatically."
             )
         })
     }
 }
 
+/// Reads as Go does, where the name of a field matches in any case and null is like no value.
+pub(super) fn decode<T: DeserializeOwned>(
+    mut value: Value,
+    unknown: &mut Vec<String>,
+) -> Result<T, String> {
+    respell(&mut value);
+    value_reader::read(value, unknown).map_err(|error| error.to_string())
+}
+
+fn respell(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(respell),
+        Value::Object(fields) => {
+            for (name, mut inner) in std::mem::take(fields) {
+                let mut known = FIELDS.split(' ').chain(NOT_MODELLED.split(' '));
+                let name = known.find(|it| it.eq_ignore_ascii_case(&name)).unwrap_or(&name);
+                if inner.is_array() || !PAIRS.contains(&name) {
+                    respell(&mut inner);
+                }
+                if !inner.is_null() {
+                    fields.insert(name.to_owned(), inner);
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The objects of a text. The build reports one that cannot be read.
+fn documents(text: &str) -> Vec<Value> {
+    manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text)
+        .unwrap_or_default()
+}
+
 /// The files and folders that the text of a kustomization names.
 pub(crate) fn paths_in(text: &str) -> Vec<String> {
-    let documents =
-        manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text);
-    let file = documents.and_then(Kustomization::parse).unwrap_or_default();
+    let file = Kustomization::parse(documents(text)).unwrap_or_default();
 
     let mut paths =
         [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
     paths.extend(
         file.patches.into_iter().chain(file.patches_json6902).filter_map(|patch| patch.path),
     );
+    paths.extend(file.replacements.into_iter().filter_map(|entry| entry.path));
+    for entry in file.transformers {
+        if plugins::is_inline(&entry) {
+            paths.extend(documents(&entry).into_iter().flat_map(plugins::paths_in));
+        } else {
+            paths.push(entry);
+        }
+    }
     for generator in file.config_map_generator.into_iter().chain(file.secret_generator) {
         paths.extend(
             generator

@@ -1,22 +1,29 @@
 //! Kustomize, for `-k` and `kubectl kustomize`.
 //!
-//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, and git: a remote resource is
-//! one file of objects.
+//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, the transformers that `plugins`
+//! lacks, replacements inside a text, and git: a remote resource is one file of objects.
 //!
-//! Reading order: `kustomization`, this file, `generators`, `patches`, `transformers`,
-//! `references`.
+//! Reading order: `kustomization`, this file, `id`, `fields`, `generators`, `transformers` with
+//! `patches`, `names`, `paths` and `replacements`, then `plugins`, `references` and `vars`.
 
+mod fields;
 mod generators;
+mod id;
 mod kustomization;
+mod names;
 mod patches;
+mod paths;
+mod plugins;
 mod references;
+mod replacements;
 mod transformers;
+mod vars;
 
 use std::cell::RefCell;
 use std::sync::Arc;
 
 use podlab_engine::{Sort, SortedMap, SortedSet};
-use podlab_model::{Kind, yaml};
+use podlab_model::yaml;
 use serde_json::Value;
 
 use crate::cmd::url;
@@ -25,7 +32,9 @@ use crate::flags::Args;
 use crate::session::Session;
 use crate::workspace::{Workspace, clean, join};
 use crate::{file_content, manifests};
+use id::Id;
 use kustomization::Kustomization;
+use vars::Vars;
 
 pub(crate) use kustomization::{FILE_NAMES, paths_in};
 
@@ -42,23 +51,40 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
 struct Resource {
     /// The object, which is known to have a kind and a name.
     value: Value,
-    former_names: Vec<String>,
-    former_namespaces: Vec<String>,
+    /// The oldest first.
+    former: Vec<Id>,
+    affixes: Affixes,
+    /// The variables whose value comes from this resource.
+    vars: Vec<String>,
     needs_hash: bool,
+}
+
+/// What has been added to a name, from the innermost kustomization outwards.
+#[derive(Clone, Default)]
+struct Affixes {
+    prefixes: Vec<String>,
+    suffixes: Vec<String>,
 }
 
 impl Resource {
     fn new(value: Value) -> Result<Self, String> {
         let resource = Self {
             value,
-            former_names: Vec::new(),
-            former_namespaces: Vec::new(),
+            former: Vec::new(),
+            affixes: Affixes::default(),
+            vars: Vec::new(),
             needs_hash: false,
         };
-        match (resource.kind(), resource.name()) {
+        resource.check()?;
+        Ok(resource)
+    }
+
+    /// Has to follow every change that can reach the kind or the name.
+    fn check(&self) -> Result<(), String> {
+        match (self.kind(), self.name()) {
             ("", _) => Err("missing kind in object".to_owned()),
             (kind, "") => Err(format!("missing metadata.name in object {kind}")),
-            _ => Ok(resource),
+            _ => Ok(()),
         }
     }
 
@@ -70,46 +96,49 @@ impl Resource {
         text(&self.value["metadata"]["name"])
     }
 
-    fn namespace(&self) -> &str {
-        self.value["metadata"]["namespace"].as_str().unwrap_or("default")
-    }
-
     fn group_version(&self) -> (&str, &str) {
         let version = text(&self.value["apiVersion"]);
         version.split_once('/').unwrap_or(("", version))
     }
 
-    fn is_namespaced(&self) -> bool {
-        // A kind that podlab does not know counts as namespaced.
-        Kind::from_gvk(text(&self.value["apiVersion"]), self.kind()).is_none_or(Kind::is_namespaced)
-    }
-
-    fn names(&self) -> impl Iterator<Item = &str> {
-        self.former_names.iter().map(String::as_str).chain([self.name()])
-    }
-
-    fn namespaces(&self) -> impl Iterator<Item = &str> {
-        self.former_namespaces.iter().map(String::as_str).chain([self.namespace()])
-    }
-
-    /// Whether `other` has this resource's kind, and a name and namespace that it has or once had.
-    fn is_named_by(&self, other: &Self) -> bool {
-        self.kind() == other.kind()
-            && self.names().any(|name| name == other.name())
-            && self.namespaces().any(|it| it == other.namespace())
-    }
-
-    fn rename(&mut self, name: String) {
-        self.former_names.push(self.name().to_owned());
-        self.value["metadata"]["name"] = name.into();
-    }
-
-    /// As kustomize's messages name it.
-    fn id(&self) -> String {
+    fn id(&self) -> Id {
         let (group, version) = self.group_version();
-        let group = if group.is_empty() { "[noGrp]" } else { group };
-        let namespace = self.value["metadata"]["namespace"].as_str().unwrap_or("[noNs]");
-        format!("{}.{version}.{group}/{}.{namespace}", self.kind(), self.name())
+        Id {
+            group: group.to_owned(),
+            version: version.to_owned(),
+            kind: self.kind().to_owned(),
+            name: self.name().to_owned(),
+            namespace: text(&self.value["metadata"]["namespace"]).to_owned(),
+        }
+    }
+
+    fn ids(&self) -> impl Iterator<Item = Id> {
+        self.former.iter().cloned().chain([self.id()])
+    }
+
+    fn remember_id(&mut self) {
+        self.former.push(self.id());
+    }
+
+    /// Whether `other` has a kind, name and namespace that this resource has or once had.
+    fn is_named_by(&self, other: &Self) -> bool {
+        // A cheap test comes first, since every patch and generator asks every resource.
+        let has_name =
+            self.name() == other.name() || self.former.iter().any(|id| id.name == other.name());
+        has_name
+            && self.ids().any(|own| {
+                let wanted = Id { namespace: other.id().namespace, ..own.clone() };
+                own.kind == other.kind()
+                    && own.name == other.name()
+                    && own.effective_namespace() == wanted.effective_namespace()
+            })
+    }
+
+    /// Such a resource serves only the build, for example as the source of a replacement.
+    fn is_local(&self) -> bool {
+        let annotations = &self.value["metadata"]["annotations"];
+        let mark = annotations.get("config.kubernetes.io/local-config");
+        mark.is_some_and(|mark| fields::scalar_text(mark) != "false")
     }
 
     fn sort_key(&self) -> (Option<usize>, String, String) {
@@ -124,6 +153,11 @@ impl Resource {
         );
         (rank_in_order(self.kind()).or(rank_in_order("*")), kind, name)
     }
+}
+
+fn repeated_id(resources: &[Resource]) -> Option<String> {
+    let mut seen = SortedSet::new();
+    resources.iter().map(|resource| resource.id().to_string()).find(|id| !seen.insert(id.clone()))
 }
 
 fn rank_in_order(kind: &str) -> Option<usize> {
@@ -196,6 +230,7 @@ struct Builder<'w> {
     open: Vec<String>,
     folders: usize,
     warnings: Vec<String>,
+    vars: Vars,
     /// The remote resources that have been read, by address.
     downloads: &'w SortedMap<String, Arc<str>>,
     /// The one at which the build has stopped.
@@ -228,12 +263,8 @@ impl Builder<'_> {
             );
         }
 
-        let mut ids = SortedSet::new();
-        if let Some(twice) = resources.iter().find(|resource| !ids.insert(resource.id())) {
-            return Err(format!(
-                "may not add resource with an already registered id: {}",
-                twice.id()
-            ));
+        if let Some(id) = repeated_id(&resources) {
+            return Err(format!("may not add resource with an already registered id: {id}"));
         }
 
         generators::generate(&file, folder, &mut resources)?;
@@ -241,10 +272,39 @@ impl Builder<'_> {
         for component in &file.components {
             resources = self.build(&join(path, component), resources)?;
         }
-        self.open.pop();
 
         transformers::transform(&file, folder, &mut resources)?;
-        references::follow_renames(&mut resources);
+        for entry in &file.transformers {
+            let configurations: Vec<Resource> = if plugins::is_inline(entry) {
+                let objects = folder.objects("transformers", entry)?;
+                objects.into_iter().map(Resource::new).collect::<Result<_, _>>()?
+            } else {
+                self.load(folder, entry)
+                    .map_err(|why| format!("accumulating resources from '{entry}': {why}"))?
+            };
+            for configuration in &configurations {
+                if !plugins::is_inline(entry) {
+                    plugins::check_files(configuration, folder)?;
+                }
+                plugins::run(configuration, folder, &mut resources)?;
+            }
+        }
+        self.open.pop();
+
+        self.vars.declare(&file.vars, &mut resources)?;
+        Ok(resources)
+    }
+
+    /// The steps that wait until no overlay can change a name or a content any more.
+    fn finish(&mut self, mut resources: Vec<Resource>) -> Result<Vec<Resource>, String> {
+        for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
+            generators::append_hash(resource);
+        }
+        references::follow_renames(&mut resources)?;
+        self.warnings.extend(self.vars.resolve(&mut resources)?);
+
+        resources.retain(|resource| !resource.is_local());
+        resources.stable_sort_by_key(Resource::sort_key);
         Ok(resources)
     }
 
@@ -286,6 +346,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
             open: Vec::new(),
             folders: 0,
             warnings: Vec::new(),
+            vars: Vars::default(),
             downloads: &downloads,
             missing: None,
         };
@@ -294,6 +355,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         } else {
             builder.build(&clean(path), Vec::new())
         };
+        let built = built.and_then(|resources| builder.finish(resources));
 
         let Builder { warnings, missing, .. } = builder;
         let may_fetch = downloads.len() < DOWNLOADS_MAX;
@@ -309,14 +371,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         session.err_line(warning);
     }
     manifests::warn_of_losses(session, &reader.borrow());
-    let mut resources = built.map_err(Failure::client)?;
-
-    // Hashes come last, when no overlay can change the content any more.
-    for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
-        generators::append_hash(resource);
-    }
-    references::follow_renames(&mut resources);
-    resources.stable_sort_by_key(Resource::sort_key);
+    let resources = built.map_err(Failure::client)?;
     Ok(resources.into_iter().map(|resource| resource.value).collect())
 }
 

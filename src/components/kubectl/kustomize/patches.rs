@@ -7,27 +7,65 @@ use podlab_engine::Sort;
 use podlab_model::patch::{Schema, apply_json, apply_strategic};
 use podlab_model::{Selector, from_value};
 
-use super::kustomization::{Pairs, Patch, Target};
+use super::kustomization::{Pairs, Patch, PatchOptions, Target};
 use super::{Folder, Resource};
 
 /// What identifies an element in the lists of Pods and Services; the first that it has counts.
 const MERGE_KEYS: [&str; 6] = ["mountPath", "containerPort", "port", "ip", "topologyKey", "name"];
+
+/// Each entry is either a path or the patch itself, which has a colon.
+pub(super) fn apply_entries(
+    entries: &[String],
+    folder: Folder<'_>,
+    resources: &mut Vec<Resource>,
+) -> Result<(), String> {
+    for entry in entries {
+        let patch = if entry.contains(':') {
+            Patch { patch: entry.clone(), ..Patch::default() }
+        } else {
+            Patch { path: Some(entry.clone()), ..Patch::default() }
+        };
+        apply(&patch, folder, resources)?;
+    }
+    Ok(())
+}
+
+/// Source: `Config` in kustomize's `PatchTransformer.go`.
+fn read(patch: &Patch, folder: Folder<'_>) -> Result<Vec<Value>, String> {
+    let (text, source) = match (&patch.path, patch.patch.trim()) {
+        (None, "") => return Err("must specify one of patch and path".to_owned()),
+        (None, text) => (patch.patch.clone(), format!("[patch: {text:?}]")),
+        (Some(path), "") => (folder.text(path)?, format!("[path: {path:?}]")),
+        (Some(_), _) => return Err("patch and path can't be set at the same time".to_owned()),
+    };
+
+    // What begins with a bracket is read as JSON, and not as YAML.
+    let start = if patch.path.is_some() { text.as_str() } else { text.trim_start() };
+    if start.starts_with('[') && text.parse::<Value>().is_err() {
+        return Err(format!("unable to parse SM or JSON patch from {source}"));
+    }
+
+    let documents = folder.objects(patch.path.as_deref().unwrap_or("patch"), &text)?;
+    match patch.target {
+        None if documents.iter().any(Value::is_array) => {
+            Err(format!("must specify a target for JSON patch {source}"))
+        }
+        Some(_) if documents.len() > 1 && documents.iter().all(Value::is_object) => Err(format!(
+            "Multiple Strategic-Merge Patches in one `patches` entry is not allowed to set \
+             `patches.target` field: {source}"
+        )),
+        _ => Ok(documents),
+    }
+}
 
 pub(super) fn apply(
     patch: &Patch,
     folder: Folder<'_>,
     resources: &mut Vec<Resource>,
 ) -> Result<(), String> {
-    let documents = match &patch.path {
-        Some(path) => folder.objects(path, &folder.text(path)?)?,
-        None => folder.objects("patch", &patch.patch)?,
-    };
-    for document in documents {
+    for document in read(patch, folder)? {
         let indexes = match &patch.target {
             Some(target) => select(target, resources)?,
-            None if document.is_array() => {
-                return Err("must specify a target for JSON patch".to_owned());
-            }
             None => {
                 let named = Resource::new(document.clone())?;
                 let Some(index) =
@@ -35,7 +73,7 @@ pub(super) fn apply(
                 else {
                     return Err(format!(
                         "no resource matches strategic merge patch {:?}",
-                        named.id()
+                        named.id().to_string()
                     ));
                 };
                 vec![index]
@@ -47,29 +85,42 @@ pub(super) fn apply(
             if document["$patch"] == "delete" {
                 resources.remove(index);
             } else {
-                apply_to(&mut resources[index], document.clone())?;
+                apply_to(&mut resources[index], document.clone(), &patch.options)?;
             }
         }
     }
     Ok(())
 }
 
-fn apply_to(resource: &mut Resource, mut patch: Value) -> Result<(), String> {
+fn apply_to(
+    resource: &mut Resource,
+    mut patch: Value,
+    options: &PatchOptions,
+) -> Result<(), String> {
+    if patch.is_array() || options.allow_name_change || options.allow_kind_change {
+        resource.remember_id();
+    }
+
     let patched = if patch.is_array() {
         apply_json(&resource.value, &patch)
     } else {
-        // These fields only say whom the patch is for.
+        // These fields only say whom the patch is for, unless an option lets them change.
+        let is_kept = |name: &str| match name {
+            "kind" => options.allow_kind_change,
+            "name" => options.allow_name_change,
+            _ => false,
+        };
         for (parent, names) in [("", ["apiVersion", "kind"]), ("/metadata", ["name", "namespace"])]
         {
             if let Some(Value::Object(fields)) = patch.pointer_mut(parent) {
-                fields.retain(|name, _| !names.contains(&name.as_str()));
+                fields.retain(|name, _| !names.contains(&name.as_str()) || is_kept(name));
             }
         }
         apply_strategic(&resource.value, &patch, Schema::for_kind(resource.kind()))
     };
 
-    resource.former_names.push(resource.name().to_owned());
-    resource.value = Resource::new(patched.map_err(|error| error.to_string())?)?.value;
+    resource.value = patched.map_err(|error| error.to_string())?;
+    resource.check()?;
     put_patched_first(&mut resource.value, &patch);
     Ok(())
 }
@@ -105,7 +156,7 @@ fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String>
 }
 
 /// A [`Target`] with its patterns and selectors parsed.
-struct Matcher {
+pub(super) struct Matcher {
     group: Regex,
     version: Regex,
     kind: Regex,
@@ -113,10 +164,14 @@ struct Matcher {
     namespace: Regex,
     labels: Selector,
     annotations: Selector,
+    has_patterns: bool,
+    has_selectors: bool,
 }
 
 impl Matcher {
-    fn from_target(target: &Target) -> Result<Self, String> {
+    pub(super) fn from_target(target: &Target) -> Result<Self, String> {
+        let patterns =
+            [&target.group, &target.version, &target.kind, &target.name, &target.namespace];
         Ok(Self {
             group: parse_pattern(&target.group)?,
             version: parse_pattern(&target.version)?,
@@ -125,18 +180,34 @@ impl Matcher {
             namespace: parse_pattern(&target.namespace)?,
             labels: parse_selector(&target.label_selector)?,
             annotations: parse_selector(&target.annotation_selector)?,
+            has_patterns: patterns.iter().any(|pattern| !pattern.is_empty()),
+            has_selectors: !target.label_selector.is_empty()
+                || !target.annotation_selector.is_empty(),
         })
     }
 
+    pub(super) fn matches(&self, resource: &Resource) -> bool {
+        self.matches_patterns(resource) && self.matches_selectors(resource)
+    }
+
+    /// To keep a replacement from a resource, either the patterns or the selectors are enough.
+    pub(super) fn rejects(&self, resource: &Resource) -> bool {
+        self.has_patterns && self.matches_patterns(resource)
+            || self.has_selectors && self.matches_selectors(resource)
+    }
+
     /// A name or namespace that the resource had in a base counts, too.
-    fn matches(&self, resource: &Resource) -> bool {
+    fn matches_patterns(&self, resource: &Resource) -> bool {
         let (group, version) = resource.group_version();
         self.group.is_match(group)
             && self.version.is_match(version)
             && self.kind.is_match(resource.kind())
-            && resource.names().any(|name| self.name.is_match(name))
-            && resource.namespaces().any(|namespace| self.namespace.is_match(namespace))
-            && self.labels.matches(&metadata_pairs(resource, "labels"))
+            && resource.ids().any(|id| self.name.is_match(&id.name))
+            && resource.ids().any(|id| self.namespace.is_match(id.effective_namespace()))
+    }
+
+    fn matches_selectors(&self, resource: &Resource) -> bool {
+        self.labels.matches(&metadata_pairs(resource, "labels"))
             && self.annotations.matches(&metadata_pairs(resource, "annotations"))
     }
 }

@@ -2,40 +2,46 @@
 
 use serde_json::{Value, json};
 
-use super::kustomization::{Image, Kustomization, Labels, Pairs, Patch};
-use super::{Folder, Resource, patches, walk};
+use super::fields::{FieldSpec, set_scalar};
+use super::id::kind_text;
+use super::kustomization::{Image, Kustomization, Labels, Pairs, Replicas};
+use super::names::{self, Move, Subjects};
+use super::{Folder, Resource, patches, replacements, walk};
 
 pub(super) fn transform(
     file: &Kustomization,
     folder: Folder<'_>,
     resources: &mut Vec<Resource>,
 ) -> Result<(), String> {
-    for entry in &file.patches_strategic_merge {
-        // An entry is either a path or the patch itself, which has a colon.
-        let path = (!entry.contains(':')).then(|| entry.clone());
-        patches::apply(&Patch { path, patch: entry.clone(), target: None }, folder, resources)?;
-    }
+    patches::apply_entries(&file.patches_strategic_merge, folder, resources)?;
     for patch in &file.patches {
         patches::apply(patch, folder, resources)?;
     }
+
+    let specs = names::namespace_specs();
+    Move {
+        namespace: &file.namespace,
+        specs: &specs,
+        unset_only: false,
+        subjects: Subjects::NamedDefault,
+    }
+    .apply(resources)?;
+    names::add_affixes(resources, &file.name_prefix, &file.name_suffix, &names::name_specs())?;
 
     // `commonLabels` is like an entry of `labels` that also goes into selectors and templates.
     let common = Labels {
         pairs: file.common_labels.clone(),
         include_selectors: true,
         include_templates: true,
+        fields: Vec::new(),
     };
-    for resource in resources.iter_mut() {
-        if !file.namespace.is_empty() {
-            set_namespace(resource, &file.namespace);
-        }
-        // These kinds get no prefix or suffix; the name of a CRD or an APIService is prescribed.
-        if !matches!(resource.kind(), "Namespace" | "CustomResourceDefinition" | "APIService") {
-            resource.rename(format!("{}{}{}", file.name_prefix, resource.name(), file.name_suffix));
-        }
-        for labels in file.labels.iter().chain([&common]) {
+    for labels in file.labels.iter().chain([&common]) {
+        add_pairs_at(resources, &labels.pairs, &labels.fields)?;
+        for resource in resources.iter_mut() {
             add_labels(resource, labels);
         }
+    }
+    for resource in resources.iter_mut() {
         // The empty pointer is the object itself.
         for parent in [""].iter().chain(templates(resource.kind())) {
             add_pairs(
@@ -49,20 +55,39 @@ pub(super) fn transform(
     for patch in &file.patches_json6902 {
         patches::apply(patch, folder, resources)?;
     }
+
+    let scalable = FieldSpec::table(
+        "Deployment ReplicationController ReplicaSet StatefulSet",
+        "spec/replicas",
+    );
+    let scalable: Vec<_> = scalable.into_iter().map(FieldSpec::creating).collect();
     for replicas in &file.replicas {
-        set_replicas(resources, &replicas.name, replicas.count)?;
+        set_replicas(resources, replicas, &scalable)?;
     }
 
+    let volumes =
+        FieldSpec::table("", "spec/volumes[]/image/reference @/volumes[]/image/reference");
+    for change in &file.images {
+        set_images(resources, change, &volumes)?;
+    }
+    replacements::apply(&file.replacements, folder, resources)
+}
+
+pub(super) fn add_pairs_at(
+    resources: &mut [Resource],
+    pairs: &Pairs,
+    specs: &[FieldSpec],
+) -> Result<(), String> {
     for resource in resources {
-        walk(&mut resource.value, "", &mut |field, container| {
-            if let ("containers" | "initContainers", Some(Value::String(image))) =
-                (field, container.get_mut("image"))
-            {
-                for change in &file.images {
-                    set_image(image, change);
+        for spec in specs.iter().filter(|_| !pairs.is_empty()) {
+            spec.visit(resource, &mut |field| {
+                if !may_be_mapping(field) {
+                    return Err("wrong node kind: expected MappingNode".to_owned());
                 }
-            }
-        });
+                add_pairs(field, "", pairs);
+                Ok(())
+            })?;
+        }
     }
     Ok(())
 }
@@ -107,25 +132,9 @@ fn templates(kind: &str) -> &'static [&'static str] {
     }
 }
 
-fn set_namespace(resource: &mut Resource, namespace: &str) {
-    if resource.kind() == "Namespace" {
-        resource.rename(namespace.to_owned());
-    } else if resource.is_namespaced() {
-        resource.former_namespaces.push(resource.namespace().to_owned());
-        resource.value["metadata"]["namespace"] = namespace.into();
-    }
-
-    // Bindings of the ServiceAccount `default` move along, though no resource declares it.
-    let subjects =
-        resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
-    for subject in subjects.filter(|subject| subject["name"] == "default") {
-        subject["namespace"] = namespace.into();
-    }
-}
-
 fn add_labels(
     resource: &mut Resource,
-    Labels { pairs, include_selectors, include_templates }: &Labels,
+    Labels { pairs, include_selectors, include_templates, .. }: &Labels,
 ) {
     let kind = resource.kind().to_owned();
     let value = &mut resource.value;
@@ -167,22 +176,56 @@ fn add_labels(
     });
 }
 
-fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<(), String> {
-    let kinds = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
-    let mut named = resources
-        .iter_mut()
-        .filter(|it| kinds.contains(&it.kind()) && it.names().any(|own| own == name))
-        .peekable();
-
-    if named.peek().is_none() {
-        return Err(format!(
-            "resource with name {name} does not match a config with the following GVK [{}]",
-            kinds.join(" ")
-        ));
+pub(super) fn set_replicas(
+    resources: &mut [Resource],
+    Replicas { name, count }: &Replicas,
+    specs: &[FieldSpec],
+) -> Result<(), String> {
+    let mut is_found = false;
+    for resource in resources {
+        if !resource.ids().any(|id| id.name == *name) {
+            continue;
+        }
+        for spec in specs {
+            is_found |= spec.selects(&resource.id());
+            spec.visit(resource, &mut |field| set_scalar(field, json!(count)))?;
+        }
+    }
+    if is_found {
+        return Ok(());
     }
 
-    for spec in named.filter_map(|resource| mapping_at(&mut resource.value, "/spec")) {
-        spec["replicas"] = count.into();
+    let kinds: Vec<_> =
+        specs.iter().map(|it| kind_text(&it.group, &it.version, &it.kind)).collect();
+    Err(format!(
+        "resource with name {name} does not match a config with the following GVK [{}]",
+        kinds.join(" ")
+    ))
+}
+
+/// Changes the images of all containers, wherever they are, and those at `specs`.
+pub(super) fn set_images(
+    resources: &mut [Resource],
+    change: &Image,
+    specs: &[FieldSpec],
+) -> Result<(), String> {
+    for resource in resources.iter_mut().filter(|it| it.kind() != "CustomResourceDefinition") {
+        walk(&mut resource.value, "", &mut |field, container| {
+            if let ("containers" | "initContainers", Some(Value::String(image))) =
+                (field, container.get_mut("image"))
+            {
+                set_image(image, change);
+            }
+        });
+        for spec in specs {
+            // An image that is not there has no name to match, so nothing is created.
+            FieldSpec { create: false, ..spec.clone() }.visit(resource, &mut |field| {
+                if let Value::String(image) = field {
+                    set_image(image, change);
+                }
+                Ok(())
+            })?;
+        }
     }
     Ok(())
 }

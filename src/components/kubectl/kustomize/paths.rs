@@ -1,0 +1,116 @@
+//! The dotted paths of `replacements` and `vars`, such as `spec.containers.[name=web].image`.
+//!
+//! Source: kustomize's `kyaml/utils/pathsplitter.go` and `kyaml/yaml/match.go`.
+
+use regex::Regex;
+use serde_json::{Value, json};
+
+use super::fields::{self, scalar_text};
+
+pub(super) const DEFAULT_PATH: &str = "metadata.name";
+
+pub(super) enum Step {
+    Field(String),
+    Index(usize),
+    /// `*`.
+    Every,
+    /// `[key=value]`; without a key, the element itself is compared.
+    Where {
+        key: String,
+        value: String,
+    },
+}
+
+/// A dot in brackets does not end a step, as in `annotations.[example.com/team]`.
+pub(super) fn steps(path: &str) -> Result<Vec<Step>, String> {
+    let mut words: Vec<String> = Vec::new();
+    for part in fields::split(path, '.')? {
+        match words.last_mut() {
+            Some(last) if last.starts_with('[') && !last.ends_with(']') => {
+                *last = format!("{last}.{part}");
+            }
+            _ => words.push(part),
+        }
+    }
+
+    let step = |word: &String| {
+        let inner = word.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        match inner.and_then(|inner| inner.split_once('=')) {
+            Some((key, value)) => Step::Where { key: key.to_owned(), value: value.to_owned() },
+            None if word == "*" => Step::Every,
+            None => word
+                .parse()
+                .map_or_else(|_| Step::Field(inner.unwrap_or(word).to_owned()), Step::Index),
+        }
+    };
+    Ok(words.iter().map(step).collect())
+}
+
+fn compared_text(item: &Value, key: &str) -> Option<String> {
+    let compared = if key.is_empty() { Some(item) } else { item.get(key) };
+    compared.map(scalar_text)
+}
+
+/// The one field at the path of a source. Here `[key=value]` has to be equal.
+pub(super) fn look_up<'v>(root: &'v Value, path: &str) -> Result<Option<&'v Value>, String> {
+    Ok(steps(path)?.iter().try_fold(root, |current, step| match step {
+        Step::Field(name) if name == "-" => current.as_array()?.last(),
+        Step::Field(name) => current.get(name),
+        Step::Index(index) => current.get(*index),
+        Step::Every => None,
+        Step::Where { key, value } => {
+            current.as_array()?.iter().find(|it| compared_text(it, key).as_ref() == Some(value))
+        }
+    }))
+}
+
+/// All fields at the path of a target. Here the value in `[key=value]` is a pattern, of which a
+/// part of the text is enough.
+pub(super) fn gather<'v>(
+    current: &'v mut Value,
+    steps: &[Step],
+    create: bool,
+    found: &mut Vec<&'v mut Value>,
+) -> Result<(), String> {
+    let Some((step, rest)) = steps.split_first() else {
+        found.push(current);
+        return Ok(());
+    };
+    if create && current.is_null() {
+        *current = if matches!(step, Step::Field(_)) { json!({}) } else { json!([]) };
+    }
+
+    let next: Vec<&'v mut Value> = match (step, current) {
+        (Step::Field(name), Value::Object(fields)) => {
+            if create {
+                fields.entry(name.as_str()).or_insert(Value::Null);
+            }
+            fields.get_mut(name).into_iter().collect()
+        }
+        (Step::Every, Value::Array(items)) => items.iter_mut().collect(),
+        (Step::Index(index), Value::Array(items)) => {
+            let count = items.len();
+            if create && *index == count {
+                items.push(Value::Null);
+            }
+            let missing = || format!("index {index} specified but only {count} elements found");
+            vec![items.get_mut(*index).ok_or_else(missing)?]
+        }
+        (Step::Where { key, value }, Value::Array(items)) => {
+            let pattern = Regex::new(value).map_err(|error| error.to_string())?;
+            let fits = |it: &Value| compared_text(it, key).is_some_and(|it| pattern.is_match(&it));
+            if create && !items.iter().any(fits) {
+                items.push(if key.is_empty() { json!(value) } else { json!({key: value}) });
+            }
+            items.iter_mut().filter(|item| fits(item)).collect()
+        }
+        (_, Value::String(_)) => {
+            return Err("a path into the text of a field is not modelled by podlab".to_owned());
+        }
+        _ => Vec::new(),
+    };
+    for inner in next {
+        gather(inner, rest, create, found)?;
+    }
+    Ok(())
+}
