@@ -21,7 +21,7 @@ flags! {
         args: Args,
         container: Text as 'c',
         terminal: TerminalFlags,
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        pod_running_timeout: Option<SimDuration>,
         _detach_keys: Ignored<Text>,
     }
 }
@@ -52,10 +52,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), 
 
     let key = target_pods::parse_key(session, &target)?;
     let object = session.get(&key)?;
-    let pods = target_pods::for_object(session, &object, "attach to")?;
-    let Some(pod) = target_pods::best(pods) else {
-        return Err(Failure::client("no Pod is there to attach to"));
-    };
+    let pod = target_pods::attachable(session, &object, flags.pod_running_timeout)?;
     if pod.is_terminal() {
         let phase = pod.phase();
         let message =
@@ -63,7 +60,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), 
         return Err(Failure::client(message));
     }
 
-    let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
+    let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)
+        .map_err(|failure| failure.with_context("cannot attach to the container"))?;
     streams::attach(session, &flags.terminal, &pod, &container)
 }
 

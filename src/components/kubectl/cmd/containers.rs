@@ -13,13 +13,13 @@ fn all_names(pod: &Pod) -> String {
     let mut names: Vec<String> =
         spec.containers.iter().map(|container| container.name.clone()).collect();
     names.extend(
-        spec.init_containers.iter().flatten().map(|container| format!("{} (init)", container.name)),
-    );
-    names.extend(
         spec.ephemeral_containers
             .iter()
             .flatten()
             .map(|container| format!("{} (ephem)", container.name)),
+    );
+    names.extend(
+        spec.init_containers.iter().flatten().map(|container| format!("{} (init)", container.name)),
     );
     names.join(", ")
 }
@@ -44,7 +44,7 @@ pub fn choose(
     wanted: Option<&str>,
     is_quiet: bool,
 ) -> Result<String, Failure> {
-    if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
+    if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()).or_else(|| annotated(pod)) {
         if exists(pod, wanted) {
             return Ok(wanted.to_owned());
         }
@@ -55,20 +55,34 @@ pub fn choose(
         )));
     }
 
-    if let Some(annotated) = pod
-        .metadata
-        .annotation(well_known::DEFAULT_CONTAINER_ANNOTATION)
-        .filter(|annotated| !annotated.is_empty())
-    {
-        if exists(pod, annotated) {
-            return Ok(annotated.to_owned());
-        }
-        session.err_line(&format!(
-            "Default container name {annotated:?} not found in pod {}",
-            pod.metadata.name()
-        ));
-    }
+    first(session, pod, is_quiet)
+}
 
+/// Like [`choose`], but an annotation that names no container is only worth a remark.
+pub(super) fn choose_for_logs(
+    session: &mut Session<'_>,
+    pod: &Pod,
+    wanted: Option<&str>,
+    is_quiet: bool,
+) -> Result<String, Failure> {
+    match annotated(pod) {
+        Some(name) if wanted.is_none() && !exists(pod, name) => {
+            let pod_name = pod.metadata.name();
+            session
+                .err_line(&format!("Default container name {name:?} not found in pod {pod_name}"));
+            first(session, pod, is_quiet)
+        }
+        _ => choose(session, pod, wanted, is_quiet),
+    }
+}
+
+fn annotated(pod: &Pod) -> Option<&str> {
+    pod.metadata
+        .annotation(well_known::DEFAULT_CONTAINER_ANNOTATION)
+        .filter(|name| !name.is_empty())
+}
+
+fn first(session: &mut Session<'_>, pod: &Pod, is_quiet: bool) -> Result<String, Failure> {
     let Some(first) = pod.spec.containers.first().map(|container| container.name.clone()) else {
         let name = pod.metadata.name();
         return Err(Failure::client(format!("pod {name} does not have any containers")));
@@ -83,7 +97,10 @@ pub fn choose(
 #[must_use]
 pub fn has_tty(pod: &Pod, name: &str) -> bool {
     let spec = &pod.spec;
-    spec.containers.iter().any(|container| container.name == name && container.tty == Some(true))
+    spec.containers
+        .iter()
+        .chain(spec.init_containers.iter().flatten())
+        .any(|container| container.name == name && container.tty == Some(true))
         || spec
             .ephemeral_containers
             .iter()

@@ -22,7 +22,7 @@ flags! {
         terminal: TerminalFlags,
         filename: List as 'f',
         _kustomize: Ignored<Text> as 'k',
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        pod_running_timeout: Option<SimDuration>,
     }
 }
 
@@ -47,10 +47,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
         None => key_from_file(session, &flags.filename)?,
     };
     let object = session.get(&key)?;
-    let pods = target_pods::for_object(session, &object, "attach to")?;
-    let Some(pod) = target_pods::best(pods) else {
-        return Err(Failure::client("no Pod is there to run it in"));
-    };
+    let pod = target_pods::attachable(session, &object, flags.pod_running_timeout)?;
     check_is_not_completed(&pod)?;
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;

@@ -22,6 +22,9 @@ const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.
 const SELECTOR_TAIL: usize = 10;
 /// How many logs may be followed at once.
 const FOLLOW_MAX: i64 = 5;
+/// How long kubectl waits for a Pod to appear, and with `-f` for its container to start.
+const RUNNING_TIMEOUT: SimDuration = SimDuration::from_secs(20);
+const RETRY_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 flags! {
     pub(crate) struct LogsFlags {
@@ -40,8 +43,24 @@ flags! {
         limit_bytes: Option<i64>,
         ignore_errors: bool,
         max_log_requests: Option<i64>,
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        pod_running_timeout: Option<SimDuration>,
         _insecure_skip_tls_verify_backend: Ignored<bool>,
+    }
+}
+
+impl LogsFlags {
+    /// The container may also be the second argument: `logs POD CONTAINER`.
+    fn container(&self) -> Option<&str> {
+        self.args.get(1).map(String::as_str).or_else(|| self.container.non_empty())
+    }
+
+    /// Zero means no limit.
+    fn since(&self) -> Option<SimDuration> {
+        self.since.filter(|since| *since != SimDuration::ZERO)
+    }
+
+    fn timeout(&self) -> Result<SimDuration, Failure> {
+        target_pods::running_timeout(self.pod_running_timeout, RUNNING_TIMEOUT)
     }
 }
 
@@ -55,8 +74,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
     validate(flags)?;
 
     let pods = select_pods(session, flags)?;
-    // The container may also be the second argument: `logs POD CONTAINER`.
-    let container = flags.container.get().or_else(|| flags.args.get(1).map(String::as_str));
     let mut sources = Vec::new();
     for pod in pods {
         if flags.all_containers {
@@ -64,7 +81,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
                 sources.push(LogSource { pod: Arc::clone(&pod), container });
             }
         } else {
-            let container = containers::choose(session, &pod, container, flags.all_pods)?;
+            let container =
+                containers::choose_for_logs(session, &pod, flags.container(), flags.all_pods)?;
             sources.push(LogSource { pod, container });
         }
     }
@@ -89,16 +107,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
 }
 
 fn validate(flags: &LogsFlags) -> Result<(), Failure> {
-    if flags.since.is_some() && flags.since_time.is_given() {
+    if flags.since().is_some() && flags.since_time.non_empty().is_some() {
         return Err(Failure::client(
             "at most one of `sinceTime` or `sinceSeconds` may be specified",
         ));
     }
-    if flags.limit_bytes.is_some_and(|bytes| bytes < 1) {
+    if flags.limit_bytes.is_some_and(|bytes| bytes < 0) {
         return Err(Failure::client("--limit-bytes must be greater than 0"));
     }
     if let Some(text) =
-        flags.since_time.get().filter(|text| text.parse::<time::Timestamp>().is_err())
+        flags.since_time.non_empty().filter(|text| text.parse::<time::Timestamp>().is_err())
     {
         return Err(Failure::client(format!(
             "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \
@@ -107,8 +125,8 @@ fn validate(flags: &LogsFlags) -> Result<(), Failure> {
     }
 
     match flags.args.len() {
-        0 if !flags.selector.is_given() => return Err(Failure::usage("logs", USAGE)),
-        1 if flags.selector.is_given() => {
+        0 if flags.selector.non_empty().is_none() => return Err(Failure::usage("logs", USAGE)),
+        1 if flags.selector.non_empty().is_some() => {
             return Err(Failure::usage("logs", "only a selector (-l) or a POD name is allowed"));
         }
         3.. => return Err(Failure::usage("logs", USAGE)),
@@ -118,7 +136,7 @@ fn validate(flags: &LogsFlags) -> Result<(), Failure> {
         _ => {}
     }
 
-    if let Some(name) = flags.container.get().filter(|_| flags.all_containers) {
+    if let Some(name) = flags.container().filter(|_| flags.all_containers) {
         let message =
             format!("--all-containers=true should not be specified with container name {name}");
         return Err(Failure::client(message));
@@ -149,14 +167,16 @@ fn select_pods(session: &mut Session<'_>, flags: &LogsFlags) -> Result<Vec<Arc<P
         failure => failure,
     })?;
 
-    let pods = target_pods::for_object(session, &object, "get the logs from")?;
+    let mut pods =
+        target_pods::wait_for_pods(session, &object, "get the logs from", flags.timeout()?)?;
+    target_pods::sort_for_logs(&mut pods);
     if flags.all_pods || pods.len() == 1 {
         return Ok(pods);
     }
 
     // For a workload with several Pods, kubectl picks one and says which.
     let count = pods.len();
-    let best = target_pods::best(pods);
+    let best = pods.into_iter().next();
     if let Some(best) = &best {
         session.err_line(&format!("Found {count} pods, using pod/{}", best.metadata.name()));
     }
@@ -167,7 +187,7 @@ fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Requ
     let tail = match flags.tail {
         Some(-1) => None,
         Some(lines) => usize::try_from(lines).ok(),
-        None => flags.selector.is_given().then_some(SELECTOR_TAIL),
+        None => flags.selector.non_empty().map(|_| SELECTOR_TAIL),
     };
 
     let options = LogOptions {
@@ -175,10 +195,13 @@ fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Requ
         previous: flags.previous,
         follow: flags.follow,
         tail,
-        since_seconds: flags.since.map(|duration| duration.as_secs()),
+        since_seconds: flags.since().map(|duration| duration.as_secs()),
         timestamps: flags.timestamps,
-        since_time: flags.since_time.get().map(Arc::from),
-        limit_bytes: flags.limit_bytes.and_then(|bytes| usize::try_from(bytes).ok()),
+        since_time: flags.since_time.non_empty().map(Arc::from),
+        limit_bytes: flags
+            .limit_bytes
+            .and_then(|bytes| usize::try_from(bytes).ok())
+            .filter(|bytes| *bytes > 0),
     };
 
     let namespace = source.pod.metadata.namespace();
@@ -192,12 +215,14 @@ fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Requ
 
 #[derive(Clone)]
 struct OpenStream {
+    source: LogSource,
     /// What is printed before each line.
     prefix: String,
     /// The last line so far, which has no newline yet.
     rest: String,
 }
 
+/// By the handle of the request, or of the timer after which it is repeated.
 type OpenStreams = SortedMap<Handle, OpenStream>;
 
 /// Prints several logs as they arrive.
@@ -214,14 +239,36 @@ fn stream_logs(
         } else {
             String::new()
         };
-        open.insert(handle, OpenStream { prefix, rest: String::new() });
+        open.insert(handle, OpenStream { source: source.clone(), prefix, rest: String::new() });
     }
 
+    let started = session.now();
+    let timeout = flags.timeout()?;
     let mut open = session.restore_checkpoint().unwrap_or(open);
     while !open.is_empty() {
         let handles: Vec<Handle> = open.keys().copied().collect();
         let (handle, arrival) = session.next(&handles)?;
         let is_finished = match &*arrival {
+            // With `-f`, a container that has not started yet gets some time.
+            Arrival::Outcome(Err(status))
+                if flags.follow && !flags.ignore_errors && !status.is(Reason::NoConnection) =>
+            {
+                session.err_line(&status.message);
+                if let Some(stream) = open.remove(&handle) {
+                    open.insert(session.timer(RETRY_INTERVAL), stream);
+                }
+                false
+            }
+            Arrival::Timer => {
+                if session.now().since(started) >= timeout {
+                    return Err(Failure::client("context deadline exceeded"));
+                }
+                if let Some(stream) = open.remove(&handle) {
+                    let retry = session.send(request(session, flags, &stream.source));
+                    open.insert(retry, stream);
+                }
+                false
+            }
             Arrival::Outcome(Err(status)) => {
                 if !flags.ignore_errors {
                     return Err(Failure::from_status(status));
@@ -239,7 +286,7 @@ fn stream_logs(
 
         if is_finished {
             // Flush a last line that has no newline.
-            if let Some(OpenStream { prefix, rest }) = open.remove(&handle)
+            if let Some(OpenStream { prefix, rest, .. }) = open.remove(&handle)
                 && !rest.is_empty()
             {
                 session.out(&format!("{prefix}{rest}"));
@@ -257,7 +304,7 @@ fn print_chunk(
     handle: Handle,
     chunk: &StreamChunk,
 ) -> bool {
-    if let Some(OpenStream { prefix, rest }) = open.get_mut(&handle) {
+    if let Some(OpenStream { prefix, rest, .. }) = open.get_mut(&handle) {
         // A chunk may end inside a line, whose rest is held back so that each line gets one prefix.
         rest.push_str(&chunk.stdout_text());
         let whole = rest.rfind('\n').map_or(0, |at| at + 1);

@@ -15,7 +15,7 @@ use super::listen::{self, Listener, PENDING_MAX};
 use super::ports::Mapping;
 use super::{exec, streams, target_pods};
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, List, flags};
+use crate::flags::{Args, List, flags};
 use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 use crate::system::{Answer, Destination, SystemCall, Tunnel, TunnelError};
@@ -27,7 +27,7 @@ flags! {
     pub(crate) struct PortForwardFlags {
         args: Args,
         address: List,
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        pod_running_timeout: Option<SimDuration>,
     }
 }
 
@@ -50,10 +50,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
 
     let key = target_pods::parse_key(session, arg)?;
     let object = session.get(&key)?;
-    let pods = target_pods::for_object(session, &object, "port-forward")?;
-    let Some(pod) = target_pods::best(pods) else {
-        return Err(Failure::client("no Pod is there to forward to"));
-    };
+    let pod = target_pods::attachable(session, &object, flags.pod_running_timeout)?;
     if pod.phase() != "Running" {
         let message = format!(
             "unable to forward port because pod is not running. Current status={}",
