@@ -41,6 +41,15 @@ pub fn by_path<T>(
         )));
     }
 
+    // Go's comparison gives up on maps and lists, and kubectl exits.
+    let mut values = keyed.iter().filter_map(|(value, _)| value.as_ref());
+    if values.clone().count() > 1 && values.any(|value| value.is_object() || value.is_array()) {
+        return Err(Failure::client(format!(
+            "Field {} is an unsortable type",
+            relaxed_json_path(path)
+        )));
+    }
+
     if keyed.len() <= INSERTION_SORT_MAX {
         for end in 1..keyed.len() {
             let mut index = end;
@@ -66,6 +75,18 @@ pub fn relaxed_json_path(path: &str) -> String {
     format!("{{.{}}}", inner.strip_prefix('.').unwrap_or(inner))
 }
 
+/// Like [`relaxed_json_path`], and refuses what is more than one path.
+pub(super) fn checked_json_path(path: &str) -> Result<String, Failure> {
+    let relaxed = relaxed_json_path(path);
+    if relaxed.matches(['{', '}']).count() > 2 {
+        return Err(Failure::client(
+            "unexpected path string, expected a 'name1.name2' or '.name1.name2' or \
+             '{name1.name2}' or '{.name1.name2}'",
+        ));
+    }
+    Ok(relaxed)
+}
+
 fn is_before(one: Option<&Value>, other: Option<&Value>) -> bool {
     match (one, other) {
         (None, _) => true,
@@ -83,45 +104,12 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
         (Value::String(one), Value::String(other)) => {
             match (Quantity::parse(one), Quantity::parse(other)) {
                 (Ok(one), Ok(other)) => one.cmp(&other),
-                _ => compare_natural(one, other),
+                _ => one.cmp(other),
             }
         }
         (Value::Bool(one), Value::Bool(other)) => one.cmp(other),
         _ => one.to_string().cmp(&other.to_string()),
     }
-}
-
-/// Natural sort order: `web-2` before `web-10`.
-fn compare_natural(mut one: &str, mut other: &str) -> Ordering {
-    loop {
-        if let (Some((first, one_rest)), Some((second, other_rest))) =
-            (split_number(one), split_number(other))
-        {
-            // Without leading zeros, the longer number is the larger; this cannot overflow.
-            let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(second));
-            if ordering != Ordering::Equal {
-                return ordering;
-            }
-            one = one_rest;
-            other = other_rest;
-            continue;
-        }
-
-        match (one.chars().next(), other.chars().next()) {
-            (Some(first), Some(second)) if first == second => {
-                one = &one[first.len_utf8()..];
-                other = &other[second.len_utf8()..];
-            }
-            (first, second) => return first.cmp(&second),
-        }
-    }
-}
-
-/// The number that a text begins with, without leading zeros, and the rest of the text.
-fn split_number(text: &str) -> Option<(&str, &str)> {
-    let length = text.bytes().take_while(u8::is_ascii_digit).count();
-    let (digits, rest) = text.split_at(length);
-    (length > 0).then(|| (digits.trim_start_matches('0'), rest))
 }
 
 #[cfg(test)]
@@ -141,6 +129,6 @@ mod tests {
         assert_eq!(names, ["root", "chair", "pear", "apple"]);
         let mut names = vec!["web-10", "web-9", "1Gi", "900Mi"];
         by_path(&mut names, ".n", |name| json!({"n": name})).unwrap();
-        assert_eq!(names, ["900Mi", "1Gi", "web-9", "web-10"]);
+        assert_eq!(names, ["900Mi", "1Gi", "web-10", "web-9"]);
     }
 }

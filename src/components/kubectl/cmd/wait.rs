@@ -4,20 +4,20 @@
 
 use serde_json::Value;
 
-use podlab_apiserver::Reason;
+use podlab_apiserver::{Reason, WatchEventKind};
 use podlab_engine::SimDuration;
 use podlab_model::jsonpath::{Template, format_value};
 use podlab_model::{Meta, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
 use super::delete::{timeout_error, wait_deleted};
-use super::sorting::relaxed_json_path;
+use super::sorting::checked_json_path;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, SignedDuration, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::json::{items, text_at};
 use crate::manifests::FileFlags;
-use crate::output::{self, DryRun, OutputFlag};
+use crate::output::{self, DryRun, Format, OutputFlag};
 use crate::resources::{FetchResult, Query, Selection};
 use crate::session::Session;
 
@@ -64,6 +64,7 @@ enum WaitFor {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Failure> {
+    let format = flags.output.format_with(&flags.template)?;
     let conditions = flags
         .r#for
         .all()
@@ -90,7 +91,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Fa
 
     let mut failures = found.failures;
     let waits_for_deletion =
-        conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
+        conditions.iter().any(|condition| matches!(condition, WaitFor::Delete));
     // An object that is gone already has met `--for=delete`.
     if waits_for_deletion {
         failures.retain(|failure| !failure.is(Reason::NotFound));
@@ -103,18 +104,19 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Fa
         };
     }
 
+    let first = found.items.first().map(|item| item.object.key());
     session.each(&found.items, &mut failures, |session, item| {
-        wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
-        let format = flags.output.format_with(&flags.template)?;
-        let value = printed::value(&item.object);
-        output::print_changed(
-            session,
-            &format,
-            item.object.kind(),
-            &value,
-            "condition met",
-            DryRun::None,
-        )
+        for (index, condition) in conditions.iter().enumerate() {
+            let object = wait_for(session, &item.object, condition, timeout, deadline)?;
+
+            if matches!(format, Format::Yaml) && (index > 0 || Some(object.key()) != first) {
+                session.out("---\n");
+            }
+            let value = printed::value(&object);
+            let kind = object.kind();
+            output::print_changed(session, &format, kind, &value, "condition met", DryRun::None)?;
+        }
+        Ok(())
     })?;
     Failure::aggregate(failures)
 }
@@ -165,7 +167,11 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
         ));
     }
 
-    let template = Template::parse(&relaxed_json_path(path)).map_err(Failure::from_error)?;
+    if path.is_empty() {
+        return Err(Failure::client("jsonpath expression cannot be empty"));
+    }
+
+    let template = Template::parse(&checked_json_path(path)?).map_err(Failure::from_error)?;
     Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
 }
 
@@ -192,29 +198,28 @@ fn wait_created(
     }
 }
 
-fn wait_for_all(
+/// Returns the object in the state that has met the condition.
+fn wait_for(
     session: &mut Session<'_>,
     object: &Object,
-    conditions: &[WaitFor],
+    condition: &WaitFor,
     timeout: SimDuration,
     deadline: Handle,
-) -> Result<(), Failure> {
-    for condition in conditions {
-        match condition {
-            WaitFor::Create => {}
-            WaitFor::Delete => wait_deleted(session, &object.key(), object.uid(), Some(deadline))?,
-            // A timeout of zero means: check once, and do not wait.
-            other if timeout == SimDuration::ZERO => {
-                if !is_met(other, object) {
-                    let kind = object.kind().plural();
-                    let name = object.name();
-                    return Err(Failure::client(format!("condition not met for {kind}/{name}")));
-                }
+) -> Result<Object, Failure> {
+    let key = object.key();
+    match condition {
+        // A timeout of zero means: check once, and do not wait.
+        _ if timeout == SimDuration::ZERO => {
+            if !is_met(condition, object)? {
+                let kind = key.kind.plural();
+                return Err(Failure::client(format!("condition not met for {kind}/{}", key.name)));
             }
-            other => wait_for_condition(session, &object.key(), other, deadline)?,
         }
+        WaitFor::Create => {}
+        WaitFor::Delete => wait_deleted(session, &key, object.uid(), Some(deadline))?,
+        _ => return wait_for_condition(session, &key, condition, deadline),
     }
-    Ok(())
+    Ok(object.clone())
 }
 
 fn wait_for_condition(
@@ -222,11 +227,11 @@ fn wait_for_condition(
     key: &ObjectKey,
     condition: &WaitFor,
     deadline: Handle,
-) -> Result<(), Failure> {
+) -> Result<Object, Failure> {
     loop {
         let object = session.get(key)?;
-        if is_met(condition, &object) {
-            return Ok(());
+        if is_met(condition, &object)? {
+            return Ok(object);
         }
 
         // The watch starts at the revision that was read, so that no change is missed.
@@ -238,13 +243,17 @@ fn wait_for_condition(
                     session.cancel(watch);
                     return Err(timeout_error(key));
                 }
-                Arrival::Events(events)
-                    if events.iter().any(|event| is_met(condition, &event.object)) =>
-                {
-                    session.cancel(watch);
-                    return Ok(());
+                Arrival::Events(events) => {
+                    // The last state of a deleted object meets no condition.
+                    for event in events.iter().filter(|event| event.kind != WatchEventKind::Deleted)
+                    {
+                        let outcome = is_met(condition, &event.object);
+                        if !matches!(outcome, Ok(false)) {
+                            session.cancel(watch);
+                            return outcome.map(|_| event.object.clone());
+                        }
+                    }
                 }
-                Arrival::Events(_) => {}
                 // The watch has ended: read the object again and start a new one.
                 _ => break,
             }
@@ -252,21 +261,31 @@ fn wait_for_condition(
     }
 }
 
-fn is_met(condition: &WaitFor, object: &Object) -> bool {
+/// Whether an object that exists meets the condition.
+fn is_met(condition: &WaitFor, object: &Object) -> Result<bool, Failure> {
     let value = printed::value(object);
     match condition {
-        WaitFor::Delete | WaitFor::Create => true,
-        WaitFor::Condition { name, status } => has_condition(&value, name, status),
-        WaitFor::JsonPath { template, value: wanted } => {
-            let found: Vec<Value> =
-                template.find(&value).unwrap_or_default().into_iter().flatten().collect();
-            // The path must find exactly one value. Without `=VALUE`, any value will do.
-            match found.as_slice() {
-                [one] => wanted.is_empty() || format_value(one) == *wanted,
-                _ => false,
-            }
-        }
+        WaitFor::Create => Ok(true),
+        WaitFor::Delete => Ok(false),
+        WaitFor::Condition { name, status } => Ok(has_condition(&value, name, status)),
+        WaitFor::JsonPath { template, value: wanted } => has_value(&value, template, wanted),
     }
+}
+
+/// The path must find exactly one value. If `wanted` is empty, any value will do.
+fn has_value(object: &Value, path: &Template, wanted: &str) -> Result<bool, Failure> {
+    let lists = path.find(object).map_err(Failure::from_error)?;
+    let message = match lists.first().map(Vec::as_slice) {
+        None | Some([]) => return Ok(false),
+        _ if lists.len() > 1 => "given jsonpath expression matches more than one list",
+        Some([_, _, ..]) => "given jsonpath expression matches more than one value",
+        _ if wanted.is_empty() => return Ok(true),
+        Some([Value::Object(_) | Value::Array(_)]) => {
+            "jsonpath leads to a nested object or list which is not supported"
+        }
+        Some([found]) => return Ok(format_value(found).trim() == wanted.trim()),
+    };
+    Err(Failure::client(message))
 }
 
 /// Type and status are compared without regard to case.
