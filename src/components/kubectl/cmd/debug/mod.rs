@@ -1,16 +1,20 @@
 //! `kubectl debug`: adds a debug container to a Pod, to a copy of the Pod, or to a new Pod on a
 //! node.
 //!
-//! Source: `kubectl/pkg/cmd/debug/{debug,profiles}.go`, the profiles `general`, `netadmin` and
-//! `sysadmin`. **Not modelled.** Other profiles and `--custom`.
+//! Source: `kubectl/pkg/cmd/debug/debug.go`. **Not modelled.** `--custom` and the profile `legacy`.
+
+mod profiles;
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, DeleteOptions, LogOptions, PatchType, Subresource, Verb};
+use podlab_apiserver::{
+    Body, DeleteOptions, LogOptions, PatchType, Reason, Status, Subresource, Verb, WatchEventKind,
+};
 use podlab_engine::SimTime;
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
+use self::profiles::Profile;
 use super::attach::TerminalFlags;
 use super::{exec, target_pods};
 use crate::failure::Failure;
@@ -49,12 +53,21 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), Failure> {
     let (targets, command) = flags.args.split_at_dash();
-    validate(flags, targets, command)?;
+    let profile = Profile::parse(flags.profile.get())?;
+    validate(flags, targets, command).map_err(Failure::client)?;
 
-    let key = target_pods::parse_key(session, &targets[0])?;
+    for target in targets {
+        let debugger = Debugger { flags, command, profile, suffix: name_suffix(session.now()) };
+        debug(session, &debugger, target)?;
+    }
+    Ok(())
+}
+
+fn debug(session: &mut Session<'_>, debugger: &Debugger<'_>, target: &str) -> Result<(), Failure> {
+    let flags = debugger.flags;
+    let key = target_pods::parse_key(session, target)?;
     let object = session.get(&key)?;
 
-    let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
     let DebugContainer { pod, name } = match &object {
         Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
         Object::Pod(pod) if !flags.copy_to.or_empty().is_empty() => {
@@ -62,8 +75,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), F
         }
         Object::Pod(pod) => debugger.add_ephemeral_container(session, pod)?,
         other => {
-            let message = format!("\"{}\" not supported by debug", other.kind().name());
-            return Err(Failure::client(message));
+            let info = other.kind().info();
+            let kind = format!("{}/{}, Kind={}", info.group, info.version, info.name);
+            return Err(Failure::client(format!("{kind:?} not supported by debug")));
         }
     };
 
@@ -82,51 +96,38 @@ struct DebugContainer {
     name: String,
 }
 
-fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Result<(), Failure> {
-    let copies = !flags.copy_to.or_empty().is_empty();
+fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Result<(), String> {
+    let copies = flags.copy_to.non_empty().is_some();
+    let has_image = flags.image.non_empty().is_some();
+    let has_container = has_image || flags.container.non_empty().is_some();
+    let policy = flags.image_pull_policy.or_empty();
 
-    if targets.len() != 1 {
-        return Err(Failure::client("NAME or filename is required for debug"));
-    }
-    if flags.image.or_empty().is_empty() {
-        let wanted = match (copies, command) {
-            (false, _) => Some("--image when not using --copy-to"),
-            (true, []) if !flags.set_image.is_given() => {
-                Some("--image, --set-image or command arguments")
-            }
-            (true, [_, ..]) if flags.container.or_empty().is_empty() => {
-                Some("an existing container or a new image when specifying args")
-            }
-            _ => None,
-        };
-        if let Some(wanted) = wanted {
-            return Err(Failure::client(format!("you must specify {wanted}.")));
-        }
-    }
-    if flags.target.is_given() && copies {
-        return Err(Failure::client(
-            "--target is incompatible with --copy-to. Use --share-processes instead.",
-        ));
-    }
-    let for_copies = [
-        ("replace", flags.replace),
-        ("same-node", flags.same_node),
-        ("share-processes", flags.share_processes.is_some()),
-        ("set-image", flags.set_image.is_given()),
-    ];
-    for (name, is_given) in for_copies {
-        if is_given && !copies {
-            return Err(Failure::client(format!("--{name} may only be used with --copy-to.")));
-        }
-    }
-    if flags.terminal.tty && !flags.terminal.stdin {
-        return Err(Failure::client("-i/--stdin is required for containers with -t/--tty=true"));
-    }
-
-    match flags.profile.or_empty() {
-        "" | "general" | "netadmin" | "sysadmin" => Ok(()),
-        other => Err(Failure::not_modelled(&format!("the profile {other} of kubectl debug"))),
-    }
+    let message = if flags.attach == Some(true) && !has_container {
+        "you must specify --container or create a new container using --image in order to attach."
+    } else if copies && !has_image && !flags.set_image.is_given() && command.is_empty() {
+        "you must specify --image, --set-image or command arguments."
+    } else if copies && !command.is_empty() && !has_container {
+        "you must specify an existing container or a new image when specifying args."
+    } else if !copies && flags.replace {
+        "--replace may only be used with --copy-to."
+    } else if !copies && flags.same_node {
+        "--same-node may only be used with --copy-to."
+    } else if !copies && flags.set_image.is_given() {
+        "--set-image may only be used with --copy-to."
+    } else if !copies && !has_image {
+        "you must specify --image when not using --copy-to."
+    } else if targets.is_empty() {
+        "NAME or filename is required for debug"
+    } else if !matches!(policy, "" | "Always" | "IfNotPresent" | "Never") {
+        return Err(format!("invalid image pull policy: {policy}"));
+    } else if copies && flags.target.non_empty().is_some() {
+        "--target is incompatible with --copy-to. Use --share-processes instead."
+    } else if flags.terminal.tty && !flags.terminal.stdin {
+        "-i/--stdin is required for containers with -t/--tty=true"
+    } else {
+        return Ok(());
+    };
+    Err(message.to_owned())
 }
 
 /// Five pseudo-random characters derived from the time.
@@ -150,6 +151,7 @@ fn split_pair(pair: &str) -> Result<(&str, &str), Failure> {
 struct Debugger<'a> {
     flags: &'a DebugFlags,
     command: &'a [String],
+    profile: Profile,
     suffix: String,
 }
 
@@ -197,12 +199,19 @@ impl Debugger<'_> {
         Ok(container)
     }
 
-    /// The security context of the selected profile.
-    fn security_context(&self) -> Value {
-        match self.flags.profile.or_empty() {
-            "netadmin" => json!({"capabilities": {"add": ["NET_ADMIN", "NET_RAW"]}}),
-            "sysadmin" => json!({"privileged": true}),
-            _ => json!({"capabilities": {"add": ["SYS_PTRACE"]}}),
+    /// Gives a container of `pod`, or of its copy, what the profile grants.
+    fn apply_profile(&self, session: &mut Session<'_>, pod: &Pod, container: &mut Value) {
+        self.profile.apply_to_container(container);
+
+        let user = pod.spec.security_context.as_ref().and_then(|context| context.run_as_user);
+        let is_root =
+            user.is_none_or(|user| user == 0) || container["securityContext"]["runAsUser"] == 0;
+        if self.profile.needs_root() && !is_root {
+            session.warn(
+                "Non-root user is configured for the entire target Pod, and some capabilities \
+                 granted by debug profile may not work. Please consider using \"--custom\" with a \
+                 custom profile that specifies \"securityContext.runAsUser: 0\".",
+            );
         }
     }
 
@@ -221,7 +230,7 @@ impl Debugger<'_> {
 
         let name = self.name(session);
         let mut container = self.container(&name)?;
-        container["securityContext"] = self.security_context();
+        self.apply_profile(session, pod, &mut container);
         if !target.is_empty() {
             container["targetContainerName"] = target.into();
         }
@@ -253,20 +262,16 @@ impl Debugger<'_> {
             if !self.flags.same_node {
                 fields.remove("nodeName");
             }
-            if self.flags.keep_init_containers == Some(false) {
-                fields.remove("initContainers");
-            }
         }
 
         self.set_images(&mut spec)?;
         let name = self.put_container(session, pod, &mut spec)?;
         let is_debugged = !name.is_empty();
-        if is_debugged {
-            self.remove_probes(&mut spec);
+        if let Some(shares) = self.flags.share_processes {
+            spec["shareProcessNamespace"] = shares.into();
         }
-        // The debugger is meant to see the processes of the other containers.
-        if is_debugged && self.flags.share_processes.unwrap_or(true) {
-            spec["shareProcessNamespace"] = true.into();
+        if is_debugged {
+            self.prepare_copy(&mut spec);
         }
 
         // Without the labels, no Service sends traffic to the copy and no controller adopts it.
@@ -301,9 +306,12 @@ impl Debugger<'_> {
     ) -> Result<String, Failure> {
         let has_image = !self.flags.image.or_empty().is_empty();
         let given = self.flags.container.or_empty();
-        let existing = pod.spec.containers.iter().position(|container| container.name == given);
+        let existing = ["containers", "initContainers"].into_iter().find_map(|list| {
+            let index = spec.get(list)?.as_array()?.iter().position(|own| own["name"] == given)?;
+            Some((list, index))
+        });
 
-        let Some(index) = existing else {
+        let Some((list, index)) = existing else {
             if !has_image && self.flags.set_image.is_given() {
                 return Ok(String::new());
             } else if !has_image {
@@ -311,7 +319,7 @@ impl Debugger<'_> {
             }
             let name = self.name(session);
             let mut container = self.container(&name)?;
-            container["securityContext"] = self.security_context();
+            self.apply_profile(session, pod, &mut container);
             if let Some(containers) = spec["containers"].as_array_mut() {
                 containers.push(container);
             }
@@ -319,24 +327,32 @@ impl Debugger<'_> {
         };
 
         let wanted = self.container(given)?;
-        let container = &mut spec["containers"][index];
+        let container = &mut spec[list][index];
         if !wanted["command"].is_null() {
             container["args"] = Value::Null;
         }
-        for field in ["command", "args", "env", "imagePullPolicy", "stdin", "tty"] {
+        for field in ["command", "args", "env", "imagePullPolicy"] {
             if !wanted[field].is_null() {
                 container[field] = wanted[field].clone();
             }
         }
+        for field in ["stdin", "tty"] {
+            container[field] = wanted[field].clone();
+        }
         if has_image {
             container["image"] = wanted["image"].clone();
         }
+
+        self.apply_profile(session, pod, container);
         Ok(given.to_owned())
     }
 
     /// `--set-image=app=image`, or `*=image` for all.
     fn set_images(&self, spec: &mut Value) -> Result<(), Failure> {
-        for pair in self.flags.set_image.all().iter().flat_map(|pairs| pairs.split(',')) {
+        // A container's own name counts for more than `*`, whichever comes first.
+        let (for_all, by_name): (Vec<&str>, Vec<&str>) =
+            self.flags.set_image.split().into_iter().partition(|pair| pair.starts_with("*="));
+        for pair in for_all.into_iter().chain(by_name) {
             let (name, image) = split_pair(pair)?;
             for container in spec["containers"].as_array_mut().into_iter().flatten() {
                 if name == "*" || container["name"] == name {
@@ -347,8 +363,18 @@ impl Debugger<'_> {
         Ok(())
     }
 
-    /// Without probes, nothing restarts the container that is being debugged.
-    fn remove_probes(&self, spec: &mut Value) {
+    /// What every profile does to a copy that has a debug container.
+    fn prepare_copy(&self, spec: &mut Value) {
+        // The debugger is meant to see the processes of the other containers.
+        if spec["shareProcessNamespace"].is_null() {
+            spec["shareProcessNamespace"] = true.into();
+        }
+        if let (Some(false), Some(fields)) = (self.flags.keep_init_containers, spec.as_object_mut())
+        {
+            fields.remove("initContainers");
+        }
+
+        // Without probes, nothing restarts the container that is being debugged.
         for container in
             spec["containers"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
         {
@@ -364,7 +390,7 @@ impl Debugger<'_> {
         }
     }
 
-    /// A Pod in the namespaces of a node, with the node's files below `/host`.
+    /// A Pod on a node, by default in its namespaces and with its files below `/host`.
     fn create_node_pod(
         &self,
         session: &mut Session<'_>,
@@ -379,15 +405,16 @@ impl Debugger<'_> {
             ));
         }
 
-        let mut container = self.container(name)?;
-        container["volumeMounts"] = json!([{"name": "host-root", "mountPath": "/host"}]);
-        if matches!(self.flags.profile.or_empty(), "netadmin" | "sysadmin") {
-            container["securityContext"] = self.security_context();
-        }
-
-        let namespace = session.namespace();
         // `nodeName` bypasses the scheduler, and the toleration keeps any taint from evicting the
         // Pod.
+        let container = self.container(name)?;
+        let mut spec = json!({
+            "containers": [container], "nodeName": node, "restartPolicy": "Never",
+            "tolerations": [{"operator": "Exists"}],
+        });
+        self.profile.apply_to_node_pod(&mut spec);
+
+        let namespace = session.namespace();
         let manifest = json!({
             "apiVersion": "v1", "kind": "Pod",
             "metadata": {
@@ -395,12 +422,7 @@ impl Debugger<'_> {
                 "namespace": &*namespace,
                 "labels": {"app.kubernetes.io/managed-by": "kubectl-debug"},
             },
-            "spec": {
-                "containers": [container], "nodeName": node, "restartPolicy": "Never",
-                "tolerations": [{"operator": "Exists"}],
-                "hostIPC": true, "hostNetwork": true, "hostPID": true,
-                "volumes": [{"name": "host-root", "hostPath": {"path": "/"}}],
-            },
+            "spec": spec,
         });
         let pod = create_pod(session, &namespace, manifest)?;
         Ok(DebugContainer { pod, name: name.to_owned() })
@@ -444,6 +466,11 @@ pub(super) fn attach_when_ready(
         };
 
         for event in events {
+            if event.kind == WatchEventKind::Deleted {
+                let status = Status::new(404, Reason::NotFound, "pods \"\" not found");
+                return Err(Failure::from_status(&status));
+            }
+
             let Some(pod) = event.object.get::<Pod>() else { continue };
             match container_status(pod, name).and_then(|status| status.state.as_ref()) {
                 Some(state) if state.terminated.is_some() => {
@@ -453,6 +480,12 @@ pub(super) fn attach_when_ready(
                     session.cancel(watch);
                     return super::attachment::attach_or_print_log(session, flags, pod, name);
                 }
+                Some(state) if !flags.quiet => {
+                    let why = state.waiting.as_ref().and_then(|waiting| waiting.message.as_deref());
+                    if let Some(why) = why.filter(|why| !why.is_empty()) {
+                        session.warn(&format!("container {name}: {why}"));
+                    }
+                }
                 _ => {}
             }
         }
@@ -461,6 +494,7 @@ pub(super) fn attach_when_ready(
 
 fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
     let lists = [
+        &pod.status.expanded().init_container_statuses,
         &pod.status.expanded().container_statuses,
         &pod.status.expanded().ephemeral_container_statuses,
     ];
