@@ -183,14 +183,18 @@ impl<'f> Query<'f> {
         args: &[String],
         whole_kinds: bool,
     ) -> Result<Selection, Failure> {
-        let has_selector = self.selector.is_some() || self.field_selector.is_some() || self.all;
+        // An empty selector is none, so that `-l "$UNSET"` does not select everything.
+        let mut selectors = self.selector.into_iter().chain(self.field_selector);
+        let has_selector = self.all || selectors.any(|text| !text.trim().is_empty());
 
         if let Some(files) = self.files.filter(|files| files.are_given()) {
-            if !args.is_empty() {
-                return Err(Failure::client(
-                    "when paths, URLs, or stdin is provided as input, you may not specify a \
-                     resource by arguments as well",
-                ));
+            if let Some(first) = args.first() {
+                return Err(Failure::client(if first.contains('/') {
+                    "resource/name arguments cannot be provided when a path is specified"
+                } else {
+                    "when paths, URLs, or stdin is provided as input, you may not specify resource \
+                     arguments as well"
+                }));
             }
             let (manifests, failures) = files.manifests(session, self.selector)?;
             return Ok(Selection::Files(manifests, failures));
@@ -200,6 +204,11 @@ impl<'f> Query<'f> {
             return self.select_type_name_pairs(session, args, has_selector);
         }
 
+        if args.is_empty() && has_selector {
+            return Err(Failure::client(
+                "at least one resource must be specified to use a selector",
+            ));
+        }
         let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
         let kinds = resolve_kinds(session, types)?;
         if kinds.is_empty() {
