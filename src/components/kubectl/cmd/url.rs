@@ -13,6 +13,7 @@ use crate::failure::Failure;
 use crate::file_content;
 use crate::session::Session;
 use crate::system::{Answer, SystemCall};
+use crate::workspace::clean;
 
 /// Source: `defaultHttpGetAttempts`.
 const ATTEMPTS: usize = 3;
@@ -62,17 +63,47 @@ fn follow_redirects(session: &mut Session<'_>, first: &str) -> Result<HttpRespon
 
 /// The URL that a `Location` header means.
 fn resolve(base: &str, location: &str) -> String {
-    if location.contains("://") {
+    // The query may hold anything, also another URL.
+    let (path, query) = location.split_at(location.find('?').unwrap_or(location.len()));
+    if path.contains("://") {
         return location.to_owned();
     }
 
     let (base, _) = http::split_target(base);
-    let steps: Vec<&str> = base.split('/').collect();
-    // The first three steps are the scheme, nothing, and the host.
-    let kept = if location.starts_with('/') { 3 } else { (steps.len() - 1).max(3) };
-    format!("{}/{}", steps[..kept.min(steps.len())].join("/"), location.trim_start_matches('/'))
+    let (scheme, rest) = base.split_once("://").unwrap_or(("http", base));
+    if path.starts_with("//") {
+        return format!("{scheme}:{location}");
+    }
+
+    let (host, own) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    let folder = own.rsplit_once('/').map_or("", |(folder, _)| folder);
+    let path = match path {
+        "" => own.to_owned(),
+        _ if path.starts_with('/') => path.to_owned(),
+        _ => format!("{folder}/{path}"),
+    };
+    let path = if path.contains("/../") || path.contains("/./") { clean(&path) } else { path };
+    format!("{scheme}://{host}{path}{query}")
 }
 
 fn no_connection(why: &str) -> Failure {
     Failure::from_status(&Status::new(0, Reason::NoConnection, why))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::resolve;
+
+    #[test]
+    fn a_location_is_resolved_against_the_url_that_was_asked_for() {
+        for (location, url) in [
+            ("c?from=https://x/y", "http://h/a/c?from=https://x/y"),
+            ("../c", "http://h/c"),
+            ("/c", "http://h/c"),
+            ("//other/c", "http://other/c"),
+            ("https://other/c", "https://other/c"),
+        ] {
+            assert_eq!(resolve("http://h/a/b?q", location), url);
+        }
+    }
 }
