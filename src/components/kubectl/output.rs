@@ -29,13 +29,19 @@ impl OutputFlag {
 
     /// For a verb that has no `--template`.
     pub(crate) fn format(&self) -> Result<Format, Failure> {
-        Format::parse(self.get(), None, true)
+        Format::parse_without_tables(self.get(), None, true)
     }
 
     pub(crate) fn format_with(&self, template: &Text) -> Result<Format, Failure> {
-        Format::parse(self.get(), template.get(), true)
+        Format::parse_without_tables(self.get(), template.get(), true)
     }
 }
+
+/// The formats of every verb that prints objects, and those of `get`, which also has tables.
+const FORMATS: &str = "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,\
+    kyaml,name,template,templatefile,yaml";
+const FORMATS_OF_GET: &str = "custom-columns,custom-columns-file,go-template,go-template-file,json,\
+    jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml";
 
 /// The value of `-o`.
 #[derive(Clone, Debug)]
@@ -64,7 +70,8 @@ impl Format {
         allows_missing_keys: bool,
     ) -> Result<Self, Failure> {
         // `--template` alone means a Go template.
-        let Some(text) = output.or(template.map(|_| "go-template")) else {
+        let Some(text) = output.filter(|text| !text.is_empty()).or(template.map(|_| "go-template"))
+        else {
             return Ok(Self::Human);
         };
 
@@ -73,15 +80,19 @@ impl Format {
         let source = argument.or(template);
 
         Ok(match name {
-            "" => Self::Human,
-            "wide" => Self::Wide,
-            "yaml" => Self::Yaml,
-            "json" => Self::Json,
-            "name" => Self::Name,
+            _ if text == "wide" => Self::Wide,
+            _ if text.eq_ignore_ascii_case("yaml") => Self::Yaml,
+            _ if text.eq_ignore_ascii_case("json") => Self::Json,
+            _ if text.eq_ignore_ascii_case("name") => Self::Name,
+            "jsonpath" | "jsonpath-as-json" if !allows_missing_keys => {
+                return Err(Failure::not_modelled(
+                    "--allow-missing-template-keys=false with JSONPath",
+                ));
+            }
             "jsonpath" => Self::JsonPath(parse_json_path(source)?),
             "jsonpath-as-json" => Self::JsonPathAsJson(parse_json_path(source)?),
             "custom-columns" => {
-                let Some(spec) = argument.filter(|spec| !spec.is_empty()) else {
+                let Some(spec) = source.filter(|spec| !spec.is_empty()) else {
                     return Err(Failure::client(
                         "custom-columns format specified but no custom columns given",
                     ));
@@ -95,21 +106,36 @@ impl Format {
             "kyaml" => {
                 return Err(Failure::not_modelled(&format!("-o {name}")));
             }
-            _ => {
-                return Err(Failure::client(format!(
-                    "unable to match a printer suitable for the output format {text:?}, allowed \
-                     formats are: custom-columns,custom-columns-file,go-template,go-template-file,\
-                     json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,\
-                     wide,yaml"
-                )));
-            }
+            _ => return Err(no_printer(text, FORMATS_OF_GET)),
         })
+    }
+
+    /// Like [`Self::parse`], for every verb but `get`.
+    pub(crate) fn parse_without_tables(
+        output: Option<&str>,
+        template: Option<&str>,
+        allows_missing_keys: bool,
+    ) -> Result<Self, Failure> {
+        if let Some(text) = output.filter(|text| !text.is_empty()) {
+            let name = text.split_once('=').map_or(text, |(name, _)| name);
+            if !FORMATS.split(',').any(|known| known.eq_ignore_ascii_case(name)) {
+                return Err(no_printer(text, FORMATS));
+            }
+        }
+        Self::parse(output, template, allows_missing_keys)
     }
 
     #[must_use]
     pub fn is_human(&self) -> bool {
         matches!(self, Self::Human | Self::Wide)
     }
+}
+
+pub(crate) fn no_printer(format: &str, allowed: &str) -> Failure {
+    Failure::client(format!(
+        "unable to match a printer suitable for the output format {format:?}, allowed formats are: \
+         {allowed}"
+    ))
 }
 
 fn required_template(source: Option<&str>) -> Result<&str, Failure> {
@@ -158,11 +184,7 @@ pub(crate) fn with_template_inline(
     let mut template = crate::file_content::text(path, held).map_err(Failure::client)?;
 
     if format == "custom-columns" {
-        // A line of headers, and a line of paths.
-        let (headers, paths) = template.split_once('\n').unwrap_or_default();
-        let columns = headers.split_whitespace().zip(paths.split_whitespace());
-        template =
-            columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
+        template = columns_of_file(&template)?;
     }
 
     let inline = format!("{format}={template}");
@@ -170,6 +192,30 @@ pub(crate) fn with_template_inline(
         flags.resolve(&output, &inline);
     }
     Ok(flags)
+}
+
+/// Turns a line of headers and a line of paths into `HEADER:PATH,…`.
+fn columns_of_file(text: &str) -> Result<String, Failure> {
+    let mut lines = text.lines();
+    let mut words = |what: &str| match lines.next() {
+        Some(line) => Ok(line.split_whitespace().collect::<Vec<_>>()),
+        None => Err(Failure::client(format!(
+            "invalid template, missing {what} line. Expected format is one line of space separated \
+             headers, one line of space separated column specs."
+        ))),
+    };
+    let headers = words("header")?;
+    let paths = words("spec")?;
+    if headers.len() != paths.len() {
+        return Err(Failure::client(format!(
+            "number of headers ({}) and field specifications ({}) don't match",
+            headers.len(),
+            paths.len()
+        )));
+    }
+
+    let columns = headers.iter().zip(paths).map(|(header, path)| format!("{header}:{path}"));
+    Ok(columns.collect::<Vec<_>>().join(","))
 }
 
 /// The value of `--dry-run`.

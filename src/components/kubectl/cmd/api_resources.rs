@@ -8,6 +8,7 @@ use podlab_printers::tabwriter::TableWriter;
 
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::output::no_printer;
 use crate::session::Session;
 
 /// The verbs listed for every kind.
@@ -37,10 +38,12 @@ pub(crate) fn resources(
         return Err(Failure::usage("api-resources", &format!("unexpected arguments: [{arg}]")));
     }
     let output = flags.output.or_empty();
-    if !matches!(output, "" | "wide" | "name") {
-        let message =
-            format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
-        return Err(Failure::client(message));
+    match output {
+        "" | "wide" | "name" => {}
+        "json" | "yaml" | "kyaml" => {
+            return Err(Failure::not_modelled(&format!("api-resources -o {output}")));
+        }
+        _ => return Err(no_printer(output, "json,kyaml,name,wide,yaml")),
     }
 
     let mut kinds: Vec<ApiResource> = served_kinds(session)?

@@ -36,21 +36,20 @@ impl DescribeFlags {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<(), Failure> {
     if flags.args.is_empty() && !flags.files.are_given() {
-        session.err(
+        return Err(Failure::client(
             "You must specify the type of resource to describe. Use \"kubectl api-resources\" for \
-             a complete list of supported resources.\n\n",
-        );
-        return Err(Failure::usage("describe", "Required resource not specified."));
+             a complete list of supported resources.",
+        ));
     }
 
     let selection = flags.query().select(session, &flags.args, true)?;
     let single = match &selection {
-        Selection::Named(keys, true) => keys.first().cloned(),
+        Selection::Named(keys, true) if flags.args.len() == 2 => keys.first().cloned(),
         _ => None,
     };
     let mut found = flags.query().fetch(session, selection)?;
 
-    // A name that is not found is tried as a prefix.
+    // A name that is not found is tried as a prefix, but not in the form `TYPE/NAME`.
     let mut by_prefix = false;
     if let Some(key) =
         single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound)))
@@ -64,7 +63,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
     }
 
     // By default, events are shown only for a single object that was not matched by prefix.
-    let is_one = found.items.len() == 1 && !by_prefix;
+    let is_one = found.items.len() == 1 && !by_prefix && found.failures.is_empty();
     let with_events = flags.show_events.unwrap_or(is_one);
     for (index, item) in found.items.iter().enumerate() {
         let text = description(session, &item.object, with_events)?;
@@ -77,9 +76,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
 
     if found.items.is_empty() && found.failures.is_empty() {
         let namespace = session.namespace();
-        let all_namespaces =
-            flags.all_namespaces || found.kinds.iter().any(|kind| !kind.is_namespaced());
-        session.err(&if all_namespaces {
+        session.err(&if flags.all_namespaces {
             "No resources found\n".to_owned()
         } else {
             format!("No resources found in {namespace} namespace.\n")

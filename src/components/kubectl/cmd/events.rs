@@ -15,10 +15,11 @@ use podlab_printers::tabwriter::TableWriter;
 use crate::failure::Failure;
 use crate::flags::{Ignored, List, Text, flags};
 use crate::journal::Arrival;
-use crate::output::{self, OutputFlag};
+use crate::output::{self, Format, OutputFlag};
 use crate::resources;
 use crate::session::Session;
 
+const HEADERS: [&str; 5] = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"];
 const EVENT_TYPES: [&str; 2] = ["Normal", "Warning"];
 
 flags! {
@@ -43,15 +44,20 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
 
     let all_namespaces = flags.all_namespaces;
     let namespace = if all_namespaces { "".into() } else { session.namespace() };
-    let fields = match flags.r#for.get() {
+    let fields = match flags.r#for.non_empty() {
         None => String::new(),
         Some(target) => {
             let Some((word, name)) = target.split_once('/') else {
                 return Err(Failure::client("--for must be in resource/name form"));
             };
+            if name.contains('/') {
+                return Err(Failure::client(
+                    "arguments in resource/name form may not have more than one slash",
+                ));
+            }
             format!(
                 "involvedObject.kind={},involvedObject.name={name}",
-                resources::builtin_kind(word)?.name()
+                resources::resolve_kind(session, word)?.name()
             )
         }
     };
@@ -73,32 +79,21 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
     }
 
     events.stable_sort_by_key(|event| last_seen(event));
-    if !format.is_human() {
-        let values =
-            events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();
-        return output::print(session, &format, Kind::Event, &printed::list(values));
+    if !format.is_human() && !is_watch {
+        let mut list = printed::list(events.iter().map(value).collect());
+        list["kind"] = "EventList".into();
+        return output::print(session, &format, Kind::Event, &list);
     }
 
-    let now = session.now();
-    let mut rows: Vec<Vec<String>> = Vec::new();
-    if !flags.no_headers {
-        let namespace = all_namespaces.then_some("NAMESPACE");
-        let headers =
-            namespace.into_iter().chain(["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]);
-        rows.push(headers.map(str::to_owned).collect());
-    }
-    rows.extend(events.iter().map(|event| row(event, all_namespaces, now)));
-    let mut table = TableWriter::new();
-    let text = table.rows(&rows);
-    session.out(&text);
-
+    let mut printer = Printer { table: TableWriter::new(), has_printed: false };
+    printer.print(session, flags, &format, &events)?;
     if !is_watch {
         return Ok(());
     }
 
     // The watch starts at the list's revision, so that no event is missed or shown twice.
     let handle = session.watch(Kind::Event, &namespace, ["", &fields], Some(list.revision))?;
-    let mut table = session.restore_checkpoint().unwrap_or(table);
+    let mut printer = session.restore_checkpoint().unwrap_or(printer);
     loop {
         let (_, arrival) = session.next(&[handle])?;
         match &*arrival {
@@ -109,17 +104,57 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
                 let events = live
                     .filter_map(|one| one.object.get::<Event>())
                     .filter(|event| has_type_among(event, &types));
-                let now = session.now();
-                let rows: Vec<Vec<String>> =
-                    events.map(|event| row(event, all_namespaces, now)).collect();
-                let text = table.rows(&rows);
-                session.out(&text);
+                let events: Vec<Arc<Event>> = events.cloned().collect();
+                printer.print(session, flags, &format, &events)?;
             }
             Arrival::Closed(Some(status)) => return Err(Failure::from_status(status)),
             _ => return Ok(()),
         }
-        session.save_checkpoint(&table);
+        session.save_checkpoint(&printer);
     }
+}
+
+/// Prints Events as they come.
+#[derive(Clone)]
+struct Printer {
+    table: TableWriter,
+    has_printed: bool,
+}
+
+impl Printer {
+    fn print(
+        &mut self,
+        session: &mut Session<'_>,
+        flags: &EventsFlags,
+        format: &Format,
+        events: &[Arc<Event>],
+    ) -> Result<(), Failure> {
+        let mut rows: Vec<Vec<String>> = Vec::new();
+        for event in events {
+            let is_first = !std::mem::replace(&mut self.has_printed, true);
+            if !format.is_human() {
+                if matches!(format, Format::Yaml) && !is_first {
+                    session.out("---\n");
+                }
+                output::print(session, format, Kind::Event, &value(event))?;
+                continue;
+            }
+
+            if is_first && !flags.no_headers {
+                let namespace = flags.all_namespaces.then_some("NAMESPACE");
+                let headers = namespace.into_iter().chain(HEADERS);
+                rows.push(headers.map(str::to_owned).collect());
+            }
+            rows.push(row(event, flags.all_namespaces, session.now()));
+        }
+
+        session.out(&self.table.rows(&rows));
+        Ok(())
+    }
+}
+
+fn value(event: &Arc<Event>) -> serde_json::Value {
+    printed::value(&Object::Event(Arc::clone(event)))
 }
 
 /// Without `--types`, every type is shown.

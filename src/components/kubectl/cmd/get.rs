@@ -2,12 +2,12 @@
 //!
 //! Source: `kubectl/pkg/cmd/get/get.go`.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab_apiserver::{Payload, Scale, Subresource, Verb, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::selector::format_labels;
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Meta, Object, json_text};
 use podlab_printers::tabwriter::TableWriter;
 use podlab_printers::{cells, columns, manifest};
 
@@ -168,6 +168,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Fai
     if is_watch {
         return watch(session, flags, &format, selection);
     }
+    if flags.subresource.non_empty().is_some() && matches!(selection, Selection::Kinds(_)) {
+        return Err(Failure::client(
+            "subresource cannot be used when bulk resources are specified",
+        ));
+    }
 
     let found = flags.query().fetch(session, selection)?;
     if is_scale {
@@ -266,7 +271,7 @@ fn print_objects(
 ) -> Result<(), Failure> {
     sort(flags, &mut found.items)?;
     // A single object that is missing prints nothing, not an empty list.
-    if found.is_single && found.items.is_empty() {
+    if (found.is_single || flags.ignore_not_found) && found.items.is_empty() {
         return Failure::aggregate(found.failures);
     }
 
@@ -299,6 +304,14 @@ fn watch(
     format: &Format,
     selection: Selection,
 ) -> Result<(), Failure> {
+    if flags.sort_by.non_empty().is_some() {
+        session.err_line(if flags.watch {
+            "warning: --watch requested, --sort-by will be ignored for watch events received"
+        } else {
+            "warning: --watch-only requested, --sort-by will be ignored"
+        });
+    }
+
     let is_single_kind = match &selection {
         Selection::Kinds(kinds) => kinds.len() == 1,
         Selection::Named(keys, is_single) => *is_single || keys.is_empty(),
@@ -308,8 +321,13 @@ fn watch(
         return Err(Failure::client("you may only specify a single resource type"));
     }
 
-    let found = flags.query().fetch(session, selection)?;
+    let mut found = flags.query().fetch(session, selection)?;
     Failure::aggregate(found.failures.clone())?;
+    // Only a table is printed as a whole at first; other formats get the objects one by one.
+    if format.is_human() && !flags.watch_only {
+        sort(flags, &mut found.items)?;
+    }
+
     let single = found.items.first().filter(|_| found.is_single).map(|item| item.object.clone());
     let kind = match (&single, found.kinds.first()) {
         (Some(object), _) => object.kind(),
@@ -322,6 +340,7 @@ fn watch(
         table: TableWriter::new(),
         // With `--no-headers`, the header counts as printed.
         has_header: flags.no_headers,
+        has_document: false,
     };
     if !flags.watch_only {
         for item in &found.items {
@@ -374,6 +393,8 @@ struct WatchPrinter {
     options: TableOptions,
     table: TableWriter,
     has_header: bool,
+    /// Whether the next YAML document needs a separator.
+    has_document: bool,
 }
 
 impl WatchPrinter {
@@ -387,11 +408,22 @@ impl WatchPrinter {
     ) -> Result<(), Failure> {
         let with_events = flags.output_watch_events;
         if !format.is_human() {
-            let value = session.printable(object);
-            if matches!(format, Format::Yaml) {
+            let mut value = session.printable(object);
+            if with_events && !matches!(format, Format::Name | Format::Json) {
+                value = json!({"type": event, "object": value});
+            }
+            if matches!(format, Format::Yaml) && self.has_document {
                 session.out("---\n");
             }
+            self.has_document = true;
+
             return match format {
+                Format::Json if with_events => {
+                    let object = json_text::compact(&value);
+                    session
+                        .line(&format!(r#"{{"type":"{event}","object":{}}}"#, object.trim_end()));
+                    Ok(())
+                }
                 Format::CustomColumns(columns) if self.has_header => {
                     output::print_columns_without_headers(
                         session,

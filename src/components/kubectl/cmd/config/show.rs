@@ -68,19 +68,12 @@ pub(crate) fn view(
 }
 
 fn view_format(flags: &ViewFlags) -> Result<Format, Failure> {
-    let name = flags.output.or_empty().split('=').next().unwrap_or_default();
-    let allowed = "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,\
-        name,template,templatefile,yaml";
-    if !name.is_empty() && !allowed.split(',').any(|known| known == name) {
-        return Err(Failure::client(format!(
-            "unable to match a printer suitable for the output format {:?}, allowed formats are: \
-             {allowed}",
-            flags.output.or_empty()
-        )));
-    }
-
     let allows_missing_keys = flags.allow_missing_template_keys != Some(false);
-    let format = Format::parse(flags.output.get(), flags.template.get(), allows_missing_keys)?;
+    let format = Format::parse_without_tables(
+        flags.output.get(),
+        flags.template.get(),
+        allows_missing_keys,
+    )?;
     Ok(if format.is_human() { Format::Yaml } else { format })
 }
 
