@@ -10,10 +10,13 @@ use podlab_printers::manifest as printed;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
-use crate::manifests::FileFlags;
 use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
-use crate::resources::FetchResult;
+use crate::resources::{FetchResult, Query};
 use crate::session::{Session, into_object};
+
+/// Source: `cli-runtime/pkg/resource/builder.go`, `LocalResourceError`.
+pub(super) const LOCAL_NEEDS_FILES: &str = "error: you must specify resources by --filename when --local is set.\n\
+    Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'";
 
 flags! {
     /// The flags of every verb that patches what it has fetched.
@@ -147,31 +150,54 @@ pub(crate) fn patch_each(
     Failure::aggregate(failures)
 }
 
-/// `--local`: applies `change` to the objects of the files and prints them, without a server.
-pub(crate) fn change_locally(
-    session: &mut Session<'_>,
-    flags: &ChangeFlags,
-    files: &FileFlags,
-    operation: &str,
-    change: impl Fn(&mut Value) -> Result<(), Failure>,
-) -> Result<(), Failure> {
-    let format = flags.output.format()?;
-    let dry_run = flags.dry_run.parse()?;
+pub(super) fn check_local_dry_run(dry_run: DryRun) -> Result<(), Failure> {
     if dry_run == DryRun::Server {
         return Err(Failure::client(
             "cannot specify --local and --dry-run=server - did you mean --dry-run=client?",
         ));
     }
+    Ok(())
+}
 
-    let documents = files.local_objects(session)?;
-    for (index, (kind, mut value)) in documents.into_iter().enumerate() {
-        change(&mut value)?;
-        if index > 0 && matches!(format, Format::Yaml) {
-            session.line("---");
+/// `--all` goes with no selector.
+pub(super) fn check_all_is_alone(query: Query<'_>) -> Result<(), Failure> {
+    for (selector, flag) in
+        [(query.selector, "--selector"), (query.field_selector, "--field-selector")]
+    {
+        if query.all && selector.is_some_and(|text| !text.is_empty()) {
+            return Err(Failure::client(format!("cannot set --all and {flag} at the same time")));
         }
-        output::print_changed(session, &format, kind, &value, operation, dry_run)?;
     }
     Ok(())
+}
+
+/// kubectl is stricter with the names of variables than the server is. Source:
+/// `validation.IsEnvVarName`.
+pub(super) fn check_variable_name(name: &str) -> Result<(), Failure> {
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
+    let starts_well = name.bytes().next().is_some_and(|first| !first.is_ascii_digit());
+
+    let why = if !starts_well || !name.bytes().all(is_allowed) {
+        "a valid environment variable name must consist of alphabetic characters, digits, '_', \
+         '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or \
+         'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')"
+    } else if name == "." {
+        "must not be '.'"
+    } else if name == ".." {
+        "must not be '..'"
+    } else if name.starts_with("..") {
+        "must not start with '..'"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::client(format!("{name:?} is not a valid key name: {why}")))
+}
+
+/// Prints the `---` that precedes every YAML document but the first.
+pub(super) fn separate_documents(session: &mut Session<'_>, format: &Format, index: usize) {
+    if index > 0 && matches!(format, Format::Yaml) {
+        session.line("---");
+    }
 }
 
 /// The Pod spec inside a Pod or the template of a workload.

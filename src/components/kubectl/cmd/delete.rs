@@ -8,6 +8,7 @@ use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Verb, 
 use podlab_engine::SimDuration;
 use podlab_model::{Meta, ObjectKey};
 
+use super::change;
 use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
@@ -55,7 +56,7 @@ impl DeleteFlags {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
     let grace = grace_period(session, flags)?;
-    let propagation = propagation(&flags.cascade)?;
+    let propagation = propagation(session, &flags.cascade)?;
     let dry_run = flags.dry_run.parse()?;
     validate(flags)?;
 
@@ -73,7 +74,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     // An object that a selector found may be gone by the time it is deleted; that is no error.
     let ignores_missing = flags.ignore_not_found.unwrap_or(by_selector);
 
-    if flags.interactive && !session.once(|session| confirm(session, &targets))? {
+    if flags.interactive
+        && !targets.is_empty()
+        && !session.once(|session| confirm(session, &targets))?
+    {
         session.line("deletion is cancelled");
         return Ok(());
     }
@@ -82,7 +86,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     let warns_at = session.once(|session| {
         let cluster_scoped =
             targets.iter().map(|target| &target.key).find(|key| !key.kind.is_namespaced());
-        Ok(cluster_scoped.filter(|_| session.is_namespace_explicit()).cloned())
+        Ok(cluster_scoped
+            .filter(|_| session.is_namespace_explicit() && !flags.all_namespaces)
+            .cloned())
     })?;
 
     let deletion = Deletion { flags, grace, propagation, dry_run, ignores_missing };
@@ -114,7 +120,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
         let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
         let deadline = session.deadline(timeout);
         session.try_each(&deleted, |session, Deleted { key, uid }| {
-            wait_deleted(session, key, uid, deadline)
+            match wait_deleted(session, key, uid, deadline) {
+                // The right to delete does not include the right to see the object go.
+                Err(failure) if failure.is(Reason::Forbidden) => Ok(()),
+                outcome => outcome,
+            }
         })?;
     }
     Ok(())
@@ -237,14 +247,7 @@ fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
         let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
         return Err(Failure::client(message));
     }
-    for (other, name) in
-        [(&flags.selector, "--selector"), (&flags.field_selector, "--field-selector")]
-    {
-        if flags.all && other.is_given() {
-            return Err(Failure::client(format!("cannot set --all and {name} at the same time")));
-        }
-    }
-    Ok(())
+    change::check_all_is_alone(flags.query())
 }
 
 /// Combines `--grace-period`, `--now` and `--force`. `None` leaves each object its own period.
@@ -283,12 +286,27 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
     Ok((grace >= 0).then_some(grace))
 }
 
-pub(super) fn propagation(cascade: &Text) -> Result<Option<Propagation>, Failure> {
-    match cascade.get().unwrap_or("background") {
-        // `true` and `false` are deprecated spellings that kubectl still takes.
-        "background" | "true" => Ok(Some(Propagation::Background)),
+pub(super) fn propagation(
+    session: &mut Session<'_>,
+    cascade: &Text,
+) -> Result<Option<Propagation>, Failure> {
+    let given = cascade.get().unwrap_or("background");
+    let current = match given {
+        "true" => "background",
+        "false" => "orphan",
+        other => other,
+    };
+    if current != given {
+        session.err_line(&format!(
+            "warning: --cascade={given} is deprecated (boolean value) and can be replaced with \
+             --cascade={current}."
+        ));
+    }
+
+    match current {
+        "background" => Ok(Some(Propagation::Background)),
         "foreground" => Ok(Some(Propagation::Foreground)),
-        "orphan" | "false" => Ok(Some(Propagation::Orphan)),
+        "orphan" => Ok(Some(Propagation::Orphan)),
         other => Err(Failure::client(format!(
             "invalid cascade value ({other}). Must be \"background\", \"foreground\", or \"orphan\""
         ))),

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use podlab_engine::SortedMap;
 use podlab_model::patch::apply_merge;
 use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
@@ -96,7 +95,7 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
     let cluster_ip = flags.cluster_ip.or_empty();
     let numbers: Vec<String> = match flags.port.non_empty() {
         Some(text) => text.split(',').map(str::to_owned).collect(),
-        None => declared_ports.keys().map(ToString::to_string).collect(),
+        None => declared_ports.iter().map(|port| port.number.to_string()).collect(),
     };
     // Only a headless Service may have no ports.
     if numbers.is_empty() && cluster_ip != "None" {
@@ -109,14 +108,15 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
         spec.insert("ports".into(), json!(ports));
     }
     spec.insert("selector".into(), json!(selector));
-    for (field, flag) in [
-        ("type", &flags.r#type),
-        ("clusterIP", &flags.cluster_ip),
-        ("loadBalancerIP", &flags.load_balancer_ip),
-    ] {
+    for (field, flag) in [("type", &flags.r#type), ("clusterIP", &flags.cluster_ip)] {
         if let Some(text) = flag.non_empty() {
             spec.insert(field.into(), json!(text));
         }
+    }
+    if let (Some("LoadBalancer"), Some(ip)) =
+        (flags.r#type.get(), flags.load_balancer_ip.non_empty())
+    {
+        spec.insert("loadBalancerIP".into(), json!(ip));
     }
     if let Some(ip) = flags.external_ip.non_empty() {
         spec.insert("externalIPs".into(), json!([ip]));
@@ -151,7 +151,7 @@ fn truncated_name(object: &Object) -> &str {
     object.name().get(..NAME_LENGTH_MAX).unwrap_or_else(|| object.name())
 }
 
-fn parse_labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
+pub(super) fn parse_labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
     let mut labels = BTreeMap::new();
     for pair in text.split(',') {
         let split =
@@ -188,10 +188,14 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, &'
     }
 }
 
-type ProtocolsByPort = SortedMap<i64, Vec<String>>;
+struct DeclaredPort {
+    number: i64,
+    protocols: Vec<String>,
+}
 
-fn ports_of(value: &mut Value, kind: Kind) -> ProtocolsByPort {
-    let mut ports = ProtocolsByPort::new();
+/// In the order of their declaration, which gives the Service's ports their names.
+fn ports_of(value: &mut Value, kind: Kind) -> Vec<DeclaredPort> {
+    let mut ports = Vec::new();
     if kind == Kind::Service {
         add_ports(&mut ports, &value["spec"]["ports"], "port");
     } else if let Some(spec) = change::pod_spec(value) {
@@ -202,18 +206,21 @@ fn ports_of(value: &mut Value, kind: Kind) -> ProtocolsByPort {
     ports
 }
 
-fn add_ports(ports: &mut ProtocolsByPort, declared: &Value, number_field: &str) {
+fn add_ports(ports: &mut Vec<DeclaredPort>, declared: &Value, number_field: &str) {
     for port in items(declared) {
         let Some(number) = port[number_field].as_i64() else { continue };
         let protocol = port["protocol"].as_str().unwrap_or("TCP");
-        ports.entry(number).or_default().push(protocol.to_owned());
+        match ports.iter_mut().find(|known| known.number == number) {
+            Some(known) => known.protocols.push(protocol.to_owned()),
+            None => ports.push(DeclaredPort { number, protocols: vec![protocol.to_owned()] }),
+        }
     }
 }
 
 fn service_ports(
     flags: &ExposeFlags,
     numbers: &[String],
-    declared_ports: &ProtocolsByPort,
+    declared_ports: &[DeclaredPort],
 ) -> Result<Vec<Value>, Failure> {
     let mut ports = Vec::new();
     for (index, text) in numbers.iter().enumerate() {
@@ -222,7 +229,10 @@ fn service_ports(
         // A port that is declared for both TCP and UDP becomes two ports of the Service.
         let protocols = match flags.protocol.non_empty() {
             Some(protocol) => vec![protocol.to_owned()],
-            None => declared_ports.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),
+            None => declared_ports
+                .iter()
+                .find(|port| port.number == number)
+                .map_or_else(|| vec!["TCP".into()], |port| port.protocols.clone()),
         };
 
         for protocol in &protocols {

@@ -3,21 +3,23 @@
 //! Source: `kubectl/pkg/cmd/label/label.go`, `kubectl/pkg/cmd/annotate/annotate.go`.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::{Map, Value, json};
 
 use podlab_apiserver::PatchType;
-use podlab_model::names;
 use podlab_model::patch::apply_merge;
+use podlab_model::{Kind, Object, ObjectKey, names};
 use podlab_printers::manifest as printed;
 
 use super::change::{self, ChangeFlags};
 use super::record::CHANGE_CAUSE;
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
+use crate::json::text_at;
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun};
-use crate::resources::{FetchedObject, Query};
+use crate::resources::Query;
 use crate::session::Session;
 
 flags! {
@@ -80,33 +82,117 @@ pub(crate) fn annotate(session: &mut Session<'_>, flags: &LabelFlags) -> Result<
     run(session, flags, MetadataMap::Annotations)
 }
 
-fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Result<(), Failure> {
-    if flags.local {
-        return Err(Failure::not_modelled("--local"));
-    }
+/// An object whose labels or annotations are changed.
+#[derive(Clone)]
+struct Target {
+    kind: Kind,
+    value: Value,
+    /// `None` with `--local`.
+    key: Option<ObjectKey>,
+}
 
+fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Result<(), Failure> {
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, map.singular())?;
-    let Changes { set, removed } = parse_pairs(pairs, map)?;
-    if resources.is_empty() && !flags.files.are_given() {
-        return Err(change::no_resources_error());
-    }
-    if set.is_empty() && removed.is_empty() && !flags.list {
+    let changes = parse_pairs(pairs, map)?;
+    let format = flags.change.output.format()?;
+    let dry_run = flags.change.patcher()?.dry_run;
+    validate(flags, map, resources, dry_run)?;
+    if changes.set.is_empty() && changes.removed.is_empty() && !flags.list {
         return Err(Failure::client(format!("at least one {} update is required", map.singular())));
     }
 
-    let found = flags.query().fetch_targets(session, resources)?;
-    let mut failures = found.failures.clone();
-    session.each(&found.items, &mut failures, |session, item| {
-        if !flags.list {
-            return update_object(session, flags, map, item, &set, &removed);
+    let mut failures = Vec::new();
+    let (targets, is_single): (Arc<[Target]>, bool) = if flags.local {
+        let objects = flags.files.local_objects(session)?;
+        let is_single = objects.len() == 1;
+        let target = |(kind, value)| Target { kind, value, key: None };
+        (objects.into_iter().map(target).collect(), is_single)
+    } else {
+        let found = flags.query().fetch_targets(session, resources)?;
+        failures.extend(found.failures.iter().cloned());
+        let targets = session.once(|_| {
+            let objects = found.items.iter().map(|item| &item.object);
+            Ok(Arc::<[Target]>::from_iter(objects.map(Target::from)))
+        })?;
+        (targets, found.is_single)
+    };
+    if !is_single && flags.resource_version.non_empty().is_some() {
+        return Err(Failure::client("--resource-version may only be used with a single resource"));
+    }
+
+    let indexed: Vec<(usize, &Target)> = targets.iter().enumerate().collect();
+    session.each(&indexed, &mut failures, |session, &(index, target)| {
+        let (value, operation) = update_object(session, flags, map, target, &changes)?;
+        if flags.list {
+            print_list(session, map, target.kind, &value, is_single);
+            return Ok(());
         }
-        let value = printed::value(&item.object);
-        for (key, existing) in value["metadata"][map.field()].as_object().into_iter().flatten() {
-            session.line(&format!("{key}={}", existing.as_str().unwrap_or_default()));
+        // `label` takes a new printer for each object, and so never separates them.
+        if map == MetadataMap::Annotations {
+            change::separate_documents(session, &format, index);
         }
-        Ok(())
+        output::print_changed(session, &format, target.kind, &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)
+}
+
+impl From<&Object> for Target {
+    fn from(object: &Object) -> Self {
+        Self { kind: object.kind(), value: printed::value(object), key: Some(object.key()) }
+    }
+}
+
+fn validate(
+    flags: &LabelFlags,
+    map: MetadataMap,
+    resources: &[String],
+    dry_run: DryRun,
+) -> Result<(), Failure> {
+    if flags.list && flags.change.output.get().is_some() {
+        return Err(Failure::client("--list and --output may not be specified together"));
+    }
+    change::check_all_is_alone(flags.query())?;
+
+    if !flags.local {
+        let has_targets = !resources.is_empty() || flags.files.are_given();
+        return if has_targets { Ok(()) } else { Err(change::no_resources_error()) };
+    }
+
+    change::check_local_dry_run(dry_run)?;
+    let name = if map == MetadataMap::Labels { "pod" } else { "rsrc" };
+    let example = format!("-f {name}.yaml or --filename={name}.json");
+    if !resources.is_empty() {
+        let message = format!("can only use local files by {example} when --local=true is set");
+        return Err(Failure::client(message));
+    }
+    if !flags.files.are_given() {
+        return Err(Failure::client(format!("one or more files must be specified as {example}")));
+    }
+    Ok(())
+}
+
+fn print_list(
+    session: &mut Session<'_>,
+    map: MetadataMap,
+    kind: Kind,
+    value: &Value,
+    is_single: bool,
+) {
+    if !is_single {
+        let name = text_at(value, "/metadata/name");
+        let info = kind.info();
+        session.line(&format!("Listing {} for {}.{}/{name}:", map.field(), info.name, info.group));
+    }
+
+    let indent = if is_single { "" } else { " " };
+    for (key, text) in entries(value, map) {
+        session.line(&format!("{indent}{key}={text}"));
+    }
+}
+
+fn entries(object: &Value, map: MetadataMap) -> BTreeMap<String, String> {
+    let all = object["metadata"][map.field()].as_object().into_iter().flatten();
+    all.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
 }
 
 fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Changes, Failure> {
@@ -130,33 +216,34 @@ fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Changes, Failure> {
         }
     }
 
-    if removed.iter().any(|key| set.contains_key(key)) {
+    let both: Vec<&str> =
+        removed.iter().filter(|key| set.contains_key(*key)).map(String::as_str).collect();
+    if !both.is_empty() {
         return Err(Failure::client(match map {
-            MetadataMap::Labels => "can not both modify and remove a label in the same command",
-            MetadataMap::Annotations => {
-                "can not both modify and remove the following annotation(s) in the same command"
+            MetadataMap::Labels => {
+                "can not both modify and remove a label in the same command".to_owned()
             }
+            MetadataMap::Annotations => format!(
+                "can not both modify and remove the following annotation(s) in the same command: {}",
+                both.join(", ")
+            ),
         }));
     }
     Ok(Changes { set, removed })
 }
 
+/// Returns the new state of the object and the word to print.
 fn update_object(
     session: &mut Session<'_>,
     flags: &LabelFlags,
     map: MetadataMap,
-    item: &FetchedObject,
-    set: &BTreeMap<String, String>,
-    removed: &[String],
-) -> Result<(), Failure> {
-    let format = flags.change.output.format()?;
+    target: &Target,
+    Changes { set, removed }: &Changes,
+) -> Result<(Value, &'static str), Failure> {
     let patcher = flags.change.patcher()?;
-    let dry_run = patcher.dry_run;
+    let sent_to = target.key.as_ref().filter(|_| patcher.dry_run != DryRun::Client && !flags.list);
 
-    let meta = item.object.meta();
-    let existing = if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }
-        .clone()
-        .unwrap_or_default();
+    let existing = entries(&target.value, map);
     if !flags.overwrite {
         validate_no_overwrites(map, set, &existing)?;
     }
@@ -175,7 +262,7 @@ fn update_object(
         if existing.contains_key(key) {
             patch.insert(key.clone(), Value::Null);
             removed_count += 1;
-        } else if map == MetadataMap::Labels {
+        } else if map == MetadataMap::Labels && sent_to.is_some() {
             session.line(&format!("label {key:?} not found."));
         }
     }
@@ -185,13 +272,10 @@ fn update_object(
         (_, true, true) => "modified",
         (_, true, false) => "labeled",
         (_, false, true) => "unlabeled",
-        // Removing a label from an object without labels creates an empty map, which kubectl counts
-        // as a change.
-        (_, false, false) if existing.is_empty() && !removed.is_empty() => "labeled",
         (_, false, false) => "not labeled",
     };
 
-    let mut value = printed::value(&item.object);
+    let mut value = target.value.clone();
     let revision = flags.resource_version.non_empty();
     if !patch.is_empty() || revision.is_some() {
         let mut patch = json!({"metadata": {map.field(): patch}});
@@ -199,13 +283,12 @@ fn update_object(
             // The server rejects the patch if the object has a different resourceVersion.
             patch["metadata"]["resourceVersion"] = json!(revision);
         }
-        value = match dry_run {
-            DryRun::Client => apply_merge(&value, &patch),
-            _ => patcher.send_patch(session, &item.object.key(), PatchType::Merge, patch)?,
+        value = match sent_to {
+            Some(key) => patcher.send_patch(session, key, PatchType::Merge, patch)?,
+            None => apply_merge(&value, &patch),
         };
     }
-
-    output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+    Ok((value, operation))
 }
 
 fn validate_no_overwrites(
@@ -225,14 +308,11 @@ fn validate_no_overwrites(
         }
     }
 
-    let list = clashes.join(", ");
-    let message = match (map, clashes.len()) {
-        (_, 0) => return Ok(()),
-        (MetadataMap::Labels, 1) => list,
-        (MetadataMap::Labels, _) => format!("[{list}]"),
-        (MetadataMap::Annotations, _) => {
-            format!("--overwrite is false but found the following declared annotation(s): {list}")
-        }
-    };
-    Err(Failure::client(message))
+    if map == MetadataMap::Labels || clashes.is_empty() {
+        return Failure::aggregate(clashes.into_iter().map(Failure::client).collect());
+    }
+    Err(Failure::client(format!(
+        "--overwrite is false but found the following declared annotation(s): {}",
+        clashes.join("; ")
+    )))
 }

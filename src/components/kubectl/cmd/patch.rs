@@ -34,20 +34,22 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), Failure> {
-    if flags.local {
-        return Err(Failure::not_modelled("patch --local"));
+    if flags.local && !flags.args.is_empty() {
+        return Err(Failure::client("cannot specify --local and server resources"));
     }
 
     let subresource = match flags.subresource.get() {
         Some("scale") => Subresource::Scale,
         other => change::subresource(other)?,
     };
-    let type_ = match flags.r#type.get().unwrap_or("strategic") {
+    let type_name = flags.r#type.non_empty().unwrap_or("strategic");
+    let type_ = match type_name.to_lowercase().as_str() {
         "json" => PatchType::Json,
         "merge" => PatchType::Merge,
         "strategic" => PatchType::Strategic,
-        other => {
-            let message = format!("--type must be one of [json merge strategic], not {other:?}");
+        _ => {
+            let message =
+                format!("--type must be one of [json merge strategic], not {type_name:?}");
             return Err(Failure::client(message));
         }
     };
@@ -56,13 +58,32 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
     let patch = manifests::first_document(session, "patch", &text)
         .map_err(|error| parse_error(&text, &error.message))?;
 
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    if flags.local {
+        change::check_local_dry_run(dry_run)?;
+        if !flags.files.are_given() {
+            return Err(Failure::client(change::LOCAL_NEEDS_FILES));
+        }
+        for (kind, old) in flags.files.local_objects(session)? {
+            let new = patch_locally(kind, &old, type_, &patch)?;
+            output::print_changed(
+                session,
+                &format,
+                kind,
+                &new,
+                operation(&old, &new),
+                DryRun::None,
+            )?;
+        }
+        return Ok(());
+    }
+
     let found = Query::files(&flags.files).fetch_targets(session, &flags.args)?;
     if found.items.is_empty() && found.failures.is_empty() && flags.files.are_given() {
         return Err(Failure::client("no objects passed to patch"));
     }
 
-    let format = flags.output.format()?;
-    let dry_run = flags.dry_run.parse()?;
     let patcher = Patcher {
         subresource,
         field_manager: flags.field_manager.non_empty(),
@@ -74,17 +95,21 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
             return patch_scale(session, &item.object, patcher, (type_, &patch), &format);
         }
 
+        let old = printed::value(&item.object);
         let value = match dry_run {
-            DryRun::Client => patch_locally(&item.object, type_, &patch)?,
+            DryRun::Client => patch_locally(item.object.kind(), &old, type_, &patch)?,
             _ => patcher.send_patch(session, &item.object.key(), type_, patch.clone())?,
         };
 
-        let operation =
-            if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
+        let operation = operation(&old, &value);
         // The real `patch` overwrites the message that would mention a dry run.
         output::print_changed(session, &format, item.object.kind(), &value, operation, DryRun::None)
     })?;
     Failure::aggregate(failures)
+}
+
+fn operation(old: &Value, new: &Value) -> &'static str {
+    if old == new { "patched (no change)" } else { "patched" }
 }
 
 fn patch_scale(
@@ -116,19 +141,22 @@ fn patch_scale(
     Ok(())
 }
 
-fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Value, Failure> {
-    let kind = object.kind();
-    let value = printed::value(object);
+fn patch_locally(
+    kind: Kind,
+    value: &Value,
+    type_: PatchType,
+    patch: &Value,
+) -> Result<Value, Failure> {
     let patched = match (type_, kind) {
-        (PatchType::Json, _) => apply_json(&value, patch).map_err(|error| error.to_string()),
+        (PatchType::Json, _) => apply_json(value, patch).map_err(|error| error.to_string()),
         (PatchType::Strategic, Kind::Custom(_)) => Err(format!(
             "strategic merge patch is not supported for {}, Kind={} locally, try --type merge",
             kind.api_version(),
             kind.name()
         )),
-        (PatchType::Strategic, _) => apply_strategic(&value, patch, Schema::for_kind(kind.name()))
+        (PatchType::Strategic, _) => apply_strategic(value, patch, Schema::for_kind(kind.name()))
             .map_err(|error| error.to_string()),
-        (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(&value, patch)),
+        (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(value, patch)),
     };
     patched.map_err(Failure::client)
 }

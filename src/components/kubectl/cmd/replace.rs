@@ -6,10 +6,9 @@ use serde_json::json;
 
 use podlab_apiserver::{Body, DeleteOptions, Reason, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Meta, ObjectKey};
+use podlab_model::ObjectKey;
 use podlab_printers::manifest as printed;
 
-use super::apply::{LAST_APPLIED, with_last_applied};
 use super::raw::{self, Write};
 use super::{create, delete};
 use crate::failure::Failure;
@@ -88,22 +87,15 @@ fn replace(
     let format = flags.output.format()?;
     let dry_run = flags.dry_run.parse()?;
     let key = manifest.key();
-    let live = session.get(&key)?;
-
-    // An object that was applied keeps its annotation up to date, so that the next apply merges
-    // well.
-    let has_config = live.annotation(LAST_APPLIED).is_some();
-    let mut value = manifest.value.clone();
-    if flags.save_config || has_config {
-        value = with_last_applied(&value);
-    }
-
-    // An update needs a resourceVersion; without one in the file, it overwrites whatever is there.
-    if text_at(&value, "/metadata/resourceVersion").is_empty() {
-        value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
-    }
+    let mut value = create::with_config(manifest.value.clone(), flags.save_config)?;
 
     if dry_run != DryRun::Client {
+        // An update needs a resourceVersion; without one in the file, it overwrites whatever is there.
+        if text_at(&value, "/metadata/resourceVersion").is_empty() {
+            let live = session.get(&key)?;
+            value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
+        }
+
         let mut request = session.request_for(Verb::Update, &key);
         request.options.dry_run = dry_run == DryRun::Server;
         request.options.field_validation = flags.validate.parse()?;
@@ -120,7 +112,7 @@ fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure>
     let options = DeleteOptions {
         // Unlike `delete --force`, it never skips the grace period.
         grace_period_seconds: grace_period.map(|seconds| seconds.max(1)),
-        propagation: delete::propagation(&flags.cascade)?,
+        propagation: delete::propagation(session, &flags.cascade)?,
         ..DeleteOptions::default()
     };
 
@@ -153,11 +145,7 @@ fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure>
     })?;
 
     session.each(&manifests, &mut failures, |session, manifest| {
-        let mut value = manifest.value.clone();
-        if flags.save_config || value["metadata"]["annotations"].get(LAST_APPLIED).is_some() {
-            create::check_shape(&value)?;
-            value = with_last_applied(&value);
-        }
+        let mut value = create::with_config(manifest.value.clone(), flags.save_config)?;
         create::clear_resource_version(&mut value);
 
         let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);

@@ -10,7 +10,9 @@ use podlab_model::{Kind, ObjectKey, Pod, yaml};
 
 use super::attach::TerminalFlags;
 use super::attachment::Attachment;
+use super::change::check_variable_name;
 use super::create::{self, CreateFlags};
+use super::expose::parse_labels;
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
 use crate::json::text_at;
@@ -117,7 +119,7 @@ fn expose(session: &mut Session<'_>, flags: &RunFlags, name: &str) -> Result<(),
     });
     // `--labels` replaces the Pod's label `run`, so the Service has to select by them.
     if let Some(labels) = flags.labels.non_empty() {
-        let labels = parse_pairs(labels, "label")?;
+        let labels = json!(parse_labels(labels)?);
         service["metadata"]["labels"] = labels.clone();
         service["spec"]["selector"] = labels;
     }
@@ -179,8 +181,9 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
 
     let mut variables = Vec::new();
     for pair in flags.env.all() {
-        let (key, value) =
-            split_pair(pair).ok_or_else(|| Failure::client(format!("invalid env: {pair}")))?;
+        let (key, value) = split_pair(pair)
+            .filter(|(key, _)| check_variable_name(key).is_ok())
+            .ok_or_else(|| Failure::client(format!("invalid env: {pair}")))?;
         variables.push(json!({"name": key, "value": value}));
     }
     if !variables.is_empty() {
@@ -208,30 +211,21 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
         }
     };
 
-    let mut meta = json!({"name": name, "labels": parse_pairs(flags.labels.or_empty(), "label")?});
-    if !flags.labels.is_given() {
-        meta["labels"] = json!({"run": name});
+    let mut meta = json!({"name": name, "labels": {"run": name}});
+    if let Some(labels) = flags.labels.non_empty() {
+        meta["labels"] = json!(parse_labels(labels)?);
     }
-    let annotations = parse_pairs(&flags.annotations.all().join(","), "annotation")?;
-    if annotations != json!({}) {
-        meta["annotations"] = annotations;
+    // Each flag is one annotation, whose value may have commas.
+    for pair in flags.annotations.all() {
+        let (key, value) = split_pair(pair)
+            .ok_or_else(|| Failure::client(format!("invalid annotations format: {pair}")))?;
+        meta["annotations"][key] = json!(value);
     }
 
     Ok(json!({
         "apiVersion": "v1", "kind": "Pod", "metadata": meta,
         "spec": {"containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": restart},
     }))
-}
-
-/// `a=b,c=d` as an object.
-fn parse_pairs(text: &str, what: &str) -> Result<Value, Failure> {
-    let mut pairs = json!({});
-    for pair in text.split(',').filter(|_| !text.is_empty()) {
-        let (key, value) = split_pair(pair)
-            .ok_or_else(|| Failure::client(format!("unexpected {what} spec: {pair}")))?;
-        pairs[key] = json!(value);
-    }
-    Ok(pairs)
 }
 
 /// `key=value`; only the value may be empty.

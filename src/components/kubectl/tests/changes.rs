@@ -12,7 +12,7 @@ fn the_selector_of_a_service_is_replaced_as_a_whole() {
         ("get service shop -o jsonpath={.spec.selector}", "{\"app\":\"shop\",\"color\":\"blue\"}"),
         ("set selector svc/shop role=web", "service/shop selector updated\n"),
         ("get service shop -o jsonpath={.spec.selector}", "{\"role\":\"web\"}"),
-        ("set selector svc/shop role=web", ""),
+        ("set selector svc/shop role=web", "service/shop selector updated\n"),
         (
             "set selector svc/shop color!=blue",
             "error: operator \"NotIn\" cannot be converted into the old label selector format\n[exit 1]\n",

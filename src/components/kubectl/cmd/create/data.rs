@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SortedMap;
 use podlab_model::names;
 
+use crate::cmd::change;
 use crate::failure::Failure;
 use crate::file_content;
 use crate::flags::{List, flags};
@@ -30,6 +31,14 @@ pub(super) fn read(
     kind: &str,
     name: &str,
 ) -> Result<SortedMap<String, Vec<u8>>, Failure> {
+    if flags.from_env_file.is_given()
+        && (flags.from_file.is_given() || flags.from_literal.is_given())
+    {
+        return Err(Failure::client(
+            "from-env-file cannot be combined with from-file or from-literal",
+        ));
+    }
+
     let mut data = Entries { kind, name, values: SortedMap::new() };
 
     for source in flags.from_file.split() {
@@ -46,8 +55,19 @@ pub(super) fn read(
         data.add(key, value.into())?;
     }
     for path in flags.from_env_file.split() {
+        if session.workspace().folder(path).is_some() {
+            let what = if kind == "Secret" { "secret" } else { "config" };
+            return Err(Failure::client(format!("env {what} file cannot be a directory")));
+        }
+
         let text = file_content::text(path, &read_file(session, path)?).map_err(Failure::client)?;
-        for (key, value) in env_pairs(&text) {
+        for line in text.lines() {
+            let Some((key, value)) = env_pairs(line).next() else { continue };
+            change::check_variable_name(key)?;
+            if !line.contains('=') {
+                let what = format!("taking the value of {key} in {path} from the environment");
+                return Err(Failure::not_modelled(&what));
+            }
             data.add(key, value.into())?;
         }
     }
@@ -67,14 +87,21 @@ impl Entries<'_> {
         let Self { kind, name, .. } = *self;
         let errors = names::config_map_key(key);
         if !errors.is_empty() {
-            let errors = errors.join(",");
-            return Err(Failure::client(format!(
-                "{key:?} is not a valid key name for a {kind}: {errors}"
-            )));
+            return Err(Failure::client(match kind {
+                "Secret" => {
+                    format!("{key:?} is not valid key name for a Secret {}", errors.join(";"))
+                }
+                _ => format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(",")),
+            }));
         }
 
         let Some(before) = self.values.insert(key.to_owned(), value) else { return Ok(()) };
-        let is_binary = kind == "ConfigMap" && str::from_utf8(&before).is_err();
+        if kind == "Secret" {
+            let message = format!("cannot add key {key}, another key by that name already exists");
+            return Err(Failure::client(message));
+        }
+
+        let is_binary = str::from_utf8(&before).is_err();
         let field = if is_binary { "BinaryData" } else { "Data" };
         Err(Failure::client(format!(
             "cannot add key {key:?}, another key by that name already exists in {field} for {kind} \
@@ -89,8 +116,14 @@ fn read_file_source(
     source: &str,
 ) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let (key, path) = match source.split_once('=') {
-        Some(("", _)) => {
-            return Err(Failure::client(format!("key name for file path {source} missing")));
+        Some((_, path)) if path.contains('=') => {
+            return Err(Failure::client("key names or file paths cannot contain '='"));
+        }
+        Some(("", path)) => {
+            return Err(Failure::client(format!("key name for file path {path} missing")));
+        }
+        Some((key, "")) => {
+            return Err(Failure::client(format!("file path for key name {key} missing")));
         }
         Some((key, path)) => (Some(key), path),
         None => (None, source),

@@ -9,6 +9,7 @@ use podlab_model::Kind;
 use super::{CreateFlags, name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
+use crate::json::{items, text_at};
 use crate::session::Session;
 
 flags! {
@@ -25,7 +26,7 @@ flags! {
 /// `kubectl create ingress`.
 pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create ingress")?;
-    let rules = rules_of(flags);
+    let rules = flags.rule.all();
     let default = flags.default_backend.or_empty();
     if rules.is_empty() && default.is_empty() {
         return Err(Failure::client(
@@ -47,7 +48,7 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
     // Rules for the same host are merged, in the order in which the hosts first appear.
     let mut hosts: Vec<(String, Vec<Value>)> = Vec::new();
     let mut tls = Vec::new();
-    for rule in &rules {
+    for rule in rules {
         let Rule { host, path, secret } = parse_rule(rule).ok_or_else(|| {
             Failure::client(format!(
                 "rule {rule} is invalid and should be in format host/path=svcname:svcport[,\
@@ -58,10 +59,9 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
             Some((_, paths)) => paths.push(path),
             None => hosts.push((host.clone(), vec![path])),
         }
-        tls.extend(secret.map(|secret| match secret.as_str() {
-            "" => json!({"hosts": [host]}),
-            secret => json!({"hosts": [host], "secretName": secret}),
-        }));
+        if let Some(secret) = secret {
+            add_tls(&mut tls, &host, &secret);
+        }
     }
 
     if !hosts.is_empty() {
@@ -72,7 +72,12 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
     }
 
     let mut metadata = json!({"name": name});
-    for (key, value) in flags.annotation.split().iter().filter_map(|pair| pair.split_once('=')) {
+    for pair in flags.annotation.all() {
+        let (key, value) = pair.split_once('=').ok_or_else(|| {
+            Failure::client(format!(
+                "annotation {pair} is invalid and should be in format key=[value]"
+            ))
+        })?;
         metadata["annotations"][key] = json!(value);
     }
     let value = json!({
@@ -92,18 +97,22 @@ fn host_rule(host: &str, paths: &[Value]) -> Value {
     }
 }
 
-/// A comma is part of a rule, so the list that was split at commas is put together again.
-fn rules_of(flags: &IngressFlags) -> Vec<String> {
-    let mut rules: Vec<String> = Vec::new();
-    for part in flags.rule.split() {
-        match rules.last_mut() {
-            Some(last) if part == "tls" || part.starts_with("tls=") => {
-                *last = format!("{last},{part}")
-            }
-            _ => rules.push(part.to_owned()),
-        }
+/// A host is listed once, and the hosts of one Secret share an entry. Source: `buildTLSRules`.
+fn add_tls(entries: &mut Vec<Value>, host: &str, secret: &str) {
+    let is_listed = entries.iter().any(|entry| items(&entry["hosts"]).contains(&json!(host)));
+    if is_listed || host.is_empty() && secret.is_empty() {
+        return;
     }
-    rules
+
+    let shared = entries.iter().position(|entry| text_at(entry, "/secretName") == secret);
+    let index = shared.unwrap_or_else(|| {
+        entries.push(if secret.is_empty() { json!({}) } else { json!({"secretName": secret}) });
+        entries.len() - 1
+    });
+    if !host.is_empty() {
+        let hosts = [items(&entries[index]["hosts"]), &[json!(host)]].concat();
+        entries[index]["hosts"] = hosts.into();
+    }
 }
 
 /// A value of `--rule`.

@@ -57,8 +57,12 @@ pub(crate) fn job(session: &mut Session<'_>, flags: &JobFlags) -> Result<(), Fai
 
 /// The CronJob that `--from` names.
 fn fetch_cron_job(session: &mut Session<'_>, from: &str) -> Result<CronJob, Failure> {
-    let (type_, name) = from.split_once('/').unwrap_or(("", from));
+    let (type_, name) = from.split_once('/').unwrap_or((from, ""));
     let kind = resources::builtin_kind(type_)?;
+    if name.is_empty() {
+        return Err(Failure::client("resource(s) were provided, but no name was specified"));
+    }
+
     let object: Object = session.get(&ObjectKey::new(kind, session.namespace(), name))?;
     match object.get::<CronJob>() {
         Some(cron_job) => Ok(CronJob::clone(cron_job)),
@@ -105,7 +109,7 @@ pub(crate) fn cron_job(session: &mut Session<'_>, flags: &CronJobFlags) -> Resul
     }
 
     let name = name_arg(&flags.args, "create cronjob")?;
-    let restart = flags.restart.get().unwrap_or("OnFailure");
+    let restart = flags.restart.non_empty().unwrap_or("OnFailure");
     let command = flags.args.get(1..).unwrap_or_default();
     let template = json!({"spec": pod_spec(name, flags.image.or_empty(), command, restart)});
     let value = json!({

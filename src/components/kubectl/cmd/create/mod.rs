@@ -9,9 +9,9 @@ use podlab_model::Kind;
 use podlab_printers::manifest as printed;
 use serde_json::{Value, json};
 
-use super::apply::with_last_applied;
-use super::edit;
+use super::apply::{LAST_APPLIED, with_last_applied};
 use super::raw::{self, Write};
+use super::{change, edit};
 use crate::failure::Failure;
 use crate::flags::{Args, FlagSet, FlagSpec, Line, Text, flags};
 use crate::manifests::{FileFlags, ValidateFlag};
@@ -115,13 +115,19 @@ flags! {
 
 /// `kubectl create -f`.
 pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<(), Failure> {
-    if let Some(arg) = flags.args.first() {
-        return Err(Failure::usage("create", &format!("Unexpected args: [{arg}]")));
+    if !flags.args.is_empty() {
+        return Err(Failure::usage(
+            "create",
+            &format!("Unexpected args: [{}]", flags.args.join(" ")),
+        ));
     }
     if !flags.files.are_given() {
         return Err(Failure::client("must specify one of -f and -k"));
     }
     if let Some(uri) = flags.raw.non_empty() {
+        if flags.edit {
+            return Err(Failure::client("--raw and --edit are mutually exclusive"));
+        }
         if flags.selector.is_given() {
             return Err(Failure::client("--raw and --selector (-l) are mutually exclusive"));
         }
@@ -136,7 +142,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
         return Err(Failure::client("no objects passed to create"));
     }
 
-    session.each(&manifests, &mut failures, |session, manifest| {
+    let indexed: Vec<_> = manifests.iter().enumerate().collect();
+    session.each(&indexed, &mut failures, |session, &(index, manifest)| {
         let mut value = manifest.value.clone();
         if flags.edit {
             let Some(edited) = session.once(|session| edit::before_creation(session, &value))?
@@ -145,10 +152,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             };
             value = edited;
         }
-        if flags.save_config {
-            check_shape(&value)?;
-            value = with_last_applied(&value);
-        }
+        value = with_config(value, flags.save_config)?;
         if dry_run != DryRun::Client {
             clear_resource_version(&mut value);
             let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
@@ -162,6 +166,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             )?);
         }
 
+        change::separate_documents(session, &format, index);
         output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)
     })?;
     Failure::aggregate(failures)
@@ -264,6 +269,16 @@ pub(super) fn clear_resource_version(value: &mut Value) {
     if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
         metadata.remove("resourceVersion");
     }
+}
+
+/// Writes the last-applied annotation with `--save-config`, and renews one that the file has.
+/// Source: `util.CreateOrUpdateAnnotation`.
+pub(super) fn with_config(value: Value, saves_config: bool) -> Result<Value, Failure> {
+    if !saves_config && value["metadata"]["annotations"].get(LAST_APPLIED).is_none() {
+        return Ok(value);
+    }
+    check_shape(&value)?;
+    Ok(with_last_applied(&value))
 }
 
 /// A file or `--overrides` can put anything where kubectl adds a namespace or an annotation.

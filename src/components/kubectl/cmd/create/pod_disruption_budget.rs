@@ -38,8 +38,8 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
                 "one of min-available or max-unavailable must be specified",
             ));
         }
-        ("", max) => json!({"maxUnavailable": count_or_percentage(max)}),
-        (min, "") => json!({"minAvailable": count_or_percentage(min)}),
+        ("", max) => json!({"maxUnavailable": count_or_percentage(max, "max-unavailable")?}),
+        (min, "") => json!({"minAvailable": count_or_percentage(min, "min-available")?}),
         _ => {
             return Err(Failure::client(
                 "min-available and max-unavailable cannot be both specified",
@@ -66,8 +66,12 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
 }
 
 /// A count such as `2`, or a percentage such as `50%`.
-fn count_or_percentage(text: &str) -> Value {
-    text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number))
+fn count_or_percentage(text: &str, flag: &str) -> Result<Value, Failure> {
+    let digits = text.strip_suffix('%').unwrap_or(text);
+    if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return Err(Failure::client(format!("invalid format specified for {flag}")));
+    }
+    Ok(text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number)))
 }
 
 /// Source: `metav1.ParseToLabelSelector`.

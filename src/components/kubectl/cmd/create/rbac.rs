@@ -15,6 +15,24 @@ use crate::session::Session;
 
 const GROUP: &str = "rbac.authorization.k8s.io";
 
+const RESOURCE_VERBS: [&str; 14] = [
+    "*",
+    "get",
+    "delete",
+    "list",
+    "create",
+    "update",
+    "patch",
+    "watch",
+    "proxy",
+    "deletecollection",
+    "use",
+    "bind",
+    "escalate",
+    "impersonate",
+];
+const URL_VERBS: [&str; 8] = ["*", "get", "post", "put", "delete", "patch", "head", "options"];
+
 flags! {
     pub(crate) struct RoleFlags {
         args: Args,
@@ -81,7 +99,7 @@ pub(crate) fn role(session: &mut Session<'_>, flags: &RoleFlags) -> Result<(), F
     let rules = rules(session, &flags.rule, &verbs)?;
     let mut value = new_object("Role", name);
     value["rules"] = json!(rules);
-    submit(session, &flags.create, Kind::Role, value, Some("failed to create role"))
+    submit(session, &flags.create, Kind::Role, value, None)
 }
 
 fn new_object(kind: &str, name: &str) -> Value {
@@ -108,22 +126,17 @@ pub(crate) fn cluster_role(
         if !flags.rule.verb.split().is_empty()
             || !urls.is_empty()
             || !flags.rule.resource.split().is_empty()
+            || flags.rule.resource_name.is_given()
         {
-            let message = "aggregation rule must be specified without nonResourceURLs, resources \
-                or resourceNames";
+            let message = "aggregation rule must be specified without nonResourceURLs, verbs, \
+                resources or resourceNames";
             return Err(Failure::client(message));
         }
         let labels: SortedMap<&str, &str> =
             aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
         value["rules"] = json!([]);
         value["aggregationRule"] = json!({"clusterRoleSelectors": [{"matchLabels": labels}]});
-        return submit(
-            session,
-            &flags.create,
-            Kind::ClusterRole,
-            value,
-            Some("failed to create clusterrole"),
-        );
+        return submit(session, &flags.create, Kind::ClusterRole, value, None);
     }
 
     let verbs = verbs(&flags.rule)?;
@@ -133,11 +146,12 @@ pub(crate) fn cluster_role(
     let mut rules = rules(session, &flags.rule, &verbs)?;
     // One rule cannot be about both resources and URLs.
     if !urls.is_empty() {
+        check_urls(&urls, &verbs)?;
         rules.push(json!({"verbs": verbs, "nonResourceURLs": urls}));
     }
 
     value["rules"] = json!(rules);
-    submit(session, &flags.create, Kind::ClusterRole, value, Some("failed to create clusterrole"))
+    submit(session, &flags.create, Kind::ClusterRole, value, None)
 }
 
 /// The deduplicated `--verb` values; `*` replaces all others.
@@ -159,34 +173,108 @@ fn verbs(flags: &RuleFlags) -> Result<Vec<&str>, Failure> {
     }
 }
 
+fn check_urls(urls: &[&str], verbs: &[&str]) -> Result<(), Failure> {
+    if let Some(verb) = verbs.iter().find(|verb| !URL_VERBS.contains(verb)) {
+        return Err(Failure::client(format!("invalid verb: '{verb}' for nonResourceURL")));
+    }
+
+    for url in urls.iter().filter(|url| **url != "*") {
+        if !url.starts_with('/') {
+            return Err(Failure::client("nonResourceURL should start with /"));
+        }
+        if url.strip_suffix('*').unwrap_or(url).contains('*') {
+            return Err(Failure::client(
+                "nonResourceURL only supports wildcard matches when '*' is at the end",
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// The groups and resources to which kubectl confines a verb, if it does. Source: `specialVerbs`.
+fn confinement(verb: &str) -> Option<&'static [(&'static str, &'static str)]> {
+    match verb {
+        "use" => Some(&[("policy", "podsecuritypolicies"), ("extensions", "podsecuritypolicies")]),
+        "bind" | "escalate" => Some(&[(GROUP, "roles"), (GROUP, "clusterroles")]),
+        "impersonate" => Some(&[
+            ("", "users"),
+            ("", "serviceaccounts"),
+            ("", "groups"),
+            ("authentication.k8s.io", "userextras"),
+        ]),
+        _ => None,
+    }
+}
+
+/// The group and the plural of `resource[.group]`. Source: `validateResource`.
+fn resolve_resource<'a>(
+    session: &mut Session<'_>,
+    word: &'a str,
+    verbs: &[&str],
+) -> Result<(&'a str, &'a str), Failure> {
+    let (mut resource, mut group) = word.split_once('.').unwrap_or((word, ""));
+    if resource == "*" {
+        return Ok((group, resource));
+    }
+
+    // RBAC knows only plural names, so `po` and `deploy` have to be resolved here.
+    let resolved = resources::resolve_kind(session, word);
+    session.check_suspended()?;
+    if let Ok(kind) = &resolved {
+        group = kind.info().group;
+        resource = kind.info().plural;
+    }
+
+    let mut is_special = false;
+    for verb in verbs {
+        let Some(allowed) = confinement(verb) else { continue };
+        if !allowed.iter().any(|allowed| *allowed == (group, resource)) {
+            return Err(Failure::client(format!(
+                "can not perform '{verb}' on '{resource}' in group '{group}'"
+            )));
+        }
+        is_special = true;
+    }
+
+    // Users and groups can be impersonated, although the server has no such resources.
+    if !is_special {
+        resolved?;
+    }
+    Ok((group, resource))
+}
+
 /// One rule for each group of the resources that are named. Source: `generateResourcePolicyRules`.
 fn rules(
     session: &mut Session<'_>,
     flags: &RuleFlags,
     verbs: &[&str],
 ) -> Result<Vec<Value>, Failure> {
-    let mut groups: SortedMap<&'static str, Vec<String>> = SortedMap::new();
-    for arg in flags.resource.split() {
-        let (resource, subresource) = arg.split_once('/').unwrap_or((arg, ""));
-        if resource == "*" {
-            groups.entry("*").or_default().push(arg.to_owned());
-            continue;
-        }
+    let mut args = flags.resource.split();
+    for verb in verbs.iter().filter(|verb| !args.is_empty() && !RESOURCE_VERBS.contains(verb)) {
+        session.warn(&format!("'{verb}' is not a standard resource verb"));
+    }
+    // A bare `*` replaces all others, and stands for the core group alone.
+    if args.contains(&"*") {
+        args = vec!["*"];
+    }
 
-        // RBAC knows only plural names, so `po` and `deploy` have to be resolved here.
-        let info = resources::resolve_kind(session, resource)?.info();
+    let mut groups: SortedMap<&str, Vec<String>> = SortedMap::new();
+    for arg in args {
+        let (word, subresource) = arg.split_once('/').unwrap_or((arg, ""));
+        let (group, plural) = resolve_resource(session, word, verbs)?;
         let name = if subresource.is_empty() {
-            info.plural.to_owned()
+            plural.to_owned()
         } else {
-            format!("{}/{subresource}", info.plural)
+            format!("{plural}/{subresource}")
         };
-        let known = groups.entry(info.group).or_default();
+        let known = groups.entry(group).or_default();
         if !known.contains(&name) {
             known.push(name);
         }
     }
 
-    let names = flags.resource_name.split();
+    // Unlike verbs and resources, names are not split at commas.
+    let names = flags.resource_name.all();
     let mut rules = Vec::new();
     for (group, resources) in groups {
         let mut rule = json!({"apiGroups": [group], "resources": resources, "verbs": verbs});
@@ -222,10 +310,9 @@ pub(crate) fn cluster_role_binding(
     flags: &ClusterRoleBindingFlags,
 ) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create clusterrolebinding")?;
-    let role = flags.clusterrole.or_empty();
-    if role.is_empty() {
-        return Err(Failure::client("clusterrole must be specified"));
-    }
+    let Some(role) = flags.clusterrole.get() else {
+        return Err(Failure::client("required flag(s) \"clusterrole\" not set"));
+    };
 
     let mut value = new_object("ClusterRoleBinding", name);
     value["roleRef"] = reference("ClusterRole", role);
@@ -242,13 +329,13 @@ pub(crate) fn cluster_role_binding(
 fn subjects(flags: &SubjectFlags) -> Result<Vec<Value>, Failure> {
     let mut subjects = Vec::new();
     for (kind, names) in [("User", &flags.user), ("Group", &flags.group)] {
-        for name in names.split() {
+        for name in names.all() {
             subjects.push(reference(kind, name));
         }
     }
 
     // A ServiceAccount is in the core group, so unlike users and groups it has no `apiGroup`.
-    for arg in flags.serviceaccount.split() {
+    for arg in flags.serviceaccount.all() {
         match arg.split_once(':') {
             Some((namespace, name))
                 if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>

@@ -87,23 +87,20 @@ pub(crate) fn docker_registry(
     let name = name_arg(&flags.args, "create secret docker-registry")?;
     let user = flags.docker_username.or_empty();
     let password = flags.docker_password.or_empty();
-    for (flag, value) in [("docker-username", user), ("docker-password", password)] {
-        if value.is_empty() {
-            let message = format!(
-                "either --from-file or the combination of --docker-username, --docker-password and \
-                 --docker-server is required; --{flag} is missing"
-            );
-            return Err(Failure::client(message));
-        }
+    let server = flags.docker_server.get().unwrap_or(DOCKER_HUB);
+    if [user, password, server].contains(&"") {
+        return Err(Failure::client(
+            "either --from-file or the combination of --docker-username, --docker-password and \
+             --docker-server is required",
+        ));
     }
 
     let mut login = format!("{{\"username\":{},\"password\":{}", json!(user), json!(password));
-    if let Some(email) = flags.docker_email.get() {
+    if let Some(email) = flags.docker_email.non_empty() {
         login.push_str(&format!(",\"email\":{}", json!(email)));
     }
     login.push_str(&format!(",\"auth\":\"{}\"}}", STANDARD.encode(format!("{user}:{password}"))));
 
-    let server = flags.docker_server.get().unwrap_or(DOCKER_HUB);
     // Built by hand to keep the field order of the Go struct.
     let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
 
@@ -127,5 +124,12 @@ fn submit_secret(
     if let Some(type_) = type_ {
         value["type"] = json!(type_);
     }
-    submit(session, flags, Kind::Secret, value, Some("failed to create secret"))
+
+    // Unlike the other generators, this one puts no colon before the server's message.
+    submit(session, flags, Kind::Secret, value, None).map_err(|failure| match failure {
+        Failure::Server(status) => {
+            Failure::client(format!("failed to create secret {}", status.message))
+        }
+        other => other,
+    })
 }

@@ -45,6 +45,9 @@ pub(crate) fn external_name(
     session: &mut Session<'_>,
     flags: &ServiceFlags,
 ) -> Result<(), Failure> {
+    if !flags.external_name.is_given() {
+        return Err(Failure::client("required flag(s) \"external-name\" not set"));
+    }
     submit_service(session, flags, "externalname", "ExternalName")
 }
 
@@ -103,6 +106,14 @@ fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
         return Err(Failure::client(format!("strconv.ParseInt: parsing {port:?}: invalid syntax")));
     };
     let errors = names::port_number(number);
+    if !errors.is_empty() {
+        return Err(Failure::client(errors.join(",")));
+    }
+
+    let errors = match target.parse() {
+        Ok(number) => names::port_number(number),
+        Err(_) => names::port_name(target),
+    };
     if !errors.is_empty() {
         return Err(Failure::client(errors.join(",")));
     }

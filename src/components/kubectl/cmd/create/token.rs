@@ -59,7 +59,14 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
 
 fn spec(flags: &TokenFlags) -> Result<Value, Failure> {
     let mut spec = json!({"audiences": flags.audience.all()});
+    if flags.audience.all().iter().any(String::is_empty) {
+        return Err(Failure::client("--audience must not be an empty string"));
+    }
+
     if let Some(text) = flags.duration.get() {
+        if text.starts_with('-') {
+            return Err(Failure::client("--duration must be greater than or equal to 0"));
+        }
         let duration = parse_duration(text)
             .filter(|duration| *duration == SimDuration::from_secs(duration.as_secs()));
         let duration = duration.ok_or_else(|| {

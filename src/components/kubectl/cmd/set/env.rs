@@ -1,12 +1,13 @@
 //! `kubectl set env`.
 //!
-//! Source: `kubectl/pkg/cmd/set/set_env.go`.
+//! Source: `kubectl/pkg/cmd/set/set_env.go`, `kubectl/pkg/cmd/set/env/env_{parse,resolve}.go`.
 
 use serde_json::{Value, json};
 
-use podlab_model::{Kind, Object, ObjectKey, json_text};
+use podlab_model::{Kind, ObjectKey};
 use podlab_printers::manifest as printed;
 
+use super::update::{self, Targets, Update};
 use crate::cmd::change::{self, ChangeFlags};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
@@ -26,50 +27,96 @@ flags! {
         overwrite: Option<bool>,
         list: bool,
         _resolve: Ignored<bool>,
+        local: bool,
         change: ChangeFlags,
     }
 }
 
+#[derive(Default)]
+struct Changes {
+    set: Vec<Value>,
+    removed: Vec<String>,
+}
+
 pub(crate) fn run(session: &mut Session<'_>, flags: &EnvFlags) -> Result<(), Failure> {
+    if flags.args.iter().chain(flags.env.all()).any(|arg| arg == "-") {
+        return Err(Failure::not_modelled("set env with variables on standard input"));
+    }
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "environment")?;
+    validate(flags, resources)?;
+
+    let mut changes = parse_changes(&[flags.env.all(), pairs].concat())?;
+    if let Some(source) = flags.from.non_empty() {
+        changes.set.extend(env_from_source(session, flags, source)?);
+    }
+    for variable in &mut changes.set {
+        variable["name"] = json!([flags.prefix.or_empty(), text_at(variable, "/name")].concat());
+    }
+
+    let targets = Targets { query: flags.targets.query(), resources, is_local: flags.local };
+    if flags.list {
+        for object in targets.objects(session)? {
+            // kubectl lists nothing for an object without containers, and says nothing of it.
+            let mut value = printed::value(&object);
+            if change::pod_spec(&mut value).is_some() {
+                update_object(session, flags, &changes, &mut value)?;
+            }
+        }
+        return Ok(());
+    }
+
+    let update = Update {
+        targets,
+        flags: &flags.change,
+        operation: "env updated",
+        error_prefix: Some("failed to patch env update to pod template:"),
+        prints_unchanged: false,
+    };
+    update.run(session, &|session, value| update_object(session, flags, &changes, value))
+}
+
+fn validate(flags: &EnvFlags, resources: &[String]) -> Result<(), Failure> {
     if resources.is_empty() && !flags.targets.files.are_given() {
         return Err(change::no_resources_error());
     }
+    if flags.list && flags.change.output.get().is_some() {
+        return Err(Failure::client("--list and --output may not be specified together"));
+    }
+    if flags.keys.is_given() && !flags.from.is_given() {
+        return Err(Failure::client(
+            "when specifying --keys, a configmap or secret must be provided with --from",
+        ));
+    }
+    if flags.local && flags.from.is_given() {
+        return Err(Failure::not_modelled("--from with --local"));
+    }
+    Ok(())
+}
 
-    let mut set = Vec::new();
-    let mut removed = Vec::new();
-    for pair in pairs.iter().chain(flags.env.all()) {
-        match pair.split_once('=') {
-            Some((name, value)) => set.push(json!({"name": name, "value": value})),
-            // `NAME-` removes a variable.
-            None => removed.push(pair.trim_end_matches('-').to_owned()),
+/// `NAME=value` sets a variable, and `NAME-` removes it.
+fn parse_changes(pairs: &[String]) -> Result<Changes, Failure> {
+    let mut changes = Changes::default();
+    for pair in pairs {
+        if let Some((name, value)) = pair.split_once('=') {
+            change::check_variable_name(name)?;
+            // The server omits an empty value, so sending one would look like a change.
+            changes.set.push(match value {
+                "" => json!({"name": name}),
+                value => json!({"name": name, "value": value}),
+            });
+        } else if let Some(name) = pair.strip_suffix('-') {
+            changes.removed.push(name.to_owned());
+        } else {
+            return Err(Failure::client(format!("unknown environment variable: {pair}")));
         }
     }
-    if set.iter().any(|variable| removed.iter().any(|name| variable["name"] == **name)) {
-        let message =
-            "can not both modify and remove the same environment variable in the same command";
-        return Err(Failure::client(message));
-    }
 
-    if let Some(source) = flags.from.get() {
-        set.extend(env_from_source(session, flags, source)?);
+    if changes.set.iter().any(|variable| changes.removes(variable)) {
+        return Err(Failure::client(
+            "can not both modify and remove the same environment variable in the same command",
+        ));
     }
-    if !flags.list && set.is_empty() && removed.is_empty() {
-        return Err(Failure::client("at least one environment variable must be provided"));
-    }
-
-    let found = flags.targets.query().fetch_targets(session, resources)?;
-    let wanted = flags.containers.get().unwrap_or("*");
-    if flags.list {
-        for item in &found.items {
-            print_env(session, &item.object, wanted);
-        }
-        return Failure::aggregate(found.failures.clone());
-    }
-
-    change::patch_each(session, &flags.change, &found, "env updated", |value| {
-        update(value, wanted, &set, &removed, flags)
-    })
+    Ok(changes)
 }
 
 /// Variables that take their values from the keys of a ConfigMap or Secret.
@@ -78,105 +125,124 @@ fn env_from_source(
     flags: &EnvFlags,
     source: &str,
 ) -> Result<Vec<Value>, Failure> {
-    let (word, name) = source.split_once('/').unwrap_or_default();
+    let (word, name) = source.split_once('/').unwrap_or((source, ""));
     let kind = resources::builtin_kind(word)?;
+    if name.is_empty() {
+        return Err(Failure::client("resource(s) were provided, but no name was specified"));
+    }
+
+    let object = printed::value(&session.get(&ObjectKey::new(kind, session.namespace(), name))?);
     let reference = match kind {
         Kind::ConfigMap => "configMapKeyRef",
         Kind::Secret => "secretKeyRef",
-        _ => {
-            return Err(Failure::client(format!(
-                "unsupported resource specified in --from: {source}"
-            )));
-        }
+        _ => return Err(Failure::client("unsupported resource specified in --from")),
     };
 
-    let namespace = session.namespace();
-    let object = printed::value(&session.get(&ObjectKey::new(kind, namespace, name))?);
     let wanted = flags.keys.split();
-    let prefix = flags.prefix.or_empty();
-
     let mut variables = Vec::new();
     for (key, _) in object["data"].as_object().into_iter().flatten() {
         if !wanted.is_empty() && !wanted.contains(&key.as_str()) {
             continue;
         }
         // Variable names are upper case, with `_` for `.` and `-`.
-        let plain = key.to_uppercase().replace(['.', '-'], "_");
-        variables.push(json!({
-            "name": format!("{prefix}{plain}"),
-            "valueFrom": {reference: {"name": name, "key": key}},
-        }));
+        let variable = key.to_uppercase().replace(['.', '-'], "_");
+        if variable != *key {
+            session.warn(&format!("key {key} transferred to {variable}"));
+        }
+        variables
+            .push(json!({"name": variable, "valueFrom": {reference: {"name": name, "key": key}}}));
     }
     Ok(variables)
 }
 
-fn update(
-    value: &mut Value,
-    wanted: &str,
-    set: &[Value],
-    removed: &[String],
+/// Changes the selected containers, and prints their variables with `--list`.
+fn update_object(
+    session: &mut Session<'_>,
     flags: &EnvFlags,
+    changes: &Changes,
+    value: &mut Value,
 ) -> Result<(), Failure> {
-    // The errors read from a copy, because the spec is borrowed for the change.
-    let copy = value.clone();
-    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
+    let kind = text_at(value, "/kind").to_owned();
+    let name = text_at(value, "/metadata/name").to_owned();
+    let wanted = flags.containers.get().unwrap_or("*");
+    let containers = update::containers(update::pod_spec(value)?, wanted);
+    if containers.is_empty() {
+        session.warn(&format!("{kind}/{name} does not have any containers matching {wanted:?}"));
+    }
 
-    let mut found = false;
-    for container in spec.get_mut("containers").and_then(Value::as_array_mut).into_iter().flatten()
+    let mut existing = containers.iter().flat_map(|container| items(&container["env"]));
+    if flags.overwrite == Some(false)
+        && let Some(old) = existing.find(|old| changes.overwrites(old))
     {
-        if wanted != "*" && container["name"] != *wanted {
-            continue;
-        }
-        found = true;
+        return Err(Failure::client(format!(
+            "error: {}s/{name} '{}' already has a value ({}), and --overwrite is false",
+            kind.to_lowercase(),
+            text_at(old, "/name"),
+            text_at(old, "/value"),
+        )));
+    }
 
-        let mut variables = items(&container["env"]).to_vec();
-        for variable in set {
-            match variables.iter_mut().find(|known| known["name"] == variable["name"]) {
-                // A variable keeps its place, since later ones may refer to it as `$(NAME)`.
-                Some(known) if flags.overwrite.unwrap_or(true) => *known = variable.clone(),
-                Some(_) => {
-                    let name = text_at(variable, "/name");
-                    let old = text_at(&copy, "/metadata/name");
-                    return Err(Failure::client(format!(
-                        "'{name}' already has a value in {old}, and --overwrite is false"
-                    )));
-                }
-                None => variables.push(variable.clone()),
+    for container in containers {
+        let variables = changes.apply(items(&container["env"]));
+        if flags.list {
+            session.line(&format!("# {kind} {name}, container {}", text_at(container, "/name")));
+            for variable in &variables {
+                session.line(&list_line(variable));
             }
         }
 
-        variables.retain(|known| !removed.iter().any(|name| known["name"] == **name));
         if variables.is_empty() {
             container.as_object_mut().map(|fields| fields.remove("env"));
         } else {
             container["env"] = json!(variables);
         }
     }
+    Ok(())
+}
 
-    if found {
-        Ok(())
-    } else {
-        Err(Failure::client(format!("unable to find container named {wanted:?}")))
+impl Changes {
+    fn removes(&self, variable: &Value) -> bool {
+        self.removed.iter().any(|name| variable["name"] == **name)
+    }
+
+    fn overwrites(&self, old: &Value) -> bool {
+        self.set.iter().any(|new| new["name"] == old["name"] && new["value"] != old["value"])
+    }
+
+    /// A variable keeps its place, since later ones may refer to it as `$(NAME)`. Of two new values
+    /// for one name, the first counts.
+    fn apply(&self, existing: &[Value]) -> Vec<Value> {
+        let mut variables: Vec<Value> = Vec::new();
+        for variable in existing.iter().chain(&self.set).filter(|variable| !self.removes(variable))
+        {
+            let has_this_name = |other: &Value| other["name"] == variable["name"];
+            match self.set.iter().find(|new| has_this_name(new)) {
+                Some(_) if variables.iter().any(has_this_name) => {}
+                new => variables.push(new.unwrap_or(variable).clone()),
+            }
+        }
+        variables
     }
 }
 
-fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
-    let mut value = printed::value(object);
-    let title = format!("{} {}", object.kind().name(), object.name());
-    let Some(spec) = change::pod_spec(&mut value) else { return };
-    for container in items(&spec["containers"]) {
-        let name = text_at(container, "/name");
-        if wanted != "*" && name != wanted {
-            continue;
-        }
+fn list_line(variable: &Value) -> String {
+    let name = text_at(variable, "/name");
+    let Some(sources) = variable["valueFrom"].as_object() else {
+        return format!("{name}={}", text_at(variable, "/value"));
+    };
 
-        session.line(&format!("# {title}, container {name}"));
-        for variable in items(&container["env"]) {
-            let key = text_at(variable, "/name");
-            session.line(&match variable.get("valueFrom") {
-                Some(source) => format!("# {key} from {}", json_text::compact(source)),
-                None => format!("{key}={}", text_at(variable, "/value")),
-            });
-        }
-    }
+    let source = sources.iter().find_map(|(field, source)| {
+        let text = |pointer| text_at(source, pointer);
+        Some(match field.as_str() {
+            "configMapKeyRef" => format!("configmap {}, key {}", text("/name"), text("/key")),
+            "secretKeyRef" => format!("secret {}, key {}", text("/name"), text("/key")),
+            "fieldRef" => format!("field path {}", text("/fieldPath")),
+            "resourceFieldRef" => match text("/containerName") {
+                "" => format!("resource field {}", text("/resource")),
+                container => format!("resource field {container}/{}", text("/resource")),
+            },
+            _ => return None,
+        })
+    });
+    format!("# {name} from {}", source.as_deref().unwrap_or("invalid valueFrom"))
 }

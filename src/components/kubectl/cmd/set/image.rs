@@ -4,13 +4,11 @@
 
 use serde_json::{Value, json};
 
-use podlab_printers::manifest as printed;
-
+use super::update::{self, Targets, Update};
 use crate::cmd::change::{self, ChangeFlags};
 use crate::cmd::record::RecordFlag;
 use crate::failure::Failure;
 use crate::flags::{Args, flags};
-use crate::output;
 use crate::resources::TargetFlags;
 use crate::session::Session;
 
@@ -18,6 +16,7 @@ flags! {
     pub(crate) struct ImageFlags {
         args: Args,
         targets: TargetFlags,
+        local: bool,
         change: ChangeFlags,
         record: RecordFlag,
     }
@@ -42,62 +41,40 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
     if images.is_empty() {
         return Err(Failure::client("at least one image update is required"));
     }
+    if images.len() > 1 && images.iter().any(|(name, _)| *name == "*") {
+        return Err(Failure::client(
+            "all containers are already specified by *, but saw more than one \
+             container_name=container_image pairs",
+        ));
+    }
 
-    let found = flags.targets.query().fetch_targets(session, resources)?;
-    let format = flags.change.output.format()?;
-    let patcher = flags.change.patcher()?;
-    let dry_run = patcher.dry_run;
-    Failure::aggregate(found.failures.clone())?;
-
-    let failures = session.try_each(&found.items, |session, item| {
-        let mut value = printed::value(&item.object);
-        let mut failures = Vec::new();
-        // A container that is not there does not keep the others from being changed.
-        set_images(&mut value, &images, &mut failures);
-        flags.record.record("set image", &mut value);
-
-        match patcher.send_diff(session, &item.object, &value) {
-            Ok(None) => {}
-            Ok(Some(value)) => {
-                output::print_changed(
-                    session,
-                    &format,
-                    item.object.kind(),
-                    &value,
-                    "image updated",
-                    dry_run,
-                )?;
-            }
-            Err(failure) => {
-                let message =
-                    format!("failed to patch image update to pod template: {}", failure.message());
-                failures.push(Failure::client(message));
-            }
-        }
-        Ok(failures)
-    })?;
-    Failure::aggregate(failures.concat())
+    let update = Update {
+        targets: Targets { query: flags.targets.query(), resources, is_local: flags.local },
+        flags: &flags.change,
+        operation: "image updated",
+        error_prefix: Some("failed to patch image update to pod template:"),
+        prints_unchanged: false,
+    };
+    update.run(session, &|_, value| {
+        let outcome = set_images(update::pod_spec(value)?, &images);
+        flags.record.record("set image", value);
+        outcome
+    })
 }
 
-fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) {
-    let Some(spec) = change::pod_spec(value) else {
-        return failures.push(change::no_pod_spec_error(value));
-    };
+/// A container that is not there does not keep the others from being changed.
+fn set_images(spec: &mut Value, images: &[(&str, &str)]) -> Result<(), Failure> {
+    let mut failures = Vec::new();
     for (name, image) in images {
-        let mut found = false;
-        for list in ["initContainers", "containers"] {
-            for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten()
-            {
-                if *name == "*" || container["name"] == *name {
-                    container["image"] = json!(image);
-                    found = true;
-                }
-            }
-        }
-
-        if !found {
+        let mut containers = update::containers(spec, "*");
+        containers.retain(|container| *name == "*" || container["name"] == *name);
+        if containers.is_empty() {
             failures
                 .push(Failure::client(format!("error: unable to find container named {name:?}")));
         }
+        for container in containers {
+            container["image"] = json!(image);
+        }
     }
+    Failure::aggregate(failures)
 }

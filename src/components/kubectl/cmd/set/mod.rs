@@ -5,6 +5,7 @@ mod image;
 mod resources;
 mod selector;
 mod service_account;
+mod update;
 
 pub(crate) use env::{EnvFlags, run as env};
 pub(crate) use image::{ImageFlags, run as image};

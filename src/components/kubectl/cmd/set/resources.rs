@@ -2,9 +2,10 @@
 //!
 //! Source: `kubectl/pkg/cmd/set/set_resources.go`.
 
-use serde_json::{Map, Value, json};
+use serde_json::json;
 
-use crate::cmd::change::{self, ChangeFlags};
+use super::update::{self, Targets, Update};
+use crate::cmd::change::ChangeFlags;
 use crate::cmd::create;
 use crate::cmd::record::RecordFlag;
 use crate::failure::Failure;
@@ -19,6 +20,7 @@ flags! {
         containers: Text as 'c',
         limits: Text,
         requests: Text,
+        local: bool,
         change: ChangeFlags,
         record: RecordFlag,
     }
@@ -34,42 +36,32 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(
         return Err(Failure::client(message));
     }
 
-    let found = flags.targets.query().fetch_targets(session, &flags.args)?;
+    let update = Update {
+        targets: Targets {
+            query: flags.targets.query(),
+            resources: &flags.args,
+            is_local: flags.local,
+        },
+        flags: &flags.change,
+        operation: "resource requirements updated",
+        error_prefix: Some("failed to patch resources update to pod template"),
+        prints_unchanged: false,
+    };
     let wanted = flags.containers.get().unwrap_or("*");
-    change::patch_each(session, &flags.change, &found, "resource requirements updated", |value| {
-        flags.record.record("set resources", value);
-        set_resources(value, wanted, &limits, &requests)
-    })
-}
+    update.run(session, &|_, value| {
+        let containers = update::containers(update::pod_spec(value)?, wanted);
+        if containers.is_empty() {
+            return Err(Failure::client(format!("error: unable to find container named {wanted}")));
+        }
 
-fn set_resources(
-    value: &mut Value,
-    wanted: &str,
-    limits: &Map<String, Value>,
-    requests: &Map<String, Value>,
-) -> Result<(), Failure> {
-    let copy = value.clone();
-    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
-
-    let mut found = false;
-    for list in ["containers", "initContainers"] {
-        for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
-            let name = container["name"].as_str().unwrap_or_default();
-            if wanted != "*" && wanted != name {
-                continue;
-            }
-            found = true;
-            for (side, amounts) in [("limits", limits), ("requests", requests)] {
+        for container in containers {
+            for (side, amounts) in [("limits", &limits), ("requests", &requests)] {
                 for (resource, amount) in amounts {
                     container["resources"][side][resource] = json!(amount);
                 }
             }
         }
-    }
-
-    if found {
+        flags.record.record("set resources", value);
         Ok(())
-    } else {
-        Err(Failure::client(format!("error: unable to find container named {wanted}")))
-    }
+    })
 }

@@ -8,16 +8,13 @@ use serde_json::{Map, Value, json};
 use podlab_model::Selector;
 use podlab_model::selector::Operator;
 
-use crate::cmd::change::{self, ChangeFlags};
+use super::update::{Targets, Update};
+use crate::cmd::change::ChangeFlags;
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
 use crate::manifests::FileFlags;
 use crate::resources::Query;
 use crate::session::Session;
-
-/// Source: `cli-runtime/pkg/resource/builder.go`, `LocalResourceError`.
-const LOCAL_NEEDS_FILES: &str = "error: you must specify resources by --filename when --local is set.\n\
-    Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'";
 
 flags! {
     pub(crate) struct SelectorFlags {
@@ -46,24 +43,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &SelectorFlags) -> Result<()
     let labels = as_map(&selector)?;
 
     let files = FileFlags::from_filename(&flags.filename, flags.recursive);
-    if flags.local {
-        if !resources.is_empty() || !files.are_given() {
-            return Err(Failure::client(LOCAL_NEEDS_FILES));
-        }
-        return change::change_locally(
-            session,
-            &flags.change,
-            &files,
-            "selector updated",
-            |value| set_selector(value, &labels),
-        );
-    }
-
     let query = Query { all: flags.all, ..Query::files(&files) };
-    let found = query.fetch_targets(session, resources)?;
-    change::patch_each(session, &flags.change, &found, "selector updated", |value| {
-        set_selector(value, &labels)
-    })
+    let update = Update {
+        targets: Targets { query, resources, is_local: flags.local },
+        flags: &flags.change,
+        operation: "selector updated",
+        error_prefix: None,
+        prints_unchanged: true,
+    };
+    update.run(session, &|_, value| set_selector(value, &labels))
 }
 
 /// Converts to a map-based selector, which allows exactly one value per key.

@@ -4,7 +4,8 @@
 
 use serde_json::json;
 
-use crate::cmd::change::{self, ChangeFlags};
+use super::update::{self, Targets, Update};
+use crate::cmd::change::ChangeFlags;
 use crate::failure::Failure;
 use crate::flags::{Args, flags};
 use crate::manifests::FileFlags;
@@ -16,6 +17,7 @@ flags! {
         args: Args,
         files: FileFlags,
         all: bool,
+        local: bool,
         change: ChangeFlags,
     }
 }
@@ -30,10 +32,16 @@ impl ServiceAccountFlags {
 pub(crate) fn run(session: &mut Session<'_>, flags: &ServiceAccountFlags) -> Result<(), Failure> {
     let (account, resources) =
         flags.args.split_last().ok_or_else(|| Failure::client("serviceaccount is required"))?;
-    let found = flags.query().fetch_targets(session, resources)?;
-    change::patch_each(session, &flags.change, &found, "serviceaccount updated", |value| {
-        let copy = value.clone();
-        let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
+
+    let update = Update {
+        targets: Targets { query: flags.query(), resources, is_local: flags.local },
+        flags: &flags.change,
+        operation: "serviceaccount updated",
+        error_prefix: Some("failed to patch ServiceAccountName"),
+        prints_unchanged: true,
+    };
+    update.run(session, &|_, value| {
+        let spec = update::pod_spec(value)?;
         // `serviceAccount` is the deprecated alias of the field.
         for field in ["serviceAccountName", "serviceAccount"] {
             spec[field] = json!(account);
