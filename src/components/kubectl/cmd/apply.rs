@@ -11,10 +11,11 @@ use podlab_model::patch::{Schema, apply_strategic, merge_three_way, three_way};
 use podlab_model::{Kind, Meta, Object, ObjectKey, json_text, well_known};
 use podlab_printers::manifest as printed;
 
+use super::prune;
 use super::server_side_apply::{self, ServerSideFlags};
 use crate::commands::warn_ignored;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::session::{Session, into_object};
@@ -34,9 +35,10 @@ flags! {
         pub(super) server: ServerSideFlags,
         pub(super) force: bool,
         _overwrite: Ignored<bool>,
-        prune: bool,
+        pub(super) prune: bool,
+        pub(super) prune_allowlist: List,
         pub(super) selector: Text as 'l',
-        _all: Ignored<bool>,
+        pub(super) all: bool,
         pub(super) field_manager: Text,
         show_managed_fields: bool,
         pub(super) template: Text,
@@ -65,15 +67,16 @@ impl ApplyOptions {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
-    if let Some(arg) = flags.args.first() {
-        return Err(Failure::usage("apply", &format!("Unexpected args: [{arg}]")));
+    if !flags.args.is_empty() {
+        return Err(Failure::usage(
+            "apply",
+            &format!("Unexpected args: [{}]", flags.args.join(" ")),
+        ));
     }
     if !flags.files.are_given() {
         return Err(Failure::client("must specify one of -f and -k"));
     }
-    if flags.prune {
-        return Err(Failure::not_modelled("apply --prune"));
-    }
+    let pruned_kinds = if flags.prune { Some(prune::allowed_kinds(session, flags)?) } else { None };
     server_side_apply::validate_flags(flags)?;
     if flags.force {
         warn_ignored(session, "force");
@@ -101,8 +104,14 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
     let applied = session.each(&manifests, &mut failures, |session, manifest| {
         Ok(apply_one(session, &options, manifest)?.map(|value| (manifest.kind, value)))
     })?;
+
+    // After an error nothing is pruned, since an object that failed would look like one to remove.
+    Failure::aggregate(failures)?;
     print_all(session, &options, applied.into_iter().flatten().collect())?;
-    Failure::aggregate(failures)
+    match pruned_kinds {
+        Some(kinds) => prune::run(session, flags, &kinds, &manifests),
+        None => Ok(()),
+    }
 }
 
 /// With `-o`, all objects are printed at the end: one as it is, several as a list.
@@ -210,9 +219,15 @@ fn patch(
     for attempt in 1.. {
         let current = printed::value(&object);
         // Without the annotation, nothing is known to have been applied, so nothing is deleted.
-        let original =
-            object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
-        let original = original.unwrap_or_else(|| json!({}));
+        let original = match object.annotation(LAST_APPLIED).filter(|text| !text.is_empty()) {
+            Some(text) => serde_json::from_str(text).map_err(|_| {
+                Failure::client(format!(
+                    "{}: invalid JSON document",
+                    patch_context(manifest, &json!({}))
+                ))
+            })?,
+            None => json!({}),
+        };
         // Custom objects have no merge keys, so they get a JSON merge patch.
         let is_custom = matches!(key.kind, Kind::Custom(_));
         let computed = if is_custom {
@@ -228,6 +243,7 @@ fn patch(
         })?;
 
         if patch == json!({}) {
+            warn_if_terminating(session, &object);
             return Ok((session.printable(&object), "unchanged"));
         }
         if options.dry_run == DryRun::Client {
@@ -243,12 +259,7 @@ fn patch(
         match session.call(request) {
             Ok(response) => {
                 let patched = into_object(response)?;
-                if patched.is_terminating() {
-                    let name = format!("{}/{}", key.kind.plural(), key.name);
-                    session.warn(&format!(
-                        "Detected changes to resource {name} which is currently being deleted."
-                    ));
-                }
+                warn_if_terminating(session, &patched);
                 return Ok((session.printable(&patched), "configured"));
             }
             // Someone else has written in between: compute the patch again from the new state.
@@ -259,6 +270,15 @@ fn patch(
         }
     }
     Err(Failure::client("too many conflicts"))
+}
+
+pub(super) fn warn_if_terminating(session: &mut Session<'_>, object: &Object) {
+    if object.is_terminating() {
+        let name = object.name();
+        session.warn(&format!(
+            "Detected changes to resource {name} which is currently being deleted."
+        ));
+    }
 }
 
 /// The object as apply would leave it, computed by a server-side dry run.

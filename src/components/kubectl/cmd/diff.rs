@@ -40,15 +40,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DiffFlags) -> Result<(), Fa
     if flags.prune {
         return Err(Failure::not_modelled("diff --prune"));
     }
-    if flags.selector.is_given() {
-        return Err(Failure::not_modelled("diff --selector"));
-    }
     flags.server.validate()?;
     if flags.show_managed_fields {
         session.show_managed_fields();
     }
 
-    let (found, failures) = flags.files.manifests(session, None)?;
+    let (found, failures) = flags.files.manifests(session, flags.selector.get())?;
     Failure::aggregate(failures)?;
     let diffs =
         session.try_each(&found, |session, manifest| live_and_merged(session, flags, manifest))?;

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use podlab_model::{Meta, json_text, yaml};
+use podlab_model::{Meta, yaml};
 
 use super::apply::LAST_APPLIED;
 use crate::failure::Failure;
@@ -33,11 +33,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LastAppliedFlags) -> Result
     let found = flags.targets.query().fetch_targets(session, &flags.args)?;
     for item in &found.items {
         let applied = item.object.annotation(LAST_APPLIED);
-        let Some(value) = applied.and_then(|text| serde_json::from_str::<Value>(text).ok()) else {
-            continue;
-        };
+        let Some(text) = applied else { continue };
+        let value: Value = serde_json::from_str(text).map_err(Failure::from_error)?;
         session.out(&match output {
-            "json" => json_text::pretty(&value).trim_end().to_owned() + "\n",
+            "json" => format!("{value:#}\n"),
             _ => yaml::write(&value),
         });
     }

@@ -39,6 +39,7 @@ pub(crate) mod plugin;
 pub(crate) mod port_forward;
 mod ports;
 pub(crate) mod proxy;
+mod prune;
 pub(crate) mod raw;
 pub(crate) mod record;
 pub(crate) mod replace;

@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
 use podlab_model::fields::{FieldSet, PathElement};
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
-use super::apply::{ApplyFlags, FIELD_MANAGER as CLIENT_SIDE_MANAGER, LAST_APPLIED};
+use super::apply::{self, ApplyFlags, FIELD_MANAGER as CLIENT_SIDE_MANAGER, LAST_APPLIED};
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::json::text_at;
@@ -63,15 +63,29 @@ pub(crate) fn validate_flags(flags: &ApplyFlags) -> Result<(), Failure> {
     flags.server.validate()?;
 
     let is_server_side = flags.server.server_side;
-    if is_server_side && flags.dry_run.parse()? == DryRun::Client {
-        let message = "--dry-run=client doesn't work with --server-side (did you mean \
-            --dry-run=server instead?)";
-        return Err(Failure::client(message));
-    }
-    if is_server_side && flags.force {
-        return Err(Failure::client("--force cannot be used with --server-side"));
-    }
-    Ok(())
+    let dry_run = flags.dry_run.parse()?;
+    let has_selector = flags.selector.non_empty().is_some();
+
+    let message = if is_server_side && dry_run == DryRun::Client {
+        "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)"
+    } else if is_server_side && flags.force {
+        "--force cannot be used with --server-side"
+    } else if dry_run == DryRun::Server && flags.force {
+        "--dry-run=server cannot be used with --force"
+    } else if flags.all && has_selector {
+        "cannot set --all and --selector at the same time"
+    } else if flags.prune && flags.force {
+        "--force cannot be used with --prune"
+    } else if flags.prune && !flags.all && !has_selector {
+        "all resources selected for prune without explicitly passing --all. To prune all \
+         resources, pass the --all flag. If you did not mean to prune all resources, specify a \
+         label selector"
+    } else if flags.prune && is_server_side {
+        "--prune is in alpha and doesn't currently work on objects created by server-side apply"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::client(message))
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
@@ -90,8 +104,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
     let applied = session.each(&manifests, &mut failures, |session, manifest| {
         Ok((manifest.kind, apply_one(session, &options, manifest)?))
     })?;
-    print_all(session, &options, applied)?;
-    Failure::aggregate(failures)
+    Failure::aggregate(failures)?;
+    print_all(session, &options, applied)
 }
 
 fn print_all(
@@ -117,16 +131,14 @@ fn apply_one(
 ) -> Result<Object, Failure> {
     if manifest.name.is_empty() {
         let prefix = text_at(&manifest.value, "/metadata/generateName");
-        return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
+        return Err(Failure::client(match prefix {
+            "" => "resource name may not be empty".to_owned(),
+            prefix => format!("from {prefix}: cannot use generate name with apply"),
+        }));
     }
 
     let mut object = send(session, options, manifest)?;
-    if object.is_terminating() {
-        let name = format!("{}/{}", manifest.kind.plural(), manifest.name);
-        session.warn(&format!(
-            "Detected changes to resource {name} which is currently being deleted."
-        ));
-    }
+    apply::warn_if_terminating(session, &object);
 
     if options.dry_run == DryRun::None && migrate_ownership(session, options, manifest, &object)? {
         // Apply again to remove fields that client-side apply had set and the manifest omits.
