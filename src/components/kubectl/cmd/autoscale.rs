@@ -4,12 +4,13 @@
 
 use serde_json::{Value, json};
 
-use podlab_model::Kind;
+use podlab_model::{Kind, Quantity};
 
 use super::create::{CreateFlags, submit_as};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::manifests::FileFlags;
+use crate::output::DryRun;
 use crate::resources::Query;
 use crate::session::Session;
 
@@ -52,6 +53,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
 
     let metrics = metrics(flags)?;
     let found = Query::files(&flags.files).fetch_targets(session, &flags.args)?;
+    if found.items.is_empty() && found.failures.is_empty() {
+        return Err(Failure::client("no objects passed to autoscale"));
+    }
+
+    let operation =
+        if flags.create.dry_run.parse()? == DryRun::Client { "created" } else { "autoscaled" };
     for item in &found.items {
         let key = item.object.key();
         if !key.kind.info().subresources.contains(&"scale") {
@@ -78,14 +85,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
         let value = json!({"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
             "metadata": {"name": name}, "spec": spec});
 
-        submit_as(
-            session,
-            &flags.create,
-            Kind::HorizontalPodAutoscaler,
-            value,
-            None,
-            "autoscaled",
-        )?;
+        submit_as(session, &flags.create, Kind::HorizontalPodAutoscaler, value, None, operation)?;
     }
 
     Failure::aggregate(found.failures.clone())
@@ -96,21 +96,36 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
 fn metrics(flags: &AutoscaleFlags) -> Result<Vec<Value>, Failure> {
     let mut metrics = Vec::new();
     if let Some(percent) = flags.cpu_percent.filter(|percent| *percent > 0) {
+        if flags.cpu.non_empty().is_some() {
+            return Err(Failure::client("--cpu-percent and --cpu are mutually exclusive"));
+        }
         metrics.push(utilization("cpu", percent));
     }
-    for (resource, target) in [("cpu", &flags.cpu), ("memory", &flags.memory)] {
-        let Some(text) = target.non_empty() else { continue };
-        metrics.push(match text.strip_suffix('%') {
-            Some(percent) => match percent.parse::<i64>() {
-                Ok(percent) if percent > 0 => utilization(resource, percent),
-                _ => return Err(Failure::client(format!("invalid {resource} target: {text}"))),
-            },
-            None => {
-                resource_metric(resource, json!({"type": "AverageValue", "averageValue": text}))
-            }
-        });
+
+    for (resource, target, unit) in [("cpu", &flags.cpu, "m"), ("memory", &flags.memory, "Mi")] {
+        if let Some(text) = target.non_empty() {
+            metrics.push(parse_metric(resource, text.trim(), unit)?);
+        }
     }
     Ok(metrics)
+}
+
+/// A bare number counts in `unit`. Source: `parseResourceInput`.
+fn parse_metric(resource: &str, text: &str, unit: &str) -> Result<Value, Failure> {
+    if let Some(number) = text.strip_suffix('%') {
+        return match number.parse::<i32>() {
+            Ok(percent) if percent >= 0 => Ok(utilization(resource, percent.into())),
+            _ => Err(Failure::client(format!("invalid percentage value: {number}"))),
+        };
+    }
+
+    let amount = if text.parse::<f64>().is_ok() {
+        Quantity::canonical(&format!("{text}{unit}")).map_err(Failure::from_error)?
+    } else {
+        Quantity::canonical(text)
+            .map_err(|_| Failure::client(format!("invalid resource {resource} value: {text}")))?
+    };
+    Ok(resource_metric(resource, json!({"type": "AverageValue", "averageValue": amount})))
 }
 
 fn utilization(resource: &str, percent: i64) -> Value {

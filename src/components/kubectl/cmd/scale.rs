@@ -48,10 +48,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ScaleFlags) -> Result<(), F
 
     let found = flags.targets.query().fetch_targets(session, &flags.args)?;
     if found.items.is_empty() {
-        let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
-        return Err(Failure::client(
-            format!("no objects passed to scale {}", why.join(", ")).trim_end(),
-        ));
+        Failure::aggregate(found.failures.clone())?;
+        return Err(Failure::client("no objects passed to scale"));
+    }
+    if found.items.len() > 1 && flags.resource_version.non_empty().is_some() {
+        return Err(Failure::client("cannot use --resource-version with multiple resources"));
     }
 
     session.try_each(&found.items, |session, item| {

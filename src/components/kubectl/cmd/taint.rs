@@ -61,6 +61,25 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
         return Err(Failure::client(message));
     }
 
+    let undoes = |gone: &&Taint| {
+        added
+            .iter()
+            .any(|new| new.key == gone.key && (gone.effect.is_empty() || new.effect == gone.effect))
+    };
+    let both: Vec<String> =
+        removed.iter().filter(undoes).map(|gone| format!("{}={}", gone.key, gone.effect)).collect();
+    if !both.is_empty() {
+        return Err(Failure::client(format!(
+            "can not both modify and remove the following taint(s) in the same command: {}",
+            both.join(", ")
+        )));
+    }
+    if flags.all && flags.selector.non_empty().is_some() {
+        return Err(Failure::client(
+            "setting 'all' parameter with a non empty selector is prohibited",
+        ));
+    }
+
     let selects_many = flags.all || flags.selector.is_given();
     if names.is_empty() && !selects_many {
         return Err(Failure::client(

@@ -97,7 +97,7 @@ pub(super) fn roll_back(
 
     let dry_run = flags.dry_run.parse()?;
     if dry_run == DryRun::Client {
-        return Ok(pod_template(&template_of(target)?));
+        return Ok(format!("will roll back to {}", pod_template(&template_of(target)?)));
     }
     if with_revision(set, target) == printed::value(set) {
         return Ok(format!(

@@ -16,12 +16,15 @@ use podlab_printers::manifest as printed;
 use podlab_printers::tabwriter::{Spacing, align};
 
 use super::controller_revision;
-use super::revision::{Workload, WorkloadFlags, fetch_targets, revisions};
+use super::revision::{Workload, WorkloadFlags, fetch_targets, revisions, wanted_revision};
+use crate::cmd::change;
 use crate::cmd::record::CHANGE_CAUSE;
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::output::{self, OutputFlag};
 use crate::session::Session;
+
+const UNKNOWN_REVISION: &str = "unable to find the specified revision";
 
 flags! {
     pub(crate) struct HistoryFlags {
@@ -32,20 +35,20 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(), Failure> {
+    let wanted = wanted_revision(flags.revision)?;
     let found = fetch_targets(session, &flags.workloads)?;
     Failure::aggregate(found.failures.clone())?;
-    let wanted = flags.revision.unwrap_or(0);
-    if wanted < 0 {
-        return Err(Failure::client(format!("revision must be a positive integer: {wanted}")));
-    }
 
     let format = flags.output.format()?;
     for item in &found.items {
         let history = history(session, &item.object)?;
         if !format.is_human() {
-            for (_, revision) in
-                history.iter().filter(|(number, _)| wanted == 0 || **number == wanted)
-            {
+            if wanted > 0 && !history.contains_key(&wanted) {
+                return Err(Failure::client(UNKNOWN_REVISION));
+            }
+            let shown = history.iter().filter(|(number, _)| wanted == 0 || **number == wanted);
+            for (index, (_, revision)) in shown.enumerate() {
+                change::separate_documents(session, &format, index);
                 output::print(session, &format, revision.kind, &revision.value)?;
             }
             continue;
@@ -56,7 +59,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(),
             "\nNo rollout history found.".to_owned()
         } else if wanted > 0 {
             let Some(revision) = history.get(&wanted) else {
-                return Err(Failure::client("unable to find the specified revision"));
+                return Err(Failure::client(UNKNOWN_REVISION));
             };
             format!("with revision #{wanted}\n{}", pod_template(&revision.template))
         } else {

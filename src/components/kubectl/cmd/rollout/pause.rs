@@ -8,7 +8,7 @@ use podlab_model::apps::Deployment;
 use podlab_printers::manifest as printed;
 
 use super::RestartFlags;
-use super::revision::fetch_targets;
+use super::revision::{fetch_targets, report_if_empty};
 use crate::failure::Failure;
 use crate::output;
 use crate::session::Session;
@@ -35,6 +35,8 @@ fn set_paused(
     };
 
     let found = fetch_targets(session, &flags.workloads)?;
+    report_if_empty(session, &found);
+
     let mut failures = found.failures.clone();
     let format = flags.change.output.format()?;
     let patcher = flags.change.patcher()?;

@@ -8,7 +8,7 @@ use podlab_model::Object;
 use podlab_model::time::time;
 use podlab_printers::manifest as printed;
 
-use super::revision::{Workload, WorkloadFlags, fetch_targets};
+use super::revision::{Workload, WorkloadFlags, fetch_targets, report_if_empty};
 use crate::cmd::change::ChangeFlags;
 use crate::failure::Failure;
 use crate::flags::flags;
@@ -27,6 +27,8 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &RestartFlags) -> Result<(), Failure> {
     let found = fetch_targets(session, &flags.workloads)?;
+    report_if_empty(session, &found);
+
     let mut failures = found.failures.clone();
     let format = flags.change.output.format()?;
     let patcher = flags.change.patcher()?;

@@ -43,6 +43,24 @@ pub(super) fn fetch_targets(
     flags.query().fetch_once(session, &selection)
 }
 
+/// For the commands that say so when they have nothing to work on.
+pub(super) fn report_if_empty(session: &mut Session<'_>, found: &FetchResult) {
+    if found.items.is_empty() && found.failures.is_empty() {
+        let namespace = session.namespace();
+        session.err_line(&format!("No resources found in {namespace} namespace."));
+    }
+}
+
+/// The value of `--revision`; zero if it is not given.
+pub(super) fn wanted_revision(flag: Option<i64>) -> Result<i64, Failure> {
+    match flag.unwrap_or(0) {
+        wanted @ ..0 => {
+            Err(Failure::client(format!("revision must be a positive integer: {wanted}")))
+        }
+        wanted => Ok(wanted),
+    }
+}
+
 /// A workload that supports rollouts.
 pub(super) enum Workload<'o> {
     /// Its revisions are ReplicaSets.

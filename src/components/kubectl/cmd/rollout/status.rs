@@ -7,7 +7,9 @@ use podlab_engine::SimDuration;
 use podlab_model::apps::{DaemonSet, Deployment, StatefulSet};
 use podlab_model::{Meta, Object};
 
-use super::revision::{Workload, WorkloadFlags, fetch_targets, revision_number};
+use super::revision::{
+    Workload, WorkloadFlags, fetch_targets, report_if_empty, revision_number, wanted_revision,
+};
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::journal::{Arrival, Handle};
@@ -26,12 +28,10 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &StatusFlags) -> Result<(), Failure> {
+    wanted_revision(flags.revision)?;
     let found = fetch_targets(session, &flags.workloads)?;
     Failure::aggregate(found.failures.clone())?;
-    if found.items.is_empty() {
-        let namespace = session.namespace();
-        session.err_line(&format!("No resources found in {namespace} namespace."));
-    }
+    report_if_empty(session, &found);
 
     for item in &found.items {
         Workload::from_object(&item.object, UNSUPPORTED_KIND)?;
