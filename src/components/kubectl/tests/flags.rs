@@ -291,8 +291,8 @@ fn a_real_flag_that_podlab_lacks_is_named() {
          deployment.apps/web created\n"
     );
     assert_eq!(
-        console.run("label deploy/web a=b --record"),
-        "error: kubectl label --record is not modelled by podlab\n[exit 1]\n"
+        console.run("apply -f web.yaml --subresource=status"),
+        "error: kubectl apply --subresource is not modelled by podlab\n[exit 1]\n"
     );
     assert_eq!(
         console.run("auth reconcile -f roles.yaml"),
