@@ -9,7 +9,7 @@ use podlab_model::{Kind, json_error};
 /// `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32`.
 #[must_use]
 pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
-    if let Some(base64_error) = json_error::describe_base64(&error.message) {
+    if let Some(base64_error) = base64_error(error) {
         return base64_error;
     }
     if error.path.is_empty() && !error.message.starts_with("invalid type") {
@@ -23,6 +23,14 @@ pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
         "json: cannot unmarshal {found} into Go struct field {}.{path} of type {expected}",
         enclosing_struct(kind, &path)
     )
+}
+
+/// Go's message, if the error is about a field of bytes that is not base64.
+pub(super) fn base64_error(error: &DecodeError) -> Option<String> {
+    let is_from_go = error.message.starts_with("illegal base64 data");
+    is_from_go
+        .then(|| error.message.clone())
+        .or_else(|| json_error::describe_base64(&error.message))
 }
 
 /// The message of the unstructured converter, which strategic merge patches go through:

@@ -39,16 +39,78 @@ pub fn decode(value: Value, unknown: &mut Vec<String>) -> Result<Object, DecodeE
     Object::from_value(known, value, unknown)
 }
 
-/// Go skips line breaks in base64, and both kustomize and the tool `base64` write them.
-pub(crate) fn join_base64_lines(kind: Kind, object: &mut Value) {
-    let field = match kind {
-        Kind::Secret => "data",
-        Kind::ConfigMap => "binaryData",
-        _ => return,
-    };
-    for (_, value) in object.get_mut(field).and_then(Value::as_object_mut).into_iter().flatten() {
-        if let Value::String(text) = value {
-            text.retain(|letter| !matches!(letter, '\r' | '\n'));
+/// Rewrites the fields of bytes in the one form that the typed objects accept. Go is more lenient:
+/// it skips line breaks, which both kustomize and the tool `base64` write, and ignores spare bits.
+///
+/// # Errors
+/// With Go's message, for the first field that is not base64.
+pub(crate) fn normalize_base64(kind: Kind, object: &mut Value) -> Result<(), DecodeError> {
+    let path: &[&str] = match kind {
+        Kind::Secret => &["data", "*"],
+        Kind::ConfigMap => &["binaryData", "*"],
+        Kind::CertificateSigningRequest => &["spec", "request"],
+        Kind::MutatingWebhookConfiguration | Kind::ValidatingWebhookConfiguration => {
+            &["webhooks", "*", "clientConfig", "caBundle"]
         }
+        _ => return Ok(()),
+    };
+    normalize_at(path, object).map_err(|offset| DecodeError {
+        path: path.iter().take_while(|part| **part != "*").copied().collect::<Vec<_>>().join("."),
+        message: format!("illegal base64 data at input byte {offset}"),
+    })
+}
+
+/// In `path`, `*` stands for every member. A value of another type is left for the decoder to refuse.
+fn normalize_at(path: &[&str], value: &mut Value) -> Result<(), usize> {
+    match (path, value) {
+        ([], Value::String(text)) => {
+            *text = canonical_base64(text)?;
+            Ok(())
+        }
+        (["*", rest @ ..], Value::Array(items)) => {
+            items.iter_mut().try_for_each(|item| normalize_at(rest, item))
+        }
+        (["*", rest @ ..], Value::Object(fields)) => {
+            fields.values_mut().try_for_each(|field| normalize_at(rest, field))
+        }
+        ([name, rest @ ..], Value::Object(fields)) => {
+            fields.get_mut(*name).map_or(Ok(()), |field| normalize_at(rest, field))
+        }
+        _ => Ok(()),
     }
+}
+
+/// The error is the offset that Go names. Source: `decodeQuantum` in Go's `encoding/base64`.
+fn canonical_base64(text: &str) -> Result<String, usize> {
+    const ALPHABET: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
+    let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');
+    let mut rest =
+        text.bytes().enumerate().filter(|(_, byte)| !matches!(byte, b'\r' | b'\n')).peekable();
+    let mut letters = String::with_capacity(text.len());
+    while let Some((_, byte)) = rest.next_if(|(_, byte)| is_letter(*byte)) {
+        letters.push(char::from(byte));
+    }
+
+    // The last group of four is filled up with `=`.
+    let in_group = letters.len() % 4;
+    let (padding, spare_bits) = match (in_group, rest.next()) {
+        (0, None) => return Ok(letters),
+        (_, None) => return Err(text.len() - in_group),
+        (2, Some((_, b'='))) => match rest.next() {
+            Some((_, b'=')) => ("==", 4),
+            Some((offset, _)) => return Err(offset - 1),
+            None => return Err(text.len()),
+        },
+        (3, Some((_, b'='))) => ("=", 2),
+        (_, Some((offset, _))) => return Err(offset),
+    };
+    if let Some((offset, _)) = rest.next() {
+        return Err(offset);
+    }
+
+    let last = letters.pop();
+    let last = ALPHABET.iter().position(|letter| Some(char::from(*letter)) == last);
+    letters.extend(last.map(|value| char::from(ALPHABET[(value >> spare_bits) << spare_bits])));
+    Ok(letters + padding)
 }

@@ -103,7 +103,7 @@ macro_rules! objects {
                 if !kind.info().also.is_empty() {
                     to_stored(kind, &mut value);
                 }
-                crate::decode::join_base64_lines(kind, &mut value);
+                crate::decode::normalize_base64(kind, &mut value)?;
                 Ok(match kind {
                     $(Kind::$kind => Self::$kind(Arc::new(read::<$type>(value, unknown)?)),)+
                     Kind::Custom(kind) => CustomObject::from_value(kind, value, unknown)?.into(),

@@ -8,7 +8,7 @@ use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
 use podlab_model::decode::DecodeError;
 use podlab_model::patch::{self, PatchError, Schema};
-use podlab_model::{Kind, Object, json_error, ordered_json, zero_value};
+use podlab_model::{Kind, Object, ordered_json, zero_value};
 use podlab_printers::manifest;
 use serde_json::{Map, Value};
 
@@ -213,7 +213,7 @@ fn decode_error(
     old: &Object,
 ) -> Box<Status> {
     if type_ == PatchType::Strategic {
-        if let Some(detail) = json_error::describe_base64(&error.message) {
+        if let Some(detail) = go_json::base64_error(error) {
             return invalid_patch(patch, &format!("error decoding from json: {detail}"));
         }
         return invalid_patch(patch, &go_json::conversion_error(error));
