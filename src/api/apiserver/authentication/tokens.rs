@@ -27,6 +27,9 @@ const TTL_SECONDS_MIN: i64 = 600;
 const DEFAULT_TTL_SECONDS: i64 = 3600;
 const TTL_SECONDS_MAX: i64 = 1 << 32;
 
+/// How long after its deletion an object still backs a token. Source: `jwt.DefaultLeeway`.
+const LEEWAY_SECONDS: i64 = 60;
+
 const PRIVATE_CLAIM: &str = "kubernetes.io";
 const EXTRA_PREFIX: &str = "authentication.kubernetes.io/";
 
@@ -41,9 +44,14 @@ pub(crate) enum TokenError {
         "[invalid bearer token, token audiences {given} is invalid for the target audiences {wanted}]"
     )]
     WrongAudience { given: String, wanted: String },
-    /// The account or the bound object is gone.
+    /// The bound object is gone.
     #[error("[invalid bearer token, service account token has been invalidated]")]
     Invalidated,
+    #[error("[invalid bearer token, serviceaccounts \"{0}\" not found]")]
+    NoAccount(String),
+    /// An object that the token names has changed since the token was issued.
+    #[error("[invalid bearer token, {0}]")]
+    Outdated(String),
 }
 
 /// Signs and verifies tokens with the cluster's key.
@@ -166,7 +174,7 @@ impl Tokens {
             });
         }
 
-        Ok((user_from_claims(&claims, store)?, matched))
+        Ok((user_from_claims(&claims, store, seconds)?, matched))
     }
 }
 
@@ -305,23 +313,38 @@ fn add_extra(user: &mut User, key: &str, value: &str) {
 }
 
 /// Fails unless the account and the bound object still exist with the same UIDs.
-fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, TokenError> {
+fn user_from_claims(
+    claims: &Value,
+    store: &Store<Stored>,
+    seconds: i64,
+) -> Result<User, TokenError> {
     let private = &claims[PRIVATE_CLAIM];
     let namespace = text(&private["namespace"]);
     let name = text(&private["serviceaccount"]["name"]);
-    let uid = private["serviceaccount"]["uid"].as_str().map(str::to_owned).or_else(|| {
-        // A token from a node has no UID; it is of the account that existed when it was issued.
-        let account = find(Kind::ServiceAccount, &namespace, &name, store).ok()?;
-        let created = account.meta().creation_timestamp.as_ref()?.0.as_second();
-        (created <= claims["iat"].as_i64()?).then(|| account.uid().to_owned())
-    });
-    let uid = uid.unwrap_or_default();
-
-    let still_exists = |kind: Kind, name: &str, uid: &str| {
-        find(kind, &namespace, name, store).is_ok_and(|object| object.uid() == uid)
+    let is_deleted = |object: &Object| {
+        let deleted = object.meta().deletion_timestamp.as_ref().map(|at| at.0.as_second());
+        deleted.is_some_and(|deleted| deleted < seconds - LEEWAY_SECONDS)
     };
-    if !still_exists(Kind::ServiceAccount, &name, &uid) {
-        return Err(TokenError::Invalidated);
+
+    let account = find_account(&namespace, &name, store)?;
+    let uid = account.uid();
+    match private["serviceaccount"]["uid"].as_str() {
+        Some(claimed) if claimed == uid => {}
+        Some(claimed) => {
+            let text = format!("service account UID ({uid}) does not match claim ({claimed})");
+            return Err(TokenError::Outdated(text));
+        }
+        // A token from a node has no UID; it is of the account that existed when it was issued.
+        None => {
+            let created = account.meta().creation_timestamp.as_ref().map(|at| at.0.as_second());
+            if created > claims["iat"].as_i64() {
+                return Err(TokenError::Invalidated);
+            }
+        }
+    }
+    if is_deleted(&account) {
+        let text = format!("service account {namespace}/{name} has been deleted");
+        return Err(TokenError::Outdated(text));
     }
 
     let mut user = User { uid: uid.into(), ..service_account::user(&namespace, &name) };
@@ -334,8 +357,19 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Token
         }
         // A Pod-bound token names the node but is not bound to it.
         let is_binding = field != "node" || private["pod"].is_null();
-        if is_binding && !still_exists(kind, &name, &uid) {
-            return Err(TokenError::Invalidated);
+        if is_binding {
+            let Ok(object) = find(kind, &namespace, &name, store) else {
+                return Err(TokenError::Invalidated);
+            };
+            if object.uid() != uid {
+                return Err(TokenError::Outdated(format!(
+                    "{field} UID ({}) does not match service account {field} ref claim ({uid})",
+                    object.uid()
+                )));
+            }
+            if is_deleted(&object) {
+                return Err(TokenError::Invalidated);
+            }
         }
         if field != "secret" {
             add_extra(&mut user, &format!("{field}-name"), &name);
@@ -353,17 +387,30 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
     let secret = find(Kind::Secret, namespace, secret, store).ok();
     let secret =
         secret.as_ref().and_then(Secret::of).filter(|secret| !secret.metadata.is_terminating());
-    let stored = secret.and_then(|secret| secret.data.as_ref()?.get("token"));
+    let Some(secret) = secret else {
+        return Err(TokenError::Outdated("Token has been invalidated".to_owned()));
+    };
+    let stored = secret.data.as_ref().and_then(|data| data.get("token"));
     if stored.is_none_or(|stored| stored.0 != token.as_bytes()) {
-        return Err(TokenError::Invalidated);
+        return Err(TokenError::Outdated("Token does not match server's copy".to_owned()));
     }
 
-    let account = find(Kind::ServiceAccount, namespace, name, store).ok();
-    if account.is_none_or(|account| account.uid() != uid) {
-        return Err(TokenError::Invalidated);
+    let account = find_account(namespace, name, store)?;
+    if account.meta().deletion_timestamp.is_some() {
+        let text = format!("ServiceAccount {namespace}/{name} has been deleted");
+        return Err(TokenError::Outdated(text));
+    }
+    if account.uid() != uid {
+        let text = format!("ServiceAccount UID ({}) does not match claim ({uid})", account.uid());
+        return Err(TokenError::Outdated(text));
     }
 
     Ok(User { uid: uid.into(), ..service_account::user(namespace, name) })
+}
+
+fn find_account(namespace: &str, name: &str, store: &Store<Stored>) -> Result<Object, TokenError> {
+    let account = find(Kind::ServiceAccount, namespace, name, store).ok();
+    account.ok_or_else(|| TokenError::NoAccount(name.to_owned()))
 }
 
 /// `["a" "b"]`, as Go prints lists.
