@@ -93,11 +93,14 @@ impl Kernel<'_> {
             // A script: as on Linux, all that follows the interpreter is a single argument.
             let line = text.split(|byte| *byte == b'\n').next().unwrap_or_default();
             let line = String::from_utf8_lossy(line).into_owned();
-            let interpreter = line.strip_prefix("#!").ok_or(Errno::ExecFormat)?.trim();
-            let (program, argument) = interpreter.split_once(' ').unwrap_or((interpreter, ""));
+            // Only blanks and tabs are space here, so a carriage return is part of the last word.
+            let blanks = [' ', '\t'];
+            let interpreter = line.strip_prefix("#!").map(|rest| rest.trim_matches(blanks));
+            let interpreter = interpreter.filter(|it| !it.is_empty()).ok_or(Errno::ExecFormat)?;
+            let (program, argument) = interpreter.split_once(blanks).unwrap_or((interpreter, ""));
             let mut next = vec![program.to_owned()];
-            if !argument.trim().is_empty() {
-                next.push(argument.trim().to_owned());
+            if !argument.is_empty() {
+                next.push(argument.trim_start_matches(blanks).to_owned());
             }
             next.push(if name.contains('/') { name.clone() } else { file });
             next.extend_from_slice(&argv[1..]);

@@ -313,6 +313,14 @@ impl Kernel<'_> {
         let command = match found {
             Ok(command) => command,
             Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
+            // The script is there, and the program of its `#!` line is not.
+            Err(Errno::NotFound)
+                if config.argv.first().is_some_and(|name| {
+                    self.find_executable(id, user, &cwd, search, name).is_ok()
+                }) =>
+            {
+                failing_exec_command(config.argv.as_slice().into(), Errno::NotFound)
+            }
             Err(error) => {
                 let reason =
                     start_error_message(config.argv.first().map_or("", String::as_str), error);
