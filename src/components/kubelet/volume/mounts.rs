@@ -68,7 +68,12 @@ impl Mounter<'_> {
                 "{uid}/{}/subpath/{}-{}-{index}",
                 mount.name, self.container.name, self.attempt
             );
-            source = self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), scope)?;
+            source = self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), scope).ok_or_else(|| {
+                ConfigError::Invalid(format!(
+                    "failed to create subPath directory for volumeMount \"{}\" of container \"{}\"",
+                    mount.name, self.container.name
+                ))
+            })?;
         } else if !sub_path.is_empty() {
             create_sub_path(&source, &sub_path, scope);
         }
@@ -85,19 +90,15 @@ impl Mounter<'_> {
         sub_path: &str,
         copy: &VolumeHandle,
         scope: &mut Scope<'_, '_>,
-    ) -> Result<MountSource, ConfigError> {
+    ) -> Option<MountSource> {
         if !scope.volumes.snapshot_sub_path(mounted, sub_path, copy, scope.machine) {
-            let message = format!(
-                "failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"",
-                self.container.name
-            );
-            return Err(ConfigError::Invalid(message));
+            return None;
         }
 
         if !self.volumes.copies.contains(copy) {
             self.volumes.copies.push(copy.clone());
         }
-        Ok(MountSource::Volume(copy.clone()))
+        Some(MountSource::Volume(copy.clone()))
     }
 }
 

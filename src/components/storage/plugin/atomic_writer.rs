@@ -105,11 +105,24 @@ fn current_version(root: &Directory) -> Option<&Directory> {
     }
 }
 
-/// A directory that contains only `path` from the current version.
+/// A directory that contains only `path` from the current version. A path that the volume lacks
+/// becomes an empty directory; `None` if a file is in its way. Source: the kubelet's `makeMounts`.
 #[must_use]
 pub fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
     let parts = podlab_machine::fs::path::parts("/", path);
-    let node = current_version(root)?.get(&parts)?.clone();
+    let is_through_link = parts.first().is_some_and(|first| **first == *DATA_LINK);
+    let within = &parts[usize::from(is_through_link)..];
+
+    let mut version = current_version(root)?.clone();
+    if within.is_empty() && !is_through_link {
+        return Some(root.clone());
+    }
+    if !within.is_empty() && version.get(within).is_none() {
+        version.put(within, Node::Directory(Directory::with_mode(0o777))).ok()?;
+    }
+
+    let node =
+        if within.is_empty() { Node::Directory(version) } else { version.get(within)?.clone() };
     let mut copy = Directory::default();
     copy.put(&parts, node).ok()?;
     Some(copy)

@@ -19,6 +19,8 @@ use super::{fs_group, host_path, remote};
 use crate::disks::Disks;
 use crate::volume_spec::VolumeSpec;
 
+const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
+
 /// Sets a claim's volume up.
 ///
 /// # Errors
@@ -83,7 +85,8 @@ pub(crate) fn resolve(
         }
     };
 
-    if claim.metadata.deletion_timestamp.is_some() {
+    // A claim that is only marked for deletion stays usable while its Pods protect it.
+    if claim.metadata.is_terminating() && !claim.metadata.has_finalizer(CLAIM_PROTECTION) {
         return Err(claim_error("PVC is being deleted"));
     }
     let phase =

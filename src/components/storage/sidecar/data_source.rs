@@ -3,9 +3,11 @@
 //! Models `getVolumeContentSource` of `kubernetes-csi/external-provisioner`.
 
 use podlab_machine::fs::Directory;
+use podlab_model::Meta;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec};
 
 use super::Scope;
+use crate::disks::bytes;
 use crate::driver::not_found;
 use crate::snapshot::{self, CONTENT, GROUP, SNAPSHOT, text};
 use crate::volume_spec::VolumeSpec;
@@ -63,6 +65,19 @@ fn of_claim(name: &str, size: u64, mode: &str, scope: &Scope<'_, '_>) -> Result<
         format!("error getting PVC {name} (namespace \"{namespace}\") from api server: persistentvolumeclaim \"{name}\" not found")
     })?;
 
+    if claim.metadata.is_terminating() {
+        return Err(format!("the PVC DataSource {name} is currently being deleted"));
+    }
+
+    // Unlike with a snapshot, the request of the source counts, and not the size of its disk.
+    let requests = claim.spec.as_ref().and_then(|spec| spec.resources.as_ref()?.requests.as_ref());
+    let needed = requests.and_then(|requests| requests.get("storage")).map(bytes);
+    if let Some(needed) = needed.filter(|needed| size < *needed) {
+        return Err(format!(
+            "error, new PVC request must be greater than or equal in size to the specified PVC data source, requested {size} but source is {needed}"
+        ));
+    }
+
     if let Some(own_mode) = claim.spec.as_ref().map(volume_mode).filter(|own| *own != mode) {
         return Err(format!(
             "the source PVC and destination PVCs must have the same volume mode for cloning.  \
@@ -78,12 +93,5 @@ fn of_claim(name: &str, size: u64, mode: &str, scope: &Scope<'_, '_>) -> Result<
         .map(|volume| VolumeSpec::persistent(volume))
         .filter(|one| one.driver() == Some(scope.driver));
     let disk = volume.and_then(|volume| scope.disks.disk(&volume.disk()?));
-    let disk = disk.ok_or("claim in dataSource not bound or invalid")?;
-
-    match disk.capacity.filter(|needed| size < *needed) {
-        Some(needed) => Err(format!(
-            "error, new PVC request must be greater than or equal in size to the specified PVC data source, requested {size} but source is {needed}"
-        )),
-        None => Ok(disk.contents.clone()),
-    }
+    Ok(disk.ok_or("claim in dataSource not bound or invalid")?.contents.clone())
 }

@@ -170,11 +170,13 @@ fn create_volume(
 
     let requested =
         spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()?.get("storage"));
-    let size = driver.round_up(requested.ok_or("the claim requests no storage")?);
+    let requested = requested.ok_or("the claim requests no storage")?;
+    let size = driver.round_up(requested);
     let handle = driver.volume_handle(&name, zone);
     let id = driver.disk(&handle);
     let mut disk = Disk::formatted(id.type_, Some(bytes(&size)), zone);
-    if let Some(contents) = data_source::contents(&spec, bytes(&size), scope)? {
+    // The source is checked before the driver has rounded the size up.
+    if let Some(contents) = data_source::contents(&spec, bytes(requested), scope)? {
         disk.contents = contents;
     }
     scope.disks.create(id, disk);
