@@ -13,6 +13,8 @@ use crate::pod::sandbox::PodSandbox;
 use crate::shared::{Requester, Scope};
 use crate::trace_path::full_name;
 
+const USER_AGENT: &str = "kube-lifecycle/1.36";
+
 /// A hook that is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HookRun {
@@ -83,11 +85,22 @@ pub fn port_number(port: &IntOrString, container: &Container) -> Option<u16> {
     u16::try_from(number).ok().filter(|number| *number > 0)
 }
 
-/// The request of an `httpGet` action of a hook or probe.
-pub(crate) fn http_request(get: &HTTPGetAction, port: u16) -> HttpRequest {
-    let mut request = HttpRequest::get(port, get.path.as_deref().unwrap_or("/"));
+/// The request of an `httpGet` action of a hook or probe. Source: `pkg/probe/http/request.go`.
+pub(crate) fn http_request(get: &HTTPGetAction, port: u16, user_agent: &str) -> HttpRequest {
+    let path = get.path.as_deref().unwrap_or("/");
+    let slash = if path.starts_with('/') { "" } else { "/" };
+    let mut request = HttpRequest::get(port, &[slash, path].concat());
+
     let headers = get.http_headers.iter().flatten();
     request.headers = headers.map(|header| (header.name.clone(), header.value.clone())).collect();
+    // The action can replace these two, or remove them with an empty value.
+    for (name, default) in [("User-Agent", user_agent), ("Accept", "*/*")] {
+        match request.header(name) {
+            None => request.headers.push((name.to_owned(), default.to_owned())),
+            Some("") => request.headers.retain(|(own, _)| !own.eq_ignore_ascii_case(name)),
+            Some(_) => {}
+        }
+    }
     request
 }
 
@@ -133,7 +146,7 @@ impl<'a> Hook<'a> {
 
         if let Some(get) = &self.handler.http_get {
             let port = port_number(&get.port, self.container)?;
-            let request = http_request(get, port);
+            let request = http_request(get, port, USER_AGENT);
             let socket = sandbox?.connect(get.host.as_deref(), port, Some(request), scope);
             scope.shared.owners.sockets.insert(socket, requester);
             return Some(HookRun::Http(socket));

@@ -7,6 +7,7 @@ pub mod control_plane;
 pub(crate) mod prober;
 mod redirect;
 pub(crate) mod result;
+mod scheme;
 pub(crate) mod target;
 
 use podlab_engine::{SimDuration, SimTime};

@@ -15,7 +15,7 @@ use podlab_model::{LazyPodStatus, Pod};
 use super::control_plane::{self, Reply};
 use super::redirect::{REDIRECTS_MAX, Redirect};
 use super::target::Target;
-use super::{Attempt, ProbeKind, ProbeResult, ProbeWorker, result, seconds, timer_number};
+use super::{Attempt, ProbeKind, ProbeResult, ProbeWorker, result, scheme, seconds, timer_number};
 use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
 use crate::pod::sandbox::PodSandbox;
@@ -155,9 +155,17 @@ impl<'a> Prober<'a> {
         let Some(target) = self.target(kind) else { return Verdict::Unchanged };
         if let MachineEventKind::SocketDone { outcome: SocketOutcome::Answered(response), .. } =
             event
-            && let Some(redirect) = Redirect::of(response, target)
         {
-            return self.follow(kind, target, redirect, scope);
+            // A redirect may have led to the other scheme.
+            let is_first = self.worker(kind).is_some_and(|worker| worker.redirects == 0);
+            if is_first
+                && let Some(failure) = scheme::mismatch(target, response, self.pod, scope.machine)
+            {
+                return self.on_result(kind, failure, scope);
+            }
+            if let Some(redirect) = Redirect::of(response, target) {
+                return self.follow(kind, target, redirect, scope);
+            }
         }
         let Some(result) = result::of_event(target, event) else { return Verdict::Unchanged };
 

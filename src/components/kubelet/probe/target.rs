@@ -147,8 +147,7 @@ fn send_get(
     sandbox: PodSandbox,
     scope: &mut Scope<'_, '_>,
 ) -> SocketId {
-    let mut request = http_request(get, port);
-    request.headers.push(("User-Agent".to_owned(), USER_AGENT.to_owned()));
+    let mut request = http_request(get, port, USER_AGENT);
     request.from = Some(scope.shared.config.address);
     sandbox.connect(get.host.as_deref(), port, Some(request), scope)
 }
