@@ -103,7 +103,8 @@ pub(super) const ROWS: &[Row] = &[
         "probes",
         Simplified,
         "exec, HTTP, TCP and gRPC probes run. A gRPC probe is one request with the state in its \
-         body, and an HTTPS probe is sent as HTTP. The first liveness probe runs when its initial \
+         body. An HTTPS probe needs a server with a certificate; a stand-in, a webhook, a program \
+         with --secure-port and a port that ends in 443 count as one. The first liveness probe runs when its initial \
          delay ends, not at the next tick of its period.",
     ),
     row("Pod", "ephemeral containers", Modelled, ""),
@@ -221,8 +222,9 @@ pub(super) const ROWS: &[Row] = &[
         "RuntimeClass",
         "all fields",
         Simplified,
-        "Overhead and scheduling constraints are added to Pods. All handlers run containers in \
-         the same way.",
+        "Overhead and scheduling constraints are added to Pods. A node has the handler runc, \
+         those with a table in its /etc/containerd/config.toml, and any that is the value of a \
+         label of its pool. All handlers run containers in the same way.",
     ),
     row("PriorityClass", "all fields", Modelled, ""),
 ];

@@ -11,6 +11,7 @@ mod parts;
 pub mod pleg;
 pub mod recovery;
 pub mod restart_policy;
+mod runtime_class;
 pub mod sandbox;
 pub mod start;
 pub mod sync;

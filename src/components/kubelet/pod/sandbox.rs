@@ -11,7 +11,7 @@ use podlab_model::core::ContainerPort;
 use podlab_model::resources::is_too_small_for_sandbox;
 use podlab_model::{Meta, Pod};
 
-use crate::pod::dns;
+use crate::pod::{dns, runtime_class};
 use crate::shared::{PodNumber, Scope};
 use crate::trace_path::TracePath;
 
@@ -209,7 +209,11 @@ impl<'a> SandboxBuilder<'a> {
     ///
     /// # Errors
     /// The message of the runtime or of the network plugin. Nothing is left behind.
-    pub(super) fn run(&self, scope: &mut Scope<'_, '_>) -> Result<(SandboxId, IpAddr), String> {
+    pub(super) fn run(
+        &self,
+        handler: &str,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<(SandboxId, IpAddr), String> {
         let now = scope.now();
         let cause = scope.ctx.record("run sandbox", TracePath::of(self.pod), "");
         if is_too_small_for_sandbox(&self.pod.spec) {
@@ -219,6 +223,14 @@ impl<'a> SandboxBuilder<'a> {
         let config = self.config(scope)?;
         let id =
             scope.machine.run_sandbox(now, config, cause).map_err(|error| error.to_string())?;
+
+        if !runtime_class::is_configured(handler, scope) {
+            scope.machine.remove_sandbox(now, id, cause);
+            return Err(format!(
+                "rpc error: code = Unknown desc = unable to get OCI runtime for sandbox \"{id}\": \
+                 no runtime for \"{handler}\" is configured"
+            ));
+        }
 
         match self.address(scope) {
             Ok(ip) => {

@@ -9,6 +9,7 @@ use podlab_engine::SimDuration;
 use crate::container::slot::{ContainerSlot, Role};
 use crate::node::conditions::network_error;
 use crate::pod::grace;
+use crate::pod::runtime_class;
 use crate::pod::sandbox::SandboxBuilder;
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
@@ -160,7 +161,13 @@ impl PodWorker {
     }
 
     pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
-        match SandboxBuilder::new(&self.pod).run(scope) {
+        // `on_object` comes back here when the RuntimeClass has been read.
+        let Some(handler) = runtime_class::handler(self.number, &self.pod, scope).transpose()
+        else {
+            return;
+        };
+
+        match handler.and_then(|handler| SandboxBuilder::new(&self.pod).run(&handler, scope)) {
             Ok((id, ip)) => {
                 self.sandboxes().set(id, ip, scope);
                 scope.shared.pleg.mark(self.number, scope.ctx);
@@ -314,6 +321,7 @@ impl PodWorker {
     pub fn on_object(&mut self, scope: &mut Scope<'_, '_>) {
         match (self.stage, self.activity.clone()) {
             (Stage::Sync, Activity::Mounting) if self.step_at.is_none() => self.try_mount(scope),
+            (Stage::Sync, Activity::Sandbox) if self.step_at.is_none() => self.make_sandbox(scope),
             (Stage::Sync, Activity::Container(slot, Step::ReadingPullSecrets)) => {
                 self.activity = Activity::Idle;
                 if !self.begin_container(slot, scope) {
