@@ -9,6 +9,7 @@ use podlab_model::resources::pod_requests;
 use podlab_model::{Meta, Pod};
 
 use super::worker::{PodWorker, Stage};
+use crate::backoff::Backoff;
 use crate::container::ephemeral;
 use crate::eviction::local_storage;
 use crate::resources::admission::Room;
@@ -27,6 +28,9 @@ impl PodWorker {
             || (!self.pod.metadata.shares_common(&pod.metadata)
                 && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
 
+        if spec_changed {
+            self.reset_back_offs(&pod);
+        }
         self.pod = pod;
         ephemeral::add_slots(&self.pod, &mut self.slots);
         if spec_changed {
@@ -56,6 +60,17 @@ impl PodWorker {
 
         let in_api = Arc::clone(&self.pod.status);
         self.status_manager().reconcile_readiness(&in_api, scope);
+    }
+
+    /// A back-off belongs to an image, so one that has been corrected is tried at once. Source:
+    /// `GetBackoffKey` in `pkg/kubelet/kuberuntime`, and `pullImage` in `pkg/kubelet/images`.
+    fn reset_back_offs(&mut self, updated: &Pod) {
+        for slot in &mut self.slots {
+            if slot.spec(&self.pod).image != slot.spec(updated).image {
+                slot.pull_backoff = Backoff::default();
+                slot.restart_backoff = Backoff::default();
+            }
+        }
     }
 
     /// Allocates the resources of a pending resize, or reports why the node refuses them.
