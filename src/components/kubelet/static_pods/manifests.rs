@@ -157,10 +157,10 @@ impl Kubelet {
             manifests.iter().map(|manifest| static_pods::from_manifest(manifest, &scope)).collect()
         };
 
-        // A changed manifest has another UID, so its old Pod ends like that of a deleted one.
+        // The old Pod of a changed manifest ends like that of a deleted one.
         let mut gone = Vec::new();
         for worker in self.workers().filter(|worker| is_live_static_pod(worker)) {
-            if !wanted.iter().any(|pod| pod.metadata.uid() == worker.pod.metadata.uid()) {
+            if !wanted.iter().any(|pod| static_pods::is_same_manifest(pod, &worker.pod)) {
                 gone.push(worker.number);
             }
         }
@@ -280,6 +280,9 @@ pub fn read(name: &str, bytes: &[u8]) -> Result<Arc<Pod>, String> {
                 ));
             }
         }
+    }
+    if let Some(resource) = static_pods::references::first(&pod.spec) {
+        return Err(format!("static pods may not reference {resource}"));
     }
     Ok(pod)
 }

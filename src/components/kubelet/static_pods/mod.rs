@@ -3,6 +3,7 @@
 //! Models `pkg/kubelet/config/common.go` and `pkg/kubelet/pod/mirror_client.go`.
 
 pub mod manifests;
+mod references;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -55,6 +56,18 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
         ..Toleration::default()
     });
     Arc::new(pod)
+}
+
+/// Whether two results of [`from_manifest`] come from the same manifest. The UID covers only the spec.
+fn is_same_manifest(one: &Pod, two: &Pod) -> bool {
+    let annotations = |pod: &Pod| {
+        let mut annotations = pod.metadata.common().annotations.clone()?;
+        annotations.remove(SEEN_ANNOTATION);
+        Some(annotations)
+    };
+    one.metadata.uid() == two.metadata.uid()
+        && one.metadata.has_same_labels(&two.metadata)
+        && annotations(one) == annotations(two)
 }
 
 /// A hash of 32 hexadecimal digits.

@@ -1,0 +1,55 @@
+//! The objects of the API that a static Pod must not refer to, since it has to run without the API.
+//!
+//! Source: `HasAPIObjectReference` in `pkg/api/pod/util.go`.
+
+use podlab_model::core::{PodSpec, Volume};
+
+/// The resource of the first reference, as the kubelet's error names it.
+pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
+    let containers = || spec.init_containers.iter().flatten().chain(&spec.containers);
+    let whole = || containers().flat_map(|container| container.env_from.iter().flatten());
+    let single = || {
+        let variables = containers().flat_map(|container| container.env.iter().flatten());
+        variables.filter_map(|variable| variable.value_from.as_ref())
+    };
+    let volumes = || spec.volumes.iter().flatten();
+    let projections = || {
+        let projected = volumes().filter_map(|volume| volume.projected.as_ref());
+        projected.flat_map(|projected| projected.sources.iter().flatten())
+    };
+
+    let has_account = spec.service_account_name.as_ref().is_some_and(|name| !name.is_empty());
+    let has_secret = spec.image_pull_secrets.as_ref().is_some_and(|names| !names.is_empty())
+        || whole().any(|source| source.secret_ref.is_some())
+        || single().any(|source| source.secret_key_ref.is_some())
+        || volumes().any(|volume| volume.secret.is_some())
+        || projections().any(|source| source.secret.is_some());
+    let has_config_map = whole().any(|source| source.config_map_ref.is_some())
+        || single().any(|source| source.config_map_key_ref.is_some())
+        || volumes().any(|volume| volume.config_map.is_some())
+        || projections().any(|source| source.config_map.is_some());
+    let has_claim = spec.resource_claims.as_ref().is_some_and(|claims| !claims.is_empty());
+
+    let found = first_present([
+        (has_account, "serviceaccounts"),
+        (has_secret, "secrets"),
+        (has_config_map, "configmaps"),
+        (has_claim, "resourceclaims"),
+    ]);
+    found.or_else(|| volumes().find_map(of_volume))
+}
+
+fn of_volume(volume: &Volume) -> Option<&'static str> {
+    let mut projections = volume.projected.iter().flat_map(|it| it.sources.iter().flatten());
+    let has_token = projections.any(|source| source.service_account_token.is_some());
+    first_present([
+        (volume.csi.is_some(), "csidrivers (via CSI volumes)"),
+        (volume.persistent_volume_claim.is_some(), "persistentvolumeclaims"),
+        (volume.ephemeral.is_some(), "persistentvolumeclaims (via ephemeral volumes)"),
+        (has_token, "serviceaccounts (via projected volumes)"),
+    ])
+}
+
+fn first_present(references: [(bool, &'static str); 4]) -> Option<&'static str> {
+    references.into_iter().find_map(|(is_present, resource)| is_present.then_some(resource))
+}
