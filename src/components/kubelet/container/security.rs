@@ -62,9 +62,7 @@ impl<'a> Security<'a> {
         let image = self.container.image.as_deref().unwrap_or_default();
         let info = machine.image_status(image).ok().flatten();
         match info.as_ref().and_then(|info| info.user.split(':').next()).unwrap_or_default() {
-            "" | "0" | "root" => {
-                Some("container has runAsNonRoot and image will run as root".to_owned())
-            }
+            "" | "0" => Some("container has runAsNonRoot and image will run as root".to_owned()),
             // The kubelet does not read the image's `/etc/passwd`, so a name could be root's.
             name if name.parse::<u32>().is_err() => Some(format!(
                 "container has runAsNonRoot and image has non-numeric user ({name}), cannot verify user is non-root"

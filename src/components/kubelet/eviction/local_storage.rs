@@ -49,7 +49,8 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
             .filter(|volume| !volume.options.in_memory)
             .map_or(0, |volume| volume.used());
         let most = Quantity::parse(&limit.0).map_or(i64::MAX, Quantity::value);
-        exceeds(used, most).then(|| {
+        // A limit of 0 is none.
+        (most > 0 && exceeds(used, most)).then(|| {
             format!(
                 "Usage of EmptyDir volume \"{}\" exceeds the limit \"{}\". ",
                 volume.name, limit.0
@@ -68,9 +69,10 @@ fn whole_pod(worker: &PodWorker, machine: &Machine) -> Option<String> {
 }
 
 fn container(worker: &PodWorker, machine: &Machine) -> Option<String> {
-    worker.slots.iter().find_map(|slot| {
+    // The limits of init containers and sidecars count only towards that of the Pod.
+    worker.slots.iter().filter(|slot| !slot.is_init()).find_map(|slot| {
         let spec = slot.spec(&worker.pod);
-        let limit = storage_limit(spec)?;
+        let limit = storage_limit(spec).filter(|limit| limit.value() > 0)?;
         let used = slot.current.map_or(0, |id| machine.container_usage(id).disk_bytes);
         exceeds(used, limit.value()).then(|| {
             format!(

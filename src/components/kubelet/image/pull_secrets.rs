@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
+use base64::engine::general_purpose::STANDARD_NO_PAD;
 use serde_json::Value;
 
 use podlab_machine::fs::Directory;
@@ -61,8 +61,15 @@ fn lookup(number: PodNumber, pod: &Pod, name: &str, scope: &mut Scope<'_, '_>) -
     scope.shared.objects.lookup(number, Kind::Secret, pod.metadata.namespace(), name, scope.ctx)
 }
 
+/// A Secret of another type is ignored without a word, even if it has the right key.
 fn read(secret: &Secret) -> Vec<Credentials> {
-    parse(json_in_secret(secret, ".dockerconfigjson"), json_in_secret(secret, ".dockercfg"))
+    match secret.type_.as_deref() {
+        Some("kubernetes.io/dockerconfigjson") => {
+            parse(json_in_secret(secret, ".dockerconfigjson"), None)
+        }
+        Some("kubernetes.io/dockercfg") => parse(None, json_in_secret(secret, ".dockercfg")),
+        _ => Vec::new(),
+    }
 }
 
 /// `None` if the key is missing or holds no JSON.
@@ -87,9 +94,10 @@ fn parse(config_json: Option<Value>, dockercfg: Option<Value>) -> Vec<Credential
 }
 
 fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
-    let (username, password) = match (entry["username"].as_str(), entry["password"].as_str()) {
-        (Some(username), Some(password)) => (username.to_owned(), password.to_owned()),
-        _ => decode_auth(entry["auth"].as_str()?)?,
+    // `auth` takes precedence over the two fields.
+    let (username, password) = match entry["auth"].as_str().filter(|auth| !auth.is_empty()) {
+        Some(auth) => decode_auth(auth)?,
+        None => (entry["username"].as_str()?.to_owned(), entry["password"].as_str()?.to_owned()),
     };
 
     let host = registry.trim_start_matches("https://").trim_start_matches("http://");
@@ -103,9 +111,11 @@ fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
     })
 }
 
-/// The field `auth` is `username:password` in Base64.
+/// The field `auth` is `username:password` in Base64, with or without padding.
 fn decode_auth(auth: &str) -> Option<(String, String)> {
-    let decoded = String::from_utf8(STANDARD.decode(auth).ok()?).ok()?;
+    let decoded =
+        String::from_utf8(STANDARD_NO_PAD.decode(auth.trim_end().trim_end_matches('=')).ok()?)
+            .ok()?;
     let (username, password) = decoded.split_once(':')?;
     Some((username.to_owned(), password.to_owned()))
 }

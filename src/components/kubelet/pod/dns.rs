@@ -57,7 +57,10 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
     let domain = &config.cluster_domain;
     let own = [pod.metadata.namespace(), ".svc.", domain].concat();
     let mut searches = vec![own, ["svc.", domain].concat(), domain.to_string()];
-    searches.extend(config.host_dns.searches.iter().cloned());
+    if domain.is_empty() {
+        searches.clear();
+    }
+    add_new(&mut searches, config.host_dns.searches.iter().cloned());
     DnsConfig { nameservers: vec![server], searches, options: vec![NDOTS.to_owned()] }
 }
 
@@ -71,9 +74,9 @@ fn merge(dns: &mut DnsConfig, custom: &PodDNSConfig) {
     for option in custom.options.iter().flatten() {
         let name = option.name.as_deref().unwrap_or_default();
         dns.options.retain(|known| known.split(':').next() != Some(name));
-        dns.options.push(match &option.value {
+        dns.options.push(match option.value.as_deref() {
+            None | Some("") => name.to_owned(),
             Some(value) => format!("{name}:{value}"),
-            None => name.to_owned(),
         });
     }
 }

@@ -45,12 +45,17 @@ impl GracePeriod<'_> {
         (requested < before?).then_some(requested)
     }
 
-    /// The period of the deletion, or of the eviction, or of the spec; at least one second.
+    /// The shorter period of deletion and eviction, or else that of the spec; at least one second.
     fn requested(&self) -> u64 {
         let of_deletion = self.pod.metadata.common().deletion_grace_period_seconds;
         let of_deletion = of_deletion.map(|grace| grace.max(0) as u64);
         let of_termination = self.termination.and_then(|termination| termination.grace);
-        of_deletion.or(of_termination).unwrap_or_else(|| of_spec(self.pod)).max(1)
+        of_deletion
+            .into_iter()
+            .chain(of_termination)
+            .min()
+            .unwrap_or_else(|| of_spec(self.pod))
+            .max(1)
     }
 
     /// Sets the time by which an evicted Pod has to be gone.

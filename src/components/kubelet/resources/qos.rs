@@ -3,7 +3,7 @@
 //! Models `pkg/kubelet/qos/policy.go`.
 
 use podlab_model::core::Container;
-use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::resources::{QosClass, is_sidecar, qos_class};
 use podlab_model::{Pod, Quantity};
 
 use crate::container::config::request_of;
@@ -15,6 +15,10 @@ const NODE_CRITICAL: i32 = 2_000_001_000;
 /// `SystemCriticalPriority`.
 pub const SYSTEM_CRITICAL: i32 = 2_000_000_000;
 
+fn memory_request(container: &Container) -> u64 {
+    request_of(container.resources.as_ref(), "memory").map_or(0, Quantity::value).max(0) as u64
+}
+
 /// The `oom_score_adj` of a container.
 #[must_use]
 pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 {
@@ -23,9 +27,12 @@ pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 
         QosClass::Guaranteed => -997,
         QosClass::BestEffort => 1000,
         QosClass::Burstable => {
-            let request = request_of(container.resources.as_ref(), "memory")
-                .map_or(0, Quantity::value)
-                .max(0) as u64;
+            let mut request = memory_request(container);
+            // A sidecar is killed no sooner than any of the containers that it serves.
+            if is_sidecar(container) && !pod.spec.containers.contains(container) {
+                let least = pod.spec.containers.iter().map(memory_request).min();
+                request = request.max(least.unwrap_or(0));
+            }
 
             // The more of the node's memory a container requests, the later it is killed. It stays
             // between the other two classes.

@@ -28,15 +28,12 @@ pub fn of(runtime: &ContainerStatus, exit: &Exit, spec: &Container, machine: &Ma
 }
 
 fn log_tail(runtime: &ContainerStatus, machine: &Machine) -> String {
-    let mut lines = Vec::new();
-    let mut bytes = 0;
-    for line in machine.logs(runtime.id).rev().take(LOG_LINES_MAX) {
-        bytes += line.text.len() + 1;
-        if bytes > LOG_BYTES_MAX {
-            break;
-        }
-        lines.push(format!("{}{}", line.text, line.ending()));
-    }
+    let newest = machine.logs(runtime.id).rev().take(LOG_LINES_MAX);
+    let mut lines: Vec<String> =
+        newest.map(|line| format!("{}{}", line.text, line.ending())).collect();
     lines.reverse();
-    lines.concat()
+
+    // The cut may fall within a line.
+    let bytes = lines.concat().into_bytes();
+    String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(LOG_BYTES_MAX)..]).into_owned()
 }
