@@ -3,3 +3,162 @@
 use insta::assert_snapshot;
 
 use super::run;
+
+#[test]
+fn a_carriage_return_belongs_to_the_name_of_the_interpreter() {
+    assert_snapshot!(run(r##"
+kubectl run p --image=nginx
+sleep 30
+kubectl exec p -- sh -c 'printf "#!/bin/sh\r\necho hi\r\n" > /dos; printf "#!/bin/sh\t-e\necho hi\n" > /tab; chmod +x /dos /tab'
+kubectl exec p -- /tab
+kubectl exec p -- /dos 2>&1 | head -1
+"##), @r#"
+    pod/p created
+    hi
+    exec /dos: no such file or directory
+    "#);
+}
+
+#[test]
+fn a_corrected_image_is_pulled_without_the_old_back_off() {
+    assert_snapshot!(run(r#"
+kubectl run p --image=ngnix
+sleep 200
+kubectl set image pod/p p=nginx
+sleep 15
+kubectl get pods --no-headers | awk '{print $1, $3}'
+"#), @r#"
+    pod/p created
+    pod/p image updated
+    p Running
+    "#);
+}
+
+#[test]
+fn a_probe_needs_the_scheme_of_its_server_but_no_leading_slash() {
+    assert_snapshot!(run(r#"
+probe() {
+  kubectl run $1 --image=$2 --override-type=strategic --overrides='{"spec":{"containers":[{"name":"'$1'","readinessProbe":{"httpGet":{"port":80,'$3'}}}]}}'
+}
+probe plain nginx '"scheme":"HTTPS"'
+probe relative nginx '"path":"index.html"'
+sleep 40
+kubectl get pods --no-headers | awk '{print $1, $2}'
+kubectl get events | grep -o 'http: server.*' | sort -u
+"#), @r#"
+    pod/plain created
+    pod/relative created
+    plain 0/1
+    relative 1/1
+    http: server gave HTTP response to HTTPS client
+    "#);
+}
+
+#[test]
+fn a_sandbox_needs_the_handler_of_its_runtime_class() {
+    assert_snapshot!(run(r#"
+for handler in runc runsc; do
+  printf 'apiVersion: node.k8s.io/v1\nkind: RuntimeClass\nmetadata: {name: %s}\nhandler: %s\n' $handler $handler | kubectl create -f -
+  kubectl run $handler --image=nginx --overrides='{"spec":{"runtimeClassName":"'$handler'"}}'
+done
+sleep 30
+kubectl get pods --no-headers | awk '{print $1, $3}'
+kubectl get events | grep -o 'no runtime for.*' | sort -u
+node=$(kubectl get pod runsc -o jsonpath='{.spec.nodeName}')
+echo '[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runsc]' |
+  ssh $node 'mkdir -p /etc/containerd; cat >> /etc/containerd/config.toml'
+sleep 40
+kubectl get pods --no-headers | awk '{print $1, $3}'
+"#), @r#"
+    runtimeclass.node.k8s.io/runc created
+    pod/runc created
+    runtimeclass.node.k8s.io/runsc created
+    pod/runsc created
+    runc Running
+    runsc ContainerCreating
+    no runtime for "runsc" is configured
+    runc Running
+    runsc Running
+    "#);
+}
+
+#[test]
+fn a_static_pod_follows_its_labels_and_may_not_refer_to_the_api() {
+    assert_snapshot!(run(r#"
+kubectl run s --image=nginx -l v=old --dry-run=client -o yaml | ssh node-1 'cat > /etc/kubernetes/manifests/s.yaml'
+sleep 30
+ssh node-1 sed -i s/old/new/ /etc/kubernetes/manifests/s.yaml
+sleep 60
+kubectl get pods -l v=new --no-headers | awk '{print $1, $3}'
+ssh node-1 "sed -i 's/^spec:/spec:\n  serviceAccountName: default/' /etc/kubernetes/manifests/s.yaml"
+sleep 60
+kubectl get pods
+ssh node-1 journalctl -u kubelet | grep -o 'static pods may not reference [a-z]*' | sort -u
+"#), @r#"
+    s-node-1 Running
+    No resources found in default namespace.
+    static pods may not reference serviceaccounts
+    "#);
+}
+
+#[test]
+fn a_sub_path_that_is_no_key_becomes_a_directory() {
+    assert_snapshot!(run(r#"
+kubectl create configmap c --from-literal=a=1
+kubectl create -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: {name: p}
+spec:
+  volumes: [{name: v, configMap: {name: c}}]
+  containers:
+  - name: c
+    image: nginx
+    volumeMounts: [{name: v, mountPath: /b, subPath: b}, {name: v, mountPath: /a, subPath: ..data/a}]
+END
+sleep 30
+kubectl exec p -- sh -c 'test -d /b && ls -A /b && cat /a && echo'
+"#), @r#"
+    configmap/c created
+    pod/p created
+    1
+    "#);
+}
+
+#[test]
+fn a_token_says_why_its_account_does_not_back_it() {
+    assert_snapshot!(run(r#"
+kubectl create serviceaccount robot
+token=$(kubectl create token robot)
+review() {
+  printf 'apiVersion: authentication.k8s.io/v1\nkind: TokenReview\nspec: {token: %s}\n' "$token" |
+    kubectl create -f - -o jsonpath='{.status.error}{"\n"}' | sed 's/([^)]*)/(UID)/g'
+}
+kubectl delete serviceaccount robot > /dev/null; review
+kubectl create serviceaccount robot; review
+"#), @r#"
+    serviceaccount/robot created
+    [invalid bearer token, serviceaccounts "robot" not found]
+    serviceaccount/robot created
+    [invalid bearer token, service account UID (UID) does not match claim (UID)]
+    "#);
+}
+
+#[test]
+fn bytes_that_are_not_base64_are_refused_with_the_offset_of_go() {
+    assert_snapshot!(run(r#"
+for value in hunter2 YQ= YQ==YQ== YR==; do
+  echo "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {p: '$value'}}" | tr -d '\n' |
+    sed 's/^/---\n/' | kubectl create -f - 2>&1 | sed 's/.*Secret: //'
+done
+kubectl get secret s -o jsonpath='{.data.p}{"\n"}'
+kubectl patch secret s -p '{"data":{"p":"hunter2"}}' 2>&1 | grep -o 'error decoding.*'
+"#), @r#"
+    illegal base64 data at input byte 4
+    illegal base64 data at input byte 3
+    illegal base64 data at input byte 4
+    secret/s created
+    YQ==
+    error decoding from json: illegal base64 data at input byte 4
+    "#);
+}
