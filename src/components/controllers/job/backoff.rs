@@ -4,30 +4,63 @@
 
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime, Sort};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Source: `DefaultJobPodFailureBackOff`, `MaxJobPodFailureBackOff`.
 const INITIAL: SimDuration = SimDuration::from_secs(10);
 const MAX: SimDuration = SimDuration::from_secs(600);
 
+/// When the Pods of one Job have ended since its last success. It outlives the Pods, so deleting
+/// one does not shorten the back-off. Source: `backoffStore`.
+#[derive(Clone, Debug, Default)]
+pub(super) struct BackoffRecord(
+    /// By the UID of the Pod.
+    SortedMap<Arc<str>, End>,
+);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct End {
+    at: SimTime,
+    succeeded: bool,
+}
+
+impl BackoffRecord {
+    /// Adds the finished Pods that are still to be counted, and returns [`next_try`].
+    pub(super) fn observe(&mut self, tracked: &[Arc<Pod>]) -> Option<SimTime> {
+        for pod in tracked {
+            self.0.entry(pod.metadata.shared_uid()).or_insert_with(|| End::of(pod));
+        }
+        if let Some(success) = self.0.values().filter(|end| end.succeeded).max().copied() {
+            self.0.retain(|_, end| *end > success);
+        }
+        after(self.0.values().copied().collect())
+    }
+}
+
+impl End {
+    fn of(pod: &Pod) -> Self {
+        let at = finished_at(pod).unwrap_or_else(|| pod.metadata.created_at());
+        Self { at, succeeded: pod.has_phase(PodPhase::Succeeded) }
+    }
+}
+
 /// The earliest time for the next Pod: the back-off after the last failure, which doubles with each
 /// failure since the last success.
 #[must_use]
 pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
-    let mut ends: Vec<(SimTime, bool)> = finished
-        .iter()
-        .filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded))))
-        .collect();
+    after(finished.iter().map(|pod| End::of(pod)).collect())
+}
+
+fn after(mut ends: Vec<End>) -> Option<SimTime> {
     ends.stable_sort();
 
     // A success resets the back-off.
-    let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();
+    let failures = ends.iter().rev().take_while(|end| !end.succeeded).count();
     if failures == 0 {
         return None;
     }
-    let (last, _) = *ends.last()?;
-    Some(last + wait(i32::try_from(failures).unwrap_or(i32::MAX)))
+    Some(ends.last()?.at + wait(i32::try_from(failures).unwrap_or(i32::MAX)))
 }
 
 /// The back-off after this many failures.
@@ -39,10 +72,11 @@ pub fn wait(failures: i32) -> SimDuration {
     }
 }
 
-/// When the last container of a Pod terminated. If none did, the time of the deletion request.
+/// When the last container of a Pod terminated. If one has not, when the Pod ceased to be ready, or
+/// else when its deletion was requested. Source: `getFinishedTime`.
 #[must_use]
 pub fn finished_at(pod: &Pod) -> Option<SimTime> {
-    let ends = pod.container_statuses().iter().filter_map(|status| {
+    let ends = pod.container_statuses().iter().map(|status| {
         let ended = status.state.as_ref()?.terminated.as_ref()?;
         Some(time::sim_time(ended.finished_at.as_ref()?.0))
     });
@@ -56,8 +90,13 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
     let deleted =
         meta.deletion_timestamp.as_ref().map(|at| time::sim_time(at.0).saturating_sub(grace));
 
-    let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
-    ends.max().or(deleted).or_else(|| condition.map(|at| time::sim_time(at.0)))
+    let not_ready = pod
+        .condition("Ready")
+        .filter(|ready| ready.status == "False")
+        .and_then(|ready| ready.last_transition_time.as_ref())
+        .map(|at| time::sim_time(at.0));
+    let ends: Option<Vec<SimTime>> = ends.collect();
+    ends.into_iter().flatten().max().or(not_ready).or(deleted)
 }
 
 #[cfg(test)]

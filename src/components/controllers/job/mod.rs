@@ -24,7 +24,7 @@ use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason,
     Recorder, Verb, Verdict,
 };
-use podlab_engine::SortedMap;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 use serde_json::json;
@@ -35,8 +35,9 @@ use super::controller_ref::{
 };
 use super::expectations::Expectations;
 use crate::keys::key_of;
+use backoff::BackoffRecord;
 use pod_counts::PodCounts;
-use sync::{CREATE, DELETE, STATUS, Sync, UNTRACK};
+use sync::{CREATE, DELETE, Obstacles, STATUS, Sync, UNTRACK};
 
 pub use rollout_status::rollout_status;
 
@@ -51,6 +52,7 @@ pub struct JobController {
     expectations: Expectations,
     syncs: SortedMap<ObjectKey, Sync>,
     orphans: Orphans,
+    backoffs: SortedMap<ObjectKey, BackoffRecord>,
 }
 
 impl Controller for JobController {
@@ -68,6 +70,7 @@ impl Controller for JobController {
             job => {
                 if delta.is_removal() {
                     self.expectations.forget(&job.key());
+                    self.backoffs.remove(&job.key());
                     // The finalizers of its Pods must be removed.
                     for pod in
                         caches.controlled_by::<Pod>(job.meta().uid()).filter(|pod| is_tracked(pod))
@@ -98,6 +101,7 @@ impl Controller for JobController {
             || job.metadata.is_terminating()
             || is_managed_elsewhere(job)
         {
+            self.backoffs.remove(key);
             return Plan::none();
         }
 
@@ -113,10 +117,14 @@ impl Controller for JobController {
 
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
 
-        // Open expectations only stop creations and deletions. Finished Pods are counted all the
-        // same.
-        let may_manage = self.expectations.satisfied(key, ctx.now);
-        let (sync, plan) = Sync::begin(job, counts, plan, may_manage, &mut self.expectations, ctx);
+        let terminating =
+            pods.claimed.iter().filter(|pod| pod.metadata.is_terminating() && !pod.is_terminal());
+        let obstacles = Obstacles {
+            has_expectations: !self.expectations.satisfied(key, ctx.now),
+            next_try: self.backoffs.entry(key.clone()).or_default().observe(&counts.tracked),
+            terminating: terminating.cloned().collect(),
+        };
+        let (sync, plan) = Sync::begin(job, counts, plan, &obstacles, &mut self.expectations, ctx);
         sync.report_surplus(recorder, ctx);
         self.syncs.insert(key.clone(), sync);
         plan
@@ -180,6 +188,11 @@ impl Controller for JobController {
         let requeue_after = sync.requeue_after;
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
+    }
+
+    /// Source: `DefaultJobApiBackOff`, `MaxJobApiBackOff`.
+    fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
+        Some((SimDuration::from_secs(1), SimDuration::from_secs(60)))
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -12,6 +12,8 @@ use crate::pod_template::PodTemplate;
 
 /// The environment variable with the completion index. Source: `completionIndexEnvName`.
 const INDEX_VARIABLE: &str = "JOB_COMPLETION_INDEX";
+/// The API server cuts a longer `generateName`. Source: `MaxGeneratedNameLength`.
+const NAME_PREFIX_MAX: usize = 58;
 
 /// A new Pod of the Job. `index` is its completion index; `carried` are annotations with the
 /// earlier failures of that index.
@@ -37,7 +39,7 @@ fn set_index(job: &Job, pod: &mut Pod, index: i32) {
     let text = index.to_string();
     pod.metadata.make_mut().annotations.get_or_insert_default().insert(INDEX.into(), text.clone());
     pod.metadata.make_mut().labels.get_or_insert_default().insert(INDEX.into(), text);
-    pod.metadata.make_mut().generate_name = Some(format!("{}-{index}-", job.metadata.name()));
+    pod.metadata.make_mut().generate_name = Some(name_prefix(job.metadata.name(), index));
 
     // With a headless Service, the predictable host name lets the Pods of a Job find each other.
     let spec = pod.spec_mut();
@@ -56,6 +58,13 @@ fn set_index(job: &Job, pod: &mut Pod, index: i32) {
             variables.push(variable.clone());
         }
     }
+}
+
+/// `JOB-INDEX-`. A long name of a Job is cut, never the index. Source: `podGenerateNameWithIndex`.
+fn name_prefix(job: &str, index: i32) -> String {
+    let suffix = format!("-{index}-");
+    let room = NAME_PREFIX_MAX.saturating_sub(suffix.len());
+    format!("{}{suffix}", job.get(..room).unwrap_or(job))
 }
 
 pub(super) fn template(job: &Job) -> Option<PodTemplate> {

@@ -9,7 +9,7 @@ use podlab_model::{Meta, Object, Pod, time};
 
 use super::conditions::{self, Ending};
 use super::pod_counts::{PodCounts, replaces_only_failed};
-use super::{backoff, indexes, pods, policies, untrack};
+use super::{indexes, pods, policies, untrack};
 use crate::calls::status_update;
 use crate::expectations::Expectations;
 use crate::pod_control::PodControl;
@@ -32,6 +32,15 @@ enum SuspensionChange {
     Resumed,
 }
 
+/// What keeps a sync from creating the Pods that are missing.
+pub(super) struct Obstacles {
+    /// The cache lacks Pods that were created or deleted. Finished Pods are counted all the same.
+    pub(super) has_expectations: bool,
+    /// The end of the back-off after failed Pods.
+    pub(super) next_try: Option<SimTime>,
+    pub(super) terminating: Vec<Arc<Pod>>,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
     job: Arc<Job>,
@@ -50,7 +59,7 @@ impl Sync {
         job: &Arc<Job>,
         counts: PodCounts,
         mut plan: Plan,
-        may_manage: bool,
+        obstacles: &Obstacles,
         expectations: &mut Expectations,
         ctx: &mut Ctx<'_>,
     ) -> (Self, Plan) {
@@ -67,8 +76,8 @@ impl Sync {
                 .filter(|left| *left > SimDuration::ZERO),
         };
 
-        if may_manage {
-            plan = sync.manage(plan, expectations, ctx);
+        if !obstacles.has_expectations {
+            plan = sync.manage(plan, obstacles, expectations, ctx);
         }
 
         // The status must name a finished Pod before its finalizer is removed: after that the Pod
@@ -84,15 +93,22 @@ impl Sync {
     }
 
     /// Creates missing Pods or deletes surplus ones.
-    fn manage(&mut self, plan: Plan, expectations: &mut Expectations, ctx: &mut Ctx<'_>) -> Plan {
+    fn manage(
+        &mut self,
+        plan: Plan,
+        obstacles: &Obstacles,
+        expectations: &mut Expectations,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let job = Arc::clone(&self.job);
         let Some(spec) = &job.spec else { return plan };
         let active = self.counts.active.len();
 
-        if self.ending.is_some() {
+        // Only the Pods that a failed Job leaves behind count as failed.
+        if self.ending.as_ref().is_some_and(|ending| !ending.succeeded) {
             return self.delete(active, plan, expectations, ctx);
         }
-        if conditions::is_suspended(&job) {
+        if self.ending.is_some() || conditions::is_suspended(&job) {
             return self.delete_active_pods(active, plan, expectations, ctx);
         }
 
@@ -100,7 +116,7 @@ impl Sync {
         let succeeded = self.counts.succeeded(&job);
         let wanted = match spec.completions {
             // Without `completions`, no Pods are added after the first success.
-            None if succeeded > 0 => active.min(parallelism),
+            None if succeeded > 0 => active,
             None => parallelism,
             Some(completions) => {
                 parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0))
@@ -114,20 +130,16 @@ impl Sync {
         }
 
         // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
-        let terminating = if replaces_only_failed(&job) {
-            usize::try_from(self.counts.terminating).unwrap_or(0)
-        } else {
-            0
-        };
-        let missing = wanted.saturating_sub(active + terminating).min(BURST);
+        let terminating: &[Arc<Pod>] =
+            if replaces_only_failed(&job) { &obstacles.terminating } else { &[] };
+        let missing = wanted.saturating_sub(active + terminating.len()).min(BURST);
         if missing == 0 {
             return plan;
         }
 
         // With `backoffLimitPerIndex` each index has a back-off of its own.
         let has_limit_per_index = policies::limit_per_index(&job).is_some();
-        let next_try = backoff::next_try(&self.counts.finished)
-            .filter(|at| *at > ctx.now && !has_limit_per_index);
+        let next_try = obstacles.next_try.filter(|at| *at > ctx.now && !has_limit_per_index);
         if let Some(at) = next_try {
             self.requeue_within(at.since(ctx.now));
             return plan;
@@ -135,7 +147,7 @@ impl Sync {
 
         let Some(template) = pods::template(&job) else { return plan };
         let numbers: Vec<Option<i32>> = if indexes::is_indexed(&job) {
-            self.next_indexes(spec.completions.unwrap_or(0), missing, ctx.now)
+            self.next_indexes(spec.completions.unwrap_or(0), missing, terminating, ctx.now)
                 .into_iter()
                 .map(Some)
                 .collect()
@@ -155,15 +167,21 @@ impl Sync {
         plan.slow_start(self.pods.create(pods, CREATE, expectations, ctx))
     }
 
-    /// The indexes for new Pods, without failed ones and those in back-off.
-    fn next_indexes(&mut self, completions: i32, count: usize, now: SimTime) -> Vec<i32> {
+    /// The indexes for new Pods, without failed ones, those in back-off and those of `terminating`.
+    fn next_indexes(
+        &mut self,
+        completions: i32,
+        count: usize,
+        terminating: &[Arc<Pod>],
+        now: SimTime,
+    ) -> Vec<i32> {
         let failures = &self.counts.index_failures;
         let finished = self.counts.completed.union(&failures.failed);
+        let busy = [self.counts.active.as_slice(), terminating].concat();
 
         // Not all that are missing, which may be billions: enough for `count` besides those that
         // may have to wait.
-        let mut indexes =
-            finished.missing(completions, &self.counts.active, count + failures.retried_len());
+        let mut indexes = finished.missing(completions, &busy, count + failures.retried_len());
         let wait = failures.shortest_wait(&indexes, now);
         indexes.retain(|index| failures.next_try(*index).is_none_or(|at| at <= now));
         indexes.truncate(count);
@@ -187,7 +205,7 @@ impl Sync {
         plan.stage(self.pods.delete(&victims, DELETE, expectations, ctx))
     }
 
-    /// Deletes the Pods of a finished Job; they are counted. Source: `deleteActivePods`.
+    /// Deletes the Pods of a failed Job; they are counted. Source: `deleteActivePods`.
     fn delete(
         &mut self,
         count: usize,
@@ -246,10 +264,7 @@ impl Sync {
         }
 
         let owner = self.pods.owner();
-        if !self.counts.active.is_empty() {
-            let text = "Too many active pods running after completion count reached";
-            recorder.event(ctx, owner, EventType::Warning, "TooManyActivePods", text);
-        }
+
         if self.counts.succeeded(&self.job) > completions {
             let text = "Too many succeeded pods running after completion count reached";
             recorder.event(ctx, owner, EventType::Warning, "TooManySucceededPods", text);
