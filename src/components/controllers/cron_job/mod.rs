@@ -74,7 +74,10 @@ impl Controller for CronJobController {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         if object.kind() == Kind::CronJob {
-            enqueue.add(object.key());
+            match delay_of_new_schedule(delta, enqueue.now) {
+                Some(delay) => enqueue.add_after(object.key(), delay),
+                None => enqueue.add(object.key()),
+            }
             return;
         }
 
@@ -173,6 +176,11 @@ impl Controller for CronJobController {
                 let text = format!("Deleted job {}", call.request.name);
                 recorder.event(ctx, &object, EventType::Normal, "SuccessfulDelete", text);
                 Verdict::Continue
+            }
+            (DELETE, Err(status)) if !status.is(Reason::NotFound) => {
+                let text = format!("Deleted job: {status}");
+                recorder.event(ctx, &object, EventType::Warning, "FailedDelete", text);
+                Verdict::Retry
             }
             (_, Err(status)) if !status.is(Reason::NotFound) => Verdict::Retry,
             _ => Verdict::Continue,
@@ -381,6 +389,21 @@ impl Sync {
             tag: CREATE,
         }])
     }
+}
+
+/// A changed schedule is first looked at when it is next due, so the times that it would have had
+/// start no Job at once. `None` for any other change. Source: `updateCronJob`.
+fn delay_of_new_schedule(delta: &Delta, now: SimTime) -> Option<SimDuration> {
+    let old = delta.old.as_ref()?.get::<CronJob>()?;
+    let new = delta.new.as_ref()?.get::<CronJob>()?;
+    if old.spec.schedule == new.spec.schedule && old.spec.time_zone == new.spec.time_zone {
+        return None;
+    }
+
+    let schedule = Schedule::parse(&new.spec.schedule).ok()?;
+    let zone = time::zone(new.spec.time_zone.as_deref().unwrap_or("UTC"))?;
+    let next = times::upcoming(&ZonedSchedule { schedule: &schedule, zone }, new, now)?;
+    Some(next.since(now) + NEXT_SCHEDULE_DELTA)
 }
 
 /// Jobs in `status.active` that the cache does not have.
