@@ -50,21 +50,38 @@ pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision
     pod
 }
 
-/// Adds the volumes of the claims. They replace volumes with the same name.
+/// The Pod with the labels of its identity; `None` when it has its name as a label. Source:
+/// `identityMatches`, `updateIdentity`.
+pub(super) fn relabelled(pod: &Pod, ordinal: i32) -> Option<Pod> {
+    let name = pod.metadata.name();
+    if pod.metadata.label(well_known::STATEFUL_SET_POD_NAME_LABEL) == Some(name) {
+        return None;
+    }
+
+    let mut pod = pod.clone();
+    let labels = pod.metadata.make_mut().labels.get_or_insert_default();
+    labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name.to_owned());
+    labels.insert(POD_INDEX.into(), ordinal.to_string());
+    Some(pod)
+}
+
+/// Puts the volumes of the claims first. They replace volumes with the same name.
 fn mount(volumes: &mut Vec<Volume>, set: &StatefulSet, claims: &[PersistentVolumeClaim]) {
     let templates = set.spec.iter().flat_map(|spec| spec.volume_claim_templates.iter().flatten());
+    let mut of_claims = Vec::new();
     for (template, claim) in templates.zip(claims) {
         volumes.retain(|volume| volume.name != template.metadata.name());
         let source = PersistentVolumeClaimVolumeSource {
             claim_name: claim.metadata.name().to_owned(),
             read_only: None,
         };
-        volumes.push(Volume {
+        of_claims.push(Volume {
             name: template.metadata.name().to_owned(),
             persistent_volume_claim: Some(source),
             ..Volume::default()
         });
     }
+    volumes.splice(..0, of_claims);
 }
 
 /// The claims of the Pod with this ordinal, in the order of their templates.

@@ -41,6 +41,7 @@ const CREATE: u64 = 3;
 const DELETE: u64 = 4;
 const PRUNE: u64 = 5;
 const OWNER: u64 = 6;
+const UPDATE: u64 = 7;
 
 #[derive(Clone, Debug, Default)]
 pub struct StatefulSetController {
@@ -132,6 +133,10 @@ impl Controller for StatefulSetController {
         // AlreadyExists.
         if !set.metadata.is_terminating() {
             plan = plan.stage(sync.recreated_claims(caches, ctx));
+            for pod in sync.state.relabelled_pods() {
+                let request = ctx.request_with(Verb::Update, pod);
+                plan = plan.stage(vec![Call { request, tag: UPDATE }]);
+            }
             for step in sync.state.steps() {
                 plan = sync.add_step(&step, plan, caches, recorder, ctx);
             }
@@ -160,7 +165,7 @@ impl Controller for StatefulSetController {
             CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
             CLAIM => patch_verdict(outcome),
             CREATE_CLAIM => sync.on_claim(call, outcome, recorder, ctx),
-            CREATE | DELETE => sync.on_pod(call, outcome, recorder, ctx),
+            CREATE | UPDATE | DELETE => sync.on_pod(call, outcome, recorder, ctx),
             _ => Verdict::from_outcome(outcome, Verdict::Continue),
         }
     }
@@ -336,6 +341,14 @@ impl Sync {
                     "Create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {status}"
                 );
                 recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
+
+                if self.state.pods.values().all(|known| known.metadata.name() != pod) {
+                    let text = format!(
+                        "Create Pod {pod} in StatefulSet {set} failed error: failed to create PVC \
+                         {claim}: {status}"
+                    );
+                    recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
+                }
                 Verdict::Retry
             }
         }
@@ -348,7 +361,11 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        let verb = if call.tag == CREATE { "Create" } else { "Delete" };
+        let verb = match call.tag {
+            CREATE => "Create",
+            UPDATE => "Update",
+            _ => "Delete",
+        };
         let name = &call.request.name;
         let set = self.set.metadata.name();
 
@@ -360,6 +377,7 @@ impl Sync {
                 Verdict::Continue
             }
             // The cache was out of date.
+            Err(status) if status.is(Reason::Conflict) => Verdict::Retry,
             Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => {
                 Verdict::Continue
             }
@@ -373,14 +391,13 @@ impl Sync {
     }
 }
 
-/// A Pod of an earlier set of the same name keeps the new set from creating its own, until it is
+/// A foreign Pod with the name `SET-ORDINAL` keeps the set from creating its own, until it is
 /// gone. Kubernetes gets there by retrying the creation; podlab does not retry after AlreadyExists.
 fn enqueue_successor(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let object = delta.object();
-    let Some(owner) = object.controller().filter(|_| delta.is_removal()) else { return };
-
-    if owner.kind == Kind::StatefulSet.name()
-        && let Some(set) = caches.get::<StatefulSet>(object.namespace(), &owner.name)
+    if delta.is_removal()
+        && let Some((parent, _)) = object.name().rsplit_once('-')
+        && let Some(set) = caches.get::<StatefulSet>(object.namespace(), parent)
     {
         enqueue.add(key_of(Kind::StatefulSet, &set.metadata));
     }

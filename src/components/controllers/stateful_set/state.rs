@@ -15,6 +15,7 @@ use super::identity;
 use crate::controller_history::{self, History};
 use crate::deployment::bounds::scaled;
 use crate::replicaset::status::until_available;
+use crate::status_counts::to_i32;
 
 /// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their
 /// events start the next sync.
@@ -154,12 +155,36 @@ impl StatefulSetState {
     /// The Pod to create with this ordinal.
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
-        // Below the partition, even a Pod that is created anew gets the old revision.
-        let keeps_old_revision = !self.is_on_delete() && i64::from(ordinal) < self.partition_end();
-        if keeps_old_revision {
+        if !self.is_on_delete() && i64::from(ordinal) < self.old_revision_end() {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
         identity::pod(&self.set, ordinal, &template_of(&self.set), &self.update)
+    }
+
+    /// Below this ordinal, even a Pod that is created anew gets the old revision. It is the
+    /// partition, or without `rollingUpdate` as far as the update has come. Source:
+    /// `newVersionedStatefulSetPod`.
+    fn old_revision_end(&self) -> i64 {
+        let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
+        if strategy.is_some_and(|strategy| strategy.rolling_update.is_some()) {
+            return self.partition_end();
+        }
+
+        let staying = self.pods.values().filter(|pod| !pod.metadata.is_terminating());
+        let old = staying.filter(|pod| identity::revision(pod) == self.current).count();
+        i64::from(self.start()) + i64::from(to_i32(old))
+    }
+
+    /// The Pods that have lost the label with their name, repaired. With ordered Pods the repair
+    /// stops at the first one that is not available.
+    pub(super) fn relabelled_pods(&self) -> Vec<Pod> {
+        self.pods
+            .iter()
+            .filter(|(ordinal, _)| !self.is_surplus(**ordinal))
+            .take_while(|(_, pod)| !self.is_ordered() || self.is_available(pod))
+            .filter(|(_, pod)| !pod.is_terminal())
+            .filter_map(|(ordinal, pod)| identity::relabelled(pod, *ordinal))
+            .collect()
     }
 
     /// The next steps: one at a time with ordered Pods, all at once with
@@ -204,8 +229,8 @@ impl StatefulSetState {
 
     /// Deletes surplus Pods, highest ordinal first. Returns whether to continue.
     fn scale_down(&self, steps: &mut Vec<Step>) -> bool {
-        let first_unhealthy =
-            self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
+        let first_unavailable =
+            self.pods.iter().find(|(_, pod)| !self.is_available(pod)).map(|(ordinal, _)| *ordinal);
         let surplus = self.pods.iter().rev().filter(|(ordinal, _)| self.is_surplus(**ordinal));
 
         for (ordinal, pod) in surplus {
@@ -216,9 +241,8 @@ impl StatefulSetState {
                 continue;
             }
 
-            // An unavailable Pod blocks the scale-down, unless it is the first unhealthy one
-            // itself.
-            if self.is_ordered() && !self.is_available(pod) && first_unhealthy != Some(*ordinal) {
+            // An unavailable Pod blocks the scale-down, unless it is the first such one.
+            if self.is_ordered() && !self.is_available(pod) && first_unavailable != Some(*ordinal) {
                 return false;
             }
 
