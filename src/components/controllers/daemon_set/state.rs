@@ -17,6 +17,7 @@ use super::node::{self, NodeFit};
 use super::node_groups::{Group, NodeGroups};
 use super::pods;
 use crate::controller_history::REVISION_LABEL;
+use crate::deployment::bounds::scaled;
 use crate::replicaset::status::until_available;
 
 /// The most Pods that one sync creates or deletes. Source: `BurstReplicas`.
@@ -150,10 +151,11 @@ impl DaemonSetState {
 
     fn set_node(&mut self, name: Arc<str>, mut pods: Vec<Arc<Pod>>, caches: &Caches) {
         pods.stable_sort_by_key(|pod| pod.metadata.created_at());
-        let fit = caches
-            .get::<Node>("", &name)
-            .map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
-        let groups = self.groups_of(fit, &pods);
+        let node = caches.get::<Node>("", &name);
+        let fit = node.map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
+        // Pods that are bound to a deleted node are left to the Pod garbage collector.
+        let is_abandoned = node.is_none() && pods.iter().all(|pod| pod.node().is_some());
+        let groups = if is_abandoned { Vec::new() } else { self.groups_of(fit, &pods) };
 
         let nodes = Arc::make_mut(&mut self.nodes);
         let (old_pods, old_groups) =
@@ -186,6 +188,8 @@ impl DaemonSetState {
 
         let memberships = [
             (Group::Desired, is_desired),
+            // With a surge, the replacement does not wait until a deleted Pod is gone.
+            (Group::Missing, is_desired && old.is_none() && new.is_none() && self.allows_surge()),
             (Group::Misscheduled, !is_desired),
             (Group::Scheduled, is_desired),
             (Group::Ready, is_desired && counted.is_ready()),
@@ -310,10 +314,24 @@ impl DaemonSetState {
             }
         }
 
-        // The oldest Pod stays. With a surge a second one is allowed.
-        if self.max_surge() == 0 {
+        // The oldest Pod stays, and a bound one counts as older than any other.
+        running.stable_sort_by_key(|pod| pod.node().is_none());
+        if !self.allows_surge() {
             steps.delete.extend(running.into_iter().skip(1).cloned());
+            return;
         }
+
+        // With a surge, one old Pod may stay beside the new one for as long as it is ready.
+        let (new, old): (Vec<_>, Vec<_>) =
+            running.into_iter().partition(|pod| self.is_updated(pod));
+        let keeps_old = new.is_empty() || old.first().is_some_and(|pod| pod.is_ready());
+        steps.delete.extend(new.into_iter().skip(1).cloned());
+        steps.delete.extend(old.into_iter().skip(usize::from(keeps_old)).cloned());
+    }
+
+    fn allows_surge(&self) -> bool {
+        scaled(self.rolling_update_spec().and_then(|rolling| rolling.max_surge.as_ref()), 1, true)
+            > 0
     }
 
     fn is_on_delete(&self) -> bool {
@@ -387,8 +405,38 @@ impl DaemonSetState {
         }
 
         // An unavailable Pod is replaced without using the surge.
-        steps.create.extend(self.names_in(Group::OldUnavailable));
+        steps.create.extend(self.desired_in(Group::OldUnavailable));
         let allowed = max_surge.saturating_sub(surging);
-        steps.create.extend(self.names_in(Group::OldAvailable).take(allowed));
+        steps.create.extend(self.desired_in(Group::OldAvailable).take(allowed));
+
+        // A node that takes no new Pod only loses its old one, as far as that can be spared.
+        let spare = self.available_nodes().saturating_sub(self.desired());
+        steps.delete.extend(self.misscheduled_in(Group::OldUnavailable));
+        steps.delete.extend(self.misscheduled_in(Group::OldAvailable).take(spare));
+    }
+
+    /// The nodes of a group that should run a Pod.
+    fn desired_in(&self, group: Group) -> impl Iterator<Item = String> {
+        let names = self.groups.nodes(group);
+        names
+            .filter(|name| self.nodes[*name].fit == NodeFit::ShouldRun)
+            .take(BURST)
+            .map(ToString::to_string)
+    }
+
+    /// The old Pods on the other nodes of a group.
+    fn misscheduled_in(&self, group: Group) -> impl Iterator<Item = Arc<Pod>> {
+        let nodes = self.groups.nodes(Group::Misscheduled).map(|name| &self.nodes[name]);
+        nodes
+            .filter(move |node| node.groups.contains(&group))
+            .filter_map(|node| self.old_and_new(&node.pods).0.cloned())
+    }
+
+    /// The number of nodes with an available Pod, whether they should run one or not.
+    fn available_nodes(&self) -> usize {
+        let misscheduled = self.pods_in(Group::Misscheduled).filter(|pods| {
+            pods.iter().any(|pod| !pod.metadata.is_terminating() && self.is_available(pod))
+        });
+        self.groups.count(Group::Available) + misscheduled.count()
     }
 }
