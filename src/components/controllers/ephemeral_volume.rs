@@ -5,13 +5,16 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder, Verb};
+use podlab_client::{
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
+    Verdict,
+};
 use podlab_model::claim::name_for;
-use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimTemplate};
+use podlab_model::core::{ObjectReference, PersistentVolumeClaim, PersistentVolumeClaimTemplate};
 use podlab_model::meta::controller_reference;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
-use crate::keys::key_of;
+use crate::keys::{core_reference, key_of};
 
 #[derive(Clone, Debug)]
 pub struct EphemeralVolumeController;
@@ -23,6 +26,10 @@ impl Controller for EphemeralVolumeController {
 
     fn event_source(&self) -> &'static str {
         "ephemeral_volume"
+    }
+
+    fn reads_bodies(&self) -> bool {
+        true
     }
 
     fn watches(&self) -> &'static [Kind] {
@@ -78,6 +85,27 @@ impl Controller for EphemeralVolumeController {
             }
         }
         plan
+    }
+
+    fn on_outcome(
+        &mut self,
+        key: &ObjectKey,
+        call: &Call,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
+        let (Err(status), Body::Object(claim)) = (outcome, &call.request.body) else {
+            return Verdict::Continue;
+        };
+
+        let name = claim.name();
+        let volume = name.strip_prefix(&format!("{}-", key.name)).unwrap_or(name);
+        let text = format!("ephemeral volume {volume}: create PVC {name}: {status}");
+        let uid = claim.controller().map(|pod| pod.uid.clone());
+        let pod = ObjectReference { uid, ..core_reference(key) };
+        recorder.event_about(ctx, pod, EventType::Warning, "FailedBinding", text);
+        Verdict::Retry
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -5,11 +5,14 @@
 use std::sync::Arc;
 
 use podlab_client::{Caches, EventType};
+use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, csi_migration, well_known};
 
-use super::matching::{claim_class, default_class, find, is_bound_to, mismatch, volume_phase};
+use super::matching::{
+    BETA_CLASS, claim_class, default_class, find, is_bound_to, mismatch, same_mode, volume_phase,
+};
 use super::step::{BIND_COMPLETED, BOUND_BY_CONTROLLER, Pair, Step};
 
 /// The annotation with the scheduler's choice of a node. Source:
@@ -112,12 +115,13 @@ fn claim_with_choice(
         decision.events.push((about, EventType::Warning, "VolumeMismatch", text));
     } else if is_free || is_bound_to(volume, claim) {
         decision.steps = bind();
-    } else if claim.metadata.annotation(BOUND_BY_CONTROLLER).is_none() {
+    } else {
         let text = format!("volume \"{name}\" already bound to a different claim.");
         decision.events.push((about, EventType::Warning, "FailedBinding", text));
-    } else {
-        decision.steps.clear();
-        decision.fails = true;
+        if claim.metadata.annotation(BOUND_BY_CONTROLLER).is_some() {
+            decision.steps.clear();
+            decision.fails = true;
+        }
     }
 }
 
@@ -135,7 +139,8 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
 
     // A claim that was made before the default class existed gets it now. An empty name, in
     // contrast, asks for no class.
-    let has_no_class = claim.spec.as_ref().is_none_or(|spec| spec.storage_class_name.is_none());
+    let has_no_class = claim.metadata.annotation(BETA_CLASS).is_none()
+        && claim.spec.as_ref().is_none_or(|spec| spec.storage_class_name.is_none());
     if has_no_class && let Some(class) = default_class(caches.all::<StorageClass>()) {
         decision.steps = vec![Step::Class(class.metadata.name().to_owned())];
         return;
@@ -160,7 +165,11 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
 fn waits_for(claim: &PersistentVolumeClaim, caches: &Caches) -> (&'static str, String) {
     let pods: Vec<&str> = caches
         .list::<Pod>(claim.metadata.namespace())
-        .filter(|pod| pod.node_name().is_empty() && uses_claim(pod, claim.metadata.name()))
+        .filter(|pod| {
+            pod.node_name().is_empty()
+                && !pod.is_terminal()
+                && uses_claim(pod, claim.metadata.name())
+        })
         .map(|pod| pod.metadata.name())
         .collect();
     match &pods[..] {
@@ -176,13 +185,10 @@ fn waits_for(claim: &PersistentVolumeClaim, caches: &Caches) -> (&'static str, S
 }
 
 fn uses_claim(pod: &Pod, claim: &str) -> bool {
-    let volumes = pod.spec.volumes.iter().flatten();
-    volumes
-        .filter_map(|volume| volume.persistent_volume_claim.as_ref())
-        .any(|source| source.claim_name == claim)
+    pod.spec.volumes.iter().flatten().any(|volume| name_for(pod, volume).as_deref() == Some(claim))
 }
 
-/// Hands the claim to the provisioner of its class.
+/// Hands the claim to the provisioner of its class. Without one, the next resync tries again.
 fn provision(
     claim: &Arc<PersistentVolumeClaim>,
     class: Option<&Arc<StorageClass>>,
@@ -192,7 +198,6 @@ fn provision(
     let Some(class) = class else {
         let text = format!("storageclass.storage.k8s.io \"{}\" not found", claim_class(claim));
         decision.events.push((about, EventType::Warning, "ProvisioningFailed", text));
-        decision.fails = true;
         return;
     };
 
@@ -201,7 +206,6 @@ fn provision(
         // Kubernetes has removed the in-tree provisioners.
         let text = format!("no volume plugin matched name: {provisioner}");
         decision.events.push((about, EventType::Warning, "ProvisioningFailed", text));
-        decision.fails = true;
         return;
     }
 
@@ -248,8 +252,26 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
                 && reclaim_policy(volume) == "Delete";
         let free = vec![Step::UnbindVolume, Step::VolumePhase("Available", None)];
         decision.steps = if made_for_it { release(volume) } else { free };
+    } else if !same_mode(volume, claim) {
+        report_other_mode(volume, claim, &mut decision);
     }
     decision
+}
+
+/// Tells both sides why a volume that is reserved for a claim is not bound to it.
+fn report_other_mode(
+    volume: &Arc<PersistentVolume>,
+    claim: &Arc<PersistentVolumeClaim>,
+    decision: &mut Decision,
+) {
+    let to_volume = format!("to requested PersistentVolumeClaim \"{}\"", claim.metadata.name());
+    let to_claim = format!("\"{}\" to requested PersistentVolumeClaim", volume.metadata.name());
+    for (about, what) in
+        [(Object::from(Arc::clone(volume)), to_volume), (Object::from(Arc::clone(claim)), to_claim)]
+    {
+        let text = format!("Cannot bind PersistentVolume {what} due to incompatible volumeMode.");
+        decision.events.push((about, EventType::Warning, "VolumeMismatch", text));
+    }
 }
 
 fn reclaim_policy(volume: &PersistentVolume) -> &str {
@@ -280,10 +302,7 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
             None => Step::DeleteVolume,
         }),
         "Recycle" => {
-            let text = format!(
-                "no recyclable volume plugin matched for volume \"{}\"",
-                volume.metadata.name()
-            );
+            let text = "No recycler plugin found for the volume!".to_owned();
             steps.push(failed_phase("VolumeFailedRecycle", text));
         }
         _ => {}

@@ -11,7 +11,7 @@ use podlab_model::storage::StorageClass;
 use podlab_model::{Meta, Quantity, Selector, well_known};
 
 /// The annotation that preceded the field. Source: `core/v1/annotation_key_constants.go`.
-const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+pub(super) const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 /// The annotations of the default class.
 const IS_DEFAULT: [&str; 2] = [
     well_known::DEFAULT_STORAGE_CLASS_ANNOTATION,
@@ -68,7 +68,7 @@ pub fn is_bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> 
 }
 
 /// Whether both are `Filesystem` or both are `Block`.
-fn same_mode(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
+pub(super) fn same_mode(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
     let of_volume =
         volume.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
     let of_claim =
