@@ -176,7 +176,10 @@ impl Controller for GarbageCollector {
             }
             (OWNER.., Err(status)) if status.is(Reason::NotFound) => {
                 let index = call.tag - OWNER;
-                if let Some(owner) = sync.owner(index) {
+                // The UID may be that of an object in another namespace, with dependents there.
+                if let Some(owner) = sync.owner(index)
+                    && self.graph.find(&owner.uid).is_none()
+                {
                     self.graph.add_absent(owner.uid.as_str().into());
                 }
                 sync.owners.insert(index, OwnerState::Dangling);
@@ -339,13 +342,17 @@ impl Sync {
     }
 
     /// Reads the owners that are not known to be absent. An owner of a kind that is not served
-    /// counts as existing.
+    /// counts as existing, and so does a namespaced owner of an object without a namespace.
     fn owner_calls(&mut self, item: &Object, graph: &Graph, ctx: &Ctx<'_>) -> Vec<Call> {
         let mut calls = Vec::new();
         for (index, owner) in (0..).zip(item.owners()) {
-            if graph.is_absent(&owner.uid) {
+            let key = graph.owner_key(owner, item.namespace());
+            if key.as_ref().is_some_and(|key| key.kind.is_namespaced() && key.namespace.is_empty())
+            {
+                self.owners.insert(index, OwnerState::Solid);
+            } else if graph.is_absent(&owner.uid) {
                 self.owners.insert(index, OwnerState::Dangling);
-            } else if let Some(key) = graph.owner_key(owner, item.namespace()) {
+            } else if let Some(key) = key {
                 calls.push(Call { request: live_get(&key, ctx), tag: OWNER + index });
             } else {
                 self.owners.insert(index, OwnerState::Solid);
