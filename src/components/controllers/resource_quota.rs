@@ -4,7 +4,7 @@
 //! Models `pkg/controller/resourcequota` and `apiserver/pkg/quota/v1`, `CalculateUsage`.
 
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use podlab_client::quota::{Usage, applies, usage_of};
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder};
@@ -150,7 +150,9 @@ fn same(status: &BTreeMap<String, WireQuantity>, used: &Usage) -> bool {
 fn releases(delta: &Delta) -> bool {
     let (Some(old), Some(new)) = (&delta.old, &delta.new) else { return delta.is_removal() };
     match (old, new) {
-        (Object::Pod(old), Object::Pod(new)) => !Pod::is_terminal(old) && new.is_terminal(),
+        (Object::Pod(old), Object::Pod(new)) => {
+            (!Pod::is_terminal(old) && new.is_terminal()) || counts_differently(old, new)
+        }
         (Object::Service(old), Object::Service(new)) => {
             old.spec.as_ref().map(|spec| &spec.type_) != new.spec.as_ref().map(|spec| &spec.type_)
         }
@@ -160,4 +162,14 @@ fn releases(delta: &Delta) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether a Pod was resized, or has entered the scope `Terminating`. Source: `DefaultUpdateFilter`.
+fn counts_differently(old: &Pod, new: &Pod) -> bool {
+    if Arc::ptr_eq(&old.spec, &new.spec) {
+        return false;
+    }
+    let mut containers = old.spec.containers.iter().zip(&new.spec.containers);
+    containers.any(|(old, new)| old.resources != new.resources)
+        || old.spec.active_deadline_seconds.is_some() != new.spec.active_deadline_seconds.is_some()
 }

@@ -24,3 +24,10 @@ pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
 pub fn preferred_kind(definition: &CustomResourceDefinition) -> Option<Kind> {
     kinds_of(definition).into_iter().next().filter(|_| is_established(definition))
 }
+
+/// Like [`kind_of`], in whichever version the group serves the kind. Source: `RESTMappings`.
+pub(crate) fn kind_in_group(group: &str, kind: &str, caches: &Caches) -> Option<Kind> {
+    let definitions = caches.all::<CustomResourceDefinition>();
+    let custom = definitions.filter_map(|definition| preferred_kind(definition));
+    Kind::all().chain(custom).find(|one| one.info().group == group && one.name() == kind)
+}

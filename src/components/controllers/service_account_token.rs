@@ -69,10 +69,10 @@ impl TokensController {
     fn filled(&self, secret: &Secret, account: &ServiceAccount) -> Option<Secret> {
         let mut filled = secret.clone();
 
-        // What the Secret has already is kept, so a token stays valid.
+        // A token that the Secret has already is kept, but another authority is replaced.
         let data = filled.data.get_or_insert_default();
         if !self.root_ca.is_empty() {
-            fill(data, "ca.crt", || self.root_ca.to_string());
+            data.insert("ca.crt".to_owned(), ByteString(self.root_ca.as_bytes().to_vec()));
         }
         fill(data, "namespace", || secret.metadata.namespace().to_owned());
         fill(data, "token", || self.token(secret, account));

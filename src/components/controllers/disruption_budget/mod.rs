@@ -85,12 +85,12 @@ impl Controller for DisruptionController {
         match delta.object() {
             Object::PodDisruptionBudget(_) => enqueue.add(delta.object().key()),
             Object::Pod(pod) => {
-                for budget in caches.list::<PodDisruptionBudget>(pod.metadata.namespace()) {
-                    if selector(budget)
-                        .is_some_and(|selector| selector.matches(pod.metadata.label_map()))
-                    {
-                        enqueue.add(key_of(Kind::PodDisruptionBudget, &budget.metadata));
-                    }
+                let budgets = budgets_of(pod, caches);
+                for budget in &budgets {
+                    enqueue.add(key_of(Kind::PodDisruptionBudget, &budget.metadata));
+                }
+                if budgets.len() > 1 {
+                    enqueue.add(delta.object().key());
                 }
             }
             // Changes of workloads also change their Pods, which trigger a sync.
@@ -105,6 +105,10 @@ impl Controller for DisruptionController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
+        if key.kind == Kind::Pod {
+            report_several_budgets(key, caches, recorder, ctx);
+            return Plan::none();
+        }
         let Some(budget) = caches.get::<PodDisruptionBudget>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             return Plan::none();
@@ -239,6 +243,34 @@ impl Sync {
         let object = Object::from(Arc::clone(&self.budget));
         recorder.event(ctx, &object, EventType::Warning, "UnmanagedPods", text);
     }
+}
+
+fn budgets_of<'c>(pod: &'c Pod, caches: &'c Caches) -> Vec<&'c Arc<PodDisruptionBudget>> {
+    let labels = pod.metadata.label_map();
+    caches
+        .list::<PodDisruptionBudget>(pod.metadata.namespace())
+        .filter(|budget| selector(budget).is_some_and(|selector| selector.matches(labels)))
+        .collect()
+}
+
+/// Warns of a Pod with more than one budget, which cannot be evicted. Source: `getPdbForPod`.
+fn report_several_budgets(
+    key: &ObjectKey,
+    caches: &Caches,
+    recorder: &mut Recorder,
+    ctx: &mut Ctx<'_>,
+) {
+    let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name) else { return };
+    let [first, _, ..] = budgets_of(pod, caches)[..] else { return };
+
+    let text = format!(
+        "Pod \"{}\"/\"{}\" matches multiple PodDisruptionBudgets.  Chose \"{}\" arbitrarily.",
+        key.namespace,
+        key.name,
+        first.metadata.name()
+    );
+    let object = Object::Pod(Arc::clone(pod));
+    recorder.event(ctx, &object, EventType::Warning, "MultiplePodDisruptionBudgets", text);
 }
 
 /// See [`Sync::evicted`].

@@ -31,7 +31,8 @@ const MANAGED_BY: &str = "endpoints.kubernetes.io/managed-by";
 const MANAGER: &str = "endpoint-controller";
 /// Source: `core.EndpointsOverCapacity`.
 const OVER_CAPACITY: &str = "endpoints.kubernetes.io/over-capacity";
-/// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
+/// The first and the longest back-off. **Simplified:** these are the EndpointSlice controller's;
+/// upstream begins with 5 ms here.
 const BACKOFF: (SimDuration, SimDuration) =
     (SimDuration::from_secs(1), SimDuration::from_secs(1000));
 

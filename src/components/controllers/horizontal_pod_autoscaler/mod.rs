@@ -25,7 +25,7 @@ use podlab_model::autoscaling::HorizontalPodAutoscaler;
 use podlab_model::metrics::PodMetrics;
 use podlab_model::{Kind, ObjectKey, Pod, Selector};
 
-use super::rest_mapper::kind_of;
+use super::rest_mapper::kind_in_group;
 use crate::calls::status_update;
 use normalize::ScaleHistory;
 use sync::{Next, Sync};
@@ -108,8 +108,8 @@ impl Controller for HorizontalPodAutoscalerController {
         // The autoscaler polls: metrics have no watch. It knows its target only by the `scale`
         // subresource, which is why it can scale any kind that has one.
         let periodic = Plan::after(PERIOD);
-        let Some(target) = kind_of(&version, &reference.kind, caches) else {
-            let group = version.split_once('/').map_or("", |(group, _)| group);
+        let group = version.split_once('/').map_or("", |(group, _)| group);
+        let Some(target) = kind_in_group(group, &reference.kind, caches) else {
             let why = format!("no matches for kind \"{}\" in group \"{group}\"", reference.kind);
             sync.no_scale(&why, recorder, ctx);
             self.syncs.insert(key.clone(), sync);

@@ -73,9 +73,9 @@ impl RemainingContent {
             }
             "NamespaceDeletionContentFailure" if !self.errors.is_empty() => {
                 let count = self.errors.len();
-                let errors = self.errors.join(", ");
-                // Go prints several errors as a list in brackets.
-                let errors = if count == 1 { errors } else { format!("[{errors}]") };
+                let mut errors = self.errors.clone();
+                errors.stable_sort();
+                let errors = errors.join(", ");
                 let text =
                     format!("Failed to delete all resource types, {count} remaining: {errors}");
                 Some(("ContentDeletionFailed", text))

@@ -233,12 +233,9 @@ impl Sync {
         } else {
             let info = kind.info();
             let name = self.namespace.metadata.name();
-            let prefix = match kind {
-                Kind::Pod => format!("failed to delete pods for namespace: {name}, err: "),
-                _ => String::new(),
-            };
+
             self.remaining.errors.push(format!(
-                "{prefix}unexpected items still remain in namespace: {name} for gvr: {}/{}, \
+                "unexpected items still remain in namespace: {name} for gvr: {}/{}, \
                  Resource={}",
                 info.group, info.version, info.plural
             ));

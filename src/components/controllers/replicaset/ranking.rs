@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use podlab_engine::{FastMap, SimTime};
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Pods with a lower cost are deleted first. Source: `core/v1/annotation_key_constants.go`.
@@ -61,7 +62,7 @@ struct Rank<'a> {
     /// Pods of the same owner on its node.
     neighbours: usize,
     ready_since: Option<SimTime>,
-    /// Of its containers, and of its init containers.
+    /// Of its containers, and of its sidecars.
     restarts: [i32; 2],
     created_at: SimTime,
 }
@@ -228,7 +229,16 @@ fn restarts(pod: &Pod, sidecars: bool) -> i32 {
     }
     let init = pod.status.expanded().init_container_statuses.as_deref().unwrap_or_default();
     let statuses = if sidecars { init } else { pod.container_statuses() };
-    statuses.iter().map(|status| status.restart_count).max().unwrap_or(0)
+    let counts = |name: &str| {
+        let mut inits = pod.spec.init_containers.iter().flatten();
+        !sidecars || inits.any(|init| init.name == name && is_sidecar(init))
+    };
+    statuses
+        .iter()
+        .filter(|status| counts(&status.name))
+        .map(|status| status.restart_count)
+        .max()
+        .unwrap_or(0)
 }
 
 fn ready_since(pod: &Pod) -> Option<SimTime> {
