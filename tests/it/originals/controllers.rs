@@ -3,3 +3,211 @@
 use insta::assert_snapshot;
 
 use super::run;
+
+#[test]
+fn a_changed_schedule_starts_no_job_at_once() {
+    assert_snapshot!(run(r#"
+kubectl create cronjob tick --image=busybox --schedule='0 0 29 2 *' -- true >/dev/null
+sleep $((185 - $(date +%s) % 60))
+kubectl patch cronjob tick -p '{"spec":{"schedule":"* * * * *"}}' >/dev/null
+sleep 10; kubectl get jobs -o name | wc -l
+sleep 60; kubectl get jobs -o name | wc -l
+"#), @r#"
+    0
+    1
+    "#);
+}
+
+#[test]
+fn a_namespaced_owner_never_takes_a_cluster_wide_object_along() {
+    assert_snapshot!(run(r#"
+kubectl create configmap owner >/dev/null
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: owned
+  ownerReferences:
+  - {apiVersion: v1, kind: ConfigMap, name: owner, uid: $(kubectl get cm owner -o jsonpath='{.metadata.uid}')}
+EOF
+sleep 5; kubectl delete configmap owner >/dev/null; sleep 5
+kubectl get clusterrole owned -o name
+"#), @r#"
+    clusterrole.rbac.authorization.k8s.io/owned
+    "#);
+}
+
+#[test]
+fn a_pod_with_two_budgets_gets_a_warning() {
+    assert_snapshot!(run(r#"
+for name in one two; do kubectl create pdb $name --selector run=web --min-available 1; done >/dev/null
+kubectl run web --image=nginx >/dev/null; sleep 20
+kubectl get events --field-selector reason=MultiplePodDisruptionBudgets -o jsonpath='{.items[*].message}{"\n"}'
+"#), @r#"
+    Pod "default"/"web" matches multiple PodDisruptionBudgets.  Chose "one" arbitrarily.
+    "#);
+}
+
+#[test]
+fn a_quota_follows_a_pod_that_shrinks() {
+    assert_snapshot!(run(r#"
+kubectl create quota cpu --hard=requests.cpu=1 >/dev/null; sleep 2
+kubectl run web --image=nginx --overrides='{"spec":{"containers":[{"name":"web","image":"nginx","resources":{"requests":{"cpu":"500m"}}}]}}' >/dev/null
+sleep 20
+kubectl patch pod web --subresource=resize -p '{"spec":{"containers":[{"name":"web","resources":{"requests":{"cpu":"100m"}}}]}}' >/dev/null
+sleep 10; kubectl get quota cpu -o jsonpath='{.status.used}{"\n"}'
+"#), @r#"
+    {"requests.cpu":"100m"}
+    "#);
+}
+
+#[test]
+fn a_stateful_set_keeps_the_identity_of_its_pods() {
+    assert_snapshot!(run(r#"
+kubectl run db-0 --image=nginx >/dev/null
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: db, image: nginx}]
+      volumes: [{name: scratch, emptyDir: {}}]
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+EOF
+sleep 10; kubectl delete pod db-0 >/dev/null; sleep 120
+kubectl get pod db-0 -o jsonpath='{.spec.volumes[0].name}{"\n"}'
+kubectl label pod db-1 statefulset.kubernetes.io/pod-name- >/dev/null; sleep 2
+kubectl get pods -l statefulset.kubernetes.io/pod-name=db-1 -o name
+"#), @r#"
+    data
+    pod/db-1
+    "#);
+}
+
+#[test]
+fn a_surging_daemon_set_creates_no_pod_on_a_tainted_node() {
+    assert_snapshot!(run(r#"
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: agent}
+spec:
+  selector: {matchLabels: {app: agent}}
+  updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+  template:
+    metadata: {labels: {app: agent}}
+    spec: {containers: [{name: agent, image: nginx}]}
+EOF
+sleep 30; kubectl taint node node-1 closed:NoSchedule >/dev/null
+kubectl set env ds/agent A=b >/dev/null; sleep 120
+kubectl get pods -o custom-columns=NODE:.spec.nodeName,A:.spec.containers[0].env[0].value --no-headers | sort
+"#), @r#"
+    node-2   b
+    node-3   b
+    "#);
+}
+
+#[test]
+fn an_autoscaler_ignores_the_version_of_its_target() {
+    assert_snapshot!(run(r#"
+kubectl create deployment web --image=nginx >/dev/null
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1beta2, kind: Deployment, name: web}
+  minReplicas: 2
+  maxReplicas: 3
+EOF
+sleep 20; kubectl get deployment web -o jsonpath='{.spec.replicas}{"\n"}'
+"#), @r#"
+    2
+    "#);
+}
+
+#[test]
+fn claims_that_cannot_be_made_or_bound_say_why() {
+    assert_snapshot!(run(r#"
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: "", accessModes: [ReadWriteOnce], volumeMode: Block, resources: {requests: {storage: 1Gi}}}
+EOF
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: disk}
+spec:
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 1Gi}
+  hostPath: {path: /data}
+  claimRef: {namespace: default, name: data, uid: $(kubectl get pvc data -o jsonpath='{.metadata.uid}')}
+EOF
+kubectl create quota few --hard=persistentvolumeclaims=1 >/dev/null; sleep 2
+kubectl apply -f - >/dev/null <<EOF
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  containers: [{name: web, image: nginx}]
+  volumes:
+  - name: cache
+    ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
+EOF
+sleep 5
+kubectl get events -o jsonpath='{range .items[*]}{.message}{"\n"}{end}' | grep -e volumeMode -e 'create PVC' | sort
+"#), @r#"
+    Cannot bind PersistentVolume "disk" to requested PersistentVolumeClaim due to incompatible volumeMode.
+    Cannot bind PersistentVolume to requested PersistentVolumeClaim "data" due to incompatible volumeMode.
+    ephemeral volume cache: create PVC web-cache: persistentvolumeclaims "web-cache" is forbidden: exceeded quota: few, requested: persistentvolumeclaims=1, used: persistentvolumeclaims=1, limited: persistentvolumeclaims=1
+    "#);
+}
+
+#[test]
+fn pods_that_a_successful_job_stops_have_not_failed() {
+    assert_snapshot!(run(r#"
+kubectl apply -f - >/dev/null <<'EOF'
+apiVersion: batch/v1
+kind: Job
+metadata: {name: a-job-whose-name-is-too-long-to-be-followed-by-an-index-xyz}
+spec:
+  completionMode: Indexed
+  completions: 3
+  parallelism: 3
+  successPolicy: {rules: [{succeededIndexes: "0"}]}
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - {name: c, image: busybox, command: [sh, -c, '[ $JOB_COMPLETION_INDEX = 0 ] || sleep 999']}
+EOF
+sleep 90
+kubectl get jobs -o jsonpath='{.items[0].status.conditions[*].type} failed={.items[0].status.failed}{"\n"}'
+kubectl get pods -o jsonpath='{.items[*].metadata.generateName}{"\n"}'
+"#), @r#"
+    SuccessCriteriaMet Complete failed=
+    a-job-whose-name-is-too-long-to-be-followed-by-an-index-0-
+    "#);
+}
+
+#[test]
+fn the_back_off_of_a_job_outlives_its_deleted_pod() {
+    assert_snapshot!(run(r#"
+kubectl create job work --image=nginx >/dev/null; sleep 20
+kubectl delete pods --all --now >/dev/null; sleep 3
+kubectl get pods
+sleep 15; kubectl get job work -o jsonpath='{.status.active} {.status.failed}{"\n"}'
+"#), @r#"
+    No resources found in default namespace.
+    1 1
+    "#);
+}
