@@ -10,8 +10,8 @@ use podlab_model::time;
 
 use super::{Entry, Format, Page, matches_pattern};
 use crate::run::{Progress, Reply};
+use crate::systemd::options::KnownOptions;
 use crate::systemd::syntax::parse_span;
-use crate::systemd::systemctl::refusal;
 
 const HELP: &str = "\
 journalctl [OPTIONS...]
@@ -25,12 +25,19 @@ journalctl [OPTIONS...]
 This is podlab's model of journalctl. It has the units kubelet, containerd and kube-proxy.
 ";
 
-/// The real options and formats that podlab lacks.
-const OTHER_OPTIONS: &str = "after-cursor case-sensitive cursor cursor-file directory disk-usage \
-    dmesg dump-catalog facility field fields file flush header image list-boots list-catalog \
-    machine merge namespace no-full no-hostname no-tail output-fields relinquish-var root rotate \
-    setup-keys show-cursor sync truncate-newline update-catalog user user-unit vacuum-files \
-    vacuum-size vacuum-time verify";
+const OPTIONS: KnownOptions = KnownOptions {
+    tool: "journalctl",
+    modelled: "all boot catalog follow full grep help identifier lines no-pager output pager-end \
+        priority quiet reverse since system unit until utc",
+    others: "after-cursor case-sensitive cursor cursor-file directory disk-usage dmesg dump-catalog \
+        facility field fields file flush force header image image-policy interval list-boots \
+        list-catalog machine merge namespace new-id128 no-full no-hostname no-tail output-fields \
+        relinquish-var root rotate setup-keys show-cursor smart-relinquish-var sync this-boot \
+        truncate-newline update-catalog user user-unit vacuum-files vacuum-size vacuum-time verify \
+        verify-key version",
+    other_letters: "DFMNckm",
+};
+/// The real formats that podlab lacks.
 const OTHER_FORMATS: &str = "export json json-pretty json-seq json-sse short-delta short-full \
     short-iso-precise short-monotonic short-unix verbose with-unit";
 const PRIORITIES: [&str; 8] =
@@ -116,8 +123,10 @@ impl Journalctl<'_> {
     fn parse<'a>(&self, args: &'a [String], start: SimTime) -> Result<Query<'a>, String> {
         let mut query = Query::default();
         let mut goes_to_end = false;
+        let mut names_boot = false;
         let mut parser = Parser::new(args);
         while let Some(arg) = parser.next() {
+            let arg = OPTIONS.complete(arg)?;
             match arg {
                 Arg::Short('u') | Arg::Long("unit") => query.units.push(value(&mut parser)?),
                 Arg::Short('t') | Arg::Long("identifier") => {
@@ -139,7 +148,11 @@ impl Journalctl<'_> {
                     query.format = format(value(&mut parser)?)?
                 }
                 Arg::Short('b') | Arg::Long("boot") => {
-                    query.boot = Some(self.find_boot(optional_number(&mut parser))?);
+                    names_boot = true;
+                    query.boot = match optional_number(&mut parser) {
+                        Some("all") => None,
+                        offset => Some(self.find_boot(offset)?),
+                    };
                 }
                 Arg::Short('n') | Arg::Long("lines") => {
                     query.lines = Some(lines(optional_number(&mut parser))?);
@@ -163,16 +176,21 @@ impl Journalctl<'_> {
                     }
                     None => return Err(format!("Failed to add match '{word}': Invalid argument")),
                 },
-                _ => return Err(refusal("journalctl", arg, OTHER_OPTIONS, "DFMNckm")),
+                _ => return Err(OPTIONS.refusal(arg)),
             }
         }
 
+        if query.since.zip(query.until).is_some_and(|(since, until)| since > until) {
+            return Err("--since= must be before --until=.".to_owned());
+        }
         if query.follows && query.is_reversed {
             return Err("Please specify either --reverse or --follow, not both.".to_owned());
         }
         if goes_to_end {
             query.lines.get_or_insert(PAGER_END_LINES);
-            query.boot.get_or_insert(self.boot);
+            if !names_boot {
+                query.boot = Some(self.boot);
+            }
         }
         Ok(query)
     }

@@ -6,9 +6,11 @@
 //!
 //! **Not modelled.** Other units than the three of [`Unit`], and dependencies between units.
 
+pub(crate) mod options;
 mod status;
 pub(super) mod syntax;
 pub(super) mod systemctl;
+mod systemctl_options;
 pub(super) mod unit_file;
 
 use std::fmt;

@@ -1,10 +1,10 @@
-//! `systemctl` and `service`: their options and verbs.
+//! `systemctl` and `service`: their verbs.
 //!
 //! Source: systemctl(1), with "EXIT STATUS"; service(8) of Debian.
 
 use podlab_machine::fs::{Node, path};
-use podlab_machine::options::{Arg, Parser};
 
+use super::systemctl_options::Options;
 use super::unit_file::{self, LoadState};
 use super::{State, Systemd, Unit};
 use crate::installation;
@@ -15,24 +15,7 @@ const NOT_ACTIVE: i32 = 3;
 const NO_SUCH_UNIT: i32 = 4;
 const NOT_INSTALLED: i32 = 5;
 
-const HELP: &str = "\
-systemctl [OPTIONS...] COMMAND [UNIT...]
-
-Commands:
-  status, cat, show, is-active, is-enabled, is-failed
-  start, stop, restart, try-restart, reload-or-restart, reset-failed
-  enable, disable, mask, unmask
-  daemon-reload, list-units, list-unit-files, reboot, poweroff
-
-Options:
-  --now  -q --quiet  -n --lines=N  -p --property=NAME  --value
-  -a --all  -t --type=TYPE  --state=STATE  --failed  --no-legend
-  -l --full  --no-pager
-
-This is podlab's model of systemctl. It has the units kubelet, containerd and kube-proxy.
-";
-
-/// The real verbs and long options that podlab lacks.
+/// The real verbs that podlab lacks.
 const OTHER_VERBS: &str = "add-requires add-wants bind cancel clean default edit emergency exit \
     freeze get-default halt help hibernate hybrid-sleep import-environment is-system-running \
     isolate kexec kill link list-automounts list-dependencies list-jobs list-machines list-paths \
@@ -40,11 +23,6 @@ const OTHER_VERBS: &str = "add-requires add-wants bind cancel clean default edit
     revert service-log-level service-log-target service-watchdogs set-default set-environment \
     set-property show-environment soft-reboot suspend switch-root thaw try-reload-or-restart \
     unset-environment whoami";
-const OTHER_OPTIONS: &str = "after before boot-loader-entry boot-loader-menu check-inhibitors \
-    drop-in dry-run firmware-setup force global host image job-mode kill-value kill-whom legend \
-    machine marked mkdir no-block no-reload no-wall no-warn output plain preset-mode read-only \
-    recursive reverse root runtime show-transaction show-types signal timestamp user wait what \
-    when with-dependencies";
 
 /// What the cluster has to do for a command.
 #[derive(Clone, Copy, Debug)]
@@ -74,79 +52,6 @@ impl Outcome {
     fn fail(&mut self, exit_code: i32, text: &str) {
         self.note(text);
         self.reply.exit_code = exit_code;
-    }
-}
-
-#[derive(Default)]
-struct Options<'a> {
-    words: Vec<&'a str>,
-    is_now: bool,
-    is_quiet: bool,
-    is_all: bool,
-    hides_legend: bool,
-    shows_values: bool,
-    lines: Option<usize>,
-    properties: Vec<&'a str>,
-    types: Vec<&'a str>,
-    states: Vec<&'a str>,
-}
-
-impl<'a> Options<'a> {
-    /// The error is the whole answer.
-    fn parse(args: &'a [String]) -> Result<Self, Reply> {
-        let mut options = Self::default();
-        let mut parser = Parser::new(args);
-        while let Some(arg) = parser.next() {
-            match arg {
-                Arg::Operand(word) => options.words.push(word),
-                Arg::Long("now") => options.is_now = true,
-                Arg::Short('q') | Arg::Long("quiet") => options.is_quiet = true,
-                Arg::Short('a') | Arg::Long("all") => options.is_all = true,
-                Arg::Long("no-legend") => options.hides_legend = true,
-                Arg::Long("value") => options.shows_values = true,
-                Arg::Long("failed") => options.states.push("failed"),
-                Arg::Long("state") => options.states.extend(value(&mut parser)?.split(',')),
-                Arg::Short('t') | Arg::Long("type") => {
-                    options.types.extend(value(&mut parser)?.split(','));
-                }
-                Arg::Short('p') | Arg::Long("property") => {
-                    options.properties.extend(value(&mut parser)?.split(','));
-                }
-                Arg::Short('n') | Arg::Long("lines") => {
-                    let text = value(&mut parser)?;
-                    let error = Reply::failed(1, &format!("Failed to parse lines '{text}'"));
-                    options.lines = Some(text.parse().map_err(|_| error)?);
-                }
-                // podlab never shortens a line, pages or asks.
-                Arg::Short('l') | Arg::Long("full" | "no-pager" | "no-ask-password" | "system") => {
-                }
-                Arg::Short('h') | Arg::Long("help") => return Err(Reply::done(HELP)),
-                Arg::Long("version") => return Err(Reply::done("systemd 255 (255.4)\n")),
-                _ => {
-                    let text = refusal("systemctl", arg, OTHER_OPTIONS, "HMPTfiors");
-                    return Err(Reply::failed(1, &text));
-                }
-            }
-        }
-        Ok(options)
-    }
-}
-
-fn value<'a>(parser: &mut Parser<'a>) -> Result<&'a str, Reply> {
-    parser.value().map_err(|error| Reply::failed(1, &format!("systemctl: {error}")))
-}
-
-/// The message for an option that podlab does not read. `names` and `letters` are the real ones.
-pub(crate) fn refusal(tool: &str, arg: Arg<'_>, names: &str, letters: &str) -> String {
-    match arg {
-        Arg::Long(name) if names.split(' ').any(|other| other == name) => {
-            format!("podlab's {tool} does not model --{name}")
-        }
-        Arg::Long(name) | Arg::Operand(name) => format!("{tool}: unrecognized option '--{name}'"),
-        Arg::Short(letter) if letters.contains(letter) => {
-            format!("podlab's {tool} does not model -{letter}")
-        }
-        Arg::Short(letter) => format!("{tool}: invalid option -- '{letter}'"),
     }
 }
 
@@ -299,7 +204,37 @@ impl Systemd<'_> {
         }
     }
 
-    fn unknown_unit(&self, verb: &str, name: &str, options: &Options<'_>, out: &mut Outcome) {
+    /// A unit can be masked before it is installed.
+    fn mask_unknown(&mut self, is_wanted: bool, name: &str, out: &mut Outcome) {
+        let link = format!("/etc/systemd/system/{name}");
+        let parts = path::parts("/", &link);
+        let files = self.node.machine.host_files_mut();
+
+        match files.get(&parts) {
+            None if is_wanted => {
+                installation::put(files, &link, Node::Link("/dev/null".into()));
+                out.note(&format!("Unit {name} does not exist, proceeding anyway."));
+                out.note(&format!("Created symlink {link} → /dev/null."));
+            }
+            None => out.note(&format!("Unit {name} does not exist, proceeding anyway.")),
+            Some(Node::Link(target)) if &**target == "/dev/null" => {
+                if !is_wanted {
+                    files.remove(&parts);
+                    out.note(&format!("Removed \"{link}\"."));
+                }
+            }
+            Some(_) if is_wanted => {
+                out.fail(1, &format!("Failed to mask unit: File {link} already exists."));
+            }
+            Some(_) => {}
+        }
+        self.reload_all();
+    }
+
+    fn unknown_unit(&mut self, verb: &str, name: &str, options: &Options<'_>, out: &mut Outcome) {
+        if matches!(verb, "mask" | "unmask") && !name.contains('/') {
+            return self.mask_unknown(verb == "mask", name, out);
+        }
         if !unit_file::sources(name, self.node.machine.host_files()).is_empty() {
             let text = "podlab runs only kubelet, containerd and kube-proxy as services";
             return out.fail(1, &format!("{text}, not {name}"));
