@@ -73,6 +73,9 @@ impl Listing {
         let rows = table.map(|_| &headings).into_iter().chain(&self.rows);
         let values: Vec<Value> = rows.map(|row| self.record(row)).collect();
         let lines = execute(&text, values).map_err(|error| {
+            if let Some(failure) = missing_field(&error) {
+                return failure;
+            }
             let step = if matches!(error, Error::Parse { .. }) { "parse" } else { "execute" };
             tool.error(&tool.pick(format!("failed to {step} template: {error}"), error.to_string()))
         })?;
@@ -90,6 +93,13 @@ impl Listing {
         let fields = names.zip(row.iter().map(|cell| cell.as_str().into()));
         Value::record(self.type_name, fields.collect(), None)
     }
+}
+
+/// podlab has only some of the real fields, so it cannot tell whether one that it lacks is a mistake.
+pub(crate) fn missing_field(error: &Error) -> Option<Failure> {
+    let text = error.to_string();
+    let (name, _) = text.split_once("can't evaluate field ")?.1.split_once(' ')?;
+    Some(Failure::not_modelled(&format!("the field {name} is misspelt, or it")))
 }
 
 /// Runs a template once for each value, with a newline after each.

@@ -175,7 +175,7 @@ fn mistakes_get_the_real_errors_and_the_rest_is_refused() {
         try 'FROM alpine:0.0'
         try 'FROM alpine\nUSER dana\nRUN true'
         try 'FROM alpine\nHEALTHCHECK CMD true'
-        docker build --secret id=a .";
+        docker build --ssh default .";
     assert_snapshot!(in_project("", script), @r#"
     ERROR: failed to build: failed to solve: failed to compute cache key: failed to calculate checksum of ref ID::ID: "/missing": not found
     Error: building at STEP "COPY missing /": checking on sources under "/root/app": copier: stat: "/missing": no such file or directory
@@ -187,7 +187,7 @@ fn mistakes_get_the_real_errors_and_the_rest_is_refused() {
     Error: building at STEP "RUN true": unable to find user dana: no matching entries in passwd file
     ERROR: failed to build: failed to solve: podlab: HEALTHCHECK is not modelled
     Error: building at STEP "HEALTHCHECK CMD true": podlab: HEALTHCHECK is not modelled
-    podlab: docker build --secret is not modelled; 'docker build --help' lists the options that are
+    podlab: docker build --ssh is not modelled; 'docker build --help' lists the options that are
     [exit 125]
     "#);
 }

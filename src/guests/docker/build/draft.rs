@@ -10,6 +10,7 @@ use super::plan::Plan;
 use super::{StepResult, Stop};
 use crate::dockerfile::{Command, Kind, Pair, words};
 use crate::image::{Image, Variables};
+use crate::tool::Tool;
 
 /// More ports in a range are refused. podlab's own limit.
 const RANGE_MAX: usize = 1_000;
@@ -19,7 +20,7 @@ pub(super) struct Draft {
     /// Its place in the Dockerfile.
     pub(super) stage: usize,
     pub(super) image: Image,
-    /// The `ARG`s that have a value.
+    /// The `ARG`s that have a value, and that no `ENV` hides.
     pub(super) arguments: Variables,
     /// A digest of all that its next step depends on, for the cache.
     pub(super) key: String,
@@ -33,9 +34,8 @@ pub(super) struct Draft {
 }
 
 impl Draft {
-    /// `ENV` wins over `ARG`.
     pub(super) fn variable(&self, name: &str) -> Option<String> {
-        self.image.config.env.get(name).or(self.arguments.get(name)).map(str::to_owned)
+        self.arguments.get(name).or(self.image.config.env.get(name)).map(str::to_owned)
     }
 
     pub(super) fn expand(&self, word: &str) -> StepResult<String> {
@@ -86,6 +86,7 @@ impl Draft {
                 let values = self.expand_pairs(pairs)?;
                 for (name, value) in &values.0 {
                     self.image.config.env.set(name, value);
+                    self.arguments.0.retain(|(own, _)| own != name);
                 }
                 values.assignments().join(" ")
             }
@@ -113,7 +114,7 @@ impl Draft {
                 self.image.config.volumes.extend(folders.iter().cloned());
                 format!("[{}]", folders.join(" "))
             }
-            Kind::Copy(_) | Kind::Run(_) | Kind::Workdir(_) => unreachable!("it changes files"),
+            Kind::Copy(_) | Kind::Run(..) | Kind::Workdir(_) => unreachable!("it changes files"),
         })
     }
 
@@ -141,7 +142,10 @@ impl Draft {
 
             match plan.given.get(name).or(default.as_deref()) {
                 Some(value) => {
-                    self.arguments.set(name, value);
+                    // For BuildKit the later one wins, and for podman always the `ENV`.
+                    if plan.tool == Tool::Docker || self.image.config.env.get(name).is_none() {
+                        self.arguments.set(name, value);
+                    }
                     words.push(format!("{name}={value}"));
                 }
                 None => words.push(name.clone()),

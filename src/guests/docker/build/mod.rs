@@ -2,8 +2,8 @@
 //!
 //! It has to wait for a base that is fetched, and for the container of a `RUN`.
 //!
-//! Reading order: `context`, `plan`, this file, `bases`, `draft`, `steps`, `copy`, `progress`,
-//! `report`.
+//! Reading order: `context`, `plan`, this file, `bases`, `draft`, `steps`, `copy`, `secrets`,
+//! `progress`, `report`.
 
 mod bases;
 mod context;
@@ -12,6 +12,7 @@ mod draft;
 mod plan;
 mod progress;
 mod report;
+mod secrets;
 mod steps;
 
 use std::sync::Arc;
@@ -36,6 +37,7 @@ use draft::Draft;
 use plan::{Origin, Plan};
 use progress::Progress;
 use report::Listing;
+use secrets::Secrets;
 use steps::Pending;
 
 #[derive(Clone, Debug)]
@@ -44,6 +46,7 @@ pub(crate) struct Build {
     listing: Arc<Listing>,
     context: Context,
     tags: Vec<Reference>,
+    secrets: Secrets,
     progress: Progress,
     /// The images that have been fetched, by the names that the Dockerfile has for them.
     bases: SortedMap<String, Arc<Image>>,
@@ -72,6 +75,8 @@ struct Running {
     exec: ExecId,
     argv: Vec<String>,
     pending: Pending,
+    /// The paths of its secrets.
+    mounted: Vec<Vec<String>>,
 }
 
 /// Why a build fails.
@@ -106,6 +111,7 @@ impl Stop {
 
 pub(crate) fn start(call: &mut Call<'_>) -> Turn {
     let tags = plan::check_options(call)?;
+    let secrets = Secrets::read(call)?;
     let (context, source) = context::read(call)?;
 
     let is_quiet = call.line.flags.quiet || call.line.flags.build.progress.get() == Some("quiet");
@@ -119,6 +125,7 @@ pub(crate) fn start(call: &mut Call<'_>) -> Turn {
         listing: Arc::new(listing),
         context,
         tags,
+        secrets,
         progress,
         bases: SortedMap::new(),
         built: Vec::new(),

@@ -23,6 +23,7 @@ const PREDEFINED: [(&str, &str); 6] = [
 
 #[derive(Debug)]
 pub(super) struct Plan {
+    pub(super) tool: Tool,
     pub(super) file: Dockerfile,
     /// The values of `--build-arg`.
     pub(super) given: Variables,
@@ -78,7 +79,7 @@ impl Plan {
         }
 
         let globals = globals(&file, &given)?;
-        let mut plan = Self { file, given, globals, order: Vec::new() };
+        let mut plan = Self { tool: call.tool, file, given, globals, order: Vec::new() };
         let target = plan.target(call)?;
         plan.file.stages[target].instructions.extend(label_instruction(call));
 

@@ -17,8 +17,9 @@ use podlab_model::limits::READ_BYTES;
 use super::copy::{self, Item, Placement};
 use super::draft::Draft;
 use super::plan::Origin;
-use super::{Build, Running, StepResult, Stop, Waiting};
+use super::{Build, Running, StepResult, Stop, Waiting, secrets};
 use crate::daemon::Call;
+use crate::dockerfile::mount::SecretMount;
 use crate::dockerfile::{Command, Copy, Instruction, Kind, words};
 use crate::format::short;
 use crate::image::layer::{self, Layer};
@@ -31,6 +32,10 @@ const BUILT_BYTES_MAX: u64 = 64 << 20;
 const STEP_BYTES: u64 = 2 << 10;
 /// Source: Linux; a shell that does not find a command.
 const NOT_FOUND: i32 = 127;
+
+/// `--build-arg` gives these to every `RUN`, also in capitals. They need no `ARG`, and stay out of
+/// the history and the cache. Source: the Dockerfile reference, "Predefined ARGs".
+const PROXIES: [&str; 5] = ["all_proxy", "ftp_proxy", "http_proxy", "https_proxy", "no_proxy"];
 
 /// What a step has left.
 #[derive(Clone, Debug)]
@@ -64,7 +69,7 @@ impl Build {
     ) -> StepResult<()> {
         match &instruction.kind {
             Kind::Copy(copy) => self.copy(call, instruction, copy),
-            Kind::Run(command) => self.run(call, instruction, command),
+            Kind::Run(command, mounts) => self.run(call, instruction, command, mounts),
             Kind::Workdir(folder) => self.change_folder(call, instruction, folder),
             kind => {
                 let plan = Arc::clone(&self.plan);
@@ -291,19 +296,21 @@ impl Build {
         call: &mut Call<'_>,
         instruction: &Instruction,
         command: &Command,
+        mounts: &[SecretMount],
     ) -> StepResult<()> {
         let draft = self.draft();
         let config = &draft.image.config;
         let argv = draft.command_line(command);
         let mut arguments = draft.arguments.clone();
-        arguments.0.retain(|(name, _)| config.env.get(name).is_none());
 
         let mut words = arguments.assignments();
         if !words.is_empty() {
             words.insert(0, format!("|{}", words.len()));
         }
         let description = format!("RUN {}", [words, argv.clone()].concat().join(" "));
-        let inputs = format!("{argv:?} {:?} {} {}", config.env.0, config.user, config.working_dir);
+        let mut inputs =
+            format!("{argv:?} {:?} {} {}", config.env.0, config.user, config.working_dir);
+        inputs.extend(mounts.iter().map(|mount| format!(" {mount:?}")));
         let pending = draft.pending(description, &inputs);
 
         self.show(call, instruction);
@@ -311,11 +318,20 @@ impl Build {
             return Ok(());
         }
 
-        let image = &self.draft().image;
+        let mut image = self.draft().image.clone();
         image.identity(&image.config.user).map_err(Stop::new)?;
         if argv.is_empty() {
             return Err(Stop::new("no command specified"));
         }
+
+        for (name, value) in &self.plan.given.0 {
+            if PROXIES.contains(&name.to_lowercase().as_str())
+                && self.draft().variable(name).is_none()
+            {
+                arguments.set(name, value);
+            }
+        }
+        let mounted = self.secrets.mount(mounts, self.draft(), &mut image.root, &mut arguments)?;
 
         let config = ContainerConfig {
             command: argv.clone(),
@@ -324,12 +340,18 @@ impl Build {
         };
         let hostname = call.tool.pick("buildkitsandbox", short(&pending.key));
         let (sandbox, container) =
-            call.create(image, hostname, config).map_err(|error| Stop::new(error.to_string()))?;
+            call.create(&image, hostname, config).map_err(|error| Stop::new(error.to_string()))?;
 
         match call.machine.start_attached(call.now, container, false, CauseId::NONE) {
             Ok(exec) => {
-                self.waiting =
-                    Some(Waiting::Run(Running { sandbox, container, exec, argv, pending }));
+                self.waiting = Some(Waiting::Run(Running {
+                    sandbox,
+                    container,
+                    exec,
+                    argv,
+                    pending,
+                    mounted,
+                }));
                 Ok(())
             }
             Err(error) => {
@@ -364,6 +386,9 @@ impl Build {
         }
 
         root.remove(&["dev"]);
+        for parts in &running.mounted {
+            secrets::unmount(parts, &self.draft().image.root, &mut root);
+        }
         self.commit(call, running.pending, root)
     }
 }
@@ -421,9 +446,9 @@ fn run_failed(tool: Tool, argv: &[String], code: i32) -> Stop {
 /// The line in the history. Source for podman: buildah, `getCreatedBy`.
 fn created_by(tool: Tool, instruction: &Instruction, description: &str) -> String {
     match (tool, &instruction.kind) {
-        (Tool::Docker, Kind::Copy(_) | Kind::Run(_)) => format!("{description} # buildkit"),
+        (Tool::Docker, Kind::Copy(_) | Kind::Run(..)) => format!("{description} # buildkit"),
         (Tool::Docker, _) => description.to_owned(),
-        (Tool::Podman, Kind::Run(_)) => description.trim_start_matches("RUN ").to_owned(),
+        (Tool::Podman, Kind::Run(..)) => description.trim_start_matches("RUN ").to_owned(),
         (Tool::Podman, _) => format!("/bin/sh -c #(nop) {}", instruction.line.text),
     }
 }

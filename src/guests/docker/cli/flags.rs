@@ -49,6 +49,7 @@ flags! {
         pub(crate) progress: Text,
         pub(crate) pull: bool,
         pub(crate) push: bool,
+        pub(crate) secret: List,
         pub(crate) tag: List,
         pub(crate) target: Text,
     }

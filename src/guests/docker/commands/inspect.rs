@@ -2,9 +2,9 @@
 //!
 //! Source: moby, `api/types/{image,container}`; containers/common, `libimage/inspect.go`.
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_gotemplate::Value;
-use podlab_machine::cri::ExitReason;
+use podlab_machine::cri::{ExitReason, Mount, MountSource};
 use podlab_machine::guest::unix_millis;
 use podlab_machine::image::Reference;
 
@@ -45,7 +45,9 @@ pub(super) fn inspect(call: &mut Call<'_>) -> Turn {
         Some("json") if tool == Tool::Docker => format::json(&Value::list(values)) + "\n",
         None | Some("" | "json") => format::indented_json(tool, &Value::list(values)),
         Some(template) => format::execute(template, values).map_err(|error| {
-            tool.error(&format!("{}{error}", tool.pick("template parsing error: ", "")))
+            format::missing_field(&error).unwrap_or_else(|| {
+                tool.error(&format!("{}{error}", tool.pick("template parsing error: ", "")))
+            })
         })?,
     };
     call.print(&text);
@@ -108,6 +110,60 @@ fn image_value(tool: Tool, stored: &Stored) -> Value {
     Value::record("image.InspectResponse", fields, None)
 }
 
+fn mount_value(mount: &Mount) -> Value {
+    let fields = vec![
+        ("Type", "bind".into()),
+        ("Source", source_of(mount).into()),
+        ("Destination", mount.path.as_str().into()),
+        ("Mode", if mount.read_only { "ro" } else { "" }.into()),
+        ("RW", (!mount.read_only).into()),
+        ("Propagation", "rprivate".into()),
+    ];
+    Value::record("container.MountPoint", fields, None)
+}
+
+pub(super) fn source_of(mount: &Mount) -> &str {
+    match &mount.source {
+        MountSource::HostPath(path) => path,
+        MountSource::Volume(_) => unreachable!("-v takes only paths of the workstation"),
+    }
+}
+
+/// The published ports, by the port of the container. `any` is how no address is written.
+fn bindings(container: &Container, any: &str) -> Value {
+    let mut by_inner: SortedMap<String, Vec<Value>> = SortedMap::new();
+    for port in &container.ports {
+        let address =
+            if port.address.is_unspecified() { any.to_owned() } else { port.address.to_string() };
+        let fields = vec![("HostIp", address.into()), ("HostPort", port.outer.to_string().into())];
+        by_inner.entry(format!("{}/tcp", port.inner)).or_default().push(Value::map(fields));
+    }
+    Value::map(
+        by_inner.iter().map(|(inner, all)| (inner.as_str(), Value::list(all.clone()))).collect(),
+    )
+}
+
+fn host_config(call: &Call<'_>, container: &Container) -> Value {
+    let config = &container.instance(call.machine).config;
+    let bind = |mount: &Mount| {
+        format!("{}:{}{}", source_of(mount), mount.path, if mount.read_only { ":ro" } else { "" })
+    };
+    let binds: Vec<String> = config.mounts.iter().map(bind).collect();
+    let policy = vec![("Name", "no".into()), ("MaximumRetryCount", Value::Int(0))];
+
+    let fields = vec![
+        ("Binds", if binds.is_empty() { Value::Nil } else { strings(&binds) }),
+        ("NetworkMode", "bridge".into()),
+        ("PortBindings", bindings(container, "")),
+        ("RestartPolicy", Value::record("container.RestartPolicy", policy, None)),
+        ("AutoRemove", container.is_removed_at_exit.into()),
+        ("Privileged", false.into()),
+        ("ReadonlyRootfs", config.read_only_root.into()),
+        ("Memory", number(config.memory_limit.unwrap_or(0))),
+    ];
+    Value::record("container.HostConfig", fields, None)
+}
+
 fn container_value(call: &Call<'_>, container: &Container) -> Value {
     let tool = call.tool;
     let instance = container.instance(call.machine);
@@ -137,6 +193,7 @@ fn container_value(call: &Call<'_>, container: &Container) -> Value {
     let bridge = Value::map(vec![("IPAddress", address.as_str().into())]);
     let network = vec![
         ("IPAddress", address.into()),
+        ("Ports", if is_running { bindings(container, "0.0.0.0") } else { Value::map(Vec::new()) }),
         ("Networks", Value::map(vec![(tool.pick("bridge", "podman"), bridge)])),
     ];
 
@@ -149,6 +206,9 @@ fn container_value(call: &Call<'_>, container: &Container) -> Value {
         ("State", Value::record("container.State", state, None)),
         ("Image", tool.pick(container.image.id.as_str(), digits(&container.image.id)).into()),
         ("Name", format!("{}{}", tool.pick("/", ""), container.name).into()),
+        ("RestartCount", Value::Int(0)),
+        ("HostConfig", host_config(call, container)),
+        ("Mounts", Value::list(instance.config.mounts.iter().map(mount_value).collect())),
         ("Config", Value::record(format::SPARSE, config, None)),
         ("NetworkSettings", Value::record("container.NetworkSettings", network, None)),
     ];

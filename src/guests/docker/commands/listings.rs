@@ -7,9 +7,11 @@ use regex::Regex;
 use podlab_engine::Sort;
 use podlab_gotemplate::text::quote;
 use podlab_guest_common::pattern;
+use podlab_machine::cri::Mount;
 use podlab_machine::guest::unix_millis;
 use podlab_machine::image::Reference;
 
+use super::inspect::source_of;
 use crate::daemon::container::Container;
 use crate::daemon::store::Stored;
 use crate::daemon::{Call, Turn, names};
@@ -217,7 +219,9 @@ pub(super) fn containers(call: &mut Call<'_>) -> Turn {
         ("CreatedAt", "CREATED AT"),
         ("ID", "CONTAINER ID"),
         ("Image", "IMAGE"),
+        ("Mounts", "MOUNTS"),
         ("Names", "NAMES"),
+        ("Networks", "NETWORKS"),
         ("Ports", "PORTS"),
         ("RunningFor", "CREATED"),
         ("State", "STATE"),
@@ -255,6 +259,14 @@ fn container_row(call: &Call<'_>, container: &Container) -> Vec<String> {
         }
     };
 
+    let mount_cell = |mount: &Mount| match call.tool {
+        Tool::Docker if call.line.flags.no_trunc => source_of(mount).to_owned(),
+        Tool::Docker => cut(source_of(mount), 15, 14, "…"),
+        Tool::Podman => mount.path.clone(),
+    };
+    let mounts: Vec<String> =
+        container.instance(call.machine).config.mounts.iter().map(mount_cell).collect();
+
     let state = container.state(call.machine);
     let created = unix_millis(container.created);
     vec![
@@ -262,7 +274,9 @@ fn container_row(call: &Call<'_>, container: &Container) -> Vec<String> {
         format::go_time(created),
         id_cell(call, &container.id),
         container.image_name.clone(),
+        mounts.join(","),
         container.name.clone(),
+        call.tool.pick("bridge", "podman").to_owned(),
         ports(call, container).join(", "),
         format!("{} ago", format::age(created, call.now)),
         state.name().to_owned(),

@@ -49,7 +49,7 @@ impl RunOptions {
             env: variables(call)?,
             ports: Vec::new(),
             mounts: Vec::new(),
-            memory: line.flags.run.memory.get().map(|text| memory(tool, text)).transpose()?,
+            memory: line.flags.run.memory.get().map_or(Ok(None), |text| memory(tool, text))?,
         };
         for text in line.flags.run.publish.all() {
             options.ports.push(port(tool, text)?);
@@ -78,7 +78,8 @@ fn variables(call: &Call<'_>) -> Result<Vec<(String, String)>, Failure> {
     }
 }
 
-fn memory(tool: Tool, text: &str) -> Result<u64, Failure> {
+/// `None` is no limit. Source: docker/go-units, `RAMInBytes`.
+fn memory(tool: Tool, text: &str) -> Result<Option<u64>, Failure> {
     let lower = text.to_ascii_lowercase();
     let number = lower.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
     let shift = match &lower[number.len()..] {
@@ -89,14 +90,22 @@ fn memory(tool: Tool, text: &str) -> Result<u64, Failure> {
         _ => None,
     };
 
-    let bytes = number.parse::<u64>().ok().zip(shift).and_then(|(it, by)| it.checked_mul(1 << by));
-    match bytes {
+    match shift.and_then(|shift| scaled(number.strip_suffix(' ').unwrap_or(number), shift)) {
+        Some(0) => Ok(None),
         None => Err(invalid(tool, &format!("invalid size: '{text}'"))),
         Some(bytes) if bytes < MEMORY_MIN && tool == Tool::Docker => {
             Err(invalid(tool, "Error response from daemon: Minimum memory limit allowed is 6MB"))
         }
-        Some(bytes) => Ok(bytes),
+        Some(bytes) => Ok(Some(bytes)),
     }
+}
+
+/// A decimal number times two to the power of `shift`, rounded down.
+fn scaled(number: &str, shift: u32) -> Option<u64> {
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
+    let divisor = 10_u128.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    u64::try_from(digits.checked_mul(1 << shift)? / divisor).ok()
 }
 
 /// `[[IP:]OUTER:]INNER[/tcp]`

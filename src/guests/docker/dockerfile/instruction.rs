@@ -3,6 +3,7 @@
 use podlab_gotemplate::text::quote;
 use serde_json::Value;
 
+use super::mount::SecretMount;
 use super::{Line, Problem, Stage, words};
 
 pub(crate) const KEYWORDS: [&str; 18] = [
@@ -44,7 +45,7 @@ pub(crate) enum Kind {
     Expose(Vec<String>),
     Label(Vec<Pair>),
     Maintainer(String),
-    Run(Command),
+    Run(Command, Vec<SecretMount>),
     Shell(Vec<String>),
     StopSignal(String),
     User(String),
@@ -104,7 +105,7 @@ fn split_flags<'a>(
                 return Err(Problem::NotModelled(format!("{} --{name}", line.keyword())));
             }
             _ if !known.contains(&name) => return Err(syntax(format!("unknown flag: --{name}"))),
-            _ if flags.iter().any(|(other, _)| *other == name) => {
+            _ if name != "mount" && flags.iter().any(|(other, _)| *other == name) => {
                 return Err(syntax(format!("duplicate flag specified: --{name}")));
             }
             None => return Err(syntax(format!("missing a value on flag: --{name}"))),
@@ -156,10 +157,11 @@ impl Instruction {
             "ADD" | "COPY" => Kind::Copy(read_copy(line)?),
             "HEALTHCHECK" | "ONBUILD" => return Err(Problem::NotModelled(keyword)),
             "RUN" => {
-                let (_, rest) =
-                    split_flags(line, &[], &["mount", "network", "security", "device"])?;
+                let (flags, rest) =
+                    split_flags(line, &["mount"], &["network", "security", "device"])?;
                 refuse_heredoc(rest)?;
-                Kind::Run(read_command(rest)?)
+                let mounts = flags.0.iter().map(|(_, text)| SecretMount::read(text));
+                Kind::Run(read_command(rest)?, mounts.collect::<Result<_, _>>()?)
             }
             known if KEYWORDS.contains(&known) => {
                 read_plain(known, split_flags(line, &[], &[])?.1)?
@@ -171,7 +173,7 @@ impl Instruction {
 
     /// Whether BuildKit counts it as a step. The others only change the configuration.
     pub(crate) fn changes_files(&self) -> bool {
-        matches!(self.kind, Kind::Copy(_) | Kind::Run(_) | Kind::Workdir(_))
+        matches!(self.kind, Kind::Copy(_) | Kind::Run(..) | Kind::Workdir(_))
     }
 }
 

@@ -8,6 +8,7 @@
 pub(crate) mod checks;
 mod instruction;
 mod lines;
+pub(crate) mod mount;
 #[cfg(test)]
 mod tests;
 pub(crate) mod words;

@@ -22,7 +22,7 @@ fn expanded(word: &str) -> Result<String, String> {
 #[test]
 fn a_continued_line_skips_comments_whatever_the_line_ends() {
     let text = "FROM alpine\nRUN echo a \\\n  # why\n\n\t&& echo b\n";
-    let run = Kind::Run(Command::Shell("echo a \t&& echo b".to_owned()));
+    let run = Kind::Run(Command::Shell("echo a \t&& echo b".to_owned()), Vec::new());
     assert_eq!(kinds(text), kinds(&text.replace('\n', "\r\n")));
     assert_eq!(kinds(text), [run]);
 }
@@ -44,7 +44,7 @@ fn mistakes_are_named() {
     assert_eq!(problem("FROM a\nCOPY --form=b c d\n"), syntax("unknown flag: --form"));
     assert_eq!(
         problem("FROM a\nRUN --mount=x y\n"),
-        Problem::NotModelled("RUN --mount".to_owned())
+        Problem::NotModelled("RUN --mount other than type=secret".to_owned())
     );
 }
 
