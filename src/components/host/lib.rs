@@ -16,7 +16,7 @@
 //! Reading order:
 //! 1. The ways in and out: [`protocol`], [`run`], [`link`].
 //! 2. What the machines have: [`blueprint`], [`node`], [`state`], [`installation`].
-//! 3. The services: [`services`], [`systemd`], [`kubelet`], `journal`, [`problem`].
+//! 3. The services: [`services`], [`systemd`], [`containerd`], [`kubelet`], `journal`, [`problem`].
 //! 4. The other tools: [`apt`], `kube_proxy`, and [`kubeadm`] with [`pki`] and [`manifests`].
 //!
 //! **Why no library.** These tools act on simulated machines. The real ones need real ones.
@@ -25,6 +25,7 @@ pub mod apt;
 pub mod balancer;
 pub mod blueprint;
 pub mod component;
+pub mod containerd;
 pub mod installation;
 mod journal;
 mod kube_proxy;

@@ -6,10 +6,10 @@ use podlab_kubectl::connection::ToServer;
 
 use crate::kube_proxy::KubeProxy;
 use crate::kubeadm::setup::workflow::{self, Arrival};
-use crate::kubeadm::upgrade::Stage;
+use crate::kubeadm::upgrade::{QUESTION, Stage};
 use crate::link::Link;
 use crate::protocol::{FromHost, Launch, Tool};
-use crate::{kubeadm, services};
+use crate::{containerd, kubeadm, services};
 
 /// What a round of a command takes, and so how often one looks again at what it waits for.
 const ROUND_TIME: SimDuration = SimDuration::from_millis(500);
@@ -53,6 +53,8 @@ pub(crate) struct Reply {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Progress {
     Upgrading(Stage),
+    /// `kubeadm upgrade apply` waits for the answer to its question.
+    Confirming,
     /// `journalctl --follow` has printed the entries before this time.
     Following(SimTime),
 }
@@ -80,8 +82,10 @@ impl Run {
 
     /// The user has answered a question.
     pub fn on_line(&mut self, line: String, link: &mut dyn Link) -> Vec<Sent> {
-        let Job::Setup(run) = &mut self.0 else { return Vec::new() };
-        run.advance(Some(Arrival::Line(line)), link)
+        match &mut self.0 {
+            Job::Setup(run) => run.advance(Some(Arrival::Line(line)), link),
+            Job::Command(command) => command.on_answer(&line, link),
+        }
     }
 
     /// The API has answered the request with this number.
@@ -102,6 +106,7 @@ impl Command {
         let args: Vec<&str> = words.iter().map(String::as_str).collect();
         let (stage, printed_until) = match progress {
             None => (Stage::Checks, None),
+            Some(Progress::Confirming) => (Stage::Preparing, None),
             Some(Progress::Upgrading(stage)) => (stage, None),
             Some(Progress::Following(time)) => (Stage::Checks, Some(time)),
         };
@@ -110,16 +115,12 @@ impl Command {
             Tool::Apt | Tool::AptCache | Tool::AptGet | Tool::AptMark => {
                 link.system().host().packages.run(tool.name(), &args)
             }
-            Tool::Containerd if args == ["--version"] || args == ["-v"] => {
-                let version = link.node().config.info.runtime.trim_start_matches("containerd://");
-                Reply::done(format!("containerd github.com/containerd/containerd/v2 {version}\n"))
-            }
-            Tool::Containerd => only_modelled("containerd --version; systemctl starts containerd"),
+            Tool::Containerd => containerd::run(link.node(), &args),
             Tool::Iptables => KubeProxy::of(link).iptables(&args),
             Tool::IptablesSave => KubeProxy::of(link).iptables_save(&args),
             Tool::Ipvsadm => KubeProxy::of(link).ipvsadm(&args),
             Tool::Journalctl => services::journalctl(link, words, self.started_at, printed_until),
-            Tool::Kubeadm => kubeadm::run(link, &args, stage, self.started_at),
+            Tool::Kubeadm => kubeadm::run(link, words, stage, self.started_at),
             Tool::Kubelet if args == ["--version"] => {
                 let version = link.system().host().packages.version("kubelet");
                 Reply::done(format!("Kubernetes {version}\n"))
@@ -135,10 +136,22 @@ impl Command {
         FromHost::Pause(ROUND_TIME)
     }
 
+    fn on_answer(&mut self, answer: &str, link: &mut dyn Link) -> Vec<Sent> {
+        if let Err(error) = workflow::confirm(answer) {
+            self.reply = kubeadm::failed(&error);
+            return self.end_round(link);
+        }
+
+        // The time that the user has taken does not count towards the timeout.
+        self.started_at = link.now();
+        vec![Sent::ToProcess(self.begin_round(Some(Progress::Confirming), link))]
+    }
+
     fn end_round(&mut self, link: &mut dyn Link) -> Vec<Sent> {
         let Reply { stdout, stderr, exit_code, next } = std::mem::take(&mut self.reply);
         let last = match next {
             None => FromHost::Exit(exit_code),
+            Some(Progress::Confirming) => FromHost::Ask(QUESTION.to_owned()),
             progress => self.begin_round(progress, link),
         };
         [FromHost::Output { stdout, stderr }, last].map(Sent::ToProcess).into()

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, Sort};
 
+use crate::containerd::{self, Settings};
 use crate::journal::journalctl::Journalctl;
 use crate::journal::{Entry, Message};
 use crate::kube_proxy::KubeProxy;
@@ -21,7 +22,6 @@ use crate::systemd::{self, Ending, SpawnError, State, Unit};
 const SHUTDOWN_DELAY: SimDuration = SimDuration::from_secs(1);
 /// From power off to the start of the services; about that of a virtual machine.
 const REBOOT_TIME: SimDuration = SimDuration::from_secs(20);
-const RUNTIME_CONFIGURATION: &str = "/etc/containerd/config.toml";
 
 /// Whether the machine has this service. kube-proxy is none where it runs in a Pod.
 #[must_use]
@@ -101,17 +101,26 @@ fn spawn(link: &mut dyn Link, unit: Unit) -> Result<(), SpawnError> {
 
 fn launch_daemon(link: &mut dyn Link, unit: Unit, words: &[String]) {
     let usual = unit.installed_command(link.node().name);
-    let mut ignored: Vec<&str> = words[1..].iter().map(String::as_str).collect();
-    ignored.retain(|word| !usual.split(' ').any(|own| own == *word));
-    if unit == Unit::Containerd && link.node().read_file(RUNTIME_CONFIGURATION).is_some() {
-        ignored.push(RUNTIME_CONFIGURATION);
-    }
+    let mut ignored = words[1..].to_vec();
+    ignored.retain(|word| !usual.split(' ').any(|own| own == word));
+    let file =
+        link.node().read_file(containerd::CONFIGURATION).filter(|_| unit == Unit::Containerd);
+    let settings = file.map_or_else(Settings::default, |text| Settings::read(&text));
+    ignored.extend(settings.ignored);
 
     let now = link.now();
     let host = link.system().host();
     for what in ignored {
         let text = format!("podlab does not model {what}; it has no effect");
         host.journal.push(now, Message::of_process(unit, host.service(unit).pid, text));
+    }
+
+    if settings.is_cri_disabled {
+        // It keeps its socket, but the machine has no runtime.
+        if let Some(runtime) = &mut link.system().node.machine.host_system_mut().containerd {
+            runtime.is_running = false;
+        }
+        return;
     }
     link.request(if unit == Unit::KubeProxy { Request::StartProxy } else { Request::StartRuntime });
 }

@@ -3,3 +3,139 @@
 use insta::assert_snapshot;
 
 use super::run;
+
+#[test]
+fn a_build_secret_reaches_one_step_and_no_layer() {
+    let script = r#"mkdir app; cd app; echo hunter2 > ../token
+cat > Dockerfile <<'END'
+FROM alpine
+ENV A=env
+ARG A=arg
+RUN --mount=type=secret,id=t --mount=type=secret,id=e,env=E echo $(wc -c < /run/secrets/t) $E $A $HTTP_PROXY > /seen
+END
+for tool in docker podman; do
+  V=value $tool build -q -t app --secret id=t,src=../token --secret id=e,env=V --build-arg HTTP_PROXY=proxy . >/dev/null
+  $tool run --rm app sh -c 'cat /seen; ls /run/secrets; echo $A'
+done
+printf 'FROM alpine\nRUN --mount=type=secret,id=t,required true\n' > Dockerfile
+docker build -q . 2>&1 | grep ^ERROR"#;
+    assert_snapshot!(run(script), @r#"
+    8 value arg proxy
+    ls: /run/secrets: No such file or directory
+    env
+    8 value env proxy
+    ls: /run/secrets: No such file or directory
+    env
+    ERROR: failed to build: failed to solve: secret t: not found
+    "#);
+}
+
+#[test]
+fn containerd_reads_its_configuration() {
+    let script = r#"ssh node-1 bash <<'END'
+mkdir -p /etc/containerd; cd /etc/containerd
+containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' > config.toml
+echo 'oom_score = 5' >> config.toml
+systemctl restart containerd; journalctl -u containerd -o cat | grep podlab
+echo 'disabled_plugins = ["cri"]' > config.toml
+systemctl restart containerd; systemctl is-active containerd; crictl ps
+kubeadm config images pull 2>&1 | grep -o 'code = .*'
+rm config.toml; systemctl restart containerd; crictl version >/dev/null && echo works
+END"#;
+    assert_snapshot!(run(script), @r#"
+    podlab does not model oom_score=5 in /etc/containerd/config.toml; it has no effect
+    active
+    level=fatal msg="validate service connection: validate CRI v1 runtime API for endpoint \"unix:///run/containerd/containerd.sock\": rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"
+    code = Unimplemented desc = unknown service runtime.v1.RuntimeService
+    works
+    "#);
+}
+
+#[test]
+fn docker_inspect_shows_limits_and_mounts() {
+    let script = r#"docker run -qd --name one -m 1.5g -v /srv:/data:ro -p 8080:80 nginx >/dev/null
+docker run -qd --name two -m 0 nginx >/dev/null
+docker inspect -f '{{.HostConfig.Memory}} {{json .HostConfig.PortBindings}} {{json .Mounts}}' one two
+docker ps --format '{{.Names}} {{.Networks}} [{{.Mounts}}]'
+docker inspect -f '{{.LogPath}}' one"#;
+    assert_snapshot!(run(script), @r#"
+    1610612736 {"80/tcp":[{"HostIp":"","HostPort":"8080"}]} [{"Type":"bind","Source":"/srv","Destination":"/data","Mode":"ro","RW":false,"Propagation":"rprivate"}]
+    0 {} []
+    two bridge []
+    one bridge [/srv]
+    podlab: the field LogPath is misspelt, or it is not modelled
+    [exit 125]
+    "#);
+}
+
+#[test]
+fn each_command_of_kubeadm_has_its_own_flags() {
+    let script = r#"ssh master-1 bash <<'END'
+kubeadm certs check-expiration --yes
+kubeadm certs check-expiration -o json
+kubeadm upgrade apply v1.36.2 --dry-run
+kubeadm upgrade diff -c 3
+kubeadm reset --config /etc/hosts
+kubeadm version -o yaml | grep gitVersion
+kubeadm version extra
+kubeadm token generate --kubeconfig /none | wc -c
+kubeadm config images list -o json | grep kind
+END
+ssh master-1 kubeadm kubeconfig user --client-name ann --org x,y > ann.conf
+kubectl --kubeconfig ann.conf auth whoami | grep Groups"#;
+    assert_snapshot!(run(script), @r#"
+    error: unknown flag: --yes
+    podlab: kubeadm certs check-expiration --output=json is not modelled
+    podlab: kubeadm's --dry-run is not modelled
+    podlab: kubeadm upgrade diff is not modelled
+    podlab: kubeadm reset --config is not modelled
+      gitVersion: v1.36.2
+    error: unknown command "extra" for "kubeadm version"
+    24
+        "kind": "Images"
+    Groups      [x y system:authenticated]
+    "#);
+}
+
+#[test]
+fn kubeadm_upgrade_asks_and_makes_backups() {
+    let script = r#"ssh master-1 'echo n | kubeadm upgrade apply v1.36.2; ls /etc/kubernetes/tmp 2>/dev/null'
+ssh master-1 'echo y | kubeadm upgrade apply v1.36.2 -v 1 | grep SUCCESS; ls /etc/kubernetes/tmp/*manifests*; ls /etc/kubernetes/tmp/*etcd*'
+ssh master-1 'mv /etc/kubernetes/manifests/kube-scheduler.yaml .; kubeadm upgrade plan; kubeadm upgrade plan --ignore-preflight-errors=all >/dev/null'"#;
+    assert_snapshot!(run(script), @r#"
+    [upgrade/versions] Cluster version: v1.36.2
+    [upgrade/versions] kubeadm version: v1.36.2
+    [upgrade] Are you sure you want to proceed? [y/N]: error: won't proceed; the user didn't answer (Y|y) in order to continue
+    [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.36.2".
+    etcd.yaml
+    kube-apiserver.yaml
+    kube-controller-manager.yaml
+    kube-scheduler.yaml
+    etcd
+    error: [preflight] Some fatal errors occurred:
+    	[ERROR StaticPodManifest]: manifest files not found: [/etc/kubernetes/manifests/kube-scheduler.yaml]
+    	[WARNING StaticPodManifest]: manifest files not found: [/etc/kubernetes/manifests/kube-scheduler.yaml]
+    "#);
+}
+
+#[test]
+fn systemctl_and_journalctl_read_options_as_systemd_does() {
+    let script = r#"ssh node-1 bash <<'END'
+systemctl --no-page is-active kubelet
+systemctl --type=bogus
+systemctl mask later; systemctl unmask later
+journalctl -b all --no-page -u containerd -o cat
+journalctl --since tomorrow --until today
+END"#;
+    assert_snapshot!(run(script), @r#"
+    active
+    Unknown unit type or load state 'bogus'.
+    Use -t help to see a list of allowed values.
+    Unit later.service does not exist, proceeding anyway.
+    Created symlink /etc/systemd/system/later.service → /dev/null.
+    Removed "/etc/systemd/system/later.service".
+    Started containerd.service - containerd container runtime.
+    --since= must be before --until=.
+    [exit 1]
+    "#);
+}

@@ -3,7 +3,8 @@
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::age::human_duration;
 
-use super::{Options, table};
+use super::setup::arguments::Arguments;
+use super::table;
 use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES};
 use crate::pki::{unix_seconds, x509};
@@ -64,15 +65,20 @@ pub(super) fn renew(node: &mut NodeMut<'_>, name: &str, now: SimTime) -> Result<
         text += "\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler \
                  and etcd, so that they can use the new certificates.\n";
     }
-    if text.is_empty() { Err(format!("invalid subcommand {name:?}")) } else { Ok(text) }
+    if text.is_empty() {
+        Err(format!("unknown command {name:?} for \"kubeadm certs renew\""))
+    } else {
+        Ok(text)
+    }
 }
 
 pub(super) fn user_kubeconfig(
     node: NodeRef<'_>,
-    options: &Options<'_>,
+    arguments: &Arguments,
     now: SimTime,
 ) -> Result<String, String> {
-    let name = options.client_name.ok_or("required flag(s) \"client-name\" not set")?;
+    let name =
+        arguments.flags.client_name.get().ok_or("required flag(s) \"client-name\" not set")?;
     check_authority(node, CA)?;
     // A worker has only the certificate.
     let key = CA.file.replace(".crt", ".key");
@@ -83,8 +89,10 @@ pub(super) fn user_kubeconfig(
         ));
     }
 
-    let subject: Vec<String> = options
-        .groups
+    let subject: Vec<String> = arguments
+        .flags
+        .org
+        .split()
         .iter()
         .map(|group| format!("O={group}"))
         .chain([format!("CN={name}")])

@@ -6,11 +6,18 @@ mod policy;
 pub mod setup;
 pub(crate) mod upgrade;
 
+use serde_json::json;
+
 use podlab_engine::SimTime;
+use podlab_model::version::Version;
+use podlab_model::yaml;
 use podlab_printers::tabwriter::{self, Spacing};
 
+use self::setup::arguments::{Arguments, is_in};
+use self::setup::workflow::Failure;
 use self::upgrade::{Stage, Upgrader};
 use crate::link::Link;
+use crate::pki::files::ADMIN_CONF;
 use crate::run::{Reply, only_modelled};
 
 const USAGE: &str = "
@@ -24,43 +31,86 @@ const USAGE: &str = "
   kubeadm reset
   kubeadm token create|delete|generate|list
   kubeadm upgrade plan [VERSION]
-  kubeadm upgrade apply VERSION --yes [--force] [--certificate-renewal=false]
+  kubeadm upgrade apply VERSION [--yes] [--force] [--certificate-renewal=false] [--etcd-upgrade=false]
   kubeadm upgrade node
-  kubeadm version [-o short]";
+  kubeadm version [-o short|json|yaml]";
 
-#[derive(Default)]
-struct Options<'a> {
-    words: Vec<&'a str>,
-    client_name: Option<&'a str>,
-    groups: Vec<&'a str>,
-    is_confirmed: bool,
-    is_forced: bool,
-    keeps_certificates: bool,
-    is_short: bool,
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verb {
+    CheckExpiration,
+    Renew,
+    UserKubeconfig,
+    UpgradeApply,
+    UpgradeNode,
+    UpgradePlan,
+    Version,
 }
 
-impl<'a> Options<'a> {
-    fn parse(args: &[&'a str]) -> Option<Self> {
-        let mut options = Self::default();
-        let mut args = args.iter().copied();
-        while let Some(arg) = args.next() {
-            let (name, value) =
-                arg.split_once('=').map_or((arg, None), |(name, value)| (name, Some(value)));
-            let is_on = value != Some("false");
-            match name {
-                "-y" | "--yes" => options.is_confirmed = is_on,
-                "-f" | "--force" => options.is_forced = is_on,
-                "--certificate-renewal" => options.keeps_certificates = !is_on,
-                "--client-name" => options.client_name = value.or_else(|| args.next()),
-                "--org" => options.groups.push(value.or_else(|| args.next())?),
-                "-o" | "--output" if value.or_else(|| args.next()) == Some("short") => {
-                    options.is_short = true
-                }
-                _ if arg.starts_with('-') => return None,
-                _ => options.words.push(arg),
+struct Command {
+    verb: Verb,
+    words: &'static [&'static str],
+    /// All that the real one has, besides the global ones.
+    flags: &'static str,
+}
+
+const COMMANDS: [Command; 7] = [
+    Command {
+        verb: Verb::CheckExpiration,
+        words: &["certs", "check-expiration"],
+        flags: "allow-missing-template-keys cert-dir config kubeconfig output show-managed-fields",
+    },
+    Command { verb: Verb::Renew, words: &["certs", "renew"], flags: "cert-dir config kubeconfig" },
+    Command {
+        verb: Verb::UserKubeconfig,
+        words: &["kubeconfig", "user"],
+        flags: "client-name config org token validity-period",
+    },
+    Command {
+        verb: Verb::UpgradeApply,
+        words: &["upgrade", "apply"],
+        flags: "allow-experimental-upgrades allow-release-candidate-upgrades certificate-renewal \
+            config dry-run etcd-upgrade force ignore-preflight-errors kubeconfig patches \
+            print-config skip-phases yes",
+    },
+    Command {
+        verb: Verb::UpgradeNode,
+        words: &["upgrade", "node"],
+        flags: "certificate-renewal config dry-run etcd-upgrade ignore-preflight-errors kubeconfig \
+            patches skip-phases",
+    },
+    Command {
+        verb: Verb::UpgradePlan,
+        words: &["upgrade", "plan"],
+        flags: "allow-experimental-upgrades allow-missing-template-keys \
+            allow-release-candidate-upgrades config etcd-upgrade ignore-preflight-errors kubeconfig \
+            output print-config show-managed-fields",
+    },
+    Command { verb: Verb::Version, words: &["version"], flags: "output" },
+];
+
+/// Flags that only [`setup`] reads, with the value that the commands here always go by.
+const FIXED_FLAGS: [(&str, &str); 6] = [
+    ("cert-dir", "/etc/kubernetes/pki"),
+    ("config", ""),
+    ("kubeconfig", ADMIN_CONF),
+    ("output", "text"),
+    ("skip-phases", ""),
+    ("token", ""),
+];
+
+impl Command {
+    fn check(&self, arguments: &Arguments) -> Result<(), Failure> {
+        for (name, fixed) in FIXED_FLAGS {
+            let is_fixed = is_in(self.flags, name) && self.verb != Verb::Version;
+            if let Some(flag) = arguments.setting(name).filter(|it| is_fixed && it.value != fixed) {
+                return Err(Failure::NotModelled(format!(
+                    "kubeadm {} --{name}={} is not modelled",
+                    self.words.join(" "),
+                    flag.value
+                )));
             }
         }
-        Some(options)
+        arguments.check(self.flags)
     }
 }
 
@@ -69,32 +119,90 @@ fn table(text: &str) -> String {
 }
 
 /// One round of a command that is not among those of [`setup`].
-pub(crate) fn run(link: &mut dyn Link, args: &[&str], stage: Stage, started_at: SimTime) -> Reply {
-    if args.iter().any(|arg| matches!(*arg, "--help" | "-h" | "help")) {
+pub(crate) fn run(
+    link: &mut dyn Link,
+    args: &[String],
+    stage: Stage,
+    started_at: SimTime,
+) -> Reply {
+    if args.iter().any(|arg| matches!(arg.as_str(), "--help" | "-h" | "help")) {
         return Reply::done(format!("The commands of this kubeadm:{USAGE}\n"));
     }
-    let Some(options) = &Options::parse(args) else { return only_modelled(USAGE) };
-    let own = link.system().host().packages.version("kubeadm");
-    let now = link.now();
 
-    let result = match options.words[..] {
-        ["version"] if options.is_short => Ok(Reply::done(format!("{own}\n"))),
-        ["version"] => Ok(Reply::done(format!(
-            "kubeadm version: &version.Info{{Major:\"1\", Minor:\"{}\", GitVersion:\"{own}\"}}\n",
-            own.minor
-        ))),
-        ["certs", "check-expiration"] => Ok(Reply::done(certs::check_expiration(link.node(), now))),
-        ["certs", "renew", name] => {
-            certs::renew(&mut link.system().node, name, now).map(Reply::done)
-        }
-        ["kubeconfig", "user"] => {
-            certs::user_kubeconfig(link.node(), options, now).map(Reply::done)
-        }
-        ["upgrade", ref words @ ..] => {
-            let control_plane = link.control_plane();
-            Upgrader { link, options, version: own, control_plane, stage, started_at }.run(words)
-        }
-        _ => Ok(only_modelled(USAGE)),
+    try_run(link, args, stage, started_at).unwrap_or_else(|failure| match failure {
+        Failure::NotModelled(text) => Reply::failed(1, &format!("podlab: {text}")),
+        Failure::Fatal(error) => failed(&error),
+        Failure::NotYet(_) => unreachable!("only the steps of a setup are tried again"),
+    })
+}
+
+pub(crate) fn failed(error: &str) -> Reply {
+    Reply::failed(1, &format!("error: {error}"))
+}
+
+fn try_run(
+    link: &mut dyn Link,
+    args: &[String],
+    stage: Stage,
+    started_at: SimTime,
+) -> Result<Reply, Failure> {
+    let arguments = &Arguments::parse(args)?;
+    let words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
+    let Some(command) = COMMANDS.iter().find(|command| words.starts_with(command.words)) else {
+        return Ok(only_modelled(USAGE));
     };
-    result.unwrap_or_else(|error| Reply::failed(1, &format!("error: {error}")))
+    command.check(arguments)?;
+
+    let version = link.system().host().packages.version("kubeadm");
+    let now = link.now();
+    let control_plane = link.control_plane();
+    let mut upgrader =
+        Upgrader { link: &mut *link, arguments, version, control_plane, stage, started_at };
+
+    let reply = match (command.verb, &words[command.words.len()..]) {
+        (Verb::Version, []) => version_text(version, arguments.flags.output.get()).map(Reply::done),
+        (Verb::CheckExpiration, []) => Ok(Reply::done(certs::check_expiration(link.node(), now))),
+        (Verb::Renew, []) => Ok(only_modelled(USAGE)),
+        (Verb::Renew, [name]) => certs::renew(&mut link.system().node, name, now).map(Reply::done),
+        (Verb::UserKubeconfig, []) => {
+            certs::user_kubeconfig(link.node(), arguments, now).map(Reply::done)
+        }
+        (Verb::UpgradePlan, [target]) => upgrader.plan(target.parse::<Version>()?),
+        (Verb::UpgradePlan, _) => upgrader.plan(version),
+        (Verb::UpgradeApply, []) => {
+            Err("missing one or more required arguments. Required arguments: [version]".to_owned())
+        }
+        (Verb::UpgradeApply, [target]) => upgrader.apply(target.parse::<Version>()?),
+        (Verb::UpgradeApply, _) => {
+            Err("too many arguments. Required arguments: [version]".to_owned())
+        }
+        (Verb::UpgradeNode, []) => upgrader.upgrade_node(),
+        (Verb::Renew, [name, extra, ..]) => {
+            Err(format!("unknown command {extra:?} for \"kubeadm certs renew {name}\""))
+        }
+        (_, [extra, ..]) => {
+            Err(format!("unknown command {extra:?} for \"kubeadm {}\"", command.words.join(" ")))
+        }
+    };
+    Ok(reply?)
+}
+
+/// Source: `RunVersion` in `cmd/version.go`. The fields about the build are left out.
+fn version_text(version: Version, format: Option<&str>) -> Result<String, String> {
+    let minor = version.minor.to_string();
+    let mut document =
+        json!({"clientVersion": {"major": "1", "minor": minor, "gitVersion": version.to_string()}});
+
+    match format {
+        None | Some("") => Ok(format!(
+            "kubeadm version: &version.Info{{Major:\"1\", Minor:\"{minor}\", GitVersion:\"{version}\"}}\n"
+        )),
+        Some("short") => Ok(format!("{version}\n")),
+        Some("json") => Ok(format!("{document:#}\n")),
+        Some("yaml") => {
+            document.sort_all_objects();
+            Ok(yaml::write(&document) + "\n")
+        }
+        Some(other) => Err(format!("invalid output format: {other}")),
+    }
 }

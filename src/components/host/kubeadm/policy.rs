@@ -11,27 +11,41 @@ pub(super) struct Upgrade {
 }
 
 impl Upgrade {
-    pub(super) fn check(&self, is_forced: bool) -> Result<(), String> {
+    /// Returns what kubeadm prints about the errors that it passes over.
+    pub(super) fn check(&self, is_forced: bool) -> Result<String, String> {
+        let list = |errors: &[String]| format!("\n\n\t- {}\n", errors.join("\n\t- "));
         let (errors, kind, advice) = match (self.fatal_errors(), self.skippable_errors()) {
             (errors, _) if !errors.is_empty() => (
                 errors,
                 "fatal errors",
                 "Please fix the misalignments highlighted above and try upgrading again",
             ),
-            (_, errors) if !errors.is_empty() && !is_forced => {
-                (errors, "errors", "Can be bypassed if you pass the --force flag")
+            (_, errors) if errors.is_empty() => return Ok(String::new()),
+            (_, errors) if is_forced => {
+                return Ok(format!(
+                    "[upgrade/preflight] Found {} potential version compatibility errors but skipping \
+                     since the --force flag is set: {}",
+                    errors.len(),
+                    list(&errors)
+                ));
             }
-            _ => return Ok(()),
+            (_, errors) => (errors, "errors", "Can be bypassed if you pass the --force flag"),
         };
         Err(format!(
-            "the version argument is invalid due to these {kind}:\n\n\t- {}\n\n{advice}",
-            errors.join("\n\t- ")
+            "the version argument is invalid due to these {kind}:{}\n{advice}",
+            list(&errors)
         ))
     }
 
     fn fatal_errors(&self) -> Vec<String> {
         let Self { cluster, target, kubeadm, .. } = self;
         let mut errors = Vec::new();
+        if target.minor + 1 < kubeadm.minor {
+            errors.push(format!(
+                "Specified version to upgrade to \"{target}\" is equal to or lower than the minimum supported \
+                 version \"{cluster}\". Please specify a higher version to upgrade to"
+            ));
+        }
         if target.minor.abs_diff(cluster.minor) > 1 {
             let (verb, height) =
                 if target > cluster { ("upgrade", "high") } else { ("downgrade", "low") };

@@ -5,27 +5,32 @@
 //! rollback after a failure.
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::fs::path;
 use podlab_model::time::timestamp;
 use podlab_model::version::Version;
 
 use super::policy::Upgrade;
-use super::{Options, USAGE, certs, table};
+use super::setup::arguments::Arguments;
+use super::{certs, table};
 use crate::component::{COMPONENTS, ComponentName};
-use crate::installation::KUBELET_CONFIGURATION;
+use crate::installation::{self, KUBELET_CONFIGURATION};
 use crate::link::{ControlPlaneState, Link, Request};
-use crate::manifests::{COREDNS_TAG, ETCD_TAG, Manifests};
+use crate::manifests::{COREDNS_TAG, DATA_DIR, ETCD_TAG, Manifests, manifest_file};
 use crate::pki::{files, unix_seconds};
-use crate::run::{Progress, Reply, only_modelled};
+use crate::run::{Progress, Reply};
 
 /// `timeouts.upgradeManifests` of kubeadm's `UpgradeConfiguration`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(300);
+pub(crate) const QUESTION: &str = "[upgrade] Are you sure you want to proceed? [y/N]: ";
 const NO_KUBECONFIG: &str = "couldn't create a Kubernetes client from file \"/etc/kubernetes/admin.conf\": failed to load admin kubeconfig";
 
 /// What a round of an upgrade does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stage {
-    /// It also renews the certificates.
+    /// Unless it has to ask, it goes on to the preparations in the same round.
     Checks,
+    /// The user has said yes: makes the backups and renews the certificates.
+    Preparing,
     /// Writes the manifest of a component, and is repeated until that runs.
     Replacing(ComponentName),
     Finishing,
@@ -48,7 +53,7 @@ fn next_stage(stage: Stage, text: String) -> Reply {
 /// One round of `kubeadm upgrade` on one machine.
 pub(super) struct Upgrader<'a> {
     pub(super) link: &'a mut dyn Link,
-    pub(super) options: &'a Options<'a>,
+    pub(super) arguments: &'a Arguments,
     /// Of kubeadm's package.
     pub(super) version: Version,
     pub(super) control_plane: ControlPlaneState,
@@ -57,20 +62,6 @@ pub(super) struct Upgrader<'a> {
 }
 
 impl Upgrader<'_> {
-    /// `words` come after `upgrade`.
-    pub(super) fn run(&mut self, words: &[&str]) -> Result<Reply, String> {
-        match words {
-            ["plan"] => self.plan(self.version).map(Reply::done),
-            ["plan", target] => self.plan(target.parse()?).map(Reply::done),
-            ["apply"] => {
-                Err("missing one or more required arguments. Required arguments: [version]".into())
-            }
-            ["apply", target] => self.apply(target.parse()?),
-            ["node"] => self.upgrade_node(),
-            _ => Ok(only_modelled(USAGE)),
-        }
-    }
-
     /// `context` is how the command begins its error.
     fn check_api(&self, context: &str) -> Result<(), String> {
         match &self.control_plane.api_error {
@@ -87,21 +78,51 @@ impl Upgrader<'_> {
             return Err(format!("{context}: failed to get config map: Unauthorized"));
         }
 
-        let not_ready = self.control_plane.servers.iter().filter(|server| server.is_unready);
-        let not_ready: Vec<&str> = not_ready.map(|server| &*server.name).collect();
-        if !not_ready.is_empty() {
-            return Err(format!(
-                "[preflight] Some fatal errors occurred:\n\t[ERROR ControlPlaneNodesReady]: there are NotReady control-planes \
-                 in the cluster: [{}]",
-                not_ready.join(" ")
-            ));
-        }
+        self.check_health()?;
 
         Ok(format!(
             "[upgrade/versions] Cluster version: {}\n[upgrade/versions] kubeadm version: {}\n",
             self.oldest_server(),
             self.version
         ))
+    }
+
+    /// Source: `CheckClusterHealth` in `phases/upgrade/health.go`.
+    fn check_health(&self) -> Result<(), String> {
+        let errors = self.findings(false);
+        if errors.is_empty() {
+            return Ok(());
+        }
+        Err(format!("[preflight] Some fatal errors occurred:\n{}", errors.trim_end()))
+    }
+
+    /// The lines about failed checks: either those that the user ignores, or the others.
+    fn findings(&self, are_ignored: bool) -> String {
+        let not_ready = self.control_plane.servers.iter().filter(|server| server.is_unready);
+        let not_ready: Vec<String> = not_ready.map(|server| server.name.to_string()).collect();
+        let mut missing: Vec<String> =
+            COMPONENTS[1..].iter().map(|it| manifest_file(*it)).collect();
+        missing.retain(|file| self.link.node().read_file(file).is_none());
+
+        let ignored = self.arguments.flags.ignore_preflight_errors.split();
+        let level = if are_ignored { "WARNING" } else { "ERROR" };
+        let mut lines = String::new();
+        for (check, text, items) in [
+            (
+                "ControlPlaneNodesReady",
+                "there are NotReady control-planes in the cluster",
+                not_ready,
+            ),
+            ("StaticPodManifest", "manifest files not found", missing),
+        ] {
+            let is_ignored = ignored
+                .iter()
+                .any(|it| it.eq_ignore_ascii_case("all") || it.eq_ignore_ascii_case(check));
+            if !items.is_empty() && is_ignored == are_ignored {
+                lines += &format!("\t[{level} {check}]: {text}: [{}]\n", items.join(" "));
+            }
+        }
+        lines
     }
 
     /// The version of the cluster, while an upgrade has reached only some of its API servers.
@@ -111,7 +132,11 @@ impl Upgrader<'_> {
         oldest.unwrap_or(self.control_plane.version)
     }
 
-    fn plan(&self, target: Version) -> Result<String, String> {
+    pub(super) fn plan(&self, target: Version) -> Result<Reply, String> {
+        Ok(Reply { stderr: self.findings(true), ..Reply::done(self.plan_text(target)?) })
+    }
+
+    fn plan_text(&self, target: Version) -> Result<String, String> {
         let head = self.preflight("[upgrade/init config] FATAL")?
             + &format!("[upgrade/versions] Target version: {target}\n");
         if target <= self.oldest_server() {
@@ -152,40 +177,46 @@ impl Upgrader<'_> {
         ))
     }
 
-    fn apply(&mut self, target: Version) -> Result<Reply, String> {
+    pub(super) fn apply(&mut self, target: Version) -> Result<Reply, String> {
         let host = self.own_server().ok_or(NO_KUBECONFIG)?;
-        let options = self.options;
-
-        if self.stage == Stage::Checks {
-            let text = self.preflight("[upgrade] FATAL")?;
-            let kubelets = self.link.nodes().iter().map(|node| node.config.version).collect();
-            Upgrade { cluster: self.oldest_server(), target, kubeadm: self.version, kubelets }
-                .check(options.is_forced)?;
-            if !options.is_confirmed && !options.is_forced {
-                return Err("podlab's kubeadm cannot ask whether to proceed; add --yes".into());
-            }
-            return Ok(next_stage(Stage::FIRST_COMPONENT, text + self.renew()?));
+        match self.stage {
+            Stage::Checks => self.begin(target),
+            Stage::Preparing => self.prepare(String::new()),
+            Stage::Replacing(component) => self.replace(host, component, target),
+            Stage::Finishing => Ok(self.finish(target)),
         }
-
-        if let Stage::Replacing(component) = self.stage {
-            return self.replace(host, component, target);
-        }
-        // From now on, `kubeadm upgrade node` on the other machines upgrades to this version.
-        self.link.request(Request::SetVersion(target));
-        Ok(Reply::done(format!(
-            "\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to \"{target}\".\n\n\
-             [upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n"
-        )))
     }
 
-    fn upgrade_node(&mut self) -> Result<Reply, String> {
+    fn begin(&mut self, target: Version) -> Result<Reply, String> {
+        let flags = &self.arguments.flags;
+        let mut text = self.preflight("[upgrade] FATAL")?;
+        let kubelets = self.link.nodes().iter().map(|node| node.config.version).collect();
+        text += &Upgrade { cluster: self.oldest_server(), target, kubeadm: self.version, kubelets }
+            .check(flags.force)?;
+
+        let reply = if flags.yes || flags.force {
+            self.prepare(text)?
+        } else {
+            Reply { next: Some(Progress::Confirming), ..Reply::done(text) }
+        };
+        Ok(Reply { stderr: self.findings(true), ..reply })
+    }
+
+    fn finish(&mut self, target: Version) -> Reply {
+        // From now on, `kubeadm upgrade node` on the other machines upgrades to this version.
+        self.link.request(Request::SetVersion(target));
+        Reply::done(format!(
+            "\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to \"{target}\".\n\n\
+             [upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n"
+        ))
+    }
+
+    pub(super) fn upgrade_node(&mut self) -> Result<Reply, String> {
         if self.stage == Stage::Checks {
             self.check_api("unable to fetch the kubeadm-config ConfigMap")?;
         }
         match (self.own_server(), self.stage) {
-            (Some(_), Stage::Checks) => {
-                Ok(next_stage(Stage::FIRST_COMPONENT, self.renew()?.to_owned()))
-            }
+            (Some(_), Stage::Checks | Stage::Preparing) => self.prepare(String::new()),
             // It takes no version: the target is what `upgrade apply` has set for the cluster.
             (Some(host), Stage::Replacing(component)) => {
                 self.replace(host, component, self.control_plane.version)
@@ -207,8 +238,7 @@ impl Upgrader<'_> {
         })?;
 
         let now = self.link.now();
-        let time = timestamp(now).strftime("%Y-%m-%d-%H-%M-%S");
-        let backup = format!("/etc/kubernetes/tmp/kubeadm-kubelet-config-{time}/config.yaml");
+        let backup = self.backup_folder("kubelet-config") + "/config.yaml";
         self.link.system().node.write_file(&backup, &text, now);
         Ok(format!(
             "[upgrade] Backing up kubelet config file to {backup}\n\
@@ -216,14 +246,40 @@ impl Upgrader<'_> {
         ))
     }
 
-    /// An upgrade renews the certificates of the machine, unless it is told to keep them.
-    fn renew(&mut self) -> Result<&'static str, String> {
-        if self.options.keeps_certificates {
-            return Ok("");
+    fn backup_folder(&self, what: &str) -> String {
+        let time = timestamp(self.link.now()).strftime("%Y-%m-%d-%H-%M-%S");
+        format!("/etc/kubernetes/tmp/kubeadm-{what}-{time}")
+    }
+
+    /// Makes the backups and renews the certificates. `text` is what the round has printed so far.
+    /// Source: `phases/upgrade/staticpods.go`.
+    fn prepare(&mut self, mut text: String) -> Result<Reply, String> {
+        let has_etcd = !self.arguments.is_turned_off("etcd-upgrade");
+        let folder = self.backup_folder("backup-manifests");
+        for component in &COMPONENTS[usize::from(!has_etcd)..] {
+            self.copy_into(&folder, &manifest_file(*component));
         }
-        let mut system = self.link.system();
-        certs::renew(&mut system.node, "all", system.now)?;
-        Ok("[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\n")
+        if has_etcd {
+            let data = self.link.etcd_data_dir().unwrap_or_else(|| DATA_DIR.to_owned());
+            self.copy_into(&self.backup_folder("backup-etcd"), data.trim_end_matches('/'));
+        }
+
+        if !self.arguments.is_turned_off("certificate-renewal") {
+            let mut system = self.link.system();
+            for leaf in files::LEAVES.iter().filter(|it| has_etcd || !it.name.starts_with("etcd-"))
+            {
+                certs::renew(&mut system.node, leaf.name, system.now)?;
+            }
+            text += "[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\n";
+        }
+        Ok(next_stage(Stage::FIRST_COMPONENT, text))
+    }
+
+    fn copy_into(&mut self, folder: &str, source: &str) {
+        let files = self.link.system().node.machine.host_files_mut();
+        if let Some(node) = files.get(&path::parts("/", source)).cloned() {
+            installation::put(files, &format!("{folder}/{}", path::base_name(source)), node);
+        }
     }
 
     fn replace(

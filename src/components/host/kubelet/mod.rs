@@ -24,6 +24,7 @@ use self::flags::Flags;
 use super::installation::RUNTIME_SOCKET;
 use super::problem::{ServiceCause, ServiceFailure};
 use super::systemd::unit_file::{self, UnitFile};
+use crate::containerd;
 use crate::link::View;
 use crate::node::NodeRef;
 use crate::pki::files::CA;
@@ -191,11 +192,15 @@ impl<'a> Launch<'a> {
                 continue;
             }
 
+            let cause = if is_containerd && containerd::listens(self.files()) {
+                containerd::NO_CRI.to_owned()
+            } else {
+                dial_error(socket)
+            };
             let message = match protocol {
                 "unix" => format!(
                     "validate service connection: validate CRI v1 {api} API for endpoint \
-                     {endpoint:?}: {}",
-                    dial_error(socket)
+                     {endpoint:?}: {cause}"
                 ),
                 "tcp" => "only support unix socket endpoint".to_owned(),
                 _ => format!("protocol {protocol:?} not supported"),

@@ -11,6 +11,7 @@ mod logs;
 
 use self::flags::{Flags, Syntax};
 use podlab_engine::SimDuration;
+use podlab_host::containerd;
 use podlab_machine::cri::{ContainerState, SignalSender};
 use podlab_machine::guest::Context;
 use podlab_machine::kernel::{Container, Sandbox};
@@ -60,6 +61,11 @@ enum Error {
         "validate service connection: validate CRI v1 runtime API for endpoint \"unix://{0}\": rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix {0}: connect: no such file or directory\""
     )]
     NoSocket(String),
+    #[error(
+        "validate service connection: validate CRI v1 runtime API for endpoint \"unix://{0}\": {cause}",
+        cause = containerd::NO_CRI
+    )]
+    NoCri(String),
 }
 
 struct Subcommand {
@@ -162,6 +168,9 @@ fn connect(global: &Flags<'_>, context: &Context<'_, '_>) -> Result<(), Error> {
         // `/var/run` is a link to `/run`. Only a `hostPID` Pod or a login has the socket.
         let is_runtime = socket.strip_prefix("/var").unwrap_or(socket) == SOCKET;
         let is_up = context.kernel.shared.system.has_runtime();
+        if is_runtime && !is_up && containerd::listens(&context.kernel.shared.host) {
+            return Err(Error::NoCri(socket.to_owned()));
+        }
         if !is_runtime || !is_up || !context.kernel.sandbox.config.host_pid {
             return Err(Error::NoSocket(socket.to_owned()));
         }

@@ -1,26 +1,28 @@
 //! kubeadm's command line. One struct has the flags of all commands, and each of those lists its own.
 
-use podlab_engine::Sort;
+use podlab_engine::{Sort, go_parse};
 use podlab_pflag::{FlagSet, FlagSpec, GivenFlag, List, Parsed, Parser, Text, ValueKind, flags};
 
 use super::workflow::{Attempt, Failure};
 
 flags! {
     #[derive(Clone, Debug, Default)]
-    pub(super) struct Flags {
+    pub(crate) struct Flags {
         pub(super) certificate_key: Text,
         pub(super) cleanup_tmp_dir: bool,
+        pub(crate) client_name: Text,
         pub(super) component_configs: List,
         pub(super) config: Text,
         pub(super) control_plane: bool,
         pub(super) description: Text,
         pub(super) discovery_token_unsafe_skip_ca_verification: bool,
-        pub(super) force: bool as 'f',
+        pub(crate) force: bool as 'f',
         pub(super) groups: List,
         pub(super) help: bool as 'h',
-        pub(super) ignore_preflight_errors: List,
+        pub(crate) ignore_preflight_errors: List,
         pub(super) kubeconfig: Text,
-        pub(super) output: Text as 'o',
+        pub(crate) org: List,
+        pub(crate) output: Text as 'o',
         pub(super) print_join_command: bool,
         pub(super) skip_certificate_key_print: bool,
         pub(super) skip_token_print: bool,
@@ -28,14 +30,19 @@ flags! {
         pub(super) upload_certs: bool,
         pub(super) usages: List,
         v: Option<i64> as 'v',
+        pub(crate) yes: bool as 'y',
     }
 }
 
-/// The other flags. Each stands for a field of the configuration, or is not modelled.
+/// The other flags. Each is read by its name, as for a field of the configuration, or is not modelled.
 const OTHERS: [(ValueKind, &str); 4] = [
-    (ValueKind::Switch, "dry-run print-manifest"),
+    (
+        ValueKind::Switch,
+        "allow-experimental-upgrades allow-missing-template-keys allow-release-candidate-upgrades \
+         certificate-renewal dry-run etcd-upgrade print-config print-manifest show-managed-fields",
+    ),
     (ValueKind::Integer, "apiserver-bind-port"),
-    (ValueKind::Duration, "token-ttl ttl"),
+    (ValueKind::Duration, "token-ttl ttl validity-period"),
     (
         ValueKind::Text,
         "apiserver-advertise-address apiserver-cert-extra-sans cert-dir control-plane-endpoint \
@@ -47,18 +54,42 @@ const OTHERS: [(ValueKind, &str); 4] = [
 
 /// Every command has these.
 const GLOBAL: &str = "help rootfs v vmodule";
-const NOT_MODELLED: &str =
-    "discovery-file dry-run feature-gates kubeconfig-dir patches print-manifest rootfs vmodule";
+const NOT_MODELLED: &str = "allow-missing-template-keys discovery-file dry-run feature-gates \
+    kubeconfig-dir patches print-config print-manifest rootfs show-managed-fields validity-period \
+    vmodule";
+/// The commands of the real kubeadm that podlab lacks.
+const OTHER_COMMANDS: [&str; 12] = [
+    "alpha",
+    "certs generate-csr",
+    "completion",
+    "config migrate",
+    "config print reset-defaults",
+    "config print upgrade-defaults",
+    "config validate",
+    "join phase",
+    "reset phase",
+    "upgrade apply phase",
+    "upgrade diff",
+    "upgrade node phase",
+];
 /// With `--config`, besides those that begin with `skip-`. Source: `isAllowedFlag` in
 /// `apis/kubeadm/validation/validation.go`.
 const BESIDE_CONFIGURATION: &str =
     "config ignore-preflight-errors kubeconfig node-name output print-join-command upload-certs v";
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Arguments {
-    pub(super) words: Vec<String>,
-    pub(super) flags: Flags,
+pub(crate) struct Arguments {
+    pub(crate) words: Vec<String>,
+    pub(crate) flags: Flags,
     parsed: Parsed,
+}
+
+/// The values of `--output` that podlab has.
+#[derive(Clone, Copy)]
+pub(super) enum Format {
+    Text,
+    Json,
+    Yaml,
 }
 
 fn specs() -> Vec<FlagSpec> {
@@ -66,18 +97,25 @@ fn specs() -> Vec<FlagSpec> {
     Flags::specs().into_iter().chain(others).collect()
 }
 
-fn is_in(list: &str, name: &str) -> bool {
+pub(crate) fn is_in(list: &str, name: &str) -> bool {
     list.split(' ').any(|known| known == name)
 }
 
 impl Arguments {
-    pub(super) fn parse(args: &[String]) -> Result<Self, String> {
+    pub(crate) fn parse(args: &[String]) -> Result<Self, Failure> {
+        // These have flags of their own, which must not be called unknown.
+        let words = args.iter().filter(|word| word.starts_with(char::is_alphabetic));
+        let line: String = words.flat_map(|word| [word.as_str(), " "]).collect();
+        if let Some(name) = OTHER_COMMANDS.iter().find(|it| line.starts_with(&format!("{it} "))) {
+            return Err(Failure::NotModelled(format!("kubeadm {name} is not modelled")));
+        }
+
         let parsed = Parser::new(&specs()).parse(args).map_err(|error| error.to_string())?;
         Ok(Self { words: parsed.args.clone(), flags: Flags::from_parsed(&parsed), parsed })
     }
 
     /// `accepted` are the flags of the command, separated by blanks.
-    pub(super) fn check(&self, accepted: &str) -> Attempt {
+    pub(crate) fn check(&self, accepted: &str) -> Attempt {
         let given: Vec<_> = self.parsed.given.iter().map(|flag| flag.name.to_string()).collect();
         let names = || given.iter().map(String::as_str);
         if let Some(name) = names().find(|name| !is_in(accepted, name) && !is_in(GLOBAL, name)) {
@@ -100,8 +138,24 @@ impl Arguments {
     }
 
     /// A flag that stands for a field of the configuration.
-    pub(super) fn setting(&self, name: &str) -> Option<&GivenFlag> {
+    pub(crate) fn setting(&self, name: &str) -> Option<&GivenFlag> {
         self.parsed.get(name)
+    }
+
+    /// For a switch that is on by default.
+    pub(crate) fn is_turned_off(&self, name: &str) -> bool {
+        self.setting(name).is_some_and(|flag| go_parse::boolean(&flag.value) == Ok(false))
+    }
+
+    pub(super) fn output_format(&self) -> Result<Format, Failure> {
+        match self.flags.output.get() {
+            None | Some("text") => Ok(Format::Text),
+            Some("json") => Ok(Format::Json),
+            Some("yaml") => Ok(Format::Yaml),
+            Some(other) => Err(Failure::NotModelled(format!(
+                "-o {other} is not modelled; use text, json or yaml"
+            ))),
+        }
     }
 
     pub(super) fn is_verbose(&self) -> bool {

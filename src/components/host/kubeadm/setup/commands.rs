@@ -1,9 +1,11 @@
 //! Chooses the command of a run by its words, and has the small commands.
 
+use serde_json::json;
+
 use podlab_model::version::Version;
 
-use super::arguments::{self, Arguments};
-use super::configuration::to_yaml;
+use super::arguments::{self, Arguments, Format};
+use super::configuration::{to_json, to_yaml};
 use super::fields::{self, INIT};
 use super::workflow::{Action, Attempt, Failure, Workflow};
 use super::{init, join, preflight, reset, shared_keys, token};
@@ -18,7 +20,10 @@ struct Command {
     action: Action,
 }
 
-const IMAGE_FLAGS: &str = "config cri-socket feature-gates image-repository kubernetes-version";
+const PULL_FLAGS: &str =
+    "config cri-socket feature-gates image-repository kubeconfig kubernetes-version";
+const LIST_FLAGS: &str = "allow-missing-template-keys config feature-gates image-repository \
+    kubeconfig kubernetes-version output show-managed-fields";
 
 const COMMANDS: [Command; 12] = [
     Command { words: "init", operands: "", flags: init::FLAGS, action: init::start },
@@ -36,11 +41,16 @@ const COMMANDS: [Command; 12] = [
         flags: "dry-run kubeconfig",
         action: token::delete,
     },
-    Command { words: "token generate", operands: "", flags: "", action: token::generate },
+    Command {
+        words: "token generate",
+        operands: "",
+        flags: "dry-run kubeconfig",
+        action: token::generate,
+    },
     Command {
         words: "token list",
         operands: "",
-        flags: "dry-run kubeconfig output",
+        flags: "allow-missing-template-keys dry-run kubeconfig output show-managed-fields",
         action: token::list,
     },
     Command {
@@ -49,30 +59,20 @@ const COMMANDS: [Command; 12] = [
         flags: "",
         action: shared_keys::print_new_key,
     },
-    Command { words: "config images list", operands: "", flags: IMAGE_FLAGS, action: list_images },
-    Command { words: "config images pull", operands: "", flags: IMAGE_FLAGS, action: pull_images },
+    Command { words: "config images list", operands: "", flags: LIST_FLAGS, action: list_images },
+    Command { words: "config images pull", operands: "", flags: PULL_FLAGS, action: pull_images },
     Command {
         words: "config print init-defaults",
         operands: "",
-        flags: "component-configs",
+        flags: "component-configs kubeconfig",
         action: print_init_defaults,
     },
     Command {
         words: "config print join-defaults",
         operands: "",
-        flags: "",
+        flags: "kubeconfig",
         action: print_join_defaults,
     },
-];
-
-/// Commands of the real kubeadm that begin like those above.
-const NOT_MODELLED: [&str; 6] = [
-    "config migrate",
-    "config print reset-defaults",
-    "config print upgrade-defaults",
-    "config validate",
-    "join phase",
-    "reset phase",
 ];
 
 /// The first step of every run.
@@ -83,9 +83,6 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
         start.split(' ').eq(words.iter().map(String::as_str).take(start.split(' ').count()))
     };
 
-    if let Some(name) = NOT_MODELLED.into_iter().find(|name| begins_with(name)) {
-        return Err(Failure::NotModelled(format!("kubeadm {name} is not modelled")));
-    }
     if begins_with("init phase") {
         return init::start_phase(workflow, &words[2..]);
     }
@@ -151,9 +148,16 @@ impl Workflow<'_> {
 
 fn list_images(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.configure(INIT)?;
-    for image in preflight::images(workflow.run.configuration.version()) {
-        workflow.say(&image);
-    }
+    let images = preflight::images(workflow.run.configuration.version());
+    let document =
+        json!({"kind": "Images", "apiVersion": fields::OUTPUT_VERSION, "images": images});
+
+    let text = match workflow.run.arguments.output_format()? {
+        Format::Text => images.join("\n") + "\n",
+        Format::Json => to_json(&document),
+        Format::Yaml => to_yaml(&document),
+    };
+    workflow.print(&text);
     Ok(())
 }
 

@@ -115,6 +115,13 @@ pub(super) fn to_yaml(document: &Value) -> String {
     yaml::write(&document)
 }
 
+/// A document as `-o json` prints it, indented by four spaces.
+pub(super) fn to_json(document: &Value) -> String {
+    let text = format!("{document:#}");
+    let indent = |line: &str| " ".repeat(line.len() - line.trim_start().len());
+    text.lines().map(|line| indent(line) + line + "\n").collect()
+}
+
 /// As Go prints a list of errors.
 pub(super) fn aggregate(errors: &[String]) -> Result<(), String> {
     match errors {

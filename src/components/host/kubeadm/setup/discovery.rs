@@ -105,7 +105,7 @@ fn on_cluster_info(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) ->
             format!("{DISTRUST}: {error}"),
             workflow.run.configuration.timeout("discovery"),
         );
-        Retry { interval: INTERVAL, ..retry }
+        Retry { interval: INTERVAL.min(retry.timeout), ..retry }
     })?;
 
     let hashes = workflow.run.configuration.list(HASHES);
@@ -140,7 +140,10 @@ fn verify(data: &Value, token: &BootstrapToken, hashes: &[String]) -> Result<Clu
             .map_err(|error| format!("invalid discovery token CA certificate hash: {error}"))?;
     }
 
-    let text = data[KUBECONFIG_KEY].as_str().unwrap_or_default();
+    let text = data[KUBECONFIG_KEY].as_str().filter(|text| !text.is_empty()).ok_or(
+        "there is no kubeconfig key in the cluster-info ConfigMap. This API Server isn't set up for \
+         token bootstrapping, can't connect",
+    )?;
     if data[format!("{SIGNATURE_PREFIX}{}", token.id)] != token.sign(text) {
         return Err("failed to verify JWS signature of received cluster info object, can't trust this API Server".into());
     }
@@ -182,6 +185,9 @@ fn check_hash(hash: &str) -> Result<(), String> {
             "could not decode SHA-256 from hex: encoding/hex: invalid byte: U+{:04X} '{letter}'",
             u32::from(letter)
         ),
+        None if value.len() % 2 == 1 => {
+            "could not decode SHA-256 from hex: encoding/hex: odd length hex string".to_owned()
+        }
         None => return Ok(()),
     };
     Err(format!("invalid hash {hash:?}, {why}"))

@@ -10,6 +10,7 @@ use podlab_model::version::Version;
 use super::workflow::{Attempt, Failure};
 use crate::manifests::DATA_DIR;
 
+pub(super) const OUTPUT_VERSION: &str = "output.kubeadm.k8s.io/v1alpha3";
 pub(super) const API_VERSION: &str = "kubeadm.k8s.io/v1beta4";
 pub(super) const INIT: &str = "InitConfiguration";
 pub(super) const JOIN: &str = "JoinConfiguration";

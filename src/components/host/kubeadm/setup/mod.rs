@@ -11,7 +11,7 @@
 //!    `objects`.
 //! 5. Before and after a run: [`bare`].
 
-mod arguments;
+pub(super) mod arguments;
 pub mod bare;
 mod certificates;
 mod client;

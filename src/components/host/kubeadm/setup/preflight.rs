@@ -14,6 +14,7 @@ use super::workflow::{Attempt, Step, Workflow};
 use crate::component::ComponentName::{
     self, Etcd, KubeApiserver, KubeControllerManager, KubeScheduler,
 };
+use crate::containerd;
 use crate::manifests::DATA_DIR;
 use crate::manifests::{COREDNS_TAG, ETCD_TAG, manifest_file};
 use crate::pki::files::{CA, KUBELET_CONF};
@@ -166,11 +167,15 @@ impl Workflow<'_> {
         if is_containerd && self.node().machine.host_system().has_runtime() {
             return Ok(());
         }
+
+        let cause = if is_containerd && containerd::listens(self.node().machine.host_files()) {
+            containerd::NO_CRI.to_owned()
+        } else {
+            podlab_kubelet::dial_error(endpoint.trim_start_matches("unix://"))
+        };
         Err(format!(
             "failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API \
-             for endpoint {endpoint:?}: rpc error: code = Unavailable desc = connection error: desc = \"transport: \
-             Error while dialing: dial unix {}: connect: no such file or directory\"",
-            endpoint.trim_start_matches("unix://")
+             for endpoint {endpoint:?}: {cause}"
         ))
     }
 

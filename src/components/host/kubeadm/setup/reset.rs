@@ -10,14 +10,15 @@ use super::bare::{self, CLEARED_FOLDERS, KUBECONFIGS, clear_folder};
 use super::client::{self, Answer, Question};
 use super::fields::INIT;
 use super::objects::{CLUSTER_MAP, SYSTEM};
-use super::workflow::{Attempt, Phase, RETRY_INTERVAL, Step, Workflow};
+use super::workflow::{Attempt, Failure, Phase, RETRY_INTERVAL, Step, Workflow};
 use crate::link::Request;
 use crate::manifests::DATA_DIR;
 use crate::pki::files::ADMIN_CONF;
 use crate::services;
 use crate::systemd::Unit;
 
-pub(super) const FLAGS: &str = "cert-dir cleanup-tmp-dir cri-socket dry-run force ignore-preflight-errors kubeconfig skip-phases";
+pub(super) const FLAGS: &str = "cert-dir cleanup-tmp-dir config cri-socket dry-run force \
+    ignore-preflight-errors kubeconfig skip-phases";
 
 const PHASES: [Phase; 3] = [
     Phase::new("preflight", preflight),
@@ -36,6 +37,9 @@ For information on how to perform this cleanup manually, please see:
 
 /// `fetched` becomes the cluster's configuration, if the machine has a kubeconfig that can read it.
 pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
+    if workflow.run.arguments.flags.config.is_given() {
+        return Err(Failure::NotModelled("kubeadm reset --config is not modelled".to_owned()));
+    }
     workflow.configure(INIT)?;
 
     let file = workflow.run.arguments.flags.kubeconfig.get().unwrap_or(ADMIN_CONF).to_owned();

@@ -155,7 +155,12 @@ fn save(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
     let key = workflow.run.configuration.certificate_key().expect("it has been checked");
     let mut files = Vec::new();
     for name in FILES {
-        let encoded = secret["data"][name.replace('/', "-")].as_str().unwrap_or_default();
+        let encoded = secret["data"][name.replace('/', "-")].as_str().ok_or_else(|| {
+            format!(
+                "error downloading certs: the Secret does not include the required certificate or key - \
+                 name: {name}, path: {PKI}/{name}"
+            )
+        })?;
         if encoded.is_empty() {
             continue;
         }

@@ -17,12 +17,12 @@ use podlab_model::time::{self, Timestamp};
 use podlab_model::{Kind, Object};
 use podlab_x509::{Certificate, Digest};
 
-use super::arguments::Arguments;
+use super::arguments::{Arguments, Format};
 use super::client::{self, Answer, Question};
-use super::configuration::{aggregate, texts, to_yaml};
-use super::fields::{INIT, TOKEN_GROUP};
+use super::configuration::{aggregate, texts, to_json, to_yaml};
+use super::fields::{INIT, OUTPUT_VERSION, TOKEN_GROUP};
 use super::objects::{self, SYSTEM};
-use super::workflow::{Attempt, Failure, Workflow};
+use super::workflow::{Attempt, Workflow};
 use crate::kubeadm::table;
 use crate::pki::files::ADMIN_CONF;
 
@@ -89,6 +89,13 @@ impl Workflow<'_> {
             }
             if entry["groups"].is_null() {
                 entry["groups"] = json!([TOKEN_GROUP]);
+            }
+
+            if entry["ttl"].is_string() && entry["expires"].is_string() {
+                errors.push(format!(
+                    "bootstrapTokens.{index}: Invalid value: \"\": the BootstrapToken .TTL and .Expires \
+                     fields are mutually exclusive"
+                ));
             }
 
             let ttl = entry["ttl"].as_str().unwrap_or("24h");
@@ -275,12 +282,7 @@ pub(super) fn delete(workflow: &mut Workflow<'_>) -> Attempt {
 }
 
 pub(super) fn list(workflow: &mut Workflow<'_>) -> Attempt {
-    let format = workflow.run.arguments.flags.output.get();
-    if let Some(other) = format.filter(|name| !matches!(*name, "text" | "json" | "yaml")) {
-        return Err(Failure::NotModelled(format!(
-            "-o {other} is not modelled; use text, json or yaml"
-        )));
-    }
+    workflow.run.arguments.output_format()?;
     workflow.connect_for_tokens()?;
 
     let mut request = client::request(Verb::List, Kind::Secret, SYSTEM, "");
@@ -296,16 +298,13 @@ fn print_list(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Atte
         secrets.flat_map(|item| Object::from_value(Kind::Secret, item.clone(), &mut Vec::new()));
     let tokens = secrets.filter_map(|object| BootstrapToken::of(object.get::<Secret>()?));
 
-    let format = workflow.run.arguments.flags.output.get().unwrap_or("text").to_owned();
+    let format = workflow.run.arguments.output_format()?;
     let now = time::timestamp(workflow.now());
     for (index, token) in tokens.enumerate() {
-        let text = match (format.as_str(), index) {
-            ("json", _) => format!("{:#}\n", to_output(&token))
-                .replace("\n    ", "\n\t\t")
-                .replace("\n  ", "\n\t")
-                .replace('\t', "    "),
-            ("yaml", 0) => to_yaml(&to_output(&token)),
-            ("yaml", _) => format!("---\n{}", to_yaml(&to_output(&token))),
+        let text = match (format, index) {
+            (Format::Json, _) => to_json(&to_output(&token)),
+            (Format::Yaml, 0) => to_yaml(&to_output(&token)),
+            (Format::Yaml, _) => format!("---\n{}", to_yaml(&to_output(&token))),
             // kubeadm aligns each row by itself.
             (_, 0) => table(&format!(
                 "TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS\n{}",
@@ -336,7 +335,7 @@ fn row(token: &BootstrapToken, now: Timestamp) -> String {
 fn to_output(token: &BootstrapToken) -> Value {
     let mut output = json!({
         "kind": "BootstrapToken",
-        "apiVersion": "output.kubeadm.k8s.io/v1alpha3",
+        "apiVersion": OUTPUT_VERSION,
         "token": token.text(),
         "description": token.description,
         "expires": token.expires.map(|end| format!("{end:.0}")),

@@ -176,7 +176,9 @@ impl Workflow<'_> {
                     self.send_request(&question);
                     return None;
                 }
-                (Step::Confirm(_), Some(Arrival::Line(line))) => confirm(&line),
+                (Step::Confirm(_), Some(Arrival::Line(line))) => {
+                    confirm(&line).map_err(Failure::from)
+                }
                 (Step::Confirm(question), _) => {
                     return self.wait_for(FromHost::Ask(format!("{question} [y/N]: ")));
                 }
@@ -337,9 +339,9 @@ impl Phase {
     }
 }
 
-fn confirm(answer: &str) -> Attempt {
+pub(crate) fn confirm(answer: &str) -> Result<(), String> {
     if ["y", "yes"].contains(&answer.trim_end_matches('\r').to_lowercase().as_str()) {
         return Ok(());
     }
-    Err("won't proceed; the user didn't answer (Y|y) in order to continue".to_owned().into())
+    Err("won't proceed; the user didn't answer (Y|y) in order to continue".to_owned())
 }
