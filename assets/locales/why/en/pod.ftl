@@ -163,7 +163,7 @@ container-gets-image = The container { $container } is about to start again with
 image-runs-as-root = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and its image { $image } runs as root.
 user-is-root = The kubelet refuses to start the container { $container }: it has both runAsNonRoot and runAsUser 0, which is root.
 image-user-is-a-name = The kubelet refuses to start the container { $container }: it has runAsNonRoot, and { $image } gives its user by name ({ $user }). Without a number the kubelet cannot tell that this is not root.
-missing-sub-path = The container { $container } cannot start: it mounts the subPath { $path } of { $object }, which has no such file. { $count ->
+missing-sub-path = The container { $container } finds an empty directory instead of a file: it mounts the subPath { $path } of { $object }, which has no such file. { $count ->
     [0] It is empty.
    *[other] Its files are { $keys }.
 }
@@ -462,3 +462,7 @@ container-is-throttled = The container { $container } is throttled: it uses all 
 neighbour-job = podlab has seen no call of { $workload } fail. But { $other } in the same namespace cannot finish, and may be meant to prepare what it needs.
 volume-unshared = The Pod has the volume { $volume }, and the container { $container } does not mount it.
 program-lacks-argument = The script { $program } reads an argument, and the container { $container } starts it without any.
+pod-lacks-handler = The Pod cannot start: its RuntimeClass asks for the handler { $handler }, which containerd on { $node } does not have.
+install-handler = Add that runtime to /etc/containerd/config.toml on the node, or let the RuntimeClass select the nodes that have it.
+probe-with-http = Set the probe's scheme to HTTP.
+probe-no-tls = The { $probe } probe fails: it uses HTTPS, but { $program } speaks plain HTTP on port { $port }.

@@ -134,7 +134,7 @@ container-gets-image = 容器 { $container } 即将用镜像 { $image } 重新�
 image-runs-as-root = kubelet 拒绝启动容器 { $container }：它设置了 runAsNonRoot，但镜像 { $image } 以 root 运行。
 user-is-root = kubelet 拒绝启动容器 { $container }：它同时设置了 runAsNonRoot 和 runAsUser 0（也就是 root）。
 image-user-is-a-name = kubelet 拒绝启动容器 { $container }：它设置了 runAsNonRoot，但 { $image } 用名称（{ $user }）指定用户。没有数字，kubelet 无法确定它不是 root。
-missing-sub-path = 容器 { $container } 无法启动：它挂载 { $object } 的 subPath { $path }，但里面没有这个文件。{ $count ->
+missing-sub-path = 容器 { $container } 看到的是空目录而不是文件：它挂载 { $object } 的 subPath { $path }，但里面没有这个文件。{ $count ->
     [0] 它是空的。
    *[other] 现有的文件是：{ $keys }。
 }
@@ -474,3 +474,11 @@ container-is-throttled = 容器 { $container } 被节流了：它用满了 { $li
 neighbour-job = podlab 没有看到 { $workload } 的调用失败。但同一个命名空间里的 { $other } 无法完成，而它可能负责准备所需的东西。
 volume-unshared = 这个 Pod 有卷 { $volume }，但容器 { $container } 没有挂载它。
 program-lacks-argument = 脚本 { $program } 会读取一个参数，但容器 { $container } 启动它时没有给任何参数。
+pod-lacks-handler = Pod 无法启动：它的 RuntimeClass 要求 handler { $handler }，但 { $node } 上的 containerd 没有这个 handler。
+install-handler = 在节点的 /etc/containerd/config.toml 加入这个 runtime，或让 RuntimeClass 只选择有它的节点。
+probe-with-http = 把探测的 scheme 设为 HTTP。
+probe-no-tls = { $probe ->
+    [startup] 启动探测
+    [liveness] 存活探测
+   *[readiness] 就绪探测
+  }失败：它用的是 HTTPS，但 { $program } 在端口 { $port } 上只接受纯 HTTP。

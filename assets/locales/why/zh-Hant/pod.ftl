@@ -134,7 +134,7 @@ container-gets-image = 容器 { $container } 即將以映像檔 { $image } 重�
 image-runs-as-root = kubelet 拒絕啟動容器 { $container }：它設定了 runAsNonRoot，但映像檔 { $image } 以 root 執行。
 user-is-root = kubelet 拒絕啟動容器 { $container }：它同時設定了 runAsNonRoot 和 runAsUser 0（也就是 root）。
 image-user-is-a-name = kubelet 拒絕啟動容器 { $container }：它設定了 runAsNonRoot，但 { $image } 用名稱（{ $user }）指定使用者。沒有數字，kubelet 無法確定它不是 root。
-missing-sub-path = 容器 { $container } 無法啟動：它掛載 { $object } 的 subPath { $path }，但裡面沒有這個檔案。{ $count ->
+missing-sub-path = 容器 { $container } 看到的是空目錄而不是檔案：它掛載 { $object } 的 subPath { $path }，但裡面沒有這個檔案。{ $count ->
     [0] 它是空的。
    *[other] 現有的檔案是：{ $keys }。
 }
@@ -474,3 +474,11 @@ container-is-throttled = 容器 { $container } 被節流了：它用滿了 { $li
 neighbour-job = podlab 沒有看到 { $workload } 的呼叫失敗。但同一個命名空間裡的 { $other } 無法完成，而它可能負責準備所需的東西。
 volume-unshared = 這個 Pod 有磁碟區 { $volume }，但容器 { $container } 沒有掛載它。
 program-lacks-argument = 指令碼 { $program } 會讀取一個引數，但容器 { $container } 啟動它時沒有給任何引數。
+pod-lacks-handler = Pod 無法啟動：它的 RuntimeClass 要求 handler { $handler }，但 { $node } 上的 containerd 沒有這個 handler。
+install-handler = 在節點的 /etc/containerd/config.toml 加入這個 runtime，或讓 RuntimeClass 只選擇有它的節點。
+probe-with-http = 把探測的 scheme 設為 HTTP。
+probe-no-tls = { $probe ->
+    [startup] 啟動探測
+    [liveness] 存活探測
+   *[readiness] 就緒探測
+  }失敗：它用的是 HTTPS，但 { $program } 在連接埠 { $port } 上只接受純 HTTP。

@@ -13,6 +13,7 @@ use podlab_model::metav1::IntOrString;
 use super::rehearsal::Rehearsal;
 use super::site::{Member, one_line};
 use crate::diagnosis::field::Field;
+use crate::diagnosis::lookup::warnings;
 
 /// An answer is awaited this much longer than the probe would, to tell a slow one from none.
 const PATIENCE: SimDuration = SimDuration::from_secs(30);
@@ -34,6 +35,8 @@ pub(super) enum Answer {
     UnknownPort(String),
     Refused(u16),
     Status(u16),
+    /// The probe uses HTTPS, and the server on this port does not.
+    NoTls(u16),
     /// It would have passed after this time, which is more than its timeout.
     Late(SimDuration),
     Silence,
@@ -205,6 +208,11 @@ impl<'c> Check<'c> {
 
         match outcome {
             SocketOutcome::Connected => Answer::Passed,
+            SocketOutcome::Answered(response)
+                if response.certificate.is_none() && self.has_met_plain_http() =>
+            {
+                Answer::NoTls(port)
+            }
             SocketOutcome::Answered(response) => {
                 let passes = match self.probe.grpc {
                     Some(_) => response.status == 200 && response.body.trim_ascii() == b"SERVING",
@@ -215,6 +223,21 @@ impl<'c> Check<'c> {
             SocketOutcome::Refused => Answer::Refused(port),
             SocketOutcome::Reset | SocketOutcome::Unreachable => Answer::Silence,
         }
+    }
+
+    /// Whether the kubelet has said so. It takes some servers without a certificate for ones with TLS.
+    fn has_met_plain_http(self) -> bool {
+        let site = self.member.site;
+        let scheme = self.probe.http_get.as_ref().and_then(|get| get.scheme.as_deref());
+        let Some(pod) = site.cluster.object(&site.key()).filter(|_| scheme == Some("HTTPS")) else {
+            return false;
+        };
+
+        let events = warnings(site.cluster, &pod);
+        let mut messages = events.iter().filter_map(|event| event.message.as_deref());
+        messages.any(|it| {
+            it.starts_with(self.kind.as_str()) && it.contains("HTTP response to HTTPS client")
+        })
     }
 
     /// `None` for a bare connection.

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::login::{self, Party};
 use super::site::{Member, Site, is_alarm};
-use super::{calls, files, own_image, settings, variables};
+use super::{calls, files, own_image, settings, sub_path, variables};
 use crate::diagnosis::Health;
 use crate::diagnosis::examine::examine;
 use crate::diagnosis::lookup::{in_namespace, pod_key, pods_behind, read, workload_of};
@@ -36,6 +36,7 @@ const LAST_LINES: usize = 12;
 /// What the container has said, or shown by a request, to be wrong.
 pub(super) fn stated(member: Member<'_>, instance: &Instance, lines: &[&str]) -> Option<Verdict> {
     variables::named_in(member, instance, lines)
+        .or_else(|| sub_path::missing(member))
         .or_else(|| variables::misspelt(member, instance))
         .or_else(|| {
             // A program that lacks a variable may fall back on a file that was never meant to be there.

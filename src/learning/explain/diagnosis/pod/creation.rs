@@ -5,16 +5,12 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::{ContainerConfig, SecurityProfile};
-use podlab_model::ObjectKey;
-use podlab_model::core::VolumeMount;
-use podlab_model::suggest::closest;
 use serde_json::{Value, json};
 
 use super::image::in_catalogue;
 use super::site::{Member, last_words, one_line};
 use super::variation::security_field;
 use super::{own_image, references};
-use crate::diagnosis::field::Field;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -24,12 +20,6 @@ findings! {
         "image-runs-as-root" => ImageIsRoot { container: String, image: String },
         "user-is-root" => UserIsRoot { container: String },
         "image-user-is-a-name" => NamedUser { container: String, image: String, user: String },
-        "missing-sub-path" => SubPath {
-            container: String,
-            path: String,
-            object: ObjectKey,
-            keys: Vec<String>, count: usize
-        },
         "missing-profile" => Profile {
             container: String,
             kind: &'static str,
@@ -42,7 +32,6 @@ findings! {
         "post-start-fails" => HookFails { container: String, message: String },
         "post-start-runs" => HookRuns { container: String, time: SimDuration },
         "run-as-user" => RunAs { user: u32 },
-        "use-sub-path" => UseSubPath { path: String },
         "install-profile" => InstallProfile {},
         "correct-hook" => CorrectHook {},
     }
@@ -62,8 +51,7 @@ pub(super) fn examine(member: Member<'_>) -> Option<Verdict> {
         "CreateContainerConfigError" => {
             let references = references::of_environment(member);
             let verdict = references::first_broken(member.cluster(), &references)
-                .or_else(|| root_user(member))
-                .or_else(|| sub_path(member));
+                .or_else(|| root_user(member));
             Some(verdict.unwrap_or_else(|| other_configuration(member, message)))
         }
         "CreateContainerError" => Some(
@@ -136,46 +124,6 @@ fn root_user(member: Member<'_>) -> Option<Verdict> {
         let verdict = Verdict::unwell(CreationFinding::NamedUser { container, image, user });
         verdict.at_field(user_field.clone()).remedy(run_as(found.user))
     })
-}
-
-fn sub_path(member: Member<'_>) -> Option<Verdict> {
-    let mut mounts = member.spec.volume_mounts.iter().flatten().enumerate();
-    mounts.find_map(|(index, mount)| missing_sub_path(member, index, mount))
-}
-
-fn missing_sub_path(member: Member<'_>, index: usize, mount: &VolumeMount) -> Option<Verdict> {
-    let path = mount.sub_path.clone().filter(|path| !path.is_empty())?;
-    let mut volumes = member.site.pod.spec.volumes.iter().flatten().enumerate();
-    let (position, volume) = volumes.find(|(_, volume)| volume.name == mount.name)?;
-    let object = references::of_volume(member.site, position, volume).into_iter().next()?.object;
-
-    // With `items`, the files have other names than the keys.
-    let of_map = volume.config_map.as_ref().and_then(|source| source.items.as_ref());
-    let keys: Vec<String> = match of_map.or_else(|| volume.secret.as_ref()?.items.as_ref()) {
-        Some(items) => items.iter().map(|item| item.path.clone()).collect(),
-        None => references::keys_of(&member.cluster().object(&object)?),
-    };
-    if keys
-        .iter()
-        .any(|key| key.starts_with(&path) && key[path.len()..].starts_with('/') || *key == path)
-    {
-        return None;
-    }
-
-    let field = member.field(&format!("/volumeMounts/{index}/subPath"));
-    let only = keys.first().map(String::as_str).filter(|_| keys.len() == 1);
-    let remedy = closest(&path, keys.iter().map(String::as_str)).or(only).map(|near| {
-        let advice = CreationFinding::UseSubPath { path: near.to_owned() };
-        Remedy::set(advice, member.cluster(), &field, json!(near))
-    });
-
-    // Without a key that could have been meant, it is more likely the key that is missing.
-    let key = Field::new(&object, "/data").child(&path);
-    let (root, other) = if remedy.is_some() { (field, key) } else { (key, field) };
-    let count = keys.len();
-    let finding = CreationFinding::SubPath { container: member.name(), path, object, keys, count };
-    let verdict = Verdict::unwell(finding).at_field(root).or_at(member.cluster(), &other);
-    Some(remedy.into_iter().fold(verdict, Verdict::remedy))
 }
 
 /// The runtime refuses a container only for a profile that it cannot load.

@@ -49,6 +49,7 @@ mod sandbox;
 mod settings;
 mod shortage;
 mod site;
+mod sub_path;
 mod terminating;
 #[cfg(test)]
 mod tests;

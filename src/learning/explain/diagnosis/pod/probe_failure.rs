@@ -33,6 +33,8 @@ findings! {
         "probe-port-name" => PortName { probe: String, name: String, container: String },
         "probe-status" => Status { probe: String, path: String, program: String, status: u16 },
         "probe-plain-text" => PlainText { probe: String, port: u16, program: String },
+        "probe-no-tls" => NoTls { probe: String, port: u16, program: String },
+        "probe-with-http" => UseHttp {},
         "probe-grpc" => Grpc { probe: String, program: String },
         "probe-timeout" => Timeout { probe: String, took: SimDuration, timeout: SimDuration },
         "probe-no-answer" => NoAnswer { probe: String, container: String },
@@ -73,6 +75,17 @@ pub(super) fn explain(
         Answer::UnknownPort(name) => unknown_port(check, rehearsal, name),
         Answer::Refused(port) => refused(check, instance, rehearsal, port),
         Answer::Status(status) => bad_status(check, instance, rehearsal, status),
+        Answer::NoTls(port) => {
+            let field = check.field("/httpGet/scheme");
+            let remedy = Remedy::set(
+                FailureFinding::UseHttp {},
+                check.member.cluster(),
+                &field,
+                json!("HTTP"),
+            );
+            let finding = FailureFinding::NoTls { probe, port, program: server(check, rehearsal) };
+            Verdict::unwell(finding).at_field(field).remedy(remedy)
+        }
         Answer::Late(took) => late(check, took),
         Answer::NoCommand => no_command(check, instance),
         Answer::Failed { code, output } => {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_model::core::{Node, Volume};
 
-use super::site::{Site, latest_warning};
+use super::site::{Site, field_of, latest_warning};
 use super::{memory, references};
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{node_key, read, warnings};
@@ -19,6 +19,8 @@ findings! {
         "pod-waits-for-volume" => Volume { volume: String },
         "pod-has-no-network" => NoNetwork { node: Arc<str> },
         "pod-addresses-used-up" => NoAddress { node: Arc<str>, range: String, count: usize },
+        "pod-lacks-handler" => NoHandler { node: Arc<str>, handler: String },
+        "install-handler" => InstallHandler {},
         "pod-is-being-set-up" => SetUp { node: Arc<str> },
         "free-addresses" => FreeAddresses {},
     }
@@ -47,11 +49,22 @@ fn no_network(site: Site<'_>) -> Option<Verdict> {
     latest.reason.as_deref().filter(|reason| NETWORK_WARNINGS.contains(reason))?;
 
     let node = Arc::clone(&site.node.name);
+    if let Some(handler) = latest.message.as_deref().and_then(missing_handler) {
+        let verdict =
+            Verdict::unwell(SandboxFinding::NoHandler { node, handler: handler.to_owned() });
+        let advice = Remedy::advice(SandboxFinding::InstallHandler {});
+        return Some(verdict.at_field(field_of(site.pod, "/spec/runtimeClassName")).remedy(advice));
+    }
     Some(addresses_used_up(site).unwrap_or_else(|| {
         Verdict::unwell(SandboxFinding::NoNetwork { node: Arc::clone(&node) })
             .note_if(latest_warning(site.cluster, site.pod, &NETWORK_WARNINGS))
             .because_of(Subject::Machine(node))
     }))
+}
+
+/// The handler of a RuntimeClass that containerd complains of.
+fn missing_handler(message: &str) -> Option<&str> {
+    message.split_once("no runtime for \"")?.1.split('"').next()
 }
 
 fn addresses_used_up(site: Site<'_>) -> Option<Verdict> {

@@ -59,7 +59,7 @@ fn a_sub_path_is_not_there() {
     let mut lab = Lab::new();
     lab.sh("kubectl create cm settings --from-literal=app.conf=1");
     let spec = "volumes: [{name: files, configMap: {name: settings}}],
-        containers: [{name: app, image: podlab/idle,
+        containers: [{name: app, image: busybox, command: [sh, -c, 'cat /app.conf && sleep 9999'],
             volumeMounts: [{name: files, mountPath: /app.conf, subPath: app.cfg}]}]";
     assert_snapshot!(lab.why_pod(spec, 10), @r#"
     Unwell
@@ -197,4 +197,12 @@ fn a_config_map_holds_a_broken_file() {
     root: configmap/site .data["default.conf"] = "server { lisen 80; }"
     remedy: Correct the files in configmap/site. If the mount hides files that the program needs, use subPath.
     "#);
+}
+
+#[test]
+fn the_runtime_lacks_the_handler_of_a_runtime_class() {
+    let mut lab = Lab::new();
+    lab.apply("{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: gvisor}, handler: runsc}");
+    let spec = "runtimeClassName: gvisor, containers: [{name: app, image: podlab/idle}]";
+    assert_snapshot!(lab.why_pod(spec, 10), @"");
 }

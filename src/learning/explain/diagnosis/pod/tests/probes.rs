@@ -220,3 +220,9 @@ fn a_pod_with_three_good_probes_is_healthy() {
     pod/app: The Pod runs on node-2, and is ready.
     ");
 }
+
+#[test]
+fn an_https_probe_meets_a_server_without_tls() {
+    let spec = "containers: [{name: app, image: nginx, readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}}]";
+    assert_snapshot!(Lab::new().why_pod(spec, 40), @"");
+}

@@ -109,7 +109,7 @@ fn the_token_of_a_deleted_account_is_refused() {
     assert_snapshot!(lab.why_refused("kubectl get pods --user robot"), @r#"
     Unwell
     command: The API refused "kubectl get pods --user robot".
-    command: The API server does not accept the token: [invalid bearer token, service account token has been invalidated]
+    command: The API server does not accept the token: [invalid bearer token, serviceaccounts "robot" not found]
     remedy: Get a new token with "kubectl create token".
     "#);
 }
