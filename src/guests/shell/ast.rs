@@ -201,13 +201,6 @@ impl Word {
     pub fn new(parts: Vec<Part>) -> Self {
         Self { parts, is_assignment: false }
     }
-
-    /// Makes the expansion of this word set `$LINENO`. `case`, `((…))` and `[[…]]` are released
-    /// without a field for their line, so it is a [`Part::Bad`] of digits, which no script can write.
-    pub(crate) fn on_line(mut self, line: usize) -> Self {
-        self.parts.insert(0, Part::Bad(line.to_string()));
-        self
-    }
 }
 
 /// A part of a word.
@@ -229,14 +222,6 @@ pub enum Part {
     Process(List, bool),
     /// Invalid in this dialect; the error is reported on expansion.
     Bad(String),
-}
-
-impl Part {
-    /// See [`Word::on_line`].
-    pub(crate) fn line(&self) -> Option<usize> {
-        let Self::Bad(text) = self else { return None };
-        text.parse().ok()
-    }
 }
 
 /// Whether a part stands between double quotes.

@@ -207,11 +207,6 @@ impl Expander<'_, '_> {
     }
 
     fn part(&mut self, part: &Part) -> Result<Vec<Piece>, Pause> {
-        if let Some(line) = part.line() {
-            self.state.line = line;
-            return Ok(Vec::new());
-        }
-
         Ok(match part {
             Part::Text(text) => vec![Piece::new(text, PieceKind::Literal)],
             Part::Quoted(text) => vec![Piece::new(text, PieceKind::Quoted)],

@@ -357,7 +357,6 @@ fn quoted(parts: &[Part], special: &str) -> String {
     let mut out = String::new();
     for (index, part) in parts.iter().enumerate() {
         match part {
-            Part::Bad(_) if part.line().is_some() => {}
             Part::Text(text) | Part::Bad(text) => out += text,
             Part::Quoted(text) => {
                 for c in text.chars() {

@@ -127,8 +127,8 @@ fn the_err_trap_knows_the_line_and_the_command() {
     let script = r#"cat > s <<'END'
 trap 'echo "$LINENO: $BASH_COMMAND"' ERR
 true | false
-[[ a == b ]]
-(( LINENO == 0 ))
+[ a = b ]
+test -z x
 f() { return 1; }
 f
 set -E
@@ -137,13 +137,13 @@ END
 bash s; bash < s"#;
     assert_snapshot!(run(script), @r#"
     2: false
-    3: [[ a == b ]]
-    4: (( LINENO == 0 ))
+    3: [ a = b ]
+    4: test -z x
     6: return 1
     8: false
     2: false
-    3: [[ a == b ]]
-    4: (( LINENO == 0 ))
+    3: [ a = b ]
+    4: test -z x
     6: return 1
     8: false
     "#);

@@ -111,7 +111,7 @@ impl Parser<'_> {
                 return Err(self.unclosed(')'));
             }
             self.at += 2;
-            return Ok(unredirected(Compound::Arithmetic(Word::new(inner).on_line(self.line))));
+            return Ok(unredirected(Compound::Arithmetic(Word::new(inner))));
         }
 
         let items = self.list(false)?;
@@ -245,7 +245,7 @@ impl Parser<'_> {
         let mut parser = Parser::new(text, 0, self.line, self.dialect);
         parser.depth = self.depth;
         let word = Word::new(parser.parts(Until::Parentheses)?);
-        Ok(Arc::new([item(unredirected(Compound::Arithmetic(word.on_line(self.line))))]))
+        Ok(Arc::new([item(unredirected(Compound::Arithmetic(word)))]))
     }
 
     fn case_clause(&mut self) -> ParseResult<Compound> {
@@ -259,7 +259,7 @@ impl Parser<'_> {
         loop {
             self.skip_newlines()?;
             if self.take_keyword("esac")? {
-                return Ok(Compound::Case { word: subject.word.on_line(subject.line), branches });
+                return Ok(Compound::Case { word: subject.word, branches });
             }
             branches.push(self.branch()?);
         }

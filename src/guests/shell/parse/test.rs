@@ -73,21 +73,19 @@ impl Parser<'_> {
         }
 
         let first = self.test_word(Until::Blank)?;
-        let line = self.line;
         // Only busybox takes an operator with nothing after it, as in `[[ -n ]]`, for a word.
         if let [Part::Text(operator)] = first.parts.as_slice()
             && matches!(operator.as_bytes(), [b'-', letter] if UNARY.contains(letter))
         {
             if !self.rest().trim_start().starts_with("]]") {
                 let operand = self.test_word(Until::Blank)?;
-                return Ok(Test::Unary(operator.clone(), operand.on_line(line)));
+                return Ok(Test::Unary(operator.clone(), operand));
             }
             if self.is_bash() {
                 return self.unexpected(None);
             }
         }
 
-        let first = first.on_line(line);
         self.skip_lines();
         let rest = self.rest();
         let operator = BINARY.iter().find(|operator| {
