@@ -162,7 +162,8 @@ impl AppliedFolder {
 
         let events = cluster.objects(Kind::Event);
         let notes = events.iter().filter_map(Object::get::<Event>).filter(|event| {
-            let is_about = |pod: &Arc<Pod>| pod.metadata.uid == event.involved_object.uid;
+            let is_about =
+                |pod: &Arc<Pod>| event.involved_object.uid.as_deref() == Some(pod.metadata.uid());
             event.reason.as_deref() == Some("NotModelled") && known.iter().any(is_about)
         });
         notes.filter_map(|event| event.message.clone()).collect()

@@ -1,7 +1,7 @@
 //! `date`, in UTC or in the zone of `TZ`.
 
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::security::Syscall;
@@ -65,7 +65,8 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
 fn local_zone(context: &Context<'_, '_>) -> TimeZone {
     let Some(name) = context.env.get("TZ") else { return TimeZone::UTC };
     let name = name.trim_start_matches(':');
-    let known = TimeZone::get(name).ok().filter(|_| context.flavour == Flavour::Gnu);
+    let known =
+        TimeZoneDatabase::bundled().get(name).ok().filter(|_| context.flavour == Flavour::Gnu);
     known.or_else(|| TimeZone::posix(name).ok()).unwrap_or(TimeZone::UTC)
 }
 

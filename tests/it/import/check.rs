@@ -156,7 +156,7 @@ metadata: {name: pods}
 spec: {hard: {pods: 2}}
 ";
     let old = "apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: shop}\n";
-    insta::assert_snapshot!(problems_in(&[("shop.yaml", &shop), ("limits.yaml", &limits), ("old.yaml", old)]), @r#"
+    insta::assert_snapshot!(problems_in(&[("shop.yaml", &shop), ("limits.yaml", limits), ("old.yaml", old)]), @r#"
     FAIL  kubectl apply -f old.yaml
           error: resource mapping not found for name: "shop" namespace: "" from "old.yaml": no matches for kind "Ingress" in version "extensions/v1beta1"
     FAIL  deployment/shop

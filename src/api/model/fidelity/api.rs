@@ -207,7 +207,7 @@ pub(super) const ROWS: &[Row] = &[
         "kubectl",
         "the prompt's own kubectl",
         Simplified,
-        "No replacements and Helm charts in kustomize, no streams and OpenAPI with --raw \
+        "No Helm charts, plugins, generators, configurations and buildMetadata in kustomize, no streams and OpenAPI with --raw \
          or through proxy; the real kubectl over podlab serve has them.",
     ),
     row(

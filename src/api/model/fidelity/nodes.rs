@@ -66,8 +66,8 @@ pub(super) const ROWS: &[Row] = &[
         "units and files of the kubelet",
         Simplified,
         "systemd has only the kubelet, containerd and kube-proxy. A flag or setting without effect \
-         is named in the journal, which has no lines about single Pods. containerd reads no \
-         config.toml, and all probes pause while it is down.",
+         is named in the journal, which has no lines about single Pods. containerd reads only \
+         disabled_plugins and the names of runtimes in config.toml, and all probes pause while it is down.",
     ),
     row(
         "Node",

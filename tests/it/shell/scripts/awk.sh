@@ -120,8 +120,8 @@ awk 'BEGIN { printf "%s %s\n", "a" }'; echo $?
 awk 'BEGIN { print 1 / 0, log(0) }'
 ### powers and roots (not busybox)
 awk 'BEGIN { print 2 ^ 10, 2 ^ -1, 2 ^ 3 ^ 2, -2 ^ 2, sqrt(16), int(3.9), int(-3.9), exp(0), log(1), atan2(0, -1) }'
-### large numbers (not busybox)
-awk 'BEGIN { print 2147483647, 2147483648, 2 ^ 53 }'
+### numbers that mawk prints alike before and since it has 64 bits (not busybox)
+awk 'BEGIN { print 2147483647, -2147483647, 2 ^ 70 }'
 ### what people do with kubectl
 printf 'NAME READY STATUS\nweb-1 1/1 Running\nweb-2 0/1 CrashLoopBackOff\n' | awk 'NR > 1 && $3 != "Running" { print $1 }'
 printf 'web-1 12m 40Mi\nweb-2 30m 8Mi\n' | awk '{ cpu += $2; mem += $3 } END { printf "%dm %dMi\n", cpu, mem }'

@@ -228,7 +228,7 @@ fn resolve_resource<'a>(
     let mut is_special = false;
     for verb in verbs {
         let Some(allowed) = confinement(verb) else { continue };
-        if !allowed.iter().any(|allowed| *allowed == (group, resource)) {
+        if !allowed.contains(&(group, resource)) {
             return Err(Failure::client(format!(
                 "can not perform '{verb}' on '{resource}' in group '{group}'"
             )));
