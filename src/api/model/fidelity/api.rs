@@ -207,8 +207,9 @@ pub(super) const ROWS: &[Row] = &[
         "kubectl",
         "the prompt's own kubectl",
         Simplified,
-        "No Helm charts, plugins, generators, configurations and buildMetadata in kustomize, no streams and OpenAPI with --raw \
-         or through proxy; the real kubectl over podlab serve has them.",
+        "kustomize lacks Helm charts, plugins, and rare fields such as configurations and \
+         buildMetadata. There are no streams and no OpenAPI with --raw or through proxy. The real \
+         kubectl over podlab serve has all these.",
     ),
     row(
         "kubectl",
