@@ -280,7 +280,7 @@ test("a dropped file is applied, changed in vim and downloaded, and an address i
     });
     await page.goto(url);
     await page.getByRole("link", { name: "empty sandbox" }).click();
-    await sees("This cluster is empty");
+    await sees("Type their commands as they stand");
 
     await drop("map.yaml", map("mine", "red"));
     await sees("Copied map.yaml to your home folder");

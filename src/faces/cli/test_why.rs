@@ -28,7 +28,7 @@ pub(super) fn explain(stuck: &Stuck<'_>) -> String {
     }
 
     let locale = Locale::new(Language::English);
-    let reader = Reader::new(cluster, &locale, stuck.arrived_at);
+    let reader = Reader { cluster, locale: &locale, arrived_at: stuck.arrived_at };
     problems.iter().map(|problem| text(&reader, problem)).collect()
 }
 

@@ -21,7 +21,7 @@ struct Found {
 fn ask(run: &Run, question: &str) -> Found {
     let locale = Locale::new(Language::English);
     let cluster = run.cluster();
-    let reader = Reader::new(cluster, &locale, run.lesson().arrived_at());
+    let reader = Reader { cluster, locale: &locale, arrived_at: run.lesson().arrived_at() };
 
     let words: Vec<String> = question.split_whitespace().map(str::to_owned).collect();
     let subject = Question::parse(&words).unwrap().subject(cluster).unwrap();

@@ -258,7 +258,7 @@ fn the_trouble_at_the_start_is_found(lesson: &str) {
 fn unwell(run: &Run) -> Vec<String> {
     let locale = podlab::tui::locale::Locale::new(podlab::scenario::Language::English);
     let cluster = run.cluster();
-    let reader = Reader::new(cluster, &locale, run.lesson().arrived_at());
+    let reader = Reader { cluster, locale: &locale, arrived_at: run.lesson().arrived_at() };
 
     let offers = podlab::tui::plain::why::reply(&reader, &[]).unwrap_err();
     if offers[0] != Block::Text(locale.text("plain-why-unwell")) {

@@ -47,10 +47,10 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
             _ => unreachable!("these keys are those of a class"),
         },
         Command::ToFront { key: Key::Back } if views::hide_shared_screen(ui) => {}
-        Command::ToFront { key } => to_screen(ui, views::front_depth(ui), &[key.action()]),
+        Command::ToFront { key } => to_front(ui, &[key.action()]),
         Command::Row { index, opens } => {
             let actions = [Action::Select(index), Action::Enter];
-            to_screen(ui, views::front_depth(ui), &actions[..1 + usize::from(opens)]);
+            to_front(ui, &actions[..1 + usize::from(opens)]);
         }
         Command::Filter { text } => ui.stack.send_text(&text, 0),
         // A click may have been on its way while the lesson was closed.
@@ -155,6 +155,12 @@ fn story_action(ui: &mut Ui, action: Action) {
             ui.offer_at(ui.stack.story_depth(), &action);
         }
     }
+}
+
+/// A question that a command has asked lies above the prompt, so its place changes when that goes.
+fn to_front(ui: &mut Ui, actions: &[Action]) {
+    ui.stack.remove(ScreenName::Prompt);
+    to_screen(ui, views::front_depth(ui), actions);
 }
 
 /// The shell gives way, since a screen may open another in front of itself.
