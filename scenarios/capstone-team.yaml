@@ -193,7 +193,7 @@ spec:
           kubectl set resources deployment root -n blog --requests=cpu=100m,memory=32Mi --limits=cpu=100m,memory=32Mi
           kubectl scale deployment root -n blog --replicas=1
           sleep 4
-          ! kubectl exec -n blog deploy/root -- id -u | grep -qx 0
+          ! kubectl exec -n blog --pod-running-timeout=1s deploy/root -- id -u | grep -qx 0
         met: {en: root is refused, zh-Hant: root 被拒絕, zh-Hans: root 被拒绝}
         unmet:
           en: "Latest trial: started a Pod in `blog` that names no user, and it ran as root. Repeat not-as-root."

@@ -15,7 +15,7 @@ spec:
   minutes: 12
   maps: [CKA/troubleshooting]
   needs: [spreading, quorum, drain]
-  leaves: [equipment-switched-off, node-cordoned]
+  leaves: [equipment-switched-off, equipment-loses-packets]
   cluster:
     controlPlaneNodes: false
     etcdQuota: 8Gi
