@@ -205,6 +205,7 @@
   about: Holds only that script, for use as an image volume. podlab's script has one question of its own.
   tags: ["0.1", latest]
   size: 2000
+  cmd: [/insert-questions.js]
   files:
     /insert-questions.js: |
       db.getSiblingDB("kiada").questions.insertOne({id: 1, text: "Is this question from the book?", correctAnswerIndex: 0, answers: ["No", "Yes"]})

@@ -518,7 +518,7 @@
     listen:
     - {port: 80, after: 100ms}
     - {port: 443, after: 100ms}
-    - port: "${arg:entryPoints.traefik.address:-${arg:entrypoints.traefik.address:-:8080}}"
+    - port: "${arg:entryPoints.traefik.address:-${arg:entrypoints.traefik.address:-${arg:ping:+:8080}}}"
       after: 100ms
       routes: [{path: /ping, body: OK}]
     memory: {start: 45Mi}
