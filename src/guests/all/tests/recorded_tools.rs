@@ -172,7 +172,7 @@ fn sudo_and_su_change_the_variables_the_directory_and_the_user() {
 #[test]
 fn plain_ps_lists_only_the_processes_of_its_user_at_its_terminal() {
     let script = "echo 'ann:x:1000:0::/tmp:/bin/sh' >> /etc/passwd; sudo -u ann sleep 99 & sleep 1
-        for options in '' x a ax -e; do ps $options | grep -c 'pts/0.*sleep'; done";
+        for options in '' x a ax -e; do ps $options | grep -c 'pts/0.*[0-9] sleep'; done";
     assert_eq!(run_at_terminal(script).replace('\r', ""), "0\n0\n1\n1\n1\n");
 }
 

@@ -156,7 +156,7 @@ fn a_job_and_a_stateful_set_whose_pods_are_refused_name_the_refusal() {
     remedy: Raise the quota to pods=2.
       gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/few --type=merge -p '{"spec":{"hard":{"pods":"2"}}}'
-      cured after 4s
+      cured after 7s
     "#);
 }
 

@@ -63,8 +63,10 @@ fn a_sub_path_is_not_there() {
             volumeMounts: [{name: files, mountPath: /app.conf, subPath: app.cfg}]}]";
     assert_snapshot!(lab.why_pod(spec, 10), @r#"
     Unwell
-    pod/app: The container app cannot start: it mounts the subPath app.cfg of configmap/settings, which has no such file. Its files are app.conf.
+    pod/app: The container app ends with exit code 1 as soon as it starts, and has been restarted once.
+    pod/app: The container app finds an empty directory instead of a file: it mounts the subPath app.cfg of configmap/settings, which has no such file. Its files are app.conf.
     note: If that is as intended, the mistake is on the other side: configmap/settings has no data["app.cfg"].
+    note: From the end of the log of app: cat: read error: Is a directory
     root: pod/app .spec.containers[0].volumeMounts[0].subPath = "app.cfg"
     remedy: Mount the subPath app.conf.
       $ kubectl get pod/app -o json | jq '.spec.containers[0].volumeMounts[0].subPath = "app.conf"' | kubectl replace --force -f -
@@ -204,5 +206,10 @@ fn the_runtime_lacks_the_handler_of_a_runtime_class() {
     let mut lab = Lab::new();
     lab.apply("{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: gvisor}, handler: runsc}");
     let spec = "runtimeClassName: gvisor, containers: [{name: app, image: podlab/idle}]";
-    assert_snapshot!(lab.why_pod(spec, 10), @"");
+    assert_snapshot!(lab.why_pod(spec, 10), @r#"
+    Unwell
+    pod/app: The Pod cannot start: its RuntimeClass asks for the handler runsc, which containerd on node-2 does not have.
+    root: pod/app .spec.runtimeClassName = "gvisor"
+    remedy: Add that runtime to /etc/containerd/config.toml on the node, or let the RuntimeClass select the nodes that have it.
+    "#);
 }

@@ -16,7 +16,7 @@ fn a_tag_does_not_exist() {
     root: pod/app .spec.containers[0].image = "nginx:1.277"
     remedy: Use the image nginx:1.27.
       $ kubectl set image pod/app app=nginx:1.27
-      cured after 15s
+      cured after 4s
     "#);
 }
 
@@ -29,7 +29,7 @@ fn the_name_of_an_image_is_misspelt() {
     root: pod/app .spec.containers[0].image = "ngnix:1.27"
     remedy: Use the image nginx:1.27.
       $ kubectl set image pod/app app=nginx:1.27
-      cured after 15s
+      cured after 4s
     "#);
 }
 

@@ -38,7 +38,7 @@ fn an_image_has_no_registry_in_its_name() {
       $ docker tag app:1 registry.lab.example/app:1
       $ docker push registry.lab.example/app:1
       $ kubectl set image pod/app app=registry.lab.example/app:1
-      cured after 15s
+      cured after 2s
     "#);
 }
 

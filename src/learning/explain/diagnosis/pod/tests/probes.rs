@@ -224,5 +224,12 @@ fn a_pod_with_three_good_probes_is_healthy() {
 #[test]
 fn an_https_probe_meets_a_server_without_tls() {
     let spec = "containers: [{name: app, image: nginx, readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}}]";
-    assert_snapshot!(Lab::new().why_pod(spec, 40), @"");
+    assert_snapshot!(Lab::new().why_pod(spec, 40), @r#"
+    Unwell
+    pod/app: The readiness probe fails: it uses HTTPS, but nginx speaks plain HTTP on port 80.
+    root: pod/app .spec.containers[0].readinessProbe.httpGet.scheme = "HTTPS"
+    remedy: Set the probe's scheme to HTTP.
+      $ kubectl get pod/app -o json | jq '.spec.containers[0].readinessProbe.httpGet.scheme = "HTTP"' | kubectl replace --force -f -
+      cured after 5s
+    "#);
 }
