@@ -202,7 +202,7 @@ impl AppliedFolder {
 
     fn story(&self, locale: &Locale) -> String {
         let cluster = self.run.cluster();
-        let reader = Reader::new(cluster, locale, self.began_at);
+        let reader = Reader { cluster, locale, arrived_at: self.began_at };
         let as_code = |line: String| format!("    {}", line.replace(char::is_control, "?"));
 
         let folder = as_text(self.disk.name());

@@ -220,7 +220,8 @@ impl Report<'_> {
 
     /// The findings from the symptom to the root, and the first advice.
     fn explanation(&self, run: &Run, found: &Diagnosis) -> Vec<String> {
-        let reader = Reader::new(run.cluster(), &self.locale, run.lesson().arrived_at());
+        let arrived_at = run.lesson().arrived_at();
+        let reader = Reader { cluster: run.cluster(), locale: &self.locale, arrived_at };
         let (of_root, others): (Vec<_>, Vec<_>) =
             found.notes.iter().partition(|note| note.is_about_root());
         let notes_shown = if found.root.is_some() { 1 } else { others.len() };

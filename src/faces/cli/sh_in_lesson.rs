@@ -57,7 +57,7 @@ pub(super) fn run(
     let code = loop {
         let intended = Intended::of(&scenario, run.lesson().solved_at());
         run.advance_explaining(&|cluster: &Cluster, call: &WordCall| {
-            why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at, intended }, call)
+            why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, intended, call)
         });
         answer_downloads(&mut run, options.fetch);
 

@@ -13,7 +13,7 @@ use podlab_scenario::Run;
 use podlab_session::Language;
 use podlab_tui::locale::Locale;
 use podlab_tui::plain::Block;
-use podlab_tui::plain::why::{answer_blocks, reply};
+use podlab_tui::plain::why::{answer_blocks, reply_in_lesson};
 use podlab_tui::why::{Answer, Intended, Origin, Question, QuestionError, Reader};
 
 use super::args::{self, Format};
@@ -43,8 +43,9 @@ pub(super) fn why(
     run.run_for(args.at);
 
     let intended = Intended::of(run.scenario(), run.lesson().solved_at());
-    let reader = Reader { cluster: run.cluster(), locale: &locale, arrived_at, intended };
-    let answer = Answer::complete(reader.cluster, subject(args, &reader)?);
+    let reader = Reader { cluster: run.cluster(), locale: &locale, arrived_at };
+    let mut answer = Answer::complete(reader.cluster, subject(args, &reader, intended)?);
+    intended.judge(reader.cluster, &mut answer);
     match args.output {
         Format::Json => writeln!(out, "{}", document(&reader, &answer))?,
         Format::Text => write!(out, "{}", text(&answer_blocks(&reader, &answer)))?,
@@ -53,8 +54,8 @@ pub(super) fn why(
 }
 
 /// Replies to the word `why` in a script.
-pub(super) fn reply_to_word(reader: &Reader<'_>, call: &WordCall) -> Input {
-    match reply(reader, &call.arguments) {
+pub(super) fn reply_to_word(reader: &Reader<'_>, intended: Intended<'_>, call: &WordCall) -> Input {
+    match reply_in_lesson(reader, intended, &call.arguments) {
         Ok(blocks) => call.reply(0, text(&blocks)),
         Err(blocks) => call.reply(1, text(&blocks)),
     }
@@ -85,16 +86,22 @@ fn run_script(run: &mut Run, text: &str, may_fail: bool) -> Result<(), Failure> 
     Err(Failure::input(format!("--after {text:?} still runs after {SCRIPT_TIME_MAX}")))
 }
 
-fn subject(args: &args::Why, reader: &Reader<'_>) -> Result<Subject, Failure> {
+fn subject(
+    args: &args::Why,
+    reader: &Reader<'_>,
+    intended: Intended<'_>,
+) -> Result<Subject, Failure> {
     let question = Question {
         words: args.subject.clone(),
         namespace: args.namespace.clone(),
         from: args.from.clone(),
     };
 
-    question.subject(reader.cluster).map_err(|error| match (&error, reply(reader, &[])) {
-        (QuestionError::Nothing, Err(offers)) => Failure::input(text(&offers).trim_end()),
-        _ => Failure::input(error),
+    question.subject(reader.cluster).map_err(|error| {
+        match (&error, reply_in_lesson(reader, intended, &[])) {
+            (QuestionError::Nothing, Err(offers)) => Failure::input(text(&offers).trim_end()),
+            _ => Failure::input(error),
+        }
     })
 }
 

@@ -21,7 +21,7 @@ use crate::class::{ClassCommand, ClassLink};
 use crate::guidance::question;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::{ScreenName, fault, fault_options};
-use crate::why::Reader;
+use crate::why::{Intended, Reader};
 use crate::widget::shared_screen;
 
 /// The longest `wait`. No input is read meanwhile.
@@ -285,8 +285,9 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
 }
 
 pub(super) fn why(app: &App, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
-    let reader = Reader::of(&app.ui.context(ScreenName::Lesson)).expect("a session is open");
-    super::why::reply(&reader, arguments)
+    let context = app.ui.context(ScreenName::Lesson);
+    let reader = Reader::of(&context).expect("a session is open");
+    super::why::reply_in_lesson(&reader, Intended::of_context(&context), arguments)
 }
 
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain

@@ -19,14 +19,11 @@ mod tests;
 pub mod why;
 mod words;
 
-use std::rc::{Rc, Weak};
-
 use crate::app::{App, keyboard};
 use crate::guidance::unmet;
 use crate::screen_context::ScreenContext;
 use crate::wording::exceeded_limit;
 
-use crate::screen::consent::Question;
 use crate::screen::{ScreenName, terminal_io};
 use crate::state::active_session::ActiveSession;
 use crate::state::console::ConsoleOutput;
@@ -57,8 +54,8 @@ pub struct PlainMode {
     printed_class_status: Vec<String>,
     /// How many of the limits that the cluster has met are printed.
     printed_limits: usize,
-    /// The last question about a download or about `save`.
-    printed_question: Weak<Question>,
+    /// The call of `save` or for a download whose question is printed.
+    printed_question: Option<u64>,
 }
 
 /// How far the commands of an attempt from before the workstation have been printed.
@@ -136,9 +133,7 @@ impl PlainMode {
         blocks.extend(story);
         blocks.extend(self.exam.poll(&context));
         blocks.extend(self.new_unmet(&context, lesson));
-        blocks.extend(
-            app.ui.computer.question().map(|it| self.new_question(it)).into_iter().flatten(),
-        );
+        blocks.extend(self.new_question(app));
 
         let limits = active.session.cluster().exceeded_limits();
         for exceeded in limits.iter().skip(self.printed_limits) {
@@ -180,11 +175,12 @@ impl PlainMode {
         status.into_iter().filter(|line| !before.contains(line)).map(Block::Text).collect()
     }
 
-    fn new_question(&mut self, question: &Rc<Question>) -> Vec<Block> {
-        let printed = std::mem::replace(&mut self.printed_question, Rc::downgrade(question));
-        if printed.ptr_eq(&self.printed_question) {
+    fn new_question(&mut self, app: &App) -> Vec<Block> {
+        let call = app.ui.computer.pending_call();
+        let is_new = std::mem::replace(&mut self.printed_question, call) != call;
+        let Some(question) = app.ui.computer.question().filter(|_| is_new) else {
             return Vec::new();
-        }
+        };
 
         let options = (1..).zip(&question.options);
         let choices = options.map(|(number, label)| Block::Choice {

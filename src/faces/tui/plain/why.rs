@@ -4,7 +4,7 @@ use podlab_explain::diagnosis::Subject;
 use podlab_model::Kind;
 
 use super::Block;
-use crate::why::{Answer, Question, QuestionError, Reader, Row, Survey, command_for};
+use crate::why::{Answer, Intended, Question, QuestionError, Reader, Row, Survey, command_for};
 
 /// A question without a subject is answered with at most this many to choose from.
 const OFFERS_MAX: usize = 12;
@@ -14,20 +14,36 @@ const OFFERS_MAX: usize = 12;
 /// # Errors
 /// If the arguments name nothing that the cluster has.
 pub fn reply(reader: &Reader<'_>, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
+    reply_in_lesson(reader, Intended::default(), arguments)
+}
+
+/// Like [`reply`], where a solved lesson may have left something broken on purpose.
+///
+/// # Errors
+/// As [`reply`].
+pub fn reply_in_lesson(
+    reader: &Reader<'_>,
+    intended: Intended<'_>,
+    arguments: &[String],
+) -> Result<Vec<Block>, Vec<Block>> {
     match Question::parse(arguments).and_then(|question| question.subject(reader.cluster)) {
-        Ok(subject) => Ok(answer_blocks(reader, &Answer::complete(reader.cluster, subject))),
-        Err(QuestionError::Nothing) => Err(offers(reader)),
+        Ok(subject) => {
+            let mut answer = Answer::complete(reader.cluster, subject);
+            intended.judge(reader.cluster, &mut answer);
+            Ok(answer_blocks(reader, &answer))
+        }
+        Err(QuestionError::Nothing) => Err(offers(reader, intended)),
         Err(error @ QuestionError::Subject(_)) => {
-            Err([vec![Block::Text(format!("why: {error}"))], offers(reader)].concat())
+            Err([vec![Block::Text(format!("why: {error}"))], offers(reader, intended)].concat())
         }
         Err(error) => Err(vec![Block::Text(format!("why: {error}"))]),
     }
 }
 
 /// What is unwell, or else what the lesson has left broken, or else the Pods of the namespace.
-fn offers(reader: &Reader<'_>) -> Vec<Block> {
+fn offers(reader: &Reader<'_>, intended: Intended<'_>) -> Vec<Block> {
     let cluster = reader.cluster;
-    let Survey { problems, on_purpose } = reader.intended.survey(cluster);
+    let Survey { problems, on_purpose } = intended.survey(cluster);
 
     let (title, subjects) = if !problems.is_empty() {
         ("plain-why-unwell", problems)

@@ -19,7 +19,7 @@ use crate::screen::ScreenName;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
 use crate::state::preferences::Keyboard;
-use crate::why::{Answer, Question, Reader};
+use crate::why::{Answer, Intended, Question, Reader};
 use crate::widget::shared_screen;
 use crate::wording::reference;
 
@@ -100,8 +100,11 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
     let seat = app.ui.class.as_ref().and_then(ClassLink::seat);
     match call.word {
         Word::Why if let Some(subject) = subject_for_pane(app, call) => {
-            let reader = Reader::of(&app.ui.context(ScreenName::Lesson)).expect("it has the call");
-            let summary = Answer::new(reader.cluster, subject).summary(&reader);
+            let context = app.ui.context(ScreenName::Lesson);
+            let reader = Reader::of(&context).expect("it has the call");
+            let mut answer = Answer::new(reader.cluster, subject);
+            Intended::of_context(&context).judge(reader.cluster, &mut answer);
+            let summary = answer.summary(&reader);
             Ok(summary.into_iter().map(Block::Text).collect())
         }
         Word::Why => commands::why(app, &call.arguments)

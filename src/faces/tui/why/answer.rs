@@ -25,6 +25,8 @@ pub struct Answer {
     trials: Vec<Progress>,
     found_at: SimTime,
     revision: u64,
+    /// Whether a solved lesson has left it so; see [`Intended::judge`](super::Intended::judge).
+    pub(super) is_on_purpose: bool,
 }
 
 /// How far the trial of a remedy has come.
@@ -61,7 +63,14 @@ impl Answer {
         diagnosis.remedies.truncate(REMEDIES_MAX);
 
         let trials = diagnosis.remedies.iter().map(Progress::new).collect();
-        Self { subject, diagnosis, trials, found_at: cluster.now(), revision: cluster.revision() }
+        Self {
+            subject,
+            diagnosis,
+            trials,
+            found_at: cluster.now(),
+            revision: cluster.revision(),
+            is_on_purpose: false,
+        }
     }
 
     /// With every remedy tried.
@@ -136,7 +145,7 @@ impl Answer {
         if self.diagnosis.links.len() > 1 {
             sentences.push(self.sentence_with_name(reader, cause));
         }
-        if reader.intended.covers(reader.cluster, &self.diagnosis) {
+        if self.is_on_purpose {
             sentences.push(reader.locale.text("why-on-purpose"));
         }
         sentences
@@ -166,9 +175,9 @@ impl Answer {
         rows
     }
 
-    fn meaning(&self, reader: &Reader<'_>) -> Meaning {
+    fn meaning(&self) -> Meaning {
         match self.diagnosis.health {
-            _ if reader.intended.covers(reader.cluster, &self.diagnosis) => Meaning::Text,
+            _ if self.is_on_purpose => Meaning::Text,
             Health::Healthy => Meaning::Good,
             Health::Progressing => Meaning::Busy,
             Health::Unwell => Meaning::Bad,
@@ -188,13 +197,12 @@ impl Answer {
             Subject::Refusal => reader.locale.text("why-command"),
             _ => self.subject.to_string(),
         };
-        Row::Title { subject, status, meaning: self.meaning(reader) }
+        Row::Title { subject, status, meaning: self.meaning() }
     }
 
     fn problem_rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let summary = self.summary(reader).into_iter();
-        let mut rows: Vec<Row> =
-            summary.map(|text| Row::Paragraph(text, self.meaning(reader))).collect();
+        let mut rows: Vec<Row> = summary.map(|text| Row::Paragraph(text, self.meaning())).collect();
 
         rows.extend(self.note_rows(reader).take(self.notes_shown()));
         rows

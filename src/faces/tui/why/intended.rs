@@ -6,6 +6,9 @@ use podlab_scenario::Scenario;
 use podlab_scenario::teaching::Teaching;
 use podlab_session::Cluster;
 
+use super::Answer;
+use crate::screen_context::ScreenContext;
+
 /// No more things are examined. A failed power supply makes dozens of nodes unwell.
 const EXAMINED_MAX: usize = 100;
 
@@ -31,8 +34,19 @@ impl<'a> Intended<'a> {
         solved_at.map_or_else(Self::default, |solved_at| Self { reasons, solved_at })
     }
 
+    pub(crate) fn of_context(context: &ScreenContext<'a>) -> Self {
+        let of_session =
+            context.session().map(|it| Self::of(it.scenario(), it.lesson().solved_at()));
+        of_session.unwrap_or_default()
+    }
+
+    /// Lets the answer say so, if it is about something that is intended.
+    pub fn judge(self, cluster: &Cluster, answer: &mut Answer) {
+        answer.is_on_purpose = self.covers(cluster, &answer.diagnosis);
+    }
+
     /// What the learner breaks after the lesson is a problem again, even for the same reason.
-    pub(super) fn covers(self, cluster: &Cluster, diagnosis: &Diagnosis) -> bool {
+    fn covers(self, cluster: &Cluster, diagnosis: &Diagnosis) -> bool {
         let cause = diagnosis.root.as_ref().and_then(|root| cluster.trace().get(root.cause?));
         diagnosis.health == Health::Unwell
             && self.reasons.iter().any(|reason| reason == diagnosis.cause().finding.id)

@@ -30,22 +30,14 @@ pub struct Reader<'a> {
     pub locale: &'a Locale,
     /// When the learner arrived; the clock counts from there.
     pub arrived_at: SimTime,
-    pub intended: Intended<'a>,
 }
 
 impl<'a> Reader<'a> {
-    /// For a cluster in which nothing is broken on purpose.
-    #[must_use]
-    pub fn new(cluster: &'a Cluster, locale: &'a Locale, arrived_at: SimTime) -> Self {
-        Self { cluster, locale, arrived_at, intended: Intended::default() }
-    }
-
     /// `None` at home.
     pub(crate) fn of(context: &crate::screen_context::ScreenContext<'a>) -> Option<Self> {
         let session = context.session()?;
         let arrived_at = session.cluster_arrived_at();
-        let intended = Intended::of(session.scenario(), session.lesson().solved_at());
-        Some(Self { cluster: session.cluster(), locale: context.locale, arrived_at, intended })
+        Some(Self { cluster: session.cluster(), locale: context.locale, arrived_at })
     }
 
     fn clock(&self, at: SimTime) -> String {

@@ -68,6 +68,10 @@ impl Computer {
         self.holds_time() || self.destination.is_folder()
     }
 
+    pub(crate) fn pending_call(&self) -> Option<u64> {
+        self.pending.as_ref().map(|pending| pending.call)
+    }
+
     pub(crate) fn question(&self) -> Option<&Rc<Question>> {
         match &self.pending.as_ref()?.wait {
             Wait::Answer(question) => Some(question),

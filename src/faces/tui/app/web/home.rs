@@ -38,7 +38,7 @@ impl Showcase {
             Stage::Yours if tour.asks_why => {
                 let (cluster, arrived_at) = (session.cluster(), session.cluster_arrived_at());
                 let answer = Answer::new(cluster, Subject::Object(tour::most_troubled(&picture)));
-                Some(answer.summary(&Reader::new(cluster, &ui.locale, arrived_at)).join(" "))
+                Some(answer.summary(&Reader { cluster, locale: &ui.locale, arrived_at }).join(" "))
             }
             Stage::Yours => None,
             _ if ui.preferences.motion == Motion::Reduced => Some(context.text("tour-healthy")),

@@ -27,7 +27,7 @@ use crate::theme::Meaning;
 use crate::typeset::line_wrap;
 use crate::typeset::shell_wrap::ShellWrap;
 use crate::web::ForPage;
-use crate::why::{Answer, Mark, Reader, Row};
+use crate::why::{Answer, Intended, Mark, Reader, Row};
 use crate::widget::{scroll, text};
 
 /// A trial handles this many signals between two frames: a few milliseconds of work.
@@ -111,11 +111,17 @@ impl WhyScreen {
         vec![UiCommand::Open(Box::new(Self::about(subject)))]
     }
 
-    fn with_answer<R>(&self, reader: &Reader<'_>, read: impl FnOnce(&mut Answer) -> R) -> R {
+    fn with_answer<R>(
+        &self,
+        context: &ScreenContext<'_>,
+        reader: &Reader<'_>,
+        read: impl FnOnce(&mut Answer) -> R,
+    ) -> R {
         let mut answer = self.answer.borrow_mut();
         let answer =
             answer.get_or_insert_with(|| Answer::new(reader.cluster, self.subject.clone()));
         answer.refresh(reader.cluster);
+        Intended::of_context(context).judge(reader.cluster, answer);
         read(answer)
     }
 
@@ -152,7 +158,7 @@ impl WhyScreen {
         let folds = context.preferences().keyboard != Keyboard::Script;
 
         let mut page = Page { lines: self.heading(context, columns), ..Page::default() };
-        for row in self.with_answer(&reader, |answer| answer.rows(&reader)) {
+        for row in self.with_answer(context, &reader, |answer| answer.rows(&reader)) {
             if let (Row::Heading(title), true) = (&row, folds) {
                 self.add_section(context, title, unfolded.is(title, context), columns, &mut page);
                 continue;
@@ -264,8 +270,12 @@ impl WhyScreen {
     }
 
     /// Views the instant at which the problem began, or else that of the first cause.
-    fn look_at_beginning(&self, reader: &Reader<'_>) -> Vec<UiCommand> {
-        let root = self.with_answer(reader, |answer| answer.diagnosis.root.clone());
+    fn look_at_beginning(
+        &self,
+        context: &ScreenContext<'_>,
+        reader: &Reader<'_>,
+    ) -> Vec<UiCommand> {
+        let root = self.with_answer(context, reader, |answer| answer.diagnosis.root.clone());
         let began = root.and_then(|root| reader.cluster.trace().get(root.cause?)).map(|it| it.at);
         let began =
             began.or_else(|| Some(why(reader.cluster, self.subject.key()?).chain.pop()?.at));
@@ -429,7 +439,7 @@ impl Screen for WhyScreen {
         let selected = self.selected.and_then(|index| page.targets.get(index));
         match (action, selected) {
             (Action::Answer(index), _) => self.toggle(*index, context, inside),
-            (Action::Rewind, _) if is_present => self.look_at_beginning(&reader),
+            (Action::Rewind, _) if is_present => self.look_at_beginning(context, &reader),
             (Action::Cycle, _) | (Action::Enter, None) => {
                 self.select_next(&page, height);
                 vec![UiCommand::Handled]
@@ -449,7 +459,9 @@ impl Screen for WhyScreen {
 
     fn work(&self, context: &ScreenContext<'_>) {
         if let Some(reader) = Reader::of(context) {
-            self.with_answer(&reader, |it| it.try_remedies(reader.cluster, SIGNALS_PER_FRAME));
+            self.with_answer(context, &reader, |it| {
+                it.try_remedies(reader.cluster, SIGNALS_PER_FRAME)
+            });
         }
     }
 

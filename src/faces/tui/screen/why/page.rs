@@ -14,7 +14,7 @@ pub(super) fn document(screen: &WhyScreen, context: &ScreenContext<'_>) -> Optio
     // The screen counts its sections, and the links and commands that are not folded away.
     let (mut sections, mut targets) = (0, 0);
 
-    for row in screen.with_answer(&reader, |answer| answer.rows(&reader)) {
+    for row in screen.with_answer(context, &reader, |answer| answer.rows(&reader)) {
         if let Row::Heading(title) = row {
             let is_open =
                 screen.unfolded.is(&title, context) && !screen.costs_hint(context, &title);
