@@ -54,6 +54,12 @@ impl State {
         for _ in 0..DEPTH_MAX {
             let known = expanded.expansions.len();
             let Some(next) = self.replace_aliases(expanded) else { break };
+            // bash would read the document from the lines after the command, and run its text.
+            let mut values = next.expansions[known..].iter().map(|it| &self.aliases[it.name]);
+            if values.any(|value| has_here_document(value)) {
+                let kind = SyntaxErrorKind::NotModelled("a here-document inside an alias");
+                return Err(SyntaxError { line, kind, source: String::new() });
+            }
             if next.expansions.len() == known {
                 return Ok((known > 0).then_some(next.text));
             }
@@ -133,6 +139,11 @@ impl<'a> Expanded<'a> {
     fn is_within(&self, name: &str, origin: Option<u32>) -> bool {
         self.lineage(origin).any(|index| self.expansions[index as usize].name == name)
     }
+}
+
+fn has_here_document(value: &str) -> bool {
+    let mut lines = value.lines();
+    lines.any(|line| line.replace("<<<", "").contains("<<")) && lines.next().is_some()
 }
 
 fn next_word(text: &str, from: usize) -> Option<Range<usize>> {

@@ -1,6 +1,6 @@
 //! The part of a shell's state that only bash has.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
@@ -76,6 +76,8 @@ pub(crate) struct BashState {
     pub(crate) readers: Vec<HostPid>,
     /// Until when the exiting shell waits for them.
     pub(crate) readers_deadline: Option<SimTime>,
+    /// The latest processes of `<(…)` and `>(…)`, oldest first.
+    pub(crate) substitutes: VecDeque<Substitute>,
     /// The signal by which it dies, once it has cleaned up.
     pub(crate) fatal_signal: Option<Signal>,
 }
@@ -89,6 +91,17 @@ pub(crate) struct Call {
     pub(crate) has_err_trap: bool,
     /// The options to put back at its end, after `local -`.
     pub(crate) outer_options: Option<Options>,
+    /// The names that it has made local. A subshell knows them too, though it lacks the frame that
+    /// holds their outer values.
+    pub(crate) locals: Vec<Arc<str>>,
+}
+
+/// The process of a `<(…)` or `>(…)`. It is no job, but `$!` names it, and `wait` takes that.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Substitute {
+    pub(crate) host: HostPid,
+    pub(crate) pid: u32,
+    pub(crate) status: Option<i32>,
 }
 
 impl State {
@@ -98,6 +111,7 @@ impl State {
             self.bash.jobs_of_parent = jobs;
             self.bash.jobs_of_parent.retain(|job| !job.is_waited);
         }
+        self.bash.substitutes.clear();
         self.bash.traps_of_parent.get_or_insert_with(|| parent.traps.clone());
         if self.bash.terminal.take().is_some() {
             self.options.monitor = false;

@@ -287,7 +287,7 @@ impl Expander<'_, '_> {
         if let (None, Name::Variable(list)) = (&target, name)
             && self.state.variable(list).is_some_and(|it| it.has_assigned_elements())
         {
-            return Ok(name.clone());
+            return Ok(Name::Variable(String::new()));
         }
 
         let target = target.unwrap_or_default();

@@ -227,6 +227,7 @@ impl Shell {
         }
         self.state.bash.attributes.enter_function();
         self.state.bash.calls.push(Call {
+            locals: Vec::new(),
             name: Arc::clone(&name),
             line: self.state.line,
             has_err_trap: false,

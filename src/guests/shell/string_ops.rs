@@ -56,6 +56,14 @@ impl Expander<'_, '_> {
         let effort = &mut self.state.effort;
 
         let Some(extended) = extended else {
+            // bash 5.2 works out the length of a match first, and for that it ends `[^]]` at the
+            // first bracket. So no piece of the value has the length that it expects.
+            let is_miscounted = ["[^]", "[!]"].iter().any(|start| field.pattern.starts_with(start))
+                && !field.pattern.contains('*');
+            if is_miscounted && self.state.dialect == Dialect::Bash {
+                return Ok(value);
+            }
+
             let change = Change { pattern: &field.pattern, texts: &texts, is_everywhere };
             return Ok(change.apply(&value, anchor, effort));
         };

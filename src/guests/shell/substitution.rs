@@ -9,6 +9,7 @@ use podlab_machine::kernel::process::{HostPid, WaitReason};
 
 use super::Shell;
 use super::ast::List;
+use super::bash_state::Substitute;
 use super::builtin::shopt::Shopt;
 use super::expand::MemoValue;
 use super::fork::set_descriptor;
@@ -17,6 +18,8 @@ use super::step::{Flow, HEAP_MAX, die_of_input};
 
 /// How long an exiting shell waits for the processes of `>(…)`.
 const READERS_TIME_MAX: SimDuration = SimDuration::from_secs(1);
+/// How many processes of `<(…)` and `>(…)` are remembered for `wait`. Each fork copies the list.
+const SUBSTITUTES_MAX: usize = 64;
 
 impl Shell {
     /// `$(…)`
@@ -86,6 +89,9 @@ impl Shell {
         if !is_input {
             self.state.bash.readers.push(child);
         }
+        if self.state.dialect == Dialect::Bash {
+            self.remember_substitute(child, kernel);
+        }
 
         // The file gets the highest free descriptor below 64, as in bash: `/dev/fd/63`.
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Flow::Continue };
@@ -97,6 +103,16 @@ impl Shell {
             memo.push(MemoValue::Text(Some(format!("/dev/fd/{free}"))));
         }
         Flow::Continue
+    }
+
+    fn remember_substitute(&mut self, host: HostPid, kernel: &Kernel<'_>) {
+        let Some(process) = kernel.sandbox.processes.get(&host) else { return };
+        let substitutes = &mut self.state.bash.substitutes;
+        if substitutes.len() == SUBSTITUTES_MAX {
+            substitutes.pop_front();
+        }
+        substitutes.push_back(Substitute { host, pid: process.pid, status: None });
+        self.state.last_background = Some(process.pid);
     }
 
     /// Closes the descriptors opened by [`Self::start_process_substitution`], once the command has

@@ -6,6 +6,7 @@ use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::signal::Signal;
 
 use super::Shell;
+use super::bash_state::Substitute;
 use super::frame::Frame;
 use super::step::Flow;
 
@@ -52,6 +53,11 @@ impl Shell {
     pub fn reap_children(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for (child, exit) in kernel.reap_children(host) {
             self.state.bash.readers.retain(|reader| *reader != child);
+            let mut substitutes = self.state.bash.substitutes.iter_mut();
+            if let Some(substitute) = substitutes.find(|it| it.host == child) {
+                substitute.status = Some(exit.code());
+            }
+
             if self.frames.iter().any(|frame| frame.waits_for(child)) {
                 self.exited_children.push((child, exit));
             } else if let Some(job) = self.state.jobs.iter_mut().find(|job| job.host == child) {
@@ -72,6 +78,10 @@ impl Shell {
         Some(self.exited_children.swap_remove(index).1)
     }
 
+    pub(crate) fn substitute(&self, pid: u32) -> Option<&Substitute> {
+        self.state.bash.substitutes.iter().find(|substitute| substitute.pid == pid)
+    }
+
     /// `wait`
     pub fn step_wait(
         &mut self,
@@ -79,6 +89,14 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        if pids.iter().flatten().any(|pid| self.substitute(*pid).is_some()) {
+            self.reap_children(host, kernel);
+            let mut named = pids.iter().flatten().filter_map(|pid| self.substitute(*pid));
+            if named.any(|substitute| substitute.status.is_none()) {
+                self.frames.push(Frame::Wait { pids });
+                return Flow::Block(WaitReason::Child);
+            }
+        }
         if self.has_job_control() {
             return self.wait_for_jobs(pids, host, kernel);
         }
@@ -97,6 +115,10 @@ impl Shell {
         // The status is that of the last process.
         let mut status = 0;
         for (index, pid) in pids.iter().enumerate() {
+            if let Some(code) = self.substitute(*pid).and_then(|it| it.status) {
+                status = code;
+                continue;
+            }
             let Some(position) = self.state.jobs.iter().position(|job| job.pid == *pid) else {
                 status = 127;
                 if self.state.dialect == Dialect::Bash {

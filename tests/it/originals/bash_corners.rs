@@ -223,3 +223,46 @@ fn indirection_may_begin_at_a_positional_parameter() {
     let script = r#"HOST=db; show() { echo "${!1} ${!2:-unset} ${!#}"; }; show HOST PORT last"#;
     assert_snapshot!(run(script), @"db unset last");
 }
+
+#[test]
+fn a_subshell_knows_which_variables_are_local() {
+    let script = r#"other=2
+f() { local a=1; local | cat; (local a; echo "[$a]"); local -p other 2>/dev/null; echo $?; }
+f"#;
+    assert_snapshot!(run(script), @r#"
+    declare -- a="1"
+    [1]
+    1
+    "#);
+}
+
+#[test]
+fn wait_gives_the_status_of_a_process_substitution() {
+    let script = r#"cat <(echo read; exit 3); first=$!
+echo written > >(sleep 2; cat; exit 4); wait $!; echo $?
+wait $first; echo $?; jobs"#;
+    assert_snapshot!(run(script), @r"
+    read
+    written
+    4
+    3
+    ");
+}
+
+#[test]
+fn an_array_without_an_element_zero_names_no_variable() {
+    let script = r#"declare -A map=([p]=q); echo "[${!map@a}][${!map:-default}][${!map}]""#;
+    assert_snapshot!(run(script), @"[][default][]");
+}
+
+#[test]
+fn a_replacement_never_matches_a_negated_bracket_unless_it_has_a_star() {
+    let script = r#"text='a]b'; echo ${text//[^]]/z} ${text//[^]]*/z} ${text#[^]]}"#;
+    assert_snapshot!(run(script), @"a]b z ]b");
+}
+
+#[test]
+fn a_here_document_inside_an_alias_is_named_as_not_modelled() {
+    let output = run("shopt -s expand_aliases\nalias show='cat <<END\ntext\nEND\n'\nshow");
+    assert!(output.contains("a here-document inside an alias"), "{output}");
+}

@@ -161,7 +161,8 @@ impl Shell {
         let mut out = String::new();
         let mut err = String::new();
         for name in names {
-            match self.state.variables.get(name) {
+            let is_hidden = builtin == "local" && !self.local_names().contains(&name.as_str());
+            match self.state.variables.get(name).filter(|_| !is_hidden) {
                 Some(variable) => out += &self.format_declaration(name, variable),
                 None => {
                     err += &self.state.format_builtin_error(builtin, &format!("{name}: not found"))

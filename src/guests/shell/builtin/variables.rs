@@ -163,15 +163,15 @@ impl Shell {
         if let Some(locals) = function {
             locals.push((name.to_owned(), before));
         }
+        if let Some(call) = self.state.bash.calls.last_mut() {
+            call.locals.push(name.into());
+        }
     }
 
     /// The names of the variables that the running function has made local.
     pub(super) fn local_names(&self) -> Vec<&str> {
-        let locals = self.frames.iter().rev().find_map(|frame| match frame {
-            Frame::Function { locals, .. } => Some(locals),
-            _ => None,
-        });
-        locals.into_iter().flatten().map(|(name, _)| name.as_str()).collect()
+        let call = self.state.bash.calls.last();
+        call.into_iter().flat_map(|call| &call.locals).map(|name| &**name).collect()
     }
 
     pub(super) fn builtin_unset(&mut self, arguments: &[String]) -> Outcome {

@@ -310,7 +310,8 @@ impl Shell {
         for pid in pids {
             let table = &self.state.bash.jobs;
             let found = table.with_pid(pid).map(|job| (job.number, job.state));
-            let (status, complaint) = match (found, table.remembered_status(pid)) {
+            let ended = table.remembered_status(pid).or_else(|| self.substitute(pid)?.status);
+            let (status, complaint) = match (found, ended) {
                 (Some((number, JobState::Stopped(stop))), _) => (
                     128 + stop as i32,
                     Some(format!("warning: wait_for_job: job {number} is stopped")),
