@@ -266,3 +266,9 @@ fn a_here_document_inside_an_alias_is_named_as_not_modelled() {
     let output = run("shopt -s expand_aliases\nalias show='cat <<END\ntext\nEND\n'\nshow");
     assert!(output.contains("a here-document inside an alias"), "{output}");
 }
+
+#[test]
+fn a_local_that_a_called_function_has_unset_can_be_made_local_again() {
+    let script = "drop() { unset x; }; f() { local x=1; drop; local x=2; }; x=outer; f; echo $x";
+    assert_snapshot!(run(script), @"outer");
+}

@@ -248,11 +248,17 @@ impl Shell {
         if self.state.dialect != Dialect::Bash || self.local_names().contains(&name) {
             return None;
         }
+        let mut calls = self.state.bash.calls.iter_mut().rev();
         let found = self.frames.iter_mut().rev().find_map(|frame| {
-            let (Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden)) = frame else {
-                return None;
+            let (hidden, call) = match frame {
+                Frame::Function { locals, .. } => (locals, calls.next()),
+                Frame::Unshadow(hidden) => (hidden, None),
+                _ => return None,
             };
             let at = hidden.iter().position(|(own, _)| own == name)?;
+            if let Some(call) = call {
+                call.locals.retain(|local| **local != *name);
+            }
             Some(hidden.remove(at))
         });
         found?.1
