@@ -1,6 +1,6 @@
 //! JSON patch (RFC 6902).
 
-use json_patch::{AddOperation, Patch, PatchErrorKind, PatchOperation, ReplaceOperation};
+use json_patch::{AddOperation, PatchErrorKind, PatchOperation, ReplaceOperation};
 use serde_json::Value;
 
 use super::PatchError;
@@ -12,17 +12,43 @@ use super::PatchError;
 /// which the API server lists as a cause of `the server rejected our request due to an error in our
 /// request`.
 pub fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
-    let patch: Patch = serde_json::from_value(patch.clone())
+    let operations: Vec<Value> = serde_json::from_value(patch.clone())
         .map_err(|error| PatchError::Operation(error.to_string()))?;
 
     let mut patched = object.clone();
-    for operation in patch.0 {
+    for operation in operations {
+        let operation = read(operation, &patched).map_err(PatchError::Operation)?;
         let operation = replace_as_add(operation, &patched);
         if let Err(error) = json_patch::patch(&mut patched, std::slice::from_ref(&operation)) {
             return Err(PatchError::Operation(error_message(&operation, &error.kind)));
         }
     }
     Ok(patched)
+}
+
+/// evanphx/json-patch accepts more than the RFC does: an operation without its value, anything
+/// before the first slash of a path, and an index that counts from the end.
+fn read(mut operation: Value, object: &Value) -> Result<PatchOperation, String> {
+    if let Value::Object(fields) = &mut operation {
+        let name = fields.get("op").and_then(Value::as_str).unwrap_or("unknown");
+        if !["add", "remove", "replace", "move", "copy", "test"].contains(&name) {
+            return Err(format!("Unexpected kind: {name}"));
+        }
+        let is_add = name == "add";
+
+        fields.entry("value").or_insert(Value::Null);
+        if let Some(Value::String(path)) = fields.get_mut("path") {
+            path.replace_range(..path.find('/').unwrap_or(0), "");
+            if let Some((parent, back)) = path.rsplit_once("/-")
+                && let Some(Value::Array(items)) = object.pointer(parent)
+                && let Ok(back @ 1..) = back.parse::<usize>()
+                && let Some(index) = (items.len() + usize::from(is_add)).checked_sub(back)
+            {
+                *path = format!("{parent}/{index}");
+            }
+        }
+    }
+    serde_json::from_value(operation).map_err(|error| error.to_string())
 }
 
 /// Replacing a missing field of an object adds it. Source: evanphx/json-patch, where
