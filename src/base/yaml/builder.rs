@@ -11,7 +11,7 @@ use super::error::{Collection, ReadError, ScanFailure, has_token};
 use super::loss::{Loss, LossKind};
 use super::resolve;
 use super::span::{Children, Place, Span, Spans};
-use super::{Document, Duplicate, Reader};
+use super::{Dialect, Document, Duplicate, Reader, kyaml};
 
 /// Limit on values produced by alias expansion, against alias bombs. kubectl's limit depends on the
 /// document size; this one errs on the safe side.
@@ -158,11 +158,9 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let resolve::Scalar { mut value, loss } =
                     scalar.map_err(|message| ReadError::yaml(span.start, message))?;
                 self.record_loss(loss, &marked);
-                if self.reader.booleans == super::Booleans::Yaml12
-                    && tag.is_none()
-                    && value.as_bool().is_some_and(|it| !text.eq_ignore_ascii_case(&it.to_string()))
-                {
-                    value = Value::String(text.to_string());
+                if self.reader.dialect == Dialect::Kustomize && tag.is_none() {
+                    let source = self.source(span).to_owned();
+                    value = kyaml::scalar(self.reader, &self.path, &text, style, &source);
                 }
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";

@@ -23,6 +23,7 @@ pub mod error;
 pub mod highlight;
 mod json;
 pub mod json_error;
+pub mod kyaml;
 pub mod limits;
 mod loss;
 pub mod plain;
@@ -30,6 +31,7 @@ mod resolve;
 pub mod span;
 pub mod writer;
 
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use budget::{Budget, Size};
@@ -83,22 +85,22 @@ pub struct Reader {
     /// A value with an anchor is held a second time, whether an alias follows or not.
     anchor_budget: Budget,
     losses: Vec<Loss>,
-    booleans: Booleans,
+    dialect: Dialect,
+    spellings: SortedMap<String, kyaml::Spelling>,
 }
 
-/// The unquoted words that are booleans.
+/// The rules by which unquoted scalars get their types.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Booleans {
-    /// Also `yes`, `off` and their like, as for kubectl.
+pub enum Dialect {
     #[default]
-    Yaml11,
-    /// Only `true` and `false`, as for the resources of kustomize.
-    Yaml12,
+    Kubectl,
+    /// For the resources of kustomize; see [`kyaml`].
+    Kustomize,
 }
 
 /// Chooses how `reader` reads the following texts.
-pub fn set_booleans(reader: &mut Reader, booleans: Booleans) {
-    reader.booleans = booleans;
+pub fn set_dialect(reader: &mut Reader, dialect: Dialect) {
+    reader.dialect = dialect;
 }
 
 impl Reader {

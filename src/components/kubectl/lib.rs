@@ -35,6 +35,7 @@ pub mod connection;
 pub mod failure;
 pub mod file_content;
 pub mod flags;
+mod go_regex;
 pub mod go_template;
 pub mod invocation;
 pub mod journal;

@@ -92,6 +92,10 @@ impl FieldSpec {
         if name.is_empty() {
             return Err("cannot set or create an empty field name".to_owned());
         }
+        // These select an element, but a list has been entered already.
+        if name.parse::<usize>().is_ok() || name.starts_with('[') && name.ends_with(']') {
+            return expect_node_kind(&json!([]), &json!({}));
+        }
         if self.create && !step.ends_with("[]") && fields.get(name).is_none_or(Value::is_null) {
             fields.insert(name.to_owned(), if rest.is_empty() { Value::Null } else { json!({}) });
         }

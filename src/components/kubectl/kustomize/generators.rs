@@ -5,16 +5,15 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::json;
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use podlab_engine::SortedMap;
-use podlab_model::json_text;
 use podlab_model::patch::apply_merge;
+use podlab_model::{json_text, yaml};
 
 use super::kustomization::{Generator, GeneratorOptions, Kustomization};
-use super::transformers::add_pairs;
-use super::{Folder, Resource};
+use super::{Folder, Resource, texts_of};
 use crate::file_content::{self, ConfigMapValue};
 use crate::workspace::env_pairs;
 
@@ -38,6 +37,7 @@ pub(super) fn generate(
     {
         for generator in generators {
             let new = resource(kind, generator, &file.generator_options, data(generator, folder)?)?;
+            let reader = &folder.reader.borrow();
             if resources.iter().filter(|old| old.is_named_by(&new)).count() > 1 {
                 return Err(format!(
                     "found multiple objects that could accept merge of {}",
@@ -49,8 +49,8 @@ pub(super) fn generate(
                 resources.iter_mut().find(|old| old.is_named_by(&new)),
                 generator.behavior.as_str(),
             ) {
-                (Some(old), "merge") => absorb(old, new, &["data", "binaryData"]),
-                (Some(old), "replace") => absorb(old, new, &[]),
+                (Some(old), "merge") => absorb(old, new, &["data", "binaryData"], reader),
+                (Some(old), "replace") => absorb(old, new, &[], reader),
                 (Some(_), _) => {
                     return Err(format!(
                         "id {} exists; behavior must be merge or replace",
@@ -69,16 +69,19 @@ pub(super) fn generate(
 
 /// Puts `new` in the place of `old`, of which only the name, the namespace, the labels, the
 /// annotations and the `kept` fields remain.
-fn absorb(old: &mut Resource, mut new: Resource, kept: &[&str]) {
-    let mut base = json!({"metadata": {}});
-    for field in kept {
-        if let Some(value) = old.value.get(field) {
-            base[field] = value.clone();
-        }
+fn absorb(old: &mut Resource, mut new: Resource, kept: &[&str], reader: &yaml::Reader) {
+    let mut base = json!({"metadata": {"annotations": old.value["metadata"]["annotations"]}});
+    for (key, text) in texts_of(reader, &old.value["metadata"]["labels"]) {
+        base["metadata"]["labels"][key] = text;
     }
-    for field in ["labels", "annotations"] {
-        if let Some(value) = old.value["metadata"].get(field) {
-            base["metadata"][field] = value.clone();
+    for field in kept {
+        for (key, text) in texts_of(reader, &old.value[field]) {
+            let is_null = old.value[field][&key].is_null();
+            base[field][key] = if is_null { "".into() } else { text };
+        }
+        // A merge leaves no empty mapping behind.
+        if new.value[field] == json!({}) && base[field].is_null() {
+            new.value[field] = Value::Null;
         }
     }
 
@@ -92,29 +95,42 @@ fn absorb(old: &mut Resource, mut new: Resource, kept: &[&str]) {
 }
 
 fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
+    let context = |what: &str, sources: &[String], why: String| {
+        format!("loading KV pairs: {what} [{}]: {why}", sources.join(" "))
+    };
+
     let mut data = Data::new();
-    for path in generator.envs.iter().chain(&generator.env) {
-        for (key, value) in env_pairs(&folder.text(path)?).filter(|(key, _)| !key.is_empty()) {
+    let envs: Vec<String> = generator.envs.iter().chain(&generator.env).cloned().collect();
+    for path in &envs {
+        let text = folder.text(path).map_err(|why| context("env source files:", &envs, why))?;
+        for (key, value) in env_pairs(&text).filter(|(key, _)| !key.is_empty()) {
             add_entry(&mut data, generator, key, value.as_bytes())?;
         }
     }
-    for literal in &generator.literals {
-        let (key, value) = literal
-            .split_once('=')
-            .filter(|(key, _)| !key.is_empty())
-            .ok_or(format!("invalid literal source {literal}, expected key=value"))?;
-        // One pair of quotes around the value is not part of it.
-        let unquoted = ['"', '\'']
-            .into_iter()
-            .find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
-        add_entry(&mut data, generator, key, unquoted.unwrap_or(value).as_bytes())?;
+    for source in &generator.literals {
+        let (key, value) = literal_source(source)
+            .map_err(|why| context("literal sources", &generator.literals, why))?;
+        add_entry(&mut data, generator, key, value.as_bytes())?;
     }
     for source in &generator.files {
-        let (key, path) = file_source(source)?;
-        add_entry(&mut data, generator, key, &file_content::bytes(folder.file(path)?))?;
+        let (key, held) = file_source(source)
+            .and_then(|(key, path)| Ok((key, folder.file(path)?)))
+            .map_err(|why| context("file sources:", &generator.files, why))?;
+        add_entry(&mut data, generator, key, &file_content::bytes(held))?;
     }
 
     Ok(data)
+}
+
+/// `key=value`. One pair of quotes around the value is not part of it.
+fn literal_source(source: &str) -> Result<(&str, &str), String> {
+    let (key, value) = source
+        .split_once('=')
+        .filter(|(key, _)| !key.is_empty())
+        .ok_or(format!("invalid literal source {source}, expected key=value"))?;
+    let unquoted =
+        ['"', '\''].into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
+    Ok((key, unquoted.unwrap_or(value)))
 }
 
 /// `key=path`, or only a path, whose file name is then the key.
@@ -151,8 +167,8 @@ fn resource(
     }
 
     let mut value = json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": generator.name}});
-    if let Some(namespace) = &generator.namespace {
-        value["metadata"]["namespace"] = json!(namespace);
+    if !generator.namespace.is_empty() {
+        value["metadata"]["namespace"] = json!(generator.namespace);
     }
     if kind == "Secret" {
         value["type"] = generator
@@ -177,8 +193,11 @@ fn resource(
 
     // The generator's own options come last, so that its labels and annotations win.
     for options in [common, &generator.options] {
-        add_pairs(&mut value, "/metadata/labels", &options.labels);
-        add_pairs(&mut value, "/metadata/annotations", &options.annotations);
+        for (field, pairs) in [("labels", &options.labels), ("annotations", &options.annotations)] {
+            for (key, text) in pairs {
+                value["metadata"][field][key] = json!(text);
+            }
+        }
         if options.immutable {
             value["immutable"] = true.into();
         }
@@ -204,7 +223,13 @@ fn base64_lines(bytes: &[u8]) -> String {
 /// The name changes with the content, so that Pods that use it are replaced.
 pub(super) fn append_hash(resource: &mut Resource) {
     let mut content = json!({"kind": resource.kind(), "name": "", "data": ""});
-    for field in ["data", "type", "binaryData", "stringData"] {
+    let fields: &[&str] = if resource.kind() == "Secret" {
+        content["type"] = "".into();
+        &["data", "type", "stringData"]
+    } else {
+        &["data", "binaryData"]
+    };
+    for field in fields {
         if let Some(value) = resource.value.get(field) {
             content[field] = value.clone();
         }

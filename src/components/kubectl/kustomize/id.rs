@@ -40,7 +40,7 @@ const CLUSTER_SCOPED: &[(&str, &str, &str)] = &[
 ];
 
 /// In an id that selects others, an empty part stands for any.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct Id {
     pub(super) group: String,
     pub(super) version: String,
@@ -68,6 +68,11 @@ impl Id {
                 && self.version == *version
                 && kinds.split(' ').any(|kind| kind == self.kind)
         })
+    }
+
+    /// Two ids mean the same object if these are equal.
+    pub(super) fn normalized(&self) -> Self {
+        Self { namespace: self.effective_namespace().to_owned(), ..self.clone() }
     }
 
     pub(super) fn effective_namespace(&self) -> &str {

@@ -9,6 +9,7 @@ use serde_json::Value;
 use podlab_model::value_reader;
 
 use super::fields::FieldSpec;
+use super::id::or;
 use super::replacements::Replacement;
 use super::vars::Var;
 use super::{Folder, plugins};
@@ -37,6 +38,8 @@ pub(super) type Pairs = BTreeMap<String, String>;
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Kustomization {
+    api_version: String,
+    kind: String,
     pub(super) resources: Vec<String>,
     pub(super) bases: Vec<String>,
     pub(super) components: Vec<String>,
@@ -59,6 +62,14 @@ pub(super) struct Kustomization {
     pub(super) vars: Vec<Var>,
 }
 
+/// Why a folder is built.
+#[derive(Clone, Copy)]
+pub(super) enum Role {
+    Root,
+    Base,
+    Component,
+}
+
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Labels {
@@ -72,9 +83,9 @@ pub(super) struct Labels {
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Image {
     pub(super) name: String,
-    pub(super) new_name: Option<String>,
-    pub(super) new_tag: Option<String>,
-    pub(super) digest: Option<String>,
+    pub(super) new_name: String,
+    pub(super) new_tag: String,
+    pub(super) digest: String,
 }
 
 #[derive(Default, Deserialize)]
@@ -88,7 +99,7 @@ pub(super) struct Replicas {
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Generator {
     pub(super) name: String,
-    pub(super) namespace: Option<String>,
+    pub(super) namespace: String,
     pub(super) behavior: String,
     pub(super) literals: Vec<String>,
     pub(super) files: Vec<String>,
@@ -110,7 +121,7 @@ pub(super) struct GeneratorOptions {
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Patch {
-    pub(super) path: Option<String>,
+    pub(super) path: String,
     pub(super) patch: String,
     pub(super) target: Option<Target>,
     pub(super) options: PatchOptions,
@@ -139,7 +150,11 @@ pub(super) struct Target {
 impl Kustomization {
     pub(super) fn read(folder: Folder<'_>) -> Result<Self, String> {
         let path = folder.path;
-        match FILE_NAMES.iter().find(|name| folder.file(name).is_ok()) {
+        let mut names = FILE_NAMES.iter().filter(|name| folder.file(name).is_ok());
+        match names.next() {
+            Some(_) if names.next().is_some() => {
+                Err(format!("Found multiple kustomization files under: {path}"))
+            }
             Some(name) => Self::parse(folder.objects(name, &folder.text(name)?)?),
             None if folder.workspace.folder(path).is_none() => {
                 Err(format!("must build at directory: not a valid directory: '{path}'"))
@@ -155,9 +170,12 @@ impl Kustomization {
 
     fn parse(documents: Vec<Value>) -> Result<Self, String> {
         let mut value = documents.into_iter().next().ok_or("kustomization.yaml is empty")?;
+        respell(&mut value);
         if let Some(fields) = value.as_object_mut() {
-            let head = ["apiVersion", "kind", "metadata"];
-            fields.retain(|name, _| !head.iter().any(|known| known.eq_ignore_ascii_case(name)));
+            if fields.keys().all(|name| name == "apiVersion" || name == "kind") {
+                return Err("kustomization.yaml is empty".to_owned());
+            }
+            fields.remove("metadata");
         }
 
         let mut unknown = Vec::new();
@@ -170,6 +188,34 @@ impl Kustomization {
                 Err(format!("`{}` of a kustomization is not modelled by podlab", unknown[0]))
             }
             Some(field) => Err(format!("invalid Kustomization: json: unknown field {field:?}")),
+        }
+    }
+
+    pub(super) fn check_role(&self, role: Role, path: &str) -> Result<(), String> {
+        let kind = or(&self.kind, "Kustomization");
+        let is_component = kind == "Component";
+        let version = if is_component { "v1alpha1" } else { "v1beta1" };
+        let version = format!("kustomize.config.k8s.io/{version}");
+
+        let mut errors = String::new();
+        if !is_component && kind != "Kustomization" {
+            errors.push_str("\nkind should be Kustomization or Component");
+        }
+        if or(&self.api_version, &version) != version {
+            errors.push_str(&format!("\napiVersion for {kind} should be {version}"));
+        }
+
+        match role {
+            _ if !errors.is_empty() => {
+                Err(format!("Failed to read kustomization file under {path}:{errors}"))
+            }
+            Role::Component if !is_component => {
+                Err(format!("expected kind 'Component' for path '{path}' but got '{kind}'"))
+            }
+            Role::Base if is_component => {
+                Err(format!("expected kind != 'Component' for path '{path}'"))
+            }
+            _ => Ok(()),
         }
     }
 
@@ -231,9 +277,7 @@ pub(crate) fn paths_in(text: &str) -> Vec<String> {
 
     let mut paths =
         [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
-    paths.extend(
-        file.patches.into_iter().chain(file.patches_json6902).filter_map(|patch| patch.path),
-    );
+    paths.extend(file.patches.into_iter().chain(file.patches_json6902).map(|patch| patch.path));
     paths.extend(file.replacements.into_iter().filter_map(|entry| entry.path));
     for entry in file.transformers {
         if plugins::is_inline(&entry) {
@@ -253,5 +297,6 @@ pub(crate) fn paths_in(text: &str) -> Vec<String> {
         paths.extend(generator.envs.into_iter().chain(generator.env));
     }
 
+    paths.retain(|path| !path.is_empty());
     paths
 }

@@ -4,12 +4,14 @@
 
 use serde_json::{Map, Value};
 
-use podlab_engine::{Sort, SortedMap, SortedSet};
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::Kind;
 use podlab_model::patch::{PatchStrategy, Schema, field_rule};
+use podlab_model::yaml::Reader;
+use podlab_model::yaml::kyaml::{self, Spelling};
 
 use super::fields::{expect_node_kind, scalar_text};
-use super::text;
+use super::{text, written_text};
 
 const DIRECTIVE: &str = "$patch";
 
@@ -20,23 +22,25 @@ const NEWER_APIS: [&str; 3] =
 const NEWER_LISTS: [&str; 4] =
     ["matchConditions", "resourceClaims", "schedulingGates", "variables"];
 
-pub(super) fn merge(original: Value, patch: Value) -> Result<Value, String> {
+/// `reader` has read both.
+pub(super) fn merge(original: Value, patch: Value, reader: &Reader) -> Result<Value, String> {
     let version = text(&original["apiVersion"]);
     let kind = text(&original["kind"]);
     let is_built_in = Kind::from_gvk(version, kind).is_some() && !NEWER_APIS.contains(&version)
         || matches!(version, "batch/v1beta1" | "admissionregistration.k8s.io/v1beta1");
 
-    let rule = Rule { schema: is_built_in.then(|| Schema::for_kind(kind)), list: None };
+    let rule = Rule { schema: is_built_in.then(|| Schema::for_kind(kind)), list: None, reader };
     Ok(rule.merge(Some(original), Some(patch))?.unwrap_or(Value::Null))
 }
 
 /// How one field is merged.
 #[derive(Clone, Copy)]
-struct Rule {
+struct Rule<'r> {
     /// The type of the field, or of its elements.
     schema: Option<Schema>,
     /// `None` if a list is replaced as a whole.
     list: Option<ListKeys>,
+    reader: &'r Reader,
 }
 
 #[derive(Clone, Copy)]
@@ -61,10 +65,12 @@ struct Key {
     second: String,
 }
 
-impl Rule {
+type Keyed = Vec<(Key, Value)>;
+
+impl Rule<'_> {
     fn field(self, name: &str) -> Self {
         let Some(schema) = self.schema.filter(|_| !NEWER_LISTS.contains(&name)) else {
-            return Self { schema: None, list: None };
+            return Self { schema: None, list: None, ..self };
         };
         let (schema, strategy) = field_rule(schema, name);
         let list = match strategy {
@@ -74,7 +80,7 @@ impl Rule {
             PatchStrategy::Set => Some(ListKeys::Itself),
             PatchStrategy::Plain | PatchStrategy::Replace | PatchStrategy::RetainKeys => None,
         };
-        Self { schema: Some(schema), list }
+        Self { schema: Some(schema), list, ..self }
     }
 
     /// `None` stands for a field that is absent. Lists that the patch does not name are visited
@@ -112,7 +118,15 @@ impl Rule {
 
         let mut merged = Map::new();
         for (name, field) in old {
-            let value = self.field(&name).merge(Some(field), patch.remove(&name))?;
+            let change = match (kyaml::spelling(self.reader, &name, &field), patch.remove(&name)) {
+                // A new value inherits the quotes of the old one.
+                (Some(Spelling::Quoted), Some(new @ (Value::Number(_) | Value::Bool(_)))) => {
+                    Some(written_text(self.reader, &name, &new).into())
+                }
+                (Some(Spelling::Blank), None) => continue,
+                (_, change) => change,
+            };
+            let value = self.field(&name).merge(Some(field), change)?;
             merged.extend(value.map(|value| (name, value)));
         }
         for (name, field) in patch {
@@ -162,66 +176,88 @@ impl Rule {
         if old.len() == 1 && patch.is_empty() {
             return Ok(Vec::from_iter(self.merge(old.into_iter().next(), None)?));
         }
-        let old = keys.identify(old)?;
-        let patch = keys.identify(patch)?;
+        let mut old = keys.identify(old)?;
+        let mut patch = keys.identify(patch)?;
 
-        // A port without a protocol matches nothing if a port of that number has one, and takes
-        // the place of those before it.
-        let mut with_second = SortedSet::new();
-        for (key, _) in old.iter().chain(&patch).filter(|(key, _)| !key.second.is_empty()) {
-            with_second.insert(key.first.clone());
+        let has_two_keys = old.iter().chain(&patch).any(|(key, _)| !key.second.is_empty());
+        let order = if has_two_keys {
+            settle_vague_keys(&mut old, &mut patch);
+            new_ones_first(&old, &patch)
+        } else {
+            distinct(patch.iter().chain(&old))
+        };
+
+        // Of elements with the same key, the patch's first counts, and the list's last.
+        let mut patches: SortedMap<Key, Value> = SortedMap::new();
+        for (key, item) in patch {
+            patches.entry(key).or_insert(item);
         }
-        let is_vague = |key: &Key| key.second.is_empty() && with_second.contains(&key.first);
-        let has_two_keys = !with_second.is_empty();
-
-        let mut patches: SortedMap<Key, (usize, Value)> = SortedMap::new();
-        let patch_count = patch.len();
-        for (rank, (key, item)) in patch.into_iter().enumerate() {
-            if !is_vague(&key) {
-                patches.entry(key).or_insert((rank, item));
+        let mut originals = SortedMap::new();
+        for (key, item) in old {
+            let is_repeated = originals.insert(key.clone(), item).is_some();
+            // The patch went into the element that has just been displaced.
+            if is_repeated && patches.get(&key).is_some_and(|it| it[DIRECTIVE] != "delete") {
+                patches.remove(&key);
             }
         }
 
-        let mut ranked: SortedMap<Key, (usize, Value)> = SortedMap::new();
-        let mut deleted = SortedSet::new();
-        for (index, (key, item)) in old.into_iter().enumerate() {
-            let (patch_rank, mut patch) = patches.remove(&key).unzip();
-            if is_vague(&key) {
-                ranked.retain(|other, _| other.first != key.first);
-                patches.retain(|other, _| other.first != key.first);
-            }
-            // In a list with two keys, only an element that has both can be deleted.
-            if has_two_keys
-                && key.second.is_empty()
-                && let Some(Value::Object(fields)) = &mut patch
-            {
-                fields.remove(DIRECTIVE);
-            }
-
-            // With one key, the elements that the patch names come first. With two, only new ones.
-            let kept_rank = patch_rank.or(ranked.get(&key).map(|(rank, _)| *rank));
-            let rank = kept_rank.filter(|_| !has_two_keys).unwrap_or(patch_count + index);
-            match self.merge(Some(item), patch)? {
-                Some(item) if !deleted.contains(&key) => {
-                    ranked.insert(key, (rank, item));
-                }
-                _ => {
-                    deleted.insert(key);
-                }
-            }
+        let mut items = Vec::new();
+        for key in &order {
+            items.extend(self.merge(originals.remove(key), patches.remove(key))?);
         }
+        Ok(items)
+    }
+}
 
-        let mut items: Vec<(usize, Value)> = ranked.into_values().collect();
-        for (rank, item) in patches.into_values() {
-            items.extend(self.merge(None, Some(item))?.map(|item| (rank, item)));
+/// Each key once, where it first appears.
+fn distinct<'k>(items: impl Iterator<Item = &'k (Key, Value)>) -> Vec<Key> {
+    let mut seen = SortedSet::new();
+    items.map(|(key, _)| key.clone()).filter(|key| seen.insert(key.clone())).collect()
+}
+
+/// The keys that only the patch has, and then the old ones, each where it last appears.
+fn new_ones_first(old: &Keyed, patch: &Keyed) -> Vec<Key> {
+    let known: SortedSet<Key> = old.iter().map(|(key, _)| key.clone()).collect();
+    let mut order = distinct(patch.iter().filter(|(key, _)| !known.contains(key)));
+    order.extend(distinct(old.iter().rev()).into_iter().rev());
+    order
+}
+
+/// Removes what kustomize loses in a list with two keys, such as one of ports. A port is vague if
+/// it has no protocol while another port of that number has one.
+fn settle_vague_keys(old: &mut Keyed, patch: &mut Keyed) {
+    let complete = old.iter().chain(&*patch).filter(|(key, _)| !key.second.is_empty());
+    let with_second: SortedSet<String> = complete.map(|(key, _)| key.first.clone()).collect();
+    let is_vague = |key: &Key| key.second.is_empty() && with_second.contains(&key.first);
+
+    // A vague port of the list takes the place of those with its number before it.
+    let mut taken = SortedSet::new();
+    old.reverse();
+    old.retain(|(key, _)| {
+        let is_kept = !taken.contains(&key.first);
+        if is_vague(key) {
+            taken.insert(key.first.clone());
         }
-        items.stable_sort_by_key(|(rank, _)| *rank);
-        Ok(items.into_iter().map(|(_, item)| item).collect())
+        is_kept
+    });
+    old.reverse();
+    // No patch reaches it, and a vague port of the patch reaches nothing.
+    patch.retain(|(key, _)| !is_vague(key) && !taken.contains(&key.first));
+
+    // Only an element that has both keys can be deleted.
+    let known: SortedSet<Key> = old.iter().map(|(key, _)| key.clone()).collect();
+    for (key, item) in patch {
+        if let Value::Object(fields) = item
+            && key.second.is_empty()
+            && known.contains(&*key)
+        {
+            fields.remove(DIRECTIVE);
+        }
     }
 }
 
 impl ListKeys {
-    fn identify(self, mut items: Vec<Value>) -> Result<Vec<(Key, Value)>, String> {
+    fn identify(self, mut items: Vec<Value>) -> Result<Keyed, String> {
         items.retain(|item| !item.is_null() && item.as_object().is_none_or(|it| !it.is_empty()));
         items.into_iter().map(|item| Ok((self.key_of(&item)?, item))).collect()
     }

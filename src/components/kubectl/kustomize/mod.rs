@@ -20,12 +20,14 @@ mod replacements;
 mod transformers;
 mod vars;
 
+use std::borrow::Cow;
 use std::cell::RefCell;
 use std::sync::Arc;
 
 use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::yaml;
-use serde_json::Value;
+use podlab_model::yaml::kyaml::{self, Spelling};
+use serde_json::{Map, Value, json};
 
 use crate::cmd::url;
 use crate::failure::Failure;
@@ -33,8 +35,8 @@ use crate::flags::Args;
 use crate::session::Session;
 use crate::workspace::{Workspace, clean, join};
 use crate::{file_content, manifests};
-use id::Id;
-use kustomization::Kustomization;
+use id::{Id, or};
+use kustomization::{Kustomization, Role};
 use vars::Vars;
 
 pub(crate) use kustomization::{FILE_NAMES, paths_in};
@@ -47,6 +49,14 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
     PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints \
     Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet \
     CronJob PodDisruptionBudget * MutatingWebhookConfiguration ValidatingWebhookConfiguration";
+
+/// The annotations in which kustomize keeps its own notes, and which it removes from its output.
+const OWN_ANNOTATIONS: [&str; 4] = [
+    "internal.config.kubernetes.io/",
+    "config.kubernetes.io/path",
+    "config.kubernetes.io/index",
+    "config.k8s.io/id",
+];
 
 /// An object with the names that it had in its bases, by which overlays may still refer to it.
 struct Resource {
@@ -82,7 +92,7 @@ impl Resource {
 
     /// Has to follow every change that can reach the kind or the name.
     fn check(&self) -> Result<(), String> {
-        match (self.kind(), self.name()) {
+        match (self.kind(), &*self.name()) {
             ("", _) => Err("missing kind in object".to_owned()),
             (kind, "") => Err(format!("missing metadata.name in object {kind}")),
             _ => Ok(()),
@@ -93,8 +103,10 @@ impl Resource {
         text(&self.value["kind"])
     }
 
-    fn name(&self) -> &str {
-        text(&self.value["metadata"]["name"])
+    /// A name that is a number is left for the API server to refuse.
+    fn name(&self) -> Cow<'_, str> {
+        let name = &self.value["metadata"]["name"];
+        name.as_str().map_or_else(|| fields::scalar_text(name).into(), Cow::Borrowed)
     }
 
     fn group_version(&self) -> (&str, &str) {
@@ -108,8 +120,8 @@ impl Resource {
             group: group.to_owned(),
             version: version.to_owned(),
             kind: self.kind().to_owned(),
-            name: self.name().to_owned(),
-            namespace: text(&self.value["metadata"]["namespace"]).to_owned(),
+            name: self.name().into_owned(),
+            namespace: fields::scalar_text(&self.value["metadata"]["namespace"]),
         }
     }
 
@@ -118,21 +130,16 @@ impl Resource {
     }
 
     fn remember_id(&mut self) {
-        self.former.push(self.id());
+        let id = self.id();
+        self.former.push(Id { namespace: id.effective_namespace().to_owned(), ..id });
     }
 
-    /// Whether `other` has a kind, name and namespace that this resource has or once had.
+    /// Whether `other` has an id that this resource has or once had.
     fn is_named_by(&self, other: &Self) -> bool {
         // A cheap test comes first, since every patch and generator asks every resource.
         let has_name =
             self.name() == other.name() || self.former.iter().any(|id| id.name == other.name());
-        has_name
-            && self.ids().any(|own| {
-                let wanted = Id { namespace: other.id().namespace, ..own.clone() };
-                own.kind == other.kind()
-                    && own.name == other.name()
-                    && own.effective_namespace() == wanted.effective_namespace()
-            })
+        has_name && self.ids().any(|own| own.normalized() == other.id().normalized())
     }
 
     /// Such a resource serves only the build, for example as the source of a replacement.
@@ -142,23 +149,53 @@ impl Resource {
         mark.is_some_and(|mark| fields::scalar_text(mark) != "false")
     }
 
+    /// Kustomize writes the annotations anew, so that all become strings.
+    fn settle_annotations(&mut self, reader: &yaml::Reader) -> Result<(), String> {
+        let Some(Value::Object(metadata)) = self.value.get_mut("metadata") else { return Ok(()) };
+        let annotations = metadata.remove("annotations").unwrap_or_default();
+        fields::expect_node_kind(&json!({}), &annotations)?;
+
+        let mut annotations = texts_of(reader, &annotations);
+        annotations.retain(|key, _| !OWN_ANNOTATIONS.iter().any(|own| key.starts_with(own)));
+        if !annotations.is_empty() {
+            metadata.insert("annotations".to_owned(), annotations.into());
+        }
+        Ok(())
+    }
+
     fn sort_key(&self) -> (Option<usize>, String, String) {
         let (group, version) = self.group_version();
         // `~` sorts after all letters, so the core group and objects without a namespace come last.
-        let kind =
-            format!("{}_{version}_{}", if group.is_empty() { "~" } else { group }, self.kind());
-        let name = format!(
-            "{}|{}",
-            self.value["metadata"]["namespace"].as_str().unwrap_or("~"),
-            self.name()
-        );
+        let kind = format!("{}_{}_{}", or(group, "~"), or(version, "~"), self.kind());
+        let name = format!("{}|{}", or(&self.id().namespace, "~"), self.name());
         (rank_in_order(self.kind()).or(rank_in_order("*")), kind, name)
     }
 }
 
-fn repeated_id(resources: &[Resource]) -> Option<String> {
+fn repeated_id(resources: &[Resource]) -> Option<Id> {
     let mut seen = SortedSet::new();
-    resources.iter().map(|resource| resource.id().to_string()).find(|id| !seen.insert(id.clone()))
+    resources.iter().map(Resource::id).find(|id| !seen.insert(id.normalized().to_string()))
+}
+
+fn check_unique(resources: &[Resource]) -> Result<(), String> {
+    repeated_id(resources).map_or(Ok(()), |id| {
+        Err(format!("may not add resource with an already registered id: {id}"))
+    })
+}
+
+/// The value of a field as it was written; nothing for a list or a mapping.
+fn written_text(reader: &yaml::Reader, field: &str, value: &Value) -> String {
+    match kyaml::spelling(reader, field, value) {
+        Some(Spelling::Number(text)) => text.clone(),
+        None if value.is_null() => "null".to_owned(),
+        _ => fields::scalar_text(value),
+    }
+}
+
+/// The fields of a mapping as strings.
+fn texts_of(reader: &yaml::Reader, mapping: &Value) -> Map<String, Value> {
+    let fields = mapping.as_object().into_iter().flatten();
+    fields.map(|(key, value)| (key.clone(), written_text(reader, key, value).into())).collect()
 }
 
 fn rank_in_order(kind: &str) -> Option<usize> {
@@ -206,22 +243,27 @@ impl<'w> Folder<'w> {
         manifests::objects(&mut self.reader.borrow_mut(), source, text)
     }
 
-    /// Like [`Self::objects`], for resources and strategic merge patches. In those, `yes` and `no`
-    /// are strings.
+    /// Like [`Self::objects`], for resources and strategic merge patches, which [`kyaml`] reads.
     fn resources(self, source: &str, text: &str) -> Result<Vec<Value>, String> {
-        yaml::set_booleans(&mut self.reader.borrow_mut(), yaml::Booleans::Yaml12);
+        yaml::set_dialect(&mut self.reader.borrow_mut(), yaml::Dialect::Kustomize);
         let objects = self.objects(source, text);
-        yaml::set_booleans(&mut self.reader.borrow_mut(), yaml::Booleans::Yaml11);
-        objects
+        yaml::set_dialect(&mut self.reader.borrow_mut(), yaml::Dialect::Kubectl);
+
+        let is_empty_list = |object: &Value| {
+            self::text(&object["kind"]).ends_with("List")
+                && object.get("items") == Some(&Value::Null)
+        };
+        Ok(objects?.into_iter().filter(|object| !is_empty_list(object)).collect())
     }
 
     /// A file as the workspace holds it.
     fn file(self, name: &str) -> Result<&'w str, String> {
         let path = join(self.path, name);
-        let text = self
-            .workspace
-            .file(&path)
-            .ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
+        let text =
+            self.workspace.file(&path).ok_or_else(|| match self.workspace.folder(&path) {
+                Some(_) => format!("'{path}' must resolve to a file"),
+                None => format!("lstat {path}: no such file or directory"),
+            })?;
 
         // Kustomize's default load restriction: a file must lie below its kustomization.
         if (name.starts_with('/') || clean(name).starts_with("../"))
@@ -249,7 +291,12 @@ struct Builder<'w> {
 
 impl Builder<'_> {
     /// `resources` is empty, unless the folder is a component.
-    fn build(&mut self, path: &str, mut resources: Vec<Resource>) -> Result<Vec<Resource>, String> {
+    fn build(
+        &mut self,
+        path: &str,
+        role: Role,
+        mut resources: Vec<Resource>,
+    ) -> Result<Vec<Resource>, String> {
         if self.open.iter().any(|open| open == path) {
             return Err(format!(
                 "cycle detected: candidate root '{path}' contains visited root '{path}'"
@@ -264,6 +311,7 @@ impl Builder<'_> {
         let folder = Folder { workspace: self.workspace, path, reader: self.reader };
         let file = Kustomization::read(folder)?;
         self.warnings.extend(file.deprecations());
+        file.check_role(role, path)?;
 
         self.open.push(path.to_owned());
         for name in file.resources.iter().chain(&file.bases) {
@@ -273,14 +321,12 @@ impl Builder<'_> {
             );
         }
 
-        if let Some(id) = repeated_id(&resources) {
-            return Err(format!("may not add resource with an already registered id: {id}"));
-        }
+        check_unique(&resources)?;
 
         generators::generate(&file, folder, &mut resources)?;
         // Unlike a base, a component changes the resources that have been gathered so far.
         for component in &file.components {
-            resources = self.build(&join(path, component), resources)?;
+            resources = self.build(&join(path, component), Role::Component, resources)?;
         }
 
         transformers::transform(&file, folder, &mut resources)?;
@@ -314,6 +360,10 @@ impl Builder<'_> {
         self.warnings.extend(self.vars.resolve(&mut resources)?);
 
         resources.retain(|resource| !resource.is_local());
+        check_unique(&resources)?;
+        for resource in &mut resources {
+            resource.settle_annotations(&self.reader.borrow())?;
+        }
         resources.stable_sort_by_key(Resource::sort_key);
         Ok(resources)
     }
@@ -331,7 +381,7 @@ impl Builder<'_> {
 
         let path = join(folder.path, name);
         if self.workspace.file(&path).is_none() && self.workspace.folder(&path).is_some() {
-            return self.build(&path, Vec::new());
+            return self.build(&path, Role::Base, Vec::new());
         }
 
         folder.resources(name, &folder.text(name)?)?.into_iter().map(Resource::new).collect()
@@ -363,7 +413,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         let built = if is_remote(path) {
             builder.load(Folder { workspace, path: ".", reader: &reader }, path)
         } else {
-            builder.build(&clean(path), Vec::new())
+            builder.build(&clean(path), Role::Root, Vec::new())
         };
         let built = built.and_then(|resources| builder.finish(resources));
 

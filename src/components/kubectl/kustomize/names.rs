@@ -60,17 +60,10 @@ impl Move<'_> {
         }
 
         let is_binding = matches!(resource.kind(), "RoleBinding" | "ClusterRoleBinding");
-        let subjects = resource.value.get_mut("subjects").filter(|_| is_binding);
-        for subject in subjects.and_then(Value::as_array_mut).into_iter().flatten() {
-            expect_node_kind(&json!({}), subject)?;
-            let moves = match self.subjects {
-                Subjects::NamedDefault => subject["name"] == "default",
-                Subjects::ServiceAccounts => subject["kind"] == "ServiceAccount",
-                Subjects::Nobody => false,
-            };
-            if moves {
-                self.set(&mut subject["namespace"])?;
-            }
+        if let Some(subjects) = resource.value.get_mut("subjects").filter(|_| is_binding) {
+            self.move_subjects(subjects).map_err(|why| {
+                format!("setting namespace on (cluster)role binding subjects: {why}")
+            })?;
         }
 
         for spec in self.specs {
@@ -83,6 +76,23 @@ impl Move<'_> {
             };
             if !is_left_out {
                 spec.visit(resource, &mut |field| self.set(field))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn move_subjects(&self, subjects: &mut Value) -> Result<(), String> {
+        let (field, wanted) = match self.subjects {
+            Subjects::NamedDefault => ("name", "default"),
+            Subjects::ServiceAccounts => ("kind", "ServiceAccount"),
+            Subjects::Nobody => return Ok(()),
+        };
+
+        expect_node_kind(&json!([]), subjects)?;
+        for subject in subjects.as_array_mut().into_iter().flatten() {
+            expect_node_kind(&json!({}), subject)?;
+            if subject[field] == wanted {
+                self.set(&mut subject["namespace"])?;
             }
         }
         Ok(())

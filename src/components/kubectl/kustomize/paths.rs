@@ -2,10 +2,12 @@
 //!
 //! Source: kustomize's `kyaml/utils/pathsplitter.go` and `kyaml/yaml/match.go`.
 
-use regex::Regex;
 use serde_json::{Value, json};
 
+use podlab_model::yaml::kyaml;
+
 use super::fields::{self, scalar_text};
+use crate::go_regex;
 
 pub(super) const DEFAULT_PATH: &str = "metadata.name";
 
@@ -61,16 +63,29 @@ fn compared_text(item: &Value, key: &str) -> Option<String> {
 
 /// The one field at the path of a source. Here `[key=value]` has to be equal.
 pub(super) fn look_up<'v>(root: &'v Value, path: &str) -> Result<Option<&'v Value>, String> {
-    Ok(steps(path)?.iter().try_fold(root, |current, step| match step {
-        Step::Field(name) if name.trim().is_empty() => Some(current),
-        Step::Field(name) if name == "-" => current.as_array()?.last(),
-        Step::Field(name) => current.get(name),
-        Step::Index(index) => current.get(*index),
-        Step::Every => None,
-        Step::Where { key, value } => {
-            current.as_array()?.iter().find(|it| compared_text(it, key).as_ref() == Some(value))
-        }
-    }))
+    let mut current = root;
+    for step in steps(path)? {
+        let like = match &step {
+            Step::Field(name) if name.trim().is_empty() => continue,
+            Step::Every => return Err("wildcard is not supported in PathGetter".to_owned()),
+            Step::Field(name) if name != "-" => json!({}),
+            _ => json!([]),
+        };
+        fields::expect_node_kind(&like, current)?;
+
+        let mut items = current.as_array().into_iter().flatten();
+        let next = match &step {
+            Step::Field(name) if name != "-" => current.get(name.trim()),
+            Step::Index(index) => items.nth(*index),
+            Step::Where { key, value } => {
+                items.find(|it| compared_text(it, key).as_ref() == Some(value))
+            }
+            Step::Field(_) | Step::Every => items.next_back(),
+        };
+        let Some(next) = next else { return Ok(None) };
+        current = next;
+    }
+    Ok(Some(current))
 }
 
 /// All fields at the path of a target. Here the value in `[key=value]` is a pattern, of which a
@@ -85,14 +100,17 @@ pub(super) fn gather<'v>(
         found.push(current);
         return Ok(());
     };
-    if create && current.is_null() {
-        *current = if matches!(step, Step::Field(_)) { json!({}) } else { json!([]) };
-    }
+    // A field that is made at the end of the path is null until it is written.
+    let new = || match rest.first() {
+        None => Value::Null,
+        Some(Step::Field(_) | Step::Every) => json!({}),
+        Some(Step::Index(_) | Step::Where { .. }) => json!([]),
+    };
 
     let next: Vec<&'v mut Value> = match (step, current) {
         (Step::Field(name), Value::Object(fields)) => {
             if create {
-                fields.entry(name.as_str()).or_insert(Value::Null);
+                fields.entry(name.as_str()).or_insert_with(new);
             }
             fields.get_mut(name).into_iter().collect()
         }
@@ -100,21 +118,28 @@ pub(super) fn gather<'v>(
         (Step::Index(index), Value::Array(items)) => {
             let count = items.len();
             if create && *index == count {
-                items.push(Value::Null);
+                items.push(new());
             }
             let missing = || format!("index {index} specified but only {count} elements found");
             vec![items.get_mut(*index).ok_or_else(missing)?]
         }
         (Step::Where { key, value }, Value::Array(items)) => {
-            let pattern = Regex::new(value).map_err(|error| error.to_string())?;
+            let pattern = go_regex::compile(value)?;
             let fits = |it: &Value| compared_text(it, key).is_some_and(|it| pattern.is_match(&it));
             if create && !items.iter().any(fits) {
-                items.push(if key.is_empty() { json!(value) } else { json!({key: value}) });
+                let value = kyaml::plain(value);
+                items.push(if key.is_empty() { value } else { json!({key: value}) });
             }
             items.iter_mut().filter(|item| fits(item)).collect()
         }
         (_, Value::String(_)) => {
             return Err("a path into the text of a field is not modelled by podlab".to_owned());
+        }
+        (_, Value::Null) if create => {
+            return Err(
+                "podlab does not model a path through null, where kustomize writes nothing"
+                    .to_owned(),
+            );
         }
         (_, other) => {
             let like = if matches!(step, Step::Field(_)) { json!({}) } else { json!([]) };

@@ -3,8 +3,9 @@
 //! Source: kustomize's `api/internal/builtins`.
 
 use serde::Deserialize;
+use serde_json::Value;
 
-use super::fields::FieldSpec;
+use super::fields::{FieldSpec, scalar_text};
 use super::kustomization::{Image, Pairs, Patch, PatchOptions, Replicas, Target, decode};
 use super::names::{self, Move, Subjects};
 use super::replacements::{self, Replacement};
@@ -24,7 +25,7 @@ struct Config {
     image_tag: Image,
     replica: Replicas,
     replacements: Vec<Replacement>,
-    path: Option<String>,
+    path: String,
     patch: String,
     json_op: String,
     target: Option<Target>,
@@ -33,18 +34,32 @@ struct Config {
     patches: String,
 }
 
+/// Unlike a kustomization, a transformer takes a number or a boolean for a string.
+fn read_config(mut value: Value, unknown: &mut Vec<String>) -> Result<Config, String> {
+    for name in ["prefix", "suffix", "labels", "annotations", "imageTag"] {
+        let fields: Vec<&mut Value> = match value.get_mut(name) {
+            Some(Value::Object(fields)) => fields.values_mut().collect(),
+            field => field.into_iter().collect(),
+        };
+        for field in fields.into_iter().filter(|it| it.is_number() || it.is_boolean()) {
+            *field = scalar_text(field).into();
+        }
+    }
+    decode(value, unknown)
+}
+
 /// Whether an entry of `transformers` is the configuration itself, and not its path.
 pub(super) fn is_inline(entry: &str) -> bool {
     entry.contains(": ")
 }
 
 /// The files that a transformer's configuration names.
-pub(super) fn paths_in(value: serde_json::Value) -> Vec<String> {
+pub(super) fn paths_in(value: Value) -> Vec<String> {
     // The build reports a configuration that cannot be read.
-    let config: Config = decode(value, &mut Vec::new()).unwrap_or_default();
+    let config: Config = read_config(value, &mut Vec::new()).unwrap_or_default();
     let replacements = config.replacements.into_iter().filter_map(|entry| entry.path);
     let patches = config.paths.into_iter().filter(|entry| !is_inline(entry));
-    patches.chain(config.path).chain(replacements).collect()
+    patches.chain([config.path]).chain(replacements).filter(|path| !path.is_empty()).collect()
 }
 
 /// A workspace is filled with the files that kustomizations name, so it may lack one that exists
@@ -70,7 +85,7 @@ pub(super) fn run(
     }
 
     let mut unknown = Vec::new();
-    let config: Config = decode(plugin.value.clone(), &mut unknown)?;
+    let config: Config = read_config(plugin.value.clone(), &mut unknown)?;
     if unknown.iter().any(|path| path.ends_with("tagSuffix")) {
         return Err("`tagSuffix` of a transformer is not modelled by podlab".to_owned());
     }

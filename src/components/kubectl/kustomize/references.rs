@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use podlab_engine::SortedMap;
 
-use super::fields::FieldSpec;
+use super::fields::{FieldSpec, scalar_text};
 use super::id::Id;
 use super::{Affixes, Resource, text};
 
@@ -92,21 +92,27 @@ struct Party {
 }
 
 impl Party {
-    fn of(resource: &Resource) -> Self {
-        let subjects = resource.value["subjects"].as_array().into_iter().flatten();
+    fn of(resource: &Resource) -> Result<Self, String> {
+        let id = resource.id();
+        let subjects = resource.value["subjects"].as_array().filter(|_| id.kind == "RoleBinding");
+        let accounts = subjects.into_iter().flatten().filter(|it| it["kind"] == "ServiceAccount");
+        let subject_namespaces: Option<Vec<String>> = accounts
+            .filter_map(|subject| subject.get("namespace"))
+            .map(|namespace| namespace.as_str().map(str::to_owned))
+            .collect();
+        let subject_namespaces = subject_namespaces
+            .ok_or_else(|| format!("Invalid Input: namespace is blank for resource \"{id}\""))?;
+
         let role = &resource.value["roleRef"];
-        Self {
-            id: resource.id(),
+        Ok(Self {
+            id,
             former: resource.former.clone(),
             affixes: resource.affixes.clone(),
-            subject_namespaces: subjects
-                .filter(|subject| subject["kind"] == "ServiceAccount")
-                .filter_map(|subject| subject["namespace"].as_str().map(str::to_owned))
-                .collect(),
+            subject_namespaces,
             role: role["apiGroup"].as_str().zip(role["kind"].as_str()).map(|(group, kind)| {
                 FieldSpec { group: group.to_owned(), kind: kind.to_owned(), ..FieldSpec::default() }
             }),
-        }
+        })
     }
 
     fn can_refer_to(&self, other: &Self) -> bool {
@@ -142,10 +148,10 @@ impl Search<'_> {
             }
             Value::Object(_) => {
                 let name = field.get("name").ok_or("path config error; no 'name' field in node")?;
-                let namespace = field["namespace"].as_str();
-                if let Some(found) = self
-                    .find(text(name), namespace, |id| [id.name.as_str(), id.namespace.as_str()])?
-                {
+                let namespace = field.get("namespace").map(scalar_text);
+                if let Some(found) = self.find(text(name), namespace.as_deref(), |id| {
+                    [id.name.as_str(), id.namespace.as_str()]
+                })? {
                     field["name"] = found.name.as_str().into();
                     if !found.namespace.is_empty() {
                         field["namespace"] = found.namespace.as_str().into();
@@ -213,7 +219,7 @@ fn end_alike(one: &Affixes, other: &Affixes, may_be_empty: bool) -> bool {
 }
 
 pub(super) fn follow_renames(resources: &mut [Resource]) -> Result<(), String> {
-    let parties: Vec<Party> = resources.iter().map(Party::of).collect();
+    let parties: Vec<Party> = resources.iter().map(Party::of).collect::<Result<_, _>>()?;
     let mut by_former_name = SortedMap::<String, Vec<&Party>>::new();
     for party in &parties {
         for id in &party.former {

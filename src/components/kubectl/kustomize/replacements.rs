@@ -5,12 +5,14 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use podlab_model::yaml::{Reader, kyaml};
+
 use super::fields::{is_scalar, scalar_text};
 use super::id::{Id, or};
 use super::kustomization::{Target, decode};
 use super::patches::Matcher;
 use super::paths::{DEFAULT_PATH, gather, look_up, steps};
-use super::{Folder, Resource};
+use super::{Folder, Resource, written_text};
 
 /// A field that is copied into itself doubles each time.
 const COPIED_BYTES_MAX: usize = 4 << 20;
@@ -22,7 +24,7 @@ pub(super) struct Replacement {
     pub(super) path: Option<String>,
     source: Option<Source>,
     source_value: Option<String>,
-    targets: Option<Vec<Destination>>,
+    targets: Vec<Destination>,
 }
 
 #[derive(Default, Deserialize)]
@@ -65,31 +67,45 @@ pub(super) fn apply(
     let mut copied = 0;
     for entry in entries {
         let Some(path) = &entry.path else {
-            entry.apply(resources, &mut copied)?;
+            entry.apply(resources, &folder.reader.borrow(), &mut copied)?;
             continue;
         };
-        if entry.source.is_some() || entry.targets.is_some() {
+        if entry.source.is_some() || !entry.targets.is_empty() {
             return Err("cannot specify both path and inline replacement".to_owned());
         }
 
         // The file has one replacement or a list of them.
         let items = match folder.objects(path, &folder.text(path)?)?.into_iter().next() {
             Some(Value::Array(items)) => items,
-            other => vec![other.unwrap_or(json!({}))],
+            Some(item @ Value::Object(_)) => vec![item],
+            _ => {
+                return Err(
+                    "unsupported replacement type encountered within replacement path".into()
+                );
+            }
         };
         for item in items {
-            decode::<Replacement>(item, &mut Vec::new())?.apply(resources, &mut copied)?;
+            decode::<Replacement>(item, &mut Vec::new())?.apply(
+                resources,
+                &folder.reader.borrow(),
+                &mut copied,
+            )?;
         }
     }
     Ok(())
 }
 
 impl Replacement {
-    fn apply(&self, resources: &mut [Resource], copied: &mut usize) -> Result<(), String> {
-        let (value, targets) = match (&self.source, &self.source_value, &self.targets) {
-            (Some(source), None, Some(targets)) => (source.read(resources)?, targets),
-            (None, Some(text), Some(targets)) => (json!(text), targets),
-            (Some(_), Some(_), Some(_)) => {
+    fn apply(
+        &self,
+        resources: &mut [Resource],
+        reader: &Reader,
+        copied: &mut usize,
+    ) -> Result<(), String> {
+        let value = match (&self.source, &self.source_value, self.targets.is_empty()) {
+            (Some(source), None, false) => source.read(resources, reader)?,
+            (None, Some(text), false) => json!(text),
+            (Some(_), Some(_), false) => {
                 return Err("value and resource selectors are mutually exclusive".to_owned());
             }
             _ => return Err("replacements must specify a source and at least one target".into()),
@@ -99,7 +115,7 @@ impl Replacement {
         }
 
         let bytes = value.to_string().len();
-        for target in targets {
+        for target in &self.targets {
             target.visit(resources, &mut |field| {
                 *copied += bytes;
                 if *copied > COPIED_BYTES_MAX {
@@ -122,7 +138,8 @@ fn depth(value: &Value) -> usize {
 }
 
 impl Source {
-    fn read(&self, resources: &[Resource]) -> Result<Value, String> {
+    /// A scalar is returned as its text.
+    fn read(&self, resources: &[Resource], reader: &Reader) -> Result<Value, String> {
         let id = Id {
             group: self.group.clone(),
             version: self.version.clone(),
@@ -146,9 +163,16 @@ impl Source {
         }
 
         let path = or(&self.field_path, DEFAULT_PATH);
-        let value = look_up(&resource.value, path)?
+        let value = look_up(&resource.value, path)
+            .map_err(|why| format!("error looking up replacement source: {why}"))?
             .filter(|value| ![Value::Null, json!([]), json!({})].contains(value))
             .ok_or_else(|| format!("fieldPath `{path}` is missing for replacement source {id}"))?;
+        let field = path.rsplit('.').next().unwrap_or(path);
+        let value = &if is_scalar(value) {
+            written_text(reader, field, value).into()
+        } else {
+            value.clone()
+        };
         if delimiter.is_empty() {
             return Ok(value.clone());
         }
@@ -175,15 +199,24 @@ impl Destination {
         let paths = if self.field_paths.is_empty() { &default[..] } else { &self.field_paths[..] };
 
         for resource in resources {
-            if !select.matches(resource) || reject.iter().any(|it| it.rejects(resource)) {
+            if !select.selects(resource) || reject.iter().any(|it| it.rejects(resource)) {
                 continue;
             }
             for path in paths {
                 let verb = if self.options.create { "find or create" } else { "find" };
                 let failure = format!("unable to {verb} field {path:?} in replacement target");
 
+                // A field that is null keeps that type, which no value has.
+                let steps = steps(path)?;
+                let mut present = Vec::new();
+                if gather(&mut resource.value, &steps, false, &mut present).is_ok()
+                    && present.iter().any(|field| field.is_null())
+                {
+                    return Err(format!("yaml: cannot decode the value for {path:?} as a !!null"));
+                }
+
                 let mut found = Vec::new();
-                gather(&mut resource.value, &steps(path)?, self.options.create, &mut found)
+                gather(&mut resource.value, &steps, self.options.create, &mut found)
                     .map_err(|why| format!("{failure}: {why}"))?;
                 if found.is_empty() {
                     return Err(failure);
@@ -216,15 +249,26 @@ fn write(field: &mut Value, value: &Value, options: &Options) -> Result<(), Stri
     }
 
     // A scalar takes only the text and keeps its type. A new one has the type that its text has.
-    let plain = text.parse::<Value>().ok().filter(|it| it.is_number() || it.is_boolean());
-    *field = match &*field {
-        Value::String(_) => text.into(),
-        Value::Null if is_scalar(value) => plain.unwrap_or_else(|| text.into()),
-        Value::Number(_) | Value::Bool(_) => {
-            let tag = if field.is_number() { "int" } else { "bool" };
-            plain.ok_or_else(|| format!("yaml: cannot decode !!str `{text}` as a !!{tag}"))?
-        }
-        _ => value.clone(),
+    let plain = kyaml::plain(&text);
+    *field = match (tag(field), tag(&plain)) {
+        ("str", _) => text.into(),
+        ("null", _) if is_scalar(value) => plain,
+        ("null" | "map" | "seq", _) => value.clone(),
+        (old, new) if old == new || (old, new) == ("float", "int") => plain,
+        (old, new) => return Err(format!("yaml: cannot decode !!{new} `{text}` as a !!{old}")),
     };
     Ok(())
+}
+
+/// What YAML calls the type of a value.
+fn tag(value: &Value) -> &'static str {
+    match value {
+        Value::Null => "null",
+        Value::Bool(_) => "bool",
+        Value::Number(number) if number.is_f64() => "float",
+        Value::Number(_) => "int",
+        Value::String(_) => "str",
+        Value::Array(_) => "seq",
+        Value::Object(_) => "map",
+    }
 }

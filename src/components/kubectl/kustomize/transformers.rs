@@ -1,12 +1,43 @@
 //! What a kustomization changes in its resources, in kustomize's order.
 
+use regex::Regex;
 use serde_json::{Value, json};
 
-use super::fields::{FieldSpec, set_scalar};
-use super::id::kind_text;
+use super::fields::{FieldSpec, expect_node_kind, set_scalar};
+use super::id::{kind_text, or};
 use super::kustomization::{Image, Kustomization, Labels, Pairs, Replicas};
 use super::names::{self, Move, Subjects};
 use super::{Folder, Resource, patches, replacements, walk};
+use crate::go_regex;
+
+/// Kinds and paths, as [`FieldSpec::table`] reads them.
+const TEMPLATES: &[(&str, &str)] = &[
+    (
+        "ReplicationController.v1 Deployment ReplicaSet DaemonSet StatefulSet..apps Job..batch",
+        "spec/template",
+    ),
+    ("CronJob..batch", "spec/jobTemplate"),
+    ("CronJob..batch", "spec/jobTemplate/spec/template"),
+];
+const SELECTORS: &[(&str, &str)] = &[
+    ("Service.v1 ReplicationController.v1", "spec/selector"),
+    ("Deployment ReplicaSet DaemonSet StatefulSet..apps", "spec/selector/matchLabels"),
+];
+/// These are extended only where they exist.
+#[rustfmt::skip]
+const OPTIONAL_SELECTORS: &[(&str, &str)] = &[
+    ("Deployment..apps StatefulSet..apps",
+        "@/topologySpreadConstraints/labelSelector/matchLabels \
+         @/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution/labelSelector/matchLabels \
+         @/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/labelSelector/matchLabels \
+         @/affinity/podAffinity/preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm/labelSelector/matchLabels \
+         @/affinity/podAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm/labelSelector/matchLabels"),
+    ("Job..batch PodDisruptionBudget..policy", "spec/selector/matchLabels"),
+    ("CronJob..batch", "spec/jobTemplate/spec/selector/matchLabels"),
+    ("NetworkPolicy..networking.k8s.io",
+        "spec/podSelector/matchLabels spec/ingress/from/podSelector/matchLabels \
+         spec/egress/to/podSelector/matchLabels"),
+];
 
 pub(super) fn transform(
     file: &Kustomization,
@@ -36,21 +67,9 @@ pub(super) fn transform(
         fields: Vec::new(),
     };
     for labels in file.labels.iter().chain([&common]) {
-        add_pairs_at(resources, &labels.pairs, &labels.fields)?;
-        for resource in resources.iter_mut() {
-            add_labels(resource, labels);
-        }
+        add_pairs_at(resources, &labels.pairs, &label_specs(labels))?;
     }
-    for resource in resources.iter_mut() {
-        // The empty pointer is the object itself.
-        for parent in [""].iter().chain(templates(resource.kind())) {
-            add_pairs(
-                &mut resource.value,
-                &format!("{parent}/metadata/annotations"),
-                &file.common_annotations,
-            );
-        }
-    }
+    add_pairs_at(resources, &file.common_annotations, &metadata_specs("annotations", true))?;
 
     for patch in &file.patches_json6902 {
         patches::apply_json_only(patch, folder, resources)?;
@@ -81,10 +100,12 @@ pub(super) fn add_pairs_at(
     for resource in resources {
         for spec in specs.iter().filter(|_| !pairs.is_empty()) {
             spec.visit(resource, &mut |field| {
-                if !may_be_mapping(field) {
-                    return Err("wrong node kind: expected MappingNode".to_owned());
+                expect_node_kind(&json!({}), field)?;
+                if spec.create || !field.is_null() {
+                    for (key, text) in pairs {
+                        field[key] = json!(text);
+                    }
                 }
-                add_pairs(field, "", pairs);
                 Ok(())
             })?;
         }
@@ -92,88 +113,30 @@ pub(super) fn add_pairs_at(
     Ok(())
 }
 
-/// The mapping at a JSON pointer, which is made where it is absent; `None` if something else is in
-/// the way.
-fn mapping_at<'v>(value: &'v mut Value, pointer: &str) -> Option<&'v mut Value> {
-    let mut current = value;
-    for step in pointer.split('/').skip(1) {
-        if !may_be_mapping(current) {
-            return None;
-        }
-        current = &mut current[step];
+/// The `labels` or `annotations` of an object, and perhaps those of its templates.
+fn metadata_specs(field: &str, has_templates: bool) -> Vec<FieldSpec> {
+    let mut specs = FieldSpec::table("", &format!("metadata/{field}"));
+    for (kinds, template) in TEMPLATES.iter().filter(|_| has_templates) {
+        specs.extend(FieldSpec::table(kinds, &format!("{template}/metadata/{field}")));
     }
-    may_be_mapping(current).then_some(current)
+    specs.into_iter().map(FieldSpec::creating).collect()
 }
 
-/// Indexing turns `null` into a mapping, and panics for any other value.
-fn may_be_mapping(value: &Value) -> bool {
-    value.is_object() || value.is_null()
-}
-
-pub(super) fn add_pairs(value: &mut Value, pointer: &str, pairs: &Pairs) {
-    for (key, text) in pairs {
-        if let Some(mapping) = mapping_at(value, pointer) {
-            mapping[key] = json!(text);
-        }
-    }
-}
-
-/// The JSON pointers of the templates in a kind.
-fn templates(kind: &str) -> &'static [&'static str] {
-    match kind {
-        "Deployment"
-        | "ReplicaSet"
-        | "DaemonSet"
-        | "StatefulSet"
-        | "ReplicationController"
-        | "Job" => &["/spec/template"],
-        "CronJob" => &["/spec/jobTemplate", "/spec/jobTemplate/spec/template"],
-        _ => &[],
-    }
-}
-
-fn add_labels(
-    resource: &mut Resource,
-    Labels { pairs, include_selectors, include_templates, .. }: &Labels,
-) {
-    let kind = resource.kind().to_owned();
-    let value = &mut resource.value;
-    add_pairs(value, "/metadata/labels", pairs);
-
+fn label_specs(labels: &Labels) -> Vec<FieldSpec> {
     // A selector must match the template, so labels that go into the one go into the other.
-    if *include_selectors || *include_templates {
-        for template in templates(&kind) {
-            add_pairs(value, &format!("{template}/metadata/labels"), pairs);
-        }
-        let claims = value.pointer_mut("/spec/volumeClaimTemplates").and_then(Value::as_array_mut);
-        for claim in claims.into_iter().flatten() {
-            add_pairs(claim, "/metadata/labels", pairs);
-        }
-    }
+    let has_templates = labels.include_selectors || labels.include_templates;
+    let mut specs = [labels.fields.clone(), metadata_specs("labels", has_templates)].concat();
+    let table = |(kinds, paths): &(&str, &str)| FieldSpec::table(kinds, paths);
 
-    if !include_selectors {
-        return;
+    if has_templates {
+        let claims = ("StatefulSet..apps", "spec/volumeClaimTemplates[]/metadata/labels");
+        specs.extend(table(&claims).into_iter().map(FieldSpec::creating));
     }
-    match kind.as_str() {
-        "Service" | "ReplicationController" => add_pairs(value, "/spec/selector", pairs),
-        "Deployment" | "ReplicaSet" | "DaemonSet" | "StatefulSet" => {
-            add_pairs(value, "/spec/selector/matchLabels", pairs)
-        }
-        _ => {}
+    if labels.include_selectors {
+        specs.extend(SELECTORS.iter().flat_map(table).map(FieldSpec::creating));
+        specs.extend(OPTIONAL_SELECTORS.iter().flat_map(table));
     }
-
-    // These selectors are extended only where they exist.
-    let optional = match kind.as_str() {
-        "Deployment" | "StatefulSet" => "labelSelector",
-        "Job" | "CronJob" | "PodDisruptionBudget" => "selector",
-        "NetworkPolicy" => "podSelector",
-        _ => return,
-    };
-    walk(value, "", &mut |field, selector| {
-        if field == optional && selector.get("matchLabels").is_some() {
-            add_pairs(selector, "/matchLabels", pairs);
-        }
-    });
+    specs
 }
 
 pub(super) fn set_replicas(
@@ -209,19 +172,23 @@ pub(super) fn set_images(
     change: &Image,
     specs: &[FieldSpec],
 ) -> Result<(), String> {
+    // The name is a regular expression.
+    let version = "(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?";
+    let pattern = go_regex::compile(&format!("^{}{version}$", change.name))?;
+
     for resource in resources.iter_mut().filter(|it| it.kind() != "CustomResourceDefinition") {
         walk(&mut resource.value, "", &mut |field, container| {
             if let ("containers" | "initContainers", Some(Value::String(image))) =
                 (field, container.get_mut("image"))
             {
-                set_image(image, change);
+                set_image(image, &pattern, change);
             }
         });
         for spec in specs {
             // An image that is not there has no name to match, so nothing is created.
             FieldSpec { create: false, ..spec.clone() }.visit(resource, &mut |field| {
                 if let Value::String(image) = field {
-                    set_image(image, change);
+                    set_image(image, &pattern, change);
                 }
                 Ok(())
             })?;
@@ -230,21 +197,18 @@ pub(super) fn set_images(
     Ok(())
 }
 
-fn set_image(image: &mut String, change: &Image) {
-    let Some(old) = image.strip_prefix(&change.name).filter(|rest| is_version(rest)) else {
+fn set_image(image: &mut String, pattern: &Regex, change: &Image) {
+    if !pattern.is_match(image) {
         return;
-    };
+    }
+    // A colon before the first slash is that of a registry's port.
+    let path = image.find('/').unwrap_or(0);
+    let end = image[path..].find([':', '@']).map_or(image.len(), |at| path + at);
+    let (name, old) = image.split_at(end);
 
-    let tag = change.new_tag.iter().map(|tag| format!(":{tag}"));
-    let new: String = tag.chain(change.digest.iter().map(|digest| format!("@{digest}"))).collect();
-
-    let name = change.new_name.as_ref().unwrap_or(&change.name);
+    let parts = [(":", &change.new_tag), ("@", &change.digest)];
+    let given = parts.iter().filter(|(_, part)| !part.is_empty());
+    let new: String = given.map(|(mark, part)| format!("{mark}{part}")).collect();
     // A change of the name alone keeps the tag or digest.
-    let version = if new.is_empty() { old } else { &new };
-    *image = format!("{name}{version}");
-}
-
-/// Whether what follows a name is a tag or a digest, and not more of the name or a registry's port.
-fn is_version(rest: &str) -> bool {
-    rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/')
+    *image = format!("{}{}", or(&change.new_name, name), or(&new, old));
 }

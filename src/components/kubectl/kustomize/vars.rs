@@ -123,9 +123,12 @@ impl Vars {
             let resource = resources.iter().find(|it| it.vars.contains(name)).ok_or_else(|| {
                 format!("var '{name}' cannot be mapped to a field in the set of known resources")
             })?;
-            let value = look_up(&resource.value, &with_dotted_indexes(path))?.ok_or_else(|| {
-                format!("field specified in var '{name}' not found in corresponding resource")
-            })?;
+            let value = look_up(&resource.value, &with_dotted_indexes(path))
+                .ok()
+                .flatten()
+                .ok_or_else(|| {
+                    format!("field specified in var '{name}' not found in corresponding resource")
+                })?;
             expansion.values.insert(name.clone(), value.clone());
         }
 
