@@ -14,7 +14,7 @@ use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
 use podlab_model::discovery::{Endpoint, EndpointConditions, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
-use podlab_model::metav1::ObjectMeta;
+use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, well_known};
 
 use super::endpoints::subsets;
@@ -23,6 +23,7 @@ use super::endpointslice::tracker::Tracker;
 use super::endpointslice::trigger;
 use super::rejection::is_namespace_terminating;
 use crate::calls::deletion_by_uid;
+use crate::retry_limit::RetryLimit;
 
 /// The name of this controller in the label [`MANAGED_BY`].
 const MANAGER: &str = "endpointslicemirroring-controller.k8s.io";
@@ -46,6 +47,7 @@ struct SliceContent {
 #[derive(Clone, Debug, Default)]
 pub struct EndpointSliceMirroringController {
     tracker: Tracker,
+    retry_limit: RetryLimit,
 }
 
 impl Controller for EndpointSliceMirroringController {
@@ -55,6 +57,10 @@ impl Controller for EndpointSliceMirroringController {
 
     fn account(&self) -> &'static str {
         "endpointslicemirroring-controller"
+    }
+
+    fn event_source(&self) -> &'static str {
+        "endpoint-slice-mirroring-controller"
     }
 
     fn reads_bodies(&self) -> bool {
@@ -128,8 +134,19 @@ impl Controller for EndpointSliceMirroringController {
             }
             (Err(status), Body::Delete(_)) if status.is(Reason::NotFound) => Verdict::Continue,
             (Err(status), _) if is_namespace_terminating(status) => Verdict::Continue,
-            _ => Verdict::Retry,
+            _ => self.retry_limit.limit(key, Verdict::Retry),
         }
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Plan {
+        self.retry_limit.count(key, verdict);
+        Plan::none()
     }
 
     fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
@@ -259,7 +276,11 @@ fn plan(
         let slice = slice(endpoints, family, ports, members);
         match found {
             Some(found) if is_equal(found, &slice) => {}
-            Some(found) => update.push(renamed(slice, found)),
+            Some(found) => {
+                let mut slice = renamed(slice, found);
+                slice.metadata.generate_name = None;
+                update.push(slice);
+            }
             None => create.push(slice),
         }
     }
@@ -316,10 +337,13 @@ fn slice(
 
 /// Whether a write would change nothing. The order of the endpoints does not count.
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
+    let is_predecessor = |owner: &OwnerReference| {
+        let mut wanted = new.metadata.owners().iter();
+        wanted.any(|it| it.kind == owner.kind && it.name == owner.name && it.uid != owner.uid)
+    };
     old.metadata.labels == new.metadata.labels
         && old.metadata.annotations.iter().flatten().eq(new.metadata.annotations.iter().flatten())
-        && old.metadata.owners().first().map(|owner| &owner.uid)
-            == new.metadata.owners().first().map(|owner| &owner.uid)
+        && !old.metadata.owners().iter().any(is_predecessor)
         && sorted_endpoints(old) == sorted_endpoints(new)
 }
 
@@ -331,7 +355,6 @@ fn sorted_endpoints(slice: &EndpointSlice) -> Vec<&Endpoint> {
 
 /// The new content with the name of an old slice.
 fn renamed(mut slice: EndpointSlice, old: &EndpointSlice) -> EndpointSlice {
-    slice.metadata.generate_name = None;
     slice.metadata.name = old.metadata.name.clone();
     slice
 }

@@ -108,7 +108,7 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(root_ca::RootCaPublisher::new(Arc::clone(&options.root_ca))),
         Box::new(volume_expand::ExpandController),
         Box::new(ephemeral_volume::EphemeralVolumeController),
-        Box::new(service_cidr::ServiceCidrController),
+        Box::new(service_cidr::ServiceCidrController::default()),
         Box::new(flow_schema_status::FlowSchemaStatus),
         Box::new(custom_resource_naming::CustomResourceNaming),
     ]

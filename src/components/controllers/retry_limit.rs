@@ -1,37 +1,29 @@
-//! The Deployment and Endpoints controllers give up on a write that is refused again and again. They
-//! try anew when something changes.
+//! Some controllers give up on a key whose syncs fail again and again. They try anew when something
+//! changes.
 //!
-//! Source: `maxRetries` and `handleErr` of both. **Simplified:** only refusals count, so a
-//! controller outlasts any outage of the API server.
+//! Source: `maxRetries` and `handleErr` of each.
 
-use podlab_client::Outcome;
+use podlab_client::Verdict;
 use podlab_engine::SortedMap;
 use podlab_model::ObjectKey;
 
-/// With the usual back-off, the last one comes after 164 seconds.
-const RETRIES_MAX: u8 = 15;
-/// Bad Request, Forbidden and Unprocessable Entity.
-const REFUSALS: [u16; 3] = [400, 403, 422];
-
-/// How often in a row the write for each key was refused.
+/// How many syncs of each key have failed in a row. With the usual back-off, the 15th retry comes
+/// after 164 seconds.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct RetryLimit(SortedMap<ObjectKey, u8>);
+pub(crate) struct RetryLimit<const RETRIES_MAX: u8 = 15>(SortedMap<ObjectKey, u8>);
 
-impl RetryLimit {
-    /// Counts the outcome of a write, and returns whether this was the last try.
-    pub(crate) fn gives_up(&mut self, key: &ObjectKey, outcome: &Outcome) -> bool {
-        let before = self.0.remove(key).unwrap_or(0);
-        if !outcome.as_ref().is_err_and(|status| REFUSALS.contains(&status.code)) {
-            return false;
-        }
-
-        if before < RETRIES_MAX {
-            self.0.insert(key.clone(), before + 1);
-        }
-        before == RETRIES_MAX
+impl<const RETRIES_MAX: u8> RetryLimit<RETRIES_MAX> {
+    /// The verdict on the outcome of a call: `Drop` in place of a retry too many.
+    pub(crate) fn limit(&self, key: &ObjectKey, verdict: Verdict) -> Verdict {
+        let is_spent = verdict == Verdict::Retry && self.0.get(key) == Some(&RETRIES_MAX);
+        if is_spent { Verdict::Drop } else { verdict }
     }
 
-    pub(crate) fn forget(&mut self, key: &ObjectKey) {
-        self.0.remove(key);
+    /// Counts a sync that has ended with this verdict.
+    pub(crate) fn count(&mut self, key: &ObjectKey, verdict: Verdict) {
+        let before = self.0.remove(key).unwrap_or(0);
+        if verdict == Verdict::Retry {
+            self.0.insert(key.clone(), (before + 1).min(RETRIES_MAX));
+        }
     }
 }

@@ -19,6 +19,7 @@ use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource, well_known};
 use super::options::Options;
 use crate::calls::{deletion_by_uid, live_get};
 use crate::keys::key_of;
+use crate::retry_limit::RetryLimit;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
 const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
@@ -29,8 +30,9 @@ pub struct TokensController {
     root_ca: Arc<str>,
     /// The Secrets whose ServiceAccount is being read from the API server.
     lookups: SortedMap<ObjectKey, Lookup>,
-    /// The Secrets that were deleted, each with the name of its account.
-    deleted: SortedMap<ObjectKey, String>,
+    /// The Secrets that were deleted.
+    deleted: SortedMap<ObjectKey, Secret>,
+    retry_limit: RetryLimit<10>,
 }
 
 /// A token Secret, and what the API server has answered about its ServiceAccount.
@@ -48,6 +50,7 @@ impl TokensController {
             root_ca: Arc::clone(&options.root_ca),
             lookups: SortedMap::new(),
             deleted: SortedMap::new(),
+            retry_limit: RetryLimit::default(),
         }
     }
 
@@ -79,10 +82,13 @@ impl TokensController {
         }
         fill(data, "namespace", || secret.metadata.namespace().to_owned());
         fill(data, "token", || self.token(secret, account));
+        if filled == *secret {
+            return None;
+        }
 
         let annotations = filled.metadata.annotations.get_or_insert_default();
         annotations.insert(ACCOUNT_UID.to_owned(), account.metadata.uid().to_owned());
-        (filled != *secret).then_some(filled)
+        Some(filled)
     }
 
     /// A legacy token: it has no expiry and no audience.
@@ -138,9 +144,11 @@ impl Controller for TokensController {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         if let Some(secret) = Secret::of(object) {
-            let Some(account) = account_of(secret) else { return };
+            if account_of(secret).is_none() {
+                return;
+            }
             if delta.is_removal() {
-                self.deleted.insert(object.key(), account.to_owned());
+                self.deleted.insert(object.key(), Secret::clone(secret));
             }
             enqueue.add(object.key());
         } else if object.kind() == Kind::ServiceAccount {
@@ -159,10 +167,12 @@ impl Controller for TokensController {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
-        let former_account = self.deleted.remove(key);
+        let former = self.deleted.remove(key);
         let Some(secret) = caches.get::<Secret>(&key.namespace, &key.name) else {
-            let account =
-                former_account.and_then(|name| caches.get::<ServiceAccount>(&key.namespace, &name));
+            let account = former.and_then(|secret| {
+                let account = caches.get::<ServiceAccount>(&key.namespace, account_of(&secret)?);
+                account.filter(|account| owns(account, &secret))
+            });
             let account = account.and_then(|account| without_secret(account, &key.name));
             return account.map_or_else(Plan::none, |account| {
                 Plan::call(ctx.request_with(Verb::Update, account))
@@ -186,14 +196,14 @@ impl Controller for TokensController {
     ) -> Verdict {
         // Without a lookup, this answers the update or the deletion of the Secret.
         let Some(lookup) = self.lookups.get_mut(key) else {
-            return Verdict::from_outcome(outcome, Verdict::Drop);
+            return self.retry_limit.limit(key, Verdict::from_outcome(outcome, Verdict::Drop));
         };
 
         // `NotFound` leaves the account empty, and `next_plan` deletes the Secret. Any other error
         // is retried.
         let object = outcome.as_ref().ok().and_then(|response| response.object());
         lookup.account = object.and_then(|object| object.get::<ServiceAccount>()).cloned();
-        Verdict::from_outcome(outcome, Verdict::Continue)
+        self.retry_limit.limit(key, Verdict::from_outcome(outcome, Verdict::Continue))
     }
 
     fn next_plan(
@@ -204,7 +214,10 @@ impl Controller for TokensController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let lookup = self.lookups.remove(key).filter(|_| verdict == Verdict::Continue);
-        let Some(Lookup { secret, account }) = lookup else { return Plan::none() };
+        let Some(Lookup { secret, account }) = lookup else {
+            self.retry_limit.count(key, verdict);
+            return Plan::none();
+        };
 
         match account {
             Some(account) if owns(&account, &secret) => self.fill_in(&secret, &account, ctx),

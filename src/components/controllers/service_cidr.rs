@@ -7,16 +7,20 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Verb};
+use podlab_client::{Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder, Subresource, Verb, Verdict};
 use podlab_engine::SimDuration;
 use podlab_model::metav1::Condition;
 use podlab_model::networking::{IPAddress, ServiceCIDR};
 use podlab_model::{Kind, Meta, ObjectKey, time};
 
 use crate::calls::status_update;
+use crate::retry_limit::RetryLimit;
 
 const DEFAULT_RANGE: &str = "kubernetes";
 const FINALIZER: &str = "networking.k8s.io/service-cidr-finalizer";
+/// The label of the addresses that the API server has given to Services, and its value.
+const MANAGED_BY: &str = "ipaddress.kubernetes.io/managed-by";
+const ALLOCATOR: &str = "ipallocator.k8s.io";
 /// Lets every API server learn of a deletion before the range goes. Source: `deletionGracePeriod`.
 const GRACE_PERIOD: SimDuration = SimDuration::from_secs(10);
 
@@ -29,8 +33,10 @@ const IN_USE: Readiness = Readiness {
               create a new ServiceCIDR",
 };
 
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct ServiceCidrController;
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ServiceCidrController {
+    retry_limit: RetryLimit,
+}
 
 /// The content of the condition `Ready`.
 #[derive(Clone, Copy)]
@@ -93,8 +99,43 @@ impl Controller for ServiceCidrController {
         }
     }
 
+    fn reads_bodies(&self) -> bool {
+        true
+    }
+
+    fn on_outcome(
+        &mut self,
+        key: &ObjectKey,
+        call: &Call,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
+        // Upstream applies the status, which knows no conflicts.
+        if outcome.as_ref().is_err_and(|status| !status.is(Reason::Conflict))
+            && call.request.subresource == Subresource::Status
+            && let Body::Object(range) = &call.request.body
+            && !range.is_terminating()
+        {
+            let text = "The ServiceCIDR Status can not be set to Ready=True";
+            recorder.event(ctx, range, EventType::Warning, "KubernetesServiceCIDRError", text);
+        }
+        self.retry_limit.limit(key, Verdict::from_outcome(outcome, Verdict::Continue))
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Plan {
+        self.retry_limit.count(key, verdict);
+        Plan::none()
+    }
+
     fn clone_box(&self) -> Box<dyn Controller> {
-        Box::new(*self)
+        Box::new(self.clone())
     }
 }
 
@@ -105,14 +146,20 @@ fn is_needed(range: &ServiceCIDR, caches: &Caches) -> bool {
         all.any(|other| other.metadata.name() != range.metadata.name() && contains(other, address))
     };
 
-    let mut addresses =
-        caches.all::<IPAddress>().filter_map(|one| one.metadata.name().parse().ok());
+    let allocated =
+        caches.all::<IPAddress>().filter(|one| one.metadata.label(MANAGED_BY) == Some(ALLOCATOR));
+    let mut addresses = allocated.filter_map(|one| one.metadata.name().parse().ok());
     addresses.any(|address| contains(range, address) && !has_other_range(address))
 }
 
+/// The first address of a network is not for Services, nor is the last one in IPv4.
 fn contains(range: &ServiceCIDR, address: IpAddr) -> bool {
+    let is_usable_in = |network: IpNet| {
+        let is_broadcast = address.is_ipv4() && address == network.broadcast();
+        network.contains(&address) && address != network.network() && !is_broadcast
+    };
     let mut cidrs = range.spec.iter().flat_map(|spec| spec.cidrs.iter().flatten());
-    cidrs.any(|cidr| cidr.parse::<IpNet>().is_ok_and(|network| network.contains(&address)))
+    cidrs.any(|cidr| cidr.parse::<IpNet>().is_ok_and(is_usable_in))
 }
 
 /// Writes the condition `Ready`, unless it says that already.
@@ -121,6 +168,7 @@ fn report(mut range: ServiceCIDR, readiness: Readiness, ctx: &Ctx<'_>) -> Plan {
     let is_reported = conditions.iter().any(|condition| {
         condition.type_ == "Ready"
             && condition.status == readiness.status
+            && condition.reason == readiness.reason
             && condition.message == readiness.message
     });
     if is_reported {

@@ -93,7 +93,6 @@ impl Controller for DeploymentController {
     ) -> Plan {
         let Some(deployment) = caches.get::<Deployment>(&key.namespace, &key.name) else {
             self.specs.swap_remove(key);
-            self.retry_limit.forget(key);
             return Plan::none();
         };
         let Some(spec) = &deployment.spec else { return Plan::none() };
@@ -134,16 +133,12 @@ impl Controller for DeploymentController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         let Some(sync) = self.syncs.get_mut(key) else { return Verdict::Continue };
-        match call.tag {
+        let verdict = match call.tag {
             CHECK => owner_check_verdict(sync.uid(), outcome),
             CLAIM => patch_verdict(outcome),
-            _ => {
-                let verdict = sync.on_outcome(outcome, recorder, ctx);
-                let is_creation = call.request.verb == Verb::Create;
-                let gives_up = is_creation && self.retry_limit.gives_up(key, outcome);
-                if gives_up { Verdict::Drop } else { verdict }
-            }
-        }
+            _ => sync.on_outcome(outcome, recorder, ctx),
+        };
+        self.retry_limit.limit(key, verdict)
     }
 
     fn next_plan(
@@ -154,14 +149,11 @@ impl Controller for DeploymentController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         // After a failure the remaining steps are dropped; the retry decides again from the cache.
-        let Some(sync) = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) else {
-            self.syncs.remove(key);
-            return Plan::none();
-        };
-
-        let plan = sync.next(ctx);
+        let sync = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue);
+        let plan = sync.map_or_else(Plan::none, |sync| sync.next(ctx));
         if plan.stages.is_empty() {
             self.syncs.remove(key);
+            self.retry_limit.count(key, verdict);
         }
         plan
     }

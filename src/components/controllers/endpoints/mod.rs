@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
     Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, SortedMap};
@@ -119,15 +119,16 @@ impl Controller for EndpointsController {
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             self.replaced.remove(key);
-            self.created_at.remove(key);
             self.rate_limits.remove(key);
-            self.retry_limit.forget(key);
+            let is_just_created = self.created_at.remove(key).is_some();
 
             // Endpoints have no owner reference, so the garbage collector would not delete them.
-            return match present {
-                Some(present) => Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata)),
-                None => Plan::none(),
-            };
+            if present.is_none() && !is_just_created {
+                return Plan::none();
+            }
+            let request = ctx.request(Verb::Delete, Kind::Endpoints, &key.namespace);
+            let options = Body::Delete(DeleteOptions::default());
+            return Plan::call(request.named(key.name.clone()).body(options));
         };
 
         // Without a selector the Endpoints belong to the user.
@@ -208,10 +209,9 @@ impl Controller for EndpointsController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         if call.request.verb == Verb::Delete {
-            return Verdict::from_outcome(outcome, Verdict::Continue);
+            return self.retry_limit.limit(key, Verdict::from_outcome(outcome, Verdict::Continue));
         }
-        let sent = self.sent.remove(key).expect("every write is noted");
-        let gives_up = self.retry_limit.gives_up(key, outcome);
+        let mut sent = self.sent.remove(key).expect("every write is noted");
 
         let status = match outcome {
             Ok(response) => {
@@ -234,9 +234,24 @@ impl Controller for EndpointsController {
             _ => ("FailedToUpdateEndpoint", "update endpoint"),
         };
         let text = format!("Failed to {action} {}: {status}", key.namespaced_name());
+        // Upstream's new object has no namespace yet, so that the Event lands in `default`.
+        if call.request.verb == Verb::Create {
+            sent.namespace = None;
+        }
         let subject = Endpoints { metadata: sent, subsets: None }.into();
         recorder.event(ctx, &subject, EventType::Warning, reason, text);
-        if gives_up { Verdict::Drop } else { Verdict::Retry }
+        self.retry_limit.limit(key, Verdict::Retry)
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Plan {
+        self.retry_limit.count(key, verdict);
+        Plan::none()
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
@@ -288,7 +303,10 @@ fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[EndpointSubse
     copied_labels.remove(well_known::HEADLESS_LABEL);
     copied_labels.remove(MANAGED_BY);
 
-    present.subsets.as_deref().unwrap_or_default() == wanted
+    // Somebody may have written the same addresses in another order.
+    let written = present.subsets.as_deref().unwrap_or_default();
+    let has_same_count = subsets::count(written) == subsets::count(wanted);
+    (written == wanted || (has_same_count && subsets::repack(written) == wanted))
         && present.metadata.label(MANAGED_BY) == Some(MANAGER)
         && copied_labels == *service.metadata.label_map()
         && present.metadata.annotation(OVER_CAPACITY).is_none()

@@ -26,7 +26,8 @@ pub fn endpoint(pod: &Pod, node: Option<&Node>, service: &Service) -> Endpoint {
     let serving = pod.is_ready();
     let terminating = pod.metadata.is_terminating();
     let name = Some(pod.node_name()).filter(|name| !name.is_empty()).map(str::to_owned);
-    let zone = node.and_then(|node| node.metadata.label(ZONE)).map(str::to_owned);
+    let zone = node.and_then(|node| node.metadata.label(ZONE));
+    let zone = zone.filter(|zone| !zone.is_empty()).map(str::to_owned);
 
     // A terminating Pod is never ready, but may still be serving. kube-proxy falls back to such
     // endpoints when a Service has no ready one.

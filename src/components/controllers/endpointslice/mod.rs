@@ -21,12 +21,13 @@ use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::selector::Labels;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::rejection::is_namespace_terminating;
 use super::selected_pods::{PodChange, SelectedPods};
 use crate::calls::deletion_by_uid;
-use crate::keys::{core_reference, key_of};
+use crate::keys::key_of;
+use crate::retry_limit::RetryLimit;
 use slices::{Changes, MANAGED_BY, MANAGER};
 use tracker::Tracker;
 use wanted::Wanted;
@@ -44,9 +45,16 @@ pub struct EndpointSliceController {
     selected: SelectedPods<ServiceState>,
     /// Counts the changes of nodes that can change endpoints.
     node_changes: u64,
-    /// Whether the last sync left out Pods because their node is not in the cache; if so it is
-    /// repeated.
-    incomplete: SortedMap<ObjectKey, bool>,
+    syncs: SortedMap<ObjectKey, Sync>,
+    retry_limit: RetryLimit,
+}
+
+/// A sync in progress.
+#[derive(Clone, Debug)]
+struct Sync {
+    service: Arc<Service>,
+    /// With any of these, the sync is reported and repeated.
+    errors: Vec<String>,
 }
 
 /// What the last sync of a Service computed, and from what.
@@ -55,8 +63,8 @@ struct ServiceState {
     service: Option<Arc<Service>>,
     node_changes: u64,
     wanted: Wanted,
-    /// The UIDs of the Pods that are left out because their node is not in the cache.
-    without_node: SortedSet<String>,
+    /// The errors about Pods that are left out because their node is not in the cache, by UID.
+    without_node: SortedMap<String, String>,
 }
 
 impl Controller for EndpointSliceController {
@@ -142,7 +150,8 @@ impl Controller for EndpointSliceController {
             }
         }
 
-        self.incomplete.insert(key.clone(), !state.without_node.is_empty());
+        let errors = state.without_node.values().cloned().collect();
+        self.syncs.insert(key.clone(), Sync { service: Arc::clone(service), errors });
         let changes = slices::changes(service, &existing, &mut state.wanted);
         if changes != Changes::default() && ctx.trace.is_recording() {
             ctx.record("publish", key.path(), format!("{} Pods match the selector", pods.len()));
@@ -155,8 +164,8 @@ impl Controller for EndpointSliceController {
         key: &ObjectKey,
         call: &Call,
         outcome: &Outcome,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
     ) -> Verdict {
         match outcome {
             // The tracker learns of each write, so that its watch event is not taken for somebody
@@ -178,10 +187,10 @@ impl Controller for EndpointSliceController {
             }
             Err(status) if is_namespace_terminating(status) => Verdict::Continue,
             Err(status) => {
-                let text = failure_text(key, &call.request, status);
-                let reason = "FailedToUpdateEndpointSlices";
-                recorder.event_about(ctx, core_reference(key), EventType::Warning, reason, text);
-                Verdict::Retry
+                if let Some(sync) = self.syncs.get_mut(key) {
+                    sync.errors.push(failure_text(key, &call.request, status));
+                }
+                self.retry_limit.limit(key, Verdict::Retry)
             }
         }
     }
@@ -189,11 +198,28 @@ impl Controller for EndpointSliceController {
     fn next_plan(
         &mut self,
         key: &ObjectKey,
-        _: Verdict,
-        _: &mut Recorder,
-        _: &mut Ctx<'_>,
+        verdict: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
     ) -> Plan {
-        if self.incomplete.remove(key) == Some(true) { Plan::failed() } else { Plan::none() }
+        let failed = self.syncs.remove(key).filter(|sync| !sync.errors.is_empty());
+        let Some(Sync { service, errors }) = failed else {
+            self.retry_limit.count(key, verdict);
+            return Plan::none();
+        };
+
+        let errors = match &errors[..] {
+            [only] => only.clone(),
+            all => format!("[{}]", all.join(", ")),
+        };
+        let name = key.namespaced_name();
+        let text = format!("Error updating Endpoint Slices for Service {name}: {errors}");
+        let reason = "FailedToUpdateEndpointSlices";
+        recorder.event(ctx, &Object::from(service), EventType::Warning, reason, text);
+
+        let verdict = self.retry_limit.limit(key, Verdict::Retry);
+        self.retry_limit.count(key, verdict);
+        Plan { failed: verdict == Verdict::Retry, ..Plan::none() }
     }
 
     fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
@@ -237,7 +263,14 @@ impl ServiceState {
         let node = caches.get::<Node>("", pod.node_name()).map(|node| &**node);
         if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service)
         {
-            self.without_node.insert(pod.metadata.uid().to_owned());
+            let error = format!(
+                "skipping Pod {} for Service {}/{}: Node {} Not Found",
+                pod.metadata.name(),
+                service.metadata.namespace(),
+                service.metadata.name(),
+                pod.node_name()
+            );
+            self.without_node.insert(pod.metadata.uid().to_owned(), error);
         } else {
             self.wanted
                 .insert(endpoint::ports(service, pod), endpoint::endpoint(pod, node, service));
@@ -251,10 +284,7 @@ fn failure_text(service: &ObjectKey, request: &Request, status: &Status) -> Stri
         Verb::Create => "create".to_owned(),
         verb => format!("{} {}", verb.as_str(), request.name),
     };
-    format!(
-        "Error updating Endpoint Slices for Service {service}: failed to {action} EndpointSlice \
-         for Service {service}: {status}"
-    )
+    format!("failed to {action} EndpointSlice for Service {service}: {status}")
 }
 
 /// `None` for Services without slices: those without a selector and those of type ExternalName.

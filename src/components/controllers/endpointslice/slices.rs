@@ -114,7 +114,6 @@ fn recycle(service: &Service, changes: &mut Changes) {
         match changes.create.pop_if(|new| owned && new.address_type == slice.address_type) {
             Some(mut new) => {
                 new.metadata.name.clone_from(&slice.metadata.name);
-                new.metadata.generate_name = None;
                 changes.update.push(new);
             }
             None => kept.push(slice),
@@ -144,14 +143,14 @@ fn fill(
             continue;
         }
 
-        let labels = labels(service, slice.metadata.labels.as_ref());
+        let labels = labels(service);
         let before = slice.endpoints.as_deref().unwrap_or_default();
         let kept: Vec<Arc<Endpoint>> =
             before.iter().filter_map(|one| wanted.remove(identity(one))).collect();
         if kept.is_empty() && !before.is_empty() {
             changes.delete.push(Arc::clone(slice));
         } else if kept.iter().map(|one| &**one).ne(before)
-            || slice.metadata.labels.as_ref() != Some(&labels)
+            || !has_labels(slice, &labels)
         {
             let slice = EndpointSlice {
                 metadata: ObjectMeta { labels: Some(labels), ..slice.metadata.clone() },
@@ -224,7 +223,7 @@ fn new_slice(service: &Service, ports: &[EndpointPort]) -> EndpointSlice {
         metadata: ObjectMeta {
             generate_name: Some(if fits { prefix } else { service.metadata.name().to_owned() }),
             namespace: service.metadata.namespace.clone(),
-            labels: Some(labels(service, None)),
+            labels: Some(labels(service)),
             owner_references: Some(vec![controller_reference(Kind::Service, &service.metadata)]),
             ..ObjectMeta::default()
         },
@@ -235,10 +234,7 @@ fn new_slice(service: &Service, ports: &[EndpointPort]) -> EndpointSlice {
 }
 
 /// The labels of the Service and those of this controller.
-fn labels(
-    service: &Service,
-    before: Option<&BTreeMap<String, String>>,
-) -> BTreeMap<String, String> {
+fn labels(service: &Service) -> BTreeMap<String, String> {
     let mut labels = service.metadata.label_map().clone();
     labels.remove(well_known::HEADLESS_LABEL);
     labels.insert(SERVICE_NAME.to_owned(), service.metadata.name().to_owned());
@@ -246,14 +242,16 @@ fn labels(
 
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     if address == Some("None") {
-        // An existing value of the label is kept.
-        let value = before
-            .and_then(|before| before.get(well_known::HEADLESS_LABEL))
-            .cloned()
-            .unwrap_or_default();
-        labels.insert(well_known::HEADLESS_LABEL.to_owned(), value);
+        labels.insert(well_known::HEADLESS_LABEL.to_owned(), String::new());
     }
     labels
+}
+
+/// The label of headless Services is not compared, but corrected with the next write.
+fn has_labels(slice: &EndpointSlice, wanted: &BTreeMap<String, String>) -> bool {
+    let [present, wanted] = [slice.metadata.label_map(), wanted]
+        .map(|labels| labels.iter().filter(|(key, _)| *key != well_known::HEADLESS_LABEL));
+    present.eq(wanted)
 }
 
 #[cfg(test)]
