@@ -29,5 +29,11 @@ pub fn preferred_kind(definition: &CustomResourceDefinition) -> Option<Kind> {
 pub(crate) fn kind_in_group(group: &str, kind: &str, caches: &Caches) -> Option<Kind> {
     let definitions = caches.all::<CustomResourceDefinition>();
     let custom = definitions.filter_map(|definition| preferred_kind(definition));
-    Kind::all().chain(custom).find(|one| one.info().group == group && one.name() == kind)
+    Kind::all().chain(custom).find(|one| one.info().group == group && is_named(*one, kind))
+}
+
+/// The mapper also knows each kind in lower case. Source: `restmapper.NewDiscoveryRESTMapper`.
+pub(crate) fn is_named(kind: Kind, name: &str) -> bool {
+    let in_lower_case = kind.name().bytes().map(|letter| letter.to_ascii_lowercase());
+    kind.name() == name || in_lower_case.eq(name.bytes())
 }

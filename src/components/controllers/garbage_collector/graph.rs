@@ -11,7 +11,7 @@ use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
-use crate::rest_mapper::preferred_kind;
+use crate::rest_mapper::{is_named, preferred_kind};
 
 /// The number of remembered absent owners. Source: `garbagecollector.go`, `NewReferenceCache(500)`.
 const ABSENT_LIMIT: usize = 500;
@@ -29,9 +29,17 @@ pub struct Graph {
     /// The dependents of each owner, which need not exist.
     dependents: Arc<FastMap<Arc<str>, Arc<FastSet<ObjectKey>>>>,
     /// Owners that are known not to exist, oldest first.
-    absent: VecDeque<Arc<str>>,
+    absent: VecDeque<Absent>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
     declared: SortedMap<Arc<str>, Kind>,
+}
+
+/// An owner that is known not to exist.
+#[derive(Clone, Debug)]
+struct Absent {
+    uid: Arc<str>,
+    /// Where it was, or was looked for. That says nothing about a reference to another place.
+    key: Option<ObjectKey>,
 }
 
 impl Graph {
@@ -48,22 +56,15 @@ impl Graph {
     /// The key of an owner of an object in `namespace`; `None` if the kind is not served.
     #[must_use]
     pub fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
-        let kind =
-            Kind::from_gvk(&owner.api_version, &owner.kind).or_else(|| self.custom_kind(owner))?;
+        let mut kinds = Kind::all().chain(self.declared.values().copied());
+        let kind = kinds.find(|kind| is_kind_of(owner, *kind))?;
         let namespace = if kind.is_namespaced() { namespace } else { "" };
         Some(ObjectKey::new(kind, namespace, owner.name.as_str()))
     }
 
-    fn custom_kind(&self, owner: &OwnerReference) -> Option<Kind> {
-        self.declared
-            .values()
-            .copied()
-            .find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind))
-    }
-
     pub fn add(&mut self, object: &Object) {
         let key = self.key_of(object);
-        self.absent.retain(|uid| **uid != *object.uid());
+        self.absent.retain(|absent| *absent.uid != *object.uid());
         for owner in object.owners() {
             let dependents =
                 Arc::make_mut(&mut self.dependents).entry(owner.uid.as_str().into()).or_default();
@@ -86,7 +87,7 @@ impl Graph {
         Arc::make_mut(&mut self.nodes).swap_remove(object.uid());
         // Its dependents are synced next, and need not ask the API server whether it is gone.
         if self.dependents.contains_key(object.uid()) {
-            self.add_absent(object.shared_uid());
+            self.remember(Absent { uid: object.shared_uid(), key: Some(object.key()) });
         }
         self.forget_owners(object, &object.key());
     }
@@ -110,7 +111,16 @@ impl Graph {
 
     /// Remembers that an owner does not exist.
     pub fn add_absent(&mut self, uid: Arc<str>) {
-        self.absent.push_back(uid);
+        self.remember(Absent { uid, key: None });
+    }
+
+    /// Remembers that the object under `key` does not have this UID.
+    pub(super) fn add_absent_at(&mut self, uid: &str, key: ObjectKey) {
+        self.remember(Absent { uid: uid.into(), key: Some(key) });
+    }
+
+    fn remember(&mut self, absent: Absent) {
+        self.absent.push_back(absent);
         if self.absent.len() > ABSENT_LIMIT {
             self.absent.pop_front();
         }
@@ -119,7 +129,13 @@ impl Graph {
     /// Whether an owner is known not to exist.
     #[must_use]
     pub fn is_absent(&self, uid: &str) -> bool {
-        self.absent.iter().any(|one| **one == *uid)
+        self.absent.iter().any(|absent| *absent.uid == *uid)
+    }
+
+    /// Whether a reference of an object in `namespace` is known to lead nowhere.
+    pub(super) fn is_dangling(&self, owner: &OwnerReference, namespace: &str) -> bool {
+        let mut absent = self.absent.iter().filter(|absent| *absent.uid == *owner.uid);
+        absent.any(|absent| absent.key.as_ref().is_none_or(|key| leads_to(owner, namespace, key)))
     }
 
     #[must_use]
@@ -151,13 +167,24 @@ impl Graph {
     /// Whether all owners exist and are not being deleted in the foreground.
     #[must_use]
     pub fn is_settled(&self, object: &Object, caches: &Caches) -> bool {
-        object.owners().iter().all(|owner| {
-            let Some(key) = self.nodes.get(owner.uid.as_str()) else { return false };
-            let in_reach = key.namespace.is_empty() || *key.namespace == *object.namespace();
-            in_reach
-                && cached(key, caches).is_some_and(|owner| !is_deleting_dependents(owner.meta()))
-        })
+        object.owners().iter().all(|owner| self.is_solid(owner, object.namespace(), caches))
     }
+
+    pub(super) fn is_solid(&self, owner: &OwnerReference, namespace: &str, caches: &Caches) -> bool {
+        let key = self.find(&owner.uid).filter(|key| leads_to(owner, namespace, key));
+        let found = key.and_then(|key| cached(key, caches));
+        found.is_some_and(|found| !is_deleting_dependents(found.meta()))
+    }
+}
+
+/// Whether a reference of an object in `namespace` names the object with this key.
+fn leads_to(owner: &OwnerReference, namespace: &str, key: &ObjectKey) -> bool {
+    let is_in_reach = key.namespace.is_empty() || *key.namespace == *namespace;
+    is_in_reach && *key.name == *owner.name && is_kind_of(owner, key.kind)
+}
+
+fn is_kind_of(owner: &OwnerReference, kind: Kind) -> bool {
+    is_named(kind, &owner.kind) && kind.info().matches_gvk(&owner.api_version, kind.name())
 }
 
 fn blocks_deletion_of(dependent: &Object, owner_uid: &str) -> bool {

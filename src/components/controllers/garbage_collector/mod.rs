@@ -176,11 +176,10 @@ impl Controller for GarbageCollector {
             }
             (OWNER.., Err(status)) if status.is(Reason::NotFound) => {
                 let index = call.tag - OWNER;
-                // The UID may be that of an object in another namespace, with dependents there.
                 if let Some(owner) = sync.owner(index)
-                    && self.graph.find(&owner.uid).is_none()
+                    && let Some(place) = self.graph.owner_key(owner, &key.namespace)
                 {
-                    self.graph.add_absent(owner.uid.as_str().into());
+                    self.graph.add_absent_at(&owner.uid, place);
                 }
                 sync.owners.insert(index, OwnerState::Dangling);
             }
@@ -224,7 +223,10 @@ impl GarbageCollector {
     fn on_update(&mut self, old: &Object, new: &Object, caches: &Caches, enqueue: &mut Enqueue) {
         if old.owners() != new.owners() {
             self.graph.change_owners(old, new);
-            if !self.graph.is_settled(new, caches) {
+            // A reference whose UID stays is not looked at again.
+            let is_new = |owner: &&OwnerReference| old.owners().iter().all(|it| it.uid != owner.uid);
+            let mut added = new.owners().iter().filter(is_new);
+            if added.any(|owner| !self.graph.is_solid(owner, new.namespace(), caches)) {
                 enqueue.add(new.key());
             }
             // A former owner may have waited for this dependent.
@@ -325,9 +327,7 @@ impl Sync {
             }
             Phase::Item => {
                 self.phase = Phase::Owners;
-                let calls = self.owner_calls(&item, graph, ctx);
-                // If no owner has to be read, the next phase follows at once.
-                if calls.is_empty() { self.next(graph, ctx) } else { Plan::none().stage(calls) }
+                self.read_owners(&item, graph, ctx)
             }
             Phase::Owners => {
                 self.phase = Phase::Acting;
@@ -341,24 +341,26 @@ impl Sync {
         }
     }
 
-    /// Reads the owners that are not known to be absent. An owner of a kind that is not served
-    /// counts as existing, and so does a namespaced owner of an object without a namespace.
-    fn owner_calls(&mut self, item: &Object, graph: &Graph, ctx: &Ctx<'_>) -> Vec<Call> {
+    /// Reads the owners that are not known to be absent. Source: `classifyReferences`.
+    fn read_owners(&mut self, item: &Object, graph: &Graph, ctx: &mut Ctx<'_>) -> Plan {
         let mut calls = Vec::new();
         for (index, owner) in (0..).zip(item.owners()) {
-            let key = graph.owner_key(owner, item.namespace());
-            if key.as_ref().is_some_and(|key| key.kind.is_namespaced() && key.namespace.is_empty())
-            {
-                self.owners.insert(index, OwnerState::Solid);
-            } else if graph.is_absent(&owner.uid) {
+            if graph.is_dangling(owner, item.namespace()) {
                 self.owners.insert(index, OwnerState::Dangling);
-            } else if let Some(key) = key {
-                calls.push(Call { request: live_get(&key, ctx), tag: OWNER + index });
-            } else {
-                self.owners.insert(index, OwnerState::Solid);
+                continue;
             }
+
+            // The kind may be served later.
+            let Some(key) = graph.owner_key(owner, item.namespace()) else { return Plan::failed() };
+            // An object without a namespace that names a namespaced owner is never collected.
+            if key.kind.is_namespaced() && key.namespace.is_empty() {
+                return Plan::none();
+            }
+            calls.push(Call { request: live_get(&key, ctx), tag: OWNER + index });
         }
-        calls
+
+        // If no owner has to be read, the next phase follows at once.
+        if calls.is_empty() { self.next(graph, ctx) } else { Plan::none().stage(calls) }
     }
 
     fn act(&self, item: &Object, ctx: &mut Ctx<'_>) -> Plan {
@@ -444,7 +446,7 @@ fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
 /// deletions.
 fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
     let mut owners = object.owners().to_vec();
-    for owner in &mut owners {
+    for owner in owners.iter_mut().filter(|owner| owner.block_owner_deletion.is_some()) {
         owner.block_owner_deletion = Some(false);
     }
 
