@@ -219,20 +219,16 @@ impl ScaleHistory {
                 .wrapping_sub(changed_since(&self.ups, ago(now, seconds)))
                 .wrapping_add(changed_since(&self.downs, ago(now, seconds)));
 
-            let start = i64::from(start);
-            let value = i64::from(policy.value);
-            let limit = match (policy.type_.as_str(), is_up) {
-                ("Pods", true) => start + value,
-                ("Pods", false) => start - value,
+            // Floating point is upstream's, and so is its rounding: 80 % less than 10 Pods is 1.
+            let share = f64::from(policy.value) / 100.0;
+            match (policy.type_.as_str(), is_up) {
+                ("Pods", true) => start.saturating_add(policy.value),
+                ("Pods", false) => start.saturating_sub(policy.value),
                 // Upwards the limit is rounded up, so that it allows a change; downwards it is
                 // truncated.
-                (_, true) => {
-                    (start * (100 + value)).div_euclid(100)
-                        + i64::from(start * (100 + value) % 100 != 0)
-                }
-                (_, false) => start * (100 - value) / 100,
-            };
-            i32::try_from(limit).unwrap_or(i32::MAX)
+                (_, true) => (f64::from(start) * (1.0 + share)).ceil() as i32,
+                (_, false) => (f64::from(start) * (1.0 - share)) as i32,
+            }
         });
 
         // The policy with the largest change has the highest limit upwards and the lowest

@@ -1,7 +1,7 @@
-//! Usage divided by its target, as an exact fraction.
+//! Usage divided by its target.
 //!
-//! The original computes with floating point; here nothing is rounded but the result, so the two
-//! may differ where a product such as 0.07 × 100 is not exact there.
+//! The original computes with floating point, and so does this, as the rounding can make a
+//! difference of one Pod. Division and multiplication give the same result on every platform.
 
 use podlab_model::Quantity;
 use podlab_model::autoscaling::{HPAScalingRules, HorizontalPodAutoscalerBehavior};
@@ -12,8 +12,8 @@ const TOLERANCE: i64 = 100;
 /// Usage divided by the target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ratio {
-    used: i128,
-    target: i128,
+    used: i64,
+    target: i64,
 }
 
 /// How far the ratio may differ from 1 without a change of the size, in thousandths.
@@ -27,7 +27,7 @@ impl Ratio {
     /// A target of 0 counts as 1.
     #[must_use]
     pub fn of(used: i64, target: i64) -> Self {
-        Self { used: used.into(), target: i128::from(target.max(1)) }
+        Self { used, target: target.max(1) }
     }
 
     #[must_use]
@@ -43,9 +43,11 @@ impl Ratio {
     /// `count` times the ratio, rounded up.
     #[must_use]
     pub fn times(self, count: usize) -> i32 {
-        let count = i128::try_from(count).unwrap_or(i128::MAX);
-        let product = self.used.saturating_mul(count);
-        i32::try_from((product + self.target - 1) / self.target).unwrap_or(i32::MAX)
+        (self.value() * count as f64).ceil() as i32
+    }
+
+    fn value(self) -> f64 {
+        self.used as f64 / self.target as f64
     }
 }
 
@@ -62,10 +64,8 @@ impl Tolerances {
     /// Whether a ratio is close enough to 1.
     #[must_use]
     pub fn include(self, ratio: Ratio) -> bool {
-        let used = ratio.used * 1_000;
-        let lowest = ratio.target * (1_000 - i128::from(self.down));
-        let highest = ratio.target * (1_000 + i128::from(self.up));
-        (lowest..=highest).contains(&used)
+        let [down, up] = [self.down, self.up].map(|thousandths| thousandths as f64 * 0.001);
+        (1.0 - down..=1.0 + up).contains(&ratio.value())
     }
 }
 
