@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
-    Recorder, Subresource, Verb, Verdict,
+    Recorder, Request, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::core::Node;
@@ -39,6 +39,8 @@ pub struct PodGarbageCollector {
     missing: SortedMap<Arc<str>, SimTime>,
     /// The Pods of a node that is being looked up.
     orphans: SortedMap<ObjectKey, Vec<Arc<Pod>>>,
+    /// The Pods that are deleted once they are marked as failed.
+    doomed: SortedMap<ObjectKey, Vec<Arc<Pod>>>,
 }
 
 /// What decides which terminated Pods go first: the evicted ones, then the oldest.
@@ -125,7 +127,7 @@ impl Controller for PodGarbageCollector {
         }
 
         let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name) else { return Plan::none() };
-        delete(std::slice::from_ref(pod), None, ctx)
+        self.collect(key, vec![Arc::clone(pod)], None, ctx)
     }
 
     fn on_outcome(
@@ -144,8 +146,16 @@ impl Controller for PodGarbageCollector {
                 Verdict::Continue
             }
             Ok(_) => Verdict::Continue,
-            // The next periodic check tries again.
-            Err(_) => Verdict::Drop,
+            // The next periodic check tries this Pod again. The others go on.
+            Err(_) => {
+                let Request { namespace, name, .. } = &call.request;
+                if let Some(pods) = self.doomed.get_mut(key) {
+                    pods.retain(|pod| {
+                        pod.metadata.namespace() != &**namespace || pod.metadata.name() != &**name
+                    });
+                }
+                Verdict::Continue
+            }
         }
     }
 
@@ -156,6 +166,10 @@ impl Controller for PodGarbageCollector {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
+        if let Some(pods) = self.doomed.remove(key) {
+            return force_delete(&pods, ctx);
+        }
+
         // Pods are still listed here only if the API server does not know their node either.
         let pods = self.orphans.remove(key).unwrap_or_default();
         if pods.is_empty() {
@@ -166,7 +180,7 @@ impl Controller for PodGarbageCollector {
             let why = format!("the node is gone: {} Pods go too", pods.len());
             ctx.record("collect", key.path(), why);
         }
-        delete(&pods, Some(("DeletionByPodGC", "PodGC: node no longer exists")), ctx)
+        self.collect(key, pods, Some(("DeletionByPodGC", "PodGC: node no longer exists")), ctx)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
@@ -175,6 +189,24 @@ impl Controller for PodGarbageCollector {
 }
 
 impl PodGarbageCollector {
+    /// Sets the phase Failed, and then deletes the Pods.
+    fn collect(
+        &mut self,
+        key: &ObjectKey,
+        pods: Vec<Arc<Pod>>,
+        condition: Option<(&str, &str)>,
+        ctx: &Ctx<'_>,
+    ) -> Plan {
+        let running = pods.iter().filter(|pod| !pod.is_terminal());
+        let marks: Vec<_> = running.map(|pod| mark_failed(pod, condition, ctx)).collect();
+        if marks.is_empty() {
+            return force_delete(&pods, ctx);
+        }
+
+        self.doomed.insert(key.clone(), pods);
+        Plan::none().stage(marks)
+    }
+
     /// Enqueues the nodes that Pods name, and that have been missing for the whole quarantine.
     fn look_for_missing_nodes(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
         let names = caches.store(Kind::Pod).into_iter().flat_map(|pods| pods.node_names());
@@ -204,15 +236,6 @@ fn is_out_of_service(node: &Node) -> bool {
     node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready()
 }
 
-/// Sets the phase Failed and deletes the Pods with grace period 0, as there is no kubelet that
-/// could confirm it.
-fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Plan {
-    let running = pods.iter().filter(|pod| !pod.is_terminal());
-    Plan::none()
-        .stage(running.map(|pod| mark_failed(pod, condition, ctx)).collect())
-        .stage(pods.iter().map(|pod| force_delete(pod, ctx)).collect())
-}
-
 /// `condition` is the reason and message of a DisruptionTarget condition.
 fn mark_failed(pod: &Pod, condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Call {
     let with_condition =
@@ -227,9 +250,12 @@ fn mark_failed(pod: &Pod, condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Cal
     Call { request: request.part(Subresource::Status).body(Body::StatusOf(pod.into())), tag: 0 }
 }
 
-fn force_delete(pod: &Pod, ctx: &Ctx<'_>) -> Call {
+/// The grace period is 0, as there is no kubelet that could confirm the deletion.
+fn force_delete(pods: &[Arc<Pod>], ctx: &Ctx<'_>) -> Plan {
     let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
-    let request =
-        ctx.request(Verb::Delete, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
-    Call { request: request.body(Body::Delete(options)), tag: 0 }
+    let deletions = pods.iter().map(|pod| {
+        let request = ctx.deletion(Kind::Pod, &pod.metadata);
+        Call { request: request.body(Body::Delete(options.clone())), tag: 0 }
+    });
+    Plan::none().stage(deletions.collect())
 }

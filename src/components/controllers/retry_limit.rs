@@ -19,6 +19,11 @@ impl<const RETRIES_MAX: u8> RetryLimit<RETRIES_MAX> {
         if is_spent { Verdict::Drop } else { verdict }
     }
 
+    /// Whether the present sync is a retry.
+    pub(crate) fn has_failed(&self, key: &ObjectKey) -> bool {
+        self.0.contains_key(key)
+    }
+
     /// Counts a sync that has ended with this verdict.
     pub(crate) fn count(&mut self, key: &ObjectKey, verdict: Verdict) {
         let before = self.0.remove(key).unwrap_or(0);

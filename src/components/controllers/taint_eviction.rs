@@ -18,11 +18,17 @@ use podlab_model::{Kind, ObjectKey, Pod};
 use super::disruption_target::with_disruption_target;
 use crate::calls::deletion_by_uid;
 use crate::keys::{core_reference, key_of};
+use crate::retry_limit::RetryLimit;
+
+/// The reason of all Events.
+const REASON: &str = "TaintManagerEviction";
 
 #[derive(Clone, Debug, Default)]
 pub struct TaintEvictionController {
     /// The times of scheduled evictions; `None` once the Pod was evicted.
     scheduled: SortedMap<ObjectKey, Option<SimTime>>,
+    /// An eviction is tried five times. Source: `deletePodHandler`.
+    retry_limit: RetryLimit<4>,
 }
 
 /// How long a Pod tolerates the NoExecute taints of its node.
@@ -46,7 +52,7 @@ pub fn toleration_time<'a>(
             return TolerationTime::For(SimDuration::ZERO);
         };
         // A toleration without `tolerationSeconds` lasts forever, and a negative one not at all.
-        if let Some(seconds) = toleration.toleration_seconds {
+        if let Some(seconds) = toleration.toleration_seconds.filter(|it| *it != i64::MAX) {
             let seconds = u64::try_from(seconds).unwrap_or(0);
             shortest = Some(shortest.map_or(seconds, |least: u64| least.min(seconds)));
         }
@@ -121,7 +127,11 @@ impl Controller for TaintEvictionController {
             return Plan::after(due.since(ctx.now));
         }
         self.scheduled.insert(key.clone(), None);
-        evict(pod, key, recorder, ctx)
+        if !self.retry_limit.has_failed(key) {
+            let text = format!("Marking for deletion Pod {}", key.namespaced_name());
+            recorder.event_about(ctx, core_reference(key), EventType::Normal, REASON, text);
+        }
+        evict(pod, key, ctx)
     }
 
     fn on_outcome(
@@ -130,17 +140,37 @@ impl Controller for TaintEvictionController {
         _: &Call,
         outcome: &Outcome,
         _: &mut Recorder,
-        ctx: &mut Ctx<'_>,
+        _: &mut Ctx<'_>,
     ) -> Verdict {
         match outcome {
             Ok(_) => Verdict::Continue,
             Err(status) if status.is(Reason::NotFound) => Verdict::Continue,
-            Err(_) => {
-                // The retry must find the eviction due, and not done.
+            // Unlike upstream, this controller outlasts an outage of the API server.
+            Err(status) if status.is(Reason::NoConnection) || status.code > 500 => Verdict::Retry,
+            Err(_) => self.retry_limit.limit(key, Verdict::Retry),
+        }
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        self.retry_limit.count(key, verdict);
+        match verdict {
+            Verdict::Continue => {}
+            // The retry must find the eviction due, and not done.
+            Verdict::Retry => {
                 self.schedule(key, ctx.now);
-                Verdict::Retry
+            }
+            // The next change of the taints or tolerations begins anew.
+            Verdict::Drop => {
+                self.scheduled.remove(key);
             }
         }
+        Plan::none()
     }
 
     fn workers(&self) -> usize {
@@ -196,7 +226,7 @@ impl TaintEvictionController {
                 ctx,
                 core_reference(key),
                 EventType::Normal,
-                "TaintManagerEviction",
+                REASON,
                 text,
             );
         }
@@ -226,9 +256,7 @@ fn keeps_schedule(pod: &Pod, node: &Node) -> bool {
     no_execute_taints(node).all(|taint| tolerations(pod).iter().any(|one| tolerates(one, taint)))
 }
 
-fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-    let text = format!("Marking for deletion Pod {}", key.namespaced_name());
-    recorder.event_about(ctx, core_reference(key), EventType::Normal, "TaintManagerEviction", text);
+fn evict(pod: &Arc<Pod>, key: &ObjectKey, ctx: &mut Ctx<'_>) -> Plan {
     if ctx.trace.is_recording() {
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }

@@ -159,6 +159,10 @@ impl Controller for NodeLifecycleController {
         }
 
         let Some(node) = caches.get::<Node>("", &key.name) else {
+            // Left in its queue, it would hold up the nodes behind it for ever.
+            if let Some(zone) = self.zones.get_mut(&state.zone) {
+                zone.leave(&key.name);
+            }
             self.nodes.swap_remove(&key.name);
             return Plan::none();
         };
@@ -313,6 +317,15 @@ impl NodeLifecycleController {
         let before = self.nodes.get(&name).filter(|state| state.reference.uid == node.metadata.uid);
         let health = Health::observed(before.map(|state| &state.health), node, lease, now);
         let is_new = before.is_none();
+
+        // A node that has moved to another zone waits there.
+        let zone = zone_of(node);
+        if let Some(state) = self.nodes.get(&name).filter(|state| state.zone != zone)
+            && let Some(former) = self.zones.get_mut(&state.zone)
+        {
+            former.leave(&name);
+        }
+
         if is_new {
             let state = NodeState {
                 reference: Arc::new(about(node)),
@@ -331,7 +344,7 @@ impl NodeLifecycleController {
 
         let Some(state) = self.nodes.get_mut(&name) else { return false };
         state.health = health;
-        state.zone = zone_of(node);
+        state.zone = zone;
         state.is_excluded = node.metadata.label(EXCLUDED).is_some();
         state.renew_time = lease.and_then(renew_time).cloned();
         state.overdue =
@@ -343,6 +356,8 @@ impl NodeLifecycleController {
         }
         match no_execute_key(current) {
             None => self.untaint(node, enqueue),
+            // A node that has never reported keeps its Pods during its grace period.
+            Some(_) if !state.overdue && node.condition("Ready").is_none() => {}
             Some(key) => self.queue_taint(node, key, enqueue),
         }
         current == Readiness::True

@@ -169,13 +169,13 @@ pub fn handle_disruption(
     counts: &BTreeMap<String, (usize, usize)>,
     now: SimTime,
 ) -> Disruption {
-    // A zone without nodes must not count as one that is still up.
-    zones.retain(|name, _| counts.contains_key(name));
+    // A zone whose nodes are all excluded from the counts still has its queue.
+    zones.retain(|name, zone| counts.contains_key(name) || !zone.waiting.is_empty());
     for name in counts.keys() {
         zones.entry(name.clone()).or_default();
     }
 
-    let were_all_down = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
+    let were_all_down = counts.keys().all(|name| zones[name].state == ZoneState::FullDisruption);
     let are_all_down = counts
         .values()
         .all(|&(ready, not_ready)| ZoneState::of(ready, not_ready) == ZoneState::FullDisruption);
@@ -192,7 +192,7 @@ pub fn handle_disruption(
     }
 
     for (name, zone) in zones.iter_mut() {
-        let (ready, not_ready) = counts[name];
+        let Some(&(ready, not_ready)) = counts.get(name) else { continue };
         let state = ZoneState::of(ready, not_ready);
         if were_all_down || zone.state != state {
             zone.enter(state, ready + not_ready, now);
