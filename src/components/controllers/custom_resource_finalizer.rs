@@ -11,21 +11,48 @@ use podlab_client::{
     Payload, Plan, Reason, Recorder, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
-use podlab_model::apiextensions::CustomResourceDefinition;
-use podlab_model::custom_kind::kinds_of;
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_model::apiextensions::{CustomResourceDefinition, CustomResourceDefinitionCondition};
+use podlab_model::custom_kind::{is_established, kinds_of};
+use podlab_model::{Kind, Meta, ObjectKey, time};
+
+use crate::calls::status_update;
 
 /// The API server adds it when a CustomResourceDefinition is deleted. Source:
 /// `CustomResourceCleanupFinalizer`.
 const FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
+const IN_PROGRESS: Progress = Progress {
+    status: "True",
+    reason: "InstanceDeletionInProgress",
+    message: "CustomResource deletion is in progress",
+};
+const COMPLETED: Progress = Progress {
+    status: "False",
+    reason: "InstanceDeletionCompleted",
+    message: "removed all instances",
+};
+const NEVER_ESTABLISHED: Progress = Progress {
+    status: "False",
+    reason: "NeverEstablished",
+    message: "resource was never established",
+};
+
 // The tags of calls.
 const DELETE: u64 = 1;
 const LIST: u64 = 2;
 const FINALIZE: u64 = 3;
+const STATUS: u64 = 4;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct CustomResourceFinalizer;
+
+/// The content of the condition `Terminating`.
+#[derive(Clone, Copy)]
+struct Progress {
+    status: &'static str,
+    reason: &'static str,
+    message: &'static str,
+}
 
 impl Controller for CustomResourceFinalizer {
     fn name(&self) -> &'static str {
@@ -76,8 +103,19 @@ impl Controller for CustomResourceFinalizer {
         let finalize =
             Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };
 
-        let Some(kind) = kinds_of(definition).into_iter().next() else {
+        // Each write of the condition causes the next sync, which goes on from there.
+        let end = if is_established(definition) { COMPLETED } else { NEVER_ESTABLISHED };
+        if reports(definition, end) {
             return Plan::none().stage(vec![finalize]);
+        }
+        if !reports(definition, IN_PROGRESS) {
+            return Plan::none().stage(vec![report(definition, IN_PROGRESS, ctx)]);
+        }
+
+        // The end is reported only if the definition stays for another finalizer.
+        let last = if remaining.is_empty() { finalize } else { report(definition, end, ctx) };
+        let Some(kind) = kinds_of(definition).into_iter().next() else {
+            return Plan::none().stage(vec![last]);
         };
 
         // The finalizer is removed only after a list has shown that nothing is left.
@@ -88,7 +126,7 @@ impl Controller for CustomResourceFinalizer {
         Plan::none()
             .stage(vec![Call { request: delete, tag: DELETE }])
             .stage(vec![Call { request: list, tag: LIST }])
-            .stage(vec![finalize])
+            .stage(vec![last])
     }
 
     fn on_outcome(
@@ -106,7 +144,7 @@ impl Controller for CustomResourceFinalizer {
                 _ => Verdict::Continue,
             },
             (_, Ok(_)) => Verdict::Continue,
-            (FINALIZE, Err(status)) if status.is(Reason::NotFound) => Verdict::Drop,
+            (FINALIZE | STATUS, Err(status)) if status.is(Reason::NotFound) => Verdict::Drop,
             // A definition that was never established has no objects.
             (DELETE | LIST, Err(status)) if status.is(Reason::NotFound) => Verdict::Continue,
             (_, Err(_)) => Verdict::Retry,
@@ -121,4 +159,31 @@ impl Controller for CustomResourceFinalizer {
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(*self)
     }
+}
+
+fn reports(definition: &CustomResourceDefinition, progress: Progress) -> bool {
+    let mut conditions = definition.status.iter().flat_map(|it| it.conditions.iter().flatten());
+    conditions.any(|it| it.type_ == "Terminating" && it.reason.as_deref() == Some(progress.reason))
+}
+
+/// Writes the condition `Terminating`.
+fn report(definition: &CustomResourceDefinition, progress: Progress, ctx: &Ctx<'_>) -> Call {
+    let mut definition = definition.clone();
+    let conditions = definition.status.get_or_insert_default().conditions.get_or_insert_default();
+
+    // The transition time changes only with the status.
+    let former = conditions.iter().position(|it| it.type_ == "Terminating");
+    let former = former.map(|index| conditions.remove(index));
+    let since = former.filter(|it| it.status == progress.status);
+    let since = since.and_then(|it| it.last_transition_time);
+
+    conditions.push(CustomResourceDefinitionCondition {
+        type_: "Terminating".into(),
+        status: progress.status.into(),
+        reason: Some(progress.reason.into()),
+        message: Some(progress.message.into()),
+        last_transition_time: since.or(Some(time::time(ctx.now))),
+        ..CustomResourceDefinitionCondition::default()
+    });
+    Call { request: status_update(definition, ctx), tag: STATUS }
 }

@@ -94,7 +94,10 @@ impl ApiServer {
         pending.warnings.clear();
         pending.is_new = current.is_none();
 
-        let has_dynamic_admission = self.has_dynamic_admission(ctx);
+        // Upstream's finalizer of a definition deletes the objects directly in the storage.
+        let is_cleanup = pending.collection.is_some()
+            && &*pending.inbound.request.user.name == "system:apiserver";
+        let has_dynamic_admission = !is_cleanup && self.has_dynamic_admission(ctx);
         let may_call_webhooks =
             has_dynamic_admission || conversion::has_webhook(pending.inbound.request.kind);
         // After a webhook's answer the attempt runs again, and must draw the same values.

@@ -18,7 +18,7 @@ use podlab_model::core::Namespace;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 
-use crate::calls::status_update;
+use crate::calls::{status_update, tagged_call};
 use conditions::{RemainingContent, with_conditions};
 
 /// The delay after the deletion request, so that the API servers' caches know of it. Source:
@@ -49,6 +49,8 @@ struct Sync {
     custom: Vec<Kind>,
     /// The longest grace period of a Pod in the namespace, in seconds.
     grace: u64,
+    /// The kinds whose deletion has failed. What is left of them is not counted.
+    refused: Vec<Kind>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,8 +59,10 @@ enum Phase {
     Pods,
     /// Deletes everything else.
     Content,
-    /// Writes the status, or removes the finalizer.
+    /// Writes the conditions.
     Status,
+    /// Removes the finalizer.
+    Finalize,
 }
 
 impl Controller for NamespaceController {
@@ -115,8 +119,9 @@ impl Controller for NamespaceController {
         let custom = definitions.filter_map(|definition| kinds_of(definition).into_iter().next());
         let custom = custom.filter(|kind| kind.is_namespaced()).collect();
 
-        self.syncs
-            .insert(key.clone(), Sync { namespace, phase: Phase::Pods, remaining, custom, grace });
+        let refused = Vec::new();
+        let sync = Sync { namespace, phase: Phase::Pods, remaining, custom, grace, refused };
+        self.syncs.insert(key.clone(), sync);
         delete_all(&[Kind::Pod], &key.name, ctx)
     }
 
@@ -130,13 +135,23 @@ impl Controller for NamespaceController {
     ) -> Verdict {
         let Some(sync) = self.syncs.get_mut(key) else { return Verdict::Drop };
         match (call.tag, outcome) {
+            (LIST, _) if sync.refused.contains(&call.request.kind) => Verdict::Continue,
+            // The kind is no longer served.
+            (DELETE | LIST, Err(status)) if status.is(Reason::NotFound) => Verdict::Continue,
             (DELETE | LIST, Err(status)) => {
+                sync.refused.push(call.request.kind);
                 sync.remaining.errors.push(status.to_string());
                 Verdict::Continue
             }
             (LIST, Ok(response)) => {
                 if let Payload::List(list) = &response.payload {
                     sync.count(call.request.kind, &list.items);
+                }
+                Verdict::Continue
+            }
+            (STATUS, Ok(response)) => {
+                if let Some(written) = response.object().and_then(|it| it.get::<Namespace>()) {
+                    sync.namespace = Arc::clone(written);
                 }
                 Verdict::Continue
             }
@@ -160,7 +175,7 @@ impl Controller for NamespaceController {
         match sync.phase {
             // The rest waits until the Pods are gone, so that none runs without its
             // NetworkPolicies.
-            Phase::Pods if sync.remaining.is_empty() => {
+            Phase::Pods if sync.remaining.objects.is_empty() => {
                 sync.phase = Phase::Content;
                 let built_in =
                     Kind::all().filter(|kind| kind.is_namespaced() && *kind != Kind::Pod);
@@ -171,10 +186,11 @@ impl Controller for NamespaceController {
                 sync.phase = Phase::Status;
                 match sync.status_call(ctx) {
                     Some(call) => Plan::none().stage(vec![call]),
-                    None => self.end(key),
+                    None => self.finalize(key, ctx),
                 }
             }
-            Phase::Status => self.end(key),
+            Phase::Status => self.finalize(key, ctx),
+            Phase::Finalize => self.end(key),
         }
     }
 
@@ -195,6 +211,23 @@ impl Controller for NamespaceController {
 }
 
 impl NamespaceController {
+    /// Removes the finalizer if nothing is left. Without its last one, the API server removes the
+    /// namespace.
+    fn finalize(&mut self, key: &ObjectKey, ctx: &Ctx<'_>) -> Plan {
+        let Some(sync) = self.syncs.get_mut(key).filter(|sync| sync.is_done()) else {
+            return self.end(key);
+        };
+
+        sync.phase = Phase::Finalize;
+        let mut namespace = Namespace::clone(&sync.namespace);
+        if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut())
+        {
+            finalizers.retain(|finalizer| finalizer != FINALIZER);
+        }
+        let request = ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize);
+        tagged_call(request, FINALIZE)
+    }
+
     /// Ends the sync, and decides when the next one is useful.
     fn end(&mut self, key: &ObjectKey) -> Plan {
         let remaining = self.syncs.remove(key).map(|sync| sync.remaining).unwrap_or_default();
@@ -242,8 +275,16 @@ impl Sync {
         }
     }
 
-    /// Writes the conditions; removes the finalizer when nothing is left.
+    fn is_done(&self) -> bool {
+        self.remaining.is_empty() && self.remaining.unserved.is_empty()
+    }
+
+    /// Writes the conditions, unless they are right or the namespace is about to go.
     fn status_call(&self, ctx: &Ctx<'_>) -> Option<Call> {
+        if self.is_done() && !has_other_finalizers(&self.namespace) {
+            return None;
+        }
+
         // While Pods are left, the conditions only report errors.
         let waits_for_pods = self.remaining.objects.contains_key(&Kind::Pod);
         let errors = self.remaining.errors.clone();
@@ -254,19 +295,7 @@ impl Sync {
             if waits_for_pods { &errors } else { &self.remaining },
             ctx.now,
         );
-
-        if !self.remaining.is_empty() || !self.remaining.unserved.is_empty() {
-            return Some(Call { request: status_update(updated?, ctx), tag: STATUS });
-        }
-
-        // Without its last finalizer, the API server removes the namespace.
-        let mut namespace = updated.unwrap_or_else(|| (*self.namespace).clone());
-        if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut())
-        {
-            finalizers.retain(|finalizer| finalizer != FINALIZER);
-        }
-        let request = ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize);
-        Some(Call { request, tag: FINALIZE })
+        Some(Call { request: status_update(updated?, ctx), tag: STATUS })
     }
 }
 
@@ -316,11 +345,13 @@ fn is_finalized(namespace: &Namespace) -> bool {
     namespace.spec.as_ref().is_none_or(|spec| spec.finalizers.as_ref().is_none_or(Vec::is_empty))
 }
 
+fn has_other_finalizers(namespace: &Namespace) -> bool {
+    let of_spec = namespace.spec.iter().flat_map(|spec| spec.finalizers.iter().flatten());
+    let mut all = of_spec.chain(namespace.metadata.finalizers.iter().flatten());
+    all.any(|finalizer| finalizer != FINALIZER)
+}
+
 fn grace_seconds(pod: &Pod) -> u64 {
-    let grace = pod
-        .metadata
-        .common()
-        .deletion_grace_period_seconds
-        .or(pod.spec.termination_grace_period_seconds);
+    let grace = pod.spec.termination_grace_period_seconds;
     grace.and_then(|seconds| u64::try_from(seconds).ok()).unwrap_or(0)
 }
