@@ -57,6 +57,12 @@ pub(crate) fn claim_dependents(
     let check =
         pods.owner_check(kind, owner, ctx).or_else(|| revisions.owner_check(kind, owner, ctx));
 
+    // A StatefulSet ignores a revision that its selector no longer matches, but does not release it.
+    let mut revisions = revisions.clone();
+    if kind == Kind::StatefulSet {
+        revisions.release.clear();
+    }
+
     let mut patches = revisions.patches(kind, owner, ctx);
     patches.extend(pods.patches(kind, owner, ctx));
     claim_plan(check, patches)
@@ -66,6 +72,8 @@ pub(crate) fn claim_dependents(
 #[derive(Clone, Debug, Default)]
 pub struct History {
     all: Vec<Arc<ControllerRevision>>,
+    /// Revisions that are not the owner's, but may have the name that a new one would get.
+    namesakes: Vec<Arc<ControllerRevision>>,
 }
 
 /// The revision of the current Pod template.
@@ -90,20 +98,26 @@ impl History {
     ) -> (Self, ClaimedObjects<ControllerRevision>) {
         let owned = caches.controlled_by::<ControllerRevision>(owner.uid());
         let orphans = orphans.in_namespace::<ControllerRevision>(owner.namespace(), caches);
-        let mut claim = claim_objects(owner, selector, owned, orphans);
-        // Revisions that the selector no longer matches are kept: no other owner could use them.
-        claim.claimed.append(&mut claim.release);
+        let claim = claim_objects(owner, selector, owned, orphans);
+
+        let is_namesake = |revision: &&Arc<ControllerRevision>| {
+            let prefix = revision.metadata.name().rsplit_once('-').map(|(prefix, _)| prefix);
+            prefix == Some(owner.name())
+                && !claim.claimed.iter().any(|it| Arc::ptr_eq(it, revision))
+        };
+        let others = caches.list::<ControllerRevision>(owner.namespace());
+        let namesakes = others.filter(is_namesake).cloned().collect();
 
         let mut all = claim.claimed.clone();
         all.stable_sort_by_key(|revision| {
             (revision.revision, revision.metadata.created_at(), revision.metadata.name().to_owned())
         });
-        (Self { all }, claim)
+        (Self { all, namesakes }, claim)
     }
 
     #[must_use]
     pub fn named(&self, name: &str) -> Option<&Arc<ControllerRevision>> {
-        self.all.iter().find(|revision| revision.metadata.name() == name)
+        self.all.iter().chain(&self.namesakes).find(|revision| revision.metadata.name() == name)
     }
 
     /// The revision of `template`, or a new revision. `owner` is an object of `kind`; `collisions`
@@ -136,7 +150,12 @@ impl History {
                 TemplateRevision::Earlier(earlier)
             }
             None => {
-                TemplateRevision::New(new_revision(kind, owner, template, data, next, collisions))
+                // A revision that has the name and the data already is used as it is.
+                let new = new_revision(kind, owner, template, data, next, collisions);
+                match self.named(new.metadata.name()).filter(|other| other.data == new.data) {
+                    Some(other) => TemplateRevision::Current(Arc::clone(other)),
+                    None => TemplateRevision::New(new),
+                }
             }
         }
     }

@@ -87,8 +87,18 @@ impl Controller for ResourceQuotaController {
         };
 
         let hard = hard(quota).cloned().unwrap_or_default();
-        let used = usage(quota, caches, ctx.now);
+        let mut used = usage(quota, caches, ctx.now);
         let status = quota.status.clone().unwrap_or_default();
+
+        // What nothing measures keeps the amount that it has.
+        for (resource, amount) in status.used.iter().flatten() {
+            if hard.contains_key(resource)
+                && let Ok(amount) = Quantity::try_from(amount)
+            {
+                used.entry(resource.clone()).or_insert(amount);
+            }
+        }
+
         if status.hard.as_ref() == Some(&hard)
             && status.used.as_ref().is_some_and(|status| same(status, &used))
         {
@@ -123,12 +133,12 @@ pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
 
     let namespace = quota.metadata.namespace();
     for store in caches.stores() {
-        for object in store
-            .in_namespace(namespace)
-            .filter(|object| counts(object, now) && applies(quota, object))
-        {
+        for object in store.in_namespace(namespace).filter(|object| applies(quota, object)) {
+            let is_overdue = is_overdue_pod(object, now);
             for (resource, amount) in usage_of(object) {
-                if let Some(sum) = used.get_mut(&resource) {
+                if (!is_overdue || resource == "count/pods")
+                    && let Some(sum) = used.get_mut(&resource)
+                {
                     *sum += amount;
                 }
             }
@@ -148,24 +158,26 @@ fn is_known(resource: &str, caches: &Caches) -> bool {
 
     // The API server accepts only standard names without a slash.
     !resource.contains('/')
-        || resource.starts_with("requests.")
+        || (resource.starts_with("requests.") && !resource.contains(".kubernetes.io/"))
+        || resource.starts_with("requests.deviceclass.resource.kubernetes.io/")
         || BY_CLASS.iter().any(|suffix| resource.ends_with(suffix))
 }
 
-/// A Pod whose grace period is over does not count, even if its kubelet has not confirmed its end.
+/// A Pod whose grace period is over counts only as an object, even if its kubelet has not confirmed
+/// its end.
 /// Source: `pkg/quota/v1/evaluator/core/pods.go`, `QuotaV1Pod`.
-fn counts(object: &Object, now: SimTime) -> bool {
+fn is_overdue_pod(object: &Object, now: SimTime) -> bool {
     if object.kind() != Kind::Pod {
-        return object.kind() != Kind::Event;
+        return false;
     }
     let meta = object.meta();
     let (Some(at), Some(grace)) = (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
     else {
-        return true;
+        return false;
     };
 
     let grace = SimDuration::from_secs(u64::try_from(grace).unwrap_or(0));
-    time::sim_time(at.0) + grace >= now
+    time::sim_time(at.0) + grace < now
 }
 
 fn same(status: &BTreeMap<String, WireQuantity>, used: &Usage) -> bool {
@@ -186,8 +198,11 @@ fn releases(delta: &Delta) -> bool {
             old.spec.as_ref().map(|spec| &spec.type_) != new.spec.as_ref().map(|spec| &spec.type_)
         }
         (Object::PersistentVolumeClaim(old), Object::PersistentVolumeClaim(new)) => {
-            old.spec.as_ref().map(|spec| &spec.resources)
-                != new.spec.as_ref().map(|spec| &spec.resources)
+            let [old, new] = [old, new].map(|claim| {
+                let spec = claim.spec.as_ref();
+                spec.map(|spec| (&spec.resources, &spec.volume_attributes_class_name))
+            });
+            old != new
         }
         _ => false,
     }
@@ -198,7 +213,10 @@ fn counts_differently(old: &Pod, new: &Pod) -> bool {
     if Arc::ptr_eq(&old.spec, &new.spec) {
         return false;
     }
-    let mut containers = old.spec.containers.iter().zip(&new.spec.containers);
-    containers.any(|(old, new)| old.resources != new.resources)
+    let [before, after] = [&old.spec, &new.spec].map(|spec| {
+        let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
+        containers.map(|container| &container.resources).chain([&spec.resources])
+    });
+    before.ne(after)
         || old.spec.active_deadline_seconds.is_some() != new.spec.active_deadline_seconds.is_some()
 }

@@ -7,7 +7,10 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use podlab_client::{Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder, Subresource, Verb, Verdict};
+use podlab_client::{
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
+    Recorder, Subresource, Verb, Verdict,
+};
 use podlab_engine::SimDuration;
 use podlab_model::metav1::Condition;
 use podlab_model::networking::{IPAddress, ServiceCIDR};

@@ -222,13 +222,7 @@ impl TaintEvictionController {
     fn cancel(&mut self, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         if let Some(Some(_)) = self.scheduled.remove(key) {
             let text = format!("Cancelling deletion of Pod {}", key.namespaced_name());
-            recorder.event_about(
-                ctx,
-                core_reference(key),
-                EventType::Normal,
-                REASON,
-                text,
-            );
+            recorder.event_about(ctx, core_reference(key), EventType::Normal, REASON, text);
         }
     }
 }

@@ -76,7 +76,8 @@ impl Controller for TtlController {
         let Some(node) = caches.get::<Node>("", &key.name) else { return Plan::none() };
         let seconds = self.seconds();
         let current = node.metadata.annotation(ANNOTATION);
-        if current.is_some_and(|value| value == seconds || ctx.tuning().keeps_registered_ttl) {
+        let is_right = |value: &str| value.parse::<i64>() == seconds.parse::<i64>();
+        if current.is_some_and(|value| is_right(value) || ctx.tuning().keeps_registered_ttl) {
             return Plan::none();
         }
 

@@ -49,7 +49,7 @@ impl Controller for ValidatingAdmissionPolicyStatus {
         };
         // Each generation is checked once.
         let status = policy.status.clone().unwrap_or_default();
-        if status.observed_generation == policy.metadata.generation {
+        if status.observed_generation >= policy.metadata.generation {
             return Plan::none();
         }
 
@@ -79,8 +79,10 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<Expres
     let rules =
         constraints.into_iter().flat_map(|constraints| constraints.resource_rules.iter().flatten());
     let mut kinds: Vec<Kind> = rules.flat_map(|rule| kinds(rule, served)).collect();
-    kinds.stable_sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
-    kinds.dedup();
+    // The versions of a custom kind are equal as kinds, but each has its own schema.
+    let identity = |kind: &Kind| (kind.info().group, kind.info().version, kind.name());
+    kinds.stable_sort_by_key(identity);
+    kinds.dedup_by_key(|kind| identity(kind));
     kinds.truncate(KINDS_MAX);
 
     let mut warnings = Vec::new();
@@ -132,9 +134,12 @@ fn kinds(rule: &NamedRuleWithOperations, served: &[Kind]) -> Vec<Kind> {
         .copied()
         .filter(|kind| {
             let info = kind.info();
-            groups.iter().any(|group| group == info.group)
+            // To the REST mapper, the empty group is any group.
+            groups.iter().any(|group| group.is_empty() || group == info.group)
                 && versions.iter().any(|version| version == info.version)
-                && resources.iter().any(|resource| resource == info.plural)
+                && resources
+                    .iter()
+                    .any(|resource| resource == info.plural || resource == info.singular)
         })
         .collect()
 }

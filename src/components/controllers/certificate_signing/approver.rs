@@ -53,7 +53,10 @@ const PERMISSIONS: [Permission; 2] = [
 
 fn is_undecided(object: &CertificateSigningRequest) -> bool {
     let mut conditions = object.status.iter().flat_map(|status| status.conditions.iter().flatten());
-    object.spec.signer_name == SIGNER && conditions.next().is_none()
+    let certificate = object.status.as_ref().and_then(|status| status.certificate.as_ref());
+    object.spec.signer_name == SIGNER
+        && certificate.is_none_or(|certificate| certificate.0.is_empty())
+        && !conditions.any(|condition| matches!(&*condition.type_, "Approved" | "Denied"))
 }
 
 fn review(object: &CertificateSigningRequest, permission: &Permission) -> SubjectAccessReview {
@@ -66,7 +69,9 @@ fn review(object: &CertificateSigningRequest, permission: &Permission) -> Subjec
     };
     let spec = SubjectAccessReviewSpec {
         user: object.spec.username.clone(),
+        uid: object.spec.uid.clone(),
         groups: object.spec.groups.clone(),
+        extra: object.spec.extra.clone(),
         resource_attributes: Some(attributes),
         ..SubjectAccessReviewSpec::default()
     };
@@ -157,19 +162,18 @@ impl Controller for CertificateApprover {
 
         let mut approved = Arc::unwrap_or_clone(request);
         let status = approved.status.get_or_insert_default();
-        status.conditions = Some(vec![CertificateSigningRequestCondition {
+        status.conditions.get_or_insert_default().push(CertificateSigningRequestCondition {
             type_: "Approved".into(),
             status: "True".into(),
             reason: Some("AutoApproved".into()),
             message: Some(message.into()),
             ..CertificateSigningRequestCondition::default()
-        }]);
+        });
         Plan::call(ctx.request_with(Verb::Update, approved).part(Subresource::Approval))
     }
 
-    /// Source: `NewCertificateController`.
     fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
-        Some((SimDuration::from_millis(200), SimDuration::from_secs(1000)))
+        Some(super::BACKOFF)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

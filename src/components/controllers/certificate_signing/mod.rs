@@ -8,7 +8,7 @@ mod approver;
 mod policy;
 
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Subresource, Verb};
-use podlab_engine::SimTime;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_model::certificates::{CertificateSigningRequest, CertificateSigningRequestCondition};
 use podlab_model::{ByteString, Kind, Meta, ObjectKey, time};
 use podlab_x509::kubeadm::Authority;
@@ -24,6 +24,9 @@ const BACKDATE: i64 = 5 * 60;
 /// A certificate that lives at least this long has the backdating taken off its end.
 const LONG_LIFETIME: i64 = 8 * 3_600;
 const SERIAL_BYTES: usize = 16;
+/// The first and the longest back-off. Source: `NewCertificateController`.
+const BACKOFF: (SimDuration, SimDuration) =
+    (SimDuration::from_millis(200), SimDuration::from_secs(1000));
 
 #[derive(Clone, Copy, Debug)]
 pub struct CertificateSigner {
@@ -141,6 +144,10 @@ impl Controller for CertificateSigner {
             }
         }
         Plan::call(ctx.request_with(Verb::Update, changed).part(Subresource::Status))
+    }
+
+    fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
+        Some(BACKOFF)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -31,8 +31,7 @@ mod sync;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
-    Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verdict,
 };
 use podlab_engine::{FastMap, SortedMap};
 use podlab_model::apps::{Deployment, ReplicaSet};

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
-    Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
+    Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::core::{EndpointSubset, Endpoints, Service};

@@ -149,9 +149,7 @@ fn fill(
             before.iter().filter_map(|one| wanted.remove(identity(one))).collect();
         if kept.is_empty() && !before.is_empty() {
             changes.delete.push(Arc::clone(slice));
-        } else if kept.iter().map(|one| &**one).ne(before)
-            || !has_labels(slice, &labels)
-        {
+        } else if kept.iter().map(|one| &**one).ne(before) || !has_labels(slice, &labels) {
             let slice = EndpointSlice {
                 metadata: ObjectMeta { labels: Some(labels), ..slice.metadata.clone() },
                 address_type: slice.address_type.clone(),

@@ -170,7 +170,12 @@ impl Graph {
         object.owners().iter().all(|owner| self.is_solid(owner, object.namespace(), caches))
     }
 
-    pub(super) fn is_solid(&self, owner: &OwnerReference, namespace: &str, caches: &Caches) -> bool {
+    pub(super) fn is_solid(
+        &self,
+        owner: &OwnerReference,
+        namespace: &str,
+        caches: &Caches,
+    ) -> bool {
         let key = self.find(&owner.uid).filter(|key| leads_to(owner, namespace, key));
         let found = key.and_then(|key| cached(key, caches));
         found.is_some_and(|found| !is_deleting_dependents(found.meta()))

@@ -224,7 +224,8 @@ impl GarbageCollector {
         if old.owners() != new.owners() {
             self.graph.change_owners(old, new);
             // A reference whose UID stays is not looked at again.
-            let is_new = |owner: &&OwnerReference| old.owners().iter().all(|it| it.uid != owner.uid);
+            let is_new =
+                |owner: &&OwnerReference| old.owners().iter().all(|it| it.uid != owner.uid);
             let mut added = new.owners().iter().filter(is_new);
             if added.any(|owner| !self.graph.is_solid(owner, new.namespace(), caches)) {
                 enqueue.add(new.key());

@@ -175,7 +175,9 @@ impl Sync {
         for outcome in &outcomes {
             match outcome {
                 Ok(proposal) => {
-                    if best.is_none_or(|best| best.replicas == 0 || proposal.replicas > best.replicas) {
+                    if best
+                        .is_none_or(|best| best.replicas == 0 || proposal.replicas > best.replicas)
+                    {
                         best = Some(proposal);
                     }
                 }
@@ -353,7 +355,7 @@ impl Sync {
         let metrics = std::mem::take(&mut self.measured);
         let old = self.hpa.status.take().unwrap_or_default();
         self.hpa.status = Some(HorizontalPodAutoscalerStatus {
-            current_replicas: Some(self.current).filter(|current| *current != 0),
+            current_replicas: Some(self.current),
             desired_replicas: desired,
             last_scale_time: old.last_scale_time,
             current_metrics: Some(metrics).filter(|metrics| !metrics.is_empty()),
