@@ -32,6 +32,40 @@ impl VolumeBackend {
     pub fn new(signing_key: Key) -> Self {
         Self { signing_key, ..Self::default() }
     }
+
+    /// Creates or updates a volume whose files are made from API objects.
+    fn write_files(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    ) -> Result<VolumeHandle, VolumeError> {
+        let mut payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
+        // All but ConfigMaps are kept in a tmpfs, so that secrets never reach the node's disk.
+        let in_memory = request.volume.config_map.is_none();
+        if in_memory {
+            payload::check_room(&payload, request)?;
+        }
+
+        let handle = empty_dir::handle(request);
+        let before = machine.volume(&handle).map(|volume| volume.directory.clone());
+        if let Some(before) = &before {
+            atomic_writer::keep_fresh_tokens(&mut payload, before);
+        }
+        let mut contents = atomic_writer::directory(payload, request.now);
+        fs_group::apply(request, &mut contents, true);
+
+        match before {
+            // Unchanged files are left alone, so that they keep their times.
+            Some(before) if atomic_writer::is_same(&before, &contents) => {}
+            Some(_) => machine.update_volume(&handle, contents),
+            None => {
+                let options = VolumeOptions { size_limit: None, in_memory };
+                machine.attach_volume(handle.clone(), contents, options);
+            }
+        }
+        Ok(handle)
+    }
 }
 
 impl VolumePlugins for VolumeBackend {
@@ -52,18 +86,7 @@ impl VolumePlugins for VolumeBackend {
 
         // ConfigMaps, Secrets and the like are always mounted read-only, and follow their source.
         if payload::supports(volume) {
-            let payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
-            let handle = empty_dir::handle(request);
-            // All but ConfigMaps are kept in a tmpfs, so that secrets never reach the node's disk.
-            let in_memory = volume.config_map.is_none();
-            if in_memory {
-                payload::check_room(&payload, request)?;
-            }
-
-            let options = VolumeOptions { size_limit: None, in_memory };
-            let mut contents = atomic_writer::directory(payload, request.now);
-            fs_group::apply(request, &mut contents, true);
-            machine.attach_volume(handle.clone(), contents, options);
+            let handle = self.write_files(request, objects, machine)?;
             let source = podlab_machine::MountSource::Volume(handle.clone());
             return Ok(MountedVolume {
                 source,
@@ -132,20 +155,8 @@ impl VolumePlugins for VolumeBackend {
         objects: &mut dyn VolumeObjects,
         machine: &mut Machine,
     ) {
-        // If the source object was deleted, keep the files, as the kubelet does.
-        if let Ok(payload) = payload::build(request, objects, &mut self.contents, &self.signing_key)
-        {
-            let handle = empty_dir::handle(request);
-            let mut fresh = atomic_writer::directory(payload, request.now);
-            fs_group::apply(request, &mut fresh, true);
-            // Unchanged files are left alone, so that they keep their times.
-            let is_same = machine
-                .volume(&handle)
-                .is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));
-            if !is_same {
-                machine.update_volume(&handle, fresh);
-            }
-        }
+        // After an error the files stay as they are. `set_up` does the same, and returns it.
+        self.write_files(request, objects, machine).ok();
     }
 
     fn snapshot_sub_path(

@@ -81,6 +81,12 @@ fn shape_at(root: &Directory, at: &str) -> Option<Shape> {
     }
 }
 
+/// Whether a file is where the path needs a directory.
+pub(super) fn is_below_file(root: &Directory, at: &str) -> bool {
+    let parts = path::parts("/", at);
+    (1..parts.len()).any(|length| matches!(root.get(&parts[..length]), Some(Node::File(_))))
+}
+
 /// Whether an earlier mount hides what the image has at this mount point.
 fn is_covered(mount: &Mount, earlier: &[Mount]) -> bool {
     let parts = path::parts("/", &mount.path);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimTime};
 
 use super::Machine;
+use super::bind_mounts::is_below_file;
 use crate::cri::{
     Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId,
     LogLine, MachineEvent, MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId,
@@ -72,6 +73,12 @@ impl Machine {
                     "volume {} is not mounted on the node",
                     handle.0
                 )));
+            }
+            if let MountSource::HostPath(source) = &mount.source
+                && is_below_file(&self.shared.host, source)
+            {
+                let text = format!("failed to stat {source:?}: stat {source}: not a directory");
+                return Err(RuntimeError::Mount(text));
             }
         }
 

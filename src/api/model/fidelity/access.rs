@@ -15,7 +15,7 @@ pub(super) const ROWS: &[Row] = &[
         "ServiceAccount",
         "tokens projected into Pods",
         Simplified,
-        "Signed on the node and not rotated. Programs in Pods reach the API with them, but only \
+        "Signed and renewed on the node. Programs in Pods reach the API with them, but only \
          kubectl can watch and stream there; OpenID discovery lists a key only in podlab serve.",
     ),
     row(

@@ -112,8 +112,7 @@ pub(super) const ROWS: &[Row] = &[
         "Pod",
         "what the kubelet checks again at each sync",
         Simplified,
-        "A running Pod gets no FailedMount Event when a mounted ConfigMap or Secret is deleted. \
-         A status that someone else has changed is corrected only in its readiness, or at the \
+        "A status that someone else has changed is corrected only in its readiness, or at the \
          next change. A restarted kubelet does not admit running Pods again.",
     ),
     row(

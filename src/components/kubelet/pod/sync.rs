@@ -99,6 +99,7 @@ impl PodWorker {
 
     /// Mounts the missing volumes. Continues at once if there are none.
     pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        self.volume_manager().refresh_if_pending(scope);
         if self.volume_manager().is_mounted() {
             return self.on_volumes_mounted(scope);
         }

@@ -6,12 +6,14 @@
 use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType, Subresource, Verb};
-use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet, VecMap};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet, VecMap};
 use podlab_machine::{
     Lookup, Machine, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins,
     VolumeRequest,
 };
-use podlab_model::{Kind, Object, Pod};
+use podlab_model::core::Volume;
+use podlab_model::jwt::AUTOMOUNT_TTL_SECONDS;
+use podlab_model::{Kind, Meta, Object, Pod};
 
 use crate::object_cache::ObjectCache;
 use crate::shared::{PodNumber, Scope};
@@ -24,6 +26,8 @@ const RETRY_LONGEST: SimDuration = SimDuration::from_secs(122);
 /// Files of a ConfigMap volume are updated at the next sync of the Pod, after this time at the
 /// latest. Source: `syncFrequency`.
 const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
+/// A Pod that has waited this long for a volume may have outdated files in its others.
+const OUTDATED_AFTER: SimDuration = SimDuration::from_secs(1);
 
 /// The state of the volumes of one Pod.
 #[derive(Clone, Debug, Default)]
@@ -34,6 +38,8 @@ pub struct PodVolumes {
     pub copies: Vec<VolumeHandle>,
     failures: SortedMap<Arc<str>, Retry>,
     refresh_at: Option<SimTime>,
+    /// When the first volume was mounted.
+    first_mounted_at: Option<SimTime>,
     /// The indexes of the volumes on which podlab has given its advice.
     advised: Vec<usize>,
 }
@@ -85,6 +91,10 @@ impl VolumeManager<'_> {
         self.volumes.failures.values().any(|retry| retry.at <= now)
     }
 
+    fn is_in_back_off(&self, name: &str, now: SimTime) -> bool {
+        self.volumes.failures.get(name).is_some_and(|retry| retry.at > now)
+    }
+
     /// The indexes of volumes that are used by a container and not mounted.
     fn missing_volumes(&self) -> Vec<usize> {
         let volumes = self.pod.spec.volumes.as_deref().unwrap_or_default();
@@ -116,7 +126,7 @@ impl VolumeManager<'_> {
         for index in self.missing_volumes() {
             let volume = &volumes[index];
             let name: Arc<str> = volume.name.as_str().into();
-            if self.volumes.failures.get(&name).is_some_and(|retry| retry.at > scope.now()) {
+            if self.is_in_back_off(&name, scope.now()) {
                 continue;
             }
 
@@ -135,7 +145,9 @@ impl VolumeManager<'_> {
                         pod.volume_name(&volume.name),
                     );
                     scope.shared.disks_changed |= mounted.device.is_some();
+                    self.volumes.failures.remove(&name);
                     self.volumes.mounted.insert(name, mounted);
+                    self.volumes.first_mounted_at.get_or_insert(scope.now());
                     // The disk may have grown while it was not mounted.
                     self.expand_volume(index, scope);
                 }
@@ -149,10 +161,14 @@ impl VolumeManager<'_> {
         }
 
         if !invalid.is_empty() {
+            invalid.stable_sort();
             self.report_invalid_volumes(&invalid, scope);
             MountProgress::Invalid
         } else if self.is_mounted() {
-            self.volumes.failures.clear();
+            if self.volumes.first_mounted_at.is_some_and(|at| at + OUTDATED_AFTER <= scope.now()) {
+                self.refresh_files(scope);
+            }
+            self.watch_tokens(scope);
             MountProgress::Mounted
         } else {
             MountProgress::Waiting
@@ -207,15 +223,13 @@ impl VolumeManager<'_> {
         let pod = self.pod;
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         let missing = self.missing_volumes();
-        let unmounted = missing
-            .iter()
-            .map(|index| pod.volume_name(&volumes[*index].name))
-            .collect::<Vec<_>>()
-            .join(" ");
+        let mut unmounted: Vec<_> =
+            missing.iter().map(|index| pod.volume_name(&volumes[*index].name)).collect();
+        unmounted.stable_sort();
+        let unmounted = unmounted.join(" ");
         let names = invalid.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" ");
-        let errors: Vec<_> = invalid.iter().map(|(_, error)| error.as_str()).collect();
-        let errors =
-            if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
+        let errors: SortedSet<_> = invalid.iter().map(|(_, error)| error.as_str()).collect();
+        let errors = Vec::from_iter(errors).join("; ");
 
         let message = format!(
             "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[], failed to process volumes=[{names}]: {errors}"
@@ -268,9 +282,32 @@ impl VolumeManager<'_> {
         }
     }
 
+    /// A token with a lifetime of its own is renewed by one of the periodic syncs.
+    fn watch_tokens(&mut self, scope: &mut Scope<'_, '_>) {
+        let mut volumes = self.pod.spec.volumes.iter().flatten();
+        if self.volumes.refresh_at.is_none() && volumes.any(has_expiring_token) {
+            let at = scope.now() + REFRESH_LONGEST;
+            self.volumes.refresh_at = Some(at);
+            scope.wake(self.number, at);
+        }
+    }
+
     pub(crate) fn refresh_if_due(&mut self, scope: &mut Scope<'_, '_>) {
-        if self.volumes.refresh_at.take_if(|at| *at <= scope.now()).is_some() {
+        if self.volumes.mounted.is_empty() {
+            self.volumes.refresh_at = None;
+        } else if self.volumes.refresh_at.take_if(|at| *at <= scope.now()).is_some() {
             self.refresh_now(scope);
+            self.watch_tokens(scope);
+        } else if self.is_retry_due(scope.now()) {
+            self.refresh_files(scope);
+        }
+    }
+
+    /// Any sync of the Pod, such as the one that restarts a container, brings a pending change
+    /// along. Source: `ReprocessPod` in `WaitForAttachAndMount`.
+    pub(crate) fn refresh_if_pending(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.volumes.refresh_at.is_some() {
+            self.refresh_files(scope);
         }
     }
 
@@ -283,16 +320,37 @@ impl VolumeManager<'_> {
 
     /// Rewrites the files of live volumes, and grows the file systems of the others.
     fn refresh_now(&mut self, scope: &mut Scope<'_, '_>) {
+        self.refresh_files(scope);
+
         let pod = self.pod;
-        let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
-        for (index, volume) in volumes.iter().enumerate() {
-            if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|mounted| mounted.is_live)
-            {
-                self.with_plugins(index, scope, |plugins, request, objects, machine| {
-                    plugins.refresh(request, objects, machine);
-                });
-            } else if self.volumes.mounted.contains_key(volume.name.as_str()) {
+        for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
+            if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|it| !it.is_live) {
                 self.expand_volume(index, scope);
+            }
+        }
+    }
+
+    /// Sets the live volumes up again. One that fails keeps its files, and is tried again.
+    fn refresh_files(&mut self, scope: &mut Scope<'_, '_>) {
+        let pod = self.pod;
+        for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
+            let name = volume.name.as_str();
+            let is_live = self.volumes.mounted.get(name).is_some_and(|mounted| mounted.is_live);
+            if !is_live || self.is_in_back_off(name, scope.now()) {
+                continue;
+            }
+
+            let result = self.with_plugins(index, scope, |plugins, request, objects, machine| {
+                plugins.set_up(request, objects, machine)
+            });
+            match result {
+                // Upstream does not look at the volumes of a Pod that is being deleted.
+                Err(error) if !pod.metadata.is_terminating() => {
+                    self.mount_failed(name.into(), &error, scope);
+                }
+                _ => {
+                    self.volumes.failures.remove(name);
+                }
             }
         }
     }
@@ -328,6 +386,13 @@ impl VolumeManager<'_> {
             Objects { pod: self.number, cache: &mut scope.shared.objects, ctx: scope.ctx };
         action(scope.volumes, &request, &mut objects, scope.machine)
     }
+}
+
+/// The automounted token does not count, as it lasts for a year.
+fn has_expiring_token(volume: &Volume) -> bool {
+    let sources = volume.projected.iter().flat_map(|projected| projected.sources.iter().flatten());
+    let mut tokens = sources.filter_map(|source| source.service_account_token.as_ref());
+    tokens.any(|token| token.expiration_seconds != Some(AUTOMOUNT_TTL_SECONDS))
 }
 
 /// Names of volumes that at least one container uses.

@@ -138,6 +138,9 @@ fn create_sub_path(
             let parts = path::parts("/", sub_path);
             let Some(volume) = scope.machine.volume(handle) else { return Ok(()) };
             let mut contents = volume.directory.clone();
+            if leaves_volume(&contents, &parts) {
+                return Err(Errno::NotDirectory);
+            }
             let folder = sub_directory_of(&contents);
             if contents.follow(sub_path).is_none() && contents.get(&parts).is_none() {
                 contents.put(&parts, folder)?;
@@ -157,6 +160,19 @@ fn create_sub_path(
         }
     }
     Ok(())
+}
+
+/// Whether a link on the way leads out of the volume, or nowhere. Source: `doSafeOpen`.
+fn leaves_volume(volume: &Directory, parts: &[String]) -> bool {
+    (1..=parts.len()).any(|length| match volume.get(&parts[..length]) {
+        Some(Node::Link(target)) => {
+            let steps_up = target.split('/').take_while(|part| *part == "..").count();
+            target.starts_with('/')
+                || steps_up >= length
+                || volume.follow(&parts[..length].join("/")).is_none()
+        }
+        _ => false,
+    })
 }
 
 /// The kernel gives it the group of a volume that has one by `fsGroup`.

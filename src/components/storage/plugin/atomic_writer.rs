@@ -51,6 +51,9 @@ impl ContentCache {
     }
 }
 
+/// Source: `maxFileNameLength`.
+const FILE_NAME_MAX: usize = 255;
+
 /// The symlink to the current version.
 const DATA_LINK: &str = "..data";
 
@@ -72,9 +75,8 @@ fn write(payload: Payload, now: SimTime) -> Directory {
             }
         };
         let file = File { content: Content::Bytes(bytes, 0), meta };
-        let parts: Vec<&str> = path.split('/').filter(|part| !["", "."].contains(part)).collect();
-        // A path below another file cannot be made; the API refuses such volumes.
-        version.put(&parts, Node::File(file)).unwrap_or_default();
+        // `path_error` has found the paths that cannot be made.
+        version.put(&parts_of(&path), Node::File(file)).unwrap_or_default();
     }
 
     // The visible names point through `..data`, so an update replaces only that one link.
@@ -89,6 +91,39 @@ fn write(payload: Payload, now: SimTime) -> Directory {
     put(DATA_LINK, Node::Link(stamp.as_str().into()));
     put(&stamp, Node::Directory(version));
     root
+}
+
+fn parts_of(path: &str) -> Vec<&str> {
+    path.split('/').filter(|part| !["", "."].contains(part)).collect()
+}
+
+/// Why the files cannot be written into the folder that `folder` names. The API accepts such paths.
+pub(super) fn path_error(payload: &Payload, folder: impl Fn() -> String) -> Option<String> {
+    payload.iter().find_map(|(path, _)| {
+        if path.split('/').any(|part| part.len() > FILE_NAME_MAX) {
+            return Some(format!(
+                "invalid path: filenames must be less than or equal to {FILE_NAME_MAX} characters"
+            ));
+        }
+        if &**path == "." || &**path == "./" {
+            return Some(format!("open {}: is a directory", folder()));
+        }
+
+        let mut above = path.match_indices('/').map(|(at, _)| &path[..at]);
+        let file = above.find(|above| payload.contains_key(*above))?;
+        Some(format!("mkdir {}/{file}: not a directory", folder()))
+    })
+}
+
+/// Keeps the tokens that a volume has already, unless they are due for renewal.
+pub(crate) fn keep_fresh_tokens(payload: &mut Payload, volume: &Directory) {
+    for (path, (data, _)) in payload.iter_mut() {
+        if let FileData::Token(token) = data
+            && let Some(Node::File(file)) = volume.follow(path)
+        {
+            token.keep_if_fresh(&String::from_utf8_lossy(&file.bytes()));
+        }
+    }
 }
 
 /// The folder of the version that is written at `now`.

@@ -3,6 +3,7 @@
 //! Models `pkg/volume/hostpath/host_path.go`. **Not modelled:** sockets and devices; they are never
 //! found.
 
+use podlab_machine::fs::tree::without_links;
 use podlab_machine::fs::{Directory, File, Node, path};
 use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError};
 
@@ -16,15 +17,17 @@ pub fn set_up(
     type_: Option<&str>,
     machine: &mut Machine,
 ) -> Result<MountedVolume, VolumeError> {
-    check(path, type_.unwrap_or_default(), machine.host_files_mut()).map_err(|expected| {
+    let target = resolved(path, machine.host_files());
+    check(&target, type_.unwrap_or_default(), machine.host_files_mut()).map_err(|expected| {
         let is_missing = machine.host_files().follow(path).is_none();
         let text = match type_ {
             Some("FileOrCreate") if is_missing => format!("open {path}: no such file or directory"),
+            Some("DirectoryOrCreate") if is_missing => format!("mkdir {path}: not a directory"),
             _ => format!("hostPath type check failed: {path} is not {expected}"),
         };
         VolumeError::Operation("MountVolume.SetUp", volume.to_owned(), text)
     })?;
-    let source = MountSource::HostPath(path.to_owned());
+    let source = MountSource::HostPath(target);
     Ok(MountedVolume {
         source,
         read_only: false,
@@ -32,6 +35,14 @@ pub fn set_up(
         device: None,
         cleanup: VolumeCleanup::Nothing,
     })
+}
+
+/// The path that is mounted: the kernel follows the links in it on the node.
+pub(super) fn resolved(path: &str, files: &Directory) -> String {
+    match without_links(files, path) {
+        Some(parts) if parts != path::parts("/", path) => format!("/{}", parts.join("/")),
+        _ => path.to_owned(),
+    }
 }
 
 fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static str> {
@@ -46,7 +57,12 @@ fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static 
 
     match (type_, files.follow(path).or(files.get(&parts))) {
         // Without a type nothing is checked, and the runtime creates a missing path as a directory.
-        ("" | "DirectoryOrCreate", None) => {
+        // It is also the runtime that reports a path which cannot be created.
+        ("", None) => {
+            files.put(&parts, Node::Directory(Directory::with_mode(0o755))).ok();
+            Ok(())
+        }
+        ("DirectoryOrCreate", None) => {
             let created = files.put(&parts, Node::Directory(Directory::with_mode(0o755)));
             created.map(|_| ()).map_err(|_| "a directory")
         }

@@ -79,6 +79,10 @@ pub fn build(
         Ok(())
     };
 
+    let result = result.and_then(|()| {
+        let error = atomic_writer::path_error(&payload.payload, || version_folder(request));
+        error.map_or(Ok(()), |text| Err(PayloadError::Invalid(text)))
+    });
     match result {
         Ok(()) => Ok(payload.payload),
         Err(PayloadError::Wait) => Err(VolumeError::Wait),
@@ -107,22 +111,28 @@ pub(crate) fn check_room(
             FileData::Token(_) => 1,
         };
         if pages > limit.div_ceil(PAGE_SIZE) {
-            let name = &request.volume.name;
-            let plugin = match request.volume {
-                volume if volume.secret.is_some() => "secret",
-                volume if volume.projected.is_some() => "projected",
-                _ => "downward-api",
-            };
-            let text = format!(
-                "write /var/lib/kubelet/pods/{}/volumes/kubernetes.io~{plugin}/{name}/{}/{path}: \
-                 no space left on device",
-                request.pod.metadata.uid(),
-                atomic_writer::version_name(request.now)
-            );
-            return Err(VolumeError::Operation("MountVolume.SetUp", name.clone(), text));
+            let text = format!("write {}/{path}: no space left on device", version_folder(request));
+            let name = request.volume.name.clone();
+            return Err(VolumeError::Operation("MountVolume.SetUp", name, text));
         }
     }
     Ok(())
+}
+
+/// Where a real kubelet writes the files, as its errors name it.
+fn version_folder(request: &VolumeRequest<'_>) -> String {
+    let plugin = match request.volume {
+        volume if volume.config_map.is_some() => "configmap",
+        volume if volume.secret.is_some() => "secret",
+        volume if volume.projected.is_some() => "projected",
+        _ => "downward-api",
+    };
+    format!(
+        "/var/lib/kubelet/pods/{}/volumes/kubernetes.io~{plugin}/{}/{}",
+        request.pod.metadata.uid(),
+        request.volume.name,
+        atomic_writer::version_name(request.now)
+    )
 }
 
 struct PayloadBuilder<'a> {

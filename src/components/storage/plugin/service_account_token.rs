@@ -1,7 +1,7 @@
 //! The token of a service account, projected into a Pod.
 //!
-//! **Simplified:** it is signed on the node instead of by a TokenRequest, lacks the UID of its
-//! account, and is renewed only when its volume is refreshed for another reason.
+//! **Simplified:** it is signed on the node instead of by a TokenRequest, and lacks the UID of
+//! its account. The automounted one is renewed only when its volume is refreshed for another reason.
 
 use std::sync::Arc;
 
@@ -15,6 +15,8 @@ use podlab_model::{Meta, time};
 
 /// The issuer and default audience. Source: kubeadm's `--service-account-issuer`.
 const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
+/// Source: `maxTTL` in `pkg/kubelet/token`.
+const RENEWAL_LATEST_SECONDS: i64 = 24 * 3_600;
 
 /// JWT claims.
 #[derive(Serialize)]
@@ -89,6 +91,17 @@ impl Token {
 
         let first = users.next()??;
         u32::try_from(first).ok().filter(|_| users.all(|user| user == Some(first)))
+    }
+
+    /// Becomes the token `before`, unless 80 % of its lifetime are over. Source: `requiresRefresh`.
+    pub(super) fn keep_if_fresh(&mut self, before: &str) {
+        let lifetime = self.source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
+        let renewal = (lifetime - lifetime / 5).min(RENEWAL_LATEST_SECONDS);
+        if let Some(issued) = self.key.verify(before).and_then(|claims| claims["iat"].as_i64())
+            && self.issued - issued < renewal
+        {
+            self.issued = issued;
+        }
     }
 
     #[must_use]
