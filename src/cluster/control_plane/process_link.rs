@@ -348,7 +348,7 @@ impl Cluster {
     pub(crate) fn sync_components_with_manifests(&mut self, node: NodeIndex) {
         let Some(host) = self.control_plane_of(node) else { return };
         for component in COMPONENTS {
-            let text = self.nodes[node].read_manifest(&manifest_file(component)).map(Arc::from);
+            let text = self.nodes[node].read_manifest(component).map(Arc::from);
             match self.control_plane[host].static_pods.apply(component, text) {
                 ManifestChange::None => continue,
                 ManifestChange::Added => {}

@@ -4,11 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
+use podlab_host::manifests::manifest_file;
 use podlab_host::node::{NodeMut, NodeRef};
+use podlab_kubelet::static_pods::manifests;
 use podlab_kubelet::{Kubelet, KubeletConfig, StreamId};
 use podlab_machine::cri::SocketId;
-use podlab_machine::fs::path;
+use podlab_machine::fs::{Node, path};
 use podlab_machine::{ContainerId, Machine};
+use podlab_model::Meta;
 use podlab_network::Plugin;
 
 use crate::actor::ActorId;
@@ -71,9 +74,29 @@ impl ClusterNode {
         self.view_mut().write_file(file, text, now);
     }
 
-    /// The manifest that has the name of this file in the kubelet's `staticPodPath`.
-    pub(crate) fn read_manifest(&self, file: &str) -> Option<String> {
+    /// The manifest of a component in the kubelet's `staticPodPath`. As for the kubelet, the last
+    /// file with its Pod counts, so a backup in that folder hides the original.
+    pub(crate) fn read_manifest(&self, component: ComponentName) -> Option<String> {
         let folder = Some(&*self.config.static_pod_path).filter(|folder| !folder.is_empty())?;
-        self.read_file(&path::absolute(folder, path::base_name(file)))
+        let Node::Directory(files) = self.machine.host_files().follow(folder)? else { return None };
+        let usual = COMPONENTS.map(manifest_file);
+        let own = manifest_file(component);
+
+        let mut found = None;
+        for (name, _) in files.iter().filter(|(name, _)| !name.starts_with('.')) {
+            let read = || self.read_file(&path::absolute(folder, name));
+            if **name == *path::base_name(&own) {
+                found = read().or(found);
+            } else if usual.iter().all(|file| **name != *path::base_name(file)) {
+                found = read().filter(|text| is_manifest_of(component, text)).or(found);
+            }
+        }
+        found
     }
+}
+
+fn is_manifest_of(component: ComponentName, text: &str) -> bool {
+    manifests::read("", text.as_bytes()).is_ok_and(|pod| {
+        pod.metadata.name() == component.as_str() && pod.metadata.namespace() == "kube-system"
+    })
 }

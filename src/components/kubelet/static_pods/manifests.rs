@@ -60,7 +60,10 @@ impl Kubelet {
         self.manifests.has_changed |= source != self.manifests.source;
         self.manifests.source = source;
         let manifests = self.read_manifests(ctx);
-        self.set_static_pods(&manifests, host, ctx);
+        let scope = scope(&mut self.shared, host, ctx);
+        let pods = manifests.iter().map(|(path, pod)| static_pods::from_file(path, pod, &scope));
+        let pods = pods.collect();
+        self.run_static_pods(pods, host, ctx);
     }
 
     /// Removes the static Pods whose manifests went while no kubelet ran. Source:
@@ -98,7 +101,8 @@ impl Kubelet {
         std::mem::take(&mut self.manifests.has_changed)
     }
 
-    fn read_manifests(&mut self, ctx: &mut Ctx<'_>) -> Vec<Arc<Pod>> {
+    /// The paths of the manifests, and their Pods.
+    fn read_manifests(&mut self, ctx: &mut Ctx<'_>) -> Vec<(String, Arc<Pod>)> {
         let root = &*self.shared.config.static_pod_path;
         let mut errors = Vec::new();
         let mut paths = Vec::new();
@@ -130,7 +134,7 @@ impl Kubelet {
 
             let bytes = content::whole(&path, file).map_err(|refusal| refusal.to_string());
             match bytes.and_then(|bytes| read(&path, &bytes)) {
-                Ok(pod) => pods.push(pod),
+                Ok(pod) => pods.push((path, pod)),
                 Err(why) => {
                     let text =
                         format!("\"Could not process manifest file\" err={why:?} path={path:?}");
@@ -152,10 +156,18 @@ impl Kubelet {
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
-        let wanted: Vec<Arc<Pod>> = {
-            let scope = scope(&mut self.shared, host, ctx);
-            manifests.iter().map(|manifest| static_pods::from_manifest(manifest, &scope)).collect()
-        };
+        let scope = scope(&mut self.shared, host, ctx);
+        let pods = manifests.iter().map(|pod| static_pods::from_manifest(pod, &scope)).collect();
+        self.run_static_pods(pods, host, ctx);
+    }
+
+    fn run_static_pods(&mut self, pods: Vec<Arc<Pod>>, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        // Of two files with the same Pod, such as a manifest and its backup, the later one counts.
+        let mut wanted: Vec<Arc<Pod>> = Vec::new();
+        for pod in pods {
+            wanted.retain(|earlier| !has_same_name(earlier, &pod));
+            wanted.push(pod);
+        }
 
         // The old Pod of a changed manifest ends like that of a deleted one.
         let mut gone = Vec::new();
@@ -251,9 +263,12 @@ fn is_live_static_pod(worker: &PodWorker) -> bool {
 
 /// Whether this is the worker of a static Pod with the name of `pod`.
 fn is_static_pod_named(worker: &PodWorker, pod: &Pod) -> bool {
-    matches!(worker.source, Source::File { .. })
-        && worker.pod.metadata.name() == pod.metadata.name()
-        && worker.pod.metadata.namespace() == pod.metadata.namespace()
+    matches!(worker.source, Source::File { .. }) && has_same_name(&worker.pod, pod)
+}
+
+fn has_same_name(one: &Pod, two: &Pod) -> bool {
+    one.metadata.name() == two.metadata.name()
+        && one.metadata.namespace() == two.metadata.namespace()
 }
 
 /// Parses a manifest.

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use podlab_client::{Body, DeleteOptions, Outcome, Verb};
 use podlab_engine::{SimDuration, fnv};
-use podlab_model::core::Toleration;
+use podlab_model::core::{Container, PodStatus, Toleration};
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Object, Pod, time, well_known};
 
@@ -30,14 +30,26 @@ const RETRY: SimDuration = SimDuration::from_secs(10);
 /// The Pod of a manifest as it runs: with the name of the node as a suffix, and a hash as its UID.
 #[must_use]
 pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
+    from_file("", manifest, scope)
+}
+
+/// Like [`from_manifest`], for the manifest at `path`.
+fn from_file(path: &str, manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     let node = scope.node_name();
     let mut pod = manifest.clone();
     let name = pod.metadata.name().to_owned();
     let namespace = Some(pod.metadata.namespace())
         .filter(|namespace| !namespace.is_empty())
         .unwrap_or("default");
-    // The hash covers the spec, so a changed manifest is a new Pod.
-    let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
+    // A manifest that is changed or renamed is a new Pod, unless it has a UID of its own.
+    let hash = match pod.metadata.uid() {
+        "" => {
+            let meta = pod.metadata.expanded();
+            let content = (&meta.labels, &meta.annotations, &pod.spec);
+            hash(&format!("{node}/{path}/{namespace}/{name}/{content:?}"))
+        }
+        own => own.to_owned(),
+    };
     pod.metadata.make_mut().namespace = Some(namespace.to_owned());
     pod.metadata.make_mut().name = Some(format!("{name}-{node}"));
     pod.metadata.make_mut().uid = Some(hash.clone());
@@ -48,7 +60,12 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     annotations.insert(SOURCE_ANNOTATION.to_owned(), "file".to_owned());
 
     pod.set_node_name(&*node);
+    *pod.status_mut() = PodStatus::default();
     let spec = pod.spec_mut();
+    for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
+        request_limits(container);
+    }
+
     // A static Pod tolerates every `NoExecute` taint, so that it is not evicted from its node.
     let always = Toleration {
         operator: Some("Exists".to_owned()),
@@ -65,7 +82,17 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     Arc::new(pod)
 }
 
-/// Whether two results of [`from_manifest`] come from the same manifest. The UID covers only the spec.
+/// A resource with a limit and no request gets the limit as its request. Source: `SetDefaults_Pod`.
+fn request_limits(container: &mut Container) {
+    let Some(resources) = &mut container.resources else { return };
+    for (name, limit) in resources.limits.iter().flatten() {
+        let requests = resources.requests.get_or_insert_default();
+        requests.entry(name.clone()).or_insert_with(|| limit.clone());
+    }
+}
+
+/// Whether two results of [`from_manifest`] come from the same manifest. A UID that is written in
+/// it does not tell.
 fn is_same_manifest(one: &Pod, two: &Pod) -> bool {
     let annotations = |pod: &Pod| {
         let mut annotations = pod.metadata.common().annotations.clone()?;
@@ -73,6 +100,7 @@ fn is_same_manifest(one: &Pod, two: &Pod) -> bool {
         Some(annotations)
     };
     one.metadata.uid() == two.metadata.uid()
+        && one.spec == two.spec
         && one.metadata.has_same_labels(&two.metadata)
         && annotations(one) == annotations(two)
 }

@@ -2,7 +2,7 @@
 //!
 //! Source: `HasAPIObjectReference` in `pkg/api/pod/util.go`.
 
-use podlab_model::core::{PodSpec, Volume};
+use podlab_model::core::{PodSpec, Volume, VolumeProjection};
 
 /// The resource of the first reference, as the kubelet's error names it.
 pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
@@ -19,10 +19,10 @@ pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
     };
 
     let has_account = spec.service_account_name.as_ref().is_some_and(|name| !name.is_empty());
-    let has_secret = spec.image_pull_secrets.as_ref().is_some_and(|names| !names.is_empty())
+    let has_secret = spec.image_pull_secrets.iter().flatten().any(|secret| !secret.name.is_empty())
         || whole().any(|source| source.secret_ref.is_some())
         || single().any(|source| source.secret_key_ref.is_some())
-        || volumes().any(|volume| volume.secret.is_some())
+        || volumes().any(names_secret)
         || projections().any(|source| source.secret.is_some());
     let has_config_map = whole().any(|source| source.config_map_ref.is_some())
         || single().any(|source| source.config_map_key_ref.is_some())
@@ -30,7 +30,7 @@ pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
         || projections().any(|source| source.config_map.is_some());
     let has_claim = spec.resource_claims.as_ref().is_some_and(|claims| !claims.is_empty());
 
-    let found = first_present([
+    let found = first_present(&[
         (has_account, "serviceaccounts"),
         (has_secret, "secrets"),
         (has_config_map, "configmaps"),
@@ -39,17 +39,40 @@ pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
     found.or_else(|| volumes().find_map(of_volume))
 }
 
+fn names_secret(volume: &Volume) -> bool {
+    let references = [
+        volume.cephfs.as_ref().map(|source| &source.secret_ref),
+        volume.cinder.as_ref().map(|source| &source.secret_ref),
+        volume.csi.as_ref().map(|source| &source.node_publish_secret_ref),
+        volume.flex_volume.as_ref().map(|source| &source.secret_ref),
+        volume.iscsi.as_ref().map(|source| &source.secret_ref),
+        volume.rbd.as_ref().map(|source| &source.secret_ref),
+        volume.storageos.as_ref().map(|source| &source.secret_ref),
+    ];
+    references.into_iter().flatten().any(Option::is_some)
+        || volume.secret.is_some()
+        || volume.azure_file.is_some()
+        || volume.scale_io.is_some()
+}
+
 fn of_volume(volume: &Volume) -> Option<&'static str> {
-    let mut projections = volume.projected.iter().flat_map(|it| it.sources.iter().flatten());
-    let has_token = projections.any(|source| source.service_account_token.is_some());
-    first_present([
+    let found = first_present(&[
         (volume.csi.is_some(), "csidrivers (via CSI volumes)"),
+        (volume.glusterfs.is_some(), "endpoints (via glusterFS volumes)"),
         (volume.persistent_volume_claim.is_some(), "persistentvolumeclaims"),
         (volume.ephemeral.is_some(), "persistentvolumeclaims (via ephemeral volumes)"),
-        (has_token, "serviceaccounts (via projected volumes)"),
+    ]);
+    found.or_else(|| volume.projected.as_ref()?.sources.as_ref()?.iter().find_map(of_projection))
+}
+
+fn of_projection(source: &VolumeProjection) -> Option<&'static str> {
+    first_present(&[
+        (source.service_account_token.is_some(), "serviceaccounts (via projected volumes)"),
+        (source.cluster_trust_bundle.is_some(), "clustertrustbundles"),
+        (source.pod_certificate.is_some(), "podcertificates"),
     ])
 }
 
-fn first_present(references: [(bool, &'static str); 4]) -> Option<&'static str> {
-    references.into_iter().find_map(|(is_present, resource)| is_present.then_some(resource))
+fn first_present(references: &[(bool, &'static str)]) -> Option<&'static str> {
+    references.iter().find_map(|(is_present, resource)| is_present.then_some(*resource))
 }
