@@ -8,7 +8,7 @@ use std::sync::Arc;
 use base64::Engine as _;
 use base64::alphabet::STANDARD;
 use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use podlab_machine::fs::Directory;
 use podlab_machine::{Credentials, Lookup};
@@ -42,12 +42,8 @@ pub fn credentials(
     let mut found = Vec::new();
     for name in names(pod) {
         if let Lookup::Found(object) = lookup(number, pod, name, scope) {
-            found.extend(
-                object
-                    .get::<Secret>()
-                    .into_iter()
-                    .flat_map(|secret| parse(&entries_in_secret(secret))),
-            );
+            // `decoding_error` reports a Secret that cannot be decoded.
+            found.extend(object.get::<Secret>().and_then(|it| in_secret(it).ok()).unwrap_or_default());
         }
     }
 
@@ -55,8 +51,8 @@ pub fn credentials(
     (found, missing(number, pod, scope))
 }
 
-/// The error of the first `auth` in the Pod's pull secrets that cannot be decoded. It prevents
-/// every pull, whichever registry the entry is for.
+/// The error of the first of the Pod's pull secrets that cannot be decoded. It prevents every
+/// pull, whichever registry the Secret is for.
 pub(crate) fn decoding_error(
     number: PodNumber,
     pod: &Pod,
@@ -64,8 +60,7 @@ pub(crate) fn decoding_error(
 ) -> Option<String> {
     names(pod).find_map(|name| {
         let Lookup::Found(object) = lookup(number, pod, name, scope) else { return None };
-        let entries = entries_in_secret(object.get::<Secret>()?);
-        entries.values().find_map(|entry| decode_auth(auth_of(entry)?).err())
+        in_secret(object.get::<Secret>()?).err()
     })
 }
 
@@ -92,57 +87,93 @@ fn lookup(number: PodNumber, pod: &Pod, name: &str, scope: &mut Scope<'_, '_>) -
 }
 
 /// A Secret of another type is ignored without a word, even if it has the right key.
-fn entries_in_secret(secret: &Secret) -> Map<String, Value> {
+fn in_secret(secret: &Secret) -> Result<Vec<Credentials>, String> {
+    let json = |key| serde_json::from_slice(&secret.data.as_ref()?.get(key)?.0).ok();
     match secret.type_.as_deref() {
         Some("kubernetes.io/dockerconfigjson") => {
-            entries(json_in_secret(secret, ".dockerconfigjson"), None)
+            in_config_json(&json(".dockerconfigjson").unwrap_or_default())
         }
-        Some("kubernetes.io/dockercfg") => entries(None, json_in_secret(secret, ".dockercfg")),
-        _ => Map::new(),
+        Some("kubernetes.io/dockercfg") => in_dockercfg(&json(".dockercfg").unwrap_or_default()),
+        _ => Ok(Vec::new()),
     }
 }
 
-/// `None` if the key is missing or holds no JSON.
-fn json_in_secret(secret: &Secret, key: &str) -> Option<Value> {
-    serde_json::from_slice(&secret.data.as_ref()?.get(key)?.0).ok()
-}
-
+/// The first file that can be decoded counts.
 fn read_from_node(files: &Directory) -> Vec<Credentials> {
-    parse(&entries(first_json(files, &CONFIG_JSON_FILES), first_json(files, &DOCKERCFG_FILES)))
+    let json = |path: &str| serde_json::from_str::<Value>(&files.text(path)?).ok();
+    let found = CONFIG_JSON_FILES.iter().find_map(|path| in_config_json(&json(path)?).ok());
+    found
+        .or_else(|| DOCKERCFG_FILES.iter().find_map(|path| in_dockercfg(&json(path)?).ok()))
+        .unwrap_or_default()
 }
 
-/// The first of these files that exists and holds JSON.
-fn first_json(files: &Directory, paths: &[&str]) -> Option<Value> {
-    paths.iter().find_map(|path| serde_json::from_str(&files.text(path)?).ok())
+/// `config.json` has its entries under `auths`.
+fn in_config_json(config: &Value) -> Result<Vec<Credentials>, String> {
+    expect_object(config, "value of type credentialprovider.DockerConfigJSON")?;
+    let entries = field(config, "auths");
+    let place = "struct field DockerConfigJSON.auths of type credentialprovider.DockerConfig";
+    expect_object(entries, place)?;
+    in_dockercfg(entries)
 }
 
-/// `config.json` has its entries under `auths`; the older `.dockercfg` has them at the top.
-fn entries(config_json: Option<Value>, dockercfg: Option<Value>) -> Map<String, Value> {
-    let entries = config_json.and_then(|mut value| value.get_mut("auths").map(Value::take));
-    let Some(Value::Object(entries)) = entries.or(dockercfg) else { return Map::new() };
-    entries
+/// The older `.dockercfg` has its entries at the top.
+fn in_dockercfg(entries: &Value) -> Result<Vec<Credentials>, String> {
+    expect_object(entries, "value of type credentialprovider.DockerConfig")?;
+    let entries = entries.as_object().into_iter().flatten();
+    let all: Result<Vec<_>, _> =
+        entries.map(|(registry, entry)| credential(registry, entry)).collect();
+    // Docker writes empty entries when a helper keeps the password.
+    Ok(all?.into_iter().filter(|one| !one.username.is_empty()).collect())
 }
 
-fn parse(entries: &Map<String, Value>) -> Vec<Credentials> {
-    entries.iter().filter_map(|(registry, entry)| credential(registry, entry)).collect()
+/// Go finds a field in any case.
+fn field<'a>(object: &'a Value, name: &str) -> &'a Value {
+    let mut fields = object.as_object().into_iter().flatten();
+    fields.find(|(key, _)| key.eq_ignore_ascii_case(name)).map_or(&Value::Null, |(_, value)| value)
 }
 
-fn auth_of(entry: &Value) -> Option<&str> {
-    entry["auth"].as_str().filter(|auth| !auth.is_empty())
+fn expect_object(value: &Value, place: &str) -> Result<(), String> {
+    if value.is_object() || value.is_null() { Ok(()) } else { Err(type_error(value, place)) }
 }
 
-fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
+fn text_field<'a>(entry: &'a Value, name: &str) -> Result<&'a str, String> {
+    match field(entry, name) {
+        Value::Null => Ok(""),
+        Value::String(text) => Ok(text),
+        other => {
+            let place = format!("struct field dockerConfigEntryWithAuth.{name} of type string");
+            Err(type_error(other, &place))
+        }
+    }
+}
+
+fn type_error(value: &Value, place: &str) -> String {
+    let found = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "bool",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(_) => "array",
+        Value::Object(_) => "object",
+    };
+    format!("json: cannot unmarshal {found} into Go {place}")
+}
+
+fn credential(registry: &str, entry: &Value) -> Result<Credentials, String> {
+    expect_object(entry, "value of type credentialprovider.dockerConfigEntryWithAuth")?;
+    let given = (text_field(entry, "username")?, text_field(entry, "password")?);
+    text_field(entry, "email")?;
     // `auth` takes precedence over the two fields.
-    let (username, password) = match auth_of(entry) {
-        Some(auth) => decode_auth(auth).ok()?,
-        None => (entry["username"].as_str()?.to_owned(), entry["password"].as_str()?.to_owned()),
+    let (username, password) = match text_field(entry, "auth")? {
+        "" => (given.0.to_owned(), given.1.to_owned()),
+        auth => decode_auth(auth)?,
     };
 
     let host = registry.trim_start_matches("https://").trim_start_matches("http://");
     let host = host.split('/').next().unwrap_or_default();
     // `index.docker.io` is an old name of Docker Hub.
     let host = if host == "index.docker.io" { "docker.io" } else { host };
-    Some(Credentials {
+    Ok(Credentials {
         registry: host.into(),
         username: username.into(),
         password: password.into(),

@@ -19,6 +19,8 @@ use crate::shared::Scope;
 
 const OS: &str = "kubernetes.io/os";
 const ARCH: &str = "kubernetes.io/arch";
+/// The annotation that leaves attaching to the controller.
+pub(super) const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
 
 /// Of the labels of `--node-labels`, only these reach a Node that exists.
 const KEPT_AT_START: [&str; 11] = [
@@ -68,11 +70,15 @@ pub(crate) fn restore(node: &Node, is_first_sight: bool, scope: &mut Scope<'_, '
             labels.insert((*key).to_owned(), value.into());
         }
     }
-    if labels.is_empty() {
+    let lacks_annotation = is_first_sight && node.metadata.annotation(MANAGED_ATTACH) != Some("true");
+    if labels.is_empty() && !lacks_annotation {
         return;
     }
 
-    let patch = json!({"metadata": {"labels": labels}});
+    let mut patch = json!({"metadata": {"labels": labels}});
+    if lacks_annotation {
+        patch["metadata"]["annotations"] = json!({MANAGED_ATTACH: "true"});
+    }
     let request = scope.ctx.request(Verb::Patch, Kind::Node, "").named(scope.node_name());
     scope.ctx.send_and_forget(request.body(Body::Patch(PatchType::Merge, patch)));
 }

@@ -17,8 +17,8 @@ pub(crate) fn with_extended<'a>(
     let mut all = Cow::Borrowed(own);
     let capacity = scope.node().and_then(|node| node.status.as_ref()?.capacity.as_ref());
     for (name, amount) in capacity.into_iter().flatten() {
-        // Only extended resources have a domain in their name.
-        if name.contains('/') && !own.contains_key(name) {
+        // The kubelet keeps any name that it does not know, even one without a domain.
+        if !own.contains_key(name) {
             all.to_mut().insert(name.clone(), amount.0.clone());
         }
     }

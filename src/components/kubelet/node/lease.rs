@@ -86,7 +86,7 @@ impl NodeLease {
         }
 
         let spec = lease.spec.get_or_insert_with(LeaseSpec::default);
-        spec.holder_identity = Some(node.to_string());
+        spec.holder_identity.get_or_insert_with(|| node.to_string());
         spec.lease_duration_seconds =
             i32::try_from(scope.shared.config.limits.lease.as_secs()).ok();
         spec.renew_time = Some(time::micro_time(scope.ctx.now));
@@ -114,6 +114,10 @@ impl NodeLease {
                     let request = scope.ctx.request_with(Verb::Create, lease);
                     self.send(request, scope);
                 }
+            }
+            Err(status) if status.is(Reason::Conflict) && scope.node().is_some() => {
+                self.latest = None;
+                self.renew(scope);
             }
             Err(status) if status.is(Reason::Conflict) || status.is(Reason::NotFound) => {
                 // The next period reads the Lease again.

@@ -3,7 +3,7 @@
 use podlab_engine::Sort;
 use podlab_engine::fnv;
 use podlab_machine::Machine;
-use podlab_model::core::{ContainerImage, NodeSystemInfo};
+use podlab_model::core::{ContainerImage, NodeSwapStatus, NodeSystemInfo};
 
 use crate::config::KubeletConfig;
 
@@ -23,11 +23,12 @@ pub(crate) fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
     Some(all).filter(|all| !all.is_empty())
 }
 
-pub(crate) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
+pub(crate) fn info(config: &KubeletConfig, machine: &Machine) -> NodeSystemInfo {
+    let swap = i64::try_from(machine.kernel_settings().swap_bytes()).ok().filter(|size| *size > 0);
     let node = &config.node;
     NodeSystemInfo {
         architecture: config.info.architecture.clone(),
-        boot_id: boot_id(node, boots),
+        boot_id: boot_id(node, machine.boots()),
         container_runtime_version: config.info.runtime.clone(),
         kernel_version: config.info.kernel.clone(),
         kube_proxy_version: String::new(),
@@ -35,7 +36,7 @@ pub(crate) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
         machine_id: format!("{:016x}{:016x}", hash(node, 3), hash(node, 4)),
         operating_system: "linux".to_owned(),
         os_image: config.info.os_image.clone(),
-        swap: None,
+        swap: swap.map(|size| NodeSwapStatus { capacity: Some(size) }),
         system_uuid: uuid(node, 5),
     }
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::core::{
-    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
+    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeFeatures, NodeSpec, NodeStatus,
 };
 use podlab_model::metav1::{Time, WireQuantity};
 use podlab_model::node::NodeExt;
@@ -16,7 +16,7 @@ use podlab_model::{Kind, Object, time};
 
 use crate::log;
 use crate::node::conditions::{self, ObservedCondition};
-use crate::node::default_labels;
+use crate::node::default_labels::{self, MANAGED_ATTACH};
 use crate::node::extended_resources::with_extended;
 use crate::node::machine_info::{images, info};
 use crate::shared::{Call, Scope, Shared, purpose};
@@ -28,7 +28,13 @@ const REGISTER_RETRY: SimDuration = SimDuration::from_secs(1);
 const KUBELET_PORT: i32 = 10250;
 /// Features that the scheduler must know about. Source: `component-helpers/nodedeclaredfeatures`.
 const FEATURES: [&str; 1] = ["RestartAllContainersOnContainerExits"];
-const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
+/// How soon the kubelet undoes another's change of its status. Source: `nodeStatusUpdateFrequency`.
+const CORRECTION_DELAY: SimDuration = SimDuration::from_secs(10);
+
+// The numbers of the timers.
+const REGULAR_REPORT: u64 = 0;
+const REGISTRATION: u64 = 1;
+const CORRECTION: u64 = 2;
 
 /// Registers the Node and reports its status.
 #[derive(Clone, Debug, Default)]
@@ -39,6 +45,8 @@ pub struct NodeStatusReporter {
     reported: Option<Arc<Node>>,
     /// Report the status even if nothing has changed.
     must_report: bool,
+    /// The timer `CORRECTION` is running.
+    is_correction_pending: bool,
     /// Whether the Node was cordoned when it was last seen.
     is_unschedulable: bool,
     /// The number of images at the last check.
@@ -70,7 +78,7 @@ impl NodeStatusReporter {
         // report, and the timer only repeats it. Each node has a different moment.
         let period = scope.shared.config.limits.status_report;
         let first = scope.ctx.random.between(period / 2, period);
-        scope.ctx.timer(first, Timer::new(purpose::NODE_STATUS, 0));
+        scope.ctx.timer(first, Timer::new(purpose::NODE_STATUS, REGULAR_REPORT));
     }
 
     fn register(&mut self, scope: &mut Scope<'_, '_>) {
@@ -117,7 +125,7 @@ impl NodeStatusReporter {
                 }
             }
             Err(_) if !self.is_registered => {
-                scope.ctx.timer(REGISTER_RETRY, Timer::new(purpose::NODE_STATUS, 1));
+                scope.ctx.timer(REGISTER_RETRY, Timer::new(purpose::NODE_STATUS, REGISTRATION));
             }
             // The next check tries again. A deleted Node is created again only when the kubelet
             // restarts.
@@ -125,11 +133,18 @@ impl NodeStatusReporter {
         }
     }
 
-    /// `number` is 0 for the regular report and 1 for another attempt to register.
+    /// `number` is 0 for the regular report, 1 for another attempt to register, and 2 for the
+    /// correction of a status that somebody else has changed.
     pub fn on_timer(&mut self, number: u64, scope: &mut Scope<'_, '_>) {
-        if number == 0 {
+        if number == CORRECTION {
+            self.is_correction_pending = false;
+            let Some(node) = scope.node().filter(|node| self.is_overwritten(node)) else { return };
+            self.reported = Some(Arc::clone(node));
+            self.must_report = true;
+        }
+        if number == REGULAR_REPORT {
             let period = scope.shared.config.limits.status_report;
-            scope.ctx.timer(period, Timer::new(purpose::NODE_STATUS, 0));
+            scope.ctx.timer(period, Timer::new(purpose::NODE_STATUS, REGULAR_REPORT));
             self.must_report = true;
         }
         if self.is_registered {
@@ -303,7 +318,8 @@ impl NodeStatusReporter {
                 kubelet_endpoint: Some(DaemonEndpoint { port: KUBELET_PORT }),
             }),
             images: images(scope.machine),
-            node_info: Some(info(config, scope.machine.boots())),
+            node_info: Some(info(config, scope.machine)),
+            features: Some(NodeFeatures { supplemental_groups_policy: Some(true) }),
             declared_features: Some(FEATURES.map(str::to_owned).into()),
             volumes_in_use: Some(self.volumes_in_use.clone()).filter(|all| !all.is_empty()),
             ..NodeStatus::default()
@@ -361,6 +377,23 @@ impl NodeStatusReporter {
             self.reported = None;
         }
         self.report(scope);
+
+        // The informer may just lag behind the last report, which shows by then.
+        if !self.is_request_pending && !self.is_correction_pending && self.is_overwritten(node) {
+            self.is_correction_pending = true;
+            scope.ctx.timer(CORRECTION_DELAY, Timer::new(purpose::NODE_STATUS, CORRECTION));
+        }
+    }
+
+    /// Whether the Node differs from the last report in what the kubelet owns.
+    fn is_overwritten(&self, node: &Node) -> bool {
+        let (Some(own), Some(seen)) = (self.reported_status(), &node.status) else { return false };
+        let mut types = own.conditions.iter().flatten().map(|condition| &condition.type_);
+        types.any(|it| condition_status(Some(own), it) != condition_status(Some(seen), it))
+            || own.capacity != seen.capacity
+            || own.allocatable != seen.allocatable
+            || own.addresses != seen.addresses
+            || own.node_info != seen.node_info
     }
 }
 

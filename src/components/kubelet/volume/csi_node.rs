@@ -20,6 +20,8 @@ use crate::shared::{Call, Scope, purpose};
 
 /// Source: `loopSleepDuration` of the plugin manager.
 const RETRY: SimDuration = SimDuration::from_secs(1);
+/// The annotation of the Node with its ID for each driver.
+const NODE_IDS: &str = "csi.volume.kubernetes.io/nodeid";
 
 #[derive(Clone, Debug, Default)]
 pub struct CsiNodeReporter {
@@ -58,7 +60,10 @@ impl CsiNodeReporter {
         // Volumes of a driver are pinned to a zone by its own topology label.
         let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());
         let labels: SortedMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
-        let label = merge_patch(Kind::Node, json!({"metadata": {"labels": labels}}), scope);
+        let ids: SortedMap<_, _> = drivers.iter().map(|one| (&one.name, &one.node_id)).collect();
+        let ids = (!ids.is_empty()).then(|| json!(ids).to_string());
+        let metadata = json!({"labels": labels, "annotations": {NODE_IDS: ids}});
+        let label = merge_patch(Kind::Node, json!({"metadata": metadata}), scope);
         let write = if self.exists {
             merge_patch(Kind::CSINode, json!({"spec": {"drivers": drivers}}), scope)
         } else {
