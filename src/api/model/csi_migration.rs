@@ -20,6 +20,11 @@ pub fn driver_of(provisioner: &str) -> &str {
     match provisioner {
         "kubernetes.io/gce-pd" => GCE_PD_DRIVER,
         "kubernetes.io/aws-ebs" => AWS_EBS_DRIVER,
+        "kubernetes.io/azure-disk" => "disk.csi.azure.com",
+        "kubernetes.io/azure-file" => "file.csi.azure.com",
+        "kubernetes.io/cinder" => "cinder.csi.openstack.org",
+        "kubernetes.io/portworx-volume" => "pxd.portworx.com",
+        "kubernetes.io/vsphere-volume" => "csi.vsphere.vmware.com",
         other => other,
     }
 }

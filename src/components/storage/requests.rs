@@ -6,7 +6,7 @@ use podlab_client::{Body, Ctx, PatchType, Request, Subresource, Verb};
 use podlab_model::ObjectKey;
 use podlab_model::metav1::ObjectMeta;
 
-fn patch(key: &ObjectKey, patch: Value, ctx: &Ctx<'_>) -> Request {
+pub(crate) fn patch(key: &ObjectKey, patch: Value, ctx: &Ctx<'_>) -> Request {
     ctx.request(Verb::Patch, key.kind, &key.namespace)
         .named(&*key.name)
         .body(Body::Patch(PatchType::Merge, patch))

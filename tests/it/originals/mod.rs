@@ -22,7 +22,11 @@ mod kubelet_start;
 mod kustomize;
 mod kustomize_merging;
 mod node;
+mod node_status;
+mod static_pods;
+mod storage_drivers;
 mod tools;
+mod volume_files;
 
 use crate::workstation::{empty_sandbox, sh};
 

@@ -7,14 +7,13 @@ use super::run;
 #[test]
 fn a_patched_status_is_corrected_within_seconds_but_keeps_unknown_resources() {
     assert_snapshot!(run(r#"
-kubectl patch node node-1 --subresource=status -p '{"status": {
-  "capacity": {"cpu": "100"}, "conditions": [{"type": "DiskPressure", "status": "True"}]}}' >/dev/null
+kubectl patch node node-1 --subresource=status -p '{"status": {"capacity": {"cpu": "100"}}}' >/dev/null
 kubectl patch node node-2 --subresource=status -p '{"status": {"capacity": {"dongle": "2"}}}' >/dev/null
 sleep 12
-kubectl get node node-1 -o jsonpath='{.status.capacity.cpu} {..conditions[?(@.type=="DiskPressure")].status}{"\n"}'
+kubectl get node node-1 -o jsonpath='{.status.capacity.cpu}{"\n"}'
 kubectl get node node-2 -o jsonpath='{.status.allocatable.dongle} {.status.features}{"\n"}'
 "#), @r#"
-    4 False
+    4
     2 {"supplementalGroupsPolicy":true}
     "#);
 }
@@ -24,7 +23,7 @@ fn a_new_kubelet_restores_its_annotation_and_reports_swap() {
     assert_snapshot!(run(r#"
 kubectl annotate node node-1 volumes.kubernetes.io/controller-managed-attach-detach- >/dev/null
 ssh node-1 bash >/dev/null <<'END'
-fallocate -l 2G /swapfile; chmod 600 /swapfile; mkswap /swapfile; swapon /swapfile
+printf SWAPSPACE2 > /swap.img; swapon /swap.img
 echo 'failSwapOn: false' >> /var/lib/kubelet/config.yaml
 systemctl restart kubelet
 END

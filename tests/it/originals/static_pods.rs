@@ -55,9 +55,16 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
+  containers: [{name: c, image: httpd}]
+EOF
+sleep 20
+ssh node-1 'mkdir -p /etc/kubernetes/manifests; cat > /etc/kubernetes/manifests/web.yaml.bak' <<EOF
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
   containers: [{name: c, image: nginx}]
 EOF
-ssh node-1 'sed -i.bak s/nginx/httpd/ /etc/kubernetes/manifests/web.yaml'
 sleep 20; kubectl get pod web-node-1 -o jsonpath='{.spec.containers[0].image}{"\n"}'
 "#), @r#"
     nginx

@@ -71,3 +71,25 @@ fn fs_group_opens_a_disk_and_on_root_mismatch_skips_one_that_is_open() {
     );
     assert_eq!(start(&mut lab, "always", "fsGroup: 2000"), "");
 }
+
+#[test]
+fn the_claims_of_a_stateful_set_take_turns_among_the_zones() {
+    let mut lab = Lab::new("addons: [aws-ebs-csi]");
+    lab.apply(&class("now", "provisioner: ebs.csi.aws.com"));
+    for ordinal in 0..6 {
+        lab.apply(&claim(&format!("data-web-{ordinal}"), "storageClassName: now"));
+    }
+
+    let zones = lab.run("get pv --sort-by=.spec.claimRef.name -o jsonpath={..values[0]}");
+    let zones: Vec<_> = zones.split(' ').collect();
+    assert_eq!(zones.len(), 6);
+    assert!(zones.windows(2).all(|pair| pair[0] != pair[1]), "{zones:?}");
+    lab.assert_shows("describe node a-1", "csi.volume.kubernetes.io/nodeid");
+}
+
+#[test]
+fn a_folder_of_the_local_path_provisioner_is_writable_by_all() {
+    let mut lab = lab_with_claim("local-path", "local-path");
+    assert_eq!(lab.run("exec one -- stat -c %a /data").trim(), "777");
+    lab.assert_shows("describe pv", "local.path.provisioner/selected-node: a-1");
+}

@@ -74,3 +74,34 @@ fn a_small_claim_cannot_be_restored_from_the_snapshot_of_its_rounded_disk() {
     assert_eq!(lab.run("get pvc again -o jsonpath={.status.phase}"), "Pending");
     lab.assert_event("again", "requested volume size 52428800 is less than the size 1073741824");
 }
+
+#[test]
+fn a_snapshot_outlasts_the_deletion_of_its_content_and_waits_for_a_pending_claim() {
+    let mut lab = lab_with_claim("default-storage-class, volume-snapshots", "standard");
+    lab.apply(&format!("{CLASS}podlab.dev/disk\n---\n{SNAPSHOT}"));
+    lab.run_ok("delete vsc --all --wait=false");
+    lab.wait(5);
+    assert_eq!(lab.run("get vs monday -o jsonpath={..readyToUse}"), "true");
+
+    let source =
+        "dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}";
+    lab.apply(&claim("later", source));
+    lab.run_ok("delete vs monday --wait=false");
+    lab.apply(&pod("later", "a-1", &claimed("later")));
+    lab.assert_event("monday", "Snapshot is being used to restore a PVC");
+    lab.assert_event("later", "snapshot monday is being deleted");
+
+    lab.run_ok("delete pod/later pvc/later");
+    lab.wait(5);
+    assert_eq!(lab.run("get vs,vsc -o name"), "");
+}
+
+#[test]
+fn a_snapshot_of_files_is_not_restored_as_a_block_device() {
+    let mut lab = lab_with_claim("default-storage-class, volume-snapshots", "standard");
+    lab.apply(&format!("{CLASS}podlab.dev/disk\n---\n{SNAPSHOT}"));
+    let fields = "storageClassName: now, volumeMode: Block, \
+        dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}";
+    lab.apply(&(super::class("now", "provisioner: podlab.dev/disk") + &claim("raw", fields)));
+    lab.assert_event("raw", "modifies the mode of the source volume");
+}

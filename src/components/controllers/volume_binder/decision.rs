@@ -298,7 +298,7 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
                 .annotation(well_known::PROVISIONED_BY_ANNOTATION)
                 .is_some_and(|by| !by.starts_with("kubernetes.io/")) => {}
         // A CSI volume is left to its driver, whether or not that runs.
-        "Delete" if csi_migration::persistent_source(volume).is_some() => {}
+        "Delete" if volume.spec.as_ref().is_some_and(|spec| spec.csi.is_some()) => {}
         "Delete" => steps.push(match undeletable(volume) {
             Some(why) => failed_phase("VolumeFailedDelete", why),
             None => Step::DeleteVolume,

@@ -27,9 +27,7 @@ pub(super) fn corrected(pair: &Pair) -> Option<Object> {
 
 fn annotated(meta: &ObjectMeta, provisioner: &str) -> Option<ObjectMeta> {
     let driver = Some(csi_migration::driver_of(provisioner)).filter(|name| *name != provisioner);
-    // podlab does not know the drivers of the other in-tree provisioners.
-    let is_unknown = driver.is_none() && provisioner.starts_with("kubernetes.io/");
-    if is_unknown || meta.annotation(MIGRATED_TO) == driver {
+    if meta.annotation(MIGRATED_TO) == driver {
         return None;
     }
 

@@ -43,7 +43,9 @@ pub fn credentials(
     for name in names(pod) {
         if let Lookup::Found(object) = lookup(number, pod, name, scope) {
             // `decoding_error` reports a Secret that cannot be decoded.
-            found.extend(object.get::<Secret>().and_then(|it| in_secret(it).ok()).unwrap_or_default());
+            found.extend(
+                object.get::<Secret>().and_then(|it| in_secret(it).ok()).unwrap_or_default(),
+            );
         }
     }
 
@@ -173,11 +175,7 @@ fn credential(registry: &str, entry: &Value) -> Result<Credentials, String> {
     let host = host.split('/').next().unwrap_or_default();
     // `index.docker.io` is an old name of Docker Hub.
     let host = if host == "index.docker.io" { "docker.io" } else { host };
-    Ok(Credentials {
-        registry: host.into(),
-        username: username.into(),
-        password: password.into(),
-    })
+    Ok(Credentials { registry: host.into(), username: username.into(), password: password.into() })
 }
 
 /// The field `auth` is `username:password` in Base64, with or without padding.

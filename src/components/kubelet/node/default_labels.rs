@@ -70,7 +70,8 @@ pub(crate) fn restore(node: &Node, is_first_sight: bool, scope: &mut Scope<'_, '
             labels.insert((*key).to_owned(), value.into());
         }
     }
-    let lacks_annotation = is_first_sight && node.metadata.annotation(MANAGED_ATTACH) != Some("true");
+    let lacks_annotation =
+        is_first_sight && node.metadata.annotation(MANAGED_ATTACH) != Some("true");
     if labels.is_empty() && !lacks_annotation {
         return;
     }

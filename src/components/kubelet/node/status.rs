@@ -8,7 +8,8 @@ use std::sync::Arc;
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::core::{
-    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeFeatures, NodeSpec, NodeStatus,
+    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeFeatures, NodeSpec,
+    NodeStatus,
 };
 use podlab_model::metav1::{Time, WireQuantity};
 use podlab_model::node::NodeExt;

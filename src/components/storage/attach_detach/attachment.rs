@@ -8,7 +8,7 @@ use podlab_client::{Caches, Ctx, Recorder, Request, Verb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{AttachedVolume, Node};
 use podlab_model::storage::{VolumeAttachment, VolumeError};
-use podlab_model::{Kind, Meta, well_known};
+use podlab_model::{Kind, Meta, time, well_known};
 
 use super::desired::DesiredVolume;
 use crate::volume_spec::attachment_name;
@@ -18,6 +18,8 @@ use crate::volume_spec::attachment_name;
 const FORCE_DETACH_AFTER: SimDuration = SimDuration::from_secs(360);
 /// Source: `csiTimeout` in `pkg/volume/csi/csi_plugin.go`.
 const ATTACH_TIMEOUT: SimDuration = SimDuration::from_secs(120);
+/// How often attached disks are verified. Source: `--attach-detach-reconcile-sync-period`.
+const VERIFY_PERIOD: SimDuration = SimDuration::from_secs(60);
 
 #[derive(Clone, Debug)]
 pub(super) struct Attachment {
@@ -29,6 +31,10 @@ pub(super) struct Attachment {
     unneeded_since: Option<SimTime>,
     /// As the node last reported; it is kept when the Node is deleted.
     is_mounted: bool,
+    /// When the controller will notice that the disk is not attached any more.
+    verify_at: Option<SimTime>,
+    /// When a Pod is told next that it waits for a deletion.
+    report_at: Option<SimTime>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -61,6 +67,8 @@ impl Attachment {
             state,
             unneeded_since: None,
             is_mounted: false,
+            verify_at: None,
+            report_at: None,
         }
     }
 
@@ -90,10 +98,33 @@ impl Attachment {
                 status.volumes_in_use.as_ref().is_some_and(|all| all.contains(&self.device));
         }
 
-        match desired.filter(|_| self.state != State::Detaching) {
-            Some(desired) => self.attach(desired, caches, recorder, ctx),
-            None => self.detach(caches, ctx),
+        let deleted_at = self.object(caches).and_then(|it| it.metadata.deletion_timestamp.as_ref());
+        match (desired, deleted_at) {
+            (Some(desired), Some(at)) if self.state != State::Attached => {
+                self.wait_for_deletion(desired, time::sim_time(at.0), recorder, ctx)
+            }
+            (Some(desired), _) if self.state != State::Detaching => {
+                self.attach(desired, caches, recorder, ctx)
+            }
+            _ => self.detach(caches, ctx),
         }
+    }
+
+    /// A disk cannot be attached again until its old VolumeAttachment is gone. That is reported
+    /// once the detach has timed out.
+    fn wait_for_deletion(
+        &mut self,
+        desired: &DesiredVolume<'_>,
+        deleted_at: SimTime,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Next {
+        let at = self.report_at.get_or_insert(deleted_at + ATTACH_TIMEOUT);
+        if *at <= ctx.now {
+            *at = ctx.now + ATTACH_TIMEOUT;
+            desired.report(Err("volume attachment is being deleted"), recorder, ctx);
+        }
+        Next { request: None, wake_at: Some(*at) }
     }
 
     fn attach(
@@ -104,10 +135,9 @@ impl Attachment {
         ctx: &mut Ctx<'_>,
     ) -> Next {
         self.unneeded_since = None;
+        self.report_at = None;
         let object = self.object(caches);
-        let status = object
-            .filter(|object| !object.metadata.is_terminating())
-            .and_then(|object| object.status.as_ref());
+        let status = object.and_then(|object| object.status.as_ref());
 
         // A volume that needs no driver, or that its driver has attached, is done.
         let Some(csi) = desired
@@ -117,6 +147,7 @@ impl Attachment {
             .as_ref()
             .filter(|_| status.is_none_or(|status| !status.attached))
         else {
+            self.verify_at = None;
             if std::mem::replace(&mut self.state, State::Attached) != State::Attached {
                 desired.report(Ok(()), recorder, ctx);
             }
@@ -124,7 +155,13 @@ impl Attachment {
         };
 
         let State::Attaching { deadline, reported } = &mut self.state else {
-            // Somebody has deleted the VolumeAttachment.
+            // Somebody has deleted the VolumeAttachment, which only the next verification shows.
+            let elapsed = ctx.now.as_micros() % VERIFY_PERIOD.as_micros();
+            let next = ctx.now + SimDuration::from_micros(VERIFY_PERIOD.as_micros() - elapsed);
+            let at = *self.verify_at.get_or_insert(next);
+            if ctx.now < at {
+                return Next { request: None, wake_at: Some(at) };
+            }
             self.state = State::attaching(ctx.now);
             return self.attach(desired, caches, recorder, ctx);
         };

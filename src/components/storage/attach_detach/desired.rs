@@ -91,6 +91,10 @@ pub(super) fn volumes_of<'a>(
 fn resolve(pod: &Pod, volume: &Volume, caches: &Caches) -> Option<VolumeSpec> {
     let Some(name) = claim::name_for(pod, volume) else { return VolumeSpec::inline(volume) };
     let claim = caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), &name)?;
+    let owner = claim.metadata.controller().map(|owner| owner.uid.as_str());
+    if volume.ephemeral.is_some() && owner != Some(pod.metadata.uid()) {
+        return None;
+    }
     let volume = caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?;
 
     // Any claim can name a volume. Source: `getPVSpecFromCache`.

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use podlab_machine::fs::path;
+use podlab_machine::fs::{self, path};
 use podlab_machine::{
     Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects,
     VolumeRequest,
@@ -17,6 +17,7 @@ use podlab_model::{Kind, Meta};
 use super::removed::RemovedType;
 use super::{fs_group, host_path, remote};
 use crate::disks::Disks;
+use crate::local_path;
 use crate::volume_spec::VolumeSpec;
 
 const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
@@ -173,21 +174,27 @@ fn mount(
     machine: &mut Machine,
 ) -> Result<MountedVolume, VolumeError> {
     let VolumeSpec { name, spec, .. } = volume;
+    local_path::prepare_folder(volume, machine);
     if let Some(source) = &spec.host_path {
         return host_path::set_up(name, &source.path, source.type_.as_deref(), machine);
     }
 
     if let Some(source) = &spec.local {
-        let parts = path::parts("/", &source.path);
-        if machine.host_files_mut().get(&parts).is_none() {
-            let text = format!("path \"{}\" does not exist", source.path);
+        let target = host_path::resolved(&source.path, machine.host_files());
+        let parts = path::parts("/", &target);
+        let error = match machine.host_files().get(&parts) {
+            Some(fs::Node::Directory(_)) => None,
+            Some(_) => Some("only directory and block device are supported".to_owned()),
+            None => Some(format!("path \"{}\" does not exist", source.path)),
+        };
+        if let Some(text) = error {
             return Err(operation_error("MountVolume.NewMounter initialization", name, text));
         }
         if !is_read_only(request) {
             fs_group::apply_to_host_path(request, &parts, machine);
         }
 
-        let source = MountSource::HostPath(source.path.clone());
+        let source = MountSource::HostPath(target);
         return Ok(MountedVolume {
             source,
             read_only: false,

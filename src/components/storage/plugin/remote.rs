@@ -34,6 +34,8 @@ pub fn set_up(
         return Err(VolumeError::Wait);
     }
 
+    let takes_group = fs_group::group_of(request).is_some() && takes_fs_group(volume, objects)?;
+
     let error = |(operation, text)| VolumeError::Operation(operation, volume.name.clone(), text);
     let disk =
         volume.disk().filter(|_| volume.driver().is_none_or(|driver| driver.runs_on(machine)));
@@ -51,7 +53,7 @@ pub fn set_up(
     let claim = request.volume.persistent_volume_claim.as_ref();
     let read_only =
         volume.is_read_only() || claim.is_some_and(|claim| claim.read_only == Some(true));
-    if is_block_device && !read_only {
+    if is_block_device && !read_only && takes_group {
         fs_group::apply_to_disk(request, &handle, machine);
         disks.sync(machine);
     }
@@ -70,6 +72,32 @@ fn driver_object(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> Option
 fn skips_attach(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> bool {
     let Some(Lookup::Found(object)) = driver_object(volume, objects) else { return false };
     object.get::<CSIDriver>().is_some_and(|driver| driver.spec.attach_required == Some(false))
+}
+
+/// Whether the driver's `fsGroupPolicy` lets the kubelet change the owners. Source:
+/// `supportsFSGroup`.
+fn takes_fs_group(
+    volume: &VolumeSpec,
+    objects: &mut dyn VolumeObjects,
+) -> Result<bool, VolumeError> {
+    let Some(csi) = &volume.spec.csi else { return Ok(true) };
+    let policy = match driver_object(volume, objects) {
+        Some(Lookup::Unknown) => return Err(VolumeError::Wait),
+        Some(Lookup::Found(object)) => {
+            object.get::<CSIDriver>().and_then(|driver| driver.spec.fs_group_policy.clone())
+        }
+        Some(Lookup::Missing) | None => None,
+    };
+
+    let mut modes = volume.spec.access_modes.iter().flatten();
+    Ok(match policy.as_deref() {
+        Some("None") => false,
+        Some("File") => true,
+        _ => {
+            csi.fs_type.as_ref().is_some_and(|name| !name.is_empty())
+                && modes.any(|mode| mode.starts_with("ReadWriteOnce"))
+        }
+    })
 }
 
 /// What to do about a driver that is not installed. Kubernetes itself says nothing until the attach

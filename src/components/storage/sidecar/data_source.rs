@@ -12,6 +12,8 @@ use crate::driver::not_found;
 use crate::snapshot::{self, CONTENT, GROUP, SNAPSHOT, text};
 use crate::volume_spec::VolumeSpec;
 
+const ALLOW_MODE_CHANGE: &str = "snapshot.storage.kubernetes.io/allow-volume-mode-change";
+
 /// `None` if the claim names no source.
 pub(super) fn contents(
     claim: &PersistentVolumeClaimSpec,
@@ -25,7 +27,7 @@ pub(super) fn contents(
     };
 
     let contents = match (group.as_deref().unwrap_or_default(), kind.as_str()) {
-        (GROUP, SNAPSHOT) => of_snapshot(name, size, scope),
+        (GROUP, SNAPSHOT) => of_snapshot(name, size, volume_mode(claim), scope),
         ("", "PersistentVolumeClaim") => of_claim(name, size, volume_mode(claim), scope),
         _ => Err("podlab: volume populators are not modelled".to_owned()),
     };
@@ -34,15 +36,36 @@ pub(super) fn contents(
     })
 }
 
-fn of_snapshot(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, String> {
+fn of_snapshot(
+    name: &str,
+    size: u64,
+    mode: &str,
+    scope: &Scope<'_, '_>,
+) -> Result<Directory, String> {
     let snapshot = snapshot::get(SNAPSHOT, &scope.key.namespace, name, scope.caches).ok_or_else(|| {
         format!("error getting snapshot {name} from api server: volumesnapshots.{GROUP} \"{name}\" not found")
     })?;
+    if snapshot.metadata.is_terminating() {
+        return Err(format!("snapshot {name} is being deleted"));
+    }
+
     let content = text(snapshot, ".status.boundVolumeSnapshotContentName");
     let content = content.and_then(|content| snapshot::get(CONTENT, "", content, scope.caches));
     let content =
         content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()));
     let content = content.ok_or("snapshot in dataSource not bound or invalid")?;
+
+    let allows_change = content.metadata.annotation(ALLOW_MODE_CHANGE);
+    if text(content, ".spec.sourceVolumeMode").is_some_and(|own| own != mode)
+        && !matches!(allows_change, Some("1" | "t" | "T" | "true" | "True" | "TRUE"))
+    {
+        return Err(format!(
+            "requested volume {} modifies the mode of the source volume but does not have \
+             permission to do so. {ALLOW_MODE_CHANGE} is not true on snapshotcontent {}",
+            scope.key.namespaced_name(),
+            content.metadata.name()
+        ));
+    }
 
     let handle = text(content, ".status.snapshotHandle")
         .ok_or_else(|| format!("snapshot {name} is not Ready"))?;
@@ -65,6 +88,9 @@ fn of_claim(name: &str, size: u64, mode: &str, scope: &Scope<'_, '_>) -> Result<
         format!("error getting PVC {name} (namespace \"{namespace}\") from api server: persistentvolumeclaim \"{name}\" not found")
     })?;
 
+    if claim.status.as_ref().and_then(|status| status.phase.as_deref()) != Some("Bound") {
+        return Err(format!("the PVC DataSource {name} must have a status of Bound"));
+    }
     if claim.metadata.is_terminating() {
         return Err(format!("the PVC DataSource {name} is currently being deleted"));
     }
@@ -89,7 +115,9 @@ fn of_claim(name: &str, size: u64, mode: &str, scope: &Scope<'_, '_>) -> Result<
         .spec
         .as_ref()
         .and_then(|spec| scope.caches.get::<PersistentVolume>("", spec.volume_name.as_ref()?));
+    // A migrated in-tree volume cannot be cloned.
     let volume = volume
+        .filter(|volume| volume.spec.as_ref().is_some_and(|spec| spec.csi.is_some()))
         .map(|volume| VolumeSpec::persistent(volume))
         .filter(|one| one.driver() == Some(scope.driver));
     let disk = volume.and_then(|volume| scope.disks.disk(&volume.disk()?));

@@ -161,7 +161,7 @@ impl Controller for Sidecars {
             Kind::PersistentVolumeClaim => {
                 resizer::resize(scope).or_else(|| provisioner::provision(scope))
             }
-            Kind::PersistentVolume => provisioner::delete_released(scope),
+            Kind::PersistentVolume => provisioner::sync_volume(scope),
             Kind::VolumeAttachment => attacher::reconcile(scope),
             _ => snapshotter::reconcile(scope),
         };
@@ -187,6 +187,8 @@ impl Controller for Sidecars {
             Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => {
                 return Verdict::Drop;
             }
+            // Other controllers write to the same objects, which is nothing to report.
+            Err(status) if status.is(Reason::Conflict) => return Verdict::Retry,
             Err(status) => {
                 ctx.record("request failed", key.path(), status.message.as_str());
                 return Verdict::Retry;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
-use podlab_engine::SortedSet;
+use podlab_engine::{SortedSet, fnv};
 use podlab_model::core::{
     AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
     Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume,
@@ -24,6 +24,13 @@ use crate::driver::Driver;
 use crate::volume_spec::VolumeSpec;
 
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
+/// Keeps a volume with the policy `Delete` until its disk is gone.
+const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+/// They are empty, as no driver here needs a Secret to delete a disk.
+const DELETION_SECRET: [&str; 2] = [
+    "volume.kubernetes.io/provisioner-deletion-secret-name",
+    "volume.kubernetes.io/provisioner-deletion-secret-namespace",
+];
 
 pub(crate) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim
@@ -72,7 +79,7 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     );
     scope.recorder.event(scope.ctx, &object, EventType::Normal, "Provisioning", message);
 
-    match choose_zone(&name, class, node, scope)
+    match choose_zone(class, node, scope)
         .and_then(|zone| create_volume(name, claim, class, zone, scope))
     {
         Ok(volume) => {
@@ -108,14 +115,18 @@ pub(super) fn on_created(volume: &PersistentVolume, recorder: &mut Recorder, ctx
 /// The zone of the selected node. Without one, a cloud takes any zone that the class allows,
 /// wherever the Pod may run later.
 fn choose_zone<'a>(
-    volume: &str,
     class: &StorageClass,
     node: Option<&str>,
     scope: &Scope<'a, '_>,
 ) -> Result<Option<&'a str>, String> {
     let error = |text: &str| format!("error generating accessibility requirements: {text}");
     let is_restricted = class.allowed_topologies.as_ref().is_some_and(|terms| !terms.is_empty());
+    let is_allowed = |node| scope.caches.get::<Node>("", node).is_none_or(|it| allows(class, it));
     match node {
+        Some(node) if !is_allowed(node) => {
+            let text = format!("topology from selected node \"{node}\" is not in requisite");
+            return Err(error(&text));
+        }
         Some(node) if scope.is_registered_on(node) => return Ok(scope.zone_of(node)),
         Some(node) => return Err(error(&format!("no topology key found on CSINode {node}"))),
         None if scope.driver == Driver::BuiltIn && !is_restricted => return Ok(None),
@@ -128,9 +139,19 @@ fn choose_zone<'a>(
         .filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
     let zones: SortedSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
 
-    // The name of the volume picks the zone, which spreads volumes without a random draw.
-    let index = volume.bytes().map(usize::from).sum::<usize>();
-    zones.iter().copied().cycle().nth(index).ok_or_else(|| error("no available topology found"))
+    let index = zone_offset(&scope.key.name) as usize % zones.len().max(1);
+    zones.iter().copied().nth(index).ok_or_else(|| error("no available topology found"))
+}
+
+/// The name of a claim picks its zone. Those of a StatefulSet, `data-web-0` and so on, take turns.
+/// Source: `getPVCNameHashAndIndexOffset`.
+fn zone_offset(claim: &str) -> u32 {
+    let numbered = claim.rsplit_once('-').and_then(|(rest, ordinal)| {
+        let set = rest.rsplit_once('-').map_or(rest, |(_, set)| set);
+        Some((set, ordinal.parse().ok()?))
+    });
+    let (name, ordinal) = numbered.unwrap_or((claim, 0));
+    fnv::hash_32(name.as_bytes()).wrapping_add(ordinal)
 }
 
 fn allows(class: &StorageClass, node: &Node) -> bool {
@@ -181,8 +202,11 @@ fn create_volume(
     }
     scope.disks.create(id, disk);
 
-    let mut volume = with_source(driver, &class.provisioner, handle);
+    let mut volume = with_source(driver, &class.provisioner, handle, is_block);
     volume.metadata.name = Some(name);
+    if class.reclaim_policy.as_deref().is_none_or(|policy| policy == "Delete") {
+        volume.metadata.finalizers = Some(vec![FINALIZER.to_owned()]);
+    }
     volume.spec = volume.spec.map(|source| PersistentVolumeSpec {
         access_modes: spec.access_modes,
         capacity: Some(BTreeMap::from([("storage".to_owned(), size)])),
@@ -202,13 +226,19 @@ fn create_volume(
 }
 
 /// A class with an in-tree provisioner still gets volumes of the in-tree type.
-fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentVolume {
+fn with_source(
+    driver: Driver,
+    provisioner: &str,
+    handle: String,
+    is_block: bool,
+) -> PersistentVolume {
     let mut annotations = BTreeMap::from([(
         well_known::PROVISIONED_BY_ANNOTATION.to_owned(),
         provisioner.to_owned(),
     )]);
+    annotations.extend(DELETION_SECRET.map(|key| (key.to_owned(), String::new())));
     let mut spec = PersistentVolumeSpec::default();
-    let fs_type = Some("ext4".to_owned());
+    let fs_type = (!is_block).then(|| "ext4".to_owned());
     if provisioner == driver.name() {
         let driver = provisioner.to_owned();
         spec.csi = Some(CSIPersistentVolumeSource {
@@ -245,17 +275,39 @@ pub(crate) fn label_affinity(key: &str, value: &str) -> VolumeNodeAffinity {
     VolumeNodeAffinity { required: Some(NodeSelector { node_selector_terms: vec![term] }) }
 }
 
-/// Deletes a released volume of this driver, and its disk, if its reclaim policy is `Delete`.
-pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
+/// Keeps the finalizer of a volume of this driver in step with its reclaim policy, and carries
+/// that policy out.
+pub(super) fn sync_volume(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let volume = scope.caches.get::<PersistentVolume>("", &scope.key.name)?;
-    let phase = volume.status.as_ref()?.phase.as_deref()?;
-    let policy = volume.spec.as_ref()?.persistent_volume_reclaim_policy.as_deref()?;
-    let is_ours = driver_of(volume.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION)?)
-        == scope.driver.name();
-    if phase != "Released" || policy != "Delete" || !is_ours {
+    let spec = volume.spec.as_ref()?;
+    // A volume that was written by hand belongs to the driver that it names.
+    let provisioner = volume.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION);
+    let driver = provisioner.map(driver_of).or(spec.csi.as_ref().map(|csi| csi.driver.as_str()));
+    if driver != Some(scope.driver.name()) {
         return None;
     }
 
+    let deletes = spec.persistent_volume_reclaim_policy.as_deref() == Some("Delete");
+    let is_protected = volume.metadata.has_finalizer(FINALIZER);
+    let is_terminating = volume.metadata.is_terminating();
+    match volume.status.as_ref()?.phase.as_deref()? {
+        _ if !deletes => is_protected.then(|| set_finalizer(volume, false, scope.ctx)),
+        "Bound" if !is_protected && !is_terminating => Some(set_finalizer(volume, true, scope.ctx)),
+        "Released" if is_protected || !is_terminating => delete_released(volume, scope),
+        _ => None,
+    }
+}
+
+fn set_finalizer(volume: &PersistentVolume, is_wanted: bool, ctx: &Ctx<'_>) -> Plan {
+    let mut volume = volume.clone();
+    let finalizers = volume.metadata.finalizers.get_or_insert_default();
+    finalizers.retain(|name| name != FINALIZER);
+    finalizers.extend(is_wanted.then(|| FINALIZER.to_owned()));
+    Plan::call(ctx.request_with(Verb::Update, volume))
+}
+
+/// Deletes the disk, then the volume, and last its finalizer.
+fn delete_released(volume: &Arc<PersistentVolume>, scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let disk = VolumeSpec::persistent(volume).disk()?;
 
     // A disk cannot be deleted while it is attached; the retry succeeds after the detach.
@@ -276,7 +328,7 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
 
     scope.disks.destroy(disk);
     if volume.metadata.is_terminating() {
-        return None;
+        return Some(set_finalizer(volume, false, scope.ctx));
     }
     scope.ctx.record(
         "destroy disk",

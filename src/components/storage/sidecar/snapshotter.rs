@@ -11,7 +11,7 @@ use podlab_model::{CustomObject, Meta, time};
 use super::Scope;
 use crate::driver::not_found;
 use crate::requests::{add_finalizer, patch_status, remove_finalizer};
-use crate::snapshot::{self, CONTENT, text};
+use crate::snapshot::{self, BEING_DELETED, CONTENT, text};
 
 const FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection";
 
@@ -29,7 +29,7 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
             });
             patch_status(scope.key, &status, scope.ctx)
         }
-        (true, true) => {
+        (true, true) if !is_needed(content) => {
             if let Some(handle) =
                 text(content, ".status.snapshotHandle").filter(|_| snapshot::deletes(content))
             {
@@ -40,6 +40,12 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         _ => return None,
     };
     Some(Plan::call(request))
+}
+
+/// A content that is bound stays for as long as its VolumeSnapshot. Source: `shouldDelete`.
+fn is_needed(content: &CustomObject) -> bool {
+    text(content, ".spec.volumeSnapshotRef.uid").is_some()
+        && content.metadata.annotation(BEING_DELETED).is_none()
 }
 
 /// Copies the disk, or finds an existing snapshot. Returns the status of the content.

@@ -16,8 +16,8 @@ use podlab_model::core::CSIPersistentVolumeSource;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{CustomObject, Kind, Meta, Object, ObjectKey, Quantity, time};
 
-use super::{CLASS, CONTENT, GROUP, SNAPSHOT, all, deletes, get, kind_named, text};
-use crate::requests::{add_finalizer, patch_status, remove_finalizer};
+use super::{BEING_DELETED, CLASS, CONTENT, GROUP, SNAPSHOT, all, deletes, get, kind_named, text};
+use crate::requests::{add_finalizer, patch, patch_status, remove_finalizer};
 
 const FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshot-bound-protection";
 const DEFAULT_CLASS: &str = "snapshot.storage.kubernetes.io/is-default-class";
@@ -57,9 +57,9 @@ impl Controller for SnapshotController {
         }
 
         // Something else changed, which a pending snapshot may be waiting for.
-        for snapshot in all(SNAPSHOT, caches)
-            .filter(|one| !is_ready(one) || content_name(one) == changed.name())
-        {
+        for snapshot in all(SNAPSHOT, caches).filter(|one| {
+            !is_ready(one) || one.metadata.is_terminating() || content_name(one) == changed.name()
+        }) {
             enqueue.add(Object::from(Arc::clone(snapshot)).key());
         }
     }
@@ -80,14 +80,14 @@ impl Controller for SnapshotController {
         match (snapshot.metadata.has_finalizer(FINALIZER), snapshot.metadata.is_terminating()) {
             (false, true) => Plan::none(),
             (false, false) => Plan::call(add_finalizer(key, &snapshot.metadata, FINALIZER, ctx)),
-            // With the policy Delete the content goes first; the finalizer keeps the snapshot until
-            // then.
-            (true, true) => Plan::call(match content.filter(|content| deletes(content)) {
-                Some(content) => ctx.deletion(Kind::Custom(content.kind), &content.metadata),
-                None => remove_finalizer(key, &snapshot.metadata, FINALIZER, ctx),
-            }),
+            (true, true) => release(snapshot, content, caches, recorder, ctx),
             (true, false) => {
                 let plan = match content {
+                    Some(content) if text(content, ".spec.volumeSnapshotRef.uid").is_none() => {
+                        let uid = snapshot.metadata.uid();
+                        let change = json!({"spec": {"volumeSnapshotRef": {"uid": uid}}});
+                        Ok(Plan::call(patch(&key_of(content), change, ctx)))
+                    }
                     Some(content) => report(snapshot, content, recorder, ctx),
                     None => create_content(snapshot, caches, recorder, ctx),
                 };
@@ -99,6 +99,46 @@ impl Controller for SnapshotController {
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
     }
+}
+
+fn key_of(object: &Arc<CustomObject>) -> ObjectKey {
+    Object::from(Arc::clone(object)).key()
+}
+
+/// The next step for a snapshot that is being deleted. With the policy Delete the content goes
+/// first; the finalizer keeps the snapshot until then.
+fn release(
+    snapshot: &Arc<CustomObject>,
+    content: Option<&Arc<CustomObject>>,
+    caches: &Caches,
+    recorder: &mut Recorder,
+    ctx: &mut Ctx<'_>,
+) -> Plan {
+    let mut claims = caches.list::<PersistentVolumeClaim>(snapshot.metadata.namespace());
+    if content.is_some() && claims.any(|claim| waits_for(claim, snapshot)) {
+        let object = Object::from(Arc::clone(snapshot));
+        let message = "Snapshot is being used to restore a PVC";
+        recorder.event(ctx, &object, EventType::Warning, "SnapshotDeletePending", message);
+        return Plan::none();
+    }
+
+    Plan::call(match content {
+        Some(content) if content.metadata.annotation(BEING_DELETED).is_none() => {
+            let change = json!({"metadata": {"annotations": {BEING_DELETED: "yes"}}});
+            patch(&key_of(content), change, ctx)
+        }
+        Some(content) if deletes(content) => {
+            ctx.deletion(Kind::Custom(content.kind), &content.metadata)
+        }
+        _ => remove_finalizer(&key_of(snapshot), &snapshot.metadata, FINALIZER, ctx),
+    })
+}
+
+/// Source: `isVolumeBeingCreatedFromSnapshot`.
+fn waits_for(claim: &PersistentVolumeClaim, snapshot: &CustomObject) -> bool {
+    let source = claim.spec.as_ref().and_then(|spec| spec.data_source.as_ref());
+    source.is_some_and(|it| it.kind == SNAPSHOT && it.name == snapshot.metadata.name())
+        && claim.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Pending"))
 }
 
 fn is_ready(object: &CustomObject) -> bool {
@@ -126,7 +166,7 @@ fn create_content(
     let was_bound = text(snapshot, ".status.boundVolumeSnapshotContentName").is_some();
     let claim = text(snapshot, ".spec.source.persistentVolumeClaimName").filter(|_| !was_bound);
     let (Some(claim), Some(Kind::Custom(kind))) = (claim, kind_named(CONTENT, caches)) else {
-        return Err(Failure::new("SnapshotContentMissing", "VolumeSnapshotContent is missing"));
+        return Err(missing_content(snapshot, caches));
     };
 
     let source = source_volume(snapshot, claim, caches).map_err(|error| {
@@ -147,12 +187,15 @@ fn create_content(
         return Ok(Plan::call(ctx.request_with(Verb::Update, defaulted)));
     }
 
+    let claim = caches.get::<PersistentVolumeClaim>(snapshot.metadata.namespace(), claim);
+    let mode = claim.and_then(|claim| claim.spec.as_ref()?.volume_mode.as_deref());
     let mut content = CustomObject::empty(kind);
     content.metadata.name = Some(content_name(snapshot));
     let spec = json!({
         "deletionPolicy": text(class, ".deletionPolicy"),
         "driver": text(class, ".driver"),
         "source": {"volumeHandle": source.volume_handle},
+        "sourceVolumeMode": mode.unwrap_or("Filesystem"),
         "volumeSnapshotClassName": class.metadata.name(),
         "volumeSnapshotRef": reference(&object),
     });
@@ -164,6 +207,22 @@ fn create_content(
     );
     recorder.event(ctx, &object, EventType::Normal, "CreatingSnapshot", message);
     Ok(Plan::call(ctx.request_with(Verb::Create, content)))
+}
+
+/// Why a snapshot does not have the content that it names.
+fn missing_content(snapshot: &CustomObject, caches: &Caches) -> Failure {
+    let name = content_name(snapshot);
+    match get(CONTENT, "", &name, caches) {
+        None => Failure::new("SnapshotContentMissing", "VolumeSnapshotContent is missing"),
+        Some(content) if text(content, ".spec.source.snapshotHandle").is_none() => Failure::new(
+            "SnapshotContentMismatch",
+            "VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one",
+        ),
+        Some(_) => Failure::new(
+            "SnapshotContentMisbound",
+            format!("VolumeSnapshotContent [{name}] is bound to a different snapshot"),
+        ),
+    }
 }
 
 /// The CSI volume behind the claim `name`. As upstream, a migrated in-tree volume does not count.

@@ -15,6 +15,9 @@ pub(crate) const GROUP: &str = "snapshot.storage.k8s.io";
 pub(crate) const SNAPSHOT: &str = "VolumeSnapshot";
 pub(crate) const CONTENT: &str = "VolumeSnapshotContent";
 const CLASS: &str = "VolumeSnapshotClass";
+/// The annotation of a content whose VolumeSnapshot is being deleted, or gone.
+pub(crate) const BEING_DELETED: &str =
+    "snapshot.storage.kubernetes.io/volumesnapshot-being-deleted";
 
 /// `None` while the kind is not defined.
 fn kind_named(name: &str, caches: &Caches) -> Option<Kind> {

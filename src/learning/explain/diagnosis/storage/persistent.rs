@@ -89,10 +89,10 @@ fn released(cluster: &Cluster, persistent: &PersistentVolume, claim: ObjectKey) 
             .remedy(Remedy::advice(Finding::Retain {}));
     }
 
-    // A driver deletes only the volumes that it has made.
-    let is_provisioned =
-        persistent.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION).is_some();
-    if policy(persistent) == "Delete" && is_provisioned {
+    // A driver deletes the volumes that it has made, and those that name it.
+    let has_driver = persistent.spec.as_ref().is_some_and(|spec| spec.csi.is_some())
+        || persistent.metadata.annotation(well_known::PROVISIONED_BY_ANNOTATION).is_some();
+    if policy(persistent) == "Delete" && has_driver {
         let problem = source::problem(cluster, &Source::persistent(persistent));
         return problem.unwrap_or_else(|| Verdict::progressing(Finding::Reclaiming { volume }));
     }
