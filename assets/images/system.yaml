@@ -10,6 +10,7 @@
   programs:
   - path: /pause
     reaps: true
+    subcommands: {-v: {log: [{text: pause.c v3.10}], ends: {after: 10ms, exit: 0}}}
     memory: {start: 512Ki}
     signals:
       INT: {exit: 0}

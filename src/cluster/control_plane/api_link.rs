@@ -74,7 +74,6 @@ impl Cluster {
 
     pub(crate) fn on_balancer_check(&mut self) {
         self.complete_new_cluster();
-        super::standard_objects::upload_new_version(self);
         for server in self.control_plane.nodes.indices() {
             self.supervise_processes(server);
             self.transport().check_health(server);

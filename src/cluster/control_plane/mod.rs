@@ -78,8 +78,6 @@ pub(crate) struct ControlPlane {
     pub(crate) https_clients: https::HttpsClients,
     /// `kubernetesVersion` of kubeadm's `ClusterConfiguration`.
     pub(crate) version: Version,
-    /// What the ConfigMap `kubeadm-config` was last told of `version`.
-    uploaded_version: Version,
     etcd_peers: Peers,
     etcd_disks: etcd_data::Disks,
     effect_buffers: EffectBuffers,
@@ -116,7 +114,6 @@ impl ControlPlane {
             open_requests: OpenRequests::default(),
             https_clients: https::HttpsClients::default(),
             version: spec.release(None),
-            uploaded_version: spec.release(None),
             etcd_peers: Peers::new(spec),
             etcd_disks: etcd_data::Disks::default(),
             effect_buffers: EffectBuffers::default(),

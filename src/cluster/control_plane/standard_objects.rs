@@ -1,11 +1,9 @@
 //! The objects that a cluster has besides those of `bootstrap_objects` and of its specification:
 //! the defaults of flow control, and what kubeadm leaves.
 
-use std::sync::Arc;
-
 use podlab_apiserver::flow_control;
 use podlab_host::kubeadm::setup::{bare, objects};
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Object};
 
 use crate::addon::Addon;
 use crate::state::Cluster;
@@ -35,24 +33,4 @@ pub(super) fn install_flow_control(cluster: &mut Cluster) {
         let defaults = flow_control::default_objects().iter().cloned();
         cluster.control_plane.bootstrap.install(defaults, cluster.seed);
     }
-}
-
-/// After `kubeadm upgrade apply`, writes the new version into `kubeadm-config`, from which a machine
-/// that joins takes it.
-pub(super) fn upload_new_version(cluster: &mut Cluster) {
-    const FIELD: &str = "kubernetesVersion: ";
-
-    let version = cluster.control_plane.version;
-    if std::mem::replace(&mut cluster.control_plane.uploaded_version, version) == version {
-        return;
-    }
-
-    let key = ObjectKey::new(Kind::ConfigMap, objects::SYSTEM, objects::CLUSTER_MAP);
-    let Some(Object::ConfigMap(mut map)) = cluster.object(&key) else { return };
-    for text in Arc::make_mut(&mut map).data.iter_mut().flat_map(|data| data.values_mut()) {
-        if let Some(line) = text.lines().find(|line| line.starts_with(FIELD)) {
-            *text = text.replace(line, &format!("{FIELD}{version}"));
-        }
-    }
-    cluster.transport().update_as_api_server(Object::ConfigMap(map));
 }

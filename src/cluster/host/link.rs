@@ -15,8 +15,7 @@ use podlab_host::systemd::Unit;
 use podlab_kubelet::config::STATIC_POD_PATH;
 use podlab_kubelet::{Kubelet, KubeletConfig, KubeletConfiguration};
 use podlab_machine::data::etcd::Call;
-use podlab_model::core::Node;
-use podlab_model::{Kind, Object, ObjectKey, Resource as _};
+use podlab_model::{Object, ObjectKey};
 use podlab_network::Network;
 
 use crate::control_plane::static_pods::COMPONENTS;
@@ -84,10 +83,6 @@ impl<C: Deref<Target = Cluster>> View for HostLink<C> {
         self.cluster.spec.pools().find(|pool| pool.names().any(|own| own == **name))?.kubelet
     }
 
-    fn etcd_data_dir(&self) -> Option<String> {
-        self.cluster.control_plane[self.server()?].etcd_data_dir()
-    }
-
     fn nodes(&self) -> Vec<NodeRef<'_>> {
         self.cluster.nodes.iter().map(|node| node.view()).collect()
     }
@@ -131,7 +126,6 @@ impl<C: Deref<Target = Cluster>> HostLink<C> {
     fn server_state(&self, index: ControlPlaneIndex) -> ServerState {
         let Cluster { actors, nodes, control_plane, .. } = &*self.cluster;
         let host = &control_plane[index];
-        let object = self.cluster.object(&ObjectKey::new(Kind::Node, "", &*host.name));
         let running = COMPONENTS.into_iter().filter(|component| {
             host.is_up(*component, actors) && nodes.find_component(&host.name, *component).is_some()
         });
@@ -140,7 +134,6 @@ impl<C: Deref<Target = Cluster>> HostLink<C> {
             name: Arc::clone(&host.name),
             address: host.address,
             is_installed: host.is_installed,
-            is_unready: object.as_ref().and_then(Node::of).is_some_and(|node| !is_ready(node)),
             is_in_rotation: control_plane.is_in_rotation(index),
             running: running.collect(),
             versions: host.static_pods.versions().collect(),
@@ -245,9 +238,4 @@ impl HostLink<&mut Cluster> {
     fn schedule_fault(&mut self, delay: SimDuration, fault: Fault) {
         self.cluster.schedule_after(delay, Signal::Input(Box::new(Input::Fault(fault))));
     }
-}
-
-fn is_ready(node: &Node) -> bool {
-    let mut conditions = node.status.iter().flat_map(|status| status.conditions.iter().flatten());
-    conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True")
 }

@@ -29,8 +29,6 @@ pub trait View {
     fn runs(&self, component: ComponentName) -> bool;
     /// What the scenario says about the kubelets of the machine's pool.
     fn pool_settings(&self) -> Option<KubeletConfiguration>;
-    /// Where the machine's etcd has its data, by the manifest that is in force.
-    fn etcd_data_dir(&self) -> Option<String>;
 
     /// All machines that have a kubelet.
     fn nodes(&self) -> Vec<NodeRef<'_>>;
@@ -104,8 +102,6 @@ pub struct ServerState {
     pub address: IpAddr,
     /// Whether it has a part of the control plane.
     pub is_installed: bool,
-    /// Whether it has a Node that is not ready.
-    pub is_unready: bool,
     /// Whether the balancer sends it new connections.
     pub is_in_rotation: bool,
     /// The components that run, and have a container.

@@ -6,7 +6,6 @@ use podlab_kubectl::connection::ToServer;
 
 use crate::kube_proxy::KubeProxy;
 use crate::kubeadm::setup::workflow::{self, Arrival};
-use crate::kubeadm::upgrade::{QUESTION, Stage};
 use crate::link::Link;
 use crate::protocol::{FromHost, Launch, Tool};
 use crate::{containerd, kubeadm, services};
@@ -52,9 +51,6 @@ pub(crate) struct Reply {
 /// How far a command of several rounds has come.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Progress {
-    Upgrading(Stage),
-    /// `kubeadm upgrade apply` waits for the answer to its question.
-    Confirming,
     /// `journalctl --follow` has printed the entries before this time.
     Following(SimTime),
 }
@@ -84,7 +80,7 @@ impl Run {
     pub fn on_line(&mut self, line: String, link: &mut dyn Link) -> Vec<Sent> {
         match &mut self.0 {
             Job::Setup(run) => run.advance(Some(Arrival::Line(line)), link),
-            Job::Command(command) => command.on_answer(&line, link),
+            Job::Command(_) => Vec::new(),
         }
     }
 
@@ -104,17 +100,7 @@ impl Command {
     fn begin_round(&mut self, progress: Option<Progress>, link: &mut dyn Link) -> FromHost {
         let Launch { tool, args: words, .. } = &self.launch;
         let args: Vec<&str> = words.iter().map(String::as_str).collect();
-        let (stage, printed_until) = match progress {
-            None => (Stage::Checks, None),
-            Some(Progress::Confirming) => (Stage::Preparing, None),
-            Some(Progress::Upgrading(stage)) => (stage, None),
-            Some(Progress::Following(time)) => (Stage::Checks, Some(time)),
-        };
-
-        // Each component of an upgrade has a timeout of its own.
-        if matches!(stage, Stage::Preparing | Stage::Replacing(_)) {
-            self.started_at = link.now();
-        }
+        let printed_until = progress.map(|Progress::Following(time)| time);
 
         self.reply = match tool {
             Tool::Apt | Tool::AptCache | Tool::AptGet | Tool::AptMark => {
@@ -125,7 +111,7 @@ impl Command {
             Tool::IptablesSave => KubeProxy::of(link).iptables_save(&args),
             Tool::Ipvsadm => KubeProxy::of(link).ipvsadm(&args),
             Tool::Journalctl => services::journalctl(link, words, self.started_at, printed_until),
-            Tool::Kubeadm => kubeadm::run(link, &self.launch, stage, self.started_at),
+            Tool::Kubeadm => kubeadm::run(link, &self.launch),
             Tool::Kubelet if args == ["--version"] => {
                 let version = link.system().host().packages.version("kubelet");
                 Reply::done(format!("Kubernetes {version}\n"))
@@ -141,20 +127,10 @@ impl Command {
         FromHost::Pause(ROUND_TIME)
     }
 
-    fn on_answer(&mut self, answer: &str, link: &mut dyn Link) -> Vec<Sent> {
-        if let Err(error) = workflow::confirm(answer) {
-            self.reply = kubeadm::failed(&format!("error execution phase preflight: {error}"));
-            return self.end_round(link);
-        }
-
-        vec![Sent::ToProcess(self.begin_round(Some(Progress::Confirming), link))]
-    }
-
     fn end_round(&mut self, link: &mut dyn Link) -> Vec<Sent> {
         let Reply { stdout, stderr, exit_code, next } = std::mem::take(&mut self.reply);
         let last = match next {
             None => FromHost::Exit(exit_code),
-            Some(Progress::Confirming) => FromHost::Ask(QUESTION.to_owned()),
             progress => self.begin_round(progress, link),
         };
         [FromHost::Output { stdout, stderr }, last].map(Sent::ToProcess).into()

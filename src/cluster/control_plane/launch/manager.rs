@@ -112,11 +112,13 @@ fn check_controllers(launch: &Launch<'_>) -> Result<(), Failure> {
         .read(ROOT)
         .map_err(|failure| failure.behind(&format!("error parsing {ROOT} at {root}")))?;
 
-    let signer = launch.flags.last(SIGNER).unwrap_or_default();
-    launch.key_pair(SIGNER, "cluster-signing-key-file").map_err(|failure| {
-        let failure = failure.behind(&format!("error reading CA cert file {signer:?}"));
-        failure.behind("failed to init kubernetes.io/kubelet-serving certificate controller")
-    })?;
+    // kubeadm leaves the flag empty for an authority whose key is kept elsewhere.
+    if let Some(signer) = launch.flags.last(SIGNER).filter(|file| !file.is_empty()) {
+        launch.key_pair(SIGNER, "cluster-signing-key-file").map_err(|failure| {
+            let failure = failure.behind(&format!("error reading CA cert file {signer:?}"));
+            failure.behind("failed to init kubernetes.io/kubelet-serving certificate controller")
+        })?;
+    }
 
     let ranges = launch.flags.list(RANGES);
     match ranges.iter().position(|range| !is_cidr(range)) {

@@ -2,16 +2,21 @@
 //!
 //! Source: `cmd/certs.go`, `cmd/kubeconfig.go`, `phases/certs/renewal/manager.go`.
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::Certificate;
 use podlab_model::age::human_duration;
+use podlab_model::yaml;
 
 use super::setup::arguments::Arguments;
+use super::setup::workflow::{Attempt, Failure};
 use super::table;
 use crate::balancer::{self, API_PORT};
 use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf};
-use crate::pki::{loading, unix_seconds, x509};
+use crate::pki::{kubeconfig, loading, unix_seconds, x509};
 
 pub(super) fn check_expiration(node: NodeRef<'_>, now: SimTime) -> Result<String, String> {
     let mut text =
@@ -44,7 +49,7 @@ fn cells(
     if node.read_file(file).is_none() {
         return Ok(None);
     }
-    let external = if is_external(node, authority)? { "yes" } else { "no" };
+    let external = if is_external(node, authority, now)? { "yes" } else { "no" };
     let end = read(node, file)?.valid.1;
 
     let left = u64::try_from(end - unix_seconds(now) - 1).map_or_else(
@@ -57,21 +62,50 @@ fn cells(
 
 /// Source: `phases/certs/renewal/readwriter.go`.
 fn read(node: NodeRef<'_>, file: &str) -> Result<Certificate, String> {
-    node.read_certificate(file).ok_or_else(|| match file.strip_suffix(".crt") {
-        Some(_) => format!(
-            "failed to load existing certificate {}: error reading {file}: data does not contain any \
-             valid RSA or ECDSA certificates",
-            loading::base_name(file)
-        ),
-        None => format!("kubeConfig file {file} does not have an embedded client certificate"),
+    if !file.ends_with(".crt") {
+        return read_embedded(node, file);
+    }
+    node.read_certificate(file).ok_or_else(|| {
+        let why = match node.read_file(file) {
+            None => format!("open {file}: no such file or directory"),
+            Some(_) => format!(
+                "error reading {file}: data does not contain any valid RSA or ECDSA certificates"
+            ),
+        };
+        format!("failed to load existing certificate {}: {why}", loading::base_name(file))
+    })
+}
+
+/// The client certificate of the current context of a kubeconfig.
+fn read_embedded(node: NodeRef<'_>, file: &str) -> Result<Certificate, String> {
+    let mut document = kubeconfig::load(node, file)
+        .map_err(|why| format!("failed to load kubeConfig file {file}: {why}"))?;
+    let mut embedded = |what: &str, field: &str, owner: &str| {
+        let settings = kubeconfig::current(&mut document, what)
+            .map_err(|why| format!("invalid kubeConfig file {file}: {why}"))?;
+        let data = settings[field].as_str().filter(|data| !data.is_empty()).ok_or_else(|| {
+            format!("kubeConfig file {file} does not have an embedded {owner} certificate")
+        })?;
+        STANDARD
+            .decode(data)
+            .map_err(|_| format!("failed to load kubeConfig file {file}: illegal base64 data"))
+    };
+
+    embedded("cluster", "certificate-authority-data", "server")?;
+    let pem = embedded("user", "client-certificate-data", "client")?;
+    Certificate::parse_chain(&pem).into_iter().next().ok_or_else(|| {
+        format!(
+            "kubeConfig file {file} does not contain a valid client certificate: data does not \
+             contain any valid RSA or ECDSA certificates"
+        )
     })
 }
 
 /// Source: `IsExternallyManaged`.
-fn is_external(node: NodeRef<'_>, authority: &Authority) -> Result<bool, String> {
+fn is_external(node: NodeRef<'_>, authority: &Authority, now: SimTime) -> Result<bool, String> {
     let is_external = loading::is_external(node, authority);
     let checked = match is_external {
-        true => loading::check_external(node, authority),
+        true => loading::check_external(node, authority, now),
         false => loading::check_authority(node, authority),
     };
     checked.map(|()| is_external).map_err(|why| {
@@ -81,14 +115,29 @@ fn is_external(node: NodeRef<'_>, authority: &Authority) -> Result<bool, String>
 }
 
 /// Returns false if the key of its authority is kept elsewhere.
-pub(super) fn renew_one(node: &mut NodeMut<'_>, leaf: &Leaf, now: SimTime) -> Result<bool, String> {
-    if is_external(node.view(), leaf.authority)? {
+pub(super) fn renew_one(
+    node: &mut NodeMut<'_>,
+    leaf: &Leaf,
+    now: SimTime,
+) -> Result<bool, Failure> {
+    if is_external(node.view(), leaf.authority, now)? {
         return Ok(false);
     }
-    read(node.view(), leaf.file)?;
+    let old = read(node.view(), leaf.file)?;
     loading::check_signer(node.view(), leaf.authority)?;
+    loading::check_signing_key(node.view(), leaf.authority)
+        .map_err(|why| why.behind(&format!("failed to renew certificate {}", leaf.name)))?;
 
-    node.renew_certificate(leaf, now);
+    let renewed = leaf.authority.issue(&old.subject, unix_seconds(now));
+    let renewed = Certificate { names: old.names, ..renewed };
+    if leaf.file.ends_with(".crt") {
+        node.write_pair(leaf.file, &renewed, now);
+    } else {
+        let mut document = kubeconfig::load(node.view(), leaf.file)?;
+        let authority = loading::chain(node.view(), CA.file).remove(0).to_pem();
+        kubeconfig::replace_pair(&mut document, &renewed, &authority)?;
+        node.write_file(leaf.file, &yaml::write(&document), now);
+    }
     Ok(true)
 }
 
@@ -98,7 +147,7 @@ pub(super) fn renew(
     name: &str,
     now: SimTime,
     text: &mut String,
-) -> Result<(), String> {
+) -> Attempt {
     for leaf in LEAVES.iter().filter(|leaf| name == "all" || name == leaf.name) {
         *text += &if node.view().read_file(leaf.file).is_none() {
             format!("MISSING! {}\n", leaf.about)
@@ -115,7 +164,7 @@ pub(super) fn renew(
                  and etcd, so that they can use the new certificates.\n";
     }
     if text.is_empty() {
-        return Err(format!("unknown command {name:?} for \"kubeadm certs renew\""));
+        return Err(format!("unknown command {name:?} for \"kubeadm certs renew\"").into());
     }
     Ok(())
 }
@@ -124,17 +173,31 @@ pub(super) fn user_kubeconfig(
     node: NodeRef<'_>,
     arguments: &Arguments,
     now: SimTime,
-) -> Result<String, String> {
-    let name =
-        arguments.flags.client_name.get().ok_or("required flag(s) \"client-name\" not set")?;
+) -> Result<String, Failure> {
+    let name = arguments.flags.client_name.get();
+    let name = name.ok_or_else(|| "required flag(s) \"client-name\" not set".to_owned())?;
     loading::check_pair(node, CA.file).map_err(|why| {
         format!("couldn't create a kubeconfig; the CA files couldn't be loaded: {why}")
     })?;
 
+    let context = format!("failure while creating {name} client certificate");
+    if name.is_empty() {
+        return Err(format!("{context}: must specify a CommonName").into());
+    }
+    loading::check_signing_key(node, CA).map_err(|why| why.behind(&context))?;
+
+    // A subject is kept as one text, in which these would begin another part.
     let groups = arguments.flags.org.split();
+    if let Some(odd) =
+        groups.iter().chain([&name]).find(|it| it.contains(", ") || it.contains("CN="))
+    {
+        return Err(Failure::NotModelled(format!(
+            "the name {odd:?} in a certificate is not modelled"
+        )));
+    }
     let subject: String = groups.iter().map(|group| format!("O={group}, ")).collect();
     let text = node.kubeconfig_with(&CA.issue(&format!("{subject}CN={name}"), unix_seconds(now)));
 
     // Without a configuration file kubeadm does not know the endpoint of the cluster.
-    Ok(text.replace(balancer::URL, &format!("https://{}:{API_PORT}", node.config.address)))
+    Ok(text.replace(balancer::URL, &format!("https://{}:{API_PORT}", node.config.address)) + "\n")
 }

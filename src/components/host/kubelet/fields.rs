@@ -64,6 +64,10 @@ pub(super) fn find(name: &str) -> Option<Field> {
     all().iter().find(|field| field.name == name).copied()
 }
 
+pub(crate) fn is_duration(name: &str) -> bool {
+    find(name).is_some_and(|field| field.type_ == Type::Duration)
+}
+
 /// Whether the table has fields below this one.
 fn is_parent(name: &str) -> bool {
     all()

@@ -13,7 +13,7 @@ use podlab_machine::fs::{Node, path};
 use podlab_x509::kubeadm::Key;
 
 use super::kubeconfig::{self, EMBEDDED, Validity};
-use super::{YEAR, unix_seconds, x509};
+use super::{YEAR, loading, unix_seconds, x509};
 use crate::balancer;
 use crate::node::{NodeMut, NodeRef};
 use crate::state::System;
@@ -29,7 +29,7 @@ const ROOT_KUBECONFIG: &str = "/root/.kube/config";
 
 /// Names that the certificate of every API server has. Source: kubeadm,
 /// `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
-const SERVICE_NAMES: [&str; 5] = [
+pub(crate) const SERVICE_NAMES: [&str; 5] = [
     "kubernetes",
     "kubernetes.default",
     "kubernetes.default.svc",
@@ -232,20 +232,10 @@ impl NodeMut<'_> {
         self.write_certificate(leaf.file, &certificate, now);
     }
 
-    /// Replaces a certificate and its key. The rest of a kubeconfig stays as it is.
-    pub(crate) fn renew_certificate(&mut self, leaf: &Leaf, now: SimTime) {
-        let Some(old) = self.view().read_certificate(leaf.file) else { return };
-        let from = unix_seconds(now);
-        let renewed = leaf.authority.issue(&old.subject, from);
-        let renewed = Certificate { names: old.names, ..renewed };
-
-        if let Some(stem) = leaf.file.strip_suffix(".crt") {
-            self.write_file(&format!("{stem}.key"), x509::key_of(&renewed).pem(), now);
-            self.write_certificate(leaf.file, &renewed, now);
-        } else {
-            let text = self.view().read_file(leaf.file).expect("it has just been read");
-            self.write_file(leaf.file, &kubeconfig::replace_pair(&text, &renewed), now);
-        }
+    /// Writes a certificate to a file that ends in `.crt`, and its key beside it.
+    pub(crate) fn write_pair(&mut self, file: &str, certificate: &Certificate, now: SimTime) {
+        self.write_file(&loading::key_file(file), x509::key_of(certificate).pem(), now);
+        self.write_certificate(file, certificate, now);
     }
 
     /// Moves the validity of every certificate on the machine into the past.

@@ -16,6 +16,7 @@ use podlab_x509::{KeyPairError, check_key_pair, oid};
 use super::files::{CA, KUBELET_CURRENT};
 use super::x509;
 use crate::balancer;
+use crate::node::NodeRef;
 
 /// The key of a certificate inside a kubeconfig.
 pub(super) const EMBEDDED: &str = "client-certificate-data:";
@@ -69,16 +70,41 @@ pub(super) fn with_certificate(certificate: &Certificate, authority: &[u8]) -> S
     text(user, &credentials, authority)
 }
 
-/// A kubeconfig with another client certificate, and with the key of that.
-pub(super) fn replace_pair(text: &str, certificate: &Certificate) -> String {
+/// A kubeconfig of the machine as a document; `null` if the file is empty.
+pub(crate) fn load(node: NodeRef<'_>, file: &str) -> Result<Value, String> {
+    let text =
+        node.read_file(file).ok_or_else(|| format!("open {file}: no such file or directory"))?;
+    let documents = yaml::read(file, &text).map_err(|error| error.to_string())?;
+    Ok(documents.into_iter().next().map_or(Value::Null, |document| document.value))
+}
+
+/// The settings that the current context names. `what` is `cluster` or `user`.
+pub(crate) fn current<'a>(document: &'a mut Value, what: &str) -> Result<&'a mut Value, String> {
+    let name = document["current-context"].clone();
+    let name = entry(document, "context", &name)?[what].clone();
+    entry(document, what, &name)
+}
+
+fn entry<'a>(document: &'a mut Value, what: &str, name: &Value) -> Result<&'a mut Value, String> {
+    let list = document.get_mut(format!("{what}s")).and_then(Value::as_array_mut);
+    let found = list.into_iter().flatten().find(|entry| entry["name"] == *name);
+    let settings = found.and_then(|entry| entry.get_mut(what)).filter(|it| it.is_object());
+    settings.ok_or_else(|| format!("missing {what} {}", name.as_str().unwrap_or_default()))
+}
+
+/// Gives the current context another client certificate with its key, and an authority in PEM.
+pub(crate) fn replace_pair(
+    document: &mut Value,
+    certificate: &Certificate,
+    authority: &str,
+) -> Result<(), String> {
+    current(document, "cluster")?["certificate-authority-data"] = STANDARD.encode(authority).into();
+
     let pair = key_pair(certificate);
-    let mut text = text.to_owned();
-    for (key, pem) in [(EMBEDDED, &pair.certificate), ("client-key-data:", &pair.key)] {
-        if let Some(line) = text.lines().map(str::trim).find(|line| line.starts_with(key)) {
-            text = text.replacen(line, &format!("{key} {}", STANDARD.encode(&**pem)), 1);
-        }
-    }
-    text
+    let user = current(document, "user")?;
+    user["client-certificate-data"] = STANDARD.encode(&*pair.certificate).into();
+    user["client-key-data"] = STANDARD.encode(&*pair.key).into();
+    Ok(())
 }
 
 /// Unlike the other kubeconfigs, a kubelet's points to a file, which rotation replaces.

@@ -18,7 +18,7 @@ flags! {
         pub(super) discovery_token_unsafe_skip_ca_verification: bool,
         pub(crate) force: bool as 'f',
         pub(super) groups: List,
-        pub(super) help: bool as 'h',
+        pub(crate) help: bool as 'h',
         pub(crate) ignore_preflight_errors: List,
         pub(super) kubeconfig: Text,
         pub(crate) org: List,
@@ -73,16 +73,16 @@ const OTHER_COMMANDS: [&str; 12] = [
     "upgrade diff",
     "upgrade node phase",
 ];
-/// Other words for commands and phases.
-const ALIASES: [(&str, &str); 3] = [
-    ("bootstraptoken", "bootstrap-token"),
-    ("certificates", "certs"),
-    ("uploadconfig", "upload-config"),
+/// Other words for commands and phases, after the words that must precede them.
+const ALIASES: [(&[&str], &str, &str); 3] = [
+    (&[], "certificates", "certs"),
+    (&["init", "phase"], "bootstraptoken", "bootstrap-token"),
+    (&["init", "phase"], "uploadconfig", "upload-config"),
 ];
 /// With `--config`, besides those that begin with `skip-`. Source: `isAllowedFlag` in
 /// `apis/kubeadm/validation/validation.go`.
-const BESIDE_CONFIGURATION: &str =
-    "config ignore-preflight-errors kubeconfig node-name output print-join-command upload-certs v";
+const BESIDE_CONFIGURATION: &str = "config dry-run ignore-preflight-errors kubeconfig node-name output \
+    print-join-command print-manifest show-managed-fields upload-certs v yes";
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Arguments {
@@ -121,9 +121,11 @@ impl Arguments {
 
         let parsed = Parser::new(&specs()).parse(args).map_err(|error| error.to_string())?;
         let mut words = parsed.args.clone();
-        for word in words.iter_mut().take(3) {
-            if let Some((_, name)) = ALIASES.into_iter().find(|(alias, _)| alias == word) {
-                name.clone_into(word);
+        for (before, alias, name) in ALIASES {
+            if words.get(before.len()).is_some_and(|word| word == alias)
+                && words[..before.len()] == *before
+            {
+                name.clone_into(&mut words[before.len()]);
             }
         }
         Ok(Self { words, flags: Flags::from_parsed(&parsed), parsed })
@@ -136,7 +138,9 @@ impl Arguments {
         if let Some(name) = names().find(|name| !is_in(accepted, name) && !is_in(GLOBAL, name)) {
             return Err(format!("unknown flag: --{name}").into());
         }
-        if let Some(name) = names().find(|name| is_in(NOT_MODELLED, name)) {
+        if let Some(name) =
+            names().find(|name| is_in(NOT_MODELLED, name) && !self.asks_nothing(name))
+        {
             return Err(Failure::NotModelled(format!("kubeadm's --{name} is not modelled")));
         }
 
@@ -152,12 +156,21 @@ impl Arguments {
         Ok(())
     }
 
+    /// Whether a flag that podlab lacks is only given its default, as in `--dry-run=false`.
+    fn asks_nothing(&self, name: &str) -> bool {
+        match name {
+            "dry-run" | "print-config" | "print-manifest" | "show-managed-fields" => {
+                self.is_turned_off(name)
+            }
+            _ => self.setting(name).is_some_and(|flag| flag.values.iter().all(String::is_empty)),
+        }
+    }
+
     /// A flag that stands for a field of the configuration.
     pub(crate) fn setting(&self, name: &str) -> Option<&GivenFlag> {
         self.parsed.get(name)
     }
 
-    /// For a switch that is on by default.
     pub(crate) fn is_turned_off(&self, name: &str) -> bool {
         self.setting(name).is_some_and(|flag| go_parse::boolean(&flag.value) == Ok(false))
     }
@@ -171,6 +184,10 @@ impl Arguments {
                 "-o {other} is not modelled; use text, json or yaml"
             ))),
         }
+    }
+
+    pub(super) fn is_upgrade(&self) -> bool {
+        self.words[0] == "upgrade"
     }
 
     pub(super) fn is_verbose(&self) -> bool {

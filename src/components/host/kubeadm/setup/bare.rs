@@ -12,8 +12,7 @@ use podlab_model::{Kind, Object};
 
 use super::init::SUPER_ADMIN_CONF;
 use super::kubelet::BOOTSTRAP_CONF;
-use super::{fields, objects};
-use crate::installation::kubelet_configuration;
+use super::{fields, kubelet_config, objects};
 use crate::link::{Link, Request, View};
 use crate::manifests::DATA_DIR;
 use crate::node::NodeRef;
@@ -100,11 +99,10 @@ pub fn kubeadm_objects(hosts: &Hosts, first: NodeRef<'_>, version: Version) -> V
     cluster["controlPlaneEndpoint"] = balancer::URL.trim_start_matches("https://").into();
     cluster["networking"]["podSubnet"] = hosts.blueprint.pod_subnet.to_string().into();
 
-    let mut kubelet = kubelet_configuration(first.config, None);
-    kubelet.as_object_mut().expect("it is an object").remove("maxPods");
+    let kubelet = kubelet_config::of_cluster(first, &Value::Null);
 
     let mut all = objects::cluster_configuration(&cluster);
-    all.extend(objects::kubelet_configuration(&kubelet));
+    all.extend(objects::kubelet_configuration(&kubelet, false));
     all.extend(objects::joining_rules().into_iter().flat_map(|rule| rule.objects));
     all.extend(objects::cluster_info(balancer::URL, &String::from_utf8_lossy(&hosts.authority)));
     all.into_iter().map(to_object).collect()

@@ -8,19 +8,17 @@ use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::Value;
 
 use podlab_engine::Sort;
 use podlab_machine::cri::Certificate;
 
-use super::documents;
+use super::configuration::texts;
 use super::workflow::{Attempt, Failure, Workflow};
-use crate::balancer;
+use crate::balancer::{self, API_PORT};
 use crate::node::{NodeMut, NodeRef};
-use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf};
-use crate::pki::kubeconfig::includes_authority;
+use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf, SERVICE_NAMES, SERVING};
 use crate::pki::loading::{self, PKI, base_name, key_file};
-use crate::pki::{unix_seconds, x509};
+use crate::pki::{kubeconfig, unix_seconds, x509};
 
 /// What `kubeadm init` makes, in its order. `sa` is a pair of keys.
 pub(super) const NAMES: [&str; 11] = [
@@ -84,15 +82,25 @@ impl Workflow<'_> {
         let base = base_name(authority.file);
         let key = key_file(authority.file);
 
-        match (loading::certificate(self.node(), authority.file).err(), self.has_file(&key)) {
-            (None, _) if self.run.configuration.is_join() => {}
+        let found = loading::certificate(self.node(), authority.file);
+        if let Ok(certificate) = &found {
+            self.warn_if_expired(base, certificate);
+        }
+
+        let has_key = loading::check_key_file(self.node(), &key).is_ok();
+        match (found.err(), has_key) {
+            (None, _) if self.run.configuration.is_join() => {
+                if !loading::is_authority(self.node(), authority) {
+                    return Err(format!("certificate {:?} is not a CA", authority.name).into());
+                }
+            }
             (None, true) => {
                 self.say(&format!("[certs] Using existing {base} certificate authority"))
             }
             (None, false) => {
                 self.say(&format!("[certs] Using existing {base} keyless certificate authority"))
             }
-            (Some(error), has_key) if has_key || self.has_file(authority.file) => {
+            (Some(error), _) if self.has_file(&key) || self.has_file(authority.file) => {
                 return Err(format!(
                     "failure loading {base} certificate: failed to load certificate: {error}"
                 )
@@ -130,20 +138,33 @@ impl Workflow<'_> {
             self.warn_if_expired(base, certificate);
             loading::certificate(self.node(), authority.file)
                 .map_err(|why| format!("couldn't load CA certificate {}: {why}", authority.name))?;
-            if !loading::is_signed_by(self.node(), leaf.file, authority.file) {
-                return Err(format!(
-                    "[certs] certificate {base} not signed by CA certificate {}: x509: certificate \
-                     signed by unknown authority",
-                    base_name(authority.file)
-                )
-                .into());
-            }
+            loading::verify(self.node(), leaf, self.now()).map_err(|why| {
+                let signer = base_name(authority.file);
+                format!("[certs] certificate {base} not signed by CA certificate {signer}: {why}")
+            })?;
             self.say(&format!("[certs] Using existing {base} certificate and key on disk"));
             return Ok(());
         }
 
+        // Without the key of the authority, a joining machine must have been given the certificate.
+        if self.run.configuration.is_join()
+            && loading::check_key_file(self.node(), &key_file(authority.file)).is_err()
+        {
+            return loading::check_signed(self.node(), leaf, leaf.name, self.now()).map_err(|why| {
+                format!(
+                    "could not load expected certificate {:?} or validate the existence of key {:?} \
+                     for it: {why}",
+                    leaf.name, authority.name
+                )
+                .into()
+            });
+        }
+
         loading::check_signer(self.node(), authority)
             .map_err(|why| format!("couldn't load CA certificate {}: {why}", authority.name))?;
+        loading::check_signing_key(self.node(), authority).map_err(|why| {
+            why.behind(&format!("failed to generate certificate {:?}", leaf.name))
+        })?;
         if self.has_file(&key) || self.has_file(leaf.file) {
             self.check_existing(leaf).map_err(|why| {
                 format!("failed to write or validate certificate {:?}: {why}", leaf.name)
@@ -168,20 +189,41 @@ impl Workflow<'_> {
             .map_err(|why| format!("failure loading {base} key: {why}"))?;
         let certificate = loading::certificate(self.node(), leaf.file)
             .map_err(|why| format!("failure loading {base} certificate: {why}"))?;
-        if !loading::is_signed_by(self.node(), leaf.file, leaf.authority.file) {
+        if loading::verify(self.node(), leaf, self.now()).is_err() {
             return Err(format!("certificate {base} is not signed by corresponding CA"));
         }
 
-        let own = self.node().name;
-        let mut names = certificate.names;
-        names.retain(|name| name.parse::<IpAddr>().is_err());
-        if names.is_empty() || names.iter().any(|name| *name == **own) {
+        let wanted = self.required_names(leaf);
+        let Some(missing) = wanted.iter().find(|name| !certificate.names.contains(name)) else {
             return Ok(());
+        };
+
+        // Go lists only the names, or only the addresses.
+        let is_address = |name: &str| name.parse::<IpAddr>().is_ok();
+        let mut names = certificate.names;
+        names.retain(|name| is_address(name) == is_address(missing));
+        let why = match &names[..] {
+            [] => format!("is not valid for any names, but wanted to match {missing}"),
+            _ => format!("is valid for {}, not {missing}", names.join(", ")),
+        };
+        Err(format!("certificate {base} is invalid: x509: certificate {why}"))
+    }
+
+    /// Source: `GetAPIServerAltNames` and `getAltNames` in `util/pkiutil/pki_helpers.go`.
+    fn required_names(&self, leaf: &Leaf) -> Vec<String> {
+        let configuration = &self.run.configuration;
+        let mut names = vec![self.node().name.to_string(), self.node().config.address.to_string()];
+        if leaf.file == SERVING {
+            names.extend(SERVICE_NAMES.map(str::to_owned));
+            let port = format!(":{API_PORT}");
+            names.extend(configuration.endpoint().map(|it| it.trim_end_matches(&port).to_owned()));
+            names.extend(texts(&configuration.cluster["apiServer"]["certSANs"]));
+        } else if matches!(leaf.name, "etcd-server" | "etcd-peer") {
+            names.extend(["localhost", "127.0.0.1", "::1"].map(str::to_owned));
+        } else {
+            names.clear();
         }
-        Err(format!(
-            "certificate {base} is invalid: x509: certificate is valid for {}, not {own}",
-            names.join(", ")
-        ))
+        names
     }
 
     /// Source: `CheckCertificatePeriodValidity`.
@@ -205,7 +247,7 @@ impl Workflow<'_> {
         let [cluster, _, proxy] = AUTHORITIES;
         for (authority, title) in [(cluster, "CA"), (proxy, "front-proxy CA")] {
             if loading::is_external(self.node(), authority) {
-                loading::check_external(self.node(), authority)
+                loading::check_external(self.node(), authority, self.now())
                     .map_err(|why| format!("invalid or incomplete external {title}: {why}"))?;
                 return Err(Failure::NotModelled(format!(
                     "an external {title} is not modelled; this machine lacks {}",
@@ -218,32 +260,28 @@ impl Workflow<'_> {
 
     /// Source: `validateKubeConfig`.
     fn check_kubeconfig(&mut self, file: &str, server: &str) -> Result<(), String> {
-        let text = self.node().read_file(file).unwrap_or_default();
-        let document = documents::first(&text).unwrap_or_default();
-        let named = |list: &str, name: &Value| {
-            let mut entries = document[list].as_array().into_iter().flatten();
-            entries.find(|entry| entry["name"] == *name)
-        };
-
-        let context = named("contexts", &document["current-context"]).ok_or_else(|| {
-            format!("failed to find CurrentContext in Contexts of the kubeconfig file {file}")
+        let mut document = kubeconfig::load(self.node(), file).map_err(|why| {
+            format!("failed to load kubeconfig file {file} that already exists on disk: {why}")
         })?;
-        let cluster = &named("clusters", &context["context"]["cluster"]).ok_or_else(|| {
-            format!(
-                "failed to find the given CurrentContext Cluster in Clusters of the kubeconfig file {file}"
-            )
-        })?["cluster"];
+        let cluster = kubeconfig::current(&mut document, "cluster").map_err(|why| {
+            let what = match why.starts_with("missing context") {
+                true => "CurrentContext in Contexts",
+                false => "the given CurrentContext Cluster in Clusters",
+            };
+            format!("failed to find {what} of the kubeconfig file {file}")
+        })?;
 
-        let embedded = cluster["certificate-authority-data"].as_str();
+        let embedded =
+            cluster["certificate-authority-data"].as_str().filter(|data| !data.is_empty());
         let authority = embedded.and_then(|data| STANDARD.decode(data).ok()).or_else(|| {
             Some(self.node().read_file(cluster["certificate-authority"].as_str()?)?.into_bytes())
         });
-        let authority = authority.unwrap_or_default();
-        let count = Certificate::parse_chain(&authority).len();
+        let trusted = podlab_x509::Certificate::all_in(&authority.unwrap_or_default());
+        let count = trusted.len();
         if count == 0 {
             return Err(format!("the kubeconfig file {file:?} contains an invalid CA cert"));
         }
-        if !includes_authority(&authority) {
+        if trusted.first() != loading::chain(self.node(), CA.file).first() {
             return Err(format!(
                 "a kubeconfig file {file:?} exists but does not contain a trusted CA in its current \
                  context's cluster. Total CA certificates found: {count}"
@@ -297,6 +335,8 @@ impl Workflow<'_> {
         loading::check_pair(self.node(), CA.file).map_err(|why| {
             format!("couldn't create a kubeconfig; the CA files couldn't be loaded: {why}")
         })?;
+        loading::check_signing_key(self.node(), CA)
+            .map_err(|why| why.behind("failure while creating a client certificate"))?;
 
         let server =
             if name.ends_with("admin.conf") { self.endpoint_url() } else { self.local_url() };
@@ -315,6 +355,15 @@ impl Workflow<'_> {
 
         self.set_server(&file, &server);
         Ok(())
+    }
+
+    /// kubeadm talks to etcd with these files. Source: `NewFromCluster` in `util/etcd/etcd.go`.
+    pub(super) fn check_etcd_client(&self) -> Result<(), String> {
+        let [client, authority] =
+            ["healthcheck-client", "ca"].map(|it| format!("{PKI}/etcd/{it}.crt"));
+        loading::check_pair(self.node(), &client)
+            .and_then(|()| loading::certificate(self.node(), &authority).map(drop))
+            .map_err(|why| format!("error creating etcd client: {why}"))
     }
 
     /// For a kubeconfig that has just been written.

@@ -13,7 +13,9 @@ use podlab_kubectl::kubeconfig::{FileError, Host, Kubeconfig, Overrides, Server}
 use podlab_machine::fs::{Directory, path};
 use podlab_model::{Kind, yaml};
 
+use super::objects::SYSTEM;
 use super::workflow::{Attempt, Failure, Retry, Step, Workflow};
+use crate::pki;
 use crate::run::Sent;
 
 /// Source: `ToClientSet` in `util/kubeconfig/kubeconfig.go`.
@@ -43,11 +45,27 @@ impl Question {
     pub(super) fn name(&self) -> &str {
         &self.request.name
     }
+
+    pub(super) fn context(&self) -> &str {
+        &self.context
+    }
 }
 
 /// A request that gets its credentials when it is sent.
 pub(super) fn request(verb: Verb, kind: Kind, namespace: &str, name: &str) -> Request {
     Request::new(&Arc::default(), &"kubeadm".into(), verb, kind, namespace).named(name)
+}
+
+/// Lists the objects in `kube-system` that have these labels.
+pub(super) fn selection(kind: Kind, labels: &str) -> Request {
+    let mut request = request(Verb::List, kind, SYSTEM, "");
+    request.options.label_selector = Some(labels.into());
+    request
+}
+
+/// The items of the answer to a list.
+pub(super) fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 pub(super) fn creation(object: Value) -> Request {
@@ -85,6 +103,27 @@ impl Workflow<'_> {
             format!("failed to load admin kubeconfig: open {file}: no such file or directory")
         })?;
         self.connect(&file, &text)
+    }
+
+    /// Changes the part of a kubeconfig that its current context names. `what` is `cluster` or
+    /// `user`.
+    pub(super) fn edit_kubeconfig(
+        &mut self,
+        file: &str,
+        what: &str,
+        edit: impl FnOnce(&mut Value),
+    ) -> Result<(), String> {
+        let mut document = pki::kubeconfig::load(self.node(), file)?;
+        let before = document.clone();
+        edit(
+            pki::kubeconfig::current(&mut document, what)
+                .map_err(|why| format!("the file {file:?} is not a valid kubeconfig: {why}"))?,
+        );
+
+        if document != before {
+            self.write_file(file, &yaml::write(&document));
+        }
+        Ok(())
     }
 
     /// Sends the following requests as a kubeconfig says, which has this name and text.
@@ -183,6 +222,18 @@ pub(super) fn insist(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) 
     answer.map(drop).map_err(|error| workflow.retry(error))
 }
 
+/// A handler for the creation of an object that may exist.
+pub(super) fn keep_if_present(
+    workflow: &mut Workflow<'_>,
+    question: &Question,
+    answer: Answer,
+) -> Attempt {
+    match answer {
+        Err(error) if error.reason == Reason::AlreadyExists => Ok(()),
+        other => insist(workflow, question, other),
+    }
+}
+
 fn replace_if_present(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
     // A Service that exists is refused for its address first. Source: `createDNSService`.
     let is_present = |error: &ApiError| {
@@ -191,6 +242,10 @@ fn replace_if_present(workflow: &mut Workflow<'_>, question: &Question, answer: 
     };
 
     match answer {
+        // Unlike the other objects, the Service is tried only once.
+        Err(error) if !is_present(&error) && question.request.kind == Kind::Service => {
+            Err(error.message.into())
+        }
         Err(error) if is_present(&error) => {
             let update = Request { verb: Verb::Update, ..question.request.clone() };
             let context = question.context.replace("to create *v1.", "to update *v1.");

@@ -8,7 +8,7 @@ use super::arguments::{self, Arguments, Format};
 use super::configuration::{to_json, to_yaml};
 use super::fields::{self, INIT};
 use super::workflow::{Action, Attempt, Failure, Workflow};
-use super::{init, join, preflight, reset, shared_keys, token};
+use super::{init, join, plan, preflight, reset, shared_keys, token, upgrade};
 use crate::installation::kubelet_configuration;
 
 struct Command {
@@ -25,7 +25,7 @@ const PULL_FLAGS: &str =
 const LIST_FLAGS: &str = "allow-missing-template-keys config feature-gates image-repository \
     kubeconfig kubernetes-version output show-managed-fields";
 
-const COMMANDS: [Command; 12] = [
+const COMMANDS: [Command; 16] = [
     Command { words: "init", operands: "", flags: init::FLAGS, action: init::start },
     Command { words: "join", operands: "[HOST:PORT]", flags: join::FLAGS, action: join::start },
     Command { words: "reset", operands: "", flags: reset::FLAGS, action: reset::start },
@@ -52,6 +52,30 @@ const COMMANDS: [Command; 12] = [
         operands: "",
         flags: "allow-missing-template-keys dry-run kubeconfig output show-managed-fields",
         action: token::list,
+    },
+    Command {
+        words: "upgrade apply",
+        operands: "VERSION",
+        flags: upgrade::APPLY_FLAGS,
+        action: upgrade::apply,
+    },
+    Command {
+        words: "upgrade node phase kubelet-config",
+        operands: "",
+        flags: "config dry-run kubeconfig patches",
+        action: upgrade::only_kubelet,
+    },
+    Command {
+        words: "upgrade node",
+        operands: "",
+        flags: upgrade::NODE_FLAGS,
+        action: upgrade::node,
+    },
+    Command {
+        words: "upgrade plan",
+        operands: "[VERSION]",
+        flags: plan::FLAGS,
+        action: plan::start,
     },
     Command {
         words: "certs certificate-key",
@@ -98,7 +122,8 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
 
     workflow.run.arguments.check(command.flags)?;
     match &words[command.words.split(' ').count()..] {
-        [extra, ..] if command.operands.is_empty() => {
+        // `reset` takes any words, and ignores them.
+        [extra, ..] if command.operands.is_empty() && command.words != "reset" => {
             Err(format!("unknown command {extra:?} for \"kubeadm {}\"", command.words).into())
         }
         _ => (command.action)(workflow),
@@ -147,10 +172,8 @@ impl Workflow<'_> {
 }
 
 fn list_images(workflow: &mut Workflow<'_>) -> Attempt {
-    workflow.configure(INIT).map_err(|failure| match failure {
-        Failure::Fatal(why) => format!("could not convert cfg to an internal cfg: {why}").into(),
-        other => other,
-    })?;
+    let configured = workflow.configure(INIT);
+    configured.map_err(|failure| failure.behind("could not convert cfg to an internal cfg"))?;
     let images = preflight::images(&workflow.run.configuration);
     let document =
         json!({"kind": "Images", "apiVersion": fields::OUTPUT_VERSION, "images": images});

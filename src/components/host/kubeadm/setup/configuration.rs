@@ -14,7 +14,7 @@ use podlab_model::yaml;
 use super::arguments::Arguments;
 use super::fields::{self, API_VERSION, CLUSTER, INIT, JOIN, Overlay};
 use super::workflow::{Attempt, Failure, Workflow};
-use super::{shared_keys, static_pods, token, validation};
+use super::{discovery, static_pods, token, validation};
 use crate::balancer::{self, API_PORT};
 use crate::pki::files::serving_names;
 use crate::subnet::Subnet;
@@ -57,6 +57,8 @@ pub(super) struct Configuration {
     pub(super) cluster: Value,
     /// The [fields](super::kubelet_config::Given::fields) of the `KubeletConfiguration` that were given.
     pub(super) kubelet: Value,
+    /// Whether a user has written any of it. Otherwise its ConfigMap gets a checksum.
+    pub(super) has_own_kubelet: bool,
     pub(super) proxy_mode: String,
 }
 
@@ -71,7 +73,7 @@ impl Configuration {
     }
 
     pub(super) fn timeout(&self, name: &str) -> SimDuration {
-        SimDuration::parse(self.text(&format!("/timeouts/{name}"))).expect("it has been checked")
+        span(self.text(&format!("/timeouts/{name}")))
     }
 
     pub(super) fn version(&self) -> Version {
@@ -101,9 +103,24 @@ impl Configuration {
         if self.is_join() { &self.node["controlPlane"] } else { &self.node }
     }
 
+    fn advertised_address(&self) -> Option<&str> {
+        self.server()["localAPIEndpoint"]["advertiseAddress"].as_str()
+    }
+
+    /// The folder in which etcd keeps its data.
+    pub(super) fn data_dir(&self) -> &str {
+        self.cluster["etcd"]["local"]["dataDir"].as_str().expect("it has a default")
+    }
+
     pub(super) fn certificate_key(&self) -> Option<&str> {
         self.server()["certificateKey"].as_str()
     }
+}
+
+/// A duration that has been checked. A negative one is over at once.
+pub(super) fn span(text: &str) -> SimDuration {
+    let nanos = go_parse::duration(text).expect("it has been checked");
+    SimDuration::from_micros(nanos.max(0).unsigned_abs() / 1_000)
 }
 
 pub(super) fn texts(list: &Value) -> Vec<String> {
@@ -125,7 +142,7 @@ pub(super) fn to_json(document: &Value) -> String {
 }
 
 /// As Go prints a list of errors.
-pub(crate) fn aggregate(errors: &[String]) -> Result<(), String> {
+pub(super) fn aggregate(errors: &[String]) -> Result<(), String> {
     match errors {
         [] => Ok(()),
         [only] => Err(only.clone()),
@@ -139,7 +156,8 @@ fn document_of(arguments: &Arguments, flags: &[(&str, &str)]) -> Value {
         let Some(given) = arguments.setting(flag) else { continue };
         let value = match path.strip_suffix("[]") {
             // An empty flag does not replace what another flag or the file has said.
-            _ if given.value.is_empty() => continue,
+            Some(_) if given.values.iter().all(String::is_empty) => continue,
+            None if given.value.is_empty() => continue,
             Some(_) => json!(given.split()),
             None if path.ends_with("Port") => json!(given.value.parse::<i64>().ok()),
             None => json!(given.value),
@@ -153,22 +171,47 @@ fn document_of(arguments: &Arguments, flags: &[(&str, &str)]) -> Value {
 impl Workflow<'_> {
     /// `kind` is [`INIT`] or [`JOIN`].
     pub(super) fn configure(&mut self, kind: &'static str) -> Attempt {
-        let version = self.package_version("kubeadm");
-        self.run.configuration = Configuration {
-            node: fields::node_defaults(kind, self.node().name),
-            cluster: fields::cluster_defaults(version, &self.blueprint().dns_domain),
-            ..Configuration::default()
-        };
-
-        match self.run.arguments.flags.config.get().map(str::to_owned) {
+        self.take_defaults(kind);
+        match self.run.arguments.flags.config.non_empty().map(str::to_owned) {
             Some(file) => self.read_configuration(&file, kind)?,
             None if kind == JOIN => self.take_join_flags()?,
             None => self.take_init_flags()?,
         }
         self.lay_over(kind, &document_of(&self.run.arguments, &NODE_FLAGS))?;
 
-        self.check_cluster()?;
-        self.check_node()
+        self.complete_node()?;
+        self.complete_cluster()?;
+        self.validate()?;
+        self.take_ignored_checks()?;
+
+        self.refuse_other_cluster()?;
+        self.refuse_other_machine()
+    }
+
+    /// For the commands that go by the configuration in the cluster.
+    pub(super) fn configure_by_flags(&mut self) -> Attempt {
+        if self.run.arguments.flags.config.is_given() {
+            let command = &self.run.arguments.words[0];
+            return Err(Failure::NotModelled(format!(
+                "kubeadm {command} --config is not modelled"
+            )));
+        }
+
+        self.take_defaults(INIT);
+        self.lay_over(INIT, &document_of(&self.run.arguments, &NODE_FLAGS))?;
+        self.lay_over(CLUSTER, &document_of(&self.run.arguments, &CLUSTER_FLAGS))?;
+        self.complete_socket();
+        aggregate(&validation::registration_errors(&self.run.configuration))?;
+        self.take_ignored_checks()
+    }
+
+    fn take_defaults(&mut self, kind: &str) {
+        let version = self.package_version("kubeadm");
+        self.run.configuration = Configuration {
+            node: fields::node_defaults(kind, self.node().name),
+            cluster: fields::cluster_defaults(version, &self.blueprint().dns_domain),
+            ..Configuration::default()
+        };
     }
 
     pub(super) fn package_version(&mut self, package: &str) -> Version {
@@ -209,7 +252,9 @@ impl Workflow<'_> {
         let server = document_of(arguments, &SERVER_FLAGS);
         if arguments.flags.control_plane {
             node["controlPlane"] = server;
-        } else if server != json!({}) {
+        } else if server != json!({})
+            && server != json!({"localAPIEndpoint": {"bindPort": API_PORT}})
+        {
             let text = "[preflight] WARNING: --control-plane is also required when passing \
                 control-plane related flags such as [certificate-key, apiserver-advertise-address, \
                 apiserver-bind-port]";
@@ -218,8 +263,28 @@ impl Workflow<'_> {
         self.lay_over(JOIN, &node)
     }
 
-    /// Checks the `ClusterConfiguration`, and brings it into the form in which it is stored.
-    pub(super) fn check_cluster(&mut self) -> Attempt {
+    /// Source: `SetInitDynamicDefaults`, up to the `ClusterConfiguration`.
+    fn complete_node(&mut self) -> Attempt {
+        if !self.run.configuration.is_join() {
+            self.complete_tokens()?;
+        }
+
+        let name = self.run.configuration.text("/nodeRegistration/name").trim().to_lowercase();
+        self.run.configuration.node["nodeRegistration"]["name"] = name.into();
+        self.complete_socket();
+
+        match self.run.configuration.advertised_address() {
+            Some(text) if text.parse::<IpAddr>().is_err() => Err(format!(
+                "couldn't use {text:?} as \"apiserver-advertise-address\", must be ipv4 or ipv6 address"
+            )
+            .into()),
+            _ => Ok(()),
+        }
+    }
+
+    /// Brings the `ClusterConfiguration` into the form in which it is stored. Source:
+    /// `SetClusterDynamicDefaults`.
+    pub(super) fn complete_cluster(&mut self) -> Attempt {
         let own = self.package_version("kubeadm");
         let cluster = &mut self.run.configuration.cluster;
         let text = cluster["kubernetesVersion"].as_str().unwrap_or_default();
@@ -227,26 +292,55 @@ impl Workflow<'_> {
         validation::check_supported(version, own)?;
         cluster["kubernetesVersion"] = version.to_string().into();
 
-        let configuration = &self.run.configuration;
-        configuration.endpoint().map_or(Ok(()), validation::check_endpoint)?;
-        if let Some(text) = configuration.pod_subnet() {
-            let manager = &configuration.cluster["controllerManager"]["extraArgs"];
-            let is_split =
-                !static_pods::arguments(manager).contains(&["allocate-node-cidrs", "false"]);
-            Subnet::check(text, is_split)?;
+        if let Some(endpoint) = cluster["controlPlaneEndpoint"].as_str() {
+            validation::check_endpoint(endpoint)?;
+            let host = endpoint.strip_suffix(':').unwrap_or(endpoint);
+            if !host.contains(':') {
+                cluster["controlPlaneEndpoint"] = format!("{host}:{API_PORT}").into();
+            }
         }
 
-        let sections = ["apiServer", "controllerManager", "scheduler", "etcd.local"];
-        let errors = sections.map(|section| {
-            validation::nameless_arguments(&configuration.cluster, &format!("{section}.extraArgs"))
-        });
-        aggregate(&errors.concat())?;
+        let names = texts(&cluster["apiServer"]["certSANs"]);
+        if !names.is_empty() {
+            cluster["apiServer"]["certSANs"] = names.iter().map(|it| it.to_lowercase()).collect();
+        }
+        Ok(())
+    }
+
+    /// Source: `ValidateInitConfiguration`, `ValidateJoinConfiguration`.
+    fn validate(&mut self) -> Result<(), String> {
+        let configuration = &mut self.run.configuration;
+        let registration = validation::registration_errors(configuration);
+        let mut errors = if configuration.is_join() {
+            [discovery::errors(configuration), registration].concat()
+        } else {
+            let tokens = token::errors(configuration);
+            [registration, tokens, validation::cluster_errors(configuration)].concat()
+        };
+        errors.extend(validation::certificate_key_error(configuration));
+        aggregate(&errors)
+    }
+
+    fn take_ignored_checks(&mut self) -> Attempt {
+        let of_file = self.run.configuration.list("/nodeRegistration/ignorePreflightErrors");
+        let ignored = validation::ignored_checks(&of_file, &self.run.arguments)?;
+        self.run.configuration.node["nodeRegistration"]["ignorePreflightErrors"] = ignored.into();
+        Ok(())
+    }
+
+    /// Fails for a valid `ClusterConfiguration` that podlab's one cluster cannot have.
+    pub(super) fn refuse_other_cluster(&self) -> Attempt {
+        let configuration = &self.run.configuration;
+        if let Some(text) = configuration.pod_subnet() {
+            if text.contains(':') {
+                return Err(Failure::NotModelled("IPv6 is not modelled".to_owned()));
+            }
+            Subnet::parse(text).map_or(Ok(()), Subnet::check_free)?;
+        }
 
         let names = serving_names(self.node().name, self.node().config.address);
-        let extra = texts(&self.run.configuration.cluster["apiServer"]["certSANs"]);
-        let is_own = !self.run.configuration.is_join();
-        if let Some(name) =
-            extra.iter().find(|name| is_own && !names.contains(&name.to_lowercase()))
+        let extra = texts(&configuration.cluster["apiServer"]["certSANs"]);
+        if let Some(name) = extra.iter().find(|it| !configuration.is_join() && !names.contains(it))
         {
             return Err(Failure::NotModelled(format!(
                 "the name {name} in the certificate of the API server is not modelled; it has {}",
@@ -254,74 +348,43 @@ impl Workflow<'_> {
             )));
         }
 
-        let Some(endpoint) = self.run.configuration.endpoint() else { return Ok(()) };
+        let Some(endpoint) = configuration.endpoint() else { return Ok(()) };
         let host = endpoint.strip_suffix(&format!(":{API_PORT}")).unwrap_or(endpoint);
         let address = host.parse().ok().or_else(|| self.link.address_of(host));
-        if !address.is_some_and(|address| self.blueprint().has_api_at(address)) {
-            return Err(Failure::NotModelled(format!(
-                "the endpoint {endpoint} is not modelled; give {}:{API_PORT}, or the name or address \
-                 of a control plane machine",
-                balancer::NAME
-            )));
+        if address.is_some_and(|address| self.blueprint().has_api_at(address)) {
+            return Ok(());
         }
-        self.run.configuration.cluster["controlPlaneEndpoint"] =
-            format!("{host}:{API_PORT}").into();
-        Ok(())
+        Err(Failure::NotModelled(format!(
+            "the endpoint {host} is not modelled; give {}:{API_PORT}, or the name or address of a \
+             control plane machine",
+            balancer::NAME
+        )))
     }
 
-    fn check_node(&mut self) -> Attempt {
+    /// A machine keeps its name and its address.
+    fn refuse_other_machine(&self) -> Attempt {
         let configuration = &self.run.configuration;
         let name = &**self.node().name;
-        let wanted = configuration.text("/nodeRegistration/name");
-        if !wanted.eq_ignore_ascii_case(name) {
-            let text = format!("the node name {wanted:?} is not modelled; this machine is {name}");
+
+        // The flag counts as it was typed, even in capitals.
+        let typed = self.run.arguments.setting("node-name").map(|flag| flag.value.as_str());
+        let extra =
+            static_pods::arguments(&configuration.node["nodeRegistration"]["kubeletExtraArgs"]);
+        let overridden = extra.iter().rfind(|[flag, _]| *flag == "hostname-override");
+        let wanted =
+            [Some(configuration.text("/nodeRegistration/name")), typed, overridden.map(|it| it[1])];
+        if let Some(other) = wanted.into_iter().flatten().find(|it| !it.is_empty() && *it != name) {
+            let text = format!("the node name {other:?} is not modelled; this machine is {name}");
             return Err(Failure::NotModelled(text));
         }
 
         let address = self.node().config.address.to_string();
-        let advertised = configuration.server()["localAPIEndpoint"]["advertiseAddress"].as_str();
-        if let Some(other) = advertised.filter(|given| *given != address && *given != "0.0.0.0") {
-            if other.parse::<IpAddr>().is_err() {
-                return Err(format!(
-                    "couldn't use {other:?} as \"apiserver-advertise-address\", must be ipv4 or ipv6 address"
-                )
-                .into());
-            }
-            let text =
-                format!("the advertise address {other} is not modelled; {name} has {address}");
-            return Err(Failure::NotModelled(text));
+        match configuration.advertised_address() {
+            Some(other) if other != address && other != "0.0.0.0" => Err(Failure::NotModelled(
+                format!("the advertise address {other} is not modelled; {name} has {address}"),
+            )),
+            _ => Ok(()),
         }
-
-        for value in
-            configuration.node["timeouts"].as_object().into_iter().flat_map(|all| all.values())
-        {
-            let text = value.as_str().expect("its type has been checked");
-            SimDuration::parse(text).ok_or_else(|| go_parse::duration_error(text))?;
-        }
-
-        let mut errors = validation::nameless_arguments(
-            &configuration.node,
-            "nodeRegistration.kubeletExtraArgs",
-        );
-        let policy = configuration.text("/nodeRegistration/imagePullPolicy");
-        if !matches!(policy, "Always" | "IfNotPresent" | "Never") {
-            errors.push(format!(
-                "nodeRegistration.imagePullPolicy: Invalid value: {policy:?}: invalid pull policy"
-            ));
-        }
-        aggregate(&errors)?;
-        if let Some(key) = configuration.certificate_key() {
-            let parent = if configuration.is_join() { "controlPlane." } else { "" };
-            shared_keys::check_key(key)
-                .map_err(|why| format!("{parent}certificateKey: Invalid value: {key:?}: {why}"))?;
-        }
-
-        let of_file = configuration.list("/nodeRegistration/ignorePreflightErrors");
-        let ignored = validation::ignored_checks(&of_file, &self.run.arguments)?;
-        self.run.configuration.node["nodeRegistration"]["ignorePreflightErrors"] = ignored.into();
-
-        self.complete_socket();
-        if self.run.configuration.is_join() { Ok(()) } else { self.complete_tokens() }
     }
 
     fn complete_socket(&mut self) {

@@ -12,6 +12,8 @@ use podlab_machine::data::etcd::Call;
 use podlab_model::Kind;
 
 use super::client::{self, Answer, Question};
+use super::configuration::{aggregate, texts};
+use super::documents;
 use super::static_pods::{self, Flag};
 use super::workflow::{Attempt, Failure, RETRY_INTERVAL, Retry, Step, Workflow};
 use crate::component::ComponentName::{
@@ -19,12 +21,15 @@ use crate::component::ComponentName::{
 };
 use crate::link::Request;
 use crate::manifests::{Manifests, manifest_file};
+use crate::pki::files::CA;
+use crate::pki::loading;
 
 /// The static Pods besides etcd.
 pub(super) const SERVERS: [ComponentName; 3] =
     [KubeApiserver, KubeControllerManager, KubeScheduler];
-const ROLE: &str = "node-role.kubernetes.io/control-plane";
+pub(super) const ROLE: &str = "node-role.kubernetes.io/control-plane";
 const NO_BALANCERS: &str = "node.kubernetes.io/exclude-from-external-load-balancers";
+const NOT_STARTED: &str = "failed while waiting for the control plane to start";
 
 const TROUBLESHOOTING: &str = "
 A control plane component may have crashed or exited when started by the container runtime.
@@ -62,7 +67,7 @@ pub(super) fn write_first_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     let alone = format!("{}=https://{}:2380", workflow.node().name, workflow.node().config.address);
     let flags =
         [Flag::new("initial-cluster", Some(&alone)), Flag::new("initial-cluster-state", None)];
-    workflow.write_manifest(Etcd, &flags)
+    workflow.write_manifest(Etcd, flags.into())
 }
 
 impl Workflow<'_> {
@@ -91,11 +96,11 @@ impl Workflow<'_> {
         if component == KubeApiserver {
             self.warn_of_authorization_modes();
         }
-        self.write_manifest(component, &[])
+        self.write_manifest(component, Vec::new())
     }
 
     /// The manifest gets the modes as they were given all the same. Source: `getAuthzModes`.
-    fn warn_of_authorization_modes(&mut self) {
+    pub(super) fn warn_of_authorization_modes(&mut self) {
         const KNOWN: [&str; 6] = ["Node", "RBAC", "Webhook", "ABAC", "AlwaysAllow", "AlwaysDeny"];
         let cluster = &self.run.configuration.cluster;
         let [modes, file] = ["authorization-mode", "authorization-config"]
@@ -121,13 +126,38 @@ impl Workflow<'_> {
         }
     }
 
-    /// Writes the manifest of podlab's clusters, with `flags` and with what the configuration adds.
-    fn write_manifest(&mut self, component: ComponentName, flags: &[Flag]) -> Attempt {
+    /// The manifest of podlab's clusters, with `flags` and with what the configuration adds.
+    pub(super) fn manifest(
+        &mut self,
+        component: ComponentName,
+        mut flags: Vec<Flag>,
+    ) -> Result<String, Failure> {
+        if component == KubeControllerManager && loading::is_external(self.node(), CA) {
+            self.complain(
+                "podlab: an external CA is not modelled; the controller manager signs requests all the same\n",
+            );
+            let names = ["cluster-signing-cert-file", "cluster-signing-key-file"];
+            flags.extend(names.map(|name| Flag::new(name, Some(""))));
+        }
+
         let host = self.control_plane_host()?;
         let version = self.run.configuration.version();
         let manifests = Manifests { host, version, blueprint: self.blueprint() };
-        let text = static_pods::text(manifests, component, &self.run.configuration.cluster, flags);
+        Ok(static_pods::text(manifests, component, &self.run.configuration, &flags))
+    }
 
+    /// The Pod in the manifest on the machine. Source: `ReadStaticPodFromDisk`.
+    pub(super) fn read_manifest(&self, component: ComponentName) -> Result<Value, String> {
+        let file = manifest_file(component);
+        let text = self.node().read_file(&file).ok_or_else(|| {
+            format!("failed to read manifest for {file:?}: open {file}: no such file or directory")
+        })?;
+        let pod = documents::first(&text).filter(|pod| pod["kind"] == "Pod");
+        pod.ok_or_else(|| format!("failed to unmarshal manifest for {file:?}"))
+    }
+
+    fn write_manifest(&mut self, component: ComponentName, flags: Vec<Flag>) -> Attempt {
+        let text = self.manifest(component, flags)?;
         let file = manifest_file(component);
         self.write_file(&file, &text);
         self.link.request(Request::InstallControlPlane);
@@ -138,7 +168,7 @@ impl Workflow<'_> {
     }
 
     /// Source: `getControlPlaneComponents`.
-    fn health_url(&self, component: ComponentName) -> String {
+    fn health_url(&self, component: ComponentName) -> Result<String, String> {
         let own = self.node().config.address.to_string();
         let (flag, address, port, path) = match component {
             KubeApiserver => ("advertise-address", own.as_str(), "6443", "livez"),
@@ -146,10 +176,21 @@ impl Workflow<'_> {
             _ => ("bind-address", "127.0.0.1", "10259", "livez"),
         };
 
-        let cluster = &self.run.configuration.cluster;
-        let address = static_pods::extra_argument(component, cluster, flag).unwrap_or(address);
-        let port = static_pods::extra_argument(component, cluster, "secure-port").unwrap_or(port);
-        format!("https://{address}:{port}/{path}")
+        let name = component.as_str();
+        let pod = self.read_manifest(component)?;
+        let mut commands =
+            client::items(&pod["spec"]["containers"]).iter().map(|it| texts(&it["command"]));
+        let command = commands.find(|words| words.first().is_some_and(|word| word == name));
+        let command = command.ok_or_else(|| {
+            format!(
+                "could not parse the address and port of all control plane components: the Pod has no \
+                 container command starting with {name:?}"
+            )
+        })?;
+
+        let address = flag_in(&command, flag).unwrap_or(address);
+        let port = flag_in(&command, "secure-port").unwrap_or(port);
+        Ok(format!("https://{address}:{port}/{path}"))
     }
 
     /// Puts the API servers into the Service `kubernetes`, as they would themselves.
@@ -165,18 +206,32 @@ impl Workflow<'_> {
         }
     }
 
+    pub(super) fn check_etcd_health(&self) -> Result<(), String> {
+        let mut members = self.link.control_plane().etcd.into_iter();
+        let silent = members.find(|member| member.is_voter && !member.is_reachable);
+        let Some(address) = silent.map(|member| member.address) else { return Ok(()) };
+        Err(format!(
+            "etcd cluster is not healthy: failed to dial endpoint https://{address}:2379 with maintenance \
+             client: context deadline exceeded"
+        ))
+    }
+
     pub(super) fn etcd_retry(&self, error: String) -> Failure {
         Retry::new(error, self.run.configuration.timeout("etcdAPICall")).into()
     }
 }
 
+/// The last value of a flag in the command of a container.
+pub(super) fn flag_in<'a>(command: &'a [String], name: &str) -> Option<&'a str> {
+    let prefix = format!("--{name}=");
+    command.iter().rev().find_map(|word| word.strip_prefix(&prefix)).filter(|it| !it.is_empty())
+}
+
 pub(super) fn wait_until_healthy(workflow: &mut Workflow<'_>) -> Attempt {
-    if let Some(file) = SERVERS.map(manifest_file).into_iter().find(|it| !workflow.has_file(it)) {
-        return Err(format!(
-            "failed while waiting for the control plane to start: failed to read manifest for {file:?}: \
-             open {file}: no such file or directory"
-        )
-        .into());
+    let mut urls = json!({});
+    for component in SERVERS {
+        let url = workflow.health_url(component);
+        urls[component.as_str()] = url.map_err(|why| format!("{NOT_STARTED}: {why}"))?.into();
     }
 
     let timeout = workflow.run.configuration.timeout("controlPlaneComponentHealthCheck");
@@ -184,16 +239,17 @@ pub(super) fn wait_until_healthy(workflow: &mut Workflow<'_>) -> Attempt {
         "[control-plane-check] Waiting for healthy control plane components. This can take up to {timeout}"
     ));
     for component in SERVERS {
-        let url = workflow.health_url(component);
-        workflow.say(&format!("[control-plane-check] Checking {} at {url}", component.as_str()));
+        let name = component.as_str();
+        let url = urls[name].as_str().expect("it has just been set");
+        workflow.say(&format!("[control-plane-check] Checking {name} at {url}"));
     }
 
-    workflow.run.fetched = json!({});
+    workflow.run.fetched = urls;
     workflow.then_do(check_health);
     Ok(())
 }
 
-/// `fetched` has the components that have answered.
+/// `fetched` has the URLs of the components that have not answered yet.
 fn check_health(workflow: &mut Workflow<'_>) -> Attempt {
     let host = workflow.control_plane_host()?;
     let server = workflow.link.control_plane().servers.swap_remove(host);
@@ -203,30 +259,32 @@ fn check_health(workflow: &mut Workflow<'_>) -> Attempt {
 
     for component in [KubeControllerManager, KubeScheduler, KubeApiserver] {
         let name = component.as_str();
-        if workflow.run.fetched[name] == true {
-            continue;
-        }
+        let Some(url) = workflow.run.fetched[name].as_str().map(str::to_owned) else { continue };
+        let address = url.split('/').nth(2).expect("a URL has a host");
+
         // What follows goes through the load balancer, which needs some checks to notice a server.
-        let is_reachable = component != KubeApiserver || server.is_in_rotation;
+        let is_reachable = if component == KubeApiserver {
+            server.is_in_rotation
+        } else {
+            !address.ends_with(":0")
+        };
         if waited > SimDuration::ZERO && server.running.contains(&component) && is_reachable {
-            workflow.run.fetched[name] = true.into();
+            workflow.run.fetched[name] = Value::Null;
             workflow.say(&format!("[control-plane-check] {name} is healthy after {waited}"));
             continue;
         }
 
-        let url = workflow.health_url(component);
-        let address = url.split('/').nth(2).expect("a URL has a host");
         errors.push(format!(
             "{name} check failed at {url}: Get {url:?}: dial tcp {address}: connect: connection refused"
         ));
         advice += &format!("[control-plane-check] {name} is not healthy after {waited}\n");
     }
 
-    super::configuration::aggregate(&errors).map_err(|error| {
+    aggregate(&errors).map_err(|error| {
         let configuration = &workflow.run.configuration;
         advice +=
             &TROUBLESHOOTING.replace("$SOCKET", configuration.text("/nodeRegistration/criSocket"));
-        let error = format!("failed while waiting for the control plane to start: {error}");
+        let error = format!("{NOT_STARTED}: {error}");
         Retry {
             advice,
             ..Retry::new(error, configuration.timeout("controlPlaneComponentHealthCheck"))
@@ -261,17 +319,19 @@ fn wanted_taints(workflow: &Workflow<'_>) -> Vec<Value> {
 pub(super) fn taint_text(taint: &Value) -> String {
     let [key, value, effect] =
         ["key", "value", "effect"].map(|name| taint[name].as_str().unwrap_or_default());
-    format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
+    match (value, effect) {
+        ("", "") => key.to_owned(),
+        ("", _) => format!("{key}:{effect}"),
+        _ => format!("{key}={value}:{effect}"),
+    }
 }
 
 fn patch_node(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
     let node = answer.map_err(|error| workflow.retry(error))?;
     let mut taints = wanted_taints(workflow);
     for own in node["spec"]["taints"].as_array().into_iter().flatten() {
-        if !taints
-            .iter()
-            .any(|taint| taint["key"] == own["key"] && taint["effect"] == own["effect"])
-        {
+        // One with the same key and another value stays too, and the API server refuses the two.
+        if !taints.iter().any(|taint| taint_text(taint) == taint_text(own)) {
             taints.push(own.clone());
         }
     }
@@ -286,14 +346,9 @@ fn patch_node(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) 
 
 pub(super) fn check_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.say("[check-etcd] Checking that the etcd cluster is healthy");
+    workflow.check_etcd_client()?;
     workflow.then_do(|workflow| {
-        let mut members = workflow.link.control_plane().etcd.into_iter();
-        let silent = members.find(|member| member.is_voter && !member.is_reachable);
-        let Some(address) = silent.map(|member| member.address) else { return Ok(()) };
-        Err(workflow.etcd_retry(format!(
-            "etcd cluster is not healthy: failed to dial endpoint https://{address}:2379 with maintenance \
-             client: context deadline exceeded"
-        )))
+        workflow.check_etcd_health().map_err(|error| workflow.etcd_retry(error))
     });
     Ok(())
 }
@@ -317,7 +372,7 @@ pub(super) fn join_etcd(workflow: &mut Workflow<'_>) -> Attempt {
         Flag::new("initial-cluster", Some(&members.join(","))),
         Flag::new("initial-cluster-state", Some("existing")),
     ];
-    workflow.write_manifest(Etcd, &flags)?;
+    workflow.write_manifest(Etcd, flags.into())?;
 
     workflow.then(Step::Pause(RETRY_INTERVAL));
     workflow.then_do(promote);

@@ -1,7 +1,7 @@
 //! How a new machine comes to trust the cluster: it reads `cluster-info` without trusting the
-//! server, and checks that with the token and the hash. Then it reads the cluster's configuration.
+//! server, and checks that with the token and the hash.
 //!
-//! Source: `discovery/token/token.go`, `util/pubkeypin`, `util/config/cluster.go`.
+//! Source: `discovery/token/token.go`, `util/pubkeypin`.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -14,18 +14,15 @@ use podlab_model::bootstrap_token::{
     BootstrapToken, CLUSTER_INFO, CLUSTER_INFO_NAMESPACE, KUBECONFIG_KEY, SIGNATURE_PREFIX,
 };
 
-use super::client::{self, Answer, Question};
-use super::configuration::{Configuration, aggregate};
-use super::fields::CLUSTER;
+use super::client::{self, Answer, Handler, Question};
+use super::configuration::Configuration;
 use super::kubelet::BOOTSTRAP_CONF;
-use super::objects::{CLUSTER_MAP, KUBELET_KEY, KUBELET_MAP, SYSTEM};
-use super::workflow::{Attempt, Retry, Workflow};
-use super::{documents, token};
+use super::workflow::{Attempt, Failure, Retry, Workflow};
+use super::{documents, stored, token};
 
 /// Source: `DiscoveryRetryInterval`.
 const INTERVAL: SimDuration = SimDuration::from_secs(5);
 const DISTRUST: &str = "couldn't validate the identity of the API Server";
-const UNFETCHED: &str = "unable to fetch the kubeadm-config ConfigMap";
 
 const TOKEN: &str = "/discovery/bootstrapToken/token";
 const TLS_TOKEN: &str = "/discovery/tlsBootstrapToken";
@@ -33,9 +30,11 @@ const ENDPOINT: &str = "/discovery/bootstrapToken/apiServerEndpoint";
 const HASHES: &str = "/discovery/bootstrapToken/caCertHashes";
 
 /// Source: `ValidateDiscovery`.
-pub(super) fn check(configuration: &mut Configuration) -> Result<(), String> {
+pub(super) fn errors(configuration: &mut Configuration) -> Vec<String> {
     if configuration.node["discovery"]["bootstrapToken"].is_null() {
-        return Err("discovery: Invalid value: \"\": bootstrapToken or file must be set".to_owned());
+        return vec![
+            "discovery: Invalid value: \"\": bootstrapToken or file must be set".to_owned(),
+        ];
     }
     if configuration.text(TLS_TOKEN).is_empty() {
         configuration.node["discovery"]["tlsBootstrapToken"] = configuration.text(TOKEN).into();
@@ -62,6 +61,10 @@ pub(super) fn check(configuration: &mut Configuration) -> Result<(), String> {
         let error = match pointer {
             ENDPOINT if text.is_empty() => "missing port in address".to_owned(),
             ENDPOINT if !text.contains(':') => format!("address {text}: missing port in address"),
+            ENDPOINT if text.starts_with('[') && !text.contains("]:") => {
+                let missing = if text.contains(']') { "port" } else { "']'" };
+                format!("address {text}: missing {missing} in address")
+            }
             ENDPOINT if text.matches(':').count() > 1 && !text.starts_with('[') => {
                 format!("address {text}: too many colons in address")
             }
@@ -72,20 +75,46 @@ pub(super) fn check(configuration: &mut Configuration) -> Result<(), String> {
         errors
             .push(format!("{}: Invalid value: {text:?}: {error}", pointer[1..].replace('/', ".")));
     }
-    aggregate(&errors)
+    errors
 }
 
 pub(super) fn discover(workflow: &mut Workflow<'_>) -> Attempt {
+    ask_endpoint(workflow, None, on_cluster_info)
+}
+
+/// Without an authority it trusts any server.
+fn ask_endpoint(workflow: &mut Workflow<'_>, authority: Option<&str>, then: Handler) -> Attempt {
     let server = format!("https://{}", workflow.run.configuration.text(ENDPOINT));
-    let connected = workflow.connect(BOOTSTRAP_CONF, &client::kubeconfig(&server, None, None));
+    let connected = workflow.connect(BOOTSTRAP_CONF, &client::kubeconfig(&server, authority, None));
     connected.map_err(|error| format!("{DISTRUST}: {error}"))?;
 
     let request = client::request(Verb::Get, Kind::ConfigMap, CLUSTER_INFO_NAMESPACE, CLUSTER_INFO);
-    workflow.then_ask(request, "failed to request the cluster-info ConfigMap", on_cluster_info);
+    workflow.then_ask(request, "failed to request the cluster-info ConfigMap", then);
     Ok(())
 }
 
-fn on_cluster_info(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+fn on_cluster_info(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
+    if workflow.run.configuration.list(HASHES).is_empty() {
+        return on_trusted_info(workflow, question, answer);
+    }
+
+    // The server has to prove that the pinned authority has signed its certificate.
+    let cluster = read(workflow, answer)?;
+    ask_endpoint(workflow, Some(&cluster.authority), on_trusted_info)
+}
+
+fn on_trusted_info(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
+    let cluster = read(workflow, answer)?;
+    let token = workflow.run.configuration.text(TLS_TOKEN);
+    let kubeconfig = client::kubeconfig(&cluster.server, Some(&cluster.authority), Some(token));
+    workflow.connect(BOOTSTRAP_CONF, &kubeconfig)?;
+    workflow.run.authority = cluster.authority;
+
+    stored::fetch(workflow);
+    Ok(())
+}
+
+fn read(workflow: &mut Workflow<'_>, answer: Answer) -> Result<ClusterInfo, Failure> {
     let token =
         BootstrapToken::parse(workflow.run.configuration.text(TOKEN)).expect("it has been checked");
     let key = format!("{SIGNATURE_PREFIX}{}", token.id);
@@ -114,22 +143,7 @@ fn on_cluster_info(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) ->
     })?;
 
     let hashes = workflow.run.configuration.list(HASHES);
-    let cluster =
-        verify(&map["data"], &token, &hashes).map_err(|error| format!("{DISTRUST}: {error}"))?;
-
-    let token = workflow.run.configuration.text(TLS_TOKEN);
-    let kubeconfig = client::kubeconfig(&cluster.server, Some(&cluster.authority), Some(token));
-    workflow.connect(BOOTSTRAP_CONF, &kubeconfig)?;
-    workflow.run.authority = cluster.authority;
-
-    workflow.announce_reading("preflight");
-    let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, CLUSTER_MAP);
-    workflow.then_ask(
-        request,
-        &format!("{UNFETCHED}: failed to get config map"),
-        on_cluster_configuration,
-    );
-    Ok(())
+    verify(&map["data"], &token, &hashes).map_err(|error| format!("{DISTRUST}: {error}").into())
 }
 
 /// What `cluster-info` says.
@@ -163,6 +177,13 @@ fn verify(data: &Value, token: &BootstrapToken, hashes: &[String]) -> Result<Clu
 
     let authority = String::from_utf8_lossy(&authority).into_owned();
     let pins = token::pins(&authority);
+    if pins.is_empty() {
+        return Err(
+            "failed to parse cluster CA from the cluster-info ConfigMap: data does not contain \
+                    any valid RSA or ECDSA certificates"
+                .to_owned(),
+        );
+    }
     if !hashes.is_empty() && !hashes.iter().any(|hash| pins.contains(&hash.to_lowercase())) {
         return Err(format!(
             "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys {:?} are pinned",
@@ -196,36 +217,4 @@ fn check_hash(hash: &str) -> Result<(), String> {
         None => return Ok(()),
     };
     Err(format!("invalid hash {hash:?}, {why}"))
-}
-
-impl Workflow<'_> {
-    pub(super) fn announce_reading(&mut self, prefix: &str) {
-        self.say(&format!(
-            "[{prefix}] Reading configuration from the {CLUSTER_MAP:?} ConfigMap in namespace {SYSTEM:?}...\n\
-             [{prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it."
-        ));
-    }
-}
-
-fn on_cluster_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
-    let map = answer.map_err(|error| error.message)?;
-    let document = documents::in_config_map(&map, CLUSTER);
-    let document = document.map_err(|error| format!("{UNFETCHED}: {error}"))?;
-    workflow.lay_over(CLUSTER, &document)?;
-    workflow.check_cluster()?;
-
-    let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, KUBELET_MAP);
-    workflow.then_ask(
-        request,
-        &format!("{UNFETCHED}: failed to get component configs"),
-        on_kubelet_configuration,
-    );
-    Ok(())
-}
-
-fn on_kubelet_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
-    let map = answer.map_err(|error| error.message)?;
-    let taken = documents::in_config_map(&map, KUBELET_KEY)
-        .and_then(|document| workflow.take_kubelet_configuration(&document));
-    Ok(taken.map_err(|error| format!("{UNFETCHED}: failed to get component configs: {error}"))?)
 }

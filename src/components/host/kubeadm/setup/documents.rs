@@ -8,8 +8,9 @@ use podlab_machine::fs::path;
 use podlab_model::{json_error, yaml};
 
 use super::configuration::aggregate;
-use super::fields::{API_VERSION, CLUSTER, INIT, JOIN, PROXY};
+use super::fields::{API_VERSION, CLUSTER, INIT, JOIN, Overlay, PROXY};
 use super::kubelet_config;
+use super::objects::{self, CLUSTER_MAP, KUBELET_KEY};
 use super::workflow::{Attempt, Failure, Workflow};
 
 const KUBELET: &str = "KubeletConfiguration";
@@ -31,7 +32,7 @@ pub(super) fn first(text: &str) -> Option<Value> {
 }
 
 /// The document under a key of a ConfigMap.
-pub(crate) fn in_config_map(map: &Value, key: &str) -> Result<Value, String> {
+fn in_config_map(map: &Value, key: &str) -> Result<Value, String> {
     let name = map["metadata"]["name"].as_str().unwrap_or_default();
     let text = map["data"][key].as_str().ok_or_else(|| {
         format!("unexpected error when reading {name} ConfigMap: {key} key value pair missing")
@@ -55,6 +56,30 @@ fn type_of(document: &Value) -> Result<(&str, &str), String> {
         }
         _ => Ok((version, kind)),
     }
+}
+
+/// kubeadm cuts a file at each `---`, and wants a kind even in a part that has only comments. Source:
+/// `YAMLReader` in `apimachinery/pkg/util/yaml`.
+fn check_parts(text: &str) -> Result<(), String> {
+    // `None` until the part has a line.
+    let mut has_content = None;
+    for line in text.lines().chain(["---"]) {
+        let is_blank = |text: &str| text.trim().is_empty() || text.trim_start().starts_with('#');
+        has_content = match (line.strip_prefix("---"), has_content) {
+            (Some(rest), _) if !is_blank(rest) => {
+                return Err(format!("invalid Yaml document separator: {}", rest.trim()));
+            }
+            (Some(_), Some(false)) => return type_of(&Value::Null).map(drop),
+            (Some(_), Some(true)) => None,
+            (Some(_), None) => Some(false),
+            (None, _) => Some(has_content == Some(true) || !is_blank(line)),
+        };
+    }
+    Ok(())
+}
+
+fn unregistered(version: &str, kind: &str) -> Failure {
+    format!("no kind {kind:?} is registered for version {version:?}").into()
 }
 
 fn check_version(version: &str, kind: &str) -> Attempt {
@@ -86,6 +111,7 @@ impl Workflow<'_> {
         let text = self.run.launch.configuration.clone().unwrap_or(Err("invalid argument".into()));
         let text = text
             .map_err(|why| format!("unable to read config from {file:?} : open {file}: {why}"))?;
+        check_parts(&text)?;
         let documents = yaml::read(file, &text).map_err(|error| error.to_string())?;
 
         let mut kinds = Vec::new();
@@ -138,12 +164,14 @@ impl Workflow<'_> {
                 self.lay_over(kind, value)?;
             }
             (_, _, INIT | CLUSTER | JOIN) if (wanted == JOIN) == (kind == JOIN) => {
-                return Err(
-                    format!("no kind {kind:?} is registered for version {version:?}").into()
-                );
+                return Err(unregistered(version, kind));
             }
-            (INIT, KUBELET_VERSION, KUBELET) => self.take_kubelet_configuration(value)?,
+            (INIT, KUBELET_VERSION, KUBELET) => {
+                self.run.configuration.has_own_kubelet = true;
+                self.take_kubelet_configuration(value)?;
+            }
             (INIT, PROXY_VERSION, PROXY) => self.run.configuration.proxy_mode = proxy_mode(value)?,
+            (INIT, KUBELET_VERSION | PROXY_VERSION, _) => return Err(unregistered(version, kind)),
             _ => {
                 let text = format!(
                     "[config] WARNING: Ignored configuration document with GroupVersionKind {version}, Kind={kind}"
@@ -154,7 +182,48 @@ impl Workflow<'_> {
         Ok(())
     }
 
-    pub(super) fn take_kubelet_configuration(&mut self, document: &Value) -> Result<(), String> {
+    /// `map` is the ConfigMap `kubeadm-config`.
+    pub(super) fn take_stored_cluster(&mut self, map: &Value) -> Attempt {
+        const UNDECODED: &str = "failed to decode cluster configuration data";
+        let document = in_config_map(map, CLUSTER)?;
+        let (version, kind) = type_of(&document)?;
+        check_version(version, kind)?;
+        if (version, kind) != (API_VERSION, CLUSTER) {
+            return Err(unregistered(version, kind).behind(UNDECODED));
+        }
+
+        // A new machine would be set up wrongly, but one that exists can be upgraded and reset.
+        let mut overlay = Overlay::new(CLUSTER);
+        overlay.is_lenient = !self.run.configuration.is_join();
+        let applied = overlay.apply(&mut self.run.configuration.cluster, &document, "");
+        applied.map_err(|failure| failure.behind(UNDECODED))?;
+
+        self.warn_of_unknown(API_VERSION, CLUSTER, &overlay.unknown);
+        for path in overlay.ineffective.iter().filter(|path| *path != "etcd.local.dataDir") {
+            self.complain(&format!(
+                "podlab: {path} in {CLUSTER_MAP} is not modelled, and has no effect\n"
+            ));
+        }
+        self.complete_cluster()
+    }
+
+    /// `map` is the ConfigMap `kubelet-config`.
+    pub(super) fn take_stored_kubelet(&mut self, map: &Value) -> Attempt {
+        let document = in_config_map(map, KUBELET_KEY)?;
+        let (version, kind) = type_of(&document)?;
+        check_version(version, kind)?;
+        match (version, kind) {
+            (KUBELET_VERSION, KUBELET) => {
+                self.run.configuration.has_own_kubelet = !objects::has_checksum(map);
+                Ok(self.take_kubelet_configuration(&document)?)
+            }
+            (KUBELET_VERSION, _) => Err(unregistered(version, kind)),
+            // kubeadm looks for a document of the kubelet's group, and else takes its defaults.
+            _ => Ok(()),
+        }
+    }
+
+    fn take_kubelet_configuration(&mut self, document: &Value) -> Result<(), String> {
         let given = kubelet_config::read(document)?;
         self.warn_of_unknown(KUBELET_VERSION, KUBELET, &given.unknown);
         for text in kubelet_config::warnings(self.node(), &given.fields) {

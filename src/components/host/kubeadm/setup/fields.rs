@@ -4,7 +4,9 @@
 
 use serde_json::{Value, json};
 
+use podlab_engine::go_parse;
 use podlab_model::json_error;
+use podlab_model::time::Timestamp;
 use podlab_model::version::Version;
 
 use super::workflow::{Attempt, Failure};
@@ -15,39 +17,43 @@ pub(super) const OUTPUT_VERSION: &str = "output.kubeadm.k8s.io/v1alpha3";
 pub(super) const API_VERSION: &str = "kubeadm.k8s.io/v1beta4";
 pub(super) const INIT: &str = "InitConfiguration";
 pub(super) const JOIN: &str = "JoinConfiguration";
-pub(crate) const CLUSTER: &str = "ClusterConfiguration";
+pub(super) const CLUSTER: &str = "ClusterConfiguration";
 pub(super) const PROXY: &str = "KubeProxyConfiguration";
 
 pub(super) const CRI_SOCKET: &str = "unix:///var/run/containerd/containerd.sock";
 pub(super) const TOKEN_GROUP: &str = "system:bootstrappers:kubeadm:default-node-token";
 const SAMPLE_TOKEN: &str = "abcdef.0123456789abcdef";
 
-// `path:type` has its effect. A path without a type may only have its default.
-const NODE_FIELDS: &str = "skipPhases:[]string dryRun patches nodeRegistration.name:string \
-    nodeRegistration.criSocket:string nodeRegistration.taints:[]v1.Taint \
-    nodeRegistration.ignorePreflightErrors:[]string nodeRegistration.imagePullPolicy:string \
-    nodeRegistration.imagePullSerial nodeRegistration.kubeletExtraArgs:[]v1beta4.Arg \
-    timeouts.controlPlaneComponentHealthCheck:string timeouts.discovery:string \
-    timeouts.etcdAPICall:string timeouts.kubeletHealthCheck:string \
-    timeouts.kubernetesAPICall:string timeouts.tlsBootstrap:string timeouts.upgradeManifests";
+// `path:type` has its effect. `path=type` may only have its default.
+const NODE_FIELDS: &str = "skipPhases:[]string dryRun=bool patches=v1beta4.Patches \
+    nodeRegistration.name:string nodeRegistration.criSocket:string \
+    nodeRegistration.taints:[]v1.Taint nodeRegistration.ignorePreflightErrors:[]string \
+    nodeRegistration.imagePullPolicy:string nodeRegistration.imagePullSerial=bool \
+    nodeRegistration.kubeletExtraArgs:[]v1beta4.Arg \
+    timeouts.controlPlaneComponentHealthCheck:duration timeouts.discovery:duration \
+    timeouts.etcdAPICall:duration timeouts.kubeletHealthCheck:duration \
+    timeouts.kubernetesAPICall:duration timeouts.tlsBootstrap:duration \
+    timeouts.upgradeManifests:duration";
 const INIT_FIELDS: &str = "bootstrapTokens:[]v1.BootstrapToken certificateKey:string \
-    localAPIEndpoint.advertiseAddress:string localAPIEndpoint.bindPort";
-const JOIN_FIELDS: &str = "caCertPath discovery.file discovery.tlsBootstrapToken:string \
-    discovery.bootstrapToken.token:string discovery.bootstrapToken.apiServerEndpoint:string \
-    discovery.bootstrapToken.caCertHashes:[]string \
+    localAPIEndpoint.advertiseAddress:string localAPIEndpoint.bindPort=int32";
+const JOIN_FIELDS: &str = "caCertPath=string discovery.file=v1beta4.FileDiscovery \
+    discovery.tlsBootstrapToken:string discovery.bootstrapToken.token:string \
+    discovery.bootstrapToken.apiServerEndpoint:string discovery.bootstrapToken.caCertHashes:[]string \
     discovery.bootstrapToken.unsafeSkipCAVerification:bool controlPlane.certificateKey:string \
-    controlPlane.localAPIEndpoint.advertiseAddress:string controlPlane.localAPIEndpoint.bindPort";
+    controlPlane.localAPIEndpoint.advertiseAddress:string controlPlane.localAPIEndpoint.bindPort=int32";
 const CLUSTER_FIELDS: &str = "kubernetesVersion:string controlPlaneEndpoint:string \
-    networking.podSubnet:string networking.serviceSubnet networking.dnsDomain \
-    apiServer.certSANs:[]string apiServer.extraArgs:[]v1beta4.Arg apiServer.extraEnvs \
+    networking.podSubnet:string networking.serviceSubnet=string networking.dnsDomain=string \
+    apiServer.certSANs:[]string apiServer.extraArgs:[]v1beta4.Arg apiServer.extraEnvs=[]v1beta4.EnvVar \
     apiServer.extraVolumes:[]v1beta4.HostPathMount controllerManager.extraArgs:[]v1beta4.Arg \
-    controllerManager.extraVolumes:[]v1beta4.HostPathMount controllerManager.extraEnvs \
+    controllerManager.extraVolumes:[]v1beta4.HostPathMount controllerManager.extraEnvs=[]v1beta4.EnvVar \
     scheduler.extraArgs:[]v1beta4.Arg scheduler.extraVolumes:[]v1beta4.HostPathMount \
-    scheduler.extraEnvs etcd.external etcd.local.dataDir etcd.local.extraArgs:[]v1beta4.Arg \
-    etcd.local.extraEnvs etcd.local.imageRepository etcd.local.imageTag etcd.local.peerCertSANs \
-    etcd.local.serverCertSANs dns.disabled:bool dns.imageRepository dns.imageTag \
-    proxy.disabled:bool caCertificateValidityPeriod certificateValidityPeriod certificatesDir \
-    clusterName encryptionAlgorithm featureGates imageRepository";
+    scheduler.extraEnvs=[]v1beta4.EnvVar etcd.external=v1beta4.ExternalEtcd etcd.local.dataDir=string \
+    etcd.local.extraArgs:[]v1beta4.Arg etcd.local.extraEnvs=[]v1beta4.EnvVar \
+    etcd.local.imageRepository=string etcd.local.imageTag=string etcd.local.peerCertSANs=[]string \
+    etcd.local.serverCertSANs=[]string dns.disabled:bool dns.imageRepository=string \
+    dns.imageTag=string proxy.disabled:bool caCertificateValidityPeriod=duration \
+    certificateValidityPeriod=duration certificatesDir=string clusterName=string \
+    encryptionAlgorithm=string featureGates=map[string]bool imageRepository=string";
 
 /// The fields of the items of lists, by the type of the item.
 const ITEM_FIELDS: [(&str, &str); 4] = [
@@ -56,10 +62,10 @@ const ITEM_FIELDS: [(&str, &str); 4] = [
         "v1beta4.HostPathMount",
         "name:string hostPath:string mountPath:string pathType:string readOnly:bool",
     ),
-    ("v1.Taint", "key:string value:string effect:string timeAdded:string"),
+    ("v1.Taint", "key:string value:string effect:string timeAdded:time"),
     (
         "v1.BootstrapToken",
-        "token:string description:string ttl:string expires:string usages:[]string groups:[]string",
+        "token:string description:string ttl:duration expires:time usages:[]string groups:[]string",
     ),
 ];
 
@@ -171,16 +177,9 @@ pub(super) struct Overlay<'a> {
     /// The paths that kubeadm does not know.
     pub(super) unknown: Vec<String>,
     /// Whether a field without an effect may differ from its default.
-    is_lenient: bool,
-}
-
-/// Fails if kubeadm cannot decode a document.
-pub(crate) fn check_types(kind: &str, document: &Value) -> Result<(), String> {
-    let mut overlay = Overlay { is_lenient: true, ..Overlay::new(kind) };
-    match overlay.apply(&mut json!({}), document, "") {
-        Err(Failure::Fatal(error)) => Err(error),
-        _ => Ok(()),
-    }
+    pub(super) is_lenient: bool,
+    /// The paths of the fields that have done so.
+    pub(super) ineffective: Vec<String>,
 }
 
 impl<'a> Overlay<'a> {
@@ -191,7 +190,7 @@ impl<'a> Overlay<'a> {
             _ => [CLUSTER_FIELDS, ""],
         };
         let fields = lists.into_iter().flat_map(str::split_whitespace).collect();
-        Self { kind, fields, unknown: Vec::new(), is_lenient: false }
+        Self { kind, fields, unknown: Vec::new(), is_lenient: false, ineffective: Vec::new() }
     }
 
     /// `prefix` is empty, or the path of both values with a dot after it.
@@ -205,11 +204,9 @@ impl<'a> Overlay<'a> {
 
             // A key with a dot must not pass for a path.
             let mut rests = self.fields.iter().copied().filter_map(|it| it.strip_prefix(&path));
-            let rest = rests.find(|rest| rest.is_empty() || rest.starts_with([':', '.']));
-            match rest.filter(|_| !name.contains(['.', ':'])) {
+            let rest = rests.find(|rest| rest.starts_with([':', '=', '.']));
+            match rest.filter(|_| !name.contains(['.', ':', '='])) {
                 None => self.unknown.push(path),
-                Some("") if self.is_lenient => {}
-                Some("") => check_default(&path, &base[name], value)?,
                 Some(rest) if rest.starts_with('.') => {
                     self.check_type(
                         parent,
@@ -225,9 +222,17 @@ impl<'a> Overlay<'a> {
                 Some(rest) => {
                     self.check_type(parent, &path, &rest[1..], value)?;
                     // As in Go, an empty text is one that was not given.
-                    if value != "" {
-                        base[name] = value.clone();
+                    if value == "" {
+                        continue;
                     }
+                    if rest.starts_with('=') {
+                        match check_default(&path, &base[name], value) {
+                            Ok(()) => continue,
+                            Err(_) if self.is_lenient => self.ineffective.push(path),
+                            Err(refusal) => return Err(refusal),
+                        }
+                    }
+                    base[name] = value.clone();
                 }
             }
         }
@@ -251,10 +256,19 @@ impl<'a> Overlay<'a> {
         }
 
         let found = json_error::type_name(value);
-        let is_struct = !wanted.starts_with("[]") && !matches!(wanted, "string" | "bool");
-        if found == wanted || is_struct && value.is_object() || value.is_null() {
+        let fits = match (wanted, value) {
+            (_, Value::Null) => true,
+            ("duration", Value::String(text)) => return go_parse::duration(text).map(drop),
+            ("time", Value::String(text)) => return parse_time(text).map(drop),
+            ("int32", _) => value.as_i64().is_some_and(|number| i32::try_from(number).is_ok()),
+            ("string" | "bool" | "duration" | "time", _) => found == wanted,
+            _ => !wanted.starts_with("[]") && value.is_object(),
+        };
+        if fits {
             return Ok(());
         }
+
+        let wanted = if matches!(wanted, "duration" | "time") { "string" } else { wanted };
         Err(format!(
             "json: cannot unmarshal {found} into Go struct field {parent}.{path} of type {wanted}"
         ))
@@ -285,11 +299,28 @@ impl<'a> Overlay<'a> {
     }
 }
 
+/// In the format of RFC 3339.
+pub(super) fn parse_time(text: &str) -> Result<Timestamp, String> {
+    let is_strict = text.get(10..11) == Some("T") && text.get(16..17) == Some(":");
+    text.parse().ok().filter(|_| is_strict).ok_or_else(|| {
+        format!(
+            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
+        )
+    })
+}
+
 fn check_default(path: &str, default: &Value, given: &Value) -> Attempt {
     // The endpoint of a joining machine has no defaults until it is named.
     let default = if path.ends_with(".bindPort") { &json!(6443) } else { default };
-    let is_empty = [json!({}), json!([]), json!(""), json!(false)].contains(given);
-    if given == default || is_empty && default.is_null() {
+    let span = |value: &Value| go_parse::duration(value.as_str()?).ok();
+    let is_default = match path {
+        // These choose a mode by being there.
+        "etcd.external" | "discovery.file" => false,
+        _ if path.ends_with("ValidityPeriod") => span(given) == span(default),
+        _ if default.is_null() => [json!({}), json!([]), json!(false)].contains(given),
+        _ => given == default || given == 0,
+    };
+    if is_default {
         return Ok(());
     }
 

@@ -2,19 +2,24 @@
 //!
 //! Source: `cmd/init.go`, `cmd/phases/init`.
 
-use podlab_apiserver::Reason;
-use podlab_model::bootstrap_token::BootstrapToken;
-use podlab_model::{Kind, ObjectKey};
+use serde_json::json;
 
-use super::client::{self, Answer, Question};
+use podlab_apiserver::{Body, PatchType, Reason, Verb};
+use podlab_model::Kind;
+use podlab_model::bootstrap_token::BootstrapToken;
+
+use super::client::{self, Answer, Question, keep_if_present};
 use super::fields::INIT;
 use super::workflow::{Attempt, Failure, Phase, Workflow};
-use super::{certificates, control_plane, kubelet, kubelet_config, objects, shared_keys, token};
+use super::{
+    addons, certificates, control_plane, kubelet, kubelet_config, objects, shared_keys, token,
+};
 use crate::balancer::API_PORT;
 use crate::link::Request;
-use crate::pki::files::{ADMIN_CONF, KUBELET_CONF};
+use crate::pki::files::ADMIN_CONF;
 
 pub(super) const SUPER_ADMIN_CONF: &str = "/etc/kubernetes/super-admin.conf";
+const UNBOUND: &str = "unable to create ClusterRoleBinding";
 
 pub(super) const FLAGS: &str = "apiserver-advertise-address apiserver-bind-port \
     apiserver-cert-extra-sans cert-dir certificate-key config control-plane-endpoint cri-socket \
@@ -54,9 +59,9 @@ const PHASES: [Phase; 35] = [
     Phase::new("upload-certs", shared_keys::upload),
     Phase::new("mark-control-plane", control_plane::mark),
     Phase::new("bootstrap-token", create_tokens),
-    Phase::new("kubelet-finalize/enable-client-cert-rotation", finalize_kubelet),
-    Phase::new("addon/coredns", install_dns),
-    Phase::new("addon/kube-proxy", install_proxy),
+    Phase::new("kubelet-finalize/enable-client-cert-rotation", kubelet::finalize),
+    Phase::new("addon/coredns", addons::install_dns),
+    Phase::new("addon/kube-proxy", addons::install_proxy),
     Phase::new("show-join-command", show_join_command),
 ];
 
@@ -108,7 +113,7 @@ const PHASE_FLAGS: [(&str, &str); 22] = [
         "addon",
         "apiserver-advertise-address apiserver-bind-port control-plane-endpoint feature-gates image-repository kubeconfig kubernetes-version pod-network-cidr service-cidr service-dns-domain",
     ),
-    ("", "cert-dir"),
+    ("kubelet-finalize", "cert-dir"),
 ];
 const CERTIFICATE_FLAGS: &str = "apiserver-advertise-address apiserver-cert-extra-sans cert-dir \
     control-plane-endpoint kubernetes-version service-cidr service-dns-domain";
@@ -135,7 +140,8 @@ pub(super) fn start_phase(workflow: &mut Workflow<'_>, words: &[String]) -> Atte
     }
 
     let row = PHASE_FLAGS.into_iter().find(|(start, _)| given.starts_with(start));
-    let flags = format!("config dry-run {}", row.expect("the last row fits all").1);
+    // `wait-control-plane` and `show-join-command` have none at all.
+    let flags = row.map_or_else(String::new, |(_, own)| format!("config dry-run {own}"));
     if workflow.run.arguments.flags.help {
         workflow.print_help(&format!("init phase {given}"), &flags);
         return Ok(());
@@ -229,7 +235,10 @@ impl Workflow<'_> {
 
     /// With the file of `--kubeconfig`, or else with `admin.conf`.
     pub(super) fn connect_as_administrator(&mut self) -> Attempt {
-        match self.run.arguments.flags.kubeconfig.get().map(str::to_owned) {
+        let given = self.run.arguments.flags.kubeconfig.get().filter(|file| *file != ADMIN_CONF);
+        match given.map(str::to_owned) {
+            // An upgrade has connected at its start.
+            _ if self.run.arguments.is_upgrade() => Ok(()),
             Some(file) => Ok(self.connect_by_file(&file).map(drop)?),
             None if self.run.configuration.is_join() => {
                 Ok(self.connect_by_file(ADMIN_CONF).map(drop)?)
@@ -246,13 +255,11 @@ impl Workflow<'_> {
         if !self.has_file(ADMIN_CONF) {
             return Err(format!("{context}: open {ADMIN_CONF}: no such file or directory").into());
         }
-        let file = if self.has_file(SUPER_ADMIN_CONF) { SUPER_ADMIN_CONF } else { ADMIN_CONF };
-        self.connect_locally(file)?;
+        self.connect_locally(ADMIN_CONF).map_err(|failure| failure.behind(&context))?;
         self.run.has_bound_administrators = true;
 
-        let context = format!("{context}: unable to create ClusterRoleBinding");
-        self.then_ask(client::creation(objects::administrators()), &context, keep_if_present);
-        self.then_do(|workflow| workflow.connect_locally(ADMIN_CONF));
+        let context = format!("{context}: {UNBOUND}");
+        self.then_ask(client::creation(objects::administrators()), &context, on_binding);
         Ok(())
     }
 
@@ -282,14 +289,30 @@ fn wait_for_control_plane(workflow: &mut Workflow<'_>) -> Attempt {
     Ok(())
 }
 
-fn keep_if_present(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
-    match answer {
-        Err(error) if error.reason == Reason::AlreadyExists => Ok(()),
-        other => client::insist(workflow, question, other),
+/// Only if `admin.conf` lacks the rights does kubeadm turn to `super-admin.conf`.
+fn on_binding(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
+    if !answer.as_ref().is_err_and(|error| error.reason == Reason::Forbidden) {
+        return keep_if_present(workflow, question, answer);
     }
+    if !workflow.has_file(SUPER_ADMIN_CONF) {
+        return Err(format!(
+            "{}the ClusterRoleBinding for the {} Group is missing but there is no super-admin.conf to \
+             create it",
+            question.context().trim_end_matches(UNBOUND),
+            objects::CLUSTER_ADMINS
+        )
+        .into());
+    }
+
+    workflow.connect_locally(SUPER_ADMIN_CONF)?;
+    let request = client::creation(objects::administrators());
+    workflow.then_ask(request, question.context(), keep_if_present);
+    workflow.then_do(|workflow| workflow.connect_locally(ADMIN_CONF));
+    Ok(())
 }
 
-fn upload_configuration(workflow: &mut Workflow<'_>) -> Attempt {
+pub(super) fn upload_configuration(workflow: &mut Workflow<'_>) -> Attempt {
+    const CONTEXT: &str = "error uploading the kubeadm ClusterConfiguration";
     workflow.connect_as_administrator()?;
     workflow.say(
         "[upload-config] Storing the configuration used in ConfigMap \"kubeadm-config\" in the \"kube-system\" Namespace",
@@ -297,12 +320,29 @@ fn upload_configuration(workflow: &mut Workflow<'_>) -> Attempt {
 
     workflow.link.request(Request::SetVersion(workflow.run.configuration.version()));
     for object in objects::cluster_configuration(&workflow.run.configuration.cluster) {
-        workflow.then_put(object, "error uploading the kubeadm ClusterConfiguration");
+        if object["kind"] == "ConfigMap" {
+            workflow.then_ask(client::creation(object), CONTEXT, merge_if_present);
+        } else {
+            workflow.then_put(object, CONTEXT);
+        }
     }
     Ok(())
 }
 
-fn upload_kubelet_configuration(workflow: &mut Workflow<'_>) -> Attempt {
+/// The other keys and the labels of `kubeadm-config` stay.
+fn merge_if_present(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) -> Attempt {
+    if !answer.as_ref().is_err_and(|error| error.reason == Reason::AlreadyExists) {
+        return client::insist(workflow, question, answer);
+    }
+
+    let map = objects::cluster_configuration(&workflow.run.configuration.cluster).remove(0);
+    let patch = Body::Patch(PatchType::Merge, json!({"data": map["data"]}));
+    let request = client::request(Verb::Patch, Kind::ConfigMap, objects::SYSTEM, question.name());
+    workflow.then_ask(request.body(patch), question.context(), client::insist);
+    Ok(())
+}
+
+pub(super) fn upload_kubelet_configuration(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.connect_as_administrator()?;
     workflow.say(
         "[kubelet] Creating a ConfigMap \"kubelet-config\" in namespace kube-system with the \
@@ -310,14 +350,17 @@ fn upload_kubelet_configuration(workflow: &mut Workflow<'_>) -> Attempt {
     );
 
     let document = kubelet_config::of_cluster(workflow.node(), &workflow.run.configuration.kubelet);
-    for object in objects::kubelet_configuration(&document) {
+    for object in
+        objects::kubelet_configuration(&document, workflow.run.configuration.has_own_kubelet)
+    {
         workflow.then_put(object, "error creating kubelet configuration ConfigMap");
     }
     Ok(())
 }
 
 fn create_tokens(workflow: &mut Workflow<'_>) -> Attempt {
-    let server = workflow.connect_by_file(ADMIN_CONF)?;
+    let file = workflow.run.arguments.flags.kubeconfig.get().unwrap_or(ADMIN_CONF).to_owned();
+    let server = workflow.connect_by_file(&file)?;
     workflow.connect_as_administrator()?;
 
     let tokens = workflow.tokens();
@@ -347,52 +390,6 @@ fn create_tokens(workflow: &mut Workflow<'_>) -> Attempt {
     for object in objects::cluster_info(&server.url.text, &token::authority_of(&server)?) {
         workflow.then_put(object, "error creating bootstrap ConfigMap");
     }
-    Ok(())
-}
-
-/// podlab's `kubelet.conf` points there from the start.
-fn finalize_kubelet(workflow: &mut Workflow<'_>) -> Attempt {
-    workflow.say(&format!(
-        "[kubelet-finalize] Updating {KUBELET_CONF:?} to point to a rotatable kubelet client certificate and key"
-    ));
-    Ok(())
-}
-
-fn install_dns(workflow: &mut Workflow<'_>) -> Attempt {
-    if workflow.run.configuration.cluster["dns"]["disabled"] == true {
-        return Ok(());
-    }
-
-    workflow.connect_as_administrator()?;
-    for mut object in objects::core_dns(&workflow.blueprint().dns_domain) {
-        // A Corefile that somebody has changed stays, and so does the number of replicas.
-        if object["kind"] == "ConfigMap" {
-            let context = "unable to create *v1.ConfigMap";
-            workflow.then_ask(client::creation(object), context, keep_if_present);
-            continue;
-        }
-        let key = ObjectKey::new(Kind::Deployment, objects::SYSTEM, "coredns");
-        if let Some(deployed) =
-            workflow.link.object(&key).filter(|_| object["kind"] == "Deployment")
-        {
-            object["spec"]["replicas"] = deployed.to_value()["spec"]["replicas"].clone();
-        }
-        workflow.then_put(object, "unable to create CoreDNS");
-    }
-    workflow.then_say("[addons] Applied essential addon: CoreDNS");
-    Ok(())
-}
-
-fn install_proxy(workflow: &mut Workflow<'_>) -> Attempt {
-    if workflow.run.configuration.cluster["proxy"]["disabled"] == true {
-        return Ok(());
-    }
-
-    workflow.connect_as_administrator()?;
-    for object in objects::kube_proxy(&workflow.run.configuration.proxy_mode) {
-        workflow.then_put(object, "error when creating kube-proxy");
-    }
-    workflow.then_say("[addons] Applied essential addon: kube-proxy");
     Ok(())
 }
 

@@ -6,7 +6,7 @@ use super::configuration::aggregate;
 use super::fields::{JOIN, PKI};
 use super::workflow::{Attempt, Phase, Step, Workflow};
 use super::{certificates, control_plane, discovery, kubelet, shared_keys};
-use crate::pki::files::{ADMIN_CONF, AUTHORITIES};
+use crate::pki::files::{ADMIN_CONF, AUTHORITIES, CA};
 use crate::pki::loading;
 
 pub(super) const FLAGS: &str = "apiserver-advertise-address apiserver-bind-port certificate-key \
@@ -69,7 +69,6 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
         return Err(format!("accepts at most 1 arg(s), received {operands}").into());
     }
     workflow.configure(JOIN)?;
-    discovery::check(&mut workflow.run.configuration)?;
 
     // A worker has all phases too, and does nothing in most of them.
     workflow.check_skipped_phases(&CONTROL_PLANE_PHASES)?;
@@ -122,7 +121,17 @@ fn check_conditions(workflow: &mut Workflow<'_>) -> Attempt {
 }
 
 /// Without `--certificate-key`, somebody must have copied them. Source: `SharedCertificateExists`.
-fn check_copied_keys(workflow: &Workflow<'_>) -> Result<(), String> {
+fn check_copied_keys(workflow: &mut Workflow<'_>) -> Result<(), String> {
+    for authority in AUTHORITIES {
+        let key = loading::check_key(workflow.node(), &loading::key_file(authority.file));
+        if let Err(why) = key
+            && loading::is_authority(workflow.node(), authority)
+        {
+            let text = format!("assuming external key for {}: {why}", authority.name);
+            workflow.log('W', "certs.go:404", &text);
+        }
+    }
+
     let node = workflow.node();
     let accounts = loading::check_key(node, &format!("{PKI}/sa.key"))
         .and_then(|()| loading::check_public_key(node, &format!("{PKI}/sa.pub")))
@@ -140,7 +149,7 @@ fn write_certificates(workflow: &mut Workflow<'_>) -> Attempt {
     // The last name is that of the service accounts' keys.
     let (keys, certificates) = certificates::NAMES.split_last().expect("there are some");
     for name in certificates {
-        workflow.write_certificate(name)?;
+        workflow.write_certificate(name).map_err(|why| why.behind("error creating PKI assets"))?;
     }
     workflow.say(&format!("[certs] Valid certificates and keys now exist in {PKI:?}"));
     workflow.write_certificate(keys)
@@ -150,7 +159,11 @@ fn write_kubeconfigs(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.say("[kubeconfig] Generating kubeconfig files");
     certificates::announce_kubeconfigs(workflow)?;
     for name in ["admin.conf", "controller-manager.conf", "scheduler.conf"] {
-        workflow.write_kubeconfig(name)?;
+        if workflow.has_file(&loading::key_file(CA.file)) {
+            workflow.write_kubeconfig(name)?;
+        } else {
+            workflow.say(&format!("[kubeconfig] External CA mode: Using user provided {name}"));
+        }
     }
     Ok(())
 }

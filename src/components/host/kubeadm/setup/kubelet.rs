@@ -27,7 +27,6 @@ use crate::systemd::Unit;
 
 pub(super) const BOOTSTRAP_CONF: &str = "/etc/kubernetes/bootstrap-kubelet.conf";
 const FLAGS_FILE: &str = "/var/lib/kubelet/kubeadm-flags.env";
-const HEALTH_URL: &str = "http://127.0.0.1:10248/healthz";
 
 const WROTE_FLAGS: &str = "[kubelet-start] Writing kubelet environment file with flags to file \"/var/lib/kubelet/kubeadm-flags.env\"";
 const WROTE_CONFIGURATION: &str = "\
@@ -55,14 +54,20 @@ impl Workflow<'_> {
         services::stop(self.link, Unit::Kubelet);
 
         let settings = self.link.pool_settings();
-        let authority =
-            self.node().read_file(CA.file).unwrap_or_else(|| self.run.authority.clone());
+        let found = self.node().read_file(CA.file);
+        let authority = found.clone().unwrap_or_else(|| self.run.authority.clone());
         self.link.system().write_kubelet_files(settings.as_ref(), authority.as_bytes());
+
+        // That has written the authority too, which is no part of this phase.
+        match found {
+            Some(text) => self.write_file(CA.file, &text),
+            None => self.node_mut().remove(CA.file),
+        }
 
         let configuration = &self.run.configuration;
         let socket = configuration.text("/nodeRegistration/criSocket");
         let text = kubelet_config::of_machine(&*self.link, &configuration.kubelet, socket);
-        let instance = format!("containerRuntimeEndpoint: {socket:?}\n");
+        let instance = kubelet_config::of_instance(socket);
         let flags = format!("KUBELET_KUBEADM_ARGS={:?}\n", self.kubelet_flags().join(" "));
 
         self.write_file(KUBELET_CONFIGURATION, &text);
@@ -92,16 +97,33 @@ impl Workflow<'_> {
         flags
     }
 
+    /// The kubelet of a control plane node talks to the API server of its own machine.
+    fn kubelet_server(&self) -> String {
+        if self.run.configuration.is_control_plane() {
+            self.local_url()
+        } else {
+            self.run.server.clone()
+        }
+    }
+
     fn start_kubelet(&mut self) {
         self.link.system().host().is_bare = false;
         // The journal says why a start has failed.
         drop(services::start(self.link, Unit::Kubelet));
     }
 
+    /// `HOST:PORT`.
+    fn health_address(&self) -> String {
+        let fields = &self.run.configuration.kubelet;
+        let host = fields["healthzBindAddress"].as_str().unwrap_or("127.0.0.1");
+        format!("{host}:{}", fields["healthzPort"].as_i64().unwrap_or(10_248))
+    }
+
     fn announce_health_check(&mut self) {
+        let address = self.health_address();
         let timeout = self.run.configuration.timeout("kubeletHealthCheck");
         self.say(&format!(
-            "[kubelet-check] Waiting for a healthy kubelet at {HEALTH_URL}. This can take up to {timeout}"
+            "[kubelet-check] Waiting for a healthy kubelet at http://{address}/healthz. This can take up to {timeout}"
         ));
     }
 
@@ -136,9 +158,30 @@ pub(super) fn start_first(workflow: &mut Workflow<'_>) -> Attempt {
     Ok(())
 }
 
+/// Lets `kubelet.conf` point to the certificate that the kubelet rotates. Source:
+/// `cmd/phases/init/kubeletfinalize.go`.
+pub(super) fn finalize(workflow: &mut Workflow<'_>) -> Attempt {
+    if !workflow.has_file(KUBELET_CURRENT) {
+        return Ok(());
+    }
+    workflow.say(&format!(
+        "[kubelet-finalize] Updating {KUBELET_CONF:?} to point to a rotatable kubelet client certificate and key"
+    ));
+
+    workflow.edit_kubeconfig(KUBELET_CONF, "user", |user| {
+        let fields = user.as_object_mut().expect("it has been checked");
+        fields.retain(|name, _| name != "client-certificate-data" && name != "client-key-data");
+        user["client-certificate"] = KUBELET_CURRENT.into();
+        user["client-key"] = KUBELET_CURRENT.into();
+    })?;
+    workflow.restart_kubelet();
+    Ok(())
+}
+
 pub(super) fn start_joining(workflow: &mut Workflow<'_>) -> Attempt {
     let token = workflow.run.configuration.text("/discovery/tlsBootstrapToken");
-    let text = client::kubeconfig(&workflow.run.server, Some(&workflow.run.authority), Some(token));
+    let text =
+        client::kubeconfig(&workflow.kubelet_server(), Some(&workflow.run.authority), Some(token));
     workflow.write_file(BOOTSTRAP_CONF, &text);
     if !workflow.has_file(CA.file) {
         workflow.write_file(CA.file, &workflow.run.authority.clone());
@@ -218,9 +261,7 @@ fn on_issued(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attem
         &format!("{}{}", String::from_utf8_lossy(&certificate), Key::Kubelet.pem()),
     );
 
-    let is_local = workflow.run.configuration.is_control_plane();
-    let server = if is_local { workflow.local_url() } else { workflow.run.server.clone() };
-    workflow.set_server(KUBELET_CONF, &server);
+    workflow.set_server(KUBELET_CONF, &workflow.kubelet_server());
     workflow.start_kubelet();
     Ok(())
 }
@@ -254,9 +295,11 @@ fn check_health(workflow: &mut Workflow<'_>) -> Attempt {
         return Ok(());
     }
 
+    let address = workflow.health_address();
+    let url = format!("http://{address}/healthz");
     let error = format!(
-        "failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL {HEALTH_URL}' returned \
-         error: Get {HEALTH_URL:?}: dial tcp 127.0.0.1:10248: connect: connection refused\n"
+        "failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL {url}' returned \
+         error: Get {url:?}: dial tcp {address}: connect: connection refused\n"
     );
     let advice =
         format!("[kubelet-check] The kubelet is not healthy after {waited}\n{TROUBLESHOOTING}");

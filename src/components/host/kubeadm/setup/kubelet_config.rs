@@ -4,8 +4,10 @@
 
 use serde_json::{Value, json};
 
+use podlab_engine::SimDuration;
+use podlab_model::{json_error, yaml};
+
 use super::configuration::to_yaml;
-use super::documents;
 use super::fields::CRI_SOCKET;
 use crate::installation::{INSTANCE_CONFIGURATION, kubelet_configuration};
 use crate::kubelet;
@@ -27,18 +29,25 @@ const RECOMMENDED: [&str; 10] = [
 ];
 
 /// A document that somebody has written.
-pub(crate) struct Given {
+pub(super) struct Given {
     /// An object with the values by the whole names of their fields, such as `authorization.mode`.
-    pub(crate) fields: Value,
+    pub(super) fields: Value,
     /// The names that are no fields, and that kubeadm drops.
     pub(super) unknown: Vec<String>,
 }
 
-pub(crate) fn read(document: &Value) -> Result<Given, String> {
+pub(super) fn read(document: &Value) -> Result<Given, String> {
     let object = document.as_object().expect("a document with a kind is an object");
     let (mut fields, unknown) = kubelet::fields::decode(object)?;
     // As in Go, an empty text is one that was not given.
     fields.retain(|_, value| *value != "");
+
+    // kubeadm writes the durations anew, as Go prints them.
+    for (_, value) in fields.iter_mut().filter(|(name, _)| kubelet::fields::is_duration(name)) {
+        if let Some(span) = value.as_str().and_then(SimDuration::parse) {
+            *value = span.to_string().into();
+        }
+    }
     Ok(Given { fields: fields.into(), unknown })
 }
 
@@ -46,15 +55,22 @@ pub(crate) fn read(document: &Value) -> Result<Given, String> {
 pub(super) fn of_cluster(node: NodeRef<'_>, fields: &Value) -> Value {
     let mut document = kubelet_configuration(node.config, None);
     document.as_object_mut().expect("it is an object").remove("maxPods");
+    // Each machine adds its own.
+    document["containerRuntimeEndpoint"] = "".into();
     for (name, value) in fields.as_object().into_iter().flatten() {
         *name.split('.').fold(&mut document, |parent, name| &mut parent[name]) = value.clone();
     }
     document["rotateCertificates"] = true.into();
+
+    // The defaults lack these two, and Go leaves them out when they are 0.
+    let object = document.as_object_mut().expect("it is an object");
+    object
+        .retain(|name, value| !matches!(name.as_str(), "maxPods" | "readOnlyPort") || *value != 0);
     document
 }
 
 /// The text of a machine's `config.yaml`.
-pub(crate) fn of_machine(view: &dyn View, fields: &Value, socket: &str) -> String {
+pub(super) fn of_machine(view: &dyn View, fields: &Value, socket: &str) -> String {
     let mut document = of_cluster(view.node(), fields);
 
     // What the scenario says about this machine counts more than the cluster's configuration.
@@ -71,10 +87,28 @@ pub(crate) fn of_machine(view: &dyn View, fields: &Value, socket: &str) -> Strin
 }
 
 /// The socket of the container runtime, as `init` or `join` has noted it on the machine.
-pub(crate) fn own_socket(node: NodeRef<'_>) -> String {
-    let document = node.read_file(INSTANCE_CONFIGURATION).and_then(|text| documents::first(&text));
-    let socket = document.as_ref().and_then(|it| it["containerRuntimeEndpoint"].as_str());
-    socket.unwrap_or(CRI_SOCKET).to_owned()
+/// Source: `GetNodeRegistration` in `util/config/cluster.go`.
+pub(super) fn own_socket(node: NodeRef<'_>) -> Result<String, String> {
+    let Some(text) = node.read_file(INSTANCE_CONFIGURATION) else {
+        return Ok(CRI_SOCKET.to_owned());
+    };
+    let documents = yaml::read(INSTANCE_CONFIGURATION, &text).map_err(|error| error.to_string())?;
+    let fields = match documents.first().map(|document| &document.value) {
+        None | Some(Value::Null) => Value::Null,
+        Some(document @ Value::Object(_)) => read(document)?.fields,
+        Some(other) => {
+            return Err(format!(
+                "json: cannot unmarshal {} into Go value of type v1beta1.KubeletConfiguration",
+                json_error::type_name(other)
+            ));
+        }
+    };
+    Ok(fields["containerRuntimeEndpoint"].as_str().unwrap_or(CRI_SOCKET).to_owned())
+}
+
+/// The text of the file that [`own_socket`] reads.
+pub(super) fn of_instance(socket: &str) -> String {
+    format!("containerRuntimeEndpoint: {socket:?}\n")
 }
 
 pub(super) fn warnings(node: NodeRef<'_>, fields: &Value) -> Vec<String> {

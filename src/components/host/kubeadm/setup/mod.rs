@@ -1,4 +1,4 @@
-//! Setting machines up with kubeadm: `init`, `join`, `reset`, `token` and `config`.
+//! Setting machines up with kubeadm: `init`, `join`, `reset`, `token`, `config` and `upgrade`.
 //!
 //! A run is a queue of steps, most of which come from a table of phases. Unlike the other tools it
 //! is a client of the API. Source: `cmd/kubeadm/app`.
@@ -7,11 +7,13 @@
 //! 1. `workflow` carries out steps; `client` connects it to the API.
 //! 2. From words to steps: `arguments`, `configuration` with `documents`, `fields` and `validation`,
 //!    `commands`.
-//! 3. The commands: `init`, `join` with `discovery`, `reset`, `token`.
-//! 4. What they share: `preflight`, `certificates`, `shared_keys`, `control_plane` with
+//! 3. The commands: `init`, `join` with `discovery`, `reset`, `token`, `upgrade` with
+//!    `replacement`, and `plan`. The last two commands begin with `health`.
+//! 4. What they share: `stored`, `preflight`, `addons`, `certificates`, `shared_keys`, `control_plane` with
 //!    `static_pods`, `kubelet` with `kubelet_config`, `objects`.
 //! 5. Before and after a run: [`bare`].
 
+mod addons;
 pub(super) mod arguments;
 pub mod bare;
 mod certificates;
@@ -20,26 +22,30 @@ mod commands;
 mod configuration;
 mod control_plane;
 mod discovery;
-pub(super) mod documents;
-pub(super) mod fields;
+mod documents;
+mod fields;
+mod health;
 mod init;
 mod join;
 mod kubelet;
-pub(super) mod kubelet_config;
+mod kubelet_config;
 pub mod objects;
-pub(super) mod preflight;
+mod plan;
+mod preflight;
+mod replacement;
 mod reset;
 mod shared_keys;
-pub(super) mod static_pods;
+mod static_pods;
+mod stored;
 mod token;
-pub(super) mod validation;
+mod upgrade;
+mod validation;
 pub(crate) mod workflow;
-
-pub(crate) use configuration::aggregate;
 
 /// Whether these arguments of kubeadm are for this module.
 pub(crate) fn has_command(args: &[String]) -> bool {
-    const COMMANDS: [&str; 6] = ["certificate-key", "config", "init", "join", "reset", "token"];
+    const COMMANDS: [&str; 7] =
+        ["certificate-key", "config", "init", "join", "reset", "token", "upgrade"];
 
     // Before the command there may be `-v 5`, or the word `certs`.
     let mut words = args.iter().map(String::as_str);

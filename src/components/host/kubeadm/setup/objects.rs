@@ -6,12 +6,14 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
+use podlab_engine::hex;
 use podlab_model::bootstrap_token::{
     BootstrapToken, CLUSTER_INFO, CLUSTER_INFO_NAMESPACE, KUBECONFIG_KEY, SECRET_PREFIX,
     SECRET_TYPE,
 };
 use podlab_model::{Kind, Object, yaml};
 use podlab_network::CLUSTER_DOMAIN;
+use podlab_x509::Digest;
 
 use super::configuration::to_yaml;
 use super::fields::{CLUSTER, TOKEN_GROUP};
@@ -30,6 +32,7 @@ pub(super) const KEYS_SECRET: &str = "kubeadm-certs";
 
 const RBAC: &str = "rbac.authorization.k8s.io/v1";
 const NODES: &str = "system:nodes";
+const CHECKSUM: &str = "kubeadm.kubernetes.io/component-config.hash";
 
 /// Objects for which `kubeadm init` prints one line.
 pub(super) struct Rule {
@@ -95,12 +98,24 @@ pub(super) fn cluster_configuration(document: &Value) -> Vec<Value> {
     readable(map, "kubeadm:nodes-kubeadm-config", &[group(TOKEN_GROUP), group(NODES)])
 }
 
-pub(super) fn kubelet_configuration(document: &Value) -> Vec<Value> {
-    // Each machine adds its own.
-    let mut document = document.clone();
-    document["containerRuntimeEndpoint"] = "".into();
+/// Source: `componentconfigs/checksums.go`.
+fn checksum(map: &Value) -> String {
+    let texts = map["data"].as_object().into_iter().flat_map(|data| data.values());
+    let text: String = texts.filter_map(Value::as_str).collect();
+    format!("sha256:{}", hex::encode(&Digest::Sha256.of(text.as_bytes())))
+}
 
-    let map = config_map(SYSTEM, KUBELET_MAP, KUBELET_KEY, &to_yaml(&document));
+/// Whether a ConfigMap has kubeadm's defaults, and nobody has changed them since.
+pub(super) fn has_checksum(map: &Value) -> bool {
+    map["metadata"]["annotations"][CHECKSUM] == checksum(map)
+}
+
+/// `is_own` says that a user has written a part of the document.
+pub(super) fn kubelet_configuration(document: &Value, is_own: bool) -> Vec<Value> {
+    let mut map = config_map(SYSTEM, KUBELET_MAP, KUBELET_KEY, &to_yaml(document));
+    if !is_own {
+        map["metadata"]["annotations"] = json!({CHECKSUM: checksum(&map)});
+    }
     readable(map, "kubeadm:kubelet-config", &[group(NODES), group(TOKEN_GROUP)])
 }
 
@@ -216,8 +231,7 @@ pub(super) fn shared_keys(data: &Value, owner: &Value) -> Vec<Value> {
 }
 
 pub(super) fn kube_proxy(mode: &str) -> Vec<Value> {
-    let mode: String = mode.chars().filter(char::is_ascii_alphanumeric).collect();
-    let manifest = KUBE_PROXY.replace("mode: \"\"", &format!("mode: {mode:?}"));
+    let manifest = KUBE_PROXY.replace("mode: \"\"", &format!("mode: {}", json!(mode)));
     parse_manifest(&manifest).iter().map(Object::to_value).collect()
 }
 

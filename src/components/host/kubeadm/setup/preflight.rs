@@ -22,6 +22,9 @@ use crate::node::NodeRef;
 use crate::pki::files::{CA, KUBELET_CONF};
 use crate::systemd::Unit;
 
+/// Source: `PauseVersion`.
+pub(super) const PAUSE: &str = "pause:3.10.2";
+
 /// What the pull of one image takes. podlab's own figure, of a fast line.
 const PULL_TIME: SimDuration = SimDuration::from_millis(700);
 
@@ -42,10 +45,10 @@ struct Finding {
 
 /// The findings of the checks so far.
 #[derive(Default)]
-pub(crate) struct Report(Vec<Finding>);
+pub(super) struct Report(Vec<Finding>);
 
 impl Report {
-    pub(crate) fn error(&mut self, check: &str, text: String) {
+    pub(super) fn error(&mut self, check: &str, text: String) {
         self.0.push(Finding { check: check.to_owned(), text, is_fatal: true });
     }
 
@@ -54,7 +57,7 @@ impl Report {
     }
 
     /// Returns the lines for standard error, and fails if a finding is fatal and not `ignored`.
-    pub(crate) fn judge(self, ignored: &[String]) -> (String, Result<(), String>) {
+    fn judge(self, ignored: &[String]) -> (String, Result<(), String>) {
         let mut warnings = String::new();
         let mut errors = String::new();
         for Finding { check, text, is_fatal } in self.0 {
@@ -92,12 +95,12 @@ pub(super) fn images(configuration: &Configuration) -> Vec<String> {
     let mut names: Vec<String> = servers.map(|name| format!("{name}:{version}")).into();
     names.extend(is_on("proxy").then(|| format!("kube-proxy:{version}")));
     names.extend(is_on("dns").then(|| format!("coredns/coredns:{COREDNS_TAG}")));
-    names.extend(["pause:3.10.2".to_owned(), format!("etcd:{ETCD_TAG}")]);
+    names.extend([PAUSE.to_owned(), format!("etcd:{ETCD_TAG}")]);
     names.iter().map(|name| format!("registry.k8s.io/{name}")).collect()
 }
 
 /// Whether the container runtime answers at `endpoint`.
-pub(crate) fn check_runtime(node: NodeRef<'_>, endpoint: &str) -> Result<(), String> {
+fn check_runtime(node: NodeRef<'_>, endpoint: &str) -> Result<(), String> {
     let is_containerd = endpoint == CRI_SOCKET || endpoint == CRI_SOCKET.replace("/var", "");
     if is_containerd && node.machine.host_system().has_runtime() {
         return Ok(());
@@ -165,7 +168,7 @@ impl Workflow<'_> {
             self.check_port(port, Etcd, &mut report);
         }
         let data = self.node().machine.host_files().get(&path::parts("/", DATA_DIR));
-        if matches!(data, Some(Node::Directory(folder)) if !folder.is_empty()) {
+        if data.is_some_and(|data| !matches!(data, Node::Directory(folder) if folder.is_empty())) {
             report.error(&check_name("DirAvailable", DATA_DIR), format!("{DATA_DIR} is not empty"));
         }
         self.judge(report)?;
@@ -261,7 +264,7 @@ impl Workflow<'_> {
         self.node().machine.host_files().get(&path::parts("/", file)).is_some()
     }
 
-    fn check_images(&mut self) -> Attempt {
+    pub(super) fn check_images(&mut self) -> Attempt {
         let policy = self.run.configuration.text("/nodeRegistration/imagePullPolicy").to_owned();
         let mut wanted = images(&self.run.configuration);
         let mut report = Report::default();
@@ -301,7 +304,7 @@ impl Workflow<'_> {
     }
 
     /// Prints the findings, and fails if one is fatal and not ignored.
-    fn judge(&mut self, report: Report) -> Attempt {
+    pub(super) fn judge(&mut self, report: Report) -> Attempt {
         let ignored = self.run.configuration.list("/nodeRegistration/ignorePreflightErrors");
         let (text, result) = report.judge(&ignored);
         if !text.is_empty() {

@@ -2,17 +2,14 @@
 //!
 //! Source: `cmd/reset.go`, `cmd/phases/reset`.
 
-use podlab_apiserver::Verb;
 use podlab_machine::data::etcd::Call;
-use podlab_model::Kind;
 
 use super::bare::{self, CLEARED_FOLDERS, KUBECONFIGS, clear_folder};
-use super::client::{self, Answer, Question};
-use super::fields::INIT;
-use super::objects::{CLUSTER_MAP, SYSTEM};
-use super::workflow::{Attempt, Failure, Phase, RETRY_INTERVAL, Step, Workflow};
+use super::workflow::{Attempt, Phase, RETRY_INTERVAL, Step, Workflow};
+use super::{client, stored};
+use crate::component::ComponentName::Etcd;
 use crate::link::Request;
-use crate::manifests::DATA_DIR;
+use crate::manifests::{DATA_DIR, manifest_file};
 use crate::pki::files::ADMIN_CONF;
 use crate::services;
 use crate::systemd::Unit;
@@ -35,38 +32,18 @@ For information on how to perform this cleanup manually, please see:
     https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 ";
 
-/// `fetched` becomes the cluster's configuration, if the machine has a kubeconfig that can read it.
 pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
-    if workflow.run.arguments.flags.config.is_given() {
-        return Err(Failure::NotModelled("kubeadm reset --config is not modelled".to_owned()));
-    }
-    workflow.configure(INIT)?;
+    workflow.configure_by_flags()?;
 
     let file = workflow.run.arguments.flags.kubeconfig.get().unwrap_or(ADMIN_CONF).to_owned();
     if workflow.connect_by_file(&file).is_ok() {
-        workflow.announce_reading("reset");
         workflow.then(Step::Pause(RETRY_INTERVAL));
-        let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, CLUSTER_MAP);
-        workflow.then_ask(request, "failed to get config map", on_configuration);
+        stored::fetch(workflow);
     }
 
     workflow.check_skipped_phases(&PHASES)?;
     workflow.then_phases(&PHASES);
     workflow.then_say(DONE);
-    Ok(())
-}
-
-fn on_configuration(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
-    match answer {
-        Ok(map) => workflow.run.fetched = map,
-        Err(error) => {
-            let text = format!(
-                "[reset] Unable to fetch the kubeadm-config ConfigMap from cluster: {}",
-                error.message
-            );
-            workflow.log('W', "reset.go:141", &text);
-        }
-    }
     Ok(())
 }
 
@@ -81,13 +58,18 @@ fn preflight(workflow: &mut Workflow<'_>) -> Attempt {
 }
 
 fn remove_member(workflow: &mut Workflow<'_>) -> Attempt {
-    if workflow.run.fetched.is_null() {
+    let state = workflow.link.control_plane();
+    let host = workflow.blueprint().server_named(workflow.node().name);
+    let has_others = host.is_some() && state.etcd.len() > 1;
+    if has_others && state.api_error.is_none() {
+        workflow.publish_servers(host);
+    }
+
+    // Without the configuration, as after its Node was deleted, the member stays in etcd.
+    if !workflow.run.has_stored_configuration {
         let text = "[reset] No kubeadm config, using etcd pod spec to get data directory";
         workflow.log('W', "removeetcdmember.go:105", text);
-    } else if let Some(host) = workflow.blueprint().server_named(workflow.node().name)
-        && workflow.link.control_plane().etcd.len() > 1
-    {
-        workflow.publish_servers(Some(host));
+    } else if has_others && workflow.has_api_server() {
         workflow.then(Step::Pause(RETRY_INTERVAL));
         workflow.then_do(leave_etcd);
     }
@@ -99,11 +81,17 @@ fn leave_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     let state = workflow.link.control_plane();
     let Some(member) = state.etcd_member_at(workflow.node().config.address) else { return Ok(()) };
 
-    let asked = workflow.link.change_etcd_members(&Call::RemoveMember(member.id));
-    let error = asked.err().unwrap_or_else(|| "context deadline exceeded".to_owned());
-    if workflow.waited() < workflow.run.configuration.timeout("etcdAPICall") {
-        return Err(workflow.etcd_retry(error));
-    }
+    let error = match workflow.check_etcd_client() {
+        Err(error) => error,
+        Ok(()) => {
+            let asked = workflow.link.change_etcd_members(&Call::RemoveMember(member.id));
+            let error = asked.err().unwrap_or_else(|| "context deadline exceeded".to_owned());
+            if workflow.waited() < workflow.run.configuration.timeout("etcdAPICall") {
+                return Err(workflow.etcd_retry(error));
+            }
+            error
+        }
+    };
 
     let text = format!(
         "[reset] Failed to remove etcd member: {error}, please manually remove this etcd member using etcdctl"
@@ -112,12 +100,29 @@ fn leave_etcd(workflow: &mut Workflow<'_>) -> Attempt {
     Ok(())
 }
 
-fn delete_data(workflow: &mut Workflow<'_>) -> Attempt {
-    // Without the cluster's configuration, kubeadm goes by the manifest.
-    let used = workflow.link.etcd_data_dir().filter(|_| workflow.run.fetched.is_null());
-    let folder = used.as_deref().map_or(DATA_DIR, |folder| folder.trim_end_matches('/'));
+/// `None` if the manifest of etcd has to name it, and does not. Source: `getEtcdDataDir`.
+fn data_folder(workflow: &Workflow<'_>) -> Option<String> {
+    if workflow.run.has_stored_configuration {
+        return Some(workflow.run.configuration.data_dir().to_owned());
+    }
+    if !workflow.has_file(&manifest_file(Etcd)) {
+        return Some(DATA_DIR.to_owned());
+    }
 
-    if clear_folder(workflow.node_mut().machine, folder) {
+    let pod = workflow.read_manifest(Etcd).ok()?;
+    let volume =
+        client::items(&pod["spec"]["volumes"]).iter().find(|it| it["name"] == "etcd-data")?;
+    volume["hostPath"]["path"].as_str().filter(|path| !path.is_empty()).map(str::to_owned)
+}
+
+fn delete_data(workflow: &mut Workflow<'_>) -> Attempt {
+    let Some(folder) = data_folder(workflow) else {
+        workflow.say("[reset] No etcd config found. Assuming external etcd");
+        workflow.say("[reset] Please, manually reset etcd to prevent further issues");
+        return Ok(());
+    };
+
+    if clear_folder(workflow.node_mut().machine, &folder) {
         workflow.say(&format!("[reset] Deleted contents of the etcd data directory: {folder}"));
     }
     Ok(())

@@ -10,7 +10,7 @@ use podlab_apiserver::{Reason, Verb};
 use podlab_engine::{SimDuration, hex};
 use podlab_model::bootstrap_token::BootstrapToken;
 use podlab_model::{Kind, time};
-use podlab_x509::Digest;
+use podlab_x509::{Certificate, Digest, PrivateKey, PublicKey};
 
 use super::client::{self, Answer, Question};
 use super::fields::PKI;
@@ -169,6 +169,11 @@ fn save(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
         let plain = plain.ok_or_else(|| {
             "error downloading certs: error decoding secret data with provided key: cipher: message authentication failed".to_owned()
         })?;
+        if !is_certificate_or_key(&plain) {
+            return Err("error downloading certs: unknown data found in Secret entry"
+                .to_owned()
+                .into());
+        }
         files.push((format!("{PKI}/{name}"), plain));
     }
 
@@ -177,4 +182,11 @@ fn save(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt {
         workflow.write_file(&file, &String::from_utf8_lossy(&plain));
     }
     Ok(())
+}
+
+/// Source: `writeCertOrKey`.
+fn is_certificate_or_key(pem: &[u8]) -> bool {
+    PrivateKey::from_pem(pem).is_some()
+        || PublicKey::from_pem(pem).is_some()
+        || Certificate::from_pem(pem).is_some()
 }

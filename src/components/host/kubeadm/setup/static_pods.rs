@@ -7,17 +7,18 @@ use serde_json::{Value, json};
 use podlab_engine::Sort;
 use podlab_model::yaml;
 
+use super::configuration::Configuration;
 use crate::component::ComponentName::{self, Etcd, KubeApiserver, KubeControllerManager};
-use crate::manifests::Manifests;
+use crate::manifests::{DATA_DIR, Manifests};
 
 /// A flag of a static Pod; without a value it is taken away.
-pub(crate) struct Flag {
+pub(super) struct Flag {
     name: &'static str,
     value: Option<String>,
 }
 
 impl Flag {
-    pub(crate) fn new(name: &'static str, value: Option<&str>) -> Self {
+    pub(super) fn new(name: &'static str, value: Option<&str>) -> Self {
         Self { name, value: value.map(str::to_owned) }
     }
 
@@ -63,13 +64,14 @@ pub(super) fn extra_argument<'a>(
     all.rfind(|[own, _]| *own == name).map(|[_, value]| value)
 }
 
-/// The manifest of podlab's clusters, with `flags` and with what `cluster` adds.
-pub(crate) fn text(
+/// The manifest of podlab's clusters, with `flags` and with what the configuration adds.
+pub(super) fn text(
     manifests: Manifests<'_>,
     component: ComponentName,
-    cluster: &Value,
+    configuration: &Configuration,
     flags: &[Flag],
 ) -> String {
+    let cluster = &configuration.cluster;
     let usual = manifests.of(component).text;
     let mut pod = yaml::read("", &usual).expect("podlab has written it").remove(0).value;
     let before = pod.clone();
@@ -88,6 +90,10 @@ pub(crate) fn text(
     for volume in section["extraVolumes"].as_array().into_iter().flatten() {
         add_volume(&mut pod["spec"], volume);
     }
+    if component == Etcd {
+        move_data(&mut pod["spec"], configuration.data_dir());
+    }
+    adapt_probes(&mut pod["spec"]["containers"][0], component, configuration);
     if pod == before { usual } else { yaml::write(&pod) }
 }
 
@@ -107,7 +113,58 @@ fn implied_flags(component: ComponentName, cluster: &Value) -> Vec<Flag> {
             let file = extra_argument(component, cluster, "authorization-config");
             servers.into_iter().chain(file.map(|_| Flag::new("authorization-mode", None))).collect()
         }
+        Etcd => vec![Flag::new("data-dir", cluster["etcd"]["local"]["dataDir"].as_str())],
         _ => Vec::new(),
+    }
+}
+
+fn move_data(spec: &mut Value, folder: &str) {
+    for (list, field) in
+        [("/containers/0/volumeMounts", "/mountPath"), ("/volumes", "/hostPath/path")]
+    {
+        let items = spec.pointer_mut(list).and_then(Value::as_array_mut).expect("etcd has volumes");
+        for path in items.iter_mut().filter_map(|item| item.pointer_mut(field)) {
+            if *path == DATA_DIR {
+                *path = folder.into();
+            }
+        }
+    }
+}
+
+/// The probes follow the address on which a component listens, and only those of etcd its port.
+/// Source: `util/staticpod/utils.go`.
+fn adapt_probes(container: &mut Value, component: ComponentName, configuration: &Configuration) {
+    let patience = configuration.timeout("controlPlaneComponentHealthCheck");
+    container["startupProbe"]["failureThreshold"] = patience.as_millis().div_ceil(10_000).into();
+
+    let argument = |name: &str| extra_argument(component, &configuration.cluster, name);
+    let (scheme, host) = match component {
+        KubeApiserver => return,
+        Etcd => {
+            let url = argument("listen-metrics-urls").and_then(|urls| urls.split(',').next());
+            let Some((scheme, rest)) = url.and_then(|url| url.split_once("://")) else { return };
+            let address = rest.split('/').next().unwrap_or(rest);
+            let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
+            if let Ok(port @ 1..) = port.parse::<u16>() {
+                container["ports"][0]["containerPort"] = port.into();
+            }
+            let host = if host.is_empty() { "127.0.0.1" } else { host.trim_matches(['[', ']']) };
+            (if scheme == "https" { "HTTPS" } else { "HTTP" }, host)
+        }
+        _ => match argument("bind-address") {
+            None => return,
+            // Without a host, a probe goes to the address of the Pod.
+            Some("0.0.0.0" | "::") => ("HTTPS", ""),
+            Some(address) => ("HTTPS", address),
+        },
+    };
+
+    for probe in ["livenessProbe", "readinessProbe", "startupProbe"] {
+        let get = container.pointer_mut(&format!("/{probe}/httpGet"));
+        let Some(get) = get.and_then(Value::as_object_mut) else { continue };
+        get.insert("scheme".to_owned(), scheme.into());
+        get.insert("host".to_owned(), host.into());
+        get.retain(|_, value| *value != "");
     }
 }
 

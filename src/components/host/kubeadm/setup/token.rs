@@ -2,27 +2,29 @@
 //!
 //! Source: `cmd/token.go`, `cmd/util/join.go`.
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Reason, Verb};
-use podlab_engine::{SimDuration, go_parse, hex};
+use podlab_engine::{SimDuration, Sort, hex};
 use podlab_kubectl::kubeconfig::{Server, Trust};
+use podlab_machine::fs::path;
+use podlab_model::Kind;
 use podlab_model::age::short_human_duration;
 use podlab_model::bootstrap_token::{
     self, AUTHENTICATION, BootstrapToken, ID_LENGTH, SECRET_LENGTH, SECRET_PREFIX, SECRET_TYPE,
     SIGNING,
 };
-use podlab_model::core::Secret;
 use podlab_model::time::{self, Timestamp};
-use podlab_model::{Kind, Object};
 use podlab_x509::{Certificate, Digest};
 
 use super::arguments::{Arguments, Format};
 use super::client::{self, Answer, Question};
-use super::configuration::{aggregate, texts, to_json, to_yaml};
-use super::fields::{INIT, OUTPUT_VERSION, TOKEN_GROUP};
+use super::configuration::{Configuration, span, texts, to_json, to_yaml};
+use super::fields::{INIT, OUTPUT_VERSION, TOKEN_GROUP, parse_time};
 use super::objects::{self, SYSTEM};
-use super::workflow::{Attempt, Workflow};
+use super::workflow::{Attempt, Step, Workflow};
 use crate::kubeadm::table;
 use crate::pki::files::ADMIN_CONF;
 
@@ -73,59 +75,36 @@ impl Workflow<'_> {
         BootstrapToken { id: id.to_owned(), secret: secret.to_owned(), ..BootstrapToken::default() }
     }
 
-    /// Gives each entry of `bootstrapTokens` what it lacks, and checks it.
+    /// Gives each entry of `bootstrapTokens` what it lacks.
     pub(super) fn complete_tokens(&mut self) -> Attempt {
         let given = self.run.configuration.node["bootstrapTokens"].as_array().cloned();
         let mut entries = given.filter(|all| !all.is_empty()).unwrap_or_else(|| vec![json!({})]);
 
-        let mut errors = Vec::new();
-        for (index, entry) in entries.iter_mut().enumerate() {
+        for entry in &mut entries {
             match entry["token"].as_str() {
                 Some(text) => drop(parse(text)?),
                 None => entry["token"] = self.new_token().text().into(),
             }
-            if entry["usages"].is_null() {
+            if texts(&entry["usages"]).is_empty() {
                 entry["usages"] = json!([SIGNING, AUTHENTICATION]);
             }
-            if entry["groups"].is_null() {
+            if texts(&entry["groups"]).is_empty() {
                 entry["groups"] = json!([TOKEN_GROUP]);
             }
-
-            if entry["ttl"].is_string() && entry["expires"].is_string() {
-                errors.push(format!(
-                    "bootstrapTokens.{index}: Invalid value: \"\": the BootstrapToken .TTL and .Expires \
-                     fields are mutually exclusive"
-                ));
-            }
-
-            if let Some(text) =
-                entry["expires"].as_str().filter(|it| it.parse::<Timestamp>().is_err())
-            {
-                return Err(format!(
-                    "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
-                )
-                .into());
-            }
-
-            let ttl = entry["ttl"].as_str().unwrap_or("24h");
-            let ttl = SimDuration::parse(ttl).ok_or_else(|| go_parse::duration_error(ttl))?;
-            if entry["expires"].is_null() && ttl > SimDuration::ZERO {
-                entry["expires"] = time::timestamp(self.now() + ttl).to_string().into();
-            }
-            errors.extend(
-                check(entry).iter().map(|error| format!("bootstrapTokens.{index}.{error}")),
-            );
         }
 
         self.run.configuration.node["bootstrapTokens"] = entries.into();
-        Ok(aggregate(&errors)?)
+        Ok(())
     }
 
+    /// Their lifetimes begin now.
     pub(super) fn tokens(&self) -> Vec<BootstrapToken> {
         let entries = self.run.configuration.node["bootstrapTokens"].as_array();
         let tokens = entries.into_iter().flatten().map(|entry| BootstrapToken {
             description: entry["description"].as_str().unwrap_or_default().to_owned(),
-            expires: entry["expires"].as_str().and_then(|text| text.parse().ok()),
+            expires: Some(span(entry["ttl"].as_str().unwrap_or("24h")))
+                .filter(|ttl| *ttl > SimDuration::ZERO)
+                .map(|ttl| time::timestamp(self.now() + ttl)),
             usages: texts(&entry["usages"]),
             groups: texts(&entry["groups"]),
             ..entry["token"].as_str().and_then(BootstrapToken::parse).expect("it has been checked")
@@ -145,12 +124,31 @@ impl Workflow<'_> {
             .iter()
             .copied()
             .chain([ADMIN_CONF])
-            .find(|file| !file.starts_with('/') || self.has_file(file));
-        let file = self.run.arguments.flags.kubeconfig.get().or(present).unwrap_or(candidates[0]);
+            .find(|file| self.has_file(&path::absolute(&self.run.launch.folder, file)));
+        let file =
+            self.run.arguments.flags.kubeconfig.non_empty().or(present).unwrap_or(candidates[0]);
         let file = file.to_owned();
 
         self.connect_by_file(&file)
     }
+}
+
+/// Source: `ValidateBootstrapTokens`.
+pub(super) fn errors(configuration: &Configuration) -> Vec<String> {
+    let entries = configuration.node["bootstrapTokens"].as_array().into_iter().flatten();
+    let mut errors = Vec::new();
+    for (index, entry) in entries.enumerate() {
+        errors.extend(check(entry).iter().map(|error| format!("bootstrapTokens.{index}.{error}")));
+
+        // Every token has a `ttl` by default, so none can have both.
+        if entry["expires"].is_string() {
+            errors.push(format!(
+                "bootstrapTokens.{index}: Invalid value: \"\": the BootstrapToken .TTL and .Expires \
+                 fields are mutually exclusive"
+            ));
+        }
+    }
+    errors
 }
 
 /// The errors of an entry of `bootstrapTokens`, each beginning with its field.
@@ -160,7 +158,9 @@ fn check(entry: &Value) -> Vec<String> {
     let mut errors = Vec::new();
 
     let unknown = usages.iter().filter(|usage| *usage != SIGNING && *usage != AUTHENTICATION);
-    let unknown: Vec<&str> = unknown.map(String::as_str).collect();
+    let mut unknown: Vec<&str> = unknown.map(String::as_str).collect();
+    unknown.stable_sort();
+    unknown.dedup();
     if !unknown.is_empty() {
         errors.push(format!(
             "usages: Invalid value: {}: invalid bootstrap token usage string: {}, valid usage options: signing,authentication",
@@ -229,10 +229,14 @@ pub(super) fn create(workflow: &mut Workflow<'_>) -> Attempt {
 
     let tokens = workflow.tokens();
     let key = workflow.run.arguments.flags.certificate_key.non_empty();
-    let line = if workflow.run.arguments.flags.print_join_command {
-        Some(join_command(&server, &tokens[0].text(), key)?.replace("\\\n\t", ""))
-    } else {
-        key.is_none().then(|| tokens[0].text())
+    let line = match (workflow.run.arguments.flags.print_join_command, key) {
+        (true, _) => join_command(&server, &tokens[0].text(), key)
+            .map(|command| command.replace("\\\n\t", ""))
+            .map_err(|error| format!("failed to get join command: {error}")),
+        (false, None) => Ok(tokens[0].text()),
+        (false, Some(_)) => {
+            Err("cannot use --certificate-key without --print-join-command".to_owned())
+        }
     };
 
     for token in &tokens {
@@ -243,13 +247,8 @@ pub(super) fn create(workflow: &mut Workflow<'_>) -> Attempt {
         workflow.then_ask(client::creation(objects::token_secret(token)), &context, on_created);
     }
 
-    // kubeadm notices the misplaced flag only after it has created the tokens.
-    match line {
-        Some(line) => workflow.then_say(&line),
-        None => workflow.then_do(|_| {
-            Err("cannot use --certificate-key without --print-join-command".to_owned().into())
-        }),
-    }
+    // kubeadm notices an error in that line only after it has created the tokens.
+    workflow.then(line.map_or_else(Step::Fail, Step::Say));
     Ok(())
 }
 
@@ -279,10 +278,8 @@ pub(super) fn delete(workflow: &mut Workflow<'_>) -> Attempt {
             None if bootstrap_token::is_id(&text) => text,
             None => {
                 // The tokens before this one are deleted all the same.
-                workflow.then_do(|_| {
-                    Err(format!("given token didn't match pattern {PATTERN} or {ID_PATTERN}")
-                        .into())
-                });
+                let error = format!("given token didn't match pattern {PATTERN} or {ID_PATTERN}");
+                workflow.then(Step::Fail(error));
                 break;
             }
         };
@@ -312,13 +309,9 @@ fn print_list(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Atte
     let items = answer.map_err(|error| error.message)?;
     let mut tokens = Vec::new();
     for item in items.as_array().into_iter().flatten() {
-        let secret = Object::from_value(Kind::Secret, item.clone(), &mut Vec::new()).ok();
-        match secret.and_then(|object| BootstrapToken::of(object.get::<Secret>()?)) {
-            Some(token) => tokens.push(token),
-            None => workflow.complain(&format!(
-                "podlab: the Secret {} is no valid bootstrap token\n",
-                item["metadata"]["name"]
-            )),
+        match of_secret(item) {
+            Ok(token) => tokens.push(token),
+            Err(error) => workflow.complain(&error),
         }
     }
 
@@ -339,6 +332,50 @@ fn print_list(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Atte
         workflow.print(&text);
     }
     Ok(())
+}
+
+/// Source: `BootstrapTokenFromSecret`.
+fn of_secret(secret: &Value) -> Result<BootstrapToken, String> {
+    let name = secret["metadata"]["name"].as_str().unwrap_or_default();
+    let field = |key: &str| {
+        let bytes = STANDARD.decode(secret["data"][key].as_str().unwrap_or_default());
+        String::from_utf8_lossy(&bytes.expect("the server has encoded it")).into_owned()
+    };
+    let required = |key: &str| {
+        let value = Some(field(key)).filter(|value| !value.is_empty());
+        value.ok_or_else(|| format!("bootstrap Token Secret has no {key} data: {name}"))
+    };
+
+    let id = required("token-id")?;
+    if name.strip_prefix(SECRET_PREFIX) != Some(id.as_str()) {
+        return Err(format!(
+            "bootstrap token name is not of the form '{SECRET_PREFIX}(token-id)'. Actual: {name:?}. \
+             Expected: \"{SECRET_PREFIX}{id}\""
+        ));
+    }
+    let mut token = parse(&format!("{id}.{}", required("token-secret")?)).map_err(|why| {
+        format!("bootstrap Token Secret is invalid and couldn't be parsed: {why}")
+    })?;
+
+    token.description = field("description");
+    if let Ok(text) = required("expiration") {
+        let end = parse_time(&text).map_err(|why| {
+            format!("can't parse expiration time of bootstrap token {name:?}: {why}")
+        })?;
+        token.expires = Some(end);
+    }
+
+    let keys = secret["data"].as_object().into_iter().flat_map(|data| data.keys());
+    let usages = keys.filter(|key| field(key) == "true");
+    token.usages =
+        usages.filter_map(|key| key.strip_prefix("usage-bootstrap-")).map(str::to_owned).collect();
+    token.usages.stable_sort();
+
+    let groups = field("auth-extra-groups");
+    if !groups.is_empty() && !groups.starts_with(',') {
+        token.groups = groups.split(',').map(str::to_owned).collect();
+    }
+    Ok(token)
 }
 
 fn row(token: &BootstrapToken, now: Timestamp) -> String {

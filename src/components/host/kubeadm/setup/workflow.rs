@@ -11,12 +11,15 @@ use podlab_model::klog;
 use super::arguments::Arguments;
 use super::client::Question;
 use super::configuration::Configuration;
+use super::upgrade::Progress;
 use crate::blueprint::Blueprint;
 use crate::kubeadm::error_text;
 use crate::link::Link;
 use crate::node::{NodeMut, NodeRef};
 use crate::protocol::{FromHost, Launch};
 use crate::run::Sent;
+use crate::services;
+use crate::systemd::Unit;
 
 /// Source: `KubernetesAPICallRetryInterval` in `constants/constants.go`.
 pub(super) const RETRY_INTERVAL: SimDuration = SimDuration::from_millis(500);
@@ -49,6 +52,16 @@ impl Retry {
     }
 }
 
+impl Failure {
+    /// As Go wraps an error.
+    pub(crate) fn behind(self, context: &str) -> Self {
+        match self {
+            Self::Fatal(error) => Self::Fatal(format!("{context}: {error}")),
+            other => other,
+        }
+    }
+}
+
 impl From<Retry> for Failure {
     fn from(retry: Retry) -> Self {
         Self::NotYet(Box::new(retry))
@@ -74,6 +87,7 @@ pub(super) enum Step {
     Begin(Phase),
     Do(Action),
     Say(String),
+    Fail(String),
     Pause(SimDuration),
     Ask(Box<Question>),
     /// Goes on only if the user says yes to this.
@@ -104,6 +118,9 @@ pub(crate) struct Run {
     pub(super) requests: u64,
     /// Whether it has made sure that `admin.conf` has its rights.
     pub(super) has_bound_administrators: bool,
+    /// Whether it has read all that the cluster knows about itself and this machine.
+    pub(super) has_stored_configuration: bool,
+    pub(super) upgrade: Progress,
     steps: VecDeque<Step>,
     /// What the current step has added. They come next if it succeeds.
     added: Vec<Step>,
@@ -124,6 +141,8 @@ impl Run {
             fetched: Value::Null,
             requests: 0,
             has_bound_administrators: false,
+            has_stored_configuration: false,
+            upgrade: Progress::default(),
             steps: [Step::Do(super::commands::start)].into(),
             added: Vec::new(),
             step_began: now,
@@ -171,6 +190,7 @@ impl Workflow<'_> {
                     self.say(&text);
                     Ok(())
                 }
+                (Step::Fail(error), _) => Err(error.into()),
                 (Step::Pause(_), Some(_)) => Ok(()),
                 (Step::Pause(span), None) => return self.wait_for(FromHost::Pause(span)),
                 (Step::Ask(question), Some(Arrival::Response(outcome))) => {
@@ -329,6 +349,12 @@ impl Workflow<'_> {
         self.node_mut().write_file(file, text, now);
     }
 
+    /// As `systemctl restart` does. The journal says why a start has failed.
+    pub(super) fn restart_kubelet(&mut self) {
+        services::stop(self.link, Unit::Kubelet);
+        drop(services::start(self.link, Unit::Kubelet));
+    }
+
     /// For one token or key.
     pub(super) fn random(&mut self) -> Stream {
         self.link.system().hosts.next_random()
@@ -356,7 +382,7 @@ fn is_part_of(phase: &str, name: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-pub(crate) fn confirm(answer: &str) -> Result<(), String> {
+fn confirm(answer: &str) -> Result<(), String> {
     if ["y", "yes"].contains(&answer.trim_end_matches('\r').to_lowercase().as_str()) {
         return Ok(());
     }
