@@ -213,6 +213,13 @@ pub fn is_dry_run(content_type: &str, bytes: &[u8]) -> Option<bool> {
     Some(value["dryRun"].as_array().is_some_and(|all| !all.is_empty()))
 }
 
+/// Whether the `deleteOptions` of an Eviction ask for a dry run. Source: `propagateDryRun`.
+pub(super) fn is_dry_eviction(content_type: &str, bytes: &[u8]) -> bool {
+    parse_value(content_type, bytes).is_ok_and(|value| {
+        value["deleteOptions"]["dryRun"].as_array().is_some_and(|all| !all.is_empty())
+    })
+}
+
 fn scale(value: &Value) -> Result<Body, Box<Status>> {
     let replicas = value["spec"]["replicas"].as_i64().unwrap_or(0);
     let revision = &value["metadata"]["resourceVersion"];

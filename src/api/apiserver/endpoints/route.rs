@@ -89,6 +89,8 @@ impl Route {
         // A deletion may carry its options in the body, and then those of the query do not count.
         if matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             options.dry_run = body::is_dry_run(content_type, bytes).unwrap_or(options.dry_run);
+        } else if subresource == Subresource::Eviction {
+            options.dry_run |= body::is_dry_eviction(content_type, bytes);
         }
 
         // A watch of one object is a watch of the collection with a selector for its name.
