@@ -55,7 +55,11 @@ fn is_tag(tag: &str) -> bool {
 
 fn is_digest(digest: &str) -> bool {
     digest.split_once(':').is_some_and(|(algorithm, digits)| {
-        is_made_of(algorithm, |it| it.is_ascii_alphanumeric() || "-_+.".contains(it))
+        let is_word = |word: &str| {
+            word.starts_with(|it: char| it.is_ascii_alphabetic())
+                && is_made_of(word, |it| it.is_ascii_alphanumeric())
+        };
+        algorithm.split(['-', '_', '+', '.']).all(is_word)
             && is_made_of(digits, |it| it.is_ascii_hexdigit())
             && digits.len() >= DIGEST_DIGITS_MIN
     })

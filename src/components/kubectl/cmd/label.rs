@@ -94,7 +94,11 @@ struct Target {
 fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Result<(), Failure> {
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, map.singular())?;
     let changes = parse_pairs(pairs, map)?;
-    let format = flags.change.output.format()?;
+    // `label` makes its printer only after it has changed an object.
+    let format = flags.change.output.format();
+    if map == MetadataMap::Annotations {
+        format.clone()?;
+    }
     let dry_run = flags.change.patcher()?.dry_run;
     validate(flags, map, resources, dry_run)?;
     if changes.set.is_empty() && changes.removed.is_empty() && !flags.list {
@@ -102,11 +106,11 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
     }
 
     let mut failures = Vec::new();
-    let (targets, is_single): (Arc<[Target]>, bool) = if flags.local {
+    let (targets, has_one): (Arc<[Target]>, bool) = if flags.local {
         let objects = flags.files.local_objects(session)?;
-        let is_single = objects.len() == 1;
+        let has_one = objects.len() == 1;
         let target = |(kind, value)| Target { kind, value, key: None };
-        (objects.into_iter().map(target).collect(), is_single)
+        (objects.into_iter().map(target).collect(), has_one)
     } else {
         let found = flags.query().fetch_targets(session, resources)?;
         failures.extend(found.failures.iter().cloned());
@@ -115,6 +119,13 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
             Ok(Arc::<[Target]>::from_iter(objects.map(Target::from)))
         })?;
         (targets, found.is_single)
+    };
+
+    // One file counts as one resource, however many it holds. Standard input never does.
+    let is_single = match flags.files.filename.split()[..] {
+        ["-"] => false,
+        [path] if session.workspace().file(path).is_some() => true,
+        _ => has_one,
     };
     if !is_single && flags.resource_version.non_empty().is_some() {
         return Err(Failure::client("--resource-version may only be used with a single resource"));
@@ -127,11 +138,12 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
             print_list(session, map, target.kind, &value, is_single);
             return Ok(());
         }
+        let format = format.as_ref().map_err(Failure::clone)?;
         // `label` takes a new printer for each object, and so never separates them.
         if map == MetadataMap::Annotations {
-            change::separate_documents(session, &format, index);
+            change::separate_documents(session, format, index);
         }
-        output::print_changed(session, &format, target.kind, &value, operation, dry_run)
+        output::print_changed(session, format, target.kind, &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)
 }
@@ -148,7 +160,9 @@ fn validate(
     resources: &[String],
     dry_run: DryRun,
 ) -> Result<(), Failure> {
-    if flags.list && flags.change.output.get().is_some_and(|format| !format.is_empty()) {
+    let has_output = flags.change.output.get().is_some_and(|format| !format.is_empty());
+    // The same check of `annotate` reads a field that is never set.
+    if flags.list && has_output && map == MetadataMap::Labels {
         return Err(Failure::client("--list and --output may not be specified together"));
     }
     change::check_all_is_alone(flags.query())?;
@@ -199,7 +213,8 @@ fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Changes, Failure> {
     let mut set = BTreeMap::new();
     let mut removed = Vec::new();
     for pair in pairs {
-        if let Some((key, value)) = pair.split_once('=') {
+        let is_set = |(key, _): &(&str, &str)| !key.is_empty() || map == MetadataMap::Labels;
+        if let Some((key, value)) = pair.split_once('=').filter(is_set) {
             if map == MetadataMap::Labels {
                 if value.contains('=') {
                     return Err(Failure::client(format!("invalid label spec: {pair}")));
@@ -244,6 +259,11 @@ fn update_object(
     let sent_to = target.key.as_ref().filter(|_| patcher.dry_run != DryRun::Client && !flags.list);
 
     let existing = entries(&target.value, map);
+    if map == MetadataMap::Labels && sent_to.is_some() {
+        for key in removed.iter().filter(|key| !existing.contains_key(*key)) {
+            session.line(&format!("label {key:?} not found."));
+        }
+    }
     if !flags.overwrite {
         validate_no_overwrites(map, set, &existing)?;
     }
@@ -257,17 +277,11 @@ fn update_object(
     let added = patch.len();
 
     // In a merge patch, `null` removes a key.
-    let mut removed_count = 0;
-    for key in removed {
-        if existing.contains_key(key) {
-            patch.insert(key.clone(), Value::Null);
-            removed_count += 1;
-        } else if map == MetadataMap::Labels && sent_to.is_some() {
-            session.line(&format!("label {key:?} not found."));
-        }
+    for key in removed.iter().filter(|key| existing.contains_key(*key)) {
+        patch.insert(key.clone(), Value::Null);
     }
 
-    let operation = match (map, added > 0, removed_count > 0) {
+    let operation = match (map, added > 0, patch.len() > added) {
         (MetadataMap::Annotations, ..) => "annotated",
         (_, true, true) => "modified",
         (_, true, false) => "labeled",
@@ -275,26 +289,28 @@ fn update_object(
         (_, false, false) => "not labeled",
     };
 
-    let mut value = target.value.clone();
-    let revision = flags.resource_version.non_empty();
     // `annotate` sends its patch even if it is empty, and so needs the right to.
     let is_annotate = map == MetadataMap::Annotations;
-    if !patch.is_empty() || is_annotate {
-        let mut patch = json!({"metadata": {map.field(): patch}});
-        if sent_to.is_some()
-            && !(is_annotate && set.contains_key(CHANGE_CAUSE))
-            && let Some(cause) = &session.change_cause
-        {
-            patch["metadata"]["annotations"][CHANGE_CAUSE] = json!(cause);
+    let is_sent = !patch.is_empty() || is_annotate;
+    let mut patch = json!({"metadata": {map.field(): patch}});
+    if sent_to.is_some()
+        && !(is_annotate && set.contains_key(CHANGE_CAUSE))
+        && let Some(cause) = &session.change_cause
+    {
+        patch["metadata"]["annotations"][CHANGE_CAUSE] = json!(cause);
+    }
+    if let Some(revision) = flags.resource_version.non_empty() {
+        // The server rejects the patch if the object has a different resourceVersion.
+        patch["metadata"]["resourceVersion"] = json!(revision);
+    }
+
+    let mut value = apply_merge(&target.value, &patch);
+    if let Some(key) = sent_to.filter(|_| is_sent) {
+        let stored = patcher.send_patch(session, key, PatchType::Merge, patch)?;
+        // `label` prints its own copy, and not what the server has made of it.
+        if is_annotate {
+            value = stored;
         }
-        if let Some(revision) = revision {
-            // The server rejects the patch if the object has a different resourceVersion.
-            patch["metadata"]["resourceVersion"] = json!(revision);
-        }
-        value = match sent_to {
-            Some(key) => patcher.send_patch(session, key, PatchType::Merge, patch)?,
-            None => apply_merge(&value, &patch),
-        };
     }
     Ok((value, operation))
 }

@@ -9,6 +9,7 @@ use podlab_model::{Meta, json_text, yaml};
 use super::apply::LAST_APPLIED;
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
+use crate::manifests;
 use crate::resources::TargetFlags;
 use crate::session::Session;
 
@@ -22,25 +23,36 @@ flags! {
 
 /// Objects that were never applied are skipped silently.
 pub(crate) fn run(session: &mut Session<'_>, flags: &LastAppliedFlags) -> Result<(), Failure> {
-    let output = flags.output.get().unwrap_or("yaml");
-    if !matches!(output, "yaml" | "json") {
-        let message = format!(
-            "Unexpected -o output mode: {output}, the flag 'output' must be one of yaml|json"
-        );
-        return Err(Failure::usage("apply view-last-applied", &message));
+    // The real command passes whether `-n` is given where it means whether a bare kind will do.
+    let query = flags.targets.query();
+    let selection = query.select(session, &flags.args, session.is_namespace_explicit())?;
+    let found = query.fetch_once(session, &selection)?;
+    if let Some(failure) = found.failures.first() {
+        return Err(failure.clone());
     }
 
-    let found = flags.targets.query().fetch_targets(session, &flags.args)?;
-    Failure::aggregate(found.failures.clone())?;
-
-    for item in &found.items {
-        let applied = item.object.annotation(LAST_APPLIED);
-        let Some(text) = applied else { continue };
-        let value: Value = serde_json::from_str(text).map_err(Failure::from_error)?;
-        session.out(&match output {
-            "json" => json_text::pretty(&value),
-            _ => yaml::write(&value),
-        });
+    for text in found.items.iter().filter_map(|item| item.object.annotation(LAST_APPLIED)) {
+        let shown = match flags.output.get().unwrap_or("yaml") {
+            "json" => indented(text)?,
+            "yaml" => {
+                let value = manifests::first_document(session, LAST_APPLIED, text);
+                yaml::write(&value.map_err(|error| Failure::Client(error.message))?)
+            }
+            other => {
+                let message = format!(
+                    "Unexpected -o output mode: {other}, the flag 'output' must be one of yaml|json"
+                );
+                return Err(Failure::usage("apply view-last-applied", &message));
+            }
+        };
+        session.out(&shown);
     }
     Ok(())
+}
+
+/// Like Go's `json.Indent`, it ends with a newline only if the text does.
+fn indented(text: &str) -> Result<String, Failure> {
+    let value: Value = serde_json::from_str(text).map_err(Failure::from_error)?;
+    let end = &text[text.trim_end().len()..];
+    Ok(json_text::indent(&json_text::compact(&value)) + end)
 }

@@ -14,7 +14,7 @@ use super::{containers, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, SignedDuration, Text, flags};
 use crate::journal::{Arrival, Handle};
-use crate::resources;
+use crate::resources::{self, Query};
 use crate::session::Session;
 
 const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n\
@@ -52,7 +52,11 @@ flags! {
 impl LogsFlags {
     /// The container may also be the second argument: `logs POD CONTAINER`.
     fn container(&self) -> Option<&str> {
-        self.args.get(1).map(String::as_str).or_else(|| self.container.non_empty())
+        self.args
+            .get(1)
+            .map(String::as_str)
+            .or(self.container.get())
+            .filter(|name| !name.is_empty())
     }
 
     /// Zero means no limit.
@@ -111,24 +115,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
 }
 
 fn validate(flags: &LogsFlags) -> Result<(), Failure> {
-    if flags.since().is_some() && flags.since_time.non_empty().is_some() {
-        return Err(Failure::client(
-            "at most one of `sinceTime` or `sinceSeconds` may be specified",
-        ));
-    }
-    if matches!(flags.since, Some(SignedDuration::Negative)) {
-        return Err(Failure::client("--since must be greater than 0"));
-    }
-    if flags.limit_bytes.is_some_and(|bytes| bytes < 0) {
-        return Err(Failure::client("--limit-bytes must be greater than 0"));
-    }
-    if let Some(text) = flags.since_time.non_empty().filter(|text| !is_rfc_3339(text)) {
-        return Err(Failure::client(format!(
-            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \
-             \"2006\""
-        )));
-    }
-
     match flags.args.len() {
         0 if flags.selector.non_empty().is_none() => return Err(Failure::usage("logs", USAGE)),
         1 if flags.selector.non_empty().is_some() => {
@@ -146,10 +132,25 @@ fn validate(flags: &LogsFlags) -> Result<(), Failure> {
         _ => {}
     }
 
+    flags.timeout()?;
+    if let Some(text) = flags.since_time.non_empty() {
+        check_rfc_3339(text)?;
+        if flags.since().is_some() || matches!(flags.since, Some(SignedDuration::Negative)) {
+            return Err(Failure::client(
+                "at most one of `sinceTime` or `sinceSeconds` may be specified",
+            ));
+        }
+    }
     if let Some(name) = flags.container().filter(|_| flags.all_containers) {
         let message =
             format!("--all-containers=true should not be specified with container name {name}");
         return Err(Failure::client(message));
+    }
+    if flags.limit_bytes.is_some_and(|bytes| bytes < 0) {
+        return Err(Failure::client("--limit-bytes must be greater than 0"));
+    }
+    if matches!(flags.since, Some(SignedDuration::Negative)) {
+        return Err(Failure::client("--since must be greater than 0"));
     }
     if flags.tail.is_some_and(|tail| tail < -1) {
         return Err(Failure::client("--tail must be greater than or equal to -1"));
@@ -157,29 +158,61 @@ fn validate(flags: &LogsFlags) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Unlike jiff, Go wants the `T` and the seconds.
-fn is_rfc_3339(text: &str) -> bool {
-    text.get(10..11) == Some("T")
-        && text.get(16..17) == Some(":")
-        && text.parse::<time::Timestamp>().is_ok()
+/// Unlike jiff, Go takes only this one layout.
+fn check_rfc_3339(text: &str) -> Result<(), Failure> {
+    const LAYOUT: [&str; 11] = ["2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05"];
+    let mismatch = |rest: &str, part: &str| {
+        Failure::client(format!(
+            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {rest:?} as \
+             {part:?}"
+        ))
+    };
+    // A digit of the layout stands for any digit.
+    let fits = |given: &str, part: &str| {
+        let is_alike =
+            |(one, other): (u8, u8)| one == other || one.is_ascii_digit() && other.is_ascii_digit();
+        given.len() == part.len() && given.bytes().zip(part.bytes()).all(is_alike)
+    };
+
+    let mut rest = text;
+    for part in LAYOUT {
+        let split = rest.split_at_checked(part.len()).filter(|(given, _)| fits(given, part));
+        rest = split.ok_or_else(|| mismatch(rest, part))?.1;
+    }
+    if let Some(fraction) = rest.strip_prefix(['.', ',']) {
+        rest = fraction.trim_start_matches(|ch: char| ch.is_ascii_digit());
+    }
+    if !["Z", "+07:00", "-07:00"].into_iter().any(|zone| fits(rest, zone)) {
+        return Err(mismatch(rest, "Z07:00"));
+    }
+
+    // jiff allows a leap second.
+    if &text[17..19] == "60" || text.parse::<time::Timestamp>().is_err() {
+        return Err(Failure::client(format!("parsing time {text:?}: value out of range")));
+    }
+    Ok(())
 }
 
 fn select_pods(session: &mut Session<'_>, flags: &LogsFlags) -> Result<Vec<Arc<Pod>>, Failure> {
     let Some(target) = flags.args.first() else {
         let namespace = session.namespace();
-        let list = session.list(Kind::Pod, &namespace, flags.selector.or_empty(), "")?;
+        let list = Query { selector: flags.selector.get(), ..Query::default() }
+            .list(session, Kind::Pod)?;
         if list.items.is_empty() {
             session.err_line(&format!("No resources found in {namespace} namespace."));
         }
         return Ok(list.items.iter().filter_map(Object::get::<Pod>).cloned().collect());
     };
 
+    if target.is_empty() {
+        return Err(resources::no_resources_error());
+    }
     let key = target_pods::resolve_key(session, target)?;
     let object = resources::get_named(session, &key).map_err(|failure| match failure {
         failure if failure.is(Reason::NotFound) => Failure::client(format!(
             "error from server (NotFound): {} in namespace {:?}",
             failure.message(),
-            key.namespace
+            session.namespace()
         )),
         failure => failure,
     })?;

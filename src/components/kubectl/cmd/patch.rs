@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use podlab_apiserver::{Body, PatchType, Payload, Reason, Subresource, Verb};
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
-use podlab_model::{Kind, Object};
+use podlab_model::{Kind, ObjectKey, json_text};
 use podlab_printers::manifest as printed;
 
 use super::change::{self, Patcher};
@@ -14,9 +14,10 @@ use super::record;
 use crate::failure::Failure;
 use crate::file_content;
 use crate::flags::{Args, Text, flags};
-use crate::manifests::{self, FileFlags};
+use crate::json::text_at;
+use crate::manifests::{self, FileFlags, Manifest};
 use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
-use crate::resources::Query;
+use crate::resources::{self, Query, Selection};
 use crate::session::Session;
 
 flags! {
@@ -34,15 +35,23 @@ flags! {
     }
 }
 
+/// An object as its file or the server has it.
+#[derive(Clone)]
+struct Target {
+    key: ObjectKey,
+    value: Value,
+}
+
 pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), Failure> {
+    let dry_run = flags.dry_run.parse()?;
+    let text = patch_text(session, flags)?;
     if flags.local && !flags.args.is_empty() {
         return Err(Failure::client("cannot specify --local and server resources"));
     }
+    if flags.local {
+        change::check_local_dry_run(dry_run)?;
+    }
 
-    let subresource = match flags.subresource.get() {
-        Some("scale") => Subresource::Scale,
-        other => change::subresource(other)?,
-    };
     let type_name = flags.r#type.non_empty().unwrap_or("strategic");
     let type_ = match type_name.to_lowercase().as_str() {
         "json" => PatchType::Json,
@@ -55,38 +64,20 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
         }
     };
 
-    let text = patch_text(session, flags)?;
-    let patch = manifests::first_document(session, "patch", &text)
-        .map_err(|error| parse_error(&text, &error.message))?;
-
+    let is_sent = !flags.local && dry_run != DryRun::Client;
+    let patch = parse_patch(session, &text, type_, is_sent)?;
     let format = flags.output.format()?;
-    let dry_run = flags.dry_run.parse()?;
-    if flags.local {
-        change::check_local_dry_run(dry_run)?;
-        if !flags.files.are_given() {
-            return Err(Failure::client(change::LOCAL_NEEDS_FILES));
+    let subresource = match flags.subresource.get().filter(|_| !flags.local) {
+        Some("scale") if !is_sent => {
+            return Err(Failure::not_modelled("--subresource=scale with --dry-run=client"));
         }
-        for (kind, old) in flags.files.local_objects(session)? {
-            let new = patch_locally(kind, &old, type_, &patch)?;
-            output::print_changed(
-                session,
-                &format,
-                kind,
-                &new,
-                operation(&old, &new),
-                DryRun::None,
-            )?;
-        }
-        return Ok(());
-    }
-
-    let query = Query::files(&flags.files);
-    let found = if dry_run == DryRun::Client {
-        query.read_targets(session, &flags.args)?
-    } else {
-        query.fetch_targets(session, &flags.args)?
+        Some("scale") => Subresource::Scale,
+        other => change::subresource(other)?,
     };
-    if found.items.is_empty() && found.failures.is_empty() && flags.files.are_given() {
+
+    let mut failures = Vec::new();
+    let targets = read_targets(session, flags, subresource, &mut failures)?;
+    if targets.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to patch"));
     }
 
@@ -95,34 +86,74 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
         field_manager: flags.field_manager.non_empty(),
         ..Patcher::new(dry_run)
     };
-    let mut failures = found.failures.clone();
-    session.each(&found.items, &mut failures, |session, item| {
+    session.each(&targets, &mut failures, |session, target| {
+        let Target { key, value: old } = target;
         if subresource == Subresource::Scale {
-            return patch_scale(session, &item.object, patcher, (type_, &patch), &format);
+            return patch_scale(session, target, patcher, (type_, &patch), &format);
         }
 
-        let key = item.object.key();
-        let old = printed::value(&item.object);
-        let value = match dry_run {
-            DryRun::Client => patch_locally(item.object.kind(), &old, type_, &patch)?,
-            _ => patcher
-                .send_patch(session, &key, type_, patch.clone())
-                .map_err(|failure| name_unsupported_type(failure, key.kind))?,
+        let value = if is_sent {
+            patcher
+                .send_patch(session, key, type_, patch.clone())
+                .map_err(|failure| name_unsupported_type(failure, key.kind))?
+        } else {
+            patch_locally(key.kind, old, type_, &patch)?
         };
-        let operation = operation(&old, &value);
+        let operation = operation(old, &value);
 
         // The object is patched by now, so kubectl does not mind if the note is refused.
-        let value = match record::patch(session).filter(|_| dry_run != DryRun::Client) {
-            Some(note) => {
-                patcher.send_patch(session, &key, PatchType::Merge, note).unwrap_or(value)
-            }
+        let value = match record::patch(session).filter(|_| is_sent) {
+            Some(note) => patcher.send_patch(session, key, PatchType::Merge, note).unwrap_or(value),
             None => value,
         };
 
         // The real `patch` overwrites the message that would mention a dry run.
-        output::print_changed(session, &format, item.object.kind(), &value, operation, DryRun::None)
+        let kind = output::kind_of(&value).unwrap_or(key.kind);
+        output::print_changed(session, &format, kind, &value, operation, DryRun::None)
     })?;
     Failure::aggregate(failures)
+}
+
+/// The object of a file is taken as it is written. Of a named one, only the subresource is read.
+fn read_targets(
+    session: &mut Session<'_>,
+    flags: &PatchFlags,
+    subresource: Subresource,
+    failures: &mut Vec<Failure>,
+) -> Result<Vec<Target>, Failure> {
+    if flags.local {
+        if !flags.files.are_given() {
+            return Err(Failure::client(change::LOCAL_NEEDS_FILES));
+        }
+        let target = |(kind, value): (Kind, Value)| Target {
+            key: ObjectKey::new(kind, "", text_at(&value, "/metadata/name")),
+            value,
+        };
+        return Ok(flags.files.local_objects(session)?.into_iter().map(target).collect());
+    }
+
+    match Query::files(&flags.files).select(session, &flags.args, false)? {
+        Selection::Files(manifests, unreadable) => {
+            failures.extend(unreadable);
+            let target = |one: &Manifest| Target { key: one.key(), value: one.value.clone() };
+            Ok(manifests.iter().map(target).collect())
+        }
+        Selection::Named(keys, _) => session.each(&keys, failures, |session, key| {
+            let value = if subresource == Subresource::None {
+                printed::value(&resources::get_named(session, key)?)
+            } else {
+                let request = session.request_for(Verb::Get, key).part(subresource);
+                match session.call(request)?.payload {
+                    Payload::Scale(scale) => scale.to_value(),
+                    Payload::Object(object) => printed::value(&object),
+                    _ => return Err(Failure::client("the server answered with no subresource")),
+                }
+            };
+            Ok(Target { key: key.clone(), value })
+        }),
+        // `patch` has no selectors.
+        Selection::Kinds(_) => Ok(Vec::new()),
+    }
 }
 
 /// Custom objects take no strategic merge patch, which is the default.
@@ -144,18 +175,16 @@ fn operation(old: &Value, new: &Value) -> &'static str {
 
 fn patch_scale(
     session: &mut Session<'_>,
-    object: &Object,
+    Target { key, value: old }: &Target,
     patcher: Patcher<'_>,
     (type_, patch): (PatchType, &Value),
     format: &Format,
 ) -> Result<(), Failure> {
-    if patcher.dry_run == DryRun::Client {
-        return Err(Failure::not_modelled("--subresource=scale with --dry-run=client"));
-    }
-
-    let mut request = session.request_for(Verb::Patch, &object.key()).part(Subresource::Scale);
+    let mut request = session.request_for(Verb::Patch, key).part(Subresource::Scale);
     request.options.dry_run = patcher.dry_run == DryRun::Server;
-    request.options.field_manager = patcher.field_manager.map(Into::into);
+    if let Some(manager) = patcher.field_manager {
+        request.options.field_manager = Some(manager.into());
+    }
     let Payload::Scale(scale) =
         session.call(request.body(Body::Patch(type_, patch.clone())))?.payload
     else {
@@ -163,11 +192,10 @@ fn patch_scale(
     };
 
     if !format.is_human() {
-        return output::print(session, format, object.kind(), &scale.to_value());
+        return output::print(session, format, key.kind, &scale.to_value());
     }
-    let is_same = printed::value(object)["spec"]["replicas"] == scale.spec_replicas;
-    let operation = if is_same { "patched (no change)" } else { "patched" };
-    session.line(&format!("scale.autoscaling/{} {operation}", object.name()));
+    let operation = operation(old, &scale.to_value());
+    session.line(&format!("scale.autoscaling/{} {operation}", key.name));
     Ok(())
 }
 
@@ -186,9 +214,16 @@ fn patch_locally(
         )),
         (PatchType::Strategic, _) => apply_strategic(value, patch, Schema::for_kind(kind.name()))
             .map_err(|error| error.to_string()),
+        _ if !patch.is_object() => Err("Invalid JSON Patch".to_owned()),
         (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(value, patch)),
     };
-    patched.map_err(Failure::client)
+
+    let patched = patched.map_err(Failure::client)?;
+    if text_at(&patched, "/kind").is_empty() {
+        let shown = json_text::compact(&patched);
+        return Err(Failure::client(format!("Object 'Kind' is missing in '{shown}'")));
+    }
+    Ok(patched)
 }
 
 fn patch_text(session: &Session<'_>, flags: &PatchFlags) -> Result<String, Failure> {
@@ -199,9 +234,11 @@ fn patch_text(session: &Session<'_>, flags: &PatchFlags) -> Result<String, Failu
         (Some(text), None) => Ok(text.to_owned()),
         (None, Some(path)) => {
             let Some(held) = session.workspace().file(path) else {
-                return Err(Failure::client(format!(
-                    "unable to read patch file: open {path}: no such file or directory"
-                )));
+                let why = match session.workspace().folder(path) {
+                    Some(_) => format!("read {path}: is a directory"),
+                    None => format!("open {path}: no such file or directory"),
+                };
+                return Err(Failure::client(format!("unable to read patch file: {why}")));
             };
             file_content::text(path, held).map_err(Failure::client)
         }
@@ -211,22 +248,47 @@ fn patch_text(session: &Session<'_>, flags: &PatchFlags) -> Result<String, Failu
     }
 }
 
-/// The real kubectl sends text that looks like JSON unparsed, so the error is the server's. Source:
-/// `yaml.ToJSON`, `hasJSONPrefix`.
-fn parse_error(text: &str, why: &str) -> Failure {
-    if text.trim_start().starts_with('{') && why.ends_with("unexpected EOF") {
-        return Failure::Plain(
-            "Error from server (BadRequest): unexpected end of JSON input".to_owned(),
-        );
-    }
+/// The real kubectl does not parse text that looks like JSON, so its errors are those of whoever
+/// applies the patch. Source: `yaml.ToJSON`, `hasJSONPrefix`.
+fn parse_patch(
+    session: &mut Session<'_>,
+    text: &str,
+    type_: PatchType,
+    is_sent: bool,
+) -> Result<Value, Failure> {
+    let parsed = manifests::first_document(session, "patch", text).map_err(|error| error.message);
+    let json_error = text.trim_start().starts_with('{').then(|| json_error(text, &parsed));
 
-    match why.split_once("json: offset ").and_then(|(_, rest)| rest.split_once(": ")) {
-        Some((_, why)) if text.trim_start().starts_with('{') => {
+    let Some(why) = json_error.flatten() else {
+        return parsed.map_err(|why| {
+            let why = why.trim_start_matches("error converting YAML to JSON: ");
+            Failure::client(format!("unable to parse {text:?}: {why}"))
+        });
+    };
+    Err(match (type_, is_sent) {
+        (PatchType::Strategic, true) => {
             Failure::Plain(format!("Error from server (BadRequest): {why}"))
         }
-        _ => Failure::client(format!(
-            "unable to parse {text:?}: {}",
-            why.trim_start_matches("error converting YAML to JSON: ")
-        )),
+        (_, true) => {
+            Failure::Plain(format!("Error from server (BadRequest): error decoding patch: {why}"))
+        }
+        (PatchType::Strategic, false) => Failure::client("invalid JSON document"),
+        (_, false) => Failure::client("Invalid JSON Patch"),
+    })
+}
+
+/// In Go's words, why `text` is not one value of JSON; `parsed` is its first document.
+fn json_error(text: &str, parsed: &Result<Value, String>) -> Option<String> {
+    let mut values = serde_json::Deserializer::from_str(text).into_iter::<Value>();
+    match values.next()? {
+        Ok(_) => {
+            let next = text[values.byte_offset()..].trim_start().chars().next()?;
+            Some(format!("invalid character '{next}' after top-level value"))
+        }
+        Err(error) if error.is_eof() => Some("unexpected end of JSON input".to_owned()),
+        Err(_) => {
+            let (_, rest) = parsed.as_ref().err()?.split_once("json: offset ")?;
+            Some(rest.split_once(": ")?.1.to_owned())
+        }
     }
 }

@@ -29,6 +29,11 @@ pub(crate) fn run(
     words: &[String],
     built_in: usize,
 ) -> Result<Option<i32>, Failure> {
+    if let Some(flag) = words.first().filter(|word| word.starts_with('-') && built_in == 0) {
+        let message = format!("Error: flags cannot be placed before plugin name: {flag}");
+        return Err(Failure::Plain(message));
+    }
+
     let mut names = Vec::new();
     let mut name = "kubectl".to_owned();
     for word in words.iter().take_while(|word| !word.starts_with('-') && !word.contains('/')) {
@@ -134,7 +139,9 @@ impl Plugin {
 
         let words: Vec<String> = name.split('-').skip(1).map(str::to_owned).collect();
         let command = commands::find(&words).map(|(command, _)| command.path);
-        if let Some(command) = command.or_else(|| commands::names().find(|own| *own == words[0])) {
+        if let Some(command) =
+            command.or_else(|| commands::names().chain(["help"]).find(|own| *own == words[0]))
+        {
             warnings.push(format!("{name} overwrites existing command: \"kubectl {command}\""));
         }
         warnings

@@ -9,7 +9,7 @@ use podlab_apiserver::{Body, Subresource};
 use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_model::core::Service;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::listen::{self, Listener, PENDING_MAX};
 use super::ports::Mapping;
@@ -49,9 +49,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
         ));
     };
 
+    target_pods::running_timeout(flags.pod_running_timeout, SimDuration::ZERO)
+        .map_err(|failure| Failure::usage("port-forward", &failure.message()))?;
+
     let key = target_pods::resolve_key(session, arg)?;
     let object = resources::get_named(session, &key)?;
     let pod = target_pods::attachable(session, &object, flags.pod_running_timeout)?;
+
+    let service = object.get::<Service>().map(|service| &**service);
+    let mappings = flags.args[1..].iter().map(|arg| Mapping::resolve(arg, service, &pod));
+    let mappings: Vec<Mapping> = mappings.collect::<Result<_, _>>()?;
     if pod.phase() != "Running" {
         let message = format!(
             "unable to forward port because pod is not running. Current status={}",
@@ -60,19 +67,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
         return Err(Failure::client(message));
     }
 
-    listen_and_forward(session, flags, &object, &pod)
+    listen_and_forward(session, flags, &mappings, &pod)
 }
 
-/// `object` is what the user has named, and `pod` runs.
 fn listen_and_forward(
     session: &mut Session<'_>,
     flags: &PortForwardFlags,
-    object: &Object,
+    mappings: &[Mapping],
     pod: &Pod,
 ) -> Result<(), Failure> {
-    let service = object.get::<Service>().map(|service| &**service);
-    let mappings = flags.args[1..].iter().map(|arg| Mapping::resolve(arg, service, pod));
-    let mappings: Vec<Mapping> = mappings.collect::<Result<_, _>>()?;
     let addresses = parse_addresses(flags)?;
     let ports: Vec<(u16, u16)> = mappings.iter().map(Mapping::numbers).collect::<Result<_, _>>()?;
 

@@ -12,7 +12,7 @@ use crate::failure::Failure;
 /// An argument whose remote port is that of the Pod. Neither number has been checked.
 pub(super) struct Mapping {
     local: String,
-    remote: i32,
+    remote: i64,
 }
 
 impl Mapping {
@@ -28,9 +28,6 @@ impl Mapping {
             [only, ..] => (only, only),
             [] => unreachable!("a split has a first part"),
         };
-        if remote.is_empty() {
-            return Err(Failure::client("remote port cannot be empty"));
-        }
 
         let number = match (remote.parse(), service) {
             (Ok(number), _) => number,
@@ -39,6 +36,11 @@ impl Mapping {
         };
         if is_udp_only(number, service, pod) {
             return Err(Failure::client(format!("UDP protocol is not supported for {remote}")));
+        }
+
+        // An empty name has got this far only as that of a port without one.
+        if remote.is_empty() && service.is_none() {
+            return Err(Failure::client("remote port cannot be empty"));
         }
 
         Ok(Self {
@@ -80,38 +82,44 @@ pub(super) fn container_ports(pod: &Pod) -> impl Iterator<Item = &ContainerPort>
     containers.flat_map(|container| container.ports.iter().flatten())
 }
 
-fn named_service_port(service: &Service, name: &str) -> Result<i32, Failure> {
-    let found = service_ports(service).find(|port| port.name.as_deref() == Some(name));
-    found.map(|port| port.port).ok_or_else(|| {
+fn named_service_port(service: &Service, name: &str) -> Result<i64, Failure> {
+    let found =
+        service_ports(service).find(|port| port.name.as_deref().unwrap_or_default() == name);
+    found.map(|port| port.port.into()).ok_or_else(|| {
         let service = service.metadata.name();
         Failure::client(format!("Service '{service}' does not have a named port '{name}'"))
     })
 }
 
-fn named_container_port(pod: &Pod, name: &str) -> Result<i32, Failure> {
-    let found = container_ports(pod).find(|port| port.name.as_deref() == Some(name));
-    found.map(|port| port.container_port).ok_or_else(|| {
+fn named_container_port(pod: &Pod, name: &str) -> Result<i64, Failure> {
+    let found = container_ports(pod).find(|port| port.name.as_deref().unwrap_or_default() == name);
+    found.map(|port| port.container_port.into()).ok_or_else(|| {
         let pod = pod.metadata.name();
         Failure::client(format!("Pod '{pod}' does not have a named port '{name}'"))
     })
 }
 
-fn is_udp_only(number: i32, service: Option<&Service>, pod: &Pod) -> bool {
+fn is_udp_only(number: i64, service: Option<&Service>, pod: &Pod) -> bool {
     let protocols: Vec<Option<&str>> = match service {
         Some(service) => service_ports(service)
-            .filter(|port| port.port == number)
+            .filter(|port| i64::from(port.port) == number)
             .map(|port| port.protocol.as_deref())
             .collect(),
-        None => container_ports(pod)
-            .filter(|port| port.container_port == number)
+        // Those of init containers are not looked at.
+        None => pod
+            .spec
+            .containers
+            .iter()
+            .flat_map(|container| container.ports.iter().flatten())
+            .filter(|port| i64::from(port.container_port) == number)
             .map(|port| port.protocol.as_deref())
             .collect(),
     };
     protocols.contains(&Some("UDP")) && !protocols.contains(&Some("TCP"))
 }
 
-fn target_port(service: &Service, pod: &Pod, number: i32) -> Result<i32, Failure> {
-    let Some(port) = service_ports(service).find(|port| port.port == number) else {
+fn target_port(service: &Service, pod: &Pod, number: i64) -> Result<i64, Failure> {
+    let Some(port) = service_ports(service).find(|port| i64::from(port.port) == number) else {
         let name = service.metadata.name();
         return Err(Failure::client(format!(
             "Service {name} does not have a service port {number}"
@@ -122,7 +130,7 @@ fn target_port(service: &Service, pod: &Pod, number: i32) -> Result<i32, Failure
     let cluster_ip = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     match port.target_port.as_ref().filter(|_| cluster_ip != Some("None")) {
         None | Some(IntOrString::Int(0)) => Ok(number),
-        Some(IntOrString::Int(target)) => Ok(*target),
+        Some(IntOrString::Int(target)) => Ok((*target).into()),
         Some(IntOrString::String(name)) => named_container_port(pod, name),
     }
 }

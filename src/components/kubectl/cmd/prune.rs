@@ -42,21 +42,26 @@ pub(super) fn allowed_kinds(
     let mut kinds = Vec::new();
     for text in flags.prune_allowlist.all() {
         let parts: Vec<&str> = text.split('/').collect();
-        let (version, name) = match parts[..] {
-            ["core" | "", version, name] => (version.to_owned(), name),
-            [group, version, name] => (format!("{group}/{version}"), name),
-            _ => {
-                return Err(Failure::client(format!(
-                    "invalid GroupVersionKind format: {text}, please follow <group/version/kind>"
-                )));
-            }
+        let [group, version, name] = parts[..] else {
+            return Err(Failure::client(format!(
+                "invalid GroupVersionKind format: {text}, please follow <group/version/kind>"
+            )));
         };
+        let group = if group == "core" { "" } else { group };
 
-        let kind = match Kind::from_gvk(&version, name) {
+        // The version may be left out, and the kind may be in lower case.
+        let is_meant = |kind: &Kind| {
+            let info = kind.info();
+            (info.name == name || info.name.to_lowercase() == name)
+                && (info.is_served_as(group, version) || version.is_empty() && info.group == group)
+        };
+        let kind = match Kind::all().find(is_meant) {
             Some(kind) => Some(kind),
-            None => session.custom_kinds()?.into_iter().find(|kind| kind.decodes(&version, name)),
+            None => session.custom_kinds()?.into_iter().find(is_meant),
         };
         kinds.push(kind.ok_or_else(|| {
+            let version = format!("{group}/{version}");
+            let version = version.trim_start_matches('/');
             Failure::client(format!("no matches for kind {name:?} in version {version:?}"))
         })?);
     }

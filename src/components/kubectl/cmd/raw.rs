@@ -109,6 +109,16 @@ fn validate(output: Option<&str>, uri: &str) -> Result<(), Failure> {
             "--raw must be a valid URL path: parse {uri:?}: invalid URI for request"
         )));
     }
+
+    let path = uri.split_once('?').map_or(uri, |(path, _)| path);
+    for (at, _) in path.match_indices('%') {
+        let escape: String = path[at..].chars().take(3).collect();
+        if escape.chars().filter(char::is_ascii_hexdigit).count() < 2 {
+            return Err(Failure::client(format!(
+                "--raw must be a valid URL path: parse {uri:?}: invalid URL escape {escape:?}"
+            )));
+        }
+    }
     Ok(())
 }
 

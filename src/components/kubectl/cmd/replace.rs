@@ -4,7 +4,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, DeleteOptions, Reason, Verb};
+use podlab_apiserver::{Body, DeleteOptions, Propagation, Reason, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::ObjectKey;
 use podlab_printers::manifest as printed;
@@ -12,10 +12,11 @@ use podlab_printers::manifest as printed;
 use super::raw::{self, Write};
 use super::{change, create, delete, record};
 use crate::failure::Failure;
-use crate::flags::{Text, flags};
+use crate::flags::{Args, SignedDuration, Text, flags};
 use crate::json::text_at;
 use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::resources::Query;
 use crate::session::{Session, into_object};
 
 /// How long the objects may take to go, without `--timeout`.
@@ -24,6 +25,7 @@ const POLL_PERIOD: SimDuration = SimDuration::from_secs(1);
 
 flags! {
     pub(crate) struct ReplaceFlags {
+        args: Args,
         files: FileFlags,
         output: OutputFlag,
         dry_run: DryRunFlag,
@@ -31,7 +33,7 @@ flags! {
         save_config: bool,
         force: bool,
         grace_period: Option<i64>,
-        timeout: Option<SimDuration>,
+        timeout: Option<SignedDuration>,
         cascade: Text => "background",
         wait: bool,
         field_manager: Text,
@@ -41,11 +43,12 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
+    let propagation = delete::propagation(session, &flags.cascade)?;
     validate(flags)?;
     if let Some(uri) = flags.raw.non_empty() {
         return raw::write(session, Write::Replace, uri, &flags.files, flags.output.get());
     }
-    if flags.subresource.is_given() {
+    if flags.subresource.non_empty().is_some() {
         return Err(Failure::not_modelled("replace --subresource"));
     }
 
@@ -53,7 +56,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
         session.set_field_manager(manager);
     }
     if flags.force {
-        return force(session, flags);
+        return force(session, flags, propagation);
     }
 
     let (manifests, mut failures) =
@@ -112,19 +115,28 @@ fn replace(
 }
 
 /// `--force`: deletes the objects, waits until they are gone, and creates them.
-fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
+fn force(
+    session: &mut Session<'_>,
+    flags: &ReplaceFlags,
+    propagation: Option<Propagation>,
+) -> Result<(), Failure> {
     let format = flags.output.format()?;
     let validation = flags.validate.parse()?;
     let grace_period = flags.grace_period.filter(|seconds| *seconds >= 0);
     let options = DeleteOptions {
         // Unlike `delete --force`, it never skips the grace period.
         grace_period_seconds: grace_period.map(|seconds| seconds.max(1)),
-        propagation: delete::propagation(session, &flags.cascade)?,
+        propagation,
         ..DeleteOptions::default()
     };
 
+    // Only `--force` looks at the arguments, which cannot go with files.
+    if !flags.args.is_empty() {
+        Query::files(&flags.files).select(session, &flags.args, false)?;
+    }
     let (manifests, mut failures) = flags.files.manifests(session, None, validation)?;
     if manifests.is_empty() && failures.is_empty() {
+        session.line("No resources found");
         return Err(Failure::client("no objects passed to replace"));
     }
 
@@ -168,7 +180,10 @@ fn force(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure>
 }
 
 fn timeout(flags: &ReplaceFlags) -> Option<SimDuration> {
-    flags.timeout.filter(|timeout| *timeout != SimDuration::ZERO)
+    match flags.timeout? {
+        SignedDuration::Negative => Some(SimDuration::ZERO),
+        SignedDuration::NonNegative(timeout) => (timeout != SimDuration::ZERO).then_some(timeout),
+    }
 }
 
 /// It asks for the name and not for the UID, so it waits in vain if a controller is quicker.

@@ -2,11 +2,14 @@
 //!
 //! Source: `kubectl/pkg/cmd/run/run.go`, `kubectl/pkg/generate/versioned/run.go`.
 
+use std::num::{IntErrorKind, ParseIntError};
+
 use serde_json::{Value, json};
 
 use podlab_engine::SimDuration;
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, Object, ObjectKey, Pod};
+use podlab_printers::manifest as printed;
 
 use super::attach::TerminalFlags;
 use super::attachment::Attachment;
@@ -67,15 +70,22 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
             "Invalid image name {image:?}: invalid reference format"
         )));
     }
-    if flags.expose && flags.port.non_empty().is_none() {
-        return Err(Failure::usage("run", "--port must be set when exposing a service"));
-    }
     if flags.tty && !flags.stdin {
         return Err(Failure::usage(
             "run",
             "-i/--stdin is required for containers with -t/--tty=true",
         ));
     }
+    if flags.expose && flags.port.non_empty().is_none() {
+        return Err(Failure::usage("run", "--port must be set when exposing a service"));
+    }
+    let restart = match flags.restart.get() {
+        None | Some("") => "Always",
+        Some(policy @ ("Always" | "OnFailure" | "Never")) => policy,
+        Some(other) => {
+            return Err(Failure::usage("run", &format!("invalid restart policy: {other}")));
+        }
+    };
 
     // `-i` implies `--attach`, unless that is given.
     let attaches = flags.attach.unwrap_or(flags.stdin);
@@ -88,7 +98,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         return Err(Failure::usage("run", message));
     }
 
-    let mut pod = build_pod(flags, name, image)?;
+    if name.is_empty() {
+        return Err(Failure::client("Parameter: name is required"));
+    }
+
+    let mut pod = build_pod(flags, name, image, restart)?;
     if let Some(text) = flags.overrides.non_empty() {
         pod = apply_overrides(Kind::Pod, &pod, text, &flags.override_type)?;
     }
@@ -128,7 +142,8 @@ fn expose(session: &mut Session<'_>, flags: &RunFlags, name: &str) -> Result<(),
     }
     create::submit(session, &flags.create, Kind::Service, service, None)?;
     if flags.create.output.get() == Some("yaml") {
-        session.line("---");
+        // One separator is that of the printer, before its second document.
+        session.line("---\n---");
     }
     Ok(())
 }
@@ -151,6 +166,8 @@ fn run_attached(
         _ if flags.leave_stdin_open => None,
         Some("Never") => Some(|pod| pod.is_terminal()),
         Some("OnFailure") => Some(|pod| pod.phase() == "Succeeded"),
+        // kubectl takes an empty policy for `OnFailure` here, although the Pod has `Always`.
+        Some("") if flags.stdin => Some(|pod| pod.phase() == "Succeeded"),
         _ => None,
     };
     let created = std::iter::once(key.clone()).chain(service);
@@ -163,7 +180,7 @@ fn run_attached(
     attachment.run(session, &key)
 }
 
-fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure> {
+fn build_pod(flags: &RunFlags, name: &str, image: &str, restart: &str) -> Result<Value, Failure> {
     let mut container = json!({"name": name, "image": image});
     if flags.stdin {
         container["stdin"] = true.into();
@@ -181,7 +198,8 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
         container[if flags.command { "command" } else { "args" }] = json!(args);
     }
     if let Some(port) = flags.port.non_empty() {
-        container["ports"] = json!([{"containerPort": parse_int(port)?}]);
+        // Go cuts the number down to 32 bits.
+        container["ports"] = json!([{"containerPort": parse_int(port)? as i32}]);
     }
 
     let mut variables = Vec::new();
@@ -212,14 +230,6 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
         container["securityContext"] = json!({"privileged": true});
     }
 
-    let restart = match flags.restart.get() {
-        None | Some("") => "Always",
-        Some(policy @ ("Always" | "OnFailure" | "Never")) => policy,
-        Some(other) => {
-            return Err(Failure::usage("run", &format!("invalid restart policy: {other}")));
-        }
-    };
-
     let mut meta = json!({"name": name, "labels": {"run": name}});
     if let Some(labels) = flags.labels.non_empty() {
         meta["labels"] = json!(parse_labels(labels)?);
@@ -243,8 +253,12 @@ fn split_pair(pair: &str) -> Option<(&str, &str)> {
 }
 
 pub(super) fn parse_int(text: &str) -> Result<i64, Failure> {
-    text.parse()
-        .map_err(|_| Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
+    text.parse().map_err(|error: ParseIntError| {
+        let is_overflow =
+            matches!(error.kind(), IntErrorKind::PosOverflow | IntErrorKind::NegOverflow);
+        let why = if is_overflow { "value out of range" } else { "invalid syntax" };
+        Failure::client(format!("strconv.Atoi: parsing {text:?}: {why}"))
+    })
 }
 
 /// Applies `--overrides`, which has to be JSON. kubectl reads the result into a Go struct, so a
@@ -255,6 +269,11 @@ pub(super) fn apply_overrides(
     text: &str,
     type_: &Text,
 ) -> Result<Value, Failure> {
+    // A JSON patch may add to the empty fields that Go writes, such as `resources`.
+    let mut object = object.clone();
+    printed::complete(kind, &mut object);
+    let object = &object;
+
     let patch =
         |error: &str| serde_json::from_str::<Value>(text).map_err(|_| Failure::client(error));
     let patched = match type_.non_empty().unwrap_or("merge") {
@@ -272,6 +291,10 @@ pub(super) fn apply_overrides(
     let version = text_at(&patched, "/apiVersion");
     if version != kind.api_version() {
         return Err(unregistered_kind_error(kind, version));
+    }
+
+    if patched["kind"] != kind.name() {
+        return Err(Failure::not_modelled("--overrides with another kind"));
     }
 
     let typed = Object::from_value(kind, patched, &mut Vec::new()).map_err(Failure::from_error)?;

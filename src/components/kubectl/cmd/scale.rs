@@ -12,7 +12,7 @@ use podlab_printers::manifest as printed;
 use super::change::{self, Patcher};
 use super::{raw, record};
 use crate::failure::Failure;
-use crate::flags::{Args, Text, flags};
+use crate::flags::{Args, SignedDuration, Text, flags};
 use crate::json::text_at;
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::resources::TargetFlags;
@@ -27,7 +27,7 @@ flags! {
         replicas: Option<i64>,
         current_replicas: Option<i64>,
         resource_version: Text,
-        timeout: Option<SimDuration>,
+        timeout: Option<SignedDuration>,
         output: OutputFlag,
         dry_run: DryRunFlag,
     }
@@ -37,11 +37,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ScaleFlags) -> Result<(), F
     let Some(replicas) = flags.replicas else {
         return Err(Failure::client("required flag(s) \"replicas\" not set"));
     };
-    let Some(replicas) = i32::try_from(replicas).ok().filter(|&count| count >= 0) else {
+    if replicas < 0 {
         let message =
             "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
         return Err(Failure::client(message));
-    };
+    }
     let current = flags.current_replicas.unwrap_or(-1);
     if current < -1 {
         return Err(Failure::client(
@@ -82,7 +82,7 @@ fn scale_object(
     session: &mut Session<'_>,
     flags: &ScaleFlags,
     key: &ObjectKey,
-    replicas: i32,
+    replicas: i64,
     dry_run: DryRun,
 ) -> Result<(), Failure> {
     if !key.kind.info().subresources.contains(&"scale") {
@@ -93,7 +93,8 @@ fn scale_object(
     let revision = flags.resource_version.non_empty();
     let mut write = if current.is_some() || revision.is_some() {
         check_preconditions(session, key, current, revision)?;
-        scale_request(session, Verb::Update, key).body(Body::Scale(replicas))
+        // Go cuts the number down to 32 bits.
+        scale_request(session, Verb::Update, key).body(Body::Scale(replicas as i32))
     } else {
         let patch = Body::Patch(PatchType::Merge, json!({"spec": {"replicas": replicas}}));
         scale_request(session, Verb::Patch, key).body(patch)
@@ -102,15 +103,18 @@ fn scale_object(
     session.call(write)?;
 
     // Without a timeout, kubectl does not wait at all.
-    if let Some(timeout) = flags.timeout.filter(|timeout| *timeout != SimDuration::ZERO)
-        && dry_run == DryRun::None
-    {
-        wait_for_replicas(session, key, replicas, timeout)?;
+    match flags.timeout.filter(|_| dry_run == DryRun::None) {
+        None | Some(SignedDuration::NonNegative(SimDuration::ZERO)) => {}
+        Some(SignedDuration::Negative) => return Err(timeout_error(key)),
+        Some(SignedDuration::NonNegative(timeout)) => {
+            wait_for_replicas(session, key, replicas, timeout)?;
+        }
     }
 
-    // The replicas are set by now, so kubectl does not mind if the note is refused.
+    // The replicas are set by now, so kubectl does not mind if the note is refused. It writes the
+    // note even in a dry run on the server.
     if let Some(patch) = record::patch(session) {
-        Patcher::new(dry_run).send_patch(session, key, PatchType::Merge, patch).ok();
+        Patcher::new(DryRun::None).send_patch(session, key, PatchType::Merge, patch).ok();
     }
     Ok(())
 }
@@ -149,7 +153,7 @@ fn scale_request(session: &Session<'_>, verb: Verb, key: &ObjectKey) -> Request 
 fn wait_for_replicas(
     session: &mut Session<'_>,
     key: &ObjectKey,
-    replicas: i32,
+    replicas: i64,
     timeout: SimDuration,
 ) -> Result<(), Failure> {
     let deadline = session.timer(timeout);
@@ -159,17 +163,20 @@ fn wait_for_replicas(
             return Err(Failure::client("the server answered with something else than a scale"));
         };
         // If someone else has scaled it again, there is nothing left to wait for.
-        if scale.spec_replicas != replicas || scale.status_replicas == replicas {
+        if i64::from(scale.spec_replicas) != replicas
+            || scale.status_replicas == scale.spec_replicas
+        {
             return Ok(());
         }
 
         let pause = session.timer(POLL_INTERVAL);
         let (handle, _) = session.next(&[deadline, pause])?;
         if handle == deadline {
-            return Err(Failure::client(format!(
-                "timed out waiting for {:?} to be synced",
-                key.name
-            )));
+            return Err(timeout_error(key));
         }
     }
+}
+
+fn timeout_error(key: &ObjectKey) -> Failure {
+    Failure::client(format!("timed out waiting for {:?} to be synced", key.name))
 }

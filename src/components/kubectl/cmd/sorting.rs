@@ -4,11 +4,11 @@
 
 use std::cmp::Ordering;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab_engine::Sort;
 use podlab_model::Quantity;
-use podlab_model::jsonpath::Template;
+use podlab_model::jsonpath::{JsonPathError, Template};
 
 use crate::failure::Failure;
 
@@ -28,7 +28,44 @@ pub fn by_path<T>(
     value_of: impl Fn(&T) -> Value,
 ) -> Result<(), Failure> {
     // kubectl leaves a table with one row alone.
-    if items.len() == 1 { Ok(()) } else { list_by_path(items, path, value_of) }
+    if items.len() <= 1 {
+        return Ok(());
+    }
+    let keys = find_keys(items, &path_of_rows(path), value_of)?;
+    sort_by_keys(items, keys, path)
+}
+
+/// Like [`by_path`], for `get` without `--watch`. That drops the error of a path, and with it the
+/// rows.
+pub(super) fn rows_by_path<T>(
+    items: &mut Vec<T>,
+    path: &str,
+    value_of: impl Fn(&T) -> Value,
+) -> Result<(), Failure> {
+    if items.len() <= 1 {
+        return Ok(());
+    }
+    let Ok(keys) = find_keys(items, &path_of_rows(path), value_of) else {
+        items.clear();
+        return Ok(());
+    };
+    sort_by_keys(items, keys, path)
+}
+
+/// Each kind and each name of a `get` is a `Table` of its own, and kubectl sorts those as it would
+/// sort objects. Few paths find anything in a `Table`.
+pub(super) fn tables_by_path<T>(
+    tables: &mut Vec<T>,
+    path: &str,
+    revision_of: impl Fn(&T) -> u64,
+) -> Result<(), Failure> {
+    if tables.len() <= 1 {
+        return Ok(());
+    }
+    list_by_path(tables, path, |table| {
+        let metadata = json!({"resourceVersion": revision_of(table).to_string()});
+        json!({"apiVersion": "meta.k8s.io/v1", "kind": "Table", "metadata": metadata})
+    })
 }
 
 /// Like [`by_path`], but a single item needs the field, too.
@@ -37,26 +74,57 @@ pub(super) fn list_by_path<T>(
     path: &str,
     value_of: impl Fn(&T) -> Value,
 ) -> Result<(), Failure> {
-    let template = Template::parse(&relaxed_json_path(path)).map_err(Failure::from_error)?;
-
-    let mut keyed = Vec::new();
-    for item in items.drain(..) {
-        let found = template.find(&value_of(&item)).map_err(Failure::from_error)?;
-        keyed.push((found.into_iter().flatten().next(), item));
+    if items.is_empty() {
+        return Ok(());
     }
-    if !keyed.is_empty() && keyed.iter().all(|(value, _)| value.is_none()) {
-        return Err(no_field_error(path));
+    let keys = find_keys(items, &checked_json_path(path)?, value_of)?;
+    sort_by_keys(items, keys, path)
+}
+
+/// For rows, what is more than a path is taken as a whole template.
+fn path_of_rows(path: &str) -> String {
+    checked_json_path(path).unwrap_or_else(|_| path.to_owned())
+}
+
+/// The first value that `path` finds in each item.
+fn find_keys<T>(
+    items: &[T],
+    path: &str,
+    value_of: impl Fn(&T) -> Value,
+) -> Result<Vec<Option<Value>>, Failure> {
+    let template = Template::parse(path).map_err(path_error)?;
+    let mut keys = Vec::new();
+    for item in items {
+        let found = template.find(&value_of(item)).map_err(path_error)?;
+        keys.push(found.into_iter().next().and_then(|values| values.into_iter().next()));
     }
 
-    // Go's comparison gives up on maps and lists, and kubectl exits.
-    let mut values = keyed.iter().filter_map(|(value, _)| value.as_ref());
-    if values.clone().count() > 1 && values.any(|value| value.is_object() || value.is_array()) {
+    if keys.iter().all(Option::is_none) {
         return Err(Failure::client(format!(
-            "Field {} is an unsortable type",
-            relaxed_json_path(path)
+            "{NO_FIELD} with path {path:?} in the list of objects"
         )));
     }
+    Ok(keys)
+}
 
+fn sort_by_keys<T>(
+    items: &mut Vec<T>,
+    keys: Vec<Option<Value>>,
+    path: &str,
+) -> Result<(), Failure> {
+    let keys: Vec<_> = keys.into_iter().map(|key| key.filter(|key| !key.is_null())).collect();
+
+    // Go compares only strings, whole numbers and fractions, each among themselves.
+    let values = keys.iter().flatten();
+    let is_sortable = [Value::is_string, Value::is_i64, Value::is_f64]
+        .into_iter()
+        .any(|is_of_type| values.clone().all(is_of_type));
+    if !is_sortable && values.count() > 1 {
+        let path = relaxed_json_path(path);
+        return Err(Failure::client(format!("Field {path} is an unsortable type")));
+    }
+
+    let mut keyed: Vec<_> = keys.into_iter().zip(items.drain(..)).collect();
     if keyed.len() <= INSERTION_SORT_MAX {
         for end in 1..keyed.len() {
             let mut index = end;
@@ -76,23 +144,22 @@ pub(super) fn list_by_path<T>(
     Ok(())
 }
 
-pub(super) fn no_field_error(path: &str) -> Failure {
-    Failure::client(format!(
-        "{NO_FIELD} with path {:?} in the list of objects",
-        relaxed_json_path(path)
-    ))
+/// The bare problem; only the printer of `-o jsonpath` adds the template and the object to it.
+pub(super) fn path_error(error: JsonPathError) -> Failure {
+    let (JsonPathError::Parse { problem, .. } | JsonPathError::Execute { problem, .. }) = error;
+    Failure::Client(problem)
 }
 
 /// Normalizes `.a`, `a` and `{.a}` to `{.a}`.
 pub fn relaxed_json_path(path: &str) -> String {
     let inner = path.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(path);
-    format!("{{.{}}}", inner.strip_prefix('.').unwrap_or(inner))
+    format!("{{.{}}}", inner.strip_prefix('.').filter(|rest| !rest.is_empty()).unwrap_or(inner))
 }
 
 /// Like [`relaxed_json_path`], and refuses what is more than one path.
 pub(super) fn checked_json_path(path: &str) -> Result<String, Failure> {
     let relaxed = relaxed_json_path(path);
-    if relaxed.matches(['{', '}']).count() > 2 {
+    if relaxed.matches(['{', '}']).count() > 2 || path == "{}" {
         return Err(Failure::client(
             "unexpected path string, expected a 'name1.name2' or '.name1.name2' or \
              '{name1.name2}' or '{.name1.name2}'",
@@ -121,8 +188,7 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
                 _ => one.cmp(other),
             }
         }
-        (Value::Bool(one), Value::Bool(other)) => one.cmp(other),
-        _ => one.to_string().cmp(&other.to_string()),
+        _ => Ordering::Equal,
     }
 }
 

@@ -4,11 +4,12 @@
 
 use serde_json::{Value, json};
 
+use podlab_apiserver::PatchType;
 use podlab_model::core::Taint;
 use podlab_model::{Kind, names};
 use podlab_printers::manifest as printed;
 
-use super::change::Patcher;
+use super::change::{self, Patcher};
 use super::cordon;
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
@@ -54,21 +55,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
 
     let TaintChanges { added, removed } =
         parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
-    if resources::mapped_kind(session, type_)? != Kind::Node {
-        let message = format!(
-            "invalid resource type {}, only node types are supported",
-            type_.to_lowercase()
-        );
+    // The type is read as by `explain`, to which a dot begins the name of a field.
+    let type_ = type_.to_lowercase();
+    if resources::mapped_kind(session, type_.split('.').next().unwrap_or_default())? != Kind::Node {
+        let message = format!("invalid resource type {type_}, only node types are supported");
         return Err(Failure::client(message));
     }
 
-    let undoes = |gone: &&Taint| {
-        added
-            .iter()
-            .any(|new| new.key == gone.key && (gone.effect.is_empty() || new.effect == gone.effect))
-    };
-    let both: Vec<String> =
-        removed.iter().filter(undoes).map(|gone| format!("{}={}", gone.key, gone.effect)).collect();
+    let undoing = added.iter().flat_map(|new| removed.iter().filter(|gone| removes(gone, new)));
+    let both: Vec<String> = undoing.map(|gone| format!("{}={}", gone.key, gone.effect)).collect();
     if !both.is_empty() {
         return Err(Failure::client(format!(
             "can not both modify and remove the following taint(s) in the same command: {}",
@@ -105,7 +100,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         let operation = update_taints(&mut value, item.object.name(), flags, &added, &removed)?;
-        let value = patcher.send_diff(session, &item.object, &value)?.unwrap_or(value);
+        // Even an empty patch is sent, and so needs the right to.
+        if dry_run != DryRun::Client {
+            let (type_, patch) = change::difference(&item.object, &value)?
+                .unwrap_or((PatchType::Strategic, json!({})));
+            value = patcher.send_patch(session, &item.object.key(), type_, patch)?;
+        }
 
         // The real `taint` overwrites the message that would mention a dry run.
         output::print_changed(session, &format, Kind::Node, &value, operation, DryRun::None)
@@ -120,6 +120,11 @@ fn is_taint_spec(arg: &str) -> bool {
 /// A node has at most one taint of each key and effect; the value does not count.
 fn is_same_taint(one: &Taint, other: &Taint) -> bool {
     one.key == other.key && one.effect == other.effect
+}
+
+/// `key-` without an effect removes the key's taints of all effects.
+fn removes(spec: &Taint, taint: &Taint) -> bool {
+    spec.key == taint.key && (spec.effect.is_empty() || spec.effect == taint.effect)
 }
 
 /// Returns the operation to print, such as `tainted`.
@@ -153,11 +158,7 @@ fn update_taints(
     let mut missing = Vec::new();
     for to_remove in removed {
         let before = taints.len();
-        // `key-` without an effect removes the key's taints of all effects.
-        taints.retain(|taint| {
-            taint.key != to_remove.key
-                || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
-        });
+        taints.retain(|taint| !removes(to_remove, taint));
         has_removed = taints.len() != before;
         if !has_removed {
             let shown = if to_remove.effect.is_empty() {

@@ -91,7 +91,9 @@ pub(super) fn wait_for_pods(
             _ => return Err(Failure::client("watch closed before UntilWithoutRetry timeout")),
         };
 
-        let added = events.iter().find(|event| event.kind == WatchEventKind::Added);
+        let added = events
+            .iter()
+            .find(|event| matches!(event.kind, WatchEventKind::Added | WatchEventKind::Modified));
         if let Some(pod) = added.and_then(|event| event.object.get::<Pod>()) {
             session.cancel(watch);
             return Ok(vec![Arc::clone(pod)]);

@@ -10,7 +10,7 @@ use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::metrics::{self, NodeMetrics, PodMetrics, Usage};
-use podlab_model::{Kind, Meta, Object, ObjectKey, Quantity, time};
+use podlab_model::{FieldSelector, Kind, Meta, Object, ObjectKey, Quantity, Selector, time};
 use podlab_printers::tabwriter::{Spacing, align};
 
 use crate::failure::Failure;
@@ -57,6 +57,13 @@ struct TopOptions<'f> {
     show_swap: bool,
 }
 
+impl TopOptions<'_> {
+    /// An empty name is none.
+    fn name(&self) -> Option<&str> {
+        self.args.first().map(String::as_str).filter(|name| !name.is_empty())
+    }
+}
+
 /// `kubectl top node`.
 pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), Failure> {
     let options = TopOptions {
@@ -75,8 +82,8 @@ pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), 
     }
 
     // The metrics have only the usage; the percentages need the Nodes themselves.
-    let objects = match flags.args.first() {
-        Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
+    let objects = match options.name() {
+        Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name))?],
         None => session.list(Kind::Node, "", flags.selector.or_empty(), "")?.items,
     };
     let mut capacities = SortedMap::new();
@@ -174,7 +181,9 @@ pub(crate) fn pods(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Fa
     }
 
     if flags.sum {
-        let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
+        // kubectl counts the further columns while it prints their headers.
+        let further = usize::from(all_namespaces) + usize::from(by_container);
+        let empty = "\t".repeat(if flags.no_headers { 1 } else { 1 + further });
         text += &format!("{empty}________\t________\t\n");
         text += &line(&empty, total_usage(&measured));
     }
@@ -199,10 +208,12 @@ fn validate(options: &TopOptions<'_>, usage: &str, conflict_message: &str) -> Re
     if !matches!(options.sort_by, "" | "cpu" | "memory") {
         return Err(Failure::client("--sort-by accepts only cpu or memory"));
     }
-    if !options.args.is_empty() && (options.selector.is_some() || options.field_selector.is_some())
+    if options.name().is_some() && (options.selector.is_some() || options.field_selector.is_some())
     {
         return Err(Failure::client(conflict_message));
     }
+    Selector::parse(options.selector.unwrap_or("")).map_err(Failure::from_error)?;
+    FieldSelector::parse(options.field_selector.unwrap_or("")).map_err(Failure::from_error)?;
     if options.show_swap {
         return Err(Failure::not_modelled("--show-swap"));
     }
@@ -219,13 +230,13 @@ fn fetch_metrics(
     if !session.has_metrics()? {
         return Err(Failure::client("Metrics API not available"));
     }
-    if let Some(name) = options.args.first() {
+    if let Some(name) = options.name() {
         if kind.is_namespaced() && namespace.is_empty() {
             return Err(Failure::client(
                 "an empty namespace may not be set when a resource name is provided",
             ));
         }
-        return Ok(vec![session.get(&ObjectKey::new(kind, namespace, name.as_str()))?]);
+        return Ok(vec![session.get(&ObjectKey::new(kind, namespace, name))?]);
     }
     let labels = options.selector.unwrap_or("");
     let fields = options.field_selector.unwrap_or("");
@@ -299,7 +310,10 @@ fn percent_cell(
     }
 }
 
-fn percent(used: Quantity, capacity: Quantity) -> i128 {
-    let capacity = i128::from(capacity.milli_value());
-    if capacity == 0 { 0 } else { i128::from(used.milli_value()) * 100 / capacity }
+/// With floats, as upstream, where 29 of 100 comes to just under 29%.
+fn percent(used: Quantity, capacity: Quantity) -> i64 {
+    match capacity.milli_value() {
+        0 => 0,
+        capacity => (used.milli_value() as f64 / capacity as f64 * 100.0) as i64,
+    }
 }

@@ -25,7 +25,7 @@ pub(crate) fn fetch(session: &mut Session<'_>, url: &str) -> Result<Arc<str>, Fa
     let mut result = follow_redirects(session, url);
     for _ in 1..ATTEMPTS {
         let is_passing = match &result {
-            Ok(response) => response.status >= 500,
+            Ok(response) => (500..600).contains(&response.status),
             Err(failure) => failure.is(Reason::NoConnection),
         };
         if !is_passing {
@@ -53,7 +53,8 @@ fn follow_redirects(session: &mut Session<'_>, first: &str) -> Result<HttpRespon
             _ => return Err(Failure::not_modelled("reading manifests from the network")),
         };
 
-        match response.header("location").filter(|_| (300..400).contains(&response.status)) {
+        let is_redirect = matches!(response.status, 301..=303 | 307 | 308);
+        match response.header("location").filter(|location| is_redirect && !location.is_empty()) {
             Some(location) => url = resolve(&url, location),
             None => return Ok(response),
         }
@@ -63,6 +64,8 @@ fn follow_redirects(session: &mut Session<'_>, first: &str) -> Result<HttpRespon
 
 /// The URL that a `Location` header means.
 fn resolve(base: &str, location: &str) -> String {
+    // A fragment is not sent.
+    let location = location.split_once('#').map_or(location, |(rest, _)| rest);
     // The query may hold anything, also another URL.
     let (path, query) = location.split_at(location.find('?').unwrap_or(location.len()));
     if path.contains("://") {

@@ -4,21 +4,23 @@
 
 use serde_json::Value;
 
-use podlab_apiserver::{Reason, WatchEventKind};
-use podlab_engine::SimDuration;
+use podlab_apiserver::{Reason, Status};
+use podlab_engine::{SimDuration, SimTime};
 use podlab_model::jsonpath::{Template, format_value};
-use podlab_model::{Meta, Object, ObjectKey};
+use podlab_model::{Object, ObjectKey, json_text};
 use podlab_printers::manifest as printed;
 
-use super::delete::{timeout_error, wait_deleted};
-use super::sorting::checked_json_path;
+use super::change;
+use super::delete::timeout_error;
+use super::informer::{self, Sighting};
+use super::sorting::{checked_json_path, path_error};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, SignedDuration, Text, flags};
-use crate::journal::{Arrival, Handle};
+use crate::journal::Handle;
 use crate::json::{items, text_at};
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun, Format, OutputFlag};
-use crate::resources::{FetchResult, Query, Selection};
+use crate::resources::{Query, Selection};
 use crate::session::Session;
 
 const DEFAULT_TIMEOUT: SimDuration = SimDuration::from_secs(30);
@@ -63,6 +65,14 @@ enum WaitFor {
     JsonPath { template: Template, value: String },
 }
 
+/// One deadline holds for all objects together.
+#[derive(Clone, Copy)]
+struct Deadline {
+    timeout: SimDuration,
+    timer: Handle,
+    at: SimTime,
+}
+
 pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Failure> {
     let format = flags.output.format_with(&flags.template)?;
     let conditions = flags
@@ -80,45 +90,66 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Fa
         Some(SignedDuration::Negative) => WEEK,
         Some(SignedDuration::NonNegative(timeout)) => timeout,
     };
-    // One deadline holds for all objects together.
-    let deadline = session.timer(timeout);
-    let found = if conditions.iter().any(|condition| matches!(condition, WaitFor::Create)) {
-        wait_created(session, flags, deadline)?
-    } else {
-        let selection = flags.query().select(session, &flags.args, false)?;
-        flags.query().fetch(session, selection)?
-    };
+    let deadline = Deadline { timeout, timer: session.timer(timeout), at: session.now() + timeout };
+    if flags.r#for.all().iter().any(|text| text.contains("managedFields")) {
+        session.show_managed_fields();
+    }
 
-    let mut failures = found.failures;
+    let selection = flags.query().select(session, &flags.args, false)?;
+    if conditions.iter().any(|condition| matches!(condition, WaitFor::Create)) {
+        wait_created(session, flags, &selection, deadline.timer)?;
+    }
+
     let waits_for_deletion =
         conditions.iter().any(|condition| matches!(condition, WaitFor::Delete));
     // An object that is gone already has met `--for=delete`.
-    if waits_for_deletion {
-        failures.retain(|failure| !failure.is(Reason::NotFound));
-    }
-    if found.items.is_empty() && failures.is_empty() {
-        return if waits_for_deletion {
-            Ok(())
-        } else {
-            Err(Failure::client("no matching resources found"))
-        };
-    }
+    let query = Query { ignore_not_found: waits_for_deletion, ..flags.query() };
+    let mut failures = Vec::new();
+    let mut count = 0;
 
-    let first = found.items.first().map(|item| item.object.key());
-    session.each(&found.items, &mut failures, |session, item| {
-        for (index, condition) in conditions.iter().enumerate() {
-            let object = wait_for(session, &item.object, condition, timeout, deadline)?;
+    // Each object is read when its turn has come, so it need not exist before.
+    for part in split(selection) {
+        let found = query.fetch_once(session, &part)?;
+        failures.extend(found.failures.iter().cloned());
+        let indexed: Vec<_> = (count..).zip(&found.items).collect();
+        count += found.items.len();
 
-            if matches!(format, Format::Yaml) && (index > 0 || Some(object.key()) != first) {
-                session.out("---\n");
+        session.each(&indexed, &mut failures, |session, &(position, item)| {
+            for (index, condition) in conditions.iter().enumerate() {
+                let object = wait_for(session, &item.object, condition, deadline)?;
+                let value = printed::value(&object);
+                let kind = object.kind();
+                change::separate_documents(session, &format, position + index);
+                output::print_changed(
+                    session,
+                    &format,
+                    kind,
+                    &value,
+                    "condition met",
+                    DryRun::None,
+                )?;
             }
-            let value = printed::value(&object);
-            let kind = object.kind();
-            output::print_changed(session, &format, kind, &value, "condition met", DryRun::None)?;
-        }
-        Ok(())
-    })?;
+            Ok(())
+        })?;
+    }
+
+    if count == 0 && failures.is_empty() && !waits_for_deletion {
+        return Err(Failure::client("no matching resources found"));
+    }
     Failure::aggregate(failures)
+}
+
+/// A selection for each request that it takes to read `selection`.
+fn split(selection: Selection) -> Vec<Selection> {
+    let named = |key: ObjectKey| Selection::Named(vec![key], true);
+    match selection {
+        Selection::Named(keys, _) => keys.into_iter().map(named).collect(),
+        Selection::Kinds(kinds) => kinds.iter().map(|kind| Selection::Kinds(vec![*kind])).collect(),
+        Selection::Files(manifests, failures) => {
+            let unreadable = Selection::Files([].into(), failures);
+            manifests.iter().map(|manifest| named(manifest.key())).chain([unreadable]).collect()
+        }
+    }
 }
 
 fn parse_condition(text: &str) -> Result<WaitFor, Failure> {
@@ -171,7 +202,7 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
         return Err(Failure::client("jsonpath expression cannot be empty"));
     }
 
-    let template = Template::parse(&checked_json_path(path)?).map_err(Failure::from_error)?;
+    let template = Template::parse(&checked_json_path(path)?).map_err(path_error)?;
     Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
 }
 
@@ -179,15 +210,16 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
 fn wait_created(
     session: &mut Session<'_>,
     flags: &WaitFlags,
+    selection: &Selection,
     deadline: Handle,
-) -> Result<FetchResult, Failure> {
+) -> Result<(), Failure> {
     loop {
-        let selection: Selection = flags.query().select(session, &flags.args, false)?;
-        let found = flags.query().fetch(session, selection)?;
-        let is_missing = found.failures.iter().any(|failure| failure.is(Reason::NotFound));
-        // NotFound means "not yet"; any other error ends the wait.
-        if !is_missing && (!found.items.is_empty() || !found.failures.is_empty()) {
-            return Ok(found);
+        let found = flags.query().fetch(session, selection.clone())?;
+        // One NotFound means "not yet". Several are an aggregate, in which kubectl does not look.
+        match Failure::aggregate(found.failures) {
+            Ok(()) if !found.items.is_empty() => return Ok(()),
+            Err(failure) if !failure.is(Reason::NotFound) => return Err(failure),
+            _ => {}
         }
 
         let pause = session.timer(CREATE_POLL_INTERVAL);
@@ -203,78 +235,52 @@ fn wait_for(
     session: &mut Session<'_>,
     object: &Object,
     condition: &WaitFor,
-    timeout: SimDuration,
-    deadline: Handle,
+    deadline: Deadline,
 ) -> Result<Object, Failure> {
     let key = object.key();
-    match condition {
-        // A timeout of zero means: check once, and do not wait.
-        _ if timeout == SimDuration::ZERO => {
-            if !is_met(condition, object)? {
-                let kind = key.kind.plural();
-                return Err(Failure::client(format!("condition not met for {kind}/{}", key.name)));
-            }
+    let is_delete = matches!(condition, WaitFor::Delete);
+    // A timeout of zero means: check once, and do not wait.
+    if deadline.timeout == SimDuration::ZERO || matches!(condition, WaitFor::Create) {
+        if is_met(condition, object)? {
+            return Ok(object.clone());
         }
-        WaitFor::Create => {}
-        WaitFor::Delete => wait_deleted(session, &key, object.uid(), Some(deadline))?,
-        _ => return wait_for_condition(session, &key, condition, deadline),
+        let kind = key.kind.plural();
+        return Err(Failure::client(format!("condition not met for {kind}/{}", key.name)));
     }
-    Ok(object.clone())
-}
 
-fn wait_for_condition(
-    session: &mut Session<'_>,
-    key: &ObjectKey,
-    condition: &WaitFor,
-    deadline: Handle,
-) -> Result<Object, Failure> {
-    loop {
-        let object = session.get(key)?;
-        if is_met(condition, &object)? {
-            return Ok(object);
-        }
-
-        // The watch starts at the revision that was read, so that no change is missed.
-        let watch = session.watch_object(key, Some(object.revision()))?;
-        loop {
-            let (_, arrival) = session.next(&[watch, deadline])?;
-            match &*arrival {
-                Arrival::Timer => {
-                    session.cancel(watch);
-                    return Err(timeout_error(key));
-                }
-                Arrival::Events(events) => {
-                    // The last state of a deleted object meets no condition.
-                    for event in events.iter().filter(|event| event.kind != WatchEventKind::Deleted)
-                    {
-                        let outcome = is_met(condition, &event.object);
-                        if !matches!(outcome, Ok(false)) {
-                            session.cancel(watch);
-                            return outcome.map(|_| event.object.clone());
-                        }
-                    }
-                }
-                // The watch has ended: read the object again and start a new one.
-                _ => break,
-            }
-        }
+    // After the deadline no request is sent, so even an object that meets the condition fails.
+    if session.now() >= deadline.at {
+        let unsent = "client rate limiter Wait returned an error: context deadline exceeded";
+        return Err(if is_delete { Failure::client(unsent) } else { timeout_error(&key) });
     }
+
+    let met =
+        informer::until(session, &key, Some(deadline.timer), &|_, sighting| match sighting {
+            Sighting::Present(object) => Ok(is_met(condition, object)?.then(|| object.clone())),
+            _ if is_delete => Ok(Some(object.clone())),
+            Sighting::Deleted => Ok(None),
+            Sighting::Missing => {
+                let message = format!("{} {:?} not found", key.kind.group_resource(), key.name);
+                Err(Failure::from_status(&Status::new(404, Reason::NotFound, message)))
+            }
+        })?;
+    met.ok_or_else(|| timeout_error(&key))
 }
 
 /// Whether an object that exists meets the condition.
 fn is_met(condition: &WaitFor, object: &Object) -> Result<bool, Failure> {
-    let value = printed::value(object);
+    let value = printed::with_managed_fields(object);
     match condition {
         WaitFor::Create => Ok(true),
         WaitFor::Delete => Ok(false),
-        WaitFor::Condition { name, status } => Ok(has_condition(&value, name, status)),
+        WaitFor::Condition { name, status } => has_condition(&value, name, status),
         WaitFor::JsonPath { template, value: wanted } => has_value(&value, template, wanted),
     }
 }
 
 /// The path must find exactly one value. If `wanted` is empty, any value will do.
 fn has_value(object: &Value, path: &Template, wanted: &str) -> Result<bool, Failure> {
-    let lists = path.find(object).map_err(Failure::from_error)?;
+    let lists = path.find(object).map_err(path_error)?;
     let message = match lists.first().map(Vec::as_slice) {
         None | Some([]) => return Ok(false),
         _ if lists.len() > 1 => "given jsonpath expression matches more than one list",
@@ -289,14 +295,23 @@ fn has_value(object: &Value, path: &Template, wanted: &str) -> Result<bool, Fail
 }
 
 /// Type and status are compared without regard to case.
-fn has_condition(object: &Value, name: &str, status: &str) -> bool {
-    let mut conditions = items(&object["status"]["conditions"]).iter();
-    let found = conditions
-        .find(|condition| text_at(condition, "/type").to_lowercase() == name.to_lowercase());
-    found.is_some_and(|condition| {
+fn has_condition(object: &Value, name: &str, status: &str) -> Result<bool, Failure> {
+    let conditions = &object["status"]["conditions"];
+    if !conditions.is_array() && !conditions.is_null() {
+        let shown = json_text::compact(conditions);
+        return Err(Failure::client(format!(
+            ".status.conditions accessor error: {shown} is not of the type []interface{{}}"
+        )));
+    }
+
+    let found = items(conditions).iter().find(|condition| {
+        text_at(condition, "/type").to_lowercase() == name.to_lowercase()
+            && condition["status"].is_string()
+    });
+    Ok(found.is_some_and(|condition| {
         text_at(condition, "/status").to_lowercase() == status.to_lowercase()
             && is_up_to_date(condition, object)
-    })
+    }))
 }
 
 /// A condition from before the last change of the spec does not count.

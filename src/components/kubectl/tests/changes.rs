@@ -354,7 +354,8 @@ fn server_side_apply_keeps_managers_apart() {
     let output =
         console.run(&format!("get deploy shared --show-managed-fields -o jsonpath='{path}'"));
     assert_eq!(output, "team-a Apply\nteam-b Apply\n");
-    assert_eq!(console.run(&format!("get deploy shared -o jsonpath='{path}'")), "");
+    assert_eq!(console.run(&format!("get deploy shared -o jsonpath='{path}'")), output);
+    assert!(!console.run("get deploy shared -o yaml").contains("managedFields"));
 }
 
 #[test]

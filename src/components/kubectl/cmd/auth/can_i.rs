@@ -78,7 +78,7 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
         // In `pods/web`, the second part is a name. A subresource needs `--subresource`.
         let (word, name) = target.split_once('/').unwrap_or((target, ""));
         let (group, resource) = resource_of(session, flags, word)?;
-        if !flags.all_namespaces {
+        if !flags.all_namespaces && !resource.is_empty() {
             check_verb(session, verb, &VERBS);
         }
         // An empty namespace asks about all namespaces.
@@ -180,22 +180,35 @@ fn resource_of(
         return Ok((String::new(), word.to_owned()));
     }
 
-    let Some(kind) = find_kind(session, word)? else {
-        let lower = word.to_lowercase();
-        if !VIRTUAL_RESOURCES.contains(&lower.as_str()) {
-            let (resource, group) = lower.split_once('.').unwrap_or((&lower, ""));
-            let group = group_suffix(group);
-            session.warn(&format!("the server doesn't have a resource type '{resource}'{group}\n"));
+    let lower = word.to_lowercase();
+    let (group, plural, is_namespaced) = match (find_kind(session, &lower)?, lower.as_str()) {
+        (Some(kind), _) => {
+            // Events are served by two groups.
+            let info = kind.info();
+            let mut others = info.also.iter().map(|(group, _)| *group);
+            let named = others.find(|group| lower.ends_with(&format!(".{group}")));
+            (named.unwrap_or(info.group), info.plural, kind.is_namespaced())
         }
-        return Ok((String::new(), word.to_owned()));
+        // podlab does not serve these two, but a role may name them.
+        (None, "cs" | "componentstatus" | "componentstatuses") => ("", "componentstatuses", false),
+        (None, "binding" | "bindings") => ("", "bindings", true),
+        (None, _) => {
+            if !VIRTUAL_RESOURCES.contains(&lower.as_str()) {
+                let (resource, group) = lower.split_once('.').unwrap_or((&lower, ""));
+                let group = group_suffix(group);
+                session.warn(&format!(
+                    "the server doesn't have a resource type '{resource}'{group}\n"
+                ));
+            }
+            return Ok((String::new(), word.to_owned()));
+        }
     };
 
-    let info = kind.info();
-    if !kind.is_namespaced() && !flags.all_namespaces {
-        let group = group_suffix(info.group);
-        session.warn(&format!("resource '{}' is not namespace scoped{group}\n", info.plural));
+    if !is_namespaced && !flags.all_namespaces {
+        let group = group_suffix(group);
+        session.warn(&format!("resource '{plural}' is not namespace scoped{group}\n"));
     }
-    Ok((info.group.to_owned(), info.plural.to_owned()))
+    Ok((group.to_owned(), plural.to_owned()))
 }
 
 fn group_suffix(group: &str) -> String {

@@ -10,7 +10,7 @@ use super::can_i::create_review;
 use super::rules::go_list;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
-use crate::output::{self, OutputFlag};
+use crate::output::{self, Format, OutputFlag};
 use crate::session::Session;
 
 const FORBIDDEN: &str = "the selfsubjectreviews API is not enabled in the cluster or you do not \
@@ -24,7 +24,12 @@ flags! {
 }
 
 pub(crate) fn whoami(session: &mut Session<'_>, flags: &WhoamiFlags) -> Result<(), Failure> {
-    let format = flags.output.format_with(&flags.template)?;
+    // Only `-o` replaces the table, and does so even if it is empty.
+    let format = match flags.output.get() {
+        None => Format::Human,
+        Some("") if flags.template.non_empty().is_none() => Format::Name,
+        Some(_) => flags.output.format_with(&flags.template)?,
+    };
     let response = match create_review(session, SelfSubjectReview::default().into()) {
         Err(failure) if failure.is(Reason::Forbidden) => return Err(Failure::client(FORBIDDEN)),
         response => response?,

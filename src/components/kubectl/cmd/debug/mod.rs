@@ -3,24 +3,26 @@
 //!
 //! Source: `kubectl/pkg/cmd/debug/debug.go`. **Not modelled.** `--custom` and the profile `legacy`.
 
+mod attach;
+mod pairs;
 mod profiles;
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{
-    Body, DeleteOptions, LogOptions, PatchType, Reason, Status, Subresource, Verb, WatchEventKind,
-};
+use podlab_apiserver::{Body, DeleteOptions, LogOptions, PatchType, Subresource, Verb};
 use podlab_engine::SimTime;
-use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
+use self::attach::attach_when_ready;
+use self::pairs::Pairs;
 use self::profiles::Profile;
 use super::attach::TerminalFlags;
 use super::image_name::is_image_reference;
+use super::run::unregistered_kind_error;
 use super::{exec, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
-use crate::journal::Arrival;
+use crate::json::{items, text_at};
 use crate::resources;
 use crate::session::Session;
 
@@ -55,20 +57,37 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), Failure> {
     let (targets, command) = flags.args.split_at_dash();
+    let env = pairs::parse("env", &flags.env)?;
+    let images = pairs::parse("set-image", &flags.set_image)?;
     let profile = Profile::parse(flags.profile.get())?;
-    validate(flags, targets, command).map_err(Failure::client)?;
+    validate(flags, &images, targets, command).map_err(Failure::client)?;
 
-    for target in targets {
-        let debugger = Debugger { flags, command, profile, suffix: name_suffix(session.now()) };
-        debug(session, &debugger, target)?;
+    if let Some(target) = flags.target.non_empty().filter(|_| !flags.terminal.quiet) {
+        session.line(&format!(
+            "Targeting container {target:?}. If you don't see processes from this container it \
+             may be because the container runtime doesn't support this feature."
+        ));
+    }
+    if flags.terminal.tty && !flags.terminal.stdin {
+        return Err(Failure::client("-i/--stdin is required for containers with -t/--tty=true"));
+    }
+
+    let keys = targets.iter().map(|target| target_pods::resolve_key(session, target));
+    for key in keys.collect::<Result<Vec<_>, _>>()? {
+        let suffix = name_suffix(session.now());
+        let debugger = Debugger { flags, command, env: &env, images: &images, profile, suffix };
+        debug(session, &debugger, &key)?;
     }
     Ok(())
 }
 
-fn debug(session: &mut Session<'_>, debugger: &Debugger<'_>, target: &str) -> Result<(), Failure> {
+fn debug(
+    session: &mut Session<'_>,
+    debugger: &Debugger<'_>,
+    key: &ObjectKey,
+) -> Result<(), Failure> {
     let flags = debugger.flags;
-    let key = target_pods::resolve_key(session, target)?;
-    let object = resources::get_named(session, &key)?;
+    let object = resources::get_named(session, key)?;
 
     let DebugContainer { pod, name } = match &object {
         Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
@@ -76,6 +95,9 @@ fn debug(session: &mut Session<'_>, debugger: &Debugger<'_>, target: &str) -> Re
             debugger.create_pod_copy(session, pod)?
         }
         Object::Pod(pod) => debugger.add_ephemeral_container(session, pod)?,
+        Object::Custom(_) => {
+            return Err(unregistered_kind_error(key.kind, &key.kind.api_version()));
+        }
         other => {
             let info = other.kind().info();
             let kind = format!("{}/{}, Kind={}", info.group, info.version, info.name);
@@ -98,13 +120,16 @@ struct DebugContainer {
     name: String,
 }
 
-fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Result<(), String> {
+fn validate(
+    flags: &DebugFlags,
+    images: &Pairs,
+    targets: &[String],
+    command: &[String],
+) -> Result<(), String> {
     let copies = flags.copy_to.non_empty().is_some();
     let has_image = flags.image.non_empty().is_some();
     let has_container = has_image || flags.container.non_empty().is_some();
     let policy = flags.image_pull_policy.or_empty();
-    let mut new_images =
-        flags.set_image.split().into_iter().filter_map(|pair| pair.split_once('='));
 
     let message = if flags.attach == Some(true) && !has_container {
         "you must specify --container or create a new container using --image in order to attach."
@@ -122,7 +147,8 @@ fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Resul
         "you must specify --image when not using --copy-to."
     } else if let Some(image) = flags.image.non_empty().filter(|image| !is_image_reference(image)) {
         return Err(format!("invalid image name {image:?}: invalid reference format"));
-    } else if let Some((name, image)) = new_images.find(|(_, image)| !is_image_reference(image)) {
+    } else if let Some((name, image)) = images.iter().find(|(_, image)| !is_image_reference(image))
+    {
         return Err(format!(
             "invalid image name {image:?} for container {name:?}: invalid reference format"
         ));
@@ -132,8 +158,6 @@ fn validate(flags: &DebugFlags, targets: &[String], command: &[String]) -> Resul
         return Err(format!("invalid image pull policy: {policy}"));
     } else if copies && flags.target.non_empty().is_some() {
         "--target is incompatible with --copy-to. Use --share-processes instead."
-    } else if flags.terminal.tty && !flags.terminal.stdin {
-        "-i/--stdin is required for containers with -t/--tty=true"
     } else {
         return Ok(());
     };
@@ -152,15 +176,13 @@ pub(super) fn name_suffix(now: SimTime) -> String {
     suffix
 }
 
-fn split_pair(pair: &str) -> Result<(&str, &str), Failure> {
-    pair.split_once('=')
-        .ok_or_else(|| Failure::client(format!("{pair} must be formatted as key=value")))
-}
-
 /// Builds the debug container.
 struct Debugger<'a> {
     flags: &'a DebugFlags,
     command: &'a [String],
+    env: &'a Pairs,
+    /// By the name of the container, or by `*` for all.
+    images: &'a Pairs,
     profile: Profile,
     suffix: String,
 }
@@ -179,7 +201,7 @@ impl Debugger<'_> {
         name
     }
 
-    fn container(&self, name: &str) -> Result<Value, Failure> {
+    fn container(&self, name: &str) -> Value {
         let mut container = json!({
             "name": name, "image": self.flags.image.or_empty(), "terminationMessagePolicy": "File",
             "resources": {},
@@ -198,15 +220,11 @@ impl Debugger<'_> {
                 json!(self.command);
         }
 
-        let mut variables = Vec::new();
-        for pair in self.flags.env.all().iter().flat_map(|pairs| pairs.split(',')) {
-            let (key, value) = split_pair(pair)?;
-            variables.push(json!({"name": key, "value": value}));
+        if !self.env.is_empty() {
+            let variable = |(name, value)| json!({"name": name, "value": value});
+            container["env"] = self.env.iter().map(variable).collect();
         }
-        if !variables.is_empty() {
-            container["env"] = variables.into();
-        }
-        Ok(container)
+        container
     }
 
     /// Gives a container of `pod`, or of its copy, what the profile grants.
@@ -230,18 +248,17 @@ impl Debugger<'_> {
         session: &mut Session<'_>,
         pod: &Pod,
     ) -> Result<DebugContainer, Failure> {
-        let target = self.flags.target.or_empty();
-        if !target.is_empty() && !self.flags.terminal.quiet {
-            session.line(&format!(
-                "Targeting container {target:?}. If you don't see processes from this container it \
-                 may be because the container runtime doesn't support this feature."
-            ));
-        }
-
         let name = self.name(session);
-        let mut container = self.container(&name)?;
+        let mut container = self.container(&name);
+        // The profile goes to the first container of the name. If that is an earlier one, the
+        // server refuses the change.
+        let old = Object::from(pod.clone()).to_value();
+        let mut earlier = items(&old["spec"]["ephemeralContainers"]).iter();
+        if let Some(earlier) = earlier.find(|earlier| earlier["name"] == name) {
+            container["securityContext"] = earlier["securityContext"].clone();
+        }
         self.apply_profile(session, pod, &mut container);
-        if !target.is_empty() {
+        if let Some(target) = self.flags.target.non_empty() {
             container["targetContainerName"] = target.into();
         }
 
@@ -274,7 +291,7 @@ impl Debugger<'_> {
             }
         }
 
-        self.set_images(&mut spec)?;
+        self.set_images(&mut spec);
         let name = self.put_container(session, pod, &mut spec)?;
         let is_debugged = !name.is_empty();
         if let Some(shares) = self.flags.share_processes {
@@ -328,7 +345,7 @@ impl Debugger<'_> {
                 return Err(Failure::client("you must specify image when creating new container"));
             }
             let name = self.name(session);
-            let mut container = self.container(&name)?;
+            let mut container = self.container(&name);
             self.apply_profile(session, pod, &mut container);
             if let Some(containers) = spec["containers"].as_array_mut() {
                 containers.push(container);
@@ -336,7 +353,7 @@ impl Debugger<'_> {
             return Ok(name);
         };
 
-        let wanted = self.container(given)?;
+        let wanted = self.container(given);
         let container = &mut spec[list][index];
         if !wanted["command"].is_null() {
             container["args"] = Value::Null;
@@ -357,20 +374,13 @@ impl Debugger<'_> {
         Ok(given.to_owned())
     }
 
-    /// `--set-image=app=image`, or `*=image` for all.
-    fn set_images(&self, spec: &mut Value) -> Result<(), Failure> {
-        // A container's own name counts for more than `*`, whichever comes first.
-        let (for_all, by_name): (Vec<&str>, Vec<&str>) =
-            self.flags.set_image.split().into_iter().partition(|pair| pair.starts_with("*="));
-        for pair in for_all.into_iter().chain(by_name) {
-            let (name, image) = split_pair(pair)?;
-            for container in spec["containers"].as_array_mut().into_iter().flatten() {
-                if name == "*" || container["name"] == name {
-                    container["image"] = image.into();
-                }
+    fn set_images(&self, spec: &mut Value) {
+        for container in spec["containers"].as_array_mut().into_iter().flatten() {
+            let own = self.images.get(text_at(container, "/name"));
+            if let Some(image) = own.or_else(|| self.images.get("*")) {
+                container["image"] = json!(image);
             }
         }
-        Ok(())
     }
 
     /// What every profile does to a copy that has a debug container.
@@ -417,7 +427,7 @@ impl Debugger<'_> {
 
         // `nodeName` bypasses the scheduler, and the toleration keeps any taint from evicting the
         // Pod.
-        let container = self.container(name)?;
+        let container = self.container(name);
         let mut spec = json!({
             "containers": [container], "nodeName": node, "restartPolicy": "Never",
             "tolerations": [{"operator": "Exists"}],
@@ -454,61 +464,6 @@ fn create_pod(
     let object =
         response.object().ok_or_else(|| Failure::client("the server answered with no Pod"))?;
     Ok(object.key())
-}
-
-/// Waits until the container runs and attaches to it; prints its log instead if it has already
-/// terminated.
-pub(super) fn attach_when_ready(
-    session: &mut Session<'_>,
-    flags: &TerminalFlags,
-    pod: &ObjectKey,
-    name: &str,
-) -> Result<(), Failure> {
-    // A watch without a revision begins with the Pod as it is, so a container that runs already is
-    // seen too.
-    let watch = session.watch_object(pod, None)?;
-    loop {
-        let (_, arrival) = session.next(&[watch])?;
-        let events = match &*arrival {
-            Arrival::Events(events) => events.clone(),
-            Arrival::Closed(_) => return Err(Failure::client("the watch of the Pod has ended")),
-            _ => continue,
-        };
-
-        for event in events {
-            if event.kind == WatchEventKind::Deleted {
-                let status = Status::new(404, Reason::NotFound, "pods \"\" not found");
-                return Err(Failure::from_status(&status));
-            }
-
-            let Some(pod) = event.object.get::<Pod>() else { continue };
-            match container_status(pod, name).and_then(|status| status.state.as_ref()) {
-                Some(state) if state.terminated.is_some() => {
-                    return print_log(session, &event.object.key(), name);
-                }
-                Some(state) if state.running.is_some() => {
-                    session.cancel(watch);
-                    return super::attachment::attach_or_print_log(session, flags, pod, name);
-                }
-                Some(state) if !flags.quiet => {
-                    let why = state.waiting.as_ref().and_then(|waiting| waiting.message.as_deref());
-                    if let Some(why) = why.filter(|why| !why.is_empty()) {
-                        session.warn(&format!("container {name}: {why}"));
-                    }
-                }
-                _ => {}
-            }
-        }
-    }
-}
-
-fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
-    let lists = [
-        &pod.status.expanded().init_container_statuses,
-        &pod.status.expanded().container_statuses,
-        &pod.status.expanded().ephemeral_container_statuses,
-    ];
-    lists.into_iter().flatten().flatten().find(|status| status.name == name)
 }
 
 pub(super) fn print_log(

@@ -11,7 +11,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 use self::filters::{is_overdue, pods_to_evict};
 use super::cordon;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Ignored, SignedDuration, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::output::{DryRun, DryRunFlag};
 use crate::session::Session;
@@ -30,7 +30,7 @@ flags! {
         delete_emptydir_data: bool,
         disable_eviction: bool,
         grace_period: Option<i64>,
-        timeout: Option<SimDuration>,
+        timeout: Option<SignedDuration>,
         pod_selector: Text,
         skip_wait_for_delete_timeout: Option<i64>,
         _chunk_size: Ignored<Option<i64>>,
@@ -39,7 +39,9 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), Failure> {
-    if Selector::parse(flags.pod_selector.or_empty()).is_err() {
+    // Without any node, the usage is reported first.
+    let has_nodes = !flags.args.is_empty() || flags.selector.is_given();
+    if has_nodes && Selector::parse(flags.pod_selector.or_empty()).is_err() {
         return Err(Failure::client(
             "--pod-selector=<pod_selector> must be a valid label selector",
         ));
@@ -102,7 +104,13 @@ fn drain_node(
     let Err(failure) = evict_all(session, flags, &pods, dry_run) else { return Ok(()) };
 
     // The Pods are listed again to name those that are left; the warnings were printed above.
-    let pending = pods_to_evict(session, flags, node, false)?;
+    let pending = pods_to_evict(session, flags, node, false).unwrap_or_else(|unlisted| {
+        let why = unlisted.message();
+        session.err(&format!(
+            "Following errors occurred while getting the list of pods to delete:\n{why}"
+        ));
+        Vec::new()
+    });
     if !pending.is_empty() {
         let message = failure.message();
         session.err_line(&format!(
@@ -119,6 +127,9 @@ fn drain_node(
 enum Stage {
     Evicting,
     AwaitingRetry,
+    /// After an eviction from a terminating namespace, the Pod is read again before the next.
+    AwaitingRefresh,
+    Refreshing,
     Polling,
     AwaitingPoll,
 }
@@ -127,6 +138,7 @@ enum Stage {
 struct Eviction {
     key: ObjectKey,
     uid: String,
+    is_terminating: bool,
     dry_run: DryRun,
     stage: Stage,
     handle: Handle,
@@ -150,7 +162,13 @@ fn evict_all(
     }
 
     // `--timeout=0` means no limit.
-    let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
+    let timeout = match flags.timeout {
+        None | Some(SignedDuration::NonNegative(SimDuration::ZERO)) => None,
+        Some(SignedDuration::NonNegative(timeout)) => Some(timeout),
+        Some(SignedDuration::Negative) => {
+            return Err(Failure::not_modelled("a negative --timeout"));
+        }
+    };
     let deadline = session.deadline(timeout);
     let mut is_timed_out = false;
 
@@ -162,6 +180,7 @@ fn evict_all(
         evictions.push(Eviction {
             key,
             uid: pod.metadata.uid().to_owned(),
+            is_terminating: pod.metadata.is_terminating(),
             dry_run,
             stage: Stage::Evicting,
             handle,
@@ -252,20 +271,30 @@ fn advance(
     let name = eviction.key.name.clone();
     let namespace = eviction.key.namespace.clone();
     match (&eviction.stage, arrival) {
+        (Stage::Evicting, Arrival::Outcome(Err(status)))
+            if flags.disable_eviction && !status.is(Reason::NotFound) =>
+        {
+            return Err(Failure::from_status(status));
+        }
+        // Deleted Pods are waited for even in a dry run, and even if they were gone before.
+        (Stage::Evicting, _) if flags.disable_eviction => {
+            read_pod(session, eviction, Stage::Polling)
+        }
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => {
             return Ok(true);
         }
-        (Stage::Evicting, Arrival::Outcome(Err(status))) if flags.disable_eviction => {
-            return Err(Failure::from_status(status));
-        }
         // Such a namespace takes no evictions, but its Pods are about to be deleted anyway.
         (Stage::Evicting, Arrival::Outcome(Err(status))) if is_namespace_terminating(status) => {
+            if eviction.is_terminating {
+                read_pod(session, eviction, Stage::Polling);
+                return Ok(eviction.dry_run == DryRun::Server);
+            }
             session.err_line(&format!(
                 "error when evicting pod {name:?} from terminating namespace {namespace:?} (will \
                  retry after {RETRY_DELAY}): {}",
                 status.message
             ));
-            eviction.stage = Stage::AwaitingRetry;
+            eviction.stage = Stage::AwaitingRefresh;
             eviction.handle = session.timer(RETRY_DELAY);
         }
         // 429 is how the server says that a PodDisruptionBudget forbids the eviction for now.
@@ -283,7 +312,13 @@ fn advance(
                 format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
             return Err(Failure::client(message));
         }
-        (Stage::AwaitingRetry, _) => {
+        (Stage::AwaitingRefresh, _) => read_pod(session, eviction, Stage::Refreshing),
+        (Stage::AwaitingRetry | Stage::Refreshing, _) => {
+            if let Arrival::Outcome(Ok(response)) = arrival
+                && let Some(pod) = response.object()
+            {
+                eviction.is_terminating = pod.is_terminating();
+            }
             if let Some(timeout) = expired_timeout {
                 session
                     .line(&format!("evicting pod {namespace}/{name}{}", eviction.dry_run.suffix()));
@@ -326,16 +361,17 @@ fn advance(
         }
         (Stage::Polling, _) => {
             let operation = if flags.disable_eviction { "deleted" } else { "evicted" };
-            session.line(&format!("pod/{name} {operation}"));
+            session.line(&format!("pod/{name} {operation}{}", eviction.dry_run.suffix()));
             return Ok(true);
         }
-        (Stage::Evicting | Stage::AwaitingPoll, _) => {
-            let request = session.request(Verb::Get, eviction.key.kind, &namespace).named(name);
-            eviction.stage = Stage::Polling;
-            eviction.handle = session.send(request);
-        }
+        (Stage::Evicting | Stage::AwaitingPoll, _) => read_pod(session, eviction, Stage::Polling),
     }
     Ok(false)
+}
+
+fn read_pod(session: &mut Session<'_>, eviction: &mut Eviction, stage: Stage) {
+    eviction.stage = stage;
+    eviction.handle = session.send(session.request_for(Verb::Get, &eviction.key));
 }
 
 fn is_namespace_terminating(status: &Status) -> bool {

@@ -95,16 +95,16 @@ impl Controller {
         self.0["spec"]["replicas"] = json!(replicas);
     }
 
+    pub(super) fn is_name_generated(&self) -> bool {
+        self.name().is_empty() && !self.text("/metadata/generateName").is_empty()
+    }
+
     pub(super) fn is_replicas_unset(&self) -> bool {
         self.0.pointer("/spec/replicas").is_none_or(Value::is_null)
     }
 
-    /// The selector, which defaults to the template's labels.
     pub(super) fn selector(&self) -> SortedMap<String, String> {
-        let own = self.0.pointer("/spec/selector").filter(|selector| selector.is_object());
-        let labels = own
-            .or_else(|| self.0.pointer("/spec/template/metadata/labels"))
-            .and_then(Value::as_object);
+        let labels = self.0["spec"]["selector"].as_object();
         let pairs = labels.into_iter().flatten();
         pairs
             .map(|(key, value)| (key.clone(), value.as_str().unwrap_or_default().to_owned()))
@@ -222,7 +222,8 @@ impl Controller {
         session.call(request.part(Subresource::Scale).body(Body::Scale(count))).map(|_| ())
     }
 
-    /// Whether both the desired and the actual count equal `replicas` (`scaleHasDesiredReplicas`).
+    /// Whether it has `replicas`, or someone has asked for another number since
+    /// (`scaleHasDesiredReplicas`).
     pub(super) fn is_scaled_to(
         &self,
         session: &mut Session<'_>,
@@ -232,7 +233,7 @@ impl Controller {
         let request = session.request_for(Verb::Get, &key);
         match session.call(request.part(Subresource::Scale))?.payload {
             Payload::Scale(scale) => Ok(scale.spec_replicas == scale.status_replicas
-                && i64::from(scale.status_replicas) == replicas),
+                || i64::from(scale.spec_replicas) != replicas),
             _ => Err(Failure::client("the server answered with something else than a scale")),
         }
     }

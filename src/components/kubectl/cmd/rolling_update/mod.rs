@@ -20,8 +20,8 @@ use podlab_model::Kind;
 use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, List, Text, flags};
-use crate::manifests::FileFlags;
+use crate::flags::{Args, List, Text, flags};
+use crate::manifests::{FileFlags, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::Session;
 use controller::{Controller, NEXT_CONTROLLER_ANNOTATION};
@@ -47,7 +47,7 @@ flags! {
         rollback: bool,
         output: OutputFlag,
         dry_run: DryRunFlag,
-        _validate: Ignored<Text> => "strict",
+        validate: ValidateFlag,
     }
 }
 
@@ -95,7 +95,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Resu
     // Without a second name, the new controller takes over the name of the old one at the end.
     let keeps_name = flags.args.len() == 1;
     let old = match Controller::get(session, old_name) {
-        Err(failure) if failure.is(Reason::NotFound) && flags.image.is_given() && keeps_name => {
+        Err(failure)
+            if failure.is(Reason::NotFound) && flags.image.non_empty().is_some() && keeps_name =>
+        {
             // An interrupted rename: the new controller exists, the old one does not.
             let new = cleanup::find_successor(session, old_name)?;
             return cleanup::rename(session, &new, old_name);
@@ -212,7 +214,7 @@ fn from_file(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Result<Co
     let (found, failures) = FileFlags::from_filename(&flags.filename, false).manifests(
         session,
         None,
-        podlab_apiserver::FieldValidation::Strict,
+        flags.validate.parse()?,
     )?;
     let mut found = found.to_vec();
     Failure::aggregate(failures)?;

@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 
 use podlab_apiserver::{Body, PatchType, Reason, Verb};
 use podlab_engine::hex;
-use podlab_model::{Kind, Meta, Object};
+use podlab_model::{Kind, Object};
 
 use super::controller::{Controller, NEXT_CONTROLLER_ANNOTATION};
 use super::{RollingUpdateFlags, from_file, next_name};
@@ -157,14 +157,7 @@ fn prepare_old_controller(
     }
 
     // The selector narrows only after the Pods have the label, or it would lose them.
-    let old = old.update_with_retries(session, |old| old.set_selector_label(key, label_value))?;
-    // Pods created in the meantime without the label are orphans.
-    for pod in list_pods(session, &labels)? {
-        if pod.label(key) != Some(label_value) {
-            session.write(Verb::Delete, &pod.key(), Body::None, false)?;
-        }
-    }
-    Ok(old)
+    old.update_with_retries(session, |old| old.set_selector_label(key, label_value))
 }
 
 fn list_pods(session: &mut Session<'_>, labels: &str) -> Result<Vec<Object>, Failure> {

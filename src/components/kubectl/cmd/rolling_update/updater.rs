@@ -10,6 +10,7 @@ use super::Timing;
 use super::controller::{
     Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION,
 };
+use crate::cmd::raw;
 use crate::failure::Failure;
 use crate::session::Session;
 
@@ -66,7 +67,9 @@ fn get_or_create(
     mut new: Controller,
 ) -> Result<Controller, Failure> {
     let source = old.source_id();
-    match new.refetch(session) {
+    let existing =
+        if new.is_name_generated() { Err(raw::not_found()) } else { new.refetch(session) };
+    match existing {
         // The annotations prove that it is from an interrupted run of this same update.
         Ok(found)
             if found.annotation(SOURCE_ID_ANNOTATION) == Some(&source)

@@ -30,7 +30,13 @@ pub(super) fn revisions(
 ) -> Result<SortedMap<i64, Arc<ControllerRevision>>, Failure> {
     let selector = Selector::from_typed(selector_of(set));
     let selector = selector.map_err(Failure::from_error)?.to_string();
-    let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "")?;
+    let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "");
+    let list = list.map_err(|failure| {
+        let owner = format!("{} {}", set.kind().name(), set.name());
+        let why = failure.message();
+        Failure::client(format!("unable to find history controlled by {owner}: {why}"))
+    })?;
+
     let uid = set.uid();
     let owned = list.items.iter().filter_map(Object::get::<ControllerRevision>);
     let owned = owned.filter(|one| one.metadata.controller().is_some_and(|owner| owner.uid == uid));

@@ -16,12 +16,14 @@ use podlab_printers::manifest as printed;
 use podlab_printers::tabwriter::{Spacing, align};
 
 use super::controller_revision;
-use super::revision::{Workload, WorkloadFlags, fetch_targets, revisions, wanted_revision};
+use super::revision::{
+    Workload, WorkloadFlags, fetch_targets, replica_sets, revision_number, wanted_revision,
+};
 use crate::cmd::change;
 use crate::cmd::record::CHANGE_CAUSE;
 use crate::failure::Failure;
 use crate::flags::flags;
-use crate::output::{self, OutputFlag};
+use crate::output::{self, Format, OutputFlag};
 use crate::session::Session;
 
 const UNKNOWN_REVISION: &str = "unable to find the specified revision";
@@ -38,7 +40,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(),
     let wanted = wanted_revision(flags.revision)?;
     let found = fetch_targets(session, &flags.workloads)?;
 
-    let format = flags.output.format()?;
+    // Even an empty `-o` asks for the objects, and then for their names.
+    let format =
+        if flags.output.get() == Some("") { Format::Name } else { flags.output.format()? };
     let mut failures = found.failures.clone();
     let indexed: Vec<_> = found.items.iter().enumerate().collect();
     session.each(&indexed, &mut failures, |session, &(position, item)| {
@@ -62,7 +66,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(),
             let Some(revision) = history.get(&wanted) else {
                 return Err(Failure::client(UNKNOWN_REVISION));
             };
-            format!("with revision #{wanted}\n{}", pod_template(&revision.template))
+            format!("with revision #{wanted}\n{}", pod_template(&revision.template.clone()?))
         } else {
             let mut table = "REVISION\tCHANGE-CAUSE\n".to_owned();
             for (number, revision) in &history {
@@ -82,7 +86,8 @@ struct Revision {
     /// What `-o yaml` prints.
     value: Value,
     cause: String,
-    template: PodTemplateSpec,
+    /// A broken one is an error only if it is asked for.
+    template: Result<PodTemplateSpec, Failure>,
 }
 
 impl Revision {
@@ -92,21 +97,18 @@ impl Revision {
         Self {
             kind: Kind::ReplicaSet,
             cause: change_cause(template.metadata.as_ref().unwrap_or(&set.metadata)).to_owned(),
-            template,
+            template: Ok(template),
             value: printed::value(&Object::ReplicaSet(set)),
         }
     }
 
-    fn from_controller_revision(
-        set: &Object,
-        revision: &ControllerRevision,
-    ) -> Result<Self, Failure> {
-        Ok(Self {
+    fn from_controller_revision(set: &Object, revision: &ControllerRevision) -> Self {
+        Self {
             kind: set.kind(),
             cause: change_cause(&revision.metadata).to_owned(),
-            template: controller_revision::template_of(revision)?,
+            template: controller_revision::template_of(revision),
             value: controller_revision::with_revision(set, revision),
-        })
+        }
     }
 }
 
@@ -118,13 +120,26 @@ fn history(
     let mut history = SortedMap::new();
     match Workload::with_history(object, "history viewer", "history")? {
         Workload::Deployment(deployment) => {
-            for (number, set) in revisions(session, deployment)? {
-                history.insert(number, Revision::from_replica_set(set));
+            for set in replica_sets(session, deployment)? {
+                match revision_number(&set.metadata) {
+                    Ok(number) => drop(history.insert(number, Revision::from_replica_set(set))),
+                    Err(failure) => {
+                        let text = format!(
+                            "unable to get revision from replicaset {} for deployment {} in \
+                             namespace {}: {}",
+                            set.metadata.name(),
+                            object.name(),
+                            object.namespace(),
+                            failure.message()
+                        );
+                        session.log('W', "history.go:114", &text)?;
+                    }
+                }
             }
         }
         Workload::DaemonSet(_) | Workload::StatefulSet(_) => {
             for (number, revision) in controller_revision::revisions(session, object)? {
-                history.insert(number, Revision::from_controller_revision(object, &revision)?);
+                history.insert(number, Revision::from_controller_revision(object, &revision));
             }
         }
     }
@@ -138,7 +153,7 @@ fn change_cause(metadata: &ObjectMeta) -> &str {
 /// The template of a revision, with its cause among the annotations.
 fn template(set: &ReplicaSet) -> PodTemplateSpec {
     let mut template = set.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default();
-    if let Some(cause) = set.metadata.annotation(CHANGE_CAUSE) {
+    if let Some(cause) = set.metadata.annotation(CHANGE_CAUSE).filter(|cause| !cause.is_empty()) {
         let meta = template.metadata.get_or_insert_default();
         meta.annotations.get_or_insert_default().insert(CHANGE_CAUSE.into(), cause.to_owned());
     }

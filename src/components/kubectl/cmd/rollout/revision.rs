@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
 use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Kind, Meta, Object, Selector, well_known};
 
+use crate::cmd::run::{parse_int, unregistered_kind_error};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::manifests::FileFlags;
@@ -40,7 +40,15 @@ pub(super) fn fetch_targets(
         return Err(Failure::client("required resource not specified"));
     }
     let selection = flags.query().select(session, &flags.args, true)?;
-    flags.query().fetch_once(session, &selection)
+    session.once(|session| {
+        let mut found = flags.query().fetch(session, selection.clone())?;
+        // These commands read into Go structs, which custom kinds do not have.
+        for item in found.items.extract_if(.., |item| matches!(item.object, Object::Custom(_))) {
+            let kind = item.object.kind();
+            found.failures.push(unregistered_kind_error(kind, &kind.api_version()));
+        }
+        Ok(Arc::new(found))
+    })
 }
 
 /// For the commands that say so when they have nothing to work on.
@@ -111,23 +119,30 @@ impl<'o> Workload<'o> {
     }
 }
 
-/// The ReplicaSets of a Deployment by revision.
-pub(super) fn revisions(
+/// The ReplicaSets that a Deployment controls.
+pub(super) fn replica_sets(
     session: &mut Session<'_>,
     deployment: &Deployment,
-) -> Result<SortedMap<i64, Arc<ReplicaSet>>, Failure> {
+) -> Result<Vec<Arc<ReplicaSet>>, Failure> {
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
     let selector = selector.map_err(Failure::from_error)?.to_string();
-    let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
+    let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "");
+    let list = list.map_err(|failure| {
+        let name = deployment.metadata.name();
+        let why = failure.message();
+        Failure::client(format!("failed to retrieve replica sets from deployment {name}: {why}"))
+    })?;
 
     let uid = deployment.metadata.uid();
     let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);
     let owned = owned.filter(|set| set.metadata.controller().is_some_and(|owner| owner.uid == uid));
-    Ok(owned.filter_map(|set| Some((revision_number(&set.metadata)?, Arc::clone(set)))).collect())
+    Ok(owned.cloned().collect())
 }
 
-pub(super) fn revision_number(meta: &impl Meta) -> Option<i64> {
-    meta.annotation(REVISION)?.parse().ok()
+/// Zero without the annotation.
+pub(super) fn revision_number(meta: &impl Meta) -> Result<i64, Failure> {
+    let number = parse_int(meta.annotation(REVISION).unwrap_or("0"));
+    number.map_err(|failure| Failure::Client(failure.message().replacen("Atoi", "ParseInt", 1)))
 }
 
 /// The template of a ReplicaSet without the label that its Deployment added.

@@ -2,7 +2,6 @@
 //!
 //! Source: `kubectl/pkg/polymorphichelpers/rollout_status.go`.
 
-use podlab_apiserver::{WatchEvent, WatchEventKind};
 use podlab_engine::SimDuration;
 use podlab_model::apps::{DaemonSet, Deployment, StatefulSet};
 use podlab_model::{Meta, Object};
@@ -10,9 +9,9 @@ use podlab_model::{Meta, Object};
 use super::revision::{
     Workload, WorkloadFlags, fetch_targets, report_if_empty, revision_number, wanted_revision,
 };
+use crate::cmd::informer::{self, Sighting};
 use crate::failure::Failure;
 use crate::flags::flags;
-use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 
 const UNSUPPORTED_KIND: &str = "no status viewer has been implemented for {}";
@@ -52,59 +51,12 @@ fn watch_rollout(
     let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
 
-    let fields = format!("metadata.name={}", object.name());
-    let mut list = session.list(object.kind(), object.namespace(), "", &fields)?;
-    loop {
-        for object in &list.items {
-            if print_status(session, flags, object)? {
-                return Ok(());
-            }
-        }
-
-        let watch =
-            session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
-        let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
-        session.restore_checkpoint::<()>();
-        loop {
-            let (_, arrival) = session.next(&handles)?;
-            match &*arrival {
-                Arrival::Timer => {
-                    session.cancel(watch);
-                    return Err(Failure::client("timed out waiting for the condition"));
-                }
-                Arrival::Events(events) => {
-                    // All events of a batch are printed, even those after the end.
-                    let mut is_done = false;
-                    for event in events {
-                        is_done |= on_event(session, flags, event)?;
-                    }
-                    if is_done {
-                        session.cancel(watch);
-                        return Ok(());
-                    }
-                    session.save_checkpoint(&());
-                }
-                _ => break,
-            }
-        }
-
-        // The watch has ended before the rollout: list again and start a new one.
-        list = session.list(object.kind(), object.namespace(), "", &fields)?;
-    }
-}
-
-fn on_event(
-    session: &mut Session<'_>,
-    flags: &StatusFlags,
-    event: &WatchEvent,
-) -> Result<bool, Failure> {
-    match event.kind {
-        WatchEventKind::Added | WatchEventKind::Modified => {
-            print_status(session, flags, &event.object)
-        }
-        WatchEventKind::Deleted => Err(Failure::client("object has been deleted")),
-        WatchEventKind::Bookmark => Ok(false),
-    }
+    let done = informer::until(session, &object.key(), deadline, &|session, seen| match seen {
+        Sighting::Present(object) => Ok(print_status(session, flags, object)?.then_some(())),
+        Sighting::Deleted => Err(Failure::client("object has been deleted")),
+        Sighting::Missing => Ok(None),
+    })?;
+    done.ok_or_else(|| Failure::client("timed out waiting for the condition"))
 }
 
 /// The state of a rollout, with the line that says so.
@@ -139,7 +91,9 @@ fn print_status(
 fn deployment_status(deployment: &Deployment, revision: Option<i64>) -> Result<Progress, Failure> {
     let name = deployment.metadata.name();
     if let Some(wanted) = revision.filter(|&wanted| wanted > 0) {
-        let running = revision_number(&deployment.metadata).unwrap_or(0);
+        let running = revision_number(&deployment.metadata).map_err(|failure| {
+            failure.with_context(&format!("cannot get the revision of deployment {name:?}"))
+        })?;
         if wanted != running {
             let message = format!(
                 "desired revision ({wanted}) is different from the running revision ({running})"

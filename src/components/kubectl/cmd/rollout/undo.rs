@@ -8,6 +8,7 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_apiserver::PatchType;
+use podlab_engine::SortedMap;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::{Meta, well_known};
 use podlab_printers::describe::pod_template;
@@ -15,8 +16,8 @@ use podlab_printers::manifest as printed;
 
 use super::controller_revision;
 use super::revision::{
-    REVISION, Workload, WorkloadFlags, fetch_targets, restore_error, revisions, template_of,
-    unknown_revision_error, without_hash,
+    REVISION, Workload, WorkloadFlags, fetch_targets, replica_sets, restore_error, revision_number,
+    template_of, unknown_revision_error, without_hash,
 };
 use crate::cmd::apply::LAST_APPLIED;
 use crate::cmd::change::Patcher;
@@ -45,6 +46,7 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &UndoFlags) -> Result<(), Failure> {
+    let dry_run = flags.dry_run.parse()?;
     let found = fetch_targets(session, &flags.workloads)?;
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
@@ -68,7 +70,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &UndoFlags) -> Result<(), Fa
 
         let format = flags.output.format()?;
         let value = printed::value(&item.object);
-        output::print_changed(session, &format, kind, &value, &operation, flags.dry_run.parse()?)
+        output::print_changed(session, &format, kind, &value, &operation, dry_run)
     })?;
     Failure::aggregate(failures)
 }
@@ -83,7 +85,10 @@ fn roll_back(
         return Err(unknown_revision_error(wanted));
     }
 
-    let revisions = revisions(session, deployment)?;
+    let revisions: SortedMap<i64, Arc<ReplicaSet>> = replica_sets(session, deployment)?
+        .into_iter()
+        .filter_map(|set| Some((revision_number(&set.metadata).ok()?, set)))
+        .collect();
     let name = deployment.metadata.name();
     let target = if wanted > 0 {
         revisions.get(&wanted).ok_or_else(|| unknown_revision_error(wanted))?
