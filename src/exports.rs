@@ -1514,7 +1514,8 @@ pub mod kubelet {
             pub use podlab_kubelet::resources::cpu_manager::CpuManager;
         }
         pub mod preemption {
-            pub use podlab_kubelet::resources::preemption::{is_critical, preempt, victims};
+            pub use podlab_kubelet::preemption::victims;
+            pub use podlab_kubelet::resources::preemption::{is_critical, preempt};
         }
         pub mod qos {
             pub use podlab_kubelet::resources::qos::{SYSTEM_CRITICAL, oom_score_adj};

@@ -15,6 +15,8 @@ use crate::eviction::{Amount, Signal, Threshold};
 use crate::resources::cpu_list;
 use crate::resources::qos::SYSTEM_CRITICAL;
 
+const DEFAULT_TRANSITION: &str = "5m";
+const DEFAULT_IMAGE_AGE: &str = "2m";
 const DEFAULT_EVICTION_HARD: [(&str, &str); 5] = [
     ("memory.available", "100Mi"),
     ("nodefs.available", "10%"),
@@ -112,10 +114,10 @@ impl Default for KubeletConfiguration {
             eviction_soft_grace_period: BTreeMap::new(),
             eviction_max_pod_grace_period: 0,
             eviction_minimum_reclaim: BTreeMap::new(),
-            eviction_pressure_transition_period: "5m".into(),
+            eviction_pressure_transition_period: DEFAULT_TRANSITION.into(),
             image_gc_high_threshold_percent: 85,
             image_gc_low_threshold_percent: 80,
-            image_minimum_gc_age: "2m".into(),
+            image_minimum_gc_age: DEFAULT_IMAGE_AGE.into(),
             shutdown_grace_period: "0s".into(),
             shutdown_grace_period_critical_pods: "0s".into(),
             shutdown_grace_period_by_pod_priority: Vec::new(),
@@ -168,7 +170,7 @@ impl KubeletConfiguration {
     pub fn settings(&self) -> Result<Settings, String> {
         let longest = &self.crash_loop_back_off.max_container_restart_period;
         let longest_restart = span("crashLoopBackOff.maxContainerRestartPeriod", longest)?;
-        if !(1..=300).contains(&longest_restart.as_secs()) {
+        if !(1_000..=300_000).contains(&longest_restart.as_millis()) {
             return Err(format!(
                 "crashLoopBackOff.maxContainerRestartPeriod: {longest} must be from 1s to 300s"
             ));
@@ -185,12 +187,13 @@ impl KubeletConfiguration {
         Ok(Settings {
             thresholds: self.thresholds()?,
             soft_grace: self.eviction_max_pod_grace_period,
-            pressure_transition: span(
+            pressure_transition: span_or(
                 "evictionPressureTransitionPeriod",
                 &self.eviction_pressure_transition_period,
+                DEFAULT_TRANSITION,
             )?,
             image_gc: (high, low),
-            image_age: span("imageMinimumGCAge", &self.image_minimum_gc_age)?,
+            image_age: span_or("imageMinimumGCAge", &self.image_minimum_gc_age, DEFAULT_IMAGE_AGE)?,
             shutdown: self.shutdown_groups()?,
             longest_restart,
             serialize_pulls: self.serialize_image_pulls,
@@ -223,6 +226,10 @@ impl KubeletConfiguration {
 
         for (name, amount) in &self.eviction_soft {
             let mut threshold = threshold("evictionSoft", name, amount)?;
+            // These turn a threshold off, so it needs no grace period.
+            if amount == "0%" || amount == "100%" {
+                continue;
+            }
             let Some(grace) = self.eviction_soft_grace_period.get(name) else {
                 return Err(format!(
                     "grace period must be specified for the soft eviction threshold {name}"
@@ -232,13 +239,21 @@ impl KubeletConfiguration {
             all.push(threshold);
         }
 
-        // A grace period needs no threshold, but its signal must exist.
-        for name in self.eviction_soft_grace_period.keys() {
+        // A grace period needs no threshold, but it must be valid.
+        for (name, grace) in &self.eviction_soft_grace_period {
             Signal::parse(name).ok_or_else(|| unsupported(name))?;
+            span("evictionSoftGracePeriod", grace)?;
         }
 
         for (name, amount) in &self.eviction_minimum_reclaim {
-            let more = threshold("evictionMinimumReclaim", name, amount)?;
+            let mut more = threshold("evictionMinimumReclaim", name, amount)?;
+            if amount == "100%" {
+                more.amount = Amount::Share(1.0);
+            } else if more.amount == Amount::Share(0.0) {
+                return Err(format!(
+                    "eviction percentage minimum reclaim {name} must be positive: {amount}"
+                ));
+            }
             for threshold in all.iter_mut().filter(|threshold| threshold.signal == more.signal) {
                 threshold.reclaim = Some(more.amount);
             }
@@ -285,6 +300,12 @@ impl KubeletConfiguration {
 fn span(name: &str, text: &str) -> Result<SimDuration, String> {
     parse_duration(text)
         .ok_or_else(|| format!("{name}: \"{text}\" is no span of time; write it like 1m30s"))
+}
+
+/// Zero stands for the default.
+fn span_or(name: &str, text: &str, default: &str) -> Result<SimDuration, String> {
+    let given = span(name, text)?;
+    if given == SimDuration::ZERO { span(name, default) } else { Ok(given) }
 }
 
 fn unsupported(signal: &str) -> String {

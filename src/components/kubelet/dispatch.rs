@@ -5,7 +5,7 @@ use podlab_client::{CauseDetail, Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::{ContainerId, MachineEventKind};
 
-use crate::container::hook::{HookResult, HookRun};
+use crate::container::hook::HookRun;
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
 use crate::pod::worker::{PodWorker, Stage};
@@ -223,12 +223,12 @@ impl Kubelet {
                 self.with_worker(number, host, ctx, |worker, scope| {
                     let verdict = worker.prober(slot).on_event(kind, event, scope);
                     worker.on_probe_verdict(slot, verdict, scope);
+                    worker.prober(slot).run_if_due(kind, scope);
                 });
             }
             Requester::Hook(number, slot) => {
-                let result = HookResult::of(event);
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.on_hook(slot, run, result, scope)
+                    worker.on_hook_event(slot, run, event, scope)
                 });
             }
             Requester::Session(stream) => self.shared.streams.on_exec(stream, event),

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use podlab_client::{Ctx, Incoming, Informer, Recorder, Timer};
-use podlab_engine::{CauseId, FastMap, SimDuration, VecMap};
+use podlab_engine::{CauseId, FastMap, SimDuration, SimTime, Sort, VecMap};
 use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, Resource};
@@ -94,6 +94,7 @@ impl Kubelet {
             outage: None,
             log: Vec::new(),
             control_plane: Components::default(),
+            redirects: VecMap::new(),
         };
         Self {
             shared,
@@ -180,7 +181,15 @@ impl Kubelet {
 
         // What is left belongs to one of the informers.
         if self.pods.expects(&incoming) {
-            for delta in self.pods.handle(incoming, ctx) {
+            let is_first_list = !self.pods.has_synced();
+            let mut deltas = self.pods.handle(incoming, ctx);
+            if is_first_list {
+                deltas.stable_sort_by_key(|delta| {
+                    delta.object().get::<Pod>().and_then(waiting_since)
+                });
+            }
+
+            for delta in deltas {
                 ctx.cause = delta.cause;
                 if let Some(pod) = delta.object().get::<Pod>() {
                     self.on_pod(pod, delta.is_removal(), host, ctx);
@@ -340,11 +349,15 @@ impl Kubelet {
 
         // A Pod that already ran here, or that is on its way out, is not admitted again.
         let is_exempt = is_known || pod.is_terminal() || pod.metadata.is_terminating();
-        let mut rejection = if is_exempt {
-            None
-        } else {
-            admission::admit(&worker, active(&self.workers), &scope).err()
-        };
+        let mut verdict = if is_exempt { Ok(()) } else { admission::screen(&worker, &scope) };
+        verdict = verdict.and_then(|()| {
+            scope.shared.cpus.allocate(&pod, scope.machine).map_err(Rejection::unexpected)
+        });
+        if !is_exempt {
+            verdict =
+                verdict.and_then(|()| admission::admit(&worker, active(&self.workers), &scope));
+        }
+        let mut rejection = verdict.err();
 
         // A critical Pod that does not fit makes room by preempting others.
         let mut victims = Vec::new();
@@ -356,12 +369,6 @@ impl Kubelet {
             let chosen = preemption::choose(&worker, &others, &allocatable);
             rejection = chosen.map(|chosen| victims = chosen).err();
         }
-
-        // Exclusive CPUs are allocated only for a Pod that has passed all other checks.
-        let rejection = rejection.or_else(|| {
-            let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
-            Some(Rejection::unexpected(message))
-        });
 
         scope.shared.room.take(&worker.requests);
         self.numbers.insert(pod.metadata.shared_uid(), number);
@@ -420,7 +427,8 @@ impl Kubelet {
         }
 
         for number in allocation::in_order(&self.shared.resizes, &self.workers) {
-            let decision = allocation::decide(number, &self.workers, &self.shared.config);
+            let decision =
+                allocation::decide(number, &self.workers, &scope(&mut self.shared, host, ctx));
             // A deferred resize may fit later. An infeasible one never does.
             if !matches!(decision, Some(Err(Refusal::Deferred(_)))) {
                 self.shared.resizes.remove(&number);
@@ -432,6 +440,12 @@ impl Kubelet {
             }
         }
     }
+}
+
+/// The order of admission: first the Pods that a kubelet has taken before, then the oldest. Source:
+/// `HandlePodAdditions`.
+fn waiting_since(pod: &Arc<Pod>) -> Option<SimTime> {
+    pod.status.start_time().is_none().then(|| pod.metadata.created_at())
 }
 
 /// The workers whose Pods still hold resources of the node.

@@ -21,6 +21,7 @@ use crate::object_cache::ObjectCache;
 use crate::pod::pleg::Pleg;
 use crate::probe::ProbeKind;
 use crate::probe::control_plane::Components;
+use crate::probe::redirect::Redirect;
 use crate::resources::admission::Room;
 use crate::resources::cpu_manager::CpuManager;
 use crate::runtime::Outage;
@@ -115,6 +116,8 @@ pub struct Shared {
     /// What the journal has not taken yet.
     pub(crate) log: Vec<Line>,
     pub(crate) control_plane: Components,
+    /// The requests of probes that follow a redirect.
+    pub(crate) redirects: VecMap<SocketId, Redirect>,
 }
 
 /// What a part of the kubelet can use during one call.

@@ -1,5 +1,6 @@
 //! What released versions had in this crate and podlab no longer uses.
 
+mod victims;
 mod worker_methods;
 
 use std::net::IpAddr;
@@ -121,6 +122,7 @@ pub mod pod_worker {
 
 #[deprecated(note = "moved to `resources::preemption`")]
 pub mod preemption {
+    pub use super::victims::victims;
     pub use crate::resources::preemption::*;
 }
 

@@ -51,10 +51,12 @@ pub(crate) fn cgroup(container: &Container, pod: &Pod) -> Cgroup {
     let own = container.resources.as_ref();
     let of_pod = pod.spec.resources.as_ref();
     let cpu_limit = |resources| limit_of(resources, "cpu").map(millicores);
+    let cpu_limit_milli = first_limit([cpu_limit(own), cpu_limit(of_pod)]);
     Cgroup {
         memory_limit: first_limit([memory_limit(own), memory_limit(of_pod)]),
-        cpu_limit_milli: first_limit([cpu_limit(own), cpu_limit(of_pod)]),
-        cpu_request_milli: request_of(own, "cpu").map_or(0, millicores),
+        cpu_limit_milli,
+        // Without a request, its share follows from the limit. Source: `calculateLinuxResources`.
+        cpu_request_milli: request_of(own, "cpu").map(millicores).or(cpu_limit_milli).unwrap_or(0),
     }
 }
 
@@ -99,14 +101,15 @@ impl ConfigBuilder<'_> {
         let attempt = slot.current.map_or(0, |_| slot.restart_count(scope.machine).wrapping_add(1));
 
         // Each of these can fail. Their order decides which error a user sees.
+        let target = ephemeral::target(pod, &spec.name, self.slots)?;
         let environment =
             Environment { number: self.number, pod, pod_ip: self.pod_ip, container: spec };
         let env = environment.resolve(scope)?;
-        let security = Security::of(pod, spec);
-        let user = security.user(scope.machine)?;
         let mut mounter =
             Mounter { pod, container: spec, attempt, env: &env, volumes: self.volumes };
         let mounts = mounter.mounts(scope)?;
+        let security = Security::of(pod, spec);
+        let user = security.user(scope.machine)?;
 
         let groups = security.groups(user, scope.machine);
         let cgroup = cgroup(spec, pod);
@@ -137,7 +140,7 @@ impl ConfigBuilder<'_> {
             stdin: spec.stdin == Some(true),
             stdin_once: spec.stdin_once == Some(true),
             tty: spec.tty == Some(true),
-            target: ephemeral::target(pod, &spec.name, self.slots),
+            target,
             termination_message_path: spec.termination_message_path.clone(),
             stand_in: is_stand_in.then(|| Box::new(stand_in::expectations(pod, spec))),
             env: env.own,

@@ -7,6 +7,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_client::EventType;
 use podlab_machine::{Lookup, ServiceVariables};
 use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
 use podlab_model::{Kind, Meta, Object, Pod, downward};
@@ -97,10 +98,7 @@ impl Environment<'_> {
                     continue;
                 };
                 for (key, value) in secret.data.iter().flatten() {
-                    result.set(
-                        format!("{prefix}{key}"),
-                        String::from_utf8_lossy(&value.0).into_owned(),
-                    );
+                    result.set(format!("{prefix}{key}"), self.text(key, &value.0, scope));
                 }
             }
         }
@@ -156,7 +154,7 @@ impl Environment<'_> {
                 return Ok(None);
             };
             let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
-            let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
+            let found = bytes.map(|bytes| self.text(&reference.key, &bytes.0, scope));
             if found.is_none() && !is_optional {
                 return Err(missing_key(&reference.key, "Secret", namespace, &reference.name));
             }
@@ -189,6 +187,19 @@ impl Environment<'_> {
         }
 
         Ok(None)
+    }
+
+    /// The value of a key of a Secret. A variable of podlab can hold only text.
+    fn text(&self, key: &str, bytes: &[u8], scope: &mut Scope<'_, '_>) -> String {
+        if str::from_utf8(bytes).is_err() {
+            let message = format!(
+                "podlab: the key {key} of a Secret has bytes that are not UTF-8, which are replaced \
+                 in the environment of {}",
+                self.container.name
+            );
+            scope.pod_event(self.pod, EventType::Normal, "NotModelled", message);
+        }
+        String::from_utf8_lossy(bytes).into_owned()
     }
 
     fn config_map(

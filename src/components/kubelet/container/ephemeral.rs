@@ -10,6 +10,7 @@ use podlab_machine::ContainerId;
 use podlab_model::Pod;
 use podlab_model::core::{Container, EphemeralContainer};
 
+use crate::container::config::ConfigError;
 use crate::container::slot::{ContainerSlot, Role};
 
 /// Adds the ephemeral containers of a Pod to the end of its `containers`.
@@ -29,6 +30,11 @@ pub fn merged(pod: Arc<Pod>) -> Arc<Pod> {
 #[must_use]
 pub fn count(pod: &Pod) -> usize {
     pod.spec.ephemeral_containers.as_ref().map_or(0, Vec::len)
+}
+
+/// The `containers` of a merged Pod that are not ephemeral.
+pub(crate) fn apps(pod: &Pod) -> &[Container] {
+    &pod.spec.containers[..pod.spec.containers.len().saturating_sub(count(pod))]
 }
 
 fn as_container(from: &EphemeralContainer) -> Container {
@@ -64,8 +70,21 @@ pub(crate) fn add_slots(pod: &Pod, slots: &mut Vec<ContainerSlot>) {
 }
 
 /// The container whose processes the ephemeral container of this name can see.
-pub(super) fn target(pod: &Pod, name: &str, slots: &[ContainerSlot]) -> Option<ContainerId> {
-    let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
-    let target = ephemeral.find(|one| one.name == name)?.target_container_name.as_ref()?;
-    slots.iter().find(|other| other.spec(pod).name == *target)?.current
+///
+/// # Errors
+/// If that container has never been created. Source: `getTargetID`.
+pub(super) fn target(
+    pod: &Pod,
+    name: &str,
+    slots: &[ContainerSlot],
+) -> Result<Option<ContainerId>, ConfigError> {
+    let own = pod.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+    let target = own.and_then(|own| own.target_container_name.as_deref());
+    let Some(target) = target.filter(|target| !target.is_empty()) else { return Ok(None) };
+
+    let slot = slots.iter().find(|other| other.spec(pod).name == target);
+    match slot.and_then(|slot| slot.current) {
+        Some(id) => Ok(Some(id)),
+        None => Err(ConfigError::Invalid(format!("unable to find target container {target}"))),
+    }
 }

@@ -1,15 +1,21 @@
 //! Lifecycle hooks (postStart and preStop): a command, an HTTP request or a pause.
 //!
-//! Models `pkg/kubelet/lifecycle/handlers.go`. **Simplified:** HTTPS requests are sent as HTTP.
+//! Models `pkg/kubelet/lifecycle/handlers.go`. **Simplified:** a redirect is not followed.
 
+use std::sync::Arc;
+
+use podlab_client::EventType;
 use podlab_machine::{
-    ContainerId, ExecConfig, ExecId, HttpRequest, MachineEventKind, SocketId, SocketOutcome,
+    ContainerId, ExecConfig, ExecId, HttpRequest, HttpResponse, MachineEventKind, SocketId,
+    SocketOutcome,
 };
 use podlab_model::Pod;
 use podlab_model::core::{Container, HTTPGetAction, LifecycleHandler};
 use podlab_model::metav1::IntOrString;
 
+use crate::container::slot::ContainerSlot;
 use crate::pod::sandbox::PodSandbox;
+use crate::probe::{redirect, scheme, url};
 use crate::shared::{Requester, Scope};
 use crate::trace_path::full_name;
 
@@ -85,11 +91,30 @@ pub fn port_number(port: &IntOrString, container: &Container) -> Option<u16> {
     u16::try_from(number).ok().filter(|number| *number > 0)
 }
 
-/// The request of an `httpGet` action of a hook or probe. Source: `pkg/probe/http/request.go`.
-pub(crate) fn http_request(get: &HTTPGetAction, port: u16, user_agent: &str) -> HttpRequest {
-    let path = get.path.as_deref().unwrap_or("/");
-    let slash = if path.starts_with('/') { "" } else { "/" };
-    let mut request = HttpRequest::get(port, &[slash, path].concat());
+/// An unknown name is tried as a number. Source: `ResolveContainerPort` in `pkg/probe/util.go`.
+pub(crate) fn port_error(port: &IntOrString) -> String {
+    match port {
+        IntOrString::Int(number) => format!("invalid port number: {number}"),
+        IntOrString::String(name) => format!("strconv.Atoi: parsing {name:?}: invalid syntax"),
+    }
+}
+
+/// Sends the request of an `httpGet` action of a hook or probe, from the address of the node.
+pub(crate) fn send_get(
+    get: &HTTPGetAction,
+    port: u16,
+    user_agent: &str,
+    sandbox: PodSandbox,
+    scope: &mut Scope<'_, '_>,
+) -> SocketId {
+    let mut request = http_request(get, port, user_agent);
+    request.from = Some(scope.shared.config.address);
+    sandbox.connect(get.host.as_deref(), port, Some(request), scope)
+}
+
+/// Source: `pkg/probe/http/request.go`.
+fn http_request(get: &HTTPGetAction, port: u16, user_agent: &str) -> HttpRequest {
+    let mut request = HttpRequest::get(port, &url::path_of(get));
 
     let headers = get.http_headers.iter().flatten();
     request.headers = headers.map(|header| (header.name.clone(), header.value.clone())).collect();
@@ -146,13 +171,45 @@ impl<'a> Hook<'a> {
 
         if let Some(get) = &self.handler.http_get {
             let port = port_number(&get.port, self.container)?;
-            let request = http_request(get, port, USER_AGENT);
-            let socket = sandbox?.connect(get.host.as_deref(), port, Some(request), scope);
+            let socket = send_get(get, port, USER_AGENT, sandbox?, scope);
             scope.shared.owners.sockets.insert(socket, requester);
             return Some(HookRun::Http(socket));
         }
 
         self.handler.sleep.as_ref().map(|_| HookRun::Sleep)
+    }
+
+    /// Writes the Events about the response to an HTTP hook. Source: `runHTTPHandler`.
+    pub(crate) fn report_response(
+        self,
+        response: &HttpResponse,
+        pod: &Arc<Pod>,
+        slot: &ContainerSlot,
+        sandbox: Option<PodSandbox>,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let Some(get) = &self.handler.http_get else { return };
+        let address = self.address(get, sandbox);
+        if scheme::is_https(get) && scheme::lacks_tls(&address, response, pod, scope.machine) {
+            let message = format!(
+                "request to HTTPS lifecycle hook {address} got HTTP response, retry with HTTP succeeded"
+            );
+            scope.pod_event(pod, EventType::Warning, "LifecycleHTTPFallback", message);
+        }
+
+        if redirect::location(response).is_some() {
+            let message = "podlab: a lifecycle hook does not follow a redirect";
+            scope.container_event(pod, slot, EventType::Normal, "NotModelled", message);
+        }
+    }
+
+    /// The message in the state of the container if the hook could not [begin](Self::begin).
+    pub(crate) fn refusal_message(self, pod: &Pod) -> String {
+        match &self.handler.http_get {
+            Some(get) => self.http_message(get, pod, &port_error(&get.port)),
+            // The API accepts `tcpSocket`, but no kubelet runs it.
+            None => "Cannot run handler: invalid handler".to_owned(),
+        }
     }
 
     /// The message in the state of the container. Source: `Run` in `handlers.go`.
@@ -163,23 +220,34 @@ impl<'a> Hook<'a> {
         error: &str,
         output: &str,
     ) -> String {
-        let name = &self.container.name;
-        let whose = format!("for Container {name:?} in Pod {:?} failed - error", full_name(pod));
-
         if let Some(get) = &self.handler.http_get {
-            let path = get.path.as_deref().unwrap_or("/");
-            let host = get.host.clone().or_else(|| sandbox.map(|sandbox| sandbox.ip.to_string()));
-            let port = port_number(&get.port, self.container).unwrap_or_default();
-            let address = format!("{}:{port}", host.unwrap_or_default());
-            return format!(
-                "HTTP lifecycle hook ({path}) {whose}: Get \"http://{address}{path}\": dial tcp {address}: {error}"
-            );
+            let address = self.address(get, sandbox);
+            let error = format!("Get \"{}\": dial tcp {address}: {error}", url::of(get, &address));
+            return self.http_message(get, pod, &error);
         }
 
         let words = self.handler.exec.as_ref().and_then(|exec| exec.command.as_ref());
         let command = words.map(|words| words.join(" ")).unwrap_or_default();
+        let whose = self.whose(pod);
         format!(
             "Exec lifecycle hook ([{command}]) {whose}: command '{command}' {error}, message: {output:?}"
         )
+    }
+
+    fn http_message(self, get: &HTTPGetAction, pod: &Pod, error: &str) -> String {
+        let path = get.path.as_deref().unwrap_or("/");
+        format!("HTTP lifecycle hook ({path}) {}: {error}", self.whose(pod))
+    }
+
+    fn whose(self, pod: &Pod) -> String {
+        let name = &self.container.name;
+        format!("for Container {name:?} in Pod {:?} failed - error", full_name(pod))
+    }
+
+    /// `10.244.1.5:80`.
+    fn address(self, get: &HTTPGetAction, sandbox: Option<PodSandbox>) -> String {
+        let host = get.host.clone().or_else(|| sandbox.map(|sandbox| sandbox.ip.to_string()));
+        let port = port_number(&get.port, self.container).unwrap_or_default();
+        format!("{}:{port}", host.unwrap_or_default())
     }
 }

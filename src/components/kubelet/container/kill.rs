@@ -98,30 +98,29 @@ impl<'a> Killer<'a> {
         result: &HookResult,
         scope: &mut Scope<'_, '_>,
     ) {
-        let Some(kill) = self.slots[slot].kill else { return };
-        // A hook that was cut short may still end later.
-        if !matches!(kill.phase, KillPhase::Hook(mine, _) if mine == run) {
-            return;
-        }
-        match result {
-            HookResult::Done => {
+        let phase = self.slots[slot].kill.map(|kill| kill.phase);
+        let is_awaited = matches!(phase, Some(KillPhase::Hook(mine, _)) if mine == run);
+        match (result, is_awaited) {
+            (HookResult::Done, true) => {
                 scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopEnded);
                 self.signal_or_wait(slot, scope);
             }
-            HookResult::Failed { .. } => self.pre_stop_failed(slot, scope),
+            (HookResult::Failed { .. }, true) => self.pre_stop_failed(slot, scope),
+            // A hook that has outlasted the grace period runs on, usually until its container ends.
+            (HookResult::Failed { .. }, false) => self.report_failed_hook(slot, scope),
+            (HookResult::Done, false) => {}
         }
     }
 
     fn pre_stop_failed(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
-        scope.container_event(
-            self.pod,
-            &self.slots[slot],
-            EventType::Warning,
-            "FailedPreStopHook",
-            "PreStopHook failed",
-        );
+        self.report_failed_hook(slot, scope);
         scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopFailed);
         self.signal_or_wait(slot, scope);
+    }
+
+    fn report_failed_hook(&self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let (reason, message) = ("FailedPreStopHook", "PreStopHook failed");
+        scope.container_event(self.pod, &self.slots[slot], EventType::Warning, reason, message);
     }
 
     /// Sends the stop signal, unless a sidecar has to wait for other containers.
@@ -131,7 +130,8 @@ impl<'a> Killer<'a> {
             && self.is_terminating
             && self.slots[slot + 1..]
                 .iter()
-                .any(|later| later.role != Role::Init && later.is_running(scope.machine));
+                .filter(|later| matches!(later.role, Role::App | Role::Sidecar))
+                .any(|later| later.is_running(scope.machine));
         if must_wait {
             if let Some(kill) = &mut self.slots[slot].kill {
                 kill.phase = KillPhase::WaitingForOthers;

@@ -7,9 +7,11 @@ use std::sync::Arc;
 use podlab_client::EventType;
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 use podlab_machine::Machine;
+use podlab_model::Quantity;
 
-use super::threshold::{Observation, Resource, Threshold};
-use super::{local_storage, message, ranking};
+use super::threshold::{Observation, Resource, Signal, Threshold};
+use super::{REASON, local_storage, message, ranking};
+use crate::config::KubeletConfig;
 use crate::image::gc;
 use crate::pod::grace;
 use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
@@ -34,6 +36,8 @@ pub struct Pressure {
 pub struct EvictionManager {
     /// Since when a threshold has been met, by its index in the settings.
     met_since: SortedMap<usize, SimTime>,
+    /// Those that had outlasted their grace period at the last check.
+    overdue: Vec<usize>,
     /// When each kind of pressure was last seen.
     seen_at: SortedMap<Resource, SimTime>,
     /// The Pod that was evicted last, and when.
@@ -50,8 +54,7 @@ impl EvictionManager {
         scope: &mut Scope<'_, '_>,
     ) -> Vec<(PodNumber, Termination)> {
         let now = scope.now();
-        let mut met =
-            self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
+        let mut met = self.thresholds_met(scope.machine, &scope.shared.config, now);
         self.update_pressure(scope);
 
         // Limits of local storage apply whether or not the node is under pressure.
@@ -75,21 +78,24 @@ impl EvictionManager {
 
         // On the disk, images and dead containers go before any Pod does.
         if matches!(resource, Resource::EphemeralStorage | Resource::Inodes)
-            && reclaim(workers, &threshold, scope)
+            && reclaim(workers, scope)
         {
             return Vec::new();
         }
 
         // One Pod at a time: its end may be enough.
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
-        let victim = candidates.max_by_key(|worker| ranking::rank(worker, resource, scope.machine));
+        let victim = candidates.max_by_key(|worker| {
+            (ranking::goes_first(worker, resource), ranking::rank(worker, resource, scope.machine))
+        });
         let Some(victim) = victim else { return Vec::new() };
         self.victim = Some((victim.number, now));
 
         // A hard threshold leaves no time. A soft one leaves at most `evictionMaxPodGracePeriod`.
-        let grace = match threshold.grace {
-            None => HARD_GRACE,
-            Some(_) => scope.shared.config.settings.soft_grace.min(grace::of_spec(&victim.pod)),
+        let grace = if is_hard(&threshold) {
+            HARD_GRACE
+        } else {
+            scope.shared.config.settings.soft_grace.min(grace::of_spec(&victim.pod))
         };
         let message = message::eviction_message(victim, resource, &met, scope.machine);
         vec![(victim.number, termination(&message, grace, true))]
@@ -99,13 +105,14 @@ impl EvictionManager {
     fn thresholds_met(
         &mut self,
         machine: &Machine,
-        thresholds: &[Threshold],
+        config: &KubeletConfig,
         now: SimTime,
     ) -> Vec<MetThreshold> {
         let mut met = Vec::new();
-        for (index, threshold) in thresholds.iter().enumerate() {
-            let seen = threshold.signal.observe(machine);
-            if !threshold.is_met(seen, self.met_since.contains_key(&index)) {
+        let overdue = std::mem::take(&mut self.overdue);
+        for (index, threshold) in config.settings.thresholds.iter().enumerate() {
+            let seen = observe(threshold, machine, config);
+            if !threshold.is_met(seen, overdue.contains(&index)) {
                 self.met_since.remove(&index);
                 continue;
             }
@@ -115,6 +122,7 @@ impl EvictionManager {
             self.seen_at.insert(threshold.signal.resource(), now);
             if threshold.grace.is_none_or(|grace| now.since(since) >= grace) {
                 met.push((*threshold, seen));
+                self.overdue.push(index);
             }
         }
         met
@@ -145,20 +153,47 @@ impl EvictionManager {
     }
 }
 
-/// Removes dead containers and unused images. Returns whether that was enough.
-fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
-    for worker in workers.values_mut() {
-        let worker = Arc::make_mut(worker);
-        for slot in 0..worker.slots.len() {
-            worker.launcher(slot).remove_previous(scope);
-        }
+/// A soft threshold with a grace period of 0 counts as hard. Source: `isHardEvictionThreshold`.
+fn is_hard(threshold: &Threshold) -> bool {
+    threshold.grace.is_none_or(|grace| grace == SimDuration::ZERO)
+}
+
+/// The hard threshold for memory also holds for the part of it that is not reserved for the system.
+/// Source: `addAllocatableThresholds`.
+fn observe(threshold: &Threshold, machine: &Machine, config: &KubeletConfig) -> Observation {
+    let of_node = threshold.signal.observe(machine);
+    let allocatable = config.allocatable.get("memory");
+    if threshold.signal != Signal::MemoryAvailable
+        || !is_hard(threshold)
+        || allocatable == config.capacity.get("memory")
+    {
+        return of_node;
+    }
+    let Some(Ok(allocatable)) = allocatable.map(|text| Quantity::parse(text)) else {
+        return of_node;
+    };
+
+    let capacity =
+        allocatable.value().unsigned_abs().saturating_add(threshold.amount.of(of_node.capacity));
+    let available = capacity.saturating_sub(machine.usage().memory_bytes);
+    Observation { available: available.min(of_node.available), ..of_node }
+}
+
+/// Removes the containers of Pods that have ended, and unused images. Returns whether no threshold
+/// is met after that.
+fn reclaim(workers: &mut Workers, scope: &mut Scope<'_, '_>) -> bool {
+    for worker in workers.values_mut().filter(|worker| worker.stage == Stage::Terminated) {
+        Arc::make_mut(worker).remove_containers(scope);
     }
     gc::remove_unused(scope);
-    !threshold.is_met(threshold.signal.observe(scope.machine), true)
+
+    let config = &scope.shared.config;
+    let mut thresholds = config.settings.thresholds.iter();
+    !thresholds.any(|threshold| threshold.is_met(observe(threshold, scope.machine, config), true))
 }
 
 pub(super) fn termination(message: &str, grace: u64, is_disruption: bool) -> Termination {
-    let reason = "Evicted".into();
+    let reason = REASON.into();
     let message = message.into();
     Termination { reason, message, grace: Some(grace), is_disruption, is_rejection: false }
 }
@@ -169,6 +204,6 @@ pub(super) fn over_limit_termination(message: &str) -> Termination {
 
 pub fn evict(worker: &mut PodWorker, termination: Termination, scope: &mut Scope<'_, '_>) {
     let message = Arc::clone(&termination.message);
-    scope.pod_event(&worker.pod, EventType::Warning, "Evicted", message);
+    scope.pod_event(&worker.pod, EventType::Warning, REASON, message);
     worker.kill_pod(termination, scope);
 }

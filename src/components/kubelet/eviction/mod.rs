@@ -18,3 +18,6 @@ pub mod threshold;
 
 pub use manager::{EvictionManager, Pressure};
 pub use threshold::{Amount, Observation, Resource, Signal, Threshold};
+
+/// The reason in the status of an evicted Pod, and of its Event.
+pub(crate) const REASON: &str = "Evicted";

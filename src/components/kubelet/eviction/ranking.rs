@@ -9,19 +9,23 @@ use podlab_machine::{Machine, VolumeCleanup};
 
 use super::threshold::Resource;
 
-use crate::pod::worker::{PodWorker, Source, Stage};
-use crate::resources::qos::SYSTEM_CRITICAL;
+use crate::pod::worker::PodWorker;
+use crate::resources::preemption;
 
 /// The Pod with the highest rank is evicted first: usage above its requests, then low priority,
 /// then how much it exceeds them.
 pub type Rank = (bool, Reverse<i32>, i64);
 
-/// Static and critical Pods are never evicted.
+/// Static and critical Pods are never evicted. One that is terminating can still be chosen.
 #[must_use]
 pub fn is_evictable(worker: &PodWorker) -> bool {
-    worker.stage == Stage::Sync
-        && worker.source == Source::Api
-        && worker.pod.priority() < SYSTEM_CRITICAL
+    !worker.has_stopped() && !preemption::is_critical(worker)
+}
+
+/// A Pod without a sandbox has no statistics, which puts it before all others. For process IDs that
+/// holds only within its priority.
+pub(super) fn goes_first(worker: &PodWorker, resource: Resource) -> bool {
+    worker.sandbox.is_none() && resource != Resource::Pids
 }
 
 #[must_use]
@@ -31,18 +35,20 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
         Resource::Memory => sandbox.map_or(0, |id| machine.sandbox_usage(id).memory_bytes),
         Resource::EphemeralStorage => disk_of(worker, machine),
         Resource::Inodes => inodes_of(worker, machine),
-        Resource::Pids => sandbox.map_or(0, |id| machine.sandbox_usage(id).processes),
+        Resource::Pids => sandbox.map_or(u64::MAX, |id| machine.sandbox_usage(id).processes),
     };
 
     let used = i64::try_from(used).unwrap_or(i64::MAX);
     let priority = Reverse(worker.pod.priority());
-    if matches!(resource, Resource::Inodes | Resource::Pids) {
-        // Processes and inodes cannot be requested, so only the priority and the usage count.
-        return (false, priority, used);
+    match resource {
+        Resource::Pids => (false, priority, used),
+        // Kubernetes subtracts the requested bytes from the number of inodes, too.
+        Resource::Inodes => (false, priority, used - worker.requests.ephemeral_storage),
+        Resource::Memory | Resource::EphemeralStorage => {
+            let requested = worker.requests.amount(resource.as_str());
+            (used > requested, priority, used - requested)
+        }
     }
-
-    let requested = worker.requests.amount(resource.as_str());
-    (used > requested, priority, used - requested)
 }
 
 /// The disk usage of a Pod: writable layers, logs and local volumes.

@@ -205,7 +205,7 @@ impl ImagePuller<'_> {
 
     /// The next image that a container needs, and its pull policy: those of its volumes, then its
     /// own.
-    fn next_image(&self) -> (String, Option<&str>) {
+    pub(crate) fn next_image(&self) -> (String, Option<&str>) {
         let spec = self.slot.spec(self.pod);
         let (image, policy) = match self.next_image_volume() {
             Some((_, source)) => (&source.reference, &source.pull_policy),

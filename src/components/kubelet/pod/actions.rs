@@ -62,7 +62,17 @@ impl PodActions<'_> {
         let name = &spec.name;
         let status = slot.status(self.machine);
         if status.is_some_and(|status| Some(&*status.image) != spec.image.as_deref()) {
-            return Some(format!("Container {name} definition changed, will be restarted").into());
+            match slot.role {
+                Role::App => {
+                    let text = format!("Container {name} definition changed, will be restarted");
+                    return Some(text.into());
+                }
+                Role::Sidecar if slot.is_started => {
+                    return Some(format!("Init container {name} definition changed").into());
+                }
+                // These go on with the old image.
+                Role::Init | Role::Sidecar | Role::Ephemeral => {}
+            }
         }
         slot.resizes_by_restart(spec)
             .then(|| format!("Container {name} resize requires restart").into())

@@ -20,6 +20,7 @@ const NDOTS: &str = "ndots:5";
 /// `MaxDNSNameservers` and following.
 const NAMESERVERS_MAX: usize = 3;
 const SEARCHES_MAX: usize = 32;
+const DOMAIN_MAX: usize = 253;
 const SEARCH_LINE_MAX: usize = 2_048;
 
 pub(super) fn config(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
@@ -92,8 +93,18 @@ fn add_new<T: PartialEq>(list: &mut Vec<T>, items: impl Iterator<Item = T>) {
 
 /// Cuts the configuration to the limits of `/etc/resolv.conf`.
 fn within_limits(pod: &Arc<Pod>, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) -> DnsConfig {
+    if dns.nameservers.len() > NAMESERVERS_MAX {
+        dns.nameservers.truncate(NAMESERVERS_MAX);
+        let line = dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        let message = format!(
+            "Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {line}"
+        );
+        scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
+    }
+
     let searches = dns.searches.len();
     dns.searches.truncate(SEARCHES_MAX);
+    dns.searches.retain(|search| search.len() <= DOMAIN_MAX);
     while dns.searches.iter().map(|search| search.len() + 1).sum::<usize>() > SEARCH_LINE_MAX + 1 {
         dns.searches.pop();
     }
@@ -101,15 +112,6 @@ fn within_limits(pod: &Arc<Pod>, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) 
         let line = dns.searches.join(" ");
         let message = format!(
             "Search Line limits were exceeded, some search paths have been omitted, the applied search line is: {line}"
-        );
-        scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
-    }
-
-    if dns.nameservers.len() > NAMESERVERS_MAX {
-        dns.nameservers.truncate(NAMESERVERS_MAX);
-        let line = dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-        let message = format!(
-            "Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {line}"
         );
         scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
     }

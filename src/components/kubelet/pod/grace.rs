@@ -8,6 +8,7 @@ use podlab_client::EventType;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Meta, Pod};
 
+use crate::eviction;
 use crate::pod::timers::take_if_due;
 use crate::pod::worker::Termination;
 use crate::shared::{PodNumber, Scope};
@@ -61,7 +62,7 @@ impl GracePeriod<'_> {
     /// Sets the time by which an evicted Pod has to be gone.
     pub(super) fn start_kill_timeout(&mut self, scope: &mut Scope<'_, '_>) {
         let Some(termination) = self.termination else { return };
-        if !termination.is_disruption && &*termination.reason != "Evicted" {
+        if !termination.is_disruption && &*termination.reason != eviction::REASON {
             return;
         }
 

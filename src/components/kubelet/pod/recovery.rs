@@ -54,10 +54,9 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
         scope.shared.owners.containers.insert(*id, worker.number);
     }
 
-    // The results of probes were lost with the previous process, so they start over.
     for slot in 0..worker.slots.len() {
         if worker.slots[slot].is_running(scope.machine) {
-            worker.prober(slot).start(scope);
+            worker.prober(slot).adopt(scope);
         }
     }
 }

@@ -31,6 +31,11 @@ pub(super) fn handler(
     }
 }
 
+/// Whether the Pod has a class that does not exist any more.
+pub(super) fn is_missing(number: PodNumber, pod: &Pod, scope: &mut Scope<'_, '_>) -> bool {
+    pod.spec.runtime_class_name.is_some() && handler(number, pod, scope).is_err()
+}
+
 /// Whether the runtime of this node has the handler. **Simplified:** a table in the configuration
 /// counts without a restart of containerd. A pool has no such file, so it names a handler as the
 /// value of a label.

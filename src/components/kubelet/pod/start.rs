@@ -4,12 +4,13 @@
 //! Models `startContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
 use podlab_client::EventType;
-use podlab_engine::SimDuration;
-use podlab_machine::{ContainerId, MachineEventKind};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::{ContainerId, MachineEventKind, SocketOutcome};
 
 use crate::container::config::ConfigError;
 use crate::container::hook::{Hook, HookResult, HookRun};
 use crate::container::launcher::StartFailure;
+use crate::container::slot::ContainerSlot;
 use crate::image::pull::{ImageState, Pull};
 use crate::image::pull_secrets;
 use crate::pod::grace;
@@ -58,6 +59,7 @@ impl PodWorker {
 
     /// Pulls the next image of a container if necessary.
     pub fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
+        self.share_pull_back_off(slot, scope.now());
         match self.puller(slot).ensure(scope) {
             Pull::NotNeeded => ImageState::Present,
             Pull::Started(pull) => {
@@ -67,6 +69,26 @@ impl PodWorker {
             Pull::Failed => {
                 self.timers().retry(scope);
                 ImageState::Failed
+            }
+        }
+    }
+
+    /// The back-off belongs to the Pod and the image, so a container takes over that of another
+    /// one whose pull has failed more recently. Source: `pullImage` in `pkg/kubelet/images`.
+    fn share_pull_back_off(&mut self, slot: usize, now: SimTime) {
+        for other in 0..self.slots.len() {
+            let ContainerSlot { pull_backoff, pull_failed_at, .. } = self.slots[other];
+            if pull_failed_at <= self.slots[slot].pull_failed_at
+                || self.puller(other).next_image().0 != self.puller(slot).next_image().0
+            {
+                continue;
+            }
+
+            self.slots[slot].pull_backoff = pull_backoff;
+            self.slots[slot].pull_failed_at = pull_failed_at;
+            // The message of `ImagePullBackOff` repeats the error of that pull.
+            if pull_backoff.remaining(pull_failed_at, now).is_some() {
+                self.slots[slot].reason = self.slots[other].reason.clone();
             }
         }
     }
@@ -156,7 +178,8 @@ impl PodWorker {
         scope.ctx.record("run postStart", self.container_path(slot), "");
         let requester = Requester::Hook(self.number, slot);
         let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
-            return self.post_start_failed(slot, String::new(), scope);
+            let message = hook.refusal_message(&self.pod);
+            return self.post_start_failed(slot, message, scope);
         };
 
         // The next container does not start until this hook has ended.
@@ -164,6 +187,33 @@ impl PodWorker {
         if let (HookRun::Sleep, Some(seconds)) = (run, hook.sleep_seconds()) {
             self.timers().step_after(SimDuration::from_secs(seconds), scope);
         }
+    }
+
+    /// The command or request of a hook has ended.
+    pub(crate) fn on_hook_event(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        event: &MachineEventKind,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let container = &self.slots[slot];
+        let spec = container.spec(&self.pod);
+        let hook =
+            if self.awaits_hook(slot, run) { Hook::post_start(spec) } else { Hook::pre_stop(spec) };
+        if let MachineEventKind::SocketDone { outcome: SocketOutcome::Answered(response), .. } =
+            event
+            && let Some(hook) = hook
+        {
+            hook.report_response(response, &self.pod, container, self.sandbox, scope);
+        }
+
+        self.on_hook(slot, run, HookResult::of(event), scope);
+    }
+
+    /// A hook that no start waits for is a preStop hook.
+    fn awaits_hook(&self, slot: usize, run: HookRun) -> bool {
+        self.stage == Stage::Sync && self.activity == Activity::Container(slot, Step::Hook(run))
     }
 
     /// A postStart or preStop hook has ended.
@@ -174,9 +224,7 @@ impl PodWorker {
         result: HookResult,
         scope: &mut Scope<'_, '_>,
     ) {
-        // A hook that no start waits for is a preStop hook.
-        let is_awaited = self.stage == Stage::Sync
-            && self.activity == Activity::Container(slot, Step::Hook(run));
+        let is_awaited = self.awaits_hook(slot, run);
         let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)).filter(|_| is_awaited)
         else {
             return self.killer().on_pre_stop(slot, run, &result, scope);

@@ -67,7 +67,7 @@ impl PodWorker {
     }
 
     /// Applies `activeDeadlineSeconds`.
-    fn check_deadline(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(super) fn check_deadline(&mut self, scope: &mut Scope<'_, '_>) {
         let Some(seconds) = self.pod.spec.active_deadline_seconds else { return };
         let ends_at = self.seen_at + SimDuration::from_secs(seconds.max(0) as u64);
         if ends_at > scope.now() {
@@ -213,6 +213,12 @@ impl PodWorker {
     /// Starts the containers that should run and do not.
     pub fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
         self.restart_all(scope);
+
+        // Every sync builds the configuration of the sandbox again, which needs the class.
+        if runtime_class::is_missing(self.number, &self.pod, scope) {
+            self.timers().retry(scope);
+            return self.finish_sync(scope);
+        }
 
         let stopped = Vec::from(std::mem::take(&mut self.to_start));
         let plan = self.actions(scope.machine).start_plan(&stopped);

@@ -10,10 +10,12 @@ use podlab_client::{CauseDetail, EventType, Outcome};
 use podlab_machine::ContainerId;
 use podlab_model::Meta;
 
+use crate::eviction;
 use crate::pod::timers::BACK_OFF_PERIOD;
 use crate::pod::worker::{Activity, PodWorker, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::resources::admission::Rejection;
+use crate::resources::preemption;
 use crate::shared::Scope;
 use crate::status::manager::SYNC_PERIOD;
 
@@ -57,6 +59,13 @@ impl PodWorker {
     pub fn terminate(&mut self, scope: &mut Scope<'_, '_>) {
         if self.stage == Stage::Terminated {
             self.sync_terminated(scope);
+            return;
+        }
+
+        // Nothing interrupts a postStart hook. `finish_sync` comes back here.
+        if self.stage == Stage::Sync
+            && matches!(self.activity, Activity::Container(_, Step::Hook(_)))
+        {
             return;
         }
 
@@ -149,12 +158,32 @@ impl PodWorker {
 
         scope.shared.cpus.release(self.pod.metadata.uid(), scope.machine);
         self.publish(scope);
+        if self.is_evicted() {
+            self.remove_containers(scope);
+        }
+
         // The Pod leaves the API only after its volumes are unmounted.
         if self.volumes.mounted.is_empty() {
             self.unmount_and_delete(scope);
         } else if self.step_at.is_none() {
             let takes = scope.shared.config.delays.unmount;
             self.timers().step_after(takes, scope);
+        }
+    }
+
+    /// Whether the kubelet has ended it to free resources. Source: `ShouldPodContentBeRemoved`.
+    fn is_evicted(&self) -> bool {
+        let reason = self.termination.as_ref().map(|termination| &*termination.reason);
+        matches!(reason, Some(eviction::REASON | preemption::REASON))
+    }
+
+    /// Removes the containers of a terminated Pod, with their files and logs. Its status stays.
+    pub(crate) fn remove_containers(&mut self, scope: &mut Scope<'_, '_>) {
+        for slot in &mut self.slots {
+            for id in [slot.last.take(), slot.current.take()].into_iter().flatten() {
+                scope.machine.remove_container(scope.ctx.now, id, scope.ctx.cause);
+                scope.shared.owners.containers.remove(&id);
+            }
         }
     }
 

@@ -33,7 +33,10 @@ impl Timers<'_> {
 
     /// A sync has ended. Schedules the next one if anything in it has failed.
     pub(super) fn schedule_retry(&mut self, scope: &mut Scope<'_, '_>) {
-        if let Some(after) = self.retry_after.take() {
+        // An earlier sync is that for `activeDeadlineSeconds`.
+        if let Some(after) = self.retry_after.take()
+            && self.sync_at.is_none_or(|at| scope.now() + after < at)
+        {
             self.sync_after(after, scope);
         }
     }

@@ -4,9 +4,9 @@
 
 use std::sync::Arc;
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SimTime};
 use podlab_model::resources::pod_requests;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, PodPhase};
 
 use super::worker::{PodWorker, Stage};
 use crate::backoff::Backoff;
@@ -19,8 +19,7 @@ use crate::shared::Scope;
 impl PodWorker {
     /// The Pod has changed in the API.
     pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
-        let is_running = self.stage == Stage::Sync;
-        let pod = self.resizer().keep_allocated(ephemeral::merged(pod), is_running, scope);
+        let pod = self.resizer().keep_allocated(ephemeral::merged(pod), scope);
         let was_terminating = self.pod.metadata.is_terminating();
         let grace_before = self.pod.metadata.common().deletion_grace_period_seconds;
         let spec_changed = !Arc::ptr_eq(&self.pod.spec, &pod.spec) && self.pod.spec != pod.spec;
@@ -37,11 +36,18 @@ impl PodWorker {
             self.update_resources(scope);
         }
 
+        // Somebody else may have written a final phase. It cannot be taken back, so the Pod is
+        // stopped.
+        let is_declared_over = self.report.final_phase.is_none() && self.pod.is_terminal();
+        if is_declared_over {
+            self.report.final_phase = PodPhase::parse(self.pod.phase());
+        }
+
         let meta = self.pod.metadata.common();
         // A second deletion can shorten the grace period.
-        if meta.deletion_timestamp.is_some()
-            && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
-        {
+        let is_deleted = meta.deletion_timestamp.is_some()
+            && (!was_terminating || meta.deletion_grace_period_seconds != grace_before);
+        if is_deleted || is_declared_over {
             self.cause = cause;
             self.terminate(scope);
         } else if self.stage == Stage::Sync && (spec_changed || labels_changed) {
@@ -68,6 +74,7 @@ impl PodWorker {
         for slot in &mut self.slots {
             if slot.spec(&self.pod).image != slot.spec(updated).image {
                 slot.pull_backoff = Backoff::default();
+                slot.pull_failed_at = SimTime::ZERO;
                 slot.restart_backoff = Backoff::default();
             }
         }

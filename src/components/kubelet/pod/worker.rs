@@ -8,7 +8,7 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
-use podlab_model::{Pod, PodPhase};
+use podlab_model::{Meta, Pod, PodPhase};
 
 use crate::container::ephemeral;
 use crate::container::hook::HookRun;
@@ -207,6 +207,11 @@ impl PodWorker {
             || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
     }
 
+    /// Whether its containers and its sandbox have been stopped for good.
+    pub(crate) fn has_stopped(&self) -> bool {
+        self.stage != Stage::Sync && self.sandbox.is_none()
+    }
+
     /// `pods/default/web`, as in the trace.
     #[must_use]
     pub fn path(&self) -> TracePath<'_> {
@@ -238,7 +243,13 @@ impl PodWorker {
     /// Does what the stage calls for. A sync that is under way is finished first.
     pub fn sync(&mut self, scope: &mut Scope<'_, '_>) {
         match self.stage {
-            Stage::Sync if self.activity != Activity::Idle => self.sync_again = true,
+            Stage::Sync if self.activity != Activity::Idle => {
+                self.sync_again = true;
+                // A Pod may wait for its volumes for ever.
+                if self.activity == Activity::Mounting {
+                    self.check_deadline(scope);
+                }
+            }
             Stage::Sync => self.sync_pod(scope),
             Stage::Terminating => self.sync_terminating(scope),
             Stage::Terminated => self.sync_terminated(scope),
@@ -249,6 +260,12 @@ impl PodWorker {
     pub fn finish_sync(&mut self, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Idle;
         self.to_start.clear();
+        // Its termination may have been waiting for a postStart hook.
+        if self.is_gone || self.termination.is_some() || self.pod.metadata.is_terminating() {
+            self.activity = Activity::AwaitingRelist;
+            return self.terminate(scope);
+        }
+
         if std::mem::take(&mut self.sync_again) {
             // The next sync waits for another relist.
             scope.shared.pleg.mark(self.number, scope.ctx);

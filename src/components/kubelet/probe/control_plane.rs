@@ -4,14 +4,14 @@
 //! A probe that passes rests until that health changes, which spares an idle cluster most of its
 //! work.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use podlab_client::Ctx;
 use podlab_engine::go_parse;
 use podlab_model::Pod;
 use podlab_model::core::{Container, Probe};
 
-use super::ProbeResult;
+use super::{ProbeResult, scheme, url};
 use crate::container::hook::port_number;
 use crate::{Host, Kubelet, static_pods};
 
@@ -61,13 +61,13 @@ impl Components {
             _ => (Health::Serving, 500),
         };
 
-        let target = probe.http_get.as_ref()?.path.as_deref()?;
-        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let target = url::path_of(probe.http_get.as_ref()?);
+        let (path, query) = url::split_query(&target);
         let passes = match (health, path) {
             (Health::Silent, _) => return None,
             (Health::Unready | Health::Failing, "/readyz" | "/health") => false,
             (Health::Failing, "/livez" | "/healthz") => {
-                query.split('&').any(|parameter| parameter == "exclude=etcd")
+                query.split(['?', '&']).any(|parameter| parameter == "exclude=etcd")
             }
             _ => true,
         };
@@ -155,32 +155,51 @@ const SERVERS: [Server; 4] = [
 pub fn reply(probe: &Probe, container: &Container, pod: &Pod, node: IpAddr) -> Option<Reply> {
     let server = SERVERS.iter().find(|server| server.name == container.name)?;
     let get = probe.http_get.as_ref()?;
-    let is_here = match get.host.as_deref() {
-        None | Some("127.0.0.1" | "localhost") => true,
-        Some(host) => host.parse() == Ok(node),
+    let asked = match get.host.as_deref() {
+        None => node,
+        Some("localhost") => Ipv4Addr::LOCALHOST.into(),
+        Some(host) => host.parse().ok()?,
     };
-    if !is_here || !static_pods::is_static(pod) {
+    if !(asked == node || asked.is_loopback()) || !static_pods::is_static(pod) {
         return None;
     }
 
-    let port = flag(container, "--secure-port=").map_or(Ok(server.port), str::parse).ok()?;
+    let port = server.port_at(asked, container)?;
     if port_number(&get.port, container)? != port {
         return Some(Reply::OtherPort(port));
     }
 
-    match (get.scheme.as_deref() == Some("HTTPS"), server.has_tls) {
+    match (scheme::is_https(get), server.has_tls) {
         (true, false) => return None,
         // Go's server: "Client sent an HTTP request to an HTTPS server."
         (false, true) => return Some(Reply::Status(400)),
         _ => {}
     }
 
-    let target = get.path.as_deref().unwrap_or_default();
-    let path = target.split_once('?').map_or(target, |(path, _)| path);
+    let target = url::path_of(get);
+    let (path, _) = url::split_query(&target);
     Some(server.answer(path, container))
 }
 
 impl Server {
+    /// The port on which it listens at this address, if any.
+    fn port_at(&self, address: IpAddr, container: &Container) -> Option<u16> {
+        let covers = |host: &str| match host.trim_matches(['[', ']']).parse::<IpAddr>() {
+            Ok(bound) => bound == address || bound.is_unspecified(),
+            Err(_) => host == "localhost" && address.is_loopback(),
+        };
+
+        if let Some(urls) = flag(container, "--listen-metrics-urls=") {
+            let mut places =
+                urls.split(',').filter_map(|it| it.split_once("://")?.1.rsplit_once(':'));
+            let (_, port) = places.find(|(host, _)| covers(host))?;
+            return port.parse().ok();
+        }
+
+        let port = flag(container, "--secure-port=").map_or(Ok(self.port), str::parse).ok()?;
+        flag(container, "--bind-address=").is_none_or(covers).then_some(port)
+    }
+
     fn answer(&self, path: &str, container: &Container) -> Reply {
         // A probe has no credentials.
         let anonymous = flag(container, "--anonymous-auth=").map(go_parse::boolean);

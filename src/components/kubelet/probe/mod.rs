@@ -5,10 +5,11 @@
 
 pub mod control_plane;
 pub(crate) mod prober;
-mod redirect;
+pub(crate) mod redirect;
 pub(crate) mod result;
-mod scheme;
+pub(crate) mod scheme;
 pub(crate) mod target;
+pub(crate) mod url;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{ExecId, SocketId};

@@ -6,9 +6,10 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_client::{CauseVerb, EventType, Timer};
-use podlab_engine::SimTime;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::SocketOutcome;
 use podlab_machine::{Machine, MachineEventKind, SocketId};
+use podlab_model::core::ContainerStatus;
 use podlab_model::pod_status::State;
 use podlab_model::{LazyPodStatus, Pod};
 
@@ -20,6 +21,10 @@ use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
 use crate::pod::sandbox::PodSandbox;
 use crate::shared::{PodNumber, Requester, Scope, purpose};
+
+/// A container keeps its readiness over a restart of the kubelet if it is older than this. Source:
+/// `kubeletRestartGracePeriod` in `prober_manager.go`.
+const RESTART_GRACE: SimDuration = SimDuration::from_secs(10);
 
 /// What the probes of a container have changed.
 #[must_use]
@@ -47,7 +52,7 @@ pub(crate) struct Prober<'a> {
 }
 
 impl<'a> Prober<'a> {
-    /// Begins to probe a container that has just started, or was found running.
+    /// Begins to probe a container that has just started.
     pub(crate) fn start(&mut self, scope: &mut Scope<'_, '_>) {
         let spec = self.slot.spec(self.pod);
         let pod = self.pod;
@@ -69,6 +74,23 @@ impl<'a> Prober<'a> {
             if self.slot.is_started || kind == ProbeKind::Startup {
                 self.schedule_first(kind, scope);
             }
+        }
+    }
+
+    /// Begins to probe a container that has outlived the previous kubelet. The last status holds
+    /// until a probe says otherwise. Source: `isContainerStarted`, `setReadyStateOnKubeletRestart`.
+    pub(crate) fn adopt(&mut self, scope: &mut Scope<'_, '_>) {
+        self.start(scope);
+
+        let instance = self.slot.current.map(|id| format!("containerd://{id}"));
+        let had_started = self
+            .reported_status()
+            .is_some_and(|status| status.container_id == instance && status.started == Some(true));
+        let started_at = self.started_at(scope.machine);
+        if had_started && started_at.is_some_and(|at| at + RESTART_GRACE < scope.now()) {
+            // The sync that follows reports both.
+            _ = self.set_started(scope);
+            self.slot.is_ready |= self.reported.holds("Ready");
         }
     }
 
@@ -113,16 +135,15 @@ impl<'a> Prober<'a> {
         let Some(worker) = self.worker(kind).copied() else { return };
         // A terminating container is not restarted any more, but it can still become unready.
         let is_wanted = !self.is_terminating || kind == ProbeKind::Readiness;
-        if !is_wanted || worker.next_at.is_none_or(|at| at > now) {
-            return;
-        }
+        let Some(due_at) = worker.next_at.filter(|at| is_wanted && *at <= now) else { return };
+        // One tick waits for the end of the previous attempt, as with Go's ticker.
+        let Some(target) = self.target(kind).filter(|_| worker.attempt.is_none()) else { return };
 
-        let Some(target) = self.target(kind) else { return };
-        self.schedule(kind, now + seconds(target.probe.period_seconds, 10), scope);
+        let period = seconds(target.probe.period_seconds, 10).as_micros().max(1);
+        let wait = period - now.since(due_at).as_micros() % period;
+        self.schedule(kind, now + SimDuration::from_micros(wait), scope);
 
-        // A tick is skipped while the previous attempt is still running.
-        let is_free = worker.attempt.is_none();
-        if is_free && self.slot.is_running(scope.machine) && self.is_reported_running() {
+        if self.slot.is_running(scope.machine) && self.is_reported_running() {
             self.run(kind, target, scope);
         }
     }
@@ -153,17 +174,17 @@ impl<'a> Prober<'a> {
         scope: &mut Scope<'_, '_>,
     ) -> Verdict {
         let Some(target) = self.target(kind) else { return Verdict::Unchanged };
-        if let MachineEventKind::SocketDone { outcome: SocketOutcome::Answered(response), .. } =
-            event
+        if let MachineEventKind::SocketDone { socket, outcome, .. } = event
+            && let previous = scope.shared.redirects.remove(socket)
+            && let SocketOutcome::Answered(response) = outcome
         {
             // A redirect may have led to the other scheme.
-            let is_first = self.worker(kind).is_some_and(|worker| worker.redirects == 0);
-            if is_first
+            if previous.is_none()
                 && let Some(failure) = scheme::mismatch(target, response, self.pod, scope.machine)
             {
                 return self.on_result(kind, failure, scope);
             }
-            if let Some(redirect) = Redirect::of(response, target) {
+            if let Some(redirect) = Redirect::of(response, target, previous) {
                 return self.follow(kind, target, redirect, scope);
             }
         }
@@ -211,7 +232,8 @@ impl<'a> Prober<'a> {
             return self.on_result(kind, ProbeResult::Failure(text), scope);
         }
 
-        if let Some(socket) = target.follow(redirect, sandbox, scope) {
+        if let Some(socket) = target.follow(&redirect, sandbox, scope) {
+            scope.shared.redirects.insert(socket, redirect);
             scope.shared.owners.sockets.insert(socket, requester);
             worker.attempt = Some(Attempt::Socket(socket, until));
         }
@@ -333,7 +355,8 @@ impl<'a> Prober<'a> {
             return Verdict::Unchanged;
         }
 
-        for worker in &mut self.slot.probes {
+        // The container can still become unready while it is being stopped.
+        if let Some(worker) = self.worker(kind) {
             worker.next_at = None;
         }
 
@@ -374,13 +397,15 @@ impl<'a> Prober<'a> {
         }
 
         // After a restart of the kubelet, the status is the one that it has read from the API.
-        let name = &self.slot.spec(self.pod).name;
-        let inits = self.reported.expanded().init_container_statuses.iter().flatten();
-        let mut statuses =
-            self.reported.expanded().container_statuses.iter().flatten().chain(inits);
-        let state =
-            statuses.find(|status| status.name == *name).and_then(|status| status.state.as_ref());
+        let state = self.reported_status().and_then(|status| status.state.as_ref());
         state.is_some_and(|state| state.running.is_some())
+    }
+
+    fn reported_status(&self) -> Option<&'a ContainerStatus> {
+        let name = &self.slot.spec(self.pod).name;
+        let status = self.reported.expanded();
+        let inits = status.init_container_statuses.iter().flatten();
+        status.container_statuses.iter().flatten().chain(inits).find(|status| status.name == *name)
     }
 
     fn started_at(&self, machine: &Machine) -> Option<SimTime> {
@@ -403,4 +428,5 @@ impl<'a> Prober<'a> {
 fn close(socket: SocketId, scope: &mut Scope<'_, '_>) {
     scope.machine.close_socket(scope.ctx.now, socket);
     scope.shared.owners.sockets.remove(&socket);
+    scope.shared.redirects.remove(&socket);
 }

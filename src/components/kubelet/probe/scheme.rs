@@ -5,7 +5,7 @@
 
 use podlab_machine::{HttpResponse, Machine};
 use podlab_model::Pod;
-use podlab_model::core::Container;
+use podlab_model::core::{Container, HTTPGetAction};
 
 use super::target::Target;
 use super::{ProbeResult, control_plane};
@@ -17,24 +17,36 @@ pub(super) fn mismatch(
     pod: &Pod,
     machine: &Machine,
 ) -> Option<ProbeResult> {
-    let is_https = target.probe.http_get.as_ref()?.scheme.as_deref() == Some("HTTPS");
-    if response.certificate.is_some() {
+    let get = target.probe.http_get.as_ref()?;
+    if !is_https(get) {
         // Both nginx and Go's server answer plain text on a port for TLS with this status.
-        return (!is_https).then(|| control_plane::bad_status(400));
+        return response.certificate.is_some().then(|| control_plane::bad_status(400));
     }
 
+    lacks_tls(&target.address(), response, pod, machine).then(|| {
+        let url = target.url();
+        ProbeResult::Failure(format!(
+            "Get \"{url}\": http: server gave HTTP response to HTTPS client"
+        ))
+    })
+}
+
+pub(crate) fn is_https(get: &HTTPGetAction) -> bool {
+    get.scheme.as_deref() == Some("HTTPS")
+}
+
+/// Whether the server at `address`, which has sent `response`, speaks only plain HTTP.
+pub(crate) fn lacks_tls(
+    address: &str,
+    response: &HttpResponse,
+    pod: &Pod,
+    machine: &Machine,
+) -> bool {
     let sidecars = pod.spec.init_containers.iter().flatten();
     let mut containers = pod.spec.containers.iter().chain(sidecars);
-    if !is_https
-        || target.address().ends_with("443")
-        || containers.any(|container| stands_for_tls_server(container, machine))
-    {
-        return None;
-    }
-
-    let url = target.url();
-    let text = format!("Get \"{url}\": http: server gave HTTP response to HTTPS client");
-    Some(ProbeResult::Failure(text))
+    response.certificate.is_none()
+        && !address.ends_with("443")
+        && !containers.any(|container| stands_for_tls_server(container, machine))
 }
 
 /// Whether the real program may serve TLS, although its imitation has no certificate.

@@ -11,9 +11,9 @@ use podlab_model::core::{Container, HTTPGetAction, Probe};
 use podlab_model::metav1::IntOrString;
 
 use super::redirect::Redirect;
-use super::{Attempt, ProbeKind, seconds};
+use super::{Attempt, ProbeKind, seconds, url};
 use crate::container::environment::{self, Variables};
-use crate::container::hook::{http_request, port_number};
+use crate::container::hook::{port_error, port_number, send_get};
 use crate::pod::sandbox::PodSandbox;
 use crate::shared::Scope;
 
@@ -53,10 +53,8 @@ impl<'a> Target<'a> {
     ) -> Result<Option<Attempt>, String> {
         let now = scope.now();
         let cause = scope.cause();
-        if let Some(action) = &self.probe.exec {
-            let variables = Variables::written_in(self.container);
-            let words = action.command.iter().flatten();
-            let argv = words.map(|word| environment::expand(word, &variables)).collect();
+        if self.probe.exec.is_some() {
+            let argv = self.argv();
             let config =
                 ExecConfig { argv, timeout: Some(self.timeout()), ..ExecConfig::default() };
             return Ok(Some(Attempt::Exec(scope.machine.exec(now, instance, config, cause))));
@@ -67,7 +65,7 @@ impl<'a> Target<'a> {
         let from = scope.shared.config.address;
 
         let socket = if let Some(get) = &self.probe.http_get {
-            send_get(get, port, sandbox, scope)
+            send_get(get, port, USER_AGENT, sandbox, scope)
         } else if let Some(grpc) = &self.probe.grpc {
             let request = health_request(port, grpc.service.clone().unwrap_or_default(), from);
             scope.machine.http_request(now, sandbox.id, request, cause)
@@ -80,13 +78,14 @@ impl<'a> Target<'a> {
     /// Sends the request of an HTTP probe again, to where it was redirected.
     pub(super) fn follow(
         self,
-        redirect: Redirect,
+        redirect: &Redirect,
         sandbox: PodSandbox,
         scope: &mut Scope<'_, '_>,
     ) -> Option<SocketId> {
-        let get = HTTPGetAction { path: Some(redirect.path), ..self.probe.http_get.clone()? };
+        let get =
+            HTTPGetAction { path: Some(redirect.path.clone()), ..self.probe.http_get.clone()? };
         let port = redirect.port.or_else(|| port_number(&get.port, self.container))?;
-        Some(send_get(&get, port, sandbox, scope))
+        Some(send_get(&get, port, USER_AGENT, sandbox, scope))
     }
 
     fn host(self) -> Option<&'a str> {
@@ -111,15 +110,17 @@ impl<'a> Target<'a> {
     /// `http://10.244.1.5:80/healthz`.
     pub(crate) fn url(self) -> String {
         let get = self.probe.http_get.as_ref();
-        let scheme = get.and_then(|get| get.scheme.as_deref()).unwrap_or("HTTP").to_lowercase();
-        let path = get.and_then(|get| get.path.as_deref()).unwrap_or("/");
-        let slash = if path.starts_with('/') { "" } else { "/" };
-        format!("{scheme}://{}{slash}{path}", self.address())
+        get.map(|get| url::of(get, &self.address())).unwrap_or_default()
     }
 
     pub(crate) fn command(self) -> String {
-        let words = self.probe.exec.as_ref().and_then(|exec| exec.command.as_deref());
-        words.unwrap_or_default().join(" ")
+        self.argv().join(" ")
+    }
+
+    fn argv(self) -> Vec<String> {
+        let variables = Variables::written_in(self.container);
+        let words = self.probe.exec.iter().flat_map(|exec| exec.command.iter().flatten());
+        words.map(|word| environment::expand(word, &variables)).collect()
     }
 
     /// The message for a connection that has timed out.
@@ -141,17 +142,6 @@ impl<'a> Target<'a> {
     }
 }
 
-fn send_get(
-    get: &HTTPGetAction,
-    port: u16,
-    sandbox: PodSandbox,
-    scope: &mut Scope<'_, '_>,
-) -> SocketId {
-    let mut request = http_request(get, port, USER_AGENT);
-    request.from = Some(scope.shared.config.address);
-    sandbox.connect(get.host.as_deref(), port, Some(request), scope)
-}
-
 /// `Check` of `grpc.health.v1.Health` as an HTTP request, with the service name as its body.
 fn health_request(port: u16, service: String, from: IpAddr) -> HttpRequest {
     let mut request = HttpRequest::get(port, "/grpc.health.v1.Health/Check");
@@ -161,12 +151,4 @@ fn health_request(port: u16, service: String, from: IpAddr) -> HttpRequest {
     request.body = service.into_bytes();
     request.from = Some(from);
     request
-}
-
-/// An unknown name is tried as a number. Source: `ResolveContainerPort` in `pkg/probe/util.go`.
-fn port_error(port: &IntOrString) -> String {
-    match port {
-        IntOrString::Int(number) => format!("invalid port number: {number}"),
-        IntOrString::String(name) => format!("strconv.Atoi: parsing {name:?}: invalid syntax"),
-    }
 }

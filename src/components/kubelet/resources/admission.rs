@@ -11,7 +11,7 @@ use podlab_model::resources::{QosClass, Resources, is_sidecar, qos_class};
 use podlab_model::toleration::is_tolerated;
 use podlab_model::{Meta, Pod, Quantity, well_known};
 
-use crate::eviction::Pressure;
+use crate::eviction::{self, Pressure};
 use crate::node::extended_resources::with_extended;
 use crate::pod::worker::{PodWorker, Source};
 use crate::resources::preemption;
@@ -98,22 +98,37 @@ fn capacity_of(name: &str, text: &str) -> Option<i64> {
     Some(if name == "cpu" { capacity.milli_value() } else { capacity.value() })
 }
 
+/// The checks that come before exclusive CPUs are allocated. [`admit`] includes them.
+pub(crate) fn screen(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
+    check_pressure(worker, scope)?;
+    check_sysctls(&worker.pod)
+}
+
 /// Whether the node can take a Pod in addition to `others`.
 pub fn admit<'a>(
     worker: &PodWorker,
     others: impl Iterator<Item = &'a PodWorker> + Clone,
     scope: &Scope<'_, '_>,
 ) -> Result<(), Rejection> {
+    admit_with(&worker.requests, worker, others, scope)
+}
+
+/// As [`admit`], if the Pod had these requests.
+pub(super) fn admit_with<'a>(
+    requests: &Resources,
+    worker: &PodWorker,
+    others: impl Iterator<Item = &'a PodWorker> + Clone,
+    scope: &Scope<'_, '_>,
+) -> Result<(), Rejection> {
     let pod = &worker.pod;
-    check_pressure(worker, scope)?;
-    check_sysctls(pod)?;
+    screen(worker, scope)?;
     check_os(pod)?;
 
     // `room` can only underestimate what is free, so only a miss needs the exact sum.
     let mut fit = Ok(());
-    if !scope.shared.room.holds(&worker.requests) {
+    if !scope.shared.room.holds(requests) {
         let allocatable = with_extended(&scope.shared.config.allocatable, scope);
-        fit = fits_allocatable(&worker.requests, others.clone(), &allocatable);
+        fit = fits_allocatable(requests, others.clone(), &allocatable);
     }
     // A critical Pod can make room, so every other reason goes first for it.
     if fit.is_err() && !preemption::is_critical(worker) {
@@ -180,7 +195,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
     let names: Vec<&str> =
         names.into_iter().filter(|(_, has_pressure)| *has_pressure).map(|(name, _)| name).collect();
     let message = format!("The node had condition: [{}]. ", names.join(" "));
-    Err(Rejection { reason: "Evicted".to_owned(), message })
+    Err(Rejection { reason: eviction::REASON.to_owned(), message })
 }
 
 /// Only safe sysctls are allowed: nodes of podlab have no `allowedUnsafeSysctls`. Source:
@@ -188,14 +203,13 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
 fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
     let context = pod.spec.security_context.as_ref();
     for sysctl in context.and_then(|context| context.sysctls.as_deref()).unwrap_or_default() {
-        // A name may be written with slashes, as below `/proc/sys`.
-        let name = sysctl.name.replace('/', ".");
+        let name = sysctl_name(&sysctl.name);
         let why = match SAFE_SYSCTLS.contains(&name.as_str()) {
             true if name.starts_with("net.") && pod.spec.host_network == Some(true) => {
-                "not allowed with host network enabled"
+                "not allowed with host Net enabled"
             }
             true if name.starts_with("kernel.") && pod.spec.host_ipc == Some(true) => {
-                "not allowed with host ipc enabled"
+                "not allowed with host IPC enabled"
             }
             true => continue,
             false => "not allowlisted",
@@ -205,6 +219,15 @@ fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
         return Err(Rejection { reason: "SysctlForbidden".to_owned(), message });
     }
     Ok(())
+}
+
+/// A name may be written as below `/proc/sys`, with the roles of dots and slashes exchanged.
+/// Source: `NormalizeName`.
+fn sysctl_name(given: &str) -> String {
+    if given.matches(['.', '/']).next() != Some("/") {
+        return given.to_owned();
+    }
+    given.split('/').map(|part| part.replace('.', "/")).collect::<Vec<_>>().join(".")
 }
 
 /// The scheduler looks at neither the label nor the field.
@@ -230,7 +253,7 @@ fn predicate_failed(name: &str, why: &str) -> Rejection {
 ///
 /// # Errors
 /// `OutOfcpu`, `OutOfmemory`, `OutOfpods` and so on.
-pub(crate) fn fits_allocatable<'a>(
+fn fits_allocatable<'a>(
     wanted: &Resources,
     others: impl Iterator<Item = &'a PodWorker>,
     allocatable: &BTreeMap<String, String>,
@@ -260,9 +283,9 @@ impl Lack<'_> {
 
 /// Source of the order: the scheduler's `fitsRequest`.
 pub(super) fn lacks<'a, 'r>(
-    wanted: &Resources,
+    wanted: &'r Resources,
     others: impl Iterator<Item = &'a PodWorker>,
-    allocatable: &'r BTreeMap<String, String>,
+    allocatable: &BTreeMap<String, String>,
 ) -> Vec<Lack<'r>> {
     let mut used = Resources::default();
     let mut count = 0;
@@ -272,11 +295,14 @@ pub(super) fn lacks<'a, 'r>(
     }
 
     let mut found = Vec::new();
-    let first = ["pods", "cpu", "memory"];
-    let rest = allocatable.iter().filter(|(name, _)| !first.contains(&name.as_str()));
-    for (name, text) in first.iter().filter_map(|name| allocatable.get_key_value(*name)).chain(rest)
-    {
-        let Some(capacity) = capacity_of(name, text) else { continue };
+    let extended = wanted.extended.iter().map(|(name, _)| &**name);
+    for name in ["pods", "cpu", "memory", "ephemeral-storage"].into_iter().chain(extended) {
+        let capacity = match allocatable.get(name).and_then(|text| capacity_of(name, text)) {
+            Some(capacity) => capacity,
+            None if name.starts_with("hugepages-") => 0,
+            // Source: `removeMissingExtendedResources`.
+            None => continue,
+        };
         // Every Pod takes one of `pods`, without requesting it.
         let (requested, used) =
             if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };

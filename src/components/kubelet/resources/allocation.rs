@@ -11,9 +11,8 @@ use podlab_model::resources::{QosClass, pod_requests, qos_class};
 
 use super::admission;
 use super::resize::{self, CONDITIONS};
-use crate::config::KubeletConfig;
 use crate::pod::worker::{Stage, Workers};
-use crate::shared::PodNumber;
+use crate::shared::{PodNumber, Scope};
 
 /// Why the node does not allocate the resources of a resize, with the message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,17 +55,17 @@ pub(crate) fn in_order(pending: &BTreeSet<PodNumber>, workers: &Workers) -> Vec<
     numbers
 }
 
-/// Whether the node has the wanted resources. `None` if no resize is pending. Source:
+/// Whether the node would admit the Pod with the wanted resources. `None` if no resize is pending. Source:
 /// `handlePodResourcesResize`, and `Admit` in `handlers.go`.
 pub(crate) fn decide(
     number: PodNumber,
     workers: &Workers,
-    config: &KubeletConfig,
+    scope: &Scope<'_, '_>,
 ) -> Option<Result<(), Refusal>> {
     let worker = workers.get(&number).filter(|worker| worker.stage == Stage::Sync)?;
     let wanted = worker.resize.wanted.as_ref()?;
 
-    if config.settings.reserved_cpus.is_some()
+    if scope.shared.config.settings.reserved_cpus.is_some()
         && qos_class(&wanted.spec) == QosClass::Guaranteed
         && resize::changes_cpu(&worker.pod, wanted)
     {
@@ -79,7 +78,6 @@ pub(crate) fn decide(
         .values()
         .map(Arc::as_ref)
         .filter(|other| other.number != number && !other.has_released_resources());
-    let fits =
-        admission::fits_allocatable(&pod_requests(&wanted.spec), others, &config.allocatable);
+    let fits = admission::admit_with(&pod_requests(&wanted.spec), worker, others, scope);
     Some(fits.map_err(|rejection| Refusal::Deferred(rejection.message)))
 }

@@ -7,11 +7,11 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
+use podlab_engine::{Sort, SortedMap};
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
 use podlab_model::core::Container;
-use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::resources::{QosClass, is_sidecar, qos_class};
 use podlab_model::{Meta, Pod};
 
 use crate::container::config::request_of;
@@ -29,11 +29,15 @@ pub struct CpuManager {
 }
 
 /// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request
-/// is a whole number.
+/// is a whole number. A Pod with resources of its own gets none.
 fn exclusive_cpus(pod: &Pod, container: &Container) -> u32 {
     let cpu = request_of(container.resources.as_ref(), "cpu").map_or(0, |cpu| cpu.milli_value());
     let is_whole = qos_class(&pod.spec) == QosClass::Guaranteed && cpu % 1_000 == 0;
-    if is_whole { u32::try_from(cpu / 1_000).unwrap_or(0) } else { 0 }
+    if is_whole && pod.spec.resources.is_none() {
+        u32::try_from(cpu / 1_000).unwrap_or(0)
+    } else {
+        0
+    }
 }
 
 impl CpuManager {
@@ -65,7 +69,10 @@ impl CpuManager {
 
         let uid: Arc<str> = pod.metadata.uid().into();
         let before = self.entries.clone();
-        for container in &pod.spec.containers {
+        let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
+        // Later containers take over the CPUs of init containers that have ended by then.
+        let mut reusable: Vec<u32> = Vec::new();
+        for (index, container) in inits.iter().chain(&pod.spec.containers).enumerate() {
             let count = exclusive_cpus(pod, container);
             let key = (Arc::clone(&uid), Arc::from(container.name.as_str()));
             if count == 0 || self.entries.contains_key(&key) {
@@ -73,8 +80,8 @@ impl CpuManager {
             }
 
             // Reserved CPUs stay in the shared pool, and nobody gets them exclusively.
-            let free: Vec<u32> =
-                self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
+            let shared = self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved);
+            let free: Vec<u32> = reusable.iter().copied().chain(shared).collect();
             if free.len() < count as usize {
                 // A Pod gets all of its CPUs or none.
                 self.entries = before;
@@ -83,7 +90,14 @@ impl CpuManager {
                     free.len()
                 ));
             }
-            self.entries.insert(key, free[..count as usize].to_vec());
+
+            let mut taken = free[..count as usize].to_vec();
+            taken.stable_sort();
+            reusable.retain(|cpu| !taken.contains(cpu));
+            if index < inits.len() && !is_sidecar(container) {
+                reusable.extend(&taken);
+            }
+            self.entries.insert(key, taken);
         }
 
         if self.entries != before {

@@ -81,19 +81,6 @@ fn request(worker: &PodWorker, name: &str) -> i64 {
     if name == "pods" { 1 } else { worker.requests.amount(name) }
 }
 
-/// The Pods to evict so that `wanted` fits. Empty if even that is not enough.
-#[must_use]
-pub fn victims(
-    wanted: &PodWorker,
-    others: &[&PodWorker],
-    allocatable: &BTreeMap<String, String>,
-) -> Vec<PodNumber> {
-    if !is_critical(wanted) {
-        return Vec::new();
-    }
-    choose(wanted, others, allocatable).unwrap_or_default()
-}
-
 /// The Pods to evict for a critical Pod. Source: `getPodsToPreempt`.
 ///
 /// # Errors

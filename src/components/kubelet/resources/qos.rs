@@ -7,6 +7,7 @@ use podlab_model::resources::{QosClass, is_sidecar, pod_requests, qos_class};
 use podlab_model::{Pod, Quantity};
 
 use crate::container::config::request_of;
+use crate::container::ephemeral;
 
 /// Its Pods get the same value as Guaranteed ones. Source: `IsNodeCriticalPod`.
 const NODE_CRITICAL: &str = "system-node-critical";
@@ -20,12 +21,13 @@ fn memory_request(container: &Container) -> u64 {
 
 /// What the whole Pod requests beyond its containers is divided among them. Source:
 /// `remainingPodMemReqPerContainer`.
-fn share_of_pod(spec: &PodSpec) -> u64 {
+fn share_of_pod(pod: &Pod) -> u64 {
+    let spec = &*pod.spec;
     let Some(whole) = request_of(spec.resources.as_ref(), "memory") else { return 0 };
 
     let containers = PodSpec { resources: None, overhead: None, ..spec.clone() };
     let rest = whole.value().saturating_sub(pod_requests(&containers).memory).max(0) as u64;
-    let count = spec.containers.len() + spec.init_containers.as_ref().map_or(0, Vec::len);
+    let count = ephemeral::apps(pod).len() + spec.init_containers.as_ref().map_or(0, Vec::len);
     rest / count.max(1) as u64
 }
 
@@ -40,10 +42,10 @@ pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 
             let mut request = memory_request(container);
             // A sidecar is killed no sooner than any of the containers that it serves.
             if is_sidecar(container) && !pod.spec.containers.contains(container) {
-                let least = pod.spec.containers.iter().map(memory_request).min();
+                let least = ephemeral::apps(pod).iter().map(memory_request).min();
                 request = request.max(least.unwrap_or(0));
             }
-            request = request.saturating_add(share_of_pod(&pod.spec));
+            request = request.saturating_add(share_of_pod(pod));
 
             // The more of the node's memory a container requests, the later it is killed. It stays
             // between the other two classes.

@@ -35,6 +35,8 @@ pub struct Resize {
     pub wanted: Option<Arc<Pod>>,
     /// Why the wanted resources have not been allocated.
     pending: Option<Refusal>,
+    /// The generation of the Pod that was refused.
+    refused_generation: Option<i64>,
     /// The resources were allocated, and the containers are being resized.
     is_in_progress: bool,
     /// Why the containers cannot be resized at the moment.
@@ -172,16 +174,9 @@ pub(crate) struct Resizer<'a> {
 impl Resizer<'_> {
     /// The Pod as read from the API, but with the resources that are allocated to it. If the two
     /// differ, a resize is pending.
-    pub(crate) fn keep_allocated(
-        &mut self,
-        pod: Arc<Pod>,
-        is_running: bool,
-        scope: &mut Scope<'_, '_>,
-    ) -> Arc<Pod> {
+    pub(crate) fn keep_allocated(&mut self, pod: Arc<Pod>, scope: &mut Scope<'_, '_>) -> Arc<Pod> {
         let before = Arc::clone(self.pod);
-        let is_wanted = is_running
-            && !Arc::ptr_eq(&before.spec, &pod.spec)
-            && !pod.metadata.is_terminating()
+        let is_wanted = !Arc::ptr_eq(&before.spec, &pod.spec)
             && containers(&pod).any(|container| is_resized(&before, container));
         if !is_wanted {
             // The user may have taken back a pending resize, whose condition then has to go.
@@ -209,21 +204,24 @@ impl Resizer<'_> {
 
     /// Reports why the wanted resources cannot be allocated. Returns whether that is news.
     pub(crate) fn refuse(&mut self, refusal: Refusal, scope: &mut Scope<'_, '_>) -> bool {
-        if self.state.pending.as_ref() == Some(&refusal) {
-            return false;
-        }
-
         let reason = refusal.reason();
         let message = refusal.message();
         let wanted = self.state.wanted.as_ref().unwrap_or(self.pod);
-        let text = format!("Pod resize {reason}: {}", resources_json(wanted, message));
-        scope.pod_event(self.pod, EventType::Warning, &format!("Resize{reason}"), text);
-        scope.ctx.record(
-            "resize not granted",
-            TracePath::of(self.pod),
-            format!("{reason}: {message}"),
-        );
+        let generation = wanted.metadata.common().generation;
 
+        // Another message alone gives no Event. Source: `SetPodResizePendingCondition`.
+        if self.state.pending.as_ref().map(Refusal::reason) != Some(reason)
+            || self.state.refused_generation != generation
+        {
+            let text = format!("Pod resize {reason}: {}", resources_json(wanted, message));
+            scope.pod_event(self.pod, EventType::Warning, &format!("Resize{reason}"), text);
+            let text = format!("{reason}: {message}");
+            scope.ctx.record("resize not granted", TracePath::of(self.pod), text);
+        } else if self.state.pending.as_ref() == Some(&refusal) {
+            return false;
+        }
+
+        self.state.refused_generation = generation;
         self.state.pending = Some(refusal);
         true
     }
@@ -252,10 +250,8 @@ impl Resizer<'_> {
         }
 
         scope.ctx.record("resize granted", TracePath::of(self.pod), "");
-        if self.is_resizing() {
-            let text = format!("Pod resize started: {}", resources_json(self.pod, ""));
-            scope.pod_event(self.pod, EventType::Normal, "ResizeStarted", text);
-        }
+        let text = format!("Pod resize started: {}", resources_json(self.pod, ""));
+        scope.pod_event(self.pod, EventType::Normal, "ResizeStarted", text);
     }
 
     /// Whether a container still has other resources than the allocated ones.
@@ -376,8 +372,7 @@ fn resources_json(pod: &Pod, error: &str) -> String {
         None | Some([]) => String::new(),
         Some(inits) => format!("\"initContainers\":[{}],", containers_json(inits)),
     };
-    // The kubelet has appended the ephemeral containers to `containers`.
-    let apps = &pod.spec.containers[..pod.spec.containers.len() - ephemeral::count(pod)];
+    let apps = ephemeral::apps(pod);
     let error = if error.is_empty() {
         String::new()
     } else {

@@ -29,7 +29,9 @@ pub fn pod_conditions(
     scope: &Scope<'_, '_>,
 ) -> [CompactCondition; 5] {
     // `first` goes before the standard conditions in the status, and `last` after them.
-    let disruption = worker.termination.as_ref().filter(|termination| termination.is_disruption);
+    // `DisruptionTarget` comes with the final phase. Source: `mergePodStatus`.
+    let disruption =
+        worker.termination.as_ref().filter(|ending| ending.is_disruption && worker.has_stopped());
     let disruption = disruption.map(|ending| {
         let message = match &*ending.reason {
             preemption::REASON => preemption::CONDITION_MESSAGE,
@@ -37,7 +39,8 @@ pub fn pod_conditions(
         };
         (DISRUPTION_TARGET, (true, "TerminationByKubelet", message.to_owned()))
     });
-    let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
+    let resizing = if worker.has_stopped() { Vec::new() } else { worker.resize.conditions() };
+    let first: Vec<_> = disruption.into_iter().chain(resizing).collect();
     let last = all_restarting(worker, phase, scope.machine);
 
     // Conditions that others have set, such as those of readiness gates, are passed on.
@@ -115,8 +118,8 @@ fn initialized(worker: &PodWorker, phase: PodPhase, machine: &Machine) -> Condit
         Role::App | Role::Ephemeral => false,
     });
 
-    // Once an app container exists the Pod stays initialized, even while a sidecar restarts.
-    if missing.is_empty() || has_begun {
+    // A Pod stays initialized, even while a sidecar restarts or init containers run again.
+    if missing.is_empty() || has_begun || worker.report.status.holds("Initialized") {
         return (true, "", String::new());
     }
     (

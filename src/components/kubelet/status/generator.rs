@@ -7,10 +7,12 @@ use std::sync::Arc;
 use podlab_machine::kernel::container::Container as RuntimeContainer;
 use podlab_machine::{ContainerState as RuntimeState, Machine};
 use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
+use podlab_model::metav1::Time;
 use podlab_model::pod_status::{
-    CompactContainer, CompactStatus, ContainerList, Extras, Instance, State,
+    CompactContainer, CompactStatus, ContainerList, Extras, Instance, STANDARD_CONDITIONS, State,
 };
 use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::time::Timestamp;
 use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase, time};
 
 use crate::container::slot::{ContainerSlot, Role};
@@ -25,12 +27,15 @@ pub(super) const SIGKILL_EXIT_CODE: i32 = 137;
 /// restart.
 const RESTARTING_ALL: &str = "RestartingAllContainers";
 const REMOVED: &str = "The container is removed because RestartAllContainers in place";
+/// The bytes that the termination messages of a Pod share equally. Source:
+/// `MaxPodTerminationMessageLogLength`.
+const MESSAGES_MAX: usize = 12 << 10;
 
 /// What the phase of a Pod depends on.
 #[derive(Clone, Copy, Debug, Default)]
 struct PhaseCounts {
-    /// An init container has not succeeded, or a sidecar has not started.
-    pending: bool,
+    /// An init container runs, perhaps for the second time.
+    initializing: bool,
     /// An app container has never run.
     waiting: bool,
     running: bool,
@@ -66,6 +71,12 @@ impl<'a> StatusGenerator<'a> {
             return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
         }
 
+        // The containers of a Pod that has ended may have been removed.
+        let reported = self.worker.report.final_phase.filter(|it| it.as_str() == before.phase());
+        if reported.is_some() && self.worker.slots.iter().all(|slot| slot.current.is_none()) {
+            return (Arc::unwrap_or_clone(Arc::clone(before)), reported);
+        }
+
         let mut containers: Box<[_]> =
             self.worker.slots.iter().map(|slot| self.container_status(slot)).collect();
         let mut phase = self.phase(&containers);
@@ -77,20 +88,17 @@ impl<'a> StatusGenerator<'a> {
 
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
         // `status_manager.go`.
-        if final_phase.is_some()
-            && (self.worker.stage == Stage::Sync || self.worker.sandbox.is_some())
-        {
+        if final_phase.is_some() && (self.worker.has_stopped() || self.pod.is_terminal()) {
+            self.explain_end(&mut extras);
+            let [_, initialized, ..] = &conditions;
+            never_started::mark(&mut containers, initialized.is_true);
+        } else if final_phase.is_some() {
             phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
-        } else if let Some(termination) =
-            self.worker.termination.as_ref().filter(|_| final_phase.is_some())
-        {
-            extras.reason = Some(termination.reason.to_string());
-            extras.message = Some(termination.message.to_string());
         }
 
-        if self.worker.stage == Stage::Terminated {
-            never_started::mark(&mut containers);
-        }
+        // A Pod in the node's network has its address before its sandbox.
+        let host_ip = scope.shared.config.address;
+        let pod_ip = self.worker.last_ip.or(self.worker.is_host_network().then_some(host_ip));
 
         let status = CompactStatus {
             spec: Arc::clone(&self.pod.spec),
@@ -100,8 +108,8 @@ impl<'a> StatusGenerator<'a> {
                 .qos_class()
                 .and_then(QosClass::parse)
                 .unwrap_or_else(|| qos_class(&self.pod.spec)),
-            host_ip: scope.shared.config.address,
-            pod_ip: self.worker.last_ip.map(|ip| ip.to_string().into()),
+            host_ip,
+            pod_ip: pod_ip.map(|ip| ip.to_string().into()),
             start_time: time::time(self.worker.seen_at),
             generation: self.pod.metadata.common().generation,
             conditions,
@@ -111,15 +119,32 @@ impl<'a> StatusGenerator<'a> {
         (status.into(), final_phase)
     }
 
-    /// A rejected Pod has no container statuses. Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
+    /// Sets `reason` and `message`. Those in the API stay if they are not this kubelet's own, as
+    /// after its restart.
+    fn explain_end(&self, extras: &mut Extras) {
+        let in_api = &self.pod.status;
+        (extras.reason, extras.message) = match (&self.worker.termination, in_api.compact()) {
+            (Some(own), _) => (Some(own.reason.to_string()), Some(own.message.to_string())),
+            (None, Some(compact)) => {
+                let Some(earlier) = &compact.extras else { return };
+                (earlier.reason.clone(), earlier.message.clone())
+            }
+            (None, None) => (in_api.expanded().reason.clone(), in_api.expanded().message.clone()),
+        };
+    }
+
+    /// A rejected Pod has no container statuses, and loses the conditions that are the kubelet's.
+    /// Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
     fn rejected_status(&self, termination: &Termination) -> PodStatus {
+        let mut conditions: Vec<_> = self.pod.status.other_conditions().cloned().collect();
+        conditions.retain(|condition| !STANDARD_CONDITIONS.contains(&condition.type_.as_str()));
         PodStatus {
             phase: Some(PodPhase::Failed.into()),
             reason: Some(termination.reason.to_string()),
             message: Some(termination.message.to_string()),
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
             start_time: Some(time::time(self.worker.seen_at)),
-            conditions: self.pod.status.expanded().conditions.clone(),
+            conditions: (!conditions.is_empty()).then_some(conditions),
             observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }
@@ -143,50 +168,35 @@ impl<'a> StatusGenerator<'a> {
             return PodPhase::Failed;
         }
 
-        let is_terminating = self.worker.stage != Stage::Sync;
-        let has_begun =
-            self.worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
         if counts.failed_init {
             PodPhase::Failed
-        } else if (counts.pending && !has_begun && !is_terminating)
-            || (counts.waiting && !is_terminating)
-        {
-            PodPhase::Pending
-        } else if counts.running {
-            PodPhase::Running
-        } else if counts.stopped > 0 && (!counts.waiting || is_terminating) {
-            // A Pod in a crash loop is `Running`, although nothing runs.
-            match (counts.succeeded == counts.stopped, is_terminating) {
-                (_, false) if counts.restarting => PodPhase::Running,
-                (true, _) => PodPhase::Succeeded,
-                (false, _) => PodPhase::Failed,
+        } else if counts.waiting || counts.initializing {
+            if self.worker.stage == Stage::Terminated {
+                PodPhase::Failed
+            } else {
+                PodPhase::Pending
             }
-        } else if is_terminating && self.worker.stage == Stage::Terminated {
-            PodPhase::Failed
+        } else if counts.running || (counts.restarting && self.worker.stage == Stage::Sync) {
+            // A Pod in a crash loop is `Running`, although nothing runs.
+            PodPhase::Running
+        } else if counts.succeeded == counts.stopped {
+            PodPhase::Succeeded
         } else {
-            PodPhase::Pending
+            PodPhase::Failed
         }
     }
 
     fn phase_counts(&self, containers: &[CompactContainer]) -> PhaseCounts {
         let mut counts = PhaseCounts::default();
-        for slot in self.worker.slots.iter().filter(|slot| slot.is_init()) {
-            match (slot.role, slot.exit_code(self.machine)) {
-                (Role::Sidecar, _) => counts.pending |= !slot.is_started,
-                (_, Some(0)) => {}
-                _ if slot.is_done => {}
-                (_, Some(code))
-                    if !restart_policy::should_restart_init(
-                        self.pod,
-                        slot.spec(self.pod),
-                        code,
-                    ) =>
-                {
-                    counts.failed_init |= !self.pod.metadata.is_terminating();
-                    counts.pending = true;
-                }
-                _ => counts.pending = true,
-            }
+        for slot in self.worker.slots.iter().filter(|slot| slot.role == Role::Init) {
+            counts.initializing |= slot.is_running(self.machine);
+
+            let spec = slot.spec(self.pod);
+            let code = slot.exit_code(self.machine).filter(|code| *code != 0);
+            counts.failed_init |= !slot.is_done
+                && !slot.is_reset
+                && !self.pod.metadata.is_terminating()
+                && code.is_some_and(|code| !restart_policy::should_restart(self.pod, spec, code));
         }
 
         for (index, (slot, container)) in self.worker.slots.iter().zip(containers).enumerate() {
@@ -217,8 +227,7 @@ impl<'a> StatusGenerator<'a> {
 
     fn container_status(&self, slot: &ContainerSlot) -> CompactContainer {
         let spec = slot.spec(self.pod);
-        let previous =
-            slot.last.and_then(|id| terminated(self.machine.container(id)?, spec, self.machine));
+        let previous = slot.last.and_then(|id| self.terminated(self.machine.container(id)?, spec));
         let mut status = CompactContainer {
             list: match slot.role {
                 Role::Init | Role::Sidecar => ContainerList::Init,
@@ -253,8 +262,7 @@ impl<'a> StatusGenerator<'a> {
 
         match newest.state {
             _ if slot.is_reset => {
-                status.last_state =
-                    terminated(newest, spec, self.machine).map(ended_by_restart_of_all);
+                status.last_state = self.terminated(newest, spec).map(ended_by_restart_of_all);
                 status.state =
                     State::Waiting { reason: RESTARTING_ALL, message: Some(REMOVED.into()) };
             }
@@ -262,7 +270,7 @@ impl<'a> StatusGenerator<'a> {
             RuntimeState::Running => {
                 status.state = State::Running { since: newest.started_at.map(time::time) };
                 status.is_started = slot.role != Role::Ephemeral && slot.is_started;
-                status.is_ready = status.is_started && slot.is_ready;
+                status.is_ready = slot.role != Role::Init && status.is_started && slot.is_ready;
             }
             RuntimeState::Exited => self.ended(slot, newest, &mut status),
         }
@@ -277,8 +285,7 @@ impl<'a> StatusGenerator<'a> {
         status: &mut CompactContainer,
     ) {
         let spec = slot.spec(self.pod);
-        let state = terminated(newest, spec, self.machine)
-            .expect("a container that has exited has an exit");
+        let state = self.terminated(newest, spec).expect("a container that has exited has an exit");
         let code = state.exit_code;
         let restarts = match slot.role {
             Role::Init => restart_policy::should_restart_init(self.pod, spec, code),
@@ -288,7 +295,7 @@ impl<'a> StatusGenerator<'a> {
         };
 
         // A container whose restart is held back stays `Waiting`, with this exit as its last state.
-        if restarts && slot.reason.is_some() && self.worker.stage == Stage::Sync {
+        if restarts && slot.reason.is_some() && self.shows_reasons() {
             status.last_state = Some(state);
         } else {
             status.state = State::Terminated(state);
@@ -298,10 +305,16 @@ impl<'a> StatusGenerator<'a> {
         status.is_ready = slot.role == Role::Init && code == 0;
     }
 
+    /// The reasons why containers wait vanish when the Pod is deleted, but not when the kubelet
+    /// ends it.
+    fn shows_reasons(&self) -> bool {
+        self.worker.stage == Stage::Sync || self.worker.termination.is_some()
+    }
+
     fn waiting(&self, slot: &ContainerSlot) -> State {
         let has_inits = self.worker.slots.iter().any(ContainerSlot::is_init);
         let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
-        let reason = slot.reason.as_ref().filter(|_| self.worker.stage == Stage::Sync);
+        let reason = slot.reason.as_ref().filter(|_| self.shows_reasons());
         State::Waiting {
             reason: reason.map_or(default, |reason| reason.reason),
             message: reason
@@ -309,25 +322,27 @@ impl<'a> StatusGenerator<'a> {
                 .filter(|message| !message.is_empty()),
         }
     }
-}
 
-fn terminated(
-    runtime: &RuntimeContainer,
-    spec: &Container,
-    machine: &Machine,
-) -> Option<Box<ContainerStateTerminated>> {
-    let exit = runtime.exit.as_ref()?;
-    let started_at = runtime.started_at.unwrap_or(exit.at);
-    let message = termination_message::of(&runtime.status(), exit, spec, machine);
-    Some(Box::new(ContainerStateTerminated {
-        container_id: Some(format!("containerd://{}", runtime.id)),
-        exit_code: exit.code,
-        finished_at: Some(time::time(exit.at)),
-        message: Some(message).filter(|message| !message.is_empty()),
-        reason: Some(exit.reason.as_str().to_owned()),
-        signal: None,
-        started_at: Some(time::time(started_at)),
-    }))
+    fn terminated(
+        &self,
+        runtime: &RuntimeContainer,
+        spec: &Container,
+    ) -> Option<Box<ContainerStateTerminated>> {
+        let exit = runtime.exit.as_ref()?;
+        let mut message = termination_message::of(&runtime.status(), exit, spec, self.machine);
+        message.truncate(message.floor_char_boundary(MESSAGES_MAX / self.worker.slots.len()));
+
+        Some(Box::new(ContainerStateTerminated {
+            container_id: Some(format!("containerd://{}", runtime.id)),
+            exit_code: exit.code,
+            finished_at: Some(time::time(exit.at)),
+            message: Some(message).filter(|message| !message.is_empty()),
+            reason: Some(exit.reason.as_str().to_owned()),
+            signal: None,
+            // For a process that could not be started, the runtime reports the time 0.
+            started_at: Some(runtime.started_at.map_or(Time(Timestamp::UNIX_EPOCH), time::time)),
+        }))
+    }
 }
 
 fn ended_by_restart_of_all(

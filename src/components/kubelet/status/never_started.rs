@@ -9,11 +9,9 @@ use super::generator::SIGKILL_EXIT_CODE;
 
 /// Gives `ContainerStatusUnknown` to those whose turn had come. The others go on waiting for the
 /// init containers.
-pub(super) fn mark(containers: &mut [CompactContainer]) {
-    let inits = || containers.iter().filter(|container| container.list == ContainerList::Init);
-    let mut apps = containers.iter().filter(|container| container.list == ContainerList::App);
-    let is_initialized = apps.any(has_run) || inits().next_back().is_none_or(has_succeeded);
-    let last_init = inits().rfind(|init| has_run(init)).map_or(0, |init| init.index);
+pub(super) fn mark(containers: &mut [CompactContainer], is_initialized: bool) {
+    let mut inits = containers.iter().filter(|container| container.list == ContainerList::Init);
+    let last_init = inits.rfind(|init| has_run(init)).map_or(0, |init| init.index);
 
     for container in containers {
         let was_due = match container.list {
@@ -36,8 +34,4 @@ pub(super) fn mark(containers: &mut [CompactContainer]) {
 
 fn has_run(container: &CompactContainer) -> bool {
     container.last_state.is_some() || !matches!(container.state, State::Waiting { .. })
-}
-
-fn has_succeeded(container: &CompactContainer) -> bool {
-    matches!(&container.state, State::Terminated(ended) if ended.exit_code == 0)
 }
