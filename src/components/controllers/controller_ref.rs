@@ -18,8 +18,9 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
 
 /// The tag of the call that reads the owner. A controller numbers its own calls below this.
 pub(crate) const CHECK: u64 = 0x100;
-/// The tag of the patches that adopt and release.
-pub(crate) const CLAIM: u64 = 0x101;
+/// The tags of the patches that adopt and release.
+pub(crate) const ADOPT: u64 = 0x101;
+pub(crate) const RELEASE: u64 = 0x102;
 
 #[must_use]
 pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
@@ -35,6 +36,20 @@ pub(crate) fn controller_of<'c, R: Resource>(
     let reference = dependent.controller().filter(|owner| owner.kind == R::KIND.name())?;
     let owner = caches.get::<R>(dependent.namespace(), &reference.name)?;
     (owner.meta().uid() == reference.uid).then_some(owner)
+}
+
+/// Enqueues the `R` that controlled an object until this change, as it may have to replace it.
+pub(crate) fn enqueue_former_controller<R: Resource>(
+    delta: &Delta,
+    caches: &Caches,
+    enqueue: &mut Enqueue,
+) {
+    if let (Some(old), Some(new)) = (&delta.old, &delta.new)
+        && controller_uid(old) != controller_uid(new)
+        && let Some(owner) = controller_of::<R>(old, caches)
+    {
+        enqueue.add(ObjectKey::new(R::KIND, old.namespace(), owner.meta().name()));
+    }
 }
 
 /// Objects of one kind without a controller, by namespace.
@@ -148,11 +163,28 @@ impl<R: Resource> ClaimedObjects<R> {
 }
 
 /// The first stages of a sync: [`ClaimedObjects::owner_check`], then the patches. Their calls have
-/// the tags [`CHECK`] and [`CLAIM`].
+/// the tags [`CHECK`], [`ADOPT`] and [`RELEASE`].
 pub(crate) fn claim_plan(check: Option<Request>, patches: Vec<Request>) -> Plan {
     let check = check.into_iter().map(|request| Call { request, tag: CHECK });
-    let patches = patches.into_iter().map(|request| Call { request, tag: CLAIM });
+    let patches = patches
+        .into_iter()
+        .map(|request| Call { tag: if is_release(&request) { RELEASE } else { ADOPT }, request });
     Plan::none().stage(check.collect()).stage(patches.collect())
+}
+
+fn is_release(request: &Request) -> bool {
+    let Body::Patch(_, patch) = &request.body else { return false };
+    patch["metadata"]["ownerReferences"][0]["$patch"] == "delete"
+}
+
+/// The verdict for a call of [`claim_plan`]; `uid` is that of the owner. After a failure it is
+/// unknown which objects the owner has, so the sync must not even write a status.
+pub(crate) fn claim_verdict(uid: &str, call: &Call, outcome: &Outcome) -> Verdict {
+    match call.tag {
+        CHECK => owner_check_verdict(uid, outcome),
+        RELEASE => patch_verdict(outcome),
+        _ => Verdict::from_outcome(outcome, Verdict::Continue),
+    }
 }
 
 /// The patch that makes `owner` the controller of `object`.
@@ -217,8 +249,8 @@ pub fn enqueue_adopters<O: Resource>(
     }
 }
 
-/// The verdict for a patch of [`ClaimedObjects::patches`]. It is not repeated when the object was
-/// deleted or replaced.
+/// The verdict for a patch that releases an object. It is not repeated when the object was deleted
+/// or replaced.
 #[must_use]
 pub fn patch_verdict(outcome: &Outcome) -> Verdict {
     match outcome {

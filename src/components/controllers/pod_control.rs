@@ -21,8 +21,9 @@ pub struct PodControl {
     /// Requested creations without an answer.
     to_create: usize,
     created: usize,
-    /// UIDs of the Pods to delete, by name.
+    /// UIDs of the Pods whose deletion has no answer yet, by name.
     to_delete: SortedMap<Arc<str>, Arc<str>>,
+    deleted: usize,
     failure: Option<String>,
 }
 
@@ -30,7 +31,15 @@ impl PodControl {
     #[must_use]
     pub fn of(owner: Object) -> Self {
         let key = owner.key();
-        Self { owner, key, to_create: 0, created: 0, to_delete: SortedMap::new(), failure: None }
+        Self {
+            owner,
+            key,
+            to_create: 0,
+            created: 0,
+            to_delete: SortedMap::new(),
+            deleted: 0,
+            failure: None,
+        }
     }
 
     /// The object that Events are about.
@@ -44,9 +53,10 @@ impl PodControl {
         self.created
     }
 
+    /// The requested deletions that have not failed.
     #[must_use]
     pub fn deleting(&self) -> usize {
-        self.to_delete.len()
+        self.to_delete.len() + self.deleted
     }
 
     /// The first error.
@@ -63,10 +73,15 @@ impl PodControl {
         expectations: &mut Expectations,
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
-        let calls: Vec<Call> = pods
-            .into_iter()
-            .map(|pod| Call { request: ctx.request_with(Verb::Create, pod), tag })
-            .collect();
+        let mut calls = Vec::new();
+        for pod in pods {
+            // No Event reports this. Source: `createPods`.
+            if pod.metadata.label_map().is_empty() {
+                self.failure = Some("unable to create pods, no labels".into());
+                break;
+            }
+            calls.push(Call { request: ctx.request_with(Verb::Create, pod), tag });
+        }
         self.to_create = calls.len();
         self.expect(expectations, ctx);
         calls
@@ -134,17 +149,20 @@ impl PodControl {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        let uid = self.to_delete.remove(name);
         let Err(status) = outcome else {
+            self.deleted += 1;
             let text = format!("Deleted pod: {name}");
             recorder.event(ctx, &self.owner, EventType::Normal, "SuccessfulDelete", text);
             return Verdict::Continue;
         };
 
         // No watch event will come for a deletion that has failed.
-        if let Some(uid) = self.to_delete.get(name) {
-            expectations.deletion_observed(&self.key, uid);
+        if let Some(uid) = uid {
+            expectations.deletion_observed(&self.key, &uid);
         }
         if status.is(Reason::NotFound) {
+            self.deleted += 1;
             return Verdict::Continue;
         }
 
@@ -154,11 +172,13 @@ impl PodControl {
         Verdict::Retry
     }
 
-    /// Called when all calls are done. Creations that were skipped after a failure will not be
-    /// observed.
+    /// Called when all calls are done. Those that were skipped after a failure will not be observed.
     pub fn forget_skipped(&mut self, expectations: &mut Expectations) {
         for _ in 0..std::mem::take(&mut self.to_create) {
             expectations.creation_observed(&self.key);
+        }
+        for uid in std::mem::take(&mut self.to_delete).into_values() {
+            expectations.deletion_observed(&self.key, &uid);
         }
     }
 }

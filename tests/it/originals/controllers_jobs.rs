@@ -224,3 +224,133 @@ sleep 30; kubectl get job work -o jsonpath='{.status.conditions[?(@.type=="Faile
     BackoffLimitExceeded
     "#);
 }
+
+/// Runs a script that can call `job SPEC COMMAND` to create the Job `work`.
+fn with_job(script: &str) -> String {
+    let job = r#"
+job() {
+kubectl apply -f - >/dev/null <<EOF
+{apiVersion: batch/v1, kind: Job, metadata: {name: work}, spec: {$1
+  template: {metadata: {labels: {app: work}}, spec: {restartPolicy: Never,
+    containers: [{name: main, image: busybox, command: [sh, -c, '$2']}]}}}}
+EOF
+}
+"#;
+    run(&format!("{job}{script}"))
+}
+
+#[test]
+fn a_job_announces_its_success_before_it_counts_the_last_pod() {
+    assert_snapshot!(with_job(r#"
+job '' 'sleep 15'; sleep 10
+kubectl get job work -w -o jsonpath='{.status.active}/{.status.succeeded} [{.status.conditions[*].type}]{"\n"}' >seen &
+sleep 20; kill %1; uniq seen
+"#), @r"
+    1/ []
+    / [SuccessCriteriaMet]
+    /1 [SuccessCriteriaMet Complete]
+    ");
+}
+
+#[test]
+fn a_job_whose_deadline_is_zero_or_overflows_creates_no_pod() {
+    assert_snapshot!(with_job(r#"
+for seconds in 0 9999999999; do
+  job "activeDeadlineSeconds: $seconds," 'sleep 900'; sleep 40
+  kubectl get job work -o jsonpath='failed={.status.failed} [{.status.conditions[*].type}]{"\n"}'
+  kubectl delete job work >/dev/null
+done
+"#), @r"
+    failed= [FailureTarget Failed]
+    failed= [FailureTarget Failed]
+    ");
+}
+
+#[test]
+fn a_job_deletes_its_youngest_pod_whatever_that_costs() {
+    assert_snapshot!(with_job(r#"
+job 'completionMode: Indexed, completions: 2, parallelism: 1,' 'sleep 900'; sleep 20
+kubectl annotate pods --all controller.kubernetes.io/pod-deletion-cost=-5 >/dev/null
+kubectl patch job work -p '{"spec":{"parallelism":2}}' >/dev/null; sleep 20
+kubectl patch job work -p '{"spec":{"parallelism":1}}' >/dev/null; sleep 40
+kubectl get pods -o jsonpath='{.items[*].spec.hostname}{"\n"}'
+"#), @"work-0");
+}
+
+#[test]
+fn a_job_counts_a_finished_pod_as_it_adopts_it() {
+    assert_snapshot!(with_job(r#"
+kubectl run done --image=busybox --restart=Never -l app=work -- true >/dev/null; sleep 15
+job 'manualSelector: true, selector: {matchLabels: {app: work}},' true; sleep 15
+kubectl get events --field-selector reason=SuccessfulCreate -o name | wc -l
+kubectl get job work -o jsonpath='{.status.succeeded}{"\n"}'
+"#), @r"
+    0
+    1
+    ");
+}
+
+#[test]
+fn a_failed_index_is_forgotten_when_the_job_shrinks() {
+    assert_snapshot!(with_job(r#"
+job 'completionMode: Indexed, completions: 2, parallelism: 2, backoffLimitPerIndex: 0,' \
+  'test $JOB_COMPLETION_INDEX = 0 && sleep 40'
+sleep 20; kubectl patch job work -p '{"spec":{"completions":1,"parallelism":1}}' >/dev/null; sleep 40
+kubectl get job work -o jsonpath='failed={.status.failedIndexes} [{.status.conditions[*].type}]{"\n"}'
+"#), @"failed= [SuccessCriteriaMet Complete]");
+}
+
+#[test]
+fn a_suspended_work_queue_with_one_success_is_complete_and_not_suspended() {
+    assert_snapshot!(with_job(r#"
+job 'parallelism: 2,' 'sleep 900'; sleep 15
+kubectl patch $(kubectl get pods -o name | head -1) --subresource=status -p '{"status":{"phase":"Succeeded"}}' >/dev/null
+sleep 2; kubectl patch job work -p '{"spec":{"suspend":true}}' >/dev/null; sleep 40
+kubectl get job work -o jsonpath='{.status.conditions[*].type}{"\n"}'
+"#), @"SuccessCriteriaMet Complete");
+}
+
+#[test]
+fn a_cron_job_without_history_deletes_its_job_before_it_reports_its_end() {
+    assert_snapshot!(run(r#"
+kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true >/dev/null
+kubectl patch cronjob tick -p '{"spec":{"successfulJobsHistoryLimit":0}}' >/dev/null
+sleep $((80 - $(date +%s) % 60))
+kubectl get events --field-selector involvedObject.kind=CronJob -o jsonpath='{.items[*].reason}{"\n"}'
+"#), @"SuccessfulCreate SuccessfulDelete");
+}
+
+#[test]
+fn a_cron_job_replaces_an_active_job_that_it_no_longer_owns() {
+    assert_snapshot!(run(r#"
+kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- sleep 900 >/dev/null
+kubectl patch cronjob tick -p '{"spec":{"concurrencyPolicy":"Replace"}}' >/dev/null
+sleep $((65 - $(date +%s) % 60))
+kubectl patch $(kubectl get jobs -o name) --type=merge -p '{"metadata":{"ownerReferences":null}}' >/dev/null
+sleep 60; kubectl get jobs -o name | wc -l
+"#), @"1");
+}
+
+#[test]
+fn a_cron_job_overlooks_the_missed_times_of_an_uneven_schedule() {
+    assert_snapshot!(run(r#"
+minute=$(($(date +%s) / 60 % 60))
+kubectl create cronjob tick --image=busybox --schedule="$((minute + 2)),$((minute + 3)) * * * *" -- true >/dev/null
+kubectl patch cronjob tick -p '{"spec":{"suspend":true}}' >/dev/null; sleep 420
+kubectl patch cronjob tick -p '{"spec":{"suspend":false}}' >/dev/null; sleep 5
+kubectl get jobs -o name | wc -l
+"#), @"0");
+}
+
+#[test]
+fn a_foreign_job_with_the_next_name_stalls_a_cron_job() {
+    assert_snapshot!(run(r#"
+kubectl create job tick-$(($(date +%s) / 60 + 1)) --image=busybox -- true >/dev/null
+kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true >/dev/null; sleep 150
+kubectl get jobs -o name | wc -l
+kubectl annotate cronjob tick a=b >/dev/null; sleep 1; kubectl get jobs -o name | wc -l
+"#), @r"
+    1
+    2
+    ");
+}

@@ -184,3 +184,11 @@ kubectl get hpa web -o jsonpath='{.status.conditions[?(@.type=="ScalingActive")]
     ValidMetricFound
     "#);
 }
+
+#[test]
+fn a_disruption_budget_without_a_spec_gets_a_status() {
+    assert_snapshot!(run(r#"
+echo '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: none}}' | kubectl create -f - >/dev/null
+sleep 2; kubectl get pdb none -o jsonpath='{.status.conditions[*].reason}{"\n"}'
+"#), @"InsufficientPods");
+}

@@ -5,6 +5,8 @@ mod bash_corners;
 mod controllers;
 mod controllers_housekeeping;
 mod controllers_jobs;
+mod controllers_refusals;
+mod controllers_sets;
 mod controllers_storage;
 mod controllers_workloads;
 mod kubeadm;

@@ -28,12 +28,6 @@ pub(super) const ROWS: &[Row] = &[
     row("DaemonSet", "all fields", Modelled, ""),
     row("ControllerRevision", "all fields", Modelled, "Written by StatefulSets and DaemonSets."),
     row("Job", "all fields", Modelled, ""),
-    row(
-        "Job",
-        "lowering parallelism",
-        Simplified,
-        "Surplus Pods are chosen as a ReplicaSet chooses them, not strictly the youngest first.",
-    ),
     row("CronJob", "all fields", Modelled, ""),
     row(
         "HorizontalPodAutoscaler",

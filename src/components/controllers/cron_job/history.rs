@@ -27,7 +27,10 @@ pub fn surplus(cron: &CronJob, jobs: &[Arc<Job>]) -> Vec<Arc<Job>> {
 fn oldest(jobs: &[Arc<Job>], ending: &str, limit: i32) -> Vec<Arc<Job>> {
     let mut ended: Vec<_> =
         jobs.iter().filter(|job| holding(job, ending).is_some()).cloned().collect();
-    ended.stable_sort_by_key(|job| (start_time(job), job.metadata.name.clone()));
+    // A Job that never started counts as the newest. Source: `byJobStartTime`.
+    ended.stable_sort_by_key(|job| {
+        (start_time(job).is_none(), start_time(job), job.metadata.name.clone())
+    });
 
     let count = ended.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
     ended.truncate(count);

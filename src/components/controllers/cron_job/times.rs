@@ -15,6 +15,16 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
+/// More missed start times than this cause a warning.
+const MISSED_MAX: u64 = 100;
+
+/// The scheduled time that gets a Job.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Due {
+    pub(super) at: SimTime,
+    pub(super) has_missed_many: bool,
+}
+
 /// A schedule with its time zone.
 #[derive(Clone, Debug)]
 pub struct ZonedSchedule<'a> {
@@ -78,6 +88,25 @@ pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> 
         at = due;
     }
     found
+}
+
+/// The last scheduled time after `earliest` and up to `now`. Upstream takes the gap between the
+/// first two times for the period, and searches only the last two periods. So with an uneven
+/// schedule it may miscount the missed times, or find none.
+pub(super) fn most_recent(
+    schedule: &ZonedSchedule<'_>,
+    earliest: SimTime,
+    now: SimTime,
+) -> Option<Due> {
+    let first = next(schedule, earliest).filter(|at| *at <= now)?;
+    let Some(second) = next(schedule, first).filter(|at| *at <= now) else {
+        return Some(Due { at: first, has_missed_many: false });
+    };
+
+    let period = second.since(first);
+    let periods = now.since(first).as_secs().checked_div(period.as_secs())?;
+    let at = missed(schedule, first + period * (periods - 1), now).pop()?;
+    Some(Due { at, has_missed_many: periods >= MISSED_MAX })
 }
 
 /// The time from which missed start times are counted.

@@ -10,7 +10,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 const INITIAL: SimDuration = SimDuration::from_secs(1);
 const MAX: SimDuration = SimDuration::from_secs(15 * 60);
 
-/// UID and generation of the DaemonSet, and the node.
+/// UID and observed generation of the DaemonSet, and the node.
 pub type BackoffKey = (String, i64, String);
 
 #[derive(Clone, Debug, Default)]

@@ -10,6 +10,7 @@ pub mod backoff;
 pub mod node;
 mod node_groups;
 pub mod pods;
+mod revisions;
 mod rollout_status;
 pub mod state;
 pub mod status;
@@ -27,8 +28,8 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_history::{History, OrphanedDependents, claim_dependents};
 use super::controller_ref::{
-    CHECK, CLAIM, ClaimedObjects, claim_objects, controller_of, enqueue_adopters,
-    owner_check_verdict, patch_verdict,
+    ADOPT, CHECK, ClaimedObjects, RELEASE, claim_objects, claim_verdict, controller_of,
+    enqueue_adopters, enqueue_former_controller,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
@@ -131,7 +132,8 @@ impl Controller for DaemonSetController {
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
-        let hash = hash_of(template_revision.name());
+        let current = history.named(template_revision.name());
+        let hash = current.map(|revision| revisions::hash(revision)).unwrap_or_default();
 
         // The state of the last sync is reused unless a Pod has to be adopted or released.
         let orphans = || self.orphans.pods.in_namespace::<Pod>(&key.namespace, caches);
@@ -165,6 +167,14 @@ impl Controller for DaemonSetController {
             return plan.stage(vec![Call { request, tag: REVISION }]);
         }
 
+        if let Some(current) = current {
+            let pods = caches.controlled_by::<Pod>(set.metadata.uid());
+            let repairs = revisions::repairs(current, &revisions.claimed, pods, ctx);
+            if !repairs.is_empty() {
+                return repairs.into_iter().fold(plan, Plan::then);
+            }
+        }
+
         let state = known
             .unwrap_or_else(|| DaemonSetState::new(set, hash, &daemons.claimed, caches, ctx.now));
         let pods = PodControl::of(object);
@@ -188,13 +198,12 @@ impl Controller for DaemonSetController {
                 recorder,
                 ctx,
             );
+            plan = plan.stage(prune(&history, &state, spec.revision_history_limit, ctx));
+        } else if let Some(status) = &mut sync.status {
+            // The present spec has not been acted on.
+            status.observed_generation =
+                set.status.as_ref().and_then(|old| old.observed_generation);
         }
-
-        let is_live = |name: &str| name == template_revision.name() || state.uses(hash_of(name));
-        // Unlike those of a StatefulSet, old revisions count against the limit while Pods use them.
-        let used = history.count(|name| name != template_revision.name() && is_live(name));
-        let limit = spec.revision_history_limit.map(|limit| limit.saturating_sub(used).max(0));
-        plan = plan.stage(history.prune(limit, is_live, PRUNE, ctx));
 
         // An adoption or release may still fail, so a state that assumes it is not kept.
         if daemons.adopt.is_empty() && daemons.release.is_empty() {
@@ -217,8 +226,11 @@ impl Controller for DaemonSetController {
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
         match call.tag {
-            CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
-            CLAIM => patch_verdict(outcome),
+            CHECK | ADOPT | RELEASE => {
+                let verdict = claim_verdict(sync.set.metadata.uid(), call, outcome);
+                sync.status.take_if(|_| verdict != Verdict::Continue);
+                verdict
+            }
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
             DELETE => {
                 sync.deletions.clear();
@@ -237,12 +249,13 @@ impl Controller for DaemonSetController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
-        sync.pods.forget_skipped(&mut self.expectations);
 
         // A refused creation does not hold up the deletions, which may make room in a quota.
         if sync.pods.failure().is_some() && !sync.deletions.is_empty() {
             return Plan::none().stage(std::mem::take(&mut sync.deletions));
         }
+
+        sync.pods.forget_skipped(&mut self.expectations);
 
         // The status is written even if creating or deleting a Pod has failed.
         if let Some(wanted) = sync.status.take()
@@ -283,6 +296,7 @@ impl DaemonSetController {
     fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         self.orphans.observe(delta);
+        enqueue_former_controller::<DaemonSet>(delta, caches, enqueue);
 
         for pod in delta.old.iter().chain(&delta.new).filter_map(Pod::of) {
             for state in self.states.values_mut() {
@@ -333,12 +347,13 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
-        let mut steps = state.steps();
+        let mut steps = state.placement();
         let owner = self.pods.owner().clone();
 
         // A kubelet that rejects the Pod fails it at once. Without a back-off the two would loop.
         for (pod, node) in std::mem::take(&mut steps.failed) {
-            let generation = self.set.metadata.generation.unwrap_or(0);
+            let status = self.set.status.as_ref();
+            let generation = status.and_then(|status| status.observed_generation).unwrap_or(0);
             let backoff_key = (self.set.metadata.uid().to_owned(), generation, node.clone());
             if let Some(wait) = failed_pods.wait(backoff_key, ctx.now) {
                 self.retry_after = Some(self.retry_after.map_or(wait, |earlier| earlier.min(wait)));
@@ -360,6 +375,7 @@ impl Sync {
             steps.delete.push(pod);
         }
 
+        state.continue_rollout(&mut steps);
         let pods = steps.create.iter().map(|node| pods::pod(&self.set, node, &state.hash));
         let creations = self.pods.create(pods, CREATE, expectations, ctx);
         self.deletions = self.pods.delete(&steps.delete, DELETE, expectations, ctx);
@@ -367,7 +383,18 @@ impl Sync {
     }
 }
 
-/// A ControllerRevision is named `SET-HASH`.
-fn hash_of(revision: &str) -> &str {
-    revision.rsplit('-').next().unwrap_or_default()
+/// The deletions of the old revisions beyond `limit`. Unlike those of a StatefulSet, they count
+/// against it while Pods use them.
+fn prune(
+    history: &History,
+    state: &DaemonSetState,
+    limit: Option<i32>,
+    ctx: &Ctx<'_>,
+) -> Vec<Call> {
+    let hash = |name: &str| history.named(name).map(|revision| revisions::hash(revision));
+    let is_current = |name: &str| hash(name) == Some(&state.hash);
+    let is_live = |name: &str| is_current(name) || hash(name).is_some_and(|hash| state.uses(hash));
+
+    let used = history.count(|name| !is_current(name) && is_live(name));
+    history.prune(limit.map(|limit| limit.saturating_sub(used).max(0)), is_live, PRUNE, ctx)
 }

@@ -21,6 +21,8 @@ pub(super) enum Group {
     Surplus,
     /// Has a Pod that is ready, but not yet for `minReadySeconds`.
     BecomingAvailable,
+    /// Is deleted, and still has a Pod.
+    Deleted,
     // The stages of a rolling update, by the Pods that are not being deleted.
     OldAvailable,
     OldUnavailable,

@@ -42,12 +42,16 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
 
         // One of the template with a time limit is replaced, or it would evict the Pod from a lost
         // node.
-        let own = all
-            .iter_mut()
-            .find(|own| Toleration { toleration_seconds: None, ..(**own).clone() } == toleration);
-        match own {
-            Some(own) => *own = toleration,
-            None => all.push(toleration),
+        if all.contains(&toleration) {
+            continue;
+        }
+        let is_same =
+            |own: &Toleration| Toleration { toleration_seconds: None, ..own.clone() } == toleration;
+        if !all.iter().any(is_same) {
+            all.push(toleration.clone());
+        }
+        for own in all.iter_mut().filter(|own| is_same(own)) {
+            own.toleration_seconds = None;
         }
     }
     all
@@ -102,9 +106,9 @@ pub fn target_node(pod: &Pod) -> Option<&str> {
     let affinity = pod.spec.affinity.as_ref()?.node_affinity.as_ref()?;
     let terms =
         &affinity.required_during_scheduling_ignored_during_execution.as_ref()?.node_selector_terms;
-    let fields = terms.iter().flat_map(|term| term.match_fields.iter().flatten());
-    let named = fields.filter(|field| field.key == "metadata.name");
-    named.flat_map(|field| field.values.iter().flatten()).next().map(String::as_str)
+    let mut fields = terms.iter().flat_map(|term| term.match_fields.iter().flatten());
+    let named = fields.find(|field| field.key == "metadata.name" && field.operator == "In")?;
+    named.values.as_ref()?.first().map(String::as_str)
 }
 
 #[cfg(test)]

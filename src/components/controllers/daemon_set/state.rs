@@ -151,12 +151,15 @@ impl DaemonSetState {
 
     fn set_node(&mut self, name: Arc<str>, mut pods: Vec<Arc<Pod>>, caches: &Caches) {
         pods.retain(|pod| !is_held_by_finalizer(pod));
-        pods.stable_sort_by_key(|pod| pod.metadata.created_at());
+        pods.stable_sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
         let node = caches.get::<Node>("", &name);
         let fit = node.map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
-        // Pods that are bound to a deleted node are left to the Pod garbage collector.
-        let is_abandoned = node.is_none() && pods.iter().all(|pod| pod.node().is_some());
-        let groups = if is_abandoned { Vec::new() } else { self.groups_of(fit, &pods) };
+        let mut groups = self.groups_of(fit, &pods);
+        // The status does not count the Pods of a deleted node, but a rolling update does.
+        if node.is_none() && !pods.is_empty() {
+            groups.retain(|group| *group != Group::Misscheduled);
+            groups.push(Group::Deleted);
+        }
 
         let nodes = Arc::make_mut(&mut self.nodes);
         let (old_pods, old_groups) =
@@ -187,10 +190,12 @@ impl DaemonSetState {
             && (fit == NodeFit::ShouldNotRun || oldest.is_terminal());
         let (old, new) = self.old_and_new(pods);
 
+        let has_active = pods.iter().any(|pod| pod.is_active());
+
         let memberships = [
             (Group::Desired, is_desired),
-            // With a surge, the replacement does not wait until a deleted Pod is gone.
-            (Group::Missing, is_desired && old.is_none() && new.is_none() && self.allows_surge()),
+            // With a surge, the replacement does not wait until a deleted or ended Pod is gone.
+            (Group::Missing, is_desired && !has_active && self.allows_surge()),
             (Group::Misscheduled, !is_desired),
             (Group::Scheduled, is_desired),
             (Group::Ready, is_desired && counted.is_ready()),
@@ -283,27 +288,40 @@ impl DaemonSetState {
 
     #[must_use]
     pub fn steps(&self) -> Steps {
+        let mut steps = self.placement();
+        if steps.failed.is_empty() && steps.succeeded.is_empty() {
+            self.continue_rollout(&mut steps);
+        }
+        steps
+    }
+
+    /// The steps that give every node the Pods that it should have.
+    pub(super) fn placement(&self) -> Steps {
         let mut steps =
             Steps { create: self.names_in(Group::Missing).collect(), ..Steps::default() };
         for name in self.groups.nodes(Group::Surplus) {
             self.manage_node(name, &self.nodes[name], &mut steps);
         }
+        steps
+    }
 
-        // A rolling update only goes on once every node has the Pods that it should have.
-        let is_settled =
-            steps.create.is_empty() && steps.delete.is_empty() && steps.succeeded.is_empty();
-        if is_settled && steps.failed.is_empty() && !self.is_on_delete() {
-            self.rolling_update(&mut steps);
+    /// Adds the steps of a rolling update, if there are no others, and limits their number.
+    pub(super) fn continue_rollout(&self, steps: &mut Steps) {
+        if steps.create.is_empty() && steps.delete.is_empty() && !self.is_on_delete() {
+            self.rolling_update(steps);
         }
-
         steps.create.truncate(BURST);
         steps.delete.truncate(BURST);
-        steps
     }
 
     /// Deletes the surplus Pods of a node. Source: `podsShouldBeOnNode`.
     fn manage_node(&self, name: &str, node_pods: &NodePods, steps: &mut Steps) {
         let staying = node_pods.pods.iter().filter(|pod| !pod.metadata.is_terminating());
+        // Pods that are bound to a deleted node are left to the Pod garbage collector.
+        if node_pods.groups.contains(&Group::Deleted) {
+            steps.delete.extend(staying.filter(|pod| pod.node().is_none()).cloned());
+            return;
+        }
         if node_pods.fit == NodeFit::ShouldNotRun {
             steps.delete.extend(staying.cloned());
             return;
@@ -327,10 +345,13 @@ impl DaemonSetState {
             return;
         }
 
-        // With a surge, one old Pod may stay beside the new one for as long as it is ready.
-        let (new, old): (Vec<_>, Vec<_>) =
-            running.into_iter().partition(|pod| self.is_updated(pod));
-        let keeps_old = new.is_empty() || old.first().is_some_and(|pod| pod.is_ready());
+        // With a surge, one old Pod may stay while it is ready and the new one is not available.
+        let (new, old): (Vec<_>, Vec<_>) = running
+            .into_iter()
+            .partition(|pod| pod.metadata.label(REVISION_LABEL) == Some(&self.hash));
+        let keeps_old = new.first().is_none_or(|new| {
+            !self.is_available(new) && old.first().is_some_and(|old| old.is_ready())
+        });
         steps.delete.extend(new.into_iter().skip(1).cloned());
         steps.delete.extend(old.into_iter().skip(usize::from(keeps_old)).cloned());
     }
@@ -400,6 +421,14 @@ impl DaemonSetState {
     }
 
     fn surge(&self, max_surge: usize, steps: &mut Steps) {
+        // Upstream fails to look up a deleted node, until its old Pod is collected.
+        if self
+            .pods_in(Group::Deleted)
+            .any(|pods| matches!(self.old_and_new(pods), (Some(_), None)))
+        {
+            return;
+        }
+
         // An old Pod goes only when the new one beside it is available.
         let mut surging = 0;
         for pods in self.pods_in(Group::OldAndNew) {

@@ -30,18 +30,26 @@ const HISTORY_LIMIT: usize = 2000;
 /// The revision annotation; 0 if there is none.
 #[must_use]
 pub fn revision(rs: &ReplicaSet) -> i64 {
-    rs.metadata.annotation(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0)
+    valid_revision(rs).unwrap_or(0)
+}
+
+/// `None` if the annotation is no number.
+fn valid_revision(rs: &ReplicaSet) -> Option<i64> {
+    match rs.metadata.annotation(REVISION) {
+        None | Some("") => Some(0),
+        Some(text) => text.parse().ok(),
+    }
 }
 
 /// An annotation with a number that is not negative. Source: `getNonNegativeInt32FromAnnotation`.
 #[must_use]
 pub fn number(rs: &ReplicaSet, key: &str) -> Option<i32> {
-    rs.metadata.annotation(key)?.parse().ok().filter(|number| *number >= 0)
+    rs.metadata.annotation(key).filter(|text| !text.starts_with(['+', '-']))?.parse().ok()
 }
 
 /// The highest revision of `old`, plus one.
 pub fn next_revision<'a>(old: impl Iterator<Item = &'a ReplicaSet>) -> i64 {
-    old.map(revision).max().unwrap_or(0).wrapping_add(1)
+    old.map(revision).fold(0, i64::max).wrapping_add(1)
 }
 
 /// The annotations that are copied to ReplicaSets.
@@ -54,11 +62,13 @@ fn copied(deployment: &Deployment) -> impl Iterator<Item = (&String, &String)> {
         .filter(|(key, _)| !NOT_COPIED.contains(&key.as_str()))
 }
 
-/// Whether [`annotate_new`] would not change this ReplicaSet.
+/// Whether this ReplicaSet needs no [`annotate_new`]. One whose revision is no number is left alone.
 #[must_use]
 pub fn is_annotated(deployment: &Deployment, rs: &ReplicaSet, new_revision: i64) -> bool {
-    copied(deployment).all(|(key, value)| rs.metadata.annotation(key) == Some(value))
-        && revision(rs) >= new_revision
+    valid_revision(rs).is_none_or(|revision| {
+        revision >= new_revision
+            && copied(deployment).all(|(key, value)| rs.metadata.annotation(key) == Some(value))
+    })
 }
 
 /// Sets the annotations of the new ReplicaSet; `exists` is false while it is being created. Returns
@@ -74,9 +84,10 @@ pub fn annotate_new(
         changed |= set(rs, key, value);
     }
 
+    let Some(revision) = valid_revision(rs) else { return false };
     let before = rs.metadata.annotation(REVISION).map(str::to_owned);
     // Revisions only increase. A lower number comes from an old cache.
-    if revision(rs) < new_revision {
+    if revision < new_revision {
         changed |= set(rs, REVISION, &new_revision.to_string());
         // An old ReplicaSet becomes the new one again: this is a rollback.
         if let Some(before) = before {
@@ -107,7 +118,7 @@ fn set(rs: &mut ReplicaSet, key: &str, value: &str) -> bool {
 
 /// Adds a revision at the end, and drops the oldest ones when the text gets too long.
 fn append_revision(history: &str, revision: &str) -> String {
-    if history.is_empty() {
+    if history.is_empty() || history.starts_with(',') {
         return revision.to_owned();
     }
 

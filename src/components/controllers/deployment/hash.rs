@@ -2,9 +2,10 @@
 //!
 //! Models `pkg/controller/controller_utils.go`, `ComputeHash`.
 
-use podlab_model::core::PodTemplateSpec;
+use podlab_model::core::{PodSpec, PodTemplateSpec};
 use podlab_model::go_dump;
 use podlab_model::metav1::ObjectMeta;
+use podlab_model::quantity::{Format, Quantity};
 use podlab_model::well_known;
 
 /// The label with the hash. Source: `apps/v1/types.go`.
@@ -30,7 +31,11 @@ pub fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
 /// Whether two templates are equal, apart from the hash label.
 #[must_use]
 pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
-    if one.spec != two.spec {
+    let same_spec = match (&one.spec, &two.spec) {
+        (Some(one), Some(two)) => one == two || same_but_for_units(one, two),
+        (one, two) => one == two,
+    };
+    if !same_spec {
         return false;
     }
 
@@ -38,12 +43,34 @@ pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
     let nothing = ObjectMeta::default();
     let one = one.metadata.as_ref().unwrap_or(&nothing);
     let two = two.metadata.as_ref().unwrap_or(&nothing);
-    own_labels(one).eq(own_labels(two))
-        && one.annotations == two.annotations
-        && one.finalizers == two.finalizers
-        && one.owner_references == two.owner_references
-        && (&one.name, &one.generate_name, &one.namespace)
-            == (&two.name, &two.generate_name, &two.namespace)
+    let unlabelled = |metadata: &ObjectMeta| ObjectMeta { labels: None, ..metadata.clone() };
+    own_labels(one).eq(own_labels(two)) && unlabelled(one) == unlabelled(two)
+}
+
+/// `1Gi` and `1073741824` are the same amount, so a change from one to the other is no rollout.
+fn same_but_for_units(one: &PodSpec, two: &PodSpec) -> bool {
+    // Most old templates have another image, which saves the copies.
+    one.containers.iter().zip(&two.containers).all(|(one, two)| one.image == two.image)
+        && in_decimal_units(one.clone()) == in_decimal_units(two.clone())
+}
+
+fn in_decimal_units(mut spec: PodSpec) -> PodSpec {
+    let containers = spec.init_containers.iter_mut().flatten().chain(&mut spec.containers);
+    let resources = containers
+        .filter_map(|container| container.resources.as_mut())
+        .chain(spec.resources.as_mut())
+        .flat_map(|resources| resources.limits.iter_mut().chain(&mut resources.requests))
+        .chain(spec.overhead.as_mut())
+        .flat_map(|amounts| amounts.values_mut());
+    let volumes = spec.volumes.iter_mut().flatten();
+    let sizes = volumes.filter_map(|volume| volume.empty_dir.as_mut()?.size_limit.as_mut());
+
+    for amount in resources.chain(sizes) {
+        if let Ok(parsed) = Quantity::parse(&amount.0) {
+            *amount = parsed.with_format(Format::DecimalSi).into();
+        }
+    }
+    spec
 }
 
 /// The labels without the hash.

@@ -39,8 +39,8 @@ use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
 use super::controller_ref::{
-    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_of, controller_uid,
-    enqueue_adopters, owner_check_verdict, patch_verdict,
+    ADOPT, CHECK, Orphans, RELEASE, claim_objects, claim_plan, claim_verdict, controller_of,
+    controller_uid, enqueue_adopters,
 };
 use crate::calls::status_update;
 use crate::keys::key_of;
@@ -133,8 +133,7 @@ impl Controller for DeploymentController {
     ) -> Verdict {
         let Some(sync) = self.syncs.get_mut(key) else { return Verdict::Continue };
         let verdict = match call.tag {
-            CHECK => owner_check_verdict(sync.uid(), outcome),
-            CLAIM => patch_verdict(outcome),
+            CHECK | ADOPT | RELEASE => claim_verdict(sync.uid(), call, outcome),
             _ => sync.on_outcome(outcome, recorder, ctx),
         };
         self.retry_limit.limit(key, verdict)

@@ -45,8 +45,9 @@ pub fn sync(view: &mut View) -> Vec<Step> {
     }
 
     // The Deployment mirrors the revision of its new ReplicaSet.
-    let revision = annotations::revision(&found).to_string();
-    let same_revision = view.deployment.metadata.annotation(REVISION) == Some(&revision);
+    let revision = found.metadata.annotation(REVISION).unwrap_or_default();
+    let same_revision =
+        view.deployment.metadata.annotation(REVISION).unwrap_or_default() == revision;
     let lacks_condition = progress_deadline(&view.deployment).is_some()
         && conditions::of(&view.deployment, PROGRESSING).is_none();
     if same_revision && !lacks_condition {
@@ -54,7 +55,9 @@ pub fn sync(view: &mut View) -> Vec<Step> {
     }
 
     let deployment = Arc::make_mut(&mut view.deployment);
-    set_revision(deployment, &revision);
+    if !same_revision {
+        set_revision(deployment, revision);
+    }
     if lacks_condition {
         let message = format!("Found new replica set \"{}\"", found.metadata.name());
         let found = condition(PROGRESSING, "True", reason::FOUND, &message, view.now);

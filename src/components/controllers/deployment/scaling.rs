@@ -31,7 +31,7 @@ pub fn plan(view: &View) -> Vec<Step> {
             None => Vec::new(),
         },
         [only] => to_size(only, wanted),
-        _ if is_saturated(view) => view.old.iter().flat_map(|rs| to_size(rs, 0)).collect(),
+        _ if is_saturated(view) => view.old.iter().rev().flat_map(|rs| to_size(rs, 0)).collect(),
         _ if bounds::is_rolling(&view.deployment) => in_proportion(view, active),
         _ => Vec::new(),
     }

@@ -26,9 +26,10 @@ pub fn counted(view: &View) -> DeploymentStatus {
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
 
-    // The sum is unknown as long as one ReplicaSet does not report the count.
-    let terminating = view.all().try_fold(0_i32, |sum, rs| {
-        Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?))
+    // The sum is unknown if a ReplicaSet that its controller has seen does not report the count.
+    let terminating = view.all().filter_map(|rs| rs.status.as_ref()).try_fold(0_i32, |sum, rs| {
+        let unseen = (rs.observed_generation.unwrap_or(0) == 0).then_some(0);
+        Some(sum.wrapping_add(rs.terminating_replicas.or(unseen)?))
     });
 
     let mut status = DeploymentStatus {

@@ -54,6 +54,8 @@ struct Sync {
     /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is
     /// ready.
     evicted: SortedMap<String, bool>,
+    /// Those of them whose eviction was granted long ago.
+    overdue: Vec<Arc<Pod>>,
     owners: Owners,
 }
 
@@ -127,21 +129,6 @@ impl Controller for DisruptionController {
             counts.add(pod);
         }
 
-        for pod in overdue_evictions(budget, pods, ctx.now) {
-            // Upstream names the namespace twice.
-            let text = format!(
-                "Pod was expected by PDB {0}/{0} to be deleted but it wasn't",
-                key.namespace
-            );
-            recorder.event(
-                ctx,
-                &Object::Pod(Arc::clone(pod)),
-                EventType::Warning,
-                "NotDeleted",
-                text,
-            );
-        }
-
         if pods.is_empty() {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
@@ -167,6 +154,7 @@ impl Controller for DisruptionController {
             healthy: counts.healthy,
             has_unmanaged: counts.unmanaged > 0,
             evicted: evicted(budget, pods),
+            overdue: overdue_evictions(budget, pods, ctx.now),
             owners,
         };
         self.syncs.insert(key.clone(), sync);
@@ -204,6 +192,7 @@ impl Controller for DisruptionController {
             Some(why) => (sync.failed(&why, recorder, ctx), None),
             None => {
                 sync.report_unmanaged(recorder, ctx);
+                sync.report_overdue(recorder, ctx);
                 status(&sync, ctx.now)
             }
         };
@@ -240,6 +229,18 @@ impl Sync {
         status.disruptions_allowed = Some(0);
         status.conditions = Some(failed);
         status
+    }
+
+    fn report_overdue(&self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+        for pod in &self.overdue {
+            // Upstream names the namespace twice.
+            let text = format!(
+                "Pod was expected by PDB {0}/{0} to be deleted but it wasn't",
+                pod.metadata.namespace()
+            );
+            let object = Object::Pod(Arc::clone(pod));
+            recorder.event(ctx, &object, EventType::Warning, "NotDeleted", text);
+        }
     }
 
     /// Warns of Pods without a controller, which add nothing to the expected number.
@@ -333,7 +334,7 @@ fn requirement_go_text(requirement: &LabelSelectorRequirement) -> String {
 
 /// `None` when the selector is invalid.
 fn selector(budget: &PodDisruptionBudget) -> Option<Selector> {
-    Selector::from_typed(budget.spec.as_ref()?.selector.as_ref()).ok()
+    Selector::from_typed(budget.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok()
 }
 
 /// The status of a budget, and when to check it again.
@@ -441,15 +442,16 @@ fn withdraw_stale_disruption(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) ->
 }
 
 /// The Pods whose eviction was granted long ago, and that are still not being deleted.
-fn overdue_evictions<'p>(
+fn overdue_evictions(
     budget: &PodDisruptionBudget,
-    pods: &'p SortedMap<Arc<str>, Arc<Pod>>,
+    pods: &SortedMap<Arc<str>, Arc<Pod>>,
     now: SimTime,
-) -> Vec<&'p Arc<Pod>> {
+) -> Vec<Arc<Pod>> {
     let granted = budget.status.iter().flat_map(|status| status.disrupted_pods.iter().flatten());
     granted
         .filter(|(_, at)| time::sim_time(at.0) + DELETION_TIMEOUT <= now)
         .filter_map(|(name, _)| pods.get(name.as_str()))
         .filter(|pod| !pod.metadata.is_terminating())
+        .cloned()
         .collect()
 }

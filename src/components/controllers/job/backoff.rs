@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
+use podlab_model::core::ContainerStatus;
 use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod, PodPhase, time};
 
@@ -82,10 +83,8 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
             let mut declared = pod.spec.init_containers.iter().flatten();
             declared.any(|init| init.name == status.name && is_sidecar(init))
         });
-    let ends = pod.container_statuses().iter().chain(sidecars).map(|status| {
-        let ended = status.state.as_ref()?.terminated.as_ref()?;
-        Some(time::sim_time(ended.finished_at.as_ref()?.0))
-    });
+    let containers = last_end(None, pod.container_statuses().iter());
+    let ended = last_end(containers, sidecars);
 
     // The deletion timestamp is the end of the grace period. Source:
     // `getFinishTimeFromDeletionTimestamp`.
@@ -101,14 +100,26 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
         .filter(|ready| ready.status == "False")
         .and_then(|ready| ready.last_transition_time.as_ref())
         .map(|at| time::sim_time(at.0));
-    let ends: Option<Vec<SimTime>> = ends.collect();
-    ends.into_iter().flatten().max().or(not_ready).or(deleted)
+    ended.or(not_ready).or(deleted)
+}
+
+/// The latest of `earlier` and the ends of these containers; `None` if one has not terminated.
+fn last_end<'s>(
+    earlier: Option<SimTime>,
+    statuses: impl Iterator<Item = &'s ContainerStatus>,
+) -> Option<SimTime> {
+    let mut last = earlier;
+    for status in statuses {
+        let ended = status.state.as_ref()?.terminated.as_ref()?;
+        last = last.max(Some(time::sim_time(ended.finished_at.as_ref()?.0)));
+    }
+    last
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use podlab_model::core::{ContainerState, ContainerStateTerminated, ContainerStatus};
+    use podlab_model::core::{ContainerState, ContainerStateTerminated};
 
     fn ended(phase: &str, at: u64) -> Arc<Pod> {
         let mut pod = Pod::default();

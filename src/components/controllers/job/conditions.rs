@@ -4,9 +4,11 @@
 //! Models `pkg/controller/job/job_controller.go`, `syncJob`, and
 //! `pkg/controller/job/util/utils.go`.
 
+use std::sync::Arc;
+
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::batch::{Job, JobCondition};
-use podlab_model::time;
+use podlab_model::batch::{Job, JobCondition, JobStatus};
+use podlab_model::{Pod, time};
 
 use super::pod_counts::PodCounts;
 use super::policies;
@@ -61,6 +63,26 @@ pub fn condition(
     }
 }
 
+/// Sets a condition, and returns whether that has changed anything. One that is False is not added.
+/// Source: `ensureJobConditionStatus`.
+pub(super) fn ensure(status: &mut JobStatus, new: JobCondition) -> bool {
+    match status.conditions.iter_mut().flatten().find(|old| old.type_ == new.type_) {
+        Some(old) => {
+            let differs = (&old.status, &old.reason, &old.message)
+                != (&new.status, &new.reason, &new.message);
+            if differs {
+                *old = new;
+            }
+            differs
+        }
+        None if new.status == "False" => false,
+        None => {
+            status.conditions.get_or_insert_default().push(new);
+            true
+        }
+    }
+}
+
 /// The condition of this type, if its status is True.
 #[must_use]
 pub fn holding<'j>(job: &'j Job, type_: &str) -> Option<&'j JobCondition> {
@@ -81,6 +103,12 @@ pub fn is_suspended(job: &Job) -> bool {
 /// How the Job ends, if that is decided.
 #[must_use]
 pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
+    early_ending(job, counts, &counts.active)
+        .or_else(|| completion(job, counts.succeeded(job), counts.active.len()))
+}
+
+/// An end that stops the Pods that are still active.
+pub(super) fn early_ending(job: &Job, counts: &PodCounts, pods: &[Arc<Pod>]) -> Option<Ending> {
     let spec = job.spec.as_ref()?;
 
     // An end that was announced is final, whatever the remaining Pods do.
@@ -98,7 +126,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     }
 
     let limit = spec.backoff_limit.unwrap_or(6);
-    if counts.failed() > limit || is_past_limit_on_failure(job, counts, limit) {
+    if counts.failed() > limit || is_past_limit_on_failure(job, pods, limit) {
         let message = "Job has reached the specified backoff limit";
         return Some(Ending::new(false, "BackoffLimitExceeded", message));
     }
@@ -118,16 +146,14 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
         return Some(Ending::new(false, "FailedIndexes", "Job has failed indexes"));
     }
 
-    if let Some(message) = policies::success(job, &counts.completed) {
-        return Some(Ending::new(true, "SuccessPolicy", &message));
-    }
+    let message = policies::success(job, &counts.completed)?;
+    Some(Ending::new(true, "SuccessPolicy", &message))
+}
 
-    let is_complete = match spec.completions {
-        // A Job without `completions` is complete when one Pod has succeeded and no other is
-        // active.
-        None => succeeded > 0 && counts.active.is_empty(),
-        Some(wanted) => succeeded >= wanted && (wanted != 0 || counts.active.is_empty()),
-    };
+/// The end of a Job that has its completions and no active Pod.
+pub(super) fn completion(job: &Job, succeeded: i32, active: usize) -> Option<Ending> {
+    // A Job without `completions` needs one success.
+    let is_complete = active == 0 && succeeded >= job.spec.as_ref()?.completions.unwrap_or(1);
     is_complete.then(|| {
         Ending::new(true, "CompletionsReached", "Reached expected number of succeeded pods")
     })
@@ -135,7 +161,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
 
 /// With `restartPolicy: OnFailure`, restarts of containers count as failures. Source:
 /// `pastBackoffLimitOnFailure`.
-fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
+fn is_past_limit_on_failure(job: &Job, pods: &[Arc<Pod>], limit: i32) -> bool {
     let policy =
         job.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()?.restart_policy.as_deref());
     if policy != Some("OnFailure") {
@@ -143,7 +169,7 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
     }
 
     let mut total = 0_i32;
-    for pod in &counts.active {
+    for pod in pods.iter().filter(|pod| !pod.is_terminal()) {
         let init = pod.status.expanded().init_container_statuses.iter().flatten();
         for status in pod.container_statuses().iter().chain(init) {
             total = total.wrapping_add(status.restart_count);
@@ -158,6 +184,14 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
 #[must_use]
 pub fn deadline_in(job: &Job, now: SimTime) -> Option<SimDuration> {
     let seconds = job.spec.as_ref()?.active_deadline_seconds.filter(|_| !is_suspended(job))?;
-    let start = time::sim_time(job.status.as_ref()?.start_time.as_ref()?.0);
-    Some((start + SimDuration::from_secs(seconds.unsigned_abs())).since(now))
+    let started = job.status.as_ref().and_then(|status| status.start_time.as_ref());
+    let start = started.map_or(now, |at| time::sim_time(at.0));
+    Some((start + go_duration(seconds).unwrap_or(SimDuration::ZERO)).since(now))
+}
+
+/// Seconds as Go's `time.Duration`, which wraps around after 292 years. `None` if it is negative
+/// then, as for 9999999999.
+pub(crate) fn go_duration(seconds: i64) -> Option<SimDuration> {
+    let nanos = u64::try_from(seconds.wrapping_mul(1_000_000_000)).ok()?;
+    Some(SimDuration::from_micros(nanos / 1_000))
 }

@@ -5,7 +5,7 @@
 //! `status.uncountedTerminatedPods`, its finalizer is removed, and the UID is traded for a count.
 //!
 //! Reading order: [`pod_counts`], [`backoff`], [`conditions`] (how a Job ends), [`indexes`],
-//! [`policies`], [`pods`], `sync`, then this file.
+//! [`policies`], [`pods`], `removal`, `sync`, then this file.
 
 pub mod backoff;
 pub mod conditions;
@@ -13,29 +13,30 @@ pub mod indexes;
 pub mod pod_counts;
 pub mod pods;
 pub mod policies;
+mod removal;
 mod rollout_status;
 mod sync;
 
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason,
-    Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Recorder, Verb,
+    Verdict,
 };
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::batch::Job;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 use serde_json::json;
 
 use super::controller_ref::{
-    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_of, enqueue_adopters,
-    owner_check_verdict, patch_verdict,
+    ADOPT, CHECK, Orphans, RELEASE, claim_objects, claim_plan, claim_verdict, controller_of,
+    enqueue_adopters, enqueue_former_controller,
 };
 use super::expectations::Expectations;
 use crate::keys::key_of;
 use backoff::BackoffRecord;
 use pod_counts::PodCounts;
-use sync::{CREATE, DELETE, Obstacles, STATUS, Sync, UNTRACK};
+use sync::{CREATE, DELETE, Obstacles, Sync, UNTRACK};
 
 pub use rollout_status::rollout_status;
 
@@ -69,9 +70,12 @@ impl Controller for JobController {
                 if delta.is_removal() {
                     self.expectations.forget(&job.key());
                     self.backoffs.remove(&job.key());
-                    // The finalizers of its Pods must be removed.
-                    for pod in
-                        caches.controlled_by::<Pod>(job.meta().uid()).filter(|pod| is_tracked(pod))
+                }
+
+                // No sync of the Job will remove the finalizers of its Pods any more.
+                let is_finished = matches!(job, Object::Job(job) if conditions::is_finished(job));
+                if delta.is_removal() || is_finished {
+                    for pod in caches.controlled_by::<Pod>(job.uid()).filter(|pod| is_tracked(pod))
                     {
                         enqueue.add(key_of(Kind::Pod, &pod.metadata));
                     }
@@ -85,7 +89,7 @@ impl Controller for JobController {
         &mut self,
         key: &ObjectKey,
         caches: &Caches,
-        recorder: &mut Recorder,
+        _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         if key.kind == Kind::Pod {
@@ -110,18 +114,20 @@ impl Controller for JobController {
         let plan =
             claim_plan(check, pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx));
 
-        let counts = PodCounts::of(job, &pods.claimed, ctx.now);
+        // The cache does not show yet that an adopted Pod has got the finalizer.
+        let mut claimed = pods.claimed;
+        for pod in claimed.iter_mut().filter(|pod| pod.metadata.controller().is_none()) {
+            pods::track(Arc::make_mut(pod));
+        }
 
-        let terminating =
-            pods.claimed.iter().filter(|pod| pod.metadata.is_terminating() && !pod.is_terminal());
+        let counts = PodCounts::of(job, &claimed, ctx.now);
         let obstacles = Obstacles {
             has_expectations: !self.expectations.satisfied(key, ctx.now),
             next_try: self.backoffs.entry(key.clone()).or_default().observe(&counts.tracked),
-            terminating: terminating.cloned().collect(),
         };
-        let (sync, plan) = Sync::begin(job, counts, plan, &obstacles, &mut self.expectations, ctx);
-        sync.report_surplus(recorder, ctx);
-        self.syncs.insert(key.clone(), sync);
+
+        // The plan holds only adoptions and releases. `next_plan` adds the rest.
+        self.syncs.insert(key.clone(), Sync::new(job, claimed, counts, obstacles));
         plan
     }
 
@@ -133,10 +139,17 @@ impl Controller for JobController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        let Some(sync) = self.syncs.get_mut(key) else { return patch_verdict(outcome) };
+        let Some(sync) = self.syncs.get_mut(key) else {
+            return Verdict::from_outcome(outcome, Verdict::Continue);
+        };
         match call.tag {
-            CHECK => owner_check_verdict(sync.job().metadata.uid(), outcome),
-            CLAIM => patch_verdict(outcome),
+            CHECK | ADOPT | RELEASE => {
+                let verdict = claim_verdict(sync.job().metadata.uid(), call, outcome);
+                if verdict != Verdict::Continue {
+                    sync.abandon();
+                }
+                verdict
+            }
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
             DELETE => sync.pods.on_deleted(
                 &call.request.name,
@@ -145,38 +158,21 @@ impl Controller for JobController {
                 recorder,
                 ctx,
             ),
-            UNTRACK => {
-                if patch_verdict(outcome) == Verdict::Continue {
-                    sync.on_finalizer_removed(&call.request.name);
-                }
-                patch_verdict(outcome)
-            }
-            STATUS => match outcome {
-                Ok(response) => {
-                    // A sync can write the status twice, and the second write needs the new
-                    // resource version.
-                    if let Some(job) = response.object().and_then(Job::of) {
-                        sync.on_job_updated(job);
-                    }
-                    Verdict::Continue
-                }
-                Err(status) if status.is(Reason::NotFound) => Verdict::Drop,
-                Err(_) => Verdict::Retry,
-            },
-            _ => patch_verdict(outcome),
+            UNTRACK => sync.on_untracked(&call.request.name, outcome),
+            _ => sync.on_written(outcome, recorder, ctx),
         }
     }
 
     fn next_plan(
         &mut self,
         key: &ObjectKey,
-        verdict: Verdict,
-        recorder: &mut Recorder,
+        _: Verdict,
+        _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
-        if let Some(plan) = sync.next(verdict, recorder, ctx) {
+        if let Some(plan) = sync.next(&mut self.expectations, ctx) {
             return plan;
         }
 
@@ -212,6 +208,7 @@ impl JobController {
 
     fn on_pod(&mut self, delta: &Delta, pod: &Arc<Pod>, caches: &Caches, enqueue: &mut Enqueue) {
         self.orphans.observe(delta);
+        enqueue_former_controller::<Job>(delta, caches, enqueue);
         if pod.metadata.controller().is_none() && !delta.is_removal() {
             self.on_orphan(delta.object(), pod, caches, enqueue);
         }
@@ -258,9 +255,7 @@ pub fn is_tracked(pod: &Pod) -> bool {
 
 /// Removes the finalizer.
 fn untrack(pod: &Pod, ctx: &Ctx<'_>) -> Call {
-    let body = json!({
-        "metadata": {"$deleteFromPrimitiveList/finalizers": [FINALIZER], "uid": pod.metadata.uid()},
-    });
+    let body = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [FINALIZER]}});
     let request =
         ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
     Call { request: request.body(Body::Patch(PatchType::Strategic, body)), tag: UNTRACK }
@@ -273,10 +268,12 @@ fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
         return Plan::none();
     };
 
-    let job = pod.metadata.controller().and_then(|owner| {
-        caches.get::<Job>(&key.namespace, &owner.name).filter(|job| job.metadata.uid() == owner.uid)
-    });
-    if job.is_some_and(|job| !conditions::is_finished(job) || is_managed_elsewhere(job)) {
+    let has_other_controller =
+        pod.metadata.controller().is_some_and(|owner| owner.kind != Kind::Job.name());
+    let job = controller_of::<Job>(&pod.metadata, caches);
+    if has_other_controller
+        || job.is_some_and(|job| !conditions::is_finished(job) || is_managed_elsewhere(job))
+    {
         return Plan::none();
     }
     Plan::none().stage(vec![untrack(pod, ctx)])

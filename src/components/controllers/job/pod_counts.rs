@@ -11,7 +11,7 @@ use podlab_engine::{SimTime, SortedMap};
 use podlab_model::batch::{Job, JobStatus, UncountedTerminatedPods};
 use podlab_model::{Meta, Pod, PodPhase};
 
-use super::conditions::holding;
+use super::conditions::{Ending, holding};
 use super::indexes::{self, Indexes};
 use super::is_tracked;
 use super::policies::{self, FailureAction, IndexFailures};
@@ -61,6 +61,8 @@ impl PodCounts {
             index_failures: IndexFailures::from_status(failed),
             ..Self::default()
         };
+
+        counts.index_failures.failed = counts.index_failures.failed.below(completions(job));
 
         counts.count_untracked(pods, &known);
         for pod in pods {
@@ -144,16 +146,11 @@ impl PodCounts {
     fn add(&mut self, job: &Job, pod: &Arc<Pod>) {
         let is_terminating = pod.metadata.is_terminating();
         let succeeded = pod.has_phase(PodPhase::Succeeded);
-        let is_stopped_by_failure = is_terminating && holding(job, "FailureTarget").is_some();
-        // A Pod that is being deleted counts as failed, unless `podReplacementPolicy` is Failed.
-        let failed = pod.has_phase(PodPhase::Failed)
-            || (is_terminating && !replaces_only_failed(job))
-            || is_stopped_by_failure;
         if is_terminating && !pod.is_terminal() {
             self.terminating += 1;
         }
 
-        if !succeeded && !failed {
+        if !has_finished(job, pod) {
             if !is_terminating {
                 self.ready += i32::from(pod.is_ready());
                 self.active.push(Arc::clone(pod));
@@ -165,24 +162,10 @@ impl PodCounts {
         }
 
         self.finished.push(Arc::clone(pod));
-        let action = if succeeded {
-            FailureAction::Count
-        } else {
-            policies::match_pod_failure_policy(job, pod)
-        };
-
-        // `completions` may have been reduced since the Pod was created.
-        let index = indexes::of_pod(pod).filter(|index| (0..completions(job)).contains(index));
-        // A Pod that this controller has stopped is no failure of its index.
-        let is_stopped = is_stopped_by_failure || (is_terminating && !is_tracked(pod));
         if !succeeded
-            && !is_stopped
-            && let Some(index) = index
+            && let FailureAction::FailJob(why) = policies::match_pod_failure_policy(job, pod)
         {
-            self.index_failures.add(job, index, pod);
-        }
-        if let FailureAction::FailJob(why) = &action {
-            self.job_failure.get_or_insert_with(|| why.clone());
+            self.job_failure.get_or_insert(why);
         }
 
         // A Pod without the finalizer has been counted already.
@@ -190,20 +173,41 @@ impl PodCounts {
             return;
         }
         self.tracked.push(Arc::clone(pod));
-        let uid = pod.metadata.uid().to_owned();
 
-        // An Indexed Job records successes by index. Adding one twice does no harm, so no UID is
-        // needed.
-        let is_indexed = indexes::is_indexed(job);
-        match (succeeded, index) {
-            (_, None) if is_indexed => {}
-            (true, Some(index)) if is_indexed => self.completed.insert(index),
-            (true, _) => {
-                self.uncounted_succeeded.insert(uid);
+        let index = valid_index(job, pod);
+        let uid = pod.metadata.uid();
+        if !succeeded {
+            if let Some(index) = index {
+                self.index_failures.add(job, index, pod);
             }
-            (false, _) if action == FailureAction::Ignore => {}
-            (false, _) => {
-                self.uncounted_failed.insert(uid);
+            self.add_failure(job, pod);
+        } else if indexes::is_indexed(job) {
+            // Adding an index twice does no harm, so no UID is needed.
+            if let Some(index) = index {
+                self.completed.insert(index);
+            }
+        } else if !self.uncounted_failed.contains(uid) {
+            // A Pod that has counted as failed since its deletion may still succeed.
+            self.uncounted_succeeded.insert(uid.to_owned());
+        }
+    }
+
+    fn add_failure(&mut self, job: &Job, pod: &Pod) {
+        let is_valid = !indexes::is_indexed(job) || valid_index(job, pod).is_some();
+        if is_valid && policies::match_pod_failure_policy(job, pod) != FailureAction::Ignore {
+            self.uncounted_failed.insert(pod.metadata.uid().to_owned());
+        }
+    }
+
+    /// At the end of a Job its unfinished Pods lose the finalizer, too. Those of a failed Job count
+    /// as failed.
+    pub(super) fn add_stopped(&mut self, job: &Job, pods: &[Arc<Pod>], ending: &Ending) {
+        for pod in pods.iter().filter(|pod| is_tracked(pod) && !has_finished(job, pod)) {
+            if !job.metadata.is_terminating() {
+                self.tracked.push(Arc::clone(pod));
+            }
+            if !ending.succeeded {
+                self.add_failure(job, pod);
             }
         }
     }
@@ -229,6 +233,20 @@ impl PodCounts {
             failed: uid_list(&self.uncounted_failed),
         }
     }
+}
+
+/// A Pod that is being deleted counts as failed, unless `podReplacementPolicy` is Failed or the Job
+/// has succeeded.
+fn has_finished(job: &Job, pod: &Pod) -> bool {
+    pod.is_terminal()
+        || (pod.metadata.is_terminating()
+            && !replaces_only_failed(job)
+            && holding(job, "SuccessCriteriaMet").is_none())
+}
+
+/// `completions` may have been reduced since the Pod was created.
+fn valid_index(job: &Job, pod: &Pod) -> Option<i32> {
+    indexes::of_pod(pod).filter(|index| (0..completions(job)).contains(index))
 }
 
 fn is_still_tracked(pods: &[Arc<Pod>], uid: &str) -> bool {

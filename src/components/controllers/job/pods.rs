@@ -6,8 +6,8 @@ use podlab_model::batch::Job;
 use podlab_model::core::{EnvVar, EnvVarSource, ObjectFieldSelector};
 use podlab_model::{Kind, Meta, Pod};
 
-use super::FINALIZER;
 use super::indexes::INDEX;
+use super::{FINALIZER, is_tracked};
 use crate::pod_template::PodTemplate;
 
 /// The environment variable with the completion index. Source: `completionIndexEnvName`.
@@ -25,7 +25,7 @@ pub(super) fn pod(
 ) -> Pod {
     let mut pod = template.pod();
     // The Pod is born with the finalizer, so it cannot disappear before it is counted.
-    pod.metadata.make_mut().finalizers.get_or_insert_default().push(FINALIZER.to_owned());
+    track(&mut pod);
     if let Some(index) = index {
         set_index(job, &mut pod, index);
     }
@@ -33,6 +33,13 @@ pub(super) fn pod(
         pod.metadata.make_mut().annotations.get_or_insert_default().insert(key.into(), value);
     }
     pod
+}
+
+/// Adds the finalizer, unless the Pod has it.
+pub(super) fn track(pod: &mut Pod) {
+    if !is_tracked(pod) {
+        pod.metadata.make_mut().finalizers.get_or_insert_default().push(FINALIZER.to_owned());
+    }
 }
 
 fn set_index(job: &Job, pod: &mut Pod, index: i32) {

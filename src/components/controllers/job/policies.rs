@@ -175,7 +175,7 @@ impl IndexFailures {
             return;
         }
 
-        let last_at = backoff::finished_at(pod).unwrap_or_default();
+        let last_at = backoff::finished_at(pod).unwrap_or_else(|| pod.metadata.created_at());
         let entry =
             self.counts.entry(index).or_insert(FailureCount { last_at, ..FailureCount::default() });
         *entry = (*entry).max(FailureCount { counted: failures, ignored, last_at });
@@ -217,7 +217,7 @@ pub(super) fn earlier_failures(pod: &Pod) -> i32 {
 /// A count of earlier failures. It travels from Pod to Pod in an annotation, since the status could
 /// not hold one for each index.
 fn carried_count(pod: &Pod, annotation: &str) -> i32 {
-    pod.metadata.annotation(annotation).and_then(|text| text.parse().ok()).unwrap_or(0)
+    pod.metadata.annotation(annotation).and_then(|text| text.parse().ok()).unwrap_or(0).max(0)
 }
 
 #[cfg(test)]

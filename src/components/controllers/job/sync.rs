@@ -1,200 +1,243 @@
 //! The state of one sync of one Job: creates and deletes Pods, then writes the status.
+//!
+//! Models `syncJob`, `manageJob` and `trackJobStatusAndRemoveFinalizers` of
+//! `pkg/controller/job/job_controller.go`.
 
 use std::sync::Arc;
 
-use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Verdict};
-use podlab_engine::{SimDuration, SimTime, SortedMap};
+use podlab_client::{Call, Ctx, EventType, Outcome, Plan, Recorder, Verdict};
+use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::{Job, JobStatus};
-use podlab_model::{Meta, Object, Pod, time};
+use podlab_model::{Meta, Object, Pod, Resource, time};
 
 use super::conditions::{self, Ending};
 use super::pod_counts::{PodCounts, replaces_only_failed};
-use super::{indexes, pods, policies, untrack};
+use super::{indexes, is_tracked, pods, policies, removal, untrack};
 use crate::calls::status_update;
 use crate::expectations::Expectations;
 use crate::pod_control::PodControl;
-use crate::replicaset::ranking::pods_to_delete;
 use crate::status_counts::{omit_zero, to_i32};
 
 // The tags of calls.
 pub(super) const CREATE: u64 = 1;
 pub(super) const DELETE: u64 = 2;
 pub(super) const UNTRACK: u64 = 3;
-pub(super) const STATUS: u64 = 4;
+const STATUS: u64 = 4;
 
-/// The most Pods that one sync creates or deletes. Source: `MaxPodCreateDeletePerSync`.
+/// The most Pods that one sync creates, or deletes as surplus. Source: `MaxPodCreateDeletePerSync`.
 const BURST: usize = 500;
 
-/// A change of the condition Suspended, which gets an Event once the status is written.
-#[derive(Clone, Copy, Debug)]
-enum SuspensionChange {
-    Suspended,
-    Resumed,
+/// What a sync does next. A refused creation or deletion does not end it, because the finished Pods
+/// that it goes on to count may be what fills a quota.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// Creates missing Pods, or removes the finalizers of surplus ones so that they do not count as
+    /// failed.
+    Manage,
+    Delete,
+    /// The status must name a finished Pod before its finalizer is removed: after that the Pod may
+    /// be gone at any time.
+    List,
+    Untrack,
+    /// Writes the counts, and the final condition.
+    Count,
+    Done,
 }
 
 /// What keeps a sync from creating the Pods that are missing.
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Obstacles {
     /// The cache lacks Pods that were created or deleted. Finished Pods are counted all the same.
     pub(super) has_expectations: bool,
     /// The end of the back-off after failed Pods.
     pub(super) next_try: Option<SimTime>,
-    pub(super) terminating: Vec<Arc<Pod>>,
+}
+
+/// An Event that is recorded once the status is written.
+#[derive(Clone, Debug)]
+struct Announcement {
+    type_: EventType,
+    reason: String,
+    text: String,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
+    phase: Phase,
     job: Arc<Job>,
+    /// The status that the Job should have.
+    status: JobStatus,
+    /// All Pods of the Job.
+    claimed: Vec<Arc<Pod>>,
     counts: PodCounts,
+    obstacles: Obstacles,
     ending: Option<Ending>,
     pub(super) pods: PodControl,
-    /// Whether the sync has gone on after a creation or deletion failed.
-    has_resumed: bool,
-    status_written: bool,
-    has_ended: bool,
-    suspension: Option<SuspensionChange>,
+    /// The active Pods to delete.
+    victims: Vec<Arc<Pod>>,
+    announcements: Vec<Announcement>,
     pub(super) requeue_after: Option<SimDuration>,
 }
 
 impl Sync {
-    /// Begins a sync: adds the calls that precede the update of the status to `plan`.
-    pub(super) fn begin(
+    pub(super) fn new(
         job: &Arc<Job>,
-        mut counts: PodCounts,
-        mut plan: Plan,
-        obstacles: &Obstacles,
-        expectations: &mut Expectations,
-        ctx: &mut Ctx<'_>,
-    ) -> (Self, Plan) {
-        let ending = conditions::ending(job, &counts);
-        if ending.is_none() && !job.metadata.is_terminating() {
-            counts.hold_back_last_failures(job);
+        claimed: Vec<Arc<Pod>>,
+        counts: PodCounts,
+        obstacles: Obstacles,
+    ) -> Self {
+        let mut status = job.status.clone().unwrap_or_default();
+        if !conditions::is_suspended(job) {
+            status.start_time.get_or_insert_with(|| time::time(counts.now));
         }
 
-        let mut sync = Self {
+        Self {
+            phase: Phase::Manage,
             job: Arc::clone(job),
-            counts,
-            ending,
-            pods: PodControl::of(Object::from(Arc::clone(job))),
-            has_resumed: false,
-            status_written: false,
-            has_ended: false,
-            suspension: None,
-            requeue_after: conditions::deadline_in(job, ctx.now)
+            status,
+            ending: conditions::early_ending(job, &counts, &claimed),
+            requeue_after: conditions::deadline_in(job, counts.now)
                 .filter(|left| *left > SimDuration::ZERO),
+            claimed,
+            counts,
+            obstacles,
+            pods: PodControl::of(Object::from(Arc::clone(job))),
+            victims: Vec::new(),
+            announcements: Vec::new(),
+        }
+    }
+
+    pub(super) fn job(&self) -> &Job {
+        &self.job
+    }
+
+    /// Skips all that remains.
+    pub(super) fn abandon(&mut self) {
+        self.phase = Phase::Done;
+    }
+
+    /// The calls of the next phase that has any; `None` at the end.
+    pub(super) fn next(
+        &mut self,
+        expectations: &mut Expectations,
+        ctx: &mut Ctx<'_>,
+    ) -> Option<Plan> {
+        loop {
+            let (plan, next) = match self.phase {
+                Phase::Manage => (self.manage(expectations, ctx), Phase::Delete),
+                Phase::Delete => (self.delete(expectations, ctx), Phase::List),
+                Phase::List => (self.list(ctx), Phase::Untrack),
+                Phase::Untrack => (untrack_all(&self.counts.tracked, ctx), Phase::Count),
+                Phase::Count => (self.count(ctx), Phase::Done),
+                Phase::Done => return None,
+            };
+            self.phase = next;
+            if !plan.stages.is_empty() {
+                return Some(plan);
+            }
+        }
+    }
+
+    fn may_manage(&self) -> bool {
+        !self.obstacles.has_expectations && !self.job.metadata.is_terminating()
+    }
+
+    /// Creates missing Pods or chooses surplus ones.
+    fn manage(&mut self, expectations: &mut Expectations, ctx: &mut Ctx<'_>) -> Plan {
+        // These Pods keep their finalizers until the end is in the status. Source:
+        // `deleteActivePods`.
+        if self.ending.is_some() {
+            if !self.obstacles.has_expectations {
+                self.victims.clone_from(&self.counts.active);
+            }
+            return Plan::none();
+        }
+        if !self.may_manage() {
+            return Plan::none();
+        }
+
+        let active = self.counts.active.len();
+        let wanted = self.wanted_pods();
+        self.victims =
+            removal::surplus(&self.job, &self.counts.active, active.saturating_sub(wanted));
+        if !conditions::is_suspended(&self.job) {
+            self.victims.truncate(BURST);
+        }
+        if !self.victims.is_empty() {
+            return untrack_all(&self.victims, ctx);
+        }
+
+        let pods = self.new_pods(wanted, ctx.now);
+        if pods.is_empty() {
+            return Plan::none();
+        }
+        Plan::none().slow_start(self.pods.create(pods, CREATE, expectations, ctx))
+    }
+
+    /// How many Pods should be active.
+    fn wanted_pods(&self) -> usize {
+        let Some(spec) = self.job.spec.as_ref().filter(|_| !conditions::is_suspended(&self.job))
+        else {
+            return 0;
         };
 
-        if !obstacles.has_expectations {
-            plan = sync.manage(plan, obstacles, expectations, ctx);
-        }
-        let plan = sync.count_finished(plan, ctx);
-        (sync, plan)
-    }
-
-    /// The status must name a finished Pod before its finalizer is removed: after that the Pod may
-    /// be gone at any time.
-    fn count_finished(&self, mut plan: Plan, ctx: &Ctx<'_>) -> Plan {
-        if self.counts.tracked.is_empty() {
-            return plan;
-        }
-        if self.counts.has_changed {
-            plan = plan.stage(vec![self.write(self.status_before_finish(ctx.now), ctx)]);
-        }
-        plan.stage(self.counts.tracked.iter().map(|pod| untrack(pod, ctx)).collect())
-    }
-
-    /// Creates missing Pods or deletes surplus ones.
-    fn manage(
-        &mut self,
-        plan: Plan,
-        obstacles: &Obstacles,
-        expectations: &mut Expectations,
-        ctx: &mut Ctx<'_>,
-    ) -> Plan {
-        let job = Arc::clone(&self.job);
-        let Some(spec) = &job.spec else { return plan };
-        let active = self.counts.active.len();
-
-        // Only the Pods that a failed Job leaves behind count as failed. Source: `deleteActivePods`.
-        if self.ending.as_ref().is_some_and(|ending| !ending.succeeded) {
-            let victims = self.victims(active, ctx.now);
-            return plan.stage(self.delete(&victims, expectations, ctx));
-        }
-        if job.metadata.is_terminating() && self.ending.is_none() {
-            return plan;
-        }
-        if self.ending.is_some() || conditions::is_suspended(&job) {
-            return self.delete_active_pods(active, plan, expectations, ctx);
-        }
-
         let parallelism = usize::try_from(spec.parallelism.unwrap_or(1)).unwrap_or(0);
-        let succeeded = self.counts.succeeded(&job);
-        let wanted = match spec.completions {
+        let succeeded = self.counts.succeeded(&self.job);
+        match spec.completions {
             // Without `completions`, no Pods are added after the first success.
-            None if succeeded > 0 => active,
+            None if succeeded > 0 => self.counts.active.len(),
             None => parallelism,
             Some(completions) => {
                 parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0))
             }
-        };
-
-        let redundant = self.redundant().len();
-        if active > wanted || redundant > 0 {
-            let count = active.saturating_sub(wanted).max(redundant);
-            return self.delete_active_pods(count, plan, expectations, ctx);
         }
+    }
+
+    /// The Pods that are missing and need not wait for a back-off.
+    fn new_pods(&mut self, wanted: usize, now: SimTime) -> Vec<Pod> {
+        let job = Arc::clone(&self.job);
 
         // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
-        let terminating: &[Arc<Pod>] =
-            if replaces_only_failed(&job) { &obstacles.terminating } else { &[] };
-        let missing = wanted.saturating_sub(active + terminating.len()).min(BURST);
+        let mut busy = self.counts.active.clone();
+        if replaces_only_failed(&job) {
+            let running = self.claimed.iter().filter(|pod| !pod.is_terminal());
+            busy.extend(running.filter(|pod| pod.metadata.is_terminating()).cloned());
+        }
+        let missing = wanted.saturating_sub(busy.len()).min(BURST);
         if missing == 0 {
-            return plan;
+            return Vec::new();
         }
 
         // With `backoffLimitPerIndex` each index has a back-off of its own.
         let has_limit_per_index = policies::limit_per_index(&job).is_some();
-        let next_try = obstacles.next_try.filter(|at| *at > ctx.now && !has_limit_per_index);
-        if let Some(at) = next_try {
-            self.requeue_within(at.since(ctx.now));
-            return plan;
+        if let Some(at) = self.obstacles.next_try.filter(|at| *at > now && !has_limit_per_index) {
+            self.requeue_within(at.since(now));
+            return Vec::new();
         }
 
-        let Some(template) = pods::template(&job) else { return plan };
-        let numbers: Vec<Option<i32>> = if indexes::is_indexed(&job) {
-            self.next_indexes(spec.completions.unwrap_or(0), missing, terminating, ctx.now)
-                .into_iter()
-                .map(Some)
-                .collect()
-        } else {
-            vec![None; missing]
-        };
+        let Some(template) = pods::template(&job) else { return Vec::new() };
+        if !indexes::is_indexed(&job) {
+            return vec![pods::pod(&job, &template, None, Vec::new()); missing];
+        }
 
-        let failures = &self.counts.index_failures;
         let mut pods = Vec::new();
-        for index in numbers {
-            let carried = match index {
-                Some(index) if has_limit_per_index => failures.annotations(index),
-                _ => Vec::new(),
-            };
-            pods.push(pods::pod(&job, &template, index, carried));
+        for index in self.next_indexes(missing, &busy, now) {
+            let failures = &self.counts.index_failures;
+            let carried =
+                if has_limit_per_index { failures.annotations(index) } else { Vec::new() };
+            pods.push(pods::pod(&job, &template, Some(index), carried));
         }
-        plan.slow_start(self.pods.create(pods, CREATE, expectations, ctx))
+        pods
     }
 
-    /// The indexes for new Pods, without failed ones, those in back-off and those of `terminating`.
-    fn next_indexes(
-        &mut self,
-        completions: i32,
-        count: usize,
-        terminating: &[Arc<Pod>],
-        now: SimTime,
-    ) -> Vec<i32> {
+    /// The indexes for new Pods, without finished ones, those in back-off and those of `busy`.
+    fn next_indexes(&mut self, count: usize, busy: &[Arc<Pod>], now: SimTime) -> Vec<i32> {
+        let completions = self.job.spec.as_ref().and_then(|spec| spec.completions).unwrap_or(0);
         let failures = &self.counts.index_failures;
         let finished = self.counts.completed.union(&failures.failed);
-        let busy = [self.counts.active.as_slice(), terminating].concat();
 
         // An index in back-off keeps its place, so no later one starts instead of it.
-        let mut indexes = finished.missing(completions, &busy, count);
+        let mut indexes = finished.missing(completions, busy, count);
         let wait = failures.shortest_wait(&indexes, now);
         indexes.retain(|index| failures.next_try(*index).is_none_or(|at| at <= now));
         if let Some(wait) = wait {
@@ -203,162 +246,110 @@ impl Sync {
         indexes
     }
 
-    /// Deletes surplus Pods. The finalizer is removed first, so that they do not count as failed.
-    /// Source: `deleteJobPods`.
-    fn delete_active_pods(
-        &mut self,
-        count: usize,
-        plan: Plan,
-        expectations: &mut Expectations,
-        ctx: &mut Ctx<'_>,
-    ) -> Plan {
-        let victims = self.victims(count, ctx.now);
-        let plan = plan.stage(victims.iter().map(|pod| untrack(pod, ctx)).collect());
-        plan.stage(self.delete(&victims, expectations, ctx))
-    }
-
-    fn delete(
-        &mut self,
-        victims: &[Arc<Pod>],
-        expectations: &mut Expectations,
-        ctx: &Ctx<'_>,
-    ) -> Vec<Call> {
-        self.counts.ready -= to_i32(victims.iter().filter(|pod| pod.is_ready()).count());
-        self.counts.terminating += to_i32(victims.len());
-        self.pods.delete(victims, DELETE, expectations, ctx)
-    }
-
-    fn victims(&self, count: usize, now: SimTime) -> Vec<Arc<Pod>> {
-        // Pods with a wrong index first, then in the order of a ReplicaSet. Source:
-        // `activePodsForRemoval`.
-        let mut victims = self.redundant();
-        let mut left = self.counts.active.clone();
-        left.retain(|pod| {
-            !victims.iter().any(|victim| victim.metadata.uid() == pod.metadata.uid())
-        });
-        victims.extend(pods_to_delete(&left, &[], count.saturating_sub(victims.len()), now));
-        victims.truncate(count.min(BURST));
-        victims
-    }
-
-    /// Pods of an Indexed Job with an invalid or duplicate index. Source:
-    /// `appendDuplicatedIndexPodsForRemoval`.
-    fn redundant(&self) -> Vec<Arc<Pod>> {
-        if !indexes::is_indexed(&self.job) {
-            return Vec::new();
-        }
-        let completions = self.job.spec.as_ref().and_then(|spec| spec.completions).unwrap_or(0);
-        let mut by_index: SortedMap<i32, Vec<Arc<Pod>>> = SortedMap::new();
-        for pod in &self.counts.active {
-            by_index.entry(indexes::of_pod(pod).unwrap_or(-1)).or_default().push(Arc::clone(pod));
-        }
-
-        let mut redundant = Vec::new();
-        for (index, pods) in by_index {
-            let surplus =
-                if (0..completions).contains(&index) { pods.len() - 1 } else { pods.len() };
-            redundant.extend(pods_to_delete(&pods, &[], surplus, self.counts.now));
-        }
-        redundant
-    }
-
-    /// Warns when a finished Job has more Pods than completions.
-    pub(super) fn report_surplus(&self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
-        let Some(completions) = self.job.spec.as_ref().and_then(|spec| spec.completions) else {
-            return;
-        };
-        let ends_now =
-            self.ending.as_ref().is_some_and(|ending| ending.reason == "CompletionsReached")
-                && conditions::holding(&self.job, "SuccessCriteriaMet").is_none();
-        if !ends_now {
-            return;
-        }
-
-        let owner = self.pods.owner();
-
-        if self.counts.succeeded(&self.job) > completions {
-            let text = "Too many succeeded pods running after completion count reached";
-            recorder.event(ctx, owner, EventType::Warning, "TooManySucceededPods", text);
-        }
-    }
-
     fn requeue_within(&mut self, after: SimDuration) {
         self.requeue_after = Some(self.requeue_after.map_or(after, |earlier| earlier.min(after)));
     }
 
-    /// The update of the status, once the other stages are done.
-    pub(super) fn next(
-        &mut self,
-        verdict: Verdict,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
-    ) -> Option<Plan> {
-        if self.status_written {
-            self.record_events(verdict, recorder, ctx);
-            return None;
+    fn delete(&mut self, expectations: &mut Expectations, ctx: &Ctx<'_>) -> Plan {
+        if self.victims.is_empty() {
+            return Plan::none();
         }
+        self.counts.ready -= to_i32(self.victims.iter().filter(|pod| pod.is_ready()).count());
+        Plan::none().stage(self.pods.delete(&self.victims, DELETE, expectations, ctx))
+    }
 
-        // A refused creation must not keep finished Pods from being counted and deleted: they may
-        // be what fills the quota.
-        if self.pods.failure().is_some() && !std::mem::replace(&mut self.has_resumed, true) {
-            let plan = self.count_finished(Plan::none(), ctx);
-            if !plan.stages.is_empty() {
-                return Some(plan);
+    /// Writes what the creations and deletions have changed, and lists the finished Pods.
+    fn list(&mut self, ctx: &Ctx<'_>) -> Plan {
+        let job = Arc::clone(&self.job);
+
+        // The cache does not show the creations and deletions of this sync yet.
+        let deleted = self.pods.deleting();
+        let active = (self.counts.active.len() + self.pods.created()).saturating_sub(deleted);
+        self.counts.terminating += to_i32(deleted);
+        self.status.active = omit_zero(to_i32(active));
+        self.status.ready = Some(self.counts.ready);
+        self.status.terminating = Some(self.counts.terminating);
+
+        if self.ending.is_none() {
+            self.ending = conditions::completion(&job, self.counts.succeeded(&job), active);
+            if self.ending.is_none() && self.may_manage() {
+                self.update_suspension(ctx.now);
             }
+        } else if active > 0 || self.obstacles.has_expectations {
+            // The end is not announced while a Pod may still be active.
+            self.ending = None;
         }
 
-        self.status_written = true;
-        let wanted = self.wanted(ctx.now);
-        if self.job.status.as_ref() == Some(&wanted) {
-            return None;
+        match &self.ending {
+            Some(ending) => {
+                self.counts.add_stopped(&job, &self.claimed, ending);
+                if conditions::holding(&job, ending.verdict_type()).is_none() {
+                    let verdict = ending.condition(ending.verdict_type(), ctx.now);
+                    self.status.conditions.get_or_insert_default().push(verdict);
+                }
+            }
+            None if job.metadata.is_terminating() => {}
+            None => self.counts.hold_back_last_failures(&job),
         }
-        let call = self.write(wanted, ctx);
-        Some(Plan::none().stage(vec![call]))
+        self.write(ctx)
     }
 
-    /// Records the events that follow from the new status.
-    fn record_events(&mut self, verdict: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
-        if verdict != Verdict::Continue {
-            return;
-        }
-        if let Some(change) = self.suspension {
-            let (reason, text) = match change {
-                SuspensionChange::Suspended => ("Suspended", "Job suspended"),
-                SuspensionChange::Resumed => ("Resumed", "Job resumed"),
-            };
-            recorder.event(ctx, self.pods.owner(), EventType::Normal, reason, text);
-        }
-
-        let Some(ending) = self.ending.as_ref().filter(|_| self.has_ended) else { return };
-        if ending.succeeded {
-            recorder.event(ctx, self.pods.owner(), EventType::Normal, "Completed", "Job completed");
+    fn update_suspension(&mut self, now: SimTime) {
+        let is_suspended = conditions::is_suspended(&self.job);
+        let (holds, reason, text) = if is_suspended {
+            ("True", "Suspended", "Job suspended")
         } else {
-            let Ending { reason, message, .. } = ending;
-            recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, message);
+            ("False", "Resumed", "Job resumed")
+        };
+
+        let condition =
+            conditions::condition("Suspended", holds, &format!("Job{reason}"), text, now);
+        if conditions::ensure(&mut self.status, condition) {
+            // A resumed Job gets a new deadline. Source:
+            // `MutableSchedulingDirectivesForSuspendedJobs`.
+            self.status.start_time = (!is_suspended).then(|| time::time(now));
+            self.announce(EventType::Normal, reason, text);
         }
     }
 
-    fn write(&self, status: JobStatus, ctx: &Ctx<'_>) -> Call {
-        let mut job = (*self.job).clone();
-        job.status = Some(status);
-        Call { request: status_update(job, ctx), tag: STATUS }
-    }
-
-    /// The status with the uncounted Pods, written before their finalizers are removed.
-    fn status_before_finish(&self, now: SimTime) -> JobStatus {
-        let mut status = self.job.status.clone().unwrap_or_default();
-        if !conditions::is_suspended(&self.job) {
-            status.start_time.get_or_insert_with(|| time::time(now));
+    fn count(&mut self, ctx: &Ctx<'_>) -> Plan {
+        // The final condition waits for the last Pod, so whoever sees it knows that nothing runs
+        // any more.
+        let all_counted =
+            self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
+        if self.counts.terminating == 0
+            && all_counted
+            && let Some(ending) = self.ending.take()
+        {
+            self.finish(&ending, ctx.now);
         }
-        status.failed = omit_zero(self.counts.counted_failed);
-        self.set_succeeded(&mut status);
-        status
+        self.write(ctx)
     }
 
-    fn set_succeeded(&self, status: &mut JobStatus) {
-        let job = &self.job;
-        let counts = &self.counts;
+    fn finish(&mut self, ending: &Ending, now: SimTime) {
+        conditions::ensure(&mut self.status, ending.condition(ending.final_type(), now));
+        if !ending.succeeded {
+            return self.announce(EventType::Warning, &ending.reason, &ending.message);
+        }
+
+        self.status.completion_time = Some(time::time(now));
+        let completions = self.job.spec.as_ref().and_then(|spec| spec.completions);
+        if completions.is_some_and(|completions| self.counts.succeeded(&self.job) > completions) {
+            let text = "Too many succeeded pods running after completion count reached";
+            self.announce(EventType::Warning, "TooManySucceededPods", text);
+        }
+        self.announce(EventType::Normal, "Completed", "Job completed");
+    }
+
+    fn announce(&mut self, type_: EventType, reason: &str, text: &str) {
+        self.announcements.push(Announcement { type_, reason: reason.into(), text: text.into() });
+    }
+
+    /// Updates the status with the present counts, if that changes it.
+    fn write(&mut self, ctx: &Ctx<'_>) -> Plan {
+        let Self { job, status, counts, .. } = self;
         let is_indexed = indexes::is_indexed(job);
+        status.failed = omit_zero(counts.counted_failed);
         status.succeeded =
             omit_zero(if is_indexed { counts.completed.len() } else { counts.counted_succeeded });
         status.completed_indexes =
@@ -366,109 +357,62 @@ impl Sync {
         status.failed_indexes =
             policies::limit_per_index(job).map(|_| counts.index_failures.failed.to_string());
         status.uncounted_terminated_pods = Some(counts.uncounted());
-    }
-
-    /// The final status of this sync.
-    fn wanted(&mut self, now: SimTime) -> JobStatus {
-        let job = Arc::clone(&self.job);
-        let mut status = job.status.clone().unwrap_or_default();
-        let is_suspended = conditions::is_suspended(&job);
-        if !is_suspended {
-            status.start_time.get_or_insert_with(|| time::time(now));
+        if job.status.as_ref() == Some(&*status) {
+            return Plan::none();
         }
 
-        // The condition Suspended of a finished or deleted Job does not change.
-        match &self.ending {
-            None if job.metadata.is_terminating() => {}
-            None if is_suspended => self.suspend(&mut status, now),
-            None => self.resume(&mut status, now),
-            Some(_) => {}
-        }
-
-        // The cache does not show the creations and deletions of this sync yet.
-        let active =
-            (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
-        status.active = omit_zero(to_i32(active));
-        status.ready = Some(self.counts.ready);
-        status.terminating = Some(self.counts.terminating);
-        status.failed = omit_zero(self.counts.counted_failed);
-        self.set_succeeded(&mut status);
-        self.end(&mut status, now);
-        status
+        let job = Job { status: Some(status.clone()), ..(**job).clone() };
+        Plan::none().stage(vec![Call { request: status_update(job, ctx), tag: STATUS }])
     }
 
-    fn end(&mut self, status: &mut JobStatus, now: SimTime) {
-        let Some(ending) = &self.ending else { return };
-        let conditions = status.conditions.get_or_insert_default();
-        if conditions::holding(&self.job, ending.verdict_type()).is_none() {
-            conditions.push(ending.condition(ending.verdict_type(), now));
-        }
-
-        // The final condition waits for the last Pod, so whoever sees it knows that nothing runs
-        // any more.
-        let all_counted =
-            self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
-        if self.counts.active.is_empty() && self.counts.terminating == 0 && all_counted {
-            conditions.push(ending.condition(ending.final_type(), now));
-            self.has_ended = true;
-            if ending.succeeded {
-                status.completion_time = Some(time::time(now));
-            }
-        }
-    }
-
-    fn suspend(&mut self, status: &mut JobStatus, now: SimTime) {
-        // A resumed Job gets a new deadline. Source: `syncJob`,
-        // `MutableSchedulingDirectivesForSuspendedJobs`.
-        status.start_time = None;
-        let conditions = status.conditions.get_or_insert_default();
-        if conditions
-            .iter()
-            .any(|condition| condition.type_ == "Suspended" && condition.status == "True")
-        {
-            return;
-        }
-
-        conditions.retain(|condition| condition.type_ != "Suspended");
-        let condition =
-            conditions::condition("Suspended", "True", "JobSuspended", "Job suspended", now);
-        conditions.push(condition);
-        self.suspension = Some(SuspensionChange::Suspended);
-    }
-
-    fn resume(&mut self, status: &mut JobStatus, now: SimTime) {
-        let Some(conditions) = &mut status.conditions else { return };
-        if let Some(held) = conditions
-            .iter_mut()
-            .find(|condition| condition.type_ == "Suspended" && condition.status == "True")
-        {
-            *held = conditions::condition("Suspended", "False", "JobResumed", "Job resumed", now);
-            status.start_time = Some(time::time(now));
-            self.suspension = Some(SuspensionChange::Resumed);
-        }
-    }
-
-    pub(super) fn job(&self) -> &Job {
-        &self.job
-    }
-
-    /// The status was written; `job` is the answer.
-    pub(super) fn on_job_updated(&mut self, job: &Arc<Job>) {
-        self.job = Arc::clone(job);
-    }
-
-    /// The finalizer of a Pod was removed, so it is counted.
-    pub(super) fn on_finalizer_removed(&mut self, name: &str) {
-        let Some(pod) = self.counts.tracked.iter().find(|pod| pod.metadata.name() == name) else {
-            return;
+    /// Handles the answer to a write of the status.
+    pub(super) fn on_written(
+        &mut self,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
+        let Ok(response) = outcome else {
+            self.abandon();
+            return Verdict::from_outcome(outcome, Verdict::Drop);
         };
 
-        let uid = pod.metadata.uid();
-        if self.counts.uncounted_succeeded.remove(uid) {
-            self.counts.counted_succeeded = self.counts.counted_succeeded.wrapping_add(1);
+        // The second write of a sync needs the new resource version.
+        if let Some(job) = response.object().and_then(Job::of) {
+            self.status = job.status.clone().unwrap_or_default();
+            self.job = Arc::clone(job);
         }
-        if self.counts.uncounted_failed.remove(uid) {
-            self.counts.counted_failed = self.counts.counted_failed.wrapping_add(1);
+        for Announcement { type_, reason, text } in std::mem::take(&mut self.announcements) {
+            recorder.event(ctx, self.pods.owner(), type_, &reason, text);
         }
+        Verdict::Continue
     }
+
+    /// Handles the answer to the removal of a finalizer.
+    pub(super) fn on_untracked(&mut self, name: &str, outcome: &Outcome) -> Verdict {
+        let is_named = |pod: &Arc<Pod>| pod.metadata.name() == name;
+        let verdict = Verdict::from_outcome(outcome, Verdict::Continue);
+        if verdict != Verdict::Continue {
+            // A Pod that keeps its finalizer is not deleted, and keeps the Job from ending.
+            self.victims.retain(|pod| !is_named(pod));
+            self.ending = None;
+            return verdict;
+        }
+
+        if let Some(pod) = self.counts.tracked.iter().find(|pod| is_named(pod)) {
+            let uid = pod.metadata.uid();
+            if self.counts.uncounted_succeeded.remove(uid) {
+                self.counts.counted_succeeded = self.counts.counted_succeeded.wrapping_add(1);
+            }
+            if self.counts.uncounted_failed.remove(uid) {
+                self.counts.counted_failed = self.counts.counted_failed.wrapping_add(1);
+            }
+        }
+        verdict
+    }
+}
+
+fn untrack_all(pods: &[Arc<Pod>], ctx: &Ctx<'_>) -> Plan {
+    let tracked = pods.iter().filter(|pod| is_tracked(pod));
+    Plan::none().stage(tracked.map(|pod| untrack(pod, ctx)).collect())
 }

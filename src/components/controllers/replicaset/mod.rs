@@ -20,8 +20,8 @@ use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    CHECK, CLAIM, ClaimedObjects, Orphans, claim_objects, claim_plan, controller_uid,
-    owner_check_verdict, patch_verdict,
+    ADOPT, CHECK, ClaimedObjects, Orphans, RELEASE, claim_objects, claim_plan, claim_verdict,
+    controller_uid,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
@@ -55,7 +55,7 @@ struct Sync {
     rs: Arc<ReplicaSet>,
     counts: Counts,
     pods: PodControl,
-    status_written: bool,
+    needs_status: bool,
 }
 
 impl Controller for ReplicaSetController {
@@ -116,7 +116,7 @@ impl Controller for ReplicaSetController {
         let mut plan = claim_plan(check, patches);
 
         let pods = PodControl::of(self.flavor.object(&rs));
-        let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
+        let mut sync = Sync { flavor: self.flavor, rs, counts, pods, needs_status: true };
 
         // While expectations are open, the cache lacks Pods that this controller has created or
         // deleted. Only the status is updated then.
@@ -146,8 +146,11 @@ impl Controller for ReplicaSetController {
                 recorder,
                 ctx,
             ),
-            CHECK => owner_check_verdict(sync.rs.metadata.uid(), outcome),
-            CLAIM => patch_verdict(outcome),
+            CHECK | ADOPT | RELEASE => {
+                let verdict = claim_verdict(sync.rs.metadata.uid(), call, outcome);
+                sync.needs_status &= verdict == Verdict::Continue;
+                verdict
+            }
             _ => Verdict::from_outcome(outcome, Verdict::Drop),
         }
     }
@@ -160,12 +163,11 @@ impl Controller for ReplicaSetController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
-        // Creations that were skipped after a failure will never show in the watch.
+        // Calls that were skipped after a failure will never show in the watch.
         sync.pods.forget_skipped(&mut self.expectations);
 
         // The status is written even after a failure, which it reports as a condition.
-        if !sync.status_written {
-            sync.status_written = true;
+        if std::mem::take(&mut sync.needs_status) {
             let wanted = status::status(&sync.rs, &sync.counts, sync.pods.failure(), ctx.now);
             let wanted = sync.flavor.supported_status(wanted);
             if !status::same(sync.rs.status.as_ref(), &wanted) {
@@ -330,7 +332,7 @@ fn manage(
         return plan;
     }
 
-    let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
+    let ranking = Ranking::new(active, &related(sync.flavor, &rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
         let victims = ranking.describe();
         let why = format!("{present} Pods, {wanted} wanted: deleting {victims}");
@@ -352,12 +354,29 @@ pub fn deletion_order(
         .filter(|pod| pod.is_active())
         .cloned()
         .collect();
-    ranking::order(&pods, &related(rs, caches), now)
+    ranking::order(&pods, &related(Flavor::default(), rs, caches), now)
 }
 
-/// The Pods of all ReplicaSets with the same owner.
-fn related(rs: &ReplicaSet, caches: &Caches) -> Vec<Arc<Pod>> {
-    let Some(owner) = rs.metadata.controller() else { return Vec::new() };
-    let siblings = caches.controlled_by::<ReplicaSet>(&owner.uid);
-    siblings.flat_map(|rs| caches.controlled_by::<Pod>(rs.metadata.uid())).cloned().collect()
+/// The Pods that any ReplicaSet with the same owner selects. That includes those of another
+/// Deployment with the same template. Source: `getIndirectlyRelatedPods`.
+fn related(flavor: Flavor, rs: &ReplicaSet, caches: &Caches) -> Vec<Arc<Pod>> {
+    let Some(owner) = controller_uid(&rs.metadata) else { return Vec::new() };
+    let all = flavor.list(caches, rs.metadata.namespace());
+    let selectors: Vec<Selector> = all
+        .iter()
+        .filter(|sibling| controller_uid(&sibling.metadata) == Some(owner))
+        .filter_map(|sibling| Selector::from_typed(Some(&sibling.spec.as_ref()?.selector)).ok())
+        .collect();
+
+    // The templates stand for their Pods, which saves reading every Pod of the namespace.
+    let mut pods = Vec::new();
+    for other in &all {
+        let template = other.spec.as_ref().and_then(|spec| spec.template.as_ref());
+        if let Some(metadata) = template.and_then(|template| template.metadata.as_ref())
+            && selectors.iter().any(|selector| selector.matches(metadata.label_map()))
+        {
+            pods.extend(caches.controlled_by::<Pod>(other.metadata.uid()).cloned());
+        }
+    }
+    pods
 }

@@ -2,10 +2,10 @@
 //!
 //! Models `pkg/controller/controller_utils.go`, `ActivePodsWithRanks`.
 
-use std::cmp::Ordering;
+use std::cmp::{Ordering, Reverse};
 use std::sync::Arc;
 
-use podlab_engine::{FastMap, SimTime};
+use podlab_engine::{FastMap, SimTime, Sort};
 use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod, PodPhase, time};
 
@@ -152,6 +152,17 @@ pub fn order(
         order.push((Arc::clone(rank.pod), criterion));
     }
     order
+}
+
+/// The order in which a Job deletes its Pods: it ignores costs and nodes, and compares times
+/// exactly. Source: `ActivePods`.
+pub(crate) fn sort_youngest_first(pods: &mut [Arc<Pod>]) {
+    pods.stable_sort_by_key(|pod| {
+        let rank = Rank::of(pod, &FastMap::default());
+        let ready_since = rank.ready_since.filter(|_| rank.is_ready).map(Reverse);
+        let progress = (rank.has_node, rank.phase, rank.is_ready);
+        (progress, ready_since, Reverse(rank.restarts), Reverse(rank.created_at))
+    });
 }
 
 /// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next

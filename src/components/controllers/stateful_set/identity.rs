@@ -54,17 +54,20 @@ pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision
 /// refuses other volumes, so an adopted Pod without them blocks the set. Source: `identityMatches`,
 /// `storageMatches`.
 pub(super) fn repaired(set: &StatefulSet, pod: &Pod, ordinal: i32) -> Option<Pod> {
-    let name = pod.metadata.name();
-    let has_label = pod.metadata.label(well_known::STATEFUL_SET_POD_NAME_LABEL) == Some(name);
-    let has_volumes = has_volumes(set, pod);
+    let name = pod_name(set, ordinal);
+    let has_label = pod.metadata.name() == name
+        && pod.metadata.label(well_known::STATEFUL_SET_POD_NAME_LABEL) == Some(&name);
+    let has_volumes = has_volumes(set, pod, ordinal);
     if has_label && has_volumes {
         return None;
     }
 
     let mut pod = pod.clone();
     if !has_label {
+        // For a Pod such as `db-01` this updates `db-1`, which fails.
+        pod.metadata.make_mut().name = Some(name.clone());
         let labels = pod.metadata.make_mut().labels.get_or_insert_default();
-        labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name.to_owned());
+        labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.into(), name);
         labels.insert(POD_INDEX.into(), ordinal.to_string());
     }
     if !has_volumes {
@@ -74,11 +77,10 @@ pub(super) fn repaired(set: &StatefulSet, pod: &Pod, ordinal: i32) -> Option<Pod
 }
 
 /// Whether the Pod has a volume for each of its claims.
-pub(super) fn has_volumes(set: &StatefulSet, pod: &Pod) -> bool {
-    let specs = set.spec.iter();
-    specs.flat_map(|spec| spec.volume_claim_templates.iter().flatten()).all(|template| {
+pub(super) fn has_volumes(set: &StatefulSet, pod: &Pod, ordinal: i32) -> bool {
+    templates(set).all(|template| {
         let name = template.metadata.name();
-        let claim = format!("{name}-{}", pod.metadata.name());
+        let claim = format!("{name}-{}", pod_name(set, ordinal));
         pod.spec.volumes.iter().flatten().any(|volume| {
             let source = volume.persistent_volume_claim.as_ref();
             volume.name == name && source.is_some_and(|source| source.claim_name == claim)
@@ -86,11 +88,20 @@ pub(super) fn has_volumes(set: &StatefulSet, pod: &Pod) -> bool {
     })
 }
 
+/// The templates of the claims. Of several with one name, the last one counts.
+fn templates(set: &StatefulSet) -> impl Iterator<Item = &PersistentVolumeClaim> {
+    let all = set.spec.as_ref().and_then(|spec| spec.volume_claim_templates.as_deref());
+    let all = all.unwrap_or_default();
+    all.iter().enumerate().filter_map(move |(index, template)| {
+        let mut later = all[index + 1..].iter();
+        later.all(|other| other.metadata.name != template.metadata.name).then_some(template)
+    })
+}
+
 /// Puts the volumes of the claims first. They replace volumes with the same name.
 fn mount(volumes: &mut Vec<Volume>, set: &StatefulSet, claims: &[PersistentVolumeClaim]) {
-    let templates = set.spec.iter().flat_map(|spec| spec.volume_claim_templates.iter().flatten());
     let mut of_claims = Vec::new();
-    for (template, claim) in templates.zip(claims) {
+    for (template, claim) in templates(set).zip(claims) {
         volumes.retain(|volume| volume.name != template.metadata.name());
         let source = PersistentVolumeClaimVolumeSource {
             claim_name: claim.metadata.name().to_owned(),
@@ -111,7 +122,7 @@ pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let Some(spec) = &set.spec else { return Vec::new() };
 
     let mut claims = Vec::new();
-    for template in spec.volume_claim_templates.iter().flatten() {
+    for template in templates(set) {
         let mut claim = template.clone();
         claim.status = None;
 

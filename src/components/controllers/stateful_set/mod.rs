@@ -3,60 +3,45 @@
 //! Models `pkg/controller/statefulset`.
 //!
 //! Reading order: [`identity`] (what a Pod of the set is), [`state`] (what is done next),
-//! [`retention`], [`status`], then this file.
+//! [`retention`], [`status`], `tasks`, `sync`, then this file.
 
 pub mod identity;
 pub mod retention;
 mod rollout_status;
 pub mod state;
 pub mod status;
-
-use std::sync::Arc;
+mod sync;
+mod tasks;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
-    Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verdict,
 };
 use podlab_engine::SortedMap;
 use podlab_model::apps::StatefulSet;
-use podlab_model::core::PersistentVolumeClaim;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, Resource, Selector};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_history::{History, OrphanedDependents, claim_dependents};
 use super::controller_ref::{
-    CHECK, CLAIM, claim_objects, controller_of, enqueue_adopters, owner_check_verdict,
-    patch_verdict,
+    ADOPT, CHECK, RELEASE, claim_objects, claim_verdict, controller_of, enqueue_adopters,
+    enqueue_former_controller,
 };
 use super::replicaset::status::availability_delay;
 use crate::calls::status_update;
 use crate::keys::key_of;
-use state::{StatefulSetState, Step};
+use state::StatefulSetState;
+use sync::Sync;
+use tasks::{Planner, Tasks};
 
 pub use rollout_status::rollout_status;
 
-// The tags of calls.
+// The tags of calls, beside those of `tasks`.
 const REVISION: u64 = 1;
-const CREATE_CLAIM: u64 = 2;
-const CREATE: u64 = 3;
-const DELETE: u64 = 4;
 const PRUNE: u64 = 5;
-const OWNER: u64 = 6;
-const UPDATE: u64 = 7;
 
 #[derive(Clone, Debug, Default)]
 pub struct StatefulSetController {
     orphans: OrphanedDependents,
     syncs: SortedMap<ObjectKey, Sync>,
-}
-
-/// The state of one sync of one StatefulSet.
-#[derive(Clone, Debug)]
-struct Sync {
-    set: Arc<StatefulSet>,
-    state: StatefulSetState,
-    status_written: bool,
-    /// The claims that are being created, by name, with the Pod that needs them.
-    claims: SortedMap<Arc<str>, String>,
 }
 
 impl Controller for StatefulSetController {
@@ -82,7 +67,7 @@ impl Controller for StatefulSetController {
         &mut self,
         key: &ObjectKey,
         caches: &Caches,
-        recorder: &mut Recorder,
+        _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(set) = caches.get::<StatefulSet>(&key.namespace, &key.name) else {
@@ -98,8 +83,12 @@ impl Controller for StatefulSetController {
         let owned = caches.controlled_by::<Pod>(set.metadata.uid());
         let orphans = self.orphans.pods.in_namespace::<Pod>(&key.namespace, caches);
         let orphans = orphans.filter(|pod| identity::ordinal(set, pod).is_some());
-        let pods = claim_objects(&set.metadata, &selector, owned, orphans);
-        let mut plan = claim_dependents(Kind::StatefulSet, &set.metadata, &revisions, &pods, ctx);
+        let mut pods = claim_objects(&set.metadata, &selector, owned, orphans);
+        if !set.metadata.is_terminating() {
+            let strangers = pods.claimed.iter().filter(|pod| identity::ordinal(set, pod).is_none());
+            pods.release.extend(strangers.cloned());
+        }
+        let plan = claim_dependents(Kind::StatefulSet, &set.metadata, &revisions, &pods, ctx);
 
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
@@ -125,22 +114,21 @@ impl Controller for StatefulSetController {
             pods.claimed.into_iter(),
             ctx.now,
         );
-        let mut sync =
-            Sync { set: Arc::clone(set), state, status_written: false, claims: SortedMap::new() };
 
         // No expectations are needed: names are fixed, so a second creation fails with
         // AlreadyExists.
-        if !set.metadata.is_terminating() {
-            plan = sync.add_repairs(plan, caches, ctx);
-            for step in sync.state.steps() {
-                plan = sync.add_step(&step, plan, caches, recorder, ctx);
-            }
-        }
+        let tasks = if set.metadata.is_terminating() {
+            Tasks::default()
+        } else {
+            Planner { set, state: &state, caches }.tasks(ctx)
+        };
 
         // A revision that is still in use is kept, whatever the history limit.
-        let is_live = |name: &str| sync.state.uses(name);
-        plan = plan.stage(history.prune(spec.revision_history_limit, is_live, PRUNE, ctx));
-        self.syncs.insert(key.clone(), sync);
+        let is_live = |name: &str| state.uses(name);
+        let prunings = history.prune(spec.revision_history_limit, is_live, PRUNE, ctx);
+
+        // The plan holds only adoptions and releases. `next_plan` adds the rest.
+        self.syncs.insert(key.clone(), Sync::new(set, state, tasks, prunings));
         plan
     }
 
@@ -153,40 +141,33 @@ impl Controller for StatefulSetController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         // A sync that ends with a collision or a new revision keeps no state.
-        let Some(sync) = self.syncs.get(key) else {
+        let Some(sync) = self.syncs.get_mut(key) else {
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
-        match call.tag {
-            CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
-            CLAIM => patch_verdict(outcome),
-            CREATE_CLAIM => sync.on_claim(call, outcome, recorder, ctx),
-            CREATE | UPDATE | DELETE => sync.on_pod(call, outcome, recorder, ctx),
-            _ => Verdict::from_outcome(outcome, Verdict::Continue),
+        if !matches!(call.tag, CHECK | ADOPT | RELEASE) {
+            return sync.on_outcome(call, outcome, recorder, ctx);
         }
+
+        let verdict = claim_verdict(sync.uid(), call, outcome);
+        if verdict != Verdict::Continue {
+            self.syncs.remove(key);
+        }
+        verdict
     }
 
     fn next_plan(
         &mut self,
         key: &ObjectKey,
         _: Verdict,
-        _: &mut Recorder,
+        recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
-        // The status is written even if creating or deleting a Pod has failed.
-        if !sync.status_written {
-            sync.status_written = true;
-            let wanted = status::status(&sync.set, &sync.state);
-            if sync.set.status.as_ref() != Some(&wanted) {
-                let mut set = (*sync.set).clone();
-                set.status = Some(wanted);
-                return Plan::call(status_update(set, ctx));
-            }
+        let plan = sync.next(recorder, ctx);
+        if plan.stages.is_empty() {
+            self.syncs.remove(key);
         }
-
-        let requeue_after = sync.state.next_check();
-        self.syncs.remove(key);
-        Plan { requeue_after, ..Plan::none() }
+        plan
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
@@ -199,6 +180,12 @@ impl StatefulSetController {
     fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         self.orphans.observe(delta);
+        // Upstream watches no revisions, so one that was deleted returns only with the next sync.
+        if object.kind() == Kind::ControllerRevision && delta.is_removal() {
+            return;
+        }
+
+        enqueue_former_controller::<StatefulSet>(delta, caches, enqueue);
         if !delta.is_removal() {
             enqueue_adopters::<StatefulSet>(
                 object,
@@ -208,9 +195,7 @@ impl StatefulSetController {
             );
         }
 
-        let Some(set) = controller_of::<StatefulSet>(object, caches) else {
-            return enqueue_successor(delta, caches, enqueue);
-        };
+        let Some(set) = controller_of::<StatefulSet>(object, caches) else { return };
         let key = key_of(Kind::StatefulSet, &set.metadata);
 
         // No event marks the moment at which a ready Pod becomes available, so a sync is timed for
@@ -221,228 +206,4 @@ impl StatefulSetController {
         }
         enqueue.add(key);
     }
-}
-
-impl Sync {
-    /// Adds the calls of a step to `plan`, as stages of their own so that they run in order.
-    fn add_step(
-        &mut self,
-        step: &Step,
-        plan: Plan,
-        caches: &Caches,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
-    ) -> Plan {
-        match step {
-            Step::Create(ordinal) => {
-                let pod = identity::pod_name(&self.set, *ordinal);
-                let present = self.present_claims(*ordinal, caches);
-                if present.iter().any(|claim| retention::awaits_deletion(claim, &self.set, &pod)) {
-                    return Plan { failed: true, ..plan };
-                }
-
-                if let Some(claim) = present.iter().find(|claim| claim.metadata.is_terminating()) {
-                    let claim = claim.metadata.name();
-                    let set = self.set.metadata.name();
-                    let text = format!(
-                        "Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being \
-                         deleted"
-                    );
-                    recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
-                    return Plan { failed: true, ..plan };
-                }
-
-                for claim in present.iter().filter(|claim| retention::is_ignored(claim, &self.set))
-                {
-                    // The misspelling is upstream's.
-                    let text = format!(
-                        "PersistentVolumeClaim {} has a conflicting OwnerReference that acts as a \
-                         manging controller, the retention policy is ignored for this claim",
-                        claim.metadata.name()
-                    );
-                    recorder.event(
-                        ctx,
-                        &self.object(),
-                        EventType::Warning,
-                        "ConflictingController",
-                        text,
-                    );
-                }
-
-                // The claims are created first. Those that exist are reused, with their data.
-                let claims = self.missing_claims(*ordinal, caches, ctx);
-                let pod = self.state.pod(*ordinal);
-                let call = Call { request: ctx.request_with(Verb::Create, pod), tag: CREATE };
-                plan.stage(claims).stage(vec![call])
-            }
-            Step::Delete(pod) => plan
-                .stage(vec![Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag: DELETE }]),
-        }
-    }
-
-    /// Adds the calls that put the claims, labels and volumes of existing Pods right. Source:
-    /// `processReplica`, `UpdateStatefulPod`.
-    fn add_repairs(&mut self, plan: Plan, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
-        let mut owner_updates = Vec::new();
-        let mut claims = Vec::new();
-        let mut pod_updates = Vec::new();
-        for (ordinal, pod) in self.state.reached_pods() {
-            let is_surplus = self.state.is_surplus(ordinal);
-            let mut changes_owners = false;
-            for present in self.present_claims(ordinal, caches) {
-                if let Some(claim) = retention::with_owners(present, &self.set, &pod, is_surplus) {
-                    let request = ctx.request_with(Verb::Update, claim);
-                    owner_updates.push(Call { request, tag: OWNER });
-                    changes_owners = true;
-                }
-            }
-            if is_surplus {
-                continue;
-            }
-
-            // A claim that is deleted while its Pod is still pending is created again.
-            let is_pending = pod.has_phase(PodPhase::Pending);
-            if !pod.metadata.is_terminating()
-                && (is_pending || !identity::has_volumes(&self.set, &pod))
-            {
-                claims.extend(self.missing_claims(ordinal, caches, ctx));
-            }
-            if is_pending && self.state.is_ordered() {
-                continue;
-            }
-
-            // A changed retention policy is reported as an update of the Pod, which changes nothing.
-            let unchanged = || (changes_owners && !is_pending).then(|| (*pod).clone());
-            pod_updates.extend(identity::repaired(&self.set, &pod, ordinal).or_else(unchanged));
-        }
-
-        let mut plan = plan.stage(owner_updates).stage(claims);
-        for pod in pod_updates {
-            let request = ctx.request_with(Verb::Update, pod);
-            plan = plan.stage(vec![Call { request, tag: UPDATE }]);
-        }
-        plan
-    }
-
-    /// Those claims of a Pod that exist.
-    fn present_claims<'c>(
-        &self,
-        ordinal: i32,
-        caches: &'c Caches,
-    ) -> Vec<&'c Arc<PersistentVolumeClaim>> {
-        let claims = identity::claims(&self.set, ordinal);
-        claims.iter().filter_map(|claim| cached_claim(claim, caches)).collect()
-    }
-
-    /// The calls that create the claims that the Pod with this ordinal lacks.
-    fn missing_claims(&mut self, ordinal: i32, caches: &Caches, ctx: &Ctx<'_>) -> Vec<Call> {
-        let pod = identity::pod_name(&self.set, ordinal);
-        let mut calls = Vec::new();
-        for claim in identity::claims(&self.set, ordinal) {
-            if cached_claim(&claim, caches).is_none() {
-                self.claims.insert(claim.metadata.name().into(), pod.clone());
-                calls.push(Call {
-                    request: ctx.request_with(Verb::Create, claim),
-                    tag: CREATE_CLAIM,
-                });
-            }
-        }
-        calls
-    }
-
-    fn object(&self) -> Object {
-        Object::from(Arc::clone(&self.set))
-    }
-
-    fn on_claim(
-        &self,
-        call: &Call,
-        outcome: &Outcome,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
-    ) -> Verdict {
-        let claim = &call.request.name;
-        let pod = self.claims.get(&**claim).cloned().unwrap_or_default();
-        let set = self.set.metadata.name();
-
-        match outcome {
-            Ok(_) => {
-                let text = format!("Create Claim {claim} Pod {pod} in StatefulSet {set} success");
-                recorder.event(ctx, &self.object(), EventType::Normal, "SuccessfulCreate", text);
-                Verdict::Continue
-            }
-            Err(status) if status.is(Reason::AlreadyExists) => Verdict::Continue,
-            Err(status) => {
-                let text = format!(
-                    "Create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {status}"
-                );
-                recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
-
-                if self.state.pods.values().all(|known| known.metadata.name() != pod) {
-                    let text = format!(
-                        "Create Pod {pod} in StatefulSet {set} failed error: failed to create PVC \
-                         {claim}: {status}"
-                    );
-                    recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
-                }
-                Verdict::Retry
-            }
-        }
-    }
-
-    fn on_pod(
-        &self,
-        call: &Call,
-        outcome: &Outcome,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
-    ) -> Verdict {
-        let verb = match call.tag {
-            CREATE => "Create",
-            UPDATE => "Update",
-            _ => "Delete",
-        };
-        let name = &call.request.name;
-        let set = self.set.metadata.name();
-
-        match outcome {
-            Ok(_) => {
-                let text = format!("{verb} Pod {name} in StatefulSet {set} successful");
-                let reason = format!("Successful{verb}");
-                recorder.event(ctx, &self.object(), EventType::Normal, &reason, text);
-                Verdict::Continue
-            }
-            // The cache was out of date.
-            Err(status) if status.is(Reason::Conflict) => Verdict::Retry,
-            Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => {
-                Verdict::Continue
-            }
-            Err(status) => {
-                let text = format!("{verb} Pod {name} in StatefulSet {set} failed error: {status}");
-                let reason = format!("Failed{verb}");
-                recorder.event(ctx, &self.object(), EventType::Warning, &reason, text);
-                Verdict::Retry
-            }
-        }
-    }
-}
-
-/// A foreign Pod with the name `SET-ORDINAL` keeps the set from creating its own, until it is
-/// gone. Kubernetes gets there by retrying the creation; podlab does not retry after AlreadyExists.
-fn enqueue_successor(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-    let object = delta.object();
-    if delta.is_removal()
-        && let Some((parent, _)) = object.name().rsplit_once('-')
-        && let Some(set) = caches.get::<StatefulSet>(object.namespace(), parent)
-    {
-        enqueue.add(key_of(Kind::StatefulSet, &set.metadata));
-    }
-}
-
-/// The existing claim with the name of `wanted`.
-fn cached_claim<'c>(
-    wanted: &PersistentVolumeClaim,
-    caches: &'c Caches,
-) -> Option<&'c Arc<PersistentVolumeClaim>> {
-    caches.get(wanted.metadata.namespace(), wanted.metadata.name())
 }

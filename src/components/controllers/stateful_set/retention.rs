@@ -66,7 +66,12 @@ pub fn with_owners(
         }
     }
 
-    if owners == claim.metadata.owners() {
+    // Neither the order nor `blockOwnerDeletion` matters. Source: `isClaimOwnerUpToDate`.
+    let present = claim.metadata.owners();
+    let is_present = |owner: &OwnerReference| {
+        present.iter().any(|one| one.uid == owner.uid && one.controller == owner.controller)
+    };
+    if owners.len() == present.len() && owners.iter().all(is_present) {
         return None;
     }
     let mut claim = claim.clone();
@@ -90,12 +95,18 @@ pub(super) fn awaits_deletion(claim: &PersistentVolumeClaim, set: &StatefulSet, 
         && owners.any(|owner| owner.kind == Kind::Pod.name() && owner.name == pod)
 }
 
-/// Whether the policy asks for deletions, but something else controls the claim. Source:
-/// `hasUnexpectedController`.
-pub(super) fn is_ignored(claim: &PersistentVolumeClaim, set: &StatefulSet) -> bool {
+/// Whether the policy asks for deletions, but something else controls the claim, or an earlier set
+/// or Pod of the same name owns it. Source: `hasUnexpectedController`.
+pub(super) fn is_ignored(claim: &PersistentVolumeClaim, set: &StatefulSet, pod: &Pod) -> bool {
+    let is_foreign = |owner: &OwnerReference| {
+        let pod = pod.metadata.expanded();
+        let is_own = owner.uid == set.metadata.uid() || owner.uid == pod.uid();
+        is_stale(owner, Kind::StatefulSet, &set.metadata)
+            || is_stale(owner, Kind::Pod, pod)
+            || (owner.controller == Some(true) && !is_own)
+    };
     let policy = Policy::of(set);
-    (policy.when_scaled || policy.when_deleted)
-        && claim.metadata.controller().is_some_and(|owner| owner.uid != set.metadata.uid())
+    (policy.when_scaled || policy.when_deleted) && claim.metadata.owners().iter().any(is_foreign)
 }
 
 #[cfg(test)]

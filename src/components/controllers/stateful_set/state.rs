@@ -15,7 +15,6 @@ use super::identity;
 use crate::controller_history::{self, History};
 use crate::deployment::bounds::scaled;
 use crate::replicaset::status::until_available;
-use crate::status_counts::to_i32;
 
 /// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their
 /// events start the next sync.
@@ -75,7 +74,7 @@ impl StatefulSetState {
         }
     }
 
-    fn start(&self) -> i32 {
+    pub(super) fn start(&self) -> i32 {
         let ordinals = self.set.spec.as_ref().and_then(|spec| spec.ordinals.as_ref());
         ordinals.and_then(|ordinals| ordinals.start).unwrap_or(0)
     }
@@ -176,9 +175,8 @@ impl StatefulSetState {
             return self.partition_end();
         }
 
-        let staying = self.pods.values().filter(|pod| !pod.metadata.is_terminating());
-        let old = staying.filter(|pod| identity::revision(pod) == self.current).count();
-        i64::from(self.start()) + i64::from(to_i32(old))
+        let old = self.set.status.as_ref().and_then(|status| status.current_replicas);
+        i64::from(self.start()) + i64::from(old.unwrap_or(0))
     }
 
     /// The Pods whose labels, volumes and claims this sync looks after. With ordered Pods it stops at
