@@ -80,8 +80,11 @@ fn normalize_at(path: &[&str], value: &mut Value) -> Result<(), usize> {
     }
 }
 
-/// The error is the offset that Go names. Source: `decodeQuantum` in Go's `encoding/base64`.
-fn canonical_base64(text: &str) -> Result<String, usize> {
+/// Base64 without line breaks and spare bits. Source: `decodeQuantum` in Go's `encoding/base64`.
+///
+/// # Errors
+/// The offset that Go names.
+pub fn canonical_base64(text: &str) -> Result<String, usize> {
     const ALPHABET: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
     let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');

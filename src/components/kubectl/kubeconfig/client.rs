@@ -159,8 +159,10 @@ impl Choice {
         cluster.set(AUTHORITY, or(&overrides.certificate_authority, &authority));
 
         let mut user = Entry::default();
-        user.set("token", &overrides.token);
-        user.set("tokenFile", &format!("{SERVICE_ACCOUNT}/token"));
+        match overrides.token.as_str() {
+            "" => user.set("tokenFile", &format!("{SERVICE_ACCOUNT}/token")),
+            token => user.set("token", token),
+        }
 
         let none = String::new;
         Self { namespace: none(), cluster_name: none(), cluster, user_name: none(), user }
@@ -396,11 +398,18 @@ pub(super) fn content(
 }
 
 pub(super) fn token(user: &Entry, host: &mut dyn Host) -> Result<Option<String>, ConfigError> {
-    let token = match (user.text("token"), user.text("tokenFile")) {
-        ("", "") => return Ok(None),
-        ("", path) => String::from_utf8_lossy(&read(host, path)?).trim().to_owned(),
-        (token, _) => token.to_owned(),
+    let (given, path) = (user.text("token"), user.text("tokenFile"));
+    if given.is_empty() && path.is_empty() {
+        return Ok(None);
+    }
+
+    // The file is the fresher of the two, so the other counts only while it gives no token.
+    let stored = match path {
+        "" => Arc::default(),
+        _ if given.is_empty() => read(host, path)?,
+        _ => read(host, path).unwrap_or_default(),
     };
+    let token = or(String::from_utf8_lossy(&stored).trim(), given).to_owned();
     Ok(Some(token).filter(|token| !token.is_empty()))
 }
 
@@ -428,6 +437,7 @@ fn pod_namespace(host: &mut dyn Host) -> Arc<str> {
 
 /// `None` is no limit. Source: `ParseTimeout` in `clientcmd/helpers.go`.
 fn parse_timeout(text: &str) -> Result<Option<SimDuration>, ConfigError> {
+    let text = text.strip_prefix('+').unwrap_or(text);
     let is_seconds = text.bytes().all(|byte| byte.is_ascii_digit());
     let duration = if is_seconds { format!("0{text}s") } else { text.to_owned() };
     let timeout = crate::flags::parse_duration(&duration).ok_or_else(|| {

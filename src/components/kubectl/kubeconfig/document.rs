@@ -7,7 +7,7 @@ use std::sync::Arc;
 use base64::Engine;
 use serde_json::{Map, Value, json};
 
-use podlab_engine::SortedMap;
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::{json_error, yaml};
 
 use super::schema::{self, BASE64, Shape, Unknown};
@@ -128,6 +128,7 @@ impl Document {
         check_kind(&fields)?;
         schema::CONFIG.check(&fields, &mut Vec::new())?;
         schema::CONFIG.normalize(&mut fields, Unknown::Keep);
+        sort_extensions(&mut fields)?;
         fields.remove("kind");
         fields.remove("apiVersion");
 
@@ -165,6 +166,7 @@ impl Document {
             }
 
             default_exec(&mut fields);
+            sort_extensions(&mut fields)?;
             let entry = Entry { origin: Some(Arc::clone(origin)), fields, beside_name };
             self.entries_mut(section).insert(name, entry);
         }
@@ -199,6 +201,7 @@ impl Document {
                 (Some(Value::Array(own)), Value::Array(mut more)) if key == "extensions" => {
                     more.retain(|new| own.iter().all(|known| known["name"] != new["name"]));
                     own.extend(more);
+                    own.stable_sort_by_key(extension_name);
                 }
                 (Some(_), _) => {}
                 (None, value) => {
@@ -238,9 +241,8 @@ impl Document {
 }
 
 fn top_level_fields(bytes: &[u8]) -> Result<Map<String, Value>, String> {
-    let text = String::from_utf8_lossy(bytes);
-    let text = text.trim_start_matches('\u{feff}');
-    let documents = yaml::Reader::default().read_manifests("", text).map_err(|error| {
+    let text = podlab_model::text::decode(bytes).map_err(|error| error.to_string())?;
+    let documents = yaml::Reader::default().read_manifests("", &text).map_err(|error| {
         error.message.trim_start_matches("error converting YAML to JSON: ").to_owned()
     })?;
 
@@ -274,6 +276,24 @@ fn take_text(fields: &mut Map<String, Value>, key: &str) -> String {
         Some(Value::String(text)) => text,
         _ => String::new(),
     }
+}
+
+/// client-go holds them in a map, by name.
+fn sort_extensions(fields: &mut Map<String, Value>) -> Result<(), String> {
+    let Some(Value::Array(extensions)) = fields.get_mut("extensions") else { return Ok(()) };
+    extensions.stable_sort_by_key(extension_name);
+    match extensions.windows(2).find(|pair| pair[0]["name"] == pair[1]["name"]) {
+        Some(pair) => Err(format!(
+            "error converting *[]NamedExtension into *map[string]runtime.Object: duplicate name {} \
+             in list",
+            pair[0]["name"]
+        )),
+        None => Ok(()),
+    }
+}
+
+fn extension_name(extension: &Value) -> String {
+    crate::json::text_at(extension, "/name").to_owned()
 }
 
 /// Source: `api/v1/defaults.go`.

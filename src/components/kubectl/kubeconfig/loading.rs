@@ -4,6 +4,8 @@
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use podlab_engine::{SortedMap, SortedSet};
 
 use super::document::{Document, Entry, Section};
@@ -61,6 +63,15 @@ fn read_all(host: &mut dyn Host, paths: &[String]) -> Result<Vec<(String, Docume
     if errors.is_empty() { Ok(documents) } else { Err(ConfigError::Unreadable(errors)) }
 }
 
+/// A command runs without a pause, so nobody can see its own lock, and none is made.
+fn lock_error(host: &mut dyn Host, path: &str) -> Option<String> {
+    let lock = format!("{path}.lock");
+    match host.read(&lock) {
+        Ok(_) | Err(FileError::IsDirectory) => Some(format!("open {lock}: file exists")),
+        Err(_) => host.check_writable(&lock).err().map(|error| format!("open {lock}: {error}")),
+    }
+}
+
 /// The merged kubeconfig, for a client.
 pub(super) fn merged(host: &mut dyn Host, explicit: &str) -> Result<Document, ConfigError> {
     let paths = precedence(host, explicit);
@@ -91,6 +102,8 @@ pub(crate) struct Files {
     pub(crate) default_file: String,
     existing: Vec<(String, Document)>,
     unwritable: SortedMap<String, FileError>,
+    /// Why one of the files cannot be locked, which every change does to all of them.
+    lock_error: Option<String>,
     /// The files that entries and flags name, by absolute path.
     contents: SortedMap<String, Result<Arc<Vec<u8>>, FileError>>,
 }
@@ -122,6 +135,7 @@ impl Files {
             default_file: default_file.cloned().unwrap_or_default(),
             existing,
             unwritable: SortedMap::new(),
+            lock_error: paths.iter().find_map(|path| lock_error(host, path)),
             contents: SortedMap::new(),
         };
 
@@ -164,6 +178,10 @@ impl Files {
         new: &Document,
         paths: Paths,
     ) -> Result<Vec<(String, String)>, ConfigError> {
+        if let Some(error) = &self.lock_error {
+            return Err(ConfigError::Other(error.clone()));
+        }
+
         let mut changed = ChangedFiles { files: self, documents: SortedMap::new() };
         let old = &self.merged;
 
@@ -220,12 +238,17 @@ impl ChangedFiles<'_> {
         let file = Arc::clone(entry.origin.get_or_insert_with(|| default_file.as_str().into()));
 
         if paths == Paths::Relative {
-            let base = format!("{}/", entry.base(folder).trim_end_matches('/'));
+            let base = entry.base(folder);
             for key in section.path_keys() {
                 if entry.has(key) {
-                    let absolute = entry.absolute_path(key, folder);
-                    entry.set(key, absolute.strip_prefix(&base).unwrap_or(&absolute));
+                    entry.set(key, &relative_to(&base, entry.text(key)));
                 }
+            }
+            // A command without a slash is looked for in `$PATH`.
+            if let Some(Value::String(command)) = entry.fields.get_mut("exec").and_then(|exec| exec.get_mut("command"))
+                && command.contains('/')
+            {
+                *command = relative_to(&base, command);
             }
         }
         self.document(Some(&file)).entries_mut(section).insert(name.to_owned(), entry);
@@ -241,4 +264,14 @@ impl ChangedFiles<'_> {
         }
         Ok(texts)
     }
+}
+
+/// Absolute, unless it is in the folder `base`.
+fn relative_to(base: &str, path: &str) -> String {
+    let absolute = crate::workspace::join(base, path);
+    if absolute == base {
+        return ".".to_owned();
+    }
+    let prefix = format!("{}/", base.trim_end_matches('/'));
+    absolute.strip_prefix(&prefix).unwrap_or(&absolute).to_owned()
 }

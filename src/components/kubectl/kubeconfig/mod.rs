@@ -5,8 +5,8 @@
 //!
 //! Reading order: `schema`, `document`, `loading`, `client`, `server`, `summary`.
 //!
-//! **Not modelled.** `exec` plugins, auth providers, `proxy-url`, `as-user-extra`, the prompt for a
-//! password, and the lock file.
+//! **Not modelled.** `exec` plugins, auth providers, `proxy-url`, `as-user-extra`, and the prompt
+//! for a password.
 
 mod client;
 pub(crate) mod document;

@@ -7,6 +7,7 @@ use base64::alphabet::STANDARD;
 use base64::engine::general_purpose::{GeneralPurpose, PAD};
 use serde_json::{Map, Value};
 
+use podlab_model::decode::canonical_base64;
 use podlab_model::json_error;
 
 /// Go does not look at the unused bits of the last letter.
@@ -300,10 +301,7 @@ pub(crate) fn decode(text: &str) -> Result<Vec<u8>, String> {
         return Ok(bytes);
     }
 
-    let letters = text.replace(['\r', '\n'], "");
-    BASE64.decode(&letters).map_err(|_| {
-        let is_foreign = |byte: u8| !byte.is_ascii_alphanumeric() && !b"+/\r\n".contains(&byte);
-        let offset = text.bytes().position(is_foreign).unwrap_or(text.len() - letters.len() % 4);
-        format!("illegal base64 data at input byte {offset}")
-    })
+    let letters = canonical_base64(text)
+        .map_err(|offset| format!("illegal base64 data at input byte {offset}"))?;
+    BASE64.decode(letters).map_err(|error| error.to_string())
 }

@@ -134,7 +134,7 @@ fn unknown_fields_survive_a_rewrite() {
 fn a_file_that_cannot_be_written_is_reported_in_place_of_success() {
     assert_eq!(
         Computer::default().run("config set-context a --kubeconfig=/etc/config"),
-        "error: open /etc/config: permission denied\n[exit 1]\n"
+        "error: open /etc/config.lock: permission denied\n[exit 1]\n"
     );
 }
 
