@@ -55,8 +55,22 @@ impl GivenFlag {
     }
 }
 
+/// pflag reads a value as a line of CSV, so a part in double quotes may have commas.
 pub(crate) fn split_at_commas(values: &[String]) -> Vec<&str> {
-    values.iter().flat_map(|value| value.split(',')).filter(|part| !part.is_empty()).collect()
+    let mut parts = Vec::new();
+    for value in values {
+        let mut rest = value.as_str();
+        while !rest.is_empty() {
+            let quoted = rest.strip_prefix('"').and_then(|inner| {
+                inner.split_once("\",").or_else(|| Some((inner.strip_suffix('"')?, "")))
+            });
+            let (part, after) = quoted.or_else(|| rest.split_once(',')).unwrap_or((rest, ""));
+            parts.push(part);
+            rest = after;
+        }
+    }
+    parts.retain(|part| !part.is_empty());
+    parts
 }
 
 /// What structs of flags are filled from: a [`Parsed`], or a program's own type with its parts.
