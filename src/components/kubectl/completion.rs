@@ -52,7 +52,11 @@ pub(crate) fn arguments(command: &CommandSpec) -> Arguments {
         "taint" => vec![Kind::Node],
         "rollout pause" | "rollout resume" => vec![Kind::Deployment],
         "set selector" => vec![Kind::Service],
-        "set image" => [WITH_ROLLOUTS, &[Kind::CronJob, Kind::Pod]].concat(),
+        "set image" => [
+            WITH_ROLLOUTS,
+            &[Kind::CronJob, Kind::Pod, Kind::ReplicaSet, Kind::ReplicationController],
+        ]
+        .concat(),
         path if path.starts_with("rollout ") || path.starts_with("set ") => WITH_ROLLOUTS.to_vec(),
         _ => return Arguments::Other,
     })

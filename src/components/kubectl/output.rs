@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use podlab_engine::go_parse;
 use podlab_model::jsonpath::Template;
-use podlab_model::jsonpath::custom_columns::CustomColumns;
+use podlab_model::jsonpath::custom_columns::{self, ColumnsError, CustomColumns};
 use podlab_model::{Kind, json_text, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
@@ -16,6 +16,7 @@ use super::go_template::GoTemplate;
 use super::session::Session;
 use super::workspace::Workspace;
 use crate::json::text_at;
+use crate::kubeconfig::FileError;
 
 flags! {
     pub(crate) struct OutputFlag {
@@ -101,6 +102,10 @@ impl Format {
                 };
                 Self::CustomColumns(CustomColumns::parse(spec).map_err(Failure::from_error)?)
             }
+            // `with_template_inline` has put the file's text in the place of its path.
+            "custom-columns-file" => {
+                Self::CustomColumns(columns_of_file(source.unwrap_or_default())?)
+            }
             "go-template" | "template" => Self::GoTemplate(GoTemplate::parse(
                 required_template(source)?,
                 allows_missing_keys,
@@ -120,7 +125,9 @@ impl Format {
     ) -> Result<Self, Failure> {
         if let Some(text) = output.filter(|text| !text.is_empty()) {
             let name = text.split_once('=').map_or(text, |(name, _)| name);
-            if !FORMATS.split(',').any(|known| known.eq_ignore_ascii_case(name)) {
+            let takes_template = name.contains("template") || name.starts_with("jsonpath");
+            let name = if takes_template { name.to_owned() } else { text.to_lowercase() };
+            if !FORMATS.split(',').any(|known| known == name) {
                 return Err(no_printer(text, FORMATS));
             }
         }
@@ -163,16 +170,18 @@ flags! {
 pub(crate) fn template_file(flags: &TemplateFileFlags) -> Option<(&str, &str)> {
     let output = flags.output.get()?;
     let (name, path) = output.split_once('=').unwrap_or((output, flags.template.or_empty()));
-    let is_file = matches!(
-        name,
-        "go-template-file" | "templatefile" | "jsonpath-file" | "custom-columns-file"
-    );
-    is_file.then(|| (name.trim_end_matches("file").trim_end_matches('-'), path))
+    match name {
+        "go-template-file" | "templatefile" => Some(("go-template", path)),
+        "jsonpath-file" => Some(("jsonpath", path)),
+        "custom-columns-file" => Some((name, path)),
+        _ => None,
+    }
 }
 
 /// Turns `-o jsonpath-file=PATH` into `-o jsonpath=TEMPLATE`, so that no verb has to read the file.
 pub(crate) fn with_template_inline(
     mut flags: Flags,
+    has_tables: bool,
     workspace: &Workspace,
 ) -> Result<Flags, Failure> {
     let named = TemplateFileFlags::from_parsed(&flags);
@@ -180,23 +189,33 @@ pub(crate) fn with_template_inline(
     if let Some(output) = named.output.get().filter(|output| output.contains('='))
         && named.template.non_empty().is_some()
     {
-        return Err(no_printer(output, FORMATS));
+        return Err(no_printer(output, if has_tables { FORMATS_OF_GET } else { FORMATS }));
     }
 
     let Some((format, path)) = template_file(&named) else { return Ok(flags) };
 
+    let has_columns = format == "custom-columns-file";
+    if has_columns && !has_tables {
+        return Ok(flags);
+    }
+    if has_columns && path.is_empty() {
+        return Err(Failure::from_error(ColumnsError::Empty));
+    }
     required_template(Some(path))?;
+
     let Some(held) = workspace.file(path) else {
-        let what = if format == "custom-columns" { "template" } else { "--template" };
+        let what = if has_columns { "template" } else { "--template" };
+        let error = if workspace.folder(path).is_some() {
+            FileError::IsDirectory
+        } else {
+            FileError::NotFound
+        };
         return Err(Failure::client(format!(
-            "error reading {what} {path}, open {path}: no such file or directory"
+            "error reading {what} {path}, {}",
+            error.on_reading(path)
         )));
     };
-    let mut template = crate::file_content::text(path, held).map_err(Failure::client)?;
-
-    if format == "custom-columns" {
-        template = columns_of_file(&template)?;
-    }
+    let template = crate::file_content::text(path, held).map_err(Failure::client)?;
 
     let inline = format!("{format}={template}");
     for output in OutputFlag::specs() {
@@ -205,8 +224,8 @@ pub(crate) fn with_template_inline(
     Ok(flags)
 }
 
-/// Turns a line of headers and a line of paths into `HEADER:PATH,…`.
-fn columns_of_file(text: &str) -> Result<String, Failure> {
+/// Reads a line of headers and a line of paths.
+fn columns_of_file(text: &str) -> Result<CustomColumns, Failure> {
     let mut lines = text.lines();
     let mut words = |what: &str| match lines.next() {
         Some(line) => Ok(line.split_whitespace().collect::<Vec<_>>()),
@@ -225,8 +244,7 @@ fn columns_of_file(text: &str) -> Result<String, Failure> {
         )));
     }
 
-    let columns = headers.iter().zip(paths).map(|(header, path)| format!("{header}:{path}"));
-    Ok(columns.collect::<Vec<_>>().join(","))
+    custom_columns::from_lists(&headers, &paths).map_err(Failure::from_error)
 }
 
 /// The value of `--dry-run`.

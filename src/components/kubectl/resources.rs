@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use podlab_apiserver::{FieldValidation, Reason};
-use podlab_engine::Sort;
+use podlab_engine::{Sort, SortedSet};
 use podlab_model::{Kind, Object, ObjectKey};
 
 use super::failure::Failure;
@@ -63,11 +63,12 @@ pub struct FetchResult {
 
 /// Resolves a resource name without asking the server, and so knows no custom kinds.
 pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
-    // In `pods.v1`, kubectl takes `v1` for a group. Only a short name must be in lower case.
+    // In `pods.v1`, kubectl takes `v1` for a group. A group or a short name must be in lower case.
     let (name, rest) = word.split_once('.').unwrap_or((word, ""));
     let is_misspelt = |short: &&str| *short != name && short.eq_ignore_ascii_case(name);
     Kind::from_word(word.strip_suffix('.').unwrap_or(word))
-        .filter(|kind| rest != "v1" && !kind.info().short_names.iter().any(is_misspelt))
+        .filter(|_| rest != "v1" && rest == rest.to_lowercase())
+        .filter(|kind| !kind.info().short_names.iter().any(is_misspelt))
         .ok_or_else(|| missing_type_error(word))
 }
 
@@ -142,7 +143,7 @@ pub(crate) fn mapped_kind(session: &mut Session<'_>, word: &str) -> Result<Kind,
 }
 
 /// Resolves a comma-separated list such as `pods,svc` or `all`.
-fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Failure> {
+pub(crate) fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Failure> {
     let mut kinds = Vec::new();
     for word in list.split(',') {
         let mut found =
@@ -255,6 +256,7 @@ impl<'f> Query<'f> {
             return Ok(Selection::Files(manifests, failures));
         }
 
+        let args = &with_types_spelled_out(args);
         if args.iter().any(|word| word.contains('/')) {
             return self.select_type_name_pairs(session, args, has_selector);
         }
@@ -265,14 +267,11 @@ impl<'f> Query<'f> {
             ));
         }
         let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
-        let kinds = resolve_kinds(session, types)?;
-        if kinds.is_empty() {
-            return Err(no_resources_error());
-        }
-
         if !names.is_empty() && has_selector {
             return Err(Failure::client("name cannot be provided when a selector is specified"));
         }
+
+        let kinds = resolve_kinds(session, types)?;
         if names.is_empty() {
             if !has_selector && !whole_kinds {
                 return Err(Failure::client(
@@ -282,17 +281,11 @@ impl<'f> Query<'f> {
             return Ok(Selection::Kinds(kinds));
         }
 
-        if kinds.len() > 1 && !types.contains(',') {
+        let [kind] = kinds[..] else {
             return Err(Failure::client("you must specify only one resource"));
-        }
-
-        // `pods,svc web` means the Pod and the Service of that name.
-        let mut keys = Vec::new();
-        for kind in &kinds {
-            for name in names {
-                keys.push(self.key(session, *kind, name)?);
-            }
-        }
+        };
+        let keys: Vec<_> =
+            names.iter().map(|name| self.key(session, kind, name)).collect::<Result<_, _>>()?;
         let is_single = keys.len() == 1;
         Ok(Selection::Named(keys, is_single))
     }
@@ -312,7 +305,7 @@ impl<'f> Query<'f> {
             ));
         }
 
-        let mut keys = Vec::new();
+        let mut pairs = Vec::new();
         for word in args {
             let (type_, name) = word.split_once('/').unwrap_or_default();
             if name.contains('/') {
@@ -325,9 +318,7 @@ impl<'f> Query<'f> {
                     "arguments in resource/name form must have a single resource and name",
                 ));
             }
-
-            let kind = resolve_kind(session, type_)?;
-            keys.push(self.key(session, kind, name)?);
+            pairs.push((type_, name));
         }
 
         if has_selector {
@@ -335,6 +326,15 @@ impl<'f> Query<'f> {
                 "selectors and the all flag cannot be used when passing resource/name arguments",
             ));
         }
+
+        let mut named = Vec::new();
+        for (type_, name) in pairs {
+            named.push((resolve_kind(session, type_)?, name));
+        }
+        let keys: Vec<_> = named
+            .into_iter()
+            .map(|(kind, name)| self.key(session, kind, name))
+            .collect::<Result<_, _>>()?;
         let is_single = keys.len() == 1;
         Ok(Selection::Named(keys, is_single))
     }
@@ -446,6 +446,17 @@ impl<'f> Query<'f> {
             ))
         })
     }
+}
+
+/// Turns `pods,svc web` into `pods/web svc/web`. Source: `normalizeMultipleResourcesArgs`.
+fn with_types_spelled_out(args: &[String]) -> Vec<String> {
+    let [list, names @ ..] = args else { return Vec::new() };
+    let mut seen = SortedSet::new();
+    let types: Vec<&str> = list.split(',').filter(|type_| seen.insert(*type_)).collect();
+    if types.len() == 1 || names.is_empty() {
+        return args.to_vec();
+    }
+    types.iter().flat_map(|type_| names.iter().map(move |name| format!("{type_}/{name}"))).collect()
 }
 
 /// Reads an object that the user has named. If its namespace is missing too, the error is about

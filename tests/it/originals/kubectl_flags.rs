@@ -63,9 +63,9 @@ fn a_word_that_is_no_command_gets_suggestions() {
     error: unknown command "ls" for "kubectl"
 
     Did you mean this?
-    	cp
     	get
     	logs
+    	cp
     error: extra arguments: [x]
     [exit 1]
     "#);

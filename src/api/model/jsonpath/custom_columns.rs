@@ -66,6 +66,18 @@ impl CustomColumns {
     }
 }
 
+/// The columns of `-o custom-columns-file`, in which a comma or a colon has no special meaning.
+///
+/// # Errors
+/// For a path that cannot be parsed.
+pub fn from_lists(headers: &[&str], paths: &[&str]) -> Result<CustomColumns, ColumnsError> {
+    let mut columns = Vec::new();
+    for (header, path) in headers.iter().zip(paths) {
+        columns.push(((*header).to_owned(), Template::parse(&relaxed_jsonpath(path)?)?));
+    }
+    Ok(CustomColumns { columns })
+}
+
 /// The template of a path with or without braces and leading dot:
 /// `^\{\.?([^{}]+)\}$|^\.?([^{}]+)$`.
 fn relaxed_jsonpath(path: &str) -> Result<String, ColumnsError> {

@@ -105,6 +105,11 @@ pub(crate) fn load_kubeconfig(host: &mut dyn Host, line: &str) -> Kubeconfig {
     };
     let overrides = GlobalFlags::from_parsed(&flags.without(&command.own_flags())).overrides();
 
+    // Only the files know the names of their clusters.
+    if super::is_completion(line) && is_typing_a_cluster(line) {
+        return Kubeconfig::load_files(host, &overrides, &[]);
+    }
+
     match command.path.split(' ').next().unwrap_or_default() {
         "config" => {
             Kubeconfig::load_files(host, &overrides, &CertificateFlags::from_parsed(&flags).paths())
@@ -116,6 +121,13 @@ pub(crate) fn load_kubeconfig(host: &mut dyn Host, line: &str) -> Kubeconfig {
             Kubeconfig::from_source(Source::Unread)
         }
         _ => Kubeconfig::load(host, &overrides),
+    }
+}
+
+fn is_typing_a_cluster(line: &str) -> bool {
+    match crate::words::split(line).as_deref() {
+        Ok([.., flag, last]) => flag == "--cluster" || last.starts_with("--cluster="),
+        _ => false,
     }
 }
 

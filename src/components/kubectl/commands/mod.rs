@@ -145,6 +145,11 @@ const SYNONYMS: [(&str, &str); 6] = [
     ("stats", "top"),
 ];
 
+/// kubectl suggests its commands in the order in which it adds them. The others follow.
+const SUGGESTION_ORDER: &str = "create expose run set explain get edit delete rollout scale autoscale \
+    certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward \
+    proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion";
+
 /// Flags with which no command changes anything.
 const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];
 
@@ -199,6 +204,12 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 
     let Some((command, depth)) = found else {
         let may_be_plugin = names().all(|name| name != first);
+        if may_be_plugin && words[0].starts_with('-') {
+            let flag = &words[0];
+            return Err(Failure::Plain(format!(
+                "Error: flags cannot be placed before plugin name: {flag}"
+            )));
+        }
         return match may_be_plugin.then(|| plugin::run(session, &words, 0)).transpose()?.flatten() {
             Some(code) => Err(Failure::Exit(code)),
             None => report_unknown_command(session, &path),
@@ -264,7 +275,7 @@ fn run_command(
         session.set_field_manager(&format!("kubectl-{verb}"));
     }
 
-    let flags = super::output::with_template_inline(flags, session.workspace())?;
+    let flags = super::output::with_template_inline(flags, verb == "get", session.workspace())?;
     (command.run)(session, &flags)
 }
 
@@ -322,36 +333,47 @@ pub fn is_read_only(line: &str) -> bool {
 }
 
 /// Splits into the words before the command's first flag, and the rest, which includes flags that
-/// precede the command.
+/// precede the command or its subcommand. Source: `stripFlags` in cobra's `command.go`.
 pub(crate) fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
     let mut path = Vec::new();
     let mut flags = Vec::new();
     let mut words = words.iter();
     while let Some(word) = words.next() {
-        if word.starts_with('-') && (path.is_empty() || may_precede_subcommand(&path, word)) {
-            flags.push(word.clone());
-            if GlobalFlags::specs().iter().any(|flag| flag.takes_word_after(word)) {
-                flags.extend(words.next().cloned());
-            }
-        } else if word.starts_with('-') {
-            flags.push(word.clone());
+        if !word.starts_with('-') {
+            path.push(word.clone());
+            continue;
+        }
+
+        flags.push(word.clone());
+        if word == "--" || !has_subcommands(&path) {
             flags.extend(words.cloned());
             break;
-        } else {
-            path.push(word.clone());
+        }
+        if takes_next_word(&path, word) {
+            flags.extend(words.next().cloned());
         }
     }
 
     (path, flags)
 }
 
-/// Whether `flag` is a global one behind a group: `config --kubeconfig=FILE view`.
-fn may_precede_subcommand(path: &[String], flag: &str) -> bool {
-    let group = format!("{} ", path.join(" "));
-    let name = flag.split_once('=').map_or(flag, |(name, _)| name);
+fn has_subcommands(path: &[String]) -> bool {
+    let group: String = path.iter().map(|word| format!("{word} ")).collect();
+    let group = if group == "create svc " { "create service " } else { &group };
+    all_commands().any(|command| command.path.starts_with(group))
+}
 
-    all_commands().any(|command| command.path.starts_with(&group))
-        && GlobalFlags::specs().iter().any(|global| global.takes_word_after(name))
+/// The subcommand is not known yet, so cobra guesses that any flag but the group's own switches has
+/// a value. That is why `kubectl -A get pods` fails.
+fn takes_next_word(group: &[String], flag: &str) -> bool {
+    if flag.contains('=') || !flag.starts_with("--") && flag.len() != 2 {
+        return false;
+    }
+
+    let mut specs = find(group).map(|(command, _)| command.own_flags()).unwrap_or_default();
+    GlobalFlags::declare_all(&mut specs);
+    specs.extend(real_flags::of(&group.join(" ")));
+    specs.iter().find(|spec| spec.is_spelled(flag)).is_none_or(|spec| spec.takes_word_after(flag))
 }
 
 /// The command with the longest path that `words` begin with, and how many words that takes.
@@ -402,7 +424,9 @@ fn suggestions(typed: &str) -> Vec<&'static str> {
                 || SYNONYMS.contains(&(lower.as_str(), name))
         })
         .collect();
-    names.stable_sort();
+    names.stable_sort_by_key(|name| {
+        SUGGESTION_ORDER.split(' ').position(|known| known == *name).unwrap_or(usize::MAX)
+    });
     names
 }
 

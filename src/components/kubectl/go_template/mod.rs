@@ -112,6 +112,11 @@ fn member(parent: Value, key: &Value) -> Option<Value> {
     match parent {
         Value::Map(map) => map.get(key.as_str()?),
         Value::List(list) => list.items.get(usize::try_from(key.as_integer()?).ok()?).cloned(),
+        // A byte has no members, so it matters only that there is one.
+        Value::String(string) => {
+            let index = usize::try_from(key.as_integer()?).ok()?;
+            (index < text::to_bytes(&string).len()).then(|| true.into())
+        }
         _ => None,
     }
 }

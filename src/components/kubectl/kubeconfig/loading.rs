@@ -245,7 +245,8 @@ impl ChangedFiles<'_> {
                 }
             }
             // A command without a slash is looked for in `$PATH`.
-            if let Some(Value::String(command)) = entry.fields.get_mut("exec").and_then(|exec| exec.get_mut("command"))
+            if let Some(Value::String(command)) =
+                entry.fields.get_mut("exec").and_then(|exec| exec.get_mut("command"))
                 && command.contains('/')
             {
                 *command = relative_to(&base, command);

@@ -240,7 +240,8 @@ pub(crate) fn kubectl_typo(words: &[Option<&str>]) -> Option<String> {
 
 fn typo_in(line: &str) -> Option<String> {
     let error = refusal(line, &BTreeMap::new(), &mut Defaults::admin().kubeconfig)?;
-    let typos = ["unknown command", "unknown flag", "unknown shorthand flag"];
+    let typos =
+        ["unknown command", "unknown flag", "unknown shorthand flag", "flags cannot be placed"];
     let is_typo = typos.iter().any(|typo| error.contains(typo)) && !error.contains(UNKNOWN_WORD);
     is_typo.then(|| format!("kubectl {}: {error}", line.replace(UNKNOWN_WORD, "…")))
 }

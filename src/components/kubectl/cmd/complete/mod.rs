@@ -13,13 +13,25 @@ use podlab_model::Kind;
 use crate::commands::manual::{self, FlagHelp};
 use crate::commands::{self, CommandSpec};
 use crate::failure::Failure;
-use crate::flags::{Args, Flags};
+use crate::flags::{Args, Flags, ValueKind};
 use crate::kubeconfig::document::Section;
 use crate::session::Session;
 
 const BASH_SCRIPT: &str = include_str!("../../../../../assets/workstation/kubectl-completion.bash");
 
 const REQUEST: &str = "__complete";
+
+/// Commands and their flags. Source: the calls of `MarkFlagRequired`.
+const REQUIRED: [(&str, &str); 8] = [
+    ("autoscale", "max"),
+    ("create clusterrolebinding", "clusterrole"),
+    ("create cronjob", "image"),
+    ("create cronjob", "schedule"),
+    ("create deployment", "image"),
+    ("create service externalname", "external-name"),
+    ("run", "image"),
+    ("scale", "replicas"),
+];
 
 /// Whether a first argument asks for completions, with descriptions or without.
 pub(crate) fn is_request(word: &str) -> bool {
@@ -81,15 +93,16 @@ pub(crate) fn run(session: &mut Session<'_>, words: &[String]) -> Result<(), Fai
 
     // The value of `--flag=value` is completed alone.
     let typed = flag_and_value(current).map_or(current.as_str(), |(_, value)| value);
-    let mut directive = found.directive;
-    for line in found.words.iter().filter(|line| line.starts_with(typed)) {
+    let lines = found.words.iter().filter(|line| line.starts_with(typed));
+    let mut are_unfinished = Vec::new();
+    for line in lines {
         let word = line.split('\t').next().unwrap_or_default();
         session.line(if request == REQUEST { line } else { word });
-        if word.ends_with(['/', '=', ':']) {
-            directive = Directive::Unfinished;
-        }
+        are_unfinished.push(word.ends_with(['/', '=', ':']));
     }
 
+    let goes_on = !are_unfinished.is_empty() && !are_unfinished.contains(&false);
+    let directive = if goes_on { Directive::Unfinished } else { found.directive };
     let (number, name) = match directive {
         Directive::Default => (0, "ShellCompDirectiveDefault"),
         Directive::NoFiles => (4, "ShellCompDirectiveNoFileComp"),
@@ -135,16 +148,37 @@ fn candidates(
     if let Some(flag) = flag.and_then(|word| flags.iter().find(|flag| flag.spec.is_spelled(word))) {
         return flag_values(session, flag, arguments);
     }
+
+    // A flag that is required comes before all others, and one that was given is not repeated.
+    flags.retain(|flag| {
+        flag.spec.kind == ValueKind::List
+            || parsed.given.iter().all(|given| given.name != flag.spec.name)
+    });
+    let path = command.map_or("", |(command, _)| command.path);
+    let is_missing = |flag: &&FlagHelp| {
+        REQUIRED.iter().any(|(command, name)| *command == path && flag.spec.name.is(name))
+            && parsed.given.iter().all(|given| given.name != flag.spec.name)
+    };
+    let mut missing = flag_names(flags.iter().filter(is_missing));
+    missing.retain(|line| line.starts_with(current));
     if current.starts_with('-') {
-        return Ok(Candidates::of(flag_names(&flags)));
+        return Ok(Candidates::of(if missing.is_empty() {
+            flag_names(flags.iter())
+        } else {
+            missing
+        }));
     }
 
-    let subcommands = subcommands(&parsed.args);
-    match command {
-        _ if !subcommands.is_empty() => Ok(Candidates::of(subcommands)),
-        Some((command, _)) => argument_values(session, command, arguments, current),
-        None => Ok(Candidates::files()),
-    }
+    let words = &parsed.args[..];
+    let subcommands =
+        subcommands(if words.first().is_some_and(|it| it == "help") { &words[1..] } else { words });
+    let mut found = match command {
+        _ if !subcommands.is_empty() => Candidates::of(subcommands),
+        Some((command, _)) => argument_values(session, command, arguments, current)?,
+        None => Candidates::files(),
+    };
+    found.words.splice(..0, missing);
+    Ok(found)
 }
 
 /// The words that can follow `path`, with their descriptions.
@@ -167,10 +201,12 @@ fn subcommands(path: &[String]) -> Vec<String> {
     lines
 }
 
-fn flag_names(flags: &[FlagHelp]) -> Vec<String> {
-    let modelled = flags.iter().filter(|flag| flag.is_modelled());
-    let mut lines: Vec<String> =
-        modelled.map(|flag| format!("--{}\t{}", flag.spec.name, flag.description)).collect();
+fn flag_names<'f>(flags: impl Iterator<Item = &'f FlagHelp>) -> Vec<String> {
+    let mut lines = Vec::new();
+    for FlagHelp { spec, description, .. } in flags.filter(|flag| flag.is_modelled()) {
+        lines.push(format!("--{}\t{description}", spec.name));
+        lines.extend(spec.shorthand.map(|letter| format!("-{letter}\t{description}")));
+    }
     lines.stable_sort();
     lines.dedup_by(|one, other| one.split('\t').next() == other.split('\t').next());
     lines
@@ -206,10 +242,9 @@ fn argument_values(
     let words = match (command.path, arguments) {
         ("logs" | "exec" | "attach" | "port-forward", []) => names::pods(session, current)?,
         ("logs", [pod]) => names::containers(session, pod)?,
-        ("port-forward", [target, ..]) => names::ports(session, target, current)?,
+        ("port-forward", [target]) => names::ports(session, target, current)?,
         ("cp", _) => {
-            let pods = names::of_kind(session, Kind::Pod)?.into_iter().map(|name| name + ":");
-            let pods: Vec<String> = pods.filter(|pod| pod.starts_with(current)).collect();
+            let pods = names::places(session, current)?;
             return Ok(if pods.is_empty() { Candidates::files() } else { Candidates::of(pods) });
         }
         ("kustomize", _) => return Ok(Candidates::files()),

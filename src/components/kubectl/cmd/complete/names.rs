@@ -53,13 +53,22 @@ pub(super) fn pods(session: &mut Session<'_>, current: &str) -> Result<Vec<Strin
         return with_type(session, type_);
     }
 
-    // Unlike the real kubectl, it offers the types only if no Pod fits, so that one key completes
-    // the only Pod.
     let mut names = of_kind(session, Kind::Pod)?;
-    if !names.iter().any(|name| name.starts_with(current)) {
-        names.extend(WITH_PODS.iter().map(|kind| format!("{}/", kind.plural())));
-    }
+    names.extend(WITH_PODS.iter().map(|kind| format!("{}/", kind.plural())));
     Ok(names)
+}
+
+/// `POD:` or `NAMESPACE/POD:`, for `cp`.
+pub(super) fn places(session: &mut Session<'_>, current: &str) -> Result<Vec<String>, Failure> {
+    let (namespace, prefix) = match current.split_once('/') {
+        // A local path.
+        Some(("" | "." | "..", _)) => return Ok(Vec::new()),
+        Some((namespace, _)) => (namespace.into(), format!("{namespace}/")),
+        None => (session.namespace(), String::new()),
+    };
+    let pods = session.list(Kind::Pod, &namespace, "", "")?;
+    let places = pods.items.iter().map(|pod| format!("{prefix}{}:", pod.name()));
+    Ok(places.filter(|place| place.starts_with(current)).collect())
 }
 
 pub(super) fn containers(session: &mut Session<'_>, target: &str) -> Result<Vec<String>, Failure> {
@@ -100,6 +109,7 @@ pub(super) fn objects(
     current: &str,
 ) -> Result<Vec<String>, Failure> {
     let kinds = match completion::arguments(command) {
+        _ if command.path == "debug" => Kind::all().collect(),
         Arguments::Name(kind) if given.is_empty() => return of_kind(session, kind),
         Arguments::Objects(kinds) => kinds,
         Arguments::Name(_) | Arguments::Other => return Ok(Vec::new()),
@@ -108,9 +118,12 @@ pub(super) fn objects(
     let takes_several = !matches!(command.path, "rollout status" | "set image");
     let mut words = match (given, current.split_once('/')) {
         ([_, ..], _) if command.path == "explain" => Vec::new(),
-        ([type_, names @ ..], _) if !type_.contains('/') => {
-            let kind = resources::resolve_kind(session, type_)?;
-            if names.is_empty() || takes_several { of_kind(session, kind)? } else { Vec::new() }
+        ([list, names @ ..], _) if !list.contains('/') && (names.is_empty() || takes_several) => {
+            let mut all = Vec::new();
+            for kind in resources::resolve_kinds(session, list)? {
+                all.extend(of_kind(session, kind)?);
+            }
+            all
         }
         ([_, ..], _) if !takes_several => Vec::new(),
         (_, Some((type_, _))) => with_type(session, type_)?,

@@ -11,12 +11,15 @@ use podlab_machine::http;
 
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
+use crate::go_regex;
 use crate::session::Session;
 
 const ACCEPTED_HOSTS: &str = r"^localhost$,^127\.0\.0\.1$,^\[::1\]$";
 const ACCEPTED_PATHS: &str = "^.*";
 const REJECTED_PATHS: &str = "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach";
 const REJECTED_METHODS: &str = "^$";
+/// The exit code of `klog.Fatalf`.
+const FATAL: i32 = 255;
 
 flags! {
     pub(super) struct FilterFlags {
@@ -41,6 +44,17 @@ pub(super) struct Rules {
     rejected_methods: Patterns,
 }
 
+impl Rules {
+    fn parse(flags: &FilterFlags) -> Result<Self, String> {
+        Ok(Self {
+            accepted_paths: Patterns::parse(&flags.accept_paths, ACCEPTED_PATHS)?,
+            rejected_paths: Patterns::parse(&flags.reject_paths, REJECTED_PATHS)?,
+            accepted_hosts: Patterns::parse(&flags.accept_hosts, ACCEPTED_HOSTS)?,
+            rejected_methods: Patterns::parse(&flags.reject_methods, REJECTED_METHODS)?,
+        })
+    }
+}
+
 impl Filter {
     pub(super) fn new(session: &mut Session<'_>, flags: &FilterFlags) -> Result<Self, Failure> {
         if flags.disable_filter {
@@ -49,13 +63,13 @@ impl Filter {
             return Ok(Self::Disabled);
         }
 
-        let rules = Rules {
-            accepted_hosts: Patterns::parse(&flags.accept_hosts, ACCEPTED_HOSTS)?,
-            accepted_paths: Patterns::parse(&flags.accept_paths, ACCEPTED_PATHS)?,
-            rejected_paths: Patterns::parse(&flags.reject_paths, REJECTED_PATHS)?,
-            rejected_methods: Patterns::parse(&flags.reject_methods, REJECTED_METHODS)?,
-        };
-        Ok(Self::Enabled(rules.into()))
+        match Rules::parse(flags) {
+            Ok(rules) => Ok(Self::Enabled(rules.into())),
+            Err(why) => {
+                session.log('F', "proxy_server.go:83", &format!("Error compiling re: {why}"))?;
+                Err(Failure::Exit(FATAL))
+            }
+        }
     }
 
     pub(super) fn accepts(&self, request: &HttpRequest) -> bool {
@@ -89,13 +103,9 @@ struct Patterns(Vec<Regex>);
 
 impl Patterns {
     /// Regular expressions with commas between them.
-    fn parse(flag: &Text, default: &str) -> Result<Self, Failure> {
+    fn parse(flag: &Text, default: &str) -> Result<Self, String> {
         let text = flag.get().unwrap_or(default);
-        let patterns = text.split(',').filter(|_| !text.is_empty()).map(|pattern| {
-            Regex::new(pattern).map_err(|_| {
-                Failure::Plain(format!("Error compiling re: error parsing regexp: `{pattern}`"))
-            })
-        });
+        let patterns = text.split(',').filter(|_| !text.is_empty()).map(go_regex::compile);
         patterns.collect::<Result<_, _>>().map(Self)
     }
 

@@ -18,6 +18,7 @@ use crate::flags::{Ignored, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 use crate::system::Answer;
+use crate::workspace;
 pub(crate) use api::get_through_proxy;
 use api::{Awaited, Progress};
 use filter::{Filter, FilterFlags};
@@ -95,10 +96,15 @@ fn open_port(session: &mut Session<'_>, flags: &ProxyFlags) -> Result<Listener, 
     let address = match flags.address.get().unwrap_or("localhost") {
         "localhost" => IpAddr::V4(Ipv4Addr::LOCALHOST),
         "" => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
-        text => text
-            .trim_matches(['[', ']'])
-            .parse()
-            .map_err(|_| Failure::client(format!("listen tcp: lookup {text}: no such host")))?,
+        text if text.contains(':') && !text.starts_with('[') => {
+            return Err(Failure::client(format!(
+                "listen tcp: address {text}:{port}: too many colons in address"
+            )));
+        }
+        text => match text.trim_matches(['[', ']']).parse() {
+            Ok(address) => address,
+            Err(_) => address_of(session, text)?,
+        },
     };
 
     let listener = listen::open(session, &[address], port)?.map_err(|error| {
@@ -116,6 +122,20 @@ fn open_port(session: &mut Session<'_>, flags: &ProxyFlags) -> Result<Listener, 
     Ok(listener)
 }
 
+/// Only `/etc/hosts` has names for the addresses of this machine.
+fn address_of(session: &mut Session<'_>, name: &str) -> Result<IpAddr, Failure> {
+    let hosts = session.read_file("/etc/hosts");
+    session.check_suspended()?;
+    let hosts = hosts.unwrap_or_default();
+
+    let found = String::from_utf8_lossy(&hosts).lines().find_map(|line| {
+        let mut words = line.split('#').next()?.split_whitespace();
+        let address = words.next()?.parse().ok()?;
+        words.any(|known| known.eq_ignore_ascii_case(name)).then_some(address)
+    });
+    found.ok_or_else(|| Failure::client(format!("listen tcp: lookup {name}: no such host")))
+}
+
 impl Proxy {
     fn accept(
         &self,
@@ -126,8 +146,8 @@ impl Proxy {
             return Ok(Progress::Done(plain_error(400, "400 Bad Request")));
         }
         let (path, _) = http::split_target(&request.path);
-        if self.prefix.strip_suffix('/') == Some(path) {
-            let location = request.path.replacen(path, &self.prefix, 1);
+        if let Some(better) = self.redirection(path) {
+            let location = request.path.replacen(path, &better, 1);
             return Ok(Progress::Done(
                 HttpResponse::text(307, "").with_header("Location", &location),
             ));
@@ -147,6 +167,16 @@ impl Proxy {
             return Ok(Progress::Done(plain_error(403, "Forbidden")));
         }
         api::send(session, &request)
+    }
+
+    /// A path with `//` or `..` is sent to its clean form, and the prefix gets its last slash.
+    /// Source: Go's `ServeMux`.
+    fn redirection(&self, path: &str) -> Option<String> {
+        let mut clean = workspace::clean(&format!("/{path}"));
+        if clean != "/" && (path.ends_with('/') || self.prefix.strip_suffix('/') == Some(&clean)) {
+            clean.push('/');
+        }
+        (clean != path).then_some(clean)
     }
 }
 
