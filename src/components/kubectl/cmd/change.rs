@@ -89,7 +89,7 @@ impl Patcher<'_> {
 
         let response =
             session.call(request.part(self.subresource).body(Body::Patch(type_, patch)))?;
-        into_object(response).map(|object| printed::value(&object))
+        into_object(response).map(|object| session.printable(&object))
     }
 }
 
@@ -178,20 +178,32 @@ pub(super) fn check_variable_name(name: &str) -> Result<(), Failure> {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
     let starts_well = name.bytes().next().is_some_and(|first| !first.is_ascii_digit());
 
-    let why = if !starts_well || !name.bytes().all(is_allowed) {
-        "a valid environment variable name must consist of alphabetic characters, digits, '_', \
-         '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or \
-         'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')"
-    } else if name == "." {
-        "must not be '.'"
-    } else if name == ".." {
-        "must not be '..'"
-    } else if name.starts_with("..") {
-        "must not start with '..'"
-    } else {
+    let mut reasons = Vec::new();
+    if !starts_well || !name.bytes().all(is_allowed) {
+        reasons.push(
+            "a valid environment variable name must consist of alphabetic characters, digits, '_', \
+             '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  \
+             or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')",
+        );
+    }
+    match name {
+        "." => reasons.push("must not be '.'"),
+        ".." => reasons.push("must not be '..'"),
+        _ if name.starts_with("..") => reasons.push("must not start with '..'"),
+        _ => {}
+    }
+
+    if reasons.is_empty() {
         return Ok(());
-    };
-    Err(Failure::client(format!("{name:?} is not a valid key name: {why}")))
+    }
+    Err(Failure::client(format!("{name:?} is not a valid key name: {}", reasons.join(";"))))
+}
+
+/// Only the printers of JSON and YAML omit `managedFields`; a template sees them.
+pub(super) fn keep_managed_fields_for(session: &mut Session<'_>, format: &Format) {
+    if matches!(format, Format::JsonPath(_) | Format::JsonPathAsJson(_) | Format::GoTemplate(_)) {
+        session.show_managed_fields();
+    }
 }
 
 /// Prints the `---` that precedes every YAML document but the first.
@@ -224,8 +236,10 @@ pub fn no_pod_spec_error(value: &Value) -> Failure {
     let kind = text_at(value, "/kind");
     let name = text_at(value, "/metadata/name");
     let plural = output::kind_of(value).map_or(kind, |kind| kind.plural());
+    let version = text_at(value, "/apiVersion").rsplit('/').next().unwrap_or_default();
     Failure::client(format!(
-        "error: {plural}/{name} the object is not a pod or does not have a pod template: *v1.{kind}"
+        "error: {plural}/{name} the object is not a pod or does not have a pod template: \
+         *{version}.{kind}"
     ))
 }
 

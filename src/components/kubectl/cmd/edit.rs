@@ -1,29 +1,32 @@
-//! `kubectl edit` with the user's editor: all objects in one file, which is opened again until the
-//! server takes it or the user gives up.
+//! `kubectl edit` and `create --edit` with the user's editor: all objects in one file, which is
+//! opened again until the server takes it or the user gives up.
 //!
 //! Source: `kubectl/pkg/cmd/util/editor/editoptions.go`.
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::Reason;
-use podlab_model::{Meta, Object, json_text, yaml};
+use podlab_apiserver::{Body, FieldValidation, Reason, Verb};
+use podlab_model::{Meta, ObjectKey, json_text, yaml};
 use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
 use super::change::{self, Patcher};
 use super::editor::{Editor, Saved};
-use super::record;
+use super::{create, raw, record};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::json::text_at;
-use crate::manifests::{self, FileFlags, ValidateFlag};
+use crate::manifests::{self, FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, Format, OutputFlag};
-use crate::resources::{FetchedObject, Query};
-use crate::session::Session;
+use crate::resources::{FetchedObject, Query, Selection};
+use crate::session::{Session, into_object};
 use crate::system::SystemCall;
 
 /// An editor that is a script can spoil the file in a new way each time. podlab's own limit.
 const OPENINGS_MAX: usize = 100;
+
+/// The name of the file in error messages.
+const FILE_NAME: &str = "edited-file";
 
 const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n\
     # and an empty file will abort the edit. If an error occurs while saving this file will be\n\
@@ -44,14 +47,34 @@ flags! {
     }
 }
 
-struct Edit<'a> {
-    flags: &'a EditFlags,
-    format: Format,
+/// What `edit` and `create --edit` take from their flags.
+pub(super) struct Settings {
+    /// That of the file, and of what is printed afterwards.
+    pub(super) format: Format,
+    pub(super) validation: FieldValidation,
+    pub(super) saves_config: bool,
+    pub(super) has_windows_line_endings: bool,
+}
+
+/// What becomes of the objects in the file.
+enum Purpose<'a> {
+    Patch(Patching<'a>),
+    Create,
+}
+
+struct Patching<'a> {
     patcher: Patcher<'a>,
     originals: &'a [FetchedObject],
-    /// The file as it is first opened, without its header.
-    text: String,
-    editor: Editor,
+    prints_patch: bool,
+}
+
+struct Edit<'a> {
+    settings: &'a Settings,
+    purpose: Purpose<'a>,
+    /// The object that errors about the whole file name.
+    first: ObjectKey,
+    /// What the file holds at first.
+    value: Value,
 }
 
 /// A file that has to be mended.
@@ -72,69 +95,93 @@ struct Results {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Failure> {
-    // Bad flags must fail before the editor opens.
+    let settings = Settings {
+        format: file_format(&flags.output)?,
+        validation: flags.validate.parse()?,
+        saves_config: flags.save_config,
+        has_windows_line_endings: flags.windows_line_endings,
+    };
     let patcher = Patcher {
         dry_run: DryRun::None,
         subresource: change::subresource(flags.subresource.get())?,
         field_manager: flags.field_manager.non_empty(),
-        validation: flags.validate.parse()?,
+        validation: settings.validation,
     };
 
     let query = Query::files(&flags.files);
     let selection = query.select(session, &flags.args, true)?;
-    let found = query.fetch(session, selection)?;
-    Failure::aggregate(found.failures.clone())?;
-    if found.items.is_empty() {
-        return Err(Failure::client("edit cancelled, no objects found"));
+    let subresource = flags.subresource.non_empty();
+    if subresource.is_some() && matches!(selection, Selection::Kinds(_)) {
+        return Err(Failure::client("subresource cannot be used when bulk resources are specified"));
     }
 
-    edit(session, flags, patcher, &found.items)
-}
+    let found = query.fetch(session, selection)?;
+    Failure::aggregate(found.failures.clone())?;
+    let mut kinds = found.items.iter().map(|item| item.object.kind().info());
+    if subresource.is_some_and(|name| kinds.any(|kind| !kind.subresources.contains(&name))) {
+        return Err(raw::not_found());
+    }
 
-fn edit(
-    session: &mut Session<'_>,
-    flags: &EditFlags,
-    patcher: Patcher<'_>,
-    originals: &[FetchedObject],
-) -> Result<(), Failure> {
-    let format = flags.output.format()?;
+    let originals = &found.items[..];
     let value = match originals {
+        [] => return Err(Failure::client("edit cancelled, no objects found")),
         [only] => printed::value(&only.object),
         all => {
             let items: Vec<Value> = all.iter().map(|item| printed::value(&item.object)).collect();
             json!({"apiVersion": "v1", "items": items, "kind": "List", "metadata": {}})
         }
     };
-    let text = match format {
-        Format::Json => json_text::pretty(&value).trim_end().to_owned() + "\n",
-        _ => yaml::write(&value),
-    };
+    let purpose = Purpose::Patch(Patching { patcher, originals, prints_patch: flags.output_patch });
+    Edit { settings: &settings, purpose, first: originals[0].object.key(), value }.run(session)
+}
 
-    let editor = Editor::from_environment(session)?;
-    let edit = Edit { flags, format, patcher, originals, text, editor };
+/// `create --edit` opens one object after the other. One that is left unchanged is not created.
+pub(super) fn before_creation(
+    session: &mut Session<'_>,
+    files: &FileFlags,
+    settings: &Settings,
+) -> Result<(), Failure> {
+    let (found, mut failures) = files.manifests(session, None, FieldValidation::Ignore)?;
+    session.each(&found, &mut failures, |session, manifest| {
+        let value = manifest.value.clone();
+        Edit { settings, purpose: Purpose::Create, first: manifest.key(), value }.run(session)
+    })?;
+    Failure::aggregate(failures)
+}
 
-    let mut rejected: Option<Rejected> = None;
-    for _ in 0..OPENINGS_MAX {
-        rejected = session.once(|session| edit.open(session, rejected.as_ref()))?;
-        if rejected.is_none() {
-            return Ok(());
-        }
+pub(super) fn file_format(output: &OutputFlag) -> Result<Format, Failure> {
+    match output.get().unwrap_or_default().to_lowercase().as_str() {
+        "" | "json" | "yaml" | "kyaml" => output.format(),
+        _ => Err(output::no_printer(output.get().unwrap_or_default(), "json,kyaml,yaml")),
     }
-
-    let limit = format!("podlab: the edit is given up after {OPENINGS_MAX} tries, its own limit");
-    Err(preserve(session, rejected.as_ref().map(|last| &last.saved), Failure::Plain(limit)))
 }
 
 impl Edit<'_> {
+    fn run(&self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let editor = Editor::from_environment(session)?;
+        let mut rejected: Option<Rejected> = None;
+        for _ in 0..OPENINGS_MAX {
+            rejected = session.once(|session| self.open(session, &editor, rejected.as_ref()))?;
+            if rejected.is_none() {
+                return Ok(());
+            }
+        }
+
+        let limit =
+            format!("podlab: the edit is given up after {OPENINGS_MAX} tries, its own limit");
+        Err(preserve(session, rejected.as_ref().map(|last| &last.saved), Failure::Plain(limit)))
+    }
+
     /// Opens the editor once. Returns `None` if the edit is over.
     fn open(
         &self,
         session: &mut Session<'_>,
+        editor: &Editor,
         before: Option<&Rejected>,
     ) -> Result<Option<Rejected>, Failure> {
         let earlier = before.map(|before| &before.saved);
         let extension = if self.is_json() { "json" } else { "yaml" };
-        let saved = self.editor.edit(session, &self.buffer(before), extension);
+        let saved = editor.edit(session, &self.buffer(before), extension);
         let saved = saved.map_err(|failure| preserve(session, earlier, failure))?;
 
         if let Some(earlier) = earlier {
@@ -145,52 +192,80 @@ impl Edit<'_> {
             remove(session, earlier);
         }
 
-        let edited = match parse(session, &saved.text) {
-            Ok(edited) => edited,
-            Err(why) => {
-                let cause =
-                    format!("<nil>: Invalid value: \"The edited file failed validation\": {why}");
-                let reasons = report_invalid(session, &self.originals[0].object, &[cause]);
-                return Ok(Some(Rejected { saved, reasons }));
-            }
-        };
-        if has_same_content(&self.text, &saved.text) {
+        if let Some(why) = why_invalid(&saved.text, self.settings.validation) {
+            let cause =
+                format!("<nil>: Invalid value: \"The edited file failed validation\": {why}");
+            let reasons = report_invalid(session, &self.first, &[cause]);
+            return Ok(Some(Rejected { saved, reasons }));
+        }
+
+        let is_empty = without_comments(&saved.text).trim().is_empty();
+        if is_empty || has_same_content(&self.first_text(), &saved.text) {
             remove(session, &saved);
-            session.err_line("Edit cancelled, no changes made.");
+            let why = if is_empty { "saved file was empty" } else { "no changes made" };
+            session.err_line(&format!("Edit cancelled, {why}."));
             return Ok(None);
         }
 
-        let results = self.patch_all(session, edited);
+        let edited = match manifests::from_text(session, FILE_NAME, &saved.text) {
+            Ok(edited) => edited,
+            Err(failure) => {
+                let why = failure.message().replace('\n', "\n# ");
+                let reasons = format!("# The edited file had a syntax error: {why}\n#\n");
+                return Ok(Some(Rejected { saved, reasons }));
+            }
+        };
+
+        let results = self.send_all(session, edited);
         let results = results.map_err(|failure| preserve(session, Some(&saved), failure))?;
         results.conclude(session, saved)
     }
 
     fn is_json(&self) -> bool {
-        matches!(self.format, Format::Json)
+        matches!(self.settings.format, Format::Json)
+    }
+
+    /// The file as it is first opened, without its header.
+    fn first_text(&self) -> String {
+        let mut value = self.value.clone();
+        remove_managed_fields(&mut value);
+        if self.is_json() { json_text::pretty(&value) } else { yaml::write(&value) }
     }
 
     fn buffer(&self, before: Option<&Rejected>) -> String {
         let (reasons, body) = match before {
             Some(before) => (before.reasons.as_str(), without_comments(&before.saved.text)),
-            None => ("", self.text.clone()),
+            None => ("", self.first_text()),
         };
 
         let buffer = if self.is_json() { body } else { format!("{HEADER}{reasons}{body}") };
-        if self.flags.windows_line_endings {
+        if self.settings.has_windows_line_endings {
             buffer.replace("\r\n", "\n").replace('\n', "\r\n")
         } else {
             buffer
         }
     }
 
-    fn patch_all(&self, session: &mut Session<'_>, edited: Vec<Value>) -> Result<Results, Failure> {
-        let here = session.namespace();
-        let mut namespaces = edited.iter().map(|value| text_at(value, "/metadata/namespace"));
-        if let Some(other) = namespaces.find(|other| !other.is_empty() && *other != &*here) {
-            return Err(manifests::namespace_error(other, &here));
+    fn send_all(
+        &self,
+        session: &mut Session<'_>,
+        edited: Vec<Manifest>,
+    ) -> Result<Results, Failure> {
+        let mut prepared = Vec::new();
+        for manifest in edited {
+            let mut manifest = manifests::settle_namespace(session, manifest, true)?;
+            remove_managed_fields(&mut manifest.value);
+            if self.settings.saves_config {
+                manifest.value = with_last_applied(&manifest.value);
+            }
+            record::annotate(session, &mut manifest.value);
+            prepared.push(manifest);
         }
 
-        let refusals = session.try_each(&edited, |session, value| self.patch(session, value))?;
+        let refusals = session.try_each(&prepared, |session, manifest| match &self.purpose {
+            Purpose::Patch(patching) => patching.patch(session, &self.settings.format, manifest),
+            Purpose::Create => self.create(session, manifest).map(|()| None),
+        })?;
 
         let mut results = Results::default();
         for refusal in refusals.iter().flatten() {
@@ -203,42 +278,56 @@ impl Edit<'_> {
         Ok(results)
     }
 
-    fn patch(&self, session: &mut Session<'_>, edited: &Value) -> Result<Option<Refusal>, Failure> {
-        let original = self.original_of(edited)?;
-        let kind = original.kind();
-        let mut edited =
-            if self.flags.save_config { with_last_applied(edited) } else { edited.clone() };
-        record::annotate(session, &mut edited);
-        let edited = &edited;
+    fn create(&self, session: &mut Session<'_>, manifest: &Manifest) -> Result<(), Failure> {
+        let Manifest { kind, namespace, value, .. } = manifest;
+        let mut value = value.clone();
+        create::clear_resource_version(&mut value);
 
-        let Some((type_, patch)) = change::difference(original, edited)? else {
-            output::print_changed(session, &self.format, kind, edited, "skipped", DryRun::None)?;
+        let mut request = session.request(Verb::Create, *kind, namespace);
+        request.options.field_validation = self.settings.validation;
+        let created = into_object(session.call(request.body(Body::Manifest(value)))?)?;
+        let value = printed::value(&created);
+        output::print_changed(session, &self.settings.format, *kind, &value, "created", DryRun::None)
+    }
+}
+
+impl Patching<'_> {
+    fn patch(
+        &self,
+        session: &mut Session<'_>,
+        format: &Format,
+        edited: &Manifest,
+    ) -> Result<Option<Refusal>, Failure> {
+        let original = &self.original_of(&edited.value)?.object;
+        let key = original.key();
+
+        let Some((type_, patch)) = change::difference(original, &edited.value)? else {
+            output::print_changed(session, format, key.kind, &edited.value, "skipped", DryRun::None)?;
             return Ok(None);
         };
-        if self.flags.output_patch {
+        if self.prints_patch {
             session.line(&format!("Patch: {}", json_text::compact(&patch).trim_end()));
         }
 
-        match self.patcher.send_patch(session, &original.key(), type_, patch) {
+        match self.patcher.send_patch(session, &key, type_, patch) {
             Ok(value) => {
-                output::print_changed(session, &self.format, kind, &value, "edited", DryRun::None)?;
+                output::print_changed(session, format, key.kind, &value, "edited", DryRun::None)?;
                 Ok(None)
             }
-            Err(failure) => Ok(Some(report_refusal(session, original, &failure))),
+            Err(failure) => Ok(Some(report_refusal(session, &key, &failure))),
         }
     }
 
     /// Objects are matched by their UIDs, so their order in the file is free.
-    fn original_of(&self, edited: &Value) -> Result<&Object, Failure> {
+    fn original_of(&self, edited: &Value) -> Result<&FetchedObject, Failure> {
         let uid = text_at(edited, "/metadata/uid");
         let name = text_at(edited, "/metadata/name");
-        let mut originals = self.originals.iter().map(|item| &item.object);
-        let Some(original) = originals.find(|original| original.uid() == uid) else {
+        let Some(original) = self.originals.iter().find(|item| item.object.uid() == uid) else {
             // The real kubectl prints the whole object here, in Go's syntax.
             return Err(Failure::client(format!("no original object found for {name:?}")));
         };
 
-        let value = printed::value(original);
+        let value = printed::value(&original.object);
         let identity = ["/apiVersion", "/kind", "/metadata/name"];
         if identity.iter().any(|field| edited.pointer(field) != value.pointer(field)) {
             return Err(Failure::client("At least one of apiVersion, kind and name was changed"));
@@ -280,14 +369,14 @@ enum Refusal {
     Retryable,
 }
 
-fn report_refusal(session: &mut Session<'_>, object: &Object, failure: &Failure) -> Refusal {
-    let name = display_name(object);
+fn report_refusal(session: &mut Session<'_>, key: &ObjectKey, failure: &Failure) -> Refusal {
+    let name = display_name(key);
     match failure {
         Failure::Server(status) if status.is(Reason::Invalid) => {
             let causes = status.details.iter().flat_map(|details| &details.causes);
             let causes: Vec<String> =
                 causes.map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
-            Refusal::Invalid(report_invalid(session, object, &causes))
+            Refusal::Invalid(report_invalid(session, key, &causes))
         }
         _ if failure.is(Reason::NotFound) => {
             session.err_line(&format!("error: {name} could not be found on the server"));
@@ -301,8 +390,8 @@ fn report_refusal(session: &mut Session<'_>, object: &Object, failure: &Failure)
 }
 
 /// Returns the comment for the top of the file.
-fn report_invalid(session: &mut Session<'_>, object: &Object, causes: &[String]) -> String {
-    let name = display_name(object);
+fn report_invalid(session: &mut Session<'_>, key: &ObjectKey, causes: &[String]) -> String {
+    let name = display_name(key);
     session.err_line(&format!("error: {name} is invalid"));
 
     let colon = if causes.is_empty() { "" } else { ":" };
@@ -313,60 +402,30 @@ fn report_invalid(session: &mut Session<'_>, object: &Object, causes: &[String])
     comment + "#\n"
 }
 
-fn display_name(object: &Object) -> String {
-    format!("{} {:?}", object.kind().group_resource(), object.name())
+fn display_name(key: &ObjectKey) -> String {
+    format!("{} {:?}", key.kind.group_resource(), key.name)
 }
 
-/// `create --edit`: the object as the user has saved it; `None` if they have emptied the file. Unlike
-/// the real one, the editor is not opened again after a mistake.
-pub(super) fn before_creation(
-    session: &mut Session<'_>,
-    value: &Value,
-) -> Result<Option<Value>, Failure> {
-    let saved = Editor::from_environment(session)?.edit(
-        session,
-        &format!("{HEADER}{}", yaml::write(value)),
-        "yaml",
-    )?;
-    if without_comments(&saved.text).trim().is_empty() {
-        remove(session, &saved);
-        session.err_line("Edit cancelled, saved file was empty.");
-        return Ok(None);
-    }
-
-    let why = match parse(session, &saved.text) {
-        Ok(mut objects) if objects.len() == 1 => {
-            remove(session, &saved);
-            return Ok(objects.pop());
-        }
-        Ok(_) => "it has to hold one object".to_owned(),
-        Err(why) => why,
-    };
-    Err(preserve(
-        session,
-        Some(&saved),
-        Failure::client(format!("The edited file failed validation: {why}")),
-    ))
-}
-
-/// The objects of a file, or why it fails kubectl's own validation.
-fn parse(session: &mut Session<'_>, text: &str) -> Result<Vec<Value>, String> {
+/// Why a file fails kubectl's own validation, which looks only at its first document.
+fn why_invalid(text: &str, validation: FieldValidation) -> Option<String> {
     // The lines of an error are counted without the header.
-    let value = manifests::first_document(session, "edited-file", &without_header(text));
-    let value = value.map_err(|error| {
-        error.message.trim_start_matches("error converting YAML to JSON: ").to_owned()
-    })?;
-
-    let objects = manifests::flatten(value);
-    for object in &objects {
-        if !object.is_object() {
-            return Err("invalid object to validate".to_owned());
+    match yaml::read(FILE_NAME, &without_header(text)) {
+        Ok(documents) => {
+            let first = documents.first().map_or(&Value::Null, |document| &document.value);
+            manifests::why_invalid(first, validation)
         }
-        if let Some(unset) = manifests::unset_type(object) {
-            return Err(unset);
+        Err(_) if validation == FieldValidation::Ignore => None,
+        Err(error) => {
+            Some(error.message.trim_start_matches("error converting YAML to JSON: ").to_owned())
         }
     }
-    Ok(objects)
+}
+
+/// They are not shown, and cannot be edited.
+fn remove_managed_fields(value: &mut Value) {
+    if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
+        metadata.remove("managedFields");
+    }
 }
 
 fn without_header(text: &str) -> String {
@@ -388,7 +447,7 @@ fn has_same_content(one: &str, other: &str) -> bool {
 }
 
 fn first_value(text: &str) -> Option<Value> {
-    let documents = yaml::read("edited-file", text).ok()?;
+    let documents = yaml::read(FILE_NAME, text).ok()?;
     Some(documents.into_iter().next().map_or(Value::Null, |document| document.value))
 }
 

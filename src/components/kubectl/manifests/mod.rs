@@ -3,25 +3,26 @@
 //! Source: `cli-runtime/pkg/resource/{builder,visitor,mapper}.go`.
 
 mod checks;
+mod decoding;
+mod list_schema;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use podlab_apiserver::FieldValidation;
 use podlab_engine::{Sort, go_parse};
 use podlab_model::{Kind, ObjectKey, Selector, yaml};
 
-pub(crate) use self::checks::unset_type;
-use self::checks::{decoding_error, validate, validation_error};
+use self::checks::validate;
+pub(crate) use self::checks::why_invalid;
 use super::failure::Failure;
 use super::file_content;
 use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
 use crate::cmd::url;
-use crate::json::text_at;
 
 pub use crate::compat::manifests::*;
 
@@ -51,6 +52,26 @@ impl Manifest {
     }
 }
 
+/// Gives an object without a namespace that of the command. Another one is kept, unless
+/// `is_enforced`.
+pub(crate) fn settle_namespace(
+    session: &Session<'_>,
+    mut manifest: Manifest,
+    is_enforced: bool,
+) -> Result<Manifest, Failure> {
+    if !manifest.kind.is_namespaced() {
+        return Ok(manifest);
+    }
+
+    if manifest.namespace.is_empty() {
+        manifest.namespace = session.namespace();
+        manifest.value["metadata"]["namespace"] = Value::from(&*manifest.namespace);
+    } else if is_enforced && manifest.namespace != session.namespace() {
+        return Err(namespace_error(&manifest.namespace, &session.namespace()));
+    }
+    Ok(manifest)
+}
+
 flags! {
     /// The flags of every verb that reads manifests.
     pub(crate) struct FileFlags {
@@ -67,7 +88,7 @@ impl FileFlags {
     }
 
     pub(crate) fn are_given(&self) -> bool {
-        self.filename.is_given() || self.kustomize.is_given()
+        !self.filename.split().is_empty() || self.kustomize.non_empty().is_some()
     }
 
     /// Reads the objects that match the label selector. Errors in single documents are returned
@@ -85,12 +106,17 @@ impl FileFlags {
         session.once(|session| {
             let documents =
                 session.once(|session| Ok(validate(&documents(session, self)?, validation)))?;
-            let mut failures = Vec::new();
-            let manifests = session.each(&documents, &mut failures, |session, document| {
-                let (source, value) = document.clone()?;
-                parse_manifest(session, &source, value)
-            })?;
-            Ok((select(manifests, selector)?.into(), failures))
+            let (found, mut failures) = decoding::decode(session, &documents)?;
+
+            let mut manifests = Vec::new();
+            for manifest in select(found, selector)? {
+                // A file's namespace wins over that of the context, but may not contradict `-n`.
+                match settle_namespace(session, manifest, session.is_namespace_explicit()) {
+                    Ok(manifest) => manifests.push(manifest),
+                    Err(failure) => failures.push(failure),
+                }
+            }
+            Ok((manifests.into(), failures))
         })
     }
 
@@ -100,26 +126,43 @@ impl FileFlags {
         session: &mut Session<'_>,
     ) -> Result<Vec<(Kind, Value)>, Failure> {
         let documents = session.once(|session| documents(session, self))?;
-        let objects = documents.iter().cloned().map(|document| {
-            let (_, value) = document?;
-            let kind = crate::output::kind_of(&value);
-            Ok((
-                kind.ok_or_else(|| {
+
+        let mut objects = Vec::new();
+        for document in documents.iter() {
+            let (source, value) = document.clone()?;
+            for value in decoding::items(&source, value)? {
+                let kind = crate::output::kind_of(&value).ok_or_else(|| {
                     Failure::not_modelled("--local for a kind that is not built in")
-                })?,
-                value,
-            ))
-        });
-        objects.collect()
+                })?;
+                objects.push((kind, value));
+            }
+        }
+        Ok(objects)
     }
 }
 
-/// An object with the name of its file, or the syntax error of a file.
+/// The objects in a text that is no file of `-f`, each with the namespace that it names itself.
+pub(crate) fn from_text(
+    session: &mut Session<'_>,
+    source: &str,
+    text: &str,
+) -> Result<Vec<Manifest>, Failure> {
+    let mut reader = yaml::Reader::default();
+    let values = values(&mut reader, source, text).map_err(Failure::client)?;
+    warn_of_losses(session, &reader);
+
+    let documents: Vec<Document> =
+        values.into_iter().map(|value| Ok((source.to_owned(), value))).collect();
+    let (manifests, failures) = decoding::decode(session, &documents)?;
+    Failure::aggregate(failures).map(|()| manifests)
+}
+
+/// An object or a list with the name of its file, or the syntax error of a file.
 type Document = Result<(String, Value), Failure>;
 
 fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Document]>, Failure> {
-    if let Some(folder) = flags.kustomize.get() {
-        if flags.filename.is_given() {
+    if let Some(folder) = flags.kustomize.non_empty() {
+        if !flags.filename.split().is_empty() {
             return Err(Failure::client("only one of -f or -k can be specified"));
         }
         if flags.recursive {
@@ -141,35 +184,32 @@ fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Docume
     let mut unreadable = Vec::new();
     for path in &paths {
         match resolve_path(session, path, flags.recursive) {
+            // A folder without manifests is an error only if no other path precedes it.
+            Ok(found) if found.is_empty() && files.is_empty() && unreadable.is_empty() => {
+                let extensions = EXTENSIONS.join(" ");
+                unreadable.push(Failure::client(format!(
+                    "error reading [{path}]: recognized file extensions are [{extensions}]"
+                )));
+            }
             Ok(found) => files.extend(found),
             Err(failure) => unreadable.push(failure),
         }
     }
     Failure::aggregate(unreadable)?;
 
-    if files.is_empty() {
-        let paths = paths.join(" ");
-        let extensions = EXTENSIONS.join(" ");
-        return Err(Failure::client(format!(
-            "error reading [{paths}]: recognized file extensions are [{extensions}]"
-        )));
-    }
-
     // One reader for all files, so that its limits hold for the input as a whole.
     let mut reader = yaml::Reader::default();
     for (source, held) in files {
         match file_content::text(&source, &held)
-            .and_then(|text| objects(&mut reader, &source, &text))
+            .and_then(|text| values(&mut reader, &source, &text))
         {
             Ok(objects) => {
                 all.extend(objects.into_iter().map(|object| Ok((source.clone(), object))))
             }
             // A file that cannot be parsed does not stop the others.
             Err(error) => {
-                if error.contains("error converting YAML to JSON") {
-                    let sound = objects_before_error(&source, &held);
-                    all.extend(sound.into_iter().map(|object| Ok((source.clone(), object))));
-                }
+                let sound = documents_before_error(&source, &held, &error);
+                all.extend(sound.into_iter().map(|object| Ok((source.clone(), object))));
                 all.push(Err(Failure::client(error)));
             }
         }
@@ -180,14 +220,24 @@ fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Docume
 }
 
 /// kubectl reads a file as a stream, and so uses the documents that precede a syntax error.
-fn objects_before_error(source: &str, held: &str) -> Vec<Value> {
+fn documents_before_error(source: &str, held: &str, error: &str) -> Vec<Value> {
     let Ok(text) = file_content::text(source, held) else { return Vec::new() };
+    if !error.contains("error converting YAML to JSON") {
+        let mut sound = Vec::new();
+        for value in serde_json::Deserializer::from_str(&text).into_iter::<Value>() {
+            let Ok(value @ Value::Object(_)) = value else { return sound };
+            sound.push(value);
+        }
+        // The file is JSON, and has run into a limit.
+        return Vec::new();
+    }
+
     let mut reader = yaml::Reader::default();
     let mut sound = Vec::new();
     let mut document = String::new();
     for line in text.split_inclusive('\n') {
         if line.starts_with("---") {
-            let Ok(found) = objects(&mut reader, source, &document) else { break };
+            let Ok(found) = values(&mut reader, source, &document) else { break };
             sound.extend(found);
             document.clear();
         }
@@ -207,7 +257,7 @@ pub(crate) fn warn_of_losses(session: &mut Session<'_>, reader: &yaml::Reader) {
     }
 }
 
-/// The first document of a patch or of an editor's text; `null` if there is none.
+/// The first document of a patch; `null` if there is none.
 pub(crate) fn first_document(
     session: &mut Session<'_>,
     source: &str,
@@ -219,14 +269,18 @@ pub(crate) fn first_document(
     Ok(documents.into_iter().next().map_or(Value::Null, |document| document.value))
 }
 
-/// The objects of a file, with lists replaced by their items.
+fn values(reader: &mut yaml::Reader, source: &str, text: &str) -> Result<Vec<Value>, String> {
+    let documents = reader.read_manifests(source, text).map_err(|error| error.to_string())?;
+    Ok(documents.into_iter().map(|document| document.value).collect())
+}
+
+/// The objects of a file as kustomize reads them, with lists replaced by their items.
 pub(crate) fn objects(
     reader: &mut yaml::Reader,
     source: &str,
     text: &str,
 ) -> Result<Vec<Value>, String> {
-    let documents = reader.read_manifests(source, text).map_err(|error| error.to_string())?;
-    Ok(documents.into_iter().flat_map(|document| flatten(document.value)).collect())
+    Ok(values(reader, source, text)?.into_iter().flat_map(flatten).collect())
 }
 
 fn select(mut manifests: Vec<Manifest>, selector: Option<&str>) -> Result<Vec<Manifest>, Failure> {
@@ -239,13 +293,11 @@ fn select(mut manifests: Vec<Manifest>, selector: Option<&str>) -> Result<Vec<Ma
     Ok(manifests)
 }
 
-/// A manifest is not validated yet, so a label may be no string.
+/// A label that is null counts as empty.
 fn labels_of(object: &Value) -> BTreeMap<String, String> {
     let mut labels = BTreeMap::new();
     for (key, value) in object["metadata"]["labels"].as_object().into_iter().flatten() {
-        if let Some(value) = value.as_str() {
-            labels.insert(key.clone(), value.to_owned());
-        }
+        labels.insert(key.clone(), value.as_str().unwrap_or_default().to_owned());
     }
     labels
 }
@@ -271,10 +323,15 @@ fn resolve_path(
 
     // A file that is named is read whatever its extension; only those of a folder are filtered.
     if let Some(text) = workspace.file(path) {
+        if path.ends_with('/') {
+            return Err(Failure::client(format!(
+                "the path {path:?} cannot be accessed: stat {path}: not a directory"
+            )));
+        }
         return Ok(vec![(path.to_owned(), Arc::clone(text))]);
     }
 
-    let Some(mut inside) = workspace.folder(path) else {
+    let Some(mut inside) = workspace.folder(path).filter(|_| !path.is_empty()) else {
         return Err(if path.contains(['*', '?', '[']) {
             Failure::Client(format!(
                 "the path {path:?} does not exist\n(podlab does not model patterns in -f; name the files or their folder)"
@@ -300,82 +357,7 @@ pub(crate) fn flatten(mut value: Value) -> Vec<Value> {
     }
 }
 
-/// Finds the kind of a document and settles its namespace.
-fn parse_manifest(
-    session: &mut Session<'_>,
-    source: &str,
-    mut value: Value,
-) -> Result<Manifest, Failure> {
-    let version = text_at(&value, "/apiVersion").to_owned();
-    let kind = text_at(&value, "/kind").to_owned();
-
-    if let Some(why) = decoding_error(&value) {
-        return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
-    }
-    if version.is_empty() {
-        return Err(validation_error(source, &value));
-    }
-
-    let name = text_at(&value, "/metadata/name").to_owned();
-    let given_namespace = text_at(&value, "/metadata/namespace").to_owned();
-
-    // An older server still serves some beta versions; podlab stores them in the current one.
-    let beta =
-        podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
-    if let Some((kind, warning)) = &beta {
-        value["apiVersion"] = kind.api_version().into();
-        if let Some(warning) = warning {
-            session.warn(warning);
-        }
-    }
-
-    // Custom kinds are discovered only when they are needed, since that takes requests.
-    let known = match Kind::from_gvk(&version, &kind).or(beta.map(|(kind, _)| kind)) {
-        Some(known) => Some(known),
-        None => session.custom_kinds()?.into_iter().find(|custom| custom.decodes(&version, &kind)),
-    };
-    let known = known.ok_or_else(|| {
-        Failure::client(format!(
-            "resource mapping not found for name: {name:?} namespace: {given_namespace:?} from \
-             {source:?}: no matches for kind {kind:?} in version {version:?}\n\
-             ensure CRDs are installed first"
-        ))
-    })?;
-
-    if !known.is_namespaced() {
-        if let Some(metadata) = value.get_mut("metadata").and_then(Value::as_object_mut) {
-            metadata.remove("namespace");
-        }
-        return Ok(Manifest {
-            kind: known,
-            namespace: "".into(),
-            name,
-            source: source.to_owned(),
-            value,
-        });
-    }
-
-    // The file's namespace wins over that of the context, but may not contradict `-n`.
-    if session.is_namespace_explicit()
-        && !given_namespace.is_empty()
-        && *given_namespace != *session.namespace()
-    {
-        return Err(namespace_error(&given_namespace, &session.namespace()));
-    }
-
-    let namespace: Arc<str> =
-        if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
-    if let Some(fields) = value.as_object_mut() {
-        let meta = fields.entry("metadata").or_insert_with(|| json!({}));
-        // Metadata that is no map is left as it is, to be reported later.
-        if let Some(meta) = meta.as_object_mut() {
-            meta.insert("namespace".into(), json!(&*namespace));
-        }
-    }
-    Ok(Manifest { kind: known, namespace, name, source: source.to_owned(), value })
-}
-
-pub(crate) fn namespace_error(given: &str, expected: &str) -> Failure {
+fn namespace_error(given: &str, expected: &str) -> Failure {
     Failure::client(format!(
         "the namespace from the provided object {given:?} does not match the namespace \
          {expected:?}. You must pass '--namespace={given}' to perform this operation."

@@ -3,7 +3,7 @@
 //! Source: `kubectl/pkg/cmd/create/`.
 
 use podlab_apiserver::{Body, Verb};
-use podlab_model::Kind;
+use podlab_model::{Kind, omit_empty, ordered_json};
 use podlab_printers::manifest as printed;
 use serde_json::{Value, json};
 
@@ -12,8 +12,9 @@ use super::raw::{self, Write};
 use super::{change, edit, record};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
+use crate::json::text_at;
 use crate::manifests::{FileFlags, ValidateFlag};
-use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::session::{Session, into_object};
 
 mod config_map;
@@ -61,6 +62,7 @@ flags! {
         validate: ValidateFlag,
         save_config: bool,
         edit: bool,
+        windows_line_endings: bool,
         raw: Text,
         selector: Text as 'l',
         field_manager: Text,
@@ -103,7 +105,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
         if flags.edit {
             return Err(Failure::client("--raw and --edit are mutually exclusive"));
         }
-        if flags.selector.is_given() {
+        if flags.selector.non_empty().is_some() {
             return Err(Failure::client("--raw and --selector (-l) are mutually exclusive"));
         }
         return raw::write(session, Write::Create, uri, &flags.files, flags.output.get());
@@ -112,47 +114,66 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
     let format = flags.output.format_with(&flags.template)?;
     let dry_run = flags.dry_run.parse()?;
     let validation = flags.validate.parse()?;
+    session.set_field_manager(flags.field_manager.get().unwrap_or(FIELD_MANAGER));
+    if flags.edit {
+        // As upstream, this heeds neither `--dry-run` nor a selector.
+        let settings = edit::Settings {
+            format: edit::file_format(&flags.output)?,
+            validation,
+            saves_config: flags.save_config,
+            has_windows_line_endings: flags.windows_line_endings,
+        };
+        return edit::before_creation(session, &flags.files, &settings);
+    }
+
+    change::keep_managed_fields_for(session, &format);
     let (manifests, mut failures) =
         flags.files.manifests(session, flags.selector.get(), validation)?;
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to create"));
     }
 
-    let indexed: Vec<_> = manifests.iter().enumerate().collect();
-    session.each(&indexed, &mut failures, |session, &(index, manifest)| {
-        let mut value = manifest.value.clone();
-        if flags.edit {
-            let Some(edited) = session.once(|session| edit::before_creation(session, &value))?
-            else {
-                return Ok(());
-            };
-            value = edited;
-        }
-        value = with_config(value, flags.save_config)?;
+    // Whether a document needs a `---` depends on whether an earlier object has been created.
+    let prints_at_end = matches!(format, Format::Yaml);
+    let created = session.each(&manifests, &mut failures, |session, manifest| {
+        let mut value = with_config(manifest.value.clone(), flags.save_config)?;
         record::annotate(session, &mut value);
         if dry_run != DryRun::Client {
             clear_resource_version(&mut value);
             let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
             request.options.dry_run = dry_run == DryRun::Server;
             request.options.field_validation = validation;
-            request.options.field_manager =
-                Some(flags.field_manager.non_empty().unwrap_or(FIELD_MANAGER).into());
             let response = session.call(request.body(Body::Manifest(value)));
-            value = printed::value(&into_object(
-                response.map_err(|failure| failure.with_source("creating", &manifest.source))?,
-            )?);
+            let response =
+                response.map_err(|failure| failure.with_source("creating", &manifest.source))?;
+            value = session.printable(&into_object(response)?);
         }
 
-        change::separate_documents(session, &format, index);
-        output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)
+        if prints_at_end {
+            return Ok(Some((manifest.kind, value)));
+        }
+        output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)?;
+        Ok(None)
     })?;
+
+    for (index, (kind, value)) in created.iter().flatten().enumerate() {
+        change::separate_documents(session, &format, index);
+        output::print(session, &format, *kind, value)?;
+    }
     Failure::aggregate(failures)
 }
 
 /// The one name that a generator takes.
 fn name_arg<'a>(args: &'a Args, command: &str) -> Result<&'a str, Failure> {
+    match possibly_empty_name_arg(args, command)? {
+        "" => Err(Failure::client("name must be specified")),
+        name => Ok(name),
+    }
+}
+
+/// Like [`name_arg`], for the generators that leave an empty name to the server.
+fn possibly_empty_name_arg<'a>(args: &'a Args, command: &str) -> Result<&'a str, Failure> {
     match args.split_at_dash().0 {
-        [name] if name.is_empty() => Err(Failure::client("name must be specified")),
         [name] => Ok(name),
         names => {
             let message = format!("exactly one NAME is required, got {}", names.len());
@@ -205,35 +226,35 @@ pub(crate) fn create_object(
 ) -> Result<Value, Failure> {
     let dry_run = flags.dry_run.parse()?;
     // A bad `-o` must fail before anything is created.
-    flags.output.format_with(&flags.template)?;
+    let format = flags.output.format_with(&flags.template)?;
+    change::keep_managed_fields_for(session, &format);
+    let validation = flags.validate.parse()?;
 
     check_shape(&value)?;
     record::annotate(session, &mut value);
 
-    // The namespace is written into the object only with `-n`, which shows in `--dry-run -o yaml`.
-    if kind.is_namespaced() && session.is_namespace_explicit() {
+    // `run` and `expose` add the namespace only to what they print, and the annotation only to what
+    // they send.
+    let is_run_or_expose = matches!(kind, Kind::Pod | Kind::Service) && error_prefix.is_none();
+    let is_sent = dry_run != DryRun::Client;
+    if kind.is_namespaced() && session.is_namespace_explicit() && !(is_run_or_expose && is_sent) {
         value["metadata"]["namespace"] = json!(&*session.namespace());
     }
-    // `run` and `expose` add the annotation only to what they send.
-    let is_run_or_expose = matches!(kind, Kind::Pod | Kind::Service) && error_prefix.is_none();
-    if flags.save_config && !(is_run_or_expose && dry_run == DryRun::Client) {
-        value = with_last_applied(&value);
+    if flags.save_config && (is_sent || !is_run_or_expose) {
+        let applied = ordered_json::encode(&as_go_struct(kind, value.clone()));
+        value["metadata"]["annotations"][LAST_APPLIED] = applied.into();
     }
-
-    if dry_run == DryRun::Client {
-        // kubectl prints a Go struct here, with empty fields such as `status: {}`.
-        printed::complete(kind, &mut value);
-        return Ok(value);
+    if !is_sent {
+        return Ok(as_go_struct(kind, value));
     }
 
     let namespace = if kind.is_namespaced() { session.namespace() } else { "".into() };
     let mut request = session.request(Verb::Create, kind, &namespace);
     request.options.dry_run = dry_run == DryRun::Server;
-    request.options.field_validation = flags.validate.parse()?;
+    request.options.field_validation = validation;
     // `run` and `expose` may have a field manager of their own.
     let default = request.options.field_manager.take().unwrap_or_else(|| FIELD_MANAGER.into());
-    request.options.field_manager =
-        Some(flags.field_manager.non_empty().map_or(default, Into::into));
+    request.options.field_manager = Some(flags.field_manager.get().map_or(default, Into::into));
 
     let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
         (Ok(response), _) => response,
@@ -242,7 +263,14 @@ pub(crate) fn create_object(
         }
         (Err(failure), _) => return Err(failure),
     };
-    into_object(response).map(|object| printed::value(&object))
+    into_object(response).map(|object| session.printable(&object))
+}
+
+/// Generators fill a Go struct, which has empty fields such as `status: {}`, and omits others.
+fn as_go_struct(kind: Kind, mut value: Value) -> Value {
+    omit_empty::strip(kind, &mut value);
+    printed::complete(kind, &mut value);
+    value
 }
 
 /// The server refuses to create an object that has one, as those from `get -o yaml` do.
@@ -256,7 +284,7 @@ pub(super) fn clear_resource_version(value: &mut Value) {
 /// Writes the last-applied annotation with `--save-config`, and renews one that the file has.
 /// Source: `util.CreateOrUpdateAnnotation`.
 pub(super) fn with_config(value: Value, saves_config: bool) -> Result<Value, Failure> {
-    if !saves_config && value["metadata"]["annotations"].get(LAST_APPLIED).is_none() {
+    if !saves_config && text_at(&value["metadata"]["annotations"][LAST_APPLIED], "").is_empty() {
         return Ok(value);
     }
     check_shape(&value)?;
