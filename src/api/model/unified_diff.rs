@@ -63,7 +63,7 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     let old = count_without(&edits[from..to], Edit::Added);
     let new = count_without(&edits[from..to], Edit::Removed);
 
-    text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
+    text.push_str(&format!("@@ -{} +{} @@\n", range(old_before, old), range(new_before, new)));
     for (edit, line) in &edits[from..to] {
         text.push(match edit {
             Edit::Unchanged => ' ',
@@ -72,6 +72,15 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
         });
         text.push_str(line);
         text.push('\n');
+    }
+}
+
+/// An empty range is named by the line before it, and a single line has no count.
+fn range(lines_before: usize, count: usize) -> String {
+    match count {
+        0 => format!("{lines_before},0"),
+        1 => (lines_before + 1).to_string(),
+        _ => format!("{},{count}", lines_before + 1),
     }
 }
 

@@ -3,29 +3,31 @@
 //!
 //! Source: `kubectl/pkg/cmd/apply/{apply,patcher}.go`, `kubectl/pkg/util/apply.go`.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
-use podlab_apiserver::{
-    Body, DeleteOptions, FieldValidation, PatchType, Propagation, Reason, Request, Verb,
-};
+use podlab_apiserver::{Body, DeleteOptions, FieldValidation, PatchType, Reason, Request, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::patch::{Schema, apply_merge, apply_strategic, merge_three_way, three_way};
 use podlab_model::{Kind, Meta, Object, ObjectKey, json_text, well_known};
 use podlab_printers::manifest as printed;
 
 use super::server_side_apply::{self, ServerSideFlags};
-use super::{prune, record, replace};
+use super::{change, delete, prune, record, replace};
 
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::json::text_at;
 use crate::manifests::{FileFlags, Manifest, ValidateFlag};
-use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
 
 pub const LAST_APPLIED: &str = well_known::LAST_APPLIED_ANNOTATION;
 pub(super) const FIELD_MANAGER: &str = "kubectl-client-side-apply";
-/// A patch is retried only after a conflict.
-const MAX_PATCH_ATTEMPTS: usize = 5;
+/// A patch is retried only after a conflict, and after a pause from the second retry on.
+const MAX_PATCH_RETRIES: usize = 5;
+const RETRY_PAUSE: SimDuration = SimDuration::from_secs(1);
 
 flags! {
     pub(crate) struct ApplyFlags {
@@ -46,18 +48,77 @@ flags! {
         pub(super) template: Text,
         _wait: Ignored<bool>,
         timeout: Option<SimDuration>,
-        _cascade: Ignored<Text> => "background",
-        _grace_period: Ignored<Option<i64>>,
+        cascade: Text => "background",
+        grace_period: Option<i64>,
     }
 }
 
+impl ApplyFlags {
+    /// With any `-o` but `name`, the objects are printed together at the end.
+    fn prints_at_end(&self) -> bool {
+        !matches!(self.output.get(), None | Some("" | "name"))
+    }
+
+    /// Applies each manifest with `apply`, which returns the object and what it has done to it.
+    /// Returns the manifests if none has failed.
+    pub(super) fn apply_each(
+        &self,
+        session: &mut Session<'_>,
+        apply: &ApplyOne<'_>,
+    ) -> Result<Arc<[Manifest]>, Failure> {
+        let dry_run = self.dry_run.parse()?;
+        // As upstream, a bad `-o` is noticed only when something is printed.
+        let format = self.output.format_with(&self.template);
+        if let Ok(format) = &format {
+            change::keep_managed_fields_for(session, format);
+        }
+
+        let (manifests, mut failures) =
+            self.files.manifests(session, self.selector.get(), self.validate.parse()?)?;
+        if manifests.is_empty() && failures.is_empty() {
+            return Err(Failure::client("no objects passed to apply"));
+        }
+
+        let applied = session.each(&manifests, &mut failures, |session, manifest| {
+            // Apply finds its object by name, so a generated one would be created anew each time.
+            let prefix = text_at(&manifest.value, "/metadata/generateName");
+            if manifest.name.is_empty() && !prefix.is_empty() {
+                let message = format!("from {prefix}: cannot use generate name with apply");
+                return Err(Failure::client(message));
+            }
+
+            let mut manifest = manifest.clone();
+            record::annotate(session, &mut manifest.value);
+            let (value, operation) = apply(session, &manifest)?;
+            if self.prints_at_end() {
+                return Ok(Some(value));
+            }
+            let format = format.clone()?;
+            output::print_changed(session, &format, manifest.kind, &value, operation, dry_run)?;
+            Ok(None)
+        })?;
+        Failure::aggregate(failures)?;
+
+        let applied: Vec<Value> = applied.into_iter().flatten().collect();
+        let value = match &applied[..] {
+            [] => return Ok(manifests),
+            [only] => only.clone(),
+            all => json!({"apiVersion": "v1", "kind": "List", "metadata": {}, "items": all}),
+        };
+        output::print(session, &format?, manifests[0].kind, &value)?;
+        Ok(manifests)
+    }
+}
+
+pub(super) type ApplyOne<'a> =
+    dyn Fn(&mut Session<'_>, &Manifest) -> Result<(Value, &'static str), Failure> + 'a;
+
 struct ApplyOptions {
-    format: Format,
     dry_run: DryRun,
     validation: FieldValidation,
     field_manager: String,
-    /// Whether an object that cannot be patched is deleted and created again.
-    force: bool,
+    /// With `--force`, an object that cannot be patched is deleted in this way and created again.
+    force: Option<DeleteOptions>,
     /// How long `force` waits for the old object to go.
     timeout: SimDuration,
     /// `diff` neither misses the last-applied annotation nor prints the patch in an error.
@@ -79,6 +140,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
             &format!("Unexpected args: [{}]", flags.args.join(" ")),
         ));
     }
+    let deletion = DeleteOptions {
+        propagation: delete::propagation(session, &flags.cascade)?,
+        grace_period_seconds: flags.grace_period.filter(|seconds| *seconds >= 0),
+        ..DeleteOptions::default()
+    };
     if !flags.files.are_given() {
         return Err(Failure::client("must specify one of -f and -k"));
     }
@@ -93,92 +159,42 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
     }
 
     let options = ApplyOptions {
-        format: flags.output.format_with(&flags.template)?,
         dry_run: flags.dry_run.parse()?,
         validation: flags.validate.parse()?,
         field_manager: flags.field_manager.get().unwrap_or(FIELD_MANAGER).to_owned(),
-        force: flags.force,
+        force: flags.force.then_some(deletion),
         timeout: flags.timeout.unwrap_or(SimDuration::ZERO),
         is_diff: false,
     };
-    let (manifests, mut failures) =
-        flags.files.manifests(session, flags.selector.get(), options.validation)?;
-    if manifests.is_empty() && failures.is_empty() {
-        return Err(Failure::client("no objects passed to apply"));
-    }
-
-    let applied = session.each(&manifests, &mut failures, |session, manifest| {
-        Ok(apply_one(session, &options, manifest)?.map(|value| (manifest.kind, value)))
-    })?;
 
     // After an error nothing is pruned, since an object that failed would look like one to remove.
-    Failure::aggregate(failures)?;
-    print_all(session, &options, applied.into_iter().flatten().collect())?;
+    let manifests =
+        flags.apply_each(session, &|session, manifest| apply_one(session, &options, manifest))?;
     match pruned_kinds {
         Some(kinds) => prune::run(session, flags, &kinds, &manifests),
         None => Ok(()),
     }
 }
 
-/// With `-o`, all objects are printed at the end: one as it is, several as a list.
-fn print_all(
-    session: &mut Session<'_>,
-    options: &ApplyOptions,
-    mut applied: Vec<(Kind, Value)>,
-) -> Result<(), Failure> {
-    let Some((kind, _)) = applied.first().cloned() else { return Ok(()) };
-    if applied.len() == 1 {
-        let (kind, value) = applied.remove(0);
-        return output::print(session, &options.format, kind, &value);
-    }
-    let values = applied.into_iter().map(|(_, value)| value).collect();
-    output::print(session, &options.format, kind, &printed::list(values))
-}
-
-/// Applies one object. Returns its new state if printing is deferred to `print_all`.
 fn apply_one(
     session: &mut Session<'_>,
     options: &ApplyOptions,
     manifest: &Manifest,
-) -> Result<Option<Value>, Failure> {
-    // Apply finds its object by name, so a generated one would be created anew each time.
-    if manifest.name.is_empty() {
-        let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str);
-        return Err(match prefix {
-            Some(prefix) => {
-                Failure::client(format!("from {prefix}: cannot use generate name with apply"))
-            }
-            None => Failure::client(format!(
-                "{}: resource name may not be empty",
-                retrieval_context(manifest)
-            )),
-        });
-    }
-
-    let mut recorded = manifest.value.clone();
-    record::annotate(session, &mut recorded);
-    let modified = with_last_applied(&recorded);
-    let key = manifest.key();
-    let (value, operation) = match session.get(&key) {
-        Ok(object) => patch(session, options, manifest, &key, object, &modified)?,
-        Err(failure) if failure.is(Reason::NotFound) => {
-            (create(session, options, manifest, modified)?, "created")
+) -> Result<(Value, &'static str), Failure> {
+    let modified = with_last_applied(&manifest.value);
+    match session.get(&manifest.key()) {
+        Ok(object) => {
+            let (value, operation) = patch(session, options, manifest, object, &modified)?;
+            warn_if_terminating(session, &value);
+            Ok((value, operation))
         }
-        Err(failure) => return Err(failure.with_context(&retrieval_context(manifest))),
-    };
-
-    if options.format.is_human() || matches!(options.format, Format::Name) {
-        output::print_changed(
-            session,
-            &options.format,
-            manifest.kind,
-            &value,
-            operation,
-            options.dry_run,
-        )?;
-        return Ok(None);
+        Err(failure) if failure.is(Reason::NotFound) => {
+            let mut value = modified;
+            prune_nulls(&mut value);
+            Ok((create(session, options, manifest, value)?, "created"))
+        }
+        Err(failure) => Err(failure.with_context(&retrieval_context(manifest))),
     }
-    Ok(Some(value))
 }
 
 fn create(
@@ -187,7 +203,6 @@ fn create(
     manifest: &Manifest,
     mut value: Value,
 ) -> Result<Value, Failure> {
-    prune_nulls(&mut value);
     if options.dry_run == DryRun::Client {
         return Ok(value);
     }
@@ -209,10 +224,10 @@ fn patch(
     session: &mut Session<'_>,
     options: &ApplyOptions,
     manifest: &Manifest,
-    key: &ObjectKey,
     mut object: Object,
     modified: &Value,
 ) -> Result<(Value, &'static str), Failure> {
+    let key = &manifest.key();
     if !options.is_diff && object.annotation(LAST_APPLIED).is_none() {
         let name = format!("{}/{}", key.kind.plural(), key.name);
         session.warn(&format!(
@@ -224,34 +239,24 @@ fn patch(
     }
 
     let schema = Schema::for_kind(key.kind.name());
-    for attempt in 1.. {
-        let current = printed::value(&object);
-        // Without the annotation, nothing is known to have been applied, so nothing is deleted.
-        let original = match object.annotation(LAST_APPLIED).filter(|text| !text.is_empty()) {
-            Some(text) => serde_json::from_str(text).map_err(|_| {
-                Failure::client(format!(
-                    "{}: invalid JSON document",
-                    applying_context(manifest, &json!({}))
-                ))
-            })?,
-            None => json!({}),
-        };
-        // Custom objects have no merge keys, so they get a JSON merge patch.
-        let is_custom = matches!(key.kind, Kind::Custom(_));
-        let computed = if is_custom {
-            Ok(merge_three_way(&original, modified, &current))
+    // Custom objects have no merge keys, so they get a JSON merge patch.
+    let is_custom = matches!(key.kind, Kind::Custom(_));
+    let explain = |failure: Failure, patch: &str| {
+        let failure = failure.with_source("patching", &manifest.source);
+        if options.is_diff {
+            failure
         } else {
-            three_way(&original, modified, &current, schema)
-        };
-        let patch = computed.map_err(|error| {
-            Failure::client(format!(
-                "error when creating patch for: {:?}: {error}",
-                manifest.source
-            ))
-        })?;
+            failure.with_context(&applying_context(manifest, patch))
+        }
+    };
+
+    let mut retries = 0;
+    loop {
+        let current = printed::value(&object);
+        let patch = three_way_patch(session, &object, modified, &current)
+            .map_err(|failure| explain(failure, ""))?;
 
         if patch == json!({}) {
-            warn_if_terminating(session, &object);
             return Ok((session.printable(&object), "unchanged"));
         }
         if options.dry_run == DryRun::Client {
@@ -269,36 +274,67 @@ fn patch(
         options.apply_to(&mut request);
 
         match session.call(request) {
-            Ok(response) => {
-                let patched = into_object(response)?;
-                warn_if_terminating(session, &patched);
-                return Ok((session.printable(&patched), "configured"));
-            }
+            Ok(response) => return Ok((session.printable(&into_object(response)?), "configured")),
             // Someone else has written in between: compute the patch again from the new state.
-            Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
-                object = session.get(key)?
+            Err(failure) if failure.is(Reason::Conflict) && retries < MAX_PATCH_RETRIES => {
+                if retries > 0 {
+                    session.sleep(RETRY_PAUSE)?;
+                }
+                retries += 1;
+                object = session.get(key)?;
             }
-            Err(failure)
-                if options.force
-                    && (failure.is(Reason::Invalid) || failure.is(Reason::Conflict)) =>
-            {
-                let created = recreate(session, options, key, modified, current);
+            Err(failure) => {
+                let can_be_forced = failure.is(Reason::Invalid) || failure.is(Reason::Conflict);
+                let Some(deletion) = options.force.clone().filter(|_| can_be_forced) else {
+                    return Err(explain(failure, &json_text::compact(&patch)));
+                };
+
+                let created = recreate(session, options, key, deletion, modified, current);
                 let created = created.map_err(|failure| {
-                    failure.with_context(&applying_context(manifest, modified))
+                    let sent = json_text::compact(modified) + "\n";
+                    failure.with_context(&applying_context(manifest, &sent))
                 })?;
                 return Ok((session.printable(&created), "configured"));
             }
-            Err(failure) => {
-                let failure = failure.with_source("patching", &manifest.source);
-                return Err(if options.is_diff {
-                    failure
-                } else {
-                    failure.with_context(&applying_context(manifest, &patch))
-                });
-            }
         }
     }
-    Err(Failure::client("too many conflicts"))
+}
+
+/// The patch that makes `modified` of `current`, and deletes what was applied before and is gone.
+fn three_way_patch(
+    session: &mut Session<'_>,
+    object: &Object,
+    modified: &Value,
+    current: &Value,
+) -> Result<Value, Failure> {
+    let kind = object.kind();
+    let is_custom = matches!(kind, Kind::Custom(_));
+    let text = object.annotation(LAST_APPLIED).unwrap_or_default();
+    let compute = |original: &Value| {
+        if is_custom {
+            return Ok(merge_three_way(original, modified, current));
+        }
+        three_way(original, modified, current, Schema::for_kind(kind.name()))
+            .map_err(|error| error.to_string())
+    };
+
+    // Without the annotation, nothing is known to have been applied, so nothing is deleted.
+    let computed = match serde_json::from_str::<Value>(text) {
+        Ok(original @ Value::Object(_)) => compute(&original),
+        _ if matches!(text, "" | "null") => compute(&json!({})),
+        _ => Err("invalid JSON document".to_owned()),
+    };
+    computed.map_err(|why| {
+        // kubectl has tried both of the server's schemas before its own.
+        for spec in ["openapi v3", "openapi"].into_iter().filter(|_| !is_custom) {
+            session.err_line(&format!("warning: error calculating patch from {spec} spec: {why}"));
+        }
+        let [modified, current] = [modified, current].map(json_text::compact);
+        Failure::client(format!(
+            "creating patch with:\noriginal:\n{text}\nmodified:\n{modified}\n\n\
+             current:\n{current}\n\nfor: {why}"
+        ))
+    })
 }
 
 /// `--force`. If the new object is refused too, the old one is put back. Source: `deleteAndCreate`.
@@ -306,11 +342,10 @@ fn recreate(
     session: &mut Session<'_>,
     options: &ApplyOptions,
     key: &ObjectKey,
+    deletion: DeleteOptions,
     modified: &Value,
     original: Value,
 ) -> Result<Object, Failure> {
-    let deletion =
-        DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
     session.write(Verb::Delete, key, Body::Delete(deletion), false)?;
 
     // Without `--timeout` kubectl looks only once, so it fails for a Pod that takes time to stop.
@@ -335,9 +370,9 @@ fn recreate(
     })
 }
 
-pub(super) fn warn_if_terminating(session: &mut Session<'_>, object: &Object) {
-    if object.is_terminating() {
-        let name = object.name();
+pub(super) fn warn_if_terminating(session: &mut Session<'_>, object: &Value) {
+    if !text_at(object, "/metadata/deletionTimestamp").is_empty() {
+        let name = text_at(object, "/metadata/name");
         session.warn(&format!(
             "Detected changes to resource {name} which is currently being deleted."
         ));
@@ -352,22 +387,20 @@ pub fn server_dry_run(
     manager: Option<&str>,
 ) -> Result<Value, Failure> {
     let options = ApplyOptions {
-        format: Format::Human,
         dry_run: DryRun::Server,
         validation,
         field_manager: manager.unwrap_or(FIELD_MANAGER).to_owned(),
-        force: false,
+        force: None,
         timeout: SimDuration::ZERO,
         is_diff: true,
     };
-    let key = manifest.key();
-    match session.get(&key) {
+    match session.get(&manifest.key()) {
         Ok(object) => {
             // The last-applied annotation is not updated. The map stays, even if it is empty, or
             // the patch would delete every annotation.
             let mut modified = manifest.value.clone();
             annotations_of(&mut modified).remove(LAST_APPLIED);
-            patch(session, &options, manifest, &key, object, &modified).map(|(value, _)| value)
+            patch(session, &options, manifest, object, &modified).map(|(value, _)| value)
         }
         Err(failure) if failure.is(Reason::NotFound) => {
             create(session, &options, manifest, manifest.value.clone())
@@ -384,8 +417,7 @@ fn retrieval_context(manifest: &Manifest) -> String {
     )
 }
 
-fn applying_context(manifest: &Manifest, patch: &Value) -> String {
-    let patch = json_text::compact(patch);
+fn applying_context(manifest: &Manifest, patch: &str) -> String {
     let object = describe_target(manifest);
     let source = &manifest.source;
     format!(
@@ -428,7 +460,13 @@ fn annotations_of(value: &mut Value) -> &mut serde_json::Map<String, Value> {
         meta["annotations"] = json!({});
     }
     match &mut meta["annotations"] {
-        Value::Object(annotations) => annotations,
+        Value::Object(annotations) => {
+            // Go reads them into a map of strings.
+            for value in annotations.values_mut().filter(|value| value.is_null()) {
+                *value = json!("");
+            }
+            annotations
+        }
         // It was made an object just above.
         _ => unreachable!("annotations are an object"),
     }

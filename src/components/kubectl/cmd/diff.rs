@@ -6,7 +6,7 @@
 use serde_json::Value;
 
 use podlab_apiserver::{FieldValidation, Reason};
-use podlab_engine::{SimTime, Sort};
+use podlab_engine::{SimTime, SortedMap};
 use podlab_model::{Kind, time, unified_diff, yaml};
 
 use super::apply;
@@ -59,12 +59,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DiffFlags) -> Result<(), Fa
     let diffs =
         session.try_each(&found, |session, manifest| live_and_merged(session, flags, manifest))?;
 
-    // `diff` walks a directory in name order.
-    let mut diffs = diffs.to_vec();
-    diffs.stable_sort_by(|one, other| one.file_name.cmp(&other.file_name));
+    // Each object is a file in a directory, so of two with one name the last counts.
+    let files: SortedMap<&str, &ObjectDiff> =
+        diffs.iter().map(|diff| (diff.file_name.as_str(), diff)).collect();
 
     let mut differ = false;
-    for diff in &diffs {
+    for diff in files.values() {
         let text = format_diff(diff, session.now());
         differ |= !text.is_empty();
         session.out(&text);
@@ -102,6 +102,10 @@ fn live_and_merged(
         apply::server_dry_run(session, manifest, FieldValidation::Warn, manager)?
     };
 
+    if let Some(live) = &before {
+        apply::warn_if_terminating(session, live);
+    }
+
     let mut diff = ObjectDiff { file_name: file_name(manifest), before, after };
     if manifest.kind == Kind::Secret && !flags.show_secrets {
         mask_secret(&mut diff);
@@ -137,16 +141,14 @@ fn yaml_lines(value: &Value) -> Vec<String> {
 
 /// Values of Secrets are not shown; whether they differ is. Source: `Masker`.
 fn mask_secret(ObjectDiff { before, after, .. }: &mut ObjectDiff) {
-    for field in ["data", "stringData"] {
-        let old = before.as_ref().map(|value| value[field].clone()).unwrap_or_default();
-        let new = after[field].clone();
+    let old = before.as_ref().map(|value| value["data"].clone()).unwrap_or_default();
+    let new = after["data"].clone();
 
-        if let Some(values) = before.as_mut().and_then(|value| value.get_mut(field)) {
-            mask_values(values, &new, "before");
-        }
-        if let Some(values) = after.get_mut(field) {
-            mask_values(values, &old, "after");
-        }
+    if let Some(values) = before.as_mut().and_then(|value| value.get_mut("data")) {
+        mask_values(values, &new, "before");
+    }
+    if let Some(values) = after.get_mut("data") {
+        mask_values(values, &old, "after");
     }
 }
 

@@ -7,16 +7,14 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
 use podlab_model::fields::{FieldSet, PathElement};
-use podlab_model::{Kind, Meta, Object};
-use podlab_printers::manifest as printed;
+use podlab_model::{Meta, Object};
 
-use super::apply::{self, ApplyFlags, FIELD_MANAGER as CLIENT_SIDE_MANAGER, LAST_APPLIED};
-use super::record;
+use super::apply::{self, ApplyFlags, LAST_APPLIED};
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::json::{items, text_at};
 use crate::manifests::Manifest;
-use crate::output::{self, DryRun, Format};
+use crate::output::DryRun;
 use crate::session::{Session, into_object};
 
 const DEFAULT_MANAGER: &str = "kubectl";
@@ -53,7 +51,6 @@ impl ServerSideFlags {
 }
 
 struct ApplyOptions {
-    format: Format,
     dry_run: DryRun,
     validation: FieldValidation,
     manager: String,
@@ -92,84 +89,72 @@ pub(crate) fn validate_flags(flags: &ApplyFlags) -> Result<(), Failure> {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
     let options = ApplyOptions {
-        format: flags.output.format_with(&flags.template)?,
         dry_run: flags.dry_run.parse()?,
         validation: flags.validate.parse()?,
         manager: flags.field_manager.get().unwrap_or(DEFAULT_MANAGER).to_owned(),
         force: flags.server.force_conflicts,
     };
 
-    let (manifests, mut failures) =
-        flags.files.manifests(session, flags.selector.get(), options.validation)?;
-    if manifests.is_empty() && failures.is_empty() {
-        return Err(Failure::client("no objects passed to apply"));
-    }
-    let applied = session.each(&manifests, &mut failures, |session, manifest| {
-        Ok((manifest.kind, apply_one(session, &options, manifest)?))
-    })?;
-    Failure::aggregate(failures)?;
-    print_all(session, &options, applied)
-}
-
-fn print_all(
-    session: &mut Session<'_>,
-    options: &ApplyOptions,
-    applied: Vec<(Kind, Object)>,
-) -> Result<(), Failure> {
-    if options.format.is_human() || matches!(options.format, Format::Name) {
-        return Ok(());
-    }
-    let Some(kind) = applied.first().map(|(kind, _)| *kind) else { return Ok(()) };
-
-    let mut values: Vec<Value> =
-        applied.iter().map(|(_, object)| session.printable(object)).collect();
-    let value = if values.len() == 1 { values.remove(0) } else { printed::list(values) };
-    output::print(session, &options.format, kind, &value)
+    let apply = |session: &mut Session<'_>, manifest: &Manifest| -> Result<_, Failure> {
+        Ok((apply_one(session, &options, manifest)?, "serverside-applied"))
+    };
+    flags.apply_each(session, &apply).map(drop)
 }
 
 fn apply_one(
     session: &mut Session<'_>,
     options: &ApplyOptions,
     manifest: &Manifest,
-) -> Result<Object, Failure> {
-    if manifest.name.is_empty() {
-        let prefix = text_at(&manifest.value, "/metadata/generateName");
-        return Err(Failure::client(match prefix {
-            "" => "resource name may not be empty".to_owned(),
-            prefix => format!("from {prefix}: cannot use generate name with apply"),
-        }));
-    }
-
-    let mut manifest = manifest.clone();
-    record::annotate(session, &mut manifest.value);
-    let manifest = &manifest;
-
+) -> Result<Value, Failure> {
     let mut object = send(session, options, manifest).map_err(|failure| {
         if !failure.is(Reason::Conflict) {
             return failure;
         }
         Failure::client(format!("{}{HOW_TO_RESOLVE}", failure.message()))
     })?;
-    keep_last_applied(session, options, manifest, &mut object);
-    apply::warn_if_terminating(session, &object);
 
-    if options.dry_run == DryRun::None && migrate_ownership(session, options, manifest, &object)? {
+    if let Err(Setback { what, failure }) = migrate(session, options, manifest, &mut object) {
+        session.warn(&format!(
+            "{what}. This is non-fatal and will be retried next time you apply. Error: {}",
+            failure.message()
+        ));
+    }
+
+    let value = session.printable(&object);
+    apply::warn_if_terminating(session, &value);
+    Ok(value)
+}
+
+/// The step at which a migration has stopped.
+struct Setback {
+    what: String,
+    failure: Failure,
+}
+
+/// Takes over from client-side apply, if that has managed the object.
+fn migrate(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+    object: &mut Object,
+) -> Result<(), Setback> {
+    let setback = |what: &str, failure| Setback { what: what.to_owned(), failure };
+    keep_last_applied(session, options, manifest, object).map_err(|failure| {
+        setback(&format!("failed to migrate {LAST_APPLIED} for Server-Side Apply"), failure)
+    })?;
+    if options.dry_run != DryRun::None {
+        return Ok(());
+    }
+
+    let has_migrated = migrate_ownership(session, options, manifest, object).map_err(|failure| {
+        setback("server rejected managed fields migration to Server-Side Apply", failure)
+    })?;
+    if has_migrated {
         // Apply again to remove fields that client-side apply had set and the manifest omits.
-        object = send(session, options, manifest)?;
+        let what = "failed to re-apply configuration after performing Server-Side Apply migration";
+        *object = send(session, options, manifest).map_err(|failure| setback(what, failure))?;
     }
-
-    if options.format.is_human() || matches!(options.format, Format::Name) {
-        let value = printed::value(&object);
-        output::print_changed(
-            session,
-            &options.format,
-            manifest.kind,
-            &value,
-            "serverside-applied",
-            options.dry_run,
-        )?;
-    }
-    Ok(object)
+    Ok(())
 }
 
 /// The object as apply would leave it, computed by a server-side dry run.
@@ -180,7 +165,6 @@ pub(crate) fn server_dry_run(
     force: bool,
 ) -> Result<Object, Failure> {
     let options = ApplyOptions {
-        format: Format::Human,
         dry_run: DryRun::Server,
         validation: FieldValidation::Warn,
         manager: manager.unwrap_or(DEFAULT_MANAGER).to_owned(),
@@ -213,13 +197,13 @@ fn keep_last_applied(
     options: &ApplyOptions,
     manifest: &Manifest,
     object: &mut Object,
-) {
-    let Some(text) = object.annotation(LAST_APPLIED) else { return };
+) -> Result<(), Failure> {
+    let Some(text) = object.annotation(LAST_APPLIED) else { return Ok(()) };
     let value = object.to_value();
     let mut entries = items(&value["metadata"]["managedFields"]).iter();
     let is_kept = entries.any(|entry| entry["operation"] == "Apply" && owns_last_applied(entry));
     if is_kept || options.manager != DEFAULT_MANAGER {
-        return;
+        return Ok(());
     }
 
     let mut annotation = manifest.clone();
@@ -229,19 +213,12 @@ fn keep_last_applied(
         "metadata": {"name": manifest.name, "annotations": {LAST_APPLIED: text}},
     });
     let options = ApplyOptions {
-        format: Format::Human,
         manager: ANNOTATION_MANAGER.to_owned(),
         force: false,
         ..*options
     };
-    match send(session, &options, &annotation) {
-        Ok(kept) => *object = kept,
-        Err(failure) => session.warn(&format!(
-            "failed to migrate {LAST_APPLIED} for Server-Side Apply. This is non-fatal and will be \
-             retried next time you apply. Error: {}",
-            failure.message()
-        )),
-    }
+    *object = send(session, &options, &annotation)?;
+    Ok(())
 }
 
 /// Transfers the fields owned by client-side apply to this manager. Returns whether any were
@@ -281,14 +258,7 @@ fn migrate_ownership(
                 refetch.options.managed_fields = true;
                 object = into_object(session.call(refetch)?)?;
             }
-            Err(failure) => {
-                session.warn(&format!(
-                    "server rejected managed fields migration to Server-Side Apply. This is \
-                     non-fatal and will be retried next time you apply. Error: {}",
-                    failure.message()
-                ));
-                return Ok(false);
-            }
+            Err(failure) => return Err(failure),
         }
     }
     Ok(false)
@@ -296,6 +266,14 @@ fn migrate_ownership(
 
 /// Merges the entries of client-side apply into the manager's entry; `None` if there are none.
 fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>> {
+    // Client-side apply may have run under any name; it is known by the annotation that it owns.
+    let is_update = |entry: &Value| entry["operation"] == "Update";
+    let owners = entries.iter().filter(|entry| is_update(entry) && owns_last_applied(entry));
+    let names: Vec<&Value> = owners.map(|entry| &entry["manager"]).collect();
+    let is_client_side_apply = |entry: &Value| {
+        is_update(entry) && is_for_main_resource(entry) && names.contains(&&entry["manager"])
+    };
+
     let client_side: Vec<&Value> =
         entries.iter().filter(|entry| is_client_side_apply(entry)).collect();
     let first = *client_side.first()?;
@@ -315,13 +293,6 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     let others =
         entries.iter().filter(|entry| !is_client_side_apply(entry) && !is_apply_by(entry, manager));
     Some(std::iter::once(merged).chain(others.cloned()).collect())
-}
-
-/// Client-side apply may have run under another name, but it always owns its annotation.
-fn is_client_side_apply(entry: &Value) -> bool {
-    entry["operation"] == "Update"
-        && is_for_main_resource(entry)
-        && (entry["manager"] == CLIENT_SIDE_MANAGER || owns_last_applied(entry))
 }
 
 fn owns_last_applied(entry: &Value) -> bool {
