@@ -14,7 +14,7 @@ pub(crate) fn items(value: &Value) -> &[Value] {
 
 /// A number if the text is one, as for a port that may also have a name.
 pub(crate) fn int_or_string(text: &str) -> Value {
-    match text.parse::<i64>() {
+    match text.parse::<i32>() {
         Ok(number) => number.into(),
         Err(_) => text.into(),
     }

@@ -29,9 +29,6 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(), Failure> {
-    let Some(max) = flags.max else {
-        return Err(Failure::client("required flag(s) \"max\" not set"));
-    };
     if flags.cpu_percent.is_some() {
         session.err_line(
             "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource \
@@ -39,6 +36,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
         );
     }
 
+    let Some(max) = flags.max else {
+        return Err(Failure::client("required flag(s) \"max\" not set"));
+    };
     let min = flags.min.unwrap_or(-1);
     if max < 1 {
         let message = format!("--max=MAXPODS is required and must be at least 1, max: {max}");
@@ -57,16 +57,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
         return Err(Failure::client("no objects passed to autoscale"));
     }
 
-    let operation =
-        if flags.create.dry_run.parse()? == DryRun::Client { "created" } else { "autoscaled" };
-    for item in &found.items {
+    let mut failures = found.failures.clone();
+    session.each(&found.items, &mut failures, |session, item| {
         let key = item.object.key();
-        if !key.kind.info().subresources.contains(&"scale") {
-            let message = format!(
-                "cannot autoscale a {}: could not find the requested resource",
-                key.kind.name()
-            );
-            return Err(Failure::client(message));
+        let info = key.kind.info();
+        if !info.subresources.contains(&"scale") {
+            return Err(Failure::client(format!(
+                "cannot autoscale a {}: could not find scale subresource for {}/{}, Resource={} in \
+                 discovery information",
+                info.name, info.group, info.version, info.plural
+            )));
         }
 
         let name = flags.name.non_empty().unwrap_or(&key.name);
@@ -79,16 +79,47 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
         if min > 0 {
             spec["minReplicas"] = json!(min);
         }
-        if !metrics.is_empty() {
-            spec["metrics"] = json!(metrics);
-        }
         let value = json!({"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
             "metadata": {"name": name}, "spec": spec});
+        create(session, flags, value, &metrics)
+    })?;
+    Failure::aggregate(failures)
+}
 
-        submit_as(session, &flags.create, Kind::HorizontalPodAutoscaler, value, None, operation)?;
+/// If the server refuses, for whatever reason, kubectl falls back on `autoscaling/v1`. It forgets
+/// the target there, and reports only why that version does not do either. Source: `canCreateHPAV1`.
+fn create(
+    session: &mut Session<'_>,
+    flags: &AutoscaleFlags,
+    without_metrics: Value,
+    metrics: &[Value],
+) -> Result<(), Failure> {
+    let operation =
+        if flags.create.dry_run.parse()? == DryRun::Client { "created" } else { "autoscaled" };
+    let mut submit = |value| {
+        submit_as(session, &flags.create, Kind::HorizontalPodAutoscaler, value, None, operation)
+    };
+
+    let mut value = without_metrics.clone();
+    if !metrics.is_empty() {
+        value["spec"]["metrics"] = json!(metrics);
+    }
+    match submit(value) {
+        Err(Failure::Server(_)) => {}
+        outcome => return outcome,
     }
 
-    Failure::aggregate(found.failures.clone())
+    let why = match flags.cpu.or_empty().trim() {
+        "" => "empty input",
+        cpu if cpu.ends_with('%') && flags.memory.non_empty().is_none() => {
+            return submit(without_metrics);
+        }
+        _ => "%!w(<nil>)",
+    };
+    Err(Failure::client(format!(
+        "failed to create autoscaling/v2 HPA and the configuration is incompatible with \
+         autoscaling/v1: {why}"
+    )))
 }
 
 /// The HPA's metrics: `--cpu=60%` is utilization of the request, `--memory=200Mi` an average value
@@ -119,8 +150,11 @@ fn parse_metric(resource: &str, text: &str, unit: &str) -> Result<Value, Failure
         };
     }
 
-    let amount = if text.parse::<f64>().is_ok() {
-        Quantity::canonical(&format!("{text}{unit}")).map_err(Failure::from_error)?
+    let amount = if let Ok(number) = text.parse::<f64>() {
+        // Go writes a very large or small number with an exponent, and no unit may follow that.
+        let is_plain = number == 0.0 || (1e-4..1e6).contains(&number.abs());
+        let number = if is_plain { number.to_string() } else { format!("{number:e}") };
+        Quantity::canonical(&format!("{number}{unit}")).map_err(Failure::from_error)?
     } else {
         Quantity::canonical(text)
             .map_err(|_| Failure::client(format!("invalid resource {resource} value: {text}")))?

@@ -16,7 +16,8 @@ use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::json::{int_or_string, items};
 use crate::manifests::FileFlags;
-use crate::resources::{FetchedObject, Query};
+use crate::output;
+use crate::resources::Query;
 use crate::session::Session;
 
 /// Longest name of a Service (`DNS1035LabelMaxLength`).
@@ -47,10 +48,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
     let found = Query::files(&flags.files).read_targets(session, &flags.args)?;
     let mut failures = found.failures.clone();
     let format = flags.create.output.format_with(&flags.create.template)?;
-    for (index, item) in found.items.iter().enumerate() {
-        let exposed = build_service(flags, item).and_then(|value| {
-            change::separate_documents(session, &format, index);
-            submit(session, flags, value)
+    let dry_run = flags.create.dry_run.parse()?;
+    let mut inferred = Inferred::default();
+    let mut exposed_count = 0;
+
+    for item in &found.items {
+        let exposed = build_service(flags, &item.object, &mut inferred).and_then(|value| {
+            let service = create::create_object(session, &flags.create, Kind::Service, value, None)?;
+            change::separate_documents(session, &format, exposed_count);
+            exposed_count += 1;
+            output::print_changed(session, &format, Kind::Service, &service, "exposed", dry_run)
         });
         // Waiting for the server also shows as an error, which must not be collected as a failure.
         session.check_suspended()?;
@@ -59,12 +66,36 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
     Failure::aggregate(failures)
 }
 
-fn submit(session: &mut Session<'_>, flags: &ExposeFlags, value: Value) -> Result<(), Failure> {
-    create::submit_as(session, &flags.create, Kind::Service, value, None, "exposed")
+/// What has been read from the objects so far, for lack of a flag. kubectl stores it in place of
+/// the flag, so the Services of later objects get the selector, labels and port of the first.
+#[derive(Default)]
+struct Inferred {
+    selector: BTreeMap<String, String>,
+    labels: BTreeMap<String, String>,
+    only_port: Option<i64>,
+    several_ports: Vec<i64>,
 }
 
-fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Failure> {
-    let object = &item.object;
+impl Inferred {
+    fn ports(&mut self, declared: &[DeclaredPort]) -> Vec<String> {
+        match declared {
+            _ if self.only_port.is_some() => {}
+            [] => return Vec::new(),
+            [only] => self.only_port = Some(only.number),
+            several => self.several_ports = several.iter().map(|port| port.number).collect(),
+        }
+
+        let has_several = !self.several_ports.is_empty();
+        let numbers = if has_several { &self.several_ports[..] } else { self.only_port.as_slice() };
+        numbers.iter().map(i64::to_string).collect()
+    }
+}
+
+fn build_service(
+    flags: &ExposeFlags,
+    object: &Object,
+    inferred: &mut Inferred,
+) -> Result<Value, Failure> {
     if !matches!(
         object.kind(),
         Kind::Pod
@@ -83,24 +114,39 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
     }
 
     let mut value = printed::value(object);
-    let selector = match flags.selector.non_empty() {
-        Some(text) => parse_labels(text)?,
-        None => selector_of(&value, object.kind()).map_err(|why| {
+    if flags.selector.non_empty().is_none() && inferred.selector.is_empty() {
+        inferred.selector = selector_of(&value, object.kind()).map_err(|why| {
             Failure::client(format!(
                 "couldn't retrieve selectors via --selector flag or introspection: {why}"
             ))
-        })?,
-    };
+        })?;
+    }
 
     let declared_ports = ports_of(&mut value, object.kind());
     let cluster_ip = flags.cluster_ip.or_empty();
     let numbers: Vec<String> = match flags.port.non_empty() {
         Some(text) => text.split(',').map(str::to_owned).collect(),
-        None => declared_ports.iter().map(|port| port.number.to_string()).collect(),
+        None => inferred.ports(&declared_ports),
     };
     // Only a headless Service may have no ports.
     if numbers.is_empty() && cluster_ip != "None" {
         return Err(Failure::client("couldn't find port via --port flag or introspection"));
+    }
+
+    if inferred.labels.is_empty() {
+        inferred.labels = object.meta().labels.clone().unwrap_or_default();
+    }
+
+    let selector = match flags.selector.non_empty() {
+        Some(text) => parse_labels(text)?,
+        None if inferred.selector.is_empty() => {
+            return Err(Failure::client("selector must be specified"));
+        }
+        None => inferred.selector.clone(),
+    };
+    let name = flags.name.non_empty().unwrap_or(truncated_name(object));
+    if name.is_empty() {
+        return Err(Failure::client("name must be specified"));
     }
 
     let mut spec = Map::new();
@@ -130,11 +176,11 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
         Some(other) => return Err(Failure::client(format!("unknown session affinity: {other}"))),
     }
 
-    let mut meta = json!({"name": flags.name.non_empty().unwrap_or(truncated_name(object))});
+    let mut meta = json!({"name": name});
     // Without `--labels`, the Service gets those of the exposed object.
     let service_labels = match flags.labels.non_empty() {
         Some(text) => parse_labels(text)?,
-        None => object.meta().labels.clone().unwrap_or_default(),
+        None => inferred.labels.clone(),
     };
     if !service_labels.is_empty() {
         meta["labels"] = json!(service_labels);
@@ -173,6 +219,10 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, St
     let labels = match kind {
         Kind::Pod => &value["metadata"]["labels"],
         Kind::ReplicationController | Kind::Service => selector,
+        _ if selector["matchLabels"].as_object().is_none_or(Map::is_empty) => {
+            let kind = kind.name().to_lowercase();
+            return Err(format!("invalid {kind}: no selectors, therefore cannot be exposed"));
+        }
         // The selector of a Service is a plain map, which cannot hold expressions.
         _ if !items(&selector["matchExpressions"]).is_empty() => {
             let expressions = label_selector::go_text(&selector["matchExpressions"], true);

@@ -4,9 +4,10 @@
 
 use serde_json::{Value, json};
 
+use podlab_engine::SortedSet;
 use podlab_model::Kind;
 
-use super::{CreateFlags, name_arg, submit};
+use super::{CreateFlags, possibly_empty_name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
 use crate::json::{items, text_at};
@@ -25,7 +26,7 @@ flags! {
 
 /// `kubectl create ingress`.
 pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result<(), Failure> {
-    let name = name_arg(&flags.args, "create ingress")?;
+    let name = possibly_empty_name_arg(&flags.args, "create ingress")?;
     let rules = flags.rule.all();
     let default = flags.default_backend.or_empty();
     if rules.is_empty() && default.is_empty() {
@@ -40,14 +41,11 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
     if let Some(class) = flags.class.non_empty() {
         spec["ingressClassName"] = json!(class);
     }
-    if !default.is_empty() {
-        let message = "default-backend should be in format servicename:serviceport";
-        spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
-    }
 
     // Rules for the same host are merged, in the order in which the hosts first appear.
     let mut hosts: Vec<(String, Vec<Value>)> = Vec::new();
     let mut tls = Vec::new();
+    let mut hosts_with_tls = SortedSet::new();
     for rule in rules {
         let Rule { host, path, secret } = parse_rule(rule).ok_or_else(|| {
             Failure::client(format!(
@@ -59,7 +57,9 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
             Some((_, paths)) => paths.push(path),
             None => hosts.push((host.clone(), vec![path])),
         }
-        if let Some(secret) = secret {
+        if let Some(secret) = secret
+            && hosts_with_tls.insert(host.clone())
+        {
             add_tls(&mut tls, &host, &secret);
         }
     }
@@ -80,6 +80,12 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
         })?;
         metadata["annotations"][key] = json!(value);
     }
+    if !default.is_empty() {
+        let message = "default-backend should be in format servicename:serviceport";
+        let backend = parse_backend(default).filter(|_| default.matches(':').count() == 1);
+        spec["defaultBackend"] = backend.ok_or_else(|| Failure::client(message))?;
+    }
+
     let value = json!({
         "apiVersion": "networking.k8s.io/v1",
         "kind": "Ingress",
@@ -97,21 +103,16 @@ fn host_rule(host: &str, paths: &[Value]) -> Value {
     }
 }
 
-/// A host is listed once, and the hosts of one Secret share an entry. Source: `buildTLSRules`.
+/// The hosts of one Secret share an entry. Source: `buildTLSRules`.
 fn add_tls(entries: &mut Vec<Value>, host: &str, secret: &str) {
-    let is_listed = entries.iter().any(|entry| items(&entry["hosts"]).contains(&json!(host)));
-    if is_listed || host.is_empty() && secret.is_empty() {
-        return;
-    }
-
-    let shared = entries.iter().position(|entry| text_at(entry, "/secretName") == secret);
-    let index = shared.unwrap_or_else(|| {
-        entries.push(if secret.is_empty() { json!({}) } else { json!({"secretName": secret}) });
-        entries.len() - 1
-    });
-    if !host.is_empty() {
-        let hosts = [items(&entries[index]["hosts"]), &[json!(host)]].concat();
-        entries[index]["hosts"] = hosts.into();
+    match entries.iter_mut().find(|entry| text_at(entry, "/secretName") == secret) {
+        Some(shared) => shared["hosts"] = [items(&shared["hosts"]), &[json!(host)]].concat().into(),
+        None => entries.extend(match (host, secret) {
+            ("", "") => None,
+            ("", secret) => Some(json!({"secretName": secret})),
+            (host, "") => Some(json!({"hosts": [host]})),
+            (host, secret) => Some(json!({"hosts": [host], "secretName": secret})),
+        }),
     }
 }
 
@@ -124,20 +125,17 @@ struct Rule {
     secret: Option<String>,
 }
 
-/// Reads `host/path=service:port[,tls[=secret]]`.
+/// Reads `host/path=service:port[,tls[=secret]]`. As upstream, it does not look at the word `tls`,
+/// and drops what follows a further separator.
 fn parse_rule(rule: &str) -> Option<Rule> {
-    let (host_and_path, rest) = rule.split_once('=')?;
-    let (service, tls) = match rest.split_once(',') {
-        Some((service, tls)) => (service, Some(tls)),
-        None => (rest, None),
-    };
-
-    let (host, path) = host_and_path.split_once('/')?;
-    let (name, port) = service.split_once(':')?;
-    if !host.split(['*', '.']).all(is_word) || !is_word(name) || name.is_empty() || port.is_empty()
-    {
+    if !has_form_of_rule(rule) {
         return None;
     }
+
+    let parts: Vec<&str> = rule.split(',').collect();
+    let (host, path_and_service) = parts[0].split_once('/')?;
+    let mut sides = path_and_service.split('=');
+    let (path, service) = (sides.next()?, sides.next()?);
 
     let path = format!("/{path}");
     // A trailing `*` asks for a prefix match, and is not part of the path.
@@ -146,14 +144,23 @@ fn parse_rule(rule: &str) -> Option<Rule> {
         None => (path, "Exact"),
     };
 
-    let secret = match tls {
-        None => None,
-        Some("tls") => Some(String::new()),
-        Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
+    let secret = match parts[..] {
+        [_, tls] => Some(tls.split('=').nth(1).unwrap_or_default().to_owned()),
+        _ => None,
     };
 
     let path = json!({"path": path, "pathType": type_, "backend": parse_backend(service)?});
     Some(Rule { host: host.to_owned(), path, secret })
+}
+
+/// Source: `ruleRegex`, which need not match up to the end.
+fn has_form_of_rule(rule: &str) -> bool {
+    let Some((host, rest)) = rule.split_once('/') else { return false };
+    let is_backend = |text: &str| {
+        let Some((name, port)) = text.split_once(':') else { return false };
+        !name.is_empty() && is_word(name) && port.get(..1).is_some_and(is_word)
+    };
+    host.split(['*', '.']).all(is_word) && rest.split('=').skip(1).any(is_backend)
 }
 
 fn is_word(text: &str) -> bool {
@@ -162,7 +169,8 @@ fn is_word(text: &str) -> bool {
 
 /// Reads `service:port`, where the port is a number or a name.
 fn parse_backend(text: &str) -> Option<Value> {
-    let (name, port) = text.split_once(':').filter(|(_, port)| !port.contains(':'))?;
+    let mut parts = text.split(':');
+    let (name, port) = (parts.next()?, parts.next()?);
     let port = match port.parse::<i32>() {
         Ok(number) => json!({"number": number}),
         Err(_) => json!({"name": port}),

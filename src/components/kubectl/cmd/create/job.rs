@@ -5,12 +5,12 @@
 use serde_json::{Value, json};
 
 use podlab_model::batch::CronJob;
-use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta};
 
-use super::{CreateFlags, name_arg, submit};
+use super::{CreateFlags, possibly_empty_name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
-use crate::resources;
+use crate::resources::Query;
 use crate::session::Session;
 
 flags! {
@@ -34,7 +34,7 @@ flags! {
 
 /// `kubectl create job`.
 pub(crate) fn job(session: &mut Session<'_>, flags: &JobFlags) -> Result<(), Failure> {
-    let name = name_arg(&flags.args, "create job")?;
+    let name = possibly_empty_name_arg(&flags.args, "create job")?;
     let image = flags.image.or_empty();
     let from = flags.from.or_empty();
     if image.is_empty() == from.is_empty() {
@@ -57,14 +57,14 @@ pub(crate) fn job(session: &mut Session<'_>, flags: &JobFlags) -> Result<(), Fai
 
 /// The CronJob that `--from` names.
 fn fetch_cron_job(session: &mut Session<'_>, from: &str) -> Result<CronJob, Failure> {
-    let (type_, name) = from.split_once('/').unwrap_or((from, ""));
-    let kind = resources::resolve_kind(session, type_)?;
-    if name.is_empty() {
-        return Err(Failure::client("resource(s) were provided, but no name was specified"));
-    }
+    let found = Query::default().fetch_targets(session, &[from.to_owned()])?;
+    Failure::aggregate(found.failures.clone())?;
+    let [item] = &found.items[..] else {
+        return Err(Failure::client("from must be an existing cronjob"));
+    };
 
-    let object: Object =
-        resources::get_named(session, &ObjectKey::new(kind, session.namespace(), name))?;
+    let object = &item.object;
+    let kind = object.kind();
     match object.get::<CronJob>() {
         Some(cron_job) => Ok(CronJob::clone(cron_job)),
         None => Err(Failure::client(format!(
@@ -113,7 +113,7 @@ pub(crate) fn cron_job(session: &mut Session<'_>, flags: &CronJobFlags) -> Resul
         return Err(Failure::client(format!("required flag(s) {} not set", missing.join(", "))));
     }
 
-    let name = name_arg(&flags.args, "create cronjob")?;
+    let name = possibly_empty_name_arg(&flags.args, "create cronjob")?;
     let restart = flags.restart.non_empty().unwrap_or("OnFailure");
     let command = flags.args.get(1..).unwrap_or_default();
     let template = json!({"spec": pod_spec(name, flags.image.or_empty(), command, restart)});

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::Kind;
 
-use super::{CreateFlags, name_arg, submit};
+use super::{CreateFlags, name_arg, possibly_empty_name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
 use crate::resources;
@@ -119,7 +119,8 @@ pub(crate) fn cluster_role(
     let name = name_arg(&flags.args, "create clusterrole")?;
     let mut value = new_object("ClusterRole", name);
     let urls = distinct(flags.non_resource_url.split());
-    let aggregation = flags.aggregation_rule.split();
+    let mut aggregation = flags.aggregation_rule.split();
+    aggregation.retain(|pair| !pair.is_empty());
 
     // A controller fills in the rules of an aggregated role, so it may have none of its own.
     if !aggregation.is_empty() {
@@ -342,10 +343,10 @@ pub(crate) fn cluster_role_binding(
     session: &mut Session<'_>,
     flags: &ClusterRoleBindingFlags,
 ) -> Result<(), Failure> {
-    let name = name_arg(&flags.args, "create clusterrolebinding")?;
     let Some(role) = flags.clusterrole.get() else {
         return Err(Failure::client("required flag(s) \"clusterrole\" not set"));
     };
+    let name = possibly_empty_name_arg(&flags.args, "create clusterrolebinding")?;
 
     let mut value = new_object("ClusterRoleBinding", name);
     value["roleRef"] = reference("ClusterRole", role);

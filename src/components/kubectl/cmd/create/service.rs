@@ -104,18 +104,20 @@ fn submit_service(
 fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
     let mut parts = spec.split(':');
     let port = parts.next().unwrap_or_default();
-    let target = parts.next().unwrap_or(port);
+    let target = parts.next();
     let number = ports::parse_number(port).map_err(Failure::client)?;
 
-    let errors = match target.parse() {
-        Ok(number) => names::port_number(number),
-        Err(_) => names::port_name(target),
+    // Only a target port that is given is checked.
+    let errors = match target.map(|target| (target, target.parse())) {
+        Some((_, Ok(number))) => names::port_number(number),
+        Some((name, Err(_))) => names::port_name(name),
+        None => Vec::new(),
     };
     if !errors.is_empty() {
         return Err(Failure::client(errors.join(",")));
     }
 
-    let target = int_or_string(target);
+    let target = int_or_string(target.unwrap_or(port));
     let name = spec.replace(':', "-");
     let mut value = json!({"name": name, "port": number, "protocol": "TCP", "targetPort": target});
     if let Some(node_port) = node_port {

@@ -6,7 +6,7 @@ use podlab_apiserver::{Body, Payload, Subresource, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::Kind;
 
-use super::name_arg;
+use super::possibly_empty_name_arg;
 use crate::failure::Failure;
 use crate::flags::{Args, List, SignedDuration, Text, flags};
 use crate::output::{self, OutputFlag};
@@ -27,8 +27,11 @@ flags! {
 }
 
 pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(), Failure> {
-    let name = name_arg(&flags.args, "create token")?.to_owned();
+    let name = possibly_empty_name_arg(&flags.args, "create token")?.to_owned();
     let format = flags.output.format_with(&flags.template)?;
+    if name.is_empty() {
+        return Err(Failure::client("service account name is required"));
+    }
     let spec = spec(flags)?;
 
     let request =
@@ -50,8 +53,13 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
     let Payload::Token(token) = response.payload else {
         return Err(Failure::client("failed to create token: no token in server response"));
     };
-    if !format.is_human() {
-        return output::print(session, &format, Kind::ServiceAccount, &json!(token));
+    // `--template` without `-o` is overlooked.
+    if flags.output.get().is_some() && !format.is_human() {
+        let mut value = json!(token);
+        if let Some(spec) = value["spec"].as_object_mut() {
+            spec.entry("boundObjectRef").or_insert(Value::Null);
+        }
+        return output::print(session, &format, Kind::ServiceAccount, &value);
     }
     let text = token.status.and_then(|status| status.token).unwrap_or_default();
 

@@ -4,7 +4,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
 use super::update::{self, Targets, Update};
@@ -12,7 +12,7 @@ use crate::cmd::change::{self, ChangeFlags};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::json::{items, text_at};
-use crate::resources::{self, TargetFlags};
+use crate::resources::TargetFlags;
 use crate::session::Session;
 
 flags! {
@@ -49,51 +49,63 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EnvFlags) -> Result<(), Fai
                 "all resources must be specified before environment changes: {args}"
             ))
         })?;
+    update::check_flags(&flags.change, flags.local)?;
     validate(flags, resources)?;
 
     let mut changes = parse_changes(&[flags.env.all(), pairs].concat())?;
     if let Some(source) = flags.from.non_empty() {
-        changes.set.extend(env_from_source(session, flags, source)?);
+        // The other flags that select objects apply to the source too.
+        let resources = &[source.to_owned()];
+        let sources = Targets { query: flags.targets.query(), resources, is_local: false };
+        for object in sources.objects(session)? {
+            changes.set.extend(env_from_source(session, flags, &object)?);
+        }
     }
     for variable in &mut changes.set {
         variable["name"] = json!([flags.prefix.or_empty(), text_at(variable, "/name")].concat());
     }
 
+    // `--local` overlooks the names of objects.
+    let resources = if flags.local { &[] } else { resources };
     let targets = Targets { query: flags.targets.query(), resources, is_local: flags.local };
+    let objects = targets.objects(session)?;
     if flags.list {
-        for object in targets.objects(session)? {
-            // kubectl lists nothing for an object without containers, and says nothing of it.
-            let mut value = printed::value(&object);
-            if change::pod_spec(&mut value).is_some() {
-                update_object(session, flags, &changes, &mut value)?;
-            }
+        for object in &objects {
+            // kubectl lists nothing for an object that it cannot change, and says nothing of it.
+            let _ = update_object(session, flags, &changes, &mut printed::value(object));
         }
         return Ok(());
     }
 
+    // Upstream overlooks removals that `-e` has given, but only after it has made them.
+    let seems_empty = changes.set.is_empty() && pairs.is_empty();
     let update = Update {
-        targets,
         flags: &flags.change,
+        is_local: flags.local,
         operation: "env updated",
         error_prefix: Some("failed to patch env update to pod template:"),
-        prints_unchanged: false,
+        sends_unchanged: false,
+        late_error: seems_empty.then_some("at least one environment variable must be provided"),
     };
-    update.run(session, &|session, value| update_object(session, flags, &changes, value))
+    update.run(session, &objects, &|session, value| {
+        update_object(session, flags, &changes, value).map(|()| Vec::new())
+    })
 }
 
 fn validate(flags: &EnvFlags, resources: &[String]) -> Result<(), Failure> {
-    if resources.is_empty() && !flags.targets.files.are_given() {
+    // Upstream forgets `-k` here.
+    if resources.is_empty() && flags.targets.files.filename.split().is_empty() {
         return Err(change::no_resources_error());
     }
-    if flags.list && flags.change.output.get().is_some() {
+    if flags.list && flags.change.output.get().is_some_and(|output| !output.is_empty()) {
         return Err(Failure::client("--list and --output may not be specified together"));
     }
-    if flags.keys.is_given() && !flags.from.is_given() {
+    if !flags.keys.split().is_empty() && flags.from.non_empty().is_none() {
         return Err(Failure::client(
             "when specifying --keys, a configmap or secret must be provided with --from",
         ));
     }
-    if flags.local && flags.from.is_given() {
+    if flags.local && flags.from.non_empty().is_some() {
         return Err(Failure::not_modelled("--from with --local"));
     }
     Ok(())
@@ -129,16 +141,11 @@ fn parse_changes(pairs: &[String]) -> Result<Changes, Failure> {
 fn env_from_source(
     session: &mut Session<'_>,
     flags: &EnvFlags,
-    source: &str,
+    source: &Object,
 ) -> Result<Vec<Value>, Failure> {
-    let (word, name) = source.split_once('/').unwrap_or((source, ""));
-    let kind = resources::resolve_kind(session, word)?;
-    if name.is_empty() {
-        return Err(Failure::client("resource(s) were provided, but no name was specified"));
-    }
-
-    let object = printed::value(&session.get(&ObjectKey::new(kind, session.namespace(), name))?);
-    let reference = match kind {
+    let name = source.name();
+    let object = printed::value(source);
+    let reference = match source.kind() {
         Kind::ConfigMap => "configMapKeyRef",
         Kind::Secret => "secretKeyRef",
         _ => return Err(Failure::client("unsupported resource specified in --from")),

@@ -2,7 +2,7 @@
 //!
 //! Source: `kubectl/pkg/cmd/set/set_image.go`.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::update::{self, Targets, Update};
 use crate::cmd::change::{self, ChangeFlags};
@@ -18,11 +18,11 @@ flags! {
         targets: TargetFlags,
         local: bool,
         change: ChangeFlags,
-
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), Failure> {
+    update::check_flags(&flags.change, flags.local)?;
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "image")?;
     let mut images = Vec::new();
     for pair in pairs {
@@ -35,9 +35,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
         images.push((name, image));
     }
 
-    if resources.is_empty() && !flags.targets.files.are_given() {
-        return Err(change::no_resources_error());
-    }
+    let targets = Targets { query: flags.targets.query(), resources, is_local: flags.local };
+    let objects = targets.objects(session)?;
     if images.is_empty() {
         return Err(Failure::client("at least one image update is required"));
     }
@@ -49,17 +48,18 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
     }
 
     let update = Update {
-        targets: Targets { query: flags.targets.query(), resources, is_local: flags.local },
         flags: &flags.change,
+        is_local: flags.local,
         operation: "image updated",
         error_prefix: Some("failed to patch image update to pod template:"),
-        prints_unchanged: false,
+        sends_unchanged: false,
+        late_error: None,
     };
-    update.run(session, &|_, value| set_images(update::pod_spec(value)?, &images))
+    update.run(session, &objects, &|_, value| Ok(set_images(update::pod_spec(value)?, &images)))
 }
 
 /// A container that is not there does not keep the others from being changed.
-fn set_images(spec: &mut Value, images: &[(&str, &str)]) -> Result<(), Failure> {
+fn set_images(spec: &mut Value, images: &[(&str, &str)]) -> Vec<Failure> {
     let mut failures = Vec::new();
     for (name, image) in images {
         let mut containers = update::containers(spec, "*");
@@ -69,8 +69,8 @@ fn set_images(spec: &mut Value, images: &[(&str, &str)]) -> Result<(), Failure> 
                 .push(Failure::client(format!("error: unable to find container named {name:?}")));
         }
         for container in containers {
-            container["image"] = json!(image);
+            update::set_text(container, "image", image);
         }
     }
-    Failure::aggregate(failures)
+    failures
 }

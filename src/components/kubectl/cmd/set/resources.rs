@@ -22,11 +22,15 @@ flags! {
         requests: Text,
         local: bool,
         change: ChangeFlags,
-
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(), Failure> {
+    update::check_flags(&flags.change, flags.local)?;
+    let query = flags.targets.query();
+    let targets = Targets { query, resources: &flags.args, is_local: flags.local };
+    let objects = targets.objects(session)?;
+
     let limits = create::parse_resource_list(flags.limits.or_empty())?;
     let requests = create::parse_resource_list(flags.requests.or_empty())?;
     if limits.is_empty() && requests.is_empty() {
@@ -36,18 +40,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(
     }
 
     let update = Update {
-        targets: Targets {
-            query: flags.targets.query(),
-            resources: &flags.args,
-            is_local: flags.local,
-        },
         flags: &flags.change,
+        is_local: flags.local,
         operation: "resource requirements updated",
         error_prefix: Some("failed to patch resources update to pod template"),
-        prints_unchanged: false,
+        sends_unchanged: false,
+        late_error: None,
     };
     let wanted = flags.containers.get().unwrap_or("*");
-    update.run(session, &|_, value| {
+    update.run(session, &objects, &|_, value| {
         let containers = update::containers(update::pod_spec(value)?, wanted);
         if containers.is_empty() {
             return Err(Failure::client(format!("error: unable to find container named {wanted}")));
@@ -61,6 +62,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(
             }
         }
 
-        Ok(())
+        Ok(Vec::new())
     })
 }

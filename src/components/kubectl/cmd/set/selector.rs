@@ -27,10 +27,6 @@ flags! {
 
 /// The last argument is the selector.
 pub(crate) fn run(session: &mut Session<'_>, flags: &SelectorFlags) -> Result<(), Failure> {
-    if flags.resource_version.is_given() {
-        return Err(Failure::not_modelled("--resource-version"));
-    }
-
     let (text, resources) = flags
         .args
         .split_last()
@@ -39,14 +35,31 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &SelectorFlags) -> Result<()
 
     let files = FileFlags::from_filename(&flags.filename, flags.recursive);
     let query = Query { all: flags.all, ..Query::files(&files) };
+    let mut failures = Vec::new();
+    let targets = Targets { query, resources, is_local: flags.local };
+    let objects = targets.readable_objects(session, &mut failures)?;
+
     let update = Update {
-        targets: Targets { query, resources, is_local: flags.local },
         flags: &flags.change,
+        is_local: flags.local,
         operation: "selector updated",
         error_prefix: None,
-        prints_unchanged: true,
+        sends_unchanged: true,
+        late_error: None,
     };
-    update.run(session, &|_, value| set_selector(value, &selector))
+    let outcome = update.run(session, &objects, &|_, value| {
+        // The server refuses a patch with another version than the stored one.
+        if let Some(version) = flags.resource_version.non_empty() {
+            value["metadata"]["resourceVersion"] = version.into();
+        }
+        set_selector(value, &selector).map(|()| Vec::new())
+    });
+
+    match outcome {
+        Err(Failure::Aggregate(more)) => failures.extend(more),
+        outcome => failures.extend(outcome.err()),
+    }
+    Failure::aggregate(failures)
 }
 
 fn set_selector(value: &mut Value, selector: &Value) -> Result<(), Failure> {

@@ -2,8 +2,6 @@
 //!
 //! Source: `kubectl/pkg/cmd/set/set_serviceaccount.go`.
 
-use serde_json::json;
-
 use super::update::{self, Targets, Update};
 use crate::cmd::change::ChangeFlags;
 use crate::failure::Failure;
@@ -30,18 +28,25 @@ impl ServiceAccountFlags {
 
 /// The last argument is the ServiceAccount.
 pub(crate) fn run(session: &mut Session<'_>, flags: &ServiceAccountFlags) -> Result<(), Failure> {
+    update::check_flags(&flags.change, flags.local)?;
     let (account, resources) =
         flags.args.split_last().ok_or_else(|| Failure::client("serviceaccount is required"))?;
 
+    // `--local` overlooks other arguments.
+    let resources = if flags.local { &[] } else { resources };
+    let targets = Targets { query: flags.query(), resources, is_local: flags.local };
+    let objects = targets.objects(session)?;
+
     let update = Update {
-        targets: Targets { query: flags.query(), resources, is_local: flags.local },
         flags: &flags.change,
+        is_local: flags.local,
         operation: "serviceaccount updated",
         error_prefix: Some("failed to patch ServiceAccountName"),
-        prints_unchanged: true,
+        sends_unchanged: true,
+        late_error: None,
     };
-    update.run(session, &|_, value| {
-        update::pod_spec(value)?["serviceAccountName"] = json!(account);
-        Ok(())
+    update.run(session, &objects, &|_, value| {
+        update::set_text(update::pod_spec(value)?, "serviceAccountName", account);
+        Ok(Vec::new())
     })
 }

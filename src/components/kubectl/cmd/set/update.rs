@@ -1,20 +1,23 @@
 //! What all subcommands of `kubectl set` do: take objects from the server or from files, change
 //! them and send the differences.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use podlab_model::Object;
+use podlab_apiserver::PatchType;
+use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
 use crate::cmd::change::{self, ChangeFlags};
-use crate::cmd::record;
+use crate::cmd::{record, run};
 use crate::failure::Failure;
 use crate::output::{self, DryRun};
-use crate::resources::Query;
+use crate::resources::{self, Query};
 use crate::session::Session;
 
-/// Changes an object. If it fails for one container, what it did to the others is still sent.
-pub(super) type Change<'c> = dyn Fn(&mut Session<'_>, &mut Value) -> Result<(), Failure> + 'c;
+/// Changes an object. It returns the errors about single containers, in spite of which the object
+/// is sent.
+pub(super) type Change<'c> =
+    dyn Fn(&mut Session<'_>, &mut Value) -> Result<Vec<Failure>, Failure> + 'c;
 
 /// The objects that a command line selects.
 pub(super) struct Targets<'f> {
@@ -25,16 +28,47 @@ pub(super) struct Targets<'f> {
 }
 
 impl Targets<'_> {
+    /// Fails if one of them cannot be read.
     pub(super) fn objects(&self, session: &mut Session<'_>) -> Result<Vec<Object>, Failure> {
+        let mut failures = Vec::new();
+        let objects = self.readable_objects(session, &mut failures)?;
+        Failure::aggregate(failures).map(|()| objects)
+    }
+
+    pub(super) fn readable_objects(
+        &self,
+        session: &mut Session<'_>,
+        failures: &mut Vec<Failure>,
+    ) -> Result<Vec<Object>, Failure> {
         change::check_all_is_alone(self.query)?;
-        if !self.is_local {
-            let found = self.query.fetch_targets(session, self.resources)?;
-            Failure::aggregate(found.failures.clone())?;
-            return Ok(found.items.iter().map(|item| item.object.clone()).collect());
+        if self.is_local {
+            return self.local_objects(session);
         }
 
-        let files = self.query.files.filter(|files| files.are_given() && self.resources.is_empty());
-        let files = files.ok_or_else(|| Failure::client(change::LOCAL_NEEDS_FILES))?;
+        // Here `--all` only allows a type without a name; next to a name, it means nothing.
+        let query = Query { all: false, ..self.query };
+        let selection = query.select(session, self.resources, self.query.all)?;
+        let found = query.fetch_once(session, &selection)?;
+
+        failures.extend(found.failures.iter().cloned());
+        let mut objects = Vec::new();
+        for item in &found.items {
+            match item.object.kind() {
+                kind @ Kind::Custom(_) => {
+                    failures.push(run::unregistered_kind_error(kind, &kind.api_version()));
+                }
+                _ => objects.push(item.object.clone()),
+            }
+        }
+        Ok(objects)
+    }
+
+    fn local_objects(&self, session: &mut Session<'_>) -> Result<Vec<Object>, Failure> {
+        if !self.resources.is_empty() {
+            return Err(Failure::client(change::LOCAL_NEEDS_FILES));
+        }
+        let files = self.query.files.filter(|files| files.are_given());
+        let files = files.ok_or_else(resources::no_resources_error)?;
         let decode =
             |(_, value)| podlab_model::decode(value, &mut Vec::new()).map_err(Failure::from_error);
         files.local_objects(session)?.into_iter().map(decode).collect()
@@ -42,55 +76,49 @@ impl Targets<'_> {
 }
 
 pub(super) struct Update<'f> {
-    pub(super) targets: Targets<'f>,
     pub(super) flags: &'f ChangeFlags,
+    pub(super) is_local: bool,
     /// Such as `image updated`.
     pub(super) operation: &'static str,
     /// What precedes an error of the server; without it, the error is printed as it is.
     pub(super) error_prefix: Option<&'static str>,
-    /// Whether an object that already is as it should be is printed.
-    pub(super) prints_unchanged: bool,
+    /// Whether an object that already is as it should be is still patched and printed.
+    pub(super) sends_unchanged: bool,
+    /// An error that ends the command once the server has taken the first patch.
+    pub(super) late_error: Option<&'static str>,
 }
 
 impl Update<'_> {
     pub(super) fn run(
         &self,
         session: &mut Session<'_>,
+        objects: &[Object],
         change: &Change<'_>,
     ) -> Result<(), Failure> {
         let format = self.flags.output.format()?;
-        let mut patcher = self.flags.patcher()?;
-        let dry_run = patcher.dry_run;
-        if self.targets.is_local {
-            change::check_local_dry_run(dry_run)?;
-            patcher.dry_run = DryRun::Client;
-        }
+        let dry_run = self.flags.patcher()?.dry_run;
+        change::keep_managed_fields_for(session, &format);
 
-        let objects = self.targets.objects(session)?;
-        let outcomes = session.try_each(&objects, |session, object| {
+        let outcomes = session.try_each(objects, |session, object| {
             let mut value = printed::value(object);
             let mut failures = match change(session, &mut value) {
-                Ok(()) => Vec::new(),
-                Err(Failure::Aggregate(failures)) => failures,
-                Err(failure) => vec![failure],
+                Ok(failures) => failures,
+                Err(failure) => return Ok((None, vec![failure])),
             };
+            record::annotate(session, &mut value);
 
-            if failures.is_empty() {
-                record::annotate(session, &mut value);
+            let sent = self.send(session, object, value).unwrap_or_else(|failure| {
+                failures.push(match self.error_prefix {
+                    Some(prefix) => Failure::client(format!("{prefix} {}", failure.message())),
+                    None => failure,
+                });
+                None
+            });
+            let is_patched = sent.is_some() && !self.is_local && dry_run != DryRun::Client;
+            match self.late_error {
+                Some(error) if is_patched => Err(Failure::client(error)),
+                _ => Ok((sent.map(|value| (object.kind(), value)), failures)),
             }
-
-            let result = match patcher.send_diff(session, object, &value) {
-                Ok(None) if self.prints_unchanged && failures.is_empty() => Some(value),
-                Ok(patched) => patched,
-                Err(failure) => {
-                    failures.push(match self.error_prefix {
-                        Some(prefix) => Failure::client(format!("{prefix} {}", failure.message())),
-                        None => failure,
-                    });
-                    None
-                }
-            };
-            Ok((result.map(|value| (object.kind(), value)), failures))
         })?;
 
         for (index, (kind, value)) in
@@ -100,6 +128,41 @@ impl Update<'_> {
             output::print_changed(session, &format, *kind, value, self.operation, dry_run)?;
         }
         Failure::aggregate(outcomes.iter().flat_map(|(_, failures)| failures.clone()).collect())
+    }
+
+    /// Returns what is to be printed.
+    fn send(
+        &self,
+        session: &mut Session<'_>,
+        object: &Object,
+        changed: Value,
+    ) -> Result<Option<Value>, Failure> {
+        let (type_, patch) = match change::difference(object, &changed)? {
+            Some(difference) => difference,
+            None if self.sends_unchanged => (PatchType::Strategic, json!({})),
+            None => return Ok(None),
+        };
+
+        let patcher = self.flags.patcher()?;
+        if self.is_local || patcher.dry_run == DryRun::Client {
+            return Ok(Some(changed));
+        }
+        patcher.send_patch(session, &object.key(), type_, patch).map(Some)
+    }
+}
+
+/// Refuses bad values of the flags that all subcommands have.
+pub(super) fn check_flags(flags: &ChangeFlags, is_local: bool) -> Result<(), Failure> {
+    let dry_run = flags.patcher()?.dry_run;
+    flags.output.format()?;
+    if is_local { change::check_local_dry_run(dry_run) } else { Ok(()) }
+}
+
+/// Go omits a text that is empty.
+pub(super) fn set_text(owner: &mut Value, field: &str, text: &str) {
+    match owner.as_object_mut() {
+        Some(fields) if text.is_empty() => drop(fields.remove(field)),
+        _ => owner[field] = text.into(),
     }
 }
 
@@ -129,17 +192,22 @@ pub(super) fn containers<'s>(spec: &'s mut Value, pattern: &str) -> Vec<&'s mut 
     regular
 }
 
-/// A `*` in the pattern stands for any text.
+/// A `*` in the pattern stands for any text, more or less: the start of the pattern need not be that
+/// of the name, and a part is looked for from where the one before it began. Source: `selectString`.
 fn matches(name: &str, pattern: &str) -> bool {
-    let Some((start, rest)) = pattern.split_once('*') else { return name == pattern };
-    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
-
-    // As in kubectl's `selectString`, the start of the pattern need not be that of the name.
-    let parts = std::iter::once(start).chain(middle.split('*'));
-    let mut remaining = name;
-    for part in parts {
-        let Some((_, after)) = remaining.split_once(part) else { return false };
-        remaining = after;
+    if !pattern.contains('*') {
+        return name == pattern;
     }
-    remaining.ends_with(end)
+
+    let last = pattern.matches('*').count();
+    let mut position = 0;
+    for (index, part) in pattern.split('*').enumerate().filter(|(_, part)| !part.is_empty()) {
+        let found = name.get(position..).and_then(|rest| rest.find(part));
+        let Some(next) = found.filter(|next| *next >= position) else { return false };
+        if index == last && name.len() != part.len() + next {
+            return false;
+        }
+        position = next;
+    }
+    true
 }
