@@ -117,7 +117,8 @@ fn first_line(cell: &str) -> String {
 
 /// Shows the two characters with which a text could rewrite the terminal. Source:
 /// `printers.EscapeTerminal` in `cli-runtime`.
-pub(crate) fn escape_terminal(text: &str) -> String {
+#[must_use]
+pub fn escape_terminal(text: &str) -> String {
     text.replace('\u{1b}', "^[").replace('\r', "\\r")
 }
 

@@ -2,6 +2,7 @@
 //!
 //! Source: `kubectl/pkg/cmd/apiresources/`.
 
+use podlab_apiserver::Reason;
 use podlab_apiserver::endpoints::discovery::Resource;
 use podlab_engine::{Sort, SortedSet};
 use podlab_printers::tabwriter::TableWriter;
@@ -94,8 +95,18 @@ fn check_no_arguments(command: &str, args: &Args) -> Result<(), Failure> {
     Err(Failure::usage(command, &format!("unexpected arguments: [{}]", args.join(" "))))
 }
 
+/// podlab's kubectl knows the built-in kinds, but the real one has to ask for them. So a command
+/// that needs nothing else from the server fails as well if that is down or refuses the user.
+pub(super) fn check_discovery(session: &mut Session<'_>) -> Result<(), Failure> {
+    match session.document("/api") {
+        Err(failure) if !failure.is(Reason::NotFound) => Err(failure),
+        _ => Ok(()),
+    }
+}
+
 /// What discovery announces.
 fn served(session: &mut Session<'_>) -> Result<Vec<Resource>, Failure> {
+    check_discovery(session)?;
     Ok(Resource::built_in().chain(Resource::from_kinds(&session.custom_kinds()?)).collect())
 }
 

@@ -37,9 +37,11 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), Failure> {
+    check_timeout("attach", flags.pod_running_timeout)?;
     let target = match &flags.args[..] {
         [] => return Err(Failure::client("at least 1 argument is required for attach")),
         [target] => target.clone(),
+        [_, target] if target.contains('/') => target.clone(),
         [type_, name] => format!("{type_}/{name}"),
         all => {
             let message = format!(
@@ -64,6 +66,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)
         .map_err(|failure| failure.with_context("cannot attach to the container"))?;
     streams::attach(session, &flags.terminal, &pod, &container)
+}
+
+/// Refuses a bad `--pod-running-timeout`.
+pub(super) fn check_timeout(command: &str, given: Option<SimDuration>) -> Result<(), Failure> {
+    let timeout = target_pods::running_timeout(given, SimDuration::ZERO);
+    timeout.map(drop).map_err(|failure| Failure::usage(command, &failure.message()))
 }
 
 pub(super) fn session_ended(pod: &Pod, container: &str) -> String {

@@ -59,6 +59,8 @@ impl Attachment {
             printed => printed?,
         }
         if !pod.is_terminal() {
+            // Attaching chooses the container again, and says so again.
+            containers::choose(session, &pod, None, self.terminal.quiet)?;
             attach_or_print_log(session, &self.terminal, &pod, &container)?;
         }
 

@@ -69,13 +69,17 @@ fn run(
     }
 
     let format = flags.output.format()?;
+    change::keep_managed_fields_for(session, &format);
     let targets: Vec<String> = flags.args.iter().map(|arg| with_kind(arg)).collect();
     let found = Query::files(&flags.files).fetch_targets(session, &targets)?;
+    if found.items.is_empty() && found.failures.is_empty() {
+        session.line("No resources found");
+        return Ok(());
+    }
     let operation = decision.condition.to_ascii_lowercase();
 
     let mut failures = found.failures.clone();
-    let indexed: Vec<_> = found.items.iter().enumerate().collect();
-    session.each(&indexed, &mut failures, |session, &(index, item)| {
+    let decided = session.each(&found.items, &mut failures, |session, item| {
         let kind = item.object.kind();
         if kind != KIND {
             return Err(Failure::client(format!(
@@ -92,10 +96,13 @@ fn run(
         }
 
         // As upstream, it prints the request as it was before the decision.
-        let value = session.printable(&item.object);
-        change::separate_documents(session, &format, index);
-        output::print_changed(session, &format, KIND, &value, &operation, DryRun::None)
+        Ok(session.printable(&item.object))
     })?;
+
+    for (index, value) in decided.iter().enumerate() {
+        change::separate_documents(session, &format, index);
+        output::print_changed(session, &format, KIND, value, &operation, DryRun::None)?;
+    }
 
     session.sleep(LINGERING)?;
     Failure::aggregate(failures)

@@ -6,10 +6,11 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, List as ObjectList, LogOptions, Payload, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, Object, Pod, json_text, yaml};
+use podlab_model::{Kind, Meta, Object, Pod, json_text, ordered_json, yaml};
 
+use super::target_pods;
 use crate::failure::Failure;
-use crate::flags::{Ignored, List, Text, flags};
+use crate::flags::{List, Text, flags};
 use crate::session::Session;
 use crate::system::SystemCall;
 
@@ -29,8 +30,8 @@ flags! {
         namespaces: List,
         output: Text as 'o',
         output_directory: Text,
-        // It is only for finding the Pod of a workload, and the dump names each Pod.
-        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        show_managed_fields: bool,
+        pod_running_timeout: Option<SimDuration>,
     }
 }
 
@@ -52,6 +53,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DumpFlags) -> Result<(), Fa
         Some("yaml") => Format::Yaml,
         Some(other) => return Err(Failure::not_modelled(&format!("cluster-info dump -o {other}"))),
     };
+    // The timeout is for finding the Pod of a workload, and the dump names each Pod.
+    target_pods::running_timeout(flags.pod_running_timeout, SimDuration::ZERO)?;
+    if flags.show_managed_fields {
+        session.show_managed_fields();
+    }
+
     let folder = flags.output_directory.non_empty().filter(|folder| *folder != "-");
     let dump = Dump { format, folder };
 
@@ -107,7 +114,7 @@ impl Dump<'_> {
         });
 
         let (extension, text) = match self.format {
-            Format::Json => ("json", format!("{}\n", json_text::pretty(&value).trim_end())),
+            Format::Json => ("json", typed_json(&value)),
             // The printer separates the documents that follow its first, also across files.
             Format::Yaml if kind == Kind::Node => ("yaml", yaml::write(&value)),
             Format::Yaml => ("yaml", format!("---\n{}", yaml::write(&value))),
@@ -135,6 +142,16 @@ impl Dump<'_> {
         let call = SystemCall::WriteFile { path: path.clone(), bytes: text.as_bytes().into() };
         session.file_call("open", &path, call).map(drop)
     }
+}
+
+/// A Go struct is written in the order of its fields, and indented by four spaces.
+fn typed_json(value: &Value) -> String {
+    let mut text = String::new();
+    for line in json_text::indent(&ordered_json::encode(value)).lines() {
+        let indentation = &line[..line.len() - line.trim_start_matches(' ').len()];
+        text.extend([indentation, line, "\n"]);
+    }
+    text
 }
 
 /// The items of a typed list do not name their kind.
@@ -181,6 +198,11 @@ fn log_error(failure: &Failure, pod: &str) -> String {
         Failure::Server(status) if status.code == 404 => {
             format!("the server could not find the requested resource (get pods {pod})")
         }
+        Failure::Server(status) if status.code == 403 => format!("unknown (get pods {pod})"),
+        Failure::Server(status) if status.code == 500 => format!(
+            "an error on the server (\"unknown\") has prevented the request from succeeding (get \
+             pods {pod})"
+        ),
         other => other.message(),
     }
 }

@@ -28,14 +28,16 @@ flags! {
 
 /// `kubectl cordon`.
 pub(crate) fn cordon(session: &mut Session<'_>, flags: &CordonFlags) -> Result<(), Failure> {
+    let dry_run = flags.dry_run.parse()?;
     let nodes = fetch_nodes(session, &flags.args, flags.selector.get(), "cordon")?;
-    set_unschedulable(session, flags.dry_run.parse()?, &nodes, true)
+    set_unschedulable(session, dry_run, &nodes, true)
 }
 
 /// `kubectl uncordon`.
 pub(crate) fn uncordon(session: &mut Session<'_>, flags: &CordonFlags) -> Result<(), Failure> {
+    let dry_run = flags.dry_run.parse()?;
     let nodes = fetch_nodes(session, &flags.args, flags.selector.get(), "uncordon")?;
-    set_unschedulable(session, flags.dry_run.parse()?, &nodes, false)
+    set_unschedulable(session, dry_run, &nodes, false)
 }
 
 /// The nodes that a command line names.
@@ -48,7 +50,7 @@ pub(crate) fn fetch_nodes(
     selector: Option<&str>,
     command: &str,
 ) -> Result<Arc<[Object]>, Failure> {
-    let has_selector = selector.is_some_and(|text| !text.trim().is_empty());
+    let has_selector = selector.is_some_and(|text| !text.is_empty());
     let selection = match (args.is_empty(), has_selector) {
         (false, true) => {
             return Err(Failure::usage(
@@ -62,13 +64,17 @@ pub(crate) fn fetch_nodes(
             let usage = format!("USAGE: {command} NODE [flags]");
             return Err(Failure::usage(command, &usage));
         }
-        (true, true) => Selection::Kinds(vec![Kind::Node]),
+        (true, true) => {
+            Query { selector, ..Query::default() }.select(session, &["nodes".to_owned()], false)?
+        }
         (false, false) => named_nodes(session, args)?,
     };
 
     session.once(|session| {
         let found = Query { selector, ..Query::default() }.fetch(session, selection.clone())?;
-        Failure::aggregate(found.failures)?;
+        if let Some(first) = found.failures.into_iter().next() {
+            return Err(first);
+        }
         Ok(found.items.into_iter().map(|item| item.object).collect())
     })
 }

@@ -40,8 +40,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &CpFlags) -> Result<(), Fail
     let [from, to] = &flags.args[..] else {
         return Err(Failure::client("source and destination are required"));
     };
-    let from = FileSpec::parse(from)?;
-    let to = FileSpec::parse(to)?;
+    let [from, to] = [from, to].map(|arg| with_remote_slashes(arg));
+    let from = FileSpec::parse(&from)?;
+    let to = FileSpec::parse(&to)?;
 
     let message = match (from.pod.is_empty(), to.pod.is_empty()) {
         (false, false) => "one of src or dest must be a local file specification",
@@ -51,6 +52,14 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &CpFlags) -> Result<(), Fail
         (false, true) => return download(session, flags, &from, to.path),
     };
     Err(Failure::client(message))
+}
+
+/// A path in a container may be written as on Windows.
+fn with_remote_slashes(arg: &str) -> String {
+    match arg.split_once(':') {
+        Some((pod, path)) => format!("{pod}:{}", path.replace('\\', "/")),
+        None => arg.to_owned(),
+    }
 }
 
 impl<'a> FileSpec<'a> {
@@ -111,12 +120,19 @@ fn upload(
     // Like `cp`, a destination that is a folder receives the source under its own name.
     let is_folder =
         collect(session, &pod, &container, &["test", "-d", to.path])?.exit_code == Some(0);
-    let (_, source_name) = split_path(source);
+    let (_, source_name) = split_path(source.trim_end_matches('/'));
     let destination =
         clean(&if is_folder { format!("{}/{source_name}", to.path) } else { to.path.to_owned() });
     let (folder, name) = split_path(&destination);
 
-    let archive = session.once(|_| {
+    let archive = session.once(|session| {
+        let mut paths = members.iter().map(|member| format!("{source}{}", member.header.name));
+        if let Some(path) = paths.find(|path| path.contains(['[', '\\'])) {
+            session.warn(&format!(
+                "podlab: the real kubectl takes {path:?} for a pattern, and would not copy this file"
+            ));
+        }
+
         let packed = archive::pack_members(name, &members).map(Arc::from);
         packed.ok_or_else(|| Failure::not_modelled("a path that is too long for a ustar archive"))
     })?;

@@ -11,13 +11,17 @@ use podlab_model::{Meta, ObjectKey};
 use super::change;
 use super::raw::{self, Write};
 use crate::failure::Failure;
-use crate::flags::{Args, Text, flags};
+use crate::flags::{Args, SignedDuration, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::manifests::FileFlags;
 use crate::output::{DryRun, DryRunFlag};
 use crate::resources::{Query, Selection};
 use crate::session::Session;
 use crate::system::SystemCall;
+
+/// The pauses of a reflector whose requests fail, without their jitter.
+const RETRY_PAUSE_MIN: SimDuration = SimDuration::from_millis(800);
+const RETRY_PAUSE_MAX: SimDuration = SimDuration::from_secs(30);
 
 flags! {
     pub(crate) struct DeleteFlags {
@@ -31,7 +35,7 @@ flags! {
         now: bool,
         grace_period: Option<i64>,
         wait: Option<bool>,
-        timeout: Option<SimDuration>,
+        timeout: Option<SignedDuration>,
         cascade: Text => "background",
         ignore_not_found: Option<bool>,
         output: Text as 'o',
@@ -48,32 +52,43 @@ impl DeleteFlags {
             all_namespaces: self.all_namespaces,
             selector: self.selector.get(),
             field_selector: self.field_selector.get(),
-            ignore_not_found: self.ignore_not_found == Some(true),
+            ignore_not_found: self.ignores_missing(),
             ..Query::files(&self.files)
         }
+    }
+
+    /// An object that a selector has found may be gone by the time it is deleted; that is no error.
+    fn ignores_missing(&self) -> bool {
+        let has_selector = self.selector.non_empty().or(self.field_selector.non_empty()).is_some();
+        self.ignore_not_found.unwrap_or(self.all || has_selector)
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), Failure> {
-    let grace = grace_period(session, flags)?;
     let propagation = propagation(session, &flags.cascade)?;
+    let grace = grace_period(flags)?;
     let dry_run = flags.dry_run.parse()?;
-    validate(flags)?;
 
     if let Some(uri) = flags.raw.non_empty() {
+        validate(session, flags, grace)?;
         if flags.interactive {
             return Err(Failure::client("--interactive can not be used with --raw"));
         }
         return raw::write(session, Write::Delete, uri, &flags.files, flags.output.get());
     }
 
+    if flags.all && flags.selector.non_empty().or(flags.field_selector.non_empty()).is_some() {
+        return Err(Failure::client("setting 'all' parameter but found a non empty selector. "));
+    }
     let selection = flags.query().select(session, &flags.args, false)?;
-    let by_selector = matches!(selection, Selection::Kinds(_));
+    validate(session, flags, grace)?;
     let Targets { objects: targets, failures } =
         session.once(|session| targets(session, flags, selection.clone()))?;
-    // An object that a selector found may be gone by the time it is deleted; that is no error.
-    let ignores_missing = flags.ignore_not_found.unwrap_or(by_selector);
 
+    // Nobody is asked to confirm a list that is incomplete.
+    if flags.interactive {
+        Failure::aggregate(failures.clone())?;
+    }
     if flags.interactive
         && !targets.is_empty()
         && !session.once(|session| confirm(session, &targets))?
@@ -91,7 +106,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
             .cloned())
     })?;
 
-    let deletion = Deletion { flags, grace, propagation, dry_run, ignores_missing };
+    let deletion = Deletion { flags, grace, propagation, dry_run };
 
     // Everything is deleted before anything is waited for, so the objects terminate side by side.
     let deleted: Arc<[_]> = session.once(|session| {
@@ -117,7 +132,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
 
     // The UID tells a deleted object from a new one of the same name, such as a StatefulSet's Pod.
     if flags.wait.unwrap_or(true) && dry_run == DryRun::None {
-        let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
+        let timeout = match flags.timeout {
+            Some(SignedDuration::NonNegative(time)) if time != SimDuration::ZERO => Some(time),
+            Some(SignedDuration::Negative) => Some(SimDuration::ZERO),
+            _ => None,
+        };
         let deadline = session.deadline(timeout);
         session.try_each(&deleted, |session, Deleted { key, uid }| {
             match wait_deleted(session, key, uid, deadline) {
@@ -147,7 +166,6 @@ struct Deletion<'f> {
     grace: Option<i64>,
     propagation: Option<Propagation>,
     dry_run: DryRun,
-    ignores_missing: bool,
 }
 
 #[derive(Clone)]
@@ -175,7 +193,7 @@ impl Deletion<'_> {
             let is_dry_run = self.dry_run == DryRun::Server;
             match session.write(Verb::Delete, key, Body::Delete(options), is_dry_run) {
                 Ok(response) => uid = deleted_uid(response.payload),
-                Err(failure) if self.ignores_missing && failure.is(Reason::NotFound) => {
+                Err(failure) if self.flags.ignores_missing() && failure.is(Reason::NotFound) => {
                     return Ok(None);
                 }
                 Err(failure) => return Err(failure.with_source("deleting", &target.source)),
@@ -241,17 +259,34 @@ fn targets(
     }
 }
 
-fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
+fn validate(
+    session: &mut Session<'_>,
+    flags: &DeleteFlags,
+    grace: Option<i64>,
+) -> Result<(), Failure> {
     if let Some(other) = flags.output.get().filter(|&output| output != "name" && !output.is_empty())
     {
         let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
         return Err(Failure::client(message));
     }
-    change::check_all_is_alone(flags.query())
+    change::check_all_is_alone(flags.query())?;
+
+    if !flags.force {
+        return Ok(());
+    }
+    if grace != Some(0) {
+        let message = "--force and --grace-period greater than 0 cannot be specified together";
+        return Err(Failure::client(message));
+    }
+    session.warn(
+        "Immediate deletion does not wait for confirmation that the running resource has been \
+         terminated. The resource may continue to run on the cluster indefinitely.",
+    );
+    Ok(())
 }
 
 /// Combines `--grace-period`, `--now` and `--force`. `None` leaves each object its own period.
-fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option<i64>, Failure> {
+fn grace_period(flags: &DeleteFlags) -> Result<Option<i64>, Failure> {
     let mut grace = flags.grace_period.unwrap_or(-1);
     let is_forced = flags.force;
 
@@ -271,17 +306,6 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
     // `--force` alone means no grace period at all.
     if is_forced && grace < 0 {
         grace = 0;
-    }
-    if is_forced && grace > 0 {
-        let message = "--force and --grace-period greater than 0 cannot be specified together";
-        return Err(Failure::client(message));
-    }
-
-    if is_forced {
-        session.warn(
-            "Immediate deletion does not wait for confirmation that the running resource has been \
-             terminated. The resource may continue to run on the cluster indefinitely.",
-        );
     }
     Ok((grace >= 0).then_some(grace))
 }
@@ -349,7 +373,12 @@ pub fn wait_deleted(
         };
 
         // The watch starts at the revision that was read, so a deletion in between is not missed.
-        let watch = session.watch_object(key, Some(object.revision()))?;
+        let watch = match session.watch_object(key, Some(object.revision())) {
+            Err(refusal) if refusal.is(Reason::Forbidden) => {
+                return list_until_gone(session, key, object.uid(), deadline, &refusal);
+            }
+            watch => watch?,
+        };
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
         loop {
             let (_, arrival) = session.next(&handles)?;
@@ -369,6 +398,37 @@ pub fn wait_deleted(
                 _ => break,
             }
         }
+    }
+}
+
+/// Who may read an object but not watch it sees it go only when kubectl lists again. Who may not
+/// list either waits until the deadline. Source: `watchtools.UntilWithSync`.
+fn list_until_gone(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    uid: &str,
+    deadline: Option<Handle>,
+    watch_refusal: &Failure,
+) -> Result<(), Failure> {
+    let mut pause = session.restore_checkpoint().unwrap_or(RETRY_PAUSE_MIN);
+    loop {
+        let fields = format!("metadata.name={}", key.name);
+        let why = match session.list(key.kind, &key.namespace, "", &fields) {
+            Ok(list) if list.items.iter().all(|object| object.uid() != uid) => return Ok(()),
+            Ok(_) => watch_refusal.message(),
+            Err(failure) => {
+                format!("failed to list *unstructured.Unstructured: {}", failure.message())
+            }
+        };
+        session.log('E', "reflector.go:227", &format!("\"Failed to watch\" err={why:?}"))?;
+
+        let timer = session.timer(pause);
+        let handles: Vec<Handle> = deadline.into_iter().chain([timer]).collect();
+        if session.next(&handles)?.0 != timer {
+            return Err(timeout_error(key));
+        }
+        pause = (pause + pause).min(RETRY_PAUSE_MAX);
+        session.save_checkpoint(&pause);
     }
 }
 

@@ -10,7 +10,7 @@ use podlab_printers::{Related, describe};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::manifests::FileFlags;
-use crate::resources::{FetchedObject, Query, Selection};
+use crate::resources::{self, FetchResult, FetchedObject, Query, Selection};
 use crate::session::Session;
 
 flags! {
@@ -43,30 +43,32 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
     }
 
     let selection = flags.query().select(session, &flags.args, true)?;
-    let single = match &selection {
-        Selection::Named(keys, true) if flags.args.len() == 2 => keys.first().cloned(),
-        _ => None,
-    };
-    let mut found = flags.query().fetch(session, selection)?;
+    let is_listed = matches!(selection, Selection::Kinds(_));
+    let FetchResult { mut items, mut failures, .. } = flags.query().fetch(session, selection)?;
 
-    // A name that is not found is tried as a prefix, but not in the form `TYPE/NAME`.
+    // With two arguments, the second is tried as a prefix if an object is not found.
     let mut by_prefix = false;
-    if let Some(key) =
-        single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound)))
+    if let ([type_, prefix], [missing]) = (&flags.args[..], &failures[..])
+        && missing.is(Reason::NotFound)
     {
-        let named = find_by_prefix(session, &key)?;
-        if !named.is_empty() {
-            found.failures.clear();
-            found.items = named;
-            by_prefix = true;
+        items = find_by_prefix(session, type_, prefix)?;
+        by_prefix = !items.is_empty();
+        if by_prefix {
+            failures.clear();
         }
     }
 
     // By default, events are shown only for a single object that was not matched by prefix.
-    let is_one = found.items.len() == 1 && !by_prefix && found.failures.is_empty();
+    let is_one = items.len() == 1 && !by_prefix && failures.is_empty();
     let with_events = flags.show_events.unwrap_or(is_one);
-    for (index, item) in found.items.iter().enumerate() {
-        let text = description(session, &item.object, with_events)?;
+    let texts = session.each(&items, &mut failures, |session, item| {
+        // Each object is read again, so the right to list it is not enough.
+        let is_unread = is_listed || by_prefix;
+        let object = if is_unread { session.get(&item.object.key())? } else { item.object.clone() };
+        description(session, &object, with_events)
+    })?;
+
+    for (index, text) in texts.into_iter().enumerate() {
         session.out(&match (by_prefix, index) {
             (true, _) => format!("{text}\n"),
             (false, 0) => text,
@@ -74,7 +76,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
         });
     }
 
-    if found.items.is_empty() && found.failures.is_empty() {
+    if items.is_empty() && failures.is_empty() {
         let namespace = session.namespace();
         session.err(&if flags.all_namespaces {
             "No resources found\n".to_owned()
@@ -82,16 +84,25 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
             format!("No resources found in {namespace} namespace.\n")
         });
     }
-    Failure::aggregate(found.failures)
+    Failure::aggregate(failures)
 }
 
 /// The objects whose names begin with the name that was not found.
 fn find_by_prefix(
     session: &mut Session<'_>,
-    key: &ObjectKey,
+    type_: &str,
+    prefix: &str,
 ) -> Result<Vec<FetchedObject>, Failure> {
-    let list = session.list(key.kind, &key.namespace, "", "")?;
-    let named = list.items.into_iter().filter(|object| object.name().starts_with(&*key.name));
+    if type_.contains('/') {
+        return Ok(Vec::new());
+    }
+    if type_.contains(',') {
+        return Err(Failure::client("you may only specify a single resource type"));
+    }
+
+    let kind = resources::resolve_kind(session, type_)?;
+    let list = Query::default().list(session, kind)?;
+    let named = list.items.into_iter().filter(|object| object.name().starts_with(prefix));
     Ok(named.map(FetchedObject::from).collect())
 }
 

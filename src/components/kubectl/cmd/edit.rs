@@ -112,7 +112,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Fa
     let selection = query.select(session, &flags.args, true)?;
     let subresource = flags.subresource.non_empty();
     if subresource.is_some() && matches!(selection, Selection::Kinds(_)) {
-        return Err(Failure::client("subresource cannot be used when bulk resources are specified"));
+        return Err(Failure::client(
+            "subresource cannot be used when bulk resources are specified",
+        ));
     }
 
     let found = query.fetch(session, selection)?;
@@ -287,7 +289,14 @@ impl Edit<'_> {
         request.options.field_validation = self.settings.validation;
         let created = into_object(session.call(request.body(Body::Manifest(value)))?)?;
         let value = printed::value(&created);
-        output::print_changed(session, &self.settings.format, *kind, &value, "created", DryRun::None)
+        output::print_changed(
+            session,
+            &self.settings.format,
+            *kind,
+            &value,
+            "created",
+            DryRun::None,
+        )
     }
 }
 
@@ -302,7 +311,14 @@ impl Patching<'_> {
         let key = original.key();
 
         let Some((type_, patch)) = change::difference(original, &edited.value)? else {
-            output::print_changed(session, format, key.kind, &edited.value, "skipped", DryRun::None)?;
+            output::print_changed(
+                session,
+                format,
+                key.kind,
+                &edited.value,
+                "skipped",
+                DryRun::None,
+            )?;
             return Ok(None);
         };
         if self.prints_patch {

@@ -4,14 +4,16 @@
 
 use std::sync::Arc;
 
+use serde_json::{Value, json};
+
 use podlab_apiserver::WatchEventKind;
 use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, Object};
 use podlab_printers::describe::event_age;
-use podlab_printers::manifest as printed;
-use podlab_printers::tabwriter::TableWriter;
+use podlab_printers::tabwriter::{TableWriter, escape_terminal};
 
+use super::change;
 use crate::failure::Failure;
 use crate::flags::{Ignored, List, Text, flags};
 use crate::journal::Arrival;
@@ -36,6 +38,7 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), Failure> {
     let format = flags.output.format()?;
+    change::keep_managed_fields_for(session, &format);
     let types = flags.types.split();
     if types.iter().any(|given| !EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(given)))
     {
@@ -70,9 +73,13 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
         events.stable_sort_by_key(|event| last_seen(event));
     }
     if !format.is_human() && !is_watch {
-        let mut list = printed::list(events.iter().map(value).collect());
-        list["kind"] = "EventList".into();
-        return output::print(session, &format, Kind::Event, &list);
+        let items: Vec<Value> = events.iter().map(|event| value(session, event)).collect();
+        let list = json!({"apiVersion": "v1", "kind": "EventList", "metadata": {}, "items": items});
+        // kubectl drops the errors of its printers, and that of names refuses a list of this type.
+        if !matches!(format, Format::Name) {
+            let _ = output::print(session, &format, Kind::Event, &list);
+        }
+        return Ok(());
     }
 
     let mut printer = Printer { table: TableWriter::new(), has_printed: false };
@@ -97,7 +104,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
                 let events: Vec<Arc<Event>> = events.cloned().collect();
                 printer.print(session, flags, &format, &events)?;
             }
-            Arrival::Closed(Some(status)) => return Err(Failure::from_status(status)),
             _ => return Ok(()),
         }
         session.save_checkpoint(&printer);
@@ -115,7 +121,7 @@ fn selector_for(session: &mut Session<'_>, target: &str) -> Result<String, Failu
         ));
     }
 
-    let kind = resources::mapped_kind(session, word)?;
+    let kind = resources::mapped_kind(session, &word.to_lowercase())?;
     if name.is_empty() {
         return Ok(String::new());
     }
@@ -143,13 +149,16 @@ impl Printer {
         events: &[Arc<Event>],
     ) -> Result<(), Failure> {
         let mut rows: Vec<Vec<String>> = Vec::new();
+        // Unlike a table of `get`, this one shows all lines of a message.
+        let mut endings = Vec::new();
         for event in events {
             let is_first = !std::mem::replace(&mut self.has_printed, true);
             if !format.is_human() {
                 if matches!(format, Format::Yaml) && !is_first {
                     session.out("---\n");
                 }
-                output::print(session, format, Kind::Event, &value(event))?;
+                let value = value(session, event);
+                output::print(session, format, Kind::Event, &value)?;
                 continue;
             }
 
@@ -157,17 +166,21 @@ impl Printer {
                 let namespace = flags.all_namespaces.then_some("NAMESPACE");
                 let headers = namespace.into_iter().chain(HEADERS);
                 rows.push(headers.map(str::to_owned).collect());
+                endings.push(String::new());
             }
             rows.push(row(event, flags.all_namespaces, session.now()));
+            endings.push(escape_terminal(text(&event.message).trim()));
         }
 
-        session.out(&self.table.rows(&rows));
+        let table = self.table.rows(&rows);
+        let lines = table.lines().zip(endings).map(|(line, ending)| format!("{line}{ending}\n"));
+        session.out(&lines.collect::<Vec<_>>().concat());
         Ok(())
     }
 }
 
-fn value(event: &Arc<Event>) -> serde_json::Value {
-    printed::value(&Object::Event(Arc::clone(event)))
+fn value(session: &Session<'_>, event: &Arc<Event>) -> Value {
+    session.printable(&Object::Event(Arc::clone(event)))
 }
 
 /// Without `--types`, every type is shown.
@@ -180,6 +193,7 @@ fn text(field: &Option<String>) -> String {
     field.clone().unwrap_or_default()
 }
 
+/// The cell of the message is left empty.
 fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
     let involved = &event.involved_object;
     let mut row = vec![
@@ -187,7 +201,7 @@ fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
         text(&event.type_),
         text(&event.reason),
         format!("{}/{}", text(&involved.kind), text(&involved.name)),
-        text(&event.message).trim().to_owned(),
+        String::new(),
     ];
     if all_namespaces {
         row.insert(0, event.metadata.namespace().to_owned());

@@ -2,18 +2,18 @@
 //!
 //! Source: `kubectl/pkg/cmd/exec/exec.go`.
 
-use podlab_apiserver::{FieldValidation, Payload, StreamChunk};
+use podlab_apiserver::{Payload, StreamChunk};
 use podlab_engine::SimDuration;
-use podlab_model::{ObjectKey, Pod};
+use podlab_model::{Object, Pod};
 
-use super::attach::TerminalFlags;
+use super::attach::{self, TerminalFlags};
 use super::streams;
 use super::{containers, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::manifests::FileFlags;
-use crate::resources;
+use crate::resources::{self, Query};
 use crate::session::Session;
 
 flags! {
@@ -36,18 +36,26 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
         return Err(Failure::usage("exec", message));
     }
     let (targets, command) = flags.args.split_at_dash();
-    if targets.is_empty() && !flags.filename.is_given() {
+    attach::check_timeout("exec", flags.pod_running_timeout)?;
+    let target = targets.first().filter(|target| !target.is_empty());
+    if target.is_none() && !flags.filename.is_given() {
         return Err(Failure::client("pod, type/name or --filename must be specified"));
     }
     if command.is_empty() {
         return Err(Failure::client("you must specify at least one command for the container"));
     }
 
-    let key = match targets.first() {
-        Some(target) => target_pods::resolve_key(session, target)?,
-        None => key_from_file(session, &flags.filename)?,
+    let object = match target {
+        None => object_in_file(session, &flags.filename)?,
+        Some(_) if flags.filename.is_given() => {
+            let message = "resource/name arguments cannot be provided when a path is specified";
+            return Err(Failure::client(message));
+        }
+        Some(target) => {
+            let key = target_pods::resolve_key(session, target)?;
+            resources::get_named(session, &key)?
+        }
     };
-    let object = resources::get_named(session, &key)?;
     let pod = target_pods::attachable(session, &object, flags.pod_running_timeout)?;
     check_is_not_completed(&pod)?;
 
@@ -65,15 +73,15 @@ pub(super) fn check_is_not_completed(pod: &Pod) -> Result<(), Failure> {
     Err(Failure::client(message))
 }
 
-fn key_from_file(session: &mut Session<'_>, filename: &List) -> Result<ObjectKey, Failure> {
-    let (manifests, failures) = FileFlags::from_filename(filename, false).manifests(
-        session,
-        None,
-        FieldValidation::Ignore,
-    )?;
-    Failure::aggregate(failures)?;
-    match &manifests[..] {
-        [manifest] => Ok(manifest.key()),
+/// The object is taken as it is written, and not from the server.
+fn object_in_file(session: &mut Session<'_>, filename: &List) -> Result<Object, Failure> {
+    let files = FileFlags::from_filename(filename, false);
+    let found = Query::files(&files).read_targets(session, &[])?;
+    Failure::aggregate(found.failures.clone())?;
+
+    // A stream counts as a list, however many objects it has.
+    match &found.items[..] {
+        [only] if filename.split() != ["-"] => Ok(only.object.clone()),
         _ => Err(Failure::client("cannot exec into multiple objects at a time")),
     }
 }

@@ -9,6 +9,7 @@ use serde_json::Value;
 use podlab_engine::SortedSet;
 use podlab_model::{Kind, schema};
 
+use super::api_resources;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::resources::find_kind;
@@ -37,6 +38,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExplainFlags) -> Result<(),
         _ => return Err(Failure::client("We accept only this format: explain RESOURCE\n")),
     };
 
+    api_resources::check_discovery(session)?;
     let (kind, path) = split_kind_and_path(session, word)?;
     match flags.output.get() {
         None | Some("plaintext") => {}
@@ -79,7 +81,13 @@ fn split_kind_and_path<'w>(
     session: &mut Session<'_>,
     word: &'w str,
 ) -> Result<(Kind, Vec<&'w str>), Failure> {
-    let mut parts: Vec<&str> = word.trim_end_matches('.').split('.').collect();
+    // The word is read as a JSONPath, of which only the names of fields are allowed.
+    let word = word.strip_suffix('.').unwrap_or(word);
+    if word.starts_with('.') || word.contains("..") || word.contains(['[', '*']) {
+        return Err(Failure::client("invalid jsonpath syntax, first node must be field node"));
+    }
+
+    let mut parts: Vec<&str> = word.split('.').collect();
     let first = parts.remove(0);
     let Some(kind) = find_kind(session, first)? else {
         return Err(Failure::Plain(format!("the server doesn't have a resource type {first:?}")));
@@ -201,8 +209,9 @@ impl<'s> Explainer<'s> {
     ) {
         let required = owner.get("required").and_then(Value::as_array);
         // The wire types always have metadata; upstream does not require it.
+        let is_metadata = name == "metadata" && field.get("$ref").is_some();
         let is_required =
-            name != "metadata" && required.is_some_and(|list| list.iter().any(|one| one == name));
+            !is_metadata && required.is_some_and(|list| list.iter().any(|one| one == name));
         let mark = if is_required { " -required-" } else { "" };
         let depth = level * 2;
         let _ = writeln!(text, "{:depth$}{name}\t<{}>{mark}", "", self.type_of(field));
@@ -212,8 +221,7 @@ impl<'s> Explainer<'s> {
         }
 
         if !self.is_recursive {
-            let description =
-                field.get("description").and_then(Value::as_str).unwrap_or("<no description>");
+            let description = description_of(field).unwrap_or("<no description>");
             let _ = writeln!(text, "{}", indent(&wrap(description, 78 - depth), depth + 2));
             let _ =
                 writeln!(text, "{}", external_docs(field, depth + 2, DESCRIPTION_WIDTH - depth));
@@ -261,8 +269,12 @@ fn external_docs(schema: &Value, depth: usize, width: usize) -> String {
     section
 }
 
+fn description_of(schema: &Value) -> Option<&str> {
+    schema["description"].as_str().filter(|text| !text.is_empty())
+}
+
 fn description_line(schema: &Value) -> Option<String> {
-    Some(format!("{}\n", schema.get("description")?.as_str()?))
+    Some(format!("{}\n", description_of(schema)?))
 }
 
 /// How many enum values a field list shows.

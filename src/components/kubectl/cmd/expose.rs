@@ -54,7 +54,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
 
     for item in &found.items {
         let exposed = build_service(flags, &item.object, &mut inferred).and_then(|value| {
-            let service = create::create_object(session, &flags.create, Kind::Service, value, None)?;
+            let service =
+                create::create_object(session, &flags.create, Kind::Service, value, None)?;
             change::separate_documents(session, &format, exposed_count);
             exposed_count += 1;
             output::print_changed(session, &format, Kind::Service, &service, "exposed", dry_run)

@@ -146,9 +146,10 @@ fn migrate(
         return Ok(());
     }
 
-    let has_migrated = migrate_ownership(session, options, manifest, object).map_err(|failure| {
-        setback("server rejected managed fields migration to Server-Side Apply", failure)
-    })?;
+    let has_migrated =
+        migrate_ownership(session, options, manifest, object).map_err(|failure| {
+            setback("server rejected managed fields migration to Server-Side Apply", failure)
+        })?;
     if has_migrated {
         // Apply again to remove fields that client-side apply had set and the manifest omits.
         let what = "failed to re-apply configuration after performing Server-Side Apply migration";
@@ -212,11 +213,7 @@ fn keep_last_applied(
         "kind": value["kind"],
         "metadata": {"name": manifest.name, "annotations": {LAST_APPLIED: text}},
     });
-    let options = ApplyOptions {
-        manager: ANNOTATION_MANAGER.to_owned(),
-        force: false,
-        ..*options
-    };
+    let options = ApplyOptions { manager: ANNOTATION_MANAGER.to_owned(), force: false, ..*options };
     *object = send(session, &options, &annotation)?;
     Ok(())
 }

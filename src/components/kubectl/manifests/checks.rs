@@ -107,7 +107,9 @@ fn field_error(name: &str, value: &Value, field: &str) -> Option<String> {
     match name {
         "name" | "generateName" | "namespace" | "resourceVersion" | "selfLink" => text(value),
         "uid" => mismatch(value, Value::is_string, field, "types.UID"),
-        "generation" | "deletionGracePeriodSeconds" => mismatch(value, Value::is_i64, field, "int64"),
+        "generation" | "deletionGracePeriodSeconds" => {
+            mismatch(value, Value::is_i64, field, "int64")
+        }
         "creationTimestamp" | "deletionTimestamp" => text(value).or_else(|| {
             let time = value.as_str().filter(|time| time.parse::<jiff::Timestamp>().is_err())?;
             Some(format!("parsing time {time:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse it"))

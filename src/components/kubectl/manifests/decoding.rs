@@ -28,9 +28,10 @@ pub(super) fn decode(
         Ok(objects.map(|value| (source.clone(), value)).collect::<Vec<_>>())
     })?;
 
-    let manifests = session.each(&objects.concat(), &mut failures, |session, (source, value)| {
-        manifest(session, source, value.clone())
-    })?;
+    let manifests =
+        session.each(&objects.concat(), &mut failures, |session, (source, value)| {
+            manifest(session, source, value.clone())
+        })?;
     Ok((manifests, failures))
 }
 
@@ -96,7 +97,11 @@ fn check_list_is_served(
     Err(unknown_kind_error(source, list))
 }
 
-fn manifest(session: &mut Session<'_>, source: &str, mut value: Value) -> Result<Manifest, Failure> {
+fn manifest(
+    session: &mut Session<'_>,
+    source: &str,
+    mut value: Value,
+) -> Result<Manifest, Failure> {
     if let Some(why) = decoding_error(&value) {
         return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
     }

@@ -43,7 +43,9 @@ impl Check<'_> {
         }
 
         let expected = match (text_at(definition, "/type"), value) {
-            ("object", Value::Object(fields)) => return self.fields(fields, path, definition, name),
+            ("object", Value::Object(fields)) => {
+                return self.fields(fields, path, definition, name);
+            }
             ("array", Value::Array(all)) => {
                 for (index, item) in all.iter().enumerate() {
                     self.value(item, &format!("{path}[{index}]"), &definition["items"], name);
