@@ -344,6 +344,7 @@ sed -i '/^cpuManagerPolicy:/d' /var/lib/kubelet/config.yaml
 echo 'cpuManagerPolicy: static' >> /var/lib/kubelet/config.yaml
 sed -i '/^kubeReserved:/d' /var/lib/kubelet/config.yaml
 echo 'kubeReserved: {cpu: 500m}' >> /var/lib/kubelet/config.yaml
+rm /var/lib/kubelet/cpu_manager_state
 systemctl restart kubelet; sleep 5; systemctl is-active kubelet
 END
 "#), @r#"

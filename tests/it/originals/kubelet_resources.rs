@@ -7,10 +7,14 @@ use super::run;
 const FUNCTIONS: &str = r#"pod() { printf 'apiVersion: v1\nkind: Pod\nmetadata: {name: %s}\nspec: {nodeName: node-1, %s}\n' "$1" "$2" | kubectl create -f - >/dev/null; }
 asks() { echo "containers: [{name: c, image: nginx, resources: {requests: {$1}}}]"; }
 resize() { kubectl patch pod $1 --subresource resize -p '{"spec":{"'${3:-containers}'":[{"name":"c","resources":'$2'}]}}' >/dev/null; }
+field() { kubectl get pod $1 -o jsonpath="$2"; echo; }
+events() { kubectl get events --field-selector reason=$1 -o jsonpath='{range .items[*]}{.involvedObject.name}: {.message}{"\n"}{end}'; }
+configure() { printf "$1\n" | ssh node-1 'cat >> /var/lib/kubelet/config.yaml; rm -f /var/lib/kubelet/cpu_manager_state; systemctl restart kubelet'; sleep 5; }
 "#;
 
-/// The script can put a `pod` on node-1 that `asks` for resources, and `resize` it.
-fn with_pods(script: &str) -> String {
+/// The script can put a `pod` on node-1 that `asks` for resources, `resize` it, and read a `field`
+/// of it or the `events` with a reason. It can also `configure` the kubelet there.
+pub(super) fn with_pods(script: &str) -> String {
     run(&format!("{FUNCTIONS}{script}"))
 }
 
@@ -74,7 +78,7 @@ echo $(( $(restarts) - before ))"#;
 
 #[test]
 fn exclusive_cpus_cannot_be_resized() {
-    let script = r#"printf 'cpuManagerPolicy: static\nreservedSystemCPUs: "0"\n' | ssh node-1 'cat >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+    let script = r#"configure 'cpuManagerPolicy: static\nreservedSystemCPUs: "0"'
 pod p 'containers: [{name: c, image: nginx, resources: {limits: {cpu: 1, memory: 64Mi}}}]'; sleep 20
 resize p '{"limits":{"cpu":"2"},"requests":{"cpu":"2"}}'; sleep 5
 kubectl get pod p -o jsonpath='{.status.conditions[?(@.type=="PodResizePending")].reason}'"#;
@@ -92,5 +96,64 @@ sleep 40; for name in p s-node-1; do kubectl exec $name -- cat /proc/1/oom_score
     assert_snapshot!(with_pods(script), @r#"
     500
     -997
+    "#);
+}
+
+#[test]
+fn a_resize_begins_even_if_no_container_runs() {
+    let script = r#"pod p 'containers: [{name: c, image: "nginx:0.0", resources: {requests: {cpu: 100m}}}]'; sleep 10
+resize p '{"requests":{"cpu":"200m"}}'; sleep 5; events ResizeStarted | cut -d: -f1,2"#;
+    assert_snapshot!(with_pods(script), @r#"
+    p: Pod resize started
+    "#);
+}
+
+#[test]
+fn a_resize_is_deferred_while_the_node_would_not_admit_the_pod() {
+    let script = r#"kubectl label node node-1 disk=ssd >/dev/null
+pod p "nodeSelector: {disk: ssd}, $(asks 'cpu: 100m')"; sleep 20
+kubectl label node node-1 disk- >/dev/null; sleep 1
+for cpu in 200m 300m; do resize p '{"requests":{"cpu":"'$cpu'"}}'; sleep 5; done
+field p '{.status.conditions[?(@.type=="PodResizePending")].message}'; events ResizeDeferred | wc -l
+kubectl patch pod p -p '{"metadata":{"finalizers":["example.com/keep"]}}' >/dev/null
+kubectl delete pod p --wait=false >/dev/null; sleep 10; field p '{..containerStatuses[0].allocatedResources.cpu}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector
+    2
+    100m
+    "#);
+}
+
+#[test]
+fn a_node_has_no_huge_pages_of_a_size_that_it_does_not_list() {
+    let script = r#"pod p 'containers: [{name: c, image: nginx, resources: {limits: {memory: 64Mi, hugepages-32Mi: 32Mi}}}]'; sleep 5
+field p '{.status.reason}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    OutOfhugepages-32Mi
+    "#);
+}
+
+#[test]
+fn of_the_pods_that_have_waited_for_the_kubelet_the_oldest_is_admitted() {
+    let script = r#"ssh node-1 systemctl stop kubelet
+pod old "$(asks 'cpu: 3')"; sleep 2; pod new "$(asks 'cpu: 3')"
+ssh node-1 systemctl start kubelet; sleep 20
+kubectl get pods -o jsonpath='{.items[?(@.status.reason=="OutOfcpu")].metadata.name}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    new
+    "#);
+}
+
+#[test]
+fn a_sidecar_gets_exclusive_cpus_and_a_pod_with_its_own_resources_gets_none() {
+    let script = r#"configure 'cpuManagerPolicy: static\nreservedSystemCPUs: "0"'
+whole() { echo "image: podlab/idle:1, resources: {limits: {cpu: $1, memory: 64Mi}}"; }
+pod shared "resources: {limits: {cpu: 1, memory: 64Mi}}, containers: [{name: none, $(whole 1)}]" 2>/dev/null
+pod p "initContainers: [{name: side, restartPolicy: Always, $(whole 1)}], containers: [{name: app, $(whole 1)}]"
+pod large "containers: [{name: c, $(whole 8)}]"; sleep 10
+ssh node-1 cat /var/lib/kubelet/cpu_manager_state | jq -c '.entries[]'; field large '{.status.reason}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    {"app":"2","side":"1"}
+    UnexpectedAdmissionError
     "#);
 }

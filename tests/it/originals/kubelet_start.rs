@@ -21,7 +21,8 @@ fn with_restarts(script: &str) -> String {
 
 #[test]
 fn named_cpus_and_hard_thresholds_are_not_allocatable() {
-    let script = r#"restart 'reservedSystemCPUs: "3"\ncpuManagerPolicy: static\nkubeReserved: {cpu: "2", memory: 512Mi}\nevictionHard: {memory.available: 512Mi}'
+    let script = r#"ssh node-1 rm /var/lib/kubelet/cpu_manager_state
+restart 'reservedSystemCPUs: "3"\ncpuManagerPolicy: static\nkubeReserved: {cpu: "2", memory: 512Mi}\nevictionHard: {memory.available: 512Mi}'
 node '{.status.allocatable.cpu} {.status.allocatable.memory}'
 ssh node-1 journalctl -u kubelet -o cat -g podlab"#;
     assert_snapshot!(with_restarts(script), @r#"
@@ -104,5 +105,25 @@ fn a_deleted_lease_comes_back_unless_its_node_is_gone() {
 kubectl -n kube-node-lease get leases -o name | grep 'node-[12]'"#;
     assert_snapshot!(run(script), @r#"
     lease.coordination.k8s.io/node-1
+    "#);
+}
+
+#[test]
+fn another_cpu_policy_needs_a_new_state_file() {
+    let script = r#"restart 'reservedSystemCPUs: "0"\ncpuManagerPolicy: static'; error 'differs from state checkpoint policy'
+ssh node-1 'rm /var/lib/kubelet/cpu_manager_state; sleep 15; systemctl is-active kubelet'"#;
+    assert_snapshot!(with_restarts(script), @r#"
+    differs from state checkpoint policy
+    active
+    "#);
+}
+
+#[test]
+fn a_soft_threshold_that_is_off_needs_no_grace_period_but_a_reclaim_must_be_positive() {
+    let script = r#"restart 'evictionSoft: {memory.available: 0%%}'; ssh node-1 systemctl is-active kubelet
+restart 'evictionMinimumReclaim: {memory.available: 0%%}'; error 'minimum reclaim.*0%'"#;
+    assert_snapshot!(with_restarts(script), @r#"
+    active
+    minimum reclaim memory.available must be positive: 0%
     "#);
 }

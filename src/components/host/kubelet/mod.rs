@@ -17,6 +17,7 @@ mod settings;
 use podlab_apiserver::Status;
 use podlab_engine::SimTime;
 use podlab_kubelet::log::Line;
+use podlab_kubelet::resources::cpu_manager;
 use podlab_kubelet::{KubeletConfig, dial_error};
 use podlab_machine::cri::Certificate;
 use podlab_machine::fs::{Directory, Node};
@@ -146,6 +147,9 @@ impl<'a> Launch<'a> {
         let mut config = self.machine_config(&configuration).map_err(failed_to_run)?;
         config.server_url = connection.url.into();
         let own_config = self.own_config(&config, &flags, &configuration).map_err(failed_to_run)?;
+        cpu_manager::check_state(&config.settings, self.node.machine).map_err(|error| {
+            ServiceFailure::new(ServiceCause::Configuration, cpu_manager::STATE_FILE, error)
+        })?;
         self.name_the_rest(&flags, &configuration);
 
         let process =

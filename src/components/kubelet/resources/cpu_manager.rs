@@ -14,9 +14,11 @@ use podlab_model::core::Container;
 use podlab_model::resources::{QosClass, is_sidecar, qos_class};
 use podlab_model::{Meta, Pod};
 
+use crate::configuration::Settings;
 use crate::container::config::request_of;
 
-/// The state file, `/var/lib/kubelet/cpu_manager_state`.
+pub const STATE_FILE: &str = "/var/lib/kubelet/cpu_manager_state";
+/// The parts of that path.
 const STATE: [&str; 4] = ["var", "lib", "kubelet", "cpu_manager_state"];
 
 #[derive(Clone, Debug, Default)]
@@ -125,7 +127,7 @@ impl CpuManager {
     /// Writes the state file, and applies the shared CPUs to the machine.
     fn write_state(&self, machine: &mut Machine) {
         if self.reserved.is_none() {
-            return;
+            return put_state(r#"{"defaultCpuSet":"","policyName":"none"}"#.to_owned(), machine);
         }
 
         let mut entries = serde_json::Map::new();
@@ -141,12 +143,36 @@ impl CpuManager {
             state["entries"] = entries.into();
         }
 
-        let file = Node::File(File::new(state.to_string(), 0o600));
-        // The file is only for people to look at, so the kubelet does without it if it cannot be
-        // written.
-        _ = machine.host_files_mut().put(&STATE, file);
+        put_state(state.to_string(), machine);
         machine.set_shared_cpus(shared);
     }
+}
+
+fn put_state(text: String, machine: &mut Machine) {
+    // Only its policy is ever read again, so the kubelet does without it if it cannot be written.
+    _ = machine.host_files_mut().put(&STATE, Node::File(File::new(text, 0o600)));
+}
+
+/// Whether a kubelet with these settings accepts the state file that an earlier one has left.
+///
+/// # Errors
+/// The message of the kubelet. Source: `restoreState` in `cpumanager/state/state_checkpoint.go`.
+pub fn check_state(settings: &Settings, machine: &Machine) -> Result<(), String> {
+    let Some(text) = machine.host_files().text(STATE_FILE) else { return Ok(()) };
+    let policy = if settings.reserved_cpus.is_some() { "static" } else { "none" };
+    let error = match serde_json::from_str::<serde_json::Value>(&text) {
+        Ok(state) if state["policyName"] == policy => return Ok(()),
+        Ok(state) => format!(
+            "configured policy {policy:?} differs from state checkpoint policy {}",
+            state["policyName"]
+        ),
+        Err(_) => "checkpoint is corrupted".to_owned(),
+    };
+
+    Err(format!(
+        "start cpu manager error: could not restore state from checkpoint: {error}, please drain \
+         this node and delete the CPU manager checkpoint file {STATE_FILE:?} before restarting Kubelet"
+    ))
 }
 
 fn cpu_list(cpus: &[u32]) -> String {

@@ -1,0 +1,65 @@
+//! Which Pod the kubelet evicts, and what is left of it.
+
+use insta::assert_snapshot;
+
+use super::kubelet_resources::with_pods;
+
+/// A Pod `hog` that uses 2 GiB of the node's 8.
+const HOG: &str =
+    "pod hog 'containers: [{name: c, image: podlab/web:1, env: [{name: MEMORY, value: 2Gi}]}]'\n";
+
+fn with_hog(script: &str) -> String {
+    with_pods(&format!("{HOG}{script}"))
+}
+
+#[test]
+fn an_evicted_pod_loses_its_containers_and_keeps_its_status() {
+    let script = r#"pod p 'containers: [{name: c, image: busybox, command: [sh, -c, "echo hello; dd if=/dev/zero of=/big bs=1M count=20; sleep 600"], resources: {limits: {ephemeral-storage: 10Mi}}}]'; sleep 40
+kubectl logs p 2>&1 | grep -c hello
+ssh node-1 systemctl restart kubelet; sleep 15; field p '{.status.reason} {..state.terminated.exitCode}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    0
+    Evicted 137
+    "#);
+}
+
+#[test]
+fn a_pod_without_statistics_is_evicted_first() {
+    let script = r#"pod waiting 'volumes: [{name: v, configMap: {name: none}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]'; sleep 20
+configure 'evictionHard: {memory.available: 7Gi}'; sleep 60
+events Evicted | cut -d: -f1 | sort"#;
+    assert_snapshot!(with_hog(script), @r#"
+    hog
+    waiting
+    "#);
+}
+
+#[test]
+fn pods_may_not_use_the_memory_that_is_reserved() {
+    let script = r#"sleep 20; configure 'systemReserved: {memory: 7Gi}'; sleep 60; field hog '{.status.reason}'"#;
+    assert_snapshot!(with_hog(script), @r#"
+    Evicted
+    "#);
+}
+
+#[test]
+fn the_condition_of_a_disruption_comes_with_the_final_phase() {
+    let script = r#"pod slow 'containers: [{name: c, image: busybox, command: [sleep, "600"], resources: {requests: {cpu: 3}}}]'; sleep 20
+pod urgent "priorityClassName: system-node-critical, $(asks 'cpu: 1')"
+for wait in 10 40; do sleep $wait; field slow '{.status.phase} [{.status.conditions[?(@.type=="DisruptionTarget")].reason}]'; done"#;
+    assert_snapshot!(with_pods(script), @r#"
+    Running []
+    Failed [TerminationByKubelet]
+    "#);
+}
+
+#[test]
+fn disk_pressure_removes_the_containers_of_pods_that_have_ended() {
+    let script = r#"pod done 'restartPolicy: Never, containers: [{name: c, image: busybox, command: [echo, hello]}]'; sleep 20
+configure 'evictionHard: {nodefs.available: 99.9%%}'; sleep 30
+kubectl logs done 2>&1 | grep -c hello; field done '{.status.phase} {..state.terminated.reason}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    0
+    Succeeded Completed
+    "#);
+}

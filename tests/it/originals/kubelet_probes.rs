@@ -1,0 +1,63 @@
+//! Where and when the kubelet probes a container.
+
+use insta::assert_snapshot;
+
+use super::kubelet_resources::with_pods;
+
+#[test]
+fn the_path_of_a_probe_is_read_as_a_url() {
+    let script = r#"asks_for() { pod $1 "containers: [{name: c, image: nginx, readinessProbe: {httpGet: {port: 80, path: '$2'}}}]"; }
+asks_for a http://localhost:8080/index.html; asks_for b '/index.html#top'; asks_for c //healthz; sleep 40
+kubectl get pods -o jsonpath='{..ready}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    true true true
+    "#);
+}
+
+#[test]
+fn a_redirect_is_resolved_against_the_request_before_it() {
+    let script = r#"kubectl create configmap site --from-literal=default.conf='server { listen 80; absolute_redirect off;
+  location = /start { return 302 /a/b/one; } location = /a/b/one { return 302 ../two; } location = /a/two { return 200; } }' >/dev/null
+pod p 'volumes: [{name: v, configMap: {name: site}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}], readinessProbe: {httpGet: {port: 80, path: /start}}}]'
+sleep 40; field p '{..ready}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    true
+    "#);
+}
+
+#[test]
+fn a_container_becomes_unready_while_it_is_stopped_for_its_liveness() {
+    let script = r#"check() { echo "{exec: {command: [test, '!', -e, /tmp/ill]}, periodSeconds: 2, failureThreshold: $1}"; }
+pod p "containers: [{name: c, image: busybox, command: [sleep, '600'], livenessProbe: $(check 1), readinessProbe: $(check 3)}]"; sleep 20
+kubectl exec p -- touch /tmp/ill; sleep 15; field p '{..ready} {..restartCount}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    false 0
+    "#);
+}
+
+#[test]
+fn a_slow_probe_runs_again_as_soon_as_it_has_ended() {
+    let script = r#"pod p 'containers: [{name: c, image: nginx, livenessProbe: {exec: {command: [sh, -c, "date +%s >> /tmp/runs; sleep 15"]}, timeoutSeconds: 20}}]'; sleep 80
+kubectl exec p -- cat /tmp/runs | awk 'NR == 3 { print $1 - before } { before = $1 }'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    15
+    "#);
+}
+
+#[test]
+fn a_container_stays_started_and_ready_when_the_kubelet_restarts() {
+    let script = r#"pod p 'containers: [{name: c, image: busybox, command: [sh, -c, "touch /tmp/up; sleep 600"], startupProbe: {exec: {command: [rm, /tmp/up]}, initialDelaySeconds: 2, periodSeconds: 1}, readinessProbe: {exec: {command: ["true"]}, successThreshold: 3}}]'; sleep 60
+ssh node-1 systemctl restart kubelet; sleep 8; field p '{..started} {..ready}'; events Killing"#;
+    assert_snapshot!(with_pods(script), @r#"
+    true true
+    "#);
+}
+
+#[test]
+fn a_component_answers_only_at_the_address_that_it_binds() {
+    let script = r#"ssh master-1 "sed -i '/host: 127.0.0.1/d' /etc/kubernetes/manifests/kube-scheduler.yaml"; sleep 80
+kubectl get events -n kube-system --field-selector involvedObject.name=kube-scheduler-master-1 | grep -o 'Startup probe failed.*' | grep -o 'connection refused' | sort -u"#;
+    assert_snapshot!(with_pods(script), @r#"
+    connection refused
+    "#);
+}
