@@ -22,6 +22,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 pub use regex::escape;
+use regex_automata::{Anchored, Input, MatchKind, meta};
 
 pub use self::budget::{Budget, LimitExceeded};
 use self::compile::Program;
@@ -33,9 +34,10 @@ const COMPILED_BYTES: usize = 10 << 20;
 /// What a pattern may have beyond the syntax of the `regex` crate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Syntax {
-    /// References to groups that have ended: `\1`, `\g{-1}` and `\k<name>`.
+    /// References to groups that have ended: `\1`, `\g{-1}` and `\k<name>`. Without one, the
+    /// longest alternative wins.
     Posix,
-    /// The same, but a reference to a group that took no part matches the empty text.
+    /// The same references, but one to a group that took no part matches the empty text.
     Vim,
     /// References to any group, look-around, atomic groups, possessive quantifiers and `\K`.
     Perl,
@@ -44,6 +46,8 @@ pub enum Syntax {
 #[derive(Clone, Debug)]
 pub struct Regex {
     engine: Engine,
+    /// Finds the longest match at a place, for a POSIX pattern whose alternatives may differ there.
+    longest: Option<meta::Regex>,
     /// For each group, beginning with the whole match.
     names: Arc<[Option<String>]>,
 }
@@ -69,6 +73,9 @@ impl Regex {
             Ok(regex) => Ok(Self {
                 names: regex.capture_names().map(|name| name.map(str::to_owned)).collect(),
                 engine: Engine::Linear(regex),
+                longest: (syntax == Syntax::Posix && pattern.contains('|'))
+                    .then(|| compile_longest(pattern, bytes))
+                    .transpose()?,
             }),
             Err(regex::Error::Syntax(_)) => Self::backtracking(pattern, syntax),
             Err(_) => Err(PatternError::TooLarge),
@@ -79,7 +86,7 @@ impl Regex {
     pub fn backtracking(pattern: &str, syntax: Syntax) -> Result<Self, PatternError> {
         let (node, names) = parse::parse(pattern, syntax)?;
         let program = compile::compile(&node, names.len())?;
-        Ok(Self { engine: Engine::Backtracking(Arc::new(program)), names: names.into() })
+        Ok(Self { engine: Engine::Backtracking(Arc::new(program)), longest: None, names: names.into() })
     }
 
     #[must_use]
@@ -107,10 +114,10 @@ impl Regex {
         budget: &mut Budget,
     ) -> Result<Vec<Range<usize>>, LimitExceeded> {
         match &self.engine {
-            Engine::Linear(regex) => Ok(regex.find_iter(text).map(|it| it.range()).collect()),
-            Engine::Backtracking(_) => {
-                self.search(text, budget).map(|it| Ok(it?.whole())).collect()
+            Engine::Linear(regex) if self.longest.is_none() => {
+                Ok(regex.find_iter(text).map(|it| it.range()).collect())
             }
+            _ => self.search(text, budget).map(|it| Ok(it?.whole())).collect(),
         }
     }
 
@@ -138,7 +145,11 @@ impl<'t> Search<'t, '_> {
         let (regex, text) = (self.regex, self.text);
         let groups = match &regex.engine {
             _ if from > text.len() => None,
-            Engine::Linear(regex) => regex.captures_at(text, from).map(Groups::Linear),
+            Engine::Linear(first) => first.captures_at(text, from).map(|captures| {
+                let found = captures.get_match().range();
+                let longer = regex.longest.as_ref().and_then(|all| longer_match(all, text, found));
+                longer.unwrap_or(Groups::Linear(captures))
+            }),
             Engine::Backtracking(program) => {
                 backtrack::find(program, text, from, self.budget)?.map(Groups::Slots)
             }
@@ -165,6 +176,22 @@ impl<'t> Iterator for Search<'t, '_> {
         }
         found.transpose()
     }
+}
+
+fn compile_longest(pattern: &str, bytes: usize) -> Result<meta::Regex, PatternError> {
+    let config = meta::Config::new().match_kind(MatchKind::All).nfa_size_limit(Some(bytes));
+    meta::Builder::new().configure(config).build(pattern).map_err(|_| PatternError::TooLarge)
+}
+
+/// POSIX wants the longest of the matches that begin first: `http|https` finds all of `https`.
+fn longer_match<'t>(all: &meta::Regex, text: &str, found: Range<usize>) -> Option<Groups<'t>> {
+    let input = Input::new(text).range(found.start..).anchored(Anchored::Yes);
+    all.search_half(&input).filter(|longest| longest.offset() > found.end)?;
+
+    let mut captures = all.create_captures();
+    all.search_captures(&input, &mut captures);
+    let slots = captures.slots().iter().map(|slot| slot.map(|offset| offset.get()));
+    captures.is_match().then(|| Groups::Slots(slots.collect()))
 }
 
 /// The offset after the character at `at`. At the end of the text, it lies beyond that end.

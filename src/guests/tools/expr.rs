@@ -3,11 +3,11 @@
 //! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and
 //! `length` are GNU and busybox extensions).
 
-use podlab_guest_regex::{Budget, LimitExceeded, PatternError};
+use podlab_guest_regex::{Budget, LimitExceeded};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 
-use super::posix_regex::{self, Syntax, translate_with_references};
+use super::posix_regex::{self, Reader, Syntax, translate};
 
 /// The maximum nesting depth of parentheses and of keywords such as `length`.
 const DEPTH_MAX: usize = 100;
@@ -260,11 +260,9 @@ fn format_integer(number: Option<i128>) -> EvalResult {
 /// Matches at the start of the text. Returns the first capture group or, if the pattern has none,
 /// the length of the match.
 fn match_pattern(text: &str, pattern: &str, budget: &mut Budget) -> EvalResult {
-    let pattern = format!("^(?:{})", translate_with_references(pattern, Syntax::Basic));
-    let regex = posix_regex::compile(&pattern).map_err(|error| match error {
-        PatternError::NoSuchGroup => ExprError::Value("Invalid back reference"),
-        _ => ExprError::Value("Invalid regular expression"),
-    })?;
+    let regex = translate(pattern, Syntax::Basic, Reader::Grep)
+        .and_then(|pattern| posix_regex::compile(&format!("^(?:{pattern})")))
+        .map_err(|error| ExprError::Value(posix_regex::message(&error)))?;
 
     let has_group = regex.group_names().len() > 1;
     let found = regex.search(text, budget).first_from(0).map_err(ExprError::Limit)?;

@@ -1,6 +1,7 @@
 //! Translates POSIX basic and extended regular expressions to the syntax of the `regex` crate.
 //!
-//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins).
+//! **Not modelled.** In awk, and in a pattern with a back reference, the first alternative that
+//! matches wins, and not the longest.
 
 use std::iter::Peekable;
 use std::str::Chars;
@@ -18,20 +19,48 @@ pub(super) enum Syntax {
     WithoutBraces,
 }
 
-/// Compiles what [`translate_with_references`] has given.
+/// The program that reads a pattern. Each has its own rules for what POSIX leaves open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reader {
+    /// Also `expr` and `find`. `\t` is a letter, and a repetition of nothing is skipped.
+    Grep,
+    /// It reads `\t` and `\n`, also in brackets.
+    Sed,
+    /// It has no back references, and a backslash also escapes in brackets.
+    Awk,
+}
+
+const CLASSES: [&str; 12] = [
+    "alnum", "alpha", "blank", "cntrl", "digit", "graph", "lower", "print", "punct", "space",
+    "upper", "xdigit",
+];
+/// The letters that stand for control characters after a backslash.
+const CONTROL_LETTERS: &str = "ntrfva";
+
+/// Compiles what [`translate`] has given.
 pub(super) fn compile(translated: &str) -> Result<Regex, PatternError> {
     Regex::new(translated, podlab_guest_regex::Syntax::Posix)
 }
 
-/// For awk, which has no back references.
-#[must_use]
-pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
-    translate(&decode_hex_escapes(pattern, br"\.*[]^$(){}|+?"), syntax, false)
+/// The words of glibc's `regerror`.
+pub(super) fn message(error: &PatternError) -> &'static str {
+    match error {
+        PatternError::UnclosedGroup => r"Unmatched ( or \(",
+        PatternError::UnopenedGroup => r"Unmatched ) or \)",
+        PatternError::UnclosedClass => "Unmatched [, [^, [:, [., or [=",
+        PatternError::RangeOrder => "Invalid range end",
+        PatternError::UnknownClass => "Invalid character class name",
+        PatternError::NothingToRepeat => "Invalid preceding regular expression",
+        PatternError::CountOrder => r"Invalid content of \{\}",
+        PatternError::CountTooBig | PatternError::TooLarge => "Regular expression too big",
+        PatternError::LastBackslash => "Trailing backslash",
+        PatternError::NoSuchGroup => "Invalid back reference",
+        _ => "Invalid regular expression",
+    }
 }
 
-#[must_use]
-pub(super) fn translate_with_references(pattern: &str, syntax: Syntax) -> String {
-    translate(pattern, syntax, true)
+pub(super) fn translate_for_awk(pattern: &str, syntax: Syntax) -> Result<String, PatternError> {
+    translate(&decode_hex_escapes(pattern, br"\.*[]^$(){}|+?"), syntax, Reader::Awk)
 }
 
 /// Replaces each `\x27` by its byte, with a backslash if it is among `special`. GNU sed and awk do
@@ -61,11 +90,12 @@ pub(super) fn decode_hex_escapes(text: &str, special: &[u8]) -> String {
     escaped_bytes::decode(&bytes).into_owned()
 }
 
-fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
+pub(super) fn translate(pattern: &str, syntax: Syntax, reader: Reader) -> Result<String, PatternError> {
     let mut out = String::with_capacity(pattern.len() + 8);
     let mut chars = pattern.chars().peekable();
     let is_basic = syntax == Syntax::Basic;
     let mut groups: usize = 0;
+    let mut open_groups: usize = 0;
 
     // With nothing before it to repeat, `*` is a literal.
     let mut is_start = true;
@@ -73,6 +103,10 @@ fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
         let was_start = std::mem::replace(&mut is_start, false);
         match c {
             '\\' => match chars.next() {
+                None if reader != Reader::Awk => return Err(PatternError::LastBackslash),
+                Some(letter) if reader == Reader::Grep && CONTROL_LETTERS.contains(letter) => {
+                    out.push(letter);
+                }
                 Some('{') if is_basic => open_interval(&mut chars, &mut out),
                 Some(special @ ('(' | ')' | '}' | '|' | '+' | '?')) if is_basic => {
                     out.push(special);
@@ -80,7 +114,7 @@ fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
                     groups += usize::from(special == '(');
                 }
                 // It counts backwards, so that patterns can be joined. There is no group `-0`.
-                Some(digit @ '1'..='9') if has_references => {
+                Some(digit @ '1'..='9') if reader != Reader::Awk => {
                     let distance = (groups + 1).saturating_sub(digit as usize - '0' as usize);
                     out.push_str(&format!(r"\g{{-{distance}}}"));
                 }
@@ -88,6 +122,12 @@ fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
             },
             '(' | ')' | '{' | '}' | '|' | '+' | '?' if is_basic => push_escaped(c, &mut out),
             '*' if was_start && is_basic => push_escaped(c, &mut out),
+            '*' | '+' | '?' if was_start && reader == Reader::Grep => is_start = true,
+            '*' | '+' | '?' | '{' if was_start && reader == Reader::Sed => {
+                return Err(PatternError::NothingToRepeat);
+            }
+            // POSIX has no lazy repetition: `.*?` is `(.*)?`.
+            '?' if out.ends_with(['*', '+', '?', '}']) => out.push_str("{0,1}"),
             '{' | '}' if syntax == Syntax::WithoutBraces => push_escaped(c, &mut out),
             '{' if was_start || !is_interval(&chars) => push_escaped(c, &mut out),
             '{' => open_interval(&mut chars, &mut out),
@@ -99,13 +139,24 @@ fn translate(pattern: &str, syntax: Syntax, has_references: bool) -> String {
             '$' if is_basic && !is_at_end(&chars) => push_escaped(c, &mut out),
             '(' => {
                 out.push(c);
-                groups += usize::from(chars.peek() != Some(&'?'));
+                groups += 1;
+                open_groups += 1;
+                is_start = true;
             }
-            '[' => translate_bracket_expression(&mut chars, &mut out),
+            ')' if open_groups == 0 && reader == Reader::Grep => push_escaped(c, &mut out),
+            ')' => {
+                out.push(c);
+                open_groups = open_groups.saturating_sub(1);
+            }
+            '|' => {
+                out.push(c);
+                is_start = true;
+            }
+            '[' => translate_bracket_expression(&mut chars, reader, &mut out)?,
             c => out.push(c),
         }
     }
-    out
+    Ok(out)
 }
 
 /// Whether the brace just read opens `{2}`, `{2,}`, `{2,3}` or `{,3}`; otherwise it is a literal.
@@ -146,7 +197,7 @@ fn translate_escape(escaped: Option<char>, out: &mut String) {
 
 /// Copies up to the closing bracket, and escapes characters that are special only to the `regex`
 /// crate.
-fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
+fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, reader: Reader, out: &mut String) -> Result<(), PatternError> {
     out.push('[');
     if chars.next_if_eq(&'^').is_some() {
         out.push('^');
@@ -157,25 +208,31 @@ fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, out: &mut Strin
 
     while let Some(c) = chars.next() {
         match c {
-            ']' => return out.push(']'),
-            '[' if chars.peek() == Some(&':') => {
-                out.push('[');
-                // A class such as `[:alpha:]`.
-                for c in chars.by_ref() {
-                    out.push(c);
-                    if c == ']' {
-                        break;
-                    }
-                }
+            ']' => {
+                out.push(']');
+                return Ok(());
             }
-            '\\' => match chars.peek() {
-                Some(']') | None => push_escaped('\\', out),
-                _ => translate_escape(chars.next(), out),
-            },
+            '[' if chars.next_if_eq(&':').is_some() => {
+                let class: String = chars.by_ref().take_while(|c| *c != ']').collect();
+                if !class.strip_suffix(':').is_some_and(|name| CLASSES.contains(&name)) {
+                    return Err(PatternError::UnknownClass);
+                }
+                out.push_str(&format!("[:{class}]"));
+            }
+            // In POSIX a backslash stands for itself here, so `[\w]` matches only it and `w`.
+            '\\' => {
+                let escaped = chars.next_if(|next| match reader {
+                    Reader::Grep => false,
+                    Reader::Sed => *next == '\\' || CONTROL_LETTERS.contains(*next),
+                    Reader::Awk => *next != ']',
+                });
+                translate_escape(escaped, out);
+            }
             '[' | '&' | '~' => push_escaped(c, out),
             c => out.push(c),
         }
     }
+    Err(PatternError::UnclosedClass)
 }
 
 #[cfg(test)]
@@ -185,7 +242,7 @@ mod tests {
     #[test]
     fn metacharacters_depend_on_the_syntax() {
         let matches = |pattern, text: &str| {
-            regex::Regex::new(&translate_regex(pattern, Syntax::Basic)).unwrap().is_match(text)
+            regex::Regex::new(&translate_for_awk(pattern, Syntax::Basic).unwrap()).unwrap().is_match(text)
         };
         assert!(
             matches(r"a\(b\|c\)\{2\}$", "abc") && !matches("a(b", "ab") && matches("a(b", "a(b")
@@ -196,6 +253,6 @@ mod tests {
                 && matches(r"\<ab\>", "x ab y")
         );
         assert!(matches("a$b", "a$b") && matches(r"^\(a\)", "ab") && matches("a^b", "a^b"));
-        assert_eq!(translate_regex("a{2}", Syntax::WithoutBraces), r"a\{2\}");
+        assert_eq!(translate_for_awk("a{2}", Syntax::WithoutBraces).unwrap(), r"a\{2\}");
     }
 }

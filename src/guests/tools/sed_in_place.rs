@@ -2,7 +2,8 @@
 
 use podlab_guest_common::escaped_bytes;
 use podlab_guest_regex::{Budget, LimitExceeded};
-use podlab_machine::fs::Errno;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, Node};
 use podlab_machine::guest::{Context, FileReader, GuestContext, Pace, ReadError};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::OpenMode;
@@ -17,6 +18,10 @@ use crate::whole_input::write_file;
 
 /// A script that loops for more rounds than this on one file is abandoned.
 const ROUNDS_MAX: usize = 2_000;
+/// GNU's exit code for a file that cannot be written.
+const IO_ERROR: i32 = 4;
+/// Makes the letters of a temporary name from the number of the process.
+const NAME_SCRAMBLER: u32 = 2_654_435_761;
 
 /// `sed -i[suffix]`; `None` when the command line has no such option.
 pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
@@ -59,10 +64,15 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>
                 context.print_error(&format!("{LimitExceeded}; {file} is unchanged"));
                 return sed::GAVE_UP;
             }
-            Err(ReadError::System(error @ Errno::NotFound)) => {
-                format!("can't read {file}: {error}")
+            Ok(Outcome::NotSaved(text)) => {
+                context.print_error(&text);
+                return if context.flavour == Flavour::Gnu { IO_ERROR } else { 1 };
             }
-            Err(ReadError::System(error)) => format!("couldn't edit {file}: {error}"),
+            Err(ReadError::System(Errno::IsDirectory)) if context.flavour == Flavour::Gnu => {
+                context.print_error(&format!("couldn't edit {file}: not a regular file"));
+                return IO_ERROR;
+            }
+            Err(ReadError::System(error)) => sed::open_error(file, error, context.flavour),
             Err(ReadError::TooLarge(refusal)) => refusal.to_string(),
         };
         context.print_error(&text);
@@ -70,9 +80,11 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>
     })))
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Outcome {
     Edited,
+    /// With the message.
+    NotSaved(String),
     Abandoned,
     TooManySteps,
 }
@@ -118,11 +130,46 @@ fn edit_file(
         return Ok(Outcome::TooManySteps);
     }
 
-    if !suffix.is_empty() {
-        write_file(&format!("{file}{suffix}"), OpenMode::Write, &before, ctx)?;
-    }
-    write_file(file, OpenMode::Write, &out, ctx)?;
-    Ok(Outcome::Edited)
+    Ok(save(file, suffix, &out, context).map_or_else(Outcome::NotSaved, |()| Outcome::Edited))
+}
+
+/// Writes a new file beside the old one and renames it, as sed does. So it is the directory that
+/// must be writable, a link is replaced, and a mounted file such as `/etc/hosts` cannot be edited.
+/// The error is the message.
+fn save(file: &str, suffix: &str, text: &[u8], context: &mut Context<'_, '_>) -> Result<(), String> {
+    let is_gnu = context.flavour == Flavour::Gnu;
+    let folder = file.rsplit_once('/').map_or(".", |(folder, _)| folder);
+    let letters = format!("{:06X}", context.host.0.wrapping_mul(NAME_SCRAMBLER) % 0x100_0000);
+    let new = if is_gnu { format!("{folder}/sed{letters}") } else { format!("{file}{letters}") };
+
+    let ctx = &mut GuestContext::new(context.host, context.kernel);
+    let written = write_file(&new, OpenMode::NoClobber, text, ctx);
+    let [path, new_path] = [file, &new].map(|name| context.path(name));
+    let made = match written {
+        Err(Errno::Exists) => Err(Errno::Exists),
+        // What was written in part is removed too.
+        _ => written.and(context.view().and_then(|mut view| view.remove(&new_path))),
+    };
+    let mut node = made.map_err(|error| match is_gnu {
+        true => format!("couldn't open temporary file {new}: {error}"),
+        false => format!("can't create temp file '{new}': {error}"),
+    })?;
+
+    let renamed = context.view().and_then(|mut view| {
+        if let (Node::File(made), NodeRef::File(old)) = (&mut node, view.find(&path)?) {
+            made.meta.mode = old.meta.mode;
+            if view.user == 0 {
+                (made.meta.owner, made.meta.group) = (old.meta.owner, old.meta.group);
+            }
+        }
+        let old = view.remove(&path)?;
+        view.put_node(&path, node)?;
+        if suffix.is_empty() { Ok(()) } else { view.put_node(&format!("{path}{suffix}"), old) }
+    });
+    renamed.map_err(|error| match is_gnu {
+        true => format!("cannot rename {new}: {error}"),
+        false => format!("can't move '{new}' to '{file}': {error}"),
+    })
 }
 
 /// Resumes a suspended script for as long as `rounds` stays within the limit.

@@ -244,7 +244,7 @@ impl View<'_> {
             return Err(Errno::NotFound);
         }
         // A mount point, or a folder above one, cannot be removed.
-        if self.implicit_directory(path).is_some() {
+        if self.implicit_directory(path).is_some() || place.tree == Tree::Pod {
             return Err(Errno::Busy);
         }
 

@@ -6,7 +6,7 @@ use podlab_engine::SortedMap;
 use podlab_machine::image::executable::Flavour;
 use regex::{Regex, RegexBuilder};
 
-use crate::posix_regex::{Syntax, translate_regex};
+use crate::posix_regex::{Syntax, translate_for_awk};
 
 /// The cache is cleared when it reaches this many entries.
 const CACHED_MAX: usize = 64;
@@ -25,8 +25,7 @@ impl RegexCache {
             return Ok(Arc::clone(cached));
         }
 
-        let compiled =
-            RegexBuilder::new(&translate_regex(text, syntax(flavour))).size_limit(SIZE_MAX).build();
+        let compiled = RegexBuilder::new(&translate(text, flavour)?).size_limit(SIZE_MAX).build();
         let compiled = Arc::new(compiled.map_err(|_| compile_error(text))?);
 
         if self.0.len() == CACHED_MAX {
@@ -41,8 +40,9 @@ fn compile_error(text: &str) -> String {
     format!("regular expression compile failed\n{text}")
 }
 
-fn syntax(flavour: Flavour) -> Syntax {
-    if flavour == Flavour::Gnu { Syntax::WithoutBraces } else { Syntax::Extended }
+fn translate(text: &str, flavour: Flavour) -> Result<String, String> {
+    let syntax = if flavour == Flavour::Gnu { Syntax::WithoutBraces } else { Syntax::Extended };
+    translate_for_awk(text, syntax).map_err(|_| compile_error(text))
 }
 
 /// Compiles a regex for the record separator `RS`.
@@ -50,6 +50,6 @@ pub(super) fn compile_bytes_regex(
     text: &str,
     flavour: Flavour,
 ) -> Result<regex::bytes::Regex, String> {
-    regex::bytes::Regex::new(&translate_regex(text, syntax(flavour)))
+    regex::bytes::Regex::new(&translate(text, flavour)?)
         .map_err(|_| compile_error(text))
 }

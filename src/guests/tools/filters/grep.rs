@@ -1,6 +1,7 @@
 //! `grep`, `egrep` and `fgrep`: print the lines that match a pattern.
 //!
-//! **Not modelled.** Binary files are searched as text, and `GREP_COLORS` is not read.
+//! **Not modelled.** `GREP_COLORS` is not read. A file counts as binary only from its first line
+//! with a NUL byte on.
 
 use std::collections::VecDeque;
 
@@ -98,6 +99,16 @@ impl OutputMode {
     }
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum BinaryFiles {
+    /// A match is reported, but not printed.
+    Report,
+    /// `-a`
+    Text,
+    /// `-I`
+    Skip,
+}
+
 #[derive(Clone, Debug)]
 pub struct Grep {
     matcher: Matcher,
@@ -118,6 +129,10 @@ pub struct Grep {
     before: usize,
     /// `-A`
     after: usize,
+    binary_files: BinaryFiles,
+    is_binary: bool,
+    /// Whether the rest of this binary file is of no interest.
+    skips_rest: bool,
     file: String,
     /// Whether a file is being read.
     has_file: bool,
@@ -138,6 +153,10 @@ pub struct Grep {
 impl Grep {
     /// Without `-e`, the pattern is removed from the front of `files`.
     pub fn new(arguments: &Arguments, files: &mut Vec<String>) -> Result<Self, String> {
+        Self::of_flavour(arguments, files, Flavour::Gnu)
+    }
+
+    fn of_flavour(arguments: &Arguments, files: &mut Vec<String>, flavour: Flavour) -> Result<Self, String> {
         let mut patterns: Vec<String> =
             values_of(arguments, 'e').into_iter().map(str::to_owned).collect();
         if patterns.is_empty() {
@@ -152,7 +171,7 @@ impl Grep {
         let has_many_files = files.len() > 1 || letters.contains(['r', 'R']);
 
         Ok(Self {
-            matcher: Matcher::new(&patterns.join("\n"), letters)?,
+            matcher: Matcher::new(&patterns.join("\n"), letters, flavour)?,
             is_inverted: letters.contains('v'),
             mode: OutputMode::from_letters(letters),
             shows_line_numbers: letters.contains('n'),
@@ -164,6 +183,13 @@ impl Grep {
             max_count: arguments.number('m').map_or(u64::MAX, |max_count| max_count as u64),
             before: arguments.number('B').unwrap_or(around),
             after: arguments.number('A').unwrap_or(around),
+            binary_files: match flavour {
+                Flavour::Gnu if letters.contains('I') => BinaryFiles::Skip,
+                Flavour::Gnu if !letters.contains('a') => BinaryFiles::Report,
+                _ => BinaryFiles::Text,
+            },
+            is_binary: false,
+            skips_rest: false,
             file: "(standard input)".to_owned(),
             has_file: false,
             line_number: 0,
@@ -198,6 +224,11 @@ impl Grep {
     /// Returns `false` if no more input is needed.
     fn search(&mut self, line: &str, out: &mut Vec<u8>) -> Result<bool, LimitExceeded> {
         self.line_number += 1;
+        self.is_binary |= self.binary_files != BinaryFiles::Text && line.contains('\0');
+        self.skips_rest |= self.is_binary && self.binary_files == BinaryFiles::Skip;
+        if self.skips_rest {
+            return Ok(self.shows_file_names);
+        }
 
         if self.match_count >= self.max_count {
             // The `-m` limit is reached, but trailing context is still printed.
@@ -223,6 +254,10 @@ impl Grep {
                 print_line(self.paint(&self.file, NAME_COLOUR), out)
             }
             OutputMode::FilesWithMatches => {}
+            OutputMode::Matches | OutputMode::Lines if self.is_binary => {
+                self.error = Some(format!("{}: binary file matches", self.file));
+                self.skips_rest = true;
+            }
             OutputMode::Matches if !self.is_inverted => {
                 for found in self.matcher.find_all(line)? {
                     let text = self.paint(&line[found], MATCH_COLOUR);
@@ -332,7 +367,7 @@ impl Filter for Grep {
         }
 
         let inputs = &mut invocation.inputs;
-        let mut grep = Self::new(&arguments, &mut inputs.files)?;
+        let mut grep = Self::of_flavour(&arguments, &mut inputs.files, invocation.flavour)?;
         grep.has_colours = line.value("--color") == Some("always");
         grep.separates_groups = !line.has("--no-group-separator");
         grep.has_listed = (!is_gnu && grep.mode == OutputMode::FilesWithoutMatch).then_some(false);
@@ -357,6 +392,8 @@ impl Filter for Grep {
         self.has_file = true;
         let file = file.filter(|file| *file != "-").unwrap_or("(standard input)");
         self.file = file.strip_prefix("./").filter(|_| self.hides_dot).unwrap_or(file).to_owned();
+        self.is_binary = false;
+        self.skips_rest = false;
         self.line_number = 0;
         self.match_count = 0;
         self.after_context_left = 0;

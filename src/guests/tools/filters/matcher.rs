@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use podlab_guest_regex::perl::{self, Dialect};
 use podlab_guest_regex::{Budget, LimitExceeded, PatternError, Regex, Syntax as RegexSyntax};
+use podlab_machine::image::executable::Flavour;
 
-use crate::posix_regex::{self, Syntax, translate_with_references};
+use crate::posix_regex::{self, Reader, Syntax, translate};
 
 #[derive(Clone, Debug)]
 pub(super) struct Matcher {
@@ -17,10 +18,18 @@ pub(super) struct Matcher {
 
 impl Matcher {
     /// Matches any of the patterns, which are one to a line. `letters` are the options.
-    pub(super) fn new(patterns: &str, letters: &str) -> Result<Self, String> {
+    pub(super) fn new(patterns: &str, letters: &str, flavour: Flavour) -> Result<Self, String> {
         let is_perl = letters.contains('P');
         if is_perl && patterns.contains('\n') {
             return Err("the -P option only supports a single pattern".to_owned());
+        }
+
+        let refusal = |error: PatternError| match flavour {
+            Flavour::Gnu => posix_regex::message(&error).to_owned(),
+            Flavour::Busybox => format!("bad regex '{patterns}': {}", posix_regex::message(&error)),
+        };
+        if flavour == Flavour::Gnu && !letters.contains(['F', 'P']) && has_bare_class(patterns) {
+            return Err("character class syntax is [[:space:]], not [:space:]".to_owned());
         }
 
         let syntax = if letters.contains('E') { Syntax::Extended } else { Syntax::Basic };
@@ -34,7 +43,7 @@ impl Matcher {
             } else if letters.contains('F') {
                 regex::escape(pattern)
             } else {
-                translate_with_references(pattern, syntax)
+                translate(pattern, syntax, Reader::Grep).map_err(refusal)?
             });
         }
 
@@ -53,10 +62,7 @@ impl Matcher {
         let regex = if is_perl {
             compile_perl(&pattern)?
         } else {
-            posix_regex::compile(&pattern).map_err(|error| match error {
-                PatternError::NoSuchGroup => "Invalid back reference".to_owned(),
-                _ => format!("bad regex '{patterns}'"),
-            })?
+            posix_regex::compile(&pattern).map_err(refusal)?
         };
         Ok(Self { regex, budget: Budget::default(), is_perl })
     }
@@ -76,6 +82,13 @@ impl Matcher {
         found.retain(|range| !range.is_empty());
         Ok(found)
     }
+}
+
+/// Whether the first brackets are a class without the brackets around it, as in `[:digit:]`.
+fn has_bare_class(pattern: &str) -> bool {
+    let Some((before, rest)) = pattern.split_once('[') else { return false };
+    let inside = rest.strip_prefix(':').and_then(|rest| rest.split_once(']')?.0.strip_suffix(':'));
+    !before.ends_with('\\') && inside.is_some_and(|name| name.contains(char::is_alphabetic))
 }
 
 /// It always backtracks, so that a pattern explodes where it does in PCRE2.

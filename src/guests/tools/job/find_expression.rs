@@ -5,7 +5,7 @@ use podlab_guest_regex::Regex;
 use podlab_machine::image::executable::Flavour;
 
 use super::find_format::{self, Piece};
-use crate::posix_regex::{self, Syntax, translate_with_references};
+use crate::posix_regex::{self, Reader, Syntax, translate};
 
 /// How deeply parentheses may nest, since parsing and evaluation recurse.
 const DEPTH_MAX: usize = 100;
@@ -254,9 +254,9 @@ impl<'w> Parser<'w> {
             "-ipath" => Expression::PathIgnoringCase(value.to_lowercase()),
             "-regex" => {
                 // The pattern has to match the whole path.
-                let pattern = format!("^(?:{})$", translate_with_references(value, Syntax::Basic));
                 Expression::Regex(
-                    posix_regex::compile(&pattern)
+                    translate(value, Syntax::Basic, Reader::Grep)
+                        .and_then(|pattern| posix_regex::compile(&format!("^(?:{pattern})$")))
                         .map_err(|_| format!("invalid regular expression `{value}'"))?,
                 )
             }

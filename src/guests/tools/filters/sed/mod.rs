@@ -13,6 +13,7 @@ pub(crate) use run::GAVE_UP;
 pub use run::Sed;
 
 use podlab_guest_common::escaped_bytes;
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
@@ -50,7 +51,10 @@ fn start_with_script(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Co
 impl Filter for Sed {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         let arguments = invocation.options("e");
-        compile(&arguments, &mut invocation.inputs.files, invocation.flavour)
+        let sed = compile(&arguments, &mut invocation.inputs.files, invocation.flavour)?;
+        invocation.inputs.open_error = open_error;
+        invocation.inputs.failure_code = if invocation.flavour == Flavour::Gnu { 2 } else { 1 };
+        Ok(sed)
     }
 
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
@@ -87,6 +91,14 @@ impl Filter for Sed {
 
     fn has_overflowed(&self) -> bool {
         self.is_out_of_memory()
+    }
+}
+
+pub(crate) fn open_error(file: &str, error: Errno, flavour: Flavour) -> String {
+    match (flavour, error) {
+        (Flavour::Busybox, _) => format!("{file}: {error}"),
+        (Flavour::Gnu, Errno::IsDirectory) => format!("read error on {file}: {error}"),
+        (Flavour::Gnu, _) => format!("can't read {file}: {error}"),
     }
 }
 

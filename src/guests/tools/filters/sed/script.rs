@@ -1,12 +1,12 @@
 //! The parser of `sed` scripts.
 
 use podlab_engine::SortedMap;
-use podlab_guest_regex::{PatternError, Regex};
+use podlab_guest_regex::Regex;
 use podlab_machine::image::executable::Flavour;
 
 use super::command::{Action, Address, Command, RangeEnd};
-use super::replace;
-use crate::posix_regex::{self, Syntax, translate_with_references};
+use super::replace::{self, Piece};
+use crate::posix_regex::{self, Reader, Syntax, translate};
 
 struct Parser<'t> {
     rest: &'t str,
@@ -163,13 +163,11 @@ impl<'t> Parser<'t> {
         }
 
         let case = if ignores_case { "(?i)" } else { "" };
-        let translated = translate_with_references(&self.decode(pattern, b""), self.syntax);
-        let regex = posix_regex::compile(&format!("{case}{translated}")).or_else(|error| {
-            let gnu = match error {
-                PatternError::NoSuchGroup => "Invalid back reference",
-                _ => "Invalid regular expression",
-            };
-            self.error(gnu, &format!("bad regex '{pattern}'"))
+        let compiled = translate(&self.decode(pattern, b""), self.syntax, Reader::Sed)
+            .and_then(|translated| posix_regex::compile(&format!("{case}{translated}")));
+        let regex = compiled.or_else(|error| {
+            let text = posix_regex::message(&error);
+            self.error(text, &format!("bad regex '{pattern}': {text}"))
         })?;
         self.last_regex = Some(regex.clone());
         Ok(regex)
@@ -182,6 +180,9 @@ impl<'t> Parser<'t> {
         let mut until = None;
         if first.is_some() && self.eat(',') {
             self.skip(|c| c == ' ');
+            if self.flavour == Flavour::Gnu && self.eat('~') {
+                return self.not_modelled("address", '~');
+            }
             until = if self.eat('+') {
                 Some(RangeEnd::Count(self.number().unwrap_or(0)))
             } else {
@@ -200,7 +201,21 @@ impl<'t> Parser<'t> {
             return self.error("missing command", "missing command");
         };
         self.rest = &self.rest[letter.len_utf8()..];
+        // Only a range that ends at a match may begin before the first line.
+        if self.flavour == Flavour::Gnu
+            && matches!(first, Some(Address::Line(0)))
+            && !matches!(until, Some(RangeEnd::Address(Address::Match(_))))
+        {
+            return self.error("invalid usage of line address 0", "");
+        }
+
         let action = self.action(letter)?;
+        if self.flavour == Flavour::Gnu && !"{aic#:".contains(letter) {
+            self.skip(|c| c == ' ' || c == '\t');
+            if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
+                return self.error_at_offset(1, "extra characters after command", "");
+            }
+        }
         self.commands.push(Command { first, until, is_negated, action });
         Ok(())
     }
@@ -229,6 +244,13 @@ impl<'t> Parser<'t> {
                 self.skip(|c| c == ' ');
                 let code = self.number().and_then(|code| i32::try_from(code).ok()).unwrap_or(0);
                 Action::Quit { code, prints: letter == 'q' }
+            }
+            'a' | 'i' | 'c' if self.flavour == Flavour::Gnu && self.rest.trim().is_empty() => {
+                return self.error("expected \\ after `a', `c' or `i'", "");
+            }
+            // `$a\` only adds a newline that is missing.
+            'a' if self.flavour == Flavour::Gnu && self.rest == "\\" => {
+                return self.not_modelled("command without a text", letter);
             }
             'a' => Action::Append(self.text()),
             'i' => Action::Insert(self.text()),
@@ -343,8 +365,14 @@ impl<'t> Parser<'t> {
         let mut ignores_case = false;
         loop {
             if let Some(given) = self.number() {
+                if given == 0 && self.flavour == Flavour::Gnu {
+                    return self.error("number option to `s' command may not be zero", "");
+                }
                 occurrence = given;
             } else if self.eat('g') {
+                if is_global && self.flavour == Flavour::Gnu {
+                    return self.error("multiple `g' options to `s' command", "");
+                }
                 is_global = true;
             } else if self.eat('p') {
                 prints = true;
@@ -368,6 +396,14 @@ impl<'t> Parser<'t> {
         }
 
         let regex = self.regex(&pattern, ignores_case)?;
+        for piece in replacement.iter().filter(|_| self.flavour == Flavour::Gnu) {
+            if let Piece::Group(group) = piece
+                && *group >= regex.group_names().len()
+                && !pattern.is_empty()
+            {
+                return self.error(&format!("invalid reference \\{group} on `s' command's RHS"), "");
+            }
+        }
         Ok(Action::Substitute { regex, replacement, occurrence, is_global, prints })
     }
 
@@ -400,12 +436,7 @@ impl<'t> Parser<'t> {
         for (at, label) in std::mem::take(&mut self.jumps) {
             let Some(to) = self.labels.get(&label).copied() else {
                 return Err(match self.flavour {
-                    Flavour::Gnu => {
-                        format!(
-                            "-e expression #1, char {}: can't find label for jump to `{label}'",
-                            self.length
-                        )
-                    }
+                    Flavour::Gnu => format!("can't find label for jump to `{label}'"),
                     Flavour::Busybox => format!("can't find label for jump to '{label}'"),
                 });
             };
