@@ -153,6 +153,12 @@ pub fn quote(text: &str) -> String {
     if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
 }
 
+/// A word as bash's messages show it: `$'ls\r'` if it has a control character, and else unchanged.
+#[must_use]
+pub fn visible(text: &str) -> String {
+    if text.contains(char::is_control) { quote(text) } else { text.to_owned() }
+}
+
 fn escape_for_ansi_c(c: char) -> String {
     match c {
         '\t' => "\\t".to_owned(),

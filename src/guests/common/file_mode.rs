@@ -2,12 +2,20 @@
 
 use podlab_machine::fs::view::{SETGID, SETUID};
 
+const STICKY: u16 = 0o1000;
+
 /// Permission bits after `+x`, `u=rw,go=`, `644`.
 #[must_use]
 pub fn apply_mode(mode: u16, change: &str) -> u16 {
+    apply_mode_within(mode, change, 0)
+}
+
+/// Like [`apply_mode`], but a clause that names no users, such as `+w`, spares the bits of `umask`.
+#[must_use]
+pub fn apply_mode_within(mode: u16, change: &str, umask: u16) -> u16 {
     match u16::from_str_radix(change, 8) {
         Ok(bits) => bits,
-        Err(_) => change.split(',').fold(mode, apply_symbolic_mode),
+        Err(_) => change.split(',').fold(mode, |mode, clause| apply_clause(mode, clause, umask)),
     }
 }
 
@@ -23,35 +31,45 @@ pub fn is_mode(change: &str) -> bool {
     })
 }
 
-fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
-    let Some(at) = change.find(['+', '-', '=']) else { return mode };
-    let who = &change[..at];
-    let bits = change[at + 1..].chars().fold(0, |bits, letter| {
+/// One clause, such as `go+r-w`.
+fn apply_clause(mut mode: u16, clause: &str, umask: u16) -> u16 {
+    let mut actions = clause.trim_start_matches(['u', 'g', 'o', 'a']);
+    let who = &clause[..clause.len() - actions.len()];
+    let affected = who.chars().fold(if who.is_empty() { 0o7777 } else { 0 }, |bits, letter| {
         bits | match letter {
-            'r' => 4,
-            'w' => 2,
-            'x' => 1,
-            'X' if mode & 0o111 != 0 => 1,
-            _ => 0,
+            'u' => SETUID | 0o700,
+            'g' => SETGID | 0o070,
+            'o' => STICKY | 0o007,
+            _ => 0o7777,
         }
     });
+    let allowed = if who.is_empty() { !umask } else { affected };
 
-    // `class` has all bits of the users that are meant, `named` those that the letters name.
-    let mut class = 0;
-    let mut named = 0;
-    for (letter, shift, set_id) in [('u', 6, SETUID), ('g', 3, SETGID), ('o', 0, 0)] {
-        if who.is_empty() || who.contains(['a', letter]) {
-            class |= 7 << shift;
-            named |= bits << shift;
-            if change.contains('s') {
-                named |= set_id;
-            }
-        }
+    while let Some(rest) = actions.strip_prefix(['+', '-', '=']) {
+        let (letters, next) = rest.split_at(rest.find(['+', '-', '=']).unwrap_or(rest.len()));
+        let named = letters.chars().fold(0, |bits, letter| bits | bits_of(letter, mode)) & allowed;
+        mode = match &actions[..1] {
+            "-" => mode & !named,
+            "=" => mode & !(affected & 0o777) | named,
+            _ => mode | named,
+        };
+        actions = next;
     }
+    mode
+}
 
-    match &change[at..=at] {
-        "-" => mode & !named,
-        "=" => mode & !class | named,
-        _ => mode | named,
+/// What a letter means for the owner, the group and the others together.
+fn bits_of(letter: char, mode: u16) -> u16 {
+    match letter {
+        'r' => 0o444,
+        'w' => 0o222,
+        'x' => 0o111,
+        'X' if mode & 0o111 != 0 => 0o111,
+        's' => SETUID | SETGID,
+        't' => STICKY,
+        'u' => (mode >> 6 & 7) * 0o111,
+        'g' => (mode >> 3 & 7) * 0o111,
+        'o' => (mode & 7) * 0o111,
+        _ => 0,
     }
 }

@@ -13,6 +13,7 @@ pub mod gzip;
 pub mod json;
 pub mod long_poll;
 pub mod missing_tools;
+pub mod operand;
 pub mod pattern;
 pub mod resolve;
 pub mod server;

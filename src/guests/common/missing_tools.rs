@@ -54,6 +54,28 @@ pub fn advice_for_missing(name: &str) -> Option<&'static str> {
     Some(advice)
 }
 
+/// Programs that every Ubuntu has, which must not be answered as if they did not exist. Source: the
+/// packages coreutils, util-linux, bsdutils, diffutils, procps, debianutils, gzip, grep, libc-bin
+/// and mawk.
+const BASE_SYSTEM: &str = "arch b2sum base32 basenc blkid blockdev chcon choom chrt cksum csplit \
+    diff3 dir dircolors expand factor findfs findmnt flock fmt fsck fstrim getopt groups hardlink \
+    hostid ionice ipcmk ipcrm ipcs last link logger logname losetup lsipc lslocks lslogins lsmem \
+    lsns mcookie mkfifo mkfs mknod mkswap mountpoint namei nice numfmt pathchk pidwait pinky \
+    pivot_root pmap pr prlimit ptx pwdx renice rgrep run-parts runcon runuser script sdiff \
+    setarch setpriv setsid sha224sum sha384sum shred slabtop stdbuf sum taskset tsort tty umount \
+    uncompress unexpand unlink users vdir w wall whereis who wipefs zcmp zdiff zegrep zfgrep \
+    zgrep zless zmore getconf iconv ldconfig ldd locale mawk";
+
+/// What podlab has to say about a tool that it lacks, with its last newline.
+#[must_use]
+pub fn explanation(name: &str) -> Option<String> {
+    let is_in_base_system = BASE_SYSTEM.split(' ').any(|own| own == name);
+    let advice = advice_for_missing(name).or(is_in_base_system.then_some(""))?;
+    let separator = if advice.is_empty() { "" } else { "\n" };
+    let place = if matches!(name, "docker" | "podman") { "machine" } else { "simulation" };
+    Some(format!("podlab: {name} is not part of this {place}.{separator}{advice}\n"))
+}
+
 /// Programs that podlab lacks and that both busybox and Debian's base system have.
 /// Source: `busybox --list`.
 const IN_EVERY_IMAGE: &str = "arch blkid blockdev expand factor findfs fstrim getopt groups \

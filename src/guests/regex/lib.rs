@@ -86,7 +86,11 @@ impl Regex {
     pub fn backtracking(pattern: &str, syntax: Syntax) -> Result<Self, PatternError> {
         let (node, names) = parse::parse(pattern, syntax)?;
         let program = compile::compile(&node, names.len())?;
-        Ok(Self { engine: Engine::Backtracking(Arc::new(program)), longest: None, names: names.into() })
+        Ok(Self {
+            engine: Engine::Backtracking(Arc::new(program)),
+            longest: None,
+            names: names.into(),
+        })
     }
 
     #[must_use]

@@ -354,7 +354,16 @@ impl Expander<'_, '_> {
                 let offset = self.number(offset)?;
                 let length = length.as_ref().map(|length| self.number(length)).transpose()?;
                 // An offset before the start selects nothing.
-                let is_outside = offset < -(value.chars().count() as i64);
+                let count = value.chars().count() as i64;
+                let is_outside = offset < -count;
+                let start = if offset < 0 { count + offset } else { offset };
+                if let Some(length @ ..0) = length
+                    && self.state.dialect == Dialect::Bash
+                    && (0..=count).contains(&start)
+                    && count + length < start
+                {
+                    return Err(Pause::Fail(format!("{length}: substring expression < 0"), 1));
+                }
                 if is_outside { String::new() } else { substring(&value, offset, length) }
             }
             Operation::Replace { pattern, replacement, is_everywhere, anchor } => {

@@ -1,7 +1,7 @@
 //! Redirections: opening files, here-documents, duplicating descriptors, and putting everything
 //! back.
 
-use podlab_guest_common::escaped_bytes;
+use podlab_guest_common::{escaped_bytes, operand};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
@@ -170,6 +170,9 @@ impl Shell {
         // An empty name would resolve to the working directory.
         if file.is_empty() {
             return Err(self.open_error_message(file, mode, Errno::NotFound));
+        }
+        if mode != OpenMode::Read && operand::means_directory(file) {
+            return Err(self.open_error_message(file, mode, Errno::IsDirectory));
         }
         let cwd = crate::working_directory(host, kernel);
         let result = kernel.open_path(host, &path::absolute(&cwd, file), mode);

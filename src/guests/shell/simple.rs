@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab_guest_common::missing_tools::is_missing_from_image;
+use podlab_guest_common::escape;
+use podlab_guest_common::missing_tools::{self, is_missing_from_image};
 use podlab_machine::cri::MachineEventKind;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
@@ -441,11 +442,19 @@ impl Shell {
             (error, _) => (error.to_string(), 126),
         };
 
-        if status == 127 && is_missing_from_image(name, self.state.dialect == Dialect::Ash) {
+        // A script on a machine has no `command_not_found_handle` that could explain this.
+        if status == 127
+            && kernel.sandbox.is_login()
+            && let Some(note) = missing_tools::explanation(name)
+        {
+            Self::write_stderr(&note, host, kernel);
+        } else if status == 127 && is_missing_from_image(name, self.state.dialect == Dialect::Ash) {
             let note = format!("podlab: {name} is not part of this simulation.\n");
             Self::write_stderr(&note, host, kernel);
         } else {
-            self.report_error(&format!("{prefix}{name}: {text}"), host, kernel);
+            let is_searched = self.state.dialect == Dialect::Bash && !name.contains('/');
+            let shown = if is_searched { escape::visible(name) } else { name.to_owned() };
+            self.report_error(&format!("{prefix}{shown}: {text}"), host, kernel);
         }
         self.state.status = status;
         if status == 127 && !name.contains('/') && !name.is_empty() {

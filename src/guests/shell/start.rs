@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_guest_common::escaped_bytes;
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
@@ -107,6 +108,7 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
     if wants_command && !invocation.operands.is_empty() {
         invocation.command = Some(invocation.operands.remove(0));
     }
+    invocation.startup.lacks_command = wants_command && invocation.command.is_none();
     invocation
 }
 
@@ -211,7 +213,7 @@ impl Shell {
         state.bash.inherited_directory =
             env.iter().find(|(name, _)| *name == "PWD").map(|(_, value)| value.as_str().into());
         let mut frames = vec![first];
-        if dialect == Dialect::Bash || startup.invalid_option.is_some() {
+        if dialect == Dialect::Bash || startup.invalid_option.is_some() || startup.lacks_command {
             frames.push(Work::Startup(startup).into_frame());
         }
 
@@ -279,15 +281,22 @@ impl Shell {
         match read_script(&file, host, kernel) {
             Ok(text) => self.run_text(&text, host, kernel),
             Err(error) => {
-                let text = match self.state.dialect {
-                    Dialect::Bash => format!("{}: {file}: {error}\n", self.state.name),
-                    Dialect::Dash => {
-                        format!("{}: 0: cannot open {file}: No such file\n", self.state.name)
+                // The script becomes `$0` only once it is open.
+                let called = kernel.sandbox.processes.get(&host).and_then(|own| own.argv.first());
+                let shell = called.map_or("sh", String::as_str);
+                let (text, status) = match (self.state.dialect, error) {
+                    (Dialect::Bash, Errno::IsDirectory) => {
+                        (format!("{file}: {file}: {error}"), 126)
                     }
-                    Dialect::Ash => format!("{}: can't open '{file}': {error}\n", self.state.name),
+                    (Dialect::Bash, Errno::NotFound) => (format!("{shell}: {file}: {error}"), 127),
+                    (Dialect::Bash, _) => (format!("{shell}: {file}: {error}"), 126),
+                    (Dialect::Dash, Errno::NotFound) => {
+                        (format!("{shell}: 0: cannot open {file}: No such file"), 2)
+                    }
+                    (Dialect::Dash, _) => (format!("{shell}: 0: cannot open {file}: {error}"), 2),
+                    (Dialect::Ash, _) => (format!("{shell}: can't open '{file}': {error}"), 2),
                 };
-                Self::write_stderr(&text, host, kernel);
-                let status = if self.state.dialect == Dialect::Bash { 127 } else { 2 };
+                Self::write_stderr(&format!("{text}\n"), host, kernel);
                 self.exit(status, host, kernel);
             }
         }
@@ -344,10 +353,7 @@ impl Shell {
                 self.report_syntax_error(&error, origin, host, kernel);
                 // bash survives a syntax error in `eval`, `.` or a trap.
                 let is_fatal = self.state.dialect != Dialect::Bash || origin == ScriptOrigin::Main;
-                self.state.status = match origin {
-                    ScriptOrigin::Main => 2,
-                    _ => self.state.status_by_dialect(2, 1),
-                };
+                self.state.status = 2;
                 if is_fatal {
                     self.exit(2, host, kernel);
                 }
@@ -403,11 +409,7 @@ fn unexported(value: &str) -> Variable {
 }
 
 /// The text of a script file, as the process sees it.
-pub fn read_script(
-    file: &str,
-    host: HostPid,
-    kernel: &mut Kernel<'_>,
-) -> Result<String, podlab_machine::fs::Errno> {
+pub fn read_script(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<String, Errno> {
     let bytes = GuestContext::new(host, kernel).read(file)?;
     // Shells skip NUL bytes.
     Ok(escaped_bytes::decode(&bytes).split('\0').collect())

@@ -37,6 +37,8 @@ pub(crate) struct Startup {
     pub(crate) other_options: Vec<String>,
     /// The first option that the shell does not have. It ends dash and ash too.
     pub(crate) invalid_option: Option<String>,
+    /// `-c` without a text, as when a container has `command` but no `args`.
+    pub(crate) lacks_command: bool,
 }
 
 /// Of these names, the first that exists is read.
@@ -89,14 +91,24 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Option<i32> {
+        let called = kernel.sandbox.processes.get(&host).and_then(|own| own.argv.first());
+        let shell = called.map_or("sh", String::as_str);
         if let Some(option) = &startup.invalid_option {
-            let called = kernel.sandbox.processes.get(&host).and_then(|own| own.argv.first());
-            let shell = called.map_or("sh", String::as_str);
             let line = match self.state.dialect {
                 Dialect::Bash => format!("{shell}: {option}: invalid option"),
                 Dialect::Dash => format!("{shell}: 0: Illegal option {option}"),
                 Dialect::Ash => format!("{shell}: illegal option {option}"),
             };
+            write_line(host, 2, &line, kernel);
+            return Some(2);
+        }
+        if startup.lacks_command {
+            let text = self.state.by_dialect(
+                "0: -c requires an argument",
+                "-c: option requires an argument",
+                "-c requires an argument",
+            );
+            let line = format!("{shell}: {text}");
             write_line(host, 2, &line, kernel);
             return Some(2);
         }

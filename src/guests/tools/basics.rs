@@ -27,7 +27,10 @@ pub fn basename(context: &mut Context<'_, '_>) -> i32 {
     };
 
     for file in files {
-        let name = path::base_name(file);
+        let name = match path::base_name(file) {
+            "" if !file.is_empty() => "/",
+            name => name,
+        };
         let stem = suffix.and_then(|suffix| name.strip_suffix(suffix));
         context.print_line(stem.filter(|stem| !stem.is_empty()).unwrap_or(name));
     }

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::operand;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, Node, View, content, path};
 use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
-use super::files::{destination, link_at};
+use super::files::{check_operand, destination, link_at};
 use crate::paced::{FileWork, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
@@ -148,22 +149,34 @@ impl Transfers {
         }
 
         if let Some(task) = task {
+            let below = match &task {
+                Task::Move { from, .. } | Task::Copy { from, .. } => {
+                    from.strip_prefix(&context.path(source)).map(str::to_owned)
+                }
+                Task::Finish { .. } => None,
+            };
             let done = context.view().and_then(|mut view| task.run(&mut view, preserved, tasks));
-            done.map_err(|error| match (is_gnu, self.is_move) {
-                (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
-                (true, false) => format!("cannot create regular file '{name}': {error}"),
-                (false, _) => format!("can't create '{name}': {error}"),
-            })?;
-        }
-        if !tasks.is_empty() {
-            return Ok(Some(transfer));
-        }
+            done.map_err(|error| failure_text(source, name, error, self.is_move, context.flavour))?;
 
-        if self.line.has("-v") {
-            let verb = if self.is_move && is_gnu { "renamed " } else { "" };
-            context.print_line(&format!("{verb}'{source}' -> '{name}'"));
+            if let Some(below) = below.filter(|_| self.line.has("-v")) {
+                let verb = if self.is_move && is_gnu { "renamed " } else { "" };
+                let [from, to] = [&*source, &*name].map(|top| match below.as_str() {
+                    "" => top.clone(),
+                    _ => format!("{}{below}", top.trim_end_matches('/')),
+                });
+                context.print_line(&format!("{verb}'{from}' -> '{to}'"));
+            }
         }
-        Ok(None)
+        Ok((!tasks.is_empty()).then_some(transfer))
+    }
+}
+
+fn failure_text(source: &str, name: &str, error: Errno, is_move: bool, flavour: Flavour) -> String {
+    match (flavour, is_move) {
+        (Flavour::Gnu, true) => format!("cannot move '{source}' to '{name}': {error}"),
+        (Flavour::Gnu, false) => format!("cannot create regular file '{name}': {error}"),
+        (Flavour::Busybox, true) => format!("can't rename '{source}': {error}"),
+        (Flavour::Busybox, false) => format!("can't create '{name}': {error}"),
     }
 }
 
@@ -178,18 +191,13 @@ fn prepare(
     let is_recursive = is_move || line.has("-r") || line.has("-a");
     let is_gnu = context.flavour == Flavour::Gnu;
     let from = context.path(source);
-    let follows_link = source.ends_with('/')
-        || source.ends_with("/.")
+    let follows_link = operand::means_directory(source)
         || source == "."
         || link_option(line, context.flavour)
             .map_or(!is_recursive, |key| key == "-L" || key == "-H");
-    let found = if source.is_empty() {
-        Err(Errno::NotFound)
-    } else {
-        node_at(context, &from, follows_link)
-    };
+    let found = check_operand(source, context).and_then(|()| node_at(context, &from, follows_link));
     let node = found.map_err(|error| match (is_gnu, is_move) {
-        (true, _) => format!("cannot stat '{source}': {error}"),
+        (true, _) => format!("cannot stat {}: {error}", operand::quoted(source)),
         (false, true) => format!("can't rename '{source}': {error}"),
         (false, false) => format!("can't stat '{source}': {error}"),
     })?;
@@ -224,6 +232,25 @@ fn prepare(
             (false, true) => format!("can't rename '{source}': Invalid argument"),
             (false, false) => format!("recursion detected, omitting directory '{source}'"),
         });
+    }
+
+    // A file must not become `backup` because the directory `backup/` is missing.
+    if !is_directory && !is_inside && operand::means_directory(target) {
+        let error = if is_gnu || is_move { Errno::NotDirectory } else { Errno::IsDirectory };
+        return Err(failure_text(source, &name, error, is_move, context.flavour));
+    }
+    if is_gnu && let Ok(view) = context.view() {
+        match view.find(&to) {
+            Ok(NodeRef::File(_)) if is_directory => {
+                return Err(format!(
+                    "cannot overwrite non-directory '{name}' with directory '{source}'"
+                ));
+            }
+            Ok(NodeRef::Directory(_)) if !is_directory && link_at(&view, &to).is_none() => {
+                return Err(format!("cannot overwrite directory '{name}' with non-directory"));
+            }
+            _ => {}
+        }
     }
 
     if let Some(given) = line.last_of(&["-n", "-i"])
@@ -266,6 +293,20 @@ impl Task {
     ) -> Result<(), Errno> {
         match self {
             Self::Move { from, to, node } => {
+                // Source: rename(2). It replaces a link itself, and a directory only if it is empty.
+                let is_replaced = match (view.node_at(&view.resolve_link(&to)?), &node) {
+                    (Some(NodeRef::Link(_) | NodeRef::File(_)), Node::Directory(_)) => {
+                        return Err(Errno::NotDirectory);
+                    }
+                    (Some(NodeRef::Directory(old)), Node::Directory(_)) if !old.is_empty() => {
+                        return Err(Errno::NotEmpty);
+                    }
+                    (Some(NodeRef::Directory(_)), Node::Directory(_)) => true,
+                    (old, _) => matches!(old, Some(NodeRef::Link(_))),
+                };
+                if is_replaced {
+                    view.remove(&to)?;
+                }
                 view.put_node(&to, node)?;
                 view.remove(&from).map(drop)
             }

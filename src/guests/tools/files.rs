@@ -1,6 +1,7 @@
 //! Making and removing files: `mkdir`, `rmdir`, `rm`, `touch`, `ln`, `mktemp`.
 
 use podlab_guest_common::file_mode::{apply_mode, is_mode};
+use podlab_guest_common::operand;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Node, View, path};
 use podlab_machine::guest::Context;
@@ -23,15 +24,31 @@ fn for_each_path(
     }
 
     Ok(EachOperand::new(operands, move |operand, context, _| {
-        // An empty operand would otherwise resolve to the working directory.
-        let result =
-            if operand.is_empty() { Err(Errno::NotFound) } else { action(context, operand) };
+        let result = check_operand(operand, context).and_then(|()| action(context, operand));
         let Err(error) = result else { return 0 };
 
-        let template = if context.flavour == Flavour::Busybox { busybox } else { gnu };
-        context.print_error(&format!("{}: {error}", template.replace("{}", operand)));
+        context.print_error(&match (context.flavour, context.name(), error) {
+            (Flavour::Busybox, "rm", Errno::IsDirectory) => format!("'{operand}' is a directory"),
+            (Flavour::Busybox, "rm", Errno::Invalid) => "can't remove '.' or '..'".to_owned(),
+            (Flavour::Busybox, ..) => format!("{}: {error}", busybox.replace("{}", operand)),
+            (Flavour::Gnu, "rm", Errno::Invalid) => {
+                format!("refusing to remove '.' or '..' directory: skipping '{operand}'")
+            }
+            (Flavour::Gnu, "rm", Errno::Busy) if operand == "/" => {
+                "it is dangerous to operate recursively on '/'\n\
+                 rm: use --no-preserve-root to override this failsafe"
+                    .to_owned()
+            }
+            (Flavour::Gnu, ..) => format!("{gnu} {}: {error}", operand::quoted(operand)),
+        });
         1
     }))
+}
+
+/// See [`operand::check`].
+pub(crate) fn check_operand(name: &str, context: &mut Context<'_, '_>) -> Result<(), Errno> {
+    let cwd = context.cwd();
+    operand::check(name, &cwd, &context.view()?)
 }
 
 /// `mkdir [-pv] [-m mode] path…`
@@ -49,7 +66,7 @@ pub(crate) fn plan_mkdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> 
     let operands = line.operands.clone();
 
     // busybox's wording, then GNU's.
-    let templates = ("can't create directory '{}'", "cannot create directory '{}'");
+    let templates = ("can't create directory '{}'", "cannot create directory");
     for_each_path(&operands, context, templates, move |context, name| {
         let file = context.path(name);
         let made = if line.has("-p") {
@@ -87,7 +104,8 @@ pub(crate) fn make_directories<'n>(
         let directory = path::absolute(&cwd, above);
         match view.find(&directory) {
             Ok(NodeRef::Directory(_)) => {}
-            Ok(_) => return Err(Errno::Exists),
+            Ok(_) if above == name => return Err(Errno::Exists),
+            Ok(_) => return Err(Errno::NotDirectory),
             Err(_) => {
                 view.make_directory(&directory, 0o777)?;
                 made.push(above);
@@ -104,7 +122,7 @@ pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
 
 pub(crate) fn plan_rmdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let (_, operands) = context.options();
-    for_each_path(&operands, context, ("'{}'", "failed to remove '{}'"), |context, name| {
+    for_each_path(&operands, context, ("'{}'", "failed to remove"), |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
         match view.find(&file)? {
@@ -130,7 +148,7 @@ pub(crate) fn plan_rm(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
         return Err(0);
     }
 
-    let templates = ("can't remove '{}'", "cannot remove '{}'");
+    let templates = ("can't remove '{}'", "cannot remove");
     for_each_path(&operands, context, templates, move |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
@@ -143,6 +161,7 @@ pub(crate) fn plan_rm(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
                     (true, true) => view.remove(&file)?,
                 }
             }
+            Some(_) if matches!(path::base_name(name), "." | "..") => return Err(Errno::Invalid),
             Some(_) => view.remove(&file)?,
             None if is_forced => return Ok(()),
             None => return Err(Errno::NotFound),
@@ -181,10 +200,14 @@ pub fn touch(context: &mut Context<'_, '_>) -> i32 {
 
 pub(crate) fn plan_touch(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let (letters, operands) = context.options();
-    for_each_path(&operands, context, ("{}", "cannot touch '{}'"), move |context, name| {
+    for_each_path(&operands, context, ("{}", "cannot touch"), move |context, name| {
         let file = context.path(name);
         let mut view = context.view()?;
-        if letters.contains('c') && view.find(&file).is_err() { Ok(()) } else { view.touch(&file) }
+        match view.find(&file) {
+            Err(_) if letters.contains('c') => Ok(()),
+            Err(error) if operand::means_directory(name) => Err(error),
+            _ => view.touch(&file),
+        }
     })
 }
 
@@ -215,9 +238,15 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
         view.resolve_link(&own)
             .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
     });
-    let file =
-        if is_link && letters.contains('n') { own } else { destination(context, target, name) };
+    let file = if is_link && letters.contains('n') {
+        own.clone()
+    } else {
+        destination(context, target, name)
+    };
     let result = context.view().and_then(|mut view| {
+        if operand::means_directory(name) {
+            view.list(&own)?;
+        }
         if letters.contains('f')
             && view.resolve_link(&file).is_ok_and(|place| view.node_at(&place).is_some())
         {

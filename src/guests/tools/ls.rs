@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 
 use podlab_engine::Sort;
+use podlab_guest_common::operand;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, View, path};
@@ -124,7 +125,9 @@ impl Ls {
     fn look_at(&mut self, operand: String, context: &mut Context<'_, '_>) {
         let listing = &self.listing;
         let full = context.path(&operand);
+        let cwd = context.cwd();
         let found = context.view().and_then(|view| {
+            operand::check(&operand, &cwd, &view)?;
             let row = listing.file_info(&view, &full, &operand)?;
             Ok((row, view.find(&full).is_ok_and(is_directory)))
         });
@@ -186,7 +189,7 @@ impl Listing {
             (Flavour::Gnu, Errno::Denied) => {
                 (2, format!("cannot open directory '{name}': {error}"))
             }
-            (Flavour::Gnu, _) => (2, format!("cannot access '{name}': {error}")),
+            (Flavour::Gnu, _) => (2, format!("cannot access {}: {error}", operand::quoted(name))),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use podlab_guest_common::file_mode::{apply_mode, is_mode};
+use podlab_guest_common::file_mode::{apply_mode_within, is_mode};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{Context, Pace, Step};
@@ -159,8 +159,11 @@ impl MetaChange {
             self.below.extend(names.iter().map(|inner| child_path(name, inner)));
         }
 
+        let umask = view.umask;
         match &self.change {
-            Change::Mode(mode) => view.set_meta(path, |it| it.mode = apply_mode(it.mode, mode)),
+            Change::Mode(mode) => {
+                view.set_meta(path, |it| it.mode = apply_mode_within(it.mode, mode, umask))
+            }
             Change::Owner((user, group)) => view.set_owner(path, *user, *group),
         }
     }

@@ -90,7 +90,11 @@ pub(super) fn decode_hex_escapes(text: &str, special: &[u8]) -> String {
     escaped_bytes::decode(&bytes).into_owned()
 }
 
-pub(super) fn translate(pattern: &str, syntax: Syntax, reader: Reader) -> Result<String, PatternError> {
+pub(super) fn translate(
+    pattern: &str,
+    syntax: Syntax,
+    reader: Reader,
+) -> Result<String, PatternError> {
     let mut out = String::with_capacity(pattern.len() + 8);
     let mut chars = pattern.chars().peekable();
     let is_basic = syntax == Syntax::Basic;
@@ -197,7 +201,11 @@ fn translate_escape(escaped: Option<char>, out: &mut String) {
 
 /// Copies up to the closing bracket, and escapes characters that are special only to the `regex`
 /// crate.
-fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, reader: Reader, out: &mut String) -> Result<(), PatternError> {
+fn translate_bracket_expression(
+    chars: &mut Peekable<Chars<'_>>,
+    reader: Reader,
+    out: &mut String,
+) -> Result<(), PatternError> {
     out.push('[');
     if chars.next_if_eq(&'^').is_some() {
         out.push('^');
@@ -242,7 +250,9 @@ mod tests {
     #[test]
     fn metacharacters_depend_on_the_syntax() {
         let matches = |pattern, text: &str| {
-            regex::Regex::new(&translate_for_awk(pattern, Syntax::Basic).unwrap()).unwrap().is_match(text)
+            regex::Regex::new(&translate_for_awk(pattern, Syntax::Basic).unwrap())
+                .unwrap()
+                .is_match(text)
         };
         assert!(
             matches(r"a\(b\|c\)\{2\}$", "abc") && !matches("a(b", "ab") && matches("a(b", "a(b")

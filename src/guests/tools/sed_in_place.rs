@@ -136,7 +136,12 @@ fn edit_file(
 /// Writes a new file beside the old one and renames it, as sed does. So it is the directory that
 /// must be writable, a link is replaced, and a mounted file such as `/etc/hosts` cannot be edited.
 /// The error is the message.
-fn save(file: &str, suffix: &str, text: &[u8], context: &mut Context<'_, '_>) -> Result<(), String> {
+fn save(
+    file: &str,
+    suffix: &str,
+    text: &[u8],
+    context: &mut Context<'_, '_>,
+) -> Result<(), String> {
     let is_gnu = context.flavour == Flavour::Gnu;
     let folder = file.rsplit_once('/').map_or(".", |(folder, _)| folder);
     let letters = format!("{:06X}", context.host.0.wrapping_mul(NAME_SCRAMBLER) % 0x100_0000);

@@ -56,6 +56,7 @@ impl Shell {
             }
 
             rest.next();
+            let before = self.state.options;
             for letter in arg.chars().skip(1) {
                 if letter == 'o' {
                     let Some(name) = rest.next() else {
@@ -78,6 +79,8 @@ impl Shell {
                 } else if letter == 'E' && dialect == Dialect::Bash {
                     self.state.bash.errtrace = on;
                 } else if !self.state.options.set_option(&letter.to_string(), on, dialect) {
+                    // bash checks the letters first, so `set -e` with a carriage return sets nothing.
+                    self.state.options = before;
                     return self.set_option_error(&format!("-{letter}"), &format!("-{letter}"), "");
                 }
             }
@@ -216,7 +219,7 @@ impl Shell {
             return self.builtin_error(
                 builtin,
                 &message,
-                &format!("{target}: {error}"),
+                &format!("{}: {error}", podlab_guest_common::escape::visible(&target)),
                 &format!("{message}: {error}"),
             );
         }

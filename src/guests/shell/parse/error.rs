@@ -1,5 +1,6 @@
 //! Shell syntax errors, with each dialect's messages.
 
+use podlab_guest_common::escape::visible;
 use podlab_machine::image::Dialect;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -115,7 +116,7 @@ impl SyntaxError {
             }
             SyntaxErrorKind::Unexpected { found, .. } => {
                 vec![
-                    format!("syntax error near unexpected token `{}'", found.as_written()),
+                    format!("syntax error near unexpected token `{}'", visible(found.as_written())),
                     format!("`{}'", self.source),
                 ]
             }

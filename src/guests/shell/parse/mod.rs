@@ -193,7 +193,7 @@ impl<'t> Parser<'t> {
         } else {
             start
         };
-        self.text[start..].lines().next().unwrap_or_default().to_owned()
+        self.text[start..].split('\n').next().unwrap_or_default().to_owned()
     }
 }
 

@@ -1,7 +1,7 @@
 //! `test` and `[`.
 
 use podlab_engine::SimTime;
-use podlab_guest_common::stdio;
+use podlab_guest_common::{operand, stdio};
 use podlab_machine::fs::View;
 use podlab_machine::fs::path;
 use podlab_machine::fs::view::NodeRef;
@@ -93,6 +93,9 @@ impl Parser<'_, '_> {
     }
 
     fn compare(&mut self, left: &str, operator: &str, right: &str) -> EvalResult {
+        if operator == "==" && self.kind == Dialect::Dash {
+            return Err(format!("{left}: unexpected operator"));
+        }
         if let "-nt" | "-ot" | "-ef" = operator {
             return Ok(compare_files(left, operator, right, self.kind, self.host, self.kernel));
         }
@@ -288,6 +291,7 @@ pub fn unary(
         );
     }
 
+    let cwd = process.cwd.clone();
     let view = kernel.view_for(host, &[&file]).ok()?;
     // Only these two do not follow a link.
     if operator == "-L" || operator == "-h" {
@@ -297,7 +301,7 @@ pub fn unary(
         );
     }
 
-    let found = view.find(&file).ok().filter(|_| !operand.is_empty());
+    let found = view.find(&file).ok().filter(|_| operand::check(operand, &cwd, &view).is_ok());
     let meta = match found {
         Some(NodeRef::File(file)) => Some(file.meta),
         Some(NodeRef::Directory(directory)) => Some(directory.meta),

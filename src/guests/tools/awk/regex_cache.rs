@@ -50,6 +50,5 @@ pub(super) fn compile_bytes_regex(
     text: &str,
     flavour: Flavour,
 ) -> Result<regex::bytes::Regex, String> {
-    regex::bytes::Regex::new(&translate(text, flavour)?)
-        .map_err(|_| compile_error(text))
+    regex::bytes::Regex::new(&translate(text, flavour)?).map_err(|_| compile_error(text))
 }

@@ -156,7 +156,11 @@ impl Grep {
         Self::of_flavour(arguments, files, Flavour::Gnu)
     }
 
-    fn of_flavour(arguments: &Arguments, files: &mut Vec<String>, flavour: Flavour) -> Result<Self, String> {
+    fn of_flavour(
+        arguments: &Arguments,
+        files: &mut Vec<String>,
+        flavour: Flavour,
+    ) -> Result<Self, String> {
         let mut patterns: Vec<String> =
             values_of(arguments, 'e').into_iter().map(str::to_owned).collect();
         if patterns.is_empty() {

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use podlab_guest_common::escaped_bytes;
+use podlab_guest_common::operand;
 use podlab_machine::fs::Errno;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_bytes;
@@ -133,6 +134,12 @@ impl Amount {
         invocation.inputs.open_error = open_error;
 
         let Some(given) = line.last_of(&["-n", "-c", Given::DASHED]) else {
+            // `tail +2` is the old way to write `tail -n +2`.
+            let first = invocation.args.first().filter(|_| invocation.name == "tail");
+            if let Some(count) = first.and_then(|word| parse_count(word.strip_prefix('+')?)) {
+                invocation.inputs.files.remove(0);
+                return Ok(Self { unit: Unit::Lines, sign: Some('+'), count });
+            }
             return Ok(Self { unit: Unit::Lines, sign: None, count: DEFAULT_LINES });
         };
         let (unit, name) =
@@ -164,6 +171,9 @@ fn parse_count(text: &str) -> Option<usize> {
 pub(super) fn open_error(file: &str, error: Errno, flavour: Flavour) -> String {
     match flavour {
         Flavour::Busybox => usual_open_error(file, error, flavour),
-        Flavour::Gnu => format!("cannot open '{file}' for reading: {error}"),
+        Flavour::Gnu if error == Errno::IsDirectory => {
+            format!("error reading {}: {error}", operand::quoted(file))
+        }
+        Flavour::Gnu => format!("cannot open {} for reading: {error}", operand::quoted(file)),
     }
 }

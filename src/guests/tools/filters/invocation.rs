@@ -1,5 +1,6 @@
 //! The command line of a filter, and what it says about the inputs.
 
+use podlab_guest_common::operand;
 use podlab_machine::fs::Errno;
 use podlab_machine::fs::path::base_name;
 use podlab_machine::image::executable::Flavour;
@@ -103,13 +104,13 @@ impl Default for Inputs {
 pub(super) fn usual_open_error(file: &str, error: Errno, flavour: Flavour) -> String {
     match flavour {
         Flavour::Busybox => format!("can't open '{file}': {error}"),
-        Flavour::Gnu => format!("{file}: {error}"),
+        Flavour::Gnu => format!("{}: {error}", operand::quoted_if_needed(file)),
     }
 }
 
-/// The message of tools for which busybox uses GNU's wording.
+/// The message of tools that never put the name in quotes.
 pub(super) fn plain_open_error(file: &str, error: Errno, _flavour: Flavour) -> String {
-    usual_open_error(file, error, Flavour::Gnu)
+    format!("{file}: {error}")
 }
 
 /// The widest line of `fold`, or number of `nl`.

@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
+use podlab_guest_common::operand;
 use podlab_guest_common::stdio::LINE_MAX;
 use podlab_machine::fs::{Errno, View, content};
 use podlab_machine::guest::{Guest, GuestContext, Output, Pace, Step};
@@ -390,6 +391,8 @@ impl Stream {
             ctx.kernel.close(ctx.host, previous);
         }
 
+        let cwd = ctx.cwd();
+        operand::check(file, &cwd, &ctx.view()?)?;
         let path = ctx.absolute_path(file);
         let open = ctx.kernel.open_path(ctx.host, &path, OpenMode::Read)?;
         // With a descriptor, the file is closed when the process exits.

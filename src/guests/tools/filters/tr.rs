@@ -2,6 +2,7 @@
 
 use podlab_guest_common::escape::unescape;
 use podlab_guest_common::escaped_bytes;
+use podlab_machine::image::executable::Flavour;
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
@@ -61,9 +62,17 @@ impl Filter for Tr {
         let sets = std::mem::take(&mut invocation.inputs.files);
         check_sets(&sets, &letters).map_err(|text| invocation.misuse(&text))?;
 
+        let is_gnu = invocation.flavour == Flavour::Gnu;
+        let from = expand_set(&sets[0], is_gnu)?;
+        let to = sets.get(1).map(|set| expand_set(set, is_gnu)).transpose()?;
+        if to.as_ref().is_some_and(Vec::is_empty) && !from.is_empty() && !letters.contains('d') {
+            let gnu = "when not truncating set1, string2 must be non-empty";
+            return Err(if is_gnu { gnu } else { "STRING2 cannot be empty" }.to_owned());
+        }
+
         Ok(Self {
-            from: expand_set(&sets[0]),
-            to: sets.get(1).map_or_else(Vec::new, |set| expand_set(set)),
+            from,
+            to: to.unwrap_or_default(),
             is_inverted: letters.contains(['c', 'C']),
             deletes: letters.contains('d'),
             squeezes: letters.contains('s'),
@@ -104,7 +113,7 @@ fn check_sets(sets: &[String], letters: &str) -> Result<(), String> {
 }
 
 /// Lists the characters of a set that has ranges (`a-z`), classes (`[:upper:]`) or escapes.
-fn expand_set(set: &str) -> Vec<char> {
+fn expand_set(set: &str, is_gnu: bool) -> Result<Vec<char>, String> {
     let set = unescape(set, false).0;
     let chars: Vec<char> = set.chars().collect();
     let mut out = Vec::new();
@@ -116,15 +125,33 @@ fn expand_set(set: &str) -> Vec<char> {
             at += length;
             continue;
         }
-        if chars.get(at + 1) == Some(&'-') && at + 2 < chars.len() {
-            out.extend(chars[at]..=chars[at + 2]);
-            at += 3;
-        } else {
-            out.push(chars[at]);
-            at += 1;
-        }
+        at += match chars[at..] {
+            [first, '-', last, ..] if first > last && is_gnu => {
+                return Err(format!(
+                    "range-endpoints of '{first}-{last}' are in reverse collating sequence order"
+                ));
+            }
+            [first, '-', last, ..] => {
+                out.extend(first..=last);
+                3
+            }
+            // The last character of the second set is repeated anyway.
+            ['[', repeated, '*', ']'] if is_gnu => {
+                out.push(repeated);
+                4
+            }
+            ['[', _, '*', ..] if is_gnu && chars[at..].contains(&']') => {
+                return Err(
+                    "podlab models [x*] only at the end of a set, and without a count".into()
+                );
+            }
+            _ => {
+                out.push(chars[at]);
+                1
+            }
+        };
     }
-    out
+    Ok(out)
 }
 
 /// Expands a class such as `[:alpha:]`, and also returns the length of its notation.

@@ -20,13 +20,16 @@ impl Sleep {
 
         let mut total = SimDuration::ZERO;
         for word in args {
-            match parse_duration(word) {
+            match parse_duration(word).filter(|_| !word.ends_with(char::is_whitespace)) {
                 Some(duration) => total += duration,
                 None if word == "infinity" || word == "inf" => return Ok(Self { until: None }),
                 None if context.flavour == Flavour::Busybox => {
                     return Err((1, format!("invalid number '{word}'")));
                 }
-                None => return Err((1, format!("invalid time interval '{word}'"))),
+                None => {
+                    let word = word.replace('\r', "\\r");
+                    return Err((1, format!("invalid time interval '{word}'")));
+                }
             }
         }
         Ok(Self { until: Some(context.kernel.now + total) })

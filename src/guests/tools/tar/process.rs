@@ -1,6 +1,7 @@
 //! `tar` as a process: it reads an archive to its end before it lists or unpacks it.
 
 use podlab_machine::guest::{CommandError, Context, FileReader, Guest, GuestContext, Pace, Step};
+use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use podlab_machine::kernel::process::WaitReason;
 use podlab_model::limits::READ_BYTES;
@@ -28,7 +29,12 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
         // With a descriptor, the file is closed when the process exits.
         open.inspect(|open| _ = context.kernel.install_descriptor(context.host, *open))
     };
-    let input = input.map_err(|error| (1, format!("can't open '{file}': {error}")))?;
+    let input = input.map_err(|error| match context.flavour {
+        Flavour::Gnu => {
+            (2, format!("{file}: Cannot open: {error}\ntar: Error is not recoverable: exiting now"))
+        }
+        Flavour::Busybox => (1, format!("can't open '{file}': {error}")),
+    })?;
     let reader = FileReader::new(READ_BYTES);
     Ok(paced::guest(Stage::Reading { tar, input, reader, archive: Vec::new() }, context))
 }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use podlab_guest_common::missing_tools;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
 
-use super::not_found;
 use crate::run::Completed;
 use crate::usage::{CommandLine, Usage};
 
@@ -32,7 +32,7 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
     }
 
     context.err.extend(format!("No manual entry for {name}\n").bytes());
-    context.err.extend(not_found::explanation(name).unwrap_or_default().bytes());
+    context.err.extend(missing_tools::explanation(name).unwrap_or_default().bytes());
     Ok(Completed::boxed(context, NO_PAGE))
 }
 

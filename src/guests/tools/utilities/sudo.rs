@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_guest_common::missing_tools;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step, boxed_or_message};
 use podlab_machine::kernel::container::Environment;
 use podlab_machine::kernel::environment::Variables;
 
-use super::not_found;
 use crate::run::Completed;
 use crate::usage::CommandLine;
 
@@ -256,7 +256,7 @@ impl Guest for Switch {
             out.eprintln("sudo: \"cd\" is a shell built-in command, it cannot be run directly.");
             out.eprintln("sudo: the -s option may be used to run a privileged shell.");
         }
-        out.eprint(&not_found::explanation(name).unwrap_or_default());
+        out.eprint(&missing_tools::explanation(name).unwrap_or_default());
         Step::exit(1)
     }
 }

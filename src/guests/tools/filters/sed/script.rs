@@ -401,7 +401,8 @@ impl<'t> Parser<'t> {
                 && *group >= regex.group_names().len()
                 && !pattern.is_empty()
             {
-                return self.error(&format!("invalid reference \\{group} on `s' command's RHS"), "");
+                return self
+                    .error(&format!("invalid reference \\{group} on `s' command's RHS"), "");
             }
         }
         Ok(Action::Substitute { regex, replacement, occurrence, is_global, prints })
