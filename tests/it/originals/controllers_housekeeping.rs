@@ -108,3 +108,140 @@ sleep 10; kubectl get crd -o name | grep toys | wc -l
     0
     "#);
 }
+
+#[test]
+fn a_slice_keeps_its_prefix_and_shows_no_empty_zone() {
+    assert_snapshot!(run(r#"
+kubectl label node node-1 topology.kubernetes.io/zone= --overwrite >/dev/null
+kubectl create service clusterip web --tcp=80 >/dev/null; sleep 2
+kubectl run web --image=nginx -l app=web --overrides='{"spec":{"nodeName":"node-1"}}' >/dev/null; sleep 20
+kubectl get endpointslices -l app=web -o yaml | grep -E 'generateName:|nodeName:|zone:'
+"#), @r#"
+        nodeName: node-1
+        generateName: web-
+    "#);
+}
+
+#[test]
+fn a_service_reports_a_pod_whose_node_is_gone() {
+    assert_snapshot!(run(r#"
+kubectl run web --image=nginx -l app=web --overrides='{"spec":{"nodeName":"node-1"}}' >/dev/null; sleep 20
+kubectl delete node node-1 >/dev/null; kubectl create service clusterip web --tcp=80 >/dev/null; sleep 2
+kubectl get events --field-selector reason=FailedToUpdateEndpointSlices -o jsonpath='{.items[*].message}{"\n"}'
+"#), @r#"
+    Error updating Endpoint Slices for Service default/web: skipping Pod web for Service default/web: Node node-1 Not Found
+    "#);
+}
+
+#[test]
+fn endpoints_in_another_order_are_not_written_again() {
+    assert_snapshot!(run(r#"
+kubectl create deployment web --image=nginx --replicas=2 >/dev/null; kubectl expose deployment web --port=80 >/dev/null; sleep 30
+addresses() { kubectl get endpoints web -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null; }
+kubectl patch endpoints web --type=json -p '[{"op":"move","from":"/subsets/0/addresses/0","path":"/subsets/0/addresses/1"}]' >/dev/null 2>&1
+before=$(addresses); kubectl annotate service web sync=now >/dev/null; sleep 2
+[ "$before" = "$(addresses)" ] && echo kept
+"#), @r#"
+    kept
+    "#);
+}
+
+#[test]
+fn an_autoscaler_knows_kinds_in_lower_case_and_rounds_as_floating_point_does() {
+    assert_snapshot!(run(r#"
+kubectl create deployment web --image=nginx --replicas=10 >/dev/null
+kubectl set resources deployment web --requests=cpu=100m >/dev/null; sleep 90
+kubectl create -f - >/dev/null <<EOF
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: deployment, name: web}
+  maxReplicas: 10
+  behavior: {scaleDown: {stabilizationWindowSeconds: 0, policies: [{type: Percent, value: 80, periodSeconds: 600}]}}
+EOF
+sleep 40; kubectl get deployment web -o jsonpath='{.spec.replicas}{"\n"}'
+"#), @r#"
+    1
+    "#);
+}
+
+#[test]
+fn a_pod_past_its_grace_period_still_counts_as_an_object() {
+    assert_snapshot!(run(r#"
+kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"gone","terminationGracePeriodSeconds":1}}' >/dev/null
+kubectl delete pod web --wait=false >/dev/null; sleep 5
+kubectl create quota few --hard=pods=5,count/pods=5 >/dev/null; sleep 2; kubectl get quota few -o jsonpath='{.status.used}{"\n"}'
+"#), @r#"
+    {"count/pods":"1","pods":"0"}
+    "#);
+}
+
+#[test]
+fn a_complete_token_secret_is_left_as_it_is() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<EOF
+apiVersion: v1
+kind: Secret
+metadata: {name: token, annotations: {kubernetes.io/service-account.name: default}}
+type: kubernetes.io/service-account-token
+EOF
+sleep 2; kubectl annotate secret token kubernetes.io/service-account.uid- >/dev/null; sleep 2
+kubectl get secret token -o jsonpath='{.metadata.annotations}{"\n"}'
+"#), @r#"
+    {"kubernetes.io/service-account.name":"default"}
+    "#);
+}
+
+#[test]
+fn an_address_that_no_service_got_holds_no_range() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<EOF
+{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"more"},"spec":{"cidrs":["10.200.0.0/24"]}}
+{"apiVersion":"networking.k8s.io/v1","kind":"IPAddress","metadata":{"name":"10.200.0.5"},"spec":{"parentRef":{"resource":"pods","name":"web"}}}
+EOF
+sleep 2; kubectl delete servicecidr more --wait=false >/dev/null; sleep 15; kubectl get servicecidrs -o name
+"#), @r#"
+    servicecidr.networking.k8s.io/kubernetes
+    "#);
+}
+
+#[test]
+fn a_policy_with_the_empty_group_is_checked_against_any_group() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<EOF
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: few}
+spec:
+  matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]}
+  validations: [{expression: object.replicas < 5}]
+EOF
+sleep 2; kubectl get validatingadmissionpolicy few -o jsonpath='{.status.typeChecking.expressionWarnings[0].warning}' | head -1
+"#), @r#"
+    apps/v1, Kind=Deployment: ERROR: <input>:1:7: undefined field 'replicas'
+    "#);
+}
+
+#[test]
+fn a_foreign_condition_keeps_no_request_from_approval() {
+    assert_snapshot!(run(r#"
+openssl req -new -newkey rsa:2048 -nodes -keyout key.pem -subj /O=system:nodes/CN=system:node:new -out new.csr 2>/dev/null
+kubectl create clusterrole ask --verb=create --resource=certificatesigningrequests >/dev/null
+kubectl create clusterrolebinding ask --clusterrole=ask --user=ann >/dev/null
+kubectl create --as=ann --validate=false -f - >/dev/null <<EOF
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: new}
+spec:
+  signerName: kubernetes.io/kube-apiserver-client-kubelet
+  usages: [digital signature, client auth]
+  request: $(base64 -w0 new.csr)
+EOF
+kubectl patch csr new --subresource=status -p '{"status":{"conditions":[{"type":"Reviewed","status":"True"}]}}' >/dev/null
+kubectl create clusterrolebinding join --clusterrole=system:certificates.k8s.io:certificatesigningrequests:nodeclient --user=ann >/dev/null
+sleep 20; kubectl get csr new -o jsonpath='{.status.conditions[*].type}{"\n"}'
+"#), @r#"
+    Reviewed Approved
+    "#);
+}
