@@ -3,7 +3,7 @@
 //!
 //! Source: `maxRetries` and `handleErr` of each.
 
-use podlab_client::Verdict;
+use podlab_client::{Plan, Verdict};
 use podlab_engine::SortedMap;
 use podlab_model::ObjectKey;
 
@@ -22,6 +22,13 @@ impl<const RETRIES_MAX: u8> RetryLimit<RETRIES_MAX> {
     /// Whether the present sync is a retry.
     pub(crate) fn has_failed(&self, key: &ObjectKey) -> bool {
         self.0.contains_key(key)
+    }
+
+    /// Ends and counts a sync that has failed, whatever the verdicts on its calls were.
+    pub(crate) fn fail(&mut self, key: &ObjectKey) -> Plan {
+        let verdict = self.limit(key, Verdict::Retry);
+        self.count(key, verdict);
+        if verdict == Verdict::Retry { Plan::failed() } else { Plan::none() }
     }
 
     /// Counts a sync that has ended with this verdict.

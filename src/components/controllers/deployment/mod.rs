@@ -151,6 +151,9 @@ impl Controller for DeploymentController {
         let plan = sync.map_or_else(Plan::none, |sync| sync.next(ctx));
         if plan.stages.is_empty() {
             self.syncs.remove(key);
+            if plan.failed {
+                return self.retry_limit.fail(key);
+            }
             self.retry_limit.count(key, verdict);
         }
         plan

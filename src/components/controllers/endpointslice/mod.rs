@@ -216,10 +216,7 @@ impl Controller for EndpointSliceController {
         let text = format!("Error updating Endpoint Slices for Service {name}: {errors}");
         let reason = "FailedToUpdateEndpointSlices";
         recorder.event(ctx, &Object::from(service), EventType::Warning, reason, text);
-
-        let verdict = self.retry_limit.limit(key, Verdict::Retry);
-        self.retry_limit.count(key, verdict);
-        Plan { failed: verdict == Verdict::Retry, ..Plan::none() }
+        self.retry_limit.fail(key)
     }
 
     fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
