@@ -64,6 +64,7 @@ pub mod pod_phase;
 pub mod pod_status;
 pub mod quantity;
 pub mod removed_api;
+pub mod resize;
 pub mod resources;
 pub mod runtime_id;
 pub mod schema;

@@ -12,6 +12,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{ResourceQuota, ResourceQuotaStatus};
 use podlab_model::metav1::WireQuantity;
+use podlab_model::resize::resized;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity, time};
 
 use crate::calls::status_update;
@@ -58,8 +59,9 @@ impl Controller for ResourceQuotaController {
             }
         }
 
-        if releases(delta) {
-            for quota in caches.list::<ResourceQuota>(delta.object().namespace()) {
+        let mut quotas = caches.list::<ResourceQuota>(delta.object().namespace()).peekable();
+        if quotas.peek().is_some() && releases(delta) {
+            for quota in quotas {
                 enqueue.add(key_of(Kind::ResourceQuota, &quota.metadata));
             }
         }
@@ -210,6 +212,9 @@ fn releases(delta: &Delta) -> bool {
 
 /// Whether a Pod was resized, or has entered the scope `Terminating`. Source: `DefaultUpdateFilter`.
 fn counts_differently(old: &Pod, new: &Pod) -> bool {
+    if resized(old) != resized(new) {
+        return true;
+    }
     if Arc::ptr_eq(&old.spec, &new.spec) {
         return false;
     }

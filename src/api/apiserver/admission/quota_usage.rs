@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use podlab_model::core::{PersistentVolumeClaim, Service};
+use podlab_model::resize::resized;
 use podlab_model::{Kind, Object, Pod, Quantity};
 
 use crate::pod_totals;
@@ -56,9 +57,12 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
     }
     usage.insert("pods".into(), Quantity::from_value(1));
 
+    let resized = resized(pod);
+    let spec = resized.as_ref().unwrap_or(&pod.spec);
+
     // A quota may name a built-in request with or without `requests.`, an extended one only with
     // it.
-    for (resource, amount) in pod_totals::requests(&pod.spec) {
+    for (resource, amount) in pod_totals::requests(spec) {
         if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage")
             || resource.starts_with("hugepages-")
         {
@@ -68,7 +72,7 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
     }
 
     // Other resources cannot be overcommitted, so a quota knows only their requests.
-    for (resource, amount) in pod_totals::limits(&pod.spec) {
+    for (resource, amount) in pod_totals::limits(spec) {
         if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage") {
             usage.insert(format!("limits.{resource}"), amount);
         }

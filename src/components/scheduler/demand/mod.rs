@@ -1,11 +1,12 @@
 //! The demand of a Pod: everything that plugins need to know about it, parsed once. Pods of the
 //! same template share one demand, which saves memory and lets plugins reuse results.
 //!
-//! Reading order: this file, [`host_port`], [`term`], [`constraint`], [`resize`].
+//! Reading order: this file, [`host_port`], [`term`], [`constraint`].
 
 pub mod constraint;
 pub mod host_port;
-mod resize;
+#[cfg(test)]
+mod resize_tests;
 pub mod term;
 
 use std::collections::VecDeque;
@@ -13,6 +14,7 @@ use std::sync::Arc;
 
 use podlab_engine::SortedMap;
 use podlab_engine::fnv;
+use podlab_model::resize::resized;
 use podlab_model::core::{Container, PodSpec, Volume};
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
 use podlab_model::{LazyMeta, Meta, Pod, Resources};
@@ -24,7 +26,6 @@ pub use host_port::HostPort;
 pub use term::{PodTerms, Term};
 
 use host_port::host_ports;
-use resize::resized;
 
 /// The number of demands that are kept. Real clusters have far fewer at a time.
 const MAX_DEMANDS: usize = 4_096;
