@@ -9,7 +9,7 @@ use podlab_model::admissionregistration::{
     ValidatingAdmissionPolicySpec,
 };
 use podlab_model::apiextensions::CustomResourceDefinition;
-use podlab_model::cel::field_check::undefined_fields;
+use podlab_model::cel::field_check::undefined_fields_with_params;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, ObjectKey};
 
@@ -85,6 +85,13 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<Expres
     kinds.dedup_by_key(|kind| identity(kind));
     kinds.truncate(KINDS_MAX);
 
+    let params = spec.param_kind.as_ref().and_then(|wanted| {
+        served.iter().copied().find(|kind| {
+            wanted.api_version.as_deref() == Some(&*kind.api_version())
+                && wanted.kind.as_deref() == Some(kind.name())
+        })
+    });
+
     let mut warnings = Vec::new();
     for (index, validation) in spec.validations.iter().flatten().enumerate() {
         let expressions = [
@@ -92,7 +99,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<Expres
             ("messageExpression", validation.message_expression.as_ref()),
         ];
         for (field, source) in expressions {
-            if let Some(warning) = source.and_then(|source| type_errors(source, &kinds)) {
+            if let Some(warning) = source.and_then(|source| type_errors(source, &kinds, params)) {
                 let field_ref = format!("spec.validations[{index}].{field}");
                 warnings.push(ExpressionWarning { field_ref, warning });
             }
@@ -102,10 +109,10 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<Expres
 }
 
 /// The errors of one expression, with a paragraph for each kind that has any.
-fn type_errors(source: &str, kinds: &[Kind]) -> Option<String> {
+fn type_errors(source: &str, kinds: &[Kind], params: Option<Kind>) -> Option<String> {
     let mut paragraphs = Vec::new();
     for kind in kinds {
-        let errors = undefined_fields(source, *kind);
+        let errors = undefined_fields_with_params(source, *kind, params);
         if !errors.is_empty() {
             let info = kind.info();
             let errors = errors.join("\n");

@@ -111,14 +111,22 @@ fn is_struct(schema: &JSONSchemaProps) -> bool {
 /// Returns the errors in `cel-go`'s format.
 #[must_use]
 pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
-    if let Kind::Custom(custom) = kind {
-        let Some(schema) = &custom.definition().schema else { return Vec::new() };
-        return check(source, ["object", "oldObject"], StaticType::Custom(schema));
-    }
+    undefined_fields_with_params(source, kind, None)
+}
 
-    let root = Fields::get().message_for_kind(&kind.api_version(), kind.name());
-    let Some(root) = root else { return Vec::new() };
-    check(source, ["object", "oldObject"], StaticType::Object(root))
+/// Like [`undefined_fields`], for a policy whose `params` are of a known kind.
+#[must_use]
+pub fn undefined_fields_with_params(source: &str, kind: Kind, params: Option<Kind>) -> Vec<String> {
+    let Some(object) = type_of(kind) else { return Vec::new() };
+    let params = params.and_then(type_of).unwrap_or(StaticType::Unknown);
+    check(source, &[("object", object), ("oldObject", object), ("params", params)])
+}
+
+fn type_of(kind: Kind) -> Option<StaticType<'static>> {
+    match kind {
+        Kind::Custom(custom) => custom.definition().schema.as_ref().map(StaticType::Custom),
+        _ => Fields::get().message_for_kind(&kind.api_version(), kind.name()).map(StaticType::Object),
+    }
 }
 
 /// Like [`undefined_fields`], for a rule of `schema`, which may be that of the whole object.
@@ -126,13 +134,13 @@ pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
 pub fn undefined_properties(source: &str, schema: &JSONSchemaProps, is_root: bool) -> Vec<String> {
     let type_ =
         if is_root { StaticType::Resource(schema) } else { StaticType::from_schema(schema) };
-    check(source, ["self", "oldSelf"], type_)
+    check(source, &[("self", type_), ("oldSelf", type_)])
 }
 
-fn check(source: &str, names: [&str; 2], type_: StaticType<'_>) -> Vec<String> {
+fn check(source: &str, names: &[(&str, StaticType<'_>)]) -> Vec<String> {
     let Ok(program) = ENVIRONMENT.compile(source) else { return Vec::new() };
 
-    let names = names.map(|name| (name.to_owned(), type_)).into();
+    let names = names.iter().map(|(name, type_)| ((*name).to_owned(), *type_)).collect();
     let mut checker = Checker { source, program: &program, names, errors: Vec::new() };
     checker.infer(program.expression());
     checker.errors
