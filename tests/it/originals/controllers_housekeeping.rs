@@ -245,3 +245,37 @@ sleep 20; kubectl get csr new -o jsonpath='{.status.conditions[*].type}{"\n"}'
     Reviewed Approved
     "#);
 }
+
+#[test]
+fn a_quota_frees_what_a_pod_gives_up_only_once_it_has_shrunk() {
+    assert_snapshot!(run(r#"
+kubectl create quota few --hard=requests.cpu=2,limits.cpu=2 >/dev/null; sleep 2
+kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"node-1","containers":[{"name":"web","image":"nginx","resources":{"limits":{"cpu":"1"}}}]}}' >/dev/null; sleep 20
+ssh node-1 sudo systemctl stop kubelet
+kubectl patch pod web --subresource=resize -p '{"spec":{"containers":[{"name":"web","resources":{"requests":{"cpu":"500m"},"limits":{"cpu":"500m"}}}]}}' >/dev/null
+sleep 5; kubectl get quota few -o jsonpath='{.status.used}{"\n"}'
+ssh node-1 sudo systemctl start kubelet
+sleep 20; kubectl get quota few -o jsonpath='{.status.used}{"\n"}'
+"#), @r#"
+    {"limits.cpu":"1","requests.cpu":"1"}
+    {"limits.cpu":"500m","requests.cpu":"500m"}
+    "#);
+}
+
+#[test]
+fn the_parameters_of_a_policy_are_checked_too() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<EOF
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: few}
+spec:
+  paramKind: {apiVersion: v1, kind: ConfigMap}
+  matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]}
+  validations: [{expression: params.data.most != ''}, {expression: params.most != ''}]
+EOF
+sleep 2; kubectl get validatingadmissionpolicy few -o jsonpath='{.status.typeChecking.expressionWarnings[*].fieldRef}{"\n"}'
+"#), @r#"
+    spec.validations[1].expression
+    "#);
+}

@@ -125,7 +125,9 @@ pub fn undefined_fields_with_params(source: &str, kind: Kind, params: Option<Kin
 fn type_of(kind: Kind) -> Option<StaticType<'static>> {
     match kind {
         Kind::Custom(custom) => custom.definition().schema.as_ref().map(StaticType::Custom),
-        _ => Fields::get().message_for_kind(&kind.api_version(), kind.name()).map(StaticType::Object),
+        _ => {
+            Fields::get().message_for_kind(&kind.api_version(), kind.name()).map(StaticType::Object)
+        }
     }
 }
 

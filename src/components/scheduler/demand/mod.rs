@@ -14,8 +14,8 @@ use std::sync::Arc;
 
 use podlab_engine::SortedMap;
 use podlab_engine::fnv;
-use podlab_model::resize::resized;
 use podlab_model::core::{Container, PodSpec, Volume};
+use podlab_model::resize::resized;
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
 use podlab_model::{LazyMeta, Meta, Pod, Resources};
 

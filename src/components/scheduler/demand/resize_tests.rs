@@ -15,11 +15,7 @@ fn counted(wanted: &str, promised: &str, has: &str, conditions: Value) -> i64 {
 fn a_resized_pod_counts_with_its_highest_request() {
     assert_eq!(counted("500m", "500m", "500m", json!([])), 500);
     assert_eq!(counted("900m", "500m", "500m", json!([])), 900, "more is wanted");
-    assert_eq!(
-        counted("200m", "200m", "500m", json!([])),
-        500,
-        "less is wanted but not yet done"
-    );
+    assert_eq!(counted("200m", "200m", "500m", json!([])), 500, "less is wanted but not yet done");
     let infeasible =
         json!([{"type": "PodResizePending", "status": "True", "reason": "Infeasible"}]);
     assert_eq!(
