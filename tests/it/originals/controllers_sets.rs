@@ -188,3 +188,27 @@ kubectl delete pod db-0 --force >/dev/null 2>&1; sleep 5
 kubectl get pods -o jsonpath='{.items[*].spec.containers[0].image}{"\n"}'
 "#), @"nginx nginx:nope");
 }
+
+#[test]
+fn a_stateful_set_drops_foreign_conditions_with_its_next_status() {
+    assert_snapshot!(run(r#"
+conditions() { kubectl get sts db -o jsonpath='[{.status.conditions[*].type}]{"\n"}'; }
+create StatefulSet; sleep 20
+kubectl patch sts db --subresource=status --type=merge -p '{"status":{"conditions":[{"type":"Seen","status":"True"}]}}' >/dev/null
+sleep 2; conditions; kubectl scale sts db --replicas=2 >/dev/null; sleep 2; conditions
+"#), @r"
+    [Seen]
+    []
+    ");
+}
+
+#[test]
+fn a_budget_fails_while_it_selects_pods_of_a_replaced_deployment() {
+    assert_snapshot!(run(r#"
+create Deployment; sleep 10
+kubectl patch $(kubectl get pods -o name) -p '{"metadata":{"finalizers":["example.com/keep"]}}' >/dev/null
+kubectl delete deployment db >/dev/null; sleep 2; create Deployment; sleep 10
+kubectl create pdb db --selector=app=db --max-unavailable=1 >/dev/null; sleep 2
+kubectl get pdb db -o jsonpath='{.status.conditions[*].reason}{"\n"}'
+"#), @"SyncFailed");
+}

@@ -18,6 +18,7 @@ struct ControllerName {
     api_version: String,
     kind: String,
     name: String,
+    uid: String,
 }
 
 impl PodCounts {
@@ -65,5 +66,6 @@ fn controller(pod: &Pod) -> Option<ControllerName> {
         api_version: owner.api_version.clone(),
         kind: owner.kind.clone(),
         name: owner.name.clone(),
+        uid: owner.uid.clone(),
     })
 }

@@ -11,6 +11,7 @@ use podlab_model::core::ReplicationController;
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Pod};
 
+use crate::controller_ref::controller_of;
 use crate::rest_mapper::kind_of;
 
 /// The controllers of a list of Pods, each once.
@@ -19,9 +20,16 @@ pub struct Owners {
     /// `spec.replicas` by UID.
     sizes: SortedMap<String, i32>,
     /// The controllers whose scale must be read from the API server, and the answers.
-    requested: SortedMap<(Kind, String), Result<i32, String>>,
+    requested: SortedMap<Controller, Result<i32, String>>,
     /// Why the scale of an owner cannot be read; the first error only.
     error: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Controller {
+    kind: Kind,
+    name: String,
+    uid: String,
 }
 
 impl Owners {
@@ -54,7 +62,9 @@ impl Owners {
                     // This stands until the API server answers with a scale.
                     let not_found =
                         format!("found no controllers for pod \"{}\"", pod.metadata.name());
-                    owners.requested.entry((kind, owner.name.clone())).or_insert(Err(not_found));
+                    let controller =
+                        Controller { kind, name: owner.name.clone(), uid: owner.uid.clone() };
+                    owners.requested.entry(controller).or_insert(Err(not_found));
                 }
             }
         }
@@ -68,20 +78,25 @@ impl Owners {
     /// The controllers whose scale must be read.
     pub fn missing_scales(&self) -> impl Iterator<Item = (Kind, &str)> {
         let keys = self.requested.keys().filter(|_| self.error.is_none());
-        keys.map(|(kind, name)| (*kind, name.as_str()))
+        keys.map(|controller| (controller.kind, controller.name.as_str()))
     }
 
-    /// Handles the answer for one scale. If the object does not exist, its Pods have no controller.
+    /// Handles the answer for one scale. If the object does not exist, or another one has taken its
+    /// name, its Pods have no controller.
     pub fn on_scale(&mut self, kind: Kind, name: &str, outcome: &Outcome) {
-        let Some(answer) = self.requested.get_mut(&(kind, name.to_owned())) else { return };
-        match outcome {
-            Ok(response) => {
-                if let Payload::Scale(scale) = &response.payload {
-                    *answer = Ok(scale.spec_replicas);
+        let all = self.requested.iter_mut();
+        for (controller, answer) in all.filter(|(one, _)| one.kind == kind && one.name == name) {
+            match outcome {
+                Ok(response) => {
+                    if let Payload::Scale(scale) = &response.payload
+                        && *scale.uid == *controller.uid
+                    {
+                        *answer = Ok(scale.spec_replicas);
+                    }
                 }
+                Err(status) if status.is(Reason::NotFound) => {}
+                Err(status) => *answer = Err(status.to_string()),
             }
-            Err(status) if status.is(Reason::NotFound) => {}
-            Err(status) => *answer = Err(status.to_string()),
         }
     }
 
@@ -105,13 +120,10 @@ impl Owners {
 /// UID and `spec.replicas` of a cached workload; for a ReplicaSet of a Deployment those of the
 /// Deployment.
 fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(String, i32)> {
-    let namespace = pod.metadata.namespace();
-    let name = owner.name.as_str();
     let (uid, size) = match owner.kind.as_str() {
         "ReplicaSet" => {
-            let set = caches.get::<ReplicaSet>(namespace, name)?;
-            let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
-            match parent.and_then(|parent| caches.get::<Deployment>(namespace, &parent.name)) {
+            let set = controller_of::<ReplicaSet>(&pod.metadata, caches)?;
+            match controller_of::<Deployment>(&set.metadata, caches) {
                 Some(deployment) => (
                     deployment.metadata.uid(),
                     deployment.spec.as_ref().and_then(|spec| spec.replicas),
@@ -120,11 +132,11 @@ fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(Stri
             }
         }
         "StatefulSet" => {
-            let set = caches.get::<StatefulSet>(namespace, name)?;
+            let set = controller_of::<StatefulSet>(&pod.metadata, caches)?;
             (set.metadata.uid(), set.spec.as_ref().and_then(|spec| spec.replicas))
         }
         "ReplicationController" => {
-            let rc = caches.get::<ReplicationController>(namespace, name)?;
+            let rc = controller_of::<ReplicationController>(&pod.metadata, caches)?;
             (rc.metadata.uid(), rc.spec.as_ref().and_then(|spec| spec.replicas))
         }
         _ => return None,

@@ -71,6 +71,8 @@ impl Sync {
                 .current_replicas
                 .and_then(|current| omit_zero((current - self.replaced).max(0)));
             if self.set.status.as_ref() != Some(&wanted) {
+                // The conditions of others last only until the controller writes the status.
+                wanted.conditions = None;
                 let set = StatefulSet { status: Some(wanted), ..(*self.set).clone() };
                 return Plan::call(status_update(set, ctx));
             }
