@@ -160,7 +160,8 @@ impl<'t, 'r> Builder<'t, 'r> {
                 self.record_loss(loss, &marked);
                 if self.reader.dialect == Dialect::Kustomize && tag.is_none() {
                     let source = self.source(span).to_owned();
-                    value = kyaml::scalar(self.reader, &self.path, &text, style, &source);
+                    let is_in_flow = matches!(self.open.last(), Some(Collection::FlowMapping | Collection::FlowSequence));
+                    value = kyaml::scalar(self.reader, &self.path, &text, style, &source, is_in_flow);
                 }
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";

@@ -40,13 +40,15 @@ pub fn plain(text: &str) -> Value {
     }
 }
 
-/// Reads a scalar without a tag. `source` is its text in the file.
+/// Reads a scalar without a tag. `source` is its text in the file, and `is_in_flow` says that it
+/// stands between brackets or braces.
 pub(super) fn scalar(
     reader: &mut Reader,
     path: &[String],
     text: &str,
     style: ScalarStyle,
     source: &str,
+    is_in_flow: bool,
 ) -> Value {
     let value = if style == ScalarStyle::Plain { plain(text) } else { text.into() };
     let spelling = match &value {
@@ -65,7 +67,9 @@ pub(super) fn scalar(
 
     // An object's own annotations are only ever treated as texts.
     let is_annotation = matches!(path, [_, parent, _] if parent == "annotations");
-    let may_be_time = style == ScalarStyle::Plain && !is_annotation;
+    // kustomize writes the YAML out and reads it again, and in between a colon may need quotes.
+    let stays_plain = style == ScalarStyle::Plain && !(is_in_flow && text.contains(':'));
+    let may_be_time = stays_plain && !is_annotation;
     may_be_time.then(|| timestamp(text)).flatten().map_or(value, Value::String)
 }
 

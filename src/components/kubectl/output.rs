@@ -385,7 +385,8 @@ pub fn print(
 
 /// `kind` counts only if the object does not name its own, since a list may have several.
 fn print_name(session: &mut Session<'_>, kind: Kind, object: &Value) {
-    let name = text_at(object, "/metadata/name");
+    let name = Some(text_at(object, "/metadata/name")).filter(|name| !name.is_empty());
+    let name = name.unwrap_or("<unknown>");
     let own = text_at(object, "/kind").to_lowercase();
     let resource = match text_at(object, "/apiVersion").split_once('/') {
         _ if own.is_empty() => kind.qualified_singular(),

@@ -251,9 +251,7 @@ impl<'f> Query<'f> {
                      arguments as well"
                 }));
             }
-            let (manifests, failures) =
-                files.manifests(session, self.selector, FieldValidation::Ignore)?;
-            return Ok(Selection::Files(manifests, failures));
+            return self.select_files(session, files);
         }
 
         let args = &with_types_spelled_out(args);
@@ -288,6 +286,23 @@ impl<'f> Query<'f> {
             names.iter().map(|name| self.key(session, kind, name)).collect::<Result<_, _>>()?;
         let is_single = keys.len() == 1;
         Ok(Selection::Named(keys, is_single))
+    }
+
+    fn select_files(self, session: &mut Session<'_>, files: &FileFlags) -> Result<Selection, Failure> {
+        if self.all_namespaces {
+            session.clear_namespace();
+        }
+        let (manifests, mut failures) = files.manifests(session, self.selector, FieldValidation::Ignore)?;
+
+        let is_homeless = |it: &Manifest| it.kind.is_namespaced() && it.namespace.is_empty();
+        if !manifests.iter().any(is_homeless) {
+            return Ok(Selection::Files(manifests, failures));
+        }
+        for Manifest { kind, name, .. } in manifests.iter().filter(|it| is_homeless(it)) {
+            let resource = resource_text(*kind);
+            failures.push(Failure::client(format!("no namespace set on resource {resource} {name:?}")));
+        }
+        Ok(Selection::Files(manifests.iter().filter(|it| !is_homeless(it)).cloned().collect(), failures))
     }
 
     /// `deploy/web svc/web`.
@@ -435,8 +450,7 @@ impl<'f> Query<'f> {
             if !(failure.is(Reason::BadRequest) || failure.is(Reason::NotFound)) {
                 return failure;
             }
-            let info = kind.info();
-            let resource = format!("{}/{}, Resource={}", info.group, info.version, info.plural);
+            let resource = resource_text(kind);
             if labels.is_empty() && fields.is_empty() {
                 return failure.with_context(&format!("Unable to list {resource:?}"));
             }
@@ -446,6 +460,12 @@ impl<'f> Query<'f> {
             ))
         })
     }
+}
+
+/// As Go prints a `GroupVersionResource`.
+fn resource_text(kind: Kind) -> String {
+    let info = kind.info();
+    format!("{}/{}, Resource={}", info.group, info.version, info.plural)
 }
 
 /// Turns `pods,svc web` into `pods/web svc/web`. Source: `normalizeMultipleResourcesArgs`.

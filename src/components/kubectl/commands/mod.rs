@@ -204,12 +204,6 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 
     let Some((command, depth)) = found else {
         let may_be_plugin = names().all(|name| name != first);
-        if may_be_plugin && words[0].starts_with('-') {
-            let flag = &words[0];
-            return Err(Failure::Plain(format!(
-                "Error: flags cannot be placed before plugin name: {flag}"
-            )));
-        }
         return match may_be_plugin.then(|| plugin::run(session, &words, 0)).transpose()?.flatten() {
             Some(code) => Err(Failure::Exit(code)),
             None => report_unknown_command(session, &path),

@@ -249,7 +249,7 @@ fn write(field: &mut Value, value: &Value, options: &Options) -> Result<(), Stri
     }
 
     // A scalar takes only the text and keeps its type. A new one has the type that its text has.
-    let plain = kyaml::plain(&text);
+    let plain = if text.is_empty() { json!("") } else { kyaml::plain(&text) };
     *field = match (tag(field), tag(&plain)) {
         ("str", _) => text.into(),
         ("null", _) if is_scalar(value) => plain,

@@ -123,6 +123,12 @@ impl<'r> Session<'r> {
         self.is_namespace_explicit = true;
     }
 
+    /// For `-A`, with which neither `-n` nor the context names a namespace.
+    pub(crate) fn clear_namespace(&mut self) {
+        self.set_namespace("");
+        self.is_namespace_explicit = false;
+    }
+
     /// Whether `-n` was given.
     pub(crate) fn is_namespace_explicit(&self) -> bool {
         self.is_namespace_explicit
