@@ -160,8 +160,12 @@ impl<'t, 'r> Builder<'t, 'r> {
                 self.record_loss(loss, &marked);
                 if self.reader.dialect == Dialect::Kustomize && tag.is_none() {
                     let source = self.source(span).to_owned();
-                    let is_in_flow = matches!(self.open.last(), Some(Collection::FlowMapping | Collection::FlowSequence));
-                    value = kyaml::scalar(self.reader, &self.path, &text, style, &source, is_in_flow);
+                    let is_in_flow = matches!(
+                        self.open.last(),
+                        Some(Collection::FlowMapping | Collection::FlowSequence)
+                    );
+                    value =
+                        kyaml::scalar(self.reader, &self.path, &text, style, &source, is_in_flow);
                 }
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";

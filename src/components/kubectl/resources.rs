@@ -288,11 +288,16 @@ impl<'f> Query<'f> {
         Ok(Selection::Named(keys, is_single))
     }
 
-    fn select_files(self, session: &mut Session<'_>, files: &FileFlags) -> Result<Selection, Failure> {
+    fn select_files(
+        self,
+        session: &mut Session<'_>,
+        files: &FileFlags,
+    ) -> Result<Selection, Failure> {
         if self.all_namespaces {
             session.clear_namespace();
         }
-        let (manifests, mut failures) = files.manifests(session, self.selector, FieldValidation::Ignore)?;
+        let (manifests, mut failures) =
+            files.manifests(session, self.selector, FieldValidation::Ignore)?;
 
         let is_homeless = |it: &Manifest| it.kind.is_namespaced() && it.namespace.is_empty();
         if !manifests.iter().any(is_homeless) {
@@ -300,9 +305,13 @@ impl<'f> Query<'f> {
         }
         for Manifest { kind, name, .. } in manifests.iter().filter(|it| is_homeless(it)) {
             let resource = resource_text(*kind);
-            failures.push(Failure::client(format!("no namespace set on resource {resource} {name:?}")));
+            failures
+                .push(Failure::client(format!("no namespace set on resource {resource} {name:?}")));
         }
-        Ok(Selection::Files(manifests.iter().filter(|it| !is_homeless(it)).cloned().collect(), failures))
+        Ok(Selection::Files(
+            manifests.iter().filter(|it| !is_homeless(it)).cloned().collect(),
+            failures,
+        ))
     }
 
     /// `deploy/web svc/web`.

@@ -70,3 +70,53 @@ fn a_word_that_is_no_command_gets_suggestions() {
     [exit 1]
     "#);
 }
+
+#[test]
+fn a_flag_may_precede_a_subcommand_but_is_then_taken_to_have_a_value() {
+    let script = r#"
+        k -o name get namespace default
+        k create --dry-run=client -o name configmap a
+        k create secret --dry-run=client generic b
+        k -A get pods"#;
+    assert_snapshot!(run(script), @r#"
+    namespace/default
+    configmap/a
+    secret/b created (dry run)
+    Error: flags cannot be placed before plugin name: -A
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn templates_and_columns_are_read_as_kubectl_reads_them() {
+    let script = r#"
+        k get namespace default -o go-template='{{exists . "kind" 0}} {{exists . "kind" 99}}{{"\n"}}'
+        printf "A:B\n.metadata['name','name']\n" > columns; k get namespace default -o custom-columns-file=columns
+        mkdir folder; k get namespace default -o go-template-file=folder
+        k create configmap a --dry-run=client -o yaml=x"#;
+    assert_snapshot!(run(script), @r#"
+    true false
+    A:B
+    default,default
+    error: error reading --template folder, read folder: is a directory
+    error: unable to match a printer suitable for the output format "yaml=x", allowed formats are: go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,yaml
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn the_proxy_takes_the_addresses_patterns_and_paths_of_go() {
+    let script = r#"
+        k proxy --address=::1
+        k proxy --accept-hosts='*' 2> log; echo "exit $?"; cut -d] -f2 log
+        k proxy --address=$(hostname) --port=8002 > started & sleep 1; kill $!; cat started
+        k proxy --reject-paths='^/api/{x}' > /dev/null & sleep 1
+        curl -s -o /dev/null -w '%{http_code} %{redirect_url}\n' localhost:8001//version; kill $!"#;
+    assert_snapshot!(run(script), @r#"
+    error: listen tcp: address ::1:8001: too many colons in address
+    exit 255
+     Error compiling re: error parsing regexp: missing argument to repetition operator: `*`
+    Starting to serve on 127.0.1.1:8002
+    307 http://localhost:8001/version
+    "#);
+}

@@ -256,3 +256,84 @@ fn a_proxy_rejects_a_path_however_it_is_encoded() {
         kill $!"#;
     assert_eq!(run(script).trim(), "403");
 }
+
+#[test]
+fn several_types_with_a_name_are_read_as_pairs() {
+    let script = r#"
+        kubectl get ns,namespace default -o name
+        kubectl get all,cm a
+        kubectl get nothing/a -l x"#;
+    assert_snapshot!(run(script), @r#"
+    namespace/default
+    namespace/default
+    error: the server doesn't have a resource type "all"
+    error: selectors and the all flag cannot be used when passing resource/name arguments
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn across_all_namespaces_a_manifest_needs_its_own() {
+    let script = r#"
+        kubectl create configmap a --dry-run=client -o yaml > a.yaml; kubectl create -f a.yaml
+        kubectl get -f a.yaml -A -o name"#;
+    assert_snapshot!(run(script), @r#"
+    configmap/a created
+    error: no namespace set on resource /v1, Resource=configmaps "a"
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn completion_offers_types_beside_pods_and_required_flags_first() {
+    let script = r#"
+        offers() { kubectl __completeNoDesc "$@" 2>/dev/null | xargs; }
+        kubectl run p --image=nginx
+        offers logs p
+        offers debug no
+        offers cp default/
+        offers get ns,pods p
+        offers scale deploy web --r
+        offers scale deploy web --replicas=1 --rep
+        offers get --cluster ''"#;
+    assert_snapshot!(run(script), @r#"
+    pod/p created
+    p pods/ :4
+    nodes :4
+    default/p: :6
+    p :4
+    --replicas :4
+    :4
+    podlab :4
+    "#);
+}
+
+#[test]
+fn a_kubeconfig_that_is_locked_is_not_changed() {
+    let script = "touch own.lock; kubectl config --kubeconfig=own set-context a; ls own*";
+    assert_snapshot!(run(script), @r#"
+    error: open own.lock: file exists
+    own.lock
+    "#);
+}
+
+#[test]
+fn a_kubeconfig_is_read_and_written_as_by_client_go() {
+    let script = r#"
+        own() { kubectl config --kubeconfig=own "$@"; }
+        own set-credentials u --exec-command=./bin/login --exec-arg='"a,b",c'
+        own view -o jsonpath='{.users[0].user.exec.command} {.users[0].user.exec.args}{"\n"}'
+        printf '\xff\xfe{\0}\0' > own; own get-users
+        echo 'extensions: [{name: a}, {name: a}]' > own; own view
+        own() { kubectl config "$@" > /dev/null; }
+        kubectl create token default > token
+        own set-credentials sa --token=stale; own set users.sa.tokenFile ~/token
+        kubectl auth whoami --user=sa -o jsonpath='{.status.userInfo.username}'"#;
+    assert_snapshot!(run(script), @r#"
+    User "u" set.
+    bin/login ["a,b","c"]
+    NAME
+    error: error loading config file "own": error converting *[]NamedExtension into *map[string]runtime.Object: duplicate name "a" in list
+    system:serviceaccount:default:default
+    "#);
+}

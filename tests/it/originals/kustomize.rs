@@ -156,3 +156,38 @@ kubectl kustomize | grep -A2 args"#), @r#"
         - $(OTHER)
     "#);
 }
+
+#[test]
+fn a_kustomization_has_one_file_some_content_and_the_kind_of_its_role() {
+    assert_snapshot!(run(r#"mkdir -p app/part; cd app
+echo 'namePrefix: a-' > part/kustomization.yaml
+for text in 'kind: Kustomization' '{apiVersion: v1, resources: []}' 'components: [part]'; do
+  echo "$text" > kustomization.yaml; kubectl kustomize
+done
+cp kustomization.yaml kustomization.yml; kubectl kustomize"#), @r#"
+    error: kustomization.yaml is empty
+    error: Failed to read kustomization file under .:
+    apiVersion for Kustomization should be kustomize.config.k8s.io/v1beta1
+    error: expected kind 'Component' for path 'part' but got 'Kustomization'
+    error: Found multiple kustomization files under: .
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn generators_and_transformers_take_numbers_as_strings() {
+    assert_snapshot!(run(r#"mkdir app; cd app
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {port: 80}}' > c.yaml
+echo '{apiVersion: builtin, kind: LabelTransformer, metadata: {name: t}, labels: {v: 2}, fieldSpecs: [{path: metadata/labels, create: true}]}' > t.yaml
+echo '{resources: [c.yaml], transformers: [t.yaml], configMapGenerator: [{name: c, behavior: merge}]}' > kustomization.yaml
+kubectl kustomize"#), @r#"
+    apiVersion: v1
+    data:
+      port: "80"
+    kind: ConfigMap
+    metadata:
+      labels:
+        v: "2"
+      name: c
+    "#);
+}

@@ -168,3 +168,101 @@ k kustomize ."#;
     let printed = run(script);
     assert!(printed.contains("found multiple objects that could accept merge"), "{printed}");
 }
+
+#[test]
+fn a_patch_needs_a_kind_a_name_and_exactly_one_resource_of_its_version() {
+    let script = r#"
+build "$(pod 'image: i')" "patches: [{patch: '{apiVersion: v2, kind: Pod, metadata: {name: p}}'}]"
+build "$(pod 'image: i')" "patches: [{target: {kind: Pod}, patch: '{op: remove, path: /spec}'}]"
+: > empty.yaml; build "$(pod 'image: i')" 'patchesStrategicMerge: [empty.yaml]'
+for base in a b; do
+  mkdir $base; pod '' > $base/p.yaml; echo "{namePrefix: $base-, resources: [p.yaml]}" > $base/kustomization.yaml
+done
+echo "{resources: [a, b], patches: [{patch: '$(pod 'image: i')'}]}" > kustomization.yaml
+k kustomize ."#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    error: no resource matches strategic merge patch "Pod.v2.[noGrp]/p.[noNs]": no matches for Id Pod.v2.[noGrp]/p.[noNs]; failed to find unique target for patch Pod.v2.[noGrp]/p.[noNs]
+    error: unable to parse SM or JSON patch from [patch: "{op: remove, path: /spec}"]
+    error: patch appears to be empty; files=[empty.yaml], Patch=
+    error: no resource matches strategic merge patch "Pod.v1.[noGrp]/p.[noNs]": multiple matches for Id Pod.v1.[noGrp]/p.[noNs]; failed to find unique target for patch Pod.v1.[noGrp]/p.[noNs]
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn a_json_patch_finds_annotations_and_is_lenient_about_its_paths() {
+    let script = r#"
+change() { build "$(pod 'args: [a, b]')" "patches: [{target: {name: p}, patch: '- $1'}]"; }
+change '{op: add, path: /metadata/annotations/x, value: 1}'; show .metadata.annotations
+change '{op: add, path: spec/hostname, value: h}'; show .hostname
+change '{op: remove, path: /spec/containers/0/args/-1}'; show '.spec.containers[0].args'
+change '{op: nope, path: /spec}'"#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    {"x":"1"}
+    "h"
+    ["a"]
+    error: Unexpected kind: nope
+    "#);
+}
+
+#[test]
+fn the_spelling_of_a_value_shows_in_the_result() {
+    let script = r#"
+merge 'env: [{name: a, value: "80"}, {name: b, value: x}]' 'env: [{name: a, value: 81}, {name: b, value: 82}]'
+merge 'resources: , stdin: null' 'image: i'
+build '{apiVersion: v1, kind: A, metadata: {name: a, annotations: {v: 1.10, day: 2020-01-01}}, day: 2020-01-01}' ''
+show '[.metadata.annotations, .day]'"#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    {"env":[{"name":"a","value":"81"},{"name":"b","value":82}]}
+    {"image":"i","stdin":null}
+    [{"day":"2020-01-01","v":"1.10"},"2020-01-01T00:00:00Z"]
+    "#);
+}
+
+#[test]
+fn a_replacement_writes_the_text_of_its_source_with_the_type_of_its_target() {
+    let script = r#"
+copy() {
+  build "$(pod 'image: i, tty: true, version: 1.10')" "replacements: [{source: {kind: Pod, fieldPath: spec.containers.0.version},
+    targets: [{select: {$2}, fieldPaths: ['spec.containers.0.$1'], options: {create: true}}]}]"
+  show '.spec.containers[0] | [.image, .ports]'
+}
+copy image
+copy image 'namespace: default'
+copy 'ports.[containerPort=80].name'
+copy tty"#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    ["1.10",null]
+    ["i",null]
+    ["i",[{"containerPort":80,"name":1.1}]]
+    error: yaml: cannot decode !!float `1.10` as a !!bool
+    "#);
+}
+
+#[test]
+fn resources_of_the_wrong_shape_or_with_the_same_id_are_refused() {
+    let script = r#"
+binding() { echo "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b}, subjects: $1}"; }
+build "$(binding '{name: default}')" 'namespace: shop'
+build "$(binding '[{kind: ServiceAccount, name: s, namespace: null}]')" ''
+build '{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: [a]}}' 'commonLabels: {a: b}'
+build "$(pod ''; echo ---; echo '{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: default}}')" ''"#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    error: setting namespace on (cluster)role binding subjects: wrong node kind: expected SequenceNode but got MappingNode
+    error: Invalid Input: namespace is blank for resource "RoleBinding.v1.rbac.authorization.k8s.io/b.[noNs]"
+    error: considering field 'spec/selector' of object Service.v1.[noGrp]/s.[noNs]: wrong node kind: expected MappingNode but got SequenceNode
+    error: may not add resource with an already registered id: Pod.v1.[noGrp]/p.default
+    "#);
+}
+
+#[test]
+fn an_image_is_matched_by_a_pattern_and_an_empty_tag_changes_nothing() {
+    let script = r#"
+for change in "name: '.*', newTag: x" "name: i, newTag: ''"; do
+  build "$(pod 'image: "i:1"')" "images: [{$change}]"; show '.spec.containers[0].image'
+done"#;
+    assert_snapshot!(run(&[BUILD, script].concat()), @r#"
+    "i:x"
+    "i:1"
+    "#);
+}
