@@ -91,7 +91,7 @@ impl ApplyFlags {
             record::annotate(session, &mut manifest.value);
             let (value, operation) = apply(session, &manifest)?;
             if self.prints_at_end() {
-                return Ok(Some(value));
+                return Ok(Some(manifest.in_own_version(value)));
             }
             let format = format.clone()?;
             output::print_changed(session, &format, manifest.kind, &value, operation, dry_run)?;
@@ -252,8 +252,8 @@ fn patch(
 
     let mut retries = 0;
     loop {
-        let current = printed::value(&object);
-        let patch = three_way_patch(session, &object, modified, &current)
+        let current = manifest.in_own_version(printed::value(&object));
+        let mut patch = three_way_patch(session, &object, modified, &current)
             .map_err(|failure| explain(failure, ""))?;
 
         if patch == json!({}) {
@@ -268,6 +268,10 @@ fn patch(
             return Ok((patched, "configured"));
         }
 
+        // A request does not name the version that it is for, so the patch has to.
+        if current["apiVersion"] != key.kind.api_version() {
+            patch["apiVersion"] = current["apiVersion"].clone();
+        }
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         let mut request =
             session.request_for(Verb::Patch, key).body(Body::Patch(type_, patch.clone()));

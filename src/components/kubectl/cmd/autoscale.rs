@@ -29,6 +29,16 @@ flags! {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(), Failure> {
+    for (flag, number) in
+        [("min", flags.min), ("max", flags.max), ("cpu-percent", flags.cpu_percent)]
+    {
+        if let Some(number) = number.filter(|number| i32::try_from(*number).is_err()) {
+            return Err(Failure::client(format!(
+                "invalid argument \"{number}\" for \"--{flag}\" flag: strconv.ParseInt: parsing \
+                 \"{number}\": value out of range\nSee 'kubectl autoscale --help' for usage."
+            )));
+        }
+    }
     if flags.cpu_percent.is_some() {
         session.err_line(
             "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource \

@@ -80,6 +80,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     if flags.all && flags.selector.non_empty().or(flags.field_selector.non_empty()).is_some() {
         return Err(Failure::client("setting 'all' parameter but found a non empty selector. "));
     }
+    if flags.all_namespaces {
+        session.set_namespace("");
+    }
     let selection = flags.query().select(session, &flags.args, false)?;
     validate(session, flags, grace)?;
     let Targets { objects: targets, failures } =
@@ -99,11 +102,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
 
     // The warning about `-n` is printed once, before the first cluster-scoped object.
     let warns_at = session.once(|session| {
-        let cluster_scoped =
-            targets.iter().map(|target| &target.key).find(|key| !key.kind.is_namespaced());
-        Ok(cluster_scoped
-            .filter(|_| session.is_namespace_explicit() && !flags.all_namespaces)
-            .cloned())
+        let first = targets.iter().position(|target| !target.key.kind.is_namespaced());
+        Ok(first.filter(|_| session.is_namespace_explicit() && !flags.all_namespaces))
     })?;
 
     let deletion = Deletion { flags, grace, propagation, dry_run };
@@ -112,7 +112,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     let deleted: Arc<[_]> = session.once(|session| {
         let mut failures = failures.clone();
         let deleted = session.each(&targets, &mut failures, |session, target| {
-            if warns_at.as_ref() == Some(&target.key) {
+            if warns_at.is_some_and(|index| std::ptr::eq(&targets[index], target)) {
                 session.warn(
                     "deleting cluster-scoped resources, not scoped to the provided namespace",
                 );

@@ -13,6 +13,7 @@ use super::apply;
 use super::server_side_apply::{self, ServerSideFlags};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
+use crate::json::text_at;
 use crate::manifests::{FileFlags, Manifest};
 use crate::session::Session;
 
@@ -88,7 +89,7 @@ fn live_and_merged(
     let key = manifest.key();
 
     let before = match session.get(&key) {
-        Ok(object) => Some(session.printable(&object)),
+        Ok(object) => Some(manifest.in_own_version(session.printable(&object))),
         Err(failure) if failure.is(Reason::NotFound) => None,
         Err(failure) => return Err(failure),
     };
@@ -96,8 +97,16 @@ fn live_and_merged(
     let manager = flags.field_manager.get();
     let after = if flags.server.server_side {
         let force = flags.server.force_conflicts;
-        let merged = server_side_apply::server_dry_run(session, manifest, manager, force)?;
-        session.printable(&merged)
+        let merged = server_side_apply::server_dry_run(session, manifest, manager, force);
+        // kubectl takes a conflict of field managers for one of versions, and tries in vain again.
+        if merged.as_ref().is_err_and(|failure| failure.is(Reason::Conflict)) {
+            let info = manifest.kind.info();
+            let object =
+                format!("{}/{}, Kind={}: {}", info.group, info.version, info.name, key.name);
+            let text = format!("Object ({object}) keeps changing, diffing without lock");
+            session.log('W', "diff.go:723", &text)?;
+        }
+        session.printable(&merged?)
     } else {
         apply::server_dry_run(session, manifest, FieldValidation::Warn, manager)?
     };
@@ -106,6 +115,7 @@ fn live_and_merged(
         apply::warn_if_terminating(session, live);
     }
 
+    let after = manifest.in_own_version(after);
     let mut diff = ObjectDiff { file_name: file_name(manifest), before, after };
     if manifest.kind == Kind::Secret && !flags.show_secrets {
         mask_secret(&mut diff);
@@ -115,10 +125,9 @@ fn live_and_merged(
 
 /// `apps.v1.Deployment.default.web`.
 fn file_name(manifest: &Manifest) -> String {
-    let info = manifest.kind.info();
-    let parts = [info.group, info.version, info.name, &manifest.namespace, &manifest.name];
-    let group = usize::from(info.group.is_empty());
-    parts[group..].join(".")
+    let Manifest { kind, namespace, name, value, .. } = manifest;
+    let version = text_at(value, "/apiVersion").replace('/', ".");
+    format!("{version}.{}.{namespace}.{name}", kind.name())
 }
 
 fn format_diff(diff: &ObjectDiff, now: SimTime) -> String {

@@ -40,7 +40,7 @@ fn is_list(value: &Value) -> bool {
     value.get("items").is_some()
 }
 
-/// The items of a list, at any depth, or else the object itself.
+/// The items of a list, or else the object itself.
 pub(super) fn items(source: &str, mut value: Value) -> Result<Vec<Value>, Failure> {
     if !is_list(&value) {
         return Ok(vec![value]);
@@ -66,7 +66,12 @@ pub(super) fn items(source: &str, mut value: Value) -> Result<Vec<Value>, Failur
             item["apiVersion"] = value["apiVersion"].clone();
             item["kind"] = item_kind(&value).into();
         }
-        objects.extend(items(source, item)?);
+        if item["items"].is_array() {
+            return Err(Failure::client(
+                "*unstructured.Unstructured is not a list: no Items field in this object",
+            ));
+        }
+        objects.push(item);
     }
     Ok(objects)
 }

@@ -42,13 +42,19 @@ impl Check<'_> {
             return self.value(value, path, resolved, reference.trim_start_matches("#/$defs/"));
         }
 
-        let expected = match (text_at(definition, "/type"), value) {
+        let is_int_or_string = definition["x-kubernetes-int-or-string"] == true;
+        let type_ = if is_int_or_string { "string" } else { text_at(definition, "/type") };
+        let expected = match (type_, value) {
             ("object", Value::Object(fields)) => {
                 return self.fields(fields, path, definition, name);
             }
             ("array", Value::Array(all)) => {
                 for (index, item) in all.iter().enumerate() {
-                    self.value(item, &format!("{path}[{index}]"), &definition["items"], name);
+                    let inner = format!("{path}[{index}]");
+                    if item.is_null() {
+                        self.add(path, &format!("unknown object type \"nil\" in {inner}"));
+                    }
+                    self.value(item, &inner, &definition["items"], name);
                 }
                 return;
             }

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use podlab_apiserver::FieldValidation;
 use podlab_engine::{Sort, go_parse};
-use podlab_model::{Kind, ObjectKey, Selector, yaml};
+use podlab_model::{Kind, ObjectKey, Selector, conversion, yaml};
 
 use self::checks::validate;
 pub(crate) use self::checks::why_invalid;
@@ -23,6 +23,7 @@ use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
 use crate::cmd::url;
+use crate::json::text_at;
 
 pub use crate::compat::manifests::*;
 
@@ -50,6 +51,12 @@ impl Manifest {
     pub fn key(&self) -> ObjectKey {
         ObjectKey::new(self.kind, self.namespace.clone(), self.name.as_str())
     }
+
+    /// The server's object in the version in which the manifest is written.
+    pub(crate) fn in_own_version(&self, mut object: Value) -> Value {
+        conversion::to_served(self.kind, text_at(&self.value, "/apiVersion"), &mut object);
+        object
+    }
 }
 
 /// Gives an object without a namespace that of the command. Another one is kept, unless
@@ -61,6 +68,18 @@ pub(crate) fn settle_namespace(
 ) -> Result<Manifest, Failure> {
     if !manifest.kind.is_namespaced() {
         return Ok(manifest);
+    }
+
+    // With `-A`, the command has no namespace.
+    if session.namespace().is_empty() {
+        if !manifest.namespace.is_empty() {
+            return Ok(manifest);
+        }
+        let info = manifest.kind.info();
+        return Err(Failure::client(format!(
+            "no namespace set on resource {}/{}, Resource={} {:?}",
+            info.group, info.version, info.plural, manifest.name
+        )));
     }
 
     if manifest.namespace.is_empty() {

@@ -146,7 +146,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             let response = session.call(request.body(Body::Manifest(value)));
             let response =
                 response.map_err(|failure| failure.with_source("creating", &manifest.source))?;
-            value = session.printable(&into_object(response)?);
+            value = manifest.in_own_version(session.printable(&into_object(response)?));
         }
 
         if prints_at_end {

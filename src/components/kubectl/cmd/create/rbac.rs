@@ -92,6 +92,7 @@ flags! {
 pub(crate) fn role(session: &mut Session<'_>, flags: &RoleFlags) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create role")?;
     let verbs = verbs(&flags.rule)?;
+    warn_of_unusual_verbs(session, &verbs);
     if flags.rule.resource.split().is_empty() {
         return Err(Failure::client("at least one resource must be specified"));
     }
@@ -119,8 +120,7 @@ pub(crate) fn cluster_role(
     let name = name_arg(&flags.args, "create clusterrole")?;
     let mut value = new_object("ClusterRole", name);
     let urls = distinct(flags.non_resource_url.split());
-    let mut aggregation = flags.aggregation_rule.split();
-    aggregation.retain(|pair| !pair.is_empty());
+    let aggregation = flags.aggregation_rule.split();
 
     // A controller fills in the rules of an aggregated role, so it may have none of its own.
     if !aggregation.is_empty() {
@@ -152,6 +152,9 @@ pub(crate) fn cluster_role(
     if flags.rule.resource.split().is_empty() && urls.is_empty() {
         return Err(Failure::client("one of resource or nonResourceURL must be specified"));
     }
+    if !flags.rule.resource.split().is_empty() {
+        warn_of_unusual_verbs(session, &verbs);
+    }
     let mut rules = rules(session, &flags.rule, &verbs)?;
     // One rule cannot be about both resources and URLs.
     if !urls.is_empty() {
@@ -179,6 +182,12 @@ fn verbs(flags: &RuleFlags) -> Result<Vec<&str>, Failure> {
         Err(Failure::client("at least one verb must be specified"))
     } else {
         Ok(verbs)
+    }
+}
+
+fn warn_of_unusual_verbs(session: &mut Session<'_>, verbs: &[&str]) {
+    for verb in verbs.iter().filter(|verb| !RESOURCE_VERBS.contains(verb)) {
+        session.warn(&format!("'{verb}' is not a standard resource verb"));
     }
 }
 
@@ -273,9 +282,6 @@ fn rules(
     verbs: &[&str],
 ) -> Result<Vec<Value>, Failure> {
     let mut args = flags.resource.split();
-    for verb in verbs.iter().filter(|verb| !args.is_empty() && !RESOURCE_VERBS.contains(verb)) {
-        session.warn(&format!("'{verb}' is not a standard resource verb"));
-    }
     // A bare `*` replaces all others, and stands for the core group alone.
     if args.contains(&"*") {
         args = vec!["*"];
