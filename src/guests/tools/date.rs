@@ -1,6 +1,7 @@
 //! `date`, in UTC or in the zone of `TZ`.
 
 use jiff::Timestamp;
+use jiff::fmt::strtime::{BrokenDownTime, Config, PosixCustom};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
@@ -119,5 +120,8 @@ fn format_time(format: &str, time: Timestamp, zone: TimeZone) -> Option<String> 
         .replace("%6N", &nanos[..6])
         .replace("%9N", &nanos)
         .replace("%N", &nanos);
-    jiff::fmt::strtime::format(format.as_bytes(), &time.to_zoned(zone)).ok()
+
+    // `%c`, `%x` and `%X` are those of the C locale.
+    let config = Config::new().custom(PosixCustom::new());
+    BrokenDownTime::from(&time.to_zoned(zone)).to_string_with_config(&config, format).ok()
 }

@@ -6,6 +6,7 @@ use podlab_machine::options::Arguments;
 
 use super::ls::{child_path, lstat};
 use super::memory::human_size;
+use crate::files::check_operand;
 use crate::paced::{FileWork, Planned, run_to_end};
 
 /// A running `du`.
@@ -63,7 +64,8 @@ impl Du {
     fn visit(&mut self, name: String, context: &mut Context<'_, '_>) {
         let is_operand = self.open.len() == 1;
         let path = context.path(&name);
-        let row = match context.view().and_then(|view| lstat(&view, &path, &name)) {
+        let found = check_operand(&name, context).and_then(|()| context.view());
+        let row = match found.and_then(|view| lstat(&view, &path, &name)) {
             Ok(row) => row,
             Err(error) if is_operand => {
                 let is_gnu = context.flavour == Flavour::Gnu;

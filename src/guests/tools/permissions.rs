@@ -8,6 +8,7 @@ use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
+use crate::files::check_operand;
 use crate::ls::child_path;
 use crate::paced::{FileWork, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
@@ -176,15 +177,18 @@ impl FileWork for MetaChange {
         let name = next.ok_or(Step::exit(self.status))?;
 
         let path = context.path(&name);
-        let result = context.view().and_then(|mut view| {
-            let is_skipped = !is_operand && is_link(&view, &path);
-            if is_skipped { Ok(()) } else { self.apply(&name, &path, &mut view) }
-        });
+        let result =
+            check_operand(&name, context).and_then(|()| context.view()).and_then(|mut view| {
+                let is_skipped = !is_operand && is_link(&view, &path);
+                if is_skipped { Ok(()) } else { self.apply(&name, &path, &mut view) }
+            });
 
         if let Err(error) = result {
             context.print_error(&match (context.flavour, error) {
                 (Flavour::Busybox, _) => format!("{name}: {error}"),
-                (Flavour::Gnu, Errno::NotFound) => format!("cannot access '{name}': {error}"),
+                (Flavour::Gnu, Errno::NotFound | Errno::NotDirectory) => {
+                    format!("cannot access '{name}': {error}")
+                }
                 (Flavour::Gnu, _) => format!("changing {} of '{name}': {error}", self.what),
             });
             self.status = 1;

@@ -4,6 +4,7 @@ use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::Context;
 
+use crate::files::check_operand;
 use crate::paced::{EachOperand, Planned, run_to_end};
 use crate::usage::{CommandLine, fail_usage};
 
@@ -71,6 +72,7 @@ fn canonical(
     line: &CommandLine,
     context: &mut Context<'_, '_>,
 ) -> Result<String, Errno> {
+    check_operand(name, context)?;
     let file = context.path(name);
     let view = context.view()?;
     if line.has("-e") {

@@ -8,6 +8,7 @@ use podlab_machine::options::{Arg, Parser};
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::ls::{FileInfo, format_mode, lstat};
+use crate::files::check_operand;
 use crate::paced::{EachOperand, Planned, run_to_end};
 
 /// Bytes in what `stat` calls a block.
@@ -46,7 +47,7 @@ pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
         let full = context.path(file);
         // A trailing slash names the directory that a link points to.
         let follows = follows || file.ends_with('/');
-        let found = context.view().and_then(|view| {
+        let found = check_operand(file, context).and_then(|()| context.view()).and_then(|view| {
             let path = if follows { view.canonical(&full)? } else { full };
             lstat(&view, &path, file)
         });

@@ -79,6 +79,10 @@ impl Base64 {
 impl Filter for Base64 {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         let arguments = invocation.options("w");
+        if let [_, extra, ..] = &arguments.operands[..] {
+            return Err(invocation.misuse(&format!("extra operand '{extra}'")));
+        }
+
         let flavour = invocation.flavour;
         Ok(Self {
             ignores_garbage: arguments.letters.contains('i') || flavour == Flavour::Busybox,

@@ -221,10 +221,15 @@ impl Exec {
             Flavour::Gnu => gnu_prefix,
             Flavour::Busybox => "can't execute ",
         };
+        // GNU's shows the carriage return in the first line of a script that was saved on Windows.
+        let shown = match context.flavour {
+            Flavour::Gnu => command[0].replace('\r', "\\r"),
+            Flavour::Busybox => command[0].clone(),
+        };
         Self {
             command: command.to_vec(),
             env: Arc::clone(&context.env),
-            failure: format!("{}: {prefix}'{}'", context.name(), command[0]),
+            failure: format!("{}: {prefix}'{}'", context.name(), shown),
         }
     }
 }

@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
+use podlab_guest_common::operand;
 use podlab_guest_common::pattern::matches;
 use podlab_guest_regex::Budget;
 use podlab_machine::fs::view::NodeRef;
@@ -82,6 +83,12 @@ impl Find {
     pub(crate) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let options =
             parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
+        for pair in context.argv.windows(2).filter(|pair| pair[0] == "-newer") {
+            let file = context.path(&pair[1]);
+            let found = context.view().and_then(|view| view.find(&file).map(drop));
+            found.map_err(|error| (1, format!("'{}': {error}", pair[1])))?;
+        }
+
         Ok(Self {
             flavour: context.flavour,
             pending: VecDeque::new(),
@@ -102,10 +109,13 @@ impl Find {
             return;
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
-        let file = path::absolute(&process.cwd, &root);
+        let cwd = Arc::clone(&process.cwd);
 
-        let view = view_of(host, kernel).ok_or(Errno::NotFound);
-        match view.and_then(|view| read_entry(&view, file, root.clone(), 0)) {
+        let found = view_of(host, kernel).ok_or(Errno::NotFound).and_then(|view| {
+            operand::check(&root, &cwd, &view)?;
+            read_entry(&view, path::absolute(&cwd, &root), root.clone(), 0)
+        });
+        match found {
             Ok(entry) => self.pending.push_front(entry),
             Err(error) => {
                 self.print_error(&root, error, out);

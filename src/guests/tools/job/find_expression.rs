@@ -260,7 +260,10 @@ impl<'w> Parser<'w> {
                         .map_err(|_| format!("invalid regular expression `{value}'"))?,
                 )
             }
-            "-type" => Expression::Kind(value.clone()),
+            "-type" => match value.chars().find(|letter| !"bcdflps,".contains(*letter)) {
+                Some(other) => return Err(format!("Unknown argument to -type: {other}")),
+                None => Expression::Kind(value.clone()),
+            },
             "-size" => {
                 parse_size(value).ok_or_else(|| format!("Invalid argument `{value}' to -size"))?
             }

@@ -32,8 +32,10 @@ const SYNTAX: Syntax<'static> = Syntax {
 enum SplitMode {
     /// By white space, with quotes.
     Words,
-    /// `-I`, `-L`: line by line.
+    /// `-L`: the same, but the words of a line stay together.
     Lines,
+    /// `-I`: a line is one word, whose quotes are removed.
+    WholeLines,
     /// `-0`, `-d`: by one byte.
     Byte(u8),
 }
@@ -56,7 +58,10 @@ pub(crate) struct Xargs {
     command: Vec<String>,
     bytes: Vec<u8>,
     is_eof: bool,
-    items: VecDeque<String>,
+    /// What `max_args` counts: a word, or with `-L` the words of a line.
+    items: VecDeque<Vec<String>>,
+    /// With `-L`, a line that ends with a blank goes on in the next.
+    continued_line: Vec<String>,
     running: Vec<HostPid>,
     has_run: bool,
     status: i32,
@@ -83,12 +88,18 @@ impl Xargs {
                     .next()
                     .unwrap_or(b'\n'),
             )
-        } else if placeholder.is_some() || lines.is_some() {
+        } else if placeholder.is_some() {
+            SplitMode::WholeLines
+        } else if lines.is_some() {
             SplitMode::Lines
         } else {
             SplitMode::Words
         };
 
+        let zero = ['n', 'L'].into_iter().find(|letter| arguments.number(*letter) == Some(0));
+        if let Some(letter) = zero.filter(|_| context.flavour == Flavour::Gnu) {
+            return Err((1, format!("value 0 for -{letter} option should be >= 1")));
+        }
         let max_args = if placeholder.is_some() {
             1
         } else {
@@ -113,6 +124,7 @@ impl Xargs {
             bytes: Vec::new(),
             is_eof: false,
             items: VecDeque::new(),
+            continued_line: Vec::new(),
             running: Vec::new(),
             has_run: false,
             status: 0,
@@ -156,29 +168,55 @@ impl Xargs {
         let piece: Vec<u8> = self.bytes.drain(..end).collect();
         let text = escaped_bytes::decode(&piece);
 
-        match self.split_mode {
-            SplitMode::Words => match split_words(&text) {
-                Ok(words) => self.items.extend(words),
-                Err(kind) => {
-                    let rest = match self.flavour {
-                        Flavour::Gnu => {
-                            "; by default quotes are special to xargs unless you use the -0 option"
-                        }
-                        Flavour::Busybox => "",
-                    };
-                    out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
-                    self.is_stopped = true;
-                    self.status = 1;
+        if let Err(kind) = self.add_items(&text) {
+            let rest = match self.flavour {
+                Flavour::Gnu => {
+                    "; by default quotes are special to xargs unless you use the -0 option"
                 }
-            },
+                Flavour::Busybox => "",
+            };
+            out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
+            self.is_stopped = true;
+            self.status = 1;
+        }
+        Ok(())
+    }
+
+    /// # Errors
+    /// The kind of an unmatched quote.
+    fn add_items(&mut self, text: &str) -> Result<(), &'static str> {
+        // To GNU's, a carriage return is part of a word.
+        let blanks = if self.flavour == Flavour::Gnu { " \t\n" } else { " \t\n\r\x0b\x0c" };
+        let lines = text.split('\n').map(str::trim_start).filter(|line| !line.is_empty());
+
+        match self.split_mode {
+            SplitMode::Words => {
+                self.items.extend(split_words(text, blanks)?.into_iter().map(|word| vec![word]));
+            }
             SplitMode::Lines => {
-                let lines = text.lines().map(str::trim_start).filter(|line| !line.is_empty());
-                self.items.extend(lines.map(str::to_owned));
+                for line in lines {
+                    self.continued_line.extend(split_words(line, blanks)?);
+                    if !line.ends_with([' ', '\t']) {
+                        self.items.push_back(std::mem::take(&mut self.continued_line));
+                    }
+                }
+                if self.is_eof && !self.continued_line.is_empty() {
+                    self.items.push_back(std::mem::take(&mut self.continued_line));
+                }
+            }
+            SplitMode::WholeLines => {
+                for line in lines {
+                    // busybox leaves the quotes of such a line.
+                    self.items.push_back(match self.flavour {
+                        Flavour::Gnu => vec![split_words(line, "")?.concat()],
+                        Flavour::Busybox => vec![line.to_owned()],
+                    });
+                }
             }
             SplitMode::Byte(delimiter) if !text.is_empty() => {
                 let delimiter = char::from(delimiter);
-                let text = text.strip_suffix(delimiter).unwrap_or(&text);
-                self.items.extend(text.split(delimiter).map(str::to_owned));
+                let text = text.strip_suffix(delimiter).unwrap_or(text);
+                self.items.extend(text.split(delimiter).map(|word| vec![word.to_owned()]));
             }
             SplitMode::Byte(_) => {}
         }
@@ -188,7 +226,7 @@ impl Xargs {
     fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
         self.has_run = true;
         let count = self.max_args.min(self.items.len());
-        let items: Vec<String> = self.items.drain(..count).collect();
+        let items: Vec<String> = self.items.drain(..count).flatten().collect();
         let argv: Vec<String> = match &self.placeholder {
             Some(placeholder) => {
                 self.command.iter().map(|word| word.replace(placeholder, &items[0])).collect()
@@ -287,7 +325,7 @@ impl Guest for Xargs {
 ///
 /// # Errors
 /// The kind of the unmatched quote.
-fn split_words(text: &str) -> Result<Vec<String>, &'static str> {
+fn split_words(text: &str, blanks: &str) -> Result<Vec<String>, &'static str> {
     let mut words = Vec::new();
     let mut word = None::<String>;
     let mut quote = None;
@@ -301,7 +339,7 @@ fn split_words(text: &str) -> Result<Vec<String>, &'static str> {
                 word.get_or_insert_default();
             }
             ('\\', None) => word.get_or_insert_default().extend(chars.next()),
-            (c, None) if c.is_whitespace() => words.extend(word.take()),
+            (c, None) if blanks.contains(c) => words.extend(word.take()),
             (c, _) => word.get_or_insert_default().push(c),
         }
     }

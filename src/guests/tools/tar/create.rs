@@ -2,6 +2,7 @@
 //! leaves no part of one behind.
 
 use podlab_guest_common::gzip;
+use podlab_guest_common::operand;
 use podlab_machine::fs::content::{self, TooLarge};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Directory, Errno, Meta, Node, View, path};
@@ -68,7 +69,11 @@ impl Creation {
         let name = Some(operand.trim_matches('/')).filter(|name| !name.is_empty()).unwrap_or(".");
         let member =
             Member { name: name.to_owned(), path: path::absolute(&self.directory, operand) };
-        match context.view().and_then(|view| node_at(&view, &member.path)) {
+        let found = context.view().and_then(|view| {
+            operand::check(operand, &self.directory, &view)?;
+            node_at(&view, &member.path)
+        });
+        match found {
             Ok(node) => self.pack(&member, &node, context),
             Err(error) => {
                 let gnu = format!("{operand}: Cannot stat: {error}");

@@ -98,6 +98,14 @@ impl Walk {
         let [one, two] = &names;
 
         let difference = match are_directories {
+            // With `-N`, a directory that one side lacks is an empty one there.
+            _ if entry.exists != [true, true]
+                && !takes_missing
+                && tool.has('N')
+                && tool.has('r') =>
+            {
+                return self.enter(&format!("{}/", entry.path), ctx);
+            }
             _ if entry.exists != [true, true] && !takes_missing => self.only_in(entry, tool),
             [true, true] if tool.has('r') => return self.enter(&format!("{}/", entry.path), ctx),
             [true, true] => {
