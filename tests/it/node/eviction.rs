@@ -39,12 +39,10 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     insta::assert_snapshot!(world.take_timeline(), @r"
     11.402 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
     11.402 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 0. Container app was using 1048576127, request is 0, has larger consumption of ephemeral-storage. 
-    11.402 status Running app+Running#0
     11.402 Normal Killing Stopping container app
     11.407 Normal NodeHasDiskPressure Node node-1 status is now: NodeHasDiskPressure
     13.652 status Failed app-Error(137)#0
-    21.740 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 72080558. 
-    21.740 status Running app+Running#0
+    21.740 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 1120656685. 
     21.740 Normal Killing Stopping container app
     23.990 status Failed app-Error(137)#0
     ");
@@ -106,7 +104,6 @@ fn a_soft_threshold_waits_for_its_grace_period_and_lets_the_pod_end_in_peace() {
     11.402 Normal NodeHasDiskPressure Node node-1 status is now: NodeHasDiskPressure
     72.254 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
     72.254 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 20Gi, available: 15Gi. 
-    72.254 status Running app+Running#0
     72.254 Normal Killing Stopping container app
     75.504 status Failed app-Error(137)#0
     ");

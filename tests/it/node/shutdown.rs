@@ -27,14 +27,11 @@ fn ordinary_pods_end_first_and_critical_ones_get_what_is_kept_for_them() {
     insta::assert_snapshot!(world.take_timeline(), @r"
     12.000 Normal Shutdown Shutdown manager detected shutdown event
     12.000 Normal NodeNotReady Node node-1 status is now: NodeNotReady
-    12.000 status Running app+Running#0
     12.000 Normal Killing Stopping container app
-    12.000 status Running app+Running#0
     12.000 Normal Killing Stopping container app
     12.925 status Failed app-Completed(0)#0
     13.005 Warning NodeShutdown Pod was rejected as the node is shutting down.
     13.005 status Failed 
-    22.000 status Running app+Running#0
     22.000 Normal Killing Stopping container app
     22.250 status Failed app-Error(137)#0
     22.925 status Failed app-Completed(0)#0

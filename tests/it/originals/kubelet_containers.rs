@@ -64,9 +64,9 @@ fn a_sidecar_does_not_wait_for_an_ephemeral_container() {
     let script = r#"pod p 'initContainers: [{name: s, image: nginx, restartPolicy: Always}], containers: [{name: c, image: nginx}]'; sleep 20
 kubectl debug p --image=busybox -c d -- sleep 600 &>/dev/null; sleep 10
 kubectl delete pod p --wait=false >/dev/null; sleep 10
-field p '{.status.initContainerStatuses[0].state.terminated.reason}'"#;
+for name in s d; do kubectl exec p -c $name -- true &>/dev/null && echo "$name runs"; done"#;
     assert_snapshot!(with_pods(script), @r#"
-    Completed
+    d runs
     "#);
 }
 

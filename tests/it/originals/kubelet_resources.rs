@@ -148,12 +148,24 @@ kubectl get pods -o jsonpath='{.items[?(@.status.reason=="OutOfcpu")].metadata.n
 fn a_sidecar_gets_exclusive_cpus_and_a_pod_with_its_own_resources_gets_none() {
     let script = r#"configure 'cpuManagerPolicy: static\nreservedSystemCPUs: "0"'
 whole() { echo "image: podlab/idle:1, resources: {limits: {cpu: $1, memory: 64Mi}}"; }
-pod shared "resources: {limits: {cpu: 1, memory: 64Mi}}, containers: [{name: none, $(whole 1)}]" 2>/dev/null
+pod shared "resources: {limits: {cpu: 1, memory: 64Mi}}, containers: [{name: none, $(whole 1)}]" 2>/dev/null; sleep 5
+ssh node-1 grep -c entries /var/lib/kubelet/cpu_manager_state; kubectl delete pod shared >/dev/null
 pod p "initContainers: [{name: side, restartPolicy: Always, $(whole 1)}], containers: [{name: app, $(whole 1)}]"
 pod large "containers: [{name: c, $(whole 8)}]"; sleep 10
 ssh node-1 cat /var/lib/kubelet/cpu_manager_state | jq -c '.entries[]'; field large '{.status.reason}'"#;
     assert_snapshot!(with_pods(script), @r#"
+    0
     {"app":"2","side":"1"}
     UnexpectedAdmissionError
+    "#);
+}
+
+#[test]
+fn the_name_of_a_sysctl_cannot_mix_dots_and_slashes() {
+    let script = r#"sets() { pod $1 "securityContext: {sysctls: [{name: $2, value: '1'}]}, $(asks)"; }
+sets mixed net.ipv4/tcp_syncookies; sets slashes net/ipv4/tcp_syncookies; sleep 5
+events SysctlForbidden"#;
+    assert_snapshot!(with_pods(script), @r#"
+    mixed: forbidden sysctl: "net.ipv4/tcp_syncookies" not allowlisted
     "#);
 }

@@ -73,12 +73,3 @@ fn a_pod_in_the_network_of_its_node_has_an_address_before_its_sandbox() {
     same
     "#);
 }
-
-#[test]
-fn a_rejected_pod_loses_the_condition_of_its_binding() {
-    let script = r#"echo '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {nodeSelector: {kubernetes.io/hostname: node-1}, securityContext: {sysctls: [{name: net.ipv4/tcp_syncookies, value: "1"}]}, containers: [{name: c, image: nginx}]}}' | kubectl create -f - >/dev/null
-sleep 10; field p '{.status.reason} [{.status.conditions[*].type}]'"#;
-    assert_snapshot!(with_pods(script), @r#"
-    SysctlForbidden []
-    "#);
-}

@@ -9,7 +9,7 @@ use podlab_machine::{ContainerState as RuntimeState, Machine};
 use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
 use podlab_model::metav1::Time;
 use podlab_model::pod_status::{
-    CompactContainer, CompactStatus, ContainerList, Extras, Instance, STANDARD_CONDITIONS, State,
+    CompactContainer, CompactStatus, ContainerList, Extras, Instance, State,
 };
 use podlab_model::resources::{QosClass, qos_class};
 use podlab_model::time::Timestamp;
@@ -133,18 +133,15 @@ impl<'a> StatusGenerator<'a> {
         };
     }
 
-    /// A rejected Pod has no container statuses, and loses the conditions that are the kubelet's.
-    /// Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
+    /// A rejected Pod has no container statuses. Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
     fn rejected_status(&self, termination: &Termination) -> PodStatus {
-        let mut conditions: Vec<_> = self.pod.status.other_conditions().cloned().collect();
-        conditions.retain(|condition| !STANDARD_CONDITIONS.contains(&condition.type_.as_str()));
         PodStatus {
             phase: Some(PodPhase::Failed.into()),
             reason: Some(termination.reason.to_string()),
             message: Some(termination.message.to_string()),
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
             start_time: Some(time::time(self.worker.seen_at)),
-            conditions: (!conditions.is_empty()).then_some(conditions),
+            conditions: self.pod.status.expanded().conditions.clone(),
             observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }
