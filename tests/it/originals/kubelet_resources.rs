@@ -169,3 +169,14 @@ events SysctlForbidden"#;
     mixed: forbidden sysctl: "net.ipv4/tcp_syncookies" not allowlisted
     "#);
 }
+
+#[test]
+fn a_resize_in_progress_keeps_its_generation() {
+    let script = r#"pod p 'containers: [{name: c, image: podlab/web:1, env: [{name: MEMORY, value: 200Mi}], resources: {requests: {memory: 64Mi}, limits: {memory: 1Gi}}}]'; sleep 20
+resize p '{"limits":{"memory":"100Mi"}}'; sleep 5
+kubectl patch pod p -p '{"spec":{"activeDeadlineSeconds":600}}' >/dev/null; sleep 5
+field p '{.metadata.generation} {.status.conditions[?(@.type=="PodResizeInProgress")].observedGeneration}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    3 2
+    "#);
+}

@@ -39,6 +39,8 @@ pub struct Resize {
     refused_generation: Option<i64>,
     /// The resources were allocated, and the containers are being resized.
     is_in_progress: bool,
+    /// The generation of the Pod whose resources those are.
+    allocated_generation: Option<i64>,
     /// Why the containers cannot be resized at the moment.
     error: Option<String>,
 }
@@ -46,6 +48,12 @@ pub struct Resize {
 impl Resize {
     pub(crate) fn is_in_progress(&self) -> bool {
         self.is_in_progress
+    }
+
+    /// A later change of the Pod does not raise the generation of a resize that is in progress.
+    /// Source: `SetPodResizeInProgressCondition`.
+    pub(crate) fn generation_of(&self, condition: &str) -> Option<i64> {
+        self.allocated_generation.filter(|_| condition == CONDITIONS[1])
     }
 
     /// Those of the two resize conditions that the Pod has now.
@@ -231,7 +239,8 @@ impl Resizer<'_> {
         let Some(wanted) = self.state.wanted.take() else { return };
         let before = std::mem::replace(self.pod, wanted);
 
-        *self.state = Resize { is_in_progress: true, ..Resize::default() };
+        let allocated_generation = self.pod.metadata.common().generation;
+        *self.state = Resize { is_in_progress: true, allocated_generation, ..Resize::default() };
 
         // A running container keeps what it has until a sync applies the new resources.
         for slot in self.slots.iter_mut() {

@@ -55,8 +55,9 @@ pub fn pod_conditions(
     }
 
     let expanded = |(type_, value)| {
-        condition(worker, type_, value, scope)
-            .expand(type_, worker.pod.metadata.common().generation)
+        let generation =
+            worker.resize.generation_of(type_).or(worker.pod.metadata.common().generation);
+        condition(worker, type_, value, scope).expand(type_, generation)
     };
     extras.first_conditions.extend(first.into_iter().map(expanded));
     extras.last_condition = last.map(expanded);
