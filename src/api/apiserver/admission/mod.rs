@@ -368,6 +368,14 @@ pub(super) fn validate_approval(
     certificate_approval::validate_approval(request, ctx)
 }
 
+/// An Eviction is created, and so a terminating namespace refuses it.
+pub(super) fn admit_eviction(pod: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    if ctx.has(Plugin::NamespaceLifecycle) {
+        namespace_lifecycle::admit(pod, ctx)?;
+    }
+    Ok(())
+}
+
 /// Runs the built-in plug-ins for a deletion.
 pub(super) fn admit_delete(ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     if ctx.has(Plugin::Priority) {

@@ -31,7 +31,8 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
 
     // Updates still pass in a terminating namespace: finalizers have to be removed there.
     let phase = namespace.status.as_ref().and_then(|status| status.phase.as_deref());
-    let is_new = is_create(request) && request.subresource == Subresource::None;
+    let is_new = (is_create(request) && request.subresource == Subresource::None)
+        || request.subresource == Subresource::Eviction;
     let is_terminating = namespace.metadata.is_terminating() || phase == Some("Terminating");
     if is_new && is_terminating {
         return Err(Box::new(terminating_error(object, request)));

@@ -28,7 +28,9 @@ const DISRUPTION_ALLOWED: &str = "DisruptionAllowed";
 /// 429 if the budget does not allow it, 500 if several budgets match, or any error of the deletion.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
     let old = object_of(current);
-    let Some(pod) = old.as_ref().and_then(Pod::of) else { return Err(ctx.not_found()) };
+    let Some(object) = &old else { return Err(ctx.not_found()) };
+    let Some(pod) = Pod::of(object) else { return Err(ctx.not_found()) };
+    admission::admit_eviction(object, &mut ctx.admission_ctx())?;
 
     let sent = delete::options_of(&ctx.inbound.request);
     let bodies = || (eviction_json(pod, &sent), Value::Null);
