@@ -19,7 +19,7 @@ use crate::flags::{Args, Ignored, List, SignedDuration, Text, flags};
 use crate::journal::Handle;
 use crate::json::{items, text_at};
 use crate::manifests::FileFlags;
-use crate::output::{self, DryRun, Format, OutputFlag};
+use crate::output::{self, DryRun, OutputFlag};
 use crate::resources::{Query, Selection};
 use crate::session::Session;
 

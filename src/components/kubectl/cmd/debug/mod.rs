@@ -253,17 +253,24 @@ impl Debugger<'_> {
         // The profile goes to the first container of the name. If that is an earlier one, the
         // server refuses the change.
         let old = Object::from(pod.clone()).to_value();
-        let mut earlier = items(&old["spec"]["ephemeralContainers"]).iter();
-        if let Some(earlier) = earlier.find(|earlier| earlier["name"] == name) {
-            container["securityContext"] = earlier["securityContext"].clone();
+        let earlier = items(&old["spec"]["ephemeralContainers"]);
+        if let Some(namesake) = earlier.iter().find(|earlier| earlier["name"] == name) {
+            container["securityContext"] = namesake["securityContext"].clone();
         }
         self.apply_profile(session, pod, &mut container);
         if let Some(target) = self.flags.target.non_empty() {
             container["targetContainerName"] = target.into();
         }
 
+        // Without an order, the new container would come before the earlier ones.
+        let others = earlier.iter().map(|earlier| text_at(earlier, "/name"));
+        let names = others.filter(|other| *other != name).chain([name.as_str()]);
+        let order: Vec<Value> = names.map(|name| json!({"name": name})).collect();
+        let patch = json!({
+            "spec": {"$setElementOrder/ephemeralContainers": order, "ephemeralContainers": [container]},
+        });
+
         // Ephemeral containers can be added only through their subresource.
-        let patch = json!({"spec": {"ephemeralContainers": [container]}});
         let request = session
             .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
             .named(pod.metadata.name());
