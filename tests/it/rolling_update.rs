@@ -239,7 +239,8 @@ fn a_controller_from_a_file_must_differ_in_a_label() {
         same,
         "error: - must specify a matching key with non-equal value in Selector for my-nginx\n"
     );
-    let dry = new.replace("app: nginx", "app: other").replace("replicas: 2", "");
+    let dry =
+        new.replace("app: nginx", "app: other").replace("replicas: 2", "selector: {app: other}");
     assert_eq!(
         refused("rolling-update my-nginx -f - --dry-run", Some(&dry)),
         "Rolling from:\nmy-nginx\nTo:\nv2\n"

@@ -17,14 +17,14 @@ fn rollout_names_the_kind_that_has_no_history() {
 #[test]
 fn one_timeout_ends_the_wait_for_every_object() {
     let mut cluster = cluster_with(CONFIG_MAPS);
-    for condition in ["condition=Ready", "delete"] {
+    let first = "timed out waiting for the condition on configmaps/a";
+    for (condition, second) in [
+        ("condition=Ready", "timed out waiting for the condition on configmaps/b"),
+        ("delete", "client rate limiter Wait returned an error: context deadline exceeded"),
+    ] {
         let output =
             kubectl(&mut cluster, &format!("wait cm/a cm/b --for={condition} --timeout=2s"));
-        assert_eq!(
-            output.matches("timed out waiting for the condition on configmaps/").count(),
-            2,
-            "{output}"
-        );
+        assert!(output.starts_with(&format!("{first}\n{second}\n")), "{output}");
     }
 }
 

@@ -63,6 +63,11 @@ fn the_first_hour_with_the_real_kubectl() {
     fails("run two --image=nginx -n shop", "exceeded quota: small");
     succeeds("wait pod/one -n shop --for=condition=Ready --timeout=60s", "condition met");
     succeeds("logs one -n shop", "");
+    succeeds(
+        "drain -l kubernetes.io/os --pod-selector=run=one --force --dry-run=server",
+        "evicting",
+    );
+    succeeds("get pod one -n shop -o jsonpath=[{.metadata.deletionTimestamp}]", "[]");
     succeeds("cordon node-1", "cordoned");
     succeeds("drain node-1 --ignore-daemonsets --delete-emptydir-data --force", "drained");
     succeeds("uncordon node-1", "uncordoned");

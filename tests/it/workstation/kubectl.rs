@@ -92,7 +92,7 @@ fn a_refused_edit_is_kept_for_replace_with_force() {
         kubectl wait --for=condition=Ready pod/site > /dev/null
         KUBE_EDITOR='sed -i /containerPort:/s/80/81/' kubectl edit pod site 2> errors
         sed 's/[0-9][0-9]*/N/' errors
-        kubectl replace --force -f /tmp/kubectl-edit-*.yaml
+        kubectl replace --force -f $(grep -o '/tmp/.*yaml' errors)
         kubectl get pod site -o jsonpath='{.spec.containers[0].ports[0].containerPort}{"\n"}'"#;
     insta::assert_snapshot!(sh(&mut cluster(), script), @r#"
     error: pods "site" is invalid
