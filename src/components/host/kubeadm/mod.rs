@@ -12,6 +12,7 @@ use podlab_model::yaml;
 use podlab_printers::tabwriter::{self, Spacing};
 
 use self::setup::arguments::{Arguments, is_in};
+use self::setup::documents::notes_on_certificates;
 use self::setup::workflow::Failure;
 use crate::link::Link;
 use crate::pki::files::ADMIN_CONF;
@@ -142,7 +143,12 @@ fn try_run(link: &mut dyn Link, launch: &Launch, stdout: &mut String) -> Result<
             return Err(format!("unknown command {extra:?} for \"kubeadm {parent}\"").into());
         }
     };
-    Ok(Reply::done(text))
+
+    let stderr = match command.verb {
+        Verb::CheckExpiration | Verb::Renew => notes_on_certificates(&*link),
+        Verb::UserKubeconfig | Verb::Version => String::new(),
+    };
+    Ok(Reply { stderr, ..Reply::done(text) })
 }
 
 /// Source: `RunVersion` in `cmd/version.go`. The fields about the build are left out.

@@ -19,6 +19,7 @@ use super::configuration::Configuration;
 use super::kubelet::BOOTSTRAP_CONF;
 use super::workflow::{Attempt, Failure, Retry, Workflow};
 use super::{documents, stored, token};
+use crate::pki::kubeconfig;
 
 /// Source: `DiscoveryRetryInterval`.
 const INTERVAL: SimDuration = SimDuration::from_secs(5);
@@ -167,8 +168,14 @@ fn verify(data: &Value, token: &BootstrapToken, hashes: &[String]) -> Result<Clu
         return Err("failed to verify JWS signature of received cluster info object, can't trust this API Server".into());
     }
 
-    let document = documents::first(text).unwrap_or_default();
-    let cluster = &document["clusters"][0]["cluster"];
+    // The cluster without a name counts, or else that of the current context.
+    let mut document = documents::first(text).unwrap_or_default();
+    let mut clusters = client::items(&document["clusters"]).iter();
+    let nameless = clusters.find(|entry| entry["name"].as_str().is_none_or(str::is_empty));
+    let cluster = match nameless.map(|entry| entry["cluster"].clone()) {
+        Some(cluster) => cluster,
+        None => kubeconfig::current(&mut document, "cluster").map_or(Value::Null, Value::take),
+    };
     let authority =
         cluster["certificate-authority-data"].as_str().and_then(|data| STANDARD.decode(data).ok());
     let (Some(server), Some(authority)) = (cluster["server"].as_str(), authority) else {

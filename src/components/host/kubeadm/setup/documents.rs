@@ -5,13 +5,15 @@
 use serde_json::Value;
 
 use podlab_machine::fs::path;
-use podlab_model::{json_error, yaml};
+use podlab_model::version::Version;
+use podlab_model::{Kind, ObjectKey, json_error, yaml};
 
 use super::configuration::aggregate;
-use super::fields::{API_VERSION, CLUSTER, INIT, JOIN, Overlay, PROXY};
+use super::fields::{self, API_VERSION, CLUSTER, INIT, JOIN, Overlay, PROXY};
 use super::kubelet_config;
-use super::objects::{self, CLUSTER_MAP, KUBELET_KEY};
+use super::objects::{self, CLUSTER_MAP, KUBELET_KEY, SYSTEM};
 use super::workflow::{Attempt, Failure, Workflow};
+use crate::link::View;
 
 const KUBELET: &str = "KubeletConfiguration";
 const KUBELET_VERSION: &str = "kubelet.config.k8s.io/v1beta1";
@@ -42,6 +44,30 @@ fn in_config_map(map: &Value, key: &str) -> Result<Value, String> {
     let document = documents.next().map_or(Value::Null, |document| document.value);
     type_of(&document)?;
     Ok(document)
+}
+
+fn without_effect(path: &str) -> String {
+    format!("podlab: {path} in {CLUSTER_MAP} is not modelled, and has no effect\n")
+}
+
+/// Names what the real `kubeadm certs` would take from the cluster's configuration. That command
+/// goes by its defaults if it cannot read the ConfigMap.
+pub(crate) fn notes_on_certificates(view: &dyn View) -> String {
+    const READ: [&str; 4] =
+        ["certificateValidityPeriod", "certificatesDir", "encryptionAlgorithm", "etcd.external"];
+    let map = view.object(&ObjectKey::new(Kind::ConfigMap, SYSTEM, CLUSTER_MAP));
+    let Some(Ok(document)) = map.map(|map| in_config_map(&map.to_value(), CLUSTER)) else {
+        return String::new();
+    };
+
+    let mut defaults = fields::cluster_defaults(Version::CURRENT, &view.hosts().blueprint.dns_domain);
+    let mut overlay = Overlay::new(CLUSTER);
+    overlay.is_lenient = true;
+    if overlay.apply(&mut defaults, &document, "").is_err() {
+        return String::new();
+    }
+    let read = overlay.ineffective.iter().filter(|path| READ.contains(&path.as_str()));
+    read.map(|path| without_effect(path)).collect()
 }
 
 /// The `apiVersion` and the `kind`.
@@ -200,9 +226,7 @@ impl Workflow<'_> {
 
         self.warn_of_unknown(API_VERSION, CLUSTER, &overlay.unknown);
         for path in overlay.ineffective.iter().filter(|path| *path != "etcd.local.dataDir") {
-            self.complain(&format!(
-                "podlab: {path} in {CLUSTER_MAP} is not modelled, and has no effect\n"
-            ));
+            self.complain(&without_effect(path));
         }
         self.complete_cluster()
     }
@@ -220,6 +244,17 @@ impl Workflow<'_> {
             (KUBELET_VERSION, _) => Err(unregistered(version, kind)),
             // kubeadm looks for a document of the kubelet's group, and else takes its defaults.
             _ => Ok(()),
+        }
+    }
+
+    /// kubeadm does without the ConfigMap `kube-proxy`, but not with one that it cannot read.
+    pub(super) fn check_stored_proxy(&self) -> Attempt {
+        let key = ObjectKey::new(Kind::ConfigMap, SYSTEM, "kube-proxy");
+        let Some(map) = self.link.object(&key) else { return Ok(()) };
+        let document = in_config_map(&map.to_value(), "config.conf")?;
+        match type_of(&document)? {
+            (PROXY_VERSION, kind) if kind != PROXY => Err(unregistered(PROXY_VERSION, kind)),
+            (version, kind) => check_version(version, kind),
         }
     }
 

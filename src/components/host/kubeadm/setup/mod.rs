@@ -22,7 +22,7 @@ mod commands;
 mod configuration;
 mod control_plane;
 mod discovery;
-mod documents;
+pub(super) mod documents;
 mod fields;
 mod health;
 mod init;

@@ -89,6 +89,12 @@ fn on_cluster(workflow: &mut Workflow<'_>, answer: Answer) -> Attempt {
     if Reader::of(workflow) == Reader::Join {
         workflow.refuse_other_cluster()?;
     }
+    workflow.check_stored_proxy().map_err(|failure| {
+        failure.behind(
+            "failed to get component configs: could not download the kube-proxy configuration from \
+             ConfigMap \"kube-proxy\"",
+        )
+    })?;
 
     let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, KUBELET_MAP);
     let context = format!(
