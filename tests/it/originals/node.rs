@@ -102,20 +102,24 @@ kubectl --kubeconfig ann.conf auth whoami | grep Groups"#;
 #[test]
 fn kubeadm_upgrade_asks_and_makes_backups() {
     let script = r#"ssh master-1 'echo n | kubeadm upgrade apply v1.36.2; ls /etc/kubernetes/tmp 2>/dev/null'
-ssh master-1 'echo y | kubeadm upgrade apply v1.36.2 -v 1 | grep SUCCESS; ls /etc/kubernetes/tmp/*manifests*; ls /etc/kubernetes/tmp/*etcd*'
-ssh master-1 'mv /etc/kubernetes/manifests/kube-scheduler.yaml .; kubeadm upgrade plan; kubeadm upgrade plan --ignore-preflight-errors=all 2>&1 | grep Static'"#;
+ssh master-1 'apt-get install -y kubeadm >/dev/null; echo y | kubeadm upgrade apply v1.36.4 -v 1 | grep SUCCESS; ls /etc/kubernetes/tmp/*manifests*; ls /etc/kubernetes/tmp/*etcd*'
+ssh master-1 'mv /etc/kubernetes/manifests/kube-scheduler.yaml .; kubeadm upgrade plan 2>&1 >/dev/null | sed "s/check-[0-9]*/check-N/"; kubeadm upgrade plan --ignore-preflight-errors=all 2>&1 | grep Static'"#;
     assert_snapshot!(run(script), @r#"
+    [upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
+    [upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
+    [upgrade] Running cluster health checks
     [upgrade/versions] Cluster version: v1.36.2
     [upgrade/versions] kubeadm version: v1.36.2
     [upgrade] Are you sure you want to proceed? [y/N]: error: error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue
     To see the stack trace of this error execute with --v=5 or higher
-    [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.36.2".
+    [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.36.4".
     etcd.yaml
     kube-apiserver.yaml
     kube-controller-manager.yaml
     kube-scheduler.yaml
     etcd
     [preflight] Some fatal errors occurred:
+    	[ERROR CreateJob]: Job "upgrade-health-check-N" in the namespace "kube-system" did not complete in 1m0s: no condition of type Complete
     	[ERROR StaticPodManifest]: manifest files not found: [/etc/kubernetes/manifests/kube-scheduler.yaml]
     [preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`
     error: [upgrade/health] FATAL: preflight checks failed

@@ -60,7 +60,8 @@ pub(crate) fn notes_on_certificates(view: &dyn View) -> String {
         return String::new();
     };
 
-    let mut defaults = fields::cluster_defaults(Version::CURRENT, &view.hosts().blueprint.dns_domain);
+    let mut defaults =
+        fields::cluster_defaults(Version::CURRENT, &view.hosts().blueprint.dns_domain);
     let mut overlay = Overlay::new(CLUSTER);
     overlay.is_lenient = true;
     if overlay.apply(&mut defaults, &document, "").is_err() {

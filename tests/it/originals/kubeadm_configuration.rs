@@ -1,0 +1,164 @@
+//! kubeadm's configuration, its tokens, and single phases of `init`.
+
+use insta::assert_snapshot;
+
+use super::run;
+
+#[test]
+fn a_taint_with_another_value_makes_the_marking_fail() {
+    let script = r#"kubectl taint node master-1 node-role.kubernetes.io/control-plane=x:NoSchedule --overwrite >/dev/null
+ssh master-1 kubeadm init phase mark-control-plane 2>&1 | grep -o 'Duplicate value'"#;
+    assert_snapshot!(run(script), @r#"
+    Duplicate value
+    "#);
+}
+
+#[test]
+fn all_mistakes_of_a_configuration_are_reported_at_once() {
+    let script = r#"ssh master-1 bash <<'END'
+cat > c.yaml <<'FILE'
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+nodeRegistration: {criSocket: "unixs:///run/x.sock"}
+bootstrapTokens: [{expires: "2030-01-01T00:00:00Z"}]
+certificateKey: "00"
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+networking: {podSubnet: 10.244.0.0/20}
+apiServer: {certSANs: [a_b]}
+controllerManager: {extraArgs: [{name: node-cidr-mask-size-ipv4, value: "16"}]}
+FILE
+kubeadm init phase certs sa --config c.yaml 2>&1 | grep -o '[a-zA-Z.0]*: Invalid value'
+END"#;
+    assert_snapshot!(run(script), @r#"
+    nodeRegistration.criSocket: Invalid value
+    bootstrapTokens.0: Invalid value
+    networking.podSubnet: Invalid value
+    apiServer.certSANs: Invalid value
+    certificateKey: Invalid value
+    "#);
+}
+
+#[test]
+fn an_upload_keeps_the_other_keys_of_the_config_map() {
+    let script = r#"kubectl -n kube-system patch cm kubeadm-config -p '{"data": {"note": "mine"}}' >/dev/null
+ssh master-1 kubeadm init phase upload-config kubeadm >/dev/null
+kubectl -n kube-system get cm kubeadm-config -o jsonpath='{.data.note}{"\n"}'"#;
+    assert_snapshot!(run(script), @r#"
+    mine
+    "#);
+}
+
+#[test]
+fn the_configuration_of_the_kubelets_is_stored_as_go_writes_it() {
+    let script = r#"look() { kubectl -n kube-system get cm kubelet-config -o yaml | grep -o 'component-config.hash\|syncFrequency.*\|containerRuntimeEndpoint.*\|readOnlyPort.*'; }
+look
+ssh master-1 bash <<'END' >/dev/null
+printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n---\napiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n' > c.yaml
+printf 'syncFrequency: 90s\nreadOnlyPort: 0\ncontainerRuntimeEndpoint: unix:///run/x.sock\n' >> c.yaml
+kubeadm init phase upload-config kubelet --config c.yaml
+END
+look"#;
+    assert_snapshot!(run(script), @r#"
+    containerRuntimeEndpoint: ""
+    syncFrequency: 0s
+    component-config.hash
+    containerRuntimeEndpoint: unix:///run/x.sock
+    syncFrequency: 1m30s
+    "#);
+}
+
+#[test]
+fn the_last_phase_of_the_kubelet_points_its_kubeconfig_to_the_rotated_certificate() {
+    let script = r#"ssh master-1 bash <<'END'
+kubeadm kubeconfig user --org system:nodes --client-name system:node:master-1 > /etc/kubernetes/kubelet.conf
+kubeadm init phase kubelet-finalize all >/dev/null; grep -o 'client-certificate[-a-z]*: /*[a-z]*' /etc/kubernetes/kubelet.conf | cut -c1-24
+rm /etc/kubernetes/pki/ca.crt; kubeadm init phase kubelet-start >/dev/null; ls /etc/kubernetes/pki/ca.*
+END"#;
+    assert_snapshot!(run(script), @r#"
+    client-certificate: /var
+    /etc/kubernetes/pki/ca.key
+    "#);
+}
+
+#[test]
+fn the_phase_of_coredns_fills_an_empty_corefile_and_refuses_two_deployments() {
+    let script = r#"phase() { ssh master-1 kubeadm init phase addon coredns 2>&1 | head -1; }
+phase; kubectl -n kube-system patch cm coredns -p '{"data": {"Corefile": ""}}' >/dev/null
+phase; kubectl -n kube-system get cm coredns -o jsonpath='{.data.Corefile}' | grep -c forward
+kubectl -n kube-system create deployment other --image=nginx --replicas=0 >/dev/null
+kubectl -n kube-system label deployment other k8s-app=kube-dns >/dev/null; phase"#;
+    assert_snapshot!(run(script), @r#"
+    [addons] Applied essential addon: CoreDNS
+    [addons] Applied essential addon: CoreDNS
+    1
+    error: error execution phase addon/coredns: multiple DNS addon deployments found: [coredns other]
+    "#);
+}
+
+#[test]
+fn the_probes_follow_the_configuration() {
+    let script = r#"ssh master-1 bash <<'END'
+cat > c.yaml <<'FILE'
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+timeouts: {controlPlaneComponentHealthCheck: 65s}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+scheduler: {extraArgs: [{name: bind-address, value: 10.0.0.11}]}
+FILE
+kubeadm init phase control-plane scheduler --config c.yaml >/dev/null
+grep -A3 startupProbe /etc/kubernetes/manifests/kube-scheduler.yaml | tr -s ' '
+kubeadm init phase wait-control-plane | grep 'Checking kube-scheduler'
+kubeadm init phase wait-control-plane --config c.yaml 2>&1 | head -1
+END"#;
+    assert_snapshot!(run(script), @r#"
+     startupProbe:
+     failureThreshold: 7
+     httpGet:
+     host: 10.0.0.11
+    [control-plane-check] Checking kube-scheduler at https://10.0.0.11:10259/livez
+    error: unknown flag: --config
+    "#);
+}
+
+#[test]
+fn tokens_get_defaults_for_empty_lists_and_odd_secrets_are_listed_as_kubeadm_lists_them() {
+    let script = r#"secret() { kubectl -n kube-system create secret generic bootstrap-token-$1 --type=bootstrap.kubernetes.io/token --from-literal=token-id=$1 --from-literal=token-secret=0123456789abcdef --from-literal=$2 >/dev/null; }
+ssh master-1 bash <<'END'
+kubeadm token create aaaaaa.0123456789abcdef --ttl=-1h --groups= --dry-run=false
+END
+secret bbbbbb usage-bootstrap-flying=true
+ssh master-1 kubeadm token list | tr -s ' '"#;
+    assert_snapshot!(run(script), @r#"
+    aaaaaa.0123456789abcdef
+    TOKEN TTL EXPIRES USAGES DESCRIPTION EXTRA GROUPS
+    aaaaaa.0123456789abcdef <forever> <never> authentication,signing <none> system:bootstrappers:kubeadm:default-node-token
+    bbbbbb.0123456789abcdef <forever> <never> flying <none> <none>
+    "#);
+}
+
+#[test]
+fn values_that_go_cannot_decode_are_refused() {
+    let script = r#"ssh master-1 bash <<'END'
+try() { printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: $1Configuration\n$2\n" > c.yaml; kubeadm init phase certs sa --config c.yaml 2>&1 | head -1 | cut -c1-120; }
+try Cluster 'featureGates: []'
+try Init 'timeouts: {discovery: ""}'
+try Init 'nodeRegistration: {taints: [{timeAdded: x}]}'
+try Init '---\n# only a comment'
+try Init '---\napiVersion: kubelet.config.k8s.io/v1beta1\nkind: Kubelet'
+try Init 'timeouts: {discovery: -1s}\nlocalAPIEndpoint: {bindPort: 0}'
+try Cluster 'imageRepository: ""\ncertificateValidityPeriod: 8760h'
+END"#;
+    assert_snapshot!(run(script), @r#"
+    error: json: cannot unmarshal array into Go struct field ClusterConfiguration.featureGates of type map[string]bool
+    error: time: invalid duration ""
+    error: parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006"
+    error: invalid configuration for GroupVersionKind /, Kind=: kind and apiVersion is mandatory information that must be sp
+    error: no kind "Kubelet" is registered for version "kubelet.config.k8s.io/v1beta1"
+    [certs] Using the existing "sa" key
+    [certs] Using the existing "sa" key
+    "#);
+}
