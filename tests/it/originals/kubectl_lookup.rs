@@ -92,8 +92,9 @@ fn events_are_selected_by_api_version_and_watched_in_the_order_of_the_server() {
 END
         }
         event a v1 2021; event b other.example/v1 2020
-        kubectl events -n e --for svc/web -o name
-        kubectl events -n e --for pod/ -o name
+        names='jsonpath={range .items[*]}event/{.metadata.name}{"\n"}{end}'
+        kubectl events -n e --for svc/web -o "$names"
+        kubectl events -n e --for pod/ -o "$names"
         timeout 2 kubectl events -n e -w -o name
         kubectl events --for node/node-1 | grep -c 'Starting kubelet'"#;
     assert_snapshot!(run(script), @r#"

@@ -80,9 +80,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     if flags.all && flags.selector.non_empty().or(flags.field_selector.non_empty()).is_some() {
         return Err(Failure::client("setting 'all' parameter but found a non empty selector. "));
     }
-    if flags.all_namespaces {
-        session.set_namespace("");
-    }
     let selection = flags.query().select(session, &flags.args, false)?;
     validate(session, flags, grace)?;
     let Targets { objects: targets, failures } =

@@ -42,9 +42,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<()
         ));
     }
 
-    if flags.all_namespaces {
-        session.set_namespace("");
-    }
     let selection = flags.query().select(session, &flags.args, true)?;
     let is_listed = matches!(selection, Selection::Kinds(_));
     let FetchResult { mut items, mut failures, .. } = flags.query().fetch(session, selection)?;

@@ -70,18 +70,6 @@ pub(crate) fn settle_namespace(
         return Ok(manifest);
     }
 
-    // With `-A`, the command has no namespace.
-    if session.namespace().is_empty() {
-        if !manifest.namespace.is_empty() {
-            return Ok(manifest);
-        }
-        let info = manifest.kind.info();
-        return Err(Failure::client(format!(
-            "no namespace set on resource {}/{}, Resource={} {:?}",
-            info.group, info.version, info.plural, manifest.name
-        )));
-    }
-
     if manifest.namespace.is_empty() {
         manifest.namespace = session.namespace();
         manifest.value["metadata"]["namespace"] = Value::from(&*manifest.namespace);
