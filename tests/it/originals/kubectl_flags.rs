@@ -77,11 +77,13 @@ fn a_flag_may_precede_a_subcommand_but_is_then_taken_to_have_a_value() {
         k -o name get namespace default
         k create --dry-run=client -o name configmap a
         k create secret --dry-run=client generic b
+        mkdir app; k create configmap c --dry-run=client -o yaml > app/c.yaml; k apply -Rf app
         k -A get pods"#;
     assert_snapshot!(run(script), @r#"
     namespace/default
     configmap/a
     secret/b created (dry run)
+    configmap/c created
     Error: flags cannot be placed before plugin name: -A
     [exit 1]
     "#);

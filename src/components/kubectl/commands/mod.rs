@@ -360,14 +360,24 @@ fn has_subcommands(path: &[String]) -> bool {
 /// The subcommand is not known yet, so cobra guesses that any flag but the group's own switches has
 /// a value. That is why `kubectl -A get pods` fails.
 fn takes_next_word(group: &[String], flag: &str) -> bool {
-    if flag.contains('=') || !flag.starts_with("--") && flag.len() != 2 {
+    if flag.contains('=') {
         return false;
     }
 
     let mut specs = find(group).map(|(command, _)| command.own_flags()).unwrap_or_default();
     GlobalFlags::declare_all(&mut specs);
     specs.extend(real_flags::of(&group.join(" ")));
-    specs.iter().find(|spec| spec.is_spelled(flag)).is_none_or(|spec| spec.takes_word_after(flag))
+    let has_value = |flag: &str| {
+        specs.iter().find(|spec| spec.is_spelled(flag)).map(|spec| spec.takes_word_after(flag))
+    };
+    if flag.starts_with("--") || flag.len() == 2 {
+        return has_value(flag).unwrap_or(true);
+    }
+
+    // In `-Rf FOLDER`, the value belongs to the last letter.
+    let mut letters = flag.chars().skip(1).map(|letter| has_value(&format!("-{letter}")));
+    letters.find(|has_value| *has_value != Some(false)) == Some(Some(true))
+        && letters.next().is_none()
 }
 
 /// The command with the longest path that `words` begin with, and how many words that takes.
