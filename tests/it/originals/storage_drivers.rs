@@ -21,7 +21,7 @@ spec:
   resources: {requests: {storage: 1Gi}}
   storageClassName: azure
 EOF
-sleep 5; kubectl get pvc data -o jsonpath='{.metadata.annotations.pv\.kubernetes\.io/migrated-to}{"\n"}'
+sleep 5; kubectl get pvc data -o jsonpath='{.metadata.annotations.volume\.kubernetes\.io/storage-provisioner}{"\n"}'
 kubectl get events --field-selector reason=ExternalProvisioning -o jsonpath='{range .items[*]}{.message}{"\n"}{end}' | grep -o 'disk.csi.azure.com'
 "#), @r#"
     disk.csi.azure.com

@@ -86,10 +86,3 @@ fn the_claims_of_a_stateful_set_take_turns_among_the_zones() {
     assert!(zones.windows(2).all(|pair| pair[0] != pair[1]), "{zones:?}");
     lab.assert_shows("describe node a-1", "csi.volume.kubernetes.io/nodeid");
 }
-
-#[test]
-fn a_folder_of_the_local_path_provisioner_is_writable_by_all() {
-    let mut lab = lab_with_claim("local-path", "local-path");
-    assert_eq!(lab.run("exec one -- stat -c %a /data").trim(), "777");
-    lab.assert_shows("describe pv", "local.path.provisioner/selected-node: a-1");
-}

@@ -111,6 +111,31 @@ END
 }
 
 #[test]
+fn a_local_path_volume_can_be_of_the_type_local_and_is_writable_by_all() {
+    let script = r#"
+        k apply -f - >/dev/null <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data, annotations: {volumeType: local}}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+  containers: [{name: web, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}]
+END
+        sleep 30; k exec web -- stat -c %a /data
+        k get pv -o yaml | grep -o -e 'local:' -e 'provisioner/selected-node.*'"#;
+    assert_snapshot!(sh(&mut boot(spec(0), 1, 40), script), @r"
+    777
+    provisioner/selected-node: controlplane
+    local:
+    ");
+}
+
+#[test]
 fn a_manifest_that_the_learner_moves_stops_its_component() {
     let script = "
         mv /etc/kubernetes/manifests/kube-apiserver.yaml .; sleep 40; k get ns default -o name

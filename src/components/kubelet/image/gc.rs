@@ -115,7 +115,8 @@ impl ImageGc {
     }
 }
 
-/// Removes every unused image, however new it is. Source: `DeleteUnusedImages`.
+/// Removes every unused image. Source: `DeleteUnusedImages`. **Simplified:** upstream keeps those
+/// that are younger than `imageMinimumGCAge`.
 pub fn remove_unused(scope: &mut Scope<'_, '_>) {
     let used = images_in_use(scope.machine);
     let present: Vec<Arc<str>> =
