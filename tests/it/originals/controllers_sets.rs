@@ -212,3 +212,11 @@ kubectl create pdb db --selector=app=db --max-unavailable=1 >/dev/null; sleep 2
 kubectl get pdb db -o jsonpath='{.status.conditions[*].reason}{"\n"}'
 "#), @"SyncFailed");
 }
+
+#[test]
+fn the_claim_of_a_pending_pod_returns_as_soon_as_it_is_gone() {
+    assert_snapshot!(run(r#"
+create StatefulSet "$(echo "$claims" | sed 's/accessModes/storageClassName: none, &/')"; sleep 5
+kubectl delete pvc data-db-0 --wait=false >/dev/null; sleep 3; kubectl get pvc -o name
+"#), @"persistentvolumeclaim/data-db-0");
+}

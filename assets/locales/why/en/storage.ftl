@@ -110,6 +110,7 @@ claim-class-missing = { $claim } asks for the StorageClass { $class }, which { $
 claim-no-static-volume = { $claim } asks for the class { $class }, which makes no volumes, and there is no volume of that class.
 claim-classes = The classes are: { $classes }.
 claim-from-template = { $claim } was made from a template in { $owner }. Correct the template too, or the next claim will have the same problem.
+claim-set-steps-aside = { $set } would at once create the claim again from its template, so the commands delete it for a moment. Its Pods keep running.
 claim-use-class = Set storageClassName to { $class }. To change this, you have to delete the claim and create it again.
 claim-use-volume = Set volumeName to the name of { $volume }. To change this, you have to delete the claim and create it again.
 claim-make-default = Make { $class } the default.

@@ -91,6 +91,7 @@ claim-class-missing = { $claim } 请求的 StorageClass { $class } { $deleted ->
 claim-no-static-volume = { $claim } 请求的 StorageClass { $class } 不会创建持久卷，也没有属于它的持久卷。
 claim-classes = 现有的 StorageClass：{ $classes }。
 claim-from-template = { $claim } 是按照 { $owner } 里的模板创建的。模板也要修正，否则下一个持久卷申领还会有同样的问题。
+claim-set-steps-aside = { $set } 会立即按模板重新创建这个持久卷申领，所以这些命令会暂时删除该 StatefulSet。它的 Pod 会继续运行。
 claim-use-class = 把 storageClassName 设为 { $class }。要修改它，必须删除持久卷申领再重新创建。
 claim-use-volume = 把 volumeName 设为 { $volume } 的名称。要修改它，必须删除持久卷申领再重新创建。
 claim-make-default = 把 { $class } 设为默认。

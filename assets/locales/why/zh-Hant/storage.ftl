@@ -91,6 +91,7 @@ claim-class-missing = { $claim } 要求的 StorageClass { $class } { $deleted ->
 claim-no-static-volume = { $claim } 要求的 StorageClass { $class } 不會建立 PV，也沒有屬於它的 PV。
 claim-classes = 現有的 StorageClass：{ $classes }。
 claim-from-template = { $claim } 是依照 { $owner } 裡的範本建立的。範本也要修正，否則下一個 PVC 還是會有同樣的問題。
+claim-set-steps-aside = { $set } 會立刻依範本重新建立這個 PVC，所以這些指令會暫時刪除該 StatefulSet。它的 Pod 會繼續執行。
 claim-use-class = 把 storageClassName 設為 { $class }。要修改它，必須刪除 PVC 再重新建立。
 claim-use-volume = 把 volumeName 設為 { $volume } 的名稱。要修改它，必須刪除 PVC 再重新建立。
 claim-make-default = 把 { $class } 設為預設。

@@ -229,9 +229,13 @@ fn the_class_of_a_statefulset_is_written_in_its_template() {
     persistentvolumeclaim/data-db-0: persistentvolumeclaim/data-db-0 asks for the StorageClass fsat, which does not exist.
     note: There is storageclass/fast, whose name is nearly the same.
     note: persistentvolumeclaim/data-db-0 was made from a template in statefulset/db. Correct the template too, or the next claim will have the same problem.
+    note: statefulset/db would at once create the claim again from its template, so the commands delete it for a moment. Its Pods keep running.
     root: statefulset/db .spec.volumeClaimTemplates[0].spec.storageClassName = "fsat"
     remedy: Set storageClassName to fast. To change this, you have to delete the claim and create it again.
+      $ kubectl get statefulset/db -o json > statefulset-db.json
+      $ kubectl delete statefulset/db --cascade=orphan
       $ kubectl get persistentvolumeclaim/data-db-0 -o json | jq '.spec.storageClassName = "fast"' | kubectl replace --force -f -
+      $ kubectl create -f statefulset-db.json
       cured after 2s
     "#);
 }
