@@ -42,6 +42,7 @@ mod node_status;
 mod static_pods;
 mod storage_drivers;
 mod tools;
+mod tools_mistakes;
 mod volume_files;
 
 use crate::workstation::{empty_sandbox, sh};

@@ -2,6 +2,8 @@
 
 use podlab_machine::guest::{CommandError, Context, Guest};
 
+use podlab_machine::image::executable::Flavour;
+
 use super::invocation::Invocation;
 use super::{Demand, Filter, Profile};
 use crate::usage::CommandLine;
@@ -20,6 +22,7 @@ pub(crate) struct Cat;
 impl Filter for Cat {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
         invocation.options("");
+        invocation.inputs.skips_own_output = invocation.flavour == Flavour::Gnu;
         Ok(Self)
     }
 

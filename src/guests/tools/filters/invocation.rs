@@ -70,6 +70,8 @@ pub(crate) struct Inputs {
     pub(crate) failure_code: i32,
     /// A file that cannot be opened ends the tool, without the output for the others.
     pub(crate) stops_at_open_error: bool,
+    /// `cat *.yaml > all.yaml` would never end if it read what it writes.
+    pub(crate) skips_own_output: bool,
     /// Words the message for a file that cannot be opened.
     pub(crate) open_error: fn(&str, Errno, Flavour) -> String,
     /// `tee`: files that get a copy of all input.
@@ -92,6 +94,7 @@ impl Default for Inputs {
             is_silent: false,
             failure_code: 1,
             stops_at_open_error: false,
+            skips_own_output: false,
             open_error: usual_open_error,
             copies: Vec::new(),
             appends_to_copies: false,

@@ -26,7 +26,7 @@ impl Matcher {
 
         let refusal = |error: PatternError| match flavour {
             Flavour::Gnu => posix_regex::message(&error).to_owned(),
-            Flavour::Busybox => format!("bad regex '{patterns}': {}", posix_regex::message(&error)),
+            Flavour::Busybox => format!("bad regex '{patterns}'"),
         };
         if flavour == Flavour::Gnu && !letters.contains(['F', 'P']) && has_bare_class(patterns) {
             return Err("character class syntax is [[:space:]], not [:space:]".to_owned());

@@ -378,6 +378,14 @@ impl Stream {
             return;
         }
 
+        if self.inputs.skips_own_output && self.input.is_some_and(|it| is_own_output(it, ctx)) {
+            let name = file.as_deref().unwrap_or("-");
+            self.print_error(&format!("{name}: input file is output file"), &mut ctx.out);
+            self.error_code = 1;
+            self.input = None;
+            return;
+        }
+
         self.filter.on_open(file.as_deref(), &mut ctx.out.stdout);
         if self.initial_filter.is_some() && !self.inputs.hides_titles {
             let gap = if self.next_file > 1 { "\n" } else { "" };
@@ -413,6 +421,21 @@ impl Stream {
         };
         self.print_error(&text, out);
     }
+}
+
+/// Whether the input is the file to which the standard output goes, and is not empty.
+fn is_own_output(input: OpenId, ctx: &mut GuestContext<'_, '_>) -> bool {
+    let sandbox = &ctx.kernel.sandbox;
+    let path_of = |open: &OpenId| match &sandbox.open.get(open)?.kind {
+        OpenKind::File(handle) => Some(handle.path.clone()),
+        _ => None,
+    };
+    let output = sandbox.processes.get(&ctx.host).and_then(|own| own.descriptors.get(&1));
+    let Some(path) = path_of(&input).filter(|path| output.and_then(path_of).as_ref() == Some(path))
+    else {
+        return false;
+    };
+    ctx.view().is_ok_and(|view| content::open(&view, &path).is_ok_and(|file| !file.is_empty()))
 }
 
 /// Moves to the end of a file of which only zeros that are not stored are left. Returns how many.
