@@ -325,7 +325,7 @@ pub fn print_changed(
     operation: &str,
     dry_run: DryRun,
 ) -> Result<(), Failure> {
-    let name = text_at(value, "/metadata/name");
+    let name = name_of(value);
     match format {
         Format::Human | Format::Wide => {
             session.line(&format!(
@@ -383,10 +383,14 @@ pub fn print(
     Ok(())
 }
 
+/// An object with `generateName` has no name in a dry run on the client.
+fn name_of(object: &Value) -> &str {
+    Some(text_at(object, "/metadata/name")).filter(|name| !name.is_empty()).unwrap_or("<unknown>")
+}
+
 /// `kind` counts only if the object does not name its own, since a list may have several.
 fn print_name(session: &mut Session<'_>, kind: Kind, object: &Value) {
-    let name = Some(text_at(object, "/metadata/name")).filter(|name| !name.is_empty());
-    let name = name.unwrap_or("<unknown>");
+    let name = name_of(object);
     let own = text_at(object, "/kind").to_lowercase();
     let resource = match text_at(object, "/apiVersion").split_once('/') {
         _ if own.is_empty() => kind.qualified_singular(),

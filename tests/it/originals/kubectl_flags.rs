@@ -122,3 +122,11 @@ fn the_proxy_takes_the_addresses_patterns_and_paths_of_go() {
     307 http://localhost:8001/version
     "#);
 }
+
+#[test]
+fn an_object_without_a_name_is_unknown() {
+    let script = r#"
+        echo '{apiVersion: v1, kind: ConfigMap, metadata: {generateName: a-}}' > a.yaml
+        k create -f a.yaml --dry-run=client"#;
+    assert_snapshot!(run(script), @"configmap/<unknown> created (dry run)");
+}

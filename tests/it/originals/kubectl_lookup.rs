@@ -291,7 +291,7 @@ fn completion_offers_types_beside_pods_and_required_flags_first() {
         offers() { kubectl __completeNoDesc "$@" 2>/dev/null | xargs; }
         kubectl run p --image=nginx
         offers logs p
-        offers debug no
+        offers debug namesp
         offers cp default/
         offers get ns,pods p
         offers scale deploy web --r
@@ -300,7 +300,7 @@ fn completion_offers_types_beside_pods_and_required_flags_first() {
     assert_snapshot!(run(script), @r#"
     pod/p created
     p pods/ :4
-    nodes :4
+    namespaces :4
     default/p: :6
     p :4
     --replicas :4
