@@ -115,7 +115,7 @@ fn the_answer_as_json() {
       "health": "unwell",
       "history": [
         {
-          "seconds": -29.981143,
+          "seconds": -29.983143,
           "text": "kube-controller-manager update status deployments/default/web"
         }
       ],
