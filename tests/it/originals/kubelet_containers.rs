@@ -120,3 +120,15 @@ pod p 'containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: s}}]}]'
     p: podlab: the key KEY of a Secret has bytes that are not UTF-8, which are replaced in the environment of c
     "#);
 }
+
+#[test]
+fn a_second_deletion_does_not_hurry_a_container_that_is_being_stopped() {
+    let script = r#"pod p 'terminationGracePeriodSeconds: 100, containers: [{name: c, image: busybox, command: [sleep, "999"]}]'; sleep 20
+kubectl delete pod p --wait=false >/dev/null; sleep 5
+kubectl delete pod p --wait=false --grace-period=1 >/dev/null; sleep 60
+kubectl get pods -o name; sleep 45; kubectl get pods"#;
+    assert_snapshot!(with_pods(script), @r#"
+    pod/p
+    No resources found in default namespace.
+    "#);
+}

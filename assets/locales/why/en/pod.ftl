@@ -378,7 +378,7 @@ pod-network-not-removed = The Pod was deleted and its containers have ended, but
 pod-awaits-job-controller = The Pod was deleted, and stays until the Job controller has counted it.
 pod-is-being-removed = The Pod was deleted, and will be gone in a moment.
 force-deletion = Delete the Pod by force only if you are sure that its node is off. Otherwise the Pod and its replacement may run at the same time, and damage their data.
-shorten-grace = Delete it again with a shorter grace period. Any work that it has not finished is lost.
+force-while-stopping = If you cannot wait, delete the Pod by force. That frees its name at once, but its container keeps running on the node until it exits or its grace period ends.
 
 ## Ended for good
 

@@ -11,6 +11,7 @@ use podlab_model::{LazyPodStatus, PodPhase};
 use crate::container::config::ConfigError;
 use crate::container::environment::{Environment, Variables};
 use crate::container::hook::{Hook, HookResult, HookRun};
+use crate::container::kill::{KillPhase, MINIMUM_GRACE};
 use crate::container::launcher::StartFailure;
 use crate::pod::worker::{Activity, PodWorker, Stage, Step};
 use crate::probe::result::of_event;
@@ -160,7 +161,21 @@ impl PodWorker {
 
     #[deprecated(note = "a step that the worker takes by itself")]
     pub fn shorten_kill(&mut self, slot: usize, grace: u64, scope: &mut Scope<'_, '_>) {
-        self.killer().shorten(slot, grace, scope);
+        let now = scope.now();
+        let Some(kill) = &mut self.slots[slot].kill else { return };
+        let ends_at = now + SimDuration::from_secs(grace.max(MINIMUM_GRACE));
+
+        match &mut kill.phase {
+            KillPhase::Hook(_, until) => *until = (*until).min(now + SimDuration::from_secs(grace)),
+            KillPhase::Signalled(at) => *at = (*at).min(ends_at),
+            KillPhase::WaitingForOthers | KillPhase::Killed => {}
+        }
+        let spent = now.since(kill.began_at).as_secs();
+        kill.grace = kill.grace.min(spent.saturating_add(grace));
+
+        // A hook ends with the new grace period, and SIGKILL may come a little later.
+        scope.wake(self.number, now + SimDuration::from_secs(grace));
+        scope.wake(self.number, ends_at);
     }
 
     #[deprecated(note = "a step that the worker takes by itself")]

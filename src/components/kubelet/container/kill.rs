@@ -18,15 +18,15 @@ use crate::trace_path::TracePath;
 
 /// The shortest grace period, in seconds, after a preStop hook. Source:
 /// `minimumGracePeriodInSeconds`.
-const MINIMUM_GRACE: u64 = 2;
+pub(crate) const MINIMUM_GRACE: u64 = 2;
 
 /// How far the stop of one container has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kill {
     pub phase: KillPhase,
-    began_at: SimTime,
+    pub(crate) began_at: SimTime,
     /// In seconds, from the beginning.
-    grace: u64,
+    pub(crate) grace: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -204,25 +204,6 @@ impl<'a> Killer<'a> {
         let cause = scope.ctx.record("send signal", self.path(slot), text);
         // The process may have ended at this very moment.
         _ = scope.machine.signal(now, id, Signal::Kill, cause);
-    }
-
-    /// Ends the container in `grace` seconds at the latest.
-    pub(crate) fn shorten(&mut self, slot: usize, grace: u64, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let Some(kill) = &mut self.slots[slot].kill else { return };
-        let ends_at = now + SimDuration::from_secs(grace.max(MINIMUM_GRACE));
-
-        match &mut kill.phase {
-            KillPhase::Hook(_, until) => *until = (*until).min(now + SimDuration::from_secs(grace)),
-            KillPhase::Signalled(at) => *at = (*at).min(ends_at),
-            KillPhase::WaitingForOthers | KillPhase::Killed => {}
-        }
-        let spent = now.since(kill.began_at).as_secs();
-        kill.grace = kill.grace.min(spent.saturating_add(grace));
-
-        // A hook ends with the new grace period, and SIGKILL may come a little later.
-        scope.wake(self.number, now + SimDuration::from_secs(grace));
-        scope.wake(self.number, ends_at);
     }
 
     /// Signals the sidecars that no longer have to wait.

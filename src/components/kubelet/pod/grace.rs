@@ -37,13 +37,10 @@ pub(crate) struct GracePeriod<'a> {
 }
 
 impl GracePeriod<'_> {
-    /// Takes the period that is asked for now. Returns it if it shortens an earlier one; a longer
-    /// one is ignored.
-    pub(super) fn update(&mut self) -> Option<u64> {
+    /// Takes the period that is asked for now. A longer one than before is ignored.
+    pub(super) fn update(&mut self) {
         let requested = self.requested();
-        let before = *self.current;
-        *self.current = Some(before.map_or(requested, |before| before.min(requested)));
-        (requested < before?).then_some(requested)
+        *self.current = Some(self.current.map_or(requested, |before| before.min(requested)));
     }
 
     /// The shorter period of deletion and eviction, or else that of the spec; at least one second.

@@ -55,7 +55,9 @@ impl PodWorker {
         );
     }
 
-    /// Begins to terminate the Pod. A second call can shorten the grace period.
+    /// Begins to terminate the Pod. A second call can shorten the grace period, but not for the
+    /// containers that are being stopped already. Source: `SyncTerminatingPod`, which ignores the
+    /// cancellation of its context.
     pub fn terminate(&mut self, scope: &mut Scope<'_, '_>) {
         if self.stage == Stage::Terminated {
             self.sync_terminated(scope);
@@ -70,7 +72,7 @@ impl PodWorker {
         }
 
         scope.ctx.cause = self.cause;
-        let shortened_to = self.grace_period().update();
+        self.grace_period().update();
 
         if self.stage == Stage::Sync {
             self.stage = Stage::Terminating;
@@ -86,10 +88,6 @@ impl PodWorker {
             self.to_start.clear();
             self.step_at = None;
             self.sync_at = None;
-        } else if let Some(grace) = shortened_to {
-            for slot in 0..self.slots.len() {
-                self.killer().shorten(slot, grace, scope);
-            }
         }
 
         self.publish(scope);

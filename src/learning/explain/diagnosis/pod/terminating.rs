@@ -31,7 +31,7 @@ findings! {
         "pod-awaits-job-controller" => AwaitsJob {},
         "pod-is-being-removed" => Removed {},
         "force-deletion" => Force {},
-        "shorten-grace" => Shorten {},
+        "force-while-stopping" => ForceWhileStopping {},
     }
 }
 
@@ -61,9 +61,8 @@ fn held(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
 fn on_node(cluster: &Cluster, pod: &Pod) -> Option<Verdict> {
     let node = pod.node_name().to_owned();
     if let Some(lost) = contact::lost(cluster, pod) {
-        let force = format!("{} --force --grace-period=0", kubectl("delete", &pod_key(pod)));
         let verdict = Verdict::unwell(TerminatingFinding::Unconfirmed { node })
-            .remedy(Remedy::commands(TerminatingFinding::Force {}, force));
+            .remedy(Remedy::commands(TerminatingFinding::Force {}, by_force(pod)));
         return Some(match lost.because {
             Because::Of(subject) => verdict.because_of(subject),
             _ => verdict.then(pod_key(pod), lost.finding),
@@ -108,11 +107,15 @@ fn still_runs(member: Member<'_>) -> Verdict {
     };
 
     if left > GRACE_MAX {
-        let command = format!("{} --grace-period=1", kubectl("delete", &pod_key(pod)));
-        let remedy = Remedy::commands(TerminatingFinding::Shorten {}, command);
+        // A second deletion with a shorter grace period would not hurry the kubelet.
+        let remedy = Remedy::commands(TerminatingFinding::ForceWhileStopping {}, by_force(pod));
         return Verdict::unwell(finding).at_field(root.unwrap_or(grace)).remedy(remedy);
     }
     root.into_iter().fold(Verdict::progressing(finding), Verdict::at_field)
+}
+
+fn by_force(pod: &Pod) -> String {
+    format!("{} --force --grace-period=0", kubectl("delete", &pod_key(pod)))
 }
 
 fn ignored_signal(member: Member<'_>, left: SimDuration) -> Option<TerminatingFinding> {

@@ -189,9 +189,9 @@ fn a_pre_stop_hook_has_an_hour() {
     Unwell
     pod/app: The Pod was deleted, and waits for the preStop hook of app. Its grace period ends in 49m55s.
     root: pod/app .spec.containers[0].lifecycle.preStop = {"sleep":{"seconds":3000}}
-    remedy: Delete it again with a shorter grace period. Any work that it has not finished is lost.
-      $ kubectl delete pod/app --grace-period=1
-      cured after 3s
+    remedy: If you cannot wait, delete the Pod by force. That frees its name at once, but its container keeps running on the node until it exits or its grace period ends.
+      $ kubectl delete pod/app --force --grace-period=0
+      cured after 0s
     "#);
 }
 
