@@ -208,3 +208,15 @@ fn create_separates_only_the_documents_that_it_prints() {
     apiVersion: v1
     "#);
 }
+
+#[test]
+fn diff_accepts_a_manifest_that_was_saved_before_the_object_changed() {
+    let script = r#"kubectl create configmap settings --from-literal=size=1 >/dev/null
+kubectl get configmap settings -o yaml > saved.yaml
+kubectl patch configmap settings -p '{"data": {"size": "2"}}' >/dev/null
+kubectl diff -f saved.yaml 2>&1 | grep '^[-+]  size'"#;
+    assert_snapshot!(run(script), @r#"
+    -  size: "2"
+    +  size: "1"
+    "#);
+}

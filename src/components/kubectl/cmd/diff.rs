@@ -21,6 +21,8 @@ const LIVE_DIR: &str = "/tmp/LIVE-1000000001";
 
 const MERGED_DIR: &str = "/tmp/MERGED-1000000002";
 
+const RESOURCE_VERSION: &str = "/metadata/resourceVersion";
+
 flags! {
     pub(crate) struct DiffFlags {
         args: Args, files: FileFlags, selector: Text as 'l',
@@ -108,7 +110,12 @@ fn live_and_merged(
         }
         session.printable(&merged?)
     } else {
-        apply::server_dry_run(session, manifest, FieldValidation::Warn, manager)?
+        // A manifest that was saved from the cluster has an old version, which `apply` would refuse.
+        let mut manifest = manifest.clone();
+        if let (Some(own), Some(live)) = (manifest.value.pointer_mut(RESOURCE_VERSION), &before) {
+            *own = text_at(live, RESOURCE_VERSION).into();
+        }
+        apply::server_dry_run(session, &manifest, FieldValidation::Warn, manager)?
     };
 
     if let Some(live) = &before {
