@@ -350,9 +350,11 @@ impl Kubelet {
         // A Pod that already ran here, or that is on its way out, is not admitted again.
         let is_exempt = is_known || pod.is_terminal() || pod.metadata.is_terminating();
         let mut verdict = if is_exempt { Ok(()) } else { admission::screen(&worker, &scope) };
-        verdict = verdict.and_then(|()| {
-            scope.shared.cpus.allocate(&pod, scope.machine).map_err(Rejection::unexpected)
-        });
+        if !pod.is_terminal() {
+            verdict = verdict.and_then(|()| {
+                scope.shared.cpus.allocate(&pod, scope.machine).map_err(Rejection::unexpected)
+            });
+        }
         if !is_exempt {
             verdict =
                 verdict.and_then(|()| admission::admit(&worker, active(&self.workers), &scope));

@@ -61,3 +61,15 @@ kubectl get events -n kube-system --field-selector involvedObject.name=kube-sche
     connection refused
     "#);
 }
+
+#[test]
+fn a_probe_sends_the_address_of_the_pod_as_its_host() {
+    let script = r#"kubectl create configmap site --from-literal=default.conf='server { listen 80;
+  location = /start { return 302 http://$host/broken; } location = /broken { return 500; } }' >/dev/null
+pod p 'volumes: [{name: v, configMap: {name: site}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}], readinessProbe: {httpGet: {port: 80, path: /start}}}]'
+sleep 40; field p '{..ready}'; events Unhealthy | grep -o 'statuscode: 500'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    false
+    statuscode: 500
+    "#);
+}

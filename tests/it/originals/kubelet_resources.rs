@@ -180,3 +180,16 @@ field p '{.metadata.generation} {.status.conditions[?(@.type=="PodResizeInProgre
     3 2
     "#);
 }
+
+#[test]
+fn a_completed_pod_takes_no_exclusive_cpus_when_the_kubelet_restarts() {
+    let script = r#"configure 'cpuManagerPolicy: static\nreservedSystemCPUs: "0"'
+whole() { echo "restartPolicy: Never, containers: [{name: c, image: busybox, command: [sleep, '$1'], resources: {limits: {cpu: 2, memory: 64Mi}}}]"; }
+pod done "$(whole 1)"; sleep 20; pod runs "$(whole 999)"; sleep 20
+ssh node-1 systemctl restart kubelet; sleep 60
+field done '{.status.phase}'; field runs '{.status.phase}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    Succeeded
+    Running
+    "#);
+}

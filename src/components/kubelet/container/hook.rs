@@ -108,6 +108,10 @@ pub(crate) fn send_get(
     scope: &mut Scope<'_, '_>,
 ) -> SocketId {
     let mut request = http_request(get, port, user_agent);
+    if request.header("Host").is_none() {
+        let host = get.host.clone().unwrap_or_else(|| sandbox.ip.to_string());
+        request.headers.insert(0, ("Host".to_owned(), format!("{host}:{port}")));
+    }
     request.from = Some(scope.shared.config.address);
     sandbox.connect(get.host.as_deref(), port, Some(request), scope)
 }

@@ -84,7 +84,13 @@ impl<'a> StatusGenerator<'a> {
 
         let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
         let mut extras = Extras { nominated_node, ..Extras::default() };
-        let conditions = conditions::pod_conditions(self.worker, phase, &mut extras, scope);
+        // To the conditions, a Pod has not completed while a sidecar is still stopping.
+        let mut sidecars = self.worker.slots.iter().filter(|slot| slot.role == Role::Sidecar);
+        let lingers = final_phase.is_some()
+            && self.worker.termination.is_none()
+            && sidecars.any(|slot| slot.is_running(self.machine));
+        let seen_phase = if lingers { PodPhase::Running } else { phase };
+        let conditions = conditions::pod_conditions(self.worker, seen_phase, &mut extras, scope);
 
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
         // `status_manager.go`.
