@@ -18,7 +18,7 @@ use podlab_model::core::{
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Object, ObjectKey, well_known};
 
-use crate::sidecar::provisioner::{class_of, is_bound, label_affinity};
+use crate::sidecar::provisioner::{class_of, is_bound, label_affinity, needs_volume};
 use crate::volume_spec::VolumeSpec;
 
 const PROVISIONER: &str = "rancher.io/local-path";
@@ -80,7 +80,7 @@ fn provision(
         node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
     let name = format!("pvc-{}", claim.metadata.uid());
     let exists = caches.get::<PersistentVolume>("", &name).is_some();
-    if is_bound(claim) || claim.metadata.is_terminating() || waits || exists {
+    if !needs_volume(claim) || waits || exists {
         return None;
     }
 

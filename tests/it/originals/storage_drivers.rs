@@ -210,3 +210,20 @@ sleep 2; kubectl get pvc data -o jsonpath='{.metadata.annotations.volume\.kubern
     pd.csi.storage.gke.io
     "#);
 }
+
+#[test]
+fn a_claim_that_matches_a_volume_gets_no_second_one() {
+    let script = r#"kubectl apply -f - >/dev/null <<END
+{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: keep}, provisioner: podlab.dev/disk, reclaimPolicy: Retain}
+---
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: mine}, spec: {storageClassName: keep, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/data}}}
+END
+sleep 5; kubectl apply -f - >/dev/null <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: keep, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+END
+sleep 60; kubectl get pv -o name"#;
+    assert_snapshot!(super::run(script), @"persistentvolume/mine");
+}

@@ -19,7 +19,7 @@ pub const BOUND_BY_CONTROLLER: &str = well_known::BOUND_BY_CONTROLLER_ANNOTATION
 pub const BIND_COMPLETED: &str = well_known::BIND_COMPLETED_ANNOTATION;
 /// The annotations with the provisioner of a claim.
 pub(super) const PROVISIONER: [&str; 2] =
-    ["volume.beta.kubernetes.io/storage-provisioner", "volume.kubernetes.io/storage-provisioner"];
+    ["volume.beta.kubernetes.io/storage-provisioner", well_known::STORAGE_PROVISIONER_ANNOTATION];
 /// The size that the file system still has, on a volume that has grown without it. Source:
 /// `AnnPreResizeCapacity`.
 const PRE_RESIZE_CAPACITY: &str = "volume.alpha.kubernetes.io/pre-resize-capacity";

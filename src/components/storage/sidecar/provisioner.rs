@@ -40,6 +40,13 @@ pub(crate) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
         .is_some_and(|name| !name.is_empty())
 }
 
+/// The binder asks for a new volume only if none matches. Source: `shouldProvision`.
+pub(crate) fn needs_volume(claim: &PersistentVolumeClaim) -> bool {
+    !is_bound(claim)
+        && !claim.metadata.is_terminating()
+        && claim.metadata.annotation(well_known::STORAGE_PROVISIONER_ANNOTATION).is_some()
+}
+
 pub(crate) fn class_of<'a>(
     claim: &PersistentVolumeClaim,
     caches: &'a Caches,
@@ -67,7 +74,7 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     // The name follows from the claim's UID, so a retry cannot create a second disk.
     let name = format!("pvc-{}", claim.metadata.uid());
     let exists = scope.caches.get::<PersistentVolume>("", &name).is_some();
-    if is_bound(claim) || claim.metadata.is_terminating() || waits || exists {
+    if !needs_volume(claim) || waits || exists {
         return None;
     }
 
