@@ -98,6 +98,21 @@ impl Name {
         name
     }
 
+    /// As Go writes a name that it has parsed: the types that it knows, in its own order, each in
+    /// one group. Source: `ToRDNSequence` in `crypto/x509/pkix`.
+    #[must_use]
+    pub fn as_go_writes(&self) -> Self {
+        let types = ["C", "ST", "L", "street", "postalCode", "O", "OU", "CN", "serialNumber"];
+        let groups = types.into_iter().map(|name| {
+            let mut all = self.0.iter().flatten().filter(|it| it.type_name() == name);
+            match name {
+                "CN" | "serialNumber" => all.next_back().into_iter().cloned().collect(),
+                _ => all.cloned().collect::<Vec<_>>(),
+            }
+        });
+        Self(groups.filter(|group| !group.is_empty()).collect())
+    }
+
     /// The last one, as in Go; empty if there is none.
     #[must_use]
     pub fn common_name(&self) -> String {

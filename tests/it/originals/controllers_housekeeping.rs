@@ -279,3 +279,17 @@ sleep 2; kubectl get validatingadmissionpolicy few -o jsonpath='{.status.typeChe
     spec.validations[1].expression
     "#);
 }
+
+#[test]
+fn the_signer_writes_a_subject_in_the_order_of_go() {
+    let script = r#"openssl genrsa -out jo.key 2048 2>/dev/null; openssl req -new -key jo.key -subj /CN=jo/O=dev -out jo.csr
+kubectl apply -f - >/dev/null <<END
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: jo}
+spec: {request: $(base64 -w0 jo.csr), signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}
+END
+kubectl certificate approve jo >/dev/null; sleep 2
+kubectl get csr jo -o jsonpath='{.status.certificate}' | base64 -d | openssl x509 -noout -subject"#;
+    assert_snapshot!(run(script), @"subject=O = dev, CN = jo");
+}

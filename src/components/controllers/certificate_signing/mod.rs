@@ -63,7 +63,7 @@ impl CertificateSigner {
             not_before: now - BACKDATE,
             not_after: now + lifetime - shortening,
             extensions: self.extensions(&request, usages),
-            subject: request.subject,
+            subject: request.subject.as_go_writes(),
             key: request.key,
         };
         let certificate = fields.sign(self.authority.key.private(), Digest::Sha256);
