@@ -162,6 +162,14 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
         root.insert(name, Node::Directory(Directory::with_mode(mode)));
     }
 
+    // busybox's image is no distribution.
+    if !path::base_name(&spec.name).starts_with("busybox") {
+        for name in ["media", "mnt", "opt", "srv", "usr/local", "usr/local/bin"] {
+            root.insert(name, Node::Directory(Directory::with_mode(0o755)));
+        }
+        root.insert("var/tmp", Node::Directory(Directory::with_mode(0o1777)));
+    }
+
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
     let mut passwd = format!(
         "root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n"

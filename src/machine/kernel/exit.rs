@@ -106,6 +106,15 @@ impl Kernel<'_> {
         container.mark_exited(exit.clone());
         self.emit(cause, MachineEventKind::ContainerExited { container: id, exit });
         self.finish_attached(id);
+
+        // A debug container in its namespace dies with it. Source: pid_namespaces(7).
+        if !self.sandbox.config.share_processes && !self.sandbox.config.host_pid {
+            let debuggers =
+                self.sandbox.containers.values().filter(|it| it.config.target == Some(id));
+            for debugger in debuggers.map(|it| it.id).collect::<Vec<_>>() {
+                self.exit_container(debugger, ExitStatus::Signal(Signal::Kill), cause);
+            }
+        }
     }
 
     /// Ends one process that is not the first of a container, or whose container is being ended.

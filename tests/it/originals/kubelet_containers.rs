@@ -132,3 +132,33 @@ kubectl get pods -o name; sleep 45; kubectl get pods"#;
     No resources found in default namespace.
     "#);
 }
+
+#[test]
+fn a_debug_container_cannot_join_a_target_that_has_crashed() {
+    let script = r#"pod p 'containers: [{name: c, image: busybox, command: ["false"]}]'; sleep 120
+kubectl debug p --image=busybox --target=c -c d -- sleep 600 &>/dev/null; sleep 10
+field p '{.status.ephemeralContainerStatuses[0].state.waiting}' | grep -oE 'CreateContainerError|is not running'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    is not running
+    CreateContainerError
+    "#);
+}
+
+#[test]
+fn a_debug_container_dies_with_its_target() {
+    let script = r#"pod p 'containers: [{name: c, image: nginx}]'; sleep 30
+kubectl debug p --image=busybox --target=c -c d -- sleep 600 &>/dev/null; sleep 10
+kubectl exec p -c c -- sh -c 'kill 1' &>/dev/null; sleep 20
+field p '{.status.ephemeralContainerStatuses[0].state.terminated.exitCode}'"#;
+    assert_snapshot!(with_pods(script), @r#"
+    137
+    "#);
+}
+
+#[test]
+fn the_image_of_a_distribution_has_its_usual_empty_folders() {
+    let script = r#"pod p 'containers: [{name: c, image: nginx}]'; sleep 30
+echo copied > note; for folder in /opt /mnt /usr/local/bin /var/tmp; do kubectl cp note p:$folder/; done
+kubectl exec p -- cat /opt/note /mnt/note /usr/local/bin/note /var/tmp/note | grep -c copied"#;
+    assert_snapshot!(with_pods(script), @"4");
+}

@@ -193,3 +193,10 @@ field done '{.status.phase}'; field runs '{.status.phase}'"#;
     Running
     "#);
 }
+
+#[test]
+fn a_downward_api_volume_follows_a_resize() {
+    let script = r#"pod p 'volumes: [{name: v, downwardAPI: {items: [{path: cpu, resourceFieldRef: {containerName: c, resource: requests.cpu, divisor: 1m}}]}}], containers: [{name: c, image: nginx, resources: {requests: {cpu: 200m}}, volumeMounts: [{name: v, mountPath: /v}]}]'
+sleep 30; resize p '{"requests":{"cpu":"300m"}}'; sleep 90; kubectl exec p -- cat /v/cpu"#;
+    assert_snapshot!(with_pods(script), @"300");
+}

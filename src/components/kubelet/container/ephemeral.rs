@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use podlab_machine::ContainerId;
+use podlab_machine::{ContainerId, ContainerState, Machine};
 use podlab_model::Pod;
 use podlab_model::core::{Container, EphemeralContainer};
 
@@ -87,4 +87,21 @@ pub(super) fn target(
         Some(id) => Ok(Some(id)),
         None => Err(ConfigError::Invalid(format!("unable to find target container {target}"))),
     }
+}
+
+/// The runtime's refusal to join the processes of a container that has exited. Source:
+/// `validateTargetContainer` of containerd.
+pub(crate) fn target_error(
+    target: Option<ContainerId>,
+    pod: &Pod,
+    machine: &Machine,
+) -> Option<String> {
+    let is_shared =
+        pod.spec.share_process_namespace == Some(true) || pod.spec.host_pid == Some(true);
+    let id = target.filter(|_| !is_shared)?;
+    (machine.container(id)?.state == ContainerState::Exited).then(|| {
+        format!(
+            "invalid target container: container \"{id}\" is not running - in state CONTAINER_EXITED"
+        )
+    })
 }

@@ -8,6 +8,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{ContainerId, MachineEventKind, SocketOutcome};
 
 use crate::container::config::ConfigError;
+use crate::container::ephemeral;
 use crate::container::hook::{Hook, HookResult, HookRun};
 use crate::container::launcher::StartFailure;
 use crate::container::slot::ContainerSlot;
@@ -145,6 +146,11 @@ impl PodWorker {
                 return self.start_failed(slot, failure, scope);
             }
         };
+
+        if let Some(message) = ephemeral::target_error(config.target, &self.pod, scope.machine) {
+            let failure = StartFailure { reason: "CreateContainerError", message };
+            return self.start_failed(slot, failure, scope);
+        }
 
         match scope.machine.create_container(scope.ctx.now, sandbox.id, config, scope.ctx.cause) {
             Ok(id) => {

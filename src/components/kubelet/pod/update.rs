@@ -91,6 +91,7 @@ impl PodWorker {
             Ok(()) => {
                 self.resizer().allocate(scope);
                 self.update_resources(scope);
+                self.volume_manager().refresh_downward(scope);
                 self.sync(scope);
             }
             Err(refusal) => {

@@ -311,7 +311,7 @@ impl VolumeManager<'_> {
         }
     }
 
-    /// Updates downward API files at once, because labels or annotations have changed.
+    /// Updates downward API files at once, because labels, annotations or resources have changed.
     pub(crate) fn refresh_downward(&mut self, scope: &mut Scope<'_, '_>) {
         if self.volumes.mounted.values().any(|mounted| mounted.is_live) {
             self.refresh_now(scope);
