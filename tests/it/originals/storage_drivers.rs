@@ -225,5 +225,5 @@ metadata: {name: data}
 spec: {storageClassName: keep, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 END
 sleep 60; kubectl get pv -o name"#;
-    assert_snapshot!(super::run(script), @"persistentvolume/mine");
+    assert_snapshot!(run(script), @"persistentvolume/mine");
 }
