@@ -27,7 +27,7 @@ fn every_tool_has_an_entry_whose_help_fits_a_terminal() {
 fn a_tool_gets_letters_with_attached_values() {
     for (typed, plain) in [
         ("grep x --after 3 -iv --line-buffered f", "grep -A3 -iv x f"),
-        ("grep -aiUe -x --colour=never -2", "grep -ie-x --color=never -2"),
+        ("grep -aiUe -x --colour=never -2", "grep -aie-x --color=never -2"),
         ("grep -e  -- -f", "grep -e  -- -f"),
         ("tail --follow=name --lines=+2 -f", "tail --follow=name -n+2 -f"),
         ("sed --in-place=.old -ni", "sed -i.old -ni"),

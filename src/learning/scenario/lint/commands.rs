@@ -240,9 +240,13 @@ pub(crate) fn kubectl_typo(words: &[Option<&str>]) -> Option<String> {
 
 fn typo_in(line: &str) -> Option<String> {
     let error = refusal(line, &BTreeMap::new(), &mut Defaults::admin().kubeconfig)?;
-    let typos =
-        ["unknown command", "unknown flag", "unknown shorthand flag", "flags cannot be placed"];
-    let is_typo = typos.iter().any(|typo| error.contains(typo)) && !error.contains(UNKNOWN_WORD);
+    let typos = ["unknown command", "unknown flag", "unknown shorthand flag"];
+    // After a flag, an unknown verb is taken for a plugin, and the error does not name it.
+    let is_typo = if error.contains("flags cannot be placed") {
+        !line.contains(UNKNOWN_WORD)
+    } else {
+        typos.iter().any(|typo| error.contains(typo)) && !error.contains(UNKNOWN_WORD)
+    };
     is_typo.then(|| format!("kubectl {}: {error}", line.replace(UNKNOWN_WORD, "…")))
 }
 
