@@ -286,11 +286,12 @@ fn across_all_namespaces_a_manifest_needs_its_own() {
 }
 
 #[test]
-fn completion_offers_types_beside_pods_and_required_flags_first() {
+fn completion_offers_types_if_no_pod_fits_and_required_flags_first() {
     let script = r#"
         offers() { kubectl __completeNoDesc "$@" 2>/dev/null | xargs; }
         kubectl run p --image=nginx
         offers logs p
+        offers logs de
         offers debug namesp
         offers cp default/
         offers get ns,pods p
@@ -299,7 +300,8 @@ fn completion_offers_types_beside_pods_and_required_flags_first() {
         offers get --cluster ''"#;
     assert_snapshot!(run(script), @r#"
     pod/p created
-    p pods/ :4
+    p :4
+    deployments/ :6
     namespaces :4
     default/p: :6
     p :4

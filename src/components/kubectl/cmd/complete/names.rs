@@ -53,8 +53,12 @@ pub(super) fn pods(session: &mut Session<'_>, current: &str) -> Result<Vec<Strin
         return with_type(session, type_);
     }
 
+    // Unlike the real kubectl, it offers the types only if no Pod fits, so that one key completes
+    // the only Pod.
     let mut names = of_kind(session, Kind::Pod)?;
-    names.extend(WITH_PODS.iter().map(|kind| format!("{}/", kind.plural())));
+    if !names.iter().any(|name| name.starts_with(current)) {
+        names.extend(WITH_PODS.iter().map(|kind| format!("{}/", kind.plural())));
+    }
     Ok(names)
 }
 
