@@ -50,7 +50,7 @@ fn a_server_is_overloaded() {
     assert_snapshot!(with_client(lab, "shop", 3).after("sleep 10").why("load/customers"), @"
     Unwell
     load/customers: The client customers has lost 22 of its last 31 requests for http://shop: they time out.
-    pod/shop-785675bf69-g2d59: web in pod/shop-785675bf69-g2d59 takes the request for /, and does not answer within 2s.
+    pod/shop-785675bf69-zxftf: web in pod/shop-785675bf69-zxftf takes the request for /, and does not answer within 2s.
     note: It has 13 requests open.
     root: deployment/shop .spec.replicas = 1
     remedy: If it is overloaded, scale deployment/shop to 3 replicas.

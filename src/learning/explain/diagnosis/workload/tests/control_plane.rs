@@ -46,7 +46,7 @@ fn after_a_restore_without_a_bump_the_controller_believes_its_cache() {
     Unwell
     deployment/web: deployment/web has 2 of 4 Pods ready.
     kube-controller-manager: The controller manager's cache is out of date. It believes that deployment/web wants 3 Pods and has 3; in etcd it wants 4 and has 2.
-    note: The controller manager misses every change: it has seen revision 515 and waits for later ones, but etcd is back at revision 379. etcd was restored without --bump-revision.
+    note: The controller manager misses every change: it has seen revision 514 and waits for later ones, but etcd is back at revision 381. etcd was restored without --bump-revision.
     root: ssh run master-1 etcdutl snapshot restore backup.db --data-dir=/var/lib/restored
     remedy: Restart the controller manager, the scheduler and the kubelets, so that they read all objects again.
       $ for node in master-1; do ssh $node 'cd /etc/kubernetes/manifests; mv kube-controller-manager.yaml kube-scheduler.yaml ..; sleep 20; mv ../kube-*.yaml .'; done
