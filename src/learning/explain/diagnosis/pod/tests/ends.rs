@@ -191,7 +191,7 @@ fn a_pre_stop_hook_has_an_hour() {
     root: pod/app .spec.containers[0].lifecycle.preStop = {"sleep":{"seconds":3000}}
     remedy: If you cannot wait, delete the Pod by force. That frees its name at once, but its container keeps running on the node until it exits or its grace period ends.
       $ kubectl delete pod/app --force --grace-period=0
-      cured after 0s
+      cured after 1s
     "#);
 }
 

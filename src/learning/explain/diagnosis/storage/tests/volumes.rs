@@ -62,7 +62,7 @@ fn a_rolling_update_waits_for_its_own_disk() {
     lab.sh("kubectl cordon node-1; kubectl rollout restart deployment/web; sleep 5");
     assert_snapshot!(why_files(&lab, "web"), @r#"
     Unwell
-    volume files: The disk of persistentvolumeclaim/data is still attached to node-1, where pod/web-6cb8ddbf49-k5fbk uses it. It can be attached to only one node at a time.
+    volume files: The disk of persistentvolumeclaim/data is still attached to node-1, where pod/web-6cb8ddbf49-k4bs8 uses it. It can be attached to only one node at a time.
     deployment/web: The rolling update of deployment/web keeps the old Pod until the new one is ready, and the new one waits for the old one's volume.
     root: deployment/web .spec.strategy.type = "RollingUpdate"
     remedy: Use the strategy Recreate, which ends the old Pod first.
