@@ -20,7 +20,7 @@ fn podlab_test_shows_the_proof_of_an_incident() {
       ok    lint  1 warning
       ok    unsolved while nothing is done  still unsolved after 5m0s
       ok    solution undo-the-mistakes  solved in 43s
-      ok    same seed, same history  912 events
+      ok    same seed, same history  908 events
     1 scenario, all pass
     "#);
     assert_eq!(code, 0);
