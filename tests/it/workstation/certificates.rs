@@ -41,7 +41,7 @@ fn an_approved_request_gets_a_certificate_of_the_clusters_authority() {
     certificatesigningrequest.certificates.k8s.io/ann approved
     Approved,Issued
     ann.crt: OK
-    subject=CN = ann, O = dev
+    subject=O = dev, CN = ann
     issuer=CN = kubernetes
     Certificate will not expire
     Certificate will expire
