@@ -76,7 +76,7 @@ fn a_pod_in_the_network_of_its_node_has_an_address_before_its_sandbox() {
 
 #[test]
 fn a_pod_has_not_completed_while_its_sidecar_is_stopping() {
-    let script = r#"pod p 'restartPolicy: Never, initContainers: [{name: side, restartPolicy: Always, image: busybox, command: [sleep, "999"]}], containers: [{name: c, image: busybox, command: [sleep, "3"]}]'
+    let script = r#"pod p 'restartPolicy: Never, initContainers: [{name: side, restartPolicy: Always, image: busybox, command: [sleep, "999"]}], containers: [{name: c, image: busybox, command: ["true"]}]'
 for pause in 20 40; do sleep $pause; field p '{.status.phase} {.status.conditions[?(@.type=="Ready")].reason}'; done"#;
     assert_snapshot!(with_pods(script), @r#"
     Running ContainersNotReady

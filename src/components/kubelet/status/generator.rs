@@ -84,13 +84,11 @@ impl<'a> StatusGenerator<'a> {
 
         let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
         let mut extras = Extras { nominated_node, ..Extras::default() };
-        // To the conditions, a Pod has not completed while a sidecar is still stopping.
-        let mut sidecars = self.worker.slots.iter().filter(|slot| slot.role == Role::Sidecar);
-        let lingers = final_phase.is_some()
-            && self.worker.termination.is_none()
-            && sidecars.any(|slot| slot.is_running(self.machine));
-        let seen_phase = if lingers { PodPhase::Running } else { phase };
-        let conditions = conditions::pod_conditions(self.worker, seen_phase, &mut extras, scope);
+        let waits_for_sidecar = final_phase.is_some() && self.waits_for_sidecar();
+        if waits_for_sidecar {
+            phase = PodPhase::Running;
+        }
+        let conditions = conditions::pod_conditions(self.worker, phase, &mut extras, scope);
 
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
         // `status_manager.go`.
@@ -98,7 +96,7 @@ impl<'a> StatusGenerator<'a> {
             self.explain_end(&mut extras);
             let [_, initialized, ..] = &conditions;
             never_started::mark(&mut containers, initialized.is_true);
-        } else if final_phase.is_some() {
+        } else if final_phase.is_some() && !waits_for_sidecar {
             phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
         }
 
@@ -123,6 +121,16 @@ impl<'a> StatusGenerator<'a> {
             extras: (extras != Extras::default()).then(|| Box::new(extras)),
         };
         (status.into(), final_phase)
+    }
+
+    /// A Pod whose app containers have ended is `Running` until its sidecars have stopped. Source:
+    /// `getPhase`.
+    fn waits_for_sidecar(&self) -> bool {
+        let with_role = |role| self.worker.slots.iter().filter(move |slot| slot.role == role);
+        self.worker.termination.is_none()
+            && !self.pod.is_terminal()
+            && with_role(Role::App).all(|slot| slot.current.is_some())
+            && with_role(Role::Sidecar).any(|slot| slot.is_running(self.machine))
     }
 
     /// Sets `reason` and `message`. Those in the API stay if they are not this kubelet's own, as
