@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_apiserver::CallId;
 use podlab_client::{Incoming, Timer};
-use podlab_engine::{CauseId, SimDuration, SortedMap};
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 use podlab_kubectl::connection::{FromServer, RemoteInput, ToServer};
 use podlab_kubectl::{Defaults, Reply};
 use podlab_kubelet::{StreamId, StreamInput};
@@ -23,6 +23,9 @@ use crate::workstation::Session;
 /// How long kubectl takes to start in a cluster with a profile; podlab's own figure. Scripts rely on
 /// it: they wait for the Pods of a Deployment in the line after the one that creates it.
 const START_TIME: SimDuration = SimDuration::from_millis(150);
+/// How long it takes in other clusters, if it follows another command at once. That is enough for
+/// a controller to answer the first, as by giving a new ResourceQuota its status.
+const SHORT_START_TIME: SimDuration = SimDuration::from_millis(20);
 /// The purpose of its timer, apart from those in `requests`.
 const START_DUE: u16 = 100;
 
@@ -33,6 +36,7 @@ pub(crate) struct Connections {
     /// The actors of processes that have exited. They serve again, so that a loop of commands does
     /// not make the cluster grow.
     idle: Vec<ActorId>,
+    last_closed_at: Option<SimTime>,
 }
 
 #[derive(Clone, Debug)]
@@ -123,11 +127,21 @@ impl Cluster {
         connections.peers.insert(actor, peer);
 
         let is_in_shell = !session.is_some_and(Session::is_invocation);
-        if self.spec.profile.is_some() && is_shown && is_in_shell && program == "kubectl" {
-            self.deliver(actor, cause, Incoming::Timer(Timer::new(START_DUE, 0)), START_TIME);
-        } else {
-            self.confirm_api_connection(peer);
+        match self.start_time().filter(|_| is_shown && is_in_shell && program == "kubectl") {
+            Some(delay) => {
+                self.deliver(actor, cause, Incoming::Timer(Timer::new(START_DUE, 0)), delay);
+            }
+            None => self.confirm_api_connection(peer),
         }
+    }
+
+    fn start_time(&self) -> Option<SimDuration> {
+        if self.spec.profile.is_some() {
+            return Some(START_TIME);
+        }
+
+        let last_closed_at = self.kubectl.connections.last_closed_at?;
+        (self.now() < last_closed_at + SHORT_START_TIME).then_some(SHORT_START_TIME)
     }
 
     fn confirm_api_connection(&mut self, peer: Peer) {
@@ -154,6 +168,7 @@ impl Cluster {
         self.transport().stop_actor(actor);
         self.kubectl.connections.peers.remove(&actor);
         self.kubectl.connections.idle.push(actor);
+        self.kubectl.connections.last_closed_at = Some(self.now());
     }
 
     /// Passes an answer of the API on to the process that waits for it.

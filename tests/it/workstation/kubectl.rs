@@ -27,6 +27,23 @@ fn a_forwarded_port_serves_until_its_pod_is_gone() {
 }
 
 #[test]
+fn the_controllers_have_answered_one_command_when_the_next_starts() {
+    let script = "
+        kubectl create quota few --hard=pods=2
+        kubectl create deployment web --image=nginx
+        kubectl wait pod --all --for=condition=Ready | grep -c met
+        kubectl create quota more --hard=pods=3
+        kubectl run site --image=nginx";
+    insta::assert_snapshot!(sh(&mut cluster(), script), @"
+    resourcequota/few created
+    deployment.apps/web created
+    1
+    resourcequota/more created
+    pod/site created
+    ");
+}
+
+#[test]
 fn the_proxy_serves_the_api_as_the_user() {
     let script = r#"
         kubectl run site --image=nginx --port=80 --expose > /dev/null
