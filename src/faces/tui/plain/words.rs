@@ -160,12 +160,18 @@ fn docs(app: &App, arguments: &[String]) -> Result<Vec<Block>, (i32, String)> {
     })
 }
 
-/// Whether the answer to a word goes into the story's pane: it has been typed by itself, and not
-/// for a pipe, a file or a script.
+/// Whether the answer to a word goes into the story's pane: it is the last command of the line that
+/// was typed, and its output is not for a pipe, a file or a script.
 fn is_for_pane(app: &App, word: &str) -> bool {
     let active = app.ui.active.as_ref().filter(|_| app.ui.preferences.keyboard == Keyboard::Shell);
     let command = active.and_then(|active| active.terminal()?.running());
-    command.is_some_and(|it| it.line.starts_with(word) && !it.line.contains(['|', '>', ';', '&']))
+    let Some(command) = command else { return false };
+
+    let line = command.line.replace("&&", ";").replace("||", ";");
+    let (earlier, last) = line.rsplit_once(';').unwrap_or(("", &line));
+    // A call does not say which part of the line made it, so the word may stand there only once.
+    let is_last = last.trim_start().starts_with(word) && !earlier.contains(word);
+    is_last && !last.contains(['|', '>', '&']) && !earlier.contains(['(', '`'])
 }
 
 /// What `why` is asked about, if the answer goes beside the picture.

@@ -196,6 +196,15 @@ fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
 }
 
 #[test]
+fn why_at_the_end_of_a_longer_line_answers_beside_the_picture() {
+    let mut learner = Learner::at("pending-cpu", LARGE);
+    assert!(!learner.press("2 enter enter 'why deployment/web; true' enter").contains("WHY"));
+
+    learner.press("'true && why deployment/web' enter");
+    assert!(learner.panes().story.contains("WHY"), "{}", learner.screen());
+}
+
+#[test]
 fn a_lesson_that_is_only_read_has_an_empty_journal() {
     let mut learner = Learner::of(catalog::find("service").unwrap().unwrap(), LARGE);
     assert!(learner.press("wait:1s").contains("~ $"));
