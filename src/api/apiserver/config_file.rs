@@ -106,13 +106,10 @@ impl Checker {
                     self.check_value(item, inner, &Place { path: &path, ..*at })
                 })
             }
-            _ => Err(format!(
-                "json: cannot unmarshal {} into Go struct field {}.{} of type {}",
-                json_error::type_name(value),
-                at.holder.name,
-                at.names,
-                type_.go_name()
-            )),
+            _ => {
+                let field = format!("{}.{}", at.holder.name, at.names);
+                Err(json_error::field_mismatch(value, &field, &type_.go_name()))
+            }
         }
     }
 }

@@ -19,10 +19,8 @@ pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
     let found = found_type(&error.message);
     let expected = expected_type(&error.message);
     let path = without_map_keys(kind, &without_indices(&error.path));
-    format!(
-        "json: cannot unmarshal {found} into Go struct field {}.{path} of type {expected}",
-        enclosing_struct(kind, &path)
-    )
+    let field = format!("{}.{path}", enclosing_struct(kind, &path));
+    json_error::described_field_mismatch(found, &field, expected)
 }
 
 /// Go's message, if the error is about a field of bytes that is not base64.

@@ -1,6 +1,6 @@
 //! Go's error messages for invalid JSON and invalid base64.
 //!
-//! Source: `encoding/json/scanner.go`, `encoding/base64`, `CorruptInputError`.
+//! Source: `encoding/json/{scanner,decode}.go`, `encoding/base64`, `CorruptInputError`.
 
 use serde_json::Value;
 
@@ -15,6 +15,36 @@ pub fn type_name(value: &Value) -> &'static str {
         Value::Array(_) => "array",
         Value::Object(_) => "object",
     }
+}
+
+/// The error for a whole document that does not fit `go_type`.
+#[must_use]
+pub fn value_mismatch(found: &Value, go_type: &str) -> String {
+    format!("json: cannot unmarshal {} into Go value of type {go_type}", type_name(found))
+}
+
+/// The error for a field that does not fit `go_type`. `field` is the struct that has it and its path
+/// in the document, as in `DeploymentSpec.spec.replicas`.
+#[must_use]
+pub fn field_mismatch(found: &Value, field: &str, go_type: &str) -> String {
+    described_field_mismatch(type_name(found), field, go_type)
+}
+
+/// Like [`field_mismatch`], for a value that is already put into words, such as `number 1.5`.
+#[must_use]
+pub fn described_field_mismatch(found: &str, field: &str, go_type: &str) -> String {
+    format!("json: cannot unmarshal {found} into Go struct field {field} of type {go_type}")
+}
+
+/// The error for a document that is no object, and so has no kind. Source: apimachinery's
+/// `SimpleMetaFactory.Interpret`.
+#[must_use]
+pub fn no_version_and_kind(found: &Value) -> String {
+    let go_type = concat!(
+        r#"struct { APIVersion string "json:\"apiVersion,omitempty\""; "#,
+        r#"Kind string "json:\"kind,omitempty\"" }"#
+    );
+    format!("couldn't get version/kind; json parse error: {}", value_mismatch(found, go_type))
 }
 
 /// Translates a syntax error in `text` to its byte offset and Go's message.

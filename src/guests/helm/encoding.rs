@@ -4,7 +4,7 @@
 //! `--set` and objects of the API have integers.
 
 use podlab_gotemplate::{List, Numbers, Value, text};
-use podlab_model::yaml;
+use podlab_model::{json_error, yaml};
 use serde_json::{Map, Number, Value as Json};
 
 use crate::error::{Result, bail, error};
@@ -30,29 +30,18 @@ pub(crate) fn into_table(json: Json, go_type: &str) -> Result<Table> {
     match json {
         Json::Object(table) => Ok(table),
         Json::Null => Ok(Table::new()),
-        other => Err(mismatch(&other, "value", go_type)),
+        other => Err(decoding_error(&json_error::value_mismatch(&other, go_type))),
     }
 }
 
-/// `target` is `value`, or `struct field NAME`.
-pub(crate) fn mismatch(found: &Json, target: &str, go_type: &str) -> podlab_kubectl::Failure {
-    error(format!(
-        "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal {} into Go \
-         {target} of type {go_type}",
-        kind_name(found)
-    ))
+/// The error for a field of a YAML document that does not fit `go_type`.
+pub(crate) fn mismatch(found: &Json, field: &str, go_type: &str) -> podlab_kubectl::Failure {
+    decoding_error(&json_error::field_mismatch(found, field, go_type))
 }
 
-/// As `encoding/json` names it.
-pub(crate) fn kind_name(json: &Json) -> &'static str {
-    match json {
-        Json::Null => "null",
-        Json::Bool(_) => "bool",
-        Json::Number(_) => "number",
-        Json::String(_) => "string",
-        Json::Array(_) => "array",
-        Json::Object(_) => "object",
-    }
+/// How Go's YAML library passes on an error of the JSON decoder.
+pub(crate) fn decoding_error(why: &str) -> podlab_kubectl::Failure {
+    error(format!("error unmarshaling JSON: while decoding JSON: {why}"))
 }
 
 pub(crate) fn read_json(text: &str) -> Result<Json> {

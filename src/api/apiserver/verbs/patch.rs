@@ -8,7 +8,7 @@ use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
 use podlab_model::decode::DecodeError;
 use podlab_model::patch::{self, PatchError, Schema};
-use podlab_model::{Kind, Object, ordered_json, zero_value};
+use podlab_model::{Kind, Object, json_error, ordered_json, zero_value};
 use podlab_printers::manifest;
 use serde_json::{Map, Value};
 
@@ -100,18 +100,9 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
     let before = old.to_value();
     // The messages are those of Go's JSON decoder, which the real server passes on.
     if type_ != PatchType::Json && !patch.is_object() {
-        let found = match patch {
-            Value::String(_) => "string",
-            Value::Array(_) => "array",
-            Value::Bool(_) => "bool",
-            Value::Number(_) => "number",
-            _ => "value",
-        };
         let prefix = if type_ == PatchType::Merge { "error decoding patch: " } else { "" };
-        let message = format!(
-            "{prefix}json: cannot unmarshal {found} into Go value of type map[string]interface {{}}"
-        );
-        return Err(Box::new(Status::bad_request(message)));
+        let why = json_error::value_mismatch(patch, "map[string]interface {}");
+        return Err(Box::new(Status::bad_request(format!("{prefix}{why}"))));
     }
     if type_ == PatchType::Json {
         check_operations(patch)?;
@@ -164,12 +155,8 @@ fn remove_untouched(after: &mut Value, before: &Value, complete: &Value) {
 /// A JSON patch must be an array of at most `OPERATIONS_MAX` operations.
 fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
     let Value::Array(operations) = patch else {
-        let found = if patch.is_object() { "object" } else { "string" };
-        let message = format!(
-            "error decoding patch: json: cannot unmarshal {found} into Go value of type \
-             []handlers.jsonPatchOp"
-        );
-        return Err(Box::new(Status::bad_request(message)));
+        let why = json_error::value_mismatch(patch, "[]handlers.jsonPatchOp");
+        return Err(Box::new(Status::bad_request(format!("error decoding patch: {why}"))));
     };
 
     if operations.len() > OPERATIONS_MAX {

@@ -234,14 +234,7 @@ impl Launch<'_> {
 }
 
 fn check_kind<'v>(value: &'v Value, text: &str) -> Result<&'v Map<String, Value>, String> {
-    let object = value.as_object().ok_or_else(|| {
-        format!(
-            "couldn't get version/kind; json parse error: json: cannot unmarshal {} into Go value of \
-             type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \
-             \"json:\\\"kind,omitempty\\\"\" }}",
-            json_error::type_name(value)
-        )
-    })?;
+    let object = value.as_object().ok_or_else(|| json_error::no_version_and_kind(value))?;
 
     let kind = value["kind"].as_str().ok_or_else(|| missing("Kind", text))?;
     let version = value["apiVersion"].as_str().ok_or_else(|| missing("apiVersion", text))?;

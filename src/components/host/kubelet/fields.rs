@@ -142,11 +142,8 @@ impl Field {
             Value::Number(number) if go_type.starts_with("int") => format!("number {number}"),
             _ => json_error::type_name(value).to_owned(),
         };
-        format!(
-            "json: cannot unmarshal {found} into Go struct field KubeletConfiguration.{} of type \
-             {go_type}",
-            self.name
-        )
+        let field = format!("KubeletConfiguration.{}", self.name);
+        json_error::described_field_mismatch(&found, &field, go_type)
     }
 }
 

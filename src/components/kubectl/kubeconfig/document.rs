@@ -249,12 +249,7 @@ fn top_level_fields(bytes: &[u8]) -> Result<Map<String, Value>, String> {
     match documents.into_iter().next().map(|document| document.value) {
         None => Ok(Map::new()),
         Some(Value::Object(fields)) => Ok(fields),
-        Some(other) => Err(format!(
-            "couldn't get version/kind; json parse error: json: cannot unmarshal {} into Go value \
-             of type struct {{ APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind \
-             string \"json:\\\"kind,omitempty\\\"\" }}",
-            json_error::type_name(&other)
-        )),
+        Some(other) => Err(json_error::no_version_and_kind(&other)),
     }
 }
 

@@ -210,13 +210,10 @@ impl Type {
             (Self::Map(item), Value::Object(items)) => {
                 items.values().try_for_each(|value| item.check(value, owner, path))
             }
-            _ => Err(format!(
-                "json: cannot unmarshal {} into Go struct field {}.{} of type {}",
-                json_error::type_name(value),
-                owner.name,
-                path.join("."),
-                self.go_name()
-            )),
+            _ => {
+                let field = format!("{}.{}", owner.name, path.join("."));
+                Err(json_error::field_mismatch(value, &field, &self.go_name()))
+            }
         }
     }
 

@@ -143,10 +143,8 @@ pub(super) fn apply_json_only(
         Content::Operations(operations) if !operations.is_empty() => Value::Array(operations),
         Content::Objects(objects) if !objects.is_empty() => {
             let object = &objects[0].value;
-            return Err(format!(
-                "decoding {object}: json: cannot unmarshal {} into Go value of type jsonpatch.Patch",
-                json_error::type_name(object)
-            ));
+            let why = json_error::value_mismatch(object, "jsonpatch.Patch");
+            return Err(format!("decoding {object}: {why}"));
         }
         _ => return Err("patch appears to be empty".to_owned()),
     };

@@ -85,10 +85,7 @@ fn type_mistakes(object: &Value) -> Vec<String> {
 /// Why the kind or the metadata cannot be decoded. Source: `metadataValidatingDecoder`.
 pub(super) fn decoding_error(value: &Value) -> Option<String> {
     if !value.is_object() {
-        let found = json_error::type_name(value);
-        return Some(format!(
-            "json: cannot unmarshal {found} into Go value of type unstructured.detector"
-        ));
+        return Some(json_error::value_mismatch(value, "unstructured.detector"));
     }
     if text_at(value, "/kind").is_empty() {
         return Some(format!("Object 'Kind' is missing in '{}'", json_text::compact(value)));
@@ -142,8 +139,5 @@ fn owner_error(owner: &Value, field: &str) -> Option<String> {
 
 /// Go's error for a value that does not fit its field. Null fits every field.
 fn mismatch(value: &Value, fits: fn(&Value) -> bool, field: &str, go_type: &str) -> Option<String> {
-    (!value.is_null() && !fits(value)).then(|| {
-        let found = json_error::type_name(value);
-        format!("json: cannot unmarshal {found} into Go struct field {field} of type {go_type}")
-    })
+    (!value.is_null() && !fits(value)).then(|| json_error::field_mismatch(value, field, go_type))
 }

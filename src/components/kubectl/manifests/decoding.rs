@@ -50,11 +50,8 @@ pub(super) fn items(source: &str, mut value: Value) -> Result<Vec<Value>, Failur
         Value::Array(listed) => listed,
         Value::Null => Vec::new(),
         other => {
-            let found = json_error::type_name(&other);
-            return Err(Failure::client(format!(
-                "unable to decode {source:?}: json: cannot unmarshal {found} into Go struct field \
-                 decodeList.Items of type []json.RawMessage"
-            )));
+            let why = json_error::field_mismatch(&other, "decodeList.Items", "[]json.RawMessage");
+            return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
         }
     };
 

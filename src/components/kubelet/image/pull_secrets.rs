@@ -13,7 +13,7 @@ use serde_json::Value;
 use podlab_machine::fs::Directory;
 use podlab_machine::{Credentials, Lookup};
 use podlab_model::core::Secret;
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, json_error};
 
 use crate::shared::{PodNumber, Scope};
 
@@ -109,18 +109,21 @@ fn read_from_node(files: &Directory) -> Vec<Credentials> {
         .unwrap_or_default()
 }
 
+const ENTRIES_TYPE: &str = "credentialprovider.DockerConfig";
+
 /// `config.json` has its entries under `auths`.
 fn in_config_json(config: &Value) -> Result<Vec<Credentials>, String> {
-    expect_object(config, "value of type credentialprovider.DockerConfigJSON")?;
+    expect_object(config, "credentialprovider.DockerConfigJSON")?;
     let entries = field(config, "auths");
-    let place = "struct field DockerConfigJSON.auths of type credentialprovider.DockerConfig";
-    expect_object(entries, place)?;
+    if !is_object_or_null(entries) {
+        return Err(json_error::field_mismatch(entries, "DockerConfigJSON.auths", ENTRIES_TYPE));
+    }
     in_dockercfg(entries)
 }
 
 /// The older `.dockercfg` has its entries at the top.
 fn in_dockercfg(entries: &Value) -> Result<Vec<Credentials>, String> {
-    expect_object(entries, "value of type credentialprovider.DockerConfig")?;
+    expect_object(entries, ENTRIES_TYPE)?;
     let entries = entries.as_object().into_iter().flatten();
     let all: Result<Vec<_>, _> =
         entries.map(|(registry, entry)| credential(registry, entry)).collect();
@@ -134,8 +137,12 @@ fn field<'a>(object: &'a Value, name: &str) -> &'a Value {
     fields.find(|(key, _)| key.eq_ignore_ascii_case(name)).map_or(&Value::Null, |(_, value)| value)
 }
 
-fn expect_object(value: &Value, place: &str) -> Result<(), String> {
-    if value.is_object() || value.is_null() { Ok(()) } else { Err(type_error(value, place)) }
+fn is_object_or_null(value: &Value) -> bool {
+    value.is_object() || value.is_null()
+}
+
+fn expect_object(value: &Value, go_type: &str) -> Result<(), String> {
+    if is_object_or_null(value) { Ok(()) } else { Err(json_error::value_mismatch(value, go_type)) }
 }
 
 fn text_field<'a>(entry: &'a Value, name: &str) -> Result<&'a str, String> {
@@ -143,26 +150,14 @@ fn text_field<'a>(entry: &'a Value, name: &str) -> Result<&'a str, String> {
         Value::Null => Ok(""),
         Value::String(text) => Ok(text),
         other => {
-            let place = format!("struct field dockerConfigEntryWithAuth.{name} of type string");
-            Err(type_error(other, &place))
+            let field = format!("dockerConfigEntryWithAuth.{name}");
+            Err(json_error::field_mismatch(other, &field, "string"))
         }
     }
 }
 
-fn type_error(value: &Value, place: &str) -> String {
-    let found = match value {
-        Value::Null => "null",
-        Value::Bool(_) => "bool",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(_) => "array",
-        Value::Object(_) => "object",
-    };
-    format!("json: cannot unmarshal {found} into Go {place}")
-}
-
 fn credential(registry: &str, entry: &Value) -> Result<Credentials, String> {
-    expect_object(entry, "value of type credentialprovider.dockerConfigEntryWithAuth")?;
+    expect_object(entry, "credentialprovider.dockerConfigEntryWithAuth")?;
     let given = (text_field(entry, "username")?, text_field(entry, "password")?);
     text_field(entry, "email")?;
     // `auth` takes precedence over the two fields.

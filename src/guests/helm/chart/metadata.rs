@@ -174,20 +174,20 @@ fn normalise(json: &Json, fields: &[Field]) -> Result<Json> {
         else {
             continue;
         };
-        let target = format!("struct field Metadata.{name}");
+        let field = format!("Metadata.{name}");
 
         let value = match (kind, given) {
             (Type::Text | Type::RequiredText, _) => {
-                scalar_text(given, &target)?.replace(['\n', '\t', '\r'], " ").into()
+                scalar_text(given, &field)?.replace(['\n', '\t', '\r'], " ").into()
             }
             (Type::Flag, Json::Bool(_)) | (Type::Anything, Json::Array(_)) => given.clone(),
             (Type::Texts, Json::Array(items)) => {
-                items.iter().map(|item| scalar_text(item, &target)).collect::<Result<Json>>()?
+                items.iter().map(|item| scalar_text(item, &field)).collect::<Result<Json>>()?
             }
             (Type::TextMap, Json::Object(entries)) => {
                 let mut texts = Table::new();
                 for (key, value) in entries {
-                    texts.insert(key.clone(), scalar_text(value, &target)?.into());
+                    texts.insert(key.clone(), scalar_text(value, &field)?.into());
                 }
                 texts.into()
             }
@@ -199,15 +199,15 @@ fn normalise(json: &Json, fields: &[Field]) -> Result<Json> {
             (Type::Records(fields), Json::Array(items)) if items.iter().all(Json::is_object) => {
                 items.iter().map(|item| normalise(item, fields)).collect::<Result<Json>>()?
             }
-            (Type::Flag, _) => return Err(encoding::mismatch(given, &target, "bool")),
-            (Type::TextMap, _) => return Err(encoding::mismatch(given, &target, Map::STRINGS)),
+            (Type::Flag, _) => return Err(encoding::mismatch(given, &field, "bool")),
+            (Type::TextMap, _) => return Err(encoding::mismatch(given, &field, Map::STRINGS)),
             (Type::Records(_), _) if *name == "dependencies" => {
-                return Err(encoding::mismatch(given, &target, "[]*v2.Dependency"));
+                return Err(encoding::mismatch(given, &field, "[]*v2.Dependency"));
             }
             (Type::Records(_), _) => {
-                return Err(encoding::mismatch(given, &target, "[]*v2.Maintainer"));
+                return Err(encoding::mismatch(given, &field, "[]*v2.Maintainer"));
             }
-            _ => return Err(encoding::mismatch(given, &target, "[]string")),
+            _ => return Err(encoding::mismatch(given, &field, "[]string")),
         };
 
         if to_value(&value).is_true() {
@@ -218,13 +218,13 @@ fn normalise(json: &Json, fields: &[Field]) -> Result<Json> {
 }
 
 /// Where Go expects a string, its YAML library takes any scalar: `1.10` becomes `1.1`.
-pub(crate) fn scalar_text(json: &Json, target: &str) -> Result<String> {
+pub(crate) fn scalar_text(json: &Json, field: &str) -> Result<String> {
     match json {
         Json::String(text) => Ok(text.clone()),
         Json::Null => Ok(String::new()),
         Json::Bool(flag) => Ok(flag.to_string()),
         Json::Number(number) => Ok(podlab_model::yaml::number_text(number)),
-        _ => Err(encoding::mismatch(json, target, "string")),
+        _ => Err(encoding::mismatch(json, field, "string")),
     }
 }
 

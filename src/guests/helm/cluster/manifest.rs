@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use podlab_gotemplate::Map;
 use podlab_kubectl::Session;
-use podlab_model::ObjectKey;
+use podlab_model::{ObjectKey, json_error};
 use serde_json::Value as Json;
 
 use super::objects::{Resource, Resources};
@@ -111,11 +111,8 @@ fn check_metadata(metadata: &Json) -> Result<()> {
 
 fn check_type(value: &Json, field: &str, fits: fn(&Json) -> bool, go_type: &str) -> Result<()> {
     if !value.is_null() && !fits(value) {
-        bail!(
-            "unable to decode \"\": json: cannot unmarshal {} into Go struct field \
-             ObjectMeta.metadata.{field} of type {go_type}",
-            encoding::kind_name(value)
-        );
+        let field = format!("ObjectMeta.metadata.{field}");
+        bail!("unable to decode \"\": {}", json_error::field_mismatch(value, &field, go_type));
     }
     Ok(())
 }

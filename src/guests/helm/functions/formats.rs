@@ -4,7 +4,7 @@ use podlab_engine::hex;
 use podlab_gotemplate::Parameter::{Any, String as Text};
 use podlab_gotemplate::limits::Limit;
 use podlab_gotemplate::{Map, Value, text};
-use podlab_model::{json_text, yaml};
+use podlab_model::{json_error, json_text, yaml};
 use serde_json::Value as Json;
 
 use super::{Call, Function, Outcome, check_size, fixed, not_modelled};
@@ -100,9 +100,8 @@ fn decode(call: &mut Call<'_, '_>, read: fn(&str) -> Result<Json>, shape: Shape)
         (Ok(other), _) => {
             let go_type =
                 if matches!(shape, Shape::Map) { Map::ANY } else { podlab_gotemplate::List::ANY };
-            let message = encoding::mismatch(&other, "value", go_type).message();
-            let start = if call.name.contains("Json") { message.find("json:") } else { None };
-            message[start.unwrap_or(0)..].to_owned()
+            let why = json_error::value_mismatch(&other, go_type);
+            if call.name.contains("Json") { why } else { encoding::decoding_error(&why).message() }
         }
         (Err(failure), _) => failure.message(),
     };

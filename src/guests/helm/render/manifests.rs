@@ -129,8 +129,8 @@ pub(crate) fn sort(
 /// The document, if the fields that helm reads have the right types.
 fn read_head(text: &str) -> Result<Json> {
     let head: Json = encoding::into_table(encoding::read_yaml(text)?, "util.SimpleHead")?.into();
-    scalar_text(&head["apiVersion"], "struct field SimpleHead.apiVersion")?;
-    scalar_text(&head["kind"], "struct field SimpleHead.kind")?;
+    scalar_text(&head["apiVersion"], "SimpleHead.apiVersion")?;
+    scalar_text(&head["kind"], "SimpleHead.kind")?;
 
     let metadata = &head["metadata"];
     if !metadata.is_null() && !metadata.is_object() {
@@ -138,19 +138,19 @@ fn read_head(text: &str) -> Result<Json> {
             r#"struct { Name string "json:\"name\""; "#,
             r#"Annotations map[string]string "json:\"annotations\"" }"#
         );
-        return Err(encoding::mismatch(metadata, "struct field SimpleHead.metadata", go_type));
+        return Err(encoding::mismatch(metadata, "SimpleHead.metadata", go_type));
     }
-    scalar_text(&metadata["name"], "struct field .metadata.name")?;
+    scalar_text(&metadata["name"], ".metadata.name")?;
 
     match &metadata["annotations"] {
         Json::Object(annotations) => annotations.values().try_for_each(|value| {
-            scalar_text(value, "struct field .metadata.annotations").map(drop)
+            scalar_text(value, ".metadata.annotations").map(drop)
         })?,
         Json::Null => {}
         other => {
             return Err(encoding::mismatch(
                 other,
-                "struct field .metadata.annotations",
+                ".metadata.annotations",
                 "map[string]string",
             ));
         }

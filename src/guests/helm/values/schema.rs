@@ -7,6 +7,7 @@
 //! random order; here they are sorted.
 
 use podlab_engine::SortedMap;
+use podlab_model::json_error;
 use podlab_model::yaml::number_text;
 use serde_json::Value as Json;
 
@@ -419,7 +420,7 @@ fn first_mismatch(schema: &Json, value: &Json) -> Option<String> {
         return Some("false schema".to_owned());
     }
 
-    let found = if value.is_boolean() { "boolean" } else { encoding::kind_name(value) };
+    let found = if value.is_boolean() { "boolean" } else { json_error::type_name(value) };
     let is_whole = value.as_f64().is_some_and(|number| number.fract() == 0.0);
     let wanted: Vec<&str> = TYPES
         .into_iter()

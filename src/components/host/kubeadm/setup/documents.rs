@@ -296,10 +296,9 @@ fn proxy_mode(document: &Value) -> Result<String, Failure> {
     match &document["mode"] {
         Value::Null => Ok(String::new()),
         Value::String(mode) => Ok(mode.clone()),
-        other => Err(format!(
-            "json: cannot unmarshal {} into Go struct field {PROXY}.mode of type v1alpha1.ProxyMode",
-            json_error::type_name(other)
-        )
-        .into()),
+        other => {
+            let field = format!("{PROXY}.mode");
+            Err(json_error::field_mismatch(other, &field, "v1alpha1.ProxyMode").into())
+        }
     }
 }

@@ -269,9 +269,7 @@ impl<'a> Overlay<'a> {
         }
 
         let wanted = if matches!(wanted, "duration" | "time") { "string" } else { wanted };
-        Err(format!(
-            "json: cannot unmarshal {found} into Go struct field {parent}.{path} of type {wanted}"
-        ))
+        Err(json_error::field_mismatch(value, &format!("{parent}.{path}"), wanted))
     }
 
     fn check_item(

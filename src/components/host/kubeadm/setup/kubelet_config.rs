@@ -97,10 +97,7 @@ pub(super) fn own_socket(node: NodeRef<'_>) -> Result<String, String> {
         None | Some(Value::Null) => Value::Null,
         Some(document @ Value::Object(_)) => read(document)?.fields,
         Some(other) => {
-            return Err(format!(
-                "json: cannot unmarshal {} into Go value of type v1beta1.KubeletConfiguration",
-                json_error::type_name(other)
-            ));
+            return Err(json_error::value_mismatch(other, "v1beta1.KubeletConfiguration"));
         }
     };
     Ok(fields["containerRuntimeEndpoint"].as_str().unwrap_or(CRI_SOCKET).to_owned())
