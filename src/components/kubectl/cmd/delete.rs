@@ -4,24 +4,21 @@
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Verb, WatchEventKind};
+use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Verb};
 use podlab_engine::{SimDuration, go_parse};
 use podlab_model::{Meta, ObjectKey};
 
 use super::change;
+use super::informer::{self, Sighting};
 use super::raw::{self, Write};
 use crate::failure::Failure;
 use crate::flags::{Args, SignedDuration, Text, flags};
-use crate::journal::{Arrival, Handle};
+use crate::journal::Handle;
 use crate::manifests::FileFlags;
 use crate::output::{DryRun, DryRunFlag};
 use crate::resources::{Query, Selection};
 use crate::session::Session;
 use crate::system::SystemCall;
-
-/// The pauses of a reflector whose requests fail, without their jitter.
-const RETRY_PAUSE_MIN: SimDuration = SimDuration::from_millis(800);
-const RETRY_PAUSE_MAX: SimDuration = SimDuration::from_secs(30);
 
 flags! {
     pub(crate) struct DeleteFlags {
@@ -360,73 +357,19 @@ pub fn wait_deleted(
     uid: &str,
     deadline: Option<Handle>,
 ) -> Result<(), Failure> {
-    loop {
-        let object = match session.get(key) {
-            Ok(object) if uid.is_empty() || object.uid() == uid => object,
-            // The name is taken by a new object, so the old one is gone.
-            Ok(_) => return Ok(()),
-            Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
-            Err(failure) => return Err(failure),
-        };
+    let object = match session.get(key) {
+        Ok(object) if uid.is_empty() || object.uid() == uid => object,
+        // The name is taken by a new object, so the old one is gone.
+        Ok(_) => return Ok(()),
+        Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
+        Err(failure) => return Err(failure),
+    };
 
-        // The watch starts at the revision that was read, so a deletion in between is not missed.
-        let watch = match session.watch_object(key, Some(object.revision())) {
-            Err(refusal) if refusal.is(Reason::Forbidden) => {
-                return list_until_gone(session, key, object.uid(), deadline, &refusal);
-            }
-            watch => watch?,
-        };
-        let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
-        loop {
-            let (_, arrival) = session.next(&handles)?;
-            match &*arrival {
-                Arrival::Timer => {
-                    session.cancel(watch);
-                    return Err(timeout_error(key));
-                }
-                Arrival::Events(events)
-                    if events.iter().any(|event| event.kind == WatchEventKind::Deleted) =>
-                {
-                    session.cancel(watch);
-                    return Ok(());
-                }
-                Arrival::Events(_) => {}
-                // The watch has ended: read the object again and start a new one.
-                _ => break,
-            }
-        }
-    }
-}
-
-/// Who may read an object but not watch it sees it go only when kubectl lists again. Who may not
-/// list either waits until the deadline. Source: `watchtools.UntilWithSync`.
-fn list_until_gone(
-    session: &mut Session<'_>,
-    key: &ObjectKey,
-    uid: &str,
-    deadline: Option<Handle>,
-    watch_refusal: &Failure,
-) -> Result<(), Failure> {
-    let mut pause = session.restore_checkpoint().unwrap_or(RETRY_PAUSE_MIN);
-    loop {
-        let fields = format!("metadata.name={}", key.name);
-        let why = match session.list(key.kind, &key.namespace, "", &fields) {
-            Ok(list) if list.items.iter().all(|object| object.uid() != uid) => return Ok(()),
-            Ok(_) => watch_refusal.message(),
-            Err(failure) => {
-                format!("failed to list *unstructured.Unstructured: {}", failure.message())
-            }
-        };
-        session.log('E', "reflector.go:227", &format!("\"Failed to watch\" err={why:?}"))?;
-
-        let timer = session.timer(pause);
-        let handles: Vec<Handle> = deadline.into_iter().chain([timer]).collect();
-        if session.next(&handles)?.0 != timer {
-            return Err(timeout_error(key));
-        }
-        pause = (pause + pause).min(RETRY_PAUSE_MAX);
-        session.save_checkpoint(&pause);
-    }
+    let gone = informer::until_after(session, &object, deadline, &|_, sighting| {
+        let is_there = matches!(sighting, Sighting::Present(seen) if seen.uid() == object.uid());
+        Ok((!is_there).then_some(()))
+    })?;
+    gone.ok_or_else(|| timeout_error(key))
 }
 
 pub(super) fn timeout_error(key: &ObjectKey) -> Failure {

@@ -5,7 +5,7 @@
 
 use podlab_apiserver::{Reason, WatchEventKind};
 use podlab_engine::SimDuration;
-use podlab_model::{Object, ObjectKey};
+use podlab_model::{Meta, Object, ObjectKey};
 
 use crate::failure::Failure;
 use crate::journal::{Arrival, Handle};
@@ -42,8 +42,34 @@ pub(super) fn until<T>(
     deadline: Option<Handle>,
     check: &Check<'_, T>,
 ) -> Result<Option<T>, Failure> {
-    let start = State { awaited: None, pause: PAUSE_MIN, exists: None };
-    let mut state = session.restore_checkpoint().unwrap_or(start);
+    let state = session.restore_checkpoint().unwrap_or(State::START);
+    follow_and_close(session, state, key, deadline, check)
+}
+
+/// Like [`until`], for an object that has just been read. The watch starts at its revision, so no
+/// change is missed, and no list is needed.
+pub(super) fn until_after<T>(
+    session: &mut Session<'_>,
+    object: &Object,
+    deadline: Option<Handle>,
+    check: &Check<'_, T>,
+) -> Result<Option<T>, Failure> {
+    let key = object.key();
+    let mut state = session.restore_checkpoint().unwrap_or(State::START);
+    if state.exists.is_none() {
+        state.exists = Some(true);
+        state.awaited = Some(state.watch(session, &key, Ok(object.revision()))?);
+    }
+    follow_and_close(session, state, &key, deadline, check)
+}
+
+fn follow_and_close<T>(
+    session: &mut Session<'_>,
+    mut state: State,
+    key: &ObjectKey,
+    deadline: Option<Handle>,
+    check: &Check<'_, T>,
+) -> Result<Option<T>, Failure> {
     let outcome = follow(session, &mut state, key, deadline, check);
     if let Some(watch) = state.awaited {
         session.cancel(watch);
@@ -93,6 +119,8 @@ fn follow<T>(
 }
 
 impl State {
+    const START: Self = Self { awaited: None, pause: PAUSE_MIN, exists: None };
+
     /// `None` if the object is known to be gone.
     fn note<'o>(&mut self, object: Option<&'o Object>) -> Option<Sighting<'o>> {
         match (object, self.exists.replace(object.is_some())) {

@@ -143,16 +143,12 @@ fn read_head(text: &str) -> Result<Json> {
     scalar_text(&metadata["name"], ".metadata.name")?;
 
     match &metadata["annotations"] {
-        Json::Object(annotations) => annotations.values().try_for_each(|value| {
-            scalar_text(value, ".metadata.annotations").map(drop)
-        })?,
+        Json::Object(annotations) => annotations
+            .values()
+            .try_for_each(|value| scalar_text(value, ".metadata.annotations").map(drop))?,
         Json::Null => {}
         other => {
-            return Err(encoding::mismatch(
-                other,
-                ".metadata.annotations",
-                "map[string]string",
-            ));
+            return Err(encoding::mismatch(other, ".metadata.annotations", "map[string]string"));
         }
     }
     Ok(head)
