@@ -1,6 +1,6 @@
 //! Translates POSIX basic and extended regular expressions to the syntax of the `regex` crate.
 //!
-//! **Not modelled.** In awk, and in a pattern with a back reference, the first alternative that
+//! **Not modelled.** In awk's `RS`, and in a pattern with a back reference, the first alternative that
 //! matches wins, and not the longest.
 
 use std::iter::Peekable;

@@ -276,3 +276,34 @@ kubectl exec box -- grep -c here /etc/hosts",
     assert!(output.contains("to '/etc/hosts': Device or resource busy\n"), "{output}");
     assert!(output.contains("\n0\n"), "{output}");
 }
+
+#[test]
+fn awk_takes_the_longest_alternative() {
+    let script = r#"echo 100Mi | awk '{ sub(/M|Mi/, "") } 1'
+echo 'a: b' | awk -F ':|: ' '{ print "[" $2 "]" }'
+echo https://x | awk 'match($0, /http|https/) { print RLENGTH }'"#;
+    assert_snapshot!(transcript(script), @"
+    100
+    [b]
+    5
+    ");
+}
+
+#[test]
+fn the_last_record_keeps_its_newline_if_awk_splits_at_a_regex() {
+    let script = r#"printf 'a--b\n' | awk -v RS=-- '{ print length }'"#;
+    assert_eq!(transcript(script), "1\n2\n");
+}
+
+#[test]
+fn diff_only_names_binary_files_and_can_take_a_missing_one_for_empty() {
+    let script = r"printf 'a\0b' > one; printf 'a\0c' > two; echo line > text
+diff one two
+diff -Nu text missing | tail -n 3";
+    assert_snapshot!(transcript(script), @"
+    Binary files one and two differ
+    +++ missing	1970-01-01 00:00:00.000000000 +0000
+    @@ -1 +0,0 @@
+    -line
+    ");
+}

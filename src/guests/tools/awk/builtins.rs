@@ -166,7 +166,7 @@ impl Awk {
     fn match_regex(&mut self, text: &str, pattern: &Arc<str>) -> Result<Value, Interrupt> {
         let pattern = self.regexes.get(pattern, self.flavour).map_err(Interrupt::RuntimeError)?;
         let (at, length) = match pattern.find(text) {
-            Some(found) => ((found.start() + 1) as f64, found.len() as f64),
+            Some(found) => ((found.start + 1) as f64, found.len() as f64),
             None => (0.0, -1.0),
         };
         self.set_global(slot::RSTART, Value::Number(at));

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
 
+use super::regex_cache::Pattern;
 use super::value::Value;
 
 #[derive(Clone, Debug)]
@@ -13,7 +13,7 @@ pub(super) enum FieldSeparator {
     Char(char),
     /// The empty separator: each character is a field.
     Empty,
-    Regex(Arc<Regex>),
+    Regex(Arc<Pattern>),
 }
 
 /// The upper limit for assignments that extend a record.
@@ -59,9 +59,9 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
         FieldSeparator::Regex(pattern) => {
             let mut parts = Vec::new();
             let mut from = 0;
-            for found in pattern.find_iter(text).filter(|found| !found.is_empty()) {
-                parts.push(to_field(&text[from..found.start()]));
-                from = found.end();
+            for found in pattern.find_all(text).into_iter().filter(|found| !found.is_empty()) {
+                parts.push(to_field(&text[from..found.start]));
+                from = found.end;
             }
             parts.push(to_field(&text[from..]));
             parts

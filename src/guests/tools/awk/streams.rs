@@ -120,7 +120,7 @@ impl Reader {
             // The last record needs no separator.
             None if self.is_eof && !rest.is_empty() => {
                 let is_ended =
-                    !matches!(separator, RecordSeparator::Byte(_)) && rest.ends_with(b"\n");
+                    matches!(separator, RecordSeparator::Paragraph) && rest.ends_with(b"\n");
                 (rest.len() - usize::from(is_ended), rest.len())
             }
             None => return None,

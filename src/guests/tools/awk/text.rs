@@ -1,9 +1,10 @@
 //! String formatting and substitution for awk: `sprintf`, `sub`, `gsub`.
 
 use podlab_guest_common::format::{Spec, format_float, pad_to_width, sign_prefix, zero_pad};
+use podlab_guest_regex::Budget;
 use podlab_machine::image::executable::Flavour;
-use regex::Regex;
 
+use super::regex_cache::Pattern;
 use super::value::{Value, to_integer};
 
 pub(super) enum FormatError {
@@ -135,7 +136,7 @@ fn convert(letter: char, value: &Value, spec: &Spec, flavour: Flavour, convfmt: 
 /// Replacing stops once the output exceeds `max_len`.
 pub(super) fn replace_matches(
     text: &str,
-    pattern: &Regex,
+    pattern: &Pattern,
     replacement: &str,
     is_global: bool,
     max_len: usize,
@@ -143,13 +144,15 @@ pub(super) fn replace_matches(
     let mut out = String::with_capacity(text.len());
     let mut from = 0;
     let mut count = 0;
-    for found in pattern.find_iter(text).take(if is_global { usize::MAX } else { 1 }) {
+    let matches =
+        if is_global { pattern.find_all(text) } else { Vec::from_iter(pattern.find(text)) };
+    for found in matches {
         if out.len() > max_len {
             break;
         }
-        out += &text[from..found.start()];
-        expand_replacement(replacement, found.as_str(), &mut out);
-        from = found.end();
+        out += &text[from..found.start];
+        from = found.end;
+        expand_replacement(replacement, &text[found], &mut out);
         count += 1;
     }
     (out + &text[from..], count)
@@ -173,18 +176,19 @@ fn expand_replacement(replacement: &str, found: &str, out: &mut String) {
 /// Replacing stops once the output exceeds `max_len`.
 pub(super) fn replace_with_groups(
     text: &str,
-    pattern: &Regex,
+    pattern: &Pattern,
     replacement: &str,
     only: Option<usize>,
     max_len: usize,
 ) -> String {
     let mut out = String::with_capacity(text.len());
     let mut from = 0;
-    for (count, groups) in (1..).zip(pattern.captures_iter(text)) {
-        let is_wanted = only.is_none_or(|only| only == count);
-        let Some(whole) = groups.get(0).filter(|_| is_wanted) else { continue };
-        out += &text[from..whole.start()];
-        from = whole.end();
+    for (count, groups) in (1..).zip(pattern.search(text, &mut Budget::default())) {
+        if only.is_some_and(|only| only != count) {
+            continue;
+        }
+        out += &text[from..groups.whole().start];
+        from = groups.whole().end;
 
         let mut chars = replacement.chars().peekable();
         while let Some(c) = chars.next() {
@@ -193,11 +197,8 @@ pub(super) fn replace_with_groups(
             }
             let escaped = chars.next_if(|next| c == '\\' && matches!(next, '0'..='9' | '&' | '\\'));
             match (c, escaped) {
-                ('&', _) => out += whole.as_str(),
-                (_, Some(digit @ '0'..='9')) => {
-                    let group = groups.get(digit as usize - '0' as usize);
-                    out += group.map_or("", |group| group.as_str());
-                }
+                ('&', _) => out += groups.text(0),
+                (_, Some(digit @ '0'..='9')) => out += groups.text(digit as usize - '0' as usize),
                 _ => out.push(escaped.unwrap_or(c)),
             }
         }

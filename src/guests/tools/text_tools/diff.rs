@@ -200,7 +200,8 @@ pub(super) fn file_header(
         Ok(NodeRef::File(file)) => Some(unix_millis(file.meta.modified)),
         _ => None,
     });
-    format!("{}\t{}", text.name, time_of(found.unwrap_or(now), "%Y-%m-%d %H:%M:%S.%9f +0000"))
+    let modified = if text.is_missing { 0 } else { found.unwrap_or(now) };
+    format!("{}\t{}", text.name, time_of(modified, "%Y-%m-%d %H:%M:%S.%9f +0000"))
 }
 
 /// Prints the result and returns whether the files differ.
@@ -212,6 +213,14 @@ pub(super) fn compare(
     out: &mut Vec<u8>,
 ) -> bool {
     let is_same = one.bytes == two.bytes;
+    let is_binary = !tool.has('a') && [one, two].iter().any(|text| text.bytes.contains(&0));
+    if is_binary && !is_same {
+        let has_word = tool.flavour == Flavour::Gnu && !tool.has('q');
+        let files = if has_word { "Binary files" } else { "Files" };
+        out.extend_from_slice(format!("{files} {} and {} differ\n", one.name, two.name).as_bytes());
+        return true;
+    }
+
     let found = if is_same { Vec::new() } else { format_changes(one, two, headers, tool) };
     let differs = !found.is_empty();
 

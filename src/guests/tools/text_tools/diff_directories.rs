@@ -152,7 +152,7 @@ impl Walk {
         let mut found = Vec::new();
         if compare(one, two, headers, tool, &mut found) {
             self.status = self.status.max(DIFFERENT);
-            if tool.flavour == Flavour::Gnu && !tool.has('q') {
+            if tool.flavour == Flavour::Gnu && !tool.has('q') && !found.starts_with(b"Binary") {
                 ctx.out.print(&format!("diff {}{} {}\n", tool.options, one.name, two.name));
             }
         }
@@ -167,18 +167,18 @@ impl Walk {
         tool: &TextTool,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Input> {
-        let path = Some(ctx.absolute_path(name));
         if !exists {
             let name = if tool.flavour == Flavour::Busybox { "/dev/null" } else { name };
-            return Some(Input { name: name.to_owned(), path, bytes: Vec::new() });
+            return Some(Input::missing(name.to_owned()));
         }
 
         let message = match self.reader.read(name, ctx) {
             Ok(bytes) => {
                 return Some(Input {
                     name: name.to_owned(),
-                    path,
+                    path: Some(ctx.absolute_path(name)),
                     bytes: Arc::unwrap_or_clone(bytes),
+                    is_missing: false,
                 });
             }
             Err(ReadError::System(error)) => format!("diff: {}", tool.cannot_read(name, error)),

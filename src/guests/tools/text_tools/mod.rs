@@ -35,6 +35,14 @@ struct Input {
     /// The absolute path; `None` for stdin.
     path: Option<String>,
     bytes: Vec<u8>,
+    /// `diff -N` takes a file that does not exist for an empty one.
+    is_missing: bool,
+}
+
+impl Input {
+    fn missing(name: String) -> Self {
+        Self { name, path: None, bytes: Vec::new(), is_missing: true }
+    }
 }
 
 /// A running tool. It reads all inputs before it prints anything.
@@ -151,6 +159,12 @@ impl TextTool {
         }
     }
 
+    /// GNU's `diff -N` wants one of its two files to exist.
+    fn takes_missing_file(&self) -> bool {
+        let is_second = self.inputs.iter().any(|input| input.is_missing);
+        self.name == "diff" && self.has('N') && !(is_second && self.flavour == Flavour::Gnu)
+    }
+
     fn has(&self, letter: char) -> bool {
         self.arguments.letters.contains(letter)
     }
@@ -169,7 +183,10 @@ impl Guest for TextTool {
             match input.bytes {
                 Ok(bytes) => {
                     let path = (name != "-").then(|| ctx.absolute_path(&name));
-                    self.inputs.push(Input { name, path, bytes });
+                    self.inputs.push(Input { name, path, bytes, is_missing: false });
+                }
+                Err(Errno::NotFound) if self.takes_missing_file() => {
+                    self.inputs.push(Input::missing(name));
                 }
                 Err(error) => {
                     let err = self.cannot_read(&name, error);
