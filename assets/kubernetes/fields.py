@@ -26,6 +26,11 @@ SPECIAL = {
     "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool",
     "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray",
 }
+# A constant gets its type as `Name Type = "value"`, `Name = Type("value")` or `Name = Type(v1.Other)`.
+CONSTANT = re.compile(r'\s*(?:const )?(\w+)\s+(\w+)\s*=\s*"([^"]*)"')
+CONVERSION = re.compile(r'\s*(?:const )?\w+\s*=\s*(\w+)\((?:"([^"]*)"|v1\.(\w+))\)')
+CORE_TYPES = (ROOT / "api/core/v1/types.go").read_text().splitlines()
+CORE_CONSTANTS = {constant[1]: constant[3] for line in CORE_TYPES if (constant := CONSTANT.match(line))}
 
 
 class Go:
@@ -59,8 +64,11 @@ class Go:
                 struct = None
             elif struct and (field := re.match(r"\t(.*?)\s*`([^`]*)`", line)):
                 self.field(struct, field[1].split()[-1], dict(re.findall(r'(\w+):"([^"]*)"', field[2])), notes)
-            elif constant := re.match(r'\s*(?:const )?\w+\s+(\w+)\s*=\s*"([^"]*)"', line):
-                self.enums.setdefault("?" + constant[1], set()).add(constant[2])
+            elif constant := CONSTANT.match(line):
+                self.enums.setdefault("?" + constant[2], set()).add(constant[3])
+            elif conversion := CONVERSION.match(line):
+                type_, literal, other = conversion.groups()
+                self.enums.setdefault("?" + type_, set()).add(CORE_CONSTANTS[other] if other else literal)
             # A comment may be set off from its declaration by one empty line.
             if line.strip():
                 notes = []
