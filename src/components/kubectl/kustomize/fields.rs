@@ -87,16 +87,24 @@ impl FieldSpec {
             _ => return Err("expected sequence or mapping node".to_owned()),
         };
 
-        // `[]` marks a list, which is never created.
+        // `[]` marks a list, which is never created, but takes the place of a null.
         let name = step.strip_suffix("[]").unwrap_or(step);
         if name.is_empty() {
             return Err("cannot set or create an empty field name".to_owned());
         }
         // These select an element, but a list has been entered already.
-        if name.parse::<usize>().is_ok() || name.starts_with('[') && name.ends_with(']') {
+        let is_selector = name.starts_with('[') && name.ends_with(']');
+        if is_selector || name == "-" || name.parse::<usize>().is_ok() {
             return expect_node_kind(&json!([]), &json!({}));
         }
-        if self.create && !step.ends_with("[]") && fields.get(name).is_none_or(Value::is_null) {
+        if name == "*" {
+            return Err("fieldName: *: wildcard is not supported in PathGetter".to_owned());
+        }
+        if step.ends_with("[]") {
+            if let Some(list @ Value::Null) = fields.get_mut(name) {
+                *list = json!([]);
+            }
+        } else if self.create && fields.get(name).is_none_or(Value::is_null) {
             fields.insert(name.to_owned(), if rest.is_empty() { Value::Null } else { json!({}) });
         }
         fields.get_mut(name).map_or(Ok(()), |field| self.descend(field, rest, visitor))

@@ -84,10 +84,13 @@ pub(super) fn transform(
         set_replicas(resources, replicas, &scalable)?;
     }
 
-    let volumes =
-        FieldSpec::table("", "spec/volumes[]/image/reference @/volumes[]/image/reference");
+    let images = FieldSpec::table(
+        "",
+        "spec/containers[]/image spec/initContainers[]/image spec/volumes[]/image/reference \
+         @/containers[]/image @/initContainers[]/image @/volumes[]/image/reference",
+    );
     for change in &file.images {
-        set_images(resources, change, &volumes)?;
+        set_images(resources, change, &images)?;
     }
     replacements::apply(&file.replacements, folder, resources)
 }
