@@ -127,8 +127,7 @@ fn drain_node(
 enum Stage {
     Evicting,
     AwaitingRetry,
-    /// After an eviction from a terminating namespace, the Pod is read again before the next.
-    AwaitingRefresh,
+    /// After a refused eviction, the Pod is read again before the next.
     Refreshing,
     Polling,
     AwaitingPoll,
@@ -294,7 +293,7 @@ fn advance(
                  retry after {RETRY_DELAY}): {}",
                 status.message
             ));
-            eviction.stage = Stage::AwaitingRefresh;
+            eviction.stage = Stage::AwaitingRetry;
             eviction.handle = session.timer(RETRY_DELAY);
         }
         // 429 is how the server says that a PodDisruptionBudget forbids the eviction for now.
@@ -312,11 +311,12 @@ fn advance(
                 format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
             return Err(Failure::client(message));
         }
-        (Stage::AwaitingRefresh, _) => read_pod(session, eviction, Stage::Refreshing),
-        (Stage::AwaitingRetry | Stage::Refreshing, _) => {
+        (Stage::AwaitingRetry, _) => read_pod(session, eviction, Stage::Refreshing),
+        (Stage::Refreshing, _) => {
             if let Arrival::Outcome(Ok(response)) = arrival
                 && let Some(pod) = response.object()
             {
+                pod.uid().clone_into(&mut eviction.uid);
                 eviction.is_terminating = pod.is_terminating();
             }
             if let Some(timeout) = expired_timeout {
