@@ -5,13 +5,15 @@
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use podlab_apiserver::{FieldValidation, Reason};
 use podlab_engine::{Sort, SortedSet};
 use podlab_model::{Kind, Object, ObjectKey};
 
 use super::failure::Failure;
 use super::flags::{Text, flags};
-use super::manifests::{FileFlags, Manifest, STDIN};
+use super::manifests::{FileFlags, Manifest};
 use super::session::Session;
 
 pub use crate::compat::resources::*;
@@ -33,6 +35,17 @@ pub enum Selection {
     Kinds(Vec<Kind>),
     /// The valid manifests, and the errors of the invalid ones.
     Files(Arc<[Manifest]>, Vec<Failure>),
+}
+
+impl Selection {
+    /// Converts an object to the version in which its file is written, if a file has named it.
+    pub(crate) fn in_own_version(&self, key: &ObjectKey, object: Value) -> Value {
+        let Self::Files(manifests, _) = self else { return object };
+        match manifests.iter().find(|one| *one.name == *key.name && one.key() == *key) {
+            Some(manifest) => manifest.in_own_version(object),
+            None => object,
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -57,7 +70,7 @@ pub struct FetchResult {
     pub kinds: Vec<Kind>,
     /// The revision of the last list.
     pub revision: u64,
-    /// Whether one object by name was meant, rather than a list.
+    /// Whether one name or one file was given, however many objects the file holds.
     pub is_single: bool,
 }
 
@@ -386,6 +399,18 @@ impl<'f> Query<'f> {
         if everywhere { "".into() } else { session.namespace() }
     }
 
+    /// A kustomization counts as one file, but a folder and standard input do not. Source:
+    /// `singleItemImplied`.
+    pub(crate) fn is_one_file(self, session: &Session<'_>) -> bool {
+        self.files.is_some_and(|files| match files.filename.split()[..] {
+            [] => files.are_given(),
+            [path] => {
+                path != "-" && (path.contains("://") || session.workspace().file(path).is_some())
+            }
+            _ => false,
+        })
+    }
+
     /// Like [`Self::fetch`], for a verb that waits for each object: its replays do not copy the
     /// objects.
     pub(crate) fn fetch_once(
@@ -411,7 +436,7 @@ impl<'f> Query<'f> {
                 })?;
             }
             Selection::Files(manifests, failures) => {
-                all.is_single = matches!(&*manifests, [one] if one.source != STDIN);
+                all.is_single = self.is_one_file(session);
                 all.items = session.each(&manifests, &mut all.failures, |session, manifest| {
                     Ok(FetchedObject {
                         object: get_named(session, &manifest.key())?,

@@ -177,11 +177,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Fai
         return watch::run(session, flags, &format, selection);
     }
     if let Some(name) = flags.subresource.non_empty() {
-        return get_subresource(session, flags, &format, selection, name);
+        return get_subresource(session, flags, &format, &selection, name);
     }
 
-    let found = flags.query().fetch(session, selection)?;
-    print_objects(session, flags, &format, found)
+    let found = flags.query().fetch(session, selection.clone())?;
+    print_objects(session, flags, &format, &selection, found)
 }
 
 /// Asks only for the subresource, so that no right to read the objects is needed.
@@ -189,13 +189,19 @@ fn get_subresource(
     session: &mut Session<'_>,
     flags: &GetFlags,
     format: &Format,
-    selection: Selection,
+    selection: &Selection,
     name: &str,
 ) -> Result<(), Failure> {
-    let (keys, failures) = match selection {
-        Selection::Named(keys, _) => (keys, Vec::new()),
+    let mut found = FetchResult::default();
+    let keys: Vec<_> = match selection {
+        Selection::Named(keys, is_single) => {
+            found.is_single = *is_single;
+            keys.clone()
+        }
         Selection::Files(manifests, failures) => {
-            (manifests.iter().map(Manifest::key).collect(), failures)
+            found.is_single = flags.query().is_one_file(session);
+            found.failures.clone_from(failures);
+            manifests.iter().map(Manifest::key).collect()
         }
         Selection::Kinds(_) => {
             return Err(Failure::client(
@@ -205,7 +211,6 @@ fn get_subresource(
     };
     let part = if name == "scale" { Subresource::Scale } else { change::subresource(Some(name))? };
 
-    let mut found = FetchResult { failures, is_single: keys.len() == 1, ..FetchResult::default() };
     let payloads = session.each(&keys, &mut found.failures, |session, key| {
         if !key.kind.info().subresources.contains(&name) {
             return Err(raw::not_found());
@@ -225,7 +230,7 @@ fn get_subresource(
     }
 
     let Some(kind) = scales.first().map(|scale| scale.key.kind) else {
-        return print_objects(session, flags, format, found);
+        return print_objects(session, flags, format, selection, found);
     };
     if format.is_human() {
         if let Some(path) = flags.sort_by.non_empty() {
@@ -246,7 +251,8 @@ fn get_subresource(
         session.out(&TableWriter::new().rows(&rows));
     } else {
         let mut values: Vec<Value> = scales.iter().map(|scale| scale.to_value()).collect();
-        if let Some(path) = flags.sort_by.non_empty().filter(|_| !found.is_single) {
+        let is_list = !found.is_single || values.len() != 1;
+        if let Some(path) = flags.sort_by.non_empty().filter(|_| is_list) {
             sorting::list_by_path(&mut values, path, Value::clone)?;
         }
         print_values(session, flags, format, kind, values, found.is_single)?;
@@ -258,6 +264,7 @@ fn print_objects(
     session: &mut Session<'_>,
     flags: &GetFlags,
     format: &Format,
+    selection: &Selection,
     found: FetchResult,
 ) -> Result<(), Failure> {
     if format.is_human() {
@@ -266,16 +273,23 @@ fn print_objects(
     }
 
     let mut objects: Vec<&Object> = found.items.iter().map(|item| &item.object).collect();
-    if let Some(path) = flags.sort_by.non_empty().filter(|_| !found.is_single) {
+    let is_list = !found.is_single || objects.len() != 1;
+    if let Some(path) = flags.sort_by.non_empty().filter(|_| is_list) {
         sorting::list_by_path(&mut objects, path, |object| manifest::with_managed_fields(object))?;
     }
 
-    // A single object that is missing prints nothing, not an empty list.
-    if !objects.is_empty() || !(found.is_single || flags.ignore_not_found) {
-        let kind = objects.first().map_or(Kind::Pod, |object| object.kind());
-        let values = objects.iter().map(|object| flags.printable(format, object)).collect();
-        print_values(session, flags, format, kind, values, found.is_single)?;
+    // One name or one file is printed either whole or not at all.
+    let is_incomplete = found.is_single && !found.failures.is_empty();
+    if is_incomplete || objects.is_empty() && flags.ignore_not_found {
+        return Failure::aggregate(found.failures);
     }
+
+    let kind = objects.first().map_or(Kind::Pod, |object| object.kind());
+    let values = objects
+        .iter()
+        .map(|object| selection.in_own_version(&object.key(), flags.printable(format, object)))
+        .collect();
+    print_values(session, flags, format, kind, values, found.is_single)?;
     Failure::aggregate(found.failures)
 }
 

@@ -9,8 +9,7 @@ use serde_json::{Map, Value, json};
 
 use podlab_apiserver::PatchType;
 use podlab_model::patch::apply_merge;
-use podlab_model::{Kind, Object, ObjectKey, names};
-use podlab_printers::manifest as printed;
+use podlab_model::{Kind, ObjectKey, names};
 
 use super::change::{self, ChangeFlags};
 use super::record::CHANGE_CAUSE;
@@ -19,7 +18,7 @@ use crate::flags::{Args, Text, flags};
 use crate::json::text_at;
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun};
-use crate::resources::Query;
+use crate::resources::{Query, Selection};
 use crate::session::Session;
 
 flags! {
@@ -105,27 +104,20 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
         return Err(Failure::client(format!("at least one {} update is required", map.singular())));
     }
 
-    let mut failures = Vec::new();
-    let (targets, has_one): (Arc<[Target]>, bool) = if flags.local {
-        let objects = flags.files.local_objects(session)?;
-        let has_one = objects.len() == 1;
-        let target = |(kind, value)| Target { kind, value, key: None };
-        (objects.into_iter().map(target).collect(), has_one)
-    } else {
-        let found = flags.query().fetch_targets(session, resources)?;
-        failures.extend(found.failures.iter().cloned());
-        let targets = session.once(|_| {
-            let objects = found.items.iter().map(|item| &item.object);
-            Ok(Arc::<[Target]>::from_iter(objects.map(Target::from)))
-        })?;
-        (targets, found.is_single)
-    };
+    if let Ok(format) = &format {
+        change::keep_managed_fields_for(session, format);
+    }
 
-    // One file counts as one resource, however many it holds. Standard input never does.
-    let is_single = match flags.files.filename.split()[..] {
-        ["-"] => false,
-        [path] if session.workspace().file(path).is_some() => true,
-        _ => has_one,
+    let query = flags.query();
+    let selection = (!flags.local).then(|| query.select(session, resources, false)).transpose()?;
+    let mut failures = Vec::new();
+    let (targets, is_single) = match &selection {
+        Some(selection) => fetch_targets(session, query, selection, &mut failures)?,
+        None => {
+            let objects = flags.files.local_objects(session)?;
+            let target = |(kind, value)| Target { kind, value, key: None };
+            (objects.into_iter().map(target).collect(), query.is_one_file(session))
+        }
     };
     if !is_single && flags.resource_version.non_empty().is_some() {
         return Err(Failure::client("--resource-version may only be used with a single resource"));
@@ -133,7 +125,10 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
 
     let indexed: Vec<(usize, &Target)> = targets.iter().enumerate().collect();
     session.each(&indexed, &mut failures, |session, &(index, target)| {
-        let (value, operation) = update_object(session, flags, map, target, &changes)?;
+        let (mut value, operation) = update_object(session, flags, map, target, &changes)?;
+        if let Some((selection, key)) = selection.as_ref().zip(target.key.as_ref()) {
+            value = selection.in_own_version(key, value);
+        }
         if flags.list {
             print_list(session, map, target.kind, &value, is_single);
             return Ok(());
@@ -148,10 +143,25 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
     Failure::aggregate(failures)
 }
 
-impl From<&Object> for Target {
-    fn from(object: &Object) -> Self {
-        Self { kind: object.kind(), value: printed::value(object), key: Some(object.key()) }
-    }
+/// Also tells whether a single resource was meant.
+fn fetch_targets(
+    session: &mut Session<'_>,
+    query: Query<'_>,
+    selection: &Selection,
+    failures: &mut Vec<Failure>,
+) -> Result<(Arc<[Target]>, bool), Failure> {
+    let found = query.fetch_once(session, selection)?;
+    failures.extend(found.failures.iter().cloned());
+
+    let targets = session.once(|session| {
+        let objects = found.items.iter().map(|item| &item.object);
+        Ok(Arc::<[Target]>::from_iter(objects.map(|object| Target {
+            kind: object.kind(),
+            value: session.printable(object),
+            key: Some(object.key()),
+        })))
+    })?;
+    Ok((targets, found.is_single))
 }
 
 fn validate(
@@ -294,7 +304,7 @@ fn update_object(
     let is_sent = !patch.is_empty() || is_annotate;
     let mut patch = json!({"metadata": {map.field(): patch}});
     if sent_to.is_some()
-        && !(is_annotate && set.contains_key(CHANGE_CAUSE))
+        && !(is_annotate && set.keys().chain(removed).any(|key| key == CHANGE_CAUSE))
         && let Some(cause) = &session.change_cause
     {
         patch["metadata"]["annotations"][CHANGE_CAUSE] = json!(cause);

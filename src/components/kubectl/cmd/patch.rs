@@ -7,7 +7,6 @@ use serde_json::Value;
 use podlab_apiserver::{Body, PatchType, Payload, Reason, Subresource, Verb};
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, ObjectKey, json_text};
-use podlab_printers::manifest as printed;
 
 use super::change::{self, Patcher};
 use super::record;
@@ -67,6 +66,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
     let is_sent = !flags.local && dry_run != DryRun::Client;
     let patch = parse_patch(session, &text, type_, is_sent)?;
     let format = flags.output.format()?;
+    change::keep_managed_fields_for(session, &format);
     let subresource = match flags.subresource.get().filter(|_| !flags.local) {
         Some("scale") if !is_sent => {
             return Err(Failure::not_modelled("--subresource=scale with --dry-run=client"));
@@ -140,12 +140,13 @@ fn read_targets(
         }
         Selection::Named(keys, _) => session.each(&keys, failures, |session, key| {
             let value = if subresource == Subresource::None {
-                printed::value(&resources::get_named(session, key)?)
+                let object = resources::get_named(session, key)?;
+                session.printable(&object)
             } else {
                 let request = session.request_for(Verb::Get, key).part(subresource);
                 match session.call(request)?.payload {
                     Payload::Scale(scale) => scale.to_value(),
-                    Payload::Object(object) => printed::value(&object),
+                    Payload::Object(object) => session.printable(&object),
                     _ => return Err(Failure::client("the server answered with no subresource")),
                 }
             };
