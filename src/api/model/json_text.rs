@@ -34,15 +34,19 @@ pub fn pretty(value: &Value) -> String {
     text
 }
 
-/// Indents compact JSON by two spaces and keeps the order of its fields, like Go's `json.Indent`.
+/// Indents JSON by two spaces and keeps the order of its fields, like Go's `json.Indent`.
 #[must_use]
-pub fn indent(compact: &str) -> String {
+pub fn indent(json: &str) -> String {
     let mut text = String::new();
     let mut depth = 0_usize;
     let mut in_string = false;
 
-    let mut chars = compact.trim_end().chars().peekable();
+    let mut chars = json.trim().chars().peekable();
     while let Some(ch) = chars.next() {
+        // White space that follows outside a string is dropped.
+        if in_string == (ch == '"') {
+            while chars.next_if(char::is_ascii_whitespace).is_some() {}
+        }
         if !in_string && matches!(ch, '}' | ']') {
             depth = depth.saturating_sub(1);
             new_line(&mut text, 2 * depth);

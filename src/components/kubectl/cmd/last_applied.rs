@@ -25,6 +25,11 @@ flags! {
 pub(crate) fn run(session: &mut Session<'_>, flags: &LastAppliedFlags) -> Result<(), Failure> {
     // The real command passes whether `-n` is given where it means whether a bare kind will do.
     let query = flags.targets.query();
+    if let Some(selector) = query.selector.filter(|selector| query.all && !selector.is_empty()) {
+        return Err(Failure::client(format!(
+            "found non-empty label selector {selector:?} with previously set 'all' parameter. "
+        )));
+    }
     let selection = query.select(session, &flags.args, session.is_namespace_explicit())?;
     let found = query.fetch_once(session, &selection)?;
     if let Some(failure) = found.failures.first() {
@@ -52,7 +57,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LastAppliedFlags) -> Result
 
 /// Like Go's `json.Indent`, it ends with a newline only if the text does.
 fn indented(text: &str) -> Result<String, Failure> {
-    let value: Value = serde_json::from_str(text).map_err(Failure::from_error)?;
+    serde_json::from_str::<Value>(text).map_err(Failure::from_error)?;
     let end = &text[text.trim_end().len()..];
-    Ok(json_text::indent(&json_text::compact(&value)) + end)
+    Ok(json_text::indent(text) + end)
 }

@@ -3,6 +3,7 @@
 //! Source: `kubectl/pkg/cmd/plugin/plugin.go`, `kubectl/pkg/cmd/plugin.go`.
 
 use podlab_engine::VecMap;
+use podlab_machine::fs::Errno;
 use podlab_model::ustar::DIRECTORY;
 
 use crate::commands;
@@ -47,8 +48,13 @@ pub(crate) fn run(
     while let Some(name) = names.pop().filter(|_| names.len() >= built_in) {
         let arguments = words[names.len() + 1..].iter().cloned();
         let command = std::iter::once(name).chain(arguments).collect();
-        if let Answer::Number(code) = session.system_call(SystemCall::Run(command))? {
-            return Ok(Some(code));
+        match session.system_call(SystemCall::Run(command))? {
+            Answer::Number(code) => return Ok(Some(code)),
+            // A script without a `#!` line.
+            Answer::Failed(error @ Errno::ExecFormat) => {
+                return Err(Failure::Plain(format!("Error: {}", error.go_message())));
+            }
+            _ => {}
         }
     }
     Ok(None)

@@ -12,7 +12,7 @@ use crate::failure::Failure;
 /// An argument whose remote port is that of the Pod. Neither number has been checked.
 pub(super) struct Mapping {
     local: String,
-    remote: i64,
+    remote: String,
 }
 
 impl Mapping {
@@ -43,16 +43,21 @@ impl Mapping {
             return Err(Failure::client("remote port cannot be empty"));
         }
 
+        // A number is passed on as it is written, also with a sign.
+        let written = remote.parse::<i64>().map_or(number.to_string(), |_| remote.to_owned());
         Ok(Self {
-            local: if local == remote { number.to_string() } else { local.to_owned() },
-            remote: service.map_or(Ok(number), |service| target_port(service, pod, number))?,
+            local: if local == remote { written.clone() } else { local.to_owned() },
+            remote: match service {
+                Some(service) => target_port(service, pod, number)?.to_string(),
+                None => written,
+            },
         })
     }
 
     /// The local port, which is 0 if any will do, and the remote one.
     pub(super) fn numbers(&self) -> Result<(u16, u16), Failure> {
         let local = if self.local.is_empty() { 0 } else { parse_port("local", &self.local)? };
-        match parse_port("remote", &self.remote.to_string())? {
+        match parse_port("remote", &self.remote)? {
             0 => Err(Failure::client("remote port must be > 0")),
             remote => Ok((local, remote)),
         }

@@ -68,7 +68,7 @@ fn resolve(base: &str, location: &str) -> String {
     let location = location.split_once('#').map_or(location, |(rest, _)| rest);
     // The query may hold anything, also another URL.
     let (path, query) = location.split_at(location.find('?').unwrap_or(location.len()));
-    if path.contains("://") {
+    if path.split_once("://").is_some_and(|(scheme, _)| !scheme.contains('/')) {
         return location.to_owned();
     }
 
@@ -85,8 +85,12 @@ fn resolve(base: &str, location: &str) -> String {
         _ if path.starts_with('/') => path.to_owned(),
         _ => format!("{folder}/{path}"),
     };
-    let path = if path.contains("/../") || path.contains("/./") { clean(&path) } else { path };
-    format!("{scheme}://{host}{path}{query}")
+    if !path.contains("/../") && !path.contains("/./") {
+        return format!("{scheme}://{host}{path}{query}");
+    }
+
+    let slash = if path.ends_with('/') { "/" } else { "" };
+    format!("{scheme}://{host}{}{slash}{query}", clean(&path).trim_end_matches('/'))
 }
 
 fn no_connection(why: &str) -> Failure {
@@ -103,6 +107,8 @@ mod tests {
             ("c?from=https://x/y", "http://h/a/c?from=https://x/y"),
             ("../c", "http://h/c"),
             ("/c", "http://h/c"),
+            ("/d/e/../", "http://h/d/"),
+            ("/web/https://x/c", "http://h/web/https://x/c"),
             ("//other/c", "http://other/c"),
             ("https://other/c", "https://other/c"),
         ] {

@@ -46,6 +46,7 @@ flags! {
         image_pull_policy: Text,
         rollback: bool,
         output: OutputFlag,
+        template: Text,
         dry_run: DryRunFlag,
         validate: ValidateFlag,
     }
@@ -110,7 +111,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Resu
 
     let dry_run = flags.dry_run.parse()?;
     if dry_run != DryRun::None {
-        if !flags.output.format()?.is_human() {
+        if !flags.output.format_with(&flags.template)?.is_human() {
             return Err(Failure::not_modelled("rolling-update --dry-run with -o"));
         }
         session.out(&format!("Rolling from:\n{}\nTo:\n{}\n", old.name(), new.name()));
@@ -132,7 +133,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Resu
     let remaining = session.get(&Controller::key(session, name))?;
     output::print_changed(
         session,
-        &flags.output.format()?,
+        &flags.output.format_with(&flags.template)?,
         Kind::ReplicationController,
         &printed::value(&remaining),
         &operation,
