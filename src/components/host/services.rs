@@ -139,6 +139,9 @@ fn launch_kubelet(link: &mut dyn Link, args: &[String]) {
 
     match result {
         Ok(started) => {
+            if let Some(pair) = started.key_pair.filter(|_| started.process.rotates_certificate) {
+                systemd.node.begin_rotation(&pair, now);
+            }
             set_read_only_port(systemd.node.machine, started.process.access.read_only_port);
             systemd.host.kubelet = started.process;
             systemd.node.machine.set_serial_pulls(started.config.settings.serialize_pulls);

@@ -9,6 +9,7 @@ use podlab_machine::fs::File;
 use podlab_machine::kernel::host_system::HAIRPIN_MODE;
 
 use crate::apt::Packages;
+use crate::balancer;
 use crate::blueprint::Blueprint;
 use crate::installation::SharedFiles;
 use crate::journal::{Journal, Message};
@@ -16,7 +17,8 @@ use crate::kubelet;
 use crate::kubelet::access::Access;
 use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::CA;
-use crate::pki::{kubeconfig, unix_seconds, x509};
+use crate::pki::kubeconfig::Target;
+use crate::pki::{unix_seconds, x509};
 use crate::systemd::{Service, Systemd, Unit};
 
 /// All machines of a cluster.
@@ -28,7 +30,7 @@ pub struct Hosts {
     pub(crate) shared_files: SharedFiles,
     /// The certificate of the cluster's authority, in PEM.
     pub authority: Arc<[u8]>,
-    /// The same on every machine, which all share its bytes.
+    /// The same on every machine but the first, and they share its bytes.
     pub(crate) kubelet_conf: File,
     /// Whether some machine is, or was, left for the learner to set up.
     pub has_bare_machines: bool,
@@ -116,7 +118,7 @@ impl Hosts {
             blueprint: Arc::new(blueprint),
             changed: SortedMap::new(),
             shared_files: SharedFiles::default(),
-            kubelet_conf: File::new(kubeconfig::of_kubelets(authority.as_bytes()), 0o600),
+            kubelet_conf: File::new(Target::new(balancer::URL, &authority).of_joined_kubelet(), 0o600),
             authority: authority.as_bytes().into(),
             has_bare_machines: false,
             is_home_made: false,

@@ -13,7 +13,7 @@ use podlab_model::yaml;
 use super::setup::arguments::Arguments;
 use super::setup::workflow::{Attempt, Failure};
 use super::table;
-use crate::balancer::{self, API_PORT};
+use crate::balancer::API_PORT;
 use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf};
 use crate::pki::{kubeconfig, loading, unix_seconds, x509};
@@ -196,8 +196,10 @@ pub(super) fn user_kubeconfig(
         )));
     }
     let subject: String = groups.iter().map(|group| format!("O={group}, ")).collect();
-    let text = node.kubeconfig_with(&CA.issue(&format!("{subject}CN={name}"), unix_seconds(now)));
+    let certificate = CA.issue(&format!("{subject}CN={name}"), unix_seconds(now));
 
     // Without a configuration file kubeadm does not know the endpoint of the cluster.
-    Ok(text.replace(balancer::URL, &format!("https://{}:{API_PORT}", node.config.address)) + "\n")
+    let server = format!("https://{}:{API_PORT}", node.config.address);
+    let authority = node.read_file(CA.file).unwrap_or_default();
+    Ok(kubeconfig::Target::new(&server, &authority).with_certificate(&certificate) + "\n")
 }

@@ -9,7 +9,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_apiserver::Status;
-use podlab_kubectl::kubeconfig::{FileError, Host, Kubeconfig, Overrides, Server, Trust};
+use podlab_kubectl::kubeconfig::{FileError, Host, KeyPair, Kubeconfig, Overrides, Server, Trust};
 use podlab_kubelet::log::Line;
 use podlab_machine::cri::Certificate;
 use podlab_machine::fs::{Directory, Node, content};
@@ -30,6 +30,7 @@ pub(super) struct Connection {
     /// Empty in standalone mode.
     pub(super) url: String,
     pub(super) obstacle: Option<Obstacle>,
+    pub(super) key_pair: Option<KeyPair>,
 }
 
 /// The machine as client-go sees it from a service.
@@ -90,7 +91,8 @@ impl Launch<'_> {
                     let failure = ServiceFailure::new(ServiceCause::Server, file, &*status.message);
                     Obstacle { status, failure }
                 });
-                return Ok(Connection { url: server.url.text.to_string(), obstacle });
+                let url = server.url.text.to_string();
+                return Ok(Connection { url, obstacle, key_pair: server.key_pair });
             }
             Err(unusable) => unusable,
         };
@@ -134,7 +136,7 @@ impl Launch<'_> {
 
         let failure = ServiceFailure::new(ServiceCause::Standalone, file, MODE);
         let obstacle = Obstacle { status: Status::no_connection(MODE), failure };
-        Ok(Connection { url: String::new(), obstacle: Some(obstacle) })
+        Ok(Connection { url: String::new(), obstacle: Some(obstacle), key_pair: None })
     }
 
     /// Source: `isClientConfigStillValid`, which is asked only by a kubelet that `can_bootstrap`.

@@ -16,6 +16,7 @@ mod settings;
 
 use podlab_apiserver::Status;
 use podlab_engine::SimTime;
+use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_kubelet::log::Line;
 use podlab_kubelet::resources::cpu_manager;
 use podlab_kubelet::{KubeletConfig, dial_error};
@@ -74,6 +75,8 @@ pub(super) struct Started {
     /// With what flags and files add to the machine's labels and take from its resources.
     pub(super) own_config: KubeletConfig,
     pub(super) process: Process,
+    /// The one in its kubeconfig.
+    pub(super) key_pair: Option<KeyPair>,
 }
 
 /// One attempt to start. It changes nothing, so it can be tried out.
@@ -154,7 +157,7 @@ impl<'a> Launch<'a> {
 
         let process =
             Process { rotates_certificate, obstacle: connection.obstacle, runtime_socket, access };
-        Ok(Started { config, own_config, process })
+        Ok(Started { config, own_config, process, key_pair: connection.key_pair })
     }
 
     /// Source: `BuildAuthn` in `cmd/kubelet/app/auth.go`.

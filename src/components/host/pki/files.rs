@@ -8,11 +8,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use podlab_engine::SimTime;
+use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_machine::cri::Certificate;
 use podlab_machine::fs::{Node, path};
 use podlab_x509::kubeadm::Key;
 
-use super::kubeconfig::{self, EMBEDDED, Validity};
+use super::kubeconfig::{self, EMBEDDED, Target, Validity};
 use super::{YEAR, loading, unix_seconds, x509};
 use crate::balancer;
 use crate::node::{NodeMut, NodeRef};
@@ -59,7 +60,7 @@ pub(crate) const AUTHORITIES: [&Authority; 3] = [CA, ETCD_CA, FRONT_PROXY_CA];
 pub(crate) struct Leaf {
     pub(crate) name: &'static str,
     pub(crate) file: &'static str,
-    subject: &'static str,
+    pub(crate) subject: &'static str,
     pub(crate) authority: &'static Authority,
     pub(crate) about: &'static str,
 }
@@ -178,18 +179,24 @@ impl NodeRef<'_> {
             .max_by_key(|certificate| certificate.valid.1)
     }
 
-    /// A kubeconfig with this client certificate, and with the authority that the machine has.
-    pub(crate) fn kubeconfig_with(self, certificate: &Certificate) -> String {
-        let authority = self.read_file(CA.file).unwrap_or_default();
-        kubeconfig::with_certificate(certificate, authority.as_bytes())
+    /// Whom the certificate of the machine's kubelet names.
+    pub(crate) fn kubelet_subject(self) -> String {
+        format!("O=system:nodes, CN=system:node:{}", self.name)
     }
 }
 
 impl System<'_> {
     pub(crate) fn install_kubelet_certificate(&mut self) {
         let Self { hosts, node, now } = self;
-        let subject = format!("O=system:nodes, CN=system:node:{}", node.name);
-        node.write_certificate(KUBELET_CURRENT, &CA.issue(&subject, unix_seconds(*now)), *now);
+        node.renew_kubelet_certificate(*now);
+
+        if hosts.blueprint.server_named(node.name) == Some(0) {
+            let authority = String::from_utf8_lossy(&hosts.authority);
+            let user = format!("system:node:{}", node.name);
+            let text = Target::new(balancer::URL, &authority)
+                .with_credentials(&user, &kubeconfig::rotated_credentials());
+            return node.write_file(KUBELET_CONF, &text, *now);
+        }
 
         let mut file = hosts.kubelet_conf.clone();
         file.meta.modified = *now;
@@ -198,6 +205,28 @@ impl System<'_> {
 }
 
 impl NodeMut<'_> {
+    fn renew_kubelet_certificate(&mut self, now: SimTime) {
+        let certificate = CA.issue(&self.view().kubelet_subject(), unix_seconds(now));
+        self.write_certificate(KUBELET_CURRENT, &certificate, now);
+    }
+
+    /// A kubelet that rotates, and has no valid certificate in its folder, stores the pair of its
+    /// kubeconfig there and replaces it at once. Source: `getCurrentCertificateOrBootstrap` in
+    /// `client-go/util/certificate`.
+    pub(crate) fn begin_rotation(&mut self, pair: &KeyPair, now: SimTime) {
+        let is_valid = |certificate: &Certificate| certificate.valid.1 >= unix_seconds(now);
+        if self.view().read_certificate(KUBELET_CURRENT).is_some_and(|it| is_valid(&it)) {
+            return;
+        }
+
+        let accepted = kubeconfig::verify(pair).ok().flatten().filter(is_valid);
+        if accepted.is_some_and(|it| it.subject == self.view().kubelet_subject()) {
+            self.renew_kubelet_certificate(now);
+        } else {
+            self.write_file(KUBELET_CURRENT, &joined(pair), now);
+        }
+    }
+
     pub(crate) fn install_control_plane_certificates(&mut self, now: SimTime) {
         let from = unix_seconds(now);
         for authority in AUTHORITIES {
@@ -261,20 +290,25 @@ impl NodeMut<'_> {
 
     /// Writes a kubeconfig for a `.conf` file, and PEM for any other.
     pub fn write_certificate(&mut self, file: &str, certificate: &Certificate, now: SimTime) {
-        let text = if [SCHEDULER_CONF, MANAGER_CONF].contains(&file) {
+        let text = if file.ends_with(".conf") {
             // These two talk to the API server of their own machine.
-            let local = format!("https://{}:6443", self.config.address);
-            self.view().kubeconfig_with(certificate).replace(balancer::URL, &local)
-        } else if file.ends_with(".conf") {
-            self.view().kubeconfig_with(certificate)
+            let is_local = [SCHEDULER_CONF, MANAGER_CONF].contains(&file);
+            let local = format!("https://{}:{}", self.config.address, balancer::API_PORT);
+            let authority = self.view().read_file(CA.file).unwrap_or_default();
+            Target::new(if is_local { &local } else { balancer::URL }, &authority)
+                .with_certificate(certificate)
         } else if file == KUBELET_CURRENT {
-            let pair = kubeconfig::key_pair(certificate);
-            String::from_utf8_lossy(&[&pair.certificate[..], &pair.key[..]].concat()).into_owned()
+            joined(&kubeconfig::key_pair(certificate))
         } else {
             x509::to_pem(certificate)
         };
         self.write_file(file, &text, now);
     }
+}
+
+/// A certificate and its key as one file.
+fn joined(pair: &KeyPair) -> String {
+    String::from_utf8_lossy(&[&pair.certificate[..], &pair.key[..]].concat()).into_owned()
 }
 
 /// The names and addresses in the certificate of an API server. The cluster is set up with the

@@ -7,7 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use podlab_apiserver::User;
-use podlab_kubectl::kubeconfig::{CLUSTER, KeyPair};
+use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_machine::cri::Certificate;
 use podlab_model::yaml;
 use podlab_x509::kubeadm::Authority;
@@ -15,11 +15,13 @@ use podlab_x509::{KeyPairError, check_key_pair, oid};
 
 use super::files::{CA, KUBELET_CURRENT};
 use super::x509;
-use crate::balancer;
 use crate::node::NodeRef;
 
 /// The key of a certificate inside a kubeconfig.
 pub(super) const EMBEDDED: &str = "client-certificate-data:";
+
+/// kubeadm's default `clusterName`.
+pub(crate) const CLUSTER_NAME: &str = "kubernetes";
 
 /// client-go's error for a kubeconfig that names no server.
 pub const NO_CONFIGURATION: &str = "invalid configuration: no configuration has been provided, try \
@@ -59,15 +61,64 @@ pub fn issue(user: &User, valid: Validity) -> KeyPair {
     key_pair(&Certificate { valid, ..CA.issue(&subject, valid.0) })
 }
 
-/// A kubeconfig with this client certificate. `authority` is in PEM.
-pub(super) fn with_certificate(certificate: &Certificate, authority: &[u8]) -> String {
-    let user = certificate.subject.rsplit("CN=").next().unwrap_or_default();
-    let pair = key_pair(certificate);
-    let credentials = json!({
-        "client-certificate-data": STANDARD.encode(&*pair.certificate),
-        "client-key-data": STANDARD.encode(&*pair.key),
-    });
-    text(user, &credentials, authority)
+/// The cluster for which a kubeconfig is written.
+#[derive(Clone, Copy)]
+pub(crate) struct Target<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) server: &'a str,
+    /// In PEM. Without one, any server is trusted.
+    pub(crate) authority: Option<&'a str>,
+}
+
+impl<'a> Target<'a> {
+    pub(crate) fn new(server: &'a str, authority: &'a str) -> Self {
+        Self { name: CLUSTER_NAME, server, authority: Some(authority) }
+    }
+
+    /// Source: `CreateBasic` in kubeadm's `util/kubeconfig/kubeconfig.go`.
+    pub(crate) fn with_credentials(self, user: &str, credentials: &Value) -> String {
+        let context = json!({"cluster": self.name, "user": user});
+        self.text(&format!("{user}@{}", self.name), &context, credentials)
+    }
+
+    pub(crate) fn with_certificate(self, certificate: &Certificate) -> String {
+        let user = certificate.subject.rsplit("CN=").next().unwrap_or_default();
+        let pair = key_pair(certificate);
+        let credentials = json!({
+            "client-certificate-data": STANDARD.encode(&*pair.certificate),
+            "client-key-data": STANDARD.encode(&*pair.key),
+        });
+        self.with_credentials(user, &credentials)
+    }
+
+    /// On a machine that joins, it is the kubelet that writes the file, with names of its own.
+    /// Source: `writeKubeconfigFromBootstrapping` in `pkg/kubelet/certificate/bootstrap`.
+    pub(crate) fn of_joined_kubelet(self) -> String {
+        let name = "default-cluster";
+        let context = json!({"cluster": name, "namespace": "default", "user": "default-auth"});
+        Self { name, ..self }.text("default-context", &context, &rotated_credentials())
+    }
+
+    fn text(self, context_name: &str, context: &Value, credentials: &Value) -> String {
+        let mut cluster = json!({"server": self.server});
+        match self.authority {
+            Some(pem) => cluster["certificate-authority-data"] = STANDARD.encode(pem).into(),
+            None => cluster["insecure-skip-tls-verify"] = true.into(),
+        }
+        yaml::write(&json!({
+            "apiVersion": "v1",
+            "kind": "Config",
+            "clusters": [{"name": self.name, "cluster": cluster}],
+            "contexts": [{"name": context_name, "context": context}],
+            "current-context": context_name,
+            "users": [{"name": context["user"], "user": credentials}],
+        }))
+    }
+}
+
+/// A kubelet's kubeconfig points to a file, which rotation replaces.
+pub(super) fn rotated_credentials() -> Value {
+    json!({"client-certificate": KUBELET_CURRENT, "client-key": KUBELET_CURRENT})
 }
 
 /// A kubeconfig of the machine as a document; `null` if the file is empty.
@@ -105,25 +156,6 @@ pub(crate) fn replace_pair(
     user["client-certificate-data"] = STANDARD.encode(&*pair.certificate).into();
     user["client-key-data"] = STANDARD.encode(&*pair.key).into();
     Ok(())
-}
-
-/// Unlike the other kubeconfigs, a kubelet's points to a file, which rotation replaces.
-pub(crate) fn of_kubelets(authority: &[u8]) -> String {
-    let credentials = json!({"client-certificate": KUBELET_CURRENT, "client-key": KUBELET_CURRENT});
-    text("default-auth", &credentials, authority)
-}
-
-fn text(user: &str, credentials: &Value, authority: &[u8]) -> String {
-    let cluster =
-        json!({"server": balancer::URL, "certificate-authority-data": STANDARD.encode(authority)});
-    yaml::write(&json!({
-        "apiVersion": "v1",
-        "kind": "Config",
-        "clusters": [{"name": CLUSTER, "cluster": cluster}],
-        "contexts": [{"name": CLUSTER, "context": {"cluster": CLUSTER, "user": user}}],
-        "current-context": CLUSTER,
-        "users": [{"name": user, "user": credentials}],
-    }))
 }
 
 /// Gives the embedded certificates of the cluster's authority other dates, and leaves the rest of

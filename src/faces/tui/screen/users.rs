@@ -64,8 +64,15 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
     let mut all: Vec<_> = contexts
         .chain(others.map(|(name, namespace)| Identity { name, namespace, login: None }))
         .collect();
-    all.stable_sort_by_key(|identity| identity.name != CLUSTER);
+    all.stable_sort_by_key(|identity| identity.name != administrators_context(cluster));
     all
+}
+
+/// It has another name in a copy of a node's `admin.conf`.
+fn administrators_context(cluster: &Cluster) -> &str {
+    let contexts = cluster.kubeconfig().contexts();
+    let own = contexts.iter().find(|(_, context)| context.user == ADMIN);
+    own.filter(|_| !contexts.contains_key(CLUSTER)).map_or(CLUSTER, |(name, _)| name.as_str())
 }
 
 fn is_component(user: &str) -> bool {
@@ -102,26 +109,27 @@ fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
     found
 }
 
+/// A line is split into words as by a shell, so some names need quotes.
+fn quoted(name: &str) -> String {
+    if name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter)) {
+        return name.to_owned();
+    }
+    format!("'{}'", name.replace('\'', r"'\''"))
+}
+
 impl Identity {
     /// The kubectl lines that switch to it.
     fn commands(&self, cluster: &Cluster) -> Vec<String> {
         let config = cluster.kubeconfig();
-        // The line is split into words as by a shell, so other names need quotes.
-        let is_plain =
-            self.name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter));
-        let name = if is_plain {
-            self.name.clone()
-        } else {
-            format!("'{}'", self.name.replace('\'', r"'\''"))
-        };
-
+        let name = quoted(&self.name);
+        let own = administrators_context(cluster);
         let lines = match self.login {
             Some(_) => [
                 config.user(ADMIN).act_as.map(|_| format!("unset users.{ADMIN}.act-as")),
                 Some(format!("use-context {name}")),
             ],
             None => [
-                (config.current_name() != CLUSTER).then(|| format!("use-context {CLUSTER}")),
+                (config.current_name() != own).then(|| format!("use-context {}", quoted(own))),
                 Some(format!("set users.{ADMIN}.act-as {name}")),
             ],
         };

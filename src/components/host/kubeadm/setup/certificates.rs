@@ -14,9 +14,10 @@ use podlab_machine::cri::Certificate;
 
 use super::configuration::texts;
 use super::workflow::{Attempt, Failure, Workflow};
-use crate::balancer::{self, API_PORT};
+use crate::balancer::API_PORT;
 use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf, SERVICE_NAMES, SERVING};
+use crate::pki::kubeconfig::Target;
 use crate::pki::loading::{self, PKI, base_name, key_file};
 use crate::pki::{kubeconfig, unix_seconds, x509};
 
@@ -347,14 +348,22 @@ impl Workflow<'_> {
         }
 
         self.say(&format!("[kubeconfig] Writing {name:?} kubeconfig file"));
-        let now = self.now();
-        match LEAVES.iter().find(|leaf| leaf.name == name) {
-            Some(leaf) => self.node_mut().issue_certificate(leaf, now),
-            None => self.link.system().install_kubelet_certificate(),
-        }
-
-        self.set_server(&file, &server);
+        let leaf = LEAVES.iter().find(|leaf| leaf.name == name);
+        let subject = leaf.map_or_else(|| self.node().kubelet_subject(), |it| it.subject.into());
+        let certificate = CA.issue(&subject, unix_seconds(self.now()));
+        let text = self.kubeconfig_for(&server, |target| target.with_certificate(&certificate));
+        self.write_file(&file, &text);
         Ok(())
+    }
+
+    /// Lets `write` make a kubeconfig with the configured name and the machine's authority.
+    pub(super) fn kubeconfig_for(
+        &self,
+        server: &str,
+        write: impl FnOnce(Target<'_>) -> String,
+    ) -> String {
+        let authority = self.node().read_file(CA.file).unwrap_or_default();
+        write(Target { name: self.run.configuration.cluster_name(), ..Target::new(server, &authority) })
     }
 
     /// kubeadm talks to etcd with these files. Source: `NewFromCluster` in `util/etcd/etcd.go`.
@@ -364,12 +373,5 @@ impl Workflow<'_> {
         loading::check_pair(self.node(), &client)
             .and_then(|()| loading::certificate(self.node(), &authority).map(drop))
             .map_err(|why| format!("error creating etcd client: {why}"))
-    }
-
-    /// For a kubeconfig that has just been written.
-    pub(super) fn set_server(&mut self, file: &str, url: &str) {
-        if let Some(text) = self.node().read_file(file) {
-            self.write_file(file, &text.replace(balancer::URL, url));
-        }
     }
 }

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, Outcome, Payload, Reason, Request, Status, Verb};
@@ -16,6 +14,7 @@ use podlab_model::{Kind, yaml};
 use super::objects::SYSTEM;
 use super::workflow::{Attempt, Failure, Retry, Step, Workflow};
 use crate::pki;
+use crate::pki::kubeconfig::{CLUSTER_NAME, Target};
 use crate::run::Sent;
 
 /// Source: `ToClientSet` in `util/kubeconfig/kubeconfig.go`.
@@ -78,21 +77,9 @@ pub(super) fn creation(object: Value) -> Request {
 
 /// A kubeconfig without a client certificate. Without an authority it trusts any server.
 pub(super) fn kubeconfig(server: &str, authority: Option<&str>, token: Option<&str>) -> String {
-    const USER: &str = "tls-bootstrap-token-user";
-    const CONTEXT: &str = "tls-bootstrap-token-user@kubernetes";
-
-    let cluster = match authority {
-        Some(pem) => json!({"certificate-authority-data": STANDARD.encode(pem), "server": server}),
-        None => json!({"insecure-skip-tls-verify": true, "server": server}),
-    };
-    yaml::write(&json!({
-        "apiVersion": "v1",
-        "clusters": [{"cluster": cluster, "name": "kubernetes"}],
-        "contexts": [{"context": {"cluster": "kubernetes", "user": USER}, "name": CONTEXT}],
-        "current-context": CONTEXT,
-        "kind": "Config",
-        "users": [{"name": USER, "user": token.map_or(json!({}), |token| json!({"token": token}))}],
-    }))
+    let credentials = token.map_or(json!({}), |token| json!({"token": token}));
+    let target = Target { name: CLUSTER_NAME, server, authority };
+    target.with_credentials("tls-bootstrap-token-user", &credentials)
 }
 
 impl Workflow<'_> {

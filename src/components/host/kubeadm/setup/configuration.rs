@@ -81,6 +81,10 @@ impl Configuration {
         text.and_then(|text| text.parse().ok()).expect("it has been checked")
     }
 
+    pub(super) fn cluster_name(&self) -> &str {
+        self.cluster["clusterName"].as_str().expect("it has a default")
+    }
+
     /// `HOST:PORT`.
     pub(super) fn endpoint(&self) -> Option<&str> {
         self.cluster["controlPlaneEndpoint"].as_str()

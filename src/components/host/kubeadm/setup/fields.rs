@@ -11,6 +11,7 @@ use podlab_model::version::Version;
 
 use super::workflow::{Attempt, Failure};
 use crate::manifests::DATA_DIR;
+use crate::pki::kubeconfig::CLUSTER_NAME;
 pub(super) use crate::pki::loading::PKI;
 
 pub(super) const OUTPUT_VERSION: &str = "output.kubeadm.k8s.io/v1alpha3";
@@ -52,7 +53,7 @@ const CLUSTER_FIELDS: &str = "kubernetesVersion:string controlPlaneEndpoint:stri
     etcd.local.imageRepository=string etcd.local.imageTag=string etcd.local.peerCertSANs=[]string \
     etcd.local.serverCertSANs=[]string dns.disabled:bool dns.imageRepository=string \
     dns.imageTag=string proxy.disabled:bool caCertificateValidityPeriod=duration \
-    certificateValidityPeriod=duration certificatesDir=string clusterName=string \
+    certificateValidityPeriod=duration certificatesDir=string clusterName:string \
     encryptionAlgorithm=string featureGates=map[string]bool imageRepository=string";
 
 /// The fields of the items of lists, by the type of the item.
@@ -130,7 +131,7 @@ pub(super) fn cluster_defaults(version: Version, domain: &str) -> Value {
         "caCertificateValidityPeriod": "87600h0m0s",
         "certificateValidityPeriod": "8760h0m0s",
         "certificatesDir": PKI,
-        "clusterName": "kubernetes",
+        "clusterName": CLUSTER_NAME,
         "controllerManager": {},
         "dns": {},
         "encryptionAlgorithm": "RSA-2048",

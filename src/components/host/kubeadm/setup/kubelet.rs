@@ -22,6 +22,7 @@ use super::{kubelet_config, static_pods};
 use crate::component::ComponentName;
 use crate::installation::{INSTANCE_CONFIGURATION, KUBELET_CONFIGURATION};
 use crate::pki::files::{CA, KUBELET_CONF, KUBELET_CURRENT};
+use crate::pki::kubeconfig::Target;
 use crate::services;
 use crate::systemd::Unit;
 
@@ -255,13 +256,13 @@ fn on_issued(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attem
     let certificate = issued.ok_or_else(|| workflow.await_certificate())?;
     workflow.run.fetched = (workflow.waited() >= PATIENCE + RETRY_INTERVAL).into();
 
-    workflow.link.system().install_kubelet_certificate();
     workflow.write_file(
         KUBELET_CURRENT,
         &format!("{}{}", String::from_utf8_lossy(&certificate), Key::Kubelet.pem()),
     );
 
-    workflow.set_server(KUBELET_CONF, &workflow.kubelet_server());
+    let text = Target::new(&workflow.kubelet_server(), &workflow.run.authority).of_joined_kubelet();
+    workflow.write_file(KUBELET_CONF, &text);
     workflow.start_kubelet();
     Ok(())
 }

@@ -100,11 +100,16 @@ pub(super) fn text(
 fn implied_flags(component: ComponentName, cluster: &Value) -> Vec<Flag> {
     let subnet = cluster["networking"]["podSubnet"].as_str().filter(|text| !text.is_empty());
     match component {
-        KubeControllerManager if subnet.is_some() => vec![Flag::new("cluster-cidr", subnet)],
         KubeControllerManager => {
-            ["allocate-node-cidrs", "cluster-cidr", "service-cluster-ip-range"]
-                .map(|name| Flag::new(name, None))
-                .into()
+            let mut flags = vec![
+                Flag::new("cluster-name", cluster["clusterName"].as_str()),
+                Flag::new("cluster-cidr", subnet),
+            ];
+            if subnet.is_none() {
+                let ranges = ["allocate-node-cidrs", "service-cluster-ip-range"];
+                flags.extend(ranges.map(|name| Flag::new(name, None)));
+            }
+            flags
         }
         KubeApiserver => {
             let urls = extra_argument(Etcd, cluster, "advertise-client-urls");
