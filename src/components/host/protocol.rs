@@ -86,13 +86,13 @@ impl Tool {
 }
 
 impl Launch {
-    /// Whether it is a command of [`setup`]. Only these need a connection to the API.
+    /// Whether it is one of the commands of kubeadm that get a connection to the API.
     #[must_use]
     pub fn is_setup(&self) -> bool {
-        self.tool == Tool::Kubeadm && setup::has_command(&self.args)
+        self.tool == Tool::Kubeadm && setup::is_client(&self.args)
     }
 
-    /// The value of `--config`, for the commands that read it.
+    /// The value of `--config`, for kubeadm.
     #[must_use]
     pub fn configuration_file(&self) -> Option<&str> {
         let mut args = self.args.iter().enumerate().rev();
@@ -100,6 +100,6 @@ impl Launch {
             Some("") => self.args.get(index + 1).map(String::as_str),
             rest => rest?.strip_prefix('='),
         });
-        file.filter(|_| self.is_setup())
+        file.filter(|_| self.tool == Tool::Kubeadm)
     }
 }

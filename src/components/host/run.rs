@@ -8,10 +8,10 @@ use crate::kube_proxy::KubeProxy;
 use crate::kubeadm::setup::workflow::{self, Arrival};
 use crate::link::Link;
 use crate::protocol::{FromHost, Launch, Tool};
-use crate::{containerd, kubeadm, services};
+use crate::{containerd, services};
 
 /// What a round of a command takes, and so how often one looks again at what it waits for.
-const ROUND_TIME: SimDuration = SimDuration::from_millis(500);
+pub(crate) const ROUND_TIME: SimDuration = SimDuration::from_millis(500);
 
 /// One tool that runs. Each of its methods returns what it sends until it has to wait.
 #[derive(Clone)]
@@ -19,8 +19,7 @@ pub struct Run(Job);
 
 #[derive(Clone)]
 enum Job {
-    /// `kubeadm init`, `join` and their like, which are clients of the API.
-    Setup(Box<workflow::Run>),
+    Kubeadm(Box<workflow::Run>),
     Command(Box<Command>),
 }
 
@@ -57,10 +56,10 @@ pub(crate) enum Progress {
 
 impl Run {
     pub fn start(launch: Launch, link: &mut dyn Link) -> (Self, Vec<Sent>) {
-        if launch.is_setup() {
+        if launch.tool == Tool::Kubeadm {
             let mut run = workflow::Run::new(launch, link.now());
             let sent = run.advance(None, link);
-            return (Self(Job::Setup(Box::new(run))), sent);
+            return (Self(Job::Kubeadm(Box::new(run))), sent);
         }
 
         let mut command = Command { launch, started_at: link.now(), reply: Reply::default() };
@@ -71,7 +70,7 @@ impl Run {
     /// The process has made its pause.
     pub fn resume(&mut self, link: &mut dyn Link) -> Vec<Sent> {
         match &mut self.0 {
-            Job::Setup(run) => run.advance(Some(Arrival::PauseOver), link),
+            Job::Kubeadm(run) => run.advance(Some(Arrival::PauseOver), link),
             Job::Command(command) => command.end_round(link),
         }
     }
@@ -79,7 +78,7 @@ impl Run {
     /// The user has answered a question.
     pub fn on_line(&mut self, line: String, link: &mut dyn Link) -> Vec<Sent> {
         match &mut self.0 {
-            Job::Setup(run) => run.advance(Some(Arrival::Line(line)), link),
+            Job::Kubeadm(run) => run.advance(Some(Arrival::Line(line)), link),
             Job::Command(_) => Vec::new(),
         }
     }
@@ -88,7 +87,7 @@ impl Run {
     pub fn on_response(&mut self, id: u64, outcome: Outcome, link: &mut dyn Link) -> Vec<Sent> {
         match &mut self.0 {
             // After a deadline, the response itself may still come.
-            Job::Setup(run) if run.awaits(id) => {
+            Job::Kubeadm(run) if run.awaits(id) => {
                 run.advance(Some(Arrival::Response(outcome)), link)
             }
             _ => Vec::new(),
@@ -111,7 +110,7 @@ impl Command {
             Tool::IptablesSave => KubeProxy::of(link).iptables_save(&args),
             Tool::Ipvsadm => KubeProxy::of(link).ipvsadm(&args),
             Tool::Journalctl => services::journalctl(link, words, self.started_at, printed_until),
-            Tool::Kubeadm => kubeadm::run(link, &self.launch),
+            Tool::Kubeadm => unreachable!("it is a job of its own"),
             Tool::Kubelet if args == ["--version"] => {
                 let version = link.system().host().packages.version("kubelet");
                 Reply::done(format!("Kubernetes {version}\n"))

@@ -118,7 +118,10 @@ impl Hosts {
             blueprint: Arc::new(blueprint),
             changed: SortedMap::new(),
             shared_files: SharedFiles::default(),
-            kubelet_conf: File::new(Target::new(balancer::URL, &authority).of_joined_kubelet(), 0o600),
+            kubelet_conf: File::new(
+                Target::new(balancer::URL, &authority).of_joined_kubelet(),
+                0o600,
+            ),
             authority: authority.as_bytes().into(),
             has_bare_machines: false,
             is_home_made: false,

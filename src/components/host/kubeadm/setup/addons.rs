@@ -144,7 +144,18 @@ fn on_servers(workflow: &mut Workflow<'_>, question: &Question, answer: Answer) 
     let list = answer.map_err(|error| error.message)?;
     let pods = client::items(&list);
     let node = |pod: &Value| pod["spec"]["nodeName"].as_str().unwrap_or_default().to_owned();
-    let image = |pod: &Value| pod["spec"]["containers"][0]["image"].clone();
+    let image = |pod: &Value| {
+        let mut containers = client::items(&pod["spec"]["containers"]).iter();
+        containers.find(|it| it["name"] == "kube-apiserver").map(|it| it["image"].clone())
+    };
+    if let Some(pod) = pods.iter().find(|pod| image(pod).is_none()) {
+        return Err(format!(
+            "{}: cannot find container by name \"kube-apiserver\" for Pod {SYSTEM}/{}",
+            question.context(),
+            pod["metadata"]["name"].as_str().unwrap_or_default()
+        )
+        .into());
+    }
 
     let name = workflow.node().name.to_string();
     let own = pods.iter().find(|pod| node(pod) == name).ok_or_else(|| {

@@ -7,22 +7,22 @@ use super::workflow::{Attempt, Failure};
 
 flags! {
     #[derive(Clone, Debug, Default)]
-    pub(crate) struct Flags {
+    pub(super) struct Flags {
         pub(super) certificate_key: Text,
         pub(super) cleanup_tmp_dir: bool,
-        pub(crate) client_name: Text,
+        pub(super) client_name: Text,
         pub(super) component_configs: List,
         pub(super) config: Text,
         pub(super) control_plane: bool,
         pub(super) description: Text,
         pub(super) discovery_token_unsafe_skip_ca_verification: bool,
-        pub(crate) force: bool as 'f',
+        pub(super) force: bool as 'f',
         pub(super) groups: List,
-        pub(crate) help: bool as 'h',
-        pub(crate) ignore_preflight_errors: List,
+        pub(super) help: bool as 'h',
+        pub(super) ignore_preflight_errors: List,
         pub(super) kubeconfig: Text,
-        pub(crate) org: List,
-        pub(crate) output: Text as 'o',
+        pub(super) org: List,
+        pub(super) output: Text as 'o',
         pub(super) print_join_command: bool,
         pub(super) skip_certificate_key_print: bool,
         pub(super) skip_token_print: bool,
@@ -30,7 +30,7 @@ flags! {
         pub(super) upload_certs: bool,
         pub(super) usages: List,
         v: Option<i64> as 'v',
-        pub(crate) yes: bool as 'y',
+        pub(super) yes: bool as 'y',
     }
 }
 
@@ -38,7 +38,8 @@ flags! {
 const OTHERS: [(ValueKind, &str); 4] = [
     (
         ValueKind::Switch,
-        "allow-experimental-upgrades allow-missing-template-keys allow-release-candidate-upgrades \
+        "allow-deprecated-api allow-experimental-api \
+         allow-experimental-upgrades allow-missing-template-keys allow-release-candidate-upgrades \
          certificate-renewal dry-run etcd-upgrade print-config print-manifest show-managed-fields",
     ),
     (ValueKind::Integer, "apiserver-bind-port"),
@@ -56,17 +57,16 @@ const OTHERS: [(ValueKind, &str); 4] = [
 /// Every command has these.
 const GLOBAL: &str = "help rootfs v vmodule";
 const NOT_MODELLED: &str = "allow-missing-template-keys discovery-file dry-run feature-gates \
-    kubeconfig-dir patches print-config print-manifest rootfs show-managed-fields validity-period \
+    kubeconfig-dir patches print-config print-manifest rootfs show-managed-fields \
     vmodule apiserver-extra-args controller-manager-extra-args scheduler-extra-args";
 /// The commands of the real kubeadm that podlab lacks.
-const OTHER_COMMANDS: [&str; 12] = [
+const OTHER_COMMANDS: [&str; 11] = [
     "alpha",
     "certs generate-csr",
     "completion",
     "config migrate",
     "config print reset-defaults",
     "config print upgrade-defaults",
-    "config validate",
     "join phase",
     "reset phase",
     "upgrade apply phase",
@@ -85,9 +85,9 @@ const BESIDE_CONFIGURATION: &str = "config dry-run ignore-preflight-errors kubec
     print-join-command print-manifest show-managed-fields upload-certs v yes";
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Arguments {
-    pub(crate) words: Vec<String>,
-    pub(crate) flags: Flags,
+pub(super) struct Arguments {
+    pub(super) words: Vec<String>,
+    pub(super) flags: Flags,
     parsed: Parsed,
 }
 
@@ -104,12 +104,12 @@ fn specs() -> Vec<FlagSpec> {
     Flags::specs().into_iter().chain(others).collect()
 }
 
-pub(crate) fn is_in(list: &str, name: &str) -> bool {
+pub(super) fn is_in(list: &str, name: &str) -> bool {
     list.split(' ').any(|known| known == name)
 }
 
 impl Arguments {
-    pub(crate) fn parse(args: &[String]) -> Result<Self, Failure> {
+    pub(super) fn parse(args: &[String]) -> Result<Self, Failure> {
         // These have flags of their own, which must not be called unknown.
         let words = args.iter().filter(|word| word.starts_with(char::is_alphabetic));
         let line: String = words.flat_map(|word| [word.as_str(), " "]).collect();
@@ -120,7 +120,12 @@ impl Arguments {
         }
 
         let parsed = Parser::new(&specs()).parse(args).map_err(|error| error.to_string())?;
+        let mut flags = Flags::from_parsed(&parsed);
         let mut words = parsed.args.clone();
+        if words.first().is_some_and(|word| word == "help") {
+            words.remove(0);
+            flags.help = true;
+        }
         for (before, alias, name) in ALIASES {
             if words.get(before.len()).is_some_and(|word| word == alias)
                 && words[..before.len()] == *before
@@ -128,11 +133,11 @@ impl Arguments {
                 name.clone_into(&mut words[before.len()]);
             }
         }
-        Ok(Self { words, flags: Flags::from_parsed(&parsed), parsed })
+        Ok(Self { words, flags, parsed })
     }
 
     /// `accepted` are the flags of the command, separated by blanks.
-    pub(crate) fn check(&self, accepted: &str) -> Attempt {
+    pub(super) fn check(&self, accepted: &str) -> Attempt {
         let given: Vec<_> = self.parsed.given.iter().map(|flag| flag.name.to_string()).collect();
         let names = || given.iter().map(String::as_str);
         if let Some(name) = names().find(|name| !is_in(accepted, name) && !is_in(GLOBAL, name)) {
@@ -148,7 +153,9 @@ impl Arguments {
             |name: &str| is_in(BESIDE_CONFIGURATION, name) || name.starts_with("skip-");
         let mut mixed: Vec<&str> = names().filter(|name| !is_allowed(name)).collect();
         mixed.stable_sort();
-        if self.flags.config.is_given() && !mixed.is_empty() {
+        // The other commands ignore the flags for which they have a file.
+        let is_checked = is_in("init join reset upgrade", &self.words[0]);
+        if is_checked && self.flags.config.is_given() && !mixed.is_empty() {
             return Err(
                 format!("can not mix '--config' with arguments [{}]", mixed.join(" ")).into()
             );
@@ -167,11 +174,11 @@ impl Arguments {
     }
 
     /// A flag that stands for a field of the configuration.
-    pub(crate) fn setting(&self, name: &str) -> Option<&GivenFlag> {
+    pub(super) fn setting(&self, name: &str) -> Option<&GivenFlag> {
         self.parsed.get(name)
     }
 
-    pub(crate) fn is_turned_off(&self, name: &str) -> bool {
+    pub(super) fn is_turned_off(&self, name: &str) -> bool {
         self.setting(name).is_some_and(|flag| go_parse::boolean(&flag.value) == Ok(false))
     }
 

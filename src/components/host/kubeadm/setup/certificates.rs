@@ -363,7 +363,10 @@ impl Workflow<'_> {
         write: impl FnOnce(Target<'_>) -> String,
     ) -> String {
         let authority = self.node().read_file(CA.file).unwrap_or_default();
-        write(Target { name: self.run.configuration.cluster_name(), ..Target::new(server, &authority) })
+        write(Target {
+            name: self.run.configuration.cluster_name(),
+            ..Target::new(server, &authority)
+        })
     }
 
     /// kubeadm talks to etcd with these files. Source: `NewFromCluster` in `util/etcd/etcd.go`.

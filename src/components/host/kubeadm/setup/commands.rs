@@ -1,15 +1,19 @@
 //! Chooses the command of a run by its words, and has the small commands.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
+use podlab_model::suggest::edit_distance;
 use podlab_model::version::Version;
 
 use super::arguments::{self, Arguments, Format};
 use super::configuration::{to_json, to_yaml};
 use super::fields::{self, INIT};
-use super::workflow::{Action, Attempt, Failure, Workflow};
-use super::{init, join, plan, preflight, reset, shared_keys, token, upgrade};
-use crate::installation::kubelet_configuration;
+use super::workflow::{Action, Attempt, Failure, Step, Workflow};
+use super::{
+    certs, documents, init, join, kubelet_config, plan, preflight, reset, shared_keys, token,
+    upgrade,
+};
+use crate::run::ROUND_TIME;
 
 struct Command {
     words: &'static str,
@@ -25,7 +29,7 @@ const PULL_FLAGS: &str =
 const LIST_FLAGS: &str = "allow-missing-template-keys config feature-gates image-repository \
     kubeconfig kubernetes-version output show-managed-fields";
 
-const COMMANDS: [Command; 16] = [
+const COMMANDS: [Command; 21] = [
     Command { words: "init", operands: "", flags: init::FLAGS, action: init::start },
     Command { words: "join", operands: "[HOST:PORT]", flags: join::FLAGS, action: join::start },
     Command { words: "reset", operands: "", flags: reset::FLAGS, action: reset::start },
@@ -83,6 +87,18 @@ const COMMANDS: [Command; 16] = [
         flags: "",
         action: shared_keys::print_new_key,
     },
+    Command {
+        words: "certs check-expiration",
+        operands: "",
+        flags: "allow-missing-template-keys cert-dir config kubeconfig output show-managed-fields",
+        action: certs::check_expiration,
+    },
+    Command {
+        words: "certs renew",
+        operands: "all|NAME",
+        flags: "cert-dir config kubeconfig",
+        action: certs::renew,
+    },
     Command { words: "config images list", operands: "", flags: LIST_FLAGS, action: list_images },
     Command { words: "config images pull", operands: "", flags: PULL_FLAGS, action: pull_images },
     Command {
@@ -97,6 +113,19 @@ const COMMANDS: [Command; 16] = [
         flags: "kubeconfig",
         action: print_join_defaults,
     },
+    Command {
+        words: "config validate",
+        operands: "",
+        flags: "allow-deprecated-api allow-experimental-api config kubeconfig",
+        action: documents::validate,
+    },
+    Command {
+        words: "kubeconfig user",
+        operands: "",
+        flags: "client-name config org token validity-period",
+        action: certs::print_kubeconfig,
+    },
+    Command { words: "version", operands: "", flags: "output", action: print_version },
 ];
 
 /// The first step of every run.
@@ -121,6 +150,10 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
     }
 
     workflow.run.arguments.check(command.flags)?;
+    // A command that makes no request takes as long as any other tool.
+    if !workflow.run.launch.is_setup() {
+        workflow.then(Step::Pause(ROUND_TIME));
+    }
     match &words[command.words.split(' ').count()..] {
         // `reset` takes any words, and ignores them.
         [extra, ..] if command.operands.is_empty() && command.words != "reset" => {
@@ -154,7 +187,11 @@ impl Workflow<'_> {
             let longer = format!("{known}{word} ");
             if !names.iter().any(|name| format!("{name} ").starts_with(&longer)) {
                 let place = format!("{parent} {known}");
-                return Err(format!("unknown command {word:?} for {:?}", place.trim_end()).into());
+                let near =
+                    if place == "kubeadm " { suggestion(word, names) } else { String::new() };
+                return Err(
+                    format!("unknown command {word:?} for {:?}{near}", place.trim_end()).into()
+                );
             }
             known = longer;
         }
@@ -163,12 +200,44 @@ impl Workflow<'_> {
         for rest in names.iter().filter_map(|name| name.strip_prefix(&known)) {
             self.say(&format!("  {rest}"));
         }
-        if self.run.arguments.flags.help {
-            Ok(())
-        } else {
-            Err("subcommand is required".to_owned().into())
+        let arguments = &self.run.arguments;
+        if arguments.flags.help || arguments.words.is_empty() || arguments.words == ["kubeconfig"] {
+            return Ok(());
         }
+        Err("\nerror: subcommand is required".to_owned().into())
     }
+}
+
+/// Source: cobra's `SuggestionsFor`, which is asked only about the first word.
+fn suggestion(typed: &str, names: &[String]) -> String {
+    let typed = typed.to_lowercase();
+    let mut near: Vec<&str> = names.iter().filter_map(|name| name.split(' ').next()).collect();
+    near.dedup();
+    near.retain(|name| name.starts_with(&typed) || edit_distance(&typed, name) <= 2);
+    if near.is_empty() {
+        return String::new();
+    }
+    format!("\n\nDid you mean this?\n\t{}\n", near.join("\n\t"))
+}
+
+/// Source: `RunVersion` in `cmd/version.go`. The fields about the build are left out.
+fn print_version(workflow: &mut Workflow<'_>) -> Attempt {
+    let version = workflow.package_version("kubeadm");
+    let minor = version.minor.to_string();
+    let document =
+        json!({"clientVersion": {"major": "1", "minor": minor, "gitVersion": version.to_string()}});
+
+    let text = match workflow.run.arguments.flags.output.or_empty() {
+        "" => format!(
+            "kubeadm version: &version.Info{{Major:\"1\", Minor:\"{minor}\", GitVersion:\"{version}\"}}"
+        ),
+        "short" => version.to_string(),
+        "json" => format!("{document:#}"),
+        "yaml" => to_yaml(&document),
+        other => return Err(format!("invalid output format: {other}").into()),
+    };
+    workflow.say(&text);
+    Ok(())
 }
 
 fn list_images(workflow: &mut Workflow<'_>) -> Attempt {
@@ -212,7 +281,7 @@ fn print_init_defaults(workflow: &mut Workflow<'_>) -> Attempt {
                 KubeletConfiguration]";
             return Err(text.to_owned().into());
         }
-        documents.push(to_yaml(&kubelet_configuration(workflow.node().config, None)));
+        documents.push(to_yaml(&kubelet_config::of_cluster(workflow.node(), &Value::Null)));
     }
     workflow.print(&documents.join("---\n"));
     Ok(())

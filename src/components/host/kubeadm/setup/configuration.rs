@@ -138,11 +138,16 @@ pub(super) fn to_yaml(document: &Value) -> String {
     yaml::write(&document)
 }
 
-/// A document as `-o json` prints it, indented by four spaces.
+/// A list of images or a token as `-o json` prints it: indented by four spaces, in Go's order.
 pub(super) fn to_json(document: &Value) -> String {
-    let text = format!("{document:#}");
-    let indent = |line: &str| " ".repeat(line.len() - line.trim_start().len());
-    text.lines().map(|line| indent(line) + line + "\n").collect()
+    const ORDER: [&str; 8] =
+        ["kind", "apiVersion", "images", "token", "description", "expires", "usages", "groups"];
+
+    let fields = ORDER.into_iter().filter_map(|name| Some((name, document.get(name)?)));
+    let fields: Vec<_> = fields.map(|(name, value)| format!("{name:?}: {value:#}")).collect();
+    let indent = |line: &str| " ".repeat(4 + line.len() - line.trim_start().len());
+    let body: String = fields.join(",\n").lines().map(|line| indent(line) + line + "\n").collect();
+    format!("{{\n{body}}}\n")
 }
 
 /// As Go prints a list of errors.
@@ -175,6 +180,23 @@ fn document_of(arguments: &Arguments, flags: &[(&str, &str)]) -> Value {
 impl Workflow<'_> {
     /// `kind` is [`INIT`] or [`JOIN`].
     pub(super) fn configure(&mut self, kind: &'static str) -> Attempt {
+        self.take_configuration(kind)?;
+        self.refuse_other_cluster()?;
+        self.refuse_other_name()?;
+        self.refuse_other_address()
+    }
+
+    /// For `certs` and `kubeconfig`, which go by the defaults if they have no file.
+    pub(super) fn configure_for_files(&mut self) -> Attempt {
+        if self.run.arguments.flags.config.non_empty().is_some() {
+            return self.take_configuration(INIT);
+        }
+        self.take_defaults(INIT);
+        self.lay_over(CLUSTER, &document_of(&self.run.arguments, &CLUSTER_FLAGS))
+    }
+
+    /// It may be that of another cluster or machine.
+    pub(super) fn take_configuration(&mut self, kind: &'static str) -> Attempt {
         self.take_defaults(kind);
         match self.run.arguments.flags.config.non_empty().map(str::to_owned) {
             Some(file) => self.read_configuration(&file, kind)?,
@@ -186,10 +208,7 @@ impl Workflow<'_> {
         self.complete_node()?;
         self.complete_cluster()?;
         self.validate()?;
-        self.take_ignored_checks()?;
-
-        self.refuse_other_cluster()?;
-        self.refuse_other_machine()
+        self.take_ignored_checks()
     }
 
     /// For the commands that go by the configuration in the cluster.
@@ -225,10 +244,12 @@ impl Workflow<'_> {
     pub(super) fn lay_over(&mut self, kind: &str, given: &Value) -> Attempt {
         let Configuration { node, cluster, .. } = &mut self.run.configuration;
         let mut overlay = Overlay::new(kind);
-        overlay.apply(if kind == CLUSTER { cluster } else { node }, given, "")?;
-
-        self.warn_of_unknown(API_VERSION, kind, &overlay.unknown);
-        Ok(())
+        let applied = overlay.apply(if kind == CLUSTER { cluster } else { node }, given, "");
+        if let Err(Failure::Fatal(error)) = &applied {
+            self.warn_of_decoding(API_VERSION, kind, error)?;
+        }
+        applied?;
+        Ok(self.warn_of_unknown(API_VERSION, kind, &overlay.unknown)?)
     }
 
     fn take_init_flags(&mut self) -> Attempt {
@@ -365,8 +386,7 @@ impl Workflow<'_> {
         )))
     }
 
-    /// A machine keeps its name and its address.
-    fn refuse_other_machine(&self) -> Attempt {
+    fn refuse_other_name(&self) -> Attempt {
         let configuration = &self.run.configuration;
         let name = &**self.node().name;
 
@@ -381,9 +401,12 @@ impl Workflow<'_> {
             let text = format!("the node name {other:?} is not modelled; this machine is {name}");
             return Err(Failure::NotModelled(text));
         }
+        Ok(())
+    }
 
-        let address = self.node().config.address.to_string();
-        match configuration.advertised_address() {
+    pub(super) fn refuse_other_address(&self) -> Attempt {
+        let (name, address) = (self.node().name, self.node().config.address.to_string());
+        match self.run.configuration.advertised_address() {
             Some(other) if other != address && other != "0.0.0.0" => Err(Failure::NotModelled(
                 format!("the advertise address {other} is not modelled; {name} has {address}"),
             )),

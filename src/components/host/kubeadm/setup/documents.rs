@@ -4,6 +4,7 @@
 
 use serde_json::Value;
 
+use podlab_engine::Sort;
 use podlab_machine::fs::path;
 use podlab_model::version::Version;
 use podlab_model::{Kind, ObjectKey, json_error, yaml};
@@ -18,6 +19,7 @@ use crate::link::View;
 const KUBELET: &str = "KubeletConfiguration";
 const KUBELET_VERSION: &str = "kubelet.config.k8s.io/v1beta1";
 const PROXY_VERSION: &str = "kubeproxy.config.k8s.io/v1alpha1";
+const STRICT: &str = "strict decoding error";
 
 /// The versions that kubeadm no longer reads, with the last release that did.
 const OLD_VERSIONS: [(&str, &str); 5] = [
@@ -52,7 +54,7 @@ fn without_effect(path: &str) -> String {
 
 /// Names what the real `kubeadm certs` would take from the cluster's configuration. That command
 /// goes by its defaults if it cannot read the ConfigMap.
-pub(crate) fn notes_on_certificates(view: &dyn View) -> String {
+pub(super) fn notes_on_certificates(view: &dyn View) -> String {
     const READ: [&str; 4] =
         ["certificateValidityPeriod", "certificatesDir", "encryptionAlgorithm", "etcd.external"];
     let map = view.object(&ObjectKey::new(Kind::ConfigMap, SYSTEM, CLUSTER_MAP));
@@ -132,37 +134,103 @@ fn check_version(version: &str, kind: &str) -> Attempt {
     Err(Failure::NotModelled(format!("{version} is not modelled; use {wanted}")))
 }
 
+/// As Go prints a type with `%#v`.
+fn go_syntax(version: &str, kind: &str) -> String {
+    let (group, number) = version.split_once('/').expect("it has been checked");
+    format!("schema.GroupVersionKind{{Group:{group:?}, Version:{number:?}, Kind:{kind:?}}}")
+}
+
+/// The documents of a file, in the order in which kubeadm reads them. Source: `SplitConfigDocuments`.
+fn split(file: &str, text: &str) -> Result<Vec<yaml::Document>, String> {
+    check_parts(text)?;
+    let mut documents = yaml::read(file, text).map_err(|error| {
+        format!("could not interpret GroupVersionKind; unmarshal error: {}", error.message)
+    })?;
+
+    let mut kinds = Vec::new();
+    let mut errors = Vec::new();
+    for document in &documents {
+        let (_, kind) = type_of(&document.value)?;
+        if kinds.contains(&kind) {
+            errors.push(format!(
+                "invalid configuration: kind {kind:?} is specified twice in YAML file"
+            ));
+        }
+        kinds.push(kind);
+    }
+    aggregate(&errors)?;
+
+    documents
+        .stable_sort_by_key(|it| ["apiVersion", "kind"].map(|name| it.value[name].to_string()));
+    Ok(documents)
+}
+
+fn has_kind(documents: &[yaml::Document], kinds: &[&str]) -> bool {
+    documents.iter().any(|document| kinds.iter().any(|kind| document.value["kind"] == *kind))
+}
+
+/// `kubeadm config validate`. Source: `ValidateConfig`.
+pub(super) fn validate(workflow: &mut Workflow<'_>) -> Attempt {
+    let file = workflow.run.arguments.flags.config.non_empty();
+    let file = file.ok_or_else(|| "the --config flag is mandatory".to_owned())?;
+    let documents = split(file, &workflow.configuration_text(file)?)?;
+
+    let mut unknown = Vec::new();
+    for document in &documents {
+        let (version, kind) = type_of(&document.value)?;
+        check_version(version, kind)?;
+        match (version, kind) {
+            (API_VERSION, INIT | CLUSTER | JOIN)
+            | (KUBELET_VERSION, KUBELET)
+            | (PROXY_VERSION, PROXY) => {}
+            (API_VERSION, "ResetConfiguration" | "UpgradeConfiguration") => {
+                return Err(Failure::NotModelled(format!("{kind} is not modelled")));
+            }
+            _ => unknown.push(go_syntax(version, kind)),
+        }
+    }
+    if !unknown.is_empty() {
+        let list = unknown.join(", ");
+        return Err(
+            format!("unknown configuration APIs: []schema.GroupVersionKind{{{list}}}").into()
+        );
+    }
+
+    workflow.run.is_strict = true;
+    if has_kind(&documents, &[INIT, CLUSTER]) {
+        workflow.take_configuration(INIT)?;
+    }
+    if has_kind(&documents, &[JOIN]) {
+        workflow.take_configuration(JOIN)?;
+    }
+    workflow.say("ok");
+    Ok(())
+}
+
 impl Workflow<'_> {
+    /// The error is that of Go's `os.ReadFile`.
+    fn configuration_text(&self, file: &str) -> Result<String, String> {
+        let text = self.run.launch.configuration.clone().unwrap_or(Err("invalid argument".into()));
+        text.map_err(|why| {
+            let call = if why == "is a directory" { "read" } else { "open" };
+            format!("{call} {file}: {why}")
+        })
+    }
+
     /// `wanted` is [`INIT`] or [`JOIN`].
     pub(super) fn read_configuration(&mut self, file: &str, wanted: &str) -> Attempt {
-        let text = self.run.launch.configuration.clone().unwrap_or(Err("invalid argument".into()));
-        let text = text
-            .map_err(|why| format!("unable to read config from {file:?} : open {file}: {why}"))?;
-        check_parts(&text)?;
-        let documents = yaml::read(file, &text).map_err(|error| error.to_string())?;
-
-        let mut kinds = Vec::new();
-        let mut errors = Vec::new();
-        for document in &documents {
-            let (_, kind) = type_of(&document.value)?;
-            if kinds.contains(&kind) {
-                errors.push(format!(
-                    "invalid configuration: kind {kind:?} is specified twice in YAML file"
-                ));
-            }
-            kinds.push(kind);
-        }
-        aggregate(&errors)?;
-
+        let text = self.configuration_text(file);
+        let text = text.map_err(|why| format!("unable to read config from {file:?} : {why}"))?;
+        let documents = split(file, &text)?;
         for document in &documents {
             self.read_document(document, wanted)?;
         }
 
         match wanted {
-            JOIN if !kinds.contains(&JOIN) => {
+            JOIN if !has_kind(&documents, &[JOIN]) => {
                 Err(format!("no {JOIN} found in the supplied config"))
             }
-            INIT if !kinds.contains(&INIT) && !kinds.contains(&CLUSTER) => {
+            INIT if !has_kind(&documents, &[INIT, CLUSTER]) => {
                 Err(format!("no {INIT} or {CLUSTER} kind was found in the configuration file"))
             }
             _ => Ok(()),
@@ -179,11 +247,11 @@ impl Workflow<'_> {
 
         for duplicate in &document.duplicates {
             let error = format!(
-                "yaml: unmarshal errors:\n  line {}: key {:?} already set in map",
+                "{STRICT}: yaml: unmarshal errors:\n  line {}: key {:?} already set in map",
                 duplicate.again.start.line,
                 path::base_name(&duplicate.pointer)
             );
-            self.warn_of_decoding(version, kind, &error);
+            self.warn_of_decoding(version, kind, &error)?;
         }
 
         match (wanted, version, kind) {
@@ -225,7 +293,7 @@ impl Workflow<'_> {
         let applied = overlay.apply(&mut self.run.configuration.cluster, &document, "");
         applied.map_err(|failure| failure.behind(UNDECODED))?;
 
-        self.warn_of_unknown(API_VERSION, CLUSTER, &overlay.unknown);
+        self.warn_of_unknown(API_VERSION, CLUSTER, &overlay.unknown)?;
         for path in overlay.ineffective.iter().filter(|path| *path != "etcd.local.dataDir") {
             self.complain(&without_effect(path));
         }
@@ -260,8 +328,10 @@ impl Workflow<'_> {
     }
 
     fn take_kubelet_configuration(&mut self, document: &Value) -> Result<(), String> {
-        let given = kubelet_config::read(document)?;
-        self.warn_of_unknown(KUBELET_VERSION, KUBELET, &given.unknown);
+        let given = kubelet_config::read(document).or_else(|error| {
+            self.warn_of_decoding(KUBELET_VERSION, KUBELET, &error).and(Err(error))
+        })?;
+        self.warn_of_unknown(KUBELET_VERSION, KUBELET, &given.unknown)?;
         for text in kubelet_config::warnings(self.node(), &given.fields) {
             self.log('W', "utils.go:69", &text);
         }
@@ -269,20 +339,33 @@ impl Workflow<'_> {
         Ok(())
     }
 
-    pub(super) fn warn_of_unknown(&mut self, version: &str, kind: &str, paths: &[String]) {
+    pub(super) fn warn_of_unknown(
+        &mut self,
+        version: &str,
+        kind: &str,
+        paths: &[String],
+    ) -> Result<(), String> {
         let errors: Vec<_> = paths.iter().map(|path| format!("unknown field {path:?}")).collect();
-        if !errors.is_empty() {
-            self.warn_of_decoding(version, kind, &errors.join(", "));
+        if errors.is_empty() {
+            return Ok(());
         }
+        self.warn_of_decoding(version, kind, &format!("{STRICT}: {}", errors.join(", ")))
     }
 
-    fn warn_of_decoding(&mut self, version: &str, kind: &str, error: &str) {
-        let (group, number) = version.split_once('/').expect("it has been checked");
-        let text = format!(
-            "error unmarshaling configuration schema.GroupVersionKind{{Group:{group:?}, \
-             Version:{number:?}, Kind:{kind:?}}}: strict decoding error: {error}"
-        );
+    /// Fails instead in a run that is strict.
+    pub(super) fn warn_of_decoding(
+        &mut self,
+        version: &str,
+        kind: &str,
+        error: &str,
+    ) -> Result<(), String> {
+        let text =
+            format!("error unmarshaling configuration {}: {error}", go_syntax(version, kind));
+        if self.run.is_strict {
+            return Err(text);
+        }
         self.log('W', "initconfiguration.go:332", &text);
+        Ok(())
     }
 }
 

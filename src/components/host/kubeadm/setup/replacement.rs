@@ -13,15 +13,14 @@ use podlab_model::Kind;
 use super::client::{self, Answer, Question};
 use super::configuration::texts;
 use super::control_plane::flag_in;
-use super::documents;
 use super::init::SUPER_ADMIN_CONF;
 use super::objects::SYSTEM;
 use super::static_pods::Flag;
 use super::workflow::{Attempt, Failure, Retry, Workflow};
+use super::{certs, documents};
 use crate::component::ComponentName::{Etcd, KubeApiserver, KubeControllerManager};
 use crate::component::{COMPONENTS, ComponentName};
 use crate::installation;
-use crate::kubeadm::certs;
 use crate::manifests::{ETCD_TAG, manifest_file};
 use crate::pki::files::LEAVES;
 
@@ -50,6 +49,19 @@ pub(super) fn start(workflow: &mut Workflow<'_>) -> Attempt {
         workflow.say("[upgrade/control-plane] Skipping phase. Not a control plane node.");
         return Ok(());
     }
+    let configuration = &workflow.run.configuration;
+    let (version, timeout) = (configuration.version(), configuration.timeout("upgradeManifests"));
+    workflow.say(&match workflow.run.arguments.words[1].as_str() {
+        "apply" => format!(
+            "[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version \
+             \"{version}\" (timeout: {timeout})..."
+        ),
+        _ => format!(
+            "[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to \
+             version \"{version}\"..."
+        ),
+    });
+
     workflow.control_plane_host()?;
     workflow
         .check_etcd_client()
@@ -112,7 +124,11 @@ fn next(workflow: &mut Workflow<'_>) -> Attempt {
         // A control plane node that has joined has no `super-admin.conf`.
         let count = if workflow.has_file(SUPER_ADMIN_CONF) { 2 } else { 1 };
         let renewed = renew(workflow, &["admin.conf", "super-admin.conf"][..count]);
-        return renewed.map_err(|failure| roll_back(workflow, failure));
+        renewed.map_err(|failure| roll_back(workflow, failure))?;
+        workflow.say(
+            "[upgrade/control-plane] The control plane instance for this node was successfully upgraded!",
+        );
+        return Ok(());
     };
 
     let (name, node) = (component.as_str(), workflow.node().name);
@@ -152,6 +168,8 @@ fn replace(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt
     let component = workflow.run.upgrade.replacement.pending[0];
     let name = component.as_str();
 
+    workflow.say(&format!("[upgrade/staticpods] Preparing for {name:?} upgrade"));
+
     // etcd gets new certificates whenever the API server does.
     let new = new_manifest(workflow, component)?;
     if new.is_none() && (component != Etcd || new_manifest(workflow, KubeApiserver)?.is_none()) {
@@ -179,10 +197,16 @@ fn replace(workflow: &mut Workflow<'_>, _: &Question, answer: Answer) -> Attempt
 
     let file = manifest_file(component);
     let old = workflow.node().read_file(&file).expect("it has just been read");
-    workflow.write_file(&workflow.run.upgrade.replacement.backup(component), &old);
+    let backup = workflow.run.upgrade.replacement.backup(component);
+    workflow.write_file(&backup, &old);
     workflow.run.upgrade.replacement.saved.push(component);
     let Some(new) = new else { return finish_component(workflow) };
 
+    workflow.say(&format!(
+        "[upgrade/staticpods] Moving new manifest to {file:?} and backing up old manifest to {backup:?}\n\
+         [upgrade/staticpods] Waiting for the kubelet to restart the component\n\
+         [upgrade/staticpods] This can take up to {timeout}"
+    ));
     workflow.write_file(&file, &new);
     workflow.run.upgrade.replacement.old_hash = pod["metadata"]["annotations"][HASH].clone();
     let context = format!(
@@ -256,6 +280,9 @@ fn renew(workflow: &mut Workflow<'_>, names: &[&str]) -> Attempt {
     let now = workflow.now();
     for name in names {
         let leaf = LEAVES.iter().find(|leaf| leaf.name == *name).expect("it is one of kubeadm's");
+        if !name.ends_with("admin.conf") {
+            workflow.say(&format!("[upgrade/staticpods] Renewing {name} certificate"));
+        }
         if !certs::renew_one(&mut workflow.node_mut(), leaf, now)? {
             workflow.say(&format!(
                 "[upgrade/staticpods] External CA detected, {name} certificate can't be renewed"

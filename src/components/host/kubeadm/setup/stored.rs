@@ -48,6 +48,13 @@ impl Workflow<'_> {
     }
 }
 
+pub(super) fn announce(workflow: &mut Workflow<'_>, prefix: &str) {
+    workflow.say(&format!(
+        "[{prefix}] Reading configuration from the {CLUSTER_MAP:?} ConfigMap in namespace {SYSTEM:?}...\n\
+         [{prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it."
+    ));
+}
+
 /// Adds the steps, for a run that is connected.
 pub(super) fn fetch(workflow: &mut Workflow<'_>) {
     let prefix = match Reader::of(workflow) {
@@ -56,10 +63,7 @@ pub(super) fn fetch(workflow: &mut Workflow<'_>) {
         Reader::UpgradePlan => "upgrade/config",
         Reader::UpgradeApply | Reader::UpgradeNode => "upgrade",
     };
-    workflow.say(&format!(
-        "[{prefix}] Reading configuration from the {CLUSTER_MAP:?} ConfigMap in namespace {SYSTEM:?}...\n\
-         [{prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it."
-    ));
+    announce(workflow, prefix);
 
     let request = client::request(Verb::Get, Kind::ConfigMap, SYSTEM, CLUSTER_MAP);
     workflow.then_ask(request, "failed to get config map", |workflow, _, answer| {

@@ -162,6 +162,10 @@ fn check_versions(workflow: &mut Workflow<'_>) -> Attempt {
     let kubeadm = workflow.package_version("kubeadm");
     validation::check_supported(target, kubeadm)?;
 
+    workflow.say(&format!(
+        "[upgrade/preflight] You have chosen to upgrade the cluster version to \"{target}\""
+    ));
+
     // While an upgrade has reached only some API servers, any of them might answer.
     let state = workflow.link.control_plane();
     let oldest = state.installed().map(|server| server.versions[&KubeApiserver]).min();

@@ -13,7 +13,6 @@ use super::client::Question;
 use super::configuration::Configuration;
 use super::upgrade::Progress;
 use crate::blueprint::Blueprint;
-use crate::kubeadm::error_text;
 use crate::link::Link;
 use crate::node::{NodeMut, NodeRef};
 use crate::protocol::{FromHost, Launch};
@@ -107,6 +106,8 @@ pub(crate) struct Run {
     pub(super) launch: Launch,
     pub(super) arguments: Arguments,
     pub(super) configuration: Configuration,
+    /// Whether an unknown field in the configuration is an error.
+    pub(super) is_strict: bool,
     pub(super) phase: &'static str,
     /// Where the requests go, and as whom.
     pub(super) server: String,
@@ -134,6 +135,7 @@ impl Run {
             launch,
             arguments: Arguments::default(),
             configuration: Configuration::default(),
+            is_strict: false,
             phase: "",
             server: String::new(),
             credentials: Credentials::default(),
@@ -255,7 +257,9 @@ impl Workflow<'_> {
         } else {
             format!("error execution phase {phase}: ")
         };
-        self.complain(&(error_text(&format!("{place}{error}")) + "\n"));
+        self.complain(&format!(
+            "error: {place}{error}\nTo see the stack trace of this error execute with --v=5 or higher\n"
+        ));
         Some(1)
     }
 

@@ -4,21 +4,56 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use serde_json::json;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, go_parse};
 use podlab_machine::cri::Certificate;
+use podlab_machine::fs::path;
 use podlab_model::age::human_duration;
 use podlab_model::yaml;
 
-use super::setup::arguments::Arguments;
-use super::setup::workflow::{Attempt, Failure};
-use super::table;
-use crate::balancer::API_PORT;
+use super::configuration::span;
+use super::documents::notes_on_certificates;
+use super::stored;
+use super::workflow::{Attempt, Failure, Workflow};
+use crate::kubeadm::table;
 use crate::node::{NodeMut, NodeRef};
-use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf};
-use crate::pki::{kubeconfig, loading, unix_seconds, x509};
+use crate::pki::files::{ADMIN_CONF, AUTHORITIES, Authority, CA, LEAVES, Leaf};
+use crate::pki::{YEAR, kubeconfig, loading, unix_seconds, x509};
 
-pub(super) fn check_expiration(node: NodeRef<'_>, now: SimTime) -> Result<String, String> {
+/// Takes the file of `--config`, or else looks at the cluster, which need not answer. Source:
+/// `getInternalCfg`.
+fn configure(workflow: &mut Workflow<'_>, prefix: &str) -> Attempt {
+    workflow.configure_for_files()?;
+    let flags = &workflow.run.arguments.flags;
+    let file = flags.kubeconfig.get().unwrap_or(ADMIN_CONF);
+    let file = path::absolute(&workflow.run.launch.folder, file);
+    if flags.config.non_empty().is_some() || workflow.node().read_file(&file).is_none() {
+        return Ok(());
+    }
+
+    stored::announce(workflow, prefix);
+    let certificate = workflow.node().read_certificate(&file);
+    let is_expired = certificate.is_some_and(|it| it.valid.1 < unix_seconds(workflow.now()));
+    if is_expired || workflow.link.control_plane().api_error.is_some() {
+        workflow.say(&format!(
+            "[{prefix}] Error reading configuration from the Cluster. Falling back to default configuration"
+        ));
+    } else {
+        workflow.complain(&notes_on_certificates(&*workflow.link));
+    }
+    workflow.say("");
+    Ok(())
+}
+
+pub(super) fn check_expiration(workflow: &mut Workflow<'_>) -> Attempt {
+    if let Some(format) = workflow.run.arguments.flags.output.get().filter(|it| *it != "text") {
+        let text = format!("kubeadm certs check-expiration --output={format} is not modelled");
+        return Err(Failure::NotModelled(text));
+    }
+    configure(workflow, "check-expiration")?;
+
+    let (node, now) = (workflow.node(), workflow.now());
     let mut text =
         "CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED\n"
             .to_owned();
@@ -36,7 +71,8 @@ pub(super) fn check_expiration(node: NodeRef<'_>, now: SimTime) -> Result<String
             None => format!("!MISSING! {}\t\t\t\n", authority.name),
         };
     }
-    Ok(table(&text))
+    workflow.print(&table(&text));
+    Ok(())
 }
 
 /// The two cells about the end of a certificate, and the last one. `None` if the file is missing.
@@ -141,45 +177,83 @@ pub(super) fn renew_one(
     Ok(true)
 }
 
-/// `text` gets the lines about the certificates before the first error.
-pub(super) fn renew(
-    node: &mut NodeMut<'_>,
-    name: &str,
-    now: SimTime,
-    text: &mut String,
-) -> Attempt {
+pub(super) fn renew(workflow: &mut Workflow<'_>) -> Attempt {
+    let words = workflow.run.arguments.words[2..].to_vec();
+    let names = ["all"].into_iter().chain(LEAVES.iter().map(|leaf| leaf.name));
+    let names: Vec<String> = names.map(str::to_owned).collect();
+    let name = match &words[..] {
+        [name] if names.contains(name) => name,
+        _ => return workflow.refuse_incomplete("kubeadm certs renew", &words, &names),
+    };
+    configure(workflow, "renew")?;
+
+    let now = workflow.now();
     for leaf in LEAVES.iter().filter(|leaf| name == "all" || name == leaf.name) {
-        *text += &if node.view().read_file(leaf.file).is_none() {
-            format!("MISSING! {}\n", leaf.about)
-        } else if renew_one(node, leaf, now)? {
-            format!("{} renewed\n", leaf.about)
+        let line = if workflow.node().read_file(leaf.file).is_none() {
+            format!("MISSING! {}", leaf.about)
+        } else if renew_one(&mut workflow.node_mut(), leaf, now)? {
+            format!("{} renewed", leaf.about)
         } else {
             let base = loading::base_name(leaf.authority.file);
-            format!("Detected external {base}, {} can't be renewed\n", leaf.about)
+            format!("Detected external {base}, {} can't be renewed", leaf.about)
         };
+        workflow.say(&line);
     }
 
     if name == "all" {
-        *text += "\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler \
-                 and etcd, so that they can use the new certificates.\n";
-    }
-    if text.is_empty() {
-        return Err(format!("unknown command {name:?} for \"kubeadm certs renew\"").into());
+        workflow.say(
+            "\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, \
+             kube-scheduler and etcd, so that they can use the new certificates.",
+        );
     }
     Ok(())
 }
 
-pub(super) fn user_kubeconfig(
-    node: NodeRef<'_>,
-    arguments: &Arguments,
-    now: SimTime,
-) -> Result<String, Failure> {
-    let name = arguments.flags.client_name.get();
+pub(super) fn print_kubeconfig(workflow: &mut Workflow<'_>) -> Attempt {
+    let flags = workflow.run.arguments.flags.clone();
+    let name = flags.client_name.get();
     let name = name.ok_or_else(|| "required flag(s) \"client-name\" not set".to_owned())?;
-    loading::check_pair(node, CA.file).map_err(|why| {
+
+    // Without a file kubeadm does not know the endpoint of the cluster, and names this machine.
+    workflow.configure_for_files()?;
+    if workflow.run.configuration.endpoint().is_none() {
+        workflow.refuse_other_address()?;
+    }
+
+    let seconds = validity_period(workflow);
+    loading::check_pair(workflow.node(), CA.file).map_err(|why| {
         format!("couldn't create a kubeconfig; the CA files couldn't be loaded: {why}")
     })?;
 
+    let server = workflow.endpoint_url();
+    let text = if let Some(token) = flags.token.non_empty() {
+        workflow.kubeconfig_for(&server, |it| it.with_credentials(name, &json!({"token": token})))
+    } else {
+        let now = unix_seconds(workflow.now());
+        let subject = subject_to_sign(workflow.node(), name, &flags.org.split())?;
+        let certificate = Certificate { valid: (now, now + seconds), ..CA.issue(&subject, now) };
+        workflow.kubeconfig_for(&server, |it| it.with_certificate(&certificate))
+    };
+    workflow.say(&text);
+    Ok(())
+}
+
+/// In seconds.
+fn validity_period(workflow: &mut Workflow<'_>) -> i64 {
+    let Some(flag) = workflow.run.arguments.setting("validity-period") else { return YEAR };
+    let seconds = go_parse::duration(&flag.value).expect("it has been checked") / 1_000_000_000;
+    if seconds > YEAR {
+        let text = format!(
+            "WARNING: the specified certificate validity period {} is longer than the default \
+             duration 8760h0m0s, this may increase security risks.",
+            span(&flag.value)
+        );
+        workflow.log('W', "kubeconfig.go:94", &text);
+    }
+    seconds
+}
+
+fn subject_to_sign(node: NodeRef<'_>, name: &str, groups: &[&str]) -> Result<String, Failure> {
     let context = format!("failure while creating {name} client certificate");
     if name.is_empty() {
         return Err(format!("{context}: must specify a CommonName").into());
@@ -187,7 +261,6 @@ pub(super) fn user_kubeconfig(
     loading::check_signing_key(node, CA).map_err(|why| why.behind(&context))?;
 
     // A subject is kept as one text, in which these would begin another part.
-    let groups = arguments.flags.org.split();
     if let Some(odd) =
         groups.iter().chain([&name]).find(|it| it.contains(", ") || it.contains("CN="))
     {
@@ -195,11 +268,6 @@ pub(super) fn user_kubeconfig(
             "the name {odd:?} in a certificate is not modelled"
         )));
     }
-    let subject: String = groups.iter().map(|group| format!("O={group}, ")).collect();
-    let certificate = CA.issue(&format!("{subject}CN={name}"), unix_seconds(now));
-
-    // Without a configuration file kubeadm does not know the endpoint of the cluster.
-    let server = format!("https://{}:{API_PORT}", node.config.address);
-    let authority = node.read_file(CA.file).unwrap_or_default();
-    Ok(kubeconfig::Target::new(&server, &authority).with_certificate(&certificate) + "\n")
+    let organizations: String = groups.iter().map(|group| format!("O={group}, ")).collect();
+    Ok(format!("{organizations}CN={name}"))
 }
