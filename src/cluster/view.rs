@@ -230,6 +230,13 @@ impl Cluster {
         if !self.actors[cluster_node.actor].is_up {
             return Err("connect: connection refused");
         }
+        if path.split('?').next() == Some("/configz") {
+            let pool = self.spec.pools().find(|pool| pool.names().any(|own| own == node));
+            let settings = pool.and_then(|pool| pool.kubelet);
+            let body = self.hosts.kubelet_configz(cluster_node.view(), settings.as_ref());
+            return Ok(Some(("application/json", body)));
+        }
+
         // Reading updates resource accounting, so work on a copy.
         let mut machine = cluster_node.machine.clone();
         Ok(cluster_node.kubelet.http_get(path, &mut machine, self.now))

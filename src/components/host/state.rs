@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_apiserver::Status;
 use podlab_engine::{Seed, SimTime, SortedMap, Stream};
+use podlab_kubelet::KubeletConfiguration;
 use podlab_kubelet::log::Line;
 use podlab_machine::fs::File;
 use podlab_machine::kernel::host_system::HAIRPIN_MODE;
@@ -155,6 +156,13 @@ impl Hosts {
     #[must_use]
     pub fn kubelet_access(&self, node: NodeRef<'_>) -> Access {
         self.find(node).map_or_else(Access::default, |host| host.kubelet.access)
+    }
+
+    /// The configuration of the running kubelet, in JSON. `settings` are those of its pool.
+    #[must_use]
+    pub fn kubelet_configz(&self, node: NodeRef<'_>, settings: Option<&KubeletConfiguration>) -> String {
+        let read = self.find(node).and_then(|host| host.kubelet.configz.clone());
+        read.unwrap_or_else(|| kubelet::first_configz(node, settings))
     }
 
     /// What every request of a kubelet ends in, because of the kubeconfig that it has read.

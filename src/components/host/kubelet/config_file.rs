@@ -20,8 +20,8 @@ use super::{Launch, read};
 use crate::installation::KUBELET_CONFIGURATION;
 use crate::problem::{ServiceCause, ServiceFailure};
 
-const API_VERSION: &str = "kubelet.config.k8s.io/v1beta1";
-const KIND: &str = "KubeletConfiguration";
+pub(super) const API_VERSION: &str = "kubelet.config.k8s.io/v1beta1";
+pub(super) const KIND: &str = "KubeletConfiguration";
 const TAINTS: &str = "registerWithTaints";
 
 const NOT_NEGATIVE: [&str; 9] = [
@@ -60,6 +60,16 @@ enum Origin {
 }
 
 impl Configuration {
+    /// What a kubelet reads from the file that kubeadm has written.
+    pub(super) fn of_kubeadm(document: &Value) -> Self {
+        let mut values = Map::new();
+        fields::flatten("", document.as_object().expect("kubeadm writes one"), &mut values);
+
+        let mut configuration = Self { file: KUBELET_CONFIGURATION.to_owned(), ..Self::default() };
+        configuration.merge(values, KUBELET_CONFIGURATION);
+        configuration
+    }
+
     /// `null` if it was not given.
     pub(super) fn value(&self, field: &str) -> &Value {
         self.values.get(field).unwrap_or(&Value::Null)

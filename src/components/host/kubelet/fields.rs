@@ -16,6 +16,10 @@ pub(super) struct Field {
     pub(super) type_: Type,
     /// Empty if it has none.
     pub(super) flag: &'static str,
+    /// In JSON.
+    pub(super) default: Option<&'static str>,
+    /// Whether zero is a value of its own. Otherwise it stands for the default.
+    pub(super) allows_zero: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,11 +57,14 @@ pub(super) fn all() -> &'static [Field] {
 }
 
 fn parse(line: &'static str) -> Field {
-    let mut words = line.split(' ');
+    let mut sides = line.split(" = ");
+    let mut words = sides.next().expect("there is a first part").split(' ');
     let name = words.next().expect("a line has a name");
     let type_ = words.next().expect("a line has a type");
+    let allows_zero = type_.starts_with('*');
+    let type_ = type_.trim_start_matches('*');
     let (_, type_) = TYPES.into_iter().find(|(known, _)| *known == type_).expect("it is listed");
-    Field { name, type_, flag: words.next().unwrap_or("") }
+    Field { name, type_, flag: words.next().unwrap_or(""), default: sides.next(), allows_zero }
 }
 
 pub(super) fn find(name: &str) -> Option<Field> {

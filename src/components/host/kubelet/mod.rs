@@ -4,10 +4,11 @@
 //! Source: `NewKubeletCommand` and `run` in `cmd/kubelet/app/server.go`.
 //!
 //! Reading order: this file, `fields`, `flags`, `config_file`, `settings`, `reservation`,
-//! `access`, `kubeconfig`.
+//! `access`, `kubeconfig`, `configz`.
 
 pub mod access;
 mod config_file;
+mod configz;
 pub(crate) mod fields;
 mod flags;
 mod kubeconfig;
@@ -19,7 +20,7 @@ use podlab_engine::SimTime;
 use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_kubelet::log::Line;
 use podlab_kubelet::resources::cpu_manager;
-use podlab_kubelet::{KubeletConfig, dial_error};
+use podlab_kubelet::{KubeletConfig, KubeletConfiguration, dial_error};
 use podlab_machine::cri::Certificate;
 use podlab_machine::fs::{Directory, Node};
 use podlab_model::version::Version;
@@ -27,7 +28,7 @@ use podlab_model::version::Version;
 use self::access::Access;
 use self::config_file::Configuration;
 use self::flags::Flags;
-use super::installation::RUNTIME_SOCKET;
+use super::installation::{RUNTIME_SOCKET, kubelet_configuration};
 use super::problem::{ServiceCause, ServiceFailure};
 use super::systemd::unit_file::{self, UnitFile};
 use crate::containerd;
@@ -48,6 +49,8 @@ pub(super) struct Process {
     /// As it was written.
     pub(super) runtime_socket: String,
     pub(super) access: Access,
+    /// `None` if it has run since the installation.
+    pub(super) configz: Option<String>,
 }
 
 impl Default for Process {
@@ -58,6 +61,7 @@ impl Default for Process {
             obstacle: None,
             runtime_socket,
             access: Access::default(),
+            configz: None,
         }
     }
 }
@@ -88,6 +92,12 @@ pub(super) struct Launch<'a> {
     view: &'a dyn View,
     pub(super) now: SimTime,
     pub(super) log: Vec<Line>,
+}
+
+/// The `/configz` of a kubelet that has run since the installation, whatever its file says by now.
+pub(super) fn first_configz(node: NodeRef<'_>, settings: Option<&KubeletConfiguration>) -> String {
+    let configuration = Configuration::of_kubeadm(&kubelet_configuration(node.config, settings));
+    configz::body(&configuration, Access::default())
 }
 
 pub(super) fn version_line(version: Version) -> Line {
@@ -155,8 +165,9 @@ impl<'a> Launch<'a> {
         })?;
         self.name_the_rest(&flags, &configuration);
 
-        let process =
-            Process { rotates_certificate, obstacle: connection.obstacle, runtime_socket, access };
+        let configz = Some(configz::body(&configuration, access));
+        let obstacle = connection.obstacle;
+        let process = Process { rotates_certificate, obstacle, runtime_socket, access, configz };
         Ok(Started { config, own_config, process, key_pair: connection.key_pair })
     }
 
