@@ -2,10 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_apiserver::{Stored, storage_key};
 use podlab_client::{Ctx, Incoming};
 use podlab_engine::CauseId;
 use podlab_kubelet::{Host, Kubelet};
 use podlab_machine::{ContainerId, MachineEvent, MachineEventKind};
+use podlab_model::{Kind, Meta};
+use podlab_storage::WithAccounts;
 
 use super::Placement;
 use crate::channels::{MachineId, Peer};
@@ -43,7 +46,13 @@ impl Cluster {
         let mut ctx = actor.context(self.now, cause, &mut self.trace);
 
         self.storage.volumes.disks.sync(&mut entry.machine);
-        let mut host = Host { machine: &mut entry.machine, volumes: &mut self.storage.volumes };
+        let accounts = |namespace: &str, name: &str| {
+            let key = storage_key::for_object(Kind::ServiceAccount, namespace, name);
+            let account = Stored::read(self.control_plane.store()?.get(&key)?)?;
+            Some(Arc::<str>::from(account.uid()))
+        };
+        let mut volumes = WithAccounts { backend: &mut self.storage.volumes, accounts: &accounts };
+        let mut host = Host { machine: &mut entry.machine, volumes: &mut volumes };
         let result = call(&mut entry.kubelet, &mut host, &mut ctx);
 
         let streams = entry.kubelet.take_streams();

@@ -13,7 +13,9 @@ use podlab_model::storage::CSINodeDriver;
 
 use super::disks::Disks;
 use super::driver::{Driver, Service};
+use super::plugin::atomic_writer::FileData;
 use super::plugin::removed::RemovedType;
+use super::plugin::service_account_token::Accounts;
 use super::plugin::{atomic_writer, claim, empty_dir, fs_group, host_path, payload, remote};
 use super::sidecar::finish_on_node;
 use super::volume_spec::VolumeSpec;
@@ -34,13 +36,20 @@ impl VolumeBackend {
     }
 
     /// Creates or updates a volume whose files are made from API objects.
-    fn write_files(
+    pub(crate) fn write_files(
         &mut self,
         request: &VolumeRequest<'_>,
         objects: &mut dyn VolumeObjects,
         machine: &mut Machine,
-    ) -> Result<VolumeHandle, VolumeError> {
+        accounts: Accounts<'_>,
+    ) -> Result<MountedVolume, VolumeError> {
         let mut payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
+        for (_, (data, _)) in payload.iter_mut() {
+            if let FileData::Token(token) = data {
+                token.bind_to_account(accounts);
+            }
+        }
+
         // All but ConfigMaps are kept in a tmpfs, so that secrets never reach the node's disk.
         let in_memory = request.volume.config_map.is_none();
         if in_memory {
@@ -64,7 +73,15 @@ impl VolumeBackend {
                 machine.attach_volume(handle.clone(), contents, options);
             }
         }
-        Ok(handle)
+
+        // ConfigMaps, Secrets and the like are always mounted read-only, and follow their source.
+        Ok(MountedVolume {
+            source: podlab_machine::MountSource::Volume(handle.clone()),
+            read_only: true,
+            is_live: true,
+            device: None,
+            cleanup: VolumeCleanup::Pod(handle),
+        })
     }
 }
 
@@ -84,17 +101,8 @@ impl VolumePlugins for VolumeBackend {
             return host_path::set_up(&volume.name, &source.path, source.type_.as_deref(), machine);
         }
 
-        // ConfigMaps, Secrets and the like are always mounted read-only, and follow their source.
         if payload::supports(volume) {
-            let handle = self.write_files(request, objects, machine)?;
-            let source = podlab_machine::MountSource::Volume(handle.clone());
-            return Ok(MountedVolume {
-                source,
-                read_only: true,
-                is_live: true,
-                device: None,
-                cleanup: VolumeCleanup::Pod(handle),
-            });
+            return self.write_files(request, objects, machine, &|_, _| None);
         }
 
         if let Some(spec) = VolumeSpec::inline(volume) {
@@ -156,7 +164,7 @@ impl VolumePlugins for VolumeBackend {
         machine: &mut Machine,
     ) {
         // After an error the files stay as they are. `set_up` does the same, and returns it.
-        self.write_files(request, objects, machine).ok();
+        self.write_files(request, objects, machine, &|_, _| None).ok();
     }
 
     fn snapshot_sub_path(

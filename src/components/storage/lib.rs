@@ -26,6 +26,7 @@ mod requests;
 mod sidecar;
 mod snapshot;
 pub mod volume_spec;
+mod with_accounts;
 
 pub use backend::VolumeBackend;
 pub use disk_spec::DiskSpec;
@@ -33,3 +34,4 @@ pub use disks::Disks;
 pub use driver::Driver;
 pub use process::ControllerProcess;
 pub use volume_spec::VolumeSpec;
+pub use with_accounts::WithAccounts;

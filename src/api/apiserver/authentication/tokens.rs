@@ -334,7 +334,7 @@ fn user_from_claims(
             let text = format!("service account UID ({uid}) does not match claim ({claimed})");
             return Err(TokenError::Outdated(text));
         }
-        // A token from a node has no UID; it is of the account that existed when it was issued.
+        // A token from a node may have no UID; it is of the account that existed when it was issued.
         None => {
             let created = account.meta().creation_timestamp.as_ref().map(|at| at.0.as_second());
             if created > claims["iat"].as_i64() {

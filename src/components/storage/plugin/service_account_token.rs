@@ -1,7 +1,7 @@
 //! The token of a service account, projected into a Pod.
 //!
-//! **Simplified:** it is signed on the node instead of by a TokenRequest, and lacks the UID of
-//! its account. The automounted one is renewed only when its volume is refreshed for another reason.
+//! **Simplified:** it is signed on the node instead of by a TokenRequest. The automounted one is
+//! renewed only when its volume is refreshed for another reason.
 
 use std::sync::Arc;
 
@@ -17,6 +17,9 @@ use podlab_model::{Meta, time};
 const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
 /// Source: `maxTTL` in `pkg/kubelet/token`.
 const RENEWAL_LATEST_SECONDS: i64 = 24 * 3_600;
+
+/// Finds the UID of a ServiceAccount by its namespace and name.
+pub type Accounts<'a> = &'a dyn Fn(&str, &str) -> Option<Arc<str>>;
 
 /// JWT claims.
 #[derive(Serialize)]
@@ -61,6 +64,8 @@ pub struct Token {
     spec: Arc<PodSpec>,
     pod: BoundObject,
     node: Option<BoundObject>,
+    /// `None` if the account is missing, or the backend has no cluster to ask.
+    account_uid: Option<Arc<str>>,
 }
 
 #[derive(Clone, Debug)]
@@ -97,11 +102,22 @@ impl Token {
     pub(super) fn keep_if_fresh(&mut self, before: &str) {
         let lifetime = self.source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
         let renewal = (lifetime - lifetime / 5).min(RENEWAL_LATEST_SECONDS);
-        if let Some(issued) = self.key.verify(before).and_then(|claims| claims["iat"].as_i64())
+        if let Some(claims) = self.key.verify(before)
+            && let Some(issued) = claims["iat"].as_i64()
             && self.issued - issued < renewal
         {
             self.issued = issued;
+            self.account_uid = claims["kubernetes.io"]["serviceaccount"]["uid"].as_str().map(Arc::from);
         }
+    }
+
+    pub(crate) fn bind_to_account(&mut self, accounts: Accounts<'_>) {
+        self.account_uid = accounts(&self.namespace, self.account());
+    }
+
+    fn account(&self) -> &str {
+        let name = self.spec.service_account_name.as_deref();
+        name.filter(|name| !name.is_empty()).unwrap_or("default")
     }
 
     #[must_use]
@@ -118,6 +134,7 @@ impl Token {
             spec: Arc::clone(&request.pod.spec),
             pod: BoundObject::new(&request.pod.metadata),
             node: request.node.map(|node| BoundObject::new(&node.metadata)),
+            account_uid: None,
         }
     }
 
@@ -126,12 +143,7 @@ impl Token {
         let source = &self.source;
         let issued = self.issued;
         let namespace = &*self.namespace;
-        let account = self
-            .spec
-            .service_account_name
-            .as_deref()
-            .filter(|name| !name.is_empty())
-            .unwrap_or("default");
+        let account = self.account();
         let audience =
             source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
 
@@ -153,7 +165,7 @@ impl Token {
                 namespace,
                 node: self.node.as_ref().map(BoundObject::claim),
                 pod: self.pod.claim(),
-                serviceaccount: ObjectRef { name: account, uid: None },
+                serviceaccount: ObjectRef { name: account, uid: self.account_uid.as_deref() },
                 warnafter: is_extended.then_some(expires),
             },
             nbf: issued,
