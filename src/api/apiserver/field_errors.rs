@@ -298,9 +298,11 @@ impl Errors {
     }
 
     fn message(&self) -> String {
-        let texts: Vec<_> =
-            self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
-        aggregate(&texts)
+        aggregate(&self.texts())
+    }
+
+    pub(super) fn texts(&self) -> Vec<String> {
+        self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect()
     }
 
     /// 422 for something other than an object, such as a patch.

@@ -71,6 +71,7 @@ pub use effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 pub use health::{Check, Health};
 pub use managed_fields::Ownership;
 pub use options::ServerOptions;
+pub use registry::static_pod;
 pub use registry::warnings::unread::UnreadField;
 pub use request::{
     Body, CallId, Caller, Credentials, DeleteOptions, ExecOptions, FieldValidation, List,

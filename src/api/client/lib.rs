@@ -45,6 +45,7 @@ pub use workqueue::WorkQueue;
 // The request types of the API server. Components know the server only through this crate.
 pub use podlab_apiserver::flow_control::{dangling, default_objects as default_flow_objects};
 pub use podlab_apiserver::server::{CauseDetail, CauseVerb};
+pub use podlab_apiserver::static_pod;
 pub use podlab_apiserver::{
     Body, CallId, DeleteOptions, ExecOptions, List, LogOptions, Options, Outcome, PatchType,
     Payload, Propagation, Reason, Request, Response, Scale, Status, StreamChunk, Subresource, User,

@@ -108,6 +108,7 @@ mod service;
 mod service_account;
 mod simple_kinds;
 mod stateful_set;
+pub mod static_pod;
 mod status;
 mod status_validation;
 mod storage_class;

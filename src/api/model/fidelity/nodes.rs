@@ -233,13 +233,6 @@ pub(super) const ROWS: &[Row] = &[
          the real program does; a flag without effect is named in an Event.",
     ),
     row(
-        "Pod",
-        "validation of static Pods",
-        Simplified,
-        "The kubelet checks names, images and references to the API. With another mistake the \
-         Pod is started, and only its mirror is refused.",
-    ),
-    row(
         "RuntimeClass",
         "all fields",
         Simplified,

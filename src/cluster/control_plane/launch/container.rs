@@ -50,12 +50,9 @@ pub(super) fn check_admission(pod: &StaticPod, node: &ClusterNode) -> Result<(),
         }
     }
 
-    for (index, mount) in container.volume_mounts.iter().flatten().enumerate() {
+    for mount in container.volume_mounts.iter().flatten() {
         let mut volumes = pod.0.spec.volumes.iter().flatten();
-        let Some(volume) = volumes.find(|volume| volume.name == mount.name) else {
-            let field = format!("spec.containers[0].volumeMounts[{index}].name");
-            return Err(no_process(format!("invalid pod: [{field}: Not found: {:?}]", mount.name)));
-        };
+        let Some(volume) = volumes.find(|volume| volume.name == mount.name) else { continue };
         let Some(source) = &volume.host_path else { continue };
 
         // Source: `checkTypeInternal` in `pkg/volume/hostpath/host_path.go`.

@@ -8,9 +8,9 @@ mod references;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::{Body, DeleteOptions, Outcome, Verb};
+use podlab_client::{Body, DeleteOptions, Outcome, Verb, static_pod};
 use podlab_engine::{SimDuration, fnv};
-use podlab_model::core::{Container, PodStatus, Toleration};
+use podlab_model::core::{PodStatus, Toleration};
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Object, Pod, time, well_known};
 
@@ -37,6 +37,8 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
 fn from_file(path: &str, manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     let node = scope.node_name();
     let mut pod = manifest.clone();
+    static_pod::set_defaults(&mut pod);
+
     let name = pod.metadata.name().to_owned();
     let namespace = Some(pod.metadata.namespace())
         .filter(|namespace| !namespace.is_empty())
@@ -62,9 +64,6 @@ fn from_file(path: &str, manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     pod.set_node_name(&*node);
     *pod.status_mut() = PodStatus::default();
     let spec = pod.spec_mut();
-    for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
-        request_limits(container);
-    }
 
     // A static Pod tolerates every `NoExecute` taint, so that it is not evicted from its node.
     let always = Toleration {
@@ -80,15 +79,6 @@ fn from_file(path: &str, manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
         None => tolerations.push(always),
     }
     Arc::new(pod)
-}
-
-/// A resource with a limit and no request gets the limit as its request. Source: `SetDefaults_Pod`.
-fn request_limits(container: &mut Container) {
-    let Some(resources) = &mut container.resources else { return };
-    for (name, limit) in resources.limits.iter().flatten() {
-        let requests = resources.requests.get_or_insert_default();
-        requests.entry(name.clone()).or_insert_with(|| limit.clone());
-    }
 }
 
 /// Whether two results of [`from_manifest`] come from the same manifest. A UID that is written in
