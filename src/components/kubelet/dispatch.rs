@@ -8,6 +8,7 @@ use podlab_machine::{ContainerId, MachineEventKind};
 use crate::container::hook::HookRun;
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
+use crate::node::lease;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::server::streams::{self, StreamId};
 use crate::shared::{Call, Requester, Scope, purpose};
@@ -89,6 +90,9 @@ impl Kubelet {
                 }
             }
             purpose::CSI_NODE => self.csi_node.report(&mut scope(&mut self.shared, host, ctx)),
+            purpose::LEASE if timer.number == lease::RETRY => {
+                self.lease.renew(&mut scope(&mut self.shared, host, ctx));
+            }
             purpose::LEASE => {
                 let mut scope = scope(&mut self.shared, host, ctx);
                 self.lease.on_timer(&mut scope);
@@ -96,6 +100,7 @@ impl Kubelet {
                 // This timer fires about every ten seconds, so other periodic duties ride on it.
                 self.node_status.report_image_changes(&mut scope);
                 self.check_manifests(host, ctx);
+                self.delete_orphaned_mirrors(host, ctx);
                 self.evict_pods(host, ctx);
                 self.log_lasting_problems();
             }

@@ -10,7 +10,7 @@ use podlab_client::{Ctx, Incoming, Informer, Recorder, Timer};
 use podlab_engine::{CauseId, FastMap, SimDuration, SimTime, Sort, VecMap};
 use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use podlab_model::{Kind, Meta, Object, Pod, Resource};
 
 use crate::config::{KubeletConfig, NodeNetwork};
 use crate::container::service_env::ServiceEnvCache;
@@ -151,7 +151,7 @@ impl Kubelet {
         self.csi_node.update(running.into_iter(), &mut scope);
 
         self.check_manifests(host, ctx);
-        self.remove_orphans(host, ctx);
+        self.remove_static_orphans(host, ctx);
     }
 
     /// Handles a message from the API server, or a timer.
@@ -183,7 +183,8 @@ impl Kubelet {
         if self.pods.expects(&incoming) {
             let is_first_list = !self.pods.has_synced();
             let mut deltas = self.pods.handle(incoming, ctx);
-            if is_first_list {
+            if is_first_list && self.pods.has_synced() {
+                self.remove_orphans(host, ctx);
                 deltas.stable_sort_by_key(|delta| {
                     delta.object().get::<Pod>().and_then(waiting_since)
                 });
@@ -191,6 +192,12 @@ impl Kubelet {
 
             for delta in deltas {
                 ctx.cause = delta.cause;
+                // A new list shows a Pod that was replaced under its name as one change.
+                if let Some(old) = delta.old.as_ref().and_then(Object::get::<Pod>)
+                    && old.metadata.uid() != delta.object().uid()
+                {
+                    self.on_pod(old, true, host, ctx);
+                }
                 if let Some(pod) = delta.object().get::<Pod>() {
                     self.on_pod(pod, delta.is_removal(), host, ctx);
                 }
@@ -211,6 +218,15 @@ impl Kubelet {
         if self.shared.objects.expects(&incoming) {
             self.on_objects(incoming, host, ctx);
         }
+    }
+
+    /// Removes what is left of the Pods that were deleted while no kubelet ran.
+    fn remove_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        let is_orphan = |uid: &str| {
+            !self.numbers.contains_key(uid) && self.pods.store().iter().all(|pod| pod.uid() != uid)
+        };
+        recovery::remove_orphans(&is_orphan, host.machine, ctx);
+        self.shared.cpus.release_all(&is_orphan, host.machine);
     }
 
     /// Handles what has happened on the machine, such as exits of containers and ends of pulls.

@@ -12,6 +12,7 @@ use podlab_machine::{MachineEvent, MachineEventKind};
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
 use crate::log::Line;
+use crate::node::lease;
 use crate::shared::{Call, purpose};
 
 /// Source: `maxWaitForContainerRuntime` in `pkg/kubelet/kubelet.go`.
@@ -108,10 +109,10 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
     ) {
         let is_about_node = match &incoming {
-            Incoming::Timer(timer) if timer.purpose == purpose::LEASE => {
+            Incoming::Timer(timer) if timer.purpose == purpose::LEASE && timer.number != lease::RETRY => {
                 return self.check_runtime(host, ctx);
             }
-            Incoming::Timer(timer) => timer.purpose == purpose::NODE_STATUS,
+            Incoming::Timer(timer) => matches!(timer.purpose, purpose::NODE_STATUS | purpose::LEASE),
             Incoming::Response { ticket, .. } => {
                 matches!(self.shared.calls.get(ticket), Some(Call::Node | Call::Lease))
             }

@@ -15,12 +15,20 @@ use crate::shared::{Call, Scope, purpose};
 const NAMESPACE: &str = "kube-node-lease";
 /// How long to wait after a lease could not be created. Upstream it doubles up to 7 s.
 const CREATE_RETRY: SimDuration = SimDuration::from_secs(1);
+/// The shortest and longest wait after a failed renewal. Source: `backoffEnsureLease`.
+const BACK_OFF_FIRST: SimDuration = SimDuration::from_millis(200);
+const BACK_OFF_LONGEST: SimDuration = SimDuration::from_secs(7);
+/// The number of the timer that ends such a wait.
+pub(crate) const RETRY: u64 = 1;
 
 /// Renews the Lease of the node, with at most one request under way.
 #[derive(Clone, Debug, Default)]
 pub struct NodeLease {
     latest: Option<Arc<Lease>>,
+    /// Also while the next attempt waits for its back-off.
     is_request_pending: bool,
+    /// The last wait, while renewals fail.
+    back_off: Option<SimDuration>,
 }
 
 impl NodeLease {
@@ -46,7 +54,7 @@ impl NodeLease {
         }
     }
 
-    fn renew(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn renew(&mut self, scope: &mut Scope<'_, '_>) {
         // An update needs the resourceVersion, so the Lease is read first.
         if self.latest.is_none() {
             let request =
@@ -86,7 +94,9 @@ impl NodeLease {
         }
 
         let spec = lease.spec.get_or_insert_with(LeaseSpec::default);
-        spec.holder_identity.get_or_insert_with(|| node.to_string());
+        if self.latest.is_none() {
+            spec.holder_identity = Some(node.to_string());
+        }
         spec.lease_duration_seconds =
             i32::try_from(scope.shared.config.limits.lease.as_secs()).ok();
         spec.renew_time = Some(time::micro_time(scope.ctx.now));
@@ -95,6 +105,7 @@ impl NodeLease {
 
     pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         self.is_request_pending = false;
+        let back_off = self.back_off.take();
         match outcome {
             Ok(response) => {
                 let Payload::Object(object) = &response.payload else { return };
@@ -132,6 +143,13 @@ impl NodeLease {
                 self.latest = None;
                 self.renew(scope);
             }
+            Err(_) if self.latest.is_some() => {
+                let wait = back_off.map_or(BACK_OFF_FIRST, |last| (last * 2).min(BACK_OFF_LONGEST));
+                self.back_off = Some(wait);
+                self.is_request_pending = true;
+                scope.ctx.timer(wait, Timer::new(purpose::LEASE, RETRY));
+            }
+            // A kubelet that has never had its Lease tries once in each period.
             Err(_) => {}
         }
     }

@@ -1,8 +1,9 @@
-//! Adopts the containers that still run after a restart of the kubelet.
+//! Adopts the containers that still run after a restart of the kubelet, or removes them.
 //!
 //! Models what `syncPod` reads from the container runtime.
 
-use podlab_machine::ContainerId;
+use podlab_client::Ctx;
+use podlab_machine::{ContainerId, Machine};
 use podlab_model::Meta;
 
 use crate::pod::worker::PodWorker;
@@ -58,5 +59,14 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
         if worker.slots[slot].is_running(scope.machine) {
             worker.prober(slot).adopt(scope);
         }
+    }
+}
+
+/// Removes the sandboxes whose Pod's UID is that of an orphan. Source: `HandlePodCleanups`.
+pub(crate) fn remove_orphans(is_orphan: &dyn Fn(&str) -> bool, machine: &mut Machine, ctx: &Ctx<'_>) {
+    let pods = machine.sandboxes().filter(|sandbox| !sandbox.is_login());
+    let orphans: Vec<_> = pods.filter(|it| is_orphan(&it.config.uid)).map(|it| it.id).collect();
+    for sandbox in orphans {
+        machine.remove_sandbox(ctx.now, sandbox, ctx.cause);
     }
 }

@@ -5,6 +5,7 @@
 
 use podlab_client::EventType;
 use podlab_engine::SimDuration;
+use podlab_model::Meta;
 
 use crate::container::slot::{ContainerSlot, Role};
 use crate::node::conditions::network_error;
@@ -90,7 +91,7 @@ impl PodWorker {
     /// Creates the mirror Pod of a static Pod if it does not exist.
     fn ensure_mirror(&mut self, scope: &mut Scope<'_, '_>) {
         if let Source::File { mirror: None, is_mirror_requested: false } = self.source
-            && scope.node().is_some()
+            && scope.node().is_some_and(|node| !node.metadata.is_terminating())
         {
             self.source = Source::File { mirror: None, is_mirror_requested: true };
             static_pods::create_mirror(self.number, &self.pod, scope);

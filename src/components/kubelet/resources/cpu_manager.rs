@@ -7,6 +7,8 @@
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use podlab_engine::{Sort, SortedMap};
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
@@ -26,8 +28,43 @@ pub struct CpuManager {
     /// The number of CPUs that are reserved for the system. `None` with the policy `none`.
     reserved: Option<u32>,
     all: u32,
-    /// Exclusive CPUs by UID of the Pod and name of the container.
-    entries: SortedMap<(Arc<str>, Arc<str>), Vec<u32>>,
+    entries: Assignments,
+}
+
+/// Exclusive CPUs by UID of the Pod and name of the container.
+type Assignments = SortedMap<(Arc<str>, Arc<str>), Vec<u32>>;
+
+/// What the state file says.
+struct State {
+    policy: String,
+    shared: Vec<u32>,
+    entries: Assignments,
+}
+
+impl State {
+    /// `None` if there is no file.
+    fn read(machine: &Machine) -> Result<Option<Self>, &'static str> {
+        let Some(text) = machine.host_files().text(STATE_FILE) else { return Ok(None) };
+        Self::parse(&text).map(Some).ok_or("checkpoint is corrupted")
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        let state: Value = serde_json::from_str(text).ok()?;
+        let cpus = |list: &Value| super::cpu_list::parse(list.as_str()?).ok();
+
+        let mut entries = Assignments::new();
+        for (uid, containers) in state["entries"].as_object().into_iter().flatten() {
+            for (name, list) in containers.as_object()? {
+                entries.insert((uid.as_str().into(), name.as_str().into()), cpus(list)?);
+            }
+        }
+        let policy = state["policyName"].as_str()?.to_owned();
+        Some(Self { policy, shared: cpus(&state["defaultCpuSet"])?, entries })
+    }
+}
+
+fn cpu_count(machine: &Machine) -> u32 {
+    u32::try_from(machine.config().cpu_milli / 1_000).unwrap_or(0)
 }
 
 /// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request
@@ -49,9 +86,13 @@ impl CpuManager {
         Self { reserved, ..Self::default() }
     }
 
-    /// Writes the state file at the start of the kubelet.
+    /// Takes over the assignments in the state file, and writes it anew.
     pub fn start(&mut self, machine: &mut Machine) {
-        self.all = u32::try_from(machine.config().cpu_milli / 1_000).unwrap_or(0);
+        self.all = cpu_count(machine);
+        // `check_state` has refused a file that cannot be read.
+        if let Ok(Some(state)) = State::read(machine) {
+            self.entries = state.entries;
+        }
         self.write_state(machine);
     }
 
@@ -109,8 +150,13 @@ impl CpuManager {
     }
 
     pub fn release(&mut self, uid: &str, machine: &mut Machine) {
+        self.release_all(&|owner| owner == uid, machine);
+    }
+
+    /// Releases the CPUs of the Pods whose UIDs `is_gone` holds for.
+    pub(crate) fn release_all(&mut self, is_gone: &dyn Fn(&str) -> bool, machine: &mut Machine) {
         let before = self.entries.len();
-        self.entries.retain(|(owner, _), _| **owner != *uid);
+        self.entries.retain(|(owner, _), _| !is_gone(owner));
         if self.entries.len() != before {
             self.write_state(machine);
         }
@@ -149,7 +195,7 @@ impl CpuManager {
 }
 
 fn put_state(text: String, machine: &mut Machine) {
-    // Only its policy is ever read again, so the kubelet does without it if it cannot be written.
+    // Only the next kubelet reads it, so this one does without it if it cannot be written.
     _ = machine.host_files_mut().put(&STATE, Node::File(File::new(text, 0o600)));
 }
 
@@ -158,15 +204,26 @@ fn put_state(text: String, machine: &mut Machine) {
 /// # Errors
 /// The message of the kubelet. Source: `restoreState` in `cpumanager/state/state_checkpoint.go`.
 pub fn check_state(settings: &Settings, machine: &Machine) -> Result<(), String> {
-    let Some(text) = machine.host_files().text(STATE_FILE) else { return Ok(()) };
     let policy = if settings.reserved_cpus.is_some() { "static" } else { "none" };
-    let error = match serde_json::from_str::<serde_json::Value>(&text) {
-        Ok(state) if state["policyName"] == policy => return Ok(()),
-        Ok(state) => format!(
-            "configured policy {policy:?} differs from state checkpoint policy {}",
-            state["policyName"]
-        ),
-        Err(_) => "checkpoint is corrupted".to_owned(),
+    let error = match State::read(machine) {
+        Ok(None) => return Ok(()),
+        Ok(Some(state)) if state.policy == policy => {
+            let reserved: Vec<u32> = (0..settings.reserved_cpus.unwrap_or(0)).collect();
+            // An empty pool is filled anew.
+            if state.shared.is_empty() || reserved.iter().all(|cpu| state.shared.contains(cpu)) {
+                return Ok(());
+            }
+            // Source: `validateState`.
+            return Err(format!(
+                "start cpu manager error: not all reserved cpus: {:?} are present in defaultCpuSet: {:?}",
+                cpu_list(&reserved),
+                cpu_list(&state.shared)
+            ));
+        }
+        Ok(Some(state)) => {
+            format!("configured policy {policy:?} differs from state checkpoint policy {:?}", state.policy)
+        }
+        Err(error) => error.to_owned(),
     };
 
     Err(format!(

@@ -5,13 +5,14 @@
 
 use std::sync::Arc;
 
-use podlab_client::Ctx;
+use podlab_client::{Ctx, static_pod};
 use podlab_machine::fs::{Directory, Node, content, path};
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, yaml};
+use podlab_model::{Kind, Meta, Object, Pod, yaml};
 
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
 use crate::log::Line;
+use crate::pod::recovery;
 use crate::pod::worker::{PodWorker, Source};
 use crate::shared::PodNumber;
 use crate::static_pods;
@@ -33,8 +34,8 @@ pub struct Manifests {
     has_new_files: bool,
     /// What was wrong at the last reading. Upstream logs it again at each one.
     pub(crate) errors: Vec<Line>,
-    /// The static Pods that were found without a manifest at the start, whose mirrors are left.
-    orphans: Vec<ObjectKey>,
+    /// Whether the API has ever shown a mirror on this node. Most nodes need not look for orphans.
+    has_mirrors: bool,
 }
 
 impl Kubelet {
@@ -66,21 +67,24 @@ impl Kubelet {
         self.run_static_pods(pods, host, ctx);
     }
 
-    /// Removes the static Pods whose manifests went while no kubelet ran. Source:
+    /// Removes the static Pods whose manifests went while no kubelet ran.
+    pub(crate) fn remove_static_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        let is_orphan = |uid: &str| static_pods::is_static_uid(uid) && !self.numbers.contains_key(uid);
+        recovery::remove_orphans(&is_orphan, host.machine, ctx);
+    }
+
+    /// Deletes the mirrors that have no static Pod, as after an outage of the API server. Source:
     /// `HandlePodCleanups`.
-    pub(crate) fn remove_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let mut orphans = Vec::new();
-        for sandbox in host.machine.sandboxes() {
-            let config = &sandbox.config;
-            if static_pods::is_static_uid(&config.uid) && !self.numbers.contains_key(&config.uid) {
-                orphans.push(sandbox.id);
-                let key = ObjectKey::new(Kind::Pod, &*config.namespace, &*config.name);
-                self.manifests.orphans.push(key);
-            }
+    pub(crate) fn delete_orphaned_mirrors(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        if !self.manifests.has_mirrors {
+            return;
         }
 
-        for sandbox in orphans {
-            host.machine.remove_sandbox(ctx.now, sandbox, ctx.cause);
+        let pods = self.pods.store().iter().filter_map(Object::get::<Pod>);
+        for mirror in pods.filter(|pod| static_pods::is_mirror(pod)) {
+            if !self.workers.values().any(|worker| is_static_pod_named(worker, mirror)) {
+                static_pods::delete_mirror(mirror, &mut scope(&mut self.shared, host, ctx));
+            }
         }
     }
 
@@ -240,11 +244,10 @@ impl Kubelet {
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
+        self.manifests.has_mirrors = true;
         let worker = self.workers().find(|worker| is_static_pod_named(worker, pod));
         let Some(number) = worker.map(|worker| worker.number) else {
-            let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-            if !is_gone && self.manifests.orphans.contains(&key) {
-                self.manifests.orphans.retain(|orphan| *orphan != key);
+            if !is_gone {
                 static_pods::delete_mirror(pod, &mut scope(&mut self.shared, host, ctx));
             }
             return;
@@ -283,18 +286,9 @@ pub fn read(name: &str, bytes: &[u8]) -> Result<Arc<Pod>, String> {
     if pod.metadata.name().is_empty() {
         return Err("invalid pod: name is needed for the pod".to_owned());
     }
-    if pod.spec.containers.is_empty() {
-        return Err("invalid pod: [spec.containers: Required value]".to_owned());
-    }
-    for (index, container) in pod.spec.containers.iter().enumerate() {
-        let image = container.image.as_deref().unwrap_or_default();
-        for (field, value) in [("name", container.name.as_str()), ("image", image)] {
-            if value.is_empty() {
-                return Err(format!(
-                    "invalid pod: [spec.containers[{index}].{field}: Required value]"
-                ));
-            }
-        }
+    let errors = static_pod::errors(&pod);
+    if !errors.is_empty() {
+        return Err(format!("invalid pod: [{}]", errors.join(" ")));
     }
     if let Some(resource) = static_pods::references::first(&pod.spec) {
         return Err(format!("static pods may not reference {resource}"));
