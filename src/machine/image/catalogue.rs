@@ -132,24 +132,20 @@ impl Source {
 impl Repository {
     /// `margin` is how far each number of a version may exceed the range that the image gives.
     fn get(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
-        if let Some(image) = reference.digest.as_ref().and_then(|digest| self.pushed.get(digest)) {
-            // Under its tag it would replace what a node has of that tag.
-            let mut image = Image { reference: reference.clone(), ..Image::clone(image) };
-            image.info.reference = reference.to_string().into();
-            return Some(Arc::new(image));
-        }
-
-        let tag = reference.tag.as_deref().unwrap_or("latest");
-        let listed = match &reference.digest {
-            Some(digest) => {
-                self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()))
-            }
-            None => self.listed.get(tag),
+        let Some(digest) = &reference.digest else {
+            let listed = self.listed.get(reference.tag.as_deref().unwrap_or("latest"));
+            return listed.cloned().or_else(|| self.described(reference, margin));
         };
-        if let Some(image) = listed {
-            return Some(Arc::clone(image));
-        }
-        self.described(reference, margin)
+
+        let listed = || self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()));
+        let Some(image) = self.pushed.get(digest).or_else(listed) else {
+            return self.described(reference, margin);
+        };
+
+        // Under its tag it would replace what a node has of that tag.
+        let mut image = Image { reference: reference.clone(), ..Image::clone(image) };
+        image.info.reference = reference.to_string().into();
+        Some(Arc::new(image))
     }
 
     /// Builds the image from its description, under the name in `reference`.

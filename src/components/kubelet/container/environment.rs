@@ -170,18 +170,25 @@ impl Environment<'_> {
 
         if let Some(resource) = &source.resource_field_ref {
             let allocatable = scope.shared.config.allocatable.clone();
-            let allocatable = &downward::default_limits(self.pod, allocatable);
+            let mut allocatable = downward::default_limits(self.pod, allocatable);
             // Without `containerName` a container means its own resources.
             let container = match resource.container_name.as_deref() {
                 None | Some("") => self.container,
                 Some(name) => downward::container(self.pod, name)
                     .ok_or_else(|| ConfigError::Invalid(format!("container {name} not found")))?,
             };
+
+            // An init container that is named gets no defaults for its limits.
+            let mut inits = self.pod.spec.init_containers.iter().flatten();
+            if inits.any(|init| resource.container_name.as_ref() == Some(&init.name)) {
+                allocatable.clear();
+            }
+
             let value = downward::resource(
                 container,
                 &resource.resource,
                 resource.divisor.as_ref(),
-                allocatable,
+                &allocatable,
             );
             return value.map(Some).map_err(ConfigError::Invalid);
         }

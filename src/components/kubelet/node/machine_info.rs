@@ -11,13 +11,26 @@ use crate::config::KubeletConfig;
 const IMAGES_MAX: usize = 50;
 
 pub(crate) fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
-    let mut all: Vec<_> = machine
-        .images()
-        .map(|image| ContainerImage {
-            names: Some(vec![image.digest.to_string(), image.reference.to_string()]),
-            size_bytes: i64::try_from(image.size).ok(),
-        })
-        .collect();
+    let mut all: Vec<ContainerImage> = Vec::new();
+    let mut ids: Vec<&str> = Vec::new();
+    for image in machine.images() {
+        // The machine has an image once for each of its names.
+        let index = ids.iter().position(|id| **id == *image.id).unwrap_or_else(|| {
+            ids.push(&image.id);
+            all.push(ContainerImage { names: None, size_bytes: i64::try_from(image.size).ok() });
+            all.len() - 1
+        });
+
+        // One that was imported has no digest, and one that was pulled by its digest has no tag.
+        let names = all[index].names.get_or_insert_default();
+        if image.digest.contains('@') && !names.iter().any(|name| **name == *image.digest) {
+            names.insert(0, image.digest.to_string());
+        }
+        if !image.reference.contains('@') {
+            names.push(image.reference.to_string());
+        }
+    }
+
     all.stable_sort_by_key(|image| std::cmp::Reverse(image.size_bytes));
     all.truncate(IMAGES_MAX);
     Some(all).filter(|all| !all.is_empty())

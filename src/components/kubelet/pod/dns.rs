@@ -13,6 +13,9 @@ use podlab_model::{Meta, Pod};
 use crate::shared::Scope;
 use crate::trace_path::full_name;
 
+/// A machine has it only if somebody has written it.
+const RESOLV_CONF: &str = "/etc/resolv.conf";
+
 /// Source: `pkg/kubelet/network/dns/dns.go`, `defaultDNSOptions`.
 const NDOTS: &str = "ndots:5";
 
@@ -41,8 +44,10 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
         "ClusterFirst" => pod.spec.host_network != Some(true),
         _ => false,
     };
+    let host = scope.machine.host_files().text(RESOLV_CONF).map(|text| parse(&text));
+    let host = host.as_ref().unwrap_or(&config.host_dns);
     if !is_cluster {
-        return config.host_dns.clone();
+        return host.clone();
     }
 
     let Some(server) = config.cluster_dns else {
@@ -51,7 +56,7 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
         scope.node_event(EventType::Warning, "MissingClusterDNS", message);
         let message = format!("pod: \"{}\". {message}", full_name(pod));
         scope.pod_event(pod, EventType::Warning, "MissingClusterDNS", message);
-        return config.host_dns.clone();
+        return host.clone();
     };
 
     // The own namespace comes first, which is why a Service is found by its bare name.
@@ -61,8 +66,26 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
     if domain.is_empty() {
         searches.clear();
     }
-    add_new(&mut searches, config.host_dns.searches.iter().cloned());
+    add_new(&mut searches, host.searches.iter().cloned());
     DnsConfig { nameservers: vec![server], searches, options: vec![NDOTS.to_owned()] }
+}
+
+/// Source: `parseResolvConf`.
+fn parse(text: &str) -> DnsConfig {
+    let mut dns = DnsConfig::default();
+    for line in text.lines() {
+        let mut words = line.split_whitespace();
+        match words.next() {
+            Some("nameserver") => dns.nameservers.extend(words.next().and_then(|it| it.parse::<IpAddr>().ok())),
+            Some("search") => {
+                let domains = words.filter(|domain| *domain != ".");
+                dns.searches = domains.map(|it| it.trim_end_matches('.').to_owned()).collect();
+            }
+            Some("options") => dns.options.extend(words.map(str::to_owned)),
+            _ => {}
+        }
+    }
+    dns
 }
 
 /// Adds the Pod's `dnsConfig`.

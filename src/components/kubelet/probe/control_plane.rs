@@ -63,12 +63,16 @@ impl Components {
 
         let target = url::path_of(probe.http_get.as_ref()?);
         let (path, query) = url::split_query(&target);
+        let has = |wanted: &str| query.split(['?', '&']).any(|parameter| parameter == wanted);
+        let is_etcd = container.name == "etcd";
         let passes = match (health, path) {
             (Health::Silent, _) => return None,
-            (Health::Unready | Health::Failing, "/readyz" | "/health") => false,
-            (Health::Failing, "/livez" | "/healthz") => {
-                query.split(['?', '&']).any(|parameter| parameter == "exclude=etcd")
-            }
+            // Without a leader, etcd can still read what it has itself.
+            (Health::Unready, "/readyz") => is_etcd && has("exclude=linearizable_read"),
+            (Health::Unready, "/health") => has("serializable=true"),
+            (Health::Unready, "/readyz/linearizable_read") => false,
+            (Health::Failing, "/readyz") => has("exclude=etcd") && has("exclude=etcd-readiness"),
+            (Health::Failing, "/livez" | "/healthz") => has("exclude=etcd"),
             _ => true,
         };
         Some(if passes { ProbeResult::Success } else { bad_status(status) })
@@ -138,7 +142,7 @@ const SERVERS: [Server; 4] = [
         name: "etcd",
         port: 2381,
         has_tls: false,
-        paths: &["/health", "/livez", "/readyz", "/metrics"],
+        paths: &["/health", "/livez", "/livez/serializable_read", "/readyz", "/readyz/data_corruption", "/readyz/linearizable_read", "/readyz/serializable_read", "/metrics"],
     },
     Server {
         name: "kube-apiserver",

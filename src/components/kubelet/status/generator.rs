@@ -248,7 +248,7 @@ impl<'a> StatusGenerator<'a> {
             index: slot.index,
             state: self.waiting(slot),
             last_state: if slot.was_reset {
-                previous.map(ended_by_restart_of_all)
+                previous.map(|_| ended_by_restart_of_all())
             } else {
                 previous
             },
@@ -273,7 +273,7 @@ impl<'a> StatusGenerator<'a> {
 
         match newest.state {
             _ if slot.is_reset => {
-                status.last_state = self.terminated(newest, spec).map(ended_by_restart_of_all);
+                status.last_state = Some(ended_by_restart_of_all());
                 status.state =
                     State::Waiting { reason: RESTARTING_ALL, message: Some(REMOVED.into()) };
             }
@@ -356,13 +356,14 @@ impl<'a> StatusGenerator<'a> {
     }
 }
 
-fn ended_by_restart_of_all(
-    mut ended: Box<ContainerStateTerminated>,
-) -> Box<ContainerStateTerminated> {
-    ended.reason = Some(RESTARTING_ALL.to_owned());
-    ended.message = Some(REMOVED.to_owned());
-    ended.exit_code = SIGKILL_EXIT_CODE;
-    ended
+/// The real kubelet has removed the container, so it knows neither its ID nor its times.
+fn ended_by_restart_of_all() -> Box<ContainerStateTerminated> {
+    Box::new(ContainerStateTerminated {
+        reason: Some(RESTARTING_ALL.to_owned()),
+        message: Some(REMOVED.to_owned()),
+        exit_code: SIGKILL_EXIT_CODE,
+        ..ContainerStateTerminated::default()
+    })
 }
 
 /// `docker.io/library/nginx:1.27`: containerd reports full names.
