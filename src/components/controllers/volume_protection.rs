@@ -49,6 +49,14 @@ impl Controller for ClaimProtection {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        // A new list shows a Pod that was replaced under its name as one change.
+        if let Some(old @ Object::Pod(_)) = &delta.old
+            && old.uid() != delta.object().uid()
+        {
+            let removal = Delta { old: Some(old.clone()), new: None, cause: delta.cause };
+            self.on_change(&removal, caches, enqueue);
+        }
+
         match delta.object() {
             Object::PersistentVolumeClaim(claim)
                 if !delta.is_removal() && needs_update(&claim.metadata, CLAIM_FINALIZER) =>

@@ -160,7 +160,11 @@ impl Hosts {
 
     /// The configuration of the running kubelet, in JSON. `settings` are those of its pool.
     #[must_use]
-    pub fn kubelet_configz(&self, node: NodeRef<'_>, settings: Option<&KubeletConfiguration>) -> String {
+    pub fn kubelet_configz(
+        &self,
+        node: NodeRef<'_>,
+        settings: Option<&KubeletConfiguration>,
+    ) -> String {
         let read = self.find(node).and_then(|host| host.kubelet.configz.clone());
         read.unwrap_or_else(|| kubelet::first_configz(node, settings))
     }

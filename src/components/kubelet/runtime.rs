@@ -109,10 +109,14 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
     ) {
         let is_about_node = match &incoming {
-            Incoming::Timer(timer) if timer.purpose == purpose::LEASE && timer.number != lease::RETRY => {
+            Incoming::Timer(timer)
+                if timer.purpose == purpose::LEASE && timer.number != lease::RETRY =>
+            {
                 return self.check_runtime(host, ctx);
             }
-            Incoming::Timer(timer) => matches!(timer.purpose, purpose::NODE_STATUS | purpose::LEASE),
+            Incoming::Timer(timer) => {
+                matches!(timer.purpose, purpose::NODE_STATUS | purpose::LEASE)
+            }
             Incoming::Response { ticket, .. } => {
                 matches!(self.shared.calls.get(ticket), Some(Call::Node | Call::Lease))
             }

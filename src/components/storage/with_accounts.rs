@@ -20,7 +20,12 @@ pub struct WithAccounts<'a> {
 }
 
 impl VolumePlugins for WithAccounts<'_> {
-    fn set_up(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) -> Result<MountedVolume, VolumeError> {
+    fn set_up(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    ) -> Result<MountedVolume, VolumeError> {
         if payload::supports(request.volume) {
             self.backend.write_files(request, objects, machine, self.accounts)
         } else {
@@ -28,23 +33,48 @@ impl VolumePlugins for WithAccounts<'_> {
         }
     }
 
-    fn advice(&self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects) -> Option<String> {
+    fn advice(
+        &self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+    ) -> Option<String> {
         self.backend.advice(request, objects)
     }
 
-    fn expand(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) -> Option<PersistentVolumeClaim> {
+    fn expand(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    ) -> Option<PersistentVolumeClaim> {
         self.backend.expand(request, objects, machine)
     }
 
-    fn node_plugin(&self, container: ContainerId, zone: Option<&str>, machine: &Machine) -> Option<CSINodeDriver> {
+    fn node_plugin(
+        &self,
+        container: ContainerId,
+        zone: Option<&str>,
+        machine: &Machine,
+    ) -> Option<CSINodeDriver> {
         self.backend.node_plugin(container, zone, machine)
     }
 
-    fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) {
+    fn refresh(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    ) {
         self.backend.write_files(request, objects, machine, self.accounts).ok();
     }
 
-    fn snapshot_sub_path(&mut self, mounted: &MountedVolume, path: &str, copy: &VolumeHandle, machine: &mut Machine) -> bool {
+    fn snapshot_sub_path(
+        &mut self,
+        mounted: &MountedVolume,
+        path: &str,
+        copy: &VolumeHandle,
+        machine: &mut Machine,
+    ) -> bool {
         self.backend.snapshot_sub_path(mounted, path, copy, machine)
     }
 

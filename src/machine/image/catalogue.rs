@@ -137,7 +137,8 @@ impl Repository {
             return listed.cloned().or_else(|| self.described(reference, margin));
         };
 
-        let listed = || self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()));
+        let listed =
+            || self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()));
         let Some(image) = self.pushed.get(digest).or_else(listed) else {
             return self.described(reference, margin);
         };

@@ -26,17 +26,20 @@ pub(super) fn body(configuration: &Configuration, access: Access) -> String {
     // These have other defaults in a kubelet without `--config`.
     *place(&mut all, access::ANONYMOUS) = access.allows_anonymous.into();
     *place(&mut all, access::TOKENS) = access.reads_tokens.into();
-    *place(&mut all, access::MODE) = if access.authorizes { "Webhook" } else { "AlwaysAllow" }.into();
+    *place(&mut all, access::MODE) =
+        if access.authorizes { "Webhook" } else { "AlwaysAllow" }.into();
     if let Some(port) = access.read_only_port {
         all[access::READ_ONLY_PORT] = port.into();
     }
 
-    if configuration.value("evictionHard").is_null() || all["mergeDefaultEvictionSettings"] == true {
+    if configuration.value("evictionHard").is_null() || all["mergeDefaultEvictionSettings"] == true
+    {
         fill_in(&mut all["evictionHard"], json!(KubeletConfiguration::default().eviction_hard));
     }
 
     // Source: `InitializeTLS`.
-    if ["serverTLSBootstrap", "tlsCertFile", "tlsPrivateKeyFile"].iter().all(|it| all[it].is_null()) {
+    if ["serverTLSBootstrap", "tlsCertFile", "tlsPrivateKeyFile"].iter().all(|it| all[it].is_null())
+    {
         all["tlsCertFile"] = "/var/lib/kubelet/pki/kubelet.crt".into();
         all["tlsPrivateKeyFile"] = "/var/lib/kubelet/pki/kubelet.key".into();
     }
@@ -61,7 +64,8 @@ fn effective(field: &Field, configuration: &Configuration) -> Option<Value> {
         (given, default) => given.or(default)?,
     };
 
-    let span = value.as_str().filter(|_| field.type_ == Type::Duration).and_then(SimDuration::parse);
+    let span =
+        value.as_str().filter(|_| field.type_ == Type::Duration).and_then(SimDuration::parse);
     Some(span.map_or(value, |span| span.to_string().into()))
 }
 

@@ -76,7 +76,9 @@ fn parse(text: &str) -> DnsConfig {
     for line in text.lines() {
         let mut words = line.split_whitespace();
         match words.next() {
-            Some("nameserver") => dns.nameservers.extend(words.next().and_then(|it| it.parse::<IpAddr>().ok())),
+            Some("nameserver") => {
+                dns.nameservers.extend(words.next().and_then(|it| it.parse::<IpAddr>().ok()))
+            }
             Some("search") => {
                 let domains = words.filter(|domain| *domain != ".");
                 dns.searches = domains.map(|it| it.trim_end_matches('.').to_owned()).collect();

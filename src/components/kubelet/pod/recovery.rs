@@ -63,7 +63,11 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
 }
 
 /// Removes the sandboxes whose Pod's UID is that of an orphan. Source: `HandlePodCleanups`.
-pub(crate) fn remove_orphans(is_orphan: &dyn Fn(&str) -> bool, machine: &mut Machine, ctx: &Ctx<'_>) {
+pub(crate) fn remove_orphans(
+    is_orphan: &dyn Fn(&str) -> bool,
+    machine: &mut Machine,
+    ctx: &Ctx<'_>,
+) {
     let pods = machine.sandboxes().filter(|sandbox| !sandbox.is_login());
     let orphans: Vec<_> = pods.filter(|it| is_orphan(&it.config.uid)).map(|it| it.id).collect();
     for sandbox in orphans {

@@ -142,7 +142,16 @@ const SERVERS: [Server; 4] = [
         name: "etcd",
         port: 2381,
         has_tls: false,
-        paths: &["/health", "/livez", "/livez/serializable_read", "/readyz", "/readyz/data_corruption", "/readyz/linearizable_read", "/readyz/serializable_read", "/metrics"],
+        paths: &[
+            "/health",
+            "/livez",
+            "/livez/serializable_read",
+            "/readyz",
+            "/readyz/data_corruption",
+            "/readyz/linearizable_read",
+            "/readyz/serializable_read",
+            "/metrics",
+        ],
     },
     Server {
         name: "kube-apiserver",

@@ -221,7 +221,10 @@ pub fn check_state(settings: &Settings, machine: &Machine) -> Result<(), String>
             ));
         }
         Ok(Some(state)) => {
-            format!("configured policy {policy:?} differs from state checkpoint policy {:?}", state.policy)
+            format!(
+                "configured policy {policy:?} differs from state checkpoint policy {:?}",
+                state.policy
+            )
         }
         Err(error) => error.to_owned(),
     };

@@ -69,7 +69,8 @@ impl Kubelet {
 
     /// Removes the static Pods whose manifests went while no kubelet ran.
     pub(crate) fn remove_static_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let is_orphan = |uid: &str| static_pods::is_static_uid(uid) && !self.numbers.contains_key(uid);
+        let is_orphan =
+            |uid: &str| static_pods::is_static_uid(uid) && !self.numbers.contains_key(uid);
         recovery::remove_orphans(&is_orphan, host.machine, ctx);
     }
 

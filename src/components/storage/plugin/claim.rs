@@ -10,7 +10,9 @@ use podlab_machine::{
     Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects,
     VolumeRequest,
 };
-use podlab_model::core::{Node, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec};
+use podlab_model::core::{
+    Node, NodeSelectorTerm, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec,
+};
 use podlab_model::node_selector::NodeTerms;
 use podlab_model::{Kind, Meta};
 
@@ -158,9 +160,16 @@ fn check_node_affinity(
 ) -> Result<(), VolumeError> {
     let required = spec.node_affinity.as_ref().and_then(|affinity| affinity.required.as_ref());
     let (Some(required), Some(node)) = (required, node) else { return Ok(()) };
-    if NodeTerms::new(&required.node_selector_terms)
-        .matches(node.metadata.name(), node.metadata.label_map())
-    {
+
+    // `CheckNodeAffinity` sees only the labels of the node, so `matchFields` always holds.
+    let holds = |term: &NodeSelectorTerm| match &term.match_expressions {
+        Some(expressions) if !expressions.is_empty() => {
+            let on_labels = NodeSelectorTerm { match_fields: None, ..term.clone() };
+            NodeTerms::new(&[on_labels]).matches("", node.metadata.label_map())
+        }
+        _ => term.match_fields.iter().any(|fields| !fields.is_empty()),
+    };
+    if required.node_selector_terms.iter().any(holds) {
         return Ok(());
     }
     Err(operation_error("MountVolume.NodeAffinity check", name, "no matching NodeSelectorTerms"))

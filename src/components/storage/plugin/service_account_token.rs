@@ -107,7 +107,8 @@ impl Token {
             && self.issued - issued < renewal
         {
             self.issued = issued;
-            self.account_uid = claims["kubernetes.io"]["serviceaccount"]["uid"].as_str().map(Arc::from);
+            self.account_uid =
+                claims["kubernetes.io"]["serviceaccount"]["uid"].as_str().map(Arc::from);
         }
     }
 

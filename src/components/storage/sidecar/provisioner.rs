@@ -7,6 +7,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use serde_json::json;
+
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
 use podlab_engine::{SortedSet, fnv};
 use podlab_model::core::{
@@ -21,6 +23,7 @@ use podlab_model::{Kind, Meta, Object, well_known};
 use super::{Scope, data_source};
 use crate::disks::{Disk, bytes};
 use crate::driver::Driver;
+use crate::requests::patch;
 use crate::volume_spec::VolumeSpec;
 
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
@@ -85,6 +88,17 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         scope.key.namespaced_name()
     );
     scope.recorder.event(scope.ctx, &object, EventType::Normal, "Provisioning", message);
+
+    // Without the annotation, the scheduler chooses another node.
+    if let Some(node) = node.filter(|node| scope.caches.get::<Node>("", node).is_none()) {
+        let message = format!(
+            "failed to provision volume with StorageClass \"{class_name}\": csinode.storage.k8s.io \"{node}\" not found"
+        );
+        scope.recorder.event(scope.ctx, &object, EventType::Warning, "ProvisioningFailed", message);
+        let change =
+            json!({"metadata": {"annotations": {(well_known::SELECTED_NODE_ANNOTATION): null}}});
+        return Some(Plan::call(patch(scope.key, change, scope.ctx)));
+    }
 
     match choose_zone(class, node, scope)
         .and_then(|zone| create_volume(name, claim, class, zone, scope))

@@ -16,7 +16,9 @@ use podlab_model::core::CSIPersistentVolumeSource;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{CustomObject, Kind, Meta, Object, ObjectKey, Quantity, time};
 
-use super::{BEING_DELETED, CLASS, CONTENT, GROUP, SNAPSHOT, all, deletes, get, kind_named, text};
+use super::{
+    BEING_DELETED, CLASS, CONTENT, GROUP, SNAPSHOT, all, deletes, get, is_ready, kind_named, text,
+};
 use crate::requests::{add_finalizer, patch, patch_status, remove_finalizer};
 
 const FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshot-bound-protection";
@@ -139,10 +141,6 @@ fn waits_for(claim: &PersistentVolumeClaim, snapshot: &CustomObject) -> bool {
     let source = claim.spec.as_ref().and_then(|spec| spec.data_source.as_ref());
     source.is_some_and(|it| it.kind == SNAPSHOT && it.name == snapshot.metadata.name())
         && claim.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Pending"))
-}
-
-fn is_ready(object: &CustomObject) -> bool {
-    object.get_path(".status.readyToUse") == Some(&Value::Bool(true))
 }
 
 fn content_name(snapshot: &CustomObject) -> String {

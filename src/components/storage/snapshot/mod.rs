@@ -14,7 +14,7 @@ pub(crate) use controller::SnapshotController;
 pub(crate) const GROUP: &str = "snapshot.storage.k8s.io";
 pub(crate) const SNAPSHOT: &str = "VolumeSnapshot";
 pub(crate) const CONTENT: &str = "VolumeSnapshotContent";
-const CLASS: &str = "VolumeSnapshotClass";
+pub(crate) const CLASS: &str = "VolumeSnapshotClass";
 /// The annotation of a content whose VolumeSnapshot is being deleted, or gone.
 pub(crate) const BEING_DELETED: &str =
     "snapshot.storage.kubernetes.io/volumesnapshot-being-deleted";
@@ -43,6 +43,10 @@ pub(crate) fn get<'a>(
 
 pub(crate) fn text<'a>(object: &'a CustomObject, path: &str) -> Option<&'a str> {
     object.get_path(path)?.as_str()
+}
+
+pub(crate) fn is_ready(object: &CustomObject) -> bool {
+    object.get_path(".status.readyToUse").is_some_and(|ready| *ready == true)
 }
 
 /// Whether the data of a content goes with its VolumeSnapshot.
