@@ -14,12 +14,6 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "PersistentVolume",
-        "the annotation pv.beta.kubernetes.io/gid",
-        NotModelled,
-        "Pods do not get the group; set supplementalGroups instead.",
-    ),
-    row(
-        "PersistentVolume",
         "block volumes, fc, flexVolume, other clouds, I/O errors",
         NotModelled,
         "volumeDevices are ignored. With the other volume types a Pod waits, and an Event says \

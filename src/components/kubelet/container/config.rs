@@ -6,9 +6,9 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use podlab_machine::{Cgroup, ContainerConfig};
-use podlab_model::core::{Container, ResourceRequirements};
-use podlab_model::{Meta, Pod, Quantity};
+use podlab_machine::{Cgroup, ContainerConfig, Lookup};
+use podlab_model::core::{Container, PersistentVolumeClaim, ResourceRequirements};
+use podlab_model::{Kind, Meta, Pod, Quantity, claim};
 
 use crate::container::environment::{self, Environment, Variables};
 use crate::container::security::Security;
@@ -18,6 +18,8 @@ use crate::resources::qos;
 use crate::shared::{PodNumber, Scope};
 use crate::volume::manager::PodVolumes;
 use crate::volume::mounts::Mounter;
+
+const GROUP_ANNOTATION: &str = "pv.beta.kubernetes.io/gid";
 
 /// Why a container has no configuration yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,7 +113,13 @@ impl ConfigBuilder<'_> {
         let security = Security::of(pod, spec);
         let user = security.user(scope.machine)?;
 
-        let groups = security.groups(user, scope.machine);
+        let mut groups = security.groups(user, scope.machine);
+        for group in self.groups_of_volumes(scope) {
+            if !groups.supplementary.contains(&group) {
+                groups.supplementary.push(group);
+            }
+        }
+
         let cgroup = cgroup(spec, pod);
         let image = spec.image.as_deref().unwrap_or_default();
         let is_stand_in =
@@ -146,6 +154,28 @@ impl ConfigBuilder<'_> {
             env: env.own,
             service_env: env.services,
         })
+    }
+
+    /// The groups that mounted PersistentVolumes ask for. Source:
+    /// `GetExtraSupplementalGroupsForPod`.
+    fn groups_of_volumes(&self, scope: &mut Scope<'_, '_>) -> Vec<u32> {
+        let mut find = |kind: Kind, namespace: &str, name: &str| {
+            match scope.shared.objects.lookup(self.number, kind, namespace, name, scope.ctx) {
+                Lookup::Found(object) => Some(object),
+                Lookup::Missing | Lookup::Unknown => None,
+            }
+        };
+
+        let volumes = self.pod.spec.volumes.iter().flatten();
+        let mounted = volumes.filter(|it| self.volumes.mounted.contains_key(it.name.as_str()));
+        let groups = mounted.filter_map(|volume| {
+            let name = claim::name_for(self.pod, volume)?;
+            let claim = find(Kind::PersistentVolumeClaim, self.pod.metadata.namespace(), &name)?;
+            let spec = claim.get::<PersistentVolumeClaim>()?.spec.as_ref()?;
+            let bound = find(Kind::PersistentVolume, "", spec.volume_name.as_deref()?)?;
+            bound.meta().annotation(GROUP_ANNOTATION)?.parse::<u32>().ok()
+        });
+        groups.collect()
     }
 }
 

@@ -11,7 +11,7 @@ use podlab_model::core::{
 };
 use podlab_model::jwt::Key;
 use podlab_model::resources::pod_memory_limit;
-use podlab_model::{Kind, Meta, downward};
+use podlab_model::{Kind, Meta, Pod, downward, time};
 
 use super::atomic_writer::{self, ContentCache, FileData, Payload};
 use super::fs_group;
@@ -284,6 +284,18 @@ fn select(
     Ok(())
 }
 
+/// The kubelet's copy of a Pod has two more annotations. Source: `pkg/kubelet/config/config.go`.
+fn as_kubelet_has_it(request: &VolumeRequest<'_>) -> Pod {
+    let mut pod = request.pod.clone();
+    let seen = pod.status.start_time().map_or(time::timestamp(request.now), |at| at.0);
+
+    let annotations = pod.metadata.make_mut().annotations.get_or_insert_default();
+    for (name, value) in [("seen", format!("{seen:.9}")), ("source", "api".to_owned())] {
+        annotations.entry(format!("kubernetes.io/config.{name}")).or_insert(value);
+    }
+    pod
+}
+
 fn downward_api(
     items: &[DownwardAPIVolumeFile],
     mode: i32,
@@ -294,7 +306,11 @@ fn downward_api(
     let no_addresses = (None, IpAddr::from(Ipv4Addr::UNSPECIFIED));
     for item in items {
         let text = if let Some(field) = &item.field_ref {
-            downward::field(request.pod, &field.field_path, no_addresses)
+            if field.field_path.starts_with("metadata.annotations") {
+                downward::field(&as_kubelet_has_it(request), &field.field_path, no_addresses)
+            } else {
+                downward::field(request.pod, &field.field_path, no_addresses)
+            }
         } else if let Some(resource) = &item.resource_field_ref {
             let name = resource.container_name.as_deref().unwrap_or_default();
             match downward::container(request.pod, name) {
