@@ -116,3 +116,63 @@ sleep 15; ssh node-1 journalctl -u kubelet | grep -o 'may not reference [a-z]*' 
     may not reference secrets
     "#);
 }
+
+/// The script can `write` the manifest of `NAME` on node-1, with more fields of its spec and of its
+/// container.
+fn with_manifests(script: &str) -> String {
+    let write = r#"write() { echo "{apiVersion: v1, kind: Pod, metadata: {name: $1, $4}, spec: {containers: [{name: c, image: nginx, $3}], $2}}" |
+  ssh node-1 "mkdir -p /etc/kubernetes/manifests; cat > /etc/kubernetes/manifests/$1.yaml"; sleep 20; }
+"#;
+    run(&format!("{write}{script}"))
+}
+
+#[test]
+fn spelling_out_a_default_does_not_replace_the_pod() {
+    let script = r#"uid() { kubectl get pod web-node-1 -o jsonpath='{.metadata.uid}{"\n"}'; }
+write web; uid > uids; write web 'restartPolicy: Always'; uid >> uids; uniq uids | wc -l"#;
+    assert_snapshot!(with_manifests(script), @"1");
+}
+
+#[test]
+fn two_pods_in_the_network_of_the_node_cannot_have_one_port() {
+    let script = r#"for name in a b; do write $name 'hostNetwork: true' 'ports: [{containerPort: 80}]'; done
+kubectl get events --field-selector reason=NodePorts -o jsonpath='{.items[*].involvedObject.name}'"#;
+    assert_snapshot!(with_manifests(script), @"b-node-1");
+}
+
+#[test]
+fn a_manifest_is_validated_like_any_pod() {
+    let script = r#"write web 'restartPolicy: always' 'volumeMounts: [{name: v, mountPath: /v}]'
+ssh node-1 'crictl pods | grep -c web; journalctl -u kubelet | grep -o "invalid pod.*Unsupported value" | head -1'"#;
+    assert_snapshot!(with_manifests(script), @r#"
+    0
+    invalid pod: [spec.containers[0].volumeMounts[0].name: Not found: \"v\" spec.restartPolicy: Unsupported value
+    "#);
+}
+
+#[test]
+fn a_mirror_goes_even_if_its_manifest_went_during_an_outage() {
+    let script = r#"write web; ssh master-1 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root'; sleep 40
+ssh node-1 rm /etc/kubernetes/manifests/web.yaml; sleep 40
+ssh master-1 'mv /root/kube-apiserver.yaml /etc/kubernetes/manifests'; sleep 90; kubectl get pods"#;
+    assert_snapshot!(with_manifests(script), @"No resources found in default namespace.");
+}
+
+#[test]
+fn a_pod_with_its_own_uid_goes_if_its_manifest_went_while_no_kubelet_ran() {
+    let script = r#"write web '' '' 'uid: mine'
+ssh node-1 'systemctl stop kubelet; rm /etc/kubernetes/manifests/web.yaml; systemctl start kubelet; sleep 10; crictl pods | grep -c web'
+kubectl get pods"#;
+    assert_snapshot!(with_manifests(script), @r"
+    0
+    No resources found in default namespace.
+    ");
+}
+
+#[test]
+fn a_node_that_is_being_deleted_gets_no_new_mirror() {
+    let script = r#"write web; kubectl patch node node-1 -p '{"metadata":{"finalizers":["example.com/keep"]}}' >/dev/null
+kubectl delete node/node-1 --wait=false >/dev/null; kubectl delete pod web-node-1 --wait=false >/dev/null
+sleep 30; kubectl get pods"#;
+    assert_snapshot!(with_manifests(script), @"No resources found in default namespace.");
+}

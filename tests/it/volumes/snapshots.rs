@@ -105,3 +105,30 @@ fn a_snapshot_of_files_is_not_restored_as_a_block_device() {
     lab.apply(&(super::class("now", "provisioner: podlab.dev/disk") + &claim("raw", fields)));
     lab.assert_event("raw", "modifies the mode of the source volume");
 }
+
+#[test]
+fn a_content_without_its_class_is_reported_and_tried_again() {
+    let mut lab = lab_with_claim("default-storage-class, volume-snapshots", "standard");
+    let handle = lab.run("get pv -o jsonpath={..volumeHandle}");
+    lab.apply(&format!(
+        "apiVersion: snapshot.storage.k8s.io/v1
+kind: VolumeSnapshotContent
+metadata: {{name: own}}
+spec:
+  deletionPolicy: Retain
+  driver: podlab.dev/disk
+  source: {{volumeHandle: '{handle}'}}
+  volumeSnapshotClassName: daily
+  volumeSnapshotRef: {{name: monday, namespace: default}}"
+    ));
+    lab.assert_event("own", "Failed to create snapshot: failed to get input parameters");
+
+    lab.apply(&format!("{CLASS}podlab.dev/disk"));
+    lab.wait(120);
+    assert_eq!(lab.run("get vsc own -o jsonpath={..readyToUse}{..error}"), "true");
+
+    // No VolumeSnapshot has released it.
+    lab.run_ok("delete vsc own --wait=false");
+    lab.wait(10);
+    assert_eq!(lab.run("get vsc own -o jsonpath={.metadata.name}"), "own");
+}
