@@ -134,12 +134,14 @@ impl Repository {
     fn get(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
         let Some(digest) = &reference.digest else {
             let listed = self.listed.get(reference.tag.as_deref().unwrap_or("latest"));
-            return listed.cloned().or_else(|| self.described(reference, margin));
+            return listed
+                .map(|image| Arc::clone(image))
+                .or_else(|| self.described(reference, margin));
         };
 
         let listed =
             || self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()));
-        let Some(image) = self.pushed.get(digest).or_else(listed) else {
+        let Some(image) = self.pushed.get(digest).or_else(|| Some(&**listed()?)) else {
             return self.described(reference, margin);
         };
 

@@ -159,11 +159,15 @@ impl ConfigBuilder<'_> {
     /// The groups that mounted PersistentVolumes ask for. Source:
     /// `GetExtraSupplementalGroupsForPod`.
     fn groups_of_volumes(&self, scope: &mut Scope<'_, '_>) -> Vec<u32> {
-        let mut find = |kind: Kind, namespace: &str, name: &str| {
-            match scope.shared.objects.lookup(self.number, kind, namespace, name, scope.ctx) {
-                Lookup::Found(object) => Some(object),
-                Lookup::Missing | Lookup::Unknown => None,
-            }
+        let mut find = |kind: Kind, namespace: &str, name: &str| match scope.shared.objects.lookup(
+            self.number,
+            kind,
+            namespace,
+            name,
+            scope.ctx,
+        ) {
+            Lookup::Found(object) => Some(object),
+            Lookup::Missing | Lookup::Unknown => None,
         };
 
         let volumes = self.pod.spec.volumes.iter().flatten();
