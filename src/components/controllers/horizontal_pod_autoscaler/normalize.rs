@@ -128,9 +128,14 @@ impl ScaleHistory {
         let longest =
             rules.policies.iter().flatten().map(|policy| policy.period_seconds).max().unwrap_or(0);
 
+        // Only one outdated change makes room: the others still count in a longer period of the
+        // opposite direction. Source: `storeScaleEvent`.
         let events = if is_up { &mut self.ups } else { &mut self.downs };
-        events.retain(|(at, _)| *at >= ago(now, longest));
-        events.push((now, (after - before).abs()));
+        let event = (now, (after - before).abs());
+        match events.iter_mut().rfind(|(at, _)| *at < ago(now, longest)) {
+            Some(outdated) => *outdated = event,
+            None => events.push(event),
+        }
     }
 
     /// The highest recommendation within the stabilization window.
