@@ -214,8 +214,11 @@ impl Controller for NodeLifecycleController {
                 state.no_execute = NoExecuteTaint::Unchanged;
                 Verdict::Continue
             }
-            (POD, Ok(response)) => {
-                if let Some(pod) = response.object() {
+            (_, Err(status)) if status.is(Reason::NotFound) => Verdict::Continue,
+            (POD, _) => {
+                // Failed Pods get the Event too, and are tried again with the next check.
+                state.mark_pods |= outcome.is_err();
+                if let Body::Object(pod) = &call.request.body {
                     let about = ObjectReference { resource_version: None, ..reference(pod) };
                     let text = "Node is not ready";
                     recorder.event_about(ctx, about, EventType::Warning, "NodeNotReady", text);
@@ -223,12 +226,6 @@ impl Controller for NodeLifecycleController {
                 Verdict::Continue
             }
             (LABELS, Ok(_)) => Verdict::Continue,
-            (_, Err(status)) if status.is(Reason::NotFound) => Verdict::Continue,
-            (POD, Err(_)) => {
-                // Failed Pods are tried again with the next check.
-                state.mark_pods = true;
-                Verdict::Continue
-            }
             _ => Verdict::Retry,
         }
     }
@@ -327,13 +324,15 @@ impl NodeLifecycleController {
         }
 
         if is_new {
+            // For the Event, nodes are known by name.
+            let is_known = self.nodes.contains_key(&name);
             let state = NodeState {
                 reference: Arc::new(about(node)),
                 zone: String::new(),
                 is_excluded: false,
                 renew_time: None,
                 health: health.clone(),
-                event: Some(MembershipEvent::Registered),
+                event: (!is_known).then_some(MembershipEvent::Registered),
                 overdue: false,
                 was_ready: false,
                 mark_pods: false,
@@ -356,8 +355,8 @@ impl NodeLifecycleController {
         }
         match no_execute_key(current) {
             None => self.untaint(node, enqueue),
-            // A node that has never reported keeps its Pods during its grace period.
-            Some(_) if !state.overdue && node.condition("Ready").is_none() => {}
+            // A node that has reported no valid status keeps its Pods during its grace period.
+            Some(_) if !state.overdue && taints::key_for_ready_status(node).is_none() => {}
             Some(key) => self.queue_taint(node, key, enqueue),
         }
         current == Readiness::True

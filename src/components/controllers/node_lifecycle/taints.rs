@@ -8,7 +8,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::time;
 use podlab_model::well_known;
 
-use super::health::{Readiness, readiness};
+use super::health::Readiness;
 
 /// Source: `core/v1/well_known_taints.go`.
 pub const NOT_READY: &str = well_known::NOT_READY_TAINT;
@@ -96,14 +96,18 @@ fn add_if_missing(taints: &mut Vec<Taint>, key: &str, effect: &str, now: SimTime
     }
 }
 
+/// The key of the taints that the Ready condition, as it is written, calls for.
+pub(super) fn key_for_ready_status(node: &Node) -> Option<&'static str> {
+    match node.condition("Ready")?.status.as_str() {
+        "False" => Some(NOT_READY),
+        "Unknown" => Some(UNREACHABLE),
+        _ => None,
+    }
+}
+
 /// The keys of the NoSchedule taints that the conditions of a node require.
 fn no_schedule_keys(node: &Node) -> Vec<&'static str> {
-    let mut keys = Vec::new();
-    match node.condition("Ready").map(|_| readiness(node)) {
-        Some(Readiness::False) => keys.push(NOT_READY),
-        Some(Readiness::Unknown) => keys.push(UNREACHABLE),
-        _ => {}
-    }
+    let mut keys = Vec::from_iter(key_for_ready_status(node));
     for (type_, key) in PRESSURES {
         if node.condition(type_).is_some_and(|condition| condition.status == "True") {
             keys.push(key);
