@@ -35,6 +35,8 @@ impl Strategy for StatefulSet {
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
         spec.pod_management_policy.get_or_insert_with(|| "OrderedReady".into());
+        // Go writes this field even if it is empty.
+        spec.service_name.get_or_insert_default();
 
         let strategy = spec.update_strategy.get_or_insert_default();
         // A strategy that names its type gets no `rollingUpdate`, unlike that of a Deployment.

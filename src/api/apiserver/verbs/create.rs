@@ -124,8 +124,15 @@ fn prepare(
         submitted = Some(Arc::clone(pod));
     }
 
+    let is_unlabelled_job = object.kind() == Kind::Job
+        && object.meta().labels.as_ref().is_none_or(|labels| labels.is_empty());
     registry::apply_defaults(object);
     let ownership = ctx.ownership_after_create(object);
+    // Upstream, such a Job and its template share one map of labels. Here it gets a new copy once
+    // the template has the generated ones. Source: `SetDefaults_Job`.
+    if is_unlabelled_job {
+        object.meta_mut().labels = None;
+    }
     let reservations = admit(object, ctx)?;
 
     // A repeat would skip the charge and the warnings, so such a Pod is not cached.

@@ -142,6 +142,7 @@ impl<'s> MergeSchema<'s> {
     #[must_use]
     pub fn elements(self) -> Self {
         Self(match self.0 {
+            Node::List(_, "~") => Node::Atomic,
             Node::List(_, type_) => Node::Struct(type_),
             Node::Schema(schema) => {
                 custom_schema::items(schema).map_or(Node::Unknown, Node::Schema)
