@@ -3,6 +3,7 @@
 mod bash;
 mod bash_corners;
 mod controllers;
+mod controllers_compared;
 mod controllers_housekeeping;
 mod controllers_jobs;
 mod controllers_nodes;

@@ -1,0 +1,136 @@
+//! What the controllers, and the objects that they write, showed beside a real control plane.
+
+use insta::assert_snapshot;
+use podlab::controllers::horizontal_pod_autoscaler::normalize::{Bounds, ScaleHistory};
+use podlab_engine::SimTime;
+use serde_json::json;
+
+use super::run;
+
+#[test]
+fn a_job_without_labels_also_gets_the_generated_labels_of_its_template() {
+    assert_snapshot!(run(r#"
+kubectl apply -f - >/dev/null <<Y
+apiVersion: batch/v1
+kind: Job
+metadata: {name: j}
+spec: {template: {metadata: {labels: {app: j}}, spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: own, labels: {app: j}}
+spec: {template: {metadata: {labels: {app: j}}, spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}
+Y
+kubectl get jobs -l job-name -o name
+"#), @r#"
+    job.batch/j
+    "#);
+}
+
+#[test]
+fn a_stateful_set_without_a_service_has_an_empty_service_name() {
+    assert_snapshot!(run(r#"
+kubectl apply -f - >/dev/null <<Y
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: w}
+spec: {selector: {matchLabels: {app: w}}, template: {metadata: {labels: {app: w}}, spec: {containers: [{name: c, image: nginx}]}}}
+Y
+kubectl get sts w -o yaml | grep serviceName
+kubectl patch sts w -p '{"spec":{"serviceName":""}}'
+"#), @r#"
+      serviceName: ""
+    statefulset.apps/w patched (no change)
+    "#);
+}
+
+#[test]
+fn an_owner_reference_is_managed_as_a_whole() {
+    assert_snapshot!(run(r#"
+kubectl create deployment w --image nginx >/dev/null; sleep 1
+kubectl get rs -o json --show-managed-fields | jq -c '.items[0].metadata.managedFields[].fieldsV1."f:metadata"."f:ownerReferences" // empty | [.[]]'
+"#), @r#"
+    [{},{}]
+    "#);
+}
+
+#[test]
+fn the_claim_reference_of_a_volume_is_managed_field_by_field() {
+    assert_snapshot!(run(r#"
+volume() { echo '{"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"v"},"spec":{"capacity":{"storage":"1Gi"},"accessModes":["ReadWriteOnce"],"hostPath":{"path":"/v"},"claimRef":{"namespace":"default","name":"c"}}}'; }
+volume | kubectl apply --server-side -f - >/dev/null
+kubectl get pv v -o json --show-managed-fields | jq -c '.metadata.managedFields[0].fieldsV1."f:spec"."f:claimRef"'
+"#), @r#"
+    {"f:name":{},"f:namespace":{}}
+    "#);
+}
+
+#[test]
+fn a_node_that_is_replaced_between_two_checks_is_registered_once() {
+    assert_snapshot!(run(r#"
+node() { echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"a"}}' | kubectl create -f - >/dev/null; }
+node; sleep 10; kubectl delete node a >/dev/null; node; sleep 10
+kubectl get events --field-selector involvedObject.name=a -o custom-columns=:.reason,:.count --no-headers
+"#), @r#"
+    RegisteredNode   1
+    "#);
+}
+
+#[test]
+fn a_node_with_a_misspelt_ready_status_is_tainted_only_after_its_grace_period() {
+    assert_snapshot!(run(r#"
+echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"a"},"status":{"conditions":[{"type":"Ready","status":"false"}]}}' | kubectl create -f - >/dev/null
+taints() { kubectl get node a -o jsonpath='[{.spec.taints[*].effect}]{"\n"}'; }
+sleep 30; taints
+sleep 45; taints
+"#), @r#"
+    []
+    [NoSchedule NoExecute]
+    "#);
+}
+
+#[test]
+fn a_pod_of_a_lost_node_gets_its_event_even_if_its_status_is_refused() {
+    assert_snapshot!(run(r#"
+echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"a"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f - >/dev/null
+kubectl run p --image nginx --overrides '{"spec":{"nodeName":"a"}}' >/dev/null
+kubectl patch pod p --subresource status -p '{"status":{"conditions":[{"type":"Ready","status":"True"}]}}' >/dev/null
+kubectl create -f - >/dev/null <<Y
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: frozen}
+spec:
+  matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods/status]}]}
+  validations: [{expression: "false"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: frozen}
+spec: {policyName: frozen, validationActions: [Deny]}
+Y
+sleep 70
+kubectl get events --field-selector involvedObject.name=p -o custom-columns=:.reason --no-headers
+"#), @r#"
+    NodeNotReady
+    "#);
+}
+
+#[test]
+fn scalings_up_still_count_in_the_longer_period_for_scaling_down() {
+    let rules = |pods: i32, seconds: i32| {
+        let policy = json!({"type": "Pods", "value": pods, "periodSeconds": seconds});
+        json!({"stabilizationWindowSeconds": 0, "policies": [policy]})
+    };
+    let behavior = json!({"scaleUp": rules(6, 60), "scaleDown": rules(1, 600)});
+    let behavior = serde_json::from_value(behavior).unwrap();
+    let at = |seconds: u64| SimTime::from_secs(1_000 + seconds);
+
+    let mut history = ScaleHistory::default();
+    for (before, second) in [(2, 0), (4, 15), (6, 30), (8, 150)] {
+        history.record_scale(Some(&behavior), (before, before + 2), at(second));
+    }
+
+    // The fourth has replaced only one of the others, so the period seems to begin with 4 Pods.
+    let bounds = Bounds { min: 1, max: 20, current: 10 };
+    assert_eq!(history.normalize(1, bounds, Some(&behavior), at(200)).size, 3);
+}
