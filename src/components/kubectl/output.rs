@@ -7,7 +7,7 @@ use serde_json::Value;
 use podlab_engine::go_parse;
 use podlab_model::jsonpath::Template;
 use podlab_model::jsonpath::custom_columns::{self, ColumnsError, CustomColumns};
-use podlab_model::{Kind, json_text, yaml};
+use podlab_model::{Kind, json_text, ordered_json, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
 use super::failure::Failure;
@@ -349,6 +349,7 @@ pub fn print(
     match format {
         Format::Human | Format::Wide => {}
         Format::Yaml => session.out(&yaml::write(value)),
+        Format::Json if session.prints_structs => session.out(&struct_json(value)),
         Format::Json => session.out(&(json_text::pretty(value).trim_end().to_owned() + "\n")),
         Format::Name => match value.get("items").and_then(Value::as_array) {
             None => print_name(session, kind, value),
@@ -381,6 +382,16 @@ pub fn print(
         }
     }
     Ok(())
+}
+
+/// A Go struct is written in the order of its fields, and indented by four spaces.
+pub(crate) fn struct_json(value: &Value) -> String {
+    let mut text = String::new();
+    for line in json_text::indent(&ordered_json::encode(value)).lines() {
+        let indentation = &line[..line.len() - line.trim_start_matches(' ').len()];
+        text.extend([indentation, line, "\n"]);
+    }
+    text
 }
 
 /// An object with `generateName` has no name in a dry run on the client.

@@ -92,6 +92,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
     let mut failures = found.failures.clone();
     let format = flags.output.format()?;
     let dry_run = flags.dry_run.parse()?;
+    session.prints_structs = dry_run != DryRun::Client;
     let patcher = Patcher {
         field_manager: flags.field_manager.non_empty(),
         validation: flags.validate.parse()?,

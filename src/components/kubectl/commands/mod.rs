@@ -150,6 +150,10 @@ const SUGGESTION_ORDER: &str = "create expose run set explain get edit delete ro
     certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward \
     proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion";
 
+/// The verbs that print Go structs. See [`Session::prints_structs`].
+const STRUCT_PRINTERS: &[&str] =
+    &["auth", "autoscale", "create", "events", "expose", "rollout", "run", "set"];
+
 /// Flags with which no command changes anything.
 const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];
 
@@ -268,6 +272,9 @@ fn run_command(
     if NAMED_MANAGERS.contains(&verb) {
         session.set_field_manager(&format!("kubectl-{verb}"));
     }
+
+    // `create -f` prints what it has read, which is a map.
+    session.prints_structs = STRUCT_PRINTERS.contains(&verb) && command.path != "create";
 
     let flags = super::output::with_template_inline(flags, verb == "get", session.workspace())?;
     (command.run)(session, &flags)

@@ -48,6 +48,9 @@ pub struct Session<'r> {
     field_manager: Option<Arc<str>>,
     /// The command line that `--record` notes on the objects that are changed.
     pub(crate) change_cause: Option<String>,
+    /// Whether the real command prints Go structs, whose JSON has the fields in the order of their
+    /// declaration. The others print maps, whose keys are sorted.
+    pub(crate) prints_structs: bool,
     /// Whether a reply has been missing. From then on this run has no effect, so that a verb which
     /// takes [`Failure::Suspended`] for an error neither prints nor sends anything because of it.
     is_suspended: bool,
@@ -77,6 +80,7 @@ impl<'r> Session<'r> {
             managed_fields: false,
             field_manager: None,
             change_cause: None,
+            prints_structs: false,
             is_suspended: false,
         }
     }
