@@ -5,10 +5,10 @@
 use serde_json::Value;
 
 use podlab_engine::go_parse;
-use podlab_model::jsonpath::Template;
+use podlab_model::jsonpath::{JsonPathError, Template};
 use podlab_model::jsonpath::custom_columns::{self, ColumnsError, CustomColumns};
 use podlab_model::{Kind, json_text, ordered_json, yaml};
-use podlab_printers::tabwriter::TableWriter;
+use podlab_printers::tabwriter::{TableWriter, escape_terminal};
 
 use super::failure::Failure;
 use super::flags::{FlagSet, Flags, Text, flags};
@@ -360,25 +360,15 @@ pub fn print(
             }
         },
         Format::GoTemplate(template) => template.print(session, value)?,
-        Format::JsonPath(template) => {
-            session.out(&template.print(value).map_err(Failure::from_error)?)
-        }
+        Format::JsonPath(template) => session.out(&template.print(value).map_err(path_failure)?),
         Format::JsonPathAsJson(template) => {
-            session.out(&template.print_json(value).map_err(Failure::from_error)?)
+            session.out(&template.print_json(value).map_err(path_failure)?)
         }
         Format::CustomColumns(columns) => {
-            let mut table = TableWriter::new();
-            let headers: Vec<String> = columns.headers().map(str::to_owned).collect();
-            let mut rows = vec![headers];
-            match value.get("items").and_then(Value::as_array) {
-                Some(items) => {
-                    for item in items {
-                        rows.push(columns.cells(item).map_err(Failure::from_error)?);
-                    }
-                }
-                None => rows.push(columns.cells(value).map_err(Failure::from_error)?),
-            }
-            session.out(&table.rows(&rows));
+            let list = value.get("items").and_then(Value::as_array);
+            let items = list.map_or(std::slice::from_ref(value), Vec::as_slice);
+            let headers: Vec<&str> = columns.headers().collect();
+            print_columns(session, columns, items, headers.join("\t") + "\n")?;
         }
     }
     Ok(())
@@ -416,12 +406,38 @@ pub fn print_columns_without_headers(
     columns: &CustomColumns,
     items: &[Value],
 ) -> Result<(), Failure> {
-    let mut rows = Vec::new();
-    for item in items {
-        rows.push(columns.cells(item).map_err(Failure::from_error)?);
-    }
-    session.out(&TableWriter::new().rows(&rows));
-    Ok(())
+    print_columns(session, columns, items, String::new())
+}
+
+/// Prints `text` and a row for each item. Unlike in other tables, a cell may have several lines.
+fn print_columns(
+    session: &mut Session<'_>,
+    columns: &CustomColumns,
+    items: &[Value],
+    mut text: String,
+) -> Result<(), Failure> {
+    let result = items.iter().try_for_each(|item| {
+        text += &escape_terminal(&columns.cells(item)?.join("\t"));
+        text.push('\n');
+        Ok(())
+    });
+
+    // A line with a single cell ends the columns above it, and those below may be wider.
+    let rows: Vec<Vec<String>> =
+        text.lines().map(|line| line.split('\t').map(str::to_owned).collect()).collect();
+    let mut table = TableWriter::new();
+    let blocks = rows.split_inclusive(|row| row.len() == 1);
+    session.out(&blocks.map(|block| table.rows(block)).collect::<String>());
+
+    result.map_err(|error: ColumnsError| match error {
+        ColumnsError::JsonPath(JsonPathError::Execute { problem, .. }) => Failure::Client(problem),
+        other => Failure::from_error(other),
+    })
+}
+
+/// kubectl adds a newline to those with which the message ends.
+fn path_failure(error: JsonPathError) -> Failure {
+    Failure::client(format!("{error}\n"))
 }
 
 /// The kind named by the object's `apiVersion` and `kind`.

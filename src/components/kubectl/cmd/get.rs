@@ -302,8 +302,11 @@ fn print_values(
     values: Vec<Value>,
     is_single: bool,
 ) -> Result<(), Failure> {
+    // The printer that is made from a file is not told of `--no-headers`.
+    let omits_headers =
+        flags.no_headers && !flags.output.or_empty().starts_with("custom-columns-file");
     match (format, &values[..]) {
-        (Format::CustomColumns(columns), _) if flags.no_headers => {
+        (Format::CustomColumns(columns), _) if omits_headers => {
             output::print_columns_without_headers(session, columns, &values)
         }
         (_, [value]) if is_single => output::print(session, format, kind, value),

@@ -156,7 +156,8 @@ impl Printer {
                 rows.extend(
                     needs_header.then(|| after("EVENT", self.options.headers(object.kind()))),
                 );
-                rows.push(after(event, self.options.row(object, session.now())));
+                // The column is as wide as `MODIFIED` from the start.
+                rows.push(after(&format!("{event:<8}"), self.options.row(object, session.now())));
                 continue;
             }
 
