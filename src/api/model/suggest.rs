@@ -21,6 +21,16 @@ fn closest_of<'c>(typed: &str, candidates: &mut dyn Iterator<Item = &'c str>) ->
 /// transpositions.
 #[must_use]
 pub fn edit_distance(one: &str, other: &str) -> usize {
+    distance(one, other, 1)
+}
+
+/// Like [`edit_distance`], but a transposition counts as two edits, as in cobra's suggestions.
+#[must_use]
+pub fn levenshtein(one: &str, other: &str) -> usize {
+    distance(one, other, 2)
+}
+
+fn distance(one: &str, other: &str, transposition: usize) -> usize {
     let one: Vec<char> = one.chars().collect();
     let other: Vec<char> = other.chars().collect();
     let mut second_previous_row = vec![0; other.len() + 1];
@@ -34,7 +44,7 @@ pub fn edit_distance(one: &str, other: &str) -> usize {
             let change = previous_row[column] + usize::from(left != right);
             let step = change.min(previous_row[column + 1] + 1).min(current[column] + 1);
             current.push(if swapped {
-                step.min(second_previous_row[column - 1] + 1)
+                step.min(second_previous_row[column - 1] + transposition)
             } else {
                 step
             });

@@ -1,7 +1,7 @@
 //! Finds the command of a line and fills its flags, with the errors of Go's `cobra`.
 
 use podlab_engine::go_parse;
-use podlab_model::suggest::edit_distance;
+use podlab_model::suggest::levenshtein;
 use podlab_pflag::{ErrorKind, FlagSet, FlagSpec, Name, Parsed, Parser};
 
 use crate::error::{Result, bail, error, log_line, not_modelled};
@@ -187,7 +187,7 @@ fn find_command<'m>(manual: &'m Manual, words: &[String]) -> (&'m Command, Vec<S
 fn unknown_command(manual: &Manual, word: &str) -> podlab_kubectl::Failure {
     let names = manual.children(manual.root()).into_iter().map(Command::name);
     let similar: String = names
-        .filter(|name| edit_distance(name, word) <= 2 || name.starts_with(word))
+        .filter(|name| levenshtein(name, word) <= 2 || name.starts_with(word))
         .map(|name| format!("\t{name}\n"))
         .collect();
     let suggestion =

@@ -5,7 +5,7 @@
 use std::fmt::Display;
 
 use podlab_engine::Sort;
-use podlab_model::suggest::edit_distance;
+use podlab_model::suggest::levenshtein;
 
 use super::cmd::record::RecordFlag;
 use super::cmd::{complete, plugin};
@@ -443,7 +443,7 @@ fn suggestions(typed: &str) -> Vec<&'static str> {
 
 fn is_misspelling(typed: &str, name: &str) -> bool {
     // The lengths are compared first, since a pasted word may have megabytes.
-    typed.chars().nth(name.len() + 2).is_none() && edit_distance(typed, name) <= 2
+    typed.chars().nth(name.len() + 2).is_none() && levenshtein(typed, name) <= 2
 }
 
 /// The first words of all commands, those that podlab does not have included.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_model::suggest::edit_distance;
+use podlab_model::suggest::levenshtein;
 use podlab_model::version::Version;
 
 use super::arguments::{self, Arguments, Format};
@@ -213,7 +213,7 @@ fn suggestion(typed: &str, names: &[String]) -> String {
     let typed = typed.to_lowercase();
     let mut near: Vec<&str> = names.iter().filter_map(|name| name.split(' ').next()).collect();
     near.dedup();
-    near.retain(|name| name.starts_with(&typed) || edit_distance(&typed, name) <= 2);
+    near.retain(|name| name.starts_with(&typed) || levenshtein(&typed, name) <= 2);
     if near.is_empty() {
         return String::new();
     }
