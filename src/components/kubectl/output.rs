@@ -5,8 +5,8 @@
 use serde_json::Value;
 
 use podlab_engine::go_parse;
-use podlab_model::jsonpath::{JsonPathError, Template};
 use podlab_model::jsonpath::custom_columns::{self, ColumnsError, CustomColumns};
+use podlab_model::jsonpath::{JsonPathError, Template};
 use podlab_model::{Kind, json_text, ordered_json, yaml};
 use podlab_printers::tabwriter::{TableWriter, escape_terminal};
 

@@ -77,12 +77,14 @@ pub(super) fn run(
 ) -> Result<(), Failure> {
     let kinds = if allowed.is_empty() { &DEFAULT_KINDS[..] } else { allowed };
     if allowed.is_empty() {
-        session.warn(
+        session.log(
+            'W',
+            "prune.go:71",
             "Deprecated: kubectl apply will no longer prune non-namespaced resources by default \
              when used with the --namespace flag in a future release. To preserve the current \
              behaviour, list the resources you want to target explicitly in the --prune-allowlist \
              flag.",
-        );
+        )?;
     }
 
     let namespaced = applied.iter().filter(|manifest| manifest.kind.is_namespaced());

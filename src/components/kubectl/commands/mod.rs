@@ -191,7 +191,13 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     };
     if first == "help" {
         Flags::from_words("help", &GlobalFlags::specs(), &rest)?;
-        session.out(&help::for_path(&path[1..].join(" ")));
+        match path.get(1) {
+            Some(topic) if topic != "help" && names().all(|name| name != topic) => {
+                let topic = path[1..].join("` `");
+                session.err(&format!("Unknown help topic [`{topic}`]\n{}", help::overview()));
+            }
+            _ => session.out(&help::for_path(&path[1..].join(" "))),
+        }
         return Ok(());
     }
     if NOT_MODELLED.contains(&first.as_str()) {
@@ -405,7 +411,12 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
             return Ok(());
         }
         if is_group && path.len() == depth {
-            session.err(&help::for_path(&words));
+            let help = help::for_path(&words);
+            if words == "rollout" {
+                session.out(&help);
+            } else {
+                session.err(&help);
+            }
             return Err(Failure::Exit(1));
         }
         if is_group && path.len() > depth {
