@@ -65,7 +65,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AttachFlags) -> Result<(), 
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)
         .map_err(|failure| failure.with_context("cannot attach to the container"))?;
-    streams::attach(session, &flags.terminal, &pod, &container)
+    streams::attach(session, &flags.terminal, &pod, &container).map_err(super::exec::upgrade_error)
 }
 
 /// Refuses a bad `--pod-running-timeout`.

@@ -10,7 +10,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::streams;
 use crate::cmd::attach::TerminalFlags;
-use crate::cmd::{containers, debug};
+use crate::cmd::{containers, debug, exec};
 use crate::failure::Failure;
 use crate::journal::Arrival;
 use crate::session::Session;
@@ -94,7 +94,7 @@ pub(crate) fn attach_or_print_log(
     let name = pod.metadata.name();
     session.err_line(&format!(
         "warning: couldn't attach to pod/{name}, falling back to streaming logs: {}",
-        failure.message()
+        exec::upgrade_error(failure).message()
     ));
     debug::print_log(session, &ObjectKey::new(Kind::Pod, pod.metadata.namespace(), name), container)
 }

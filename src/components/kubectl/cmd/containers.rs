@@ -87,11 +87,21 @@ fn first(session: &mut Session<'_>, pod: &Pod, is_quiet: bool) -> Result<String,
         let name = pod.metadata.name();
         return Err(Failure::client(format!("pod {name} does not have any containers")));
     };
-    let all = all_names(pod);
-    if all.contains(", ") && !is_quiet {
-        session.err_line(&format!("Defaulted container {first:?} out of: {all}"));
+    if let Some(notice) = first_notice(pod).filter(|_| !is_quiet) {
+        session.err_line(&notice);
     }
     Ok(first)
+}
+
+/// What [`choose`] prints unless it is quiet.
+pub(super) fn default_notice(pod: &Pod, wanted: Option<&str>) -> Option<String> {
+    first_notice(pod).filter(|_| wanted.is_none_or(str::is_empty) && annotated(pod).is_none())
+}
+
+fn first_notice(pod: &Pod) -> Option<String> {
+    let first = &pod.spec.containers.first()?.name;
+    let all = all_names(pod);
+    all.contains(", ").then(|| format!("Defaulted container {first:?} out of: {all}"))
 }
 
 #[must_use]

@@ -76,20 +76,14 @@ impl<'a> FileSpec<'a> {
         Ok(Self { namespace, pod, path })
     }
 
-    /// The Pod, and the name of the container.
-    fn find(
-        &self,
-        session: &mut Session<'_>,
-        flags: &CpFlags,
-    ) -> Result<(Arc<Pod>, String), Failure> {
+    fn find_pod(&self, session: &mut Session<'_>) -> Result<Arc<Pod>, Failure> {
         let namespace =
             if self.namespace.is_empty() { session.namespace() } else { self.namespace.into() };
         let object = session.get(&ObjectKey::new(Kind::Pod, namespace, self.pod))?;
         let pod = Arc::clone(object.get::<Pod>().expect("a Pod was asked for"));
 
         exec::check_is_not_completed(&pod)?;
-        let container = containers::choose(session, &pod, flags.container.get(), false)?;
-        Ok((pod, container))
+        Ok(pod)
     }
 }
 
@@ -115,7 +109,8 @@ fn upload(
         }
         _ => unreachable!("a tree was read"),
     };
-    let (pod, container) = to.find(session, flags)?;
+    let pod = to.find_pod(session)?;
+    let container = containers::choose(session, &pod, flags.container.get(), false)?;
 
     // Like `cp`, a destination that is a folder receives the source under its own name.
     let is_folder =
@@ -144,6 +139,7 @@ fn upload(
     command.extend(["-xmf", "-", "-C", folder]);
     let command: Vec<String> = command.into_iter().map(str::to_owned).collect();
     streams::exec_with(session, &pod, &container, &command, JoinedInput::Bytes(archive))
+        .map_err(exec::upgrade_error)
 }
 
 fn download(
@@ -152,10 +148,15 @@ fn download(
     from: &FileSpec<'_>,
     destination: &str,
 ) -> Result<(), Failure> {
-    let (pod, container) = from.find(session, flags)?;
+    let pod = from.find_pod(session)?;
+    let container = containers::choose(session, &pod, flags.container.get(), true)?;
+    // The real kubectl, too, writes this and the remarks of `tar` to its standard output.
+    if let Some(notice) = containers::default_notice(&pod, flags.container.get()) {
+        session.line(&notice);
+    }
+
     let members = session.once(|session| {
         let chunk = collect(session, &pod, &container, &["tar", "cf", "-", from.path])?;
-        // The real kubectl, too, passes the remarks of `tar` to its standard output.
         session.out(&chunk.stderr_text());
 
         // It exits as soon as it has read the end of the archive, even if files were missing.

@@ -60,7 +60,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
     check_is_not_completed(&pod)?;
 
     let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
-    streams::exec(session, &flags.terminal, &pod, &container, command)
+    streams::exec(session, &flags.terminal, &pod, &container, command).map_err(upgrade_error)
 }
 
 pub(super) fn check_is_not_completed(pod: &Pod) -> Result<(), Failure> {
@@ -91,7 +91,7 @@ pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result
     // At a terminal every keystroke is echoed in a chunk, so checkpoint the loop.
     session.restore_checkpoint::<()>();
     loop {
-        let chunk = next_chunk(session, handle)?;
+        let chunk = receive(session, handle)?;
         session.out(&chunk.stdout_text());
         session.err(&chunk.stderr_text());
         match chunk.exit_code {
@@ -112,9 +112,17 @@ pub(crate) fn next_chunk(
     session: &mut Session<'_>,
     handle: Handle,
 ) -> Result<StreamChunk, Failure> {
+    receive(session, handle).map_err(upgrade_error)
+}
+
+fn receive(session: &mut Session<'_>, handle: Handle) -> Result<StreamChunk, Failure> {
     let (_, arrival) = session.next(&[handle])?;
     match &*arrival {
-        Arrival::Outcome(Err(status)) => Err(upgrade_error(status)),
+        // The kubelet's errors come inside the stream, as plain text.
+        Arrival::Outcome(Err(status)) if status.code == 500 => {
+            Err(Failure::client(status.message.clone()))
+        }
+        Arrival::Outcome(Err(status)) => Err(Failure::from_status(status)),
         Arrival::Outcome(Ok(response)) => match &response.payload {
             Payload::Stream(chunk) => Ok(chunk.clone()),
             _ => Ok(StreamChunk::default()),
@@ -124,10 +132,13 @@ pub(crate) fn next_chunk(
     }
 }
 
-/// kubectl prints a failed connection upgrade as a client-side error, not as an API error.
-fn upgrade_error(status: &podlab_apiserver::Status) -> Failure {
-    match status.code {
-        500 | 400 => Failure::client(status.message.clone()),
-        _ => Failure::from_status(status),
+/// What the API server refuses is a failed upgrade of the connection to kubectl, and no API error.
+/// Source: `SpdyRoundTripper.NewConnection`.
+pub(super) fn upgrade_error(failure: Failure) -> Failure {
+    match failure {
+        Failure::Server(status) if (400..500).contains(&status.code) => {
+            Failure::client(format!("unable to upgrade connection: {}", status.message))
+        }
+        other => other,
     }
 }
