@@ -70,6 +70,9 @@ pub fn complete(kind: Kind, value: &mut Value) {
             ensure_struct(value, "spec");
             ensure_struct(value, "status");
             ensure_struct(&mut value["status"], "loadBalancer");
+            if let Some(ports) = value["spec"].get_mut("ports") {
+                for_each_item(ports, |port| ensure_field(port, "targetPort", json!(0)));
+            }
         }
         Kind::Namespace | Kind::ResourceQuota | Kind::PersistentVolume | Kind::Node => {
             ensure_struct(value, "spec");

@@ -4,9 +4,9 @@
 
 use serde_json::{Value, json};
 
-use podlab_model::{Kind, Quantity};
+use podlab_model::{Kind, Quantity, conversion};
 
-use super::create::{CreateFlags, submit_as};
+use super::create::{CreateFlags, create_object, submit_as};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::manifests::FileFlags;
@@ -106,15 +106,12 @@ fn create(
 ) -> Result<(), Failure> {
     let operation =
         if flags.create.dry_run.parse()? == DryRun::Client { "created" } else { "autoscaled" };
-    let mut submit = |value| {
-        submit_as(session, &flags.create, Kind::HorizontalPodAutoscaler, value, None, operation)
-    };
-
+    let kind = Kind::HorizontalPodAutoscaler;
     let mut value = without_metrics.clone();
     if !metrics.is_empty() {
         value["spec"]["metrics"] = json!(metrics);
     }
-    match submit(value) {
+    match submit_as(session, &flags.create, kind, value, None, operation) {
         Err(Failure::Server(_)) => {}
         outcome => return outcome,
     }
@@ -122,7 +119,9 @@ fn create(
     let why = match flags.cpu.or_empty().trim() {
         "" => "empty input",
         cpu if cpu.ends_with('%') && flags.memory.non_empty().is_none() => {
-            return submit(without_metrics);
+            let mut created = create_object(session, &flags.create, kind, without_metrics, None)?;
+            conversion::to_served(kind, "autoscaling/v1", &mut created);
+            return flags.create.print(session, kind, &created, operation);
         }
         _ => "%!w(<nil>)",
     };

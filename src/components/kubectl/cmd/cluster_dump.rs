@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, List as ObjectList, LogOptions, Payload, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, Object, Pod, json_text, ordered_json, yaml};
+use podlab_model::{Kind, Meta, Object, Pod, yaml};
 
-use super::target_pods;
+use super::{change, target_pods};
 use crate::failure::Failure;
 use crate::flags::{List, Text, flags};
 use crate::session::Session;
@@ -114,7 +114,7 @@ impl Dump<'_> {
         });
 
         let (extension, text) = match self.format {
-            Format::Json => ("json", typed_json(&value)),
+            Format::Json => ("json", change::typed_json(&value)),
             // The printer separates the documents that follow its first, also across files.
             Format::Yaml if kind == Kind::Node => ("yaml", yaml::write(&value)),
             Format::Yaml => ("yaml", format!("---\n{}", yaml::write(&value))),
@@ -142,16 +142,6 @@ impl Dump<'_> {
         let call = SystemCall::WriteFile { path: path.clone(), bytes: text.as_bytes().into() };
         session.file_call("open", &path, call).map(drop)
     }
-}
-
-/// A Go struct is written in the order of its fields, and indented by four spaces.
-fn typed_json(value: &Value) -> String {
-    let mut text = String::new();
-    for line in json_text::indent(&ordered_json::encode(value)).lines() {
-        let indentation = &line[..line.len() - line.trim_start_matches(' ').len()];
-        text.extend([indentation, line, "\n"]);
-    }
-    text
 }
 
 /// The items of a typed list do not name their kind.

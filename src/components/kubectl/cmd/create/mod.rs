@@ -82,6 +82,19 @@ flags! {
     }
 }
 
+impl CreateFlags {
+    pub(super) fn print(
+        &self,
+        session: &mut Session<'_>,
+        kind: Kind,
+        value: &Value,
+        operation: &str,
+    ) -> Result<(), Failure> {
+        let format = self.output.format_with(&self.template)?;
+        change::print_typed(session, &format, kind, value, operation, self.dry_run.parse()?)
+    }
+}
+
 flags! {
     /// The flags of a kind that needs nothing but a name.
     pub(crate) struct NamedFlags {
@@ -206,14 +219,7 @@ pub(crate) fn submit_as(
     operation: &str,
 ) -> Result<(), Failure> {
     let value = create_object(session, flags, kind, value, error_prefix)?;
-    output::print_changed(
-        session,
-        &flags.output.format_with(&flags.template)?,
-        kind,
-        &value,
-        operation,
-        flags.dry_run.parse()?,
-    )
+    flags.print(session, kind, &value, operation)
 }
 
 /// Creates the object and returns it without printing it.

@@ -7,9 +7,10 @@ use podlab_engine::SimDuration;
 use podlab_model::Kind;
 
 use super::possibly_empty_name_arg;
+use crate::cmd::change;
 use crate::failure::Failure;
 use crate::flags::{Args, List, SignedDuration, Text, flags};
-use crate::output::{self, OutputFlag};
+use crate::output::{DryRun, OutputFlag};
 use crate::session::Session;
 use crate::system::OUTPUT_IS_REDIRECTED;
 
@@ -27,7 +28,7 @@ flags! {
 }
 
 pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(), Failure> {
-    let name = possibly_empty_name_arg(&flags.args, "create token")?.to_owned();
+    let name = possibly_empty_name_arg(&flags.args, "create token")?;
     let format = flags.output.format_with(&flags.template)?;
     if name.is_empty() {
         return Err(Failure::client("service account name is required"));
@@ -54,12 +55,18 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
         return Err(Failure::client("failed to create token: no token in server response"));
     };
     // `--template` without `-o` is overlooked.
-    if flags.output.get().is_some() && !format.is_human() {
+    if flags.output.get().is_some() {
+        if format.is_human() {
+            session.line(&format!("tokenrequest.authentication.k8s.io/{name} created"));
+            return Ok(());
+        }
+
         let mut value = json!(token);
         if let Some(spec) = value["spec"].as_object_mut() {
             spec.entry("boundObjectRef").or_insert(Value::Null);
         }
-        return output::print(session, &format, Kind::ServiceAccount, &value);
+        let kind = Kind::ServiceAccount;
+        return change::print_typed(session, &format, kind, &value, "created", DryRun::None);
     }
     let text = token.status.and_then(|status| status.token).unwrap_or_default();
 
