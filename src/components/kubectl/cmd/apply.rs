@@ -268,10 +268,7 @@ fn patch(
             return Ok((patched, "configured"));
         }
 
-        // A request does not name the version that it is for, so the patch has to.
-        if current["apiVersion"] != key.kind.api_version() {
-            patch["apiVersion"] = current["apiVersion"].clone();
-        }
+        change::name_version(&mut patch, key.kind, &current);
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         let mut request =
             session.request_for(Verb::Patch, key).body(Body::Patch(type_, patch.clone()));

@@ -98,16 +98,30 @@ pub(super) fn difference(
     object: &Object,
     changed: &Value,
 ) -> Result<Option<(PatchType, Value)>, Failure> {
-    let old = printed::value(object);
-    let (type_, patch) = match object.kind() {
+    difference_between(object.kind(), &printed::value(object), changed)
+}
+
+pub(super) fn difference_between(
+    kind: Kind,
+    old: &Value,
+    changed: &Value,
+) -> Result<Option<(PatchType, Value)>, Failure> {
+    let (type_, patch) = match kind {
         // Custom objects have no merge keys.
-        Kind::Custom(_) => (PatchType::Merge, merge_two_way(&old, changed)),
+        Kind::Custom(_) => (PatchType::Merge, merge_two_way(old, changed)),
         kind => {
-            let patch = two_way(&old, changed, Schema::for_kind(kind.name()));
+            let patch = two_way(old, changed, Schema::for_kind(kind.name()));
             (PatchType::Strategic, patch.map_err(Failure::from_error)?)
         }
     };
     Ok((patch != json!({})).then_some((type_, patch)))
+}
+
+/// A request does not name the version that it is for, so a patch for `object` has to.
+pub(super) fn name_version(patch: &mut Value, kind: Kind, object: &Value) {
+    if object["apiVersion"] != kind.api_version() {
+        patch["apiVersion"] = object["apiVersion"].clone();
+    }
 }
 
 /// Parses `--subresource`.

@@ -6,7 +6,7 @@
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, FieldValidation, Reason, Verb};
-use podlab_model::{Meta, ObjectKey, json_text, yaml};
+use podlab_model::{ObjectKey, json_text, yaml};
 use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
@@ -64,8 +64,14 @@ enum Purpose<'a> {
 
 struct Patching<'a> {
     patcher: Patcher<'a>,
-    originals: &'a [FetchedObject],
+    originals: &'a [Original],
     prints_patch: bool,
+}
+
+/// An object as the editor shows it, in the version of the file that has named it.
+struct Original {
+    key: ObjectKey,
+    value: Value,
 }
 
 struct Edit<'a> {
@@ -117,24 +123,28 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Fa
         ));
     }
 
-    let found = query.fetch(session, selection)?;
+    let found = query.fetch(session, selection.clone())?;
     Failure::aggregate(found.failures.clone())?;
     let mut kinds = found.items.iter().map(|item| item.object.kind().info());
     if subresource.is_some_and(|name| kinds.any(|kind| !kind.subresources.contains(&name))) {
         return Err(raw::not_found());
     }
 
-    let originals = &found.items[..];
+    let to_original = |FetchedObject { object, .. }: &FetchedObject| Original {
+        key: object.key(),
+        value: selection.in_own_version(&object.key(), printed::value(object)),
+    };
+    let originals = &found.items.iter().map(to_original).collect::<Vec<_>>()[..];
     let value = match originals {
         [] => return Err(Failure::client("edit cancelled, no objects found")),
-        [only] => printed::value(&only.object),
+        [only] => only.value.clone(),
         all => {
-            let items: Vec<Value> = all.iter().map(|item| printed::value(&item.object)).collect();
+            let items: Vec<&Value> = all.iter().map(|item| &item.value).collect();
             json!({"apiVersion": "v1", "items": items, "kind": "List", "metadata": {}})
         }
     };
     let purpose = Purpose::Patch(Patching { patcher, originals, prints_patch: flags.output_patch });
-    Edit { settings: &settings, purpose, first: originals[0].object.key(), value }.run(session)
+    Edit { settings: &settings, purpose, first: originals[0].key.clone(), value }.run(session)
 }
 
 /// `create --edit` opens one object after the other. One that is left unchanged is not created.
@@ -307,10 +317,9 @@ impl Patching<'_> {
         format: &Format,
         edited: &Manifest,
     ) -> Result<Option<Refusal>, Failure> {
-        let original = &self.original_of(&edited.value)?.object;
-        let key = original.key();
-
-        let Some((type_, patch)) = change::difference(original, &edited.value)? else {
+        let Original { key, value: old } = self.original_of(&edited.value)?;
+        let Some((type_, mut patch)) = change::difference_between(key.kind, old, &edited.value)?
+        else {
             output::print_changed(
                 session,
                 format,
@@ -325,27 +334,29 @@ impl Patching<'_> {
             session.line(&format!("Patch: {}", json_text::compact(&patch).trim_end()));
         }
 
-        match self.patcher.send_patch(session, &key, type_, patch) {
+        change::name_version(&mut patch, key.kind, old);
+        match self.patcher.send_patch(session, key, type_, patch) {
             Ok(value) => {
+                let value = edited.in_own_version(value);
                 output::print_changed(session, format, key.kind, &value, "edited", DryRun::None)?;
                 Ok(None)
             }
-            Err(failure) => Ok(Some(report_refusal(session, &key, &failure))),
+            Err(failure) => Ok(Some(report_refusal(session, key, &failure))),
         }
     }
 
     /// Objects are matched by their UIDs, so their order in the file is free.
-    fn original_of(&self, edited: &Value) -> Result<&FetchedObject, Failure> {
+    fn original_of(&self, edited: &Value) -> Result<&Original, Failure> {
         let uid = text_at(edited, "/metadata/uid");
         let name = text_at(edited, "/metadata/name");
-        let Some(original) = self.originals.iter().find(|item| item.object.uid() == uid) else {
+        let has_uid = |item: &&Original| text_at(&item.value, "/metadata/uid") == uid;
+        let Some(original) = self.originals.iter().find(has_uid) else {
             // The real kubectl prints the whole object here, in Go's syntax.
             return Err(Failure::client(format!("no original object found for {name:?}")));
         };
 
-        let value = printed::value(&original.object);
         let identity = ["/apiVersion", "/kind", "/metadata/name"];
-        if identity.iter().any(|field| edited.pointer(field) != value.pointer(field)) {
+        if identity.iter().any(|field| edited.pointer(field) != original.value.pointer(field)) {
             return Err(Failure::client("At least one of apiVersion, kind and name was changed"));
         }
         Ok(original)

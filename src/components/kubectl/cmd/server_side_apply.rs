@@ -282,7 +282,8 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     merged["operation"] = "Apply".into();
 
     let mut fields = owned_fields(&merged);
-    for entry in client_side {
+    // The fields of another version may mean something else, and are left without an owner.
+    for entry in client_side.iter().filter(|entry| entry["apiVersion"] == merged["apiVersion"]) {
         fields = fields.union(&owned_fields(entry));
     }
     merged["fieldsV1"] = fields.to_value();
