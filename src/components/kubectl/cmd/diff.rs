@@ -160,7 +160,8 @@ fn mask_secret(ObjectDiff { before, after, .. }: &mut ObjectDiff) {
     let old = before.as_ref().map(|value| value["data"].clone()).unwrap_or_default();
     let new = after["data"].clone();
 
-    if let Some(values) = before.as_mut().and_then(|value| value.get_mut("data")) {
+    // Masking turns a Secret that does not exist yet into `null`, which is then printed.
+    if let Some(values) = before.get_or_insert_default().get_mut("data") {
         mask_values(values, &new, "before");
     }
     if let Some(values) = after.get_mut("data") {

@@ -41,7 +41,7 @@ pub(super) fn validate(documents: &[Document], validation: FieldValidation) -> A
     valid.into()
 }
 
-pub(super) fn validation_error(source: &str, why: &str) -> Failure {
+fn validation_error(source: &str, why: &str) -> Failure {
     Failure::client(format!(
         "error validating {source:?}: error validating data: {why}; if you choose to ignore these \
          errors, turn validation off with --validate=false"

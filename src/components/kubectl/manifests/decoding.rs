@@ -7,8 +7,9 @@ use serde_json::Value;
 
 use podlab_model::{Kind, json_error, removed_api};
 
-use super::checks::{decoding_error, validation_error};
+use super::checks::decoding_error;
 use super::{Document, Manifest};
+use crate::cmd::raw;
 use crate::failure::Failure;
 use crate::json::text_at;
 use crate::session::Session;
@@ -19,19 +20,22 @@ pub(super) fn decode(
     documents: &[Document],
 ) -> Result<(Vec<Manifest>, Vec<Failure>), Failure> {
     let mut failures = Vec::new();
-    let objects = session.each(documents, &mut failures, |session, document| {
-        let (source, value) = document.clone()?;
-        if is_list(&value) {
-            check_list_is_served(session, &source, &value)?;
-        }
-        let objects = items(&source, value)?.into_iter();
-        Ok(objects.map(|value| (source.clone(), value)).collect::<Vec<_>>())
+    // An error keeps its place among the objects, so that all are reported in the files' order.
+    let objects = session.try_each(documents, |session, document| {
+        let objects = document.clone().and_then(|(source, value)| {
+            if is_list(&value) {
+                check_list_is_served(session, &source, &value)?;
+            }
+            Ok(items(&source, value)?.into_iter().map(|item| Ok((source.clone(), item))).collect())
+        });
+        session.check_suspended()?;
+        Ok(objects.unwrap_or_else(|failure| vec![Document::Err(failure)]))
     })?;
 
-    let manifests =
-        session.each(&objects.concat(), &mut failures, |session, (source, value)| {
-            manifest(session, source, value.clone())
-        })?;
+    let manifests = session.each(&objects.concat(), &mut failures, |session, object| {
+        let (source, value) = object.clone()?;
+        manifest(session, &source, value)
+    })?;
     Ok((manifests, failures))
 }
 
@@ -108,7 +112,9 @@ fn manifest(
         return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
     }
     if text_at(&value, "/apiVersion").is_empty() {
-        return Err(validation_error(source, "apiVersion not set"));
+        // kubectl finds a kind of the core group, but asks for it at a path without a version.
+        let is_core = Kind::from_gvk("v1", text_at(&value, "/kind")).is_some();
+        return Err(if is_core { raw::not_found() } else { unknown_kind_error(source, &value) });
     }
 
     let kind = find_kind(session, &mut value)?.ok_or_else(|| unknown_kind_error(source, &value))?;
