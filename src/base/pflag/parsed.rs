@@ -59,18 +59,22 @@ impl GivenFlag {
 pub(crate) fn split_at_commas(values: &[String]) -> Vec<&str> {
     let mut parts = Vec::new();
     for value in values {
-        let mut rest = value.as_str();
-        while !rest.is_empty() {
+        // An empty value has no parts, but a comma at either end makes an empty one.
+        let mut next = Some(value.as_str()).filter(|value| !value.is_empty());
+        while let Some(rest) = next {
             let quoted = rest.strip_prefix('"').and_then(|inner| {
-                inner.split_once("\",").or_else(|| Some((inner.strip_suffix('"')?, "")))
+                cut(inner, "\",").or_else(|| Some((inner.strip_suffix('"')?, None)))
             });
-            let (part, after) = quoted.or_else(|| rest.split_once(',')).unwrap_or((rest, ""));
+            let (part, after) = quoted.or_else(|| cut(rest, ",")).unwrap_or((rest, None));
             parts.push(part);
-            rest = after;
+            next = after;
         }
     }
-    parts.retain(|part| !part.is_empty());
     parts
+}
+
+fn cut<'t>(text: &'t str, separator: &str) -> Option<(&'t str, Option<&'t str>)> {
+    text.split_once(separator).map(|(part, after)| (part, Some(after)))
 }
 
 /// What structs of flags are filled from: a [`Parsed`], or a program's own type with its parts.

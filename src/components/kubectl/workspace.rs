@@ -158,6 +158,7 @@ pub fn named_paths(line: &str) -> Vec<(String, Reading)> {
         if command.path == "kustomize" { first.or(Some(".")) } else { flags.files.kustomize.get() };
     paths.extend(kustomization.map(|path| (path, Reading::Kustomization)));
 
+    paths.retain(|(path, _)| !path.is_empty());
     paths.into_iter().map(|(path, reading)| (clean(path), reading)).collect()
 }
 

@@ -55,7 +55,7 @@ pub(super) fn read(
         data.add(key, value.into())?;
     }
     for path in flags.from_env_file.split() {
-        if session.workspace().folder(path).is_some() {
+        if !path.is_empty() && session.workspace().folder(path).is_some() {
             let what = if kind == "Secret" { "secret" } else { "config" };
             return Err(Failure::client(format!("env {what} file cannot be a directory")));
         }
@@ -129,7 +129,7 @@ fn read_file_source(
         None => (None, source),
     };
 
-    let Some(inside) = session.workspace().folder(path) else {
+    let Some(inside) = session.workspace().folder(path).filter(|_| !path.is_empty()) else {
         let text = read_file(session, path)?;
         return Ok(vec![(key.unwrap_or(base_name(path)).to_owned(), text)]);
     };
