@@ -210,6 +210,16 @@ fn is_same_arc<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
     matches!((one, other), (Some(one), Some(other)) if Arc::ptr_eq(one, other))
 }
 
+/// Whether the preparation for a create adds to the selectors of the object. A second preparation
+/// would make it invalid.
+pub(super) fn generates_selectors(object: &Object) -> bool {
+    match object {
+        Object::Job(_) => true,
+        Object::Pod(pod) => pod_spec::uses_label_keys(pod),
+        _ => false,
+    }
+}
+
 /// Drops fields of features that are off, unless `old` has them, and fills in those of features
 /// that are on.
 pub(super) fn apply_feature_gates(object: &mut Object, old: Option<&Object>, gates: FeatureGates) {

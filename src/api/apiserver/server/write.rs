@@ -16,7 +16,7 @@ use crate::request::{Body, Caller, Payload, Subresource, Verb};
 use crate::status::{Reason, Status};
 use crate::stored::Stored;
 use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
-use crate::{admission, conversion, quota_writes, storage_key};
+use crate::{admission, conversion, quota_writes, registry, storage_key};
 
 /// Retries of a Pod while the `default` ServiceAccount is missing. Source: `getServiceAccount`.
 const ACCOUNT_TRIES: u32 = 10;
@@ -329,12 +329,12 @@ pub(super) fn run_verb(
 }
 
 /// Moves the typed object out of a create request, so that it can be modified without a copy. It
-/// stays if webhooks or policies may need it.
+/// stays if webhooks or policies may need it, or if a retry could not use the modified object.
 fn take_body(pending: &mut Pending, may_call_webhooks: bool) -> Option<Object> {
     let can_take = !may_call_webhooks && is_creation(&pending.inbound);
     let request = &mut pending.inbound.request;
     let Body::Object(object) = &request.body else { return None };
-    if !can_take || object.kind() != request.kind {
+    if !can_take || object.kind() != request.kind || registry::generates_selectors(object) {
         return None;
     }
 

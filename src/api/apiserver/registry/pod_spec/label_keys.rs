@@ -12,6 +12,15 @@ use podlab_model::{Meta, Pod, names};
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 
+/// Whether [`fill_in`] may change the Pod.
+pub(in crate::registry) fn are_used(pod: &Pod) -> bool {
+    let mut spreads = pod.spec.topology_spread_constraints.iter().flatten();
+    let mut affinity = pod.spec.affinity.clone();
+    let mut terms = affinity.iter_mut().flat_map(terms);
+    spreads.any(|spread| spread.match_label_keys.is_some())
+        || terms.any(|term| term.match_label_keys.is_some() || term.mismatch_label_keys.is_some())
+}
+
 /// Adds the Pod's label values for the listed keys to the selectors.
 pub(in crate::registry) fn fill_in(pod: &mut Pod) {
     let labels = pod.metadata.label_map();

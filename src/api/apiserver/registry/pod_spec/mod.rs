@@ -29,7 +29,7 @@ use crate::field_path::Path;
 pub(super) use affinity::validate_node_selector;
 pub(super) use claims::validate_uses as validate_claim_uses;
 pub(super) use defaults::{default_host_ports, default_pull_policy, set_defaults};
-pub(super) use label_keys::fill_in as fill_in_label_keys;
+pub(super) use label_keys::{are_used as uses_label_keys, fill_in as fill_in_label_keys};
 pub(super) use operating_system::is_windows;
 pub(super) use toleration::validate as validate_tolerations;
 
