@@ -52,7 +52,9 @@ impl FieldCause {
     }
 
     fn to_value(&self) -> Value {
-        json!({"reason": self.reason, "message": self.message, "field": self.field})
+        let texts = [("reason", &self.reason), ("message", &self.message), ("field", &self.field)];
+        let given = texts.into_iter().filter(|(_, text)| !text.is_empty());
+        given.map(|(field, text)| (field, text.as_str())).collect()
     }
 }
 

@@ -4,6 +4,7 @@ use podlab_model::core::{
     DownwardAPIVolumeFile, EmptyDirVolumeSource, PersistentVolumeSpec, Volume,
 };
 
+use crate::registry::persistent_volume_claim::default_volume_mode;
 use crate::registry::pod_spec::default_pull_policy;
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
@@ -64,6 +65,9 @@ pub(in crate::registry) fn set_defaults(volume: &mut Volume) {
         host_path.type_.get_or_insert_default();
     }
     default_disks!(volume);
+    if let Some(claim) = volume.ephemeral.as_mut().and_then(|it| it.volume_claim_template.as_mut()) {
+        default_volume_mode(&mut claim.spec);
+    }
 
     if let Some(downward) = &mut volume.downward_api {
         downward.default_mode.get_or_insert(DEFAULT_MODE);
