@@ -47,7 +47,7 @@ impl Controller for ClusterRoleAggregation {
         }
 
         let mut changed = ClusterRole::clone(role);
-        changed.rules = Some(rules);
+        changed.rules = Some(rules).filter(|rules| !rules.is_empty());
         Plan::call(ctx.request_with(Verb::Update, changed))
     }
 

@@ -101,8 +101,7 @@ impl Controller for ResourceQuotaController {
             }
         }
 
-        if status.hard.as_ref() == Some(&hard)
-            && status.used.as_ref().is_some_and(|status| same(status, &used))
+        if status.hard.unwrap_or_default() == hard && same(&status.used.unwrap_or_default(), &used)
         {
             return Plan::none();
         }
@@ -112,7 +111,8 @@ impl Controller for ResourceQuotaController {
             amounts.insert(resource, amount.into());
         }
         let mut quota = (**quota).clone();
-        quota.status = Some(ResourceQuotaStatus { hard: Some(hard), used: Some(amounts) });
+        let [hard, used] = [hard, amounts].map(|all| Some(all).filter(|all| !all.is_empty()));
+        quota.status = Some(ResourceQuotaStatus { hard, used });
         Plan::call(status_update(quota, ctx))
     }
 

@@ -235,6 +235,7 @@ impl Controller for TokensController {
 fn without_secret(account: &ServiceAccount, name: &str) -> Option<ServiceAccount> {
     let mut changed = account.clone();
     changed.secrets.as_mut()?.retain(|secret| secret.name.as_deref() != Some(name));
+    changed.secrets.take_if(|secrets| secrets.is_empty());
     (changed != *account).then_some(changed)
 }
 

@@ -134,3 +134,93 @@ fn scalings_up_still_count_in_the_longer_period_for_scaling_down() {
     let bounds = Bounds { min: 1, max: 20, current: 10 };
     assert_eq!(history.normalize(1, bounds, Some(&behavior), at(200)).size, 3);
 }
+
+#[test]
+fn a_cron_job_reports_the_quota_that_refuses_its_job() {
+    assert_snapshot!(run(r#"
+kubectl create quota q --hard count/jobs.batch=0 >/dev/null
+kubectl create cronjob c --image busybox --schedule '* * * * *' >/dev/null; sleep 65
+kubectl get events --field-selector reason=FailedCreate -o custom-columns=:.message --no-headers | sed 's/c-[0-9]*/NAME/' | cut -c1-70 | head -1
+"#), @r#"
+    Error creating job: jobs.batch "NAME" is forbidden: exceeded quota: q,
+    "#);
+}
+
+#[test]
+fn a_replica_set_reports_the_quota_that_refuses_a_pod_with_match_label_keys() {
+    assert_snapshot!(run(r#"
+kubectl create quota q --hard pods=2 >/dev/null; sleep 1
+kubectl create -f - >/dev/null <<Y
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: w}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: w}}
+  template:
+    metadata: {labels: {app: w}}
+    spec:
+      containers: [{name: c, image: nginx}]
+      topologySpreadConstraints:
+      - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {}, matchLabelKeys: [pod-template-hash]}
+Y
+sleep 5
+kubectl get events --field-selector reason=FailedCreate -o custom-columns=:.message --no-headers | sed 's/.* is //' | sort -u
+"#), @r#"
+    forbidden: exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2
+    "#);
+}
+
+#[test]
+fn two_autoscalers_of_the_same_pods_are_named_with_their_namespace() {
+    assert_snapshot!(run(r#"
+kubectl create deployment w --image nginx >/dev/null
+kubectl autoscale deployment w --max 2 >/dev/null; kubectl autoscale deployment w --max 2 --name two >/dev/null; sleep 40
+kubectl get hpa w -o jsonpath='{.status.conditions[?(@.type=="ScalingActive")].message}{"\n"}'
+"#), @r#"
+    pods by selector app=w are controlled by multiple HPAs: [default/two default/w]
+    "#);
+}
+
+#[test]
+fn what_a_controller_empties_is_left_out() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<Y
+apiVersion: v1
+kind: List
+items:
+- {apiVersion: v1, kind: Namespace, metadata: {name: held, finalizers: [example.com/x]}}
+- {apiVersion: v1, kind: ResourceQuota, metadata: {name: q}}
+- {apiVersion: v1, kind: ServiceAccount, metadata: {name: a}, secrets: [{name: t}]}
+- {apiVersion: v1, kind: Secret, metadata: {name: t, annotations: {kubernetes.io/service-account.name: a}}, type: kubernetes.io/service-account-token}
+Y
+kubectl create clusterrole all --aggregation-rule part=yes >/dev/null
+kubectl create clusterrole part --verb get --resource pods >/dev/null; kubectl label clusterrole part part=yes >/dev/null; sleep 1
+kubectl delete --wait=false ns/held secret/t clusterrole/part >/dev/null; sleep 10
+kubectl get ns/held quota/q sa/a clusterrole/all -o json | jq -c '.items | [.[0].spec, .[1].status, .[2].secrets, .[3].rules]'
+"#), @r#"
+    [{},{},null,null]
+    "#);
+}
+
+#[test]
+fn the_claim_template_of_an_ephemeral_volume_gets_a_volume_mode() {
+    assert_snapshot!(run(r#"
+kubectl run p --image nginx --dry-run=server -o jsonpath='{..volumeMode}{"\n"}' --overrides '{"spec":{"volumes":[{"name":"v","ephemeral":
+  {"volumeClaimTemplate":{"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}}}]}}'
+"#), @r#"
+    Filesystem
+    "#);
+}
+
+#[test]
+fn the_cause_of_a_refused_eviction_names_no_field() {
+    assert_snapshot!(run(r#"
+kubectl run p --image nginx >/dev/null; kubectl create pdb b --selector run=p --min-available 1 >/dev/null; sleep 20
+kubectl proxy >/dev/null & sleep 1
+curl -s -H 'Content-Type: application/json' -d '{"apiVersion":"policy/v1","kind":"Eviction","metadata":{"name":"p"}}' \
+  localhost:8001/api/v1/namespaces/default/pods/p/eviction | jq -c '.details.causes[] | keys'
+"#), @r#"
+    ["message","reason"]
+    "#);
+}

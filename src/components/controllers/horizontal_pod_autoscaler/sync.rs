@@ -297,7 +297,7 @@ impl Sync {
             if hpa.namespace == key.namespace
                 && self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
             {
-                autoscalers.push(format!("{{{} {}}}", hpa.name, hpa.namespace));
+                autoscalers.push(hpa.namespaced_name());
             }
         }
         if autoscalers.len() > 1 {

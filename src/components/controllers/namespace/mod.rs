@@ -220,9 +220,9 @@ impl NamespaceController {
 
         sync.phase = Phase::Finalize;
         let mut namespace = Namespace::clone(&sync.namespace);
-        if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut())
-        {
-            finalizers.retain(|finalizer| finalizer != FINALIZER);
+        if let Some(spec) = &mut namespace.spec {
+            spec.finalizers.get_or_insert_default().retain(|finalizer| finalizer != FINALIZER);
+            spec.finalizers.take_if(|finalizers| finalizers.is_empty());
         }
         let request = ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize);
         tagged_call(request, FINALIZE)

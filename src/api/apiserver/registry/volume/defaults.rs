@@ -65,7 +65,8 @@ pub(in crate::registry) fn set_defaults(volume: &mut Volume) {
         host_path.type_.get_or_insert_default();
     }
     default_disks!(volume);
-    if let Some(claim) = volume.ephemeral.as_mut().and_then(|it| it.volume_claim_template.as_mut()) {
+    if let Some(claim) = volume.ephemeral.as_mut().and_then(|it| it.volume_claim_template.as_mut())
+    {
         default_volume_mode(&mut claim.spec);
     }
 
