@@ -103,9 +103,7 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
 
 pub(super) fn describe_class(text: &mut DescribeWriter, class: &IngressClass) {
     let spec = class.spec.clone().unwrap_or_default();
-    text.field(0, "Name", class.metadata.name());
-    text.labels("Labels", class.metadata.labels.as_ref());
-    text.annotations("Annotations", class.metadata.annotations.as_ref());
+    text.cluster_header(&class.metadata);
     text.field(0, "Controller", spec.controller.or_empty());
 
     let Some(parameters) = spec.parameters else { return };

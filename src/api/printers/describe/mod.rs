@@ -6,9 +6,11 @@
 
 use podlab_model::{Kind, Object};
 
+mod address;
 mod batch;
 mod config_map;
 mod container;
+mod csi;
 mod deployment;
 mod disk_source;
 mod endpoint_slice;
@@ -32,6 +34,7 @@ mod resource_quota;
 mod secret;
 mod service;
 mod service_account;
+mod signing_request;
 mod storage_class;
 mod unstructured;
 mod volume;
@@ -107,6 +110,11 @@ pub fn describe(object: &Object, related: &Related<'_>) -> String {
         Object::Ingress(object) => ingress::describe(&mut text, object, related),
         Object::IngressClass(object) => ingress::describe_class(&mut text, object),
         Object::Endpoints(object) => ingress::describe_endpoints(&mut text, object),
+        Object::CertificateSigningRequest(object) => signing_request::describe(&mut text, object),
+        Object::ServiceCIDR(object) => address::describe_range(&mut text, object),
+        Object::IPAddress(object) => address::describe_address(&mut text, object),
+        Object::CSINode(object) => csi::describe_node(&mut text, object),
+        Object::VolumeAttributesClass(object) => csi::describe_attributes_class(&mut text, object),
         other => unstructured::describe(&mut text, other),
     }
 

@@ -12,9 +12,7 @@ use crate::field::OptionalField;
 
 pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related: &Related<'_>) {
     let status = namespace.status.clone().unwrap_or_default();
-    text.field(0, "Name", namespace.metadata.name());
-    text.labels("Labels", namespace.metadata.labels.as_ref());
-    text.annotations("Annotations", namespace.metadata.annotations.as_ref());
+    text.cluster_header(&namespace.metadata);
     text.field(0, "Status", status.phase.or_empty());
     write_conditions(text, status.conditions.or_empty());
 

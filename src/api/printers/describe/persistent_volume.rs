@@ -1,6 +1,5 @@
 //! `kubectl describe` for PersistentVolumes.
 
-use podlab_model::Meta;
 use podlab_model::core::{PersistentVolume, PersistentVolumeSpec};
 
 use super::volume;
@@ -12,9 +11,7 @@ pub(super) fn describe(text: &mut DescribeWriter, pv: &PersistentVolume) {
     let spec = pv.spec.clone().unwrap_or_default();
     let status = pv.status.clone().unwrap_or_default();
 
-    text.field(0, "Name", pv.metadata.name());
-    text.labels("Labels", pv.metadata.labels.as_ref());
-    text.annotations("Annotations", pv.metadata.annotations.as_ref());
+    text.cluster_header(&pv.metadata);
     text.finalizers(&pv.metadata);
     text.field(0, "StorageClass", spec.storage_class_name.or_empty());
     text.status(&pv.metadata, status.phase.or_empty());

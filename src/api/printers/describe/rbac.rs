@@ -2,7 +2,6 @@
 //! `roleBindingDescriber`, `rbac/helpers.go`.
 
 use podlab_engine::Sort;
-use podlab_model::Meta;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject};
 
@@ -14,7 +13,7 @@ pub(super) fn describe_role(
     meta: &ObjectMeta,
     rules: Option<&[PolicyRule]>,
 ) {
-    write_header(text, meta);
+    text.cluster_header(meta);
     text.line(0, "PolicyRule:");
     text.line(1, "Resources\tNon-Resource URLs\tResource Names\tVerbs");
     text.line(1, "---------\t-----------------\t--------------\t-----");
@@ -37,7 +36,7 @@ pub(super) fn describe_binding(
     role: &RoleRef,
     subjects: Option<&[Subject]>,
 ) {
-    write_header(text, meta);
+    text.cluster_header(meta);
     text.line(0, "Role:");
     text.field(1, "Kind", &role.kind);
     text.field(1, "Name", &role.name);
@@ -49,12 +48,6 @@ pub(super) fn describe_binding(
         let namespace = subject.namespace.or_empty();
         text.line(1, format_args!("{}\t{}\t{namespace}", subject.kind, subject.name));
     }
-}
-
-fn write_header(text: &mut DescribeWriter, meta: &ObjectMeta) {
-    text.field(0, "Name", meta.name());
-    text.labels("Labels", meta.labels.as_ref());
-    text.annotations("Annotations", meta.annotations.as_ref());
 }
 
 /// One rule for each group, resource, name and URL. Source: `BreakdownRule`.

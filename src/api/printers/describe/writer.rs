@@ -138,6 +138,13 @@ impl DescribeWriter {
         self.annotations("Annotations", meta.annotations.as_ref());
     }
 
+    /// [`DescribeWriter::header`] without the namespace.
+    pub(super) fn cluster_header(&mut self, meta: &metav1::ObjectMeta) {
+        self.field(0, "Name", meta.name());
+        self.labels("Labels", meta.labels.as_ref());
+        self.annotations("Annotations", meta.annotations.as_ref());
+    }
+
     pub(super) fn taints(&mut self, taints: &[Taint]) {
         let mut taints: Vec<&Taint> = taints.iter().collect();
         taints
