@@ -6,8 +6,8 @@
 use serde_json::{Map, Value};
 
 use podlab_engine::Sort;
-use podlab_model::Object;
 use podlab_model::patch::go_print;
+use podlab_model::{Object, yaml};
 
 use super::writer::DescribeWriter;
 
@@ -20,7 +20,7 @@ const SKIPPED: [&str; 5] = [
     ".metadata.annotations",
 ];
 /// Written in capitals inside a label.
-const ACRONYMS: [&str; 5] = ["API", "URL", "UID", "OSB", "GUID"];
+const ACRONYMS: [&str; 4] = ["API", "URL", "UID", "GUID"];
 
 pub(super) fn describe(text: &mut DescribeWriter, object: &Object) {
     text.header(object.meta());
@@ -48,13 +48,18 @@ fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Va
                 for item in items {
                     match item {
                         Value::Object(inner) => write_fields(text, level + 1, inner, &path),
-                        other => text.line(level + 1, go_print(other)),
+                        other => text.line(level + 1, scalar_text(other)),
                     }
                 }
             }
-            other => text.line(level, format_args!("{}:\t{}", label(name), go_print(other))),
+            other => text.line(level, format_args!("{}:\t{}", label(name), scalar_text(other))),
         }
     }
+}
+
+/// kubectl reads the object from JSON, where a whole number has no decimal point.
+fn scalar_text(value: &Value) -> String {
+    value.as_number().map_or_else(|| go_print(value), yaml::number_text)
 }
 
 /// `creationTimestamp` as `Creation Timestamp`; names with anything but letters and dashes stay as
@@ -64,11 +69,23 @@ fn label(field: &str) -> String {
         return field.to_owned();
     }
 
-    let words = split_camel_case(field).into_iter().map(|word| {
+    let words = join_capitals(split_camel_case(field)).into_iter().map(|word| {
         let upper = word.to_uppercase();
         if ACRONYMS.contains(&upper.as_str()) { upper } else { capitalize(&word) }
     });
     words.collect::<Vec<_>>().join(" ")
+}
+
+/// Several capitals stay with the word that follows them, so `UR`, `Ls` becomes `URLs`.
+fn join_capitals(words: Vec<String>) -> Vec<String> {
+    let mut joined = Vec::new();
+    let mut words = words.into_iter().peekable();
+    while let Some(word) = words.next() {
+        let is_capitals = word.len() >= 2 && !word.contains(char::is_lowercase);
+        let next = words.next_if(|next| is_capitals && next.starts_with(char::is_uppercase));
+        joined.push(word + &next.unwrap_or_default());
+    }
+    joined
 }
 
 fn capitalize(word: &str) -> String {
@@ -144,7 +161,7 @@ mod tests {
                 "Cluster I Ps",
                 "X - Y",
                 "a.b",
-                "API Service"
+                "APIService"
             ]
         );
     }

@@ -136,10 +136,10 @@ fn write_csi(text: &mut DescribeWriter, source: &CSIVolumeSource) {
 }
 
 pub(super) fn write_csi_attributes(text: &mut DescribeWriter, attributes: Option<&Labels>) {
-    // Only the first attribute has the title.
+    // Only the first attribute has the title. Upstream indents the value, too.
     let mut name = "VolumeAttributes:";
     for (key, value) in attributes.into_iter().flatten() {
-        text.line(2, format_args!("{name}\t{key}={value}"));
+        text.line(2, format_args!("{name}\t    {key}={value}"));
         name = "";
     }
     if !name.is_empty() {
