@@ -76,6 +76,8 @@ pub(super) struct Journal {
     pub(super) inbox: VecDeque<(u64, Arc<Arrival>, SimTime)>,
     pub(super) next_id: u64,
     pub(super) printed: usize,
+    /// The server's warnings, each with the number of pieces that were printed before it.
+    pub(super) warned: SortedMap<Arc<str>, usize>,
     pub(super) streams: SortedSet<u64>,
     /// Keyed by the number of entries before the loop.
     pub(super) checkpoints: SortedMap<usize, Checkpoint>,

@@ -323,18 +323,24 @@ impl<'r> Session<'r> {
         let (_, arrival) = self.next(&[handle])?;
         match &*arrival {
             Arrival::Outcome(Ok(response)) => {
-                for warning in response.warnings.clone() {
-                    self.warn(&warning);
-                }
+                self.pass_on(&response.warnings);
                 Ok(response.clone())
             }
             Arrival::Outcome(Err(status)) => {
-                for warning in &status.warnings {
-                    self.warn(warning);
-                }
+                self.pass_on(&status.warnings);
                 Err(Failure::from_status(status))
             }
             _ => Err(Failure::client("the server answered with something else than an outcome")),
+        }
+    }
+
+    /// Prints each of the server's warnings only once in a command. Source: `rest.NewWarningWriter`.
+    fn pass_on(&mut self, warnings: &[Arc<str>]) {
+        for warning in warnings {
+            let first = *self.journal.warned.entry(Arc::clone(warning)).or_insert(self.printed);
+            if first == self.printed {
+                self.warn(warning);
+            }
         }
     }
 
