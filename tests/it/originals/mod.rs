@@ -32,6 +32,7 @@ mod kubectl_reading;
 mod kubectl_setting;
 mod kubectl_waiting;
 mod kubectl_workloads;
+mod kubectl_writing;
 mod kubelet;
 mod kubelet_containers;
 mod kubelet_eviction;

@@ -67,8 +67,12 @@ fn write_alternative_names(text: &mut DescribeWriter, names: &[GeneralName]) {
         }
     }
 
-    let lists =
-        [("DNS Names", hosts), ("Email Addresses", emails), ("URIs", uris), ("IP Addresses", addresses)];
+    let lists = [
+        ("DNS Names", hosts),
+        ("Email Addresses", emails),
+        ("URIs", uris),
+        ("IP Addresses", addresses),
+    ];
     if lists.iter().any(|(_, values)| !values.is_empty()) {
         text.line(0, "Subject Alternative Names:");
     }
