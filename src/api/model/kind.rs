@@ -117,8 +117,11 @@ impl KindInfo {
     pub fn matches_resource_arg(&self, arg: &str) -> bool {
         let arg = arg.to_ascii_lowercase();
         let (name, rest) = arg.split_once('.').unwrap_or((&arg, ""));
-        let is_named =
-            self.plural == name || self.singular == name || self.short_names.contains(&name);
+        // Without a singular, as for the metrics, a client takes the name of the kind.
+        let singular = if self.singular.is_empty() { self.name } else { self.singular };
+        let is_named = self.plural == name
+            || singular.eq_ignore_ascii_case(name)
+            || self.short_names.contains(&name);
         let is_group =
             |(group, version): (&str, &str)| rest == group || rest == with_group(version, group);
         is_named && (rest.is_empty() || self.served().any(is_group))

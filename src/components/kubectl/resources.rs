@@ -110,10 +110,6 @@ pub(crate) fn group_of(kind: Kind, start: &str) -> Option<&'static str> {
 pub fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
     // Built-in kinds come first, because discovering the custom ones takes requests.
     let kind = builtin_kind(word).or_else(|missing| {
-        // The kinds of the metrics have an empty singular, which an empty word must not match.
-        if word.is_empty() {
-            return Err(missing);
-        }
         let custom = session.custom_kinds()?;
         let mut matching = custom.iter().filter(|kind| kind.info().matches_resource_arg(word));
         if let Some(kind) = matching.find(|kind| !names_other_version(word, **kind)) {
