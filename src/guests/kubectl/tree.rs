@@ -15,7 +15,12 @@ pub(crate) fn list(folder: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Arc<[
 
     let mut members = Vec::new();
     for name in view.list(&folder)? {
-        let header = header(&view, &format!("{folder}/{name}"), name.to_string())?;
+        let path = format!("{folder}/{name}");
+        let mut header = header(&view, &path, name.to_string())?;
+        // Whether a link can be run depends on the file that it leads to.
+        if let Ok(NodeRef::File(file)) = view.find(&path) {
+            header.mode = file.meta.mode;
+        }
         members.push(Member { header, bytes: Arc::default() });
     }
     Ok(members.into())

@@ -156,6 +156,9 @@ impl Kustomization {
                 Err(format!("Found multiple kustomization files under: {path}"))
             }
             Some(name) => Self::parse(folder.objects(name, &folder.text(name)?)?),
+            None if folder.workspace.file(path).is_some() => {
+                Err(format!("must build at directory: '{path}': file is not directory"))
+            }
             None if folder.workspace.folder(path).is_none() => {
                 Err(format!("must build at directory: not a valid directory: '{path}'"))
             }
