@@ -28,6 +28,7 @@ mod kubectl_lookup;
 mod kubectl_manifests;
 mod kubectl_nodes;
 mod kubectl_patching;
+mod kubectl_printing;
 mod kubectl_reading;
 mod kubectl_setting;
 mod kubectl_waiting;
