@@ -1,15 +1,22 @@
 //! The app in this process, driven by keys.
 
+use std::sync::Arc;
+
 use podlab::cli::play::{Options, app};
 use podlab::cluster::Input;
+use podlab::scenario::Scenario;
 use podlab::tui::screenshot::{Keys, run_keys};
 use podlab::tui::theme::Theme;
 use podlab::tui::{App, picture};
 use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
 
 pub(crate) fn at_home() -> App {
+    app_with(None)
+}
+
+pub(crate) fn app_with(scenario: Option<Arc<Scenario>>) -> App {
     app(
-        None,
+        scenario,
         Options {
             seed: 1,
             speed: 1_000,

@@ -37,7 +37,7 @@ cd /etc/kubernetes; before=$(grep authority-data admin.conf)
 sed -i "s/authority-data: .*/authority-data: $(base64 -w0 pki/etcd/ca.crt)/" admin.conf
 kubeadm init phase kubeconfig admin 2>&1 | grep -o 'does not contain a trusted CA'
 kubeadm certs renew admin.conf >/dev/null; [ "$before" = "$(grep authority-data admin.conf)" ] && echo restored
-sed -i 's/^current-context: .*/current-context: gone/' admin.conf; kubeadm certs renew admin.conf 2>&1 | head -1
+sed -i 's/^current-context: .*/current-context: gone/' admin.conf; kubeadm certs renew admin.conf 2>&1 | grep ^error
 END"#;
     assert_snapshot!(run(script), @r#"
     does not contain a trusted CA
@@ -68,7 +68,7 @@ ssh node-1 "$join --ignore-preflight-errors=all 2>&1 | grep -o 'malformed kubeco
 #[test]
 fn only_a_real_authority_with_its_own_key_signs() {
     let script = r#"ssh master-1 bash <<'END'
-cd /etc/kubernetes/pki; renew() { kubeadm certs renew front-proxy-client 2>&1 | head -1; }
+cd /etc/kubernetes/pki; renew() { kubeadm certs renew front-proxy-client 2>&1 >/dev/null | head -1; }
 cp sa.key front-proxy-ca.key; renew
 openssl req -x509 -new -key front-proxy-ca.key -subj /CN=mine -out front-proxy-ca.crt; renew
 openssl req -new -key sa.key -subj /CN=mine | openssl x509 -req -signkey sa.key -out front-proxy-ca.crt 2>/dev/null; renew
@@ -90,5 +90,21 @@ fn without_super_admin_conf_the_administrator_cannot_get_their_rights_back() {
 ssh master-1 'rm /etc/kubernetes/super-admin.conf; kubeadm init phase upload-config kubelet 2>&1 | grep -o "the ClusterRoleBinding.*"'"#;
     assert_snapshot!(run(script), @r#"
     the ClusterRoleBinding for the kubeadm:cluster-admins Group is missing but there is no super-admin.conf to create it
+    "#);
+}
+
+#[test]
+fn a_renewal_says_whether_it_could_read_the_cluster() {
+    let script = r#"ssh master-1 bash <<'END'
+kubeadm certs renew apiserver | cut -c1-40
+kubeadm kubeconfig user --client-name old --validity-period 1s > old.conf; sleep 2
+kubeadm certs check-expiration --kubeconfig old.conf | sed -n 3p
+END"#;
+    assert_snapshot!(run(script), @r#"
+    [renew] Reading configuration from the "
+    [renew] Use 'kubeadm init phase upload-c
+
+    certificate for serving the Kubernetes A
+    [check-expiration] Error reading configuration from the Cluster. Falling back to default configuration
     "#);
 }

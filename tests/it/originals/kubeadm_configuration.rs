@@ -143,7 +143,7 @@ ssh master-1 kubeadm token list | tr -s ' '"#;
 #[test]
 fn values_that_go_cannot_decode_are_refused() {
     let script = r#"ssh master-1 bash <<'END'
-try() { printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: $1Configuration\n$2\n" > c.yaml; kubeadm init phase certs sa --config c.yaml 2>&1 | head -1 | cut -c1-120; }
+try() { printf "apiVersion: kubeadm.k8s.io/v1beta4\nkind: $1Configuration\n$2\n" > c.yaml; kubeadm init phase certs sa --config c.yaml 2>&1 | grep -v ^W0 | head -1 | cut -c1-120; }
 try Cluster 'featureGates: []'
 try Init 'timeouts: {discovery: ""}'
 try Init 'nodeRegistration: {taints: [{timeAdded: x}]}'
@@ -160,5 +160,62 @@ END"#;
     error: no kind "Kubelet" is registered for version "kubelet.config.k8s.io/v1beta1"
     [certs] Using the existing "sa" key
     [certs] Using the existing "sa" key
+    "#);
+}
+
+#[test]
+fn a_file_is_validated_strictly_and_for_any_machine() {
+    let script = r#"ssh node-1 bash <<'END'
+check() { kubeadm config validate --config "$1" 2>&1 | head -1; }
+kubeadm config print init-defaults > c.yaml; check c.yaml
+check <(kubeadm config print join-defaults)
+check <(sed s/dnsDomain/dnsdomain/ c.yaml)
+check <(sed 's/kind: InitConfiguration/kind: Init/' c.yaml)
+check <(sed 's/^  dnsDomain/\tdnsDomain/' c.yaml)
+check /tmp; check ''
+END"#;
+    assert_snapshot!(run(script), @r#"
+    ok
+    ok
+    error: error unmarshaling configuration schema.GroupVersionKind{Group:"kubeadm.k8s.io", Version:"v1beta4", Kind:"ClusterConfiguration"}: strict decoding error: unknown field "networking.dnsdomain"
+    error: unknown configuration APIs: []schema.GroupVersionKind{schema.GroupVersionKind{Group:"kubeadm.k8s.io", Version:"v1beta4", Kind:"Init"}}
+    error: could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: line 17: found character that cannot start any token
+    error: read /tmp: is a directory
+    error: the --config flag is mandatory
+    "#);
+}
+
+#[test]
+fn the_commands_of_config_print_what_the_real_ones_do() {
+    let script = r#"ssh master-1 bash <<'END'
+kubeadm config print init-defaults --component-configs KubeletConfiguration | tee c.yaml | grep RuntimeEndpoint
+kubeadm config images list --config <(sed '1,/^---/d' c.yaml) --kubernetes-version v1.35.1 -o json | head -4
+END"#;
+    assert_snapshot!(run(script), @r#"
+    containerRuntimeEndpoint: ""
+    {
+        "kind": "Images",
+        "apiVersion": "output.kubeadm.k8s.io/v1alpha3",
+        "images": [
+    "#);
+}
+
+#[test]
+fn an_unknown_command_is_refused_with_a_suggestion() {
+    let script = r#"ssh master-1 bash <<'END' 2>&1 | grep -v '^To see\|^$'
+kubeadm upgade plan; kubeadm certs check-expirations; kubeadm help certs renew | head -2
+kubeadm kubeconfig >/dev/null; echo $?; kubeadm certs >/dev/null 2>&1; echo $?
+cd /etc/kubernetes; kubeadm --kubeconfig admin.conf token list; echo $?
+END"#;
+    assert_snapshot!(run(script), @r#"
+    error: unknown command "upgade" for "kubeadm"
+    Did you mean this?
+    	upgrade
+    error: unknown command "check-expirations" for "kubeadm certs"
+    Usage:
+      kubeadm certs renew all|NAME [flags]
+    0
+    1
+    0
     "#);
 }

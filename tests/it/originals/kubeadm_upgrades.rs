@@ -71,6 +71,7 @@ grep server: /etc/kubernetes/kubelet.conf; ls /var/lib/kubelet/instance-config.y
 END
 kubectl -n kube-system set env deployment/coredns --list | grep -c A=b; kubectl get clusterrolebinding kubeadm:kubelet-bootstrap -o name"#;
     assert_snapshot!(run(script), @r#"
+    [upgrade/staticpods] Preparing for "kube-scheduler" upgrade
     [upgrade/staticpods] Current and new manifests of kube-scheduler are equal, skipping upgrade
     [addons] Applied essential addon: CoreDNS
     [upgrade/addon] Skipping the addon/kube-proxy phase. The addon is disabled.
@@ -113,10 +114,19 @@ ssh master-1 kubeadm upgrade plan 2>&1 | grep -o 'was skipped.*'"#;
 
 #[test]
 fn upgrade_node_takes_its_version_from_the_config_map_and_names_what_has_no_effect() {
-    let script = r#"kubectl -n kube-system get cm kubeadm-config -o yaml | sed 's/v1.36.2/v1.36.3/; s/clusterName: .*/clusterName: mine/' | kubectl replace -f - >/dev/null
+    let script = r#"kubectl -n kube-system get cm kubeadm-config -o yaml | sed 's/v1.36.2/v1.36.3/; s/RSA-2048/RSA-4096/' | kubectl replace -f - >/dev/null
 ssh master-1 'kubeadm upgrade node --skip-phases=addon 2>&1 | grep podlab; grep image: /etc/kubernetes/manifests/kube-scheduler.yaml'"#;
     assert_snapshot!(run(script), @r#"
-    podlab: clusterName in kubeadm-config is not modelled, and has no effect
+    podlab: encryptionAlgorithm in kubeadm-config is not modelled, and has no effect
         image: registry.k8s.io/kube-scheduler:v1.36.3
+    "#);
+}
+
+#[test]
+fn the_add_ons_go_by_the_container_that_is_called_kube_apiserver() {
+    let script = r#"kubectl -n kube-system run stray --image=nginx --labels=component=kube-apiserver >/dev/null; sleep 5
+ssh master-1 kubeadm upgrade node 2>&1 | grep -o 'cannot find container.*'"#;
+    assert_snapshot!(run(script), @r#"
+    cannot find container by name "kube-apiserver" for Pod kube-system/stray
     "#);
 }

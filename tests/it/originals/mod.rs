@@ -16,6 +16,7 @@ mod controllers_workloads;
 mod kubeadm;
 mod kubeadm_certificates;
 mod kubeadm_configuration;
+mod kubeadm_kubeconfigs;
 mod kubeadm_upgrades;
 mod kubectl_applying;
 mod kubectl_changing;

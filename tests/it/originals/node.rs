@@ -94,7 +94,7 @@ kubectl --kubeconfig ann.conf auth whoami | grep Groups"#;
     error: unknown command "extra" for "kubeadm version"
     To see the stack trace of this error execute with --v=5 or higher
     24
-        "kind": "Images"
+        "kind": "Images",
     Groups      [x y system:authenticated]
     "#);
 }
@@ -108,6 +108,7 @@ ssh master-1 'mv /etc/kubernetes/manifests/kube-scheduler.yaml .; kubeadm upgrad
     [upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
     [upgrade] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
     [upgrade] Running cluster health checks
+    [upgrade/preflight] You have chosen to upgrade the cluster version to "v1.36.2"
     [upgrade/versions] Cluster version: v1.36.2
     [upgrade/versions] kubeadm version: v1.36.2
     [upgrade] Are you sure you want to proceed? [y/N]: error: error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue
