@@ -171,9 +171,9 @@ fn describe_shows_whom_a_signing_request_is_for() {
 fn addresses_and_the_objects_of_csi_have_descriptions_of_their_own() {
     let script = r#"
         storage='apiVersion: storage.k8s.io/v1, metadata: {name: a}'
-        echo "{$storage, kind: VolumeAttributesClass, driverName: d.io, parameters: {b: c}}" | k create -f - > /dev/null
+        echo "{$storage, kind: VolumeAttributesClass, driverName: d.io, parameters: {b: c}}" | k create -f - &> /dev/null
         echo "{$storage, kind: CSINode, spec: {drivers: [{name: d.io, nodeID: i, topologyKeys: [x, z]}]}}" |
-            k create -f - > /dev/null
+            k create -f - &> /dev/null
         k describe servicecidr | grep CIDRs
         k describe ipaddress 10.96.0.1 | grep Resource
         k describe volumeattributesclass a | grep Parameters
@@ -189,7 +189,7 @@ fn addresses_and_the_objects_of_csi_have_descriptions_of_their_own() {
 #[test]
 fn describe_spells_labels_and_numbers_as_kubectl_does() {
     let script = r#"
-        k describe flowschema exempt | grep 'Non Resource U'
+        k describe flowschema exempt | grep -o 'Non Resource U.*'
         echo '{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
             metadata: {name: tabs.ex.io}, spec: {group: ex.io, scope: Cluster,
             names: {plural: tabs, kind: Tab}, versions: [{name: v1, served: true, storage: true, schema:
@@ -198,9 +198,9 @@ fn describe_spells_labels_and_numbers_as_kubectl_does() {
         k describe crd tabs.ex.io | grep -o 'Minimum.*'
         echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {capacity: {storage: 1Gi},
             accessModes: [ReadWriteOnce], csi: {driver: d.io, volumeHandle: h, volumeAttributes: {b: c}}}}' |
-            k create -f - > /dev/null
+            k create -f - &> /dev/null
         k describe pv a | grep -o 'VolumeAttributes:.*'"#;
-    assert_snapshot!(run(script).trim_start(), @r"
+    assert_snapshot!(run(script), @r"
     Non Resource URLs:
     Minimum:  1
     VolumeAttributes:      b=c

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use podlab_apiserver::endpoints::path;
 use podlab_apiserver::{Body, FieldValidation, PatchType, Subresource, Verb};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
-use podlab_model::{Kind, Object, ObjectKey, json_text, ordered_json};
+use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
@@ -218,32 +218,6 @@ pub(super) fn keep_managed_fields_for(session: &mut Session<'_>, format: &Format
     if matches!(format, Format::JsonPath(_) | Format::JsonPathAsJson(_) | Format::GoTemplate(_)) {
         session.show_managed_fields();
     }
-}
-
-/// Like [`output::print_changed`], for the verbs that hold their object in a Go struct.
-pub(super) fn print_typed(
-    session: &mut Session<'_>,
-    format: &Format,
-    kind: Kind,
-    value: &Value,
-    operation: &str,
-    dry_run: DryRun,
-) -> Result<(), Failure> {
-    if !matches!(format, Format::Json) {
-        return output::print_changed(session, format, kind, value, operation, dry_run);
-    }
-    session.out(&typed_json(value));
-    Ok(())
-}
-
-/// A Go struct is written in the order of its fields, and indented by four spaces.
-pub(super) fn typed_json(value: &Value) -> String {
-    let mut text = String::new();
-    for line in json_text::indent(&ordered_json::encode(value)).lines() {
-        let indentation = &line[..line.len() - line.trim_start_matches(' ').len()];
-        text.extend([indentation, line, "\n"]);
-    }
-    text
 }
 
 /// Prints the `---` that precedes every YAML document but the first.

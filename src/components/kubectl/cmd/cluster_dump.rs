@@ -8,9 +8,10 @@ use podlab_apiserver::{Body, List as ObjectList, LogOptions, Payload, Subresourc
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, Object, Pod, yaml};
 
-use super::{change, target_pods};
+use super::target_pods;
 use crate::failure::Failure;
 use crate::flags::{List, Text, flags};
+use crate::output;
 use crate::session::Session;
 use crate::system::SystemCall;
 
@@ -114,7 +115,7 @@ impl Dump<'_> {
         });
 
         let (extension, text) = match self.format {
-            Format::Json => ("json", change::typed_json(&value)),
+            Format::Json => ("json", output::struct_json(&value)),
             // The printer separates the documents that follow its first, also across files.
             Format::Yaml if kind == Kind::Node => ("yaml", yaml::write(&value)),
             Format::Yaml => ("yaml", format!("---\n{}", yaml::write(&value))),

@@ -16,6 +16,7 @@ use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::json::{int_or_string, items};
 use crate::manifests::FileFlags;
+use crate::output;
 use crate::resources::Query;
 use crate::session::Session;
 
@@ -57,7 +58,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
                 create::create_object(session, &flags.create, Kind::Service, value, None)?;
             change::separate_documents(session, &format, exposed_count);
             exposed_count += 1;
-            change::print_typed(session, &format, Kind::Service, &service, "exposed", dry_run)
+            output::print_changed(session, &format, Kind::Service, &service, "exposed", dry_run)
         });
         // Waiting for the server also shows as an error, which must not be collected as a failure.
         session.check_suspended()?;

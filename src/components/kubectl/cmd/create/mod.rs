@@ -91,7 +91,7 @@ impl CreateFlags {
         operation: &str,
     ) -> Result<(), Failure> {
         let format = self.output.format_with(&self.template)?;
-        change::print_typed(session, &format, kind, value, operation, self.dry_run.parse()?)
+        output::print_changed(session, &format, kind, value, operation, self.dry_run.parse()?)
     }
 }
 

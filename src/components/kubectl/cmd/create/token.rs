@@ -7,10 +7,9 @@ use podlab_engine::SimDuration;
 use podlab_model::Kind;
 
 use super::possibly_empty_name_arg;
-use crate::cmd::change;
 use crate::failure::Failure;
 use crate::flags::{Args, List, SignedDuration, Text, flags};
-use crate::output::{DryRun, OutputFlag};
+use crate::output::{self, OutputFlag};
 use crate::session::Session;
 use crate::system::OUTPUT_IS_REDIRECTED;
 
@@ -65,8 +64,7 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
         if let Some(spec) = value["spec"].as_object_mut() {
             spec.entry("boundObjectRef").or_insert(Value::Null);
         }
-        let kind = Kind::ServiceAccount;
-        return change::print_typed(session, &format, kind, &value, "created", DryRun::None);
+        return output::print(session, &format, Kind::ServiceAccount, &value);
     }
     let text = token.status.and_then(|status| status.token).unwrap_or_default();
 

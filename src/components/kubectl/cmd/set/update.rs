@@ -10,7 +10,7 @@ use podlab_printers::manifest as printed;
 use crate::cmd::change::{self, ChangeFlags};
 use crate::cmd::{record, run};
 use crate::failure::Failure;
-use crate::output::DryRun;
+use crate::output::{self, DryRun};
 use crate::resources::{self, Query};
 use crate::session::Session;
 
@@ -125,7 +125,7 @@ impl Update<'_> {
             outcomes.iter().filter_map(|(done, _)| done.as_ref()).enumerate()
         {
             change::separate_documents(session, &format, index);
-            change::print_typed(session, &format, *kind, value, self.operation, dry_run)?;
+            output::print_changed(session, &format, *kind, value, self.operation, dry_run)?;
         }
         Failure::aggregate(outcomes.iter().flat_map(|(_, failures)| failures.clone()).collect())
     }
