@@ -102,6 +102,10 @@ impl Controller for NodeLifecycleController {
         &[Kind::Node, Kind::Lease, Kind::Pod]
     }
 
+    fn reads_bodies(&self) -> bool {
+        true
+    }
+
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         if let Some(lease) = object.get::<Lease>()
