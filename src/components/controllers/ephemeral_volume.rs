@@ -82,6 +82,7 @@ impl Controller for EphemeralVolumeController {
                 );
                 let object = Object::Pod(Arc::clone(pod));
                 recorder.event(ctx, &object, EventType::Warning, "FailedBinding", text);
+                return Plan { failed: true, ..plan };
             }
         }
         plan

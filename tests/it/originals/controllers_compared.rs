@@ -69,7 +69,7 @@ kubectl get pv v -o json --show-managed-fields | jq -c '.metadata.managedFields[
 fn a_node_that_is_replaced_between_two_checks_is_registered_once() {
     assert_snapshot!(run(r#"
 node() { echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"a"}}' | kubectl create -f - >/dev/null; }
-node; sleep 10; kubectl delete node a >/dev/null; node; sleep 10
+node; sleep 12; kubectl delete node a >/dev/null; node; sleep 10
 kubectl get events --field-selector involvedObject.name=a -o custom-columns=:.reason,:.count --no-headers
 "#), @r#"
     RegisteredNode   1
@@ -223,4 +223,19 @@ curl -s -H 'Content-Type: application/json' -d '{"apiVersion":"policy/v1","kind"
 "#), @r#"
     ["message","reason"]
     "#);
+}
+
+#[test]
+fn an_ephemeral_volume_whose_name_is_taken_is_tried_again() {
+    assert_snapshot!(run(r#"
+kubectl create -f - >/dev/null <<Y
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: p-v}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+Y
+kubectl run p --image nginx >/dev/null --overrides '{"spec":{"volumes":[{"name":"v","ephemeral":
+  {"volumeClaimTemplate":{"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}}}]}}'
+sleep 7; kubectl get events --field-selector reason=FailedBinding,involvedObject.name=p -o jsonpath='{..count}{"\n"}'
+"#), @"11");
 }
