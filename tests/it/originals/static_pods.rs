@@ -120,7 +120,7 @@ sleep 15; ssh node-1 journalctl -u kubelet | grep -o 'may not reference [a-z]*' 
 /// The script can `write` the manifest of `NAME` on node-1, with more fields of its spec and of its
 /// container.
 fn with_manifests(script: &str) -> String {
-    let write = r#"write() { echo "{apiVersion: v1, kind: Pod, metadata: {name: $1, $4}, spec: {containers: [{name: c, image: nginx, $3}], $2}}" |
+    let write = r#"write() { echo -e "---\n{apiVersion: v1, kind: Pod, metadata: {name: $1, $4}, spec: {containers: [{name: c, image: nginx, $3}], $2}}" |
   ssh node-1 "mkdir -p /etc/kubernetes/manifests; cat > /etc/kubernetes/manifests/$1.yaml"; sleep 20; }
 "#;
     run(&format!("{write}{script}"))
