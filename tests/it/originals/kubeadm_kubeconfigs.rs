@@ -60,6 +60,13 @@ END"#;
 }
 
 #[test]
+fn a_kubelet_with_the_administrators_kubeconfig_gets_the_certificate_of_its_node() {
+    let script = r#"ssh master-1 cat /etc/kubernetes/admin.conf | ssh node-1 'cat > /etc/kubernetes/kubelet.conf'
+ssh node-1 'cd /var/lib/kubelet/pki; rm kubelet-client*; systemctl restart kubelet; openssl x509 -in *current.pem -noout -subject'"#;
+    assert_snapshot!(run(script), @"subject=O = system:nodes, CN = system:node:node-1");
+}
+
+#[test]
 fn the_first_kubelet_has_its_certificate_embedded_until_it_is_finalized() {
     let script = r#"ssh master-1 bash <<'END'
 cd /etc/kubernetes; rm kubelet.conf /var/lib/kubelet/pki/kubelet-client*

@@ -7,6 +7,7 @@ use std::net::IpAddr;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
+use podlab_apiserver::User;
 use podlab_engine::SimTime;
 use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_machine::cri::Certificate;
@@ -16,6 +17,7 @@ use podlab_x509::kubeadm::Key;
 use super::kubeconfig::{self, EMBEDDED, Target, Validity};
 use super::{YEAR, loading, unix_seconds, x509};
 use crate::balancer;
+use crate::kubeadm::setup::objects::CLUSTER_ADMINS;
 use crate::node::{NodeMut, NodeRef};
 use crate::state::System;
 
@@ -219,8 +221,14 @@ impl NodeMut<'_> {
             return;
         }
 
+        // The request is approved if the node itself or an administrator makes it.
+        let own = self.view().kubelet_subject();
+        let groups = [CLUSTER_ADMINS, User::MASTERS].map(|group| format!("O={group}, "));
+        let is_approved =
+            |subject: &str| subject == own || groups.iter().any(|it| subject.contains(it));
+
         let accepted = kubeconfig::verify(pair).ok().flatten().filter(is_valid);
-        if accepted.is_some_and(|it| it.subject == self.view().kubelet_subject()) {
+        if accepted.is_some_and(|it| is_approved(&it.subject)) {
             self.renew_kubelet_certificate(now);
         } else {
             self.write_file(KUBELET_CURRENT, &joined(pair), now);
