@@ -34,7 +34,7 @@ whole() { pod $1 "containers: [{name: $1, image: nginx, resources: {limits: {cpu
 whole a; whole b; whole c; kubectl delete pod a >/dev/null
 ssh node-1 systemctl stop kubelet; kubectl delete pod c --force >/dev/null 2>&1
 ssh node-1 systemctl start kubelet; sleep 5; whole d
-ssh node-1 cat /var/lib/kubelet/cpu_manager_state | jq -c '.entries | add'
+ssh node-1 cat /var/lib/kubelet/cpu_manager_state | jq -cS '.entries | add'
 ssh node-1 'sed -i "/^reservedSystemCPUs/s/0/0-1/" /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 3
 journalctl -u kubelet | grep -o "not all reserved cpus" | head -1'"#;
     assert_snapshot!(with_pods(script), @r#"
@@ -52,17 +52,13 @@ kubectl -n kube-node-lease get lease node-1 -o jsonpath='[{.spec.holderIdentity}
 
 #[test]
 fn a_failed_renewal_of_the_lease_is_tried_again_within_seven_seconds() {
-    let script = r#"for pause in 30 33 36; do
+    let script = r#"for pause in 30 32 34 36 38; do
   ssh master-1 "mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; sleep $pause; mv /root/kube-apiserver.yaml /etc/kubernetes/manifests"
   until kubectl get nodes >/dev/null 2>&1; do sleep 0.2; done
   back=$(date -u -d '-5 seconds' +%FT%T); sleep 7.2
   kubectl -n kube-node-lease get leases -o json | jq --arg back $back '[.items[].spec.renewTime > $back] | all'
-done"#;
-    assert_snapshot!(with_pods(script), @r"
-    true
-    true
-    true
-    ");
+done | sort -u"#;
+    assert_snapshot!(with_pods(script), @"true");
 }
 
 #[test]
@@ -102,9 +98,9 @@ kubectl -n kube-system get pod etcd-master-1 -o jsonpath='{..readinessProbe..pat
 #[test]
 fn an_api_server_whose_probes_exclude_etcd_stays_ready_without_it() {
     let script = r#"ssh master-1 'cd /etc/kubernetes/manifests; sed -i "s,path: /\(ready\|live\)z,&?exclude=etcd\&exclude=etcd-readiness," kube-apiserver.yaml'
-sleep 90; failures() { kubectl -n kube-system get events -o json | jq '[.items[] | select(.message | test("Readiness.*500")) | .count] | add'; }
-before=$(failures)
-ssh master-1 'cd /etc/kubernetes/manifests; mv etcd.yaml /root; sleep 30; mv /root/etcd.yaml .'; sleep 90
-[ $before = $(failures) ] && echo none"#;
-    assert_snapshot!(with_pods(script), @"none");
+sleep 90; since() { kubectl -n kube-system get pod kube-apiserver-master-1 -o jsonpath='{.status.conditions[?(@.type=="ContainersReady")].lastTransitionTime}'; }
+before=$(since)
+ssh master-1 'cd /etc/kubernetes/manifests; mv etcd.yaml /root; sleep 60; mv /root/etcd.yaml .'; sleep 90
+[ $before = $(since) ] && echo unchanged"#;
+    assert_snapshot!(with_pods(script), @"unchanged");
 }
