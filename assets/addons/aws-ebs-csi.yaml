@@ -23,7 +23,7 @@ metadata: {name: ebs-csi-controller}
 rules:
 - {apiGroups: [""], resources: [events], verbs: [create, patch, update]}
 - {apiGroups: [""], resources: [nodes, persistentvolumeclaims], verbs: [get, list, watch]}
-- {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [update]}
+- {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumeclaims/status], verbs: [update]}
 - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, watch, create, update, delete]}
 - {apiGroups: [storage.k8s.io], resources: [csinodes, storageclasses], verbs: [get, list, watch]}
 - {apiGroups: [storage.k8s.io], resources: [volumeattachments, volumeattachments/status], verbs: [get, list, watch, patch]}

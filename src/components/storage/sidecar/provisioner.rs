@@ -7,8 +7,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::json;
-
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
 use podlab_engine::{SortedSet, fnv};
 use podlab_model::core::{
@@ -23,7 +21,6 @@ use podlab_model::{Kind, Meta, Object, well_known};
 use super::{Scope, data_source};
 use crate::disks::{Disk, bytes};
 use crate::driver::Driver;
-use crate::requests::patch;
 use crate::volume_spec::VolumeSpec;
 
 const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
@@ -95,9 +92,11 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
             "failed to provision volume with StorageClass \"{class_name}\": csinode.storage.k8s.io \"{node}\" not found"
         );
         scope.recorder.event(scope.ctx, &object, EventType::Warning, "ProvisioningFailed", message);
-        let change =
-            json!({"metadata": {"annotations": {(well_known::SELECTED_NODE_ANNOTATION): null}}});
-        return Some(Plan::call(patch(scope.key, change, scope.ctx)));
+
+        let mut released = PersistentVolumeClaim::clone(claim);
+        let annotations = released.metadata.annotations.get_or_insert_default();
+        annotations.remove(well_known::SELECTED_NODE_ANNOTATION);
+        return Some(Plan::call(scope.ctx.request_with(Verb::Update, released)));
     }
 
     match choose_zone(class, node, scope)
