@@ -25,6 +25,7 @@ mod kubectl_editing;
 mod kubectl_flags;
 mod kubectl_generators;
 mod kubectl_get;
+mod kubectl_help;
 mod kubectl_lookup;
 mod kubectl_manifests;
 mod kubectl_nodes;

@@ -12,6 +12,7 @@ use podlab_model::{Kind, schema};
 use super::api_resources;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
+use crate::json::text_at;
 use crate::resources::find_kind;
 use crate::session::Session;
 
@@ -91,6 +92,17 @@ fn split_kind_and_path<'w>(
     let first = parts.remove(0);
     let Some(kind) = find_kind(session, first)? else {
         return Err(Failure::Plain(format!("the server doesn't have a resource type {first:?}")));
+    };
+
+    // Two groups may have the same plural, and then the word says which one is meant.
+    let is_named = |kind: &Kind| {
+        let rest = word.strip_prefix(&kind.group_resource());
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    };
+    let kind = if first == kind.plural() && !parts.is_empty() && !is_named(&kind) {
+        session.custom_kinds()?.into_iter().find(is_named).unwrap_or(kind)
+    } else {
+        kind
     };
 
     // The group is separated by dots, too. It is no part of the path, but only after the plural.
@@ -210,8 +222,10 @@ impl<'s> Explainer<'s> {
         let required = owner.get("required").and_then(Value::as_array);
         // The wire types always have metadata; upstream does not require it.
         let is_metadata = name == "metadata" && field.get("$ref").is_some();
-        let is_required =
-            !is_metadata && required.is_some_and(|list| list.iter().any(|one| one == name));
+        // They also always have the name in a reference, which upstream allows to be empty.
+        let is_name = text_at(field, "/description").contains("This field is effectively required");
+        let is_listed = required.is_some_and(|list| list.iter().any(|one| one == name));
+        let is_required = is_listed && !is_metadata && !is_name;
         let mark = if is_required { " -required-" } else { "" };
         let depth = level * 2;
         let _ = writeln!(text, "{:depth$}{name}\t<{}>{mark}", "", self.type_of(field));

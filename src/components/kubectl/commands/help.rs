@@ -1,7 +1,7 @@
 //! Abridged `--help` output.
 
 use super::manual::{self, FlagHelp};
-use super::{CommandSpec, all_commands, children, find, groups};
+use super::{CommandSpec, all_commands, children, find, groups, has_subcommands};
 
 /// The output of `kubectl` without arguments.
 pub(super) fn overview() -> String {
@@ -24,12 +24,24 @@ pub(super) fn overview() -> String {
     text
 }
 
-/// The help of a command, or of a group of commands.
-pub(super) fn for_path(path: &str) -> String {
-    if path.is_empty() {
-        return overview();
+/// For `kubectl help WORDS`: the help of the deepest command or group that the words begin with.
+pub(super) fn for_topic(words: &[String]) -> String {
+    let mut words = words.to_vec();
+    if let [_, group, ..] = &mut words[..]
+        && group == "svc"
+    {
+        "service".clone_into(group);
     }
 
+    let is_topic = |path: &[String]| {
+        has_subcommands(path) || find(path).is_some_and(|(_, depth)| depth == path.len())
+    };
+    let mut paths = (1..=words.len()).rev().map(|depth| &words[..depth]);
+    paths.find(|path| is_topic(path)).map_or_else(overview, |path| for_path(&path.join(" ")))
+}
+
+/// The help of a command, or of a group of commands.
+pub(super) fn for_path(path: &str) -> String {
     let words: Vec<String> = path.split(' ').map(str::to_owned).collect();
     if let Some((command, depth)) = find(&words)
         && depth == words.len()

@@ -148,7 +148,8 @@ const SYNONYMS: [(&str, &str); 6] = [
 /// kubectl suggests its commands in the order in which it adds them. The others follow.
 const SUGGESTION_ORDER: &str = "create expose run set explain get edit delete rollout scale autoscale \
     certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward \
-    proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion";
+    proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion \
+    config plugin version api-versions api-resources";
 
 /// The verbs that print Go structs. See [`Session::prints_structs`].
 const STRUCT_PRINTERS: &[&str] =
@@ -183,6 +184,12 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         return complete::run(session, &words);
     }
 
+    if let Some(file) = &session.defaults().kubeconfig.kuberc {
+        session.warn(&format!(
+            "podlab: the preferences in {file} are not modelled and have no effect"
+        ));
+    }
+
     let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
         Flags::from_words("", &GlobalFlags::specs(), &rest)?;
@@ -196,7 +203,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
                 let topic = path[1..].join("` `");
                 session.err(&format!("Unknown help topic [`{topic}`]\n{}", help::overview()));
             }
-            _ => session.out(&help::for_path(&path[1..].join(" "))),
+            _ => session.out(&help::for_topic(&path[1..])),
         }
         return Ok(());
     }
@@ -216,20 +223,18 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         let may_be_plugin = names().all(|name| name != first);
         return match may_be_plugin.then(|| plugin::run(session, &words, 0)).transpose()?.flatten() {
             Some(code) => Err(Failure::Exit(code)),
-            None => report_unknown_command(session, &path),
+            None => report_unknown_command(session, &path, &rest),
         };
     };
 
     // `create` is a command, and also has the groups `secret` and `service`.
-    if let [_, group, rest @ ..] = &path[..]
+    if let [_, group, names @ ..] = &path[..]
         && depth == 1
     {
         let group = if group == "svc" { "service" } else { group };
         if children(&format!("{first} {group}")).next().is_some() {
-            return report_unknown_command(
-                session,
-                &[&[first.clone(), group.to_owned()][..], rest].concat(),
-            );
+            let path = [&[first.clone(), group.to_owned()][..], names].concat();
+            return report_unknown_command(session, &path, &rest);
         }
         // Only `create` lets plugins add subcommands.
         if first == "create"
@@ -275,7 +280,7 @@ fn run_command(
     }
 
     let verb = command.path.split(' ').next().unwrap_or_default();
-    if NAMED_MANAGERS.contains(&verb) {
+    if NAMED_MANAGERS.contains(&verb) && command.path != "rollout undo" {
         session.set_field_manager(&format!("kubectl-{verb}"));
     }
 
@@ -400,31 +405,44 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static CommandSpec, usize)> {
     Some((longest, longest.path.split(' ').count()))
 }
 
-fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
-    let first = &path[0];
-    // A group without a subcommand shows its help; the deeper one is tried first.
-    for depth in [2, 1] {
-        let words = path[..depth.min(path.len())].join(" ");
-        let is_group = all_commands().any(|command| command.path.starts_with(&format!("{words} ")));
-        if words == "certificate" {
-            session.out(&help::for_path(&words));
-            return Ok(());
-        }
-        if is_group && path.len() == depth {
-            let help = help::for_path(&words);
-            if words == "rollout" {
-                session.out(&help);
-            } else {
-                session.err(&help);
-            }
-            return Err(Failure::Exit(1));
-        }
-        if is_group && path.len() > depth {
-            let unknown = path[depth..].join(" ");
-            return Err(Failure::usage(&words, &format!("unknown command {unknown:?}")));
+/// A group of commands, such as `config`, was given none of its subcommands.
+fn run_group(
+    session: &mut Session<'_>,
+    group: &str,
+    arguments: &[String],
+    flags: &[String],
+) -> Result<(), Failure> {
+    let flags = Flags::from_words(group, &GlobalFlags::specs(), flags)?;
+    let help = help::for_path(group);
+    if GlobalFlags::from_parsed(&flags).help || group == "certificate" {
+        session.out(&help);
+        return Ok(());
+    }
+
+    if !arguments.is_empty() {
+        return Err(Failure::usage(group, &format!("unknown command {:?}", arguments.join(" "))));
+    }
+    if group == "rollout" {
+        session.out(&help);
+    } else {
+        session.err(&help);
+    }
+    Err(Failure::Exit(1))
+}
+
+fn report_unknown_command(
+    session: &mut Session<'_>,
+    path: &[String],
+    flags: &[String],
+) -> Result<(), Failure> {
+    // The deeper group is tried first.
+    for (group, arguments) in [2, 1].into_iter().filter_map(|depth| path.split_at_checked(depth)) {
+        if has_subcommands(group) {
+            return run_group(session, &group.join(" "), arguments, flags);
         }
     }
 
+    let first = &path[0];
     let mut text = format!("error: unknown command {first:?} for \"kubectl\"");
     let near = suggestions(first);
     if !near.is_empty() {

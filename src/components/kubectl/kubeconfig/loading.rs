@@ -45,6 +45,15 @@ fn precedence(host: &dyn Host, explicit: &str) -> Vec<String> {
     paths.map(str::to_owned).collect()
 }
 
+/// The file that `$KUBERC` names, or else `~/.kube/kuberc` if it exists. Source: `LoadKuberc`.
+pub(super) fn kuberc(host: &mut dyn Host) -> Option<String> {
+    if let Some(named) = host.variable("KUBERC").filter(|named| !named.is_empty()) {
+        return (named != "off").then_some(named);
+    }
+    let path = crate::workspace::join(&host.variable("HOME")?, ".kube/kuberc");
+    host.read(&path).is_ok().then_some(path)
+}
+
 /// The files that exist, each with its path.
 fn read_all(host: &mut dyn Host, paths: &[String]) -> Result<Vec<(String, Document)>, ConfigError> {
     let mut documents = Vec::new();

@@ -41,6 +41,8 @@ pub struct Kubeconfig {
     pub(crate) contexts: BTreeMap<String, Context>,
     pub(crate) users: SortedMap<String, AuthInfo>,
     pub(crate) source: Source,
+    /// The file with kubectl's preferences, if there is one.
+    pub(crate) kuberc: Option<String>,
 }
 
 /// Where a kubeconfig comes from, and what was read there.
@@ -109,6 +111,7 @@ impl Kubeconfig {
             .into(),
             users: [(ADMIN.into(), AuthInfo { certificate, ..AuthInfo::default() })].into(),
             source: Source::Memory,
+            kuberc: None,
         }
     }
 
@@ -129,6 +132,7 @@ impl Kubeconfig {
             contexts: [(current.to_owned(), context)].into(),
             users: SortedMap::new(),
             source: Source::Memory,
+            kuberc: None,
         }
     }
 
@@ -152,7 +156,8 @@ impl Kubeconfig {
     /// Like [`Self::load`], with what this command line of kubectl overrides and needs.
     #[must_use]
     pub fn load_for(host: &mut dyn Host, line: &str) -> Self {
-        crate::commands::global::load_kubeconfig(host, line)
+        let kuberc = loading::kuberc(host);
+        Self { kuberc, ..crate::commands::global::load_kubeconfig(host, line) }
     }
 
     /// `named` are the files that the flags of `kubectl config` name.
