@@ -9,11 +9,11 @@ use serde_json::Value;
 
 use podlab_apiserver::{FieldValidation, Reason};
 use podlab_engine::{Sort, SortedSet};
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 
 use super::failure::Failure;
 use super::flags::{Text, flags};
-use super::manifests::{FileFlags, Manifest};
+use super::manifests::{self, FileFlags, Manifest};
 use super::session::Session;
 
 pub use crate::compat::resources::*;
@@ -200,6 +200,9 @@ pub(crate) struct Query<'f> {
     pub(crate) selector: Option<&'f str>,
     pub(crate) field_selector: Option<&'f str>,
     pub(crate) ignore_not_found: bool,
+    /// Whether the selector applies to the labels in a file, and not to those of the live object.
+    /// Source: the verbs that do not call `Latest`.
+    pub(crate) selects_as_written: bool,
 }
 
 impl<'f> Query<'f> {
@@ -224,7 +227,7 @@ impl<'f> Query<'f> {
         session: &mut Session<'_>,
         args: &[String],
     ) -> Result<Arc<FetchResult>, Failure> {
-        let selection = self.select(session, args, false)?;
+        let selection = Self { selects_as_written: true, ..self }.select(session, args, false)?;
         let Selection::Files(manifests, failures) = selection else {
             return self.fetch_once(session, &selection);
         };
@@ -305,8 +308,9 @@ impl<'f> Query<'f> {
         if self.all_namespaces {
             session.clear_namespace();
         }
+        let selector = self.selector.filter(|_| self.selects_as_written);
         let (manifests, mut failures) =
-            files.manifests(session, self.selector, FieldValidation::Ignore)?;
+            files.manifests(session, selector, FieldValidation::Ignore)?;
 
         let is_homeless = |it: &Manifest| it.kind.is_namespaced() && it.namespace.is_empty();
         if !manifests.iter().any(is_homeless) {
@@ -440,6 +444,11 @@ impl<'f> Query<'f> {
                     })
                 })?;
                 all.failures.extend(failures);
+
+                if let Some(text) = self.selector.filter(|_| !self.selects_as_written) {
+                    let selector = manifests::parse_selector(text)?;
+                    all.items.retain(|item| selector.matches(item.object.meta().label_map()));
+                }
             }
             Selection::Kinds(kinds) => {
                 for kind in kinds {

@@ -76,3 +76,25 @@ fn an_empty_word_is_no_resource_type() {
     [exit 1]
     "#);
 }
+
+#[test]
+fn get_selects_the_objects_of_a_file_by_their_live_labels_and_delete_does_not() {
+    let script = r#"
+        k create configmap a --dry-run=client -o yaml > a.yaml; k create -f a.yaml > /dev/null
+        k label configmap a --all tier=db
+        k get -f a.yaml -l tier=db -o name
+        k delete -f a.yaml -l tier=db"#;
+    assert_snapshot!(run(script), @r"
+    configmap/a labeled
+    configmap/a
+    No resources found
+    ");
+}
+
+#[test]
+fn local_refuses_a_namespace_that_contradicts_the_file() {
+    let script = r#"
+        k create configmap a -n one --dry-run=client -o yaml > a.yaml
+        k label --local -f a.yaml -n two tier=db -o name"#;
+    assert_snapshot!(run(script), @r#"error: the namespace from the provided object "one" does not match the namespace "two". You must pass '--namespace=one' to perform this operation."#);
+}

@@ -206,3 +206,22 @@ fn describe_spells_labels_and_numbers_as_kubectl_does() {
     VolumeAttributes:      b=c
     ");
 }
+
+#[test]
+fn replace_prints_the_version_of_its_file_and_a_template_sees_the_managers() {
+    let script = r#"
+        k create deployment a --image=nginx --replicas=0 > /dev/null
+        k autoscale deployment a --max=2 --cpu=0% --dry-run=client -o yaml > a.yaml
+        sed -i 's,autoscaling/v2,autoscaling/v1,' a.yaml; k create -f a.yaml > /dev/null
+        k replace -f a.yaml -o jsonpath='{.apiVersion} {.metadata.managedFields[0].operation}'"#;
+    assert_snapshot!(run(script), @"autoscaling/v1 Update");
+}
+
+#[test]
+fn rollout_undo_has_no_field_manager_of_its_own() {
+    let script = r#"
+        k create deployment a --image=nginx --replicas=0 > /dev/null
+        k set image deployment/a nginx=httpd > /dev/null; k rollout undo deployment/a > /dev/null
+        k get deployment a -o jsonpath='{..manager}' | tr ' ' '\n' | grep -x 'kubectl\(-rollout\)\?'"#;
+    assert_snapshot!(run(script), @"kubectl");
+}

@@ -260,6 +260,7 @@ fn patch(
             return Ok((session.printable(&object), "unchanged"));
         }
         if options.dry_run == DryRun::Client {
+            let current = manifest.in_own_version(session.printable(&object));
             let patched = if is_custom {
                 apply_merge(&current, &patch)
             } else {

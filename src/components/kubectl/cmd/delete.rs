@@ -50,6 +50,7 @@ impl DeleteFlags {
             selector: self.selector.get(),
             field_selector: self.field_selector.get(),
             ignore_not_found: self.ignores_missing(),
+            selects_as_written: true,
             ..Query::files(&self.files)
         }
     }

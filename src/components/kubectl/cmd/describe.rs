@@ -29,6 +29,7 @@ impl DescribeFlags {
         Query {
             all_namespaces: self.all_namespaces,
             selector: self.selector.get(),
+            selects_as_written: true,
             ..Query::files(&self.files)
         }
     }

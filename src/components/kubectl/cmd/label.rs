@@ -108,8 +108,10 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
         change::keep_managed_fields_for(session, format);
     }
 
-    let query = flags.query();
-    let selection = (!flags.local).then(|| query.select(session, resources, false)).transpose()?;
+    // `--all` only allows a type without a name; next to a name, it means nothing.
+    let query = Query { all: false, ..flags.query() };
+    let selection =
+        (!flags.local).then(|| query.select(session, resources, flags.all)).transpose()?;
     let mut failures = Vec::new();
     let (targets, is_single) = match &selection {
         Some(selection) => fetch_targets(session, query, selection, &mut failures)?,

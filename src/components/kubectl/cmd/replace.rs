@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use podlab_apiserver::{Body, DeleteOptions, Propagation, Reason, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::ObjectKey;
-use podlab_printers::manifest as printed;
 
 use super::raw::{self, Write};
 use super::{change, create, delete, record};
@@ -62,6 +61,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(),
     let (manifests, mut failures) =
         flags.files.manifests(session, None, flags.validate.parse()?)?;
     let format = flags.output.format()?;
+    change::keep_managed_fields_for(session, &format);
     let dry_run = flags.dry_run.parse()?;
     let indexed: Vec<_> = manifests.iter().enumerate().collect();
     session.each(&indexed, &mut failures, |session, &(index, manifest)| {
@@ -109,7 +109,8 @@ fn replace(
         let mut request = session.request_for(Verb::Update, &key);
         request.options.dry_run = dry_run == DryRun::Server;
         request.options.field_validation = flags.validate.parse()?;
-        value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);
+        let replaced = into_object(session.call(request.body(Body::Manifest(value)))?)?;
+        value = manifest.in_own_version(session.printable(&replaced));
     }
     Ok(value)
 }
@@ -121,6 +122,7 @@ fn force(
     propagation: Option<Propagation>,
 ) -> Result<(), Failure> {
     let format = flags.output.format()?;
+    change::keep_managed_fields_for(session, &format);
     let validation = flags.validate.parse()?;
     let grace_period = flags.grace_period.filter(|seconds| *seconds >= 0);
     let options = DeleteOptions {
@@ -172,7 +174,7 @@ fn force(
         let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
         request.options.field_validation = validation;
         let created = into_object(session.call(request.body(Body::Manifest(value)))?)?;
-        let value = printed::value(&created);
+        let value = manifest.in_own_version(session.printable(&created));
         change::separate_documents(session, &format, index);
         output::print_changed(session, &format, manifest.kind, &value, "replaced", DryRun::None)
     })?;

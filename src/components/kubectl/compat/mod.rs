@@ -56,6 +56,7 @@ fn with_query<T>(flags: &Flags, body: impl FnOnce(Query<'_>) -> T) -> T {
         selector: flags.text("selector"),
         field_selector: flags.text("field-selector"),
         ignore_not_found: flags.is_true("ignore-not-found"),
+        selects_as_written: true,
     })
 }
 

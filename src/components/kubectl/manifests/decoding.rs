@@ -82,15 +82,18 @@ fn item_kind(list: &Value) -> &str {
     kind.strip_suffix("List").unwrap_or(kind)
 }
 
+pub(super) fn check_decodes(source: &str, value: &Value) -> Result<(), Failure> {
+    decoding_error(value)
+        .map_or(Ok(()), |why| Err(Failure::client(format!("unable to decode {source:?}: {why}"))))
+}
+
 /// Every version that is served has a `List`, and every kind has a list of its own.
 fn check_list_is_served(
     session: &mut Session<'_>,
     source: &str,
     list: &Value,
 ) -> Result<(), Failure> {
-    if let Some(why) = decoding_error(list) {
-        return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
-    }
+    check_decodes(source, list)?;
 
     let version = text_at(list, "/apiVersion");
     let has_this_list = |kind: Kind| match item_kind(list) {
@@ -108,9 +111,7 @@ fn manifest(
     source: &str,
     mut value: Value,
 ) -> Result<Manifest, Failure> {
-    if let Some(why) = decoding_error(&value) {
-        return Err(Failure::client(format!("unable to decode {source:?}: {why}")));
-    }
+    check_decodes(source, &value)?;
     if text_at(&value, "/apiVersion").is_empty() {
         // kubectl finds a kind of the core group, but asks for it at a path without a version.
         let is_core = Kind::from_gvk("v1", text_at(&value, "/kind")).is_some();

@@ -138,6 +138,12 @@ impl FileFlags {
         for document in documents.iter() {
             let (source, value) = document.clone()?;
             for value in decoding::items(&source, value)? {
+                decoding::check_decodes(&source, &value)?;
+                let (own, given) = (text_at(&value, "/metadata/namespace"), session.namespace());
+                if session.is_namespace_explicit() && !own.is_empty() && own != &*given {
+                    return Err(namespace_error(own, &given));
+                }
+
                 let kind = crate::output::kind_of(&value).ok_or_else(|| {
                     Failure::not_modelled("--local for a kind that is not built in")
                 })?;
@@ -290,11 +296,15 @@ pub(crate) fn objects(
     Ok(values(reader, source, text)?.into_iter().flat_map(flatten).collect())
 }
 
+pub(crate) fn parse_selector(text: &str) -> Result<Selector, Failure> {
+    Selector::parse(text).map_err(|error| {
+        Failure::client(format!("the provided selector {text:?} is not valid: {error}"))
+    })
+}
+
 fn select(mut manifests: Vec<Manifest>, selector: Option<&str>) -> Result<Vec<Manifest>, Failure> {
     if let Some(text) = selector {
-        let selector = Selector::parse(text).map_err(|error| {
-            Failure::client(format!("the provided selector {text:?} is not valid: {error}"))
-        })?;
+        let selector = parse_selector(text)?;
         manifests.retain(|manifest| selector.matches(&labels_of(&manifest.value)));
     }
     Ok(manifests)

@@ -129,7 +129,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
     let validation = flags.validate.parse()?;
     session.set_field_manager(flags.field_manager.get().unwrap_or(FIELD_MANAGER));
     if flags.edit {
-        // As upstream, this heeds neither `--dry-run` nor a selector.
+        // As upstream, this heeds neither `--dry-run`, nor `--field-manager`, nor a selector.
+        session.set_field_manager(FIELD_MANAGER);
         let settings = edit::Settings {
             format: edit::file_format(&flags.output)?,
             validation,
