@@ -18,7 +18,7 @@ use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, well_known};
 
 use super::endpoints::subsets;
-use super::endpointslice::slices::{MANAGED_BY, PortKey, SERVICE_NAME, port_key};
+use super::endpointslice::slices::{MANAGED_BY, PortKey, SERVICE_NAME, port_key, sort_ports};
 use super::endpointslice::tracker::Tracker;
 use super::endpointslice::trigger;
 use super::rejection::is_namespace_terminating;
@@ -193,7 +193,8 @@ fn wanted(
     let mut invalid = 0;
     let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
-        let ports: Vec<_> = subset.ports.iter().flatten().map(port).collect();
+        let mut ports: Vec<_> = subset.ports.iter().flatten().map(port).collect();
+        sort_ports(&mut ports);
 
         // Ready addresses come first, so the limit cuts those that are not ready.
         let ready = subset.addresses.iter().flatten().map(|address| (address, true));

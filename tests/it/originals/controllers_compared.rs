@@ -239,3 +239,25 @@ kubectl run p --image nginx >/dev/null --overrides '{"spec":{"volumes":[{"name":
 sleep 7; kubectl get events --field-selector reason=FailedBinding,involvedObject.name=p -o jsonpath='{..count}{"\n"}'
 "#), @"11");
 }
+
+#[test]
+fn an_endpoint_slice_has_its_ports_in_the_order_of_their_hashes() {
+    assert_snapshot!(run(r#"
+kubectl run web --image nginx >/dev/null; kubectl create -f - >/dev/null <<Y
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {run: web}, ports: [{name: http, port: 80}, {name: https, port: 443}]}
+Y
+sleep 20; kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{..port}'
+"#), @"443 80");
+}
+
+#[test]
+fn topology_aware_routing_is_named_as_not_modelled_when_it_is_turned_on() {
+    assert_snapshot!(run(r#"
+kubectl create service clusterip web --tcp 80 >/dev/null
+kubectl annotate service web service.kubernetes.io/topology-mode=Auto >/dev/null
+kubectl label service web tier=front >/dev/null
+"#), @"Warning: podlab: metadata.annotations[service.kubernetes.io/topology-mode] is not modelled: it gives the endpoints no hints; spec.trafficDistribution does");
+}

@@ -10,7 +10,7 @@ use podlab_model::core::Service;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, names, well_known};
+use podlab_model::{Kind, Meta, go_dump, names, well_known};
 
 use super::wanted::{PortGroup, Wanted};
 
@@ -46,6 +46,21 @@ pub fn port_key(ports: &[EndpointPort]) -> PortKey {
     }
     keys.stable_sort();
     keys
+}
+
+/// Puts ports into the order in which a slice has them, which is that of their hashes. Source:
+/// `portsInOrder`.
+pub(crate) fn sort_ports(ports: &mut [EndpointPort]) {
+    ports.stable_sort_by_key(|port| {
+        let [name, protocol, app] = [&port.name, &port.protocol, &port.app_protocol]
+            .map(|text| text.as_deref().unwrap_or("<nil>"));
+        let number = port.port.map_or_else(|| "<nil>".to_owned(), |number| number.to_string());
+        let dump = format!(
+            "(v1.EndpointPort){{Name:(*string){name} Protocol:(*v1.Protocol){protocol} \
+             Port:(*int32){number} AppProtocol:(*string){app}}}"
+        );
+        go_dump::fnv128a(dump.as_bytes())
+    });
 }
 
 /// The writes that turn the existing slices into the wanted ones.

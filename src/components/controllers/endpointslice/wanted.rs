@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_engine::SortedMap;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 
-use super::slices::{PortKey, identity, port_key};
+use super::slices::{PortKey, identity, port_key, sort_ports};
 
 /// Valid for one revision of the Service.
 #[derive(Clone, Debug, Default)]
@@ -26,12 +26,12 @@ pub(super) struct PortGroup {
 
 impl Wanted {
     /// Replaces an earlier endpoint of the same Pod.
-    pub fn insert(&mut self, ports: Vec<EndpointPort>, endpoint: Endpoint) {
+    pub fn insert(&mut self, mut ports: Vec<EndpointPort>, endpoint: Endpoint) {
         self.remove(identity(&endpoint));
-        let group = self
-            .0
-            .entry(port_key(&ports))
-            .or_insert_with(|| PortGroup { ports, ..PortGroup::default() });
+        let group = self.0.entry(port_key(&ports)).or_insert_with(|| {
+            sort_ports(&mut ports);
+            PortGroup { ports, ..PortGroup::default() }
+        });
         group.pending.insert(identity(&endpoint).into(), Arc::new(endpoint));
     }
 

@@ -4,7 +4,7 @@
 //! `validation.ValidateService`.
 
 mod update;
-mod validation;
+pub(super) mod validation;
 
 use podlab_engine::SimTime;
 use podlab_model::core::{LoadBalancerStatus, Service, ServiceSpec, ServiceStatus};

@@ -15,8 +15,8 @@ use crate::registry::{addresses, internal_form, metadata};
 
 const ONLY_BALANCER: &str = "may only be used when `type` is 'LoadBalancer'";
 const SOURCE_RANGES_ANNOTATION: &str = "service.beta.kubernetes.io/load-balancer-source-ranges";
-const TOPOLOGY_MODE_ANNOTATION: &str = "service.kubernetes.io/topology-mode";
-const TOPOLOGY_HINTS_ANNOTATION: &str = "service.kubernetes.io/topology-aware-hints";
+pub(crate) const TOPOLOGY_MODE_ANNOTATION: &str = "service.kubernetes.io/topology-mode";
+pub(crate) const TOPOLOGY_HINTS_ANNOTATION: &str = "service.kubernetes.io/topology-aware-hints";
 
 pub(super) fn validate(spec: &ServiceSpec, meta: &ObjectMeta, errors: &mut Errors) {
     // Upstream allocates IPs before it validates, so these errors hide all others. Source:

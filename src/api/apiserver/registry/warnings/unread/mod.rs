@@ -11,9 +11,10 @@ use std::sync::{Arc, LazyLock};
 
 use podlab_engine::SortedSet;
 use podlab_model::api_types::{Cardinality, Field, Fields, META, MessageId, Type};
-use podlab_model::{Kind, Object};
+use podlab_model::{Kind, Meta, Object};
 use serde_json::Value;
 
+use crate::registry::service::validation::{TOPOLOGY_HINTS_ANNOTATION, TOPOLOGY_MODE_ANNOTATION};
 use crate::request::{Body, Request};
 use table::Row;
 
@@ -86,7 +87,23 @@ pub(crate) fn for_request(
             }
         }
     }
-    first_of_each_row(found).iter().map(|field| format!("podlab: {field}").into()).collect()
+
+    let mut warnings = Vec::from_iter(first_of_each_row(found).iter().map(ToString::to_string));
+    if let Some(key) = asks_for_hints(object).filter(|_| old.and_then(asks_for_hints).is_none()) {
+        warnings.push(format!(
+            "metadata.annotations[{key}] is not modelled: it gives the endpoints no hints; \
+             spec.trafficDistribution does"
+        ));
+    }
+    warnings.iter().map(|warning| format!("podlab: {warning}").into()).collect()
+}
+
+/// The annotation with which a Service turns on topology aware routing. Source: `hintsEnabled`.
+fn asks_for_hints(object: &Object) -> Option<&'static str> {
+    let Object::Service(service) = object else { return None };
+    let mut keys = [TOPOLOGY_HINTS_ANNOTATION, TOPOLOGY_MODE_ANNOTATION].into_iter();
+    let key = keys.find(|key| service.metadata.annotation(key).is_some())?;
+    matches!(service.metadata.annotation(key), Some("Auto" | "auto")).then_some(key)
 }
 
 /// The warning about a resize of the Pod as a whole, which the server drops.
