@@ -3,6 +3,7 @@
 use insta::assert_snapshot;
 
 use super::kubelet_resources::with_pods;
+use super::run;
 
 #[test]
 fn the_path_of_a_probe_is_read_as_a_url() {
@@ -72,4 +73,16 @@ sleep 40; field p '{..ready}'; events Unhealthy | grep -o 'statuscode: 500'"#;
     false
     statuscode: 500
     "#);
+}
+
+#[test]
+fn a_failed_exec_probe_reports_standard_output_before_standard_error() {
+    assert_snapshot!(run(r#"
+kubectl run p --image nginx >/dev/null --override-type strategic --overrides '{"spec": {"containers":
+  [{"name": "p", "readinessProbe": {"exec": {"command": ["sh", "-c", "echo error >&2; echo output; false"]}}}]}}'
+sleep 30; kubectl get events --field-selector reason=Unhealthy -o jsonpath='{.items[0].message}'
+"#), @r"
+    Readiness probe failed: output
+    error
+    ");
 }

@@ -176,3 +176,40 @@ kubectl delete node/node-1 --wait=false >/dev/null; kubectl delete pod web-node-
 sleep 30; kubectl get pods"#;
     assert_snapshot!(with_manifests(script), @"No resources found in default namespace.");
 }
+
+/// Starts a static Pod on `node-1` that ignores SIGTERM.
+const SLEEPER: &str = r#"
+ssh node-1 'mkdir -p /etc/kubernetes/manifests; cat > /etc/kubernetes/manifests/a.yaml' <<EOF
+apiVersion: v1
+kind: Pod
+metadata: {name: slow}
+spec:
+  containers: [{name: c, image: busybox, command: [sleep, "10000"]}]
+EOF
+sleep 20
+"#;
+
+#[test]
+fn the_mirror_stays_until_the_pod_of_a_removed_manifest_has_ended() {
+    let script = r#"ssh node-1 rm /etc/kubernetes/manifests/a.yaml
+sleep 25; kubectl get pods -o name; sleep 10; kubectl get pods"#;
+    assert_snapshot!(run(&[SLEEPER, script].concat()), @r"
+    pod/slow-node-1
+    No resources found in default namespace.
+    ");
+}
+
+#[test]
+fn a_mirror_that_was_marked_as_not_ready_becomes_ready_again() {
+    let script = r#"kubectl patch pod slow-node-1 --subresource status > /dev/null \
+  -p '{"status": {"conditions": [{"type": "Ready", "status": "False"}]}}'
+sleep 15; kubectl get pod slow-node-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}'"#;
+    assert_snapshot!(run(&[SLEEPER, script].concat()), @"True");
+}
+
+#[test]
+fn the_old_field_for_a_service_account_is_refused_too() {
+    let script = r#"ssh node-1 'echo "  serviceAccount: default" >> /etc/kubernetes/manifests/a.yaml
+sleep 5; journalctl -u kubelet | grep -o "may not reference serviceaccounts" | head -1'"#;
+    assert_snapshot!(run(&[SLEEPER, script].concat()), @"may not reference serviceaccounts");
+}

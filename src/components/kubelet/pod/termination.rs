@@ -12,11 +12,12 @@ use podlab_model::Meta;
 
 use crate::eviction;
 use crate::pod::timers::BACK_OFF_PERIOD;
-use crate::pod::worker::{Activity, PodWorker, Stage, Step, Termination};
+use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::resources::admission::Rejection;
 use crate::resources::preemption;
 use crate::shared::Scope;
+use crate::static_pods;
 use crate::status::manager::SYNC_PERIOD;
 
 impl PodWorker {
@@ -279,5 +280,9 @@ impl PodWorker {
             scope.shared.owners.containers.remove(&id);
         }
         scope.shared.objects.release(self.number, scope.ctx);
+
+        if let Source::File { mirror: Some(mirror), .. } = &self.source {
+            static_pods::delete_mirror(mirror, scope);
+        }
     }
 }

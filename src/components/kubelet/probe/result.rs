@@ -11,6 +11,9 @@ use super::target::Target;
 /// The highest length of the output, in bytes. Source: `pkg/probe/exec/exec.go`, `maxReadLength`.
 const OUTPUT_MAX: usize = 10 << 10;
 
+/// Some errors of the runtime begin with this already.
+const RPC_ERROR: &str = "rpc error: code = Unknown desc = ";
+
 const NO_HEALTH_SERVICE: &str = "error: this server does not implement the grpc health protocol \
     (grpc.health.v1.Health): unknown service grpc.health.v1.Health";
 
@@ -19,7 +22,9 @@ const NO_HEALTH_SERVICE: &str = "error: this server does not implement the grpc 
 pub(crate) fn of_event(target: Target<'_>, event: &MachineEventKind) -> Option<ProbeResult> {
     Some(match event {
         MachineEventKind::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
-        MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
+        MachineEventKind::ExecFinished { stdout, stderr, .. } => {
+            ProbeResult::Failure(output_text(&[&stdout[..], stderr].concat()))
+        }
         MachineEventKind::ExecTimedOut { .. } => {
             let command = target.command();
             let timeout = target.timeout();
@@ -28,7 +33,8 @@ pub(crate) fn of_event(target: Target<'_>, event: &MachineEventKind) -> Option<P
             ))
         }
         MachineEventKind::ExecFailed { error, .. } => {
-            ProbeResult::Unknown(format!("rpc error: code = Unknown desc = {error}"))
+            let error = error.to_string();
+            ProbeResult::Unknown(format!("{RPC_ERROR}{}", error.trim_start_matches(RPC_ERROR)))
         }
         MachineEventKind::SocketDone { outcome, .. } => of_socket(target, outcome)?,
         _ => return None,

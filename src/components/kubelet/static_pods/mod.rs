@@ -168,6 +168,8 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
     } else if !was_there {
         worker.report.is_stale = true;
         worker.status_manager().send(scope);
+    } else if let Some(in_api) = worker.api_pod().map(|mirror| Arc::clone(&mirror.status)) {
+        worker.status_manager().reconcile_readiness(&in_api, scope);
     }
 }
 
@@ -180,16 +182,13 @@ pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'
     }
 }
 
-/// Stops the Pod and deletes its mirror Pod.
+/// Stops the Pod. Its mirror Pod stays until the containers have ended. Source: `HandlePodCleanups`.
 pub fn on_manifest_removed(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
-    if let Some(mirror) = worker.api_pod() {
-        delete_mirror(&Arc::clone(mirror), scope);
-    }
     worker.on_deleted_from_api(scope);
 }
 
 /// Deletes a mirror Pod without a grace period.
-fn delete_mirror(mirror: &Pod, scope: &mut Scope<'_, '_>) {
+pub(crate) fn delete_mirror(mirror: &Pod, scope: &mut Scope<'_, '_>) {
     let uid = mirror.metadata.uid().into();
     let options =
         DeleteOptions { grace_period_seconds: Some(0), uid: Some(uid), ..DeleteOptions::default() };

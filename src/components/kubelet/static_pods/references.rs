@@ -18,7 +18,8 @@ pub(super) fn first(spec: &PodSpec) -> Option<&'static str> {
         projected.flat_map(|projected| projected.sources.iter().flatten())
     };
 
-    let has_account = spec.service_account_name.as_ref().is_some_and(|name| !name.is_empty());
+    let mut accounts = spec.service_account_name.iter().chain(&spec.service_account);
+    let has_account = accounts.any(|name| !name.is_empty());
     let has_secret = spec.image_pull_secrets.iter().flatten().any(|secret| !secret.name.is_empty())
         || whole().any(|source| source.secret_ref.is_some())
         || single().any(|source| source.secret_key_ref.is_some())
