@@ -219,3 +219,19 @@ END"#;
     0
     "#);
 }
+
+#[test]
+fn token_create_refuses_flags_beside_a_file() {
+    let script = r#"ssh master-1 'kubeadm config print init-defaults > k.yaml
+kubeadm token create --config k.yaml --ttl 1h 2>&1 | head -1'"#;
+    assert_snapshot!(run(script), @"error: can not mix '--config' with arguments [ttl]");
+}
+
+#[test]
+fn validate_does_not_call_an_unchecked_range_of_ipv6_ok() {
+    let script = r#"ssh master-1 bash <<'END'
+printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nnetworking: {podSubnet: "fd00::/200"}\n' > k.yaml
+kubeadm config validate --config k.yaml 2>&1 | grep -o 'IPv6 is not modelled\|^ok'
+END"#;
+    assert_snapshot!(run(script), @"IPv6 is not modelled");
+}

@@ -130,3 +130,11 @@ ssh master-1 kubeadm upgrade node 2>&1 | grep -o 'cannot find container.*'"#;
     cannot find container by name "kube-apiserver" for Pod kube-system/stray
     "#);
 }
+
+#[test]
+fn a_majority_of_etcd_is_healthy_enough_for_an_upgrade() {
+    let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
+    let script = r#"ssh master-3 rm /etc/kubernetes/manifests/etcd.yaml; sleep 30
+ssh master-1 kubeadm upgrade node 2>&1 | grep -o 'not healthy\|successfully upgraded' | head -1"#;
+    assert_snapshot!(sh(&mut cluster, script), @"successfully upgraded");
+}

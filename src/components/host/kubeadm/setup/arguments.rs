@@ -154,7 +154,7 @@ impl Arguments {
         let mut mixed: Vec<&str> = names().filter(|name| !is_allowed(name)).collect();
         mixed.stable_sort();
         // The other commands ignore the flags for which they have a file.
-        let is_checked = is_in("init join reset upgrade", &self.words[0]);
+        let is_checked = is_in("init join reset token upgrade", &self.words[0]);
         if is_checked && self.flags.config.is_given() && !mixed.is_empty() {
             return Err(
                 format!("can not mix '--config' with arguments [{}]", mixed.join(" ")).into()

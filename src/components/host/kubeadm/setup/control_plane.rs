@@ -206,14 +206,19 @@ impl Workflow<'_> {
         }
     }
 
+    /// A majority of the members is enough. Source: `CheckClusterHealth`.
     pub(super) fn check_etcd_health(&self) -> Result<(), String> {
-        let mut members = self.link.control_plane().etcd.into_iter();
-        let silent = members.find(|member| member.is_voter && !member.is_reachable);
-        let Some(address) = silent.map(|member| member.address) else { return Ok(()) };
-        Err(format!(
-            "etcd cluster is not healthy: failed to dial endpoint https://{address}:2379 with maintenance \
-             client: context deadline exceeded"
-        ))
+        let members = self.link.control_plane().etcd;
+        let voters = members.iter().filter(|member| member.is_voter);
+        let errors = Vec::from_iter(voters.clone().filter(|it| !it.is_reachable).map(|member| {
+            let url = format!("https://{}:2379", member.address);
+            format!("the status of member {url} is not available: context deadline exceeded")
+        }));
+
+        if errors.len() * 2 < voters.count() {
+            return Ok(());
+        }
+        aggregate(&errors).map_err(|why| format!("etcd cluster is not healthy: {why}"))
     }
 
     pub(super) fn etcd_retry(&self, error: String) -> Failure {

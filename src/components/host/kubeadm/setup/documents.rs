@@ -199,6 +199,9 @@ pub(super) fn validate(workflow: &mut Workflow<'_>) -> Attempt {
     workflow.run.is_strict = true;
     if has_kind(&documents, &[INIT, CLUSTER]) {
         workflow.take_configuration(INIT)?;
+        if workflow.run.configuration.pod_subnet().is_some_and(|range| range.contains(':')) {
+            return Err(Failure::NotModelled("IPv6 is not modelled".to_owned()));
+        }
     }
     if has_kind(&documents, &[JOIN]) {
         workflow.take_configuration(JOIN)?;
