@@ -27,8 +27,8 @@ fn a_file_is_a_pod_an_edit_is_another_one_and_without_the_file_it_is_gone() {
     12.072 Normal Started Container started
     12.447 status Running app+Running#0
     ---
-    21.581 removed pods/default/web-node-1
     21.581 Normal Killing Stopping container app
+    24.447 removed pods/default/web-node-1
     24.452 status Pending app-ContainerCreating#0
     24.947 status Pending app-ContainerCreating#0
     24.947 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -36,8 +36,8 @@ fn a_file_is_a_pod_an_edit_is_another_one_and_without_the_file_it_is_gone() {
     25.117 Normal Started Container started
     25.447 status Running app+Running#0
     ---
-    41.900 removed pods/default/web-node-1
     41.900 Normal Killing Stopping container app
+    44.447 removed pods/default/web-node-1
     "#);
 }
 

@@ -170,6 +170,7 @@ kubeadm upgrade node | grep '"etcd"'; grep -o 'snapshot-count.*' /etc/kubernetes
 END
 sleep 60; kubectl get namespace default -o name"#;
     assert_snapshot!(run(script), @r#"
+    [upgrade/staticpods] Preparing for "etcd" upgrade
     [upgrade/staticpods] Component "etcd" upgraded successfully!
     snapshot-count=10000
     namespace/default

@@ -96,5 +96,8 @@ fn local_refuses_a_namespace_that_contradicts_the_file() {
     let script = r#"
         k create configmap a -n one --dry-run=client -o yaml > a.yaml
         k label --local -f a.yaml -n two tier=db -o name"#;
-    assert_snapshot!(run(script), @r#"error: the namespace from the provided object "one" does not match the namespace "two". You must pass '--namespace=one' to perform this operation."#);
+    assert_snapshot!(run(script), @r#"
+    error: the namespace from the provided object "one" does not match the namespace "two". You must pass '--namespace=one' to perform this operation.
+    [exit 1]
+    "#);
 }

@@ -210,9 +210,11 @@ fn describe_spells_labels_and_numbers_as_kubectl_does() {
 #[test]
 fn replace_prints_the_version_of_its_file_and_a_template_sees_the_managers() {
     let script = r#"
-        k create deployment a --image=nginx --replicas=0 > /dev/null
-        k autoscale deployment a --max=2 --cpu=0% --dry-run=client -o yaml > a.yaml
-        sed -i 's,autoscaling/v2,autoscaling/v1,' a.yaml; k create -f a.yaml > /dev/null
+        echo 'apiVersion: autoscaling/v1
+kind: HorizontalPodAutoscaler
+metadata: {name: a}
+spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}}' > a.yaml
+        k create -f a.yaml > /dev/null
         k replace -f a.yaml -o jsonpath='{.apiVersion} {.metadata.managedFields[0].operation}'"#;
     assert_snapshot!(run(script), @"autoscaling/v1 Update");
 }

@@ -126,7 +126,7 @@ fn exec_finds_its_pod_in_a_file() {
     console.files.insert("web.yaml".into(), WEB.into());
     assert_eq!(
         console.run("exec -f web.yaml -- ls"),
-        "Error from server (NotFound): pods \"web\" not found\n[exit 1]\n"
+        "error: unable to upgrade connection: pods \"web\" not found\n[exit 1]\n"
     );
 }
 

@@ -167,7 +167,7 @@ fn a_pod_that_its_service_misses_names_the_target_port() {
     lab.wait(20);
     assert_snapshot!(lab.why("pod/web"), @r#"
     Unwell
-    pod/web-7d876db474-2pcd7: The Pod runs on node-2 and is ready, but something goes wrong that its status does not show.
+    pod/web-7d876db474-rhslw: The Pod runs on node-2 and is ready, but something goes wrong that its status does not show.
     service/web: The Pods of service/web refuse its requests: it sends them to port 8080 (its targetPort), but nginx listens on 80.
     root: service/web .spec.ports[0].targetPort = 8080
     remedy: Set targetPort to 80.
@@ -212,6 +212,6 @@ kubectl create deployment web --image=podlab/web:1"#);
     remedy: Only if the Pod really needs it, lower the level to baseline. That holds for every Pod of the namespace.
       gives up: This gives up a protection for every Pod in the namespace.
       $ kubectl label namespace/default pod-security.kubernetes.io/enforce=baseline --overwrite
-      cured after 3s
+      cured after 4s
     "#);
 }

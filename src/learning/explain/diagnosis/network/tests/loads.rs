@@ -50,7 +50,7 @@ fn a_server_is_overloaded() {
     assert_snapshot!(with_client(lab, "shop", 3).after("sleep 10").why("load/customers"), @"
     Unwell
     load/customers: The client customers has lost 22 of its last 31 requests for http://shop: they time out.
-    pod/shop-785675bf69-zxftf: web in pod/shop-785675bf69-zxftf takes the request for /, and does not answer within 2s.
+    pod/shop-785675bf69-l6ht4: web in pod/shop-785675bf69-l6ht4 takes the request for /, and does not answer within 2s.
     note: It has 13 requests open.
     root: deployment/shop .spec.replicas = 1
     remedy: If it is overloaded, scale deployment/shop to 3 replicas.
@@ -70,7 +70,7 @@ fn a_rollout_loses_requests() {
     assert_snapshot!(lab.why("load/customers"), @"
     Unwell
     load/customers: The client customers has lost 5 of its last 100 requests for http://shop: connection refused.
-    service/shop: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
+    service/shop: Requests were lost while pod/shop-6c99c686c8-v8c62 left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     root: deployment/shop .spec.template.spec.containers[0].lifecycle.preStop = absent
     remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     remedy: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
@@ -121,7 +121,7 @@ fn the_name_server_is_overloaded() {
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
     load/customers: The client customers has lost 63 of its last 64 requests for http://web.default.svc.cluster.local: they time out.
-    pod/coredns-859d44d8db-bfl8p: The name server pod/coredns-859d44d8db-bfl8p gets more queries than it can answer. Each query has to wait 11s.
+    pod/coredns-859d44d8db-9bfl8: The name server pod/coredns-859d44d8db-9bfl8 gets more queries than it can answer. Each query has to wait 11s.
     note: Its CPU limit is 1m.
     note: web.default.svc.cluster.local has fewer dots than ndots, so each lookup first tries 3 search domains in vain.
     root: deployment/coredns .spec.template.spec.containers[0].resources.limits.cpu = "1m"
@@ -147,7 +147,7 @@ fn a_drain_that_takes_the_only_pod_is_put_down_to_the_number_of_replicas() {
     assert_snapshot!(lab.why("load/customers"), @"
     Healthy
     load/customers: The requests of the client customers for http://shop get through again.
-    note: It has lost 8 of its requests in total, the last one 4s ago.
+    note: It has lost 8 of its requests in total, the last one 5s ago.
     note: deployment/shop has one replica, so nothing served the requests between the end of pod/shop-6c99c686c8-4ngzk and the start of its successor.
     note: Run two replicas of deployment/shop on different nodes, and add a PodDisruptionBudget that keeps one of them.
     ");

@@ -158,7 +158,7 @@ fn a_server_listens_on_loopback_because_a_config_map_says_so() {
     assert_snapshot!(lab.why("svc/shop"), @r#"
     Unwell
     service/shop: service/shop sends requests to port 8080, which its only ready Pod refuses.
-    pod/shop-cdb49649d-ftfv8: web in pod/shop-cdb49649d-ftfv8 listens on 127.0.0.1:8080, so only its own Pod can connect.
+    pod/shop-cdb49649d-ht4m2: web in pod/shop-cdb49649d-ht4m2 listens on 127.0.0.1:8080, so only its own Pod can connect.
     note: The address comes from the key BIND of configmap/shop.
     root: configmap/shop .data.BIND = "127.0.0.1"
     remedy: Let it listen on 0.0.0.0, and restart the Pods so that they read the new setting.

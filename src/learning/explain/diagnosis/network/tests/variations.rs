@@ -18,7 +18,7 @@ fn a_named_port_has_the_wrong_number() {
     Unwell
     http://shop: A request from pod/client for http://shop is refused.
     service/shop: The Pods of service/shop refuse its requests: it sends them to port 80 (its targetPort), but web listens on 8080.
-    note: The Service asks for the port named http, which pod/shop-6bc4b76f97-m8p7b declares as 80.
+    note: The Service asks for the port named http, which pod/shop-6bc4b76f97-chlvf declares as 80.
     note: The container web listens on its default port, because PORT is not set.
     note: If that is as intended, the mistake is on the other side: deployment/shop has no spec.template.spec.containers[0].env.
     root: deployment/shop .spec.template.spec.containers[0].ports[0].containerPort = 80

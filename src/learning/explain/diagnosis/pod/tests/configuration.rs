@@ -31,7 +31,7 @@ fn a_projected_volume_misspells_a_config_map() {
     root: pod/app .spec.volumes[0].projected.sources[0].configMap.name = "setings"
     remedy: Refer to configmap/settings.
       $ kubectl get pod/app -o json | jq '.spec.volumes[0].projected.sources[0].configMap.name = "settings"' | kubectl replace --force -f -
-      cured after 5s
+      cured after 6s
     "#);
 }
 

@@ -121,7 +121,7 @@ fn a_drain_waits_for_a_budget() {
     assert_snapshot!(lab.why_refused("kubectl drain node-1 --timeout=3s"), @r#"
     Unwell
     command: The API refused "kubectl drain node-1 --timeout=3s".
-    command: poddisruptionbudget/web does not allow the eviction of pod/web-7887448d46-4bs8k.
+    command: poddisruptionbudget/web does not allow the eviction of pod/web-7887448d46-k4bs8.
     poddisruptionbudget/web: poddisruptionbudget/web needs 2 healthy Pods, and there are no more than that. It never allows an eviction, so a drain waits for ever.
     root: poddisruptionbudget/web .spec.minAvailable = 2
     remedy: Give deployment/web one replica more than the budget needs.

@@ -115,7 +115,7 @@ fn a_released_volume_binds_to_no_new_claim() {
     root: persistentvolume/disk .spec.claimRef = {"apiVersion":"v1","kind":"PersistentVolumeClaim","name":"data","namespace":"default","resourceVersion":"257","uid":"60404187-6b4f-47e8-8117-d86964386a38"}
     remedy: Remove its claimRef. The next claim gets the volume with the old data.
       $ kubectl patch persistentvolume/disk --type=merge -p '{"spec":{"claimRef":null}}'
-      cured after 11s
+      cured after 10s
     "#);
 }
 

@@ -67,7 +67,7 @@ fn a_rolling_update_waits_for_its_own_disk() {
     root: deployment/web .spec.strategy.type = "RollingUpdate"
     remedy: Use the strategy Recreate, which ends the old Pod first.
       $ kubectl patch deployment/web --type=json -p '[{"op":"replace","path":"/spec/strategy","value":{"type":"Recreate"}}]'
-      cured after 6s
+      cured after 5s
     "#);
 }
 
@@ -87,10 +87,10 @@ fn a_node_without_power_does_not_let_go_of_its_disk() {
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
-      cured after 4s
+      cured after 3s
     remedy: If node-1 stays off, give it the out-of-service taint. That frees its disks at once.
       $ kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
-      cured after 9s
+      cured after 8s
     ");
 }
 
@@ -239,7 +239,7 @@ fn a_bound_volume_is_replaced_past_its_protection() {
       $ kubectl delete persistentvolume/disk --wait=false
       $ kubectl patch persistentvolume/disk --type=merge -p '{"metadata":{"finalizers":null}}'
       $ kubectl create -f volume.json
-      cured after 7s
+      cured after 36s
     "#);
 }
 

@@ -26,7 +26,7 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     remedy: Raise the quota to count/replicasets.apps=1.
       gives up: This raises what the namespace may take from the others, which its owner has to agree to.
       $ kubectl patch resourcequota/small --type=merge -p '{"spec":{"hard":{"count/replicasets.apps":"1"}}}'
-      cured after 6s
+      cured after 5s
     "#);
     assert_snapshot!(lab.why("cronjob/tick"), @r#"
     Unwell

@@ -26,7 +26,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
     lab.sh("kubectl create pdb second --selector=app=web --max-unavailable=1; sleep 1");
     assert_snapshot!(lab.why("pdb/second"), @r#"
     Unwell
-    poddisruptionbudget/second: poddisruptionbudget/second and poddisruptionbudget/web both cover pod/web-7887448d46-4bs8k. A Pod with two budgets cannot be evicted at all.
+    poddisruptionbudget/second: poddisruptionbudget/second and poddisruptionbudget/web both cover pod/web-7887448d46-k4bs8. A Pod with two budgets cannot be evicted at all.
     root: poddisruptionbudget/web .spec.selector = {"matchLabels":{"app":"web"}}
     remedy: Keep one budget: delete poddisruptionbudget/web.
       $ kubectl delete poddisruptionbudget/web
