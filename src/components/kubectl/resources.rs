@@ -41,6 +41,11 @@ impl Selection {
     /// Converts an object to the version in which its file is written, if a file has named it.
     pub(crate) fn in_own_version(&self, key: &ObjectKey, object: Value) -> Value {
         let Self::Files(manifests, _) = self else { return object };
+        // Most kinds have only one version, and need no search through all manifests.
+        if key.kind.info().also.is_empty() {
+            return object;
+        }
+
         match manifests.iter().find(|one| *one.name == *key.name && one.key() == *key) {
             Some(manifest) => manifest.in_own_version(object),
             None => object,
