@@ -42,6 +42,9 @@ fn server() -> (String, Receiver<String>) {
                 "/shop.yaml" => {
                     ("200 OK", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}".into())
                 }
+                "/old/a.yaml" => ("302 Found\r\nLocation: b?from=https://x/../y", String::new()),
+                "/old/b?from=https://x/../y" => ("302 Found\r\nLocation: ?again", String::new()),
+                "/old/b?again" => ("302 Found\r\nLocation: ./../shop.yaml#top", String::new()),
                 "/charts/index.yaml" => ("200 OK", INDEX.into()),
                 "/loop.yaml" => ("302 Found\r\nLocation: /loop.yaml", String::new()),
                 "/large.yaml" => ("200 OK", "#".repeat(3 << 20)),
@@ -97,6 +100,16 @@ fn files_are_shown_downloaded_once_and_kept() {
 
     let (_, printed) = podlab(data.path(), "lint --fetch --fetch-private shop");
     assert_eq!(asked.try_iter().count(), 0, "{printed}");
+}
+
+#[test]
+fn a_relative_redirect_may_have_dots_or_an_address_in_its_query() {
+    let (address, asked) = server();
+    let data = scenario(&format!("kubectl apply -f {address}/old/a.yaml"));
+
+    let (_, printed) = podlab(data.path(), "lint --fetch --fetch-private shop");
+    let paths = ["/old/a.yaml", "/old/b?from=https://x/../y", "/old/b?again", "/shop.yaml"];
+    assert_eq!(asked.try_iter().collect::<Vec<_>>(), paths, "{printed}");
 }
 
 #[test]

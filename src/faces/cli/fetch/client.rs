@@ -65,15 +65,19 @@ async fn follow(url: &str, reach: Reach, bytes_max: usize) -> Result<Vec<u8>> {
     bail!("it is redirected more than {REDIRECTS_MAX} times")
 }
 
+/// Source: RFC 3986, section 5.2.
 fn redirected(from: &Uri, location: &str) -> Result<Uri> {
     let scheme = from.scheme_str().expect("it has been requested");
     let server = from.authority().expect("it has been requested");
     let (folder, _) = from.path().rsplit_once('/').unwrap_or_default();
 
+    // A path or a query may hold another address.
+    let has_scheme = location.split(['/', '?', '#']).next().is_some_and(|it| it.contains(':'));
     let text = match location {
         _ if location.starts_with("//") => format!("{scheme}:{location}"),
         _ if location.starts_with('/') => format!("{scheme}://{server}{location}"),
-        _ if location.contains("://") => location.to_owned(),
+        _ if has_scheme => location.to_owned(),
+        _ if location.starts_with('?') => format!("{scheme}://{server}{}{location}", from.path()),
         _ => format!("{scheme}://{server}{folder}/{location}"),
     };
     let to: Uri = text.parse().context("it is redirected to something that is no address")?;
@@ -81,7 +85,28 @@ fn redirected(from: &Uri, location: &str) -> Result<Uri> {
         scheme == "http" || to.scheme_str() == Some("https"),
         "it is redirected away from HTTPS"
     );
-    Ok(to)
+
+    let query = to.query().map(|query| format!("?{query}")).unwrap_or_default();
+    let target = without_dots(to.path()) + &query;
+    let mut parts = to.into_parts();
+    parts.path_and_query = Some(target.parse()?);
+    Uri::from_parts(parts).context("it is redirected to something that is no address")
+}
+
+/// Unlike in the name of a file, empty segments count.
+fn without_dots(path: &str) -> String {
+    let mut segments = Vec::new();
+    for segment in path.split('/').skip(1) {
+        match segment {
+            "." => {}
+            ".." => segments.truncate(segments.len().saturating_sub(1)),
+            _ => segments.push(segment),
+        }
+    }
+    if path.ends_with("/.") || path.ends_with("/..") {
+        segments.push("");
+    }
+    format!("/{}", segments.join("/"))
 }
 
 async fn request(uri: &Uri, reach: Reach) -> Result<Response<Incoming>> {
