@@ -13,6 +13,7 @@ use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Word};
 use super::ending::UNSET_PARAMETER;
 use super::expand::{Expander, Memo, Pause};
 use super::frame::Frame;
+use super::redirect::Runner;
 use super::select::Menu;
 use super::step::{Flow, fails_as_a_whole};
 use super::{Shell, parse};
@@ -318,18 +319,26 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         let targets = self.expander(&mut memo, host, kernel).expand_redirects(&redirects);
+        let runner =
+            if matches!(*node, Compound::Subshell(_)) { Runner::Child } else { Runner::Shell };
         match targets {
             Err(pause) => {
                 self.handle_pause(pause, Frame::Redirecting { node, redirects, memo }, host, kernel)
             }
-            Ok(targets) => match self.redirect(&targets, host, kernel) {
+            Ok(targets) => match self.redirect_for(runner, &targets, host, kernel) {
                 Ok(saved) => {
                     self.close_process_substitutions(host, kernel);
                     self.frames.push(Frame::Restore(saved));
                     self.push_compound(&node, host, kernel)
                 }
-                Err(text) => {
+                Err((text, saved)) => {
+                    // The message names the command's last line, but `$LINENO` stays.
+                    let line = self.state.line;
+                    self.state.line = self.state.bash.compound_lines.last_of(&node).unwrap_or(line);
                     self.report_error(&text, host, kernel);
+                    self.state.line = line;
+
+                    Self::restore_descriptors(saved, host, kernel);
                     self.state.status = self.redirect_failure_status();
                     // None of its parts has run, so nothing else would notice the failure.
                     let is_negated = matches!(self.frames.last(), Some(Frame::Not));

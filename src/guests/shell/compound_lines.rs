@@ -1,4 +1,5 @@
-//! The line numbers of `[[ ]]`, `(( ))`, `( )` and `case`, for `$LINENO` and for messages.
+//! The line numbers of `[[ ]]`, `(( ))`, `( )`, `case` and redirected compound commands, for
+//! `$LINENO` and for messages.
 //!
 //! The syntax tree is public and has no place for them, so they are kept beside it.
 
@@ -13,6 +14,7 @@ pub(crate) struct CompoundLine {
     /// While this exists, no other command gets the same address.
     pub(crate) node: Weak<Compound>,
     pub(crate) line: usize,
+    pub(crate) last_line: usize,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -39,5 +41,9 @@ impl CompoundLines {
 
     pub(crate) fn of(&self, node: &Arc<Compound>) -> Option<usize> {
         self.by_address.get(&Arc::as_ptr(node).addr()).map(|entry| entry.line)
+    }
+
+    pub(crate) fn last_of(&self, node: &Arc<Compound>) -> Option<usize> {
+        self.by_address.get(&Arc::as_ptr(node).addr()).map(|entry| entry.last_line)
     }
 }

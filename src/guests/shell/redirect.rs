@@ -5,7 +5,7 @@ use podlab_guest_common::{escaped_bytes, operand};
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
 use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode};
+use podlab_machine::kernel::descriptor::{FileHandle, OpenId, OpenKind, OpenMode};
 use podlab_machine::kernel::process::HostPid;
 
 use super::Shell;
@@ -27,6 +27,13 @@ pub enum Target {
     Duplicate(i32, String),
     /// Read this text.
     Text(i32, String),
+}
+
+/// Where the command of a redirection runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Runner {
+    Shell,
+    Child,
 }
 
 impl Expander<'_, '_> {
@@ -96,12 +103,25 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<SavedDescriptors, String> {
+        self.redirect_for(Runner::Child, targets, host, kernel).map_err(|(error, saved)| {
+            Self::restore_descriptors(saved, host, kernel);
+            error
+        })
+    }
+
+    /// After an error the earlier redirections stay, since they apply to its message too.
+    pub(crate) fn redirect_for(
+        &self,
+        runner: Runner,
+        targets: &[Target],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<SavedDescriptors, (String, SavedDescriptors)> {
         let mut saved = SavedDescriptors::new();
         // The order counts: `2>&1 >file` leaves the errors where the output was before.
         for target in targets {
-            if let Err(error) = self.redirect_one(target, &mut saved, host, kernel) {
-                Self::restore_descriptors(saved, host, kernel);
-                return Err(error);
+            if let Err(error) = self.redirect_one(runner, target, &mut saved, host, kernel) {
+                return Err((error, saved));
             }
         }
         Ok(saved)
@@ -109,14 +129,22 @@ impl Shell {
 
     fn redirect_one(
         &self,
+        runner: Runner,
         target: &Target,
         saved: &mut SavedDescriptors,
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<(), String> {
+        let is_for_bash = runner == Runner::Shell && self.state.dialect == Dialect::Bash;
         match target {
             Target::File(descriptor, file, mode) => {
-                let open = self.open(file, *mode, host, kernel)?;
+                let open = match self.open(file, *mode, host, kernel) {
+                    // Programs get the error at once, since some take a failed read for the end.
+                    Err(error) if is_for_bash && *mode == OpenMode::Read => {
+                        open_directory(file, host, kernel).ok_or(error)?
+                    }
+                    result => result?,
+                };
                 replace_descriptor(*descriptor, Some(open), saved, host, kernel);
             }
             Target::Both(file, mode) => {
@@ -150,10 +178,18 @@ impl Shell {
 
                 let open = crate::open_descriptor(number, host, kernel);
                 let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
+                let was_closed = crate::open_descriptor(*descriptor, host, kernel).is_none();
                 kernel.retain(open);
                 replace_descriptor(*descriptor, Some(open), saved, host, kernel);
                 if is_moved && number != *descriptor {
-                    replace_descriptor(number, None, saved, host, kernel);
+                    let mut moved = SavedDescriptors::new();
+                    replace_descriptor(number, None, &mut moved, host, kernel);
+                    // bash undoes a move only if it has replaced something (measured).
+                    if is_for_bash && was_closed {
+                        Self::make_permanent(moved, kernel);
+                    } else {
+                        saved.extend(moved);
+                    }
                 }
             }
         }
@@ -230,6 +266,17 @@ impl Shell {
             kernel.release(open);
         }
     }
+}
+
+/// A directory can be opened, and each read of it fails.
+fn open_directory(name: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<OpenId> {
+    let process = kernel.sandbox.processes.get(&host).filter(|_| !name.is_empty())?;
+    let path = path::absolute(&process.cwd, name).into();
+    let (container, user) = (process.container?, process.user);
+    let handle = FileHandle { container, user, path, offset: 0, is_append: false };
+
+    kernel.view(container, user)?.list(&handle.path).ok()?;
+    Some(kernel.open_kind(OpenKind::File(handle)))
 }
 
 /// Sets or closes a descriptor. What it referred to stays open, in `saved`.

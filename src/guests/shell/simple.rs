@@ -19,7 +19,7 @@ use super::builtin::{self, Outcome};
 use super::expand::{Memo, Pause};
 use super::frame::{Frame, SavedDescriptors, Shadowed};
 use super::print;
-use super::redirect::Target;
+use super::redirect::{Runner, Target};
 use super::step::Flow;
 
 struct ExpandedCommand {
@@ -62,9 +62,14 @@ impl Shell {
         }
 
         let name = expanded.argv.first().cloned();
-        let saved = match self.redirect(&expanded.targets, host, kernel) {
+        let runner = self.runner_of(&expanded);
+        let saved = match self.redirect_for(runner, &expanded.targets, host, kernel) {
             Ok(saved) => saved,
-            Err(text) => return self.redirect_failed(&text, name.as_deref(), host, kernel),
+            Err((text, saved)) => {
+                self.report_error(&text, host, kernel);
+                Self::restore_descriptors(saved, host, kernel);
+                return self.redirect_failed(name.as_deref(), host, kernel);
+            }
         };
 
         // Without a name there were only assignments and redirections, and both are done.
@@ -111,6 +116,16 @@ impl Shell {
         flow
     }
 
+    fn runner_of(&self, command: &ExpandedCommand) -> Runner {
+        // Without redirections it makes no difference, and the search is saved.
+        let name = command.argv.first().filter(|_| !command.targets.is_empty());
+        let is_own = name.is_none_or(|name| {
+            self.state.functions.contains_key(name.as_str())
+                || (name != "command" && builtin::is_builtin(name, self.state.dialect))
+        });
+        if is_own { Runner::Shell } else { Runner::Child }
+    }
+
     /// Sets `$LINENO` and `$BASH_COMMAND`. In a trap, the latter stays the interrupted command.
     pub(crate) fn note_command(&mut self, command: &Command) {
         if let Command::Simple(simple) = command {
@@ -143,12 +158,10 @@ impl Shell {
     /// A failed redirection of a special builtin exits the shell, except in bash.
     fn redirect_failed(
         &mut self,
-        text: &str,
         name: Option<&str>,
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        self.report_error(text, host, kernel);
         self.close_process_substitutions(host, kernel);
         self.state.status = self.redirect_failure_status();
         if self.state.dialect != Dialect::Bash && name.is_some_and(builtin::is_special) {

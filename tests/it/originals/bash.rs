@@ -356,3 +356,31 @@ fn a_signal_that_podlab_lacks_is_named() {
     bye
     "#);
 }
+
+#[test]
+fn a_failed_redirection_of_a_compound_command_names_its_last_line() {
+    let script = r#"printf 'set -e\nfor n in 1; do\n  :\ndone < missing\necho on\n' > s; bash s; echo $?
+printf 'set -e\n{\n  :\n} < missing\necho on\n' | bash; echo $?"#;
+    assert_snapshot!(run(script), @r#"
+    s: line 4: missing: No such file or directory
+    1
+    bash: line 4: missing: No such file or directory
+    1
+    "#);
+}
+
+#[test]
+fn printf_pads_numbers_in_every_base() {
+    let script = r#"printf '%02X %.3x %04o %.3X\n' 10 10 8 10"#;
+    assert_snapshot!(run(script), @"0A 00a 0010 00A");
+}
+
+#[test]
+fn earlier_redirections_apply_to_the_error_of_a_later_one() {
+    let script = r#"cat 2>/dev/null < missing; dash -c 'cat 2>/dev/null < missing'
+{ :; } 2>log < missing; echo logged >&2; cat log"#;
+    assert_snapshot!(run(script), @r#"
+    logged
+    bash: line 2: missing: No such file or directory
+    "#);
+}

@@ -272,3 +272,42 @@ fn a_local_that_a_called_function_has_unset_can_be_made_local_again() {
     let script = "drop() { unset x; }; f() { local x=1; drop; local x=2; }; x=outer; f; echo $x";
     assert_snapshot!(run(script), @"outer");
 }
+
+#[test]
+fn a_directory_as_input_fails_only_when_a_builtin_reads_it() {
+    let script = r#"line=old; read line < /tmp; echo $? $line
+while read line; do :; done < /tmp; echo $?
+readarray pods < /tmp; echo $? ${#pods[@]}"#;
+    assert_snapshot!(run(script), @r#"
+    bash: line 1: read: read error: 0: Is a directory
+    1 old
+    bash: line 2: read: read error: 0: Is a directory
+    0
+    0 0
+    "#);
+}
+
+#[test]
+fn a_descriptor_that_is_moved_to_a_free_number_for_a_builtin_stays_closed() {
+    let script = r#"try() { exec 4>&- 5>log; eval "$1"; echo 2>/dev/null >&5; echo "$1: $?"; }
+try 'true 4>&5-'; try '{ :; } 4>&5-'; try 'true >&5-'; try '(:) 4>&5-'; try 'sleep 0 4>&5-'"#;
+    assert_snapshot!(run(script), @r#"
+    true 4>&5-: 1
+    { :; } 4>&5-: 1
+    true >&5-: 0
+    (:) 4>&5-: 0
+    sleep 0 4>&5-: 0
+    "#);
+}
+
+#[test]
+fn arithmetic_takes_a_text_that_is_marked_for_translation() {
+    let script = r#"(( size = $"7" )); echo $(( size + $"1" ))"#;
+    assert_snapshot!(run(script), @"8");
+}
+
+#[test]
+fn unset_expands_the_subscript_of_a_plain_variable() {
+    let script = r#"a=1 b=2 first=0; unset 'a["first"]' 'b[$first]'; echo $? ${a-gone} ${b-gone}"#;
+    assert_snapshot!(run(script), @"0 gone gone");
+}

@@ -292,9 +292,17 @@ impl Shell {
                     self.frames.push(Frame::Read(request));
                     return Flow::BlockUntil(WaitReason::Pipe(pipe), deadline);
                 }
-                Ok(ReadOutcome::Eof) if matches!(request.list, Some(ArrayMode::Lines(_))) => {
+                Ok(ReadOutcome::Eof) | Err(_)
+                    if matches!(request.list, Some(ArrayMode::Lines(_))) =>
+                {
                     status = 0;
                     break;
+                }
+                Err(error @ Errno::IsDirectory) if is_bash => {
+                    let text = format!("read: read error: {}: {error}", request.descriptor);
+                    self.report_error(&text, host, kernel);
+                    self.state.status = 1;
+                    return Flow::Continue;
                 }
                 Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => break,
             }

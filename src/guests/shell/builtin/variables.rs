@@ -202,7 +202,8 @@ impl Shell {
                     return self.bash_error("unset", &text);
                 }
                 if variable.is_some_and(|it| it.elements.is_none()) {
-                    if self.state.subscript(list, subscript) != Ok(Subscript::Index(0)) {
+                    let index = self.state.expanded_subscript(subscript).replace('"', "");
+                    if self.state.subscript(list, &index) != Ok(Subscript::Index(0)) {
                         return self.bash_error("unset", &format!("{list}: not an array variable"));
                     }
                     self.state.restore(list, None);

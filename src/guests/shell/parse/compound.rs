@@ -39,23 +39,32 @@ impl Parser<'_> {
 
         match compound {
             Some(Command::Compound(node, _)) => {
-                self.note_line(&node, first_line);
-                Ok(Command::Compound(node, self.redirects()?))
+                let last_line = self.line;
+                let redirects = self.redirects()?;
+                self.note_lines(&node, first_line, last_line, &redirects);
+                Ok(Command::Compound(node, redirects))
             }
             Some(other) => Ok(other),
             None => self.simple(),
         }
     }
 
-    /// Notes the line that bash gives to the command that has just been read.
-    fn note_line(&mut self, node: &Arc<Compound>, first_line: usize) {
+    /// Notes the lines that bash gives to the command that has just been read.
+    fn note_lines(
+        &mut self,
+        node: &Arc<Compound>,
+        first_line: usize,
+        last_line: usize,
+        redirects: &[Redirect],
+    ) {
         let line = match **node {
             _ if !self.is_bash() => return,
             Compound::Case { .. } => first_line,
-            Compound::Arithmetic(_) | Compound::Subshell(_) | Compound::Test(_) => self.line,
-            _ => return,
+            Compound::Arithmetic(_) | Compound::Subshell(_) | Compound::Test(_) => last_line,
+            _ if redirects.is_empty() => return,
+            _ => first_line,
         };
-        self.compound_lines.push(CompoundLine { node: Arc::downgrade(node), line });
+        self.compound_lines.push(CompoundLine { node: Arc::downgrade(node), line, last_line });
     }
 
     /// The command that a reserved word begins; `None` for any other word.
@@ -263,7 +272,7 @@ impl Parser<'_> {
         parser.depth = self.depth;
         let word = Word::new(parser.parts(Until::Parentheses)?);
         let node = Arc::new(Compound::Arithmetic(word));
-        self.note_line(&node, self.line);
+        self.note_lines(&node, self.line, self.line, &[]);
         Ok(Arc::new([item(Command::Compound(node, Arc::new([])))]))
     }
 

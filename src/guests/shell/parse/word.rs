@@ -181,7 +181,7 @@ impl Parser<'_> {
                     self.at += 1;
                     in_inner_quotes ^= until == Until::QuotedBrace;
                 }
-                '$' => self.dollar(quotes, &mut parts)?,
+                '$' => self.dollar(until, &mut parts)?,
                 '`' => {
                     let part = self.backquoted(quotes, until)?;
                     parts.push(part);
@@ -300,7 +300,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn dollar(&mut self, quotes: Quotes, parts: &mut PartsBuilder) -> ParseResult<()> {
+    fn dollar(&mut self, until: Until, parts: &mut PartsBuilder) -> ParseResult<()> {
+        let quotes = until.quotes();
         // After a line continuation, its newline stands in for the `$`.
         while self.rest()[1..].starts_with("\\\n") {
             self.at += 2;
@@ -350,6 +351,7 @@ impl Parser<'_> {
             }
             // `$"…"` is locale translation, which is a no-op here.
             '"' if quotes == Quotes::Outside && self.is_bash() => self.at += 1,
+            '"' if until == Until::Parentheses && self.is_bash() => self.at += 1,
             _ => {
                 self.at += 1;
                 match self.parameter(quotes)? {
