@@ -213,3 +213,62 @@ kubectl exec box -- sh -c 'busybox true; nope; true'"#;
     sh: nope: not found
     "#);
 }
+
+#[test]
+fn tar_leaves_the_way_up_out_of_the_names_of_members() {
+    let script = r#"mkdir -p chart/templates out; cd out
+tar cf chart.tar ../chart; tar tf chart.tar"#;
+    assert_snapshot!(run(script), @r#"
+    tar: Removing leading `../' from member names
+    chart/
+    chart/templates/
+    "#);
+}
+
+#[test]
+fn busybox_has_some_extensions_of_gnu() {
+    let script = r#"kubectl run box --image=busybox -- sleep 999 >/dev/null
+kubectl wait --for=condition=Ready pod/box >/dev/null
+kubectl exec box -- awk 'BEGIN { print gensub(/a/, "o", 2, "banana"), or(4, 1) }'
+seq 2 | kubectl exec -i box -- sed 's/1/x/;T;s/$/!/'
+printf '1G\n2K\n' | kubectl exec -i box -- sort -h"#;
+    assert_snapshot!(run(script), @r#"
+    banona 5
+    x!
+    2
+    2K
+    1G
+    "#);
+}
+
+#[test]
+fn common_options_that_the_tools_lack_are_named() {
+    let script = r#"touch f g; sed 'r g' f; sed 'w g' f; echo 1 | awk -f -
+tar cf a.tar --exclude=g f; touch -d 2020-01-01 f; diff -y f g; ln f hard"#;
+    assert_snapshot!(run(script), @r#"
+    sed: -e expression #1, char 1: podlab does not model the command `r'
+    sed: -e expression #1, char 1: podlab does not model the command `w'
+    awk: cannot open - (podlab reads no pipe here; use a file)
+    tar: podlab does not model --exclude=g
+    podlab: touch -d is not modelled; 'touch --help' lists the options that are
+    podlab: diff -y is not modelled; 'diff --help' lists the options that are
+    ln: podlab models symbolic links only (ln -s)
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn the_programs_of_a_base_system_are_named_as_missing_on_a_machine_and_in_an_image() {
+    let script = r#"getopt; csplit; numfmt
+docker run -q --rm debian sh -c 'csplit; numfmt'
+docker run -q --rm busybox sh -c 'nice; numfmt; true'"#;
+    assert_snapshot!(run(script), @r#"
+    podlab: getopt is not part of this simulation.
+    podlab: csplit is not part of this simulation.
+    podlab: numfmt is not part of this simulation.
+    podlab: csplit is not part of this simulation.
+    podlab: numfmt is not part of this simulation.
+    podlab: nice is not part of this simulation.
+    sh: numfmt: not found
+    "#);
+}

@@ -59,14 +59,18 @@ impl Creation {
         context: &mut Context<'_, '_>,
     ) -> Result<(), TooLarge> {
         // Members have relative names, so that they can be extracted anywhere.
-        if operand.starts_with('/') {
-            context.print_error(match context.flavour {
-                Flavour::Busybox => "removing leading '/' from member names",
-                Flavour::Gnu => "Removing leading `/' from member names",
+        let after_parents = format!("/{operand}").rfind("/../").map_or(0, |at| at + "../".len());
+        let relative = operand[after_parents..].trim_start_matches('/');
+        let prefix = &operand[..operand.len() - relative.len()];
+        if !prefix.is_empty() {
+            context.print_error(&match context.flavour {
+                Flavour::Busybox => format!("removing leading '{prefix}' from member names"),
+                Flavour::Gnu => format!("Removing leading `{prefix}' from member names"),
             });
         }
 
-        let name = Some(operand.trim_matches('/')).filter(|name| !name.is_empty()).unwrap_or(".");
+        let name =
+            Some(relative.trim_end_matches('/')).filter(|name| !name.is_empty()).unwrap_or(".");
         let member =
             Member { name: name.to_owned(), path: path::absolute(&self.directory, operand) };
         let found = context.view().and_then(|view| {
