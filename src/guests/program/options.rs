@@ -55,15 +55,22 @@ pub(super) fn report(
 
     let container = sandbox.containers.get(&process.container?)?;
     let image = &container.image.spec;
+    // `docker run` puts its command into the image, so a question counts even if it stands there.
+    let is_question = |option: &str| process.argv.len() == 2 && QUESTIONS.contains(&option);
     options.retain(|option| {
-        !image.entrypoint.iter().chain(&image.cmd).any(|own| own.split('=').next() == Some(option))
+        is_question(option)
+            || !image
+                .entrypoint
+                .iter()
+                .chain(&image.cmd)
+                .any(|own| own.split('=').next() == Some(option))
     });
 
     let name = process.name().to_owned();
     let is_main = container.init == Some(ctx.host);
     match &options[..] {
         [] => None,
-        [only] if process.argv.len() == 2 && QUESTIONS.contains(&&**only) => {
+        [only] if is_question(only) => {
             ctx.eprintln(&format!("podlab: {name} {only} is not modelled"));
             Some(ExitStatus::Code(1))
         }

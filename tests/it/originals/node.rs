@@ -57,13 +57,15 @@ fn docker_inspect_shows_limits_and_mounts() {
 docker run -qd --name two -m 0 nginx >/dev/null
 docker inspect -f '{{.HostConfig.Memory}} {{json .HostConfig.PortBindings}} {{json .Mounts}}' one two
 docker ps --format '{{.Names}} {{.Networks}} [{{.Mounts}}]'
-docker inspect -f '{{.LogPath}}' one"#;
+docker inspect -f '{{.LogPath}}' one | sed -E 's/[0-9a-f]{64}/ID/g'
+docker inspect -f '{{.GraphDriver}}' one"#;
     assert_snapshot!(run(script), @r#"
     1610612736 {"80/tcp":[{"HostIp":"","HostPort":"8080"}]} [{"Type":"bind","Source":"/srv","Destination":"/data","Mode":"ro","RW":false,"Propagation":"rprivate"}]
     0 {} []
     two bridge []
     one bridge [/srv]
-    podlab: the field LogPath is misspelt, or it is not modelled
+    /var/lib/docker/containers/ID/ID-json.log
+    podlab: the field GraphDriver is misspelt, or it is not modelled
     [exit 125]
     "#);
 }
@@ -208,4 +210,55 @@ etcdctl member update 1 --peer-urls=https://10.0.0.77:2380
 etcdctl member list
 END"#;
     assert_snapshot!(run(script));
+}
+
+#[test]
+fn docker_names_the_commands_that_it_lacks() {
+    let script = r#"docker version; docker info; docker restart web; docker login"#;
+    assert_snapshot!(run(script), @r#"
+    podlab: docker version is not modelled; 'docker --help' lists the commands that are
+    podlab: docker info is not modelled; 'docker --help' lists the commands that are
+    podlab: docker restart is not modelled; 'docker --help' lists the commands that are
+    podlab: docker login is not modelled; 'docker --help' lists the commands that are
+    [exit 125]
+    "#);
+}
+
+#[test]
+fn a_question_for_the_version_starts_no_server_in_docker() {
+    let script = r#"docker run -q --rm node:22.11.0 node -v
+docker run -q --rm python:3.12 python --version"#;
+    assert_snapshot!(run(script), @r#"
+    v22.11.0
+    podlab: python --version is not modelled
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn an_upgrade_can_leave_etcd_alone() {
+    let script = r#"ssh master-1 'apt-get install -y kubeadm >/dev/null; kubeadm version -o json | grep -o "gitVersion.*"
+kubeadm upgrade apply v1.36.4 --yes --etcd-upgrade=false | grep -o "Component.*"'"#;
+    assert_snapshot!(run(script), @r#"
+    gitVersion": "v1.36.4",
+    Component "kube-apiserver" upgraded successfully!
+    Component "kube-controller-manager" upgraded successfully!
+    Component "kube-scheduler" upgraded successfully!
+    "#);
+}
+
+#[test]
+fn a_flag_of_another_command_of_kubeadm_is_unknown() {
+    let script = r#"ssh master-1 kubeadm certs check-expiration --org x"#;
+    assert_snapshot!(run(script), @r#"
+    error: unknown flag: --org
+    To see the stack trace of this error execute with --v=5 or higher
+    [exit 1]
+    "#);
+}
+
+#[test]
+fn a_unit_that_does_not_exist_can_be_unmasked() {
+    let script = r#"ssh node-1 systemctl unmask never"#;
+    assert_snapshot!(run(script), @"Unit never.service does not exist, proceeding anyway.");
 }

@@ -197,7 +197,7 @@ fn container_value(call: &Call<'_>, container: &Container) -> Value {
         ("Networks", Value::map(vec![(tool.pick("bridge", "podman"), bridge)])),
     ];
 
-    let fields = vec![
+    let mut fields = vec![
         ("Id", container.id.as_str().into()),
         ("ID", container.id.as_str().into()),
         ("Created", time(Some(container.created))),
@@ -205,12 +205,16 @@ fn container_value(call: &Call<'_>, container: &Container) -> Value {
         ("Args", strings(&instance.argv[1..])),
         ("State", Value::record("container.State", state, None)),
         ("Image", tool.pick(container.image.id.as_str(), digits(&container.image.id)).into()),
+    ];
+    let log = format!("/var/lib/docker/containers/{0}/{0}-json.log", container.id);
+    fields.extend(tool.pick(Some(("LogPath", log.into())), None));
+    fields.extend([
         ("Name", format!("{}{}", tool.pick("/", ""), container.name).into()),
         ("RestartCount", Value::Int(0)),
         ("HostConfig", host_config(call, container)),
         ("Mounts", Value::list(instance.config.mounts.iter().map(mount_value).collect())),
         ("Config", Value::record(format::SPARSE, config, None)),
         ("NetworkSettings", Value::record("container.NetworkSettings", network, None)),
-    ];
+    ]);
     Value::record("container.InspectResponse", fields, None)
 }
