@@ -191,3 +191,29 @@ kubectl kustomize"#), @r#"
       name: c
     "#);
 }
+
+#[test]
+fn a_role_follows_the_new_name_of_a_secret() {
+    let script = r#"mkdir app; cd app
+kubectl create role r --verb=get --resource=secrets --resource-name=key --dry-run=client -o yaml > r.yaml
+echo '{resources: [r.yaml], secretGenerator: [{name: key, literals: [a=b]}]}' > kustomization.yaml
+kubectl kustomize | grep -o 'key.*'"#;
+    assert_snapshot!(run(script), @r#"
+    key-k695gkmbtk
+    key-k695gkmbtk
+    "#);
+}
+
+#[test]
+fn the_fields_that_podlab_lacks_are_named() {
+    let script = r#"mkdir app; cd app
+for field in 'configurations: [c.yaml]' 'buildMetadata: [originAnnotations]' 'sortOptions: {order: fifo}'; do
+  echo "$field" > kustomization.yaml; kubectl kustomize
+done"#;
+    assert_snapshot!(run(script), @r#"
+    error: `configurations` of a kustomization is not modelled by podlab
+    error: `buildMetadata` of a kustomization is not modelled by podlab
+    error: `sortOptions` of a kustomization is not modelled by podlab
+    [exit 1]
+    "#);
+}

@@ -53,6 +53,7 @@ mod static_pods;
 mod storage_drivers;
 mod tools;
 mod tools_mistakes;
+mod vim;
 mod volume_files;
 
 use crate::workstation::{empty_sandbox, sh};
