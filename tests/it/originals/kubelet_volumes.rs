@@ -77,3 +77,32 @@ fn after_a_restart_of_all_containers_the_last_state_has_no_times() {
 sleep 40; kubectl get pod p -o json | jq -c '.status.containerStatuses[0].lastState.terminated | del(.. | nulls) | keys'"#;
     assert_snapshot!(with_pods(script), @r#"["exitCode","message","reason"]"#);
 }
+
+#[test]
+fn only_the_first_pod_gives_a_local_volume_its_group() {
+    let script = r#"ssh node-1 mkdir -p /mnt/disk
+kubectl create -f - >/dev/null <<END
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: disk}
+spec:
+  capacity: {storage: 1Gi}
+  accessModes: [ReadWriteOnce]
+  local: {path: /mnt/disk}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-1]}]}]}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+END
+for group in 1000 2000; do
+  pod g$group "securityContext: {fsGroup: $group}, volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
+    containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /data}]}]"
+  sleep 40; kubectl exec g$group -- stat -c %g /data
+done"#;
+    assert_snapshot!(with_pods(script), @r"
+    1000
+    1000
+    ");
+}

@@ -199,11 +199,13 @@ fn mount(
         if let Some(text) = error {
             return Err(operation_error("MountVolume.NewMounter initialization", name, text));
         }
-        if !is_read_only(request) {
+
+        // Only the first Pod decides on the group. Source: `SetUpAt` in `pkg/volume/local`.
+        let source = MountSource::HostPath(target);
+        if !is_read_only(request) && !is_mounted(&source, machine) {
             fs_group::apply_to_host_path(request, &parts, machine);
         }
 
-        let source = MountSource::HostPath(target);
         return Ok(MountedVolume {
             source,
             read_only: false,
@@ -221,4 +223,10 @@ fn mount(
     );
     Err(RemovedType::of_persistent(spec)
         .map_or(VolumeError::NotModelled(text), |removed| removed.error(name)))
+}
+
+fn is_mounted(source: &MountSource, machine: &Machine) -> bool {
+    let pods = machine.sandboxes().filter(|sandbox| sandbox.is_ready);
+    let mut containers = pods.flat_map(|sandbox| sandbox.containers.values());
+    containers.any(|container| container.config.mounts.iter().any(|mount| mount.source == *source))
 }
