@@ -127,3 +127,11 @@ restart 'evictionMinimumReclaim: {memory.available: 0%%}'; error 'minimum reclai
     minimum reclaim memory.available must be positive: 0%
     "#);
 }
+
+#[test]
+fn null_in_a_drop_in_brings_the_default_back() {
+    let script = r#"printf 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: null\n' |
+  ssh node-1 'mkdir /etc/kubelet.d; cat > /etc/kubelet.d/pods.conf'
+restart 'maxPods: 50' --config-dir=/etc/kubelet.d; node '{.status.capacity.pods}'"#;
+    assert_snapshot!(with_restarts(script), @"110");
+}

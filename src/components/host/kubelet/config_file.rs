@@ -94,12 +94,16 @@ impl Configuration {
         Some(path::absolute(&folder, self.text(field)?))
     }
 
-    /// Maps are merged, as by a JSON merge patch.
+    /// As in a JSON merge patch, maps are merged, and `null` removes a field or a group of fields.
     fn merge(&mut self, values: Map<String, Value>, file: &str) {
         for (name, value) in values {
             self.origins.insert(name.clone(), Origin::File(file.to_owned()));
             match (self.values.get_mut(&name), value) {
                 (Some(Value::Object(old)), Value::Object(new)) => old.extend(new),
+                (_, Value::Null) => {
+                    let group = format!("{name}.");
+                    self.values.retain(|field, _| *field != name && !field.starts_with(&group));
+                }
                 (_, value) => drop(self.values.insert(name, value)),
             }
         }
@@ -198,7 +202,8 @@ impl Launch<'_> {
         let document = documents.first().ok_or(format!("Object 'Kind' is missing in '{text}'"))?;
         let object = check_kind(&document.value, text)?;
 
-        let (values, unknown) = fields::decode(object)?;
+        let (mut values, unknown) = fields::decode(object)?;
+        values.extend(fields::cleared("", object).into_iter().map(|name| (name, Value::Null)));
 
         // Upstream only warns of unknown and repeated fields.
         let mut warnings = Vec::new();

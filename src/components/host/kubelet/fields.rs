@@ -94,6 +94,22 @@ pub(super) fn flatten(prefix: &str, object: &Map<String, Value>, flat: &mut Map<
     }
 }
 
+/// The names of the fields, and groups of fields, that an object sets to `null`.
+pub(super) fn cleared(prefix: &str, object: &Map<String, Value>) -> Vec<String> {
+    let mut names = Vec::new();
+    for (key, value) in object {
+        let name = format!("{prefix}{key}");
+        match value {
+            Value::Null => names.push(name),
+            Value::Object(inner) if is_parent(&name) => {
+                names.extend(cleared(&format!("{name}."), inner));
+            }
+            _ => {}
+        }
+    }
+    names
+}
+
 /// The values of a document by the names of their fields, and the names that are no fields.
 pub(crate) fn decode(
     document: &Map<String, Value>,
