@@ -15,6 +15,7 @@ mod digest;
 mod extension;
 mod key;
 pub mod kubeadm;
+pub mod kubelet;
 mod name;
 pub mod oid;
 pub mod p256;

@@ -9,7 +9,7 @@ pub enum ServiceCause {
     /// `ExecStart` names no program that can be run.
     Executable,
     Flag,
-    /// The kubelet's configuration file.
+    /// The kubelet's configuration file, or its serving certificate.
     Configuration,
     /// `clientCAFile`.
     ClientAuthority,

@@ -12,6 +12,7 @@ use crate::journal::{Entry, Message};
 use crate::kube_proxy::KubeProxy;
 use crate::kubelet::Launch;
 use crate::link::{Link, Request, View};
+use crate::pki::kubelet_serving;
 use crate::problem::{ServiceCause, ServiceFailure, ServiceProblem};
 use crate::run::Reply;
 use crate::state::Host;
@@ -146,6 +147,7 @@ fn launch_kubelet(link: &mut dyn Link, args: &[String]) {
             systemd.host.kubelet = started.process;
             systemd.node.machine.set_serial_pulls(started.config.settings.serialize_pulls);
             *systemd.node.config = Arc::new(started.config);
+            kubelet_serving::ensure(&mut systemd.node, now);
             link.request(Request::StartKubelet(Box::new(started.own_config)));
         }
         Err(failure) => {

@@ -10,6 +10,7 @@ use podlab_kubelet::KubeletConfiguration;
 use super::access::{self, Access};
 use super::config_file::{API_VERSION, Configuration, KIND};
 use super::fields::{self, Field, Type};
+use crate::pki::kubelet_serving;
 
 /// The fields whose relative paths are made absolute.
 const PATHS: [&str; 4] =
@@ -40,8 +41,8 @@ pub(super) fn body(configuration: &Configuration, access: Access) -> String {
     // Source: `InitializeTLS`.
     if ["serverTLSBootstrap", "tlsCertFile", "tlsPrivateKeyFile"].iter().all(|it| all[it].is_null())
     {
-        all["tlsCertFile"] = "/var/lib/kubelet/pki/kubelet.crt".into();
-        all["tlsPrivateKeyFile"] = "/var/lib/kubelet/pki/kubelet.key".into();
+        all["tlsCertFile"] = kubelet_serving::CERTIFICATE.into();
+        all["tlsPrivateKeyFile"] = kubelet_serving::KEY.into();
     }
     json!({"kubeletconfig": all}).to_string()
 }

@@ -36,6 +36,7 @@ use crate::link::View;
 use crate::node::NodeRef;
 use crate::pki::files::CA;
 use crate::pki::kubeconfig::includes_authority;
+use crate::pki::kubelet_serving;
 use crate::state::Host;
 
 /// A real one answers `kubectl logs` and `exec` with `Unauthorized`.
@@ -148,6 +149,7 @@ impl<'a> Launch<'a> {
 
         let configuration = self.load_configuration(&flags)?;
         self.validate(&configuration)?;
+        self.check_serving_pair(&configuration)?;
         self.check_client_authority(&configuration)?;
         self.log.push(version_line(self.version));
 
@@ -169,6 +171,21 @@ impl<'a> Launch<'a> {
         let obstacle = connection.obstacle;
         let process = Process { rotates_certificate, obstacle, runtime_socket, access, configz };
         Ok(Started { config, own_config, process, key_pair: connection.key_pair })
+    }
+
+    /// Source: `CanReadCertAndKey` in `client-go/util/cert/io.go`.
+    fn check_serving_pair(&self, configuration: &Configuration) -> Result<(), ServiceFailure> {
+        let is_self_signed = configuration.value("serverTLSBootstrap") != true
+            && configuration.text("tlsCertFile").is_none();
+        let Some(file) = kubelet_serving::missing_half(self.node).filter(|_| is_self_signed) else {
+            return Ok(());
+        };
+
+        let message = format!(
+            "failed to construct kubelet dependencies: error reading {file}, certificate and key \
+             must be supplied as a pair"
+        );
+        Err(ServiceFailure::new(ServiceCause::Configuration, file, message))
     }
 
     /// Source: `BuildAuthn` in `cmd/kubelet/app/auth.go`.
