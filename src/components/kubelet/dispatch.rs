@@ -7,6 +7,7 @@ use podlab_machine::{ContainerId, MachineEventKind};
 
 use crate::container::hook::HookRun;
 use crate::host::Host;
+use crate::image::gc::{self, ImageGc};
 use crate::kubelet::{Kubelet, scope};
 use crate::node::lease;
 use crate::pod::worker::{PodWorker, Stage};
@@ -96,7 +97,7 @@ impl Kubelet {
             purpose::LEASE => {
                 let mut scope = scope(&mut self.shared, host, ctx);
                 self.lease.on_timer(&mut scope);
-                self.image_gc.run_if_due(&mut scope);
+                gc::with_collector(&mut scope, ImageGc::run_if_due);
                 // This timer fires about every ten seconds, so other periodic duties ride on it.
                 self.node_status.report_image_changes(&mut scope);
                 self.check_manifests(host, ctx);

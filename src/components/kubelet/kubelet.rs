@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_client::{Ctx, Incoming, Informer, Recorder, Timer};
-use podlab_engine::{CauseId, FastMap, SimDuration, SimTime, Sort, VecMap};
+use podlab_client::{Ctx, Delta, Incoming, Informer, Recorder, Timer};
+use podlab_engine::{CauseId, FastMap, SimDuration, Sort, VecMap};
 use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
@@ -18,7 +18,6 @@ use crate::eviction::{EvictionManager, Pressure};
 use crate::host::Host;
 use crate::image::gc::ImageGc;
 use crate::node::default_labels;
-use crate::node::extended_resources::with_extended;
 use crate::node::ipam::Ipam;
 use crate::node::lease::NodeLease;
 use crate::node::shutdown::NodeShutdown;
@@ -28,7 +27,7 @@ use crate::pod::pleg::Pleg;
 use crate::pod::recovery;
 use crate::pod::worker::{PodWorker, Source, Workers};
 use crate::probe::control_plane::Components;
-use crate::resources::admission::{self, Rejection, Room};
+use crate::resources::admission::{self, Room};
 use crate::resources::allocation::{self, Refusal};
 use crate::resources::cpu_manager::CpuManager;
 use crate::resources::preemption;
@@ -51,6 +50,8 @@ const RELIST_PHASE_MAX: SimDuration = SimDuration::from_millis(999);
 pub struct Kubelet {
     pub(crate) shared: Shared,
     pub(crate) pods: Informer,
+    /// The first changes of Pods wait here until both the Pods and the Node have been listed.
+    early_changes: Option<Vec<Delta>>,
     pub(crate) workers: Workers,
     /// By the UID of the Pod.
     pub(crate) numbers: FastMap<Arc<str>, PodNumber>,
@@ -59,7 +60,6 @@ pub struct Kubelet {
     pub(crate) csi_node: CsiNodeReporter,
     pub(crate) lease: NodeLease,
     pub(crate) eviction: EvictionManager,
-    pub(crate) image_gc: ImageGc,
     pub(crate) shutdown: Option<NodeShutdown>,
     pub(crate) manifests: Manifests,
 }
@@ -95,10 +95,12 @@ impl Kubelet {
             log: Vec::new(),
             control_plane: Components::default(),
             redirects: VecMap::new(),
+            image_gc: ImageGc::default(),
         };
         Self {
             shared,
             pods: Informer::new(PODS, Kind::Pod).with_fields(format!("spec.nodeName={node}")),
+            early_changes: Some(Vec::new()),
             workers: Workers::new(),
             numbers: FastMap::default(),
             next_number: 0,
@@ -106,7 +108,6 @@ impl Kubelet {
             csi_node: CsiNodeReporter::default(),
             lease: NodeLease::default(),
             eviction: EvictionManager::default(),
-            image_gc: ImageGc::default(),
             shutdown: None,
             manifests: Manifests::default(),
         }
@@ -181,28 +182,12 @@ impl Kubelet {
 
         // What is left belongs to one of the informers.
         if self.pods.expects(&incoming) {
-            let is_first_list = !self.pods.has_synced();
-            let mut deltas = self.pods.handle(incoming, ctx);
-            if is_first_list && self.pods.has_synced() {
-                self.remove_orphans(host, ctx);
-                deltas.stable_sort_by_key(|delta| {
-                    delta.object().get::<Pod>().and_then(waiting_since)
-                });
+            let deltas = self.pods.handle(incoming, ctx);
+            match &mut self.early_changes {
+                Some(early) => early.extend(deltas),
+                None => self.on_pod_changes(deltas, host, ctx),
             }
-
-            for delta in deltas {
-                ctx.cause = delta.cause;
-                // A new list shows a Pod that was replaced under its name as one change.
-                if let Some(old) = delta.old.as_ref().and_then(Object::get::<Pod>)
-                    && old.metadata.uid() != delta.object().uid()
-                {
-                    self.on_pod(old, true, host, ctx);
-                }
-                if let Some(pod) = delta.object().get::<Pod>() {
-                    self.on_pod(pod, delta.is_removal(), host, ctx);
-                }
-            }
-            return;
+            return self.take_first_pods(host, ctx);
         }
 
         if self.shared.services.expects(&incoming) {
@@ -212,7 +197,7 @@ impl Kubelet {
 
         if self.shared.node.expects(&incoming) {
             self.on_node(incoming, host, ctx);
-            return;
+            return self.take_first_pods(host, ctx);
         }
 
         if self.shared.objects.expects(&incoming) {
@@ -220,13 +205,49 @@ impl Kubelet {
         }
     }
 
-    /// Removes what is left of the Pods that were deleted while no kubelet ran.
-    fn remove_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    /// Admission needs the Node, and begins with the oldest Pod. Source: `NewSourceApiserver`,
+    /// `HandlePodAdditions`.
+    fn take_first_pods(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        let are_listed = self.pods.has_synced() && self.shared.node.has_synced();
+        let Some(mut deltas) = self.early_changes.take_if(|_| are_listed) else { return };
+
+        self.end_orphans(host, ctx);
+        deltas.stable_sort_by_key(|delta| delta.object().created_at());
+        self.on_pod_changes(deltas, host, ctx);
+    }
+
+    fn on_pod_changes(&mut self, deltas: Vec<Delta>, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        for delta in deltas {
+            ctx.cause = delta.cause;
+            // A new list shows a Pod that was replaced under its name as one change.
+            if let Some(old) = delta.old.as_ref().and_then(Object::get::<Pod>)
+                && old.metadata.uid() != delta.object().uid()
+            {
+                self.on_pod(old, true, host, ctx);
+            }
+            if let Some(pod) = delta.object().get::<Pod>() {
+                self.on_pod(pod, delta.is_removal(), host, ctx);
+            }
+        }
+    }
+
+    /// Stops and removes what is left of the Pods that were deleted while no kubelet ran.
+    fn end_orphans(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let is_orphan = |uid: &str| {
             !self.numbers.contains_key(uid) && self.pods.store().iter().all(|pod| pod.uid() != uid)
         };
-        recovery::remove_orphans(&is_orphan, host.machine, ctx);
         self.shared.cpus.release_all(&is_orphan, host.machine);
+
+        let running = recovery::running_orphans(&is_orphan, host.machine);
+        let has_stopped =
+            |uid: &str| is_orphan(uid) && running.iter().all(|pod| pod.metadata.uid() != uid);
+        recovery::remove_orphans(&has_stopped, host.machine, ctx);
+
+        for pod in running {
+            let worker = self.new_worker(Arc::new(pod), Source::Api, host, ctx);
+            let number = self.insert_worker(worker);
+            self.with_worker(number, host, ctx, PodWorker::on_deleted_from_api);
+        }
     }
 
     /// Handles what has happened on the machine, such as exits of containers and ends of pulls.
@@ -344,62 +365,47 @@ impl Kubelet {
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
+        let worker = self.new_worker(pod, source, host, ctx);
+        let mut scope = scope(&mut self.shared, host, ctx);
+        let verdict = admission::decide(&worker, &self.workers, &mut scope);
+        let number = self.insert_worker(worker);
+
+        for victim in verdict.iter().flatten() {
+            self.with_worker(*victim, host, ctx, preemption::preempt);
+        }
+        self.with_worker(number, host, ctx, |worker, scope| match verdict {
+            Err(rejection) => worker.reject(&rejection, scope),
+            Ok(_) if worker.pod.metadata.is_terminating() => worker.terminate(scope),
+            Ok(_) => worker.sync(scope),
+        });
+    }
+
+    /// The worker takes over what an earlier kubelet has left of its Pod.
+    fn new_worker(
+        &mut self,
+        pod: Arc<Pod>,
+        source: Source,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) -> PodWorker {
         let number = self.next_number;
         self.next_number += 1;
-        let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
+        let cause = ctx.record("sync pod", TracePath::of(&pod), "");
 
-        let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
-        let mut scope = scope(&mut self.shared, host, ctx);
-        let is_known = recovery::adopt_running(&mut worker, &mut scope);
+        let mut worker = PodWorker::new(number, pod, source, ctx.now, cause);
+        recovery::adopt_running(&mut worker, &mut scope(&mut self.shared, host, ctx));
+        worker
+    }
 
+    fn insert_worker(&mut self, worker: PodWorker) -> PodNumber {
+        let number = worker.number;
         if worker.resize.wanted.is_some() {
-            scope.shared.resizes.insert(number);
+            self.shared.resizes.insert(number);
         }
-
-        // `room` does not notice Pods that have ended, so it is counted again when it seems too
-        // small.
-        if !scope.shared.room.holds(&worker.requests) {
-            scope.shared.room =
-                Room::beside(active(&self.workers), &scope.shared.config.allocatable);
-        }
-
-        // A Pod that already ran here, or that is on its way out, is not admitted again.
-        let is_exempt = is_known || pod.is_terminal() || pod.metadata.is_terminating();
-        let mut verdict = if is_exempt { Ok(()) } else { admission::screen(&worker, &scope) };
-        if !pod.is_terminal() {
-            verdict = verdict.and_then(|()| {
-                scope.shared.cpus.allocate(&pod, scope.machine).map_err(Rejection::unexpected)
-            });
-        }
-        if !is_exempt {
-            verdict =
-                verdict.and_then(|()| admission::admit(&worker, active(&self.workers), &scope));
-        }
-        let mut rejection = verdict.err();
-
-        // A critical Pod that does not fit makes room by preempting others.
-        let mut victims = Vec::new();
-        if rejection.as_ref().is_some_and(Rejection::is_for_resources)
-            && preemption::is_critical(&worker)
-        {
-            let others: Vec<&PodWorker> = active(&self.workers).collect();
-            let allocatable = with_extended(&scope.shared.config.allocatable, &scope);
-            let chosen = preemption::choose(&worker, &others, &allocatable);
-            rejection = chosen.map(|chosen| victims = chosen).err();
-        }
-
-        scope.shared.room.take(&worker.requests);
-        self.numbers.insert(pod.metadata.shared_uid(), number);
+        self.shared.room.take(&worker.requests);
+        self.numbers.insert(worker.pod.metadata.shared_uid(), number);
         self.workers.insert(number, Arc::new(worker));
-        for victim in victims {
-            self.with_worker(victim, host, ctx, preemption::preempt);
-        }
-
-        self.with_worker(number, host, ctx, |worker, scope| match rejection {
-            Some(rejection) => worker.reject(&rejection, scope),
-            None if worker.pod.metadata.is_terminating() => worker.terminate(scope),
-            None => worker.sync(scope),
-        });
+        number
     }
 
     fn on_node(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
@@ -458,17 +464,6 @@ impl Kubelet {
             }
         }
     }
-}
-
-/// The order of admission: first the Pods that a kubelet has taken before, then the oldest. Source:
-/// `HandlePodAdditions`.
-fn waiting_since(pod: &Arc<Pod>) -> Option<SimTime> {
-    pod.status.start_time().is_none().then(|| pod.metadata.created_at())
-}
-
-/// The workers whose Pods still hold resources of the node.
-fn active(workers: &Workers) -> impl Iterator<Item = &PodWorker> + Clone {
-    workers.values().map(Arc::as_ref).filter(|worker| !worker.has_released_resources())
 }
 
 /// Borrows what the parts of the kubelet need.

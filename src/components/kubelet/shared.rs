@@ -15,6 +15,7 @@ use crate::config::{KubeletConfig, NodeNetwork};
 use crate::container::service_env::ServiceEnvCache;
 use crate::container::slot::ContainerSlot;
 use crate::eviction::Pressure;
+use crate::image::gc::ImageGc;
 use crate::log::Line;
 use crate::node::ipam::Ipam;
 use crate::object_cache::ObjectCache;
@@ -118,6 +119,7 @@ pub struct Shared {
     pub(crate) control_plane: Components,
     /// The requests of probes that follow a redirect.
     pub(crate) redirects: VecMap<SocketId, Redirect>,
+    pub(crate) image_gc: ImageGc,
 }
 
 /// What a part of the kubelet can use during one call.

@@ -31,20 +31,21 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     world.machine.preload_image("nginx:1.27").unwrap();
     world.apply(Kind::Pod, sleeper("small", "true"));
     world.apply(Kind::Pod, sleeper("large", "dd if=/dev/zero of=/big bs=1M count=1000"));
-    world.run_for(5);
+    // The kubelet finds the image after five minutes, and spares it for two more.
+    world.run_for(430);
     world.take_timeline();
     // With no free space, removing images is not enough.
     world.machine.fill_disk(0);
     world.run_for(45);
     insta::assert_snapshot!(world.take_timeline(), @r"
-    11.402 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
-    11.402 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 0. Container app was using 1048576127, request is 0, has larger consumption of ephemeral-storage. 
-    11.402 Normal Killing Stopping container app
-    11.407 Normal NodeHasDiskPressure Node node-1 status is now: NodeHasDiskPressure
-    13.652 status Failed app-Error(137)#0
-    21.740 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 1120656685. 
-    21.740 Normal Killing Stopping container app
-    23.990 status Failed app-Error(137)#0
+    438.899 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
+    438.899 Normal NodeHasDiskPressure Node node-1 status is now: NodeHasDiskPressure
+    438.899 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 0. Container app was using 1048576127, request is 0, has larger consumption of ephemeral-storage. 
+    438.899 Normal Killing Stopping container app
+    441.149 status Failed app-Error(137)#0
+    449.196 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 1120656685. 
+    449.196 Normal Killing Stopping container app
+    451.446 status Failed app-Error(137)#0
     ");
     assert!(condition(&world, "DiskPressure"));
     assert_eq!(world.machine.image_status("nginx:1.27").unwrap(), None, "nobody used it");

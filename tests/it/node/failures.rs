@@ -324,20 +324,20 @@ fn a_node_that_lost_its_power_runs_its_pods_in_new_sandboxes() {
     12.000 Warning InvalidDiskCapacity invalid capacity 0 on image filesystem
     12.000 Normal NodeAllocatableEnforced Updated Node Allocatable limit across pods
     12.005 status Running prep+Completed(0)#0 app-Unknown(255)#0
+    12.005 Normal SandboxChanged Pod sandbox changed, it will be killed and re-created.
     12.005 Normal NodeHasSufficientMemory Node node-1 status is now: NodeHasSufficientMemory
     12.005 Normal NodeHasNoDiskPressure Node node-1 status is now: NodeHasNoDiskPressure
     12.005 Normal NodeHasSufficientPID Node node-1 status is now: NodeHasSufficientPID
     12.005 Normal NodeReady Node node-1 status is now: NodeReady
-    13.168 Normal SandboxChanged Pod sandbox changed, it will be killed and re-created.
-    13.668 status Running prep+Completed(0)#0 app-Unknown(255)#0
-    13.668 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
-    13.748 Normal Created Container created
-    13.838 Normal Started Container started
-    14.362 status Running prep+Completed(0)#1 app-Unknown(255)#0
-    14.362 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
-    14.442 Normal Created Container created
-    14.532 Normal Started Container started
-    15.362 status Running prep+Completed(0)#1 app+Running#1
+    12.505 status Running prep+Completed(0)#0 app-Unknown(255)#0
+    12.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
+    12.585 Normal Created Container created
+    12.675 Normal Started Container started
+    13.362 status Running prep+Completed(0)#1 app-Unknown(255)#0
+    13.362 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
+    13.442 Normal Created Container created
+    13.532 Normal Started Container started
+    14.362 status Running prep+Completed(0)#1 app+Running#1
     "#);
 }
 

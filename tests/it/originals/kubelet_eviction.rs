@@ -63,3 +63,13 @@ kubectl logs done 2>&1 | grep -c hello; field done '{.status.phase} {..state.ter
     Succeeded Completed
     "#);
 }
+
+#[test]
+fn disk_pressure_spares_an_unused_image_for_two_minutes() {
+    let script = r#"ssh node-1 'crictl pull redis:7 >/dev/null; fallocate -l 45G /big'
+for pause in 60 120; do sleep $pause; ssh node-1 crictl images | grep redis | wc -l; done"#;
+    assert_snapshot!(with_pods(script), @r"
+    1
+    0
+    ");
+}

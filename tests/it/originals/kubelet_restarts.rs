@@ -104,3 +104,68 @@ ssh master-1 'cd /etc/kubernetes/manifests; mv etcd.yaml /root; sleep 60; mv /ro
 [ $before = $(since) ] && echo unchanged"#;
     assert_snapshot!(with_pods(script), @"unchanged");
 }
+
+#[test]
+fn a_restarted_kubelet_rejects_a_running_pod_whose_node_has_lost_its_label() {
+    let script = r#"kubectl label node node-1 disk=ssd >/dev/null; sleep 1
+pod picky "nodeSelector: {disk: ssd}, $(asks)"; pod plain "$(asks)"; sleep 20
+kubectl label node node-1 disk- >/dev/null; sleep 20; field picky '{.status.phase}'
+ssh node-1 systemctl restart kubelet; sleep 10
+field picky '{.status.phase} {.status.reason} [{.status.conditions}]'
+ssh node-1 crictl ps | grep -o 'picky\|plain'
+kubectl delete pod picky"#;
+    assert_snapshot!(with_pods(script), @r#"
+    Running
+    Failed NodeAffinity []
+    plain
+    pod "picky" deleted from default namespace
+    "#);
+}
+
+#[test]
+fn the_youngest_pod_is_rejected_when_a_restart_leaves_less_room() {
+    let script = r#"pod older "$(asks 'cpu: 1')"; sleep 10; pod newer "$(asks 'cpu: 1')"; sleep 20
+configure 'systemReserved: {cpu: "2"}'
+field older '{.status.phase}'; field newer '{.status.phase} {.status.reason}'"#;
+    assert_snapshot!(with_pods(script), @r"
+    Running
+    Failed OutOfcpu
+    ");
+}
+
+#[test]
+fn an_orphan_gets_its_signal_to_stop_and_frees_its_empty_dir() {
+    let script = r#"pod gone "volumes: [{name: e, emptyDir: {}}, {name: h, hostPath: {path: /tmp}}],
+  containers: [{name: c, image: busybox, volumeMounts: [{name: e, mountPath: /e}, {name: h, mountPath: /h}],
+  command: [sh, -c, 'fallocate -l 20G /e/big; trap \"echo stopped > /h/note\" TERM; while true; do sleep 1; done']}]"
+used() { kubectl get --raw /api/v1/nodes/node-1/proxy/stats/summary | jq '.node.fs.usedBytes > 2e10'; }
+sleep 20; used
+ssh node-1 systemctl stop kubelet; kubectl delete pod gone --force >/dev/null 2>&1
+ssh node-1 'systemctl start kubelet; sleep 10; cat /tmp/note'; used"#;
+    assert_snapshot!(with_pods(script), @r"
+    true
+    stopped
+    false
+    ");
+}
+
+#[test]
+fn a_kubelet_signs_its_own_serving_certificate_and_needs_both_of_its_files() {
+    let script = r#"ssh master-1 bash <<'END' | sed 's/@[0-9]*/@TIME/'
+cd /var/lib/kubelet/pki
+openssl x509 -in kubelet.crt -noout -text | grep -o 'Issuer:.*\|Subject:.*\|TLS Web.*\|DNS:.*'
+openssl verify -CAfile kubelet.crt kubelet.crt
+rm kubelet.crt; systemctl restart kubelet; sleep 3
+journalctl -u kubelet | grep -o 'error reading.*pair' | head -1
+rm kubelet.key; systemctl restart kubelet; sleep 3; echo kubelet.*
+END"#;
+    assert_snapshot!(with_pods(script), @r"
+    Issuer: CN = master-1-ca@TIME
+    Subject: CN = master-1@TIME
+    TLS Web Server Authentication
+    DNS:master-1
+    kubelet.crt: OK
+    error reading /var/lib/kubelet/pki/kubelet.crt, certificate and key must be supplied as a pair
+    kubelet.crt kubelet.key
+    ");
+}

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_model::core::{NodeCondition, PodCondition};
+use podlab_model::pod_status::STANDARD_CONDITIONS;
 use podlab_model::{LazyPodStatus, Object, Pod, apps, core, metav1, with_kinds};
 
 use super::Strategy;
@@ -96,9 +97,13 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     let mut status = Arc::clone(&sent.status);
     let is_missing = |condition: &&PodCondition| is_kept(condition, &status);
 
-    // A compact status has all standard conditions.
+    // A compact status has all standard conditions, and a rejection by the kubelet removes them.
     let missing: Vec<PodCondition> = match status.compact() {
         Some(_) => old.status.other_conditions().filter(is_missing).cloned().collect(),
+        None if sent.is_terminal() => {
+            let is_other = |it: &&PodCondition| !STANDARD_CONDITIONS.contains(&it.type_.as_str());
+            old.status.other_conditions().filter(is_other).filter(is_missing).cloned().collect()
+        }
         None => {
             old.status.expanded().conditions.iter().flatten().filter(is_missing).cloned().collect()
         }

@@ -113,7 +113,7 @@ pub(super) const ROWS: &[Row] = &[
         "what the kubelet checks again at each sync",
         Simplified,
         "A status that someone else has changed is corrected only in its readiness, or at the \
-         next change. A restarted kubelet does not admit running Pods again.",
+         next change.",
     ),
     row(
         "Pod",

@@ -115,15 +115,19 @@ impl ImageGc {
     }
 }
 
-/// Removes every unused image. Source: `DeleteUnusedImages`. **Simplified:** upstream keeps those
-/// that are younger than `imageMinimumGCAge`.
+/// Lends out the collector, which the periodic check and the eviction manager share.
+pub(crate) fn with_collector(scope: &mut Scope<'_, '_>, act: fn(&mut ImageGc, &mut Scope<'_, '_>)) {
+    let mut collector = std::mem::take(&mut scope.shared.image_gc);
+    act(&mut collector, scope);
+    scope.shared.image_gc = collector;
+}
+
+/// Removes every unused image that has reached `imageMinimumGCAge`. Source: `DeleteUnusedImages`.
 pub fn remove_unused(scope: &mut Scope<'_, '_>) {
-    let used = images_in_use(scope.machine);
-    let present: Vec<Arc<str>> =
-        scope.machine.images().map(|image| Arc::clone(&image.reference)).collect();
-    for name in present.iter().filter(|name| !used.contains(*name)) {
-        remove(name, scope);
-    }
+    with_collector(scope, |collector, scope| {
+        collector.update_records(scope.machine, scope.now());
+        collector.free_space(u64::MAX, scope);
+    });
 }
 
 /// Returns the size of the image.

@@ -38,7 +38,7 @@ impl PodWorker {
         self.terminate(scope);
     }
 
-    /// Marks the Pod as failed before any container was started.
+    /// Marks the Pod as failed, and stops the containers that an earlier kubelet has started.
     pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
         scope.pod_event(
             &self.pod,
@@ -81,10 +81,11 @@ impl PodWorker {
             // A worker that was interrupted may have started something that only the next relist
             // shows.
             let is_at_rest = self.activity == Activity::Idle && self.sandbox.is_some();
-            let is_rejected =
-                self.termination.as_ref().is_some_and(|termination| termination.is_rejection);
-            self.activity =
-                if is_at_rest || is_rejected { Activity::Idle } else { Activity::AwaitingRelist };
+            self.activity = if is_at_rest || self.is_rejected() {
+                Activity::Idle
+            } else {
+                Activity::AwaitingRelist
+            };
             // Whatever the worker was about to start or retry is given up.
             self.to_start.clear();
             self.step_at = None;
@@ -106,7 +107,8 @@ impl PodWorker {
             slot.probes.retain(|worker| worker.kind == ProbeKind::Readiness);
         }
 
-        let grace = self.grace.unwrap_or(1);
+        // Upstream stops the containers of a rejected Pod as orphans, without their preStop hooks.
+        let grace = if self.is_rejected() { 0 } else { self.grace.unwrap_or(1) };
         for slot in 0..self.slots.len() {
             // This runs several times, and a container that is being stopped must not begin again.
             if self.slots[slot].kill.is_none() && self.slots[slot].is_running(scope.machine) {
@@ -168,6 +170,10 @@ impl PodWorker {
             let takes = scope.shared.config.delays.unmount;
             self.timers().step_after(takes, scope);
         }
+    }
+
+    fn is_rejected(&self) -> bool {
+        self.termination.as_ref().is_some_and(|termination| termination.is_rejection)
     }
 
     /// Whether the kubelet has ended it to free resources. Source: `ShouldPodContentBeRemoved`.

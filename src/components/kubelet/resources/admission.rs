@@ -13,9 +13,9 @@ use podlab_model::{Meta, Pod, Quantity, well_known};
 
 use crate::eviction::{self, Pressure};
 use crate::node::extended_resources::with_extended;
-use crate::pod::worker::{PodWorker, Source};
+use crate::pod::worker::{PodWorker, Source, Workers};
 use crate::resources::preemption;
-use crate::shared::Scope;
+use crate::shared::{PodNumber, Scope};
 
 /// With the name of a resource, the reason for a Pod that does not fit.
 const OUT_OF: &str = "OutOf";
@@ -98,8 +98,38 @@ fn capacity_of(name: &str, text: &str) -> Option<i64> {
     Some(if name == "cpu" { capacity.milli_value() } else { capacity.value() })
 }
 
+/// Admits a Pod that is new to this kubelet, even if it ran under the previous one, and allocates
+/// its exclusive CPUs. Returns the Pods that have to make room for it. Source: `HandlePodAdditions`.
+pub(crate) fn decide(
+    worker: &PodWorker,
+    workers: &Workers,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Vec<PodNumber>, Rejection> {
+    let pod = &worker.pod;
+    if pod.is_terminal() {
+        return Ok(Vec::new());
+    }
+
+    screen(worker, scope)?;
+    scope.shared.cpus.allocate(pod, scope.machine).map_err(Rejection::unexpected)?;
+
+    // `room` does not notice Pods that have ended, so it is counted again when it seems too small.
+    let others = workers.values().map(Arc::as_ref).filter(|it| !it.has_released_resources());
+    if !scope.shared.room.holds(&worker.requests) {
+        scope.shared.room = Room::beside(others.clone(), &scope.shared.config.allocatable);
+    }
+
+    match admit(worker, others.clone(), scope) {
+        Err(rejection) if rejection.is_for_resources() && preemption::is_critical(worker) => {
+            let allocatable = with_extended(&scope.shared.config.allocatable, scope);
+            preemption::choose(worker, &Vec::from_iter(others), &allocatable)
+        }
+        verdict => verdict.map(|()| Vec::new()),
+    }
+}
+
 /// The checks that come before exclusive CPUs are allocated. [`admit`] includes them.
-pub(crate) fn screen(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
+fn screen(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
     check_pressure(worker, scope)?;
     check_sysctls(&worker.pod)
 }

@@ -147,7 +147,8 @@ impl<'a> StatusGenerator<'a> {
         };
     }
 
-    /// A rejected Pod has no container statuses. Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
+    /// A rejected Pod has no container statuses and no conditions of the kubelet. Source:
+    /// `rejectPod`, `mergePodStatus`.
     fn rejected_status(&self, termination: &Termination) -> PodStatus {
         PodStatus {
             phase: Some(PodPhase::Failed.into()),
@@ -155,7 +156,6 @@ impl<'a> StatusGenerator<'a> {
             message: Some(termination.message.to_string()),
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
             start_time: Some(time::time(self.worker.seen_at)),
-            conditions: self.pod.status.expanded().conditions.clone(),
             observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }

@@ -36,6 +36,8 @@ pub struct PodVolumes {
     pub mounted: VecMap<Arc<str>, MountedVolume>,
     /// Copies for `subPath` mounts.
     pub copies: Vec<VolumeHandle>,
+    /// Those of the Pod's own volumes that an earlier kubelet has made.
+    pub(crate) inherited: Vec<VolumeHandle>,
     failures: SortedMap<Arc<str>, Retry>,
     refresh_at: Option<SimTime>,
     /// When the first volume was mounted.
@@ -360,8 +362,8 @@ impl VolumeManager<'_> {
             scope.shared.disks_changed |= mounted.device.is_some();
             scope.volumes.tear_down(&mounted, scope.machine);
         }
-        for copy in std::mem::take(&mut self.volumes.copies) {
-            scope.machine.detach_volume(&copy);
+        for handle in self.volumes.copies.drain(..).chain(self.volumes.inherited.drain(..)) {
+            scope.machine.detach_volume(&handle);
         }
         self.volumes.failures.clear();
     }

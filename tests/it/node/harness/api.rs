@@ -63,7 +63,12 @@ impl World {
                 let Some(known) = self.objects.get(&key) else {
                     return Err(Box::new(Status::not_found(request.kind, &request.name)));
                 };
-                // A Pod status update changes only the status.
+                // A status update changes only the status.
+                if let (Object::Node(node), Object::Node(known)) = (object, known) {
+                    let mut reported = Arc::clone(known);
+                    Arc::make_mut(&mut reported).status.clone_from(&node.status);
+                    return Ok(self.store(Object::Node(reported)));
+                }
                 let (Some(pod), Some(known)) = (object.get::<Pod>(), known.get::<Pod>()) else {
                     return Ok(self.store(object.clone()));
                 };
