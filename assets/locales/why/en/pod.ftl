@@ -389,6 +389,7 @@ pod-deadline-exceeded = The kubelet has ended the Pod, because it ran for longer
 pod-evicted = The kubelet of { $node } has evicted the Pod. { $message }
 pod-over-storage-limit = The Pod was evicted, because it wrote more than its own limit allows. { $message }
 pod-rejected = The kubelet of { $node } has refused the Pod. { $message }
+pod-rejected-at-restart = The Pod ran on this node until the kubelet was restarted. A kubelet that starts checks all its Pods again, and ends those that no longer fit the node.
 pod-ended-by-kubelet = The kubelet of { $node } has ended the Pod. { $message }
 pod-preempted = The scheduler has preempted the Pod to make room for { $preemptor }, whose priority is { $priority }. The Pod's own priority is { $own }.
 pod-disrupted = It was disrupted ({ $reason }): { $message }

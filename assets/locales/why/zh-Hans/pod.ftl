@@ -401,6 +401,7 @@ pod-deadline-exceeded = Pod 运行超过 activeDeadlineSeconds 允许的 { $dead
 pod-evicted = { $node } 的 kubelet 驱逐了这个 Pod。{ $message }
 pod-over-storage-limit = Pod 写入的数据超过自己的限制，所以被驱逐。{ $message }
 pod-rejected = { $node } 的 kubelet 拒绝了这个 Pod。{ $message }
+pod-rejected-at-restart = 在 kubelet 重启之前，这个 Pod 一直在该节点上运行。kubelet 启动时会重新检查它的所有 Pod，并终止不再适合该节点的 Pod。
 pod-ended-by-kubelet = { $node } 的 kubelet 终止了这个 Pod。{ $message }
 pod-preempted = 调度器抢占了这个 Pod，以便给 { $preemptor }（优先级 { $priority }）腾出空间。这个 Pod 自己的优先级是 { $own }。
 pod-disrupted = 它受到干扰（{ $reason }）：{ $message }

@@ -401,6 +401,7 @@ pod-deadline-exceeded = Pod 執行超過 activeDeadlineSeconds 允許的 { $dead
 pod-evicted = { $node } 的 kubelet 驅逐了這個 Pod。{ $message }
 pod-over-storage-limit = Pod 寫入的資料超過自己的限制，所以被驅逐。{ $message }
 pod-rejected = { $node } 的 kubelet 拒絕了這個 Pod。{ $message }
+pod-rejected-at-restart = 在 kubelet 重新啟動之前，這個 Pod 一直在該節點上執行。kubelet 啟動時會重新檢查它的所有 Pod，並終止不再適合該節點的 Pod。
 pod-ended-by-kubelet = { $node } 的 kubelet 終止了這個 Pod。{ $message }
 pod-preempted = 排程器搶佔了這個 Pod，好替 { $preemptor }（優先權 { $priority }）騰出空間。這個 Pod 自己的優先權是 { $own }。
 pod-disrupted = 它受到中斷（{ $reason }）：{ $message }

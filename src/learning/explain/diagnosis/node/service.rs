@@ -27,6 +27,8 @@ findings! {
         "kubelet-wrong-flag" => WrongFlag { node: String },
         "kubelet-wrong-configuration" => WrongConfiguration { node: String },
         "kubelet-no-client-ca" => NoClientAuthority { node: String },
+        "kubelet-half-serving-pair" => HalfServingPair { node: String, file: String },
+        "kubelet-new-serving-pair" => NewServingPair {},
         "kubelet-no-kubeconfig" => NoKubeconfig { node: String },
         "kubelet-wrong-server" => WrongServer { node: String },
         "kubelet-standalone" => Standalone { node: String },
@@ -43,6 +45,8 @@ findings! {
 }
 
 const CONFIGURATION: &str = "/var/lib/kubelet/config.yaml";
+const SERVING_PAIR: [&str; 2] =
+    ["/var/lib/kubelet/pki/kubelet.crt", "/var/lib/kubelet/pki/kubelet.key"];
 
 /// `None` also for a service that has only been stopped.
 pub(super) fn problem(cluster: &Cluster, name: &str, unit: Unit) -> Option<Verdict> {
@@ -145,6 +149,14 @@ fn failing(cluster: &Cluster, name: &str, unit: Unit, failure: ServiceFailure) -
             let verdict = Verdict::unwell(Finding::Masked { service, node })
                 .rooted_in(file(name, &failure.file))
                 .remedy(Remedy::commands(Finding::Unmask { service }, ssh(name, &command)));
+            return Some(verdict);
+        }
+        ServiceCause::Configuration if SERVING_PAIR.contains(&failure.file.as_str()) => {
+            let command = format!("rm -f {} && systemctl restart kubelet", SERVING_PAIR.join(" "));
+            let root = file(name, &failure.file);
+            let verdict = Verdict::unwell(Finding::HalfServingPair { node, file: failure.file })
+                .rooted_in(root)
+                .remedy(Remedy::commands(Finding::NewServingPair {}, ssh(name, &command)));
             return Some(verdict);
         }
         ServiceCause::Unit => Finding::InvalidUnit { service, node },

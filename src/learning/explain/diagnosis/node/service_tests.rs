@@ -177,3 +177,30 @@ fn a_pod_suffers_from_the_settings_of_its_kubelet_or_a_stopped_runtime() {
     remedy: Correct /var/lib/kubelet/config.yaml on the machine, then restart kubelet.
     ");
 }
+
+#[test]
+fn a_kubelet_that_has_lost_its_serving_key_is_cured_by_a_new_pair() {
+    let mut lab = Lab::new();
+    lab.sh("ssh node-1 'rm /var/lib/kubelet/pki/kubelet.key; systemctl restart kubelet; true'");
+    assert_snapshot!(lab.why("kubelet/node-1"), @r"
+    Unwell
+    kubelet/node-1: The kubelet on node-1 cannot start: it needs its serving certificate and the key for it, and /var/lib/kubelet/pki/kubelet.key is missing.
+    root: node-1:/var/lib/kubelet/pki/kubelet.key
+    remedy: Delete the other file too and restart the kubelet, which then makes a new certificate and key.
+      $ ssh node-1 'rm -f /var/lib/kubelet/pki/kubelet.crt /var/lib/kubelet/pki/kubelet.key && systemctl restart kubelet'
+      cured after 1s
+    ");
+}
+
+#[test]
+fn a_pod_that_a_restarted_kubelet_has_refused_is_told_from_one_that_never_ran() {
+    let mut lab = Lab::new();
+    lab.sh(r#"kubectl label node node-1 disk=ssd
+kubectl run app --image=podlab/idle --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'; sleep 20
+kubectl label node node-1 disk-; ssh node-1 systemctl restart kubelet; sleep 10"#);
+    assert_snapshot!(lab.why("pod/app"), @r"
+    Unwell
+    pod/app: The kubelet of node-1 has refused the Pod. Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector
+    note: The Pod ran on this node until the kubelet was restarted. A kubelet that starts checks all its Pods again, and ends those that no longer fit the node.
+    ");
+}

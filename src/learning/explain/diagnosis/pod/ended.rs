@@ -26,6 +26,7 @@ findings! {
         "pod-evicted" => Evicted { node: String, message: String },
         "pod-over-storage-limit" => OverLimit { message: String },
         "pod-rejected" => Rejected { node: String, message: String },
+        "pod-rejected-at-restart" => RejectedAtRestart {},
         "pod-ended-by-kubelet" => Ended { node: String, message: String },
         "pod-preempted" => Preempted { preemptor: String, priority: i32, own: i32 },
         "pod-disrupted" => Disrupted { reason: String, message: String },
@@ -166,7 +167,10 @@ fn rejected(cluster: &Cluster, pod: &Pod, reason: &str, message: String) -> Verd
     let node = pod.node_name().to_owned();
     let message = message.trim_start_matches(REJECTED).to_owned();
     let verdict = Verdict::unwell(EndFinding::Rejected { node, message });
+    let has_run = Site::find(cluster, pod)
+        .is_some_and(|site| site.machine().sandboxes_of(pod.metadata.uid()).next().is_some());
     match reason {
+        _ if has_run => verdict.note(EndFinding::RejectedAtRestart {}),
         "Evicted" | "NodeShutdown" => verdict.because_of(node_key(pod.node_name())),
         "SysctlForbidden" => {
             let field = field_of(pod, "/spec/securityContext/sysctls");
