@@ -271,7 +271,8 @@ spec:
           zh-Hant: 不是六個節點都有就緒的 agent。
           zh-Hans: 不是六个节点都有就绪的 agent。
       - expr: >-
-          !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+          !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt' &&
+          has(f.spec.rules) && f.spec.rules.exists(r, has(r.resourceRules)))
         met: {en: nobody else is exempt, zh-Hant: 沒有其他人被豁免, zh-Hans: 没有其他人被豁免}
         unmet:
           en: A FlowSchema exempts more clients from the limits.
@@ -423,7 +424,9 @@ spec:
     - answer 2
     - kubectl patch flowschema everyone --type=merge -p '{"spec":{"priorityLevelConfiguration":{"name":"exempt"}}}'
     - wait 1s
-    detect: flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+    detect: >-
+      flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt' &&
+      has(f.spec.rules) && f.spec.rules.exists(r, has(r.resourceRules)))
     because:
       en: >-
         No request is rejected any more (429, Too Many Requests), but the load remains. With no limit, large lists can

@@ -1,4 +1,4 @@
-# The default priority levels of kube-apiserver, and its FlowSchemas except `probes`.
+# The default priority levels and FlowSchemas of kube-apiserver.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
 metadata: {name: exempt}
@@ -221,3 +221,16 @@ spec:
     - {verbs: ["*"], apiGroups: ["*"], resources: ["*"], namespaces: ["*"], clusterScope: true}
     nonResourceRules:
     - {verbs: ["*"], nonResourceURLs: ["*"]}
+---
+apiVersion: flowcontrol.apiserver.k8s.io/v1
+kind: FlowSchema
+metadata: {name: probes}
+spec:
+  priorityLevelConfiguration: {name: exempt}
+  matchingPrecedence: 2
+  rules:
+  - subjects:
+    - {kind: Group, group: {name: "system:unauthenticated"}}
+    - {kind: Group, group: {name: "system:authenticated"}}
+    nonResourceRules:
+    - {verbs: [get], nonResourceURLs: [/healthz, /readyz, /livez]}

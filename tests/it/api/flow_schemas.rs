@@ -1,7 +1,11 @@
 //! The default FlowSchemas and priority levels, and the status of FlowSchemas.
 
+use podlab::cluster::Addon;
+
 use super::{apply, cluster_with};
-use crate::harness::{assert_no_failing_controllers, assert_output, booted, kubectl_ok, wait};
+use crate::harness::{
+    assert_no_failing_controllers, assert_output, booted, booted_with, kubectl_ok, wait,
+};
 
 const SCHEMAS: &str = "apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
@@ -50,4 +54,10 @@ fn requests_are_limited_once_a_default_object_is_changed() {
     kubectl_ok(cluster, &format!("patch prioritylevelconfiguration system -p '{patch}'"));
     wait(cluster, 3);
     assert_eq!(cluster.deciding_server().server.flow_control().levels()["system"].seats(), 14);
+}
+
+#[test]
+fn the_add_on_exempts_health_checks_as_a_real_server_does() {
+    let cluster = &mut booted_with(1, 1, 30, |spec| spec.addons = vec![Addon::FlowControl]);
+    assert_output(cluster, "get flowschema probes", &["exempt"]);
 }

@@ -19,24 +19,8 @@ use crate::request::User;
 use crate::storage_key;
 use crate::stored::Stored;
 
-/// The manifest of the add-on `flow-control`: the default objects, except for the FlowSchema `probes`.
+/// The manifest of the add-on `flow-control`: the default objects.
 pub const DEFAULT_OBJECTS: &str = include_str!("../../../../assets/addons/flow-control.yaml");
-/// It is not in the add-on, because the lesson `greedy-agent` takes every second FlowSchema of the
-/// level `exempt` for the learner's.
-const PROBES: &str = r#"
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: FlowSchema
-metadata: {name: probes}
-spec:
-  priorityLevelConfiguration: {name: exempt}
-  matchingPrecedence: 2
-  rules:
-  - subjects:
-    - {kind: Group, group: {name: "system:unauthenticated"}}
-    - {kind: Group, group: {name: "system:authenticated"}}
-    nonResourceRules:
-    - {verbs: [get], nonResourceURLs: [/healthz, /readyz, /livez]}
-"#;
 /// Marks the objects that the server has made. Source: `AutoUpdateAnnotationKey`.
 const AUTO_UPDATE: &str = "apf.kubernetes.io/autoupdate-spec";
 /// The specifications of these objects cannot be changed.
@@ -52,8 +36,8 @@ const MUTATING: &str = "mutating";
 #[must_use]
 pub fn default_objects() -> &'static [Object] {
     static OBJECTS: LazyLock<Vec<Object>> = LazyLock::new(|| {
-        let manifest = format!("{DEFAULT_OBJECTS}---{PROBES}");
-        let documents = yaml::read("flow-control.yaml", &manifest).expect("the asset is YAML");
+        let documents =
+            yaml::read("flow-control.yaml", DEFAULT_OBJECTS).expect("the asset is YAML");
         documents.into_iter().map(default_object).collect()
     });
     &OBJECTS
