@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use podlab_guest_common::escape;
-use podlab_guest_common::missing_tools::{self, is_missing_from_image};
+use podlab_guest_common::missing_tools;
 use podlab_machine::cri::MachineEventKind;
 use podlab_machine::fs::{Errno, path};
 use podlab_machine::image::Dialect;
+use podlab_machine::image::missing::is_missing_from_image;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::{BUILTIN_COST, FORK_COST};
 use podlab_machine::kernel::process::HostPid;

@@ -12,6 +12,7 @@ pub mod borrow;
 pub mod catalogue;
 pub mod executable;
 mod mirror;
+pub mod missing;
 pub mod reference;
 mod root;
 mod server;

@@ -9,8 +9,9 @@ use crate::cri::{
     RuntimeError,
 };
 use crate::fs::{Directory, Errno, Node, path};
-use crate::image::Executable;
+use crate::image::missing::is_missing_from_image;
 use crate::image::spec::{EndSpec, LogSpec, ProgramSpec, Template};
+use crate::image::{Dialect, Executable};
 use crate::kernel::container::{Container, Environment};
 use crate::kernel::cpu::CpuAccount;
 use crate::kernel::descriptor::{OpenId, OpenKind, PipeId};
@@ -75,6 +76,19 @@ fn start_error_message(command: &str, error: Errno) -> String {
 }
 
 impl Kernel<'_> {
+    /// Why a command cannot be run. The shell of an image tells which base system the real one has.
+    fn refusal(&mut self, id: ContainerId, command: &str, error: Errno) -> String {
+        let name = command.trim_start_matches("/usr").trim_start_matches("/bin/");
+        if error == Errno::NotFound
+            && let Ok(shell) = self.find_command(id, 0, "/", None, &["/bin/sh".to_owned()])
+            && let Executable::Shell(dialect) = *shell.executable
+            && is_missing_from_image(name, dialect == Dialect::Ash)
+        {
+            return format!("podlab: {name} is not part of this simulation");
+        }
+        start_error_message(command, error)
+    }
+
     /// Starts the first process of a container.
     pub(super) fn start(&mut self, id: ContainerId, cause: CauseId) -> Result<(), RuntimeError> {
         let Some(container) = self.sandbox.containers.get(&id) else {
@@ -123,7 +137,8 @@ impl Kernel<'_> {
             }
             Ok(command) => command,
             Err(error) => {
-                return Err(self.fail_start(id, start_error_message(&argv[0], error), cause));
+                let reason = self.refusal(id, &argv[0], error);
+                return Err(self.fail_start(id, reason, cause));
             }
         };
 
@@ -325,7 +340,7 @@ impl Kernel<'_> {
             }
             Err(error) => {
                 let reason =
-                    start_error_message(config.argv.first().map_or("", String::as_str), error);
+                    self.refusal(id, config.argv.first().map_or("", String::as_str), error);
                 let error = RuntimeError::Exec { exec: exec.to_string(), reason };
                 return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
             }

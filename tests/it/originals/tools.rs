@@ -272,3 +272,18 @@ docker run -q --rm busybox sh -c 'nice; numfmt; true'"#;
     sh: numfmt: not found
     "#);
 }
+
+#[test]
+fn a_missing_program_of_a_base_system_is_named_without_a_shell_too() {
+    let script = r#"kubectl run box --image=busybox -- sleep 999 >/dev/null
+kubectl run main --image=busybox --restart=Never --command -- /bin/busybox true >/dev/null; sleep 20
+{ for name in busybox mkfifo numfmt; do kubectl exec box -- $name; done
+  kubectl get pod main -o jsonpath='{..terminated.message}'
+} 2>&1 | grep -o 'podlab: .* simulation\|exec: "[a-z]*": executable file not found'"#;
+    assert_snapshot!(run(script), @r#"
+    podlab: busybox is not part of this simulation
+    podlab: mkfifo is not part of this simulation
+    exec: "numfmt": executable file not found
+    podlab: busybox is not part of this simulation
+    "#);
+}

@@ -51,6 +51,12 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> V
         _ => member.program_field(),
     };
 
+    // The real image has this program, so the manifest is not to blame.
+    if let Some(at) = exit.message.find("podlab: ") {
+        let message = one_line(exit.message[at..].trim_end_matches(": unknown"));
+        return Verdict::unwell(CommandFinding::CannotStart { container, message }).at_field(field);
+    }
+
     // runc's error ends in that of the system call.
     if exit.message.ends_with(&Errno::Denied.go_message()) {
         let verdict = Verdict::unwell(CommandFinding::NotExecutable { container, command });
