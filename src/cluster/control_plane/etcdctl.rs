@@ -332,3 +332,16 @@ fn to_entry(entry: &podlab_etcd::KeyValue<Stored>) -> Entry {
         version: entry.version,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_request_for_the_leader_fails_its_precondition_on_a_follower() {
+        let EtcdResponse::Failed(code, text) = error_response(EtcdError::NotLeader) else {
+            panic!("it is an error");
+        };
+        assert_eq!(format!("{code}: {text}"), "FailedPrecondition: etcdserver: not leader");
+    }
+}
