@@ -214,3 +214,13 @@ fn all_namespaces_leaves_a_manifest_without_a_namespace() {
     Namespace:    default
     "#);
 }
+
+#[test]
+fn white_space_is_a_change_only_in_json() {
+    let script = r#"k create cm a >/dev/null
+for format in yaml json; do KUBE_EDITOR="sed -i 's/: /:  /'" k edit cm a -o $format 2>&1 | head -1; done"#;
+    assert_snapshot!(run(script), @r#"
+    Edit cancelled, no changes made.
+    {
+    "#);
+}

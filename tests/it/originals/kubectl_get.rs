@@ -212,3 +212,13 @@ fn a_flag_cannot_stand_before_what_may_be_a_plugin() {
     [exit 1]
     "#);
 }
+
+#[test]
+fn logs_takes_an_hour_of_one_digit() {
+    let script = r#"k run p --image=busybox --restart=Never -- echo hello >/dev/null; sleep 15
+for year in 2020 2040; do echo "$year [$(k logs p --since-time=$year-01-01T8:00:00Z)]"; done"#;
+    assert_snapshot!(run(script), @r#"
+    2020 [hello]
+    2040 []
+    "#);
+}

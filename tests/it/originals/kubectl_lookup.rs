@@ -340,3 +340,13 @@ fn a_kubeconfig_is_read_and_written_as_by_client_go() {
     system:serviceaccount:default:default
     "#);
 }
+
+#[test]
+fn a_rewritten_kubeconfig_loses_a_misspelt_field() {
+    let script = r#"echo 'contexts: [{name: a, context: {namspace: shop}}]' > c
+kubectl --kubeconfig c config use-context a; grep nam c"#;
+    assert_snapshot!(run(script), @r#"
+    Switched to context "a".
+      name: a
+    "#);
+}

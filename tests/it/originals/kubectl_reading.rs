@@ -201,3 +201,25 @@ kill $!
     200
     "#);
 }
+
+#[test]
+fn explain_shows_the_fields_of_an_embedded_resource() {
+    let script = r#"kubectl create -f - >/dev/null <<EOF
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: pools.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Pool, plural: pools}
+  versions:
+  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {parts: {type: array,
+     items: {type: object, x-kubernetes-embedded-resource: true, x-kubernetes-preserve-unknown-fields: true}}}}}}
+EOF
+kubectl explain pools.parts | awk '/^  [a-z]/ { $1 = $1; print }'"#;
+    assert_snapshot!(run(script), @r#"
+    apiVersion <string> -required-
+    kind <string> -required-
+    metadata <ObjectMeta>
+    "#);
+}

@@ -467,6 +467,10 @@ fn without_comments(text: &str) -> String {
 
 /// Files that can be parsed are compared by their values. Source: `cmdutil.StripComments`.
 fn has_same_content(one: &str, other: &str) -> bool {
+    // kubectl turns YAML into JSON to compare it, and leaves JSON as it is.
+    if [one, other].iter().all(|text| text.trim_start().starts_with('{')) {
+        return one == other;
+    }
     match (first_value(one), first_value(other)) {
         (Some(one), Some(other)) => one == other,
         _ => without_comments(one) == without_comments(other),

@@ -4,7 +4,7 @@
 
 use std::fmt::Write;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab_engine::SortedSet;
 use podlab_model::{Kind, schema};
@@ -69,12 +69,52 @@ fn published_schema(kind: Kind) -> Value {
     let mut root = schema::of(kind);
     if matches!(kind, Kind::Custom(_)) {
         let mut built_in = schema::of(Kind::ConfigMap);
+        complete_embedded(&mut root, &built_in["properties"]["metadata"]);
         for field in ["apiVersion", "kind", "metadata"] {
             root["properties"][field] = built_in["properties"][field].take();
         }
         root["$defs"] = built_in["$defs"].take();
     }
     root
+}
+
+/// Gives those fields to the objects inside of it. Source: `addEmbeddedProperties`.
+fn complete_embedded(schema: &mut Value, metadata: &Value) {
+    const MORE: &str = "More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md";
+
+    for (key, inner) in schema.as_object_mut().into_iter().flatten() {
+        match (key.as_str(), inner) {
+            ("properties", Value::Object(fields)) => {
+                fields.values_mut().for_each(|field| complete_embedded(field, metadata));
+            }
+            ("items" | "additionalProperties", inner) => complete_embedded(inner, metadata),
+            _ => {}
+        }
+    }
+    if schema["x-kubernetes-embedded-resource"] != true {
+        return;
+    }
+
+    schema["properties"]["metadata"] = metadata.clone();
+    for (name, text, anchor) in [
+        (
+            "apiVersion",
+            "defines the versioned schema of this representation of an object",
+            "resources",
+        ),
+        (
+            "kind",
+            "is a string value representing the type of this object. In CamelCase",
+            "types-kinds",
+        ),
+    ] {
+        let description = format!("{name} {text}. {MORE}#{anchor}");
+        schema["properties"][name] = json!({"type": "string", "description": description});
+        match &mut schema["required"] {
+            Value::Array(names) => names.push(name.into()),
+            missing => *missing = json!([name]),
+        }
+    }
 }
 
 /// `deployments.apps.spec.strategy` as the kind and the path.

@@ -174,7 +174,8 @@ fn check_rfc_3339(text: &str) -> Result<(), Failure> {
         given.len() == part.len() && given.bytes().zip(part.bytes()).all(is_alike)
     };
 
-    let mut rest = text;
+    let padded = with_padded_hour(text);
+    let mut rest = padded.as_str();
     for part in LAYOUT {
         let split = rest.split_at_checked(part.len()).filter(|(given, _)| fits(given, part));
         rest = split.ok_or_else(|| mismatch(rest, part))?.1;
@@ -187,10 +188,19 @@ fn check_rfc_3339(text: &str) -> Result<(), Failure> {
     }
 
     // jiff allows a leap second.
-    if &text[17..19] == "60" || text.parse::<time::Timestamp>().is_err() {
+    if &padded[17..19] == "60" || padded.parse::<time::Timestamp>().is_err() {
         return Err(Failure::client(format!("parsing time {text:?}: value out of range")));
     }
     Ok(())
+}
+
+/// Of all parts of a time, Go lets only the hour have one digit.
+fn with_padded_hour(text: &str) -> String {
+    let mut padded = text.to_owned();
+    if matches!(text.as_bytes().get(10..13), Some([b'T', b'0'..=b'9', b':'])) {
+        padded.insert(11, '0');
+    }
+    padded
 }
 
 fn select_pods(session: &mut Session<'_>, flags: &LogsFlags) -> Result<Vec<Arc<Pod>>, Failure> {
@@ -249,7 +259,7 @@ fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Requ
             .since()
             .map(|duration| (duration + SimDuration::from_millis(500)).as_secs()),
         timestamps: flags.timestamps,
-        since_time: flags.since_time.non_empty().map(Arc::from),
+        since_time: flags.since_time.non_empty().map(|text| with_padded_hour(text).into()),
         limit_bytes: flags
             .limit_bytes
             .and_then(|bytes| usize::try_from(bytes).ok())

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::{json_error, yaml};
 
-use super::schema::{self, BASE64, Shape, Unknown};
+use super::schema::{self, BASE64, Shape};
 use crate::workspace;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,8 +51,6 @@ pub(crate) struct Entry {
     /// The file that has it; `None` for a new one.
     pub(crate) origin: Option<Arc<str>>,
     pub(crate) fields: Map<String, Value>,
-    /// Unknown fields next to its name.
-    beside_name: Map<String, Value>,
 }
 
 impl Entry {
@@ -117,7 +115,7 @@ pub(crate) fn data_key(key: &str) -> String {
 pub(crate) struct Document {
     pub(crate) current: String,
     sections: [SortedMap<String, Entry>; 3],
-    /// `preferences`, `extensions` and unknown fields.
+    /// `preferences` and `extensions`.
     pub(crate) others: Map<String, Value>,
 }
 
@@ -127,7 +125,7 @@ impl Document {
         let mut fields = top_level_fields(bytes)?;
         check_kind(&fields)?;
         schema::CONFIG.check(&fields, &mut Vec::new())?;
-        schema::CONFIG.normalize(&mut fields, Unknown::Keep);
+        schema::CONFIG.normalize(&mut fields);
         sort_extensions(&mut fields)?;
         fields.remove("kind");
         fields.remove("apiVersion");
@@ -151,9 +149,9 @@ impl Document {
         origin: &Arc<str>,
     ) -> Result<(), String> {
         for item in items {
-            let Value::Object(mut beside_name) = item else { unreachable!("it was checked") };
-            let name = take_text(&mut beside_name, "name");
-            let Some(Value::Object(mut fields)) = beside_name.remove(section.singular()) else {
+            let Value::Object(mut item) = item else { unreachable!("it was checked") };
+            let name = take_text(&mut item, "name");
+            let Some(Value::Object(mut fields)) = item.remove(section.singular()) else {
                 unreachable!("it was normalized")
             };
 
@@ -167,7 +165,7 @@ impl Document {
 
             default_exec(&mut fields);
             sort_extensions(&mut fields)?;
-            let entry = Entry { origin: Some(Arc::clone(origin)), fields, beside_name };
+            let entry = Entry { origin: Some(Arc::clone(origin)), fields };
             self.entries_mut(section).insert(name, entry);
         }
         Ok(())
@@ -211,7 +209,7 @@ impl Document {
         }
     }
 
-    pub(crate) fn to_value(&self, unknown: Unknown) -> Value {
+    pub(crate) fn to_value(&self) -> Value {
         let mut fields = self.others.clone();
         fields.insert("apiVersion".to_owned(), "v1".into());
         fields.insert("kind".to_owned(), "Config".into());
@@ -220,23 +218,20 @@ impl Document {
         for section in Section::ALL {
             let mut items = Vec::new();
             for (name, entry) in self.entries(section) {
-                let mut item = entry.beside_name.clone();
-                item.insert("name".to_owned(), name.as_str().into());
-                item.insert(section.singular().to_owned(), entry.fields.clone().into());
-                items.push(Value::Object(item));
+                items.push(json!({"name": name, section.singular(): entry.fields}));
             }
             if !items.is_empty() {
                 fields.insert(section.plural().to_owned(), items.into());
             }
         }
 
-        schema::CONFIG.normalize(&mut fields, unknown);
+        schema::CONFIG.normalize(&mut fields);
         fields.into()
     }
 
     /// The text of the file.
     pub(crate) fn to_text(&self) -> String {
-        yaml::write(&self.to_value(Unknown::Keep))
+        yaml::write(&self.to_value())
     }
 }
 

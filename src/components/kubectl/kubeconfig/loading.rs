@@ -10,7 +10,6 @@ use podlab_engine::{SortedMap, SortedSet};
 
 use super::document::{Document, Entry, Section};
 use super::error::{ConfigError, FileError};
-use super::schema::Unknown;
 
 /// The machine on which a client runs. Paths may be relative to its working directory.
 pub trait Host {
@@ -210,7 +209,7 @@ impl Files {
         for section in Section::ALL {
             for (name, entry) in new.entries(section) {
                 let mut entry = entry.clone();
-                section.shape().normalize(&mut entry.fields, Unknown::Keep);
+                section.shape().normalize(&mut entry.fields);
                 if old.entries(section).get(name) != Some(&entry) {
                     changed.put(section, name, entry, paths);
                 }

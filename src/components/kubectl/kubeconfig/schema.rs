@@ -142,13 +142,6 @@ const EXEC: Shape = Shape {
     ],
 };
 
-/// What becomes of the fields that client-go does not know.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unknown {
-    Keep,
-    Drop,
-}
-
 impl Shape {
     pub(crate) fn field(&self, key: &str) -> Option<&'static Field> {
         self.fields.iter().find(|field| field.key == key)
@@ -170,11 +163,9 @@ impl Shape {
         Ok(())
     }
 
-    /// Adds and removes empty fields, as Go does by reading and writing them.
-    pub(crate) fn normalize(&self, fields: &mut Map<String, Value>, unknown: Unknown) {
-        if unknown == Unknown::Drop {
-            fields.retain(|key, _| self.field(key).is_some());
-        }
+    /// Drops unknown fields and adds or removes empty ones, as Go does by reading and writing them.
+    pub(crate) fn normalize(&self, fields: &mut Map<String, Value>) {
+        fields.retain(|key, _| self.field(key).is_some());
 
         for field in self.fields {
             if field.is_always_written && fields.get(field.key).is_none_or(Value::is_null) {
@@ -182,7 +173,7 @@ impl Shape {
             }
             let Some(value) = fields.get_mut(field.key) else { continue };
 
-            field.r#type.normalize(value, unknown);
+            field.r#type.normalize(value);
             if !field.is_always_written && is_empty(value) {
                 fields.remove(field.key);
             }
@@ -238,18 +229,18 @@ impl Type {
         }
     }
 
-    fn normalize(self, value: &mut Value, unknown: Unknown) {
+    fn normalize(self, value: &mut Value) {
         match (self, value) {
             (Self::Bytes, Value::String(text)) if text.contains('\n') => {
                 *text = text.replace(['\r', '\n'], "");
             }
-            (Self::Struct(shape), Value::Object(fields)) => shape.normalize(fields, unknown),
+            (Self::Struct(shape), Value::Object(fields)) => shape.normalize(fields),
             (Self::List(item), Value::Array(items)) => {
                 for value in items {
                     if value.is_null() {
                         *value = item.zero();
                     }
-                    item.normalize(value, unknown);
+                    item.normalize(value);
                 }
             }
             _ => {}

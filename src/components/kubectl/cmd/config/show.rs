@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::kubeconfig::document::{Document, Section, data_key};
 use crate::kubeconfig::loading::Files;
-use crate::kubeconfig::schema::{CONFIG, Type, Unknown};
+use crate::kubeconfig::schema::{CONFIG, Type};
 use crate::output::{self, Format};
 use crate::session::Session;
 
@@ -57,7 +57,7 @@ pub(crate) fn view(
         redact(&mut document);
     }
 
-    let value = document.to_value(Unknown::Drop);
+    let value = document.to_value();
     match format {
         Format::Json => session.line(&Type::Struct(&CONFIG).json(&value, "")),
         Format::Name => session.line("config/<unknown>"),
