@@ -14,6 +14,8 @@ use crate::rsa;
 
 /// `caCertificateValidityPeriod`, in seconds.
 const AUTHORITY_LIFETIME: i64 = 10 * 365 * 86_400;
+/// `CertificateBackdate`: how many seconds before its signing a certificate becomes valid.
+pub const BACKDATE: i64 = 300;
 const KEY_COUNT: usize = Key::ServiceAccount as usize + 1;
 
 /// A key, named after what it is for.
@@ -108,7 +110,7 @@ impl Authority {
         ExtensionValue::AuthorityKeyId(AuthorityKeyId { key_id, ..AuthorityKeyId::default() })
     }
 
-    /// Its own certificate, valid from `from` in Unix seconds.
+    /// Its own certificate, signed at `from` in Unix seconds.
     #[must_use]
     pub fn certificate(self, from: i64) -> Certificate {
         let usage = KeyUsage::DIGITAL_SIGNATURE.and(KeyUsage::KEY_ENCIPHERMENT);
@@ -116,7 +118,7 @@ impl Authority {
         let fields = Fields {
             serial: serial(&self.name(), self.key, from),
             issuer: self.name(),
-            not_before: from,
+            not_before: from - BACKDATE,
             not_after: from + AUTHORITY_LIFETIME,
             subject: self.name(),
             key: material.public.clone(),

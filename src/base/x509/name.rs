@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use podlab_engine::Sort;
+
 use crate::der::{self, Reader};
 use crate::oid;
 
@@ -81,6 +83,13 @@ impl Attribute {
         Some(Self { oid: oid.to_vec(), tag: value.tag, bytes: value.content.to_vec() })
     }
 
+    /// A set is sorted by its encodings, and Go writes a `PrintableString` where it can.
+    fn rank_in_set(&self) -> (usize, bool, String) {
+        let text = self.text();
+        let is_printable = |ch: char| ch.is_ascii_alphanumeric() || " '()+,-./:=?".contains(ch);
+        (text.len(), text.chars().all(is_printable), text)
+    }
+
     pub(crate) fn value_der(&self) -> Vec<u8> {
         der::element(self.tag, &[&self.bytes])
     }
@@ -99,7 +108,7 @@ impl Name {
     }
 
     /// As Go writes a name that it has parsed: the types that it knows, in its own order, each in
-    /// one group. Source: `ToRDNSequence` in `crypto/x509/pkix`.
+    /// one sorted group. Source: `ToRDNSequence` in `crypto/x509/pkix`.
     #[must_use]
     pub fn as_go_writes(&self) -> Self {
         let types = ["C", "ST", "L", "street", "postalCode", "O", "OU", "CN", "serialNumber"];
@@ -107,7 +116,11 @@ impl Name {
             let mut all = self.0.iter().flatten().filter(|it| it.type_name() == name);
             match name {
                 "CN" | "serialNumber" => all.next_back().into_iter().cloned().collect(),
-                _ => all.cloned().collect::<Vec<_>>(),
+                _ => {
+                    let mut set: Vec<_> = all.cloned().collect();
+                    set.stable_sort_by_key(Attribute::rank_in_set);
+                    set
+                }
             }
         });
         Self(groups.filter(|group| !group.is_empty()).collect())

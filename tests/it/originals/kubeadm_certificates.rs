@@ -108,3 +108,18 @@ END"#;
     [check-expiration] Error reading configuration from the Cluster. Falling back to default configuration
     "#);
 }
+
+#[test]
+fn certificates_are_valid_from_before_their_signing() {
+    let script = r#"sleep 120; ssh master-1 bash <<'END'
+start() { openssl x509 -noout -startdate | grep -o ' ..:..' | tr -d ' '; }
+start < /etc/kubernetes/pki/ca.crt
+kubeadm certs renew apiserver >/dev/null; start < /etc/kubernetes/pki/apiserver.crt
+kubeadm kubeconfig user --client-name ann | awk '/client-certificate-data/ { print $2 }' | base64 -d | start
+END"#;
+    assert_snapshot!(run(script), @r#"
+    07:55
+    07:57
+    07:55
+    "#);
+}

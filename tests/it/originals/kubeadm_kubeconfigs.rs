@@ -106,3 +106,14 @@ fn the_users_screen_works_with_a_copy_of_admin_conf() {
     assert_shows(&mut app, copy, "kubernetes-admin@kubernetes");
     assert_shows(&mut app, "down enter wait:3s", "as default:default");
 }
+
+#[test]
+fn several_organizations_are_one_sorted_set() {
+    let script = r#"ssh master-1 kubeadm kubeconfig user --client-name ann --org admins,ops,dev > ann.conf
+awk '/client-certificate-data/ { print $2 }' ann.conf | base64 -d | openssl x509 -noout -subject
+kubectl --kubeconfig ann.conf auth whoami | grep Groups"#;
+    assert_snapshot!(run(script), @r#"
+    subject=O = dev + O = ops + O = admins, CN = ann
+    Groups      [dev ops admins system:authenticated]
+    "#);
+}

@@ -12,7 +12,7 @@ use podlab_engine::SimTime;
 use podlab_kubectl::kubeconfig::KeyPair;
 use podlab_machine::cri::Certificate;
 use podlab_machine::fs::{Node, path};
-use podlab_x509::kubeadm::Key;
+use podlab_x509::kubeadm::{BACKDATE, Key};
 
 use super::kubeconfig::{self, EMBEDDED, Target, Validity};
 use super::{YEAR, loading, unix_seconds, x509};
@@ -150,17 +150,17 @@ pub(crate) const LEAVES: [Leaf; 11] = [
 impl Authority {
     /// An authority signs itself, and lasts ten years.
     pub(crate) fn certificate(&self, from: i64) -> Certificate {
-        Certificate { valid: (from, from + 10 * YEAR), ..self.issue(self.subject, from) }
+        Certificate { valid: (from - BACKDATE, from + 10 * YEAR), ..self.issue(self.subject, from) }
     }
 
-    /// A certificate that is valid for a year from `from`, in Unix seconds.
+    /// A certificate that is signed at `from`, in Unix seconds, and lasts a year.
     #[must_use]
     pub fn issue(&self, subject: &str, from: i64) -> Certificate {
         Certificate {
             subject: subject.to_owned(),
             issuer: self.subject.to_owned(),
             names: Vec::new(),
-            valid: (from, from + YEAR),
+            valid: (from - BACKDATE, from + YEAR),
         }
     }
 }
@@ -335,5 +335,5 @@ pub fn parse(text: &str) -> Option<Certificate> {
         Some(data) => STANDARD.decode(data.trim()).ok()?,
         None => text.into(),
     };
-    Certificate::parse_chain(&pem).into_iter().next()
+    x509::from_pem(&pem)
 }

@@ -44,7 +44,7 @@ pub(super) fn key_pair(certificate: &Certificate) -> KeyPair {
 pub fn verify(pair: &KeyPair) -> Result<Option<Certificate>, KeyPairError> {
     let leaf = check_key_pair(&pair.certificate, &pair.key)?;
     let is_accepted = Authority::CLUSTER.has_issued(&leaf) && leaf.fields.allows(oid::CLIENT_AUTH);
-    Ok(Certificate::parse_chain(&pair.certificate).into_iter().next().filter(|_| is_accepted))
+    Ok(x509::from_pem(&pair.certificate).filter(|_| is_accepted))
 }
 
 /// Whether the cluster's authority is among these, which are in PEM.

@@ -3,7 +3,7 @@
 
 use podlab_machine::cri::Certificate;
 use podlab_model::time::Timestamp;
-use podlab_x509::kubeadm::{Authority, Holder, Key};
+use podlab_x509::kubeadm::{Authority, BACKDATE, Holder, Key};
 use podlab_x509::{GeneralName, Name, oid};
 
 const AUTHORITIES: [Authority; 3] = [Authority::CLUSTER, Authority::ETCD, Authority::FRONT_PROXY];
@@ -27,7 +27,7 @@ pub(crate) fn to_pem(certificate: &Certificate) -> String {
     let authority = authority_of(certificate);
     let (not_before, not_after) = certificate.valid;
     if certificate.subject == certificate.issuer {
-        return authority.certificate(not_before).to_pem();
+        return authority.certificate(not_before + BACKDATE).to_pem();
     }
 
     let key = key_of(certificate);
@@ -38,12 +38,19 @@ pub(crate) fn to_pem(certificate: &Certificate) -> String {
     };
     let groups = certificate.subject.split(", ").filter_map(|part| part.strip_prefix("O="));
     let holder = Holder {
-        subject: Name::of_user(common_name(&certificate.subject), &groups.collect::<Vec<_>>()),
+        subject: Name::of_user(common_name(&certificate.subject), &groups.collect::<Vec<_>>())
+            .as_go_writes(),
         key,
         purposes,
         names: certificate.names.iter().map(|name| GeneralName::of_host(name)).collect(),
     };
     authority.issue(holder, [not_before, not_after]).to_pem()
+}
+
+/// The first certificate. Each organization becomes a part of the subject, also out of a set.
+pub(crate) fn from_pem(pem: &[u8]) -> Option<Certificate> {
+    let first = Certificate::parse_chain(pem).into_iter().next()?;
+    Some(Certificate { subject: first.subject.replace(" + O=", ", O="), ..first })
 }
 
 /// The key that [`to_pem`] certifies.

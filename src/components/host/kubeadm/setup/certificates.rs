@@ -19,7 +19,7 @@ use crate::node::{NodeMut, NodeRef};
 use crate::pki::files::{AUTHORITIES, Authority, CA, LEAVES, Leaf, SERVICE_NAMES, SERVING};
 use crate::pki::kubeconfig::Target;
 use crate::pki::loading::{self, PKI, base_name, key_file};
-use crate::pki::{kubeconfig, unix_seconds, x509};
+use crate::pki::{YEAR, kubeconfig, unix_seconds, x509};
 
 /// What `kubeadm init` makes, in its order. `sa` is a pair of keys.
 pub(super) const NAMES: [&str; 11] = [
@@ -350,10 +350,21 @@ impl Workflow<'_> {
         self.say(&format!("[kubeconfig] Writing {name:?} kubeconfig file"));
         let leaf = LEAVES.iter().find(|leaf| leaf.name == name);
         let subject = leaf.map_or_else(|| self.node().kubelet_subject(), |it| it.subject.into());
-        let certificate = CA.issue(&subject, unix_seconds(self.now()));
+        let certificate = self.client_certificate(&subject, YEAR)?;
         let text = self.kubeconfig_for(&server, |target| target.with_certificate(&certificate));
         self.write_file(&file, &text);
         Ok(())
+    }
+
+    /// That of a new kubeconfig is valid from the start of its authority. Source: `NewSignedCert`.
+    pub(super) fn client_certificate(
+        &self,
+        subject: &str,
+        seconds: i64,
+    ) -> Result<Certificate, String> {
+        let (start, _) = loading::certificate(self.node(), CA.file)?.valid;
+        let now = unix_seconds(self.now());
+        Ok(Certificate { valid: (start, now + seconds), ..CA.issue(subject, now) })
     }
 
     /// Lets `write` make a kubeconfig with the configured name and the machine's authority.

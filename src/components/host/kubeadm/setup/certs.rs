@@ -129,7 +129,7 @@ fn read_embedded(node: NodeRef<'_>, file: &str) -> Result<Certificate, String> {
 
     embedded("cluster", "certificate-authority-data", "server")?;
     let pem = embedded("user", "client-certificate-data", "client")?;
-    Certificate::parse_chain(&pem).into_iter().next().ok_or_else(|| {
+    x509::from_pem(&pem).ok_or_else(|| {
         format!(
             "kubeConfig file {file} does not contain a valid client certificate: data does not \
              contain any valid RSA or ECDSA certificates"
@@ -229,9 +229,8 @@ pub(super) fn print_kubeconfig(workflow: &mut Workflow<'_>) -> Attempt {
     let text = if let Some(token) = flags.token.non_empty() {
         workflow.kubeconfig_for(&server, |it| it.with_credentials(name, &json!({"token": token})))
     } else {
-        let now = unix_seconds(workflow.now());
         let subject = subject_to_sign(workflow.node(), name, &flags.org.split())?;
-        let certificate = Certificate { valid: (now, now + seconds), ..CA.issue(&subject, now) };
+        let certificate = workflow.client_certificate(&subject, seconds)?;
         workflow.kubeconfig_for(&server, |it| it.with_certificate(&certificate))
     };
     workflow.say(&text);
@@ -261,8 +260,10 @@ fn subject_to_sign(node: NodeRef<'_>, name: &str, groups: &[&str]) -> Result<Str
     loading::check_signing_key(node, CA).map_err(|why| why.behind(&context))?;
 
     // A subject is kept as one text, in which these would begin another part.
-    if let Some(odd) =
-        groups.iter().chain([&name]).find(|it| it.contains(", ") || it.contains("CN="))
+    if let Some(odd) = groups
+        .iter()
+        .chain([&name])
+        .find(|it| [", ", " + O=", "CN="].iter().any(|mark| it.contains(mark)))
     {
         return Err(Failure::NotModelled(format!(
             "the name {odd:?} in a certificate is not modelled"
