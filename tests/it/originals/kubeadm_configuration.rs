@@ -235,3 +235,17 @@ kubeadm config validate --config k.yaml 2>&1 | grep -o 'IPv6 is not modelled\|^o
 END"#;
     assert_snapshot!(run(script), @"IPv6 is not modelled");
 }
+
+#[test]
+fn kube_proxy_gets_an_account_the_endpoint_and_the_subnet() {
+    let script = r#"ssh master-1 kubeadm init phase addon kube-proxy --pod-network-cidr=10.244.0.0/16 >/dev/null; sleep 15
+kubectl -n kube-system get cm kube-proxy -o yaml --as=a --as-group=system:bootstrappers:kubeadm:default-node-token | grep -o 'clusterCIDR.*\|server.*'
+kubectl -n kube-system get pods -l k8s-app=kube-proxy -o jsonpath='{.items[0].spec.serviceAccountName} {.items[0].status.phase}{"\n"}'
+kubectl auth can-i watch services --as=system:serviceaccount:kube-system:kube-proxy"#;
+    assert_snapshot!(run(script), @r#"
+    clusterCIDR: 10.244.0.0/16
+    server: https://10.0.0.11:6443
+    kube-proxy Running
+    yes
+    "#);
+}

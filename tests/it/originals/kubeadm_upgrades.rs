@@ -138,3 +138,13 @@ fn a_majority_of_etcd_is_healthy_enough_for_an_upgrade() {
 ssh master-1 kubeadm upgrade node 2>&1 | grep -o 'not healthy\|successfully upgraded' | head -1"#;
     assert_snapshot!(sh(&mut cluster, script), @"successfully upgraded");
 }
+
+#[test]
+fn an_upgrade_brings_back_a_deleted_core_dns() {
+    let script = r#"kubectl -n kube-system delete deployment,cm coredns >/dev/null
+ssh master-1 kubeadm upgrade node >/dev/null; kubectl -n kube-system get deployment,cm coredns -o name"#;
+    assert_snapshot!(run(script), @r#"
+    deployment.apps/coredns
+    configmap/coredns
+    "#);
+}

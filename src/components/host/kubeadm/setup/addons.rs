@@ -13,7 +13,7 @@ use super::workflow::{Action, Attempt, Workflow};
 
 #[derive(Clone, Copy)]
 struct Addon {
-    /// Of its phase, its ConfigMap and its workload.
+    /// Of its phase, its ConfigMap, its ServiceAccount and its workload.
     name: &'static str,
     kind: Kind,
     /// Of the `ClusterConfiguration`.
@@ -92,12 +92,11 @@ pub(super) fn install_proxy(workflow: &mut Workflow<'_>) -> Attempt {
 
     workflow.connect_as_administrator()?;
     // An upgrade reads the configuration from the cluster, and writes it back.
-    let keeps_map =
-        workflow.run.arguments.is_upgrade() && PROXY.find(workflow, Kind::ConfigMap).is_some();
-    for object in objects::kube_proxy(&workflow.run.configuration.proxy_mode) {
-        if object["kind"] != "ConfigMap" || !keeps_map {
-            workflow.then_put(object, "error when creating kube-proxy");
-        }
+    let stored =
+        PROXY.find(workflow, Kind::ConfigMap).filter(|_| workflow.run.arguments.is_upgrade());
+    let server = workflow.endpoint_url();
+    for object in objects::kube_proxy(&workflow.run.configuration, &server, stored.as_ref()) {
+        workflow.then_put(object, "error when creating kube-proxy");
     }
 
     if workflow.run.configuration.version() != Version::CURRENT {
@@ -127,7 +126,9 @@ fn upgrade(workflow: &mut Workflow<'_>, addon: Addon) -> Attempt {
 
     // In a cluster that podlab has built, the scenario has decided whether there is such an add-on.
     let is_wanted = workflow.link.hosts().is_home_made
-        || [addon.kind, Kind::ConfigMap].into_iter().any(|it| addon.find(workflow, it).is_some());
+        || [addon.kind, Kind::ConfigMap, Kind::ServiceAccount]
+            .into_iter()
+            .any(|it| addon.find(workflow, it).is_some());
     if addon.is_disabled(workflow) || !is_wanted {
         workflow.say(&format!("{skipping} The addon is disabled."));
         return Ok(());

@@ -18,7 +18,7 @@ use crate::link::View;
 
 const KUBELET: &str = "KubeletConfiguration";
 const KUBELET_VERSION: &str = "kubelet.config.k8s.io/v1beta1";
-const PROXY_VERSION: &str = "kubeproxy.config.k8s.io/v1alpha1";
+pub(super) const PROXY_VERSION: &str = "kubeproxy.config.k8s.io/v1alpha1";
 const STRICT: &str = "strict decoding error";
 
 /// The versions that kubeadm no longer reads, with the last release that did.

@@ -1,6 +1,6 @@
 //! The objects that kubeadm leaves in a cluster.
 //!
-//! Source: `phases/{uploadconfig,kubelet,bootstraptoken,copycerts}`.
+//! Source: `phases/{uploadconfig,kubelet,bootstraptoken,copycerts,addons/proxy}`.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -15,8 +15,9 @@ use podlab_model::{Kind, Object, yaml};
 use podlab_network::CLUSTER_DOMAIN;
 use podlab_x509::Digest;
 
-use super::configuration::to_yaml;
-use super::fields::{CLUSTER, TOKEN_GROUP};
+use super::configuration::{Configuration, to_yaml};
+use super::documents::PROXY_VERSION;
+use super::fields::{CLUSTER, PROXY, TOKEN_GROUP};
 
 /// The group of the administrator in `admin.conf`.
 pub const CLUSTER_ADMINS: &str = "kubeadm:cluster-admins";
@@ -230,9 +231,44 @@ pub(super) fn shared_keys(data: &Value, owner: &Value) -> Vec<Value> {
     readable(secret, "kubeadm:kubeadm-certs", &[group(TOKEN_GROUP)])
 }
 
-pub(super) fn kube_proxy(mode: &str) -> Vec<Value> {
-    let manifest = KUBE_PROXY.replace("mode: \"\"", &format!("mode: {}", json!(mode)));
-    parse_manifest(&manifest).iter().map(Object::to_value).collect()
+/// `stored` is a ConfigMap whose `config.conf` stays.
+pub(super) fn kube_proxy(
+    configuration: &Configuration,
+    server: &str,
+    stored: Option<&Value>,
+) -> Vec<Value> {
+    const NAME: &str = "kube-proxy";
+    const SECRETS: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+
+    let settings = yaml::write(&json!({
+        "apiVersion": PROXY_VERSION,
+        "kind": PROXY,
+        "clientConnection": {"kubeconfig": "/var/lib/kube-proxy/kubeconfig.conf"},
+        "clusterCIDR": configuration.pod_subnet().unwrap_or(""),
+        "mode": configuration.proxy_mode,
+    }));
+    let cluster = json!({"certificate-authority": format!("{SECRETS}/ca.crt"), "server": server});
+    let context = json!({"cluster": "default", "namespace": "default", "user": "default"});
+    let kubeconfig = yaml::write(&json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{"name": "default", "cluster": cluster}],
+        "contexts": [{"name": "default", "context": context}],
+        "current-context": "default",
+        "users": [{"name": "default", "user": {"tokenFile": format!("{SECRETS}/token")}}],
+    }));
+
+    let bundled = parse_manifest(KUBE_PROXY);
+    let [mut map, mut set] = [&bundled[0], &bundled[1]].map(Object::to_value);
+    let settings = stored.map_or(settings.into(), |map| map["data"]["config.conf"].clone());
+    map["data"] = json!({"config.conf": settings, "kubeconfig.conf": kubeconfig});
+    set["spec"]["template"]["spec"]["serviceAccountName"] = NAME.into();
+
+    let metadata = json!({"name": NAME, "namespace": SYSTEM});
+    let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
+    let subject = json!({"kind": "ServiceAccount", "name": NAME, "namespace": SYSTEM});
+    let binding = cluster_binding("kubeadm:node-proxier", "system:node-proxier", subject);
+    [readable(map, NAME, &[group(TOKEN_GROUP)]), vec![account, binding, set]].concat()
 }
 
 pub(super) fn core_dns(domain: &str) -> Vec<Value> {
