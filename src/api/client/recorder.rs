@@ -24,6 +24,8 @@ const SERIES_FINISH: SimDuration = SimDuration::from_secs(6 * 60);
 /// `refreshTime`.
 const SERIES_REFRESH: SimDuration = SimDuration::from_secs(30 * 60);
 const SERIES_LIMIT_MIN: usize = 1_024;
+/// Begins the message of an Event that stands for several.
+const COMBINED: &str = "(combined from similar events): ";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventType {
@@ -245,7 +247,7 @@ impl Recorder {
             return;
         };
 
-        let combined = is_combined.then(|| format!("(combined from similar events): {message}"));
+        let combined = is_combined.then(|| format!("{COMBINED}{message}"));
         let message = combined.as_deref().unwrap_or(message);
         // The same event was written before, so its Event is patched.
         if let Some(name) = log.name {
@@ -273,10 +275,15 @@ impl Recorder {
         let report =
             Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
 
-        // An Event about a compact Pod is sent in a compact form too.
-        let request = if let Subject::Pod(pod, _) = subject
+        let request = if report.text.message().starts_with(COMBINED) {
+            // `EventAggregate` copies only the older field, `source`.
+            let mut event = report.to_event(subject.reference());
+            (event.reporting_component, event.reporting_instance) = (None, None);
+            ctx.request_with(Verb::Create, event)
+        } else if let Subject::Pod(pod, _) = subject
             && let Some(pod) = pod.metadata.compact()
         {
+            // An Event about a compact Pod is sent in a compact form too.
             let request = ctx.request(Verb::Create, Kind::Event, pod.namespace());
             let request = request.named(event_name(pod.name(), report.nanos));
             request.body(Body::PodEvent(Box::new(PodEvent { pod: pod.clone(), report })))

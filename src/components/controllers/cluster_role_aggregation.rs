@@ -1,12 +1,14 @@
 //! The ClusterRole aggregation controller: a role with an `aggregationRule` gets the rules of all
 //! roles that its selectors match.
 //!
-//! Models `pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`. Upstream
-//! writes by server-side apply, here it is an update: the rules are the same.
+//! Models `pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`.
 
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Verb};
+use podlab_client::{
+    Body, Caches, Controller, Ctx, Delta, Enqueue, PatchType, Plan, Recorder, Verb,
+};
 use podlab_model::rbac::{AggregationRule, ClusterRole, PolicyRule};
 use podlab_model::{Kind, Meta, ObjectKey, Resource, Selector};
+use serde_json::json;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ClusterRoleAggregation;
@@ -46,9 +48,19 @@ impl Controller for ClusterRoleAggregation {
             return Plan::none();
         }
 
-        let mut changed = ClusterRole::clone(role);
-        changed.rules = Some(rules).filter(|rules| !rules.is_empty());
-        Plan::call(ctx.request_with(Verb::Update, changed))
+        // Applying no rules removes only those that this controller has written.
+        let mut applied = json!({
+            "apiVersion": key.kind.api_version(),
+            "kind": key.kind.name(),
+            "metadata": {"name": role.metadata.name()},
+        });
+        if !rules.is_empty() {
+            applied["rules"] = json!(rules);
+        }
+        let mut request = ctx.request(Verb::Patch, key.kind, "").named(role.metadata.name());
+        request.options.field_manager = Some(self.name().into());
+        request.options.force = true;
+        Plan::call(request.body(Body::Patch(PatchType::Apply, applied)))
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -293,3 +293,42 @@ kubectl certificate approve jo >/dev/null; sleep 2
 kubectl get csr jo -o jsonpath='{.status.certificate}' | base64 -d | openssl x509 -noout -subject"#;
     assert_snapshot!(run(script), @"subject=O = dev, CN = jo");
 }
+
+#[test]
+fn an_aggregated_role_keeps_its_own_rules_until_another_matches() {
+    let script = r#"verbs() { sleep 2; k get clusterrole all -o jsonpath='[{.rules[*].verbs[*]}]{"\n"}'; }
+k create clusterrole all --verb=get --resource=pods >/dev/null
+k patch clusterrole all -p '{"aggregationRule":{"clusterRoleSelectors":[{"matchLabels":{"a":"b"}}]}}' >/dev/null; verbs
+k create clusterrole part --verb=list --resource=pods >/dev/null; k label clusterrole part a=b >/dev/null; verbs
+k delete clusterrole part >/dev/null; verbs"#;
+    assert_snapshot!(run(script), @r#"
+    [get]
+    [list]
+    []
+    "#);
+}
+
+#[test]
+fn a_combined_event_names_only_its_source() {
+    let script = r#"k create deployment w --image=nginx --replicas=11 >/dev/null; sleep 5
+k get events -o jsonpath='{range .items[*]}{.source.component} [{.reportingComponent}] {.message}{"\n"}{end}' | grep -o '.*(combined'"#;
+    assert_snapshot!(run(script), @r#"
+    replicaset-controller [] (combined
+    "#);
+}
+
+#[test]
+fn a_signed_request_keeps_all_its_groups() {
+    let script = r#"openssl req -new -newkey rsa:2048 -nodes -keyout key -subj /CN=ann/O=ops/O=dev -out csr 2>/dev/null
+k create -f - >/dev/null <<EOF
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: ann}
+spec: {request: $(base64 -w0 csr), signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}
+EOF
+k certificate approve ann >/dev/null; sleep 2; k get csr ann -o jsonpath='{.status.certificate}' | base64 -d > crt
+k config set-credentials ann --client-key=key --client-certificate=crt >/dev/null; k --user ann auth whoami | grep Groups"#;
+    assert_snapshot!(run(script), @r#"
+    Groups      [dev ops system:authenticated]
+    "#);
+}

@@ -220,3 +220,22 @@ create StatefulSet "$(echo "$claims" | sed 's/accessModes/storageClassName: none
 kubectl delete pvc data-db-0 --wait=false >/dev/null; sleep 3; kubectl get pvc -o name
 "#), @"persistentvolumeclaim/data-db-0");
 }
+
+#[test]
+fn a_daemon_that_a_finalizer_holds_keeps_its_revision() {
+    let script = r#"k create -f - >/dev/null <<EOF
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: d}
+spec:
+  revisionHistoryLimit: 0
+  selector: {matchLabels: {a: b}}
+  template: {metadata: {labels: {a: b}, finalizers: [example.com/hold]}, spec: {containers: [{name: c, image: nginx}]}}
+EOF
+sleep 20; k set env ds/d A=b >/dev/null; sleep 60; k get controllerrevisions -o name | wc -l
+k patch $(k get pods -o name) -p '{"metadata":{"finalizers":null}}' >/dev/null; sleep 5; k get controllerrevisions -o name | wc -l"#;
+    assert_snapshot!(run(script), @r#"
+    2
+    1
+    "#);
+}

@@ -20,13 +20,13 @@ use std::sync::Arc;
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verdict,
 };
-use podlab_engine::{SimDuration, SortedMap};
+use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_model::apps::{DaemonSet, DaemonSetStatus};
 use podlab_model::core::Node;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
-use super::controller_history::{History, OrphanedDependents, claim_dependents};
+use super::controller_history::{History, OrphanedDependents, REVISION_LABEL, claim_dependents};
 use super::controller_ref::{
     ADOPT, CHECK, ClaimedObjects, RELEASE, claim_objects, claim_verdict, controller_of,
     enqueue_adopters, enqueue_former_controller,
@@ -198,7 +198,8 @@ impl Controller for DaemonSetController {
                 recorder,
                 ctx,
             );
-            plan = plan.stage(prune(&history, &state, spec.revision_history_limit, ctx));
+            let pods = caches.controlled_by::<Pod>(set.metadata.uid());
+            plan = plan.stage(prune(&history, &state.hash, pods, spec.revision_history_limit, ctx));
         } else if let Some(status) = &mut sync.status {
             // The present spec has not been acted on.
             status.observed_generation =
@@ -384,17 +385,22 @@ impl Sync {
 }
 
 /// The deletions of the old revisions beyond `limit`. Unlike those of a StatefulSet, they count
-/// against it while Pods use them.
-fn prune(
+/// against it while Pods use them, even Pods that have ended.
+fn prune<'p>(
     history: &History,
-    state: &DaemonSetState,
+    current: &str,
+    pods: impl Iterator<Item = &'p Arc<Pod>>,
     limit: Option<i32>,
     ctx: &Ctx<'_>,
 ) -> Vec<Call> {
     let hash = |name: &str| history.named(name).map(|revision| revisions::hash(revision));
-    let is_current = |name: &str| hash(name) == Some(&state.hash);
-    let is_live = |name: &str| is_current(name) || hash(name).is_some_and(|hash| state.uses(hash));
+    let is_current = |name: &str| hash(name) == Some(current);
+    if limit.is_some_and(|limit| history.count(|name| !is_current(name)) <= limit) {
+        return Vec::new();
+    }
 
+    let live: SortedSet<_> = pods.map(|pod| pod.metadata.label(REVISION_LABEL)).collect();
+    let is_live = |name: &str| is_current(name) || live.contains(&hash(name));
     let used = history.count(|name| !is_current(name) && is_live(name));
     history.prune(limit.map(|limit| limit.saturating_sub(used).max(0)), is_live, PRUNE, ctx)
 }

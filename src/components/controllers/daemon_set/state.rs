@@ -33,8 +33,6 @@ pub struct DaemonSetState {
     /// All nodes, including deleted ones that still have a Pod.
     nodes: Arc<SortedMap<Arc<str>, NodePods>>,
     pub(super) groups: Arc<NodeGroups>,
-    /// The number of Pods of each revision, by its hash.
-    revisions: SortedMap<String, usize>,
     /// The nodes to read again, each with the names of Pods that may have come to it.
     dirty: SortedMap<Arc<str>, SortedSet<String>>,
 }
@@ -83,7 +81,6 @@ impl DaemonSetState {
             hash: hash.to_owned(),
             nodes: Arc::default(),
             groups: Arc::default(),
-            revisions: SortedMap::new(),
             dirty: SortedMap::new(),
         };
 
@@ -162,17 +159,8 @@ impl DaemonSetState {
         }
 
         let nodes = Arc::make_mut(&mut self.nodes);
-        let (old_pods, old_groups) =
-            nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
+        let old_groups = nodes.remove(&name).map(|old| old.groups).unwrap_or_default();
         Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
-
-        // A revision that no Pod uses may be pruned, so its Pods are counted.
-        for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
-            *self.revisions.entry(hash.to_owned()).or_default() += 1;
-        }
-        for hash in old_pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
-            *self.revisions.get_mut(hash).expect("a known Pod was counted") -= 1;
-        }
 
         nodes.insert(name, NodePods { fit, pods, groups });
     }
@@ -255,7 +243,8 @@ impl DaemonSetState {
 
     #[must_use]
     pub fn uses(&self, hash: &str) -> bool {
-        self.revisions.get(hash).is_some_and(|pods| *pods > 0)
+        let mut pods = self.nodes.values().flat_map(|node| &node.pods);
+        pods.any(|pod| pod.metadata.label(REVISION_LABEL) == Some(hash))
     }
 
     /// The time until a Pod has been ready for `minReadySeconds`; `None` when it is not ready.
