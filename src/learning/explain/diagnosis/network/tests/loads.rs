@@ -79,7 +79,7 @@ fn a_rollout_loses_requests() {
     Healthy
     load/customers: The client customers has sent 201 requests for http://shop in the last 10s, and lost none.
     note: It has lost 5 of its requests in total, the last one 12s ago.
-    note: Requests were lost while pod/shop-6c99c686c8-59jdx left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
+    note: Requests were lost while pod/shop-6c99c686c8-v8c62 left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     note: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     note: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
     ");

@@ -23,7 +23,7 @@ fn the_node_is_off_and_the_status_is_stale() {
     root: fault NodeDown node-1
     remedy: Power node-1 on.
       NodeUp node-1
-      cured after 3s
+      cured after 2s
     ");
 
     lab.sh("kubectl delete pod app --wait=false");

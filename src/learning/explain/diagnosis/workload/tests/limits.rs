@@ -39,7 +39,7 @@ fn a_budget_that_needs_every_pod_never_allows_an_eviction() {
     assert_snapshot!(lab.why("pdb/typo"), @r#"
     Unwell
     poddisruptionbudget/typo: poddisruptionbudget/typo protects nothing: no Pod matches its selector app=wbe.
-    note: pod/web-7887448d46-4bs8k has app=web, which is nearly the same.
+    note: pod/web-7887448d46-k4bs8 has app=web, which is nearly the same.
     root: poddisruptionbudget/typo .spec.selector = {"matchLabels":{"app":"wbe"}}
     remedy: Change the budget's selector to app=web.
       $ kubectl patch poddisruptionbudget/typo --type=merge -p '{"spec":{"selector":{"matchLabels":{"app":"web"}}}}'
