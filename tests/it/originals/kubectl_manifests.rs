@@ -101,3 +101,12 @@ fn local_refuses_a_namespace_that_contradicts_the_file() {
     [exit 1]
     "#);
 }
+
+#[test]
+fn a_binding_is_named_as_not_modelled_and_not_as_an_unknown_kind() {
+    let script = r"printf 'apiVersion: v1\nkind: Binding\nmetadata: {name: web}\ntarget: {name: node-1}\n' | kubectl create -f -";
+    assert_snapshot!(run(script), @r"
+    error: a Binding in a manifest is not modelled by podlab
+    [exit 1]
+    ");
+}

@@ -165,6 +165,11 @@ fn unknown_kind_error(source: &str, value: &Value) -> Failure {
     let [name, namespace, kind, version] =
         ["/metadata/name", "/metadata/namespace", "/kind", "/apiVersion"]
             .map(|pointer| text_at(value, pointer));
+    // A real server has this kind, and courses use it to schedule a Pod by hand.
+    if version == "v1" && kind == "Binding" {
+        return Failure::not_modelled("a Binding in a manifest");
+    }
+
     Failure::client(format!(
         "resource mapping not found for name: {name:?} namespace: {namespace:?} from {source:?}: \
          no matches for kind {kind:?} in version {version:?}\n\
