@@ -239,3 +239,17 @@ k patch $(k get pods -o name) -p '{"metadata":{"finalizers":null}}' >/dev/null; 
     1
     "#);
 }
+
+#[test]
+fn a_copy_of_a_revision_stays_until_the_next_sync_of_its_daemon_set() {
+    let script = r#"kubectl create deployment agent --image=nginx --dry-run=client -o json |
+  jq '.kind = "DaemonSet" | del(.spec.replicas, .spec.strategy, .status)' | kubectl create -f - >/dev/null; sleep 30
+kubectl get controllerrevisions -o json |
+  jq '.items[0] | .metadata.name = "copy" | .revision = 2 | del(.metadata.resourceVersion)' | kubectl create -f - >/dev/null
+count() { sleep 5; kubectl get controllerrevisions -o name | wc -l; }
+count; kubectl label daemonset agent touched=yes >/dev/null; count"#;
+    assert_snapshot!(super::run(script), @r"
+    2
+    1
+    ");
+}

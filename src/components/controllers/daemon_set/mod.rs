@@ -99,6 +99,7 @@ impl Controller for DaemonSetController {
                 enqueue.add(object.key());
             }
             Kind::Node => self.on_node(delta, caches, enqueue),
+            Kind::ControllerRevision if revisions::is_new_copy(delta, caches) => {}
             _ => self.on_dependent(delta, caches, enqueue),
         }
     }

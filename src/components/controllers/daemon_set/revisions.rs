@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Body, Ctx, PatchType, Request, Verb};
+use podlab_client::{Body, Caches, Ctx, Delta, PatchType, Request, Verb};
 use podlab_model::apps::ControllerRevision;
 use podlab_model::{Kind, Meta, Pod};
 use serde_json::json;
@@ -15,6 +15,17 @@ use crate::controller_history::REVISION_LABEL;
 /// The value that labels the Pods of a revision. One without the label gets its name.
 pub(super) fn hash(revision: &ControllerRevision) -> &str {
     revision.metadata.label(REVISION_LABEL).unwrap_or(revision.metadata.name())
+}
+
+/// Whether somebody has added a copy of a DaemonSet's revision. That starts no sync, so both stay
+/// until the next one. Source: `addHistory`.
+pub(super) fn is_new_copy(delta: &Delta, caches: &Caches) -> bool {
+    let added = delta.object().get::<ControllerRevision>().filter(|_| delta.old.is_none());
+    let Some(added) = added else { return false };
+    let Some(owner) = added.metadata.controller() else { return false };
+
+    let mut siblings = caches.controlled_by::<ControllerRevision>(&owner.uid);
+    siblings.any(|one| one.metadata.name() != added.metadata.name() && one.data == added.data)
 }
 
 /// The requests that restore missing labels, or else delete the copies of `current`, after all Pods
