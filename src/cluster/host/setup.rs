@@ -9,6 +9,7 @@ use podlab_engine::CauseId;
 use podlab_host::blueprint::{Blueprint, ServerMachine};
 use podlab_host::kubeadm::setup::bare::{self, BareMachine};
 use podlab_host::link::Link;
+use podlab_host::pki::kubelet_serving;
 use podlab_host::subnet::Subnet;
 use podlab_host::{installation, services};
 
@@ -20,6 +21,10 @@ use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::networking::plugins;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
+
+/// Further machines get their `kubelet.crt` only when their kubelet is restarted. Nothing in the
+/// simulation reads it, and making 5,000 would slow the start of the hall by a third.
+const SERVING_CERTIFICATES_MAX: usize = 200;
 
 /// How far a machine has been set up.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -119,6 +124,9 @@ impl Cluster {
         }
 
         self.host_link(index, CauseId::NONE).system().install_kubeadm_files(pool.kubelet.as_ref());
+        if self.nodes.len() <= SERVING_CERTIFICATES_MAX {
+            kubelet_serving::ensure(&mut self.nodes[index].view_mut(), self.now);
+        }
         if let Some(host) = self.control_plane_of(index) {
             etcd_data::write(&self.control_plane[host], &mut self.nodes[index], DATA_DIR, self.now);
         }

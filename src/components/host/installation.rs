@@ -19,7 +19,6 @@ use podlab_model::yaml;
 
 use crate::node::NodeRef;
 use crate::pki::files::CA;
-use crate::pki::kubelet_serving;
 use crate::state::{Hosts, System};
 use crate::systemd::Unit;
 
@@ -191,7 +190,6 @@ impl System<'_> {
     pub fn install_kubeadm_files(&mut self, settings: Option<&KubeletConfiguration>) {
         self.write_kubelet_files(settings, &Arc::clone(&self.hosts.authority));
         self.install_kubelet_certificate();
-        kubelet_serving::ensure(&mut self.node, self.now);
         if self.hosts.blueprint.server_named(self.node.name).is_some() {
             self.node.install_control_plane_certificates(self.now);
         }

@@ -13,7 +13,7 @@ pub(crate) const CERTIFICATE: &str = "/var/lib/kubelet/pki/kubelet.crt";
 pub(crate) const KEY: &str = "/var/lib/kubelet/pki/kubelet.key";
 
 /// Makes the pair unless it exists, or the kubelet asks the cluster for a certificate.
-pub(crate) fn ensure(node: &mut NodeMut<'_>, now: SimTime) {
+pub fn ensure(node: &mut NodeMut<'_>, now: SimTime) {
     if !node.config.settings.server_tls_bootstrap && !has(node.view(), CERTIFICATE) {
         node.write_file(CERTIFICATE, &self_signed(node.name, unix_seconds(now)), now);
         node.write_file(KEY, Key::Kubelet.pem(), now);

@@ -2,7 +2,7 @@
 
 pub mod files;
 pub mod kubeconfig;
-pub(crate) mod kubelet_serving;
+pub mod kubelet_serving;
 pub(crate) mod loading;
 pub mod x509;
 
