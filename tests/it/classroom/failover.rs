@@ -5,13 +5,15 @@ use serde_json::{Value, json};
 use podlab::classroom::seat_client::SavedSeat;
 
 use super::access::{action, seated, upload};
-use super::server::{Postgres, Server};
+use super::postgres::outcome;
+use super::server::{Postgres, RUNTIME, Server};
 use super::workshop::{Room, TEACHER};
 use crate::harness::{keys_in, needs};
 
 const COPY: &str = "CREATE TABLE older AS TABLE podlab_classes";
-/// No connection breaks, so nothing but the rows tells the servers.
-const RESTORE: &str = "DELETE FROM podlab_classes; INSERT INTO podlab_classes TABLE older";
+/// No connection breaks, so nothing but the rows tells the servers. `TRUNCATE` locks the table, so
+/// that the whole log is replaced as in a failover. `DELETE` would miss a row appended meanwhile.
+const RESTORE: &str = "TRUNCATE podlab_classes; INSERT INTO podlab_classes TABLE older";
 
 fn view(server: &Server, path: &str, secret: &str, request: Value) -> Value {
     let (status, body) = server.request(path, secret, request);
@@ -153,4 +155,33 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     assert!(keys_in(&inputs(&ada_secret)).contains("of-ada"));
     assert!(keys_in(&inputs(&bob_secret)).contains("of-bob"));
     assert_eq!(inputs(&ada_secret).matches("NodeDown").count(), 1);
+}
+
+#[needs(postgres)]
+#[test]
+fn a_gap_in_the_log_is_named_and_the_class_goes_on_once_it_is_closed() {
+    let postgres = Postgres::start();
+    let folder = tempfile::tempdir().unwrap();
+    let server = Server::start(folder.path(), &["--database", &postgres.url()]);
+    server.join("Ada");
+    server.join("Bob");
+
+    // A restore with `DELETE` leaves such a row if another server appends it at that moment.
+    postgres.sql(
+        "INSERT INTO podlab_classes SELECT class, 20, body, delete_at FROM podlab_classes \
+         ORDER BY number DESC LIMIT 1",
+    );
+    assert_eq!(
+        outcome(&postgres, &postgres.url(), &[]),
+        "error: row 5 of the class is missing from podlab_classes; restore the table again, \
+         or delete the class's later rows to go on without them\n"
+    );
+    assert_eq!(server.request("readyz", "", Value::Null).0, 503);
+    assert!(RUNTIME.block_on(server.client().join(server.printed("Code"), "Cy")).is_err());
+
+    // The refused join has left no further row behind the gap.
+    postgres.sql("DELETE FROM podlab_classes WHERE number = 20");
+    server.join("Di");
+    assert_eq!(names(&server), "Ada Bob Di");
+    assert_eq!(outcome(&postgres, &postgres.url(), &[]), "ok");
 }

@@ -10,7 +10,7 @@ use super::server::{LESSON, Postgres};
 use crate::harness::{needs, program};
 
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
-fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
+pub(super) fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
     let mut command = Command::new(program());
     command
         .args(["classroom", "--listen=127.0.0.1:0", LESSON, "--database", address])

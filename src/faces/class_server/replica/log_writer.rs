@@ -310,7 +310,23 @@ impl LogWriter {
                 own_outcomes = outcomes;
             }
         }
+        self.check_no_gap(&rows)?;
         Ok(own_outcomes)
+    }
+
+    /// Fails unless `rows` have been applied to their end. Batches behind a missing row rest on a
+    /// state that is unknown, and any batch appended to them would be skipped as well.
+    fn check_no_gap(&mut self, rows: &[Row]) -> Result<()> {
+        if rows.last().is_none_or(|(number, _)| *number == self.last_row.number) {
+            return Ok(());
+        }
+
+        // Without a last row, nothing is appended until the whole log has been read again.
+        let missing = std::mem::take(&mut self.last_row).number + 1;
+        bail!(
+            "row {missing} of the class is missing from podlab_classes; restore the table again, \
+             or delete the class's later rows to go on without them"
+        )
     }
 
     fn apply(&mut self, class: &mut Class, row: &Row) -> Result<Vec<Result<(), Refusal>>> {
@@ -347,7 +363,10 @@ impl LogWriter {
                 self.event_bytes = 0;
             }
         }
-        class.context("the class is no longer in the database")
+
+        let class = class.context("the class is no longer in the database")?;
+        self.check_no_gap(rows)?;
+        Ok(class)
     }
 
     /// Reads the whole log, since the last row that was read is no longer in it.
