@@ -135,3 +135,16 @@ fn null_in_a_drop_in_brings_the_default_back() {
 restart 'maxPods: 50' --config-dir=/etc/kubelet.d; node '{.status.capacity.pods}'"#;
     assert_snapshot!(with_restarts(script), @"110");
 }
+
+#[test]
+fn null_removes_one_threshold_in_a_drop_in_but_is_an_empty_quantity_in_the_main_file() {
+    let script = r#"printf 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nevictionHard: {memory.available: null}\n' |
+  ssh node-1 'mkdir /etc/kubelet.d; cat > /etc/kubelet.d/memory.conf'
+restart 'evictionHard: {memory.available: 1Gi, nodefs.available: 1Gi}' --config-dir=/etc/kubelet.d
+kubectl get --raw /api/v1/nodes/node-1/proxy/configz | jq -c .kubeletconfig.evictionHard
+restart 'evictionHard: {memory.available: null}'; error 'quantities must match'"#;
+    assert_snapshot!(with_restarts(script), @r#"
+    {"nodefs.available":"1Gi"}
+    quantities must match
+    "#);
+}

@@ -94,7 +94,8 @@ impl Configuration {
         Some(path::absolute(&folder, self.text(field)?))
     }
 
-    /// As in a JSON merge patch, maps are merged, and `null` removes a field or a group of fields.
+    /// As in a JSON merge patch, maps are merged, and `null` removes a field, a group of fields or
+    /// an entry of a map.
     fn merge(&mut self, values: Map<String, Value>, file: &str) {
         for (name, value) in values {
             self.origins.insert(name.clone(), Origin::File(file.to_owned()));
@@ -106,6 +107,10 @@ impl Configuration {
                 }
                 (_, value) => drop(self.values.insert(name, value)),
             }
+        }
+
+        for entries in self.values.values_mut().filter_map(Value::as_object_mut) {
+            entries.retain(|_, value| !value.is_null());
         }
     }
 }
@@ -127,7 +132,7 @@ impl Launch<'_> {
         let mut configuration = Configuration::default();
         if let Some(name) = flags.files.config.non_empty() {
             let file = path::absolute("/", name);
-            let values = self.read_configuration(&file).map_err(|error| {
+            let mut values = self.read_configuration(&file).map_err(|error| {
                 let message = format!(
                     "failed to load kubelet config file, path: {name}, error: failed to load \
                      Kubelet config file {name}, error {error}"
@@ -138,6 +143,7 @@ impl Launch<'_> {
                 let blamed = if is_there || is_usual { file.clone() } else { self.file_with(name) };
                 ServiceFailure::new(ServiceCause::Configuration, &blamed, message)
             })?;
+            fields::blank_null_entries(&mut values);
             configuration.merge(values, &file);
             configuration.file = file;
         }

@@ -129,6 +129,16 @@ pub(crate) fn decode(
     Ok((values, unknown))
 }
 
+/// Go decodes `null` in a map of strings as the empty string.
+pub(super) fn blank_null_entries(values: &mut Map<String, Value>) {
+    for field in all().iter().filter(|field| field.type_ == Type::Map) {
+        let Some(Value::Object(entries)) = values.get_mut(field.name) else { continue };
+        for value in entries.values_mut().filter(|value| value.is_null()) {
+            *value = "".into();
+        }
+    }
+}
+
 impl Field {
     /// The error is that of `encoding/json`.
     pub(super) fn check(self, value: &Value) -> Result<(), String> {
@@ -144,7 +154,9 @@ impl Field {
                 return Ok(());
             }
             (Type::Texts, Value::Array(items)) => items.iter().collect(),
-            (Type::Map, Value::Object(entries)) => entries.values().collect(),
+            (Type::Map, Value::Object(entries)) => {
+                entries.values().filter(|value| !value.is_null()).collect()
+            }
             _ => return Err(self.mismatch(value, self.go_type())),
         };
 

@@ -9,6 +9,7 @@ use podlab_engine::SimDuration;
 use podlab_kubelet::eviction::Amount;
 use podlab_kubelet::log::Line;
 use podlab_kubelet::{KubeletConfig, KubeletConfiguration, Limits};
+use podlab_model::Quantity;
 
 use super::config_file::Configuration;
 use super::fields::{self, Type};
@@ -114,10 +115,15 @@ impl Launch<'_> {
         Ok(config)
     }
 
-    /// What a scenario's settings are not checked for. Source: `parseThresholdStatement`.
+    /// What a scenario's settings are not checked for, or only in podlab's words.
+    /// Source: `parseThresholdStatement`.
     fn check_thresholds(&mut self, configuration: &Configuration) -> Result<(), ServiceFailure> {
         for field in ["evictionHard", "evictionSoft"] {
             for (signal, amount) in configuration.value(field).as_object().into_iter().flatten() {
+                let quantity = amount.as_str().filter(|text| !text.ends_with('%'));
+                if let Some(Err(error)) = quantity.map(Quantity::parse) {
+                    return Err(self.invalid(field, configuration, &error.to_string()));
+                }
                 if amount.as_str().map(Amount::parse) == Some(Ok(Amount::Absolute(0))) {
                     let text = format!("eviction threshold {signal} must be positive: 0");
                     return Err(self.invalid(field, configuration, &text));
