@@ -22,8 +22,8 @@ use crate::networking::plugins;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 
-/// Further machines get their `kubelet.crt` only when their kubelet is restarted. Nothing in the
-/// simulation reads it, and making 5,000 would slow the start of the hall by a third.
+/// Further machines get their `kubelet.crt` only when their kubelet is restarted. Nothing reads it
+/// before that, and making 5,000 would slow the start of the hall by a third.
 const SERVING_CERTIFICATES_MAX: usize = 200;
 
 /// How far a machine has been set up.

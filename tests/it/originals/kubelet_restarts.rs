@@ -169,3 +169,22 @@ END"#;
     kubelet.crt kubelet.key
     ");
 }
+
+#[test]
+fn a_kubelet_does_not_start_with_a_serving_pair_that_it_cannot_load() {
+    let script = r#"ssh master-1 bash <<'END'
+cd /var/lib/kubelet/pki
+start() { systemctl restart kubelet; sleep 3; journalctl -u kubelet | grep -o 'cert files: [a-zA-Z: ]*[a-z]' | tail -1; }
+cp /etc/kubernetes/pki/ca.key kubelet.key; start
+echo junk > kubelet.crt; start
+: > kubelet.key; start
+openssl req -x509 -newkey rsa:2048 -nodes -keyout kubelet.key -out kubelet.crt -subj /CN=own 2>/dev/null
+systemctl restart kubelet; sleep 3; systemctl is-active kubelet
+END"#;
+    assert_snapshot!(with_pods(script), @r"
+    cert files: tls: private key does not match public key
+    cert files: tls: failed to find any PEM data in certificate input
+    cert files: missing content for serving cert
+    active
+    ");
+}

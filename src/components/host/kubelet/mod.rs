@@ -36,7 +36,7 @@ use crate::link::View;
 use crate::node::NodeRef;
 use crate::pki::files::CA;
 use crate::pki::kubeconfig::includes_authority;
-use crate::pki::kubelet_serving;
+use crate::pki::kubelet_serving::{self, Unusable};
 use crate::state::Host;
 
 /// A real one answers `kubectl logs` and `exec` with `Unauthorized`.
@@ -162,6 +162,7 @@ impl<'a> Launch<'a> {
         let mut config = self.machine_config(&configuration).map_err(failed_to_run)?;
         config.server_url = connection.url.into();
         let own_config = self.own_config(&config, &flags, &configuration).map_err(failed_to_run)?;
+        self.load_serving_pair(&configuration).map_err(failed_to_run)?;
         cpu_manager::check_state(&config.settings, self.node.machine).map_err(|error| {
             ServiceFailure::new(ServiceCause::Configuration, cpu_manager::STATE_FILE, error)
         })?;
@@ -175,9 +176,9 @@ impl<'a> Launch<'a> {
 
     /// Source: `CanReadCertAndKey` in `client-go/util/cert/io.go`.
     fn check_serving_pair(&self, configuration: &Configuration) -> Result<(), ServiceFailure> {
-        let is_self_signed = configuration.value("serverTLSBootstrap") != true
-            && configuration.text("tlsCertFile").is_none();
-        let Some(file) = kubelet_serving::missing_half(self.node).filter(|_| is_self_signed) else {
+        let Some(file) =
+            kubelet_serving::missing_half(self.node).filter(|_| is_self_signed(configuration))
+        else {
             return Ok(());
         };
 
@@ -186,6 +187,21 @@ impl<'a> Launch<'a> {
              must be supplied as a pair"
         );
         Err(ServiceFailure::new(ServiceCause::Configuration, file, message))
+    }
+
+    /// Source: `NewKubeletServerCertificateDynamicFileManager` in `pkg/kubelet/certificate`.
+    fn load_serving_pair(&self, configuration: &Configuration) -> Result<(), ServiceFailure> {
+        if !is_self_signed(configuration) {
+            return Ok(());
+        }
+
+        kubelet_serving::check_contents(self.node).map_err(|Unusable { file, error }| {
+            let message = format!(
+                "failed to create kubelet: failed to initialize file based certificate manager: \
+                 unable to set up dynamic certificate manager for kubelet server cert files: {error}"
+            );
+            ServiceFailure::new(ServiceCause::Configuration, file, message)
+        })
     }
 
     /// Source: `BuildAuthn` in `cmd/kubelet/app/auth.go`.
@@ -299,4 +315,9 @@ pub fn parse_taint(text: &str) -> Option<(String, Option<String>, String)> {
         Some((key, value)) => (key.to_owned(), Some(value.to_owned()), effect.to_owned()),
         None => (rest.to_owned(), None, effect.to_owned()),
     })
+}
+
+/// Whether the kubelet serves with the certificate that it makes itself.
+fn is_self_signed(configuration: &Configuration) -> bool {
+    configuration.value("serverTLSBootstrap") != true && configuration.text("tlsCertFile").is_none()
 }

@@ -22,7 +22,7 @@ pub(crate) fn key_file(certificate_file: &str) -> String {
     certificate_file.replace(".crt", ".key")
 }
 
-fn read(node: NodeRef<'_>, file: &str) -> Result<String, String> {
+pub(super) fn read(node: NodeRef<'_>, file: &str) -> Result<String, String> {
     node.read_file(file).ok_or_else(|| format!("open {file}: no such file or directory"))
 }
 
