@@ -27,7 +27,7 @@ findings! {
         "kubelet-wrong-flag" => WrongFlag { node: String },
         "kubelet-wrong-configuration" => WrongConfiguration { node: String },
         "kubelet-no-client-ca" => NoClientAuthority { node: String },
-        "kubelet-half-serving-pair" => HalfServingPair { node: String, file: String },
+        "kubelet-no-serving-pair" => NoServingPair { node: String, file: String },
         "kubelet-new-serving-pair" => NewServingPair {},
         "kubelet-no-kubeconfig" => NoKubeconfig { node: String },
         "kubelet-wrong-server" => WrongServer { node: String },
@@ -154,7 +154,8 @@ fn failing(cluster: &Cluster, name: &str, unit: Unit, failure: ServiceFailure) -
         ServiceCause::Configuration if SERVING_PAIR.contains(&failure.file.as_str()) => {
             let command = format!("rm -f {} && systemctl restart kubelet", SERVING_PAIR.join(" "));
             let root = file(name, &failure.file);
-            let verdict = Verdict::unwell(Finding::HalfServingPair { node, file: failure.file })
+            let verdict = Verdict::unwell(Finding::NoServingPair { node, file: failure.file })
+                .note(Finding::Error { message: failure.message })
                 .rooted_in(root)
                 .remedy(Remedy::commands(Finding::NewServingPair {}, ssh(name, &command)));
             return Some(verdict);

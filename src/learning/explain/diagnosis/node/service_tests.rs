@@ -184,9 +184,10 @@ fn a_kubelet_that_has_lost_its_serving_key_is_cured_by_a_new_pair() {
     lab.sh("ssh node-1 'rm /var/lib/kubelet/pki/kubelet.key; systemctl restart kubelet; true'");
     assert_snapshot!(lab.why("kubelet/node-1"), @r"
     Unwell
-    kubelet/node-1: The kubelet on node-1 cannot start: it needs its serving certificate and the key for it, and /var/lib/kubelet/pki/kubelet.key is missing.
+    kubelet/node-1: The kubelet on node-1 cannot start: it needs its serving certificate and the key for it, and /var/lib/kubelet/pki/kubelet.key is missing or cannot be used.
+    note: The error is: failed to construct kubelet dependencies: error reading /var/lib/kubelet/pki/kubelet.key, certificate and key must be supplied as a pair
     root: node-1:/var/lib/kubelet/pki/kubelet.key
-    remedy: Delete the other file too and restart the kubelet, which then makes a new certificate and key.
+    remedy: Delete the certificate and the key, and restart the kubelet, which then makes new ones.
       $ ssh node-1 'rm -f /var/lib/kubelet/pki/kubelet.crt /var/lib/kubelet/pki/kubelet.key && systemctl restart kubelet'
       cured after 1s
     ");
@@ -200,7 +201,17 @@ kubectl run app --image=podlab/idle --overrides='{"spec":{"nodeSelector":{"disk"
 kubectl label node node-1 disk-; ssh node-1 systemctl restart kubelet; sleep 10"#);
     assert_snapshot!(lab.why("pod/app"), @r"
     Unwell
-    pod/app: The kubelet of node-1 has refused the Pod. Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector
+    pod/app: The kubelet of node-1 has refused the Pod: its nodeSelector asks for the label disk=ssd, and the node does not have it.
     note: The Pod ran on this node until the kubelet was restarted. A kubelet that starts checks all its Pods again, and ends those that no longer fit the node.
+    remedy: Make sure that a node has what the Pod asks for. Then delete the Pod and create it again, because a refused Pod never restarts.
+    ");
+
+    // The label comes back too late for this Pod, and is no longer said to be missing.
+    lab.sh("kubectl label node node-1 disk=ssd; sleep 300");
+    assert_snapshot!(lab.why("pod/app"), @r"
+    Unwell
+    pod/app: The kubelet of node-1 has refused the Pod, because the node did not match the Pod's nodeSelector or required node affinity.
+    note: The Pod ran on this node until the kubelet was restarted. A kubelet that starts checks all its Pods again, and ends those that no longer fit the node.
+    remedy: Make sure that a node has what the Pod asks for. Then delete the Pod and create it again, because a refused Pod never restarts.
     ");
 }

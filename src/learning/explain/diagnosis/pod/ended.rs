@@ -26,6 +26,8 @@ findings! {
         "pod-evicted" => Evicted { node: String, message: String },
         "pod-over-storage-limit" => OverLimit { message: String },
         "pod-rejected" => Rejected { node: String, message: String },
+        "pod-rejected-for-label" => NodeLacksLabel { node: String, label: String },
+        "pod-rejected-for-affinity" => NodeDidNotMatch { node: String },
         "pod-rejected-at-restart" => RejectedAtRestart {},
         "pod-ended-by-kubelet" => Ended { node: String, message: String },
         "pod-preempted" => Preempted { preemptor: String, priority: i32, own: i32 },
@@ -35,6 +37,7 @@ findings! {
         "request-what-it-uses" => RequestUsage {},
         "unbind-pod" => Unbind {},
         "drop-sysctl" => DropSysctl {},
+        "replace-rejected-pod" => Replace {},
         "delete-ended-pod" => Delete {},
     }
 }
@@ -166,11 +169,28 @@ fn deadline(cluster: &Cluster, pod: &Pod) -> Verdict {
 fn rejected(cluster: &Cluster, pod: &Pod, reason: &str, message: String) -> Verdict {
     let node = pod.node_name().to_owned();
     let message = message.trim_start_matches(REJECTED).to_owned();
-    let verdict = Verdict::unwell(EndFinding::Rejected { node, message });
     let has_run = Site::find(cluster, pod)
         .is_some_and(|site| site.machine().sandboxes_of(pod.metadata.uid()).next().is_some());
+
+    // A Pod that never ran keeps `pod-rejected`, the id that released JSON output has for it.
+    let verdict = Verdict::unwell(match reason {
+        "NodeAffinity" if has_run => match missing_label(cluster, pod) {
+            Some(label) => EndFinding::NodeLacksLabel { node, label },
+            None => EndFinding::NodeDidNotMatch { node },
+        },
+        _ => EndFinding::Rejected { node, message },
+    });
+
     match reason {
-        _ if has_run => verdict.note(EndFinding::RejectedAtRestart {}),
+        _ if has_run => {
+            let remedy = match pod.metadata.controller() {
+                Some(_) => {
+                    Remedy::commands(EndFinding::Delete {}, kubectl("delete", &pod_key(pod)))
+                }
+                None => Remedy::advice(EndFinding::Replace {}),
+            };
+            verdict.note(EndFinding::RejectedAtRestart {}).remedy(remedy)
+        }
         "Evicted" | "NodeShutdown" => verdict.because_of(node_key(pod.node_name())),
         "SysctlForbidden" => {
             let field = field_of(pod, "/spec/securityContext/sysctls");
@@ -185,6 +205,14 @@ fn rejected(cluster: &Cluster, pod: &Pod, reason: &str, message: String) -> Verd
         }
         _ => verdict.because_of(node_key(pod.node_name())),
     }
+}
+
+/// A label in the Pod's `nodeSelector` that its node lacks now, as `key=value`.
+fn missing_label(cluster: &Cluster, pod: &Pod) -> Option<String> {
+    let node = read::<Node>(cluster, "", pod.node_name())?;
+    let mut wanted = pod.spec.node_selector.iter().flatten();
+    let (key, value) = wanted.find(|(key, value)| node.metadata.label(key) != Some(value))?;
+    Some(format!("{key}={value}"))
 }
 
 /// Who has taken a Pod away that nobody has deleted by hand.
