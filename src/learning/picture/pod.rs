@@ -36,7 +36,7 @@ pub struct PodCard {
     pub status: String,
     /// Whether it will never run again.
     pub has_ended: bool,
-    /// When it got this mark, as far as its object tells.
+    /// When it got this mark, as far as its object or its node tells.
     pub since: SimTime,
     pub hindrance: Option<Hindrance>,
     pub restarts: i32,
@@ -142,7 +142,7 @@ impl PodCard {
             mark,
             status: forced_end(pod).map_or(summary.status, str::to_owned),
             has_ended: pod.is_terminal(),
-            since: since.unwrap_or(meta.created_at()),
+            since: since.or_else(|| ended_at(source, pod)).unwrap_or(meta.created_at()),
             hindrance: hindrance(pod, mark),
             restarts: summary.restarts,
             ip: Some(pod.ip()).filter(|ip| !ip.is_empty() && !pod.is_terminal()).map(str::to_owned),
@@ -202,6 +202,14 @@ fn placed_at(source: &Source<'_>, pod: &Pod) -> Option<SimTime> {
     let condition = pod.condition("PodScheduled").filter(|it| it.status == "True")?;
     source.cluster.decision(pod.metadata.namespace(), pod.metadata.name())?;
     Some(time::sim_time(condition.last_transition_time.as_ref()?.0))
+}
+
+/// A Pod that a restarted kubelet has refused has no conditions, so only its node knows when it ended.
+fn ended_at(source: &Source<'_>, pod: &Pod) -> Option<SimTime> {
+    let node = source.cluster.node(pod.node_name()).filter(|_| pod.is_terminal())?;
+    let sandboxes = node.machine.sandboxes_of(pod.metadata.uid());
+    let containers = sandboxes.flat_map(|sandbox| sandbox.containers.values());
+    containers.filter_map(|container| Some(container.exit.as_ref()?.at)).max()
 }
 
 fn grace_of(pod: &Pod) -> Option<Grace> {

@@ -108,3 +108,17 @@ fn a_reason_is_shown_only_after_the_guess() {
     let answered = text(&frame(&mut app, "down enter", LARGE));
     assert!(answered.contains("2 refused"), "{answered}");
 }
+
+#[test]
+fn a_pod_that_a_restarted_kubelet_refuses_is_reported_with_the_time_of_its_end() {
+    let mut learner = Learner::at("empty-sandbox", LARGE);
+    learner.run("kubectl label node node-1 disk=ssd");
+    learner.run(
+        r#"kubectl run app --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'"#,
+    );
+    learner.press("wait:1m");
+    learner.run("kubectl label node node-1 disk-; ssh node-1 systemctl restart kubelet");
+
+    let shown = learner.press("wait:20s");
+    assert!(shown.contains("1:00  app is not running: NodeAffinity."), "{shown}");
+}
