@@ -3,6 +3,8 @@
 use insta::assert_snapshot;
 
 use super::kubelet_resources::with_pods;
+use crate::harness::booted_with;
+use crate::workstation::sh;
 
 #[test]
 fn configz_shows_what_the_running_kubelet_has_read() {
@@ -186,5 +188,17 @@ END"#;
     cert files: tls: failed to find any PEM data in certificate input
     cert files: missing content for serving cert
     active
+    ");
+}
+
+#[test]
+fn after_200_machines_a_node_gets_its_serving_certificate_only_at_a_restart() {
+    let script = r"count() { ssh $1 ls /var/lib/kubelet/pki | grep -c '^kubelet[.]'; }
+count node-200; count node-201
+ssh node-201 systemctl restart kubelet; sleep 3; count node-201";
+    assert_snapshot!(sh(&mut booted_with(1, 201, 5, |_| {}), script), @r"
+    2
+    0
+    2
     ");
 }
