@@ -212,9 +212,10 @@ pub mod cli {
     pub use podlab_cli::{BAD_INPUT, NOT_MET, main};
     pub mod args {
         pub use podlab_cli::args::{
-            Arguments, Bench, Command, Dialect, FetchOptions, Format, Kubectl, Like, List, Paths,
-            Play, Proxies, Run, Serve, Sh, Shell, Shot, Trace, Web, Why,
+            Bench, Dialect, FetchOptions, Format, Kubectl, Like, List, Paths, Proxies, Run, Serve,
+            Sh, Shot, Trace, Web, Why,
         };
+        pub use podlab_cli::compat::{Arguments, Command, Play, Shell};
     }
     pub mod attempt_file {
         pub use podlab_cli::attempt_file::{find, read};
@@ -228,13 +229,15 @@ pub mod cli {
     pub mod class {
         pub use podlab_cli::class::Connection;
         pub mod classroom {
-            pub use podlab_cli::class::classroom::{Classroom, classroom};
+            pub use podlab_cli::class::classroom::Classroom;
+            pub use podlab_cli::compat::classroom;
         }
         pub mod join {
-            pub use podlab_cli::class::join::{Join, join};
+            pub use podlab_cli::compat::{Join, join};
         }
         pub mod teach {
-            pub use podlab_cli::class::teach::{Teach, teach};
+            pub use podlab_cli::class::teach::Teach;
+            pub use podlab_cli::compat::teach;
         }
     }
     pub mod completions {
@@ -294,7 +297,7 @@ pub mod cli {
         pub use podlab_cli::plain::play;
     }
     pub mod play {
-        pub use podlab_cli::play::{Options, app, home, play};
+        pub use podlab_cli::compat::{Options, app, home, play};
     }
     pub mod png {
         pub use podlab_cli::png::png;
@@ -306,10 +309,12 @@ pub mod cli {
         pub use podlab_cli::proxies::proxies;
     }
     pub mod record {
-        pub use podlab_cli::record::{Record, record, save};
+        pub use podlab_cli::compat::record;
+        pub use podlab_cli::record::{Record, save};
     }
     pub mod replay {
-        pub use podlab_cli::replay::{Replay, replay};
+        pub use podlab_cli::compat::replay;
+        pub use podlab_cli::replay::Replay;
     }
     pub mod report {
         pub use podlab_cli::report::{Report, report};
@@ -324,7 +329,8 @@ pub mod cli {
         pub use podlab_cli::sh::sh;
     }
     pub mod shot {
-        pub use podlab_cli::shot::{Capture, shot};
+        pub use podlab_cli::compat::shot;
+        pub use podlab_cli::shot::Capture;
     }
     pub mod sources {
         pub use podlab_cli::sources::{files, from_file, lessons_in, own_lessons, scenario};
@@ -342,7 +348,8 @@ pub mod cli {
         pub use podlab_cli::trace::trace;
     }
     pub mod watch {
-        pub use podlab_cli::watch::{Watch, watch};
+        pub use podlab_cli::compat::watch;
+        pub use podlab_cli::watch::Watch;
     }
     pub mod web {
         pub use podlab_cli::web::web;
@@ -3399,8 +3406,8 @@ pub mod tui {
     }
     #[deprecated(note = "moved to `cli::event_loop` and `cli::play`")]
     pub mod run {
+        pub use podlab_cli::compat::{Options, app};
         pub use podlab_cli::event_loop::{InputSource as Hands, Keyboard, Next, run};
-        pub use podlab_cli::play::{Options, app};
     }
     pub mod screen {
         pub use crate::tui::guidance::instruction;

@@ -1,119 +1,17 @@
-//! The arguments of the program, as `podlab help` shows them.
+//! The arguments of commands, as `podlab help COMMAND` shows them.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, ValueEnum};
 
 use podlab_cluster::Addon;
 use podlab_engine::SimDuration;
-use podlab_session::Language;
 use podlab_session::script::{self, Signal};
 use podlab_wire::serving::Speed;
 
 pub use super::fetch::FetchOptions;
-use super::language_option::language;
 use super::value_parsers::{addon_parser, duration, size, timed_signal};
-
-/// A Kubernetes cluster in your terminal that you may break.
-#[derive(Debug, Parser)]
-#[command(name = "podlab", version, max_term_width = 100, disable_help_subcommand = false)]
-pub struct Arguments {
-    /// What to do; without a command the app opens at home.
-    #[command(subcommand)]
-    pub command: Option<Command>,
-    /// A folder of lessons to offer at home.
-    #[arg(value_name = "FOLDER")]
-    pub folder: Option<PathBuf>,
-    #[command(flatten)]
-    pub fetch: FetchOptions,
-    /// Language of the app: en, zh-Hant, zh-Hans. Another, such as de, is used for lessons that have it.
-    #[arg(long, global = true, value_name = "LANG", value_parser = language)]
-    pub lang: Option<Language>,
-}
-
-/// What the program can do.
-#[derive(Debug, Subcommand)]
-pub enum Command {
-    /// Play a scenario in the app
-    Play(Play),
-    /// Open the app in a browser: serves it on this computer until Ctrl-C
-    Web(Web),
-    /// Open a kept attempt in the app, at any instant
-    Replay(super::replay::Replay),
-    /// Play attempts again and tell, for each person and goal, what was reached
-    Grade(super::grade::GradeArgs),
-    #[command(hide = true)]
-    GradeOne,
-    /// Pack an attempt for a bug report
-    Report(super::report::Report),
-    /// Serve a class: attendees join with a browser and a code
-    Classroom(super::class::classroom::Classroom),
-    /// Open the teacher's app of a class, or save its attempts
-    Teach(super::class::teach::Teach),
-    /// Take a seat in a class
-    Join(super::class::join::Join),
-    /// Run a scenario without the app: one line per event; exit code 0 only when every goal is
-    /// reached
-    Run(Run),
-    /// List the scenarios that come with podlab
-    List(List),
-    /// Write a new lesson: one to begin with, or one made of your cluster
-    New(super::new::New),
-    /// Play a lesson while you edit it: reloads on save, and shows each part of the goal
-    Watch(super::watch::Watch),
-    /// Play a lesson, and add what you did to its file as a solution
-    Record(super::record::Record),
-    /// Check scenario files: format, expressions, manifests, texts
-    Lint(Paths),
-    /// Prove that scenarios work: unsolved at the start, solved by every solution, wrong answers
-    /// caught
-    Test(super::test::Test),
-    /// Print the JSON Schema of the scenario format, for editors
-    Schema,
-    /// List what lessons can use: goal functions, faults, add-ons, commands
-    Explain(super::explain::Explain),
-    /// List the images that a simulated cluster can pull
-    Images(super::images::Images),
-    /// Run one kubectl command in a scenario's cluster and print what it prints
-    Kubectl(Kubectl),
-    /// Say what is wrong with an object or a request, where that comes from, and what would cure it
-    Why(Why),
-    /// Trace one request hop by hop: names, rules, machines, the socket, and where it dies
-    Trace(Trace),
-    /// Compare what Services cost with kube-proxy's modes and with a balancer, as a cluster grows
-    Proxies(Proxies),
-    /// Answer the Kubernetes API, so that the real kubectl can be used
-    Serve(Serve),
-    /// Run a script on the workstation of a lesson (--in), or in one simulated container: what it
-    /// prints, which signals reach whom, how it ends, and when
-    #[command(name = "sh")]
-    Shell(Shell),
-    /// `sh` without a lesson. The parser gives [`Self::Shell`] instead.
-    #[command(skip)]
-    Sh(Sh),
-    /// Save a screen of the app as a picture or text, or a script as a moving picture
-    #[command(name = "shot")]
-    Capture(super::shot::Capture),
-    /// `shot` without a script. The parser gives [`Self::Capture`] instead.
-    #[command(skip)]
-    Shot(Shot),
-    /// Tell what is modelled as in Kubernetes, what is simplified, and what is only stored
-    Fidelity(List),
-    /// Measure: nodes and Pods from apply to all Running
-    Bench(Bench),
-    /// Look for bugs of podlab: play random commands, faults and keys
-    Fuzz(super::fuzz::FuzzArgs),
-    #[command(hide = true)]
-    FuzzWorker,
-    /// Print the manual page: podlab man | man -l -
-    Man,
-    /// Print the completion script of a shell
-    Completions {
-        /// Which shell.
-        shell: clap_complete::Shell,
-    },
-}
 
 /// Arguments of `play`.
 #[derive(Debug, Args)]
@@ -143,6 +41,14 @@ pub struct Play {
     /// Answer the Kubernetes API beside the screen, for the real kubectl (the key K does the same).
     #[arg(long)]
     pub serve: bool,
+    /// Put the files of this folder into the home folder, and follow their changes. `save FILE`
+    /// writes one back.
+    #[arg(long, value_name = "FOLDER", conflicts_with = "from")]
+    pub files: Option<PathBuf>,
+    /// With --from FOLDER: make up what the manifests need and lack, such as Secrets and the labels
+    /// of nodes.
+    #[arg(long, requires = "from")]
+    pub make_up: bool,
 }
 
 /// Arguments of `web`.
@@ -202,6 +108,15 @@ pub struct Shell {
     pub seed: u64,
     #[command(flatten)]
     pub script: Sh,
+    /// With --in: put the files of this folder into the home folder, and follow their changes.
+    #[arg(long, value_name = "FOLDER", requires = "scenario")]
+    pub files: Option<PathBuf>,
+    /// With --in: download the files of the internet that the script asks for. They are kept.
+    #[arg(long, requires = "scenario")]
+    pub fetch: bool,
+    /// Let --fetch reach this computer and private networks too.
+    #[arg(long, requires = "fetch")]
+    pub fetch_private: bool,
 }
 
 /// The arguments of `sh` that need no lesson.

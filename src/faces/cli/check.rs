@@ -1,6 +1,7 @@
 //! `podlab check PATH`: applies manifests, restarts each workload and drains each node.
 
 use std::io::{self, Write};
+use std::path::PathBuf;
 
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
@@ -12,7 +13,6 @@ use podlab_tui::why::Reader;
 use super::NOT_MET;
 use super::applied_folder::{AppliedFolder, WAIT_MAX, execute};
 use super::failure::Failure;
-use super::newer_args::Check;
 
 /// kubectl's words for a kind that the API server does not have.
 const NO_SUCH_KIND: &str = "no matches for kind ";
@@ -30,6 +30,16 @@ const OF_STAND_INS: &str = "\
   A stand-in answers on the ports that its container declares or probes, and passes every probe. So podlab cannot
   tell whether these images exist, or whether their commands, ports, probe paths, variables, mounted files, memory
   limits and permissions are right, or whether they find and may reach the Services that they call.";
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Check {
+    /// A file or a folder of manifests, a kustomization or a chart.
+    #[arg(value_name = "PATH")]
+    folder: PathBuf,
+    /// The seed of everything random.
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+}
 
 struct Report<'o> {
     out: &'o mut dyn Write,

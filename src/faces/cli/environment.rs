@@ -38,8 +38,13 @@ pub(crate) fn system_language() -> Option<Language> {
     Some(Language::from_tag(&sys_locale::get_locale()?))
 }
 
+/// The language in which to show lessons: that of `--lang`, or else the user's.
+pub(crate) fn lesson_language(given: Option<LanguageTag>) -> LanguageTag {
+    given.or_else(language_tag).unwrap_or_default()
+}
+
 /// The user's language, whether or not podlab speaks it.
-pub(crate) fn language_tag() -> Option<LanguageTag> {
+fn language_tag() -> Option<LanguageTag> {
     let name = locale().or_else(|| cfg!(windows).then(sys_locale::get_locale)?)?;
     LanguageTag::of_locale(&name)
 }

@@ -4,10 +4,11 @@ use std::fs::File;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
+use podlab_scenario::LanguageTag;
 use podlab_tui::handout::{self, Audience, BEGINNING};
 
 use super::failure::{Failure, warn};
-use super::{files, language_option, programme};
+use super::{environment, files, programme};
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Handout {
@@ -26,7 +27,11 @@ pub(super) struct Handout {
     seed: u64,
 }
 
-pub(super) fn handout(args: &Handout, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(super) fn handout(
+    args: &Handout,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let (audience, usual_name) = match args.teacher {
         true => (Audience::Teacher, "handout-teacher.html"),
         false => (Audience::Learners, "handout.html"),
@@ -37,7 +42,7 @@ pub(super) fn handout(args: &Handout, out: &mut dyn Write) -> Result<u8, Failure
     };
 
     let lessons = programme::lessons(&args.lessons)?;
-    let language = language_option::given_or_locale();
+    let language = environment::lesson_language(language);
     let made = handout::handout(&lessons, audience, language, args.seed).map_err(Failure::input)?;
     for name in &made.unsolved {
         warn(format_args!(

@@ -128,8 +128,10 @@ pub(super) fn with_groups(mut program: Command) -> Command {
 
 #[cfg(test)]
 mod tests {
+    use clap::CommandFactory;
+
     use super::*;
-    use crate::newer_args;
+    use crate::command_line::CommandLine;
 
     fn entries() -> impl Iterator<Item = &'static Entry> {
         GROUPS.iter().flat_map(|group| group.entries)
@@ -137,7 +139,7 @@ mod tests {
 
     #[test]
     fn every_command_stands_in_one_group() {
-        let program = newer_args::program();
+        let program = CommandLine::command();
         let shown: Vec<_> = program.get_subcommands().filter(|it| !it.is_hide_set()).collect();
 
         for command in &shown {
@@ -152,7 +154,7 @@ mod tests {
         for line in entries().map(Entry::example_line) {
             let (plain, quoted) = line.split_once(" '").unwrap_or((&line, ""));
             let words = plain.split(' ').chain(quoted.strip_suffix('\''));
-            if let Err(error) = newer_args::program().try_get_matches_from(words) {
+            if let Err(error) = CommandLine::command().try_get_matches_from(words) {
                 panic!("{line}: {error}");
             }
         }

@@ -12,7 +12,7 @@ use super::{disk_folder, import_context};
 pub(super) const REPORT_LINES: usize = 12;
 
 /// Where the objects of an imported lesson come from.
-#[derive(Debug, Default, clap::Args)]
+#[derive(Clone, Debug, Default, clap::Args)]
 pub struct Origin {
     /// A folder of manifests, the output of `kubectl get -o yaml` or `kubectl cluster-info dump` (a
     /// file, a folder, or - for standard input), or a context of your kubeconfig. May be repeated.

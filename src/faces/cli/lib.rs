@@ -3,10 +3,10 @@
 //! Output for people by default, `-o json` for programs. What is wrong with the input goes to
 //! standard error, with what to do about it.
 //!
-//! Reading order: [`args`], [`failure`], [`sources`], then one file per command. What the app needs
-//! of a computer is here too: [`event_loop`], [`terminal`], [`progress_file`], [`attempt_folder`],
-//! [`local_host`]. However podlab ends, nothing is lost: `signals`, [`panic_hook`], `crash_notes`,
-//! `cleanup`.
+//! Reading order: `command_line`, [`args`], [`failure`], [`sources`], then one file per command.
+//! What the app needs of a computer is here too: [`event_loop`], [`terminal`], [`progress_file`],
+//! [`attempt_folder`], [`local_host`]. However podlab ends, nothing is lost: `signals`,
+//! [`panic_hook`], `crash_notes`, `cleanup`.
 
 mod applied_folder;
 pub mod args;
@@ -16,7 +16,8 @@ pub mod bench;
 mod check;
 pub mod class;
 mod cleanup;
-mod compat;
+mod command_line;
+pub mod compat;
 pub mod completions;
 mod crash_notes;
 pub mod disk_folder;
@@ -41,13 +42,11 @@ mod import_context;
 mod killercoda;
 mod kubeconfig;
 pub mod kubectl;
-mod language_option;
 pub mod lint;
 pub mod list;
 pub mod local_host;
 pub mod man;
 pub mod new;
-mod newer_args;
 mod own_folder;
 pub mod panic_hook;
 pub mod plain;
@@ -85,12 +84,13 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::path::PathBuf;
 
-use clap::ArgMatches;
+use clap::{CommandFactory, FromArgMatches};
 
-use args::{Arguments, Command};
+use podlab_scenario::LanguageTag;
+
+use command_line::{Command, CommandLine};
 use escaping_writer::EscapingWriter;
 use failure::Failure;
-use newer_args::{CommandLine, NewerCommand};
 
 /// Exit code for a goal that was not reached or a check that failed.
 pub const NOT_MET: u8 = 1;
@@ -127,7 +127,7 @@ pub fn main(
 
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
 fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
-    let lenient = newer_args::program().ignore_errors(true).try_get_matches_from(words).ok();
+    let lenient = CommandLine::command().ignore_errors(true).try_get_matches_from(words).ok();
     let is_misspelt = lenient.is_some_and(|found| {
         let folder = found.get_one::<PathBuf>("folder");
         folder.is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
@@ -135,15 +135,14 @@ fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
 
     if is_misspelt {
         // Without the positional argument, clap takes the word for a command and suggests one.
-        newer_args::program()
+        CommandLine::command()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
             .try_get_matches_from(words)?;
     }
 
-    let mut program = help::with_groups(newer_args::program());
+    let mut program = help::with_groups(CommandLine::command());
     let matches = program.try_get_matches_from_mut(words)?;
-    language_option::remember(&matches);
-    CommandLine::of(matches).map_err(|error| error.format(&mut program))
+    CommandLine::from_arg_matches(&matches).map_err(|error| error.format(&mut program))
 }
 
 fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
@@ -157,90 +156,66 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> 
     0
 }
 
-fn dispatch(line: CommandLine, out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
-    match line {
-        CommandLine::Released(arguments, matches) => {
-            dispatch_released(*arguments, &matches, out, err)
-        }
-        CommandLine::Newer { command: NewerCommand::Check(args), language } => {
-            check::check(&args, language, &mut EscapingWriter(out))
-        }
-        CommandLine::Newer { command: NewerCommand::Handout(args), .. } => {
-            handout::handout(&args, &mut EscapingWriter(out))
-        }
-        CommandLine::Newer { command: NewerCommand::Fetch(args), .. } => {
-            fetch::command::fetch(&args, &mut EscapingWriter(out))
-        }
-    }
-}
-
-fn dispatch_released(
-    arguments: Arguments,
-    matches: &ArgMatches,
+fn dispatch(
+    line: CommandLine,
     raw_out: &mut dyn Write,
     raw_err: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let out = &mut EscapingWriter(raw_out);
     let err = &mut EscapingWriter(raw_err);
-    let language = arguments.lang;
-    fetch::fetch_for(&arguments, err)?;
+    let language = line.lang;
+    // With `--lang de`, lessons are German where they can be, and podlab's own words are English.
+    let own_words = language.map(LanguageTag::own_words);
+    fetch::fetch_for(&line, err)?;
 
-    match arguments.command {
-        None => play::home(arguments.folder.as_slice(), language),
-        Some(Command::Replay(args)) => replay::replay(&args, language),
-        Some(Command::Grade(args)) => grade::grade(&args, language, out),
-        Some(Command::GradeOne) => grade_process::grade_one(out),
-        Some(Command::Report(args)) => report::report(&args, out),
-        Some(Command::Classroom(args)) => {
-            class::classroom::classroom_with(&args, &newer_args::options(matches), language, out)
+    let Some(command) = line.command else { return play::home(line.folder.as_slice(), language) };
+    match command {
+        Command::Replay(args) => replay::replay(&args, language),
+        Command::Grade(args) => grade::grade(&args, own_words, out),
+        Command::GradeOne => grade_process::grade_one(out),
+        Command::Report(args) => report::report(&args, out),
+        Command::Classroom { server, course } => {
+            class::classroom::classroom(&server, &course, own_words, out)
         }
-        Some(Command::Teach(args)) => class::teach::teach(&args, language, out),
-        Some(Command::Join(args)) => class::join::join(&args, language, out),
-        Some(Command::Play(args)) => {
-            play::play_with(&args, &newer_args::options(matches), language, out)
-        }
-        Some(Command::Capture(args)) => shot::capture(&args, language, out),
-        Some(Command::Shot(args)) => shot::shot(&args, language, out),
-        Some(Command::Run(args)) => run::run(&args, out),
-        Some(Command::List(args)) => list::list(&args, language, out),
-        Some(Command::New(args)) => new::new(&args, out),
-        Some(Command::Explain(args)) => explain::explain(&args, out),
-        Some(Command::Images(args)) => images::images(&args, out),
-        Some(Command::Watch(args)) => watch::watch(&args, language),
-        Some(Command::Record(args)) => record::record(&args, language, out),
-        Some(Command::Lint(args)) => lint::lint(&args, out),
-        Some(Command::Test(args)) => test::test(&args, out),
-        Some(Command::Schema) => {
+        Command::Teach(args) => class::teach::teach(&args, language, out),
+        Command::Join(args) => class::join::join(&args, language, out),
+        Command::Play(args) => play::play(&args, language, out),
+        Command::Shot(args) => shot::capture(&args, language, out),
+        Command::Run(args) => run::run(&args, out),
+        Command::List(args) => list::list(&args, own_words, out),
+        Command::New(args) => new::new(&args, out),
+        Command::Explain(args) => explain::explain(&args, out),
+        Command::Images(args) => images::images(&args, out),
+        Command::Watch(args) => watch::watch(&args, language),
+        Command::Record(args) => record::record(&args, language, out),
+        Command::Lint(args) => lint::lint(&args, out),
+        Command::Test(args) => test::test(&args, out),
+        Command::Schema => {
             out.write_all(podlab_scenario::schema::schema().as_bytes())?;
             Ok(0)
         }
-        Some(Command::Kubectl(args)) if kubectl::redirects_data(&args) => {
+        Command::Kubectl(args) if kubectl::redirects_data(&args) => {
             kubectl::run(&args, raw_out, err)
         }
-        Some(Command::Kubectl(args)) => kubectl::run(&args, out, err),
-        Some(Command::Why(args)) => why::why(&args, language, out),
-        Some(Command::Trace(args)) => trace::trace(&args, out),
-        Some(Command::Proxies(args)) => proxies::proxies(&args, out),
-        Some(Command::Serve(args)) => serve::serve(&args, out),
-        Some(Command::Web(args)) => web::web(&args, out),
-        Some(Command::Shell(args)) => match &args.scenario {
-            Some(lesson) => sh_in_lesson::run(
-                lesson,
-                &args,
-                &newer_args::options(matches),
-                language,
-                raw_out,
-                raw_err,
-            ),
+        Command::Kubectl(args) => kubectl::run(&args, out, err),
+        Command::Why(args) => why::why(&args, own_words, out),
+        Command::Trace(args) => trace::trace(&args, out),
+        Command::Proxies(args) => proxies::proxies(&args, out),
+        Command::Serve(args) => serve::serve(&args, out),
+        Command::Web(args) => web::web(&args, out),
+        Command::Shell(args) => match &args.scenario {
+            Some(lesson) => sh_in_lesson::run(lesson, &args, own_words, raw_out, raw_err),
             None => sh::sh(&args.script, out),
         },
-        Some(Command::Sh(args)) => sh::sh(&args, out),
-        Some(Command::Fidelity(args)) => fidelity::fidelity(&args, out),
-        Some(Command::Bench(args)) => bench::bench(&args, out),
-        Some(Command::Fuzz(args)) => fuzz::fuzz(&args, out),
-        Some(Command::FuzzWorker) => fuzz::worker::fuzz_worker(out),
-        Some(Command::Man) => Ok(man::man(out).map(|()| 0)?),
-        Some(Command::Completions { shell }) => {
+        Command::Check(args) => check::check(&args, own_words, out),
+        Command::Fetch(args) => fetch::command::fetch(&args, out),
+        Command::Handout(args) => handout::handout(&args, language, out),
+        Command::Fidelity(args) => fidelity::fidelity(&args, out),
+        Command::Bench(args) => bench::bench(&args, out),
+        Command::Fuzz(args) => fuzz::fuzz(&args, out),
+        Command::FuzzWorker => fuzz::worker::fuzz_worker(out),
+        Command::Man => Ok(man::man(out).map(|()| 0)?),
+        Command::Completions { shell } => {
             completions::completions(shell, out);
             Ok(0)
         }

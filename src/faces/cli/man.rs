@@ -2,7 +2,10 @@
 
 use std::io::{self, Write};
 
+use clap::CommandFactory;
 use clap_mangen::Man;
+
+use super::command_line::CommandLine;
 
 const LAST_SECTIONS: &str = r#".SH "EXIT STATUS"
 0 when done, 1 when a goal is not reached or a check fails, 2 when the input cannot be used.
@@ -23,7 +26,7 @@ Draw without colours.
 
 /// One page with a section for each command. clap_mangen alone would refer to a page of each.
 pub fn man(out: &mut dyn Write) -> io::Result<()> {
-    let mut program = super::newer_args::program().disable_help_subcommand(true);
+    let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
 
     let page = Man::new(program.clone());

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_scenario::incident::{self, Application, IncidentName};
-use podlab_scenario::{Language, Scenario, Size};
+use podlab_scenario::{LanguageTag, Scenario, Size};
 use podlab_session::ProgressStore;
 use podlab_tui::app::{App, Start};
 use podlab_tui::app::{computer, keyboard, language};
@@ -22,13 +22,10 @@ use super::event_reader::has_to_end;
 use super::failure::{Failure, warn};
 use super::fetch::on_demand::Downloads;
 use super::local_host::LocalHost;
-use super::newer_args::PlayOptions;
 use super::own_folder::DiskFolder;
 use super::progress_file::{ProgressFile, keep_history};
 use super::terminal::TerminalGuard;
-use super::{
-    args, environment, killercoda, language_option, plain, progress_line, signals, sources,
-};
+use super::{args, environment, killercoda, plain, progress_line, signals, sources};
 
 /// The name of the scenario of `--from`.
 const IMPORTED_NAME: &str = "imported";
@@ -40,7 +37,7 @@ pub struct Options {
     /// In thousandths of real time.
     pub speed: u64,
     /// `None` takes the language that was used last.
-    pub language: Option<Language>,
+    pub language: Option<LanguageTag>,
     /// The path of `progress.json`; `None` keeps no progress.
     pub progress: Option<PathBuf>,
     pub theme: Theme,
@@ -50,7 +47,7 @@ pub struct Options {
 ///
 /// # Errors
 /// When there is no terminal.
-pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failure> {
+pub fn home(folders: &[PathBuf], language: Option<LanguageTag>) -> Result<u8, Failure> {
     needs_terminal()?;
     let mut app = learners_app(options(1, 1.0, language), folders)?;
     computer::download_with(&mut app, Downloads::new(FetchOptions::default()).in_background());
@@ -64,22 +61,13 @@ pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failu
 /// When there is no terminal or no such scenario.
 pub fn play(
     args: &args::Play,
-    language: Option<Language>,
-    out: &mut dyn Write,
-) -> Result<u8, Failure> {
-    play_with(args, &PlayOptions::default(), language, out)
-}
-
-pub(super) fn play_with(
-    args: &args::Play,
-    newer: &PlayOptions,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
-    let is_as_written = args.scenario.is_none() && !newer.make_up;
+    let is_as_written = args.scenario.is_none() && !args.make_up;
     if is_as_written && let Some(folder) = args.origin.folder_of_manifests() {
         return play_folder(folder, args, language, out);
     }
@@ -91,7 +79,7 @@ pub(super) fn play_with(
     let course = args.scenario.as_ref().map(PathBuf::from).filter(|it| killercoda::is_course(it));
     let name = args.scenario.as_deref().filter(|_| course.is_none());
     let scenario = name.map(sources::scenario).transpose()?;
-    let folder = newer.files.as_deref().map(DiskFolder::open).transpose()?;
+    let folder = args.files.as_deref().map(DiskFolder::open).transpose()?;
     if folder.is_some() && scenario.as_ref().is_some_and(|it| it.has_hosts()) {
         return Err(Failure::input(
             "--files does not go with an exam that has a host for each task",
@@ -142,7 +130,7 @@ fn run_as_asked(app: &mut App, args: &args::Play, out: &mut dyn Write) -> Result
 fn play_folder(
     path: &Path,
     args: &args::Play,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     if !args.plain {
@@ -164,7 +152,7 @@ fn play_folder(
 /// Nothing of the user's cluster is kept on the disk, so there is no attempt and no progress.
 fn play_imported(
     args: &args::Play,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     if args.origin.reads_stdin() {
@@ -255,8 +243,8 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
     let mut lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
     lesson_list.size = environment::size_or(Size::Full).map_err(io::Error::other)?;
-    let language =
-        options.language.or(lesson_list.language()).or_else(environment::system_language);
+    let given = options.language.map(LanguageTag::own_words);
+    let language = given.or(lesson_list.language()).or_else(environment::system_language);
     let locale = Locale::new(language.unwrap_or_default());
 
     let mut app = App::new(
@@ -266,7 +254,7 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
         Start { seed: options.seed, speed: options.speed },
     )
     .with_host(Box::<LocalHost>::default());
-    language::prefer(&mut app, language_option::given_or_locale());
+    language::prefer(&mut app, environment::lesson_language(options.language));
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;
         app.settle();
@@ -274,9 +262,10 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     Ok(app)
 }
 
-pub(super) fn options(seed: u64, speed: f64, language: Option<Language>) -> Options {
+pub(super) fn options(seed: u64, speed: f64, language: Option<LanguageTag>) -> Options {
     // English in the locale is no choice: it must not override the language that was used last.
-    let language = language.or_else(|| environment::is_chinese().then(environment::language));
+    let language =
+        language.or_else(|| environment::is_chinese().then(|| environment::language().into()));
     Options {
         seed,
         speed: (speed * 1_000.0) as u64,

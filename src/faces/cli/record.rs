@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::Path;
 
 use podlab_model::text::Encoding;
-use podlab_scenario::Language;
+use podlab_scenario::LanguageTag;
 use podlab_scenario::spec::Solution;
 use podlab_session::Session;
 use podlab_tui::author_pane::AuthorMode;
@@ -27,7 +27,7 @@ pub struct Record {
 /// When the app cannot start, or nothing was added to the file.
 pub fn record(
     args: &Record,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let app = play_file(&args.lesson, AuthorMode::Record, language)?;

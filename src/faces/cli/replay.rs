@@ -1,7 +1,7 @@
 //! `podlab replay`: an attempt in the app.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::Language;
+use podlab_scenario::LanguageTag;
 use podlab_tui::attempts::Opening;
 
 use super::failure::Failure;
@@ -17,7 +17,7 @@ pub struct Replay {
     pub at: Option<SimDuration>,
 }
 
-pub fn replay(args: &Replay, language: Option<Language>) -> Result<u8, Failure> {
+pub fn replay(args: &Replay, language: Option<LanguageTag>) -> Result<u8, Failure> {
     let attempt = attempt_file::find(args.attempt.as_deref())?;
     if let Some(at) = args.at.filter(|at| *at > attempt.duration()) {
         return Err(Failure::input(format!(

@@ -246,12 +246,12 @@ mod tests {
     use podlab_cluster::{Cluster, Input};
 
     use super::*;
+    use crate::command_line::{Command, CommandLine};
 
     fn served(flags: &str) -> Cluster {
-        let arguments = args::Arguments::parse_from(
-            format!("podlab serve --nodes 1 {flags}").split_whitespace(),
-        );
-        let Some(args::Command::Serve(serve)) = arguments.command else { panic!("{flags}") };
+        let arguments =
+            CommandLine::parse_from(format!("podlab serve --nodes 1 {flags}").split_whitespace());
+        let Some(Command::Serve(serve)) = arguments.command else { panic!("{flags}") };
         Session::open(scenario(&serve).unwrap(), 1).unwrap().cluster().clone()
     }
 

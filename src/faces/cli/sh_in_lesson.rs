@@ -18,7 +18,6 @@ use super::args::{self, FetchOptions};
 use super::failure::{Failure, warn};
 use super::fetch::on_demand::Downloads;
 use super::files::{read_stdin_text, read_text};
-use super::newer_args::ShellOptions;
 use super::own_folder::DiskFolder;
 use super::{NOT_MET, sources, why};
 
@@ -30,14 +29,13 @@ const INPUT_BYTES: u64 = 1 << 20;
 pub(super) fn run(
     lesson: &str,
     args: &args::Shell,
-    options: &ShellOptions,
     language: Option<Language>,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let scenario = sources::scenario(lesson)?;
     let (text, arguments) = script(&args.script)?;
-    let mut folder = options.files.as_deref().map(DiskFolder::open).transpose()?;
+    let mut folder = args.files.as_deref().map(DiskFolder::open).transpose()?;
     let mut run = Run::open(Arc::clone(&scenario), args.seed).map_err(Failure::input)?;
     let arrived_at = run.cluster().now();
     run.run_for(args.at);
@@ -50,6 +48,7 @@ pub(super) fn run(
     };
     follow_folder(&mut run)?;
     leave_downloads_to_caller(&mut run);
+    let fetch = FetchOptions { fetch: args.fetch, fetch_private: args.fetch_private };
 
     let number = run.start_script(text, arguments);
     let end = run.cluster().now() + args.script.until;
@@ -59,7 +58,7 @@ pub(super) fn run(
         run.advance_explaining(&|cluster: &Cluster, call: &WordCall| {
             why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, intended, call)
         });
-        answer_downloads(&mut run, options.fetch);
+        answer_downloads(&mut run, fetch);
 
         let workstation = run.cluster().workstation();
         let script = workstation.script(number).expect("it has been started");
@@ -116,10 +115,8 @@ fn answer_downloads(run: &mut Run, options: FetchOptions) {
     for call in run.cluster().workstation().calls() {
         let Some([url]) = arguments_of(NewerWord::Download, call) else { continue };
         let downloads = Downloads::new(options);
-        let result = downloads
-            .kept(url)
-            .map(Ok)
-            .or_else(|| options.is_on().then(|| downloads.download(url)));
+        let result =
+            downloads.kept(url).map(Ok).or_else(|| options.fetch.then(|| downloads.download(url)));
 
         match result {
             Some(Ok(content)) => inputs.extend(deliver_download(call, url, content)),

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use podlab_scenario::Language;
+use podlab_scenario::LanguageTag;
 use podlab_tui::capture::screenshot::{Screenshot, ScreenshotError, screenshot_in};
 use podlab_tui::capture::script;
 use podlab_tui::picture;
@@ -12,7 +12,7 @@ use podlab_tui::theme::{Colours, Glyphs, Theme};
 use super::args;
 use super::failure::Failure;
 use super::png::png;
-use super::{environment, files, language_option, sources};
+use super::{environment, files, sources};
 
 /// Arguments of `shot`.
 #[derive(Debug, clap::Args)]
@@ -27,7 +27,7 @@ pub struct Capture {
 
 pub(super) fn capture(
     args: &Capture,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     match &args.script {
@@ -39,7 +39,7 @@ pub(super) fn capture(
 fn film(
     args: &args::Shot,
     script: &Path,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let file = args.output.display();
@@ -48,14 +48,14 @@ fn film(
     }
 
     let text = files::read_text(script)?;
-    let film = script::film_in(screenshot(args, language)?, &text, language_option::given())
+    let film = script::film_in(screenshot(args, language)?, &text, language.unwrap_or_default())
         .map_err(|error| Failure::input(format!("{}:{error}", script.display())))?;
     files::write_shared_bytes(&args.output, film.svg().as_bytes())?;
     writeln!(out, "{file}")?;
     Ok(0)
 }
 
-fn screenshot(args: &args::Shot, language: Option<Language>) -> Result<Screenshot, Failure> {
+fn screenshot(args: &args::Shot, language: Option<LanguageTag>) -> Result<Screenshot, Failure> {
     let plain = environment::variable("NO_COLOR").is_some_and(|value| !value.is_empty());
     let colours = if plain { Colours::None } else { Colours::True };
     Ok(Screenshot {
@@ -64,7 +64,7 @@ fn screenshot(args: &args::Shot, language: Option<Language>) -> Result<Screensho
         keys: args.keys.clone(),
         size: args.size,
         seed: args.seed,
-        language: language.unwrap_or_default(),
+        language: language.unwrap_or_default().own_words(),
         theme: Theme { colours, glyphs: Glyphs::Unicode },
     })
 }
@@ -76,7 +76,7 @@ fn screenshot(args: &args::Shot, language: Option<Language>) -> Result<Screensho
 /// written.
 pub fn shot(
     args: &args::Shot,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let kind = args.output.extension().and_then(|ending| ending.to_str()).unwrap_or_default();
@@ -85,7 +85,7 @@ pub fn shot(
         return Err(Failure::input(format!("{file}: a screen is saved as .svg, .png or .txt")));
     }
 
-    let drawn = screenshot_in(screenshot(args, language)?, language_option::given());
+    let drawn = screenshot_in(screenshot(args, language)?, language.unwrap_or_default());
     let buffer = drawn.map_err(|error| match error {
         ScreenshotError::Io(error) => Failure::Io(error),
         ScreenshotError::Key { .. } => Failure::input(error),

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use podlab_cluster::Addon;
 use podlab_engine::SimDuration;
+use podlab_scenario::LanguageTag;
 use podlab_session::script::Signal;
 
 /// Add-ons have the same names as in scenario files.
@@ -43,4 +44,15 @@ pub(super) fn size(text: &str) -> Result<(u16, u16), String> {
     parsed
         .filter(|(columns, rows)| *columns >= 20 && *rows >= 6)
         .ok_or_else(|| "write it like 120x36".to_owned())
+}
+
+/// `--lang` may name any language in which a lesson is written.
+pub(super) fn language_tag(text: &str) -> Result<LanguageTag, String> {
+    let tag = LanguageTag::of_locale(text).filter(|tag| tag.as_str().eq_ignore_ascii_case(text));
+    tag.ok_or_else(|| match LanguageTag::meant_by(text) {
+        Some(meant) => format!("did you mean {meant}?"),
+        None => {
+            "use en, zh-Hant, zh-Hans, or the tag of a lesson's language, such as de".to_owned()
+        }
+    })
 }

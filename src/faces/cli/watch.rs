@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use crossterm::event::Event;
 
-use podlab_scenario::{Language, Scenario};
+use podlab_scenario::{LanguageTag, Scenario};
 use podlab_tui::App;
 use podlab_tui::author_pane::AuthorMode;
 
@@ -36,7 +36,7 @@ pub struct Watch {
 
 /// # Errors
 /// When there is no terminal, or the file does not load at the start.
-pub fn watch(args: &Watch, language: Option<Language>) -> Result<u8, Failure> {
+pub fn watch(args: &Watch, language: Option<LanguageTag>) -> Result<u8, Failure> {
     play_file(args, AuthorMode::Watch, language).map(|_| 0)
 }
 
@@ -44,7 +44,7 @@ pub fn watch(args: &Watch, language: Option<Language>) -> Result<u8, Failure> {
 pub(super) fn play_file(
     args: &Watch,
     mode: AuthorMode,
-    language: Option<Language>,
+    language: Option<LanguageTag>,
 ) -> Result<App, Failure> {
     let (files, scenario) = LessonFiles::load(&args.file);
     let mut scenario = Arc::new(scenario?);

@@ -105,15 +105,7 @@ fn days_or_duration(text: &str) -> Result<SimDuration, String> {
     duration.ok_or_else(|| "write it like 90m, 12h or 7d".to_owned())
 }
 
-pub fn classroom(
-    args: &Classroom,
-    language: Option<Language>,
-    out: &mut dyn Write,
-) -> Result<u8, Failure> {
-    classroom_with(args, &CourseOptions::default(), language, out)
-}
-
-pub(crate) fn classroom_with(
+pub(crate) fn classroom(
     args: &Classroom,
     options: &CourseOptions,
     language: Option<Language>,

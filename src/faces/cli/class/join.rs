@@ -7,7 +7,7 @@ use podlab_class_server::client::seat_secret;
 use podlab_class_server::secret::{SECRET_LENGTH, random_number};
 use podlab_classroom::protocol::normalized;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
-use podlab_scenario::Language;
+use podlab_scenario::LanguageTag;
 use podlab_tui::App;
 
 use super::network_error::NetworkError;
@@ -20,7 +20,7 @@ pub struct Join {
     #[command(flatten)]
     pub connection: Connection,
     /// The code of the class, or the code of your seat on another device. Your own link needs none.
-    pub code: String,
+    pub code: Option<String>,
     /// Your first name [default: ask].
     #[arg(long)]
     pub name: Option<String>,
@@ -35,15 +35,21 @@ pub struct Join {
     pub plain: bool,
 }
 
-pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn join(
+    args: &Join,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     if !args.plain {
         play::needs_terminal()?;
     }
 
     let runtime = runtime()?;
-    let code = match (seat_secret(&args.connection.address), args.code.as_str()) {
-        (None, "") => return Err(Failure::input("give the code of the class after its address")),
-        (None, code) | (Some(code), "") => normalized(code),
+    let code = match (seat_secret(&args.connection.address), args.code.as_deref()) {
+        (None, None | Some("")) => {
+            return Err(Failure::input("give the code of the class after its address"));
+        }
+        (None, Some(code)) | (Some(code), None | Some("")) => normalized(code),
         (Some(_), _) => return Err(Failure::input("your own link needs no code after it")),
     };
     let connection = args.connection.located(&runtime);

@@ -11,7 +11,7 @@ use podlab_class_server::secret::random_number;
 use podlab_class_server::server::ATTEMPTS_PATH;
 use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::teacher_client::TeacherClient;
-use podlab_scenario::Language;
+use podlab_scenario::LanguageTag;
 use podlab_session::attempt::Header;
 
 use super::network_error::NetworkError;
@@ -32,7 +32,11 @@ pub struct Teach {
     pub export: Option<PathBuf>,
 }
 
-pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn teach(
+    args: &Teach,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let runtime = runtime()?;
     let client = args.connection.located(&runtime).client(&runtime, out)?;
     let secret = match args.connection.address.teacher_secret().or(args.secret.as_deref()) {

@@ -1,7 +1,7 @@
 //! `podlab fetch`: downloads files ahead of time, so that the sandbox has them offline.
 
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 use serde::Deserialize;
@@ -12,13 +12,28 @@ use podlab_scenario::words::download::{EXAMPLES, canonical};
 use super::client::{self, Reach};
 use super::store::Store;
 use crate::failure::Failure;
-use crate::newer_args::Fetch;
 use crate::{NOT_MET, disk_folder};
 
 /// Where a clone of the site has the examples.
 const EXAMPLES_IN_CLONE: &str = "content/en/examples";
 /// Source: GitHub's REST API, "Get a tree".
 const LIST_OF_EXAMPLES: &str = "https://api.github.com/repos/kubernetes/website/git/trees/main:content/en/examples?recursive=1";
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Fetch {
+    /// Addresses to download. A copy that is kept already is replaced.
+    #[arg(value_name = "URL", required_unless_present = "examples")]
+    urls: Vec<String>,
+    /// Download all files below https://k8s.io/examples/, which the pages of kubernetes.io apply.
+    #[arg(long)]
+    examples: bool,
+    /// With --examples: take them from a clone of github.com/kubernetes/website instead.
+    #[arg(long, value_name = "FOLDER", requires = "examples")]
+    from: Option<PathBuf>,
+    /// Reach this computer and private networks too.
+    #[arg(long)]
+    fetch_private: bool,
+}
 
 #[derive(Deserialize)]
 struct Tree {

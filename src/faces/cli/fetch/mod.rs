@@ -18,7 +18,7 @@ use podlab_engine::SortedSet;
 use podlab_scenario::killercoda::Converted;
 use podlab_scenario::pages::{missing_downloads, with_downloads};
 
-use super::args::{Arguments, Command};
+use super::command_line::{Command, CommandLine};
 use super::failure::{Failure, warn};
 use super::killercoda;
 use super::test::Test;
@@ -37,28 +37,26 @@ const FILE_BYTES_MAX: usize = 2 << 20;
 pub struct FetchOptions {
     /// Download the files that Killercoda scenarios name, after listing them. They are kept.
     #[arg(long)]
-    fetch: bool,
+    pub(super) fetch: bool,
     /// Let --fetch reach this computer and private networks too.
     #[arg(long, requires = "fetch")]
-    fetch_private: bool,
+    pub(super) fetch_private: bool,
 }
 
 impl FetchOptions {
-    pub(super) fn is_on(self) -> bool {
-        self.fetch
-    }
-
     fn reach(self) -> Reach {
         if self.fetch_private { Reach::Anywhere } else { Reach::Public }
     }
 }
 
 /// Downloads what the scenarios of a command lack, if its options ask for that.
-pub(super) fn fetch_for(arguments: &Arguments, err: &mut dyn Write) -> Result<(), Failure> {
+pub(super) fn fetch_for(arguments: &CommandLine, err: &mut dyn Write) -> Result<(), Failure> {
     let (own, paths): (FetchOptions, Vec<&Path>) = match &arguments.command {
         None => (arguments.fetch, arguments.folder.iter().map(AsRef::as_ref).collect()),
         Some(Command::Play(it)) => (it.fetch, it.scenario.iter().map(Path::new).collect()),
-        Some(Command::Classroom(it)) => (it.fetch, it.lessons.iter().map(Path::new).collect()),
+        Some(Command::Classroom { server, .. }) => {
+            (server.fetch, server.lessons.iter().map(Path::new).collect())
+        }
         Some(Command::Lint(files) | Command::Test(Test { files, .. })) => {
             (files.fetch, files.paths.iter().map(AsRef::as_ref).collect())
         }

@@ -197,12 +197,12 @@ fn save(folder: &Path, seed: u64, text: &str) -> io::Result<PathBuf> {
 mod tests {
     use clap::Parser;
 
-    use crate::args::Arguments;
+    use crate::command_line::CommandLine;
 
     #[test]
     fn a_count_of_zero_is_refused_in_plain_words() {
         for flag in ["--seeds", "--jobs"] {
-            let error = Arguments::try_parse_from(["podlab", "fuzz", flag, "0"]).unwrap_err();
+            let error = CommandLine::try_parse_from(["podlab", "fuzz", flag, "0"]).unwrap_err();
             assert!(error.to_string().contains("write a whole number, 1 or more"), "{error}");
         }
     }

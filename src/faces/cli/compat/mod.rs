@@ -1,16 +1,23 @@
 //! What released versions had in this crate and podlab no longer uses.
 
+mod args;
+mod commands;
+
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use super::args;
+pub use self::args::{Arguments, Command, Join, Play, Shell};
+pub use self::commands::{
+    Options, app, classroom, home, join, play, record, replay, shot, teach, watch,
+};
+use super::args::Kubectl;
 use super::environment::runtime_folder;
 use super::failure::Failure;
 
 /// # Errors
 /// When there is no such scenario or the cluster cannot be built.
 #[deprecated(note = "call `cli::main`, which takes a writer for errors too")]
-pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn kubectl(args: &Kubectl, out: &mut dyn Write) -> Result<u8, Failure> {
     super::kubectl::run(args, out, &mut io::stderr())
 }
 

@@ -1,0 +1,95 @@
+//! The commands with their released signatures, in which a language is one of podlab's own three.
+
+use std::io::{self, Write};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use podlab_scenario::{Language, LanguageTag, Scenario};
+use podlab_tui::App;
+use podlab_tui::theme::Theme;
+
+use super::args::{Join, Play};
+use crate::args::Shot;
+use crate::class::classroom::Classroom;
+use crate::class::course::CourseOptions;
+use crate::class::teach::Teach;
+use crate::failure::Failure;
+use crate::record::Record;
+use crate::replay::Replay;
+use crate::watch::Watch;
+
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The seed of sessions.
+    pub seed: u64,
+    /// In thousandths of real time.
+    pub speed: u64,
+    /// `None` takes the language that was used last.
+    pub language: Option<Language>,
+    /// The path of `progress.json`; `None` keeps no progress.
+    pub progress: Option<PathBuf>,
+    pub theme: Theme,
+}
+
+/// Builds the app, before it has a terminal.
+///
+/// # Errors
+/// When the progress cannot be read or the scenario's cluster cannot be built.
+pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
+    let Options { seed, speed, language, progress, theme } = options;
+    let language = language.map(LanguageTag::from);
+    crate::play::app(scenario, crate::play::Options { seed, speed, language, progress, theme })
+}
+
+/// Opens the app at home.
+pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failure> {
+    crate::play::home(folders, language.map(LanguageTag::from))
+}
+
+/// Opens the app in a scenario.
+pub fn play(args: &Play, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::play::play(&args.to_current(), language.map(LanguageTag::from), out)
+}
+
+/// Opens an attempt in the app.
+pub fn replay(args: &Replay, language: Option<Language>) -> Result<u8, Failure> {
+    crate::replay::replay(args, language.map(LanguageTag::from))
+}
+
+/// Plays a lesson, and reloads it whenever its file is saved.
+pub fn watch(args: &Watch, language: Option<Language>) -> Result<u8, Failure> {
+    crate::watch::watch(args, language.map(LanguageTag::from))
+}
+
+/// Plays a lesson, and adds what was done to its file as a solution.
+pub fn record(
+    args: &Record,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    crate::record::record(args, language.map(LanguageTag::from), out)
+}
+
+/// Saves a screen.
+pub fn shot(args: &Shot, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::shot::shot(args, language.map(LanguageTag::from), out)
+}
+
+/// Serves a class.
+pub fn classroom(
+    args: &Classroom,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    crate::class::classroom::classroom(args, &CourseOptions::default(), language, out)
+}
+
+/// Takes a seat in a class.
+pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::class::join::join(&args.to_current(), language.map(LanguageTag::from), out)
+}
+
+/// Opens the teacher's app, or saves the attempts of a class.
+pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::class::teach::teach(args, language.map(LanguageTag::from), out)
+}
