@@ -8,10 +8,10 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::class_exam::is_class_exam;
+use super::format::GoalPart;
 use super::goal::Verdict;
-use super::goal_parts::GoalPart;
-use super::host::Host;
 use super::lesson::Lesson;
+pub use super::spec::Task;
 use super::spec::{Duration, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss};
 use super::text::Text;
@@ -37,29 +37,6 @@ pub enum AssessmentKind {
     Exam,
     /// Each when its goal first stops holding, as a page.
     OnCall,
-}
-
-/// A step of an assessment.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Task {
-    /// What it counts; a step without `task` counts 1.
-    pub points: u32,
-    /// The lessons that the report recommends if the goal is not reached.
-    #[serde(default)]
-    pub review: Vec<String>,
-    /// The client whose lost requests the report counts.
-    #[serde(default)]
-    pub load: Option<String>,
-    /// What the report says about cause and remedy, in Markdown.
-    #[serde(default, skip_serializing_if = "Text::is_empty")]
-    pub explanation: Text,
-    /// What it tests, such as `CKA/storage/claims`. The report adds up the points of each.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub competency: Option<String>,
-    /// Where it is done, in a cluster of its own. The learner then begins on a base host.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub host: Option<Box<Host>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,32 +7,23 @@ use podlab_machine::Catalogue;
 use podlab_machine::image::{ImageSpec, Reference, borrow};
 use podlab_model::suggest;
 
-use super::load::Flaw;
-use super::origins::{items, set_ups};
+use super::format::Image;
+use super::load_failure::Flaw;
+use super::origins::set_ups;
 
-/// Takes `from` out of each image, so that the rest can be read as any other image.
-pub(super) fn without_from(document: &mut Value) {
-    for image in items(document, "/spec/images") {
-        if let Some(Value::Object(fields)) = document.pointer_mut(&image) {
-            fields.remove("from");
-        }
-    }
-}
-
-/// Completes the `images` that have a `from` in the document, from which they were read.
-pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(), Flaw> {
+/// Completes the `images` that have a `from`. The document tells which of their fields are written.
+pub(super) fn complete(images: &mut [Image], document: &Value) -> Result<(), Flaw> {
     for index in 0..images.len() {
         let own = &document["spec"]["images"][index];
-        if own["from"].is_null() {
-            continue;
-        }
+        let Some(from) = &images[index].from else { continue };
 
         // A mistake in an earlier image is reported when the cluster is built.
         let mut catalogue = Catalogue::built_in().expect("a test reads the built-in images");
-        let _reported_later = catalogue.overlay(images[..index].to_vec());
+        let earlier = Vec::from_iter(images[..index].iter().map(|image| image.spec.clone()));
+        let _reported_later = catalogue.overlay(earlier);
 
-        let base = base(&own["from"], &catalogue, format!("/spec/images/{index}/from"))?;
-        let image = &mut images[index];
+        let base = base(from, &catalogue, format!("/spec/images/{index}/from"))?;
+        let image = &mut images[index].spec;
         *image = borrow::merge(&base, own).expect("both are images, field by field");
         if image.tags.is_empty() && image.versions.is_empty() {
             image.tags = tags_in_use(&image.name, document);
@@ -41,17 +32,16 @@ pub(super) fn complete(images: &mut [ImageSpec], document: &Value) -> Result<(),
     Ok(())
 }
 
-fn base(from: &Value, catalogue: &Catalogue, pointer: String) -> Result<ImageSpec, Flaw> {
-    let name = from.as_str().map_or_else(|| from.to_string(), str::to_owned);
-    let reference = Reference::parse(&name).ok();
+fn base(name: &str, catalogue: &Catalogue, pointer: String) -> Result<ImageSpec, Flaw> {
+    let reference = Reference::parse(name).ok();
     let Some(image) = reference.and_then(|reference| catalogue.get(&reference)) else {
         let message = format!("podlab knows no image \"{name}\" to borrow from");
-        let hint = near_miss(&name, catalogue);
+        let hint = near_miss(name, catalogue);
         let hint = hint.unwrap_or_else(|| "`podlab images` lists those that it knows".to_owned());
         return Err(Flaw { pointer, message, hint: Some(hint) });
     };
 
-    Ok(borrow::base(&name, &image.spec))
+    Ok(borrow::base(name, &image.spec))
 }
 
 /// What to tell of an unknown image whose name or tag is probably mistyped.

@@ -7,6 +7,7 @@ use podlab_model::yaml::Place;
 use super::course::Course;
 use super::incident::{self, IncidentError, IncidentName};
 use super::load::{LoadError, read};
+use super::load_failure::LoadFailure;
 use super::scenario::Scenario;
 use super::size::Size;
 
@@ -145,8 +146,8 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
     }
     if let Some(asked) = IncidentName::parse(name) {
         let failed =
-            |error: IncidentError| LoadError::at(name, Place::START, "", error.to_string(), None);
-        return incident::scenario(&asked).map(Some).map_err(failed);
+            |error: IncidentError| LoadFailure::at(name, Place::START, "", error.to_string(), None);
+        return incident::scenario(&asked).map(Some).map_err(|error| failed(error).into());
     }
     if let Some(drawn) = super::draw::find(name) {
         return Ok(Some(drawn));

@@ -5,7 +5,7 @@ use serde_json::Value;
 use podlab_model::suggest;
 use podlab_model::yaml::{ReadError, Spans};
 
-use crate::load::LoadError;
+use crate::load_failure::Complaint;
 
 pub(super) const COLON_HINT: &str =
     "YAML takes `: ` for the end of a field name; put the whole text in quotes, or below `|`";
@@ -17,44 +17,28 @@ pub(super) struct Diagnosis {
     pub(super) message: String,
     /// What to do about it.
     pub(super) hint: Option<String>,
+    pub(super) complaint: Complaint,
 }
 
-/// What an error of the loader asks for. The released [`LoadError`] has only texts, so it is read
-/// back from those that this file writes.
-pub(super) enum Complaint {
-    /// `known` is empty where there is a `meant`.
-    UnknownField {
-        name: String,
-        meant: Option<String>,
-        known: Vec<String>,
-    },
-    MissingField(String),
-    /// With the name that was meant.
-    MisspeltName(String),
-    NeedsQuotes,
-    NeedsNoQuotes(u32),
-    Other,
+/// A hint, and the same as data.
+struct Advice {
+    hint: String,
+    complaint: Complaint,
 }
 
-impl Complaint {
-    pub(super) fn of(error: &LoadError) -> Self {
-        let hint = error.hint.as_deref().unwrap_or_default();
-        let meant = quoted(hint, "did you mean `").map(str::to_owned);
-
-        if let Some(name) = quoted(&error.message, "unknown field `") {
-            let known = hint.strip_prefix("known here: ").into_iter().flat_map(|it| it.split(", "));
-            let known = known.map(str::to_owned).collect();
-            Self::UnknownField { name: name.to_owned(), meant, known }
-        } else if let Some(name) = quoted(&error.message, " lacks `") {
-            Self::MissingField(name.to_owned())
-        } else if let Some(meant) = meant {
-            Self::MisspeltName(meant)
-        } else if hint.contains("write it in quotes: ") {
-            Self::NeedsQuotes
-        } else {
-            let number = hint.strip_prefix("write it without quotes: ");
-            number.and_then(|it| it.parse().ok()).map_or(Self::Other, Self::NeedsNoQuotes)
+impl Diagnosis {
+    fn new(message: String, advice: Option<Advice>) -> Self {
+        match advice {
+            Some(Advice { hint, complaint }) => Self { message, hint: Some(hint), complaint },
+            None => Self { message, hint: None, complaint: Complaint::Other },
         }
+    }
+}
+
+impl Advice {
+    /// A hint that only a person can follow.
+    fn words(hint: &str) -> Self {
+        Self { hint: hint.to_owned(), complaint: Complaint::Other }
     }
 }
 
@@ -93,7 +77,11 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
         "check the indentation of this line, and the quotes and brackets before it".to_owned()
     };
 
-    Diagnosis { message: format!("invalid YAML: {message}"), hint: Some(hint) }
+    Diagnosis {
+        message: format!("invalid YAML: {message}"),
+        hint: Some(hint),
+        complaint: Complaint::Other,
+    }
 }
 
 /// Text from web pages, word processors and input methods has spaces that YAML takes for letters.
@@ -141,55 +129,59 @@ impl BadValue<'_> {
         let subject = self.subject();
 
         if let Some(field) = quoted(message, "unknown field `") {
-            let hint = alternatives(field, message);
-            return Diagnosis { message: format!("unknown field `{field}`"), hint };
+            let Alternatives { hint, meant, known } = Alternatives::to(field, message);
+            let complaint = Complaint::UnknownField { name: field.to_owned(), meant, known };
+            return Diagnosis { message: format!("unknown field `{field}`"), hint, complaint };
         }
         if let Some(word) = quoted(message, "unknown variant `") {
-            let is_header = matches!(self.pointer, "/apiVersion" | "/kind");
-            let hint = if is_header {
-                Some(BEGINNING_HINT.to_owned())
-            } else {
-                alternatives(word, message)
-            };
-            return Diagnosis { message: format!("{subject} cannot be `{word}`"), hint };
+            let Alternatives { hint, meant, .. } = Alternatives::to(word, message);
+            let message = format!("{subject} cannot be `{word}`");
+            if matches!(self.pointer, "/apiVersion" | "/kind") {
+                return Diagnosis::new(message, Some(Advice::words(BEGINNING_HINT)));
+            }
+            let complaint = meant.map_or(Complaint::Other, Complaint::MisspeltName);
+            return Diagnosis { message, hint, complaint };
         }
         if let Some(field) = quoted(message, "missing field `") {
             let hint = self.example().map_or_else(|| format!("add `{field}:`"), str::to_owned);
-            return Diagnosis { message: format!("{subject} lacks `{field}`"), hint: Some(hint) };
+            let advice = Advice { hint, complaint: Complaint::MissingField(field.to_owned()) };
+            return Diagnosis::new(format!("{subject} lacks `{field}`"), Some(advice));
         }
         // For an untagged enum serde says only that no variant matches; the last word is its name.
         if message.contains("untagged enum") {
             let expected = match message.rsplit(' ').next() {
                 Some("Hint") => "a text, or have `when`, `say` and `otherwise`",
-                Some("Text") => "a text, or one text per language: {en: …, zh-Hant: …}",
+                Some("Text" | "WrittenChoice") => {
+                    "a text, or one text per language: {en: …, zh-Hant: …}"
+                }
                 _ => "written differently; `podlab schema` shows how",
             };
-            let hint = self.cause_in_text();
-            return Diagnosis { message: format!("{subject} must be {expected}"), hint };
+            return Diagnosis::new(format!("{subject} must be {expected}"), self.cause_in_text());
         }
 
         let Some((found, expected)) =
             message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
         else {
-            return Diagnosis { message: message.to_owned(), hint: None };
+            return Diagnosis::new(message.to_owned(), None);
         };
 
-        let hint = match self.value {
+        let advice = match self.value {
             Value::Bool(_) if self.takes_text(expected) => self.quoting_hint(),
             // Within a tagged enum the path ends at the enum.
             Value::Object(_) if found.contains("boolean `") && self.takes_text(expected) => {
                 self.boolean_inside()
             }
-            _ if self.example().is_some() => self.example().map(str::to_owned),
-            Value::Null => Some("give it a value, or remove the line".to_owned()),
-            Value::Object(_) if expected == "a string" => Some(COLON_HINT.to_owned()),
+            _ if self.example().is_some() => self.example().map(Advice::words),
+            Value::Null => Some(Advice::words("give it a value, or remove the line")),
+            Value::Object(_) if expected == "a string" => Some(Advice::words(COLON_HINT)),
             _ if expected == "a string" => self.quoting_hint(),
             _ if expected == "a sequence" => {
-                Some("begin each entry with `- ` on a line of its own".to_owned())
+                Some(Advice::words("begin each entry with `- ` on a line of its own"))
             }
-            Value::String(text) if text.parse::<u32>().is_ok() => {
-                Some(format!("write it without quotes: {text}"))
-            }
+            Value::String(text) => text.parse().ok().map(|number| Advice {
+                hint: format!("write it without quotes: {text}"),
+                complaint: Complaint::NeedsNoQuotes(number),
+            }),
             _ => None,
         };
 
@@ -197,7 +189,7 @@ impl BadValue<'_> {
         let expected =
             if is_answer { "the text of an option" } else { expected_in_words(expected) };
         let found = self.found_in_words(found);
-        Diagnosis { message: format!("{subject} must be {expected}, not {found}"), hint }
+        Diagnosis::new(format!("{subject} must be {expected}, not {found}"), advice)
     }
 
     /// `expected` is in serde's words.
@@ -208,7 +200,7 @@ impl BadValue<'_> {
     }
 
     /// The hint for the first field that is a boolean without being written as `true` or `false`.
-    fn boolean_inside(&self) -> Option<String> {
+    fn boolean_inside(&self) -> Option<Advice> {
         self.value.as_object()?.iter().find_map(|(key, value)| {
             let inner = BadValue { pointer: &format!("{}/{key}", self.pointer), value, ..*self };
             let is_word = value.is_boolean() && inner.written().parse::<bool>().is_err();
@@ -268,22 +260,23 @@ impl BadValue<'_> {
         }
     }
 
-    fn quoting_hint(&self) -> Option<String> {
+    fn quoting_hint(&self) -> Option<Advice> {
         let written = self.written();
-        match self.value {
-            Value::Bool(flag) => Some(format!(
+        let hint = match self.value {
+            Value::Bool(flag) => format!(
                 "YAML reads an unquoted {written} as the boolean {flag}; write it in quotes: \"{written}\""
-            )),
-            Value::Number(_) => Some(format!("write it in quotes: \"{written}\"")),
-            _ => None,
-        }
+            ),
+            Value::Number(_) => format!("write it in quotes: \"{written}\""),
+            _ => return None,
+        };
+        Some(Advice { hint, complaint: Complaint::NeedsQuotes })
     }
 
-    fn cause_in_text(&self) -> Option<String> {
+    fn cause_in_text(&self) -> Option<Advice> {
         let Value::Object(fields) = self.value else { return self.quoting_hint() };
         fields.iter().find_map(|(key, value)| match value {
-            Value::Null if self.written().starts_with('{') => Some(COMMA_HINT.to_owned()),
-            _ if key.contains(' ') => Some(COLON_HINT.to_owned()),
+            Value::Null if self.written().starts_with('{') => Some(Advice::words(COMMA_HINT)),
+            _ if key.contains(' ') => Some(Advice::words(COLON_HINT)),
             _ => BadValue { pointer: &format!("{}/{key}", self.pointer), value, ..*self }
                 .cause_in_text(),
         })
@@ -308,17 +301,31 @@ fn expected_in_words(expected: &str) -> &str {
 }
 
 /// The text between `before` and the next back-quote.
-pub(super) fn quoted<'m>(message: &'m str, before: &str) -> Option<&'m str> {
+fn quoted<'m>(message: &'m str, before: &str) -> Option<&'m str> {
     Some(message.split_once(before)?.1.split_once('`')?.0)
 }
 
-fn alternatives(word: &str, message: &str) -> Option<String> {
-    let (_, expected) = message.split_once("expected ")?;
-    let known: Vec<&str> = expected.split('`').skip(1).step_by(2).collect();
+/// What could stand in place of an unknown word.
+#[derive(Default)]
+struct Alternatives {
+    hint: Option<String>,
+    meant: Option<String>,
+    /// All that could, if there is no better guess.
+    known: Vec<String>,
+}
 
-    Some(match suggest::closest(word, known.iter().copied()) {
-        Some(close) => format!("did you mean `{close}`?"),
-        None if word.contains(' ') => COMMA_HINT.to_owned(),
-        None => format!("known here: {}", known.join(", ")),
-    })
+impl Alternatives {
+    /// `message` is serde's, which lists the words that it expects.
+    fn to(word: &str, message: &str) -> Self {
+        let Some((_, expected)) = message.split_once("expected ") else { return Self::default() };
+        let known = Vec::from_iter(expected.split('`').skip(1).step_by(2).map(str::to_owned));
+        let meant = suggest::closest(word, known.iter().map(String::as_str)).map(str::to_owned);
+
+        let (hint, known) = match &meant {
+            Some(close) => (format!("did you mean `{close}`?"), Vec::new()),
+            None if word.contains(' ') => (COMMA_HINT.to_owned(), Vec::new()),
+            None => (format!("known here: {}", known.join(", ")), known),
+        };
+        Self { hint: Some(hint), meant, known }
+    }
 }

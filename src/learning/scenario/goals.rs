@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use podlab_model::Kind;
 
+use super::format;
 use super::goal::{Expression, ExpressionError};
-use super::goal_parts::GoalParts;
 use super::spec::{Hint, ScenarioSpec};
 
 #[derive(Clone, Debug, Default)]
@@ -43,14 +43,15 @@ impl Goals {
     }
 
     /// A goal that has `parts` is compiled from these, so that an error has its place in the file.
-    pub(super) fn compile_with(spec: &ScenarioSpec, parts: &[GoalParts]) -> Self {
+    pub(super) fn compile_with(spec: &ScenarioSpec, written: &[format::Step]) -> Self {
         let mut goals = Self::default();
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             let mut compiled = StepGoals::default();
             if let Some(goal) = &step.goal {
-                compiled.expr = match parts.get(index).filter(|goal| !goal.parts.is_empty()) {
-                    Some(written) => goals.compile_parts(&at, written),
+                let whole = written.get(index).and_then(|step| step.goal.as_ref());
+                compiled.expr = match whole.filter(|goal| !goal.parts.is_empty()) {
+                    Some(whole) => goals.compile_parts(&at, whole),
                     None => goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr),
                 };
                 let always = goal.always.as_ref();
@@ -79,8 +80,8 @@ impl Goals {
         goals
     }
 
-    fn compile_parts(&mut self, step: &str, goal: &GoalParts) -> Option<Arc<Expression>> {
-        let GoalParts { parts, scoring, .. } = goal;
+    fn compile_parts(&mut self, step: &str, goal: &format::Goal) -> Option<Arc<Expression>> {
+        let format::Goal { parts, scoring, .. } = goal;
 
         // Each is compiled even after an error, so that all errors are reported.
         let mut compiled = Vec::new();

@@ -7,7 +7,7 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], `goal_parts`, `scoring`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `shorthand` and
+//! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `load_failure` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
 //! [`timeline`], [`assessment`] with [`host`] and [`class_exam`], [`lint`](mod@lint) with `recovery`, [`command`], [`script`], [`run`], [`test`](mod@test),
@@ -27,9 +27,9 @@ mod exported_manifest;
 pub mod fault_syntax;
 mod field_suggestion;
 pub mod folder;
+pub mod format;
 pub mod glossary;
 pub mod goal;
-mod goal_parts;
 pub mod goals;
 pub mod history;
 pub mod host;
@@ -41,6 +41,7 @@ pub mod lesson;
 pub mod lesson_action;
 pub mod lint;
 pub mod load;
+mod load_failure;
 mod mistakes;
 pub mod mutation;
 mod origins;
@@ -56,11 +57,9 @@ pub mod schema;
 mod scoring;
 pub mod script;
 mod shared_runs;
-mod shorthand;
 mod size;
 pub mod snapshot;
 mod solution_text;
-pub mod spec;
 pub mod staging;
 pub mod step_progress;
 mod story_images;
@@ -76,8 +75,9 @@ pub mod words;
 
 pub use bundle::bundle;
 pub use command::{Command, CommandError};
+pub use compat::spec;
 pub use folder::{Folder, FolderError};
-pub use goal_parts::{GoalPart, met_text};
+pub use format::{GoalPart, met_text};
 pub use language_tag::LanguageTag;
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;

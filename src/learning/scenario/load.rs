@@ -1,71 +1,27 @@
 //! Parses the text of a scenario file. An error says where, what is wrong, and what to do.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
-use serde::de::DeserializeOwned;
+use serde::de::{self, DeserializeOwned, Error as _};
 use serde_json::Value;
 
 use podlab_engine::SortedMap;
 use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
+pub use super::compat::LoadError;
 use super::diagnosis::{self, BadValue, Diagnosis};
 use super::folder::Folder;
-use super::goal_parts::GoalParts;
+use super::format::{self, ScenarioFile, ScenarioSpec, TimelineEntry};
 use super::goals::GoalError;
 use super::host::{self, Misfit};
 use super::lint::finding::path_of;
-use super::origins::{Location, Origins, SourceText};
-use super::pages::{self, Pages};
+use super::load_failure::{Complaint, Flaw, LoadFailure};
+use super::origins::{Origins, SourceText};
 use super::paper::Vary;
 use super::scenario::Scenario;
-use super::size::{self, SmallSize};
-use super::spec::{ScenarioFile, TimelineEntry};
-use super::staging::Staging;
-use super::teaching::{StepTeaching, Teaching};
-use super::text::Text;
-use super::{borrowed_image, bundle, exported_manifest, shorthand};
-
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{file}:{line}:{column}: {message}{}", .hint.as_ref().map(|hint| format!("\n  {hint}")).unwrap_or_default())]
-pub struct LoadError {
-    pub file: String,
-    /// From 1.
-    pub line: usize,
-    /// From 1, in characters.
-    pub column: usize,
-    /// Where in the document: `spec.steps[0].goal`.
-    pub path: String,
-    pub message: String,
-    pub hint: Option<String>,
-}
-
-impl LoadError {
-    pub(crate) fn at(
-        file: &str,
-        place: Place,
-        path: &str,
-        message: String,
-        hint: Option<String>,
-    ) -> Self {
-        let Place { line, column, .. } = place;
-        Self { file: file.to_owned(), line, column, path: path.to_owned(), message, hint }
-    }
-}
-
-/// What is wrong with a value of a document.
-pub(crate) struct Flaw {
-    pub(crate) pointer: String,
-    pub(crate) message: String,
-    pub(crate) hint: Option<String>,
-}
-
-impl Flaw {
-    fn into_error(self, origins: &Origins) -> LoadError {
-        let Location { file, place } = origins.location(&self.pointer);
-        LoadError::at(file, place, &path_of(&self.pointer), self.message, self.hint)
-    }
-}
+use super::{borrowed_image, bundle, exported_manifest, pages, size, spec};
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
 ///
@@ -100,7 +56,7 @@ pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
 
 fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
     check_goals(&scenario)?;
-    if let Some(small) = &scenario.small {
+    if let Some(small) = &scenario.format.small {
         let small = small.of(&scenario)?;
         check_goals(&small).map_err(|error| size::in_small_size(&scenario, error))?;
     }
@@ -109,7 +65,7 @@ fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
 
 fn check_goals(scenario: &Scenario) -> Result<(), LoadError> {
     match scenario.goals().errors.first() {
-        Some(wrong) => Err(goal_error(scenario, wrong)),
+        Some(wrong) => Err(goal_error(scenario, wrong).into()),
         None => Ok(()),
     }
 }
@@ -129,7 +85,7 @@ pub(super) fn read_in(
 ) -> Result<Scenario, LoadError> {
     let text = without_mark(text);
     let (lesson, document) = only_document(file, text, documents(file, text)?)?;
-    from_document(folder, lesson, document)
+    Ok(from_document(folder, lesson, document)?)
 }
 
 /// The one document of a text without a byte order mark, and an error for each field that it gives
@@ -137,11 +93,11 @@ pub(super) fn read_in(
 pub(super) fn parse(
     file: &str,
     text: &str,
-) -> Result<(SourceText, Value, Vec<LoadError>), LoadError> {
+) -> Result<(SourceText, Value, Vec<LoadFailure>), LoadFailure> {
     let mut documents = documents(file, text)?;
     let duplicates = documents.iter_mut().flat_map(|it| std::mem::take(&mut it.duplicates));
     let errors =
-        duplicates.map(|it| LoadError { path: path_of(&it.pointer), ..given_twice(file, &it) });
+        duplicates.map(|it| LoadFailure { path: path_of(&it.pointer), ..given_twice(file, &it) });
     let errors = errors.collect();
 
     let (source, document) = only_document(file, text, documents)?;
@@ -153,7 +109,7 @@ pub(super) fn from_document(
     folder: Option<&Folder>,
     lesson: SourceText,
     mut document: Value,
-) -> Result<Scenario, LoadError> {
+) -> Result<Scenario, LoadFailure> {
     let file = &*Arc::clone(&lesson.file);
     let Some(moved) = bundle::include(folder, &lesson, &mut document)? else {
         return scenario(lesson.clone(), Origins::new(lesson, SortedMap::new()), &document);
@@ -170,11 +126,10 @@ fn without_mark(text: &str) -> &str {
     text.trim_start_matches('\u{feff}')
 }
 
-fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadError> {
+fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadFailure> {
     let mut reader = yaml::Reader::default();
     let documents = reader.read(file, text).map_err(|error| syntax_error(&error, text))?;
-    refuse_losses(&reader)?;
-    Ok(documents)
+    first_loss(&reader).map_or(Ok(documents), Err)
 }
 
 /// In podlab's own formats, what kubectl would drop in silence is an error, such as the tag
@@ -183,27 +138,31 @@ fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadError> {
 /// # Errors
 /// For the first thing that the reader has dropped.
 pub fn refuse_losses(reader: &yaml::Reader) -> Result<(), LoadError> {
-    let Some(yaml::Loss { file, place, kind }) = reader.losses().first() else { return Ok(()) };
-    Err(LoadError::at(file, *place, "", kind.to_string(), Some(kind.remedy().to_owned())))
+    first_loss(reader).map_or(Ok(()), |loss| Err(loss.into()))
 }
 
-pub(crate) fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
+fn first_loss(reader: &yaml::Reader) -> Option<LoadFailure> {
+    let yaml::Loss { file, place, kind } = reader.losses().first()?;
+    Some(LoadFailure::at(file, *place, "", kind.to_string(), Some(kind.remedy().to_owned())))
+}
+
+pub(crate) fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadFailure {
     if error.is_too_large() {
-        return LoadError::at(&error.file, error.place, "", error.message.clone(), None);
+        return LoadFailure::at(&error.file, error.place, "", error.message.clone(), None);
     }
 
-    let Diagnosis { message, hint } = diagnosis::of_syntax(error, text);
+    let Diagnosis { message, hint, .. } = diagnosis::of_syntax(error, text);
     // The parser notices a key without a proper space only in the next line.
     let odd_space = (0..2)
         .find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
-    LoadError::at(&error.file, error.place, "", message, odd_space.or(hint))
+    LoadFailure::at(&error.file, error.place, "", message, odd_space.or(hint))
 }
 
 fn only_document(
     file: &str,
     text: &str,
     mut documents: Vec<yaml::Document>,
-) -> Result<(SourceText, Value), LoadError> {
+) -> Result<(SourceText, Value), LoadFailure> {
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
@@ -213,7 +172,7 @@ fn only_document(
             ),
             None => (Place::START, "`podlab new NAME` writes one to begin with"),
         };
-        return Err(LoadError::at(file, place, "", message, Some(hint.to_owned())));
+        return Err(LoadFailure::at(file, place, "", message, Some(hint.to_owned())));
     };
 
     if let Some(duplicate) = document.duplicates.first() {
@@ -224,167 +183,78 @@ fn only_document(
     Ok((SourceText { file: file.into(), text: text.into(), spans: spans.into() }, value))
 }
 
-fn given_twice(file: &str, duplicate: &yaml::Duplicate) -> LoadError {
+fn given_twice(file: &str, duplicate: &yaml::Duplicate) -> LoadFailure {
     let message =
         format!("{} is given twice; the first one would be lost", path_of(&duplicate.pointer));
-    LoadError::at(file, duplicate.again.start, "", message, None)
+    LoadFailure::at(file, duplicate.again.start, "", message, None)
 }
 
 /// `document` is what `source` says, and names no file.
-fn scenario(source: SourceText, origins: Origins, document: &Value) -> Result<Scenario, LoadError> {
-    let document = &first_paper(&origins, document)?;
-    let mut plain = document.clone();
-    let small = take_small_size(&origins, document, &mut plain)?;
-    let teaching = take_teaching(&origins, document, &mut plain)?;
-    shorthand::number_answers(&mut plain).map_err(|flaw| flaw.into_error(&origins))?;
-    shorthand::number_answer_commands(&mut plain);
-    let early_entries = shorthand::take_early_entries(&mut plain);
-    borrowed_image::without_from(&mut plain);
-    let pages = take_pages(&origins, document, &mut plain)?;
-    let stagings = take_stagings(&origins, document, &mut plain)?;
-    let parts = pages.as_ref().map(|_| GoalParts::of_steps(&plain));
-
-    let mut decoded: ScenarioFile = from_value(plain)
+fn scenario(
+    source: SourceText,
+    origins: Origins,
+    document: &Value,
+) -> Result<Scenario, LoadFailure> {
+    let document = &*first_paper(&origins, document)?;
+    let mut file: ScenarioFile = from_value(document.clone())
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
-    borrowed_image::complete(&mut decoded.spec.images, document)
-        .map_err(|flaw| flaw.into_error(&origins))?;
 
-    if let Some(Misfit { pointer, message }) = host::misfit(&decoded.spec) {
-        return Err(Flaw { pointer, message, hint: None }.into_error(&origins));
+    if file.spec.pages.is_none() && document["spec"].get("steps").is_none() {
+        let missing = de::value::Error::missing_field("steps");
+        return Err(explain(&origins, document, "spec", &missing.to_string()));
+    }
+    complete(&mut file.spec, document).map_err(|flaw| flaw.located(&origins))?;
+
+    let played = spec::ScenarioFile::of(file.clone());
+    if let Some(Misfit { pointer, message }) = host::misfit(&played.spec) {
+        return Err(Flaw { pointer, message, hint: None }.located(&origins));
+    }
+    Ok(Scenario::new(source, Arc::new(origins), played, file.spec))
+}
+
+/// The document with the first values of `spec.vary`. They are filled in before it is decoded,
+/// because a `${key}` may stand where a number belongs.
+fn first_paper<'d>(origins: &Origins, document: &'d Value) -> Result<Cow<'d, Value>, LoadFailure> {
+    let Some(written) = document.pointer("/spec/vary") else { return Ok(Cow::Borrowed(document)) };
+    let vary: Vary = from_value(written.clone()).map_err(|error| {
+        let path = format!("spec.vary.{}", error.path);
+        explain(origins, document, path.trim_end_matches('.'), &error.message)
+    })?;
+    if let Some(flaw) = vary.flaw(&document["spec"]) {
+        return Err(flaw.located(origins));
     }
 
-    clean(&mut decoded.spec.manifests, &mut decoded.spec.timeline);
-    let tasks = decoded.spec.steps.iter_mut().filter_map(|step| step.task.as_mut());
+    let mut paper = document.clone();
+    vary.fill(&mut paper["spec"], 0);
+    // A value may itself have a `${key}`, which the other papers fill in differently.
+    paper["spec"]["vary"] = written.clone();
+    Ok(Cow::Owned(paper))
+}
+
+/// Checks what the types cannot, and works out what the author has left to podlab.
+fn complete(spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
+    if let Some(flaw) = spec.small.as_ref().and_then(|small| small.flaw(&document["spec"])) {
+        return Err(flaw);
+    }
+
+    if let Some(pages) = spec.pages.clone() {
+        if let Some(pages::Misfit { pointer, message }) = pages.misfit(&document["spec"]) {
+            let pointer = format!("/spec/pages{pointer}");
+            return Err(Flaw { pointer, message: message.to_owned(), hint: None });
+        }
+        pages.derive_story(spec);
+    }
+
+    format::check_answers(spec)?;
+    format::number_answer_commands(spec);
+    borrowed_image::complete(&mut spec.images, document)?;
+
+    clean(&mut spec.manifests, &mut spec.timeline);
+    let tasks = spec.steps.iter_mut().filter_map(|step| step.task.as_mut());
     for host in tasks.filter_map(|task| task.host.as_mut()) {
         clean(&mut host.manifests, &mut host.timeline);
     }
-
-    let parts = parts.unwrap_or_else(|| GoalParts::of_steps(document));
-    let mut scenario = Scenario::new(source, Arc::new(origins), decoded, parts, early_entries);
-    scenario.small = small.map(Arc::new);
-    scenario.stagings = stagings.into();
-    scenario.teaching = Arc::new(teaching);
-    Ok(scenario.with_pages(pages))
-}
-
-/// The document without `spec.vary`, and with its first values.
-fn first_paper(origins: &Origins, document: &Value) -> Result<Value, LoadError> {
-    let mut paper = document.clone();
-    if let Some(vary) = take_field::<Vary>("/spec", "vary", origins, document, &mut paper)? {
-        if let Some(flaw) = vary.flaw(&paper["spec"]) {
-            return Err(flaw.into_error(origins));
-        }
-        vary.fill(&mut paper["spec"], 0);
-    }
-    Ok(paper)
-}
-
-/// Takes `spec.small` out of `plain`.
-fn take_small_size(
-    origins: &Origins,
-    document: &Value,
-    plain: &mut Value,
-) -> Result<Option<SmallSize>, LoadError> {
-    let Some(small) = take_field::<SmallSize>("/spec", "small", origins, document, plain)? else {
-        return Ok(None);
-    };
-
-    match small.flaw(&plain["spec"]) {
-        Some(flaw) => Err(flaw.into_error(origins)),
-        None => Ok(Some(small)),
-    }
-}
-
-/// Takes `picture` out of `spec` and out of its steps. Returns what holds for each step.
-fn take_stagings(
-    origins: &Origins,
-    document: &Value,
-    plain: &mut Value,
-) -> Result<Vec<Staging>, LoadError> {
-    let general = take_field("/spec", "picture", origins, document, plain)?.unwrap_or_default();
-    let steps = plain.pointer("/spec/steps").and_then(Value::as_array).map_or(0, Vec::len);
-
-    let mut stagings = Vec::new();
-    for step in 0..steps {
-        let parent = format!("/spec/steps/{step}");
-        let own: Option<Staging> = take_field(&parent, "picture", origins, document, plain)?;
-        stagings.push(own.unwrap_or_default().or(&general));
-    }
-    Ok(stagings)
-}
-
-/// Takes `teaches`, `needs` and `leaves` out of `spec`, and `unaided` and the replies out of its
-/// steps.
-fn take_teaching(
-    origins: &Origins,
-    document: &Value,
-    plain: &mut Value,
-) -> Result<Teaching, LoadError> {
-    let teaches = take_field("/spec", "teaches", origins, document, plain)?.unwrap_or_default();
-    let needs = take_field("/spec", "needs", origins, document, plain)?.unwrap_or_default();
-    let leaves = take_field("/spec", "leaves", origins, document, plain)?.unwrap_or_default();
-    let count = |plain: &Value, list: &str| {
-        plain.pointer(list).and_then(Value::as_array).map_or(0, Vec::len)
-    };
-
-    let mut steps = Vec::new();
-    for step in 0..count(plain, "/spec/steps") {
-        let parent = format!("/spec/steps/{step}");
-        let is_unaided = take_field(&parent, "unaided", origins, document, plain)? == Some(true);
-
-        let mut replies: Vec<Text> = Vec::new();
-        for option in 0..count(plain, &format!("{parent}/predict/options")) {
-            let at = format!("{parent}/predict/options/{option}");
-            replies.push(take_field(&at, "reply", origins, document, plain)?.unwrap_or_default());
-
-            // With any other field, it stays as it is and is refused as a text.
-            let option = plain.pointer_mut(&at).expect("it was counted");
-            if option.as_object().is_some_and(|it| it.len() == 1 && it.contains_key("say")) {
-                *option = option["say"].take();
-            }
-        }
-        if replies.iter().all(Text::is_empty) {
-            replies.clear();
-        }
-        steps.push(StepTeaching { is_unaided, replies });
-    }
-    Ok(Teaching { teaches, needs, leaves, steps })
-}
-
-/// Takes a field that the type of the value at the pointer `parent` does not have.
-fn take_field<T: DeserializeOwned>(
-    parent: &str,
-    name: &str,
-    origins: &Origins,
-    document: &Value,
-    plain: &mut Value,
-) -> Result<Option<T>, LoadError> {
-    let fields = plain.pointer_mut(parent).and_then(Value::as_object_mut);
-    let Some(written) = fields.and_then(|fields| fields.remove(name)) else { return Ok(None) };
-
-    from_value(written).map(Some).map_err(|error| {
-        let path = format!("{}.{name}.{}", path_of(parent), error.path);
-        explain(origins, document, path.trim_end_matches('.'), &error.message)
-    })
-}
-
-/// Replaces `spec.pages` with the steps that they stand for.
-fn take_pages(
-    origins: &Origins,
-    document: &Value,
-    plain: &mut Value,
-) -> Result<Option<Pages>, LoadError> {
-    let Some(pages) = take_field::<Pages>("/spec", "pages", origins, document, plain)? else {
-        return Ok(None);
-    };
-
-    if let Some(pages::Misfit { pointer, message }) = pages.misfit(&plain["spec"]) {
-        let pointer = format!("/spec/pages{pointer}");
-        return Err(Flaw { pointer, message: message.to_owned(), hint: None }.into_error(origins));
-    }
-
-    pages.derive_story(&mut plain["spec"]);
-    Ok(Some(pages))
+    Ok(())
 }
 
 fn clean(manifests: &mut [Value], timeline: &mut [TimelineEntry]) {
@@ -403,7 +273,7 @@ pub fn decode<T: DeserializeOwned>(file: &str, document: &yaml::Document) -> Res
         let spans = document.spans.clone().into();
         let source = SourceText { file: file.into(), text: "".into(), spans };
         let origins = Origins::new(source, SortedMap::new());
-        explain(&origins, &document.value, &error.path, &error.message)
+        explain(&origins, &document.value, &error.path, &error.message).into()
     })
 }
 
@@ -414,7 +284,7 @@ pub(super) fn decode_asset<T: DeserializeOwned>(text: &str) -> T {
 }
 
 /// An expression that does not compile, with its place in the file.
-pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
+pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadFailure {
     let goal = scenario.origins.written(&wrong.pointer);
     let span = goal.nearest().value;
     let written = goal.source.text.get(span.bytes()).unwrap_or_default();
@@ -437,20 +307,21 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
 
     let path = path_of(&wrong.pointer);
     let message = format!("{} ({within} of the expression)", error.message);
-    LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
+    LoadFailure::at(&scenario.source, place, &path, message, error.hint.clone())
 }
 
-fn explain(origins: &Origins, document: &Value, path: &str, message: &str) -> LoadError {
+fn explain(origins: &Origins, document: &Value, path: &str, message: &str) -> LoadFailure {
     let pointer = diagnosis::pointer_in(document, path);
     let value = document.pointer(&pointer).unwrap_or(&Value::Null);
     let written = origins.written(&pointer);
     let SourceText { file, text, spans } = written.source;
     let pointer = &written.pointer;
 
-    let unknown = diagnosis::quoted(message, "unknown field `");
-    let place = match &unknown {
+    let Diagnosis { message, hint, complaint } =
+        BadValue { text, spans, pointer, value }.diagnose(message);
+    let place = match &complaint {
         // For an unknown field the place is its key, not the mapping around it.
-        Some(field) => {
+        Complaint::UnknownField { name: field, .. } => {
             let own = if pointer.ends_with(&format!("/{field}")) {
                 pointer.clone()
             } else {
@@ -459,9 +330,12 @@ fn explain(origins: &Origins, document: &Value, path: &str, message: &str) -> Lo
             let found = spans.nearest(&own);
             found.key.map_or(found.value.start, |key| key.start)
         }
-        None => spans.nearest(pointer).value.start,
+        _ => spans.nearest(pointer).value.start,
     };
 
-    let Diagnosis { message, hint } = BadValue { text, spans, pointer, value }.diagnose(message);
-    LoadError::at(file, place, path, message, diagnosis::odd_space_hint(text, place.line).or(hint))
+    let hint = diagnosis::odd_space_hint(text, place.line).or(hint);
+    LoadFailure {
+        complaint: Box::new(complaint),
+        ..LoadFailure::at(file, place, path, message, hint)
+    }
 }

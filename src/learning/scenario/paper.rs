@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -12,7 +13,7 @@ use podlab_engine::SimDuration;
 use podlab_model::yaml;
 
 use super::draw;
-use super::load::Flaw;
+use super::load_failure::Flaw;
 use super::scenario::Scenario;
 
 const DRAWN_PAPERS: usize = 30;
@@ -23,8 +24,9 @@ const EXTRA_TIME_LABEL: &str = "podlab.dev/extra-time";
 
 /// In an exam: for each key, its value in each paper. It takes the place of `${key}`. The seats of
 /// a class get the papers in turn, and everybody else the first.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(transparent)]
+#[schemars(extend("additionalProperties" = {"type": "array", "items": {"type": ["string", "number"]}}))]
 pub struct Vary(BTreeMap<String, Vec<Value>>);
 
 /// What the papers of an exam are made from.
@@ -40,7 +42,6 @@ impl Vary {
         self.0.values().next().map_or(0, Vec::len)
     }
 
-    /// `spec` is the scenario without `vary`.
     pub(super) fn flaw(&self, spec: &Value) -> Option<Flaw> {
         let flaw =
             |message: String| Some(Flaw { pointer: "/spec/vary".to_owned(), message, hint: None });
@@ -95,10 +96,10 @@ impl Source {
     /// `None` unless the scenario has `vary`.
     #[must_use]
     pub fn varied(exam: &Scenario) -> Option<Self> {
-        exam.spec().assessment?;
+        let vary = exam.format.vary.clone()?;
         let mut file = document(&exam.text)?;
-        let vary = file.get_mut("spec")?.as_object_mut()?.remove("vary")?;
-        Some(Self::Varied(file, Vary::deserialize(vary).ok()?))
+        file.get_mut("spec")?.as_object_mut()?.remove("vary");
+        Some(Self::Varied(file, vary))
     }
 
     #[must_use]

@@ -7,20 +7,20 @@ use serde_json::Value;
 
 use podlab_cluster::{Cluster, ClusterSpec, Input, SpecError};
 use podlab_engine::trace::Recording;
-use podlab_engine::{Seed, SimDuration, SortedSet};
+use podlab_engine::{Seed, SimDuration};
 use podlab_kubectl::file_content;
 use podlab_machine::Catalogue;
 use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
 
+use super::format::{self, GoalPart};
 use super::goal::{Expression, breakdown};
-use super::goal_parts::{GoalPart, GoalParts};
 use super::goals::Goals;
 use super::load::LoadError;
 use super::origins::{Location, Origins, SourceText, Written};
 use super::pages::{self, Pages};
 use super::scoring::Scoring;
-use super::size::{Size, SmallSize};
+use super::size::Size;
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::staging::Staging;
@@ -42,16 +42,15 @@ pub struct Scenario {
     pub source: Arc<str>,
     /// The text of the file, with the files beside it that it names.
     pub text: Arc<str>,
+    /// What is played. A program may edit it first, for example to change the cluster.
     pub file: Arc<ScenarioFile>,
+    /// All that the text says, including the fields that `file` lacks.
+    pub(super) format: Arc<format::ScenarioSpec>,
     /// The place of each value in the text.
     pub spans: Arc<Spans>,
     pub(super) origins: Arc<Origins>,
-    /// The pointers of the entries of timelines whose `at` counts back from the arrival.
-    early_entries: Arc<SortedSet<String>>,
     /// Compiled on first use.
     goals: OnceLock<Arc<Goals>>,
-    /// By step.
-    parts: Arc<[GoalParts]>,
     /// By step: what its goal joins with `&&`, compiled on first use.
     conditions: Arc<[OnceLock<Vec<Arc<Expression>>>]>,
     /// The hosts of all tasks of the exam.
@@ -60,8 +59,6 @@ pub struct Scenario {
     host_scenarios: Arc<[OnceLock<Arc<Scenario>>]>,
     /// In the scenario of a host: the step of the exam that it belongs to.
     step_in_exam: Option<usize>,
-    pages: Option<Arc<Pages>>,
-    pub(super) small: Option<Arc<SmallSize>>,
     /// By step.
     pub(super) stagings: Arc<[Staging]>,
     pub(super) teaching: Arc<Teaching>,
@@ -72,32 +69,25 @@ impl Scenario {
         source: SourceText,
         origins: Arc<Origins>,
         file: ScenarioFile,
-        parts: Vec<GoalParts>,
-        early_entries: SortedSet<String>,
+        format: format::ScenarioSpec,
     ) -> Self {
         let hosts = file.spec.steps.iter().filter_map(Step::host);
+        let steps = &format.steps;
         Self {
             host_names: hosts.map(|host| host.name.clone()).collect(),
-            host_scenarios: parts.iter().map(|_| OnceLock::new()).collect(),
+            host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
-            pages: None,
-            small: None,
-            stagings: Arc::default(),
-            teaching: Arc::default(),
+            stagings: steps.iter().map(|step| step.picture.clone().or(&format.picture)).collect(),
+            teaching: Arc::new(Teaching::new(&format)),
             source: source.file,
             text: source.text,
             file: Arc::new(file),
             spans: source.spans,
             origins,
-            early_entries: Arc::new(early_entries),
             goals: OnceLock::new(),
-            conditions: parts.iter().map(|_| OnceLock::new()).collect(),
-            parts: parts.into(),
+            conditions: steps.iter().map(|_| OnceLock::new()).collect(),
+            format: Arc::new(format),
         }
-    }
-
-    pub(super) fn with_pages(self, pages: Option<Pages>) -> Self {
-        Self { pages: pages.map(Arc::new), ..self }
     }
 
     /// The scenario in that size. Most have only one, and are the same in both.
@@ -105,7 +95,7 @@ impl Scenario {
     /// # Errors
     /// When the small size does not load, which [`load`](crate::load()) rules out.
     pub fn in_size(self: &Arc<Self>, size: Size) -> Result<Arc<Self>, LoadError> {
-        match (&self.small, size) {
+        match (&self.format.small, size) {
             (Some(small), Size::Small) => small.of(self),
             _ => Ok(Arc::clone(self)),
         }
@@ -114,7 +104,7 @@ impl Scenario {
     /// If its story is written as pages, from which its steps are derived.
     #[must_use]
     pub fn pages(&self) -> Option<&Arc<Pages>> {
-        self.pages.as_ref()
+        self.format.pages.as_ref()
     }
 
     #[must_use]
@@ -129,23 +119,33 @@ impl Scenario {
 
     #[must_use]
     pub fn goals(&self) -> &Arc<Goals> {
-        self.goals.get_or_init(|| Arc::new(Goals::compile_with(self.spec(), &self.parts)))
+        self.goals.get_or_init(|| Arc::new(Goals::compile_with(self.spec(), self.written_steps())))
+    }
+
+    /// The steps with all their fields. The scenario of a host has only its own.
+    fn written_steps(&self) -> &[format::Step] {
+        let steps = self.format.steps.as_slice();
+        self.step_in_exam.map_or(steps, |step| &steps[step..=step])
+    }
+
+    fn written_goal(&self, step: usize) -> Option<&format::Goal> {
+        self.written_steps().get(step)?.goal.as_ref()
     }
 
     /// The `parts` of a step's goal; none if it is one expression.
     #[must_use]
     pub fn goal_parts(&self, step: usize) -> &[GoalPart] {
-        self.parts.get(step).map_or(&[], |goal| &goal.parts)
+        self.written_goal(step).map_or(&[], |goal| &goal.parts)
     }
 
     pub(super) fn scoring(&self, step: usize) -> Scoring {
-        self.parts.get(step).map(|goal| goal.scoring).unwrap_or_default()
+        self.written_goal(step).map(|goal| goal.scoring).unwrap_or_default()
     }
 
     /// What a step's goal says once its `always` has been false.
     #[must_use]
     pub fn broken_text(&self, step: usize) -> Option<&Text> {
-        self.parts.get(step).map(|goal| &goal.broken).filter(|text| !text.is_empty())
+        self.written_goal(step).map(|goal| &goal.broken).filter(|text| !text.is_empty())
     }
 
     /// The conditions that a step's goal joins with `&&`.
@@ -186,7 +186,6 @@ impl Scenario {
             Arc::new(Self {
                 file: Arc::new(file),
                 goals: OnceLock::new(),
-                parts: [self.parts[step].clone()].into(),
                 conditions: [OnceLock::new()].into(),
                 host_scenarios: [OnceLock::new()].into(),
                 step_in_exam: Some(step),
@@ -223,7 +222,10 @@ impl Scenario {
 
     /// Whether an entry of the timeline happens its `at` before the learner arrives.
     pub(super) fn is_early(&self, entry: usize) -> bool {
-        self.early_entries.contains(&self.pointer_in_file(&format!("/spec/timeline/{entry}")))
+        let task = self.step_in_exam.and_then(|step| self.format.steps[step].task.as_ref());
+        let host = task.and_then(|task| task.host.as_ref());
+        let timeline = host.map_or(&self.format.timeline, |host| &host.timeline);
+        timeline.get(entry).is_some_and(|entry| entry.at.is_before_arrival)
     }
 
     /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
@@ -273,13 +275,14 @@ impl Scenario {
         spec.assessment = None;
         spec.settle = Duration(SimDuration::ZERO);
 
-        let parts = vec![GoalParts::default()];
+        let steps = vec![format::Step::default()];
+        let format = format::ScenarioSpec { steps, ..format::ScenarioSpec::default() };
         let source = SourceText {
             file: Arc::clone(&self.source),
             text: Arc::clone(&self.text),
             spans: Arc::clone(&self.spans),
         };
-        Self::new(source, Arc::clone(&self.origins), file, parts, SortedSet::new())
+        Self::new(source, Arc::clone(&self.origins), file, format)
     }
 
     /// The built-in image catalogue with the images of this scenario added.

@@ -7,10 +7,7 @@ use serde_json::{Value, json};
 use podlab_model::Kind;
 
 use super::bundle::ManifestSource;
-use super::pages::Pages;
-use super::size::SmallSize;
-use super::spec::ScenarioFile;
-use super::staging::Staging;
+use super::format::ScenarioFile;
 
 /// The definitions that have a list of objects, and its field.
 const MANIFEST_LISTS: [(&str, &str); 3] =
@@ -65,56 +62,10 @@ pub fn schema() -> String {
 fn format_schema() -> Value {
     let mut generator = schemars::SchemaGenerator::default();
     generator.subschema_for::<ManifestSource>();
-    let pages = generator.subschema_for::<Pages>();
-    let small = generator.subschema_for::<SmallSize>();
-    let picture = generator.subschema_for::<Staging>().to_value();
 
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
-    allow_shorthand(&mut schema["$defs"]);
-    allow_teaching(&mut schema["$defs"]);
-    allow_pages(&mut schema["$defs"]["ScenarioSpec"], pages.to_value());
-    schema["$defs"]["ScenarioSpec"]["properties"]["small"] = small.to_value();
-    schema["$defs"]["ScenarioSpec"]["properties"]["vary"] = json!({
-        "description": "In an exam: the values of each `${key}`, one for each paper. The seats of a class get the papers in turn.",
-        "type": "object",
-        "additionalProperties": {"type": "array", "items": {"type": ["string", "number"]}},
-    });
-    for parent in ["ScenarioSpec", "Step"] {
-        schema["$defs"][parent]["properties"]["picture"] = picture.clone();
-    }
     schema
-}
-
-/// What the loader takes out for [`Teaching`](super::teaching::Teaching).
-fn allow_teaching(definitions: &mut Value) {
-    for (field, description) in [
-        ("teaches", "The concepts that this lesson introduces."),
-        ("needs", "The concepts that it takes for granted."),
-        ("leaves", "What is broken on purpose at its end, as reasons of `podlab why -o json`."),
-    ] {
-        definitions["ScenarioSpec"]["properties"][field] =
-            json!({"description": description, "type": "array", "items": {"type": "string"}});
-    }
-    definitions["Step"]["properties"]["unaided"] =
-        json!({"description": "The prompt suggests no command in this step.", "type": "boolean"});
-
-    let option = &mut definitions["Predict"]["properties"]["options"]["items"];
-    let text = option.take();
-    *option = json!({"anyOf": [text, {
-        "description": "A wrong option, with the reply to whoever has chosen it.",
-        "type": "object",
-        "properties": {"say": text, "reply": text},
-        "required": ["say"],
-        "additionalProperties": false,
-    }]});
-}
-
-/// The loader turns `pages` into `steps`, so the type of `spec` has no such field.
-fn allow_pages(spec: &mut Value, pages: Value) {
-    spec["properties"]["pages"] = pages;
-    spec["required"] = json!(["title"]);
-    spec["oneOf"] = json!([{"required": ["steps"]}, {"required": ["pages"]}]);
 }
 
 /// What [`bundle`](mod@super::bundle) replaces before the types of the format see it.
@@ -147,28 +98,6 @@ fn allow_files(definitions: &mut Value) {
         }
     }
     forms.push(file);
-}
-
-/// What [`load`](mod@super::load) replaces before the types of the format see it.
-fn allow_shorthand(definitions: &mut Value) {
-    definitions["Predict"]["properties"]["answer"] = json!({
-        "description": "The text of the right option, or its number counted from 0.",
-        "type": ["string", "integer"],
-        "minimum": 0,
-    });
-
-    let span = definitions["Duration"]["pattern"].as_str().expect("a duration has a pattern");
-    let pattern = span.replacen('^', "^-?", 1);
-    definitions["TimelineEntry"]["properties"]["at"] = json!({
-        "description": "When, counted from the learner's arrival: `30s` after it, `-2m` before it.",
-        "type": "string",
-        "pattern": pattern,
-    });
-
-    definitions["ImageSpec"]["properties"]["from"] = json!({
-        "description": "A known image, such as `nginx:1.27`, that gives what this one does not say.",
-        "type": "string",
-    });
 }
 
 /// The published schemas describe what a server returns. It accepts more than that, but no unknown

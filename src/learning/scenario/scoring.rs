@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use podlab_model::suggest;
 
-use super::goal_parts::GoalPart;
+use super::format::GoalPart;
 use super::lesson::Lesson;
 use super::text::Text;
 use super::unmet::Unmet;

@@ -13,7 +13,8 @@ use serde_json::Value;
 use podlab_model::yaml;
 
 use super::language_tag::translation;
-use super::load::{Flaw, LoadError, read};
+use super::load::{LoadError, read};
+use super::load_failure::{Flaw, LoadFailure};
 use super::scenario::Scenario;
 use super::text::Text;
 
@@ -42,7 +43,11 @@ pub(super) struct SmallSize {
 impl SmallSize {
     /// The first pointer that leads to no value of `spec`.
     pub(super) fn flaw(&self, spec: &Value) -> Option<Flaw> {
-        let is_wrong = |pointer: &&String| pointer.is_empty() || spec.pointer(pointer).is_none();
+        let is_wrong = |pointer: &&String| {
+            // These two fields make other scenarios of this one, and are no part of those.
+            matches!(pointer.split('/').nth(1), None | Some("small" | "vary"))
+                || spec.pointer(pointer).is_none()
+        };
         let pointer = self.set.keys().find(is_wrong)?;
 
         let key = pointer.replace('~', "~0").replace('/', "~1");
@@ -99,7 +104,7 @@ impl SmallSize {
 pub(super) fn in_small_size(full: &Scenario, error: LoadError) -> LoadError {
     let location = full.location("/spec/small");
     let message = format!("in the small size, {}: {}", error.path, error.message);
-    LoadError::at(location.file, location.place, "spec.small", message, error.hint)
+    LoadFailure::at(location.file, location.place, "spec.small", message, error.hint).into()
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 use podlab_engine::Seed;
 
 use super::draw::shuffle;
+use super::format;
 use super::lesson::Lesson;
 use super::scenario::Scenario;
 use super::spec::Predict;
@@ -43,7 +44,27 @@ pub struct Asked<'l> {
     replies: &'l [Text],
 }
 
+impl StepTeaching {
+    fn new(step: &format::Step) -> Self {
+        let options = step.predict.iter().flat_map(|question| &question.options);
+        let mut replies: Vec<Text> = options.map(|option| option.reply.clone()).collect();
+        if replies.iter().all(Text::is_empty) {
+            replies.clear();
+        }
+        Self { is_unaided: step.unaided, replies }
+    }
+}
+
 impl Teaching {
+    pub(super) fn new(spec: &format::ScenarioSpec) -> Self {
+        Self {
+            teaches: spec.teaches.clone(),
+            needs: spec.needs.clone(),
+            leaves: spec.leaves.clone(),
+            steps: spec.steps.iter().map(StepTeaching::new).collect(),
+        }
+    }
+
     #[must_use]
     pub fn of(scenario: &Scenario) -> &Self {
         &scenario.teaching

@@ -13,7 +13,7 @@ use super::kustomize::printed;
 use super::manifests::{Manifest, ManifestSource, documents, output};
 use super::{Bundler, Named, file_name};
 use crate::folder;
-use crate::load::LoadError;
+use crate::load_failure::LoadFailure;
 use crate::origins::{Inputs, Origin};
 
 pub(super) const METADATA_FILE: &str = "Chart.yaml";
@@ -31,7 +31,7 @@ impl Bundler<'_> {
         named: &Named<'_>,
         path: &str,
         source: &ManifestSource,
-    ) -> Result<Vec<Manifest>, LoadError> {
+    ) -> Result<Vec<Manifest>, LoadFailure> {
         let chart = Named { path: path.to_owned(), pointer: named.pointer.clone(), ..*named };
         let paths =
             if named.folder.is_file(path) { vec![path.to_owned()] } else { self.list(&chart)? };
@@ -78,7 +78,7 @@ impl Bundler<'_> {
     }
 
     /// The texts for `--values`.
-    fn values(&mut self, written: &Value, entry: &str) -> Result<Vec<String>, LoadError> {
+    fn values(&mut self, written: &Value, entry: &str) -> Result<Vec<String>, LoadFailure> {
         let pointer = format!("{entry}/values");
         let all = written.as_array().map_or(std::slice::from_ref(written), Vec::as_slice);
 
@@ -104,7 +104,7 @@ impl Bundler<'_> {
     }
 
     /// An error at the template's line that helm's message names, or else at the lesson's entry.
-    fn blame(&self, chart: &Named<'_>, files: &ChartFiles, message: &str) -> LoadError {
+    fn blame(&self, chart: &Named<'_>, files: &ChartFiles, message: &str) -> LoadFailure {
         let lines = message.lines().filter(|line| !line.starts_with("Use --debug"));
         let message = lines.map(str::trim).collect::<Vec<_>>().join(" ");
         let message = format!("helm: {}", message.replace(&format!("{ROOT}/"), ""));
@@ -119,7 +119,7 @@ impl Bundler<'_> {
             Some((chart.folder.display(&path), Place { line, ..Place::START }))
         });
         match found {
-            Some((file, place)) => LoadError::at(&file, place, "", message, None),
+            Some((file, place)) => LoadFailure::at(&file, place, "", message, None),
             None => self.error(&chart.pointer, message, ""),
         }
     }

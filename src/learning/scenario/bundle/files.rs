@@ -4,7 +4,7 @@ use serde_json::{Map, Value};
 
 use super::{Bundler, Named, file_name, has_extension, is_lesson};
 use crate::folder;
-use crate::load::LoadError;
+use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, pointer_step};
 
 /// Something beside the lesson, and the name that it gets on the workstation.
@@ -14,7 +14,7 @@ struct Placement<'b> {
 }
 
 impl<'b> Bundler<'b> {
-    pub(super) fn files(&mut self, document: &mut Value, at: &str) -> Result<(), LoadError> {
+    pub(super) fn files(&mut self, document: &mut Value, at: &str) -> Result<(), LoadFailure> {
         let Some(written) = document.pointer_mut(at) else { return Ok(()) };
         let placements = self.take_placements(written, at)?;
         if placements.is_empty() {
@@ -47,7 +47,7 @@ impl<'b> Bundler<'b> {
         &mut self,
         written: &mut Value,
         at: &str,
-    ) -> Result<Vec<Placement<'b>>, LoadError> {
+    ) -> Result<Vec<Placement<'b>>, LoadFailure> {
         let mut placements = Vec::new();
         match written {
             Value::String(name) => placements.push(self.under_own_name(name, at)?),
@@ -86,7 +86,7 @@ impl<'b> Bundler<'b> {
         Ok(placements)
     }
 
-    fn under_own_name(&mut self, name: &str, pointer: &str) -> Result<Placement<'b>, LoadError> {
+    fn under_own_name(&mut self, name: &str, pointer: &str) -> Result<Placement<'b>, LoadFailure> {
         let source = self.find(name, pointer)?;
         Ok(Placement { target: source.path.clone(), source })
     }
@@ -96,7 +96,7 @@ impl<'b> Bundler<'b> {
         files: &mut Map<String, Value>,
         at: &str,
         Placement { source, target }: &Placement<'_>,
-    ) -> Result<(), LoadError> {
+    ) -> Result<(), LoadFailure> {
         let target = match target.trim_end_matches('/') {
             "." | "~" => "",
             "" if !target.is_empty() => "/.",

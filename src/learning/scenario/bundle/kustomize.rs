@@ -10,7 +10,7 @@ use podlab_model::yaml::Place;
 use super::manifests::{Manifest, documents, output};
 use super::{Bundler, Named, OUTSIDE_HINT, file_name, has_extension, parent};
 use crate::folder::{self, Folder};
-use crate::load::LoadError;
+use crate::load_failure::LoadFailure;
 use crate::origins::{Inputs, Origin};
 
 pub(super) fn is_kustomization(name: &str) -> bool {
@@ -29,7 +29,7 @@ impl Bundler<'_> {
         &mut self,
         named: &Named<'_>,
         path: &str,
-    ) -> Result<Vec<Manifest>, LoadError> {
+    ) -> Result<Vec<Manifest>, LoadFailure> {
         let file = file_in(named.folder, path).expect("it was found to be a kustomization");
         let workspace = self.workspace(named, &file)?;
 
@@ -62,7 +62,7 @@ impl Bundler<'_> {
         &mut self,
         named: &Named<'_>,
         path: &str,
-    ) -> Result<Vec<String>, LoadError> {
+    ) -> Result<Vec<String>, LoadFailure> {
         let file = file_in(named.folder, path).expect("it was found to be a kustomization");
         let files = self.workspace(named, &file)?.files.into_keys();
         let bases = files.filter(|other| *other != file && is_kustomization(file_name(other)));
@@ -70,7 +70,7 @@ impl Bundler<'_> {
     }
 
     /// The files that a kustomization needs. Kustomize itself reports those that are missing.
-    fn workspace(&mut self, named: &Named<'_>, file: &str) -> Result<Workspace, LoadError> {
+    fn workspace(&mut self, named: &Named<'_>, file: &str) -> Result<Workspace, LoadFailure> {
         let mut workspace = Workspace::default();
         let mut unread = vec![file.to_owned()];
         let mut seen = SortedSet::new();
@@ -86,7 +86,7 @@ impl Bundler<'_> {
                     let place = Place::at(&contents, contents.find(file_name(&inner)).unwrap_or(0));
                     let message = "this path leads out of the lesson's folder".to_owned();
                     let hint = Some(OUTSIDE_HINT.to_owned());
-                    return Err(LoadError::at(
+                    return Err(LoadFailure::at(
                         &named.folder.display(&path),
                         place,
                         "",
@@ -111,7 +111,7 @@ impl Bundler<'_> {
 const YAML: [&str; 2] = ["yaml", "yml"];
 
 /// An error at the line of a kustomization that has the last thing which the message quotes.
-fn blame(folder: &Folder, workspace: &Workspace, top: &str, message: String) -> LoadError {
+fn blame(folder: &Folder, workspace: &Workspace, top: &str, message: String) -> LoadFailure {
     let quoted: Vec<&str> = message.split(['\'', '"', '`']).skip(1).step_by(2).collect();
     let files = workspace.files.iter().filter(|(path, _)| is_kustomization(file_name(path)));
 
@@ -119,7 +119,7 @@ fn blame(folder: &Folder, workspace: &Workspace, top: &str, message: String) -> 
         files.clone().find_map(|(path, text)| Some((&**path, Place::at(text, text.find(word)?))))
     });
     let (path, place) = found.unwrap_or((top, Place::START));
-    LoadError::at(&folder.display(path), place, "", message, None)
+    LoadFailure::at(&folder.display(path), place, "", message, None)
 }
 
 /// The output of a program that needs no cluster, or its error.

@@ -11,7 +11,8 @@ use podlab_model::{Kind, from_value, yaml};
 
 use super::{Bundler, Named, chart, has_extension, is_lesson, kustomize};
 use crate::folder;
-use crate::load::{self, LoadError};
+use crate::load;
+use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, Resource, SourceText};
 
 /// In a folder these kinds come first, since others are refused or fail without them.
@@ -53,7 +54,7 @@ enum Part {
 }
 
 impl Bundler<'_> {
-    pub(super) fn manifests(&mut self, document: &mut Value, at: &str) -> Result<(), LoadError> {
+    pub(super) fn manifests(&mut self, document: &mut Value, at: &str) -> Result<(), LoadFailure> {
         let Some(written) = document.pointer_mut(at) else { return Ok(()) };
         let entries: Vec<(String, Value)> = match &mut *written {
             Value::Array(all) if all.iter().any(is_source) => {
@@ -91,7 +92,7 @@ impl Bundler<'_> {
         all: &mut Vec<Manifest>,
         entry: Value,
         pointer: &str,
-    ) -> Result<(), LoadError> {
+    ) -> Result<(), LoadFailure> {
         let source = match entry {
             Value::String(from) => ManifestSource { from, ..ManifestSource::default() },
             entry => from_value(entry).map_err(|error| {
@@ -141,7 +142,7 @@ impl Bundler<'_> {
         &mut self,
         named: &Named<'_>,
         source: &ManifestSource,
-    ) -> Result<Vec<Manifest>, LoadError> {
+    ) -> Result<Vec<Manifest>, LoadFailure> {
         let part = whole(named);
         let is_for_chart = source.release.is_some() || !source.values.is_null();
         if is_for_chart && !matches!(part, Some(Part::Chart(_))) {
@@ -158,7 +159,7 @@ impl Bundler<'_> {
         }
     }
 
-    fn file(&mut self, named: &Named<'_>, path: &str) -> Result<Vec<Manifest>, LoadError> {
+    fn file(&mut self, named: &Named<'_>, path: &str) -> Result<Vec<Manifest>, LoadFailure> {
         let text = self.text(named, path)?;
         let mut found = Vec::new();
 
@@ -184,7 +185,7 @@ impl Bundler<'_> {
         &mut self,
         named: &Named<'_>,
         source: &ManifestSource,
-    ) -> Result<Vec<Manifest>, LoadError> {
+    ) -> Result<Vec<Manifest>, LoadFailure> {
         let mut all = Vec::new();
         let mut first_in = SortedMap::new();
 
@@ -216,7 +217,7 @@ impl Bundler<'_> {
     }
 
     /// Without what is hidden, and without the bases of the kustomizations among them.
-    fn parts(&mut self, named: &Named<'_>) -> Result<Vec<Part>, LoadError> {
+    fn parts(&mut self, named: &Named<'_>) -> Result<Vec<Part>, LoadFailure> {
         let mut parts = Vec::new();
         for path in self.list(named)? {
             let inner = path[named.path.len()..].trim_start_matches('/');
@@ -283,7 +284,7 @@ fn built_folder(named: &Named<'_>, path: String) -> Option<Part> {
 }
 
 /// The documents of a file, each with its places.
-pub(super) fn documents(file: &str, text: &str) -> Result<Vec<Resource>, LoadError> {
+pub(super) fn documents(file: &str, text: &str) -> Result<Vec<Resource>, LoadFailure> {
     let mut reader = yaml::Reader::default();
     let documents = reader.read_manifests(file, text);
     let documents = documents.map_err(|error| load::syntax_error(&error, text))?;

@@ -23,6 +23,7 @@ use podlab_model::{suggest, text, yaml};
 use crate::folder::{self, Folder, FolderError, FolderProblem};
 use crate::lint::finding::{Finding, path_of};
 use crate::load::{self, LoadError};
+use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, SourceText, items, set_ups};
 use crate::scenario::Scenario;
 
@@ -75,7 +76,7 @@ pub(crate) fn include(
     folder: Option<&Folder>,
     lesson: &SourceText,
     document: &mut Value,
-) -> Result<Option<SortedMap<String, Origin>>, LoadError> {
+) -> Result<Option<SortedMap<String, Origin>>, LoadFailure> {
     let mut bundler = Bundler { folder, lesson, moved: SortedMap::new(), bytes_read: None };
 
     bundler.story(document)?;
@@ -116,7 +117,7 @@ struct Named<'b> {
 }
 
 impl<'b> Bundler<'b> {
-    fn find(&mut self, name: &str, pointer: &str) -> Result<Named<'b>, LoadError> {
+    fn find(&mut self, name: &str, pointer: &str) -> Result<Named<'b>, LoadFailure> {
         let Some(folder) = self.folder else {
             let message = format!("the lesson needs {name}, and has come without its folder");
             return Err(self.error(pointer, message, "open the folder that it is in"));
@@ -139,21 +140,21 @@ impl<'b> Bundler<'b> {
     }
 
     /// The paths of the files in a folder, at any depth, within the lesson's folder.
-    fn list(&self, named: &Named<'_>) -> Result<Vec<String>, LoadError> {
+    fn list(&self, named: &Named<'_>) -> Result<Vec<String>, LoadFailure> {
         let inner = named.folder.subfolder(&named.path).and_then(|inner| inner.files());
         let inner = inner.map_err(|error| self.unreadable(named, error))?;
         Ok(inner.iter().map(|file| folder::join(&named.path, file)).collect())
     }
 
     /// `path` is `named`, or a file that is read because of it.
-    fn text(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadError> {
+    fn text(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadFailure> {
         let text = named.folder.text(path).map_err(|error| self.unreadable(named, error))?;
         self.count(named, text.len())?;
         Ok(text)
     }
 
     /// Like [`Self::text`], but a file that is no text is [held](file_content::hold) as it is.
-    fn contents(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadError> {
+    fn contents(&mut self, named: &Named<'_>, path: &str) -> Result<String, LoadFailure> {
         let bytes = named.folder.bytes(path).map_err(|error| self.unreadable(named, error))?;
         self.count(named, bytes.len())?;
 
@@ -163,7 +164,7 @@ impl<'b> Bundler<'b> {
         })
     }
 
-    fn count(&mut self, named: &Named<'_>, bytes: usize) -> Result<(), LoadError> {
+    fn count(&mut self, named: &Named<'_>, bytes: usize) -> Result<(), LoadFailure> {
         let total = self.bytes_read.as_mut().expect("the file was found before");
         *total += bytes;
         if *total <= BUNDLE_BYTES {
@@ -174,7 +175,7 @@ impl<'b> Bundler<'b> {
         Err(self.error(&named.pointer, message, "name only those that it needs"))
     }
 
-    fn unreadable(&self, named: &Named<'_>, error: FolderError) -> LoadError {
+    fn unreadable(&self, named: &Named<'_>, error: FolderError) -> LoadFailure {
         match error.problem {
             FolderProblem::NotText(_) => unreadable(error),
             _ => self.error(&named.pointer, error.to_string(), ""),
@@ -182,14 +183,14 @@ impl<'b> Bundler<'b> {
     }
 
     /// At a value of the lesson. The hint may be empty.
-    fn error(&self, pointer: &str, message: String, hint: &str) -> LoadError {
+    fn error(&self, pointer: &str, message: String, hint: &str) -> LoadFailure {
         let place = self.lesson.spans.nearest(pointer).value.start;
         let hint = (!hint.is_empty()).then(|| hint.to_owned());
-        LoadError::at(&self.lesson.file, place, &path_of(pointer), message, hint)
+        LoadFailure::at(&self.lesson.file, place, &path_of(pointer), message, hint)
     }
 
     /// The path in `{from: PATH}`; `None` for any other value.
-    fn path_in<'v>(&self, value: &'v Value, pointer: &str) -> Result<Option<&'v str>, LoadError> {
+    fn path_in<'v>(&self, value: &'v Value, pointer: &str) -> Result<Option<&'v str>, LoadFailure> {
         let Some(from) = value.get("from") else { return Ok(None) };
         match from.as_str() {
             Some(path) if value.as_object().is_some_and(|all| all.len() == 1) => Ok(Some(path)),
@@ -214,14 +215,14 @@ fn missing_hint(folder: &Folder, path: &str) -> String {
     }
 }
 
-fn unreadable(error: FolderError) -> LoadError {
+fn unreadable(error: FolderError) -> LoadFailure {
     let FolderError { path, problem } = error;
     match problem {
         FolderProblem::NotText(error) => {
             let hint = Some("save it as UTF-8".to_owned());
-            LoadError::at(&path, error.place, "", error.problem.to_string(), hint)
+            LoadFailure::at(&path, error.place, "", error.problem.to_string(), hint)
         }
-        other => LoadError::at(&path, yaml::Place::START, "", other.to_string(), None),
+        other => LoadFailure::at(&path, yaml::Place::START, "", other.to_string(), None),
     }
 }
 

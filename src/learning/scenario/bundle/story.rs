@@ -5,13 +5,13 @@ use serde_json::Value;
 use super::{Bundler, has_extension, parent};
 use crate::language_tag::LanguageTag;
 use crate::lint::Finding;
-use crate::load::LoadError;
+use crate::load_failure::LoadFailure;
 use crate::origins::items;
 use crate::story_images::StoryImages;
 
 impl Bundler<'_> {
     /// Returns a warning for each picture that cannot be shown.
-    pub(super) fn story(&mut self, document: &mut Value) -> Result<Vec<Finding>, LoadError> {
+    pub(super) fn story(&mut self, document: &mut Value) -> Result<Vec<Finding>, LoadFailure> {
         let mut warnings = Vec::new();
         let mut images = StoryImages::new();
         for text in long_texts(document) {
@@ -55,7 +55,7 @@ impl Bundler<'_> {
     }
 
     /// `name` is `FILE` or `FILE#HEADING`.
-    fn markdown(&mut self, name: &str, pointer: &str) -> Result<String, LoadError> {
+    fn markdown(&mut self, name: &str, pointer: &str) -> Result<String, LoadFailure> {
         let (file, heading) = name.split_once('#').unwrap_or((name, ""));
         let named = self.find(file, pointer)?;
         let text = self.text(&named, &named.path)?;

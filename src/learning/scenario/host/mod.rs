@@ -13,50 +13,16 @@ mod running;
 mod tests;
 mod visit;
 
-use std::collections::BTreeMap;
-
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
-
-use podlab_cluster::ClusterSpec;
-
 pub use running::RunningHost;
 pub(crate) use visit::Hosts;
 
 use crate::assessment::AssessmentKind;
 use crate::lint::is_valid_name;
-use crate::spec::{Load, ScenarioSpec, Step, TimelineEntry};
+pub use crate::spec::Host;
+use crate::spec::{ScenarioSpec, Step};
 
 /// The fields of a scenario that a host has for itself.
 pub(crate) const OWN_FIELDS: [&str; 5] = ["cluster", "manifests", "files", "load", "timeline"];
-
-/// The machine on which a task of an exam is done, with a cluster of its own.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[non_exhaustive]
-pub struct Host {
-    /// What `ssh` takes on the base host.
-    pub name: String,
-    /// The machines; the scenario's `cluster` when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cluster: Option<ClusterSpec>,
-    /// Kubernetes objects that exist at the first login.
-    #[serde(default)]
-    pub manifests: Vec<Value>,
-    /// Files on the host, by path.
-    #[serde(default)]
-    pub files: BTreeMap<String, String>,
-    /// Clients that send requests.
-    #[serde(default)]
-    pub load: Vec<Load>,
-    /// What has happened before the first login, which comes a minute after the last entry.
-    #[serde(default)]
-    pub timeline: Vec<TimelineEntry>,
-}
-
-// `Task` is `Eq`. Nothing that is read from YAML differs from itself, as NaN would.
-impl Eq for Host {}
 
 /// A field that does not go with the hosts of a scenario.
 pub(crate) struct Misfit {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use podlab_model::suggest;
 
-use crate::load::LoadError;
+use crate::load_failure::LoadFailure;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
@@ -53,8 +53,8 @@ impl Finding {
         Self { severity, file, line, column: 1, path: String::new(), message, hint: None }
     }
 
-    pub(crate) fn of_load_error(error: LoadError) -> Self {
-        let LoadError { file, line, column, path, message, hint } = error;
+    pub(crate) fn of_load_error(error: LoadFailure) -> Self {
+        let LoadFailure { file, line, column, path, message, hint, .. } = error;
         Self { severity: Severity::Error, file, line, column, path, message, hint }
     }
 }

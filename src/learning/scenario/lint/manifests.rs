@@ -129,7 +129,7 @@ impl Lint<'_> {
         let SourceText { text, spans, .. } = written.source;
         let bad = BadValue { text, spans, pointer: &written.pointer, value };
 
-        let Diagnosis { message, hint } = bad.diagnose(message);
+        let Diagnosis { message, hint, .. } = bad.diagnose(message);
         let is_unknown_kind = message.starts_with("no matches for kind");
         // Its definition may be among what could not be read.
         if is_unknown_kind && self.gaps.touch_any(&["cluster/addons", "manifests"]) {

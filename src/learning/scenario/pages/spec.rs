@@ -6,11 +6,13 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use podlab_guest_common::file_mode::is_mode;
 
 use super::document::Document;
+use crate::format::{Goal, ScenarioSpec, Step};
+use crate::text::Text;
 
 /// The story as the pages of a Killercoda scenario, in place of `steps` and `debrief`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -160,19 +162,20 @@ impl Pages {
 
     /// Puts `steps` and `debrief` into a `spec`. No state of the cluster reaches a goal; its check
     /// does.
-    pub(crate) fn derive_story(&self, spec: &mut Value) {
+    pub(crate) fn derive_story(&self, spec: &mut ScenarioSpec) {
         let pages = self.intro.iter().chain(&self.steps).enumerate();
         let steps = pages.map(|(index, page)| {
             let title = match self.kind(index) {
                 PageKind::Step(number) if page.title.is_empty() => format!("Step {number}"),
                 _ => page.title.clone(),
             };
-            let goal = page.verify.as_ref().map(|_| json!({"title": title, "expr": "false"}));
-            json!({"say": page.document().unfolded_markdown(), "goal": goal})
+            let goal = Goal { title: Text::Plain(title), expr: "false".into(), ..Goal::default() };
+            let say = Text::Plain(page.document().unfolded_markdown());
+            Step { say, goal: page.verify.is_some().then_some(goal), ..Step::default() }
         });
 
-        spec["steps"] = steps.collect();
-        spec["debrief"] = self.finish.document().unfolded_markdown().into();
+        spec.steps = steps.collect();
+        spec.debrief = Text::Plain(self.finish.document().unfolded_markdown());
     }
 }
 

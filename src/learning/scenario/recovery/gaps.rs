@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::diagnosis::Complaint;
+use crate::load_failure::Complaint;
 use crate::origins::pointer_step;
 
 /// All are JSON pointers into the lesson's file.

@@ -17,10 +17,11 @@ use serde_json::{Value, json};
 use podlab_engine::SortedMap;
 
 use crate::bundle;
-use crate::diagnosis::{self, Complaint};
+use crate::diagnosis;
 use crate::folder::Folder;
 use crate::lint::Finding;
-use crate::load::{self, LoadError};
+use crate::load;
+use crate::load_failure::{Complaint, LoadFailure};
 use crate::origins::{SourceText, pointer_step};
 use crate::scenario::Scenario;
 use draft::Draft;
@@ -101,12 +102,12 @@ impl Recovery<'_> {
     }
 
     /// The draft with all repairs so far.
-    fn parse(&mut self) -> Result<(SourceText, Value), LoadError> {
+    fn parse(&mut self) -> Result<(SourceText, Value), LoadFailure> {
         let (source, mut document, duplicates) = load::parse(self.draft.file, self.draft.text())?;
         for error in duplicates {
             // What the first value has defined is lost, and may be missed elsewhere.
             self.gaps.add_doubt(diagnosis::pointer_in(&document, &error.path));
-            self.note(Finding::of_load_error(LoadError { path: String::new(), ..error }));
+            self.note(Finding::of_load_error(LoadFailure { path: String::new(), ..error }));
         }
 
         for change in &self.changes {
@@ -123,8 +124,8 @@ impl Recovery<'_> {
     }
 
     /// Notes an error, unless an earlier one has caused it. `None` if there is no way past it.
-    fn repair(&mut self, error: LoadError, source: &SourceText, document: &Value) -> Option<()> {
-        let complaint = Complaint::of(&error);
+    fn repair(&mut self, error: LoadFailure, source: &SourceText, document: &Value) -> Option<()> {
+        let complaint = Complaint::clone(&error.complaint);
         let around = diagnosis::pointer_in(document, &error.path);
         let pointer = match &complaint {
             Complaint::UnknownField { name, .. } | Complaint::MissingField(name) => {

@@ -1,22 +1,42 @@
 //! The format of a scenario, field by field. `podlab schema` prints it as JSON Schema, with these
 //! comments as descriptions.
+//!
+//! A new field is one line in one of these structs. The loader, the schema and the lint's list of
+//! known fields all follow from them, and code reads the field from [`ScenarioSpec::of`].
+
+mod goal;
+mod image;
+mod question;
+#[cfg(test)]
+mod tests;
+mod time;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use podlab_cluster::{ClusterSpec, Fault};
-use podlab_machine::image::{Behaviour, ImageSpec};
+use podlab_machine::image::Behaviour;
 
-use super::assessment::{Assessment, Task};
-use super::goal_parts::WrittenGoal;
+use super::assessment::Assessment;
+use super::pages::Pages;
+use super::paper::Vary;
+use super::scenario::Scenario;
+use super::size::SmallSize;
 use super::snapshot::Snapshot;
+use super::staging::Staging;
 use super::text::Text;
+pub use goal::{Goal, GoalPart, met_text};
+pub use image::Image;
+pub use question::{Choice, Predict, RightOption};
+pub(crate) use question::{check_answers, number_answer_commands};
+pub use time::{Duration, Offset};
 
 /// A lesson in one YAML file: a cluster, a story, goals, hints, solutions.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScenarioFile {
     /// `podlab.dev/v1`.
@@ -56,8 +76,9 @@ pub struct Metadata {
 }
 
 /// The lesson itself.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(extend("oneOf" = [{"required": ["steps"]}, {"required": ["pages"]}]))]
 pub struct ScenarioSpec {
     /// What it is called.
     pub title: Text,
@@ -70,6 +91,15 @@ pub struct ScenarioSpec {
     /// Exam objectives: `CKA/troubleshooting`.
     #[serde(default)]
     pub maps: Vec<String>,
+    /// The concepts that this lesson introduces.
+    #[serde(default)]
+    pub teaches: Vec<String>,
+    /// The concepts that it takes for granted.
+    #[serde(default)]
+    pub needs: Vec<String>,
+    /// What is broken on purpose at its end, as reasons of `podlab why -o json`.
+    #[serde(default)]
+    pub leaves: Vec<String>,
     /// The machines.
     #[serde(default)]
     pub cluster: ClusterSpec,
@@ -79,12 +109,12 @@ pub struct ScenarioSpec {
     pub manifests: Vec<Value>,
     /// What the programs of this lesson do, over the image catalogue.
     #[serde(default)]
-    pub images: Vec<ImageSpec>,
+    pub images: Vec<Image>,
     /// What chosen containers do in place of their command; the first that applies counts.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(default)]
     pub behaviours: Vec<Behaviour>,
     /// Objects with a past: revisions, and Pods on their nodes. `podlab new --from` writes it.
-    #[serde(default, skip_serializing_if = "Snapshot::is_empty")]
+    #[serde(default)]
     pub snapshot: Snapshot,
     /// Files on the learner's workstation, by path: absolute, or from the home folder. A path that
     /// ends with `/` is an empty folder. `{from: PATH}` is a file or folder beside the lesson.
@@ -104,10 +134,20 @@ pub struct ScenarioSpec {
     #[serde(default)]
     pub timeline: Vec<TimelineEntry>,
     /// The story, step by step.
+    #[serde(default)]
     pub steps: Vec<Step>,
+    /// The story as the pages of a Killercoda scenario, in place of `steps` and `debrief`.
+    pub pages: Option<Arc<Pages>>,
+    /// What the picture shows beside every step.
+    #[serde(default)]
+    pub picture: Staging,
+    /// A smaller size of a large scenario, for tests, classes and phones.
+    pub(crate) small: Option<SmallSize>,
+    /// In an exam: the values of each `${key}`, one for each paper.
+    pub vary: Option<Vary>,
     /// Makes the steps tasks of an exam or incidents of a night on call: in any order, against a
     /// clock.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     pub assessment: Option<Assessment>,
     /// Ways to reach every goal.
     #[serde(default)]
@@ -118,6 +158,14 @@ pub struct ScenarioSpec {
     /// What to take home.
     #[serde(default)]
     pub debrief: Text,
+}
+
+impl ScenarioSpec {
+    /// All that the file of a scenario says. For the scenario of a host, that is the whole exam.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> &Self {
+        &scenario.format
+    }
 }
 
 /// A client that sends HTTP requests at a rate.
@@ -167,11 +215,11 @@ pub struct Load {
 }
 
 /// Something that happens by itself.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TimelineEntry {
-    /// When, counted from the learner's arrival; back from it if the file has a minus here.
-    pub at: Duration,
+    /// When, counted from the learner's arrival: `30s` after it, `-2m` before it.
+    pub at: Offset,
     /// What breaks or is mended.
     #[serde(default)]
     pub fault: Option<Fault>,
@@ -184,7 +232,7 @@ pub struct TimelineEntry {
 }
 
 /// One step of the story.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Step {
     /// What the learner reads, in Markdown.
@@ -199,36 +247,60 @@ pub struct Step {
     #[serde(default)]
     pub hints: Vec<Hint>,
     /// What the step counts in an `assessment`, and what its report says.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub task: Option<Task>,
-}
-
-/// A question before the answer can be seen.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Predict {
-    /// The question.
-    pub ask: Text,
-    /// What can be answered.
-    pub options: Vec<Text>,
-    /// The number of the right option, from 0.
-    pub answer: usize,
-    /// Why that is right.
     #[serde(default)]
-    pub because: Text,
+    pub task: Option<Task>,
+    /// What the picture shows beside this step. Each field replaces that of `spec.picture`.
+    #[serde(default)]
+    pub picture: Staging,
+    /// The prompt suggests no command in this step.
+    #[serde(default)]
+    pub unaided: bool,
 }
 
-/// What must be true.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(try_from = "WrittenGoal")]
-pub struct Goal {
-    pub title: Text,
-    /// A CEL expression. What is written as `script:` is a call of `script()` here, and
-    /// `parts` are joined with `&&`.
-    pub expr: String,
-    pub hold: Option<Duration>,
-    pub within: Option<Duration>,
-    pub always: Option<String>,
+/// A step of an assessment.
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Task {
+    /// What it counts; a step without `task` counts 1.
+    pub points: u32,
+    /// The lessons that the report recommends if the goal is not reached.
+    #[serde(default)]
+    pub review: Vec<String>,
+    /// The client whose lost requests the report counts.
+    #[serde(default)]
+    pub load: Option<String>,
+    /// What the report says about cause and remedy, in Markdown.
+    #[serde(default)]
+    pub explanation: Text,
+    /// What it tests, such as `CKA/storage/claims`. The report adds up the points of each.
+    #[serde(default)]
+    pub competency: Option<String>,
+    /// Where it is done, in a cluster of its own. The learner then begins on a base host.
+    #[serde(default)]
+    pub host: Option<Box<Host>>,
+}
+
+/// The machine on which a task of an exam is done, with a cluster of its own.
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Host {
+    /// What `ssh` takes on the base host.
+    pub name: String,
+    /// The machines; the scenario's `cluster` when absent.
+    #[serde(default)]
+    pub cluster: Option<ClusterSpec>,
+    /// Kubernetes objects that exist at the first login.
+    #[serde(default)]
+    pub manifests: Vec<Value>,
+    /// Files on the host, by path.
+    #[serde(default)]
+    pub files: BTreeMap<String, String>,
+    /// Clients that send requests.
+    #[serde(default)]
+    pub load: Vec<Load>,
+    /// What has happened before the first login, which comes a minute after the last entry.
+    #[serde(default)]
+    pub timeline: Vec<TimelineEntry>,
 }
 
 /// A piece of help.
@@ -282,44 +354,11 @@ pub struct WrongAnswer {
     pub because: Text,
 }
 
-/// A span of time as Go writes it: `30s`, `1m30s`, `500ms`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Duration(pub podlab_engine::SimDuration);
-
-impl Serialize for Duration {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(&self.0)
-    }
-}
-
-impl<'de> Deserialize<'de> for Duration {
-    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let value = Value::deserialize(deserializer)?;
-        let span = value.as_str().and_then(podlab_engine::SimDuration::parse);
-        span.map(Self).ok_or_else(|| {
-            serde::de::Error::custom(format!(
-                "{value} is no duration; write it like 500ms, 30s or 1m30s"
-            ))
-        })
-    }
-}
-
-impl JsonSchema for Duration {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Duration".into()
-    }
-
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({"type": "string", "pattern": "^([0-9]+(\\.[0-9]+)?(us|µs|ms|s|m|h))+$",
-            "description": "A span of time as Go writes it: 30s, 1m30s, 500ms."})
-    }
-}
-
-fn default_minutes() -> u32 {
+pub(crate) fn default_minutes() -> u32 {
     5
 }
 
-fn default_settle() -> Duration {
+pub(crate) fn default_settle() -> Duration {
     Duration(podlab_engine::SimDuration::from_secs(30))
 }
 

@@ -1,18 +1,34 @@
-//! A goal as it is written, and what a [`Goal`] has no field for: its parts, with the texts that
-//! tell a learner what is missing.
+//! The goal of a step, and its parts with the texts that tell a learner what is missing.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::scoring::{Scoring, check_needs};
-use super::spec::{Duration, Goal};
-use super::text::Text;
+use super::Duration;
+use crate::scoring::{Scoring, check_needs};
+use crate::text::Text;
+
+/// What must be true.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
+#[serde(try_from = "WrittenGoal")]
+pub struct Goal {
+    pub title: Text,
+    /// A CEL expression. What is written as `script:` is a call of `script()` here, and
+    /// `parts` are joined with `&&`.
+    pub expr: String,
+    /// Empty for a goal that is one expression.
+    pub parts: Vec<GoalPart>,
+    pub(crate) scoring: Scoring,
+    pub hold: Option<Duration>,
+    pub within: Option<Duration>,
+    pub always: Option<String>,
+    pub broken: Text,
+}
 
 /// What must be true: an `expr`, a `script`, or `parts`.
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(super) struct WrittenGoal {
+struct WrittenGoal {
     /// What it is called in the list of goals.
     title: Text,
     /// A CEL expression over objects, events, requests and time. It must hold once (or for `hold`).
@@ -92,32 +108,6 @@ struct WrittenPart {
     needs: Vec<String>,
 }
 
-/// The parts of one step's goal, its `scoring` and its `broken`.
-#[derive(Clone, Debug, Default)]
-pub(super) struct GoalParts {
-    /// Empty for a goal that is one expression.
-    pub(super) parts: Vec<GoalPart>,
-    pub(super) scoring: Scoring,
-    pub(super) broken: Text,
-}
-
-impl GoalParts {
-    /// One for each step of a document that is known to be a scenario.
-    pub(super) fn of_steps(document: &Value) -> Vec<Self> {
-        let steps = document["spec"]["steps"].as_array().into_iter().flatten();
-        steps.map(|step| Self::of(&step["goal"])).collect()
-    }
-
-    fn of(goal: &Value) -> Self {
-        let written: Option<WrittenGoal> =
-            podlab_model::from_value(goal.clone()).expect("it was read as a goal before");
-        let Some(WrittenGoal { parts, scoring, broken, .. }) = written else {
-            return Self::default();
-        };
-        Self { parts: parts.unwrap_or_default(), scoring: scoring.unwrap_or_default(), broken }
-    }
-}
-
 impl TryFrom<WrittenGoal> for Goal {
     type Error = String;
 
@@ -130,7 +120,7 @@ impl TryFrom<WrittenGoal> for Goal {
             );
         }
 
-        let expr = match parts {
+        let expr = match &parts {
             None if scoring.is_some() => {
                 return Err("`scoring` is about `parts`, and there are none".into());
             }
@@ -141,11 +131,13 @@ impl TryFrom<WrittenGoal> for Goal {
                 );
             }
             Some(parts) => {
-                check_needs(&parts, scoring.unwrap_or_default())?;
-                conjunction(&parts)?
+                check_needs(parts, scoring.unwrap_or_default())?;
+                conjunction(parts)?
             }
         };
-        Ok(Self { title, expr, hold, within, always })
+
+        let (parts, scoring) = (parts.unwrap_or_default(), scoring.unwrap_or_default());
+        Ok(Self { title, expr, parts, scoring, hold, within, always, broken })
     }
 }
 
