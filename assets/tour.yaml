@@ -1,4 +1,4 @@
-# The cluster of the tour on the home screen. src/faces/tui/state/tour.rs says what happens to it.
+# The cluster of the tour on the home screen. src/learning/app/state/tour.rs says what happens to it.
 apiVersion: podlab.dev/v1
 kind: Scenario
 metadata: {name: tour}

@@ -3248,14 +3248,16 @@ pub mod storage {
 
 /// What was released of [`podlab_tui`].
 pub mod tui {
+    pub use podlab_tui::compat::ui_command::UiCommand;
     pub use podlab_tui::screenshot::screenshot;
-    pub use podlab_tui::{App, Screenshot, ScreenshotError, UiCommand};
+    pub use podlab_tui::{App, Screenshot, ScreenshotError};
     pub mod action {
-        pub use podlab_tui::action::{Action, ClassCommand, Half, TimeCommand, View};
+        pub use podlab_app::action::{Half, TimeCommand, View};
+        pub use podlab_app::compat::action::{Action, ClassCommand};
     }
     #[deprecated(note = "moved to `state::active_session`")]
     pub mod active_session {
-        pub use podlab_tui::active_session::ActiveSession;
+        pub use podlab_app::state::active_session::ActiveSession;
     }
     pub mod app {
         pub use crate::tui::author_pane;
@@ -3263,10 +3265,14 @@ pub mod tui {
     }
     #[deprecated(note = "moved to `guidance::assessment`")]
     pub mod assessment {
-        pub use podlab_tui::assessment::{forbids, incident_state, report, running, time_left};
+        pub use podlab_app::guidance::assessment::running;
+        pub use podlab_tui::compat::functions::{
+            assessment_forbids as forbids, assessment_incident_state as incident_state,
+            assessment_report as report, assessment_time_left as time_left,
+        };
     }
     pub mod attempts {
-        pub use podlab_tui::attempts::Opening;
+        pub use podlab_app::state::attempts::Opening;
     }
     pub mod author_pane {
         pub use podlab_tui::author_pane::AuthorMode;
@@ -3282,21 +3288,26 @@ pub mod tui {
     }
     #[deprecated(note = "moved to `wording::cause_sentence`")]
     pub mod cause_sentence {
-        pub use podlab_tui::cause_sentence::{ChainEntry, collapse_repeats, sentence};
+        pub use podlab_app::compat::cause_sentence::sentence;
+        pub use podlab_app::wording::cause_sentence::{ChainEntry, collapse_repeats};
     }
     pub mod class {
-        pub use podlab_tui::class::{ClassCommand, ClassLink, SaveSeat};
+        pub use podlab_app::class::SaveSeat;
+        pub use podlab_app::compat::action::ClassCommand;
+        pub use podlab_tui::compat::context::ClassLink;
     }
     #[deprecated(note = "moved to `guidance::completion`")]
     pub mod completion {
-        pub use podlab_tui::completion::{OWN_WORDS, common_prefix, completions};
+        pub use podlab_app::guidance::completion::{OWN_WORDS, common_prefix};
+        pub use podlab_tui::compat::functions::completion_completions as completions;
     }
     #[deprecated(note = "moved to `state::console`")]
     pub mod console {
-        pub use podlab_tui::console::{Console, ConsoleEntry, ConsoleOutput, Origin};
+        pub use podlab_app::compat::console::{Console, ConsoleEntry, ConsoleOutput, Origin};
     }
     pub mod event {
-        pub use podlab_tui::event::{Event, KeyCode, KeyEvent, KeyModifiers, MouseAction};
+        pub use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+        pub use podlab_tui::event::{Event, MouseAction};
     }
     #[deprecated(note = "it never had a public item")]
     pub mod exceeded_limit {}
@@ -3304,104 +3315,118 @@ pub mod tui {
     pub mod execute {}
     #[deprecated(note = "moved to `wording::explanation`")]
     pub mod explanation {
-        pub use podlab_tui::explanation::{
-            absent_component, counterfactual, deletion_order_reason, preemption, rollout_status,
+        pub use podlab_app::wording::explanation::{
+            absent_component, counterfactual, deletion_order_reason, preemption,
         };
+        pub use podlab_tui::compat::functions::explanation_rollout_status as rollout_status;
     }
     #[deprecated(note = "moved to `wording::fault_effect`")]
     pub mod fault_effect {
-        pub use podlab_tui::fault_effect::{caption, effect, undo};
+        pub use podlab_app::wording::fault_effect::{caption, undo};
+        pub use podlab_tui::compat::functions::fault_effect_effect as effect;
     }
     #[deprecated(note = "it never had a public item")]
     pub mod frame {}
     pub mod guidance {
         pub mod assessment {
-            pub use podlab_tui::guidance::assessment::{
-                forbids, incident_state, report, running, time_left,
+            pub use podlab_app::guidance::assessment::running;
+            pub use podlab_tui::compat::functions::{
+                assessment_forbids as forbids, assessment_incident_state as incident_state,
+                assessment_report as report, assessment_time_left as time_left,
             };
         }
         pub mod completion {
-            pub use podlab_tui::guidance::completion::{OWN_WORDS, common_prefix, completions};
+            pub use podlab_app::guidance::completion::{OWN_WORDS, common_prefix};
+            pub use podlab_tui::compat::functions::completion_completions as completions;
         }
         pub mod instruction {
-            pub use podlab_tui::guidance::instruction::{awaits_key, text};
+            pub use podlab_app::guidance::instruction::awaits_key;
+            pub use podlab_tui::compat::functions::instruction_text as text;
         }
         pub mod story_commands {
-            pub use podlab_tui::guidance::story_commands::{all, is_command, next};
+            pub use podlab_app::guidance::story_commands::is_command;
+            pub use podlab_tui::compat::functions::{
+                story_commands_all as all, story_commands_next as next,
+            };
         }
         pub mod tabs {
-            pub use podlab_tui::guidance::tabs::is_offered;
+            pub use podlab_tui::compat::functions::tabs_is_offered as is_offered;
         }
         pub mod waits {
-            pub use podlab_tui::guidance::waits::{grace_period, lease};
+            pub use podlab_tui::compat::functions::{
+                waits_grace_period as grace_period, waits_lease as lease,
+            };
         }
     }
     pub mod hit {
-        pub use podlab_tui::hit::{Gesture, HitAreas};
+        pub use podlab_app::target::Gesture;
+        pub use podlab_tui::hit::HitAreas;
     }
     pub mod host_services {
-        pub use podlab_tui::host_services::{ForegroundProcess, HostServices, NoHostServices};
+        pub use podlab_app::host_services::{ForegroundProcess, HostServices, NoHostServices};
     }
     pub mod keymap {
-        pub use podlab_tui::keymap::{
-            Chord, Ctrl, Danger, Entry, Scope, Topic, action, entries, has_prompt, is_base,
-            is_of_the_past, on,
+        pub use podlab_app::compat::keymap::{
+            Entry, Scope, action, entries, has_prompt, is_base, is_of_the_past, on,
         };
+        pub use podlab_app::keymap::{Chord, Ctrl, Danger, Topic};
         pub mod chord {
-            pub use podlab_tui::keymap::chord::{Chord, Ctrl};
+            pub use podlab_app::keymap::chord::{Chord, Ctrl};
         }
         pub mod entry {
-            pub use podlab_tui::keymap::entry::{Danger, Entry, Scope};
+            pub use podlab_app::compat::keymap::{Entry, Scope};
+            pub use podlab_app::keymap::entry::Danger;
         }
         pub mod screen_groups {
-            pub use podlab_tui::keymap::screen_groups::is_base;
+            pub use podlab_app::compat::keymap::is_base;
         }
         pub mod table {
-            pub use podlab_tui::keymap::table::{action, entries, has_prompt, is_of_the_past, on};
+            pub use podlab_app::compat::keymap::{action, entries, has_prompt, is_of_the_past, on};
         }
         pub mod topic {
-            pub use podlab_tui::keymap::topic::Topic;
+            pub use podlab_app::keymap::topic::Topic;
         }
     }
     pub mod lesson_list {
-        pub use podlab_tui::lesson_list::{LessonList, Track};
+        pub use podlab_app::state::lesson_list::{LessonList, Track};
     }
     #[deprecated(note = "moved to `typeset::line_wrap`")]
     pub mod line_wrap {
-        pub use podlab_tui::line_wrap::{Piece, longest_word, wrap};
+        pub use podlab_tui::typeset::line_wrap::{Piece, longest_word, wrap};
     }
     pub mod locale {
-        pub use podlab_tui::locale::{Locale, minutes_and_seconds};
+        pub use podlab_app::locale::{Locale, minutes_and_seconds};
     }
     #[deprecated(note = "moved to `typeset::markdown`")]
     pub mod markdown {
-        pub use podlab_tui::markdown::{lines, paint_yaml};
+        pub use podlab_tui::typeset::markdown::{lines, paint_yaml};
     }
     #[deprecated(note = "moved to `typeset::markdown_table`")]
     pub mod markdown_table {
-        pub use podlab_tui::markdown_table::MarkdownTable;
+        pub use podlab_tui::typeset::markdown_table::MarkdownTable;
     }
     #[deprecated(note = "moved to `state::notification`")]
     pub mod notification {
-        pub use podlab_tui::notification::{LessonNotifier, Notification};
+        pub use podlab_app::state::notification::{LessonNotifier, Notification};
     }
     #[deprecated(note = "moved to `state::object_cache`")]
     pub mod object_cache {
-        pub use podlab_tui::object_cache::ObjectCache;
+        pub use podlab_app::state::object_cache::ObjectCache;
     }
     pub mod overview {
-        pub use podlab_tui::overview::Overview;
+        pub use podlab_tui::compat::overview::Overview;
     }
     pub mod picture {
         pub use podlab_tui::picture::{find, svg, text};
     }
     pub mod plain {
-        pub use podlab_tui::plain::{AnswerOption, Block, LessonEntry, PlainMode};
+        pub use podlab_app::plain::block::{AnswerOption, Block, LessonEntry};
+        pub use podlab_tui::plain::PlainMode;
         pub mod page {
-            pub use podlab_tui::plain::page::{Device, PageBlock, Piece};
+            pub use podlab_app::compat::text_view::{Device, PageBlock, Piece};
         }
         pub mod why {
-            pub use podlab_tui::plain::why::{answer_blocks, reply};
+            pub use podlab_app::plain::why::{answer_blocks, reply};
         }
     }
     #[deprecated(note = "moved to `cli::event_loop` and `cli::play`")]
@@ -3411,7 +3436,9 @@ pub mod tui {
     }
     pub mod screen {
         pub use crate::tui::guidance::instruction;
-        pub use podlab_tui::screen::{BESIDE_MIN, Cover, PastedKeys, Screen, ScreenName, halves};
+        pub use podlab_app::compat::screen_name::ScreenName;
+        pub use podlab_tui::compat::screen::Screen;
+        pub use podlab_tui::screen::{BESIDE_MIN, Cover, PastedKeys, halves};
         pub mod alerts {
             pub use podlab_tui::screen::alerts::AlertsScreen;
         }
@@ -3422,7 +3449,7 @@ pub mod tui {
             pub use podlab_tui::screen::compare::Compare;
         }
         pub mod confirm {
-            pub use podlab_tui::screen::confirm::Confirm;
+            pub use podlab_tui::compat::dialogs::Confirm;
         }
         pub mod dns {
             pub use podlab_tui::screen::dns::DnsScreen;
@@ -3434,10 +3461,12 @@ pub mod tui {
             pub use podlab_tui::screen::etcd::EtcdScreen;
         }
         pub mod events {
-            pub use podlab_tui::screen::events::{Events, seen_at};
+            pub use podlab_tui::compat::functions::events_seen_at as seen_at;
+            pub use podlab_tui::screen::events::Events;
         }
         pub mod fault {
-            pub use podlab_tui::screen::fault::{FaultPalette, caption};
+            pub use podlab_app::wording::fault_effect::caption;
+            pub use podlab_tui::screen::fault::FaultPalette;
         }
         pub mod filter {
             pub use podlab_tui::screen::filter::Filter;
@@ -3458,7 +3487,7 @@ pub mod tui {
             pub use podlab_tui::screen::inspect::InspectScreen;
         }
         pub mod languages {
-            pub use podlab_tui::screen::languages::menu;
+            pub use podlab_tui::compat::dialogs::menu;
         }
         pub mod lesson {
             pub use podlab_tui::screen::lesson::LessonScreen;
@@ -3467,7 +3496,7 @@ pub mod tui {
             pub use podlab_tui::screen::load::LoadScreen;
         }
         pub mod menu {
-            pub use podlab_tui::screen::menu::Menu;
+            pub use podlab_tui::compat::dialogs::Menu;
         }
         pub mod namespaces {
             pub use podlab_tui::screen::namespaces::Namespaces;
@@ -3476,7 +3505,7 @@ pub mod tui {
             pub use podlab_tui::screen::network::NetworkScreen;
         }
         pub mod object_actions {
-            pub use podlab_tui::screen::object_actions::commands;
+            pub use podlab_tui::compat::functions::object_actions_commands as commands;
         }
         pub mod prompt {
             pub use podlab_tui::screen::prompt::Prompt;
@@ -3500,8 +3529,9 @@ pub mod tui {
             pub use podlab_tui::screen::storage::StorageScreen;
         }
         pub mod story {
-            pub use podlab_tui::screen::story::{RenderedStory, Story};
-            pub use podlab_tui::story_caption::caption;
+            pub use podlab_tui::compat::drawing::Story;
+            pub use podlab_tui::compat::story_caption::caption;
+            pub use podlab_tui::screen::story::RenderedStory;
         }
         pub mod story_pane {
             pub use podlab_tui::screen::story_pane::{StoryPane, text_area};
@@ -3513,47 +3543,48 @@ pub mod tui {
             pub use podlab_tui::screen::tasks::TasksScreen;
         }
         pub mod terminal_io {
-            pub use podlab_tui::screen::terminal_io::{bytes, column, lines, uses_terminal_codes};
+            pub use podlab_tui::compat::functions::terminal_io_bytes as bytes;
+            pub use podlab_tui::screen::terminal_io::{column, lines, uses_terminal_codes};
         }
         pub mod termination {
             pub use podlab_tui::screen::termination::TerminationScreen;
         }
         pub mod text {
-            pub use podlab_tui::screen::text::{Source, TextScreen, described};
+            pub use podlab_tui::compat::functions::text_described as described;
+            pub use podlab_tui::screen::text::{Source, TextScreen};
         }
         pub mod topology {
             pub use podlab_tui::screen::topology::Topology;
             pub mod draw {
-                pub use podlab_tui::node_boxes::draw;
+                pub use podlab_tui::compat::node_boxes::draw;
             }
             pub mod layout {
-                pub use podlab_tui::node_boxes::{
+                pub use podlab_tui::compat::node_boxes::{
                     COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
                 };
             }
             pub mod pod_strip {
-                pub use podlab_tui::pod_strip::draw;
+                pub use podlab_tui::compat::pod_strip::draw;
             }
             pub mod recent_events {
-                pub use podlab_tui::screen::topology::recent_events::draw;
+                pub use podlab_tui::compat::functions::recent_events_draw as draw;
             }
             pub mod selection {
-                pub use podlab_tui::screen::topology::selection::draw;
+                pub use podlab_tui::compat::functions::selection_draw as draw;
             }
         }
         pub mod trace {
             pub use podlab_tui::screen::trace::TraceScreen;
         }
         pub mod transcript {
-            pub use podlab_tui::screen::transcript::Transcript;
+            pub use podlab_tui::compat::transcript::Transcript;
         }
         pub mod tree {
             pub use podlab_tui::screen::tree::Tree;
         }
         pub mod ui_command {
-            pub use podlab_tui::screen::ui_command::{
-                EditResult, EditTarget, ShellCommand, TimeCommand, UiCommand,
-            };
+            pub use podlab_tui::compat::ui_command::{ShellCommand, UiCommand};
+            pub use podlab_tui::screen::ui_command::{EditResult, EditTarget, TimeCommand};
         }
         pub mod usage {
             pub use podlab_tui::screen::usage::UsageScreen;
@@ -3566,53 +3597,59 @@ pub mod tui {
         }
     }
     pub mod screen_context {
-        pub use podlab_tui::screen_context::{ScreenContext, clock, minutes_and_seconds};
+        pub use podlab_app::context::clock;
+        pub use podlab_app::locale::minutes_and_seconds;
+        pub use podlab_tui::compat::context::ScreenContext;
     }
     pub mod screenshot {
         pub use podlab_tui::screenshot::{Keys, Screenshot, ScreenshotError, run_keys, screenshot};
     }
     #[deprecated(note = "moved to `wording::signal_outcome`")]
     pub mod signal_outcome {
-        pub use podlab_tui::signal_outcome::describe;
+        pub use podlab_app::wording::signal_outcome::describe;
     }
     pub mod state {
         pub use crate::tui::{attempts, lesson_list};
         pub mod active_session {
-            pub use podlab_tui::state::active_session::ActiveSession;
+            pub use podlab_app::state::active_session::ActiveSession;
         }
         pub mod console {
-            pub use podlab_tui::state::console::{Console, ConsoleEntry, ConsoleOutput, Origin};
+            pub use podlab_app::compat::console::{Console, ConsoleEntry, ConsoleOutput, Origin};
         }
         pub mod notification {
-            pub use podlab_tui::state::notification::{LessonNotifier, Notification};
+            pub use podlab_app::state::notification::{LessonNotifier, Notification};
         }
         pub mod object_cache {
-            pub use podlab_tui::state::object_cache::ObjectCache;
+            pub use podlab_app::state::object_cache::ObjectCache;
         }
         pub mod preferences {
-            pub use podlab_tui::state::preferences::Motion;
+            pub use podlab_app::state::preferences::Motion;
         }
     }
     #[deprecated(note = "moved to `wording::status`")]
     pub mod status {
-        pub use podlab_tui::status::{
+        pub use podlab_app::wording::status::{
             event_meaning, is_static_pod, is_terminating, node_status, pod_status, word_meaning,
         };
     }
     #[deprecated(note = "moved to `guidance::story_commands`")]
     pub mod story_commands {
-        pub use podlab_tui::story_commands::{all, is_command, next};
+        pub use podlab_app::guidance::story_commands::is_command;
+        pub use podlab_tui::compat::functions::{
+            story_commands_all as all, story_commands_next as next,
+        };
     }
     #[deprecated(note = "moved to `guidance::tabs`")]
     pub mod tabs {
-        pub use podlab_tui::tabs::is_offered;
+        pub use podlab_tui::compat::functions::tabs_is_offered as is_offered;
     }
     #[deprecated(note = "moved to `cli::terminal`")]
     pub mod terminal {
         pub use podlab_cli::terminal::TerminalGuard as Screen;
     }
     pub mod theme {
-        pub use podlab_tui::theme::{Colours, Glyphs, Meaning, Theme};
+        pub use podlab_app::symbols::{Glyphs, Meaning};
+        pub use podlab_tui::theme::{Colours, Theme};
     }
     pub mod typeset {
         pub mod line_wrap {
@@ -3627,20 +3664,21 @@ pub mod tui {
     }
     #[deprecated(note = "moved to `screen::ui_command`")]
     pub mod ui_command {
-        pub use podlab_tui::ui_command::{
-            EditResult, EditTarget, ShellCommand, TimeCommand, UiCommand,
-        };
+        pub use podlab_tui::compat::ui_command::{ShellCommand, UiCommand};
+        pub use podlab_tui::screen::ui_command::{EditResult, EditTarget, TimeCommand};
     }
     #[deprecated(note = "moved to `guidance::waits`")]
     pub mod waits {
-        pub use podlab_tui::waits::{grace_period, lease};
+        pub use podlab_tui::compat::functions::{
+            waits_grace_period as grace_period, waits_lease as lease,
+        };
     }
     pub mod why {
-        pub use podlab_tui::why::{Answer, Origin, Question, QuestionError, Reader};
+        pub use podlab_app::why::{Answer, Origin, Question, QuestionError, Reader};
     }
     pub mod widget {
         pub mod footer {
-            pub use podlab_tui::widget::footer::draw;
+            pub use podlab_tui::compat::drawing::footer as draw;
         }
         pub mod gauge {
             pub use podlab_tui::widget::gauge::{bar, meaning};
@@ -3663,7 +3701,10 @@ pub mod tui {
             pub use podlab_tui::widget::plot::Plot;
         }
         pub mod scroll {
-            pub use podlab_tui::widget::scroll::{bar, first, moved, scrolled};
+            pub use podlab_tui::compat::functions::{
+                scroll_moved as moved, scroll_scrolled as scrolled,
+            };
+            pub use podlab_tui::widget::scroll::{bar, first};
         }
         pub mod sparkline {
             pub use podlab_tui::widget::sparkline::{bar_rows, bars};
@@ -3672,38 +3713,43 @@ pub mod tui {
             pub use podlab_tui::widget::terminal_buffer::TerminalBuffer;
         }
         pub mod termination_lanes {
-            pub use podlab_tui::widget::termination_lanes::{ROWS, draw};
+            pub use podlab_tui::compat::functions::termination_lanes_draw as draw;
+            pub use podlab_tui::widget::termination_lanes::ROWS;
         }
         pub mod text {
+            pub use podlab_app::text::{
+                cut, fit, folded, pod_name, split, squeeze, untabbed, width,
+            };
             pub use podlab_tui::widget::text::{
-                cut, fit, folded, hanging, line, pod_name, put, put_at, put_lines, spans, split,
-                squeeze, untabbed, width, wrap,
+                hanging, line, put, put_at, put_lines, spans, wrap,
             };
         }
         pub mod time_bar {
-            pub use podlab_tui::widget::time_bar::draw;
+            pub use podlab_tui::compat::drawing::time_bar as draw;
         }
         pub mod top_bar {
-            pub use podlab_tui::widget::top_bar::{draw, view_at};
+            pub use podlab_tui::compat::drawing::{top_bar as draw, view_at};
         }
     }
     pub mod wording {
         pub mod cause_sentence {
-            pub use podlab_tui::wording::cause_sentence::{ChainEntry, collapse_repeats};
+            pub use podlab_app::wording::cause_sentence::{ChainEntry, collapse_repeats};
         }
         pub mod explanation {
-            pub use podlab_tui::wording::explanation::{
-                absent_component, counterfactual, deletion_order_reason, preemption, rollout_status,
+            pub use podlab_app::wording::explanation::{
+                absent_component, counterfactual, deletion_order_reason, preemption,
             };
+            pub use podlab_tui::compat::functions::explanation_rollout_status as rollout_status;
         }
         pub mod fault_effect {
-            pub use podlab_tui::wording::fault_effect::{caption, effect, undo};
+            pub use podlab_app::wording::fault_effect::{caption, undo};
+            pub use podlab_tui::compat::functions::fault_effect_effect as effect;
         }
         pub mod signal_outcome {
-            pub use podlab_tui::wording::signal_outcome::describe;
+            pub use podlab_app::wording::signal_outcome::describe;
         }
         pub mod status {
-            pub use podlab_tui::wording::status::{
+            pub use podlab_app::wording::status::{
                 event_meaning, is_static_pod, is_terminating, node_status, pod_status, word_meaning,
             };
         }

@@ -1,7 +1,7 @@
 //! Decodes what xterm.js sends for keys. It never splits an escape sequence, so a lone escape is
 //! the key.
 
-use podlab_tui::event::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 
 /// Browsers close the tab on ctrl-w, so ctrl-backspace and alt-backspace stand for it.
 const DELETE_WORD: KeyEvent =

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
+use podlab_app::state::lesson_list::LessonList;
 use podlab_session::Session;
 use podlab_session::attempt::{Attempt, scenario_hash};
-use podlab_tui::lesson_list::LessonList;
 
 /// The session's attempt. If it is of a built-in lesson, the header only names that.
 pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {

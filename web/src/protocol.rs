@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use podlab_app::target::Gesture;
+use podlab_app::web::command::Command;
 use podlab_classroom::connection::{Call, Reply};
 use podlab_tui::app::web::Changes;
 use podlab_tui::event::MouseAction;
-use podlab_tui::hit::Gesture;
-use podlab_tui::web::command::Command;
 
 #[derive(Debug, Deserialize)]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]

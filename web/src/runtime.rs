@@ -6,6 +6,11 @@ use std::mem::take;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use podlab_app::locale::Locale;
+use podlab_app::state::attempts::Opening;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Motion;
+use podlab_app::symbols::Glyphs;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
@@ -16,12 +21,8 @@ use podlab_session::history::history;
 use podlab_session::{Progress, Session};
 use podlab_tui::app::web::{self, Occasion};
 use podlab_tui::app::{App, Start, computer, history, is_only_watched, language};
-use podlab_tui::attempts::Opening;
 use podlab_tui::event::Event;
-use podlab_tui::lesson_list::LessonList;
-use podlab_tui::locale::Locale;
-use podlab_tui::state::preferences::Motion;
-use podlab_tui::theme::{Colours, Glyphs, Theme};
+use podlab_tui::theme::{Colours, Theme};
 
 use crate::downloads::Downloads;
 use crate::page::Page;

@@ -4,6 +4,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use podlab_app::locale::Locale;
+use podlab_app::why::{Answer, Reader, command_for};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
 use podlab_import::as_written::{Manifests, Source};
@@ -13,8 +15,6 @@ use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::own_files::Files;
 use podlab_scenario::{Run, Scenario};
 use podlab_tui::app::computer::OwnFolder;
-use podlab_tui::locale::Locale;
-use podlab_tui::why::{Answer, Reader, command_for};
 
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes};

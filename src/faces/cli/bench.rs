@@ -8,11 +8,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use serde_json::{Value, json};
 
+use podlab_app::symbols::Glyphs;
 use podlab_engine::SimDuration;
 use podlab_model::Pod;
 use podlab_session::bench::{Bench, PODS_PER_NODE, scenario};
 use podlab_tui::app::App;
-use podlab_tui::theme::{Colours, Glyphs, Theme};
+use podlab_tui::theme::{Colours, Theme};
 
 use super::args::{self, Format};
 use super::failure::Failure;

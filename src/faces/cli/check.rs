@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
+use podlab_app::locale::Locale;
+use podlab_app::why::Reader;
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
 use podlab_model::Kind;
 use podlab_scenario::{Language, Run};
-use podlab_tui::locale::Locale;
-use podlab_tui::why::Reader;
 
 use super::NOT_MET;
 use super::applied_folder::{AppliedFolder, WAIT_MAX, execute};

@@ -4,8 +4,8 @@ use std::fs::File;
 use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
+use podlab_app::handout::{self, Audience, BEGINNING};
 use podlab_scenario::LanguageTag;
-use podlab_tui::handout::{self, Audience, BEGINNING};
 
 use super::failure::{Failure, warn};
 use super::{environment, files, programme};
@@ -43,7 +43,8 @@ pub(super) fn handout(
 
     let lessons = programme::lessons(&args.lessons)?;
     let language = environment::lesson_language(language);
-    let made = handout::handout(&lessons, audience, language, args.seed).map_err(Failure::input)?;
+    let made = handout::handout(&lessons, audience, language, args.seed, podlab_tui::print_picture)
+        .map_err(Failure::input)?;
     for name in &made.unsolved {
         warn(format_args!(
             "{name}: its first solution does not solve it, so later steps have no picture; \

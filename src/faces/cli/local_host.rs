@@ -4,8 +4,8 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 
+use podlab_app::host_services::{ForegroundProcess, HostServices};
 use podlab_session::Session;
-use podlab_tui::host_services::{ForegroundProcess, HostServices};
 use podlab_wire::identity::Identity;
 use podlab_wire::kubeconfig;
 use podlab_wire::server::Server;

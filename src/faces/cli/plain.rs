@@ -7,8 +7,9 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 
+use podlab_app::plain::block::Block;
 use podlab_tui::App;
-use podlab_tui::plain::{Block, PlainMode};
+use podlab_tui::plain::PlainMode;
 
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;

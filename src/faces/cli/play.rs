@@ -4,14 +4,14 @@ use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Motion;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size};
 use podlab_session::ProgressStore;
 use podlab_tui::app::{App, Start};
 use podlab_tui::app::{computer, keyboard, language};
-use podlab_tui::lesson_list::LessonList;
-use podlab_tui::locale::Locale;
-use podlab_tui::state::preferences::Motion;
 use podlab_tui::theme::Theme;
 
 use super::applied_folder::AppliedFolder;

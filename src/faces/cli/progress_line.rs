@@ -5,8 +5,8 @@ use std::io::{self, IsTerminal, Write};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use podlab_app::locale::Locale;
 use podlab_scenario::Language;
-use podlab_tui::locale::Locale;
 
 use super::event_loop::now;
 use super::{terminal, threads};

@@ -1,8 +1,8 @@
 //! `podlab replay`: an attempt in the app.
 
+use podlab_app::state::attempts::Opening;
 use podlab_engine::SimDuration;
 use podlab_scenario::LanguageTag;
-use podlab_tui::attempts::Opening;
 
 use super::failure::Failure;
 use super::{attempt_file, play, value_parsers};

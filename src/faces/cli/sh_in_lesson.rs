@@ -3,6 +3,8 @@
 use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::sync::Arc;
 
+use podlab_app::locale::Locale;
+use podlab_app::why::{Intended, Reader};
 use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall};
 use podlab_cluster::{Cluster, Input};
 use podlab_model::text::with_line_feeds;
@@ -11,8 +13,6 @@ use podlab_scenario::run::{leave_downloads_to_caller, submit};
 use podlab_scenario::words::{NewerWord, arguments_of, deliver_download, download, not_available};
 use podlab_scenario::{Language, Run};
 use podlab_tui::app::computer::{DownloadError, OwnFolder};
-use podlab_tui::locale::Locale;
-use podlab_tui::why::{Intended, Reader};
 
 use super::args::{self, FetchOptions};
 use super::failure::{Failure, warn};

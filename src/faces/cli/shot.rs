@@ -3,11 +3,12 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use podlab_app::symbols::Glyphs;
 use podlab_scenario::LanguageTag;
 use podlab_tui::capture::screenshot::{Screenshot, ScreenshotError, screenshot_in};
 use podlab_tui::capture::script;
 use podlab_tui::picture;
-use podlab_tui::theme::{Colours, Glyphs, Theme};
+use podlab_tui::theme::{Colours, Theme};
 
 use super::args;
 use super::failure::Failure;

@@ -1,11 +1,11 @@
 //! What *why* says of the things that a goal looks at, for a solution that has not reached it.
 
+use podlab_app::locale::Locale;
+use podlab_app::why::Reader;
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
 use podlab_scenario::Language;
 use podlab_scenario::goal::LookedAt;
 use podlab_scenario::test::Stuck;
-use podlab_tui::locale::Locale;
-use podlab_tui::why::Reader;
 
 /// Of a long list of Pods, no more are examined.
 const EXAMINED_MAX: usize = 50;

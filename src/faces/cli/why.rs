@@ -4,6 +4,10 @@ use std::io::Write;
 
 use serde_json::{Map, Value, json};
 
+use podlab_app::locale::Locale;
+use podlab_app::plain::block::Block;
+use podlab_app::plain::why::{answer_blocks, reply_in_lesson};
+use podlab_app::why::{Answer, Intended, Origin, Question, QuestionError, Reader};
 use podlab_cluster::Input;
 use podlab_cluster::workstation::WordCall;
 use podlab_engine::{SimDuration, SimTime};
@@ -11,10 +15,6 @@ use podlab_explain::diagnosis::{self, Culprit, Health, Message, Outcome, Root, S
 use podlab_explain::why::why as history_of;
 use podlab_scenario::Run;
 use podlab_session::Language;
-use podlab_tui::locale::Locale;
-use podlab_tui::plain::Block;
-use podlab_tui::plain::why::{answer_blocks, reply_in_lesson};
-use podlab_tui::why::{Answer, Intended, Origin, Question, QuestionError, Reader};
 
 use super::args::{self, Format};
 use super::failure::Failure;

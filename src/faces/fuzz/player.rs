@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::symbols::Glyphs;
 use podlab_engine::SimDuration;
 use podlab_model::Meta;
 use podlab_scenario::command::expand_pods;
@@ -10,10 +13,8 @@ use podlab_session::workstation::ScriptInput;
 use podlab_session::{Cluster, Session};
 use podlab_tui::App;
 use podlab_tui::app::Start;
-use podlab_tui::lesson_list::LessonList;
-use podlab_tui::locale::Locale;
 use podlab_tui::screenshot::{Keys, run_keys};
-use podlab_tui::theme::{Colours, Glyphs, Theme};
+use podlab_tui::theme::{Colours, Theme};
 
 use crate::step::{Step, unescape};
 

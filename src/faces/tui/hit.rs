@@ -4,72 +4,10 @@
 //! browser both use it.
 
 use ratatui::layout::{Position, Rect};
-use serde::Serialize;
 
-use crate::action::{Action, Half};
-use crate::state::reading::Item;
-use crate::tab::Tab;
-use crate::theme::Meaning;
-use crate::topology_item::TopologyItem;
-
-/// What a part of a frame stands for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Target {
-    /// The background of a pane. It hides what lies behind, and bounds a selection of text.
-    Pane,
-    /// Beside a box in front. A click closes that.
-    Outside,
-    /// It does what a key does.
-    Button(Action),
-    /// The same, even while the screen in front takes all keys.
-    AppButton(Action),
-    /// A row of a list. A click selects it, and then presses enter if it `opens`.
-    Row {
-        index: usize,
-        opens: bool,
-    },
-    /// A row that the first click opens: a lesson, an answer, an entry of a menu.
-    Choice(usize),
-    /// A Pod, a node or a component. A click selects it, and the next one opens its menu.
-    Item {
-        item: TopologyItem,
-        is_selected: bool,
-    },
-    /// It goes to the prompt: that of `node`, or else of the workstation.
-    Command {
-        line: String,
-        node: Option<String>,
-    },
-    /// Code, a fold or a button of a page, whose first row in sight is `top`.
-    OnPage {
-        item: Item,
-        top: usize,
-    },
-    /// It opens the entry of the reference that has this name.
-    Term(&'static str),
-    /// It goes to the clipboard, and into an editor that is open.
-    Copy(String),
-    /// The running cluster of home, and the action that opens one like it.
-    Cluster(Action),
-    /// It does what a key of the key sheet does.
-    Key(Action),
-    /// It goes to the story, whatever is in front.
-    ForStory(Action),
-    Tab(Tab),
-    Home,
-    /// The line of the time bar.
-    Time,
-    Border(Border),
-}
-
-/// An edge between panes that can be dragged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Border {
-    /// Between the story and what is beside it.
-    Story,
-    /// Above the shell.
-    Shell,
-}
+use podlab_app::action::Half;
+use podlab_app::target::{Gesture, Seen, Target};
+use podlab_app::topology_item::TopologyItem;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct HitArea {
@@ -88,30 +26,6 @@ pub struct HitAreas {
     screen: Option<usize>,
     half: Option<Half>,
     pub(crate) seen: Seen,
-}
-
-/// What the screens have drawn that the bars refer to.
-#[derive(Debug, Default)]
-pub(crate) struct Seen {
-    pub(crate) selected: Option<TopologyItem>,
-    /// Whether the options of a question, or the end of the debrief, are still below the story.
-    pub(crate) must_read_on: bool,
-    /// What to do next on the page of a story in pages.
-    pub(crate) page_advice: Option<(String, Meaning)>,
-    pub(crate) has_more_reference: bool,
-    /// How many sections an answer of *why* has that a number unfolds.
-    pub(crate) why_sections: Option<usize>,
-}
-
-/// What the mouse can do in an area, for a caller that sets the shape of the pointer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub enum Gesture {
-    /// Nothing but to select text.
-    Select,
-    Click,
-    DragSideways,
-    DragUpAndDown,
 }
 
 impl HitAreas {
@@ -195,30 +109,5 @@ impl HitAreas {
     /// Each area with its gesture. A later one covers those before it.
     pub fn gestures(&self) -> impl Iterator<Item = (Rect, Gesture)> {
         self.areas.iter().map(|hit| (hit.area, hit.target.gesture()))
-    }
-}
-
-impl Target {
-    pub(crate) fn gesture(&self) -> Gesture {
-        match self {
-            Self::Pane | Self::Outside => Gesture::Select,
-            Self::Time | Self::Border(Border::Story) => Gesture::DragSideways,
-            Self::Border(Border::Shell) => Gesture::DragUpAndDown,
-            _ => Gesture::Click,
-        }
-    }
-
-    /// Whether a drag that begins here selects text. A click then counts when the button comes up.
-    pub(crate) fn is_text(&self) -> bool {
-        matches!(
-            self,
-            Self::Pane
-                | Self::Outside
-                | Self::Row { .. }
-                | Self::Command { .. }
-                | Self::OnPage { .. }
-                | Self::Term(_)
-                | Self::Copy(_)
-        )
     }
 }

@@ -1,117 +1,45 @@
-//! What a screen may read while it draws or handles an action: everything by shared reference.
+//! What a screen may read while it draws or handles an action.
+
+use std::ops::Deref;
 
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
-use podlab_engine::SimTime;
-use podlab_model::{Kind, Object};
-use podlab_scenario::{Language, Text};
-use podlab_session::hall::Hall;
-use podlab_session::{Cluster, Session};
+use podlab_app::context::Context;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::symbols::Meaning;
 
-use crate::class::ClassLink;
-use crate::locale::Locale;
-pub use crate::locale::minutes_and_seconds;
-use crate::screen_name::ScreenName;
-use crate::state::active_session::ActiveSession;
-use crate::state::lesson_list::LessonList;
-use crate::state::preferences::Preferences;
-use crate::state::terminals;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
-/// What a screen may read while it draws or handles an action.
+/// The [`Context`] of the app, to which it dereferences, and a screen's place in the terminal.
 #[derive(Clone, Copy)]
 pub struct ScreenContext<'a> {
+    pub app: Context<'a>,
     pub theme: Theme,
-    pub locale: &'a Locale,
-    /// The scenarios to choose from, and the progress of the learner.
-    pub lesson_list: &'a LessonList,
-    /// The session being played, if any.
-    pub active: Option<&'a ActiveSession>,
-    pub class: Option<&'a ClassLink>,
     /// The area of the screen.
     pub body: Rect,
     /// Whether this screen is the front one, which gets the keys.
     pub is_front: bool,
-    /// The front screen.
-    pub front: ScreenName,
+}
+
+impl<'a> Deref for ScreenContext<'a> {
+    type Target = Context<'a>;
+
+    fn deref(&self) -> &Context<'a> {
+        &self.app
+    }
 }
 
 impl<'a> ScreenContext<'a> {
-    #[must_use]
-    pub fn session(&self) -> Option<&'a Session> {
-        self.active.map(|active| &active.session)
-    }
-
-    /// The cluster at the viewed instant.
-    #[must_use]
-    pub fn cluster(&self) -> Option<&'a Cluster> {
-        self.active.map(|active| active.session.cluster())
-    }
-
-    #[must_use]
-    pub fn hall(&self) -> Option<&'a Hall> {
-        self.cluster()?.hall()
-    }
-
-    /// The objects of a kind, by namespace and name.
-    #[must_use]
-    pub fn objects(&self, kind: Kind) -> &'a [Object] {
-        self.active
-            .map_or(&[], |active| active.object_cache.objects(kind, active.session.cluster()))
-    }
-
-    /// The viewed instant, on the clock of the cluster: the present, or an instant of the past.
-    #[must_use]
-    pub fn now(&self) -> SimTime {
-        self.active.map_or(SimTime::ZERO, |active| active.session.cluster().now())
-    }
-
-    #[must_use]
-    pub fn language(&self) -> Language {
-        self.locale.language()
+    /// The same context for another session, such as the one that runs on the home screen.
+    pub(crate) fn with_session(self, active: &'a ActiveSession) -> Self {
+        Self { app: Context { active: Some(active), ..self.app }, ..self }
     }
 
     #[must_use]
     pub fn style(&self, meaning: Meaning) -> Style {
         self.theme.style(meaning)
-    }
-
-    #[must_use]
-    pub fn text(&self, id: &str) -> String {
-        self.locale.text(id)
-    }
-
-    /// An author's text, which may be written in any language.
-    pub(crate) fn read<'t>(&self, text: &'t Text) -> &'t str {
-        self.locale.read(text)
-    }
-
-    pub(crate) fn preferences(&self) -> Preferences {
-        self.active.map(|active| active.preferences).unwrap_or_default()
-    }
-
-    /// Whether the open session is shown on a web page, and not in a terminal.
-    pub(crate) fn is_on_page(&self) -> bool {
-        self.preferences().page.is_some()
-    }
-
-    /// Whether the keys go to a program like vim in the shell's pane.
-    pub(crate) fn is_in_program(&self) -> bool {
-        self.front == ScreenName::Prompt
-            && self.active.is_some_and(ActiveSession::has_full_screen_program)
-    }
-
-    /// Whether that program has the place of the picture too.
-    pub(crate) fn is_beside_program(&self) -> bool {
-        let terminal = self.active.and_then(ActiveSession::terminal);
-        self.front == ScreenName::Prompt && terminal.is_some_and(terminals::needs_rows)
-    }
-
-    /// The text `id` with its variables filled in.
-    pub(crate) fn sentence(&self, id: &str, variables: &[(&'static str, &str)]) -> String {
-        self.locale.sentence(id, variables)
     }
 
     /// A line in one style.
@@ -129,45 +57,5 @@ impl<'a> ScreenContext<'a> {
         let spans =
             pieces.into_iter().map(|(text, meaning)| Span::styled(text, self.style(meaning)));
         Line::from(spans.collect::<Vec<_>>())
-    }
-
-    /// An instant of the cluster as time since the learner's arrival: `1:23.456`; with `-` before
-    /// it.
-    #[must_use]
-    pub fn clock(&self, at: SimTime) -> String {
-        clock(at, self.session().map_or(SimTime::ZERO, Session::cluster_arrived_at))
-    }
-
-    /// The same for an instant of the session, whose clock is not that of a task's host.
-    pub(crate) fn session_clock(&self, at: SimTime) -> String {
-        clock(at, self.session().map_or(SimTime::ZERO, Session::arrived_at))
-    }
-}
-
-/// `1:23.456` from `zero` on, `-0:12.000` before it.
-#[must_use]
-pub fn clock(at: SimTime, zero: SimTime) -> String {
-    let (symbol, span) = if at < zero { ("-", zero.since(at)) } else { ("", at.since(zero)) };
-    let seconds = span.as_secs();
-    let millis = span.as_millis() % 1_000;
-    let hours = seconds / 3_600;
-    let minutes = seconds / 60 % 60;
-    let seconds = seconds % 60;
-    if hours > 0 {
-        format!("{symbol}{hours}:{minutes:02}:{seconds:02}.{millis:03}")
-    } else {
-        format!("{symbol}{minutes}:{seconds:02}.{millis:03}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_clock_counts_from_the_arrival() {
-        let arrival = SimTime::from_secs(55);
-        assert_eq!(clock(SimTime::from_secs(138), arrival), "1:23.000");
-        assert_eq!(clock(SimTime::from_secs(43), arrival), "-0:12.000");
     }
 }

@@ -4,7 +4,8 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Color, Modifier, Style};
-use serde::Serialize;
+
+use podlab_app::symbols::{Glyphs, Meaning, Symbols};
 
 /// How many colours the terminal has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,39 +18,6 @@ pub enum Colours {
     Sixteen,
     /// None: `NO_COLOR`.
     None,
-}
-
-/// Which characters may be drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Glyphs {
-    /// Unicode, with lines, blocks and symbols.
-    Unicode,
-    Ascii,
-}
-
-/// The role of a text on the screen. The theme maps it to a colour and a symbol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub enum Meaning {
-    Text,
-    Muted,
-    /// Titles and what has the focus.
-    Accent,
-    /// Healthy.
-    Good,
-    /// In progress.
-    Busy,
-    /// Needs attention.
-    Warning,
-    Bad,
-    /// Ended, gone, off.
-    Gone,
-    Key,
-    Selected,
-    Frame,
-    FocusFrame,
-    Bar,
-    Input,
 }
 
 /// What lies behind the text of a pane.
@@ -274,21 +242,15 @@ impl Theme {
     /// The symbol of a meaning, one column wide.
     #[must_use]
     pub fn symbol(&self, meaning: Meaning) -> &'static str {
-        let (unicode, ascii) = match meaning {
-            Meaning::Good => ("✔", "+"),
-            Meaning::Busy => ("◔", "~"),
-            Meaning::Warning => ("▲", "!"),
-            Meaning::Bad => ("✘", "x"),
-            Meaning::Gone => ("·", "."),
-            Meaning::Selected => ("▶", ">"),
-            _ => ("•", "*"),
-        };
-        self.pick(unicode, ascii)
+        self.symbols().symbol(meaning)
     }
 
-    /// The mark for a shortened text.
+    pub(crate) fn symbols(self) -> Symbols {
+        Symbols { glyphs: self.glyphs, has_tints: self.has_tints() }
+    }
+
     pub(crate) fn ellipsis(self) -> &'static str {
-        self.pick("…", "~")
+        self.symbols().ellipsis()
     }
 
     /// The first column of a row in a list.
@@ -299,7 +261,7 @@ impl Theme {
     /// One of two texts, depending on the character set.
     #[must_use]
     pub fn pick(&self, unicode: &'static str, ascii: &'static str) -> &'static str {
-        if self.glyphs == Glyphs::Ascii { ascii } else { unicode }
+        self.symbols().pick(unicode, ascii)
     }
 }
 

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use podlab::scenario::test::check_solution;
 use podlab::scenario::{Run, Scenario, Size, catalog};
 use podlab::session::history::history;
+use podlab_app::why::Intended;
 use podlab_explain::diagnosis::{diagnose, unwell};
 use podlab_scenario::teaching::Teaching;
-use podlab_tui::why::Intended;
 
 use super::memo::Memo;
 

@@ -3,6 +3,7 @@
 
 mod machine;
 mod paths;
+mod screens;
 
 use std::fs;
 use std::path::{Path, PathBuf};

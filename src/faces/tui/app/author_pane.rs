@@ -5,14 +5,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::attempts::Opening;
+use podlab_app::symbols::Meaning;
 use podlab_scenario::goal::{Breakdown, Part, PartValue};
 use podlab_scenario::host::RunningHost;
 use podlab_scenario::{Lesson, Scenario, Severity, lint};
 
 use super::ui::Ui;
-use crate::screen::ScreenName;
-use crate::state::attempts::Opening;
-use crate::theme::Meaning;
 use crate::widget::{pane, text};
 
 /// The pane takes a third of the rows at most.

@@ -1,7 +1,9 @@
 //! Events that arrive together. The console of Windows, and terminals without bracketed paste, send
 //! a paste as keys.
 
-use crate::event::{Event, KeyCode};
+use podlab_app::key::KeyCode;
+
+use crate::event::Event;
 use crate::screen::PastedKeys;
 
 /// From this length on, text is inserted as a whole even if it is one line: each key costs as much

@@ -1,10 +1,10 @@
 //! What an event loop calls when the app is a seat of a class, or its teacher's.
 
+use podlab_app::class::{ClassLink, SaveSeat};
 use podlab_classroom::seat_client::SeatClient;
 use podlab_classroom::teacher_client::TeacherClient;
 
 use super::{App, class_sync};
-use crate::class::{ClassLink, SaveSeat};
 
 impl App {
     pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {

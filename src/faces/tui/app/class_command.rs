@@ -1,25 +1,15 @@
 //! Carries out the commands in the menus of a seat and of the teacher.
 
+use podlab_app::action::ClassCommand;
+use podlab_app::class::Role;
+use podlab_app::symbols::Meaning;
 use podlab_classroom::programme::{Pace, Wish};
 use podlab_classroom::protocol::Order;
 use podlab_classroom::teacher_client;
 
 use super::ui::Ui;
-use crate::action::ClassCommand;
-use crate::class::Role;
 use crate::screen::class::message::MessageLine;
 use crate::screen::class::{seat_menu, teacher_menus};
-use crate::theme::Meaning;
-
-pub(super) fn give_extra_time(ui: &mut Ui, minutes: u32) {
-    let Ui { class: Some(link), locale, notifier, .. } = ui else { return };
-    let Role::Teacher(teacher) = &mut link.role else { return };
-
-    let seats = teacher.targets();
-    teacher_client::give_extra_time(&mut teacher.client, seats, minutes);
-    let values = [("name", teacher.targets_text(locale).into())];
-    notifier.show(locale.with("class-sent", &values), Meaning::Good);
-}
 
 pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
     let Ui { class: Some(link), active, locale, stack, notifier, .. } = ui else { return };
@@ -66,6 +56,12 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             ClassCommand::TogglePause => teacher.order(Order::Pause(!teacher.are_targets_paused())),
             ClassCommand::Order(order) => {
                 teacher.order(order);
+                let values = [("name", teacher.targets_text(locale).into())];
+                notifier.show(locale.with("class-sent", &values), Meaning::Good);
+            }
+            ClassCommand::ExtraTime(minutes) => {
+                let seats = teacher.targets();
+                teacher_client::give_extra_time(&mut teacher.client, seats, minutes);
                 let values = [("name", teacher.targets_text(locale).into())];
                 notifier.show(locale.with("class-sent", &values), Meaning::Good);
             }

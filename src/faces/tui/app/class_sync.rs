@@ -1,5 +1,13 @@
 //! Keeps the app in step with its class: sends what happens here, and follows what the server says.
 
+use podlab_app::action::{ClassCommand, TimeCommand};
+use podlab_app::class::{ClassLink, Role};
+use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::attempts::Opening;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::fault_effect;
 use podlab_classroom::attempt_copy::{AttemptCopy, Update};
 use podlab_classroom::protocol::{AttemptId, Instruction};
 use podlab_engine::SimDuration;
@@ -8,15 +16,7 @@ use podlab_session::Session;
 use podlab_session::teacher::Author;
 
 use super::ui::Ui;
-use crate::action::{ClassCommand, TimeCommand};
-use crate::class::{ClassLink, Role};
-use crate::event::{KeyCode, KeyEvent};
-use crate::screen::ScreenName;
 use crate::screen::ui_command::UiCommand;
-use crate::state::attempts::Opening;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
-use crate::wording::fault_effect;
 
 pub(super) fn enter(ui: &mut Ui, link: ClassLink) {
     ui.class = Some(link);
@@ -92,7 +92,7 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
     let is_in_program = ui.context(ui.stack.front().name()).is_in_program();
     let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl && !is_in_program;
     if is_for_menu {
-        let is_open = ui.stack.front().name() == ScreenName::Menu;
+        let is_open = ui.stack.front().name().is_menu();
         ui.execute(if is_open { UiCommand::Close } else { UiCommand::Class(ClassCommand::Menu) });
     }
     is_for_menu

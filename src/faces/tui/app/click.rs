@@ -3,15 +3,17 @@
 
 use ratatui::layout::Position;
 
+use podlab_app::action::{Action, Half, TimeCommand};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::target::{Border, Target};
 use podlab_scenario::glossary;
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::{keyboard, pages, reference, shell, views};
-use crate::action::{Action, Half, TimeCommand};
-use crate::hit::{Border, HitArea, Target};
+use crate::hit::HitArea;
+use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{ScreenName, panes};
 use crate::widget::time_bar;
 
 pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
@@ -90,6 +92,7 @@ pub(super) fn wheel(ui: &mut Ui, pane: Option<&HitArea>, direction: Action) {
             | ScreenName::Prompt
             | ScreenName::Home
             | ScreenName::Why
+            | ScreenName::Reference
             | ScreenName::Text
             | ScreenName::Tasks
     );
@@ -111,12 +114,12 @@ pub(super) fn drag(ui: &mut Ui, handle: &HitArea, to: Position) {
             }
         }
         Target::Border(Border::Story) => {
-            ui.change_preferences(|it| it.set_story_width(to.x.saturating_sub(body.x), body));
+            ui.change_preferences(|it| it.set_story_width(to.x.saturating_sub(body.x), body.width));
         }
         Target::Border(Border::Shell) => {
             let rows = layout.footer.y.saturating_sub(to.y + layout.task.height);
             let area = ui.area;
-            ui.change_preferences(|it| it.set_shell_height(rows, area));
+            ui.change_preferences(|it| it.set_shell_height(rows, area.height));
         }
         _ => unreachable!("nothing else is held"),
     }

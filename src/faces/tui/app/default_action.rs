@@ -1,17 +1,18 @@
 //! What an action does on every screen that does not handle it itself.
 
+use podlab_app::action::{Action, ClassCommand, TimeCommand, View};
+use podlab_app::guidance::ending;
+use podlab_app::screen_name::ScreenName;
 use podlab_scenario::draw::card::CardDraw;
 
 use super::ui::Ui;
-use crate::action::{Action, ClassCommand, TimeCommand, View};
-use crate::guidance::ending;
 use crate::screen::command::CommandLine;
 use crate::screen::confirm::Confirm;
 use crate::screen::fault::FaultPalette;
 use crate::screen::help::Help;
 use crate::screen::prompt::Prompt;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{ScreenName, languages, speeds};
+use crate::screen::{languages, speeds};
 
 pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
     let context = ui.context(ui.stack.front().name());
@@ -22,13 +23,13 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
         Action::View(view) => UiCommand::View(*view),
         Action::Termination => UiCommand::View(View::Termination),
         Action::Route => UiCommand::View(View::Route),
-        Action::Help => UiCommand::Open(Box::new(Help::new(ui.stack.front().name()))),
+        Action::Help => UiCommand::Open(Box::new(Help::of(ui.stack.front().name()))),
         Action::Language => UiCommand::Open(Box::new(languages::menu(&ui.locale))),
         Action::Prompt => UiCommand::Open(Box::new(Prompt::new(""))),
         Action::Command => UiCommand::Open(Box::new(CommandLine::default())),
         Action::Fault => UiCommand::Open(Box::new(FaultPalette::new(None))),
         Action::Speeds => UiCommand::Open(Box::new(speeds::menu(&context, ui.session()?))),
-        Action::NextLesson => ending::next_lesson(&context)?.command,
+        Action::NextLesson => UiCommand::open_next(ending::next_lesson(&context)?, context.locale),
         Action::Class(ClassCommand::Menu) => UiCommand::Class(ClassCommand::Menu),
         _ => UiCommand::Time(time_command(action)?),
     })

@@ -1,15 +1,15 @@
 //! A command that a script types without `;` before it. Its first letter acts as a key; when the
 //! next ones show that it began a command, that is undone and the shell gets the keyboard.
 
+use podlab_app::action::{Action, View};
+use podlab_app::guidance::completion::OWN_WORDS;
+use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::keymap;
+use podlab_app::screen_name::ScreenName;
 use podlab_session::{Pace, Session, complete};
 
 use super::shell;
 use super::ui::Ui;
-use crate::action::{Action, View};
-use crate::event::{KeyCode, KeyEvent};
-use crate::guidance::completion::OWN_WORDS;
-use crate::keymap;
-use crate::screen::ScreenName;
 
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;

@@ -1,12 +1,12 @@
 //! Saves a text that was edited outside the app.
 
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 
 use super::ui::Ui;
-use crate::screen::ScreenName;
 use crate::screen::ui_command::{EditResult, EditTarget};
-use crate::state::active_session::ActiveSession;
-use crate::theme::Meaning;
 
 /// An attempt of version 1 may end inside `kubectl edit`, whose editor the app no longer has. It had
 /// saved nothing, so the edit is cancelled when the attempt goes on.

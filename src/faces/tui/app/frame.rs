@@ -5,20 +5,23 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_app::action::{Action, ClassCommand};
+use podlab_app::class::Role;
+use podlab_app::guidance::keys;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+
 use super::layout::Layout;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::views;
-use crate::action::{Action, ClassCommand};
-use crate::class::Role;
-use crate::guidance::keys;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen::home::preview;
 use crate::screen::prompt::Prompt;
-use crate::screen::{Cover, Screen, ScreenName, panes};
+use crate::screen::{Cover, Screen, panes};
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
 use crate::widget::{footer, key_sheet, shared_screen, task_bar, text};
 
 const CLASS_ROWS_MAX: usize = 5;
@@ -86,7 +89,7 @@ fn draw_class(ui: &Ui, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) -> 
         text::put_at(buffer, area, (0, rest.height), &row, style);
     }
     let bar = Rect { y: rest.bottom(), height: area.height - rest.height, ..area };
-    if ui.stack.front().name() != ScreenName::Menu {
+    if !ui.stack.front().name().is_menu() {
         hits.add(bar, Target::AppButton(Action::Class(ClassCommand::Menu)));
     }
 
@@ -159,7 +162,7 @@ fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -
         let is_home_behind = depth == 0 && ui.active.is_some();
         // Half a table is of no use beside the answer of *why*, so the picture takes its place.
         let is_cut = why.intersects(area) && depth > LESSON_DEPTH;
-        if screen.name() == ScreenName::Why {
+        if screen.name().replaces_story() {
             why = area;
         }
 

@@ -1,10 +1,11 @@
 //! What a face gives the app so that it can offer the review: a clock, and the stored history.
 
+use podlab_app::state::lesson_list::LessonListExt;
+use podlab_app::state::review::Clock;
 use podlab_session::Progress;
 use podlab_session::review::{Log, LogStore};
 
 use super::App;
-pub use crate::state::review::Clock;
 
 /// From now on the app dates what the learner does, and adds it to `store`.
 ///
@@ -12,9 +13,9 @@ pub use crate::state::review::Clock;
 /// When the store cannot be read.
 pub fn keep(app: &mut App, clock: Clock, store: Option<Box<dyn LogStore>>) -> Result<(), String> {
     let list = &mut app.ui.lesson_list;
-    list.review.clock = Some(clock);
-    list.review.store = store;
-    list.review.merge_and_save()?;
+    list.review_mut().clock = Some(clock);
+    list.review_mut().store = store;
+    list.review_mut().merge_and_save()?;
     catch_up(app);
     Ok(())
 }
@@ -27,7 +28,7 @@ pub fn merge(app: &mut App, text: &str) -> Result<(), String> {
     let (progress, log) = (Progress::from_json(text)?, Log::from_json(text)?);
     let list = &mut app.ui.lesson_list;
     list.progress.merge(&progress);
-    list.review.log.merge(&log);
+    list.review_mut().log.merge(&log);
     catch_up(app);
     Ok(())
 }
@@ -35,8 +36,8 @@ pub fn merge(app: &mut App, text: &str) -> Result<(), String> {
 /// Migrates what has no date yet, and shows the result.
 fn catch_up(app: &mut App) {
     let list = &mut app.ui.lesson_list;
-    list.review.migrate(&list.progress);
-    if list.review.log.size() > 0 {
+    list.migrate_review();
+    if list.review().log.size() > 0 {
         list.merge_and_save();
     }
 
@@ -47,12 +48,12 @@ fn catch_up(app: &mut App) {
 /// It grows whenever the history changes.
 #[must_use]
 pub fn size(app: &App) -> usize {
-    app.ui.lesson_list.review.log.size()
+    app.ui.lesson_list.review().log.size()
 }
 
 /// All of the learner's progress as a `progress.json`.
 #[must_use]
 pub fn to_json(app: &App) -> String {
     let list = &app.ui.lesson_list;
-    list.review.log.merged_into(&list.progress.to_json()).expect("it has just been written")
+    list.review().log.merged_into(&list.progress.to_json()).expect("it has just been written")
 }

@@ -1,9 +1,10 @@
 //! The app's side of the API server for the real kubectl, and of the user's own shell.
 
+use podlab_app::action::Action;
+use podlab_app::host_services::{ForegroundProcess, HostServices, NO_HOST};
+use podlab_app::symbols::Meaning;
+
 use super::App;
-use crate::action::Action;
-use crate::host_services::{ForegroundProcess, HostServices, NO_HOST};
-use crate::theme::Meaning;
 
 impl App {
     #[must_use]

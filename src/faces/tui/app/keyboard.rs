@@ -5,20 +5,22 @@
 //! the sheet waits a moment before it acts, and if a second letter follows, both are typed. The
 //! same holds on the screens that keep the keyboard.
 
+use podlab_app::action::{Action, Half, TimeCommand};
+use podlab_app::guidance::{keys, suggestion};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::keymap::{self, Topic};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
+use podlab_app::tab::Tab;
 use podlab_scenario::staging::{FirstView, Staging};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::{App, reference, shell, views};
-use crate::action::{Action, Half, TimeCommand};
-use crate::event::{KeyCode, KeyEvent, KeyModifiers};
-use crate::guidance::keys;
-use crate::keymap::{self, Topic};
+use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{ScreenName, panes, prompt};
-use crate::state::preferences::Keyboard;
-use crate::tab::Tab;
-use crate::theme::Meaning;
 
 /// Within a word, the next letter comes sooner than this.
 const HOLD_MICROS: u64 = 350_000;
@@ -139,7 +141,11 @@ fn action_of(ui: &Ui, key: &KeyEvent) -> Option<Action> {
         KeyCode::Esc => Some(Action::Prompt),
         KeyCode::Char(']') if key.modifiers.ctrl => Some(Action::Prompt),
         KeyCode::Function(4) => Some(Action::WholeScreen),
-        KeyCode::Tab if matches!(front, ScreenName::Why | ScreenName::Hall) => own,
+        KeyCode::Tab
+            if matches!(front, ScreenName::Why | ScreenName::Reference | ScreenName::Hall) =>
+        {
+            own
+        }
         KeyCode::Tab => Some(Action::NextPane),
         _ => own.or_else(|| keymap::action(ui.stack.screens()[LESSON_DEPTH].name(), key)),
     }
@@ -206,7 +212,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
         Action::Prompt | Action::LeaveShell => {}
         Action::NextPane => views::show_next(ui),
         Action::Hint | Action::Flag | Action::HandIn => {
-            ui.stack.remove(ScreenName::Why);
+            ui.stack.return_to_story();
             ui.dispatch_at(LESSON_DEPTH, action);
         }
         Action::Delete if !ui.keys.has_chosen && !is_scripted => {
@@ -230,7 +236,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
 
 /// The keys that are pressed several times in a row.
 fn keeps_sheet(action: &Action) -> bool {
-    match Topic::of_action(action) {
+    match keymap::topic_of(action) {
         Topic::Moving => true,
         Topic::Time => !matches!(action, Action::Rewind | Action::Fork),
         _ => matches!(action, Action::NextPane | Action::Cycle | Action::Delete),
@@ -243,7 +249,7 @@ fn enter(ui: &mut Ui) -> bool {
     ui.dispatch_at(LESSON_DEPTH, &Action::Focus(Half::Story));
 
     let is_free = ui.active.as_ref().and_then(|it| it.terminal()).is_none_or(|it| it.is_free());
-    let typed = prompt::typed(&ui.context(ScreenName::Prompt));
+    let typed = suggestion::typed(&ui.context(ScreenName::Prompt));
     let typed = typed.or_else(|| (is_free || shell::runs_endlessly(ui)).then(String::new));
     match typed.as_deref().map(str::trim) {
         Some("") => go_on(ui),

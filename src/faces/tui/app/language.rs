@@ -1,5 +1,6 @@
 //! The language in which the app shows lessons, which need not be one that podlab itself speaks.
 
+use podlab_app::locale::LocaleExt;
 use podlab_scenario::{Language, LanguageTag};
 
 use super::App;
@@ -8,7 +9,7 @@ use super::App;
 pub fn prefer(app: &mut App, tag: LanguageTag) {
     // Who reads Chinese and switches to English wants English lessons too.
     if tag.own_words() == Language::English {
-        app.ui.locale.preferred = tag;
+        app.ui.locale.prefer(tag);
         app.ui.is_dirty = true;
     }
 }

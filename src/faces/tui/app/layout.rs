@@ -3,11 +3,14 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
 use podlab_terminal::Terminal;
 
 use super::screen_stack::ScreenStack;
+use crate::cells;
 use crate::screen::panes::{self, Halves};
-use crate::screen::{BESIDE_MIN, Cover, Screen, ScreenName, prompt, tasks};
+use crate::screen::{BESIDE_MIN, Cover, Screen, prompt, tasks};
 use crate::screen_context::ScreenContext;
 use crate::widget::task_bar;
 
@@ -36,7 +39,8 @@ impl Layout {
     /// `context.body` is the whole terminal.
     pub(super) fn of(context: &ScreenContext<'_>, stack: &ScreenStack) -> Self {
         if let Some(page) = context.preferences().page {
-            let (body, shell, nothing) = (page.side.area(), page.shell.area(), Rect::default());
+            let (body, shell, nothing) =
+                (cells::area(page.side), cells::area(page.shell), Rect::default());
             let footer = Rect { y: body.bottom(), height: 0, ..body };
             return Self { header: nothing, body, task: nothing, shell, footer };
         }
@@ -94,7 +98,7 @@ impl Layout {
         let task_rows = task_bar::rows(context, area.width).min(rest.height / 3);
         let (body, task) = split_below(rest, task_rows);
 
-        let wanted = context.preferences().shell_rows(area);
+        let wanted = context.preferences().shell_rows(area.height);
         let extra = task_rows.saturating_sub(task_bar::ROWS_MIN);
         let shell_rows = wanted.saturating_sub(extra).max(SHELL_ROWS_MIN);
         Self { header, body, task, shell: Rect { y: footer.y, height: 0, ..area }, footer }
@@ -137,7 +141,7 @@ impl Layout {
             (_, Cover::Bottom(rows)) => split_below(body, rows).1,
             (ScreenName::Lesson | ScreenName::Tasks, _) => body,
             _ if context.active.is_none() => body,
-            (ScreenName::Why, _) => halves().story,
+            (name, _) if name.replaces_story() => halves().story,
             (name, _) => match halves() {
                 Halves { side: Some(side), .. } if panes::is_beside_story(name) => side,
                 Halves { side: Some(side), .. } if side.width >= FRAMED_COLUMNS_MIN => side,

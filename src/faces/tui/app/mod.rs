@@ -55,26 +55,30 @@ pub mod web;
 
 use std::sync::Arc;
 
+use podlab_app::action::Action;
+use podlab_app::class::ClassLink;
+use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::keymap;
+use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::attempts::Opening;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::loading::Loading;
+use podlab_app::state::preferences::{Keyboard, Motion};
+use podlab_app::state::preview;
+use podlab_app::symbols::Meaning;
 use podlab_scenario::{Language, Scenario, Size};
 use podlab_session::attempt::{Attempt, AttemptStore};
 use podlab_session::{Progress, Session, SessionError};
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use crate::action::Action;
-use crate::class::ClassLink;
-use crate::event::{Event, KeyCode, KeyEvent, MouseAction};
+use crate::event::{Event, MouseAction};
 use crate::hit::HitAreas;
-use crate::keymap;
-use crate::locale::Locale;
+use crate::screen::PastedKeys;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{PastedKeys, ScreenName};
-use crate::state::attempts::Opening;
-use crate::state::lesson_list::LessonList;
-use crate::state::loading::Loading;
-use crate::state::preferences::{Keyboard, Motion};
-use crate::state::preview;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 use author_pane::{AuthorMode, AuthorPane};
 use early_command::EarlyCommand;
 use mouse::Mouse;
@@ -286,7 +290,10 @@ impl App {
 
     /// The text that has been selected with the mouse since the last call, for the clipboard.
     pub fn take_copied(&mut self) -> Option<String> {
-        self.mouse.copied.take().or_else(|| self.ui.active.as_mut()?.reading.copied.take())
+        self.mouse
+            .copied
+            .take()
+            .or_else(|| self.ui.active.as_mut()?.view_mut().reading.copied.take())
     }
 
     pub fn set_motion(&mut self, motion: Motion) {
@@ -508,7 +515,7 @@ impl App {
         let Some(session) = self.ui.session() else { return };
         self.author = Some(AuthorPane::new(mode, session.scenario(), self.author.as_ref()));
         self.ui.ends_on_leave = true;
-        self.ui.in_session(|active| active.is_only_lesson = true);
+        self.ui.in_session(|active| active.view_mut().is_only_lesson = true);
     }
 
     /// Continues at the same instant with a new text of the scenario. If that does not load, the

@@ -5,14 +5,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::{Gesture, Target};
+
 use super::selection::Selection;
 use super::ui::Ui;
 use super::{click, frame};
-use crate::action::Action;
 use crate::event::MouseAction;
-use crate::hit::{Gesture, HitArea, HitAreas, Target};
-use crate::screen::ScreenName;
-use crate::theme::{Meaning, Surface, Theme};
+use crate::hit::{HitArea, HitAreas};
+use crate::theme::{Surface, Theme};
 
 /// Two clicks within this time are a double click.
 const DOUBLE_CLICK_MICROS: u64 = 400_000;

@@ -3,18 +3,19 @@
 
 use std::fmt::Display;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::assessment;
+use podlab_app::locale::Locale;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::attempts::Opening;
+use podlab_app::state::notification::{LessonNotifier, Notification};
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::exceeded_limit;
 use podlab_session::{ExceededLimit, Session};
 
 use super::screen_stack::ScreenStack;
-use crate::action::Action;
-use crate::guidance::assessment;
-use crate::locale::Locale;
-use crate::screen::ScreenName;
-use crate::state::attempts::Opening;
-use crate::state::notification::{LessonNotifier, Notification};
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 use crate::widget::text;
-use crate::wording::exceeded_limit;
 
 const ROWS_MAX: usize = 3;
 

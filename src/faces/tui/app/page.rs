@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::ending;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::Scenario;
 
 use super::App;
-use crate::action::Action;
-use crate::guidance::ending;
-use crate::screen::ScreenName;
 use crate::screen::ui_command::UiCommand;
 
 impl App {

@@ -1,17 +1,18 @@
 //! Carries out what a page of a story asks for, and follows the scripts that pages start.
 
+use podlab_app::action::Action;
+use podlab_app::guidance::{node_shell, story_commands};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::reading::{Item, Look, PageCommand, Place};
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::pages::PageAction;
 use podlab_scenario::pages::document::{Marker, Snippet};
 
 use super::shell;
 use super::ui::Ui;
-use crate::action::Action;
-use crate::guidance::{node_shell, story_commands};
-use crate::screen::ScreenName;
-use crate::state::active_session::ActiveSession;
-use crate::state::reading::{Item, Look, PageCommand, Place};
-use crate::theme::Meaning;
 
 /// A foreground script that has begun and ended longer ago is no news.
 const NEWS_TIME: SimDuration = SimDuration::from_secs(2);
@@ -19,9 +20,9 @@ const NEWS_TIME: SimDuration = SimDuration::from_secs(2);
 pub(super) fn execute(ui: &mut Ui, command: PageCommand) {
     let Some(active) = &mut ui.active else { return };
     match command {
-        PageCommand::Move(place) => active.reading.move_to(place),
-        PageCommand::UndoMove => active.reading.undo_move(),
-        PageCommand::Turn(page) => active.reading.turn_to(page),
+        PageCommand::Move(place) => active.view_mut().reading.move_to(place),
+        PageCommand::UndoMove => active.view_mut().reading.undo_move(),
+        PageCommand::Turn(page) => active.view_mut().reading.turn_to(page),
         PageCommand::Choose(Item::Check) => active.session.act_on_page(PageAction::Check),
         PageCommand::Choose(Item::Skip) => active.session.act_on_page(PageAction::Skip),
         PageCommand::Choose(Item::Links) => toggle(active, Item::Links),
@@ -32,7 +33,10 @@ pub(super) fn execute(ui: &mut Ui, command: PageCommand) {
         },
         PageCommand::Offer(part) => {
             let snippet = snippet(active, part).expect("only a command is offered");
-            active.reading.move_to(Place { look: Look::At(Item::Part(part)), selected: None });
+            active
+                .view_mut()
+                .reading
+                .move_to(Place { look: Look::At(Item::Part(part)), selected: None });
             ui.dispatch(&Action::Paste(snippet.code));
         }
     }
@@ -45,17 +49,20 @@ pub(super) fn click(ui: &mut Ui, item: Item, top: usize) {
 }
 
 fn snippet(active: &ActiveSession, part: usize) -> Option<Snippet> {
-    active.reading.document(active.session.lesson())?.parts.get(part)?.snippet().cloned()
+    active.view().reading.document(active.session.lesson())?.parts.get(part)?.snippet().cloned()
 }
 
 fn toggle(active: &mut ActiveSession, fold: Item) {
-    active.reading.toggle(fold);
-    active.reading.move_to(Place { look: Look::At(fold), selected: None });
+    active.view_mut().reading.toggle(fold);
+    active.view_mut().reading.move_to(Place { look: Look::At(fold), selected: None });
 }
 
 fn run(ui: &mut Ui, part: usize, snippet: &Snippet) {
     if shell::send(ui, &snippet.code, snippet.marker == Marker::ExecInterrupt) {
-        ui.in_session(|active| active.reading.note_sent(part, &snippet.code, active.session.now()));
+        ui.in_session(|active| {
+            let now = active.session.now();
+            active.view_mut().reading.note_sent(part, &snippet.code, now);
+        });
     }
 }
 
@@ -63,7 +70,7 @@ fn run(ui: &mut Ui, part: usize, snippet: &Snippet) {
 /// prompt.
 fn copy(ui: &mut Ui, snippet: &Snippet) {
     let Some(active) = &mut ui.active else { return };
-    active.reading.copied = Some(snippet.code.clone());
+    active.view_mut().reading.copied = Some(snippet.code.clone());
 
     let code = &snippet.code;
     let is_manifest =
@@ -81,7 +88,7 @@ fn copy(ui: &mut Ui, snippet: &Snippet) {
 /// Copies text that belongs in a file, and pastes it if an editor is open.
 pub(super) fn copy_file(ui: &mut Ui, text: &str) {
     let Some(active) = &mut ui.active else { return };
-    active.reading.copied = Some(text.to_owned());
+    active.view_mut().reading.copied = Some(text.to_owned());
 
     if active.has_full_screen_program() {
         shell::open(ui);
@@ -100,13 +107,13 @@ pub(super) fn settle(ui: &mut Ui) {
 
     let foreground = active.session.lesson().foreground();
     let page = foreground.map(|foreground| foreground.page);
-    let is_known = std::mem::replace(&mut active.reading.foreground, page) == page;
+    let is_known = std::mem::replace(&mut active.view_mut().reading.foreground, page) == page;
     let now = active.session.now();
     let news =
         foreground.filter(|it| !is_known && (it.is_running || now.since(it.since) < NEWS_TIME));
 
     if let Some(foreground) = news.filter(|_| is_at_story && !active.has_full_screen_program()) {
-        active.shell.chosen = foreground.terminal;
+        active.view_mut().shell.chosen = foreground.terminal;
         shell::open(ui);
     }
 }

@@ -1,12 +1,13 @@
 //! The open screens: home, the lesson, a view beside its story, and what was opened from there.
 //! The shell's pane is always drawn, and is on the stack while it has the keyboard.
 
+use podlab_app::action::View;
+use podlab_app::class::ClassLink;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::lesson_list::LessonList;
 use podlab_session::Session;
 
-use crate::action::View;
-use crate::class::ClassLink;
-use crate::screen::{self, Screen, ScreenName};
-use crate::state::lesson_list::LessonList;
+use crate::screen::{self, Screen};
 
 /// The place of the lesson, or of the tasks of an exam. Home is below it.
 pub(super) const LESSON_DEPTH: usize = 1;
@@ -50,9 +51,9 @@ impl ScreenStack {
         self.screens.iter().skip(self.view_end()).any(|it| it.name() != ScreenName::Prompt)
     }
 
-    /// The place of what is in the story's pane: an answer of *why*, or else the lesson.
+    /// The place of what is in the story's pane: a screen that replaces it, or else the lesson.
     pub(super) fn story_depth(&self) -> usize {
-        self.screens.iter().rposition(|it| it.name() == ScreenName::Why).unwrap_or(LESSON_DEPTH)
+        self.screens.iter().rposition(|it| it.name().replaces_story()).unwrap_or(LESSON_DEPTH)
     }
 
     /// The text of the editor, if that is in front.
@@ -65,7 +66,7 @@ impl ScreenStack {
     }
 
     pub(crate) fn push(&mut self, screen: Box<dyn Screen>) {
-        if matches!(screen.name(), ScreenName::Prompt | ScreenName::Why) {
+        if screen.name() == ScreenName::Prompt || screen.name().replaces_story() {
             self.remove(ScreenName::Prompt);
         }
         self.screens.push(screen);
@@ -94,6 +95,15 @@ impl ScreenStack {
 
     pub(super) fn remove(&mut self, name: ScreenName) {
         self.screens.retain(|screen| screen.name() != name);
+    }
+
+    pub(super) fn contains(&self, name: ScreenName) -> bool {
+        self.screens.iter().any(|screen| screen.name() == name)
+    }
+
+    /// Closes every screen that has taken the place of the story.
+    pub(super) fn return_to_story(&mut self) {
+        self.screens.retain(|screen| !screen.name().replaces_story());
     }
 
     pub(super) fn truncate(&mut self, depth: usize) {

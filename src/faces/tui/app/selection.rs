@@ -5,7 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 
-use crate::widget::text;
+use podlab_app::text;
 
 /// The edge of a pane, and its scroll bar.
 const FRAME: [char; 2] = ['│', '┃'];

@@ -1,16 +1,17 @@
 //! Carries out what acts on the open session: an interrupt, a fault, a change of its time.
 
+use podlab_app::action::TimeCommand;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::fault_effect;
 use podlab_session::Fault;
 
 use super::ui::Ui;
 use super::{default_action, shell};
-use crate::action::TimeCommand;
-use crate::screen::ScreenName;
 use crate::screen::compare::Compare;
 use crate::screen::ui_command::UiCommand;
-use crate::state::active_session::ActiveSession;
-use crate::theme::Meaning;
-use crate::wording::fault_effect;
 
 pub(super) fn interrupt(ui: &mut Ui) {
     let terminal = ui.active.as_ref().and_then(ActiveSession::terminal);

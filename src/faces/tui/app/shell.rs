@@ -1,18 +1,22 @@
 //! Carries out what the shell's pane asks for, and keeps its terminal as large as the pane.
 
+use podlab_app::action::{Action, Half};
+use podlab_app::guidance::{node_shell, story_commands, suggestion};
+use podlab_app::locale::LocaleExt;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::command_line;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
 use podlab_terminal::{ShellState, Terminal};
 
 use super::layout::Layout;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use crate::action::{Action, Half};
-use crate::guidance::{node_shell, story_commands};
+use crate::cells;
 use crate::screen::ui_command::ShellCommand;
-use crate::screen::{PastedKeys, ScreenName, prompt};
-use crate::state::active_session::ActiveSession;
-use crate::state::command_line;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
+use crate::screen::{PastedKeys, prompt};
 
 pub(super) const CTRL_C: u8 = 0x03;
 /// It moves the cursor to the end of the line.
@@ -36,8 +40,8 @@ pub(super) fn execute(ui: &mut Ui, command: ShellCommand) {
             let unused = active.unused_tab();
             use_tab(ui, unused);
         }
-        ShellCommand::SelectTab(number) => active.shell.chosen = number,
-        ShellCommand::ToggleWholeScreen => active.shell.has_whole_screen ^= true,
+        ShellCommand::SelectTab(number) => active.view_mut().shell.chosen = number,
+        ShellCommand::ToggleWholeScreen => active.view_mut().shell.has_whole_screen ^= true,
         ShellCommand::ForTask(action) => scroll_story(ui, &action),
     }
 }
@@ -145,7 +149,7 @@ fn put_at_prompt(ui: &mut Ui, command: &str, node: Option<&str>) -> Option<Offer
     let is_ready = node.is_some() || active.terminal().is_some_and(Terminal::is_at_prompt);
 
     open(ui);
-    let typed = prompt::typed(&ui.context(ScreenName::Prompt)).filter(|_| is_ready);
+    let typed = suggestion::typed(&ui.context(ScreenName::Prompt)).filter(|_| is_ready);
     if typed.is_some_and(|typed| is_whole && typed.split_whitespace().eq(line.split_whitespace())) {
         return Some(Offered::Already);
     }
@@ -234,7 +238,7 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
 
     let Some(terminal) = active.terminal().filter(|it| last_number(it) != before) else { return };
     let takes_space = terminal.is_full_screen() || terminal.is_at_prompt_of_program();
-    active.shell.step_of_last_command = Some(step);
+    active.view_mut().shell.step_of_last_command = Some(step);
 
     // kubectl answers while time is paused, but controllers do not react. The user has to know.
     if active.session.pace().is_paused() && !takes_space {
@@ -300,7 +304,7 @@ fn use_free_tab(ui: &mut Ui) -> bool {
 fn use_tab(ui: &mut Ui, number: Option<u8>) -> bool {
     match (&mut ui.active, number) {
         (Some(active), Some(number)) => {
-            active.shell.chosen = number;
+            active.view_mut().shell.chosen = number;
             fit(ui, number);
         }
         _ => ui.notifier.show(ui.locale.text("said-no-tab"), Meaning::Warning),
@@ -315,7 +319,7 @@ fn fit(ui: &mut Ui, number: u8) {
 
     let context = ui.context_in(ui.area, ScreenName::Prompt);
     let inside = match ui.preferences.page {
-        Some(page) => page.shell.area(),
+        Some(page) => cells::area(page.shell),
         None => prompt::inside(&context, Layout::around_terminal(&context, terminal).shell),
     };
     let (columns, rows) = Terminal::possible_size(inside.width, inside.height);

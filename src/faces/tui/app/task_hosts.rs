@@ -1,8 +1,9 @@
 //! Follows the learner from host to host in an exam whose tasks have their own.
 
+use podlab_app::action::View;
+use podlab_app::screen_name::ScreenName;
+
 use super::ui::Ui;
-use crate::action::View;
-use crate::screen::ScreenName;
 
 /// Whether the learner is on the base host, where the views have nothing to show.
 pub(super) fn is_at_base(ui: &Ui) -> bool {

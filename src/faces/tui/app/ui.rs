@@ -2,6 +2,23 @@
 
 use std::sync::Arc;
 
+use podlab_app::action::{Action, ClassCommand, Half, View};
+use podlab_app::class::ClassLink;
+use podlab_app::context::Context;
+use podlab_app::guidance::assessment;
+use podlab_app::host_services::{HostServices, NoHostServices};
+use podlab_app::keymap;
+use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::attempts::{Attempts, Continuation, Opening};
+use podlab_app::state::command_line;
+use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::loading::Loading;
+use podlab_app::state::preferences::{Keyboard, Preferences};
+use podlab_app::state::preview::Preview;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimTime;
 use ratatui::layout::Rect;
 
@@ -14,25 +31,11 @@ use super::layout::Layout;
 use super::notifier::Notifier;
 use super::screen_stack::{LESSON_DEPTH, ScreenStack, home};
 use super::{Start, class_command, default_action, editing, session_command, shell, task_hosts};
-use crate::action::{Action, ClassCommand, Half, View};
-use crate::class::ClassLink;
-use crate::guidance::assessment;
-use crate::host_services::{HostServices, NoHostServices};
-use crate::keymap;
-use crate::locale::Locale;
+use crate::screen::Screen;
 use crate::screen::home::PreviewPlace;
-use crate::screen::ui_command::{NewerCommand, UiCommand};
-use crate::screen::{Screen, ScreenName};
+use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::state::attempts::{Attempts, Continuation, Opening};
-use crate::state::command_line;
-use crate::state::console::{ConsoleOutput, Origin};
-use crate::state::lesson_list::LessonList;
-use crate::state::loading::Loading;
-use crate::state::preferences::{Keyboard, Preferences};
-use crate::state::preview::Preview;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
 pub(crate) struct Ui {
     pub(crate) theme: Theme,
@@ -145,14 +148,17 @@ impl Ui {
 
     pub(super) fn context_in(&self, body: Rect, front: ScreenName) -> ScreenContext<'_> {
         ScreenContext {
+            app: Context {
+                symbols: self.theme.symbols(),
+                locale: &self.locale,
+                lesson_list: &self.lesson_list,
+                active: self.active.as_ref(),
+                class: self.class.as_ref(),
+                front,
+            },
             theme: self.theme,
-            locale: &self.locale,
-            lesson_list: &self.lesson_list,
-            active: self.active.as_ref(),
-            class: self.class.as_ref(),
             body,
             is_front: true,
-            front,
         }
     }
 
@@ -167,7 +173,7 @@ impl Ui {
         change(&mut self.preferences);
         let preview = self.preview.shown.as_mut().map(|shown| &mut shown.active);
         for active in self.active.iter_mut().chain(preview) {
-            active.preferences = self.preferences;
+            active.view_mut().preferences = self.preferences;
         }
         self.is_dirty = true;
     }
@@ -242,7 +248,7 @@ impl Ui {
 
     /// Applies the default of all screens, whichever is in front.
     pub(super) fn dispatch_to_app(&mut self, action: &Action) {
-        if *action == Action::Filter {
+        if *action == Action::Reference {
             super::reference::toggle(self);
         } else if !self.refuses(action)
             && let Some(command) = default_action::command(self, action)
@@ -310,27 +316,17 @@ impl Ui {
                 shell::run(self, &format!("kubectl {}", command_line::without_kubectl(&line)))
             }
             UiCommand::Shell(command) => shell::execute(self, command),
-            UiCommand::Page(NewerCommand::Page(command)) => super::pages::execute(self, command),
-            UiCommand::Page(NewerCommand::ExtraTime(minutes)) => {
-                class_command::give_extra_time(self, minutes)
-            }
+            UiCommand::Page(command) => super::pages::execute(self, command),
+            UiCommand::Consent(option) => self.computer.choose(option),
             UiCommand::Interrupt => session_command::interrupt(self),
             UiCommand::InjectFault(fault) => session_command::inject(self, fault),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
             UiCommand::Time(command) => session_command::change_time(self, &command),
             UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
             UiCommand::Lesson(action) => self.in_session(|active| active.session.perform(action)),
-            UiCommand::ClearConsole => self.in_session(|active| active.console.clear()),
             UiCommand::TypeAtTerminal(number, bytes) => {
                 self.in_session(|active| active.session.type_at_terminal(number, bytes))
             }
-            UiCommand::QueueKubectl(line) => {
-                self.in_session(|active| active.console.enqueue(line, Origin::Pasted))
-            }
-            UiCommand::AddLocalOutput(line, text) => self.in_session(|active| {
-                let step = active.session.lesson().shown();
-                active.console.push(&line, ConsoleOutput::Text(text), step);
-            }),
         }
     }
 
@@ -348,9 +344,9 @@ impl Ui {
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);
-        let host = active.host;
+        let host = active.view().host;
         active.refresh();
-        let has_moved = active.host != host;
+        let has_moved = active.view().host != host;
 
         let is_viewing = self.attempts.is_viewing;
         let session = &mut active.session;
@@ -417,8 +413,8 @@ impl Ui {
         self.has_asked_why = false;
         self.preview.close();
         let active = self.active.insert(ActiveSession::new(session));
-        active.preferences = self.preferences;
-        active.is_only_lesson = self.ends_on_leave;
+        active.view_mut().preferences = self.preferences;
+        active.view_mut().is_only_lesson = self.ends_on_leave;
         self.stack.begin(&active.session);
         self.keys = KeyState::default();
         self.is_dirty = true;

@@ -2,14 +2,16 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::action::View;
+use podlab_app::guidance::tabs;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::tab::Tab;
+
 use super::screen_stack::LESSON_DEPTH;
 use super::task_hosts;
 use super::ui::Ui;
-use crate::action::View;
-use crate::guidance::tabs;
 use crate::screen::topology::Topology;
-use crate::screen::{Cover, ScreenName, panes};
-use crate::tab::Tab;
+use crate::screen::{Cover, panes};
 use crate::widget::top_bar::{Current, Header};
 
 /// The columns of the title where no story stands below it.
@@ -21,7 +23,7 @@ pub(super) fn header(ui: &Ui) -> Header {
     let halves = panes::halves(&context, Rect { width: ui.area.width, ..context.body });
     let tabs = tabs::offered(&context, halves.side.is_some());
 
-    let is_beside = |name| !matches!(name, ScreenName::Prompt | ScreenName::Why);
+    let is_beside = |name: ScreenName| name != ScreenName::Prompt && !name.replaces_story();
     let mut screens = ui.stack.screens().iter().skip(LESSON_DEPTH);
     let shown = screens.rfind(|it| is_beside(it.name()) && it.cover(&context) == Cover::Whole);
     let current = match shown.map(|screen| (screen.name(), screen)) {

@@ -6,14 +6,15 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preview;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag, Scenario};
 
 use crate::app::{App, Start, keyboard, language};
-use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
-use crate::locale::Locale;
-use crate::state::lesson_list::LessonList;
-use crate::state::preview;
+use crate::event::Event;
 use crate::theme::Theme;
 
 /// What to show in a screenshot.

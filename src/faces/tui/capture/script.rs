@@ -5,6 +5,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::LanguageTag;
 
@@ -13,7 +14,6 @@ use super::picture;
 use super::screenshot::{self, KeyStep, Keys, Screenshot};
 use crate::app::App;
 use crate::event::{Event, MouseAction};
-use crate::theme::Meaning;
 use crate::widget::text;
 
 /// Five frames a second.

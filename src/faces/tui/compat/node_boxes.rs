@@ -6,14 +6,14 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::compat::action::{Action, to_living};
+pub use podlab_app::topology_item::TopologyItem;
 use podlab_model::Pod;
 use podlab_session::ComponentName;
 
-use crate::action::Action;
+use super::context as released;
 use crate::screen::topology::navigation;
 use crate::screen::topology::scene::{Scene, Steadiness};
-use crate::screen_context::ScreenContext;
-pub use crate::topology_item::TopologyItem;
 
 /// From this width on, the components of the control plane have their full names.
 pub const WIDE_ROW: u16 = 62;
@@ -59,7 +59,8 @@ pub struct Layout<'a> {
 impl<'a> Layout<'a> {
     /// Lays the cluster out for an area, if possible without scrolling.
     #[must_use]
-    pub fn new(context: &ScreenContext<'a>, area: Rect) -> Self {
+    pub fn new(context: &released::ScreenContext<'a>, area: Rect) -> Self {
+        let context = &context.living();
         let scene = Scene::new(context, area.as_size(), None, &Steadiness::default());
         let items = scene.as_ref().map_or_else(Vec::new, |it| navigation::stops(&it.drawing));
         let height = scene.as_ref().map_or(0, |scene| scene.drawing.rows().0);
@@ -120,7 +121,7 @@ impl<'a> Layout<'a> {
     /// The selection after an action; `None` if the action does not move it.
     #[must_use]
     pub fn moved(&self, selected: Option<&TopologyItem>, action: &Action) -> Option<TopologyItem> {
-        navigation::moved(&self.items, self.selected(selected), action)
+        navigation::moved(&self.items, self.selected(selected), &to_living(action)?)
     }
 }
 
@@ -154,13 +155,14 @@ pub fn component_cell(row: Rect, index: usize) -> Rect {
 
 #[deprecated(note = "draw the topology with `Screen::draw`")]
 pub fn draw(
-    context: &ScreenContext<'_>,
+    context: &released::ScreenContext<'_>,
     layout: &Layout<'_>,
     selected: Option<&TopologyItem>,
     top: u16,
     area: Rect,
     buffer: &mut Buffer,
 ) {
+    let context = &context.living();
     if let Some(scene) = &layout.scene {
         scene.drawing.paint(context.theme, selected, top, area, buffer);
     }

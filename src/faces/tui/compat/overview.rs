@@ -5,18 +5,19 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::pod_changes::Change;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::{activity, status};
 use podlab_engine::Sort;
 use podlab_model::{Meta, Pod};
 use podlab_session::{Cluster, Outcome};
 
 use crate::app::App;
-use crate::locale::minutes_and_seconds;
-use crate::screen::ScreenName;
 use crate::screen::home::preview;
 use crate::screen_context::ScreenContext;
-use crate::state::pod_changes::Change;
-use crate::theme::Meaning;
-use crate::wording::{activity, status};
 use podlab_picture::flows::Flows;
 
 /// What is unwell is kept when there are more.
@@ -127,7 +128,7 @@ impl NodeView {
 
     /// `node` is empty for the Pods without one.
     fn with_pods(self, context: &ScreenContext<'_>, flows: &Flows, node: &str) -> Self {
-        let gone = context.active.into_iter().flat_map(|it| it.pod_changes.gone_from(node));
+        let gone = context.active.into_iter().flat_map(|it| it.view().pod_changes.gone_from(node));
         let gone: Vec<Arc<Pod>> = gone.cloned().collect();
         let present = own_pods(context, node);
         let pods = present.iter().chain(&gone).map(|pod| PodView::new(context, flows, pod));
@@ -144,7 +145,7 @@ impl NodeView {
 
 impl PodView {
     fn new(context: &ScreenContext<'_>, flows: &Flows, pod: &Pod) -> Self {
-        let mark = context.active.and_then(|active| active.pod_changes.of(pod));
+        let mark = context.active.and_then(|active| active.view().pod_changes.of(pod));
         let change = mark.map(|mark| ChangeView {
             kind: mark.change,
             word: activity::change_word(context, mark),
@@ -255,7 +256,7 @@ impl App {
 
         let context = ui.context(ScreenName::Lesson);
         let Some(shown) = &ui.preview.shown else { return Overview::of(&context) };
-        let context = ScreenContext { active: Some(&shown.active), ..context };
+        let context = context.with_session(&shown.active);
         let shown = preview::visible(&context, &ui.preview)?;
         let caption =
             shown.lesson().is_none().then(|| preview::caption(&context, &ui.preview, shown));

@@ -6,13 +6,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::{activity, status};
 use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
+use super::context as released;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::text;
-use crate::wording::{activity, status};
 use podlab_picture::flows::Flows;
 
 /// Longer names are shortened in the middle.
@@ -32,7 +34,7 @@ fn pod_label(context: &ScreenContext<'_>, pod: &Pod) -> Label {
     let status = if meaning == Meaning::Good { String::new() } else { format!(" {status}") };
 
     let mut style = context.style(meaning);
-    if context.active.is_some_and(|active| active.pod_changes.of(pod).is_some()) {
+    if context.active.is_some_and(|active| active.view().pod_changes.of(pod).is_some()) {
         style = style.add_modifier(Modifier::REVERSED);
     }
     let text = format!(" {} {name}{status} ", context.theme.symbol(meaning));
@@ -73,15 +75,13 @@ fn rank(pod: &Pod, meaning: Meaning) -> u8 {
 
 /// Draws the Pods into the lower edge of the frame at `area`.
 #[deprecated(note = "draw the lesson's screen with `Screen::draw`")]
-pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+pub fn draw(context: &released::ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    let context = &context.living();
     let Some(active) = context.active else { return };
-    let pods = active.object_cache.strip.get_or_init(|| {
-        let all = context.objects(Kind::Pod).iter();
-        let own = all.filter(|pod| !status::is_system_namespace(pod.namespace()));
-        let mut pods: Vec<Arc<Pod>> = own.filter_map(Pod::of).cloned().collect();
-        pods.stable_sort_by_key(|pod| rank(pod, status::pod_status(pod).1));
-        pods
-    });
+    let all = context.objects(Kind::Pod).iter();
+    let own = all.filter(|pod| !status::is_system_namespace(pod.namespace()));
+    let mut pods: Vec<Arc<Pod>> = own.filter_map(Pod::of).cloned().collect();
+    pods.stable_sort_by_key(|pod| rank(pod, status::pod_status(pod).1));
 
     let mut labels = news(context);
     let mut used: usize = labels.iter().map(|label| text::width(&label.text)).sum();
@@ -89,9 +89,10 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let mut rest = pods.len();
 
     // Those that have just changed come first.
-    let changed = pods.iter().filter(|pod| active.pod_changes.of(pod).is_some());
-    let changed = changed.take(active.pod_changes.all().count());
-    for pod in changed.chain(pods.iter().filter(|pod| active.pod_changes.of(pod).is_none())) {
+    let changed = pods.iter().filter(|pod| active.view().pod_changes.of(pod).is_some());
+    let changed = changed.take(active.view().pod_changes.all().count());
+    for pod in changed.chain(pods.iter().filter(|pod| active.view().pod_changes.of(pod).is_none()))
+    {
         let label = pod_label(context, pod);
         used += text::width(&label.text);
         if used > available {

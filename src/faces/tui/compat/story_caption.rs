@@ -1,10 +1,11 @@
 //! The caption that the story had while it had a frame.
 
+use podlab_app::symbols::Meaning;
+use podlab_app::text;
 use podlab_scenario::{GoalState, Lesson};
 
+use super::context as released;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::widget::text;
 
 /// The symbol of a goal's state.
 fn symbol(context: &ScreenContext<'_>, state: &GoalState) -> (&'static str, Meaning) {
@@ -20,7 +21,8 @@ fn symbol(context: &ScreenContext<'_>, state: &GoalState) -> (&'static str, Mean
 /// The caption of the pane: the step, one symbol for each goal, and the title of the goal if all of
 /// it fits.
 #[must_use]
-pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> String {
+pub fn caption(context: &released::ScreenContext<'_>, lesson: &Lesson, columns: usize) -> String {
+    let context = &context.living();
     if lesson.goals().next().is_none() {
         return context.read(&lesson.scenario().spec().title).to_owned();
     }

@@ -2,7 +2,9 @@
 
 use crossterm::event::{self as source, KeyEventKind, MouseButton, MouseEventKind};
 
-use super::{Event, KeyCode, KeyEvent, KeyModifiers, MouseAction};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+
+use super::{Event, MouseAction};
 
 impl From<source::Event> for Event {
     fn from(event: source::Event) -> Self {

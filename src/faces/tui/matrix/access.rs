@@ -2,16 +2,19 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::access::{notes, rights};
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::access::{Grant, Holder, Rights, Subject};
-use podlab_picture::forbidden::Forbidden;
 
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
+use super::requests;
 use super::sheet::Wire;
-use super::{Look, requests, words};
 
 /// The columns of a wire and its arrow.
 const LINK_WIDTH: u16 = 2;
@@ -112,16 +115,6 @@ fn draw_holder(pen: &mut Pen<'_>, holder: &Holder) {
     pen.y = pen.y.max(card.bottom());
 }
 
-/// What is said of a subject besides its grants.
-pub(super) fn notes(look: &Look<'_>, holder: &Holder) -> Vec<Phrase> {
-    let more = Some(holder.more_grants as u64).filter(|more| *more > 0);
-    let more = more.map(|more| Ink::Muted.say(look.counted("picture-more", more)));
-    let is_idle = holder.is_unbound && holder.forbidden.is_none();
-    let unbound = is_idle.then(|| Ink::Muted.say(look.word("picture-no-binding")));
-    let refusal = holder.forbidden.as_ref().map(|it| refusal(look, it, holder.is_unbound));
-    more.into_iter().chain(unbound).chain(refusal).collect()
-}
-
 fn subject_title(look: &Look<'_>, holder: &Holder) -> Phrase {
     let name = Ink::Strong.say(holder.subject.name());
     let kind = match &holder.subject {
@@ -131,15 +124,6 @@ fn subject_title(look: &Look<'_>, holder: &Holder) -> Phrase {
     };
     let you = Ink::Yours.say(if holder.is_you { look.word("picture-you") } else { String::new() });
     Ink::Muted.say(kind).and(name.clone()).and(you.clone()).or(name.clone().and(you)).or(name)
-}
-
-/// `✘ may not list pods in shop`.
-fn refusal(look: &Look<'_>, forbidden: &Forbidden, is_unbound: bool) -> Phrase {
-    let short = look.broken(look.may_not(forbidden));
-    let long = short.clone().and(Ink::Bad.say(look.refused_scope(forbidden)));
-    let reason =
-        if is_unbound { format!("({})", look.word("picture-no-binding")) } else { String::new() };
-    long.clone().and(Ink::Muted.say(reason)).or(long).or(short)
 }
 
 fn draw_grant(pen: &mut Pen<'_>, grant: &Grant, columns: Columns) {
@@ -188,54 +172,4 @@ fn role_lines(pen: &Pen<'_>, grant: &Grant) -> Vec<Phrase> {
     let name = Ink::Strong.say(&*grant.role.name);
     let first = rights.into_iter().next().unwrap_or_default();
     vec![first.each(|wording| name.clone().and(wording)).or(name)]
-}
-
-/// A line for each rule.
-pub(super) fn rights(look: &Look<'_>, rights: &Rights) -> Vec<Phrase> {
-    let (ink, text) = match rights {
-        Rights::Unlisted => return Vec::new(),
-        Rights::Missing => (Ink::Alarm, "picture-missing"),
-        Rights::View => (Ink::Plain, "picture-rights-view"),
-        Rights::Edit => (Ink::Plain, "picture-rights-edit"),
-        Rights::Admin => (Ink::Plain, "picture-rights-admin"),
-        Rights::Everything => (Ink::Busy, "picture-rights-all"),
-        Rights::Rules(rules) if rules.is_empty() => (Ink::Muted, "picture-rights-none"),
-        Rights::Rules(rules) => {
-            return rules.iter().map(|it| rule(&it.verbs, &it.resources)).collect();
-        }
-    };
-    vec![ink.say(look.word(text))]
-}
-
-/// `get,list,watch pods`, down to `get+2 pods`.
-fn rule(verbs: &[String], resources: &[String]) -> Phrase {
-    let with =
-        |verbs: String, resources: String| Ink::Good.say(verbs).and(Ink::Plain.say(resources));
-    with(verbs.join(","), resources.join(","))
-        .or(with(verbs.join(","), words::first_of(resources)))
-        .or(with(words::first_of(verbs), words::first_of(resources)))
-}
-
-impl Look<'_> {
-    /// `in shop`, or `everywhere` without a namespace.
-    pub(super) fn scope(&self, namespace: &str) -> String {
-        match namespace {
-            "" => self.word("picture-everywhere"),
-            _ => self.with("picture-in-namespace", &[("namespace", namespace)]),
-        }
-    }
-
-    pub(super) fn may_not(&self, forbidden: &Forbidden) -> String {
-        self.with(
-            "picture-may-not",
-            &[("verb", &forbidden.verb), ("resource", &forbidden.resource)],
-        )
-    }
-
-    pub(super) fn refused_scope(&self, forbidden: &Forbidden) -> String {
-        match forbidden.namespace.as_str() {
-            "" => self.word("picture-cluster-wide"),
-            namespace => self.scope(namespace),
-        }
-    }
 }

@@ -2,17 +2,17 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::bands::{ending, title};
+use podlab_app::picture::ink::Ink;
+use podlab_app::topology_item::TopologyItem;
 use podlab_model::Kind;
-use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group, Rest};
 use podlab_picture::lane::NodeState;
 
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
-use super::{Look, claims, marks, quota, requests, words};
-use crate::topology_item::TopologyItem;
+use super::{claims, marks, quota, requests};
 
 /// Gives up once the rows have outgrown `window`, unless they are going to scroll.
 pub(super) fn draw(pen: &mut Pen<'_>, window: u16) {
@@ -75,7 +75,7 @@ fn draw_folded(pen: &mut Pen<'_>, band: &Band) {
     let mut all = band.rest.clone();
     band.workloads().for_each(|workload| all.add(&workload.spread));
 
-    let arrow = Ink::Muted.say(pen.look.theme.pick("▸", ">"));
+    let arrow = Ink::Muted.say(pen.look.symbols.pick("▸", ">"));
     let ink = if band.is_system { Ink::Muted } else { Ink::Strong };
     marks::draw_count(pen, arrow.and(ink.say(&*band.id.name)), &all.spread, &band.id);
 }
@@ -132,7 +132,7 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
 
     if !pen.plan.has_cards {
         pen.write(pen.plan.across(top), ending(look, band));
-        pen.line(Ink::Muted.say(look.theme.pick("▾", "v")).and(name), Some(&band.id));
+        pen.line(Ink::Muted.say(look.symbols.pick("▾", "v")).and(name), Some(&band.id));
         band.quotas.iter().for_each(|quota| quota::draw_line(pen, quota));
         return;
     }
@@ -159,23 +159,6 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     if pen.plan.density.has_details() {
         pen.y += 1;
     }
-}
-
-pub(super) fn title(look: &Look<'_>, band: &Band) -> Phrase {
-    let with = |kind: &str| Ink::Muted.say(kind).and(Ink::Strong.say(&*band.id.name));
-    with(&look.word("picture-namespace")).or(with("ns")).or(with(""))
-}
-
-/// `▼ Terminating, waits for finalizer example.com/disk`.
-pub(super) fn ending(look: &Look<'_>, band: &Band) -> Phrase {
-    let Some(finalizers) = &band.ending else { return Phrase::default() };
-    let state = look.mark(Mark::Terminating).and(Ink::Busy.say("Terminating"));
-    if finalizers.is_empty() {
-        return state;
-    }
-    let names = words::first_of(finalizers);
-    let long = Ink::Plain.say(look.with("picture-waits-for", &[("names", &names)]));
-    state.clone().and(long).or(state.clone().and(Ink::Plain.say(names))).or(state)
 }
 
 /// The groups that keep their rows, and the count of all others.
@@ -205,7 +188,7 @@ fn fold<'b>(pen: &Pen<'_>, band: &'b Band) -> (Vec<&'b Group>, Rest) {
 
 fn draw_rest(pen: &mut Pen<'_>, band: &Band, rest: &Rest) {
     let look = pen.look;
-    let arrow = look.theme.pick("▸", ">");
+    let arrow = look.symbols.pick("▸", ">");
     if pen.plan.has_cards && rest.workloads + band.more_services > 0 {
         pen.gap();
     }

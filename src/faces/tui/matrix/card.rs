@@ -2,16 +2,18 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::{lanes, words};
+use podlab_app::text;
 use podlab_picture::Mark;
 use podlab_picture::pod::{ContainerLine, ContainerRole, Hindrance, PodCard};
 use podlab_picture::service::{Gap, Service};
 
-use super::palette::{self, Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
-use super::{Look, lanes, words};
-use crate::widget::text;
 
 const CONTAINERS_MAX: usize = 4;
 /// The columns of `● …m2pqg`.
@@ -50,7 +52,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Se
 
     if pod.mark != Mark::Veiled {
         // Half an address is of no use.
-        let room = inner + u16::from(palette::has_tints(look.theme));
+        let room = inner + u16::from(look.symbols.has_tints);
         let details = details(pen, pod, !services.is_empty(), corner).into_iter();
         facts.extend(details.filter(|fact| fact.clone().whole(room).is_some()));
     }
@@ -90,7 +92,7 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
     let least = text::squeeze(
         pod.suffix.as_ref().map_or(&*pod.id.name, |it| it),
         room,
-        look.theme.ellipsis(),
+        look.symbols.ellipsis(),
     );
 
     // The whole name is what has to be typed, but a card of one line needs its room for the rate.
@@ -99,8 +101,8 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
         head = named(&pod.id.name).or(head);
     }
     // Where the margin holds no bracket, a name may take it rather than lose its ellipsis.
-    let spare = u16::from(palette::has_tints(look.theme) && width < NARROW);
-    let head = head.fit(width + spare, look.theme);
+    let spare = u16::from(look.symbols.has_tints && width < NARROW);
+    let head = head.fit(width + spare, look.symbols);
 
     let change = look.changes.iter().find(|change| change.pod == *pod.id);
     let (note, corner) = match change {
@@ -180,7 +182,7 @@ fn details(pen: &Pen<'_>, pod: &PodCard, is_behind_service: bool, corner: Corner
             labelled("picture-listens", ports.clone()).or(labelled("picture-on", ports.clone()));
         facts.push(match pod.listens[..] {
             [] => Ink::Muted.say(look.word("picture-no-ports")),
-            _ if palette::has_tints(look.theme) => long,
+            _ if look.symbols.has_tints => long,
             // Brackets take the room of the last word.
             _ => long.or(Ink::Strong.say(ports)),
         });

@@ -2,22 +2,23 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::claims::{FILL_SHOWN_FROM, is_cut};
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::claim::{Claim, DiskFault, Mount, Volume};
 
-use super::palette::{Ink, Tint};
+use super::marks;
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
 use super::sheet::Wire;
 use super::workload::Socket;
-use super::{Look, marks, words};
-
-/// Disks that are so full say so.
-pub(super) const FILL_SHOWN_FROM: u64 = 50;
 
 pub(super) fn disk_symbol(look: &Look<'_>) -> &'static str {
-    look.theme.pick("≣", "#")
+    look.symbols.pick("≣", "#")
 }
 
 pub(super) fn draw_spare(pen: &mut Pen<'_>, claims: &[Claim]) {
@@ -40,12 +41,6 @@ pub(super) fn draw_volume(pen: &mut Pen<'_>, volume: &Volume) {
 
     let disk = Ink::Link.say(disk_symbol(look));
     pen.line(words::title_after(&disk, &volume.id, Ink::Link), Some(&volume.id));
-}
-
-impl Look<'_> {
-    pub(super) fn reclaim(&self, volume: &Volume) -> String {
-        self.with("picture-reclaim", &[("policy", &volume.reclaim_policy)])
-    }
 }
 
 /// `sockets` are the Pods above.
@@ -103,11 +98,6 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
         }
         pen.y = next.iter().copied().fold(area.bottom(), u16::max);
     }
-}
-
-/// A full disk is still mounted.
-pub(super) fn is_cut(mount: &Mount) -> bool {
-    mount.fault.as_ref().is_some_and(|fault| *fault != DiskFault::Full)
 }
 
 fn draw_claim(pen: &mut Pen<'_>, claim: &Claim, count: usize) -> Rect {
@@ -177,7 +167,7 @@ fn draw_wire(
     let x = card.x + 1;
 
     if start == end && wire == Wire::Idle {
-        pen.write_at(x, start, Ink::Link.say(pen.look.theme.pick("┃", "|")));
+        pen.write_at(x, start, Ink::Link.say(pen.look.symbols.pick("┃", "|")));
     }
     pen.sheet.down(x, start, end, wire);
 

@@ -4,19 +4,25 @@ use std::sync::Arc;
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::control_plane::{
+    ailment_text, duty_text, is_chosen, machine_spot, part_name, summary,
+};
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::lanes;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::spot::Spot;
+use podlab_app::topology_item::TopologyItem;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_picture::Mark;
 use podlab_picture::control_plane::{Ailment, ControlPlane, Duty, Machine, PARTS};
 use podlab_picture::lane::Power;
 use podlab_session::ComponentName;
 
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::{Density, Plan};
-use super::sheet::{Spot, Wire};
-use super::{Look, lanes};
-use crate::topology_item::TopologyItem;
+use super::sheet::Wire;
 
 const SHORT_API_NAME: &str = "API";
 const CHOICE_SHOWN_FOR: SimDuration = SimDuration::from_secs(10);
@@ -45,14 +51,6 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     pen.gap();
 }
 
-pub(super) fn is_chosen(look: &Look<'_>, plane: &ControlPlane) -> bool {
-    match look.chosen {
-        Some(TopologyItem::Component { .. }) => true,
-        Some(TopologyItem::Node(name)) => plane.machines.iter().any(|it| it.name == *name),
-        _ => false,
-    }
-}
-
 /// `▼ hello goes here`, in the blank line above each lane that the scheduler has just chosen.
 fn draw_choices(pen: &mut Pen<'_>) {
     let (picture, look) = (pen.picture, pen.look);
@@ -64,7 +62,7 @@ fn draw_choices(pen: &mut Pen<'_>) {
         let Some(pod) = new.max_by_key(|pod| pod.placed_at) else { continue };
 
         let name = look.short_name(pod);
-        let with = |words| Ink::Link.say(look.theme.pick("↓", "v")).and(Ink::Link.say(words));
+        let with = |words| Ink::Link.say(look.symbols.pick("↓", "v")).and(Ink::Link.say(words));
         let long = with(look.with("picture-goes-here", &[("name", &name)]));
         pen.write(pen.plan.cell(lane, pen.y), long.or(with(name)));
     }
@@ -74,21 +72,8 @@ fn caption(look: &Look<'_>) -> Phrase {
     Ink::Muted.say(look.word("picture-control-plane"))
 }
 
-pub(super) fn part_name(look: &Look<'_>, part: ComponentName) -> String {
-    match part {
-        ComponentName::KubeApiserver => "API server".to_owned(),
-        ComponentName::KubeControllerManager => look.word("picture-controllers"),
-        ComponentName::KubeScheduler => look.word("picture-scheduler"),
-        other => other.as_str().to_owned(),
-    }
-}
-
 fn part_spot(machine: &Machine, component: ComponentName) -> Spot {
     Spot::Item(TopologyItem::Component { node: Arc::clone(&machine.name), component })
-}
-
-pub(super) fn machine_spot(machine: &Machine) -> Spot {
-    Spot::Item(TopologyItem::Node(Arc::clone(&machine.name)))
 }
 
 /// `● master-1  ● master-2`, or only the marks.
@@ -180,7 +165,7 @@ fn draw_open(pen: &mut Pen<'_>, plane: &ControlPlane) {
 fn draw_balancer(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane) {
     let look = pen.look;
     if plan.density <= Density::Brief {
-        let arrow = look.theme.pick(" ▼", " v");
+        let arrow = look.symbols.pick(" ▼", " v");
         let yours = Ink::Yours.say(format!("{arrow} {}", look.word("picture-your-kubectl")));
         pen.line(yours.or(Ink::Yours.say(format!("{arrow} kubectl"))), None);
     }
@@ -248,7 +233,7 @@ fn draw_part(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane, part: Componen
 
 /// Links the members of etcd, which are drawn in `areas`: from the leader to those that follow it.
 fn draw_replication(pen: &mut Pen<'_>, plane: &ControlPlane, areas: &[Rect]) {
-    let theme = pen.look.theme;
+    let symbols = pen.look.symbols;
     let duties: Vec<Duty> = plane.duties(ComponentName::Etcd).collect();
     let leader = duties.iter().position(|duty| *duty == Duty::Leader);
 
@@ -261,9 +246,9 @@ fn draw_replication(pen: &mut Pen<'_>, plane: &ControlPlane, areas: &[Rect]) {
         // The link to a follower passes behind a member that is down.
         let (receiver, beyond, x, head) = match leader {
             Some(leader) if leader < right => {
-                (right, &duties[right..], end - 1, theme.pick("▸", ">"))
+                (right, &duties[right..], end - 1, symbols.pick("▸", ">"))
             }
-            _ => (right - 1, &duties[..right], from, theme.pick("◂", "<")),
+            _ => (right - 1, &duties[..right], from, symbols.pick("◂", "<")),
         };
         let is_linked = leader.is_some() && beyond.contains(&Duty::Follower);
         pen.sheet.across(
@@ -278,89 +263,21 @@ fn draw_replication(pen: &mut Pen<'_>, plane: &ControlPlane, areas: &[Rect]) {
     }
 }
 
-/// How many of a part work, in its wordings, and what that means.
-pub(super) fn summary(
-    look: &Look<'_>,
-    plane: &ControlPlane,
-    part: ComponentName,
-) -> (Vec<Phrase>, Option<Phrase>) {
-    let of = |ink: Ink, some: usize, all: usize| match all {
-        1 => Vec::new(),
-        _ => {
-            let long =
-                look.locale.with("picture-of", &[("some", some.into()), ("all", all.into())]);
-            vec![ink.say(long), ink.say(format!("{some}/{all}"))]
-        }
-    };
-    let both = |ink: Ink, long, short| Some(ink.say(look.word(long)).or(ink.say(look.word(short))));
-
-    let quorum = plane.quorum;
-    match part {
-        ComponentName::KubeApiserver => {
-            let is_broken = |it: Option<Ailment>| it.is_some_and(|it| it.mark() == Mark::Broken);
-            let states = plane.duties(part).zip(plane.ailments(part));
-            let serving = states.filter(|it| it.0 == Duty::Serves && !is_broken(it.1)).count();
-            (of(Ink::Muted, serving, plane.machines.len()), None)
-        }
-        ComponentName::Etcd => {
-            let (ink, note) = if !quorum.holds() {
-                (Ink::Bad, Some(Ink::Alarm.say(look.word("picture-no-quorum"))))
-            } else if quorum.voters == 1 {
-                (Ink::Muted, None)
-            } else if quorum.connected == quorum.needed {
-                (Ink::Busy, both(Ink::Busy, "picture-quorum-bare", "picture-none-spare"))
-            } else {
-                (Ink::Muted, Some(Ink::Muted.say(look.word("picture-quorum"))))
-            };
-            (of(ink, quorum.connected, quorum.voters), note)
-        }
-        _ if plane.works(part) => (Vec::new(), None),
-        _ => (Vec::new(), both(Ink::Busy, "picture-nobody-works", "picture-idle")),
-    }
-}
-
-pub(super) fn duty_text(duty: Duty) -> &'static str {
-    match duty {
-        Duty::Serves => "picture-duty-serves",
-        Duty::TakenOut => "picture-duty-out",
-        Duty::Leader => "picture-duty-leader",
-        Duty::Follower => "picture-duty-follower",
-        Duty::Leaderless => "picture-duty-leaderless",
-        Duty::HoldsLease => "picture-duty-lease",
-        Duty::StaleLease { .. } => "picture-duty-stale",
-        Duty::Removed => "picture-duty-removed",
-        Duty::StandsBy => "picture-duty-standby",
-        Duty::Down => "picture-duty-down",
-    }
-}
-
-pub(super) fn ailment_text(ailment: Ailment) -> &'static str {
-    match ailment {
-        Ailment::NoEtcd => "picture-ailment-etcd",
-        Ailment::ExpiredCertificate => "picture-ailment-expired",
-        Ailment::Overloaded => "picture-ailment-overloaded",
-        Ailment::SlowDisk => "picture-ailment-slow",
-        Ailment::NearlyFull => "picture-ailment-full",
-        Ailment::NoSpace => "picture-ailment-nospace",
-        Ailment::Unnamed => "picture-ailment-unnamed",
-    }
-}
-
 /// The ailment takes the place of the duty, but a leader keeps its star.
 fn ailing(look: &Look<'_>, duty: Duty, ailment: Ailment) -> Phrase {
     let ink = Ink::of(ailment.mark());
     let mark = look.mark(ailment.mark());
     let lead =
-        if duty == Duty::Leader { ink.say(look.theme.pick("★", "L")) } else { mark.clone() };
+        if duty == Duty::Leader { ink.say(look.symbols.pick("★", "L")) } else { mark.clone() };
     lead.and(ink.say(look.word(ailment_text(ailment)))).or(mark)
 }
 
 fn stale_star(look: &Look<'_>) -> &'static str {
-    look.theme.pick("☆", "l")
+    look.symbols.pick("☆", "l")
 }
 
 fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
-    let star = look.theme.pick("★", "L");
+    let star = look.symbols.pick("★", "L");
     let (mark, ink) = match duty {
         Duty::Serves | Duty::Follower => (look.mark(Mark::Ready), Ink::Plain),
         Duty::TakenOut | Duty::Down => (look.mark(Mark::Broken), Ink::Bad),
@@ -368,7 +285,7 @@ fn duty_words(look: &Look<'_>, duty: Duty) -> Phrase {
         Duty::Leaderless => (look.mark(Mark::Waiting), Ink::Busy),
         Duty::StaleLease { .. } => (Ink::Busy.say(stale_star(look)), Ink::Busy),
         Duty::Removed => (Ink::Muted.say("-"), Ink::Muted),
-        Duty::StandsBy => (Ink::Muted.say(look.theme.pick("○", "o")), Ink::Muted),
+        Duty::StandsBy => (Ink::Muted.say(look.symbols.pick("○", "o")), Ink::Muted),
     };
 
     let mut words = mark.clone().and(ink.say(look.word(duty_text(duty))));

@@ -2,17 +2,18 @@
 
 use ratatui::layout::Rect;
 
-use podlab_picture::lane::{Lane, LaneUnit, Meter, NodeState, Power};
-use podlab_picture::placement::Misfit;
-use podlab_picture::{Mark, Picture};
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::lanes::{is_about_memory, is_dead, power, state, taint_note};
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::words;
+use podlab_picture::Mark;
+use podlab_picture::lane::{Lane, LaneUnit, Meter, NodeState};
 
-use super::Look;
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
 use super::sheet::Wire;
-use super::words;
 
 const NOTES_MAX: usize = 2;
 /// A narrower lane has no room for words.
@@ -111,11 +112,7 @@ fn draw_stems(pen: &mut Pen<'_>, names: &mut [&str]) {
 }
 
 fn cordon_symbol(look: &Look<'_>) -> &'static str {
-    look.theme.pick("◔", "~")
-}
-
-pub(super) fn is_dead(lane: &Lane) -> bool {
-    lane.nodes.well == 0 || lane.nodes.count == 1 && lane.power != Power::On
+    look.symbols.pick("◔", "~")
 }
 
 /// Returns what has to be said below the name.
@@ -170,39 +167,6 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     notes
 }
 
-pub(super) fn state(look: &Look<'_>, lane: &Lane) -> Option<Phrase> {
-    if lane.nodes.count > 1 {
-        let ink = if lane.nodes.is_well() { Ink::Muted } else { Ink::Bad };
-        return Some(ink.say(format!("{}/{}", lane.nodes.well, lane.nodes.count)));
-    }
-    Some(match &lane.state {
-        NodeState::Ready => return None,
-        NodeState::Cordoned => Ink::Busy.say(look.word("picture-cordoned")),
-        NodeState::Pressure(condition) => Ink::Busy.say(condition),
-        NodeState::NotReady => Ink::Bad.say("NotReady"),
-        NodeState::Unregistered => Ink::Busy.say(look.word("topology-no-node")),
-        NodeState::Forbidden => Ink::Muted.say(look.word("users-forbidden")),
-    })
-}
-
-pub(super) fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
-    match power {
-        Power::On => None,
-        Power::Off => {
-            Some(Ink::Bad.say(look.word("topology-off")).or(Ink::Bad.say(look.word("picture-off"))))
-        }
-        Power::CutOff => Some(Ink::Bad.say(look.word("topology-cut-off"))),
-    }
-}
-
-/// `taint gpu=true:NoSchedule`, down to `taint gpu`.
-pub(super) fn taint_note(look: &Look<'_>, taint: &str) -> Phrase {
-    let with = |text: &str| Ink::Muted.say(look.word("picture-taint")).and(Ink::Busy.say(text));
-    let short = taint.rsplit('/').next().unwrap_or(taint);
-    let before = |end: &[char]| short.split(end).next().unwrap_or(short);
-    with(taint).or(with(before(&[':']))).or(with(before(&[':', '='])))
-}
-
 /// A bracket over the neighbours that are in the same zone.
 fn draw_zones(pen: &mut Pen<'_>) {
     let lanes = &pen.picture.lanes;
@@ -217,35 +181,16 @@ fn draw_zones(pen: &mut Pen<'_>) {
         let to = pen.plan.lane(first - 1, pen.y).right() - 1;
         let Some(zone) = &run[0].zone else { continue };
 
-        let theme = pen.look.theme;
+        let symbols = pen.look.symbols;
         pen.sheet.across(pen.y, from, to, Wire::Thin);
-        pen.write_at(from, pen.y, Ink::Faint.say(theme.pick("╭", "+")));
-        pen.write_at(to, pen.y, Ink::Faint.say(theme.pick("╮", "+")));
+        pen.write_at(from, pen.y, Ink::Faint.say(symbols.pick("╭", "+")));
+        pen.write_at(to, pen.y, Ink::Faint.say(symbols.pick("╮", "+")));
         pen.write(
             Rect::new(from + 2, pen.y, to - from - 2, 1),
             Ink::Muted.say(format!(" {zone} ")),
         );
     }
     pen.y += 1;
-}
-
-/// Whether memory, and not CPU, is what the picture's meters and requests are about.
-pub(super) fn is_about_memory(picture: &Picture) -> bool {
-    let lacks = |misfit| picture.pods().flat_map(|pod| &pod.refusals).any(|it| it.why == misfit);
-    let is_pressed = |lane: &Lane| lane.state == NodeState::Pressure("MemoryPressure".to_owned());
-
-    // Otherwise it is what the Pods may take more of. That changes only with their manifests.
-    let Some(lane) = picture.lanes.first() else { return false };
-    let cpu: i128 = picture.pods().map(|pod| i128::from(pod.cpu_request)).sum();
-    let memory = picture.pods().map(|pod| i128::from(pod.memory_request.max(pod.memory_limit)));
-    let is_likelier = memory.sum::<i128>().saturating_mul(lane.cpu.allocatable.into())
-        > cpu.saturating_mul(lane.memory.allocatable.into());
-    // With CPU to spare, a memory limit is the only thing that a Pod can run into.
-    let is_likelier = is_likelier
-        || picture.pods().any(|pod| pod.memory_limit > 0)
-            && picture.lanes.iter().all(|lane| lane.cpu.requested < lane.cpu.allocatable / 4);
-    !lacks(Misfit::NoCpu)
-        && (lacks(Misfit::NoMemory) || picture.lanes.iter().any(is_pressed) || is_likelier)
 }
 
 fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {
@@ -307,7 +252,7 @@ fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {
             let eighths =
                 (i128::from(amount) * 8 / i128::from(meter.allocatable)).clamp(0, 7) as usize;
             let blocks = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"];
-            let block = look.theme.pick(blocks[eighths], ["_", "-", "=", "#"][eighths / 2]);
+            let block = look.symbols.pick(blocks[eighths], ["_", "-", "=", "#"][eighths / 2]);
             let ink = if amount > 0 { Ink::Link } else { Ink::Faint };
             pen.write(cell, ink.say(block.repeat(cell.width.into())));
         }

@@ -2,6 +2,11 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::{self, Ink};
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::words;
+use podlab_app::picture::workload::set_title;
 use podlab_engine::Sort;
 use podlab_picture::band::Group;
 use podlab_picture::claim::Claim;
@@ -14,12 +19,9 @@ use podlab_picture::service::{Gap, LinkState, Service};
 use podlab_picture::workload::{Progress, Workload};
 use podlab_picture::{Id, Mark, Tally};
 
-use super::palette::{self, Ink};
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
-use super::workload::set_title;
-use super::{Look, claims, gates, requests, words};
+use super::{claims, gates, requests};
 
 /// From this width on, a cell is read from the left and may hold words.
 const WORDS_WIDTH_MIN: u16 = 7;
@@ -50,7 +52,7 @@ fn write_cell(pen: &mut Pen<'_>, cell: Rect, phrase: Phrase) -> Rect {
 fn count(look: &Look<'_>, tally: Tally, well_ink: Ink) -> Phrase {
     let Some(worst) = tally.worst else { return Phrase::default() };
     let ink = if worst.is_well() { well_ink } else { Ink::of(worst) };
-    let mark = ink.say(palette::symbol(look.theme, worst));
+    let mark = ink.say(ink::symbol(look.symbols, worst));
     let number = ink.say(tally.count.to_string());
     let thousands = ink.say(format!("{}k", tally.count / 1_000));
 
@@ -74,7 +76,7 @@ pub(super) fn draw_count(pen: &mut Pen<'_>, label: Phrase, spread: &Spread, id: 
     for (lane, tally) in spread.lanes.iter().enumerate().filter(|(_, tally)| tally.count > 0) {
         if pen.plan.has_cards {
             let ink = tally.worst.filter(|mark| !mark.is_well()).map_or(Ink::Faint, Ink::of);
-            let mark = ink.say(palette::symbol(look.theme, tally.worst.unwrap_or(Mark::Ready)));
+            let mark = ink.say(ink::symbol(look.symbols, tally.worst.unwrap_or(Mark::Ready)));
             let card = pen.lane_card(lane, pen.y);
             let words = mark.and(ink.say(look.counted("picture-pods", tally.count.into())));
             pen.write(
@@ -204,7 +206,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
         }
         let cell = pen.plan.cell(lane, y);
         let end = match requests::stub(service, lane) {
-            None => Ink::Link.say(look.theme.pick("▾", "v")),
+            None => Ink::Link.say(look.symbols.pick("▾", "v")),
             Some(LinkState::Veiled) => Ink::Yours.say("?"),
             Some(state) => {
                 look.broken(look.break_in(state).unwrap_or_default()).or(look.mark(Mark::Broken))

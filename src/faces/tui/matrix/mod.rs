@@ -6,81 +6,55 @@
 //!
 //! | module | its job |
 //! |---|---|
-//! | [`palette`] [`phrase`] [`words`] [`headline`] [`legend`] | colours, marks and words |
+//! | [`palette`] [`legend`] | colours and marks; the words are in [`podlab_app::picture`] |
 //! | [`plan`] [`sheet`] [`pen`] | where the lanes are; what has been drawn; where the next row goes |
 //! | [`bands`] | the order of the rows, and which of them fold |
 //! | [`lanes`] [`control_plane`] [`quota`] [`gates`] | what lies across the lanes |
 //! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
 //! | [`marks`] | the rows, where it has not |
-//! | [`reading`] [`figure`] [`print`](mod@print) | the same picture as sentences; as cards and wires for a web page; as SVG for paper |
+//! | [`print`](mod@print) | the same picture as SVG for paper |
 
 mod access;
 mod bands;
 mod card;
 mod claims;
 mod control_plane;
-pub(crate) mod figure;
 mod gates;
-mod headline;
 mod lanes;
 pub(crate) mod legend;
 mod marks;
 pub(crate) mod palette;
 mod pen;
-pub(crate) mod phrase;
 mod plan;
 pub(crate) mod print;
 mod quota;
-mod reading;
 mod requests;
 mod ruler;
 mod sheet;
 #[cfg(test)]
 mod tests;
-mod words;
 mod workload;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Rect, Size};
 
-use podlab_engine::SimTime;
-use podlab_model::ObjectKey;
+use podlab_app::picture::headline;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::state::preferences::Motion;
+use podlab_app::topology_item::TopologyItem;
 use podlab_picture::Picture;
 
-use crate::locale::Locale;
-use crate::state::preferences::Motion;
 use crate::theme::Theme;
-use crate::topology_item::TopologyItem;
 use pen::Pen;
-use phrase::Phrase;
 pub(crate) use plan::Density;
 use plan::Plan;
-pub(crate) use reading::paragraphs;
+pub(crate) use sheet::Place;
 use sheet::{Brush, Sheet};
-pub(crate) use sheet::{Place, Spot};
 
 /// A request moves on by one cell in this time.
 const STEP_MICROS: u64 = 150_000;
-
-/// What a drawing depends on besides the picture and the room.
-pub(crate) struct Look<'a> {
-    pub(crate) theme: Theme,
-    pub(crate) locale: &'a Locale,
-    pub(crate) motion: Motion,
-    /// Times are counted from this instant.
-    pub(crate) zero: SimTime,
-    /// What the learner has selected. Its namespace does not fold.
-    pub(crate) chosen: Option<&'a TopologyItem>,
-    pub(crate) changes: Vec<RecentChange>,
-}
-
-/// A Pod that has just changed.
-pub(crate) struct RecentChange {
-    pub(crate) pod: ObjectKey,
-    pub(crate) word: String,
-    pub(crate) sign: &'static str,
-}
 
 pub(crate) struct Drawing {
     pub(crate) density: Density,
@@ -110,7 +84,7 @@ impl Drawing {
 
         let step =
             if look.motion == Motion::Full { picture.now.as_micros() / STEP_MICROS } else { 0 };
-        let headline = headline::of(picture, look).fit(size.width, look.theme);
+        let headline = headline::of(picture, look).fit(size.width, look.symbols);
         Self { density, sheet, window, header, headline, step }
     }
 
@@ -161,7 +135,7 @@ impl Drawing {
         let places = places.collect();
 
         if area.height > self.window {
-            self.headline.paint(theme, area.x, window.bottom(), area.right(), buffer);
+            palette::paint(&self.headline, theme, area.x, window.bottom(), area.right(), buffer);
         }
         places
     }

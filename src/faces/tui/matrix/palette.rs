@@ -1,30 +1,13 @@
 //! The colours and marks of the picture. A colour never stands alone.
 
+use ratatui::buffer::Buffer;
 use ratatui::style::{Color, Modifier, Style};
-use serde::Serialize;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
 use podlab_picture::Mark;
 
 use crate::theme::{Colours, Theme};
-
-/// The colour of a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub(crate) enum Ink {
-    Plain,
-    /// A name, or the figure that matters.
-    Strong,
-    Muted,
-    Faint,
-    Good,
-    Busy,
-    Bad,
-    /// What is broken, in bold.
-    Alarm,
-    Link,
-    /// What the learner does.
-    Yours,
-}
 
 /// The colour behind an area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,51 +27,12 @@ pub(crate) enum Tint {
     Share,
 }
 
-/// With sixteen colours or none, brackets and rules take the place of tints.
-pub(crate) fn has_tints(theme: Theme) -> bool {
-    matches!(theme.colours, Colours::True | Colours::Indexed)
-}
-
 fn colour(theme: Theme, rgb: u32, indexed: u8, sixteen: Option<Color>) -> Option<Color> {
     match theme.colours {
         Colours::True => Some(Color::from_u32(rgb)),
         Colours::Indexed => Some(Color::Indexed(indexed)),
         Colours::Sixteen => sixteen,
         Colours::None => None,
-    }
-}
-
-impl Ink {
-    pub(crate) fn of(mark: Mark) -> Self {
-        match mark {
-            Mark::Ready => Self::Good,
-            Mark::Veiled | Mark::Done => Self::Muted,
-            Mark::Starting | Mark::Waiting | Mark::Terminating | Mark::Missing | Mark::Unknown => {
-                Self::Busy
-            }
-            Mark::Broken => Self::Bad,
-        }
-    }
-
-    pub(crate) fn style(self, theme: Theme) -> Style {
-        let (rgb, indexed, sixteen) = match self {
-            Self::Plain => (0xd7dae0, 253, None),
-            Self::Strong => (0xffffff, 231, None),
-            Self::Muted => (0x9aa2b6, 248, None),
-            Self::Faint => (0x5f6780, 242, Some(Color::DarkGray)),
-            Self::Good => (0x6fd49a, 114, Some(Color::Green)),
-            // The yellow of sixteen colours cannot be read on white.
-            Self::Busy => (0xf2bd62, 221, None),
-            Self::Bad | Self::Alarm => (0xff7a85, 210, Some(Color::Red)),
-            Self::Link => (0x6cb6ff, 75, Some(Color::Blue)),
-            Self::Yours => (0xc3a6ff, 183, Some(Color::Magenta)),
-        };
-        let style = Style { fg: colour(theme, rgb, indexed, sixteen), ..Style::new() };
-        if matches!(self, Self::Strong | Self::Alarm) {
-            style.add_modifier(Modifier::BOLD)
-        } else {
-            style
-        }
     }
 }
 
@@ -131,16 +75,51 @@ pub(crate) fn selection(theme: Theme) -> Style {
     }
 }
 
-pub(crate) fn symbol(theme: Theme, mark: Mark) -> &'static str {
-    match mark {
-        Mark::Veiled => theme.pick("·", "."),
-        Mark::Done => theme.pick("✔", "+"),
-        Mark::Ready => theme.pick("●", "*"),
-        Mark::Terminating => theme.pick("▼", "v"),
-        Mark::Starting => theme.pick("◐", "%"),
-        Mark::Waiting => theme.pick("○", "o"),
-        Mark::Missing => theme.pick("◌", "_"),
-        Mark::Unknown => "?",
-        Mark::Broken => theme.pick("✘", "X"),
+/// Gives an [`Ink`] its colour in a terminal.
+pub(crate) trait InkStyle {
+    fn style(self, theme: Theme) -> Style;
+}
+
+impl InkStyle for Ink {
+    fn style(self, theme: Theme) -> Style {
+        let (rgb, indexed, sixteen) = match self {
+            Self::Plain => (0xd7dae0, 253, None),
+            Self::Strong => (0xffffff, 231, None),
+            Self::Muted => (0x9aa2b6, 248, None),
+            Self::Faint => (0x5f6780, 242, Some(Color::DarkGray)),
+            Self::Good => (0x6fd49a, 114, Some(Color::Green)),
+            // The yellow of sixteen colours cannot be read on white.
+            Self::Busy => (0xf2bd62, 221, None),
+            Self::Bad | Self::Alarm => (0xff7a85, 210, Some(Color::Red)),
+            Self::Link => (0x6cb6ff, 75, Some(Color::Blue)),
+            Self::Yours => (0xc3a6ff, 183, Some(Color::Magenta)),
+        };
+        let style = Style { fg: colour(theme, rgb, indexed, sixteen), ..Style::new() };
+        if matches!(self, Self::Strong | Self::Alarm) {
+            style.add_modifier(Modifier::BOLD)
+        } else {
+            style
+        }
     }
+}
+
+/// Paints a phrase from `x` up to `end`.
+pub(crate) fn paint(
+    phrase: &Phrase,
+    theme: Theme,
+    mut x: u16,
+    y: u16,
+    end: u16,
+    buffer: &mut Buffer,
+) {
+    // A wide character resets its second cell, which has to keep its tint.
+    let columns = x..end.min(x.saturating_add(phrase.width()));
+    let tints: Vec<Color> = columns.clone().map(|x| buffer[(x, y)].bg).collect();
+
+    for (words, ink) in phrase.pieces() {
+        if x < end {
+            (x, _) = buffer.set_stringn(x, y, words, usize::from(end - x), ink.style(theme));
+        }
+    }
+    columns.zip(tints).for_each(|(x, tint)| buffer[(x, y)].bg = tint);
 }

@@ -2,15 +2,16 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::spot::Spot;
+use podlab_app::topology_item::TopologyItem;
 use podlab_model::Kind;
 use podlab_picture::{Id, Picture};
 
-use super::Look;
-use super::palette::{self, Tint};
-use super::phrase::Phrase;
+use super::palette::Tint;
 use super::plan::Plan;
-use super::sheet::{Place, Sheet, Spot};
-use crate::topology_item::TopologyItem;
+use super::sheet::{Place, Sheet};
 
 pub(super) struct Pen<'a> {
     pub(super) picture: &'a Picture,
@@ -54,7 +55,7 @@ impl<'a> Pen<'a> {
     /// Writes into one row, and returns the cells that it has used.
     pub(super) fn write(&mut self, area: Rect, phrase: Phrase) -> Rect {
         let room = area.width.min(self.plan.width.saturating_sub(area.x));
-        let phrase = phrase.fit(room, self.look.theme);
+        let phrase = phrase.fit(room, self.look.symbols);
         let used = Rect { width: phrase.width(), height: 1, ..area };
         if used.width > 0 {
             self.sheet.texts.push((area.as_position(), phrase));
@@ -67,13 +68,13 @@ impl<'a> Pen<'a> {
     }
 
     pub(super) fn write_right(&mut self, area: Rect, phrase: Phrase) -> Rect {
-        let phrase = phrase.fit(area.width, self.look.theme);
+        let phrase = phrase.fit(area.width, self.look.symbols);
         let width = phrase.width();
         self.write(Rect { x: area.right() - width, width, ..area }, phrase)
     }
 
     pub(super) fn write_centred(&mut self, area: Rect, phrase: Phrase) -> Rect {
-        let phrase = phrase.fit(area.width, self.look.theme);
+        let phrase = phrase.fit(area.width, self.look.symbols);
         let width = phrase.width();
         self.write(Rect { x: area.x + (area.width - width) / 2, width, ..area }, phrase)
     }
@@ -95,7 +96,7 @@ impl<'a> Pen<'a> {
         let inner = first.width.saturating_sub(2);
         for (y, line) in (first.y..).zip(lines) {
             // Where the margin holds no bracket, a word may take it rather than be cut.
-            let spare = u16::from(palette::has_tints(self.look.theme) && first.width >= 2);
+            let spare = u16::from(self.look.symbols.has_tints && first.width >= 2);
             let line = line.clone().whole(inner).unwrap_or(line);
             self.write(Rect::new(first.x + 1, y, inner + spare, 1), line);
         }

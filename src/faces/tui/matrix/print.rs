@@ -4,13 +4,17 @@
 use ratatui::layout::{Rect, Size};
 use unicode_width::UnicodeWidthChar;
 
+use podlab_app::handout::Print;
+use podlab_app::handout::html::escaped;
+use podlab_app::picture::headline;
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
 use podlab_engine::SortedMap;
-use podlab_picture::{Mark, Picture};
+use podlab_picture::Picture;
 
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::sheet::{DOWN, LEFT, RIGHT, Sheet, UP, Wire};
-use super::{Density, Drawing, Look, headline};
-use crate::handout::html::escaped;
+use super::{Density, Drawing};
 
 /// Across a page, the letters of so many columns have nearly 8 points. Three lanes then have room
 /// for the whole names of most Pods.
@@ -21,46 +25,35 @@ const CELL_WIDTH: u32 = 10;
 const CELL_HEIGHT: u32 = 22;
 const BASE_LINE: u32 = 17;
 
-#[derive(PartialEq)]
-pub(crate) struct Print {
-    pub(crate) svg: String,
-    /// The sentence below the picture, if it tells of trouble.
-    pub(crate) headline: String,
-    /// The marks of its Pods.
-    pub(crate) marks: Vec<Mark>,
-    /// Whether there was too much to draw, so that most of it is only counted.
-    pub(crate) is_squeezed: bool,
+/// The [`Printer`](podlab_app::handout::Printer) of handouts.
+#[must_use]
+pub fn print_picture(picture: &Picture, look: &Look<'_>) -> Print {
+    let Drawing { sheet, density, .. } = lowest_drawing(picture, look);
+    let letters = letters(&sheet);
+
+    let width = u32::from(COLUMNS) * CELL_WIDTH;
+    let areas = sheet.grounds.iter().chain(&sheet.fills).map(|(area, _)| area.bottom());
+    let rows = areas.chain(sheet.texts.iter().map(|(at, _)| at.y + 1)).max().unwrap_or(0);
+    let height = u32::from(rows) * CELL_HEIGHT;
+    let mut svg = format!("<svg viewBox=\"-2 -2 {} {}\">", width + 4, height + 4);
+    svg.extend(sheet.grounds.iter().chain(&sheet.fills).map(|(area, tint)| fill(*area, *tint)));
+    svg += &wires(&sheet, &letters);
+    svg += &texts(&letters);
+    svg += "</svg>";
+
+    let news = headline::of(picture, look);
+    let is_trouble =
+        news.letters().any(|(_, ink)| matches!(ink, Ink::Busy | Ink::Bad | Ink::Alarm));
+    Print {
+        svg,
+        headline: if is_trouble { news.to_string() } else { String::new() },
+        marks: picture.pods().map(|pod| pod.mark).collect(),
+        is_squeezed: density == Density::Squeezed,
+    }
 }
 
 /// The characters by row and column. The second half of a wide one is `None`.
 type Letters = SortedMap<(u16, u16), Option<(char, Ink)>>;
-
-impl Print {
-    pub(crate) fn of(picture: &Picture, look: &Look<'_>) -> Self {
-        let Drawing { sheet, density, .. } = lowest_drawing(picture, look);
-        let letters = letters(&sheet);
-
-        let width = u32::from(COLUMNS) * CELL_WIDTH;
-        let areas = sheet.grounds.iter().chain(&sheet.fills).map(|(area, _)| area.bottom());
-        let rows = areas.chain(sheet.texts.iter().map(|(at, _)| at.y + 1)).max().unwrap_or(0);
-        let height = u32::from(rows) * CELL_HEIGHT;
-        let mut svg = format!("<svg viewBox=\"-2 -2 {} {}\">", width + 4, height + 4);
-        svg.extend(sheet.grounds.iter().chain(&sheet.fills).map(|(area, tint)| fill(*area, *tint)));
-        svg += &wires(&sheet, &letters);
-        svg += &texts(&letters);
-        svg += "</svg>";
-
-        let news = headline::of(picture, look);
-        let is_trouble =
-            news.letters().any(|(_, ink)| matches!(ink, Ink::Busy | Ink::Bad | Ink::Alarm));
-        Self {
-            svg,
-            headline: if is_trouble { news.to_string() } else { String::new() },
-            marks: picture.pods().map(|pod| pod.mark).collect(),
-            is_squeezed: density == Density::Squeezed,
-        }
-    }
-}
 
 /// A drawing fills the rows that it gets, so it gets no more than it needs.
 fn lowest_drawing(picture: &Picture, look: &Look<'_>) -> Drawing {

@@ -2,21 +2,20 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::quota::{figure, is_exhausted};
+use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::quota::{Quota, QuotaMeter, Share};
 
-use super::palette::{Ink, Tint};
+use super::marks;
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
-use super::{Look, marks, words};
 
 const METERS_MAX: usize = 5;
 /// A narrower share has no room for a name.
 const SHARE_WIDTH_MIN: u16 = 4;
-
-pub(super) fn is_exhausted(meter: &QuotaMeter) -> bool {
-    meter.next.is_some() || meter.used.milli >= meter.hard.milli
-}
 
 /// The exhausted first, then by how full they are.
 fn urgency(meter: &QuotaMeter) -> (bool, i128) {
@@ -24,15 +23,6 @@ fn urgency(meter: &QuotaMeter) -> (bool, i128) {
         is_exhausted(meter),
         i128::from(meter.used.milli) * 1_000 / i128::from(meter.hard.milli.max(1)),
     )
-}
-
-/// `800m of 1000m`.
-pub(super) fn figure(look: &Look<'_>, meter: &QuotaMeter) -> Phrase {
-    let is_milli = meter.used.text.ends_with('m');
-    let hard = if is_milli { format!("{}m", meter.hard.milli) } else { meter.hard.text.clone() };
-    let ink = if is_exhausted(meter) { Ink::Strong } else { Ink::Muted };
-    let long = look.with("picture-of", &[("some", &meter.used.text), ("all", &hard)]);
-    ink.say(long).or(ink.say(format!("{}/{}", meter.used.text, meter.hard.text)))
 }
 
 /// Only its fullest meter, in one line.
@@ -86,7 +76,7 @@ fn draw_meter(pen: &mut Pen<'_>, meter: &QuotaMeter, bar: Rect) {
 
     let figures =
         Rect::new(bar.right() + 2, bar.y, pen.plan.width.saturating_sub(bar.right() + 2), 1);
-    pen.write_at(bar.right(), bar.y, ink.say(look.theme.pick("┃", "|")));
+    pen.write_at(bar.right(), bar.y, ink.say(look.symbols.pick("┃", "|")));
     pen.write(figures, figure(look, meter));
     pen.y += 1;
 

@@ -2,24 +2,29 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::requests::{exposure, paths};
+pub(crate) use podlab_app::picture::requests::{failed_lookup, gateways};
+use podlab_app::picture::spot::Spot;
+use podlab_app::picture::words;
+use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group};
 use podlab_picture::client::{Client, Loss, Traffic};
 use podlab_picture::entrance::{Acceptance, Entrance, Route};
 use podlab_picture::obstacle::{LookupFault, Obstacle};
 use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
-use podlab_picture::{Mark, Picture};
 
-use super::palette::{Ink, Tint};
+use super::card;
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
-use super::sheet::{Spot, Wire};
+use super::sheet::Wire;
 use super::workload::{self, Socket};
-use super::{Look, card, words};
 
 /// The wire of an Ingress runs down the first column, and its arrows take the second.
 const TRUNK_INDENT: u16 = 2;
-const ROUTES_MAX: usize = 3;
 
 pub(super) fn wire_for(traffic: Traffic) -> Wire {
     match traffic {
@@ -38,7 +43,7 @@ pub(super) fn wire_to_pods(service: &Service, group: &Group) -> Wire {
 }
 
 pub(super) fn arrow(look: &Look<'_>) -> Phrase {
-    Ink::Link.say(look.theme.pick("▸", ">"))
+    Ink::Link.say(look.symbols.pick("▸", ">"))
 }
 
 /// A client whose address leads nowhere that the picture knows.
@@ -71,7 +76,7 @@ enum Callee {
 fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee) {
     let look = pen.look;
     let density = pen.plan.density;
-    let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
+    let down = Ink::Link.say(look.symbols.pick(" ▼", " v"));
     let is_roomy = density <= if clients.len() == 1 { Density::Brief } else { Density::Airy };
 
     for client in clients {
@@ -100,9 +105,9 @@ fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee) {
                 },
                 None,
             );
-            let traffic = traffic.fit(room, look.theme);
+            let traffic = traffic.fit(room, look.symbols);
             if density == Density::Airy && clients.len() == 1 {
-                pen.line(Ink::Link.say(look.theme.pick(" ┃", " |")).and(traffic), None);
+                pen.line(Ink::Link.say(look.symbols.pick(" ┃", " |")).and(traffic), None);
                 let host = down.clone().and(Ink::Muted.say(&*client.host));
                 let short = if callee == Callee::Entrance {
                     host.clone()
@@ -171,21 +176,6 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
     area.bottom()
 }
 
-/// `accepted by Gateway door`. An Ingress has none.
-pub(super) fn gateways(look: &Look<'_>, entrance: &Entrance) -> Option<Phrase> {
-    let names = Some(entrance.gateways.join(",")).filter(|names| !names.is_empty())?;
-    let by = |text| look.with(text, &[("name", &names)]);
-    let refused = look.broken(by("picture-not-accepted"));
-    Some(match &entrance.acceptance {
-        Acceptance::Accepted => Ink::Muted.say(by("picture-accepted")),
-        Acceptance::Open => refused,
-        Acceptance::Refused(reason) => {
-            let terse = look.broken(format!("Gateway {names}: {reason}"));
-            refused.clone().and(Ink::Bad.say(format!("({reason})"))).or(terse).or(refused)
-        }
-    })
-}
-
 /// `trunk` is the row from which the wire of an Ingress comes down to this group.
 pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: Option<u16>) {
     pen.indent = if trunk.is_some() { TRUNK_INDENT } else { 0 };
@@ -244,30 +234,9 @@ fn draw_lookups(pen: &mut Pen<'_>) {
     if let Some(obstacle) = failed_lookup(pen.picture) {
         pen.write(pen.plan.across(pen.y), look.broken(look.obstacle(obstacle)));
     }
-    let down = Ink::Link.say(look.theme.pick(" ▼", " v"));
+    let down = Ink::Link.say(look.symbols.pick(" ▼", " v"));
     let long = down.clone().and(Ink::Muted.say(look.word("picture-lookups")));
     pen.line(long.or(down.and(Ink::Muted.say("DNS"))), None);
-}
-
-/// What is wrong with the DNS servers, as a client has found.
-pub(super) fn failed_lookup(picture: &Picture) -> Option<&Obstacle> {
-    let mut obstacles = picture.clients().filter_map(|client| client.obstacle.as_ref());
-    obstacles.find(|it| matches!(it, Obstacle::Lookup(fault) if *fault != LookupFault::NoSuchName))
-}
-
-/// The first few different paths of some routes, each with its requests.
-pub(super) fn paths(routes: &[&Route]) -> Vec<(String, Traffic)> {
-    let mut shown: Vec<(String, Traffic)> = Vec::new();
-    for route in routes {
-        let path = if route.path.is_empty() { "*" } else { &route.path };
-        let label = route.share.map_or_else(|| path.to_owned(), |share| format!("{path} {share}%"));
-        match shown.iter_mut().find(|(other, _)| *other == label) {
-            Some((_, traffic)) => traffic.add(route.traffic),
-            None => shown.push((label, route.traffic)),
-        }
-    }
-    shown.truncate(ROUTES_MAX);
-    shown
 }
 
 /// `/cart 5/s 0 lost`, above the Service to which the path leads.
@@ -337,18 +306,6 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
 fn shows_port(pen: &Pen<'_>, service: &Service) -> bool {
     let has_room = pen.plan.density <= Density::Brief || service.has_wrong_port();
     pen.picture.show.ports && has_room && service.links.iter().any(|link| link.port.is_some())
-}
-
-pub(super) fn exposure(look: &Look<'_>, exposure: &Exposure) -> Option<Phrase> {
-    let typed = |type_: &str, value: Phrase| Ink::Muted.say(type_).and(value.clone()).or(value);
-    Some(match exposure {
-        Exposure::ClusterIp => return None,
-        Exposure::Headless => Ink::Muted.say(look.word("picture-headless")),
-        Exposure::NodePort(port) => typed("NodePort", Ink::Plain.say(format!(":{port}"))),
-        Exposure::LoadBalancer(Some(address)) => typed("LB", Ink::Plain.say(address)),
-        Exposure::LoadBalancer(None) => typed("LB", Ink::Busy.say("<pending>")),
-        Exposure::ExternalName(name) => typed("CNAME", Ink::Plain.say(name)),
-    })
 }
 
 fn links_in(service: &Service, lane: usize) -> impl Iterator<Item = &Link> {

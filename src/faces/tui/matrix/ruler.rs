@@ -2,58 +2,18 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::ruler::{Signal, kill, name};
 use podlab_engine::SimTime;
-use podlab_picture::ruler::{Ruler, Stop};
-use podlab_picture::{Mark, Picture};
+use podlab_picture::Mark;
+use podlab_picture::ruler::Ruler;
 
-use super::Look;
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
 
 const SCALE_WIDTH_MIN: u16 = 24;
-
-/// The signal that asks the containers to end.
-pub(super) struct Signal {
-    /// `None` while it is not known when it will be sent.
-    pub(super) at: Option<SimTime>,
-    pub(super) words: Phrase,
-    /// The text id of what the time after it is for.
-    pub(super) after: &'static str,
-}
-
-impl Signal {
-    pub(super) fn of(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> Self {
-        let named = |text, signal: &str| look.with(text, &[("signal", signal)]);
-        let (at, words) = match &ruler.stop {
-            Stop::Sent { signal, at, is_ignored: true } => {
-                let words = Ink::Alarm.say(named("picture-signal-ignored", signal));
-                return Self { at: Some(*at), words, after: "picture-runs-on" };
-            }
-            Stop::Sent { signal, at, .. } => {
-                (Some(*at), Ink::Busy.say(named("picture-signal-sent", signal)))
-            }
-            Stop::Due(Some(at)) => (Some(*at), Ink::Busy.say(due(picture, look, "SIGTERM", *at))),
-            Stop::Due(None) => (None, Ink::Muted.say(look.word("picture-signal-later"))),
-        };
-        Self { at, words, after: "picture-finish" }
-    }
-}
-
-fn due(picture: &Picture, look: &Look<'_>, signal: &str, at: SimTime) -> String {
-    let seconds = at.max(picture.now).since(picture.now).as_millis().div_ceil(1_000).to_string();
-    look.with("picture-signal-in", &[("signal", signal), ("seconds", &seconds)])
-}
-
-pub(super) fn kill(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> Phrase {
-    Ink::Bad.say(due(picture, look, "SIGKILL", ruler.grace.until)).or(Ink::Bad.say("SIGKILL"))
-}
-
-pub(super) fn name(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> String {
-    let card = picture.pods().find(|pod| pod.id == ruler.pod);
-    card.map_or_else(|| ruler.pod.name.to_string(), |card| look.short_name(card))
-}
 
 fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
     let has_room =
@@ -98,7 +58,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 /// `scale` is the first of its rows.
 fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
     let look = pen.look;
-    let theme = look.theme;
+    let symbols = look.symbols;
     let now = pen.picture.now;
     let last = scale.width - 1;
     let offset = |at: SimTime| {
@@ -111,12 +71,12 @@ fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
 
     let line = (0..=last).fold(Phrase::default(), |line, cell| {
         line.join(match cell {
-            _ if cell == offset(now) => Ink::Busy.say(theme.pick("●", "*")),
-            _ if cell == last => Ink::Bad.say(theme.pick("┨", "|")),
-            0 => Ink::Busy.say(theme.pick("┝", "|")),
-            _ if cell == signal_offset => Ink::Busy.say(theme.pick("╂", "+")),
-            _ if cell < offset(now) => Ink::Busy.say(theme.pick("━", "=")),
-            _ => Ink::Faint.say(theme.pick("─", "-")),
+            _ if cell == offset(now) => Ink::Busy.say(symbols.pick("●", "*")),
+            _ if cell == last => Ink::Bad.say(symbols.pick("┨", "|")),
+            0 => Ink::Busy.say(symbols.pick("┝", "|")),
+            _ if cell == signal_offset => Ink::Busy.say(symbols.pick("╂", "+")),
+            _ if cell < offset(now) => Ink::Busy.say(symbols.pick("━", "=")),
+            _ => Ink::Faint.say(symbols.pick("─", "-")),
         })
     });
     pen.write(Rect { y: scale.y + 1, ..scale }, line);

@@ -3,12 +3,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::spot::Spot;
+use podlab_app::topology_item::TopologyItem;
 use podlab_engine::SortedMap;
 
-use super::palette::{self, Ink, Tint};
-use super::phrase::Phrase;
+use super::palette::{self, Tint};
+use crate::matrix::palette::InkStyle;
 use crate::theme::Theme;
-use crate::topology_item::TopologyItem;
 
 /// Every so many cells of a wire, there is a request.
 const DOT_SPACING: u64 = 6;
@@ -22,14 +25,6 @@ const HEAVY: [&str; 16] =
     [" ", "┃", "┃", "┃", "━", "┛", "┓", "┫", "━", "┗", "┏", "┣", "━", "┻", "┳", "╋"];
 const LIGHT: [&str; 16] =
     [" ", "│", "│", "│", "─", "╯", "╮", "┤", "─", "╰", "╭", "├", "─", "┴", "┬", "┼"];
-
-/// What a click on an area means.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Spot {
-    Item(TopologyItem),
-    /// A client, which is no object of the cluster.
-    Client,
-}
 
 #[derive(Clone, Debug)]
 pub(crate) struct Place {
@@ -149,7 +144,7 @@ impl Brush<'_> {
         for (at, phrase) in &sheet.texts {
             if let Some(y) = self.row(at.y) {
                 let x = self.window.x.saturating_add(at.x);
-                phrase.paint(self.theme, x, y, self.window.right(), self.buffer);
+                palette::paint(phrase, self.theme, x, y, self.window.right(), self.buffer);
             }
         }
     }
@@ -161,7 +156,7 @@ impl Brush<'_> {
     }
 
     fn fill(&mut self, area: Rect, tint: Tint) {
-        if palette::has_tints(self.theme) {
+        if self.theme.has_tints() {
             if let Some(area) = self.on_screen(area) {
                 self.buffer.set_style(area, tint.style(self.theme));
             }

@@ -4,30 +4,33 @@ use std::cmp::Ordering;
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::look::Look;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::words;
+use podlab_app::picture::workload::{
+    ATTACHMENTS_MAX, attachment_line, autoscaler_lines, marks_of, progress_text, room_left,
+    set_title,
+};
 use podlab_engine::Sort;
-use podlab_model::Kind;
 use podlab_picture::attachment::Attachment;
 use podlab_picture::band::Group;
 use podlab_picture::gate::Direction;
-use podlab_picture::lane::Lane;
-use podlab_picture::placement::Misfit;
 use podlab_picture::pod::PodCard;
 use podlab_picture::service::Gap;
-use podlab_picture::workload::{Autoscaler, Progress, Set, Workload};
+use podlab_picture::workload::{Progress, Workload};
 use podlab_picture::{Id, Mark};
 
-use super::palette::{Ink, Tint};
+use super::palette::Tint;
 use super::pen::Pen;
-use super::phrase::Phrase;
 use super::plan::Density;
 use super::sheet::Wire;
-use super::{Look, card, claims, gates, marks, words};
+use super::{card, claims, gates, marks};
 
 /// Where room is tight, a workload with more Pods in one lane draws them as marks.
 const STACK_MAX: u32 = 3;
 /// More Pods without a node are only counted.
 const WAITING_MAX: usize = 2;
-pub(super) const ATTACHMENTS_MAX: usize = 4;
 
 /// Where a wire can end.
 pub(super) struct Socket<'p> {
@@ -191,18 +194,6 @@ fn labels_decide(pen: &Pen<'_>, group: &Group) -> bool {
     pen.picture.show.labels && (group.workloads.len() > 1 || has_gates)
 }
 
-/// `2 of 3 ready`.
-pub(super) fn progress_text(look: &Look<'_>, workload: &Workload) -> Option<String> {
-    let (text, some, all) = match &workload.progress {
-        Progress::Ready { ready, wanted } => ("picture-ready-of", *ready, *wanted),
-        Progress::Done { done, wanted, has_failed: false } => ("picture-done-of", *done, *wanted),
-        Progress::Done { .. } => return Some("Failed".to_owned()),
-        Progress::Schedule(schedule) => return Some(schedule.clone()),
-        Progress::Single | Progress::Veiled => return None,
-    };
-    Some(look.locale.with(text, &[("some", some.into()), ("all", all.into())]))
-}
-
 /// `●●◌ 2 of 3 ready`.
 fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> {
     let text = progress_text(look, workload)?;
@@ -223,53 +214,6 @@ fn progress(look: &Look<'_>, workload: &Workload, width: u16) -> Option<Phrase> 
     Some(marks.clone().and(long.clone()).or(marks.and(short.clone())).or(long).or(short))
 }
 
-/// A mark for each Pod that it asks for, those that are well first; none if there are too many.
-pub(super) fn marks_of(workload: &Workload, most: usize) -> Vec<Mark> {
-    let staying = workload.pods.iter().map(|pod| pod.mark).filter(|it| *it != Mark::Terminating);
-    let count = staying.clone().count().saturating_add(workload.missing as usize);
-    if !workload.has_all_cards() || count > most {
-        return Vec::new();
-    }
-
-    let (well, unwell): (Vec<Mark>, Vec<Mark>) = staying.partition(|mark| mark.is_well());
-    let missing = std::iter::repeat_n(Mark::Missing, workload.missing as usize);
-    well.into_iter().chain(unwell).chain(missing).collect()
-}
-
-/// `+ ConfigMap settings`.
-pub(super) fn attachment_line(look: &Look<'_>, attachment: &Attachment) -> Phrase {
-    let lead = match attachment.mark {
-        Mark::Ready => Ink::Faint.say("+"),
-        Mark::Missing => look.mark(Mark::Broken),
-        mark => look.mark(mark),
-    };
-    let ink = if attachment.is_missing() { Ink::Bad } else { Ink::Muted };
-    let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
-    with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)))
-}
-
-/// `hpa 2-10` and `80% of 50%`.
-pub(super) fn autoscaler_lines(look: &Look<'_>, autoscaler: &Autoscaler) -> Vec<Phrase> {
-    let range = Ink::Plain.say(format!("{}-{}", autoscaler.min, autoscaler.max));
-    let long = Ink::Muted.say(look.word("picture-autoscaler")).and(range.clone());
-    let mut lines = vec![long.or(Ink::Muted.say("hpa").and(range))];
-
-    match (autoscaler.current, autoscaler.target) {
-        (_, None) => {}
-        (None, Some(target)) => {
-            lines.push(Ink::Busy.say(format!("<unknown>/{target}%")));
-            lines.extend(autoscaler.blindness.map(|it| look.broken(look.blindness(it))));
-        }
-        (Some(current), Some(target)) => {
-            let ink = if current > target { Ink::Busy } else { Ink::Plain };
-            let aim = look.with("picture-aim", &[("target", &target.to_string())]);
-            let long = ink.say(format!("{current}%")).join(Ink::Muted.say(aim));
-            lines.push(long.or(ink.say(format!("{current}%/{target}%"))));
-        }
-    }
-    lines
-}
-
 /// Each ReplicaSet of a rollout has a row of its own.
 fn draw_sets<'p>(
     pen: &mut Pen<'_>,
@@ -279,7 +223,7 @@ fn draw_sets<'p>(
     sockets: &mut Vec<Socket<'p>>,
 ) {
     let look = pen.look;
-    let theme = look.theme;
+    let symbols = look.symbols;
     let x = pen.indent;
     let top = pen.y;
 
@@ -308,10 +252,10 @@ fn draw_sets<'p>(
         if pen.plan.density <= Density::Brief {
             let has = |mark| pods.clone().any(|pod| pod.mark == mark);
             let trend = match pods.clone().count().cmp(&(set.wanted as usize)) {
-                _ if has(Mark::Terminating) => Ink::Busy.say(theme.pick("↓", "v")),
-                Ordering::Greater => Ink::Busy.say(theme.pick("↓", "v")),
+                _ if has(Mark::Terminating) => Ink::Busy.say(symbols.pick("↓", "v")),
+                Ordering::Greater => Ink::Busy.say(symbols.pick("↓", "v")),
                 Ordering::Equal if !has(Mark::Starting) => Phrase::default(),
-                _ if index == 0 => Ink::Good.say(theme.pick("↑", "^")),
+                _ if index == 0 => Ink::Good.say(symbols.pick("↑", "^")),
                 _ => Phrase::default(),
             };
             pen.line(
@@ -322,23 +266,6 @@ fn draw_sets<'p>(
         draw_waiting(pen, pods, bottom);
         pen.indent = x;
     }
-}
-
-/// `new ReplicaSet web:2`. The first set is the newest.
-pub(super) fn set_title(look: &Look<'_>, set: &Set, index: usize) -> Phrase {
-    let age = Ink::Strong.say(look.word(if index == 0 { "picture-new" } else { "picture-old" }));
-    let kind = |kind| age.clone().and(Ink::Muted.say(kind));
-    let (long, short) = (kind(Kind::ReplicaSet.name()), kind("rs"));
-
-    let Some(image) = &set.image else {
-        let hash = Ink::Muted.say(format!("{}{}", look.theme.ellipsis(), set.hash));
-        return long.clone().and(hash).or(long).or(short);
-    };
-    let image = Ink::Plain.say(words::short_image(image));
-    long.and(image.clone())
-        .or(short.clone().and(image.clone()))
-        .or(age.clone().and(image))
-        .or(short)
 }
 
 /// The Pods without a node stay on the left. The lanes are free from the row `free` on.
@@ -364,7 +291,7 @@ fn draw_denial(pen: &mut Pen<'_>, workload: &Workload) {
     let look = pen.look;
     if let Some(denial) = workload.denial {
         let count = look.counted("picture-refused", workload.missing.max(1).into());
-        let head = Ink::Bad.say(look.theme.pick("◌", "_")).and(Ink::Strong.say(count));
+        let head = Ink::Bad.say(look.symbols.pick("◌", "_")).and(Ink::Strong.say(count));
         let lines = vec![head, Ink::Bad.say(look.denial(denial))];
         let area = pen.card(pen.left_card(pen.y), Tint::Bad, lines);
         pen.place(area, &workload.id);
@@ -395,14 +322,4 @@ fn draw_refusals(pen: &mut Pen<'_>, pod: &PodCard, card: Rect) -> u16 {
         bottom = card.y + 2;
     }
     bottom
-}
-
-/// What a single node has left of the resource for which it has refused a Pod.
-pub(super) fn room_left(lane: &Lane, why: &Misfit) -> Option<String> {
-    match why {
-        _ if lane.nodes.count > 1 => None,
-        Misfit::NoCpu => Some(words::cpu(lane.cpu.allocatable - lane.cpu.requested)),
-        Misfit::NoMemory => Some(words::memory(lane.memory.allocatable - lane.memory.requested)),
-        _ => None,
-    }
 }

@@ -1,5 +1,14 @@
 //! The commands of the plain mode. Every other line goes to the shell of the workstation.
 
+use podlab_app::action::{ClassCommand, View};
+use podlab_app::class::ClassLink;
+use podlab_app::guidance::question;
+use podlab_app::pane::fault_options;
+use podlab_app::plain::block::{Block, BlockExt, from_markdown};
+use podlab_app::plain::pages::{self, Numbered};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::why::{Intended, Reader, ReaderExt};
+use podlab_app::wording::fault_effect;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::pages::document::Marker;
 use podlab_scenario::words::Word;
@@ -7,21 +16,14 @@ use podlab_scenario::{Command, LessonAction};
 use podlab_session::Session;
 
 use super::PlainMode;
-use super::block::{Block, from_markdown};
 use super::exam::Exam;
-use super::pages::{self, Numbered};
 use super::programme;
 use super::shell::{self, Shell};
 use super::words::refusal;
-use crate::action::View;
 use crate::app::{App, computer};
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
-use crate::class::{ClassCommand, ClassLink};
-use crate::guidance::question;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
-use crate::screen::{ScreenName, fault, fault_options};
-use crate::why::{Intended, Reader};
 use crate::widget::shared_screen;
 
 /// The longest `wait`. No input is read meanwhile.
@@ -134,7 +136,7 @@ impl PlainMode {
                 blocks.push(Block::Text(text))
             }
             ("picture", "") => {
-                blocks = super::picture::read_out(&app.ui.context(ScreenName::Lesson))
+                blocks = podlab_app::plain::picture::read_out(&app.ui.context(ScreenName::Lesson))
             }
             ("story", "") => {
                 self.printed_parts.clear();
@@ -294,7 +296,7 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
 pub(super) fn why(app: &App, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let reader = Reader::of(&context).expect("a session is open");
-    super::why::reply_in_lesson(&reader, Intended::of_context(&context), arguments)
+    podlab_app::plain::why::reply_in_lesson(&reader, Intended::of_context(&context), arguments)
 }
 
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain
@@ -303,7 +305,7 @@ fn inject_fault(app: &mut App, words: &str) -> Option<Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let mut names = Vec::new();
     for option in fault_options::matching(&context, words, None) {
-        let caption = context.text(fault::caption(&option.fault));
+        let caption = context.text(fault_effect::caption(&option.fault));
         let name = format!("{caption} {}", option.target).trim().to_owned();
         if name.eq_ignore_ascii_case(words) {
             app.ui.execute(UiCommand::InjectFault(option.fault));

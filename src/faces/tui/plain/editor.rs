@@ -1,12 +1,13 @@
 //! A screen reader cannot follow the workstation's `vi` or `nano`. When one opens a file, the user's
 //! own editor gets it instead, and the program is then left without saving.
 
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
 
 use crate::app::App;
 use crate::screen::editor::Editor;
 use crate::screen::ui_command::{EditTarget, UiCommand};
-use crate::state::active_session::ActiveSession;
 
 /// Enough for an editor to exit, so that it is not taken for a new one.
 const EXIT_TIME: SimDuration = SimDuration::from_millis(50);

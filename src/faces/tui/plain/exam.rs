@@ -1,13 +1,15 @@
 //! The commands of an exam in the plain mode. One with hosts or questions shows a task at a time.
 
+use podlab_app::guidance::assessment::{self, Way};
+use podlab_app::plain::block::{Block, BlockExt, from_markdown};
+use podlab_app::plain::tasks::{is_paged, list};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{Lesson, LessonAction};
 use podlab_terminal::Terminal;
 
-use super::block::{Block, from_markdown};
 use crate::app::App;
-use crate::guidance::assessment::{self, Way};
-use crate::screen::ScreenName;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 
@@ -17,11 +19,6 @@ pub(super) struct Exam {
     task: Option<usize>,
     /// The step on whose host the learner is, or was until the way on is printed.
     host: Option<usize>,
-}
-
-/// Whether its tasks are too many to be printed at once, or need more than to be read.
-pub(super) fn is_paged(lesson: &Lesson) -> bool {
-    lesson.scenario().has_hosts() || assessment::has_questions(lesson)
 }
 
 impl Exam {
@@ -107,23 +104,6 @@ impl Exam {
         let text = assessment::with_what_is_open(&context, lesson, "plain-last-question");
         vec![Block::Text(text), choice(&context, "tasks", "plain-tasks")]
     }
-}
-
-/// Each task as a choice, with its flag and whether it is answered.
-pub(super) fn list(context: &ScreenContext<'_>, lesson: &Lesson) -> Vec<Block> {
-    let entries = lesson.tasks().map(|(index, title, _)| {
-        let state = &lesson.steps()[index];
-        let marks = [
-            (state.is_flagged, "plain-mark-flagged"),
-            (state.answer.is_some(), "plain-mark-answered"),
-        ];
-        let marks = marks.into_iter().filter(|(is_set, _)| *is_set);
-
-        let mut label = context.read(title).replace('`', "");
-        label.extend(marks.map(|(_, id)| format!(" ({})", context.text(id))));
-        Block::Choice { line: format!("task {}", index + 1), label }
-    });
-    entries.collect()
 }
 
 fn task(context: &ScreenContext<'_>, lesson: &Lesson, index: usize) -> Vec<Block> {

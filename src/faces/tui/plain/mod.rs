@@ -4,36 +4,31 @@
 //! It drives the same [`App`] as the screens do, so a user can change between the two in the middle
 //! of a lesson.
 
-mod block;
 mod commands;
 mod editor;
 mod exam;
-pub mod page;
-mod pages;
-mod picture;
 mod programme;
 mod shell;
-mod story;
 #[cfg(test)]
 mod tests;
-pub mod why;
 mod words;
 
 use crate::app::{App, keyboard};
-use crate::guidance::unmet;
 use crate::screen_context::ScreenContext;
-use crate::wording::exceeded_limit;
 
-use crate::screen::{ScreenName, terminal_io};
-use crate::state::active_session::ActiveSession;
-use crate::state::console::ConsoleOutput;
+use crate::screen::terminal_io;
 use crate::widget::terminal_buffer::TerminalBuffer;
-pub use block::{AnswerOption, Block, LessonEntry};
-use page::{Device, PageBlock};
+use podlab_app::compat::console::ConsoleOutput;
+use podlab_app::compat::text_view::{Device, PageBlock, page_block};
+use podlab_app::guidance::unmet;
+use podlab_app::plain::block::Block;
+use podlab_app::plain::story::{self, Part};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::wording::exceeded_limit;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_scenario::{Lesson, Unmet};
 pub(crate) use shell::is_busy;
-use story::Part;
 pub(crate) use words::answer_words;
 
 /// Remembers what has been printed.
@@ -84,7 +79,7 @@ impl PlainMode {
     #[must_use]
     pub fn for_page(&self, app: &App, blocks: Vec<Block>) -> Vec<PageBlock> {
         let device = self.device.unwrap_or(Device::Other);
-        blocks.into_iter().map(|block| PageBlock::new(block, &app.ui.locale, device)).collect()
+        blocks.into_iter().map(|block| page_block(block, &app.ui.locale, device)).collect()
     }
 
     /// What has happened since the last call.

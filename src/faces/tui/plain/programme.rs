@@ -1,9 +1,10 @@
 //! The word `lessons` of a seat at its own pace.
 
-use super::block::Block;
+use podlab_app::action::ClassCommand;
+use podlab_app::class::programme;
+use podlab_app::plain::block::Block;
+
 use crate::app::App;
-use crate::class::ClassCommand;
-use crate::screen::class::seat_menu;
 use crate::screen::ui_command::UiCommand;
 
 /// Opens the lesson with that number, and without one lists them. `None` unless the seat may
@@ -22,7 +23,7 @@ pub(super) fn command(app: &mut App, choice: &str) -> Option<Vec<Block>> {
 
     let choices = lessons.iter().zip(1_usize..).map(|(lesson, number)| Block::Choice {
         line: format!("lessons {number}"),
-        label: seat_menu::label(lesson, &app.ui.locale, app.session()),
+        label: programme::label(lesson, &app.ui.locale, app.session()),
     });
     Some(choices.collect())
 }
@@ -31,7 +32,7 @@ pub(super) fn command(app: &mut App, choice: &str) -> Option<Vec<Block>> {
 pub(super) fn exam_question(app: &App) -> Option<String> {
     let seat = app.ui.class.as_ref()?.seat()?;
     let next = seat.next_lesson(app.session()?)?;
-    let question = seat_menu::exam_question(next, &app.ui.locale)?;
+    let question = programme::exam_question(next, &app.ui.locale)?;
 
     let place = seat.client.programme.lessons.iter().position(|it| it.index == next.index)?;
     let values = [("question", question.into()), ("number", (place + 1).into())];

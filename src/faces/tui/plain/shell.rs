@@ -4,16 +4,17 @@
 
 use std::collections::VecDeque;
 
+use podlab_app::plain::block::Block;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::command_line;
+use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
 use podlab_engine::SortedSet;
 use podlab_scenario::host::RunningHost;
 use podlab_terminal::{Command, ShellState, Terminal};
 
-use super::block::Block;
 use super::editor::GuestEditor;
 use crate::app::App;
-use crate::state::active_session::ActiveSession;
-use crate::state::command_line;
 
 const SIZE: (u16, u16) = (80, 24);
 const CTRL_C: &[u8] = b"\x03";

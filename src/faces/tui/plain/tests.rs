@@ -1,11 +1,13 @@
 //! Transcripts of the plain mode.
 
+use podlab_app::locale::Locale;
+use podlab_app::plain::block::Block;
+use podlab_app::plain::block::{self, BlockExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::Language;
 
-use super::{Block, PlainMode, block};
+use super::PlainMode;
 use crate::app::{App, Start};
-use crate::locale::Locale;
-use crate::state::lesson_list::LessonList;
 use crate::theme::Theme;
 
 struct Learner {

@@ -3,25 +3,27 @@
 //!
 //! A reply is an input like a key, so a replay needs no app.
 
+use podlab_app::action::{Action, ClassCommand};
+use podlab_app::class::ClassLink;
+use podlab_app::guidance::assessment;
+use podlab_app::plain::block::{Block, from_markdown};
+use podlab_app::plain::story;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::why::{Answer, Intended, Question, Reader, ReaderExt};
+use podlab_app::wording::reference;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
 use podlab_scenario::glossary::{Lookup, LookupError};
 use podlab_scenario::words::{DOCS, NewerWord, USAGE_ERROR, Word, arguments_of, parse_duration};
 use podlab_session::workstation::WordCall;
 
-use super::block::{Block, from_markdown};
-use super::{commands, story};
-use crate::action::Action;
+use super::commands;
 use crate::app::{self, App, computer};
-use crate::class::{ClassCommand, ClassLink};
-use crate::guidance::assessment;
-use crate::screen::ScreenName;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
-use crate::state::preferences::Keyboard;
-use crate::why::{Answer, Intended, Question, Reader};
 use crate::widget::shared_screen;
-use crate::wording::reference;
 
 /// How many calls are answered at once. While time is paused, each reply may lead to the next call.
 const CALLS_MAX: usize = 100;

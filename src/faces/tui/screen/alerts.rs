@@ -4,13 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_session::{AlertInstance, Monitor};
 
+use super::Screen;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName};
-use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
 /// Column widths.

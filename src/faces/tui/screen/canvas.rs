@@ -4,8 +4,10 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
-use crate::matrix::palette::Ink;
-use crate::matrix::phrase::Phrase;
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+
+use crate::matrix::palette::{self, InkStyle};
 use crate::theme::Theme;
 use crate::widget::text;
 
@@ -33,8 +35,8 @@ impl<'a> Canvas<'a> {
     pub(super) fn say(&mut self, x: u16, y: u16, phrase: Phrase) {
         let area = self.area;
         if x < area.width && y < area.height {
-            let phrase = phrase.fit(area.width - x, self.theme);
-            phrase.paint(self.theme, area.x + x, area.y + y, area.right(), self.buffer);
+            let phrase = phrase.fit(area.width - x, self.theme.symbols());
+            palette::paint(&phrase, self.theme, area.x + x, area.y + y, area.right(), self.buffer);
         }
     }
 

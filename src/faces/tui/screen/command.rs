@@ -5,17 +5,19 @@ use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_app::action::{Action, View};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_engine::Sort;
 use podlab_model::{Kind, suggest};
 
 use super::confirm::Confirm;
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::{Action, View};
-use crate::hit::{HitAreas, Target};
+use super::{Cover, Screen};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
 use crate::widget::input::Input;
 use crate::widget::text;
 
@@ -71,7 +73,7 @@ impl CommandLine {
             "help" => {
                 return vec![
                     UiCommand::Close,
-                    UiCommand::Open(Box::new(super::help::Help::new(ScreenName::Table))),
+                    UiCommand::Open(Box::new(super::help::Help::of(ScreenName::Table))),
                 ];
             }
             _ => {}

@@ -4,34 +4,26 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Constraint::{Fill, Length};
 use ratatui::layout::{Layout, Rect};
 
-use podlab_engine::{Sort, SortedMap};
-use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_app::action::Action;
+use podlab_app::pane::compare::{Branch, States, branches, differences, state_in};
+use podlab_app::picture::figure::Figure;
+use podlab_app::picture::scene;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::web::command::{Button, Command, Key};
+use podlab_app::web::content::{self, Content, Difference, Remark, View};
 use podlab_picture::Picture;
-use podlab_printers::{cells, columns};
-use podlab_session::{Cluster, Session};
 
-use super::topology::scene;
+use super::Screen;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::matrix::figure::Figure;
 use crate::matrix::{Density, Drawing};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::ForPage;
-use crate::web::command::{Button, Command, Key};
-use crate::web::content::{self, Difference, Remark, View};
 use crate::widget::{scroll, text};
-use crate::wording::status;
 
 #[derive(Default)]
 pub struct Compare {
     top: usize,
 }
-
-/// What each row says in one branch, by its name.
-type States = SortedMap<String, (String, Meaning)>;
 
 /// Two pictures side by side need so many columns, and one above the other so many rows.
 const BESIDE_WIDTH_MIN: u16 = 76;
@@ -39,110 +31,12 @@ const STACKED_HEIGHT_MIN: u16 = 28;
 /// A lower pane has only the rows.
 const PICTURE_HEIGHT_MIN: u16 = 10;
 
-/// A copy of the session.
-struct Branch<'a> {
-    caption: String,
-    session: &'a Session,
-    is_in_front: bool,
-    states: States,
-}
-
 /// The parts of the screen, with A before B.
 struct Areas {
     /// Empty for a picture that has no room. The first row has its caption.
     pictures: [Rect; 2],
     count: Rect,
     rows: [Rect; 2],
-}
-
-/// Kinds that change all the time, or whose state is shown by another row.
-const IGNORED_KINDS: &[Kind] = &[
-    Kind::Pod,
-    Kind::Node,
-    Kind::Event,
-    Kind::Lease,
-    Kind::EndpointSlice,
-    Kind::ServiceAccount,
-    Kind::Namespace,
-];
-
-/// The shortest name of an object: Pods without their kind, and no namespace if it is that of the
-/// context.
-fn short_name(key: &ObjectKey, cluster: &Cluster) -> String {
-    let kind = if key.kind == Kind::Pod {
-        String::new()
-    } else {
-        format!("{}/", key.kind.info().singular)
-    };
-    let is_usual = key.namespace.is_empty() || *key.namespace == *cluster.namespace();
-    let namespace = if is_usual { String::new() } else { format!("{}/", key.namespace) };
-    format!("{kind}{namespace}{}", key.name)
-}
-
-/// The columns of `kubectl get` without name and age.
-fn row(object: &Object, cluster: &Cluster) -> String {
-    let text = columns(object.kind()).iter().zip(cells(object, cluster.now()));
-    let text = text.filter(|(column, _)| !column.wide && !["Name", "Age"].contains(&column.name));
-    text.map(|(_, cell)| cell).collect::<Vec<_>>().join(" ")
-}
-
-/// The rows to compare: Pods with status and node, nodes, lost requests, and the `kubectl get`
-/// columns of other objects.
-fn states(cluster: &Cluster) -> States {
-    let mut states = States::new();
-    // Read from the cluster and not from the cache, which holds only the branch in front.
-    for pod in cluster.all::<Pod>().into_iter().filter(|pod| !status::is_static_pod(pod)) {
-        let (status, meaning) = status::pod_status(&pod);
-        let node = if pod.node_name().is_empty() {
-            String::new()
-        } else {
-            format!(" {}", pod.node_name())
-        };
-        let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-        states.insert(short_name(&key, cluster), (format!("{status}{node}"), meaning));
-    }
-
-    for node in cluster.all::<Node>() {
-        states.insert(format!("node/{}", node.metadata.name()), status::node_status(&node));
-    }
-
-    for kind in Kind::all().filter(|kind| !IGNORED_KINDS.contains(kind)) {
-        for object in cluster.objects(kind) {
-            states
-                .insert(short_name(&object.key(), cluster), (row(&object, cluster), Meaning::Text));
-        }
-    }
-
-    for load in cluster.loads() {
-        let sent = load.total().total();
-        let lost = load.total().lost();
-        let meaning = if lost == 0 { Meaning::Good } else { Meaning::Bad };
-        states.insert(
-            format!("load/{}", load.spec.name),
-            (format!("{lost} of {sent} lost"), meaning),
-        );
-    }
-    states
-}
-
-/// A and B; `None` without a fork.
-fn branches<'a>(context: &ScreenContext<'a>) -> Option<[Branch<'a>; 2]> {
-    let active = context.active?;
-    let other: &Session = active.other.as_ref()?;
-    Some([("A", !active.is_fork), ("B", active.is_fork)].map(|(name, is_in_front)| {
-        let session = if is_in_front { &active.session } else { other };
-        let caption = format!("{name}  {}", context.session_clock(session.now()));
-        Branch { caption, session, is_in_front, states: states(session.cluster()) }
-    }))
-}
-
-/// The names of the rows that differ.
-fn differences<'b>([a, b]: &'b [Branch<'_>; 2]) -> Vec<&'b String> {
-    let mut names: Vec<&String> = a.states.keys().chain(b.states.keys()).collect();
-    names.stable_sort();
-    names.dedup();
-    names.retain(|name| a.states.get(*name).map(|it| &it.0) != b.states.get(*name).map(|it| &it.0));
-    names
 }
 
 impl Areas {
@@ -201,10 +95,6 @@ fn draw_pictures(
         let drawing = Drawing::fit(picture, look, area.as_size(), density);
         drawing.paint(context.theme, None, 0, *area, buffer);
     }
-}
-
-fn state_in(context: &ScreenContext<'_>, states: &States, name: &String) -> (String, Meaning) {
-    states.get(name).cloned().unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone))
 }
 
 /// Draws the states of one branch.
@@ -277,7 +167,7 @@ impl Screen for Compare {
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let both = branches(context)?;
         let differences = differences(&both).into_iter().map(|name| {
             let states = both.iter().map(|branch| state_in(context, &branch.states, name));

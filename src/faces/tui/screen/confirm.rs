@@ -3,15 +3,17 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::web::command::{Button, Command, Key};
+use podlab_app::web::content::{Content, Dialog, Remark};
+
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Cover, Screen};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::ForPage;
-use crate::web::command::{Button, Command, Key};
-use crate::web::content::{Dialog, Remark};
 use crate::widget::{pane, text};
 
 /// A question, and the command to execute if the answer is yes.
@@ -80,7 +82,7 @@ impl Screen for Confirm {
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let button = |text, key| Button::new(context.text(text), Command::ToFront { key });
         let remarks = vec![Remark { text: self.question.clone(), meaning: Meaning::Text }];
         let buttons =

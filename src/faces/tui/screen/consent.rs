@@ -1,35 +1,32 @@
 //! Asks before something crosses the border of the simulation: a download, or a file that is saved.
 
 use std::cell::Cell;
-use std::rc::Rc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::web::content::Content;
+
 use super::menu::Menu;
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent};
+use super::{Cover, Screen};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::web::ForPage;
 
-/// The screen and whoever has opened it share this. [`UiCommand`] is released, and cannot get a
-/// variant for the answer.
 pub(crate) struct Question {
     pub(crate) title: String,
     pub(crate) text: String,
     pub(crate) options: Vec<String>,
-    /// The index of the chosen option. It stays `None` if the screen is just closed.
-    pub(crate) answer: Cell<Option<usize>>,
     /// Whether letters were typed, by somebody who has not seen the question come.
     is_typed_over: Cell<bool>,
 }
 
 impl Question {
     pub(crate) fn new(title: String, text: String, options: Vec<String>) -> Self {
-        Self { title, text, options, answer: Cell::new(None), is_typed_over: Cell::new(false) }
+        Self { title, text, options, is_typed_over: Cell::new(false) }
     }
 
     /// Whether a key belongs to a command that was typed ahead. Its enter must not answer.
@@ -42,20 +39,19 @@ impl Question {
 
 pub(crate) struct Consent {
     menu: Menu,
-    question: Rc<Question>,
 }
 
 impl Consent {
-    pub(crate) fn new(question: Rc<Question>) -> Self {
-        let items = question.options.iter().map(|label| (label.clone(), UiCommand::Handled));
+    pub(crate) fn new(question: &Question) -> Self {
+        let items = question.options.iter().cloned().zip((0..).map(UiCommand::Consent));
         let menu = Menu::new(question.title.clone(), items.collect());
-        Self { menu: menu.with_question(question.text.clone()), question }
+        Self { menu: menu.with_question(question.text.clone()) }
     }
 }
 
 impl Screen for Consent {
     fn name(&self) -> ScreenName {
-        ScreenName::Menu
+        ScreenName::Consent
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
@@ -67,10 +63,8 @@ impl Screen for Consent {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        match action {
-            Action::Back | Action::Interrupt | Action::Quit => return vec![UiCommand::Close],
-            Action::Enter => self.question.answer.set(Some(self.menu.cursor())),
-            _ => {}
+        if matches!(action, Action::Back | Action::Interrupt | Action::Quit) {
+            return vec![UiCommand::Close];
         }
 
         // Every other key is swallowed, so that nothing happens behind the question.
@@ -89,7 +83,7 @@ impl Screen for Consent {
         self.menu.paint(context, area, buffer, hits);
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         self.menu.for_page(context)
     }
 }

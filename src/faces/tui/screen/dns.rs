@@ -4,14 +4,16 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::{Action, View};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_session::{Cluster, DnsData, DnsOutcome, NameServerState};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::{Action, View};
-use crate::hit::{HitAreas, Target};
+use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
 const NAME_WIDTH: usize = 28;

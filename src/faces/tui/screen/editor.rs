@@ -7,11 +7,14 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+
+use super::Screen;
 use super::ui_command::{EditResult, EditTarget, UiCommand};
-use super::{Screen, ScreenName};
-use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 use crate::widget::{pane, text};
 
 pub struct Editor {

@@ -5,6 +5,10 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::control_plane_problem;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
 use podlab_model::coordination::Lease;
@@ -12,14 +16,11 @@ use podlab_model::{Kind, Meta, Resource, time};
 use podlab_session::ComponentName;
 use podlab_session::{Cluster, ControlPlaneNode, ControlPlaneProblem, Payload};
 
+use super::Screen;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName};
-use crate::action::Action;
 use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
-use crate::wording::control_plane_problem;
 
 /// The number of log entries shown.
 const TAIL: usize = 60;

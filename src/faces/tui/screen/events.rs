@@ -3,20 +3,21 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::status;
 use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, ObjectKey, Resource, time};
 
 use super::filter::Filter;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use crate::wording::status;
 
 /// The index of the column with the source of an event.
 const SOURCE: usize = 4;

@@ -4,14 +4,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::guidance::assessment::{self, Way};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_scenario::Lesson;
 use podlab_scenario::spec::Predict;
 
-use crate::action::Action;
-use crate::guidance::assessment::{self, Way};
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::widget::text;
 

@@ -7,20 +7,21 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::fault_options::{self, FaultOption};
+use podlab_app::action::Action;
+use podlab_app::pane::fault_options::{self, FaultOption};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::web::command::{Button, Command, Key};
+use podlab_app::web::content::{self, Content, Dialog, Remark};
+use podlab_app::wording::fault_effect::{self, caption};
+
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Cover, Screen};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::ForPage;
-use crate::web::command::{Button, Command, Key};
-use crate::web::content::{self, Dialog, Remark};
 use crate::widget::input::Input;
 use crate::widget::{pane, scroll, text};
-use crate::wording::fault_effect;
-pub use crate::wording::fault_effect::caption;
 
 /// The column of the names of faults.
 const NAME_WIDTH: usize = 28;
@@ -237,7 +238,7 @@ impl Screen for FaultPalette {
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let rows = self.rows(context);
         let cursor = self.cursor_in(&rows);
         let shown = rows.iter().enumerate().map(|(index, row)| {

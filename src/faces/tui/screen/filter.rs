@@ -4,11 +4,13 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
+use super::{Cover, Screen};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::input::Input;
 use crate::widget::text;
 

@@ -6,15 +6,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::text;
 use podlab_engine::Sort;
 use podlab_session::access::FlowControl;
 
+use super::Screen;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName};
-use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::widget::{gauge, pane, scroll, text};
+use crate::widget::{gauge, pane, scroll};
 
 /// Column widths that fill 80 columns; a wider terminal widens the first.
 const WIDTHS: [usize; 5] = [27, 17, 10, 10, 7];

@@ -4,10 +4,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::keys;
+use podlab_app::screen_name::ScreenName;
+
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName, panes};
-use crate::action::Action;
-use crate::guidance::keys;
+use super::{Cover, Screen, panes};
 use crate::hit::HitAreas;
 use crate::matrix;
 use crate::screen_context::ScreenContext;
@@ -24,7 +26,7 @@ pub struct Help {
 
 impl Help {
     #[must_use]
-    pub fn new(screen: ScreenName) -> Self {
+    pub(crate) fn of(screen: ScreenName) -> Self {
         Self { screen }
     }
 }

@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_explain::inspect::inspect_pod;
 use podlab_explain::{ContainerInspection, PodInspection};
 use podlab_model::ObjectKey;
 use podlab_session::{ContainerState, ProcessInfo, Sample, SignalOutcome};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{gauge, pane, scroll, sparkline, text};
 
 /// The smallest width for two columns.
@@ -270,7 +271,7 @@ fn signals(
             | SignalOutcome::IgnoredByPidOne => Meaning::Warning,
         };
         let when = format!("  {:>9} ", context.clock(record.at));
-        let description = crate::wording::signal_outcome::describe(context.locale, record);
+        let description = podlab_app::wording::signal_outcome::describe(context.locale, record);
         for (row, part) in
             text::wrap(&description, width.saturating_sub(13)).into_iter().enumerate()
         {

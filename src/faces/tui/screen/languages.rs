@@ -1,10 +1,10 @@
 //! The menu of languages, each in its own name.
 
+use podlab_app::locale::Locale;
 use podlab_scenario::Language;
 
 use super::menu::Menu;
 use super::ui_command::UiCommand;
-use crate::locale::Locale;
 
 #[must_use]
 pub fn menu(locale: &Locale) -> Menu {

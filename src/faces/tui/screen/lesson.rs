@@ -3,20 +3,22 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::{Action, Half};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::target::{Border, Target};
+use podlab_app::web::content::Content;
 use podlab_scenario::LessonAction;
 
+use super::Screen;
 use super::hall::HallScreen;
 use super::page::PageView;
 use super::panes::{self, Halves};
 use super::story_pane::StoryPane;
 use super::topology::Topology;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName};
-use crate::action::{Action, Half};
-use crate::hit::{Border, HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::web::ForPage;
 use crate::widget::pane;
 
 #[derive(Default)]
@@ -38,8 +40,8 @@ impl LessonScreen {
     ) -> Vec<UiCommand> {
         let area = panes::halves(context, context.body).side.unwrap_or(context.body);
         match context.hall() {
-            Some(_) => self.hall.handle(action, context, area),
-            None => self.topology.handle(action, context, area),
+            Some(_) => self.hall.update_in(action, context, area),
+            None => self.topology.update_in(action, context, area),
         }
     }
 
@@ -130,7 +132,7 @@ impl Screen for LessonScreen {
                 self.story = before;
                 None
             }
-            _ => self.story.handle(action, context, story),
+            _ => self.story.update_in(action, context, story),
         };
         Vec::from_iter(command)
     }
@@ -168,7 +170,7 @@ impl Screen for LessonScreen {
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         context.hall().is_none().then(|| self.topology.for_page(context))?
     }
 }

@@ -3,15 +3,16 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::web::command::{Button, Command};
+use podlab_app::web::content::{Content, Dialog, Remark, Row};
+
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
+use super::{Cover, Screen};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::ForPage;
-use crate::web::command::{Button, Command};
-use crate::web::content::{Dialog, Remark, Row};
 use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
@@ -44,7 +45,7 @@ impl Menu {
         Self { question, ..self }
     }
 
-    pub(super) fn cursor(&self) -> usize {
+    pub(crate) fn cursor(&self) -> usize {
         self.cursor
     }
 }
@@ -117,7 +118,7 @@ impl Screen for Menu {
         hits.add_choices(rows, first.saturating_sub(above)..self.items.len());
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let rows = self.items.iter().enumerate().map(|(index, (label, _))| {
             // A key may stand behind a label, in a column of its own.
             let (label, detail) = label.split_once("  ").unwrap_or((label, ""));

@@ -4,13 +4,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use crate::action::Action;
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Preferences;
+use podlab_app::web::content::Content;
+
 use crate::hit::HitAreas;
 use crate::screen::home::PreviewPlace;
 use crate::screen::ui_command::{EditResult, UiCommand};
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Preferences;
-use crate::web::ForPage;
 
 pub mod alerts;
 mod canvas;
@@ -25,7 +27,6 @@ pub mod etcd;
 pub mod events;
 mod exam_sheet;
 pub mod fault;
-pub(crate) mod fault_options;
 pub mod filter;
 pub mod flows;
 pub mod hall;
@@ -60,15 +61,11 @@ pub mod termination;
 pub mod text;
 pub mod topology;
 pub mod trace;
-pub mod transcript;
 pub mod tree;
 pub mod ui_command;
 pub mod usage;
 pub mod users;
 pub mod why;
-
-pub use crate::guidance::instruction;
-pub use crate::screen_name::ScreenName;
 
 /// The smallest width at which an editor stands beside the story.
 pub const BESIDE_MIN: u16 = 100;
@@ -76,7 +73,7 @@ pub const BESIDE_MIN: u16 = 100;
 /// The areas of the story and of what is beside it, until the border is dragged.
 #[must_use]
 pub fn halves(area: Rect) -> (Rect, Rect) {
-    let story = Rect { width: Preferences::default().story_columns(area), ..area };
+    let story = Rect { width: Preferences::default().story_columns(area.width), ..area };
     (story, Rect { x: story.right(), width: area.width - story.width, ..area })
 }
 
@@ -165,9 +162,7 @@ pub trait Screen {
     }
 
     /// What a web page shows of it. With `None` the page shows the cells that it paints.
-    // The trait is released, and this is no part of that.
-    #[doc(hidden)]
-    fn for_page(&self, _context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, _context: &ScreenContext<'_>) -> Option<Content> {
         None
     }
 

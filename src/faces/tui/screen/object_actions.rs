@@ -1,5 +1,6 @@
 //! The actions on a selected object, the same on all screens.
 
+use podlab_app::action::Action;
 use podlab_model::{Kind, ObjectKey};
 use podlab_session::quoted;
 
@@ -14,7 +15,6 @@ use super::text::{Source, TextScreen};
 use super::tree::Tree;
 use super::ui_command::UiCommand;
 use super::why::WhyScreen;
-use crate::action::Action;
 use crate::screen_context::ScreenContext;
 
 /// The commands of an action on the selected object `key`; empty when the action does not concern
@@ -50,7 +50,7 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
             open(Box::new(RouteScreen::from_object(key)))
         }
         Action::Route if key.kind == Kind::Service => {
-            open(Box::new(RouteScreen::to_service(context, key)))
+            open(Box::new(RouteScreen::of_service(context, key)))
         }
         Action::Inspect if is_pod => open(Box::new(InspectScreen::of(key.clone()))),
         Action::Termination if is_pod => open(Box::new(TerminationScreen::of(key.clone()))),

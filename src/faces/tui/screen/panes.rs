@@ -4,13 +4,16 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::symbols::Meaning;
 use podlab_scenario::Lesson;
 
+use super::BESIDE_MIN;
 use super::story::Story;
 use super::story_pane::text_area;
-use super::{BESIDE_MIN, ScreenName};
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::widget::text;
 
 /// On a narrower terminal, the story is a view like the others.
@@ -45,17 +48,17 @@ pub(crate) fn halves(context: &ScreenContext<'_>, body: Rect) -> Halves {
 
 pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     let preferences = context.preferences();
-    let usual = preferences.story_columns(body);
+    let usual = preferences.story_columns(body.width);
     let Some(lesson) = context.session().map(|session| session.lesson()) else { return usual };
     let is_editing = context.is_beside_program();
 
-    if context.active.is_some_and(|active| active.shows_reference) {
+    if context.active.is_some_and(|active| active.view().shows_reference) {
         return usual.max(REFERENCE_COLUMNS).min(body.width);
     }
     if lesson.assessment().is_some() {
         let has_picture = !lesson.is_at_base() && !keeps_keyboard(context, ScreenName::Tasks);
         let shares = is_editing || has_picture && body.width >= BESIDE_MIN;
-        return if shares { preferences.sheet_columns(body) } else { body.width };
+        return if shares { preferences.sheet_columns(body.width) } else { body.width };
     }
     if body.width < STORY_BESIDE_MIN {
         return body.width;
@@ -89,7 +92,7 @@ pub(crate) fn keeps_keyboard(context: &ScreenContext<'_>, screen: ScreenName) ->
             let lesson = active.session.lesson();
             lesson.is_finished() || lesson.exam_question(active.task).is_some()
         }),
-        ScreenName::Lesson | ScreenName::Why => false,
+        ScreenName::Lesson | ScreenName::Why | ScreenName::Reference => false,
         _ => !is_beside_story(screen),
     }
 }

@@ -4,17 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_model::core::ResourceQuota;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity, Resource};
 use podlab_session::RolloutStatus;
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{gauge, pane, scroll, text};
 
 /// Column widths.

@@ -4,23 +4,25 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::web::command::Command;
+use podlab_app::web::content::Content;
+use podlab_app::web::markdown::Reader;
+use podlab_app::web::markup::{Document, Node};
+use podlab_app::wording::reference;
 use podlab_scenario::glossary::{self, Entry};
 
 use super::story_pane::text_area;
 use super::ui_command::UiCommand;
-use super::{Cover, Screen, ScreenName, panes, story_links};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Cover, Screen, panes, story_links};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::typeset::passage::Passage;
-use crate::web::ForPage;
-use crate::web::command::Command;
-use crate::web::markdown::Reader;
-use crate::web::markup::{Document, Node};
 use crate::widget::{scroll, text};
-use crate::wording::reference;
 
 pub(crate) struct ReferenceScreen {
     /// `None` for the index.
@@ -69,9 +71,8 @@ impl ReferenceScreen {
 }
 
 impl Screen for ReferenceScreen {
-    /// It has the place and the keys of an answer of *why*, and the names are a released type.
     fn name(&self) -> ScreenName {
-        ScreenName::Why
+        ScreenName::Reference
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
@@ -79,7 +80,6 @@ impl Screen for ReferenceScreen {
         title.unwrap_or_else(|| context.text("docs-title"))
     }
 
-    /// This tells it from an answer of *why*.
     fn cover(&self, _: &ScreenContext<'_>) -> Cover {
         Cover::Beside
     }
@@ -142,7 +142,7 @@ impl Screen for ReferenceScreen {
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let mut reader = Reader::new(context);
         reader.links_names = true;
         let mut nodes = match self.entry {

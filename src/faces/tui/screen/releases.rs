@@ -5,18 +5,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::wording::{explanation, status};
 use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_session::releases::releases;
 use podlab_session::{Release, RolloutStatus, Version};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, sparkline, text};
-use crate::wording::{explanation, status};
 
 /// The smallest width of a release.
 const WIDTH_MIN: u16 = 36;

@@ -6,18 +6,20 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::wording::{explanation, status};
 use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_session::{Attempt, AttemptOutcome, Counterfactual, FilterRejection, Verdict};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
-use crate::wording::{explanation, status};
 
 const LIST_WIDTH: u16 = 30;
 

@@ -4,17 +4,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::{Action, View};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Resource};
 
 use super::route::RouteScreen;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::{Action, View};
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 
@@ -198,7 +199,7 @@ impl Screen for ServicesScreen {
         match (action, selected) {
             (Action::Cycle, _) => vec![UiCommand::View(View::Dns)],
             (Action::Route, Some(key)) => {
-                vec![UiCommand::Open(Box::new(RouteScreen::to_service(context, key)))]
+                vec![UiCommand::Open(Box::new(RouteScreen::of_service(context, key)))]
             }
             (_, Some(key)) => object_actions::commands(action, key, context),
             (_, None) => Vec::new(),

@@ -1,10 +1,10 @@
 //! The menu of speeds, which a click on the speed in the time bar opens.
 
+use podlab_app::guidance::assessment;
 use podlab_session::{Pace, Session};
 
 use super::menu::Menu;
 use super::ui_command::{TimeCommand, UiCommand};
-use crate::guidance::assessment;
 use crate::screen_context::ScreenContext;
 
 /// In thousandths of real time.

@@ -6,16 +6,17 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::Line;
 
-use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
-use podlab_explain::volume_problem::{Successor, VolumeProblem};
+use podlab_app::action::Action;
+use podlab_app::pane::storage::{caption, chain, meaning, sentence, starts};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_explain::volume_chain::{Stage, VolumeChain};
 use podlab_model::{Kind, ObjectKey};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{gauge, pane, scroll, text};
 
 /// The rows that the details keep: their frame, five links, the gauge, and five rows of
@@ -32,77 +33,6 @@ pub struct StorageScreen {
     cursor: usize,
     /// How often Tab has moved on among the objects of the selected chain.
     turns: usize,
-}
-
-fn starts(context: &ScreenContext<'_>) -> Vec<ChainStart> {
-    let [pods, claims, volumes] = [Kind::Pod, Kind::PersistentVolumeClaim, Kind::PersistentVolume]
-        .map(|kind| context.objects(kind));
-    chain_starts(pods, claims, volumes)
-}
-
-fn chain<'a>(context: &ScreenContext<'a>, start: &'a ChainStart) -> Option<VolumeChain<'a>> {
-    Some(VolumeChain::new(start, context.cluster()?, context.objects(Kind::Node)))
-}
-
-fn caption(context: &ScreenContext<'_>, stage: Stage) -> String {
-    context.text(match stage {
-        Stage::Pod => "storage-pod",
-        Stage::Claim => "storage-claim",
-        Stage::Volume => "storage-volume",
-        Stage::Disk => "storage-disk",
-        Stage::Node => "storage-node",
-    })
-}
-
-fn meaning(problem: &VolumeProblem) -> Meaning {
-    if problem.is_progress() { Meaning::Busy } else { Meaning::Bad }
-}
-
-fn sentence(context: &ScreenContext<'_>, problem: &VolumeProblem) -> String {
-    // Each of these texts has at most one value.
-    let (id, name): (&str, &str) = match problem {
-        VolumeProblem::Unscheduled => ("storage-unscheduled", ""),
-        VolumeProblem::ClaimMissing => ("storage-claim-missing", ""),
-        VolumeProblem::ClaimTerminating => ("storage-claim-terminating", ""),
-        VolumeProblem::NoVolume => ("storage-no-volume", ""),
-        VolumeProblem::ClassMissing(class) => ("storage-class-missing", class),
-        VolumeProblem::AwaitsConsumer => ("storage-awaits-consumer", ""),
-        VolumeProblem::Provisioning(driver) => ("storage-provisioning", driver),
-        VolumeProblem::Resizing => ("storage-resizing", ""),
-        VolumeProblem::Released => ("storage-released", ""),
-        VolumeProblem::Removed(removed) => {
-            let values = [
-                ("name", removed.name.into()),
-                ("since", removed.since.into()),
-                ("successor", successor_text(context, &removed.successor).into()),
-            ];
-            return context.locale.with("storage-removed", &values);
-        }
-        VolumeProblem::DriverMissing(driver) => ("storage-driver-missing", driver),
-        VolumeProblem::DiskMissing => ("storage-disk-missing", ""),
-        VolumeProblem::Full => ("storage-full", ""),
-        VolumeProblem::Pinned(nodes) if nodes.is_empty() => ("storage-unreachable", ""),
-        VolumeProblem::Pinned(nodes) => {
-            ("storage-pinned", &text::cut(&nodes.join(", "), 60, "..."))
-        }
-        VolumeProblem::OtherZone(zone) => ("storage-other-zone", zone),
-        VolumeProblem::HeldBy(node) => ("storage-held", node),
-        VolumeProblem::HeldByUnhealthy(node) => ("storage-held-by-unhealthy", node),
-        VolumeProblem::Attaching => ("storage-attaching", ""),
-        VolumeProblem::Mounting => ("storage-mounting", ""),
-    };
-    context.locale.with(id, &[("name", name.into())])
-}
-
-/// What to use instead of a type of volume that Kubernetes has removed.
-fn successor_text(context: &ScreenContext<'_>, successor: &Successor) -> String {
-    match *successor {
-        Successor::CsiDriver(driver) => {
-            context.locale.with("storage-use-driver", &[("name", driver.into())])
-        }
-        Successor::InitContainer => context.text("storage-use-init-container"),
-        Successor::OtherStorage => context.text("storage-use-other"),
-    }
 }
 
 /// One chain in one line. The arrow into the link that does not hold is replaced by a symbol.

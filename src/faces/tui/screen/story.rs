@@ -4,13 +4,13 @@ use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
+use podlab_app::guidance::{ending, question, unmet};
+use podlab_app::symbols::Meaning;
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::teaching::{Asked, Teaching};
 use podlab_scenario::{GoalState, Lesson, Miss};
 
-use crate::guidance::{ending, question, unmet};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::typeset::passage::{Code, Passage};
 use crate::widget::text;
@@ -40,8 +40,8 @@ pub struct RenderedStory {
 
 /// A story with what can be clicked in it.
 #[derive(Default)]
-pub(super) struct Typeset {
-    pub(super) story: RenderedStory,
+pub(crate) struct Typeset {
+    pub(crate) story: RenderedStory,
     pub(super) code: Vec<Code>,
     /// The rows that name the next lesson.
     pub(super) next_lesson: Option<Range<usize>>,
@@ -76,12 +76,7 @@ impl Draft {
 }
 
 impl Story<'_> {
-    #[must_use]
-    pub fn render(&self) -> RenderedStory {
-        self.typeset().story
-    }
-
-    pub(super) fn typeset(&self) -> Typeset {
+    pub(crate) fn typeset(&self) -> Typeset {
         let lesson = self.lesson;
         let mut story = Draft::default();
         let steps = lesson.scenario().spec().steps.iter().zip(lesson.steps());

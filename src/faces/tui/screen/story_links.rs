@@ -8,14 +8,18 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::story_code::{
+    BlockCommand, commands_in_block, is_inline_command, named_key,
+};
+use podlab_app::guidance::story_commands;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_scenario::glossary::{self, Entry};
 
-use crate::action::Action;
-use crate::guidance::story_code::{BlockCommand, commands_in_block, is_inline_command, named_key};
-use crate::guidance::story_commands;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::typeset::passage::{Code, Place};
 use crate::widget::text;
 

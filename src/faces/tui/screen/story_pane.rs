@@ -5,15 +5,18 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::{ending, question, story_commands};
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::target::Target;
 use podlab_scenario::{Lesson, teaching};
 
 use super::story::{RenderedStory, Story, Typeset};
 use super::story_links::{PlacedCommand, Prose};
 use super::ui_command::UiCommand;
 use super::{panes, story_links};
-use crate::action::Action;
-use crate::guidance::{ending, question, story_commands};
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
@@ -133,7 +136,7 @@ impl Page {
     /// Once the learner has run a command in this step: the rows of the story's next one, or else
     /// what follows its last.
     fn next_part(&self, context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Range<usize>> {
-        if context.active?.shell.step_of_last_command? != lesson.shown() {
+        if context.active?.view().shell.step_of_last_command? != lesson.shown() {
             return None;
         }
 
@@ -215,7 +218,7 @@ impl StoryPane {
     }
 
     /// Returns `None` for actions that do not concern the story.
-    pub fn handle(
+    pub(crate) fn update_in(
         &mut self,
         action: &Action,
         context: &ScreenContext<'_>,
@@ -236,7 +239,7 @@ impl StoryPane {
             }
             Action::Enter if let Some(top) = page.next_top() => top,
             Action::Enter if let Some(next) = ending::next_lesson(context) => {
-                return Some(next.command);
+                return Some(UiCommand::open_next(next, context.locale));
             }
             Action::Enter if lesson.is_finished() => return Some(UiCommand::Leave),
             Action::Enter if let Some(next) = lesson.next_action() => {

@@ -4,6 +4,11 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::access;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::status;
 use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_printers::{cells, columns};
@@ -11,15 +16,11 @@ use podlab_printers::{cells, columns};
 use super::filter::Filter;
 use super::namespaces::Namespaces;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::access;
-use crate::theme::Meaning;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll};
-use crate::wording::status;
 
 pub struct Table {
     kind: Kind,

@@ -4,26 +4,28 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::assessment::{self, Way};
+use podlab_app::guidance::{ending, unmet};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::web::content::Content;
 use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, Lesson, LessonAction};
 
+use super::Screen;
 use super::confirm::Confirm;
 use super::exam_sheet::Sheet;
 use super::panes::{self, Halves};
 use super::prompt::Prompt;
 use super::topology::Topology;
 use super::ui_command::{ShellCommand, UiCommand};
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::guidance::assessment::{self, Way};
-use crate::guidance::{ending, unmet};
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::theme::Meaning;
 use crate::typeset::markdown;
-use crate::web::ForPage;
 use crate::widget::{pane, scroll, text};
 
 #[derive(Default)]
@@ -211,7 +213,7 @@ impl Screen for TasksScreen {
         match action {
             Action::Focus(_) => return vec![UiCommand::Handled],
             _ if is_for_picture => {
-                return self.topology.handle(action, context, side.unwrap_or(context.body));
+                return self.topology.update_in(action, context, side.unwrap_or(context.body));
             }
             _ => {}
         }
@@ -224,7 +226,7 @@ impl Screen for TasksScreen {
         if *action == Action::Enter
             && let Some(next) = ending::next_lesson(context)
         {
-            return vec![next.command];
+            return vec![UiCommand::open_next(next, context.locale)];
         }
 
         // In an exam the arrows choose the task, and only the page keys and the wheel scroll.
@@ -281,7 +283,7 @@ impl Screen for TasksScreen {
         scroll::bar(buffer, inside, context.theme, last_top(count), count);
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         self.topology.for_page(context)
     }
 }

@@ -1,9 +1,10 @@
 //! The terminal of a shell in a container: converts keys to bytes, and output to lines.
 
-use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent};
+use podlab_app::action::Action;
+use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::text;
+
 use crate::widget::terminal_buffer::TerminalBuffer;
-use crate::widget::text;
 
 /// The bytes that a terminal sends for an action; `None` for actions of the prompt itself.
 #[must_use]

@@ -5,18 +5,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::pane::termination::{event_meaning, sentence};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
-use podlab_explain::{CauseDetail, PodTermination, TerminationEvent, TimedEvent};
+use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, termination_lanes, text};
-use crate::wording::signal_outcome;
 
 /// The termination of a Pod; without one, the newest termination.
 #[derive(Default)]
@@ -111,84 +112,6 @@ impl TerminationScreen {
 fn offset(termination: &PodTermination, at: SimTime) -> String {
     let span = at.since(termination.started_at).as_millis();
     format!("+{}.{:03}", span / 1_000, span % 1_000)
-}
-
-/// An event in words.
-fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Meaning) {
-    match what {
-        TerminationEvent::Deleted { by } => {
-            (context.sentence("ending-deleted", &[("who", by)]), Meaning::Key)
-        }
-        TerminationEvent::EndedByKubelet(why) => {
-            (context.sentence("ending-ends", &[("why", why)]), Meaning::Key)
-        }
-        TerminationEvent::Stopping { message, .. } => (message.to_string(), Meaning::Busy),
-        TerminationEvent::EndpointRemoved { service, by } if by.is_empty() => {
-            (context.sentence("ending-slice", &[("service", service)]), Meaning::Accent)
-        }
-        TerminationEvent::EndpointRemoved { service, by } => (
-            context.sentence("ending-proxy", &[("service", service), ("node", by)]),
-            Meaning::Accent,
-        ),
-        TerminationEvent::PreStopStarted(container) => {
-            (context.sentence("ending-hook", &[("container", container)]), Meaning::Busy)
-        }
-        TerminationEvent::PreStopEnded(container, how) => {
-            let (id, meaning) = match *how {
-                CauseDetail::PRE_STOP_ENDED => ("ending-hook-ended", Meaning::Good),
-                CauseDetail::PRE_STOP_FAILED => ("ending-hook-failed", Meaning::Bad),
-                _ => ("ending-hook-cut", Meaning::Warning),
-            };
-            (context.sentence(id, &[("container", container)]), meaning)
-        }
-        TerminationEvent::Signalled(_, signal) => {
-            (signal_outcome::describe(context.locale, signal), Meaning::Text)
-        }
-        TerminationEvent::LogLine(container, line) => {
-            (format!("{container}: {line}"), Meaning::Text)
-        }
-        TerminationEvent::ProcessEnded { pid, command, code } => {
-            let pid = pid.to_string();
-            let code = code.to_string();
-            (
-                context.sentence(
-                    "ending-process",
-                    &[("pid", &pid), ("code", &code), ("command", command)],
-                ),
-                Meaning::Muted,
-            )
-        }
-        TerminationEvent::Exited { container, code, reason } => {
-            let meaning = match code {
-                0 => Meaning::Good,
-                // 128 + SIGKILL.
-                137 => Meaning::Bad,
-                _ => Meaning::Warning,
-            };
-            let code = code.to_string();
-            (
-                context.sentence(
-                    "ending-exited",
-                    &[("container", container), ("code", &code), ("reason", reason)],
-                ),
-                meaning,
-            )
-        }
-        TerminationEvent::RequestsLost { client, count } => {
-            let values = [("count", (*count).into()), ("client", client.to_string().into())];
-            (context.locale.with("ending-lost", &values), Meaning::Bad)
-        }
-        TerminationEvent::RemovedFromApi => (context.text("ending-removed"), Meaning::Gone),
-    }
-}
-
-fn event_meaning(event: &TimedEvent<TerminationEvent>, otherwise: Meaning) -> Meaning {
-    match event {
-        event if event.is_kill() => Meaning::Bad,
-        event if event.is_unhandled_signal() => Meaning::Warning,
-        event if event.is_stop() => Meaning::Busy,
-        _ => otherwise,
-    }
 }
 
 fn lines(

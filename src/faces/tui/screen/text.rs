@@ -6,22 +6,23 @@ use ratatui::layout::Rect;
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::web::content::{Content, View};
+use podlab_app::wording::status;
 use podlab_model::{Kind, Object, ObjectKey, yaml};
 use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe, manifest};
 
 use super::filter::Filter;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
+use crate::cells;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::typeset::line_wrap::{Piece, wrap};
 use crate::typeset::markdown::paint_yaml;
-use crate::web::content::View;
-use crate::web::{ForPage, cells};
 use crate::widget::{output, pane, scroll, text};
-use crate::wording::status;
 
 /// As in `Container Runtime Version`.
 const NAME_WORDS_MAX: usize = 4;
@@ -234,7 +235,7 @@ impl Screen for TextScreen {
         scroll::bar(buffer, inside, context.theme, top, rows.len());
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let lines =
             self.painted(context, context.body.width.into()).into_iter().map(cells::of_pieces);
         View::Text { lines: lines.collect(), follows: self.follows }.into()

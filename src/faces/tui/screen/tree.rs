@@ -4,19 +4,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_app::action::Action;
+use podlab_app::pane::tree::{DEPTH_MAX, Item, add_subtree, state};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
-use crate::wording::status;
 
-/// The largest depth of the tree.
-const DEPTH_MAX: usize = 8;
 /// The kinds among which owners and dependents are looked for.
 const KINDS: [Kind; 11] = [
     Kind::Deployment,
@@ -35,11 +34,6 @@ const KINDS: [Kind; 11] = [
 pub struct Tree {
     key: ObjectKey,
     cursor: Option<usize>,
-}
-
-struct Item<'a> {
-    depth: usize,
-    object: &'a Object,
 }
 
 impl Tree {
@@ -73,49 +67,6 @@ impl Tree {
             self.cursor.or_else(|| items.iter().position(|item| item.object.key() == self.key));
         cursor.unwrap_or(0).min(items.len().saturating_sub(1))
     }
-}
-
-fn add_subtree<'a>(
-    object: &'a Object,
-    depth: usize,
-    all: &[&'a Object],
-    items: &mut Vec<Item<'a>>,
-) {
-    items.push(Item { depth, object });
-    if depth >= DEPTH_MAX {
-        return;
-    }
-    let uid = object.uid();
-    for child in all.iter().filter(|child| child.owners().iter().any(|owner| owner.uid == uid)) {
-        add_subtree(child, depth + 1, all, items);
-    }
-}
-
-fn state(object: &Object) -> (String, Meaning) {
-    match object {
-        Object::Pod(pod) => status::pod_status(pod),
-        Object::ReplicaSet(set) => {
-            let wanted = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
-            ready(set.status.as_ref().and_then(|status| status.ready_replicas).unwrap_or(0), wanted)
-        }
-        Object::Deployment(deployment) => {
-            let wanted = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
-            ready(
-                deployment.status.as_ref().and_then(|status| status.ready_replicas).unwrap_or(0),
-                wanted,
-            )
-        }
-        _ => (String::new(), Meaning::Text),
-    }
-}
-
-fn ready(ready: i32, wanted: i32) -> (String, Meaning) {
-    let meaning = match (ready, wanted) {
-        (0, 0) => Meaning::Gone,
-        (ready, wanted) if ready >= wanted => Meaning::Good,
-        _ => Meaning::Busy,
-    };
-    (format!("{ready}/{wanted}"), meaning)
 }
 
 impl Screen for Tree {

@@ -3,14 +3,17 @@
 
 use std::sync::Arc;
 
+pub use podlab_app::action::TimeCommand;
+use podlab_app::action::{Action, ClassCommand, View};
+use podlab_app::guidance::ending::{NextLesson, Sequel};
+use podlab_app::locale::Locale;
+use podlab_app::state::reading::PageCommand;
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LessonAction, Scenario};
 use podlab_session::Fault;
 
 use super::Screen;
-pub use crate::action::TimeCommand;
-use crate::action::{Action, ClassCommand, View};
-use crate::state::reading::PageCommand;
+use super::class::seat_menu;
 
 /// What a screen asks the app to do.
 pub enum UiCommand {
@@ -41,17 +44,14 @@ pub enum UiCommand {
     Shell(ShellCommand),
     /// Send bytes to the terminal of a running kubectl invocation.
     TypeAtTerminal(u64, Vec<u8>),
-    /// Run a kubectl line after those before it.
-    QueueKubectl(String),
-    /// Add a command of the prompt itself to the console: line and output.
-    AddLocalOutput(String, String),
-    ClearConsole,
     /// Inject a fault, or repair one.
     InjectFault(Fault),
     Time(TimeCommand),
     Lesson(LessonAction),
-    /// It has the name of its first use, since this type can get no further variant.
-    Page(NewerCommand),
+    /// Move or choose something in a story of pages.
+    Page(PageCommand),
+    /// Answer the question before a download or a save with the option of this index.
+    Consent(usize),
     /// Send Ctrl-C to the running command.
     Interrupt,
     FinishEdit(EditResult),
@@ -60,19 +60,6 @@ pub enum UiCommand {
     ShowMessage(String),
     /// The action is handled: only the state of the screen has changed.
     Handled,
-}
-
-/// The commands that have no variant of their own in [`UiCommand`], which is released.
-pub enum NewerCommand {
-    Page(PageCommand),
-    /// Of the teacher: this many more minutes in the exam, for the seats that orders go to.
-    ExtraTime(u32),
-}
-
-impl NewerCommand {
-    pub(crate) fn into_command(self) -> UiCommand {
-        UiCommand::Page(self)
-    }
 }
 
 /// What the shell's pane asks for.
@@ -105,4 +92,15 @@ pub enum EditTarget {
     Invocation(u64),
     /// For this file of the learner.
     File(String),
+}
+
+impl UiCommand {
+    /// The command that opens the lesson after a finished one.
+    pub(crate) fn open_next(next: NextLesson<'_>, locale: &Locale) -> Self {
+        match next.sequel {
+            Sequel::Lesson(scenario) => Self::Play(scenario),
+            Sequel::Generated(name) => Self::Resume(name),
+            Sequel::OfClass(lesson) => seat_menu::open(lesson, locale),
+        }
+    }
 }

@@ -4,6 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::resources::pod_limits;
@@ -13,11 +16,9 @@ use podlab_session::{Sample, Session};
 use super::inspect::InspectScreen;
 use super::quota::milli;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::plot::Plot;
 use crate::widget::{pane, scroll, sparkline, text};
 
@@ -172,7 +173,7 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
         shown: |milli| format!("{milli}m"),
         meaning: Meaning::Accent,
     };
-    plot.draw(context, Rect { width: half.width.saturating_sub(1), ..half }, buffer);
+    plot.paint(context, Rect { width: half.width.saturating_sub(1), ..half }, buffer);
 
     let plot = Plot {
         caption: format!("{} {}", row.key.name, context.text("inside-memory")),
@@ -181,7 +182,7 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
         shown: |bytes| format!("{}Mi", bytes >> 20),
         meaning: Meaning::Good,
     };
-    plot.draw(context, Rect { x: half.right(), width: area.width - half.width, ..area }, buffer);
+    plot.paint(context, Rect { x: half.right(), width: area.width - half.width, ..area }, buffer);
 }
 
 impl Screen for UsageScreen {

@@ -4,16 +4,17 @@
 
 use std::sync::Arc;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::task::{Next, Task};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Glyphs;
+use podlab_app::text;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 
 use super::learner::{Learner, Look};
 use super::{LARGE, SMALL, suggestions, web_page};
-use crate::action::Action;
-use crate::guidance::task::{Next, Task};
-use crate::screen::ScreenName;
-use crate::theme::{Colours, Glyphs, Theme};
-use crate::widget::text;
+use crate::theme::{Colours, Theme};
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.

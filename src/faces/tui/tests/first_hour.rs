@@ -1,6 +1,7 @@
 //! Tests of the places where beginners get stuck: questions, stray keys, faults, waits and wide
 //! output.
 
+use podlab_app::plain::block::Block;
 use podlab_scenario::{Language, LessonAction};
 use podlab_session::attempt::Attempt;
 
@@ -8,7 +9,7 @@ use super::newcomer::{first_lesson, hello};
 use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
 use crate::app::App;
 use crate::capture::picture;
-use crate::plain::{Block, PlainMode};
+use crate::plain::PlainMode;
 
 const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter esc";
 

@@ -4,15 +4,15 @@
 use pulldown_cmark::{Event, Options, Parser};
 use ratatui::layout::Rect;
 
+use podlab_app::locale::Locale;
+use podlab_app::text;
 use podlab_scenario::spec::{Hint, ScenarioSpec};
 use podlab_scenario::text::Text;
 use podlab_scenario::{Language, catalog};
 
 use super::{LARGE, SMALL, plain};
-use crate::locale::Locale;
 use crate::screen::{BESIDE_MIN, halves, story_pane};
 use crate::typeset::markdown;
-use crate::widget::text;
 
 /// The most that the bar and the indentation of a wrapped command in a list take from a line.
 const INDENT_MAX: usize = 8;

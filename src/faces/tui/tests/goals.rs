@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use podlab_app::plain::block::Block;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
@@ -12,7 +13,7 @@ use super::{LARGE, SMALL, app, frame, plain};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;
-use crate::plain::{Block, PlainMode};
+use crate::plain::PlainMode;
 use crate::typeset::markdown;
 
 const LESSON: &str = r#"
@@ -300,7 +301,7 @@ fn an_idle_pod_has_no_full_bars() {
 fn chinese_behind_the_palette_does_not_cover_its_edge() {
     let mut app = super::sandbox(plain(), Language::TraditionalChinese);
     let shown = picture::text(&frame(&mut app, "x enter", SMALL));
-    let left_edge = |row: &str| row.find('│').map(|at| crate::widget::text::width(&row[..at]));
+    let left_edge = |row: &str| row.find('│').map(|at| podlab_app::text::width(&row[..at]));
     let mut rows = shown.lines().skip(4).take(16).filter(|row| !row.contains('╰'));
     assert!(rows.all(|row| left_edge(row) == Some(5) && row.matches('│').count() >= 2), "{shown}");
 }

@@ -1,14 +1,14 @@
 //! Home: its running cluster, and the search.
 
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Motion;
 use podlab_scenario::{Language, catalog};
 
 use super::mouse::{assert_shows, click, place, screen, send};
 use super::{LARGE, frame, plain};
 use crate::app::{App, Start};
 use crate::event::{Event, MouseAction};
-use crate::locale::Locale;
-use crate::state::lesson_list::LessonList;
-use crate::state::preferences::Motion;
 
 fn home() -> App {
     let lessons = ["hello-pod", "rollout-undo", "pending-cpu", "quorum"];

@@ -1,5 +1,7 @@
 //! The shell has the keyboard, esc opens the key sheet, and no slip changes the cluster.
 
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
 use podlab_model::{Kind, Meta};
 use podlab_scenario::{Language, catalog};
 use podlab_session::Session;
@@ -7,7 +9,6 @@ use podlab_session::Session;
 use super::learner::Learner;
 use super::{LARGE, SMALL, app, plain, sandbox};
 use crate::app::App;
-use crate::screen::ScreenName;
 
 fn in_sandbox(size: (u16, u16)) -> Learner {
     let mut learner = Learner::with(sandbox(plain(), Language::English), size);
@@ -222,7 +223,7 @@ fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
         learner.app.set_language(language);
         let help = learner.press("esc ?");
         let context = learner.app.ui.context(ScreenName::Help);
-        for group in crate::guidance::keys::groups(&context, ScreenName::Lesson, None) {
+        for group in podlab_app::guidance::keys::groups(&context, ScreenName::Lesson, None) {
             for key in group.keys {
                 assert!(help.contains(&context.text(key.hint)), "{}\n{help}", key.hint);
             }

@@ -6,17 +6,20 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Command, Language, Scenario, catalog};
 use podlab_session::Session;
 
 use super::{app, plain};
-use crate::action::Action;
 use crate::app::{App, keyboard};
 use crate::capture::picture;
 use crate::capture::screenshot::{self, KeyStep, Keys};
-use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
-use crate::screen::{ScreenName, panes};
+use crate::event::Event;
+use crate::screen::panes;
 
 /// Longer than a letter of the key sheet waits for a second one.
 const PAUSE: SimDuration = SimDuration::from_millis(400);

@@ -2,7 +2,9 @@
 
 use ratatui::text::Line;
 
-use crate::theme::{Colours, Glyphs, Theme};
+use podlab_app::symbols::Glyphs;
+
+use crate::theme::{Colours, Theme};
 use crate::typeset::markdown::{lines, paint_yaml};
 
 fn shown(markdown: &str, columns: usize) -> Vec<String> {

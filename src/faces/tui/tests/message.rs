@@ -1,12 +1,13 @@
 //! A message of several rows, such as that of a reached limit, covers nothing.
 
+use podlab_app::symbols::Meaning;
 use podlab_scenario::Language;
 
 use super::{LARGE, SMALL, frame, plain, sandbox};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;
-use crate::theme::{Colours, Meaning, Theme};
+use crate::theme::{Colours, Theme};
 
 /// The sandbox with its prompt open, and the message that 10,000 Pods would bring.
 fn at_the_limit(theme: Theme, language: Language) -> App {

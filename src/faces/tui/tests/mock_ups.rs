@@ -2,12 +2,12 @@
 
 use insta::assert_snapshot;
 
+use podlab_app::state::preferences::Motion;
+use podlab_app::symbols::Glyphs;
 use podlab_scenario::catalog;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
-use crate::state::preferences::Motion;
-use crate::theme::Glyphs;
 
 /// Plays lines as a solution has them. An empty one leaves the step.
 fn after(lesson: &str, lines: &[&str]) -> Learner {

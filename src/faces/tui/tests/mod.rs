@@ -6,6 +6,9 @@ use std::sync::LazyLock;
 
 use ratatui::buffer::Buffer;
 
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_scenario::Language;
 use podlab_session::Session;
@@ -13,9 +16,7 @@ use podlab_session::Session;
 use crate::app::{App, Start};
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
-use crate::locale::Locale;
-use crate::state::lesson_list::LessonList;
-use crate::theme::{Colours, Glyphs, Theme};
+use crate::theme::{Colours, Theme};
 
 mod activity;
 mod every_step;
@@ -184,7 +185,7 @@ fn chinese_keeps_its_columns() {
         for (name, keys) in SCREENS {
             let shown = picture::text(&frame(&mut sandbox(plain(), language), keys, SMALL));
             assert!(
-                shown.lines().all(|line| crate::widget::text::width(line) <= 80),
+                shown.lines().all(|line| podlab_app::text::width(line) <= 80),
                 "{name}\n{shown}"
             );
         }

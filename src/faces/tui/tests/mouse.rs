@@ -1,5 +1,6 @@
 //! Clicks, drags and the wheel.
 
+use podlab_app::target::Gesture;
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 use ratatui::layout::Position;
@@ -9,7 +10,6 @@ use super::{LARGE, SCREENS, SMALL, frame, plain, sandbox};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::{Event, MouseAction};
-use crate::hit::Gesture;
 
 pub(super) fn screen(app: &mut App) -> String {
     picture::text(&frame(app, "", LARGE))

@@ -2,13 +2,13 @@
 
 use std::sync::{Arc, LazyLock};
 
+use podlab_app::guidance::story_commands::is_command;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
 
 use super::first_hour::expect;
 use super::{app, plain};
 use crate::app::App;
-use crate::guidance::story_commands::is_command;
 
 const VISITS: &str = r#"
 apiVersion: podlab.dev/v1

@@ -3,15 +3,16 @@
 use insta::assert_snapshot;
 use ratatui::style::Modifier;
 
+use podlab_app::locale::Locale;
+use podlab_app::plain::block::Block;
+use podlab_app::wording::reference;
 use podlab_scenario::{Language, glossary};
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, sandbox};
 use crate::capture::picture;
-use crate::locale::Locale;
-use crate::plain::{Block, PlainMode};
+use crate::plain::PlainMode;
 use crate::typeset::markdown;
-use crate::wording::reference;
 
 fn in_sandbox(size: (u16, u16)) -> Learner {
     Learner::with(sandbox(plain(), Language::English), size)

@@ -3,6 +3,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use podlab_app::locale::Locale;
+use podlab_app::state::course::{self, Mark};
+use podlab_app::state::lesson_list::{LessonList, LessonListExt};
 use podlab_engine::{Seed, SimDuration};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Language, Lesson, catalog};
@@ -10,9 +13,6 @@ use podlab_scenario::{Language, Lesson, catalog};
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, suggestions};
 use crate::app::{App, Start, history};
-use crate::locale::Locale;
-use crate::state::course::{self, Mark};
-use crate::state::lesson_list::LessonList;
 
 const DAY: u64 = 86_400;
 

@@ -2,6 +2,8 @@
 
 use ratatui::style::{Color, Modifier};
 
+use podlab_app::state::attempts::Opening;
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, draw};
 use podlab_session::attempt::Attempt;
@@ -13,8 +15,7 @@ use super::{LARGE, SANDBOX, SMALL, app, frame, plain, sandbox, seen};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;
-use crate::state::attempts::Opening;
-use crate::theme::{Colours, Meaning, Theme};
+use crate::theme::{Colours, Theme};
 
 fn shell() -> App {
     let mut app = sandbox(plain(), Language::English);
@@ -229,7 +230,7 @@ fn the_alias_of_kubectl_opens_the_pane_and_its_space_pauses_nothing() {
 #[test]
 fn a_page_without_a_shell_of_its_own_opens_the_workstation() {
     let mut app = sandbox(plain(), Language::English);
-    app.ui.dispatch(&crate::action::Action::OwnShell);
+    app.ui.dispatch(&podlab_app::action::Action::OwnShell);
     app.redirect_shell_request();
     expect(&mut app, "'echo here' enter", &["\n here"]);
 }

@@ -2,14 +2,14 @@
 
 use std::sync::{Arc, LazyLock};
 
+use podlab_app::locale::Locale;
+use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::{Language, catalog, load};
 use podlab_session::{Progress, ProgressStore, Session};
 
 use super::{LARGE, SMALL, app, frame, plain};
 use crate::app::{App, Start};
 use crate::capture::picture;
-use crate::locale::Locale;
-use crate::state::lesson_list::LessonList;
 
 /// A lesson of two steps, each solved by creating a namespace.
 const TEA: &str = r#"

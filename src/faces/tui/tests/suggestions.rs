@@ -1,14 +1,16 @@
 //! Following the suggestions of the prompt leads through a step, and then ends.
 
+use podlab_app::guidance::story_commands;
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 use podlab_session::Session;
 
 use super::learner::Learner;
 use super::{LARGE, app, plain};
-use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
-use crate::guidance::story_commands;
-use crate::screen::ScreenName;
+use crate::event::Event;
 
 /// No step has so many commands.
 const LINES_MAX: usize = 25;

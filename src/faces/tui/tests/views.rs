@@ -5,22 +5,25 @@ use std::sync::LazyLock;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::context::Context;
+use podlab_app::locale::Locale;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::{Language, catalog, load};
 use podlab_session::{ComponentName, Fault, Session};
 
 use super::plain;
 use crate::UiCommand;
-use crate::action::Action;
 use crate::capture::picture;
-use crate::locale::Locale;
+use crate::screen::Screen;
 use crate::screen::load::LoadScreen;
 use crate::screen::trace::TraceScreen;
-use crate::screen::{Screen, ScreenName};
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::state::lesson_list::LessonList;
-use crate::theme::{Colours, Glyphs, Theme};
+use crate::theme::{Colours, Theme};
 
 const LARGE: (u16, u16) = (80, 22);
 const SMALL: (u16, u16) = (51, 13);
@@ -83,14 +86,17 @@ impl Bench {
     fn with<T>(&mut self, act: impl FnOnce(&mut dyn Screen, &ScreenContext<'_>) -> T) -> T {
         self.active.refresh();
         let context = ScreenContext {
+            app: Context {
+                symbols: self.theme.symbols(),
+                locale: &self.locale,
+                lesson_list: &self.lesson_list,
+                active: Some(&self.active),
+                class: None,
+                front: self.screen.name(),
+            },
             theme: self.theme,
-            locale: &self.locale,
-            lesson_list: &self.lesson_list,
-            active: Some(&self.active),
-            class: None,
             body: Rect::default(),
             is_front: true,
-            front: self.screen.name(),
         };
         act(&mut *self.screen, &context)
     }

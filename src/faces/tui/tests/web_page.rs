@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::{Language, Scenario, catalog, load};
 
 use super::{app, plain};
 use crate::app::App;
 use crate::app::web::{Occasion, Page};
 use crate::event::Event;
-use crate::state::lesson_list::LessonList;
 
 struct Visitor {
     app: App,

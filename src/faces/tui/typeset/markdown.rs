@@ -5,15 +5,17 @@ use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
 
+use podlab_app::chinese_emphasis::{is_wide, with_separators, without_separators};
+use podlab_app::symbols::Meaning;
+use podlab_app::text::yaml_lines;
 use podlab_model::yaml;
 
-use super::chinese_emphasis::{is_wide, with_separators, without_separators};
 use super::code_places;
 use super::line_wrap::{Piece, wrap};
 use super::markdown_table::MarkdownTable;
 use super::passage::{Code, Passage, Place};
 use super::shell_wrap::{HANG, ShellWrap};
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
 /// Each piece of code is looked for in its whole paragraph, so only so many of a paragraph are.
 const PLACED_CODE_MAX: usize = 30;
@@ -363,31 +365,7 @@ fn yaml_style(class: yaml::Class, theme: Theme) -> Style {
 #[must_use]
 pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
     let plain = theme.style(Meaning::Text);
-    let mut pieces: Vec<Piece> = Vec::new();
-    let mut at = 0;
-    for piece in yaml::highlight(text) {
-        pieces.push((text[at..piece.bytes.start].to_owned(), plain));
-        pieces.push((text[piece.bytes.clone()].to_owned(), yaml_style(piece.class, theme)));
-        at = piece.bytes.end;
-    }
-    pieces.push((text[at..].to_owned(), plain));
-
-    // A piece may span lines, as a block scalar does.
-    let mut lines = vec![Vec::new()];
-    for (text, style) in pieces {
-        for (number, part) in text.split('\n').enumerate() {
-            if number > 0 {
-                lines.push(Vec::new());
-            }
-            if let Some(line) = lines.last_mut().filter(|_| !part.is_empty()) {
-                line.push((part.to_owned(), style));
-            }
-        }
-    }
-
-    // A final line break does not begin another line.
-    if text.ends_with('\n') {
-        lines.pop();
-    }
-    lines
+    yaml_lines(text, |text, class| {
+        (text.to_owned(), class.map_or(plain, |class| yaml_style(class, theme)))
+    })
 }

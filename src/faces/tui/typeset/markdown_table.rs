@@ -5,8 +5,10 @@ use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
 
+use podlab_app::symbols::Meaning;
+
 use super::line_wrap::{Piece, longest_word, wrap};
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
 const GAP: usize = 2;
 const WIDTH_MIN: usize = 8;

@@ -1,6 +1,5 @@
 //! From text to styled lines of a given width, by the rules of English and Chinese.
 
-pub(crate) mod chinese_emphasis;
 mod code_places;
 pub mod line_wrap;
 pub mod markdown;

@@ -6,6 +6,8 @@
 
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
+use podlab_app::guidance::here_document::{HereDocument, here_document};
+
 use super::line_wrap::WORD_JOINTS;
 
 /// The indentation of a row that begins with a new word.
@@ -35,11 +37,6 @@ pub(crate) struct ShellWrap {
     here_document: Option<HereDocument>,
 }
 
-struct HereDocument {
-    end: String,
-    is_quoted: bool,
-}
-
 impl ShellWrap {
     pub(super) fn is_in_here_document(&self) -> bool {
         self.here_document.is_some()
@@ -61,18 +58,6 @@ impl ShellWrap {
         let has_comment = letters.windows(2).any(|pair| is_gap(pair[0]) && pair[1].letter == '#');
         (!has_comment && !line.starts_with('#')).then(|| rows(&letters, columns))
     }
-}
-
-/// The line that ends the here-document that this line begins.
-pub(crate) fn here_document_end(line: &str) -> Option<String> {
-    here_document(line).map(|document| document.end)
-}
-
-fn here_document(line: &str) -> Option<HereDocument> {
-    let (_, rest) = line.split_once("<<").filter(|(_, rest)| !rest.starts_with('<'))?;
-    let word = rest.trim_start_matches('-').split_whitespace().next()?;
-    let end = word.trim_matches(['\'', '"', '\\']);
-    Some(HereDocument { end: end.to_owned(), is_quoted: end != word })
 }
 
 fn letters(line: &str, is_document: bool) -> Vec<Letter> {

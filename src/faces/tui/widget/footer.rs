@@ -3,14 +3,13 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::guidance::keys::Key;
+use podlab_app::keymap::Danger;
+use podlab_app::symbols::Meaning;
+
 use super::text;
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use crate::compat::drawing::footer as draw;
-use crate::guidance::keys::Key;
 use crate::hit::HitAreas;
-use crate::keymap::Danger;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 
 const KEYS_MAX: usize = 6;
 

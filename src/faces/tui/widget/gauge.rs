@@ -1,6 +1,8 @@
 //! A bar that shows how much of something is used.
 
-use crate::theme::{Meaning, Theme};
+use podlab_app::symbols::Meaning;
+
+use crate::theme::Theme;
 
 /// A bar of this many columns, filled by the share of `used` in `hard`.
 #[must_use]
@@ -44,7 +46,8 @@ pub fn meaning(used: u64, hard: u64) -> Meaning {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::theme::{Colours, Glyphs};
+    use crate::theme::Colours;
+    use podlab_app::symbols::Glyphs;
 
     #[test]
     fn a_bar_is_always_as_wide_as_asked() {

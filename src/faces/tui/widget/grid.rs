@@ -4,9 +4,11 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
+use podlab_app::symbols::Meaning;
+
 use super::text;
 use crate::hit::HitAreas;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
 const GAP: usize = 2;
 const WIDTH_MIN: usize = 15;

@@ -5,7 +5,7 @@ use std::ops::Range;
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
 
-use crate::event::{KeyCode, KeyEvent};
+use podlab_app::key::{KeyCode, KeyEvent};
 
 /// Longer than any name or selector.
 const SEARCH_BYTES_MAX: usize = 1024;
@@ -156,7 +156,7 @@ impl Input {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::event::KeyModifiers;
+    use podlab_app::key::KeyModifiers;
 
     #[test]
     fn the_line_scrolls_with_the_cursor_and_counts_wide_characters_twice() {

@@ -4,12 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::Line;
 
+use podlab_app::guidance::keys::{Group, Key};
+use podlab_app::keymap::Danger;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+
 use super::text;
-use crate::guidance::keys::{Group, Key};
-use crate::hit::{HitAreas, Target};
-use crate::keymap::Danger;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 
 const GAP_MIN: usize = 2;
 const GAP_MAX: usize = 6;

@@ -4,11 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_app::guidance::keys;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+
 use super::{key_columns, text};
-use crate::guidance::keys;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 
 /// From this height on, the sheet has blank rows around its first sentence.
 const AIRY_ROWS: u16 = 9;

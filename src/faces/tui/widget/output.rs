@@ -1,8 +1,9 @@
 //! Fits the output of a command to a width. A table that is too wide keeps its columns: they move
 //! closer together, those with nothing but `<none>` go, and the rest continue in a second table.
 
+use podlab_app::locale::Locale;
+
 use super::text;
-use crate::locale::Locale;
 
 const GAP: &str = "  ";
 /// A last column is wrapped in place if it gets this much room, and else stands below its row.

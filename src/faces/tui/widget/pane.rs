@@ -7,8 +7,10 @@ use ratatui::symbols::border;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Block, Borders, Clear, Widget};
 
+use podlab_app::symbols::{Glyphs, Meaning};
+
 use super::text;
-use crate::theme::{Glyphs, Meaning, Theme};
+use crate::theme::Theme;
 
 const ASCII: border::Set<'static> = border::Set {
     top_left: "+",
@@ -91,7 +93,7 @@ pub fn popup(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str) -> Re
     // A wide character just left of the box would cover its edge.
     for row in area.top()..area.bottom() {
         let left = area.x.checked_sub(1).and_then(|column| buffer.cell_mut((column, row)));
-        if let Some(cell) = left.filter(|cell| super::text::width(cell.symbol()) > 1) {
+        if let Some(cell) = left.filter(|cell| podlab_app::text::width(cell.symbol()) > 1) {
             cell.set_symbol(" ");
         }
     }

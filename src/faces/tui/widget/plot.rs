@@ -3,9 +3,10 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::symbols::Meaning;
+
 use super::{sparkline, text};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 
 /// The width of the axis labels.
 const SIDE: u16 = 8;
@@ -24,7 +25,7 @@ pub struct Plot<'a> {
 }
 
 impl Plot<'_> {
-    pub fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    pub(crate) fn paint(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         if area.height < 3 || area.width <= SIDE + 4 {
             return;
         }

@@ -4,9 +4,11 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::symbols::Meaning;
+
 use super::text;
-use crate::action::Action;
-use crate::theme::{Meaning, Theme};
+use crate::theme::Theme;
 
 /// The lines that one step of the mouse wheel scrolls.
 pub(crate) const WHEEL_LINES: usize = 3;

@@ -1,6 +1,8 @@
 //! A sparkline: values over time, one column each.
 
-use crate::theme::{Glyphs, Theme};
+use podlab_app::symbols::Glyphs;
+
+use crate::theme::Theme;
 
 const BARS: [&str; 8] = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"];
 const ASCII: [&str; 8] = [".", ".", ":", ":", "+", "+", "#", "#"];

@@ -4,11 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Modifier;
 
+use podlab_app::guidance::task::{self, Next, Task};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::{Border, Seen, Target};
+
 use super::text;
-use crate::guidance::task::{self, Next, Task};
-use crate::hit::{Border, HitAreas, Seen, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::typeset::line_wrap::{Piece, wrap};
 
 pub(crate) const ROWS_MIN: u16 = 2;

@@ -5,12 +5,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
+use podlab_app::symbols::Meaning;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::{PodTermination, TerminationEvent};
 
 use super::{sparkline, text};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 
 /// The height of all lanes.
 pub const ROWS: u16 = 7;

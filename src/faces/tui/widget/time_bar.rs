@@ -4,17 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Style;
 
+use podlab_app::action::Action;
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::GoalState;
 use podlab_session::Session;
 
 use super::text;
-use crate::action::Action;
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use crate::compat::drawing::time_bar as draw;
-use crate::hit::{HitAreas, Target};
-use crate::screen_context::{ScreenContext, minutes_and_seconds};
-use crate::theme::Meaning;
+use crate::hit::HitAreas;
+use crate::screen_context::ScreenContext;
 
 /// The smallest width of the time line.
 const TRACK_MIN: u16 = 8;

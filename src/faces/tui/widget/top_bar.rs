@@ -5,17 +5,16 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
+use podlab_app::guidance::assessment;
+use podlab_app::state::access;
+use podlab_app::symbols::Meaning;
+use podlab_app::tab::Tab;
+use podlab_app::target::Target;
 use podlab_session::Session;
 
 use super::{text, time_bar};
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use crate::compat::drawing::{top_bar as draw, view_at};
-use crate::guidance::assessment;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::access;
-use crate::tab::Tab;
-use crate::theme::Meaning;
 
 /// A lesson with more steps has no dot for each.
 const DOTS_MAX: usize = 8;

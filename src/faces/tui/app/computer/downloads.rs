@@ -1,5 +1,7 @@
 //! Asks the learner whether a file of the internet may be downloaded, and hands it to the simulation.
 
+use podlab_app::locale::LocaleExt;
+use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog::is_own_sandbox;
 use podlab_scenario::words::{deliver_download, download};
 use podlab_session::workstation::WordCall;
@@ -8,7 +10,6 @@ use super::{Outcome, Stage};
 use crate::app::App;
 use crate::app::ui::Ui;
 use crate::screen::consent::Question;
-use crate::theme::Meaning;
 
 /// The options of the question, in their order.
 const ONCE: usize = 0;

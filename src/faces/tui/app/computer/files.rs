@@ -1,5 +1,8 @@
 //! Brings the learner's own files to the workstation, and takes them back with `save`.
 
+use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
 use podlab_session::workstation::WordCall;
 use podlab_session::{Branch, Input, Session};
@@ -7,9 +10,7 @@ use podlab_session::{Branch, Input, Session};
 use super::{Outcome, Stage};
 use crate::app::App;
 use crate::app::ui::Ui;
-use crate::locale::Locale;
 use crate::screen::consent::Question;
-use crate::theme::Meaning;
 
 /// The folder is looked at this often, in wall time, and before each command.
 const LOOK_INTERVAL_MICROS: u64 = 500_000;

@@ -7,8 +7,7 @@
 mod downloads;
 mod files;
 
-use std::rc::Rc;
-
+use podlab_app::screen_name::ScreenName;
 use podlab_engine::SortedSet;
 use podlab_scenario::words::NewerWord;
 use podlab_session::workstation::WordCall;
@@ -39,7 +38,8 @@ struct Pending {
 }
 
 enum Wait {
-    Answer(Rc<Question>),
+    /// With the index of the option, once one is chosen.
+    Answer(Question, Option<usize>),
     Download,
 }
 
@@ -72,10 +72,17 @@ impl Computer {
         self.pending.as_ref().map(|pending| pending.call)
     }
 
-    pub(crate) fn question(&self) -> Option<&Rc<Question>> {
+    pub(crate) fn question(&self) -> Option<&Question> {
         match &self.pending.as_ref()?.wait {
-            Wait::Answer(question) => Some(question),
+            Wait::Answer(question, _) => Some(question),
             Wait::Download => None,
+        }
+    }
+
+    /// Answers the open question. Its call goes on when the app settles.
+    pub(super) fn choose(&mut self, option: usize) {
+        if let Some(Pending { wait: Wait::Answer(_, chosen), .. }) = &mut self.pending {
+            *chosen = Some(option);
         }
     }
 
@@ -104,9 +111,8 @@ pub(crate) fn answer(app: &mut App, call: &WordCall) -> Option<Vec<Input>> {
     let ui = &mut app.ui;
     let stage = match ui.computer.pending.as_ref().map(|pending| &pending.wait) {
         None => Stage::New,
-        // The screen holds the other reference for as long as it is open.
-        Some(Wait::Answer(question)) if Rc::strong_count(question) > 1 => return None,
-        Some(Wait::Answer(question)) => Stage::Answered(question.answer.get()),
+        Some(Wait::Answer(..)) if ui.stack.contains(ScreenName::Consent) => return None,
+        Some(Wait::Answer(_, option)) => Stage::Answered(*option),
         Some(Wait::Download) => Stage::Downloading,
     };
 
@@ -131,10 +137,9 @@ pub(crate) fn answer(app: &mut App, call: &WordCall) -> Option<Vec<Input>> {
 }
 
 fn ask(ui: &mut Ui, question: Question) -> Wait {
-    let question = Rc::new(question);
-    ui.stack.push(Box::new(Consent::new(Rc::clone(&question))));
+    ui.stack.push(Box::new(Consent::new(&question)));
     ui.is_dirty = true;
-    Wait::Answer(question)
+    Wait::Answer(question, None)
 }
 
 /// For the plain mode: the number of an option answers the question, and any other line closes it.
@@ -144,8 +149,10 @@ pub(crate) fn answer_with_line(app: &mut App, line: &str) -> bool {
     let number = line.trim().parse::<usize>().ok();
     let option = number.and_then(|it| it.checked_sub(1)).filter(|it| *it < question.options.len());
 
-    question.answer.set(option);
-    app.ui.stack.remove(crate::screen::ScreenName::Menu);
+    if let Some(option) = option {
+        app.ui.computer.choose(option);
+    }
+    app.ui.stack.remove(ScreenName::Consent);
     app.settle();
     option.is_some()
 }

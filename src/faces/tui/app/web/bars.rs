@@ -2,21 +2,20 @@
 
 use serde::Serialize;
 
-use podlab_scenario::Lesson;
+use podlab_app::action::{Action, View};
+use podlab_app::guidance::keys::{self, Group};
+use podlab_app::guidance::task::{Next, Task};
+use podlab_app::guidance::{assessment, tabs};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::{Seen, Target};
+use podlab_app::web::buttons::{press, way_on};
+use podlab_app::web::command::{Button, Command, Key};
+use podlab_app::web::content::Remark;
 
 use super::views;
-use crate::action::{Action, View};
 use crate::app::ui::Ui;
-use crate::guidance::keys::{self, Group, is_useless};
-use crate::guidance::task::{Next, Task};
-use crate::guidance::{assessment, ending, instruction, tabs};
-use crate::hit::{Seen, Target};
-use crate::screen::ScreenName;
-use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
-use crate::web::command::{Button, Command, Key};
-use crate::web::content::Remark;
 use crate::widget::top_bar::{Badges, Current};
 
 /// A lesson with more steps has no dash for each.
@@ -65,17 +64,6 @@ pub(super) struct ClassBar {
 pub(super) struct KeyGroup {
     title: String,
     keys: Vec<Button>,
-}
-
-/// The button of a key, unless that would do nothing now.
-pub(super) fn press(
-    context: &ScreenContext<'_>,
-    text: &str,
-    key: Key,
-    keys: &str,
-) -> Option<Button> {
-    let button = Button::new(context.text(text), Command::Press { key }).with_keys(keys);
-    (!is_useless(context, &key.action())).then_some(button)
 }
 
 impl Header {
@@ -158,23 +146,6 @@ impl TaskBar {
             button,
         })
     }
-}
-
-/// The button that does what enter does now.
-pub(super) fn way_on(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Button> {
-    let (label, command) = match ending::next_lesson(context) {
-        Some(next) => (ending::next_title(context, &next), Command::NextLesson),
-        None if lesson.is_finished() && context.class.is_some() => return None,
-        None if lesson.is_finished() => (context.text("page-all-lessons"), Command::GoOn),
-        None if lesson.is_lost() => {
-            return press(context, "page-look-back", Key::LastAction, "esc {");
-        }
-        None if lesson.shown_question().is_some() || !instruction::awaits_key(lesson) => {
-            return None;
-        }
-        None => (context.text("page-go-on"), Command::GoOn),
-    };
-    Some(Button::new(label, command).with_keys("enter").main_if(true))
 }
 
 impl ClassBar {

@@ -2,23 +2,25 @@
 
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::action::{Action, Half, TimeCommand, View};
+use podlab_app::guidance::story_code::named_key;
+use podlab_app::picture::spot::Spot;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::reading::{Item, PageCommand};
+use podlab_app::state::terminals::Terminals;
+use podlab_app::tab::Tab;
+use podlab_app::target::Target;
+use podlab_app::web::command::{Command, Key};
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, glossary, learning_path};
 
 use super::bars;
 use super::views::{self, Side};
-use crate::action::{Action, Half, TimeCommand, View};
 use crate::app::screen_stack::LESSON_DEPTH;
 use crate::app::ui::Ui;
 use crate::app::{click, default_action, pages, shell};
-use crate::guidance::story_code::named_key;
-use crate::hit::{HitArea, Target};
-use crate::matrix::Spot;
-use crate::screen::ScreenName;
+use crate::hit::HitArea;
 use crate::screen::ui_command::{ShellCommand, UiCommand};
-use crate::state::reading::{Item, PageCommand};
-use crate::tab::Tab;
-use crate::web::command::{Command, Key};
 
 /// `side` is what the page shows beside the story.
 pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
@@ -63,7 +65,7 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
     let on_page = |ui: &mut Ui, item| pages::execute(ui, PageCommand::Choose(item));
     match command {
         Command::GoOn => {
-            ui.stack.remove(ScreenName::Why);
+            ui.stack.return_to_story();
             story_action(ui, Action::Enter);
         }
         Command::NextLesson => ui.dispatch_to_app(&Action::NextLesson),
@@ -84,7 +86,7 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Reference { name } => {
             crate::app::reference::open(ui, name.as_deref().and_then(glossary::named));
         }
-        Command::BackToStory => ui.stack.remove(ScreenName::Why),
+        Command::BackToStory => ui.stack.return_to_story(),
         Command::Part { index } => on_page(ui, Item::Part(index)),
         Command::Check => on_page(ui, Item::Check),
         Command::Skip => on_page(ui, Item::Skip),

@@ -2,18 +2,18 @@
 
 use serde::Serialize;
 
+use podlab_app::picture::figure::Figure;
+use podlab_app::picture::scene;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Motion;
+use podlab_app::state::tour::{Deed, Stage};
+use podlab_app::state::{preview, tour};
+use podlab_app::web::command::{Button, Command};
+use podlab_app::why::{Answer, Reader};
 use podlab_explain::diagnosis::Subject;
 use podlab_picture::{Options, Picture};
 
 use crate::app::ui::Ui;
-use crate::matrix::figure::Figure;
-use crate::screen::ScreenName;
-use crate::screen::topology::scene;
-use crate::state::preferences::Motion;
-use crate::state::preview;
-use crate::state::tour::{self, Deed, Stage};
-use crate::web::command::{Button, Command};
-use crate::why::{Answer, Reader};
 
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct Showcase {

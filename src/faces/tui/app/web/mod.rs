@@ -13,27 +13,26 @@
 //! | `shell` | the terminal |
 
 mod bars;
-mod exam;
 mod execute;
 mod home;
-mod pages;
 mod shell;
-mod story;
 mod time;
 mod views;
 
 use serde::Serialize;
 
+use podlab_app::locale::LocaleExt;
+use podlab_app::pane::home::catalogue::Catalogue;
+use podlab_app::pane::trace::digest::Digest;
+use podlab_app::pane::trace::origin::Origins;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::{Keyboard, PageSizes};
+use podlab_app::web::command::Command;
+use podlab_app::web::content::{Dialog, Remark};
+use podlab_app::web::markup::Document;
+
 use super::ui::Ui;
 use super::{App, keyboard};
-use crate::screen::ScreenName;
-use crate::screen::home::catalogue::Catalogue;
-use crate::screen::trace::digest::Digest;
-use crate::screen::trace::origin::Origins;
-use crate::state::preferences::{Keyboard, PageSizes};
-use crate::web::command::Command;
-use crate::web::content::{Dialog, Remark};
-use crate::web::markup::Document;
 use bars::{ClassBar, Header, KeyGroup, TaskBar};
 use home::Showcase;
 use shell::{Lines, Shell, Transcript};
@@ -114,7 +113,7 @@ impl Page {
     /// From now on the app is laid out for a page, until [`Page::close`].
     pub fn open(app: &mut App) -> Self {
         app.ui.change_preferences(|preferences| preferences.page = Some(PageSizes::default()));
-        app.ui.locale.is_for_page = true;
+        app.ui.locale.set_for_page(true);
         app.ui.class_rows = 0;
         keyboard::give_to_shell(app);
         Self { is_stale: true, ..Self::default() }
@@ -122,7 +121,7 @@ impl Page {
 
     pub fn close(self, app: &mut App) {
         app.ui.change_preferences(|preferences| preferences.page = None);
-        app.ui.locale.is_for_page = false;
+        app.ui.locale.set_for_page(false);
     }
 
     pub fn execute(&mut self, app: &mut App, command: Command) {

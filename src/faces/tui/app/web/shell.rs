@@ -1,22 +1,24 @@
 //! The shell's pane: its tabs, and the lines of its terminal, of which only the new ones are sent.
 
-use ratatui::style::Style;
 use serde::Serialize;
 
+use podlab_app::guidance::{assessment, suggestion};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::terminals::{self, Terminals};
+use podlab_app::symbols::Meaning;
+use podlab_app::web::command::{Button, Command};
+use podlab_app::web::is_default;
+use podlab_app::web::run::Run;
 use podlab_engine::SimTime;
 use podlab_terminal::{Line, Terminal};
 
 use crate::app::ui::Ui;
-use crate::guidance::assessment;
-use crate::screen::transcript;
-use crate::screen::{ScreenName, panes, prompt};
+use crate::cells;
+use crate::compat::transcript;
+use crate::screen::{panes, prompt};
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::state::terminals;
-use crate::theme::{Meaning, Theme};
-use crate::web::cells::Run;
-use crate::web::command::{Button, Command};
-use crate::web::is_default;
+use crate::theme::Theme;
 
 /// The page holds so many of the last lines.
 const LINES_MAX: u64 = 2_000;
@@ -98,11 +100,10 @@ impl Shell {
         Some(Self {
             tabs: tabs.collect(),
             is_program,
-            is_large: active.shell.has_whole_screen
+            is_large: active.view().shell.has_whole_screen
                 || active.terminal().is_some_and(terminals::needs_rows),
             is_idle: front != ScreenName::Prompt && panes::keeps_keyboard(context, front),
-            suggestion: prompt::suggestion::rest(context)
-                .filter(|_| status.is_none() && !is_program),
+            suggestion: suggestion::rest(context).filter(|_| status.is_none() && !is_program),
             status,
             welcome: prompt::welcome(context, active),
             earlier: if active.tab() == 0 && !is_program { earlier(context) } else { Vec::new() },
@@ -112,9 +113,9 @@ impl Shell {
 
 fn earlier(context: &ScreenContext<'_>) -> Vec<Vec<Run>> {
     let columns = context.preferences().page.map_or(0, |page| page.shell.columns);
-    let lines = transcript::Transcript::new(context, columns.into()).lines.into_iter();
+    let lines = transcript::Transcript::of(context, columns.into()).lines.into_iter();
     lines
-        .map(|line| line.spans.into_iter().map(|it| Run::new(it.content, it.style)).collect())
+        .map(|line| line.spans.into_iter().map(|it| cells::run(it.content, it.style)).collect())
         .collect()
 }
 
@@ -181,7 +182,7 @@ impl Transcript {
         }
         if let Some(source) = lines.get_mut(place(cursor.line)) {
             let before = source.line.text().get(..cursor.byte).unwrap_or(source.line.text());
-            source.cursor = Some(crate::widget::text::width(before));
+            source.cursor = Some(podlab_app::text::width(before));
         }
         Self { first, lines, cleared: terminal.cleared_at() }
     }
@@ -192,7 +193,7 @@ impl Source {
         let text = self.line.text();
         let runs = |bytes| {
             let pieces = self.line.pieces(bytes).into_iter();
-            pieces.map(|(text, style)| Run::new(text, theme.printed(style, self.meaning)))
+            pieces.map(|(text, style)| cells::run(text, theme.printed(style, self.meaning)))
         };
         let is_rigid = self.meaning != Meaning::Input && text.trim_end().contains("  ");
         let Some(column) = self.cursor else {
@@ -202,7 +203,7 @@ impl Source {
         // The cursor stands on a letter, or on a blank behind the text.
         let mut width = 0;
         let under = text.char_indices().find(|(_, letter)| {
-            width += crate::widget::text::width(letter.encode_utf8(&mut [0; 4]));
+            width += podlab_app::text::width(letter.encode_utf8(&mut [0; 4]));
             width > column
         });
         let (start, end) =
@@ -210,8 +211,8 @@ impl Source {
 
         let mut all = Vec::from_iter(runs(0..start));
         if under.is_none() {
-            all.push(Run::new(" ".repeat(column - width), Style::new()));
-            all.push(Run::new(" ", Style::new()).with_cursor());
+            all.push(Run::plain(" ".repeat(column - width)));
+            all.push(Run::plain(" ").with_cursor());
         }
         all.extend(runs(start..end).map(Run::with_cursor));
         all.extend(runs(end..text.len()));

@@ -2,19 +2,20 @@
 
 use serde::Serialize;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::assessment;
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::pane::trace::digest::Digest;
+use podlab_app::pane::trace::origin::{Author, Origins};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::web::buttons::press;
+use podlab_app::web::command::{Button, Command, Key};
 use podlab_engine::{SimTime, SortedSet};
 use podlab_session::Session;
 
-use super::bars::press;
-use crate::action::Action;
 use crate::app::ui::Ui;
-use crate::guidance::assessment;
-use crate::locale::minutes_and_seconds;
-use crate::screen::trace::digest::Digest;
-use crate::screen::trace::origin::{Author, Origins};
-use crate::screen::{ScreenName, speeds};
-use crate::state::active_session::ActiveSession;
-use crate::web::command::{Button, Command, Key};
+use crate::screen::speeds;
 
 /// Of more actions, only the last have a mark.
 const MARKS_MAX: usize = 40;

@@ -4,20 +4,23 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 use serde::Serialize;
 
-use super::{bars, exam, pages, story};
-use crate::action;
+use podlab_app::action;
+use podlab_app::class::{ClassLink, Role};
+use podlab_app::guidance::tabs;
+use podlab_app::picture::spot::Spot;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::web::command::{Button, Command, Key};
+use podlab_app::web::content::{Cell, Content, Dialog, View};
+use podlab_app::web::markup::Document;
+use podlab_app::web::{exam, pages, story};
+
+use super::bars;
 use crate::app::frame;
 use crate::app::screen_stack::LESSON_DEPTH;
 use crate::app::ui::Ui;
-use crate::class::{ClassLink, Role};
-use crate::guidance::tabs;
+use crate::cells;
 use crate::hit::HitAreas;
-use crate::matrix::Spot;
-use crate::screen::{Cover, Screen, ScreenName, panes};
-use crate::web::cells;
-use crate::web::command::{Button, Command, Key};
-use crate::web::content::{Cell, Content, Dialog, View};
-use crate::web::markup::Document;
+use crate::screen::{Cover, Screen, panes};
 use crate::widget::shared_screen;
 
 /// What stands beside the story.
@@ -37,11 +40,11 @@ pub(super) struct Drawn {
 }
 
 fn is_dialog(screen: &dyn Screen) -> bool {
-    matches!(screen.name(), ScreenName::Menu | ScreenName::Confirm | ScreenName::Fault)
+    screen.name().is_menu() || matches!(screen.name(), ScreenName::Confirm | ScreenName::Fault)
 }
 
 fn is_beside_story(screen: &dyn Screen) -> bool {
-    !is_dialog(screen) && !matches!(screen.name(), ScreenName::Prompt | ScreenName::Why)
+    !is_dialog(screen) && screen.name() != ScreenName::Prompt && !screen.name().replaces_story()
 }
 
 /// The place of the screen in front, apart from the shell and what is in the story's pane.
@@ -60,7 +63,7 @@ pub(super) fn base_depth(ui: &Ui) -> usize {
 
 fn content(ui: &Ui, depth: usize) -> Option<Content> {
     let screen = &ui.stack.screens()[depth];
-    Some(screen.for_page(&ui.context(screen.name()))?.0)
+    screen.for_page(&ui.context(screen.name()))
 }
 
 pub(super) fn story(ui: &Ui) -> Option<Document> {

@@ -1,5 +1,7 @@
 //! What the picture says as data, and what it keeps to itself.
 
+use podlab_app::locale::Locale;
+use podlab_app::topology_item::TopologyItem;
 use podlab_picture::lane::{LANES_MAX, LaneUnit};
 use podlab_picture::service::Gap;
 use podlab_picture::{Mark, Options, Picture, Slots};
@@ -9,9 +11,7 @@ use podlab_scenario::run::Run;
 use super::lessons::PORTS;
 use super::{LARGE, PLAIN, lesson, look, painted, play, seen};
 use crate::capture::picture::text;
-use crate::locale::Locale;
 use crate::matrix::{Density, Drawing};
-use crate::topology_item::TopologyItem;
 
 fn picture(run: &Run) -> Picture {
     Picture::of(run.cluster(), &Options::default())

@@ -11,15 +11,17 @@ mod truth;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Rect, Size};
 
+use podlab_app::locale::Locale;
+use podlab_app::picture::look::Look;
+use podlab_app::state::preferences::Motion;
+use podlab_app::symbols::Glyphs;
 use podlab_picture::{Options, Picture, Show};
 use podlab_scenario::run::Run;
 use podlab_scenario::{Language, catalog};
 
-use super::{Density, Drawing, Look};
+use super::{Density, Drawing};
 use crate::capture::picture::text;
-use crate::locale::Locale;
-use crate::state::preferences::Motion;
-use crate::theme::{Colours, Glyphs, Theme};
+use crate::theme::{Colours, Theme};
 
 /// The pane beside a story on a terminal of 120×36, and on one of 80×24, with a shell below.
 const LARGE: Size = Size::new(80, 22);
@@ -81,7 +83,14 @@ fn showing(show: Show) -> Options {
 
 fn look<'a>(run: &Run, theme: Theme, locale: &'a Locale) -> Look<'a> {
     let zero = run.lesson().arrived_at();
-    Look { theme, locale, motion: Motion::Reduced, zero, chosen: None, changes: Vec::new() }
+    Look {
+        symbols: theme.symbols(),
+        locale,
+        motion: Motion::Reduced,
+        zero,
+        chosen: None,
+        changes: Vec::new(),
+    }
 }
 
 fn painted(drawing: &Drawing, theme: Theme, size: Size) -> Buffer {
@@ -109,7 +118,8 @@ fn in_all_panes(run: &Run, options: &Options) -> String {
 
 fn read(run: &Run, options: &Options, language: Language) -> String {
     let picture = Picture::of(run.cluster(), options);
-    super::paragraphs(&picture, &look(run, PLAIN, &Locale::new(language))).join("\n")
+    podlab_app::picture::reading::paragraphs(&picture, &look(run, PLAIN, &Locale::new(language)))
+        .join("\n")
 }
 
 /// Twelve nodes and forty workloads in three namespaces, with one node down and one Pod crashing.

@@ -3,6 +3,8 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect, Size};
 
+use podlab_app::locale::Locale;
+use podlab_app::symbols::Glyphs;
 use podlab_engine::{Seed, Stream};
 use podlab_picture::{Options, Picture, Show};
 use podlab_scenario::Language;
@@ -10,9 +12,8 @@ use podlab_scenario::run::Run;
 
 use super::{ASCII, PLAIN, TINTED, lesson, look, painted, play};
 use crate::capture::picture::text;
-use crate::locale::Locale;
 use crate::matrix::{Density, Drawing};
-use crate::theme::{Colours, Glyphs, Theme};
+use crate::theme::{Colours, Theme};
 
 const LESSONS: [&str; 15] = [
     "forbidden",
@@ -113,7 +114,10 @@ pub(super) fn overlap(drawing: &Drawing, width: u16) -> Option<String> {
 
 fn check(random: &mut Stream, run: &Run, locales: &[Locale]) {
     let picture = Picture::of(run.cluster(), &options(random, run));
-    let sentences = crate::matrix::paragraphs(&picture, &look(run, PLAIN, one_of(random, locales)));
+    let sentences = podlab_app::picture::reading::paragraphs(
+        &picture,
+        &look(run, PLAIN, one_of(random, locales)),
+    );
     assert!(!sentences.concat().contains("picture-"), "{sentences:?}");
 
     for _ in 0..6 {

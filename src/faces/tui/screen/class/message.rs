@@ -3,13 +3,14 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::action::{Action, ClassCommand};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_classroom::protocol::Order;
 
-use crate::action::{Action, ClassCommand};
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{Cover, Screen, ScreenName};
+use crate::screen::{Cover, Screen};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::input::Input;
 use crate::widget::{pane, text};
 
@@ -34,7 +35,7 @@ impl MessageLine {
 
 impl Screen for MessageLine {
     fn name(&self) -> ScreenName {
-        ScreenName::Filter
+        ScreenName::Message
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {

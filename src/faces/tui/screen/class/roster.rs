@@ -4,20 +4,22 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
+use podlab_app::action::{Action, ClassCommand};
+use podlab_app::class::ClassLink;
+use podlab_app::class::teacher::Teacher;
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_classroom::countdown;
 use podlab_classroom::protocol::SeatId;
 use podlab_classroom::teacher_client::Need;
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
 
-use crate::action::Action;
-use crate::class::teacher::Teacher;
-use crate::class::{ClassCommand, ClassLink};
 use crate::hit::HitAreas;
+use crate::screen::Screen;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{Screen, ScreenName};
-use crate::screen_context::{ScreenContext, minutes_and_seconds};
-use crate::theme::Meaning;
+use crate::screen_context::ScreenContext;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 

@@ -1,11 +1,12 @@
 //! The menus of a seat.
 
+use podlab_app::action::ClassCommand;
+use podlab_app::class::programme::{exam_question, label};
+use podlab_app::class::seat::Seat;
+use podlab_app::locale::Locale;
 use podlab_classroom::programme::ListedLesson;
 use podlab_session::Session;
 
-use crate::action::ClassCommand;
-use crate::class::seat::Seat;
-use crate::locale::Locale;
 use crate::screen::languages;
 use crate::screen::menu::Menu;
 use crate::screen::ui_command::UiCommand;
@@ -48,18 +49,6 @@ pub(crate) fn lessons(seat: &Seat, locale: &Locale, session: Option<&Session>) -
     menu.with_cursor(cursor.unwrap_or(0)).with_note(locale.text("class-choose-note"))
 }
 
-/// What a learner is asked before an exam begins. `None` for any other lesson, and for an exam that
-/// was handed in.
-pub(crate) fn exam_question(lesson: &ListedLesson, locale: &Locale) -> Option<String> {
-    let title = locale.read(&lesson.title);
-    let values = [("title", title.into()), ("minutes", lesson.minutes.into())];
-    is_exam_to_take(lesson).then(|| locale.with("class-exam-question", &values))
-}
-
-fn is_exam_to_take(lesson: &ListedLesson) -> bool {
-    lesson.is_withheld && !lesson.is_finished
-}
-
 /// Opens a lesson of the programme. An exam cannot be left again, so the learner is asked first.
 pub(crate) fn open(lesson: &ListedLesson, locale: &Locale) -> UiCommand {
     let open = UiCommand::Class(ClassCommand::OpenLesson(lesson.index));
@@ -72,19 +61,4 @@ pub(crate) fn open(lesson: &ListedLesson, locale: &Locale) -> UiCommand {
     ];
     let menu = Menu::new(locale.text("confirm-title"), items).with_question(question);
     UiCommand::Open(Box::new(menu))
-}
-
-/// The title of a lesson, and how far the seat is with it.
-pub(crate) fn label(lesson: &ListedLesson, locale: &Locale, session: Option<&Session>) -> String {
-    let id = if session.is_some_and(|session| session.scenario().name() == lesson.name) {
-        "class-listed-present"
-    } else if lesson.is_finished {
-        "class-listed-finished"
-    } else if is_exam_to_take(lesson) {
-        "class-listed-exam"
-    } else {
-        "class-listed"
-    };
-    let title = locale.read(&lesson.title);
-    locale.with(id, &[("title", title.into()), ("minutes", lesson.minutes.into())])
 }

@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
+use podlab_app::action::ClassCommand;
+use podlab_app::class::teacher::Teacher;
+use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::wording::fault_effect;
 use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::{Instruction, Order, grouped};
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::waiver;
 use podlab_session::{ComponentName, Fault, Input, Session};
 
-use crate::action::ClassCommand;
-use crate::class::teacher::Teacher;
-use crate::locale::Locale;
 use crate::screen::confirm::Confirm;
+use crate::screen::languages;
 use crate::screen::menu::Menu;
-use crate::screen::ui_command::{NewerCommand, UiCommand};
-use crate::screen::{fault, languages};
+use crate::screen::ui_command::UiCommand;
 
 const NODES_OFFERED: usize = 5;
 const EXTRA_MINUTES: [u32; 7] = [1, 5, 10, 15, 20, 30, 60];
@@ -136,7 +137,7 @@ fn is_anybody_in_exam(teacher: &Teacher) -> bool {
 fn extra_time(teacher: &Teacher, locale: &Locale) -> Menu {
     let items = EXTRA_MINUTES.map(|minutes| {
         let label = locale.with("class-extra-minutes", &[("minutes", minutes.into())]);
-        (label, NewerCommand::ExtraTime(minutes).into_command())
+        (label, UiCommand::Class(ClassCommand::ExtraTime(minutes)))
     });
     Menu::new(titled("class-extra-time", teacher, locale), items.into())
         .with_note(locale.text("class-extra-note"))
@@ -188,7 +189,7 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
     }
 
     let items = faults.into_iter().map(|fault| {
-        let label = format!("{} {}", locale.text(fault::caption(&fault)), fault.target());
+        let label = format!("{} {}", locale.text(fault_effect::caption(&fault)), fault.target());
         let warning = fault_warning(teacher, &fault);
         let send = order(Order::Instruct(Instruction::Fault(fault)));
         match warning {

@@ -6,11 +6,11 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::symbols::Meaning;
 use podlab_session::hall::{Hall, Rack, Unit};
 
 use super::layer::{Layer, Readings};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{scroll, text};
 
 /// The narrowest cell that holds the pointer and a symbol.

@@ -2,6 +2,7 @@
 
 use ratatui::text::Line;
 
+use podlab_app::symbols::Meaning;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
@@ -9,7 +10,6 @@ use podlab_model::{Kind, Meta, Resource};
 use podlab_session::hall::{Hall, Rack, ServerState, Thermal, Unit};
 
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::gauge;
 
 /// A cell has two digits.

@@ -3,26 +3,27 @@
 //!
 //! A frame reads each server once, and only the Pods of the one server that is open.
 
-pub(super) mod faults;
 mod floor;
 mod layer;
 mod rack;
 mod server;
 pub(super) mod summary;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_explain::diagnosis::Subject;
 use podlab_session::hall::{Hall, Unit};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use super::Screen;
 use super::fault::FaultPalette;
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, text};
 use floor::Floor;
 use layer::{Layer, Readings};
@@ -93,7 +94,7 @@ impl HallScreen {
     }
 
     /// Handles an action. It does not depend on where the hall is drawn.
-    pub fn handle(
+    pub(crate) fn update_in(
         &mut self,
         action: &Action,
         context: &ScreenContext<'_>,
@@ -149,7 +150,7 @@ impl Screen for HallScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        self.handle(action, context, context.body)
+        self.update_in(action, context, context.body)
     }
 
     fn paint(

@@ -4,6 +4,10 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::status;
 use podlab_model::core::Node;
 use podlab_model::{Kind, ObjectKey, Resource};
 use podlab_session::hall::{Server, Unit};
@@ -11,15 +15,12 @@ use podlab_session::hall::{Server, Unit};
 use super::layer::state_meaning;
 use super::server::ServerScreen;
 use super::summary;
-use crate::action::Action;
 use crate::hit::HitAreas;
 use crate::screen::fault::FaultPalette;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{Screen, ScreenName, object_actions};
+use crate::screen::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
-use crate::wording::status;
 
 /// A summary and an empty line.
 const HEADER_ROWS: u16 = 2;

@@ -6,18 +6,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::status;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::rack::{draw_list, node_key, server_line};
-use crate::action::Action;
 use crate::hit::HitAreas;
 use crate::screen::fault::FaultPalette;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{Screen, ScreenName, object_actions};
+use crate::screen::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
-use crate::wording::status;
 
 const NAME_WIDTH: usize = 46;
 

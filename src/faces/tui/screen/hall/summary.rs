@@ -2,12 +2,12 @@
 
 use ratatui::text::Line;
 
+use podlab_app::symbols::Meaning;
 use podlab_model::core::Node;
 use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
 
 use super::layer::{Readings, is_ready, state_meaning};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 
 fn line(
     context: &ScreenContext<'_>,

@@ -3,25 +3,16 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_scenario::learning_path::{self, LearningPath};
+use podlab_app::action::Action;
+use podlab_app::pane::home::paths::{is_shown, paths};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::lesson_list::LessonList;
-use crate::theme::Meaning;
 use crate::widget::text;
 
 const NAME: &str = " podlab ";
-
-/// The tabs. `None` is the course.
-pub(super) fn paths() -> impl Iterator<Item = Option<&'static LearningPath>> {
-    [None].into_iter().chain(learning_path::all().iter().map(Some))
-}
-
-pub(super) fn is_shown(list: &LessonList, path: Option<&LearningPath>) -> bool {
-    path.map(|path| &path.name) == list.path.map(|path| &path.name)
-}
 
 pub(super) fn paint(
     context: &ScreenContext<'_>,

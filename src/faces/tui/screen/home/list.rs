@@ -3,13 +3,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::pane::home::rows::{Row, results, row_title, scenario_name};
+use podlab_app::pane::home::totals::{tally, total};
+use podlab_app::state::course::{self, Group, Heading, Mark};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_scenario::course::Course;
 
-use super::rows::{Row, results, row_title, scenario_name};
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::course::{self, Group, Heading, Mark};
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
 /// The details begin in this column, in a list that has room for them.
@@ -95,11 +97,6 @@ pub(super) fn symbol(context: &ScreenContext<'_>, mark: Mark) -> Piece {
         Mark::NotYet => ("○ ", "- ", Meaning::Muted),
     };
     (context.theme.pick(symbol, ascii).to_owned(), meaning)
-}
-
-/// How many are solved, and how many of those mastered.
-fn tally(marks: &[Mark]) -> [usize; 2] {
-    [Mark::Solved, Mark::Mastered].map(|least| marks.iter().filter(|it| **it >= least).count())
 }
 
 fn paint_row(
@@ -205,13 +202,4 @@ fn fold(context: &ScreenContext<'_>, is_open: bool, number: &str) -> Piece {
     let theme = context.theme;
     let arrow = if is_open { theme.pick("▾", "v") } else { theme.pick("▸", ">") };
     (format!("{arrow} {number:>2} "), Meaning::Muted)
-}
-
-/// `3 of 98 solved, 1 of them mastered`
-pub(super) fn total(context: &ScreenContext<'_>) -> String {
-    let list = context.lesson_list;
-    let marks = Vec::from_iter(list.scenarios.iter().map(|it| course::mark(list, it.name())));
-    let [solved, mastered] = tally(&marks).map(Into::into);
-    let values = [("solved", solved), ("mastered", mastered), ("count", marks.len().into())];
-    context.locale.with("home-total", &values)
 }

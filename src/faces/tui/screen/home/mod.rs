@@ -2,13 +2,10 @@
 //! with what the learner has mastered.
 
 mod about;
-pub(crate) mod catalogue;
 mod header;
 mod list;
 pub(crate) mod preview;
 mod review;
-mod rows;
-mod search;
 
 use std::cell::Cell;
 use std::sync::Arc;
@@ -16,23 +13,25 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
+use podlab_app::action::Action;
+use podlab_app::pane::home::paths::{is_shown, paths};
+use podlab_app::pane::home::rows::{Row, Unfolded, rows, scenario_name};
+use podlab_app::pane::home::{rows, search};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::course::{self, Heading};
+use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+
+use super::Screen;
 use super::filter::Filter;
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
-use crate::keymap;
+use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::state::course::{self, Heading};
-use crate::state::lesson_list::LessonList;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::widget::{scroll, text};
-use header::{is_shown, paths};
 use list::List;
 pub use preview::PreviewPlace;
-pub(crate) use rows::heading_title;
-use rows::{Row, Unfolded, row_title, rows, scenario_name};
-pub(crate) use search::searched_text;
 
 /// From this width on, the review has a column of its own.
 const WIDE_MIN: u16 = 110;
@@ -224,34 +223,6 @@ impl Home {
     }
 }
 
-/// For the plain mode, the name and the title of the rows that are no lessons.
-pub(crate) struct OtherEntries {
-    /// The attempt to go on with, and the review.
-    pub(crate) first: Vec<(String, String)>,
-    pub(crate) practice: Vec<(String, String)>,
-}
-
-impl OtherEntries {
-    pub(crate) fn of(context: &ScreenContext<'_>) -> Self {
-        let list = context.lesson_list;
-        let entry = |row: Row<'_>| {
-            let mut title = row_title(context, &row);
-            if let Some((_, last)) = rows::results(list, &row).first() {
-                let values = [("title", title.into()), ("percent", last.score.percent().into())];
-                title = context.locale.with("plain-listed-result", &values);
-            }
-            Some((scenario_name(list, &row)?, title))
-        };
-
-        let unfinished = list.last_unfinished().map(Row::Continue).and_then(entry);
-        let review = review::offer(context).map(|offer| ("review".to_owned(), offer));
-        Self {
-            first: unfinished.into_iter().chain(review).collect(),
-            practice: rows::practice(list).into_iter().filter_map(entry).collect(),
-        }
-    }
-}
-
 impl Screen for Home {
     fn name(&self) -> ScreenName {
         ScreenName::Home
@@ -280,11 +251,11 @@ impl Screen for Home {
             }
             (Action::Enter | Action::Right, Some(name)) => list.find(&name).map(UiCommand::Play),
             (Action::StartOver, Some(name)) => list.find(&name).map(UiCommand::Begin),
-            _ if *action == keymap::REVIEW => list
+            (Action::Review, _) => list
                 .next_card()
                 .map(UiCommand::Resume)
                 .ok_or_else(|| context.text("home-review-nothing")),
-            _ if *action == keymap::SKIP => (row.and_then(|row| rows::skip_name(list, row)))
+            (Action::SkipToTask, _) => (row.and_then(|row| rows::skip_name(list, row)))
                 .map(UiCommand::Resume)
                 .ok_or_else(|| context.text("home-skip-nothing")),
             (Action::Sandbox, _) => list.find("sandbox").map(UiCommand::Play),

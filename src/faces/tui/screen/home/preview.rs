@@ -5,18 +5,20 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::picture::scene;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::preferences::Motion;
+use podlab_app::state::preview::{Preview, Shown, Subject};
+use podlab_app::state::tour;
+use podlab_app::symbols::Meaning;
 use podlab_picture::Picture;
 use podlab_picture::options::Options;
 use podlab_scenario::Scenario;
 use podlab_scenario::staging::{ObjectName, Staging};
 
 use crate::matrix::{Density, Drawing};
-use crate::screen::topology::scene;
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Motion;
-use crate::state::preview::{Preview, Shown, Subject};
-use crate::state::tour;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::widget::text;
 
 /// Where a screen has room for the running cluster, and which one it wants there.
@@ -35,7 +37,7 @@ pub(crate) fn draw(
     buffer.set_style(area, context.theme.surface(Surface::Ground));
     let area = Rect { x: area.x + 1, width: area.width.saturating_sub(1), ..area };
     let Some(shown) = visible(context, preview) else { return };
-    let context = &ScreenContext { active: Some(&shown.active), ..*context };
+    let context = &context.with_session(&shown.active);
     let session = &shown.active.session;
 
     // The caption takes the place of the picture's own sentence, which is its last row.
@@ -72,7 +74,7 @@ pub(crate) fn visible<'p>(context: &ScreenContext<'_>, preview: &'p Preview) -> 
 }
 
 pub(crate) fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> String {
-    let is_still = shown.active.preferences.motion == Motion::Reduced;
+    let is_still = shown.active.view().preferences.motion == Motion::Reduced;
     match &shown.subject {
         Subject::Lesson { .. } => context.text("home-its-cluster"),
         Subject::Tour(_) if is_still => context.text("tour-still"),

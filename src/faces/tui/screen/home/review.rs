@@ -4,14 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
-use podlab_session::review::{Due, Reason};
+use podlab_app::action::Action;
+use podlab_app::pane::home::review::{offer, reason, summary};
+use podlab_app::state::course::Mark;
+use podlab_app::state::lesson_list::LessonListExt;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_session::review::Due;
 
 use super::list::symbol;
-use crate::hit::{HitAreas, Target};
-use crate::keymap;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::course::Mark;
-use crate::theme::Meaning;
 use crate::widget::text;
 
 const LEGEND: [(Mark, &str); 4] = [
@@ -29,7 +32,7 @@ pub(super) fn paint(
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    let standing = context.lesson_list.review.standing();
+    let standing = context.lesson_list.review().standing();
     let columns = usize::from(area.width);
     let muted = context.style(Meaning::Muted);
 
@@ -54,31 +57,11 @@ pub(super) fn paint(
             (context.text("home-review-start"), Meaning::Text),
         ]));
         let height = above.height.min(lines.len() as u16 + 1);
-        hits.add(Rect { height, ..above }, Target::Button(keymap::REVIEW));
+        hits.add(Rect { height, ..above }, Target::Button(Action::Review));
     }
 
     lines.insert(0, heading);
     text::put_lines(buffer, above, &lines);
-}
-
-/// How many cards are due, or else when the next ones come.
-pub(super) fn summary(context: &ScreenContext<'_>) -> String {
-    let standing = context.lesson_list.review.standing();
-    if !standing.due.is_empty() {
-        let values = [("count", standing.due.len().into()), ("minutes", standing.minutes().into())];
-        return context.locale.with("home-review-due", &values);
-    }
-    match standing.days_until_any() {
-        Some(days) => context.locale.with("home-review-later", &[("days", days.into())]),
-        None => context.text("home-review-none"),
-    }
-}
-
-/// Today's review in one line, if there is any.
-pub(super) fn offer(context: &ScreenContext<'_>) -> Option<String> {
-    let standing = context.lesson_list.review.standing();
-    let values = [("count", standing.due.len().into()), ("minutes", standing.minutes().into())];
-    (!standing.due.is_empty()).then(|| context.locale.with("home-review-offer", &values))
 }
 
 /// For a home without room for the column.
@@ -91,22 +74,8 @@ pub(super) fn paint_offer(
     if let Some(offer) = offer(context) {
         let line = context.spans(vec![(" r  ".to_owned(), Meaning::Key), (offer, Meaning::Busy)]);
         text::put(buffer, row, 0, &line);
-        hits.add_text(row, Position::ORIGIN, line.width(), Target::Button(keymap::REVIEW));
+        hits.add_text(row, Position::ORIGIN, line.width(), Target::Button(Action::Review));
     }
-}
-
-/// Why a card is due.
-pub(super) fn reason(context: &ScreenContext<'_>, due: &Due) -> String {
-    let id = match due.reason {
-        Reason::Solved => "home-due-solved",
-        Reason::SolvedWithHelp => "home-due-helped",
-        Reason::WrongPrediction => "home-due-mispredicted",
-        Reason::MissedInExam => "home-due-exam",
-        Reason::Passed => "home-due-passed",
-        Reason::Failed => "home-due-failed",
-    };
-    let when = context.locale.with("home-days-ago", &[("days", due.days_ago.into())]);
-    context.sentence(id, &[("when", &when)])
 }
 
 fn card(context: &ScreenContext<'_>, due: &Due, columns: usize) -> [Line<'static>; CARD_ROWS] {

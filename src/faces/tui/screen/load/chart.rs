@@ -5,17 +5,19 @@ use std::ops::Range;
 
 use ratatui::style::{Color, Modifier, Style};
 
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::pane::load::pod_lines::Span;
+use podlab_app::pane::load::series::{Axis, Cost, Second};
+use podlab_app::pane::load::words::counted;
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SimTime};
 
-use super::pod_lines::Span;
-use super::series::{Axis, Cost, Second};
-use super::words::counted;
-use crate::locale::minutes_and_seconds;
-use crate::matrix::palette::Ink;
-use crate::matrix::phrase::Phrase;
+use crate::matrix::palette::InkStyle;
 use crate::screen::canvas::Canvas;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Glyphs, Theme};
+use crate::theme::Theme;
 
 /// The columns of the scale at the left.
 pub(super) const GUTTER: u16 = 7;
@@ -176,7 +178,7 @@ impl Chart<'_> {
                 end = left - word.width() - 1;
                 canvas.say(end, rows.actions, word);
             } else if room >= word.width().min(4) {
-                canvas.say(right + 1, rows.actions, word.fit(room, canvas.theme));
+                canvas.say(right + 1, rows.actions, word.fit(room, canvas.theme.symbols()));
             }
         }
     }
@@ -300,7 +302,7 @@ fn per_second(count: u64) -> Phrase {
 
 /// Writes into the gutter, flush right, in place of what is there.
 fn scale(canvas: &mut Canvas<'_>, y: u16, label: Phrase) {
-    let label = label.fit(GUTTER - 1, canvas.theme);
+    let label = label.fit(GUTTER - 1, canvas.theme.symbols());
     canvas.put(0, y, &" ".repeat(GUTTER.into()), Style::new());
     canvas.say((GUTTER - 1).saturating_sub(label.width()), y, label);
 }

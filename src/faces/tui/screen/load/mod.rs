@@ -9,36 +9,35 @@
 
 mod chart;
 mod page;
-mod pod_lines;
-mod series;
-mod words;
 
 use std::sync::atomic::{AtomicU16, Ordering};
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::pane::load::pod_lines::Lives;
+use podlab_app::pane::load::series::{Axis, Second};
+use podlab_app::pane::load::{pod_lines, series, words};
+use podlab_app::pane::trace::digest::Digest;
+use podlab_app::pane::trace::origin::{Author, Origins};
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
+use podlab_app::target::Target;
+use podlab_app::web::content::{Content, View};
 use podlab_explain::diagnosis::Subject;
 use podlab_session::Load;
 
+use super::Screen;
 use super::canvas::Canvas;
-use super::trace::digest::Digest;
-use super::trace::origin::{Author, Origins};
 use super::ui_command::UiCommand;
 use super::why::WhyScreen;
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
-use crate::matrix::palette::Ink;
-use crate::matrix::phrase::Phrase;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::web::ForPage;
-use crate::web::content::View;
 use crate::widget::scroll;
 use chart::Chart;
-use pod_lines::Lives;
-use series::{Axis, Second};
 
 /// The losses and the figures below the chart.
 const TEXT_ROWS: u16 = 2;
@@ -120,10 +119,10 @@ impl LoadScreen {
             let stats = load.since(active.session.cluster_arrived_at());
             let spare = width.saturating_sub(lead.width() + client.width() + 2).max(width / 3);
             let spare = if width < WIDE { width / 3 } else { spare };
-            let standing = words::standing(context, load, stats).fit(spare, canvas.theme);
+            let standing = words::standing(context, load, stats).fit(spare, canvas.theme.symbols());
             let x = width.saturating_sub(standing.width());
 
-            let client = client.fit(x.saturating_sub(lead.width() + 1), canvas.theme);
+            let client = client.fit(x.saturating_sub(lead.width() + 1), canvas.theme.symbols());
             canvas.say(0, y, lead.join(client));
             canvas.say(x, y, standing);
             hits.add(canvas.row(y), Target::Row { index, opens: false });
@@ -218,7 +217,7 @@ impl Screen for LoadScreen {
         self.details(context, active, load, &mut canvas, top);
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         View::Requests(Box::new(page::requests(self, context)?)).into()
     }
 }

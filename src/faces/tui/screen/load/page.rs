@@ -1,16 +1,17 @@
 //! The requests of a client as data for a web page, which draws the chart itself.
 
+use podlab_app::locale::minutes_and_seconds;
+use podlab_app::pane::load::series::{self, Axis};
+use podlab_app::pane::load::{pod_lines, words};
+use podlab_app::pane::trace::origin::Author;
+use podlab_app::picture::ink::Ink;
+use podlab_app::symbols::Meaning;
+use podlab_app::web::command::{Button, Command};
+use podlab_app::web::content::{Column, Cost, Remark, Requests, Stretch};
 use podlab_engine::{SimDuration, SimTime};
 
-use super::series::{self, Axis};
-use super::{LoadScreen, pod_lines, words};
-use crate::locale::minutes_and_seconds;
-use crate::matrix::palette::Ink;
-use crate::screen::trace::origin::Author;
+use super::LoadScreen;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::command::{Button, Command};
-use crate::web::content::{Column, Cost, Remark, Requests, Stretch};
 
 const COLUMNS: u16 = 90;
 

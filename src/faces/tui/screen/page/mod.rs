@@ -6,17 +6,18 @@
 mod paint;
 mod sheet;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::ending::{self, NextLesson};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::reading::{Item, Look, PageCommand, Place, Reading};
 use podlab_scenario::pages::Pages;
 use podlab_scenario::{Lesson, LessonAction};
 use ratatui::layout::Rect;
 
-use super::ScreenName;
 use super::story_pane::text_area;
-use super::ui_command::{NewerCommand, UiCommand};
-use crate::action::Action;
-use crate::guidance::ending::{self, NextLesson};
+use super::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::state::reading::{Item, Look, PageCommand, Place, Reading};
 use crate::widget::scroll;
 use sheet::{Placed, Role, Sheet};
 
@@ -48,7 +49,7 @@ impl<'v> PageView<'v> {
         let active = context.active?;
         let lesson = active.session.lesson();
         let pages: &Pages = lesson.scenario().pages()?;
-        let reading = &active.reading;
+        let reading = &active.view().reading;
 
         let area = text_area(area);
         let sheet = Sheet::new(context, lesson, pages, reading, area.width.into());
@@ -142,7 +143,7 @@ impl<'v> PageView<'v> {
                 Next::TurnForward => PageCommand::Turn(page + 1),
                 Next::Check | Next::WaitForCheck => PageCommand::Choose(Item::Check),
                 Next::Step(action) => return Some(UiCommand::Lesson(action)),
-                Next::Lesson(next) => return Some(next.command),
+                Next::Lesson(next) => return Some(UiCommand::open_next(next, self.context.locale)),
                 Next::Leave => return Some(UiCommand::Leave),
             },
             Action::UndoMove => PageCommand::UndoMove,
@@ -164,7 +165,7 @@ impl<'v> PageView<'v> {
                 place(top, self.selected().filter(|_| is_by_row).map(|placed| placed.item))
             }
         };
-        Some(NewerCommand::Page(command).into_command())
+        Some(UiCommand::Page(command))
     }
 
     /// At the prompt, enter only types a command. One enter too many must not run it.

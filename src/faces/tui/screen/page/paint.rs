@@ -3,19 +3,20 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::instruction::is_at_own_pace;
+use podlab_app::guidance::pages;
+use podlab_app::guidance::story_code::is_inline_command;
+use podlab_app::state::reading::Item;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_scenario::pages::CheckState;
 
 use super::sheet::{Placed, Role};
 use super::{Next, PageView};
-use crate::action::Action;
-use crate::guidance::instruction::is_at_own_pace;
-use crate::guidance::pages;
-use crate::guidance::story_code::is_inline_command;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen::panes;
 use crate::screen::story_pane::text_area;
-use crate::state::reading::Item;
-use crate::theme::Meaning;
 use crate::typeset::passage::Place;
 use crate::widget::{scroll, text};
 

@@ -2,14 +2,14 @@
 
 use std::ops::Range;
 
+use podlab_app::guidance::{ending, pages};
+use podlab_app::state::reading::{Item, Reading};
+use podlab_app::symbols::Meaning;
 use podlab_scenario::Lesson;
 use podlab_scenario::pages::document::{Content, Marker, Snippet};
 use podlab_scenario::pages::{CheckState, Document, PageKind, Pages, Verdict};
 
-use crate::guidance::{ending, pages};
 use crate::screen_context::ScreenContext;
-use crate::state::reading::{Item, Reading};
-use crate::theme::Meaning;
 use crate::typeset::markdown;
 use crate::typeset::passage::{Passage, Place};
 use crate::widget::text;

@@ -6,18 +6,21 @@ use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_app::action::Action;
+use podlab_app::guidance::{suggestion, waits};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::command_line;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
 use podlab_terminal::Terminal;
 
+use super::inside;
 use super::page::{Anchor, Hidden, Page, Row};
-use super::{inside, suggestion};
-use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent, KeyModifiers};
-use crate::guidance::waits;
-use crate::hit::{HitAreas, Target};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::state::command_line;
-use crate::theme::{Meaning, Surface};
+use crate::theme::Surface;
 use crate::widget::{scroll, text};
 
 /// The columns of a tab's title, if there is room for all tabs.
@@ -116,7 +119,7 @@ pub(crate) fn tab_title(terminal: &Terminal) -> &str {
 pub(crate) fn welcome(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
     let is_new = active.commands().next().is_none() && active.console.shown().is_empty();
     let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
-    (is_new && active.host.is_none()).then(|| context.text(id))
+    (is_new && active.view().host.is_none()).then(|| context.text(id))
 }
 
 /// The first visible row of a program's screen. In the past, and in somebody else's session, the

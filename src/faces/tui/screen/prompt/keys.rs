@@ -2,10 +2,9 @@
 //!
 //! Source: "XTerm Control Sequences", sections "PC-Style Function Keys" and "Bracketed Paste Mode".
 
+use podlab_app::action::Action;
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_terminal::Modes;
-
-use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 
 /// The edge of a pane, and its scroll bar.
 const FRAME: [char; 2] = ['│', '┃'];

@@ -6,28 +6,28 @@
 mod draw;
 mod keys;
 mod page;
-pub(crate) mod suggestion;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::{instruction, node_shell, suggestion};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::reading::PageCommand;
+use podlab_app::state::terminals::Terminals;
+use podlab_app::state::{command_line, terminals};
 use podlab_scenario::LessonAction;
 use podlab_terminal::{ShellState, Terminal};
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Position, Rect};
 
-use super::ui_command::{NewerCommand, ShellCommand, TimeCommand, UiCommand};
-use super::{Cover, Screen, ScreenName, instruction};
-use crate::action::Action;
-use crate::event::{KeyCode, KeyEvent, KeyModifiers};
-use crate::guidance::node_shell;
+use super::ui_command::{ShellCommand, TimeCommand, UiCommand};
+use super::{Cover, Screen};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::state::active_session::ActiveSession;
-use crate::state::reading::PageCommand;
-use crate::state::{command_line, terminals};
 use crate::widget::scroll;
 pub(crate) use draw::{status, tab_title, welcome};
 use page::{Anchor, Page};
 pub(crate) use page::{FIRST_PROMPT, has_failed};
-pub(crate) use suggestion::typed;
 
 pub struct Prompt {
     /// What it was opened with, until the app has typed that.
@@ -40,12 +40,12 @@ pub struct Prompt {
 
 /// How much room this terminal needs. It does not depend on what a command has printed.
 pub(crate) fn cover(context: &ScreenContext<'_>, terminal: Option<&Terminal>) -> Cover {
-    if context.active.is_some_and(|active| active.shell.has_whole_screen) {
+    if context.active.is_some_and(|active| active.view().shell.has_whole_screen) {
         Cover::Whole
     } else if terminal.is_some_and(terminals::needs_rows) {
         Cover::Beside
     } else {
-        Cover::Bottom(context.preferences().shell_rows(context.body))
+        Cover::Bottom(context.preferences().shell_rows(context.body.height))
     }
 }
 
@@ -118,9 +118,10 @@ impl Prompt {
 
         match action {
             Action::Enter
-                if let Some((part, _)) = active.reading.next_command(active.session.lesson()) =>
+                if let Some((part, _)) =
+                    active.view().reading.next_command(active.session.lesson()) =>
             {
-                Some(NewerCommand::Page(PageCommand::Offer(part)).into_command())
+                Some(UiCommand::Page(PageCommand::Offer(part)))
             }
             // Enter in an empty line leads back to a story that waits for a key.
             Action::Enter if instruction::awaits_key(active.session.lesson()) => {

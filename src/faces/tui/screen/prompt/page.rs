@@ -8,13 +8,16 @@ use std::ops::Range;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_app::state::terminals::Terminals;
+use podlab_app::symbols::Meaning;
+use podlab_app::text;
 use podlab_engine::SimTime;
 use podlab_terminal::{self as emulator, Command, Terminal};
 
-use crate::screen::transcript::Transcript;
+use crate::compat::transcript::Transcript;
 use crate::screen_context::ScreenContext;
-use crate::theme::{Meaning, Theme};
-use crate::widget::{output, text};
+use crate::theme::Theme;
+use crate::widget::output;
 
 /// The first prompt of `assets/workstation/bashrc`. It is shown until a key starts the shell.
 pub(crate) const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
@@ -128,7 +131,7 @@ impl Page {
         }
 
         if self.skipped == 0 && context.active.is_some_and(|active| active.tab() == 0) {
-            let earlier = Transcript::new(context, columns).lines;
+            let earlier = Transcript::of(context, columns).lines;
             laid_out.push((None, earlier.into_iter().map(Row::Fitted).collect()));
         }
         for (line, rows) in laid_out.into_iter().rev() {

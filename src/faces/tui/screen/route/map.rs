@@ -5,10 +5,10 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::symbols::Meaning;
 use podlab_session::{RequestTrace, Waypoint};
 
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, text};
 
 /// The largest width of a box.

@@ -4,18 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::{Action, View};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
 use podlab_explain::diagnosis::Subject;
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{RequestTrace, TraceSource, TraceTarget};
 
+use super::Screen;
 use super::filter::Filter;
-use super::{Screen, ScreenName};
-use crate::action::{Action, View};
 use crate::screen::ui_command::UiCommand;
 use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
 mod map;
@@ -41,7 +42,7 @@ impl RouteScreen {
     }
 
     #[must_use]
-    pub fn to_service(context: &ScreenContext<'_>, key: &ObjectKey) -> Self {
+    pub(crate) fn of_service(context: &ScreenContext<'_>, key: &ObjectKey) -> Self {
         let from = Self::default().sender(context);
         let services = context.objects(Kind::Service).iter().filter_map(Service::of);
         let found = services.into_iter().find(|service| {

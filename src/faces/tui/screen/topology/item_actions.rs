@@ -3,20 +3,22 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::action::Action;
+use podlab_app::guidance::assessment;
+use podlab_app::keymap::{self, Entry};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_app::web::command::{Button, Command, Key};
 use podlab_model::Kind;
 
-use super::TopologyItem;
-use crate::action::Action;
-use crate::guidance::assessment;
-use crate::hit::{HitAreas, Target};
-use crate::keymap::{self, Entry};
+use crate::hit::HitAreas;
 use crate::screen::fault::FaultPalette;
 use crate::screen::menu::Menu;
+use crate::screen::object_actions;
 use crate::screen::ui_command::UiCommand;
-use crate::screen::{ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::command::{Button, Command, Key};
 use crate::widget::text;
 
 /// These have buttons, and come first in the menu.

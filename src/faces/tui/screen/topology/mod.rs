@@ -4,17 +4,22 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Rect, Size};
 use ratatui::widgets::{Clear, Widget};
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
-use crate::matrix::{Place, Spot};
+use podlab_app::action::Action;
+use podlab_app::pane::selection::summary;
+use podlab_app::picture::spot::Spot;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::tab::Tab;
+use podlab_app::target::Target;
+use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_app::web::content::{Chosen, Content, View};
+
+use super::Screen;
+use crate::hit::HitAreas;
+use crate::matrix::Place;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::tab::Tab;
-use crate::topology_item::TopologyItem;
-use crate::web::ForPage;
-use crate::web::content::{Chosen, View};
 use crate::widget::{pane, scroll};
 
 mod item_actions;
@@ -63,7 +68,7 @@ impl Topology {
 
         // A change is brought into view, unless the learner is looking at something else.
         let is_chosen = focus == pane::Focus::Here && self.chosen.is_some();
-        let changed = context.active.and_then(|active| active.pod_changes.latest());
+        let changed = context.active.and_then(|active| active.view().pod_changes.latest());
         let changed = changed.map(|pod| TopologyItem::of_pod(pod)).filter(|_| !is_chosen);
         let top = scene.drawing.top_for(changed.as_ref().or(selected.as_ref()));
 
@@ -99,7 +104,7 @@ impl Topology {
     }
 
     /// Handles an action, with the topology drawn at `area`.
-    pub fn handle(
+    pub(crate) fn update_in(
         &mut self,
         action: &Action,
         context: &ScreenContext<'_>,
@@ -138,7 +143,7 @@ impl Screen for Topology {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let action = if *action == Action::NextPane { &Action::PageDown } else { action };
-        self.handle(action, context, context.body)
+        self.update_in(action, context, context.body)
     }
 
     fn paint(
@@ -153,10 +158,10 @@ impl Screen for Topology {
         self.paint_in(context, area, focus, buffer, hits);
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let figure = Box::new(scene::figure(context, self.chosen.as_ref(), &self.steadiness)?);
         let chosen = self.chosen.as_ref().and_then(|item| {
-            let (summary, _) = selection::summary(context, item)?;
+            let (summary, _) = summary(context, item)?;
             let mut facts = summary.split("  ").map(str::to_owned);
             let buttons = item_actions::buttons(item, context);
             Some(Chosen { name: facts.next()?, facts: facts.collect(), buttons })

@@ -2,9 +2,10 @@
 
 use ratatui::layout::Rect;
 
-use crate::action::Action;
+use podlab_app::action::Action;
+use podlab_app::topology_item::TopologyItem;
+
 use crate::matrix::Drawing;
-use crate::topology_item::TopologyItem;
 
 /// Each item once, where it is first drawn.
 pub(crate) fn stops(drawing: &Drawing) -> Vec<(TopologyItem, Rect)> {

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::symbols::Meaning;
+use podlab_app::wording::status;
 use podlab_model::Meta;
 use podlab_model::core::Event;
 
 use crate::screen::events::seen_at;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
 use crate::widget::text;
-use crate::wording::status;
 
 /// The largest and smallest number of rows; with less space no events are shown.
 const ROWS_MAX: u16 = 12;

@@ -2,13 +2,16 @@
 
 use ratatui::layout::Rect;
 
-use super::diagram::{Diagram, Form, Lane, Message, Routine};
-use super::origin::Author;
-use super::words;
-use crate::action::Action;
-use crate::hit::{HitAreas, Target};
-use crate::matrix::palette::{self, Ink, Tint};
-use crate::matrix::phrase::Phrase;
+use podlab_app::action::Action;
+use podlab_app::pane::trace::diagram::{Diagram, Form, Lane, Message, Routine};
+use podlab_app::pane::trace::origin::Author;
+use podlab_app::pane::trace::words;
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::target::Target;
+
+use crate::hit::HitAreas;
+use crate::matrix::palette::{self, Tint};
 use crate::screen::canvas::Canvas;
 use crate::screen_context::ScreenContext;
 use crate::widget::scroll;
@@ -134,7 +137,7 @@ impl Drawing<'_> {
                 Ink::Muted.say(self.context.sentence("trace-of-scenario", &[("what", &title)]))
             }
         };
-        canvas.say(0, 0, title.fit(x.saturating_sub(2), theme));
+        canvas.say(0, 0, title.fit(x.saturating_sub(2), theme.symbols()));
     }
 
     fn names(&self, canvas: &mut Canvas<'_>, lifelines: Lifelines, has_second_row: bool) {
@@ -179,7 +182,8 @@ impl Drawing<'_> {
             if has_second_row && note.is_empty() {
                 canvas.mark(x, 2, ["│", "|"], Ink::Faint);
             } else if has_second_row {
-                let note = Ink::Muted.say(note).fit(if is_wide { 12 } else { 8 }, canvas.theme);
+                let note =
+                    Ink::Muted.say(note).fit(if is_wide { 12 } else { 8 }, canvas.theme.symbols());
                 canvas.say(centred(x, &note), 2, note);
             }
         }
@@ -201,7 +205,7 @@ impl Drawing<'_> {
         let (api, x) = (lifelines.api, lifelines.of(message.lane));
         let spaced = |label: Phrase, room: u16| {
             let space = || Ink::Plain.say(" ");
-            space().join(label.fit(room.saturating_sub(2), theme)).join(space())
+            space().join(label.fit(room.saturating_sub(2), theme.symbols())).join(space())
         };
 
         if message.form == Form::Work {

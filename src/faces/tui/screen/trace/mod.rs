@@ -7,33 +7,29 @@
 //! | `diagram` | the messages of one origin, as plain data |
 //! | `words` `drawing` | their labels and sentences; their arrows |
 
-mod diagram;
-pub(crate) mod digest;
 mod drawing;
-pub(super) mod gist;
-pub(crate) mod origin;
-mod words;
 
 use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::action::Action;
+use podlab_app::guidance::secrets;
+use podlab_app::pane::trace::diagram::{Diagram, Form, Lane, Message, Routine};
+use podlab_app::pane::trace::digest::Digest;
+use podlab_app::pane::trace::origin::{Author, Origin, Origins};
+use podlab_app::picture::ink::Ink;
+use podlab_app::screen_name::ScreenName;
 use podlab_engine::CauseId;
 
 use super::canvas::Canvas;
 use super::ui_command::UiCommand;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::guidance::secrets;
+use super::{Screen, object_actions};
 use crate::hit::HitAreas;
-use crate::matrix::palette::Ink;
 use crate::screen_context::ScreenContext;
 use crate::widget::scroll;
-use diagram::{Diagram, Form, Lane, Message, Routine};
-use digest::Digest;
 use drawing::Drawing;
-use origin::{Author, Origin, Origins};
 
 /// The messages that page up and page down pass over.
 const PAGE: usize = 8;

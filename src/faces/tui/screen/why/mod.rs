@@ -1,4 +1,4 @@
-//! Shows the [answer](crate::why) of *why* in the place of the story, and marks the objects that
+//! Shows the [answer](podlab_app::why) of *why* in the place of the story, and marks the objects that
 //! it names in the picture. Numbers unfold its sections, and its links and commands can be opened.
 
 mod page;
@@ -9,6 +9,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_app::action::Action;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::target;
+use podlab_app::topology_item::TopologyItemExt;
+use podlab_app::web::content::Content;
+use podlab_app::why::{Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row};
 use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
 use podlab_model::ObjectKey;
@@ -17,17 +25,12 @@ use podlab_scenario::LessonAction;
 use super::prompt::Prompt;
 use super::story_pane::text_area;
 use super::ui_command::{TimeCommand, UiCommand};
-use super::{Screen, ScreenName, object_actions, panes};
-use crate::action::Action;
-use crate::hit::{self, HitAreas};
+use super::{Screen, object_actions, panes};
+use crate::hit::HitAreas;
 use crate::matrix::palette;
 use crate::screen_context::ScreenContext;
-use crate::state::preferences::Keyboard;
-use crate::theme::Meaning;
 use crate::typeset::line_wrap;
 use crate::typeset::shell_wrap::ShellWrap;
-use crate::web::ForPage;
-use crate::why::{Answer, Intended, Mark, Reader, Row};
 use crate::widget::{scroll, text};
 
 /// A trial handles this many signals between two frames: a few milliseconds of work.
@@ -486,21 +489,21 @@ impl Screen for WhyScreen {
             let more =
                 format!("{} {}", context.theme.pick("↓", "v"), context.text("story-more-beside"));
             text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
-            hits.add(row, hit::Target::Button(Action::PageDown));
+            hits.add(row, target::Target::Button(Action::PageDown));
         }
 
         self.mark_in_picture(context, buffer, hits);
         hits.seen.why_sections = Some(sections.len());
         for (row, line) in available.rows().zip(top..) {
             if let Some(index) = targets.iter().position(|target| target.lines.contains(&line)) {
-                hits.add(row, hit::Target::Row { index, opens: true });
+                hits.add(row, target::Target::Row { index, opens: true });
             } else if let Some(index) = sections.iter().position(|section| section.line == line) {
-                hits.add(row, hit::Target::Button(Action::Answer(index)));
+                hits.add(row, target::Target::Button(Action::Answer(index)));
             }
         }
     }
 
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<ForPage> {
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         page::document(self, context)?.into()
     }
 }

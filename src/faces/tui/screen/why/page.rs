@@ -1,12 +1,13 @@
 //! An answer of *why* as a document for a web page.
 
+use podlab_app::symbols::Meaning;
+use podlab_app::web::command::{Button, Command};
+use podlab_app::web::markdown::listing;
+use podlab_app::web::markup::{Document, Listing, Node, Tag};
+use podlab_app::why::{AnswerExt, Reader, ReaderExt, Row};
+
 use super::WhyScreen;
 use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::web::command::{Button, Command};
-use crate::web::markdown::listing;
-use crate::web::markup::{Document, Listing, Node, Tag};
-use crate::why::{Reader, Row};
 
 pub(super) fn document(screen: &WhyScreen, context: &ScreenContext<'_>) -> Option<Document> {
     let reader = Reader::of(context)?;
@@ -34,7 +35,7 @@ pub(super) fn document(screen: &WhyScreen, context: &ScreenContext<'_>) -> Optio
             _ => &mut nodes,
         };
         let is_target = matches!(row, Row::Link { .. } | Row::Command(_));
-        siblings.extend(node(context, row, targets));
+        siblings.extend(node(row, targets));
         targets += usize::from(is_target);
     }
 
@@ -49,7 +50,7 @@ pub(super) fn document(screen: &WhyScreen, context: &ScreenContext<'_>) -> Optio
 }
 
 /// `index` is the number that the row has if it is a link.
-fn node(context: &ScreenContext<'_>, row: Row, index: usize) -> Option<Node> {
+fn node(row: Row, index: usize) -> Option<Node> {
     Some(match row {
         Row::Title { status, .. } if status.is_empty() => return None,
         Row::Title { status, meaning, .. } => Node::Status { meaning, text: status },
@@ -73,7 +74,7 @@ fn node(context: &ScreenContext<'_>, row: Row, index: usize) -> Option<Node> {
         }
         Row::Command(commands) => {
             let run = Some(Command::Run { line: commands.replace('\n', "; "), node: None });
-            Node::Listing(Listing { run, ..listing(context, &commands, "") })
+            Node::Listing(Listing { run, ..listing(&commands, "") })
         }
         Row::Moment { clock, text, .. } => Node::Moment { clock, text },
     })

@@ -1,0 +1,218 @@
+//! The app's link to a class, as a seat or as the teacher. Both get a bar below all screens, and a
+//! menu on `ctrl-o`; their screens are in `screen::class`.
+
+pub mod programme;
+pub mod seat;
+pub mod teacher;
+
+use podlab_classroom::attempt_copy::AttemptCopy;
+use podlab_classroom::connection::Problem;
+use podlab_classroom::countdown::{self, Countdown};
+use podlab_classroom::protocol::AttemptId;
+use podlab_classroom::seat_client::SeatClient;
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_session::Session;
+
+use crate::locale::Locale;
+use crate::symbols::Meaning;
+pub use seat::SaveSeat;
+use seat::Seat;
+use teacher::Teacher;
+
+/// How often the passing of time is sent while somebody looks on, and otherwise. Inputs are sent at
+/// once.
+const WATCHED_CLOCK_MICROS: u64 = 250_000;
+const CLOCK_MICROS: u64 = 10_000_000;
+
+pub struct ClassLink {
+    pub role: Role,
+    /// While the attempt of another client is being replayed.
+    pub loading_percent: Option<u64>,
+    /// The attempt that the app's session belongs to.
+    shown: Option<AttemptId>,
+    /// Where a session that follows another client ends, as long as the user leaves it alone.
+    followed: Option<SessionEnd>,
+    unsent_micros: u64,
+}
+
+pub enum Role {
+    Seat(Box<Seat>),
+    Teacher(Box<Teacher>),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct SessionEnd {
+    journal_len: usize,
+    present: SimTime,
+}
+
+impl SessionEnd {
+    fn of(session: &Session) -> Self {
+        Self { journal_len: session.journal().len(), present: session.present() }
+    }
+}
+
+impl ClassLink {
+    pub fn of_seat(client: SeatClient, save: SaveSeat) -> Self {
+        Self::new(Role::Seat(Box::new(Seat::new(client, save))))
+    }
+
+    pub fn of_teacher(client: TeacherClient) -> Self {
+        Self::new(Role::Teacher(Box::new(Teacher::new(client))))
+    }
+
+    fn new(role: Role) -> Self {
+        Self { role, shown: None, followed: None, loading_percent: None, unsent_micros: 0 }
+    }
+
+    pub fn seat(&self) -> Option<&Seat> {
+        if let Role::Seat(seat) = &self.role { Some(seat) } else { None }
+    }
+
+    pub fn teacher(&self) -> Option<&Teacher> {
+        if let Role::Teacher(teacher) = &self.role { Some(teacher) } else { None }
+    }
+
+    pub fn attempt(&mut self) -> Option<&mut AttemptCopy> {
+        match &mut self.role {
+            Role::Seat(seat) => seat.client.attempt.as_mut(),
+            Role::Teacher(teacher) => teacher.client.attempt.as_mut(),
+        }
+    }
+
+    /// By the server's clock, in the exam of the seat or of the one that the teacher has opened.
+    pub fn time_left(&self) -> Option<SimDuration> {
+        match &self.role {
+            Role::Seat(seat) => Countdown::of(&seat.client).map(|countdown| countdown.left),
+            Role::Teacher(teacher) => {
+                let seconds =
+                    countdown::seconds_left_at(&teacher.client, teacher.client.watched()?);
+                seconds.map(SimDuration::from_secs)
+            }
+        }
+    }
+
+    pub fn is_loading(&self) -> bool {
+        self.loading_percent.is_some()
+    }
+
+    pub fn shows(&self, attempt: AttemptId) -> bool {
+        self.shown == Some(attempt)
+    }
+
+    /// Whether another client plays the attempt that is shown.
+    pub fn is_following(&self) -> bool {
+        self.followed.is_some()
+    }
+
+    /// Whether the session is exactly what that client has played.
+    pub fn follows(&self, session: &Session) -> bool {
+        self.followed == Some(SessionEnd::of(session))
+    }
+
+    /// Whether the user has rewound or changed a session that follows another client.
+    pub fn is_on_own_copy(&self, session: Option<&Session>) -> bool {
+        self.is_following() && session.is_some_and(|session| !self.follows(session))
+    }
+
+    /// For a seat that the teacher or another device plays: the text id that says so. Unlike the
+    /// teacher, it has no use for a copy of its own.
+    pub fn why_only_watching(&self) -> Option<&'static str> {
+        if self.seat()?.client.state.is_taken_over {
+            Some("class-keys-taken")
+        } else {
+            self.is_following().then_some("class-keys-elsewhere")
+        }
+    }
+
+    pub fn begin_playing(&mut self, attempt: AttemptId) {
+        self.shown = Some(attempt);
+        self.followed = None;
+    }
+
+    pub fn begin_following(&mut self, attempt: AttemptId, session: &Session) {
+        self.shown = Some(attempt);
+        self.followed = Some(SessionEnd::of(session));
+    }
+
+    /// Drops what was tried on the copy: the next update replaces the session.
+    pub fn follow_again(&mut self) {
+        self.shown = None;
+        if let Some(attempt) = self.attempt() {
+            attempt.show_again();
+        }
+    }
+
+    /// Returns whether the session may be closed. A seat has no home to go to.
+    pub fn leave_session(&mut self, session: Option<&Session>) -> bool {
+        self.record_now(session);
+        let Role::Teacher(teacher) = &mut self.role else { return false };
+
+        teacher.client.watch(None);
+        self.shown = None;
+        self.followed = None;
+        true
+    }
+
+    /// Adds what has happened in the session to what will be sent; returns whether there was any.
+    pub fn record(&mut self, session: Option<&Session>, wall_micros: u64) -> bool {
+        let Some(session) = session else { return false };
+
+        // What the teacher plays counts as watched.
+        let is_watched = self.seat().is_none_or(|seat| seat.client.state.is_watched);
+        let interval = if is_watched { WATCHED_CLOCK_MICROS } else { CLOCK_MICROS };
+        self.unsent_micros += wall_micros;
+        let is_due = self.unsent_micros >= interval;
+
+        let has_recorded = self.attempt().is_some_and(|attempt| attempt.record(session, is_due));
+        if has_recorded {
+            self.unsent_micros = 0;
+        }
+        has_recorded
+    }
+
+    /// Records the passing of time too, whether it is due or not.
+    pub fn record_now(&mut self, session: Option<&Session>) {
+        self.record(session, CLOCK_MICROS);
+    }
+
+    /// Takes the server's answers; returns whether there were any.
+    pub fn receive(&mut self) -> bool {
+        match &mut self.role {
+            Role::Seat(seat) => seat.client.receive(),
+            Role::Teacher(teacher) => teacher.client.receive(),
+        }
+    }
+
+    pub fn send(&mut self, session: Option<&mut Session>, has_changed: bool, wall_micros: u64) {
+        match &mut self.role {
+            Role::Seat(seat) => {
+                Countdown::advance(&mut seat.client, wall_micros);
+                seat.sync(session, has_changed);
+            }
+            Role::Teacher(teacher) => teacher.sync(wall_micros),
+        }
+    }
+
+    /// What the user has to know about the class, the lasting part last.
+    pub fn status(&self, locale: &Locale, session: Option<&Session>) -> Vec<(String, Meaning)> {
+        let (problem, lines) = match &self.role {
+            Role::Seat(seat) => {
+                (seat.client.problem(), seat.status(locale, session, self.is_following()))
+            }
+            Role::Teacher(teacher) => (
+                teacher.client.problem(),
+                vec![teacher.status(locale, self.is_on_own_copy(session))],
+            ),
+        };
+        let problem = problem.map(|problem| match problem {
+            Problem::Offline => (locale.text("class-offline"), Meaning::Warning),
+            Problem::Refused(message) => (message, Meaning::Bad),
+        });
+
+        // The texts come from the network, and the plain mode prints them as they are.
+        let lines = problem.into_iter().chain(lines);
+        lines.map(|(line, meaning)| (line.replace(char::is_control, " "), meaning)).collect()
+    }
+}

@@ -1,0 +1,135 @@
+//! The app as the teacher's.
+
+use podlab_classroom::attempt_copy::AttemptCopy;
+use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_engine::SortedSet;
+
+use crate::locale::Locale;
+use crate::symbols::Meaning;
+
+/// Every seat gets every frame of a shared screen.
+const FRAME_INTERVAL_MICROS: u64 = 300_000;
+
+pub struct Teacher {
+    pub client: TeacherClient,
+    pub marked: SortedSet<SeatId>,
+    pub sharing: Option<Sharing>,
+}
+
+#[derive(Default)]
+pub struct Sharing {
+    /// The last frame.
+    pub drawn: SharedScreen,
+    sent: SharedScreen,
+    unsent_micros: u64,
+}
+
+impl Teacher {
+    pub(super) fn new(client: TeacherClient) -> Self {
+        Self { client, marked: SortedSet::new(), sharing: None }
+    }
+
+    pub fn watched(&self) -> Option<&SeatRow> {
+        self.client.seats.get(&self.client.watched()?)
+    }
+
+    pub fn has_taken_over(&self) -> bool {
+        self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_playing())
+    }
+
+    /// The seats that orders go to: the open one, or else the marked ones. `None` is the whole
+    /// class.
+    pub fn targets(&self) -> Option<Vec<SeatId>> {
+        match self.client.watched() {
+            Some(seat) => Some(vec![seat]),
+            None if self.marked.is_empty() => None,
+            None => Some(self.marked.iter().copied().collect()),
+        }
+    }
+
+    pub fn first_target(&self) -> Option<&SeatRow> {
+        self.client.seats.get(self.targets()?.first()?)
+    }
+
+    pub fn targets_text(&self, locale: &Locale) -> String {
+        match (self.targets().map(|seats| seats.len()), self.first_target()) {
+            (None, _) => locale.text("class-everybody"),
+            (Some(1), Some(seat)) => seat.name.clone(),
+            (Some(count), _) => locale.with("class-marked", &[("count", count.into())]),
+        }
+    }
+
+    pub fn are_targets_paused(&self) -> bool {
+        self.first_target().map_or(self.client.class.is_paused, |seat| seat.is_paused)
+    }
+
+    /// Sends an order to the open seat, or else to the marked ones, or else to all.
+    pub fn order(&mut self, order: Order) {
+        self.client.order(self.targets(), order);
+    }
+
+    pub fn watch(&mut self, seat: SeatId) {
+        self.client.watch(Some(seat));
+        // Opening a seat answers its raised hand.
+        self.client.order(Some(vec![seat]), Order::LowerHand);
+    }
+
+    pub fn toggle_mark(&mut self, seat: SeatId) {
+        if !self.marked.remove(&seat) {
+            self.marked.insert(seat);
+        }
+    }
+
+    pub fn toggle_sharing(&mut self) {
+        // The class may also show a screen that another client of the teacher has shared.
+        if self.sharing.take().is_some() || self.client.class.is_screen_shared {
+            self.client.show(None);
+        } else {
+            self.sharing = Some(Sharing::default());
+        }
+    }
+
+    /// After a loss in the class's database, the number of a marked seat may be somebody else's.
+    /// Returns whether that has happened.
+    pub fn follow_renumbering(&mut self) -> bool {
+        let Some(numbers) = self.client.take_renumbering() else { return false };
+        self.marked = self.marked.iter().filter_map(|seat| numbers.get(seat).copied()).collect();
+        true
+    }
+
+    pub(super) fn sync(&mut self, wall_micros: u64) {
+        self.marked.retain(|seat| self.client.seats.contains_key(seat));
+        if let Some(sharing) = &mut self.sharing {
+            sharing.unsent_micros += wall_micros;
+            if sharing.unsent_micros >= FRAME_INTERVAL_MICROS && sharing.drawn != sharing.sent {
+                sharing.sent = sharing.drawn.clone();
+                sharing.unsent_micros = 0;
+                self.client.show(Some(sharing.drawn.clone()));
+            }
+        }
+
+        self.client.send();
+    }
+
+    pub(super) fn status(&self, locale: &Locale, is_on_own_copy: bool) -> (String, Meaning) {
+        let class = &self.client.class;
+        let hands = self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count();
+        let (id, meaning) = match self.watched() {
+            _ if class.code.is_empty() => ("class-connecting", Meaning::Muted),
+            _ if self.sharing.is_some() => ("class-sharing", Meaning::Warning),
+            Some(_) if self.client.attempt.as_ref().is_some_and(AttemptCopy::is_damaged) => {
+                ("class-not-replayed", Meaning::Bad)
+            }
+            Some(_) if self.has_taken_over() => ("class-taken", Meaning::Warning),
+            Some(_) if is_on_own_copy => ("class-own-copy", Meaning::Busy),
+            Some(_) => ("class-live", Meaning::Accent),
+            None if class.now >= class.ends_at => ("class-ended", Meaning::Warning),
+            None if class.is_paused => ("class-paused", Meaning::Warning),
+            None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
+        };
+
+        let values = [("name", self.targets_text(locale).into()), ("hands", hands.into())];
+        (locale.with(id, &values), meaning)
+    }
+}

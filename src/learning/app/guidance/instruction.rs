@@ -1,0 +1,86 @@
+//! What to press now, or what to wait for.
+
+use podlab_scenario::{GoalState, Lesson, LessonAction};
+use podlab_terminal::{ShellState, Terminal};
+
+use super::{ending, story_commands, waits};
+use crate::class::ClassLink;
+use crate::class::seat::Seat;
+use crate::context::Context;
+use crate::screen_name::ScreenName;
+use crate::state::terminals::Terminals;
+
+/// Whether the story waits for a key, and not for something in the cluster.
+#[must_use]
+pub fn awaits_key(lesson: &Lesson) -> bool {
+    lesson.is_finished() || lesson.shown_question().is_some() || lesson.next_action().is_some()
+}
+
+/// Whether enter on an empty line of the shell leaves a step whose goal is reached.
+pub fn continues_from_shell(context: &Context<'_>) -> bool {
+    let Some(active) = context.active else { return false };
+    let state = active.terminal().map_or(ShellState::Prompt, Terminal::shell_state);
+
+    context.front == ScreenName::Prompt
+        && state == ShellState::Prompt
+        && !active.session.is_in_the_past()
+        && active.session.lesson().next_action() == Some(LessonAction::Continue)
+}
+
+/// `has_more` says that the learner has to scroll down to go on.
+#[must_use]
+pub fn text(context: &Context<'_>, lesson: &Lesson, has_focus: bool, has_more: bool) -> String {
+    // The first case that applies wins.
+    context.text(match lesson.shown_question() {
+        _ if !has_focus && awaits_key(lesson) => "lesson-do-esc",
+        _ if has_more && lesson.is_finished() => "lesson-do-read-rest",
+        _ if has_more => "lesson-do-read-on",
+        Some(_) => "lesson-do-answer",
+        None if ending::next_lesson(context).is_some() => "lesson-do-next",
+        None if lesson.is_finished() && is_at_own_pace(context) => "class-do-explore",
+        None if lesson.is_finished() && context.class.is_some() => "class-do-wait",
+        None if lesson.is_finished() => "lesson-do-home",
+        None if lesson.is_behind() => "lesson-do-reached",
+        None if lesson.awaits_reading() => "lesson-do-read",
+        None if lesson.is_lost() => "lesson-do-rewind",
+        None if let Some(wait) = wait(context, lesson) => return wait,
+        None if lesson.hints_left() == 0 => "lesson-do-play",
+        None => "lesson-do-goal",
+    })
+}
+
+pub fn is_at_own_pace(context: &Context<'_>) -> bool {
+    context.class.and_then(ClassLink::seat).is_some_and(Seat::is_at_own_pace)
+}
+
+/// The old lease is the learner's wait only if they have started its next holder in this step, and
+/// the story has no more commands for them. The picture counts down in any case.
+fn lease_wait(context: &Context<'_>, lesson: &Lesson) -> Option<u64> {
+    let step = lesson.current();
+    let began_at = lesson.steps().get(step)?.began_at.filter(|_| lesson.has_tried(step))?;
+    let states = context.cluster()?.components();
+    let (component, seconds) = waits::lease(context, &states)?;
+
+    let mut candidates = states.iter().filter(|state| state.component == component && state.is_up);
+    let is_started = candidates.all(|state| state.since >= began_at);
+    (is_started && !story_commands::has_change_left(context)).then_some(seconds)
+}
+
+/// A countdown, if there is nothing to do but wait: for a lease, or for a goal to hold.
+pub(super) fn wait(context: &Context<'_>, lesson: &Lesson) -> Option<String> {
+    if let Some(seconds) = lease_wait(context, lesson) {
+        return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));
+    }
+
+    let GoalState::Holding { since } = lesson.steps().get(lesson.current())?.goal else {
+        return None;
+    };
+    let seconds = context.now().since(since).as_secs();
+    let hold = lesson.step()?.goal.as_ref()?.hold?.0.as_secs();
+
+    Some(
+        context
+            .locale
+            .with("lesson-do-hold", &[("seconds", seconds.into()), ("hold", hold.into())]),
+    )
+}

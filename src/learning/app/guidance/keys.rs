@@ -1,0 +1,336 @@
+//! The keys that the footer, the key sheet and the help offer now.
+
+use podlab_model::Kind;
+use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::pages::document::Content;
+use podlab_scenario::{GoalState, Lesson};
+use podlab_session::Session;
+
+use super::assessment::{self, Way};
+use super::{instruction, story_commands};
+use crate::action::Action;
+use crate::context::Context;
+use crate::keymap::{self, Danger, Entry, Topic};
+use crate::screen_name::ScreenName;
+use crate::state::active_session::ActiveSession;
+use crate::state::preferences::Keyboard;
+use crate::state::terminals::Terminals;
+use crate::target::{Seen, Target};
+use crate::topology_item::{TopologyItem, TopologyItemExt};
+
+/// Keys of this rank and above are in the help only.
+const RANK_HELP_ONLY: u8 = 9;
+
+/// A key as it is offered: `esc h hint`.
+pub struct Key {
+    pub name: String,
+    /// The text id of what it does.
+    pub hint: &'static str,
+    /// What a click on it does.
+    pub target: Option<Target>,
+    pub danger: Danger,
+}
+
+pub struct Group {
+    pub title: String,
+    pub keys: Vec<Key>,
+}
+
+impl Key {
+    fn new(name: impl Into<String>, hint: &'static str, target: Option<Target>) -> Self {
+        Self { name: name.into(), hint, target, danger: Danger::None }
+    }
+
+    fn of(entry: Entry, target: fn(Action) -> Target) -> Self {
+        let key = Self::new(entry.chord.caption(), entry.hint, Some(target(entry.action)));
+        Self { danger: entry.danger, ..key }
+    }
+}
+
+/// Those of these keys of a lesson that are of use now.
+fn useful<const N: usize>(
+    context: &Context<'_>,
+    keys: [(&str, &'static str, Action); N],
+) -> Vec<Key> {
+    let keys = keys.into_iter().filter(|(.., action)| !is_useless(context, action));
+    keys.map(|(name, hint, action)| Key::new(name, hint, Some(Target::Key(action)))).collect()
+}
+
+/// For the footer while the shell has the keyboard, the most urgent first. The last always shows.
+pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
+    let session = &active.session;
+    let lesson = session.lesson();
+    let terminal = active.terminal();
+    let all_keys = |name| Key::new(name, "key-all", Some(Target::Key(Action::LeaveShell)));
+    let in_shell = |name, hint, action| Key::new(name, hint, Some(Target::Button(action)));
+
+    if context.is_in_program() {
+        let whole = in_shell("f4", whole_screen_hint(active), Action::WholeScreen);
+        return vec![Key::new("shift-up/down", "key-scroll-task", None), whole, all_keys("ctrl-]")];
+    }
+
+    let mut keys = Vec::from_iter(for_enter(context, lesson, seen));
+    if active.view.shell.has_whole_screen {
+        keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
+    }
+    if terminal.is_some_and(|it| it.is_at_prompt_of_program()) {
+        keys.push(Key::new("exit", "key-exit", None));
+    } else if terminal.is_some_and(|it| it.running().is_some()) {
+        keys.push(in_shell("ctrl-c", "key-interrupt", Action::Interrupt));
+    }
+    if active.tabs().count() > 1 {
+        keys.push(in_shell("f3", "key-next-tab", Action::NextTab));
+    }
+
+    if session.is_in_the_past() {
+        keys.extend(useful(
+            context,
+            [("esc r", "key-rewind", Action::Rewind), ("esc f", "key-fork", Action::Fork)],
+        ));
+    } else if session.pace().is_paused() {
+        keys.extend(useful(context, [("esc space", "key-resume", Action::TogglePause)]));
+    } else if lesson.goals().any(|(.., state)| matches!(state, GoalState::Holding { .. })) {
+        keys.extend(useful(context, [("esc +", "key-faster", Action::Faster)]));
+    }
+    if story_commands::suggested(context).is_some() {
+        keys.push(Key::new(context.symbols.pick("→", "right"), "key-take-command", None));
+    }
+    if assessment::running(session) == Some(AssessmentKind::Exam) {
+        let name = context.symbols.pick("esc ↓", "esc down");
+        keys.extend(useful(context, [(name, "key-next-task", Action::Down)]));
+    }
+
+    keys.extend(useful(
+        context,
+        [
+            ("esc h", "key-hint", Action::Hint),
+            ("esc w", "key-why", Action::Why),
+            ("esc x", "key-fault", Action::Fault),
+            ("esc F", "key-flag", Action::Flag),
+            ("esc H", "key-hand-in", Action::HandIn),
+            ("esc {", "key-go-back", Action::PreviousAction),
+            ("esc tab", "key-next-tab-view", Action::NextPane),
+        ],
+    ));
+    keys.push(all_keys("esc"));
+    keys
+}
+
+/// What enter does at an empty prompt, or after a number.
+fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
+    let enter = |hint| Key::new("enter", hint, Some(Target::ForStory(Action::Enter)));
+    let number = |count: usize, hint| {
+        Key::new(format!("1{}{count} enter", context.symbols.pick("…", "-")), hint, None)
+    };
+
+    if context.session().is_some_and(Session::is_in_the_past) {
+        return vec![enter("key-present")];
+    }
+    match (seen.why_sections, lesson.shown_question()) {
+        _ if seen.has_more_reference => vec![enter("key-read-on")],
+        (Some(0), _) => vec![enter("key-back-to-story")],
+        (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
+        _ if seen.must_read_on => vec![enter("key-read-on")],
+        (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
+        _ if is_away_from_host(context) => vec![enter("key-log-in")],
+        _ => Vec::from_iter(instruction::awaits_key(lesson).then(|| enter("key-continue"))),
+    }
+}
+
+fn whole_screen_hint(active: &ActiveSession) -> &'static str {
+    if active.view.shell.has_whole_screen { "key-part-of-screen" } else { "key-whole-screen" }
+}
+
+/// For the footer of a screen that has the keyboard. The last always shows.
+pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
+    let session = context.session();
+    let is_past = session.is_some_and(Session::is_in_the_past);
+    let is_paused = !is_past && session.is_some_and(|session| session.pace().is_paused());
+    // A seat sees the roster while it waits for its lesson, but the keys there are the teacher's.
+    let is_waiting =
+        screen == ScreenName::Roster && context.class.is_some_and(|it| it.teacher().is_none());
+
+    let [mut urgent, mut rest, mut help] = [const { Vec::new() }; 3];
+    for mut entry in keymap::on(screen) {
+        let list = match entry.action {
+            Action::Help => &mut help,
+            Action::Back if is_past && keymap::is_base(screen) => {
+                entry.hint = "key-present";
+                &mut urgent
+            }
+            Action::TogglePause if is_paused => {
+                entry.hint = "key-resume";
+                &mut urgent
+            }
+            _ if is_past && keymap::is_of_the_past(&entry.action) => &mut urgent,
+            Action::Enter if screen == ScreenName::Tasks && is_at_question(context) => {
+                entry.hint = "key-answer";
+                &mut rest
+            }
+            Action::Enter | Action::Back if screen == ScreenName::Tasks => continue,
+            _ if is_waiting && entry.action != Action::Quit => continue,
+            _ if entry.rank >= RANK_HELP_ONLY || is_useless(context, &entry.action) => continue,
+            _ => &mut rest,
+        };
+        list.push(Key::of(entry, Target::Button));
+    }
+    urgent.into_iter().chain(rest).chain(help).collect()
+}
+
+/// For the footer below the key sheet.
+pub fn below_sheet(context: &Context<'_>) -> Vec<Key> {
+    vec![
+        Key::new("esc", "key-back-to-shell", Some(Target::Key(Action::Prompt))),
+        Key::new(context.symbols.pick("←↑↓→", "arrows"), "key-choose", None),
+        Key::new("enter", "key-open", None),
+        Key::new("?", "key-help", Some(Target::Key(Action::Help))),
+    ]
+}
+
+/// The keys of one screen, and those of every screen of a session. Within a group, the most useful
+/// come first.
+pub fn groups(
+    context: &Context<'_>,
+    screen: ScreenName,
+    selected: Option<&TopologyItem>,
+) -> Vec<Group> {
+    let title = match selected {
+        Some(TopologyItem::Pod(key)) => format!("{} {}", key.kind.name(), key.name),
+        Some(item) => item.target(),
+        None if screen == ScreenName::Lesson => context.text("help-chosen"),
+        None => context.text("help-keys"),
+    };
+    let mut groups = vec![Group { title, keys: own_keys(context, screen, selected) }];
+
+    if let Some(session) = context.session() {
+        let group = |title, keys| Group { title: context.text(title), keys };
+        groups.push(group("view-lesson", lesson_keys(context)));
+        groups.push(group("help-time", time_keys(context, session)));
+        groups.push(group("help-views", view_keys(context)));
+    }
+    groups.retain(|group| !group.keys.is_empty());
+    groups
+}
+
+fn own_keys(
+    context: &Context<'_>,
+    screen: ScreenName,
+    selected: Option<&TopologyItem>,
+) -> Vec<Key> {
+    let is_pod = selected.is_none_or(|it| it.key().is_some_and(|key| key.kind == Kind::Pod));
+    let has_shell =
+        screen == ScreenName::Lesson || context.preferences().keyboard == Keyboard::Sheet;
+    let is_own = |entry: &Entry| match entry.action {
+        Action::Logs | Action::PreviousLogs | Action::Shell | Action::Decision => is_pod,
+        Action::Route => selected.is_some(),
+        Action::Reference => false,
+        Action::Enter | Action::Back | Action::NextPane if has_shell => false,
+        Action::Hint | Action::Flag | Action::HandIn | Action::Help | Action::Interrupt => false,
+        _ => {
+            let is_everywhere = matches!(entry.scope, keymap::Scope::Session);
+            !is_everywhere
+                && matches!(keymap::topic_of(&entry.action), Topic::Here | Topic::Selected)
+        }
+    };
+
+    let mut entries = keymap::on(screen);
+    entries.retain(|entry| is_own(entry) && !is_useless(context, &entry.action));
+    entries.into_iter().map(|entry| Key::of(entry, Target::Key)).collect()
+}
+
+fn lesson_keys(context: &Context<'_>) -> Vec<Key> {
+    useful(
+        context,
+        [
+            ("h", "key-hint", Action::Hint),
+            ("x", "key-fault", Action::Fault),
+            ("F", "key-flag", Action::Flag),
+            ("H", "key-hand-in", Action::HandIn),
+            ("L", "key-language", Action::Language),
+            ("q", "key-leave", Action::Quit),
+        ],
+    )
+}
+
+fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
+    let pause = if session.pace().is_paused() { "key-resume" } else { "key-pause" };
+    let mut keys = useful(
+        context,
+        [
+            ("space", pause, Action::TogglePause),
+            ("+ -", "key-speed", Action::Faster),
+            ("[ ]", "key-scrub", Action::ScrubBack),
+            ("{ }", "key-deeds", Action::PreviousAction),
+            ("f", "key-fork", Action::Fork),
+            (". >", "key-steps", Action::StepEvent),
+            ("b", "key-bookmark", Action::Bookmark),
+        ],
+    );
+
+    // In the past, it is the key that is looked for.
+    let place = if session.is_in_the_past() { 0 } else { keys.len().min(5) };
+    keys.splice(place..place, useful(context, [("r", "key-rewind", Action::Rewind)]));
+    keys
+}
+
+fn view_keys(context: &Context<'_>) -> Vec<Key> {
+    useful(
+        context,
+        [
+            ("tab", "key-next-tab-view", Action::NextPane),
+            ("/", "key-docs", Action::Reference),
+            (":", "key-command", Action::Command),
+            ("f4", "key-whole-screen", Action::WholeScreen),
+            ("!", "key-own-shell", Action::OwnShell),
+            ("K", "key-serve", Action::Serve),
+        ],
+    )
+}
+
+/// The keys that work while the shell has the keyboard.
+pub fn of_shell(context: &Context<'_>) -> Group {
+    let keys = [
+        ("esc", "key-one-key"),
+        ("enter", "key-continue"),
+        (context.symbols.pick("→", "right"), "key-take-command"),
+        ("shift-up", "key-scroll-task"),
+        ("pgup", "key-scroll-shell"),
+        ("f2 f3", "key-tabs"),
+        ("alt-h w x", "key-direct"),
+    ];
+    let keys = keys.into_iter().map(|(name, hint)| Key::new(name, hint, None)).collect();
+    Group { title: context.text("help-shell"), keys }
+}
+
+fn is_at_question(context: &Context<'_>) -> bool {
+    context.active.is_some_and(|active| {
+        let lesson = active.session.lesson();
+        !lesson.is_finished() && lesson.exam_question(active.task).is_some()
+    })
+}
+
+/// Whether the learner is on the base host, and has chosen a task with a host.
+pub fn is_away_from_host(context: &Context<'_>) -> bool {
+    let way = context.active.and_then(|it| assessment::way_to_host(it.session.lesson(), it.task));
+    matches!(way, Some(Way::FromBase { .. }))
+}
+
+/// Whether an action would do nothing now, so that its key is not offered.
+pub fn is_useless(context: &Context<'_>, action: &Action) -> bool {
+    let Some(active) = context.active else { return false };
+    let session = &active.session;
+    let lesson = session.lesson();
+    let running = assessment::running(session);
+
+    match action {
+        _ if assessment::refusal(session, action).is_some() => true,
+        Action::Flag => running != Some(AssessmentKind::Exam),
+        Action::HandIn => running.is_none(),
+        Action::Why | Action::Fault => running == Some(AssessmentKind::Exam),
+        Action::Hint if let Some(page) = active.view.reading.document(lesson) => {
+            !page.parts.iter().any(|part| matches!(part.content, Content::Fold { .. }))
+        }
+        Action::Hint => lesson.hints_left() == 0 || lesson.is_behind() || running.is_some(),
+        _ => false,
+    }
+}

@@ -1,0 +1,21 @@
+//! What the app offers the learner at this point of a lesson: the next command, the views of use,
+//! countdowns, and the rules of an exam.
+
+pub mod assessment;
+pub mod completion;
+pub mod ending;
+pub mod exam_report;
+pub mod here_document;
+pub mod instruction;
+pub mod keys;
+pub mod node_shell;
+pub mod pages;
+pub mod question;
+pub mod secrets;
+pub mod story_code;
+pub mod story_commands;
+pub mod suggestion;
+pub mod tabs;
+pub mod task;
+pub mod unmet;
+pub mod waits;

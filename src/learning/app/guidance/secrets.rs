@@ -1,0 +1,39 @@
+//! What the screen must not show yet, because the learner is to guess it or to find it.
+
+use podlab_scenario::Lesson;
+use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::staging::Staging;
+use podlab_session::Session;
+
+use super::assessment;
+
+/// Whether a view may show only symptoms: in an exam, in a puzzle, and while a question is open.
+pub fn is_cause_secret(session: &Session) -> bool {
+    let lesson = session.lesson();
+    assessment::running(session) == Some(AssessmentKind::Exam)
+        || lesson.shown_question().is_some()
+        || is_puzzle(lesson)
+}
+
+/// Whether the learner is looking for a cause that the screen could give away.
+/// A step that is done keeps the secret of the next.
+pub fn is_puzzle(lesson: &Lesson) -> bool {
+    let step = lesson.shown() + usize::from(lesson.is_behind());
+    let staging = Staging::of(lesson.scenario(), step);
+    staging.is_some_and(|it| it.puzzle == Some(true)) && !lesson.is_finished()
+}
+
+/// Whether what the author has veiled is still hidden. A veil stays while the next step has it too.
+pub(crate) fn is_veil_down(lesson: &Lesson) -> bool {
+    let (steps, shown) = (&lesson.scenario().spec().steps, lesson.shown());
+    let veil = |step| Staging::of(lesson.scenario(), step).and_then(|it| it.veil.as_ref());
+    match steps.get(shown) {
+        _ if shown + 1 < steps.len() && veil(shown) == veil(shown + 1) => true,
+        Some(step) if step.predict.is_some() => lesson.shown_question().is_some(),
+        _ => is_unsolved(lesson),
+    }
+}
+
+fn is_unsolved(lesson: &Lesson) -> bool {
+    !lesson.is_behind() && !lesson.is_finished()
+}

@@ -1,0 +1,317 @@
+//! The commands in the text of a lesson, which the prompt suggests.
+
+use podlab_engine::{SimTime, Sort};
+use podlab_scenario::LessonAction;
+use podlab_scenario::script::only_looks;
+use podlab_scenario::spec::Step;
+use podlab_scenario::teaching::Teaching;
+use podlab_session::Session;
+
+use super::node_shell::{self, EXIT};
+use crate::context::Context;
+use crate::state::command_line;
+use crate::state::terminals::Terminals;
+
+/// A line of code in a story is a command for the workstation if it begins with one of these.
+const PROGRAMS: [&str; 20] = [
+    "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
+    "jq", "yq", "sed", "curl", "export", "docker", "podman", "docs",
+];
+/// A block of code that begins with one of these is not meant for the node of the block before.
+const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
+
+/// A command for the workstation.
+#[derive(Clone, PartialEq)]
+struct StoryCommand {
+    line: String,
+    /// After a bare `ssh HOST`: the commands for that node, with the `exit`.
+    on_node: Vec<String>,
+}
+
+/// The commands of the story for the prompt that the learner is at: a node's or the workstation's.
+#[must_use]
+pub fn all(context: &Context<'_>) -> Vec<String> {
+    if let Some(commands) = of_page(context) {
+        return commands;
+    }
+    match present_host(context) {
+        Some(host) => for_node(context, &host),
+        None => for_workstation(context).into_iter().map(|command| command.line).collect(),
+    }
+}
+
+/// In a story of pages only the next command is suggested, if it has one line.
+fn of_page(context: &Context<'_>) -> Option<Vec<String>> {
+    let active = context.active.filter(|active| active.session.scenario().pages().is_some())?;
+    let next = active.view.reading.next_command(active.session.lesson());
+    let code = next.map(|(_, snippet)| snippet.code.clone());
+    Some(Vec::from_iter(code.filter(|code| !code.contains('\n'))))
+}
+
+/// Whether the present step has commands that are worth trying once its goal is reached.
+pub fn keeps_step(context: &Context<'_>) -> bool {
+    let Some(session) = context.session().filter(|it| !it.is_in_the_past()) else { return false };
+    let lesson = session.lesson();
+    let is_in_story = lesson.assessment().is_none() && !lesson.is_behind();
+    if !is_in_story || lesson.step().is_none_or(|step| step.goal.is_none()) {
+        return false;
+    }
+
+    let commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.current()]);
+    if lesson.current() + 1 < lesson.steps().len() {
+        return !commands.is_empty();
+    }
+
+    // The end of a lesson waits only for a look at what a command has done.
+    let mut from_change = commands.iter().skip_while(|command| only_looks(&command.line));
+    from_change.any(|command| shows_result(&command.line))
+}
+
+/// Whether a command is still worth running after the work is done. A help text is not.
+fn shows_result(line: &str) -> bool {
+    only_looks(line) && !line.ends_with("--help")
+}
+
+/// Whether the story has a command that changes something, and that was not run yet.
+pub(crate) fn has_change_left(context: &Context<'_>) -> bool {
+    let commands = for_workstation(context);
+    left(context, &commands).into_iter().any(|index| !only_looks(&commands[index].line))
+}
+
+fn present_host(context: &Context<'_>) -> Option<String> {
+    node_shell::prompt(context.active?.terminal()?).map(|line| line.host)
+}
+
+/// Where the story goes on elsewhere, it leads back.
+fn for_node(context: &Context<'_>, host: &str) -> Vec<String> {
+    let commands = for_workstation(context);
+    let is_here = |command: &StoryCommand| node_shell::login_host(&command.line) == Some(host);
+    let goes_on = left(context, &commands).into_iter().any(|index| !is_here(&commands[index]));
+
+    let mut lines = Vec::from_iter(commands.into_iter().filter(is_here).flat_map(|it| it.on_node));
+
+    // A hint may have more for this node, so the way out comes last.
+    let leaves = goes_on || lines.last().is_some_and(|last| last == EXIT);
+    lines.retain(|line| line != EXIT);
+    lines.extend(leaves.then(|| EXIT.to_owned()));
+    lines
+}
+
+/// The commands of the shown step and of its hints that were taken. Once the goal is reached, only
+/// read-only commands are left. A step that the learner is to do alone has none.
+fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
+    let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
+    let Some(state) = lesson.steps().get(lesson.shown()) else { return Vec::new() };
+    if Teaching::of(lesson.scenario()).is_unaided(lesson.shown()) {
+        return Vec::new();
+    }
+
+    let mut commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.shown()]);
+    for hint in &state.hints {
+        // Every second piece stands between back-quotes.
+        let pieces = context.read(hint).split('`').skip(1).step_by(2);
+        // A single word is the name of something.
+        let mut new = parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT));
+        new.retain(|command| !commands.contains(command) && !is_only_a_name(&command.line));
+        commands.extend(new);
+    }
+
+    if lesson.is_behind() {
+        for login in &mut commands {
+            login.on_node.retain(|line| shows_result(line) && line != EXIT);
+        }
+        commands.retain(|command| !command.on_node.is_empty() || shows_result(&command.line));
+    }
+    commands
+}
+
+/// A hint may name a command, such as `kubectl set image`, without what it is to change.
+fn is_only_a_name(line: &str) -> bool {
+    let is_bare = line.chars().all(|letter| letter.is_ascii_lowercase() || letter == ' ');
+    line.starts_with("kubectl ") && is_bare && line.split(' ').count() <= 3 && !only_looks(line)
+}
+
+/// The index of the first command that begins with `typed` and is still to be run.
+#[must_use]
+pub fn next(context: &Context<'_>, typed: &str) -> Option<usize> {
+    if let Some(commands) = of_page(context) {
+        return commands.iter().position(|command| extends(command, typed));
+    }
+    if let Some(host) = present_host(context) {
+        return next_on_node(context, &host, typed);
+    }
+
+    let commands = for_workstation(context);
+    left(context, &commands).into_iter().find(|index| extends(&commands[*index].line, typed))
+}
+
+/// The indexes of the commands that are still to be run. Each line that was entered in this step
+/// ticks off one of them, so following the suggestions comes to an end.
+fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
+    let is_change = |index: usize| !only_looks(&commands[index].line);
+    let is_plain = |index: &usize| commands[*index].on_node.is_empty();
+    let mut left = Vec::from_iter(0..commands.len());
+    left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
+
+    for line in entered_in_step(context) {
+        let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
+        let found = left.iter().copied().find(is_it);
+        let Some(index) = found.or_else(|| (0..commands.len()).rfind(is_it)) else { continue };
+
+        // A look before the change that it is to show comes too early.
+        if !is_change(index) && left.iter().any(|it| *it < index && is_change(*it)) {
+            continue;
+        }
+        // Looks that the learner has passed over do not come back.
+        left.retain(|it| *it > index || *it < index && is_change(*it));
+
+        // After a second delete comes a second create.
+        let next = index + 1;
+        let is_again =
+            next < commands.len() && is_plain(&next) && is_change(index) && is_change(next);
+        if is_again && !left.contains(&next) {
+            left.insert(left.partition_point(|it| *it < next), next);
+        }
+    }
+    left
+}
+
+/// When the shown step came onto the screen.
+fn shown_since(session: &Session) -> SimTime {
+    let lesson = session.lesson();
+    let began_at = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
+
+    let mut entries = session.journal().entries().iter().rev().filter(|it| it.at <= session.now());
+    let continued =
+        entries.find(|it| LessonAction::of_input(&it.input) == Some(LessonAction::Continue));
+    began_at.max(continued.map(|entry| entry.at)).unwrap_or(session.arrived_at())
+}
+
+/// In all terminals, the oldest first. A pasted block is one command for the shell.
+fn entered_in_step<'c>(context: &Context<'c>) -> Vec<&'c str> {
+    let Some(active) = context.active else { return Vec::new() };
+    let since = shown_since(&active.session);
+
+    let mut commands = Vec::from_iter(active.commands().filter(|it| it.started_at >= since));
+    commands.stable_sort_by_key(|command| command.started_at);
+    commands.into_iter().flat_map(|command| command.line.lines()).collect()
+}
+
+/// The command that an empty prompt suggests.
+pub fn suggested(context: &Context<'_>) -> Option<String> {
+    next(context, "").map(|next| all(context).swap_remove(next))
+}
+
+/// Goes on behind the command of the story that this login has got to.
+fn next_on_node(context: &Context<'_>, host: &str, typed: &str) -> Option<usize> {
+    let terminal = context.active?.terminal()?;
+    let entered = node_shell::entered(terminal, terminal.running()?, host);
+    let commands = for_node(context, host);
+
+    let mut start = 0;
+    for line in &entered {
+        let found = commands[start..].iter().position(|command| is_entered_as(command, line));
+        start += found.map_or(0, |offset| offset + 1);
+    }
+
+    (start..commands.len()).find(|place| {
+        let command = &commands[*place];
+        extends(command, typed) && !entered.iter().any(|line| is_entered_as(command, line))
+    })
+}
+
+/// A command that ends with a space had an ellipsis, and the learner has completed it.
+fn is_entered_as(command: &str, line: &str) -> bool {
+    command_line::is_same(command, line) || command.ends_with(' ') && line.starts_with(command)
+}
+
+/// Several steps may log in to one node, so a login is told from others by what is done there.
+fn has_worked_on_node(context: &Context<'_>, login: &StoryCommand) -> bool {
+    let (Some(active), Some(host)) = (context.active, node_shell::login_host(&login.line)) else {
+        return false;
+    };
+
+    let entered = node_shell::ever_entered(active, host);
+    let mut work = login.on_node.iter().filter(|line| *line != EXIT && !line.starts_with("cd "));
+    let has_only_looked_in = work.clone().next().is_none() && !entered.is_empty();
+    node_shell::is_logged_in(active, host)
+        || has_only_looked_in
+        || work.any(|wanted| entered.iter().any(|line| is_entered_as(wanted, line)))
+}
+
+fn extends(command: &str, typed: &str) -> bool {
+    command_line::rest(command, typed).is_some()
+}
+
+/// Whether a command of the story has its tick. One that the shown step asks for again has none.
+pub fn has_run(context: &Context<'_>, command: &str) -> bool {
+    let Some(active) = context.active else { return false };
+    let is_it = |line: &str| command_line::is_same(line, command);
+    let lesson = active.session.lesson();
+    let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
+    if commands_of(context, so_far).iter().any(|it| it.on_node.is_empty() && is_it(&it.line)) {
+        return entered_in_step(context).into_iter().any(is_it);
+    }
+
+    active.commands().flat_map(|command| command.line.lines()).any(is_it)
+        || active.console.has_run(command_line::without_kubectl(command.trim_end()))
+}
+
+/// The commands of the last of these steps. A login without `exit` goes on in later blocks of code,
+/// until one begins with a program of the workstation's own.
+fn commands_of(context: &Context<'_>, steps: &[Step]) -> Vec<StoryCommand> {
+    let mut commands: Vec<StoryCommand> = Vec::new();
+    let mut open_login: Option<StoryCommand> = None;
+    for step in steps {
+        commands.clear();
+        for block in context.read(&step.say).split("\n\n") {
+            // In Markdown, a line that is indented by four spaces is code.
+            let mut lines = Vec::from_iter(block.lines().filter_map(|it| it.strip_prefix("    ")));
+            let Some(first) = lines.first() else { continue };
+
+            let leaves_node = OF_WORKSTATION.iter().any(|it| first.split(' ').next() == Some(it));
+            let resumed = open_login.take().filter(|_| !leaves_node);
+            if let Some(login) = &resumed {
+                let way_back = login.on_node.iter().filter(|line| line.starts_with("cd "));
+                lines.splice(0..0, [&login.line].into_iter().chain(way_back).map(String::as_str));
+            }
+
+            commands.extend(parse_commands(lines.into_iter()));
+            let is_open = |it: &&StoryCommand| it.on_node.last().is_some_and(|line| line != EXIT);
+            open_login = commands.last().filter(is_open).cloned();
+        }
+    }
+    commands
+}
+
+/// Whether a line of code in a story is meant for the workstation's prompt.
+#[must_use]
+pub fn is_command(line: &str) -> bool {
+    let mut words = line.split(' ').skip_while(|word| is_assignment(word));
+    words.next().is_some_and(|program| PROGRAMS.contains(&program)) && words.next().is_some()
+}
+
+/// `NAME=value`
+fn is_assignment(word: &str) -> bool {
+    word.split_once('=').is_some_and(|(name, _)| {
+        !name.is_empty()
+            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+    })
+}
+
+fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<StoryCommand> {
+    let mut commands: Vec<StoryCommand> = Vec::new();
+    let mut is_on_node = false;
+    for whole in lines {
+        // From an ellipsis on, the learner has to complete the command.
+        let line = whole.split_once('…').map_or(whole, |(start, _)| start);
+        if is_on_node && let Some(login) = commands.last_mut() {
+            login.on_node.push(line.to_owned());
+            is_on_node = line != EXIT;
+        } else if is_command(whole) {
+            commands.push(StoryCommand { line: line.to_owned(), on_node: Vec::new() });
+            is_on_node = node_shell::login_host(whole).is_some();
+        }
+    }
+    commands
+}

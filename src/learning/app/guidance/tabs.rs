@@ -1,0 +1,71 @@
+//! Which views the header offers. `:` and the number keys reach all others.
+
+use podlab_model::Kind;
+use podlab_scenario::staging::{FirstView, Staging};
+use podlab_scenario::{Language, Lesson};
+
+use crate::action::View;
+use crate::context::Context;
+use crate::tab::Tab;
+
+/// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
+pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
+    let has_cluster = is_offered(context, View::Topology, 2);
+    let has_messages = context.session().is_some_and(|session| {
+        let lesson = session.lesson();
+        let staged = Staging::of(session.scenario(), lesson.shown()).and_then(|it| it.view);
+        let is_beginner = session.scenario().label("track") == Some("first-steps");
+        lesson.assessment().is_none() && !is_beginner || staged == Some(FirstView::Messages)
+    });
+
+    let all = [
+        (Tab::Story, !has_side || !has_cluster),
+        (Tab::Hall, has_cluster && context.hall().is_some()),
+        (Tab::Cluster, has_cluster),
+        (Tab::Requests, context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())),
+        (Tab::Messages, has_messages),
+    ];
+    all.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect()
+}
+
+/// Whether the lesson has a use for the tab with this number key: its cluster fills the view, or
+/// its text has named it.
+#[must_use]
+pub fn is_offered(context: &Context<'_>, tab: View, number: usize) -> bool {
+    let Some(session) = context.session() else { return false };
+    let lesson = session.lesson();
+    let cluster = session.cluster();
+    let track = lesson.scenario().label("track");
+
+    let is_useful = match tab {
+        View::Lesson => true,
+        _ if lesson.is_at_base() => return false,
+        // An exam of questions needs no machines.
+        _ if lesson.assessment().is_some() && cluster.nodes().is_empty() => false,
+        View::Topology => true,
+        View::Table(_) | View::Events => track != Some("first-steps"),
+        View::Scheduler => track == Some("scheduling"),
+        View::Etcd => cluster.control_plane_nodes().len() > 1,
+        View::Quota => !context.objects(Kind::ResourceQuota).is_empty(),
+        View::Load => !cluster.loads().is_empty(),
+        _ => false,
+    };
+
+    let names = [format!("`{number}`"), format!("{} view", tab.word())];
+    is_useful
+        || lesson.is_sandbox()
+        || texts_so_far(lesson).any(|text| names.iter().any(|name| text.contains(name)))
+}
+
+fn texts_so_far(lesson: &Lesson) -> impl Iterator<Item = &str> {
+    let spec = lesson.scenario().spec();
+    let steps = spec.steps.iter().zip(lesson.steps()).take(lesson.shown() + 1);
+    let texts = steps.flat_map(|(step, state)| {
+        let explanation = state.answer.and(step.predict.as_ref()).map(|predict| &predict.because);
+        [&step.say].into_iter().chain(explanation).chain(&state.hints)
+    });
+    texts
+        .chain(lesson.is_finished().then_some(&spec.debrief))
+        // The names that are looked for are English, whatever the learner reads.
+        .map(|text| text.get(Language::English))
+}

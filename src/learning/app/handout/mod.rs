@@ -1,0 +1,177 @@
+//! Lessons as one HTML page to print, for learners or for their teacher.
+//!
+//! **Invariants.** The page loads nothing and runs nothing. What is secret is not in a learners'
+//! page at all, so all of it is written by `teacher`.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `walkthrough` | plays a lesson, for its pictures |
+//! | `lesson` | the pages of one lesson |
+//! | `teacher` | answers, hints, solutions, mistakes and the debrief |
+//! | `writer` [`html`] | words, Markdown and pictures as HTML |
+
+pub mod html;
+mod lesson;
+mod teacher;
+mod walkthrough;
+mod writer;
+
+use std::sync::Arc;
+
+use podlab_picture::{Mark, Picture};
+use podlab_scenario::{LanguageTag, RunError, Scenario};
+
+use crate::context::Context;
+use crate::locale::Locale;
+use crate::picture::look::Look;
+use crate::screen_name::ScreenName;
+use crate::state::lesson_list::LessonList;
+use crate::symbols::{Glyphs, Symbols};
+use html::{css_string, escaped};
+use walkthrough::Walkthrough;
+use writer::Writer;
+
+/// How every handout begins, and no other file.
+pub const BEGINNING: &str = "<!doctype html>\n<!-- podlab handout -->\n";
+const STYLE: &str = include_str!("../../../../assets/handout.css");
+const POLICY: &str = "default-src 'none'; img-src data:; style-src 'unsafe-inline'";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience {
+    Learners,
+    Teacher,
+}
+
+/// Draws a picture for paper. Its layout is that of a terminal, so the caller brings it.
+pub type Printer = fn(&Picture, &Look<'_>) -> Print;
+
+/// A picture as it is printed.
+#[derive(PartialEq)]
+pub struct Print {
+    pub svg: String,
+    /// The sentence below the picture, if it tells of trouble.
+    pub headline: String,
+    /// The marks of its Pods.
+    pub marks: Vec<Mark>,
+    /// Whether there was too much to draw, so that most of it is only counted.
+    pub is_squeezed: bool,
+}
+
+pub struct Handout {
+    pub html: String,
+    /// The names of the lessons whose first solution does not solve them. They lack pictures.
+    pub unsolved: Vec<String>,
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum HandoutError {
+    #[error("{lesson}: {error}")]
+    Lesson { lesson: String, error: RunError },
+    #[error("{0}")]
+    Catalogue(String),
+}
+
+/// Plays the lessons, and writes their handout.
+///
+/// # Errors
+/// When the cluster of a lesson cannot be set up, or its solution cannot be read.
+pub fn handout(
+    lessons: &[Arc<Scenario>],
+    audience: Audience,
+    language: LanguageTag,
+    seed: u64,
+    printer: Printer,
+) -> Result<Handout, HandoutError> {
+    let mut locale = Locale::new(language.own_words());
+    locale.preferred = language;
+    let lesson_list = LessonList::built_in(None).map_err(HandoutError::Catalogue)?;
+    let context = Context {
+        symbols: Symbols { glyphs: Glyphs::Unicode, has_tints: true },
+        locale: &locale,
+        lesson_list: &lesson_list,
+        active: None,
+        class: None,
+        front: ScreenName::Lesson,
+    };
+    let writer = Writer { context: &context, audience, printer };
+
+    let mut body = if lessons.len() > 1 { contents(writer, lessons) } else { String::new() };
+    let mut unsolved = Vec::new();
+    for (number, scenario) in (1..).zip(lessons) {
+        let walk = Walkthrough::of(scenario, seed, audience)
+            .map_err(|error| HandoutError::Lesson { lesson: scenario.source.to_string(), error })?;
+        unsolved.extend(walk.is_stuck().then(|| scenario.name().to_owned()));
+
+        let place = lesson::Place { number, count: lessons.len() };
+        body += &lesson::article(writer, &walk, place);
+    }
+
+    let html = format!(
+        "{BEGINNING}<html lang=\"{}\">\n{}<body>\n{body}</body>\n</html>\n",
+        locale.language(),
+        head(writer, lessons)
+    );
+    Ok(Handout { html, unsolved })
+}
+
+fn head(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
+    let context = writer.context;
+    let edition = writer.edition();
+    let title = match lessons {
+        [only] => format!("{} · {edition}", writer.plain(&only.spec().title)),
+        _ => format!("podlab · {edition}"),
+    };
+
+    // Each lesson has pages of its own, whose foot names it.
+    let foot = |words: &str| format!("{{ @bottom-left {{ content: {}; }} }}", css_string(words));
+    let mut pages =
+        format!("@page {}\n", foot(&format!("{} · {edition}", context.text("handout-contents"))));
+    for (number, lesson) in (1..).zip(lessons) {
+        let place = if lessons.len() > 1 { format!("{number} · ") } else { String::new() };
+        let words = format!("{place}{} · {edition}", writer.plain(&lesson.spec().title));
+        pages += &format!("#lesson-{number} {{ page: lesson-{number}; }}\n");
+        pages += &format!("@page lesson-{number} {}\n", foot(&words));
+    }
+
+    format!(
+        "<head>\n<meta charset=\"utf-8\">\n\
+         <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <title>{}</title>\n<style>\n{STYLE}{pages}</style>\n</head>\n",
+        escaped(&title)
+    )
+}
+
+/// The first page of several lessons. For the teacher it is a timetable too.
+fn contents(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
+    let mut entries = String::new();
+    let mut minutes = 0;
+    for (number, lesson) in (1..).zip(lessons) {
+        let spec = lesson.spec();
+        let mut time = writer.counted("handout-minutes", spec.minutes.into());
+        if writer.audience == Audience::Teacher {
+            let start = format!("{}:{:02}", minutes / 60, minutes % 60);
+            time += &format!("<br>{}", writer.sentence("handout-starts-at", &[("time", &start)]));
+        }
+        minutes += u64::from(spec.minutes);
+
+        entries += &format!(
+            "<li><b>{number}</b><div {}><a href=\"#lesson-{number}\">{}</a><p>{}</p></div>\
+             <small>{time}</small></li>\n",
+            writer.language_of(&spec.title),
+            writer.inline(&spec.title),
+            writer.inline(&spec.summary),
+        );
+    }
+
+    format!(
+        "<nav>\n<header><p class=\"eyebrow\">podlab · {}</p><h1>{}</h1>\
+         <p class=\"facts\"><span>{}</span><span>{}</span></p></header>\n{}\
+         <ol class=\"contents\">\n{entries}</ol>\n</nav>\n",
+        escaped(&writer.edition()),
+        writer.word("handout-contents"),
+        writer.counted("handout-lessons", lessons.len() as u64),
+        writer.counted("handout-minutes", minutes),
+        writer.name_and_date(),
+    )
+}

@@ -1,0 +1,103 @@
+//! Keys of home, the lesson, texts and dialogs, and the keys that move over lines.
+
+use super::chord::{key, letter};
+use super::entry::{Entry, Scope, entry, risky};
+use super::screen_groups::FRONT;
+use crate::action::{Action, ClassCommand};
+use crate::key::KeyCode;
+use crate::screen_name::ScreenName as S;
+
+pub(super) fn home() -> Vec<Entry> {
+    let scope = Scope::On(&[S::Home]);
+    vec![
+        entry(key(KeyCode::Enter), Action::Enter, "key-play", scope, 0),
+        entry(letter('/'), Action::Filter, "key-search", scope, 1),
+        entry(key(KeyCode::Esc), Action::Back, "key-end-search", scope, 9),
+        entry(key(KeyCode::Tab), Action::NextPane, "key-paths", scope, 1),
+        entry(letter('r'), Action::Review, "key-review", scope, 2),
+        entry(letter('t'), Action::SkipToTask, "key-skip-to-task", scope, 2),
+        entry(letter('R'), Action::StartOver, "key-start-over", scope, 2),
+        entry(letter('S'), Action::NewSandbox, "key-new-sandbox", scope, 3),
+        entry(letter('s'), Action::Sandbox, "key-sandbox", scope, 1),
+        entry(letter('l'), Action::Language, "key-language", scope, 1),
+        entry(letter('q'), Action::Quit, "key-quit", scope, 1),
+    ]
+}
+
+pub(super) fn roster() -> Vec<Entry> {
+    let scope = Scope::On(&[S::Roster]);
+    vec![
+        entry(key(KeyCode::Enter), Action::Enter, "key-class-open", scope, 0),
+        entry(letter(' '), Action::Mark, "key-class-mark", scope, 0),
+        entry(letter('m'), Action::Class(ClassCommand::WriteMessage), "key-class-write", scope, 1),
+        entry(letter('p'), Action::Class(ClassCommand::TogglePause), "key-pause", scope, 1),
+        risky(letter('x'), Action::Class(ClassCommand::ChooseFault), "key-fault", scope, 1),
+        risky(letter('n'), Action::Class(ClassCommand::ChooseLesson), "key-class-lesson", scope, 1),
+        entry(letter('q'), Action::Quit, "key-quit", scope, 2),
+        entry(key(KeyCode::Esc), Action::Back, "key-class-unmark", scope, 3),
+    ]
+}
+
+pub(super) fn lesson() -> Vec<Entry> {
+    let scope = Scope::On(&[S::Lesson]);
+    vec![
+        entry(key(KeyCode::Enter), Action::Enter, "key-continue", scope, 0),
+        risky(letter('H'), Action::HandIn, "key-hand-in", Scope::On(&[S::Tasks]), 1),
+        entry(key(KeyCode::Enter), Action::Enter, "key-log-in", Scope::On(&[S::Tasks]), 0),
+        entry(letter('F'), Action::Flag, "key-flag", Scope::On(&[S::Tasks]), 1),
+        entry(letter('h'), Action::Hint, "key-hint", scope, 1),
+        entry(key(KeyCode::Tab), Action::NextPane, "key-next-tab-view", scope, 0),
+    ]
+}
+
+pub(super) fn texts() -> Vec<Entry> {
+    let text = Scope::On(&[S::Text]);
+    vec![
+        entry(letter('n'), Action::FindNext, "key-find-next", text, 4),
+        entry(letter('F'), Action::Follow, "key-follow", text, 3),
+        entry(letter('z'), Action::Wrap, "key-wrap", text, 4),
+        risky(key(KeyCode::Enter), Action::Enter, "key-do", Scope::On(&[S::Fault]), 0),
+        entry(
+            key(KeyCode::Enter),
+            Action::Enter,
+            "key-choose",
+            Scope::On(&[S::Namespaces, S::Menu, S::Consent]),
+            0,
+        ),
+        entry(key(KeyCode::Enter), Action::Enter, "key-yes", Scope::On(&[S::Confirm]), 0),
+        entry(letter('y'), Action::Enter, "key-yes", Scope::On(&[S::Confirm]), 9),
+        entry(letter('n'), Action::Back, "key-no", Scope::On(&[S::Confirm]), 9),
+        entry(key(KeyCode::Tab), Action::SwapBranches, "key-swap", Scope::On(&[S::Compare]), 0),
+        entry(letter('D'), Action::DropBranch, "key-drop", Scope::On(&[S::Compare]), 1),
+        entry(key(KeyCode::Esc), Action::Back, "key-back", Scope::On(FRONT), 1),
+    ]
+}
+
+pub(super) fn moving() -> Vec<Entry> {
+    let scope = Scope::Lists;
+    let wide = Scope::On(&[
+        S::Topology,
+        S::Hall,
+        S::Lesson,
+        S::Tasks,
+        S::Table,
+        S::Scheduler,
+        S::Home,
+        S::Text,
+        S::Releases,
+    ]);
+    vec![
+        entry(key(KeyCode::Up), Action::Up, "key-up", scope, 9),
+        entry(key(KeyCode::Down), Action::Down, "key-down", scope, 9),
+        entry(letter('k'), Action::Up, "key-up", scope, 9),
+        entry(letter('j'), Action::Down, "key-down", scope, 9),
+        entry(key(KeyCode::Left), Action::Left, "key-left", wide, 9),
+        entry(key(KeyCode::Right), Action::Right, "key-right", wide, 9),
+        entry(key(KeyCode::PageUp), Action::PageUp, "key-page-up", scope, 9),
+        entry(key(KeyCode::PageDown), Action::PageDown, "key-page-down", scope, 9),
+        entry(letter('g'), Action::Top, "key-top", scope, 9),
+        entry(letter('G'), Action::Bottom, "key-bottom", scope, 9),
+        entry(key(KeyCode::Home), Action::Top, "key-top", scope, 9),
+        entry(key(KeyCode::End), Action::Bottom, "key-bottom", scope, 9),
+    ]
+}

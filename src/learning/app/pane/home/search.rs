@@ -1,0 +1,68 @@
+//! The search of home, which lists the best match first.
+
+use std::cmp::Reverse;
+
+use podlab_engine::Sort;
+use podlab_scenario::Scenario;
+use podlab_scenario::course::Course;
+use podlab_scenario::teaching::Teaching;
+
+use super::rows::{self, Row, row_title};
+use crate::context::Context;
+
+/// What a word counts in each of a lesson's [`fields`].
+const WEIGHTS: [u32; 4] = [8, 6, 3, 1];
+
+/// The lessons and exams that have all of these words. Of equal ones, the earlier in the course
+/// comes first.
+pub fn found<'l>(context: &Context<'l>, search: &str) -> Vec<Row<'l>> {
+    let list = context.lesson_list;
+    let search = search.to_lowercase();
+
+    let mut found = Vec::new();
+    for row in list.scenarios.iter().map(Row::Lesson).chain(rows::practice(list)) {
+        let fields = match row {
+            Row::Lesson(lesson) => fields(context, lesson).to_vec(),
+            _ => vec![String::new(), row_title(context, &row).to_lowercase()],
+        };
+        let score: Option<u32> = search.split_whitespace().map(|word| score(&fields, word)).sum();
+        found.extend(score.map(|score| (score, row)));
+    }
+
+    found.stable_sort_by_key(|(score, _)| Reverse(*score));
+    found.into_iter().map(|(_, row)| row).collect()
+}
+
+/// `None` if no field has the word. The start of a word counts twice as much as its inside.
+fn score(fields: &[String], word: &str) -> Option<u32> {
+    let in_field = |(field, weight): (&String, u32)| {
+        let is_start = |at: usize| !field[..at].ends_with(|it: char| it.is_ascii_alphanumeric());
+        field
+            .match_indices(word)
+            .map(|(at, _)| if is_start(at) { 2 * weight } else { weight })
+            .max()
+    };
+    fields.iter().zip(WEIGHTS).filter_map(in_field).reduce(|sum, score| sum + score)
+}
+
+/// In lower case: what it teaches, its title and name, its summary, and its debrief.
+fn fields(context: &Context<'_>, lesson: &Scenario) -> [String; WEIGHTS.len()] {
+    let (spec, language) = (lesson.spec(), context.language());
+    let mut taught = Vec::new();
+    for name in &Teaching::of(lesson).teaches {
+        taught.push(name.as_str());
+        if let Some(concept) = Course::get().concept(name) {
+            taught.push(concept.title.get(language));
+            taught.extend(concept.terms.iter().map(String::as_str));
+        }
+    }
+
+    let title = [context.read(&spec.title), lesson.name()].join(" ");
+    let rest = [context.read(&spec.debrief), &spec.maps.join(" ")].join(" ");
+    [&taught.join(" "), &title, context.read(&spec.summary), &rest].map(str::to_lowercase)
+}
+
+/// All that a search looks at, for the page's own search.
+pub(crate) fn searched_text(context: &Context<'_>, lesson: &Scenario) -> String {
+    fields(context, lesson).join(" ")
+}

@@ -1,0 +1,18 @@
+//! Counts the lessons that are solved and mastered.
+
+use crate::context::Context;
+use crate::state::course::{self, Mark};
+
+/// How many are solved, and how many of those mastered.
+pub fn tally(marks: &[Mark]) -> [usize; 2] {
+    [Mark::Solved, Mark::Mastered].map(|least| marks.iter().filter(|it| **it >= least).count())
+}
+
+/// `3 of 98 solved, 1 of them mastered`
+pub fn total(context: &Context<'_>) -> String {
+    let list = context.lesson_list;
+    let marks = Vec::from_iter(list.scenarios.iter().map(|it| course::mark(list, it.name())));
+    let [solved, mastered] = tally(&marks).map(Into::into);
+    let values = [("solved", solved), ("mastered", mastered), ("count", marks.len().into())];
+    context.locale.with("home-total", &values)
+}

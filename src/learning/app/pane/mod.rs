@@ -1,0 +1,15 @@
+//! What the panes show, as rows and sentences. The screen of the same name in `faces/tui/screen`
+//! lays them out.
+
+pub mod compare;
+pub mod fault_options;
+pub mod hall_faults;
+pub mod home;
+pub mod load;
+pub mod network;
+pub mod selection;
+pub mod storage;
+pub mod termination;
+pub mod trace;
+pub mod tree;
+pub mod users;

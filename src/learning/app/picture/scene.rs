@@ -1,0 +1,100 @@
+//! What the picture of a session shows, and what it keeps secret at this step.
+
+use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
+use podlab_picture::{Options, Picture, Show};
+use podlab_scenario::Lesson;
+use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::staging::{Detail, ObjectName, Staging};
+use podlab_session::Session;
+
+use super::look::Look;
+use crate::context::Context;
+use crate::guidance::{assessment, secrets};
+use crate::topology_item::TopologyItem;
+
+/// Among more Pods, those that the goal names are not looked for.
+pub const PODS_MAX: usize = 200;
+
+/// What the learner has chosen becomes the first subject.
+pub fn picture(
+    context: &Context<'_>,
+    session: &Session,
+    options: &mut Options,
+    chosen: Option<&TopologyItem>,
+) -> Picture {
+    if let Some(TopologyItem::Pod(key)) = chosen {
+        options.subject.insert(0, key.clone());
+        options.show.ruler |= key.kind == Kind::Pod;
+    }
+    Picture::of_lists(session.cluster(), &|kind| context.objects(kind), options)
+}
+
+/// Nothing is selected in it, and nothing has just changed.
+pub fn look<'a>(context: &Context<'a>, session: &Session) -> Look<'a> {
+    Look {
+        symbols: context.symbols,
+        locale: context.locale,
+        motion: context.preferences().motion,
+        zero: session.cluster_arrived_at(),
+        chosen: None,
+        changes: Vec::new(),
+    }
+}
+
+pub fn options(context: &Context<'_>, session: &Session) -> Options {
+    let lesson = session.lesson();
+    let unstaged = Staging::default();
+    let staging = Staging::of(session.scenario(), lesson.shown()).unwrap_or(&unstaged);
+    let keys = |names: &[ObjectName]| names.iter().map(|name| name.0.clone()).collect();
+
+    let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
+    let subject = match &staging.subject {
+        _ if is_exam => Vec::new(),
+        Some(names) => keys(names),
+        None => named_by_goal(context.objects(Kind::Pod), lesson),
+    };
+    let show = match &staging.show {
+        Some(details) => show_of(details),
+        None => show_for(session.scenario().label("track").unwrap_or_default()),
+    };
+
+    // Unless the author has veiled it, any reason in the picture may answer the question.
+    let veil = staging.veil.as_deref().filter(|_| secrets::is_veil_down(lesson));
+    let hides_answer = veil.into_iter().flatten().any(|it| it.0.kind != Kind::Namespace);
+    let is_guessing = lesson.shown_question().is_some() && !hides_answer;
+    let symptoms_only = is_exam || is_guessing || secrets::is_puzzle(lesson);
+    Options { subject, show, veil: veil.map(keys).unwrap_or_default(), symptoms_only }
+}
+
+pub(crate) fn named_by_goal(pods: &[Object], lesson: &Lesson) -> Vec<ObjectKey> {
+    let pods = pods.iter().take_while(|_| pods.len() <= PODS_MAX);
+    let named = pods.filter(|object| Pod::of(object).is_some_and(|pod| lesson.is_about(pod)));
+    named.map(Object::key).collect()
+}
+
+pub(crate) fn show_of(details: &[Detail]) -> Show {
+    let has = |detail| details.contains(&detail);
+    Show {
+        ports: has(Detail::Ports),
+        labels: has(Detail::Labels),
+        meters: has(Detail::Meters),
+        taints: has(Detail::Taints),
+        zones: has(Detail::Zones),
+        control_plane: has(Detail::ControlPlane),
+        ruler: has(Detail::Ruler),
+        dns: has(Detail::Dns),
+        access: has(Detail::Access),
+    }
+}
+
+/// Each chapter looks at its own side of the cluster.
+pub(crate) fn show_for(track: &str) -> Show {
+    show_of(match track {
+        "services" => &[Detail::Ports, Detail::Labels],
+        "scheduling" => &[Detail::Meters, Detail::Taints, Detail::Zones],
+        "storage" => &[Detail::Zones],
+        "control-plane" => &[Detail::ControlPlane],
+        "shutdown" => &[Detail::Ruler],
+        _ => &[],
+    })
+}

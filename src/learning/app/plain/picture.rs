@@ -1,0 +1,16 @@
+//! The picture of the cluster, read out.
+
+use podlab_picture::Picture;
+
+use super::block::Block;
+use crate::context::Context;
+use crate::picture::reading::paragraphs;
+use crate::picture::scene;
+
+/// It keeps the same secrets as the picture on the screen.
+pub fn read_out(context: &Context<'_>) -> Vec<Block> {
+    let Some(session) = context.session() else { return Vec::new() };
+    let picture = Picture::of(session.cluster(), &scene::options(context, session));
+    let paragraphs = paragraphs(&picture, &scene::look(context, session));
+    paragraphs.into_iter().map(Block::Text).collect()
+}

@@ -1,0 +1,182 @@
+//! The learner's stored attempts: writes the open one, and finds those that can be continued.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::Scenario;
+use podlab_scenario::draw::card::CardDraw;
+use podlab_session::Session;
+use podlab_session::attempt::{
+    Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
+};
+
+use super::autosave::Autosave;
+use super::lesson_list::LessonList;
+use super::loading::Loading;
+
+/// A killed app loses up to 0.4 s of simulated time. That time is replayed too, so that the store
+/// notices if something in it killed the app.
+const UNSAVED_TIME: SimDuration = SimDuration::from_millis(500);
+
+/// Where a session comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Opening {
+    New,
+    /// The learner's latest attempt at its lesson.
+    Continued,
+    /// Somebody's attempt, shown at this instant or at its end. It is not stored and does not count
+    /// as progress.
+    Viewed(Option<SimDuration>),
+}
+
+#[derive(Default)]
+pub struct Attempts {
+    store: Option<Box<dyn AttemptStore>>,
+    /// Writes the open session, if that is stored.
+    autosave: Option<Autosave>,
+    /// Whether the open session is somebody else's.
+    pub is_viewing: bool,
+}
+
+/// The learner's latest attempt at a lesson.
+struct StoredAttempt {
+    attempt: Attempt,
+    text: String,
+}
+
+/// Whether an attempt can be continued.
+pub enum Continuation {
+    Replaying(Box<Loading>),
+    /// There is no unfinished attempt, or only one without work that has another text or seed.
+    Nothing,
+    /// The unfinished attempt has this seed, and the learner has asked for another.
+    OtherSeed(u64),
+}
+
+impl Attempts {
+    /// Uses this store from now on, and adds its attempts to the lesson list.
+    pub fn keep_in(&mut self, store: Box<dyn AttemptStore>, lesson_list: &mut LessonList) {
+        for lesson in store.lessons().into_iter().rev() {
+            // A damaged attempt gets its message when the lesson is opened.
+            let text = store.latest(&lesson).ok().flatten();
+            let summary = text.and_then(|text| Summary::of(complete_lines(&text)));
+            lesson_list.set_attempt(&lesson, summary);
+        }
+        self.store = Some(store);
+    }
+
+    /// Begins to replay the unfinished attempt at a scenario. An attempt has its own copy of the
+    /// text, so neither an update of podlab nor an edit of the file costs the learner any work.
+    pub fn continue_at(&mut self, scenario: &Scenario, seed: u64) -> Result<Continuation, String> {
+        let Some(stored) = self.unfinished(scenario.name())? else {
+            return Ok(Continuation::Nothing);
+        };
+
+        let stored_seed = stored.attempt.header.seed;
+        let is_same = stored_seed == seed && stored.attempt.scenario.text == scenario.text;
+        Ok(if !is_same && last_work(&stored.text).is_none() {
+            Continuation::Nothing
+        } else if stored_seed != seed {
+            Continuation::OtherSeed(stored_seed)
+        } else {
+            Continuation::Replaying(Box::new(self.replay(scenario.name(), stored)?))
+        })
+    }
+
+    /// Begins to replay the unfinished attempt at a lesson, with the attempt's own scenario and
+    /// seed.
+    pub fn continue_latest(&mut self, lesson: &str) -> Result<Option<Loading>, String> {
+        self.unfinished(lesson)?.map(|stored| self.replay(lesson, stored)).transpose()
+    }
+
+    fn unfinished(&self, lesson: &str) -> Result<Option<StoredAttempt>, String> {
+        let Some(store) = &self.store else { return Ok(None) };
+        let Some(text) = store.latest(lesson)? else { return Ok(None) };
+
+        let lines = complete_lines(&text);
+        if Summary::of(lines).is_some_and(|summary| summary.finished) {
+            return Ok(None);
+        }
+        Ok(Some(StoredAttempt { attempt: Attempt::parse(lesson, lines)?, text }))
+    }
+
+    fn replay(&mut self, lesson: &str, stored: StoredAttempt) -> Result<Loading, String> {
+        let store = self.store.as_mut().expect("the attempt comes from it");
+        let StoredAttempt { mut attempt, text } = stored;
+
+        let warning = match store.begin_replay(lesson, &text) {
+            Ending::Closed => None,
+            Ending::StillOpen => Some("attempt-copied"),
+            Ending::CutOff => {
+                attempt.run_on(UNSAVED_TIME);
+                None
+            }
+            // The attempt's own copy of the scenario does not even start. The lesson may have been
+            // fixed since.
+            Ending::Crashed(crash) if crash.position == Position::default() => {
+                store.cancel_replay();
+                return Err("podlab has crashed at its very beginning".to_owned());
+            }
+            Ending::Crashed(crash) => match attempt.go_back_before(crash) {
+                Recovery::BeforeInput => Some("attempt-before-input"),
+                Recovery::BeforeCrash => Some("attempt-before-crash"),
+            },
+        };
+
+        let mut replay = attempt
+            .replay()
+            .inspect_err(|_| store.cancel_replay())
+            .map_err(|error| error.to_string())?;
+        replay.set_witness(store.witness());
+        Ok(Loading::new(replay, Opening::Continued, warning))
+    }
+
+    pub fn cancel_replay(&mut self) {
+        if let Some(store) = &mut self.store {
+            store.cancel_replay();
+        }
+    }
+
+    /// Stores this session from now on, unless it is only viewed. The one before must be closed.
+    pub fn begin(&mut self, session: &mut Session, opening: Opening) {
+        self.is_viewing = matches!(opening, Opening::Viewed(_));
+
+        // A card takes a minute or two, and is drawn anew each time.
+        if !self.is_viewing
+            && CardDraw::named(session.scenario().name()).is_none()
+            && let Some(store) = &mut self.store
+        {
+            store.begin(session.scenario().name(), opening == Opening::Continued);
+            session.set_witness(store.witness());
+            self.autosave = Some(Autosave::default());
+        }
+    }
+
+    /// Returns the error if writing has begun to fail.
+    pub fn save(&mut self, session: &Session, wall_micros: u64) -> Option<String> {
+        let store = self.store.as_mut()?;
+        self.autosave.as_mut()?.save(session, &mut **store, wall_micros)
+    }
+
+    /// Writes the open attempt for the last time; returns the error if that fails.
+    pub fn close(&mut self, session: &Session, lesson_list: &mut LessonList) -> Option<String> {
+        let autosave = self.autosave.take()?;
+        let store = self.store.as_mut()?;
+
+        let lesson = session.present_lesson();
+        let summary =
+            Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
+        lesson_list.set_attempt(session.scenario().name(), Some(summary));
+
+        let error = autosave.close(session, &mut **store).err();
+        store.end();
+        error
+    }
+
+    pub fn has_failed_to_save(&self) -> bool {
+        self.autosave.as_ref().is_some_and(|autosave| autosave.has_failed)
+    }
+
+    /// Whether the open session is stored, and the last write has succeeded.
+    pub fn is_saved(&self) -> bool {
+        self.autosave.as_ref().is_some_and(|autosave| !autosave.has_failed)
+    }
+}

@@ -1,0 +1,108 @@
+//! An attempt that is being replayed, a slice with each tick, so that the app can show its
+//! progress.
+
+use std::sync::Arc;
+
+use podlab_scenario::{Scenario, Size};
+use podlab_session::Session;
+use podlab_session::attempt::{Replay, scenario_hash, unverified_result};
+
+use super::attempts::Opening;
+use crate::locale::{Locale, minutes_and_seconds};
+use crate::symbols::Meaning;
+
+pub struct Loading {
+    replay: Replay,
+    opening: Opening,
+    /// The text id of a warning that takes the place of the usual message at the end.
+    warning: Option<&'static str>,
+    /// The lesson as it is today. The attempt has its own copy, which may be older.
+    pub current: Option<Arc<Scenario>>,
+}
+
+pub struct Loaded {
+    pub session: Session,
+    pub opening: Opening,
+    /// The lesson as it is today, if that differs from the session's.
+    pub newer: Option<Arc<Scenario>>,
+    /// Tells the user where the session stands.
+    pub message: Option<(String, Meaning)>,
+}
+
+impl Loading {
+    pub fn new(replay: Replay, opening: Opening, warning: Option<&'static str>) -> Self {
+        Self { replay, opening, warning, current: None }
+    }
+
+    pub fn lesson_name(&self) -> &str {
+        self.replay.session().scenario().name()
+    }
+
+    pub fn percent(&self) -> u64 {
+        self.replay.percent()
+    }
+
+    /// Replays a slice; returns whether there is more.
+    pub fn advance(&mut self) -> bool {
+        self.replay.advance()
+    }
+
+    /// `speed` is in thousandths of real time.
+    pub fn finish(self, speed: u64, locale: &Locale) -> Loaded {
+        let Self { replay, mut opening, warning, current } = self;
+        let diverged = replay.diverged_after();
+        let unverified = unverified_result(&replay);
+
+        let mut session = replay.finish();
+        session.cancel_all_requests();
+        session.pace_mut().set_speed(speed);
+        if let Opening::Viewed(at) = opening {
+            session.pace_mut().pause();
+            session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
+        }
+
+        let newer = current.filter(|current| {
+            opening == Opening::Continued && !is_same_lesson(session.scenario(), current)
+        });
+        let (id, time, mut meaning) = match (warning, diverged, opening) {
+            (Some(id), _, _) => (id, session.elapsed(), Meaning::Warning),
+            (None, Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
+            (None, None, Opening::Viewed(_)) => {
+                ("attempt-viewed", session.elapsed(), Meaning::Accent)
+            }
+            _ if newer.is_some() => ("attempt-continued-older", session.elapsed(), Meaning::Accent),
+            _ => ("attempt-continued", session.elapsed(), Meaning::Accent),
+        };
+        let sentence = |id, time| locale.with(id, &[("time", minutes_and_seconds(time).into())]);
+        let mut sentences = vec![sentence(id, time)];
+        if warning.is_none() && diverged.is_some() && opening == Opening::Continued {
+            sentences.insert(0, sentence("attempt-continued-older", session.elapsed()));
+        }
+
+        if let Some(recorded) = &unverified {
+            let points_max = session.present_lesson().score().points_max;
+            let values = [("points", recorded.points.into()), ("max", points_max.into())];
+            sentences.push(locale.with("attempt-recorded", &values));
+            meaning = Meaning::Warning;
+        }
+
+        if newer.is_some() && warning.is_none() {
+            sentences.push(locale.text("attempt-older-text"));
+        }
+        let message = (opening != Opening::New).then(|| (sentences.join(" "), meaning));
+
+        // The file that was recorded by another version stays as it is, for grading.
+        if (diverged.is_some() || unverified.is_some()) && opening == Opening::Continued {
+            opening = Opening::New;
+        }
+        Loaded { session, opening, newer, message }
+    }
+}
+
+/// Whether two scenarios have the same text, apart from line ends and the size of the cluster.
+fn is_same_lesson(one: &Arc<Scenario>, other: &Arc<Scenario>) -> bool {
+    let small = |scenario: &Arc<Scenario>| {
+        scenario.in_size(Size::Small).ok().map(|small| scenario_hash(&small.text))
+    };
+    one.text == other.text || small(one).is_some_and(|one| Some(one) == small(other))
+}

@@ -1,0 +1,21 @@
+//! What the app keeps beside the session: the console, caches, the list of lessons, stored attempts
+//! and messages. Nothing here draws.
+
+pub mod access;
+pub mod active_session;
+pub mod attempts;
+mod autosave;
+pub mod command_line;
+pub mod course;
+pub mod incidents;
+pub mod lesson_list;
+pub mod loading;
+pub mod notification;
+pub mod object_cache;
+pub mod pod_changes;
+pub mod preferences;
+pub mod preview;
+pub mod reading;
+pub mod review;
+pub mod terminals;
+pub mod tour;

@@ -1,0 +1,105 @@
+//! How the learner wants the screen: the sizes of the panes, who gets the keys, and whether things
+//! may move.
+
+use serde::{Deserialize, Serialize};
+
+/// Whether the app may animate what is only decoration.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Motion {
+    #[default]
+    Full,
+    /// Home shows a still cluster, and requests do not flow.
+    Reduced,
+}
+
+/// Who gets the keys in a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Keyboard {
+    /// The view, until `;` gives them to the shell and esc takes them back. `podlab shot --keys`
+    /// and the library mean this.
+    Script,
+    /// The shell, or a screen that keeps the keyboard.
+    Shell,
+    /// The key sheet.
+    Sheet,
+}
+
+/// The room that a web page has for text in cells.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PageSizes {
+    pub shell: CellSize,
+    /// Beside the story.
+    pub side: CellSize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CellSize {
+    pub columns: u16,
+    pub rows: u16,
+}
+
+impl Default for CellSize {
+    fn default() -> Self {
+        Self { columns: 80, rows: 24 }
+    }
+}
+
+/// They last until the app ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Preferences {
+    pub motion: Motion,
+    pub keyboard: Keyboard,
+    /// `None` in a terminal.
+    pub page: Option<PageSizes>,
+    /// The story's share of the width, in thousandths, once its edge has been dragged.
+    story_share: Option<u32>,
+    /// The shell's share of the terminal's height, in thousandths.
+    shell_share: u32,
+}
+
+impl Default for Preferences {
+    fn default() -> Self {
+        Self {
+            motion: Motion::Full,
+            keyboard: Keyboard::Script,
+            page: None,
+            story_share: None,
+            shell_share: 300,
+        }
+    }
+}
+
+impl Preferences {
+    /// A third, but neither too narrow for a command nor too wide to read.
+    pub fn story_columns(self, width: u16) -> u16 {
+        let usual = || (width / 3).clamp(28, 64).min(width);
+        self.story_share.map_or_else(usual, |share| part(width, share))
+    }
+
+    /// The tasks of an exam need more.
+    pub fn sheet_columns(self, width: u16) -> u16 {
+        part(width, self.story_share.unwrap_or(500))
+    }
+
+    pub fn shell_rows(self, height: u16) -> u16 {
+        part(height, self.shell_share)
+    }
+
+    /// Neither half can be dragged out of use.
+    pub fn set_story_width(&mut self, columns: u16, width: u16) {
+        self.story_share = Some(share(columns, width).clamp(250, 620));
+    }
+
+    pub fn set_shell_height(&mut self, rows: u16, height: u16) {
+        self.shell_share = share(rows, height).min(750);
+    }
+}
+
+fn part(whole: u16, share: u32) -> u16 {
+    (u32::from(whole) * share / 1_000) as u16
+}
+
+/// Rounded up, so that [`part`] gives the same number back.
+fn share(part: u16, whole: u16) -> u32 {
+    (u32::from(part) * 1_000).div_ceil(u32::from(whole.max(1)))
+}

@@ -1,0 +1,28 @@
+//! The views that have their name in the header.
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Tab {
+    /// Only where there is no room for the story beside the others.
+    Story,
+    Hall,
+    /// The picture.
+    Cluster,
+    Requests,
+    Messages,
+}
+
+impl Tab {
+    /// The text id of its name.
+    pub fn caption(self) -> &'static str {
+        match self {
+            Self::Story => "view-story",
+            Self::Hall => "view-hall",
+            Self::Cluster => "view-topology",
+            Self::Requests => "view-load",
+            Self::Messages => "view-trace",
+        }
+    }
+}

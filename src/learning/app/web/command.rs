@@ -1,0 +1,227 @@
+//! What a web page can ask of the app.
+
+use serde::{Deserialize, Serialize};
+
+use super::is_default;
+use crate::action::{Action, ClassCommand};
+pub use crate::state::preferences::{CellSize, PageSizes};
+pub use crate::state::tour::Deed;
+pub use crate::tab::Tab;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "do", rename_all = "camelCase")]
+pub enum Command {
+    // At home.
+    /// Goes on with a lesson or an exam, or begins it.
+    Play {
+        name: String,
+    },
+    StartOver {
+        name: String,
+    },
+    /// Opens a card of the review, or the task that takes the place of a lesson.
+    Card {
+        name: String,
+    },
+    Search {
+        words: String,
+    },
+    /// Orders the lessons by the learning path with this index. 0 is the course.
+    Path {
+        index: usize,
+    },
+    Tour {
+        deed: Deed,
+    },
+    Language {
+        tag: String,
+    },
+
+    // In the story, or in what takes its place.
+    /// Does what enter does at an empty prompt.
+    GoOn,
+    NextLesson,
+    /// Chooses the option of a question, or unfolds the section of an answer, at this place.
+    Answer {
+        place: usize,
+    },
+    /// Follows the link with this index in an answer of *why*.
+    Follow {
+        index: usize,
+    },
+    /// Runs a command of the story: on `node`, or else on the workstation.
+    Run {
+        line: String,
+        node: Option<String>,
+    },
+    /// Pastes a text into the editor, if one is open.
+    Paste {
+        text: String,
+    },
+    /// Does what a key that the story names does, such as `esc x`.
+    NamedKey {
+        name: String,
+    },
+    /// Opens an entry of the reference, or without a name its index.
+    Reference {
+        name: Option<String>,
+    },
+    BackToStory,
+    /// Chooses a task of an exam.
+    Task {
+        index: usize,
+    },
+    /// Runs, copies or unfolds a part of a story in pages.
+    Part {
+        index: usize,
+    },
+    Check,
+    Skip,
+    Turn {
+        page: usize,
+    },
+
+    // In the picture, and in the views that take its place.
+    Tab {
+        tab: Tab,
+    },
+    View {
+        word: String,
+    },
+    /// Chooses the card with this key. Choosing it again lets it go.
+    Choose {
+        key: String,
+    },
+    Click {
+        column: u16,
+        row: u16,
+    },
+    Wheel {
+        is_up: bool,
+    },
+
+    // Around them.
+    /// Does what a key of the key sheet does.
+    Press {
+        key: Key,
+    },
+    /// Gives a key to the screen in front.
+    ToFront {
+        key: Key,
+    },
+    /// Does what the key with this name does, among those that are offered now.
+    Offered {
+        name: String,
+    },
+    /// Chooses a row of the screen in front, and with `opens` presses enter on it.
+    Row {
+        index: usize,
+        opens: bool,
+    },
+    /// Replaces the text by which the screen in front filters its rows.
+    Filter {
+        text: String,
+    },
+    /// Views the instant that lies so long after the learner's arrival.
+    LookAt {
+        millis: u64,
+    },
+    Present,
+    /// In thousandths of real time.
+    Speed {
+        speed: u64,
+    },
+    ShellTab {
+        number: u8,
+    },
+    Resize(PageSizes),
+    Dismiss,
+}
+
+/// The actions that have a button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Key {
+    Up,
+    Down,
+    Enter,
+    Back,
+    Hint,
+    Why,
+    Fault,
+    Describe,
+    Logs,
+    Menu,
+    Flag,
+    HandIn,
+    Pause,
+    Rewind,
+    Fork,
+    SwapBranches,
+    DropBranch,
+    LastAction,
+    Shell,
+    NewShell,
+    LargeShell,
+    Keys,
+    Hand,
+    ClassMenu,
+}
+
+impl Key {
+    pub fn action(self) -> Action {
+        match self {
+            Self::Up => Action::Up,
+            Self::Down => Action::Down,
+            Self::Enter => Action::Enter,
+            Self::Back => Action::Back,
+            Self::Hint => Action::Hint,
+            Self::Why => Action::Why,
+            Self::Fault => Action::Fault,
+            Self::Describe => Action::Describe,
+            Self::Logs => Action::Logs,
+            Self::Menu => Action::Menu,
+            Self::Flag => Action::Flag,
+            Self::HandIn => Action::HandIn,
+            Self::Pause => Action::TogglePause,
+            Self::Rewind => Action::Rewind,
+            Self::Fork => Action::Fork,
+            Self::SwapBranches => Action::SwapBranches,
+            Self::DropBranch => Action::DropBranch,
+            Self::LastAction => Action::PreviousAction,
+            Self::Shell => Action::Prompt,
+            Self::NewShell => Action::NewTab,
+            Self::LargeShell => Action::WholeScreen,
+            Self::Keys => Action::LeaveShell,
+            Self::Hand => Action::Class(ClassCommand::ToggleHand),
+            Self::ClassMenu => Action::Class(ClassCommand::Menu),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Button {
+    pub label: String,
+    /// The keys that do the same, such as `esc h`.
+    #[serde(skip_serializing_if = "is_default")]
+    pub keys: Option<String>,
+    /// Whether it is the way on, or among tabs the one that is shown.
+    #[serde(skip_serializing_if = "is_default")]
+    pub is_main: bool,
+    pub command: Command,
+}
+
+impl Button {
+    pub fn new(label: impl Into<String>, command: Command) -> Self {
+        Self { label: label.into(), keys: None, is_main: false, command }
+    }
+
+    pub fn with_keys(self, keys: impl Into<String>) -> Self {
+        Self { keys: Some(keys.into()), ..self }
+    }
+
+    pub fn main_if(self, is_main: bool) -> Self {
+        Self { is_main, ..self }
+    }
+}

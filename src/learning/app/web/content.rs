@@ -1,0 +1,157 @@
+//! What a screen gives a web page in place of cells.
+
+use serde::Serialize;
+
+use super::command::Button;
+use super::markup::Document;
+use super::run::Run;
+use crate::picture::figure::Figure;
+use crate::picture::phrase::Phrase;
+use crate::symbols::Meaning;
+
+pub enum Content {
+    /// It takes the place of the story.
+    Document(Document),
+    View(View),
+    Dialog(Dialog),
+}
+
+/// What stands beside the story.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
+pub enum View {
+    Picture {
+        figure: Box<Figure>,
+        chosen: Option<Chosen>,
+    },
+    Branches {
+        branches: Vec<Branch>,
+        summary: String,
+        differences: Vec<Difference>,
+        buttons: Vec<Button>,
+    },
+    Requests(Box<Requests>),
+    /// A description, a manifest or a log. The page keeps the end of a log in sight.
+    Text {
+        lines: Vec<Vec<Run>>,
+        follows: bool,
+    },
+    /// Any other screen, as a terminal shows it, with its keys.
+    Cells {
+        rows: Vec<Vec<Run>>,
+        cursor: Option<Cell>,
+        keys: Vec<Button>,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Cell {
+    pub column: u16,
+    pub row: u16,
+}
+
+/// What the learner has chosen in the picture, and what can be done with it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Chosen {
+    pub name: String,
+    pub facts: Vec<String>,
+    pub buttons: Vec<Button>,
+}
+
+/// A copy of a forked session.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Branch {
+    pub name: String,
+    pub is_in_front: bool,
+    pub figure: Figure,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Difference {
+    pub name: String,
+    /// One for each branch.
+    pub states: Vec<Remark>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Remark {
+    pub text: String,
+    pub meaning: Meaning,
+}
+
+/// How the requests of one client have ended over time.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Requests {
+    pub clients: Vec<Button>,
+    pub standing: Phrase,
+    /// The requests that it sends each second.
+    pub rate: u32,
+    pub columns: Vec<Option<Column>>,
+    pub actions: Vec<Cost>,
+    /// The lines of its Pods. Pods that have followed each other share one.
+    pub pods: Vec<Vec<Stretch>>,
+    pub sentences: Vec<Phrase>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Column {
+    pub clock: String,
+    pub answered: u64,
+    pub lost: u64,
+}
+
+/// An action of the learner, and how many requests were lost after it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Cost {
+    pub column: u16,
+    pub name: String,
+    pub cost: Remark,
+}
+
+/// The columns in which a Pod has been ready.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Stretch {
+    pub from: u16,
+    pub to: u16,
+    /// Whether a new Pod takes over at its beginning.
+    pub is_new: bool,
+}
+
+/// A menu, a question, or the faults to choose from.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct Dialog {
+    pub title: String,
+    /// If its rows can be filtered: the words that say so.
+    pub filter: Option<String>,
+    pub rows: Vec<Row>,
+    pub remarks: Vec<Remark>,
+    pub buttons: Vec<Button>,
+}
+
+/// Its button is the main one if the row has the cursor.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Row {
+    pub button: Button,
+    pub detail: String,
+    pub meaning: Meaning,
+}
+
+impl From<Document> for Option<Content> {
+    fn from(document: Document) -> Self {
+        Some(Content::Document(document))
+    }
+}
+
+impl From<View> for Option<Content> {
+    fn from(view: View) -> Self {
+        Some(Content::View(view))
+    }
+}
+
+impl From<Dialog> for Option<Content> {
+    fn from(dialog: Dialog) -> Self {
+        Some(Content::Dialog(dialog))
+    }
+}

@@ -1,0 +1,321 @@
+//! Turns Markdown into a tree of elements, in which commands, keys and terms can be clicked.
+//!
+//! The Markdown may be a stranger's. HTML in it stays text, a link leads only to the web or to mail,
+//! and an image is shown only if the text itself holds it.
+
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag as Start, TagEnd};
+
+use podlab_scenario::glossary::{self, Entry};
+
+use super::command::{Button, Command};
+use super::markup::{Listing, Node, Tag};
+use super::run::Run;
+use crate::chinese_emphasis::{is_wide, with_separators, without_separators};
+use crate::context::Context;
+use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
+use crate::guidance::story_commands;
+use crate::text::yaml_lines;
+
+/// What is nested deeper is read as if it were not, since a tree is serialised by recursion.
+const DEPTH_MAX: usize = 16;
+const LINK_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
+
+/// Reads the texts of one document. Only the first mention of a term in them is marked.
+pub struct Reader<'r> {
+    context: &'r Context<'r>,
+    marked: Vec<&'static str>,
+    /// The command that the prompt suggests.
+    suggested: Option<String>,
+    /// Code within a sentence that has a command of its own, in the order of the text.
+    pub claimed: Vec<Button>,
+    /// Whether each piece of code that is the name of an entry leads to that entry.
+    pub links_names: bool,
+    /// Whether the text will stand in a button or a definition, where nothing can be clicked.
+    is_inert: bool,
+    /// Whether links stay although the text is inert.
+    is_for_paper: bool,
+    /// Whether the paragraph has named esc. Only then is a single sign, such as `-`, taken for a key.
+    follows_esc: bool,
+}
+
+/// An element whose end has not come yet.
+struct Open<'t> {
+    start: Start<'t>,
+    children: Vec<Node>,
+}
+
+impl<'r> Reader<'r> {
+    pub fn new(context: &'r Context<'r>) -> Self {
+        let suggested = story_commands::suggested(context);
+        Self { suggested, is_inert: false, ..Self::inert(context) }
+    }
+
+    pub(crate) fn inert(context: &'r Context<'r>) -> Self {
+        let (marked, claimed) = (Vec::new(), Vec::new());
+        Self {
+            context,
+            marked,
+            suggested: None,
+            claimed,
+            links_names: false,
+            is_inert: true,
+            is_for_paper: false,
+            follows_esc: false,
+        }
+    }
+
+    pub(crate) fn for_paper(context: &'r Context<'r>) -> Self {
+        Self { is_for_paper: true, ..Self::inert(context) }
+    }
+
+    /// The term of this entry is not marked from now on.
+    pub fn pass_over(&mut self, entry: &'static Entry) {
+        self.marked.push(&entry.name);
+    }
+
+    /// The contents of a text's paragraphs, to stand within a line.
+    pub fn inline(&mut self, markdown: &str) -> Vec<Node> {
+        let unwrapped = self.read(markdown).into_iter().flat_map(|node| match node {
+            Node::Element { tag: Tag::P, children } => children,
+            other => vec![other],
+        });
+        unwrapped.collect()
+    }
+
+    pub fn read(&mut self, markdown: &str) -> Vec<Node> {
+        let source = with_separators(markdown);
+        let parser =
+            Parser::new_ext(&source, Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TABLES);
+        let mut nodes = Vec::new();
+        let mut open: Vec<Open<'_>> = Vec::new();
+        let mut too_deep = 0;
+        // The parser cuts a text at each line's end, and a term may stand across one.
+        let mut text = String::new();
+        let mut is_at_break = false;
+
+        for event in parser.map(without_separators) {
+            match &event {
+                Event::Text(more) | Event::InlineHtml(more) | Event::Html(more) => {
+                    // Chinese has no space where a line of the source ends.
+                    let is_joined = is_at_break && more.starts_with(is_wide);
+                    if is_joined && text.trim_end().ends_with(is_wide) {
+                        text.pop();
+                    }
+                    text += more;
+                    is_at_break = false;
+                    continue;
+                }
+                Event::SoftBreak => {
+                    text.push(' ');
+                    is_at_break = true;
+                    continue;
+                }
+                _ => {}
+            }
+
+            let is_literal = open.iter().any(|it| {
+                use Start::{CodeBlock, Heading, Image, Link};
+                matches!(it.start, CodeBlock(_) | Link { .. } | Image { .. } | Heading { .. })
+            });
+            let is_in_head = open.iter().any(|it| it.start == Start::TableHead);
+            let siblings = open.last_mut().map_or(&mut nodes, |it| &mut it.children);
+            siblings.extend(self.prose(std::mem::take(&mut text), is_literal));
+
+            match event {
+                Event::Code(code) if is_literal => siblings.push(Tag::Code.with_text(&*code)),
+                Event::Code(code) => siblings.push(self.code(&code)),
+                Event::HardBreak => siblings.push(Tag::Br.around(Vec::new())),
+                Event::Rule => siblings.push(Tag::Hr.around(Vec::new())),
+                Event::Start(start) if open.len() < DEPTH_MAX => {
+                    open.push(Open { start, children: Vec::new() })
+                }
+                Event::Start(_) => too_deep += 1,
+                Event::End(_) if too_deep > 0 => too_deep -= 1,
+                Event::End(end) => {
+                    self.follows_esc &= !matches!(end, TagEnd::Paragraph | TagEnd::Item);
+                    let closed =
+                        self.close(open.pop().expect("an end follows its start"), is_in_head);
+                    open.last_mut().map_or(&mut nodes, |it| &mut it.children).extend(closed);
+                }
+                _ => {}
+            }
+        }
+        nodes
+    }
+
+    fn close(&self, Open { start, mut children }: Open<'_>, is_in_head: bool) -> Vec<Node> {
+        let tag = match start {
+            Start::CodeBlock(CodeBlockKind::Fenced(language)) => {
+                return self.block(&plain(&children), &language);
+            }
+            Start::CodeBlock(CodeBlockKind::Indented) => return self.block(&plain(&children), ""),
+            Start::List(Some(start)) => return vec![Node::Numbered { start, children }],
+            Start::Link { dest_url, .. } => return vec![self.link(&dest_url, children)],
+            Start::Image { dest_url, .. } => return vec![self.image(&dest_url, plain(&children))],
+            Start::Table(_) => {
+                let rows = children.split_off(children.len().min(1));
+                children.push(Tag::Tbody.around(rows));
+                Tag::Table
+            }
+            Start::TableHead => {
+                children = vec![Tag::Tr.around(children)];
+                Tag::Thead
+            }
+            Start::TableRow => Tag::Tr,
+            Start::TableCell if is_in_head => Tag::Th,
+            Start::TableCell => Tag::Td,
+            Start::Paragraph | Start::HtmlBlock => Tag::P,
+            Start::Heading { level: HeadingLevel::H1 | HeadingLevel::H2, .. } => Tag::H2,
+            Start::Heading { .. } => Tag::H3,
+            Start::BlockQuote(_) => Tag::Blockquote,
+            Start::List(None) => Tag::Ul,
+            Start::Item => Tag::Li,
+            Start::Strong => Tag::Strong,
+            Start::Emphasis => Tag::Em,
+            Start::Strikethrough => Tag::Del,
+            _ => Tag::Span,
+        };
+        vec![tag.around(children)]
+    }
+
+    fn link(&self, address: &str, children: Vec<Node>) -> Node {
+        let has_links = !self.is_inert || self.is_for_paper;
+        match has_links && LINK_SCHEMES.iter().any(|scheme| address.starts_with(scheme)) {
+            true => Node::Link { address: address.to_owned(), children },
+            false => Tag::Span.around(children),
+        }
+    }
+
+    /// An image that would have to be loaded from elsewhere becomes a link to it.
+    fn image(&self, address: &str, description: String) -> Node {
+        if address.starts_with("data:image/") {
+            return Node::Image { source: address.to_owned(), description };
+        }
+        let name = if description.is_empty() { address } else { &description };
+        let words = self.context.sentence("page-image", &[("name", name)]);
+        self.link(address, vec![Tag::Em.with_text(words)])
+    }
+
+    fn prose(&mut self, text: String, is_literal: bool) -> Vec<Node> {
+        if is_literal || self.is_inert || text.is_empty() {
+            return Vec::from_iter((!text.is_empty()).then_some(Node::Text(text)));
+        }
+
+        let mut nodes = Vec::new();
+        let mut rest = text.as_str();
+        while let Some((before, address, after)) = split_at_address(rest) {
+            nodes.extend(self.terms(before));
+            nodes.push(self.link(address, vec![Node::Text(address.to_owned())]));
+            rest = after;
+        }
+        nodes.extend(self.terms(rest));
+        nodes
+    }
+
+    fn terms(&mut self, text: &str) -> Vec<Node> {
+        let (context, language) = (self.context, self.context.language());
+        let mut nodes = Vec::new();
+        let mut done = 0;
+
+        for mention in glossary::mentions(text) {
+            let entry = mention.entry;
+            if self.marked.contains(&&*entry.name) {
+                continue;
+            }
+            self.pass_over(entry);
+
+            nodes.push(Node::Text(text[done..mention.bytes.start].to_owned()));
+            done = mention.bytes.end;
+            let first = entry.is.get(language).split("\n\n").next().unwrap_or_default();
+            nodes.push(Node::Term {
+                text: text[mention.bytes].to_owned(),
+                title: entry.title.get(language).to_owned(),
+                definition: Self::inert(context).inline(first),
+                more: Button::new(context.text("page-read-more"), to_entry(entry)),
+            });
+        }
+        nodes.push(Node::Text(text[done..].to_owned()));
+        nodes
+    }
+
+    fn code(&mut self, code: &str) -> Node {
+        let entry = || {
+            let named = glossary::named(code).filter(|_| self.links_names);
+            named.or_else(|| glossary::find(code.strip_prefix("docs ")?))
+        };
+
+        self.follows_esc |= code.split(' ').next() == Some("esc");
+        let key = named_key(code).filter(|_| self.follows_esc || code.len() > 1);
+
+        Node::Action(match self.claimed.iter().position(|it| it.label == code.trim()) {
+            _ if self.is_inert => return Tag::Code.with_text(code),
+            Some(place) => self.claimed.remove(place),
+            None if let Some(entry) = entry() => Button::new(code, to_entry(entry)),
+            None if is_inline_command(code) => {
+                Button::new(code, Command::Run { line: code.to_owned(), node: None })
+            }
+            None if let Some(key) = key => {
+                let command = Command::NamedKey { name: code.to_owned() };
+                Button::new(self.context.text(key.hint), command).with_keys(code)
+            }
+            None => return Tag::Code.with_text(code),
+        })
+    }
+
+    /// Each command of a block is a listing of its own, and so is what stands between two.
+    pub fn block(&self, code: &str, language: &str) -> Vec<Node> {
+        let is_script = matches!(language, "" | "sh" | "bash" | "shell") && !self.is_inert;
+        let commands = if is_script { commands_in_block(code) } else { Vec::new() };
+        let lines: Vec<&str> = code.lines().collect();
+        let between = |lines: &[&str]| {
+            let text = lines.join("\n");
+            (!text.trim().is_empty()).then(|| listing(&text, language))
+        };
+
+        let mut listings = Vec::new();
+        let mut done = 0;
+        for command in commands {
+            listings.extend(between(&lines[done..command.lines.start]));
+            done = command.lines.end;
+            listings.push(Listing {
+                is_next: self.suggested.as_ref().is_some_and(|line| command.is(line)),
+                has_run: story_commands::has_run(self.context, &command.text),
+                run: Some(Command::Run { line: command.text.clone(), node: command.node }),
+                ..listing(&command.text, "")
+            });
+        }
+        listings.extend(between(&lines[done..]));
+        listings.into_iter().map(Node::Listing).collect()
+    }
+}
+
+/// Code that can be copied. A `text` block is a diagram, which nobody copies.
+pub fn listing(code: &str, language: &str) -> Listing {
+    let lines = match language {
+        "yaml" | "yml" => yaml_lines(code, Run::of_yaml),
+        _ => code.lines().map(|line| vec![Run::plain(line)]).collect(),
+    };
+    Listing { lines, copied: (language != "text").then(|| code.to_owned()), ..Listing::default() }
+}
+
+fn to_entry(entry: &Entry) -> Command {
+    Command::Reference { name: Some(entry.name.clone()) }
+}
+
+/// The text before, of and after the first address that stands bare in a text. An address with
+/// `http` is more likely to be that of a Service.
+fn split_at_address(text: &str) -> Option<(&str, &str, &str)> {
+    let (before, rest) = text.split_at(text.find("https://")?);
+    let word = rest.split(|it: char| !it.is_ascii_graphic()).next()?;
+    let (address, after) = rest.split_at(word.trim_end_matches(['.', ',', ';', ':', ')']).len());
+    Some((before, address, after))
+}
+
+fn plain(nodes: &[Node]) -> String {
+    let texts = nodes.iter().map(|node| match node {
+        Node::Text(text) => text.clone(),
+        Node::Element { children, .. } => plain(children),
+        _ => String::new(),
+    });
+    texts.collect()
+}

@@ -1,0 +1,46 @@
+//! The pieces of an answer, before they are wrapped.
+
+use podlab_explain::diagnosis::Subject;
+
+use crate::symbols::Meaning;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Row {
+    /// The first row: what the answer is about, and a Pod's status.
+    Title {
+        subject: String,
+        status: String,
+        meaning: Meaning,
+    },
+    Heading(String),
+    Paragraph(String, Meaning),
+    /// An item of a list.
+    Item(String, Meaning),
+    /// Belongs to the row above.
+    Detail(String, Meaning),
+    /// A step from the symptom to the root. It has no text if that stands further up.
+    Link {
+        subject: Subject,
+        name: String,
+        text: String,
+    },
+    /// The end of those steps.
+    Root(String),
+    /// A line that can be typed.
+    Command(String),
+    /// Something that happened, and when.
+    Moment {
+        mark: Mark,
+        clock: String,
+        text: String,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    Latest,
+    /// The cause of the row above.
+    Earlier,
+    Repetition,
+    Signal,
+}

@@ -1,0 +1,84 @@
+//! The entries of the reference as Markdown, for the app's pane and for the plain mode.
+
+use podlab_scenario::glossary::{self, Entry, LookupError};
+use podlab_scenario::words::DOCS_USAGE;
+use podlab_scenario::{Lesson, catalog};
+
+use crate::locale::{Locale, LocaleExt};
+
+/// All of an entry but its title.
+pub fn entry(entry: &Entry, locale: &Locale) -> String {
+    let language = locale.language();
+    let mut parts = vec![entry.is.get(language).to_owned()];
+    let heading = |id| format!("## {}", locale.text(id));
+
+    parts.extend(entry.diagram.iter().map(|diagram| format!("```text\n{diagram}```")));
+    if let Some(example) = entry.annotated() {
+        parts.extend([heading("docs-example"), format!("```yaml\n{example}```")]);
+        let notes = (1..).zip(&entry.notes);
+        parts.push(notes.map(|(number, it)| format!("{number}. {}\n", it.get(language))).collect());
+        parts.push(locale.sentence("docs-save", &[("name", &entry.name)]));
+    }
+
+    parts.extend((!entry.commands.is_empty()).then(|| heading("docs-commands")));
+    for command in &entry.commands {
+        parts.push(format!("{}\n```sh\n{}\n```", command.does.get(language), command.run.trim()));
+    }
+
+    parts.push(heading("docs-more"));
+    if !entry.see.is_empty() {
+        parts.push(locale.sentence("docs-see", &[("names", &listed(&entry.see))]));
+    }
+    if !entry.lessons.is_empty() {
+        let lessons = catalog::all().expect("a test reads every lesson");
+        let found =
+            entry.lessons.iter().filter_map(|name| lessons.iter().find(|it| it.name() == name));
+        let titles = found.map(|lesson| format!("\n- {}", lesson.spec().title.get(language)));
+        parts.push(locale.text("docs-lessons") + &titles.collect::<String>());
+    }
+    parts.push(entry.link.clone());
+    parts.join("\n\n")
+}
+
+/// The names of all entries, after those of the terms in the step that is shown.
+pub fn index(lesson: &Lesson, locale: &Locale) -> String {
+    let language = locale.language();
+    let mut parts = vec![locale.text("docs-index")];
+
+    // Which terms a task of an exam is about is for the candidate to see.
+    let steps = &lesson.scenario().spec().steps;
+    let step = steps.get(lesson.shown()).filter(|_| lesson.assessment().is_none());
+    let mut mentioned: Vec<&String> = Vec::new();
+    for mention in glossary::mentions(step.map_or("", |step| step.say.get(language))) {
+        if !mentioned.contains(&&mention.entry.name) {
+            mentioned.push(&mention.entry.name);
+        }
+    }
+    if !mentioned.is_empty() {
+        parts.push(format!("## {}\n{}", locale.text("docs-in-step"), listed(mentioned)));
+    }
+
+    for chapter in glossary::chapters() {
+        let names = listed(chapter.entries.iter().map(|entry| &entry.name));
+        parts.push(format!("## {}\n{names}", chapter.title.get(language)));
+    }
+    parts.join("\n\n")
+}
+
+pub fn refusal(error: &LookupError, locale: &Locale) -> String {
+    match error {
+        LookupError::Usage => DOCS_USAGE.to_owned(),
+        LookupError::NoExample(entry) => {
+            locale.sentence("docs-no-example", &[("name", &entry.name)])
+        }
+        LookupError::Unknown { word, offers } => {
+            let id = if offers.is_empty() { "docs-unknown" } else { "docs-offers" };
+            let names = listed(offers.iter().map(|entry| &entry.name));
+            locale.sentence(id, &[("word", word), ("names", &names)])
+        }
+    }
+}
+
+fn listed<'n>(names: impl IntoIterator<Item = &'n String>) -> String {
+    names.into_iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+}
