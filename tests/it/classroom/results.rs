@@ -1,6 +1,6 @@
 //! The results of a class, and the page for its projector.
 
-use std::sync::Arc;
+use std::sync::{Arc, Condvar, Mutex};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
@@ -252,21 +252,36 @@ fn serve_until_graded(seats: usize, grader: Grader, then: impl AsyncFnOnce(&Clie
     });
 }
 
-static RUNNING: AtomicUsize = AtomicUsize::new(0);
-static MOST_RUNNING: AtomicUsize = AtomicUsize::new(0);
+struct Graders {
+    running: usize,
+    most_running: usize,
+}
 
-fn slow_grade(_: &str, _: &str, _: Language) -> Grade {
-    MOST_RUNNING.fetch_max(RUNNING.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
-    std::thread::sleep(Duration::from_millis(500));
-    RUNNING.fetch_sub(1, Ordering::SeqCst);
+static GRADERS: Mutex<Graders> = Mutex::new(Graders { running: 0, most_running: 0 });
+static GRADER_HAS_BEGUN: Condvar = Condvar::new();
+
+fn cores() -> usize {
+    std::thread::available_parallelism().unwrap().get()
+}
+
+/// Returns once a grader has run on each core at the same time. If the server never gets there, the
+/// timeout lets the test end and fail.
+fn grade_together(_: &str, _: &str, _: Language) -> Grade {
+    let mut graders = GRADERS.lock().unwrap();
+    graders.running += 1;
+    graders.most_running = graders.most_running.max(graders.running);
+    GRADER_HAS_BEGUN.notify_all();
+
+    let is_early = |graders: &mut Graders| graders.most_running < cores();
+    let waited = GRADER_HAS_BEGUN.wait_timeout_while(graders, Duration::from_secs(60), is_early);
+    waited.unwrap().0.running -= 1;
     Grade::default()
 }
 
 #[test]
 fn attempts_that_arrive_together_are_graded_on_all_cores() {
-    let cores = std::thread::available_parallelism().unwrap().get();
-    serve_until_graded(3 * cores, slow_grade, async |_| {});
-    assert_eq!(MOST_RUNNING.load(Ordering::SeqCst), cores);
+    serve_until_graded(3 * cores(), grade_together, async |_| {});
+    assert_eq!(GRADERS.lock().unwrap().most_running, cores());
 }
 
 #[test]
