@@ -163,7 +163,8 @@ pub mod classroom {
         };
     }
     pub mod event {
-        pub use podlab_classroom::event::{Event, no_such_seat};
+        pub use podlab_classroom::compat::Event;
+        pub use podlab_classroom::event::no_such_seat;
     }
     pub mod graded {
         pub use podlab_classroom::graded::{Basis, Graded, Lag};
@@ -172,9 +173,8 @@ pub mod classroom {
         pub use podlab_classroom::handout::{ClassLesson, Disclosed, is_withheld};
     }
     pub mod programme {
-        pub use podlab_classroom::programme::{
-            Change, ListedLesson, Pace, ProgrammeView, Rules, Wish,
-        };
+        pub use podlab_classroom::compat::Change;
+        pub use podlab_classroom::programme::{ListedLesson, Pace, ProgrammeView, Rules, Wish};
     }
     pub mod protocol {
         pub use podlab_classroom::protocol::{
@@ -185,8 +185,9 @@ pub mod classroom {
         };
     }
     pub mod recovery {
+        pub use podlab_classroom::compat::Repair;
         pub use podlab_classroom::recovery::{
-            Known, Mark, Receipt, Repair, SentLesson, SignedReceipt, Stamp, WriterId,
+            Known, Mark, Receipt, SentLesson, SignedReceipt, Stamp, WriterId,
         };
     }
     pub mod seat_client {

@@ -5,7 +5,7 @@
 use std::sync::{Arc, LazyLock};
 
 use podlab_classroom::class::{Class, Settings};
-use podlab_classroom::event::Event;
+use podlab_classroom::event::{Event, LogVersion};
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::protocol::{
     JoinRequest, Request, SeatAction, SeatView, TeacherAction, TeacherView,
@@ -36,7 +36,8 @@ fn class_with_one_seat() -> Class {
 }
 
 fn join(class: &mut Class, name: String, nonce: String) {
-    drop(class.apply(NOW, Event::Joined { name, secret: nonce.clone(), nonce, seats_max: 3 }));
+    let joined = Event::Joined { name, secret: nonce.clone(), nonce, seats_max: 3 };
+    drop(joined.apply(class, NOW, LogVersion::CURRENT));
 }
 
 /// The first letter of the line says what its JSON is.
@@ -49,14 +50,14 @@ fn handle(class: &mut Class, line: &str) -> serde_json::Result<()> {
         Some(("s", json)) => {
             let request: Request<SeatAction> = serde_json::from_str(json)?;
             if let Some(action) = request.action.clone() {
-                drop(class.apply(NOW, Event::Seat(SEAT, request.client, action)));
+                drop(Event::Seat(SEAT, request.client, action).apply(class, NOW, LogVersion::CURRENT));
             }
             drop(class.seat_view(SEAT, &request, NOW));
         }
         Some(("t", json)) => {
             let request: Request<TeacherAction> = serde_json::from_str(json)?;
             if let Some(action) = request.action.clone() {
-                drop(class.apply(NOW, Event::Teacher(request.client, action)));
+                drop(Event::Teacher(request.client, action).apply(class, NOW, LogVersion::CURRENT));
             }
             drop(class.teacher_view(&request, NOW));
         }

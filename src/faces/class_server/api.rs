@@ -11,7 +11,7 @@ use axum::body::{Body, HttpBody, to_bytes};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use podlab_classroom::arrangements::{Arrangement, Arrangements};
+use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
 use podlab_classroom::programme::Wish;
@@ -19,7 +19,7 @@ use podlab_classroom::protocol::{
     EARLIER_PODLAB_VERSION, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
     SeatAction, SeatId, TeacherAction, normalized,
 };
-use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
+use podlab_classroom::recovery::{Known, Mark, Stamp};
 use podlab_classroom::sitting::{self, Grant};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
 
@@ -185,7 +185,7 @@ impl Server {
             person.filter(|person| !person.is_withdrawn).ok_or_else(no_such_seat)?;
             class.mark()
         };
-        self.replica.arrange(Arrangement::Admit(secret.to_owned()), mark).await
+        self.replica.commit(Event::Admit(secret.to_owned()), mark).await
     }
 
     async fn add_seat(&self, address: IpAddr, name: &str, nonce: &str) -> Result<String, Setback> {
@@ -268,7 +268,7 @@ impl Server {
             if is_lost { receipt::verified(&self.settings, secret, &known) } else { None };
         if let Some(receipt) = receipt {
             self.replica
-                .repair(Repair::Seat { secret: secret.to_owned(), receipt: receipt.clone() })
+                .repair(Event::RestoreSeat { secret: secret.to_owned(), receipt: receipt.clone() })
                 .await?;
         }
 
@@ -279,7 +279,7 @@ impl Server {
         };
         match parse::<Wishful>(bytes)?.wish {
             _ if is_lost => {}
-            Some(wish) => self.replica.change(wish.into_change(Some(seat))?, mark).await?,
+            Some(wish) => self.replica.commit(Event::of_wish(wish, Some(seat))?, mark).await?,
             None => self.act_or_wait(seat, mark, &mut request).await?,
         }
         // This costs nothing, but refuses a seat that has used up its budget during the wait.
@@ -366,15 +366,15 @@ impl Server {
                 request.since = 0;
                 request.have = None;
                 if let Some(sent) = known.sent_lesson {
-                    self.replica.repair(Repair::Lesson { teacher: client, sent }).await?;
+                    self.replica.repair(Event::RestoreLesson { teacher: client, sent }).await?;
                 }
             }
             Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
             None if let Some(wish) = wish => {
-                self.replica.change(wish.into_change(None)?, mark).await?
+                self.replica.commit(Event::of_wish(wish, None)?, mark).await?
             }
             None if let Some(grant) = grant => {
-                self.replica.arrange(Arrangement::Grant(client, grant), mark).await?
+                self.replica.commit(Event::Grant(client, grant), mark).await?
             }
             None => {
                 self.replica

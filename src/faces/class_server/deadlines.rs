@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use podlab_classroom::arrangements::Arrangement;
+use podlab_classroom::event::Event;
 use podlab_classroom::sitting::is_any_overdue;
 
 use super::now;
@@ -28,6 +28,6 @@ pub(super) async fn end_overdue(replica: &Replica) {
     };
     if let Some(mark) = mark {
         // If the database fails, the next round tries again.
-        drop(replica.arrange(Arrangement::TimeUp, mark).await);
+        drop(replica.commit(Event::TimeUp, mark).await);
     }
 }

@@ -14,6 +14,7 @@
 
 mod api;
 pub mod client;
+mod compat;
 pub mod database;
 mod deadlines;
 mod entrance;

@@ -12,8 +12,8 @@ use tokio::sync::Semaphore;
 use tokio::time::{sleep, timeout};
 
 use podlab_classroom::class::{Class, SeatAttempt};
+use podlab_classroom::event::Event;
 use podlab_classroom::graded::{Graded, Lag};
-use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::{AttemptId, SeatId};
 use podlab_classroom::recovery::Mark;
 use podlab_scenario::Language;
@@ -191,7 +191,7 @@ impl Server {
     async fn keep(&self, Replayed { id, mark, graded }: Replayed) {
         // A removed seat must leave nothing in the log.
         if self.replica.class().attempt(id).is_some() {
-            drop(self.replica.change(Change::Graded(id, Box::new(graded)), mark).await);
+            drop(self.replica.commit(Event::Graded(id, Box::new(graded)), mark).await);
         }
     }
 

@@ -8,9 +8,8 @@ use podlab_engine::SortedSet;
 
 use super::class::Class;
 use super::papers::Papers;
-use super::protocol::{ClientId, Refusal};
-use super::roster::{Person, Roster};
-use super::sitting::{CommonSitting, Grant};
+use super::roster::Roster;
+use super::sitting::CommonSitting;
 use super::weights::Weights;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -28,46 +27,9 @@ pub struct Arrangements {
     pub sent_to_all: SortedSet<String>,
 }
 
-/// An event that version 3 of the log adds.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub enum Arrangement {
-    /// Everybody in the roster's file. Those whom the class knows keep their secrets.
-    Roster(Vec<Person>),
-    /// The person with this secret has opened their link.
-    Admit(String),
-    Weights(Weights),
-    Deadlines,
-    Papers(Papers),
-    Grant(ClientId, Grant),
-    /// Hands in the exams whose time is up.
-    TimeUp,
-    /// What a server had before the database fell back to an older copy.
-    Restore(Box<Arrangements>),
-}
-
 impl Arrangements {
     #[must_use]
     pub fn of(class: &Class) -> &Self {
         &class.arrangements
-    }
-}
-
-impl Arrangement {
-    /// # Errors
-    /// Why it has no effect.
-    pub fn apply(self, class: &mut Class, now: u64) -> Result<(), Refusal> {
-        class.version += 1;
-        match self {
-            Self::Roster(people) => class.enrol(people),
-            Self::Admit(secret) => class.admit(now, secret)?,
-            Self::Weights(weights) => class.arrangements.weights = Some(weights),
-            Self::Deadlines => class.arrangements.has_deadlines = true,
-            Self::Papers(papers) => class.add_papers(papers),
-            Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
-            Self::TimeUp => class.end_overdue_sittings(now),
-            Self::Restore(arrangements) => class.arrangements = *arrangements,
-        }
-        Ok(())
     }
 }

@@ -1,86 +1,112 @@
-//! What happens in a class, and how it changes the state. Rules are checked here, so that all
-//! servers decide a race alike.
+//! Everything that can happen in a class. A server changes a class only by applying an [`Event`]
+//! that it has read from the log.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use podlab_session::attempt::scenario_hash;
-
+use super::arrangements::Arrangements;
 use super::class::{Class, Seat};
+use super::graded::Graded;
 use super::handout::ClassLesson;
-use super::programme::no_such_lesson;
-use super::protocol::{
-    AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
-};
-use super::roster::name_is_taken;
+use super::papers::Papers;
+use super::programme::{Pace, Wish};
+use super::protocol::{AttemptId, ClientId, Refusal, SeatAction, SeatId, TeacherAction};
+use super::recovery::{Receipt, SentLesson};
+use super::roster::Person;
+use super::sitting::Grant;
+use super::weights::Weights;
 
-/// The inputs of one attempt: some 20,000 typed commands.
-const ATTEMPT_BYTES_MAX: usize = 4 << 20;
-const CLOCK_BYTES_MAX: usize = 200;
-
+/// The names of the variants and of their fields are stored, so they cannot change. A new variant
+/// needs a new [`LogVersion`].
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Event {
+    // What seats do.
+    /// Somebody has entered the code of the class.
     Joined {
         name: String,
         secret: String,
         nonce: String,
         seats_max: usize,
     },
+    /// The person of the roster with this secret has opened their link.
+    Admit(String),
     /// The seat is connected.
     Seen(SeatId),
     Seat(SeatId, ClientId, SeatAction),
+    /// At its own pace, the seat leaves its attempt with the number `after` for this lesson.
+    Open {
+        seat: SeatId,
+        lesson: usize,
+        after: usize,
+    },
+
+    // What the teacher does in the app.
     Teacher(ClientId, TeacherAction),
-    /// What a replay of the attempt has found, in version 1 of the log.
+    Pace(Pace),
+    /// The seats may read the answers of the exam with this name.
+    Release(String),
+    Grant(ClientId, Grant),
+
+    // What the command line says.
+    /// Adds a lesson, in the place of the one with its name if there is one.
+    Lesson(Arc<ClassLesson>),
+    PassMark(u32),
+    /// Everybody in the roster's file. Those whom the class knows keep their secrets.
+    Roster(Vec<Person>),
+    Weights(Weights),
+    /// Exams run by the server's clock from now on.
+    Deadlines,
+    Papers(Papers),
+
+    // What a server finds.
+    Graded(AttemptId, Box<Graded>),
+    /// Version 1 of the log has this in place of [`Event::Graded`].
     Replayed {
         id: AttemptId,
         is_finished: bool,
         mistakes: BTreeSet<usize>,
     },
+    /// Hands in the exams whose time is up.
+    TimeUp,
+
+    // Repairs after the database has fallen back to an older copy. Making one twice does no harm.
+    /// Uses up the version and the seats' numbers that the lost state had. Clients that know no
+    /// marks take only higher versions.
+    Skip {
+        version: u64,
+        seat_numbers: usize,
+    },
+    /// Adds a text of a lesson, unless the class has ever had it.
     LessonAdded(Arc<ClassLesson>),
+    Restore(Box<Arrangements>),
+    /// The seat and the attempt of this receipt exist.
+    RestoreSeat {
+        secret: String,
+        receipt: Receipt,
+    },
+    RestoreLesson {
+        teacher: ClientId,
+        sent: SentLesson,
+    },
 }
 
-/// How much all attempts of a seat may hold together. The log has the uploads that were refused too,
-/// so each event has to be applied with the limit of the server that wrote it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SeatLimit {
-    bytes: usize,
+/// The version of a row of the log. An event has to have the effect that it had for the server that
+/// wrote it, since later events build on that. For example, an upload that was refused as too large
+/// stays refused although the limit has been raised.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LogVersion {
+    V1 = 1,
+    V2,
+    V3,
+    V4,
 }
 
-impl SeatLimit {
-    pub const CURRENT: Self = Self { bytes: 32 << 20 };
-    /// In versions 1 and 2 of the log.
-    pub const BEFORE_VERSION_3: Self = Self { bytes: 4 << 20 };
-
-    /// [`Class::apply`] with this limit.
-    ///
-    /// # Errors
-    /// Why the event has no effect.
-    pub fn apply(self, class: &mut Class, now: u64, event: Event) -> Result<(), Refusal> {
-        class.apply_within(self, now, event)
-    }
-
-    fn check(self, seat: &Seat, upload: &Upload) -> Result<(), Refusal> {
-        let Upload { number, splice, .. } = upload;
-        let present = seat.attempts[*number].transcript.inputs.len();
-        let wanted = present.min(splice.keep) + splice.text.len();
-        let all: usize = seat.attempts.iter().map(|it| it.transcript.inputs.len()).sum();
-
-        let (what, bytes) = if wanted > ATTEMPT_BYTES_MAX || splice.clock.len() > CLOCK_BYTES_MAX {
-            ("attempt", ATTEMPT_BYTES_MAX)
-        } else if all - present + wanted > self.bytes {
-            ("seat", self.bytes)
-        } else {
-            return Ok(());
-        };
-        let message = format!(
-            "Your work no longer reaches the teacher: this {what} has the limit of {} MB of inputs. Rewind to go on.",
-            bytes >> 20
-        );
-        Err(Refusal::new(413, message))
-    }
+impl LogVersion {
+    pub const ALL: [Self; 4] = [Self::V1, Self::V2, Self::V3, Self::V4];
+    pub const CURRENT: Self = Self::V4;
 }
 
 #[must_use]
@@ -92,260 +118,79 @@ pub(super) fn no_such_attempt() -> Refusal {
     Refusal::new(400, "There is no such attempt.")
 }
 
-impl Class {
+pub(super) fn not_yours() -> Refusal {
+    Refusal::new(400, "This is not yours to ask for.")
+}
+
+impl Event {
+    /// The event that a request of the seat, or without one of the teacher, asks for.
+    ///
+    /// # Errors
+    /// When it is the other's to ask for.
+    pub fn of_wish(wish: Wish, seat: Option<SeatId>) -> Result<Self, Refusal> {
+        match (wish, seat) {
+            (Wish::Open { lesson, after }, Some(seat)) => Ok(Self::Open { seat, lesson, after }),
+            (Wish::Pace(pace), None) => Ok(Self::Pace(pace)),
+            (Wish::Release(exam), None) => Ok(Self::Release(exam)),
+            _ => Err(not_yours()),
+        }
+    }
+
     /// # Errors
     /// Why the event has no effect.
-    pub fn apply(&mut self, now: u64, event: Event) -> Result<(), Refusal> {
-        self.apply_within(SeatLimit::CURRENT, now, event)
-    }
+    pub fn apply(self, class: &mut Class, now: u64, log: LogVersion) -> Result<(), Refusal> {
+        class.version += 1;
+        match self {
+            Self::Joined { name, secret, nonce, seats_max } => {
+                class.check_open(now)?;
+                let seat = Seat { name, secret, nonce, seen_at: now, ..Seat::default() };
+                class.join(seat, seats_max)?;
+            }
+            Self::Admit(secret) => class.admit(now, secret)?,
+            Self::Seen(seat) => class.changed_seat(seat)?.set_seen(now),
+            Self::Seat(seat, client, action) => {
+                class.changed_seat(seat)?.set_seen(now);
+                class.seat_action(log, now, seat, client, action)?;
+            }
+            Self::Open { seat, lesson, after } => class.open(now, seat, lesson, after)?,
 
-    fn apply_within(&mut self, limit: SeatLimit, now: u64, event: Event) -> Result<(), Refusal> {
-        self.version += 1;
-        match event {
-            Event::Joined { name, secret, nonce, seats_max } => {
-                self.check_open(now)?;
-                self.join(
-                    Seat { name, secret, nonce, seen_at: now, ..Seat::default() },
-                    seats_max,
-                )?;
+            Self::Teacher(client, action) => class.teacher_action(log, now, client, action)?,
+            Self::Pace(pace) => {
+                class.rules.pace = pace;
+                class.announce_programme();
             }
-            Event::Seen(seat) => self.changed_seat(seat)?.set_seen(now),
-            Event::Seat(seat, client, action) => {
-                self.changed_seat(seat)?.set_seen(now);
-                self.seat_action(limit, now, seat, client, action)?;
+            Self::Release(exam) => class.release(exam)?,
+            Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
+
+            Self::Lesson(lesson) => class.put_lesson(lesson),
+            Self::PassMark(percent) => {
+                class.rules.pass_mark = percent;
+                class.announce_programme();
             }
-            Event::Teacher(client, action) => self.teacher_action(limit, now, client, action)?,
-            Event::Replayed { id, is_finished, mistakes } => {
-                let attempts = &mut self.notified_seat(id.seat)?.attempts;
-                let disclosed =
-                    &mut attempts.get_mut(id.number).ok_or_else(no_such_attempt)?.disclosed;
-                disclosed.debrief |= is_finished;
-                disclosed.mistakes.extend(mistakes);
+            Self::Roster(people) => class.enrol(people),
+            Self::Weights(weights) => class.arrangements.weights = Some(weights),
+            Self::Deadlines => class.arrangements.has_deadlines = true,
+            Self::Papers(papers) => class.add_papers(papers),
+
+            Self::Graded(id, graded) => class.keep_grade(id, *graded)?,
+            Self::Replayed { id, is_finished, mistakes } => {
+                let attempts = &mut class.notified_seat(id.seat)?.attempts;
+                let attempt = attempts.get_mut(id.number).ok_or_else(no_such_attempt)?;
+                attempt.disclosed.debrief |= is_finished;
+                attempt.disclosed.mistakes.extend(mistakes);
             }
-            Event::LessonAdded(lesson) if !self.has_lesson(&lesson) => {
-                self.lessons.push(lesson);
-                self.lessons_version = self.version;
+            Self::TimeUp => class.end_overdue_sittings(now),
+
+            Self::Skip { version, seat_numbers } => class.skip_to(version, seat_numbers),
+            Self::LessonAdded(lesson) if class.has_lesson(&lesson) => {}
+            Self::LessonAdded(lesson) => {
+                class.lessons.push(lesson);
+                class.lessons_version = class.version;
             }
-            Event::LessonAdded(_) => {}
+            Self::Restore(arrangements) => class.arrangements = *arrangements,
+            Self::RestoreSeat { secret, receipt } => class.restore_seat(now, secret, &receipt)?,
+            Self::RestoreLesson { teacher, sent } => class.restore_lesson(now, teacher, sent),
         }
         Ok(())
-    }
-
-    #[must_use]
-    pub fn has_lesson(&self, lesson: &ClassLesson) -> bool {
-        self.lessons.iter().any(|known| known.scenario.text == lesson.scenario.text)
-    }
-
-    pub(super) fn check_open(&self, now: u64) -> Result<(), Refusal> {
-        if now < self.ends_at { Ok(()) } else { Err(Refusal::new(410, "The class has ended.")) }
-    }
-
-    /// For a change that the teacher has to hear of, but not the writer that has made it.
-    pub(super) fn changed_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
-        let seat = self.seats.get_mut(&id).ok_or_else(no_such_seat)?;
-        seat.version = self.version;
-        Ok(seat)
-    }
-
-    /// For a change that the seat's writer has to hear of.
-    pub(super) fn notified_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
-        let seat = self.changed_seat(id)?;
-        seat.writer_version = seat.version;
-        Ok(seat)
-    }
-
-    fn join(&mut self, seat: Seat, seats_max: usize) -> Result<(), Refusal> {
-        // A repeated request keeps the seat that it already got.
-        if self.seats.values().any(|other| other.nonce == seat.nonce) {
-            return Ok(());
-        }
-        if self.arrangements.roster.has_name(&seat.name) {
-            return Err(name_is_taken());
-        }
-        if self.seats.len() >= seats_max {
-            return Err(Refusal::new(
-                409,
-                format!("All {seats_max} seats are taken. The teacher can add more with --seats."),
-            ));
-        }
-
-        self.add_seat(seat, self.lesson);
-        Ok(())
-    }
-
-    pub(super) fn add_seat(&mut self, mut seat: Seat, lesson: usize) -> SeatId {
-        let id = self.seat_numbers() + 1;
-        // The teacher tells seats apart by name.
-        while self.seats.values().any(|other| other.name == seat.name) {
-            seat.name = format!("{} {id}", seat.name);
-        }
-
-        let now = seat.seen_at;
-        seat.begin(lesson, now);
-        seat.is_paused = self.is_paused;
-        seat.version = self.version;
-        self.seats_by_secret.insert(seat.secret.clone(), id);
-        self.seats.insert(id, seat);
-        self.begin_first_sitting(id, now);
-        id
-    }
-
-    fn seat_action(
-        &mut self,
-        limit: SeatLimit,
-        now: u64,
-        id: SeatId,
-        client: ClientId,
-        action: SeatAction,
-    ) -> Result<(), Refusal> {
-        match action {
-            SeatAction::Claim => {
-                let seat = self.notified_seat(id)?;
-                seat.client = Some(client);
-                seat.taken_over_by = None;
-            }
-            SeatAction::Hand(is_up) => {
-                let seat = self.notified_seat(id)?;
-                // A hand that is up already keeps its place in the queue.
-                seat.hand_since = is_up.then(|| seat.hand_since.unwrap_or(now));
-            }
-            SeatAction::Upload(upload) => self.upload(limit, now, id, client, upload)?,
-        }
-        Ok(())
-    }
-
-    /// An upload from a client that is out of date is no error: the answer brings it up to date.
-    fn upload(
-        &mut self,
-        limit: SeatLimit,
-        now: u64,
-        id: SeatId,
-        client: ClientId,
-        upload: Upload,
-    ) -> Result<(), Refusal> {
-        self.check_open(now)?;
-        let attempt_id = AttemptId { seat: id, number: upload.number };
-        // An upload that comes after the deadline then no longer fits the transcript.
-        self.end_sitting_if_overdue(attempt_id, now);
-        let attempt = self.attempt(attempt_id);
-        let lesson = Arc::clone(&self.lessons[attempt.ok_or_else(no_such_attempt)?.lesson]);
-
-        let seat = self.changed_seat(id)?;
-        limit.check(seat, &upload)?;
-        let Upload { number, splice, mut status } = upload;
-
-        // A splice for another revision is a repeat, or comes too late.
-        let is_writer = seat.writer() == Some(client);
-        let is_teacher = seat.taken_over_by.is_some();
-        let attempt = &mut seat.attempts[number];
-        if !is_writer || !attempt.transcript.apply(splice) {
-            return Ok(());
-        }
-
-        // The status is the seat's own claim, so keep it within the lesson.
-        let spec = lesson.scenario.spec();
-        status.steps_done = status.steps_done.min(spec.steps.len());
-        status.hints.retain(|step, count| {
-            spec.steps.get(*step).is_some_and(|step| *count <= step.hints.len())
-        });
-        // The answers of an exam may be changed, and earn the right one only at its end.
-        status.answers.retain(|step, _| *step < spec.steps.len() && spec.assessment.is_none());
-        status.mistakes.retain(|index| *index < spec.wrong.len());
-
-        attempt.has_goals |= limit == SeatLimit::BEFORE_VERSION_3;
-        attempt.disclose(&status, is_teacher);
-        if status.steps_done > attempt.status.steps_done {
-            attempt.progress_at = now;
-        }
-        attempt.status = status;
-        attempt.author = Some(client);
-        attempt.written_at = now;
-        Ok(())
-    }
-
-    fn teacher_action(
-        &mut self,
-        limit: SeatLimit,
-        now: u64,
-        client: ClientId,
-        action: TeacherAction,
-    ) -> Result<(), Refusal> {
-        let teacher = self.teachers.entry(client).or_default();
-        match action {
-            // The order was sent again because its answer was lost.
-            TeacherAction::Order { serial, .. } if serial <= teacher.last_serial => {}
-            TeacherAction::Order { serial, seats, order } => {
-                teacher.last_serial = serial;
-
-                // An order to all seats also holds for those who join later.
-                match (&order, &seats) {
-                    (Order::Lesson(lesson), _) if *lesson >= self.lessons.len() => {
-                        return Err(no_such_lesson());
-                    }
-                    (Order::Lesson(lesson), None) => {
-                        self.lesson = *lesson;
-                        self.note_sent_to_all(now);
-                    }
-                    (Order::Pause(is_paused), None) => {
-                        self.is_paused = *is_paused;
-                        self.pause_common_sitting(now);
-                    }
-                    _ => {}
-                }
-
-                for id in seats.unwrap_or_else(|| self.seats.keys().copied().collect()) {
-                    self.order(now, client, id, &order);
-                }
-            }
-            TeacherAction::Watch(watched) => {
-                let before = std::mem::replace(&mut teacher.watched, watched);
-                for id in before.into_iter().chain(watched) {
-                    let Ok(seat) = self.notified_seat(id) else { continue };
-                    seat.is_watched = Some(id) == watched;
-                    seat.taken_over_by = None;
-                }
-            }
-            TeacherAction::Show(screen) => {
-                self.screen = screen;
-                self.broadcast_version = self.version;
-            }
-            TeacherAction::Upload(seat, upload) => self.upload(limit, now, seat, client, upload)?,
-            TeacherAction::End => {
-                self.ends_at = self.ends_at.min(now);
-                self.broadcast_version = self.version;
-            }
-        }
-        Ok(())
-    }
-
-    fn order(&mut self, now: u64, teacher: ClientId, id: SeatId, order: &Order) {
-        // Another teacher may have removed the seat.
-        let Ok(seat) = self.notified_seat(id) else { return };
-        match order {
-            Order::Message(text) => seat.message = Some((seat.version, text.clone())),
-            Order::Pause(is_paused) => seat.set_paused(*is_paused, now),
-            Order::Instruct(instruction) => {
-                seat.attempts
-                    .last_mut()
-                    .expect("a seat begins with an attempt")
-                    .instructions
-                    .push(instruction.clone());
-            }
-            Order::Lesson(lesson) => {
-                seat.attempts.last_mut().expect("a seat begins with an attempt").note_replaced();
-                seat.begin(*lesson, now);
-                self.begin_sitting(id, now);
-            }
-            Order::LowerHand => seat.hand_since = None,
-            Order::TakeOver(is_taken) => seat.taken_over_by = is_taken.then_some(teacher),
-            Order::Remove => {
-                let secret = seat.secret.clone();
-                self.seats_by_secret.remove(&secret);
-                self.removed_secrets.insert(scenario_hash(&secret));
-                self.arrangements.roster.remove(&secret);
-                self.seats.remove(&id);
-                self.removed.push((id, self.version));
-            }
-        }
     }
 }

@@ -8,14 +8,16 @@
 //! seat is sent holds nothing that it has not [asked for or earned](handout). No clock, disk or
 //! socket is used here, so the clients run in a browser too.
 //!
-//! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `view`,
+//! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `actions`, `view`,
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
 //! [`roster`], [`weights`], [`sitting`], [`papers`], [`countdown`].
 
+mod actions;
 pub mod arrangements;
 pub mod attempt_copy;
 pub mod class;
+pub mod compat;
 pub mod connection;
 pub mod countdown;
 pub mod event;

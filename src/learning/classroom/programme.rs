@@ -2,8 +2,8 @@
 //! edited lesson, and when an exam is explained.
 //!
 //! Like [`recovery`](super::recovery), this travels beside the fields of the
-//! [`protocol`](super::protocol): a [`Wish`] with a request, a [`ProgrammeView`] with an answer,
-//! and a [`Change`] with the events of the log.
+//! [`protocol`](super::protocol): a [`Wish`] with a request, and a [`ProgrammeView`] with an
+//! answer.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,9 +14,8 @@ use podlab_scenario::Text;
 
 use super::class::{Class, Seat, SeatAttempt};
 use super::event::no_such_seat;
-use super::graded::Graded;
 use super::handout::ClassLesson;
-use super::protocol::{AttemptId, Refusal, SeatId};
+use super::protocol::{Refusal, SeatId};
 
 /// That of the CKA and the CKAD.
 const DEFAULT_PASS_MARK: u32 = 66;
@@ -61,24 +60,6 @@ pub enum Wish {
     Release(String),
 }
 
-/// An event that version 2 of the log adds.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-#[non_exhaustive]
-pub enum Change {
-    /// Adds a lesson, in the place of the one with its name if there is one.
-    Lesson(Arc<ClassLesson>),
-    Pace(Pace),
-    PassMark(u32),
-    Release(String),
-    Open {
-        seat: SeatId,
-        lesson: usize,
-        after: usize,
-    },
-    Graded(AttemptId, Box<Graded>),
-}
-
 /// The programme as a client sees it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -111,21 +92,6 @@ impl ProgrammeView {
         let place = self.lessons.iter().position(|lesson| lesson.name == name)?;
         let mut others = self.lessons[place + 1..].iter().chain(&self.lessons[..place]);
         others.find(|lesson| !lesson.is_finished)
-    }
-}
-
-impl Wish {
-    /// The change that a request of the seat, or without one of the teacher, asks for.
-    ///
-    /// # Errors
-    /// When it is the other's to ask for.
-    pub fn into_change(self, seat: Option<SeatId>) -> Result<Change, Refusal> {
-        match (self, seat) {
-            (Self::Open { lesson, after }, Some(seat)) => Ok(Change::Open { seat, lesson, after }),
-            (Self::Pace(pace), None) => Ok(Change::Pace(pace)),
-            (Self::Release(exam), None) => Ok(Change::Release(exam)),
-            _ => Err(Refusal::new(400, "This is not yours to ask for.")),
-        }
     }
 }
 
@@ -200,32 +166,21 @@ impl Class {
         }
     }
 
-    /// # Errors
-    /// Why the change has no effect.
-    pub fn change(&mut self, now: u64, change: Change) -> Result<(), Refusal> {
-        self.version += 1;
-        match change {
-            Change::Open { seat, lesson, after } => return self.open(now, seat, lesson, after),
-            Change::Graded(id, graded) => return self.keep_grade(id, *graded),
-            Change::Lesson(lesson) => self.put_lesson(lesson),
-            Change::Pace(pace) => self.rules.pace = pace,
-            Change::PassMark(percent) => self.rules.pass_mark = percent,
-            Change::Release(exam) => self.release(exam)?,
-        }
-
+    /// Makes every client fetch the programme again.
+    pub(super) fn announce_programme(&mut self) {
         self.lessons_version = self.version;
         self.broadcast_version = self.version;
-        Ok(())
     }
 
-    fn put_lesson(&mut self, lesson: Arc<ClassLesson>) {
+    pub(super) fn put_lesson(&mut self, lesson: Arc<ClassLesson>) {
         if !self.gives(&lesson) {
             self.lessons.push(lesson);
         }
         self.lesson = self.lesson_named(self.lessons[self.lesson].name()).expect("it is a lesson");
+        self.announce_programme();
     }
 
-    fn release(&mut self, exam: String) -> Result<(), Refusal> {
+    pub(super) fn release(&mut self, exam: String) -> Result<(), Refusal> {
         self.lesson_named(&exam).ok_or_else(no_such_lesson)?;
 
         let attempts = self.seats.values_mut().flat_map(|seat| &mut seat.attempts);
@@ -235,11 +190,18 @@ impl Class {
             }
         }
         self.rules.released.insert(exam);
+        self.announce_programme();
         Ok(())
     }
 
     /// A lesson that the seat has had goes on where it was left, with the text that it had then.
-    fn open(&mut self, now: u64, id: SeatId, lesson: usize, after: usize) -> Result<(), Refusal> {
+    pub(super) fn open(
+        &mut self,
+        now: u64,
+        id: SeatId,
+        lesson: usize,
+        after: usize,
+    ) -> Result<(), Refusal> {
         let seat = self.seats.get(&id).ok_or_else(no_such_seat)?;
         let name = self.lessons.get(lesson).ok_or_else(no_such_lesson)?.name();
         // The request is a repeat, or the teacher has sent a lesson meanwhile.

@@ -3,10 +3,12 @@
 //! Versions, revisions and the numbers of seats are given out a second time then, so none of them
 //! shows that something was lost. A [`Mark`] does. Every answer has a [`Stamp`], and every request
 //! the mark of the last answer. A server that does not find that mark in the class's history does
-//! not act on the request: it makes a [`Repair`] and answers with a whole view.
+//! not act on the request: it repairs the class with an [`Event`] and answers with a whole view.
 //!
 //! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and
 //! servers without it do not look.
+
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +17,7 @@ use podlab_session::attempt::{self, scenario_hash};
 
 use super::class::{Class, Seat};
 use super::countdown::ExamClock;
-use super::event::no_such_seat;
+use super::event::{Event, no_such_seat};
 use super::programme::ProgrammeView;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
 use super::sitting::{Deadline, Sitting};
@@ -102,27 +104,6 @@ pub struct Stamp {
     pub(super) deadlines: Vec<(SeatId, Deadline)>,
 }
 
-/// An event that only follows a loss. Making it twice does no harm.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Repair {
-    /// The version and the seats' numbers that the lost state had used up. Clients that know no
-    /// marks take only higher versions.
-    Skip {
-        version: u64,
-        seat_numbers: usize,
-    },
-    /// The seat and the attempt of this receipt exist.
-    Seat {
-        secret: String,
-        receipt: Receipt,
-    },
-    Lesson {
-        teacher: ClientId,
-        sent: SentLesson,
-    },
-}
-
 impl Mark {
     /// Whether a history with these writers, at this version, contains the state.
     fn is_in(self, writers: &Writers, version: u64) -> bool {
@@ -146,6 +127,27 @@ impl Receipt {
     pub(super) fn has_writes_after(&self, earlier: &Self) -> bool {
         self.written_at > earlier.written_at
     }
+}
+
+/// The events that give the older copy `stored` what the teacher had arranged in the `lost` state.
+/// The seats bring back the rest.
+#[must_use]
+pub fn events_after_loss(lost: &Class, stored: &Class) -> Vec<Event> {
+    let mut events = vec![Event::Skip { version: lost.version, seat_numbers: lost.seat_numbers() }];
+
+    // Attempts may need any text that a lesson has had.
+    let missing = lost.lessons.iter().filter(|lesson| !stored.has_lesson(lesson));
+    events.extend(missing.cloned().map(Event::LessonAdded));
+    let present = lost.programme().into_iter().map(|index| Arc::clone(&lost.lessons[index]));
+    events.extend(present.map(Event::Lesson));
+
+    events.extend(lost.rules.released.iter().cloned().map(Event::Release));
+    events.extend([
+        Event::Pace(lost.rules.pace),
+        Event::PassMark(lost.rules.pass_mark),
+        Event::Restore(Box::new(lost.arrangements.clone())),
+    ]);
+    events
 }
 
 impl Class {
@@ -206,12 +208,6 @@ impl Class {
         self.removed_secrets.contains(&scenario_hash(secret))
     }
 
-    /// The repair that keeps the numbers of this state from being used again, once it is lost.
-    #[must_use]
-    pub fn skip(&self) -> Repair {
-        Repair::Skip { version: self.version, seat_numbers: self.seat_numbers() }
-    }
-
     /// The attempt that a receipt of the seat speaks of, under its present number.
     #[must_use]
     pub fn attempt_of(&self, id: SeatId, receipt: &Receipt) -> Option<AttemptId> {
@@ -237,19 +233,7 @@ impl Class {
         })
     }
 
-    /// # Errors
-    /// Why the repair has no effect.
-    pub fn repair(&mut self, now: u64, repair: Repair) -> Result<(), Refusal> {
-        self.version += 1;
-        match repair {
-            Repair::Skip { version, seat_numbers } => self.skip_to(version, seat_numbers),
-            Repair::Seat { secret, receipt } => self.restore_seat(now, secret, &receipt)?,
-            Repair::Lesson { teacher, sent } => self.restore_lesson(now, teacher, sent),
-        }
-        Ok(())
-    }
-
-    fn skip_to(&mut self, lost_version: u64, seat_numbers: usize) {
+    pub(super) fn skip_to(&mut self, lost_version: u64, seat_numbers: usize) {
         self.version = self.version.max(lost_version + 1);
 
         // Listing them as removed uses their numbers up, and takes them off the teacher's list.
@@ -264,7 +248,12 @@ impl Class {
         }
     }
 
-    fn restore_seat(&mut self, now: u64, secret: String, receipt: &Receipt) -> Result<(), Refusal> {
+    pub(super) fn restore_seat(
+        &mut self,
+        now: u64,
+        secret: String,
+        receipt: &Receipt,
+    ) -> Result<(), Refusal> {
         if self.has_removed(&secret) {
             return Err(no_such_seat());
         }
@@ -311,7 +300,7 @@ impl Class {
     }
 
     /// Unlike the original order, this does not restart seats that already have the lesson.
-    fn restore_lesson(&mut self, now: u64, teacher: ClientId, sent: SentLesson) {
+    pub(super) fn restore_lesson(&mut self, now: u64, teacher: ClientId, sent: SentLesson) {
         let last_serial = self.teachers.get(&teacher).map_or(0, |teacher| teacher.last_serial);
         if sent.serial <= last_serial || sent.lesson >= self.lessons.len() {
             return;

@@ -190,7 +190,7 @@ pub fn deadline_of(class: &Class, attempt: &SeatAttempt) -> Option<Deadline> {
     Some(Deadline { ends_at: deadline.ends_at.min(class.ends_at), ..deadline })
 }
 
-/// Whether [`Arrangement::TimeUp`](super::arrangements::Arrangement::TimeUp) has anything to do.
+/// Whether [`Event::TimeUp`](super::event::Event::TimeUp) has anything to do.
 #[must_use]
 pub fn is_any_overdue(class: &Class, now: u64) -> bool {
     class.attempt_ids().any(|id| class.is_overdue(id, now))

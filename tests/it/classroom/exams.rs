@@ -8,7 +8,7 @@ use podlab::engine::SimDuration;
 use podlab::scenario::{Language, Scenario, Text, catalog, draw, load};
 use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
-use podlab_classroom::event::SeatLimit;
+use podlab_classroom::event::{Event, LogVersion};
 use serde_json::{Value, json};
 
 use super::access::{action, seated, upload};
@@ -191,24 +191,23 @@ fn a_host_whose_task_is_complete_has_the_same_history_at_the_seat_and_at_the_ser
 }
 
 /// The grade of an attempt that completes every task and is never handed in.
-fn grade_without_handing_in(limit: SeatLimit) -> Grade {
+fn grade_without_handing_in(log: LogVersion) -> Grade {
     let mut class: Class = class_with(1);
     let exam = std::fs::read_to_string(TASKS).unwrap().replace("trim(file('/opt/answer'))", "'42'");
     class.lessons = vec![Arc::new(ClassLesson::try_from(exam).unwrap())];
 
     let lines = inputs(&["kubectl create configmap flag", "kubectl create namespace shop"]);
     for action in [json!("claim"), upload(0, 0, &lines, json!({}))["action"].take()] {
-        let event = serde_json::from_value(json!({"seat": [1, 1, action]})).unwrap();
+        let event: Event = serde_json::from_value(json!({"seat": [1, 1, action]})).unwrap();
         let now = class.settings.started_at;
-        limit.apply(&mut class, now, event).unwrap();
+        event.apply(&mut class, now, log).unwrap();
     }
     grade_of(&class.attempt_text(class.attempt_ids().next().unwrap()).unwrap())
 }
 
 #[test]
 fn an_exam_that_was_taken_at_an_earlier_server_still_ends_with_its_last_task() {
-    let [earlier, now] =
-        [SeatLimit::BEFORE_VERSION_3, SeatLimit::CURRENT].map(grade_without_handing_in);
+    let [earlier, now] = [LogVersion::V2, LogVersion::CURRENT].map(grade_without_handing_in);
 
     assert_eq!((earlier.points, earlier.finished), (5, true));
     assert_eq!((now.points, now.finished), (5, false));

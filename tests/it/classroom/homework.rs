@@ -1,11 +1,10 @@
 //! A seat has room for a month of typing.
 
 use podlab::classroom::class::Class;
-use podlab::classroom::event::Event;
 use podlab::scenario::Language;
 use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
-use podlab_classroom::event::SeatLimit;
+use podlab_classroom::event::{Event, LogVersion};
 use serde_json::{Value, json};
 
 use super::server::Server;
@@ -58,12 +57,11 @@ fn what_a_seat_types_is_joined_into_runs_and_still_earns_its_points() {
 }
 
 /// How many attempts of 3 MB a seat can add.
-fn attempts_that_fit(limit: SeatLimit) -> usize {
+fn attempts_that_fit(log: LogVersion) -> usize {
     let mut class = sample();
     let now = class.settings.started_at;
-    let mut apply = |event: Value| {
-        limit.apply(&mut class, now, serde_json::from_value::<Event>(event).unwrap())
-    };
+    let mut apply =
+        |event: Value| serde_json::from_value::<Event>(event).unwrap().apply(&mut class, now, log);
     apply(json!({"seat": [1, 7, "claim"]})).unwrap();
 
     let fitting = (1..).take_while(|number| {
@@ -79,8 +77,8 @@ fn attempts_that_fit(limit: SeatLimit) -> usize {
 
 #[test]
 fn a_seat_holds_many_full_attempts_and_what_an_earlier_server_refused_stays_refused() {
-    assert_eq!(attempts_that_fit(SeatLimit::CURRENT), 11);
-    assert_eq!(attempts_that_fit(SeatLimit::BEFORE_VERSION_3), 1);
+    assert_eq!(attempts_that_fit(LogVersion::CURRENT), 11);
+    assert_eq!(attempts_that_fit(LogVersion::V2), 1);
 }
 
 #[test]

@@ -10,7 +10,8 @@ use podlab::classroom::seat_client::SavedSeat;
 use podlab::scenario::Language;
 use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
-use podlab_classroom::arrangements::{Arrangement, Arrangements};
+use podlab_classroom::arrangements::Arrangements;
+use podlab_classroom::event::{Event, LogVersion};
 use podlab_classroom::sitting::deadline_of;
 use podlab_scenario::paper::Source;
 use serde_json::{Value, json};
@@ -50,22 +51,19 @@ impl Hall {
             {"secret": "Z", "name": "Zoë", "extraTime": {"percent": 25}},
             {"secret": "L", "name": "Late"},
         ]);
-        hall.arrange(0, json!("deadlines"));
-        hall.arrange(0, json!({"roster": roster}));
+        hall.event(0, json!("deadlines"));
+        hall.event(0, json!({"roster": roster}));
         for (secret, seat) in [("A", 1), ("Z", 2)] {
-            hall.arrange(0, json!({"admit": secret}));
+            hall.event(0, json!({"admit": secret}));
             hall.event(0, json!({"seat": [seat, 7, "claim"]}));
         }
         hall.order(0, json!({"lesson": 1}));
         hall
     }
 
-    fn arrange(&mut self, now: u64, what: Value) {
-        serde_json::from_value::<Arrangement>(what).unwrap().apply(&mut self.0, now).unwrap();
-    }
-
     fn event(&mut self, now: u64, event: Value) {
-        self.0.apply(now, serde_json::from_value(event).unwrap()).unwrap();
+        let event: Event = serde_json::from_value(event).unwrap();
+        event.apply(&mut self.0, now, LogVersion::CURRENT).unwrap();
     }
 
     fn order(&mut self, now: u64, order: Value) {
@@ -100,7 +98,7 @@ fn an_exam_counts_as_it_stood_at_each_persons_deadline() {
 
     // Neither has handed in. What Ada sends from now on is practice.
     hall.sends(LIMIT + 2, 1, &["choose 0 1", "choose 1 0", "hand in"]);
-    hall.arrange(LIMIT + 301, json!("timeUp"));
+    hall.event(LIMIT + 301, json!("timeUp"));
     assert_eq!([1, 2].map(|seat| hall.points(seat)), [1, 2]);
 }
 
@@ -108,9 +106,9 @@ fn an_exam_counts_as_it_stood_at_each_persons_deadline() {
 fn a_pause_holds_the_clock_and_a_latecomer_has_the_same_deadline() {
     let mut hall = Hall::new();
     hall.order(100, json!({"pause": true}));
-    hall.arrange(2 * LIMIT, json!("timeUp"));
+    hall.event(2 * LIMIT, json!("timeUp"));
     hall.order(2 * LIMIT, json!({"pause": false}));
-    hall.arrange(2 * LIMIT + 100, json!({"admit": "L"}));
+    hall.event(2 * LIMIT + 100, json!({"admit": "L"}));
 
     let left = [1, 2, 3].map(|seat| hall.left(2 * LIMIT + 100, seat).unwrap());
     assert_eq!(left, [1_000, 1_300, 1_000]);
@@ -120,23 +118,23 @@ fn a_pause_holds_the_clock_and_a_latecomer_has_the_same_deadline() {
 fn extra_time_counts_once_and_reopens_an_exam_that_has_run_out() {
     let mut hall = Hall::new();
     hall.sends(10, 1, &["choose 0 1"]);
-    hall.arrange(LIMIT + 1, json!("timeUp"));
+    hall.event(LIMIT + 1, json!("timeUp"));
     for _repeat in 0..2 {
-        hall.arrange(LIMIT + 60, json!({"grant": [9, {"serial": 1, "seats": [1], "minutes": 5}]}));
+        hall.event(LIMIT + 60, json!({"grant": [9, {"serial": 1, "seats": [1], "minutes": 5}]}));
     }
     assert_eq!([1, 2].map(|seat| hall.left(LIMIT + 60, seat)), [Some(300), Some(240)]);
 
     hall.sends(LIMIT + 100, 1, &["choose 0 1", "choose 1 0"]);
-    hall.arrange(LIMIT + 361, json!("timeUp"));
+    hall.event(LIMIT + 361, json!("timeUp"));
     assert_eq!(hall.points(1), 2);
 }
 
 #[test]
 fn seats_can_send_their_inputs_if_no_server_ran_at_the_deadline() {
     let mut hall = Hall::new();
-    hall.arrange(LIMIT + 100, json!("timeUp"));
+    hall.event(LIMIT + 100, json!("timeUp"));
     hall.sends(LIMIT + 105, 1, &["choose 0 1"]);
-    hall.arrange(LIMIT + 131, json!("timeUp"));
+    hall.event(LIMIT + 131, json!("timeUp"));
     assert_eq!((hall.left(LIMIT + 131, 1), hall.points(1)), (None, 1));
 }
 
@@ -149,7 +147,7 @@ fn version_3_of_a_class_opens_with_its_roster_weights_and_sittings() {
         let at = batch["at"].as_u64().unwrap();
         let all = |field: &str| batch[field].as_array().cloned().into_iter().flatten();
         all("events").for_each(|event| hall.event(at, event));
-        all("arrangements").for_each(|arrangement| hall.arrange(at, arrangement));
+        all("arrangements").for_each(|arrangement| hall.event(at, arrangement));
     }
 
     // All of it outlasts a snapshot.

@@ -8,15 +8,12 @@ use anyhow::{Context, Result, bail, ensure};
 use tokio::sync::{Notify, mpsc};
 use tokio::time::{sleep, timeout};
 
-use podlab_classroom::arrangements::{Arrangement, Arrangements};
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
-use podlab_classroom::handout::ClassLesson;
-use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
-use podlab_classroom::recovery::WriterId;
+use podlab_classroom::recovery::{WriterId, events_after_loss};
 
-use super::record::{Batch, Record, decode, encode, seat_limit};
+use super::record::{Batch, Record, decode, encode};
 use super::{Replica, Setback, Submission, Work};
 use crate::database::{Database, Row, RowHead, Target};
 use crate::secret::random_number;
@@ -45,7 +42,7 @@ pub struct LogWriter {
     snapshot_bytes: usize,
     event_bytes: usize,
     /// What has to be written after a loss, before anything else.
-    recovery: Option<Batch>,
+    recovery: Option<Vec<Event>>,
     has_unreported_loss: bool,
 }
 
@@ -98,19 +95,11 @@ impl LogWriter {
         // The class may be older than this server, so what the database has replaces `new`.
         let stored = writer.load(&rows)?;
         let changed_lessons = lessons.into_iter().filter(|lesson| !stored.gives(lesson));
-        let changes = changed_lessons.map(Change::Lesson).collect();
+        let events: Vec<Event> = changed_lessons.map(Event::Lesson).collect();
         *replica.class() = stored;
 
-        writer.change(changes).await?;
+        writer.exchange(&events).await?;
         Ok((replica, writer))
-    }
-
-    /// For what the command line says, before the class is served.
-    ///
-    /// # Errors
-    /// When the database cannot be used.
-    pub async fn change(&mut self, changes: Vec<Change>) -> Result<()> {
-        self.exchange(Batch { changes, ..Batch::default() }).await.map(drop)
     }
 
     /// Runs until the time of the class is over, and then deletes it. `report` is told when the
@@ -150,51 +139,31 @@ impl LogWriter {
     /// A sender that is dropped without an outcome tells its client that the database cannot be
     /// reached.
     async fn handle(&mut self, submissions: Vec<Submission>) -> Result<()> {
-        let mut batch = Batch::default();
-        let mut repair_senders = Vec::new();
-        let mut event_senders = Vec::new();
-        let mut change_senders = Vec::new();
-        let mut arrangement_senders = Vec::new();
+        let mut events = Vec::new();
+        let mut writers = Vec::new();
         let mut readers = Vec::new();
         for (work, sender) in submissions {
             match work {
-                Work::Event(_, mark) | Work::Change(_, mark) | Work::Arrangement(_, mark)
-                    if !self.replica.class().has_passed(mark) =>
-                {
+                Work::Event(_, Some(mark)) if !self.replica.class().has_passed(mark) => {
                     drop(sender.send(Err(Setback::Again)))
                 }
                 Work::Event(event, _) => {
-                    batch.events.push(event);
-                    event_senders.push(sender);
-                }
-                Work::Change(change, _) => {
-                    batch.changes.push(change);
-                    change_senders.push(sender);
-                }
-                Work::Arrangement(arrangement, _) => {
-                    batch.arrangements.push(arrangement);
-                    arrangement_senders.push(sender);
-                }
-                Work::Repair(repair) => {
-                    batch.repairs.push(repair);
-                    repair_senders.push(sender);
+                    events.push(*event);
+                    writers.push(sender);
                 }
                 Work::Read => readers.push(sender),
             }
         }
-        let writers = [repair_senders, event_senders, change_senders, arrangement_senders]
-            .into_iter()
-            .flatten();
 
         // A removed seat's name and inputs must leave the log too, which takes a compaction.
-        let has_removal = batch.events.iter().any(is_removal);
+        let has_removal = events.iter().any(is_removal);
 
         let was_connected = self.database.is_some();
-        let mut outcomes = match self.exchange(batch).await {
+        let mut outcomes = match self.exchange(&events).await {
             Ok(outcomes) => outcomes.into_iter(),
             Err(error) => {
                 // After a failover a new connection works at once.
-                for sender in writers.chain(readers).filter(|_| was_connected) {
+                for sender in writers.into_iter().chain(readers).filter(|_| was_connected) {
                     drop(sender.send(Err(Setback::Again)));
                 }
                 return Err(error);
@@ -243,13 +212,13 @@ impl LogWriter {
         Database::connect(&self.target, Arc::clone(&self.changed)).await
     }
 
-    /// Appends the batch and applies everything new. Returns its outcomes, or none if it is not
-    /// known that the log has it.
-    async fn exchange(&mut self, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
+    /// Appends the events and applies everything new. Returns their outcomes, or none if it is not
+    /// known that the log has them.
+    async fn exchange(&mut self, events: &[Event]) -> Result<Vec<Result<(), Refusal>>> {
         let mut database = self.take_database().await?;
-        let outcomes = self.append_and_read(&mut database, batch).await?;
+        let outcomes = self.append_and_read(&mut database, events).await?;
         while let Some(recovery) = self.recovery.take() {
-            self.append_and_read(&mut database, recovery).await?;
+            self.append_and_read(&mut database, &recovery).await?;
         }
         self.database = Some(database);
 
@@ -262,15 +231,15 @@ impl LogWriter {
     async fn append_and_read(
         &mut self,
         database: &mut Database,
-        batch: Batch,
+        events: &[Event],
     ) -> Result<Vec<Result<(), Refusal>>> {
-        if batch.is_empty() {
+        if events.is_empty() {
             return self.read(database, None).await;
         }
 
         let mark = self.replica.class().mark();
-        let batch = Batch { writer: Some(self.id), at: now(), ..batch };
-        let body = encode(&Record::Batch(&batch));
+        let batch = Batch { writer: self.id, at: now(), events };
+        let body = encode(&Record::Batch(batch));
         for _ in 0..APPEND_TRIES_MAX {
             let own_row = database.append(self.replica.name(), &self.last_row, &body).await?;
             let outcomes = self.read(database, own_row.map(|number| (number, &*body))).await?;
@@ -331,7 +300,8 @@ impl LogWriter {
 
     fn apply(&mut self, class: &mut Class, row: &Row) -> Result<Vec<Result<(), Refusal>>> {
         let (number, body) = row;
-        let outcomes = match decode(row)? {
+        let (version, record) = decode(row)?;
+        let outcomes = match record {
             Record::Snapshot(state) => {
                 *class = *state;
                 self.snapshot_bytes = body.len();
@@ -342,7 +312,7 @@ impl LogWriter {
             Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
             Record::Batch(batch) => {
                 self.event_bytes += body.len();
-                batch.apply(class, seat_limit(row))
+                batch.apply(class, version)
             }
         };
         self.last_row = RowHead::of(*number, body);
@@ -355,7 +325,7 @@ impl LogWriter {
         for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
             if let Some(class) = &mut class {
                 self.apply(class, row)?;
-            } else if let Record::Snapshot(state) = decode(row)? {
+            } else if let (_, Record::Snapshot(state)) = decode(row)? {
                 let (number, body) = row;
                 class = Some(*state);
                 self.last_row = RowHead::of(*number, body);
@@ -396,13 +366,7 @@ impl LogWriter {
 
         // If the stored class has this server's state, the log was only compacted.
         if !stored.has_passed(class.mark()) {
-            let events = lessons_added(&class.lessons, &stored);
-            let repairs = vec![class.skip()];
-            let changes = decisions(&class);
-            let arrangements =
-                vec![Arrangement::Restore(Box::new(Arrangements::of(&class).clone()))];
-            self.recovery =
-                Some(Batch { repairs, events, changes, arrangements, ..Batch::default() });
+            self.recovery = Some(events_after_loss(&class, &stored));
             self.id = random_number();
             self.has_unreported_loss = true;
         }
@@ -411,31 +375,12 @@ impl LogWriter {
     }
 }
 
-/// Like [`LogWriter::change`].
+/// Commits what the command line says, before the class is served.
 ///
 /// # Errors
 /// When the database cannot be used.
-pub async fn arrange(writer: &mut LogWriter, arrangements: Vec<Arrangement>) -> Result<()> {
-    writer.exchange(Batch { arrangements, ..Batch::default() }).await.map(drop)
-}
-
-/// The events that add those of `lessons` that the class lacks.
-fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
-    lessons
-        .iter()
-        .filter(|lesson| !class.has_lesson(lesson))
-        .cloned()
-        .map(Event::LessonAdded)
-        .collect()
-}
-
-/// The changes that give an older copy of a class its rules, and the lessons their present texts.
-fn decisions(class: &Class) -> Vec<Change> {
-    let rules = &class.rules;
-    let lessons = class.programme().into_iter().map(|index| Arc::clone(&class.lessons[index]));
-    let released = rules.released.iter().cloned().map(Change::Release);
-    let others = [Change::Pace(rules.pace), Change::PassMark(rules.pass_mark)];
-    lessons.map(Change::Lesson).chain(released).chain(others).collect()
+pub async fn commit_at_start(writer: &mut LogWriter, events: &[Event]) -> Result<()> {
+    writer.exchange(events).await.map(drop)
 }
 
 fn is_removal(event: &Event) -> bool {

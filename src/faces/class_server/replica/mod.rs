@@ -11,17 +11,15 @@ use anyhow::Result;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
-use podlab_classroom::arrangements::Arrangement;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
-use podlab_classroom::programme::Change;
 use podlab_classroom::protocol::Refusal;
-use podlab_classroom::recovery::{Mark, Repair};
+use podlab_classroom::recovery::Mark;
 
 use super::database::Target;
 use super::lock;
 
-pub use log_writer::{LogWriter, arrange};
+pub use log_writer::{LogWriter, commit_at_start};
 
 /// Why a submission has no result.
 pub(super) enum Setback {
@@ -39,10 +37,7 @@ impl From<Refusal> for Setback {
 
 enum Work {
     /// With the state in which its seat numbers were looked up.
-    Event(Event, Mark),
-    Change(Change, Mark),
-    Arrangement(Arrangement, Mark),
-    Repair(Repair),
+    Event(Box<Event>, Option<Mark>),
     /// Only waits until the log has been read.
     Read,
 }
@@ -97,21 +92,12 @@ impl Replica {
     /// Returns once the event is committed and applied. It is committed only to a history that has
     /// the state `mark`.
     pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
-        self.submit(Work::Event(event, mark)).await
+        self.submit(Work::Event(Box::new(event), Some(mark))).await
     }
 
-    /// Like [`Replica::commit`].
-    pub(super) async fn change(&self, change: Change, mark: Mark) -> Outcome {
-        self.submit(Work::Change(change, mark)).await
-    }
-
-    /// Like [`Replica::commit`].
-    pub(super) async fn arrange(&self, arrangement: Arrangement, mark: Mark) -> Outcome {
-        self.submit(Work::Arrangement(arrangement, mark)).await
-    }
-
-    pub(super) async fn repair(&self, repair: Repair) -> Outcome {
-        self.submit(Work::Repair(repair)).await
+    /// Commits an event that names no seat by its number, and so fits any history.
+    pub(super) async fn repair(&self, event: Event) -> Outcome {
+        self.submit(Work::Event(Box::new(event), None)).await
     }
 
     /// Returns once everything that other servers have acknowledged is applied.

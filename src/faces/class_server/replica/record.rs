@@ -1,21 +1,15 @@
 //! The rows of the log: snapshots of the class, and batches of events.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
 
-use podlab_classroom::arrangements::Arrangement;
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, SeatLimit};
-use podlab_classroom::programme::Change;
+use podlab_classroom::compat::Repair;
+use podlab_classroom::event::{Event, LogVersion};
 use podlab_classroom::protocol::Refusal;
-use podlab_classroom::recovery::{Repair, WriterId};
+use podlab_classroom::recovery::WriterId;
 
 use crate::database::Row;
-
-/// The first line of every row; `docs/guides/classroom.md` describes the format.
-const FORMAT: &str = "podlab.dev/class 3\n";
-/// Later versions only add to these, so they are read in the same way.
-const EARLIER_FORMATS: [&str; 2] = ["podlab.dev/class 1\n", "podlab.dev/class 2\n"];
 
 /// The body of a row. It is generic so that writing can borrow and reading can own.
 #[derive(Serialize, Deserialize)]
@@ -26,56 +20,57 @@ pub(super) enum Record<C, B> {
 }
 
 /// What one commit appends to the log.
-#[derive(Default, Serialize, Deserialize)]
-pub(super) struct Batch {
+#[derive(Serialize)]
+pub(super) struct Batch<'e> {
     /// This field comes first, so that [`RowHead`](crate::database::RowHead) includes it.
-    #[serde(default)]
-    pub writer: Option<WriterId>,
+    pub writer: WriterId,
     pub at: u64,
-    /// They are applied before the events.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub repairs: Vec<Repair>,
-    pub events: Vec<Event>,
-    /// They are applied after the events.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub changes: Vec<Change>,
-    /// They are applied last.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub arrangements: Vec<Arrangement>,
+    pub events: &'e [Event],
 }
 
-pub(super) fn encode(record: &Record<&Class, &Batch>) -> String {
-    FORMAT.to_owned() + &serde_json::to_string(record).expect("all keys are strings or numbers")
+/// A [`Batch`] of any version. Up to version 3 the events were sorted into these four lists, which
+/// are applied in this order.
+#[derive(Deserialize)]
+pub(super) struct StoredBatch {
+    writer: Option<WriterId>,
+    at: u64,
+    #[serde(default)]
+    repairs: Vec<Repair>,
+    events: Vec<Event>,
+    #[serde(default)]
+    changes: Vec<Event>,
+    #[serde(default)]
+    arrangements: Vec<Event>,
 }
 
-pub(super) fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
-    let mut formats = EARLIER_FORMATS.into_iter().chain([FORMAT]);
-    let Some(json) = formats.find_map(|format| body.strip_prefix(format)) else {
-        bail!("the class was written by a newer podlab")
-    };
-    serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
+/// `docs/guides/classroom.md` describes the format.
+fn first_line(version: LogVersion) -> String {
+    format!("podlab.dev/class {}\n", version as u8)
 }
 
-/// The limit of the server that wrote a row.
-pub(super) fn seat_limit((_, body): &Row) -> SeatLimit {
-    if body.starts_with(FORMAT) { SeatLimit::CURRENT } else { SeatLimit::BEFORE_VERSION_3 }
+pub(super) fn encode(record: &Record<&Class, Batch<'_>>) -> String {
+    let json = serde_json::to_string(record).expect("all keys are strings or numbers");
+    first_line(LogVersion::CURRENT) + &json
 }
 
-impl Batch {
-    pub(super) fn is_empty(&self) -> bool {
-        self.repairs.is_empty()
-            && self.events.is_empty()
-            && self.changes.is_empty()
-            && self.arrangements.is_empty()
-    }
+pub(super) fn decode(
+    (number, body): &Row,
+) -> Result<(LogVersion, Record<Box<Class>, StoredBatch>)> {
+    let (version, json) = LogVersion::ALL
+        .into_iter()
+        .find_map(|version| Some((version, body.strip_prefix(&first_line(version))?)))
+        .context("the class was written by a newer podlab")?;
+    let record = serde_json::from_str(json)
+        .with_context(|| format!("row {number} of the class is damaged"))?;
+    Ok((version, record))
+}
 
-    /// Returns the outcomes of the repairs, the events, the changes and the arrangements.
-    pub(super) fn apply(self, class: &mut Class, limit: SeatLimit) -> Vec<Result<(), Refusal>> {
-        let mut outcomes: Vec<_> =
-            self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
-        outcomes.extend(self.events.into_iter().map(|event| limit.apply(class, self.at, event)));
-        outcomes.extend(self.changes.into_iter().map(|change| class.change(self.at, change)));
-        outcomes.extend(self.arrangements.into_iter().map(|it| it.apply(class, self.at)));
+impl StoredBatch {
+    /// Returns the outcome of each event.
+    pub(super) fn apply(self, class: &mut Class, log: LogVersion) -> Vec<Result<(), Refusal>> {
+        let repairs = self.repairs.into_iter().map(Event::from);
+        let events = repairs.chain(self.events).chain(self.changes).chain(self.arrangements);
+        let outcomes = events.map(|event| event.apply(class, self.at, log)).collect();
         class.end_batch(self.writer);
         outcomes
     }

@@ -12,14 +12,15 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use podlab_class_server::client::{Address, DEFAULT_PORT};
 use podlab_class_server::database::{Location, Target};
-use podlab_class_server::replica::{Replica, arrange};
+use podlab_class_server::replica::{Replica, commit_at_start};
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
 use podlab_class_server::server::{Options, Server};
 use podlab_class_server::{links, now, pages, tls};
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::{Class, Settings};
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
-use podlab_classroom::programme::{Change, Pace};
+use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::grouped;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Size, catalog};
@@ -182,13 +183,13 @@ async fn serve(
     let new = new_class(args, lessons, &url)?;
     let new_code = new.settings.code.clone();
     let (replica, mut log) = Replica::open(location(args)?, &args.class, new).await?;
-    let pace = args.own_pace.then_some(Change::Pace(Pace::Own));
-    log.change(pace.into_iter().chain(args.pass_mark.map(Change::PassMark)).collect()).await?;
 
     let settings = replica.class().settings.clone();
     let is_new = settings.code == new_code;
-    let arrangements = course.arrangements(&replica.class(), is_new);
-    arrange(&mut log, arrangements).await?;
+    let mut events = course.events(&replica.class(), is_new);
+    events.extend(args.own_pace.then_some(Event::Pace(Pace::Own)));
+    events.extend(args.pass_mark.map(Event::PassMark));
+    commit_at_start(&mut log, &events).await?;
 
     let (acceptor, fingerprint) = match given {
         Some(given) => given,

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use anyhow::{Context, Result, bail, ensure};
 
 use podlab_class_server::secret::{SECRET_LENGTH, random_code};
-use podlab_classroom::arrangements::{Arrangement, Arrangements};
+use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::papers::Papers;
 use podlab_classroom::roster::Person;
@@ -62,21 +63,19 @@ impl Course {
 
     /// What the class lacks. One that an earlier release has begun goes on without weights, unless
     /// it is given some, so that its results stay.
-    pub(super) fn arrangements(self, class: &Class, is_new: bool) -> Vec<Arrangement> {
+    pub(super) fn events(self, class: &Class, is_new: bool) -> Vec<Event> {
         let mut all = Vec::new();
         if !Arrangements::of(class).has_deadlines {
-            all.push(Arrangement::Deadlines);
+            all.push(Event::Deadlines);
         }
-        all.extend(
-            self.weights.or_else(|| is_new.then(Weights::default)).map(Arrangement::Weights),
-        );
+        all.extend(self.weights.or_else(|| is_new.then(Weights::default)).map(Event::Weights));
         if !self.people.is_empty() {
-            all.push(Arrangement::Roster(self.people));
+            all.push(Event::Roster(self.people));
         }
 
         for lesson in class.programme().into_iter().map(|index| &class.lessons[index]) {
             if lesson.is_exam() && Papers::of(class, &lesson.scenario).is_none() {
-                all.extend(Papers::make(lesson).map(Arrangement::Papers));
+                all.extend(Papers::make(lesson).map(Event::Papers));
             }
         }
         all
