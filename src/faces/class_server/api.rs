@@ -14,12 +14,14 @@ use serde::{Deserialize, Serialize};
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
+use podlab_classroom::guests::{self, Merge};
 use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
-    EARLIER_PODLAB_VERSION, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
+    ClientId, EARLIER_PODLAB_VERSIONS, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
     SeatAction, SeatId, TeacherAction, normalized,
 };
 use podlab_classroom::recovery::{Known, Mark, Stamp};
+use podlab_classroom::roster::name_is_taken;
 use podlab_classroom::sitting::{self, Grant};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
 
@@ -28,7 +30,7 @@ use super::rate_limit::RateLimit;
 use super::replica::{Setback, unavailable};
 use super::secret::{SECRET_LENGTH, is_same, random_code};
 use super::server::Server;
-use super::{now, receipt};
+use super::{guest_name, now, receipt};
 
 /// Proxies commonly give up on a request after 30 or 60 seconds.
 const POLL_TIME: Duration = Duration::from_secs(20);
@@ -105,10 +107,21 @@ struct Stamped<V> {
 
 /// What a request may have in place of an action.
 #[derive(Deserialize)]
-struct Wishful {
+#[serde(rename_all = "camelCase")]
+struct Plea {
     wish: Option<Wish>,
-    /// It is read only in a teacher's request.
+    // These count only in a teacher's request.
     grant: Option<Grant>,
+    merge: Option<Merge>,
+    extend_to: Option<u64>,
+}
+
+impl Plea {
+    fn into_teachers_event(self, client: ClientId) -> Result<Option<Event>, Refusal> {
+        let wish = self.wish.map(|wish| Event::of_wish(wish, None)).transpose()?;
+        let grant = self.grant.map(|grant| Event::Grant(client, grant));
+        Ok(wish.or(grant).or(self.merge.map(Event::Merge)).or(self.extend_to.map(Event::ExtendTo)))
+    }
 }
 
 /// Every request of the protocol may be handled twice, as clients send it again when no answer
@@ -145,8 +158,8 @@ fn checked_name(given: &str) -> Result<String, Refusal> {
 impl Server {
     pub(super) async fn join(&self, address: IpAddr, body: Body) -> Result<String, Refusal> {
         let request: JoinRequest = parse(&read_body(body, JOIN_BYTES_MAX).await?)?;
-        let known = [PODLAB_VERSION, EARLIER_PODLAB_VERSION];
-        if request.podlab.is_some_and(|version| !known.contains(&version.as_str())) {
+        let is_known = |it: &str| it == PODLAB_VERSION || EARLIER_PODLAB_VERSIONS.contains(&it);
+        if request.podlab.is_some_and(|version| !is_known(&version)) {
             return Err(Refusal::new(
                 409,
                 format!(
@@ -167,6 +180,9 @@ impl Server {
         self.limits.entrance.check_code(address, is_same(&code, &self.settings.code)).await?;
 
         let name = checked_name(&request.name)?;
+        if guest_name::is_on_roster(&name, &Arrangements::of(&self.replica.class()).roster) {
+            return Err(name_is_taken());
+        }
         if request.nonce.len() < SECRET_LENGTH {
             return Err(Refusal::new(
                 400,
@@ -277,7 +293,7 @@ impl Server {
             let class = self.replica.class_after(mark)?;
             (class.seat_of(secret).ok_or_else(no_such_seat)?, class.mark())
         };
-        match parse::<Wishful>(bytes)?.wish {
+        match parse::<Plea>(bytes)?.wish {
             _ if is_lost => {}
             Some(wish) => self.replica.commit(Event::of_wish(wish, Some(seat))?, mark).await?,
             None => self.act_or_wait(seat, mark, &mut request).await?,
@@ -303,6 +319,7 @@ impl Server {
             let since = if is_lost || request.have.is_none() { 0 } else { request.since };
             stamp.programme = class.programme_view(Some(seat), since);
             sitting::stamp_for_seat(&mut stamp, &class, view.attempt.id, now());
+            guests::stamp_for_seat(&mut stamp, &class, seat);
             Stamped { view, stamp }
         };
 
@@ -359,7 +376,7 @@ impl Server {
         let (is_lost, mark) = self.compare(&known).await?;
 
         let Request { client, since, .. } = request;
-        let Wishful { wish, grant } = parse(bytes)?;
+        let plea = parse::<Plea>(bytes)?.into_teachers_event(client)?;
         match request.action.take() {
             // The numbers in the action may be those of other seats now.
             _ if is_lost => {
@@ -370,12 +387,7 @@ impl Server {
                 }
             }
             Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
-            None if let Some(wish) = wish => {
-                self.replica.commit(Event::of_wish(wish, None)?, mark).await?
-            }
-            None if let Some(grant) = grant => {
-                self.replica.commit(Event::Grant(client, grant), mark).await?
-            }
+            None if let Some(event) = plea => self.replica.commit(event, mark).await?,
             None => {
                 self.replica
                     .wait(TEACHER_POLL_TIME, move |class| {
@@ -390,6 +402,7 @@ impl Server {
             let mut stamp = class.stamp(client, &known);
             stamp.programme = class.programme_view(None, request.since);
             sitting::stamp_for_teacher(&mut stamp, &class, request.since);
+            guests::stamp_for_teacher(&mut stamp, &class, request.since);
             Stamped { view: class.teacher_view(&request, now()), stamp }
         };
         Ok(json(&stamped))

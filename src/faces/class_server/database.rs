@@ -228,10 +228,17 @@ impl Database {
         Ok(Some(written))
     }
 
+    pub(super) async fn set_delete_at(&mut self, class: &str, delete_at: u64) -> Result<()> {
+        let sql = "UPDATE podlab_classes SET delete_at = $2 WHERE class = $1 AND delete_at <> $2";
+        self.query(sql, &[Text(class), Number(delete_at.try_into()?)]).await.map(drop)
+    }
+
     /// Deletes every class whose time is over, whichever server began it.
     pub(super) async fn delete_expired(&mut self, now: u64) -> Result<()> {
-        self.query("DELETE FROM podlab_classes WHERE delete_at <= $1", &[Number(now.try_into()?)])
-            .await?;
+        // A row that was appended while its class was being extended may still have the former time.
+        let sql = "DELETE FROM podlab_classes WHERE class IN \
+                   (SELECT class FROM podlab_classes GROUP BY class HAVING max(delete_at) <= $1)";
+        self.query(sql, &[Number(now.try_into()?)]).await?;
         if let Backend::Sqlite(connection) = &self.0 {
             // The write-ahead log would keep the names.
             block_in_place(|| connection.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)"))?;

@@ -10,7 +10,7 @@
 //! [`podlab_classroom::recovery`].
 //!
 //! Reading order: [`database`], `postgres`, [`replica`], [`server`], `api`, `receipt`,
-//! `rate_limit`, `entrance`, [`links`], `deadlines`, [`results`], `report`, [`pages`], [`tls`], [`secret`], [`client`].
+//! `rate_limit`, `entrance`, `guest_name`, [`links`], `deadlines`, [`results`], `report`, [`pages`], [`tls`], [`secret`], [`client`].
 
 mod api;
 pub mod client;
@@ -18,6 +18,7 @@ mod compat;
 pub mod database;
 mod deadlines;
 mod entrance;
+mod guest_name;
 pub mod links;
 pub mod pages;
 mod postgres;

@@ -132,9 +132,13 @@ impl Class {
         now: u64,
         id: SeatId,
         client: ClientId,
-        upload: Upload,
+        mut upload: Upload,
     ) -> Result<(), Refusal> {
         self.check_open(now)?;
+        if let Some(seat) = self.seats.get(&id).filter(|_| log >= LogVersion::V4) {
+            upload.number = seat.present_number(upload.number);
+        }
+
         let attempt_id = AttemptId { seat: id, number: upload.number };
         // An upload that comes after the deadline then no longer fits the transcript.
         self.end_sitting_if_overdue(attempt_id, now);
@@ -204,7 +208,15 @@ impl Class {
                     _ => {}
                 }
 
-                for id in seats.unwrap_or_else(|| self.seats.keys().copied().collect()) {
+                let mut seats = seats.unwrap_or_else(|| self.seats.keys().copied().collect());
+                if let Order::Lesson(lesson) = order
+                    && log >= LogVersion::V4
+                    && !self.starts_over(lesson, &seats)
+                {
+                    // Only the seats that have nothing to resume begin a new attempt.
+                    seats.retain(|id| !self.resume(now, *id, lesson));
+                }
+                for id in seats {
                     self.order(now, client, id, &order);
                 }
             }
@@ -249,14 +261,21 @@ impl Class {
             }
             Order::LowerHand => seat.hand_since = None,
             Order::TakeOver(is_taken) => seat.taken_over_by = is_taken.then_some(teacher),
-            Order::Remove => {
-                let secret = seat.secret.clone();
-                self.seats_by_secret.remove(&secret);
-                self.removed_secrets.insert(scenario_hash(&secret));
-                self.arrangements.roster.remove(&secret);
-                self.seats.remove(&id);
-                self.removed.push((id, self.version));
-            }
+            Order::Remove => self.remove_seat(id),
         }
+    }
+
+    /// Deletes the seat and its row of the roster. None of its secrets works any more.
+    pub(super) fn remove_seat(&mut self, id: SeatId) {
+        self.seats_by_secret.retain(|secret, seat| {
+            if *seat == id {
+                self.removed_secrets.insert(scenario_hash(secret));
+                self.arrangements.roster.remove(secret);
+            }
+            *seat != id
+        });
+        self.seats.remove(&id);
+        self.removed.push((id, self.version));
+        self.roster_version = self.version;
     }
 }

@@ -9,6 +9,7 @@ use podlab_engine::SortedSet;
 use super::class::Class;
 use super::papers::Papers;
 use super::roster::Roster;
+use super::schedule::Term;
 use super::sitting::CommonSitting;
 use super::weights::Weights;
 
@@ -25,6 +26,8 @@ pub struct Arrangements {
     pub(super) common_sitting: Option<CommonSitting>,
     /// The names of the lessons that were sent to everybody.
     pub sent_to_all: SortedSet<String>,
+    /// Classes up to version 3 of the log do not have it.
+    pub term: Option<Term>,
 }
 
 impl Arrangements {

@@ -21,7 +21,7 @@ use super::transcript::Transcript;
 /// A connected seat is heard of every 20 seconds.
 pub(super) const AWAY_SECONDS: u64 = 60;
 
-/// What is fixed when a class begins.
+/// What is fixed when a class begins. Only `delete_at` moves, when the class is extended.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Settings {
@@ -63,6 +63,7 @@ pub struct Class {
     /// The last change of something that all seats see.
     pub(super) broadcast_version: u64,
     pub seats: BTreeMap<SeatId, Seat>,
+    /// A seat that was a guest's before a [merge](super::guests) has two secrets.
     pub(super) seats_by_secret: SortedMap<String, SeatId>,
     /// Removed seats, each with the version at which it was removed.
     pub(super) removed: Vec<(SeatId, u64)>,
@@ -72,6 +73,8 @@ pub struct Class {
     pub(super) teachers: SortedMap<ClientId, Teacher>,
     #[serde(default)]
     pub(super) arrangements: Arrangements,
+    #[serde(default)]
+    pub(super) roster_version: u64,
     #[serde(skip)]
     pub(super) loaded_papers: LoadedPapers,
 }
@@ -141,6 +144,9 @@ pub struct SeatAttempt {
     /// Whether the seat has returned to it, which has moved its contents to a later number.
     #[serde(default)]
     pub(super) has_moved: bool,
+    /// That number. Snapshots up to version 3 do not have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) moved_to: Option<usize>,
     #[serde(default)]
     pub(super) graded: Option<Graded>,
     /// An exam as it was when a replay first found it finished. A seat may rewind after that, to try
@@ -185,6 +191,7 @@ impl Class {
             removed_secrets: SortedSet::new(),
             teachers: SortedMap::new(),
             arrangements: Arrangements::default(),
+            roster_version: 0,
             loaded_papers: LoadedPapers::default(),
         }
     }
@@ -283,9 +290,19 @@ impl Seat {
     /// Makes an earlier attempt the latest.
     pub(super) fn continue_attempt(&mut self, number: usize, now: u64) {
         let lesson = self.attempts[number].lesson;
-        let empty = SeatAttempt { lesson, has_moved: true, ..SeatAttempt::default() };
+        let moved_to = Some(self.attempts.len());
+        let empty = SeatAttempt { lesson, has_moved: true, moved_to, ..SeatAttempt::default() };
         let earlier = std::mem::replace(&mut self.attempts[number], empty);
         self.attempts.push(SeatAttempt { progress_at: now, restores: None, ..earlier });
+    }
+
+    /// Where the attempt is that once had this number. A device that was offline while the attempt
+    /// was continued still sends its inputs under the old one.
+    pub(super) fn present_number(&self, mut number: usize) -> usize {
+        while let Some(later) = self.attempts.get(number).and_then(|attempt| attempt.moved_to) {
+            number = later;
+        }
+        number
     }
 
     /// Starts a new attempt; the earlier ones are kept.

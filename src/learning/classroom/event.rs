@@ -9,12 +9,14 @@ use serde::{Deserialize, Serialize};
 use super::arrangements::Arrangements;
 use super::class::{Class, Seat};
 use super::graded::Graded;
+use super::guests::Merge;
 use super::handout::ClassLesson;
 use super::papers::Papers;
 use super::programme::{Pace, Wish};
 use super::protocol::{AttemptId, ClientId, Refusal, SeatAction, SeatId, TeacherAction};
 use super::recovery::{Receipt, SentLesson};
 use super::roster::Person;
+use super::schedule::Schedule;
 use super::sitting::Grant;
 use super::weights::Weights;
 
@@ -49,11 +51,15 @@ pub enum Event {
     /// The seats may read the answers of the exam with this name.
     Release(String),
     Grant(ClientId, Grant),
+    Merge(Merge),
+    /// The class is open until this instant, even if it had ended.
+    ExtendTo(u64),
 
     // What the command line says.
     /// Adds a lesson, in the place of the one with its name if there is one.
     Lesson(Arc<ClassLesson>),
     PassMark(u32),
+    Schedule(Schedule),
     /// Everybody in the roster's file. Those whom the class knows keep their secrets.
     Roster(Vec<Person>),
     Weights(Weights),
@@ -111,7 +117,10 @@ impl LogVersion {
 
 #[must_use]
 pub fn no_such_seat() -> Refusal {
-    Refusal::new(401, "This seat does not exist in the class. Join again with the class's code.")
+    Refusal::new(
+        401,
+        "This seat does not exist in the class. Open your own link, or join again with the class's code.",
+    )
 }
 
 pub(super) fn no_such_attempt() -> Refusal {
@@ -161,12 +170,15 @@ impl Event {
             }
             Self::Release(exam) => class.release(exam)?,
             Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
+            Self::Merge(merge) => class.merge(now, merge)?,
+            Self::ExtendTo(ends_at) => class.extend(now, ends_at)?,
 
             Self::Lesson(lesson) => class.put_lesson(lesson),
             Self::PassMark(percent) => {
                 class.rules.pass_mark = percent;
                 class.announce_programme();
             }
+            Self::Schedule(schedule) => class.reschedule(schedule),
             Self::Roster(people) => class.enrol(people),
             Self::Weights(weights) => class.arrangements.weights = Some(weights),
             Self::Deadlines => class.arrangements.has_deadlines = true,

@@ -11,7 +11,7 @@
 //! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `actions`, `view`,
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
-//! [`roster`], [`weights`], [`sitting`], [`papers`], [`countdown`].
+//! [`roster`], [`guests`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`].
 
 mod actions;
 pub mod arrangements;
@@ -23,12 +23,14 @@ pub mod countdown;
 pub mod event;
 mod exam;
 pub mod graded;
+pub mod guests;
 pub mod handout;
 pub mod papers;
 pub mod programme;
 pub mod protocol;
 pub mod recovery;
 pub mod roster;
+pub mod schedule;
 pub mod seat_client;
 pub mod sitting;
 pub mod teacher_client;

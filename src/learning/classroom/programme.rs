@@ -232,6 +232,29 @@ impl Class {
         Ok(())
     }
 
+    /// Whether seats that are sent this lesson begin it anew even if they have had it. An exam or a
+    /// night is taken again, and a lesson that all of them are in can only be meant to start over.
+    pub(super) fn starts_over(&self, lesson: usize, seats: &[SeatId]) -> bool {
+        let mut seats = seats.iter().filter_map(|id| self.seats.get(id));
+        self.lessons[lesson].scenario.spec().assessment.is_some()
+            || seats.all(|seat| seat.latest().lesson == lesson)
+    }
+
+    /// Goes on with the seat's last attempt at this text of a lesson. Returns whether it has one.
+    pub(super) fn resume(&mut self, now: u64, id: SeatId, lesson: usize) -> bool {
+        let Ok(seat) = self.notified_seat(id) else { return false };
+        let Some(number) = seat.attempts.iter().rposition(|it| it.lesson == lesson) else {
+            return false;
+        };
+
+        let latest = seat.attempts.len() - 1;
+        if number != latest {
+            seat.attempts[latest].note_replaced();
+            seat.continue_attempt(number, now);
+        }
+        true
+    }
+
     fn check_may_leave(&self, seat: &Seat) -> Result<(), Refusal> {
         let latest = seat.latest();
         let is_assessment = self.lessons[latest.lesson].scenario.spec().assessment.is_some();

@@ -13,9 +13,9 @@ use super::transcript::{Delta, Position, Splice};
 
 /// Only the same version replays the same inputs to the same history.
 pub const PODLAB_VERSION: &str = env!("CARGO_PKG_VERSION");
-/// What the releases up to 0.3 call themselves. They may join a class, since its server reads all
-/// that they write.
-pub const EARLIER_PODLAB_VERSION: &str = "0.1.0";
+/// What the releases before this one call themselves; up to 0.3 that is 0.1.0. They may join a
+/// class, since its server reads all that they write.
+pub const EARLIER_PODLAB_VERSIONS: [&str; 2] = ["0.1.0", "0.4.0"];
 
 pub const JOIN_PATH: &str = "api/join";
 pub const SEAT_PATH: &str = "api/seat";
@@ -130,7 +130,8 @@ pub enum Order {
     Message(String),
     Pause(bool),
     Instruct(Instruction),
-    /// Begin this lesson of the programme.
+    /// Go to this lesson of the programme. A seat that has had it goes on where it was, unless it is
+    /// an assessment, or all the seats of the order are in it now.
     Lesson(usize),
     LowerHand,
     TakeOver(bool),

@@ -8,6 +8,7 @@
 //! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and
 //! servers without it do not look.
 
+use std::ops::Not;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -18,8 +19,10 @@ use podlab_session::attempt::{self, scenario_hash};
 use super::class::{Class, Seat};
 use super::countdown::ExamClock;
 use super::event::{Event, no_such_seat};
+use super::guests::Enrolled;
 use super::programme::ProgrammeView;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
+use super::schedule::Schedule;
 use super::sitting::{Deadline, Sitting};
 
 /// Random. A server takes a new one whenever something that it wrote may have been lost, so a
@@ -102,6 +105,12 @@ pub struct Stamp {
     /// For a teacher: of the seats in the view, those that are in an exam.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) deadlines: Vec<(SeatId, Deadline)>,
+    /// For a seat.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_guest: bool,
+    /// For a teacher, unless the client has it as it is now.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) enrolled: Option<Enrolled>,
 }
 
 impl Mark {
@@ -146,6 +155,11 @@ pub fn events_after_loss(lost: &Class, stored: &Class) -> Vec<Event> {
         Event::Pace(lost.rules.pace),
         Event::PassMark(lost.rules.pass_mark),
         Event::Restore(Box::new(lost.arrangements.clone())),
+        // An early end is not restored, since the seats could not send their inputs again.
+        Event::Schedule(Schedule {
+            ends_at: lost.ends_at.max(stored.ends_at),
+            ..Schedule::of(lost)
+        }),
     ]);
     events
 }
@@ -185,6 +199,8 @@ impl Class {
             programme: None,
             exam_clock: None,
             deadlines: Vec::new(),
+            is_guest: false,
+            enrolled: None,
         }
     }
 
@@ -243,6 +259,7 @@ impl Class {
         // Everything may differ from what a client has.
         self.broadcast_version = self.version;
         self.lessons_version = self.version;
+        self.roster_version = self.version;
         for seat in self.seats.values_mut() {
             seat.version = self.version;
         }

@@ -79,8 +79,16 @@ impl Person {
         Identifier::ALL.into_iter().map(|which| self.identifier(which)).find(|it| !it.is_empty())
     }
 
-    /// Whether two rows with the same name are known to be two people.
-    fn differs_from(&self, other: &Self) -> bool {
+    fn name_among(&self, namesakes: usize) -> String {
+        match self.first_identifier() {
+            Some(identifier) if namesakes > 1 => format!("{} ({identifier})", self.name),
+            _ => self.name.clone(),
+        }
+    }
+
+    /// Whether an identifier that both rows have is not the same.
+    #[must_use]
+    pub fn differs_from(&self, other: &Self) -> bool {
         Identifier::ALL.into_iter().any(|which| {
             let [own, others] = [self, other].map(|person| person.identifier(which));
             !own.is_empty() && !others.is_empty() && !own.eq_ignore_ascii_case(others)
@@ -123,6 +131,11 @@ impl Roster {
         self.by_secret.get(secret)
     }
 
+    /// Those who have been withdrawn too.
+    pub fn everybody(&self) -> impl Iterator<Item = &Person> {
+        self.by_secret.values()
+    }
+
     /// The people of the latest file, by name.
     #[must_use]
     pub fn enrolled(&self) -> Vec<&Person> {
@@ -145,17 +158,32 @@ impl Roster {
         self.by_secret.values().any(|person| comparable(&person.name) == name)
     }
 
+    pub(super) fn is_enrolled(&self, secret: &str) -> bool {
+        self.person(secret).is_some_and(|person| !person.is_withdrawn)
+    }
+
     /// Namesakes are told apart by an identifier.
     fn seat_name(&self, person: &Person) -> String {
         let namesakes = self.by_secret.values().filter(|other| other.name == person.name);
-        match person.first_identifier() {
-            Some(identifier) if namesakes.count() > 1 => format!("{} ({identifier})", person.name),
-            _ => person.name.clone(),
+        person.name_among(namesakes.count())
+    }
+
+    /// The same for all people of the latest file, by their secrets.
+    pub(super) fn seat_names(&self) -> SortedMap<String, String> {
+        let mut namesakes = SortedMap::<&str, usize>::new();
+        for person in self.everybody() {
+            *namesakes.entry(&person.name).or_default() += 1;
         }
+
+        let enrolled = self.everybody().filter(|person| !person.is_withdrawn);
+        enrolled
+            .map(|it| (it.secret.clone(), it.name_among(namesakes[&it.name.as_str()])))
+            .collect()
     }
 
     /// A person is recognised by any identifier that has stayed the same, since the others may have
-    /// been corrected. Failing that, the name decides.
+    /// been corrected. Failing that, the name decides. `podlab classroom` refuses a file in which
+    /// they contradict each other before it gets here.
     fn update(&mut self, mut people: Vec<Person>) {
         let mut missing = std::mem::take(&mut self.by_secret);
 
@@ -191,13 +219,20 @@ impl Roster {
     }
 }
 
-pub(super) fn name_is_taken() -> Refusal {
-    Refusal::new(422, "This name is on the roster. Open the link that was sent to you.")
+#[must_use]
+pub fn name_is_taken() -> Refusal {
+    Refusal::new(
+        422,
+        "This name is on the roster. Open the link that was sent to you. If you are a guest, give your full name.",
+    )
 }
 
 impl Class {
     pub(super) fn enrol(&mut self, people: Vec<Person>) {
         self.arrangements.roster.update(people);
+        self.roster_version = self.version;
+        // Any seat may have become a guest.
+        self.broadcast_version = self.version;
 
         let roster = &self.arrangements.roster;
         for (id, seat) in &mut self.seats {

@@ -25,6 +25,7 @@ pub struct SeatClient {
     wanted_lesson: Option<WantedLesson>,
     start_trial: Option<StartTrialProcess>,
     pub(super) countdown: Option<Countdown>,
+    pub(super) is_guest: bool,
     pub state: SeatState,
     pub programme: ProgrammeView,
     pub attempt: Option<AttemptCopy>,
@@ -98,6 +99,7 @@ impl SeatClient {
             wanted_lesson: None,
             start_trial: None,
             countdown: None,
+            is_guest: false,
             programme: ProgrammeView::default(),
             state: SeatState::default(),
             attempt: saved.attempt,
@@ -183,6 +185,7 @@ impl SeatClient {
             self.programme = programme;
         }
 
+        self.is_guest = stamp.as_ref().is_some_and(|stamp| stamp.is_guest);
         let clock = stamp.as_ref().and_then(|stamp| stamp.exam_clock);
         self.countdown = clock.map(|clock| Countdown::corrected(self.countdown, clock));
 

@@ -13,6 +13,7 @@ use podlab_scenario::{Scenario, load_stored};
 use super::attempt_copy::AttemptCopy;
 use super::class::AWAY_SECONDS;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
+use super::guests::{Enrolled, Merge};
 use super::programme::{ProgrammeView, Wish};
 use super::protocol::{
     ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH,
@@ -49,6 +50,7 @@ pub struct TeacherClient {
     start_trial: Option<StartTrialProcess>,
     /// Of the seats that are in an exam.
     pub(super) deadlines: SortedMap<SeatId, Deadline>,
+    pub(super) enrolled: Enrolled,
     pub class: ClassState,
     pub programme: ProgrammeView,
     pub lessons: Vec<Arc<Scenario>>,
@@ -64,16 +66,21 @@ struct SentOrder {
 }
 
 /// What a request has in place of an action.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 enum Plea {
     Wish(Wish),
     Grant(Grant),
+    Merge(Merge),
+    ExtendTo(u64),
 }
 
 #[derive(Serialize)]
-struct WithGrant<'r, R> {
+struct WithPlea<'r, R> {
     #[serde(flatten)]
     request: &'r R,
-    grant: &'r Grant,
+    #[serde(flatten)]
+    plea: &'r Plea,
 }
 
 enum Held {
@@ -97,6 +104,17 @@ pub fn give_extra_time(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, m
     client.wishes.push_back(Plea::Grant(Grant { serial: client.serial, seats, minutes }));
 }
 
+/// Gives a guest's work to a person on the roster.
+pub fn merge_seats(client: &mut TeacherClient, merge: Merge) {
+    client.wishes.push_back(Plea::Merge(merge));
+}
+
+/// Moves the end of the class later. A class that has ended is open for that long from now.
+pub fn extend_class(client: &mut TeacherClient, hours: u32) {
+    let from = client.class.ends_at.max(client.class.now);
+    client.wishes.push_back(Plea::ExtendTo(from + 3_600 * u64::from(hours)));
+}
+
 impl TeacherClient {
     #[must_use]
     pub fn new(transport: Box<dyn Transport>, id: ClientId, secret: String) -> Self {
@@ -116,6 +134,7 @@ impl TeacherClient {
             renumbering: None,
             start_trial: None,
             deadlines: SortedMap::new(),
+            enrolled: Enrolled::new(),
             class: ClassState::default(),
             lessons: Vec::new(),
             seats: BTreeMap::new(),
@@ -211,13 +230,13 @@ impl TeacherClient {
             match outcome {
                 Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
                     self.take_deadlines(&view, stamp.as_ref());
-                    self.take_programme(stamp);
+                    self.take_roster_and_programme(stamp);
                     self.merge(view)
                 }
                 Outcome::FellBack(view, stamp) => {
                     self.take_deadlines(&view, Some(&stamp));
                     self.recover(view, stamp.last_serial);
-                    self.take_programme(Some(stamp));
+                    self.take_roster_and_programme(Some(stamp));
                 }
                 _ => {}
             }
@@ -237,8 +256,12 @@ impl TeacherClient {
         self.deadlines.extend(stamp.into_iter().flat_map(|stamp| stamp.deadlines.iter().copied()));
     }
 
-    fn take_programme(&mut self, stamp: Option<Stamp>) {
-        if let Some(programme) = stamp.and_then(|stamp| stamp.programme) {
+    fn take_roster_and_programme(&mut self, stamp: Option<Stamp>) {
+        let Some(stamp) = stamp else { return };
+        if let Some(enrolled) = stamp.enrolled {
+            self.enrolled = enrolled;
+        }
+        if let Some(programme) = stamp.programme {
             self.programme = programme;
         }
     }
@@ -263,7 +286,7 @@ impl TeacherClient {
         let unsent = std::mem::take(&mut self.queue);
         let watched = self.watched.take();
         // The numbers in a grant may be those of other seats now.
-        self.wishes.retain(|plea| matches!(plea, Plea::Wish(_)));
+        self.wishes.retain(|plea| !matches!(plea, Plea::Grant(_)));
         self.attempt = None;
         self.lessons.clear();
         self.merge(view);
@@ -375,10 +398,8 @@ impl TeacherClient {
         self.is_wish_under_way = self.queue.is_empty();
         if let Some(action) = self.queue.front() {
             self.connection.send(Channel::Action, &Request { action: Some(action), ..request });
-        } else if let Some(Plea::Wish(wish)) = self.wishes.front() {
-            self.connection.send_wish(&request, wish);
-        } else if let Some(Plea::Grant(grant)) = self.wishes.front() {
-            self.connection.send(Channel::Action, &WithGrant { request: &request, grant });
+        } else if let Some(plea) = self.wishes.front() {
+            self.connection.send(Channel::Action, &WithPlea { request: &request, plea });
         }
     }
 

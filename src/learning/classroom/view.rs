@@ -87,7 +87,7 @@ impl Class {
         let latest = seat.attempts.len() - 1;
         let have = have.filter(|have| have.id.seat == seat_id && have.id.number <= latest);
         let number = have.map_or(latest, |have| have.id.number);
-        let attempt = &seat.attempts[number];
+        let attempt = &seat.attempts[seat.present_number(number)];
         // The handout changes whenever more is disclosed, and with extra time.
         let has_scenario = have.is_some_and(|have| have.disclosed == attempt.disclosed)
             && attempt.sitting.as_ref().is_none_or(|sitting| sitting.limit_version <= since);

@@ -185,3 +185,21 @@ fn a_gap_in_the_log_is_named_and_the_class_goes_on_once_it_is_closed() {
     assert_eq!(names(&server), "Ada Bob Di");
     assert_eq!(outcome(&postgres, &postgres.url(), &[]), "ok");
 }
+
+#[needs(postgres)]
+#[test]
+fn an_extension_outlasts_a_failover_and_moves_the_deletion_of_every_row() {
+    let postgres = Postgres::start();
+    let folder = tempfile::tempdir().unwrap();
+    let server = Server::start(folder.path(), &["--database", &postgres.url()]);
+    postgres.sql(COPY);
+
+    let end = podlab::class_server::now() + 30 * 86_400;
+    teacher_view(&server, json!({"client": 1, "since": 0, "extendTo": end}));
+    postgres.sql(RESTORE);
+    server.join("Ada");
+
+    assert_eq!(teacher_view(&server, action(Value::Null))["class"]["endsAt"], end);
+    // PostgreSQL refuses a constraint that any row breaks.
+    postgres.sql(&format!("ALTER TABLE podlab_classes ADD CHECK (delete_at > {end})"));
+}

@@ -29,7 +29,7 @@ pub(super) fn link_of(server: &Server, name: &str) -> String {
     row.rsplit(',').nth(1).unwrap().to_owned()
 }
 
-fn join(server: &Server, code: &str, name: &str) -> (u16, String) {
+pub(super) fn join(server: &Server, code: &str, name: &str) -> (u16, String) {
     let request = json!({"code": code, "name": name, "nonce": format!("{name:-<16}")});
     server.request("api/join", "", request)
 }
@@ -165,6 +165,43 @@ fn a_changed_roster_keeps_the_links() {
     drop(serve(folder.path(), ROSTER, &[]));
     let without_the_option = Server::start(folder.path(), &[]);
     assert_eq!(["Ada", "Zoë", "Grace"].map(|name| code(&without_the_option, name)), before);
+}
+
+#[test]
+fn a_roster_whose_identifiers_point_to_other_people_is_refused_with_its_rows() {
+    let before = "ID,Name,Email\n1,Seat B,b@x\n7,Seat C,c@x\n";
+    let cases: [(&str, &[&str]); 6] = [
+        // A latecomer is sorted in, and the rows are numbered again.
+        ("ID,Name,Email\n1,Seat A,a@x\n2,Seat B,b@x\n", &["row 2", "row 3", "Seat B"]),
+        ("ID,Name\n1,Seat A\n2,Seat B\n", &["row 2", "row 3", "Seat B"]),
+        // Somebody new has the number of somebody who has left.
+        ("ID,Name,Email\n7,Seat C,c@x\n1,Seat A,a@x\n", &["row 3", "Seat B"]),
+        ("ID,Name\n1,Seat C\n", &["row 2", "Seat B", "Seat C"]),
+        // One column was sorted without the others.
+        ("ID,Name,Email\n1,Seat B,c@x\n7,Seat C,B@x\n", &["row 2", "row 3"]),
+        ("ID,Name,Email\n1,Seat C,b@x\n7,Seat B,c@x\n", &["row 2", "row 3"]),
+    ];
+
+    let folder = tempfile::tempdir().unwrap();
+    let enrolled = people(&serve(folder.path(), before, &[]));
+    let file = folder.path().join("roster.csv");
+    for (roster, expected) in cases {
+        std::fs::write(&file, roster).unwrap();
+        let printed = Server::refusal(folder.path(), &["--roster", file.to_str().unwrap()]);
+        assert!(expected.iter().all(|part| printed.contains(part)), "{roster}{printed}");
+    }
+    assert_eq!(people(&Server::start(folder.path(), &[])), enrolled);
+}
+
+#[test]
+fn a_namesake_may_be_added_or_renamed_and_a_new_name_is_reported() {
+    let folder = tempfile::tempdir().unwrap();
+    drop(serve(folder.path(), "ID,Name\n1,Li Wei\n", &[]));
+    drop(serve(folder.path(), "ID,Name\n2,Li Wei\n1,Li Wei\n", &[]));
+
+    let server = serve(folder.path(), "ID,Name\n2,Li Wei\n1,Li Wen\n", &[]);
+    let expected = r#"row 3: "Li Wen" has the link and the work of "Li Wei""#;
+    assert!(server.greeting.contains(expected), "{}", server.greeting);
 }
 
 #[test]

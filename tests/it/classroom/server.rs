@@ -1,5 +1,6 @@
 //! `podlab classroom` and PostgreSQL as processes on loopback.
 
+use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
@@ -36,15 +37,34 @@ impl Server {
 
     /// The programme begins with `lesson.yaml` of the folder if there is one, and else with
     /// [`LESSON`].
-    pub(super) fn at(address: &str, folder: &Path, arguments: Vec<String>) -> Self {
+    fn command(address: &str, folder: &Path, arguments: &[impl AsRef<OsStr>]) -> Command {
         let own = folder.join("lesson.yaml");
         let mut command = Command::new(program());
         command
             .args(["classroom", "--lang", "en", "--listen", address])
             .arg(if own.exists() { &own } else { Path::new(LESSON) })
-            .args(&arguments)
+            .args(arguments)
             .env("PODLAB_DATA", folder);
-        let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
+        command.stdin(Stdio::null()).stdout(Stdio::piped());
+        command
+    }
+
+    /// The error of a start that has to fail.
+    pub(super) fn refusal(folder: &Path, arguments: &[&str]) -> String {
+        let mut command = Self::command("127.0.0.1:0", folder, arguments);
+        let mut child = command.stderr(Stdio::piped()).spawn().unwrap();
+        let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
+        if lines.any(|line| line.unwrap().starts_with("Address")) {
+            child.kill().unwrap();
+        }
+
+        let output = child.wait_with_output().unwrap();
+        assert_eq!(output.status.code(), Some(2), "the start was not refused");
+        String::from_utf8(output.stderr).unwrap()
+    }
+
+    pub(super) fn at(address: &str, folder: &Path, arguments: Vec<String>) -> Self {
+        let mut child = Self::command(address, folder, &arguments).spawn().unwrap();
         let mut output = BufReader::new(child.stdout.take().unwrap());
         let mut greeting = String::new();
         while !greeting.contains("are deleted in") {

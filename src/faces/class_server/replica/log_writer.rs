@@ -41,6 +41,8 @@ pub struct LogWriter {
     last_row: RowHead,
     snapshot_bytes: usize,
     event_bytes: usize,
+    /// What this server has written to the column of that name, by which all servers delete classes.
+    delete_at: Option<u64>,
     /// What has to be written after a loss, before anything else.
     recovery: Option<Vec<Event>>,
     has_unreported_loss: bool,
@@ -88,6 +90,7 @@ impl LogWriter {
             last_row: RowHead::default(),
             snapshot_bytes: 0,
             event_bytes: 0,
+            delete_at: None,
             recovery: None,
             has_unreported_loss: false,
         };
@@ -108,8 +111,7 @@ impl LogWriter {
     /// # Errors
     /// When the class cannot be deleted, or another has taken its place.
     pub async fn run(mut self, mut report: impl FnMut(&anyhow::Error)) -> Result<()> {
-        let delete_at = self.replica.class().settings.delete_at;
-        while now() < delete_at {
+        while self.delete_at.is_none_or(|delete_at| now() < delete_at) {
             let mut submissions = Vec::new();
             tokio::select! {
                 _ = self.submissions.recv_many(&mut submissions, BATCH_EVENTS_MAX) => {}
@@ -218,7 +220,17 @@ impl LogWriter {
         let mut database = self.take_database().await?;
         let outcomes = self.append_and_read(&mut database, events).await?;
         while let Some(recovery) = self.recovery.take() {
-            self.append_and_read(&mut database, &recovery).await?;
+            if let Err(error) = self.append_and_read(&mut database, &recovery).await {
+                // The older copy may lack an extension, and would then be deleted too early.
+                self.recovery = Some(recovery);
+                return Err(error);
+            }
+        }
+
+        let delete_at = self.replica.class().settings.delete_at;
+        if self.delete_at != Some(delete_at) {
+            database.set_delete_at(self.replica.name(), delete_at).await?;
+            self.delete_at = Some(delete_at);
         }
         self.database = Some(database);
 
@@ -368,6 +380,7 @@ impl LogWriter {
         if !stored.has_passed(class.mark()) {
             self.recovery = Some(events_after_loss(&class, &stored));
             self.id = random_number();
+            self.delete_at = None;
             self.has_unreported_loss = true;
         }
         *class = stored;

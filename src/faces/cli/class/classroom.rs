@@ -12,7 +12,7 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use podlab_class_server::client::{Address, DEFAULT_PORT};
 use podlab_class_server::database::{Location, Target};
-use podlab_class_server::replica::{Replica, commit_at_start};
+use podlab_class_server::replica::{LogWriter, Replica, commit_at_start};
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
 use podlab_class_server::server::{Options, Server};
 use podlab_class_server::{links, now, pages, tls};
@@ -22,6 +22,7 @@ use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::grouped;
+use podlab_classroom::schedule::Term;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Size, catalog};
 use podlab_session::grade::Grade;
@@ -29,6 +30,7 @@ use podlab_wire::http_server;
 use podlab_wire::site::Site;
 
 use super::course::{self, Course, CourseOptions};
+use super::restart;
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
@@ -76,7 +78,8 @@ pub struct Classroom {
     /// The share of the points of all lessons that passes; an exam has its own [default: 66].
     #[arg(long, value_name = "PERCENT", value_parser = clap::value_parser!(u32).range(0..=100))]
     pub pass_mark: Option<u32>,
-    /// How long a new class lasts, such as 90m, 12h or 7d.
+    /// How long the class lasts from its first start, such as 90m, 12h or 7d. A longer one extends
+    /// or reopens a class that exists.
     #[arg(long, default_value = "12h", value_parser = days_or_duration)]
     pub duration: SimDuration,
     /// How long after that its names and inputs are deleted.
@@ -121,7 +124,7 @@ pub(crate) fn classroom(
     };
 
     // A seat has two connections at most, and a full class may still let in half as many again.
-    let seats = u64::from(args.seats).max(course.people.len() as u64);
+    let seats = u64::from(args.seats).max(course.people_count() as u64);
     let files_needed = 3 * seats + 100;
     if rlimit::increase_nofile_limit(u64::MAX).is_ok_and(|limit| limit < files_needed) {
         writeln!(
@@ -179,17 +182,8 @@ async fn serve(
     // Read before the database is touched, so that a wrong file begins no class.
     let given = given_certificate(args)?;
 
-    // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
-    let new = new_class(args, lessons, &url)?;
-    let new_code = new.settings.code.clone();
-    let (replica, mut log) = Replica::open(location(args)?, &args.class, new).await?;
-
+    let (replica, log, remarks) = open_class(args, lessons, course, &url).await?;
     let settings = replica.class().settings.clone();
-    let is_new = settings.code == new_code;
-    let mut events = course.events(&replica.class(), is_new);
-    events.extend(args.own_pace.then_some(Event::Pace(Pace::Own)));
-    events.extend(args.pass_mark.map(Event::PassMark));
-    commit_at_start(&mut log, &events).await?;
 
     let (acceptor, fingerprint) = match given {
         Some(given) => given,
@@ -198,7 +192,7 @@ async fn serve(
     let own_fingerprint =
         (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
 
-    let greeting = greeting(args, &replica.class(), &url, own_fingerprint.as_deref(), is_new);
+    let greeting = greeting(args, &replica.class(), &url, own_fingerprint.as_deref(), remarks);
 
     let options = Options {
         url: url.to_string(),
@@ -234,6 +228,50 @@ async fn serve(
         stopped = termination_signal() => return Ok(stopped?),
     }
     Ok(writeln!(out, "The time of the class is over. Its names and inputs are deleted.")?)
+}
+
+/// Begins the class or goes on with it, and applies the options. Also returns what the teacher has
+/// to be told about that.
+async fn open_class(
+    args: &Classroom,
+    lessons: Vec<Arc<ClassLesson>>,
+    course: Course,
+    url: &Address,
+) -> Result<(Arc<Replica>, LogWriter, Vec<String>)> {
+    let named: Vec<String> = lessons.iter().map(|lesson| lesson.name().to_owned()).collect();
+    let term =
+        Term { duration_seconds: args.duration.as_secs(), keep_seconds: args.keep.as_secs() };
+
+    // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
+    let new = new_class(args, lessons, url)?;
+    let new_code = new.settings.code.clone();
+    let (replica, mut log) = Replica::open(location(args)?, &args.class, new).await?;
+
+    let mut remarks = Vec::new();
+    let mut events = Vec::new();
+    {
+        let class = replica.class();
+        let is_new = class.settings.code == new_code;
+        remarks.extend(course.check_roster(&class)?);
+        if !is_new {
+            let (name, seats) = (&args.class, class.seats.len());
+            remarks.push(format!(
+                "The class \"{name}\" goes on with {seats} seats. --class NAME begins another."
+            ));
+            remarks.extend(restart::programme_remarks(&class, &named));
+        }
+
+        let schedule = restart::schedule(&class, term, course.given, now(), &mut remarks);
+        if Arrangements::of(&class).term != Some(schedule.term) {
+            events.push(Event::Schedule(schedule));
+        }
+        events.extend(args.own_pace.then_some(Event::Pace(Pace::Own)));
+        events.extend(args.pass_mark.map(Event::PassMark));
+        events.extend(course.events(&class, is_new));
+    }
+
+    commit_at_start(&mut log, &events).await?;
+    Ok((replica, log, remarks))
 }
 
 /// The acceptor and fingerprint of `--tls-cert`, if that is given.
@@ -315,7 +353,8 @@ fn location(args: &Classroom) -> Result<Target> {
 }
 
 fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) -> Result<Class> {
-    let ends_at = now() + args.duration.as_secs();
+    let started_at = now();
+    let ends_at = started_at + args.duration.as_secs();
     let settings = Settings {
         code: random_code(CODE_LENGTH),
         teacher_secret: random_code(SECRET_LENGTH),
@@ -323,7 +362,7 @@ fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) ->
         results_secret: random_code(SECRET_LENGTH),
         certificate: tls::self_signed(url.host())?,
         seed: 1,
-        started_at: now(),
+        started_at,
         delete_at: ends_at + args.keep.as_secs(),
     };
     Ok(Class::new(settings, lessons, ends_at))
@@ -334,7 +373,7 @@ fn greeting(
     class: &Class,
     url: &Address,
     own_fingerprint: Option<&str>,
-    is_new: bool,
+    remarks: Vec<String>,
 ) -> String {
     let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } =
         &class.settings;
@@ -358,13 +397,7 @@ fn greeting(
     if args.listen.ip().is_loopback() && !args.behind_proxy {
         lines.push("Only this computer can join. For the room, add --listen 0.0.0.0".to_owned());
     }
-    if !is_new {
-        let name = &args.class;
-        let seats = class.seats.len();
-        lines.push(format!(
-            "The class \"{name}\" goes on with {seats} seats. --class NAME begins another."
-        ));
-    }
+    lines.extend(remarks);
 
     if class.rules.pace == Pace::Own {
         lines.push("The seats go through the lessons at their own pace.".to_owned());
@@ -381,9 +414,5 @@ fn greeting(
 }
 
 fn time_until(unix_seconds: u64) -> String {
-    match unix_seconds.saturating_sub(now()).div_ceil(60) {
-        minutes @ ..120 => format!("{minutes} min"),
-        minutes @ ..2_880 => format!("{} h", minutes / 60),
-        minutes => format!("{} days", minutes / 1_440),
-    }
+    restart::time_span(unix_seconds.saturating_sub(now()))
 }

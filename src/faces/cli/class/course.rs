@@ -16,7 +16,8 @@ use podlab_classroom::weights::Weights;
 use podlab_scenario::{load_stored, paper};
 use podlab_session::Session;
 
-use super::roster;
+use super::restart::GivenOptions;
+use super::roster::{self, RosterFile};
 
 const WEIGHT_MAX: u16 = 1_000;
 
@@ -30,12 +31,15 @@ pub(crate) struct CourseOptions {
     /// the weight. Can be repeated [default: 1 for each].
     #[arg(long, value_name = "NAME=NUMBER", value_parser = named_weight)]
     weight: Vec<(String, u16)>,
+    #[command(flatten)]
+    given: GivenOptions,
 }
 
 /// What the options say. It is checked before the database is touched, so that a mistake begins no
 /// class.
 pub(super) struct Course {
-    pub people: Vec<Person>,
+    pub given: GivenOptions,
+    roster: Option<RosterFile>,
     weights: Option<Weights>,
 }
 
@@ -52,13 +56,22 @@ impl Course {
     pub(super) fn of(options: &CourseOptions, lessons: &[Arc<ClassLesson>]) -> Result<Self> {
         lessons.iter().try_for_each(|lesson| check_papers(lesson))?;
 
-        let people = options.roster.as_deref().map(roster::read).transpose()?;
-        let with_secret = |person| Person { secret: random_code(SECRET_LENGTH), ..person };
         let has_weights = !options.weight.is_empty();
         Ok(Self {
-            people: people.into_iter().flatten().map(with_secret).collect(),
+            given: options.given,
+            roster: options.roster.as_deref().map(roster::read).transpose()?,
             weights: has_weights.then(|| weights(&options.weight, lessons)).transpose()?,
         })
+    }
+
+    pub(super) fn people_count(&self) -> usize {
+        self.roster.as_ref().map_or(0, |file| file.entries.len())
+    }
+
+    /// See [`roster::changes::check`].
+    pub(super) fn check_roster(&self, class: &Class) -> Result<Vec<String>> {
+        let Some(file) = &self.roster else { return Ok(Vec::new()) };
+        roster::changes::check(file, &Arrangements::of(class).roster)
     }
 
     /// What the class lacks. One that an earlier release has begun goes on without weights, unless
@@ -69,8 +82,10 @@ impl Course {
             all.push(Event::Deadlines);
         }
         all.extend(self.weights.or_else(|| is_new.then(Weights::default)).map(Event::Weights));
-        if !self.people.is_empty() {
-            all.push(Event::Roster(self.people));
+        if let Some(file) = self.roster {
+            let with_secret = |person| Person { secret: random_code(SECRET_LENGTH), ..person };
+            let people = file.entries.into_iter().map(|entry| with_secret(entry.person));
+            all.push(Event::Roster(people.collect()));
         }
 
         for lesson in class.programme().into_iter().map(|index| &class.lessons[index]) {

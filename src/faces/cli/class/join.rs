@@ -12,7 +12,7 @@ use podlab_tui::App;
 
 use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
-use crate::failure::Failure;
+use crate::failure::{Failure, warn};
 use crate::{files, plain, play};
 
 #[derive(Debug, clap::Args)]
@@ -56,7 +56,12 @@ pub fn join(
     let client = connection.client(&runtime, out)?;
     let path = connection.file(&code, "json")?;
 
-    let saved = if path.exists() && !args.new_seat {
+    let has_seat = path.exists() && !args.new_seat;
+    if args.name.is_some() && (has_seat || code.len() == SECRET_LENGTH) {
+        warn("--name is not used, since the seat has a name already");
+    }
+
+    let saved = if has_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
         saved.map_err(|error| {
             Failure::input(format!("{}: {error}; --new-seat begins anew", path.display()))
@@ -105,7 +110,10 @@ pub fn join(
 
     sync_while(&mut app, App::has_unsent_inputs);
     if network_error.is_rejected() {
-        writeln!(out, "The class does not know this seat any more. --new-seat takes another.")?;
+        writeln!(
+            out,
+            "The class does not know this seat any more. Use your own link, or --new-seat takes another."
+        )?;
     } else if app.has_unsent_inputs() {
         network_error.report();
         writeln!(

@@ -4,6 +4,7 @@ pub mod classroom;
 pub(crate) mod course;
 pub mod join;
 mod network_error;
+mod restart;
 mod roster;
 pub mod teach;
 pub(crate) mod trial_process;

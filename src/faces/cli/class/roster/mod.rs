@@ -1,6 +1,7 @@
 //! Reads a roster as a registrar's spreadsheet saves it.
 
 mod cells;
+pub(super) mod changes;
 mod header;
 mod sheet;
 
@@ -20,8 +21,18 @@ use crate::files;
 const PEOPLE_MAX: usize = 10_000;
 const PROBLEMS_SHOWN_MAX: usize = 10;
 
+pub(super) struct RosterFile {
+    name: String,
+    pub entries: Vec<Entry>,
+}
+
+pub(super) struct Entry {
+    row: usize,
+    pub person: Person,
+}
+
 /// The people of a file, without secrets. An error names the rows, as a spreadsheet counts them.
-pub(super) fn read(path: &Path) -> Result<Vec<Person>> {
+pub(super) fn read(path: &Path) -> Result<RosterFile> {
     let file = path.display().to_string();
     let sheet = Sheet::decode(&file, &files::read_bytes(path)?)?;
     let (header, rows) =
@@ -41,20 +52,14 @@ pub(super) fn read(path: &Path) -> Result<Vec<Person>> {
                     let Row { number, .. } = row;
                     warn(format!("{file}: row {number}: \"{}\" has only a name", person.name));
                 }
-                people.push(person);
+                people.push(Entry { row: row.number, person });
             }
             Ok(None) => {}
             Err(problem) => problems.push(format!("{file}: row {}: {problem}", row.number)),
         }
     }
 
-    if problems.len() > PROBLEMS_SHOWN_MAX {
-        let more = problems.split_off(PROBLEMS_SHOWN_MAX).len();
-        problems.push(format!("and {more} more rows"));
-    }
-    if !problems.is_empty() {
-        bail!("{}", problems.join("\n"));
-    }
+    refuse(problems)?;
     ensure!(!people.is_empty(), "{file}: there is nobody below the header");
     ensure!(
         people.len() <= PEOPLE_MAX,
@@ -68,7 +73,27 @@ pub(super) fn read(path: &Path) -> Result<Vec<Person>> {
     if !header.ignored.is_empty() {
         warn(format!("{file}: these columns are not used: {}", header.ignored.join(", ")));
     }
-    Ok(people)
+    Ok(RosterFile { name: file, entries: people })
+}
+
+/// Fails with the first of the problems, if there are any.
+fn refuse(mut problems: Vec<String>) -> Result<()> {
+    if problems.len() > PROBLEMS_SHOWN_MAX {
+        let more = problems.split_off(PROBLEMS_SHOWN_MAX).len();
+        problems.push(format!("and {more} more rows"));
+    }
+    if !problems.is_empty() {
+        bail!("{}", problems.join("\n"));
+    }
+    Ok(())
+}
+
+fn caption(identifier: Identifier) -> &'static str {
+    match identifier {
+        Identifier::StudentNumber => "student number",
+        Identifier::Email => "e-mail address",
+        Identifier::Login => "login",
+    }
 }
 
 /// Namesakes are fine if an identifier tells them apart. `seen` has the row of each identifier, and
@@ -83,12 +108,7 @@ fn check_unique(
 
     for (which, value) in identifiers.into_iter().chain(name).filter(|(_, it)| !it.is_empty()) {
         let first = *seen.entry((which, value.to_lowercase())).or_insert(row.number);
-        let what = match which {
-            Some(Identifier::StudentNumber) => "student number",
-            Some(Identifier::Email) => "e-mail address",
-            Some(Identifier::Login) => "login",
-            None => "name",
-        };
+        let what = which.map_or("name", caption);
         ensure!(first == row.number, "the {what} \"{value}\" is in row {first} too");
     }
     Ok(())
