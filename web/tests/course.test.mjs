@@ -56,7 +56,7 @@ test("a roster, weights, and an exam that ends by the server's clock", async (t)
   const ada = await open(linkOf("Ada").slice(0, -2));
   await sees(ada, "This link does not open a seat");
   await ada.getByLabel("Code").fill(printed("Code"));
-  await ada.getByLabel("name").fill("ada lovelace");
+  await ada.getByLabel("name").fill("ada");
   await press(ada, "Enter");
   await sees(ada, "This name is on the roster");
   await picture(ada, "course-refused");
@@ -79,6 +79,8 @@ test("a roster, weights, and an exam that ends by the server's clock", async (t)
   await press(teacher, "p", "n");
   await sees(teacher, "2. The final");
   await press(teacher, "Enter");
+  await sees(teacher, "Not now");
+  await press(teacher, "ArrowDown", "Enter");
   await sees(ada, "ConfigMap amber");
   await sees(zoe, "ConfigMap birch");
   await press(teacher, "p");

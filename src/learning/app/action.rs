@@ -1,5 +1,6 @@
 //! The actions that keys stand for, the views, and the commands about time and about a class.
 
+use podlab_classroom::guests::Merge;
 use podlab_classroom::protocol::{Order, SeatId};
 use podlab_engine::SimTime;
 use podlab_model::Kind;
@@ -357,4 +358,9 @@ pub enum ClassCommand {
     Release(String),
     /// Give the seats that orders go to this many more minutes in their exam.
     ExtraTime(u32),
+    /// Move the end of the class later, or reopen it for that long.
+    ExtendClass {
+        hours: u32,
+    },
+    Merge(Merge),
 }

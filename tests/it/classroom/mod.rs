@@ -6,6 +6,8 @@ mod entrance;
 mod exams;
 #[cfg(unix)] // The tests start PostgreSQL through `sh`.
 mod failover;
+mod guests;
+mod hidden_screens;
 mod homework;
 mod load;
 mod own_pace;
@@ -13,6 +15,8 @@ mod panics;
 #[cfg(unix)]
 mod postgres;
 mod records;
+mod resending;
+mod restarts;
 mod results;
 mod roster;
 pub(crate) mod server;

@@ -1,7 +1,7 @@
 //! The results of a class, and the page for its projector.
 
-use std::sync::{Arc, Condvar, Mutex};
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 
 use podlab::class_server::client::{Address, Client};

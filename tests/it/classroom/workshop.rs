@@ -107,9 +107,20 @@ impl Room {
     pub(super) fn join_in_second_lesson(&mut self, name: &str, pattern: &str) -> usize {
         let seat = self.join(name);
         self.does(TEACHER, "", &format!("{name} +working"));
-        self.does(TEACHER, "n enter", "Sending");
+        if self.does(TEACHER, "n enter", "Sending|Not now").contains("Not now") {
+            self.does(TEACHER, "down enter", "Sending");
+        }
         self.does(seat, "", pattern);
         seat
+    }
+
+    /// Chooses the item of the teacher's menu that has this label.
+    #[track_caller]
+    pub(super) fn teacher_chooses(&mut self, label: &str, pattern: &str) -> String {
+        let menu = self.does(TEACHER, "ctrl-o", label);
+        let items = menu.lines().skip_while(|line| !line.contains("Class: ")).skip(1);
+        let above = items.take_while(|line| !line.contains(label)).count();
+        self.does(TEACHER, &format!("{}enter", "down ".repeat(above)), pattern)
     }
 
     /// Lets time pass for everybody.
@@ -288,7 +299,7 @@ fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
         Room::with(&[concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml")]);
     let ada = room.join("Ada");
     room.does(TEACHER, "", "Ada +working");
-    room.does(TEACHER, "n down enter", "");
+    room.does(TEACHER, "n down enter down enter", "");
     room.does(ada, "", "ssh one");
 
     room.does(ada, "down enter wait:1s 'kubectl delete cm old' enter", "deleted");

@@ -19,7 +19,7 @@ const TEACHER_KEY = `podlab:teacher:${location.pathname}`;
 /** The id of a text that says why the form is shown again. */
 const REFUSAL_KEY = `podlab:refusal:${location.pathname}`;
 /** The texts for the statuses of a refused join. With any other, the server's own text is shown. */
-const JOIN_REFUSALS: Record<number, TextId> = { 403: "wrongCode", 422: "nameOnRoster" };
+const JOIN_REFUSALS: Record<number, TextId> = { 403: "wrongCode", 410: "classEnded", 422: "nameOnRoster" };
 const nextStart = { poll: 0, action: 0 };
 const randomNumbers = (count: number) => crypto.getRandomValues(new Uint32Array(count));
 
@@ -90,7 +90,8 @@ export async function enter(): Promise<Request> {
 /** Makes the seat of a person's own link that of this browser, where somebody else may have sat before. */
 async function followLink(code: string) {
   const { status, body } = await post("api/join", "", JSON.stringify({ code, name: "", nonce: "" }));
-  if (status !== 200) sessionStorage.setItem(REFUSAL_KEY, status === 0 || status >= 500 ? "noClass" : "unknownLink");
+  const refusal = status === 410 ? "classEnded" : "unknownLink";
+  if (status !== 200) sessionStorage.setItem(REFUSAL_KEY, status === 0 || status >= 500 ? "noClass" : refusal);
   const secret: string = status === 200 ? JSON.parse(body).secret : await join(code);
 
   // The link is a key to the seat, and a neighbour can read the address bar.

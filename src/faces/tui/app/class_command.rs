@@ -2,6 +2,8 @@
 
 use podlab_app::action::ClassCommand;
 use podlab_app::class::Role;
+use podlab_app::class::teacher::Teacher;
+use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_classroom::programme::{Pace, Wish};
 use podlab_classroom::protocol::Order;
@@ -56,15 +58,18 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             ClassCommand::TogglePause => teacher.order(Order::Pause(!teacher.are_targets_paused())),
             ClassCommand::Order(order) => {
                 teacher.order(order);
-                let values = [("name", teacher.targets_text(locale).into())];
-                notifier.show(locale.with("class-sent", &values), Meaning::Good);
+                notifier.show(sending(teacher, locale), Meaning::Good);
             }
             ClassCommand::ExtraTime(minutes) => {
                 let seats = teacher.targets();
                 teacher_client::give_extra_time(&mut teacher.client, seats, minutes);
-                let values = [("name", teacher.targets_text(locale).into())];
-                notifier.show(locale.with("class-sent", &values), Meaning::Good);
+                notifier.show(sending(teacher, locale), Meaning::Good);
             }
+            ClassCommand::ExtendClass { hours } => {
+                teacher_client::extend_class(&mut teacher.client, hours);
+                notifier.show(sending(teacher, locale), Meaning::Good);
+            }
+            ClassCommand::Merge(merge) => teacher_client::merge_seats(&mut teacher.client, merge),
             ClassCommand::ToggleSharing => teacher.toggle_sharing(),
             ClassCommand::End => teacher.client.end(),
             ClassCommand::TogglePace => {
@@ -84,4 +89,8 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             | ClassCommand::OpenLesson(_) => {}
         },
     }
+}
+
+fn sending(teacher: &Teacher, locale: &Locale) -> String {
+    locale.with("class-sent", &[("name", teacher.targets_text(locale).into())])
 }

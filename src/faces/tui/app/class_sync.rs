@@ -98,6 +98,11 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
     is_for_menu
 }
 
+/// Whether this is a seat whose own screens are hidden by the one that the teacher shares.
+pub(super) fn is_covered(ui: &Ui) -> bool {
+    ui.class.as_ref().and_then(ClassLink::seat).is_some_and(|seat| seat.shared_screen().is_some())
+}
+
 /// Whether this is a seat that only watches, and so takes no input. If so, the learner is told.
 pub(super) fn refuses_input(ui: &mut Ui) -> bool {
     let refusal = ui.class.as_ref().and_then(ClassLink::why_only_watching);

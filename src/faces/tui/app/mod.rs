@@ -140,6 +140,11 @@ impl App {
             }
             _ if is_loading => return,
             Event::Key(key) => self.key(&key),
+            Event::Paste(_) | Event::ScrollUp | Event::ScrollDown
+                if class_sync::is_covered(&self.ui) =>
+            {
+                return;
+            }
             Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
             Event::Click { column, row } => {
                 self.on(Event::Mouse { action: MouseAction::Press, column, row });

@@ -14,6 +14,7 @@ use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_session::Session;
 
+use crate::action::Action;
 use crate::locale::Locale;
 use crate::symbols::Meaning;
 pub use seat::SaveSeat;
@@ -95,6 +96,18 @@ impl ClassLink {
 
     pub fn is_loading(&self) -> bool {
         self.loading_percent.is_some()
+    }
+
+    /// Whether an action would reach the list of seats while a line that asks to wait is in its
+    /// place. A teacher who types `k get no` for a seat that is still opening must not send the next
+    /// lesson with its `n`. Only the way out stays open.
+    pub fn is_for_hidden_list(&self, action: &Action) -> bool {
+        match self.teacher() {
+            _ if *action == Action::Interrupt => false,
+            Some(teacher) if teacher.shows_list() => false,
+            Some(teacher) if teacher.watched().is_some() => *action != Action::Back,
+            _ => *action != Action::Quit,
+        }
     }
 
     pub fn shows(&self, attempt: AttemptId) -> bool {

@@ -1,6 +1,7 @@
 //! The app as the teacher's.
 
 use podlab_classroom::attempt_copy::AttemptCopy;
+use podlab_classroom::guests;
 use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SortedSet;
@@ -34,6 +35,18 @@ impl Teacher {
         self.client.seats.get(&self.client.watched()?)
     }
 
+    /// Whether the list of seats is shown while no session is. It is not before the server has
+    /// answered, nor while a seat opens.
+    pub fn shows_list(&self) -> bool {
+        let is_damaged = self.client.attempt.as_ref().is_some_and(AttemptCopy::is_damaged);
+        !self.client.lessons.is_empty() && (self.watched().is_none() || is_damaged)
+    }
+
+    pub fn is_guest(&self, seat: &SeatRow) -> bool {
+        let enrolled = guests::enrolled(&self.client);
+        !enrolled.is_empty() && !enrolled.contains_key(&seat.secret)
+    }
+
     pub fn has_taken_over(&self) -> bool {
         self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_playing())
     }
@@ -45,6 +58,14 @@ impl Teacher {
             Some(seat) => Some(vec![seat]),
             None if self.marked.is_empty() => None,
             None => Some(self.marked.iter().copied().collect()),
+        }
+    }
+
+    /// The rows of the seats that orders go to.
+    pub fn target_rows(&self) -> Vec<&SeatRow> {
+        match self.targets() {
+            Some(seats) => seats.iter().filter_map(|id| self.client.seats.get(id)).collect(),
+            None => self.client.seats.values().collect(),
         }
     }
 

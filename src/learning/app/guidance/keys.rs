@@ -146,13 +146,12 @@ pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let session = context.session();
     let is_past = session.is_some_and(Session::is_in_the_past);
     let is_paused = !is_past && session.is_some_and(|session| session.pace().is_paused());
-    // A seat sees the roster while it waits for its lesson, but the keys there are the teacher's.
-    let is_waiting =
-        screen == ScreenName::Roster && context.class.is_some_and(|it| it.teacher().is_none());
+    let class = context.class.filter(|_| screen == ScreenName::Roster);
 
     let [mut urgent, mut rest, mut help] = [const { Vec::new() }; 3];
     for mut entry in keymap::on(screen) {
         let list = match entry.action {
+            _ if class.is_some_and(|it| it.is_for_hidden_list(&entry.action)) => continue,
             Action::Help => &mut help,
             Action::Back if is_past && keymap::is_base(screen) => {
                 entry.hint = "key-present";
@@ -168,7 +167,6 @@ pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
                 &mut rest
             }
             Action::Enter | Action::Back if screen == ScreenName::Tasks => continue,
-            _ if is_waiting && entry.action != Action::Quit => continue,
             _ if entry.rank >= RANK_HELP_ONLY || is_useless(context, &entry.action) => continue,
             _ => &mut rest,
         };

@@ -81,8 +81,13 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
     let step = (seat.steps_done + usize::from(!is_exam)).min(steps);
 
     let mark = if teacher.marked.contains(&id) { "*" } else { " " };
+    let name = if teacher.is_guest(seat) {
+        context.locale.with("class-guest", &[("name", seat.name.as_str().into())])
+    } else {
+        seat.name.clone()
+    };
     let cells = [
-        (format!("{mark} {}", seat.name), Meaning::Text),
+        (format!("{mark} {name}"), Meaning::Text),
         (context.text(state), meaning),
         (format!("{step}/{steps}"), Meaning::Text),
         (time, meaning),
@@ -91,6 +96,20 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
         (lesson.map_or("", |lesson| lesson.name()).to_owned(), Meaning::Muted),
     ];
     cells.map(|(text, meaning)| (text, context.style(meaning))).into()
+}
+
+/// For a seat, and for a teacher who waits for the server or for a replay.
+fn waiting_text(context: &ScreenContext<'_>) -> String {
+    let opening = context.class.and_then(|link| link.teacher()?.watched());
+    match (opening, context.class.and_then(|link| link.loading_percent)) {
+        (Some(seat), percent) => {
+            let values =
+                [("name", seat.name.as_str().into()), ("percent", percent.unwrap_or(0).into())];
+            context.locale.with("class-opening", &values)
+        }
+        (None, Some(percent)) => format!("{percent} %"),
+        (None, None) => context.text("class-connecting"),
+    }
 }
 
 impl Screen for Roster {
@@ -103,6 +122,10 @@ impl Screen for Roster {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        if context.class.is_some_and(|link| link.is_for_hidden_list(action)) {
+            return vec![UiCommand::Handled];
+        }
+
         let Some(teacher) = context.class.and_then(ClassLink::teacher) else { return Vec::new() };
         let ranking = teacher.client.ranking();
         let cursor = Roster::cursor(self, &ranking);
@@ -136,17 +159,10 @@ impl Screen for Roster {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let loading = context.class.and_then(|link| link.loading_percent);
-        let teacher = match context.class.and_then(ClassLink::teacher) {
-            Some(teacher) if loading.is_none() && !teacher.client.lessons.is_empty() => teacher,
-            // A seat, or a teacher who waits for the server or for a replay.
-            _ => {
-                let waiting = match loading {
-                    Some(percent) => format!("{percent} %"),
-                    None => context.text("class-connecting"),
-                };
-                return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
-            }
+        let teacher = context.class.and_then(ClassLink::teacher);
+        let Some(teacher) = teacher.filter(|teacher| teacher.shows_list()) else {
+            let style = context.style(Meaning::Muted);
+            return text::put_at(buffer, area, (2, 1), &waiting_text(context), style);
         };
 
         let client = &teacher.client;

@@ -53,12 +53,19 @@ pub(crate) fn lessons(seat: &Seat, locale: &Locale, session: Option<&Session>) -
 pub(crate) fn open(lesson: &ListedLesson, locale: &Locale) -> UiCommand {
     let open = UiCommand::Class(ClassCommand::OpenLesson(lesson.index));
     let Some(question) = exam_question(lesson, locale) else { return open };
+    ask_first(question, "class-exam-start", open, locale)
+}
 
-    // Enter has led here, and may be pressed once too often.
-    let items = vec![
-        (locale.text("class-exam-not-now"), UiCommand::Handled),
-        (locale.text("class-exam-start"), open),
-    ];
+/// Asks before `command` is executed; `yes` is the text id of that answer. The cursor is on the
+/// other one, since enter has led here and may be pressed once too often.
+pub(super) fn ask_first(
+    question: String,
+    yes: &str,
+    command: UiCommand,
+    locale: &Locale,
+) -> UiCommand {
+    let items =
+        vec![(locale.text("class-not-now"), UiCommand::Handled), (locale.text(yes), command)];
     let menu = Menu::new(locale.text("confirm-title"), items).with_question(question);
     UiCommand::Open(Box::new(menu))
 }

@@ -6,12 +6,15 @@ use podlab_app::action::ClassCommand;
 use podlab_app::class::teacher::Teacher;
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::wording::fault_effect;
-use podlab_classroom::programme::Pace;
-use podlab_classroom::protocol::{Instruction, Order, grouped};
+use podlab_classroom::guests::{self, Merge};
+use podlab_classroom::programme::{ListedLesson, Pace};
+use podlab_classroom::protocol::{Instruction, Order, SeatRow, grouped};
+use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::waiver;
 use podlab_session::{ComponentName, Fault, Input, Session};
 
+use super::seat_menu::ask_first;
 use crate::screen::confirm::Confirm;
 use crate::screen::languages;
 use crate::screen::menu::Menu;
@@ -19,6 +22,7 @@ use crate::screen::ui_command::UiCommand;
 
 const NODES_OFFERED: usize = 5;
 const EXTRA_MINUTES: [u32; 7] = [1, 5, 10, 15, 20, 30, 60];
+const EXTENSION_HOURS: [u32; 6] = [1, 4, 24, 3 * 24, 7 * 24, 30 * 24];
 
 fn order(order: Order) -> UiCommand {
     UiCommand::Class(ClassCommand::Order(order))
@@ -75,6 +79,9 @@ pub(crate) fn main(
     if is_anybody_in_exam(teacher) {
         items.push(("class-extra-time", UiCommand::Open(Box::new(extra_time(teacher, locale)))));
     }
+    if session.is_none() && !is_watching {
+        items.extend(extension_or_merge(teacher, locale));
+    }
 
     let restart = order(Order::Instruct(Instruction::RestartStep));
     items.extend([
@@ -116,7 +123,7 @@ pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     let lessons = &teacher.client.programme.lessons;
     let items = lessons.iter().zip(1_usize..).map(|(lesson, number)| {
         let title = locale.read(&lesson.title);
-        (format!("{number}. {title}"), order(Order::Lesson(lesson.index)))
+        (format!("{number}. {title}"), send(lesson, teacher, locale))
     });
 
     let present = teacher.client.lessons.get(present_lesson(teacher)).map(|it| it.name());
@@ -125,12 +132,82 @@ pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     menu.with_cursor(place.map_or(0, |place| place + 1)).with_note(locale.text("class-lesson-note"))
 }
 
+/// Sends a lesson. The teacher is asked first if that starts a clock, or takes seats back to step 1.
+fn send(lesson: &ListedLesson, teacher: &Teacher, locale: &Locale) -> UiCommand {
+    let send = order(Order::Lesson(lesson.index));
+    let seats = teacher.target_rows();
+    let assessment = teacher.client.lessons.get(lesson.index).and_then(|it| it.spec().assessment);
+
+    let (question, yes) = if assessment.is_some() {
+        ("class-send-timed-question", "class-send-timed")
+    } else if !seats.is_empty() && seats.iter().all(|seat| seat.lesson == lesson.index) {
+        ("class-start-over-question", "class-start-over")
+    } else {
+        return send;
+    };
+    let values = [
+        ("title", locale.read(&lesson.title).into()),
+        ("minutes", lesson.minutes.into()),
+        ("name", teacher.targets_text(locale).into()),
+    ];
+    ask_first(locale.with(question, &values), yes, send, locale)
+}
+
+/// The item that extends the class if no seat is marked, or merges the one marked guest.
+fn extension_or_merge(teacher: &Teacher, locale: &Locale) -> Option<(&'static str, UiCommand)> {
+    let class = &teacher.client.class;
+    let (id, menu) = match teacher.target_rows()[..] {
+        _ if teacher.marked.is_empty() => {
+            let id = if class.now < class.ends_at { "class-extend" } else { "class-reopen" };
+            (id, extensions(locale.text(id), class.ends_at.saturating_sub(class.now), locale))
+        }
+        [guest] if teacher.is_guest(guest) => ("class-merge", people(guest, teacher, locale)),
+        _ => return None,
+    };
+    Some((id, UiCommand::Open(Box::new(menu))))
+}
+
+fn extensions(title: String, seconds_left: u64, locale: &Locale) -> Menu {
+    let items = EXTENSION_HOURS.map(|hours| {
+        let label = match hours {
+            ..=24 => locale.with("class-more-hours", &[("hours", hours.into())]),
+            _ => locale.with("class-more-days", &[("days", (hours / 24).into())]),
+        };
+        (label, UiCommand::Class(ClassCommand::ExtendClass { hours }))
+    });
+
+    let minutes = seconds_left.div_ceil(60);
+    let left = [("days", minutes / 1_440), ("hours", minutes / 60 % 24), ("minutes", minutes % 60)];
+    let note = locale.with("class-extend-note", &left.map(|(unit, count)| (unit, count.into())));
+    Menu::new(title, items.into()).with_note(note)
+}
+
+/// The people on the roster, with the cursor on the name that begins most like the guest's.
+fn people(guest: &SeatRow, teacher: &Teacher, locale: &Locale) -> Menu {
+    let mut people = Vec::from_iter(guests::enrolled(&teacher.client).iter());
+    people.stable_sort_by_key(|(_, name)| name.to_lowercase());
+
+    let items = people.iter().map(|&(secret, name)| {
+        let merge = Merge { guest: guest.secret.clone(), person: secret.clone() };
+        let merge = UiCommand::Class(ClassCommand::Merge(merge));
+        let values = [("name", guest.name.as_str().into()), ("person", name.as_str().into())];
+        let question = locale.with("class-merge-question", &values);
+        (name.clone(), ask_first(question, "class-merge-yes", merge, locale))
+    });
+
+    let likeness = |name: &str| {
+        let letters = name.chars().zip(guest.name.chars());
+        letters.take_while(|(own, guests)| own.eq_ignore_ascii_case(guests)).count()
+    };
+    let cursor = people.iter().enumerate().rev().max_by_key(|(_, (_, name))| likeness(name));
+    let title = locale.with("class-merge-title", &[("name", guest.name.as_str().into())]);
+    Menu::new(title, items.collect()).with_cursor(cursor.map_or(0, |(place, _)| place))
+}
+
 /// Of the seats that orders go to. An exam that has run out counts too, since it can go on.
 fn is_anybody_in_exam(teacher: &Teacher) -> bool {
-    let client = &teacher.client;
-    let seats = teacher.targets().unwrap_or_else(|| client.seats.keys().copied().collect());
-    let mut lessons =
-        seats.iter().filter_map(|id| client.lessons.get(client.seats.get(id)?.lesson));
+    let seats = teacher.target_rows();
+    let mut lessons = seats.iter().filter_map(|seat| teacher.client.lessons.get(seat.lesson));
     lessons.any(|it| it.spec().assessment.is_some_and(|it| it.kind == AssessmentKind::Exam))
 }
 
@@ -204,8 +281,7 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
 /// The text id of what the teacher has to know first, if a fault bears on the points.
 fn fault_warning(teacher: &Teacher, fault: &Fault) -> Option<&'static str> {
     let client = &teacher.client;
-    let targets = teacher.targets().unwrap_or_else(|| client.seats.keys().copied().collect());
-    let working = targets.iter().filter_map(|id| client.seats.get(id)).filter(|it| !it.is_finished);
+    let working = teacher.target_rows().into_iter().filter(|seat| !seat.is_finished);
     let lessons: Vec<_> = working.filter_map(|seat| client.lessons.get(seat.lesson)).collect();
 
     if !waiver::is_repair(fault) && lessons.iter().any(|it| it.spec().assessment.is_some()) {

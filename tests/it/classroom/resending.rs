@@ -1,0 +1,107 @@
+//! The teacher sends a lesson that seats have had, or an exam.
+
+use podlab::classroom::class::Class;
+use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::event::{Event, LogVersion};
+use serde_json::Value;
+
+use super::server::EXAM;
+use super::workshop::{Room, TEACHER};
+use crate::harness::{at_home, press};
+
+#[test]
+fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
+    let mut room = Room::with(&["hello-pod"]);
+    let [ada, bob] = ["Ada", "Bob"].map(|name| room.join(name));
+    for seat in [ada, bob] {
+        room.does(seat, "down enter enter ; 'create namespace half' enter", "half created");
+    }
+    room.does(ada, "esc ctrl-o enter", "Your hand is up");
+    room.does(TEACHER, "", "Ada +hand up");
+    room.does(TEACHER, "space n enter", "Ada .*hello-pod");
+    room.does(ada, "", "Restart policies");
+
+    // Ada comes back to the lesson, and Bob has never left it.
+    let list = room.does(TEACHER, "esc n home enter", "Ada .*flag");
+    assert_eq!(list.matches(" 2/2 ").count(), 2, "{list}");
+    room.does(ada, "", "Make the flag");
+    room.does(ada, "; 'get namespace half' enter", "half +Active");
+}
+
+#[test]
+fn a_seat_that_was_offline_meanwhile_keeps_what_it_has_not_sent() {
+    let mut room = Room::with(&["hello-pod"]);
+    let ada = room.join("Ada");
+    room.does(ada, "down enter enter", "Make the flag");
+    room.does(TEACHER, "", "Ada +working +2/2");
+    room.server.kill();
+    room.does(ada, "; 'create namespace offline' enter", "(?s)offline created.*No connection");
+    room.apps[ada] = at_home();
+
+    room.server.restart();
+    room.does(TEACHER, "n enter", "Ada .*hello-pod");
+    room.does(TEACHER, "n home enter", "Ada .*flag");
+
+    let laptop = SavedSeat::parse(&room.saved.borrow()).unwrap();
+    room.sit_down(laptop);
+    room.does(TEACHER, "enter", "offline created");
+}
+
+#[test]
+fn the_lesson_that_everybody_is_in_starts_over_after_a_question() {
+    let mut room = Room::with(&[]);
+    let ada = room.join("Ada");
+    room.does(ada, "down enter enter", "Make the flag");
+    room.does(TEACHER, "", "Ada +working +2/2");
+
+    let question = press(&mut room.apps[TEACHER], "n enter");
+    assert!(question.contains("Start it over"), "{question}");
+    room.does(TEACHER, "down enter", "Ada +working +1/2");
+}
+
+#[test]
+fn an_exam_is_sent_only_after_a_question_that_enter_declines() {
+    let mut room = Room::with(&[EXAM]);
+    let ada = room.join("Ada");
+    room.does(TEACHER, "", "Ada +working");
+
+    let question = press(&mut room.apps[TEACHER], "n enter");
+    assert!(question.contains("20 min") && question.contains("Not now"), "{question}");
+    room.does(TEACHER, "enter m 'Hello' enter", "Sending");
+    room.does(ada, "", "(?s)Welcome.*Teacher: Hello");
+
+    room.does(TEACHER, "n enter down enter", "Ada .*quiz");
+}
+
+/// In the sample a guest solves the lesson, is sent an exam and then the lesson again, and is merged
+/// with a person of the roster. Then the class is extended by an hour.
+fn sample(log: LogVersion) -> Class {
+    let rows = include_str!("class-version-4.jsonl").lines();
+    let mut rows = rows.map(|row| serde_json::from_str::<Value>(row).unwrap());
+    let mut class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
+    for mut batch in rows.map(|mut row| row["batch"].take()) {
+        for event in serde_json::from_value::<Vec<Event>>(batch["events"].take()).unwrap() {
+            event.apply(&mut class, batch["at"].as_u64().unwrap(), log).unwrap();
+        }
+    }
+
+    // All of it outlasts a snapshot.
+    serde_json::from_str(&serde_json::to_string(&class).unwrap()).unwrap()
+}
+
+#[test]
+fn version_4_of_a_class_opens_with_its_resumed_lesson_its_merge_and_its_extension() {
+    let class = sample(LogVersion::V4);
+
+    assert_eq!(class.seats[&1].name, "Grace Hopper");
+    assert!(class.seats[&1].latest().transcript.inputs.contains("create configmap flag"));
+    assert_eq!(class.ends_at - class.settings.started_at, 13 * 3_600);
+}
+
+#[test]
+fn a_lesson_that_an_earlier_server_has_sent_again_stays_a_new_attempt() {
+    let class = sample(LogVersion::V3);
+
+    assert_eq!(class.attempt_ids().count(), 3);
+    assert_eq!(class.seats[&1].latest().transcript.inputs, "");
+}
