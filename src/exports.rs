@@ -230,8 +230,7 @@ pub mod cli {
     pub mod class {
         pub use podlab_cli::class::Connection;
         pub mod classroom {
-            pub use podlab_cli::class::classroom::Classroom;
-            pub use podlab_cli::compat::classroom;
+            pub use podlab_cli::compat::{Classroom, classroom};
         }
         pub mod join {
             pub use podlab_cli::compat::{Join, join};

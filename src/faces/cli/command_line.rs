@@ -47,12 +47,7 @@ pub(crate) enum Command {
     /// Pack an attempt for a bug report
     Report(crate::report::Report),
     /// Serve a class: attendees join with a browser and a code
-    Classroom {
-        #[command(flatten)]
-        server: crate::class::classroom::Classroom,
-        #[command(flatten)]
-        course: crate::class::course::CourseOptions,
-    },
+    Classroom(crate::class::classroom::Classroom),
     /// Open the teacher's app of a class, or save its attempts
     Teach(crate::class::teach::Teach),
     /// Take a seat in a class

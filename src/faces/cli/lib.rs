@@ -174,9 +174,7 @@ fn dispatch(
         Command::Grade(args) => grade::grade(&args, own_words, out),
         Command::GradeOne => grade_process::grade_one(out),
         Command::Report(args) => report::report(&args, out),
-        Command::Classroom { server, course } => {
-            class::classroom::classroom(&server, &course, own_words, out)
-        }
+        Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),
         Command::Join(args) => class::join::join(&args, language, out),
         Command::Play(args) => play::play(&args, language, out),

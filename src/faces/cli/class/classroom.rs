@@ -38,9 +38,11 @@ use crate::{environment, files, programme, sources, threads, web};
 
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
+pub(crate) const DEFAULT_DURATION: SimDuration = SimDuration::from_secs(12 * 3_600);
+pub(crate) const DEFAULT_KEEP: SimDuration = SimDuration::from_secs(7 * 86_400);
 
 #[derive(Debug, clap::Args)]
-pub struct Classroom {
+pub(crate) struct Classroom {
     /// The programme: lessons that come with podlab, files, or folders [default: all that come with
     /// podlab].
     #[arg(value_name = "LESSON")]
@@ -79,18 +81,30 @@ pub struct Classroom {
     #[arg(long, value_name = "PERCENT", value_parser = clap::value_parser!(u32).range(0..=100))]
     pub pass_mark: Option<u32>,
     /// How long the class lasts from its first start, such as 90m, 12h or 7d. A longer one extends
-    /// or reopens a class that exists.
-    #[arg(long, default_value = "12h", value_parser = days_or_duration)]
-    pub duration: SimDuration,
-    /// How long after that its names and inputs are deleted.
-    #[arg(long, default_value = "7d", value_parser = days_or_duration)]
-    pub keep: SimDuration,
+    /// or reopens a class that exists [default: 12h].
+    #[arg(long, value_parser = days_or_duration)]
+    pub duration: Option<SimDuration>,
+    /// How long after that its names and inputs are deleted [default: 7d].
+    #[arg(long, value_parser = days_or_duration)]
+    pub keep: Option<SimDuration>,
     /// The folder of the browser version [default: the one that came with podlab].
     #[arg(long, value_name = "FOLDER", env = "PODLAB_SITE")]
     pub site: Option<PathBuf>,
+    #[command(flatten)]
+    pub course: CourseOptions,
 }
 
-fn listen_address(text: &str) -> Result<SocketAddr, String> {
+impl Classroom {
+    /// With the defaults, which are only for a new class.
+    pub(super) fn term(&self) -> Term {
+        Term {
+            duration_seconds: self.duration.unwrap_or(DEFAULT_DURATION).as_secs(),
+            keep_seconds: self.keep.unwrap_or(DEFAULT_KEEP).as_secs(),
+        }
+    }
+}
+
+pub(crate) fn listen_address(text: &str) -> Result<SocketAddr, String> {
     if let Ok(address) = text.parse::<IpAddr>() {
         return Ok(SocketAddr::new(address, DEFAULT_PORT));
     }
@@ -98,7 +112,7 @@ fn listen_address(text: &str) -> Result<SocketAddr, String> {
 }
 
 /// Go's durations, which podlab uses elsewhere, have no days.
-fn days_or_duration(text: &str) -> Result<SimDuration, String> {
+pub(crate) fn days_or_duration(text: &str) -> Result<SimDuration, String> {
     let in_hours = match text.split_once('d') {
         Some((days, rest)) => {
             days.parse::<u16>().ok().map(|it| format!("{}h{rest}", 24 * u32::from(it)))
@@ -111,12 +125,11 @@ fn days_or_duration(text: &str) -> Result<SimDuration, String> {
 
 pub(crate) fn classroom(
     args: &Classroom,
-    options: &CourseOptions,
     language: Option<Language>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let lessons = programme(&args.lessons)?;
-    let course = Course::of(options, &lessons)?;
+    let course = Course::of(&args.course, &lessons)?;
     let site = match web::site(args.site.clone()) {
         Ok(site) => Some(site),
         Err(error) if args.site.is_some() => return Err(error.into()),
@@ -239,8 +252,6 @@ async fn open_class(
     url: &Address,
 ) -> Result<(Arc<Replica>, LogWriter, Vec<String>)> {
     let named: Vec<String> = lessons.iter().map(|lesson| lesson.name().to_owned()).collect();
-    let term =
-        Term { duration_seconds: args.duration.as_secs(), keep_seconds: args.keep.as_secs() };
 
     // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
     let new = new_class(args, lessons, url)?;
@@ -261,7 +272,7 @@ async fn open_class(
             remarks.extend(restart::programme_remarks(&class, &named));
         }
 
-        let schedule = restart::schedule(&class, term, course.given, now(), &mut remarks);
+        let schedule = restart::schedule(&class, args, now(), &mut remarks);
         if Arrangements::of(&class).term != Some(schedule.term) {
             events.push(Event::Schedule(schedule));
         }
@@ -354,7 +365,7 @@ fn location(args: &Classroom) -> Result<Target> {
 
 fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) -> Result<Class> {
     let started_at = now();
-    let ends_at = started_at + args.duration.as_secs();
+    let ends_at = started_at + args.term().duration_seconds;
     let settings = Settings {
         code: random_code(CODE_LENGTH),
         teacher_secret: random_code(SECRET_LENGTH),
@@ -363,7 +374,7 @@ fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) ->
         certificate: tls::self_signed(url.host())?,
         seed: 1,
         started_at,
-        delete_at: ends_at + args.keep.as_secs(),
+        delete_at: ends_at + args.term().keep_seconds,
     };
     Ok(Class::new(settings, lessons, ends_at))
 }

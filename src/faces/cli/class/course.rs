@@ -16,7 +16,6 @@ use podlab_classroom::weights::Weights;
 use podlab_scenario::{load_stored, paper};
 use podlab_session::Session;
 
-use super::restart::GivenOptions;
 use super::roster::{self, RosterFile};
 
 const WEIGHT_MAX: u16 = 1_000;
@@ -31,14 +30,11 @@ pub(crate) struct CourseOptions {
     /// the weight. Can be repeated [default: 1 for each].
     #[arg(long, value_name = "NAME=NUMBER", value_parser = named_weight)]
     weight: Vec<(String, u16)>,
-    #[command(flatten)]
-    given: GivenOptions,
 }
 
 /// What the options say. It is checked before the database is touched, so that a mistake begins no
 /// class.
 pub(super) struct Course {
-    pub given: GivenOptions,
     roster: Option<RosterFile>,
     weights: Option<Weights>,
 }
@@ -58,7 +54,6 @@ impl Course {
 
         let has_weights = !options.weight.is_empty();
         Ok(Self {
-            given: options.given,
             roster: options.roster.as_deref().map(roster::read).transpose()?,
             weights: has_weights.then(|| weights(&options.weight, lessons)).transpose()?,
         })

@@ -1,59 +1,20 @@
 //! What the command line does to a class that exists already. Whatever it cannot do, it says.
 
-use clap::parser::ValueSource;
-use clap::{ArgMatches, Args, Command, FromArgMatches};
-
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
-use podlab_classroom::schedule::{Schedule, Term};
+use podlab_classroom::schedule::Schedule;
 
-/// The defaults of `--duration` and `--keep`.
-const DEFAULT_TERM: Term = Term { duration_seconds: 12 * 3_600, keep_seconds: 7 * 86_400 };
-
-/// Which of the options with a default were given. A default must not change a class that exists.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct GivenOptions {
-    duration: bool,
-    keep: bool,
-}
-
-impl FromArgMatches for GivenOptions {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let is_given = |id| matches.value_source(id) == Some(ValueSource::CommandLine);
-        Ok(Self { duration: is_given("duration"), keep: is_given("keep") })
-    }
-
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        Self::from_arg_matches(matches).map(|given| *self = given)
-    }
-}
-
-/// It adds no options of its own.
-impl Args for GivenOptions {
-    fn augment_args(command: Command) -> Command {
-        command
-    }
-
-    fn augment_args_for_update(command: Command) -> Command {
-        command
-    }
-}
+use super::classroom::Classroom;
 
 /// The schedule of the class after `--duration` and `--keep`. A time that is over already is not
 /// applied, since a slip would end the class or delete its grades at once.
 pub(super) fn schedule(
     class: &Class,
-    wanted: Term,
-    given: GivenOptions,
+    args: &Classroom,
     now: u64,
     remarks: &mut Vec<String>,
 ) -> Schedule {
-    // A caller of the library has no command line, and means whatever is not the default.
-    let given = GivenOptions {
-        duration: given.duration || wanted.duration_seconds != DEFAULT_TERM.duration_seconds,
-        keep: given.keep || wanted.keep_seconds != DEFAULT_TERM.keep_seconds,
-    };
-
+    let wanted = args.term();
     let mut schedule = Schedule::of(class);
     let started_at = class.settings.started_at;
     let ends_at = started_at + wanted.duration_seconds;
@@ -65,7 +26,7 @@ pub(super) fn schedule(
         schedule.term = wanted;
     }
 
-    if given.duration && wanted.duration_seconds != schedule.term.duration_seconds {
+    if args.duration.is_some() && wanted.duration_seconds != schedule.term.duration_seconds {
         if ends_at > now {
             schedule.term.duration_seconds = wanted.duration_seconds;
             schedule.ends_at = ends_at;
@@ -76,11 +37,11 @@ pub(super) fn schedule(
                 "--duration is not applied: it counts from the first start, which was {age} ago."
             ));
         }
-    } else if given.duration && schedule.ends_at.abs_diff(ends_at) > 1 {
+    } else if args.duration.is_some() && schedule.ends_at.abs_diff(ends_at) > 1 {
         remarks.push("--duration is as before, so the end stays where the teacher put it.".into());
     }
 
-    if given.keep && wanted.keep_seconds != schedule.term.keep_seconds {
+    if args.keep.is_some() && wanted.keep_seconds != schedule.term.keep_seconds {
         if schedule.ends_at + wanted.keep_seconds > now {
             schedule.term.keep_seconds = wanted.keep_seconds;
             schedule.delete_at = schedule.ends_at + wanted.keep_seconds;

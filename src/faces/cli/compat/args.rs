@@ -1,15 +1,21 @@
 //! The command line as podlab 0.3 exported it. The program parses `command_line` instead.
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
 
+use podlab_class_server::client::Address;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag};
 
 use crate::args::{
     self, Bench, FetchOptions, Kubectl, List, Paths, Proxies, Run, Serve, Sh, Shot, Trace, Web, Why,
 };
+use crate::class::classroom::{
+    self, DEFAULT_DURATION, DEFAULT_KEEP, days_or_duration, listen_address,
+};
+use crate::class::course::CourseOptions;
 use crate::class::{Connection, join};
 use crate::value_parsers::{duration, language_tag};
 
@@ -46,7 +52,7 @@ pub enum Command {
     /// Pack an attempt for a bug report
     Report(crate::report::Report),
     /// Serve a class: attendees join with a browser and a code
-    Classroom(crate::class::classroom::Classroom),
+    Classroom(Classroom),
     /// Open the teacher's app of a class, or save its attempts
     Teach(crate::class::teach::Teach),
     /// Take a seat in a class
@@ -180,6 +186,57 @@ pub struct Join {
     pub plain: bool,
 }
 
+#[derive(Debug, clap::Args)]
+pub struct Classroom {
+    /// The programme: lessons that come with podlab, files, or folders [default: all that come with
+    /// podlab].
+    #[arg(value_name = "LESSON")]
+    pub lessons: Vec<String>,
+    #[command(flatten)]
+    pub fetch: FetchOptions,
+    /// Where to listen. 0.0.0.0 lets the room in; the port is 7636 unless you name one.
+    #[arg(long, value_name = "ADDRESS[:PORT]", default_value = "127.0.0.1", value_parser = listen_address)]
+    pub listen: SocketAddr,
+    /// The address that attendees open, if it is not the one of --listen.
+    #[arg(long, value_parser = Address::parse)]
+    pub url: Option<Address>,
+    /// A certificate chain in PEM [default: a self-signed certificate].
+    #[arg(long, value_name = "FILE")]
+    pub tls_cert: Option<PathBuf>,
+    /// Its key, if that is not in the same file.
+    #[arg(long, value_name = "FILE", requires = "tls_cert")]
+    pub tls_key: Option<PathBuf>,
+    /// Speak plain HTTP to a proxy that does the TLS, and believe its X-Forwarded-For.
+    #[arg(long, conflicts_with = "tls_cert")]
+    pub behind_proxy: bool,
+    /// A SQLite file, or for several servers postgres://… or "host=… dbname=…" [default:
+    /// classroom.db in podlab's data folder].
+    #[arg(long, value_name = "FILE|URL", env = "PODLAB_DATABASE", hide_env_values = true)]
+    pub database: Option<String>,
+    /// The name of the class in the database. A class that exists goes on.
+    #[arg(long, value_name = "NAME", default_value = "default")]
+    pub class: String,
+    /// How many may join.
+    #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u16).range(1..=10_000))]
+    pub seats: u16,
+    /// Let each seat go from lesson to lesson by itself. With --duration 7d, that is homework.
+    #[arg(long)]
+    pub own_pace: bool,
+    /// The share of the points of all lessons that passes; an exam has its own [default: 66].
+    #[arg(long, value_name = "PERCENT", value_parser = clap::value_parser!(u32).range(0..=100))]
+    pub pass_mark: Option<u32>,
+    /// How long the class lasts from its first start, such as 90m, 12h or 7d. A longer one extends
+    /// or reopens a class that exists.
+    #[arg(long, default_value = "12h", value_parser = days_or_duration)]
+    pub duration: SimDuration,
+    /// How long after that its names and inputs are deleted.
+    #[arg(long, default_value = "7d", value_parser = days_or_duration)]
+    pub keep: SimDuration,
+    /// The folder of the browser version [default: the one that came with podlab].
+    #[arg(long, value_name = "FOLDER", env = "PODLAB_SITE")]
+    pub site: Option<PathBuf>,
+}
+
 fn language(text: &str) -> Result<Language, String> {
     language_tag(text).map(LanguageTag::own_words)
 }
@@ -211,6 +268,30 @@ impl Join {
             new_seat: self.new_seat,
             serve: self.serve,
             plain: self.plain,
+        }
+    }
+}
+
+impl Classroom {
+    pub(super) fn to_current(&self) -> classroom::Classroom {
+        classroom::Classroom {
+            lessons: self.lessons.clone(),
+            fetch: self.fetch,
+            listen: self.listen,
+            url: self.url.clone(),
+            tls_cert: self.tls_cert.clone(),
+            tls_key: self.tls_key.clone(),
+            behind_proxy: self.behind_proxy,
+            database: self.database.clone(),
+            class: self.class.clone(),
+            seats: self.seats,
+            own_pace: self.own_pace,
+            pass_mark: self.pass_mark,
+            site: self.site.clone(),
+            // A default must not change a class that exists.
+            duration: Some(self.duration).filter(|it| *it != DEFAULT_DURATION),
+            keep: Some(self.keep).filter(|it| *it != DEFAULT_KEEP),
+            course: CourseOptions::default(),
         }
     }
 }

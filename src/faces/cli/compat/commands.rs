@@ -8,10 +8,8 @@ use podlab_scenario::{Language, LanguageTag, Scenario};
 use podlab_tui::App;
 use podlab_tui::theme::Theme;
 
-use super::args::{Join, Play};
+use super::args::{Classroom, Join, Play};
 use crate::args::Shot;
-use crate::class::classroom::Classroom;
-use crate::class::course::CourseOptions;
 use crate::class::teach::Teach;
 use crate::failure::Failure;
 use crate::record::Record;
@@ -81,7 +79,7 @@ pub fn classroom(
     language: Option<Language>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    crate::class::classroom::classroom(args, &CourseOptions::default(), language, out)
+    crate::class::classroom::classroom(&args.to_current(), language, out)
 }
 
 /// Takes a seat in a class.

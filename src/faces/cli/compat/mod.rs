@@ -6,7 +6,7 @@ mod commands;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-pub use self::args::{Arguments, Command, Join, Play, Shell};
+pub use self::args::{Arguments, Classroom, Command, Join, Play, Shell};
 pub use self::commands::{
     Options, app, classroom, home, join, play, record, replay, shot, teach, watch,
 };

@@ -54,9 +54,7 @@ pub(super) fn fetch_for(arguments: &CommandLine, err: &mut dyn Write) -> Result<
     let (own, paths): (FetchOptions, Vec<&Path>) = match &arguments.command {
         None => (arguments.fetch, arguments.folder.iter().map(AsRef::as_ref).collect()),
         Some(Command::Play(it)) => (it.fetch, it.scenario.iter().map(Path::new).collect()),
-        Some(Command::Classroom { server, .. }) => {
-            (server.fetch, server.lessons.iter().map(Path::new).collect())
-        }
+        Some(Command::Classroom(it)) => (it.fetch, it.lessons.iter().map(Path::new).collect()),
         Some(Command::Lint(files) | Command::Test(Test { files, .. })) => {
             (files.fetch, files.paths.iter().map(AsRef::as_ref).collect())
         }
