@@ -155,7 +155,13 @@ pub struct Invocation {
     journal: Journal,
     /// `None` if the host carries out the calls to the machine.
     stand_in: Option<StandIn>,
+    is_output_redirected: bool,
     is_done: bool,
+}
+
+/// Tells a command, before it starts, that its standard output is a file or a pipe.
+pub fn redirect_output(invocation: &mut Invocation) {
+    invocation.is_output_redirected = true;
 }
 
 impl Invocation {
@@ -168,6 +174,7 @@ impl Invocation {
             defaults,
             journal,
             stand_in: Some(StandIn::default()),
+            is_output_redirected: false,
             is_done: false,
         }
     }
@@ -270,6 +277,7 @@ impl Invocation {
     fn replay(&mut self, program: &Program<'_>) -> Vec<Step> {
         let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
+        session.is_output_redirected = self.is_output_redirected;
 
         let result = program(&mut session);
         if session.check_suspended().is_err() {

@@ -11,10 +11,6 @@ use podlab_model::{ObjectKey, ustar};
 /// The most that one command sends to a container, or reads from its files. podlab's own limit.
 pub const INPUT_BYTES: usize = 64 << 20;
 
-/// The name under which [`SystemCall::Variable`] tells that standard output is a file or a pipe.
-/// `SystemCall` is released, so this cannot be a call of its own; no variable has `=` in its name.
-pub const OUTPUT_IS_REDIRECTED: &str = "=redirected";
-
 /// Each call gets one [`Answer`], or [`Answer::Failed`], unless it says otherwise. Paths may be
 /// relative to the working folder.
 #[derive(Clone, Debug)]

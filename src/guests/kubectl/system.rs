@@ -4,9 +4,9 @@ use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 
 use podlab_engine::SimDuration;
-use podlab_guest_common::stdio::{self, LineReader};
+use podlab_guest_common::stdio::LineReader;
 use podlab_kubectl::Reply;
-use podlab_kubectl::system::{Answer, OUTPUT_IS_REDIRECTED, SystemCall};
+use podlab_kubectl::system::{Answer, SystemCall};
 use podlab_machine::cri::{HttpRequest, SocketId, SocketOutcome};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, Pace, Step};
@@ -45,10 +45,6 @@ impl System {
 
     pub(crate) fn call(&mut self, id: u64, call: SystemCall, ctx: &mut GuestContext<'_, '_>) {
         let result = match call {
-            SystemCall::Variable(OUTPUT_IS_REDIRECTED) => {
-                let is_terminal = stdio::terminal(1, ctx.host, ctx.kernel).is_some();
-                Ok(Answer::Text(if is_terminal { "" } else { "1" }.to_owned()))
-            }
             SystemCall::Variable(name) => {
                 Ok(Answer::Text(ctx.env().get(name).cloned().unwrap_or_default()))
             }

@@ -51,6 +51,8 @@ pub struct Session<'r> {
     /// Whether the real command prints Go structs, whose JSON has the fields in the order of their
     /// declaration. The others print maps, whose keys are sorted.
     pub(crate) prints_structs: bool,
+    /// Whether standard output is a file or a pipe.
+    pub(crate) is_output_redirected: bool,
     /// Whether a reply has been missing. From then on this run has no effect, so that a verb which
     /// takes [`Failure::Suspended`] for an error neither prints nor sends anything because of it.
     is_suspended: bool,
@@ -81,6 +83,7 @@ impl<'r> Session<'r> {
             field_manager: None,
             change_cause: None,
             prints_structs: false,
+            is_output_redirected: false,
             is_suspended: false,
         }
     }

@@ -11,7 +11,6 @@ use crate::failure::Failure;
 use crate::flags::{Args, List, SignedDuration, Text, flags};
 use crate::output::{self, OutputFlag};
 use crate::session::Session;
-use crate::system::OUTPUT_IS_REDIRECTED;
 
 flags! {
     pub(crate) struct TokenFlags {
@@ -69,8 +68,7 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
     let text = token.status.and_then(|status| status.token).unwrap_or_default();
 
     // In a file or a pipe, a newline would become part of the token.
-    let is_terminal = session.variable(OUTPUT_IS_REDIRECTED)?.is_empty();
-    session.out(&if is_terminal { text + "\n" } else { text });
+    session.out(&if session.is_output_redirected { text } else { text + "\n" });
     Ok(())
 }
 
