@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
-use podlab_machine::fs::{Directory, Errno, File, Node, content, path};
+use podlab_machine::fs::{Content, Directory, Errno, File, Node, content, path};
 
 use super::{Workstation, WorkstationMut};
 
@@ -66,11 +66,21 @@ impl WorkstationMut<'_> {
         now: SimTime,
     ) -> Result<(), Errno> {
         let parts = parts(name);
+        if parts.len() > path::DEPTH_MAX {
+            return Err(Errno::NoSpace);
+        }
+
         let node = match (self.machine.host_files().get(&parts), name.ends_with('/')) {
             (Some(Node::Directory(_)), true) => return Ok(()),
             (Some(Node::Directory(_)), false) => return Err(Errno::IsDirectory),
             (Some(_), true) => return Err(Errno::NotDirectory),
             (None, true) => Node::Directory(Directory::default()),
+            // A file that has this content already keeps its permissions and its time.
+            (Some(Node::File(File { content: Content::Bytes(old, 0), .. })), _)
+                if **old == bytes =>
+            {
+                return Ok(());
+            }
             (_, false) => {
                 let mode = if bytes.starts_with(b"#!") { 0o755 } else { 0o644 };
                 let mut file = File::new(bytes, mode);

@@ -1,7 +1,10 @@
 //! The gzip format. Source: RFC 1952.
 
+use std::sync::LazyLock;
+
 use miniz_oxide::deflate::compress_to_vec;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use miniz_oxide::inflate::stream::{InflateState, inflate};
+use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 
 const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
 const LEVEL: u8 = 6;
@@ -17,7 +20,6 @@ pub enum GzipError {
     Truncated,
     #[error("invalid compressed data--format violated")]
     Invalid,
-    /// Also for several archives in a row.
     #[error("invalid compressed data--crc error")]
     Checksum,
     #[error("podlab unpacks at most 32 MiB")]
@@ -38,19 +40,53 @@ pub fn compress(bytes: &[u8]) -> Vec<u8> {
     packed
 }
 
+/// The content of all members of a file: `cat a.gz b.gz` has two.
+pub struct Unpacked {
+    pub bytes: Vec<u8>,
+    /// Whether something other than zeros follows the last member.
+    pub has_trailing_garbage: bool,
+}
+
+/// Like [`unpack`], for readers that stop at the end of the archive inside.
 pub fn decompress(packed: &[u8]) -> Result<Vec<u8>, GzipError> {
+    unpack(packed).map(|unpacked| unpacked.bytes)
+}
+
+pub fn unpack(mut packed: &[u8]) -> Result<Unpacked, GzipError> {
     if !is_gzip(packed) {
         return Err(if packed.len() < 2 { GzipError::Truncated } else { GzipError::NotGzip });
     }
 
-    let body = body(packed).ok_or(GzipError::Truncated)?;
-    let bytes =
-        decompress_to_vec_with_limit(body, UNPACKED_MAX).map_err(|error| match error.status {
-            TINFLStatus::HasMoreOutput => GzipError::TooLarge,
-            TINFLStatus::FailedCannotMakeProgress => GzipError::Truncated,
-            _ => GzipError::Invalid,
-        })?;
-    if body.ends_with(&trailer(&bytes)) { Ok(bytes) } else { Err(GzipError::Checksum) }
+    let mut bytes = Vec::new();
+    while is_gzip(packed) {
+        packed = unpack_member(packed, &mut bytes)?;
+    }
+    Ok(Unpacked { bytes, has_trailing_garbage: packed.iter().any(|byte| *byte != 0) })
+}
+
+/// Appends the content of the first member to `bytes`, and returns what follows that member.
+fn unpack_member<'p>(packed: &'p [u8], bytes: &mut Vec<u8>) -> Result<&'p [u8], GzipError> {
+    let mut rest = body(packed).ok_or(GzipError::Truncated)?;
+    let start = bytes.len();
+    let mut state = InflateState::new_boxed(DataFormat::Raw);
+    let mut buffer = [0; 8_192];
+
+    loop {
+        let step = inflate(&mut state, rest, &mut buffer, MZFlush::None);
+        rest = &rest[step.bytes_consumed..];
+        bytes.extend_from_slice(&buffer[..step.bytes_written]);
+        match step.status {
+            _ if bytes.len() > UNPACKED_MAX => return Err(GzipError::TooLarge),
+            Ok(MZStatus::StreamEnd) => break,
+            Ok(_) => {}
+            Err(MZError::Buf) => return Err(GzipError::Truncated),
+            Err(_) => return Err(GzipError::Invalid),
+        }
+    }
+
+    let expected = trailer(&bytes[start..]);
+    let (found, rest) = rest.split_at_checked(expected.len()).ok_or(GzipError::Truncated)?;
+    if found == expected { Ok(rest) } else { Err(GzipError::Checksum) }
 }
 
 /// What follows the header and its optional fields.
@@ -76,10 +112,11 @@ fn body(packed: &[u8]) -> Option<&[u8]> {
 
 /// The CRC-32 and the length.
 fn trailer(bytes: &[u8]) -> Vec<u8> {
-    let mut table = [0; 256];
-    for (byte, entry) in (0..).zip(&mut table) {
-        *entry = (0..8).fold(byte, |crc: u32, _| (crc >> 1) ^ (0xEDB8_8320 * (crc & 1)));
-    }
+    static TABLE: LazyLock<[u32; 256]> = LazyLock::new(|| {
+        let step = |crc: u32, _| (crc >> 1) ^ (0xEDB8_8320 * (crc & 1));
+        std::array::from_fn(|byte| (0..8).fold(byte as u32, step))
+    });
+    let table = &*TABLE;
     let crc =
         bytes.iter().fold(!0, |crc: u32, byte| (crc >> 8) ^ table[usize::from(crc as u8 ^ byte)]);
     [(!crc).to_le_bytes(), (bytes.len() as u32).to_le_bytes()].concat()

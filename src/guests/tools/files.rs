@@ -64,6 +64,12 @@ pub(crate) fn plan_mkdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> 
     }
     let mode = line.value("-m").map(|text| apply_mode(0o777, text));
     let operands = line.operands.clone();
+    if operands.iter().any(|name| has_too_many_parts(name)) {
+        let limit = path::DEPTH_MAX;
+        context
+            .print_error(&format!("a path has at most {limit} parts, which is podlab's own limit"));
+        return Err(1);
+    }
 
     // busybox's wording, then GNU's.
     let templates = ("can't create directory '{}'", "cannot create directory");
@@ -90,11 +96,19 @@ pub(crate) fn plan_mkdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> 
     })
 }
 
+fn has_too_many_parts(name: &str) -> bool {
+    name.trim_matches('/').split('/').count() > path::DEPTH_MAX
+}
+
 /// Makes a directory and those above it, and returns the names of those that were missing.
 pub(crate) fn make_directories<'n>(
     name: &'n str,
     context: &mut Context<'_, '_>,
 ) -> Result<Vec<&'n str>, Errno> {
+    if has_too_many_parts(name) {
+        return Err(Errno::NoSpace);
+    }
+
     let cwd = context.cwd();
     let mut view = context.view()?;
     let ends = name.match_indices('/').map(|(end, _)| end).chain([name.len()]);

@@ -11,6 +11,7 @@ pub mod errno;
 pub mod host;
 pub mod path;
 mod permission;
+pub mod read_hook;
 pub mod tree;
 pub mod view;
 pub mod volume;

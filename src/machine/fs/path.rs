@@ -1,5 +1,9 @@
 //! Paths as text: joining and cleaning, without looking at any file.
 
+/// How deeply files may be nested. It is podlab's own limit: the work on a tree is recursive, and
+/// grows with the square of its depth.
+pub const DEPTH_MAX: usize = 512;
+
 /// The parts of `path`, seen from the folder `cwd`, with `.` and `..` resolved.
 #[must_use]
 pub fn parts(cwd: &str, path: &str) -> Vec<String> {

@@ -1,6 +1,7 @@
 //! Permission checks, and the group ownership of new files.
 
 use super::errno::Errno;
+use super::path::DEPTH_MAX;
 use super::tree::Meta;
 use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
 
@@ -67,6 +68,10 @@ impl View<'_> {
 
     /// Checks that an entry can be created or removed at `place`.
     pub(super) fn check_parent(&self, place: &ResolvedPath) -> Result<(), Errno> {
+        if place.parts.len() > DEPTH_MAX {
+            return Err(Errno::NoSpace);
+        }
+
         // The top of a tree is a mount point, which can be neither made nor removed.
         let parent = place.parent().ok_or(Errno::Busy)?;
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{SimTime, SortedMap};
 
 use super::errno::Errno;
+use super::read_hook;
 use crate::image::Executable;
 use crate::lazy::Lazy;
 
@@ -53,6 +54,12 @@ impl Node {
             Self::Directory(directory) => directory.size(),
             Self::Link(_) => 0,
         }
+    }
+
+    /// The number of levels below it.
+    pub(super) fn depth(&self) -> usize {
+        let Self::Directory(directory) = self else { return 0 };
+        directory.iter().map(|(_, node)| 1 + node.depth()).max().unwrap_or(0)
     }
 
     /// The inodes that it takes: its own, and those of everything below it.
@@ -146,7 +153,10 @@ impl File {
     #[must_use]
     pub fn bytes(&self) -> Arc<Vec<u8>> {
         match &self.content {
-            Content::Bytes(bytes, _) => Arc::clone(bytes),
+            Content::Bytes(bytes, _) => {
+                read_hook::tell(bytes);
+                Arc::clone(bytes)
+            }
             Content::Executable(_) => Arc::default(),
         }
     }
@@ -275,13 +285,18 @@ impl Directory {
     /// Puts `node` at `parts`, making the folders on the way, and returns what was there.
     ///
     /// # Errors
-    /// [`Errno::NotDirectory`] when something on the way is no folder.
+    /// [`Errno::NotDirectory`] when something on the way is no folder, and [`Errno::NoSpace`] when
+    /// more folders are missing than may be nested.
     pub fn put<S: AsRef<str>>(&mut self, parts: &[S], node: Node) -> Result<Option<Node>, Errno> {
         let Some((first, rest)) = parts.split_first() else { return Err(Errno::IsDirectory) };
         let entries = self.entries.make_mut();
         if rest.is_empty() {
             return Ok(entries.insert(first.as_ref().into(), node));
         }
+        if rest.len() > super::path::DEPTH_MAX && !entries.contains_key(first.as_ref()) {
+            return Err(Errno::NoSpace);
+        }
+
         let next = entries
             .entry(first.as_ref().into())
             .or_insert_with(|| Node::Directory(Self::default()));

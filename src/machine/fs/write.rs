@@ -6,6 +6,8 @@ use podlab_model::limits::FILE_BYTES;
 
 use super::device::{CHARACTER_DEVICE, TMPFS_SIZE};
 use super::errno::Errno;
+use super::path::DEPTH_MAX;
+use super::read_hook;
 use super::tree::{Content, Directory, File, Meta, Node};
 use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
 use crate::security::Syscall;
@@ -51,6 +53,8 @@ impl View<'_> {
         if let Some(Node::File(File { content: Content::Bytes(stored, zeros), meta })) =
             self.tree_mut(&place.tree).and_then(|tree| tree.get_mut(&place.parts))
         {
+            // The old content lives on in the new.
+            read_hook::tell(stored);
             overwrite(Arc::make_mut(stored), zeros, start, bytes);
             meta.modified = now;
             return Ok(end);
@@ -268,6 +272,10 @@ impl View<'_> {
         let place = self.check_writable(path)?;
         if self.is_device(&place) {
             return Ok(());
+        }
+
+        if place.parts.len() + node.depth() > DEPTH_MAX {
+            return Err(Errno::NoSpace);
         }
 
         let before = self.length(&place);

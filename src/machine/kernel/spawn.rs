@@ -87,7 +87,10 @@ impl Kernel<'_> {
                         set_user: is_setuid.then_some(meta.owner),
                     });
                 }
-                Content::Bytes(text, _) => text,
+                Content::Bytes(text, _) => {
+                    crate::fs::read_hook::tell(&text);
+                    text
+                }
             };
 
             // A script: as on Linux, all that follows the interpreter is a single argument.

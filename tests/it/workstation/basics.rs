@@ -1,6 +1,6 @@
 //! kubectl as a program of the shell, and the workstation as a part of the cluster's value.
 
-use super::{cluster, sh};
+use super::{cluster, empty_sandbox, sh};
 
 #[test]
 fn kubectl_works_in_pipes_loops_and_substitutions() {
@@ -71,4 +71,62 @@ fn a_copy_gets_the_group_of_a_setgid_directory() {
         stat -c '%a %g' /tmp/shared/d /tmp/shared/d/f";
 
     assert_eq!(sh(&mut cluster(), script), "2755 2000\n644 2000\n");
+}
+
+#[test]
+fn gzip_files_that_were_appended_are_unpacked_in_a_row() {
+    let script = "echo a | gzip > f.gz; gzip < /dev/null >> f.gz; echo b | gzip >> f.gz; zcat f.gz
+        (cat f.gz; head -c 9 /dev/zero) | zcat; echo $?
+        (cat f.gz; echo junk) | zcat 2> error; echo $? $(cat error)
+        head -c -3 f.gz | gzip -t";
+
+    assert_eq!(
+        sh(&mut empty_sandbox(), script),
+        "a\nb\na\nb\n0\na\nb\n2 gzip: stdin: decompression OK, trailing garbage ignored\n\
+         \ngzip: stdin: unexpected end of file\n[exit 1]\n"
+    );
+}
+
+#[test]
+fn awk_joins_fields_with_the_settings_that_held_when_one_was_assigned() {
+    let script = r#"echo a b | awk '{$1=$1; OFS="-"; print; $1=0.125; CONVFMT="%.1g"; print}'"#;
+
+    assert_eq!(sh(&mut empty_sandbox(), script), "a b\n0.125-b\n");
+}
+
+#[test]
+fn folders_cannot_be_nested_without_end() {
+    let script = r#"deep() { printf "$1/%.0s" $(seq $2); }
+        mkdir -p $(deep a 600)
+        echo | write $(deep b 600)f 2> /dev/null || echo write fails
+        mkdir -p $(deep c 300) $(deep d 300)
+        mv c $(deep d 300) 2> /dev/null || ls -d c"#;
+
+    assert_eq!(
+        sh(&mut empty_sandbox(), script),
+        "mkdir: a path has at most 512 parts, which is podlab's own limit\nwrite fails\nc\n"
+    );
+}
+
+#[test]
+fn postgres_obeys_the_first_line_of_pg_hba_conf_that_matches() {
+    let script = r#"kubectl run db --image=postgres:18 --env=POSTGRES_PASSWORD=x > /dev/null
+        kubectl wait --for=condition=Ready pod/db --timeout=5m > /dev/null; sleep 5
+        kubectl exec db -- bash -c '
+            ask() { psql -U postgres -tAc "select 1" "$@" 2>&1 | sed "s/.*FATAL: *//"; }
+            rules() { printf "%s\n" "$@" > $PGDATA/pg_hba.conf; }
+            rules "local all all trust" "host all other all trust" "host all all 127.0.0.0/8 reject # no"
+            ask -h 127.0.0.1
+            psql -U postgres -tAc "select pg_reload_conf()"
+            ask -h 127.0.0.1
+            rules "host  all  all  127.0.0.1 255.255.255.255  trust"; kill -HUP 1; sleep 1
+            ask -h 127.0.0.1; ask'"#;
+
+    insta::assert_snapshot!(sh(&mut empty_sandbox(), script), @r#"
+    1
+    t
+    pg_hba.conf rejects connection for host "127.0.0.1", user "postgres", database "postgres", no encryption
+    1
+    no pg_hba.conf entry for host "[local]", user "postgres", database "postgres", no encryption
+    "#);
 }

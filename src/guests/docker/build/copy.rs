@@ -148,6 +148,9 @@ pub(super) fn make_folder(
 ) -> Result<Vec<String>, String> {
     let failed = |error: Errno| format!("mkdir {path}: {}", error.go_message());
     let parts = tree::resolve(root, "/", path).map_err(failed)?;
+    if parts.len() > path::DEPTH_MAX {
+        return Err(failed(Errno::NoSpace));
+    }
 
     for length in 1..=parts.len() {
         match root.get(&parts[..length]) {

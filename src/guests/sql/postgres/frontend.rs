@@ -13,6 +13,8 @@ use super::protocol::{PgRequest, Query, StatementResult};
 
 /// A request for encryption has 1234 where a startup message has its major protocol version.
 const NEGOTIATION: [u8; 2] = [0x04, 0xd2];
+
+const NO_PASSWORDS: &str = "FATAL:  podlab does not model passwords on a forwarded port";
 /// Source: `pg_type.dat`.
 const TEXT_OID: u32 = 25;
 const NUMERIC_OID: u32 = 1700;
@@ -63,9 +65,9 @@ impl Postgres {
 
         let user = startup_parameter(&words, "user").unwrap_or_default();
         let database = startup_parameter(&words, "database").unwrap_or_else(|| user.clone());
-        let login = PgRequest { user, database, is_local: true, ..PgRequest::default() };
-        if let Some(rejection) = self.authenticate(&login) {
-            out.report(b'E', &rejection.refusal.unwrap_or_default());
+        let login = PgRequest { user, database, ..PgRequest::default() };
+        if let Some(rejection) = self.authenticate(&login, None) {
+            out.report(b'E', &rejection.refusal.unwrap_or_else(|| NO_PASSWORDS.to_owned()));
             return None;
         }
 
@@ -94,8 +96,8 @@ impl Postgres {
         let login = connection.login.as_mut().expect("messages have a type only after the login");
 
         // Another client may have dropped the database or the role.
-        if let Some(rejection) = self.authenticate(login) {
-            out.report(b'E', &rejection.refusal.unwrap_or_default());
+        if let Some(rejection) = self.authenticate(login, None) {
+            out.report(b'E', &rejection.refusal.unwrap_or_else(|| NO_PASSWORDS.to_owned()));
             return out.ready(None);
         }
 

@@ -124,9 +124,9 @@ impl Postgres {
                 .map(|text| String::from_utf8_lossy(&text).trim_end().to_owned());
         }
 
-        self.trusts_all =
+        let trusts_all =
             super::variable(ctx, "POSTGRES_HOST_AUTH_METHOD").as_deref() == Some("trust");
-        if password.is_none() && !self.trusts_all {
+        if password.is_none() && !trusts_all {
             ctx.eprintln(NO_PASSWORD);
             return Err(ExitStatus::Code(1));
         }

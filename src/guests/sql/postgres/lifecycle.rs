@@ -292,6 +292,14 @@ impl Postgres {
         Ok(())
     }
 
+    pub(super) fn reload(&mut self, ctx: &mut GuestContext<'_, '_>) {
+        self.log_as_postmaster("LOG:  received SIGHUP, reloading configuration files", ctx);
+        if let Err(error) = self.load_hba(ctx) {
+            self.log_as_postmaster(&format!("LOG:  {error}"), ctx);
+            self.log_as_postmaster("LOG:  pg_hba.conf was not reloaded", ctx);
+        }
+    }
+
     fn handle_signals(&mut self, signals: &[Signal], ctx: &mut GuestContext<'_, '_>) {
         for signal in signals {
             let (mode, is_graceful) = match signal {
@@ -299,10 +307,7 @@ impl Postgres {
                 Signal::Int => ("fast", true),
                 Signal::Quit => ("immediate", false),
                 _ => {
-                    self.log_as_postmaster(
-                        "LOG:  received SIGHUP, reloading configuration files",
-                        ctx,
-                    );
+                    self.reload(ctx);
                     continue;
                 }
             };

@@ -10,6 +10,7 @@
 //! Reading order: [`protocol`], [`sql`], [`response`], [`store`], [`initdb`], [`lifecycle`].
 
 mod frontend;
+mod hba;
 mod initdb;
 mod lifecycle;
 pub(crate) mod protocol;
@@ -18,8 +19,9 @@ pub(crate) mod script;
 pub(crate) mod sql;
 mod store;
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
+use self::hba::Method;
 use self::lifecycle::Stage;
 use self::protocol::{PgRequest, PgResponse, Query, QueryResponse, ReplayState};
 use self::sql::catalog::Cluster;
@@ -60,14 +62,15 @@ pub(crate) struct Postgres {
     major: String,
     cluster: Cluster,
     settings: SortedMap<String, String>,
-    /// Network clients need no password.
-    trusts_all: bool,
+    hba: hba::Rules,
     /// WAL bytes since the last snapshot; `wal_position` counts from the creation of the directory.
     wal_bytes: u64,
     wal_position: u64,
     request_count: u64,
     /// Time that the last request spent in `pg_sleep`.
     slept_micros: u64,
+    /// Whether the last request has called `pg_reload_conf`.
+    wants_reload: bool,
     data_bytes: u64,
     clients: Clients<frontend::Connection>,
 }
@@ -81,11 +84,12 @@ impl Default for Postgres {
             major: "18".into(),
             cluster: Cluster::new("postgres", ""),
             settings: SortedMap::new(),
-            trusts_all: false,
+            hba: hba::Rules::default(),
             wal_bytes: 0,
             wal_position: 0,
             request_count: 0,
             slept_micros: 0,
+            wants_reload: false,
             data_bytes: 0,
             clients: Clients::default(),
         }
@@ -113,9 +117,26 @@ impl Postgres {
     }
 
     /// Returns the rejection, or `None` if the client may connect.
-    fn authenticate(&self, request: &PgRequest) -> Option<PgResponse> {
+    fn authenticate(&self, request: &PgRequest, from: Option<IpAddr>) -> Option<PgResponse> {
+        let PgRequest { user, database, .. } = request;
+        // The Unix socket is simulated as a connection to the loopback address.
+        let from = from.unwrap_or(Ipv4Addr::LOCALHOST.into());
+        let from = (!(request.is_local && from.is_loopback())).then_some(from);
+        let client = || {
+            let host = from.map_or("[local]".to_owned(), |from| from.to_string());
+            format!("host \"{host}\", user \"{user}\", database \"{database}\", no encryption")
+        };
+
+        let needs_password = match self.hba.method(from, user, database) {
+            None => return rejected(format!("no pg_hba.conf entry for {}", client())),
+            Some(Method::Reject) => {
+                return rejected(format!("pg_hba.conf rejects connection for {}", client()));
+            }
+            Some(method) => method == Method::Password,
+        };
+
         let role = self.cluster.roles.get(&request.user);
-        if !request.is_local && !self.trusts_all {
+        if needs_password {
             let Some(password) = &request.password else {
                 return Some(PgResponse { wants_password: true, ..PgResponse::default() });
             };
@@ -144,12 +165,10 @@ impl Postgres {
         from: Option<IpAddr>,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
-        let mut request: PgRequest = serde_json::from_slice(bytes).ok()?;
-        // The server decides this, whatever the client claims.
-        request.is_local = from.is_none_or(|ip| ip.is_loopback());
+        let request: PgRequest = serde_json::from_slice(bytes).ok()?;
         self.request_count += 1;
 
-        let response = match self.authenticate(&request) {
+        let response = match self.authenticate(&request, from) {
             Some(rejected) => {
                 if let Some(text) = &rejected.refusal {
                     let pid = ctx.allocate_child_pid();
@@ -176,6 +195,9 @@ impl Postgres {
         let before = self.cluster.clone();
         let pid = ctx.allocate_child_pid();
         let (mut response, errors) = self.run_queries(&change, pid);
+        if self.wants_reload {
+            self.reload(ctx);
+        }
 
         for (text, sql) in errors {
             self.log(pid, &text, ctx);
@@ -257,6 +279,7 @@ impl Postgres {
             }
         }
 
+        self.wants_reload = session.wants_reload;
         self.slept_micros = session.slept_micros;
         // A transaction that is still open is undone; the client sends it again.
         if let Some(transaction) = transaction {

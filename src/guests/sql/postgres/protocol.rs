@@ -10,7 +10,7 @@ pub(crate) struct PgRequest {
     pub(crate) user: String,
     pub(crate) password: Option<String>,
     pub(crate) database: String,
-    /// The client is in the same container and needs no password.
+    /// The client uses the Unix socket.
     pub(crate) is_local: bool,
     /// Stop at the first error.
     pub(crate) stops: bool,

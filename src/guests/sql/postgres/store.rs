@@ -52,6 +52,8 @@ pub(super) enum LoadError {
     Open(&'static str, Errno),
     #[error("podlab cannot read \"{0}\": it reads only what its own servers have written")]
     Format(&'static str),
+    #[error("could not load pg_hba.conf: line {0} is invalid, or podlab does not model it")]
+    Hba(usize),
 }
 
 impl Postgres {
@@ -99,7 +101,8 @@ impl Postgres {
             ctx.allocate_file(&self.file_path(name), size)?;
         }
 
-        let auth_method = if self.trusts_all { "trust" } else { "scram-sha-256" };
+        let auth_method = super::variable(ctx, "POSTGRES_HOST_AUTH_METHOD")
+            .unwrap_or_else(|| "scram-sha-256".into());
         let hba_conf = format!(
             "local   all             all                                     trust\nhost    all             all             127.0.0.1/32            trust\n\nhost all all all {auth_method}\n"
         );
@@ -153,6 +156,14 @@ impl Postgres {
         if self.wal_bytes > WAL_MAX_BYTES { self.checkpoint(false, ctx) } else { Ok(()) }
     }
 
+    /// After an error the rules stay as they were.
+    pub(super) fn load_hba(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), LoadError> {
+        let text = self.read_file("pg_hba.conf", ctx)?;
+        self.hba =
+            super::hba::Rules::parse(&String::from_utf8_lossy(&text)).map_err(LoadError::Hba)?;
+        Ok(())
+    }
+
     /// Restores the snapshot. Returns the control file and the WAL records to replay.
     pub(super) fn load(
         &mut self,
@@ -168,9 +179,7 @@ impl Postgres {
             .collect();
 
         // The method was fixed at the first start; the variable no longer counts.
-        let hba_conf = self.read_file("pg_hba.conf", ctx)?;
-        self.trusts_all =
-            String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
+        self.load_hba(ctx)?;
 
         self.cluster = saved.into_cluster();
         self.wal_bytes = log.len() as u64;

@@ -258,8 +258,7 @@ impl Psql {
             user: self.options.user.clone(),
             password: self.options.password.clone(),
             database: self.options.database.clone(),
-            // The server decides this by the address.
-            is_local: false,
+            is_local: self.options.host.is_none(),
             stops: self.options.stops_on_error,
             queries: replayed
                 .into_iter()

@@ -150,6 +150,10 @@ impl Awk {
                 self.record.set_field_count(count);
             }
             Target::Variable(slot) => {
+                // Fields are joined late, but with the settings that held when one was assigned.
+                if matches!(slot, Slot::Global(slot::OFS | slot::CONVFMT)) {
+                    self.record_text();
+                }
                 let index = slot.stack_index(self.frame_base());
                 self.stack[index] = value;
             }

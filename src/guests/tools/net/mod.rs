@@ -253,6 +253,8 @@ fn basic_authorization(credentials: &str) -> String {
 /// Makes the directories above a file. A failure shows when the file is written.
 fn make_parents(file: &str, ctx: &mut GuestContext<'_, '_>) {
     for (end, _) in file.match_indices('/').filter(|(end, _)| *end > 0) {
-        let _reported_later = ctx.make_directory(&file[..end], 0o755);
+        if ctx.make_directory(&file[..end], 0o755).is_err() {
+            return;
+        }
     }
 }

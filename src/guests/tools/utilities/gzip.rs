@@ -2,7 +2,7 @@
 //!
 //! The compressed bytes are valid, and differ from those of the real gzip.
 
-use podlab_guest_common::gzip::{GzipError, compress, decompress};
+use podlab_guest_common::gzip::{compress, unpack};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, File, Node, content};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Pace, Step};
@@ -70,21 +70,31 @@ fn convert(
     let unpacks = unpacks(line, context);
     let prints = input.name == "-" || line.has("-c") || context.name() == "zcat";
     let target = if prints || line.has("-t") { None } else { Some(target_name(name, unpacks)?) };
-    let converted = if unpacks { decompress(&bytes) } else { Ok(compress(&bytes)) };
-    let converted =
-        converted.map_err(|error: GzipError| (ERROR, format!("\ngzip: {name}: {error}")))?;
+    let mut outcome = Ok(());
+    let converted = if unpacks {
+        let unpacked =
+            unpack(&bytes).map_err(|error| (ERROR, format!("\ngzip: {name}: {error}")))?;
+        if unpacked.has_trailing_garbage {
+            let text = format!("\ngzip: {name}: decompression OK, trailing garbage ignored");
+            outcome = Err((WARNING, text));
+        }
+        unpacked.bytes
+    } else {
+        compress(&bytes)
+    };
     pace.count_bytes(converted.len());
 
     let Some(target) = target else {
         if !line.has("-t") {
             context.out.extend(converted);
         }
-        return Ok(());
+        return outcome;
     };
     replace(name, &target, &converted, line, context).map_err(|error| match error {
         Errno::Exists => (WARNING, format!("gzip: {target} already exists;\tnot overwritten")),
         error => (ERROR, format!("gzip: {target}: {error}")),
-    })
+    })?;
+    outcome
 }
 
 fn target_name(name: &str, unpacks: bool) -> Result<String, Failure> {

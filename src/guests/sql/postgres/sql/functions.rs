@@ -162,7 +162,10 @@ pub(crate) fn eval(
             text_value("")
         }
         "pg_is_in_recovery" => Value::Boolean(false),
-        "pg_reload_conf" => Value::Boolean(true),
+        "pg_reload_conf" => {
+            session.wants_reload = true;
+            Value::Boolean(true)
+        }
         "pg_backend_pid" => Value::Integer(
             session.settings.get("pid").and_then(|pid| pid.parse().ok()).unwrap_or(0),
         ),

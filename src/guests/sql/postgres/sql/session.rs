@@ -29,6 +29,8 @@ pub(crate) struct Session<'c> {
     pub(crate) fills_null_serials: bool,
     /// Time spent in `pg_sleep`.
     pub(crate) slept_micros: u64,
+    /// Whether `pg_reload_conf` has been called.
+    pub(crate) wants_reload: bool,
     pub(crate) steps_spent: usize,
     /// The columns and current row of each enclosing query, innermost last.
     pub(crate) outer_rows: Vec<(Arc<[Field]>, Row)>,
@@ -53,6 +55,7 @@ impl<'c> Session<'c> {
             notices: Vec::new(),
             fills_null_serials: false,
             slept_micros: 0,
+            wants_reload: false,
             steps_spent: 0,
             outer_rows: Vec::new(),
         }
