@@ -345,3 +345,15 @@ fn a_file_that_is_too_large_is_refused() {
         );
     }
 }
+
+#[test]
+fn kubectl_warns_only_of_the_files_that_its_command_has_written() {
+    let data = tempfile::TempDir::new().unwrap();
+    let warnings = |command| {
+        let line = format!("kubectl --in first-pod -- {command}");
+        crate::harness::podlab(data.path(), &line).1.matches("is not written").count()
+    };
+
+    assert_eq!(warnings("get nodes"), 0);
+    assert_eq!(warnings("config set-context a --kubeconfig /tmp/podlab-no-such-config"), 1);
+}

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 
+use podlab_cluster::workstation::{HOME, absolute_path};
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_machine::fs::{Directory, Node};
 use podlab_model::limits::DOCUMENT_BYTES;
@@ -79,7 +80,9 @@ pub(super) fn run(
     let texts = session.files().iter().filter(|(name, text)| texts_before.get(*name) != Some(text));
     let mut written: Vec<String> = texts.map(|(name, _)| name.clone()).collect();
     let root = session.cluster().workstation().machine().host_files();
-    changed_files("", Some(&root_before), root, &mut written);
+    let mut changed = Vec::new();
+    changed_files("", Some(&root_before), root, &mut changed);
+    written.extend(changed.into_iter().filter(|file| may_have_written(&args.line, file)));
 
     let is_given = |name: &str| name.starts_with('/') && files.contains_key(name);
     for name in written.iter().filter(|name| !is_given(name)) {
@@ -106,6 +109,19 @@ pub(super) fn run(
         )));
     }
     Ok(running.exit_code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1))
+}
+
+/// kubectl writes only into the home folder and to the paths that its line names. The workstation
+/// may be a node, whose kubelet changes other files at the same time.
+fn may_have_written(line: &[String], file: &str) -> bool {
+    let own_words = line.iter().take_while(|word| *word != "--");
+    let values =
+        own_words.map(|word| word.split_once('=').map_or(word.as_str(), |(_, value)| value));
+    let file = Path::new(file);
+    values.chain([HOME]).map(absolute_path).any(|place| match place.as_str() {
+        "/" => file.parent() == Some(Path::new("/")),
+        place => file.starts_with(place),
+    })
 }
 
 /// Adds the paths of the files below `after` that `before` does not have in that form.
