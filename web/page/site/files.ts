@@ -5,7 +5,11 @@ import { text } from "../texts.ts";
 
 // An attempt holds its scenario, and browsers store about 5 MB for a site.
 const FILE_BYTES_MAX = 1_000_000;
-const DOWNLOAD_MILLIS_MAX = 30_000;
+const OFFER_MILLIS = 30_000;
+// The same limits as in `src/faces/cli/fetch`.
+const DOWNLOAD_BYTES_MAX = 16 << 20;
+const DOWNLOAD_MILLIS_MAX = 15 * 60_000;
+const SILENCE_MILLIS_MAX = 30_000;
 
 /** Rejects with a message for the user. */
 export async function readText(file: File) {
@@ -37,7 +41,7 @@ export function downloadBytes(path: string, contents: string) {
   const bytes = Uint8Array.from(atob(contents), (letter) => letter.charCodeAt(0));
   const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
   Object.assign(document.createElement("a"), { href, download: path.split("/").at(-1) }).click();
-  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MILLIS_MAX);
+  setTimeout(() => URL.revokeObjectURL(href), OFFER_MILLIS);
 }
 
 export function base64(file: Blob) {
@@ -52,11 +56,30 @@ export function base64(file: Blob) {
 
 /** Gets a file that the learner has allowed. Its site learns neither who asks, nor from which page. */
 export async function fetchForSimulation(url: string): Promise<Request> {
+  const request = new AbortController();
+  const abortAfter = (millis: number) => setTimeout(() => request.abort(), millis);
+  const deadline = abortAfter(DOWNLOAD_MILLIS_MAX);
+  let silence = abortAfter(SILENCE_MILLIS_MAX);
   try {
-    const signal = AbortSignal.timeout(DOWNLOAD_MILLIS_MAX);
-    const response = await fetch(url, { credentials: "omit", referrerPolicy: "no-referrer", signal });
-    return { type: "downloaded", url, status: response.status, body: await base64(await response.blob()) };
+    const response = await fetch(url, { credentials: "omit", referrerPolicy: "no-referrer", signal: request.signal });
+    const reader = response.body?.getReader();
+    const parts: BlobPart[] = [];
+
+    // The module refuses a file that is too large, and needs only its start for that.
+    for (let length = 0; reader && length <= DOWNLOAD_BYTES_MAX; ) {
+      clearTimeout(silence);
+      silence = abortAfter(SILENCE_MILLIS_MAX);
+      const { value } = await reader.read();
+      if (!value) break;
+      parts.push(value);
+      length += value.length;
+    }
+    return { type: "downloaded", url, status: response.status, body: await base64(new Blob(parts)) };
   } catch {
     return { type: "downloaded", url, status: 0, body: "" };
+  } finally {
+    clearTimeout(deadline);
+    clearTimeout(silence);
+    request.abort();
   }
 }

@@ -1,13 +1,14 @@
 //! One download: a GET without credentials, within limits, and from public addresses only.
 
+use std::future::poll_fn;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use axum::body::{Body, to_bytes};
 use axum::http::{Request, Response, StatusCode, Uri, header};
-use hyper::body::Incoming;
+use hyper::body::{Body, Incoming};
 use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpStream, lookup_host};
@@ -16,7 +17,9 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use podlab_class_server::tls::{self, Trust};
 
-const TIME_MAX: Duration = Duration::from_secs(30);
+const SILENCE_MAX: Duration = Duration::from_secs(30);
+/// Ends a server that trickles for ever. The largest file arrives in this time at 19 kB/s.
+const TIME_MAX: Duration = Duration::from_secs(15 * 60);
 const REDIRECTS_MAX: usize = 5;
 
 /// Which servers may be asked.
@@ -41,28 +44,42 @@ pub(super) fn get(url: &str, reach: Reach, bytes_max: usize) -> Result<Vec<u8>> 
         .block_on(async { tokio::time::timeout(TIME_MAX, follow(url, reach, bytes_max)).await });
     // A lookup that hangs must not hold up the program.
     runtime.shutdown_background();
-    result.map_err(|_| anyhow!("it takes more than {} seconds", TIME_MAX.as_secs()))?
+    result.map_err(|_| anyhow!("it takes more than {} minutes", TIME_MAX.as_secs() / 60))?
 }
 
 async fn follow(url: &str, reach: Reach, bytes_max: usize) -> Result<Vec<u8>> {
     let mut uri: Uri = url.parse().context("it is no address")?;
     for _ in 0..=REDIRECTS_MAX {
-        let (head, body) = request(&uri, reach).await?.into_parts();
+        let (head, body) = unless_silent(request(&uri, reach)).await??.into_parts();
         let location = head.headers.get(header::LOCATION).and_then(|value| value.to_str().ok());
 
         match location.filter(|_| head.status.is_redirection()) {
             Some(location) => uri = redirected(&uri, location)?,
             None if head.status != 200 => return Err(Status(head.status).into()),
-            None => {
-                let limit = bytes_max >> 20;
-                let bytes = to_bytes(Body::new(body), bytes_max).await;
-                return bytes.map(Vec::from).map_err(|_| {
-                    anyhow!("it is larger than {limit} MiB, or the connection has broken off")
-                });
-            }
+            None => return receive(body, bytes_max).await,
         }
     }
     bail!("it is redirected more than {REDIRECTS_MAX} times")
+}
+
+async fn receive(mut body: Incoming, bytes_max: usize) -> Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    loop {
+        // With a `Content-Length`, a file that is too large is refused at once.
+        let length = body.size_hint().lower().saturating_add(bytes.len() as u64);
+        ensure!(length <= bytes_max as u64, "it is larger than {} MiB", bytes_max >> 20);
+
+        let next = poll_fn(|context| Pin::new(&mut body).poll_frame(context));
+        let Some(frame) = unless_silent(next).await? else { return Ok(bytes) };
+        if let Some(data) = frame.context("the connection has broken off")?.data_ref() {
+            bytes.extend_from_slice(data);
+        }
+    }
+}
+
+async fn unless_silent<T>(answer: impl Future<Output = T>) -> Result<T> {
+    let answer = tokio::time::timeout(SILENCE_MAX, answer).await;
+    answer.map_err(|_| anyhow!("the server has sent nothing for {} seconds", SILENCE_MAX.as_secs()))
 }
 
 /// Source: RFC 3986, section 5.2.
