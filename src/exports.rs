@@ -317,7 +317,8 @@ pub mod cli {
         pub use podlab_cli::replay::Replay;
     }
     pub mod report {
-        pub use podlab_cli::report::{Report, report};
+        pub use podlab_cli::compat::report;
+        pub use podlab_cli::report::Report;
     }
     pub mod run {
         pub use podlab_cli::run::run;
@@ -491,9 +492,10 @@ pub mod cluster {
         pub use podlab_cluster::view::ComponentState;
     }
     pub mod workstation {
+        pub use podlab_cluster::workstation::compat::WordCall;
         pub use podlab_cluster::workstation::{
             AS_ADMINISTRATOR, HOME, ImageTool, LocalImage, LogStream, Login, ScriptInput,
-            ScriptRun, TERMINALS_MAX, Terminal, WordCall, WordReply, Workstation, absolute_path,
+            ScriptRun, TERMINALS_MAX, Terminal, WordReply, Workstation, absolute_path,
         };
     }
 }
@@ -2859,9 +2861,8 @@ pub mod scenario {
         pub use podlab_scenario::timeline::Timeline;
     }
     pub mod words {
-        pub use podlab_scenario::words::{
-            Answerer, USAGE_ERROR, Word, not_available, parse_duration,
-        };
+        pub use podlab_scenario::words::compat::{Word, not_available};
+        pub use podlab_scenario::words::{Answerer, USAGE_ERROR, parse_duration};
     }
 }
 

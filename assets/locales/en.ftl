@@ -1784,6 +1784,7 @@ files-followed = Copied { $files } from { $folder } to your home folder. Changes
 files-changed = Updated { $files } from { $folder }.
 files-removed = Removed { $files }, as you did in { $folder }.
 files-conflict = { $files } has changed both in { $folder } and here. Type save { $files } to keep this version, or rm { $files } to get the other one.
+files-too-large = Changes of { $files } are no longer copied, because this attempt holds too many large versions. Small files still follow. Type restart to begin a new attempt.
 files-added = Copied { $files } to your home folder.
 files-no-session = Open the sandbox or a lesson first. Then files that you drop go to its home folder.
 save-title = Save to your computer?

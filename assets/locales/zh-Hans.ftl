@@ -1716,6 +1716,7 @@ files-followed = 已把 { $folder } 里的 { $files } 拷贝到你的家目录�
 files-changed = 已从 { $folder } 更新 { $files }。
 files-removed = 已移除 { $files }，和你在 { $folder } 里做的一样。
 files-conflict = { $files } 在 { $folder } 和这里都被修改了。输入 save { $files } 保留这里的版本，或输入 rm { $files } 改用另一个版本。
+files-too-large = 这次尝试已保存了太多大文件的版本，因此不再复制 { $files } 的修改。小文件仍会同步。输入 restart 开始新的尝试。
 files-added = 已把 { $files } 拷贝到你的家目录。
 files-no-session = 请先打开沙盒或一堂课，之后拖进来的文件就会放到家目录。
 save-title = 要存到你的电脑吗？

@@ -1716,6 +1716,7 @@ files-followed = 已把 { $folder } 裡的 { $files } 複製到你的家目錄�
 files-changed = 已從 { $folder } 更新 { $files }。
 files-removed = 已移除 { $files }，和你在 { $folder } 裡做的一樣。
 files-conflict = { $files } 在 { $folder } 和這裡都被修改了。輸入 save { $files } 保留這裡的版本，或輸入 rm { $files } 改用另一個版本。
+files-too-large = 這次嘗試已儲存了太多大檔案的版本，因此不再複製 { $files } 的修改。小檔案仍會同步。輸入 restart 開始新的嘗試。
 files-added = 已把 { $files } 複製到你的家目錄。
 files-no-session = 請先開啟沙盒或一堂課，之後拖進來的檔案就會放到家目錄。
 save-title = 要存到你的電腦嗎？

@@ -4,7 +4,9 @@ use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
 
+use crate::harness::needs;
 use tempfile::TempDir;
 
 use crate::harness::{Terminal, podlab};
@@ -30,13 +32,27 @@ fn server() -> (String, Receiver<String>) {
 
     let script = format!("kubectl apply -f {address}/moved.yaml\n");
     std::thread::spawn(move || {
+        let mut version = 0;
         for mut stream in listener.incoming().flatten() {
             let lines = BufReader::new(&stream).lines().map_while(Result::ok);
             let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
             let path = head[0].split(' ').nth(1).unwrap();
             sender.send(path.to_owned()).unwrap();
 
+            if path == "/slow" {
+                stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 3500000\r\n\r\n").unwrap();
+                for _ in 0..35 {
+                    std::thread::sleep(Duration::from_secs(1));
+                    stream.write_all(&vec![b'#'; 100_000]).unwrap();
+                }
+                continue;
+            }
+
             let (status, body) = match path {
+                "/growing/index.yaml" => {
+                    version += 1;
+                    ("200 OK", INDEX.replace("1.0.0", &format!("{version}.0.0")))
+                }
                 "/install.sh" => ("200 OK", script.clone()),
                 "/moved.yaml" => ("302 Found\r\nLocation: shop.yaml", String::new()),
                 "/shop.yaml" => {
@@ -236,4 +252,32 @@ fn the_examples_of_a_clone_answer_at_all_their_addresses() {
         podlab(data.path(), "sh --in sandbox script"),
         (0, "namespace/a created\n3\n".to_owned())
     );
+}
+
+#[test]
+fn helm_repo_update_asks_the_server_or_fails() {
+    let (address, asked) = server();
+    let data = TempDir::new().unwrap();
+    let script =
+        format!("helm repo add far {address}/growing && helm repo update && helm search repo far");
+    fs::write(data.path().join("script"), script).unwrap();
+
+    let (code, printed) =
+        podlab(data.path(), "sh --in empty-sandbox --fetch --fetch-private script");
+    assert!(code == 0 && printed.contains("2.0.0"), "{printed}");
+
+    let (code, printed) = podlab(data.path(), "sh --in empty-sandbox script");
+    assert!(code == 1 && printed.contains("Unable to get an update"), "{printed}");
+    assert_eq!(asked.try_iter().count(), 2);
+}
+
+#[needs(gate)]
+#[test]
+fn a_steady_download_may_take_more_than_half_a_minute() {
+    let (address, _asked) = server();
+    let data = TempDir::new().unwrap();
+
+    let result = podlab(data.path(), &format!("fetch --fetch-private {address}/slow"));
+
+    assert_eq!(result, (0, format!("kept {address}/slow\n")));
 }

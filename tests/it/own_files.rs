@@ -2,10 +2,14 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
+use podlab::session::Input;
+use podlab_scenario::own_files::Mirror;
+use serde_json::json;
 use tempfile::TempDir;
 
-use crate::harness::{Terminal, podlab};
+use crate::harness::{Terminal, podlab, program};
 
 /// A data folder that has the folder `app` with these files.
 fn with_files(files: &[(&str, &str)]) -> TempDir {
@@ -122,4 +126,182 @@ fn a_script_has_the_files_as_they_are_but_cannot_save() {
     podlab: `save` is not available here; it needs `podlab play`
     ");
     assert_eq!(read(data.path(), "app/b/c.txt"), "one\r\n");
+}
+
+/// The expected files are those that `git ls-files --others --exclude-standard` lists.
+#[test]
+fn the_ignore_rules_of_the_whole_repository_and_of_the_user_hold() {
+    let mut files = vec![
+        (".gitignore", "outside\n"),
+        (".gitconfig", "[include]\n\tpath = more\n"),
+        ("more", "[core]\n\texcludesFile = \"~/my rules\" # mine\n"),
+        ("my rules", "*.pem\n"),
+        ("repo/.git/info/exclude", "notes\n!public.pem\n"),
+        ("repo/.gitignore", ".env\n/top\n/deploy/k8s/local\n*.log\n"),
+        ("repo/deploy/.gitignore", "k8s/*.key\n"),
+        ("repo/deploy/k8s/.gitignore", "!keep.log\n"),
+    ];
+    let names = ".env a.key a.log a.pem keep.log local notes outside public.pem top".split(' ');
+    let paths = Vec::from_iter(names.map(|name| format!("repo/deploy/k8s/{name}")));
+    files.extend(paths.iter().map(|path| (path.as_str(), "")));
+    let data = with_files(&files);
+    let home = data.path().join("app");
+
+    let output = Command::new(program())
+        .args(["sh", "--in", "empty-sandbox", "--files", "k8s", "-c", "echo * .en?"])
+        .current_dir(home.join("repo/deploy"))
+        .envs(["HOME", "USERPROFILE", "PODLAB_DATA"].map(|name| (name, &home)))
+        .env_remove("GIT_CONFIG_GLOBAL")
+        .output()
+        .unwrap();
+
+    assert_eq!(String::from_utf8_lossy(&output.stdout), "keep.log outside public.pem top .en?\n");
+}
+
+/// The input that copies a file of the folder, as an attempt has it.
+fn copy_of(name: &str, text: &str) -> serde_json::Value {
+    json!(Input::WriteFile { name: format!("~/{name}"), bytes: text.into() })
+}
+
+#[test]
+fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
+    let files = [
+        (".env", "PASSWORD=hunter2\n"),
+        ("copied", "one\n"),
+        ("extended", "two\n"),
+        ("map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n"),
+    ];
+    let data = with_files(&files);
+    sandbox(&data)
+        .types("ls -la; cp copied c; echo >> extended; cat c extended; kubectl apply -f .\r")
+        .sees("configmap/a created")
+        .types("quit\r")
+        .ends();
+
+    let (_, printed) = podlab(data.path(), "report");
+
+    let report = read(data.path(), "podlab-report.jsonl");
+    let is_packed =
+        |(name, text)| report.contains(copy_of(name, text)["writeFile"]["bytes"].as_str().unwrap());
+    assert_eq!(files.map(is_packed), [false, true, true, true]);
+    assert!(printed.contains(":\n  copied\n  extended\n  map.yaml\n"), "{printed}");
+    Terminal::start(data.path(), "replay podlab-report.jsonl").sees("configmap/a created");
+}
+
+/// Stores an attempt with these inputs as podlab 0.4 did, which did not note the folder.
+fn store_attempt(data: &TempDir, inputs: &[serde_json::Value], padding: usize) {
+    let scenario = podlab::scenario::catalog::find("empty-sandbox").unwrap().unwrap();
+    let mut text = podlab::session::attempt::Header::new(&scenario, 1).line();
+    for input in inputs {
+        text +=
+            &format!("{{\"at\":0,\"input\":{input},\"padding\":\"{}\"}}\n", "x".repeat(padding));
+    }
+
+    fs::create_dir(data.path().join("attempts")).unwrap();
+    fs::write(data.path().join("attempts/empty-sandbox-1.jsonl"), text + "{\"at\":1}\n").unwrap();
+}
+
+#[test]
+fn an_attempt_of_more_than_64_mebibytes_opens() {
+    let data = with_files(&[]);
+    store_attempt(&data, &[copy_of("a", "")], 65 << 20);
+
+    let (code, printed) = podlab(data.path(), "report");
+
+    assert!(code == 0 && printed.contains("empty-sandbox, seed 1"), "{printed}");
+}
+
+#[test]
+fn an_attempt_without_a_noted_folder_is_resumed_only_with_the_files_that_it_has() {
+    for (on_disk, expected) in [("mine", "has a made."), ("another project's", "has a.")] {
+        let data = with_files(&[("a", on_disk)]);
+        let made = json!(Input::WriteFile { name: "made".into(), bytes: Vec::new() });
+        store_attempt(&data, &[copy_of("a", "mine"), made], 0);
+
+        let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
+        terminal.sees("~ $").types("echo has $(ls). end$?\r").sees("end0");
+        assert!(terminal.screen().contains(expected), "{}", terminal.screen());
+    }
+}
+
+#[test]
+fn each_folder_has_its_own_attempt() {
+    let data = with_files(&[("one/a", "a"), ("two/b", "b")]);
+    let play = |options: &str, line: &str| {
+        let mut terminal = Terminal::start(data.path(), &format!("play empty-sandbox{options}"));
+        terminal.sees("~ $").types(&format!("{line}; quit\r")).ends();
+    };
+
+    play(" --files app/one", "echo first > made");
+    play("", "echo without >> made");
+    play(" --files app/two", "save .");
+    play(" --files ./app/one/", "save .");
+
+    assert!(!data.path().join("app/two/made").exists());
+    assert_eq!(read(data.path(), "app/one/made"), "first\nwithout\n");
+}
+
+#[test]
+fn the_warning_that_nothing_is_saved_outlasts_the_notice_about_copied_files() {
+    let data = with_files(&[("a", "")]);
+    // Unlike a read-only folder, this stops root too.
+    fs::write(data.path().join("attempts"), "").unwrap();
+
+    let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
+    terminal.sees("~ $").types("typed").sees("typed");
+
+    assert!(terminal.screen().contains("cannot be saved"), "{}", terminal.screen());
+}
+
+#[test]
+fn a_saved_file_follows_the_disk_after_a_resume() {
+    let data = with_files(&[("a", "first\n")]);
+    sandbox(&data).types("echo second | tee a > b; save a b; quit\r").ends();
+    for name in ["app/a", "app/b"] {
+        fs::write(data.path().join(name), "third\n").unwrap();
+    }
+
+    let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
+    terminal.sees("~ $").types("echo $(cat a b) end$?\r").sees("end0");
+
+    assert!(terminal.screen().contains("third third"), "{}", terminal.screen());
+}
+
+#[test]
+fn saving_leaves_the_files_of_the_workstation_as_they_are_even_if_git_ignores_them() {
+    let data = with_files(&[(".gitignore", "*.key\n")]);
+    let mut terminal = sandbox(&data);
+
+    terminal.types("echo x | tee a > b.key; chmod 600 *; save .\r").sees("Saved a, b.key");
+    terminal.types("sleep 1; echo $(stat -c %a *) end$?\r").sees("end0");
+
+    assert!(terminal.screen().contains("600 600"), "{}", terminal.screen());
+}
+
+#[test]
+fn a_large_file_is_followed_only_while_the_attempt_has_room_for_its_versions() {
+    let scenario = podlab::scenario::catalog::find("empty-sandbox").unwrap().unwrap();
+    let cluster = crate::workstation::empty_sandbox();
+    let version = Input::WriteFile { name: "~/large".into(), bytes: vec![0; 5 << 20] };
+    let files = [("large", 5 << 20), ("small", 100)];
+    let files = files.map(|(name, length)| (name.to_owned(), vec![1; length].into())).into();
+    let update_after = |count| {
+        Mirror::after(std::iter::repeat_n(&version, count), &cluster)
+            .update(&files, &scenario, &cluster)
+    };
+
+    assert_eq!(update_after(24).written, ["large", "small"]);
+    assert_eq!(update_after(25).written, ["small"]);
+    assert_eq!(update_after(25).too_large, ["large"]);
+}
+
+#[test]
+fn unusual_patterns_and_a_comment_in_latin_1_are_read_as_git_reads_them() {
+    let rules = (".gitignore", &b"# caf\xe9\nspace\\  \n***/stars\na\\/b\n"[..]);
+    let files = ["space ", "space", "stars", "a/b"].map(|name| (name, &b""[..]));
+    let folder = podlab::scenario::Folder::in_memory("app", files.into_iter().chain([rules]));
+
+    let own = podlab_scenario::own_files::read(&folder).unwrap();
+
+    assert_eq!(Vec::from_iter(own.files.into_keys()), [".gitignore", "a/", "space"]);
 }

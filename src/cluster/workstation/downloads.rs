@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use podlab_guest_words::{NewerWord, Reply, Request, Word, download, session_of};
+use podlab_guest_words::{Reply, Request, Word, download, session_of};
 use podlab_machine::cri::{HttpRequest, Outgoing, OutgoingId, OutgoingResult};
 use podlab_machine::kernel::Sandbox;
 use podlab_machine::kernel::process::HostPid;
@@ -20,7 +20,7 @@ pub(super) struct HeldRequest {
     wish: Wish,
 }
 
-/// Who wants what.
+/// A process and the address that it has requested. A retry has the same two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Wish {
     process: HostPid,
@@ -77,8 +77,8 @@ impl Cluster {
             // kubectl and wget try again, but the learner is asked only once.
             self.answer_held(&held, OutgoingResult::Refused);
         } else {
-            let arguments = NewerWord::Download.arguments([held.wish.url.clone()]);
-            let call = Request { word: Word::Story, arguments, session };
+            let arguments = vec![held.wish.url.clone()];
+            let call = Request { word: Word::Download, arguments, session };
             self.open_word_call(call, Caller::Request(Arc::new(held)));
         }
         true

@@ -8,6 +8,7 @@
 //! `network`, `downloads`, `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an
 //! exam.
 
+pub mod compat;
 mod docker;
 mod downloads;
 mod files;
@@ -42,7 +43,7 @@ pub use podlab_guest_docker::{LocalImage, Tool as ImageTool};
 pub use podlab_machine::LogStream;
 pub use script::{AS_ADMINISTRATOR, ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
-pub use words::{WordCall, WordReply};
+pub use words::{WordCall, WordReply, word_call, word_calls};
 
 use crate::channels::Peer;
 use crate::index::NodeIndex;

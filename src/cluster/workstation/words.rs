@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::{SimTime, SortedMap};
-use podlab_guest_words::{NewerWord, Reply, Request, Word};
+use podlab_guest_words::{Reply, Request, Word};
 use podlab_machine::ExecId;
 use podlab_machine::cri::Message;
 use podlab_machine::fs::{Content, Directory, File, Node};
@@ -14,7 +14,7 @@ use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
 use super::downloads::HeldRequest;
-use super::{Session, Workstation, WorkstationState};
+use super::{Session, WorkstationState, compat};
 use crate::channels::Peer;
 use crate::input::Input;
 use crate::state::Cluster;
@@ -29,7 +29,14 @@ pub struct WordCall {
     pub arguments: Vec<String>,
     /// The number of the script from which the process descends, if any.
     pub script: Option<u64>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct OpenCall {
+    call: WordCall,
     caller: Caller,
+    /// The library hands out references to this form.
+    pub(super) released: compat::WordCall,
 }
 
 #[derive(Clone, Debug)]
@@ -51,7 +58,7 @@ pub struct WordReply {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Calls {
-    open: SortedMap<u64, WordCall>,
+    pub(super) open: SortedMap<u64, OpenCall>,
     count: u64,
 }
 
@@ -76,23 +83,22 @@ pub(super) fn install(root: &mut Directory) {
     }
 }
 
-impl<'a> Workstation<'a> {
-    /// The calls that await a reply, oldest first.
-    pub fn calls(self) -> impl Iterator<Item = &'a WordCall> {
-        self.state.calls.open.values()
-    }
+/// The calls that await a reply, oldest first.
+pub fn word_calls(cluster: &Cluster) -> impl Iterator<Item = &WordCall> {
+    cluster.workstation().state.calls.open.values().map(|open| &open.call)
+}
 
-    #[must_use]
-    pub fn call(self, number: u64) -> Option<&'a WordCall> {
-        self.state.calls.open.get(&number)
-    }
+/// The call with this number, if it still awaits its reply.
+#[must_use]
+pub fn word_call(cluster: &Cluster, number: u64) -> Option<&WordCall> {
+    cluster.workstation().state.calls.open.get(&number).map(|open| &open.call)
 }
 
 impl Cluster {
     pub(crate) fn on_word(&mut self, peer: Peer, request: &Request) {
         let &Request { word, ref arguments, session } = request;
-        let is_download = matches!(NewerWord::of(word, arguments), Some((NewerWord::Download, _)));
-        if is_download && !(self.is_on_workstation(peer) && self.workstation.may_download(session))
+        if word.is_download()
+            && !(self.is_on_workstation(peer) && self.workstation.may_download(session))
         {
             return self.send_to(peer, Message::new(Reply { code: 1, text: String::new() }));
         }
@@ -102,8 +108,8 @@ impl Cluster {
             let text = format!("podlab: `{}` works only on the workstation\n", word.name());
             return self.send_to(peer, Message::new(Reply { code: 1, text }));
         }
-        if let Some((NewerWord::LoadImage, [image])) = NewerWord::of(word, arguments) {
-            let reply = match self.load_image(image) {
+        if word == Word::LoadImage {
+            let reply = match self.load_image(&arguments[0]) {
                 Ok(()) => Reply { code: 0, text: String::new() },
                 Err(error) => Reply { code: 1, text: format!("podlab: {error}\n") },
             };
@@ -128,8 +134,9 @@ impl Cluster {
         };
         let calls = &mut self.workstation.calls;
         calls.count += 1;
-        let call = WordCall { number: calls.count, at: self.now, word, arguments, script, caller };
-        calls.open.insert(call.number, call);
+        let call = WordCall { number: calls.count, at: self.now, word, arguments, script };
+        let released = compat::released_call(&call);
+        calls.open.insert(call.number, OpenCall { call, caller, released });
     }
 
     /// A reply to a process that has been killed is dropped.

@@ -18,7 +18,7 @@ use podlab_tui::app::computer::OwnFolder;
 
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes};
-use super::own_folder::DiskFolder;
+use super::own_folder::{DiskFolder, Ignored};
 
 const NAME: &str = "folder";
 /// Each of these stands for the folder that it is in.
@@ -278,7 +278,7 @@ fn read_with_bases(path: &Path) -> Result<(DiskFolder, Files, String), Failure> 
     let mut root = path.to_owned();
     let mut part = String::new();
     for _ in 0..=LEVELS_UP_MAX {
-        let mut disk = DiskFolder::open(&root)?;
+        let mut disk = DiskFolder::open_without(&root, Ignored::ByOwnRules)?;
         let files = disk.files().map_err(Failure::input)?.clone();
         let real = root.canonicalize()?;
 

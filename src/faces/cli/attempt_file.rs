@@ -1,23 +1,45 @@
 //! Finds and reads the file of an attempt.
 
+use std::fs::{self, File};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use podlab_model::text::{self, Problem};
-use podlab_session::attempt::{Attempt, AttemptStore, complete_lines};
+use podlab_session::attempt::{Attempt, AttemptStore, BYTES_MAX, FORMAT, complete_lines};
 
 use super::attempt_folder::AttemptFolder;
 use super::{environment, files};
 
 /// A last line that was cut short is left out, even in the middle of a character.
 pub fn read(path: &Path) -> Result<String> {
-    let text = match text::decode(&files::read_bytes(path)?) {
+    let text = match text::decode(&read_bytes(path).with_context(|| path.display().to_string())?) {
         Ok(text) => text,
         Err(error) if error.problem == Problem::CutShort => error.before,
         Err(error) => bail!("{}:{error}", path.display()),
     };
     Ok(complete_lines(&text).to_owned())
+}
+
+/// Only a file that begins like an attempt may be longer than other files.
+fn read_bytes(path: &Path) -> Result<Vec<u8>> {
+    let mut start = Vec::new();
+    if path.is_file() {
+        File::open(path)?.take(256).read_to_end(&mut start)?;
+    }
+    // In UTF-16 every other byte is zero.
+    start.retain(|byte| *byte != 0);
+    if !String::from_utf8_lossy(&start).contains(FORMAT) {
+        return Ok(files::read_file(path)?);
+    }
+
+    ensure!(
+        path.metadata()?.len() <= BYTES_MAX as u64,
+        "too large for podlab, which reads attempts of {} MiB at most",
+        BYTES_MAX >> 20
+    );
+    Ok(fs::read(path)?)
 }
 
 /// The attempt in a file, or the learner's latest at the lesson of that name, or without a name the

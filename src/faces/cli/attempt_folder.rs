@@ -1,5 +1,5 @@
 //! The learner's attempts on disk: `LESSON-NUMBER.jsonl`, of which the highest number is the
-//! latest.
+//! latest. One that was played with `--files` is `LESSON-NUMBER.TAG.jsonl`; see [`project`].
 
 use std::cmp::Reverse;
 use std::fs;
@@ -12,9 +12,9 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use podlab_engine::Sort;
 use podlab_session::attempt::{AttemptStore, Ending, Witness, WorkWatch};
 
-use super::attempt_file;
 use super::crash_notes::{CrashNotes, CrashWatch};
 use super::held_file::HeldFile;
+use super::{attempt_file, project};
 
 /// What is escaped in file names, since a scenario file may give itself any name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
@@ -24,7 +24,11 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 pub struct AttemptFolder {
     folder: PathBuf,
     notes: Option<CrashNotes>,
+    /// The folder of `--files`. With one, the attempts of other folders are not seen.
+    pub(super) project: Option<PathBuf>,
     lesson: String,
+    /// That of the open attempt, which keeps it when it is resumed without `--files`.
+    tag: Option<String>,
     /// The attempt that is being replayed, while the open one stays open.
     replayed: Option<Replayed>,
     /// To be removed once its continuation is written.
@@ -55,6 +59,7 @@ struct Continued {
 struct AttemptFile {
     lesson: String,
     number: u32,
+    tag: Option<String>,
     path: PathBuf,
 }
 
@@ -65,7 +70,9 @@ impl AttemptFolder {
         Self {
             folder,
             notes: None,
+            project: None,
             lesson,
+            tag: None,
             replayed: None,
             continued: None,
             path: None,
@@ -88,12 +95,27 @@ impl AttemptFolder {
         fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(|entry| {
             let name = entry.file_name();
             let (lesson, number) = name.to_str()?.strip_suffix(".jsonl")?.rsplit_once('-')?;
+            let (number, tag) = match number.split_once('.') {
+                Some((number, tag)) if project::is_tag(tag) => (number, Some(tag.to_owned())),
+                _ => (number, None),
+            };
             let lesson = percent_decode_str(lesson).decode_utf8().ok()?.into_owned();
-            Some(AttemptFile { lesson, number: number.parse().ok()?, path: entry.path() })
+            Some(AttemptFile { lesson, number: number.parse().ok()?, tag, path: entry.path() })
         })
     }
 
     fn latest_file(&self, lesson: &str) -> Option<AttemptFile> {
+        let latest = self.latest_of_any_project(lesson);
+        let Some(folder) = &self.project else { return latest };
+
+        let tag = Some(project::tag(folder));
+        let own = self.files().filter(|file| file.lesson == lesson && file.tag == tag);
+        own.max_by_key(|file| file.number).or_else(|| {
+            latest.filter(|file| file.tag.is_none() && project::may_adopt(folder, &file.path))
+        })
+    }
+
+    fn latest_of_any_project(&self, lesson: &str) -> Option<AttemptFile> {
         self.files().filter(|file| file.lesson == lesson).max_by_key(|file| file.number)
     }
 
@@ -106,15 +128,22 @@ impl AttemptFolder {
     /// shows the bug.
     pub(crate) fn path_to_report(&self, lesson: &str) -> Option<PathBuf> {
         let latest = self.latest_file(lesson)?;
-        let before = self.path_of(lesson, latest.number.saturating_sub(1).into());
+        let before = self.files().find(|file| {
+            file.lesson == lesson && Some(file.number) == latest.number.checked_sub(1)
+        });
         let reproduction = self.notes.as_ref().and_then(|notes| {
-            notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before))
+            notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before?.path))
         });
         Some(reproduction.filter(|path| path.is_file()).unwrap_or(latest.path))
     }
 
-    fn path_of(&self, lesson: &str, number: u64) -> PathBuf {
-        self.folder.join(format!("{}-{number}.jsonl", utf8_percent_encode(lesson, ESCAPED)))
+    /// Where the open attempt goes if it gets this number.
+    fn path_of(&self, number: u64) -> PathBuf {
+        let lesson = utf8_percent_encode(&self.lesson, ESCAPED);
+        self.folder.join(match &self.tag {
+            Some(tag) => format!("{lesson}-{number}.{tag}.jsonl"),
+            None => format!("{lesson}-{number}.jsonl"),
+        })
     }
 
     /// Holds the latest attempt, so that no other app goes on with it too. `None` if another app
@@ -157,10 +186,11 @@ impl AttemptFolder {
 
     /// Gives the file the next free number. Another app may be doing the same.
     fn persist_as_next(&self, mut temporary: tempfile::NamedTempFile) -> io::Result<PathBuf> {
-        let mut number = self.latest_file(&self.lesson).map_or(0, |file| u64::from(file.number));
+        let mut number =
+            self.latest_of_any_project(&self.lesson).map_or(0, |file| u64::from(file.number));
         loop {
             number += 1;
-            let path = self.path_of(&self.lesson, number);
+            let path = self.path_of(number);
             match temporary.persist_noclobber(&path) {
                 Ok(_) => return Ok(path),
                 Err(taken) if taken.error.kind() == ErrorKind::AlreadyExists => {
@@ -227,6 +257,11 @@ impl AttemptStore for AttemptFolder {
     fn begin(&mut self, lesson: &str, is_continued: bool) {
         self.end();
         lesson.clone_into(&mut self.lesson);
+        self.tag = match &self.project {
+            Some(folder) => Some(project::tag(folder)),
+            None if is_continued => self.latest_file(lesson).and_then(|file| file.tag),
+            None => None,
+        };
 
         let (continued, replay_watch) = match self.replayed.take() {
             Some(Replayed { ending, continued, watch }) => {

@@ -46,6 +46,8 @@ pub(crate) enum Command {
     GradeOne,
     /// Pack an attempt for a bug report
     Report(crate::report::Report),
+    #[command(hide = true)]
+    ReportReads,
     /// Serve a class: attendees join with a browser and a code
     Classroom(crate::class::classroom::Classroom),
     /// Open the teacher's app of a class, or save its attempts

@@ -53,7 +53,7 @@ impl Visits {
         self.then().into_keys().map(|path| (path.clone(), stamp(&path))).collect()
     }
 
-    fn note(&self, path: &Path) {
+    pub(super) fn note(&self, path: &Path) {
         let mut stamps = self.0.lock().expect("nothing panics with the lock");
         stamps.entry(path.to_owned()).or_insert_with(|| stamp(path));
     }

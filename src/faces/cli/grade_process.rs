@@ -14,8 +14,7 @@ use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::grade::Grade;
 
 use super::failure::Failure;
-use super::process_limits::{TIMED_OUT, limit_memory};
-use super::threads;
+use super::process_limits::{TIMED_OUT, limit_memory, limit_time};
 
 /// For reading the scenario in an attempt's first line.
 const HEADING_TIME_MAX: Duration = Duration::from_secs(10);
@@ -148,13 +147,4 @@ pub(super) fn grade_one(out: &mut dyn Write) -> Result<u8, Failure> {
     limit_time(timeout)?;
     writeln!(out, "{}", serde_json::json!(job.grade()))?;
     Ok(0)
-}
-
-/// Ends the process after `time`, whatever it is doing.
-fn limit_time(time: Duration) -> io::Result<()> {
-    let watchdog = move || {
-        std::thread::sleep(time);
-        std::process::exit(TIMED_OUT);
-    };
-    threads::spawn("watchdog", Box::new(watchdog))
 }

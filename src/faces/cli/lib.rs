@@ -31,6 +31,7 @@ mod fetch;
 pub mod fidelity;
 pub mod files;
 mod fuzz;
+mod git_rules;
 pub mod grade;
 mod grade_process;
 mod handout;
@@ -56,10 +57,12 @@ mod process_limits;
 mod programme;
 pub mod progress_file;
 mod progress_line;
+mod project;
 pub mod proxies;
 pub mod record;
 pub mod replay;
 pub mod report;
+mod report_process;
 pub mod run;
 pub mod serve;
 pub mod sh;
@@ -173,7 +176,8 @@ fn dispatch(
         Command::Replay(args) => replay::replay(&args, language),
         Command::Grade(args) => grade::grade(&args, own_words, out),
         Command::GradeOne => grade_process::grade_one(out),
-        Command::Report(args) => report::report(&args, out),
+        Command::Report(args) => report::report(&args, report::Packed::ThoseRead, out),
+        Command::ReportReads => report_process::print_reads(),
         Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),
         Command::Join(args) => class::join::join(&args, language, out),

@@ -1,36 +1,53 @@
-//! The folder of `--files` on the disk. Nothing outside it is read or written.
+//! The folder of `--files` on the disk. Nothing outside it is copied or written.
 
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use podlab_scenario::own_files::gitignore::Rules;
 use podlab_scenario::own_files::{self, Files, OwnFiles};
 use podlab_tui::app::computer::OwnFolder;
 
 use super::disk_folder::{self, Visits};
 use super::failure::{Failure, warn};
 use super::files::{read_file, replace};
+use super::git_rules;
+
+/// Which files are left out.
+#[derive(Clone, Copy)]
+pub(super) enum Ignored {
+    ByGit,
+    /// Only by the `.gitignore` files inside the folder. `podlab check rendered/` has to see
+    /// generated manifests, and stores nothing.
+    ByOwnRules,
+}
 
 pub(super) struct DiskFolder {
     name: String,
     /// Without links.
-    root: PathBuf,
+    pub(super) root: PathBuf,
+    ignored: Ignored,
     /// The last reading, and the paths that it has looked at.
     files: Result<Files, String>,
     visits: Visits,
 }
 
 impl DiskFolder {
-    /// Warns of the files that cannot be read.
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
+        Self::open_without(path, Ignored::ByGit)
+    }
+
+    /// Warns of the files that cannot be read.
+    pub(super) fn open_without(path: &Path, ignored: Ignored) -> Result<Self, Failure> {
         let visits = Visits::default();
-        let OwnFiles { files, unreadable } = read(path, &visits)?;
+        let OwnFiles { files, unreadable } = read(path, ignored, &visits)?;
         for error in unreadable {
             warn(format_args!("left out {error}"));
         }
         Ok(Self {
             name: path.display().to_string(),
             root: path.canonicalize()?,
+            ignored,
             files: Ok(files),
             visits,
         })
@@ -58,8 +75,13 @@ impl DiskFolder {
     }
 }
 
-fn read(path: &Path, visits: &Visits) -> Result<OwnFiles, Failure> {
-    own_files::read(&disk_folder::open_with(path, Some(visits.clone()))?).map_err(Failure::input)
+fn read(path: &Path, ignored: Ignored, visits: &Visits) -> Result<OwnFiles, Failure> {
+    let folder = disk_folder::open_with(path, Some(visits.clone()))?;
+    let inherited = match ignored {
+        Ignored::ByGit => git_rules::inherited(&path.canonicalize()?, visits)?,
+        Ignored::ByOwnRules => Rules::default(),
+    };
+    own_files::read_with(&folder, inherited).map_err(Failure::input)
 }
 
 impl OwnFolder for DiskFolder {
@@ -72,7 +94,7 @@ impl OwnFolder for DiskFolder {
         let seen = self.visits.then();
         if seen.is_empty() || seen != self.visits.now() {
             self.visits = Visits::default();
-            let reading = read(Path::new(&self.name), &self.visits);
+            let reading = read(Path::new(&self.name), self.ignored, &self.visits);
             self.files = reading.map(|own| own.files).map_err(|error| error.to_string());
         }
         self.files.as_ref().map_err(Clone::clone)

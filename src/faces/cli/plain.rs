@@ -10,6 +10,7 @@ use anyhow::{Context, anyhow};
 use podlab_app::plain::block::Block;
 use podlab_tui::App;
 use podlab_tui::plain::PlainMode;
+use podlab_tui::app::computer::is_downloading;
 
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;
@@ -89,7 +90,8 @@ impl LinePlayer<'_> {
         let blocks = self.plain.enter(self.app, line);
         self.print(&blocks)?;
 
-        for _ in 0..ticks_max {
+        let mut ticks = 0;
+        while ticks < ticks_max {
             if let Some(text) = self.app.edited_text() {
                 let edited = edit(&text);
                 if let Err(error) = &edited {
@@ -98,6 +100,9 @@ impl LinePlayer<'_> {
                 self.app.close_editor(edited.ok());
             }
             self.tick(TICK_MICROS)?;
+            // A script waits for a download, during which simulated time stands still.
+            let waits = is_downloading(self.app) && !io::stdin().is_terminal() && !has_to_end();
+            ticks += u64::from(!waits);
             if !self.app.is_command_running() && self.app.edited_text().is_none() {
                 break;
             }

@@ -49,7 +49,7 @@ pub struct Options {
 /// When there is no terminal.
 pub fn home(folders: &[PathBuf], language: Option<LanguageTag>) -> Result<u8, Failure> {
     needs_terminal()?;
-    let mut app = learners_app(options(1, 1.0, language), folders)?;
+    let mut app = learners_app(options(1, 1.0, language), folders, None)?;
     computer::download_with(&mut app, Downloads::new(FetchOptions::default()).in_background());
     run_on_terminal(&mut app)?;
     Ok(0)
@@ -92,7 +92,7 @@ pub fn play(
     let options = options(args.seed, args.speed, language);
     // A script always prints the same, so it has no earlier attempts.
     let mut app = if io::stdin().is_terminal() {
-        learners_app(options, course.as_slice())?
+        learners_app(options, course.as_slice(), folder.as_ref())?
     } else {
         app(None, options)?
     };
@@ -212,7 +212,11 @@ pub(super) fn save_at_end(app: &mut App) {
 
 /// The app at home, with the user's attempts, and with the lessons of `folders` and of the data
 /// folder.
-pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App, Failure> {
+pub(super) fn learners_app(
+    options: Options,
+    folders: &[PathBuf],
+    own_files: Option<&DiskFolder>,
+) -> Result<App, Failure> {
     let progress = options.progress.clone();
     let mut app = app(None, options)?;
     if let Some(path) = progress {
@@ -226,7 +230,9 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
     lessons.extend(sources::own_lessons());
 
     if let Some(data) = environment::data_folder() {
-        app.keep_attempts_in(Box::new(AttemptFolder::in_data_folder(&data)));
+        let mut attempts = AttemptFolder::in_data_folder(&data);
+        attempts.project = own_files.map(|folder| folder.root.clone());
+        app.keep_attempts_in(Box::new(attempts));
     }
     app.add_lessons(
         lessons.into_iter().map(|lesson| lesson.map_err(|error| error.to_string())).collect(),

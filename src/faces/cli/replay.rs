@@ -27,7 +27,7 @@ pub fn replay(args: &Replay, language: Option<LanguageTag>) -> Result<u8, Failur
     }
 
     play::needs_terminal()?;
-    let mut app = play::learners_app(play::options(1, 1.0, language), &[])?;
+    let mut app = play::learners_app(play::options(1, 1.0, language), &[], None)?;
     app.load(attempt, Opening::Viewed(args.at)).map_err(Failure::input)?;
     play::run_on_terminal(&mut app)?;
     Ok(0)

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use podlab_app::locale::Locale;
 use podlab_app::why::{Intended, Reader};
-use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall};
+use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::own_files::Mirror;
-use podlab_scenario::run::{leave_downloads_to_caller, submit};
-use podlab_scenario::words::{NewerWord, arguments_of, deliver_download, download, not_available};
+use podlab_scenario::run::{advance_explaining, leave_downloads_to_caller, submit};
+use podlab_scenario::words::{Word, deliver_download, download, not_available, wanted_url};
 use podlab_scenario::{Language, Run};
 use podlab_tui::app::computer::{DownloadError, OwnFolder};
 
@@ -55,7 +55,7 @@ pub(super) fn run(
     let mut printed = 0;
     let code = loop {
         let intended = Intended::of(&scenario, run.lesson().solved_at());
-        run.advance_explaining(&|cluster: &Cluster, call: &WordCall| {
+        advance_explaining(&mut run, &|cluster: &Cluster, call: &WordCall| {
             why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, intended, call)
         });
         answer_downloads(&mut run, fetch);
@@ -100,6 +100,9 @@ fn follow(folder: &mut DiskFolder, mirror: &mut Mirror, run: &mut Run) -> Result
                 "{path} is not copied, since the workstation has a version of its own"
             ));
         }
+        for path in update.too_large {
+            warn(format_args!("{path} is not copied, since large files have changed too often"));
+        }
 
         submit(run, update.inputs);
         if !has_removals {
@@ -112,11 +115,14 @@ fn follow(folder: &mut DiskFolder, mirror: &mut Mirror, run: &mut Run) -> Result
 /// A file that has been kept needs no flag.
 fn answer_downloads(run: &mut Run, options: FetchOptions) {
     let mut inputs = Vec::new();
-    for call in run.cluster().workstation().calls() {
-        let Some([url]) = arguments_of(NewerWord::Download, call) else { continue };
+    for call in word_calls(run.cluster()) {
+        let Some(url) = wanted_url(call) else { continue };
         let downloads = Downloads::new(options);
-        let result =
-            downloads.kept(url).map(Ok).or_else(|| options.fetch.then(|| downloads.download(url)));
+        let result = downloads
+            .kept(url)
+            .filter(|_| call.word == Word::Download)
+            .map(Ok)
+            .or_else(|| options.fetch.then(|| downloads.download(url)));
 
         match result {
             Some(Ok(content)) => inputs.extend(deliver_download(call, url, content)),

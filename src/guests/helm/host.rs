@@ -29,6 +29,11 @@ pub trait Host {
     /// The body at an address; see [`Repositories::fetch`](crate::Repositories::fetch).
     fn fetch(&self, url: &str) -> std::result::Result<Arc<[u8]>, FetchError>;
 
+    /// Like [`Self::fetch`], but a copy from an earlier command will not do.
+    fn fetch_latest(&self, url: &str) -> std::result::Result<Arc<[u8]>, FetchError> {
+        self.fetch(url)
+    }
+
     /// From which the random functions of templates draw. Give each run another.
     fn seed(&self) -> Seed;
 
@@ -150,6 +155,15 @@ impl<'h> Files<'h> {
     }
 
     pub(crate) fn fetch(&self, url: &str) -> Result<Arc<[u8]>> {
+        Self::body(url, self.host.fetch(url))
+    }
+
+    pub(crate) fn fetch_latest(&self, url: &str) -> Result<Arc<[u8]>> {
+        Self::body(url, self.host.fetch_latest(url))
+    }
+
+    /// Puts a failure into helm's words.
+    fn body(url: &str, fetched: std::result::Result<Arc<[u8]>, FetchError>) -> Result<Arc<[u8]>> {
         let (scheme, rest) = url.split_once("://").unwrap_or(("", url));
         if scheme == "oci" {
             return Err(crate::error::not_modelled("an OCI registry"));
@@ -159,7 +173,7 @@ impl<'h> Files<'h> {
         }
 
         let server = rest.split('/').next().unwrap_or(rest);
-        match self.host.fetch(url) {
+        match fetched {
             Ok(body) => Ok(body),
             Err(FetchError::NotFound) => bail!("failed to fetch {url} : 404 Not Found"),
             Err(FetchError::NoServer) => bail!(

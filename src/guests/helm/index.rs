@@ -185,11 +185,19 @@ impl Helm<'_> {
         self.files.write(&self.repositories_file(), encoding::write_yaml(file).as_bytes())
     }
 
-    /// Fetches the index into the cache.
+    /// Puts the index of a new repository into the cache. A kept copy will do, for use offline.
+    pub(crate) fn add_index(&self, repository: &Repository) -> Result<()> {
+        self.cache(repository, &self.files.fetch(&below(&repository.url, "index.yaml"))?)
+    }
+
+    /// Replaces the cached index with the one that the server has now.
     pub(crate) fn refresh(&self, repository: &Repository) -> Result<()> {
-        let bytes = self.files.fetch(&below(&repository.url, "index.yaml"))?;
-        Index::parse(&bytes)?;
-        self.files.write(&self.index_file(&repository.name), &bytes)
+        self.cache(repository, &self.files.fetch_latest(&below(&repository.url, "index.yaml"))?)
+    }
+
+    fn cache(&self, repository: &Repository, index: &[u8]) -> Result<()> {
+        Index::parse(index)?;
+        self.files.write(&self.index_file(&repository.name), index)
     }
 
     pub(crate) fn cached_index(&self, repository: &str) -> Result<Index> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::{Seed, SortedMap};
 use podlab_guest_helm::{Change, FetchError, Host, Repositories};
-use podlab_guest_words::{self as words, NewerWord, Request, Word, download};
+use podlab_guest_words::{self as words, Request, Word, download};
 use podlab_kubectl::kubeconfig::Overrides;
 use podlab_kubectl::{Invocation, Reply, Session, Step};
 use podlab_machine::cri::ChannelId;
@@ -25,7 +25,7 @@ pub(crate) struct Helm {
     seed: Seed,
     awaited: Option<AwaitedDownload>,
     /// The addresses that have been asked for, with helm's error if the file has not come.
-    asked: SortedMap<String, FetchError>,
+    asked: SortedMap<String, Option<FetchError>>,
 }
 
 #[derive(Clone, Debug)]
@@ -79,11 +79,12 @@ impl Helm {
         // helm has taken a file that is too large, or not downloaded yet, for missing. So what it
         // made of that is void.
         let ReadFiles { refusal, wanted, .. } = host.files.into_inner();
-        let Some(url) = wanted else { return refusal.as_ref().map_or(steps, refusal_steps) };
+        let Some((word, url)) = wanted else {
+            return refusal.as_ref().map_or(steps, refusal_steps);
+        };
 
         *invocation = before;
-        let arguments = NewerWord::Download.arguments([url.clone()]);
-        let channel = Request::send(Word::Story, arguments, ctx.host, ctx.kernel);
+        let channel = Request::send(word, vec![url.clone()], ctx.host, ctx.kernel);
         self.awaited = Some(AwaitedDownload { url, channel, reply });
         Vec::new()
     }
@@ -98,15 +99,17 @@ impl Helm {
         invocation: &mut Invocation,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Vec<Step>> {
-        let mut error = FetchError::NoServer;
+        let mut error = Some(FetchError::NoServer);
         match ctx.kernel.receive_message(self.awaited.as_ref()?.channel) {
             Received::Nothing => return None,
             Received::Closed => {}
             Received::Message(message) => {
                 let words::Reply { code, text } = message.get().expect("a word gets nothing else");
                 ctx.out.eprint(text);
-                if *code == download::NOT_FOUND {
-                    error = FetchError::NotFound;
+                match *code {
+                    0 => error = None,
+                    download::NOT_FOUND => error = Some(FetchError::NotFound),
+                    _ => {}
                 }
             }
         }
@@ -130,7 +133,7 @@ struct ReadFiles {
     by_path: SortedMap<String, Arc<[u8]>>,
     refusal: Option<TooLarge>,
     /// The first address that may be downloaded, and has not been asked for.
-    wanted: Option<String>,
+    wanted: Option<(Word, String)>,
 }
 
 impl<'a, 'k, 'm> Process<'a, 'k, 'm> {
@@ -138,6 +141,24 @@ impl<'a, 'k, 'm> Process<'a, 'k, 'm> {
         let reader = FileReader::new(READ_BYTES);
         let files = ReadFiles { reader, by_path: SortedMap::new(), refusal: None, wanted: None };
         Self { helm, ctx: RefCell::new(ctx), files: RefCell::new(files) }
+    }
+
+    /// Fails for now if the file has yet to be asked for; helm then runs again.
+    fn download(&self, word: Word, url: &str) -> Result<Arc<[u8]>, FetchError> {
+        let built_in = Repositories::with_charts_of(self).fetch(url);
+        let Some(path) = download::path(url).filter(|_| built_in.is_err()) else { return built_in };
+
+        let asked = self.helm.asked.get(url);
+        let has_just_come = asked.is_some_and(Option::is_none);
+        match (self.read(&path), asked) {
+            (Some(content), _) if word == Word::Download || has_just_come => Ok(content),
+            (_, Some(Some(FetchError::NotFound))) => Err(FetchError::NotFound),
+            (_, Some(_)) => built_in,
+            (_, None) => {
+                self.files.borrow_mut().wanted.get_or_insert_with(|| (word, url.to_owned()));
+                built_in
+            }
+        }
     }
 }
 
@@ -176,18 +197,13 @@ impl Host for Process<'_, '_, '_> {
     }
 
     fn fetch(&self, url: &str) -> Result<Arc<[u8]>, FetchError> {
-        let built_in = Repositories::with_charts_of(self).fetch(url);
-        let Some(path) = download::path(url).filter(|_| built_in.is_err()) else { return built_in };
+        self.download(Word::Download, url)
+    }
 
-        match (self.read(&path), self.helm.asked.get(url)) {
-            (Some(content), _) => Ok(content),
-            (None, Some(FetchError::NotFound)) => Err(FetchError::NotFound),
-            (None, Some(FetchError::NoServer)) => built_in,
-            (None, None) => {
-                self.files.borrow_mut().wanted.get_or_insert_with(|| url.to_owned());
-                built_in
-            }
-        }
+    fn fetch_latest(&self, url: &str) -> Result<Arc<[u8]>, FetchError> {
+        let is_kept = download::path(url).is_some_and(|path| self.read(&path).is_some());
+        let may_ask = !is_kept || self.read(download::MAY_ASK_AGAIN).is_some();
+        self.download(if may_ask { Word::DownloadAgain } else { Word::Download }, url)
     }
 
     fn seed(&self) -> Seed {

@@ -10,8 +10,9 @@ use crate::expand::{Expander, Pause};
 /// The letters after `@` that [`Operation`] has no variant for.
 pub(crate) const LETTERS: [char; 6] = ['A', 'E', 'K', 'P', 'a', 'k'];
 
-/// [`Operation`] is released and cannot grow, so the tree holds these as a replacement whose anchor
-/// is their sign.
+/// The tree holds these as a replacement whose anchor is their sign, and only [`Self::of`] and
+/// [`Self::operation`] know that. [`Operation`] is released, and so are the fields of `Shell`,
+/// `Frame` and `State` that hold the tree: a tree of its own would take a second interpreter.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Transform<'w> {
     /// `^`, `,` or `~`, for the characters that match. An empty pattern matches all.

@@ -8,7 +8,7 @@ use podlab_machine::kernel::channel::Received;
 use podlab_machine::kernel::process::HostPid;
 use podlab_machine::kernel::{Kernel, Sandbox};
 
-use crate::word::{NewerWord, Word};
+use crate::word::Word;
 
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -57,18 +57,13 @@ pub fn session_of(process: HostPid, sandbox: &Sandbox) -> Option<ExecId> {
 }
 
 impl Call {
-    pub(crate) fn send(word: Word, until: Option<SimTime>, context: &mut Context<'_, '_>) -> Self {
-        let arguments = context.argv[1..].to_vec();
-        Self { channel: Request::send(word, arguments, context.host, context.kernel), until }
-    }
-
-    pub(crate) fn send_newer(
-        word: NewerWord,
-        own: Vec<String>,
+    pub(crate) fn send(
+        word: Word,
+        arguments: Vec<String>,
+        until: Option<SimTime>,
         context: &mut Context<'_, '_>,
     ) -> Self {
-        let channel = Request::send(Word::Story, word.arguments(own), context.host, context.kernel);
-        Self { channel, until: None }
+        Self { channel: Request::send(word, arguments, context.host, context.kernel), until }
     }
 }
 

@@ -1,6 +1,6 @@
 //! How a file of the real internet gets into the simulation.
 //!
-//! A program that wants an address calls [`NewerWord::Download`](crate::NewerWord::Download) and
+//! A program that wants an address calls [`Word::Download`](crate::Word::Download) and
 //! waits. Whoever runs the simulation asks the learner, writes the file to its [`path`] on the
 //! workstation, and replies with 0. Both are inputs, so a replay needs no network.
 
@@ -12,6 +12,10 @@ use podlab_machine::http::split_url;
 pub const NOT_FOUND: i32 = 4;
 
 const FOLDER: &str = "/var/cache/podlab/downloads";
+
+/// A file that arrives with every download. It tells a program that it may ask again for what it
+/// has. Attempts of podlab 0.4 lack it, and hold no reply to such a call: their replay would hang.
+pub const MAY_ASK_AGAIN: &str = "/var/cache/podlab/may-ask-again";
 
 /// The last labels of names that no public server has.
 const PRIVATE_DOMAINS: [&str; 7] =

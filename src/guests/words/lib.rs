@@ -6,6 +6,7 @@
 //! Reading order: `word`, `call`, `write`, `download`.
 
 mod call;
+pub mod compat;
 pub mod download;
 mod word;
 mod write;
@@ -13,19 +14,14 @@ mod write;
 use podlab_machine::guest::{Command, Context, Guest, Installed, boxed_or_message};
 
 pub use call::{Reply, Request, session_of};
-pub use word::{DOCS, DOCS_USAGE, NewerWord, USAGE_ERROR, Word, parse_duration};
+pub use word::{USAGE_ERROR, Word, parse_duration};
 
 use call::Call;
-use word::SAVE_USAGE;
 use write::WriteFile;
 
 /// The names of the programs.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    Word::ALL.map(Word::name).into_iter().chain([
-        DOCS,
-        NewerWord::LoadImage.name(),
-        NewerWord::Save.name(),
-    ])
+    Word::programs().map(Word::name)
 }
 
 /// One for each word. No image has them; the workstation installs them itself.
@@ -34,31 +30,6 @@ pub fn commands() -> Vec<Command> {
 }
 
 fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
-    if context.name() == DOCS {
-        return match &context.argv[1..] {
-            [only] if only == "--help" || only == "-h" => message(0, DOCS_USAGE.to_owned()),
-            own => Ok(Box::new(Call::send_newer(NewerWord::Docs, own.to_vec(), context))),
-        };
-    }
-    if context.name() == NewerWord::LoadImage.name() {
-        return match &context.argv[1..] {
-            [image] => {
-                Ok(Box::new(Call::send_newer(NewerWord::LoadImage, vec![image.clone()], context)))
-            }
-            _ => message(USAGE_ERROR, "usage: minikube image load IMAGE".to_owned()),
-        };
-    }
-    if context.name() == NewerWord::Save.name() {
-        return match &context.argv[1..] {
-            [only] if only == "--help" || only == "-h" => message(0, SAVE_USAGE.to_owned()),
-            [] => message(USAGE_ERROR, SAVE_USAGE.to_owned()),
-            names => {
-                let paths = names.iter().map(|name| context.path(name)).collect();
-                Ok(Box::new(Call::send_newer(NewerWord::Save, paths, context)))
-            }
-        };
-    }
-
     let word = Word::from_name(context.name()).expect("the registry has found it by this name");
     let arguments = match &context.argv[1..] {
         // The shell puts the name of an implied program before the whole command.
@@ -73,9 +44,13 @@ fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)>
         (Word::Wait, [span]) => {
             let span = parse_duration(span).map_err(|error| (USAGE_ERROR, error))?;
             let until = context.kernel.now + span;
-            Ok(Box::new(Call::send(word, Some(until), context)))
+            Ok(Box::new(Call::send(word, context.argv[1..].to_vec(), Some(until), context)))
         }
-        _ => Ok(Box::new(Call::send(word, None, context))),
+        (Word::Save, names) => {
+            let paths = names.iter().map(|name| context.path(name)).collect();
+            Ok(Box::new(Call::send(word, paths, None, context)))
+        }
+        _ => Ok(Box::new(Call::send(word, arguments.to_vec(), None, context))),
     }
 }
 

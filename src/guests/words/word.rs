@@ -1,63 +1,21 @@
-//! The table of the words.
+//! The table of the words. A new word needs a variant, a place in [`Word::ALL`] and a description.
+//! The app answers it, unless `answerer` in the crate `scenario` names somebody else.
 
 use podlab_engine::SimDuration;
 
 /// The exit code of a word with wrong arguments.
 pub const USAGE_ERROR: i32 = 2;
 
-pub const DOCS: &str = "docs";
-pub const DOCS_USAGE: &str = "usage: docs [WORD [--yaml]]\n\
-    Explains a term of Kubernetes, or lists them all. --yaml prints only its manifest.";
-pub(crate) const SAVE_USAGE: &str = "usage: save PATH...\n\
-    Writes files or folders to the folder of `podlab play --files`. A browser downloads them.";
-
-/// [`Word`] is released and cannot grow. Newer words call as [`Word::Story`], which has no arguments
-/// of its own, with their name before their arguments.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NewerWord {
-    /// Opens the reference.
-    Docs,
-    /// Its argument is an address that a program has asked for. Nobody types it.
-    Download,
-    /// Puts an image onto every node, for `minikube image load`.
-    LoadImage,
-    /// Its arguments are absolute paths.
-    Save,
-}
-
-impl NewerWord {
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Docs => DOCS,
-            Self::Download => "download",
-            Self::LoadImage => "podlab-load-image",
-            Self::Save => "save",
-        }
-    }
-
-    /// The word behind a call, with its own arguments.
-    #[must_use]
-    pub fn of(word: Word, arguments: &[String]) -> Option<(Self, &[String])> {
-        let (name, rest) = arguments.split_first().filter(|_| word == Word::Story)?;
-        let found = [Self::Docs, Self::Download, Self::LoadImage, Self::Save]
-            .into_iter()
-            .find(|it| it.name() == name);
-        Some((found?, rest))
-    }
-
-    /// The arguments of its call as [`Word::Story`].
-    #[must_use]
-    pub fn arguments(self, own: impl IntoIterator<Item = String>) -> Vec<String> {
-        [self.name().to_owned()].into_iter().chain(own).collect()
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Answer,
     Check,
     Claim,
+    Docs,
+    /// A program wants the file at an address. A copy from an earlier download will do.
+    Download,
+    /// Like [`Self::Download`], but the server has to be asked, as for `helm repo update`.
+    DownloadAgain,
     /// Not for people: the shell of a solution asks with it for its next entry.
     Entry,
     Fault,
@@ -67,6 +25,8 @@ pub enum Word {
     Home,
     Keys,
     Language,
+    /// What `minikube image load` runs.
+    LoadImage,
     Look,
     Next,
     Pause,
@@ -75,6 +35,8 @@ pub enum Word {
     Restart,
     Resume,
     Rewind,
+    /// Its call has absolute paths.
+    Save,
     Story,
     /// `wait` is a builtin of bash, which passes `wait 30s` on to this.
     Wait,
@@ -84,10 +46,13 @@ pub enum Word {
 }
 
 impl Word {
-    pub const ALL: [Self; 24] = [
+    pub const ALL: &[Self] = &[
         Self::Answer,
         Self::Check,
         Self::Claim,
+        Self::Docs,
+        Self::Download,
+        Self::DownloadAgain,
         Self::Entry,
         Self::Fault,
         Self::Finish,
@@ -96,6 +61,7 @@ impl Word {
         Self::Home,
         Self::Keys,
         Self::Language,
+        Self::LoadImage,
         Self::Look,
         Self::Next,
         Self::Pause,
@@ -104,6 +70,7 @@ impl Word {
         Self::Restart,
         Self::Resume,
         Self::Rewind,
+        Self::Save,
         Self::Story,
         Self::Wait,
         Self::WaitGoal,
@@ -111,9 +78,20 @@ impl Word {
         Self::Write,
     ];
 
+    /// The words that can be typed. Only other programs ask for downloads.
+    pub fn programs() -> impl Iterator<Item = Self> {
+        Self::ALL.iter().copied().filter(|word| !word.is_download())
+    }
+
+    #[must_use]
+    pub fn is_download(self) -> bool {
+        matches!(self, Self::Download | Self::DownloadAgain)
+    }
+
+    /// The word whose program has this name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|word| word.name() == name)
+        Self::programs().find(|word| word.name() == name)
     }
 
     /// The name of its program.
@@ -127,10 +105,17 @@ impl Word {
     #[must_use]
     pub fn takes(self, count: usize) -> bool {
         match self {
-            Self::Fault | Self::Keys | Self::Why => true,
-            Self::Answer | Self::Entry | Self::Pod | Self::Rewind | Self::Wait | Self::Write => {
-                count == 1
-            }
+            Self::Docs | Self::Fault | Self::Keys | Self::Why => true,
+            Self::Save => count >= 1,
+            Self::Answer
+            | Self::Download
+            | Self::DownloadAgain
+            | Self::Entry
+            | Self::LoadImage
+            | Self::Pod
+            | Self::Rewind
+            | Self::Wait
+            | Self::Write => count == 1,
             Self::Check | Self::WaitGoal => count <= 1,
             _ => count == 0,
         }
@@ -147,6 +132,12 @@ impl Word {
             Self::Answer => ("answer NUMBER", "Answers the question. Options count from 1."),
             Self::Check => ("check [--skip]", "Runs the check of the step, or goes on without it."),
             Self::Claim => ("claim", "Takes your seat in a class back."),
+            Self::Docs => (
+                "docs [WORD [--yaml]]",
+                "Explains a term of Kubernetes, or lists them all. --yaml prints only its manifest.",
+            ),
+            Self::Download => ("download URL", "Gets a file of the internet."),
+            Self::DownloadAgain => ("download-again URL", "Gets the latest version of a file."),
             Self::Entry => ("podlab-entry STATUS", "Prints the next entry of a solution."),
             Self::Fault => ("fault [KIND TARGET...]", "Breaks or repairs something."),
             Self::Finish => ("finish", "Hands in an exam, or ends a night on call."),
@@ -155,6 +146,10 @@ impl Word {
             Self::Home => ("home", "Leaves the lesson."),
             Self::Keys => ("keys [KEY...]", "Presses keys of the app and prints its screen."),
             Self::Language => ("language", "Switches to the next language."),
+            Self::LoadImage => (
+                "podlab-load-image IMAGE",
+                "Puts an image onto every node. Type it as `minikube image load IMAGE`.",
+            ),
             Self::Look => ("look", "Prints the screen that the teacher shares."),
             Self::Next => ("next", "Goes on to the next step."),
             Self::Pause => ("pause", "Stops simulated time."),
@@ -163,6 +158,10 @@ impl Word {
             Self::Restart => ("restart", "Starts the lesson over."),
             Self::Resume => ("resume", "Lets simulated time run again."),
             Self::Rewind => ("rewind DURATION", "Goes back in time."),
+            Self::Save => (
+                "save PATH...",
+                "Writes files or folders to the folder of `podlab play --files`. A browser downloads them.",
+            ),
             Self::Story => ("story", "Prints the story so far."),
             Self::Wait => ("podlab-wait DURATION", "Lets time pass. Type it as `wait 30s`."),
             Self::WaitGoal => ("wait-goal [DURATION]", "Waits until the step is complete."),

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use podlab_cluster::workstation::WordCall;
+use podlab_cluster::workstation::{WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime, Sort};
 
@@ -10,7 +10,7 @@ use super::fault_syntax;
 use super::lesson::OBSERVE_INTERVAL;
 use super::scenario::Scenario;
 use super::timeline::{TimelineWatch, inputs_of};
-use super::words::{Answerer, Word};
+use super::words::{Answerer, Word, answerer};
 
 /// Begins with the earliest entry, and runs the cluster up to the arrival.
 ///
@@ -52,8 +52,8 @@ fn run_until(cluster: &mut Cluster, end: SimTime) {
     while cluster.now() < end {
         cluster.run_until((cluster.now() + OBSERVE_INTERVAL).min(end));
 
-        let calls = cluster.workstation().calls();
-        let open = calls.filter(|call| Answerer::of(call) != Answerer::Nobody);
+        let calls = word_calls(cluster);
+        let open = calls.filter(|call| answerer(call) != Answerer::Nobody);
         for input in open.flat_map(|call| answer(call, cluster)).collect::<Vec<_>>() {
             cluster.submit(input);
         }

@@ -30,6 +30,12 @@ pub mod ending {
 }
 
 impl Session {
+    /// The oldest call of a word that only the app can answer, such as `why`.
+    #[must_use]
+    pub fn word_for_face(&self) -> Option<&crate::workstation::compat::WordCall> {
+        self.front().workstation().call(crate::word_for_face(self)?.number)
+    }
+
     #[deprecated(note = "renamed to `disable_checkpoints`")]
     pub fn keep_no_checkpoints(&mut self) {
         self.disable_checkpoints();

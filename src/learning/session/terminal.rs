@@ -1,10 +1,10 @@
 //! Typing at the terminals of the workstation.
 
-use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX, WordCall};
+use podlab_cluster::workstation::{ScriptInput, TERMINALS_MAX, WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, Sort};
 use podlab_scenario::pages::PageAction;
-use podlab_scenario::words::Answerer;
+use podlab_scenario::words::{Answerer, answerer};
 use podlab_terminal::{Command, ShellState, Terminal};
 
 use super::session::{PAUSED_COMMAND_TIME_MAX, PAUSED_KEY_TIME, Session};
@@ -53,12 +53,6 @@ impl Session {
         if is_new {
             self.run_until_answered(terminal);
         }
-    }
-
-    /// The oldest call of a word that only the app can answer, such as `why`.
-    #[must_use]
-    pub fn word_for_face(&self) -> Option<&WordCall> {
-        self.front().workstation().calls().find(|call| Answerer::of(call) == Answerer::Face)
     }
 
     /// Ends a call with what [`WordCall::reply`] has made.
@@ -129,7 +123,7 @@ impl Session {
     ) {
         let end = self.present() + time_limit;
         while self.screen(terminal).is_some_and(|screen| !is_done(screen))
-            && self.word_for_face().is_none()
+            && word_for_face(self).is_none()
             && let Some(at) = self.next_at().filter(|at| *at <= end)
         {
             self.advance(at);
@@ -147,4 +141,10 @@ pub(super) fn shell_commands(cluster: &Cluster) -> Vec<(&Terminal, &Command)> {
     }
     commands.stable_sort_by_key(|(_, command)| command.started_at);
     commands
+}
+
+/// The oldest call of a word that only the app can answer, such as `why`.
+#[must_use]
+pub fn word_for_face(session: &Session) -> Option<&WordCall> {
+    word_calls(session.front()).find(|call| answerer(call) == Answerer::Face)
 }

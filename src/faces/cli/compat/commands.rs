@@ -14,6 +14,7 @@ use crate::class::teach::Teach;
 use crate::failure::Failure;
 use crate::record::Record;
 use crate::replay::Replay;
+use crate::report::{Packed, Report};
 use crate::watch::Watch;
 
 #[derive(Clone, Debug)]
@@ -90,4 +91,9 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
 /// Opens the teacher's app, or saves the attempts of a class.
 pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     crate::class::teach::teach(args, language.map(LanguageTag::from), out)
+}
+
+/// Packs an attempt for a bug report, with all own files that it has, and lists those.
+pub fn report(args: &Report, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::report::report(args, Packed::All, out)
 }

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 pub use self::args::{Arguments, Classroom, Command, Join, Play, Shell};
 pub use self::commands::{
-    Options, app, classroom, home, join, play, record, replay, shot, teach, watch,
+    Options, app, classroom, home, join, play, record, replay, report, shot, teach, watch,
 };
 use super::args::Kubectl;
 use super::environment::runtime_folder;

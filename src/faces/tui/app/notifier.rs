@@ -51,6 +51,26 @@ impl Notifier {
         self.shown = Some(Notification::transient(text, meaning));
     }
 
+    /// Shows news that the user has not asked for, unless a graver message is there to be read.
+    /// Returns whether it is shown.
+    pub(super) fn offer(&mut self, news: Notification) -> bool {
+        let gravity = |message: &Notification| match message.meaning {
+            Meaning::Bad => 2,
+            Meaning::Warning => 1,
+            _ => 0,
+        };
+        let has_room = self.shown.as_ref().is_none_or(|shown| gravity(shown) <= gravity(&news));
+        if has_room {
+            self.shown = Some(news);
+        }
+        has_room
+    }
+
+    /// Removes a message that is no longer true, and leaves any other.
+    pub(super) fn withdraw(&mut self, text: &str) {
+        self.shown.take_if(|shown| shown.text == text);
+    }
+
     /// Shows a message that stays while the user types.
     pub(crate) fn show_persistent(&mut self, text: String, meaning: Meaning) {
         self.shown = Some(Notification::persistent(text, meaning));

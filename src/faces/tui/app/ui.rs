@@ -525,7 +525,7 @@ impl Ui {
         }
     }
 
-    pub(super) fn has_failed_to_save(&self) -> bool {
+    pub(crate) fn has_failed_to_save(&self) -> bool {
         self.lesson_list.save_error().is_some() || self.attempts.has_failed_to_save()
     }
 

@@ -99,8 +99,10 @@ impl PlainMode {
             *self = Self { place: Some(place), device: self.device, ..Self::default() };
         }
 
-        // Persistent messages point to the story, which is printed here anyway.
-        let message = app.ui.notifier.dismiss().filter(|notification| !notification.is_persistent);
+        // Other persistent messages point to the story, which is printed here anyway.
+        let is_unsaved = app.ui.has_failed_to_save();
+        let message =
+            app.ui.notifier.dismiss().filter(|message| is_unsaved || !message.is_persistent);
         let mut blocks: Vec<Block> =
             message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));

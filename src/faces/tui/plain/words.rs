@@ -16,7 +16,7 @@ use podlab_app::wording::reference;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
 use podlab_scenario::glossary::{Lookup, LookupError};
-use podlab_scenario::words::{DOCS, NewerWord, USAGE_ERROR, Word, arguments_of, parse_duration};
+use podlab_scenario::words::{USAGE_ERROR, Word, parse_duration};
 use podlab_session::workstation::WordCall;
 
 use super::commands;
@@ -35,8 +35,8 @@ pub(crate) fn answer_words(app: &mut App) {
         computer::forget_other_calls(app, call.as_ref());
         let Some(call) = call else { return };
 
-        match NewerWord::of(call.word, &call.arguments) {
-            Some((NewerWord::Download | NewerWord::Save, _)) => {
+        match call.word {
+            Word::Download | Word::DownloadAgain | Word::Save => {
                 let Some(inputs) = computer::answer(app, &call) else { return };
                 let session = app.session_mut().expect("it has the call");
                 inputs.into_iter().for_each(|input| session.reply_to_word(input));
@@ -58,7 +58,7 @@ fn answer(app: &mut App, call: &WordCall) {
     };
 
     let subject = subject_for_pane(app, call);
-    let docs = arguments_of(NewerWord::Docs, call).filter(|_| is_for_pane(app, DOCS));
+    let opens_docs = call.word == Word::Docs && is_for_pane(app, Word::Docs.name());
     app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
     // A list of the objects that have a problem is help too.
     app.ui.has_asked_why |= call.word == Word::Why;
@@ -66,7 +66,7 @@ fn answer(app: &mut App, call: &WordCall) {
         subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
         carry_out(app, call);
     }
-    match docs.map(Lookup::parse) {
+    match opens_docs.then(|| Lookup::parse(&call.arguments)) {
         Some(Ok(Lookup::Index)) => app::reference::open(&mut app.ui, None),
         Some(Ok(Lookup::Entry(entry))) => app::reference::open(&mut app.ui, Some(entry)),
         _ => {}
@@ -77,7 +77,7 @@ fn next_call(app: &App) -> Option<WordCall> {
     // Whoever only looks, at the past or at somebody else's session, must not change it.
     let is_watching = app.is_viewing() && !app.is_running();
     let session = app.session().filter(|session| !is_watching && !session.is_in_the_past())?;
-    session.word_for_face().cloned()
+    podlab_session::word_for_face(session).cloned()
 }
 
 /// Why an exam or a night on call does not allow a word now.
@@ -111,9 +111,7 @@ fn output(app: &App, call: &WordCall) -> Result<Vec<Block>, (i32, String)> {
         }
         Word::Why => commands::why(app, &call.arguments)
             .map_err(|offers| (1, offers.iter().map(Block::to_string).collect())),
-        Word::Story if let Some(arguments) = arguments_of(NewerWord::Docs, call) => {
-            docs(app, arguments)
-        }
+        Word::Docs => docs(app, &call.arguments),
         Word::Story => {
             let context = app.ui.context(ScreenName::Lesson);
             let lesson = app.session().expect("it has the call").lesson();
@@ -153,7 +151,7 @@ fn docs(app: &App, arguments: &[String]) -> Result<Vec<Block>, (i32, String)> {
     let lesson = app.session().expect("it has the call").lesson();
     Ok(match lookup {
         Lookup::Example(entry) => Vec::from_iter(entry.example().map(Block::Code)),
-        _ if is_for_pane(app, DOCS) => vec![Block::Text(locale.text("docs-opened"))],
+        _ if is_for_pane(app, Word::Docs.name()) => vec![Block::Text(locale.text("docs-opened"))],
         Lookup::Index => from_markdown(&reference::index(lesson, locale)),
         Lookup::Entry(entry) => {
             let title = Block::Text(entry.title.get(locale.language()).to_owned());

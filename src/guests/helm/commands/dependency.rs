@@ -177,7 +177,7 @@ impl<'m> Manager<'m> {
             session.line("Getting updates for unmanaged Helm repositories...");
         }
         for url in unmanaged {
-            session.line(&match self.helm.files.fetch(&index::below(url, "index.yaml")) {
+            session.line(&match self.helm.files.fetch_latest(&index::below(url, "index.yaml")) {
                 Ok(_) => format!("...Successfully got an update from the {url:?} chart repository"),
                 Err(failure) => format!(
                     "...Unable to get an update from the {url:?} chart repository:\n\t{}",

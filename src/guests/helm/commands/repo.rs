@@ -28,7 +28,7 @@ pub(super) fn add(helm: &Helm<'_>, session: &mut Session<'_>) -> Result<()> {
     if !url.contains("://") {
         bail!("could not find protocol handler for: ");
     }
-    helm.refresh(&repository).context(&index::unreachable_repository(url))?;
+    helm.add_index(&repository).context(&index::unreachable_repository(url))?;
 
     match place {
         Some(index) => repositories[index] = repository,

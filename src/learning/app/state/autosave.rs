@@ -1,7 +1,9 @@
 //! Writes the open session to an [`AttemptStore`] as it happens.
 
 use podlab_session::Session;
-use podlab_session::attempt::{AttemptStore, Header, KeyLayout, Recorder, with_layout};
+use podlab_session::attempt::{
+    AttemptStore, BYTES_MAX, ENTRIES_MAX, Header, KeyLayout, Recorder, with_layout,
+};
 
 /// Inputs are written at once, the passing of time this often.
 const CLOCK_INTERVAL_MICROS: u64 = 400_000;
@@ -64,6 +66,12 @@ impl Autosave {
             self.new_inputs.clear();
         } else {
             self.new_inputs += &change.inputs;
+        }
+
+        // What is stored stays readable. The other half is room for clock lines and goals.
+        let bytes = self.text.len() + self.new_inputs.len();
+        if bytes > BYTES_MAX / 2 || session.journal().len() > ENTRIES_MAX / 2 {
+            return Err("It has grown too long; rewind, or start over.".to_owned());
         }
 
         if change.is_from_start || rewrites {

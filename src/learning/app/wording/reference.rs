@@ -1,7 +1,7 @@
 //! The entries of the reference as Markdown, for the app's pane and for the plain mode.
 
 use podlab_scenario::glossary::{self, Entry, LookupError};
-use podlab_scenario::words::DOCS_USAGE;
+use podlab_scenario::words::Word;
 use podlab_scenario::{Lesson, catalog};
 
 use crate::locale::{Locale, LocaleExt};
@@ -67,7 +67,7 @@ pub fn index(lesson: &Lesson, locale: &Locale) -> String {
 
 pub fn refusal(error: &LookupError, locale: &Locale) -> String {
     match error {
-        LookupError::Usage => DOCS_USAGE.to_owned(),
+        LookupError::Usage => Word::Docs.help(),
         LookupError::NoExample(entry) => {
             locale.sentence("docs-no-example", &[("name", &entry.name)])
         }

@@ -1,6 +1,6 @@
 //! The scripts that goals call. Each runs in a copy of the cluster, when something has changed.
 
-use podlab_cluster::workstation::{ScriptInput, ScriptRun};
+use podlab_cluster::workstation::{ScriptInput, ScriptRun, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_etcd::Revision;
@@ -128,7 +128,7 @@ fn run(script: &str, state: State, cluster: &Cluster) -> Outcome {
 
 /// The copy has no lesson that could answer them.
 fn refuse_words(copy: &mut Cluster) {
-    let mut calls = copy.workstation().calls();
+    let mut calls = word_calls(copy);
     let asked = calls.find(|call| call.script == Some(SCRIPT_NUMBER) && call.word != Word::Wait);
     let Some(call) = asked else { return };
 

@@ -1,19 +1,29 @@
 //! The patterns of `.gitignore` files. Source: gitignore(5), "PATTERN FORMAT".
+//!
+//! The crate `ignore` walks only a real disk, and a browser has its folders in memory. Its matcher
+//! alone is not worth the crates that it adds to every build.
 
 use std::sync::Arc;
 
 use podlab_guest_common::pattern;
+use podlab_model::text;
 
 use crate::folder::EntryKind;
 
-pub(super) const FILE: &str = ".gitignore";
+pub const FILE: &str = ".gitignore";
 
 /// It stands for any number of folders.
 const ANY_DEPTH: &str = "**";
 
 /// Those of a folder and of the folders above it, the outermost first.
 #[derive(Clone, Default)]
-pub(super) struct Rules(Vec<Arc<[Rule]>>);
+pub struct Rules {
+    files: Vec<Arc<[Rule]>>,
+    /// The names that lead from the top of the repository to the folder.
+    folder: Vec<String>,
+    /// `core.ignoreCase`
+    ignores_case: bool,
+}
 
 struct Rule {
     /// The number of names in the path of the file's folder.
@@ -25,22 +35,48 @@ struct Rule {
 }
 
 impl Rules {
-    pub(super) fn add(&mut self, folder: &str, text: &str) {
-        let depth = folder.split_terminator('/').count();
-        self.0.push(text.lines().filter_map(|line| Rule::parse(line, depth)).collect());
+    #[must_use]
+    pub fn new(ignores_case: bool) -> Self {
+        Self { ignores_case, ..Self::default() }
     }
 
-    /// The last rule that matches decides.
-    pub(super) fn ignore(&self, path: &str, kind: EntryKind) -> bool {
-        let names: Vec<&str> = path.split('/').collect();
-        let mut rules = self.0.iter().flat_map(|file| file.iter());
+    /// Adds a file whose patterns begin in this folder. It overrides the earlier ones.
+    pub fn add(&mut self, content: &[u8]) {
+        // For git, a comment in another encoding is no error.
+        let text =
+            text::decode(content).unwrap_or_else(|_| String::from_utf8_lossy(content).into());
+        let text = self.folded(&text::with_line_feeds(&text));
+        let depth = self.folder.len();
+        self.files.push(text.lines().filter_map(|line| Rule::parse(line, depth)).collect());
+    }
+
+    /// The rules that a subfolder inherits.
+    #[must_use]
+    pub fn inside(&self, name: &str) -> Self {
+        let mut inner = self.clone();
+        inner.folder.push(self.folded(name));
+        inner
+    }
+
+    fn folded(&self, text: &str) -> String {
+        if self.ignores_case { text.to_ascii_lowercase() } else { text.to_owned() }
+    }
+
+    /// Whether an entry of this folder is left out. The last rule that matches decides.
+    pub(super) fn ignore(&self, name: &str, kind: EntryKind) -> bool {
+        let name = self.folded(name);
+        let names: Vec<&str> = self.folder.iter().chain([&name]).map(String::as_str).collect();
+        let mut rules = self.files.iter().flat_map(|file| file.iter());
         rules.rfind(|rule| rule.matches(&names, kind)).is_some_and(|rule| !rule.is_negated)
     }
 }
 
 impl Rule {
     fn parse(line: &str, depth: usize) -> Option<Self> {
-        let line = if line.ends_with("\\ ") { line } else { line.trim_end_matches(' ') };
+        // Of the spaces at its end, only one behind a backslash counts.
+        let trimmed = line.trim_end_matches(' ');
+        let escaped = line.get(..=trimmed.len()).filter(|_| trimmed.ends_with('\\'));
+        let line = &escaped.unwrap_or(trimmed).replace("\\/", "/");
         if line.is_empty() || line.starts_with('#') {
             return None;
         }
@@ -52,7 +88,7 @@ impl Rule {
 
         // Without a slash, it matches at any depth. `a/**` matches what is in `a`, and not `a`.
         let start = (!line.contains('/')).then_some(ANY_DEPTH);
-        let end = line.ends_with("/**").then_some("*");
+        let end = line.rsplit_once('/').is_some_and(|(_, last)| is_any_depth(last)).then_some("*");
         let parts = start.into_iter().chain(line.trim_start_matches('/').split('/')).chain(end);
         Some(Self {
             depth,
@@ -72,7 +108,7 @@ impl Rule {
         let mut reached = vec![false; names.len() + 1];
         reached[0] = true;
         for part in &self.parts {
-            if part == ANY_DEPTH {
+            if is_any_depth(part) {
                 (1..reached.len()).for_each(|count| reached[count] |= reached[count - 1]);
                 continue;
             }
@@ -83,4 +119,9 @@ impl Rule {
         }
         reached[names.len()]
     }
+}
+
+/// git takes more than two stars for two.
+fn is_any_depth(part: &str) -> bool {
+    part.starts_with(ANY_DEPTH) && part.bytes().all(|byte| byte == b'*')
 }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use podlab_cluster::workstation::ScriptInput;
 use podlab_cluster::{Cluster, Input};
+use podlab_engine::SortedMap;
 use podlab_kubectl::file_content;
 
 use super::Files;
@@ -14,6 +15,10 @@ use crate::scenario::Scenario;
 
 /// The journal's names of mirrored files begin with this.
 const HOME: &str = "~/";
+
+/// An attempt holds every version of a file. Beyond this sum, only small files are followed.
+const COPIED_BYTES_MAX: usize = 128 << 20;
+const SMALL_BYTES: usize = 64 << 10;
 
 /// There is no input that removes a file. A folder stays if something else is in it.
 const REMOVE: &str =
@@ -23,6 +28,8 @@ const REMOVE: &str =
 pub struct Mirror {
     /// Each file as it was when the two sides last agreed on it.
     agreed: Files,
+    /// Of all versions of all files that the session has been given.
+    copied_bytes: usize,
 }
 
 /// What has to be done, and the paths of the files that it is about.
@@ -33,31 +40,41 @@ pub struct Update {
     pub removed: Vec<String>,
     /// They have changed on both sides.
     pub conflicts: Vec<String>,
+    /// The attempt has no room for another version of them.
+    pub too_large: Vec<String>,
+}
+
+/// The path in the home folder, if an [`Input::WriteFile`] of this name has come from the learner's
+/// computer. The names of files that were dropped on a page begin with `./`.
+#[must_use]
+pub fn own_path(name: &str) -> Option<&str> {
+    name.strip_prefix(HOME).or_else(|| name.strip_prefix("./"))
 }
 
 impl Mirror {
     /// For a session that has had these inputs so far. It may have been resumed or rewound.
     pub fn after<'i>(inputs: impl Iterator<Item = &'i Input>, cluster: &Cluster) -> Self {
-        let mut agreed = Files::new();
+        let mut latest = SortedMap::new();
+        let mut copied_bytes = 0;
         for input in inputs {
-            if let Input::WriteFile { name, bytes } = input
-                && let Some(path) = name.strip_prefix(HOME)
+            let Input::WriteFile { name, bytes } = input else { continue };
+            copied_bytes += bytes.len();
+            if let Some(path) = name.strip_prefix(HOME)
                 && cluster.workstation().has_file(name)
             {
-                agreed.insert(path.to_owned(), Arc::new(bytes.clone()));
+                latest.insert(path, bytes);
             }
         }
-        Self { agreed }
+
+        let agreed =
+            latest.into_iter().map(|(path, bytes)| (path.to_owned(), Arc::new(bytes.clone())));
+        Self { agreed: agreed.collect(), copied_bytes }
     }
 
     /// Whether a file of the computer is as podlab has last seen it.
     #[must_use]
     pub fn knows(&self, path: &str, content: &[u8]) -> bool {
         self.agreed.get(path).is_some_and(|agreed| **agreed == content)
-    }
-
-    pub fn note_saved(&mut self, files: &Files) {
-        self.agreed.extend(files.iter().map(|(path, content)| (path.clone(), Arc::clone(content))));
     }
 
     /// The next inputs that bring the workstation closer to `computer`. Removals come alone, since a
@@ -110,14 +127,23 @@ impl Mirror {
                 agreed == Some(own) || given.is_some_and(|given| *given == ***own)
             });
 
-            if own.as_ref() != Some(content) {
-                if !is_unchanged {
-                    update.conflicts.push(path.clone());
-                    continue;
-                }
-                update.inputs.push(Input::WriteFile { name, bytes: content.to_vec() });
-                update.written.extend((!path.ends_with('/')).then(|| path.clone()));
+            let is_same = own.as_ref() == Some(content);
+            if !is_same && !is_unchanged {
+                update.conflicts.push(path.clone());
+                continue;
             }
+            if content.len() > SMALL_BYTES && self.copied_bytes + content.len() > COPIED_BYTES_MAX {
+                update.too_large.push(path.clone());
+                continue;
+            }
+
+            // After `save` the input changes nothing, but it tells a resumed session that both
+            // sides agreed. Only the scenario's own version needs no such record.
+            if !is_same || !is_unchanged || agreed.is_some() {
+                self.copied_bytes += content.len();
+                update.inputs.push(Input::WriteFile { name, bytes: content.to_vec() });
+            }
+            update.written.extend((!is_same && !path.ends_with('/')).then(|| path.clone()));
             self.agreed.insert(path.clone(), Arc::clone(content));
         }
         update

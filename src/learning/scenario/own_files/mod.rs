@@ -3,7 +3,7 @@
 //! Reading order: this file reads the folder, without what `gitignore` matches; `mirror` makes inputs
 //! of its changes; `saving` collects what goes back.
 
-mod gitignore;
+pub mod gitignore;
 mod mirror;
 mod saving;
 #[cfg(test)]
@@ -17,7 +17,7 @@ use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
 use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
 use gitignore::Rules;
 
-pub use mirror::{Mirror, Update};
+pub use mirror::{Mirror, Update, own_path};
 pub use saving::{SaveError, to_save};
 
 /// Contents by path. The path of a folder ends with `/`, and its content is empty.
@@ -35,9 +35,14 @@ pub struct OwnFiles {
 /// # Errors
 /// When the folder cannot be listed, or has too many files or bytes.
 pub fn read(folder: &Folder) -> Result<OwnFiles, FolderError> {
+    read_with(folder, Rules::default())
+}
+
+/// Like [`read`], for a folder that inherits rules from the repository around it.
+pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderError> {
     let mut own = OwnFiles::default();
     let mut bytes = 0;
-    let mut unread = vec![(String::new(), Rules::default())];
+    let mut unread = vec![(String::new(), inherited)];
 
     while let Some((parent, mut rules)) = unread.pop() {
         let entries = match folder.entries(&parent) {
@@ -51,18 +56,18 @@ pub fn read(folder: &Folder) -> Result<OwnFiles, FolderError> {
             }
         };
         if entries.iter().any(|entry| entry.name == gitignore::FILE) {
-            rules.add(&parent, &folder.text(&folder::join(&parent, gitignore::FILE))?);
+            rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
         }
 
         for entry in entries {
             let path = folder::join(&parent, &entry.name);
-            if is_of_editor(&entry.name) || rules.ignore(&path, entry.kind) {
+            if is_of_editor(&entry.name) || rules.ignore(&entry.name, entry.kind) {
                 continue;
             }
 
             if entry.kind == EntryKind::Folder {
                 own.files.insert(format!("{path}/"), Arc::default());
-                unread.push((path, rules.clone()));
+                unread.push((path, rules.inside(&entry.name)));
                 continue;
             }
             match folder.bytes(&path) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::workstation::{ScriptRun, WordCall};
+use podlab_cluster::workstation::{ScriptRun, WordCall, word_call};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime};
 
@@ -162,7 +162,7 @@ impl Lesson {
         let callers = std::mem::take(&mut self.pages.callers);
         let replies = callers.into_iter().filter_map(|(call, step)| {
             // Its process may have been killed.
-            let call = cluster.workstation().call(call)?;
+            let call = word_call(cluster, call)?;
             let Some(CheckState::Ended { verdict, output, .. }) = self.check(step) else {
                 return Some(call.reply(1, "check: the step was skipped\n".to_owned()));
             };

@@ -9,7 +9,7 @@ mod tests;
 
 use std::sync::Arc;
 
-use podlab_cluster::workstation::WordCall;
+use podlab_cluster::workstation::{WordCall, word_calls};
 use podlab_cluster::{Cluster, Input, SpecError};
 use podlab_engine::{SimDuration, SimTime};
 
@@ -24,8 +24,8 @@ use super::script::ScriptReader;
 use super::step_progress::GoalState;
 use super::text::Language;
 use super::timeline::TimelineWatch;
-use super::words::{self, Answerer, NewerWord, Word};
-pub use script::{leave_downloads_to_caller, submit};
+use super::words::{self, Answerer, Word};
+pub use script::{advance_explaining, leave_downloads_to_caller, submit};
 use shell::Shell;
 
 /// Source: ssh(1), "EXIT STATUS".
@@ -358,11 +358,11 @@ impl Run {
     }
 
     fn refuse_words_of_the_app(&mut self) {
-        let calls = self.cluster().workstation().calls();
-        let of_face = calls.filter(|call| Answerer::of(call) == Answerer::Face);
+        let calls = word_calls(self.cluster());
+        let of_face = calls.filter(|call| words::answerer(call) == Answerer::Face);
         let is_for_caller = |call: &WordCall| {
             self.caller_explains && call.word == Word::Why
-                || self.caller_downloads && words::arguments_of(NewerWord::Download, call).is_some()
+                || self.caller_downloads && call.word.is_download()
         };
         let refused = of_face.filter(|call| !is_for_caller(call));
         for reply in refused.map(words::not_available).collect::<Vec<_>>() {

@@ -1,6 +1,6 @@
 //! A whole script on the workstation, whose streams are those of the caller: `podlab sh --in`.
 
-use podlab_cluster::workstation::{ScriptInput, WordCall};
+use podlab_cluster::workstation::{ScriptInput, WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_guest_words::Word;
 
@@ -26,19 +26,6 @@ impl Run {
         self.cluster.feed_script(number, bytes);
     }
 
-    /// Like [`Self::advance`]. `explain` replies to each call of the word `why`.
-    pub fn advance_explaining(&mut self, explain: &dyn Fn(&Cluster, &WordCall) -> Input) {
-        self.caller_explains = true;
-        self.advance();
-
-        let calls = self.cluster.workstation().calls().filter(|call| call.word == Word::Why);
-        let replies: Vec<Input> = calls.map(|call| explain(&self.cluster, call)).collect();
-        for reply in replies {
-            self.cluster.submit(reply);
-        }
-        self.cluster.run_until(self.cluster.now());
-    }
-
     /// Runs up to the next evaluation of the lesson.
     pub fn advance(&mut self) {
         self.run_for(OBSERVE_INTERVAL);
@@ -56,4 +43,14 @@ pub fn submit(run: &mut Run, inputs: Vec<Input>) {
         run.cluster.submit(input);
     }
     run.cluster.run_until(run.cluster.now());
+}
+
+/// Like [`Run::advance`]. `explain` replies to each call of the word `why`.
+pub fn advance_explaining(run: &mut Run, explain: &dyn Fn(&Cluster, &WordCall) -> Input) {
+    run.caller_explains = true;
+    run.advance();
+
+    let calls = word_calls(&run.cluster).filter(|call| call.word == Word::Why);
+    let replies: Vec<Input> = calls.map(|call| explain(&run.cluster, call)).collect();
+    submit(run, replies);
 }

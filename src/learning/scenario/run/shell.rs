@@ -4,7 +4,7 @@
 //! shell asks for the next.
 
 use podlab_cluster::Input;
-use podlab_cluster::workstation::{ScriptInput, ScriptRun, WordCall};
+use podlab_cluster::workstation::{ScriptInput, ScriptRun, WordCall, word_calls};
 use podlab_engine::SimDuration;
 use podlab_guest_words::Word;
 use podlab_machine::Signal;
@@ -181,6 +181,6 @@ impl Run {
     }
 
     fn calls_of(&self, script: u64) -> impl Iterator<Item = &WordCall> {
-        self.cluster().workstation().calls().filter(move |call| call.script == Some(script))
+        word_calls(self.cluster()).filter(move |call| call.script == Some(script))
     }
 }

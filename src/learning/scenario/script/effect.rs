@@ -84,7 +84,7 @@ impl Effect {
             _ if only_prints(program, arguments) => Self::Nothing,
             _ if is_in(OF_THE_SESSION, program) => Self::Session,
             _ => match Word::from_name(program) {
-                Some(Word::Fault | Word::Write) => Self::Change,
+                Some(Word::Fault | Word::LoadImage | Word::Write) => Self::Change,
                 Some(_) => Self::Session,
                 // At the prompt, the word `kubectl` may be left out.
                 None if is_name(program) => Self::of_kubectl(words),

@@ -17,11 +17,14 @@ use podlab_scenario::class_exam::is_class_exam;
 use super::key_run::{RunError, RunLine};
 use super::recorded::GoalEntry;
 
-const FORMAT: &str = "podlab.dev/attempt";
+pub const FORMAT: &str = "podlab.dev/attempt";
 /// Each version only adds to the one before, so the earlier ones are read as they are.
 pub const VERSION: u32 = 3;
 /// A run of keys is much smaller on disk than in memory, so the size of a file is not limit enough.
-const ENTRIES_MAX: usize = 2_000_000;
+pub const ENTRIES_MAX: usize = 2_000_000;
+/// The longest attempt that is read. It is far more than other files may have, since an attempt
+/// holds downloads and every version of the learner's own files.
+pub const BYTES_MAX: usize = 1 << 30;
 
 pub(super) type Files = Arc<BTreeMap<String, String>>;
 

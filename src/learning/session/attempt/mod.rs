@@ -6,6 +6,7 @@ mod fingerprint;
 mod format;
 mod key_run;
 mod lines;
+mod own_files;
 mod recorded;
 mod recorder;
 mod replay;
@@ -22,9 +23,11 @@ use podlab_scenario::{Scenario, load_stored};
 pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
 pub use format::{
-    ClassRecord, Header, KeyLayout, Summary, VERSION, complete_lines, of_class_exam, scenario_hash,
+    BYTES_MAX, ClassRecord, ENTRIES_MAX, FORMAT, Header, KeyLayout, Summary, VERSION,
+    complete_lines, of_class_exam, scenario_hash,
 };
 pub use lines::{HandIn, WorkWatch, last_work, with_layout, without_last_input};
+pub use own_files::{OwnFile, own_files};
 pub use recorded::{RecordedGoal, RecordedResult};
 pub use recorder::{Change, Recorder};
 pub use replay::{Replay, unverified_result};

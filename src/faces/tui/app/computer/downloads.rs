@@ -1,9 +1,10 @@
 //! Asks the learner whether a file of the internet may be downloaded, and hands it to the simulation.
 
 use podlab_app::locale::LocaleExt;
+use podlab_app::state::notification::Notification;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog::is_own_sandbox;
-use podlab_scenario::words::{deliver_download, download};
+use podlab_scenario::words::{Word, deliver_download, download};
 use podlab_session::workstation::WordCall;
 
 use super::{Outcome, Stage};
@@ -61,7 +62,10 @@ pub(super) fn answer(ui: &mut Ui, call: &WordCall, url: &str, stage: Stage) -> O
     };
 
     match stage {
-        Stage::New if let Some(content) = downloader.kept(url) => {
+        Stage::New
+            if call.word == Word::Download
+                && let Some(content) = downloader.kept(url) =>
+        {
             return Outcome::Done(deliver_download(call, url, content));
         }
         Stage::New if computer.allowed_sites.contains(&site) => {}
@@ -85,7 +89,7 @@ pub(super) fn answer(ui: &mut Ui, call: &WordCall, url: &str, stage: Stage) -> O
 
         Stage::Downloading => {
             let Some(result) = downloader.take_result() else { return Outcome::Downloading };
-            notifier.dismiss();
+            notifier.withdraw(&text("download-running"));
             return match result {
                 Ok(content) => Outcome::Done(deliver_download(call, url, content)),
                 Err(DownloadError::NotFound) => {
@@ -101,7 +105,7 @@ pub(super) fn answer(ui: &mut Ui, call: &WordCall, url: &str, stage: Stage) -> O
     }
 
     downloader.start(url);
-    notifier.show_persistent(text("download-running"), Meaning::Busy);
+    notifier.offer(Notification::persistent(text("download-running"), Meaning::Busy));
     ui.is_dirty = true;
     Outcome::Downloading
 }

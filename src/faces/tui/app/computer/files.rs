@@ -2,6 +2,7 @@
 
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::terminals::Terminals;
+use podlab_app::state::notification::Notification;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
 use podlab_session::workstation::WordCall;
@@ -92,7 +93,8 @@ pub fn add_files(app: &mut App, files: &Files) -> Result<(), String> {
         session.submit(Input::WriteFile { name: format!("./{path}"), bytes: content.to_vec() });
     }
     let names = Vec::from_iter(files.keys().filter(|path| !path.ends_with('/')).cloned());
-    notifier.show(about(locale, "files-added", &names, ""), Meaning::Good);
+    notifier
+        .offer(Notification::transient(about(locale, "files-added", &names, ""), Meaning::Good));
 
     app.ui.is_dirty = true;
     app.settle();
@@ -120,31 +122,33 @@ pub(crate) fn look_now(ui: &mut Ui) {
 
     let is_first = followed.branch.is_none();
     let folder = followed.folder.name().to_owned();
-    let warning = match followed.apply_changes(&mut active.session) {
-        Ok(Update { written, removed, conflicts, .. }) => {
-            let (id, names) = match is_first {
-                _ if written.is_empty() => ("files-removed", removed),
-                true => ("files-followed", written),
-                false => ("files-changed", written),
+    let (notice, warning) = match followed.apply_changes(&mut active.session) {
+        Ok(Update { written, removed, conflicts, too_large, .. }) => {
+            let text = |id, names: &[String]| {
+                (!names.is_empty()).then(|| about(locale, id, names, &folder))
             };
-            if !names.is_empty() {
-                notifier.show(about(locale, id, &names, &folder), Meaning::Good);
-                *is_dirty = true;
-            }
-            conflicts
-                .first()
-                .map(|name| about(locale, "files-conflict", std::slice::from_ref(name), &folder))
+            let copied = text(if is_first { "files-followed" } else { "files-changed" }, &written);
+            let conflict = text("files-conflict", &conflicts[..conflicts.len().min(1)]);
+            (
+                copied.or(text("files-removed", &removed)),
+                conflict.or(text("files-too-large", &too_large)),
+            )
         }
-        Err(error) => Some(error),
+        Err(error) => (None, Some(error)),
     };
 
-    if warning != followed.warning
-        && let Some(text) = &warning
-    {
-        notifier.show(text.clone(), Meaning::Warning);
+    if warning != followed.warning {
+        if let Some(outdated) = &followed.warning {
+            notifier.withdraw(outdated);
+        }
+        // A warning that finds no room is offered again at the next look.
+        followed.warning = warning
+            .filter(|text| notifier.offer(Notification::transient(text.clone(), Meaning::Warning)));
         *is_dirty = true;
     }
-    followed.warning = warning;
+    if let Some(text) = notice {
+        *is_dirty |= notifier.offer(Notification::transient(text, Meaning::Good));
+    }
 }
 
 impl Followed {
@@ -184,7 +188,6 @@ impl Followed {
         for (path, content) in files {
             self.folder.write(path, content)?;
         }
-        self.mirror.note_saved(files);
         Ok(())
     }
 }
@@ -246,6 +249,8 @@ fn try_save(
         Destination::Nowhere => unreachable!("it was refused above"),
     }
     let text = about(locale, "save-done", &names, &folder);
+    // The mirror has to see that both sides agree before either changes again.
+    look_now(ui);
     Ok(Outcome::Done(vec![call.reply(0, format!("{text}\n"))]))
 }
 

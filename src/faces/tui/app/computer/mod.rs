@@ -9,7 +9,7 @@ mod files;
 
 use podlab_app::screen_name::ScreenName;
 use podlab_engine::SortedSet;
-use podlab_scenario::words::NewerWord;
+use podlab_scenario::words::wanted_url;
 use podlab_session::workstation::WordCall;
 use podlab_session::{Branch, Input};
 
@@ -97,6 +97,11 @@ impl Outcome {
     }
 }
 
+#[must_use]
+pub fn is_downloading(app: &App) -> bool {
+    matches!(app.ui.computer.pending, Some(Pending { wait: Wait::Download, .. }))
+}
+
 /// Stops waiting for a call that has ended, or that a rewind has undone.
 pub(crate) fn forget_other_calls(app: &mut App, next: Option<&WordCall>) {
     let branch = app.session().map(Branch::of);
@@ -116,10 +121,9 @@ pub(crate) fn answer(app: &mut App, call: &WordCall) -> Option<Vec<Input>> {
         Some(Wait::Download) => Stage::Downloading,
     };
 
-    let outcome = match NewerWord::of(call.word, &call.arguments) {
-        Some((NewerWord::Download, [url])) => downloads::answer(ui, call, url, stage),
-        Some((_, paths)) => files::save(ui, call, paths, stage),
-        None => unreachable!("the caller has looked at the word"),
+    let outcome = match wanted_url(call) {
+        Some(url) => downloads::answer(ui, call, url, stage),
+        None => files::save(ui, call, &call.arguments, stage),
     };
 
     let wait = match outcome {

@@ -3,14 +3,14 @@
 //! An answer is a function of the lesson's state, so a replay makes it again. It never depends on a
 //! text or on the right option, which a seat of a class gets only later.
 
+pub mod compat;
+
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
-use podlab_cluster::workstation::WordCall;
+use podlab_cluster::workstation::{WordCall, word_call, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::SimTime;
 
-pub use podlab_guest_words::{
-    DOCS, DOCS_USAGE, NewerWord, USAGE_ERROR, Word, download, parse_duration,
-};
+pub use podlab_guest_words::{USAGE_ERROR, Word, download, parse_duration};
 
 use super::assessment::AssessmentKind;
 use super::class_exam::is_class_exam;
@@ -36,60 +36,56 @@ pub enum Answerer {
     Nobody,
 }
 
-impl Answerer {
-    #[must_use]
-    pub fn of(call: &WordCall) -> Self {
-        match call.word {
-            Word::Wait => Self::Nobody,
-            _ if is_of_scenario(call) => Self::Lesson,
-            Word::Entry if call.script.is_some() => Self::Nobody,
-            Word::Answer
-            | Word::Check
-            | Word::Entry
-            | Word::Fault
-            | Word::Finish
-            | Word::Hint
-            | Word::Next
-            | Word::WaitGoal => Self::Lesson,
-            _ => Self::Face,
-        }
+#[must_use]
+pub fn answerer(call: &WordCall) -> Answerer {
+    match call.word {
+        Word::Wait => Answerer::Nobody,
+        _ if is_of_scenario(call) => Answerer::Lesson,
+        Word::Entry if call.script.is_some() => Answerer::Nobody,
+        Word::Answer
+        | Word::Check
+        | Word::Entry
+        | Word::Fault
+        | Word::Finish
+        | Word::Hint
+        | Word::Next
+        | Word::WaitGoal => Answerer::Lesson,
+        _ => Answerer::Face,
     }
 }
 
-/// The arguments of a call, if it is one of this word.
+/// The address, if the call asks for a download.
 #[must_use]
-pub fn arguments_of(wanted: NewerWord, call: &WordCall) -> Option<&[String]> {
-    let (word, arguments) = NewerWord::of(call.word, &call.arguments)?;
-    (word == wanted).then_some(arguments)
+pub fn wanted_url(call: &WordCall) -> Option<&str> {
+    call.arguments.first().filter(|_| call.word.is_download()).map(String::as_str)
 }
 
 /// The reply to a word that needs the app, where there is none. `docs WORD --yaml` does not.
 #[must_use]
 pub fn not_available(call: &WordCall) -> Input {
-    let name = match NewerWord::of(call.word, &call.arguments) {
-        Some((NewerWord::Docs, arguments))
-            if let Ok(Lookup::Example(entry)) = Lookup::parse(arguments) =>
-        {
-            return call.reply(0, entry.example().expect("the lookup has checked it"));
-        }
-        Some((NewerWord::Download, [url])) => {
-            let text = format!(
-                "podlab: {url} is on the internet. `podlab play` offers to download it, and so does \
-                 `podlab sh --fetch`.\n"
-            );
-            return call.reply(1, text);
-        }
-        Some((word, _)) => word.name(),
-        None => call.word.name(),
-    };
+    if call.word == Word::Docs
+        && let Ok(Lookup::Example(entry)) = Lookup::parse(&call.arguments)
+    {
+        return call.reply(0, entry.example().expect("the lookup has checked it"));
+    }
+    if let Some(url) = wanted_url(call) {
+        let text = format!(
+            "podlab: {url} is on the internet. `podlab play` offers to download it, and so does \
+             `podlab sh --fetch`.\n"
+        );
+        return call.reply(1, text);
+    }
+
+    let name = call.word.name();
     call.reply(1, format!("podlab: `{name}` is not available here; it needs `podlab play`\n"))
 }
 
-/// The inputs that end a call of [`NewerWord::Download`] with the file that it wants.
+/// The inputs that end a call of [`Word::Download`] with the file that it wants.
 #[must_use]
 pub fn deliver_download(call: &WordCall, url: &str, bytes: Vec<u8>) -> Vec<Input> {
     let file = download::path(url).map(|name| Input::WriteFile { name, bytes });
-    file.into_iter().chain([call.reply(0, String::new())]).collect()
+    let mark = Input::WriteFile { name: download::MAY_ASK_AGAIN.to_owned(), bytes: Vec::new() };
+    file.into_iter().chain([mark, call.reply(0, String::new())]).collect()
 }
 
 fn is_of_scenario(call: &WordCall) -> bool {
@@ -145,9 +141,9 @@ impl Lesson {
         let mut inputs = Vec::new();
         let last_call = self.words.last_call;
 
-        for call in cluster.workstation().calls().filter(|call| call.number > last_call) {
+        for call in word_calls(cluster).filter(|call| call.number > last_call) {
             self.words.last_call = call.number;
-            if Answerer::of(call) != Answerer::Lesson {
+            if answerer(call) != Answerer::Lesson {
                 continue;
             }
 
@@ -287,7 +283,7 @@ impl Lesson {
         let mut replies = Vec::new();
         for wait in std::mem::take(&mut self.words.waits) {
             // Its process may have been killed.
-            let Some(call) = cluster.workstation().call(wait.call) else { continue };
+            let Some(call) = word_call(cluster, wait.call) else { continue };
 
             let is_reached = self.current != wait.step || self.is_solved();
             if is_reached && !is_class_exam(&self.scenario) {
