@@ -281,3 +281,16 @@ fn a_steady_download_may_take_more_than_half_a_minute() {
 
     assert_eq!(result, (0, format!("kept {address}/slow\n")));
 }
+
+/// Its replay has no reply for a second download, and would wait for ever.
+#[test]
+fn helm_repo_update_does_not_ask_again_in_an_attempt_of_0_4() {
+    let mut cluster = empty_sandbox();
+    podlab_cluster::workstation::offer_downloads(&mut cluster);
+    let downloaded = "/var/cache/podlab/downloads/files.localhost%2Findex.yaml";
+    cluster.write_workstation_file(downloaded, INDEX.into()).unwrap();
+
+    let printed = sh(&mut cluster, "helm repo add far http://files.localhost && helm repo update");
+
+    assert!(printed.contains("Update Complete"), "{printed}");
+}

@@ -9,8 +9,8 @@ use anyhow::{Context, anyhow};
 
 use podlab_app::plain::block::Block;
 use podlab_tui::App;
-use podlab_tui::plain::PlainMode;
 use podlab_tui::app::computer::is_downloading;
+use podlab_tui::plain::PlainMode;
 
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;

@@ -87,9 +87,11 @@ fn canonical(
 
     // Links are followed as far as the path exists.
     let mut resolved = "/".to_owned();
-    for part in path::parts("/", &file) {
-        let next = path::absolute(&resolved, &part);
+    let parts = path::parts("/", &file);
+    let (may_exist, too_deep) = parts.split_at(parts.len().min(path::DEPTH_MAX));
+    for part in may_exist {
+        let next = path::absolute(&resolved, part);
         resolved = view.canonical(&next).unwrap_or(next);
     }
-    Ok(resolved)
+    Ok(path::absolute(&resolved, &too_deep.join("/")))
 }

@@ -97,14 +97,15 @@ fn awk_joins_fields_with_the_settings_that_held_when_one_was_assigned() {
 #[test]
 fn folders_cannot_be_nested_without_end() {
     let script = r#"deep() { printf "$1/%.0s" $(seq $2); }
-        mkdir -p $(deep a 600)
+        realpath -m /$(deep a 20000) | wc -c
+        mkdir -p $(deep a 20000)
         echo | write $(deep b 600)f 2> /dev/null || echo write fails
         mkdir -p $(deep c 300) $(deep d 300)
         mv c $(deep d 300) 2> /dev/null || ls -d c"#;
 
     assert_eq!(
         sh(&mut empty_sandbox(), script),
-        "mkdir: a path has at most 512 parts, which is podlab's own limit\nwrite fails\nc\n"
+        "40001\nmkdir: a path has at most 512 parts, which is podlab's own limit\nwrite fails\nc\n"
     );
 }
 

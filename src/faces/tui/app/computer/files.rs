@@ -1,8 +1,8 @@
 //! Brings the learner's own files to the workstation, and takes them back with `save`.
 
 use podlab_app::locale::{Locale, LocaleExt};
-use podlab_app::state::terminals::Terminals;
 use podlab_app::state::notification::Notification;
+use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
 use podlab_session::workstation::WordCall;
