@@ -13,6 +13,7 @@ use serde_json::Value;
 
 use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
+use podlab_session::review::Log;
 
 use crate::classroom::server::Server;
 use crate::harness::{Terminal, keys_in, podlab, program};
@@ -58,6 +59,17 @@ const V0_3: Release = Release {
     class_code: "26R4HQ",
     at_the_seat: ("get secret flag -o name", "secret/flag\n"),
 };
+
+const V0_4: Release = Release {
+    commit: "976a6bbb",
+    attempts: 5,
+    inputs: &["\"keyRun\"", "\"writeFile\"", "\"wordReply\"", "delete pod web-", "hand in"],
+    class_code: "VVQ5R3",
+    at_the_seat: ("get secret flag -o name", "secret/flag\n"),
+};
+
+/// 0.1 had neither attempts nor classes.
+const RELEASES: [Release; 3] = [V0_2, V0_3, V0_4];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -113,7 +125,7 @@ fn without_last_cell(row: &str) -> &str {
 
 #[test]
 fn attempts_are_graded_as_they_were() {
-    for release in [V0_2, V0_3] {
+    for release in RELEASES {
         let (code, printed) = podlab(&release.sample(""), "grade attempts -o json --timeout 10m");
 
         assert_eq!(code, 0, "{printed}");
@@ -132,14 +144,22 @@ fn attempts_are_graded_as_they_were() {
 fn every_input_of_the_attempts_is_read() {
     let inputs = |text: &str| -> Vec<Value> {
         let lines = text.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
-        lines.filter(|line| line.get("input").is_some() || line.get("files").is_some()).collect()
+        let lines = lines.filter(|line| line.get("input").is_some() || line.get("files").is_some());
+
+        // Runs of keys are joined anew when an attempt is written, so each letter stands alone.
+        let split = |line: Value| match line["input"]["keyRun"]["keys"].as_str() {
+            Some(keys) => keys.chars().map(|key| key.to_string().into()).collect(),
+            None => vec![line],
+        };
+        lines.flat_map(split).collect()
     };
 
-    for release in [V0_2, V0_3] {
+    for release in RELEASES {
         let mut all = String::new();
         for entry in fs::read_dir(release.sample("attempts")).unwrap() {
             let text = fs::read_to_string(entry.unwrap().path()).unwrap();
-            assert_eq!(inputs(&Attempt::parse("sample", &text).unwrap().lines()), inputs(&text));
+            let written = Attempt::parse("sample", &text).unwrap().lines();
+            assert_eq!(inputs(&written), inputs(&text));
             all += &(keys_in(&text) + &text);
         }
 
@@ -151,10 +171,19 @@ fn every_input_of_the_attempts_is_read() {
 
 #[test]
 fn progress_opens_whole_and_a_lesson_goes_on() {
-    for (release, attempt, time) in [(V0_2, "hello-pod-1", "0:28"), (V0_3, "hello-pod-2", "1:08")] {
+    for (release, attempt, time) in [
+        (V0_2, "hello-pod-1", "0:28"),
+        (V0_3, "hello-pod-2", "1:08"),
+        (V0_4, "hello-pod-1", "2:35"),
+    ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
-        assert_eq!(serde_json::to_value(&progress).unwrap(), stored);
+        let history = Log::from_json(&release.read("progress.json")).unwrap();
+        let mut written = progress.to_json();
+        if stored.get("history").is_some() {
+            written = history.merged_into(&written).unwrap();
+        }
+        assert_eq!(serde_json::from_str::<Value>(&written).unwrap(), stored);
 
         let data = release.data_folder(attempt);
         Terminal::start(data.path(), "play hello-pod").sees(&format!("You are back at {time}"));
@@ -165,6 +194,20 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
             assert_eq!(kept.scenarios[name], *record);
         }
     }
+}
+
+#[test]
+fn a_kept_download_is_used_offline() {
+    let data = tempfile::tempdir().unwrap();
+    fs::create_dir(data.path().join("downloads")).unwrap();
+    for file in fs::read_dir(V0_4.sample("downloads")).unwrap().map(Result::unwrap) {
+        fs::copy(file.path(), data.path().join("downloads").join(file.file_name())).unwrap();
+    }
+    let script = "kubectl apply -f https://k8s.io/examples/configmap/tea.yaml";
+    fs::write(data.path().join("apply.sh"), script).unwrap();
+
+    let (code, printed) = podlab(data.path(), "sh --in empty-sandbox apply.sh");
+    assert_eq!((code, printed.as_str()), (0, "configmap/downloaded created\n"));
 }
 
 #[test]
@@ -181,7 +224,7 @@ fn a_half_done_exam_goes_on_although_its_number_now_draws_other_tasks() {
 
 #[test]
 fn a_class_goes_on_with_its_results_and_its_seats() {
-    for release in [V0_2, V0_3] {
+    for release in RELEASES {
         let data = tempfile::tempdir().unwrap();
         fs::copy(release.sample("classroom.db"), data.path().join("classroom.db")).unwrap();
 
