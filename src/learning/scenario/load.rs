@@ -11,6 +11,7 @@ use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
 pub use super::compat::LoadError;
+use super::compat::errata;
 use super::diagnosis::{self, BadValue, Diagnosis};
 use super::folder::Folder;
 use super::format::{self, ScenarioFile, ScenarioSpec, TimelineEntry};
@@ -245,6 +246,7 @@ fn complete(spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
         pages.derive_story(spec);
     }
 
+    errata::apply(spec);
     format::check_answers(spec)?;
     format::number_answer_commands(spec);
     borrowed_image::complete(&mut spec.images, document)?;

@@ -1,5 +1,6 @@
 //! What earlier releases exported, and how it is made from today's types.
 
+pub(crate) mod errata;
 pub mod spec;
 
 use crate::load_failure::LoadFailure;

@@ -1,0 +1,44 @@
+//! Lines of released lessons that relied on a mistake of the simulation, and what they meant.
+//!
+//! Attempts, classes and teachers' folders hold copies of those lessons. The mistake is not kept
+//! for them; the loader corrects the line instead, and leaves the text and its hash alone.
+
+use crate::format::ScenarioSpec;
+
+struct Erratum {
+    written: &'static str,
+    meant: &'static str,
+}
+
+const ERRATA: &[Erratum] = &[
+    // `greedy-agent` up to 0.3 asks whether the learner has exempted somebody. Its cluster lacked
+    // the FlowSchema `probes`, with which Kubernetes itself exempts health checks.
+    Erratum {
+        written: "flowschemas().exists(f, f.name != 'exempt' && \
+            f.spec.priorityLevelConfiguration.name == 'exempt')",
+        meant: "flowschemas().exists(f, f.name != 'exempt' && \
+            f.spec.priorityLevelConfiguration.name == 'exempt' && \
+            (f.name != 'probes' || has(f.spec.rules) && f.spec.rules.exists(r, has(r.resourceRules))))",
+    },
+    // A wrong answer of `who-may-what` in 0.2 edits `--authorization-mode=Node,RBAC`. Its cluster
+    // lacked `--enable-admission-plugins=NodeRestriction`, which the same pattern would damage.
+    Erratum {
+        written: "sed -i s/=Node/=AlwaysAllow,Node/ /etc/kubernetes/manifests/kube-apiserver.yaml",
+        meant: "sed -i s/mode=/mode=AlwaysAllow,/ /etc/kubernetes/manifests/kube-apiserver.yaml",
+    },
+];
+
+/// Corrects the goals and the wrong answers.
+pub(crate) fn apply(spec: &mut ScenarioSpec) {
+    let goals = spec.steps.iter_mut().filter_map(|step| step.goal.as_mut());
+    let of_goals = goals
+        .flat_map(|goal| goal.parts.iter_mut().map(|part| &mut part.expr).chain([&mut goal.expr]));
+    let of_wrong =
+        spec.wrong.iter_mut().flat_map(|wrong| wrong.run.iter_mut().chain([&mut wrong.detect]));
+
+    for line in of_goals.chain(of_wrong) {
+        if let Some(erratum) = ERRATA.iter().find(|erratum| line.contains(erratum.written)) {
+            *line = line.replace(erratum.written, erratum.meant);
+        }
+    }
+}

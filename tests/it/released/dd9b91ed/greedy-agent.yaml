@@ -1,0 +1,431 @@
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata:
+  name: greedy-agent
+  labels: {track: operations, level: "4", order: "95"}
+spec:
+  title:
+    en: "The agent that listed everything"
+    zh-Hant: "什麼都列出來的 agent"
+    zh-Hans: "什么都列出来的 agent"
+  summary:
+    en: "A telemetry agent on every node overloads the API server, takes the shop down and locks out the engineer on call."
+    zh-Hant: "每個節點上的遙測 agent 讓 API server 過載，商店停擺，連值班工程師也進不去。"
+    zh-Hans: "每个节点上的遥测 agent 让 API server 过载，商店停摆，连值班工程师也进不去。"
+  minutes: 20
+  maps: [CKA/troubleshooting, CKA/cluster-architecture]
+  cluster:
+    controlPlanes: 1
+    controlPlaneNodes: false
+    nodes:
+    - {name: canary, count: 1, labels: {telemetry: "on"}}
+    - {name: node, count: 5}
+    addons: [flow-control]
+    # Each Pod here costs as much to list as 3,000 would, and the level `shared` has one seat.
+    apiServer:
+      extraArgs: [--max-requests-inflight=160, --max-mutating-requests-inflight=80]
+      listMicrosPerPod: 300000
+    users:
+    - {name: super-admin, groups: ["system:masters"]}
+  images:
+  - name: shop/agent
+    about: Lists Pods every five seconds, with QUERY as its query string.
+    tags: ["1"]
+    size: 4200000
+    shell: ash
+    tools: busybox
+    extraTools: [curl]
+    entrypoint: [sh, -c]
+    cmd:
+    - |
+      trap 'exit 0' TERM
+      token=$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)
+      while true; do
+        sleep 5 &
+        code=$(curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $token" \
+          -H 'Accept: application/json;as=Table;v=v1;g=meta.k8s.io' "https://10.96.0.1/api/v1/pods?includeObject=None&$QUERY")
+        echo "GET /api/v1/pods?$QUERY $code"
+        wait
+      done
+  manifests:
+  - apiVersion: flowcontrol.apiserver.k8s.io/v1
+    kind: PriorityLevelConfiguration
+    metadata: {name: shared}
+    spec:
+      type: Limited
+      limited:
+        nominalConcurrencyShares: 1
+        limitResponse: {type: Queue, queuing: {queues: 1, handSize: 1, queueLengthLimit: 5}}
+  - apiVersion: flowcontrol.apiserver.k8s.io/v1
+    kind: FlowSchema
+    metadata: {name: everyone}
+    spec:
+      priorityLevelConfiguration: {name: shared}
+      matchingPrecedence: 1000
+      rules:
+      - subjects:
+        - {kind: Group, group: {name: engineers}}
+        - {kind: Group, group: {name: "system:serviceaccounts"}}
+        resourceRules:
+        - {verbs: ["*"], apiGroups: ["*"], resources: ["*"], namespaces: ["*"], clusterScope: true}
+  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: agent}}
+  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: shop}}
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: ClusterRoleBinding
+    metadata: {name: readers}
+    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+    subjects:
+    - {kind: ServiceAccount, name: agent, namespace: default}
+    - {kind: ServiceAccount, name: shop, namespace: default}
+  - apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: agent}
+    spec:
+      selector: {matchLabels: {app: agent}}
+      updateStrategy: {rollingUpdate: {maxUnavailable: 2}}
+      template:
+        metadata: {labels: {app: agent}}
+        spec:
+          serviceAccountName: agent
+          nodeSelector: {telemetry: "on"}
+          terminationGracePeriodSeconds: 1
+          containers:
+          - name: agent
+            image: shop/agent:1
+            env:
+            - {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            - {name: QUERY, value: resourceVersion=0}
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: shop}
+    spec:
+      selector: {matchLabels: {app: shop}}
+      template:
+        metadata: {labels: {app: shop}}
+        spec:
+          serviceAccountName: shop
+          containers:
+          - name: shop
+            image: nginx:1.27
+            # Stands for service discovery with a cache: three failed refreshes in a row make it unusable.
+            readinessProbe:
+              periodSeconds: 4
+              timeoutSeconds: 3
+              exec:
+                command:
+                - sh
+                - -c
+                - >-
+                  curl -fsSk -o /dev/null -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"
+                  https://10.96.0.1/api/v1/namespaces/default/services/shop
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: shop}
+    spec: {selector: {app: shop}, ports: [{port: 80}]}
+  files:
+    agents.yaml: |
+      apiVersion: flowcontrol.apiserver.k8s.io/v1
+      kind: PriorityLevelConfiguration
+      metadata: {name: agents}
+      spec:
+        type: Limited
+        limited:
+          nominalConcurrencyShares: 1
+          limitResponse: {type: Queue, queuing: {queues: 1, handSize: 1, queueLengthLimit: 10}}
+      ---
+      apiVersion: flowcontrol.apiserver.k8s.io/v1
+      kind: FlowSchema
+      metadata: {name: agents}
+      spec:
+        priorityLevelConfiguration: {name: agents}
+        matchingPrecedence: 5000
+        rules:
+        - subjects:
+          - {kind: ServiceAccount, serviceAccount: {namespace: default, name: agent}}
+          resourceRules:
+          - {verbs: ["*"], apiGroups: ["*"], resources: ["*"], namespaces: ["*"], clusterScope: true}
+  load:
+  - {name: customers, target: "http://shop.default", rate: 1}
+  steps:
+  - say:
+      en: |
+        A new agent lists all Pods every five seconds. It works well on one canary node. (Each Pod here costs as much to list as 3,000 real ones.)
+
+        **Your task:** roll it out to all six nodes, then watch the shop, which uses the API for service discovery.
+
+            kubectl label nodes --all telemetry=on
+      zh-Hant: |
+        新的 agent 每五秒列出所有 Pod，在一個金絲雀節點上一切正常。（這裡列出一個 Pod 的成本相當於真實的 3,000 個。）
+
+        **任務：**把它部署到全部六個節點，然後觀察商店；商店靠 API 做服務發現。
+
+            kubectl label nodes --all telemetry=on
+      zh-Hans: |
+        新的 agent 每五秒列出所有 Pod，在一个金丝雀节点上一切正常。（这里列出一个 Pod 的成本相当于真实的 3,000 个。）
+
+        **任务：**把它部署到全部六个节点，然后观察商店；商店靠 API 做服务发现。
+
+            kubectl label nodes --all telemetry=on
+    predict:
+      ask:
+        en: "With ten times the nodes and Pods, how much load do the agents cause?"
+        zh-Hant: "節點和 Pod 都變成十倍時，agent 造成的負載是幾倍？"
+        zh-Hans: "节点和 Pod 都变成十倍时，agent 造成的负载是几倍？"
+      options:
+      - en: "10 times as much"
+        zh-Hant: "10 倍"
+        zh-Hans: "10 倍"
+      - en: "100 times as much"
+        zh-Hant: "100 倍"
+        zh-Hans: "100 倍"
+      answer: 1
+      because:
+        en: "Ten times as many agents each read ten times as many Pods. A small test cluster does not reveal this."
+        zh-Hant: "十倍的 agent，每個都讀十倍的 Pod。在小型測試叢集上看不出來。"
+        zh-Hans: "十倍的 agent，每个都读十倍的 Pod。在小型测试集群上看不出来。"
+    goal:
+      title:
+        en: "Six agents have run for 20 seconds"
+        zh-Hant: "六個 agent 已執行 20 秒"
+        zh-Hans: "六个 agent 已运行 20 秒"
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
+      hold: 20s
+    hints:
+    - en: "The DaemonSet selects nodes by a label."
+      zh-Hant: "DaemonSet 用標籤挑選節點。"
+      zh-Hans: "DaemonSet 用标签挑选节点。"
+    - en: "Label every node, then wait. `+` speeds up time."
+      zh-Hant: "替每個節點加上標籤，然後等一下。`+` 可以加速。"
+      zh-Hans: "替每个节点加上标签，然后等一下。`+` 可以加速。"
+    - en: |
+        Run:
+
+            kubectl label nodes --all telemetry=on
+      zh-Hant: |
+        請輸入：
+
+            kubectl label nodes --all telemetry=on
+      zh-Hans: |
+        请输入：
+
+            kubectl label nodes --all telemetry=on
+  - say:
+      en: |
+        The shop is down, and your own requests wait in the same queue:
+
+            kubectl get nodes
+            kubectl config use-context super-admin
+
+        That context, like kubeadm's `super-admin.conf`, is in `system:masters`, which is exempt. A **FlowSchema** sends each request to a **priority level** with a limited number of seats. Open `:flows` (`esc` leaves the prompt) to see who holds them.
+
+        **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is an untested draft.
+      zh-Hant: |
+        商店停擺了，你自己的請求也卡在同一個佇列裡：
+
+            kubectl get nodes
+            kubectl config use-context super-admin
+
+        這個 context 和 kubeadm 的 `super-admin.conf` 一樣屬於 `system:masters`，不受限制。**FlowSchema** 把每個請求分到一個**優先等級**，每級的席位有限。開啟 `:flows`（先按 `esc` 離開命令列）看看被誰佔用。
+
+        **任務：**讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
+      zh-Hans: |
+        商店停摆了，你自己的请求也卡在同一个队列里：
+
+            kubectl get nodes
+            kubectl config use-context super-admin
+
+        这个上下文和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters`，不受限制。**FlowSchema** 把每个请求分到一个**优先级**，每级的席位有限。打开 `:flows`（先按 `esc` 离开命令行）看看被谁占用。
+
+        **任务：**让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
+    goal:
+      title:
+        en: "Customers are served while six agents run"
+        zh-Hant: "六個 agent 執行時，顧客仍得到服務"
+        zh-Hans: "六个 agent 运行时，顾客仍得到服务"
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
+      - expr: >-
+          !flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+        unmet:
+          en: A FlowSchema exempts more clients from the limits.
+          zh-Hant: 有 FlowSchema 讓更多用戶端不受限制。
+          zh-Hans: 有 FlowSchema 让更多客户端不受限制。
+      - expr: load('customers').lostSince(3) == 0
+        unmet:
+          en: "Customers still get errors: the shop's requests to the API do not get through."
+          zh-Hant: 顧客仍遇到錯誤：商店送往 API 的請求沒有得到處理。
+          zh-Hans: 顾客仍遇到错误：商店发往 API 的请求没有得到处理。
+      hold: 15s
+    hints:
+    - en: "The agents, the shop and you share one queue. `kubectl get flowschemas` shows why."
+      zh-Hant: "agent、商店和你共用一個佇列。`kubectl get flowschemas` 看得出原因。"
+      zh-Hans: "agent、商店和你共用一个队列。`kubectl get flowschemas` 看得出原因。"
+    - en: "The matching FlowSchema with the **lowest** precedence number wins. Put `agents` ahead of `everyone`, or delete `everyone` to return to the defaults."
+      zh-Hant: "符合的 FlowSchema 中，precedence 數字**最小**的生效。把 `agents` 排到 `everyone` 前面，或刪除 `everyone` 回到預設值。"
+      zh-Hans: "符合的 FlowSchema 中，precedence 数字**最小**的生效。把 `agents` 排到 `everyone` 前面，或删除 `everyone` 回到默认值。"
+    - en: |
+        Run:
+
+            kubectl config use-context super-admin
+            kubectl apply -f agents.yaml
+            kubectl patch flowschema agents --type=merge -p '{"spec":{"matchingPrecedence":950}}'
+      zh-Hant: |
+        請輸入：
+
+            kubectl config use-context super-admin
+            kubectl apply -f agents.yaml
+            kubectl patch flowschema agents --type=merge -p '{"spec":{"matchingPrecedence":950}}'
+      zh-Hans: |
+        请输入：
+
+            kubectl config use-context super-admin
+            kubectl apply -f agents.yaml
+            kubectl patch flowschema agents --type=merge -p '{"spec":{"matchingPrecedence":950}}'
+  - say:
+      en: |
+        The shop is safe, but each agent still reads every Pod, although it only needs those on its own node:
+
+            kubectl set env daemonset/agent --list
+
+        `QUERY` is the query string of its request, and may contain `$(NODE)`.
+
+        **Your task:** have the server read only that node's Pods. Check LAST LIST in `:flows`.
+      zh-Hant: |
+        商店沒事了，但每個 agent 仍然讀取所有 Pod，其實它只需要自己節點上的：
+
+            kubectl set env daemonset/agent --list
+
+        `QUERY` 是請求的查詢參數，裡面可以用 `$(NODE)`。
+
+        **任務：**讓伺服器只讀取該節點的 Pod。在 `:flows` 看「上次列出」。
+      zh-Hans: |
+        商店没事了，但每个 agent 仍然读取所有 Pod，其实它只需要自己节点上的：
+
+            kubectl set env daemonset/agent --list
+
+        `QUERY` 是请求的查询参数，里面可以用 `$(NODE)`。
+
+        **任务：**让服务器只读取该节点的 Pod。在 `:flows` 看“上次列出”。
+    goal:
+      title:
+        en: "Each agent reads only its own node's Pods"
+        zh-Hant: "每個 agent 只讀自己節點的 Pod"
+        zh-Hans: "每个 agent 只读自己节点的 Pod"
+      parts:
+      - expr: pods('default', 'app=agent').filter(p, p.ready).size() == 6
+        unmet:
+          en: Not all six nodes run a ready agent.
+          zh-Hant: 不是六個節點都有就緒的 agent。
+          zh-Hans: 不是六个节点都有就绪的 agent。
+      - expr: >-
+          pods('default', 'app=agent').filter(p, p.ready && logs('default', p.name).contains(p.node) && logs('default',
+          p.name).contains('nodeName')).size() == 6
+        unmet:
+          en: Not every agent selects Pods by its own node. Each logs the request it sends.
+          zh-Hant: 不是每個 agent 都依自己的節點挑選 Pod。它們的日誌會記下送出的請求。
+          zh-Hans: 不是每个 agent 都按自己的节点挑选 Pod。它们的日志会记下发出的请求。
+      - expr: >-
+          listed('system:serviceaccount:default:agent') > 0 &&
+          listed('system:serviceaccount:default:agent') < pods('default').size()
+        unmet:
+          en: The agents' last list still read every Pod, or none at all.
+          zh-Hant: agent 上一次的 list 仍讀了所有 Pod，或是一個也沒讀到。
+          zh-Hans: agent 上一次的 list 仍读了所有 Pod，或是一个也没读到。
+      hold: 5s
+    hints:
+    - en: "The kubelet has the same need. It uses a field selector, for which the server keeps an index."
+      zh-Hant: "kubelet 也有同樣的需求。它用 field selector，伺服器對此有索引。"
+      zh-Hans: "kubelet 也有同样的需求。它用 field selector，服务器对此有索引。"
+    - en: "The parameter is `fieldSelector` and the field is `spec.nodeName`. Put single quotes around the argument."
+      zh-Hant: "參數是 `fieldSelector`，欄位是 `spec.nodeName`。整段要用單引號括起來。"
+      zh-Hans: "参数是 `fieldSelector`，字段是 `spec.nodeName`。整段要用单引号括起来。"
+    - en: |
+        Run:
+
+            kubectl set env daemonset/agent 'QUERY=fieldSelector=spec.nodeName=$(NODE)'
+      zh-Hant: |
+        請輸入：
+
+            kubectl set env daemonset/agent 'QUERY=fieldSelector=spec.nodeName=$(NODE)'
+      zh-Hans: |
+        请输入：
+
+            kubectl set env daemonset/agent 'QUERY=fieldSelector=spec.nodeName=$(NODE)'
+  solutions:
+  - name: own-priority-level
+    run:
+    - answer 2
+    - kubectl label nodes --all telemetry=on
+    - wait-goal 1m
+    - kubectl config use-context super-admin
+    - kubectl apply -f agents.yaml
+    - kubectl patch flowschema agents --type=merge -p '{"spec":{"matchingPrecedence":950}}'
+    - wait-goal 1m
+    - kubectl set env daemonset/agent 'QUERY=fieldSelector=spec.nodeName=$(NODE)'
+    - wait-goal 1m
+  - name: back-to-the-defaults
+    run:
+    - answer 2
+    - kubectl label nodes --all telemetry=on
+    - wait-goal 1m
+    - kubectl --context=super-admin delete flowschema everyone
+    - wait-goal 1m
+    - kubectl set env daemonset/agent 'QUERY=fieldSelector=spec.nodeName=$(NODE)'
+    - wait-goal 1m
+  wrong:
+  - name: matched-too-late
+    run: [answer 2, kubectl label nodes --all telemetry=on, "kubectl apply -f agents.yaml", wait 30s]
+    detect: >-
+      get('FlowSchema', 'agents').spec.matchingPrecedence > get('FlowSchema', 'everyone').spec.matchingPrecedence &&
+      now() - get('FlowSchema', 'agents').created > 15
+    because:
+      en: "No request reaches the FlowSchema `agents`, because `everyone` has a lower precedence number and matches first."
+      zh-Hant: "沒有請求會用到 FlowSchema `agents`，因為 `everyone` 的 precedence 數字較小，先被選中。"
+      zh-Hans: "没有请求会用到 FlowSchema `agents`，因为 `everyone` 的 precedence 数字较小，先被选中。"
+  - name: exempt-everyone
+    run:
+    - answer 2
+    - kubectl patch flowschema everyone --type=merge -p '{"spec":{"priorityLevelConfiguration":{"name":"exempt"}}}'
+    - wait 1s
+    detect: flowschemas().exists(f, f.name != 'exempt' && f.spec.priorityLevelConfiguration.name == 'exempt')
+    because:
+      en: "That removes the 429s but not the load. With no limit, large lists can run a real API server out of memory."
+      zh-Hant: "429 消失了，負載卻還在。沒有限制時，大量的 list 會耗盡真實 API server 的記憶體。"
+      zh-Hans: "429 消失了，负载却还在。没有限制时，大量的 list 会耗尽真实 API server 的内存。"
+  debrief:
+    en: |
+      This lesson is modelled on OpenAI's outage of 11 December 2024: a new telemetry service overloaded the API servers, caches hid the damage at first, and the engineers could not get in to remove it.
+
+      - **Cost is nodes × Pods.** Select by node, and watch instead of polling.
+      - **Priority levels isolate clients.** Within a level, separate queues per user keep things fair.
+      - **Roll out in stages,** and wait longer than your caches last.
+      - **Keep an emergency credential** that is exempt from the limits.
+
+      Open `:flows` and step back with `[` to see the queue fill up.
+    zh-Hant: |
+      本課取材自 OpenAI 2024 年 12 月 11 日的事故：新的遙測服務讓 API server 過載，快取一開始掩蓋了問題，工程師也進不去移除它。
+
+      - **成本是節點數 × Pod 數。**按節點篩選，用 watch 取代輪詢。
+      - **優先等級隔離用戶端。**同一級之內，按使用者分佇列才公平。
+      - **分階段部署，**每階段等待的時間要比快取的有效期長。
+      - **保留一份緊急憑證，**讓它不受限制。
+
+      打開 `:flows`，用 `[` 往回看佇列如何塞滿。
+    zh-Hans: |
+      本课取材自 OpenAI 2024 年 12 月 11 日的事故：新的遥测服务让 API server 过载，缓存一开始掩盖了问题，工程师也进不去移除它。
+
+      - **成本是节点数 × Pod 数。**按节点筛选，用 watch 取代轮询。
+      - **优先级隔离客户端。**同一级之内，按用户分队列才公平。
+      - **分阶段部署，**每阶段等待的时间要比缓存的有效期长。
+      - **保留一份紧急证书，**让它不受限制。
+
+      打开 `:flows`，用 `[` 往回看队列如何塞满。

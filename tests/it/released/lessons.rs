@@ -1,0 +1,50 @@
+//! A released lesson keeps working after the simulation has been corrected.
+
+use std::sync::Arc;
+
+use podlab::engine::SimDuration;
+use podlab::scenario::{Language, Scenario, load, test};
+use podlab::session::Session;
+use podlab::session::attempt::Attempt;
+use podlab::session::grade::Grade;
+use podlab_test_macros::needs;
+
+use super::{Release, V0_2, V0_3};
+
+/// It was written for clusters without the FlowSchema `probes`.
+fn greedy_agent(release: Release) -> Arc<Scenario> {
+    Arc::new(load("greedy-agent.yaml", &release.read("greedy-agent.yaml")).unwrap())
+}
+
+#[test]
+fn an_attempt_with_the_earlier_text_of_greedy_agent_gets_all_points() {
+    let scenario = greedy_agent(V0_3);
+    let mut session = Session::open(Arc::clone(&scenario), 1).unwrap();
+    let lines = scenario.spec().solutions[1].run.iter().filter(|line| line.starts_with("kubectl"));
+    for (step, line) in lines.enumerate() {
+        session.kubectl(line);
+        let end = session.now() + SimDuration::from_secs(60);
+        while session.lesson().current() <= step && session.now() < end {
+            session.run_for(SimDuration::from_secs(1));
+        }
+    }
+
+    let attempt = Attempt::parse("attempt", &session.attempt_text()).unwrap();
+    assert_eq!(Grade::of(attempt, Language::English).unwrap().points, 3);
+}
+
+#[needs(gate)]
+#[test]
+fn the_earlier_texts_of_greedy_agent_pass_their_test() {
+    for release in [V0_2, V0_3] {
+        let report = test(&greedy_agent(release), 1);
+        assert!(report.is_passed(), "{report:?}");
+    }
+}
+
+#[test]
+fn the_earlier_text_of_who_may_what_passes_its_test() {
+    let lesson = load("who-may-what.yaml", &V0_2.read("who-may-what.yaml")).unwrap();
+    let report = test(&Arc::new(lesson), 1);
+    assert!(report.is_passed(), "{report:?}");
+}
