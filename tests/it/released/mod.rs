@@ -4,6 +4,7 @@
 mod lessons;
 mod machine;
 mod paths;
+mod renamed_pods;
 mod screens;
 
 use std::fs;

@@ -9,6 +9,7 @@ mod lines;
 mod own_files;
 mod recorded;
 mod recorder;
+mod renamed_pods;
 mod replay;
 mod store;
 

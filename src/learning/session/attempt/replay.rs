@@ -12,6 +12,7 @@ use super::Attempt;
 use super::fingerprint::Fingerprint;
 use super::format::{Entry, Files};
 use super::recorded::{GoalRecord, RecordedResult};
+use super::renamed_pods::RenamedPods;
 use crate::note::Note;
 use crate::session::{Session, SessionError};
 use crate::teacher::{Author, TeachersShare};
@@ -33,6 +34,7 @@ pub struct Replay {
     /// The step at which the attempt last said that it stood.
     recorded_step: usize,
     recorded_goals: GoalRecord,
+    renamed_pods: RenamedPods,
     teachers_share: TeachersShare,
 }
 
@@ -57,6 +59,7 @@ impl Attempt {
             agrees_until: SimDuration::ZERO,
             has_diverged: false,
             recorded_step: 0,
+            renamed_pods: RenamedPods::default(),
             recorded_goals: GoalRecord::default(),
             teachers_share: TeachersShare::default(),
         })
@@ -124,6 +127,11 @@ impl Replay {
         }
     }
 
+    /// Each name that the attempt has typed for a Pod which has another one now, with that name.
+    pub(crate) fn renamed_pods(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.renamed_pods.pairs()
+    }
+
     /// Up to where the replay is.
     pub(crate) fn teachers_share(&self) -> TeachersShare {
         let mut share = self.teachers_share.clone();
@@ -179,6 +187,9 @@ impl Replay {
         let Some(mut input) = entry.input else { return };
         if let Some(Note::Turn(author)) = Note::of(&input) {
             self.teachers_share.begin_turn(author, session);
+        }
+        if self.has_diverged {
+            self.renamed_pods.translate(&mut input, session);
         }
         match &mut input {
             Input::Kubectl { invocation, files, .. }

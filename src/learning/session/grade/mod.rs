@@ -172,6 +172,10 @@ impl Grade {
         let notes = [
             Vec::from_iter(divergence),
             Vec::from_iter(recorded.as_ref().map(|it| recorded_note(it, score.points_max))),
+            replay
+                .renamed_pods()
+                .map(|(then, now)| format!("the Pod {then} was taken to be {now}"))
+                .collect(),
             limit_notes(session),
             teachers.notes,
             waiver_notes(lesson),
