@@ -3456,7 +3456,7 @@ pub mod tui {
             pub use podlab_tui::screen::dns::DnsScreen;
         }
         pub mod editor {
-            pub use podlab_tui::screen::editor::Editor;
+            pub use podlab_tui::compat::editor::Editor;
         }
         pub mod etcd {
             pub use podlab_tui::screen::etcd::EtcdScreen;

@@ -209,6 +209,7 @@ text-previous = previous logs
 text-gone = { $object } does not exist at this moment
 text-no-log = The container has not printed anything yet
 prompt-offered = (right arrow accepts)
+editor-leave = Not saved yet. enter saves, n discards, esc returns
 editor-title = kubectl edit
 picture-control-plane = control plane
 picture-controllers = controllers

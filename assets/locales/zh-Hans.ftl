@@ -183,6 +183,7 @@ text-previous = 前一次的日志
 text-gone = { $object } 在这一刻不存在
 text-no-log = 容器还没有输出任何内容
 prompt-offered = （按右方向键采用）
+editor-leave = 还没保存。enter 保存，n 丢弃，esc 继续编辑
 editor-title = kubectl edit
 picture-control-plane = 控制平面
 picture-controllers = 控制器

@@ -183,6 +183,7 @@ text-previous = 前一次的日誌
 text-gone = { $object } 在這一刻不存在
 text-no-log = 容器還沒有輸出任何內容
 prompt-offered = （按右方向鍵採用）
+editor-leave = 還沒存檔。enter 存檔，n 丟掉，esc 繼續編輯
 editor-title = kubectl edit
 picture-control-plane = 控制平面
 picture-controllers = 控制器

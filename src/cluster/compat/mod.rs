@@ -1,5 +1,7 @@
 //! What released versions had in this crate and podlab no longer uses.
 
+pub(crate) mod host_call;
+
 use std::sync::Arc;
 
 use crate::control_plane::node::ControlPlaneNode;

@@ -62,6 +62,9 @@ impl Cluster {
 
         for message in sent {
             match message {
+                Sent::ToProcess(message) if self.host_calls.contains_key(&peer) => {
+                    self.add_to_host_reply(peer, message)
+                }
                 Sent::ToProcess(message) => self.send_to(peer, Message::new(message)),
                 Sent::ToApi(message) => self.on_api_message(peer, message, cause),
             }
@@ -71,7 +74,7 @@ impl Cluster {
 }
 
 /// What a tool says on a workstation that is a machine of its own.
-fn no_node(launch: &Launch) -> String {
+pub(crate) fn no_node(launch: &Launch) -> String {
     if launch.is_setup() {
         return "podlab: kubeadm works on a machine of the cluster; log in with ssh first\n".into();
     }

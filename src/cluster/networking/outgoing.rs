@@ -10,6 +10,7 @@ use podlab_machine::cri::{
 
 use super::connection_path::Sender;
 use super::dns::DnsClient;
+use super::handoff::Handoff;
 use super::hop::Origin;
 use super::ping;
 use super::traffic::{Dial, Traffic};
@@ -54,10 +55,7 @@ impl Requester {
                 };
                 traffic.send_result(origin, OutgoingResult::Conntrack(table), SimDuration::ZERO);
             }
-            // No program sends this; the tools of a machine have a channel.
-            Outgoing::Host(_) => {
-                traffic.send_result(origin, OutgoingResult::Refused, SimDuration::ZERO)
-            }
+            Outgoing::Host(call) => traffic.hand_off(Handoff::HostCall(self, call)),
         }
     }
 

@@ -13,6 +13,7 @@ use podlab_machine::{MachineEvent, MachineEventKind};
 
 use super::{ScriptInput, Session, Workplace, network};
 use crate::channels::{MachineId, Peer};
+use crate::compat::host_call;
 use crate::networking::dns;
 use crate::networking::hop::Origin;
 use crate::signal::Signal;
@@ -170,8 +171,8 @@ impl Cluster {
                 let table = OutgoingResult::Conntrack(ConntrackTable::default());
                 return self.on_workstation_result(request, table);
             }
-            Outgoing::Host(_) => {
-                return self.on_workstation_result(request, OutgoingResult::Refused);
+            Outgoing::Host(call) => {
+                return self.on_workstation_result(request, host_call::on_workstation(&call));
             }
         };
 

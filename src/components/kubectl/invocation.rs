@@ -64,7 +64,7 @@ pub enum Step {
         uri: String,
         credentials: Credentials,
     },
-    /// No command takes this step any more.
+    /// Run `ssh`, `scp` or `dcim`; answer with [`Reply::Stream`]. A process never takes this step.
     Ssh {
         id: u64,
         request: crate::ssh::SshRequest,
@@ -196,7 +196,14 @@ impl Invocation {
         if let Some(stand_in) = &mut self.stand_in {
             stand_in.prepare(&mut self.defaults, &line);
         }
-        self.start_program(now, &|session| commands::run(&line, session))
+        let run = self.command();
+        self.start_program(now, &|session| run(&line, session))
+    }
+
+    /// What runs the line. A machine has programs of its own for `ssh`, `scp` and `dcim`.
+    fn command(&self) -> fn(&str, &mut Session<'_>) -> Result<(), Failure> {
+        let is_for_host = self.stand_in.is_some() && crate::ssh::is_ssh(&self.line);
+        if is_for_host { crate::ssh::run } else { commands::run }
     }
 
     /// Like [`Self::start`], with another program in place of kubectl; the line is then only its
@@ -209,7 +216,8 @@ impl Invocation {
     /// Resumes the command with a reply.
     pub fn on(&mut self, reply: Reply, now: SimTime) -> Vec<Step> {
         let line = Arc::clone(&self.line);
-        self.resume_program(reply, now, &|session| commands::run(&line, session))
+        let run = self.command();
+        self.resume_program(reply, now, &|session| run(&line, session))
     }
 
     /// Like [`Self::on`], for the program that was started with [`Self::start_program`].

@@ -1,6 +1,7 @@
 //! What released versions of podlab wrote opens whole. The files in each folder were written by the
 //! commit of that name and never change.
 
+mod adapters;
 mod lessons;
 mod machine;
 mod paths;

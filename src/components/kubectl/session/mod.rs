@@ -187,7 +187,7 @@ impl<'r> Session<'r> {
     }
 
     /// Emits the step on the first run only; every replay gets the same handle.
-    fn issue(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
+    pub(crate) fn issue(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
         if self.is_suspended {
             return Handle::NEVER;
         }

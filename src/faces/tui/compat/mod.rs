@@ -4,6 +4,7 @@
 pub mod context;
 pub mod dialogs;
 pub mod drawing;
+pub mod editor;
 pub mod functions;
 mod methods;
 pub mod node_boxes;
