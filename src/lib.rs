@@ -1,6 +1,39 @@
 //! podlab: a Kubernetes cluster in your terminal that you may break.
 //!
-//! This page is the architecture. A cluster is a value ([`cluster::Cluster`]) with one clock and
+//! # Using the library
+//! Load a [scenario](scenario::Scenario), open a [session](session::Session) with a seed, give it
+//! commands, and let simulated time pass:
+//!
+//! ```
+//! use podlab::engine::SimDuration;
+//! use podlab::session::Session;
+//!
+//! let text = r#"
+//! apiVersion: podlab.dev/v1
+//! kind: Scenario
+//! metadata: {name: hello}
+//! spec:
+//!   title: Hello
+//!   steps:
+//!   - say: Start a web server.
+//!     goal: {title: It is ready, expr: "pods('default', 'run=web').exists(p, p.ready)"}
+//! "#;
+//! let scenario = podlab::scenario::load("hello.yaml", text)?;
+//! let mut session = Session::open(scenario.into(), 1)?;
+//! assert!(!session.lesson().is_solved());
+//!
+//! session.kubectl("run web --image=nginx:1.27");
+//! session.run_for(SimDuration::from_secs(20));
+//! assert!(session.lesson().is_solved());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! `examples/grade.rs` grades a saved attempt, and `examples/break_a_node.rs` injects a fault and
+//! reads the result. Only the paths under `podlab::` are promised to stay; the crates behind them,
+//! such as `podlab-session`, may change in any release.
+//!
+//! # The architecture
+//! A cluster is a value ([`cluster::Cluster`]) with one clock and
 //! one agenda; a run is `(scenario, seed, inputs)` and nothing else, so it can be paused, stepped,
 //! rewound, forked and asked *why*.
 //!
@@ -65,6 +98,7 @@
 //! | to add | write | and put it into |
 //! |---|---|---|
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], `assets/course.yaml`, a task in `assets/cards`, the table in `docs/reference/lessons.md` |
+//! | a field of lessons | a line in a struct of `learning/scenario/format/`; the schema and the lint follow from it | `docs/reference/scenarios.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an application or a kind of mistake for incidents | a file in `assets/incidents/applications/`, or a function in `learning/scenario/incident/` | `FILES` in `application.rs`, or `Operator` and `assets/incidents/words.yaml` |
 //! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
@@ -99,3 +133,14 @@ mod exports;
 pub use exports::*;
 
 podlab_guests::link!();
+
+/// Cargo only compiles examples. This runs them too, as modules, which need no program of their own.
+#[cfg(doctest)]
+#[doc = concat!(
+    "```\n",
+    "mod grade {\n", include_str!("../examples/grade.rs"), "pub fn run() { main().unwrap() } }\n",
+    "mod fault {\n", include_str!("../examples/break_a_node.rs"), "pub fn run() { main().unwrap() } }\n",
+    "grade::run();\nfault::run();\n",
+    "```",
+)]
+struct Examples;
