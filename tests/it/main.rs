@@ -28,7 +28,7 @@ mod cluster;
 /// Control-plane nodes from inside: ssh, etcd members, certificates, upgrades.
 mod control_plane;
 mod control_plane_files;
-/// The controller manager against an API server, with stand-ins for scheduler and kubelets.
+/// The controllers, against an API server alone and in a whole cluster.
 mod controllers;
 /// Deletion edge cases.
 mod deletion;
@@ -69,6 +69,8 @@ mod killercoda;
 mod kubeadm;
 /// The in-process kubectl against a whole cluster.
 mod kubectl;
+/// The kubelet in a whole cluster.
+mod kubelet;
 /// What only clusters of many nodes and Pods do.
 mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
@@ -90,7 +92,6 @@ mod node_files;
 /// Every way to run kubectl leads to the same process.
 mod one_kubectl;
 /// What the program prints: streams, escape sequences, tables.
-mod originals;
 mod output;
 /// Owners, orphans and the garbage collector.
 mod own_files;

@@ -2,7 +2,10 @@
 //! what.
 
 mod attachments;
+mod binding;
 mod claims;
+mod drivers;
+mod files;
 mod snapshots;
 mod survival;
 mod types;

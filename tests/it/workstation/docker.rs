@@ -3,6 +3,7 @@
 use insta::assert_snapshot;
 
 use super::docker_build::in_project;
+use super::run;
 
 const PRINTER: &str =
     "FROM busybox:1.36\nARG TEXT=one\nENV TEXT=$TEXT\nCMD [\"printenv\", \"TEXT\"]";
@@ -116,5 +117,73 @@ fn the_cluster_pulls_what_was_pushed_and_a_node_keeps_a_tag() {
     one
     one
     two
+    "#);
+}
+
+#[test]
+fn a_build_secret_reaches_one_step_and_no_layer() {
+    let script = r#"mkdir app; cd app; echo hunter2 > ../token
+cat > Dockerfile <<'END'
+FROM alpine
+ENV A=env
+ARG A=arg
+RUN --mount=type=secret,id=t --mount=type=secret,id=e,env=E echo $(wc -c < /run/secrets/t) $E $A $HTTP_PROXY > /seen
+END
+for tool in docker podman; do
+  V=value $tool build -q -t app --secret id=t,src=../token --secret id=e,env=V --build-arg HTTP_PROXY=proxy . >/dev/null
+  $tool run --rm app sh -c 'cat /seen; ls /run/secrets; echo $A'
+done
+printf 'FROM alpine\nRUN --mount=type=secret,id=t,required true\n' > Dockerfile
+docker build -q . 2>&1 | grep ^ERROR"#;
+    assert_snapshot!(run(script), @r#"
+    8 value arg proxy
+    ls: /run/secrets: No such file or directory
+    env
+    8 value env proxy
+    ls: /run/secrets: No such file or directory
+    env
+    ERROR: failed to build: failed to solve: secret t: not found
+    "#);
+}
+
+#[test]
+fn docker_inspect_shows_limits_and_mounts() {
+    let script = r#"docker run -qd --name one -m 1.5g -v /srv:/data:ro -p 8080:80 nginx >/dev/null
+docker run -qd --name two -m 0 nginx >/dev/null
+docker inspect -f '{{.HostConfig.Memory}} {{json .HostConfig.PortBindings}} {{json .Mounts}}' one two
+docker ps --format '{{.Names}} {{.Networks}} [{{.Mounts}}]'
+docker inspect -f '{{.LogPath}}' one | sed -E 's/[0-9a-f]{64}/ID/g'
+docker inspect -f '{{.GraphDriver}}' one"#;
+    assert_snapshot!(run(script), @r#"
+    1610612736 {"80/tcp":[{"HostIp":"","HostPort":"8080"}]} [{"Type":"bind","Source":"/srv","Destination":"/data","Mode":"ro","RW":false,"Propagation":"rprivate"}]
+    0 {} []
+    two bridge []
+    one bridge [/srv]
+    /var/lib/docker/containers/ID/ID-json.log
+    podlab: the field GraphDriver is misspelt, or it is not modelled
+    [exit 125]
+    "#);
+}
+
+#[test]
+fn docker_names_the_commands_that_it_lacks() {
+    let script = r#"docker version; docker info; docker restart web; docker login"#;
+    assert_snapshot!(run(script), @r#"
+    podlab: docker version is not modelled; 'docker --help' lists the commands that are
+    podlab: docker info is not modelled; 'docker --help' lists the commands that are
+    podlab: docker restart is not modelled; 'docker --help' lists the commands that are
+    podlab: docker login is not modelled; 'docker --help' lists the commands that are
+    [exit 125]
+    "#);
+}
+
+#[test]
+fn a_question_for_the_version_starts_no_server_in_docker() {
+    let script = r#"docker run -q --rm node:22.11.0 node -v
+docker run -q --rm python:3.12 python --version"#;
+    assert_snapshot!(run(script), @r#"
+    v22.11.0
+    podlab: python --version is not modelled
+    [exit 1]
     "#);
 }

@@ -1,5 +1,7 @@
 //! Scripts on the workstation, and what they print.
 
+mod bash;
+mod bash_corners;
 mod basics;
 mod certificates;
 mod docker;
@@ -11,11 +13,15 @@ mod killercoda;
 mod kubeconfig;
 mod kubectl;
 mod minikube;
+mod node_tools;
 mod options;
 mod packages;
 mod sh_in_lesson;
 mod ssh;
 mod stand_ins;
+mod tools;
+mod tools_mistakes;
+mod vim;
 
 use podlab::cluster::workstation::ScriptInput;
 use podlab::cluster::{Cluster, Input};
@@ -32,6 +38,12 @@ fn cluster() -> Cluster {
 pub(crate) fn empty_sandbox() -> Cluster {
     static STARTED: Memo<Cluster> = Memo::new();
     STARTED.get("", || Run::open(catalog::empty_sandbox().unwrap(), 1).unwrap().cluster().clone())
+}
+
+/// What a script prints in the empty sandbox, as `podlab sh --in empty-sandbox` would run it.
+#[track_caller]
+pub(crate) fn run(script: &str) -> String {
+    sh(&mut empty_sandbox(), script)
 }
 
 /// What a script prints on both streams, followed by `[exit N]` unless it succeeds.
