@@ -119,6 +119,16 @@ impl SimDuration {
     }
 }
 
+/// The earlier of two deadlines, either of which may be unset.
+#[must_use]
+pub fn earliest(one: Option<SimTime>, other: Option<SimTime>) -> Option<SimTime> {
+    match (one, other) {
+        (Some(first), Some(second)) if second.0 < first.0 => other,
+        (None, _) => other,
+        (Some(_), _) => one,
+    }
+}
+
 impl Add<SimDuration> for SimTime {
     type Output = Self;
     fn add(self, duration: SimDuration) -> Self {

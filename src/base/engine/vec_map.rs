@@ -2,6 +2,7 @@
 //! and a cluster has hundreds of thousands of maps with one to four.
 
 use std::borrow::Borrow;
+use std::cmp::Ordering;
 
 /// A map ordered by key, with the API of `BTreeMap`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +80,19 @@ impl<K: Ord, V> VecMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.0.binary_search_by(|(other, _)| other.borrow().cmp(key))
+        // Unlike `binary_search_by`, this stops at the key, which is often the first one that it tries.
+        let entries = self.0.as_slice();
+        let mut low = 0;
+        let mut high = entries.len();
+        while low < high {
+            let middle = (low + high) / 2;
+            match entries[middle].0.borrow().cmp(key) {
+                Ordering::Less => low = middle + 1,
+                Ordering::Equal => return Ok(middle),
+                Ordering::Greater => high = middle,
+            }
+        }
+        Err(low)
     }
 
     #[must_use]
@@ -87,14 +100,16 @@ impl<K: Ord, V> VecMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|at| &self.0[at].1)
+        let Ok(at) = self.find(key) else { return None };
+        Some(&self.0.as_slice()[at].1)
     }
 
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        self.find(key).ok().map(|at| &mut self.0[at].1)
+        let Ok(at) = self.find(key) else { return None };
+        Some(&mut self.0.as_mut_slice()[at].1)
     }
 
     #[must_use]

@@ -75,7 +75,9 @@ impl<K, V> SortedMap<K, V> {
 
     #[must_use]
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
-        self.iter().next()
+        let [chunk, ..] = self.chunks.as_slice() else { return None };
+        let (key, value) = &chunk.as_slice()[0];
+        Some((key, value))
     }
 
     #[must_use]
@@ -141,11 +143,11 @@ impl<K, V> SortedMap<K, V> {
     }
 
     pub(super) fn at(&self, at: Position) -> &(K, V) {
-        &self.chunks[at.chunk][at.index]
+        &self.chunks.as_slice()[at.chunk].as_slice()[at.index]
     }
 
     pub(super) fn value_at_mut(&mut self, at: Position) -> &mut V {
-        &mut self.chunks[at.chunk][at.index].1
+        &mut self.chunks.as_mut_slice()[at.chunk].as_mut_slice()[at.index].1
     }
 
     /// Inserts before the entry at `at`, or at the end.
@@ -195,6 +197,10 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
+        if self.len == 0 {
+            return Err(Position::FIRST);
+        }
+
         // Finds the last chunk that does not start after `key`, or else the first.
         let chunks = self.chunks.as_slice();
         let mut chunk = 0;
@@ -206,10 +212,6 @@ impl<K: Ord, V> SortedMap<K, V> {
                 Ordering::Equal => return Ok(Position::start_of(middle)),
                 Ordering::Greater => beyond = middle,
             }
-        }
-        // The map is empty.
-        if beyond == 0 {
-            return Err(Position::FIRST);
         }
 
         let entries = chunks[chunk].as_slice();
@@ -257,7 +259,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let at = self.find(key).ok()?;
+        let Ok(at) = self.find(key) else { return None };
         Some(&self.at(at).1)
     }
 
@@ -274,7 +276,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let at = self.find(key).ok()?;
+        let Ok(at) = self.find(key) else { return None };
         Some(self.value_at_mut(at))
     }
 
@@ -315,7 +317,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        let at = self.find(key).ok()?;
+        let Ok(at) = self.find(key) else { return None };
         Some(self.remove_at(at))
     }
 
