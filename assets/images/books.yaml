@@ -306,8 +306,17 @@
   - path: /usr/local/bin/node
     listen: [{port: 8080, after: 200ms, routes: [{path: "*", body: "This is v${env:VERSION} running in pod ${hostname}\n"}]}]
 
-- {name: luksa/kubia, from: "luksa/kubia:v1", about: The second version in that chapter., tags: [v2], env: {VERSION: "2"}}
-- {name: luksa/kubia, from: "luksa/kubia:v1", about: The version that repairs v3., tags: [v4], env: {VERSION: "4"}}
+- name: luksa/kubia
+  from: luksa/kubia:v1
+  about: The second version in that chapter.
+  tags: [v2]
+  env: {VERSION: "2"}
+
+- name: luksa/kubia
+  from: luksa/kubia:v1
+  about: The version that repairs v3.
+  tags: [v4]
+  env: {VERSION: "4"}
 
 - name: luksa/kubia
   from: luksa/kubia:latest

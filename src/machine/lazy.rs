@@ -14,6 +14,23 @@ impl<T> Lazy<T> {
     }
 }
 
+impl<T: Clone + Send + 'static> Lazy<T> {
+    /// Copies the value first if other clones share it, like [`Arc::make_mut`].
+    pub(crate) fn make_mut(&mut self) -> &mut T {
+        if Arc::strong_count(&self.0) > 1 {
+            let value = T::clone(self);
+            *self = Self::new(move || value);
+        }
+        LazyLock::force_mut(Arc::get_mut(&mut self.0).expect("no other clone is left"))
+    }
+}
+
+impl<T: Default + 'static> Default for Lazy<T> {
+    fn default() -> Self {
+        Self::new(T::default)
+    }
+}
+
 impl<T> Deref for Lazy<T> {
     type Target = T;
 

@@ -25,15 +25,22 @@ pub fn parts(cwd: &str, path: &str) -> Vec<String> {
 #[must_use]
 pub fn absolute(cwd: &str, path: &str) -> String {
     // Most are clean already.
-    if path.len() > 1
-        && path.starts_with('/')
-        && !path.ends_with('/')
-        && !path.contains("//")
-        && !path.contains("/.")
-    {
+    if path == "/" || is_clean(path) {
         return path.to_owned();
     }
     format!("/{}", parts(cwd, path).join("/"))
+}
+
+/// Whether a path is absolute, and none of its parts is empty or begins with a dot.
+pub(super) fn is_clean(path: &str) -> bool {
+    let mut rest = path.as_bytes();
+    loop {
+        match rest {
+            [b'/'] | [b'/', b'/' | b'.', ..] => return false,
+            [_, tail @ ..] => rest = tail,
+            [] => return path.starts_with('/'),
+        }
+    }
 }
 
 /// The last part of a path.

@@ -109,7 +109,23 @@ impl<'a> NodeRef<'a> {
 }
 
 fn components(path: &str) -> impl Iterator<Item = &str> {
-    path.split('/').filter(|part| !part.is_empty())
+    // Every access to a file comes here, and `split` takes longer to start than a name to scan.
+    let bytes = path.as_bytes();
+    let mut end = 0;
+    std::iter::from_fn(move || {
+        while end < bytes.len() && bytes[end] == b'/' {
+            end += 1;
+        }
+        let start = end;
+        while end < bytes.len() && bytes[end] != b'/' {
+            end += 1;
+        }
+        if start < end { Some(&path[start..end]) } else { None }
+    })
+}
+
+fn has_dot_component(path: &str) -> bool {
+    !super::path::is_clean(path) && components(path).any(|part| part == "." || part == "..")
 }
 
 /// Whether `path` is `folder` or lies below it, by their text alone.
@@ -369,7 +385,7 @@ impl View<'_> {
         let is_plain = path.starts_with('/')
             && self.base.is_empty()
             && !matches!(components(path).next(), Some("etc" | "dev" | "proc" | "sys"));
-        if !is_plain || components(path).any(|part| part == "." || part == "..") {
+        if !is_plain || has_dot_component(path) {
             return None;
         }
 

@@ -5,7 +5,6 @@ use std::sync::{Arc, OnceLock};
 
 use podlab_engine::{SortedMap, SortedSet, hex};
 use podlab_model::{from_value, yaml};
-use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::behaviour::Behaviour;
@@ -13,26 +12,12 @@ use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
 use super::tags::with_tag;
-use super::{borrow, mirror, stand_in};
+use super::{borrow, built_in, mirror, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
 use crate::lazy::Lazy;
 use crate::signal::Signal;
-
-const BUILT_IN: &[(&str, &str)] = &[
-    ("system.yaml", include_str!("../../../assets/images/system.yaml")),
-    ("servers.yaml", include_str!("../../../assets/images/servers.yaml")),
-    ("runtimes.yaml", include_str!("../../../assets/images/runtimes.yaml")),
-    ("tests.yaml", include_str!("../../../assets/images/tests.yaml")),
-    ("documentation.yaml", include_str!("../../../assets/images/documentation.yaml")),
-    ("databases.yaml", include_str!("../../../assets/images/databases.yaml")),
-    ("mongo.yaml", include_str!("../../../assets/images/mongo.yaml")),
-    ("languages.yaml", include_str!("../../../assets/images/languages.yaml")),
-    ("installers.yaml", include_str!("../../../assets/images/installers.yaml")),
-    ("books.yaml", include_str!("../../../assets/images/books.yaml")),
-    ("lessons.yaml", include_str!("../../../assets/images/lessons.yaml")),
-];
 
 /// `PATH` for images that do not set one.
 pub const DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -60,7 +45,7 @@ pub struct Image {
 /// All images of all registries, with the guests that run in them. A clone is cheap.
 #[derive(Clone, Debug)]
 pub struct Catalogue {
-    repositories: Arc<SortedMap<String, Repository>>,
+    repositories: Arc<SortedMap<String, Lazy<Repository>>>,
     /// What unknown images are made from; they are missing without it.
     stand_in: Option<Arc<Source>>,
     /// The unknown repositories that get no stand-in.
@@ -130,6 +115,24 @@ impl Source {
 }
 
 impl Repository {
+    fn add(&mut self, name: &Reference, source: &Arc<Source>) {
+        self.sources.push(Arc::clone(source));
+
+        // An image that lists no tags has only `latest`.
+        let tags = &source.spec.tags;
+        for tag in if tags.is_empty() { vec!["latest".to_owned()] } else { tags.clone() } {
+            let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
+            let source = Arc::clone(source);
+            self.listed.insert(tag, Lazy::new(move || source.image(reference)));
+        }
+    }
+
+    /// The description that lists this tag.
+    fn spec_of(&self, tag: &str) -> Option<&ImageSpec> {
+        let mut specs = self.sources.iter().map(|source| &*source.spec);
+        specs.rfind(|spec| spec.tags.iter().any(|own| own == tag))
+    }
+
     /// `margin` is how far each number of a version may exceed the range that the image gives.
     fn get(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
         let Some(digest) = &reference.digest else {
@@ -207,38 +210,51 @@ impl Catalogue {
     /// # Errors
     /// Names the invalid file. A test parses them all.
     pub fn with_built_in_images(mut self) -> Result<Self, String> {
-        for (name, text) in BUILT_IN {
-            self.add_built_in(text).map_err(|error| format!("{name}: {error}"))?;
+        for (file, text) in built_in::FILES {
+            for entry in built_in::entries(text) {
+                self.add_built_in(&entry).map_err(|error| format!("{file}: {error}"))?;
+            }
         }
         Ok(self)
     }
 
-    fn add_built_in(&mut self, text: &str) -> Result<(), String> {
-        let entries: Vec<Value> =
-            from_value(yaml::plain::read(text)?).map_err(|it| it.to_string())?;
-        for entry in entries {
-            let spec = match entry["from"].as_str() {
-                Some(from) => {
-                    let known =
-                        self.spec_of(from).ok_or_else(|| format!("{from} is not listed above"))?;
-                    borrow::merge(&borrow::base(from, known), &entry)?
-                }
-                None => from_value(entry).map_err(|error| error.to_string())?,
-            };
-            self.insert(Source::new(spec, &self.guests))?;
+    /// A run uses a few images, so an entry is parsed only when its repository is first read.
+    fn add_built_in(&mut self, entry: &built_in::Entry) -> Result<(), String> {
+        let text = entry.text;
+        let base = entry.from.map(|from| self.base_of(from)).transpose()?;
+        let guests = Arc::clone(&self.guests);
+        let source = Lazy::new(move || {
+            let spec =
+                read_entry(text, base.as_deref()).expect("a test reads every built-in image");
+            Arc::new(Source::new(spec, &guests))
+        });
+
+        let repositories = Arc::make_mut(&mut self.repositories);
+        for name in &entry.names {
+            let name = parse_name(name)?;
+            let slot = repositories.entry(name.name()).or_default();
+            let (earlier, source) = (slot.clone(), source.clone());
+            *slot = Lazy::new(move || {
+                let mut repository = Repository::clone(&earlier);
+                repository.add(&name, &source);
+                repository
+            });
         }
         Ok(())
     }
 
-    /// The description that lists this tag. Building its image would slow every start down.
-    fn spec_of(&self, image: &str) -> Option<&ImageSpec> {
-        let reference = Reference::parse(image).ok()?;
-        let mut sources = self.repositories.get(&reference.name())?.sources.iter();
-        Some(
-            &sources
-                .rfind(|it| it.spec.tags.iter().any(|tag| Some(tag) == reference.tag.as_ref()))?
-                .spec,
-        )
+    /// What a built-in entry takes over from the image in its `from`.
+    fn base_of(&self, from: &'static str) -> Result<Lazy<ImageSpec>, String> {
+        let reference = parse_name(from)?;
+        let known = self.repositories.get(&reference.name()).cloned().zip(reference.tag);
+        let (repository, tag) = known.ok_or_else(|| format!("{from} is not listed above"))?;
+        Ok(Lazy::new(move || {
+            borrow::base(from, repository.spec_of(&tag).expect("`from` names a listed tag"))
+        }))
+    }
+
+    fn repository_mut(&mut self, name: String) -> &mut Repository {
+        Arc::make_mut(&mut self.repositories).entry(name).or_default().make_mut()
     }
 
     pub(crate) fn guests(&self) -> &Arc<Registry> {
@@ -280,19 +296,8 @@ impl Catalogue {
         let source = Arc::new(source);
         let spec = &source.spec;
         for name in [&spec.name].into_iter().chain(&spec.aliases) {
-            let name =
-                Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
-            let repository = Arc::make_mut(&mut self.repositories).entry(name.name()).or_default();
-
-            // An image that lists no tags has only `latest`.
-            let tags =
-                if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
-            repository.sources.push(Arc::clone(&source));
-            for tag in tags {
-                let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
-                let source = Arc::clone(&source);
-                repository.listed.insert(tag, Lazy::new(move || source.image(reference)));
-            }
+            let name = parse_name(name)?;
+            self.repository_mut(name.name()).add(&name, &source);
         }
         Ok(())
     }
@@ -307,8 +312,7 @@ impl Catalogue {
 
     /// Stores an image under its tag and its digest, as a push does.
     pub fn publish(&mut self, image: Arc<Image>) {
-        let repositories = Arc::make_mut(&mut self.repositories);
-        let repository = repositories.entry(image.reference.name()).or_default();
+        let repository = self.repository_mut(image.reference.name());
 
         if let Some((_, digest)) = image.info.digest.split_once('@') {
             repository.pushed.insert(digest.to_owned(), Arc::clone(&image));
@@ -415,6 +419,19 @@ impl Catalogue {
             .values()
             .flat_map(|repository| repository.listed.values())
             .map(|image| &**image)
+    }
+}
+
+fn parse_name(name: &str) -> Result<Reference, String> {
+    Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))
+}
+
+/// `text` is a list with one image.
+fn read_entry(text: &str, base: Option<&ImageSpec>) -> Result<ImageSpec, String> {
+    let entry = yaml::plain::read(text)?[0].take();
+    match base {
+        Some(base) => borrow::merge(base, &entry),
+        None => from_value(entry).map_err(|error| error.to_string()),
     }
 }
 

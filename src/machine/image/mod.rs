@@ -9,6 +9,7 @@
 
 mod behaviour;
 pub mod borrow;
+mod built_in;
 pub mod catalogue;
 pub mod executable;
 mod mirror;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
+use podlab_engine::time::earliest;
 
 use super::Kernel;
 use super::cpu::EXEC_COST;
@@ -32,7 +33,7 @@ impl Step {
     /// Like [`Self::until`], for the earliest of several deadlines.
     #[must_use]
     pub fn until_earliest(deadlines: &[Option<SimTime>]) -> Self {
-        Self::until(deadlines.iter().flatten().min().copied())
+        Self::until(deadlines.iter().fold(None, |first, next| earliest(first, *next)))
     }
 
     #[must_use]
