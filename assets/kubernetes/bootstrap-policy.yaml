@@ -4,25 +4,27 @@
 #
 # `aggregates: X` is a role made of every role labelled aggregate-to-X; `aggregatesTo: X` is that label. A controller's role is
 # system:controller:NAME, bound to the account NAME of kube-system; a binding without `role` is of the role of its own name.
+#
+# A rule reads `VERBS on RESOURCES [named NAMES] in GROUPS`, or `VERBS at URLS`. `core` is the group without a name.
 clusterRoles:
 - name: cluster-admin
   rules:
-  - {apiGroups: ["*"], resources: ["*"], verbs: ["*"]}
-  - {nonResourceURLs: ["*"], verbs: ["*"]}
+  - "* on * in *"
+  - "* at *"
 - name: "system:discovery"
   rules:
-  - {nonResourceURLs: ["/api", "/api/*", "/apis", "/apis/*", "/healthz", "/livez", "/openapi", "/openapi/*", "/readyz", "/version", "/version/"], verbs: [get]}
+  - get at /api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/
 - name: "system:monitoring"
   rules:
-  - {nonResourceURLs: ["/flagz", "/healthz", "/healthz/*", "/livez", "/livez/*", "/metrics", "/metrics/slis", "/readyz", "/readyz/*", "/statusz"], verbs: [get]}
-  - {apiGroups: [""], resources: ["nodes/metrics"], verbs: [get]}
+  - get at /flagz /healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/* /statusz
+  - get on nodes/metrics in core
 - name: "system:basic-user"
   rules:
-  - {apiGroups: [authorization.k8s.io], resources: [selfsubjectaccessreviews, selfsubjectrulesreviews], verbs: [create]}
-  - {apiGroups: [authentication.k8s.io], resources: [selfsubjectreviews], verbs: [create]}
+  - create on selfsubjectaccessreviews selfsubjectrulesreviews in authorization.k8s.io
+  - create on selfsubjectreviews in authentication.k8s.io
 - name: "system:public-info-viewer"
   rules:
-  - {nonResourceURLs: ["/healthz", "/livez", "/readyz", "/version", "/version/"], verbs: [get]}
+  - get at /healthz /livez /readyz /version /version/
 - name: admin
   aggregates: admin
 - name: edit
@@ -34,431 +36,431 @@ clusterRoles:
 - name: "system:aggregate-to-admin"
   aggregatesTo: admin
   rules:
-  - {apiGroups: [authorization.k8s.io], resources: [localsubjectaccessreviews], verbs: [create]}
-  - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings, roles], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
+  - create on localsubjectaccessreviews in authorization.k8s.io
+  - create delete deletecollection get list patch update watch on rolebindings roles in rbac.authorization.k8s.io
 - name: "system:aggregate-to-edit"
   aggregatesTo: edit
   rules:
-  - {apiGroups: [""], resources: ["pods/attach", "pods/exec", "pods/portforward", "pods/proxy", secrets, "services/proxy"], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [serviceaccounts], verbs: [impersonate]}
-  - {apiGroups: [""], resources: [pods, "pods/attach", "pods/exec", "pods/portforward", "pods/proxy"], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [""], resources: ["pods/eviction"], verbs: [create]}
-  - {apiGroups: [""], resources: [configmaps, persistentvolumeclaims, replicationcontrollers, "replicationcontrollers/scale", secrets, serviceaccounts, services, "services/proxy"], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [""], resources: ["serviceaccounts/token"], verbs: [create]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [apps], resources: [daemonsets, deployments, "deployments/rollback", "deployments/scale", replicasets, "replicasets/scale", statefulsets, "statefulsets/scale"], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [extensions], resources: [daemonsets, deployments, "deployments/rollback", "deployments/scale", ingresses, networkpolicies, replicasets, "replicasets/scale", "replicationcontrollers/scale"], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], verbs: [create, delete, deletecollection, patch, update]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims, resourceclaimtemplates], verbs: [create, delete, deletecollection, patch, update]}
+  - get list watch on pods/attach pods/exec pods/portforward pods/proxy secrets services/proxy in core
+  - impersonate on serviceaccounts in core
+  - create delete deletecollection patch update on pods pods/attach pods/exec pods/portforward pods/proxy in core
+  - create on pods/eviction in core
+  - create delete deletecollection patch update on configmaps persistentvolumeclaims replicationcontrollers replicationcontrollers/scale secrets serviceaccounts services services/proxy in core
+  - create on serviceaccounts/token in core
+  - create delete deletecollection patch update on events in core events.k8s.io
+  - create delete deletecollection patch update on daemonsets deployments deployments/rollback deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale in apps
+  - create delete deletecollection patch update on horizontalpodautoscalers in autoscaling
+  - create delete deletecollection patch update on cronjobs jobs in batch
+  - create delete deletecollection patch update on daemonsets deployments deployments/rollback deployments/scale ingresses networkpolicies replicasets replicasets/scale replicationcontrollers/scale in extensions
+  - create delete deletecollection patch update on poddisruptionbudgets in policy
+  - create delete deletecollection patch update on ingresses networkpolicies in networking.k8s.io
+  - create delete deletecollection get list patch update watch on leases in coordination.k8s.io
+  - create delete deletecollection patch update on resourceclaims resourceclaimtemplates in resource.k8s.io
 - name: "system:aggregate-to-view"
   aggregatesTo: view
   rules:
-  - {apiGroups: [""], resources: [configmaps, endpoints, persistentvolumeclaims, "persistentvolumeclaims/status", pods, replicationcontrollers, "replicationcontrollers/scale", serviceaccounts, services, "services/status"], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [bindings, limitranges, "namespaces/status", "pods/log", "pods/status", "replicationcontrollers/status", resourcequotas, "resourcequotas/status"], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [namespaces], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [get, list, watch]}
-  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
-  - {apiGroups: [apps], resources: [controllerrevisions, daemonsets, "daemonsets/status", deployments, "deployments/scale", "deployments/status", replicasets, "replicasets/scale", "replicasets/status", statefulsets, "statefulsets/scale", "statefulsets/status"], verbs: [get, list, watch]}
-  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers, "horizontalpodautoscalers/status"], verbs: [get, list, watch]}
-  - {apiGroups: [batch], resources: [cronjobs, "cronjobs/status", jobs, "jobs/status"], verbs: [get, list, watch]}
-  - {apiGroups: [extensions], resources: [daemonsets, "daemonsets/status", deployments, "deployments/scale", "deployments/status", ingresses, "ingresses/status", networkpolicies, replicasets, "replicasets/scale", "replicasets/status", "replicationcontrollers/scale"], verbs: [get, list, watch]}
-  - {apiGroups: [policy], resources: [poddisruptionbudgets, "poddisruptionbudgets/status"], verbs: [get, list, watch]}
-  - {apiGroups: [networking.k8s.io], resources: [ingresses, "ingresses/status", networkpolicies], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims, "resourceclaims/status", resourceclaimtemplates], verbs: [get, list, watch]}
+  - get list watch on configmaps endpoints persistentvolumeclaims persistentvolumeclaims/status pods replicationcontrollers replicationcontrollers/scale serviceaccounts services services/status in core
+  - get list watch on bindings limitranges namespaces/status pods/log pods/status replicationcontrollers/status resourcequotas resourcequotas/status in core
+  - get list watch on namespaces in core
+  - get list watch on events in core events.k8s.io
+  - get list watch on endpointslices in discovery.k8s.io
+  - get list watch on controllerrevisions daemonsets daemonsets/status deployments deployments/scale deployments/status replicasets replicasets/scale replicasets/status statefulsets statefulsets/scale statefulsets/status in apps
+  - get list watch on horizontalpodautoscalers horizontalpodautoscalers/status in autoscaling
+  - get list watch on cronjobs cronjobs/status jobs jobs/status in batch
+  - get list watch on daemonsets daemonsets/status deployments deployments/scale deployments/status ingresses ingresses/status networkpolicies replicasets replicasets/scale replicasets/status replicationcontrollers/scale in extensions
+  - get list watch on poddisruptionbudgets poddisruptionbudgets/status in policy
+  - get list watch on ingresses ingresses/status networkpolicies in networking.k8s.io
+  - get list watch on resourceclaims resourceclaims/status resourceclaimtemplates in resource.k8s.io
 - name: "system:heapster"
   rules:
-  - {apiGroups: [""], resources: [events, namespaces, nodes, pods], verbs: [get, list, watch]}
-  - {apiGroups: [extensions], resources: [deployments], verbs: [get, list, watch]}
+  - get list watch on events namespaces nodes pods in core
+  - get list watch on deployments in extensions
 - name: "system:node"
   rules:
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [localsubjectaccessreviews, subjectaccessreviews], verbs: [create]}
-  - {apiGroups: [""], resources: [services], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [create, get, list, watch]}
-  - {apiGroups: [""], resources: ["nodes/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [nodes], verbs: [patch, update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: ["pods/eviction"], verbs: [create]}
-  - {apiGroups: [""], resources: [configmaps, secrets], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get]}
-  - {apiGroups: [""], resources: [endpoints], verbs: [get]}
-  - {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [create, get, list, watch]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, delete, get, patch, update]}
-  - {apiGroups: [storage.k8s.io], resources: [volumeattachments], verbs: [get]}
-  - {apiGroups: [""], resources: ["serviceaccounts/token"], verbs: [create]}
-  - {apiGroups: [""], resources: ["persistentvolumeclaims/status"], verbs: [get, patch, update]}
-  - {apiGroups: [storage.k8s.io], resources: [csidrivers], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csinodes], verbs: [create, delete, get, patch, update]}
-  - {apiGroups: [node.k8s.io], resources: [runtimeclasses], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [get]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceslices], verbs: [deletecollection]}
-  - {apiGroups: [""], resources: [serviceaccounts], verbs: [get]}
+  - create on tokenreviews in authentication.k8s.io
+  - create on localsubjectaccessreviews subjectaccessreviews in authorization.k8s.io
+  - get list watch on services in core
+  - create get list watch on nodes in core
+  - patch update on nodes/status in core
+  - patch update on nodes in core
+  - create patch update on events in core events.k8s.io
+  - get list watch on pods in core
+  - create delete on pods in core
+  - patch update on pods/status in core
+  - create on pods/eviction in core
+  - get list watch on configmaps secrets in core
+  - get on persistentvolumeclaims persistentvolumes in core
+  - get on endpoints in core
+  - create get list watch on certificatesigningrequests in certificates.k8s.io
+  - create delete get patch update on leases in coordination.k8s.io
+  - get on volumeattachments in storage.k8s.io
+  - create on serviceaccounts/token in core
+  - get patch update on persistentvolumeclaims/status in core
+  - get list watch on csidrivers in storage.k8s.io
+  - create delete get patch update on csinodes in storage.k8s.io
+  - get list watch on runtimeclasses in node.k8s.io
+  - get on resourceclaims in resource.k8s.io
+  - deletecollection on resourceslices in resource.k8s.io
+  - get on serviceaccounts in core
 - name: "system:node-problem-detector"
   rules:
-  - {apiGroups: [""], resources: [nodes], verbs: [get]}
-  - {apiGroups: [""], resources: ["nodes/status"], verbs: [patch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get on nodes in core
+  - patch on nodes/status in core
+  - create patch update on events in core events.k8s.io
 - name: "system:kubelet-api-admin"
   rules:
-  - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [proxy]}
-  - {apiGroups: [""], resources: ["nodes/log", "nodes/metrics", "nodes/proxy", "nodes/stats"], verbs: ["*"]}
-  - {apiGroups: [""], resources: ["nodes/configz", "nodes/healthz", "nodes/pods"], verbs: ["*"]}
+  - get list watch on nodes in core
+  - proxy on nodes in core
+  - "* on nodes/log nodes/metrics nodes/proxy nodes/stats in core"
+  - "* on nodes/configz nodes/healthz nodes/pods in core"
 - name: "system:node-bootstrapper"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [create, get, list, watch]}
+  - create get list watch on certificatesigningrequests in certificates.k8s.io
 - name: "system:auth-delegator"
   rules:
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
+  - create on tokenreviews in authentication.k8s.io
+  - create on subjectaccessreviews in authorization.k8s.io
 - name: "system:kube-aggregator"
   rules:
-  - {apiGroups: [""], resources: [endpoints, services], verbs: [get, list, watch]}
+  - get list watch on endpoints services in core
 - name: "system:kube-controller-manager"
   rules:
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [kube-controller-manager], verbs: [get, update]}
-  - {apiGroups: [""], resources: [secrets, serviceaccounts], verbs: [create]}
-  - {apiGroups: [""], resources: [secrets], verbs: [delete]}
-  - {apiGroups: [""], resources: [configmaps, namespaces, secrets, serviceaccounts], verbs: [get]}
-  - {apiGroups: [""], resources: [secrets, serviceaccounts], verbs: [update]}
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
-  - {apiGroups: ["*"], resources: ["*"], verbs: [list, watch]}
-  - {apiGroups: [""], resources: ["serviceaccounts/token"], verbs: [create]}
+  - create patch update on events in core events.k8s.io
+  - create on leases in coordination.k8s.io
+  - get update on leases named kube-controller-manager in coordination.k8s.io
+  - create on secrets serviceaccounts in core
+  - delete on secrets in core
+  - get on configmaps namespaces secrets serviceaccounts in core
+  - update on secrets serviceaccounts in core
+  - create on tokenreviews in authentication.k8s.io
+  - create on subjectaccessreviews in authorization.k8s.io
+  - list watch on * in *
+  - create on serviceaccounts/token in core
 - name: "system:kube-dns"
   rules:
-  - {apiGroups: [""], resources: [endpoints, services], verbs: [list, watch]}
+  - list watch on endpoints services in core
 - name: "system:persistent-volume-provisioner"
   rules:
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [create, delete, get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, update, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [events], verbs: [watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - create delete get list watch on persistentvolumes in core
+  - get list update watch on persistentvolumeclaims in core
+  - get list watch on storageclasses in storage.k8s.io
+  - watch on events in core
+  - create patch update on events in core events.k8s.io
 - name: "system:certificates.k8s.io:certificatesigningrequests:nodeclient"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: ["certificatesigningrequests/nodeclient"], verbs: [create]}
+  - create on certificatesigningrequests/nodeclient in certificates.k8s.io
 - name: "system:certificates.k8s.io:certificatesigningrequests:selfnodeclient"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: ["certificatesigningrequests/selfnodeclient"], verbs: [create]}
+  - create on certificatesigningrequests/selfnodeclient in certificates.k8s.io
 - name: "system:volume-scheduler"
   rules:
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, patch, update, watch]}
+  - get list patch update watch on persistentvolumes in core
+  - get list watch on storageclasses in storage.k8s.io
+  - get list patch update watch on persistentvolumeclaims in core
 - name: "system:certificates.k8s.io:legacy-unknown-approver"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/legacy-unknown"], verbs: [approve]}
+  - approve on signers named kubernetes.io/legacy-unknown in certificates.k8s.io
 - name: "system:certificates.k8s.io:kubelet-serving-approver"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/kubelet-serving"], verbs: [approve]}
+  - approve on signers named kubernetes.io/kubelet-serving in certificates.k8s.io
 - name: "system:certificates.k8s.io:kube-apiserver-client-approver"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/kube-apiserver-client"], verbs: [approve]}
+  - approve on signers named kubernetes.io/kube-apiserver-client in certificates.k8s.io
 - name: "system:certificates.k8s.io:kube-apiserver-client-kubelet-approver"
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/kube-apiserver-client-kubelet"], verbs: [approve]}
+  - approve on signers named kubernetes.io/kube-apiserver-client-kubelet in certificates.k8s.io
 - name: "system:service-account-issuer-discovery"
   rules:
-  - {nonResourceURLs: ["/.well-known/openid-configuration", "/.well-known/openid-configuration/", "/openid/v1/jwks", "/openid/v1/jwks/"], verbs: [get]}
+  - get at /.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/
 - name: "system:node-proxier"
   rules:
-  - {apiGroups: [""], resources: [endpoints, services], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [networking.k8s.io], resources: [servicecidrs], verbs: [list, watch]}
-  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
+  - list watch on endpoints services in core
+  - get list watch on nodes in core
+  - create patch update on events in core events.k8s.io
+  - list watch on servicecidrs in networking.k8s.io
+  - list watch on endpointslices in discovery.k8s.io
 - name: "system:kube-scheduler"
   rules:
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [kube-scheduler], verbs: [get, list, update, watch]}
-  - {apiGroups: [coordination.k8s.io], resources: [leasecandidates], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [delete, get, list, watch]}
-  - {apiGroups: [""], resources: [bindings, "pods/binding"], verbs: [create]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [replicationcontrollers, services], verbs: [get, list, watch]}
-  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [get, list, watch]}
-  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch]}
-  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list, watch]}
-  - {apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
-  - {apiGroups: [storage.k8s.io], resources: [csinodes], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [volumeattachments], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [namespaces], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csidrivers], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csistoragecapacities], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [deviceclasses], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [resource.k8s.io], resources: ["resourceclaims/status"], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: ["pods/finalizers"], verbs: [update]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceslices], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [create, delete]}
-  - {apiGroups: [resource.k8s.io], resources: ["resourceclaims/binding"], verbs: [patch, update]}
+  - create patch update on events in core events.k8s.io
+  - create on leases in coordination.k8s.io
+  - get list update watch on leases named kube-scheduler in coordination.k8s.io
+  - create delete deletecollection get list patch update watch on leasecandidates in coordination.k8s.io
+  - get list watch on nodes in core
+  - delete get list watch on pods in core
+  - create on bindings pods/binding in core
+  - patch update on pods/status in core
+  - get list watch on replicationcontrollers services in core
+  - get list watch on replicasets in apps extensions
+  - get list watch on statefulsets in apps
+  - get list watch on poddisruptionbudgets in policy
+  - get list watch on persistentvolumeclaims persistentvolumes in core
+  - create on tokenreviews in authentication.k8s.io
+  - create on subjectaccessreviews in authorization.k8s.io
+  - get list watch on csinodes in storage.k8s.io
+  - get list watch on volumeattachments in storage.k8s.io
+  - get list watch on namespaces in core
+  - get list watch on csidrivers in storage.k8s.io
+  - get list watch on csistoragecapacities in storage.k8s.io
+  - get list watch on deviceclasses in resource.k8s.io
+  - get list patch update watch on resourceclaims in resource.k8s.io
+  - get list patch update watch on resourceclaims/status in resource.k8s.io
+  - update on pods/finalizers in core
+  - get list watch on resourceslices in resource.k8s.io
+  - create delete on resourceclaims in resource.k8s.io
+  - patch update on resourceclaims/binding in resource.k8s.io
 controllers:
 - name: attachdetach-controller
   rules:
-  - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["nodes/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [storage.k8s.io], resources: [volumeattachments], verbs: [create, delete, get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csidrivers], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csinodes], verbs: [get, list, watch]}
+  - list watch on persistentvolumeclaims persistentvolumes in core
+  - get list watch on nodes in core
+  - patch update on nodes/status in core
+  - list watch on pods in core
+  - create patch update on events in core events.k8s.io
+  - create delete get list watch on volumeattachments in storage.k8s.io
+  - get list watch on csidrivers in storage.k8s.io
+  - get list watch on csinodes in storage.k8s.io
 - name: clusterrole-aggregation-controller
   rules:
-  - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [escalate, get, list, patch, update, watch]}
+  - escalate get list patch update watch on clusterroles in rbac.authorization.k8s.io
 - name: cronjob-controller
   rules:
-  - {apiGroups: [batch], resources: [cronjobs], verbs: [get, list, update, watch]}
-  - {apiGroups: [batch], resources: [jobs], verbs: [create, delete, get, list, patch, update, watch]}
-  - {apiGroups: [batch], resources: ["cronjobs/status"], verbs: [update]}
-  - {apiGroups: [batch], resources: ["cronjobs/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [delete, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on cronjobs in batch
+  - create delete get list patch update watch on jobs in batch
+  - update on cronjobs/status in batch
+  - update on cronjobs/finalizers in batch
+  - delete list watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: daemon-set-controller
   rules:
-  - {apiGroups: [apps, extensions], resources: [daemonsets], verbs: [get, list, watch]}
-  - {apiGroups: [apps, extensions], resources: ["daemonsets/status"], verbs: [update]}
-  - {apiGroups: [apps, extensions], resources: ["daemonsets/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
-  - {apiGroups: [""], resources: ["pods/binding"], verbs: [create]}
-  - {apiGroups: [apps], resources: [controllerrevisions], verbs: [create, delete, get, list, patch, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on daemonsets in apps extensions
+  - update on daemonsets/status in apps extensions
+  - update on daemonsets/finalizers in apps extensions
+  - list watch on nodes in core
+  - create delete list patch watch on pods in core
+  - create on pods/binding in core
+  - create delete get list patch update watch on controllerrevisions in apps
+  - create patch update on events in core events.k8s.io
 - name: deployment-controller
   rules:
-  - {apiGroups: [apps, extensions], resources: [deployments], verbs: [get, list, update, watch]}
-  - {apiGroups: [apps, extensions], resources: ["deployments/status"], verbs: [update]}
-  - {apiGroups: [apps, extensions], resources: ["deployments/finalizers"], verbs: [update]}
-  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [create, delete, get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on deployments in apps extensions
+  - update on deployments/status in apps extensions
+  - update on deployments/finalizers in apps extensions
+  - create delete get list patch update watch on replicasets in apps extensions
+  - get list update watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: disruption-controller
   rules:
-  - {apiGroups: [apps, extensions], resources: [deployments], verbs: [get, list, watch]}
-  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [replicationcontrollers], verbs: [get, list, watch]}
-  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list, watch]}
-  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch]}
-  - {apiGroups: [policy], resources: ["poddisruptionbudgets/status"], verbs: [update]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: ["*"], resources: ["*/scale"], verbs: [get]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on deployments in apps extensions
+  - get list watch on replicasets in apps extensions
+  - get list watch on replicationcontrollers in core
+  - get list watch on poddisruptionbudgets in policy
+  - get list watch on statefulsets in apps
+  - update on poddisruptionbudgets/status in policy
+  - patch update on pods/status in core
+  - get on */scale in *
+  - create patch update on events in core events.k8s.io
 - name: endpoint-controller
   rules:
-  - {apiGroups: [""], resources: [pods, services], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [endpoints], verbs: [create, delete, get, list, update, watch]}
-  - {apiGroups: [""], resources: ["endpoints/restricted"], verbs: [create]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on pods services in core
+  - create delete get list update watch on endpoints in core
+  - create on endpoints/restricted in core
+  - create patch update on events in core events.k8s.io
 - name: endpointslice-controller
   rules:
-  - {apiGroups: [""], resources: [nodes, pods, services], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["services/finalizers"], verbs: [update]}
-  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [create, delete, get, list, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on nodes pods services in core
+  - update on services/finalizers in core
+  - create delete get list update watch on endpointslices in discovery.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: endpointslicemirroring-controller
   rules:
-  - {apiGroups: [""], resources: [endpoints, services], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["services/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: ["endpoints/finalizers"], verbs: [update]}
-  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [create, delete, get, list, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on endpoints services in core
+  - update on services/finalizers in core
+  - update on endpoints/finalizers in core
+  - create delete get list update watch on endpointslices in discovery.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: expand-controller
   rules:
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: ["persistentvolumeclaims/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list patch update watch on persistentvolumes in core
+  - patch update on persistentvolumeclaims/status in core
+  - get list watch on persistentvolumeclaims in core
+  - create patch update on events in core events.k8s.io
 - name: ephemeral-volume-controller
   rules:
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["pods/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [create, get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on pods in core
+  - update on pods/finalizers in core
+  - create get list watch on persistentvolumeclaims in core
+  - create patch update on events in core events.k8s.io
 - name: resource-claim-controller
   rules:
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["pods/finalizers"], verbs: [update]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [create, delete, get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims, "resourceclaims/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [resource.k8s.io], resources: ["resourceclaims/binding"], verbs: [patch, update]}
+  - get list watch on pods in core
+  - update on pods/finalizers in core
+  - create delete get list watch on resourceclaims in resource.k8s.io
+  - patch update on resourceclaims resourceclaims/status in resource.k8s.io
+  - patch update on pods/status in core
+  - create patch update on events in core events.k8s.io
+  - patch update on resourceclaims/binding in resource.k8s.io
 - name: device-taint-eviction-controller
   rules:
-  - {apiGroups: [""], resources: [pods], verbs: [delete, get, list, watch]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [resourceslices], verbs: [get, list, watch]}
-  - {apiGroups: [resource.k8s.io], resources: [deviceclasses], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list watch on pods in core
+  - patch update on pods/status in core
+  - get list watch on resourceclaims in resource.k8s.io
+  - get list watch on resourceslices in resource.k8s.io
+  - get list watch on deviceclasses in resource.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: generic-garbage-collector
   rules:
-  - {apiGroups: ["*"], resources: ["*"], verbs: [delete, get, list, patch, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list patch update watch on * in *
+  - create patch update on events in core events.k8s.io
 - name: horizontal-pod-autoscaler
   rules:
-  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [get, list, watch]}
-  - {apiGroups: [autoscaling], resources: ["horizontalpodautoscalers/status"], verbs: [update]}
-  - {apiGroups: ["*"], resources: ["*/scale"], verbs: [get, update]}
-  - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
-  - {apiGroups: [metrics.k8s.io], resources: [pods], verbs: [list, watch]}
-  - {apiGroups: [custom.metrics.k8s.io], resources: ["*"], verbs: [get, list, watch]}
-  - {apiGroups: [external.metrics.k8s.io], resources: ["*"], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on horizontalpodautoscalers in autoscaling
+  - update on horizontalpodautoscalers/status in autoscaling
+  - get update on */scale in *
+  - list watch on pods in core
+  - list watch on pods in metrics.k8s.io
+  - get list watch on * in custom.metrics.k8s.io
+  - get list watch on * in external.metrics.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: job-controller
   rules:
-  - {apiGroups: [batch], resources: [jobs], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [batch], resources: ["jobs/status"], verbs: [update]}
-  - {apiGroups: [batch], resources: ["jobs/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list patch update watch on jobs in batch
+  - update on jobs/status in batch
+  - update on jobs/finalizers in batch
+  - create delete list patch watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: namespace-controller
   rules:
-  - {apiGroups: [""], resources: [namespaces], verbs: [delete, get, list, watch]}
-  - {apiGroups: [""], resources: ["namespaces/finalize", "namespaces/status"], verbs: [update]}
-  - {apiGroups: ["*"], resources: ["*"], verbs: [delete, deletecollection, get, list, watch]}
+  - delete get list watch on namespaces in core
+  - update on namespaces/finalize namespaces/status in core
+  - delete deletecollection get list watch on * in *
 - name: node-controller
   rules:
-  - {apiGroups: [""], resources: [nodes], verbs: [delete, get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: ["nodes/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [pods], verbs: [delete, get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list patch update watch on nodes in core
+  - patch update on nodes/status in core
+  - patch update on pods/status in core
+  - delete get list watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: persistent-volume-binder
   rules:
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [create, delete, get, list, update, watch]}
-  - {apiGroups: [""], resources: ["persistentvolumes/status"], verbs: [update]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, update, watch]}
-  - {apiGroups: [""], resources: ["persistentvolumeclaims/status"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [""], resources: [events], verbs: [watch]}
+  - create delete get list update watch on persistentvolumes in core
+  - update on persistentvolumes/status in core
+  - get list update watch on persistentvolumeclaims in core
+  - update on persistentvolumeclaims/status in core
+  - create delete get list watch on pods in core
+  - get list watch on storageclasses in storage.k8s.io
+  - list watch on nodes in core
+  - create patch update on events in core events.k8s.io
+  - watch on events in core
 - name: pod-garbage-collector
   rules:
-  - {apiGroups: [""], resources: [pods], verbs: [delete, list, watch]}
-  - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["pods/status"], verbs: [patch]}
+  - delete list watch on pods in core
+  - get list watch on nodes in core
+  - patch on pods/status in core
 - name: replicaset-controller
   rules:
-  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [get, list, update, watch]}
-  - {apiGroups: [apps, extensions], resources: ["replicasets/status"], verbs: [update]}
-  - {apiGroups: [apps, extensions], resources: ["replicasets/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on replicasets in apps extensions
+  - update on replicasets/status in apps extensions
+  - update on replicasets/finalizers in apps extensions
+  - create delete list patch watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: replication-controller
   rules:
-  - {apiGroups: [""], resources: [replicationcontrollers], verbs: [get, list, update, watch]}
-  - {apiGroups: [""], resources: ["replicationcontrollers/status"], verbs: [update]}
-  - {apiGroups: [""], resources: ["replicationcontrollers/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on replicationcontrollers in core
+  - update on replicationcontrollers/status in core
+  - update on replicationcontrollers/finalizers in core
+  - create delete list patch watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: resourcequota-controller
   rules:
-  - {apiGroups: ["*"], resources: ["*"], verbs: [list, watch]}
-  - {apiGroups: [""], resources: ["resourcequotas/status"], verbs: [update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - list watch on * in *
+  - update on resourcequotas/status in core
+  - create patch update on events in core events.k8s.io
 - name: route-controller
   rules:
-  - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: [""], resources: ["nodes/status"], verbs: [patch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - list watch on nodes in core
+  - patch on nodes/status in core
+  - create patch update on events in core events.k8s.io
 - name: service-account-controller
   rules:
-  - {apiGroups: [""], resources: [serviceaccounts], verbs: [create]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - create on serviceaccounts in core
+  - create patch update on events in core events.k8s.io
 - name: service-controller
   rules:
-  - {apiGroups: [""], resources: [services], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: ["services/status"], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on services in core
+  - patch update on services/status in core
+  - list watch on nodes in core
+  - create patch update on events in core events.k8s.io
 - name: service-cidrs-controller
   rules:
-  - {apiGroups: [networking.k8s.io], resources: [servicecidrs], verbs: [get, list, patch, update, watch]}
-  - {apiGroups: [networking.k8s.io], resources: ["servicecidrs/finalizers"], verbs: [patch, update]}
-  - {apiGroups: [networking.k8s.io], resources: ["servicecidrs/status"], verbs: [patch, update]}
-  - {apiGroups: [networking.k8s.io], resources: [ipaddresses], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list patch update watch on servicecidrs in networking.k8s.io
+  - patch update on servicecidrs/finalizers in networking.k8s.io
+  - patch update on servicecidrs/status in networking.k8s.io
+  - get list watch on ipaddresses in networking.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: statefulset-controller
   rules:
-  - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
-  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch]}
-  - {apiGroups: [apps], resources: ["statefulsets/status"], verbs: [update]}
-  - {apiGroups: [apps], resources: ["statefulsets/finalizers"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [create, delete, get, patch, update]}
-  - {apiGroups: [apps], resources: [controllerrevisions], verbs: [create, delete, get, list, patch, update, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [create, get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [delete, update]}
-  - {apiGroups: [""], resources: ["pods/finalizers"], verbs: [update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - list watch on pods in core
+  - get list watch on statefulsets in apps
+  - update on statefulsets/status in apps
+  - update on statefulsets/finalizers in apps
+  - create delete get patch update on pods in core
+  - create delete get list patch update watch on controllerrevisions in apps
+  - create get list watch on persistentvolumeclaims in core
+  - delete update on persistentvolumeclaims in core
+  - update on pods/finalizers in core
+  - create patch update on events in core events.k8s.io
 - name: ttl-controller
   rules:
-  - {apiGroups: [""], resources: [nodes], verbs: [list, patch, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - list patch update watch on nodes in core
+  - create patch update on events in core events.k8s.io
 - name: certificate-controller
   rules:
-  - {apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [delete, get, list, watch]}
-  - {apiGroups: [certificates.k8s.io], resources: ["certificatesigningrequests/approval", "certificatesigningrequests/status"], verbs: [update]}
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/kube-apiserver-client-kubelet"], verbs: [approve]}
-  - {apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: ["kubernetes.io/kube-apiserver-client", "kubernetes.io/kube-apiserver-client-kubelet", "kubernetes.io/kubelet-serving", "kubernetes.io/legacy-unknown"], verbs: [sign]}
-  - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list watch on certificatesigningrequests in certificates.k8s.io
+  - update on certificatesigningrequests/approval certificatesigningrequests/status in certificates.k8s.io
+  - approve on signers named kubernetes.io/kube-apiserver-client-kubelet in certificates.k8s.io
+  - sign on signers named kubernetes.io/kube-apiserver-client kubernetes.io/kube-apiserver-client-kubelet kubernetes.io/kubelet-serving kubernetes.io/legacy-unknown in certificates.k8s.io
+  - create on subjectaccessreviews in authorization.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: pvc-protection-controller
   rules:
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, update, watch]}
-  - {apiGroups: [""], resources: ["persistentvolumeclaims/status"], verbs: [update]}
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on persistentvolumeclaims in core
+  - update on persistentvolumeclaims/status in core
+  - get list watch on pods in core
+  - create patch update on events in core events.k8s.io
 - name: pv-protection-controller
   rules:
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list update watch on persistentvolumes in core
+  - create patch update on events in core events.k8s.io
 - name: volumeattributesclass-protection-controller
   rules:
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [volumeattributesclasses], verbs: [get, list, update, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on persistentvolumeclaims in core
+  - get list watch on persistentvolumes in core
+  - get list update watch on volumeattributesclasses in storage.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: ttl-after-finished-controller
   rules:
-  - {apiGroups: [batch], resources: [jobs], verbs: [delete, get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list watch on jobs in batch
+  - create patch update on events in core events.k8s.io
 - name: root-ca-cert-publisher
   rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [create, update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - create update on configmaps in core
+  - create patch update on events in core events.k8s.io
 - name: validatingadmissionpolicy-status-controller
   rules:
-  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies], verbs: [get, list, watch]}
-  - {apiGroups: [admissionregistration.k8s.io], resources: ["validatingadmissionpolicies/status"], verbs: [get, patch, update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on validatingadmissionpolicies in admissionregistration.k8s.io
+  - get patch update on validatingadmissionpolicies/status in admissionregistration.k8s.io
+  - create patch update on events in core events.k8s.io
 - name: legacy-service-account-token-cleaner
   rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-apiserver-legacy-service-account-token-tracking], verbs: [get]}
-  - {apiGroups: [""], resources: [secrets], verbs: [delete, patch]}
+  - get on configmaps named kube-apiserver-legacy-service-account-token-tracking in core
+  - delete patch on secrets in core
 - name: selinux-warning-controller
   rules:
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [csidrivers], verbs: [get, list, watch]}
+  - create patch update on events in core events.k8s.io
+  - get list watch on persistentvolumes in core
+  - get list watch on persistentvolumeclaims in core
+  - get list watch on pods in core
+  - get list watch on csidrivers in storage.k8s.io
 clusterRoleBindings:
 - name: cluster-admin
   subjects: [{kind: Group, name: "system:masters"}]
@@ -487,36 +489,36 @@ roles:
 - name: extension-apiserver-authentication-reader
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [extension-apiserver-authentication], verbs: [get, list, watch]}
+  - get list watch on configmaps named extension-apiserver-authentication in core
 - name: "system:controller:bootstrap-signer"
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch]}
+  - get list watch on secrets in core
 - name: "system:controller:cloud-provider"
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [create, get, list, watch]}
+  - create get list watch on configmaps in core
 - name: "system:controller:token-cleaner"
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [secrets], verbs: [delete, get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - delete get list watch on secrets in core
+  - create patch update on events in core events.k8s.io
 - name: "system::leader-locking-kube-controller-manager"
   namespace: kube-system
   rules:
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, list, update, watch]}
-  - {apiGroups: [coordination.k8s.io], resources: [leasecandidates], verbs: [create, get, list, update, watch]}
+  - create get list update watch on leases in coordination.k8s.io
+  - create get list update watch on leasecandidates in coordination.k8s.io
 - name: "system::leader-locking-kube-scheduler"
   namespace: kube-system
   rules:
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, list, update, watch]}
-  - {apiGroups: [coordination.k8s.io], resources: [leasecandidates], verbs: [create, get, list, update, watch]}
+  - create get list update watch on leases in coordination.k8s.io
+  - create get list update watch on leasecandidates in coordination.k8s.io
 - name: "system:controller:bootstrap-signer"
   namespace: kube-public
   rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [cluster-info], verbs: [update]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - get list watch on configmaps in core
+  - update on configmaps named cluster-info in core
+  - create patch update on events in core events.k8s.io
 roleBindings:
 - name: "system::extension-apiserver-authentication-reader"
   namespace: kube-system
@@ -544,13 +546,13 @@ roleBindings:
 driver:
 - name: podlab-disk
   rules:
-  - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [persistentvolumes, persistentvolumeclaims/status], verbs: [update]}
-  - {apiGroups: [storage.k8s.io], resources: [csinodes, storageclasses], verbs: [get, list, watch]}
-  - {apiGroups: [storage.k8s.io], resources: [volumeattachments, volumeattachments/status], verbs: [get, list, watch, patch]}
-  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch]}
-  - {apiGroups: [snapshot.storage.k8s.io], resources: ["*"], verbs: [get, list, watch]}
-  - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotcontents, volumesnapshotcontents/status], verbs: [patch]}
+  - get list watch on nodes pods in core
+  - update on persistentvolumes persistentvolumeclaims/status in core
+  - get list watch on csinodes storageclasses in storage.k8s.io
+  - get list watch patch on volumeattachments volumeattachments/status in storage.k8s.io
+  - list watch on customresourcedefinitions in apiextensions.k8s.io
+  - get list watch on * in snapshot.storage.k8s.io
+  - patch on volumesnapshotcontents volumesnapshotcontents/status in snapshot.storage.k8s.io
 driverBindings:
 - name: podlab-disk
   subjects: [{kind: ServiceAccount, name: podlab-disk, namespace: kube-system}]

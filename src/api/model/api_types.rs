@@ -76,10 +76,28 @@ pub struct Message {
     pub is_atomic: bool,
 }
 
+/// The lines of one message. A run needs few of them, so each is parsed when it is first read.
+#[derive(Debug)]
+struct Declaration {
+    package: &'static str,
+    head: &'static str,
+    fields: Vec<&'static str>,
+    message: OnceLock<Message>,
+}
+
+impl Declaration {
+    fn message(&self) -> &Message {
+        self.message.get_or_init(|| Message {
+            fields: self.fields.iter().filter_map(|line| parse_field(self.package, line)).collect(),
+            ..parse_message_header(self.package, self.head)
+        })
+    }
+}
+
 /// The table of all messages.
 #[derive(Debug, Default)]
 pub struct Fields {
-    messages: SortedMap<MessageId, Message>,
+    messages: SortedMap<MessageId, Declaration>,
     packages: SortedMap<&'static str, &'static str>,
 }
 
@@ -94,9 +112,11 @@ impl Fields {
     /// Looks up a message, resolving an alias.
     #[must_use]
     pub fn message(&self, id: MessageId) -> Option<&Message> {
-        let message = self.messages.get(&id)?;
+        let message = self.messages.get(&id)?.message();
         match message.alias {
-            Some((_, target)) if target != id => self.messages.get(&target),
+            Some((_, target)) if target != id => {
+                self.messages.get(&target).map(Declaration::message)
+            }
             _ => Some(message),
         }
     }
@@ -126,24 +146,29 @@ impl Fields {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (MessageId, &Message)> {
-        self.messages.iter().map(|(id, message)| (*id, message))
+        self.messages.iter().map(|(id, declaration)| (*id, declaration.message()))
     }
 
     fn parse(text: &'static str) -> Self {
         let mut table = Self::default();
         let mut package = "";
-        let mut current: Option<(MessageId, Message)> = None;
+        let mut current: Option<(MessageId, Declaration)> = None;
 
-        for line in text.lines().filter(|line| !line.starts_with('#')) {
-            if let Some(head) = line.strip_prefix('@') {
-                let (name, api_version) = head.split_once(' ').unwrap_or((head, ""));
-                package = name;
-                table.packages.insert(api_version, name);
-            } else if let Some(head) = line.strip_prefix(':') {
-                table.messages.extend(current.take());
-                current = Some(parse_message_header(package, head));
-            } else if let Some((_, message)) = &mut current {
-                message.fields.extend(parse_field(package, line));
+        for line in text.lines() {
+            match (line.as_bytes(), &mut current) {
+                ([b'@', ..], _) => {
+                    let (name, api_version) = line[1..].split_once(' ').unwrap_or((&line[1..], ""));
+                    package = name;
+                    table.packages.insert(api_version, name);
+                }
+                ([b':', ..], _) => {
+                    let (name, head) = line[1..].split_once(' ').unwrap_or((&line[1..], ""));
+                    let next =
+                        Declaration { package, head, fields: Vec::new(), message: OnceLock::new() };
+                    table.messages.extend(current.replace(((package, name), next)));
+                }
+                ([b'#', ..], _) | (_, None) => {}
+                (_, Some((_, declaration))) => declaration.fields.push(line),
             }
         }
 
@@ -152,16 +177,15 @@ impl Fields {
     }
 }
 
-/// Parses `Name`, `Name atomic` or `Name =[]string`.
-fn parse_message_header(package: &'static str, head: &'static str) -> (MessageId, Message) {
-    let (name, rest) = head.split_once(' ').unwrap_or((head, ""));
+/// Parses what follows the name of a message: nothing, `atomic` or `=[]string`.
+fn parse_message_header(package: &'static str, rest: &'static str) -> Message {
     let mut message = Message { is_atomic: rest == "atomic", ..Message::default() };
     match rest.strip_prefix('=').map(|type_| parse_type(package, type_)) {
         Some((cardinality, Type::Message(id))) => message.alias = Some((cardinality, id)),
         Some((Cardinality::List, Type::Text)) => message.is_string_list = true,
         _ => {}
     }
-    ((package, name), message)
+    message
 }
 
 /// Parses `ports 6 []ContainerPort list=map:containerPort:protocol patch=merge:containerPort`.

@@ -2,7 +2,7 @@
 //!
 //! Source: `client-go/util/cert/cert.go`, `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
 
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use podlab_engine::fnv;
 
@@ -47,10 +47,7 @@ struct Material {
     id: Vec<u8>,
 }
 
-static MATERIALS: LazyLock<Vec<Material>> = LazyLock::new(|| {
-    let keys = rsa::PrivateKey::reserved(KEY_COUNT).into_iter().map(PrivateKey::Rsa);
-    keys.map(Material::of).collect()
-});
+static MATERIALS: [OnceLock<Material>; KEY_COUNT] = [const { OnceLock::new() }; KEY_COUNT];
 
 impl Material {
     fn of(private: PrivateKey) -> Self {
@@ -72,7 +69,9 @@ impl Key {
     }
 
     fn material(self) -> &'static Material {
-        &MATERIALS[self as usize]
+        let index = self as usize;
+        MATERIALS[index]
+            .get_or_init(|| Material::of(PrivateKey::Rsa(rsa::PrivateKey::reserved(index))))
     }
 }
 

@@ -123,12 +123,11 @@ impl PrivateKey {
         Some(Self::from_primes(places.map(|place| pool.prime(reserved + place as usize))))
     }
 
-    /// The first `count` of the keys that [`Self::numbered`] never gives.
-    pub(crate) fn reserved(count: usize) -> Vec<Self> {
-        assert!(2 * count <= RESERVED_PRIMES, "more primes must be reserved");
+    /// One of the keys that [`Self::numbered`] never gives.
+    pub(crate) fn reserved(index: usize) -> Self {
+        assert!(2 * index + 1 < RESERVED_PRIMES, "more primes must be reserved");
         let pool = Pool::of(RESERVED_SIZE).expect("the list has this size");
-        let pairs = (0..count).map(|index| [pool.prime(2 * index), pool.prime(2 * index + 1)]);
-        pairs.map(Self::from_primes).collect()
+        Self::from_primes([pool.prime(2 * index), pool.prime(2 * index + 1)])
     }
 
     fn from_primes([one, other]: [BigUint; 2]) -> Self {

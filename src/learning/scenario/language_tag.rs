@@ -43,6 +43,11 @@ impl LanguageTag {
     /// none.
     #[must_use]
     pub fn of_locale(locale: &str) -> Option<Self> {
+        // Nearly every text of a lesson has this key, which needs no search of the codes.
+        if locale == "en" {
+            return Some(Language::English.into());
+        }
+
         let name = locale.split(['.', '@']).next()?.to_ascii_lowercase();
         let mut parts = name.split(['-', '_']).peekable();
         let code = parts.next()?;

@@ -165,3 +165,13 @@ k config set-credentials ann --client-key=key --client-certificate=crt >/dev/nul
     Groups      [dev ops system:authenticated]
     "#);
 }
+
+#[test]
+fn a_leader_cannot_renew_its_lease_once_its_bindings_are_gone() {
+    let script = r#"renewed() { kubectl -n kube-system get lease kube-scheduler -o jsonpath='{.spec.renewTime}'; }
+check() { before=$(renewed); sleep 5; [ "$before" = "$(renewed)" ] && echo stuck || echo renewed; }
+check
+kubectl -n kube-system delete clusterrolebinding/system:kube-scheduler rolebinding/system::leader-locking-kube-scheduler >/dev/null 2>&1
+check"#;
+    assert_eq!(run(script), "renewed\nstuck\n");
+}

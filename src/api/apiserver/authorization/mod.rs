@@ -99,6 +99,16 @@ const CACHED_USERS_MAX: usize = 256;
 /// Kind, `Verb` discriminant and subresource.
 type AllowedAction = (Kind, u8, Subresource);
 
+const CACHED_LEASES_MAX: usize = 16;
+
+#[derive(Clone, Debug)]
+struct LeaseAccess {
+    user: Arc<User>,
+    action: AllowedAction,
+    namespace: String,
+    name: String,
+}
+
 /// The authoriser chain of one server, with its caches.
 #[derive(Clone, Debug)]
 pub(super) struct Authorizer {
@@ -110,6 +120,9 @@ pub(super) struct Authorizer {
     /// Cached decisions that hold for every namespace and name, keyed by the user's pointer. The
     /// entry keeps the `Arc` alive so that the address cannot be reused.
     allowed: SortedMap<usize, (Arc<User>, Vec<AllowedAction>)>,
+    /// The latest allowed requests for a Lease. Every candidate of a leader election repeats its
+    /// own every two seconds, and has the right only for that name.
+    allowed_leases: Vec<LeaseAccess>,
 }
 
 impl Authorizer {
@@ -122,6 +135,7 @@ impl Authorizer {
             index: None,
             graph,
             allowed: SortedMap::new(),
+            allowed_leases: Vec::new(),
         }
     }
 
@@ -137,6 +151,7 @@ impl Authorizer {
     pub(super) fn reset(&mut self, store: &Store<Stored>) {
         self.index = None;
         self.allowed.clear();
+        self.allowed_leases.clear();
         self.graph = node::Graph::from_store(store);
     }
 
@@ -146,6 +161,7 @@ impl Authorizer {
             if rbac::is_rbac_key(&event.key) {
                 self.index = None;
                 self.allowed.clear();
+                self.allowed_leases.clear();
             } else if event.key.starts_with(storage_key::prefix(Kind::Pod)) {
                 self.graph.on_pod_event(event);
             }
@@ -176,6 +192,18 @@ impl Authorizer {
         }
 
         let attributes = Attributes::from_request(request, user);
+        let Attributes { namespace, name, .. } = attributes;
+        let is_lease = request.kind == Kind::Lease;
+        let is_same = |known: &LeaseAccess| {
+            Arc::ptr_eq(&known.user, user)
+                && known.action == action
+                && known.namespace == namespace
+                && known.name == name
+        };
+        if is_lease && self.allowed_leases.iter().any(is_same) {
+            return Ok(());
+        }
+
         // Kubelets are mostly allowed by the Node mode, so they do not cause the index to be built.
         if self.index.is_none() && self.has_rbac() && node::node_identity(user).is_none() {
             self.index = Some(self.index(store));
@@ -184,13 +212,26 @@ impl Authorizer {
         self.authorize(&attributes, store)?;
 
         // A webhook's answers expire, so nothing is cached while there is one.
-        if self.options.webhook.is_none() && self.is_unconditional(&attributes) {
+        if self.options.webhook.is_some() {
+            return Ok(());
+        }
+        if self.is_unconditional(&attributes) {
             if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
             }
             let (_, actions) =
                 self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new()));
             actions.push(action);
+        } else if is_lease && node::node_identity(user).is_none() {
+            if self.allowed_leases.len() == CACHED_LEASES_MAX {
+                self.allowed_leases.remove(0);
+            }
+            self.allowed_leases.push(LeaseAccess {
+                user: Arc::clone(user),
+                action,
+                namespace: namespace.to_owned(),
+                name: name.to_owned(),
+            });
         }
 
         Ok(())
@@ -201,9 +242,10 @@ impl Authorizer {
         // Without a namespace and a name, only a ClusterRoleBinding to a rule without
         // `resourceNames` matches.
         let anywhere = Attributes { namespace: "", name: "", ..*attributes };
-        self.has_rbac()
-            && node::node_identity(attributes.user).is_none()
-            && self.index.as_ref().is_some_and(|index| index.find(&anywhere).is_ok())
+        attributes.user.is_in(User::MASTERS)
+            || self.has_rbac()
+                && node::node_identity(attributes.user).is_none()
+                && self.index.as_ref().is_some_and(|index| index.find(&anywhere).is_ok())
     }
 
     /// Fails with 403 and the reasons of all modes if none allows the action, or with 500 if the

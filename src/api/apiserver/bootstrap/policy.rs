@@ -48,7 +48,7 @@ struct RoleEntry {
     #[serde(default)]
     aggregates_to: Option<String>,
     #[serde(default)]
-    rules: Vec<PolicyRule>,
+    rules: Vec<String>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -70,9 +70,26 @@ pub(super) fn objects() -> &'static [Object] {
 }
 
 fn parse_policy() -> Policy {
-    let mut documents =
-        yaml::read("bootstrap-policy.yaml", POLICY_YAML).expect("the asset is YAML");
-    podlab_model::from_value(documents.remove(0).value).expect("the asset holds a policy")
+    let value = yaml::plain::read(POLICY_YAML).expect("the asset is YAML");
+    podlab_model::from_value(value).expect("the asset holds a policy")
+}
+
+/// Parses `get update on leases named kube-scheduler in coordination.k8s.io`. Every start reads
+/// hundreds of rules, which takes much longer if they are YAML mappings.
+fn parse_rule(line: &str) -> PolicyRule {
+    let mut rule = PolicyRule::default();
+    let mut list = &mut rule.verbs;
+    for word in line.split(' ') {
+        match word {
+            "on" => list = rule.resources.insert(Vec::new()),
+            "named" => list = rule.resource_names.insert(Vec::new()),
+            "in" => list = rule.api_groups.insert(Vec::new()),
+            "at" => list = rule.non_resource_urls.insert(Vec::new()),
+            "core" => list.push(String::new()),
+            _ => list.push(word.to_owned()),
+        }
+    }
+    rule
 }
 
 impl Policy {
@@ -133,11 +150,18 @@ impl RoleEntry {
             let selector = LabelSelector { match_labels: Some(labels), ..LabelSelector::default() };
             AggregationRule { cluster_role_selectors: Some(vec![selector]) }
         });
-        ClusterRole { metadata, aggregation_rule, rules: Some(self.rules) }
+        ClusterRole {
+            metadata,
+            aggregation_rule,
+            rules: Some(self.rules.iter().map(|line| parse_rule(line)).collect()),
+        }
     }
 
     fn role(self) -> Role {
-        Role { metadata: metadata(&self.name, self.namespace), rules: Some(self.rules) }
+        Role {
+            metadata: metadata(&self.name, self.namespace),
+            rules: Some(self.rules.iter().map(|line| parse_rule(line)).collect()),
+        }
     }
 }
 

@@ -179,6 +179,9 @@ impl FlowControl {
     }
 
     pub(crate) fn next_wake(&self) -> Option<SimTime> {
+        if self.levels.is_empty() {
+            return None;
+        }
         self.levels.values().filter_map(Level::next_wake).min()
     }
 

@@ -1,5 +1,6 @@
 //! The server's timers: bookmarks, compaction and deadlines.
 
+use podlab_engine::time::earliest;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::RequestId;
 
@@ -33,7 +34,7 @@ impl ApiServer {
     #[must_use]
     pub fn next_wake(&self) -> Option<SimTime> {
         let next_timer = self.timers.first().map(|(at, _)| *at);
-        next_timer.into_iter().chain(self.flow_control.next_wake()).min()
+        earliest(next_timer, self.flow_control.next_wake())
     }
 
     /// Fires the timers that are due. Calling it early is harmless.

@@ -3,6 +3,7 @@
 //! Reading order: [`client`], `request`, `raft_output`, `timeout`, `lease`, [`membership`],
 //! [`message`], [`status`].
 
+use podlab_engine::time::earliest;
 use podlab_engine::{Seed, SimDuration, SimTime};
 
 use super::effect::Effect;
@@ -205,8 +206,8 @@ impl<V: Value> Member<V> {
 
         let requests =
             self.requests.next_due(request_timeout(self.raft.settings().election_timeout));
-        let due = [self.raft.next_wake(), requests, self.lessor.next_due(), self.cancel_watches_at];
-        due.into_iter().flatten().min()
+        let own = earliest(requests, earliest(self.lessor.next_due(), self.cancel_watches_at));
+        earliest(self.raft.next_wake(), own)
     }
 
     #[must_use]

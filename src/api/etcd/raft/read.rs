@@ -111,6 +111,10 @@ impl<M: StateMachine> Raft<M> {
 
     /// Answers the reads whose round a quorum has confirmed.
     pub(super) fn confirm_reads(&mut self) {
+        if self.reads.unconfirmed.is_empty() {
+            return;
+        }
+
         let Some(leadership) = &self.leadership else { return };
         let own_id = self.id;
         let quorum_round = self.configuration.quorum_index(|id| {

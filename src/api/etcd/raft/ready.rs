@@ -101,7 +101,9 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn flush(&mut self, out: &mut Vec<Output<M>>) {
-        out.extend(self.outbox.drain(..).map(|(to, message)| Output::Send(to, message)));
+        if !self.outbox.is_empty() {
+            out.extend(self.outbox.drain(..).map(|(to, message)| Output::Send(to, message)));
+        }
     }
 
     fn report_role_change(&mut self, out: &mut Vec<Output<M>>) {

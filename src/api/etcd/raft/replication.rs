@@ -181,6 +181,10 @@ impl<M: StateMachine> Raft<M> {
     /// entries could commit what a later leader overwrites (section 5.4.2 of the Raft paper).
     pub(super) fn advance_commit(&mut self) {
         let Some(leadership) = &self.leadership else { return };
+        if self.commit == self.log.last_index() {
+            return;
+        }
+
         let agreed = self.configuration.quorum_index(|id| {
             if id == self.id {
                 self.disk.stable_index

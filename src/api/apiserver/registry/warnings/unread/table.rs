@@ -3,6 +3,8 @@
 use std::net::IpAddr;
 use std::sync::LazyLock;
 
+use podlab_engine::SortedMap;
+
 use serde_json::Value;
 
 const TEXT: &str = include_str!("../../../../../../assets/api/unread-fields.txt");
@@ -65,7 +67,16 @@ impl Row {
     }
 
     pub(super) fn of_field(type_name: &str, field: &str) -> Option<&'static Self> {
-        ROWS.iter().find(|row| row.fields.contains(&field) && row.types.contains(&type_name))
+        static BY_TYPE: LazyLock<SortedMap<&str, Vec<&Row>>> = LazyLock::new(|| {
+            let mut by_type = SortedMap::<_, Vec<_>>::new();
+            for row in ROWS.iter() {
+                for name in &row.types {
+                    by_type.entry(*name).or_default().push(row);
+                }
+            }
+            by_type
+        });
+        BY_TYPE.get(type_name)?.iter().copied().find(|row| row.fields.contains(&field))
     }
 }
 
