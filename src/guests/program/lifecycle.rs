@@ -45,6 +45,8 @@ pub struct Program {
     pub(super) leaked_bytes: u64,
     /// Memory held by the backing component or data server.
     pub(super) held_bytes: u64,
+    /// `memory.start` of the spec once it has been read, unless it has placeholders.
+    pub(super) start_bytes: Option<u64>,
     pub(super) grown_until: Option<SimTime>,
     pub(super) cpu_spent: SimDuration,
     pub(super) is_ready: bool,
@@ -107,6 +109,7 @@ impl Program {
             busy_until: SimTime::ZERO,
             leaked_bytes: 0,
             held_bytes: 0,
+            start_bytes: None,
             grown_until: None,
             cpu_spent: SimDuration::ZERO,
             is_ready: false,
@@ -218,6 +221,7 @@ impl Program {
         let operand = argv.iter().skip(1).find(|arg| !arg.starts_with('-'));
         if operand.is_some_and(|file| ctx.read(file).is_ok()) {
             self.spec = Arc::new(subcommand.clone());
+            self.start_bytes = None;
             self.unread_options.clear();
         }
     }

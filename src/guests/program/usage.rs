@@ -36,9 +36,14 @@ impl Program {
         Ok(until.map(|until| until.min(kernel.now + GROWTH_STEP)))
     }
 
-    fn memory_usage(&self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
+    fn memory_usage(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
         let memory = &self.spec.memory;
-        let start = self.resolve_bytes(&memory.start, host, kernel);
+        let start =
+            self.start_bytes.unwrap_or_else(|| self.resolve_bytes(&memory.start, host, kernel));
+        if self.start_bytes.is_none() && !memory.start.0.contains("${") {
+            self.start_bytes = Some(start);
+        }
+
         let used = self.leaked_bytes + self.held_bytes + memory.per_request.0 * self.in_flight;
         let Some(target) = &memory.grow_to else { return start + used };
 

@@ -101,3 +101,30 @@ fn it_rewrites_and_replaces_its_workers() {
     run.shell("web", "nginx -s reload; sleep 1; pidof nginx\necho 'server { if ($uri == a) {} }' > /etc/nginx/conf.d/x.conf; nginx -t");
     insta::assert_snapshot!(run.text);
 }
+
+#[test]
+fn a_repeated_request_sees_every_change_and_is_logged_every_time() {
+    let script = r#"kubectl run web --image=nginx >/dev/null; sleep 20
+kubectl exec -i web -- sh <<'END'
+cd /usr/share/nginx/html
+twice() { echo $(curl -s localhost | head -2 | tail -1 | tr -d '\r') $(curl -s -o /dev/null -w '%{http_code}' localhost); }
+site() { echo "server { root $PWD; $1 }" > /etc/nginx/conf.d/default.conf; nginx -s reload 2>/dev/null; sleep 1; }
+echo one > index.html; twice
+echo two > index.html; twice
+rm index.html; twice
+echo last > b; site 'index a b;'; twice
+echo first > a; twice
+site 'return 200 $time_iso8601;'; before=$(twice); sleep 2; [ "$before" != "$(twice)" ] && echo later
+END
+kubectl logs web | grep -c 'GET / '; kubectl logs web | grep -c 'is forbidden'"#;
+    insta::assert_snapshot!(crate::workstation::run(script), @r"
+    one 200
+    two 200
+    <head><title>403 Forbidden</title></head> 403
+    last 200
+    first 200
+    later
+    14
+    2
+    ");
+}

@@ -2,6 +2,7 @@
 //!
 //! **Not modelled.** Content types, and the directives that `config` lists as such.
 
+mod answers;
 mod config;
 mod rewrite;
 mod route;
@@ -25,6 +26,7 @@ use podlab_machine::ready;
 use podlab_machine::security::Syscall;
 use podlab_machine::signal::Signal;
 
+use self::answers::{Answer, Answers};
 use self::config::{Config, listen_port, listens_with, ports, upstream};
 use self::route::{Action, Route, State, error_page};
 use self::syntax::{Directive, system_error};
@@ -74,6 +76,7 @@ struct Client {
 struct Loaded {
     config: Arc<Config>,
     addresses: Addresses,
+    answers: Answers,
 }
 
 pub fn start() -> Box<dyn Guest> {
@@ -130,12 +133,19 @@ impl Guest for Nginx {
         request: &HttpRequest,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
-        let Loaded { config, addresses } = self.active.as_ref()?;
+        let Loaded { config, addresses, answers } = self.active.as_mut()?;
+        if let Some(answer) = answers.get(request, ctx) {
+            return Some((send(answer, ctx), RESPONSE_TIME));
+        }
+
         let mut route = Route::new(config, request)?;
         route.evaluate_maps(ctx);
         let url = match route.run(None, ctx) {
             Action::Respond(response) => {
-                return Some((finish(&mut route, request, response, ctx), RESPONSE_TIME));
+                let answer = finish(&mut route, request, response, ctx);
+                let response = send(&answer, ctx);
+                answers.insert(request, route.dependencies.into_inner(), answer);
+                return Some((response, RESPONSE_TIME));
             }
             Action::Proxy(url) => url,
         };
@@ -186,11 +196,14 @@ impl Nginx {
     fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
         // A reload that is asked for during another waits for it.
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
-            self.loading =
-                Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
+            self.loading = Some(Loaded {
+                config: read_config(ctx)?.into(),
+                addresses: Addresses::default(),
+                answers: Answers::default(),
+            });
         }
 
-        let Some(Loaded { config, addresses }) = &mut self.loading else { return Ok(None) };
+        let Some(Loaded { config, addresses, .. }) = &mut self.loading else { return Ok(None) };
         if let Some(until) = addresses.resolve(&config.hosts, ctx)? {
             return Ok(Some(until));
         }
@@ -251,17 +264,17 @@ impl Nginx {
                 Action::Proxy(_) => error_page(status),
             }
         });
-        Some(finish(&mut route, request, response, ctx))
+        Some(send(&finish(&mut route, request, response, ctx), ctx))
     }
 }
 
-/// Adds headers and writes the access log.
+/// Adds headers and makes the line for the access log.
 fn finish(
     route: &mut Route<'_>,
     request: &HttpRequest,
     mut response: HttpResponse,
-    ctx: &mut GuestContext<'_, '_>,
-) -> HttpResponse {
+    ctx: &GuestContext<'_, '_>,
+) -> Answer {
     for header in route.inherited("add_header") {
         // Errors get only the headers that are marked `always`.
         if response.status < 400 || header.arg(2) == "always" {
@@ -274,7 +287,7 @@ fn finish(
     let format = route.inherited("access_log").next().and_then(|log| {
         route.scopes[0].all("log_format").find(|format| format.arg(0) == log.arg(1))
     });
-    let line = match format {
+    let log_line = match format {
         Some(format) => {
             route.state.variables.extend([
                 ("status".into(), response.status.to_string()),
@@ -286,15 +299,23 @@ fn finish(
         None => format!("{from} - - \"{} {path} HTTP/1.1\" {}", request.method, response.status),
     };
 
-    match route.inherited("access_log").next().map_or(ACCESS_LOG, |log| log.arg(0)) {
-        "off" => {}
-        "/dev/stdout" => ctx.println(&line),
+    let log_file = match route.inherited("access_log").next().map_or(ACCESS_LOG, |log| log.arg(0)) {
         // In the image the file is a link to standard output.
-        ACCESS_LOG if !ctx.is_mounted("/var/log/nginx") => ctx.println(&line),
+        ACCESS_LOG if !ctx.is_mounted("/var/log/nginx") => "/dev/stdout",
+        file => file,
+    };
+    Answer { response, log_line, log_file: log_file.to_owned() }
+}
+
+/// Writes the access log, and returns the response.
+fn send(answer: &Answer, ctx: &mut GuestContext<'_, '_>) -> HttpResponse {
+    match answer.log_file.as_str() {
+        "off" => {}
+        "/dev/stdout" => ctx.println(&answer.log_line),
         // nginx goes on serving when it cannot log.
-        file => _ = ctx.append(file, format!("{line}\n").as_bytes()),
+        file => _ = ctx.append(file, format!("{}\n", answer.log_line).as_bytes()),
     }
-    response
+    answer.response.clone()
 }
 
 fn log(level: &str, message: &str, ctx: &mut GuestContext<'_, '_>) {

@@ -8,7 +8,6 @@ use podlab_machine::http::split_target;
 
 use super::route::{Detour, Route, error_page, last_arg};
 use super::syntax::Directive;
-use crate::file_server::probe;
 
 /// Why the directives of a block were not run to their end.
 pub(super) enum Stop {
@@ -133,7 +132,8 @@ impl<'a> Route<'a> {
                     != operator.starts_with('!')
             }
             [test, file] => {
-                let found = (test.trim_start_matches('!'), probe(&self.expand(file, ctx), ctx));
+                let found =
+                    (test.trim_start_matches('!'), self.probe(&self.expand(file, ctx), ctx));
                 matches!(found, ("-f" | "-e", Ok(())) | ("-d" | "-e", Err(Errno::IsDirectory)))
                     != test.starts_with('!')
             }

@@ -3,6 +3,7 @@
 //!
 //! Source: nginx.org/en/docs/http/request_processing.html.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use podlab_machine::cri::{HttpRequest, HttpResponse};
@@ -10,10 +11,10 @@ use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::{GuestContext, format_time};
 use podlab_machine::http::{decode_path, reason_phrase, split_target};
 
+use super::answers::Dependencies;
 use super::config::{Config, listens_with, ports};
 use super::rewrite::Stop;
 use super::syntax::Directive;
-use crate::file_server::probe;
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
 const REDIRECTS_MAX: usize = 10;
@@ -55,13 +56,21 @@ pub(super) struct Route<'a> {
     /// `http`, the server, the locations that match, and the `if`s that hold.
     pub(super) scopes: Vec<&'a Directive>,
     skips_server: bool,
+    pub(super) dependencies: RefCell<Dependencies>,
 }
 
 impl<'a> Route<'a> {
     pub(super) fn new(config: &'a Config, request: &'a HttpRequest) -> Option<Self> {
         let scopes = vec![config.main.get("http")?, choose_server(config, request)?];
         let state = State { query: split_target(&request.path).1.to_owned(), ..State::default() };
-        let mut route = Self { config, request, state, scopes, skips_server: false };
+        let mut route = Self {
+            config,
+            request,
+            state,
+            scopes,
+            skips_server: false,
+            dependencies: RefCell::default(),
+        };
         route.enter(&decode_path(split_target(&request.path).0));
         Some(route)
     }
@@ -182,7 +191,7 @@ impl<'a> Route<'a> {
 
         let uri = &self.state.uri;
         let message = format!("rewrite or internal redirection cycle while processing \"{uri}\"");
-        super::log("error", &message, ctx);
+        self.log_error(&message, ctx);
         Action::Respond(error_page(500))
     }
 
@@ -222,7 +231,7 @@ impl<'a> Route<'a> {
                 // A candidate that ends in a slash has to be a folder, and any other a file.
                 let uri = self.expand(candidate.trim_end_matches('/'), ctx);
                 let wanted = candidate.ends_with('/').then_some(Errno::IsDirectory);
-                (probe(&self.file_of(&uri), ctx).err() == wanted).then_some(uri)
+                (self.probe(&self.file_of(&uri), ctx).err() == wanted).then_some(uri)
             });
             uri = found.ok_or_else(|| match fallback.strip_prefix('=') {
                 Some(status) => Detour::Error(status.parse().unwrap_or(500)),
@@ -256,6 +265,17 @@ impl<'a> Route<'a> {
         Ok(Action::Proxy(url + rest))
     }
 
+    /// Whether a file could be opened for reading, however large it is.
+    pub(super) fn probe(&self, file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<(), Errno> {
+        self.dependencies.borrow_mut().probe(file, ctx)
+    }
+
+    fn log_error(&self, message: &str, ctx: &mut GuestContext<'_, '_>) {
+        // The same request has to log it again.
+        self.dependencies.borrow_mut().is_volatile = true;
+        super::log("error", message, ctx);
+    }
+
     fn file_of(&self, uri: &str) -> String {
         // `alias` replaces the prefix of its location; `root` goes before the whole path.
         let alias = self.scopes.iter().rev().find_map(|scope| {
@@ -273,7 +293,7 @@ impl<'a> Route<'a> {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Result<HttpResponse, Detour> {
         let file = self.file_of(uri);
-        match ctx.read(&file) {
+        match self.probe(&file, ctx).and_then(|()| ctx.read(&file)) {
             Ok(_) if !matches!(&*self.request.method, "GET" | "HEAD") => Err(Detour::Error(405)),
             Ok(bytes) => Ok(HttpResponse::text(200, &*bytes)),
             // An index is an internal redirect, so another location may serve it.
@@ -284,11 +304,12 @@ impl<'a> Route<'a> {
                     .flat_map(|index| &index.args)
                     .map(String::as_str)
                     .chain(default);
-                if let Some(name) = names.find(|name| probe(&format!("{file}/{name}"), ctx).is_ok())
+                if let Some(name) =
+                    names.find(|name| self.probe(&format!("{file}/{name}"), ctx).is_ok())
                 {
                     return Err(Detour::Redirect(format!("{uri}{name}")));
                 }
-                super::log("error", &format!("directory index of \"{file}/\" is forbidden"), ctx);
+                self.log_error(&format!("directory index of \"{file}/\" is forbidden"), ctx);
                 Err(Detour::Error(403))
             }
             // Without the slash, the relative links of its index would be wrong.
@@ -318,6 +339,10 @@ impl<'a> Route<'a> {
     fn variable(&self, name: &str, ctx: &GuestContext<'_, '_>) -> String {
         if let Some(value) = self.state.variables.get(name) {
             return value.clone();
+        }
+
+        if matches!(name, "time_iso8601" | "time_local" | "hostname" | "server_addr") {
+            self.dependencies.borrow_mut().is_volatile = true;
         }
 
         let request = self.request;
