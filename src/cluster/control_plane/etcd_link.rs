@@ -91,6 +91,10 @@ impl Cluster {
             for effect in from_etcd.drain(..) {
                 self.exchange(host).on_etcd_effect(effect, &mut from_server);
             }
+            // Most calls only send a heartbeat to a peer.
+            if from_server.is_empty() {
+                break;
+            }
             for effect in from_server.drain(..) {
                 if let Some(outgoing) = self.exchange(host).on_server_effect(effect, &mut from_etcd)
                 {

@@ -38,6 +38,8 @@ enum Program {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NetworkAddons {
     processes: IndexVec<AddonIndex, NetworkAddon>,
+    /// Whether a name server was ever started that binds addresses on its node.
+    has_node_local_dns: bool,
 }
 
 impl Program {
@@ -148,6 +150,10 @@ impl NetworkAddons {
             .filter_map(|index| Some((index, self.placement(index), self.name_server(index)?)))
     }
 
+    pub(super) fn has_node_local_dns(&self) -> bool {
+        self.has_node_local_dns
+    }
+
     pub(crate) fn component_mut(&mut self, index: AddonIndex) -> &mut dyn Component {
         self.processes[index].program.component()
     }
@@ -169,6 +175,7 @@ impl NetworkAddons {
 
         // A name server with an invalid Corefile exits at once.
         if let Program::NameServer(server) = &mut program {
+            self.has_node_local_dns |= !server.binds.is_empty();
             let now = machines.now();
             let machine = &mut machines.nodes[placement.node].machine;
             if let Err(error) = server.load(machine, placement.container, now) {

@@ -107,10 +107,12 @@ impl Router<'_> {
     }
 
     pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
+        if let Some(node) = self.nodes.find(machine) {
+            return Some(self.nodes[node].config.address);
+        }
         let control_plane =
             self.control_plane.find(machine).map(|it| self.control_plane[it].address);
-        let node = self.nodes.find(machine).map(|node| self.nodes[node].config.address);
-        node.or(control_plane).or((machine == balancer::NAME).then_some(balancer::ADDRESS))
+        control_plane.or((machine == balancer::NAME).then_some(balancer::ADDRESS))
     }
 
     /// The load balancer of the API passes a connection on to the first server that can answer.
@@ -168,7 +170,7 @@ impl Router<'_> {
         to: SocketAddr,
         random: &mut Stream,
     ) -> ConnectionPath {
-        let external: Arc<str> = "".into();
+        let external = Arc::<str>::default();
         if to.ip() == balancer::ADDRESS && to.port() != API_PORT {
             return ConnectionPath { route: None, routing_node: external, end: PathEnd::Refused };
         }
@@ -348,7 +350,8 @@ impl Router<'_> {
         masqueraded_by: Option<&str>,
     ) -> PathEnd {
         let control_plane = self.control_plane.find_by_ip(chosen.ip());
-        let target = match (control_plane, self.node_by_ip(chosen.ip())) {
+        let node = self.node_by_ip(chosen.ip());
+        let target = match (control_plane, node) {
             (Some(control_plane), _) => Arc::clone(&self.control_plane[control_plane].name),
             (None, Some(node_index)) => Arc::clone(&self.nodes[node_index].name),
             (None, None) => return PathEnd::NoRoute(chosen.ip()),
@@ -369,7 +372,7 @@ impl Router<'_> {
             return end;
         }
 
-        match (denial, control_plane, self.node_by_ip(chosen.ip())) {
+        match (denial, control_plane, node) {
             (Some(denial), ..) => PathEnd::Denied(denial),
             (None, Some(control_plane), _) if chosen.port() == API_PORT => {
                 if self.control_plane[control_plane].is_server_running() {
@@ -400,6 +403,10 @@ impl Router<'_> {
         let (Some(policies), Some(from)) = (self.networking.fabric.policies(), sender.ip) else {
             return Ok(());
         };
+        if !podlab_network::policies::has_any(policies) {
+            return Ok(());
+        }
+
         // SNAT happens when the packet leaves the routing node; on that node, policies see the
         // original source.
         let snat_ip =
@@ -425,14 +432,12 @@ impl Router<'_> {
 
     /// Without encapsulation, Pods are reachable only within one network segment.
     fn segment_failure(&self, source: &Arc<str>, target: &Arc<str>, ip: IpAddr) -> Option<PathEnd> {
-        let is_pod = self.networking.services.node_by_ip(ip).is_none()
+        let fabric = &self.networking.fabric;
+        let is_separated = fabric.has_segments()
+            && fabric.segment_of(source) != fabric.segment_of(target)
+            && self.plugin_on(source).is_some_and(|plugin| plugin.model().needs_one_segment)
+            && self.networking.services.node_by_ip(ip).is_none()
             && self.control_plane.find_by_ip(ip).is_none();
-        let needs_one_segment =
-            self.plugin_on(source).is_some_and(|plugin| plugin.model().needs_one_segment);
-        let is_separated = is_pod
-            && needs_one_segment
-            && self.networking.fabric.segment_of(source)
-                != self.networking.fabric.segment_of(target);
         is_separated.then(|| PathEnd::OtherSegment(Arc::clone(source), Arc::clone(target)))
     }
 

@@ -64,7 +64,7 @@ pub(crate) struct Fabric {
     plugins: SortedMap<Arc<str>, Plugin>,
     /// Overrides the plugin's default Pod MTU.
     mtu: Option<u32>,
-    /// The network segment of each worker, from its pool.
+    /// The network segment of each worker whose pool names one.
     segments: SortedMap<String, String>,
     /// Only the links that a fault has changed.
     links: SortedMap<Arc<str>, Link>,
@@ -85,6 +85,7 @@ impl Fabric {
         let names = spec
             .nodes
             .iter()
+            .filter(|pool| !pool.segment.is_empty())
             .flat_map(|pool| pool.names().map(|name| (name, pool.segment.clone())));
         Self {
             built_in: spec.network.is_none().then_some(Plugin::Flannel),
@@ -101,6 +102,10 @@ impl Fabric {
 
     pub(super) fn install_plugin(&mut self, machine: &Arc<str>, plugin: Plugin) {
         self.plugins.insert(Arc::clone(machine), plugin);
+    }
+
+    pub(super) fn has_segments(&self) -> bool {
+        !self.segments.is_empty()
     }
 
     pub(crate) fn segment_of(&self, machine: &str) -> &str {
@@ -122,6 +127,10 @@ impl Fabric {
 
     /// A machine's link. If its switch loses more than the link itself, that loss counts.
     pub(crate) fn link(&self, machine: &str) -> Link {
+        if self.links.is_empty() && self.switch_loss.is_empty() {
+            return Link::default();
+        }
+
         let link = self.links.get(machine).copied().unwrap_or_default();
         self.switch_loss
             .get(machine)
@@ -165,6 +174,10 @@ impl Fabric {
     /// Whether two machines are on the same side of any partition. The empty name means outside the
     /// cluster, including the load balancer.
     pub(crate) fn can_reach(&self, from: &str, to: &str) -> bool {
+        if self.isolated.is_empty() && self.partitioned.is_empty() {
+            return true;
+        }
+
         // Isolation and partition are independent, and either of them separates two machines.
         let isolation = self.isolated.get(from);
         let is_linked = isolation == self.isolated.get(to)
@@ -202,10 +215,7 @@ impl Fabric {
         }
 
         // Latency is constant per pair, so that messages arrive in order.
-        let hash = from
-            .bytes()
-            .chain(to.bytes())
-            .fold(17_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
+        let hash = extend_hash(extend_hash(17, from), to);
         let link_delay = self.link(from).delay + self.link(to).delay;
         SimDuration::from_micros(base + hash % (base / 2 + 1)) + link_delay
     }
@@ -252,4 +262,13 @@ impl Fabric {
     pub(super) fn degraded_links(&self) -> Vec<String> {
         self.links.keys().map(ToString::to_string).collect()
     }
+}
+
+fn extend_hash(mut hash: u64, name: &str) -> u64 {
+    let mut rest = name.as_bytes();
+    while let [byte, tail @ ..] = rest {
+        hash = hash.wrapping_mul(31) ^ u64::from(*byte);
+        rest = tail;
+    }
+    hash
 }

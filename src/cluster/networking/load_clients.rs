@@ -22,12 +22,37 @@ use crate::signal::Signal;
 #[derive(Clone)]
 pub(crate) struct LoadClients {
     loads: Vec<Load>,
+    /// By the index of the client.
+    resolvers: Vec<StubResolver>,
     cluster_domain: Arc<str>,
+}
+
+/// A client's `resolv.conf`, and the search for its host that follows from it.
+#[derive(Clone)]
+struct StubResolver {
+    config: Arc<DnsConfig>,
+    search: Arc<stub::Search>,
+}
+
+impl StubResolver {
+    fn new(config: Arc<DnsConfig>, host: &str) -> Self {
+        Self { search: Arc::new(stub::Search::new(&config, host)), config }
+    }
+
+    /// A client in a Pod has the file of that Pod, which may have been replaced.
+    fn follow_pod(&mut self, spec: &LoadSpec, nodes: &Nodes) {
+        if let LoadSource::Pod(namespace, name) = &spec.stand
+            && let Some((_, sandbox)) = nodes.running_sandbox(namespace, name)
+            && !Arc::ptr_eq(&self.config, &sandbox.config.dns)
+        {
+            *self = Self::new(Arc::clone(&sandbox.config.dns), &spec.host);
+        }
+    }
 }
 
 impl LoadClients {
     pub(crate) fn new(cluster_domain: &str) -> Self {
-        Self { loads: Vec::new(), cluster_domain: cluster_domain.into() }
+        Self { loads: Vec::new(), resolvers: Vec::new(), cluster_domain: cluster_domain.into() }
     }
 
     pub(crate) fn all(&self) -> &[Load] {
@@ -35,6 +60,9 @@ impl LoadClients {
     }
 
     pub(super) fn add(&mut self, spec: LoadSpec) -> usize {
+        // Even a client outside the cluster can resolve cluster names.
+        let config = stub::default_config(&spec.namespace, &self.cluster_domain);
+        self.resolvers.push(StubResolver::new(config.into(), &spec.host));
         self.loads.push(Load::new(spec));
         self.loads.len() - 1
     }
@@ -46,25 +74,24 @@ impl LoadClients {
 
         // The client keeps its rhythm even while its Pod does not run.
         traffic.machines.timeline.schedule_after(load.spec.interval(), Signal::Load(index));
-        if sender_of(&load.spec, traffic.router()).is_some()
+        if let Some(sender) = sender_of(&load.spec, traffic.router())
             && let Some(number) = load.send(traffic.now())
         {
-            self.attempt(index, number, traffic);
+            self.attempt(index, number, &sender, traffic);
         }
     }
 
     /// Makes one attempt, on an established connection if there is one.
-    fn attempt(&mut self, index: usize, number: u64, traffic: &mut Traffic<'_>) {
+    fn attempt(&mut self, index: usize, number: u64, sender: &Sender, traffic: &mut Traffic<'_>) {
         let load = &mut self.loads[index];
         let spec = Arc::clone(&load.spec);
-        let Some(sender) = sender_of(&spec, traffic.router()) else { return };
         let origin = Origin::Load(index, number);
         traffic.schedule(spec.timeout, Hop::Timeout { origin });
 
         if let Some(connection) = load.connection_of(number)
-            && !is_closed(connection, &sender, traffic.router())
+            && !is_closed(connection, sender, traffic.router())
         {
-            return send_on(connection, origin, &sender, &spec, traffic);
+            return send_on(connection, origin, sender, &spec, traffic);
         }
         if let Some(ip) = load.cached_address(traffic.now()) {
             return self.connect(index, number, ip, traffic);
@@ -73,8 +100,9 @@ impl LoadClients {
             return load.set_timeout_outcome(number, Outcome::Denied);
         }
 
-        let config = self.dns_config(&spec, traffic.machines.nodes);
-        match DnsClient::new(traffic, &sender, &config.options).resolve(&config, &spec.host) {
+        let resolver = &mut self.resolvers[index];
+        resolver.follow_pod(&spec, traffic.machines.nodes);
+        match DnsClient::new(traffic, sender, &resolver.config.options).resolve(&resolver.search) {
             (None, elapsed) => {
                 let result = OutgoingResult::Dns(DnsOutcome::NoSuchName(Vec::new()));
                 traffic.send_result(origin, result, elapsed);
@@ -84,16 +112,6 @@ impl LoadClients {
             }
             (Some(ip), _) => self.on_resolved(index, number, ip, traffic),
         }
-    }
-
-    /// A client's `resolv.conf`. Even one outside the cluster can resolve cluster names.
-    fn dns_config(&self, spec: &LoadSpec, nodes: &Nodes) -> Arc<DnsConfig> {
-        if let LoadSource::Pod(namespace, name) = &spec.stand
-            && let Some((_, sandbox)) = nodes.running_sandbox(namespace, name)
-        {
-            return Arc::clone(&sandbox.config.dns);
-        }
-        stub::default_config(&spec.namespace, &self.cluster_domain).into()
     }
 
     pub(super) fn on_resolved(
@@ -160,7 +178,10 @@ impl LoadClients {
         let before = load.total();
         let endpoint = traffic.networking.requests.take_endpoint(index, number);
         if let NextAction::Retry(number) = end(load) {
-            return self.attempt(index, number, traffic);
+            if let Some(sender) = sender_of(&load.spec, traffic.router()) {
+                self.attempt(index, number, &sender, traffic);
+            }
+            return;
         }
 
         // An attempt that had ended before is not counted again.

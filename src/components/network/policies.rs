@@ -92,6 +92,13 @@ impl Default for Policies {
     }
 }
 
+/// Whether any NetworkPolicy exists. Without one, every connection is allowed.
+#[must_use]
+pub fn has_any(policies: &Policies) -> bool {
+    !policies.by_namespace.is_empty()
+        && policies.by_namespace.values().any(|known| !known.is_empty())
+}
+
 impl Policies {
     /// The Pod with this address; `None` for host-network Pods.
     #[must_use]

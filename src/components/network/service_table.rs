@@ -112,7 +112,11 @@ impl ServiceTable {
         lag: SimDuration,
     ) -> Option<&Version> {
         let versions = self.entries.get(name)?;
-        versions.iter().rev().find(|version| version.programmed_at(node, lag) <= now)
+        versions.iter().rev().find(|version| {
+            // After the longest lag, every node has it.
+            version.at + lag.max(version.sync) + version.sync <= now
+                || version.programmed_at(node, lag) <= now
+        })
     }
 
     /// The Service with this cluster or external address.

@@ -358,3 +358,16 @@ fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
     wait(&mut cluster, 60);
     assert!(dig(&mut cluster, "late").starts_with("10."));
 }
+
+#[test]
+fn a_repeated_query_follows_its_service_at_once() {
+    let script = r#"kubectl run client --image=busybox:1.36 -- sleep 999 >/dev/null; sleep 20
+ask() { sleep 1; for try in $(seq 8); do kubectl exec client -- nslookup db.default.svc.cluster.local; done 2>&1 | grep -oE 'NXDOMAIN|10.96.7.[0-9]' | uniq; }
+ask
+for ip in 10.96.7.1 10.96.7.2; do
+  kubectl create service clusterip db --tcp=80 --clusterip=$ip >/dev/null; ask
+  kubectl delete service db >/dev/null
+done
+ask"#;
+    assert_eq!(crate::workstation::run(script), "NXDOMAIN\n10.96.7.1\n10.96.7.2\nNXDOMAIN\n");
+}

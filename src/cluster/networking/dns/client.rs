@@ -3,14 +3,13 @@
 use std::net::IpAddr;
 
 use podlab_engine::SimDuration;
-use podlab_machine::DnsConfig;
 use podlab_machine::cri::{OutgoingResult, RecordType};
 use podlab_network::proxy::conntrack::UDP_TIMEOUT;
 use podlab_network::{CLUSTER_DNS, QueryResult};
 
 use super::lookup::{Exchange, LookupReport};
 use super::resolver::Resolver;
-use super::stub;
+use super::stub::Search;
 use crate::index::AddonIndex;
 use crate::networking::connection_path::Sender;
 use crate::networking::hop::{Hop, Origin};
@@ -69,10 +68,9 @@ impl<'c, 'a> DnsClient<'c, 'a> {
     /// and AAAA, as `getaddrinfo` does.
     pub(in crate::networking) fn resolve(
         &mut self,
-        config: &DnsConfig,
-        host: &str,
+        search: &Search,
     ) -> (Option<IpAddr>, SimDuration) {
-        stub::resolve(config, host, |server, name| {
+        search.run(|server, name| {
             let is_lost = self.conntrack_drops_query(server, RecordType::A);
             let lookup = self.resolver().lookup(self.sender, server, name, RecordType::A);
             // A dropped query costs the server nothing.
@@ -106,9 +104,13 @@ impl<'c, 'a> DnsClient<'c, 'a> {
         }
 
         let race_percent = u64::from(network.proxy().dns_race);
+        if race_percent == 0 {
+            return false;
+        }
+
         // The race needs parallel A and AAAA queries, and a destination that is subject to DNAT.
         let is_dnat = server == CLUSTER_DNS || network.table().by_ip(server).is_some();
-        if race_percent == 0 || !is_dnat || !matches!(record, RecordType::A | RecordType::Aaaa) {
+        if !is_dnat || !matches!(record, RecordType::A | RecordType::Aaaa) {
             return false;
         }
 
@@ -142,7 +144,11 @@ impl<'c, 'a> DnsClient<'c, 'a> {
 
     /// Counts a query against the CPU and memory of the container that has answered it.
     fn charge_server(&mut self, index: AddonIndex, exchange: &Exchange) {
-        let own_ip = self.traffic.router().addon_sender(index).ip;
+        // The server names its own address only in the error that it logs.
+        let own_ip = exchange
+            .reply
+            .upstream_error
+            .and_then(|_| self.traffic.router().addon_sender(index).ip);
         let addons = &mut self.traffic.networking.addons;
         let machines = &mut self.traffic.machines;
         let now = machines.now();

@@ -55,6 +55,8 @@ pub(super) struct Lookup<'a> {
     sender: Sender,
     elapsed: SimDuration,
     exchanges: Vec<Exchange>,
+    /// The server that works on the query at present.
+    resolving: Option<AddonIndex>,
     depth: usize,
     random: Stream,
     routed: Vec<(Box<Choice>, Sender)>,
@@ -70,13 +72,13 @@ pub(super) enum Destination {
 
 impl NameServers for Lookup<'_> {
     fn send_query(&mut self, server: IpAddr, query: &Query) -> QueryResult {
-        // Servers that forward to each other would never stop.
-        let destination = if self.depth < MAX_FORWARD_DEPTH {
-            self.route(server, query)
-        } else {
-            Destination::Dropped
-        };
-        self.query_at(destination, query)
+        // Only a server that resolves a query comes here, and what it forwards is its own query.
+        let forwarder = self.resolving.expect("a server is resolving");
+        let client =
+            std::mem::replace(&mut self.sender, self.resolver.router.addon_sender(forwarder));
+        let result = self.send(server, Query { from: self.sender.ip, ..query.clone() });
+        self.sender = client;
+        result
     }
 
     fn wait(&mut self, duration: SimDuration) {
@@ -91,6 +93,7 @@ impl<'a> Lookup<'a> {
             sender: sender.clone(),
             elapsed: SimDuration::ZERO,
             exchanges: Vec::new(),
+            resolving: None,
             depth: 0,
             random: resolver.router.networking.random.clone(),
             routed: Vec::new(),
@@ -107,14 +110,24 @@ impl<'a> Lookup<'a> {
         }
     }
 
-    pub(super) fn query_at(&mut self, destination: Destination, query: &Query) -> QueryResult {
+    pub(super) fn send(&mut self, server: IpAddr, query: Query) -> QueryResult {
+        // Servers that forward to each other would never stop.
+        let destination = if self.depth < MAX_FORWARD_DEPTH {
+            self.route(server, &query)
+        } else {
+            Destination::Dropped
+        };
+        self.query_at(destination, query)
+    }
+
+    pub(super) fn query_at(&mut self, destination: Destination, query: Query) -> QueryResult {
         let resolver = self.resolver;
 
         let (addon_index, reply) = match destination {
             Destination::Dropped => return QueryResult::NoResponse,
             Destination::Refused => return QueryResult::Refused,
             Destination::BuiltIn => {
-                (None, Reply { outcome: resolver.built_in_response(query), ..default_reply() })
+                (None, Reply { outcome: resolver.built_in_response(&query), ..default_reply() })
             }
             Destination::External(outcome) => (None, Reply { outcome, ..default_reply() }),
             Destination::Addon(index) => {
@@ -123,10 +136,7 @@ impl<'a> Lookup<'a> {
                 };
                 self.elapsed += name_server.core.usage.queue_delay(resolver.router.now);
 
-                // While the server resolves, the queries that it forwards are its own.
-                let query = Query { from: self.sender.ip, ..query.clone() };
-                let previous_sender =
-                    std::mem::replace(&mut self.sender, resolver.router.addon_sender(index));
+                let forwarder = self.resolving.replace(index);
                 self.depth += 1;
                 let reply = resolver.record_source(index, name_server, &query.name).resolve(
                     &query,
@@ -134,18 +144,14 @@ impl<'a> Lookup<'a> {
                     self,
                 );
                 self.depth -= 1;
-                self.sender = previous_sender;
+                self.resolving = forwarder;
                 (Some(index), reply)
             }
         };
 
         self.elapsed += resolver.round_trip;
         let result = QueryResult::Response(reply.outcome.clone());
-        self.exchanges.push(Exchange {
-            addon_index,
-            query: Query { from: self.sender.ip, ..query.clone() },
-            reply,
-        });
+        self.exchanges.push(Exchange { addon_index, query, reply });
         result
     }
 

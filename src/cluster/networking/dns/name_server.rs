@@ -24,7 +24,7 @@ pub(crate) struct NameServer {
     pub(crate) core: CoreDns,
     pub(super) kind: ServerKind,
     /// The addresses that it binds on its node (`-localip`).
-    pub(super) binds: Vec<IpAddr>,
+    pub(crate) binds: Vec<IpAddr>,
     accounted_at: SimTime,
     memory_bytes: u64,
 }

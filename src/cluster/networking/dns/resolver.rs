@@ -7,7 +7,7 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{DnsOutcome, RecordType, resolved_address};
 use podlab_model::{Kind, ObjectKey};
-use podlab_network::{CoreDns, NameServers as _, Query};
+use podlab_network::{CoreDns, Query};
 
 use super::lookup::{Destination, Lookup, LookupReport};
 use super::name_server::{NameServer, NameServerState, ServerKind};
@@ -68,9 +68,9 @@ impl<'a> Resolver<'a> {
         name: &str,
         record: RecordType,
     ) -> LookupReport {
-        let query = Query { name: name.to_ascii_lowercase(), record, from: sender.ip };
+        let query = Query { name: lowercase(name), record, from: sender.ip };
         let mut lookup = Lookup::new(*self, sender);
-        let result = lookup.send_query(server, &query);
+        let result = lookup.send(server, query);
         lookup.finish(result)
     }
 
@@ -83,9 +83,9 @@ impl<'a> Resolver<'a> {
         name: &str,
         record: RecordType,
     ) -> LookupReport {
-        let query = Query { name: name.to_ascii_lowercase(), record, from: sender.ip };
+        let query = Query { name: lowercase(name), record, from: sender.ip };
         let mut lookup = Lookup::new(*self, sender);
-        let result = lookup.query_at(Destination::Addon(addon_index), &query);
+        let result = lookup.query_at(Destination::Addon(addon_index), query);
         lookup.finish(result)
     }
 
@@ -102,6 +102,10 @@ impl<'a> Resolver<'a> {
     /// The node-local DNS cache that binds this address. A killed cache leaves its address and
     /// rules behind, so queries are refused until it restarts.
     pub(super) fn node_local_cache(&self, node: &str, server: IpAddr) -> Option<Destination> {
+        if !self.addons().has_node_local_dns() {
+            return None;
+        }
+
         let node_index = self.router.nodes.find(node)?;
         let caches = self.addons().name_servers().filter(|(_, placement, cache)| {
             placement.node == node_index && cache.binds.contains(&server)
@@ -185,5 +189,17 @@ impl<'a> Resolver<'a> {
     /// The name server of the machines, which all have the same.
     fn upstream(&self) -> Option<IpAddr> {
         self.router.nodes.first()?.config.host_dns.nameservers.first().copied()
+    }
+}
+
+/// Names are nearly always in lower case already, and checking that is cheaper than converting.
+fn lowercase(name: &str) -> String {
+    let mut rest = name.as_bytes();
+    loop {
+        match rest {
+            [b'A'..=b'Z', ..] => return name.to_ascii_lowercase(),
+            [_, tail @ ..] => rest = tail,
+            [] => return name.to_owned(),
+        }
     }
 }

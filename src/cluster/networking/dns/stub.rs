@@ -29,34 +29,63 @@ pub(crate) fn default_config(namespace: &str, domain: &str) -> DnsConfig {
 pub(crate) fn resolve(
     config: &DnsConfig,
     host: &str,
-    mut ask: impl FnMut(IpAddr, &str) -> (QueryResult, SimDuration),
+    ask: impl FnMut(IpAddr, &str) -> (QueryResult, SimDuration),
 ) -> (Option<IpAddr>, SimDuration) {
-    let mut elapsed = SimDuration::ZERO;
-    if let Ok(ip) = host.parse() {
-        return (Some(ip), elapsed);
-    }
+    Search::new(config, host).run(ask)
+}
 
-    for name in config.search_names(host) {
-        let mut servers = (0..config.attempts()).flat_map(|_| &config.nameservers);
-        let response = servers.find_map(|server| {
-            let (result, took) = ask(*server, &name);
-            let timed_out = matches!(result, QueryResult::NoResponse) || took > config.timeout();
-            elapsed += if timed_out { config.timeout() } else { took };
-            match result {
-                QueryResult::Response(outcome) if !timed_out => Some(outcome),
-                _ => None,
-            }
-        });
+/// The queries that a `resolv.conf` prescribes for a host. A load client repeats them for every
+/// request.
+pub(crate) struct Search {
+    /// Set if the host is an address.
+    literal: Option<IpAddr>,
+    names: Vec<String>,
+    /// Each name server, once for every attempt.
+    servers: Vec<IpAddr>,
+    timeout: SimDuration,
+}
 
-        // If no server responds, the remaining search domains are not tried.
-        let Some(outcome) = response else { break };
-        if let DnsOutcome::Records(records) = outcome
-            && let Some(ip) = resolved_address(&name, &records)
-        {
-            return (Some(ip), elapsed);
+impl Search {
+    pub(crate) fn new(config: &DnsConfig, host: &str) -> Self {
+        Self {
+            literal: host.parse().ok(),
+            names: config.search_names(host),
+            servers: config.nameservers.repeat(config.attempts() as usize),
+            timeout: config.timeout(),
         }
     }
-    (None, elapsed)
+
+    /// See [`resolve`].
+    pub(crate) fn run(
+        &self,
+        mut ask: impl FnMut(IpAddr, &str) -> (QueryResult, SimDuration),
+    ) -> (Option<IpAddr>, SimDuration) {
+        let mut elapsed = SimDuration::ZERO;
+        if let Some(ip) = self.literal {
+            return (Some(ip), elapsed);
+        }
+
+        for name in &self.names {
+            let response = self.servers.iter().find_map(|server| {
+                let (result, took) = ask(*server, name);
+                let timed_out = matches!(result, QueryResult::NoResponse) || took > self.timeout;
+                elapsed += if timed_out { self.timeout } else { took };
+                match result {
+                    QueryResult::Response(outcome) if !timed_out => Some(outcome),
+                    _ => None,
+                }
+            });
+
+            // If no server responds, the remaining search domains are not tried.
+            let Some(outcome) = response else { break };
+            if let DnsOutcome::Records(records) = outcome
+                && let Some(ip) = resolved_address(name, &records)
+            {
+                return (Some(ip), elapsed);
+            }
+        }
+        (None, elapsed)
+    }
 }
 
 #[cfg(test)]

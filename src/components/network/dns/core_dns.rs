@@ -17,6 +17,7 @@ use sha2::{Digest, Sha512};
 
 use super::chain::Chain;
 use super::corefile::{self, CorefileError, is_in_zone};
+use super::known_replies::KnownReplies;
 use super::query::{Query, Reply};
 use super::query_log::log_line;
 use super::resolve::chain_for;
@@ -53,6 +54,7 @@ pub struct CoreDns {
     pub(super) table: ServiceTable,
     index: SliceIndex,
     pub(super) cache: SortedMap<(String, RecordType), (DnsOutcome, SimTime)>,
+    pub(super) known_replies: KnownReplies,
     pub usage: ServerUsage,
     log_lines: Vec<String>,
     is_reload_due: bool,
@@ -70,6 +72,7 @@ impl Default for CoreDns {
             table: ServiceTable::default(),
             index: SliceIndex::default(),
             cache: SortedMap::new(),
+            known_replies: KnownReplies::default(),
             usage: ServerUsage::default(),
             log_lines: Vec::new(),
             is_reload_due: false,
@@ -85,6 +88,7 @@ impl CoreDns {
     /// If the Corefile is invalid; the process must then exit.
     pub fn load(&mut self, text: &str, resolv: &[IpAddr]) -> Result<(), CorefileError> {
         self.chains = Arc::new(parse_chains(text, resolv)?);
+        self.known_replies.clear();
         text.clone_into(&mut self.text);
         self.warn_ignored();
         Ok(())
@@ -103,6 +107,7 @@ impl CoreDns {
             Ok(chains) => {
                 self.chains = Arc::new(chains);
                 self.cache.clear();
+                self.known_replies.clear();
                 self.warn_ignored();
                 self.log_lines.push(format!(
                     "[INFO] plugin/reload: Running configuration SHA512 = {}",
@@ -188,9 +193,17 @@ impl CoreDns {
         now: SimTime,
     ) {
         self.usage.count(query, reply);
+        if reply.upstream_error.is_none() && self.known_replies.get(query).is_some() {
+            return;
+        }
 
         let chains = Arc::clone(&self.chains);
         let Some(chain) = chain_for(&chains, &query.name) else { return };
+        if !self.known_replies.is_full()
+            && let Some(reply) = self.repeatable_reply(chain, query)
+        {
+            self.known_replies.insert(query, reply);
+        }
 
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
@@ -272,6 +285,7 @@ impl CoreDns {
 
 impl Component for CoreDns {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
+        self.known_replies.clear();
         let plugins: Vec<_> =
             self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
         if plugins.is_empty() {
@@ -299,6 +313,7 @@ impl Component for CoreDns {
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
+        self.known_replies.clear();
         match incoming {
             // The API has not answered in time. External names can be served without it.
             Incoming::Timer(STARTUP) => return self.start_serving(),

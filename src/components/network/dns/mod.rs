@@ -11,6 +11,7 @@ mod chain;
 pub mod core_dns;
 pub mod corefile;
 pub mod external;
+mod known_replies;
 pub mod kubernetes;
 pub mod query;
 mod query_log;

@@ -11,6 +11,7 @@ use podlab_model::{Meta, Pod, Resource};
 use super::chain::{Chain, Forward, Hosts};
 use super::core_dns::CoreDns;
 use super::corefile::is_in_zone;
+use super::kubernetes::Kubernetes;
 use super::query::{NameServers, Query, QueryResult, Reply, cname_target};
 
 /// The timeout per upstream server. Source: `plugin/forward`, "the read timeout is static at 2s";
@@ -49,7 +50,37 @@ impl CoreDns {
     /// Resolves a query without side effects; [`record_query`](Self::record_query) updates the
     /// cache, counters and log.
     pub fn resolve(&self, query: &Query, now: SimTime, upstream: &mut dyn NameServers) -> Reply {
-        self.resolve_at_depth(query, now, upstream, 0)
+        match self.known_replies.get(query) {
+            Some(reply) => reply.clone(),
+            None => self.resolve_at_depth(query, now, upstream, 0),
+        }
+    }
+
+    /// The reply, if it depends on nothing but the Corefile and the informers, and is neither cached
+    /// nor logged.
+    pub(super) fn repeatable_reply(&self, chain: &Chain, query: &Query) -> Option<Reply> {
+        let is_cached = |is_success| {
+            chain
+                .cache
+                .as_ref()
+                .is_some_and(|rules| rules.ttl(&query.name, is_success) > SimDuration::ZERO)
+        };
+        let has_other_plugins = chain.logs_queries
+            || chain.autopath
+            || chain.hosts.is_some()
+            || !chain.rewrites.is_empty();
+        if has_other_plugins || is_cached(true) || is_cached(false) || !self.has_synced() {
+            return None;
+        }
+
+        let plugin = chain.kubernetes.as_ref()?;
+        let outcome = self.ask_kubernetes(plugin, query)?;
+        cname_target(&outcome).is_none().then(|| Reply::new(outcome, plugin.ttl))
+    }
+
+    fn ask_kubernetes(&self, plugin: &Kubernetes, query: &Query) -> Option<DnsOutcome> {
+        let is_pod = |ip, namespace: &str| self.namespace_of(ip).as_deref() == Some(namespace);
+        plugin.resolve(&query.name, query.record, &self.table, is_pod)
     }
 
     fn resolve_at_depth(
@@ -118,8 +149,7 @@ impl CoreDns {
             if plugin.zones.iter().any(|zone| is_in_zone(&query.name, zone)) && !self.has_synced() {
                 return Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
             }
-            let is_pod = |ip, namespace: &str| self.namespace_of(ip).as_deref() == Some(namespace);
-            if let Some(outcome) = plugin.resolve(&query.name, query.record, &self.table, is_pod) {
+            if let Some(outcome) = self.ask_kubernetes(plugin, query) {
                 return match cname_target(&outcome) {
                     // An ExternalName Service: the server follows the CNAME itself.
                     Some(target) => {

@@ -123,7 +123,7 @@ impl Network {
         let by_address = self.table().by_ip(to.ip());
         // A node port rule matches only the node's own address, so the addressed node does the
         // routing.
-        let addressed_node = self.node_by_ip(to.ip()).filter(|_| by_address.is_none());
+        let addressed_node = if by_address.is_none() { self.node_by_ip(to.ip()) } else { None };
         let by_node_port = addressed_node.and_then(|_| self.table().by_node_port(to.port()));
         let Some(name) = by_address.or(by_node_port) else { return self.without_service(to) };
 
@@ -236,19 +236,20 @@ impl Network {
     /// `CategorizeEndpoints`.
     pub(super) fn candidates<'a>(
         &self,
-        all: Vec<EndpointWithPort<'a>>,
+        mut all: Vec<EndpointWithPort<'a>>,
         node: &str,
         is_local: bool,
     ) -> Vec<EndpointWithPort<'a>> {
-        let all: Vec<_> =
-            all.into_iter().filter(|(endpoint, _)| !is_local || *endpoint.node == *node).collect();
-        let ready: Vec<_> = all.iter().filter(|(endpoint, _)| endpoint.is_ready).copied().collect();
-        match (ready.is_empty(), is_local) {
-            // Terminating endpoints that still serve are the last resort.
-            (true, _) => all,
-            (false, true) => ready,
-            (false, false) => self.filter_by_hints(ready, node),
+        if is_local {
+            all.retain(|(endpoint, _)| *endpoint.node == *node);
         }
+
+        // Terminating endpoints that still serve are the last resort.
+        if !all.iter().any(|(endpoint, _)| endpoint.is_ready) {
+            return all;
+        }
+        all.retain(|(endpoint, _)| endpoint.is_ready);
+        if is_local { all } else { self.filter_by_hints(all, node) }
     }
 
     /// If every endpoint has hints, prefers those for this node, then those for its zone. Falls
@@ -288,9 +289,11 @@ impl Network {
             self.affinity().last_endpoint(from.node, name, (ip, from.udp_port), timeout, from.now)
         });
 
-        let sticky = candidates
-            .iter()
-            .find(|(endpoint, number)| previous == Some(SocketAddr::new(endpoint.ip, *number)));
+        let sticky = previous.and_then(|previous| {
+            candidates
+                .iter()
+                .find(|(endpoint, number)| previous == SocketAddr::new(endpoint.ip, *number))
+        });
         if let Some(sticky) = sticky {
             let pick = if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity };
             return Some((*sticky, pick));
@@ -416,11 +419,17 @@ pub(super) fn usable_endpoints<'a>(
     port: &ServicePort,
 ) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
-    let usable =
-        version.endpoints.iter().filter(|endpoint| !endpoint.is_headless).filter(|endpoint| {
-            endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating)
-        });
-    usable.filter_map(|endpoint| Some((endpoint, target_port(endpoint, port, name)?))).collect()
+    let mut usable = Vec::new();
+    for endpoint in version.endpoints.iter() {
+        let serves = endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating);
+        if serves
+            && !endpoint.is_headless
+            && let Some(number) = target_port(endpoint, port, name)
+        {
+            usable.push((endpoint, number));
+        }
+    }
+    usable
 }
 
 fn target_port(endpoint: &Endpoint, port: &ServicePort, name: &str) -> Option<u16> {
