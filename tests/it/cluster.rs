@@ -23,10 +23,9 @@ fn a_cluster_boots_and_runs_a_deployment() {
 }
 
 #[test]
-#[expect(clippy::disallowed_methods, reason = "what is asked is how long it takes for real")]
 fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
-    let started = std::time::Instant::now();
     let mut cluster = booted(1, 1, 25);
+    let mut idle = cluster.clone();
     let script = "trap 'echo bye; exit 3' TERM; while :; do /bin/true; done";
     for (name, script) in [("deaf", "while :; do :; done"), ("polite", script)] {
         let line = format!("run {name} --image=busybox:1.36 --restart=Never -- sh -c \"{script}\"");
@@ -44,5 +43,9 @@ fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
     kubectl_ok(&mut cluster, "delete pod deaf");
     let took = cluster.now().since(deleted_at).as_secs();
     assert!((29..40).contains(&took), "SIGKILL came after {took} s");
-    assert!(started.elapsed().as_secs() < 60, "two simulated minutes took {:?}", started.elapsed());
+
+    // Each time slice of a loop is one step. At 10 ms each, the two loops would take over 10,000.
+    idle.run_until(cluster.now());
+    let steps = cluster.steps() - idle.steps();
+    assert!(steps < 2_500, "the loops took {steps} steps");
 }
