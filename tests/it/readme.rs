@@ -2,6 +2,8 @@
 
 use std::ffi::OsString;
 
+use crate::harness::sweep;
+
 fn podlab(line: &str) -> (u8, String, String) {
     // Single-quoted text is one argument.
     let pieces = line.split('\'').enumerate();
@@ -37,6 +39,7 @@ fn every_command_of_the_page_does_what_it_says() {
     for command in commands.iter().filter(|command| !command.starts_with("podlab test")) {
         let smaller = command
             .replace("lesson.svg", &picture)
+            .replace("lint scenarios", sweep("lint scenarios/pending-cpu.yaml", "lint scenarios"))
             .replace("--nodes 100 --pods 3000", "--nodes 5 --pods 20");
         let (code, out, err) = podlab(&smaller);
         let expected = u8::from(EXPECTED_TO_FAIL.contains(command));

@@ -12,6 +12,7 @@ use podlab::session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::server::Server;
+use crate::harness::sweep;
 
 #[test]
 fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
@@ -56,9 +57,8 @@ fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
 
 #[test]
 fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
-    for whole in
-        catalog::all().unwrap().into_iter().chain(draw::find("exam-cka")).chain(draw::find("night"))
-    {
+    let lessons = catalog::all().unwrap().into_iter().step_by(sweep(10, 1));
+    for whole in lessons.chain(draw::find("exam-cka")).chain(draw::find("night")) {
         let lesson = ClassLesson::try_from(whole.text.to_string()).unwrap();
         let text = lesson.handout(&Disclosed::default());
         let mut handout = load("handout", &text).unwrap().spec().clone();

@@ -15,7 +15,7 @@ use super::access::{action, seated, upload};
 use super::results::{class_with, in_exam, inputs, send_exam};
 use super::server::{Server, TASKS};
 use super::workshop::{Room, TEACHER};
-use crate::harness::podlab;
+use crate::harness::{podlab, sweep};
 
 const HOSTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml");
 const RELEASE: &str = "ctrl-o down down down enter enter";
@@ -66,7 +66,9 @@ fn grade_of(text: &str) -> Grade {
 #[test]
 fn no_answer_of_a_drawn_exam_reaches_a_seat_before_the_release() {
     // The replay of a full exam is quick, since it starts no cluster before the first login.
-    for name in ["exam-ckad-full-3", "exam-cka-full-3", "exam-kcna-full-3"] {
+    for name in
+        ["exam-ckad-full-3", "exam-kcna-full-3", "exam-cka-full-3"].into_iter().take(sweep(2, 3))
+    {
         let exam = catalog::find(name).unwrap().unwrap();
         let answers = answers_of(&exam);
         assert!(answers.len() > 50, "{name}");

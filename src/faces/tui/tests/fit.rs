@@ -71,7 +71,9 @@ fn damage(source: &str, columns: usize) -> Vec<String> {
 #[test]
 fn every_text_of_every_lesson_fits() {
     let mut found = Vec::new();
-    for scenario in catalog::all().unwrap().into_iter().chain([catalog::sandbox().unwrap()]) {
+    let stride = if option_env!("PODLAB_GATE").is_some() { 1 } else { 10 };
+    let lessons = catalog::all().unwrap().into_iter().step_by(stride);
+    for scenario in lessons.chain([catalog::sandbox().unwrap()]) {
         let mut texts = texts(scenario.spec());
         for step in 0..scenario.spec().steps.len() {
             texts.extend(scenario.goal_parts(step).iter().map(|part| &part.unmet));
