@@ -131,16 +131,24 @@ impl Theme {
         let Some((ground, ink)) = self.surface(Surface::Ground).bg.zip(self.colour(INK)) else {
             return;
         };
-        for position in area.intersection(buffer.area).positions() {
-            let cell = &mut buffer[position];
-            if cell.bg == Color::Reset {
-                cell.bg = ground;
+        let visible = area.intersection(buffer.area);
+        for row in visible.rows().filter(|row| !row.is_empty()) {
+            let start = buffer.index_of(row.x, row.y);
+            let cells = &mut buffer.content[start..][..row.width.into()];
+            for cell in &mut *cells {
+                if cell.bg == Color::Reset {
+                    cell.bg = ground;
+                }
+                if cell.fg == Color::Reset {
+                    cell.fg = ink;
+                }
             }
-            if cell.fg == Color::Reset {
-                cell.fg = ink;
-            }
+
             // tmux drops the blanks at the end of a row that it captures, back to a change of style.
-            if position.x + 1 == area.right() && cell.symbol() == " " {
+            if let [.., cell] = cells
+                && row.right() == area.right()
+                && cell.symbol() == " "
+            {
                 cell.fg = cell.bg;
             }
         }

@@ -22,8 +22,8 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
     let mut used = 0;
 
     for atom in atoms(pieces) {
-        let size: usize = atom.iter().map(|(text, _)| text.width()).sum();
-        let is_blank = atom.iter().all(|(text, _)| text.trim().is_empty());
+        let size: usize = atom.iter().map(|(text, _)| width(text)).sum();
+        let is_blank = atom.iter().all(|(text, _)| is_blank(text));
         if used + size > columns && used > 0 && !is_blank {
             trim_end(lines.last_mut());
             lines.push(Vec::new());
@@ -42,6 +42,12 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
         }
 
         for (text, style) in &atom {
+            if is_printable_ascii(text) && used + text.len() <= columns {
+                used += text.len();
+                add(lines.last_mut(), text, *style);
+                continue;
+            }
+
             for part in text.split_inclusive(WORD_JOINTS) {
                 // A part that is wider than the line itself is broken anywhere.
                 let mut needed = Some(part.width()).filter(|width| *width <= columns);
@@ -90,6 +96,21 @@ fn atoms(pieces: &[Piece]) -> Vec<Vec<Piece>> {
     let mut atoms: Vec<Vec<Piece>> = Vec::new();
     let mut before: Option<&str> = None;
     for (text, style) in pieces {
+        // Every frame wraps the story, and most of it needs none of Unicode's rules.
+        if is_printable_ascii(text) {
+            let mut start = 0;
+            for run in text.as_bytes().chunk_by(|one, next| (*one == b' ') == (*next == b' ')) {
+                if start > 0 || !before.is_some_and(|before| holds_together(before, &text[..1])) {
+                    atoms.push(Vec::new());
+                }
+                let end = start + run.len();
+                add(atoms.last_mut(), &text[start..end], *style);
+                before = Some(&text[end - 1..end]);
+                start = end;
+            }
+            continue;
+        }
+
         for grapheme in text.graphemes(true) {
             let joins = before.is_some_and(|before| holds_together(before, grapheme));
             if !joins || atoms.is_empty() {
@@ -103,7 +124,20 @@ fn atoms(pieces: &[Piece]) -> Vec<Vec<Piece>> {
 }
 
 fn is_blank(text: &str) -> bool {
-    text.trim().is_empty()
+    text.chars().all(char::is_whitespace)
+}
+
+/// Each byte of such a text is a grapheme that is one column wide.
+fn is_printable_ascii(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    while let [b' '..=b'~', tail @ ..] = rest {
+        rest = tail;
+    }
+    rest.is_empty()
+}
+
+fn width(text: &str) -> usize {
+    if is_printable_ascii(text) { text.len() } else { text.width() }
 }
 
 fn holds_together(before: &str, next: &str) -> bool {
