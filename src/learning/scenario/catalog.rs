@@ -165,7 +165,8 @@ pub fn has(scenario: &Scenario) -> bool {
 }
 
 fn index_of(name: &str) -> Option<usize> {
-    FILES.iter().position(|(file, _)| *file == format!("scenarios/{name}.yaml"))
+    let wanted = format!("scenarios/{name}.yaml");
+    FILES.iter().position(|(file, _)| *file == wanted)
 }
 
 /// The scenario at that index of [`FILES`]. Each is parsed once, since all of them take half a

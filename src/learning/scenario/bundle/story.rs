@@ -17,7 +17,16 @@ impl Bundler<'_> {
         for text in long_texts(document) {
             // A hint may well be the name of a file, but no step is only that.
             let takes_bare_name = text == "/spec/debrief" || is_say_of_step(&text);
-            let keys = document.pointer(&text).and_then(Value::as_object).into_iter().flatten();
+            let Some(found) = document.pointer(&text) else { continue };
+
+            // Without a folder there are no pictures to embed, so prose stays as it is.
+            let is_prose =
+                |value: &Value| value.as_str().is_some_and(|text| !is_markdown_name(text));
+            let keys = found
+                .as_object()
+                .into_iter()
+                .flatten()
+                .filter(|(_, value)| self.folder.is_some() || !is_prose(value));
             let tags = keys.filter_map(|(key, _)| LanguageTag::parse(key));
             let translations: Vec<_> = tags.map(|tag| format!("{text}/{tag}")).collect();
 
