@@ -3345,7 +3345,7 @@ pub mod tui {
             pub use podlab_tui::compat::functions::instruction_text as text;
         }
         pub mod story_commands {
-            pub use podlab_app::guidance::story_commands::is_command;
+            pub use podlab_app::guidance::statements::is_command;
             pub use podlab_tui::compat::functions::{
                 story_commands_all as all, story_commands_next as next,
             };
@@ -3635,7 +3635,7 @@ pub mod tui {
     }
     #[deprecated(note = "moved to `guidance::story_commands`")]
     pub mod story_commands {
-        pub use podlab_app::guidance::story_commands::is_command;
+        pub use podlab_app::guidance::statements::is_command;
         pub use podlab_tui::compat::functions::{
             story_commands_all as all, story_commands_next as next,
         };

@@ -1,7 +1,10 @@
 //! The state of the app by shared reference, from which every face works out what to show.
 
+use std::sync::Arc;
+
 use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
+use podlab_scenario::markdown::Document;
 use podlab_scenario::{Language, Text};
 use podlab_session::hall::Hall;
 use podlab_session::{Cluster, Session};
@@ -72,6 +75,14 @@ impl<'a> Context<'a> {
     /// An author's text, which may be written in any language.
     pub fn read<'t>(&self, text: &'t Text) -> &'t str {
         self.locale.read(text)
+    }
+
+    /// The tree of a text in Markdown. An open session remembers it.
+    pub fn document(&self, markdown: &str) -> Arc<Document> {
+        match self.active {
+            Some(active) => active.view.documents.get(markdown),
+            None => Arc::new(Document::parse(markdown)),
+        }
     }
 
     pub fn preferences(&self) -> Preferences {

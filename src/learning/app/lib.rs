@@ -24,7 +24,6 @@
 //! exported gets new methods in a trait that is not, such as [`locale::LocaleExt`].
 
 pub mod action;
-pub mod chinese_emphasis;
 pub mod class;
 pub mod compat;
 pub mod context;

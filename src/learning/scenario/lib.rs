@@ -42,6 +42,7 @@ pub mod lesson_action;
 pub mod lint;
 pub mod load;
 mod load_failure;
+pub mod markdown;
 mod mistakes;
 pub mod mutation;
 mod origins;

@@ -10,12 +10,11 @@ use podlab_model::yaml::Place;
 use crate::bundle::{OUTSIDE_HINT, has_extension};
 use crate::folder::{self, Folder};
 use crate::lint::{Finding, Severity};
+use crate::markdown::{Document, Kind, Node, prose};
 
 /// The bytes of all pictures of one lesson. Each attempt holds them, and a browser has about 5 MB
 /// for all attempts.
 const BYTES_MAX: usize = 1 << 20;
-/// A description and a path are looked for so far ahead, in bytes.
-const REACH: usize = 1_000;
 
 const MEDIA_TYPES: [(&[&str], &str); 5] = [
     (&["png"], "image/png"),
@@ -96,8 +95,13 @@ impl StoryImages {
 
     /// Notes the missing files of the `<img>` tags, of which podlab shows only the description.
     pub(crate) fn check_tags(&mut self, html: &str, folder: &Folder, base: &str) {
-        // Every other piece is a block of code.
-        let tags = html.split("```").step_by(2).flat_map(|prose| prose.split("<img ").skip(1));
+        // A line that begins with a tag would lose its `<`, so each tag gets a space before it.
+        let document = Document::parse_leniently(&html.replace("<img ", " <img "));
+        let texts = document.descendants().filter_map(|node| match node {
+            Node::Text(text) => Some(text),
+            _ => None,
+        });
+        let tags = texts.flat_map(|text| text.split("<img ").skip(1));
         let paths = tags.filter_map(|tag| {
             let (_, source) = tag.split('>').next()?.split_once("src=")?;
             source.trim_start_matches(['"', '\'']).split(['"', '\'', ' ']).next()
@@ -112,35 +116,35 @@ impl StoryImages {
 
     /// Paths begin at `base` in the folder. A picture that is missing, elsewhere or too large stays
     /// as it was written, and is then named to the reader.
-    pub(crate) fn embed(&mut self, markdown: &str, folder: &Folder, base: &str) -> String {
+    pub(crate) fn embed(
+        &mut self,
+        markdown: &str,
+        parse: fn(&str) -> Document,
+        folder: &Folder,
+        base: &str,
+    ) -> String {
         let mut embedded = String::new();
-        let mut is_in_code = false;
+        let mut done = 0;
 
-        for mut rest in markdown.split_inclusive('\n') {
-            is_in_code ^= ["```", "~~~"].iter().any(|fence| rest.trim_start().starts_with(fence));
-            let mut backticks = 0;
-            while let Some((before, after)) = rest.split_once("![").filter(|_| !is_in_code) {
-                embedded.extend([before, "!["]);
-                rest = after;
-                backticks += before.matches('`').count();
-
-                let Some(image) = Written::at(after) else { continue };
-                let address = match self.address(folder, base, image.path) {
-                    Ok(address) => address,
-                    // A text may hold its picture already, or show the syntax as code.
-                    Err(_) if image.path.starts_with("data:") || backticks % 2 == 1 => continue,
-                    Err(reason) => {
-                        self.unshown.push(Unshown { path: image.path.to_owned(), reason });
-                        continue;
-                    }
-                };
-                let description = Some(image.description).filter(|it| !it.trim().is_empty());
-                embedded += &format!("{}]({address})", description.unwrap_or(image.path));
-                rest = &after[image.length..];
+        for image in parse(markdown).elements() {
+            let Kind::Image { address: path } = &image.kind else { continue };
+            // A text may hold its picture already, and a description may hold another picture.
+            if path.is_empty() || path.starts_with("data:") || image.source.start < done {
+                continue;
             }
-            embedded += rest;
+
+            match self.address(folder, base, path) {
+                Ok(address) => {
+                    let description = prose(&image.children);
+                    let name = if description.trim().is_empty() { path } else { &description };
+                    embedded += &markdown[done..image.source.start];
+                    embedded += &format!("![{}]({address})", name.replace(['[', ']', '\\'], ""));
+                    done = image.source.end;
+                }
+                Err(reason) => self.unshown.push(Unshown { path: path.clone(), reason }),
+            }
         }
-        embedded
+        embedded + &markdown[done..]
     }
 
     fn address(&mut self, folder: &Folder, base: &str, path: &str) -> Result<String, Reason> {
@@ -169,20 +173,4 @@ fn locate(folder: &Folder, base: &str, written: &str) -> Result<String, Reason> 
     let beside = folder.entries(parent).unwrap_or_default();
     let meant = suggest::closest(name, beside.iter().map(|entry| entry.name.as_str()));
     Err(Reason::Missing(meant.map(str::to_owned)))
-}
-
-/// What follows `![`: `description](path "title")`.
-struct Written<'t> {
-    description: &'t str,
-    path: &'t str,
-    length: usize,
-}
-
-impl<'t> Written<'t> {
-    fn at(text: &'t str) -> Option<Self> {
-        let (description, rest) = text[..text.floor_char_boundary(REACH)].split_once(']')?;
-        let (target, _) = rest.strip_prefix('(')?.split_once(')')?;
-        let length = description.len() + target.len() + "]()".len();
-        Some(Self { description, path: target.split_whitespace().next()?, length })
-    }
 }

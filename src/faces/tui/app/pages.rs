@@ -1,7 +1,7 @@
 //! Carries out what a page of a story asks for, and follows the scripts that pages start.
 
 use podlab_app::action::Action;
-use podlab_app::guidance::{node_shell, story_commands};
+use podlab_app::guidance::{node_shell, statements};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::reading::{Item, Look, PageCommand, Place};
@@ -75,7 +75,7 @@ fn copy(ui: &mut Ui, snippet: &Snippet) {
     let code = &snippet.code;
     let is_manifest =
         code.lines().any(|line| line.starts_with("apiVersion:")) && !code.contains("<<");
-    let is_command = !is_manifest && (snippet.is_shell() || story_commands::is_command(code));
+    let is_command = !is_manifest && (snippet.is_shell() || statements::is_command(code));
 
     if is_command {
         let host = active.terminal().and_then(node_shell::prompt).map(|prompt| prompt.host);

@@ -5,11 +5,15 @@ use ratatui::layout::Rect;
 
 use podlab_app::compat::action::{Action, to_living};
 use podlab_app::compat::screen_name::ScreenName;
+use podlab_app::compat::text_view::{Device, PageBlock, page_block};
+use podlab_app::plain::block::Block;
 use podlab_model::ObjectKey;
 
 use super::context::ScreenContext;
 use super::transcript::Transcript;
 use super::ui_command::UiCommand;
+use crate::app::App;
+use crate::plain::PlainMode;
 use crate::screen::hall::HallScreen;
 use crate::screen::help::Help;
 use crate::screen::route::RouteScreen;
@@ -79,5 +83,20 @@ impl Transcript {
     #[must_use]
     pub fn new(context: &ScreenContext<'_>, columns: usize) -> Self {
         Self::of(&context.living(), columns)
+    }
+}
+
+impl PlainMode {
+    /// For a program that shows the blocks as a web page.
+    #[must_use]
+    pub fn on_page(device: Device) -> Self {
+        Self::with_device(Some(device))
+    }
+
+    /// Turns the keys and commands that blocks name into buttons.
+    #[must_use]
+    pub fn for_page(&self, app: &App, blocks: Vec<Block>) -> Vec<PageBlock> {
+        let device = self.device.unwrap_or(Device::Other);
+        blocks.into_iter().map(|block| page_block(block, &app.ui.locale, device)).collect()
     }
 }

@@ -19,7 +19,8 @@ use crate::screen_context::ScreenContext;
 use crate::screen::terminal_io;
 use crate::widget::terminal_buffer::TerminalBuffer;
 use podlab_app::compat::console::ConsoleOutput;
-use podlab_app::compat::text_view::{Device, PageBlock, page_block};
+use podlab_app::compat::text_view;
+use podlab_app::compat::text_view::Device;
 use podlab_app::guidance::unmet;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::story::{self, Part};
@@ -34,8 +35,8 @@ pub(crate) use words::answer_words;
 /// Remembers what has been printed.
 #[derive(Default)]
 pub struct PlainMode {
-    /// `None` in a terminal.
-    device: Option<Device>,
+    /// Only the released [`Self::on_page`] sets it.
+    pub(crate) device: Option<Device>,
     /// `None` before the first output.
     place: Option<Place>,
     printed_parts: SortedSet<Part>,
@@ -69,17 +70,8 @@ enum Place {
 }
 
 impl PlainMode {
-    /// For a program that shows the blocks as a web page.
-    #[must_use]
-    pub fn on_page(device: Device) -> Self {
-        Self { device: Some(device), ..Self::default() }
-    }
-
-    /// Turns the keys and commands that blocks name into buttons.
-    #[must_use]
-    pub fn for_page(&self, app: &App, blocks: Vec<Block>) -> Vec<PageBlock> {
-        let device = self.device.unwrap_or(Device::Other);
-        blocks.into_iter().map(|block| page_block(block, &app.ui.locale, device)).collect()
+    pub(crate) fn with_device(device: Option<Device>) -> Self {
+        Self { device, ..Self::default() }
     }
 
     /// What has happened since the last call.
@@ -96,7 +88,7 @@ impl PlainMode {
         };
         let is_new = self.place != Some(place);
         if is_new {
-            *self = Self { place: Some(place), device: self.device, ..Self::default() };
+            *self = Self { place: Some(place), ..Self::with_device(self.device) };
         }
 
         // Other persistent messages point to the story, which is printed here anyway.
@@ -111,7 +103,10 @@ impl PlainMode {
         let context = app.ui.context(ScreenName::Lesson);
         let Some(active) = &app.ui.active else {
             if is_new && app.ui.class.is_none() {
-                blocks.extend(story::home(&context, self.device));
+                blocks.extend(match self.device {
+                    None => story::home(&context),
+                    Some(device) => text_view::home(&context, device),
+                });
             }
             return blocks;
         };
@@ -120,7 +115,10 @@ impl PlainMode {
         let parts = story::parts(lesson);
         let new_parts = parts.iter().filter(|part| !self.printed_parts.contains(part));
         let story: Vec<Block> = new_parts
-            .flat_map(|part| story::blocks(*part, lesson, &context, self.device))
+            .flat_map(|part| match self.device {
+                None => story::blocks(*part, lesson, &context),
+                Some(device) => text_view::blocks(*part, lesson, &context, device),
+            })
             .collect();
         // Replaced and not extended: what a rewind has removed is printed again when it returns.
         self.printed_parts = parts.into_iter().collect();

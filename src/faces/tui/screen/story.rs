@@ -4,10 +4,11 @@ use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
-use podlab_app::guidance::{ending, question, unmet};
+use podlab_app::guidance::question::Verdict;
+use podlab_app::guidance::story::Part;
+use podlab_app::guidance::{ending, question, story, unmet};
 use podlab_app::symbols::Meaning;
-use podlab_classroom::handout::is_withheld;
-use podlab_scenario::teaching::{Asked, Teaching};
+use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
 use crate::screen_context::ScreenContext;
@@ -77,50 +78,15 @@ impl Draft {
 
 impl Story<'_> {
     pub(crate) fn typeset(&self) -> Typeset {
-        let lesson = self.lesson;
         let mut story = Draft::default();
-        let steps = lesson.scenario().spec().steps.iter().zip(lesson.steps());
-        let question = self.open_question();
-
         // Earlier steps stay in the story, so that the learner can scroll back to them.
-        for (index, (step, state)) in steps.enumerate().take(lesson.shown() + 1) {
-            story.begin_step(self.rule(index), self.markdown(self.context.read(&step.say)));
-            let is_open = index == lesson.shown() && question.is_some();
-            let asked = question::asked(self.context, lesson, index).filter(|_| !is_open);
-            // The verdict on a prediction comes last, since it is the newest.
-            let is_late = !Teaching::of(lesson.scenario()).replies(index).is_empty();
-            let (late, early) = match asked {
-                Some(asked) if is_late && asked.is_revealed => (Some(asked), None),
-                asked => (None, asked),
-            };
-            early.iter().for_each(|asked| self.add_answered(asked, &mut story));
-            for (number, hint) in (1..).zip(&state.hints) {
-                let heading = format!("{} {number}", self.context.text("lesson-hint"));
-                let text = self.context.read(hint);
-                story.add_remark(self.section(&heading, Meaning::Key, text));
-            }
-            if let Some(asked) = late {
-                self.add_answered(&asked, &mut story);
-                story.parts.remark.clone_from(&story.parts.explanation);
-            }
-            self.add_missed_goal(index, &mut story);
+        for part in story::parts(self.lesson) {
+            self.add(part, &mut story);
         }
+        let next_lesson = self.next_lesson().map(|rows| story.text.append_paragraph(rows));
 
-        // A goal with `always` can be lost before its step is shown.
-        for index in lesson.shown() + 1..lesson.steps().len() {
-            self.add_missed_goal(index, &mut story);
-        }
-
-        let mut next_lesson = None;
-        if lesson.is_finished() {
-            story.begin_step(self.rule(lesson.shown()), self.debrief());
-            next_lesson = self.next_lesson().map(|rows| story.text.append_paragraph(rows));
-        } else if !lesson.is_solved() {
-            self.add_mistakes(&mut story);
-        }
-
-        // It comes last, so that it can stay in sight below the rest.
-        if let Some(Question { text, options }) = question {
+        // An open question comes last, so that it can stay in sight below the rest.
+        if let Some(Question { text, options }) = self.open_question() {
             let rows = story.text.append_paragraph(text);
             let moved = |option: Range<usize>| option.start + rows.start..option.end + rows.start;
             story.parts.options = options.into_iter().map(moved).collect();
@@ -131,8 +97,40 @@ impl Story<'_> {
         Typeset { story: RenderedStory { lines, ..story.parts }, code, next_lesson }
     }
 
+    fn add(&self, part: Part, story: &mut Draft) {
+        let (context, lesson) = (self.context, self.lesson);
+        let spec = lesson.scenario().spec();
+
+        match part {
+            Part::Step { step } => story
+                .begin_step(self.rule(step), self.markdown(context.read(&spec.steps[step].say))),
+            // The pane has few rows, so a closed question is drawn right above its verdict.
+            Part::Question { .. } => {}
+            Part::Verdict { step, is_late } => {
+                let Some(asked) = question::asked(context, lesson, step) else { return };
+                self.add_answered(&asked, story);
+                if is_late {
+                    story.parts.remark.clone_from(&story.parts.explanation);
+                }
+            }
+            Part::Hint { step, index } => {
+                let heading = format!("{} {}", context.text("lesson-hint"), index + 1);
+                let text = context.read(&lesson.steps()[step].hints[index]);
+                story.add_remark(self.section(&heading, Meaning::Key, text));
+            }
+            Part::LostGoal { step } => self.add_missed_goal(step, story),
+            Part::Mistake { index } => {
+                let symbol = context.theme.symbol(Meaning::Warning);
+                let heading = format!("{symbol} {}", context.text("lesson-mistake"));
+                let text = context.read(&spec.wrong[index].because);
+                story.add_remark(self.section(&heading, Meaning::Warning, text));
+            }
+            Part::Debrief => story.begin_step(self.rule(lesson.shown()), self.debrief()),
+        }
+    }
+
     fn markdown(&self, text: &str) -> Passage {
-        markdown::passage(text, self.columns, self.context.theme)
+        markdown::typeset(&self.context.document(text), self.columns, self.context.theme)
     }
 
     /// A text in one style behind `head`. Code in it is not marked.
@@ -171,20 +169,6 @@ impl Story<'_> {
         story.add_remark(lines);
     }
 
-    /// Adds the wrong answers that are recognised now.
-    fn add_mistakes(&self, story: &mut Draft) {
-        let context = self.context;
-        for (wrong, _) in self.lesson.mistakes().filter(|(_, mistake)| mistake.is_present) {
-            let heading = format!(
-                "{} {}",
-                context.theme.symbol(Meaning::Warning),
-                context.text("lesson-mistake")
-            );
-            let lines = self.section(&heading, Meaning::Warning, context.read(&wrong.because));
-            story.add_remark(lines);
-        }
-    }
-
     pub(super) fn open_question(&self) -> Option<Question> {
         self.lesson.shown_question()?;
         let asked = question::asked(self.context, self.lesson, self.lesson.shown())?;
@@ -220,8 +204,7 @@ impl Story<'_> {
     /// A question with its explanation. A recorded attempt may have skipped it.
     fn add_answered(&self, asked: &Asked<'_>, story: &mut Draft) {
         let (context, predict) = (self.context, asked.predict);
-        // In a class the right answer comes from the server, and is not known at first.
-        let is_known = asked.is_revealed && !is_withheld(&predict.because);
+        let is_known = question::is_answer_known(asked);
 
         let marks = |place: usize| {
             let option = asked.order[place];
@@ -235,18 +218,10 @@ impl Story<'_> {
         };
         story.text.append_paragraph(self.question(asked, marks).text);
 
-        let because = context.read(&predict.because);
-        let explanation = match asked.answer.filter(|_| is_known) {
-            _ if !asked.is_revealed => self.tinted(&context.text("lesson-noted"), Meaning::Muted),
-            Some(given) if given.is_right => {
-                self.section(&context.text("lesson-right"), Meaning::Good, because)
-            }
-            Some(_) => {
-                let reply = asked.reply().map_or("", |reply| context.read(reply));
-                let text = format!("{reply}\n\n{because}");
-                self.section(&context.text("lesson-wrong"), Meaning::Warning, &text)
-            }
-            None => self.markdown(because),
+        let explanation = match question::verdict(context, asked) {
+            Verdict::Pending(text) => self.tinted(&text, Meaning::Muted),
+            Verdict::Unjudged(text) => self.markdown(&text),
+            Verdict::Judged { title, meaning, text } => self.section(&title, meaning, &text),
         };
         story.parts.explanation = Some(story.text.append_paragraph(explanation));
     }

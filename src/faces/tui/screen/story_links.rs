@@ -9,9 +9,7 @@ use ratatui::style::Modifier;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::guidance::story_code::{
-    BlockCommand, commands_in_block, is_inline_command, named_key,
-};
+use podlab_app::guidance::story_code::{BlockCommand, is_inline_command, named_key};
 use podlab_app::guidance::story_commands;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
@@ -53,20 +51,20 @@ pub(super) fn paint(
             let row = Rect { y: area.y + at(place).y, height: 1, ..area };
             buffer.set_style(row, theme.surface(Surface::Shell));
         }
-        for command in commands_in_block(&code.text) {
+        for command in &code.commands {
             let mark = if next.as_ref().is_some_and(|next| command.is(next)) {
                 Some((theme.pick("▸", ">"), Meaning::Key))
             } else {
                 let has_run = story_commands::has_run(context, &command.text);
                 has_run.then(|| (theme.symbol(Meaning::Good), Meaning::Good))
             };
-            let first = places_of(code, &command).next().filter(is_shown);
+            let first = places_of(code, command).next().filter(is_shown);
             if let Some(((mark, meaning), place)) = mark.zip(first) {
                 let column = place.columns.start.saturating_sub(BAR_WIDTH) as u16;
                 text::put_at(buffer, area, (column, at(place).y), mark, theme.style(meaning));
             }
 
-            for place in places_of(code, &command).filter(is_shown) {
+            for place in places_of(code, command).filter(is_shown) {
                 let Position { x, y } = at(place);
                 let cells = Rect::new(area.x + x, area.y + y, place.columns.len() as u16, 1);
                 buffer.set_style(cells.intersection(area), theme.command());
@@ -138,10 +136,10 @@ pub(super) fn commands_within(code: &[Code], rows: &Range<usize>) -> Vec<PlacedC
     let is_within = |code: &&Code| code.places.first().is_some_and(|it| rows.contains(&it.row));
     let mut commands = Vec::new();
     for code in code.iter().filter(|code| code.is_block).filter(is_within) {
-        for command in commands_in_block(&code.text) {
-            let rows: Vec<usize> = places_of(code, &command).map(|place| place.row).collect();
+        for command in &code.commands {
+            let rows: Vec<usize> = places_of(code, command).map(|place| place.row).collect();
             let rows = rows.first().zip(rows.last()).map(|(first, last)| *first..last + 1);
-            commands.extend(rows.map(|rows| PlacedCommand { command, rows }));
+            commands.extend(rows.map(|rows| PlacedCommand { command: command.clone(), rows }));
         }
     }
     commands

@@ -3,7 +3,10 @@
 use ratatui::text::Line;
 
 use podlab_app::symbols::Glyphs;
+use podlab_app::text::yaml_lines;
+use podlab_app::web::run::Run;
 
+use crate::cells;
 use crate::theme::{Colours, Theme};
 use crate::typeset::markdown::{lines, paint_yaml};
 
@@ -100,4 +103,12 @@ fn yaml_keeps_every_character() {
         .map(|line| line.iter().map(|(text, _)| text.as_str()).collect())
         .collect();
     assert_eq!(lines, ["a:", "  - b: \"c\" # d"]);
+}
+
+#[test]
+fn yaml_has_the_same_colours_on_a_page_as_in_a_terminal() {
+    let theme = Theme { colours: Colours::Indexed, glyphs: Glyphs::Unicode };
+    let text = "a: &b [1, true, \"c\"] # d\n";
+    let in_terminal = Vec::from_iter(paint_yaml(text, theme).into_iter().map(cells::of_pieces));
+    assert_eq!(yaml_lines(text, Run::of_yaml), in_terminal);
 }

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_app::guidance::story_commands::is_command;
+use podlab_app::guidance::statements::is_command;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
 

@@ -111,3 +111,38 @@ fn each_step_suggests_its_own_commands_and_none_that_was_skipped_before() {
 
     assert_eq!(follow(&mut learner), ["kubectl get ns", "kubectl create ns b", "kubectl get ns"]);
 }
+
+fn reading(say: &str, hint: &str) -> Learner {
+    let text = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: tea}}\nspec:\n  title: A\n  \
+        settle: 1s\n  steps:\n  - say: {say:?}\n    hints: [{hint:?}]\n    \
+        goal: {{title: A, expr: \"exists('Namespace', 'a')\"}}\n"
+    );
+    Learner::of(podlab_scenario::load("tea.yaml", &text).unwrap().into(), LARGE)
+}
+
+#[test]
+fn fenced_commands_are_suggested_without_their_comments_and_output() {
+    let say = "1. First\n\n   ```sh\n   # Look around.\n   uname -s\n   kubectl create \\\n     ns b\n   \
+        namespace/b created\n   ```\n\n~~~console\n$ whoami\nroot\n~~~\n\n\
+        ```text\nkubectl get KIND\n```\n\n```yaml\nargs:\n    cat /etc/hosts\n```";
+    let mut learner = reading(say, "Try this:\n\n```bash\nkubectl get ns\n```");
+    assert_eq!(follow(&mut learner), ["uname -s", "kubectl create ns b", "whoami"]);
+
+    learner.press("alt-h");
+    assert_eq!(follow(&mut learner), ["kubectl get ns"]);
+}
+
+#[test]
+fn the_usual_tools_of_a_shell_are_suggested_in_their_order() {
+    let commands = ["mkdir site", "echo hi > site/a", "time kubectl get ns", "cat site/a"];
+    let say = format!("Run:\n\n    {}\n    echo   1/1   Running", commands.join("\n    "));
+    assert_eq!(follow(&mut reading(&say, "None.")), commands);
+}
+
+#[test]
+fn the_lines_within_a_here_document_or_a_loop_are_no_commands_of_their_own() {
+    let say = "```sh\ncat > a <<EOF\necho a\n\nkubectl get ns\nEOF\nfor a in 1 2\ndo\necho $a\ndone\nsh a\n```";
+    let commands = story_commands::all(&reading(say, "None.").app.ui.context(ScreenName::Prompt));
+    assert_eq!(commands, ["cat > a <<EOF", "for a in 1 2", "sh a"]);
+}

@@ -1,14 +1,15 @@
 //! Renders Markdown as lines of styled text.
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
 
-use podlab_app::chinese_emphasis::{is_wide, with_separators, without_separators};
+use podlab_app::guidance::statements::looks_like_command;
+use podlab_app::guidance::story_code::commands_in_block;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::yaml_lines;
 use podlab_model::yaml;
+use podlab_scenario::markdown::{CodeBlock, Document, Element, Kind, Node};
 
 use super::code_places;
 use super::line_wrap::{Piece, wrap};
@@ -28,17 +29,16 @@ pub fn lines(text: &str, columns: usize, theme: Theme) -> Vec<Line<'static>> {
 
 /// The same, with the places of the code outside of tables.
 pub(crate) fn passage(text: &str, columns: usize, theme: Theme) -> Passage {
+    typeset(&Document::parse(text), columns, theme)
+}
+
+pub(crate) fn typeset(document: &Document, columns: usize, theme: Theme) -> Passage {
     let mut writer = Writer::new(columns.max(8), theme);
-    for event in Parser::new_ext(
-        &with_separators(text),
-        Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TABLES,
-    ) {
-        writer.take(without_separators(event));
-    }
+    document.nodes.iter().for_each(|node| writer.write(node));
     writer.finish()
 }
 
-/// Turns the events of the parser into lines.
+/// Turns the nodes of a document into lines.
 struct Writer {
     columns: usize,
     theme: Theme,
@@ -57,14 +57,7 @@ struct Writer {
     bullet: Option<String>,
     /// How many block quotes are open.
     quotes: usize,
-    code: Option<CodeBlock>,
     table: Option<MarkdownTable>,
-}
-
-struct CodeBlock {
-    /// Empty if the block names none.
-    language: String,
-    code: String,
 }
 
 impl Writer {
@@ -80,7 +73,6 @@ impl Writer {
             lists: Vec::new(),
             bullet: None,
             quotes: 0,
-            code: None,
             table: None,
         }
     }
@@ -93,78 +85,51 @@ impl Writer {
         self.styles.push(change(self.style()));
     }
 
-    fn take(&mut self, event: Event<'_>) {
-        match event {
-            Event::Start(tag) => self.start(&tag),
-            Event::End(tag) => self.end(tag),
-            Event::Text(text) if text.is_empty() => {}
-            // `<none>` looks like HTML.
-            Event::Text(text) | Event::InlineHtml(text) => match &mut self.code {
-                Some(block) => block.code.push_str(&text),
-                None => {
-                    self.join_chinese(&text);
-                    self.pieces.push((text.into_string(), self.style()));
-                }
-            },
-            Event::Code(code) => {
+    fn write(&mut self, node: &Node) {
+        match node {
+            // A terminal has no use for comments and for the layout of a web page.
+            Node::Element(Element { kind: Kind::Html, .. }) => {}
+            Node::Element(Element { kind, children, .. }) => {
+                self.start(kind);
+                children.iter().for_each(|child| self.write(child));
+                self.end(kind);
+            }
+            Node::CodeBlock(block) => self.write_code(block),
+            Node::Text(text) => self.pieces.push((text.clone(), self.style())),
+            Node::Code(code) => {
                 let style = self.theme.style(Meaning::Key);
                 self.code_pieces.push(self.pieces.len());
-                self.pieces.push((code.into_string(), style));
+                self.pieces.push((code.clone(), style));
             }
-            Event::SoftBreak => self.pieces.push((" ".into(), self.style())),
-            Event::HardBreak => self.flush(),
-            Event::Rule => {
+            Node::LineBreak => self.flush(),
+            Node::Rule => {
                 let rule = self.theme.pick("─", "-").repeat(self.columns);
                 self.out.push(Line::styled(rule, self.theme.style(Meaning::Frame)));
             }
-            _ => {}
         }
     }
 
-    /// Removes the space of a line break in the source between two Chinese characters.
-    fn join_chinese(&mut self, next: &str) {
-        if let [.., (before, _), (gap, _)] = self.pieces.as_slice()
-            && gap == " "
-            && self.code_pieces.last() != Some(&(self.pieces.len() - 1))
-            && before.ends_with(is_wide)
-            && next.starts_with(is_wide)
-        {
-            self.pieces.pop();
-        }
-    }
-
-    fn start(&mut self, tag: &Tag<'_>) {
-        match tag {
-            Tag::Paragraph => self.gap(),
-            Tag::Heading { level, .. } => {
+    fn start(&mut self, kind: &Kind) {
+        match kind {
+            Kind::Paragraph => self.gap(),
+            Kind::Heading { level } => {
                 self.gap();
                 let accent = self.theme.style(Meaning::Accent);
-                let style = if *level == HeadingLevel::H1 {
-                    accent.add_modifier(Modifier::UNDERLINED)
-                } else {
-                    accent
-                };
+                let style =
+                    if *level == 1 { accent.add_modifier(Modifier::UNDERLINED) } else { accent };
                 self.styles.push(style);
             }
-            Tag::Strong => self.push_style(|style| style.add_modifier(Modifier::BOLD)),
-            Tag::Emphasis => self.push_style(|style| style.add_modifier(Modifier::ITALIC)),
-            Tag::Strikethrough => {
+            Kind::Strong => self.push_style(|style| style.add_modifier(Modifier::BOLD)),
+            Kind::Emphasis => self.push_style(|style| style.add_modifier(Modifier::ITALIC)),
+            Kind::Strikethrough => {
                 self.push_style(|style| style.add_modifier(Modifier::CROSSED_OUT))
             }
-            Tag::Link { .. } => self.push_style(|style| style.add_modifier(Modifier::UNDERLINED)),
-            Tag::BlockQuote(_) => {
+            Kind::Link { .. } => self.push_style(|style| style.add_modifier(Modifier::UNDERLINED)),
+            Kind::Quote => {
                 self.gap();
                 self.quotes += 1;
             }
-            Tag::CodeBlock(kind) => {
-                self.gap();
-                let language = match kind {
-                    CodeBlockKind::Fenced(language) => language.to_string(),
-                    CodeBlockKind::Indented => String::new(),
-                };
-                self.code = Some(CodeBlock { language, code: String::new() });
-            }
-            Tag::List(first) => {
+            Kind::List { first } => {
                 // A nested list follows its item without a blank line.
                 if self.lists.is_empty() {
                     self.gap();
@@ -173,7 +138,7 @@ impl Writer {
                 }
                 self.lists.push(*first);
             }
-            Tag::Item => {
+            Kind::Item => {
                 let bullet = self.theme.pick("•", "*");
                 self.bullet = Some(match self.lists.last_mut() {
                     Some(Some(number)) => {
@@ -183,44 +148,43 @@ impl Writer {
                     _ => format!("{bullet} "),
                 });
             }
-            Tag::Table(_) => {
+            Kind::Table => {
                 self.gap();
                 self.table = Some(MarkdownTable::default());
             }
-            Tag::TableHead => self.push_style(|style| style.add_modifier(Modifier::BOLD)),
+            Kind::TableHead => self.push_style(|style| style.add_modifier(Modifier::BOLD)),
             _ => {}
         }
     }
 
-    fn end(&mut self, tag: TagEnd) {
-        match tag {
-            TagEnd::Paragraph | TagEnd::Item => self.flush(),
-            TagEnd::Heading(_) => {
+    fn end(&mut self, kind: &Kind) {
+        match kind {
+            Kind::Paragraph | Kind::Item => self.flush(),
+            Kind::Heading { .. } => {
                 self.flush();
                 self.styles.pop();
             }
-            TagEnd::Strong | TagEnd::Emphasis | TagEnd::Strikethrough | TagEnd::Link => {
+            Kind::Strong | Kind::Emphasis | Kind::Strikethrough | Kind::Link { .. } => {
                 self.styles.pop();
             }
-            TagEnd::BlockQuote(_) => self.quotes = self.quotes.saturating_sub(1),
-            TagEnd::TableCell => {
+            Kind::Quote => self.quotes = self.quotes.saturating_sub(1),
+            Kind::TableCell => {
                 self.code_pieces.clear();
                 let pieces = std::mem::take(&mut self.pieces);
                 if let Some(table) = &mut self.table {
                     table.add_cell(pieces);
                 }
             }
-            TagEnd::TableHead => {
+            Kind::TableHead => {
                 self.styles.pop();
                 self.end_row();
             }
-            TagEnd::TableRow => self.end_row(),
-            TagEnd::Table => {
+            Kind::TableRow => self.end_row(),
+            Kind::Table => {
                 let table = self.table.take().unwrap_or_default();
                 self.out.extend(table.lines(self.columns, self.theme));
             }
-            TagEnd::CodeBlock => self.write_code(),
-            TagEnd::List(_) => {
+            Kind::List { .. } => {
                 self.lists.pop();
                 self.bullet = None;
             }
@@ -265,7 +229,12 @@ impl Writer {
         let rows = wrap(&pieces, available);
         for index in std::mem::take(&mut self.code_pieces).into_iter().take(PLACED_CODE_MAX) {
             let places = code_places::find(&pieces, index, &rows, (self.out.len(), first.width()));
-            self.written_code.push(Code { text: pieces[index].0.clone(), is_block: false, places });
+            self.written_code.push(Code {
+                text: pieces[index].0.clone(),
+                is_block: false,
+                commands: Vec::new(),
+                places,
+            });
         }
 
         for (number, line) in rows.into_iter().enumerate() {
@@ -276,18 +245,19 @@ impl Writer {
         }
     }
 
-    fn write_code(&mut self) {
-        let Some(CodeBlock { language, code }) = self.code.take() else { return };
+    fn write_code(&mut self, block: &CodeBlock) {
+        self.gap();
+        let CodeBlock { language, code } = block;
         let bar = self.theme.pick("▏ ", "| ");
         let indent = " ".repeat(if self.lists.is_empty() { 0 } else { self.lists.len() * 2 });
 
         let available = self.columns.saturating_sub(indent.width() + 2).max(4);
         let rows_by_line: Vec<Vec<Vec<Piece>>> = match language.as_str() {
             "yaml" | "yml" => {
-                let lines = paint_yaml(&code, self.theme);
+                let lines = paint_yaml(code, self.theme);
                 lines.iter().map(|line| code_rows(line, available)).collect()
             }
-            _ => script_rows(&code, &language, available, self.theme.style(Meaning::Input)),
+            _ => script_rows(code, language, available, self.theme.style(Meaning::Input)),
         };
 
         let mut places = Vec::new();
@@ -303,7 +273,12 @@ impl Writer {
                 self.out.push(row);
             }
         }
-        self.written_code.push(Code { text: code, is_block: true, places });
+        self.written_code.push(Code {
+            text: code.clone(),
+            is_block: true,
+            commands: commands_in_block(block),
+            places,
+        });
     }
 
     fn finish(mut self) -> Passage {
@@ -339,16 +314,6 @@ fn script_rows(code: &str, language: &str, columns: usize, style: Style) -> Vec<
         }
     }
     rows
-}
-
-/// A block without a language may also be YAML or output. A command begins with an assignment or
-/// the name of a program, and has no columns.
-fn looks_like_command(line: &str) -> bool {
-    let first = line.split([' ', '=']).next().unwrap_or_default();
-    let is_assignment = line[first.len()..].starts_with('=');
-    let is_name = first.chars().all(|sign| sign.is_ascii_alphanumeric() || "-_./".contains(sign));
-    let is_lower = first.starts_with(|sign: char| sign.is_ascii_lowercase() || "./".contains(sign));
-    is_name && (is_assignment || is_lower) && !line.contains("  ")
 }
 
 fn yaml_style(class: yaml::Class, theme: Theme) -> Style {

@@ -4,6 +4,8 @@ use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
+use podlab_app::guidance::story_code::BlockCommand;
+
 #[derive(Clone, Default)]
 pub(crate) struct Passage {
     pub(crate) lines: Vec<Line<'static>>,
@@ -15,6 +17,8 @@ pub(crate) struct Passage {
 pub(crate) struct Code {
     pub(crate) text: String,
     pub(crate) is_block: bool,
+    /// The commands of a block.
+    pub(crate) commands: Vec<BlockCommand>,
     /// One for each row that it has.
     pub(crate) places: Vec<Place>,
 }

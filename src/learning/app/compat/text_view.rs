@@ -1,16 +1,19 @@
-//! The blocks of the plain mode for a web page, which has buttons where a terminal has keys.
+//! The former text view: the blocks of the plain mode for a web page, with buttons in place of keys.
 //!
 //! A key that a text names becomes a button that says what it does, and "press" becomes "tap".
 //! Remarks in parentheses on keys that only lead from pane to pane are left out.
 
 use serde::{Deserialize, Serialize};
 
-use podlab_scenario::Language;
+use podlab_scenario::{Language, Lesson};
 
 use crate::action::{Action, View};
+use crate::context::Context;
+use crate::guidance::ending;
 use crate::guidance::story_code::{self, NamedKey};
 use crate::locale::Locale;
-use crate::plain::block::Block;
+use crate::plain::block::{Block, from_markdown};
+use crate::plain::story::{self, Part};
 
 /// What the page is used with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -54,6 +57,41 @@ pub enum Piece {
     },
 }
 
+/// The list of lessons, whose introduction speaks of buttons.
+#[must_use]
+pub fn home(context: &Context<'_>, device: Device) -> Vec<Block> {
+    let mut blocks = story::home(context);
+    if let Some(first) = blocks.iter_mut().find(|block| matches!(block, Block::Text(_))) {
+        *first = Block::Text(introduction(context, "page-home", device));
+    }
+    blocks
+}
+
+/// A part of a story, in the words of a page.
+#[must_use]
+pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>, device: Device) -> Vec<Block> {
+    let mut blocks = story::blocks(part, lesson, context);
+    if part == Part::Title {
+        blocks.splice(1.., from_markdown(&introduction(context, "page-lesson", device)));
+    }
+
+    // A terminal prints the word `next` before the title of the next lesson, and a button does not.
+    for block in &mut blocks {
+        if let Block::Choice { line, label } = block
+            && line == "next"
+            && let Some(next) = ending::next_lesson(context)
+        {
+            *label = ending::next_title(context, &next);
+        }
+    }
+    blocks
+}
+
+fn introduction(context: &Context<'_>, id: &str, device: Device) -> String {
+    context.sentence(id, &[("device", if device == Device::Touch { "touch" } else { "other" })])
+}
+
+/// Turns the keys and commands that a block names into buttons.
 pub fn page_block(block: Block, locale: &Locale, device: Device) -> PageBlock {
     match block {
         Block::Text(text) => PageBlock::Paragraph(pieces(&text, locale, device)),

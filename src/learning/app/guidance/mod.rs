@@ -12,6 +12,8 @@ pub mod node_shell;
 pub mod pages;
 pub mod question;
 pub mod secrets;
+pub mod statements;
+pub mod story;
 pub mod story_code;
 pub mod story_commands;
 pub mod suggestion;

@@ -1,9 +1,11 @@
 //! The question of a step as this learner has it.
 
+use podlab_classroom::handout::is_withheld;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Lesson, LessonAction};
 
 use crate::context::Context;
+use crate::symbols::Meaning;
 
 pub fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Option<Asked<'l>> {
     Asked::of(lesson, step, context.cluster()?.seed())
@@ -13,4 +15,38 @@ pub fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Opti
 pub fn choose(context: &Context<'_>, lesson: &Lesson, place: usize) -> Option<LessonAction> {
     lesson.shown_question()?;
     Some(lesson.answer_action(*asked(context, lesson, lesson.shown())?.order.get(place)?))
+}
+
+/// What the learner is told once a question is closed. The texts are Markdown.
+pub enum Verdict {
+    /// The cluster has yet to show whether the prediction was right.
+    Pending(String),
+    /// The question was skipped, or the class's server has not sent the answer yet.
+    Unjudged(String),
+    Judged {
+        title: String,
+        meaning: Meaning,
+        text: String,
+    },
+}
+
+/// In a class the right answer comes from the server, and is not known at first.
+#[must_use]
+pub fn is_answer_known(asked: &Asked<'_>) -> bool {
+    asked.is_revealed && !is_withheld(&asked.predict.because)
+}
+
+#[must_use]
+pub fn verdict(context: &Context<'_>, asked: &Asked<'_>) -> Verdict {
+    let because = context.read(&asked.predict.because).to_owned();
+    let (title, meaning, text) = match asked.answer.filter(|_| is_answer_known(asked)) {
+        _ if !asked.is_revealed => return Verdict::Pending(context.text("lesson-noted")),
+        None => return Verdict::Unjudged(because),
+        Some(given) if given.is_right => ("lesson-right", Meaning::Good, because),
+        Some(_) => {
+            let reply = asked.reply().map_or("", |reply| context.read(reply));
+            ("lesson-wrong", Meaning::Warning, format!("{reply}\n\n{because}"))
+        }
+    };
+    Verdict::Judged { title: context.text(title), meaning, text }
 }

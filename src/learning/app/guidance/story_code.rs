@@ -2,8 +2,10 @@
 
 use std::ops::Range;
 
-use super::here_document::here_document_end;
-use super::{node_shell, story_commands};
+use podlab_scenario::markdown::CodeBlock;
+
+use super::statements::Statement;
+use super::{node_shell, statements};
 use crate::action::{Action, View};
 use crate::keymap;
 use crate::screen_name::ScreenName;
@@ -12,6 +14,7 @@ use crate::screen_name::ScreenName;
 const NO_KEYS: [&str; 3] = [">", "=", "!"];
 
 /// A command in a block of code, with its here-document.
+#[derive(Clone)]
 pub struct BlockCommand {
     /// The lines of the block.
     pub lines: Range<usize>,
@@ -23,36 +26,24 @@ pub struct BlockCommand {
 impl BlockCommand {
     /// A suggestion is the first line of a command, up to an ellipsis.
     pub fn is(&self, suggestion: &str) -> bool {
-        self.text.split(['\n', '…']).next() == Some(suggestion)
+        statements::suggestion(&self.text) == suggestion
     }
 }
 
-pub fn commands_in_block(code: &str) -> Vec<BlockCommand> {
-    let mut commands: Vec<BlockCommand> = Vec::new();
+pub fn commands_in_block(block: &CodeBlock) -> Vec<BlockCommand> {
+    let mut commands = Vec::new();
     let mut node: Option<String> = None;
-    let mut document_end: Option<String> = None;
 
-    for (number, line) in code.lines().enumerate() {
-        if document_end.is_some()
-            && let Some(command) = commands.last_mut()
-        {
-            command.text += &format!("\n{line}");
-            command.lines.end = number + 1;
-            document_end.take_if(|end| end == line);
-            continue;
-        }
-
+    for Statement { lines, text, is_command } in statements::of(block) {
         // A login ends with `exit`, or with an empty line.
-        node.take_if(|_| line.is_empty());
-        if node.is_none() && !story_commands::is_command(line) {
+        node.take_if(|_| text.is_empty());
+        if node.is_none() && !is_command {
             continue;
         }
-        let lines = number..number + 1;
-        commands.push(BlockCommand { lines, text: line.to_owned(), node: node.clone() });
-        document_end = here_document_end(line);
+        commands.push(BlockCommand { lines, text: text.clone(), node: node.clone() });
 
-        node.take_if(|_| line == node_shell::EXIT);
-        node = node_shell::login_host(line).map(str::to_owned).or(node);
+        node.take_if(|_| text == node_shell::EXIT);
+        node = node_shell::login_host(&text).map(str::to_owned).or(node);
     }
     commands
 }
@@ -69,7 +60,7 @@ pub fn is_inline_command(code: &str) -> bool {
         ["kubectl" | "k" | "helm" | "docker" | "podman", ..] => 3,
         _ => 2,
     };
-    story_commands::is_command(code) && words.len() >= words_min
+    statements::is_command(code) && words.len() >= words_min
 }
 
 /// A key that a story names, such as `esc x`, or a view, such as `esc :storage`.

@@ -2,21 +2,18 @@
 
 use podlab_engine::{SimTime, Sort};
 use podlab_scenario::LessonAction;
+use podlab_scenario::markdown::{Document, Node};
 use podlab_scenario::script::only_looks;
 use podlab_scenario::spec::Step;
 use podlab_scenario::teaching::Teaching;
 use podlab_session::Session;
 
 use super::node_shell::{self, EXIT};
+use super::statements::{self, Statement};
 use crate::context::Context;
 use crate::state::command_line;
 use crate::state::terminals::Terminals;
 
-/// A line of code in a story is a command for the workstation if it begins with one of these.
-const PROGRAMS: [&str; 20] = [
-    "kubectl", "k", "helm", "vi", "vim", "nano", "cat", "ssh", "scp", "dcim", "watch", "openssl",
-    "jq", "yq", "sed", "curl", "export", "docker", "podman", "docs",
-];
 /// A block of code that begins with one of these is not meant for the node of the block before.
 const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
 
@@ -108,10 +105,7 @@ fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
 
     let mut commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.shown()]);
     for hint in &state.hints {
-        // Every second piece stands between back-quotes.
-        let pieces = context.read(hint).split('`').skip(1).step_by(2);
-        // A single word is the name of something.
-        let mut new = parse_commands(pieces.filter(|piece| piece.contains(' ') || *piece == EXIT));
+        let mut new = commands_of_hint(&context.document(context.read(hint)));
         new.retain(|command| !commands.contains(command) && !is_only_a_name(&command.line));
         commands.extend(new);
     }
@@ -153,7 +147,7 @@ fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
     let mut left = Vec::from_iter(0..commands.len());
     left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
 
-    for line in entered_in_step(context) {
+    for line in &entered_in_step(context) {
         let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
         let found = left.iter().copied().find(is_it);
         let Some(index) = found.or_else(|| (0..commands.len()).rfind(is_it)) else { continue };
@@ -188,13 +182,13 @@ fn shown_since(session: &Session) -> SimTime {
 }
 
 /// In all terminals, the oldest first. A pasted block is one command for the shell.
-fn entered_in_step<'c>(context: &Context<'c>) -> Vec<&'c str> {
+fn entered_in_step(context: &Context<'_>) -> Vec<String> {
     let Some(active) = context.active else { return Vec::new() };
     let since = shown_since(&active.session);
 
     let mut commands = Vec::from_iter(active.commands().filter(|it| it.started_at >= since));
     commands.stable_sort_by_key(|command| command.started_at);
-    commands.into_iter().flat_map(|command| command.line.lines()).collect()
+    commands.into_iter().flat_map(|command| statements::joined_lines(&command.line)).collect()
 }
 
 /// The command that an empty prompt suggests.
@@ -246,14 +240,18 @@ fn extends(command: &str, typed: &str) -> bool {
 /// Whether a command of the story has its tick. One that the shown step asks for again has none.
 pub fn has_run(context: &Context<'_>, command: &str) -> bool {
     let Some(active) = context.active else { return false };
-    let is_it = |line: &str| command_line::is_same(line, command);
+    let first = statements::suggestion(command);
+    let is_it = |line: &str| command_line::is_same(line, &first);
     let lesson = active.session.lesson();
     let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
     if commands_of(context, so_far).iter().any(|it| it.on_node.is_empty() && is_it(&it.line)) {
-        return entered_in_step(context).into_iter().any(is_it);
+        return entered_in_step(context).into_iter().any(|line| is_it(&line));
     }
 
-    active.commands().flat_map(|command| command.line.lines()).any(is_it)
+    active
+        .commands()
+        .flat_map(|command| statements::joined_lines(&command.line))
+        .any(|line| is_it(&line))
         || active.console.has_run(command_line::without_kubectl(command.trim_end()))
 }
 
@@ -264,19 +262,23 @@ fn commands_of(context: &Context<'_>, steps: &[Step]) -> Vec<StoryCommand> {
     let mut open_login: Option<StoryCommand> = None;
     for step in steps {
         commands.clear();
-        for block in context.read(&step.say).split("\n\n") {
-            // In Markdown, a line that is indented by four spaces is code.
-            let mut lines = Vec::from_iter(block.lines().filter_map(|it| it.strip_prefix("    ")));
-            let Some(first) = lines.first() else { continue };
+        let document = context.document(context.read(&step.say));
+        let blocks = document.code_blocks().filter(|block| statements::is_to_run(block));
+        let blocks = Vec::from_iter(blocks.map(statements::of));
+
+        // Markdown makes one block of indented lines, even across an empty one.
+        for block in blocks.iter().flat_map(|block| block.split(|it| it.text.is_empty())) {
+            let Some(Statement { text: first, .. }) = block.first() else { continue };
 
             let leaves_node = OF_WORKSTATION.iter().any(|it| first.split(' ').next() == Some(it));
-            let resumed = open_login.take().filter(|_| !leaves_node);
-            if let Some(login) = &resumed {
+            let mut reader = CommandReader::default();
+            if let Some(login) = open_login.take().filter(|_| !leaves_node) {
                 let way_back = login.on_node.iter().filter(|line| line.starts_with("cd "));
-                lines.splice(0..0, [&login.line].into_iter().chain(way_back).map(String::as_str));
+                [&login.line].into_iter().chain(way_back).for_each(|line| reader.read(line, true));
             }
+            reader.read_all(block);
 
-            commands.extend(parse_commands(lines.into_iter()));
+            commands.extend(reader.commands);
             let is_open = |it: &&StoryCommand| it.on_node.last().is_some_and(|line| line != EXIT);
             open_login = commands.last().filter(is_open).cloned();
         }
@@ -284,34 +286,48 @@ fn commands_of(context: &Context<'_>, steps: &[Step]) -> Vec<StoryCommand> {
     commands
 }
 
-/// Whether a line of code in a story is meant for the workstation's prompt.
-#[must_use]
-pub fn is_command(line: &str) -> bool {
-    let mut words = line.split(' ').skip_while(|word| is_assignment(word));
-    words.next().is_some_and(|program| PROGRAMS.contains(&program)) && words.next().is_some()
-}
-
-/// `NAME=value`
-fn is_assignment(word: &str) -> bool {
-    word.split_once('=').is_some_and(|(name, _)| {
-        !name.is_empty()
-            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
-    })
-}
-
-fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<StoryCommand> {
-    let mut commands: Vec<StoryCommand> = Vec::new();
-    let mut is_on_node = false;
-    for whole in lines {
-        // From an ellipsis on, the learner has to complete the command.
-        let line = whole.split_once('…').map_or(whole, |(start, _)| start);
-        if is_on_node && let Some(login) = commands.last_mut() {
-            login.on_node.push(line.to_owned());
-            is_on_node = line != EXIT;
-        } else if is_command(whole) {
-            commands.push(StoryCommand { line: line.to_owned(), on_node: Vec::new() });
-            is_on_node = node_shell::login_host(whole).is_some();
+/// A hint also has commands within its sentences.
+fn commands_of_hint(hint: &Document) -> Vec<StoryCommand> {
+    let mut reader = CommandReader::default();
+    for node in hint.descendants() {
+        match node {
+            // A single word is the name of something.
+            Node::Code(code) if code.contains(' ') || code == EXIT => {
+                reader.read(code, statements::is_command(code))
+            }
+            Node::CodeBlock(block) if statements::is_to_run(block) => {
+                reader.read_all(&statements::of(block))
+            }
+            _ => {}
         }
     }
-    commands
+    reader.commands
+}
+
+/// Collects commands, and gives each login those that follow it up to `exit`.
+#[derive(Default)]
+struct CommandReader {
+    commands: Vec<StoryCommand>,
+    is_on_node: bool,
+}
+
+impl CommandReader {
+    fn read(&mut self, code: &str, is_command: bool) {
+        let line = statements::suggestion(code);
+        if self.is_on_node
+            && let Some(login) = self.commands.last_mut()
+        {
+            self.is_on_node = line != EXIT;
+            login.on_node.push(line);
+        } else if is_command {
+            self.is_on_node = node_shell::login_host(code).is_some();
+            self.commands.push(StoryCommand { line, on_node: Vec::new() });
+        }
+    }
+
+    fn read_all(&mut self, statements: &[Statement]) {
+        for statement in statements.iter().filter(|it| !it.text.is_empty()) {
+            self.read(&statement.text, statement.is_command);
+        }
+    }
 }

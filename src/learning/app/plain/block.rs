@@ -2,11 +2,10 @@
 
 use std::fmt;
 
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use serde::Serialize;
-use unicode_width::UnicodeWidthChar;
 
-use crate::chinese_emphasis::{with_separators, without_separators};
+use podlab_scenario::markdown::{CodeBlock, Document, Element, Kind, Node};
+
 use crate::guidance::story_code::commands_in_block;
 
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
@@ -97,94 +96,87 @@ fn is_unsafe_to_print(character: char) -> bool {
     character.is_control() && !matches!(character, '\n' | '\t')
 }
 
-/// The paragraph that is being read.
-#[derive(Default)]
-struct Paragraph {
-    text: String,
-    marker: Marker,
+/// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
+pub fn from_markdown(markdown: &str) -> Vec<Block> {
+    let mut writer = Writer::default();
+    writer.write(&Document::parse(markdown).nodes);
+    writer.end_paragraph();
+    writer.blocks
 }
 
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
+struct Writer {
+    blocks: Vec<Block>,
+    /// The paragraph that is being read, and what stands before it.
+    text: String,
+    marker: Option<Marker>,
+}
+
 enum Marker {
-    #[default]
-    None,
     Bullet,
     Number(u64),
 }
 
-impl Paragraph {
-    /// Empties it, and returns its block unless it is blank.
-    fn take(&mut self) -> Option<Block> {
-        let Self { text, marker } = std::mem::take(self);
-        let text = Some(text.trim().to_owned()).filter(|text| !text.is_empty())?;
-        Some(match marker {
-            Marker::None => Block::Text(text),
-            Marker::Bullet => Block::Item { number: None, text },
-            Marker::Number(number) => Block::Item { number: Some(number), text },
-        })
-    }
-}
-
-/// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
-pub fn from_markdown(markdown: &str) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    let mut paragraph = Paragraph::default();
-    // The next numbers of the open lists; `None` for bullets.
-    let mut lists: Vec<Option<u64>> = Vec::new();
-
-    for event in
-        Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
-    {
-        let text = &mut paragraph.text;
-        match event {
-            // `<none>` looks like HTML, and is meant as text.
-            Event::Text(piece) | Event::Html(piece) | Event::InlineHtml(piece) => *text += &piece,
-            Event::Code(code) => *text += &format!("`{code}`"),
-            // Chinese has no spaces between words.
-            Event::SoftBreak
-                if text.chars().next_back().and_then(UnicodeWidthChar::width) != Some(2) =>
-            {
-                text.push(' ')
-            }
-            Event::Start(Tag::TableCell) if !text.is_empty() => *text += " | ",
-            Event::Start(Tag::List(first)) => {
-                blocks.extend(paragraph.take());
-                lists.push(first);
-            }
-            Event::End(TagEnd::List(_)) => drop(lists.pop()),
-            Event::Start(Tag::Item) => match lists.last_mut() {
-                Some(Some(number)) => {
-                    paragraph.marker = Marker::Number(*number);
-                    *number += 1;
+impl Writer {
+    fn write(&mut self, nodes: &[Node]) {
+        for node in nodes {
+            match node {
+                Node::Text(text) => self.text += text,
+                Node::Code(code) => self.text += &format!("`{code}`"),
+                Node::CodeBlock(block) => {
+                    self.end_paragraph();
+                    self.blocks.extend(from_code(block));
                 }
-                _ => paragraph.marker = Marker::Bullet,
-            },
-            Event::End(TagEnd::Heading(_)) => blocks.push(Block::Heading(std::mem::take(text))),
-            Event::End(TagEnd::CodeBlock) => blocks.extend(from_code(&std::mem::take(text))),
-            Event::HardBreak
-            | Event::Start(Tag::CodeBlock(_))
-            | Event::End(
-                TagEnd::Paragraph
-                | TagEnd::Item
-                | TagEnd::TableHead
-                | TagEnd::TableRow
-                | TagEnd::HtmlBlock,
-            ) => {
-                blocks.extend(paragraph.take());
+                Node::LineBreak | Node::Rule => self.end_paragraph(),
+                Node::Element(element) => self.write_element(element),
             }
-            _ => {}
         }
     }
 
-    blocks
+    fn write_element(&mut self, Element { kind, children, .. }: &Element) {
+        match kind {
+            Kind::List { first } => {
+                self.end_paragraph();
+                for (index, item) in (0..).zip(children) {
+                    self.marker =
+                        Some(first.map_or(Marker::Bullet, |it| Marker::Number(it + index)));
+                    self.write(std::slice::from_ref(item));
+                }
+            }
+            Kind::Heading { .. } => {
+                self.write(children);
+                self.blocks.push(Block::Heading(std::mem::take(&mut self.text)));
+            }
+            Kind::Paragraph | Kind::Item | Kind::TableHead | Kind::TableRow | Kind::Html => {
+                self.write(children);
+                self.end_paragraph();
+            }
+            Kind::TableCell if !self.text.is_empty() => {
+                self.text += " | ";
+                self.write(children);
+            }
+            _ => self.write(children),
+        }
+    }
+
+    fn end_paragraph(&mut self) {
+        let text = std::mem::take(&mut self.text).trim().to_owned();
+        let block = match self.marker.take() {
+            _ if text.is_empty() => return,
+            None => Block::Text(text),
+            Some(Marker::Bullet) => Block::Item { number: None, text },
+            Some(Marker::Number(number)) => Block::Item { number: Some(number), text },
+        };
+        self.blocks.push(block);
+    }
 }
 
 /// Each command becomes a choice; the lines between commands stay together.
-fn from_code(code: &str) -> Vec<Block> {
-    let mut commands = commands_in_block(code).into_iter().peekable();
+fn from_code(block: &CodeBlock) -> Vec<Block> {
+    let mut commands = commands_in_block(block).into_iter().peekable();
 
     let mut blocks = Vec::new();
-    let mut lines = code.lines().enumerate();
+    let mut lines = block.code.lines().enumerate();
     while let Some((number, line)) = lines.next() {
         if let Some(command) = commands.next_if(|command| command.lines.start == number) {
             // A here-document belongs to its command.

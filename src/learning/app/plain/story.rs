@@ -9,10 +9,9 @@ use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
 use super::block::{AnswerOption, Block, LessonEntry, from_markdown};
 use super::{pages, tasks};
-use crate::compat::text_view::Device;
 use crate::context::Context;
 use crate::guidance::ending::solved_sentence;
-use crate::guidance::{assessment, ending, question, unmet};
+use crate::guidance::{assessment, ending, question, story, unmet};
 use crate::pane::home::other_entries::OtherEntries;
 use crate::pane::home::rows::heading_title;
 use crate::pane::home::search::searched_text;
@@ -74,34 +73,7 @@ pub fn parts(lesson: &Lesson) -> Vec<Part> {
         return parts;
     }
 
-    for (index, (step, state)) in
-        spec.steps.iter().zip(lesson.steps()).enumerate().take(lesson.shown() + 1)
-    {
-        let is_present = index == lesson.shown();
-        parts.push(Part::Step(index));
-        let is_reached = index < lesson.current() && !lesson.is_skipped(index);
-        parts.extend(is_reached.then_some(Part::Reached(index)));
-        if is_present && lesson.shown_question().is_some() {
-            parts.push(Part::Options(index));
-        } else {
-            let is_revealed = teaching::is_revealed(lesson, index);
-            let told = if is_revealed { Part::Explanation(index) } else { Part::Noted(index) };
-            parts.extend(step.predict.as_ref().map(|_| told));
-            let end =
-                if lesson.next_action().is_some() { Part::Next(index) } else { Part::Goal(index) };
-            parts.extend(is_present.then_some(end));
-        }
-        parts.extend((0..state.hints.len()).map(|hint| Part::Hint(index, hint)));
-    }
-
-    let missed = lesson.goals().filter(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
-    parts.extend(missed.map(|(index, ..)| Part::Missed(index)));
-    for (wrong, _) in lesson.mistakes().filter(|(_, mistake)| mistake.is_present) {
-        parts.extend(
-            spec.wrong.iter().position(|known| known.name == wrong.name).map(Part::Mistake),
-        );
-    }
-    parts.extend(lesson.is_finished().then_some(Part::Debrief));
+    parts.extend(story::parts(lesson).into_iter().flat_map(|part| printed_as(part, lesson)));
     for (index, set_up) in lesson.set_ups().iter().enumerate() {
         let has_ended = set_up.exit_code.is_some();
         parts.push(if has_ended { Part::SetUpEnded(index) } else { Part::SetUp(index) });
@@ -120,12 +92,38 @@ pub fn parts(lesson: &Lesson) -> Vec<Part> {
     parts
 }
 
-pub fn blocks(
-    part: Part,
-    lesson: &Lesson,
-    context: &Context<'_>,
-    device: Option<Device>,
-) -> Vec<Block> {
+/// The plain mode has no task bar, so it also tells of goals and of the way to the next step.
+fn printed_as(part: story::Part, lesson: &Lesson) -> Vec<Part> {
+    let task = |step| {
+        let task = if lesson.next_action().is_some() { Part::Next(step) } else { Part::Goal(step) };
+        (step == lesson.shown()).then_some(task)
+    };
+
+    match part {
+        story::Part::Step { step } => {
+            let is_reached = step < lesson.current() && !lesson.is_skipped(step);
+            let has_question = lesson.scenario().spec().steps[step].predict.is_some();
+            let mut parts = vec![Part::Step(step)];
+            parts.extend(is_reached.then_some(Part::Reached(step)));
+            parts.extend(task(step).filter(|_| !has_question));
+            parts
+        }
+        story::Part::Question { step, is_open } => {
+            Vec::from_iter(is_open.then_some(Part::Options(step)))
+        }
+        story::Part::Verdict { step, .. } => {
+            let is_revealed = teaching::is_revealed(lesson, step);
+            let told = if is_revealed { Part::Explanation(step) } else { Part::Noted(step) };
+            [told].into_iter().chain(task(step)).collect()
+        }
+        story::Part::Hint { step, index } => vec![Part::Hint(step, index)],
+        story::Part::LostGoal { step } => vec![Part::Missed(step)],
+        story::Part::Mistake { index } => vec![Part::Mistake(index)],
+        story::Part::Debrief => vec![Part::Debrief],
+    }
+}
+
+pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> {
     let spec = lesson.scenario().spec();
 
     let session = context.session().expect("a lesson is open");
@@ -133,7 +131,7 @@ pub fn blocks(
     let written_pages = lesson.scenario().pages();
 
     match part {
-        Part::Title if written_pages.is_some() && device.is_none() => {
+        Part::Title if written_pages.is_some() => {
             section(context.read(&spec.title).to_owned(), &context.text("pages-plain-lesson"))
         }
         Part::Step(step) if let Some(all) = written_pages => pages::page(context, all, step),
@@ -143,10 +141,7 @@ pub fn blocks(
         ],
         Part::SetUp(_) => vec![Block::Text(context.text("pages-plain-setting-up"))],
         Part::SetUpEnded(index) => vec![pages::set_up_ended(context, &lesson.set_ups()[index])],
-        Part::Title => section(
-            context.read(&spec.title).to_owned(),
-            &introduction(context, ("plain-lesson", "page-lesson"), device),
-        ),
+        Part::Title => section(context.read(&spec.title).to_owned(), &context.text("plain-lesson")),
         Part::Step(step) if lesson.is_sandbox() => {
             from_markdown(context.read(&spec.steps[step].say))
         }
@@ -224,7 +219,7 @@ pub fn blocks(
         Part::Withheld | Part::Report => {
             let mut blocks =
                 section(context.text("exam-report"), &assessment::report(context, session));
-            blocks.extend(next_lesson(context, device));
+            blocks.extend(next_lesson(context));
             blocks
         }
         Part::Debrief => {
@@ -235,7 +230,7 @@ pub fn blocks(
                     [section(solved, context.read(&spec.debrief)), deeds(context)].concat()
                 }
             };
-            blocks.extend(next_lesson(context, device));
+            blocks.extend(next_lesson(context));
             if context.class.is_none() {
                 blocks.push(choice(context, "home", "home-title"));
             }
@@ -244,13 +239,9 @@ pub fn blocks(
     }
 }
 
-fn next_lesson(context: &Context<'_>, device: Option<Device>) -> Option<Block> {
+fn next_lesson(context: &Context<'_>) -> Option<Block> {
     let next = ending::next_lesson(context)?;
-    // A terminal prints the word `next` before the label.
-    let label = match device {
-        Some(_) => ending::next_title(context, &next),
-        None => next.title.to_owned(),
-    };
+    let label = next.title.to_owned();
     Some(Block::Choice { line: "next".to_owned(), label })
 }
 
@@ -263,19 +254,6 @@ fn deeds(context: &Context<'_>) -> Vec<Block> {
         return Vec::new();
     }
     vec![Block::Heading(context.text("lesson-deeds")), Block::Code(lines.join("\n"))]
-}
-
-/// How to go on: the text `id` in a terminal, and `page_id` on a page.
-fn introduction(
-    context: &Context<'_>,
-    (id, page_id): (&str, &str),
-    device: Option<Device>,
-) -> String {
-    match device {
-        None => context.text(id),
-        Some(Device::Touch) => context.sentence(page_id, &[("device", "touch")]),
-        Some(Device::Other) => context.sentence(page_id, &[("device", "other")]),
-    }
 }
 
 /// The steps whose goals the learner may be working on.
@@ -323,11 +301,11 @@ fn task_title(context: &Context<'_>, lesson: &Lesson, step: usize) -> String {
     format!("{}. {}", step + 1, goal_title(context, lesson, step).unwrap_or(""))
 }
 
-pub fn home(context: &Context<'_>, device: Option<Device>) -> Vec<Block> {
+pub fn home(context: &Context<'_>) -> Vec<Block> {
     let list = context.lesson_list;
     let mut blocks = vec![
         Block::Heading(format!("podlab: {}", context.text("home-tagline"))),
-        Block::Text(introduction(context, ("plain-home", "page-home"), device)),
+        Block::Text(context.text("plain-home")),
     ];
 
     let choice = |(line, label)| Block::Choice { line, label };

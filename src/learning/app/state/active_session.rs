@@ -4,6 +4,7 @@
 use podlab_engine::SimDuration;
 use podlab_session::Session;
 
+use super::documents::Documents;
 use super::object_cache::ObjectCache;
 use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
@@ -48,6 +49,7 @@ pub struct ViewState {
     pub is_only_lesson: bool,
     /// Counts rewinds, forks and changes of host, after which the history is another one.
     pub epoch: u64,
+    pub(crate) documents: Documents,
 }
 
 impl ActiveSession {

@@ -1,4 +1,4 @@
-//! What the app keeps beside the session: the console, caches, the list of lessons, stored attempts
+//! What the app keeps beside the session:  caches, the list of lessons, stored attempts
 //! and messages. Nothing here draws.
 
 pub mod access;
@@ -7,6 +7,7 @@ pub mod attempts;
 mod autosave;
 pub mod command_line;
 pub mod course;
+mod documents;
 pub mod incidents;
 pub mod lesson_list;
 pub mod loading;

@@ -3,21 +3,17 @@
 //! The Markdown may be a stranger's. HTML in it stays text, a link leads only to the web or to mail,
 //! and an image is shown only if the text itself holds it.
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag as Start, TagEnd};
-
 use podlab_scenario::glossary::{self, Entry};
+use podlab_scenario::markdown::{self, CodeBlock, Element, Kind};
 
 use super::command::{Button, Command};
 use super::markup::{Listing, Node, Tag};
 use super::run::Run;
-use crate::chinese_emphasis::{is_wide, with_separators, without_separators};
 use crate::context::Context;
 use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
-use crate::guidance::story_commands;
+use crate::guidance::{statements, story_commands};
 use crate::text::yaml_lines;
 
-/// What is nested deeper is read as if it were not, since a tree is serialised by recursion.
-const DEPTH_MAX: usize = 16;
 const LINK_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 
 /// Reads the texts of one document. Only the first mention of a term in them is marked.
@@ -36,12 +32,6 @@ pub struct Reader<'r> {
     is_for_paper: bool,
     /// Whether the paragraph has named esc. Only then is a single sign, such as `-`, taken for a key.
     follows_esc: bool,
-}
-
-/// An element whose end has not come yet.
-struct Open<'t> {
-    start: Start<'t>,
-    children: Vec<Node>,
 }
 
 impl<'r> Reader<'r> {
@@ -83,99 +73,68 @@ impl<'r> Reader<'r> {
     }
 
     pub fn read(&mut self, markdown: &str) -> Vec<Node> {
-        let source = with_separators(markdown);
-        let parser =
-            Parser::new_ext(&source, Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TABLES);
+        self.nodes(&self.context.document(markdown).nodes, false)
+    }
+
+    /// Within a link or a heading, which `is_literal` says, nothing else can be clicked.
+    fn nodes(&mut self, source: &[markdown::Node], is_literal: bool) -> Vec<Node> {
+        use markdown::Node as Source;
+
         let mut nodes = Vec::new();
-        let mut open: Vec<Open<'_>> = Vec::new();
-        let mut too_deep = 0;
-        // The parser cuts a text at each line's end, and a term may stand across one.
-        let mut text = String::new();
-        let mut is_at_break = false;
-
-        for event in parser.map(without_separators) {
-            match &event {
-                Event::Text(more) | Event::InlineHtml(more) | Event::Html(more) => {
-                    // Chinese has no space where a line of the source ends.
-                    let is_joined = is_at_break && more.starts_with(is_wide);
-                    if is_joined && text.trim_end().ends_with(is_wide) {
-                        text.pop();
-                    }
-                    text += more;
-                    is_at_break = false;
-                    continue;
-                }
-                Event::SoftBreak => {
-                    text.push(' ');
-                    is_at_break = true;
-                    continue;
-                }
-                _ => {}
-            }
-
-            let is_literal = open.iter().any(|it| {
-                use Start::{CodeBlock, Heading, Image, Link};
-                matches!(it.start, CodeBlock(_) | Link { .. } | Image { .. } | Heading { .. })
-            });
-            let is_in_head = open.iter().any(|it| it.start == Start::TableHead);
-            let siblings = open.last_mut().map_or(&mut nodes, |it| &mut it.children);
-            siblings.extend(self.prose(std::mem::take(&mut text), is_literal));
-
-            match event {
-                Event::Code(code) if is_literal => siblings.push(Tag::Code.with_text(&*code)),
-                Event::Code(code) => siblings.push(self.code(&code)),
-                Event::HardBreak => siblings.push(Tag::Br.around(Vec::new())),
-                Event::Rule => siblings.push(Tag::Hr.around(Vec::new())),
-                Event::Start(start) if open.len() < DEPTH_MAX => {
-                    open.push(Open { start, children: Vec::new() })
-                }
-                Event::Start(_) => too_deep += 1,
-                Event::End(_) if too_deep > 0 => too_deep -= 1,
-                Event::End(end) => {
-                    self.follows_esc &= !matches!(end, TagEnd::Paragraph | TagEnd::Item);
-                    let closed =
-                        self.close(open.pop().expect("an end follows its start"), is_in_head);
-                    open.last_mut().map_or(&mut nodes, |it| &mut it.children).extend(closed);
-                }
-                _ => {}
+        for node in source {
+            match node {
+                Source::Text(text) => nodes.extend(self.prose(text.clone(), is_literal)),
+                Source::Code(code) if is_literal => nodes.push(Tag::Code.with_text(code)),
+                Source::Code(code) => nodes.push(self.code(code)),
+                Source::CodeBlock(block) => nodes.extend(self.block(block)),
+                Source::LineBreak => nodes.push(Tag::Br.around(Vec::new())),
+                Source::Rule => nodes.push(Tag::Hr.around(Vec::new())),
+                Source::Element(element) => nodes.push(self.element(element, is_literal)),
             }
         }
         nodes
     }
 
-    fn close(&self, Open { start, mut children }: Open<'_>, is_in_head: bool) -> Vec<Node> {
-        let tag = match start {
-            Start::CodeBlock(CodeBlockKind::Fenced(language)) => {
-                return self.block(&plain(&children), &language);
+    fn element(&mut self, element: &Element, is_literal: bool) -> Node {
+        let kind = &element.kind;
+        let is_literal = is_literal
+            || matches!(kind, Kind::Link { .. } | Kind::Image { .. } | Kind::Heading { .. });
+        let mut children = self.nodes(&element.children, is_literal);
+        self.follows_esc &= !matches!(kind, Kind::Paragraph | Kind::Item);
+
+        let tag = match kind {
+            Kind::List { first: Some(start) } => return Node::Numbered { start: *start, children },
+            Kind::Link { address } => return self.link(address, children),
+            Kind::Image { address } => {
+                return self.image(address, markdown::prose(&element.children));
             }
-            Start::CodeBlock(CodeBlockKind::Indented) => return self.block(&plain(&children), ""),
-            Start::List(Some(start)) => return vec![Node::Numbered { start, children }],
-            Start::Link { dest_url, .. } => return vec![self.link(&dest_url, children)],
-            Start::Image { dest_url, .. } => return vec![self.image(&dest_url, plain(&children))],
-            Start::Table(_) => {
+            Kind::Table => {
                 let rows = children.split_off(children.len().min(1));
                 children.push(Tag::Tbody.around(rows));
                 Tag::Table
             }
-            Start::TableHead => {
+            Kind::TableHead => {
+                for cell in &mut children {
+                    if let Node::Element { tag, .. } = cell {
+                        *tag = Tag::Th;
+                    }
+                }
                 children = vec![Tag::Tr.around(children)];
                 Tag::Thead
             }
-            Start::TableRow => Tag::Tr,
-            Start::TableCell if is_in_head => Tag::Th,
-            Start::TableCell => Tag::Td,
-            Start::Paragraph | Start::HtmlBlock => Tag::P,
-            Start::Heading { level: HeadingLevel::H1 | HeadingLevel::H2, .. } => Tag::H2,
-            Start::Heading { .. } => Tag::H3,
-            Start::BlockQuote(_) => Tag::Blockquote,
-            Start::List(None) => Tag::Ul,
-            Start::Item => Tag::Li,
-            Start::Strong => Tag::Strong,
-            Start::Emphasis => Tag::Em,
-            Start::Strikethrough => Tag::Del,
-            _ => Tag::Span,
+            Kind::TableRow => Tag::Tr,
+            Kind::TableCell => Tag::Td,
+            Kind::Paragraph | Kind::Html => Tag::P,
+            Kind::Heading { level: 1 | 2 } => Tag::H2,
+            Kind::Heading { .. } => Tag::H3,
+            Kind::Quote => Tag::Blockquote,
+            Kind::List { first: None } => Tag::Ul,
+            Kind::Item => Tag::Li,
+            Kind::Strong => Tag::Strong,
+            Kind::Emphasis => Tag::Em,
+            Kind::Strikethrough => Tag::Del,
         };
-        vec![tag.around(children)]
+        tag.around(children)
     }
 
     fn link(&self, address: &str, children: Vec<Node>) -> Node {
@@ -263,9 +222,10 @@ impl<'r> Reader<'r> {
     }
 
     /// Each command of a block is a listing of its own, and so is what stands between two.
-    pub fn block(&self, code: &str, language: &str) -> Vec<Node> {
-        let is_script = matches!(language, "" | "sh" | "bash" | "shell") && !self.is_inert;
-        let commands = if is_script { commands_in_block(code) } else { Vec::new() };
+    fn block(&self, block: &CodeBlock) -> Vec<Node> {
+        let CodeBlock { language, code } = block;
+        let is_script = statements::is_to_run(block) && !self.is_inert;
+        let commands = if is_script { commands_in_block(block) } else { Vec::new() };
         let lines: Vec<&str> = code.lines().collect();
         let between = |lines: &[&str]| {
             let text = lines.join("\n");
@@ -309,13 +269,4 @@ fn split_at_address(text: &str) -> Option<(&str, &str, &str)> {
     let word = rest.split(|it: char| !it.is_ascii_graphic()).next()?;
     let (address, after) = rest.split_at(word.trim_end_matches(['.', ',', ';', ':', ')']).len());
     Some((before, address, after))
-}
-
-fn plain(nodes: &[Node]) -> String {
-    let texts = nodes.iter().map(|node| match node {
-        Node::Text(text) => text.clone(),
-        Node::Element { children, .. } => plain(children),
-        _ => String::new(),
-    });
-    texts.collect()
 }

@@ -1,15 +1,16 @@
 //! The story of a lesson as a document: the shown step with its question, hints and warnings, and at
 //! the end the debrief. Earlier steps are folded away above it.
 
-use podlab_classroom::handout::is_withheld;
-use podlab_scenario::teaching::{Asked, Teaching};
+use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
 use super::command::Command;
 use super::markdown::Reader;
 use super::markup::{Choice, Document, Node, Tag};
 use crate::context::Context;
-use crate::guidance::{ending, question, unmet};
+use crate::guidance::question::Verdict;
+use crate::guidance::story::Part;
+use crate::guidance::{ending, question, story, unmet};
 use crate::pane::home::catalogue;
 use crate::symbols::Meaning;
 
@@ -18,31 +19,28 @@ pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
     let mut story = Story { context, lesson, reader: Reader::new(context) };
     let mut nodes = Vec::new();
 
-    if shown > 0 {
-        let mut earlier = Story { reader: Reader::new(context), ..story };
+    let parts = story::parts(lesson);
+    let is_present = |part: &Part| [Part::Step { step: shown }, Part::Debrief].contains(part);
+    let (earlier, present) =
+        parts.split_at(parts.iter().position(is_present).unwrap_or(parts.len()));
+    if !earlier.is_empty() {
+        // They have a reader of their own, so that terms are marked again in the shown step.
+        let mut folded = Story { reader: Reader::new(context), ..story };
         let mut children = Vec::new();
-        for index in 0..shown.min(count) {
-            children.push(Tag::H2.with_text(format!(
-                "{} {}",
-                context.text("lesson-step"),
-                index + 1
-            )));
-            children.extend(earlier.step(index));
+        for part in earlier {
+            if let Part::Step { step } = part {
+                children.push(Tag::H2.with_text(format!(
+                    "{} {}",
+                    context.text("lesson-step"),
+                    step + 1
+                )));
+            }
+            children.extend(folded.part(*part));
         }
         let title = context.text("page-earlier-steps");
         nodes.push(Node::Fold { title, is_open: false, command: None, children });
     }
-
-    if shown < count {
-        nodes.extend(story.step(shown));
-    }
-    // A goal with `always` can be lost before its step is shown.
-    nodes.extend((shown + 1..count).filter_map(|index| story.missed_goal(index)));
-    if lesson.is_finished() {
-        nodes.extend(story.debrief());
-    } else if !lesson.is_solved() {
-        nodes.extend(story.mistakes());
-    }
+    nodes.extend(present.iter().flat_map(|part| story.part(*part)));
 
     let place = match lesson.is_finished() {
         _ if lesson.is_sandbox() => None,
@@ -70,35 +68,34 @@ struct Story<'s> {
 }
 
 impl Story<'_> {
-    fn step(&mut self, index: usize) -> Vec<Node> {
+    fn part(&mut self, part: Part) -> Vec<Node> {
         let (context, lesson) = (self.context, self.lesson);
-        let mut nodes = self.reader.read(context.read(&lesson.scenario().spec().steps[index].say));
+        let spec = lesson.scenario().spec();
+        let asked = |step| question::asked(context, lesson, step);
 
-        let mut hints = Vec::new();
-        for (number, hint) in (1..).zip(&lesson.steps()[index].hints) {
-            let title = format!("{} {number}", context.text("lesson-hint"));
-            hints.push(Node::note(Meaning::Key, title, self.reader.read(context.read(hint))));
-        }
-
-        let is_open = index == lesson.shown() && lesson.shown_question().is_some();
-        if let Some(asked) = question::asked(context, lesson, index) {
-            nodes.push(self.question(&asked, is_open));
-            // The verdict on a prediction comes after the hints, since it is the newest.
-            if asked.is_revealed && !Teaching::of(lesson.scenario()).replies(index).is_empty() {
-                nodes.append(&mut hints);
+        match part {
+            Part::Step { step } => self.reader.read(context.read(&spec.steps[step].say)),
+            Part::Question { step, is_open } => {
+                Vec::from_iter(asked(step).map(|asked| self.question(&asked, is_open)))
             }
-            if !is_open {
-                nodes.extend(self.verdict(&asked));
+            Part::Verdict { step, .. } => {
+                asked(step).map_or_else(Vec::new, |asked| self.verdict(&asked))
             }
+            Part::Hint { step, index } => {
+                let title = format!("{} {}", context.text("lesson-hint"), index + 1);
+                self.note(Meaning::Key, title, context.read(&lesson.steps()[step].hints[index]))
+            }
+            Part::LostGoal { step } => Vec::from_iter(self.missed_goal(step)),
+            Part::Mistake { index } => {
+                let because = context.read(&spec.wrong[index].because);
+                self.note(Meaning::Warning, context.text("lesson-mistake"), because)
+            }
+            Part::Debrief => self.debrief(),
         }
-        nodes.extend(hints);
-        nodes.extend(self.missed_goal(index));
-        nodes
     }
 
-    /// In a class the right answer comes from the server, and is not known at first.
-    fn is_known(asked: &Asked<'_>) -> bool {
-        asked.is_revealed && !is_withheld(&asked.predict.because)
+    fn note(&mut self, meaning: Meaning, title: String, markdown: &str) -> Vec<Node> {
+        vec![Node::note(meaning, title, self.reader.read(markdown))]
     }
 
     fn question(&mut self, asked: &Asked<'_>, is_open: bool) -> Node {
@@ -110,7 +107,7 @@ impl Story<'_> {
             Choice {
                 children: Reader::inert(context).inline(context.read(&predict.options[*option])),
                 is_chosen: given.is_some(),
-                is_right: (!is_open && Self::is_known(asked)).then_some(is_right),
+                is_right: (!is_open && question::is_answer_known(asked)).then_some(is_right),
                 command: is_open.then_some(Command::Answer { place }),
             }
         });
@@ -122,21 +119,11 @@ impl Story<'_> {
     }
 
     fn verdict(&mut self, asked: &Asked<'_>) -> Vec<Node> {
-        let context = self.context;
-        let because = context.read(&asked.predict.because);
-
-        let (meaning, title, text) = match asked.answer.filter(|_| Self::is_known(asked)) {
-            _ if !asked.is_revealed => {
-                return vec![Tag::Small.with_text(context.text("lesson-noted"))];
-            }
-            None => return self.reader.read(because),
-            Some(given) if given.is_right => (Meaning::Good, "lesson-right", because.to_owned()),
-            Some(_) => {
-                let reply = asked.reply().map_or("", |reply| context.read(reply));
-                (Meaning::Warning, "lesson-wrong", format!("{reply}\n\n{because}"))
-            }
-        };
-        vec![Node::note(meaning, context.text(title), self.reader.read(&text))]
+        match question::verdict(self.context, asked) {
+            Verdict::Pending(text) => vec![Tag::Small.with_text(text)],
+            Verdict::Unjudged(text) => self.reader.read(&text),
+            Verdict::Judged { title, meaning, text } => self.note(meaning, title, &text),
+        }
     }
 
     fn missed_goal(&mut self, step: usize) -> Option<Node> {
@@ -151,17 +138,6 @@ impl Story<'_> {
             }
         };
         Some(Node::note(Meaning::Bad, context.text("page-goal-lost"), children))
-    }
-
-    /// The wrong answers that are recognised now.
-    fn mistakes(&mut self) -> Vec<Node> {
-        let context = self.context;
-        let present = self.lesson.mistakes().filter(|(_, mistake)| mistake.is_present);
-        let notes = present.map(|(wrong, _)| {
-            let children = self.reader.read(context.read(&wrong.because));
-            Node::note(Meaning::Warning, context.text("lesson-mistake"), children)
-        });
-        notes.collect()
     }
 
     fn debrief(&mut self) -> Vec<Node> {

@@ -6,6 +6,7 @@ use super::{Bundler, has_extension, parent};
 use crate::language_tag::LanguageTag;
 use crate::lint::Finding;
 use crate::load_failure::LoadFailure;
+use crate::markdown::{Document, Kind};
 use crate::origins::items;
 use crate::story_images::StoryImages;
 
@@ -40,7 +41,12 @@ impl Bundler<'_> {
                 }
 
                 let (Some(folder), Some(written)) = (self.folder, value.as_str()) else { continue };
-                let embedded = images.embed(written, folder, file.as_deref().map_or("", parent));
+                let embedded = images.embed(
+                    written,
+                    Document::parse,
+                    folder,
+                    file.as_deref().map_or("", parent),
+                );
                 if embedded != written {
                     self.bytes_read.get_or_insert(0);
                     *value = embedded.into();
@@ -122,24 +128,17 @@ struct Heading {
     end: usize,
 }
 
+/// Only a line that begins with `#` counts, so a rule below a sentence does not end a section.
 fn headings(text: &str) -> Vec<Heading> {
-    let mut headings = Vec::new();
-    let mut is_in_code = false;
-    let mut start = 0;
-
-    for line in text.split_inclusive('\n') {
-        let end = start + line.len();
-        let title = line.trim_start_matches('#');
-        let level = line.len() - title.len();
-
-        // In a block of code, `#` begins a comment.
-        is_in_code ^= ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
-        if !is_in_code && level > 0 && title.starts_with([' ', '\t']) {
-            headings.push(Heading { level, anchor: anchor(title), start, end });
-        }
-        start = end;
-    }
-    headings
+    let document = Document::parse_leniently(text);
+    let headings = document.elements().filter_map(|element| {
+        let Kind::Heading { level } = element.kind else { return None };
+        let (start, end) = (element.source.start, element.source.end);
+        let begins_line = start == 0 || text[..start].ends_with('\n');
+        let title = text[start..end].strip_prefix('#').filter(|_| begins_line)?;
+        Some(Heading { level, anchor: anchor(title), start, end })
+    });
+    headings.collect()
 }
 
 /// A title as links name it: in lower case, with `-` between its words.

@@ -10,6 +10,7 @@ use super::{Converted, INDEX, Refusal};
 use crate::bundle::parent;
 use crate::folder::{Folder, join};
 use crate::lint::{Finding, Severity};
+use crate::markdown;
 use crate::pages::{Page, Pages, Source};
 use crate::story_images::StoryImages;
 
@@ -223,7 +224,12 @@ impl Index<'_> {
         }
 
         let file = join(self.path, &text.file);
-        let embedded = self.images.embed(&text.content, self.folder, parent(&file));
+        let embedded = self.images.embed(
+            &text.content,
+            markdown::Document::parse_leniently,
+            self.folder,
+            parent(&file),
+        );
         self.images.check_tags(&text.content, self.folder, parent(&file));
         for picture in self.images.take_unshown() {
             self.findings.push(picture.finding(&self.folder.display(&file), &text.content, 0));

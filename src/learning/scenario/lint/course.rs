@@ -3,6 +3,7 @@
 
 use super::{Finding, Lint};
 use crate::course::Course;
+use crate::markdown::{Document, Kind, prose};
 use crate::recovery::Gaps;
 use crate::scenario::Scenario;
 use crate::teaching::Teaching;
@@ -19,19 +20,26 @@ pub struct Placed<'s> {
 pub(super) struct Prose {
     pointer: String,
     words: String,
+    /// The passages in bold, which is how a lesson introduces a term.
+    bold: Vec<String>,
 }
 
 impl Prose {
     pub(super) fn new(pointer: &str, markdown: &str) -> Self {
-        let lines = markdown.split("```").step_by(2).flat_map(str::lines);
-        let words = lines.filter(|line| !line.starts_with("    ")).flat_map(str::split_whitespace);
-        let words =
-            words.filter_map(|word| word.split("](").next().filter(|it| !it.contains("://")));
-        Self { pointer: pointer.to_owned(), words: Vec::from_iter(words).join(" ") }
+        let document = Document::parse(markdown);
+        let text = prose(&document.nodes);
+        let words = text.split_whitespace().filter(|word| !word.contains("://"));
+        let bold = document.elements().filter(|element| element.kind == Kind::Strong);
+
+        Self {
+            pointer: pointer.to_owned(),
+            words: Vec::from_iter(words).join(" "),
+            bold: bold.map(|element| prose(&element.children)).collect(),
+        }
     }
 
     fn defines(&self, term: &str) -> bool {
-        self.words.split("**").skip(1).step_by(2).any(|bold| has_term(bold, term))
+        self.bold.iter().any(|bold| has_term(bold, term))
     }
 }
 

@@ -1,0 +1,76 @@
+//! The parts of a lesson's story so far, in the order in which every face tells them.
+
+use podlab_scenario::teaching::{self, Teaching};
+use podlab_scenario::{GoalState, Lesson};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The text with which a step begins.
+    Step {
+        step: usize,
+    },
+    /// While it is open, the learner can choose an option, and no verdict follows.
+    Question {
+        step: usize,
+        is_open: bool,
+    },
+    /// What is said about the answer. It is late if the cluster had to show it first.
+    Verdict {
+        step: usize,
+        is_late: bool,
+    },
+    Hint {
+        step: usize,
+        index: usize,
+    },
+    /// The goal of this step can no longer be reached.
+    LostGoal {
+        step: usize,
+    },
+    /// One of the scenario's wrong answers, which is recognised now.
+    Mistake {
+        index: usize,
+    },
+    Debrief,
+}
+
+#[must_use]
+pub fn parts(lesson: &Lesson) -> Vec<Part> {
+    let mut parts = Vec::new();
+    for (step, state) in lesson.steps().iter().enumerate() {
+        if step <= lesson.shown() {
+            parts.extend(parts_of_step(lesson, step));
+        }
+        // A goal with `always` can be lost before its step is shown.
+        if matches!(state.goal, GoalState::Missed { .. }) {
+            parts.push(Part::LostGoal { step });
+        }
+    }
+
+    if lesson.is_finished() {
+        parts.push(Part::Debrief);
+    } else if !lesson.is_solved() {
+        let known = &lesson.scenario().spec().wrong;
+        let present = lesson.mistakes().filter(|(_, mistake)| mistake.is_present);
+        let indexes =
+            present.filter_map(|(wrong, _)| known.iter().position(|it| it.name == wrong.name));
+        parts.extend(indexes.map(|index| Part::Mistake { index }));
+    }
+    parts
+}
+
+fn parts_of_step(lesson: &Lesson, step: usize) -> Vec<Part> {
+    let has_question = lesson.scenario().spec().steps[step].predict.is_some();
+    let is_open = step == lesson.shown() && lesson.shown_question().is_some();
+    let is_late = !Teaching::of(lesson.scenario()).replies(step).is_empty()
+        && teaching::is_revealed(lesson, step);
+    let verdict = (has_question && !is_open).then_some(Part::Verdict { step, is_late });
+
+    // A late verdict follows the hints, because it is newer than they are.
+    let mut parts = vec![Part::Step { step }];
+    parts.extend(has_question.then_some(Part::Question { step, is_open }));
+    parts.extend(verdict.filter(|_| !is_late));
+    parts.extend((0..lesson.steps()[step].hints.len()).map(|index| Part::Hint { step, index }));
+    parts.extend(verdict.filter(|_| is_late));
+    parts
+}
