@@ -16,6 +16,8 @@ mod link;
 mod page;
 mod protocol;
 mod runtime;
+#[cfg(test)]
+mod typescript;
 mod view;
 
 use std::cell::RefCell;

@@ -11,6 +11,7 @@ use podlab_tui::app::web::Changes;
 use podlab_tui::event::MouseAction;
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(tag = "type", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub(crate) enum Request {
     /// The stored `progress.json`, and the browser's language for a learner who has chosen none.
@@ -144,12 +145,14 @@ pub(crate) enum Request {
 }
 
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct LessonFile {
     pub(crate) file: String,
     pub(crate) text: String,
 }
 
 #[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Response {
     /// Why the request was refused.
@@ -196,6 +199,7 @@ pub(crate) struct Response {
 
 /// Cells of the terminal, and what the mouse can do there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct HitArea {
     pub(crate) column: u16,
     pub(crate) row: u16,

@@ -1,5 +1,6 @@
 //! What a text means to the learner, and the symbol that says so without colour.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 /// Which characters may be drawn.
@@ -11,7 +12,7 @@ pub enum Glyphs {
 }
 
 /// The role of a text on the screen. The theme maps it to a colour and a symbol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Meaning {
     Text,

@@ -1,5 +1,6 @@
 //! What a click can mean, and what the panes have shown that the bars refer to.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::action::Action;
@@ -81,7 +82,7 @@ pub struct Seen {
 }
 
 /// What the mouse can do in an area, for a caller that sets the shape of the pointer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Gesture {
     /// Nothing but to select text.

@@ -1,6 +1,7 @@
 //! A client's two requests: one waits for news, the other carries actions. Both are plain POSTs,
 //! which every proxy passes.
 
+use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +10,7 @@ use podlab_session::attempt::KeyLayout;
 use super::programme::Wish;
 use super::recovery::{Known, Stamp};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Channel {
     /// Waits for news.
@@ -19,7 +20,7 @@ pub enum Channel {
 }
 
 /// A POST to the server.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct Call {
     pub channel: Channel,
     pub path: &'static str,
@@ -31,7 +32,7 @@ pub struct Call {
 /// The status of a [`Reply`] when the server was not reached.
 pub const NO_ANSWER: u16 = 0;
 
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
 pub struct Reply {
     pub channel: Channel,
     /// The HTTP status, or [`NO_ANSWER`].

@@ -2,6 +2,7 @@
 
 use std::ops::Deref;
 
+use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use podlab_model::{Kind, Object, ObjectKey};
@@ -35,7 +36,7 @@ impl Serialize for Id {
 }
 
 /// How something is doing. The later ones need more attention.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Mark {
     Veiled,
@@ -61,7 +62,7 @@ impl Mark {
 }
 
 /// A number of Pods, and the worst of their marks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Tally {
     pub count: u32,
     pub well: u32,
@@ -86,7 +87,7 @@ impl Tally {
 }
 
 /// The Pods of a row, counted in all and in each lane.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Spread {
     pub all: Tally,
     pub lanes: Vec<Tally>,

@@ -1,6 +1,8 @@
 //! Input events of the app. They are independent of any terminal library, so that the app also runs
 //! in a browser.
 
+use schemars::JsonSchema;
+
 use podlab_app::key::KeyEvent;
 
 #[cfg(feature = "crossterm")]
@@ -31,7 +33,7 @@ pub enum Event {
     Ignored,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum MouseAction {
     /// Of the left button, as are the next two.

@@ -1,5 +1,6 @@
 //! The colours of the picture by their meaning, and the symbols that go with them.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_picture::Mark;
@@ -7,7 +8,7 @@ use podlab_picture::Mark;
 use crate::symbols::Symbols;
 
 /// The colour of a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Ink {
     Plain,

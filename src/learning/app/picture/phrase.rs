@@ -1,5 +1,8 @@
 //! A few words in their colours, with shorter wordings for when room is short.
 
+use std::borrow::Cow;
+
+use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
 use super::ink::Ink;
@@ -109,5 +112,15 @@ impl Serialize for Phrase {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let wordings = std::iter::successors(Some(self), |it| it.shorter.as_deref());
         serializer.collect_seq(wordings.map(|it| &it.pieces))
+    }
+}
+
+impl JsonSchema for Phrase {
+    fn schema_name() -> Cow<'static, str> {
+        "Phrase".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        <Vec<Vec<(String, Ink)>>>::json_schema(generator)
     }
 }

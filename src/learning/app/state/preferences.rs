@@ -1,6 +1,7 @@
 //! How the learner wants the screen: the sizes of the panes, who gets the keys, and whether things
 //! may move.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Whether the app may animate what is only decoration.
@@ -25,14 +26,14 @@ pub enum Keyboard {
 }
 
 /// The room that a web page has for text in cells.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PageSizes {
     pub shell: CellSize,
     /// Beside the story.
     pub side: CellSize,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct CellSize {
     pub columns: u16,
     pub rows: u16,

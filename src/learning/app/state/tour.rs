@@ -2,6 +2,7 @@
 //! rewinds. It is a real session, with the timings of Kubernetes. On a web page the visitor can take it
 //! over.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
@@ -26,7 +27,7 @@ const VISITORS_SPEED: u64 = 5_000;
 const BAD_RELEASE: &str = "set image deployment/web web=nginx:1.99";
 
 /// What a visitor can do to the cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Deed {
     DeletePod,

@@ -1,5 +1,6 @@
 //! What a web page can ask of the app.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::is_default;
@@ -8,7 +9,7 @@ pub use crate::state::preferences::{CellSize, PageSizes};
 pub use crate::state::tour::Deed;
 pub use crate::tab::Tab;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "do", rename_all = "camelCase")]
 pub enum Command {
     // At home.
@@ -139,7 +140,7 @@ pub enum Command {
 }
 
 /// The actions that have a button.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Key {
     Up,
@@ -199,7 +200,7 @@ impl Key {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Button {
     pub label: String,

@@ -1,5 +1,6 @@
 //! What a screen gives a web page in place of cells.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::command::Button;
@@ -17,7 +18,7 @@ pub enum Content {
 }
 
 /// What stands beside the story.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum View {
     Picture {
@@ -44,14 +45,14 @@ pub enum View {
     },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Cell {
     pub column: u16,
     pub row: u16,
 }
 
 /// What the learner has chosen in the picture, and what can be done with it.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Chosen {
     pub name: String,
     pub facts: Vec<String>,
@@ -59,7 +60,7 @@ pub struct Chosen {
 }
 
 /// A copy of a forked session.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Branch {
     pub name: String,
@@ -67,21 +68,21 @@ pub struct Branch {
     pub figure: Figure,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Difference {
     pub name: String,
     /// One for each branch.
     pub states: Vec<Remark>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Remark {
     pub text: String,
     pub meaning: Meaning,
 }
 
 /// How the requests of one client have ended over time.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Requests {
     pub clients: Vec<Button>,
     pub standing: Phrase,
@@ -94,7 +95,7 @@ pub struct Requests {
     pub sentences: Vec<Phrase>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Column {
     pub clock: String,
     pub answered: u64,
@@ -102,7 +103,7 @@ pub struct Column {
 }
 
 /// An action of the learner, and how many requests were lost after it.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Cost {
     pub column: u16,
     pub name: String,
@@ -110,7 +111,7 @@ pub struct Cost {
 }
 
 /// The columns in which a Pod has been ready.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Stretch {
     pub from: u16,
@@ -120,7 +121,7 @@ pub struct Stretch {
 }
 
 /// A menu, a question, or the faults to choose from.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 pub struct Dialog {
     pub title: String,
     /// If its rows can be filtered: the words that say so.
@@ -131,7 +132,8 @@ pub struct Dialog {
 }
 
 /// Its button is the main one if the row has the cursor.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[schemars(rename = "DialogRow")]
 pub struct Row {
     pub button: Button,
     pub detail: String,

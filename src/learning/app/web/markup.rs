@@ -1,5 +1,6 @@
 //! A text as a tree of elements. It has no place for HTML, so nothing in it can run a script.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::command::{Button, Command};
@@ -8,7 +9,7 @@ use super::run::Run;
 use crate::symbols::Meaning;
 
 /// What stands in the story's pane.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 pub struct Document {
     /// When it changes, the page begins at the top.
     pub key: String,
@@ -20,7 +21,7 @@ pub struct Document {
     pub nodes: Vec<Node>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Node {
     Element {
@@ -96,7 +97,7 @@ pub enum Node {
 }
 
 /// Each is serialised as the name of its element in HTML.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Tag {
     P,
@@ -122,7 +123,7 @@ pub enum Tag {
 }
 
 /// A block of code.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Listing {
     pub lines: Vec<Vec<Run>>,
@@ -136,7 +137,7 @@ pub struct Listing {
     pub has_run: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Choice {
     pub children: Vec<Node>,
@@ -147,7 +148,7 @@ pub struct Choice {
     pub command: Option<Command>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TaskEntry {
     pub title: String,

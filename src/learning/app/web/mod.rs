@@ -1,5 +1,5 @@
 //! What a web page shows and sends, as plain data. `faces/tui/app/web` puts it together,
-//! and `web/page/protocol.ts` has the same types for the page.
+//! and `web/page/protocol.ts` is generated from these types.
 //!
 //! | module | its job |
 //! |---|---|

@@ -1,5 +1,6 @@
 //! Text in the colours of a terminal, for the shell, for code, and for views that are drawn in cells.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_model::yaml::Class;
@@ -7,7 +8,7 @@ use podlab_model::yaml::Class;
 use super::is_default;
 
 /// Text in one style. Colours are those of xterm's 256, which the page maps to its own.
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 pub struct Run {
     pub text: String,
     #[serde(skip_serializing_if = "is_default")]
@@ -21,7 +22,7 @@ pub struct Run {
     pub columns: usize,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Trait {
     Bold,

@@ -1,5 +1,6 @@
 //! The bars of the page: the header, the task, the class, and the key sheet.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::action::{Action, View};
@@ -21,7 +22,7 @@ use crate::widget::top_bar::{Badges, Current};
 /// A lesson with more steps has no dash for each.
 const DASHES_MAX: usize = 10;
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Header {
     steps: Option<Steps>,
@@ -38,13 +39,13 @@ pub(super) struct Header {
     views: Vec<Button>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 struct Steps {
     done: usize,
     count: usize,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct TaskBar {
     label: String,
     title: String,
@@ -54,13 +55,13 @@ pub(super) struct TaskBar {
     button: Option<Button>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct ClassBar {
     remarks: Vec<Remark>,
     buttons: Vec<Button>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct KeyGroup {
     title: String,
     keys: Vec<Button>,

@@ -1,5 +1,6 @@
 //! The cluster at home, which plays the tour until a visitor breaks it.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::picture::figure::Figure;
@@ -15,7 +16,7 @@ use podlab_picture::{Options, Picture};
 
 use crate::app::ui::Ui;
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Showcase {
     figure: Figure,
     /// It takes the place of the picture's own sentence.

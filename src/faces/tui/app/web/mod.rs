@@ -19,6 +19,7 @@ mod shell;
 mod time;
 mod views;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::locale::LocaleExt;
@@ -77,7 +78,7 @@ macro_rules! parts {
         struct Parts { $($name: Option<$part>,)* }
 
         /// The parts that have changed. One that has gone is `null`.
-        #[derive(Debug, Default, Serialize)]
+        #[derive(Debug, Default, Serialize, JsonSchema)]
         pub struct Changes {
             $(#[serde(skip_serializing_if = "Option::is_none")] $name: Option<Option<$part>>,)*
             #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,5 +1,6 @@
 //! The shell's pane: its tabs, and the lines of its terminal, of which only the new ones are sent.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::guidance::{assessment, suggestion};
@@ -23,7 +24,7 @@ use crate::theme::Theme;
 /// The page holds so many of the last lines.
 const LINES_MAX: u64 = 2_000;
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Shell {
     /// Empty while there is only one terminal.
@@ -45,7 +46,7 @@ pub(super) struct Shell {
 }
 
 /// The page forgets the lines before `first`, and has `lines` in place of those from `from` on.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct Lines {
     first: u64,
     from: u64,
@@ -54,8 +55,9 @@ pub(super) struct Lines {
     lines: Vec<ShownLine>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[schemars(rename = "ShellLine")]
 struct ShownLine {
     runs: Vec<Run>,
     /// A row of a table, or of YAML, scrolls rather than wraps.

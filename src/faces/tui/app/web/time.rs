@@ -1,5 +1,6 @@
 //! The time bar: the clock, the pace, and the run as a line with actions and lost requests.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::action::Action;
@@ -21,7 +22,7 @@ use crate::screen::speeds;
 const MARKS_MAX: usize = 40;
 
 /// Its times are milliseconds since the learner's arrival.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct TimeBar {
     state: State,
@@ -41,21 +42,23 @@ pub(super) struct TimeBar {
     buttons: Vec<Button>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[schemars(rename = "TimeState")]
 enum State {
     Running,
     Paused,
     Past,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[schemars(rename = "TimeMark")]
 struct Mark {
     at: u64,
     name: String,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 struct Span {
     from: u64,
     to: u64,

@@ -2,6 +2,7 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::action;
@@ -24,7 +25,7 @@ use crate::screen::{Cover, Screen, panes};
 use crate::widget::shared_screen;
 
 /// What stands beside the story.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Side {
     title: String,
     /// For a screen that has no tab.

@@ -1,5 +1,6 @@
 //! All that home lists, as data for a web page.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_scenario::Scenario;
@@ -16,7 +17,7 @@ use crate::web::is_default;
 
 const CONCEPTS_SHOWN: usize = 3;
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Catalogue {
     /// The lesson to play now.
     next: Option<Next>,
@@ -30,7 +31,7 @@ pub struct Catalogue {
     practice: Vec<Entry>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Next {
     button: Button,
@@ -39,7 +40,7 @@ struct Next {
     is_first: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 struct Chapter {
     title: String,
@@ -54,7 +55,7 @@ struct Chapter {
     entries: Vec<Entry>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 struct Entry {
     /// What a link to it has in its address.
     name: String,
@@ -68,14 +69,14 @@ struct Entry {
     others: Vec<Button>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 struct Review {
     summary: String,
     cards: Vec<DueCard>,
     start: Option<Button>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 struct DueCard {
     title: String,
     reason: String,

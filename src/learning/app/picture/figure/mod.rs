@@ -17,6 +17,7 @@ mod parts;
 mod requests;
 mod workloads;
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_picture::Picture;
@@ -28,7 +29,7 @@ use super::{headline, reading};
 use crate::topology_item::TopologyItem;
 use parts::{Card, Flow, Grid, Row, Wire};
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Figure {
     /// From top to bottom.
     grids: Vec<Grid>,

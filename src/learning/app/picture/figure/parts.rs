@@ -1,5 +1,6 @@
-//! The cards, lines and wires of a figure. `web/page/picture/figure.ts` has the same types.
+//! The cards, lines and wires of a figure.
 
+use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use podlab_model::Kind;
@@ -13,14 +14,14 @@ use crate::picture::spot::Spot;
 use crate::topology_item::TopologyItem;
 
 /// Rows that cross the same lanes.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Grid {
     /// One for each lane. A lane whose head has the shape of a note has no ground.
     pub(super) heads: Vec<Card>,
     pub(super) rows: Vec<Row>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Row {
     /// What was asked for.
@@ -39,7 +40,7 @@ pub(super) struct Row {
     pub(super) is_band: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Card {
     /// It stays the same while the card moves, and wires name it.
@@ -65,10 +66,11 @@ pub(super) struct Card {
     #[serde(skip_serializing_if = "is_default")]
     pub(super) is_chosen: bool,
     #[serde(rename = "isButton", serialize_with = "is_some", skip_serializing_if = "is_default")]
+    #[schemars(with = "bool")]
     pub(super) spot: Option<Spot>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum Shape {
     /// Where room is short, it shrinks to its mark.
@@ -86,7 +88,7 @@ pub(super) enum Shape {
     Hole,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum Icon {
     Pod,
@@ -108,7 +110,7 @@ pub(super) enum Icon {
     File,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Line {
     /// They stand before its words.
@@ -129,7 +131,7 @@ pub(super) struct Line {
     pub(super) is_detail: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Share {
     pub(super) thousandths: u16,
     pub(super) ink: Ink,
@@ -137,13 +139,13 @@ pub(super) struct Share {
     pub(super) label: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Port {
     pub(super) text: String,
     pub(super) ink: Ink,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub(super) struct Wire {
     pub(super) from: String,
     pub(super) to: String,
@@ -155,7 +157,7 @@ pub(super) struct Wire {
     pub(super) label: Option<String>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum Flow {
     Idle,
