@@ -52,6 +52,22 @@
 //!   every hop takes simulated time; every write, signal and exit records what caused it
 //! ```
 //!
+//! # The way of a key, and of a click
+//! ```text
+//! a key in a terminal          a click in a terminal          a click on the web page
+//! cli/event_loop.rs            cli/event_loop.rs              its button has a Command from Rust
+//!   ▼ App::on                    ▼ App::on                      ▼ web/src/runtime.rs
+//! tui/app/keyboard.rs          tui/app/mouse.rs               tui/app/web/execute.rs
+//!   the shell or the keymap      the Target that was drawn      │
+//!   │                            ▼ there: tui/app/click.rs      │
+//!   └───────────────────────► an Action ◄───────────────────────┘
+//!                                ▼ Screen::update, or else tui/app/default_action.rs
+//!                             UiCommands ─► Ui::execute ─► an Input of the session, as above
+//!
+//! then learning/app works out what to show ─► Screen::paint draws cells and notes their Targets
+//!                                          └► Screen::for_page gives the page data and buttons
+//! ```
+//!
 //! # The layers, lowest first
 //! Each folder of `src/` is a layer, and uses only those that stand above it in this table. Its
 //! folders are crates: `src/base/engine` is `podlab-engine`. `machine` and `cluster` are one crate
@@ -85,7 +101,8 @@
 //! | | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
 //! | | [`session`] | the façade: one learner, one cluster, one journal |
 //! | | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
-//! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
+//! | | [`app`](podlab_app) | what a learner can see and do: state, actions, keys, guidance, wording and the content of panes; it does not know ratatui |
+//! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the screens and their stack, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
 //! | | `fuzz` | seeded sessions in the app that look for bugs of podlab; only `cli` uses it |
 //!
 //! `web/`, beside `src/`, is one more face: the app as WebAssembly, and its page. Of the other faces
@@ -111,8 +128,10 @@
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
 //! | what the API server knows of a kind | a file in `api/apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
 //! | a cause that *why* names | a finding of an examiner in `learning/explain/diagnosis/` | its three files in `assets/locales/why/` |
-//! | something in the picture | its data in `learning/picture/`, its drawing in `faces/tui/matrix/` | `secrecy.rs`, if it is a reason that an exam must not show |
-//! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
+//! | something in the picture | its data in `learning/picture/`, its words in `learning/app/picture/`, its drawing in `faces/tui/matrix/` | `secrecy.rs`, if it is a reason that an exam must not show |
+//! | a screen | its content in [`podlab_app::pane`], its drawing in [`podlab_tui::screen`] | [`ScreenName`](podlab_app::screen_name::ScreenName), its keys in [`podlab_app::keymap`] |
+//! | something that a key does | an [`Action`](podlab_app::action::Action), and a [`UiCommand`](podlab_tui::UiCommand) if it changes more than its screen | [`podlab_app::keymap`], and `execute` in `faces/tui/app/ui.rs` |
+//! | a part of a story, like a hint | a [`Part`](podlab_app::guidance::story::Part), in its place in `parts` | the `story.rs` of each face, which the compiler names |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/how-it-works/fidelity.md` |
 //!
 //! # What is exported

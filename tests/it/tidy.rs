@@ -58,7 +58,8 @@ fn dependencies(folder: &str) -> Vec<String> {
     let tables = manifest.split("\n[").filter(|table| table.starts_with("dependencies]"));
     tables
         .flat_map(str::lines)
-        .filter_map(|line| Some(line.split_once(".workspace")?.0.to_owned()))
+        .filter(|line| line.contains("workspace = true"))
+        .filter_map(|line| Some(line.split_once(['.', ' '])?.0.to_owned()))
         .collect()
 }
 
@@ -124,6 +125,26 @@ fn only_the_model_uses_the_wire_types() {
         }
     }
     assert_no_violations(&violations);
+}
+
+/// The folders of the crates that depend on a library.
+fn users_of(library: &str) -> Vec<String> {
+    let crates = LAYERS.iter().flat_map(|layer| crates_of(layer));
+    crates.filter(|folder| dependencies(folder).iter().any(|used| used == library)).collect()
+}
+
+#[test]
+fn only_the_faces_use_the_libraries_of_a_terminal() {
+    for library in ["ratatui", "crossterm"] {
+        let users = users_of(library);
+        assert!(users.contains(&"faces/tui".to_owned()), "the manifests are read wrongly");
+        assert!(users.iter().all(|folder| folder.starts_with("faces/")), "{library}: {users:?}");
+    }
+}
+
+#[test]
+fn markdown_is_parsed_in_one_crate() {
+    assert_eq!(users_of("pulldown-cmark"), ["learning/scenario"]);
 }
 
 #[test]
