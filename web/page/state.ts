@@ -1,7 +1,10 @@
 // What the page shows, as signals. A component is drawn again only when a signal that it reads has changed.
 
 import { batch, type Signal, signal } from "@preact/signals";
-import type { Changes, Parts, ShellLine } from "./protocol.ts";
+import type { Changes, ShellLine } from "./protocol.ts";
+
+/** The parts of the page. One that is not shown is null. */
+type Parts = Required<Omit<Changes, "lines">>;
 
 /** As the module has last sent them. */
 export const parts: { [Name in keyof Parts]: Signal<Parts[Name]> } = {

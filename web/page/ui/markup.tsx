@@ -3,13 +3,17 @@
 import { h } from "preact";
 import { useId, useState } from "preact/hooks";
 import { perform } from "../app.ts";
-import type { Button, Fold, Listing, Node, Question, Run, TaskEntry, Term } from "../protocol.ts";
+import type { Button, Listing, Node, Run, TaskEntry } from "../protocol.ts";
 import { messageOf, notify } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
 import { placeBelow } from "./popover.ts";
 import { Lines } from "./runs.tsx";
+
+type Term = Extract<Node, { kind: "term" }>;
+type Fold = Extract<Node, { kind: "fold" }>;
+type Question = Extract<Node, { kind: "question" }>;
 
 const COPIED_MILLIS = 2000;
 /** Above longer lines, the button of a listing has a row of its own. */

@@ -4,13 +4,16 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { perform } from "../app.ts";
 import { type Box, bottom, type Card, type Figure, right } from "../picture/figure.ts";
 import { News, Picture } from "../picture/picture.tsx";
-import type { Branches, Cells, Chosen, Run, View } from "../protocol.ts";
+import type { Chosen, Run, View } from "../protocol.ts";
 import { parts } from "../state.ts";
 import { Action, focusShell } from "./action.tsx";
 import { cellOf, cellsIn, report } from "./cell-size.ts";
 import { RequestsChart } from "./requests-chart.tsx";
 import { Lines } from "./runs.tsx";
 import { useSize } from "./use-size.ts";
+
+type Branches = Extract<View, { kind: "branches" }>;
+type Cells = Extract<View, { kind: "cells" }>;
 
 /** The screens with tables and frames need an area of this size. A smaller one scrolls. */
 const CELLS_MIN = { columns: 78, rows: 16 };

@@ -10,7 +10,7 @@ pub use crate::state::tour::Deed;
 pub use crate::tab::Tab;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(tag = "do", rename_all = "camelCase")]
+#[serde(tag = "do", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Command {
     // At home.
     /// Goes on with a lesson or an exam, or begins it.

@@ -8,7 +8,6 @@
 //! | `execute` | carries out a command |
 //! | `home` | the cluster that a visitor can break |
 //! | `bars` `time` | the header, the task, the class and the key sheet; the time bar |
-//! | `story` `pages` `exam` | the story of a lesson, a story in pages, and an exam with its report |
 //! | `views` | what the open screens show |
 //! | `shell` | the terminal |
 
