@@ -3,8 +3,9 @@
 //! Source: `kubectl/pkg/cmd/cmd.go`; unknown commands are reported as cobra reports them.
 
 use std::fmt::Display;
+use std::sync::{LazyLock, OnceLock};
 
-use podlab_engine::Sort;
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::suggest::levenshtein;
 
 use super::cmd::record::RecordFlag;
@@ -45,9 +46,17 @@ pub(crate) struct CommandSpec {
 impl CommandSpec {
     /// The flags that its help lists, without the global ones.
     pub(crate) fn own_flags(&self) -> Vec<FlagSpec> {
-        let mut specs = (self.flags)();
-        real_flags::retain_real(self.path, &mut specs);
-        specs
+        // A command asks for them again with every response that it gets.
+        static KNOWN: LazyLock<SortedMap<&str, OnceLock<Vec<FlagSpec>>>> = LazyLock::new(|| {
+            all_commands().map(|command| (command.path, OnceLock::new())).collect()
+        });
+
+        let specs = KNOWN[self.path].get_or_init(|| {
+            let mut specs = (self.flags)();
+            real_flags::retain_real(self.path, &mut specs);
+            specs
+        });
+        specs.clone()
     }
 
     /// Its own flags come first, and so hide global ones of the same name.

@@ -1,6 +1,8 @@
 //! The flags of the real kubectl. Those that a verb here lacks are named as not modelled, and never
 //! as unknown.
 
+use std::sync::LazyLock;
+
 use crate::flags::{FlagSpec, Name, ValueKind};
 
 const TEXT: &str = include_str!("../../../../assets/kubernetes/kubectl-flags.txt");
@@ -12,7 +14,11 @@ const HARMLESS: &str = "allow-missing-template-keys cascade detach-keys force gr
 
 /// Each command that has flags, with their spellings. The global ones belong to `*`.
 pub(crate) fn commands() -> impl Iterator<Item = (&'static str, &'static str)> {
-    TEXT.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(": "))
+    static COMMANDS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+        let lines = TEXT.lines().filter(|line| !line.starts_with('#'));
+        lines.filter_map(|line| line.split_once(": ")).collect()
+    });
+    COMMANDS.iter().copied()
 }
 
 /// The flags of a real command, and then the global ones.

@@ -238,12 +238,15 @@ impl Usage {
     fn short(&self, letter: char, flavour: Flavour) -> Result<&KnownOption, Refusal> {
         let spelling = format!("-{letter}");
         let is_in_busybox = self.is_in_busybox(&spelling, flavour);
-        let is_real = is_in_busybox
-            .unwrap_or_else(|| self.other_options().any(|other| other == spelling || other == "?"));
+        let is_real = || {
+            is_in_busybox.unwrap_or_else(|| {
+                self.other_options().any(|other| other == spelling || other == "?")
+            })
+        };
 
         match self.find(&spelling) {
             Some(option) if is_in_busybox != Some(false) => Ok(option),
-            None if is_real => Err(Refusal::NotModelled(spelling)),
+            None if is_real() => Err(Refusal::NotModelled(spelling)),
             _ => Err(Refusal::Unknown(spelling)),
         }
     }
