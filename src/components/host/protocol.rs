@@ -19,8 +19,10 @@ pub enum Tool {
     Journalctl,
     Kubeadm,
     Kubelet,
+    Poweroff,
     Reboot,
     Service,
+    Shutdown,
     Systemctl,
 }
 
@@ -78,8 +80,10 @@ impl Tool {
             Self::Journalctl => "journalctl",
             Self::Kubeadm => "kubeadm",
             Self::Kubelet => "kubelet",
+            Self::Poweroff => "poweroff",
             Self::Reboot => "reboot",
             Self::Service => "service",
+            Self::Shutdown => "shutdown",
             Self::Systemctl => "systemctl",
         }
     }

@@ -116,11 +116,24 @@ impl Command {
                 Reply::done(format!("Kubernetes {version}\n"))
             }
             Tool::Kubelet => only_modelled("kubelet --version; systemctl starts the kubelet"),
+            Tool::Poweroff if args.is_empty() => {
+                services::systemctl(link, &["poweroff".to_owned()])
+            }
+            Tool::Poweroff => only_modelled("poweroff, without options"),
             Tool::Reboot if args.is_empty() || args == ["now"] => {
                 services::systemctl(link, &["reboot".to_owned()])
             }
             Tool::Reboot => only_modelled("reboot, without options"),
             Tool::Service => services::service(link, words),
+            Tool::Shutdown => match args[..] {
+                ["now" | "+0"]
+                | ["-h" | "-P" | "--poweroff", "now" | "+0"]
+                | ["now", "-h" | "-P"] => services::systemctl(link, &["poweroff".to_owned()]),
+                ["-r" | "--reboot", "now" | "+0"] | ["now", "-r"] => {
+                    services::systemctl(link, &["reboot".to_owned()])
+                }
+                _ => only_modelled("shutdown now, with -h, -P or -r"),
+            },
             Tool::Systemctl => services::systemctl(link, words),
         };
         FromHost::Pause(ROUND_TIME)
