@@ -127,6 +127,25 @@ impl Addon {
     }
 }
 
+/// The namespaces of podlab's add-ons that are not named like those of the system.
+const ADDON_NAMESPACES: [&str; 7] = [
+    "haproxy-controller",
+    "ingress-nginx",
+    "local-path-storage",
+    "monitoring",
+    "nginx-gateway",
+    "openshift-sdn",
+    "traefik",
+];
+
+/// Whether what runs in a namespace came with the cluster.
+#[must_use]
+pub fn is_system_namespace(namespace: &str) -> bool {
+    namespace.starts_with("kube-")
+        || namespace.ends_with("-system")
+        || ADDON_NAMESPACES.contains(&namespace)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -51,7 +51,7 @@ pub mod view;
 pub mod workstation;
 
 pub use actor::{Actor, ActorId, Role};
-pub use addon::Addon;
+pub use addon::{Addon, is_system_namespace};
 pub use control_plane::discovery;
 pub use control_plane::etcd_membership::EtcdSummary;
 pub use control_plane::launch::failure::Blame;

@@ -199,7 +199,13 @@ impl LoadClients {
 /// The source of a load client's requests; `None` while its Pod is not running.
 pub(super) fn sender_of(spec: &LoadSpec, router: Router<'_>) -> Option<Sender> {
     match &spec.stand {
-        LoadSource::Node(node) => Some(router.sender_on(node)),
+        LoadSource::Node(node) if router.is_on(node) => Some(router.sender_on(node)),
+        // Visitors outlive a node, or its failure would cost no request at all.
+        LoadSource::Node(node) => {
+            let other = router.nodes.iter().rfind(|other| other.is_on);
+            let other = other.filter(|_| router.nodes.find(node).is_some());
+            Some(router.sender_on(other.map_or(node, |other| &other.name)))
+        }
         LoadSource::Outside => Some(Sender::external()),
         LoadSource::Pod(namespace, name) => {
             let (node, sandbox) = router.nodes.running_sandbox(namespace, name)?;

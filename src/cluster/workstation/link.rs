@@ -64,6 +64,17 @@ impl Cluster {
         program: &str,
         line: &str,
     ) -> CauseId {
+        if !self.is_on_workstation(peer) {
+            let verb = CauseVerb::Run.as_str();
+            return self.timeline().record_with(
+                parent,
+                program,
+                verb,
+                "",
+                line,
+                super::RunElsewhere,
+            );
+        }
         if !self.workstation_session(peer).is_some_and(Session::is_of_scenario) {
             return self.record(parent, program, CauseVerb::Run.as_str(), "", line);
         }

@@ -56,6 +56,10 @@ pub(crate) const NAME: &str = "workstation";
 /// Why no session starts on a node.
 const SWITCHED_OFF: &str = "the machine is switched off";
 
+/// The detail in the trace of a command that was run in a Pod or on a node.
+#[derive(PartialEq, Eq)]
+pub struct RunElsewhere;
+
 /// The variables of every session, before its shell has read the profile.
 const VARIABLES: [(&str, &str); 5] = [
     ("HOME", HOME),

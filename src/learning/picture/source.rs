@@ -14,16 +14,7 @@ use crate::obstacle::{LookupFault, Obstacle};
 use crate::options::Options;
 use crate::secrecy;
 
-/// The namespaces of podlab's add-ons that are not named like those of the system.
-const ADDON_NAMESPACES: [&str; 7] = [
-    "haproxy-controller",
-    "ingress-nginx",
-    "local-path-storage",
-    "monitoring",
-    "nginx-gateway",
-    "openshift-sdn",
-    "traefik",
-];
+pub(crate) use podlab_cluster::is_system_namespace as is_system;
 
 pub(crate) type Lister<'a> = &'a dyn Fn(Kind) -> &'a [Object];
 
@@ -98,11 +89,4 @@ impl<'a> Source<'a> {
 /// `objects` are of one namespace, by name.
 pub(crate) fn named<'a>(objects: &'a [Object], name: &str) -> Option<&'a Object> {
     objects.binary_search_by(|object| object.name().cmp(name)).ok().map(|index| &objects[index])
-}
-
-/// Whether what runs in a namespace came with the cluster.
-pub(crate) fn is_system(namespace: &str) -> bool {
-    namespace.starts_with("kube-")
-        || namespace.ends_with("-system")
-        || ADDON_NAMESPACES.contains(&namespace)
 }
