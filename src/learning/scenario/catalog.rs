@@ -141,6 +141,7 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
     match name {
         "sandbox" => return sandbox().map(Some),
         EMPTY_SANDBOX => return empty_sandbox().map(Some),
+        LAB => return lab().map(Some),
         "hall" => return hall().map(Some),
         _ => {}
     }
@@ -203,6 +204,16 @@ pub fn empty_sandbox() -> Result<Arc<Scenario>, LoadError> {
 #[must_use]
 pub fn is_own_sandbox(scenario: &Scenario) -> bool {
     [SANDBOX_TEXT, EMPTY_SANDBOX_TEXT].contains(&&*scenario.text)
+}
+
+pub const LAB: &str = "lab";
+
+/// A small shop that has all that any [failure](crate::failure) needs.
+///
+/// # Errors
+/// When it does not load, which a test rules out.
+pub fn lab() -> Result<Arc<Scenario>, LoadError> {
+    read("lab.yaml", include_str!("../../../assets/lab.yaml")).map(Arc::new)
 }
 
 /// The small cluster that the home screen plays its tour with.

@@ -106,6 +106,13 @@ impl FaultSyntax {
     }
 }
 
+/// Whether a word is written like a fault, and not like the name of a failure of the lab.
+pub(super) fn is_meant(word: &str) -> bool {
+    let plain = word.replace('-', "");
+    !word.starts_with(|first: char| first.is_ascii_lowercase())
+        || FAULTS.iter().any(|known| known.name.eq_ignore_ascii_case(&plain))
+}
+
 /// Reads a fault from its words, or from JSON.
 pub(super) fn parse(text: &str) -> Result<Fault, String> {
     if text.starts_with('{') {

@@ -24,6 +24,7 @@ pub mod course;
 mod diagnosis;
 pub mod draw;
 mod exported_manifest;
+pub mod failure;
 pub mod fault_syntax;
 mod field_suggestion;
 pub mod folder;

@@ -6,11 +6,10 @@ use podlab_cluster::workstation::{WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime, Sort};
 
-use super::fault_syntax;
 use super::lesson::OBSERVE_INTERVAL;
 use super::scenario::Scenario;
 use super::timeline::{TimelineWatch, inputs_of};
-use super::words::{Answerer, Word, answerer};
+use super::words::{Answerer, Word, answer_fault, answerer};
 
 /// Begins with the earliest entry, and runs the cluster up to the arrival.
 ///
@@ -26,7 +25,7 @@ pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), Str
     let mut watches = Vec::new();
 
     for (index, entry) in entries {
-        run_until(cluster, arrival.saturating_sub(entry.at.0));
+        run_until(scenario, cluster, arrival.saturating_sub(entry.at.0));
         let mut watch = TimelineWatch::default();
         for input in inputs_of(entry, index as u64, scenario) {
             watch.note(&input, cluster);
@@ -34,7 +33,7 @@ pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), Str
         }
         watches.push((index, watch));
     }
-    run_until(cluster, arrival);
+    run_until(scenario, cluster, arrival);
 
     for (index, watch) in watches {
         if let Some(failure) = watch.failures(cluster).first() {
@@ -48,30 +47,29 @@ pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), Str
 }
 
 /// There is no lesson yet that would answer the words of scripts.
-fn run_until(cluster: &mut Cluster, end: SimTime) {
+fn run_until(scenario: &Scenario, cluster: &mut Cluster, end: SimTime) {
     while cluster.now() < end {
         cluster.run_until((cluster.now() + OBSERVE_INTERVAL).min(end));
 
-        let calls = word_calls(cluster);
-        let open = calls.filter(|call| answerer(call) != Answerer::Nobody);
-        for input in open.flat_map(|call| answer(call, cluster)).collect::<Vec<_>>() {
-            cluster.submit(input);
+        let open = word_calls(cluster).filter(|call| answerer(call) != Answerer::Nobody);
+        for call in Vec::from_iter(open.cloned()) {
+            for input in answer(&call, scenario, cluster) {
+                // The script of a failure has to take its number before the next one asks.
+                let is_script = matches!(input, Input::Script(_));
+                cluster.submit(input);
+                if is_script {
+                    cluster.run_until(cluster.now());
+                }
+            }
         }
     }
 }
 
-fn answer(call: &WordCall, cluster: &Cluster) -> Vec<Input> {
+fn answer(call: &WordCall, scenario: &Scenario, cluster: &Cluster) -> Vec<Input> {
     if call.word != Word::Fault {
         let name = call.word.name();
         return vec![call.reply(1, format!("podlab: no `{name}` before the learner arrives\n"))];
     }
 
-    let fault = fault_syntax::parse(&call.arguments.join(" ")).and_then(|fault| {
-        cluster.preview(&fault).map_err(|error| error.to_string())?;
-        Ok(fault)
-    });
-    match fault {
-        Ok(fault) => vec![Input::Fault(fault), call.reply(0, String::new())],
-        Err(message) => vec![call.reply(1, message + "\n")],
-    }
+    answer_fault(call, Some(scenario), cluster)
 }

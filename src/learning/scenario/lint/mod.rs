@@ -5,6 +5,7 @@
 
 mod commands;
 pub mod course;
+mod failures;
 pub mod finding;
 mod goals;
 mod manifests;
@@ -96,6 +97,7 @@ fn check(scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
     lint.steps();
     lint.answers();
     lint.texts();
+    lint.failures();
     lint.translations();
     lint.set_up();
 

@@ -106,7 +106,7 @@ impl Lint<'_> {
         }
     }
 
-    fn text(&mut self, at: &str, text: &Text, is_required: bool) {
+    pub(super) fn text(&mut self, at: &str, text: &Text, is_required: bool) {
         if self.is_gap(at) {
             return;
         }

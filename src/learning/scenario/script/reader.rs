@@ -35,6 +35,8 @@ pub(super) static PROGRAMS: LazyLock<SortedSet<String>> = LazyLock::new(|| {
 pub struct ScriptReader {
     variables: SortedSet<String>,
     commands: SortedSet<String>,
+    /// The names of the scenario's own failures.
+    failures: SortedSet<String>,
     /// Whether there may be variables and commands that the text does not show.
     is_opaque: bool,
     may_add_programs: bool,
@@ -48,7 +50,8 @@ impl ScriptReader {
         let on_hosts = scenario.spec().steps.iter().filter_map(Step::host).map(|host| &host.files);
         let paths = on_hosts.chain([scenario.files()]).flat_map(|files| files.keys());
         let programs = paths.filter_map(|path| outline::installed_name(path));
-        Self { commands: programs.collect(), ..Self::default() }
+        let failures = scenario.format.failures.iter().map(|it| it.name.clone()).collect();
+        Self { commands: programs.collect(), failures, ..Self::default() }
     }
 
     /// Reads an entry of a solution.
@@ -153,12 +156,19 @@ impl ScriptReader {
         Ok(Command::Shell(text.to_owned()))
     }
 
+    fn has_failure(&self, name: &str) -> bool {
+        self.failures.contains(name) || crate::failure::built_in().iter().any(|it| it.name == name)
+    }
+
     fn check(&self, call: &Call) -> Result<(), String> {
         let Some(name) = call.name().filter(|name| !self.commands.contains(*name)) else {
             return Ok(());
         };
         if let Some(arguments) = call.arguments() {
-            check_arguments(name, &arguments)?;
+            match (name, &arguments[..]) {
+                ("fault", [failure] | [failure, _]) if self.has_failure(failure) => {}
+                _ => check_arguments(name, &arguments)?,
+            }
         }
 
         // A function may call one that is defined further down.

@@ -4,17 +4,20 @@
 //! text or on the right option, which a seat of a class gets only later.
 
 pub mod compat;
+mod fault;
 
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::workstation::{WordCall, word_call, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::SimTime;
 
+pub use fault::answer_fault;
 pub use podlab_guest_words::{USAGE_ERROR, Word, download, parse_duration};
 
 use super::assessment::AssessmentKind;
 use super::class_exam::is_class_exam;
-use super::fault_syntax::{self, FAULTS};
+use super::failure;
+use super::fault_syntax::FAULTS;
 use super::glossary::Lookup;
 use super::lesson::Lesson;
 use super::lesson_action::LessonAction;
@@ -271,12 +274,13 @@ impl Lesson {
         }
         if text.is_empty() {
             let lines = FAULTS.iter().map(|syntax| format!("fault {}\n", syntax.usage()));
-            return Ok(Outcome::Printed(lines.collect()));
+            let failures = failure::all(&self.scenario).into_iter();
+            let failures = failures.map(|failure| format!("fault {} [KIND/NAME]\n", failure.name));
+            return Ok(Outcome::Printed(lines.chain(failures).collect()));
         }
 
-        let fault = fault_syntax::parse(text).map_err(Refusal::usage)?;
-        cluster.preview(&fault).map_err(|error| Refusal::new(&error))?;
-        Ok(Outcome::Done(Some(Input::Fault(fault))))
+        fault::input_for(call, Some(&self.scenario), cluster)
+            .map(|input| Outcome::Done(Some(input)))
     }
 
     fn end_waits(&mut self, cluster: &Cluster) -> Vec<Input> {

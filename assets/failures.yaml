@@ -1,0 +1,946 @@
+# The failures of the lab, in the order of its list. docs/reference/failures.md explains the fields and the variables.
+
+- name: pending
+  group: pods
+  title:
+    en: A Pod stays Pending
+    zh-Hant: Pod 一直 Pending
+    zh-Hans: Pod 一直 Pending
+  words: [cpu, FailedScheduling, Unschedulable, Insufficient, requests]
+  say:
+    en: ${name} asks for ${tooManyCpus} CPUs, more than any node has.
+    zh-Hant: ${name} 要求 ${tooManyCpus} 個 CPU，超過任何節點的容量。
+    zh-Hans: ${name} 要求 ${tooManyCpus} 个 CPU，超过任何节点的容量。
+  needs: [no-cpu-cap]
+  run: ["kubectl set resources ${workload} -c ${container} ${tooMuchCpu}"]
+  undo: ["${rollback}"]
+  cost: recovery
+  protections:
+  - title:
+      en: a smaller request, 30 s later
+      zh-Hant: 30 秒後調低請求量
+      zh-Hans: 30 秒后调低请求量
+    after: 30s
+    run: [{container: {resources: {requests: {cpu: 100m}}}}]
+  - title:
+      en: deleting the Pending Pod
+      zh-Hant: 刪除 Pending 的 Pod
+      zh-Hans: 删除 Pending 的 Pod
+    after: 30s
+    run: ["kubectl delete pod -l ${selector} --field-selector status.phase=Pending"]
+  lesson: pending-cpu
+
+- name: sigterm
+  group: pods
+  title:
+    en: A Pod gets SIGTERM
+    zh-Hant: Pod 收到 SIGTERM
+    zh-Hans: Pod 收到 SIGTERM
+  words: [delete, Terminating, shutdown, graceful, preStop, signal, "143"]
+  say:
+    en: A Pod of ${name} is deleted.
+    zh-Hant: ${name} 的一個 Pod 被刪除。
+    zh-Hans: ${name} 的一个 Pod 被删除。
+  run: ["kubectl delete pod ${pod} --wait=false"]
+  protections:
+  - &pre-stop
+    title:
+      en: a preStop sleep of 10 s
+      zh-Hant: preStop 等待 10 秒
+      zh-Hans: preStop 等待 10 秒
+    run: [&sleep {container: {lifecycle: {preStop: {exec: null, httpGet: null, sleep: {seconds: 10}}}}}]
+  - &replicas
+    title:
+      en: ${atLeastThree} replicas on different nodes
+      zh-Hant: ${atLeastThree} 個副本分散在不同節點
+      zh-Hans: ${atLeastThree} 个副本分散在不同节点
+    needs: [stateless, second-node]
+    run:
+    - &spread
+      spec:
+        replicas: ${atLeastThree}
+        template:
+          spec:
+            topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: kubernetes.io/hostname
+              whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              labelSelector: {matchLabels: "${labels}"}
+              matchLabelKeys: [pod-template-hash]
+  - &probe-and-pre-stop
+    title:
+      en: preStop and a readiness probe
+      zh-Hant: preStop 加上就緒探針
+      zh-Hans: preStop 加上就绪探针
+    run:
+    - *sleep
+    - &probe {container: {readinessProbe: "${readinessProbe}"}}
+  lesson: zero-lost
+
+- name: sigterm-ignored
+  group: pods
+  title:
+    en: A Pod ignores SIGTERM
+    zh-Hant: Pod 不理會 SIGTERM
+    zh-Hans: Pod 不理会 SIGTERM
+  words: [SIGKILL, "137", grace period, Terminating, PID 1, shell, trap, job]
+  say:
+    en: A shell starts the program of ${name} and passes no signal on to it. Its Pod is deleted.
+    zh-Hant: ${name} 的程式由 shell 啟動，而 shell 不會轉送訊號。它的 Pod 被刪除。
+    zh-Hans: ${name} 的程序由 shell 启动，而 shell 不会转送信号。它的 Pod 被删除。
+  prefer: worker
+  needs: [shell]
+  prepare: [{container: {command: [sh, -c, "${command}; exit"], args: null}}]
+  run: ["kubectl delete pod ${pod} --wait=false"]
+  undo: ["${rollback}"]
+  cost: stopping
+  protections:
+  - title:
+      en: exec before the program
+      zh-Hant: 在程式前加上 exec
+      zh-Hans: 在程序前加上 exec
+    run: [{container: {command: [sh, -c, "exec ${command}"]}}]
+  - title:
+      en: a grace period of 60 s
+      zh-Hant: 寬限期 60 秒
+      zh-Hans: 宽限期 60 秒
+    run: [{pod: {terminationGracePeriodSeconds: 60}}]
+  - title:
+      en: a grace period of 5 s
+      zh-Hant: 寬限期 5 秒
+      zh-Hans: 宽限期 5 秒
+    run: [{pod: {terminationGracePeriodSeconds: 5}}]
+  lesson: sigterm
+
+- name: crash-loop
+  group: pods
+  title:
+    en: A container keeps crashing
+    zh-Hant: 容器不斷當掉
+    zh-Hans: 容器不断崩溃
+  words: [crash, CrashLoopBackOff, restart, Error, exit]
+  say:
+    en: A new version of ${name} exits three seconds after it starts.
+    zh-Hant: ${name} 的新版本啟動三秒後就結束。
+    zh-Hans: ${name} 的新版本启动三秒后就结束。
+  needs: [shell]
+  run: [{container: {command: [sh, -c, "sleep 3; echo no config file; exit 1"]}}]
+  undo: ["${rollback}"]
+  protections:
+  - &readiness
+    title:
+      en: a readiness probe
+      zh-Hant: 就緒探針
+      zh-Hans: 就绪探针
+    run: [*probe]
+  - title: "minReadySeconds: 10"
+    run: [{spec: {minReadySeconds: 10}}]
+  - &rollback
+    title:
+      en: a rollback after 30 s
+      zh-Hant: 30 秒後回滾
+      zh-Hans: 30 秒后回滚
+    after: 30s
+    run: ["${rollback}"]
+  lesson: crash-loop
+
+- name: out-of-memory
+  group: pods
+  title:
+    en: A container runs out of memory
+    zh-Hant: 容器的記憶體不足
+    zh-Hans: 容器的内存不足
+  words: [memory, OOMKilled, "137", limit]
+  say:
+    en: ${name} gets a memory limit of ${tooLittleMemory}, which is less than it uses.
+    zh-Hant: ${name} 的記憶體上限被設為 ${tooLittleMemory}，低於它的用量。
+    zh-Hans: ${name} 的内存上限被设为 ${tooLittleMemory}，低于它的用量。
+  run: ["kubectl set resources ${workload} -c ${container} --requests=memory=${tooLittleMemory} --limits=memory=${tooLittleMemory}"]
+  undo: ["${rollback}"]
+  protections:
+  - *readiness
+  - title:
+      en: a limit of ${enoughMemory}, 30 s later
+      zh-Hant: 30 秒後把上限調成 ${enoughMemory}
+      zh-Hans: 30 秒后把上限调成 ${enoughMemory}
+    after: 30s
+    run: [&enough-memory {container: {resources: {limits: {memory: "${enoughMemory}"}}}}]
+  lesson: oom
+
+- name: image-pull
+  group: pods
+  title:
+    en: An image cannot be pulled
+    zh-Hant: 無法拉取映像檔
+    zh-Hans: 无法拉取镜像
+  words: [ImagePullBackOff, ErrImagePull, tag, typo]
+  say:
+    en: ${name} gets an image whose tag has a typo.
+    zh-Hant: ${name} 的映像檔標籤打錯了。
+    zh-Hans: ${name} 的镜像标签打错了。
+  run: ["kubectl set image ${workload} ${container}=${repository}:lates"]
+  undo: ["${rollback}"]
+  protections:
+  - *rollback
+  - title:
+      en: the strategy Recreate
+      zh-Hant: Recreate 策略
+      zh-Hans: Recreate 策略
+    needs: [stateless]
+    run: [{spec: {strategy: {type: Recreate, rollingUpdate: null}}}]
+  lesson: image-pull
+
+- name: liveness-fails
+  group: pods
+  title:
+    en: A liveness probe fails
+    zh-Hant: 存活探針失敗
+    zh-Hans: 存活探针失败
+  words: [probe, Unhealthy, startup, slow, restart]
+  say:
+    en: A new version of ${name} takes 40 s to start, which is longer than its liveness probe waits.
+    zh-Hant: ${name} 的新版本需要 40 秒才能啟動，超過了存活探針願意等待的時間。
+    zh-Hans: ${name} 的新版本需要 40 秒才能启动，超过了存活探针愿意等待的时间。
+  needs: [shell]
+  run:
+  - container:
+      command: [sh, -c, "sleep 40; exec ${command}"]
+      args: null
+      livenessProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, periodSeconds: 5, terminationGracePeriodSeconds: 5}
+  undo: ["${rollback}"]
+  protections:
+  - title:
+      en: a startup probe
+      zh-Hant: 啟動探針
+      zh-Hans: 启动探针
+    run: [{container: {startupProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, periodSeconds: 2, failureThreshold: 30}}}]
+  - *readiness
+  lesson: probes
+
+- name: pending-selector
+  group: pods
+  title:
+    en: No node has a Pod's label
+    zh-Hant: 沒有節點具備 Pod 要的標籤
+    zh-Hans: 没有节点具备 Pod 要的标签
+  words: [nodeSelector, Pending, affinity, FailedScheduling]
+  say:
+    en: ${name} asks for a node with the label disk=nvme, which no node has.
+    zh-Hant: ${name} 要求帶有 disk=nvme 標籤的節點，但沒有這樣的節點。
+    zh-Hans: ${name} 要求带有 disk=nvme 标签的节点，但没有这样的节点。
+  run: [{pod: {nodeSelector: {disk: nvme}}}]
+  undo: ["${rollback}"]
+  cost: recovery
+  protections:
+  - title:
+      en: that label on ${node}
+      zh-Hant: 為 ${node} 加上該標籤
+      zh-Hans: 为 ${node} 加上该标签
+    run: ["kubectl label node ${node} disk=nvme --overwrite"]
+  - *rollback
+  lesson: taints
+
+- name: pending-taint
+  group: pods
+  title:
+    en: A taint keeps a Pod away
+    zh-Hant: 污點擋住了 Pod
+    zh-Hans: 污点挡住了 Pod
+  words: [taint, toleration, NoSchedule, Pending, FailedScheduling]
+  say:
+    en: Every node gets a taint, and a Pod of ${name} has to be replaced.
+    zh-Hant: 每個節點都被加上污點，而 ${name} 的一個 Pod 需要替換。
+    zh-Hans: 每个节点都被加上污点，而 ${name} 的一个 Pod 需要替换。
+  needs: [workload]
+  run:
+  - kubectl taint nodes --all maintenance=yes:NoSchedule --overwrite
+  - kubectl delete pod ${pod} --wait=false
+  undo: [kubectl taint nodes --all maintenance-]
+  protections:
+  - title:
+      en: a toleration
+      zh-Hant: 容忍該污點
+      zh-Hans: 容忍该污点
+    run: [{toleration: {key: maintenance, operator: Exists}}]
+  - *replicas
+  lesson: taints
+
+- name: no-endpoints
+  group: services
+  title:
+    en: A Service selects no Pod
+    zh-Hant: Service 選不到任何 Pod
+    zh-Hans: Service 选不到任何 Pod
+  words: [service, selector, labels, endpoints, connection refused, "503"]
+  target: service
+  say:
+    en: The Service ${service} now selects a label that no Pod has.
+    zh-Hant: Service ${service} 現在選取一個沒有 Pod 具備的標籤。
+    zh-Hans: Service ${service} 现在选取一个没有 Pod 具备的标签。
+  run: ["kubectl set selector service ${service} app=typo"]
+  undo: &right-selector ["kubectl set selector service ${service} ${serviceSelector}"]
+  protections:
+  - *replicas
+  - title:
+      en: the right selector, 30 s later
+      zh-Hant: 30 秒後改回正確的選擇器
+      zh-Hans: 30 秒后改回正确的选择器
+    after: 30s
+    run: *right-selector
+  lesson: nothing-answers
+
+- name: wrong-port
+  group: services
+  title:
+    en: A Service has the wrong port
+    zh-Hant: Service 的連接埠錯誤
+    zh-Hans: Service 的端口错误
+  words: [port, targetPort, connection refused, "502"]
+  target: service
+  say:
+    en: The Service ${service} now sends requests to port 9999, where nothing listens.
+    zh-Hant: Service ${service} 現在把請求送到沒有程式監聽的連接埠 9999。
+    zh-Hans: Service ${service} 现在把请求送到没有程序监听的端口 9999。
+  needs: [cluster-ip]
+  run: [{service: {ports: [{port: "${servicePort}", targetPort: 9999}]}}]
+  undo: &right-port [{service: {ports: [{port: "${servicePort}", targetPort: "${targetPort}"}]}}]
+  protections:
+  - *readiness
+  - title:
+      en: the right port, 30 s later
+      zh-Hant: 30 秒後改回正確的連接埠
+      zh-Hans: 30 秒后改回正确的端口
+    after: 30s
+    run: *right-port
+  lesson: nothing-answers
+
+- name: broken-release
+  group: services
+  title:
+    en: A broken release goes out
+    zh-Hant: 發布了壞掉的版本
+    zh-Hans: 发布了坏掉的版本
+  words: [release, readiness, deploy, version, rollback]
+  say:
+    en: A new version of ${name} starts, but never answers a request.
+    zh-Hant: ${name} 的新版本會啟動，但從不回應請求。
+    zh-Hans: ${name} 的新版本会启动，但从不响应请求。
+  needs: [service, shell]
+  run: [{container: {command: [sh, -c, "trap exit TERM; sleep 86400 & wait"]}}]
+  undo: ["${rollback}"]
+  protections: [*readiness, *replicas, *rollback]
+  lesson: rollout-undo
+
+- name: rollout
+  group: services
+  title:
+    en: A rollout happens under load
+    zh-Hant: 在有流量時滾動更新
+    zh-Hans: 在有流量时滚动更新
+  words: [restart, update, zero downtime, maxUnavailable, preStop]
+  say:
+    en: Every Pod of ${name} is replaced, as in any release.
+    zh-Hant: ${name} 的每個 Pod 都被替換，就像每次發布一樣。
+    zh-Hans: ${name} 的每个 Pod 都被替换，就像每次发布一样。
+  run: ["kubectl rollout restart ${workload}"]
+  protections: [*readiness, *pre-stop, *probe-and-pre-stop]
+  lesson: zero-lost
+
+- name: traffic-spike
+  group: services
+  title:
+    en: Traffic spikes
+    zh-Hant: 流量暴增
+    zh-Hans: 流量暴增
+  words: [load, overload, autoscaler, hpa, scale, timeout]
+  target: service
+  say:
+    en: For one minute, a crowd sends up to 20 more requests a second to ${service}.
+    zh-Hant: 在一分鐘內，一群訪客每秒向 ${service} 多送出最多 20 個請求。
+    zh-Hans: 在一分钟内，一群访客每秒向 ${service} 多发出最多 20 个请求。
+  needs: [visitors, no-policy]
+  run:
+  - >-
+    kubectl -n default run crowd --rm -i --restart=Never --image=busybox:1.36 --
+    sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.05; done >/dev/null 2>&1'
+  undo: [kubectl -n default delete pod crowd --now --ignore-not-found]
+  protections:
+  - *replicas
+  - title:
+      en: an autoscaler
+      zh-Hant: 自動擴縮器
+      zh-Hans: 自动扩缩器
+    needs: [stateless, metrics]
+    run: ["kubectl autoscale ${workload} --min=${replicas} --max=${atLeastThree} --cpu=50%"]
+  lesson: spike
+
+- name: dns-down
+  group: services
+  title:
+    en: DNS is down
+    zh-Hant: DNS 停擺
+    zh-Hans: DNS 停摆
+  words: [dns, CoreDNS, name, resolve, nslookup]
+  target: cluster
+  say:
+    en: CoreDNS is scaled to zero, so no name can be looked up.
+    zh-Hant: CoreDNS 被縮減到零，任何名稱都無法解析。
+    zh-Hans: CoreDNS 被缩减到零，任何名称都无法解析。
+  run: [kubectl -n kube-system scale deployment/coredns --replicas=0]
+  undo: &dns-back ["kubectl -n kube-system scale deployment/coredns --replicas=${dnsReplicas}"]
+  watch: 40s
+  protections:
+  - *replicas
+  - title:
+      en: CoreDNS back after 30 s
+      zh-Hant: 30 秒後恢復 CoreDNS
+      zh-Hans: 30 秒后恢复 CoreDNS
+    after: 30s
+    run: *dns-back
+  lesson: dns-outage
+
+- name: policy-blocks
+  group: services
+  title:
+    en: A policy blocks a call
+    zh-Hant: 網路策略擋住了呼叫
+    zh-Hans: 网络策略挡住了调用
+  words: [NetworkPolicy, deny, firewall, timeout]
+  say:
+    en: A NetworkPolicy selects ${name} and allows nobody to call it.
+    zh-Hant: 一個 NetworkPolicy 選取了 ${name}，且不允許任何人呼叫它。
+    zh-Hans: 一个 NetworkPolicy 选取了 ${name}，且不允许任何人调用它。
+  needs: [service, visitors, policies, no-policy]
+  run:
+  - apply:
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: lab-deny}
+      spec: {podSelector: {matchLabels: "${labels}"}}
+  undo: [kubectl delete networkpolicy lab-deny]
+  protections:
+  - title:
+      en: a policy that allows port ${port}
+      zh-Hant: 允許連接埠 ${port} 的策略
+      zh-Hans: 允许端口 ${port} 的策略
+    run:
+    - apply:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: lab-allow}
+        spec: {podSelector: {matchLabels: "${labels}"}, ingress: [{ports: [{port: "${port}"}]}]}
+  lesson: lock-the-network
+
+- name: claim-pending
+  group: volumes
+  title:
+    en: A claim gets no volume
+    zh-Hant: PVC 得不到磁碟區
+    zh-Hans: PVC 得不到卷
+  words: [volume, pvc, StorageClass, Pending, unbound, storage]
+  say:
+    en: ${name} gets a new claim that names the StorageClass turbo, which does not exist.
+    zh-Hant: ${name} 多了一個 PVC，它指定了不存在的 StorageClass turbo。
+    zh-Hans: ${name} 多了一个 PVC，它指定了不存在的 StorageClass turbo。
+  run:
+  - apply:
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: lab-cache}
+      spec: {storageClassName: turbo, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  - pod:
+      volumes: [{name: lab-cache, persistentVolumeClaim: {claimName: lab-cache}}]
+      containers: [{name: "${container}", volumeMounts: [{name: lab-cache, mountPath: /lab-cache}]}]
+  undo: ["${rollback}", kubectl delete pvc lab-cache --wait=false]
+  cost: recovery
+  protections:
+  - title:
+      en: a StorageClass of that name
+      zh-Hant: 同名的 StorageClass
+      zh-Hans: 同名的 StorageClass
+    run: [{apply: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: turbo}, provisioner: "${provisioner}"}}]
+  - *rollback
+  lesson: claims
+
+- name: volume-full
+  group: volumes
+  title:
+    en: A volume is full
+    zh-Hant: 磁碟區滿了
+    zh-Hans: 卷满了
+  words: [full, No space left on device, expand, resize, pvc]
+  target: claim
+  say:
+    en: ${name} writes a file of ${claimMebibytes} MiB to the claim ${claim}, which is all that it holds.
+    zh-Hant: ${name} 向 PVC ${claim} 寫入 ${claimMebibytes} MiB 的檔案，正好是它的全部容量。
+    zh-Hans: ${name} 向 PVC ${claim} 写入 ${claimMebibytes} MiB 的文件，正好是它的全部容量。
+  needs: [shell]
+  run: ["kubectl exec ${pod} -c ${container} -- dd if=/dev/zero of=${mount}/lab-big bs=1M count=${claimMebibytes} || true"]
+  check: kubectl exec ${pod} -c ${container} -- dd if=/dev/zero of=${mount}/lab-order bs=1M count=2
+  undo: ["kubectl exec ${anyPod} -c ${container} -- rm -f ${mount}/lab-big ${mount}/lab-order"]
+  cost: check
+  protections:
+  - title:
+      en: a claim of twice the size
+      zh-Hant: 容量加倍的 PVC
+      zh-Hans: 容量加倍的 PVC
+    run:
+    - kubectl patch pvc ${claim} -p '{"spec":{"resources":{"requests":{"storage":"${twiceTheClaim}"}}}}'
+    - sleep 70
+  lesson: full-disk
+
+- name: disk-on-dead-node
+  group: volumes
+  title:
+    en: A disk is on a dead node
+    zh-Hant: 磁碟在故障的節點上
+    zh-Hans: 磁盘在故障的节点上
+  words: [Multi-Attach, StatefulSet, database, out-of-service, Terminating, ContainerCreating]
+  target: claim
+  say:
+    en: ${node} loses power while ${name} uses the claim ${claim} there.
+    zh-Hant: ${name} 正在 ${node} 上使用 PVC ${claim}，而該節點斷電了。
+    zh-Hans: ${name} 正在 ${node} 上使用 PVC ${claim}，而该节点断电了。
+  needs: [second-node]
+  run: ["fault NodeDown ${node}"]
+  undo: &power-on ["fault NodeUp ${node}"]
+  cost: outage
+  protections:
+  - title:
+      en: the out-of-service taint, 1 min later
+      zh-Hant: 1 分鐘後加上 out-of-service 污點
+      zh-Hans: 1 分钟后加上 out-of-service 污点
+    after: 1m
+    run: ["kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]
+  - &toleration
+    title: "tolerationSeconds: 30"
+    run: [{toleration: {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}}]
+  lesson: disk-elsewhere
+
+- name: emptydir-lost
+  group: volumes
+  title:
+    en: Data in an emptyDir is lost
+    zh-Hant: emptyDir 裡的資料遺失
+    zh-Hans: emptyDir 里的数据丢失
+  words: [data, emptyDir, ephemeral, file]
+  say:
+    en: ${name} saves a file in an emptyDir, and then its Pod is replaced.
+    zh-Hant: ${name} 把檔案存進 emptyDir，接著它的 Pod 被替換。
+    zh-Hans: ${name} 把文件存进 emptyDir，接着它的 Pod 被替换。
+  needs: [stateless, shell]
+  prepare:
+  - pod:
+      volumes: [{name: lab-notes, emptyDir: {}}]
+      containers: [{name: "${container}", volumeMounts: [{name: lab-notes, mountPath: /lab-notes}]}]
+  run:
+  - kubectl exec ${pod} -c ${container} -- touch /lab-notes/order
+  - kubectl delete pod ${pod}
+  - kubectl rollout status ${workload} --timeout=3m
+  check: kubectl exec ${pod} -c ${container} -- ls /lab-notes/order
+  undo: ["${rollback}"]
+  cost: data
+  protections:
+  - title:
+      en: a claim in its place
+      zh-Hant: 改用 PVC
+      zh-Hans: 改用 PVC
+    needs: [storage-class]
+    run:
+    - apply:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: lab-notes}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+    - pod: {volumes: [{name: lab-notes, emptyDir: null, persistentVolumeClaim: {claimName: lab-notes}}]}
+  lesson: which-volume
+
+- name: claim-deleted
+  group: volumes
+  title:
+    en: A claim is deleted
+    zh-Hant: PVC 被刪除
+    zh-Hans: PVC 被删除
+  words: [pvc, Retain, reclaim, data, finalizer]
+  target: claim
+  say:
+    en: The claim ${claim} is deleted, and ten seconds later the Pod that uses it.
+    zh-Hant: PVC ${claim} 被刪除，十秒後使用它的 Pod 也被刪除。
+    zh-Hans: PVC ${claim} 被删除，十秒后使用它的 Pod 也被删除。
+  run:
+  - kubectl delete pvc ${claim} --wait=false
+  - sleep 10
+  - kubectl delete pod ${pod}
+  - sleep 10
+  check: kubectl get pv ${volume}
+  undo: [{apply: "${claimManifest}"}]
+  cost: data
+  protections:
+  - title:
+      en: the reclaim policy Retain
+      zh-Hant: 回收策略 Retain
+      zh-Hans: 回收策略 Retain
+    run:
+    - kubectl patch pv ${volume} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  lesson: claims
+
+- name: quota-full
+  group: quotas
+  title:
+    en: A quota is full
+    zh-Hant: 配額用完了
+    zh-Hans: 配额用完了
+  words: [quota, ResourceQuota, exceeded, Forbidden, FailedCreate]
+  say:
+    en: ${name} is scaled to ${beyondQuota} replicas, more than the quota ${quota} allows.
+    zh-Hant: ${name} 被擴充到 ${beyondQuota} 個副本，超過配額 ${quota} 的上限。
+    zh-Hans: ${name} 被扩充到 ${beyondQuota} 个副本，超过配额 ${quota} 的上限。
+  needs: [stateless]
+  run: ["kubectl scale ${workload} --replicas=${beyondQuota}"]
+  undo: &scale-back ["kubectl scale ${workload} --replicas=${replicas}"]
+  cost: recovery
+  protections:
+  - title:
+      en: a quota of twice the size
+      zh-Hant: 加倍的配額
+      zh-Hans: 加倍的配额
+    run: [{quota: {hard: "${twiceTheQuota}"}}]
+  - title:
+      en: scaling back 30 s later
+      zh-Hant: 30 秒後縮減回去
+      zh-Hans: 30 秒后缩减回去
+    after: 30s
+    run: *scale-back
+  lesson: quota
+
+- name: quota-blocks-rollout
+  group: quotas
+  title:
+    en: A quota blocks a rollout
+    zh-Hant: 配額擋住了滾動更新
+    zh-Hans: 配额挡住了滚动更新
+  words: [maxSurge, ResourceQuota, exceeded, FailedCreate, stuck]
+  say:
+    en: The quota ${quota} allows only the ${podsInUse} Pods that run, and a rollout of ${name} needs one more.
+    zh-Hant: 配額 ${quota} 只允許現有的 ${podsInUse} 個 Pod，而 ${name} 的滾動更新還需要一個。
+    zh-Hans: 配额 ${quota} 只允许现有的 ${podsInUse} 个 Pod，而 ${name} 的滚动更新还需要一个。
+  needs: [stateless]
+  prepare: [{quota: {hard: {pods: "${podsInUse}"}}}]
+  run: ["kubectl rollout restart ${workload}"]
+  undo: [{quota: {hard: {pods: "${podsAllowed}"}}}, "${rollback}"]
+  cost: recovery
+  protections:
+  - title:
+      en: room for one more Pod
+      zh-Hant: 多留一個 Pod 的空間
+      zh-Hans: 多留一个 Pod 的空间
+    run: [{quota: {hard: {pods: "${oneMorePod}"}}}]
+  - title: "maxSurge: 0"
+    run: [{spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}]
+  lesson: surge
+
+- name: default-limit
+  group: quotas
+  title:
+    en: A default limit is too small
+    zh-Hant: 預設上限太小
+    zh-Hans: 默认上限太小
+  words: [LimitRange, OOMKilled, memory]
+  say:
+    en: A LimitRange gives new containers a memory limit of ${tooLittleMemory}, and ${name} is restarted.
+    zh-Hant: LimitRange 把新容器的記憶體上限設為 ${tooLittleMemory}，接著 ${name} 重新啟動。
+    zh-Hans: LimitRange 把新容器的内存上限设为 ${tooLittleMemory}，接着 ${name} 重新启动。
+  needs: [no-memory-setting]
+  run:
+  - apply:
+      apiVersion: v1
+      kind: LimitRange
+      metadata: {name: lab-small}
+      spec: {limits: [{type: Container, default: {memory: "${tooLittleMemory}"}}]}
+  - kubectl rollout restart ${workload}
+  undo: [kubectl delete limitrange lab-small, "${rollback}"]
+  protections:
+  - title:
+      en: its own limit of ${enoughMemory}
+      zh-Hant: 自己設定 ${enoughMemory} 的上限
+      zh-Hans: 自己设置 ${enoughMemory} 的上限
+    run: [*enough-memory]
+  - *readiness
+  lesson: quota
+
+- name: master-down
+  group: control-plane
+  title:
+    en: A master loses power
+    zh-Hant: 一台 master 斷電
+    zh-Hans: 一台 master 断电
+  words: [master, high availability, ha, leader, election, apiserver]
+  target: master
+  say:
+    en: ${master} loses power.
+    zh-Hant: ${master} 斷電了。
+    zh-Hans: ${master} 断电了。
+  run: ["fault NodeDown ${master}"]
+  undo: ["fault NodeUp ${master}"]
+  cost: api
+  protections:
+  - title:
+      en: one master
+      zh-Hant: 一台 master
+      zh-Hans: 一台 master
+    masters: 1
+  - &three-masters
+    title:
+      en: three masters
+      zh-Hant: 三台 master
+      zh-Hans: 三台 master
+    masters: 3
+  - &five-masters
+    title:
+      en: five masters
+      zh-Hant: 五台 master
+      zh-Hans: 五台 master
+    masters: 5
+  lesson: ha-masters
+
+- name: quorum-lost
+  group: control-plane
+  title:
+    en: etcd loses its quorum
+    zh-Hant: etcd 失去法定人數
+    zh-Hans: etcd 失去法定人数
+  words: [quorum, majority, raft, high availability, masters]
+  target: cluster
+  say:
+    en: The majority of the masters lose power.
+    zh-Hant: 過半數的 master 斷電了。
+    zh-Hans: 过半数的 master 断电了。
+  run: ["for master in ${majority}; do fault NodeDown $master; done"]
+  undo: ["for master in ${majority}; do fault NodeUp $master; done"]
+  cost: api
+  protections: [*three-masters, *five-masters]
+  lesson: quorum
+
+- name: leader-cut-off
+  group: control-plane
+  title:
+    en: etcd's leader is cut off
+    zh-Hant: etcd 的 leader 被隔離
+    zh-Hans: etcd 的 leader 被隔离
+  words: [partition, split brain, election, raft]
+  target: master
+  say:
+    en: The network no longer connects ${master} to the other machines.
+    zh-Hant: 網路不再連通 ${master} 與其他機器。
+    zh-Hans: 网络不再连通 ${master} 与其他机器。
+  needs: [three-masters]
+  run: ["fault Partition ${master}"]
+  undo: [fault Heal]
+  cost: api
+  protections: [*five-masters]
+  lesson: quorum
+
+- name: no-scheduler
+  group: control-plane
+  title:
+    en: No scheduler runs
+    zh-Hant: 排程器沒有在執行
+    zh-Hans: 调度器没有在运行
+  words: [scheduler, kube-scheduler, Pending]
+  say:
+    en: The scheduler is stopped on every master, and a Pod of ${name} has to be replaced.
+    zh-Hant: 每台 master 上的排程器都被停止，而 ${name} 的一個 Pod 需要替換。
+    zh-Hans: 每台 master 上的调度器都被停止，而 ${name} 的一个 Pod 需要替换。
+  needs: [workload]
+  run: [fault StopComponent kube-scheduler, "kubectl delete pod ${pod} --wait=false"]
+  undo: [fault StartComponent kube-scheduler]
+  protections: [*replicas]
+  lesson: control-loop
+
+- name: etcd-full
+  group: control-plane
+  title:
+    en: etcd is full
+    zh-Hant: etcd 滿了
+    zh-Hans: etcd 满了
+  words: [NOSPACE, database space exceeded, compact, defrag, alarm]
+  target: cluster
+  say:
+    en: A client rewrites one large object until its old versions fill etcd.
+    zh-Hant: 一個用戶端不斷改寫一個大物件，直到舊版本塞滿 etcd。
+    zh-Hans: 一个用户端不断改写一个大对象，直到旧版本塞满 etcd。
+  needs: [master-machines]
+  run: [fault FillEtcd]
+  undo: &make-room
+  - ssh ${master} '${etcdctl} compact $(${etcdctl} get x -w json | jq .header.revision)'
+  - ssh ${master} ${etcdctl} defrag --cluster
+  - ssh ${master} ${etcdctl} alarm disarm
+  cost: api
+  protections:
+  - *five-masters
+  - title:
+      en: compacting it 30 s later
+      zh-Hant: 30 秒後壓縮
+      zh-Hans: 30 秒后压缩
+    after: 30s
+    run: *make-room
+  lesson: etcd-disk
+
+- name: certificates-expired
+  group: control-plane
+  title:
+    en: The certificates expire
+    zh-Hant: 憑證過期
+    zh-Hans: 证书过期
+  words: [x509, tls, kubeadm, renew, Unauthorized]
+  target: cluster
+  say:
+    en: A year has passed, and nobody has renewed the certificates of the control plane.
+    zh-Hant: 一年過去了，沒有人更新控制平面的憑證。
+    zh-Hans: 一年过去了，没有人更新控制平面的证书。
+  needs: [master-machines]
+  run: [fault AgeCertificates 365]
+  undo: &renew
+  - for master in ${masters}; do ssh $master 'kubeadm certs renew all && crictl stop $(crictl ps -q --name "^(kube-|etcd)")'; done
+  - scp ${master}:/etc/kubernetes/admin.conf ~/.kube/config
+  cost: api
+  protections:
+  - title:
+      en: renewing them 30 s later
+      zh-Hant: 30 秒後更新憑證
+      zh-Hans: 30 秒后更新证书
+    after: 30s
+    run: *renew
+  lesson: certificates
+
+- name: node-down
+  group: nodes
+  title:
+    en: A node loses power
+    zh-Hant: 節點斷電
+    zh-Hans: 节点断电
+  words: [node, power off, poweroff, NotReady, dead, worker, toleration]
+  target: node
+  say:
+    en: ${node} loses power.
+    zh-Hant: ${node} 斷電了。
+    zh-Hans: ${node} 断电了。
+  run: ["fault NodeDown ${node}"]
+  undo: *power-on
+  protections: [*toleration, *replicas, *readiness]
+  lesson: worker-dies
+
+- name: drain
+  group: nodes
+  title:
+    en: A node is drained
+    zh-Hant: 節點被排空
+    zh-Hans: 节点被排空
+  words: [cordon, evict, maintenance, PodDisruptionBudget, pdb, SchedulingDisabled]
+  target: node
+  say:
+    en: ${node} is drained for maintenance.
+    zh-Hant: ${node} 因維護而被排空。
+    zh-Hans: ${node} 因维护而被排空。
+  check: kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout=2m
+  undo: ["kubectl uncordon ${node}"]
+  protections:
+  - *replicas
+  - title:
+      en: a disruption budget
+      zh-Hant: 中斷預算
+      zh-Hans: 中断预算
+    run: ["kubectl create pdb ${name} --selector=${selector} --min-available=1"]
+  - *probe-and-pre-stop
+  lesson: drain
+
+- name: disk-full
+  group: nodes
+  title:
+    en: A node's disk is full
+    zh-Hant: 節點的磁碟滿了
+    zh-Hans: 节点的磁盘满了
+  words: [disk, DiskPressure, Evicted, ephemeral-storage]
+  target: node
+  say:
+    en: Something fills the disk of ${node}.
+    zh-Hant: 有東西塞滿了 ${node} 的磁碟。
+    zh-Hans: 有东西塞满了 ${node} 的磁盘。
+  run: ["fault FillDisk ${node}"]
+  undo: ["fault FreeDisk ${node}"]
+  watch: 40s
+  protections: [*replicas]
+  lesson: evicted
+
+- name: kubelet-stopped
+  group: nodes
+  title:
+    en: A kubelet stops
+    zh-Hant: kubelet 停止
+    zh-Hans: kubelet 停止
+  words: [kubelet, NotReady, systemctl, Unknown]
+  target: node
+  say:
+    en: The kubelet of ${node} is stopped. The containers there keep running.
+    zh-Hant: ${node} 的 kubelet 被停止，那裡的容器仍繼續執行。
+    zh-Hans: ${node} 的 kubelet 被停止，那里的容器仍继续运行。
+  run: ["fault StopComponent kubelet ${node}"]
+  undo: ["fault StartComponent kubelet ${node}"]
+  protections: [*toleration, *replicas]
+  lesson: not-ready
+
+- name: node-cut-off
+  group: network
+  title:
+    en: A node is cut off
+    zh-Hant: 節點被隔離
+    zh-Hans: 节点被隔离
+  words: [network, partition, unreachable, NotReady, cable]
+  target: node
+  say:
+    en: The network no longer connects ${node} to the other machines.
+    zh-Hant: 網路不再連通 ${node} 與其他機器。
+    zh-Hans: 网络不再连通 ${node} 与其他机器。
+  run: ["fault Partition ${node}"]
+  undo: [fault Heal]
+  protections: [*toleration, *replicas]
+  lesson: worker-dies
+
+- name: packet-loss
+  group: network
+  title:
+    en: A node loses packets
+    zh-Hant: 節點掉封包
+    zh-Hans: 节点掉封包
+  words: [slow, latency, timeout, lossy]
+  target: node
+  say:
+    en: Half of the packets to and from ${node} are lost.
+    zh-Hant: 進出 ${node} 的封包有一半遺失。
+    zh-Hans: 进出 ${node} 的封包有一半丢失。
+  needs: [visitors]
+  run: ["fault LossyNetwork ${node} 50"]
+  undo: [fault Heal]
+  watch: 30s
+  protections: [*readiness, *replicas]
+
+- name: registry-down
+  group: network
+  title:
+    en: The registry is down
+    zh-Hant: 映像檔倉庫停擺
+    zh-Hans: 镜像仓库停摆
+  words: [registry, ImagePullBackOff, ErrImagePull, imagePullPolicy]
+  say:
+    en: ${name} pulls its image at every start. The registry goes down, and a Pod has to be replaced.
+    zh-Hant: ${name} 每次啟動都會拉取映像檔。倉庫停擺了，而一個 Pod 需要替換。
+    zh-Hans: ${name} 每次启动都会拉取镜像。仓库停摆了，而一个 Pod 需要替换。
+  prepare: [{container: {imagePullPolicy: Always}}]
+  run: [fault RegistryDown, "kubectl delete pod ${pod} --wait=false"]
+  undo: [fault RegistryUp, "${rollback}"]
+  protections:
+  - title: "imagePullPolicy: IfNotPresent"
+    run: [{container: {imagePullPolicy: IfNotPresent}}]
+  - *replicas
+  lesson: image-pull

@@ -1,0 +1,25 @@
+//! The failures of the lab as data, and the commands that cause one in a given cluster.
+//!
+//! A [`Failure`] names no object. A [`Survey`] of a cluster has the [`Site`]s at which it could
+//! happen, and a [`Plan`] is the failure at one of them, with its variables filled in. Its script
+//! is an ordinary input of the cluster, so it is journalled and replayed like any other.
+//!
+//! What then happens is not written down anywhere. The crate `podlab-lab` observes it.
+
+mod catalogue;
+mod need;
+mod plan;
+mod script;
+mod site;
+mod spec;
+mod survey;
+mod variable;
+
+pub use catalogue::{all, built_in, find, is_named, search};
+pub use need::Need;
+pub use plan::{Plan, PlanError};
+pub use script::{Progress, Purpose, Script, Starter};
+pub use site::{Site, workload_of};
+pub use spec::{Change, Cost, Edit, Failure, Group, Protection, Target};
+pub use survey::Survey;
+pub use variable::{unknown_variables, variable_names};

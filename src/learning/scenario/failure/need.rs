@@ -1,0 +1,135 @@
+//! What a cluster has to have for a failure or a protection.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use podlab_cluster::Cluster;
+use podlab_model::networking::NetworkPolicy;
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
+
+use super::site::{Site, in_namespace};
+
+/// Something that a failure or a protection needs.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, thiserror::Error,
+)]
+#[serde(rename_all = "kebab-case")]
+pub enum Need {
+    #[error("a Pod that is ready")]
+    Pod,
+    #[error("a Deployment or StatefulSet with rolling updates and a Pod that is ready")]
+    Workload,
+    #[error("a Deployment without a claim")]
+    Stateless,
+    #[error("an image that has a shell")]
+    Shell,
+    #[error("a container that listens on a port")]
+    Port,
+    #[error("a container that uses at least 12Mi of memory")]
+    Memory,
+    #[error("a container without a request or a limit for memory")]
+    NoMemorySetting,
+    #[error("a namespace without a quota or a maximum for CPU")]
+    NoCpuCap,
+    #[error("a Service that selects a Pod")]
+    Service,
+    #[error("a Service that has a cluster IP")]
+    ClusterIp,
+    #[error("visitors who send requests")]
+    Visitors,
+    #[error("a Pod with a volume from a claim")]
+    Claim,
+    #[error("a default StorageClass")]
+    StorageClass,
+    #[error("a ResourceQuota that fewer than 50 more Pods would fill")]
+    Quota,
+    #[error("a network plugin that enforces NetworkPolicies")]
+    Policies,
+    #[error("a Pod that no NetworkPolicy selects yet")]
+    NoPolicy,
+    #[error("CoreDNS as a Deployment")]
+    CoreDns,
+    #[error("metrics-server")]
+    Metrics,
+    #[error("a worker node that has power")]
+    Node,
+    #[error("a second worker node")]
+    SecondNode,
+    #[error("a master that has power")]
+    Master,
+    #[error("three masters")]
+    ThreeMasters,
+    #[error("masters that one can log in to")]
+    MasterMachines,
+}
+
+impl Need {
+    /// As a failure writes it.
+    #[must_use]
+    pub fn name(self) -> String {
+        podlab_model::patch::go_print(&serde_json::json!(self))
+    }
+
+    /// # Errors
+    /// What is missing: this, or something that it takes for granted.
+    pub(super) fn check(self, cluster: &Cluster, site: &Site) -> Result<(), Self> {
+        let has_add_on = |name: &str| {
+            cluster.object(&ObjectKey::new(Kind::Deployment, "kube-system", name)).is_some()
+        };
+
+        let is_met = match self {
+            Self::Pod => site.pod().is_ok(),
+            Self::Workload => site.workload().is_ok(),
+            Self::Stateless => site.workload()?.kind() == Kind::Deployment && site.claim().is_err(),
+            Self::Shell => site.running(cluster)?.image.spec.shell.is_some(),
+            Self::Port => site.port(cluster).is_ok(),
+            Self::Memory => site.mebibytes_used(cluster).is_ok(),
+            Self::NoMemorySetting => {
+                let resources = site.container()?.resources.as_ref();
+                // The API server has copied a limit to the requests.
+                resources.and_then(|it| it.requests.as_ref()?.get("memory")).is_none()
+            }
+            Self::NoCpuCap => !has_cpu_cap(cluster, site.pod()?.metadata.namespace()),
+            Self::Service => site.service().is_ok(),
+            Self::ClusterIp => site.service()?["spec"]["clusterIP"] != "None",
+            Self::Visitors => !cluster.loads().is_empty(),
+            Self::Claim => site.claim().is_ok(),
+            Self::StorageClass => super::site::default_class(cluster).is_ok(),
+            Self::Quota => site.quota(cluster).is_ok(),
+            Self::Policies => cluster.enforces_policies(),
+            Self::NoPolicy => !has_policy(cluster, site.pod()?),
+            Self::CoreDns => has_add_on("coredns"),
+            Self::Metrics => has_add_on("metrics-server"),
+            Self::Node => site.node().is_ok(),
+            Self::SecondNode => cluster.spec().worker_names().nth(1).is_some(),
+            Self::Master => site.master(cluster).is_ok(),
+            Self::ThreeMasters => cluster.control_plane_nodes().len() >= 3,
+            Self::MasterMachines => cluster.spec().control_plane_nodes,
+        };
+        is_met.then_some(()).ok_or(self)
+    }
+}
+
+/// Such a namespace refuses a Pod that is too large, so the scheduler never sees it.
+fn has_cpu_cap(cluster: &Cluster, namespace: &str) -> bool {
+    let mut quotas = in_namespace(cluster, Kind::ResourceQuota, namespace);
+    let mut ranges = in_namespace(cluster, Kind::LimitRange, namespace);
+
+    let counted = ["cpu", "requests.cpu", "limits.cpu"];
+    quotas.any(|quota| counted.iter().any(|name| quota["spec"]["hard"][name].is_string()))
+        || ranges.any(|range| {
+            let mut limits = range["spec"]["limits"].as_array().into_iter().flatten();
+            limits.any(|limit| limit["max"]["cpu"].is_string())
+        })
+}
+
+/// Those that the lab has made itself do not count, so that a failure can be tried against them.
+fn has_policy(cluster: &Cluster, pod: &Pod) -> bool {
+    cluster.all::<NetworkPolicy>().iter().any(|policy| {
+        let selector =
+            Selector::from_typed(policy.spec.as_ref().and_then(|it| it.pod_selector.as_ref()));
+        policy.metadata.namespace() == pod.metadata.namespace()
+            && !policy.metadata.name().starts_with("lab-")
+            && selector.is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
+    })
+}

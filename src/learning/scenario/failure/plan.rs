@@ -1,0 +1,316 @@
+//! A failure at one site: its texts, commands and manifests with the variables filled in.
+
+use serde_json::{Value, json};
+
+use podlab_cluster::Cluster;
+use podlab_engine::{Sort, SortedMap};
+use podlab_kubectl::words::quoted;
+use podlab_model::patch::go_print;
+use podlab_model::{Meta, ObjectKey, yaml};
+
+use super::need::Need;
+use super::site::Site;
+use super::spec::{Change, Edit, Failure, Protection, Target};
+use super::survey::Survey;
+use super::variable::{Variable, names_in};
+use crate::text::Text;
+
+#[derive(Clone, Debug)]
+pub struct Plan {
+    /// It has only the protections that are possible here.
+    pub failure: Failure,
+    pub site: Site,
+    /// `None` stands for the whole cluster.
+    pub target: Option<ObjectKey>,
+    /// As they were when the plan was made, so that `undo` restores what was there.
+    values: SortedMap<Variable, Value>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PlanError {
+    #[error("there is no failure \"{name}\"; the nearest are {}", .nearest.join(", "))]
+    UnknownFailure { name: String, nearest: Vec<String> },
+    #[error("there is no \"{name}\"; {}", .near.as_ref().map_or("write a target like deployment/web or node/node-1".into(), |near| format!("did you mean {near}?")))]
+    UnknownTarget { name: String, near: Option<String> },
+    #[error("\"{name}\" is in several namespaces; write it like {namespace}/{name}")]
+    AmbiguousTarget { name: String, namespace: String },
+    #[error("this failure happens to the whole cluster, so it takes no target")]
+    NeedlessTarget,
+    #[error("this failure needs {0}; `podlab play lab` has all that any failure needs")]
+    Lacks(#[from] Need),
+}
+
+impl Plan {
+    /// One plan for each of the first `count` targets that the failure can hit.
+    ///
+    /// # Errors
+    /// If there is none: what the likeliest target lacks.
+    pub fn choices(
+        failure: &Failure,
+        cluster: &Cluster,
+        survey: &Survey,
+        count: usize,
+    ) -> Result<Vec<Self>, Need> {
+        let mut sites = survey.sites_for(cluster, failure.target);
+        if let Some(preferred) = &failure.prefer {
+            let is_preferred = |site: &Site| matches!(site.target(cluster, failure.target), Ok(Some(key)) if *key.name == **preferred);
+            sites.stable_sort_by_key(|site| !is_preferred(site));
+        }
+
+        let plans = sites.iter().filter_map(|site| Self::at(failure, cluster, site).ok());
+        let plans: Vec<Self> = plans.take(count).collect();
+        match sites.first() {
+            _ if !plans.is_empty() => Ok(plans),
+            None if failure.target == Target::Master => Err(Need::Master),
+            first => Self::at(failure, cluster, first.copied().unwrap_or(&Site::default()))
+                .map(|it| vec![it]),
+        }
+    }
+
+    /// The plan for `[NAMESPACE/]KIND/NAME`, or else for the likeliest target.
+    ///
+    /// # Errors
+    /// When there is no such object, or the failure cannot happen to it.
+    pub fn new(
+        failure: &Failure,
+        cluster: &Cluster,
+        target: Option<&str>,
+    ) -> Result<Self, PlanError> {
+        if failure.target == Target::Cluster && target.is_some() {
+            return Err(PlanError::NeedlessTarget);
+        }
+
+        let survey = Survey::named(cluster, target)?;
+        Ok(Self::choices(failure, cluster, &survey, 1)?.swap_remove(0))
+    }
+
+    fn at(failure: &Failure, cluster: &Cluster, site: &Site) -> Result<Self, Need> {
+        let target = site.target(cluster, failure.target)?;
+        let mut plan = Self {
+            failure: Failure { protections: Vec::new(), ..failure.clone() },
+            site: site.clone(),
+            target,
+            values: SortedMap::new(),
+        };
+
+        let check = Vec::from_iter(failure.check.clone().map(Change::Command));
+        let changes = [&failure.prepare[..], &failure.run, &check, &failure.undo].concat();
+        plan.resolve(cluster, &failure.needs, &failure.say, &changes)?;
+
+        for protection in &failure.protections {
+            let Protection { needs, title, run, masters, .. } = protection;
+            let is_different = *masters != Some(cluster.spec().control_planes);
+            if is_different && plan.resolve(cluster, needs, title, run).is_ok() {
+                plan.failure.protections.push(protection.clone());
+            }
+        }
+        Ok(plan)
+    }
+
+    /// Looks up the variables in a text and in changes.
+    fn resolve(
+        &mut self,
+        cluster: &Cluster,
+        needs: &[Need],
+        text: &Text,
+        changes: &[Change],
+    ) -> Result<(), Need> {
+        needs.iter().try_for_each(|need| need.check(cluster, &self.site))?;
+
+        let mut written = json!(text).to_string();
+        for change in changes {
+            written += &self.command(change, &|text| text.to_owned(), &Value::clone);
+        }
+        for name in names_in(&written) {
+            if let Some(variable) = Variable::named(name).filter(|it| !self.values.contains_key(it))
+            {
+                self.look_up(variable, cluster)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn look_up(&mut self, variable: Variable, cluster: &Cluster) -> Result<(), Need> {
+        // The preparation replaces the Pod that runs now.
+        let is_replaced = variable == Variable::Pod && !self.failure.prepare.is_empty();
+        let meant = if is_replaced { Variable::AnyPod } else { variable };
+        self.values.insert(variable, meant.value(cluster, &self.site)?);
+        Ok(())
+    }
+
+    /// The same plan after a protection has replaced Pods or masters, so that it still hits one.
+    ///
+    /// # Errors
+    /// When the workload has no Pod left.
+    pub fn again(&self, cluster: &Cluster) -> Result<Self, Need> {
+        let mut plan = Self { site: self.site.again(cluster).ok_or(Need::Pod)?, ..self.clone() };
+        for variable in [Variable::Pod, Variable::Node, Variable::Master] {
+            if plan.values.contains_key(&variable) {
+                plan.look_up(variable, cluster)?;
+            }
+        }
+        Ok(plan)
+    }
+
+    /// The same plan for another cluster of the scenario, in which it hits the likeliest master.
+    #[must_use]
+    pub fn anywhere(&self) -> Self {
+        let site = if self.site.pod().is_ok() { self.site.clone() } else { Site::default() };
+        Self { site, ..self.clone() }
+    }
+
+    /// Whether both are the same failure of the same target.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.failure.name == other.failure.name && self.target == other.target
+    }
+
+    /// The argument with which [`Self::new`] finds the same site.
+    pub(super) fn site_name(&self) -> Option<String> {
+        let target = self.target.as_ref()?;
+        Some(match (self.failure.target, self.site.pod()) {
+            (Target::Workload | Target::Node, Ok(pod)) => {
+                format!("{}/pod/{}", pod.metadata.namespace(), pod.metadata.name())
+            }
+            _ if target.namespace.is_empty() => target.to_string(),
+            _ => format!("{}/{target}", target.namespace),
+        })
+    }
+
+    /// Puts the values of the variables into a text.
+    #[must_use]
+    pub fn fill(&self, text: &str) -> String {
+        let mut pieces = text.split("${");
+        let mut filled = pieces.next().unwrap_or(text).to_owned();
+        for piece in pieces {
+            match piece.split_once('}').and_then(|(name, rest)| Some((self.value(name)?, rest))) {
+                Some((value, rest)) => filled.extend([&go_print(value), rest]),
+                None => filled.extend(["${", piece]),
+            }
+        }
+        filled
+    }
+
+    fn value(&self, name: &str) -> Option<&Value> {
+        self.values.get(&Variable::named(name)?)
+    }
+
+    /// A string that is only a variable becomes its value, which may be a number or a mapping.
+    fn fill_value(&self, value: &Value) -> Value {
+        match value {
+            Value::String(text) => {
+                let whole =
+                    text.strip_prefix("${").and_then(|it| self.value(it.strip_suffix('}')?));
+                whole.cloned().unwrap_or_else(|| self.fill(text).into())
+            }
+            Value::Array(items) => items.iter().map(|item| self.fill_value(item)).collect(),
+            Value::Object(fields) => {
+                fields.iter().map(|(name, it)| (name.clone(), self.fill_value(it))).collect()
+            }
+            other => other.clone(),
+        }
+    }
+
+    /// The commands that make these changes.
+    #[must_use]
+    pub fn commands(&self, changes: &[Change]) -> Vec<String> {
+        let fill = |text: &str| self.in_namespace(&self.fill(text));
+        changes.iter().map(|it| self.command(it, &fill, &|it| self.fill_value(it))).collect()
+    }
+
+    /// All that causes the failure, in order.
+    #[must_use]
+    pub fn causes(&self) -> Vec<String> {
+        let Failure { prepare, run, check, .. } = &self.failure;
+        let check = Vec::from_iter(check.clone().map(Change::Command));
+        self.commands(&[&prepare[..], run, &check].concat())
+    }
+
+    fn command(
+        &self,
+        change: &Change,
+        fill: &dyn Fn(&str) -> String,
+        fill_value: &dyn Fn(&Value) -> Value,
+    ) -> String {
+        let edit = match change {
+            Change::Command(line) => return fill(line),
+            Change::Edit(edit) => edit,
+        };
+        let command = match edit {
+            Edit::Apply(_) => "kubectl apply -f - <<<",
+            Edit::Service(_) => "kubectl patch service ${service} -p",
+            Edit::Quota(_) => "kubectl patch quota ${quota} -p",
+            _ => "kubectl patch ${workload} -p",
+        };
+        format!("{} {}", fill(command), quoted(&fill_value(&self.document(edit)).to_string()))
+    }
+
+    fn document(&self, edit: &Edit) -> Value {
+        let in_pod = |spec: &Value| json!({"spec": {"template": {"spec": spec}}});
+        match edit {
+            Edit::Apply(object) => object.clone(),
+            Edit::Spec(spec) | Edit::Service(spec) | Edit::Quota(spec) => json!({"spec": spec}),
+            Edit::Pod(spec) => in_pod(spec),
+            Edit::Container(fields) => {
+                let mut container = fields.clone();
+                if let Value::Object(fields) = &mut container {
+                    fields.insert("name".to_owned(), "${container}".into());
+                }
+                in_pod(&json!({"containers": [container]}))
+            }
+            // A patch replaces this list as a whole.
+            Edit::Toleration(new) => {
+                let workload = self.site.workload().map_or(Value::Null, |it| it.to_value());
+                let old = workload["spec"]["template"]["spec"]["tolerations"].as_array();
+                let kept = old.into_iter().flatten().filter(|old| old["key"] != new["key"]);
+                in_pod(&json!({"tolerations": Vec::from_iter(kept.chain([new]))}))
+            }
+        }
+    }
+
+    /// The lines of YAML that an edit puts into a manifest.
+    #[must_use]
+    pub fn manifest(&self, edit: &Edit) -> String {
+        let fields = match edit {
+            Edit::Pod(fields) | Edit::Container(fields) => fields.clone(),
+            Edit::Toleration(new) => json!({"tolerations": [new]}),
+            _ => self.document(edit),
+        };
+
+        // What only tells a patch to remove something does not belong in a manifest.
+        let text = yaml::write(&self.fill_value(&fields));
+        let is_directive = |line: &str| line.ends_with(": null");
+        Vec::from_iter(text.lines().filter(|line| !is_directive(line))).join("\n")
+    }
+
+    /// Names the site's namespace in each line that begins with kubectl and names none.
+    fn in_namespace(&self, commands: &str) -> String {
+        let namespace = self.site.pod().map_or("default", |pod| pod.metadata.namespace());
+        let lines = commands.lines().map(|line| match line.strip_prefix("kubectl ") {
+            Some(rest) if namespace != "default" && !rest.starts_with("-n ") => {
+                format!("kubectl -n {namespace} {rest}")
+            }
+            _ => line.to_owned(),
+        });
+        Vec::from_iter(lines).join("\n")
+    }
+
+    /// The commands that wait until the changes to the workload are rolled out.
+    pub(super) fn settling(&self) -> Vec<String> {
+        let status = self
+            .site
+            .workload()
+            .map(|it| format!("kubectl rollout status {} --timeout=5m", it.key()));
+        // Old Pods may take their whole grace period, and new ones a moment to listen.
+        let names = "kubectl get pods -o jsonpath='{.items[?(@.metadata.deletionTimestamp)].metadata.name}'";
+        let wait = format!(
+            "for _ in $(seq 60); do sleep 3; [ -n \"$({})\" ] || break; done",
+            self.in_namespace(names)
+        );
+        status
+            .iter()
+            .map(|line| self.in_namespace(line))
+            .chain([wait, "sleep 5".to_owned()])
+            .collect()
+    }
+}

@@ -1,0 +1,186 @@
+//! The scripts that carry out a plan on the workstation, and how far one has come.
+
+use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
+use podlab_cluster::workstation::{AS_ADMINISTRATOR, ScriptInput};
+use podlab_cluster::{Cluster, Input};
+
+use super::plan::Plan;
+use super::spec::Change;
+
+/// The names under which the scripts run. Stored attempts have them, so they must never change.
+const BREAK: &str = "podlab-break";
+const UNDO: &str = "podlab-undo";
+const PROTECT: &str = "podlab-protect";
+
+/// A script prints these lines between its parts.
+const BEGINS: &str = "podlab: the failure begins\n";
+const CHECKS: &str = "podlab: the check begins\n";
+
+/// What a script is for. Its arguments say so, which lets the reader of a journal find it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Break { failure: String, site: Option<String> },
+    Undo { failure: String, site: Option<String> },
+    Protect,
+}
+
+/// To whom *why* and the grades attribute a script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Starter {
+    Learner,
+    Scenario,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Script {
+    purpose: Purpose,
+    lines: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Progress {
+    Preparing,
+    Running,
+    Done,
+    /// The failure's `check` has failed, with this error.
+    CheckFailed(String),
+    /// Another command has failed, with this error.
+    Refused(String),
+}
+
+impl Starter {
+    /// Nothing else gives these to a script.
+    fn numbers(self) -> std::ops::Range<u64> {
+        let first = match self {
+            Self::Learner => SCRIPTED_INVOCATIONS / 2,
+            Self::Scenario => SCRIPTED_INVOCATIONS * 16,
+        };
+        first..first + u64::from(u32::MAX)
+    }
+}
+
+impl Purpose {
+    #[must_use]
+    pub fn of(script: &ScriptInput) -> Option<Self> {
+        let (failure, site) = (script.arguments.get(1).cloned(), script.arguments.get(2).cloned());
+        match script.arguments.first()?.as_str() {
+            BREAK => Some(Self::Break { failure: failure?, site }),
+            UNDO => Some(Self::Undo { failure: failure?, site }),
+            PROTECT => Some(Self::Protect),
+            _ => None,
+        }
+    }
+
+    #[must_use]
+    pub fn to_undo(plan: &Plan) -> Self {
+        Self::Undo { failure: plan.failure.name.clone(), site: plan.site_name() }
+    }
+
+    fn into_arguments(self) -> Vec<String> {
+        match self {
+            Self::Break { failure, site } => {
+                [BREAK.into(), failure].into_iter().chain(site).collect()
+            }
+            Self::Undo { failure, site } => {
+                [UNDO.into(), failure].into_iter().chain(site).collect()
+            }
+            Self::Protect => vec![PROTECT.into()],
+        }
+    }
+}
+
+impl Script {
+    /// Prepares the failure and causes it.
+    #[must_use]
+    pub fn to_break(plan: &Plan) -> Self {
+        let mut script = Self::to_strike(plan);
+        if !plan.failure.prepare.is_empty() {
+            script.lines.splice(0..0, Self::to_protect(plan, &plan.failure.prepare).lines);
+        }
+        script
+    }
+
+    /// Causes a failure that has been prepared.
+    #[must_use]
+    pub fn to_strike(plan: &Plan) -> Self {
+        let mut lines = vec![format!("echo {BEGINS}")];
+        lines.extend(plan.commands(&plan.failure.run));
+        if let Some(check) = &plan.failure.check {
+            lines.push(format!("echo {CHECKS}"));
+            lines.extend(plan.commands(&[Change::Command(check.clone())]));
+        }
+
+        let purpose = Purpose::Break { failure: plan.failure.name.clone(), site: plan.site_name() };
+        Self { purpose, lines }
+    }
+
+    /// Repairs the failure with these commands.
+    #[must_use]
+    pub fn to_undo(plan: &Plan, lines: Vec<String>) -> Self {
+        Self { purpose: Purpose::to_undo(plan), lines }
+    }
+
+    /// Makes changes, and waits until they are rolled out.
+    #[must_use]
+    pub fn to_protect(plan: &Plan, changes: &[Change]) -> Self {
+        Self {
+            purpose: Purpose::Protect,
+            lines: [plan.commands(changes), plan.settling()].concat(),
+        }
+    }
+
+    /// Makes changes that may or may not repair the failure.
+    #[must_use]
+    pub fn to_cure(plan: &Plan, changes: &[Change]) -> Self {
+        Self { purpose: Purpose::Protect, lines: plan.commands(changes) }
+    }
+
+    /// Whether the script with this number is one of the lab's.
+    #[must_use]
+    pub fn has_number(number: u64) -> bool {
+        [Starter::Learner, Starter::Scenario].iter().any(|it| it.numbers().contains(&number))
+    }
+
+    /// The number that the next script gets in this cluster.
+    #[must_use]
+    pub fn next_number(cluster: &Cluster, starter: Starter) -> u64 {
+        starter
+            .numbers()
+            .find(|it| cluster.workstation().script(*it).is_none())
+            .expect("numbers do not end")
+    }
+
+    #[must_use]
+    pub fn into_input(self, cluster: &Cluster, starter: Starter) -> Input {
+        Input::Script(ScriptInput {
+            number: Self::next_number(cluster, starter),
+            text: format!("{AS_ADMINISTRATOR}; set -e\n{}", self.lines.join("\n")),
+            arguments: self.purpose.into_arguments(),
+            ..ScriptInput::default()
+        })
+    }
+}
+
+impl Progress {
+    #[must_use]
+    pub fn of(cluster: &Cluster, script: u64) -> Self {
+        let Some(script) = cluster.workstation().script(script) else { return Self::Preparing };
+        let output = String::from_utf8_lossy(script.output());
+
+        match (script.exit_code(), output.split_once(CHECKS)) {
+            (None, _) if output.contains(BEGINS) => Self::Running,
+            (None, _) => Self::Preparing,
+            (Some(0), _) => Self::Done,
+            (Some(code), Some((_, of_check))) => Self::CheckFailed(error_in(of_check, code)),
+            (Some(code), None) => Self::Refused(error_in(&output.replace(BEGINS, ""), code)),
+        }
+    }
+}
+
+/// The first line that calls itself an error, or else the last in the form `program: message`.
+fn error_in(output: &str, code: i32) -> String {
+    let error = output.lines().find(|line| line.to_lowercase().starts_with("error"));
+    let error = error.or_else(|| output.lines().rfind(|line| line.contains(": ")));
+    let error = error.or(output.lines().last());
+    error.map_or_else(|| format!("exit code {code}"), str::to_owned)
+}

@@ -1,0 +1,190 @@
+//! A place in a cluster at which a failure can happen.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use podlab_cluster::Cluster;
+use podlab_machine::kernel::Container as RunningContainer;
+use podlab_model::core::{Container, Service};
+use podlab_model::metav1::IntOrString;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+
+use super::need::Need;
+use super::spec::Target;
+use super::survey::pod_sites;
+
+/// Half of it still lets the runtime create a container.
+const MEBIBYTES_MIN: u64 = 12;
+
+/// A Pod with all that belongs to it, or only a machine.
+#[derive(Clone, Debug, Default)]
+pub struct Site {
+    pub(super) pod: Option<Arc<Pod>>,
+    pub(super) owner: Option<Object>,
+    pub(super) service: Option<Object>,
+    pub(super) claim: Option<Mount>,
+    pub(super) machine: Option<Arc<str>>,
+}
+
+/// A claim, and where a container of the Pod has it.
+#[derive(Clone, Debug)]
+pub(super) struct Mount {
+    pub(super) claim: ObjectKey,
+    pub(super) path: String,
+}
+
+impl Site {
+    pub(super) fn of_machine(name: Arc<str>) -> Self {
+        Self { machine: Some(name), ..Self::default() }
+    }
+
+    /// The workload of its Pod, which an account is about.
+    #[must_use]
+    pub fn focus(&self) -> Option<ObjectKey> {
+        self.pod.as_deref().map(workload_of)
+    }
+
+    #[must_use]
+    pub fn service_key(&self) -> Option<ObjectKey> {
+        self.service.as_ref().map(Object::key)
+    }
+
+    /// The object that a failure would hit here; `None` stands for the whole cluster.
+    pub(super) fn target(
+        &self,
+        cluster: &Cluster,
+        target: Target,
+    ) -> Result<Option<ObjectKey>, Need> {
+        Ok(Some(match target {
+            Target::Workload => workload_of(self.pod()?),
+            Target::Service => self.service_key().ok_or(Need::Service)?,
+            Target::Claim => self.claim()?.claim.clone(),
+            Target::Node => ObjectKey::new(Kind::Node, "", self.node()?),
+            Target::Master => ObjectKey::new(Kind::Node, "", self.master(cluster)?),
+            Target::Cluster => return Ok(None),
+        }))
+    }
+
+    /// The same workload in a later state of the cluster, if possible on the same node.
+    pub(super) fn again(&self, cluster: &Cluster) -> Option<Self> {
+        let Some(focus) = self.focus() else { return Some(self.clone()) };
+        let is_own = |pod: &Pod| workload_of(pod) == focus;
+        let here = pod_sites(cluster, &|pod| is_own(pod) && pod.node() == self.machine.as_ref());
+        here.into_iter().next().or_else(|| pod_sites(cluster, &is_own).pop())
+    }
+
+    pub(super) fn pod(&self) -> Result<&Pod, Need> {
+        self.pod.as_deref().ok_or(Need::Pod)
+    }
+
+    /// Only one that replaces its Pods when its template changes.
+    pub(super) fn workload(&self) -> Result<&Object, Need> {
+        let rolls = |owner: &&Object| match owner.kind() {
+            Kind::Deployment => true,
+            Kind::StatefulSet => owner.to_value()["spec"]["updateStrategy"]["type"] != "OnDelete",
+            _ => false,
+        };
+        self.owner.as_ref().filter(rolls).ok_or(Need::Workload)
+    }
+
+    pub(super) fn container(&self) -> Result<&Container, Need> {
+        self.pod()?.spec.containers.first().ok_or(Need::Pod)
+    }
+
+    pub(super) fn running<'c>(&self, cluster: &'c Cluster) -> Result<&'c RunningContainer, Need> {
+        let (meta, name) = (&self.pod()?.metadata, &self.container()?.name);
+        let sandboxes = cluster.node(self.node()?).ok_or(Need::Node)?.machine.sandboxes();
+        let own = sandboxes.filter(|it| {
+            *it.config.namespace == *meta.namespace() && *it.config.name == *meta.name()
+        });
+        let containers = own.flat_map(|sandbox| sandbox.containers.values());
+        containers.filter(|it| *it.config.name == **name).max_by_key(|it| it.id).ok_or(Need::Pod)
+    }
+
+    pub(super) fn mebibytes_used(&self, cluster: &Cluster) -> Result<u64, Need> {
+        let machine = &cluster.node(self.node()?).ok_or(Need::Node)?.machine;
+        let used = machine.container_usage(self.running(cluster)?.id).memory_bytes >> 20;
+        (used >= MEBIBYTES_MIN).then_some(used).ok_or(Need::Memory)
+    }
+
+    /// The one to which its Service sends, or else the first on which it listens.
+    pub(super) fn port(&self, cluster: &Cluster) -> Result<i32, Need> {
+        let service = self.service.as_ref().and_then(Object::get::<Service>);
+        let first = service.and_then(|it| it.spec.as_ref()?.ports.as_ref()?.first());
+        if let Some(IntOrString::Int(port)) = first.and_then(|it| it.target_port.as_ref()) {
+            return Ok(*port);
+        }
+
+        let machine = &cluster.node(self.node()?).ok_or(Need::Node)?.machine;
+        let ports = machine.listening_ports(self.running(cluster)?.sandbox);
+        ports.first().map(|port| i32::from(*port)).ok_or(Need::Port)
+    }
+
+    pub(super) fn service(&self) -> Result<Value, Need> {
+        self.service.as_ref().map(Object::to_value).ok_or(Need::Service)
+    }
+
+    pub(super) fn claim(&self) -> Result<&Mount, Need> {
+        self.claim.as_ref().ok_or(Need::Claim)
+    }
+
+    /// One that counts every Pod of the namespace.
+    pub(super) fn quota(&self, cluster: &Cluster) -> Result<Value, Need> {
+        let mut quotas =
+            in_namespace(cluster, Kind::ResourceQuota, self.pod()?.metadata.namespace());
+        let has_no_scope =
+            |it: &Value| it["spec"]["scopes"].is_null() && it["spec"]["scopeSelector"].is_null();
+        quotas.find(has_no_scope).ok_or(Need::Quota)
+    }
+
+    pub(super) fn node(&self) -> Result<&str, Need> {
+        self.machine.as_deref().ok_or(Need::Node)
+    }
+
+    pub(super) fn is_master(&self, cluster: &Cluster) -> bool {
+        cluster.control_plane_nodes().iter().any(|it| Some(&it.name) == self.machine.as_ref())
+    }
+
+    /// Its own machine if that is a master, or else the one on which etcd's leader runs.
+    pub(super) fn master<'c>(&self, cluster: &'c Cluster) -> Result<&'c str, Need> {
+        let masters = cluster.control_plane_nodes().iter().filter(|it| it.is_on);
+        let best = masters
+            .min_by_key(|it| (Some(&it.name) != self.machine.as_ref(), !it.etcd.is_leader()));
+        best.map(|it| &*it.name).ok_or(Need::Master)
+    }
+}
+
+/// The Deployment or other controller of a Pod, or else the Pod itself. It reads no other object,
+/// so it also works after the controller has been deleted.
+#[must_use]
+pub fn workload_of(pod: &Pod) -> ObjectKey {
+    let meta = &pod.metadata;
+    let owner = meta
+        .controller()
+        .and_then(|it| Some((Kind::from_gvk(&it.api_version, &it.kind)?, &*it.name)));
+    let (kind, name) = owner.unwrap_or((Kind::Pod, meta.name()));
+
+    // A Deployment names a ReplicaSet after itself and the hash of its template.
+    let hash = meta.label("pod-template-hash").filter(|_| kind == Kind::ReplicaSet);
+    match hash.and_then(|hash| name.strip_suffix(hash)?.strip_suffix('-')) {
+        Some(deployment) => ObjectKey::new(Kind::Deployment, meta.namespace(), deployment),
+        None => ObjectKey::new(kind, meta.namespace(), name),
+    }
+}
+
+pub(super) fn in_namespace(
+    cluster: &Cluster,
+    kind: Kind,
+    namespace: &str,
+) -> impl Iterator<Item = Value> {
+    let objects = cluster.objects(kind).into_iter();
+    objects.filter(move |object| object.namespace() == namespace).map(|object| object.to_value())
+}
+
+pub(super) fn default_class(cluster: &Cluster) -> Result<Value, Need> {
+    let is_default = |class: &Value| {
+        class["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] == "true"
+    };
+    in_namespace(cluster, Kind::StorageClass, "").find(is_default).ok_or(Need::StorageClass)
+}

@@ -1,0 +1,164 @@
+//! The format of a failure, in `assets/failures.yaml` and under `failures` in a scenario.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::need::Need;
+use crate::spec::Duration;
+use crate::text::Text;
+
+/// Something that can be made to go wrong. Its texts and changes may have variables, such as
+/// `${workload}`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Failure {
+    /// What `podlab break NAME` and `fault NAME` take.
+    pub name: String,
+    /// Its heading in the list.
+    #[serde(default)]
+    pub group: Group,
+    /// What one will see, such as "A Pod stays Pending".
+    pub title: Text,
+    /// More words by which the search finds it. The first one counts most.
+    #[serde(default)]
+    pub words: Vec<String>,
+    /// The kind of object that it happens to.
+    #[serde(default)]
+    pub target: Target,
+    /// The name of the target that is offered first, if the cluster has it.
+    #[serde(default)]
+    pub prefer: Option<String>,
+    /// What is done, as the first sentence of the account.
+    pub say: Text,
+    /// What the cluster has to have, besides that which the variables stand for.
+    #[serde(default)]
+    pub needs: Vec<Need>,
+    /// Changes that are made and rolled out before the account begins.
+    #[serde(default)]
+    pub prepare: Vec<Change>,
+    /// The changes that cause it.
+    #[serde(default)]
+    pub run: Vec<Change>,
+    /// A last command, whose failure is a result and not a mistake.
+    #[serde(default)]
+    pub check: Option<String>,
+    /// The changes that repair it.
+    #[serde(default)]
+    pub undo: Vec<Change>,
+    /// How long all has to be well before the account ends; 10 s when absent.
+    #[serde(default)]
+    pub watch: Option<Duration>,
+    /// What the protections are compared by.
+    #[serde(default)]
+    pub cost: Cost,
+    /// What might have helped.
+    #[serde(default)]
+    pub protections: Vec<Protection>,
+    /// The name of a lesson about it.
+    #[serde(default)]
+    pub lesson: Option<String>,
+}
+
+/// A heading in the list of failures.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "FailureGroup")]
+pub enum Group {
+    #[default]
+    Pods,
+    Services,
+    Volumes,
+    Quotas,
+    ControlPlane,
+    Nodes,
+    Network,
+}
+
+/// The kind of object that a failure happens to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "FailureTarget")]
+pub enum Target {
+    #[default]
+    Workload,
+    Service,
+    Claim,
+    Node,
+    Master,
+    Cluster,
+}
+
+/// What matters about a failure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cost {
+    /// How many requests were lost.
+    #[default]
+    Requests,
+    /// How long it took until all was well again.
+    Recovery,
+    /// How long the workload had no Pod that was ready.
+    Outage,
+    /// How long a container took to stop.
+    Stopping,
+    /// How long kubectl could change nothing.
+    Api,
+    /// Whether `check` still finds the data.
+    Data,
+    /// Whether `check` succeeds.
+    Check,
+}
+
+/// Something with which the same failure is tried again.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Protection {
+    /// It completes "The same failure with …".
+    pub title: Text,
+    /// It is left out of a cluster that lacks one of these.
+    #[serde(default)]
+    pub needs: Vec<Need>,
+    /// The changes that put it in place.
+    #[serde(default)]
+    pub run: Vec<Change>,
+    /// Makes it a cure, which is applied this long after the failure has begun.
+    #[serde(default)]
+    pub after: Option<Duration>,
+    /// Tries the failure in a new cluster of the scenario that has this many masters.
+    #[serde(default)]
+    pub masters: Option<u32>,
+}
+
+/// A line of bash, or a change to a manifest.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(
+    untagged,
+    expecting = "write a command, or one of spec, pod, container, toleration, service, quota and apply"
+)]
+pub enum Change {
+    Command(String),
+    Edit(Edit),
+}
+
+/// A change to a manifest. Fields are merged as `kubectl patch` merges them.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum Edit {
+    /// Fields of the workload's `spec`.
+    Spec(Value),
+    /// Fields of the `spec` of its Pods.
+    Pod(Value),
+    /// Fields of its container.
+    Container(Value),
+    /// A toleration of its Pods, in addition to those with other keys.
+    Toleration(Value),
+    /// Fields of the Service's `spec`.
+    Service(Value),
+    /// Fields of the quota's `spec`.
+    Quota(Value),
+    /// A whole object.
+    Apply(Value),
+}

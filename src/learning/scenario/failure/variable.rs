@@ -1,0 +1,287 @@
+//! The variables in the texts and changes of a failure, and their values at a site.
+
+use schemars::JsonSchema;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use podlab_cluster::Cluster;
+use podlab_engine::SortedSet;
+use podlab_kubectl::words::quoted;
+use podlab_model::core::Node;
+use podlab_model::resources::{pod_limits, pod_requests};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity, Resources};
+
+use super::need::Need;
+use super::site::{Site, default_class, workload_of};
+use super::spec::Failure;
+
+/// A quota with room for more Pods would take too long to fill.
+const QUOTA_ROOM_MAX: i64 = 50;
+
+/// `${tooManyCpus}` is [`Self::TooManyCpus`]. `docs/reference/failures.md` says what each is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Variable {
+    Name,
+    Namespace,
+    Workload,
+    Replicas,
+    AtLeastThree,
+    Labels,
+    Selector,
+    Rollback,
+    Pod,
+    AnyPod,
+    Container,
+    Command,
+    Repository,
+    Port,
+    ReadinessProbe,
+    TooManyCpus,
+    TooMuchCpu,
+    TooLittleMemory,
+    EnoughMemory,
+    Service,
+    ServiceSelector,
+    ServicePort,
+    TargetPort,
+    DnsReplicas,
+    Claim,
+    ClaimManifest,
+    ClaimMebibytes,
+    TwiceTheClaim,
+    Mount,
+    Volume,
+    Provisioner,
+    Quota,
+    BeyondQuota,
+    TwiceTheQuota,
+    PodsAllowed,
+    PodsInUse,
+    OneMorePod,
+    Node,
+    Master,
+    Masters,
+    Majority,
+    Etcdctl,
+}
+
+impl Variable {
+    /// `None` for any other name, which is left to the shell.
+    pub(super) fn named(name: &str) -> Option<Self> {
+        podlab_model::from_value(name.into()).ok()
+    }
+
+    /// # Errors
+    /// What the site lacks for it.
+    pub(super) fn value(self, cluster: &Cluster, site: &Site) -> Result<Value, Need> {
+        let spec = || Ok(site.workload()?.to_value()["spec"].take());
+        let replicas = || spec()?["replicas"].as_i64().ok_or(Need::Workload);
+        let labels = || {
+            Some(spec()?["selector"]["matchLabels"].take())
+                .filter(Value::is_object)
+                .ok_or(Need::Workload)
+        };
+        let port = || site.service()?["spec"]["ports"].get(0).cloned().ok_or(Need::Port);
+        let claim =
+            || cluster.object(&site.claim()?.claim).map(|it| it.to_value()).ok_or(Need::Claim);
+        let claim_size = || {
+            Ok(quantity(&claim()?["status"]["capacity"]["storage"]).ok_or(Need::Claim)?.value()
+                >> 20)
+        };
+        let masters = || Vec::from_iter(cluster.control_plane_nodes().iter().map(|it| &*it.name));
+
+        Ok(match self {
+            Self::Name => json!(*workload_of(site.pod()?).name),
+            Self::Namespace => json!(site.pod()?.metadata.namespace()),
+            Self::Workload => json!(site.workload()?.key().to_string()),
+            Self::Replicas => json!(replicas()?),
+            Self::AtLeastThree => json!(replicas()?.max(3)),
+            Self::Labels => labels()?,
+            Self::Selector => json!(selector(&labels()?)),
+            Self::Rollback => json!(rollback(site, replicas()?)?),
+
+            Self::Pod => json!(site.pod()?.metadata.name()),
+            Self::AnyPod => json!(any_pod(site.pod()?, labels().ok())),
+            Self::Container => json!(site.container()?.name),
+            Self::Command => json!(command(&site.running(cluster)?.argv)),
+            Self::Repository => json!(quoted(repository(&site.running(cluster)?.config.image))),
+            Self::Port => json!(site.port(cluster)?),
+            Self::ReadinessProbe => match &site.container()?.readiness_probe {
+                Some(own) => json!(own),
+                None => json!({"tcpSocket": {"port": site.port(cluster)?}, "periodSeconds": 2}),
+            },
+            Self::TooManyCpus => json!(too_many_cpus(cluster)?),
+            // A request may not exceed the limit.
+            Self::TooMuchCpu if pod_limits(&site.pod()?.spec).milli_cpu > 0 => {
+                json!(format!("--requests=cpu={0} --limits=cpu={0}", too_many_cpus(cluster)?))
+            }
+            Self::TooMuchCpu => json!(format!("--requests=cpu={}", too_many_cpus(cluster)?)),
+            Self::TooLittleMemory => json!(format!("{}Mi", site.mebibytes_used(cluster)? * 3 / 4)),
+            Self::EnoughMemory => json!(format!("{}Mi", site.mebibytes_used(cluster)? * 2)),
+
+            Self::Service => site.service()?["metadata"]["name"].take(),
+            Self::ServiceSelector => json!(selector(&site.service()?["spec"]["selector"])),
+            Self::ServicePort => port()?["port"].take(),
+            Self::TargetPort => port()?["targetPort"].take(),
+            Self::DnsReplicas => {
+                let dns =
+                    cluster.object(&ObjectKey::new(Kind::Deployment, "kube-system", "coredns"));
+                dns.ok_or(Need::CoreDns)?.to_value()["spec"]["replicas"].take()
+            }
+
+            Self::Claim => json!(*site.claim()?.claim.name),
+            Self::ClaimManifest => unbound(&claim()?),
+            Self::ClaimMebibytes => json!(claim_size()?),
+            Self::TwiceTheClaim => json!(format!("{}Mi", claim_size()? * 2)),
+            Self::Mount => json!(quoted(&site.claim()?.path)),
+            Self::Volume => claim()?["spec"]["volumeName"].take(),
+            Self::Provisioner => default_class(cluster)?["provisioner"].take(),
+
+            Self::Quota => site.quota(cluster)?["metadata"]["name"].take(),
+            Self::BeyondQuota => {
+                json!(replicas()? + room_in(&site.quota(cluster)?, site.pod()?)? + 1)
+            }
+            Self::TwiceTheQuota => doubled(&site.quota(cluster)?["spec"]["hard"]),
+            Self::PodsAllowed => site.quota(cluster)?["spec"]["hard"]["pods"].take(),
+            Self::PodsInUse => json!(pods_beside(cluster, site.pod()?).to_string()),
+            Self::OneMorePod => json!((pods_beside(cluster, site.pod()?) + 1).to_string()),
+
+            Self::Node => json!(site.node()?),
+            Self::Master => json!(site.master(cluster)?),
+            Self::Masters => json!(masters().join(" ")),
+            Self::Majority => json!(masters()[..masters().len().div_ceil(2)].join(" ")),
+            Self::Etcdctl => json!(
+                "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt \
+                 --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key"
+            ),
+        })
+    }
+}
+
+#[must_use]
+pub fn variable_names() -> Vec<String> {
+    let names = schemars::schema_for!(Variable).to_value()["enum"].take();
+    podlab_model::from_value(names).expect("each variant is a name")
+}
+
+/// What stands between `${` and `}` in a text.
+pub(super) fn names_in(text: &str) -> impl Iterator<Item = &str> {
+    text.split("${").skip(1).filter_map(|rest| rest.split('}').next())
+}
+
+/// What looks like a variable in a failure, and is none.
+#[must_use]
+pub fn unknown_variables(failure: &Failure) -> SortedSet<String> {
+    let is_unknown = |name: &&str| {
+        name.bytes().all(|it| it.is_ascii_alphabetic()) && Variable::named(name).is_none()
+    };
+    names_in(&json!(failure).to_string()).filter(is_unknown).map(str::to_owned).collect()
+}
+
+fn quantity(value: &Value) -> Option<Quantity> {
+    Quantity::parse(value.as_str()?).ok()
+}
+
+/// `app=web,tier=front`
+fn selector(labels: &Value) -> String {
+    let labels = labels.as_object().into_iter().flatten();
+    Vec::from_iter(labels.filter_map(|(key, value)| Some(format!("{key}={}", value.as_str()?))))
+        .join(",")
+}
+
+/// Words that name a Pod of the same workload, even after this one has been replaced.
+fn any_pod(pod: &Pod, labels: Option<Value>) -> String {
+    let labels = labels.filter(|_| workload_of(pod).kind == Kind::Deployment);
+    match (labels.as_ref().map(selector), pod.metadata.namespace()) {
+        (None, _) => pod.metadata.name().to_owned(),
+        (Some(selector), "default") => format!("$(pod {selector})"),
+        (Some(selector), namespace) => format!("$(pod {namespace}/{selector})"),
+    }
+}
+
+/// The commands that bring back the present template.
+fn rollback(site: &Site, replicas: i64) -> Result<String, Need> {
+    let workload = site.workload()?;
+    let undo = format!("kubectl rollout undo {}", workload.key());
+    Ok(match workload.meta().annotation("deployment.kubernetes.io/revision") {
+        Some(revision) => format!("{undo} --to-revision={}", quoted(revision)),
+        // A StatefulSet waits for its broken Pod for ever. Source: its page on kubernetes.io,
+        // "Forced rollback".
+        None => format!(
+            "{undo}\nkubectl delete pod {}-{} --ignore-not-found",
+            workload.name(),
+            replicas - 1
+        ),
+    })
+}
+
+/// A container's program as a line of the shell, without a shell that a failure has put around it.
+fn command(argv: &[String]) -> String {
+    if let [_, option, line] = argv
+        && option == "-c"
+        && let Some(program) = line.strip_suffix("; exit")
+    {
+        return program.to_owned();
+    }
+    Vec::from_iter(argv.iter().map(|word| quoted(word))).join(" ")
+}
+
+/// The name of an image without its tag or digest. A registry may have a port.
+fn repository(image: &str) -> &str {
+    let name = image.split_once('@').map_or(image, |(name, _)| name);
+    name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).map_or(name, |(name, _)| name)
+}
+
+fn too_many_cpus(cluster: &Cluster) -> Result<i64, Need> {
+    let nodes = cluster.all::<Node>();
+    let sizes = nodes.iter().filter_map(|node| {
+        Some(Resources::of(node.status.as_ref()?.allocatable.as_ref()).milli_cpu)
+    });
+    Ok(sizes.max().ok_or(Need::Node)? / 1_000 + 1)
+}
+
+/// The manifest of a new claim that asks for the same.
+fn unbound(claim: &Value) -> Value {
+    let fields = ["accessModes", "resources", "storageClassName"].into_iter();
+    let spec =
+        Value::from_iter(fields.filter_map(|name| Some((name, claim["spec"].get(name)?.clone()))));
+    let metadata = json!({"name": claim["metadata"]["name"]});
+    json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec})
+}
+
+/// How many more Pods like this one a quota allows.
+fn room_in(quota: &Value, pod: &Pod) -> Result<i64, Need> {
+    let (requests, limits) = (pod_requests(&pod.spec), pod_limits(&pod.spec));
+    let room = |(name, hard): (&String, &Value)| {
+        let (hard, used) = (quantity(hard)?, quantity(&quota["status"]["used"][name])?);
+        let left = hard.value() - used.value();
+        let thousandths_left = hard.milli_value() - used.milli_value();
+        match name.as_str() {
+            "pods" | "count/pods" => Some(left),
+            "cpu" | "requests.cpu" => thousandths_left.checked_div(requests.milli_cpu),
+            "limits.cpu" => thousandths_left.checked_div(limits.milli_cpu),
+            "memory" | "requests.memory" => left.checked_div(requests.memory),
+            "limits.memory" => left.checked_div(limits.memory),
+            _ => None,
+        }
+    };
+
+    let least = quota["spec"]["hard"].as_object().into_iter().flatten().filter_map(room).min();
+    least.filter(|room| *room < QUOTA_ROOM_MAX).map(|room| room.max(0)).ok_or(Need::Quota)
+}
+
+/// Every amount twice, in its own unit. The API server has written each as a whole number.
+fn doubled(amounts: &Value) -> Value {
+    let twice = |(name, amount): (&String, &Value)| {
+        let amount = amount.as_str()?;
+        let unit = amount.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        let number: u64 = amount.strip_suffix(unit)?.parse().ok()?;
+        Some((name.clone(), format!("{}{unit}", number.saturating_mul(2))))
+    };
+    amounts.as_object().into_iter().flatten().filter_map(twice).collect()
+}
+
+fn pods_beside(cluster: &Cluster, pod: &Pod) -> usize {
+    cluster.count::<Pod>(|it| it.metadata.namespace() == pod.metadata.namespace() && it.is_active())
+}

@@ -1,0 +1,60 @@
+//! Checks a scenario's own failures: their names, texts, commands and variables.
+
+use podlab_model::suggest;
+
+use super::{Lint, is_valid_name};
+use crate::failure::{Change, Failure, unknown_variables};
+use crate::script::outline_of;
+
+impl Lint<'_> {
+    pub(super) fn failures(&mut self) {
+        let failures = &self.scenario.format.failures;
+        for (index, failure) in failures.iter().enumerate() {
+            let at = format!("/spec/failures/{index}");
+            if !is_valid_name(&failure.name) {
+                let hint = "use lower case letters, digits and dashes".to_owned();
+                self.error(&format!("{at}/name"), "this is no name of a failure", hint);
+            } else if failures[..index].iter().any(|earlier| earlier.name == failure.name) {
+                self.error(&format!("{at}/name"), "another failure has this name", None);
+            }
+            self.failure(&at, failure);
+        }
+    }
+
+    fn failure(&mut self, at: &str, failure: &Failure) {
+        self.text(&format!("{at}/title"), &failure.title, true);
+        self.text(&format!("{at}/say"), &failure.say, true);
+        if failure.run.is_empty() && failure.check.is_none() {
+            self.error(at, "this failure does nothing", "give it commands under `run`".to_owned());
+        }
+
+        for (field, changes) in
+            [("prepare", &failure.prepare), ("run", &failure.run), ("undo", &failure.undo)]
+        {
+            self.changes(&format!("{at}/{field}"), changes);
+        }
+        for (index, protection) in failure.protections.iter().enumerate() {
+            self.text(&format!("{at}/protections/{index}/title"), &protection.title, true);
+            self.changes(&format!("{at}/protections/{index}/run"), &protection.run);
+        }
+
+        for name in unknown_variables(failure) {
+            let known = crate::failure::variable_names();
+            let hint = match suggest::closest(&name, known.iter().map(String::as_str)) {
+                Some(close) => format!("did you mean ${{{close}}}?"),
+                None => format!("write a variable of the shell as ${name}"),
+            };
+            self.warning(at, format!("${{{name}}} is no variable of a failure"), hint);
+        }
+    }
+
+    fn changes(&mut self, at: &str, changes: &[Change]) {
+        for (index, change) in changes.iter().enumerate() {
+            if let Change::Command(line) = change
+                && let Err(error) = outline_of(line)
+            {
+                self.error(&format!("{at}/{index}"), error.message, None);
+            }
+        }
+    }
+}
