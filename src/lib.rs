@@ -100,6 +100,7 @@
 //! | | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | | `import` | makes a lesson of a cluster's dump, or of a folder of manifests |
 //! | | [`session`] | the façade: one learner, one cluster, one journal |
+//! | | `lab` | the account of a failure, and the same failure with protections in copies of the cluster |
 //! | | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | | [`app`](podlab_app) | what a learner can see and do: state, actions, keys, guidance, wording and the content of panes; it does not know ratatui |
 //! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the screens and their stack, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
@@ -118,6 +119,7 @@
 //! | a field of lessons | a line in a struct of `learning/scenario/format/`; the schema and the lint follow from it | `docs/reference/scenarios.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an application or a kind of mistake for incidents | a file in `assets/incidents/applications/`, or a function in `learning/scenario/incident/` | `FILES` in `application.rs`, or `Operator` and `assets/incidents/words.yaml` |
+//! | a failure of the lab | an entry in `assets/failures.yaml` | its symptom in `tests/it/lab/catalogue.rs`, the table in `docs/reference/failures.md` |
 //! | a term of the reference | an entry in `assets/reference/`; tests apply its manifest | |
 //! | an image | an entry in `assets/images/`, as `docs/reference/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time; a filter like `rev` goes into `guests/tools/filters/` | the table in `guests/tools/table.rs`, which also says which images have it; its options in `assets/tools.txt` |

@@ -257,7 +257,8 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
 }
 
 /// `pods/shop/web-1/nginx` as the path of the Pod and the container.
-fn split_pod_path(object: &str) -> Option<(&str, &str)> {
+#[must_use]
+pub fn split_pod_path(object: &str) -> Option<(&str, &str)> {
     let rest = object.strip_prefix("pods/")?;
     let mut slashes = rest.match_indices('/').map(|(at, _)| at + "pods/".len());
     slashes.next()?;

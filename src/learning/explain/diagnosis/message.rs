@@ -40,9 +40,9 @@ impl Message {
     }
 }
 
-/// Declares the findings of an examiner: an enum, its conversion to a [`Message`], and a test that
-/// every language has each text and uses only the values that it is given.
-macro_rules! findings {
+/// Declares an enum of sentences and its conversion to a [`Message`].
+#[macro_export]
+macro_rules! messages {
     (
         $(#[$doc:meta])*
         $visibility:vis enum $name:ident {
@@ -65,10 +65,30 @@ macro_rules! findings {
             }
         }
 
+        impl $crate::diagnosis::Sentences for $name {
+            const ALL: &[(&str, &[&str])] = &[$(($id, &[$(stringify!($field)),*])),*];
+        }
+    };
+}
+
+/// An enum that [`messages!`](crate::messages) has declared.
+pub trait Sentences {
+    /// The id of each sentence with the names of its values, for the tests of its texts.
+    const ALL: &[(&str, &[&str])];
+}
+
+/// Declares the findings of an examiner, and a test that every language has each text and uses
+/// only the values that it is given.
+macro_rules! findings {
+    ($(#[$doc:meta])* $visibility:vis enum $name:ident { $($variants:tt)* }) => {
+        $crate::messages! { $(#[$doc])* $visibility enum $name { $($variants)* } }
+
         #[cfg(test)]
         #[test]
         fn every_finding_has_its_text_in_every_language() {
-            $($crate::diagnosis::lab::check_text($id, &[$(stringify!($field)),*]);)*
+            for (id, values) in <$name as $crate::diagnosis::Sentences>::ALL {
+                $crate::diagnosis::lab::check_text(id, values);
+            }
         }
     };
 }

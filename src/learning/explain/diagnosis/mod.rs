@@ -47,7 +47,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::Sort;
 
 pub use field::Field;
-pub use message::{Message, Value};
+pub use message::{Message, Sentences, Value};
 pub use pod::stand_in_images;
 pub use remedy::{Change, Remedy};
 pub use root::{Culprit, Root};

@@ -1,0 +1,36 @@
+//! How long the lab takes to open, and to give an account with three protections.
+
+use std::sync::Arc;
+
+use divan::Bencher;
+use podlab::scenario::Run;
+use podlab_lab::{Comparison, Experiment};
+use podlab_scenario::catalog;
+use podlab_scenario::failure::{self, Plan};
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+fn main() {
+    divan::main();
+}
+
+#[divan::bench(sample_count = 10)]
+fn open() -> Run {
+    Run::open(catalog::lab().expect("the lab loads"), 1).expect("the lab opens")
+}
+
+/// `node-down` simulates the longest time of all failures.
+#[divan::bench(args = ["sigterm", "sigterm-ignored", "node-down"], sample_count = 5)]
+fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
+    let run = open();
+    let cluster = Arc::new(run.cluster().clone());
+    let failure = failure::find(run.scenario(), name).expect("the lab has it");
+
+    bencher.bench_local(|| {
+        let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
+        let outcome =
+            Experiment::new(&cluster, &plan).finish().expect("it can be caused").outcome();
+        Comparison::new(Arc::clone(run.scenario()), Arc::clone(&cluster), plan, outcome).finish()
+    });
+}

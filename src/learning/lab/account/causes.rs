@@ -1,0 +1,140 @@
+//! The facts in the trace: what people did, and why Pods and containers ended.
+
+use std::sync::Arc;
+
+use podlab_cluster::workstation::RunElsewhere;
+use podlab_cluster::{Cluster, Fault};
+use podlab_engine::{Cause, CauseId, SimTime};
+use podlab_explain::pod_termination::split_pod_path;
+use podlab_explain::{Actor, CauseDetail, CauseVerb};
+use podlab_model::{Meta, ObjectKey, Pod};
+use podlab_scenario::failure::workload_of;
+use podlab_scenario::script::Effect;
+
+use super::chronicle::Chronicle;
+use super::objects::{Objects, is_meant_to_last};
+use super::shortened;
+use super::stops::{Stopping, Stops};
+use crate::fact::Fact;
+
+/// A fault, or a command that may change something.
+pub(crate) struct Action {
+    pub(crate) at: SimTime,
+    pub(crate) fact: Fact,
+}
+
+/// Those in the trace after its first `seen` causes.
+pub(crate) fn actions(cluster: &Cluster, seen: usize) -> impl Iterator<Item = Action> {
+    let trace = cluster.trace();
+    trace.iter_from(seen).filter_map(|(id, cause)| {
+        let fact = if Actor::named(&cause.actor) == Actor::Fault {
+            let fault = trace.detail::<Fault>(id)?;
+            Fact::Fault { fault: fault.name(), target: fault.target() }
+        } else {
+            // A Pod that calls kubectl every minute is part of the application.
+            let is_typed =
+                CauseVerb::Run.is_of(cause) && trace.detail::<RunElsewhere>(id).is_none();
+            let line = is_typed.then(|| format!("{} {}", cause.actor, cause.text))?;
+            let command = (Effect::of(&line) == Effect::Change).then(|| shortened(&line))?;
+            match trace.detail::<CauseDetail>(id) {
+                Some(_) => Fact::ScenarioCommand { command },
+                None => Fact::Command { command },
+            }
+        };
+        Some(Action { at: cause.at, fact })
+    })
+}
+
+/// Reads the causes that are about Pods.
+pub(super) struct Reader<'a> {
+    pub(super) cluster: &'a Cluster,
+    pub(super) objects: &'a Objects,
+    pub(super) stops: &'a mut Stops,
+    pub(super) chronicle: &'a mut Chronicle,
+}
+
+impl Reader<'_> {
+    pub(super) fn read(&mut self, id: CauseId, cause: &Cause) {
+        if let Some(Fault::NodeDown { node }) = self.cluster.trace().detail(id) {
+            for pod in self.objects.pods().filter(|pod| pod.node_name() == node && pod.is_active())
+            {
+                let workload = workload_of(pod);
+                let fact = Fact::StoppedUnnoticed { name: Arc::clone(&workload.name) };
+                self.chronicle.tell_of(&workload, cause.at, fact);
+                if pod.metadata.label("k8s-app") == Some("kube-dns") {
+                    self.chronicle.tell(cause.at, Fact::NameServerStopped {});
+                }
+            }
+        }
+
+        if let Some((path, container)) = split_pod_path(&cause.object)
+            && let Some(key) = ObjectKey::from_path(path)
+            && let Some(pod) = self.objects.pod(&key)
+        {
+            let workload = workload_of(pod);
+            let detail = self.cluster.trace().detail::<CauseDetail>(id);
+            if let Some(fact) = self.fact(cause, detail, &key, pod) {
+                self.chronicle.tell_of(&workload, cause.at, fact);
+            }
+
+            if let Some(CauseDetail::ContainerStopping { grace_seconds, .. }) = detail
+                && self.chronicle.follows(&workload)
+            {
+                self.stops.open.push(Stopping {
+                    workload: workload.name,
+                    pod: key,
+                    container: container.into(),
+                    node: pod.node_name().into(),
+                    since: cause.at,
+                    grace_seconds: *grace_seconds,
+                });
+            }
+        }
+    }
+
+    fn fact(
+        &self,
+        cause: &Cause,
+        detail: Option<&CauseDetail>,
+        key: &ObjectKey,
+        pod: &Pod,
+    ) -> Option<Fact> {
+        let name = workload_of(pod).name;
+        if CauseVerb::ProbeFailed.is_of(cause) {
+            return Some(Fact::ProbeFailed {
+                name,
+                probe: cause.text.split(' ').next()?.to_lowercase(),
+            });
+        }
+
+        Some(match detail? {
+            CauseDetail::Evicted => Fact::Evicted { name },
+            CauseDetail::Deleted => {
+                let reason = pod.condition("DisruptionTarget")?.reason.as_deref();
+                let is_first = !matches!(Actor::named(&cause.actor), Actor::Kubelet { .. });
+                match self.objects.toleration_of(pod).filter(|it| it.until <= cause.at) {
+                    _ if reason != Some("DeletionByTaintManager") || !is_first => return None,
+                    Some(toleration) => Fact::TolerationOver { name, seconds: toleration.seconds },
+                    None => Fact::TaintEvicts { name },
+                }
+            }
+            CauseDetail::PodEnded { reason, message } => {
+                let message = shortened(message.split_inclusive(". ").next()?);
+                Fact::EndedByKubelet { name, reason: Arc::clone(reason), message }
+            }
+            CauseDetail::PreStopStarted => Fact::PreStop { name },
+            CauseDetail::ContainerExited { code, reason: "OOMKilled" } => {
+                Fact::OutOfMemory { name, code: *code }
+            }
+            CauseDetail::ContainerExited { code, .. } => {
+                // An init container and the container of a Job are meant to end.
+                let is_done =
+                    *code == 0 && (!is_meant_to_last(pod) || pod.spec.init_containers.is_some());
+                let was_stopped =
+                    pod.metadata.is_terminating() || self.stops.has_stopped(key, cause.at);
+                (!is_done && !was_stopped).then_some(Fact::Crashed { name, code: *code })?
+            }
+            _ => return None,
+        })
+    }
+}

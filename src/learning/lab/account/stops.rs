@@ -1,0 +1,134 @@
+//! How containers are stopped: the signals, what became of them, and the exit.
+
+use std::sync::Arc;
+
+use podlab_cluster::Cluster;
+use podlab_engine::{SimDuration, SimTime, SortedMap};
+use podlab_machine::{Signal, SignalOutcome, SignalRecord, SignalSender};
+use podlab_model::ObjectKey;
+
+use super::chronicle::Chronicle;
+use super::shortened;
+use crate::fact::Fact;
+
+/// A stop whose exit has not been seen this long after its grace period is given up.
+const EXIT_TIME_MAX: SimDuration = SimDuration::from_secs(10);
+const PROMPT: SimDuration = SimDuration::from_millis(500);
+
+/// How a container has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Stop {
+    /// From the kubelet's decision to the exit, with the preStop hook.
+    pub took: SimDuration,
+    pub code: i32,
+    pub was_killed: bool,
+}
+
+/// A container that the kubelet has begun to stop.
+#[derive(Clone, Debug)]
+pub(super) struct Stopping {
+    pub(super) workload: Arc<str>,
+    pub(super) pod: ObjectKey,
+    pub(super) container: Arc<str>,
+    pub(super) node: Arc<str>,
+    pub(super) since: SimTime,
+    pub(super) grace_seconds: u64,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Stops {
+    pub(super) open: Vec<Stopping>,
+    pub(super) slowest: Option<Stop>,
+    /// When the last stop of each Pod was over.
+    ended: SortedMap<ObjectKey, SimTime>,
+}
+
+impl Stops {
+    pub(super) fn observe(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
+        self.open.retain(|stopping| {
+            let stop = stopping.follow(cluster, chronicle);
+            self.slowest = self.slowest.into_iter().chain(stop).max_by_key(|it| it.took);
+            self.ended.extend(stop.map(|it| (stopping.pod.clone(), stopping.since + it.took)));
+
+            let deadline = stopping.since + SimDuration::from_secs(stopping.grace_seconds);
+            stop.is_none()
+                && cluster.is_on(&stopping.node)
+                && cluster.now() < deadline + EXIT_TIME_MAX
+        });
+    }
+
+    /// Whether an exit that the kubelet notices at this time, up to a second late, is one that it
+    /// has brought about.
+    pub(super) fn has_stopped(&self, pod: &ObjectKey, at: SimTime) -> bool {
+        self.open.iter().any(|stopping| stopping.pod == *pod)
+            || self.ended.get(pod).is_some_and(|end| at.since(*end).as_secs() <= 1)
+    }
+
+    pub(super) fn wait(&self) -> Option<Fact> {
+        let first = self.open.first()?;
+        Some(Fact::WaitsForExit { name: Arc::clone(&first.workload), seconds: first.grace_seconds })
+    }
+}
+
+impl Stopping {
+    /// Tells what the machine has recorded so far. `None` until the container has exited.
+    fn follow(&self, cluster: &Cluster, chronicle: &mut Chronicle) -> Option<Stop> {
+        let records = cluster
+            .node(&self.node)?
+            .machine
+            .termination_records(&self.pod.namespace, &self.pod.name);
+        let record = records.iter().find(|record| {
+            record.container == self.container
+                && record.exit.as_ref().is_none_or(|exit| exit.at >= self.since)
+        })?;
+
+        let signals = record.signal_records.iter();
+        let mut signals =
+            signals.filter(|it| it.sender == SignalSender::Runtime && it.at >= self.since);
+        if let Some(first) = signals.clone().find(|it| it.signal != Signal::Kill) {
+            // A container that exits at once needs only one sentence.
+            let is_prompt = |at: SimTime| at.since(first.at) < PROMPT;
+            match &record.exit {
+                None if is_prompt(cluster.now()) => {}
+                Some(exit) if is_prompt(exit.at) => {
+                    let (name, signal) = (Arc::clone(&self.workload), first.signal.to_string());
+                    chronicle.tell(first.at, Fact::ExitedAtOnce { name, signal, code: exit.code });
+                    return Some(Stop {
+                        took: exit.at.since(self.since),
+                        code: exit.code,
+                        was_killed: false,
+                    });
+                }
+                _ => chronicle.tell(first.at, self.delivery(first)),
+            }
+        }
+
+        let exit = record.exit.as_ref()?;
+        let was_killed = signals.any(|it| it.signal == Signal::Kill);
+        if was_killed {
+            chronicle.tell(exit.at, Fact::Killed { seconds: self.grace_seconds, code: exit.code });
+            if let Some(last) = record.lines.last() {
+                chronicle.tell(exit.at, Fact::LastWords { line: shortened(&last.text) });
+            }
+        } else {
+            chronicle.tell(exit.at, Fact::Exited { code: exit.code });
+        }
+        Some(Stop { took: exit.at.since(self.since), code: exit.code, was_killed })
+    }
+
+    fn delivery(&self, record: &SignalRecord) -> Fact {
+        let (name, signal) = (Arc::clone(&self.workload), record.signal.to_string());
+        match &record.outcome {
+            SignalOutcome::IgnoredByPidOne => {
+                Fact::SignalLost { signal, command: record.brief_command() }
+            }
+            SignalOutcome::Ignored => Fact::SignalIgnored { name, signal },
+            SignalOutcome::WaitsForCommand { command } => {
+                Fact::SignalWaits { name, signal, command: shortened(command).into() }
+            }
+            SignalOutcome::Handled | SignalOutcome::Terminated | SignalOutcome::NoEffect => {
+                Fact::Signalled { name, signal }
+            }
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! The facts in a write to the store.
+
+use std::sync::Arc;
+
+use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
+use podlab_engine::SimTime;
+use podlab_model::core::{ContainerStatus, Event, Node};
+use podlab_model::node::NodeExt;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_scenario::failure::workload_of;
+
+use super::chronicle::Chronicle;
+use super::objects::{Objects, Write, is_meant_to_last, ready_pods, service_of};
+use super::quotation;
+use crate::fact::Fact;
+
+/// `objects` have the write already.
+pub(super) fn tell(write: &Write, objects: &Objects, chronicle: &mut Chronicle) {
+    let (at, old, new) = (write.at, write.old.as_ref(), write.new.as_ref());
+    let Some(object) = new.or(old) else { return };
+
+    if let Some(pod) = object.get::<Pod>() {
+        let [old, new] = [old, new].map(|it| it?.get::<Pod>().map(Arc::as_ref));
+        for fact in of_pod(old, new, chronicle.began_at) {
+            chronicle.tell_of(&workload_of(pod), at, fact);
+        }
+    } else if let Some(event) = new.and_then(Object::get::<Event>) {
+        tell_event(at, event, objects, chronicle);
+    } else if let Some(old) = old {
+        let fact = match (object.kind(), new) {
+            (Kind::Node, Some(new)) => of_node(old, new),
+            (Kind::EndpointSlice, Some(new)) => of_endpoints(old, new, objects, chronicle),
+            (Kind::PersistentVolumeClaim | Kind::PersistentVolume, _) => {
+                of_storage(old, new, objects)
+            }
+            _ => None,
+        };
+        if let Some(fact) = fact {
+            chronicle.tell(at, fact);
+        }
+    }
+}
+
+fn of_pod(old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> {
+    let Some(pod) = new.or(old) else { return Vec::new() };
+    let name = workload_of(pod).name;
+    let old = match (old, new, pod.metadata.controller()) {
+        (None, _, Some(owner)) => return vec![Fact::Created { name, owner: owner.kind.clone() }],
+        (_, None, None) if is_meant_to_last(pod) => return vec![Fact::NotReplaced { name }],
+        (Some(old), Some(_), _) if !pod.metadata.is_terminating() => old,
+        _ => return Vec::new(),
+    };
+
+    let restarts =
+        |pod: &Pod| pod.container_statuses().iter().map(|it| it.restart_count).sum::<i32>();
+    let statuses =
+        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let mut facts: Vec<Fact> = statuses.filter_map(|it| of_waiting(&name, it)).collect();
+    facts.extend((restarts(pod) > restarts(old)).then_some(Fact::Restarted {}));
+
+    if pod.is_ready() && !old.is_ready() && restarts(pod) == 0 {
+        let containers = &pod.spec.containers;
+        let is_new = pod.metadata.created_at().as_secs() >= began_at.as_secs();
+        let serves_unprobed = containers.iter().any(|it| it.ports.is_some())
+            && containers
+                .iter()
+                .all(|it| it.readiness_probe.is_none() && it.startup_probe.is_none());
+
+        let node = pod.node_name().into();
+        facts.push(if is_new && serves_unprobed {
+            Fact::ReadyUnprobed { node }
+        } else {
+            Fact::Ready { name, node }
+        });
+    }
+    facts
+}
+
+fn of_waiting(name: &Arc<str>, status: &ContainerStatus) -> Option<Fact> {
+    let waiting = status.state.as_ref()?.waiting.as_ref()?;
+    Some(match waiting.reason.as_deref()? {
+        "ContainerCreating" | "PodInitializing" => return None,
+        "ErrImagePull" => Fact::PullFailed { image: status.image.clone() },
+        "ImagePullBackOff" => Fact::PullBackOff {},
+        "CrashLoopBackOff" => Fact::CrashBackOff {},
+        reason => {
+            let message = quotation(waiting.message.as_deref().unwrap_or(reason));
+            Fact::CannotStart { name: Arc::clone(name), message }
+        }
+    })
+}
+
+fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chronicle) {
+    let about = &event.involved_object;
+    let (Some(reason), Some(text), Some(namespace), Some(name)) = (
+        event.reason.as_deref(),
+        event.message.as_deref(),
+        about.namespace.as_deref(),
+        about.name.as_deref(),
+    ) else {
+        return;
+    };
+    let message = quotation(text);
+
+    match (reason, about.kind.as_deref()) {
+        ("SuccessfulRescale", _) => chronicle.tell(at, Fact::Rescaled { message }),
+        ("ProvisioningFailed", _) => {
+            chronicle.tell(at, Fact::NotProvisioned { claim: name.into(), message })
+        }
+        ("FailedCreate", kind) => {
+            // The name of a ReplicaSet ends in a hash, and the error begins with that of the Pod.
+            let name = name
+                .rsplit_once('-')
+                .filter(|_| kind == Some("ReplicaSet"))
+                .map_or(name, |it| it.0);
+            let error = text.split_once(" is forbidden: ").map_or(text, |it| it.1);
+            chronicle.tell(at, Fact::NotCreated { name: name.into(), message: quotation(error) });
+        }
+        (_, Some("Pod")) => {
+            let Some(pod) = objects.pod(&ObjectKey::new(Kind::Pod, namespace, name)) else {
+                return;
+            };
+            if let Some(fact) = of_pod_event(event, reason, text, pod) {
+                chronicle.tell_of(&workload_of(pod), at, fact);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn of_pod_event(event: &Event, reason: &str, text: &str, pod: &Pod) -> Option<Fact> {
+    /// Most programs fail their first readiness probes while they start.
+    const FAILED_PROBES_MIN: i32 = 4;
+
+    let name = workload_of(pod).name;
+    match reason {
+        _ if pod.metadata.is_terminating() => None,
+        // The later sentences are about preemption.
+        "FailedScheduling" => {
+            Some(Fact::Unschedulable { message: quotation(text.split_inclusive(". ").next()?) })
+        }
+        "FailedAttachVolume" | "FailedMount" | "FailedCreatePodSandBox" => {
+            Some(Fact::CannotStart { name, message: quotation(text) })
+        }
+        "Unhealthy" if text.starts_with("Readiness") && !pod.is_ready() => {
+            (event.count >= Some(FAILED_PROBES_MIN)).then_some(Fact::NotReady { name })
+        }
+        _ => None,
+    }
+}
+
+fn of_node(old: &Object, new: &Object) -> Option<Fact> {
+    let node = new.name().into();
+    let (old, new) = (old.get::<Node>()?, new.get::<Node>()?);
+    let turned = |condition| {
+        let status = &*new.condition(condition)?.status;
+        (old.condition(condition)?.status != status).then_some(status)
+    };
+
+    match turned("Ready") {
+        Some("True") => Some(Fact::NodeReady { node }),
+        Some("False") => Some(Fact::NodeReportsNotReady { node }),
+        Some(_) => Some(Fact::NodeNotReady { node, seconds: MONITOR_GRACE.as_secs() }),
+        None if new.is_unschedulable() && !old.is_unschedulable() => Some(Fact::Cordoned { node }),
+        None => {
+            let mut pressures = ["DiskPressure", "MemoryPressure", "PIDPressure"].into_iter();
+            let condition = pressures.find(|condition| turned(condition) == Some("True"))?;
+            Some(Fact::NodePressure { node, condition })
+        }
+    }
+}
+
+fn of_endpoints(
+    old: &Object,
+    new: &Object,
+    objects: &Objects,
+    chronicle: &mut Chronicle,
+) -> Option<Fact> {
+    let key = service_of(new)?;
+    let left = ready_pods(new);
+    let dropped = ready_pods(old).into_iter().find(|pod| !left.contains(pod))?;
+    let pod = objects.pod(&dropped)?;
+
+    let (count, service) = (objects.endpoints_of(&key), key.name);
+    match (count, chronicle.follows(&workload_of(pod))) {
+        (0, true) => Some(Fact::NoEndpoints { service }),
+        (0, false) => Some(Fact::OtherWithoutEndpoints { service }),
+        // That a Pod which is being replaced leaves its Service is routine.
+        (_, is_focus) => (is_focus && !pod.metadata.is_terminating())
+            .then_some(Fact::FewerEndpoints { service, count }),
+    }
+}
+
+fn of_storage(old: &Object, new: Option<&Object>, objects: &Objects) -> Option<Fact> {
+    if old.kind() == Kind::PersistentVolumeClaim {
+        let pods = objects.pods().filter(|pod| pod.metadata.namespace() == old.namespace());
+        let volumes = pods
+            .filter(|pod| pod.node().is_some())
+            .flat_map(|pod| pod.spec.volumes.iter().flatten());
+        let is_used = volumes
+            .filter_map(|it| it.persistent_volume_claim.as_ref())
+            .any(|it| it.claim_name == old.name());
+        return (new?.meta().is_terminating() && is_used)
+            .then(|| Fact::ClaimProtected { claim: old.name().into() });
+    }
+
+    let volume = new.unwrap_or(old).to_value();
+    match (volume["spec"]["persistentVolumeReclaimPolicy"].as_str()?, new) {
+        _ if volume["status"]["phase"] != "Released" => None,
+        ("Delete", None) => Some(Fact::VolumeDeleted {}),
+        ("Retain", Some(_)) => Some(Fact::VolumeRetained {}),
+        _ => None,
+    }
+}

@@ -1,0 +1,224 @@
+//! Runs a failure in a copy of a cluster, with or without a protection.
+
+use std::sync::Arc;
+
+use podlab_cluster::workstation::word_calls;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
+use podlab_scenario::words::{Word, answer_fault};
+
+use crate::account::{Account, Ending};
+use crate::watch::Watch;
+
+/// podlab's own limit, for large clusters.
+const SIGNALS_MAX: u64 = 20_000_000;
+/// Longer than the waits in a script that prepares a failure.
+const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
+const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
+
+#[derive(Clone)]
+pub struct Experiment {
+    copy: Cluster,
+    plan: Arc<Plan>,
+    phase: Phase,
+    /// A protection that is still to be applied, after the failure.
+    cure: Option<Protection>,
+    /// The scripts that have to succeed.
+    scripts: Vec<u64>,
+    /// A failure that lasts is watched at least this long, so that its cost can be compared.
+    span: SimDuration,
+    started_at: SimTime,
+    observed_next: SimTime,
+    last_signal: u64,
+}
+
+#[derive(Clone)]
+enum Phase {
+    Protecting,
+    Watching(Watch),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ExperimentError {
+    #[error("{0}")]
+    Refused(String),
+    #[error("it needs {0}")]
+    Lacks(#[from] Need),
+    #[error("its preparation has not ended after {PREPARATION_MAX}")]
+    NeverBegins,
+    #[error("the cluster is too large; podlab stops after {SIGNALS_MAX} steps of the simulation")]
+    TooMuchWork,
+}
+
+impl Experiment {
+    /// The failure with nothing changed.
+    #[must_use]
+    pub fn new(cluster: &Cluster, plan: &Arc<Plan>) -> Self {
+        let mut experiment = Self::in_copy(cluster, plan, SimDuration::ZERO);
+        experiment.strike(Script::to_break(plan));
+        experiment
+    }
+
+    pub(crate) fn with(
+        cluster: &Cluster,
+        plan: &Arc<Plan>,
+        protection: &Protection,
+        span: SimDuration,
+    ) -> Self {
+        if protection.after.is_some() {
+            return Self { cure: Some(protection.clone()), span, ..Self::new(cluster, plan) };
+        }
+
+        let mut experiment = Self::in_copy(cluster, plan, span);
+        let changes = [&plan.failure.prepare[..], &protection.run].concat();
+        experiment.start(Script::to_protect(plan, &changes));
+        experiment
+    }
+
+    fn in_copy(cluster: &Cluster, plan: &Arc<Plan>, span: SimDuration) -> Self {
+        let mut copy = cluster.clone();
+        copy.restore_workstation_programs();
+        Self {
+            copy,
+            plan: Arc::clone(plan),
+            phase: Phase::Protecting,
+            cure: None,
+            scripts: Vec::new(),
+            span,
+            started_at: cluster.now(),
+            observed_next: cluster.now(),
+            last_signal: cluster.steps() + SIGNALS_MAX,
+        }
+    }
+
+    fn start(&mut self, script: Script) -> u64 {
+        let number = Script::next_number(&self.copy, Starter::Learner);
+        self.copy.submit(script.into_input(&self.copy, Starter::Learner));
+        self.scripts.push(number);
+        number
+    }
+
+    fn strike(&mut self, script: Script) {
+        let number = self.start(script);
+        self.phase = Phase::Watching(Watch::of_script(&self.copy, Arc::clone(&self.plan), number));
+    }
+
+    fn repair(&mut self, script: Script) {
+        let number = self.start(script);
+        if let Phase::Watching(watch) = &mut self.phase {
+            watch.note_repair(self.copy.now(), number);
+        }
+    }
+
+    /// Starts the failure's own repair. The account then goes on.
+    pub fn undo(&mut self) {
+        self.repair(Script::to_cure(&self.plan, &self.plan.failure.undo));
+    }
+
+    /// The copy, as far as it has run.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        &self.copy
+    }
+
+    /// Runs until the account has ended.
+    ///
+    /// # Errors
+    /// When the failure or the protection cannot be applied.
+    pub fn finish(&mut self) -> Result<Account, ExperimentError> {
+        Ok(self.advance(u64::MAX)?.expect("an experiment is limited"))
+    }
+
+    /// Handles about this many signals, so that a screen can draw in between. Returns the account
+    /// once it has ended.
+    pub(crate) fn advance(&mut self, signals: u64) -> Result<Option<Account>, ExperimentError> {
+        for _ in 0..signals {
+            if self.copy.steps() >= self.last_signal {
+                return Err(ExperimentError::TooMuchWork);
+            } else if self.copy.next_at().is_some_and(|next| next <= self.observed_next) {
+                self.copy.step();
+                self.answer_words();
+            } else if let Some(account) = self.observe()? {
+                return Ok(Some(account));
+            }
+        }
+        Ok(None)
+    }
+
+    /// A copy has no lesson that would carry out the word `fault`.
+    fn answer_words(&mut self) {
+        if self.scripts.is_empty() {
+            return;
+        }
+
+        let calls = word_calls(&self.copy).filter(|call| !call.is_waiting());
+        let own = calls.filter(|call| call.script.is_some_and(|it| self.scripts.contains(&it)));
+        let inputs: Vec<Input> = own
+            .flat_map(|call| match call.word {
+                Word::Fault => answer_fault(call, None, &self.copy),
+                word => {
+                    vec![call.reply(1, format!("podlab: a failure cannot use `{}`\n", word.name()))]
+                }
+            })
+            .collect();
+        for input in inputs {
+            self.copy.submit(input);
+            self.copy.run_until(self.copy.now());
+        }
+    }
+
+    fn observe(&mut self) -> Result<Option<Account>, ExperimentError> {
+        self.copy.run_until(self.observed_next);
+        let now = self.copy.now();
+        self.check_scripts()?;
+
+        let account = match &mut self.phase {
+            Phase::Protecting if self.scripts.is_empty() => {
+                self.plan = Arc::new(self.plan.again(&self.copy)?);
+                self.strike(Script::to_strike(&self.plan));
+                None
+            }
+            Phase::Protecting => {
+                self.observed_next = now + PREPARATION_INTERVAL;
+                None
+            }
+            Phase::Watching(watch) => {
+                watch.observe(&self.copy);
+                self.observed_next = now + watch.interval(now);
+                watch.account()
+            }
+        };
+        let Some(account) = account else {
+            let is_in_time = now.since(self.started_at) < PREPARATION_MAX;
+            return if is_in_time { Ok(None) } else { Err(ExperimentError::NeverBegins) };
+        };
+
+        let watched = account.outcome().watched;
+        let is_over = match account.ending() {
+            Some(Ending::Recovered { .. }) => true,
+            ending => ending.is_some() && watched >= self.span && self.cure.is_none(),
+        };
+        if is_over {
+            return Ok(Some(account.clone()));
+        }
+
+        if let Some(cure) = self.cure.take_if(|it| it.after.is_some_and(|after| watched >= after.0))
+        {
+            self.repair(Script::to_cure(&self.plan, &cure.run));
+        }
+        Ok(None)
+    }
+
+    /// Forgets the scripts that have ended.
+    fn check_scripts(&mut self) -> Result<(), ExperimentError> {
+        for script in std::mem::take(&mut self.scripts) {
+            match Progress::of(&self.copy, script) {
+                Progress::Preparing | Progress::Running => self.scripts.push(script),
+                Progress::Done | Progress::CheckFailed(_) => {}
+                Progress::Refused(error) => return Err(ExperimentError::Refused(error)),
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,96 @@
+//! What an account can say. The texts are in `assets/locales/lab/`.
+
+use std::sync::Arc;
+
+use podlab_explain::diagnosis::Texts;
+
+type Name = Arc<str>;
+
+pub const TEXTS: Texts = Texts {
+    english: include_str!("../../../assets/locales/lab/en.ftl"),
+    traditional_chinese: include_str!("../../../assets/locales/lab/zh-Hant.ftl"),
+    simplified_chinese: include_str!("../../../assets/locales/lab/zh-Hans.ftl"),
+};
+
+podlab_explain::messages! {
+    /// Something that has happened, or that is being waited for. `name` is that of a workload.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum Fact {
+        "lab-command" => Command { command: String },
+        "lab-scenario-command" => ScenarioCommand { command: String },
+        "lab-fault" => Fault { fault: &'static str, target: String },
+        "lab-undone" => Undone {},
+        "lab-command-failed" => CommandFailed { error: String },
+
+        "lab-stopped-unnoticed" => StoppedUnnoticed { name: Name },
+        "lab-name-server-stopped" => NameServerStopped {},
+        "lab-node-not-ready" => NodeNotReady { node: Name, seconds: u64 },
+        "lab-node-reports-not-ready" => NodeReportsNotReady { node: Name },
+        "lab-node-ready" => NodeReady { node: Name },
+        "lab-node-pressure" => NodePressure { node: Name, condition: &'static str },
+        "lab-cordoned" => Cordoned { node: Name },
+
+        "lab-toleration-over" => TolerationOver { name: Name, seconds: i64 },
+        "lab-taint-evicts" => TaintEvicts { name: Name },
+        "lab-evicted" => Evicted { name: Name },
+        "lab-ended-by-kubelet" => EndedByKubelet { name: Name, reason: Name, message: String },
+        "lab-created" => Created { name: Name, owner: String },
+        "lab-not-created" => NotCreated { name: Name, message: String },
+        "lab-not-replaced" => NotReplaced { name: Name },
+        "lab-unschedulable" => Unschedulable { message: String },
+        "lab-ready" => Ready { name: Name, node: Name },
+        "lab-ready-unprobed" => ReadyUnprobed { node: Name },
+        "lab-not-ready" => NotReady { name: Name },
+        "lab-pull-failed" => PullFailed { image: String },
+        "lab-pull-back-off" => PullBackOff {},
+        "lab-cannot-start" => CannotStart { name: Name, message: String },
+        "lab-crashed" => Crashed { name: Name, code: i32 },
+        "lab-out-of-memory" => OutOfMemory { name: Name, code: i32 },
+        "lab-restarted" => Restarted {},
+        "lab-crash-back-off" => CrashBackOff {},
+
+        "lab-probe-failed" => ProbeFailed { name: Name, probe: String },
+        "lab-pre-stop" => PreStop { name: Name },
+        "lab-signalled" => Signalled { name: Name, signal: String },
+        "lab-exited-at-once" => ExitedAtOnce { name: Name, signal: String, code: i32 },
+        "lab-signal-lost" => SignalLost { signal: String, command: String },
+        "lab-signal-ignored" => SignalIgnored { name: Name, signal: String },
+        "lab-signal-waits" => SignalWaits { name: Name, signal: String, command: Name },
+        "lab-killed" => Killed { seconds: u64, code: i32 },
+        "lab-last-words" => LastWords { line: String },
+        "lab-exited" => Exited { code: i32 },
+
+        "lab-no-endpoints" => NoEndpoints { service: Name },
+        "lab-other-without-endpoints" => OtherWithoutEndpoints { service: Name },
+        "lab-fewer-endpoints" => FewerEndpoints { service: Name, count: usize },
+        "lab-rescaled" => Rescaled { message: String },
+        "lab-not-provisioned" => NotProvisioned { claim: Name, message: String },
+        "lab-claim-protected" => ClaimProtected { claim: Name },
+        "lab-volume-deleted" => VolumeDeleted {},
+        "lab-volume-retained" => VolumeRetained {},
+        "lab-requests-fail" => RequestsFail { how: &'static str },
+        "lab-served-again" => ServedAgain {},
+
+        "lab-no-quorum" => NoQuorum { connected: usize, voters: usize, quorum: usize },
+        "lab-quorum-holds" => QuorumHolds { connected: usize, voters: usize },
+        "lab-no-etcd-leader" => NoEtcdLeader {},
+        "lab-etcd-leader" => EtcdLeader { node: Name },
+        "lab-etcd-full" => EtcdFull {},
+        "lab-certificates-expired" => CertificatesExpired {},
+        "lab-no-api-server" => NoApiServer {},
+        "lab-api-back" => ApiBack {},
+        "lab-no-scheduler" => NoScheduler {},
+        "lab-no-manager" => NoManager {},
+        "lab-scheduler" => Scheduler { node: Name },
+        "lab-manager" => Manager { node: Name },
+
+        "lab-waits-for-heartbeat" => WaitsForHeartbeat { node: Name, seconds: u64 },
+        "lab-waits-for-node" => WaitsForNode { node: Name, seconds: i64 },
+        "lab-waits-for-exit" => WaitsForExit { name: Name, seconds: u64 },
+        "lab-waits-for-disk" => WaitsForDisk {},
+        "lab-waits-for-lease" => WaitsForLease {},
+        "lab-waits-for-commands" => WaitsForCommands {},
+        "lab-waits-for-recovery" => WaitsForRecovery {},
+        "lab-waits-for-more" => WaitsForMore {},
+    }
+}

@@ -1,0 +1,313 @@
+//! Keeps an account in step with a session, whoever has broken something and however.
+//!
+//! It reads the journal and the trace, so a failure from the list, the word `fault`, a timeline and
+//! a typed `kubectl drain` all get an account in the same way.
+
+use std::sync::Arc;
+
+use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::journal::Entry;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::Kind;
+use podlab_scenario::failure::{self, Plan, Progress, Purpose, Script, Target};
+use podlab_session::Session;
+use podlab_session::session::Branch;
+
+use crate::account::{Account, Ending, actions};
+use crate::comparison::Comparison;
+use crate::watch::Watch;
+
+/// The cluster is copied this often, since any command may turn out to have begun a failure.
+const COPY_INTERVAL: SimDuration = SimDuration::from_secs(1);
+/// In a cluster with more Pods or nodes that would be felt, so only the lab's failures are followed.
+const SMALL_MAX: usize = 300;
+const MARKS_MAX: usize = 64;
+
+#[derive(Clone, Default)]
+pub struct Follower {
+    state: State,
+    /// Earlier states, oldest first, for a rewind.
+    marks: Vec<Mark>,
+    branch: Branch,
+    /// The cluster at the last observation.
+    recent: Option<Arc<Cluster>>,
+    entries_seen: usize,
+    observed_at: SimTime,
+    troubles: u64,
+}
+
+#[derive(Clone, Default)]
+struct State {
+    trouble: Option<Trouble>,
+    /// The failures that have a repair and have not been undone, oldest first.
+    broken: Vec<Arc<Plan>>,
+    undoing: Vec<Undoing>,
+}
+
+/// A script that still runs, with the failures that it repairs.
+#[derive(Clone)]
+struct Undoing {
+    script: u64,
+    plans: Vec<Arc<Plan>>,
+}
+
+#[derive(Clone)]
+struct Mark {
+    at: SimTime,
+    /// The length of the journal and its last entry, by which another branch is told apart.
+    entries: usize,
+    last_entry: Option<Entry<Input>>,
+    state: State,
+}
+
+/// The latest failure of a session.
+#[derive(Clone)]
+pub struct Trouble {
+    /// Counts the troubles of a session from 1.
+    pub number: u64,
+    /// Whether the learner has caused it by its name.
+    pub is_learners: bool,
+    pub watch: Watch,
+    /// It begins when the account has ended for the first time.
+    pub comparison: Option<Comparison>,
+    before: Arc<Cluster>,
+}
+
+impl Follower {
+    #[must_use]
+    pub fn trouble(&self) -> Option<&Trouble> {
+        self.state.trouble.as_ref()
+    }
+
+    /// The failures that can be undone, oldest first.
+    #[must_use]
+    pub fn broken(&self) -> &[Arc<Plan>] {
+        &self.state.broken
+    }
+
+    /// The script that undoes one of them, and then runs more commands.
+    #[must_use]
+    pub fn to_undo(&self, plan: &Plan, then: &[String]) -> Script {
+        let undone = self.undone_by(&Purpose::to_undo(plan));
+        let repairs = undone.iter().rev().flat_map(|it| it.commands(&it.failure.undo));
+        Script::to_undo(plan, repairs.chain(then.iter().cloned()).collect())
+    }
+
+    /// A later failure of the same object is undone too, and first. Its own repair would bring
+    /// back the earlier failure.
+    fn undone_by(&self, undo: &Purpose) -> Vec<Arc<Plan>> {
+        let mut since =
+            self.broken().iter().skip_while(|it| Purpose::to_undo(it) != *undo).peekable();
+        let Some(first) = since.peek().copied() else { return Vec::new() };
+        since.filter(|later| later.target == first.target).cloned().collect()
+    }
+
+    /// While an account is open: how much time may pass until the next call of [`Self::follow`].
+    #[must_use]
+    pub fn interval(&self) -> Option<SimDuration> {
+        let watch = &self.trouble()?.watch;
+        (!watch.has_ended()).then(|| watch.interval(self.observed_at))
+    }
+
+    /// To be called whenever the session has changed.
+    pub fn follow(&mut self, session: &Session) {
+        if session.is_in_the_past() || session.scenario().has_hosts() {
+            return;
+        }
+        if self.branch != Branch::of(session) {
+            self.change_branch(session);
+        }
+
+        let cluster = session.cluster();
+        let has_script = self.read_journal(session);
+        let interval = self.interval().unwrap_or(COPY_INTERVAL);
+        let is_due = cluster.now().since(self.observed_at) >= interval;
+        let is_stepping = session.pace().is_paused() && cluster.now() > self.observed_at;
+        if !has_script && !is_due && !is_stepping {
+            return;
+        }
+
+        let length = self.account().map(Account::length);
+        self.notice_action(cluster);
+        self.observe(session);
+        self.review_repairs(cluster);
+        self.look(cluster);
+        if has_script || self.account().map(Account::length) != length {
+            self.mark(session);
+        }
+    }
+
+    /// Handles about this many signals of the comparison.
+    pub fn compare(&mut self, signals: u64) {
+        if let Some(Trouble { comparison: Some(comparison), .. }) = &mut self.state.trouble {
+            comparison.advance(signals);
+        }
+    }
+
+    #[must_use]
+    pub fn account(&self) -> Option<&Account> {
+        self.trouble()?.watch.account()
+    }
+
+    fn look(&mut self, cluster: &Cluster) {
+        let is_small =
+            cluster.nodes().len() <= SMALL_MAX && cluster.count_of(Kind::Pod) <= SMALL_MAX;
+        self.recent = is_small.then(|| Arc::new(cluster.clone()));
+        self.observed_at = cluster.now();
+    }
+
+    fn mark(&mut self, session: &Session) {
+        if self.marks.len() == MARKS_MAX {
+            self.marks.remove(0);
+        }
+        let last_entry = session.journal().entries().last().cloned();
+        self.marks.push(Mark {
+            at: self.observed_at,
+            entries: self.entries_seen,
+            last_entry,
+            state: self.state.clone(),
+        });
+    }
+
+    /// Goes back to the last state that the session's new history has too.
+    fn change_branch(&mut self, session: &Session) {
+        let entries = session.journal().entries();
+        self.marks.retain(|mark| {
+            let has_same_past =
+                entries.get(..mark.entries).is_some_and(|it| it.last() == mark.last_entry.as_ref());
+            let has_no_more = entries.get(mark.entries).is_none_or(|next| next.at >= mark.at);
+            mark.at <= session.present() && has_same_past && has_no_more
+        });
+
+        self.state = self.marks.last().map_or_else(State::default, |mark| mark.state.clone());
+        self.branch = Branch::of(session);
+        self.entries_seen = entries.len();
+        self.observe(session);
+        self.look(session.cluster());
+    }
+
+    /// Returns whether a script of the lab has been started.
+    fn read_journal(&mut self, session: &Session) -> bool {
+        let entries = session.journal().entries();
+        let seen = std::mem::replace(&mut self.entries_seen, entries.len());
+
+        let mut has_script = false;
+        for entry in entries.iter().skip(seen) {
+            let Input::Script(script) = &entry.input else { continue };
+            match Purpose::of(script) {
+                Some(Purpose::Break { failure, site }) => {
+                    self.note_break(session, &failure, site.as_deref(), script.number)
+                }
+                Some(repair) => self.note_repair(&repair, entry.at, script.number),
+                None => continue,
+            }
+            has_script = true;
+        }
+        has_script
+    }
+
+    /// To be called just before the script of a failure is submitted. The comparison then starts
+    /// from that very instant, also in a large cluster.
+    pub fn expect_failure(&mut self, session: &Session) {
+        self.follow(session);
+        self.recent = Some(Arc::new(session.cluster().clone()));
+    }
+
+    fn note_break(&mut self, session: &Session, name: &str, site: Option<&str>, script: u64) {
+        let Some(before) = self.recent.clone() else { return };
+        // A Pod that is younger than the copy has no plan there. Its commands are followed then.
+        let plan =
+            failure::find(session.scenario(), name).and_then(|it| Plan::new(it, &before, site));
+        let Ok(plan) = plan.map(Arc::new) else { return };
+
+        // The first plan knows what was there before, so it undoes a repeated failure too.
+        let is_repeated = self.broken().iter().any(|it| it.is_like(&plan));
+        let is_learners = script < SCRIPTED_INVOCATIONS;
+        if is_learners && !plan.failure.undo.is_empty() && !is_repeated {
+            self.state.broken.push(Arc::clone(&plan));
+        }
+        self.begin(Watch::of_script(&before, plan, script), before, is_learners);
+    }
+
+    fn note_repair(&mut self, purpose: &Purpose, at: SimTime, script: u64) {
+        // The rollout of a protection is a new story, if the failure is over.
+        let is_over = self.account().is_some_and(|it| it.outcome().recovered_after.is_some());
+        if *purpose == Purpose::Protect && is_over {
+            return;
+        }
+
+        let plans = self.undone_by(purpose);
+        self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
+        self.state.undoing.push(Undoing { script, plans });
+        if let Some(trouble) = &mut self.state.trouble {
+            trouble.watch.note_repair(at, script);
+        }
+    }
+
+    /// An undo that has failed is offered again, and one that has become needless no longer.
+    fn review_repairs(&mut self, cluster: &Cluster) {
+        let State { trouble, broken, undoing } = &mut self.state;
+        undoing.retain_mut(|Undoing { script, plans }| {
+            let progress = Progress::of(cluster, *script);
+            if matches!(progress, Progress::Refused(_)) {
+                broken.append(plans);
+            }
+            matches!(progress, Progress::Preparing | Progress::Running)
+        });
+
+        // The learner has cured a Pod or a Service in another way. A machine may be dead although
+        // the application is well.
+        if let Some(Trouble { watch, comparison: Some(first), .. }) = trouble
+            && let Some((plan, account)) = watch.plan.as_ref().zip(watch.account())
+            && first.baseline.recovered_after.is_none()
+            && account.outcome().recovered_after.is_some()
+            && matches!(plan.failure.target, Target::Workload | Target::Service)
+        {
+            broken.retain(|it| !it.is_like(plan));
+        }
+    }
+
+    /// A command or a fault begins a new account, unless it may be the cure for the present one.
+    fn notice_action(&mut self, cluster: &Cluster) {
+        let is_free = self.trouble().is_none_or(|Trouble { watch, .. }| {
+            let is_over = |it: &Account| matches!(it.ending(), Some(Ending::Recovered { .. }));
+            let is_idle = |it: &Account| {
+                watch.plan.is_none() && it.length() == 1 && it.outcome().watched > COPY_INTERVAL
+            };
+            watch.refusal().is_some()
+                || watch.account().is_some_and(|it| is_over(it) || is_idle(it))
+        });
+
+        if let Some(before) = self.recent.clone().filter(|_| is_free)
+            && let Some(action) = actions(cluster, before.trace().len()).next()
+        {
+            self.begin(Watch::of_action(&before, action.at), before, false);
+        }
+    }
+
+    fn begin(&mut self, watch: Watch, before: Arc<Cluster>, is_learners: bool) {
+        self.troubles += 1;
+        self.state.trouble =
+            Some(Trouble { number: self.troubles, is_learners, watch, comparison: None, before });
+    }
+
+    fn observe(&mut self, session: &Session) {
+        let Some(Trouble { watch, comparison, before, .. }) = &mut self.state.trouble else {
+            return;
+        };
+        watch.observe(session.cluster());
+
+        if let (None, true, Some(plan), Some(account)) =
+            (&comparison, watch.has_ended(), &watch.plan, watch.account())
+        {
+            let scenario = Arc::clone(session.scenario());
+            *comparison = Some(Comparison::new(
+                scenario,
+                Arc::clone(before),
+                Arc::clone(plan),
+                account.outcome(),
+            ));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The lab: what a failure has done to a cluster, and what would have helped.
+//!
+//! In goes a cluster in which something has been broken, by a
+//! [plan](podlab_scenario::failure::Plan) or by any command. Out comes plain data, which the faces
+//! put into a language and draw.
+//!
+//! **Invariants.** An [`Account`] only reads, and has no knowledge of any particular failure: every
+//! moment and every figure comes from the trace, the store, the machines and the loads. An
+//! [`Experiment`] changes only its own copy of the cluster.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `fact` | the sentences of an account, before they are put into a language |
+//! | `account` | observes a cluster from a failure on: moments, waits and costs |
+//! | `watch` | begins an account when the script of a failure strikes |
+//! | `experiment` | runs a failure in a copy, with or without a protection |
+//! | `comparison` | one experiment for each protection |
+//! | `follower` | keeps the account of a session in step with what the learner does |
+//! | [`production`] | what happens to any application: a rollout, a deleted Pod, a drain, a dead node |
+//!
+//! Its tests need the texts and the command line, and are in `tests/it/lab`.
+
+mod account;
+mod comparison;
+mod experiment;
+mod fact;
+mod follower;
+pub mod production;
+mod watch;
+
+pub use account::{Account, Ending, Moment, Outcome, Sentence, Stop, Tone};
+pub use comparison::{Alternative, Comparison};
+pub use experiment::{Experiment, ExperimentError};
+pub use fact::{Fact, TEXTS};
+pub use follower::{Follower, Trouble};
+pub use watch::Watch;
