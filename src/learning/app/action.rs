@@ -117,6 +117,11 @@ pub enum Action {
     /// Open a cluster without a lesson.
     Sandbox,
     NewSandbox,
+    OpenLab,
+    /// Repair the failure whose account is shown.
+    Undo,
+    /// Open the lesson about that failure.
+    OpenLesson,
     /// Begin the selected lesson anew.
     StartOver,
     /// End an exam.

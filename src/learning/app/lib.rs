@@ -15,6 +15,7 @@
 //! | [`wording`] | from the data of a cluster to sentences |
 //! | [`guidance`] | the story so far, and what the learner is offered next |
 //! | [`why`] | the answer of *why* |
+//! | [`lab`] | the list of failures, and the account of one |
 //! | [`picture`] | the words and marks of the cluster's picture |
 //! | [`pane`] | what the other panes show |
 //! | [`web`] [`plain`] [`handout`] | all this as data for a web page, as lines of text, and on paper |
@@ -32,6 +33,7 @@ pub mod handout;
 pub mod host_services;
 pub mod key;
 pub mod keymap;
+pub mod lab;
 pub mod locale;
 pub mod pane;
 pub mod picture;

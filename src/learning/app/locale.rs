@@ -168,7 +168,7 @@ fn source(language: Language) -> &'static str {
 }
 
 fn finding_sources(language: Language) -> Vec<&'static str> {
-    let sources = TEXTS.iter().map(|texts| match language {
+    let sources = TEXTS.iter().chain([&podlab_lab::TEXTS]).map(|texts| match language {
         Language::English => texts.english,
         Language::TraditionalChinese => texts.traditional_chinese,
         Language::SimplifiedChinese => texts.simplified_chinese,

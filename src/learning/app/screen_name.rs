@@ -34,6 +34,9 @@ pub enum ScreenName {
     Route,
     Inspect,
     Fault,
+    /// In `lab`, as is the next one.
+    Failures,
+    Account,
     Why,
     Reference,
     Help,
@@ -52,7 +55,7 @@ pub enum ScreenName {
 }
 
 impl ScreenName {
-    pub const ALL: [Self; 43] = [
+    pub const ALL: [Self; 45] = [
         Self::Home,
         Self::Roster,
         Self::Lesson,
@@ -82,6 +85,8 @@ impl ScreenName {
         Self::Route,
         Self::Inspect,
         Self::Fault,
+        Self::Failures,
+        Self::Account,
         Self::Why,
         Self::Reference,
         Self::Help,
@@ -101,7 +106,7 @@ impl ScreenName {
     /// Whether it is shown in the pane of the story, until the learner returns to the story.
     #[must_use]
     pub fn replaces_story(self) -> bool {
-        matches!(self, Self::Why | Self::Reference)
+        matches!(self, Self::Why | Self::Reference | Self::Failures | Self::Account)
     }
 
     /// Whether it is a box with a list, from which one entry is chosen.
@@ -121,6 +126,7 @@ impl ScreenName {
                 | Self::Message
                 | Self::Editor
                 | Self::Fault
+                | Self::Failures
         )
     }
 }

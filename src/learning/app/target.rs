@@ -79,6 +79,8 @@ pub struct Seen {
     pub has_more_reference: bool,
     /// How many sections an answer of *why* has that a number unfolds.
     pub why_sections: Option<usize>,
+    /// What can be done in the pane of the lab.
+    pub lab_offers: Vec<crate::lab::pane::Offer>,
 }
 
 /// What the mouse can do in an area, for a caller that sets the shape of the pointer.

@@ -119,8 +119,8 @@ function Welcome({ next }: { next?: Catalogue["next"] }) {
             <Icon name="right" />
           </Action>
         )}
-        <LessonLink name="sandbox" class="button large">
-          {text("openSandbox")}
+        <LessonLink name="lab" class="button large">
+          {text("openLab")}
         </LessonLink>
       </div>
       {next?.isFirst && <p class="small">{text("noAccount", next.minutes)}</p>}

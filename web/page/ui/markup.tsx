@@ -8,6 +8,7 @@ import { messageOf, notify } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
+import { Lab } from "./lab.tsx";
 import { placeBelow } from "./popover.ts";
 import { Lines } from "./runs.tsx";
 
@@ -105,6 +106,8 @@ function show(node: Exclude<Node, string>) {
           <Markup nodes={node.children} />
         </p>
       );
+    case "lab":
+      return <Lab pane={node} />;
     case "moment":
       return (
         <p class="moment">

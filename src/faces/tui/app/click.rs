@@ -92,6 +92,7 @@ pub(super) fn wheel(ui: &mut Ui, pane: Option<&HitArea>, direction: Action) {
             | ScreenName::Prompt
             | ScreenName::Home
             | ScreenName::Why
+            | ScreenName::Account
             | ScreenName::Reference
             | ScreenName::Text
             | ScreenName::Tasks

@@ -266,6 +266,7 @@ fn draw_footer(
             {
                 keys::at_prompt(context, active, &hits.seen)
             }
+            _ if front == ScreenName::Failures => keys::of_failures(context, &hits.seen),
             _ => keys::of_screen(context, front),
         };
         footer::paint(context, keys, layout.footer, buffer, hits);

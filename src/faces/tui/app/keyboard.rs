@@ -270,7 +270,9 @@ pub(super) fn go_on(ui: &mut Ui) -> bool {
     let context = ui.context(ScreenName::Prompt);
     let is_exam = context.session().is_some_and(|it| it.lesson().assessment().is_some());
 
-    if context.session().is_some_and(|session| session.is_in_the_past()) {
+    if ui.stack.screens()[depth].name() == ScreenName::Account {
+        ui.offer_at(depth, &Action::Enter);
+    } else if context.session().is_some_and(|session| session.is_in_the_past()) {
         ui.execute(UiCommand::Time(TimeCommand::ReturnToPresent));
     } else if depth != LESSON_DEPTH {
         let has_read_on = reference::is_open(ui) && ui.offer_at(depth, &Action::Enter);

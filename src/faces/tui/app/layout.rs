@@ -3,6 +3,7 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
 use podlab_terminal::Terminal;
@@ -61,7 +62,8 @@ impl Layout {
         }
 
         let usual = Self::usual(context);
-        let is_low = usual.body.height < FRAMED_ROWS_MIN || top.name() == ScreenName::Tasks;
+        let is_low = usual.body.height < FRAMED_ROWS_MIN
+            || matches!(top.name(), ScreenName::Tasks | ScreenName::Failures);
         if is_low && panes::keeps_keyboard(context, top.name()) { usual.tall() } else { usual }
     }
 
@@ -95,11 +97,17 @@ impl Layout {
         let area = context.body;
         let (header, rest) = split_below(area, area.height.saturating_sub(1));
         let (rest, footer) = split_below(rest, 1);
-        let task_rows = task_bar::rows(context, area.width).min(rest.height / 3);
+        let lab = panes::shown_lab(context);
+        let has_task =
+            lab.is_none() || context.session().is_some_and(|it| !it.lesson().is_sandbox());
+        let task_rows =
+            if has_task { task_bar::rows(context, area.width).min(rest.height / 3) } else { 0 };
         let (body, task) = split_below(rest, task_rows);
 
         let wanted = context.preferences().shell_rows(area.height);
         let extra = task_rows.saturating_sub(task_bar::ROWS_MIN);
+        // An account is read more than the shell is.
+        let wanted = if lab == Some(Shown::Account) { wanted * 2 / 3 } else { wanted };
         let shell_rows = wanted.saturating_sub(extra).max(SHELL_ROWS_MIN);
         Self { header, body, task, shell: Rect { y: footer.y, height: 0, ..area }, footer }
             .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))

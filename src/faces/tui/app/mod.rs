@@ -11,6 +11,7 @@
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
 //! | `session_command` | interrupts, faults and changes of time |
+//! | `lab` | opens the list of failures and the account |
 //! | `host` | what the caller has to do for the API server and the user's shell |
 //! | [`computer`] | the learner's own files, and downloads |
 //! | `page` | what a web page shows and offers around the app |
@@ -37,6 +38,7 @@ mod frame;
 pub mod history;
 mod host;
 pub mod keyboard;
+mod lab;
 pub mod language;
 pub(crate) mod layout;
 mod mouse;
@@ -227,6 +229,7 @@ impl App {
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
         self.ui.let_screen_work();
+        lab::work(&mut self.ui);
         self.mouse.tick(wall_micros);
         self.choose_preview();
         self.ui.is_dirty |= self.ui.preview.tick(wall_micros, self.ui.preferences);
@@ -332,6 +335,7 @@ impl App {
             || self.is_loading()
             || self.ui.class.is_some()
             || self.ui.screen_with_work().is_some()
+            || lab::has_work(&self.ui)
             || self.ui.keys.is_waiting()
             || self.ui.computer.needs_ticks()
             || self.ui.has_failed_to_save()
@@ -390,7 +394,12 @@ impl App {
     /// # Errors
     /// When the scenario's cluster cannot be built.
     pub fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
-        self.ui.play(scenario)
+        self.ui.play(scenario)?;
+        // On a page, the lab is a link at home.
+        if self.ui.preferences.page.is_some() {
+            lab::greet(&mut self.ui);
+        }
+        Ok(())
     }
 
     /// Continues an attempt whose scenario need not be in the list.
@@ -548,6 +557,7 @@ pub fn is_only_watched(app: &App) -> bool {
         || app.is_loading()
         || app.is_serving()
         || app.ui.class.is_some()
-        || app.ui.screen_with_work().is_some();
+        || app.ui.screen_with_work().is_some()
+        || lab::has_work(&app.ui);
     app.is_running() && is_slow && !is_awaited
 }

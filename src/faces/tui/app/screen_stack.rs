@@ -68,6 +68,8 @@ impl ScreenStack {
     pub(crate) fn push(&mut self, screen: Box<dyn Screen>) {
         if screen.name() == ScreenName::Prompt || screen.name().replaces_story() {
             self.remove(ScreenName::Prompt);
+            // It keeps the keyboard, so it must not be left behind.
+            self.remove(ScreenName::Failures);
         }
         self.screens.push(screen);
     }

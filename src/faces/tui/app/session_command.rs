@@ -28,6 +28,7 @@ pub(super) fn interrupt(ui: &mut Ui) {
 }
 
 pub(super) fn inject(ui: &mut Ui, fault: Fault) {
+    ui.stack.remove(ScreenName::Failures);
     let Some(ActiveSession { session, .. }) = &mut ui.active else { return };
     let (text, meaning) = fault_effect::injected(&ui.locale, &fault);
 

@@ -250,7 +250,7 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
 /// the commands in its text.
 pub(super) fn keep_step(ui: &mut Ui) {
     let front = ui.stack.front().name();
-    if matches!(front, ScreenName::Prompt | ScreenName::Fault)
+    if matches!(front, ScreenName::Prompt | ScreenName::Fault | ScreenName::Failures)
         && story_commands::keeps_step(&ui.context(front))
         && let Some(active) = &mut ui.active
     {

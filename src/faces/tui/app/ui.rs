@@ -294,6 +294,7 @@ impl Ui {
             UiCommand::Play(scenario) => {
                 let result = self.play(scenario);
                 self.notifier.show_error(result);
+                super::lab::greet(self);
             }
             UiCommand::Resume(lesson) => {
                 let result = self.resume(&lesson);
@@ -320,6 +321,8 @@ impl Ui {
             UiCommand::Consent(option) => self.computer.choose(option),
             UiCommand::Interrupt => session_command::interrupt(self),
             UiCommand::InjectFault(fault) => session_command::inject(self, fault),
+            UiCommand::Lab(command) => super::lab::execute(self, command),
+            UiCommand::Visit(name) => super::lab::visit(self, &name),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
             UiCommand::Time(command) => session_command::change_time(self, &command),
             UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
@@ -341,6 +344,7 @@ impl Ui {
         super::pages::settle(self);
         keyboard::settle(self);
         super::reference::settle(self);
+        super::lab::settle(self);
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);

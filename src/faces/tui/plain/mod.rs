@@ -22,6 +22,7 @@ use podlab_app::compat::console::ConsoleOutput;
 use podlab_app::compat::text_view;
 use podlab_app::compat::text_view::Device;
 use podlab_app::guidance::unmet;
+use podlab_app::lab::plain::PrintedAccount;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::story::{self, Part};
 use podlab_app::screen_name::ScreenName;
@@ -45,6 +46,7 @@ pub struct PlainMode {
     printed_output: Option<PrintedOutput>,
     shell: shell::Shell,
     exam: exam::Exam,
+    account: PrintedAccount,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
     is_on_screen: bool,
     printed_class_status: Vec<String>,
@@ -126,6 +128,7 @@ impl PlainMode {
         blocks.extend(self.new_output(active));
         blocks.extend(from_shell);
         blocks.extend(story);
+        blocks.extend(self.account.news(&context));
         blocks.extend(self.exam.poll(&context));
         blocks.extend(self.new_unmet(&context, lesson));
         blocks.extend(self.new_question(app));

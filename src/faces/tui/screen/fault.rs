@@ -1,5 +1,5 @@
-//! The fault palette: first a fault or a repair, then its target, with a filter and a preview of
-//! what it affects.
+//! The palette of single faults: first a fault or a repair, then its target, with a filter and a
+//! preview of what it affects. A hall opens it whole, and the list of failures for a target.
 //!
 //! Enter acts only on a row that names one target. Among several, none is chosen for the learner.
 
@@ -8,13 +8,13 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::pane::fault_options::{self, FaultOption};
+use podlab_app::pane::fault_options::{self, FaultRow as Row};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::{self, Content, Dialog, Remark};
-use podlab_app::wording::fault_effect::{self, caption};
+use podlab_app::wording::fault_effect::caption;
 
 use super::ui_command::UiCommand;
 use super::{Cover, Screen};
@@ -35,6 +35,7 @@ pub struct FaultPalette {
     targets: Option<(&'static str, List)>,
     /// The selected item of the screen behind; its faults come first.
     target: Option<String>,
+    has_only_targets: bool,
 }
 
 #[derive(Default)]
@@ -52,28 +53,23 @@ struct RowKey {
     target: Option<String>,
 }
 
-/// A fault with one target, or with all that match.
-struct Row {
-    first: FaultOption,
-    others: Vec<FaultOption>,
-}
-
-impl Row {
-    /// Its one target, or how many it has.
-    fn targets(&self, context: &ScreenContext<'_>) -> String {
-        match self.others.len() {
-            0 => self.first.target.clone(),
-            others => {
-                let targets =
-                    context.locale.with("fault-targets", &[("count", (others + 1).into())]);
-                targets + context.theme.ellipsis()
-            }
+impl RowKey {
+    fn of(row: &Row) -> Self {
+        Self {
+            caption: row.caption(),
+            target: row.others.is_empty().then(|| row.first.target.clone()),
         }
     }
+}
 
-    fn key(&self) -> RowKey {
-        let target = self.others.is_empty().then(|| self.first.target.clone());
-        RowKey { caption: caption(&self.first.fault), target }
+/// The one target of a row, or how many it has.
+fn targets(row: &Row, context: &ScreenContext<'_>) -> String {
+    match row.others.len() {
+        0 => row.first.target.clone(),
+        others => {
+            context.locale.with("fault-targets", &[("count", (others + 1).into())])
+                + context.theme.ellipsis()
+        }
     }
 }
 
@@ -81,7 +77,13 @@ impl FaultPalette {
     /// The palette with the faults of `target` at the top.
     #[must_use]
     pub fn new(target: Option<String>) -> Self {
-        Self { faults: List::default(), targets: None, target }
+        Self { faults: List::default(), targets: None, target, has_only_targets: false }
+    }
+
+    /// Only the targets of the fault with this caption that match `words`.
+    pub(crate) fn for_targets(caption: &'static str, words: &str, target: Option<String>) -> Self {
+        let faults = List { filter: Input::of(words), chosen: None };
+        Self { faults, targets: Some((caption, List::default())), target, has_only_targets: true }
     }
 
     fn list(&self) -> &List {
@@ -98,25 +100,15 @@ impl FaultPalette {
             words = format!("{words} {}", list.filter.search_text());
         }
 
-        let mut rows: Vec<Row> = Vec::new();
-        for option in fault_options::matching(context, &words, self.target.as_deref()) {
-            let name = caption(&option.fault);
-            match &self.targets {
-                Some((fault, _)) if *fault != name => {}
-                None if let Some(row) =
-                    rows.iter_mut().find(|row| caption(&row.first.fault) == name) =>
-                {
-                    row.others.push(option)
-                }
-                _ => rows.push(Row { first: option, others: Vec::new() }),
-            }
-        }
-        rows
+        let options = fault_options::matching(context, &words, self.target.as_deref());
+        let Some((fault, _)) = &self.targets else { return Row::of(options) };
+        let own = options.into_iter().filter(|option| caption(&option.fault) == *fault);
+        own.map(|first| Row { first, others: Vec::new() }).collect()
     }
 
     fn cursor_in(&self, rows: &[Row]) -> Option<usize> {
         if let Some(chosen) = &self.list().chosen {
-            return rows.iter().position(|row| row.key() == *chosen);
+            return rows.iter().position(|row| RowKey::of(row) == *chosen);
         }
 
         let first = rows.first()?;
@@ -168,13 +160,13 @@ impl Screen for FaultPalette {
         let page = usize::from(context.body.height);
         if let Some(moved) = scroll::moved(cursor.unwrap_or(0), action, rows.len(), page) {
             let enters_list = cursor.is_none() && *action == Action::Down;
-            self.list_mut().chosen = rows.get(if enters_list { 0 } else { moved }).map(Row::key);
+            self.list_mut().chosen = rows.get(if enters_list { 0 } else { moved }).map(RowKey::of);
             return vec![UiCommand::Handled];
         }
 
         match action {
             Action::Enter => return self.enter(rows),
-            Action::Back if self.targets.is_some() => self.targets = None,
+            Action::Back if self.targets.is_some() && !self.has_only_targets => self.targets = None,
             Action::Back => return vec![UiCommand::Close],
             Action::Key(key) => {
                 if self.list_mut().filter.key(key) {
@@ -247,7 +239,7 @@ impl Screen for FaultPalette {
             let button = Button::new(context.text(caption(&row.first.fault)), command);
             content::Row {
                 button: button.main_if(cursor == Some(index)),
-                detail: row.targets(context),
+                detail: targets(row, context),
                 meaning: if row.first.is_repair { Meaning::Good } else { Meaning::Bad },
             }
         });
@@ -285,7 +277,7 @@ fn row_line(
     };
     let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
 
-    let target = row.targets(context);
+    let target = targets(row, context);
 
     // A long target moves to the left, since its end tells the machine.
     let name = context.text(caption(&row.first.fault));
@@ -307,31 +299,8 @@ fn preview(
     cursor: Option<usize>,
 ) -> Vec<(String, Meaning)> {
     match cursor.map(|cursor| &rows[cursor]) {
-        Some(row) if row.others.is_empty() => effect(context, &row.first),
-        Some(row) => {
-            let general = fault_effect::general_effect(context, &row.first.fault);
-            let next = (context.text("fault-then-target"), Meaning::Key);
-            general.map(|text| (text, Meaning::Warning)).into_iter().chain([next]).collect()
-        }
+        Some(row) => row.preview(context),
         None if rows.is_empty() => vec![(context.text("filter-no-match"), Meaning::Muted)],
         None => vec![(context.text("fault-choose"), Meaning::Key)],
     }
-}
-
-/// What the fault would affect and how to undo it, or why it is not possible.
-fn effect(context: &ScreenContext<'_>, option: &FaultOption) -> Vec<(String, Meaning)> {
-    let Some(cluster) = context.cluster() else { return Vec::new() };
-    let effect = match cluster.preview(&option.fault) {
-        // A repair affects nothing.
-        Ok(_) if option.is_repair => return Vec::new(),
-        Ok(hit) => {
-            let effect = fault_effect::effect(context, &option.fault);
-            let text = effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits")));
-            (text, Meaning::Warning)
-        }
-        Err(error) => (error.to_string(), Meaning::Bad),
-    };
-
-    let undo = fault_effect::undo(context.locale, &option.fault).map(|row| (row, Meaning::Muted));
-    [effect].into_iter().chain(undo).collect()
 }

@@ -33,6 +33,7 @@ pub mod hall;
 pub mod help;
 pub mod home;
 pub mod inspect;
+pub(crate) mod lab;
 pub mod languages;
 pub mod lesson;
 pub mod load;

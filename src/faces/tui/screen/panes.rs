@@ -4,6 +4,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
@@ -20,6 +21,8 @@ use crate::widget::text;
 const STORY_BESIDE_MIN: u16 = 80;
 /// The widest line of a manifest in the reference, with the margins of the pane.
 const REFERENCE_COLUMNS: u16 = 52;
+const LAB_COLUMNS_MIN: u16 = 40;
+const LAB_COLUMNS_MAX: u16 = 80;
 /// A narrower picture is of no use.
 const SIDE_COLUMNS_MIN: u16 = 30;
 
@@ -55,6 +58,11 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     if context.active.is_some_and(|active| active.view().shows_reference) {
         return usual.max(REFERENCE_COLUMNS).min(body.width);
     }
+    if shown_lab(context).is_some() {
+        return usual
+            .max((body.width * 9 / 20).clamp(LAB_COLUMNS_MIN, LAB_COLUMNS_MAX))
+            .min(body.width);
+    }
     if lesson.assessment().is_some() {
         let has_picture = !lesson.is_at_base() && !keeps_keyboard(context, ScreenName::Tasks);
         let shares = is_editing || has_picture && body.width >= BESIDE_MIN;
@@ -70,6 +78,10 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     // The options of a question are never cut, so a long one widens the story.
     let fits = |width: &u16| question_fits(context, lesson, Rect { width: *width, ..body });
     (usual..body.width).step_by(4).find(fits).unwrap_or(body.width)
+}
+
+pub(crate) fn shown_lab(context: &ScreenContext<'_>) -> Option<Shown> {
+    context.active?.view().lab.shown
 }
 
 fn question_fits(context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> bool {
@@ -92,7 +104,7 @@ pub(crate) fn keeps_keyboard(context: &ScreenContext<'_>, screen: ScreenName) ->
             let lesson = active.session.lesson();
             lesson.is_finished() || lesson.exam_question(active.task).is_some()
         }),
-        ScreenName::Lesson | ScreenName::Why | ScreenName::Reference => false,
+        ScreenName::Lesson | ScreenName::Why | ScreenName::Reference | ScreenName::Account => false,
         _ => !is_beside_story(screen),
     }
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 pub use podlab_app::action::TimeCommand;
 use podlab_app::action::{Action, ClassCommand, View};
 use podlab_app::guidance::ending::{NextLesson, Sequel};
+use podlab_app::lab::state::LabCommand;
 use podlab_app::locale::Locale;
 use podlab_app::state::reading::PageCommand;
 use podlab_scenario::learning_path::LearningPath;
@@ -46,6 +47,9 @@ pub enum UiCommand {
     TypeAtTerminal(u64, Vec<u8>),
     /// Inject a fault, or repair one.
     InjectFault(Fault),
+    Lab(LabCommand),
+    /// Go from the open session to the scenario of this name.
+    Visit(String),
     Time(TimeCommand),
     Lesson(LessonAction),
     /// Move or choose something in a story of pages.

@@ -116,7 +116,7 @@ fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
 #[test]
 fn a_fault_says_what_it_costs_and_how_to_undo_it() {
     let mut app = hello();
-    expect(&mut app, "x", &["stops at once"]);
+    expect(&mut app, "x 'power off'", &["Everything on this machine stops"]);
     let shown = expect(&mut app, "enter down", &["stops at once"]);
     assert!(shown.lines().find(|line| line.contains("▶ ✂")).unwrap().contains("node-1"), "{shown}");
     expect(&mut app, "'master'", &["You lose the control plane"]);

@@ -272,7 +272,7 @@ echo '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' "a \"b\" 節點 c d e
 fn the_palette_acts_only_on_a_target_that_was_chosen() {
     let mut app = tea();
     expect(&mut app, "x 'power off' enter enter enter", &["power off: which one?", "node-2"]);
-    expect(&mut app, "esc", &["one of 3"]);
+    expect(&mut app, "esc", &["you choose which one"]);
     assert_eq!(app.session().unwrap().learner_actions().count(), 0);
 
     expect(&mut app, "enter down down enter wait:1s", &["Done: power off node-2"]);
@@ -300,7 +300,7 @@ fn an_idle_pod_has_no_full_bars() {
 #[test]
 fn chinese_behind_the_palette_does_not_cover_its_edge() {
     let mut app = super::sandbox(plain(), Language::TraditionalChinese);
-    let shown = picture::text(&frame(&mut app, "x enter", SMALL));
+    let shown = picture::text(&frame(&mut app, "x 'master' down enter", SMALL));
     let left_edge = |row: &str| row.find('│').map(|at| podlab_app::text::width(&row[..at]));
     let mut rows = shown.lines().skip(4).take(16).filter(|row| !row.contains('╰'));
     assert!(rows.all(|row| left_edge(row) == Some(5) && row.matches('│').count() >= 2), "{shown}");

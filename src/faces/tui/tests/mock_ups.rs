@@ -123,7 +123,7 @@ fn a_crowded_cluster_has_marks_for_its_pods() {
          kubectl create deploy app-$n -n $space --image=nginx --replicas=3; done; done >/dev/null",
     );
     learner.run("clear; wait 20s; fault NodeDown node-7; wait 50s");
-    assert_snapshot!("13-crowded", learner.press("wait:4s"));
+    assert_snapshot!("13-crowded", learner.press("esc q wait:4s"));
 }
 
 #[test]

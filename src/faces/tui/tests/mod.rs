@@ -27,6 +27,7 @@ mod goals;
 mod hall;
 mod home;
 mod keyboard;
+mod lab;
 mod learner;
 mod markdown;
 mod message;

@@ -86,7 +86,7 @@ fn a_node_is_selected_asked_and_broken() {
     click(&mut app, "break   ", 1);
     // The fault, and then its target, which is the selected node.
     click(&mut app, "power off", 1);
-    click(&mut app, "▶ ✂ power off", 1);
+    click(&mut app, "▶  power off", 1);
     frame(&mut app, "space wait:60s", LARGE);
     assert_shows(&mut app, "NotReady");
 }

@@ -116,6 +116,7 @@ impl From<ScreenName> for living::ScreenName {
 pub fn to_released(name: living::ScreenName) -> ScreenName {
     match shared_to_released(&name) {
         Some(same) => same,
+        None if name == living::ScreenName::Failures => ScreenName::Fault,
         None if name.replaces_story() => ScreenName::Why,
         None if name.takes_text() => ScreenName::Filter,
         None => ScreenName::Menu,

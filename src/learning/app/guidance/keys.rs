@@ -11,6 +11,8 @@ use super::{instruction, story_commands};
 use crate::action::Action;
 use crate::context::Context;
 use crate::keymap::{self, Danger, Entry, Topic};
+use crate::lab::account;
+use crate::lab::state::Shown;
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
@@ -69,7 +71,10 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
         return vec![Key::new("shift-up/down", "key-scroll-task", None), whole, all_keys("ctrl-]")];
     }
 
-    let mut keys = Vec::from_iter(for_enter(context, lesson, seen));
+    let mut keys = match active.view.lab.shown {
+        Some(Shown::Account) => of_account(context, active, seen),
+        _ => for_enter(context, lesson, seen),
+    };
     if active.view.shell.has_whole_screen {
         keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
     }
@@ -92,6 +97,10 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
     } else if lesson.goals().any(|(.., state)| matches!(state, GoalState::Holding { .. })) {
         keys.extend(useful(context, [("esc +", "key-faster", Action::Faster)]));
     }
+    if active.view.lab.shown.is_some() {
+        keys.push(all_keys("esc"));
+        return keys;
+    }
     if story_commands::suggested(context).is_some() {
         keys.push(Key::new(context.symbols.pick("→", "right"), "key-take-command", None));
     }
@@ -113,6 +122,48 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
         ],
     ));
     keys.push(all_keys("esc"));
+    keys
+}
+
+fn of_lab(seen: &Seen, target: fn(Action) -> Target) -> Vec<Key> {
+    seen.lab_offers
+        .iter()
+        .map(|it| Key::new(it.name, it.hint, Some(target(it.key.action()))))
+        .collect()
+}
+
+fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
+    let mut keys = of_lab(seen, Target::Key);
+    if let Some(comparison) =
+        account::comparison(&active.view.lab).filter(|_| account::on_enter(active).is_none())
+    {
+        let name = match comparison.alternatives.len() {
+            1 => "1 enter".to_owned(),
+            count => format!("1{}{count} enter", context.symbols.pick("…", "-")),
+        };
+        keys.insert(0, Key::new(name, "key-lab-show", None));
+    }
+
+    if seen.must_read_on && account::on_enter(active).is_none() {
+        keys.insert(0, Key::new("enter", "key-read-on", Some(Target::Key(Action::Enter))));
+    }
+
+    // In a lesson the way back matters more than the next failure.
+    let mut ways =
+        [("esc x", "key-fault", Action::Fault), ("esc q", "key-back-to-story", Action::Quit)];
+    if !active.session.lesson().is_sandbox() {
+        ways.reverse();
+    }
+    keys.extend(useful(context, ways));
+    keys
+}
+
+/// For the footer below the list of failures.
+#[must_use]
+pub fn of_failures(context: &Context<'_>, seen: &Seen) -> Vec<Key> {
+    let mut keys = of_lab(seen, Target::Button);
+    keys.push(Key::new(context.symbols.pick("↑↓", "up/down"), "key-choose", None));
+    keys.push(Key::new("esc", "key-back", Some(Target::Button(Action::Back))));
     keys
 }
 

@@ -1,6 +1,6 @@
 //! Keys of home, the lesson, texts and dialogs, and the keys that move over lines.
 
-use super::chord::{key, letter};
+use super::chord::{ctrl, key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::FRONT;
 use crate::action::{Action, ClassCommand};
@@ -11,6 +11,7 @@ pub(super) fn home() -> Vec<Entry> {
     let scope = Scope::On(&[S::Home]);
     vec![
         entry(key(KeyCode::Enter), Action::Enter, "key-play", scope, 0),
+        entry(letter('x'), Action::OpenLab, "key-lab", scope, 2),
         entry(letter('/'), Action::Filter, "key-search", scope, 1),
         entry(key(KeyCode::Esc), Action::Back, "key-end-search", scope, 9),
         entry(key(KeyCode::Tab), Action::NextPane, "key-paths", scope, 1),
@@ -50,6 +51,18 @@ pub(super) fn lesson() -> Vec<Entry> {
     ]
 }
 
+pub(super) fn lab() -> Vec<Entry> {
+    let (list, account) = (Scope::On(&[S::Failures]), Scope::On(&[S::Account]));
+    vec![
+        risky(key(KeyCode::Enter), Action::Enter, "key-lab-cause", list, 0),
+        entry(ctrl('c'), Action::Interrupt, "key-back", list, 9),
+        entry(key(KeyCode::Enter), Action::Enter, "key-lab-skip", account, 0),
+        risky(letter('u'), Action::Undo, "key-lab-undo", account, 0),
+        entry(letter('l'), Action::OpenLesson, "key-lab-lesson", account, 1),
+        entry(letter('w'), Action::Why, "key-why", account, 1),
+    ]
+}
+
 pub(super) fn texts() -> Vec<Entry> {
     let text = Scope::On(&[S::Text]);
     vec![
@@ -85,6 +98,8 @@ pub(super) fn moving() -> Vec<Entry> {
         S::Home,
         S::Text,
         S::Releases,
+        S::Failures,
+        S::Account,
     ]);
     vec![
         entry(key(KeyCode::Up), Action::Up, "key-up", scope, 9),

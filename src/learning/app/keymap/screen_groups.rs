@@ -38,6 +38,8 @@ pub(super) const FRONT: &[S] = &[
     S::Server,
     S::Inspect,
     S::Fault,
+    S::Failures,
+    S::Account,
     S::Why,
     S::Reference,
     S::Help,

@@ -16,6 +16,7 @@ pub fn entries() -> Vec<Entry> {
     all.extend(lists::roster());
     all.extend(lists::lesson());
     all.extend(objects::objects());
+    all.extend(lists::lab());
     all.extend(lists::texts());
     all.extend(lists::moving());
     all.extend(session::session());

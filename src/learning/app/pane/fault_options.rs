@@ -10,7 +10,8 @@ use podlab_session::{Cluster, ComponentName, Fault};
 
 use super::hall_faults;
 use crate::context::Context;
-use crate::wording::fault_effect::{DISK_MILLIS, STALLING_DISK_MILLIS, caption};
+use crate::symbols::Meaning;
+use crate::wording::fault_effect::{self, DISK_MILLIS, STALLING_DISK_MILLIS, caption};
 
 /// The write latency of a slow disk; etcd warns from 100 ms on.
 const SLOW_DISK_MILLIS: u64 = 500;
@@ -55,6 +56,84 @@ impl FaultOption {
     fn hits_control_plane(&self, cluster: &Cluster) -> bool {
         let nodes = cluster.control_plane_nodes();
         !self.is_repair && nodes.iter().any(|node| self.target.contains(&*node.name))
+    }
+}
+
+/// A fault with one target, or with all that match.
+pub struct FaultRow {
+    pub first: FaultOption,
+    pub others: Vec<FaultOption>,
+}
+
+impl FaultRow {
+    /// One for each kind of fault.
+    #[must_use]
+    pub fn of(options: Vec<FaultOption>) -> Vec<Self> {
+        let mut rows: Vec<Self> = Vec::new();
+        for option in options {
+            match rows.iter_mut().find(|row| row.caption() == caption(&option.fault)) {
+                Some(row) => row.others.push(option),
+                None => rows.push(Self { first: option, others: Vec::new() }),
+            }
+        }
+        rows
+    }
+
+    #[must_use]
+    pub fn caption(&self) -> &'static str {
+        caption(&self.first.fault)
+    }
+
+    /// What the fault would affect and how to undo it, or why it is not possible.
+    #[must_use]
+    pub fn preview(&self, context: &Context<'_>) -> Vec<(String, Meaning)> {
+        let FaultOption { fault, is_repair, .. } = &self.first;
+        if !self.others.is_empty() {
+            let general = fault_effect::general_effect(context, fault);
+            let next = (context.text("fault-then-target"), Meaning::Key);
+            return general
+                .map(|text| (text, Meaning::Warning))
+                .into_iter()
+                .chain([next])
+                .collect();
+        }
+
+        let Some(cluster) = context.cluster() else { return Vec::new() };
+        let effect = match cluster.preview(fault) {
+            // A repair affects nothing.
+            Ok(_) if *is_repair => return Vec::new(),
+            Ok(hit) => {
+                let effect = fault_effect::effect(context, fault);
+                let text =
+                    effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits")));
+                (text, Meaning::Warning)
+            }
+            Err(error) => (error.to_string(), Meaning::Bad),
+        };
+
+        let undo = fault_effect::undo(context.locale, fault).map(|row| (row, Meaning::Muted));
+        [effect].into_iter().chain(undo).collect()
+    }
+}
+
+/// The faults and repairs that a cluster has had, the latest first.
+#[must_use]
+pub fn history(cluster: &Cluster) -> Vec<Fault> {
+    let trace = cluster.trace();
+    trace.iter().rev().filter_map(|(id, _)| trace.detail::<Fault>(id)).cloned().collect()
+}
+
+/// Whether there is something for a repair to repair. Most are only offered then, but a disk, a
+/// plugin and a registry do not say that a fault has hit them.
+#[must_use]
+pub fn is_needed(repair: &Fault, history: &[Fault]) -> bool {
+    let mut since = history.iter().take_while(|earlier| *earlier != repair);
+    match repair {
+        Fault::FreeDisk { node: own } => since.any(|it| matches!(it, Fault::FillDisk { node } | Fault::FillInodes { node } if node == own)),
+        Fault::MendNetworkPlugin { node: own } => since.any(|it| matches!(it, Fault::LoseNetworkPlugin { node } | Fault::BreakNetworkPlugin { node } if node == own)),
+        Fault::SlowDisk { node: own, .. } => since.any(|it| matches!(it, Fault::SlowDisk { node, .. } if node == own)),
+        Fault::RegistryUp { .. } => since.any(|it| it.name().starts_with("Registry")),
+        _ => true,
     }
 }
 

@@ -12,6 +12,7 @@ use super::reading::Reading;
 use super::terminals::ShellPane;
 use crate::action::TimeCommand;
 use crate::compat::console::Console;
+use crate::lab::state::Lab;
 use crate::state::terminals::Terminals;
 
 /// The smallest step of `[` and `]`.
@@ -39,6 +40,7 @@ pub struct ActiveSession {
 pub struct ViewState {
     pub shell: ShellPane,
     pub reading: Reading,
+    pub lab: Lab,
     /// Whether an entry of the reference is in the place of the story.
     pub shows_reference: bool,
     /// The step on whose host the learner was at the last [refresh](ActiveSession::refresh).
@@ -114,7 +116,7 @@ impl ActiveSession {
     /// Advances both copies with wall time; returns whether anything happened.
     pub fn tick(&mut self, wall_micros: u64) -> bool {
         self.view.pod_changes.fade(wall_micros);
-        let happened = self.session.tick(wall_micros);
+        let happened = self.view.lab.tick(&mut self.session, wall_micros);
         if let Some(other) =
             self.other.as_mut().filter(|other| other.present() < self.session.present())
         {
@@ -233,6 +235,8 @@ pub trait ActiveSessionExt {
     fn view(&self) -> &ViewState;
 
     fn view_mut(&mut self) -> &mut ViewState;
+
+    fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R;
 }
 
 impl ActiveSessionExt for ActiveSession {
@@ -242,5 +246,9 @@ impl ActiveSessionExt for ActiveSession {
 
     fn view_mut(&mut self) -> &mut ViewState {
         &mut self.view
+    }
+
+    fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R {
+        work(&mut self.view.lab, &mut self.session)
     }
 }

@@ -124,7 +124,8 @@ impl LessonList {
     /// The lesson that was played last, if it is not finished.
     #[must_use]
     pub fn last_unfinished(&self) -> Option<&str> {
-        let is_sandbox = |name: &str| name == "sandbox" || name == catalog::EMPTY_SANDBOX;
+        let is_sandbox =
+            |name: &str| ["sandbox", catalog::EMPTY_SANDBOX, catalog::LAB].contains(&name);
         let (name, summary) = self.attempts.iter().rfind(|(name, _)| !is_sandbox(name))?;
         (!summary.finished).then_some(name)
     }

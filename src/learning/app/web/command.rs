@@ -68,6 +68,15 @@ pub enum Command {
         name: Option<String>,
     },
     BackToStory,
+    /// Gives a key to what is in the place of the story.
+    ToStory {
+        key: Key,
+    },
+    /// Chooses a row there, and with `opens` presses enter on it.
+    StoryRow {
+        index: usize,
+        opens: bool,
+    },
     /// Chooses a task of an exam.
     Task {
         index: usize,
@@ -145,11 +154,15 @@ pub enum Command {
 pub enum Key {
     Up,
     Down,
+    Left,
+    Right,
     Enter,
     Back,
     Hint,
     Why,
     Fault,
+    Undo,
+    Lesson,
     Describe,
     Logs,
     Menu,
@@ -174,11 +187,15 @@ impl Key {
         match self {
             Self::Up => Action::Up,
             Self::Down => Action::Down,
+            Self::Left => Action::Left,
+            Self::Right => Action::Right,
             Self::Enter => Action::Enter,
             Self::Back => Action::Back,
             Self::Hint => Action::Hint,
             Self::Why => Action::Why,
             Self::Fault => Action::Fault,
+            Self::Undo => Action::Undo,
+            Self::Lesson => Action::OpenLesson,
             Self::Describe => Action::Describe,
             Self::Logs => Action::Logs,
             Self::Menu => Action::Menu,

@@ -6,6 +6,7 @@ use serde::Serialize;
 use super::command::{Button, Command};
 use super::is_default;
 use super::run::Run;
+use crate::lab::pane::LabBlock;
 use crate::symbols::Meaning;
 
 /// What stands in the story's pane.
@@ -91,6 +92,13 @@ pub enum Node {
     Moment {
         clock: String,
         text: String,
+    },
+    /// A [pane of the lab](crate::lab::pane::Pane).
+    Lab {
+        search: Option<String>,
+        blocks: Vec<LabBlock>,
+        details: Vec<LabBlock>,
+        buttons: Vec<Button>,
     },
     #[serde(untagged)]
     Text(String),

@@ -74,6 +74,13 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Follow { index } => {
             to_screen(ui, ui.stack.story_depth(), &[Action::Select(index), Action::Enter]);
         }
+        Command::ToStory { .. } | Command::StoryRow { .. }
+            if ui.stack.story_depth() == LESSON_DEPTH => {}
+        Command::ToStory { key } => to_screen(ui, ui.stack.story_depth(), &[key.action()]),
+        Command::StoryRow { index, opens } => {
+            let actions = [Action::Select(index), Action::Enter];
+            to_screen(ui, ui.stack.story_depth(), &actions[..1 + usize::from(opens)]);
+        }
         Command::Run { line, node } => shell::run_from_story(ui, &line, node.as_deref()),
         Command::Paste { text }
             if ui.active.as_ref().is_some_and(|it| it.has_full_screen_program()) =>

@@ -42,8 +42,12 @@ pub(super) fn paint(
     let title = text::cut(&row_title(context, row), columns, theme.ellipsis());
     text::put_at(buffer, area, (0, 1 + gap), &title, theme.strong());
 
-    let skips = rows::skip_name(context.lesson_list, row).is_some() && area.height >= SKIP_ROWS_MIN;
-    let button_row = area.height.saturating_sub(1 + u16::from(skips));
+    let skip =
+        rows::skip_name(context.lesson_list, row).map(|_| ('t', "home-skip", Action::SkipToTask));
+    let lab = about.is_next.then_some(('x', "lab-home", Action::OpenLab));
+    let others =
+        Vec::from_iter(lab.into_iter().chain(skip).filter(|_| area.height >= SKIP_ROWS_MIN));
+    let button_row = area.height.saturating_sub(1 + others.len() as u16);
     let room = usize::from(button_row.saturating_sub(2 + gap));
     let mut lines = text::wrap(&about.text.replace('`', ""), columns);
     if lines.len() > room && room > 0 {
@@ -69,12 +73,12 @@ pub(super) fn paint(
         );
     }
 
-    if skips {
-        let pieces =
-            vec![(" t  ".to_owned(), Meaning::Key), (context.text("home-skip"), Meaning::Muted)];
-        let line = context.spans(pieces);
-        text::put(buffer, area, button_row + 1, &line);
-        let at = Position::new(0, button_row + 1);
-        hits.add_text(area, at, line.width(), Target::Button(Action::SkipToTask));
+    for (y, (key, words, action)) in (button_row + 1..).zip(others) {
+        let line = context.spans(vec![
+            (format!(" {key}  "), Meaning::Key),
+            (context.text(words), Meaning::Muted),
+        ]);
+        text::put(buffer, area, y, &line);
+        hits.add_text(area, Position::new(0, y), line.width(), Target::Button(action));
     }
 }

@@ -85,7 +85,6 @@ impl Areas {
             about.width -= width + 2;
             preview
         });
-        let about = about.inner(Margin::new(0, u16::from(about.height > 8)));
 
         let review = (area.width >= WIDE_MIN && gap > 0).then(|| {
             let review = Rect { x: rest.x + 2, width: REVIEW_WIDTH - 3, ..rest };
@@ -258,6 +257,7 @@ impl Screen for Home {
             (Action::SkipToTask, _) => (row.and_then(|row| rows::skip_name(list, row)))
                 .map(UiCommand::Resume)
                 .ok_or_else(|| context.text("home-skip-nothing")),
+            (Action::OpenLab, _) => list.find(podlab_scenario::catalog::LAB).map(UiCommand::Play),
             (Action::Sandbox, _) => list.find("sandbox").map(UiCommand::Play),
             (Action::NewSandbox, _) => list.find("sandbox").map(UiCommand::Begin),
             (Action::SelectPath(index), _) => Ok(self.show_path(*index)),

@@ -14,7 +14,7 @@ use podlab_app::web::command::{Button, Command, Key};
 use podlab_model::Kind;
 
 use crate::hit::HitAreas;
-use crate::screen::fault::FaultPalette;
+use crate::screen::lab::FailureList;
 use crate::screen::menu::Menu;
 use crate::screen::object_actions;
 use crate::screen::ui_command::UiCommand;
@@ -33,11 +33,7 @@ pub(super) fn commands(
     context: &ScreenContext<'_>,
 ) -> Vec<UiCommand> {
     match action {
-        Action::Fault => {
-            // Faults strike machines, components and Pods. For anything else, all are offered.
-            let is_struck = !matches!(item, TopologyItem::Pod(key) if key.kind != Kind::Pod);
-            vec![UiCommand::Open(Box::new(FaultPalette::new(is_struck.then(|| item.target()))))]
-        }
+        Action::Fault => vec![FailureList::open(Some(item.clone()))],
         Action::Menu => vec![UiCommand::Open(Box::new(menu(item, context)))],
         _ => {
             item.key().map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))

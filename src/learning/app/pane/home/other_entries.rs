@@ -6,7 +6,7 @@ use crate::context::Context;
 
 /// For the plain mode, the name and the title of the rows that are no lessons.
 pub struct OtherEntries {
-    /// The attempt to go on with, and the review.
+    /// The attempt to go on with, the review and the lab.
     pub first: Vec<(String, String)>,
     pub practice: Vec<(String, String)>,
 }
@@ -25,8 +25,9 @@ impl OtherEntries {
 
         let unfinished = list.last_unfinished().map(Row::Continue).and_then(entry);
         let review = review::offer(context).map(|offer| ("review".to_owned(), offer));
+        let lab = (podlab_scenario::catalog::LAB.to_owned(), context.text("lab-home"));
         Self {
-            first: unfinished.into_iter().chain(review).collect(),
+            first: unfinished.into_iter().chain(review).chain([lab]).collect(),
             practice: rows::practice(list).into_iter().filter_map(entry).collect(),
         }
     }

@@ -1,0 +1,100 @@
+//! Opens and closes the panes of the lab, and gives it time to work.
+
+use podlab_app::action::View;
+use podlab_app::lab::state::{LabCommand, Shown};
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_scenario::catalog;
+
+use super::screen_stack::LESSON_DEPTH;
+use super::ui::Ui;
+use super::{default_action, shell};
+use crate::screen::lab::{AccountScreen, FailureList};
+use crate::screen::panes;
+use crate::screen::ui_command::UiCommand;
+
+pub(super) fn execute(ui: &mut Ui, command: LabCommand) {
+    let Some(active) = &mut ui.active else { return };
+    let protects = active.view().lab.chosen_protection().is_some_and(|it| it.after.is_none());
+    if protects && matches!(command, LabCommand::ApplyProtection) {
+        ui.notifier.show(ui.locale.text("lab-applied"), Meaning::Good);
+    }
+
+    active.with_lab(|lab, session| lab.execute(session, command));
+    show_account(ui);
+}
+
+/// Goes from one session to another, and asks first if that would lose something.
+pub(super) fn visit(ui: &mut Ui, name: &str) {
+    let play = ui.lesson_list.find(name).map_or_else(UiCommand::ShowMessage, UiCommand::Play);
+    ui.execute(match ui.has_unsaved_work() {
+        true => default_action::confirm(ui, "confirm-unsaved", play),
+        false => play,
+    });
+}
+
+/// Whoever has come for the lab wants to choose a failure.
+pub(super) fn greet(ui: &mut Ui) {
+    let is_lab = ui.session().is_some_and(|it| it.scenario().name() == catalog::LAB);
+    if is_lab
+        && ui.loading.is_none()
+        && ui.class.is_none()
+        && !ui.attempts.is_viewing
+        && !ui.is_plain
+    {
+        ui.execute(FailureList::open(None));
+    }
+}
+
+fn shown(ui: &Ui) -> Option<Shown> {
+    match ui.stack.screens().get(ui.stack.story_depth())?.name() {
+        ScreenName::Failures => Some(Shown::List),
+        ScreenName::Account => Some(Shown::Account),
+        _ => None,
+    }
+}
+
+fn show_account(ui: &mut Ui) {
+    if shown(ui) != Some(Shown::Account) {
+        ui.stack.return_to_story();
+        ui.stack.push(Box::new(AccountScreen::default()));
+    }
+}
+
+pub(super) fn settle(ui: &mut Ui) {
+    let context = ui.context_in(ui.area, ui.stack.front().name());
+    let is_busy = context.is_in_program()
+        || context.front != ScreenName::Prompt && panes::keeps_keyboard(&context, context.front);
+    let shows_lesson = ui.stack.story_depth() == LESSON_DEPTH
+        && ui.stack.view() == View::Lesson
+        && !ui.stack.has_screen_over_view();
+    // A script has been written for the screens that it knows.
+    let may_open = shows_lesson && !is_busy && ui.preferences.keyboard == Keyboard::Shell;
+
+    let Some(active) = &mut ui.active else { return };
+    let is_announced = active.with_lab(|lab, session| {
+        lab.follower.follow(session);
+        lab.take_announcement(session)
+    });
+    if is_announced && may_open {
+        show_account(ui);
+        shell::open(ui);
+    }
+
+    let shown = shown(ui);
+    ui.in_session(|active| active.view_mut().lab.shown = shown);
+}
+
+pub(super) fn has_work(ui: &Ui) -> bool {
+    ui.active.as_ref().is_some_and(|active| active.view().lab.has_work())
+}
+
+pub(super) fn work(ui: &mut Ui) {
+    if has_work(ui) {
+        ui.in_session(|active| active.with_lab(|lab, session| lab.work(session)));
+        ui.is_dirty = true;
+        ui.settle();
+    }
+}

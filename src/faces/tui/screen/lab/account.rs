@@ -1,0 +1,103 @@
+//! The keys of the account.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use podlab_app::action::{Action, TimeCommand, View};
+use podlab_app::lab::account::{self, OnEnter};
+use podlab_app::lab::state::LabCommand;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::web::content::Content;
+
+use super::paint::{self, Scroll};
+use crate::hit::HitAreas;
+use crate::screen::ui_command::UiCommand;
+use crate::screen::{Screen, object_actions};
+use crate::screen_context::ScreenContext;
+
+#[derive(Default)]
+pub(crate) struct AccountScreen {
+    scroll: Scroll,
+}
+
+/// Shows the picture as it was at the moment that `choose` picks, given the one in view.
+fn look_at(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    choose: impl FnOnce(usize) -> usize,
+) -> Vec<UiCommand> {
+    let Some(report) = account::report(context) else { return vec![UiCommand::Handled] };
+    let viewed = report.moment_at(active.session.now()).filter(|_| active.session.is_in_the_past());
+    match report.moments.get(choose(viewed.unwrap_or(report.moments.len()))) {
+        Some(moment) => vec![UiCommand::Time(TimeCommand::LookAt(moment.seen_at()))],
+        None => vec![UiCommand::Lab(LabCommand::ReturnToPresent)],
+    }
+}
+
+impl Screen for AccountScreen {
+    fn name(&self) -> ScreenName {
+        ScreenName::Account
+    }
+
+    fn title(&self, context: &ScreenContext<'_>) -> String {
+        context.text("lab-what-happened")
+    }
+
+    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let Some(active) = context.active else { return Vec::new() };
+        let lab = &active.view().lab;
+
+        let command = match action {
+            Action::Select(index) => return look_at(context, active, |_| *index),
+            Action::Left => return look_at(context, active, |viewed| viewed.saturating_sub(1)),
+            Action::Right => return look_at(context, active, |viewed| viewed + 1),
+            _ if self.scroll.handle(action) => UiCommand::Handled,
+            Action::Enter => match account::on_enter(active) {
+                Some(OnEnter::ReturnToPresent) => UiCommand::Lab(LabCommand::ReturnToPresent),
+                Some(OnEnter::Skip) => UiCommand::Lab(LabCommand::Skip),
+                Some(OnEnter::Apply) => UiCommand::Lab(LabCommand::ApplyProtection),
+                Some(OnEnter::ReturnToStory) => UiCommand::View(View::Lesson),
+                None => {
+                    self.scroll.handle(&Action::PageDown);
+                    UiCommand::Handled
+                }
+            },
+            Action::Answer(index)
+                if account::comparison(lab).is_some_and(|it| *index < it.alternatives.len()) =>
+            {
+                UiCommand::Lab(LabCommand::ShowProtection(*index))
+            }
+            Action::Undo => match lab.undoable() {
+                Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
+                None => UiCommand::ShowMessage(context.text("fault-undo-rewind")),
+            },
+            Action::OpenLesson => account::lesson(context, active)
+                .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),
+            Action::Why | Action::Describe | Action::Yaml => {
+                let target = lab.plan().and_then(|plan| plan.target.as_ref());
+                let about = target.or_else(|| lab.follower.account()?.focus());
+                return about
+                    .map_or_else(Vec::new, |key| object_actions::commands(action, key, context));
+            }
+            _ => return Vec::new(),
+        };
+        vec![command]
+    }
+
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        if let Some(active) = context.active {
+            paint::pane(context, &account::pane(context, active), &self.scroll, area, buffer, hits);
+        }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        Some(Content::Document(account::pane(context, context.active?).into_document(context)))
+    }
+}

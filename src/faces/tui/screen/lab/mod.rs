@@ -1,0 +1,8 @@
+//! The two panes of [the lab](podlab_app::lab), in the place of the story.
+
+mod account;
+mod list;
+mod paint;
+
+pub(crate) use account::AccountScreen;
+pub(crate) use list::FailureList;

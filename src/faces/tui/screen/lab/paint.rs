@@ -1,0 +1,326 @@
+//! Draws a pane of the lab in cells.
+
+use std::cell::Cell;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+use ratatui::text::{Line, Span};
+
+use podlab_app::action::Action;
+use podlab_app::lab::chart::Bar;
+use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
+use podlab_app::lab::report::Sentence;
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::topology_item::TopologyItemExt;
+
+use crate::hit::HitAreas;
+use crate::matrix::palette;
+use crate::screen::panes;
+use crate::screen_context::ScreenContext;
+use crate::typeset::line_wrap::{self, Piece};
+use crate::widget::{scroll, text};
+
+const CLOCK_COLUMNS: usize = 5;
+
+/// The pane follows its chosen row, or else its end, whenever one of them moves. In between, the
+/// learner can scroll.
+#[derive(Default)]
+pub(super) struct Scroll(Cell<Window>);
+
+#[derive(Clone, Copy, Default)]
+struct Window {
+    top: usize,
+    height: usize,
+    count: usize,
+    chosen: Option<usize>,
+}
+
+impl Scroll {
+    /// Returns whether the action has scrolled.
+    pub(super) fn handle(&mut self, action: &Action) -> bool {
+        let window = self.0.get_mut();
+        scroll::scrolled(window.top, action, window.count, window.height)
+            .map(|top| window.top = top)
+            .is_some()
+    }
+
+    fn top(&self, rows: &[Row], height: usize) -> usize {
+        let old = self.0.get();
+        let (count, chosen) = (rows.len(), rows.iter().position(|row| row.is_chosen));
+        let last = rows.iter().rposition(|row| row.is_chosen);
+
+        let top = match chosen.zip(last) {
+            _ if (count, chosen, height) == (old.count, old.chosen, old.height) => old.top,
+            // The row above it is often its heading.
+            Some((first, last)) => {
+                old.top.max((last + 2).saturating_sub(height)).min(first.saturating_sub(1))
+            }
+            None => rows.iter().position(|row| row.is_result).unwrap_or(count),
+        };
+        let top = top.min(count.saturating_sub(height));
+        self.0.set(Window { top, height, count, chosen });
+        top
+    }
+}
+
+#[derive(Default)]
+struct Row {
+    line: Line<'static>,
+    target: Option<Target>,
+    is_chosen: bool,
+    /// The pane does not scroll past the result by itself.
+    is_result: bool,
+}
+
+pub(super) fn pane(
+    context: &ScreenContext<'_>,
+    pane: &Pane,
+    scroll: &Scroll,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let ground = panes::paint_ground(context, area, buffer);
+    let inside =
+        Rect { x: area.x + 1, width: area.width.saturating_sub(3), ..area }.intersection(area);
+    let setter = Setter { context, columns: usize::from(inside.width).max(CLOCK_COLUMNS + 2) };
+
+    let margin = u16::from(inside.height > 22);
+    text::put(buffer, inside, margin, &setter.heading(pane));
+    let head = (1 + 2 * margin).min(inside.height);
+
+    // The details have a fixed height, so that the list does not move while the cursor does.
+    let below = if pane.search.is_some() {
+        (inside.height * 2 / 5).min(10).min(inside.height - head)
+    } else {
+        0
+    };
+    let body = Rect { y: inside.y + head, height: inside.height - head - below, ..inside };
+    let rows = setter.rows(&pane.blocks);
+    let top = scroll.top(&rows, body.height.into());
+    scroll::bar(
+        buffer,
+        Rect { y: body.y, height: body.height, ..ground },
+        context.theme,
+        top,
+        rows.len(),
+    );
+    hits.seen.must_read_on = top + usize::from(body.height) < rows.len();
+    for (place, row) in body.rows().zip(rows.into_iter().skip(top)) {
+        text::put(buffer, place, 0, &row.line);
+        if let Some(target) = row.target {
+            hits.add(place, target);
+        }
+    }
+
+    let rule = context.line(context.theme.pick("─", "-").repeat(setter.columns), Meaning::Frame);
+    let mut details = Vec::from_iter(
+        [rule].into_iter().chain(setter.rows(&pane.details).into_iter().map(|it| it.line)),
+    );
+    if details.len() > below.into() && below > 0 {
+        details[usize::from(below) - 1] =
+            context.line(format!("  {}", context.theme.ellipsis()), Meaning::Muted);
+    }
+    text::put_lines(buffer, Rect { y: body.bottom(), height: below, ..inside }, &details);
+
+    for (_, place) in
+        hits.items().filter(|(item, _)| item.key().is_some_and(|key| pane.marked.contains(&key)))
+    {
+        buffer.set_style(Rect { height: 1, ..place }, palette::selection(context.theme));
+    }
+    hits.seen.lab_offers.clone_from(&pane.offers);
+}
+
+struct Setter<'a> {
+    context: &'a ScreenContext<'a>,
+    columns: usize,
+}
+
+impl Setter<'_> {
+    fn piece(&self, text: impl Into<String>, meaning: Meaning) -> Piece {
+        (text.into(), self.context.style(meaning))
+    }
+
+    fn heading(&self, pane: &Pane) -> Line<'static> {
+        let search = match pane.search.as_deref() {
+            None => self.piece("", Meaning::Muted),
+            Some("") if text::width(&pane.title) + 16 > self.columns => {
+                self.piece("", Meaning::Muted)
+            }
+            Some("") => self.piece(self.context.text("lab-search"), Meaning::Muted),
+            Some(typed) => self.piece(format!("{typed}_"), Meaning::Key),
+        };
+        self.spread(
+            self.piece("", Meaning::Text),
+            (pane.title.clone(), self.context.theme.strong()),
+            search,
+        )
+    }
+
+    /// One line with a title at the left and a detail at the right. If both do not fit, the detail
+    /// keeps at least half of it.
+    fn spread(
+        &self,
+        head: Piece,
+        (title, title_style): Piece,
+        (detail, style): Piece,
+    ) -> Line<'static> {
+        let ellipsis = self.context.theme.ellipsis();
+        let room = self.columns.saturating_sub(text::width(&head.0));
+        let detail = text::squeeze(
+            &detail,
+            room.saturating_sub(text::width(&title) + 1).max(room / 2),
+            ellipsis,
+        );
+        let detail = if detail.is_empty() { detail } else { format!(" {detail}") };
+        let title = text::fit(&title, room.saturating_sub(text::width(&detail)), ellipsis);
+        text::spans(vec![head, (title, title_style), (detail, style)])
+    }
+
+    fn rows(&self, blocks: &[LabBlock]) -> Vec<Row> {
+        let mut rows: Vec<Row> = Vec::new();
+        for block in blocks {
+            let is_apart = matches!(
+                block,
+                LabBlock::Paragraph { .. }
+                    | LabBlock::ChartHeading { .. }
+                    | LabBlock::Moment { index: None, .. }
+            );
+            if is_apart && !rows.is_empty() {
+                rows.push(Row::default());
+            }
+
+            let (target, is_chosen) = match *block {
+                // The first click shows what a failure would hit, and only the second causes it.
+                LabBlock::Row { index, look, is_chosen, .. } => {
+                    let opens = is_chosen || !matches!(look, RowLook::Failure | RowLook::Repair);
+                    (Some(Target::Row { index, opens }), is_chosen)
+                }
+                LabBlock::Moment { index, is_chosen, .. } => {
+                    (Some(Target::Button(index.map_or(Action::Enter, Action::Select))), is_chosen)
+                }
+                LabBlock::Bar { index, is_chosen, .. } => {
+                    (index.map(|it| Target::Button(Action::Answer(it))), is_chosen)
+                }
+                // The change of a protection comes into view with it.
+                _ => (None, rows.last().is_some_and(|above| above.is_chosen)),
+            };
+            rows.extend(self.lines(block).into_iter().map(|line| Row {
+                line,
+                target: target.clone(),
+                is_chosen,
+                is_result: matches!(block, LabBlock::Paragraph { .. }),
+            }));
+        }
+        rows
+    }
+
+    fn lines(&self, block: &LabBlock) -> Vec<Line<'static>> {
+        match block {
+            LabBlock::Row { look, title, detail, is_chosen, .. } => {
+                vec![self.list_row(*look, title, detail, *is_chosen)]
+            }
+            LabBlock::Moment { clock, sentences, is_chosen, .. } => {
+                let clock = text::fit(clock, text::width(clock).max(CLOCK_COLUMNS - 1), "");
+                let pointer = self.context.theme.pointer(*is_chosen);
+                let head = self.piece(
+                    clock + pointer,
+                    if *is_chosen { Meaning::Selected } else { Meaning::Accent },
+                );
+                self.hanging(head, &self.prose(sentences))
+            }
+            LabBlock::Paragraph { sentences } => {
+                self.hanging(self.piece("", Meaning::Text), &self.prose(sentences))
+            }
+            LabBlock::Commands { lines } => {
+                let command = |line| {
+                    self.hanging(
+                        self.piece("$ ", Meaning::Muted),
+                        &[self.piece(line, Meaning::Key)],
+                    )
+                };
+                lines.iter().flat_map(command).collect()
+            }
+            // YAML that wraps would read as other YAML.
+            LabBlock::Manifest { text: yaml } => {
+                let cut = |line| {
+                    text::cut(&format!("+ {line}"), self.columns, self.context.theme.ellipsis())
+                };
+                yaml.lines().map(|line| self.context.line(cut(line), Meaning::Good)).collect()
+            }
+            LabBlock::ChartHeading { title, measure } => {
+                let (nothing, measure) =
+                    (self.piece("", Meaning::Text), self.piece(measure, Meaning::Muted));
+                let title = (title.clone(), self.context.theme.strong());
+                match text::width(&title.0) + text::width(&measure.0) + 2 < self.columns {
+                    true => vec![self.spread(nothing, title, measure)],
+                    false => vec![
+                        text::spans(vec![title]),
+                        self.spread(nothing.clone(), nothing, measure),
+                    ],
+                }
+            }
+            LabBlock::Bar { index, bar, is_chosen } => self.bar(*index, bar, *is_chosen),
+        }
+    }
+
+    fn list_row(&self, look: RowLook, title: &str, detail: &str, is_chosen: bool) -> Line<'static> {
+        let theme = self.context.theme;
+        let pointer = theme.pointer(is_chosen);
+        let (head, meaning) = match look {
+            RowLook::Folded | RowLook::Unfolded | RowLook::Account => {
+                (pointer.to_owned(), Meaning::Accent)
+            }
+            RowLook::Failure => (format!("{pointer}  "), Meaning::Text),
+            RowLook::Repair => {
+                (format!("{pointer}{} ", theme.symbol(Meaning::Good)), Meaning::Good)
+            }
+        };
+
+        let piece =
+            |text, meaning| self.piece(text, if is_chosen { Meaning::Selected } else { meaning });
+        self.spread(piece(&*head, meaning), piece(title, meaning), piece(detail, Meaning::Muted))
+    }
+
+    fn bar(&self, index: Option<usize>, bar: &Bar, is_chosen: bool) -> Vec<Line<'static>> {
+        let number =
+            self.piece(index.map_or("   ".to_owned(), |it| format!("{}) ", it + 1)), Meaning::Key);
+        let title =
+            self.piece(&bar.title, if is_chosen { Meaning::Selected } else { Meaning::Text });
+        let mut lines = self.hanging(number, &[title]);
+
+        let drawn = self.context.theme.pick("▇", "#").repeat(bar.columns(self.columns / 3));
+        let figure = format!("{drawn} {} ", bar.figure);
+        let pieces =
+            [self.piece(figure.trim_start(), bar.meaning), self.piece(&bar.note, Meaning::Muted)];
+        lines.extend(self.hanging(self.piece("   ", Meaning::Text), &pieces));
+        lines
+    }
+
+    /// What stands between backticks is set off, without them.
+    fn prose(&self, sentences: &[Sentence]) -> Vec<Piece> {
+        let mut pieces = Vec::new();
+        for Sentence { text, meaning } in sentences {
+            let parts = text.split('`').zip([*meaning, Meaning::Key].into_iter().cycle());
+            pieces.extend(parts.map(|(part, meaning)| self.piece(part, meaning)));
+            pieces.push(self.piece(" ", Meaning::Text));
+        }
+        pieces.pop();
+        pieces
+    }
+
+    fn hanging(&self, (head, style): Piece, pieces: &[Piece]) -> Vec<Line<'static>> {
+        let indent = text::width(&head);
+        let rows = line_wrap::wrap(pieces, self.columns.saturating_sub(indent).max(1));
+        let heads = [Span::styled(head, style)]
+            .into_iter()
+            .chain(std::iter::repeat(Span::raw(" ".repeat(indent))));
+        let lines = rows.into_iter().zip(heads).map(|(row, head)| {
+            let mut line = text::spans(row);
+            line.spans.insert(0, head);
+            line
+        });
+        lines.collect()
+    }
+}

@@ -1,0 +1,136 @@
+//! The lab as a learner plays it.
+
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_engine::SimDuration;
+use podlab_scenario::Language;
+
+use super::learner::Learner;
+use super::{app, plain};
+
+const LARGE: (u16, u16) = (160, 60);
+
+/// The story's pane as one line, so that a sentence can be found however it is wrapped.
+fn pane(learner: &mut Learner) -> String {
+    Vec::from_iter(learner.panes().story.split_whitespace()).join(" ")
+}
+
+#[track_caller]
+fn assert_says(learner: &mut Learner, expected: &str) {
+    assert!(pane(learner).contains(expected), "{expected}\n{}", learner.screen());
+}
+
+/// Presses enter until the account has ended and its protections are compared.
+fn skip_to_the_end(learner: &mut Learner) {
+    for _ in 0..30 {
+        while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
+            learner.app.tick(0);
+        }
+        learner.wait(SimDuration::from_secs(1));
+        if learner.app.ui.active.as_ref().unwrap().view().lab.follower.interval().is_none() {
+            return;
+        }
+        learner.press("enter");
+    }
+    panic!("it does not end\n{}", learner.screen());
+}
+
+#[test]
+fn from_home_a_pod_is_pending_after_two_keys() {
+    let mut learner = Learner::with(app(Language::English, plain()), (80, 24));
+    insta::assert_snapshot!("list-80x24", learner.press("x"));
+
+    learner.press("enter");
+    learner.wait(SimDuration::from_secs(1));
+    assert_says(&mut learner, "so the Pod stays Pending");
+
+    skip_to_the_end(&mut learner);
+    insta::assert_snapshot!("result-80x24", learner.screen());
+}
+
+#[test]
+fn a_cure_that_does_not_help_leaves_the_undo() {
+    let mut learner = Learner::at("lab", LARGE);
+    learner.press("esc x enter");
+    skip_to_the_end(&mut learner);
+
+    learner.press("2 enter");
+    assert_says(&mut learner, "status.phase=Pending");
+    learner.press("enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "This does not recover by itself.");
+
+    learner.press("esc u");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "to recover.");
+    assert!(!learner.press("esc x").contains("Undo:"));
+}
+
+#[test]
+fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
+    let mut learner = Learner::at("lab", LARGE);
+    learner.press("esc x down enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Visitors lost");
+
+    learner.press("3 enter");
+    assert_says(&mut learner, "+ lifecycle: + preStop:");
+    learner.press("enter");
+    skip_to_the_end(&mut learner);
+
+    learner.press("esc x down enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Visitors noticed nothing.");
+
+    learner.press("esc l");
+    assert_eq!(learner.session().scenario().name(), "zero-lost");
+}
+
+#[test]
+fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
+    let mut learner = Learner::at("lab", LARGE);
+    learner.wait(SimDuration::from_secs(2));
+    learner.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
+    learner.wait(SimDuration::from_secs(3));
+    assert_says(&mut learner, "0:00 You run kubectl drain node-2");
+    assert_says(&mut learner, "allows the eviction of a Pod of web");
+
+    learner.press("esc left");
+    assert!(learner.session().is_in_the_past());
+    learner.press("{ r");
+    assert_says(&mut learner, "Nothing has been broken yet.");
+}
+
+#[test]
+fn undoing_the_first_of_two_failures_leaves_neither() {
+    let mut learner = Learner::at("lab", LARGE);
+    for line in ["fault pending", "sleep 3", "fault image-pull", "sleep 3"] {
+        learner.run(line);
+    }
+
+    learner.press("esc x down enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "to recover.");
+    assert!(!learner.press("esc x").contains("Undo:"));
+}
+
+#[test]
+fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
+    let mut learner = Learner::at("sandbox", LARGE);
+    learner.press("esc x z z z");
+    assert_says(&mut learner, "No failure matches \"zzz\".");
+
+    learner.press("ctrl-u q u o t a");
+    assert_says(&mut learner, "This failure needs a ResourceQuota");
+    learner.press("enter");
+    assert_eq!(learner.session().scenario().name(), "lab");
+}
+
+#[test]
+fn while_a_question_is_open_the_account_gives_nothing_away() {
+    let mut learner = Learner::at("worker-dies", LARGE);
+    assert!(learner.session().lesson().shown_question().is_some());
+
+    learner.run("fault node-down");
+    learner.wait(SimDuration::from_secs(2));
+    assert_says(&mut learner, "The account would give this step away");
+}

@@ -1,0 +1,175 @@
+//! The pane with the account of the last failure, and the comparison of its protections.
+
+use podlab_lab::{Account, Comparison, Ending};
+use podlab_scenario::failure::{Change, Plan, Protection};
+use podlab_session::Session;
+
+use super::chart::Chart;
+use super::pane::{LabBlock, Offer, Pane};
+use super::report::{Report, Sentence};
+use super::state::Lab;
+use super::words;
+use crate::context::Context;
+use crate::guidance::{assessment, secrets};
+use crate::state::active_session::ActiveSession;
+use crate::symbols::Meaning;
+use crate::web::command::Key;
+
+/// Whether an account would give away what the learner is to guess or to find.
+#[must_use]
+pub fn is_secret(session: &Session) -> bool {
+    secrets::is_cause_secret(session) || assessment::running(session).is_some()
+}
+
+/// `None` before the failure has begun, and while it is secret.
+#[must_use]
+pub fn report(context: &Context<'_>) -> Option<Report> {
+    let lab = &context.active.filter(|it| !is_secret(&it.session))?.view.lab;
+    Some(Report::new(context.locale, lab.plan().map(AsRef::as_ref), lab.follower.account()?))
+}
+
+#[must_use]
+pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
+    let lab = &active.view.lab;
+    let plan = lab.plan().filter(|_| !is_secret(&active.session));
+    let title = plan.map_or_else(
+        || context.text("lab-what-happened"),
+        |it| words::title(context.locale, &it.failure).to_owned(),
+    );
+
+    let say = |id| vec![LabBlock::say(context.text(id), Meaning::Muted)];
+    let blocks = match (lab.follower.trouble(), report(context)) {
+        (None, _) => say("lab-nothing-yet"),
+        (_, Some(report)) => blocks(context, active, report),
+        (Some(trouble), _) if let Some(error) = trouble.watch.refusal() => {
+            vec![LabBlock::say(context.sentence("lab-refused", &[("error", error)]), Meaning::Bad)]
+        }
+        _ if is_secret(&active.session) => say("lab-secret"),
+        _ => say("lab-preparing"),
+    };
+    Pane { title, blocks, offers: offers(context, active), ..Pane::default() }
+}
+
+fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<LabBlock> {
+    let (lab, session) = (&active.view.lab, &active.session);
+    let viewed = report.moment_at(session.now()).filter(|_| session.is_in_the_past());
+    let moments = report.moments.into_iter().enumerate().map(|(index, moment)| LabBlock::Moment {
+        index: Some(index),
+        clock: moment.clock(),
+        sentences: moment.sentences,
+        is_chosen: viewed == Some(index),
+    });
+    let wait = report.wait.map(|wait| LabBlock::Moment {
+        index: None,
+        clock: context.text("lab-now"),
+        sentences: vec![Sentence::new(wait, Meaning::Busy)],
+        is_chosen: false,
+    });
+
+    let mut blocks: Vec<LabBlock> = moments.chain(wait).collect();
+    if !report.result.is_empty() {
+        blocks.push(LabBlock::Paragraph { sentences: report.result });
+    }
+    if let Some((plan, comparison)) = lab.plan().zip(comparison(lab)) {
+        blocks.extend(chart(context, lab, plan, comparison));
+    }
+    if let Some(plan) = cure(lab) {
+        blocks.push(LabBlock::say(context.text("lab-cure"), Meaning::Muted));
+        blocks.push(LabBlock::commands(&plan.commands(&plan.failure.undo)));
+    }
+    blocks
+}
+
+/// The plan whose repair is to be shown, because the failure lasts.
+pub(super) fn cure(lab: &Lab) -> Option<&Plan> {
+    let lasts =
+        matches!(lab.follower.account().and_then(Account::ending), Some(Ending::Lasts { .. }));
+    lab.undoable().filter(|_| lasts).map(AsRef::as_ref)
+}
+
+/// While a repair is being watched, the chart makes room for that.
+#[must_use]
+pub fn comparison(lab: &Lab) -> Option<&Comparison> {
+    let trouble = lab.follower.trouble().filter(|it| it.watch.has_ended())?;
+    trouble.comparison.as_ref().filter(|it| !it.alternatives.is_empty())
+}
+
+fn chart(context: &Context<'_>, lab: &Lab, plan: &Plan, comparison: &Comparison) -> Vec<LabBlock> {
+    let Chart { heading, measure, bars } = Chart::new(context.locale, plan, comparison);
+    let mut blocks = vec![LabBlock::ChartHeading { title: heading, measure }];
+    for (place, bar) in bars.into_iter().enumerate() {
+        let index = place.checked_sub(1);
+        let chosen = lab.chosen_protection().filter(|_| index == lab.protection);
+        blocks.push(LabBlock::Bar { index, bar, is_chosen: chosen.is_some() });
+        blocks.extend(chosen.into_iter().flat_map(|protection| changes(context, plan, protection)));
+    }
+    blocks
+}
+
+fn changes(context: &Context<'_>, plan: &Plan, protection: &Protection) -> Vec<LabBlock> {
+    let changes = protection.run.iter().map(|change| match change {
+        Change::Edit(edit) => LabBlock::Manifest { text: plan.manifest(edit) },
+        Change::Command(_) => LabBlock::commands(&plan.commands(std::slice::from_ref(change))),
+    });
+    let remark = protection
+        .masters
+        .map(|_| LabBlock::say(context.text("lab-only-compared"), Meaning::Muted));
+    changes.chain(remark).collect()
+}
+
+/// What enter does in the account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OnEnter {
+    ReturnToPresent,
+    Skip,
+    Apply,
+    ReturnToStory,
+}
+
+/// Whoever skips presses enter many times, so at the end of an account it changes nothing.
+#[must_use]
+pub fn on_enter(active: &ActiveSession) -> Option<OnEnter> {
+    let lab = &active.view.lab;
+    match lab.follower.trouble() {
+        _ if active.session.is_in_the_past() => Some(OnEnter::ReturnToPresent),
+        Some(trouble) if !is_secret(&active.session) && !active.session.lesson().is_behind() => {
+            let can_apply = lab.chosen_protection().is_some_and(|it| it.masters.is_none());
+            if trouble.watch.has_ended() {
+                can_apply.then_some(OnEnter::Apply)
+            } else {
+                Some(OnEnter::Skip)
+            }
+        }
+        _ => Some(OnEnter::ReturnToStory),
+    }
+}
+
+/// The lesson of the present failure, where the learner is free to go there.
+#[must_use]
+pub fn lesson<'a>(context: &Context<'_>, active: &'a ActiveSession) -> Option<&'a str> {
+    let name = active.view.lab.plan()?.failure.lesson.as_deref()?;
+    let is_free =
+        context.class.is_none() && !active.view.is_only_lesson && !is_secret(&active.session);
+    (is_free && name != active.session.scenario().name()).then_some(name)
+}
+
+#[must_use]
+pub fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
+    let enter = on_enter(active).map(|effect| match effect {
+        OnEnter::ReturnToPresent => "key-present",
+        OnEnter::Skip => "key-lab-skip",
+        OnEnter::Apply => "key-lab-apply",
+        OnEnter::ReturnToStory => "key-back-to-story",
+    });
+    let undo = active.view.lab.undoable().map(|_| Offer {
+        key: Key::Undo,
+        name: "esc u",
+        hint: "key-lab-undo",
+    });
+    let lesson = lesson(context, active).map(|_| Offer {
+        key: Key::Lesson,
+        name: "esc l",
+        hint: "key-lab-lesson",
+    });
+    [enter.map(Offer::enter), undo, lesson].into_iter().flatten().collect()
+}

@@ -1,0 +1,457 @@
+//! The list of what can be broken, and of what can be repaired.
+
+use std::cell::{OnceCell, RefCell};
+use std::sync::Arc;
+
+use podlab_engine::SortedMap;
+use podlab_model::{Kind, ObjectKey};
+use podlab_scenario::failure::{self, Failure, Group, Need, Plan, Survey, Target};
+use podlab_scenario::{Command, catalog};
+use podlab_session::{Cluster, Fault, Session};
+
+use super::account::is_secret;
+use super::pane::{LabBlock, Offer, Pane, RowLook};
+use super::report::Sentence;
+use super::words;
+use crate::context::Context;
+use crate::guidance::secrets;
+use crate::locale::LocaleExt;
+use crate::pane::fault_options::{self, FaultRow};
+use crate::state::active_session::ActiveSession;
+use crate::symbols::Meaning;
+use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::web::command::Key;
+use crate::wording::fault_effect::caption;
+
+/// The arrows go through this many targets. Any other can be selected in the picture.
+const TARGETS_MAX: usize = 12;
+
+#[derive(Default)]
+pub struct List {
+    /// The list has only what can happen to this.
+    around: Option<TopologyItem>,
+    words: String,
+    unfolded: Option<Section>,
+    /// It is no index, since rows come and go while time runs.
+    chosen: Option<RowKey>,
+    /// How often the learner has asked for the next target.
+    turns: isize,
+    plans: RefCell<Plans>,
+    history: OnceCell<Vec<Fault>>,
+}
+
+/// The plans that have been made since a Pod has last changed.
+#[derive(Default)]
+struct Plans {
+    revision: u64,
+    survey: Option<Survey>,
+    by_name: SortedMap<String, Result<Arc<[Plan]>, Need>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Section {
+    Failures(Group),
+    Faults,
+}
+
+enum Row<'a> {
+    Account,
+    Undo(&'a Arc<Plan>),
+    Heading { section: Section, hidden: usize },
+    Failure(&'a Failure),
+    Fault(FaultRow),
+}
+
+#[derive(PartialEq)]
+enum RowKey {
+    Account,
+    Undo(String, Option<ObjectKey>),
+    Heading(Section),
+    Failure(String),
+    Fault(&'static str),
+}
+
+/// What enter has asked for.
+pub enum Choice {
+    Break(Box<Plan>),
+    Undo(Arc<Plan>),
+    ShowAccount,
+    OpenLab,
+    Inject(Fault),
+    /// A single fault with several targets, by its caption. The learner has to pick one.
+    PickTarget(&'static str),
+}
+
+impl Row<'_> {
+    fn key(&self) -> RowKey {
+        match self {
+            Self::Account => RowKey::Account,
+            Self::Undo(plan) => RowKey::Undo(plan.failure.name.clone(), plan.target.clone()),
+            Self::Heading { section, .. } => RowKey::Heading(*section),
+            Self::Failure(failure) => RowKey::Failure(failure.name.clone()),
+            Self::Fault(row) => RowKey::Fault(row.caption()),
+        }
+    }
+}
+
+impl List {
+    #[must_use]
+    pub fn around(item: Option<TopologyItem>) -> Self {
+        Self { around: item, ..Self::default() }
+    }
+
+    /// The selected object, as the single faults name it.
+    #[must_use]
+    pub fn selected(&self) -> Option<String> {
+        self.around.as_ref().map(TopologyItemExt::target)
+    }
+
+    pub fn search(&mut self, words: String) {
+        if self.words != words {
+            (self.words, self.chosen, self.turns) = (words, None, 0);
+        }
+    }
+
+    /// `to` gets the cursor and the number of rows. Returns whether it has named a row.
+    pub fn move_cursor(
+        &mut self,
+        context: &Context<'_>,
+        to: impl FnOnce(usize, usize) -> Option<usize>,
+    ) -> bool {
+        let rows = self.rows(context);
+        let Some(index) = to(self.cursor(context, &rows).unwrap_or(0), rows.len()) else {
+            return false;
+        };
+        if Some(index) != self.cursor(context, &rows) {
+            (self.chosen, self.turns) = (rows.get(index).map(Row::key), 0);
+        }
+        true
+    }
+
+    /// Goes to the next or the previous target, or unfolds or folds a heading.
+    pub fn turn(&mut self, context: &Context<'_>, by: isize) {
+        let rows = self.rows(context);
+        match self.cursor(context, &rows).map(|index| rows[index].key()) {
+            Some(RowKey::Heading(section)) => self.unfolded = (by > 0).then_some(section),
+            _ => self.turns += by,
+        }
+    }
+
+    pub fn enter(&mut self, context: &Context<'_>) -> Option<Choice> {
+        let mut rows = self.rows(context);
+        Some(match rows.swap_remove(self.cursor(context, &rows)?) {
+            Row::Account => Choice::ShowAccount,
+            Row::Undo(plan) => Choice::Undo(Arc::clone(plan)),
+            Row::Heading { section, .. } => {
+                self.unfolded = Some(section).filter(|it| Some(*it) != self.unfolded);
+                return None;
+            }
+            Row::Failure(failure) => {
+                // A plan remembers what it has to restore, so it is made from this very instant.
+                self.plans.take();
+                match self.plans_of(failure, context.cluster()?) {
+                    Ok(plans) => Choice::Break(Box::new(self.turned(&plans).clone())),
+                    Err(_) => can_open_lab(context).then_some(Choice::OpenLab)?,
+                }
+            }
+            Row::Fault(row) if row.others.is_empty() => Choice::Inject(row.first.fault),
+            Row::Fault(row) => Choice::PickTarget(row.caption()),
+        })
+    }
+
+    /// Users of vim press `esc x` and enter out of habit. Outside the lab, that must break nothing.
+    fn cursor(&self, context: &Context<'_>, rows: &[Row<'_>]) -> Option<usize> {
+        let is_lab = context.session().is_some_and(|it| it.scenario().name() == catalog::LAB);
+        let is_meant = is_lab || !self.words.is_empty() || self.around.is_some();
+        rows.iter().position(|row| match (&self.chosen, row) {
+            (Some(chosen), _) => row.key() == *chosen,
+            (None, Row::Account) => false,
+            (None, Row::Undo(_)) => self.around.is_none(),
+            (None, Row::Heading { .. }) => !is_meant,
+            (None, Row::Failure(_)) => is_meant,
+            (None, Row::Fault(row)) => is_meant || row.first.is_repair || !row.others.is_empty(),
+        })
+    }
+
+    fn turned<'p>(&self, plans: &'p [Plan]) -> &'p Plan {
+        &plans[self.turns.rem_euclid(plans.len().cast_signed()).cast_unsigned()]
+    }
+
+    fn object(&self) -> Option<ObjectKey> {
+        match self.around.as_ref()? {
+            TopologyItem::Pod(key) => Some(key.clone()),
+            TopologyItem::Node(node) | TopologyItem::Component { node, .. } => {
+                Some(ObjectKey::new(Kind::Node, "", &**node))
+            }
+        }
+    }
+
+    fn plans_of(&self, failure: &Failure, cluster: &Cluster) -> Result<Arc<[Plan]>, Need> {
+        let plans = &mut *self.plans.borrow_mut();
+        let revision = cluster.revision_of(Kind::Pod);
+        if plans.revision != revision {
+            *plans = Plans { revision, ..Plans::default() };
+        }
+
+        let survey = plans.survey.get_or_insert_with(|| match self.object() {
+            Some(key) => Survey::around(cluster, &key),
+            None => Survey::of(cluster),
+        });
+        let make = || Plan::choices(failure, cluster, survey, TARGETS_MAX).map(Arc::from);
+        plans.by_name.entry(failure.name.clone()).or_insert_with(make).clone()
+    }
+
+    fn rows<'a>(&self, context: &Context<'a>) -> Vec<Row<'a>> {
+        let Some(active) = context.active else { return Vec::new() };
+        let session = &active.session;
+
+        let mut failures = failure::all(session.scenario());
+        let selected = self.selected();
+        let mut options = fault_options::matching(context, &self.words, selected.as_deref());
+        let history = self.history.get_or_init(|| fault_options::history(session.cluster()));
+        options.retain(|it| !it.is_repair || fault_options::is_needed(&it.fault, history));
+        if let Some((object, name)) = self.object().zip(selected) {
+            failures.retain(|it| {
+                concerns(it, object.kind) && self.plans_of(it, session.cluster()).is_ok()
+            });
+            options
+                .retain(|it| it.is_about(&name) && matches!(object.kind, Kind::Pod | Kind::Node));
+        }
+
+        // What is broken comes first, and then what the lesson asks for.
+        let asked = faults_of_lesson(session);
+        let (mut first, faults): (Vec<_>, Vec<_>) = FaultRow::of(options)
+            .into_iter()
+            .partition(|it| it.first.is_repair || asked.contains(&it.caption()));
+        if self.words.is_empty() {
+            let undone_anyway =
+                |row: &FaultRow| row.others.is_empty() && is_in_an_undo(&row.first.fault, active);
+            first.retain(|row| !undone_anyway(row));
+        }
+        let [first, faults] =
+            [first, faults].map(|rows| Vec::from_iter(rows.into_iter().map(Row::Fault)));
+
+        if !self.words.is_empty() {
+            let found = failure::search(&failures, &self.words).into_iter();
+            let (named, others): (Vec<_>, Vec<_>) =
+                found.partition(|it| failure::is_named(it, &self.words));
+            let [named, others] = [named, others].map(|it| it.into_iter().map(Row::Failure));
+            return first.into_iter().chain(named).chain(faults).chain(others).collect();
+        }
+
+        let lab = &active.view.lab;
+        let has_account =
+            lab.follower.account().is_some_and(|it| it.length() > 1) && !is_secret(session);
+        let mut rows =
+            Vec::from_iter((has_account && self.around.is_none()).then_some(Row::Account));
+        rows.extend(lab.follower.broken().iter().rev().map(Row::Undo).chain(first));
+        match self.around {
+            Some(TopologyItem::Component { .. }) => {
+                rows.extend(faults.into_iter().chain(failures.into_iter().map(Row::Failure)))
+            }
+            Some(_) => rows.extend(failures.into_iter().map(Row::Failure).chain(faults)),
+            None => rows.extend(self.sections(&failures, faults)),
+        }
+        rows
+    }
+
+    /// A folded group shows the failures that people want to see most.
+    fn sections<'a>(&self, failures: &[&'a Failure], faults: Vec<Row<'a>>) -> Vec<Row<'a>> {
+        let groups = failures.chunk_by(|one, other| one.group == other.group);
+        let groups = groups.map(|it| {
+            (Section::Failures(it[0].group), it.iter().copied().map(Row::Failure).collect())
+        });
+
+        let mut rows = Vec::new();
+        for (section, members) in groups.chain([(Section::Faults, faults)]) {
+            let shown = match section {
+                _ if self.unfolded == Some(section) => members.len(),
+                Section::Failures(Group::Pods) => 4,
+                Section::Failures(Group::Network) | Section::Faults => 0,
+                Section::Failures(_) => 1,
+            };
+            rows.push(Row::Heading { section, hidden: members.len().saturating_sub(shown) });
+            rows.extend(members.into_iter().take(shown));
+        }
+        rows
+    }
+
+    #[must_use]
+    pub fn pane(&self, context: &Context<'_>) -> Pane {
+        let title = [Some(context.text("fault-title")), self.selected()];
+        let title = Vec::from_iter(title.into_iter().flatten()).join(": ");
+        let mut pane = Pane { title, search: Some(self.words.clone()), ..Pane::default() };
+
+        let rows = self.rows(context);
+        let cursor = self.cursor(context, &rows);
+        for (index, row) in rows.iter().enumerate() {
+            let is_chosen = cursor == Some(index);
+            let target = is_chosen.then(|| self.describe(context, row, &mut pane)).flatten();
+            pane.blocks.push(block(context, row, index, is_chosen, target));
+        }
+        if rows.is_empty() {
+            let text = match self.words.as_str() {
+                "" => words::needs(context.locale, Need::Pod),
+                words => context.sentence("lab-nothing-found", &[("words", words)]),
+            };
+            pane.blocks.push(LabBlock::say(text, Meaning::Muted));
+        }
+        pane
+    }
+
+    /// Says what enter would do on a row. Returns the name of a failure's target.
+    fn describe(&self, context: &Context<'_>, row: &Row<'_>, pane: &mut Pane) -> Option<String> {
+        let (details, enter) = match row {
+            Row::Account => (
+                vec![LabBlock::say(context.text("lab-about-account"), Meaning::Text)],
+                "key-lab-show",
+            ),
+            Row::Undo(plan) => {
+                (vec![LabBlock::commands(&plan.commands(&plan.failure.undo))], "key-lab-repair")
+            }
+            Row::Heading { .. } => {
+                (vec![LabBlock::say(context.text("lab-about-list"), Meaning::Muted)], "key-unfold")
+            }
+            Row::Fault(row) => {
+                let sentences = row
+                    .preview(context)
+                    .into_iter()
+                    .map(|(text, meaning)| Sentence::new(text, meaning));
+                let enter = match (row.others.is_empty(), row.first.is_repair) {
+                    (false, _) => "key-open",
+                    (true, true) => "key-lab-repair",
+                    (true, false) => "key-lab-cause",
+                };
+                (vec![LabBlock::Paragraph { sentences: sentences.collect() }], enter)
+            }
+            Row::Failure(failure) => return self.describe_failure(context, failure, pane),
+        };
+        pane.details = details;
+        pane.offers.push(Offer::enter(enter));
+        None
+    }
+
+    fn describe_failure(
+        &self,
+        context: &Context<'_>,
+        failure: &Failure,
+        pane: &mut Pane,
+    ) -> Option<String> {
+        let plans = match self.plans_of(failure, context.cluster()?) {
+            Ok(plans) => plans,
+            Err(need) => {
+                let mut sentences =
+                    vec![Sentence::new(words::needs(context.locale, need), Meaning::Warning)];
+                if can_open_lab(context) {
+                    sentences.push(Sentence::new(context.text("lab-has-all"), Meaning::Text));
+                    pane.offers.push(Offer::enter("key-lab-open"));
+                }
+                pane.details.push(LabBlock::Paragraph { sentences });
+                return None;
+            }
+        };
+
+        let plan = self.turned(&plans);
+        let say = plan.fill(context.locale.read(&failure.say));
+        pane.details = vec![LabBlock::say(say, Meaning::Text), LabBlock::commands(&plan.causes())];
+        pane.offers.push(Offer::enter("key-lab-cause"));
+
+        let target = plan.target.as_ref()?;
+        pane.marked.push(target.clone());
+        if plans.len() == 1 {
+            return Some(target.name.to_string());
+        }
+        pane.offers.push(Offer {
+            key: Key::Right,
+            name: context.symbols.pick("←→", "left/right"),
+            hint: "key-lab-target",
+        });
+        Some(format!("{} {}", target.name, context.symbols.pick("‹›", "<>")))
+    }
+}
+
+fn block(
+    context: &Context<'_>,
+    row: &Row<'_>,
+    index: usize,
+    is_chosen: bool,
+    target: Option<String>,
+) -> LabBlock {
+    let locale = context.locale;
+    let (look, title, detail) = match row {
+        Row::Account => (RowLook::Account, context.text("lab-what-happened"), None),
+        Row::Undo(plan) => {
+            let title = context
+                .sentence("lab-undo-title", &[("title", words::title(locale, &plan.failure))]);
+            (RowLook::Repair, title, plan.target.as_ref().map(|it| it.name.to_string()))
+        }
+        Row::Heading { section, hidden } => {
+            let title = match section {
+                Section::Failures(group) => words::group(locale, *group),
+                Section::Faults => context.text("lab-group-faults"),
+            };
+            let more =
+                (*hidden > 0).then(|| locale.with("lab-more", &[("count", (*hidden).into())]));
+            (if more.is_some() { RowLook::Folded } else { RowLook::Unfolded }, title, more)
+        }
+        Row::Failure(failure) => {
+            (RowLook::Failure, words::title(locale, failure).to_owned(), target)
+        }
+        Row::Fault(row) => {
+            let look = if row.first.is_repair { RowLook::Repair } else { RowLook::Failure };
+            let target = if row.others.is_empty() {
+                &row.first.target
+            } else {
+                context.symbols.pick("…", "...")
+            };
+            (look, context.text(row.caption()), Some(target.to_owned()))
+        }
+    };
+    LabBlock::Row { index, look, title, detail: detail.unwrap_or_default(), is_chosen }
+}
+
+/// Whether a failure happens to an object of this kind.
+fn concerns(failure: &Failure, kind: Kind) -> bool {
+    match kind {
+        Kind::Node => matches!(failure.target, Target::Node | Target::Master),
+        Kind::Service => failure.target == Target::Service,
+        Kind::PersistentVolumeClaim => failure.target == Target::Claim,
+        Kind::ResourceQuota => failure.group == Group::Quotas,
+        _ => failure.target == Target::Workload,
+    }
+}
+
+/// The captions of the single faults that the lesson's solutions use, and so its story asks for.
+fn faults_of_lesson(session: &Session) -> Vec<&'static str> {
+    let solutions = session
+        .scenario()
+        .spec()
+        .solutions
+        .iter()
+        .filter(|_| !secrets::is_puzzle(session.lesson()));
+    let lines = solutions.flat_map(|it| &it.run).filter(|line| line.starts_with("fault "));
+    let faults = lines.filter_map(|line| match Command::parse(line) {
+        Ok(Command::Fault(fault)) => Some(caption(&fault)),
+        _ => None,
+    });
+    faults.collect()
+}
+
+/// Whether undoing a failure makes this repair, so that it needs no row of its own.
+fn is_in_an_undo(repair: &Fault, active: &ActiveSession) -> bool {
+    let line = format!("fault {}", podlab_scenario::fault_syntax::to_text(repair));
+    active
+        .view
+        .lab
+        .follower
+        .broken()
+        .iter()
+        .any(|plan| plan.commands(&plan.failure.undo).contains(&line))
+}
+
+fn can_open_lab(context: &Context<'_>) -> bool {
+    let is_elsewhere = |it: &ActiveSession| {
+        !it.view.is_only_lesson && it.session.scenario().name() != catalog::LAB
+    };
+    context.class.is_none() && context.active.is_some_and(is_elsewhere)
+}

@@ -1,0 +1,124 @@
+//! What the lab shows in the place of the story. The terminal and the page only draw it.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use podlab_model::ObjectKey;
+
+use super::chart::Bar;
+use super::report::Sentence;
+use crate::context::Context;
+use crate::symbols::Meaning;
+use crate::web::command::{Button, Command, Key};
+use crate::web::markup::{Document, Node};
+
+#[derive(Default)]
+pub struct Pane {
+    pub title: String,
+    /// What has been typed, in a pane that can be searched.
+    pub search: Option<String>,
+    pub blocks: Vec<LabBlock>,
+    /// About the chosen row. It stays in sight below the rest.
+    pub details: Vec<LabBlock>,
+    pub offers: Vec<Offer>,
+    /// What the picture marks, because it would be hit.
+    pub marked: Vec<ObjectKey>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
+pub enum LabBlock {
+    Row {
+        index: usize,
+        look: RowLook,
+        title: String,
+        detail: String,
+        is_chosen: bool,
+    },
+    /// The present wait has no index.
+    Moment {
+        index: Option<usize>,
+        clock: String,
+        sentences: Vec<Sentence>,
+        is_chosen: bool,
+    },
+    Paragraph {
+        sentences: Vec<Sentence>,
+    },
+    Commands {
+        lines: Vec<String>,
+    },
+    /// Lines that are added to a manifest.
+    Manifest {
+        text: String,
+    },
+    ChartHeading {
+        title: String,
+        measure: String,
+    },
+    /// The failure without a protection has no index.
+    Bar {
+        index: Option<usize>,
+        bar: Bar,
+        is_chosen: bool,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum RowLook {
+    Folded,
+    Unfolded,
+    Failure,
+    Repair,
+    Account,
+}
+
+/// Something that a key or a button does in the pane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Offer {
+    pub key: Key,
+    /// As one presses it.
+    pub name: &'static str,
+    /// The text id of what it does.
+    pub hint: &'static str,
+}
+
+impl Offer {
+    pub(super) fn enter(hint: &'static str) -> Self {
+        Self { key: Key::Enter, name: "enter", hint }
+    }
+}
+
+impl LabBlock {
+    pub(super) fn say(text: String, meaning: Meaning) -> Self {
+        Self::Paragraph { sentences: vec![Sentence::new(text, meaning)] }
+    }
+
+    pub(super) fn commands(commands: &[String]) -> Self {
+        Self::Commands {
+            lines: commands.iter().flat_map(|it| it.lines()).map(str::to_owned).collect(),
+        }
+    }
+}
+
+impl Pane {
+    /// For a web page.
+    #[must_use]
+    pub fn into_document(self, context: &Context<'_>) -> Document {
+        let buttons = self.offers.iter().map(|&Offer { key, name, hint }| {
+            let button = Button::new(context.text(hint), Command::ToStory { key });
+            button.with_keys(name).main_if(key == Key::Enter)
+        });
+
+        let Self { title, search, blocks, details, .. } = self;
+        let node = Node::Lab { search, blocks, details, buttons: buttons.collect() };
+        Document {
+            key: format!("lab {title}"),
+            label: String::new(),
+            title,
+            back: None,
+            nodes: vec![node],
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! The account in the plain mode, where each sentence is printed once, when it is new.
+
+use podlab_engine::SortedSet;
+use podlab_scenario::catalog;
+
+use super::account;
+use super::chart::Chart;
+use super::state::is_of_interest;
+use crate::context::Context;
+use crate::plain::block::Block;
+
+#[derive(Default)]
+pub struct PrintedAccount {
+    has_greeted: bool,
+    trouble: u64,
+    lines: SortedSet<String>,
+    has_result: bool,
+    has_chart: bool,
+}
+
+impl PrintedAccount {
+    /// What has not been printed yet.
+    pub fn news(&mut self, context: &Context<'_>) -> Vec<Block> {
+        let Some(active) = context.active else { return Vec::new() };
+        let is_lab = active.session.scenario().name() == catalog::LAB;
+        if is_lab && !std::mem::replace(&mut self.has_greeted, true) {
+            return vec![Block::Text(context.text("lab-plain-intro"))];
+        }
+
+        // Scripts read what the other sandboxes print, so there it takes a failure by its name.
+        let trouble = active.view.lab.follower.trouble().filter(|it| is_lab || it.is_learners);
+        let Some(trouble) = trouble.filter(|it| is_of_interest(it, &active.session)) else {
+            return Vec::new();
+        };
+        if self.trouble != trouble.number {
+            *self = Self { trouble: trouble.number, has_greeted: true, ..Self::default() };
+        }
+
+        let report = account::report(context);
+        let mut lines = Vec::from_iter(
+            trouble.watch.refusal().map(|it| context.sentence("lab-refused", &[("error", it)])),
+        );
+        for moment in report.iter().flat_map(|report| &report.moments) {
+            lines.extend(
+                moment.sentences.iter().map(|it| format!("{} {}", moment.clock(), it.text)),
+            );
+        }
+        if let Some(wait) = report.as_ref().and_then(|report| report.wait.as_ref()) {
+            lines.extend([wait.clone(), context.text("lab-plain-wait")]);
+        }
+        lines.retain(|line| self.lines.insert(line.clone()));
+
+        let mut blocks: Vec<Block> = lines.into_iter().map(Block::Text).collect();
+        let had_result = std::mem::replace(&mut self.has_result, trouble.watch.has_ended());
+        if let Some(report) = report.filter(|_| self.has_result && !had_result) {
+            blocks.extend(report.result.into_iter().map(|sentence| Block::Text(sentence.text)));
+            blocks.extend(self.cure_and_chart(context, &active.view.lab));
+        }
+        blocks
+    }
+
+    /// Nothing is redrawn here, so the comparison is finished before it is printed.
+    fn cure_and_chart(&mut self, context: &Context<'_>, lab: &super::state::Lab) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        if let Some(plan) = account::cure(lab) {
+            blocks.push(Block::Text(context.text("lab-cure")));
+            blocks.push(Block::Code(plan.commands(&plan.failure.undo).join("\n")));
+        }
+
+        if let Some((plan, comparison)) = lab.plan().zip(account::comparison(lab))
+            && !std::mem::replace(&mut self.has_chart, true)
+        {
+            let chart = Chart::new(context.locale, plan, &comparison.clone().finish());
+            blocks.push(Block::Code(chart.lines(false).join("\n")));
+            let lesson = plan.failure.lesson.as_deref();
+            blocks.extend(
+                lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),
+            );
+        }
+        blocks
+    }
+}

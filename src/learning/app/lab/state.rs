@@ -1,0 +1,192 @@
+//! What the app keeps for the lab beside a session, and what the learner can ask of it.
+
+use std::sync::Arc;
+
+use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::{Account, Follower, Trouble};
+use podlab_scenario::failure::{Change, Plan, Protection, Script, Starter};
+use podlab_session::Session;
+
+/// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
+const SIGNALS_PER_FRAME: u64 = 2_000;
+
+#[derive(Default)]
+pub struct Lab {
+    pub follower: Follower,
+    pub shown: Option<Shown>,
+    /// The protection whose change is shown.
+    pub protection: Option<usize>,
+    /// The number of the last trouble whose account has opened by itself.
+    announced: u64,
+    skip: Option<Skip>,
+}
+
+/// The pane that is in the place of the story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shown {
+    List,
+    Account,
+}
+
+#[derive(Clone, Copy)]
+enum Skip {
+    Preparation,
+    /// Until the account has more sentences than this.
+    ToNews(usize),
+    /// A moment is told whole once its second is over.
+    Until(SimTime),
+}
+
+pub enum LabCommand {
+    Break(Box<Plan>),
+    Undo(Arc<Plan>),
+    Skip,
+    /// Ends the look at a moment, which has paused time.
+    ReturnToPresent,
+    /// Shows the change of the protection with this index, or hides it again.
+    ShowProtection(usize),
+    ApplyProtection,
+    ShowAccount,
+}
+
+impl Lab {
+    #[must_use]
+    pub fn plan(&self) -> Option<&Arc<Plan>> {
+        self.follower.trouble()?.watch.plan.as_ref()
+    }
+
+    /// The plan that undoes the present failure.
+    #[must_use]
+    pub fn undoable(&self) -> Option<&Arc<Plan>> {
+        let plan = self.plan()?;
+        self.follower.broken().iter().find(|broken| broken.is_like(plan))
+    }
+
+    #[must_use]
+    pub fn chosen_protection(&self) -> Option<&Protection> {
+        let comparison = self.follower.trouble()?.comparison.as_ref()?;
+        Some(&comparison.alternatives.get(self.protection?)?.protection)
+    }
+
+    /// Whether the account should open by itself now. It does so once for each failure that the
+    /// learner has named, and in a sandbox for any command that has disturbed something.
+    pub fn take_announcement(&mut self, session: &Session) -> bool {
+        let Some(trouble) = self.follower.trouble().filter(|it| it.number > self.announced) else {
+            return false;
+        };
+        let is_due = is_of_interest(trouble, session);
+        if is_due {
+            self.announced = trouble.number;
+            self.protection = None;
+        }
+        is_due
+    }
+
+    pub fn execute(&mut self, session: &mut Session, command: LabCommand) {
+        match command {
+            LabCommand::Break(plan) => {
+                session.look_at_present();
+                self.follower.expect_failure(session);
+                self.start(session, Script::to_break(&plan));
+                self.skip = Some(Skip::Preparation);
+            }
+            LabCommand::Undo(plan) => self.start(session, self.follower.to_undo(&plan, &[])),
+            LabCommand::Skip => {
+                session.look_at_present();
+                self.skip = Some(Skip::ToNews(self.follower.account().map_or(0, Account::length)));
+            }
+            LabCommand::ShowProtection(index) => {
+                self.protection = Some(index).filter(|it| Some(*it) != self.protection)
+            }
+            LabCommand::ApplyProtection => {
+                if let Some(script) = self.script_of_protection() {
+                    self.start(session, script);
+                }
+            }
+            LabCommand::ReturnToPresent => {
+                session.look_at_present();
+                session.pace_mut().resume();
+            }
+            LabCommand::ShowAccount => {}
+        }
+    }
+
+    /// A cure is the repair itself. A protection is put in place after the repair.
+    fn script_of_protection(&self) -> Option<Script> {
+        let (plan, protection) = (self.plan()?, self.chosen_protection()?);
+        let changes: Vec<Change> = [&plan.failure.prepare[..], &protection.run].concat();
+        Some(match (protection.after, self.undoable()) {
+            (Some(_), _) => Script::to_cure(plan, &protection.run),
+            (None, Some(broken)) => self.follower.to_undo(broken, &plan.commands(&changes)),
+            (None, None) => Script::to_cure(plan, &changes),
+        })
+    }
+
+    fn start(&mut self, session: &mut Session, script: Script) {
+        session.look_at_present();
+        // A script that was started in this same instant has to have taken its number.
+        session.run_for(SimDuration::from_micros(1));
+        session.submit(script.into_input(session.cluster(), Starter::Learner));
+        session.pace_mut().resume();
+        self.follower.follow(session);
+        self.protection = None;
+    }
+
+    /// Lets time pass. At a high speed that is done in slices, so that an account misses nothing.
+    pub(crate) fn tick(&mut self, session: &mut Session, wall_micros: u64) -> bool {
+        let mut left = wall_micros;
+        let mut has_happened = false;
+        loop {
+            let speed = session.pace().speed().max(1);
+            let slice = self
+                .follower
+                .interval()
+                .map_or(left, |it| (it.as_micros() * 1_000 / speed).max(1).min(left));
+            has_happened |= session.tick(slice);
+            self.follower.follow(session);
+            left -= slice;
+            if left == 0 {
+                return has_happened;
+            }
+        }
+    }
+
+    #[must_use]
+    pub fn has_work(&self) -> bool {
+        let comparison = self.follower.trouble().and_then(|it| it.comparison.as_ref());
+        self.skip.is_some()
+            || self.shown == Some(Shown::Account) && comparison.is_some_and(|it| !it.is_complete())
+    }
+
+    /// Does the part of a skip or a comparison that fits between two frames.
+    pub fn work(&mut self, session: &mut Session) {
+        if self.skip.is_none() {
+            return self.follower.compare(SIGNALS_PER_FRAME);
+        }
+
+        let last_signal = session.cluster().steps() + SIGNALS_PER_FRAME;
+        while session.cluster().steps() < last_signal {
+            let account = self.follower.account();
+            self.skip = match self.skip {
+                _ if session.is_in_the_past() => None,
+                Some(Skip::Preparation) if account.is_some() => None,
+                Some(Skip::Until(at)) if session.present() >= at => None,
+                Some(Skip::ToNews(known)) if account.is_some_and(|it| it.length() > known) => {
+                    Some(Skip::Until(session.present() + SimDuration::from_secs(1)))
+                }
+                skip => skip,
+            };
+
+            let Some(interval) = self.skip.and(self.follower.interval()) else {
+                return self.skip = None;
+            };
+            session.run_for(interval);
+            self.follower.follow(session);
+        }
+    }
+}
+
+pub(super) fn is_of_interest(trouble: &Trouble, session: &Session) -> bool {
+    let is_disturbance = trouble.watch.account().is_some_and(Account::is_disturbance);
+    trouble.is_learners || session.lesson().is_sandbox() && is_disturbance
+}

@@ -1,0 +1,174 @@
+// The lab in the place of the story: the list of failures, or the account of one.
+
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { perform } from "../app.ts";
+import type { LabBlock, Node, Sentence } from "../protocol.ts";
+import { text } from "../texts.ts";
+import { Action, act, focusShell, isTouch } from "./action.tsx";
+import { Icon } from "./icon.tsx";
+
+type Block<Kind> = Extract<LabBlock, { kind: Kind }>;
+
+export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extract<Node, { kind: "lab" }> }) {
+  const element = useRef<HTMLDivElement>(null);
+  const chosen = blocks.findIndex((block) => "isChosen" in block && block.isChosen);
+
+  // The pane follows what is chosen, or else the end of a growing account.
+  useLayoutEffect(() => {
+    const shown = element.current?.children;
+    const isChange = (block?: LabBlock) => block?.kind === "manifest" || block?.kind === "commands";
+    const last = chosen < 0 ? blocks.length - 1 : chosen + Number(isChange(blocks[chosen + 1]));
+    const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
+    element.current?.style.setProperty("--covered", `${covered}px`);
+    shown?.[last]?.scrollIntoView({ block: "nearest" });
+  }, [chosen, blocks.length, details.length]);
+
+  return (
+    <>
+      {search !== null && <Search words={search} />}
+      <div class="lab" ref={element}>
+        {blocks.map(show)}
+      </div>
+      {details.length + buttons.length > 0 && (
+        <div class="lab lab-offer">
+          {details.map(show)}
+          <div class="buttons">
+            {buttons.map((button) => (
+              <Action button={button} />
+            ))}
+          </div>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Search({ words }: { words: string }) {
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    if (!isTouch.matches) input.current?.focus({ preventScroll: true });
+    return () => void requestAnimationFrame(focusShell);
+  }, []);
+  // Letters that are typed while the shell has the focus go to the list too.
+  useLayoutEffect(() => {
+    if (input.current && document.activeElement !== input.current) input.current.value = words;
+  }, [words]);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const keys = {
+      Escape: "back",
+      ArrowUp: "up",
+      ArrowDown: "down",
+      ArrowLeft: "left",
+      ArrowRight: "right",
+      Enter: "enter",
+    } as const;
+    const key = keys[event.key as keyof typeof keys];
+    if (!key || event.isComposing) return;
+    event.preventDefault();
+    event.stopPropagation();
+    perform({ do: "toStory", key });
+  };
+  return (
+    <input
+      ref={input}
+      class="lab-search"
+      type="search"
+      placeholder={text("searchFailures")}
+      aria-label={text("searchFailures")}
+      autocomplete="off"
+      onKeyDown={onKeyDown}
+      onInput={(event) => perform({ do: "filter", text: event.currentTarget.value })}
+    />
+  );
+}
+
+function show(block: LabBlock) {
+  switch (block.kind) {
+    case "row":
+      return <Row row={block} />;
+    case "moment":
+      return <Moment moment={block} />;
+    case "paragraph":
+      // Its counts change many times a second, which a screen reader must not read out.
+      return <p aria-live="off">{block.sentences.map(sentence)}</p>;
+    case "commands":
+      return <pre tabIndex={0}>{block.lines.map((line) => `$ ${line}`).join("\n")}</pre>;
+    case "manifest":
+      return (
+        <pre class="added" tabIndex={0}>
+          {block.text}
+        </pre>
+      );
+    case "chartHeading":
+      return (
+        <h2>
+          {block.title} <small>{block.measure}</small>
+        </h2>
+      );
+    case "bar":
+      return <Bar row={block} />;
+  }
+}
+
+function sentence({ text, meaning }: Sentence) {
+  return <span class={`said ${meaning}`}>{text.split("`").map((part, index) => (index % 2 ? <code>{part}</code> : part))} </span>;
+}
+
+/** The first click on a failure shows what it would do, and only the second causes it. */
+function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
+  const isHeading = look === "folded" || look === "unfolded";
+  const opens = isChosen || isHeading || look === "account";
+  return (
+    <button
+      type="button"
+      class={`lab-row ${look}`}
+      aria-current={isChosen}
+      aria-expanded={isHeading ? look === "unfolded" : undefined}
+      onClick={(event) => act({ do: "storyRow", index, opens }, event)}
+    >
+      <Icon name={isHeading ? "fold" : look === "failure" ? "bolt" : look === "repair" ? "check" : "back"} />
+      <span>{title}</span> <small>{detail}</small>
+    </button>
+  );
+}
+
+function Moment({ moment: { index, clock, sentences, isChosen } }: { moment: Block<"moment"> }) {
+  return (
+    <div class={`lab-moment ${index === null ? "waits" : ""}`} aria-current={isChosen}>
+      {index === null ? (
+        <b>{clock}</b>
+      ) : (
+        <button
+          type="button"
+          title={text("lookAtMoment")}
+          onClick={(event) => act({ do: "storyRow", index, opens: false }, event)}
+        >
+          {clock}
+        </button>
+      )}
+      <div>{sentences.map(sentence)}</div>
+    </div>
+  );
+}
+
+function Bar({ row: { index, bar, isChosen } }: { row: Block<"bar"> }) {
+  const contents = (
+    <>
+      <span>{bar.title}</span> <b>{bar.figure}</b>
+      <i style={{ width: `${bar.percent}%` }} />
+      {bar.note && <small>{bar.note}</small>}
+    </>
+  );
+  if (index === null) return <div class={`lab-bar ${bar.meaning}`}>{contents}</div>;
+  return (
+    <button
+      type="button"
+      class={`lab-bar ${bar.meaning}`}
+      aria-expanded={isChosen}
+      onClick={(event) => act({ do: "answer", place: index }, event)}
+    >
+      {contents}
+    </button>
+  );
+}
