@@ -16,7 +16,7 @@ use super::value_parsers::{addon_parser, duration, size, timed_signal};
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub struct Play {
-    /// A lesson, sandbox or empty-sandbox, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
+    /// A lesson, lab, sandbox or empty-sandbox, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
     /// full exam (such as exam-cka-full-N), an on-call night (night-N) or an incident (incident-N,
     /// or with a topic and a level, incident-network-level2-N). Only an incident goes with --from.
     #[arg(required_unless_present_any = ["plain", "from"])]

@@ -113,4 +113,6 @@ pub(crate) enum Command {
     Fetch(crate::fetch::command::Fetch),
     /// Write lessons as a page to print, for learners or for their teacher
     Handout(crate::handout::Handout),
+    /// Cause a failure by its name, and print what happens and what would have helped
+    Break(crate::lab::Break),
 }

@@ -27,6 +27,7 @@ const GROUPS: [Group; 4] = [
         heading: "For learners",
         entries: &[
             entry("play", "Play a lesson, an exam or the sandbox", "pending-cpu"),
+            entry("break", "Cause a failure, and see what happens", "sigterm-ignored"),
             entry("list", "List the lessons", "-o json"),
             entry("web", "Open the app in a browser", "--no-open"),
             entry("join", "Take a seat in a class", "https://teacher.local:7636 CODE"),

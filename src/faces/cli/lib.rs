@@ -43,6 +43,7 @@ mod import_context;
 mod killercoda;
 mod kubeconfig;
 pub mod kubectl;
+mod lab;
 pub mod lint;
 pub mod list;
 pub mod local_host;
@@ -78,6 +79,7 @@ mod text_lines;
 mod threads;
 pub mod timeline;
 pub mod trace;
+mod unseen;
 mod value_parsers;
 pub mod watch;
 pub mod web;
@@ -211,6 +213,7 @@ fn dispatch(
         },
         Command::Check(args) => check::check(&args, own_words, out),
         Command::Fetch(args) => fetch::command::fetch(&args, out),
+        Command::Break(args) => lab::run(&args, own_words, out),
         Command::Handout(args) => handout::handout(&args, language, out),
         Command::Fidelity(args) => fidelity::fidelity(&args, out),
         Command::Bench(args) => bench::bench(&args, out),

@@ -107,6 +107,9 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
         )?;
     }
 
+    if goals.is_empty() && !lesson.is_solved() {
+        return Ok(writeln!(out, "This scenario has no goals. It has run until {}.", run.now())?);
+    }
     let verdict = if lesson.is_solved() { "solved" } else { "not solved" };
     writeln!(out, "{verdict}: {reached} of {} goals reached at {}", goals.len(), run.now())?;
     Ok(())

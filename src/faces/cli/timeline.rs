@@ -6,18 +6,22 @@ use std::io::{self, Write};
 use serde_json::json;
 
 use podlab_cluster::ExceededLimit;
-use podlab_engine::{SimTime, Sort, SortedMap};
+use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::core::Event;
 use podlab_scenario::host::RunningHost;
 use podlab_scenario::run::{Run, TranscriptEntry};
+use podlab_scenario::{GoalState, Language};
 
 use super::args::Format;
+use super::unseen::Unseen;
 
 /// Prints what is new in a run.
 pub struct Timeline {
     format: Format,
     /// How far commands have been printed.
     entries: usize,
+    /// The steps whose goals have been printed as reached.
+    goals: SortedSet<usize>,
     /// By the step of a task's host; `None` is the scenario's own cluster.
     printed: SortedMap<Option<usize>, Printed>,
 }
@@ -27,13 +31,14 @@ pub struct Timeline {
 struct Printed {
     revision: u64,
     limits: usize,
+    unseen: Unseen,
 }
 
 impl Timeline {
     /// A timeline that begins with the run.
     #[must_use]
     pub fn new(format: Format, _: &Run) -> Self {
-        Self { format, entries: 0, printed: SortedMap::new() }
+        Self { format, entries: 0, goals: SortedSet::new(), printed: SortedMap::new() }
     }
 
     /// Prints what happened since the last call.
@@ -42,7 +47,8 @@ impl Timeline {
     /// When writing fails.
     pub fn print(&mut self, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         let mut lines = Vec::new();
-        let mut limits = Vec::new();
+        // These follow a command of the same instant.
+        let mut effects = Vec::new();
         let steps = [None].into_iter().chain(run.lesson().hosts().map(|(step, _)| Some(step)));
         for (step, cluster) in steps.zip(run.clusters()) {
             // The host of a task has a clock of its own.
@@ -53,12 +59,20 @@ impl Timeline {
             let printed = self.printed.entry(step).or_default();
             let (revision, events) = cluster.events_after(printed.revision);
             let exceeded = &cluster.exceeded_limits()[printed.limits..];
-            *printed = Printed { revision, limits: printed.limits + exceeded.len() };
+            printed.revision = revision;
+            printed.limits += exceeded.len();
+            // Programs read the JSON, and expect no lines of other kinds.
+            let unseen =
+                if self.format == Format::Text { printed.unseen.take(cluster) } else { Vec::new() };
 
             let events =
                 events.into_iter().filter(|(at, it)| *at >= arrived_at || !is_machinery(it));
             lines.extend(events.map(|(at, it)| (on_clock(at), self.event(on_clock(at), &it))));
-            limits.extend(
+            let unseen = unseen.iter().filter(|it| it.at >= arrived_at);
+            effects.extend(
+                unseen.map(|it| (on_clock(it.at), format!("{:>10}  {}", on_clock(it.at), it.what))),
+            );
+            effects.extend(
                 exceeded.iter().map(|it| (on_clock(it.at), self.limit(on_clock(it.at), it))),
             );
         }
@@ -66,7 +80,18 @@ impl Timeline {
         let entries = &run.transcript()[self.entries..];
         lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
         self.entries += entries.len();
-        lines.append(&mut limits);
+        lines.append(&mut effects);
+
+        for (step, title, state) in run.lesson().tasks().filter(|_| self.format == Format::Text) {
+            if let GoalState::Reached { at } = *state
+                && self.goals.insert(step)
+            {
+                lines.push((
+                    at,
+                    format!("{at:>10}  Goal     Reached  {}", title.get(Language::English)),
+                ));
+            }
+        }
 
         // The sort is stable: lines of one instant keep their order.
         lines.stable_sort_by_key(|(at, _)| *at);

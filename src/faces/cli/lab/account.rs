@@ -1,0 +1,136 @@
+//! `podlab break NAME`: the account of one failure, and the comparison of its protections.
+
+use std::io::{self, Write};
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use podlab_app::lab::chart::Chart;
+use podlab_app::lab::report::Report;
+use podlab_app::lab::words::{self, whole_seconds};
+use podlab_app::locale::Locale;
+use podlab_lab::{Account, Comparison, Experiment, Outcome, production};
+use podlab_scenario::failure::{self, Plan, Survey};
+
+use super::{Break, Stage, write_wrapped};
+use crate::args::Format;
+use crate::failure::Failure;
+
+pub(super) fn print(
+    args: &Break,
+    failure: &failure::Failure,
+    stage: Stage,
+    locale: &Locale,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let target = args.target.as_deref();
+    // A failure that needs visitors has no plan until they are there.
+    let service = match Plan::new(failure, &stage.cluster, target) {
+        Ok(plan) => plan.site.service_key(),
+        Err(_) => Survey::named(&stage.cluster, target).map_err(Failure::input)?.first_service(),
+    };
+    let cluster = Arc::new(production::with_visitors(&stage.cluster, service.as_ref()));
+
+    let plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
+    let account = Experiment::new(&cluster, &plan).finish();
+    let account = account.map_err(|error| {
+        Failure::input(format!("{} cannot be caused here: {error}", failure.name))
+    })?;
+    let comparison = Comparison::new(stage.scenario, cluster, Arc::clone(&plan), account.outcome());
+    if args.output == Format::Json {
+        return Ok(writeln!(out, "{}", document(&plan, &account, &comparison.finish(), locale))?);
+    }
+
+    // It can be read while the protections are tried.
+    write_account(&plan, &account, locale, out)?;
+    out.flush()?;
+
+    if !comparison.alternatives.is_empty() {
+        writeln!(
+            out,
+            "\n{}",
+            Chart::new(locale, &plan, &comparison.finish()).lines(true).join("\n")
+        )?;
+    }
+    if let Some(lesson) = &failure.lesson {
+        writeln!(out, "\n{}", locale.with("lab-lesson", &[("name", lesson.into())]))?;
+    }
+    Ok(())
+}
+
+fn write_account(
+    plan: &Plan,
+    account: &Account,
+    locale: &Locale,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let write_commands = |out: &mut dyn Write, commands: Vec<String>| {
+        commands.iter().flat_map(|it| it.lines()).try_for_each(|line| writeln!(out, "  $ {line}"))
+    };
+    writeln!(out, "{}", words::title(locale, &plan.failure))?;
+    write_commands(out, plan.causes())?;
+    writeln!(out)?;
+
+    let report = Report::new(locale, Some(plan), account);
+    for moment in &report.moments {
+        write_wrapped(out, &format!("{:>6}  ", moment.clock()), &moment.text())?;
+    }
+    writeln!(out)?;
+    write_wrapped(out, "", &Vec::from_iter(report.result.into_iter().map(|it| it.text)).join(" "))?;
+
+    if account.outcome().recovered_after.is_none() && !plan.failure.undo.is_empty() {
+        writeln!(out, "{}", locale.text("lab-cure"))?;
+        write_commands(out, plan.commands(&plan.failure.undo))?;
+    }
+    Ok(())
+}
+
+fn document(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {
+    let report = Report::new(locale, Some(plan), account);
+    let moments =
+        report.moments.iter().map(|it| json!({"seconds": it.after.as_secs(), "text": it.text()}));
+
+    let bars = Chart::new(locale, plan, comparison).bars.into_iter().skip(1);
+    let mut alternatives = Vec::new();
+    let mut not_tried = Vec::new();
+    for (alternative, bar) in comparison.alternatives.iter().zip(bars) {
+        match alternative.result.as_ref().expect("the comparison is complete") {
+            Ok(outcome) => {
+                let commands = plan.commands(&alternative.protection.run);
+                alternatives
+                    .push(with_costs(json!({"title": bar.title, "commands": commands}), outcome));
+            }
+            Err(error) => not_tried.push(json!({"title": bar.title, "error": error.to_string()})),
+        }
+    }
+
+    let fields = json!({
+        "failure": plan.failure.name,
+        "title": words::title(locale, &plan.failure),
+        "target": plan.target.as_ref().map_or("cluster".to_owned(), ToString::to_string),
+        "namespace": plan.target.as_ref().map(|it| &*it.namespace).filter(|it| !it.is_empty()),
+        "commands": plan.causes(),
+        "undo": plan.commands(&plan.failure.undo),
+        "moments": Value::from_iter(moments),
+        "result": Value::from_iter(report.result.iter().map(|it| it.text.as_str())),
+        "standIns": Value::from_iter(account.stand_ins()),
+        "alternatives": alternatives,
+        "notTried": not_tried,
+        "lesson": plan.failure.lesson,
+    });
+    with_costs(fields, &account.outcome())
+}
+
+pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
+    fields["requestsSent"] = outcome.requests_sent.into();
+    fields["requestsLost"] = outcome.requests_lost.into();
+    fields["recovered"] = outcome.recovered_after.is_some().into();
+    fields["secondsToRecover"] = outcome.recovered_after.map(whole_seconds).into();
+    fields["secondsWatched"] = whole_seconds(outcome.watched).into();
+    fields["secondsWithoutPod"] = whole_seconds(outcome.outage).into();
+    fields["secondsWithoutChanges"] = whole_seconds(outcome.read_only).into();
+    fields["secondsToStop"] = outcome.stop.map(|stop| whole_seconds(stop.took)).into();
+    fields["exitCode"] = outcome.stop.map(|stop| stop.code).into();
+    fields["checkFailed"] = outcome.has_check_failed.into();
+    fields
+}

@@ -1,0 +1,143 @@
+//! `podlab break`: causes a failure without the app, and prints what has happened.
+
+mod account;
+mod survival;
+
+use std::io::Write;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use clap::Args;
+use serde_json::{Value, json};
+
+use podlab_app::lab::words;
+use podlab_app::locale::Locale;
+use podlab_cluster::Cluster;
+use podlab_scenario::{Language, Run, Scenario, catalog, failure};
+
+use super::applied_folder::AppliedFolder;
+use super::args::Format;
+use super::failure::{Failure, warn};
+use super::sources;
+
+/// Sentences are wrapped to this width.
+const COLUMNS: usize = 100;
+
+#[derive(Debug, Args)]
+pub(crate) struct Break {
+    /// The failure, such as pending or node-down. Without it, all are listed.
+    name: Option<String>,
+    /// What it happens to, such as deployment/web, shop/service/web or node/node-2; the likeliest
+    /// target when absent.
+    #[arg(value_name = "KIND/NAME")]
+    target: Option<String>,
+    /// Try a rollout, a deleted Pod, a drain and a dead node on each workload, and print one table.
+    #[arg(long, conflicts_with = "name")]
+    all: bool,
+    /// The cluster of this scenario; the lab when absent.
+    #[arg(long = "in", value_name = "NAME|FILE")]
+    scenario: Option<String>,
+    /// Your own application: a file or a folder of manifests, a kustomization or a chart.
+    #[arg(long, value_name = "PATH", conflicts_with = "scenario")]
+    from: Option<PathBuf>,
+    /// The seed of everything random.
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+    /// For people or for programs.
+    #[arg(short, long, value_enum, default_value_t = Format::Text)]
+    output: Format,
+}
+
+/// A cluster that has settled, and the scenario that gives it.
+struct Stage {
+    scenario: Arc<Scenario>,
+    cluster: Cluster,
+}
+
+pub(crate) fn run(
+    args: &Break,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let locale = Locale::new(language.unwrap_or(Language::English));
+    let scenario = sources::scenario(args.scenario.as_deref().unwrap_or(catalog::LAB))?;
+    if scenario
+        .spec()
+        .assessment
+        .as_ref()
+        .is_some_and(|it| it.kind == podlab_scenario::assessment::AssessmentKind::Exam)
+    {
+        return Err(Failure::input(format!(
+            "{} is an exam, and an exam has no lab",
+            scenario.name()
+        )));
+    }
+
+    match &args.name {
+        Some(name) => {
+            let failure = failure::find(&scenario, name).map_err(Failure::input)?;
+            account::print(args, failure, Stage::open(args, &scenario, &locale)?, &locale, out)?;
+        }
+        None if args.all => {
+            survival::print(args, &Stage::open(args, &scenario, &locale)?, &locale, out)?
+        }
+        None if args.from.is_some() => {
+            return Err(Failure::input(
+                "name a failure, or try the usual ones with --all; `podlab break` lists them",
+            ));
+        }
+        None => list(&scenario, args.output, &locale, out)?,
+    }
+    Ok(0)
+}
+
+impl Stage {
+    fn open(args: &Break, scenario: &Arc<Scenario>, locale: &Locale) -> Result<Self, Failure> {
+        let Some(path) = &args.from else {
+            let run = Run::open(Arc::clone(scenario), args.seed).map_err(Failure::input)?;
+            return Ok(Self { scenario: Arc::clone(scenario), cluster: run.cluster().clone() });
+        };
+
+        let folder = AppliedFolder::open_file_or_folder(path, args.seed)?;
+        if folder.applied.iter().any(|it| it.error.is_some()) || !folder.problems().is_empty() {
+            let path = path.display();
+            warn(format!(
+                "a part of {path} does not work to begin with; `podlab check {path}` says why"
+            ));
+        }
+        Ok(Self { scenario: folder.scenario(locale)?, cluster: folder.run.cluster().clone() })
+    }
+}
+
+fn list(
+    scenario: &Scenario,
+    format: Format,
+    locale: &Locale,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let failures = failure::all(scenario);
+    if format == Format::Json {
+        let entries = failures.iter().map(|it| {
+            json!({"name": it.name, "group": it.group, "title": words::title(locale, it), "target": it.target, "lesson": it.lesson})
+        });
+        return Ok(writeln!(out, "{}", Value::from_iter(entries))?);
+    }
+
+    let width = failures.iter().map(|it| it.name.len()).max().unwrap_or(0);
+    for group in failures.chunk_by(|one, other| one.group == other.group) {
+        writeln!(out, "{}", words::group(locale, group[0].group))?;
+        for failure in group {
+            writeln!(out, "  {:width$}  {}", failure.name, words::title(locale, failure))?;
+        }
+    }
+    Ok(writeln!(out, "\n{}", locale.text("lab-list-more"))?)
+}
+
+/// Wraps a sentence behind a head, which only its first line has.
+fn write_wrapped(out: &mut dyn Write, head: &str, text: &str) -> std::io::Result<()> {
+    let indent = head.len();
+    for (index, line) in podlab_tui::widget::text::wrap(text, COLUMNS - indent).iter().enumerate() {
+        writeln!(out, "{:indent$}{}", if index == 0 { head } else { "" }, line.trim_end())?;
+    }
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! `podlab break --all`: one table of what each workload survives.
+
+use std::io::Write;
+
+use serde_json::{Value, json};
+
+use podlab_app::lab::words::{count, time};
+use podlab_app::locale::Locale;
+use podlab_app::text::{fit, width};
+use podlab_engine::SortedSet;
+use podlab_kubectl::words::quoted;
+use podlab_lab::production::{self, FAILURES, RATE};
+use podlab_lab::{Account, ExperimentError};
+use podlab_model::ObjectKey;
+
+use super::account::with_costs;
+use super::{Break, Stage, write_wrapped};
+use crate::args::Format;
+use crate::failure::Failure;
+
+const CELL_COLUMNS: usize = 18;
+
+type Tried = Result<Account, ExperimentError>;
+
+pub(super) fn print(
+    args: &Break,
+    stage: &Stage,
+    locale: &Locale,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let workloads = production::workloads(&stage.cluster);
+    let Some(first) = workloads.first() else {
+        return Err(Failure::input("there is no Deployment or StatefulSet to break"));
+    };
+    let rows = workloads.iter().map(|it| (it, production::try_all(&stage.cluster, it)));
+    if args.output == Format::Json {
+        let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, &results)));
+        return Ok(writeln!(out, "{}", json!({"workloads": rows}))?);
+    }
+
+    let names = workloads.iter().map(|it| name(it).len()).max().unwrap_or(0);
+    let line = |name: &str, cells: [String; 4]| {
+        let cells = cells.map(|cell| fit(&cell, width(&cell).max(CELL_COLUMNS), ""));
+        format!("{}  {}", fit(name, names, ""), cells.join("  ").trim_end())
+    };
+    let headings = FAILURES.map(|failure| locale.text(&format!("lab-all-{failure}")));
+    writeln!(out, "{}", line(&locale.text("lab-all-workload"), headings))?;
+
+    // A row takes seconds, so each is printed when it is known.
+    let mut notes = SortedSet::new();
+    let mut stand_ins = SortedSet::new();
+    for (workload, results) in rows {
+        writeln!(out, "{}", line(&name(workload), results.each_ref().map(|it| cell(it, locale))))?;
+        out.flush()?;
+        for result in &results {
+            match result {
+                Ok(account) => stand_ins.extend(account.stand_ins().map(str::to_owned)),
+                Err(error) => _ = notes.insert(format!("{}: {error}", name(workload))),
+            }
+        }
+    }
+
+    writeln!(out)?;
+    write_wrapped(out, "", &locale.with("lab-all-legend", &[("rate", RATE.into())]))?;
+    notes.iter().try_for_each(|note| write_wrapped(out, "", note))?;
+    if !stand_ins.is_empty() {
+        let images = Vec::from_iter(stand_ins).join(", ");
+        write_wrapped(out, "", &locale.with("lab-stand-in", &[("images", images.into())]))?;
+    }
+
+    let place = match (&args.from, &args.scenario) {
+        (Some(path), _) => format!(" --from {}", quoted(&path.to_string_lossy())),
+        (_, Some(scenario)) => format!(" --in {}", quoted(scenario)),
+        (None, None) => String::new(),
+    };
+    Ok(writeln!(
+        out,
+        "\n{}\n  $ podlab break node-down {}{place}",
+        locale.text("lab-all-more"),
+        name(first)
+    )?)
+}
+
+/// As `podlab break` takes it.
+fn name(workload: &ObjectKey) -> String {
+    match &*workload.namespace {
+        "default" => workload.to_string(),
+        namespace => format!("{namespace}/{workload}"),
+    }
+}
+
+/// The worst that has happened.
+fn cell(result: &Tried, locale: &Locale) -> String {
+    let Ok(account) = result else { return locale.text("lab-all-untried") };
+    let outcome = account.outcome();
+
+    let harm = if account.is_focus_unwell() {
+        Some(locale.text("lab-all-lasts"))
+    } else if outcome.has_check_failed {
+        Some(locale.text("lab-all-blocked"))
+    } else if outcome.requests_lost > 0 {
+        Some(locale.with("lab-all-lost", &[("lost", count(outcome.requests_lost).into())]))
+    } else {
+        let is_felt = outcome.outage.as_millis() >= 500;
+        is_felt
+            .then(|| locale.with("lab-all-down", &[("time", time(locale, outcome.outage).into())]))
+    };
+    let kill = outcome.stop.filter(|stop| stop.was_killed).map(|_| locale.text("lab-all-killed"));
+
+    let all = Vec::from_iter(harm.into_iter().chain(kill));
+    if all.is_empty() { locale.text("lab-all-survives") } else { all.join(", ") }
+}
+
+fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {
+    let failures = FAILURES.iter().zip(results).map(|(failure, result)| match result {
+        Ok(account) => {
+            let stand_ins = Value::from_iter(account.stand_ins());
+            with_costs(json!({"failure": failure, "standIns": stand_ins}), &account.outcome())
+        }
+        Err(error) => json!({"failure": failure, "error": error.to_string()}),
+    });
+    json!({"target": workload.to_string(), "namespace": *workload.namespace, "failures": Value::from_iter(failures)})
+}
