@@ -72,6 +72,7 @@ mod kubectl;
 /// The kubelet in a whole cluster.
 mod kubelet;
 /// What only clusters of many nodes and Pods do.
+mod lab;
 mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;

@@ -1,0 +1,207 @@
+//! Every failure shows its symptom or says what it needs, and its repair restores health.
+
+use std::sync::Arc;
+
+use podlab_app::locale::Locale;
+use podlab_cluster::Cluster;
+use podlab_explain::diagnosis::{self, Message, Sentences, Subject, Value};
+use podlab_lab::{Comparison, Experiment, Fact};
+use podlab_scenario::failure::{self, Failure, Need, PlanError};
+use podlab_scenario::incident::{Application, Stage};
+use podlab_scenario::{Language, catalog};
+
+use super::{lab, plan, told};
+use crate::harness::needs;
+
+/// The account of a failure has one of these.
+fn symptoms(failure: &str) -> &'static [&'static str] {
+    match failure {
+        "pending" => &["Insufficient cpu"],
+        "sigterm" | "rollout" => &["The kubelet sends SIG"],
+        "sigterm-ignored" => &["sends SIGKILL, and the exit code is 137"],
+        "crash-loop" => &["CrashLoopBackOff"],
+        "out-of-memory" | "default-limit" => &["OOMKilled"],
+        "image-pull" | "registry-down" => &["ErrImagePull"],
+        "liveness-fails" => &["has failed too often"],
+        "pending-selector" => &["didn't match Pod's node affinity/selector"],
+        "pending-taint" => &["untolerated taint"],
+        "no-endpoints" | "dns-down" => &["has no ready Pod left"],
+        "wrong-port" | "policy-blocks" | "packet-loss" => &["Visitors have lost"],
+        "broken-release" => &["Visitors have lost", "readiness probe of"],
+        // An application with room to spare takes it, which is a result too.
+        "traffic-spike" => &["Visitors lost", "Visitors noticed nothing"],
+        "claim-pending" => &["unbound immediate PersistentVolumeClaims"],
+        "volume-full" => &["No space left on device"],
+        "emptydir-lost" => &["No such file or directory"],
+        "claim-deleted" => &["The volume is deleted"],
+        "quota-full" | "quota-blocks-rollout" => &["exceeded quota"],
+        "master-down" | "leader-cut-off" | "quorum-lost" => &["kubectl could change nothing"],
+        "no-scheduler" => &["No scheduler is active"],
+        "etcd-full" => &["NOSPACE"],
+        "certificates-expired" => &["certificate has expired"],
+        "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" => {
+            &["marks it NotReady"]
+        }
+        "drain" => &["allows the eviction"],
+        "disk-full" => &["DiskPressure"],
+        other => panic!("{other} has no symptom in this test"),
+    }
+}
+
+/// Returns the names of the failures that need something which the cluster lacks.
+fn break_and_repair<'f>(
+    cluster: &Cluster,
+    failures: impl Iterator<Item = &'f Failure>,
+) -> Vec<&'f str> {
+    let (mut lacking, mut wrong) = (Vec::new(), String::new());
+    for Failure { name, .. } in failures {
+        let plan = match plan(name, cluster) {
+            Err(PlanError::Lacks(_)) => {
+                lacking.push(name.as_str());
+                continue;
+            }
+            plan => plan.unwrap(),
+        };
+
+        let mut experiment = Experiment::new(cluster, &plan);
+        match experiment.finish().map(|account| told(&account)) {
+            Ok(text) if symptoms(name).iter().any(|symptom| text.contains(symptom)) => {}
+            other => wrong += &format!("{name} lacks its symptom: {other:?}\n"),
+        }
+
+        experiment.undo();
+        let repaired = experiment.finish();
+        let unwell = diagnosis::unwell(experiment.cluster(), 10);
+        let is_healthy = match &repaired {
+            // No command brings deleted data back, so the application may answer with errors.
+            Ok(_) if name == "claim-deleted" => {
+                unwell.iter().all(|it| matches!(it, Subject::Load(_)))
+            }
+            Ok(account) => account.outcome().recovered_after.is_some() && unwell.is_empty(),
+            Err(_) => false,
+        };
+        if !is_healthy {
+            wrong +=
+                &format!("{name} is not undone: {unwell:?} {:?}\n", repaired.map(|it| told(&it)));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+    lacking
+}
+
+#[test]
+fn a_sample_of_the_failures_works_in_the_lab() {
+    assert_eq!(break_and_repair(lab(), failure::built_in().iter().step_by(7)), [""; 0]);
+}
+
+#[needs(gate)]
+#[test]
+fn every_failure_works_in_the_lab() {
+    assert_eq!(break_and_repair(lab(), failure::built_in().iter()), [""; 0]);
+}
+
+fn break_application(index: usize) {
+    assert_eq!(Application::built_in().len(), 7, "each application needs a test here");
+    let cluster = Stage::new(&Application::built_in()[index]).unwrap().install(&[]).unwrap();
+
+    let lacking = break_and_repair(&cluster, failure::built_in().iter());
+    assert!(lacking.len() * 2 < failure::built_in().len(), "{lacking:?}");
+}
+
+macro_rules! applications {
+    ($($name:ident: $index:literal,)*) => {$(
+        #[needs(gate)]
+        #[test]
+        fn $name() {
+            break_application($index);
+        }
+    )*};
+}
+
+applications! {
+    every_failure_works_in_the_first_application: 0,
+    every_failure_works_in_the_second_application: 1,
+    every_failure_works_in_the_third_application: 2,
+    every_failure_works_in_the_fourth_application: 3,
+    every_failure_works_in_the_fifth_application: 4,
+    every_failure_works_in_the_sixth_application: 5,
+    every_failure_works_in_the_seventh_application: 6,
+}
+
+#[needs(gate)]
+#[test]
+fn in_the_lab_every_protection_can_be_tried() {
+    for Failure { name, .. } in failure::built_in() {
+        let plan = plan(name, lab()).unwrap();
+        let baseline = Experiment::new(lab(), &plan).finish().unwrap().outcome();
+        let comparison =
+            Comparison::new(catalog::lab().unwrap(), Arc::new(lab().clone()), plan, baseline)
+                .finish();
+
+        assert!(!comparison.alternatives.is_empty(), "{name}");
+        for alternative in comparison.alternatives {
+            assert!(matches!(alternative.result, Some(Ok(_))), "{name}: {alternative:?}");
+        }
+    }
+}
+
+#[test]
+fn the_search_finds_the_right_failure_first() {
+    let all = Vec::from_iter(failure::built_in());
+    for (typed, first) in [
+        ("pending", "pending"),
+        ("sigterm", "sigterm"),
+        ("quota", "quota-full"),
+        ("volume", "claim-pending"),
+        ("service", "no-endpoints"),
+        ("memory", "out-of-memory"),
+        ("crash", "crash-loop"),
+        ("quorum", "quorum-lost"),
+        ("CrashLoopBackOff", "crash-loop"),
+        ("137", "sigterm-ignored"),
+        ("oom", "out-of-memory"),
+        ("high availability", "master-down"),
+        ("pendng", "pending"),
+        ("配額", "quota-full"),
+    ] {
+        assert_eq!(failure::search(&all, typed)[0].name, first, "{typed}");
+    }
+    assert!(failure::search(&all, "xylophone").is_empty());
+}
+
+#[test]
+fn every_failure_has_its_texts_its_lesson_and_its_row_in_the_manual() {
+    let manual = include_str!("../../../docs/reference/failures.md");
+    for failure in failure::built_in() {
+        let name = &failure.name;
+        assert!(
+            Language::ALL.iter().all(|it| failure.title.has(*it) && failure.say.has(*it)),
+            "{name}"
+        );
+        assert!(
+            failure.lesson.iter().all(|it| catalog::FILES
+                .iter()
+                .any(|(file, _)| *file == format!("scenarios/{it}.yaml"))),
+            "{name}"
+        );
+        assert!(failure::unknown_variables(failure).is_empty(), "{name}");
+        assert!(manual.contains(&format!("`{name}`")), "{name}");
+    }
+    for variable in failure::variable_names() {
+        assert!(manual.contains(&format!("`{variable}`")), "{variable}");
+    }
+}
+
+#[test]
+fn every_fact_and_every_need_has_its_text_in_every_language() {
+    for locale in Language::ALL.map(Locale::new) {
+        for (id, names) in Fact::ALL {
+            let values = names.iter().map(|name| (*name, Value::Number(2))).collect();
+            let text = locale.finding(&Message { id, values });
+            assert!(!text.contains("{$"), "{text}");
+        }
+        for need in schemars::schema_for!(Need).as_value()["enum"].as_array().unwrap() {
+            assert!(locale.has(&format!("lab-need-{}", need.as_str().unwrap())), "{need}");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! `podlab break`, and what `podlab run` shows of a failure.
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use super::kiosk;
+use crate::harness::podlab;
+
+fn folder_with(name: &str, text: &str) -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join(name), text).unwrap();
+    folder
+}
+
+/// The first block of code in a page of the manual that begins with this line.
+fn example(page: &'static str, first_line: &str) -> &'static str {
+    page.split_once(first_line).unwrap().1.split_once("```").unwrap().0
+}
+
+#[test]
+fn the_guide_has_the_real_output() {
+    let shown = example(include_str!("../../../docs/guides/lab.md"), "$ podlab break node-down\n");
+    let (code, output) = podlab(tempfile::tempdir().unwrap().path(), "break node-down");
+    assert!(code == 0 && output == shown, "{output}");
+}
+
+#[test]
+fn the_json_has_the_moments_and_what_each_protection_saves() {
+    let folder = folder_with("kiosk.yaml", &kiosk("podlab/web", "", 10));
+    let (code, output) = podlab(folder.path(), "break sigterm deploy/till --in kiosk.yaml -o json");
+    let account: Value = serde_json::from_str(&output).unwrap();
+
+    assert_eq!(
+        (code, &account["failure"], &account["target"]),
+        (0, &"sigterm".into(), &"deployment/till".into())
+    );
+    assert_eq!(
+        (&account["moments"][0]["seconds"], &account["recovered"]),
+        (&0.into(), &true.into())
+    );
+    assert!(account["moments"][0]["text"].as_str().unwrap().contains("SIGTERM"));
+    assert!(account["requestsLost"].as_u64() > Some(0));
+
+    let best = &account["alternatives"][2];
+    assert_eq!(
+        (&best["title"], &best["requestsLost"]),
+        (&"preStop and a readiness probe".into(), &0.into())
+    );
+}
+
+#[test]
+fn what_cannot_be_broken_is_bad_input_with_a_way_on() {
+    let folder = folder_with("kiosk.yaml", &kiosk("podlab/web", "", 1));
+    for (line, message) in [
+        ("break sigtrem", "the nearest are sigterm"),
+        ("break oom", "the nearest are out-of-memory"),
+        ("break pending deploy/til --in kiosk.yaml", "did you mean deployment/till?"),
+        ("break quota-full --in kiosk.yaml", "needs a ResourceQuota"),
+        ("break master-down deploy/till --in kiosk.yaml", "needs a master"),
+        ("break quorum-lost deploy/till --in kiosk.yaml", "takes no target"),
+        ("break pending --in exam-ckad-1", "an exam has no lab"),
+    ] {
+        let (code, output) = podlab(folder.path(), line);
+        assert!(code == 2 && output.contains(message), "{line}: {code} {output}");
+    }
+}
+
+#[test]
+fn the_failure_in_the_reference_runs_as_it_stands_and_a_typo_in_it_is_found() {
+    let own = example(include_str!("../../../docs/reference/failures.md"), "```text\nspec:\n");
+    let folder = folder_with("kiosk.yaml", &(kiosk("podlab/web", "", 2) + own));
+
+    assert!(podlab(folder.path(), "break --in kiosk.yaml").1.contains("scaled-to-zero"));
+    let (code, output) = podlab(folder.path(), "break scaled-to-zero --in kiosk.yaml");
+    assert!(
+        code == 0 && output.contains("$ kubectl -n town scale deployment/till --replicas=1"),
+        "{output}"
+    );
+
+    let folder = folder_with(
+        "kiosk.yaml",
+        &(kiosk("podlab/web", "", 2) + &own.replace("${replicas}", "${replica}")),
+    );
+    assert!(podlab(folder.path(), "lint kiosk.yaml").1.contains("did you mean ${replicas}?"));
+}
+
+#[test]
+fn one_table_says_what_an_application_survives() {
+    let manifests = "\
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: api}
+spec:
+  selector: {matchLabels: {app: api}}
+  template:
+    metadata: {labels: {app: api}}
+    spec:
+      tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5}]
+      containers:
+      - {name: api, image: ghcr.io/acme/api:2, ports: [{containerPort: 3000}], readinessProbe: {tcpSocket: {port: 3000}}, lifecycle: {preStop: {sleep: {seconds: 20}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api}, ports: [{port: 3000}]}}
+---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: api}, spec: {minAvailable: 1, selector: {matchLabels: {app: api}}}}
+";
+    let (code, output) = podlab(folder_with("api.yaml", manifests).path(), "break --all --from .");
+    assert_eq!(code, 0);
+    insta::assert_snapshot!(output);
+}
+
+#[test]
+fn a_run_shows_faults_signals_exits_and_when_goals_were_reached() {
+    let folder = folder_with("cut.do", "fault NodeDown node-2\n");
+    let (_, output) = podlab(folder.path(), "run sigterm --solution");
+    for expected in [
+        "Signal   SIGTERM",
+        "no handler",
+        "Signal   SIGKILL",
+        "exited with code 137",
+        "Goal     Reached",
+    ] {
+        assert!(output.contains(expected), "{expected}\n{output}");
+    }
+
+    let (_, output) = podlab(folder.path(), "run sandbox --do cut.do --until 2s");
+    assert!(
+        output.contains("Fault    NodeDown  node-2") && output.contains("has no goals"),
+        "{output}"
+    );
+}

@@ -1,0 +1,68 @@
+//! The lab: its failures, their accounts, and `podlab break`. Its screens are tested in `podlab-tui`.
+
+mod accounts;
+mod catalogue;
+mod command;
+
+use std::sync::{Arc, LazyLock};
+
+use podlab_app::lab::report::Report;
+use podlab_app::locale::Locale;
+use podlab_cluster::Cluster;
+use podlab_lab::Account;
+use podlab_scenario::failure::{self, Plan, PlanError};
+use podlab_scenario::{Language, Run, catalog};
+
+fn lab() -> &'static Cluster {
+    static LAB: LazyLock<Cluster> =
+        LazyLock::new(|| Run::open(catalog::lab().unwrap(), 1).unwrap().cluster().clone());
+    &LAB
+}
+
+fn plan(name: &str, cluster: &Cluster) -> Result<Arc<Plan>, PlanError> {
+    let failure = failure::built_in().iter().find(|it| it.name == name).unwrap();
+    Plan::new(failure, cluster, None).map(Arc::new)
+}
+
+/// Without the first sentence, which is the failure's own and not an observation.
+fn told(account: &Account) -> String {
+    let report = Report::new(&Locale::new(Language::English), None, account);
+    let moments = report.moments.iter().map(|it| format!("{} {}\n", it.clock(), it.text()));
+    moments.chain(report.result.iter().map(|it| format!("{}\n", it.text))).collect()
+}
+
+/// A scenario that is not the lab: one Pod in its own namespace, behind a Service with visitors.
+fn kiosk(image: &str, pod_fields: &str, rate: u32) -> String {
+    format!(
+        "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {{name: kiosk}}
+spec:
+  title: A kiosk
+  cluster: {{controlPlaneNodes: false, nodes: [{{name: box, count: 2}}]}}
+  settle: 10s
+  steps: [{{say: Look.}}]
+  load: [{{name: guests, target: 'http://till.town', rate: {rate}}}]
+  manifests:
+  - {{apiVersion: v1, kind: Namespace, metadata: {{name: town}}}}
+  - apiVersion: v1
+    kind: Service
+    metadata: {{name: till, namespace: town}}
+    spec: {{selector: {{app: till}}, ports: [{{port: 80, targetPort: 8080}}]}}
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {{name: till, namespace: town}}
+    spec:
+      selector: {{matchLabels: {{app: till}}}}
+      template:
+        metadata: {{labels: {{app: till}}}}
+        spec:
+          containers: [{{name: till, image: '{image}'}}]
+          {pod_fields}
+"
+    )
+}
+
+fn open(text: &str) -> Run {
+    Run::open(Arc::new(podlab_scenario::load("kiosk.yaml", text).unwrap()), 1).unwrap()
+}
