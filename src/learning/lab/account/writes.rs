@@ -53,8 +53,8 @@ fn of_pod(old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> 
 
     let restarts =
         |pod: &Pod| pod.container_statuses().iter().map(|it| it.restart_count).sum::<i32>();
-    let statuses =
-        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let init = pod.status.expanded().init_container_statuses.iter().flatten();
+    let statuses = init.chain(pod.container_statuses());
     let mut facts: Vec<Fact> = statuses.filter_map(|it| of_waiting(&name, it)).collect();
     facts.extend((restarts(pod) > restarts(old)).then_some(Fact::Restarted {}));
 
