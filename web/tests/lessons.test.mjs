@@ -243,7 +243,7 @@ for (const [device, options, colorScheme] of [["computer", COMPUTER, "light"], [
       await click("Why?");
       await check("Back to the story");
       await click("Break something");
-      await page.getByRole("dialog").waitFor();
+      await page.getByRole("searchbox").waitFor();
       await check("Break something");
 
       await page.goto(`${url}#exam-ckad-1`);
@@ -251,6 +251,23 @@ for (const [device, options, colorScheme] of [["computer", COMPUTER, "light"], [
       await click("Hand in");
       await click("Yes");
       await check("Lessons to repeat");
+    }));
+}
+
+for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 1280, height: 720 } }], ["phone", PHONE]]) {
+  test(`on a ${device}, two clicks lead from home to a Pending Pod and its account`, () =>
+    visit(options, async ({ page, url, sees, picture }) => {
+      await page.goto(url);
+      await page.getByText("Break a shop").first().click();
+      const first = page.locator(".lab-row.failure").first();
+      await first.waitFor();
+      await picture(`lab-list-${device}`);
+
+      await first.click();
+      await page.locator(".lab-moment", { hasText: "Pending" }).first().waitFor();
+      await sees("kubectl");
+      await picture(`lab-account-${device}`);
+      await assertAccessible(page);
     }));
 }
 
