@@ -27,7 +27,6 @@ pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
 }
 
 /// The account of each of [`FAILURES`] for one workload.
-#[must_use]
 pub fn try_all(cluster: &Cluster, workload: &ObjectKey) -> [Result<Account, ExperimentError>; 4] {
     let survey = Survey::around(cluster, workload);
     let try_one = |failure: &Failure| {

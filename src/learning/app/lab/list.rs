@@ -137,6 +137,11 @@ impl List {
         }
     }
 
+    #[must_use]
+    pub fn is_empty(&self, context: &Context<'_>) -> bool {
+        self.rows(context).is_empty()
+    }
+
     pub fn enter(&mut self, context: &Context<'_>) -> Option<Choice> {
         let mut rows = self.rows(context);
         Some(match rows.swap_remove(self.cursor(context, &rows)?) {
@@ -214,8 +219,11 @@ impl List {
             failures.retain(|it| {
                 concerns(it, object.kind) && self.plans_of(it, session.cluster()).is_ok()
             });
-            options
-                .retain(|it| it.is_about(&name) && matches!(object.kind, Kind::Pod | Kind::Node));
+            // Whoever types the name of another object means that one, whatever is selected.
+            if self.words.is_empty() {
+                let has_faults = matches!(object.kind, Kind::Pod | Kind::Node);
+                options.retain(|it| has_faults && it.is_about(&name));
+            }
         }
 
         // What is broken comes first, and then what the lesson asks for.

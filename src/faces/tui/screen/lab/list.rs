@@ -67,6 +67,7 @@ impl Screen for FailureList {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         match action {
+            Action::Enter if self.list.is_empty(context) => return vec![UiCommand::Close],
             Action::Enter => return self.enter(context),
             Action::Back | Action::Interrupt => return vec![UiCommand::Close],
             Action::Left => self.list.turn(context, -1),
