@@ -214,7 +214,11 @@ impl List {
         let selected = self.selected();
         let mut options = fault_options::matching(context, &self.words, selected.as_deref());
         let history = self.history.get_or_init(|| fault_options::history(session.cluster()));
-        options.retain(|it| !it.is_repair || fault_options::is_needed(&it.fault, history));
+        // In a puzzle, the choice and the order of the repairs must not give its cause away.
+        let is_open = !is_secret(session);
+        if is_open {
+            options.retain(|it| !it.is_repair || fault_options::is_needed(&it.fault, history));
+        }
         if let Some((object, name)) = self.object().zip(selected) {
             failures.retain(|it| {
                 concerns(it, object.kind) && self.plans_of(it, session.cluster()).is_ok()
@@ -230,7 +234,7 @@ impl List {
         let asked = faults_of_lesson(session);
         let (mut first, faults): (Vec<_>, Vec<_>) = FaultRow::of(options)
             .into_iter()
-            .partition(|it| it.first.is_repair || asked.contains(&it.caption()));
+            .partition(|it| is_open && it.first.is_repair || asked.contains(&it.caption()));
         if self.words.is_empty() {
             let undone_anyway =
                 |row: &FaultRow| row.others.is_empty() && is_in_an_undo(&row.first.fault, active);
@@ -248,8 +252,7 @@ impl List {
         }
 
         let lab = &active.view.lab;
-        let has_account =
-            lab.follower.account().is_some_and(|it| it.length() > 1) && !is_secret(session);
+        let has_account = is_open && lab.follower.account().is_some_and(|it| it.length() > 1);
         let mut rows =
             Vec::from_iter((has_account && self.around.is_none()).then_some(Row::Account));
         rows.extend(lab.follower.broken().iter().rev().map(Row::Undo).chain(first));
