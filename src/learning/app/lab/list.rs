@@ -16,7 +16,7 @@ use super::words;
 use crate::context::Context;
 use crate::guidance::secrets;
 use crate::locale::LocaleExt;
-use crate::pane::fault_options::{self, FaultRow};
+use crate::pane::fault_options::{self, FaultOption, FaultRow};
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 use crate::topology_item::{TopologyItem, TopologyItemExt};
@@ -232,9 +232,11 @@ impl List {
 
         // What is broken comes first, and then what the lesson asks for.
         let asked = faults_of_lesson(session);
+        let known = if is_open { &history[..] } else { &[] };
+        let is_due = |it: &FaultOption| it.is_repair && fault_options::is_needed(&it.fault, known);
         let (mut first, faults): (Vec<_>, Vec<_>) = FaultRow::of(options)
             .into_iter()
-            .partition(|it| is_open && it.first.is_repair || asked.contains(&it.caption()));
+            .partition(|it| is_due(&it.first) || asked.contains(&it.caption()));
         if self.words.is_empty() {
             let undone_anyway =
                 |row: &FaultRow| row.others.is_empty() && is_in_an_undo(&row.first.fault, active);
