@@ -577,6 +577,7 @@ task-free = FREE
 task-paged = PAGE
 task-sandbox = There is nothing to solve. Break what you like.
 task-reading = Read this step, and look at the picture.
+task-question = Answer the question
 task-quiet = The pager is quiet.
 events-time = TIME
 events-reason = REASON

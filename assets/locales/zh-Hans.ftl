@@ -525,6 +525,7 @@ task-free = 自由
 task-paged = 告警
 task-sandbox = 没有要解的题目，可以随意制造故障。
 task-reading = 阅读这一步，并看看图。
+task-question = 回答问题
 task-quiet = 目前没有告警。
 events-time = 时间
 events-reason = 原因

@@ -525,6 +525,7 @@ task-free = 自由
 task-paged = 警報
 task-sandbox = 沒有要解的題目，可以隨意製造故障。
 task-reading = 閱讀這一步，並看看圖。
+task-question = 回答問題
 task-quiet = 目前沒有警報。
 events-time = 時間
 events-reason = 原因

@@ -79,10 +79,8 @@ impl<'a> Context<'a> {
 
     /// The tree of a text in Markdown. An open session remembers it.
     pub fn document(&self, markdown: &str) -> Arc<Document> {
-        match self.active {
-            Some(active) => active.view.documents.get(markdown),
-            None => Arc::new(Document::parse(markdown)),
-        }
+        let parse = || Arc::new(Document::parse(markdown));
+        self.active.map_or_else(parse, |active| active.view.documents.trees.get(markdown, parse))
     }
 
     pub fn preferences(&self) -> Preferences {

@@ -5,9 +5,10 @@ use std::ops::Range;
 use ratatui::text::{Line, Span};
 
 use podlab_app::guidance::question::Verdict;
-use podlab_app::guidance::story::Part;
+use podlab_app::guidance::story::{Part, StepText};
 use podlab_app::guidance::{ending, question, story, unmet};
 use podlab_app::symbols::Meaning;
+use podlab_scenario::markdown::Node;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
@@ -71,6 +72,19 @@ impl Draft {
             RenderedStory { task: self.text.append_paragraph(task), ..RenderedStory::default() };
     }
 
+    fn continue_step(&mut self, rest: Passage) {
+        if !rest.lines.is_empty() {
+            self.parts.task.end = self.text.append_paragraph(rest).end;
+        }
+    }
+
+    fn add_question(&mut self, Question { text, options }: Question) {
+        let rows = self.text.append_paragraph(text);
+        let moved = |option: Range<usize>| option.start + rows.start..option.end + rows.start;
+        self.parts.options = options.into_iter().map(moved).collect();
+        self.parts.question = Some(rows);
+    }
+
     fn add_remark(&mut self, remark: Passage) {
         self.parts.remark = Some(self.text.append_paragraph(remark));
     }
@@ -85,14 +99,6 @@ impl Story<'_> {
         }
         let next_lesson = self.next_lesson().map(|rows| story.text.append_paragraph(rows));
 
-        // An open question comes last, so that it can stay in sight below the rest.
-        if let Some(Question { text, options }) = self.open_question() {
-            let rows = story.text.append_paragraph(text);
-            let moved = |option: Range<usize>| option.start + rows.start..option.end + rows.start;
-            story.parts.options = options.into_iter().map(moved).collect();
-            story.parts.question = Some(rows);
-        }
-
         let Passage { lines, code } = story.text;
         Typeset { story: RenderedStory { lines, ..story.parts }, code, next_lesson }
     }
@@ -100,12 +106,18 @@ impl Story<'_> {
     fn add(&self, part: Part, story: &mut Draft) {
         let (context, lesson) = (self.context, self.lesson);
         let spec = lesson.scenario().spec();
+        let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
         match part {
-            Part::Step { step } => story
-                .begin_step(self.rule(step), self.markdown(context.read(&spec.steps[step].say))),
+            Part::Step { step } => {
+                story.begin_step(self.rule(step), self.nodes(text(step).opening()))
+            }
+            Part::Question { is_open: true, .. } if let Some(question) = self.open_question() => {
+                story.add_question(question);
+            }
             // The pane has few rows, so a closed question is drawn right above its verdict.
             Part::Question { .. } => {}
+            Part::Trial { step } => story.continue_step(self.nodes(text(step).trial())),
             Part::Verdict { step, is_late } => {
                 let Some(asked) = question::asked(context, lesson, step) else { return };
                 self.add_answered(&asked, story);
@@ -130,7 +142,11 @@ impl Story<'_> {
     }
 
     fn markdown(&self, text: &str) -> Passage {
-        markdown::typeset(&self.context.document(text), self.columns, self.context.theme)
+        self.nodes(&self.context.document(text).nodes)
+    }
+
+    fn nodes(&self, nodes: &[Node]) -> Passage {
+        markdown::typeset(nodes, self.columns, self.context.theme)
     }
 
     /// A text in one style behind `head`. Code in it is not marked.
@@ -216,13 +232,24 @@ impl Story<'_> {
             };
             (context.theme.symbol(meaning).to_owned(), meaning)
         };
-        story.text.append_paragraph(self.question(asked, marks).text);
+        let Question { mut text, options } = self.question(asked, marks);
 
         let explanation = match question::verdict(context, asked) {
-            Verdict::Pending(text) => self.tinted(&text, Meaning::Muted),
+            Verdict::Pending(note) => {
+                // The note takes the rows of the other options, so the commands stay in sight.
+                for (rows, option) in options.into_iter().zip(&asked.order).rev() {
+                    if asked.answer.is_some_and(|given| given.option != *option) {
+                        text.lines.drain(rows);
+                    }
+                }
+                let noted = text.followed_by(self.tinted(&note, Meaning::Muted));
+                story.parts.explanation = Some(story.text.append_paragraph(noted));
+                return;
+            }
             Verdict::Unjudged(text) => self.markdown(&text),
             Verdict::Judged { title, meaning, text } => self.section(&title, meaning, &text),
         };
+        story.text.append_paragraph(text);
         story.parts.explanation = Some(story.text.append_paragraph(explanation));
     }
 

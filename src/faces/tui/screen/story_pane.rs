@@ -21,9 +21,6 @@ use crate::screen_context::ScreenContext;
 use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
 
-/// A question stays in sight below a long text, if that leaves the text so many rows.
-const TEXT_ROWS_MIN: usize = 6;
-
 #[derive(Clone, Copy, Default)]
 pub struct StoryPane {
     /// What `position` and `option` refer to. They are forgotten when it changes, so that what is
@@ -59,19 +56,12 @@ struct Page {
     code: Vec<Code>,
     next_lesson: Option<Range<usize>>,
     top: usize,
-    /// The rows of the text that scrolls.
     height: usize,
-    /// Whether the open question has rows of its own below those.
-    is_pinned: bool,
 }
 
 impl Page {
-    /// The end of the text that scrolls.
     fn end(&self) -> usize {
-        match &self.story.question {
-            Some(question) if self.is_pinned => question.start.saturating_sub(1),
-            _ => self.story.lines.len(),
-        }
+        self.story.lines.len()
     }
 
     /// The lines to scroll over. A step begins at the top, even if that leaves empty rows.
@@ -99,8 +89,9 @@ impl Page {
     fn next_top(&self) -> Option<usize> {
         let last = self.end().saturating_sub(self.height);
         let read = self.shown().end;
-        let is_at_question = self.story.question.as_ref().is_some_and(|it| it.start <= read + 1);
-        let next = if is_at_question { last } else { read.saturating_sub(1).max(self.top + 1) };
+        let question =
+            self.story.question.as_ref().filter(|it| (read..=read + 1).contains(&it.start));
+        let next = question.map_or(read.saturating_sub(1), |it| it.start).max(self.top + 1);
         (last > self.top).then(|| next.min(last))
     }
 
@@ -117,12 +108,11 @@ impl Page {
         text::put_lines(buffer, area, &self.story.lines[lines.clone()]);
         story_links::paint(context, &self.code, lines.start, area, buffer, hits);
 
-        // A click on an option answers the question, so no term is marked from there on.
-        let first_option = self.story.options.first().map_or(lines.end, |option| option.start);
         let prose = Prose { lines: &self.story.lines, code: &self.code, own: None };
-        let end = self.next_lesson.as_ref().map_or(first_option, |rows| rows.start).min(lines.end);
+        let end = self.next_lesson.as_ref().map_or(lines.end, |rows| rows.start).min(lines.end);
         story_links::mark_terms(&prose, lines.start..end, area, buffer, hits);
 
+        // A click on an option answers the question, also where the option has a term.
         let options = self.story.question.as_ref().map_or(&[][..], |_| &self.story.options);
         for (row, line) in area.rows().zip(lines) {
             if let Some(option) = options.iter().position(|lines| lines.contains(&line)) {
@@ -145,7 +135,13 @@ impl Page {
         let is_next =
             |it: &PlacedCommand| suggested.as_ref().is_some_and(|line| it.command.is(line));
         if let Some(next) = commands.iter().position(is_next) {
-            return Some(commands.swap_remove(next).rows);
+            // An open question is not passed over on the way, nor is the text that leads to it.
+            if next == 0 && self.story.question.is_some() {
+                return None;
+            }
+            let rows = commands.swap_remove(next).rows;
+            let start = self.story.question.as_ref().map_or(rows.start, |it| it.start);
+            return Some(start.min(rows.start)..rows.end);
         }
 
         let last =
@@ -193,13 +189,8 @@ impl StoryPane {
         let story = Story { context, lesson, option: self.option, columns: area.width.into() };
         let Typeset { story, code, next_lesson } = story.typeset();
 
-        let rows = usize::from(area.height);
-        let pinned = story.question.as_ref().filter(|question| {
-            question.end > story.task.start + rows && question.len() + TEXT_ROWS_MIN <= rows
-        });
-        let (height, is_pinned) = (rows - pinned.map_or(0, Range::len), pinned.is_some());
-
-        let mut page = Page { top: story.task.start, story, code, next_lesson, height, is_pinned };
+        let height = usize::from(area.height);
+        let mut page = Page { top: story.task.start, story, code, next_lesson, height };
         let part = match self.position {
             Position::Line { top, commands } if commands == command_count(context) => {
                 Some(top..top + height)
@@ -208,7 +199,10 @@ impl StoryPane {
                 page.top = top.max(page.top);
                 page.story.remark.clone().or_else(|| page.next_part(context, lesson))
             }
-            Position::Explanation => page.story.explanation.clone(),
+            Position::Explanation => {
+                let explanation = page.story.explanation.clone();
+                explanation.map(|rows| rows.start..rows.end.max(page.story.task.end))
+            }
             Position::Newest => page.story.remark.clone().or(page.next_part(context, lesson)),
         };
 
@@ -245,7 +239,9 @@ impl StoryPane {
             Action::Enter if let Some(next) = lesson.next_action() => {
                 return Some(UiCommand::Lesson(next));
             }
-            Action::Enter if page.story.question.is_some() => {
+            Action::Enter if let Some(question) = &page.story.question => {
+                let top = page.top_for(question);
+                self.position = Position::Line { top, commands: command_count(context) };
                 return Some(UiCommand::ShowMessage(context.text("lesson-choose-first")));
             }
             Action::Enter => return None,
@@ -284,7 +280,7 @@ impl StoryPane {
             (Action::Select(option), _) if *option < count => *option,
             _ => return None,
         });
-        Some(if page.is_pinned { page.top } else { page.top_for(question) })
+        Some(page.top_for(question))
     }
 
     pub(crate) fn paint(
@@ -301,10 +297,6 @@ impl StoryPane {
         let height = page.height as u16;
 
         page.paint(context, page.shown(), rows, buffer, hits);
-        if let Some(question) = page.story.question.clone().filter(|_| page.is_pinned) {
-            let below = Rect { y: rows.y + height + 1, height: rows.height - height, ..rows };
-            page.paint(context, question, below, buffer, hits);
-        }
 
         // Earlier steps are above too, but only the rest of this one is worth a scroll bar.
         let first = page.story.task.start.min(page.top);
@@ -313,7 +305,8 @@ impl StoryPane {
 
         let has_more = page.next_top().is_some();
         let is_finished = context.session().is_some_and(|it| it.lesson().is_finished());
-        let hides_question = page.story.question.is_some() && !page.is_pinned;
+        let hides_question =
+            page.story.question.as_ref().is_some_and(|it| it.end > page.shown().end);
         hits.seen.must_read_on = has_more && (hides_question || is_finished);
         if has_more {
             let row = Rect { y: rows.y + height, height: 1, ..rows }.intersection(area);

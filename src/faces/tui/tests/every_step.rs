@@ -74,7 +74,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
 
     let question = learner.session().lesson().shown_question().cloned();
     if let Some(question) = question.filter(|_| is_new_step) {
-        learner.tell_story(&Action::Bottom);
+        learner.tell_story(&Action::Select(0));
         let story = squeezed(&learner.panes().story);
         let options = question.options.iter().map(|option| option.get(learner.app.language()));
         let hidden = options.filter(|option| !story.contains(&squeezed(option)));

@@ -26,8 +26,9 @@ pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
 #[test]
 fn a_question_waits_although_the_goal_is_reached() {
     let mut app = hello();
-    expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &[" 3/5 ", "A question follows."]);
-    expect(&mut app, "enter enter enter", &["Which program", "Type the number of your guess"]);
+    let waits = [" 3/5 ", "Which program", "Type the number of your guess"];
+    expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &waits);
+    expect(&mut app, "enter enter", &waits);
     expect(&mut app, "down enter", &["Not quite."]);
     expect(&mut app, "enter", &["Goal reached. Press enter"]);
     expect(&mut app, "enter", &[" 4/5 "]);

@@ -74,3 +74,18 @@ fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
     let alone = learner.press("enter");
     assert!(alone.contains("Create cake") && !alone.contains("right arrow accepts"), "{alone}");
 }
+
+#[test]
+fn a_question_stands_between_the_scene_and_the_command_that_answers_it() {
+    let story = Learner::at("quota", (200, 50)).panes().story;
+    let places =
+        ["kubectl create namespace", "GUESS FIRST", "kubectl scale"].map(|it| story.find(it));
+    assert!(places[0].is_some() && places.is_sorted(), "{story}");
+}
+
+#[test]
+fn the_task_does_not_repeat_a_question() {
+    let without_goal = LESSON.replacen("    goal:", "    # goal:", 1);
+    let screen = Learner::of(load("tea.yaml", &without_goal).unwrap().into(), LARGE).screen();
+    assert_eq!(screen.matches("What will be in it?").count(), 1, "{screen}");
+}

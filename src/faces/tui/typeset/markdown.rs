@@ -29,12 +29,12 @@ pub fn lines(text: &str, columns: usize, theme: Theme) -> Vec<Line<'static>> {
 
 /// The same, with the places of the code outside of tables.
 pub(crate) fn passage(text: &str, columns: usize, theme: Theme) -> Passage {
-    typeset(&Document::parse(text), columns, theme)
+    typeset(&Document::parse(text).nodes, columns, theme)
 }
 
-pub(crate) fn typeset(document: &Document, columns: usize, theme: Theme) -> Passage {
+pub(crate) fn typeset(nodes: &[Node], columns: usize, theme: Theme) -> Passage {
     let mut writer = Writer::new(columns.max(8), theme);
-    document.nodes.iter().for_each(|node| writer.write(node));
+    nodes.iter().for_each(|node| writer.write(node));
     writer.finish()
 }
 

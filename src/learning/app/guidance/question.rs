@@ -1,14 +1,30 @@
 //! The question of a step as this learner has it.
 
 use podlab_classroom::handout::is_withheld;
+use podlab_scenario::markdown::Node;
+use podlab_scenario::script::only_looks;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Lesson, LessonAction};
 
+use super::story_code::commands_in_block;
 use crate::context::Context;
 use crate::symbols::Meaning;
 
 pub fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Option<Asked<'l>> {
     Asked::of(lesson, step, context.cluster()?.seed())
+}
+
+/// The block of a step's text that its question stands before: the last one whose commands change
+/// something, or else the last one with commands. Earlier blocks set the scene, and later ones look
+/// at the result.
+pub(super) fn place(text: &[Node]) -> Option<usize> {
+    let commands = |node: &Node| match node {
+        Node::CodeBlock(block) => commands_in_block(block),
+        _ => Vec::new(),
+    };
+    let changes = |node: &Node| commands(node).iter().any(|command| !only_looks(&command.text));
+    let last = || text.iter().rposition(|node| !commands(node).is_empty());
+    text.iter().rposition(changes).or_else(last)
 }
 
 /// The action that chooses the option at this place of the open question.

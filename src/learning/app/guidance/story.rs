@@ -1,11 +1,18 @@
 //! The parts of a lesson's story so far, in the order in which every face tells them.
 
+use std::sync::Arc;
+
+use podlab_scenario::markdown::{Document, Node};
+use podlab_scenario::spec::Step;
 use podlab_scenario::teaching::{self, Teaching};
 use podlab_scenario::{GoalState, Lesson};
 
+use super::question;
+use crate::context::Context;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The text with which a step begins.
+    /// The text with which a step begins: its [`StepText::opening`].
     Step {
         step: usize,
     },
@@ -18,6 +25,10 @@ pub enum Part {
     Verdict {
         step: usize,
         is_late: bool,
+    },
+    /// The rest of a step that has a question: its [`StepText::trial`].
+    Trial {
+        step: usize,
     },
     Hint {
         step: usize,
@@ -32,6 +43,39 @@ pub enum Part {
         index: usize,
     },
     Debrief,
+}
+
+/// The text of a step, on both sides of its question.
+pub struct StepText {
+    document: Arc<Document>,
+    question_at: usize,
+}
+
+impl StepText {
+    #[must_use]
+    pub fn of(context: &Context<'_>, step: &Step) -> Self {
+        let markdown = context.read(&step.say);
+        let document = context.document(markdown);
+        let find = || question::place(&document.nodes);
+        let place = step.predict.as_ref().and_then(|_| {
+            context
+                .active
+                .map_or_else(find, |it| it.view.documents.question_places.get(markdown, find))
+        });
+        Self { question_at: place.unwrap_or(document.nodes.len()), document }
+    }
+
+    /// Without a question, this is the whole text.
+    #[must_use]
+    pub fn opening(&self) -> &[Node] {
+        &self.document.nodes[..self.question_at]
+    }
+
+    /// The commands that answer the question, and all that follows them.
+    #[must_use]
+    pub fn trial(&self) -> &[Node] {
+        &self.document.nodes[self.question_at..]
+    }
 }
 
 #[must_use]
@@ -70,6 +114,7 @@ fn parts_of_step(lesson: &Lesson, step: usize) -> Vec<Part> {
     let mut parts = vec![Part::Step { step }];
     parts.extend(has_question.then_some(Part::Question { step, is_open }));
     parts.extend(verdict.filter(|_| !is_late));
+    parts.extend(has_question.then_some(Part::Trial { step }));
     parts.extend((0..lesson.steps()[step].hints.len()).map(|index| Part::Hint { step, index }));
     parts.extend(verdict.filter(|_| is_late));
     parts

@@ -69,9 +69,9 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
         return Task { next: go_on(Meaning::Good), ..titled("task-done", solved) };
     };
     let question = lesson.shown_question();
-    let title = match (&step.goal, &step.predict) {
+    let title = match (&step.goal, question) {
         (Some(goal), _) => context.read(&goal.title).to_owned(),
-        (None, Some(question)) => context.read(&question.ask).to_owned(),
+        (None, Some(_)) => context.text("task-question"),
         (None, None) => context.text("task-reading"),
     };
 

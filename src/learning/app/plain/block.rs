@@ -98,8 +98,12 @@ fn is_unsafe_to_print(character: char) -> bool {
 
 /// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
 pub fn from_markdown(markdown: &str) -> Vec<Block> {
+    from_nodes(&Document::parse(markdown).nodes)
+}
+
+pub(super) fn from_nodes(nodes: &[Node]) -> Vec<Block> {
     let mut writer = Writer::default();
-    writer.write(&Document::parse(markdown).nodes);
+    writer.write(nodes);
     writer.end_paragraph();
     writer.blocks
 }

@@ -7,10 +7,11 @@ use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::teaching::{self, Asked};
 use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
-use super::block::{AnswerOption, Block, LessonEntry, from_markdown};
+use super::block::{AnswerOption, Block, LessonEntry, from_markdown, from_nodes};
 use super::{pages, tasks};
 use crate::context::Context;
 use crate::guidance::ending::solved_sentence;
+use crate::guidance::story::StepText;
 use crate::guidance::{assessment, ending, question, story, unmet};
 use crate::pane::home::other_entries::OtherEntries;
 use crate::pane::home::rows::heading_title;
@@ -24,6 +25,8 @@ pub enum Part {
     Title,
     Step(usize),
     Options(usize),
+    /// The text that follows a question.
+    Trial(usize),
     /// A prediction has been made, and the cluster has yet to answer it.
     Noted(usize),
     Explanation(usize),
@@ -116,6 +119,7 @@ fn printed_as(part: story::Part, lesson: &Lesson) -> Vec<Part> {
             let told = if is_revealed { Part::Explanation(step) } else { Part::Noted(step) };
             [told].into_iter().chain(task(step)).collect()
         }
+        story::Part::Trial { step } => vec![Part::Trial(step)],
         story::Part::Hint { step, index } => vec![Part::Hint(step, index)],
         story::Part::LostGoal { step } => vec![Part::Missed(step)],
         story::Part::Mistake { index } => vec![Part::Mistake(index)],
@@ -143,12 +147,13 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
         Part::SetUpEnded(index) => vec![pages::set_up_ended(context, &lesson.set_ups()[index])],
         Part::Title => section(context.read(&spec.title).to_owned(), &context.text("plain-lesson")),
         Part::Step(step) if lesson.is_sandbox() => {
-            from_markdown(context.read(&spec.steps[step].say))
+            from_nodes(StepText::of(context, &spec.steps[step]).opening())
         }
         Part::Step(step) => {
             let heading =
                 format!("{} {}/{}", context.text("lesson-step"), step + 1, spec.steps.len());
-            let mut blocks = section(heading, context.read(&spec.steps[step].say));
+            let mut blocks = vec![Block::Heading(heading)];
+            blocks.extend(from_nodes(StepText::of(context, &spec.steps[step]).opening()));
             if let Some(question) = &spec.steps[step].predict {
                 blocks.extend(section(context.text("lesson-predict"), context.read(&question.ask)));
             }
@@ -163,6 +168,7 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
                 .map(|(label, number)| Block::Choice { line: format!("{number}"), label })
                 .collect()
         }
+        Part::Trial(step) => from_nodes(StepText::of(context, &spec.steps[step]).trial()),
         Part::Noted(_) => vec![Block::Text(context.text("lesson-noted"))],
         Part::Explanation(step) => {
             let asked = asked(context, lesson, step);

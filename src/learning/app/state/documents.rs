@@ -9,20 +9,32 @@ use podlab_scenario::markdown::Document;
 const DOCUMENTS_MAX: usize = 256;
 
 #[derive(Default)]
-pub(crate) struct Documents(Mutex<SortedMap<String, Arc<Document>>>);
+pub(crate) struct Documents {
+    pub(crate) trees: ByText<Arc<Document>>,
+    /// Finding the place of a question parses the step's commands.
+    pub(crate) question_places: ByText<Option<usize>>,
+}
 
-impl Documents {
-    pub(crate) fn get(&self, markdown: &str) -> Arc<Document> {
-        let mut parsed = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(document) = parsed.get(markdown) {
-            return Arc::clone(document);
+pub(crate) struct ByText<T>(Mutex<SortedMap<String, T>>);
+
+impl<T> Default for ByText<T> {
+    fn default() -> Self {
+        Self(Mutex::default())
+    }
+}
+
+impl<T: Clone> ByText<T> {
+    pub(crate) fn get(&self, markdown: &str, work_out: impl FnOnce() -> T) -> T {
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(value) = known.get(markdown) {
+            return value.clone();
         }
 
-        if parsed.len() >= DOCUMENTS_MAX {
-            parsed.clear();
+        if known.len() >= DOCUMENTS_MAX {
+            known.clear();
         }
-        let document = Arc::new(Document::parse(markdown));
-        parsed.insert(markdown.to_owned(), Arc::clone(&document));
-        document
+        let value = work_out();
+        known.insert(markdown.to_owned(), value.clone());
+        value
     }
 }

@@ -73,7 +73,11 @@ impl<'r> Reader<'r> {
     }
 
     pub fn read(&mut self, markdown: &str) -> Vec<Node> {
-        self.nodes(&self.context.document(markdown).nodes, false)
+        self.read_nodes(&self.context.document(markdown).nodes)
+    }
+
+    pub(super) fn read_nodes(&mut self, source: &[markdown::Node]) -> Vec<Node> {
+        self.nodes(source, false)
     }
 
     /// Within a link or a heading, which `is_literal` says, nothing else can be clicked.

@@ -9,7 +9,7 @@ use super::markdown::Reader;
 use super::markup::{Choice, Document, Node, Tag};
 use crate::context::Context;
 use crate::guidance::question::Verdict;
-use crate::guidance::story::Part;
+use crate::guidance::story::{Part, StepText};
 use crate::guidance::{ending, question, story, unmet};
 use crate::pane::home::catalogue;
 use crate::symbols::Meaning;
@@ -72,9 +72,11 @@ impl Story<'_> {
         let (context, lesson) = (self.context, self.lesson);
         let spec = lesson.scenario().spec();
         let asked = |step| question::asked(context, lesson, step);
+        let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
         match part {
-            Part::Step { step } => self.reader.read(context.read(&spec.steps[step].say)),
+            Part::Step { step } => self.reader.read_nodes(text(step).opening()),
+            Part::Trial { step } => self.reader.read_nodes(text(step).trial()),
             Part::Question { step, is_open } => {
                 Vec::from_iter(asked(step).map(|asked| self.question(&asked, is_open)))
             }
