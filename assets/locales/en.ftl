@@ -557,6 +557,8 @@ review-failed = To help you remember, this card comes back { $days ->
    *[other] in { $days } days.
 }
 review-not-skipped = You needed help, so the lesson is worth playing.
+review-over = Today's review is done: you passed { $passed } of { $count }.
+review-card = Card { $number } of { $count }
 lesson-noted = Your guess is noted. Now do the task, and see what the cluster does.
 lesson-way-back-on-page = Drag the time bar back to before that, and rewind to try again from there.
 lesson-do-rewind-on-page = Look back to before it went wrong, and rewind to there.

@@ -101,6 +101,27 @@ fn a_lesson_that_needed_hints_comes_back_the_next_day_and_its_task_masters_it() 
 }
 
 #[test]
+fn cards_are_counted_and_the_last_one_sums_up_the_review() {
+    let mut device = Device::with_solved(&[("first-service", 2), ("first-pod", 2)]);
+    device.sleep(1);
+    let count = device.learner.app.lesson_list().review().standing().due.len();
+    assert!(count > 1);
+
+    for number in 1..=count {
+        device.sleep(0);
+        device.learner.press("r");
+        device.sees(&format!(" {number}/{count} "));
+        if device.learner.session().lesson().goals().next().is_some() {
+            device.solve();
+        } else {
+            device.learner.leave_step();
+        }
+        device.sees(&format!(" {number}/{count} "));
+    }
+    device.sees(&format!("Today's review is done: you passed {count} of {count}."));
+}
+
+#[test]
 fn asking_why_counts_as_help_like_a_hint() {
     for keys in ["alt-h", "'why' enter", "alt-w"] {
         let mut device = Device::with_solved(&[("crash-loop", 1)]);

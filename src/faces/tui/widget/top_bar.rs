@@ -6,6 +6,7 @@ use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
 use podlab_app::guidance::assessment;
+use podlab_app::guidance::progress::Progress;
 use podlab_app::state::access;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
@@ -127,9 +128,9 @@ fn progress(context: &ScreenContext<'_>, session: &Session) -> [Line<'static>; 2
         return [0; 2].map(|_| context.line(left.clone(), Meaning::Busy));
     }
 
-    let count = lesson.steps().len();
-    let figure = (format!("{}/{count}", count.min(lesson.shown() + 1)), Meaning::Muted);
-    let dot = |step: usize| match step.cmp(&lesson.shown()) {
+    let Progress { shown, count } = Progress::of(context, lesson);
+    let figure = (format!("{}/{count}", count.min(shown + 1)), Meaning::Muted);
+    let dot = |step: usize| match step.cmp(&shown) {
         std::cmp::Ordering::Less => (context.theme.pick("●", "*").to_owned(), Meaning::Good),
         std::cmp::Ordering::Equal => (context.theme.pick("●", "*").to_owned(), Meaning::Text),
         std::cmp::Ordering::Greater => (context.theme.pick("○", "o").to_owned(), Meaning::Muted),

@@ -118,7 +118,14 @@ fn card_sentence(context: &Context<'_>, lesson: &Lesson) -> Option<String> {
         (true, _) if is_mastered => "review-mastered",
         (true, _) => "review-passed",
     };
-    Some(context.locale.with(id, &[("days", standing.days_until(draw.card).unwrap_or(1).into())]))
+    let days = standing.days_until(draw.card).unwrap_or(1);
+    let result = context.locale.with(id, &[("days", days.into())]);
+    if draw.skips.is_some() || !standing.due.is_empty() {
+        return Some(result);
+    }
+
+    let values = [("passed", standing.passed.into()), ("count", standing.answered.into())];
+    Some(format!("{result} {}", context.locale.with("review-over", &values)))
 }
 
 /// The lesson that follows a finished one.

@@ -10,6 +10,7 @@ pub mod instruction;
 pub mod keys;
 pub mod node_shell;
 pub mod pages;
+pub mod progress;
 pub mod question;
 pub mod secrets;
 pub mod statements;

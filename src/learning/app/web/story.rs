@@ -8,6 +8,7 @@ use super::command::Command;
 use super::markdown::Reader;
 use super::markup::{Choice, Document, Node, Tag};
 use crate::context::Context;
+use crate::guidance::progress::Progress;
 use crate::guidance::question::Verdict;
 use crate::guidance::story::{Part, StepText};
 use crate::guidance::{ending, question, story, unmet};
@@ -44,6 +45,10 @@ pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
 
     let place = match lesson.is_finished() {
         _ if lesson.is_sandbox() => None,
+        _ if let Some(cards) = Progress::of_review(context, lesson) => {
+            let values = [("number", (cards.shown + 1).into()), ("count", cards.count.into())];
+            Some(context.locale.with("review-card", &values))
+        }
         true => Some(context.text("page-summary")),
         false => Some(
             context

@@ -29,6 +29,9 @@ const QUESTION_SECONDS: u64 = 20;
 pub struct Standing {
     /// The cards for today that are left, the one most likely forgotten first.
     pub due: Vec<Due>,
+    /// How many cards were answered today, and how many of those were passed.
+    pub answered: usize,
+    pub passed: usize,
     pub mastered: SortedSet<String>,
     /// For each card that has come up, the days until it is due.
     waits: SortedMap<&'static str, u64>,
@@ -94,7 +97,15 @@ impl Standing {
         }
 
         let wait = |it: &Trace| (it.card.name.as_str(), it.memory.interval.saturating_sub(age(it)));
-        Self { due, waits: traces().map(wait).collect(), mastered: reader.mastered }
+        let answered = traces().filter(is_today).count();
+        let passed = traces().filter(is_today).filter(|it| it.reason == Reason::Passed).count();
+        Self {
+            due,
+            answered,
+            passed,
+            waits: traces().map(wait).collect(),
+            mastered: reader.mastered,
+        }
     }
 
     /// How long today's cards take.

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use podlab_app::action::{Action, View};
 use podlab_app::guidance::keys::{self, Group};
+use podlab_app::guidance::progress::Progress;
 use podlab_app::guidance::task::{Next, Task};
 use podlab_app::guidance::{assessment, tabs};
 use podlab_app::screen_name::ScreenName;
@@ -98,12 +99,12 @@ impl Header {
         );
 
         let Badges { user, namespace } = Badges::of(context, session);
-        let count = lesson.steps().len();
+        let Progress { shown, count } = Progress::of(context, lesson);
         let has_steps =
             lesson.assessment().is_none() && !lesson.is_sandbox() && count <= DASHES_MAX;
         let with_cluster = |button: Option<Button>| button.filter(|_| has_cluster);
         Some(Self {
-            steps: has_steps.then(|| Steps { done: lesson.shown().min(count), count }),
+            steps: has_steps.then(|| Steps { done: shown.min(count), count }),
             time_left: assessment::time_left(context, session),
             badges: user.into_iter().chain(namespace).collect(),
             tabs: tabs.collect(),
