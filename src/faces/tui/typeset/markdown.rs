@@ -15,7 +15,7 @@ use super::code_places;
 use super::line_wrap::{Piece, wrap};
 use super::markdown_table::MarkdownTable;
 use super::passage::{Code, Passage, Place};
-use super::shell_wrap::{HANG, ShellWrap};
+use super::shell_wrap::ShellWrap;
 use crate::theme::Theme;
 
 /// Each piece of code is looked for in its whole paragraph, so only so many of a paragraph are.
@@ -255,9 +255,9 @@ impl Writer {
         let rows_by_line: Vec<Vec<Vec<Piece>>> = match language.as_str() {
             "yaml" | "yml" => {
                 let lines = paint_yaml(code, self.theme);
-                lines.iter().map(|line| code_rows(line, available)).collect()
+                lines.iter().map(|line| code_rows(line, available, self.theme)).collect()
             }
-            _ => script_rows(code, language, available, self.theme.style(Meaning::Input)),
+            _ => script_rows(code, language, available, self.theme),
         };
 
         let mut places = Vec::new();
@@ -287,20 +287,36 @@ impl Writer {
     }
 }
 
-/// A line of code. The indentation of its later rows shows that they continue the one above.
-fn code_rows(line: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
-    let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > columns;
-    let columns = if is_long { columns.saturating_sub(HANG.len()).max(4) } else { columns };
+/// A line of code. Its later rows begin with a mark at its own indentation, since a row that is only
+/// indented would read as another line of YAML.
+fn code_rows(line: &[Piece], columns: usize, theme: Theme) -> Vec<Vec<Piece>> {
+    if line.iter().map(|(text, _)| text.width()).sum::<usize>() <= columns {
+        return wrap(line, columns);
+    }
 
-    let mut rows = wrap(line, columns);
-    for row in &mut rows[1..] {
-        row.insert(0, (HANG.to_owned(), Style::new()));
+    let mut words = line.to_vec();
+    let mut blanks = 0;
+    for (text, _) in &mut words {
+        let leading = text.len() - text.trim_start_matches(' ').len();
+        blanks += text.drain(..leading).count();
+        if !text.is_empty() {
+            break;
+        }
+    }
+
+    let indent = " ".repeat(blanks.min(columns / 2));
+    let hang = format!("{indent}{}", theme.pick("↪ ", "\\ "));
+    let mut rows = wrap(&words, columns.saturating_sub(hang.width()));
+    for (number, row) in rows.iter_mut().enumerate() {
+        let head = if number == 0 { &indent } else { &hang };
+        row.insert(0, (head.clone(), theme.style(Meaning::Muted)));
     }
     rows
 }
 
 /// The rows of each line of a block that may hold commands, which go on behind a backslash.
-fn script_rows(code: &str, language: &str, columns: usize, style: Style) -> Vec<Vec<Vec<Piece>>> {
+fn script_rows(code: &str, language: &str, columns: usize, theme: Theme) -> Vec<Vec<Vec<Piece>>> {
+    let style = theme.style(Meaning::Input);
     let is_script = matches!(language, "sh" | "bash" | "shell");
     let mut shell = ShellWrap::default();
 
@@ -310,7 +326,7 @@ fn script_rows(code: &str, language: &str, columns: usize, style: Style) -> Vec<
         let is_shell = is_script || is_command || shell.is_in_here_document();
         match is_shell.then(|| shell.rows(line, columns)).flatten() {
             Some(wrapped) => rows.push(wrapped.into_iter().map(|row| vec![(row, style)]).collect()),
-            None => rows.push(code_rows(&[(line.to_owned(), style)], columns)),
+            None => rows.push(code_rows(&[(line.to_owned(), style)], columns, theme)),
         }
     }
     rows

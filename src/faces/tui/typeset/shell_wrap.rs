@@ -11,7 +11,7 @@ use podlab_app::guidance::here_document::{HereDocument, here_document};
 use super::line_wrap::WORD_JOINTS;
 
 /// The indentation of a row that begins with a new word.
-pub(super) const HANG: &str = "    ";
+const HANG: &str = "    ";
 /// ` \`, or `'\`.
 const ENDING_WIDTH: usize = 2;
 

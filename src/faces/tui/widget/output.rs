@@ -10,6 +10,8 @@ const GAP: &str = "  ";
 const SENTENCE_MIN: usize = 60;
 /// The indentation of a cell below its row.
 const BELOW: &str = "    ";
+/// A narrower pane has no room to indent the rest of a value.
+const YAML_COLUMNS_MIN: usize = 20;
 /// A longer line, which would fill a dozen screens, is shown without its middle: it is wrapped for
 /// every frame.
 const LINE_BYTES_MAX: usize = 32 * 1024;
@@ -43,7 +45,19 @@ fn wrapped(line: &str, columns: usize) -> Vec<String> {
         return vec![line.into_owned()];
     }
     let words = line.trim_start_matches(' ');
-    text::hanging(&line[..(line.len() - words.len()).min(columns / 2)], words, columns)
+    let indent = &line[..(line.len() - words.len()).min(columns / 2)];
+    let key = words.trim_start_matches("- ").split(' ').next().filter(|word| word.ends_with(':'));
+    let is_yaml = words.starts_with("- ") || key.is_some() && !indent.is_empty();
+    if !is_yaml || columns < YAML_COLUMNS_MIN {
+        return text::hanging(indent, words, columns);
+    }
+
+    // At the indentation of its key, the rest of a value would read as the next field.
+    let mut rows = text::hanging(&format!("{BELOW}{indent}"), words, columns);
+    if let Some(first) = rows.first_mut() {
+        first.drain(..BELOW.len());
+    }
+    rows
 }
 
 struct Table<'t> {
@@ -250,6 +264,12 @@ web    3 (6s ago)           10.244.1.2   <none>
             MountVolume.SetUp failed for volume "data" : hostPath type check failed:
             /var/lib/shop/uploads/thumbnails is not a directory
         "#);
+    }
+
+    #[test]
+    fn the_rest_of_a_long_value_is_indented_further_than_its_key() {
+        let rows = shown("  message: the pull has failed with reason: denied", 40);
+        assert_eq!(rows, ["  message: the pull has failed with", "      reason: denied"]);
     }
 
     #[test]
