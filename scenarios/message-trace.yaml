@@ -83,17 +83,17 @@ spec:
         The API server stores every object in the database **etcd**. The controller manager creates the Pods, the
         **scheduler** picks their nodes, and the **kubelet** on each node starts their containers.
 
+        Two components have stopped, but not the API server or etcd. Create a Deployment. **Messages**
+        shows how far it gets.
+
+            kubectl apply -f news.yaml
+            kubectl get deployment news
+
         `shop` was created while all five were healthy. Follow it in the column `From` of its events:
 
             kubectl describe deployment shop
             kubectl describe replicasets -l app=shop
             kubectl describe pods -l app=shop --show-events
-
-        Since then, two components have stopped, but not the API server or etcd. Create another Deployment. **Messages**
-        shows how far it gets.
-
-            kubectl apply -f news.yaml
-            kubectl get deployment news
       zh-Hant: |
         執行一個 Deployment 要靠五個**元件**（component）：
 
@@ -107,16 +107,16 @@ spec:
 
         API server 把每個物件存進資料庫 **etcd**。controller manager 建立 Pod，**排程器**（scheduler）替它們挑選節點，每個節點上的 **kubelet** 再啟動它們的容器。
 
+        現在有兩個元件停了，但不是 API server 或 etcd。建立一個 Deployment，**訊息**畫面會顯示它進行到哪一步。
+
+            kubectl apply -f news.yaml
+            kubectl get deployment news
+
         `shop` 是在五個元件都正常時建立的。從事件的 `From` 欄，可以看到它經過了哪些元件：
 
             kubectl describe deployment shop
             kubectl describe replicasets -l app=shop
             kubectl describe pods -l app=shop --show-events
-
-        後來有兩個元件停了，但不是 API server 或 etcd。再建立一個 Deployment，**訊息**畫面會顯示它進行到哪一步。
-
-            kubectl apply -f news.yaml
-            kubectl get deployment news
       zh-Hans: |
         运行一个 Deployment 要靠五个**组件**（component）：
 
@@ -130,16 +130,16 @@ spec:
 
         API server 把每个对象存入数据库 **etcd**。控制器管理器创建 Pod，**调度器**（scheduler）为它们选择节点，每个节点上的 **kubelet** 再启动它们的容器。
 
+        现在有两个组件停了，但不是 API server 或 etcd。创建一个 Deployment，**消息**视图会显示它进行到了哪一步。
+
+            kubectl apply -f news.yaml
+            kubectl get deployment news
+
         `shop` 是在五个组件都正常时创建的。从事件的 `From` 列可以看到它经过了哪些组件：
 
             kubectl describe deployment shop
             kubectl describe replicasets -l app=shop
             kubectl describe pods -l app=shop --show-events
-
-        后来有两个组件停了，但不是 API server 或 etcd。再创建一个 Deployment，**消息**视图会显示它进行到了哪一步。
-
-            kubectl apply -f news.yaml
-            kubectl get deployment news
     predict:
       ask:
         en: With two components stopped, what will `kubectl apply` do?

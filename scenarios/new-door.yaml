@@ -130,7 +130,7 @@ spec:
         |---|---|---|
         | GatewayClass | which controller | the provider |
         | Gateway | ports, hosts, certificates | the cluster team |
-        | HTTPRoute | which request goes to which Service | the application team |
+        | HTTPRoute | each request's Service | the application team |
 
         The controller Traefik is running and the Gateway `door` exists, but the client *readers* gets only `404`:
 

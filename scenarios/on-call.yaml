@@ -138,8 +138,8 @@ spec:
   steps:
   - say:
       en: |
-        The shop is working well. **Prometheus** monitors it by collecting **metrics**: named measurements, with
-        labels that say what was measured. This one counts the seconds of CPU that each container has used:
+        **Prometheus** collects the shop's **metrics**: named measurements with labels. This one counts each container's
+        seconds of CPU:
 
             kubectl exec -n monitoring deploy/prometheus -- promtool query instant http://localhost:9090 container_cpu_usage_seconds_total
 
@@ -148,9 +148,8 @@ spec:
 
             grep -A3 PodUsesCpu alerts.yaml
 
-        It is firing now (`esc :alerts`), only because the monthly invoices are being computed.
-
-        **Your task:** stop this false alarm. Keep the rule `ShopErrors`, and leave the invoices running.
+        It is firing now (`esc :alerts`), although the shop works: invoices are being computed. **Your task:** stop this false
+        alarm. Keep the rule `ShopErrors`, and leave the invoices running.
 
             nano alerts.yaml
             kubectl apply -f alerts.yaml
@@ -186,7 +185,7 @@ spec:
             kubectl apply -f alerts.yaml
     predict:
       ask:
-        en: Which of these would be the best reason to wake someone at 2 a.m.?
+        en: What would be the best reason to wake someone at 2 a.m.?
         zh-Hant: 哪一個值得在半夜兩點把人叫醒？
         zh-Hans: 哪一个值得在半夜两点把人叫醒？
       options:

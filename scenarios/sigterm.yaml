@@ -84,7 +84,7 @@ spec:
       en: |
         A worker runs one job after another. Here is its script:
 
-            kubectl describe configmap worker-script
+            kubectl exec deploy/worker -- cat /scripts/run.sh
 
         When a Pod is deleted, the kubelet sends SIGTERM to **PID 1**, the first process in the container. Here that is the
         shell `sh`, which runs the script. The grace period is 30 seconds.
@@ -95,7 +95,7 @@ spec:
       zh-Hant: |
         worker 會一件接一件地處理工作。這是它的腳本：
 
-            kubectl describe configmap worker-script
+            kubectl exec deploy/worker -- cat /scripts/run.sh
 
         Pod 被刪除時，kubelet 會把 SIGTERM 送給 **PID 1**，也就是容器裡的第一個行程。在這裡，它是執行腳本的 shell `sh`。寬限期是 30 秒。
 
@@ -105,7 +105,7 @@ spec:
       zh-Hans: |
         worker 一件接一件地处理工作。这是它的脚本：
 
-            kubectl describe configmap worker-script
+            kubectl exec deploy/worker -- cat /scripts/run.sh
 
         Pod 被删除时，kubelet 把 SIGTERM 发给 **PID 1**，即容器里的第一个进程。在这里，它是运行脚本的 shell `sh`。宽限期是 30 秒。
 
