@@ -1670,6 +1670,10 @@ attempt-older-text-on-page = This lesson has a newer text. To play that, start o
 
 # Exams and on-call nights
 exam-time-left = { $time } left
+exam-start = Start the clock
+exam-start-later = Not now
+exam-start-rules = You have { $minutes } min, and the pass mark is { $mark } %. The clock starts when you say so.
+exam-start-aids = You may search the reference, flag a task to come back to it, and hand in early. You see your points only at the end.
 exam-task = Task { $number }
 exam-points = { $points } points
 exam-not-now = That is not available while the clock runs. Hand in first.

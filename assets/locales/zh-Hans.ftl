@@ -1600,6 +1600,10 @@ attempt-older-text-on-page = 这堂课有较新的内容。要玩新版，请从
 
 # Exams and on-call nights
 exam-time-left = 剩余 { $time }
+exam-start = 开始计时
+exam-start-later = 暂不开始
+exam-start-rules = 限时 { $minutes } 分钟，及格线是 { $mark } %。你确认之后才开始计时。
+exam-start-aids = 你可以搜索参考资料、标记题目以便回头再做，也可以提前交卷。得分在结束后才显示。
 exam-task = 第 { $number } 题
 exam-points = { $points } 分
 exam-not-now = 计时期间不能使用，交卷之后就可以了。

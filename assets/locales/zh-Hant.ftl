@@ -1600,6 +1600,10 @@ attempt-older-text-on-page = 這堂課有較新的內容。要玩新版，請從
 
 # Exams and on-call nights
 exam-time-left = 剩餘 { $time }
+exam-start = 開始計時
+exam-start-later = 暫不開始
+exam-start-rules = 限時 { $minutes } 分鐘，及格標準是 { $mark } %。你確認之後才開始計時。
+exam-start-aids = 你可以搜尋參考資料、標記題目以便回頭再做，也可以提前交卷。得分在結束後才顯示。
 exam-task = 第 { $number } 題
 exam-points = { $points } 分
 exam-not-now = 計時期間不能使用，交卷之後就可以了。

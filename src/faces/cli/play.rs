@@ -10,6 +10,7 @@ use podlab_app::state::preferences::Motion;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size};
 use podlab_session::ProgressStore;
+use podlab_tui::app::exam_start;
 use podlab_tui::app::{App, Start};
 use podlab_tui::app::{computer, keyboard, language};
 use podlab_tui::theme::Theme;
@@ -103,8 +104,11 @@ pub fn play(
     if !args.plain {
         progress_line::watch()?;
     }
+    // A folder and a server need a session that is open.
+    let asks_first = !args.plain && !args.serve && folder.is_none();
     let (opened, _) = progress_line::during(app.language(), || match scenario {
         Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other),
+        Some(scenario) if asks_first && exam_start::show_if_new(&mut app, &scenario) => Ok(()),
         Some(scenario) => app.play(scenario).map_err(io::Error::other),
         None => Ok(()),
     });

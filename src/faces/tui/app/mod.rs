@@ -34,6 +34,7 @@ pub mod computer;
 mod default_action;
 mod early_command;
 mod editing;
+pub mod exam_start;
 mod frame;
 pub mod history;
 mod host;

@@ -268,6 +268,7 @@ impl Ui {
 
     pub(crate) fn execute(&mut self, command: UiCommand) {
         match command {
+            _ if super::exam_start::intercepts(self, &command) => {}
             UiCommand::Handled => {}
             UiCommand::Open(screen) => {
                 self.has_asked_why |= screen.name() == ScreenName::Why;
@@ -300,7 +301,7 @@ impl Ui {
                 let result = self.resume(&lesson);
                 self.notifier.show_error(result);
             }
-            UiCommand::Begin(scenario) => {
+            UiCommand::Begin(scenario) | UiCommand::StartExam(scenario) => {
                 let result = self.open(scenario);
                 self.notifier.show_error(result);
             }

@@ -2,6 +2,7 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
+use ratatui::widgets::{Clear, Widget};
 
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
@@ -18,14 +19,32 @@ use crate::widget::{pane, text};
 
 /// A question, and the command to execute if the answer is yes.
 pub struct Confirm {
-    question: String,
+    paragraphs: Vec<String>,
+    /// `None` for a question that is answered with yes or no.
+    offer: Option<Offer>,
     command: Option<UiCommand>,
+}
+
+/// The words of a dialog that offers to begin something.
+pub(crate) struct Offer {
+    pub(crate) title: String,
+    /// The text ids of its buttons.
+    pub(crate) accept: &'static str,
+    pub(crate) decline: &'static str,
 }
 
 impl Confirm {
     #[must_use]
     pub fn new(question: String, command: UiCommand) -> Self {
-        Self { question, command: Some(command) }
+        Self { paragraphs: vec![question], offer: None, command: Some(command) }
+    }
+
+    pub(crate) fn offering(offer: Offer, paragraphs: Vec<String>, command: UiCommand) -> Self {
+        Self { paragraphs, offer: Some(offer), command: Some(command) }
+    }
+
+    fn answers_or(&self, usual: [&'static str; 2]) -> [&'static str; 2] {
+        self.offer.as_ref().map_or(usual, |offer| [offer.accept, offer.decline])
     }
 }
 
@@ -35,11 +54,11 @@ impl Screen for Confirm {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text("confirm-title")
+        self.offer.as_ref().map_or_else(|| context.text("confirm-title"), |it| it.title.clone())
     }
 
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
-        Cover::Box { width: 50, height: 20 }
+        Cover::Box { width: 50, height: if self.offer.is_some() { 75 } else { 20 } }
     }
 
     fn update(&mut self, action: &Action, _context: &ScreenContext<'_>) -> Vec<UiCommand> {
@@ -61,20 +80,26 @@ impl Screen for Confirm {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let lines = text::wrap(&self.question, usize::from(area.width).saturating_sub(4));
+        let columns = usize::from(area.width).saturating_sub(4);
+        let paragraphs = Vec::from_iter(self.paragraphs.iter().map(|it| text::wrap(it, columns)));
+        let lines = paragraphs.join(&String::new());
         let height = (lines.len() as u16 + 4).min(area.height);
-        let used = Rect { height, ..area };
-        let inside = pane::popup(buffer, used, context.theme, &context.text("confirm-title"));
+        let mut used = Rect { height, ..area };
+        if self.offer.is_some() {
+            // What is behind has nothing to do with what is about to begin.
+            Clear.render(buffer.area, buffer);
+            used.y += (area.height - height) / 2;
+        }
+        let inside = pane::popup(buffer, used, context.theme, &self.title(context));
         hits.shrink_box(area, used);
 
         for (row, line) in (0..).zip(&lines) {
             text::put_at(buffer, inside, (1, row), line, context.style(Meaning::Text));
         }
 
+        let [yes, no] = self.answers_or(["key-yes", "key-no"]);
         let mut at = Position::new(1, lines.len() as u16 + 1);
-        for (key, id, action) in
-            [("enter", "key-yes", Action::Enter), ("esc", "key-no", Action::Back)]
-        {
+        for (key, id, action) in [("enter", yes, Action::Enter), ("esc", no, Action::Back)] {
             let label = format!("{key} {}", context.text(id));
             text::put_at(buffer, inside, at.into(), &label, context.style(Meaning::Key));
             hits.add_text(inside, at, text::width(&label), Target::Button(action));
@@ -84,9 +109,10 @@ impl Screen for Confirm {
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let button = |text, key| Button::new(context.text(text), Command::ToFront { key });
-        let remarks = vec![Remark { text: self.question.clone(), meaning: Meaning::Text }];
-        let buttons =
-            vec![button("page-no", Key::Back), button("page-yes", Key::Enter).main_if(true)];
+        let remark = |text: &String| Remark { text: text.clone(), meaning: Meaning::Text };
+        let remarks = self.paragraphs.iter().map(remark).collect();
+        let [yes, no] = self.answers_or(["page-yes", "page-no"]);
+        let buttons = vec![button(no, Key::Back), button(yes, Key::Enter).main_if(true)];
         Dialog { title: self.title(context), remarks, buttons, ..Dialog::default() }.into()
     }
 }

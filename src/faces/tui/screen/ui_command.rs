@@ -30,6 +30,8 @@ pub enum UiCommand {
     /// Resume the unfinished attempt at a scenario, or else begin one.
     Play(Arc<Scenario>),
     Begin(Arc<Scenario>),
+    /// Begin an exam whose start screen has been accepted.
+    StartExam(Arc<Scenario>),
     /// Resume the unfinished attempt at the scenario of this name.
     Resume(String),
     /// Show this task of an exam.

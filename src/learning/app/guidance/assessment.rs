@@ -60,6 +60,20 @@ pub fn refusal(session: &Session, action: &Action) -> Option<&'static str> {
     }
 }
 
+/// The paragraphs that a candidate reads before the clock starts. `None` if it is not an exam.
+pub fn exam_rules(context: &Context<'_>, scenario: &Scenario) -> Option<Vec<String>> {
+    let spec = scenario.spec();
+    let rules = spec.assessment.filter(|it| it.kind == AssessmentKind::Exam)?;
+    let minutes = rules.time_limit.0.as_secs().div_ceil(60);
+    let values = [("minutes", minutes.into()), ("mark", rules.pass_mark.into())];
+
+    Some(vec![
+        context.read(&spec.summary).replace('`', ""),
+        context.locale.with("exam-start-rules", &values),
+        context.text("exam-start-aids"),
+    ])
+}
+
 pub fn has_questions(lesson: &Lesson) -> bool {
     (0..lesson.steps().len()).any(|step| lesson.exam_question(step).is_some())
 }
