@@ -144,7 +144,7 @@ impl Screen for AlertsScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             area,
             context.theme,

@@ -160,8 +160,13 @@ impl Screen for DnsScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let inside =
-            pane::frame(buffer, area, context.theme, &context.text("view-dns"), pane::Focus::Here);
+        let inside = pane::section(
+            buffer,
+            area,
+            context.theme,
+            &context.text("view-dns"),
+            pane::Focus::Here,
+        );
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         let Some(cluster) = context.cluster() else { return };
         let servers = cluster.name_servers();

@@ -216,7 +216,7 @@ impl EtcdScreen {
         area: Rect,
         buffer: &mut Buffer,
     ) {
-        let inside = pane::frame(buffer, area, context.theme, caption, pane::Focus::Elsewhere);
+        let inside = pane::section(buffer, area, context.theme, caption, pane::Focus::Elsewhere);
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &lines[top..]);
     }
@@ -284,8 +284,13 @@ impl Screen for EtcdScreen {
         let mut members = members(context, cluster);
         members.extend(problems(context, cluster, usize::from(area.width).saturating_sub(4)));
         let top = Rect { height: (members.len() as u16 + 2).min(area.height), ..area };
-        let inside =
-            pane::frame(buffer, top, context.theme, &context.text("view-etcd"), pane::Focus::Here);
+        let inside = pane::section(
+            buffer,
+            top,
+            context.theme,
+            &context.text("view-etcd"),
+            pane::Focus::Here,
+        );
         text::put_lines(buffer, inside, &members);
 
         let rest = Rect { y: top.bottom(), height: area.height - top.height, ..area };
@@ -306,7 +311,7 @@ impl Screen for EtcdScreen {
         left.push(Line::default());
         left.push(context.line(self.log_caption(context, cluster), Meaning::Accent));
         left.extend(log);
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             rest,
             context.theme,

@@ -163,16 +163,23 @@ impl Screen for Events {
         hits: &mut HitAreas,
     ) {
         let events = self.events(context);
-        let message_rows = 4.min(area.height / 4);
+        let last = events.len().saturating_sub(1);
+        let cursor = self.cursor.unwrap_or(last).min(last);
+
+        // The table cuts messages short, so the selected one is shown in full below it.
+        let message = events.get(cursor).map_or_else(Vec::new, |event| {
+            let object = involved_object(event).map(|key| format!("{key}: ")).unwrap_or_default();
+            let message = object + event.message.as_deref().unwrap_or_default();
+            text::wrap(&message, usize::from(area.width).saturating_sub(2))
+        });
+        let message_rows = message.len().max(4).min(usize::from(area.height / 2)) as u16;
         let list = Rect { height: area.height - message_rows, ..area };
         let caption =
             if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
         let caption = format!("{}[{}]{caption}", context.text("view-events"), events.len());
-        let inside = pane::frame(buffer, list, context.theme, &caption, pane::Focus::Here);
+        let inside = pane::section(buffer, list, context.theme, &caption, pane::Focus::Here);
 
         let height = usize::from(inside.height).saturating_sub(1);
-        let last = events.len().saturating_sub(1);
-        let cursor = self.cursor.unwrap_or(last).min(last);
         let first = scroll::first(cursor, events.len(), height);
         let mut rows: Vec<Vec<Cell>> =
             events.iter().skip(first).take(height).map(|event| Self::row(context, event)).collect();
@@ -198,17 +205,11 @@ impl Screen for Events {
         grid.paint(context.theme, (inside, first), buffer, hits);
         scroll::bar(buffer, inside, context.theme, first, events.len());
 
-        // The table cuts messages short, so the selected one is shown in full below it.
         let below = Rect { y: list.bottom(), height: message_rows, ..area };
-        if let Some(event) = events.get(cursor) {
-            let object = involved_object(event).map(|key| format!("{key}: ")).unwrap_or_default();
-            let message = object + event.message.as_deref().unwrap_or_default();
-            for (row, line) in
-                (0..).zip(text::wrap(&message, usize::from(below.width).saturating_sub(2)))
-            {
-                text::put_at(buffer, below, (1, row), &line, context.style(Meaning::Text));
-            }
-        } else {
+        for (row, line) in (0..message_rows).zip(message) {
+            text::put_at(buffer, below, (1, row), &line, context.style(Meaning::Text));
+        }
+        if events.is_empty() {
             let id = if self.filter.is_empty() { "events-none" } else { "filter-no-match" };
             pane::placeholder(buffer, inside, context.theme, &context.text(id));
         }

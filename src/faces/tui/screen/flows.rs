@@ -127,7 +127,7 @@ impl Screen for FlowsScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);
         scroll::draw_lines(buffer, inside, context.theme, self.top, &lines);
     }

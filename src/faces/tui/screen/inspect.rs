@@ -380,7 +380,7 @@ impl Screen for InspectScreen {
             .map(|inspection| format!("  {}  {}", inspection.node, inspection.ip))
             .unwrap_or_default();
         let caption = format!("{}{place}", self.key.name);
-        let frame = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
+        let frame = pane::section(buffer, area, context.theme, &caption, pane::Focus::Here);
         let Some(inspection) = inspection else {
             pane::placeholder(buffer, frame, context.theme, &context.text("inside-none"));
             return;

@@ -91,7 +91,7 @@ impl Screen for NetworkScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             area,
             context.theme,

@@ -120,7 +120,7 @@ impl Screen for QuotaScreen {
         hits: &mut HitAreas,
     ) {
         let quotas = context.objects(Kind::ResourceQuota);
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             area,
             context.theme,

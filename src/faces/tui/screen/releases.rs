@@ -177,7 +177,7 @@ impl Screen for ReleasesScreen {
         let releases = context.cluster().map(releases).unwrap_or_default();
         if releases.is_empty() {
             let inside =
-                pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+                pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
             pane::placeholder(buffer, inside, context.theme, &context.text("releases-none"));
             return;
         }
@@ -195,7 +195,7 @@ impl Screen for ReleasesScreen {
             let focus = pane::Focus::here_if(index == self.cursor);
             let caption = format!("service/{}", release.service.name);
 
-            let inside = pane::frame(buffer, pane, context.theme, &caption, focus);
+            let inside = pane::section(buffer, pane, context.theme, &caption, focus);
             hits.add(Rect { height: 1, ..pane }, Target::Row { index, opens: false });
             let available =
                 Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };

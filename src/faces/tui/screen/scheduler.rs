@@ -351,7 +351,7 @@ impl Screen for SchedulerScreen {
         let pods = self.pods(context);
         let cursor = self.cursor.min(pods.len().saturating_sub(1));
         let list = Rect { width: LIST_WIDTH.min(area.width / 3), ..area };
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             list,
             context.theme,
@@ -387,7 +387,7 @@ impl Screen for SchedulerScreen {
         let caption = pods
             .get(cursor)
             .map_or_else(|| context.text("view-scheduler"), |pod| pod.metadata.name().to_owned());
-        let inside = pane::frame(buffer, right, context.theme, &caption, pane::Focus::Elsewhere);
+        let inside = pane::section(buffer, right, context.theme, &caption, pane::Focus::Elsewhere);
         hits.add(right, Target::Pane);
         let Some(pod) = pods.get(cursor) else {
             pane::placeholder(buffer, inside, context.theme, &context.text("scheduler-none"));

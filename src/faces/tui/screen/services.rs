@@ -217,7 +217,7 @@ impl Screen for ServicesScreen {
         let keys: Vec<ObjectKey> = services.iter().map(|service| key(service)).collect();
         let cursor = self.cursor(&keys);
         let height = (services.len() as u16 + 3).min(area.height / 2).max(4).min(area.height);
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             Rect { height, ..area },
             context.theme,
@@ -242,7 +242,7 @@ impl Screen for ServicesScreen {
         let Some(service) = services.get(cursor) else { return };
         let below = Rect { y: area.y + height, height: area.height - height, ..area };
         let caption = format!("{}/{}", service.metadata.namespace(), service.metadata.name());
-        let inside = pane::frame(buffer, below, context.theme, &caption, pane::Focus::Elsewhere);
+        let inside = pane::section(buffer, below, context.theme, &caption, pane::Focus::Elsewhere);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         text::put_lines(buffer, inside, &details(context, service));
     }

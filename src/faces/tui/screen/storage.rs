@@ -190,7 +190,7 @@ impl Screen for StorageScreen {
         let title = self.title(context);
         let cursor = self.cursor.min(starts.len().saturating_sub(1));
         let Some(selected) = starts.get(cursor).and_then(|start| chain(context, start)) else {
-            let inside = pane::frame(buffer, area, context.theme, &title, pane::Focus::Here);
+            let inside = pane::section(buffer, area, context.theme, &title, pane::Focus::Here);
             return text::put_at(
                 buffer,
                 inside,
@@ -203,8 +203,13 @@ impl Screen for StorageScreen {
         // The frame and the captions take three rows.
         let wanted = u16::try_from(starts.len() + 3).unwrap_or(u16::MAX);
         let height = wanted.min(area.height.saturating_sub(DETAILS_MIN).max(5)).min(area.height);
-        let list =
-            pane::frame(buffer, Rect { height, ..area }, context.theme, &title, pane::Focus::Here);
+        let list = pane::section(
+            buffer,
+            Rect { height, ..area },
+            context.theme,
+            &title,
+            pane::Focus::Here,
+        );
         let cell = usize::from(list.width).saturating_sub(DECORATION) / Stage::ALL.len();
         let captions =
             Stage::ALL.map(|stage| text::fit(&caption(context, stage), cell, "")).join("   ");
@@ -223,7 +228,7 @@ impl Screen for StorageScreen {
         let below = Rect { y: area.y + height, height: area.height - height, ..area };
         let name =
             self.selected_object(&selected).map(|key| key.namespaced_name()).unwrap_or_default();
-        let inside = pane::frame(buffer, below, context.theme, &name, pane::Focus::Elsewhere);
+        let inside = pane::section(buffer, below, context.theme, &name, pane::Focus::Elsewhere);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         text::put_lines(buffer, inside, &self.details(context, &selected, inside.width.into()));
     }

@@ -251,13 +251,7 @@ impl Screen for Table {
             caption.push(Span::styled(format!("  /{}", self.filter), context.style(Meaning::Key)));
         }
 
-        let inside = pane::framed(
-            buffer,
-            area,
-            context.theme,
-            &Line::from(caption),
-            context.style(Meaning::FocusFrame),
-        );
+        let inside = pane::headed(buffer, area, context.theme, Line::from(caption));
 
         let height = usize::from(inside.height).saturating_sub(1);
         let cursor = self.cursor.min(objects.len().saturating_sub(1));

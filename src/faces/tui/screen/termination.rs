@@ -189,7 +189,7 @@ fn draw_termination(
         context.theme.ellipsis(),
     );
     let caption = format!("{branch}{name}  {}  {lost}", context.clock(termination.started_at));
-    let inside = pane::frame(buffer, area, context.theme, &caption, focus);
+    let inside = pane::section(buffer, area, context.theme, &caption, focus);
 
     let drawn = termination_lanes::draw(context, termination, *now, axis, inside, buffer);
     let list = Rect { y: inside.y + drawn, height: inside.height.saturating_sub(drawn), ..inside };
@@ -247,7 +247,7 @@ impl Screen for TerminationScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(shown) = self.shown(context) else {
-            let inside = pane::frame(
+            let inside = pane::section(
                 buffer,
                 area,
                 context.theme,

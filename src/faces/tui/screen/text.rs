@@ -211,7 +211,7 @@ impl Screen for TextScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height);
         let last = rows.len().saturating_sub(height);

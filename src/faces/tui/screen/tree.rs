@@ -98,7 +98,7 @@ impl Screen for Tree {
         hits: &mut HitAreas,
     ) {
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
 
         let items = self.items(context);
         let cursor = self.cursor(&items);

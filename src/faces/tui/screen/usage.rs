@@ -219,7 +219,7 @@ impl Screen for UsageScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let inside = pane::frame(
+        let inside = pane::section(
             buffer,
             area,
             context.theme,

@@ -207,7 +207,7 @@ impl Screen for UsersScreen {
     ) {
         let Some(cluster) = context.cluster() else { return };
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let identities = identities(cluster);
         let current =
             acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());

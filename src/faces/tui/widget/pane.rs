@@ -1,4 +1,4 @@
-//! A frame with a caption around an area.
+//! A caption over an area: as the heading of a view's section, or in the frame of a box.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -10,7 +10,7 @@ use ratatui::widgets::{Block, Borders, Clear, Widget};
 use podlab_app::symbols::{Glyphs, Meaning};
 
 use super::text;
-use crate::theme::Theme;
+use crate::theme::{Surface, Theme};
 
 const ASCII: border::Set<'static> = border::Set {
     top_left: "+",
@@ -34,6 +34,33 @@ impl Focus {
     pub(crate) fn here_if(has_focus: bool) -> Self {
         if has_focus { Self::Here } else { Self::Elsewhere }
     }
+}
+
+/// Draws a heading in the look of the lesson, and returns the area [`inside`] its margins.
+pub(crate) fn section(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    caption: &str,
+    focus: Focus,
+) -> Rect {
+    let style = if focus == Focus::Here { theme.strong() } else { theme.style(Meaning::Text) };
+    headed(buffer, area, theme, text::line(caption, style))
+}
+
+/// The same with a styled caption. It lies on a tinted band, or without tints before a rule.
+pub(crate) fn headed(buffer: &mut Buffer, area: Rect, theme: Theme, mut caption: Line<'_>) -> Rect {
+    let band = Rect { width: area.width.saturating_sub(1), height: area.height.min(1), ..area };
+    caption.spans.insert(0, Span::raw(" "));
+    if !theme.has_tints() {
+        let rest = usize::from(band.width).saturating_sub(caption.width() + 1);
+        let rule = format!(" {}", theme.pick("─", "-").repeat(rest));
+        caption.push_span(Span::styled(rule, theme.style(Meaning::Frame)));
+    }
+
+    buffer.set_style(band, theme.surface(Surface::Sheet));
+    text::put(buffer, band, 0, &caption);
+    inside(area)
 }
 
 /// Draws a frame and returns the area inside.

@@ -129,7 +129,7 @@ impl Screen for RackScreen {
     ) {
         let Some(hall) = context.hall() else { return };
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
 
         let rack = &hall.racks[self.rack];
         text::put(buffer, inside, 0, &summary::rack(context, hall, rack));

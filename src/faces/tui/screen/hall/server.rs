@@ -97,7 +97,7 @@ impl Screen for ServerScreen {
     ) {
         let Some(hall) = context.hall() else { return };
         let inside =
-            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
 
         let (pods, cursor) = self.pods(context);
         if pods.is_empty() {

@@ -199,7 +199,7 @@ impl Screen for RouteScreen {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let from = shown(&self.sender(context));
         let caption = format!("{from} {} {}", context.theme.pick("→", "->"), self.target(context));
-        let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
+        let inside = pane::section(buffer, area, context.theme, &caption, pane::Focus::Here);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
 
         let trace = match self.trace(context) {
