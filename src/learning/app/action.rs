@@ -8,6 +8,19 @@ use podlab_model::Kind;
 use crate::key::KeyEvent;
 use crate::topology_item::TopologyItem;
 
+/// A change of the panes in a terminal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Resize {
+    /// Enlarge the story, then the picture, and then let the step share the room again.
+    Enlarge,
+    StoryBy {
+        columns: i16,
+    },
+    ShellBy {
+        rows: i16,
+    },
+}
+
 /// The meaning of a key or a click. The front screen decides what follows from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -65,6 +78,7 @@ pub enum Action {
     NextTab,
     /// Give the shell the whole screen, or take it back.
     WholeScreen,
+    Resize(Resize),
     /// The mouse wheel, on screens where it does not do what up and down do.
     WheelUp,
     WheelDown,

@@ -129,8 +129,13 @@ fn folded(word: &str) -> String {
     word.replace([' ', '-', '_'], "").to_lowercase()
 }
 
-/// Entries that may be meant: by a slip of the finger, by a part of a name, or by their text.
 fn offers(word: &str) -> Vec<&'static Entry> {
+    search(word).into_iter().take(OFFERS_MAX).collect()
+}
+
+/// Entries that may be meant: by a slip of the finger, by a part of a name, or by their text.
+#[must_use]
+pub fn search(word: &str) -> Vec<&'static Entry> {
     let (part, lower) = (folded(word), word.to_lowercase());
     let misspelt = suggest::closest(&lower, entries().map(|entry| &*entry.name)).and_then(named);
     let in_name = entries().filter(|entry| entry.words().any(|it| folded(it).contains(&part)));
@@ -140,8 +145,8 @@ fn offers(word: &str) -> Vec<&'static Entry> {
     });
 
     let mut offers: Vec<&Entry> = Vec::new();
-    for entry in misspelt.into_iter().chain(in_name).chain(in_text) {
-        if offers.len() < OFFERS_MAX && offers.iter().all(|other| other.name != entry.name) {
+    for entry in find(word).into_iter().chain(misspelt).chain(in_name).chain(in_text) {
+        if offers.iter().all(|other| other.name != entry.name) {
             offers.push(entry);
         }
     }

@@ -10,7 +10,7 @@ use podlab_scenario::glossary;
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{keyboard, pages, reference, shell, views};
+use super::{keyboard, pages, reference, resize, shell, views};
 use crate::hit::HitArea;
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
@@ -120,6 +120,7 @@ pub(super) fn drag(ui: &mut Ui, handle: &HitArea, to: Position) {
         Target::Border(Border::Shell) => {
             let rows = layout.footer.y.saturating_sub(to.y + layout.task.height);
             let area = ui.area;
+            resize::set_enlarged(ui, false);
             ui.change_preferences(|it| it.set_shell_height(rows, area.height));
         }
         _ => unreachable!("nothing else is held"),

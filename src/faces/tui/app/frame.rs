@@ -150,7 +150,9 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
 /// The depths of those of the first `count` screens that can be seen, without the shell.
 fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -> Vec<usize> {
     if context.is_beside_program() {
-        return Vec::from_iter(Some(ui.stack.story_depth()).filter(|_| !layout.body.is_empty()));
+        let task = panes::has_reference_beside_task(context).then_some(LESSON_DEPTH);
+        let depths = task.into_iter().chain([ui.stack.story_depth()]);
+        return depths.filter(|_| !layout.body.is_empty()).collect();
     }
 
     let mut covered: Vec<Rect> = Vec::new();

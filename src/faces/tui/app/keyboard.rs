@@ -5,7 +5,7 @@
 //! the sheet waits a moment before it acts, and if a second letter follows, both are typed. The
 //! same holds on the screens that keep the keyboard.
 
-use podlab_app::action::{Action, Half, TimeCommand};
+use podlab_app::action::{Action, Half, Resize, TimeCommand};
 use podlab_app::guidance::{keys, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
@@ -18,7 +18,7 @@ use podlab_scenario::staging::{FirstView, Staging};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{App, reference, shell, views};
+use super::{App, reference, resize, shell, views};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
 
@@ -137,6 +137,7 @@ fn action_of(ui: &Ui, key: &KeyEvent) -> Option<Action> {
     }
 
     match key.code {
+        _ if let Some(resize) = resize::of_key(key) => Some(Action::Resize(resize)),
         KeyCode::Char('j' | 'k' | 'g' | 'G') => None,
         KeyCode::Esc => Some(Action::Prompt),
         KeyCode::Char(']') if key.modifiers.ctrl => Some(Action::Prompt),
@@ -210,6 +211,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
     match action {
         Action::LeaveShell if is_scripted => ui.dispatch(&Action::Help),
         Action::Prompt | Action::LeaveShell => {}
+        Action::Resize(change) => resize::execute(ui, *change),
         Action::NextPane => views::show_next(ui),
         Action::Hint | Action::Flag | Action::HandIn => {
             ui.stack.return_to_story();
@@ -237,6 +239,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
 /// The keys that are pressed several times in a row.
 fn keeps_sheet(action: &Action) -> bool {
     match keymap::topic_of(action) {
+        _ if let Action::Resize(resize) = action => *resize != Resize::Enlarge,
         Topic::Moving => true,
         Topic::Time => !matches!(action, Action::Rewind | Action::Fork),
         _ => matches!(action, Action::NextPane | Action::Cycle | Action::Delete),
@@ -260,7 +263,7 @@ fn enter(ui: &mut Ui) -> bool {
             }
             is_taken
         }
-        _ => false,
+        _ => reference::open_found(ui),
     }
 }
 

@@ -5,12 +5,14 @@ use ratatui::layout::Rect;
 
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
 use podlab_terminal::Terminal;
 
 use super::screen_stack::ScreenStack;
 use crate::cells;
 use crate::screen::panes::{self, Halves};
+use crate::screen::room::{self, SHELL_ROWS_MIN};
 use crate::screen::{BESIDE_MIN, Cover, Screen, prompt, tasks};
 use crate::screen_context::ScreenContext;
 use crate::widget::task_bar;
@@ -20,8 +22,6 @@ const FRAMED_COLUMNS_MIN: u16 = 78;
 const FRAMED_ROWS_MIN: u16 = 18;
 /// The rows that the story keeps above the shell.
 const BODY_ROWS_MIN: u16 = 3;
-/// A long task takes its rows from the shell, down to this many, and then from the story.
-const SHELL_ROWS_MIN: u16 = 6;
 /// The task of an exam takes its rows from an editor below it, down to this many. The rest scrolls.
 const EDITOR_ROWS_MIN: u16 = 9;
 
@@ -104,11 +104,18 @@ impl Layout {
             if has_task { task_bar::rows(context, area.width).min(rest.height / 3) } else { 0 };
         let (body, task) = split_below(rest, task_rows);
 
-        let wanted = context.preferences().shell_rows(area.height);
-        let extra = task_rows.saturating_sub(task_bar::ROWS_MIN);
-        // An account is read more than the shell is.
-        let wanted = if lab == Some(Shown::Account) { wanted * 2 / 3 } else { wanted };
-        let shell_rows = wanted.saturating_sub(extra).max(SHELL_ROWS_MIN);
+        let preferences = context.preferences();
+        let share = preferences.shell_rows(area.height);
+        let long_task = task_rows.saturating_sub(task_bar::ROWS_MIN);
+        let wanted = match room::of_story(context, body.as_size()) {
+            _ if context.active.is_some_and(|active| active.view().is_enlarged) => 0,
+            _ if preferences.has_chosen_shell_rows() => share,
+            // An account is read more than the shell is.
+            _ if lab == Some(Shown::Account) => (share * 2 / 3).saturating_sub(long_task),
+            Some(story) => body.height.saturating_sub(story.rows),
+            None => share.saturating_sub(long_task),
+        };
+        let shell_rows = wanted.max(SHELL_ROWS_MIN);
         Self { header, body, task, shell: Rect { y: footer.y, height: 0, ..area }, footer }
             .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
     }
@@ -149,6 +156,9 @@ impl Layout {
             (_, Cover::Bottom(rows)) => split_below(body, rows).1,
             (ScreenName::Lesson | ScreenName::Tasks, _) => body,
             _ if context.active.is_none() => body,
+            (ScreenName::Reference, _) if panes::has_reference_beside_task(context) => {
+                halves().side.unwrap_or_else(|| below_task(context, body))
+            }
             (name, _) if name.replaces_story() => halves().story,
             (name, _) => match halves() {
                 Halves { side: Some(side), .. } if panes::is_beside_story(name) => side,
@@ -157,6 +167,13 @@ impl Layout {
             },
         }
     }
+}
+
+/// The rows that the task of an exam leaves, or all of them if there are too few to share.
+fn below_task(context: &ScreenContext<'_>, body: Rect) -> Rect {
+    let task = tasks::rows_of_task(context, body).filter(|_| body.height >= FRAMED_ROWS_MIN);
+    let taken = task.map_or(0, |rows| rows.saturating_add(2).min(body.height / 2));
+    split_below(body, body.height - taken).1
 }
 
 /// What is above the last `rows` of an area, and those rows.

@@ -22,6 +22,8 @@
 //! | `editing` | saves a text that was edited outside the app |
 //! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
 //! | `layout` `frame` | where the bars and screens are; draws them |
+//! | `resize` | changes the sizes of the panes by key |
+//! | [`exam_start`] | asks before the clock of an exam starts |
 //! | [`author_pane`] | the parts of the goal, for the author of a lesson |
 
 pub mod author_pane;
@@ -47,6 +49,7 @@ mod notifier;
 mod page;
 mod pages;
 pub(crate) mod reference;
+mod resize;
 mod screen_stack;
 mod selection;
 mod session_command;

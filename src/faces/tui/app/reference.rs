@@ -1,5 +1,6 @@
 //! Opens and closes the pane of the reference.
 
+use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_scenario::glossary::Entry;
@@ -19,6 +20,15 @@ pub(crate) fn open(ui: &mut Ui, entry: Option<&'static Entry>) {
 /// The key also closes it, since enter belongs to an editor that is open.
 pub(super) fn toggle(ui: &mut Ui) {
     if is_open(ui) { ui.stack.return_to_story() } else { open(ui, None) }
+}
+
+/// Opens the first entry that the words at the prompt have found in the index, if there is one.
+pub(super) fn open_found(ui: &mut Ui) -> bool {
+    let is_found = is_open(ui) && ui.offer_at(ui.stack.story_depth(), &Action::FindNext);
+    if is_found {
+        super::shell::clear_line(ui);
+    }
+    is_found
 }
 
 pub(super) fn is_open(ui: &Ui) -> bool {

@@ -346,6 +346,7 @@ impl Ui {
         keyboard::settle(self);
         super::reference::settle(self);
         super::lab::settle(self);
+        super::views::settle(self);
         shell::settle(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);

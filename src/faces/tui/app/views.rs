@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use podlab_app::action::View;
 use podlab_app::guidance::tabs;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::tab::Tab;
 
 use super::screen_stack::LESSON_DEPTH;
@@ -23,7 +24,6 @@ pub(super) fn header(ui: &Ui) -> Header {
     let halves = panes::halves(&context, Rect { width: ui.area.width, ..context.body });
     let tabs = tabs::offered(&context, halves.side.is_some());
 
-    let is_beside = |name: ScreenName| name != ScreenName::Prompt && !name.replaces_story();
     let mut screens = ui.stack.screens().iter().skip(LESSON_DEPTH);
     let shown = screens.rfind(|it| is_beside(it.name()) && it.cover(&context) == Cover::Whole);
     let current = match shown.map(|screen| (screen.name(), screen)) {
@@ -59,4 +59,18 @@ pub(super) fn show_next(ui: &mut Ui) {
     let Header { tabs, current, .. } = header(ui);
     let place = tabs.iter().position(|tab| current == Current::Tab(*tab));
     show(ui, tabs[place.map_or(0, |place| (place + 1) % tabs.len())]);
+}
+
+/// Tells the layout when a view needs more room than the step has left to the picture.
+pub(super) fn settle(ui: &mut Ui) {
+    let context = ui.context_in(ui.area, ScreenName::Lesson);
+    let shows_table = ui.stack.screens().iter().skip(LESSON_DEPTH + 1).any(|screen| {
+        let name = screen.name();
+        is_beside(name) && !panes::is_beside_story(name) && screen.cover(&context) == Cover::Whole
+    });
+    ui.in_session(|active| active.view_mut().shows_table = shows_table);
+}
+
+fn is_beside(name: ScreenName) -> bool {
+    name != ScreenName::Prompt && !name.replaces_story()
 }

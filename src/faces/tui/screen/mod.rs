@@ -47,6 +47,7 @@ pub mod prompt;
 pub mod quota;
 pub(crate) mod reference;
 pub mod releases;
+pub(crate) mod room;
 pub mod route;
 pub mod scheduler;
 pub mod services;

@@ -4,21 +4,20 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::guidance::assessment;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
-use podlab_scenario::Lesson;
+use podlab_scenario::assessment::AssessmentKind;
 
 use super::BESIDE_MIN;
-use super::story::Story;
-use super::story_pane::text_area;
 use crate::screen_context::ScreenContext;
 use crate::theme::Surface;
 use crate::widget::text;
 
 /// On a narrower terminal, the story is a view like the others.
-const STORY_BESIDE_MIN: u16 = 80;
+pub(super) const STORY_BESIDE_MIN: u16 = 80;
 /// The widest line of a manifest in the reference, with the margins of the pane.
 const REFERENCE_COLUMNS: u16 = 52;
 const LAB_COLUMNS_MIN: u16 = 40;
@@ -52,16 +51,26 @@ pub(crate) fn halves(context: &ScreenContext<'_>, body: Rect) -> Halves {
 pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     let preferences = context.preferences();
     let usual = preferences.story_columns(body.width);
-    let Some(lesson) = context.session().map(|session| session.lesson()) else { return usual };
+    let Some(active) = context.active else { return usual };
+    let (lesson, view) = (active.session.lesson(), active.view());
     let is_editing = context.is_beside_program();
+    let is_measured = lesson.assessment().is_none() && !view.shows_table;
+    let measured = view.room.story_columns(body.width).filter(|_| is_measured);
 
-    if context.active.is_some_and(|active| active.view().shows_reference) {
-        return usual.max(REFERENCE_COLUMNS).min(body.width);
+    if view.is_enlarged && !is_editing {
+        return body.width;
+    }
+    if has_reference_beside_task(context) && body.width >= STORY_BESIDE_MIN {
+        return preferences.sheet_columns(body.width);
+    }
+    if view.shows_reference {
+        let story = measured.filter(|_| !is_editing).unwrap_or(usual);
+        return story.max(REFERENCE_COLUMNS).min(body.width);
     }
     if shown_lab(context).is_some() {
-        return usual
-            .max((body.width * 9 / 20).clamp(LAB_COLUMNS_MIN, LAB_COLUMNS_MAX))
-            .min(body.width);
+        let fitting = (body.width * 9 / 20).clamp(LAB_COLUMNS_MIN, LAB_COLUMNS_MAX);
+        let chosen = preferences.chosen_story_columns(body.width);
+        return chosen.unwrap_or(fitting).max(LAB_COLUMNS_MIN).min(body.width);
     }
     if lesson.assessment().is_some() {
         let has_picture = !lesson.is_at_base() && !keeps_keyboard(context, ScreenName::Tasks);
@@ -71,23 +80,24 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     if body.width < STORY_BESIDE_MIN {
         return body.width;
     }
-    if is_editing {
-        return usual;
-    }
 
-    // The options of a question are never cut, so a long one widens the story.
-    let fits = |width: &u16| question_fits(context, lesson, Rect { width: *width, ..body });
-    (usual..body.width).step_by(4).find(fits).unwrap_or(body.width)
+    // An editor has at least half of the columns.
+    let most = if is_editing { usual.max(body.width / 2) } else { body.width };
+    measured.unwrap_or(usual).min(most)
+}
+
+pub(super) fn is_exam(context: &ScreenContext<'_>) -> bool {
+    context.session().and_then(assessment::running) == Some(AssessmentKind::Exam)
+}
+
+/// In an exam the reference takes the place of the picture, so that the task stays in sight.
+pub(crate) fn has_reference_beside_task(context: &ScreenContext<'_>) -> bool {
+    let is_open = context.active.is_some_and(|active| active.view().shows_reference);
+    is_open && is_exam(context) && !context.is_on_page()
 }
 
 pub(crate) fn shown_lab(context: &ScreenContext<'_>) -> Option<Shown> {
     context.active?.view().lab.shown
-}
-
-fn question_fits(context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> bool {
-    let area = text_area(area);
-    let story = Story { context, lesson, option: None, columns: area.width.into() };
-    story.open_question().is_none_or(|it| it.text.lines.len() <= area.height.into())
 }
 
 /// Whether a view is made for the place of the picture, however small that is.

@@ -1,5 +1,5 @@
-//! Shows an entry of the reference, or its index, in the place of the story. There it stays in
-//! sight beside an editor.
+//! Shows an entry of the reference, or its index, in the place of the story or beside the task of
+//! an exam. It stays in sight beside an editor.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
@@ -39,7 +39,7 @@ impl ReferenceScreen {
         let Some(session) = context.session() else { return Passage::default() };
         let source = match self.entry {
             Some(entry) => reference::entry(entry, context.locale),
-            None => reference::index(session.lesson(), context.locale),
+            None => reference::searched_index(context, session.lesson()),
         };
 
         let label = (format!("{} ", context.text("docs-label")), context.style(Meaning::Key));
@@ -85,6 +85,14 @@ impl Screen for ReferenceScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        if *action == Action::FindNext && self.entry.is_none() {
+            let Some(first) = reference::found_at_prompt(context).first().copied() else {
+                return Vec::new();
+            };
+            *self = Self::new(Some(first));
+            return vec![UiCommand::Handled];
+        }
+
         let rows = text_area(context.body);
         let (count, height) = (self.passage(context, rows.width).lines.len(), rows.height.into());
 

@@ -49,8 +49,18 @@ pub(crate) struct Typeset {
     pub(super) next_lesson: Option<Range<usize>>,
 }
 
-pub(super) struct Question {
-    pub(super) text: Passage,
+/// What the shown step takes when it begins, before any answer or hint.
+pub(super) struct Need {
+    pub(super) rows: usize,
+    pub(super) question_rows: usize,
+    /// How often a line in a block of code goes on in another row.
+    pub(super) wrapped_lines: usize,
+    /// Whether that happens in a block without commands, such as a manifest.
+    pub(super) wraps_listing: bool,
+}
+
+struct Question {
+    text: Passage,
     /// The rows of each option.
     options: Vec<Range<usize>>,
 }
@@ -101,6 +111,30 @@ impl Story<'_> {
 
         let Passage { lines, code } = story.text;
         Typeset { story: RenderedStory { lines, ..story.parts }, code, next_lesson }
+    }
+
+    pub(super) fn need(&self) -> Need {
+        let (context, lesson) = (self.context, self.lesson);
+        let mut text = match lesson.scenario().spec().steps.get(lesson.shown()) {
+            Some(step) => self.markdown(context.read(&step.say)),
+            None => self.debrief(),
+        };
+        if let Some(next) = self.next_lesson() {
+            text.append_paragraph(next);
+        }
+        let question_rows = question::asked(context, lesson, lesson.shown()).map_or(0, |asked| {
+            let question = self.question(&asked, |place| (place.to_string(), Meaning::Text));
+            text.append_paragraph(question.text).len()
+        });
+
+        let blocks = text.code.iter().filter(|code| code.is_block);
+        let wrapped = |code: &Code| code.places.len().saturating_sub(code.text.lines().count());
+        Need {
+            rows: text.lines.len(),
+            question_rows,
+            wraps_listing: blocks.clone().any(|code| code.commands.is_empty() && wrapped(code) > 0),
+            wrapped_lines: blocks.map(wrapped).sum(),
+        }
     }
 
     fn add(&self, part: Part, story: &mut Draft) {
@@ -185,7 +219,7 @@ impl Story<'_> {
         story.add_remark(lines);
     }
 
-    pub(super) fn open_question(&self) -> Option<Question> {
+    fn open_question(&self) -> Option<Question> {
         self.lesson.shown_question()?;
         let asked = question::asked(self.context, self.lesson, self.lesson.shown())?;
         let marks = |place: usize| match self.option {

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
+use ratatui::style::{Modifier, Style};
 
 use podlab_app::action::Action;
 use podlab_app::guidance::{ending, question, story_commands};
@@ -112,10 +113,11 @@ impl Page {
         let end = self.next_lesson.as_ref().map_or(lines.end, |rows| rows.start).min(lines.end);
         story_links::mark_terms(&prose, lines.start..end, area, buffer, hits);
 
-        // A click on an option answers the question, also where the option has a term.
+        // A click on an option answers the question, so no term is marked in it.
         let options = self.story.question.as_ref().map_or(&[][..], |_| &self.story.options);
         for (row, line) in area.rows().zip(lines) {
             if let Some(option) = options.iter().position(|lines| lines.contains(&line)) {
+                buffer.set_style(row, Style::new().remove_modifier(Modifier::UNDERLINED));
                 hits.add(row, Target::Choice(option));
             } else if self.next_lesson.as_ref().is_some_and(|lines| lines.contains(&line)) {
                 hits.add(row, Target::Button(Action::NextLesson));
@@ -175,7 +177,7 @@ impl StoryPane {
         let is_revealed = teaching::is_revealed(lesson, lesson.shown());
         let content = Content { step: lesson.shown(), remarks, is_revealed, columns: area.width };
 
-        // The answer to a long question makes the story narrow again.
+        // The explanation stays in sight when the story gets another width.
         let is_same_step = (content.step, remarks) == (self.content.step, self.content.remarks);
         match self.position {
             _ if content == self.content => self,
@@ -189,7 +191,9 @@ impl StoryPane {
         let story = Story { context, lesson, option: self.option, columns: area.width.into() };
         let Typeset { story, code, next_lesson } = story.typeset();
 
-        let height = usize::from(area.height);
+        // The note that there is more would take the very row that the last line needs.
+        let rows = usize::from(area.height);
+        let height = rows + usize::from(story.lines.len() == story.task.start + rows + 1);
         let mut page = Page { top: story.task.start, story, code, next_lesson, height };
         let part = match self.position {
             Position::Line { top, commands } if commands == command_count(context) => {
@@ -293,8 +297,8 @@ impl StoryPane {
         let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return };
         let page = self.refreshed(lesson, area).page(context, lesson, area);
         let inside = panes::paint_ground(context, area, buffer);
-        let rows = text_area(area);
         let height = page.height as u16;
+        let rows = Rect { height, ..text_area(area) }.intersection(area);
 
         page.paint(context, page.shown(), rows, buffer, hits);
 
@@ -309,7 +313,8 @@ impl StoryPane {
             page.story.question.as_ref().is_some_and(|it| it.end > page.shown().end);
         hits.seen.must_read_on = has_more && (hides_question || is_finished);
         if has_more {
-            let row = Rect { y: rows.y + height, height: 1, ..rows }.intersection(area);
+            let y = rows.y + page.shown().len() as u16;
+            let row = Rect { y, height: 1, ..rows }.intersection(area);
             story_links::paint_more(context, row, buffer, hits);
         }
     }

@@ -10,7 +10,7 @@ use podlab_app::guidance::{ending, unmet};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::symbols::Meaning;
-use podlab_app::target::Target;
+use podlab_app::target::{Border, Target};
 use podlab_app::web::content::Content;
 use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
@@ -257,7 +257,7 @@ impl Screen for TasksScreen {
     ) {
         let Some(active) = context.active else { return };
         let Halves { story: area, side } = panes::halves(context, area);
-        if let Some(side) = side {
+        if let Some(side) = side.filter(|_| !panes::has_reference_beside_task(context)) {
             hits.add(side, Target::Pane);
             let focus = pane::Focus::here_if(self.topology.has_choice());
             self.topology.paint_in(context, side, focus, buffer, hits);
@@ -267,6 +267,9 @@ impl Screen for TasksScreen {
         }
 
         hits.add(area, Target::Pane);
+        if let Some(side) = side {
+            hits.add(Rect { x: side.x - 1, width: 1, ..side }, Target::Border(Border::Story));
+        }
         let inside = pane::below_margin(panes::paint_ground(context, area, buffer));
         let text_area = text_area(area);
         let last_top = |count: usize| self.top.min(count.saturating_sub(inside.height.into()));

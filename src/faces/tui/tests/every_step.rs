@@ -1,19 +1,26 @@
 //! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII,
 //! and once as a web page. The lessons are played at the keyboard, with their first solution. On a
-//! copy of each step, the suggestions of the prompt are followed to their end.
+//! copy of each step, the suggestions of the prompt are followed to their end. At 120×36, a step of
+//! the core course begins with its question and its subject in sight, and mostly with all its text.
 
 use std::sync::Arc;
 
+use ratatui::layout::Size as Cells;
+
 use podlab_app::action::Action;
 use podlab_app::guidance::task::{Next, Task};
+use podlab_app::picture::scene;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Glyphs;
 use podlab_app::text;
+use podlab_app::topology_item::TopologyItem;
 use podlab_engine::SimDuration;
+use podlab_scenario::course::Course;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 
 use super::learner::{Learner, Look};
 use super::{LARGE, SMALL, suggestions, web_page};
+use crate::screen::topology::scene::{Scene, Steadiness};
 use crate::theme::{Colours, Theme};
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
@@ -83,15 +90,67 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
     flaws.into_iter().map(|flaw| format!("{flaw}\n{shown}")).collect()
 }
 
+/// What the steps of the core lessons show before anything is scrolled.
+#[derive(Default)]
+struct FirstSights {
+    count: usize,
+    scrolling: Vec<String>,
+    flaws: Vec<String>,
+}
+
+impl FirstSights {
+    fn add(&mut self, learner: &mut Learner) {
+        learner.size = LARGE;
+        learner.app.set_language(Language::English);
+        let panes = learner.panes();
+        let lesson = learner.session().lesson();
+        let name = lesson.scenario().name();
+        if Course::get().is_extra(name) || lesson.is_finished() {
+            return;
+        }
+
+        let step = format!("{name} {}", lesson.shown() + 1);
+        self.count += 1;
+        self.scrolling.extend(panes.edge.contains(['┃', '#']).then(|| step.clone()));
+
+        let story = squeezed(&panes.story);
+        let question = lesson.shown_question().into_iter();
+        let mut texts = question.flat_map(|it| it.options.iter().chain([&it.ask]));
+        if !texts.all(|text| story.contains(&squeezed(text.get(Language::English)))) {
+            self.flaws.push(format!("{step}: the question is not whole\n{}", panes.screen));
+        }
+        if panes.screen.contains("[Cluster]")
+            && let Some(item) = hidden_subject(learner)
+        {
+            self.flaws.push(format!("{step}: {item:?} is out of sight\n{}", panes.screen));
+        }
+    }
+}
+
+/// A subject that a picture without bounds would draw, and that is not in the last frame.
+fn hidden_subject(learner: &Learner) -> Option<TopologyItem> {
+    let context = learner.app.ui.context(ScreenName::Prompt);
+    let whole = Scene::new(&context, Cells::new(240, 400), None, &Steadiness::default())?;
+    let subjects = scene::options(&context, learner.session()).subject;
+
+    subjects.into_iter().map(TopologyItem::Pod).find(|item| {
+        let is_seen = learner.app.hit_areas().items().any(|(seen, _)| seen == item);
+        !is_seen && whole.drawing.area_of(item).is_some()
+    })
+}
+
 fn draw_all(part: usize, parts: usize) {
     // The gate plays all of them, which takes minutes.
     let stride = if option_env!("PODLAB_GATE").is_some() { parts } else { parts * 10 };
     let mut found = Vec::new();
+    let mut sights = FirstSights::default();
 
     for scenario in catalog::all().unwrap().iter().skip(part).step_by(stride) {
         let mut steps = std::collections::BTreeSet::new();
         play(scenario, &mut |learner, command| {
-            steps.insert(learner.session().lesson().shown());
+            if steps.insert(learner.session().lesson().shown()) {
+                sights.add(learner);
+            }
             if command.is_none() {
                 found.extend(suggestions::dead_end(learner.session()));
                 let on_page = web_page::flaws(&mut learner.app).into_iter();
@@ -115,6 +174,12 @@ fn draw_all(part: usize, parts: usize) {
         if steps.len() != scenario.spec().steps.len() + 1 {
             found.push(format!("{}: only the steps {steps:?} were seen", scenario.name()));
         }
+    }
+
+    let FirstSights { count, scrolling, flaws } = sights;
+    found.extend(flaws);
+    if scrolling.len() * 10 > count {
+        found.push(format!("of {count} steps, these scroll: {scrolling:?}"));
     }
     assert!(found.is_empty(), "{} flaws\n{}", found.len(), found[..found.len().min(20)].join("\n"));
 }

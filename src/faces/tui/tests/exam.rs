@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use podlab_scenario::{Language, load};
 
+use super::learner::Learner;
 use super::mouse::{assert_shows, click, screen};
-use super::{LARGE, SCREENS, app, frame, plain};
+use super::{LARGE, SCREENS, SMALL, app, frame, plain};
 use crate::app::App;
+use crate::screen::ui_command::UiCommand;
 
 fn in_exam(language: Language) -> App {
     let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml")).unwrap();
@@ -50,5 +52,36 @@ fn no_screen_breaks_on_the_base_host_or_in_a_tiny_window() {
         for size in [(20, 8), (34, 9), (7, 2)] {
             frame(&mut app, keys, size);
         }
+    }
+}
+
+#[test]
+fn the_clock_starts_only_when_the_start_screen_is_accepted() {
+    let exam = Arc::clone(in_exam(Language::English).session().unwrap().scenario());
+    let mut learner = Learner::with(app(Language::English, plain()), SMALL);
+
+    for (key, starts) in [("esc", false), ("enter", true)] {
+        learner.app.ui.execute(UiCommand::Play(Arc::clone(&exam)));
+        let screen = learner.screen();
+        assert!(screen.contains("Start the clock") && learner.app.session().is_none(), "{screen}");
+
+        learner.press(key);
+        assert_eq!(learner.app.session().is_some(), starts);
+    }
+}
+
+#[test]
+fn the_reference_is_searched_beside_the_task_and_above_a_tall_shell() {
+    for size in [SMALL, LARGE] {
+        let mut learner = Learner::with(in_exam(Language::English), size);
+        learner.press("enter wait:1s esc /");
+        let found = learner.press("'configma'");
+        assert!(found.contains("Press enter to open configmap"), "{found}");
+
+        learner.press("enter");
+        let panes = learner.panes();
+        assert!(panes.story.contains("Create the ConfigMap"), "{}", panes.screen);
+        assert!(panes.side.contains("DOCS ConfigMap"), "{}", panes.screen);
+        assert!(learner.app.ui.layout().shell.height >= size.1 * 2 / 5);
     }
 }

@@ -29,8 +29,7 @@ fn a_question_waits_although_the_goal_is_reached() {
     let waits = [" 3/5 ", "Which program", "Type the number of your guess"];
     expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &waits);
     expect(&mut app, "enter enter", &waits);
-    expect(&mut app, "down enter", &["Not quite."]);
-    expect(&mut app, "enter", &["Goal reached. Press enter"]);
+    expect(&mut app, "down enter", &["Not quite.", "Goal reached. Press enter"]);
     expect(&mut app, "enter", &[" 4/5 "]);
     let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text())
         .unwrap()
@@ -76,7 +75,7 @@ fn a_question_waits_in_the_plain_mode_too() {
 
 #[test]
 fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
-    expect(&mut hello(), "", &["3/5 [Cluster]   "]);
+    expect(&mut hello(), "", &["3/5 [Cluster] ‖ paused"]);
     expect(&mut hello(), "4", &["3/5  Cluster [Events]"]);
     for key in "2 3 4 5 6 7 8 9 t v N T tab".split(' ') {
         expect(&mut hello(), &format!("{key} esc"), &[" 3/5 ", "[Cluster]"]);

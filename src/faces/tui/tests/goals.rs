@@ -170,7 +170,13 @@ fn a_goal_that_is_lost_says_how_and_the_way_back() {
     expect(
         &mut tea(),
         &late,
-        &["LOST", "limit of 0:30", "moment: The goal has 2", "Look back with esc and ["],
+        &[
+            "LOST",
+            "a time limit of",
+            "0:30, which ran out",
+            "moment: The goal has 2",
+            "Look back with esc and [",
+        ],
     );
 
     // Its step is not shown yet.

@@ -55,12 +55,12 @@ fn in_sandbox(keys: &str) -> App {
 #[test]
 fn a_command_of_the_story_goes_to_the_prompt_and_the_next_click_runs_it() {
     let mut app = hello();
-    click(&mut app, "kubectl run hello \\", 1);
+    click(&mut app, "nginx:1.27  │", 1);
     assert_shows(&mut app, "$ kubectl run hello --image=nginx:1.27");
     assert_shows(&mut app, "Click the command again");
     assert!(!screen(&mut app).contains("pod/hello created"));
 
-    click(&mut app, "kubectl run hello \\", 1);
+    click(&mut app, "nginx:1.27  │", 1);
     assert_shows(&mut app, "pod/hello created");
 }
 
@@ -136,6 +136,9 @@ fn the_borders_of_the_story_and_of_the_shell_can_be_dragged() {
 #[test]
 fn a_drag_over_text_copies_it_without_the_pane_beside_it() {
     let mut app = hello();
+    // In a narrower story, the first command takes two rows.
+    let picture = place(&mut app, "control plane");
+    drag(&mut app, Position { x: picture.x - 1, ..picture }, Position { x: 36, ..picture });
     let from = place(&mut app, "kubectl run hello \\");
     let to = place(&mut app, "-o wide");
     drag(&mut app, from, Position { x: to.x + 6, ..to });

@@ -1,7 +1,7 @@
 //! Draws the [`Task`] between the story and the shell. It has the same height throughout a step.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 
 use podlab_app::guidance::task::{self, Next, Task};
@@ -113,6 +113,10 @@ pub(crate) fn paint(
     let title = text::paragraph(&task.title, columns, context.theme.strong());
     let inside = Rect { x: area.x + INDENT, width: area.width.saturating_sub(INDENT), ..area };
     text::put_lines(buffer, inside, &title);
+
+    // Text can be selected, so only the blank rest of the row is a handle too.
+    let end = Position::new(title.first().map_or(0, |row| row.width() as u16 + 1), 0);
+    hits.add_text(inside, end, inside.width.into(), Target::Border(Border::Shell));
 
     let taken = (title.len() as u16).clamp(1, area.height.max(1));
     let below = Rect { y: area.y + taken, height: area.height.saturating_sub(taken), ..inside };

@@ -8,7 +8,7 @@ use podlab_session::Session;
 
 use super::assessment::{self, Way};
 use super::{instruction, story_commands};
-use crate::action::Action;
+use crate::action::{Action, Resize};
 use crate::context::Context;
 use crate::keymap::{self, Danger, Entry, Topic};
 use crate::lab::account;
@@ -77,6 +77,9 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
     };
     if active.view.shell.has_whole_screen {
         keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
+    }
+    if active.view.is_enlarged {
+        keys.extend(useful(context, [("esc z", "key-next-size", Action::Resize(Resize::Enlarge))]));
     }
     if terminal.is_some_and(|it| it.is_at_prompt_of_program()) {
         keys.push(Key::new("exit", "key-exit", None));
@@ -232,6 +235,7 @@ pub fn below_sheet(context: &Context<'_>) -> Vec<Key> {
         Key::new("esc", "key-back-to-shell", Some(Target::Key(Action::Prompt))),
         Key::new(context.symbols.pick("←↑↓→", "arrows"), "key-choose", None),
         Key::new("enter", "key-open", None),
+        Key::new(context.symbols.pick("shift-←↑↓→", "shift-arrows"), "key-resize", None),
         Key::new("?", "key-help", Some(Target::Key(Action::Help))),
     ]
 }
@@ -329,6 +333,7 @@ fn view_keys(context: &Context<'_>) -> Vec<Key> {
             ("tab", "key-next-tab-view", Action::NextPane),
             ("/", "key-docs", Action::Reference),
             (":", "key-command", Action::Command),
+            ("z", "key-enlarge", Action::Resize(Resize::Enlarge)),
             ("f4", "key-whole-screen", Action::WholeScreen),
             ("!", "key-own-shell", Action::OwnShell),
             ("K", "key-serve", Action::Serve),
@@ -373,6 +378,7 @@ pub fn is_useless(context: &Context<'_>, action: &Action) -> bool {
 
     match action {
         _ if assessment::refusal(session, action).is_some() => true,
+        Action::Resize(_) => context.is_on_page(),
         Action::Flag => running != Some(AssessmentKind::Exam),
         Action::HandIn => running.is_none(),
         Action::Why | Action::Fault => running == Some(AssessmentKind::Exam),

@@ -9,6 +9,7 @@ use super::object_cache::ObjectCache;
 use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
 use super::reading::Reading;
+use super::room::Room;
 use super::terminals::ShellPane;
 use crate::action::TimeCommand;
 use crate::compat::console::Console;
@@ -41,6 +42,11 @@ pub struct ViewState {
     pub shell: ShellPane,
     pub reading: Reading,
     pub lab: Lab,
+    pub room: Room,
+    /// Whether a table or a text is in the place of the picture, for which the room was measured.
+    pub shows_table: bool,
+    /// Whether the story and the views take turns at the whole width, above a low shell.
+    pub is_enlarged: bool,
     /// Whether an entry of the reference is in the place of the story.
     pub shows_reference: bool,
     /// The step on whose host the learner was at the last [refresh](ActiveSession::refresh).

@@ -18,5 +18,6 @@ pub mod preferences;
 pub mod preview;
 pub mod reading;
 pub mod review;
+pub mod room;
 pub mod terminals;
 pub mod tour;

@@ -54,8 +54,8 @@ pub struct Preferences {
     pub page: Option<PageSizes>,
     /// The story's share of the width, in thousandths, once its edge has been dragged.
     story_share: Option<u32>,
-    /// The shell's share of the terminal's height, in thousandths.
-    shell_share: u32,
+    /// The shell's share of the terminal's height, likewise.
+    shell_share: Option<u32>,
 }
 
 impl Default for Preferences {
@@ -65,7 +65,7 @@ impl Default for Preferences {
             keyboard: Keyboard::Script,
             page: None,
             story_share: None,
-            shell_share: 300,
+            shell_share: None,
         }
     }
 }
@@ -74,7 +74,11 @@ impl Preferences {
     /// A third, but neither too narrow for a command nor too wide to read.
     pub fn story_columns(self, width: u16) -> u16 {
         let usual = || (width / 3).clamp(28, 64).min(width);
-        self.story_share.map_or_else(usual, |share| part(width, share))
+        self.chosen_story_columns(width).unwrap_or_else(usual)
+    }
+
+    pub fn chosen_story_columns(self, width: u16) -> Option<u16> {
+        self.story_share.map(|share| part(width, share))
     }
 
     /// The tasks of an exam need more.
@@ -83,7 +87,16 @@ impl Preferences {
     }
 
     pub fn shell_rows(self, height: u16) -> u16 {
-        part(height, self.shell_share)
+        part(height, self.shell_share.unwrap_or(300))
+    }
+
+    pub fn has_chosen_shell_rows(self) -> bool {
+        self.shell_share.is_some()
+    }
+
+    /// From now on, each step shares the room again.
+    pub fn forget_sizes(&mut self) {
+        (self.story_share, self.shell_share) = (None, None);
     }
 
     /// Neither half can be dragged out of use.
@@ -92,7 +105,7 @@ impl Preferences {
     }
 
     pub fn set_shell_height(&mut self, rows: u16, height: u16) {
-        self.shell_share = share(rows, height).min(750);
+        self.shell_share = Some(share(rows, height).min(750));
     }
 }
 

@@ -1,10 +1,17 @@
 //! The entries of the reference as Markdown, for the app's pane and for the plain mode.
 
 use podlab_scenario::glossary::{self, Entry, LookupError};
+use podlab_scenario::script::Effect;
 use podlab_scenario::words::Word;
-use podlab_scenario::{Lesson, catalog};
+use podlab_scenario::{Lesson, catalog, markdown};
 
+use crate::context::Context;
+use crate::guidance::{statements, suggestion};
 use crate::locale::{Locale, LocaleExt};
+use crate::text;
+
+/// A search shows this much of each definition.
+const GIST_COLUMNS: usize = 80;
 
 /// All of an entry but its title.
 pub fn entry(entry: &Entry, locale: &Locale) -> String {
@@ -63,6 +70,35 @@ pub fn index(lesson: &Lesson, locale: &Locale) -> String {
         parts.push(format!("## {}\n{names}", chapter.title.get(language)));
     }
     parts.join("\n\n")
+}
+
+/// While the index is open, the prompt searches it. A command is still meant for the shell.
+pub fn found_at_prompt(context: &Context<'_>) -> Vec<&'static Entry> {
+    let Some(typed) = suggestion::typed(context) else { return Vec::new() };
+    let words = typed.trim();
+
+    // A word that the shell does not know counts as a change.
+    let is_command = statements::is_command(words) || Effect::of(words) != Effect::Change;
+    if is_command && glossary::named(words).is_none() {
+        Vec::new()
+    } else {
+        glossary::search(words)
+    }
+}
+
+/// What the prompt has found, or else the index.
+pub fn searched_index(context: &Context<'_>, lesson: &Lesson) -> String {
+    let found = found_at_prompt(context);
+    let Some(first) = found.first() else {
+        return format!("{} {}", context.text("docs-search"), index(lesson, context.locale));
+    };
+
+    let rows = found.iter().map(|entry| {
+        let definition = markdown::prose(&context.document(context.read(&entry.is)).nodes);
+        let gist = text::cut(definition.trim(), GIST_COLUMNS, context.symbols.pick("…", "..."));
+        format!("\n- `{}` {gist}", entry.name)
+    });
+    context.sentence("docs-found", &[("name", &first.name)]) + &rows.collect::<String>()
 }
 
 pub fn refusal(error: &LookupError, locale: &Locale) -> String {

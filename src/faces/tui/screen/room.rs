@@ -1,0 +1,181 @@
+//! Measures what the story, the picture and the shell need in a step, and shares the room.
+
+use ratatui::layout::{Rect, Size};
+
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::preferences::{CellSize, Preferences};
+use podlab_app::state::room::Occasion;
+use podlab_scenario::Lesson;
+use podlab_scenario::staging::Staging;
+
+use super::story::{Need, Story};
+use super::story_pane::text_area;
+use super::topology::scene::{Scene, Steadiness};
+use super::{BESIDE_MIN, panes, tasks};
+use crate::matrix::Density;
+use crate::screen_context::ScreenContext;
+
+pub(crate) const SHELL_ROWS_MIN: u16 = 6;
+/// The widths at which a story reads well.
+const STORY_COLUMNS_MIN: u16 = 40;
+const STORY_COLUMNS_MAX: u16 = 76;
+/// On a small terminal it may be narrower for the picture's sake: a long story, and a short one.
+const LONG_STORY_COLUMNS_MIN: u16 = 35;
+const SHORT_STORY_COLUMNS_MIN: u16 = 30;
+const PICTURE_COLUMNS_MIN: u16 = 50;
+/// The rows that a picture keeps free for what the step will create.
+const GROWTH_ROWS: u16 = 3;
+
+/// The size of the story's pane, if it shares `room` with the picture and the shell. `None` where
+/// no step says what matters. `context.body` is the whole terminal.
+pub(crate) fn of_story(context: &ScreenContext<'_>, room: Size) -> Option<CellSize> {
+    let active = context.active?;
+    let lesson = active.session.lesson();
+    let is_exam = panes::is_exam(context);
+    if lesson.is_sandbox() || active.view().shows_table || lesson.assessment().is_some() && !is_exam
+    {
+        return None;
+    }
+
+    let chosen_columns = match is_exam {
+        true => Some(panes::story_columns(context, context.body)),
+        false if room.width < panes::STORY_BESIDE_MIN => Some(room.width),
+        false => context.preferences().chosen_story_columns(room.width),
+    };
+    let occasion = Occasion {
+        terminal: CellSize { columns: context.body.width, rows: context.body.height },
+        step: if is_exam { active.task } else { lesson.shown() },
+        language: context.language(),
+        chosen_columns,
+    };
+    Some(active.view().room.get(occasion, || match chosen_columns {
+        Some(columns) if is_exam => of_task(context, room, columns),
+        _ => Step::new(context, lesson, room).best(chosen_columns),
+    }))
+}
+
+/// An exam is solved in the shell, which gets half of the rows unless the task needs them.
+fn of_task(context: &ScreenContext<'_>, room: Size, columns: u16) -> CellSize {
+    let needed = tasks::rows_of_task(context, Rect::new(0, 0, columns, room.height)).unwrap_or(0);
+    let rows = needed.saturating_add(1).clamp(room.height / 2, room.height - room.height / 3);
+    CellSize { columns, rows }
+}
+
+struct Step<'s> {
+    context: &'s ScreenContext<'s>,
+    lesson: &'s Lesson,
+    width: u16,
+    /// The rows of story and picture: if the story is short, beside the usual shell, and at most.
+    least_rows: u16,
+    usual_rows: u16,
+    most_rows: u16,
+    /// The columns of the story: beside a picture that has all its words, and at most.
+    easy_columns: u16,
+    most_columns: u16,
+    /// Beside the narrowest picture whose Pods are cards with whole names.
+    snug_columns: u16,
+}
+
+/// What is wrong with a width of the story, the worst first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Cost {
+    hidden_rows: usize,
+    /// What the shell and the picture give up, and the lines of code that wrap, in columns.
+    strain: usize,
+    rows: u16,
+    columns: u16,
+}
+
+impl<'s> Step<'s> {
+    fn new(context: &'s ScreenContext<'s>, lesson: &'s Lesson, room: Size) -> Self {
+        let shell = Preferences::default().shell_rows(context.body.height);
+        let usual_rows = room.height.saturating_sub(shell.max(SHELL_ROWS_MIN));
+        let most_rows = room.height.saturating_sub((shell - shell * 3 / 10).max(SHELL_ROWS_MIN));
+
+        // A picture with all its details in fewer rows leaves the others to the shell.
+        let few_rows = usual_rows - usual_rows / 5;
+        let probe = Size::new(room.width - room.width / 3, few_rows.saturating_sub(GROWTH_ROWS));
+        let has_view = context.hall().is_some()
+            || Staging::of(lesson.scenario(), lesson.shown()).is_some_and(|it| it.view.is_some());
+        let scene = Scene::new(context, probe, None, &Steadiness::default()).filter(|_| !has_view);
+        let is_small = scene.as_ref().is_some_and(|it| it.drawing.density <= Density::Full);
+
+        // The picture has a column of names, and a lane for each node.
+        let lanes = scene.map_or(4, |it| it.picture.lanes.len().clamp(2, 4)) as u16;
+        let cards = if lanes == 2 { 45 } else { 14 + 12 * lanes };
+        let beside = |picture: u16| {
+            room.width.saturating_sub(picture).clamp(STORY_COLUMNS_MIN, STORY_COLUMNS_MAX)
+        };
+        Self {
+            context,
+            lesson,
+            width: room.width,
+            least_rows: if is_small && room.width >= BESIDE_MIN { few_rows } else { usual_rows },
+            usual_rows,
+            most_rows,
+            easy_columns: beside(20 + 18 * lanes.max(3)),
+            most_columns: beside(cards.max(PICTURE_COLUMNS_MIN)),
+            snug_columns: room.width.saturating_sub(cards),
+        }
+    }
+
+    fn best(&self, chosen_columns: Option<u16>) -> CellSize {
+        // A story of pages is long, and scrolls at any size.
+        if self.lesson.scenario().pages().is_some() {
+            let columns = chosen_columns.unwrap_or(self.easy_columns);
+            return CellSize { columns, rows: self.usual_rows };
+        }
+
+        let usual = Preferences::default().story_columns(self.width);
+        let least = chosen_columns.unwrap_or(usual.clamp(STORY_COLUMNS_MIN, self.most_columns));
+        let most = chosen_columns.unwrap_or(self.most_columns);
+        let best = (least..=most).step_by(2).filter_map(|columns| self.cost(columns)).min();
+        let best = self.beside_cards().filter(|_| chosen_columns.is_none()).or(best);
+
+        // The options of a question are never cut, so a long one takes columns from the picture.
+        match best.or_else(|| (most..self.width).step_by(4).find_map(|it| self.cost(it))) {
+            Some(Cost { rows, columns, .. }) => CellSize { columns, rows },
+            None => CellSize { columns: self.width, rows: self.most_rows },
+        }
+    }
+
+    /// On a small terminal the picture keeps its cards, unless that wraps a manifest or makes the
+    /// story scroll.
+    fn beside_cards(&self) -> Option<Cost> {
+        let columns = self.snug_columns;
+        let is_narrow = (SHORT_STORY_COLUMNS_MIN..STORY_COLUMNS_MIN).contains(&columns);
+        if !is_narrow || self.need(columns).wraps_listing {
+            return None;
+        }
+
+        let scrolls_anyway = self.cost(STORY_COLUMNS_MIN).is_some_and(|it| it.hidden_rows > 0);
+        let may_scroll = scrolls_anyway && columns >= LONG_STORY_COLUMNS_MIN;
+        self.cost(columns).filter(|it| it.hidden_rows == 0 || may_scroll)
+    }
+
+    fn need(&self, columns: u16) -> Need {
+        let columns = text_area(Rect::new(0, 0, columns, 0)).width.into();
+        Story { context: self.context, lesson: self.lesson, option: None, columns }.need()
+    }
+
+    /// `None` if the question does not fit.
+    fn cost(&self, columns: u16) -> Option<Cost> {
+        let need = self.need(columns);
+        let height = |rows| usize::from(text_area(Rect::new(0, 0, columns, rows)).height);
+        // A story that ends there may use the row that says when there is more.
+        let hidden_rows = need.rows.saturating_sub(height(self.most_rows) + 1);
+
+        // A small shell gives no row to a story that would scroll all the same.
+        let (least, wanted) = match hidden_rows > 0 && self.width < BESIDE_MIN {
+            true => (self.usual_rows, need.question_rows),
+            false => (self.least_rows, need.rows),
+        };
+        let rows = (least..self.most_rows).find(|rows| height(*rows) >= wanted);
+        let rows = rows.unwrap_or(self.most_rows);
+
+        let strain = 4 * usize::from(rows.saturating_sub(self.usual_rows))
+            + usize::from(columns.saturating_sub(self.easy_columns))
+            + 4 * need.wrapped_lines;
+        (need.question_rows <= height(rows)).then_some(Cost { hidden_rows, strain, rows, columns })
+    }
+}
