@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
+use podlab_classroom::failures::{self, FailureOrder};
 use podlab_classroom::guests::{self, Merge};
 use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
@@ -112,6 +113,7 @@ struct Plea {
     wish: Option<Wish>,
     // These count only in a teacher's request.
     grant: Option<Grant>,
+    failure: Option<FailureOrder>,
     merge: Option<Merge>,
     extend_to: Option<u64>,
 }
@@ -120,7 +122,9 @@ impl Plea {
     fn into_teachers_event(self, client: ClientId) -> Result<Option<Event>, Refusal> {
         let wish = self.wish.map(|wish| Event::of_wish(wish, None)).transpose()?;
         let grant = self.grant.map(|grant| Event::Grant(client, grant));
-        Ok(wish.or(grant).or(self.merge.map(Event::Merge)).or(self.extend_to.map(Event::ExtendTo)))
+        let failure = self.failure.map(|order| Event::Failure(client, order));
+        let merge = self.merge.map(Event::Merge);
+        Ok(wish.or(grant).or(failure).or(merge).or(self.extend_to.map(Event::ExtendTo)))
     }
 }
 
@@ -320,6 +324,7 @@ impl Server {
             stamp.programme = class.programme_view(Some(seat), since);
             sitting::stamp_for_seat(&mut stamp, &class, view.attempt.id, now());
             guests::stamp_for_seat(&mut stamp, &class, seat);
+            failures::stamp_for_seat(&mut stamp, &class, view.attempt.id);
             Stamped { view, stamp }
         };
 

@@ -1,5 +1,6 @@
 //! The actions that keys stand for, the views, and the commands about time and about a class.
 
+use podlab_classroom::failures::Deed;
 use podlab_classroom::guests::Merge;
 use podlab_classroom::protocol::{Order, SeatId};
 use podlab_engine::SimTime;
@@ -382,4 +383,6 @@ pub enum ClassCommand {
         hours: u32,
     },
     Merge(Merge),
+    /// For the seats that orders go to.
+    SendFailure(Deed),
 }

@@ -10,6 +10,7 @@ use podlab_scenario::{Scenario, class_exam, load_stored};
 use podlab_session::Session;
 use podlab_session::attempt::{Attempt, KeyLayout, Recorder, Replay, Summary, with_layout};
 
+use super::failures::Inbox;
 use super::handout::Disclosed;
 use super::protocol::{
     AttemptCursor, AttemptId, AttemptView, ClientId, Instruction, Status, Upload,
@@ -32,6 +33,8 @@ pub struct AttemptCopy {
     scenario: String,
     disclosed: Disclosed,
     instructions: Vec<Instruction>,
+    #[serde(default)]
+    pub(super) failures: Inbox,
     /// What the server has acknowledged.
     remote: Transcript,
     /// What this client has, including inputs that are not uploaded yet.
@@ -107,6 +110,7 @@ impl AttemptCopy {
                     scenario: String::new(),
                     disclosed: Disclosed::default(),
                     instructions: Vec::new(),
+                    failures: Inbox::default(),
                     remote: Transcript::default(),
                     local: view.delta.rest.clone(),
                     status: view.status.clone(),
@@ -156,6 +160,7 @@ impl AttemptCopy {
         if is_foreign {
             self.local = self.remote.clone();
             self.status = view.status;
+            self.failures.foreign_revision = self.remote.revision;
         }
     }
 
@@ -177,6 +182,7 @@ impl AttemptCopy {
             .take_while(|(old, new)| old == new)
             .count();
         self.status.instructions_done = self.status.instructions_done.min(kept);
+        self.failures.foreign_revision = self.failures.foreign_revision.min(self.remote.revision);
     }
 
     /// Drops the local transcript in favour of what another client has written.

@@ -9,6 +9,7 @@ use podlab_engine::{SortedMap, SortedSet};
 use podlab_session::attempt::{ClassRecord, Header, Summary, of_class_exam};
 
 use super::arrangements::Arrangements;
+use super::failures::SentDeed;
 use super::graded::Graded;
 use super::handout::{ClassLesson, Disclosed};
 use super::papers::{self, LoadedPapers};
@@ -88,6 +89,9 @@ pub(super) struct Teacher {
     /// The same for extra time.
     #[serde(default)]
     pub last_grant: u64,
+    /// The same for the failures of the lab.
+    #[serde(default)]
+    pub last_failure: u64,
     pub watched: Option<SeatId>,
 }
 
@@ -128,6 +132,8 @@ pub struct SeatAttempt {
     /// The client that wrote last.
     pub(super) author: Option<ClientId>,
     pub(super) instructions: Vec<Instruction>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) failures: Vec<SentDeed>,
     /// When the seat last finished a step, moved later by the pauses since then.
     pub(super) progress_at: u64,
     #[serde(default)]

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::arrangements::Arrangements;
 use super::class::{Class, Seat};
+use super::failures::FailureOrder;
 use super::graded::Graded;
 use super::guests::Merge;
 use super::handout::ClassLesson;
@@ -51,6 +52,7 @@ pub enum Event {
     /// The seats may read the answers of the exam with this name.
     Release(String),
     Grant(ClientId, Grant),
+    Failure(ClientId, FailureOrder),
     Merge(Merge),
     /// The class is open until this instant, even if it had ended.
     ExtendTo(u64),
@@ -170,6 +172,7 @@ impl Event {
             }
             Self::Release(exam) => class.release(exam)?,
             Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
+            Self::Failure(teacher, order) => class.send_failure(now, teacher, order)?,
             Self::Merge(merge) => class.merge(now, merge)?,
             Self::ExtendTo(ends_at) => class.extend(now, ends_at)?,
 

@@ -11,7 +11,7 @@
 //! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `actions`, `view`,
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
-//! [`roster`], [`guests`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`].
+//! [`roster`], [`guests`], [`failures`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`].
 
 mod actions;
 pub mod arrangements;
@@ -22,6 +22,7 @@ pub mod connection;
 pub mod countdown;
 pub mod event;
 mod exam;
+pub mod failures;
 pub mod graded;
 pub mod guests;
 pub mod handout;

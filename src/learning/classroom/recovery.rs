@@ -19,6 +19,7 @@ use podlab_session::attempt::{self, scenario_hash};
 use super::class::{Class, Seat};
 use super::countdown::ExamClock;
 use super::event::{Event, no_such_seat};
+use super::failures::SentDeed;
 use super::guests::Enrolled;
 use super::programme::ProgrammeView;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
@@ -108,6 +109,9 @@ pub struct Stamp {
     /// For a seat.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub(super) is_guest: bool,
+    /// For a seat.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) failures: Vec<SentDeed>,
     /// For a teacher, unless the client has it as it is now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) enrolled: Option<Enrolled>,
@@ -200,6 +204,7 @@ impl Class {
             exam_clock: None,
             deadlines: Vec::new(),
             is_guest: false,
+            failures: Vec::new(),
             enrolled: None,
         }
     }

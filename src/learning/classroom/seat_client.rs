@@ -189,7 +189,6 @@ impl SeatClient {
         let clock = stamp.as_ref().and_then(|stamp| stamp.exam_clock);
         self.countdown = clock.map(|clock| Countdown::corrected(self.countdown, clock));
 
-        let receipt = stamp.and_then(|stamp| stamp.receipt);
         let is_claimed = view.attempt.writer == Some(self.ids[0]);
         let id = view.attempt.id;
         AttemptCopy::receive(
@@ -198,8 +197,11 @@ impl SeatClient {
             &self.ids,
             self.connection.key_layout,
         );
-        if receipt.is_some() && self.attempt.as_ref().is_some_and(|attempt| attempt.id == id) {
-            self.connection.known.receipt = receipt;
+        if let Some((attempt, stamp)) = self.attempt.as_mut().filter(|it| it.id == id).zip(stamp) {
+            attempt.failures.receive(stamp.failures);
+            if stamp.receipt.is_some() {
+                self.connection.known.receipt = stamp.receipt;
+            }
         }
 
         if is_claimed {

@@ -13,6 +13,7 @@ use podlab_scenario::{Scenario, load_stored};
 use super::attempt_copy::AttemptCopy;
 use super::class::AWAY_SECONDS;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
+use super::failures::{Deed, FailureOrder};
 use super::guests::{Enrolled, Merge};
 use super::programme::{ProgrammeView, Wish};
 use super::protocol::{
@@ -71,6 +72,7 @@ struct SentOrder {
 enum Plea {
     Wish(Wish),
     Grant(Grant),
+    Failure(FailureOrder),
     Merge(Merge),
     ExtendTo(u64),
 }
@@ -102,6 +104,12 @@ pub enum Need {
 pub fn give_extra_time(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, minutes: u32) {
     client.serial += 1;
     client.wishes.push_back(Plea::Grant(Grant { serial: client.serial, seats, minutes }));
+}
+
+/// Causes or undoes a failure of the lab at these seats, or at all.
+pub fn send_failure(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, deed: Deed) {
+    client.serial += 1;
+    client.wishes.push_back(Plea::Failure(FailureOrder { serial: client.serial, seats, deed }));
 }
 
 /// Gives a guest's work to a person on the roster.
@@ -285,8 +293,8 @@ impl TeacherClient {
         let old_seats = std::mem::take(&mut self.seats);
         let unsent = std::mem::take(&mut self.queue);
         let watched = self.watched.take();
-        // The numbers in a grant may be those of other seats now.
-        self.wishes.retain(|plea| !matches!(plea, Plea::Grant(_)));
+        // The numbers in these may be those of other seats now.
+        self.wishes.retain(|plea| !matches!(plea, Plea::Grant(_) | Plea::Failure(_)));
         self.attempt = None;
         self.lessons.clear();
         self.merge(view);

@@ -195,7 +195,7 @@ impl Follower {
         let mut has_script = false;
         for entry in entries.iter().skip(seen) {
             let Input::Script(script) = &entry.input else { continue };
-            match Purpose::of(script) {
+            match Purpose::of(&entry.input) {
                 Some(Purpose::Break { failure, site }) => {
                     self.note_break(session, &failure, site.as_deref(), script.number)
                 }

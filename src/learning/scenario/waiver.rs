@@ -4,6 +4,7 @@
 use podlab_cluster::{Fault, Input};
 use podlab_engine::SortedSet;
 
+use crate::failure::Purpose;
 use crate::lesson::Lesson;
 use crate::scenario::Scenario;
 
@@ -19,7 +20,11 @@ pub(super) struct Waiver {
 impl Waiver {
     pub(super) fn note_input(&mut self, input: &Input) {
         let is_teachers = std::mem::take(&mut self.is_announced);
-        self.is_granted |= is_teachers && matches!(input, Input::Fault(it) if !is_repair(it));
+        self.is_granted |= is_teachers
+            && match input {
+                Input::Fault(fault) => !is_repair(fault),
+                other => matches!(Purpose::of(other), Some(Purpose::Break { .. })),
+            };
     }
 
     /// To be called when the goal of a step is about to be lost. Returns whether it stays open.
@@ -44,12 +49,16 @@ pub fn saved_steps(lesson: &Lesson) -> impl Iterator<Item = usize> {
 /// Whether a fault, if the teacher sends it, lifts a condition of this scenario.
 #[must_use]
 pub fn is_granted_by(fault: &Fault, scenario: &Scenario) -> bool {
+    !is_repair(fault) && has_conditions(scenario)
+}
+
+/// Whether a goal of the scenario has a condition that a teacher's fault lifts.
+#[must_use]
+pub fn has_conditions(scenario: &Scenario) -> bool {
     let spec = scenario.spec();
     let mut goals = spec.steps.iter().filter_map(|step| step.goal.as_ref());
     // An assessment has no use for either field.
-    spec.assessment.is_none()
-        && !is_repair(fault)
-        && goals.any(|goal| goal.always.is_some() || goal.within.is_some())
+    spec.assessment.is_none() && goals.any(|goal| goal.always.is_some() || goal.within.is_some())
 }
 
 #[must_use]

@@ -8,6 +8,7 @@ use podlab_cluster::{Fault, FaultError, Input};
 use podlab_engine::SimTime;
 use podlab_engine::journal::Entry;
 use podlab_scenario::LessonAction;
+use podlab_scenario::failure::{Script, Starter};
 
 use super::note::Note;
 use super::session::Session;
@@ -26,6 +27,13 @@ impl TeachersTurns {
     pub fn contain(&self, at: SimTime) -> bool {
         self.0.iter().any(|turn| turn.contains(&at))
     }
+}
+
+/// Starts a script of the lab that the teacher sends while the learner plays.
+pub fn run_teachers_script(session: &mut Session, script: Script) {
+    session.copy_files_to_workstation();
+    session.journal_and_apply(Note::TeachersFault.to_input());
+    session.journal_and_apply(script.into_input(session.cluster(), Starter::Learner));
 }
 
 impl Session {

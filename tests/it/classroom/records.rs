@@ -1,6 +1,7 @@
 //! What the teacher does at a seat is not the learner's.
 
 use podlab::engine::SimDuration;
+use podlab::model::Pod;
 use podlab::scenario::LessonAction;
 
 use super::server::TASKS;
@@ -56,7 +57,7 @@ fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     take_over(&mut room);
     room.does(TEACHER, "; 'create namespace shown' enter", "shown created");
     room.does(TEACHER, "esc q", "Keys act on everybody");
-    room.does(TEACHER, "x enter", "Sending");
+    room.does(TEACHER, "x down enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
     let ending =
@@ -123,7 +124,7 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
     let mut room = Room::with(&[ALWAYS]);
     let ada = room.join_in_second_lesson("Ada", "Keep it steady");
     room.does(TEACHER, "", "Ada .*steady");
-    room.does(TEACHER, "x enter", "(?s)allows no.*interruption.*Send the fault");
+    room.does(TEACHER, "x down enter", "(?s)allows no.*interruption.*Send the fault");
     room.does(TEACHER, "enter", "Sending");
     room.does(ada, "", "(?s)The teacher did this.*no goal");
 
@@ -141,11 +142,44 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
 }
 
 #[test]
+fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_undoes_it() {
+    let mut room = Room::with(&[ALWAYS]);
+    let ada = room.join_in_second_lesson("Ada", "Keep it steady");
+    room.does(TEACHER, "", "Ada .*steady");
+    let send_pending = |room: &mut Room| {
+        room.does(TEACHER, "x enter", "A Pod stays Pending");
+        room.does(TEACHER, "enter", "(?s)allows no.*interruption");
+        room.does(TEACHER, "enter", "Sending");
+    };
+    let pending = |room: &mut Room| {
+        let session = room.apps[ada].session_mut().unwrap();
+        session.run_for(SimDuration::from_secs(10));
+        session.cluster().all::<Pod>().iter().filter(|pod| pod.node_name().is_empty()).count()
+    };
+
+    send_pending(&mut room);
+    room.does(ada, "", "cannot happen in your cluster");
+
+    press(&mut room.apps[ada], "; 'create deployment web --image=nginx:1.27' enter wait:20s esc");
+    send_pending(&mut room);
+    room.does(ada, "", "The teacher did this to your cluster: A Pod stays Pending");
+    assert_eq!(pending(&mut room), 1);
+
+    room.does(TEACHER, "x enter up enter", "Sending");
+    room.does(ada, "", "has undone this failure");
+    assert_eq!(pending(&mut room), 0);
+
+    room.does(ada, "; 'create configmap flag' enter esc", "(?s)Steady to the end.*Handed in");
+    let csv = room.server.page("Results", "results.csv");
+    assert!(csv.contains("Ada,steady,true,1,1,"), "{csv}");
+}
+
+#[test]
 fn a_repair_of_the_teacher_excuses_nothing() {
     let mut room = Room::with(&[ALWAYS]);
     let ada = room.join_in_second_lesson("Ada", "Keep it steady");
     room.does(TEACHER, "", "Ada .*steady");
-    room.does(TEACHER, "x down enter", "Sending");
+    room.does(TEACHER, "x down down enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
     press(&mut room.apps[ada], "; 'fault node-down node-1' enter wait:2s");

@@ -69,6 +69,11 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
                 teacher_client::extend_class(&mut teacher.client, hours);
                 notifier.show(sending(teacher, locale), Meaning::Good);
             }
+            ClassCommand::SendFailure(deed) => {
+                let seats = teacher.targets();
+                teacher_client::send_failure(&mut teacher.client, seats, deed);
+                notifier.show(sending(teacher, locale), Meaning::Good);
+            }
             ClassCommand::Merge(merge) => teacher_client::merge_seats(&mut teacher.client, merge),
             ClassCommand::ToggleSharing => teacher.toggle_sharing(),
             ClassCommand::End => teacher.client.end(),

@@ -4,11 +4,13 @@ use podlab_app::action::{ClassCommand, TimeCommand};
 use podlab_app::class::{ClassLink, Role};
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_app::wording::fault_effect;
 use podlab_classroom::attempt_copy::{AttemptCopy, Update};
+use podlab_classroom::failures::{self, Deed};
 use podlab_classroom::protocol::{AttemptId, Instruction};
 use podlab_engine::SimDuration;
 use podlab_scenario::waiver;
@@ -64,10 +66,11 @@ pub(super) fn sync(ui: &mut Ui, wall_micros: u64) {
 
     while let Some(instruction) = link(ui).attempt().and_then(AttemptCopy::take_instruction) {
         follow_instruction(ui, instruction);
-        // At once, so that the server learns of the instruction's effect and its end together.
-        if let Some(class) = &mut ui.class {
-            class.record_now(ui.active.as_ref().map(|active| &active.session));
-        }
+        record_now(ui);
+    }
+    while let Some(deed) = link(ui).attempt().and_then(failures::take) {
+        obey(ui, &deed);
+        record_now(ui);
     }
 
     if let Some(class) = &mut ui.class {
@@ -173,6 +176,21 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
         ui.latest_command() != command_before || ui.last_invocation() != invocation_before;
     if has_run_more && is_at_story && ui.preferences.keyboard == Keyboard::Script {
         ui.stack.open_prompt("");
+    }
+}
+
+/// The server has to learn of the effect of a teacher's order and of its end together.
+fn record_now(ui: &mut Ui) {
+    if let Some(class) = &mut ui.class {
+        class.record_now(ui.active.as_ref().map(|active| &active.session));
+    }
+}
+
+fn obey(ui: &mut Ui, deed: &Deed) {
+    let active = ui.active.as_mut().expect("failures go to a session that is played");
+    if let Some(text) = active.with_lab(|lab, session| lab.obey(session, deed, &ui.locale)) {
+        ui.settle();
+        ui.notifier.show(text, Meaning::Warning);
     }
 }
 

@@ -2,10 +2,15 @@
 
 use std::sync::Arc;
 
+use podlab_classroom::failures::Deed;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::{Account, Follower, Trouble};
-use podlab_scenario::failure::{Change, Plan, Protection, Script, Starter};
-use podlab_session::Session;
+use podlab_scenario::failure::{self, Change, Failure, Plan, Protection, Script, Starter};
+use podlab_scenario::waiver;
+use podlab_session::{Session, teacher};
+
+use super::words;
+use crate::locale::{Locale, LocaleExt};
 
 /// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
 const SIGNALS_PER_FRAME: u64 = 2_000;
@@ -109,6 +114,37 @@ impl Lab {
             }
             LabCommand::ShowAccount => {}
         }
+    }
+
+    /// Does what the teacher of a class has sent, and returns what to tell the learner.
+    pub fn obey(&mut self, session: &mut Session, deed: &Deed, locale: &Locale) -> Option<String> {
+        session.look_at_present();
+        // A script that was started in this same instant has to have taken its number.
+        session.run_for(SimDuration::from_micros(1));
+        self.follower.expect_failure(session);
+
+        let scenario = Arc::clone(session.scenario());
+        let tell = |id, it: &Failure| locale.sentence(id, &[("fault", words::title(locale, it))]);
+        let (script, text) = match deed {
+            Deed::Cause(name) => {
+                // At its own pace, a seat may be in a lesson that does not define this failure.
+                let failure = failure::find(&scenario, name).ok()?;
+                let Ok(plan) = Plan::new(failure, session.cluster(), None) else {
+                    return Some(tell("class-failure-impossible", failure));
+                };
+                let is_waived = waiver::has_conditions(&scenario);
+                let id = if is_waived { "class-fault-excused" } else { "class-fault" };
+                (Script::to_break(&plan), tell(id, failure))
+            }
+            Deed::UndoLast => {
+                let plan = self.follower.broken().last()?;
+                (self.follower.to_undo(plan, &[]), tell("class-failure-undone", &plan.failure))
+            }
+        };
+
+        teacher::run_teachers_script(session, script);
+        self.follower.follow(session);
+        Some(text)
     }
 
     /// A cure is the repair itself. A protection is put in place after the repair.

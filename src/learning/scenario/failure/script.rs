@@ -61,7 +61,8 @@ impl Starter {
 
 impl Purpose {
     #[must_use]
-    pub fn of(script: &ScriptInput) -> Option<Self> {
+    pub fn of(input: &Input) -> Option<Self> {
+        let Input::Script(script) = input else { return None };
         let (failure, site) = (script.arguments.get(1).cloned(), script.arguments.get(2).cloned());
         match script.arguments.first()?.as_str() {
             BREAK => Some(Self::Break { failure: failure?, site }),
@@ -74,6 +75,16 @@ impl Purpose {
     #[must_use]
     pub fn to_undo(plan: &Plan) -> Self {
         Self::Undo { failure: plan.failure.name.clone(), site: plan.site_name() }
+    }
+
+    /// The command that causes the same failure. A repair has none.
+    #[must_use]
+    pub fn command(&self) -> Option<String> {
+        match self {
+            Self::Break { failure, site: Some(site) } => Some(format!("fault {failure} {site}")),
+            Self::Break { failure, site: None } => Some(format!("fault {failure}")),
+            Self::Undo { .. } | Self::Protect => None,
+        }
     }
 
     fn into_arguments(self) -> Vec<String> {

@@ -3,6 +3,7 @@
 use podlab_apiserver::Verb;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimTime, Sort};
+use podlab_scenario::failure::Purpose;
 use podlab_scenario::script::Effect;
 use podlab_scenario::{GoalState, Lesson, file_changes};
 
@@ -105,7 +106,9 @@ impl<'s> Actions<'s> {
     fn is_teachers_mistake(&self, step: usize, at: SimTime) -> bool {
         let change = self.last_change(step, at);
         let faults = self.session.authored_inputs().filter(|(_, entry)| {
-            matches!(entry.input, Input::Fault(_)) && entry.at <= at && Some(entry.at) >= change
+            let is_fault =
+                matches!(entry.input, Input::Fault(_)) || Purpose::of(&entry.input).is_some();
+            is_fault && entry.at <= at && Some(entry.at) >= change
         });
 
         match faults.last() {
@@ -194,6 +197,7 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
         Input::Fault(fault) => {
             vec![format!("fault {} {}", fault.name(), fault.target()).trim_end().to_owned()]
         }
+        Input::Script(_) => Vec::from_iter(Purpose::of(input).and_then(|it| it.command())),
         Input::Api { request, .. }
             if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) =>
         {

@@ -12,6 +12,7 @@ use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::{self, quoted};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known, yaml};
+use podlab_scenario::failure::Purpose;
 use podlab_scenario::{Command, LessonAction, fault_syntax};
 
 use super::shell;
@@ -78,6 +79,10 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
                     fault_syntax::to_text(&by_label(past.cluster(), fault.clone()))
                 ));
             }
+            input if let Some(purpose) = Purpose::of(input) => match purpose.command() {
+                Some(command) => add(command),
+                None => _ = omitted.insert("the repairs that were chosen in the lab".to_owned()),
+            },
             Input::Api { request, .. }
                 if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) =>
             {

@@ -6,12 +6,13 @@ use podlab_app::action::ClassCommand;
 use podlab_app::class::teacher::Teacher;
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::wording::fault_effect;
+use podlab_classroom::failures::Deed;
 use podlab_classroom::guests::{self, Merge};
 use podlab_classroom::programme::{ListedLesson, Pace};
 use podlab_classroom::protocol::{Instruction, Order, SeatRow, grouped};
 use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::waiver;
+use podlab_scenario::{Scenario, failure, waiver};
 use podlab_session::{ComponentName, Fault, Input, Session};
 
 use super::seat_menu::ask_first;
@@ -274,16 +275,43 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
             None => (label, send),
         }
     });
-    Menu::new(titled("class-break", teacher, locale), items.collect())
+
+    // An exam and the hall have no lab, and whoever has taken a seat over uses its own list.
+    let has_lab = |it: &Scenario| it.spec().assessment.is_none() && !it.has_hosts();
+    let named = lesson.filter(|it| has_lab(it) && !teacher.has_taken_over()).map(|lesson| {
+        let menu = named_failures(lesson, teacher, locale);
+        (locale.text("class-named-failure"), UiCommand::Open(Box::new(menu)))
+    });
+    Menu::new(titled("class-break", teacher, locale), named.into_iter().chain(items).collect())
         .with_note(locale.text("class-fault-note"))
+}
+
+fn named_failures(lesson: &Scenario, teacher: &Teacher, locale: &Locale) -> Menu {
+    let send = |deed| UiCommand::Class(ClassCommand::SendFailure(deed));
+    let is_waived = lessons_at_work(teacher).into_iter().any(waiver::has_conditions);
+
+    let mut items = vec![(locale.text("class-undo-failure"), send(Deed::UndoLast))];
+    for failure in failure::all(lesson) {
+        let mut command = send(Deed::Cause(failure.name.clone()));
+        if is_waived {
+            command = confirmed("class-confirm-fault", command, teacher, locale);
+        }
+        items.push((locale.read(&failure.title).to_owned(), command));
+    }
+    Menu::new(titled("class-break", teacher, locale), items)
+        .with_cursor(1)
+        .with_note(locale.text("class-failure-note"))
+}
+
+/// Of the seats that orders go to.
+fn lessons_at_work(teacher: &Teacher) -> Vec<&Scenario> {
+    let working = teacher.target_rows().into_iter().filter(|seat| !seat.is_finished);
+    working.filter_map(|seat| teacher.client.lessons.get(seat.lesson)).map(AsRef::as_ref).collect()
 }
 
 /// The text id of what the teacher has to know first, if a fault bears on the points.
 fn fault_warning(teacher: &Teacher, fault: &Fault) -> Option<&'static str> {
-    let client = &teacher.client;
-    let working = teacher.target_rows().into_iter().filter(|seat| !seat.is_finished);
-    let lessons: Vec<_> = working.filter_map(|seat| client.lessons.get(seat.lesson)).collect();
-
+    let lessons = lessons_at_work(teacher);
     if !waiver::is_repair(fault) && lessons.iter().any(|it| it.spec().assessment.is_some()) {
         Some("class-confirm-fault-in-exam")
     } else {

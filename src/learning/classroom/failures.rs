@@ -1,0 +1,106 @@
+//! The failures of the lab that a teacher sends. The server passes on only their names, and each
+//! seat finds the target in its own cluster.
+
+use serde::{Deserialize, Serialize};
+
+use super::attempt_copy::AttemptCopy;
+use super::class::Class;
+use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
+use super::recovery::Stamp;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Deed {
+    /// Cause the failure with this name.
+    Cause(String),
+    UndoLast,
+}
+
+/// The field `failure` of a teacher's request.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct FailureOrder {
+    /// An order that is sent again has the same one, and counts once.
+    pub(super) serial: u64,
+    /// `None` for everybody.
+    pub(super) seats: Option<Vec<SeatId>>,
+    pub(super) deed: Deed,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct SentDeed {
+    deed: Deed,
+    /// The revision that the attempt's transcript had when this was sent.
+    revision: u64,
+}
+
+/// What a device knows of the deeds for its attempt.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Inbox {
+    sent: Vec<SentDeed>,
+    taken: usize,
+    /// Another device has written this revision, and so has done what was sent before it.
+    pub foreign_revision: u64,
+}
+
+impl Inbox {
+    /// After the database has lost data, new deeds take the places of lost ones.
+    pub(super) fn receive(&mut self, sent: Vec<SentDeed>) {
+        let kept = self.sent.iter().zip(&sent).take_while(|(old, new)| old == new).count();
+        self.taken = self.taken.min(kept);
+        self.sent = sent;
+    }
+}
+
+/// The next deed for the session that is played.
+pub fn take(attempt: &mut AttemptCopy) -> Option<Deed> {
+    if !attempt.is_playing() {
+        return None;
+    }
+
+    let inbox = &mut attempt.failures;
+    let mut waiting = inbox.sent.iter().enumerate().skip(inbox.taken);
+    let (index, next) = waiting.find(|(_, it)| it.revision >= inbox.foreign_revision)?;
+    inbox.taken = index + 1;
+    Some(next.deed.clone())
+}
+
+/// Tells a seat all that was sent to this attempt.
+pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: AttemptId) {
+    if let Some(attempt) = class.seats.get(&id.seat).and_then(|it| it.attempts.get(id.number)) {
+        stamp.failures.clone_from(&attempt.failures);
+    }
+}
+
+impl Class {
+    pub(super) fn send_failure(
+        &mut self,
+        now: u64,
+        by: ClientId,
+        order: FailureOrder,
+    ) -> Result<(), Refusal> {
+        let teacher = self.teachers.entry(by).or_default();
+        if order.serial <= teacher.last_failure {
+            return Ok(());
+        }
+        teacher.last_failure = order.serial;
+        self.check_open(now)?;
+
+        let mut seats = order.seats.unwrap_or_else(|| self.seats.keys().copied().collect());
+        seats.retain(|id| {
+            let lesson = self.seats.get(id).map(|seat| &self.lessons[seat.latest().lesson]);
+            lesson.is_some_and(|it| it.scenario.spec().assessment.is_none())
+        });
+        if seats.is_empty() {
+            return Err(Refusal::new(400, "No failure was sent: nobody of these is in a lesson."));
+        }
+
+        for id in seats {
+            let attempts = &mut self.notified_seat(id)?.attempts;
+            let attempt = attempts.last_mut().expect("a seat begins with an attempt");
+            let revision = attempt.transcript.revision;
+            attempt.failures.push(SentDeed { deed: order.deed.clone(), revision });
+        }
+        Ok(())
+    }
+}
