@@ -26,6 +26,10 @@
       en: deleting the Pending Pod
       zh-Hant: 刪除 Pending 的 Pod
       zh-Hans: 删除 Pending 的 Pod
+    say:
+      en: Its controller makes the next Pod from the same template.
+      zh-Hant: 它的控制器會用同一個範本建立下一個 Pod。
+      zh-Hans: 它的控制器会用同一个模板创建下一个 Pod。
     after: 30s
     run: ["kubectl delete pod -l ${selector} --field-selector status.phase=Pending"]
   lesson: pending-cpu
@@ -48,12 +52,20 @@
       en: a preStop sleep of 10 s
       zh-Hant: preStop 等待 10 秒
       zh-Hans: preStop 等待 10 秒
+    say:
+      en: A preStop hook runs before SIGTERM. While it sleeps, the old Pod still answers, and the Service has time to stop sending it requests.
+      zh-Hant: preStop hook 在 SIGTERM 之前執行。它等待的期間，舊的 Pod 仍會回應，Service 也有時間停止把請求送過來。
+      zh-Hans: preStop hook 在 SIGTERM 之前执行。它等待期间，旧的 Pod 仍会响应，Service 也有时间停止把请求发过来。
     run: [&sleep {container: {lifecycle: {preStop: {exec: null, httpGet: null, sleep: {seconds: 10}}}}}]
   - &replicas
     title:
       en: ${atLeastThree} replicas on different nodes
       zh-Hant: ${atLeastThree} 個副本分散在不同節點
       zh-Hans: ${atLeastThree} 个副本分散在不同节点
+    say:
+      en: The other Pods answer when one Pod or one node fails. That does not help against a mistake that all of them share.
+      zh-Hant: 一個 Pod 或節點故障時，其他 Pod 會回應。但如果所有 Pod 都有同樣的錯誤，這就沒有幫助。
+      zh-Hans: 一个 Pod 或节点故障时，其他 Pod 会响应。但如果所有 Pod 都有同样的错误，这就没有帮助。
     needs: [stateless, second-node]
     run:
     - &spread
@@ -73,6 +85,10 @@
       en: preStop and a readiness probe
       zh-Hant: preStop 加上就緒探針
       zh-Hans: preStop 加上就绪探针
+    say:
+      en: The hook keeps the old Pod answering for a while, and the probe keeps requests away from the new one until it answers.
+      zh-Hant: hook 讓舊的 Pod 多回應一陣子，探針則讓新的 Pod 在能回應之前不會收到請求。
+      zh-Hans: hook 让旧的 Pod 多响应一阵子，探针则让新的 Pod 在能响应之前不会收到请求。
     run:
     - *sleep
     - &probe {container: {readinessProbe: "${readinessProbe}"}}
@@ -100,6 +116,10 @@
       en: exec before the program
       zh-Hant: 在程式前加上 exec
       zh-Hans: 在程序前加上 exec
+    say:
+      en: With `exec`, the program takes the place of the shell as PID 1, and gets SIGTERM itself.
+      zh-Hant: 加上 `exec`，程式會取代 shell 成為 PID 1，自己收到 SIGTERM。
+      zh-Hans: 加上 `exec`，程序会取代 shell 成为 PID 1，自己收到 SIGTERM。
     run: [{container: {command: [sh, -c, "exec ${command}"]}}]
   - title:
       en: a grace period of 60 s
@@ -133,8 +153,16 @@
       en: a readiness probe
       zh-Hant: 就緒探針
       zh-Hans: 就绪探针
+    say:
+      en: A Pod gets requests only while this check passes, and a rollout waits for it before it stops more old Pods.
+      zh-Hant: Pod 只有在通過這項檢查時才會收到請求，滾動更新也會等它通過，才繼續停止舊的 Pod。
+      zh-Hans: Pod 只有在通过这项检查时才会收到请求，滚动更新也会等它通过，才继续停止旧的 Pod。
     run: [*probe]
   - title: "minReadySeconds: 10"
+    say:
+      en: A new Pod has to stay ready for this long before the rollout goes on.
+      zh-Hant: 新的 Pod 必須維持就緒這麼久，滾動更新才會繼續。
+      zh-Hans: 新的 Pod 必须保持就绪这么久，滚动更新才会继续。
     run: [{spec: {minReadySeconds: 10}}]
   - &rollback
     title:
@@ -187,6 +215,10 @@
       en: the strategy Recreate
       zh-Hant: Recreate 策略
       zh-Hans: Recreate 策略
+    say:
+      en: A rollout with this strategy stops all old Pods before it creates a new one.
+      zh-Hant: 使用這個策略時，會先停止所有舊的 Pod，才建立新的。
+      zh-Hans: 使用这个策略时，会先停止所有旧的 Pod，才创建新的。
     needs: [stateless]
     run: [{spec: {strategy: {type: Recreate, rollingUpdate: null}}}]
   lesson: image-pull
@@ -214,6 +246,10 @@
       en: a startup probe
       zh-Hant: 啟動探針
       zh-Hans: 启动探针
+    say:
+      en: The liveness probe begins only after the startup probe has passed, so a slow start is no longer taken for a hang.
+      zh-Hant: 啟動探針通過之後，存活探針才會開始，所以啟動慢不再被當成卡住。
+      zh-Hans: 启动探针通过之后，存活探针才会开始，所以启动慢不再被当成卡住。
     run: [{container: {startupProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, periodSeconds: 2, failureThreshold: 30}}}]
   - *readiness
   lesson: probes
@@ -262,6 +298,10 @@
       en: a toleration
       zh-Hant: 容忍該污點
       zh-Hans: 容忍该污点
+    say:
+      en: A toleration allows a Pod on nodes that have this taint.
+      zh-Hant: 容忍度讓 Pod 可以放到有這個污點的節點上。
+      zh-Hans: 容忍度让 Pod 可以放到有这个污点的节点上。
     run: [{toleration: {key: maintenance, operator: Exists}}]
   - *replicas
   lesson: taints
@@ -511,10 +551,18 @@
       en: the out-of-service taint, 1 min later
       zh-Hant: 1 分鐘後加上 out-of-service 污點
       zh-Hans: 1 分钟后加上 out-of-service 污点
+    say:
+      en: A StatefulSet replaces a Pod only when it is gone, and a dead node cannot confirm that. With this taint you confirm it, and the disk is detached too.
+      zh-Hant: StatefulSet 要等 Pod 消失才會替換它，而故障的節點無法確認這件事。加上這個污點就是由你來確認，磁碟也會一併卸離。
+      zh-Hans: StatefulSet 要等 Pod 消失才会替换它，而故障的节点无法确认这件事。加上这个污点就是由你来确认，磁盘也会一并分离。
     after: 1m
     run: ["kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]
   - &toleration
     title: "tolerationSeconds: 30"
+    say:
+      en: This is how long a Pod stays on a node that is NotReady before it is evicted. The default is 300 s.
+      zh-Hant: 這是 Pod 在 NotReady 的節點上停留多久才被驅逐。預設是 300 秒。
+      zh-Hans: 这是 Pod 在 NotReady 的节点上停留多久才被驱逐。默认是 300 秒。
     run: [{toleration: {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}}]
   lesson: disk-elsewhere
 
@@ -581,6 +629,10 @@
       en: the reclaim policy Retain
       zh-Hant: 回收策略 Retain
       zh-Hans: 回收策略 Retain
+    say:
+      en: The volume and its data stay when the claim is deleted. An administrator can give it to a new claim.
+      zh-Hant: PVC 被刪除後，磁碟區和資料都會保留。管理員可以把它交給新的 PVC。
+      zh-Hans: PVC 被删除后，卷和数据都会保留。管理员可以把它交给新的 PVC。
     run:
     - kubectl patch pv ${volume} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
   lesson: claims
@@ -637,6 +689,10 @@
       zh-Hans: 多留一个 Pod 的空间
     run: [{quota: {hard: {pods: "${oneMorePod}"}}}]
   - title: "maxSurge: 0"
+    say:
+      en: The rollout stops an old Pod first, so it needs no room for an extra one.
+      zh-Hant: 滾動更新會先停止一個舊的 Pod，所以不需要多一個 Pod 的空間。
+      zh-Hans: 滚动更新会先停止一个旧的 Pod，所以不需要多一个 Pod 的空间。
     run: [{spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}]
   lesson: surge
 
@@ -851,6 +907,10 @@
       en: a disruption budget
       zh-Hant: 中斷預算
       zh-Hans: 中断预算
+    say:
+      en: The API server refuses an eviction that would leave too few Pods ready, so the drain has to wait.
+      zh-Hant: 如果驅逐會讓就緒的 Pod 太少，API server 就會拒絕，drain 只好等待。
+      zh-Hans: 如果驱逐会让就绪的 Pod 太少，API server 就会拒绝，drain 只好等待。
     run: ["kubectl create pdb ${name} --selector=${selector} --min-available=1"]
   - *probe-and-pre-stop
   lesson: drain

@@ -54,6 +54,7 @@ fn a_cure_that_does_not_help_leaves_the_undo() {
     skip_to_the_end(&mut learner);
 
     learner.press("2 enter");
+    assert_says(&mut learner, "the next Pod from the same template");
     assert_says(&mut learner, "status.phase=Pending");
     learner.press("enter");
     skip_to_the_end(&mut learner);

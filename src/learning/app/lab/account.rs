@@ -114,7 +114,9 @@ fn changes(context: &Context<'_>, plan: &Plan, protection: &Protection) -> Vec<L
     let remark = protection
         .masters
         .map(|_| LabBlock::say(context.text("lab-only-compared"), Meaning::Muted));
-    changes.chain(remark).collect()
+    let explanation = (!protection.say.is_empty())
+        .then(|| LabBlock::say(context.read(&protection.say).to_owned(), Meaning::Text));
+    explanation.into_iter().chain(changes).chain(remark).collect()
 }
 
 /// What enter does in the account.

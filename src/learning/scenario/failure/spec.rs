@@ -118,6 +118,9 @@ pub enum Cost {
 pub struct Protection {
     /// It completes "The same failure with …".
     pub title: Text,
+    /// How it works. It is shown above the change, and has no variables.
+    #[serde(default)]
+    pub say: Text,
     /// It is left out of a cluster that lacks one of these.
     #[serde(default)]
     pub needs: Vec<Need>,

@@ -35,6 +35,7 @@ impl Lint<'_> {
         }
         for (index, protection) in failure.protections.iter().enumerate() {
             self.text(&format!("{at}/protections/{index}/title"), &protection.title, true);
+            self.text(&format!("{at}/protections/{index}/say"), &protection.say, false);
             self.changes(&format!("{at}/protections/{index}/run"), &protection.run);
         }
 

@@ -187,7 +187,11 @@ impl Setter<'_> {
                     | LabBlock::ChartHeading { .. }
                     | LabBlock::Moment { index: None, .. }
             );
-            if is_apart && !rows.is_empty() {
+            // The explanation of a protection belongs to its bar.
+            let is_explanation = rows.last().is_some_and(|above| {
+                above.is_chosen && matches!(above.target, Some(Target::Button(Action::Answer(_))))
+            });
+            if is_apart && !is_explanation && !rows.is_empty() {
                 rows.push(Row::default());
             }
 
