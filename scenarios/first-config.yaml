@@ -390,7 +390,7 @@ spec:
             nano shop.yaml
             kubectl apply -f shop.yaml
             kubectl exec visitor -- curl -s shop
-    picture: {subject: [deployment/shop, configmap/shop-config], show: []}
+    picture: {subject: [deployment/shop, configmap/shop-config], show: [uses]}
     goal:
       title:
         en: Take the greeting from the ConfigMap
@@ -459,7 +459,7 @@ spec:
         然后访问促销页面，多试几次。
 
             kubectl exec visitor -- curl -s shop/sale
-    picture: {subject: [deployment/shop], show: []}
+    picture: {subject: [deployment/shop], show: [uses]}
     predict:
       ask:
         en: When will the shop show the new greeting?
@@ -549,7 +549,7 @@ spec:
             kubectl exec visitor -- curl -s shop/tea
 
         商店可能会中断片刻。后面的课程会讲如何避免。
-    picture: {subject: [deployment/shop], show: []}
+    picture: {subject: [deployment/shop], show: [uses]}
     goal:
       title:
         en: Get the new greeting into every Pod
@@ -608,7 +608,7 @@ spec:
         现在试着读出来。`jsonpath` 取出一个字段，`base64 -d` 把它转成存储的字节，`tee` 显示并保存结果：
 
             kubectl get secret supplier -o jsonpath='{.data.PASSWORD}' | base64 -d | tee seen.txt
-    picture: {subject: [deployment/shop], show: []}
+    picture: {subject: [deployment/shop, secret/supplier], show: [uses]}
     predict:
       ask:
         en: What will the second command print?
@@ -712,7 +712,7 @@ spec:
 
         这两个值都不能写在 Deployment 里。`stock` 的页面会显示变量是否生效。
     unaided: true
-    picture: {subject: [deployment/stock], show: []}
+    picture: {subject: [deployment/stock, secret/supplier], show: [uses]}
     goal:
       title:
         en: Give stock its currency and password

@@ -392,7 +392,7 @@ spec:
 
             kubectl apply -f redis.yaml
             kubectl exec deploy/redis -- redis-cli set order teapot
-    picture: {subject: [deployment/redis], show: []}
+    picture: {subject: [deployment/redis], show: [uses]}
     goal:
       title:
         en: Start Redis and store an order
@@ -452,7 +452,7 @@ spec:
         新的 Pod 运行后，向它查询订单。只打印空行，就表示没有。
 
             kubectl exec deploy/redis -- redis-cli get order
-    picture: {subject: [deployment/redis], show: []}
+    picture: {subject: [deployment/redis], show: [uses]}
     predict:
       ask:
         en: Will the new Pod have the order?
@@ -571,7 +571,7 @@ spec:
 
             kubectl apply -f orders-claim.yaml
             kubectl get pvc
-    picture: {subject: [deployment/redis], show: []}
+    picture: {subject: [deployment/redis], show: [uses]}
     goal:
       title:
         en: Create the claim
@@ -650,7 +650,7 @@ spec:
             nano redis.yaml
             kubectl apply -f redis.yaml
             kubectl exec deploy/redis -- redis-cli set order teapot
-    picture: {subject: [deployment/redis], show: []}
+    picture: {subject: [deployment/redis], show: [uses]}
     goal:
       title:
         en: Store the order on the disk
@@ -723,7 +723,7 @@ spec:
 
             kubectl apply -f redis.yaml
             kubectl exec deploy/redis -- redis-cli get order
-    picture: {subject: [deployment/redis], show: []}
+    picture: {subject: [deployment/redis], show: [uses]}
     predict:
       ask:
         en: What will happen to the claim and the order?
@@ -810,7 +810,7 @@ spec:
 
         podlab 会在复制出的集群上检查：写入一个文件，删除 Pod，再查找那个文件。
     unaided: true
-    picture: {subject: [deployment/reviews], show: []}
+    picture: {subject: [deployment/reviews], show: [uses]}
     goal:
       title:
         en: Keep the uploads of reviews

@@ -98,6 +98,7 @@ spec:
 
             kubectl scale deployment hello --replicas=3 -n trial
             kubectl get deployments,pods -n trial
+    picture: {subject: [deployment/hello -n trial], veil: [namespace/team]}
     predict:
       ask:
         en: What will happen when you scale `hello` to three replicas?

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use podlab_engine::{FastSet, Sort};
 use podlab_model::core::{self, PersistentVolumeClaim};
-use podlab_model::{Kind, Meta, Object, Resource};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
 use crate::claim::{self, Claim};
 use crate::client::{Calls, Traffic};
@@ -20,8 +20,10 @@ use crate::workload::{self, Family, Workload};
 /// Beyond these numbers, workloads are only counted: in a band, and in the whole picture.
 const ROWS_MAX: usize = 40;
 const PICTURE_ROWS_MAX: usize = 120;
+/// So many that matter have a row even in a band that has no room.
+const ROWS_MIN: usize = 12;
 /// Beyond these numbers, Services and unused claims are left out.
-const SERVICES_MAX: usize = 24;
+const SERVICES_MAX: usize = 40;
 const SPARE_CLAIMS_MAX: usize = 8;
 
 #[derive(Clone, Debug, Serialize)]
@@ -40,6 +42,8 @@ pub struct Band {
     pub groups: Vec<Group>,
     /// The claims that no Pod uses.
     pub spare_claims: Vec<Claim>,
+    /// The ConfigMaps and Secrets among the subjects that no workload uses.
+    pub spare_configs: Vec<Id>,
     /// The workloads that have no row.
     pub rest: Rest,
     /// The number of Services that have none.
@@ -48,7 +52,10 @@ pub struct Band {
 
 /// Services, and below them the workloads that they pick or that are named after them.
 #[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Group {
+    /// Whether the picture is about any object in it.
+    pub is_subject: bool,
     pub services: Vec<Service>,
     pub workloads: Vec<Workload>,
 }
@@ -57,6 +64,28 @@ pub struct Group {
 pub struct Rest {
     pub workloads: usize,
     pub spread: Spread,
+}
+
+impl Group {
+    /// Whether an object is drawn as a part of it.
+    #[must_use]
+    pub fn has(&self, key: &ObjectKey) -> bool {
+        let is_in = |workload: &Workload| {
+            let pods = workload.pods.iter().map(|it| &it.id);
+            let sets = workload.sets.iter().map(|it| &it.id);
+            let claims = workload.claims.iter().map(|it| &it.id);
+            pods.chain(sets).chain(claims).chain([&workload.id]).any(|id| id.0 == *key)
+        };
+        self.services.iter().any(|it| it.id.0 == *key) || self.workloads.iter().any(is_in)
+    }
+
+    #[must_use]
+    pub fn is_well(&self) -> bool {
+        let is_well = |it: &Workload| {
+            it.mark.is_well() && it.claims.iter().all(|it| it.mark.is_well() && it.fault.is_none())
+        };
+        self.services.iter().all(Service::is_well) && self.workloads.iter().all(is_well)
+    }
 }
 
 impl Rest {
@@ -108,6 +137,7 @@ impl Band {
             && self.ending.is_none()
             && self.entrances.is_empty()
             && self.quotas.is_empty()
+            && self.spare_configs.is_empty()
             && self.spare_claims.is_empty())
     }
 
@@ -158,14 +188,26 @@ impl Band {
             entrances,
             groups,
             spare_claims: Vec::new(),
+            spare_configs: Vec::new(),
             rest,
             more_services,
         };
         // A Pod that is only counted may use any claim.
         if is_open && band.rest.workloads == 0 && band.workloads().all(Workload::has_all_cards) {
             band.spare_claims = band.find_spare_claims(source);
+            band.spare_configs = band.find_spare_configs(source);
         }
         band
+    }
+
+    fn find_spare_configs(&self, source: &Source<'_>) -> Vec<Id> {
+        let is_spare = |key: &&ObjectKey| {
+            matches!(key.kind, Kind::ConfigMap | Kind::Secret)
+                && key.namespace == self.id.name
+                && source.find(key.kind, &key.namespace, &key.name).is_some()
+                && self.workloads().flat_map(|it| &it.attachments).all(|it| it.id.0 != **key)
+        };
+        source.options.subject.iter().filter(is_spare).cloned().map(Id).collect()
     }
 
     fn find_spare_claims(&self, source: &Source<'_>) -> Vec<Claim> {
@@ -198,7 +240,7 @@ fn service_ids(
     is_open: bool,
 ) -> (Vec<Id>, usize) {
     let existing = if is_open { source.objects(Kind::Service, namespace) } else { &[] };
-    let subjects = source.options.subject.iter().filter(|key| {
+    let subjects = source.options.named().filter(|key| {
         key.kind == Kind::Service && crate::source::named(existing, &key.name).is_some()
     });
     let subjects = subjects.filter(|key| *key.namespace == *namespace).cloned().map(Id);
@@ -239,7 +281,7 @@ fn choose<'a>(
             if is_system(family.head.namespace()) { Mark::Broken } else { Mark::Starting };
         let matters = family.mark() >= threshold
             || objects.iter().any(|object| service::picks(object, family.labels()));
-        if family.is_subject || matters && chosen.len() < room.max(SERVICES_MAX / 2) {
+        if family.is_subject || matters && chosen.len() < room.max(ROWS_MIN) {
             chosen.push(family);
         } else {
             rest.add(&family.spread);
@@ -320,6 +362,13 @@ impl Plan<'_, '_> {
             }
             service
         };
-        Group { services: self.services.iter().map(service).collect(), workloads }
+        let services = self.services.iter().map(service).collect();
+
+        let mut group = Group { is_subject: false, services, workloads };
+        group.is_subject = source.options.subject.iter().any(|key| match key.kind {
+            Kind::Namespace => group.workloads.iter().any(|it| it.id.namespace == key.name),
+            _ => group.has(key),
+        });
+        group
     }
 }

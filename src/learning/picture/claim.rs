@@ -29,6 +29,8 @@ pub struct Claim {
     pub volume: Option<Volume>,
     /// The lanes in which its disk is attached.
     pub lanes: Vec<usize>,
+    /// The path of a `hostPath` volume. That is no disk: each node has its own folder there.
+    pub folder: Option<String>,
     /// The only zone in which its disk can be attached.
     pub zone: Option<String>,
     /// How much of the disk is used, in percent.
@@ -81,6 +83,8 @@ pub enum DiskFault {
     NoVolume,
     /// The volume that it names still belongs to a claim that was deleted.
     Released,
+    /// Other claims have all the volumes that it could get.
+    Taken,
     NoClass,
     NoDriver,
     NoDisk,
@@ -178,6 +182,7 @@ impl Claim {
             size: size.map(|size| size.0.clone()),
             volume: volume.and_then(|volume| Volume::of(volume)),
             lanes: Vec::new(),
+            folder: volume.and_then(|it| Some(it.spec.as_ref()?.host_path.as_ref()?.path.clone())),
             zone: volume.and_then(|volume| zone_of(volume)),
             fill: chain.usage().and_then(|(used, size)| used.saturating_mul(100).checked_div(size)),
             fault: None,
@@ -188,6 +193,10 @@ impl Claim {
     /// A claim that names a free volume only waits for the controller's next round.
     fn fault_of(&self, source: &Source<'_>, problem: Option<VolumeProblem>) -> Option<DiskFault> {
         let fault = DiskFault::of(problem?)?;
+        if self.volume.is_none() && matches!(fault, DiskFault::NoClass | DiskFault::NoVolume) {
+            return self.fault_among_volumes(source).or(Some(fault));
+        }
+
         let volume =
             self.volume.as_ref().and_then(|it| source.get::<PersistentVolume>("", &it.id.name));
         let Some(volume) =
@@ -196,9 +205,24 @@ impl Claim {
             return Some(fault);
         };
 
-        volume.spec.as_ref()?.claim_ref.as_ref()?;
+        let holder = volume.spec.as_ref()?.claim_ref.as_ref()?;
         let phase = volume.status.as_ref().and_then(|status| status.phase.as_deref());
-        Some(if phase == Some("Released") { DiskFault::Released } else { fault })
+        Some(match phase {
+            Some("Released") => DiskFault::Released,
+            Some("Bound") if holder.name.as_deref() != Some(&*self.id.name) => DiskFault::Taken,
+            _ => fault,
+        })
+    }
+
+    /// Volumes that were made by hand need no StorageClass. `None` if none is of its class.
+    fn fault_among_volumes(&self, source: &Source<'_>) -> Option<DiskFault> {
+        let own = source.all::<PersistentVolume>("").filter(|volume| {
+            let class = volume.spec.as_ref().and_then(|spec| spec.storage_class_name.as_ref());
+            class.filter(|class| !class.is_empty()) == self.class.as_ref()
+        });
+        let are_bound = own.filter_map(|volume| Some(Volume::of(volume)?.phase == "Bound"));
+        let are_taken = are_bound.reduce(|all, next| all && next)?;
+        Some(if are_taken { DiskFault::Taken } else { DiskFault::NoVolume })
     }
 
     fn add_mount(

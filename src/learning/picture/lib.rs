@@ -62,7 +62,7 @@ pub use options::{Options, Show};
 pub use slots::Slots;
 
 use access::Access;
-use band::Band;
+use band::{Band, Group};
 use claim::Volume;
 use client::Client;
 use control_plane::ControlPlane;
@@ -147,8 +147,12 @@ impl Picture {
         self.bands.iter().flat_map(Band::workloads)
     }
 
+    pub fn groups(&self) -> impl Iterator<Item = &Group> {
+        self.bands.iter().flat_map(|band| &band.groups)
+    }
+
     pub fn services(&self) -> impl Iterator<Item = &Service> {
-        self.bands.iter().flat_map(|band| &band.groups).flat_map(|group| &group.services)
+        self.groups().flat_map(|group| &group.services)
     }
 
     /// The Pods that are not only counted.

@@ -9,6 +9,7 @@ use podlab_engine::SimTime;
 
 use crate::Picture;
 use crate::access::Subject;
+use crate::band::Band;
 use crate::claim::DiskFault;
 use crate::client::Loss;
 use crate::control_plane::{Ailment, PARTS, Quorum};
@@ -153,6 +154,13 @@ fn undated(what: Headline) -> News {
     News { at: None, what }
 }
 
+/// What another team's namespace lacks is no news while the picture is about this one.
+fn near_subject(picture: &Picture) -> impl Iterator<Item = &Workload> {
+    let has_subject = picture.groups().any(|group| group.is_subject);
+    let bands = picture.bands.iter();
+    bands.filter(move |it| it.has_subject || it.is_system || !has_subject).flat_map(Band::workloads)
+}
+
 fn control_plane(picture: &Picture) -> Option<News> {
     let plane = picture.control_plane.as_ref()?;
     if !plane.quorum.holds() {
@@ -211,7 +219,7 @@ fn node(picture: &Picture) -> Option<News> {
 }
 
 fn denial(picture: &Picture) -> Option<News> {
-    picture.workloads().find_map(|it| {
+    near_subject(picture).find_map(|it| {
         Some(undated(Headline::Denied { workload: it.id.clone(), denial: it.denial? }))
     })
 }
@@ -269,7 +277,7 @@ fn gap(picture: &Picture) -> Option<News> {
 
 /// While a Pod starts or stops, its controller may be right to wait.
 fn lack(picture: &Picture) -> Option<News> {
-    let workload = picture.workloads().find(|it| it.missing > 0 && it.spread.all.is_well())?;
+    let workload = near_subject(picture).find(|it| it.missing > 0 && it.spread.all.is_well())?;
     Some(undated(Headline::Lacking { workload: workload.id.clone(), missing: workload.missing }))
 }
 

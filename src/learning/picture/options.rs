@@ -6,8 +6,11 @@ use podlab_model::{Kind, ObjectKey};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// What the picture is about. It never folds, its namespace is open, and a node has a lane.
+    /// What the picture is about. Everything else gives way to it.
     pub subject: Vec<ObjectKey>,
+    /// What is drawn no larger than the rest, such as the selection. Like the subject, it has a
+    /// row or a lane, and its namespace is open.
+    pub kept: Vec<ObjectKey>,
     pub show: Show,
     /// Workloads, Pods and Services whose state is hidden, and namespaces, NetworkPolicies,
     /// ServiceAccounts, bindings and roles that are left out.
@@ -37,17 +40,24 @@ pub struct Show {
     pub dns: bool,
     /// Who is bound to which role.
     pub access: bool,
+    /// ConfigMaps, Secrets and `emptyDir` volumes, even in a small pane and during a question.
+    pub uses: bool,
 }
 
 impl Options {
+    /// All that has to have a row.
+    pub fn named(&self) -> impl Iterator<Item = &ObjectKey> + Clone {
+        self.kept.iter().chain(&self.subject)
+    }
+
     pub(crate) fn is_subject(&self, kind: Kind, namespace: &str, name: &str) -> bool {
-        let mut subjects = self.subject.iter();
+        let mut subjects = self.named();
         subjects.any(|key| key.kind == kind && *key.name == *name && *key.namespace == *namespace)
     }
 
     /// Whether the subject is this namespace, or lies in it.
     pub(crate) fn opens(&self, namespace: &str) -> bool {
         self.is_subject(Kind::Namespace, "", namespace)
-            || self.subject.iter().any(|key| *key.namespace == *namespace)
+            || self.named().any(|key| *key.namespace == *namespace)
     }
 }

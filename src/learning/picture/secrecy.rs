@@ -11,7 +11,7 @@ use crate::entrance::Acceptance;
 use crate::mark::{Id, Mark, Spread};
 use crate::news::{Headline, News};
 use crate::obstacle::Obstacle;
-use crate::options::Options;
+use crate::options::{Options, Show};
 use crate::pod::{Hindrance, PodCard};
 use crate::ruler::Stop;
 use crate::service::{Gap, LinkState, Service};
@@ -91,7 +91,7 @@ fn keep_symptoms(picture: &mut Picture) {
     if let Some(Stop::Sent { is_ignored, .. }) = picture.ruler.as_mut().map(|it| &mut it.stop) {
         *is_ignored = false;
     }
-    picture.bands.iter_mut().for_each(band_symptoms);
+    picture.bands.iter_mut().for_each(|band| band_symptoms(band, picture.show));
 }
 
 /// What stays is the error that the learner's own command has printed.
@@ -105,7 +105,8 @@ fn access_symptoms(access: &mut Access) {
     }
 }
 
-fn band_symptoms(band: &mut Band) {
+fn band_symptoms(band: &mut Band, show: Show) {
+    band.spare_configs.retain(|_| show.uses);
     band.ending.iter_mut().for_each(Vec::clear);
     for meter in band.quotas.iter_mut().flat_map(|quota| &mut quota.meters) {
         meter.shares.clear();
@@ -119,7 +120,7 @@ fn band_symptoms(band: &mut Band) {
         entrance.controllers.iter_mut().for_each(pod_symptoms);
     }
     for group in &mut band.groups {
-        group.workloads.iter_mut().for_each(workload_symptoms);
+        group.workloads.iter_mut().for_each(|workload| workload_symptoms(workload, show));
         group.services.iter_mut().for_each(|service| service_symptoms(service, &group.workloads));
     }
     band.spare_claims.iter_mut().for_each(claim_symptoms);
@@ -156,12 +157,12 @@ fn service_symptoms(service: &mut Service, workloads: &[Workload]) {
     }
 }
 
-fn workload_symptoms(workload: &mut Workload) {
+fn workload_symptoms(workload: &mut Workload, show: Show) {
     workload.labels.clear();
     workload.denial = None;
     workload.failure = None;
-    workload.attachments.clear();
-    workload.empty_dirs.clear();
+    workload.attachments.retain(|it| show.uses && !it.is_missing() && it.budget.is_none());
+    workload.empty_dirs.retain(|_| show.uses);
     workload.autoscaler.iter_mut().for_each(|autoscaler| autoscaler.blindness = None);
     workload.sets.iter_mut().for_each(|set| set.image = None);
     workload.gates.clear();
@@ -197,7 +198,7 @@ fn veil(group: &mut Group, is_veiled: impl Fn(&Id) -> bool) {
 
         // Whatever sums up its Pods would tell how the veiled ones are.
         if is_whole || workload.pods.iter().any(|pod| pod.mark == Mark::Veiled) {
-            workload_symptoms(workload);
+            workload_symptoms(workload, Show::default());
             workload.mark = Mark::Veiled;
             workload.progress = Progress::Veiled;
             workload.missing = 0;

@@ -178,7 +178,7 @@ pub(crate) fn families<'a>(source: &Source<'a>, namespace: &str) -> Vec<Family<'
 }
 
 fn is_subject(source: &Source<'_>, object: &Object) -> bool {
-    !source.options.subject.is_empty()
+    source.options.named().next().is_some()
         && source.options.is_subject(object.kind(), object.namespace(), object.name())
 }
 

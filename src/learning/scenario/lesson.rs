@@ -193,9 +193,7 @@ impl Lesson {
     /// Whether the goal of the present step names this Pod.
     #[must_use]
     pub fn is_about(&self, pod: &Pod) -> bool {
-        let goal =
-            self.scenario.goals().steps.get(self.current).and_then(|step| step.expr.as_ref());
-        goal.is_some_and(|goal| goal.is_about(pod))
+        crate::staging::is_named_by_goal(&self.scenario, self.current, pod)
     }
 
     /// Whether the present step has no goal and is done when the learner has read it.

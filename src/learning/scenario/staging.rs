@@ -6,7 +6,7 @@
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, ObjectKey, Pod};
 
 use super::scenario::Scenario;
 
@@ -60,6 +60,8 @@ pub enum Detail {
     Dns,
     /// Who is bound to which role.
     Access,
+    /// The ConfigMaps, Secrets and `emptyDir` volumes of the subject.
+    Uses,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -91,6 +93,13 @@ impl TryFrom<String> for ObjectName {
             Kind::from_word(word).ok_or_else(|| format!("\"{word}\" is no built-in kind"))?;
         Ok(Self(ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name)))
     }
+}
+
+/// Whether the goal of a step names a Pod. Such Pods are the subject of a step that states none.
+#[must_use]
+pub fn is_named_by_goal(scenario: &Scenario, step: usize, pod: &Pod) -> bool {
+    let goal = scenario.goals().steps.get(step).and_then(|step| step.expr.as_ref());
+    goal.is_some_and(|goal| goal.is_about(pod))
 }
 
 impl Staging {

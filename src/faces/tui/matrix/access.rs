@@ -6,7 +6,6 @@ use podlab_app::picture::access::{notes, rights};
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::access::{Grant, Holder, Rights, Subject};
 
@@ -118,7 +117,7 @@ fn draw_holder(pen: &mut Pen<'_>, holder: &Holder) {
 fn subject_title(look: &Look<'_>, holder: &Holder) -> Phrase {
     let name = Ink::Strong.say(holder.subject.name());
     let kind = match &holder.subject {
-        Subject::Account(id) => return words::title(id, Ink::Muted),
+        Subject::Account(id) => return look.title(id, Ink::Muted),
         Subject::User(_) => "User",
         Subject::Group(_) => "Group",
     };
@@ -131,7 +130,7 @@ fn draw_grant(pen: &mut Pen<'_>, grant: &Grant, columns: Columns) {
     let y = pen.y;
     let is_missing = grant.rights == Rights::Missing;
 
-    let mut lines = vec![words::title(&grant.binding, Ink::Link)];
+    let mut lines = vec![look.title(&grant.binding, Ink::Link)];
     if has_second_lines(pen) {
         let ink = if grant.binding.namespace.is_empty() { Ink::Busy } else { Ink::Muted };
         lines.push(ink.say(look.scope(&grant.binding.namespace)));
@@ -154,7 +153,7 @@ fn draw_grant(pen: &mut Pen<'_>, grant: &Grant, columns: Columns) {
 }
 
 fn role_lines(pen: &Pen<'_>, grant: &Grant) -> Vec<Phrase> {
-    let title = words::title(&grant.role, Ink::Muted);
+    let title = pen.look.title(&grant.role, Ink::Muted);
     let mut rights = rights(pen.look, &grant.rights);
     let shown = if pen.plan.density <= Density::Brief { RULES_MAX } else { 1 };
 

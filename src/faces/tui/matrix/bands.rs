@@ -1,74 +1,128 @@
-//! Draws the namespaces one below the other, and decides what folds.
+//! Draws the blocks of rows of which the namespaces consist.
 
 use ratatui::layout::Rect;
 
 use podlab_app::picture::bands::{ending, title};
 use podlab_app::picture::ink::Ink;
-use podlab_app::topology_item::TopologyItem;
-use podlab_model::Kind;
-use podlab_picture::band::{Band, Group, Rest};
+use podlab_picture::band::{Band, Group};
 use podlab_picture::lane::NodeState;
 
+use super::folding::Form;
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::{claims, marks, quota, requests};
 
-/// Gives up once the rows have outgrown `window`, unless they are going to scroll.
-pub(super) fn draw(pen: &mut Pen<'_>, window: u16) {
+/// Rows whose number does not depend on those around them. Its numbers are indices in the picture.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Block {
+    Gap,
+    Stray(usize),
+    /// A part of a band.
+    Of(usize, Part),
+    Volumes,
+    /// It says that the cluster is empty.
+    Nothing,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Part {
+    /// The whole band in one row.
+    Closed,
+    Header(Form),
+    Entrances(Form),
+    Group(usize, Form),
+    SpareClaims(Form),
+    SpareConfigs,
+    Rest,
+    MoreServices,
+}
+
+pub(super) fn height(pen: &Pen<'_>, block: Block, forms: &[Vec<Form>]) -> u16 {
+    match block {
+        Block::Of(_, Part::Closed | Part::Rest) => 1,
+        Block::Of(band, Part::Group(index, Form::Shared)) => {
+            marks::shared_rows(&pen.picture.bands[band].groups[index])
+        }
+        _ => {
+            let mut scratch = Pen::new(pen.picture, pen.look, pen.plan);
+            draw(&mut scratch, block, forms, &mut None);
+            scratch.y
+        }
+    }
+}
+
+/// `forms` are those of all groups, by band. `trunk` keeps the row from which the wire of the last
+/// Ingress comes down.
+pub(super) fn draw(pen: &mut Pen<'_>, block: Block, forms: &[Vec<Form>], trunk: &mut Option<u16>) {
     let picture = pen.picture;
-    let density = pen.plan.density;
-    let limit = if density == Density::Squeezed { u16::MAX / 2 } else { window };
-    let top = pen.y;
-
-    for client in &picture.stray_clients {
-        requests::draw_stray(pen, client);
-    }
-
-    let own = || picture.bands.iter().filter(|band| !band.is_system);
-    let main = own().find(|band| band.has_subject).or(own().next());
-    let mut was_open = !picture.stray_clients.is_empty();
-    for band in &picture.bands {
-        let is_main = main.is_some_and(|main| main.id == band.id);
-        let is_kept = is_main || band.has_subject || density < Density::Squeezed;
-        let is_open = band.has_rows() && is_kept;
-        let is_quiet = band.is_system && !band.has_rows() && band.rest.spread.all.is_well();
-        if pen.y > limit || is_quiet && !pen.plan.has_system {
-            continue;
-        }
-
-        if pen.y > top && (is_open || was_open) {
-            pen.gap();
-        }
-        was_open = is_open;
-        if is_open {
-            let is_alone = own().count() == 1 && &*band.id.name == "default";
-            draw_open(
-                pen,
-                band,
-                !is_alone || !band.quotas.is_empty() || band.ending.is_some(),
-                limit,
-            );
-        } else {
-            draw_folded(pen, band);
+    match block {
+        Block::Gap => pen.gap(),
+        Block::Stray(index) => requests::draw_stray(pen, &picture.stray_clients[index]),
+        Block::Of(band, part) => draw_part(pen, &picture.bands[band], part, &forms[band], trunk),
+        Block::Volumes => picture.volumes.iter().for_each(|it| claims::draw_volume(pen, it)),
+        Block::Nothing => {
+            let is_limited = picture.lanes.iter().any(|lane| lane.state == NodeState::Forbidden);
+            let text = if is_limited { "picture-none-listed" } else { "picture-empty" };
+            pen.write_centred(pen.plan.across(pen.y), Ink::Faint.say(pen.look.word(text)));
+            pen.y += 1;
         }
     }
+}
 
-    if !picture.volumes.is_empty() {
-        pen.gap();
-        picture.volumes.iter().for_each(|volume| claims::draw_volume(pen, volume));
+fn draw_part(pen: &mut Pen<'_>, band: &Band, part: Part, forms: &[Form], trunk: &mut Option<u16>) {
+    let look = pen.look;
+    match part {
+        Part::Closed => draw_folded(pen, band),
+        Part::Header(form) => draw_header(pen, band, form),
+        Part::Entrances(Form::Cards) => {
+            for entrance in &band.entrances {
+                *trunk = Some(requests::draw_entrance(pen, entrance));
+            }
+        }
+        Part::Entrances(_) => {
+            *trunk = None;
+            band.entrances.iter().for_each(|entrance| marks::draw_entrance(pen, entrance));
+        }
+        Part::Group(index, form) => draw_group(pen, band, &band.groups[index], form, *trunk),
+        Part::SpareClaims(Form::Cards) => claims::draw_row(pen, &band.spare_claims, &[]),
+        Part::SpareClaims(_) => marks::draw_claims(pen, &band.spare_claims),
+        Part::SpareConfigs => {
+            for id in &band.spare_configs {
+                let title = look.title(id, Ink::Muted);
+                let unused = Ink::Muted.say(format!("({})", look.word("picture-unused")));
+                let row = Rect::new(0, pen.y, pen.plan.width, 1);
+                let used = pen.write(row, title.each(|it| it.and(unused.clone())));
+                pen.sheet.fills.push((row, Tint::Band));
+                pen.place(used, id);
+                pen.y += 1;
+            }
+        }
+        Part::Rest => draw_rest(pen, band, forms),
+        Part::MoreServices => {
+            let more = look.counted("picture-more-services", band.more_services as u64);
+            let short = format!("+{} svc", band.more_services);
+            pen.line(Ink::Muted.say(more).or(Ink::Muted.say(short)), None);
+        }
     }
+}
 
-    if own().next().is_none()
-        && picture.workloads().next().is_none()
-        && picture.stray_clients.is_empty()
-    {
-        pen.gap();
-        let is_limited = picture.lanes.iter().any(|lane| lane.state == NodeState::Forbidden);
-        let text = if is_limited { "picture-none-listed" } else { "picture-empty" };
-        pen.write_centred(pen.plan.across(pen.y), Ink::Faint.say(pen.look.word(text)));
-        pen.y += 1;
+fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, form: Form, trunk: Option<u16>) {
+    let routed = group.services.iter().find(|it| !requests::routes_to(band, it).is_empty());
+    let trunk = trunk.filter(|_| routed.is_some());
+    pen.indent = if trunk.is_some() { requests::TRUNK_INDENT } else { 0 };
+
+    if form == Form::Cards {
+        requests::draw_group(pen, band, group, trunk);
+    } else {
+        if let Some((top, service)) = trunk.zip(routed) {
+            requests::draw_branch(pen, band, service, top);
+        }
+        match form {
+            Form::Rows => marks::draw_group(pen, group),
+            _ => marks::draw_shared(pen, group),
+        }
     }
+    pen.indent = 0;
 }
 
 fn draw_folded(pen: &mut Pen<'_>, band: &Band) {
@@ -80,57 +134,12 @@ fn draw_folded(pen: &mut Pen<'_>, band: &Band) {
     marks::draw_count(pen, arrow.and(ink.say(&*band.id.name)), &all.spread, &band.id);
 }
 
-fn draw_open(pen: &mut Pen<'_>, band: &Band, has_header: bool, limit: u16) {
-    let has_cards = pen.plan.has_cards;
-    if has_header {
-        draw_header(pen, band);
-    }
-
-    let (groups, rest) = fold(pen, band);
-    let is_routed = |group: &&Group| {
-        let mut routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
-        routes.any(|route| group.services.iter().any(|service| service.id == route.service))
-    };
-
-    let top = pen.y;
-    let mut trunk = None;
-    for entrance in &band.entrances {
-        if has_cards {
-            trunk = Some(requests::draw_entrance(pen, entrance));
-        } else {
-            marks::draw_entrance(pen, entrance);
-        }
-    }
-
-    for group in groups {
-        if pen.y > limit {
-            return;
-        }
-        if !has_cards {
-            marks::draw_group(pen, group);
-            continue;
-        }
-        if pen.y > top {
-            pen.gap();
-        }
-        requests::draw_group(pen, band, group, trunk.filter(|_| is_routed(&group)));
-    }
-
-    if !band.spare_claims.is_empty() {
-        if has_cards && pen.y > top {
-            pen.gap();
-        }
-        claims::draw_spare(pen, &band.spare_claims);
-    }
-    draw_rest(pen, band, &rest);
-}
-
-fn draw_header(pen: &mut Pen<'_>, band: &Band) {
+fn draw_header(pen: &mut Pen<'_>, band: &Band, form: Form) {
     let look = pen.look;
     let top = pen.y;
     let name = Ink::Strong.say(&*band.id.name);
 
-    if !pen.plan.has_cards {
+    if form != Form::Cards {
         pen.write(pen.plan.across(top), ending(look, band));
         pen.line(Ink::Muted.say(look.symbols.pick("▾", "v")).and(name), Some(&band.id));
         band.quotas.iter().for_each(|quota| quota::draw_line(pen, quota));
@@ -161,49 +170,22 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band) {
     }
 }
 
-/// The groups that keep their rows, and the count of all others.
-fn fold<'b>(pen: &Pen<'_>, band: &'b Band) -> (Vec<&'b Group>, Rest) {
-    let is_chosen = match pen.look.chosen {
-        Some(TopologyItem::Pod(key)) if key.kind == Kind::Namespace => *key == *band.id,
-        Some(TopologyItem::Pod(key)) => key.namespace == band.id.name,
-        _ => false,
-    };
-    let can_fold = |group: &&Group| {
-        !group.workloads.is_empty()
-            && group.workloads.iter().all(|it| it.mark.is_well() && !it.is_subject)
-            && group.services.iter().all(|it| it.is_well() && it.traffic.total() == 0)
-    };
-
-    let mut rest = band.rest.clone();
-    let (folded, kept): (Vec<&Group>, _) = band.groups.iter().partition(can_fold);
-    if pen.plan.density < Density::Folded || is_chosen || folded.len() < 2 {
-        return (band.groups.iter().collect(), rest);
-    }
-    folded
-        .iter()
-        .flat_map(|group| &group.workloads)
-        .for_each(|workload| rest.add(&workload.spread));
-    (kept, rest)
-}
-
-fn draw_rest(pen: &mut Pen<'_>, band: &Band, rest: &Rest) {
+fn draw_rest(pen: &mut Pen<'_>, band: &Band, forms: &[Form]) {
     let look = pen.look;
-    let arrow = look.symbols.pick("▸", ">");
-    if pen.plan.has_cards && rest.workloads + band.more_services > 0 {
-        pen.gap();
+    let mut rest = band.rest.clone();
+    let mut is_well = rest.spread.all.is_well();
+    for (group, _) in band.groups.iter().zip(forms).filter(|(_, form)| **form == Form::Counted) {
+        group.workloads.iter().for_each(|workload| rest.add(&workload.spread));
+        // A Service without a workload counts as one.
+        rest.workloads += usize::from(group.workloads.is_empty());
+        is_well &= group.is_well();
     }
 
-    if rest.workloads > 0 {
-        let say =
-            |text| Ink::Muted.say(format!("{arrow} {}", look.counted(text, rest.workloads as u64)));
-        let more = say("picture-more");
-        let label =
-            if rest.spread.all.is_well() { say("picture-more-well").or(more) } else { more };
-        marks::draw_count(pen, label, &rest.spread, &band.id);
-    }
-    if band.more_services > 0 {
-        let more = look.counted("picture-more-services", band.more_services as u64);
-        let short = format!("+{} svc", band.more_services);
-        pen.line(Ink::Muted.say(more).or(Ink::Muted.say(short)), None);
-    }
+    let arrow = look.symbols.pick("▸", ">");
+    let say =
+        |text| Ink::Muted.say(format!("{arrow} {}", look.counted(text, rest.workloads as u64)));
+    let more = say("picture-more");
+    let label =
+        if is_well { say("picture-more-well").or(more) } else { more.and(Ink::Busy.say("!")) };
+    marks::draw_count(pen, label, &rest.spread, &band.id);
 }

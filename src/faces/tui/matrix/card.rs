@@ -46,7 +46,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Se
         Density::Airy => 2,
         Density::Full | Density::Plain => needed.clamp(1, 2),
         Density::Brief => needed.min(2),
-        Density::Lean if pod.mark <= Mark::Terminating && !is_blamed => 0,
+        Density::Lean | Density::Flat if pod.mark <= Mark::Terminating && !is_blamed => 0,
         _ => needed.min(1),
     };
 

@@ -6,11 +6,9 @@ use podlab_app::picture::claims::{FILL_SHOWN_FROM, is_cut};
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::claim::{Claim, DiskFault, Mount, Volume};
 
-use super::marks;
 use super::palette::Tint;
 use super::pen::Pen;
 use super::plan::Density;
@@ -19,14 +17,6 @@ use super::workload::Socket;
 
 pub(super) fn disk_symbol(look: &Look<'_>) -> &'static str {
     look.symbols.pick("≣", "#")
-}
-
-pub(super) fn draw_spare(pen: &mut Pen<'_>, claims: &[Claim]) {
-    if pen.plan.has_cards {
-        draw_row(pen, claims, &[]);
-    } else {
-        marks::draw_claims(pen, claims);
-    }
 }
 
 /// A volume that no claim has.
@@ -40,7 +30,7 @@ pub(super) fn draw_volume(pen: &mut Pen<'_>, volume: &Volume) {
     );
 
     let disk = Ink::Link.say(disk_symbol(look));
-    pen.line(words::title_after(&disk, &volume.id, Ink::Link), Some(&volume.id));
+    pen.line(look.title_after(&disk, &volume.id, Ink::Link), Some(&volume.id));
 }
 
 /// `sockets` are the Pods above.
@@ -52,7 +42,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) 
     }
 }
 
-fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
+pub(super) fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
     let top = pen.y;
     let lines = match pen.plan.density {
         Density::Airy if claims.len() == 1 => 3,
@@ -90,7 +80,7 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
             let disk = Ink::Link.say(disk_symbol(look));
             let policy = Ink::Muted.say(format!("({})", look.reclaim(volume)));
             let title =
-                words::title_after(&disk, &volume.id, Ink::Link).each(|it| it.and(policy.clone()));
+                look.title_after(&disk, &volume.id, Ink::Link).each(|it| it.and(policy.clone()));
             let used = pen.write(pen.plan.across(row), title.or(disk.and(policy)));
             pen.place(used, &volume.id);
         } else if claims.len() == 1 {
@@ -102,12 +92,12 @@ fn draw_row(pen: &mut Pen<'_>, claims: &[Claim], sockets: &[Socket<'_>]) {
 
 fn draw_claim(pen: &mut Pen<'_>, claim: &Claim, count: usize) -> Rect {
     let look = pen.look;
-    let status = claim.status.clone().unwrap_or_else(|| look.word("picture-missing"));
+    let status = look.claim_status(claim);
     let status = look.mark(claim.mark).and(Ink::of(claim.mark).say(status));
 
     let mut lines = match count {
-        1 => vec![words::title_after(&look.mark(claim.mark), &claim.id, Ink::Link)],
-        _ => vec![words::title(&claim.id, Ink::Link), status],
+        1 => vec![look.title_after(&look.mark(claim.mark), &claim.id, Ink::Link)],
+        _ => vec![look.title(&claim.id, Ink::Link), status],
     };
     match &claim.fault {
         Some(DiskFault::Full | DiskFault::NoClaim) | None if count > 2 => {
@@ -117,7 +107,7 @@ fn draw_claim(pen: &mut Pen<'_>, claim: &Claim, count: usize) -> Rect {
         Some(fault) => lines.push(look.broken(look.disk_fault(fault))),
     }
 
-    let tint = if claim.mark.is_well() { Tint::Link } else { Tint::of(claim.mark) };
+    let tint = if claim.mark.is_well() { Tint::Disk } else { Tint::of(claim.mark) };
     let area = pen.card(pen.left_card(pen.y), tint, lines);
     if claim.mark != Mark::Missing {
         pen.place(area, &claim.id);
@@ -130,7 +120,7 @@ fn draw_disk(pen: &mut Pen<'_>, claim: &Claim, first: Rect, count: usize) -> Rec
     let is_full = claim.fault == Some(DiskFault::Full);
     let symbol = Ink::Link.say(disk_symbol(look));
     let name = Ink::Strong.say(&*claim.id.name);
-    let long = symbol.clone().and(Ink::Link.say(look.word("picture-disk"))).and(name.clone());
+    let long = symbol.clone().and(Ink::Link.say(look.storage(claim))).and(name.clone());
 
     let mut lines = vec![long.or(symbol.and(name))];
     if is_full {
@@ -138,16 +128,21 @@ fn draw_disk(pen: &mut Pen<'_>, claim: &Claim, first: Rect, count: usize) -> Rec
     } else if let Some(fill) = claim.fill.filter(|fill| *fill >= FILL_SHOWN_FROM) {
         let meter = look.meter(fill as i64, 100, first.width.saturating_sub(7), Ink::Busy);
         lines.push(meter.and(Ink::Busy.say(format!("{fill}%"))));
+    } else if claim.folder.is_some() {
+        lines.push(Ink::Plain.say(look.word("picture-this-node")).or(Ink::Plain.say("hostPath")));
     } else if count > 2 {
         let attached = Ink::Plain.say(look.word("picture-attached-here"));
         lines.push(attached.or(Ink::Plain.say(look.word("picture-attached"))));
     }
     let size = Ink::Muted.say(claim.size.clone().unwrap_or_default());
     let class = claim.class.as_ref().map(|class| Ink::Muted.say(format!("{class},")));
-    lines.push(class.unwrap_or_default().and(size.clone()).or(size));
+    lines.push(match &claim.folder {
+        Some(path) => Ink::Muted.say(path).or(Ink::Muted.say("hostPath")),
+        None => class.unwrap_or_default().and(size.clone()).or(size),
+    });
     lines.truncate(count.max(1 + usize::from(is_full)));
 
-    let area = pen.card(first, if is_full { Tint::Bad } else { Tint::Link }, lines);
+    let area = pen.card(first, if is_full { Tint::Bad } else { Tint::Disk }, lines);
     pen.place(area, claim.volume.as_ref().map_or(&claim.id, |volume| &volume.id));
     area
 }

@@ -9,7 +9,7 @@ use podlab_app::picture::control_plane::{
 };
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::lanes;
-use podlab_app::picture::look::Look;
+use podlab_app::picture::look::{Look, Vocabulary};
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::spot::Spot;
 use podlab_app::topology_item::TopologyItem;
@@ -34,8 +34,15 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
 
     let is_open = is_chosen(pen.look, plane)
         || !plane.is_well() && density <= Density::Marks
-        || pen.picture.show.control_plane && density <= Density::Brief;
+        || pen.picture.show.control_plane && density <= Density::Folded;
     match &plane.machines[..] {
+        [only]
+            if !is_open
+                && pen.plan.has_system
+                && pen.look.vocabulary == Vocabulary::FirstChapter =>
+        {
+            draw_name(pen, only)
+        }
         [only] if !is_open && density == Density::Airy && has_room_for_parts(pen) => {
             draw_single(pen, only)
         }
@@ -102,15 +109,21 @@ fn has_room_for_parts(pen: &Pen<'_>) -> bool {
     pen.plan.has_cards && needed <= pen.plan.across(0).width
 }
 
-/// One machine that is well, with the names of its parts.
+/// One machine that is well.
+fn draw_name(pen: &mut Pen<'_>, machine: &Machine) {
+    let header = pen.plan.with_lanes(1).lane(0, pen.y);
+    pen.sheet.fills.push((header, Tint::Header));
+    pen.write(pen.plan.across(pen.y), Ink::Strong.say(&*machine.name));
+    pen.place_spot(header, machine_spot(machine));
+    pen.line(caption(pen.look), None);
+}
+
+/// The same with the names of its parts.
 fn draw_single(pen: &mut Pen<'_>, machine: &Machine) {
     let look = pen.look;
     let header = pen.plan.with_lanes(1).lane(0, pen.y);
     pen.sheet.grounds.push((Rect { height: 2, ..header }, Tint::Lane));
-    pen.sheet.fills.push((header, Tint::Header));
-    pen.write(pen.plan.across(pen.y), Ink::Strong.say(&*machine.name));
-    pen.place_spot(header, machine_spot(machine));
-    pen.line(caption(look), None);
+    draw_name(pen, machine);
 
     let mut rest = pen.plan.across(pen.y);
     let mut names = PARTS.map(|part| Ink::Muted.say(part_name(look, part)));

@@ -151,6 +151,9 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
             head
         }
         None if pen.picture.show.meters => head.clone().and(size).or(head),
+        None if is_empty(pen, index) => {
+            head.clone().and(Ink::Muted.say(format!(" {}", look.word("picture-no-pods")))).or(head)
+        }
         None => head,
     };
     pen.write(cell, line);
@@ -195,7 +198,8 @@ fn draw_zones(pen: &mut Pen<'_>) {
 
 fn gauges(pen: &Pen<'_>) -> Vec<Gauge> {
     let density = pen.plan.density;
-    let is_crowded = pen.plan.pitch <= WORDS_WIDTH_MIN && pen.plan.has_system;
+    let has_room = pen.plan.has_system || density >= Density::Folded && pen.plan.is_tall;
+    let is_crowded = pen.plan.pitch <= WORDS_WIDTH_MIN && has_room;
     let has_requests = pen.picture.pods().any(|pod| pod.cpu_request > 0 || pod.memory_request > 0);
     let is_wanted = pen.picture.show.meters && has_requests && density <= Density::Tight;
     if !is_wanted && !is_crowded {
@@ -260,27 +264,12 @@ fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {
     pen.y += 1;
 }
 
-/// Says so in the lanes that have no Pods and nothing else, between the row `top` and the pen.
-pub(super) fn draw_empty(pen: &mut Pen<'_>, top: u16) {
+/// Whether a lane has no Pods, while another has.
+fn is_empty(pen: &Pen<'_>, lane: usize) -> bool {
     let picture = pen.picture;
-    if !pen.plan.has_cards || picture.workloads().next().is_none() {
-        return;
-    }
-
-    for (index, lane) in picture.lanes.iter().enumerate() {
-        let rests = picture.bands.iter().map(|band| &band.rest.spread);
-        let mut spreads = picture.workloads().map(|workload| &workload.spread).chain(rests);
-        let area = Rect { height: pen.y - top, ..pen.plan.cell(index, top) };
-        // Who may not list nodes may not see all Pods either.
-        if lane.state != NodeState::Forbidden
-            && spreads.all(|spread| spread.lanes[index].count == 0)
-            && !area.is_empty()
-            && pen.sheet.is_blank(area)
-        {
-            let row = Rect { y: top + area.height / 2, ..area };
-            pen.write_centred(row, Ink::Faint.say(pen.look.word("picture-no-pods")));
-        }
-    }
+    let rests = picture.bands.iter().map(|band| &band.rest.spread);
+    let mut spreads = picture.workloads().map(|workload| &workload.spread).chain(rests);
+    picture.pods().any(|pod| pod.lane.is_some()) && spreads.all(|it| it.lanes[lane].count == 0)
 }
 
 /// Tints the lanes from the row `header` down to the pen.

@@ -19,9 +19,11 @@ use podlab_picture::service::{Gap, LinkState, Service};
 use podlab_picture::workload::{Progress, Workload};
 use podlab_picture::{Id, Mark, Tally};
 
+use super::folding::Form;
 use super::pen::Pen;
 use super::plan::Density;
-use super::{claims, gates, requests};
+use super::sheet::Wire;
+use super::{claims, gates, pod_rows, requests};
 
 /// From this width on, a cell is read from the left and may hold words.
 const WORDS_WIDTH_MIN: u16 = 7;
@@ -40,7 +42,7 @@ pub(super) fn draw_label(pen: &mut Pen<'_>, label: Phrase, figure: Phrase, id: O
     }
 }
 
-fn write_cell(pen: &mut Pen<'_>, cell: Rect, phrase: Phrase) -> Rect {
+pub(super) fn write_cell(pen: &mut Pen<'_>, cell: Rect, phrase: Phrase) -> Rect {
     if cell.width >= WORDS_WIDTH_MIN {
         pen.write(cell, phrase)
     } else {
@@ -77,14 +79,10 @@ pub(super) fn draw_count(pen: &mut Pen<'_>, label: Phrase, spread: &Spread, id: 
         if pen.plan.has_cards {
             let ink = tally.worst.filter(|mark| !mark.is_well()).map_or(Ink::Faint, Ink::of);
             let mark = ink.say(ink::symbol(look.symbols, tally.worst.unwrap_or(Mark::Ready)));
-            let card = pen.lane_card(lane, pen.y);
             let words = mark.and(ink.say(look.counted("picture-pods", tally.count.into())));
-            pen.write(
-                Rect { x: card.x + 1, width: card.width - 1, ..card },
-                words.or(count(look, *tally, ink)),
-            );
+            pen.write(pen.mark_cell(lane, pen.y), words.or(count(look, *tally, ink)));
         } else {
-            write_cell(pen, pen.plan.cell(lane, pen.y), count(look, *tally, Ink::Muted));
+            write_cell(pen, pen.mark_cell(lane, pen.y), count(look, *tally, Ink::Muted));
         }
     }
     pen.y += 1;
@@ -152,9 +150,9 @@ fn rate(look: &Look<'_>, traffic: Traffic) -> Phrase {
 }
 
 /// `svc web`: in a list of many, the short kinds are easier to skim.
-fn short_title(id: &Id, ink: Ink) -> Phrase {
+fn short_title(look: &Look<'_>, id: &Id, ink: Ink) -> Phrase {
     let name = Ink::Plain.say(&*id.name);
-    ink.say(words::short_kind(id.kind)).and(name.clone()).or(name)
+    ink.say(look.brief_kind(id.kind)).and(name.clone()).or(name)
 }
 
 pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
@@ -162,7 +160,7 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
     entrance.clients.iter().for_each(|client| traffic.add(client.traffic));
     draw_label(
         pen,
-        short_title(&entrance.id, Ink::Link),
+        short_title(pen.look, &entrance.id, Ink::Link),
         rate(pen.look, traffic),
         Some(&entrance.id),
     );
@@ -171,15 +169,57 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
 }
 
 pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
+    let form = if pod_rows::are_drawn(pen, group) { Form::Cards } else { Form::Rows };
     for service in &group.services {
+        if group.is_subject && pen.plan.density < Density::Marks {
+            requests::draw_clients(pen, &service.clients, requests::Callee::Service);
+        }
         draw_service(pen, service, group);
     }
     for workload in &group.workloads {
         gates::draw(pen, workload, Direction::In);
-        draw_workload(pen, workload);
+        draw_workload(pen, workload, form);
         gates::draw(pen, workload, Direction::Out);
         if !workload.claims.is_empty() {
             draw_claims(pen, &workload.claims);
+        }
+    }
+}
+
+/// Whether a Service has nothing to tell but that it leads to one workload, or would if that were well.
+fn shares_row(service: &Service, group: &Group) -> bool {
+    let waits_for_pods = matches!(service.gap, Some(Gap::NoneReady | Gap::NoEndpoints))
+        && group.workloads.iter().all(|workload| workload.spread.all.well == 0);
+    let is_called = service.traffic.total() > 0 || !service.clients.is_empty() || service.is_dns();
+    service.picked.len() == 1 && !is_called && (service.is_well() || waits_for_pods)
+}
+
+/// The height of [`draw_shared`].
+pub(super) fn shared_rows(group: &Group) -> u16 {
+    let services = group.services.iter().filter(|service| !shares_row(service, group));
+    (services.count() + group.workloads.len()) as u16
+}
+
+/// `cart 1/1 ──▸●`: a Service is only the wire in the row of its workload.
+pub(super) fn draw_shared(pen: &mut Pen<'_>, group: &Group) {
+    let (sharing, others): (Vec<&Service>, _) =
+        group.services.iter().partition(|it| shares_row(it, group));
+    others.into_iter().for_each(|service| draw_service(pen, service, group));
+
+    for workload in &group.workloads {
+        let (start, y) = (pen.plan.left - u16::from(!pen.plan.has_cards), pen.y);
+        draw_workload(pen, workload, Form::Shared);
+        let Some(service) = sharing.iter().find(|it| it.picked.contains(&workload.id)) else {
+            continue;
+        };
+
+        pen.place(Rect::new(start, y, 1, 1), &service.id);
+        for lane in (0..pen.picture.lanes.len()).filter(|it| workload.spread.lanes[*it].well > 0) {
+            let cell = pen.mark_cell(lane, y);
+            pen.sheet.across(y, start, cell.x, Wire::Slim);
+            if cell.width >= WORDS_WIDTH_MIN {
+                pen.write_at(cell.x - 1, y, requests::arrow(pen.look));
+            }
         }
     }
 }
@@ -188,7 +228,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let look = pen.look;
     let y = pen.y;
     let id = Some(&service.id).filter(|_| service.gap != Some(Gap::Missing));
-    draw_label(pen, short_title(&service.id, Ink::Link), rate(look, service.traffic), id);
+    draw_label(pen, short_title(pen.look, &service.id, Ink::Link), rate(look, service.traffic), id);
     pen.y += 1;
 
     if let Some(gap) = service.gap {
@@ -204,7 +244,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
         if !service.links.iter().any(|link| link.lane == Some(lane)) {
             continue;
         }
-        let cell = pen.plan.cell(lane, y);
+        let cell = pen.mark_cell(lane, y);
         let end = match requests::stub(service, lane) {
             None => Ink::Link.say(look.symbols.pick("▾", "v")),
             Some(LinkState::Veiled) => Ink::Yours.say("?"),
@@ -217,14 +257,14 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     }
 }
 
-fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
+fn draw_workload(pen: &mut Pen<'_>, workload: &Workload, form: Form) {
     let look = pen.look;
     let y = pen.y;
 
-    let has_more_rows = pen.plan.density <= Density::Marks;
-    let has_sets = has_more_rows && !workload.sets.is_empty();
-    for (lane, tally) in workload.spread.lanes.iter().enumerate() {
-        let cell = pen.plan.cell(lane, y);
+    let has_more_rows = form >= Form::Rows && pen.plan.density <= Density::Marks;
+    let has_sets = has_more_rows && form == Form::Rows && !workload.sets.is_empty();
+    for (lane, tally) in workload.spread.lanes.iter().enumerate().filter(|_| form < Form::Cards) {
+        let cell = pen.mark_cell(lane, y);
         let mut refusals = workload.pods.iter().flat_map(|pod| &pod.refusals);
         if tally.count > 0 && has_sets {
             for set in 0..workload.sets.len() {
@@ -254,12 +294,20 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
     let width = marked.width();
 
     let label = pen.label(y);
-    draw_label(pen, short_title(&workload.id, Ink::Muted), marked.or(figure), Some(&workload.id));
-    if let Some(pod) = waiting.filter(|_| width <= label.width / 2) {
+    let name = Ink::Plain.say(&*workload.id.name);
+    // The marks say that all is well, so the name may have the room of the figure.
+    let is_cramped = workload.mark.is_well() && name.width() + 1 + width > label.width;
+    let figure = if is_cramped { Phrase::default() } else { marked.or(figure) };
+    let title = if form >= Form::Rows { short_title(look, &workload.id, Ink::Muted) } else { name };
+    draw_label(pen, title, figure, Some(&workload.id));
+    if let Some(pod) = waiting.filter(|_| form < Form::Cards && width <= label.width / 2) {
         pen.place(Rect { x: label.right() - width, width, ..label }, &pod.id);
     }
     pen.y += 1;
 
+    if form == Form::Cards {
+        workload.pods.iter().for_each(|pod| pod_rows::draw(pen, pod));
+    }
     for (index, set) in workload.sets.iter().enumerate().filter(|_| has_sets) {
         let title = set_title(look, set, index).each(|it| Ink::Plain.say(" ").join(it));
         pen.line(title, Some(&set.id));
@@ -267,7 +315,7 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload) {
     for attachment in workload.attachments.iter().filter(|_| has_more_rows) {
         if let Some(budget) = attachment.budget {
             pen.write(pen.plan.across(pen.y), look.budget(budget));
-            pen.line(short_title(&attachment.id, Ink::Muted), Some(&attachment.id));
+            pen.line(short_title(pen.look, &attachment.id, Ink::Muted), Some(&attachment.id));
         }
     }
 }
@@ -276,16 +324,16 @@ pub(super) fn draw_claims(pen: &mut Pen<'_>, claims: &[Claim]) {
     let look = pen.look;
     let Some(worst) = claims.iter().max_by_key(|claim| claim.mark) else { return };
     let label = match claims {
-        [only] => short_title(&only.id, Ink::Link),
+        [only] => short_title(pen.look, &only.id, Ink::Link),
         _ => Ink::Muted.say(look.counted("picture-claims", claims.len() as u64)),
     };
     let ink = if worst.mark.is_well() { Ink::Muted } else { Ink::of(worst.mark) };
-    let status = ink.say(worst.status.clone().unwrap_or_else(|| look.word("picture-missing")));
+    let status = ink.say(look.claim_status(worst));
     let id = Some(&worst.id).filter(|_| worst.mark != Mark::Missing);
     draw_label(pen, label, status.or(look.mark(worst.mark)), id);
 
     for lane in 0..pen.picture.lanes.len() {
-        let cell = pen.plan.cell(lane, pen.y);
+        let cell = pen.mark_cell(lane, pen.y);
         let mounts = claims.iter().flat_map(|claim| &claim.mounts);
         let fault =
             mounts.filter(|mount| mount.lane == Some(lane)).find_map(|it| it.fault.as_ref());

@@ -8,11 +8,11 @@
 //! |---|---|
 //! | [`palette`] [`legend`] | colours and marks; the words are in [`podlab_app::picture`] |
 //! | [`plan`] [`sheet`] [`pen`] | where the lanes are; what has been drawn; where the next row goes |
-//! | [`bands`] | the order of the rows, and which of them fold |
+//! | [`folding`] [`bands`] | the order of the rows, and which of them fold; namespaces |
 //! | [`lanes`] [`control_plane`] [`quota`] [`gates`] | what lies across the lanes |
 //! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
-//! | [`marks`] | the rows, where it has not |
+//! | [`marks`] [`pod_rows`] | the rows, where it has not |
 //! | [`print`](mod@print) | the same picture as SVG for paper |
 
 mod access;
@@ -20,6 +20,7 @@ mod bands;
 mod card;
 mod claims;
 mod control_plane;
+mod folding;
 mod gates;
 mod lanes;
 pub(crate) mod legend;
@@ -27,6 +28,7 @@ mod marks;
 pub(crate) mod palette;
 mod pen;
 mod plan;
+mod pod_rows;
 pub(crate) mod print;
 mod quota;
 mod requests;
@@ -47,9 +49,10 @@ use podlab_app::topology_item::TopologyItem;
 use podlab_picture::Picture;
 
 use crate::theme::Theme;
+use folding::Folding;
 use pen::Pen;
 pub(crate) use plan::Density;
-use plan::Plan;
+use plan::{Plan, Widths};
 pub(crate) use sheet::Place;
 use sheet::{Brush, Sheet};
 
@@ -72,15 +75,15 @@ impl Drawing {
     /// Tries each density from `least` on. If none fits, the densest scrolls.
     pub(crate) fn fit(picture: &Picture, look: &Look<'_>, size: Size, least: Density) -> Self {
         let window = size.height.saturating_sub(1);
+        let widths = Widths::of(picture, look);
         let draw = |density| {
-            let mut pen = Pen::new(picture, look, Plan::new(size, picture.lanes.len(), density));
-            let header = draw_all(&mut pen, window);
-            (density, header, pen.sheet)
+            let plan = Plan::new(size, picture.lanes.len(), widths, density);
+            let mut pen = Pen::new(picture, look, plan);
+            let header = draw_all(&mut pen, widths, window)?;
+            Some((density, header, pen.sheet))
         };
-
-        let roomy = Density::ALL.into_iter().filter(|it| (least..Density::Squeezed).contains(it));
-        let fitting = roomy.map(draw).find(|(_, _, sheet)| sheet.height <= window);
-        let (density, header, sheet) = fitting.unwrap_or_else(|| draw(Density::Squeezed));
+        let mut densities = Density::ALL.into_iter().filter(|density| *density >= least);
+        let (density, header, sheet) = densities.find_map(draw).expect("the densest scrolls");
 
         let step =
             if look.motion == Motion::Full { picture.now.as_micros() / STEP_MICROS } else { 0 };
@@ -141,15 +144,23 @@ impl Drawing {
     }
 }
 
-/// Returns the row with the names of the lanes. The lanes reach down as far as `window` allows.
-fn draw_all(pen: &mut Pen<'_>, window: u16) -> u16 {
+/// Returns the row with the names of the lanes, or `None` if a denser drawing is needed. The lanes
+/// reach down as far as `window` allows.
+fn draw_all(pen: &mut Pen<'_>, widths: Widths, window: u16) -> Option<u16> {
+    let folding = Folding::new(pen, widths);
+    let may_scroll = pen.plan.density == Density::Squeezed;
+    if folding.least_rows() >= window && !may_scroll {
+        return None;
+    }
+
     control_plane::draw(pen);
     let header = lanes::draw_headers(pen);
-    let rows = pen.y;
-    bands::draw(pen, window);
-    lanes::draw_empty(pen, rows);
-
     let below = access::height(pen) + ruler::height(pen) + pen.plan.density.gap();
+    folding.draw(pen, window.saturating_sub(below));
+    if pen.y + below > window && !may_scroll {
+        return None;
+    }
+
     pen.y = pen.y.max(window.saturating_sub(below));
     lanes::draw_grounds(pen, header);
 
@@ -157,5 +168,5 @@ fn draw_all(pen: &mut Pen<'_>, window: u16) -> u16 {
     access::draw(pen);
     ruler::draw(pen);
     pen.sheet.height = end;
-    header
+    Some(header)
 }

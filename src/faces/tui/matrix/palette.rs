@@ -22,6 +22,8 @@ pub(crate) enum Tint {
     Busy,
     Bad,
     Link,
+    /// Claims and their disks, which often touch the Service below them.
+    Disk,
     Grey,
     /// A part of a quota.
     Share,
@@ -62,6 +64,7 @@ impl Tint {
             Self::Busy => (0x44371f, 237),
             Self::Bad | Self::DeadHeader => (0x4d232b, 52),
             Self::Link => (0x1b324e, 237),
+            Self::Disk => (0x3a3a40, 239),
             Self::Share => (0x2d5a8c, 24),
         };
         Style { bg: colour(theme, rgb, indexed, None), ..Style::new() }

@@ -52,6 +52,15 @@ impl<'a> Pen<'a> {
         self.plan.card(lane, y, self.has_wires)
     }
 
+    /// Where marks stand in a lane. Among cards, they line up with the marks on those.
+    pub(super) fn mark_cell(&self, lane: usize, y: u16) -> Rect {
+        if !self.plan.has_cards {
+            return self.plan.cell(lane, y);
+        }
+        let card = self.lane_card(lane, y);
+        Rect { x: card.x + 1, width: card.width - 1, ..card }
+    }
+
     /// Writes into one row, and returns the cells that it has used.
     pub(super) fn write(&mut self, area: Rect, phrase: Phrase) -> Rect {
         let room = area.width.min(self.plan.width.saturating_sub(area.x));

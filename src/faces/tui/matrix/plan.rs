@@ -2,6 +2,9 @@
 
 use ratatui::layout::{Rect, Size};
 
+use podlab_app::picture::look::Look;
+use podlab_picture::{Id, Picture};
+
 /// The width of the left column, and the pitch that the lanes then need. The last is the least in
 /// which a Pod has a card.
 const DIVISIONS: [(u16, u16); 4] = [(24, 27), (20, 18), (17, 14), (14, 12)];
@@ -11,7 +14,15 @@ const CARD_WIDTH_MAX: u16 = 34;
 /// The left column beside lanes of marks.
 const LABELS_MAX: u16 = 30;
 const LABELS_MIN: u16 = 12;
-/// From this height on, a pane has rows to spare above a folded picture.
+/// Longer names are cut, however wide the pane is.
+const NAME_MAX: usize = 40;
+/// For the sake of names, lanes shrink to these pitches: with cards, and with marks. For the sake of
+/// the kinds before the names they shrink less.
+const CARD_PITCHES: Widths = Widths { names: 12, titles: 18 };
+const MARK_PITCHES: Widths = Widths { names: 4, titles: 12 };
+/// The columns of ` 1/1`.
+const COUNT_WIDTH: u16 = 4;
+/// From this height on, a pane has a row to spare above a folded picture.
 const TALL: u16 = 18;
 
 /// Each gives up something that the one before it has.
@@ -29,22 +40,25 @@ pub(crate) enum Density {
     Tight,
     /// Only a Pod in trouble has a second line, and the meters of nodes are left out.
     Lean,
+    /// Pods that share a node are marks. Clients, Services and their wires stay.
+    Flat,
     /// A workload has one line, and a Pod is a mark.
     Marks,
-    /// The workloads that are well share a line.
+    /// The workloads that are well may be only counted.
     Folded,
-    /// So does each namespace but one.
+    /// So may each namespace but one.
     Squeezed,
 }
 
 impl Density {
-    pub(super) const ALL: [Self; 9] = [
+    pub(super) const ALL: [Self; 10] = [
         Self::Airy,
         Self::Full,
         Self::Plain,
         Self::Brief,
         Self::Tight,
         Self::Lean,
+        Self::Flat,
         Self::Marks,
         Self::Folded,
         Self::Squeezed,
@@ -60,6 +74,33 @@ impl Density {
     }
 }
 
+/// What the left column needs for names alone, and for names behind their kinds.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Widths {
+    pub(super) names: u16,
+    titles: u16,
+}
+
+impl Widths {
+    pub(super) fn of(picture: &Picture, look: &Look<'_>) -> Self {
+        let mut widths = Self::default();
+        // `margin` is for the gap before the lanes, and for the edges of a card or a sign.
+        let mut add = |id: &Id, margin: u16| {
+            let name = id.name.len().min(NAME_MAX) as u16 + margin;
+            widths.names = widths.names.max(name);
+            widths.titles = widths.titles.max(name + look.brief_kind(id.kind).len() as u16 + 1);
+        };
+
+        picture.services().for_each(|service| add(&service.id, 4));
+        for workload in picture.workloads() {
+            add(&workload.id, 1);
+            workload.claims.iter().for_each(|claim| add(&claim.id, 4));
+            workload.attachments.iter().filter(|_| picture.show.uses).for_each(|it| add(&it.id, 3));
+        }
+        widths
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Plan {
     pub(super) density: Density,
@@ -71,10 +112,16 @@ pub(super) struct Plan {
     pub(super) has_cards: bool,
     /// Whether there is room for what came with the cluster, even while it is well.
     pub(super) has_system: bool,
+    pub(super) is_tall: bool,
 }
 
 impl Plan {
-    pub(super) fn new(Size { width, height }: Size, lanes: usize, density: Density) -> Self {
+    pub(super) fn new(
+        Size { width, height }: Size,
+        lanes: usize,
+        wanted: Widths,
+        density: Density,
+    ) -> Self {
         let lanes = lanes.max(1) as u16;
         // The last lane needs no gap.
         let room = width.saturating_add(1);
@@ -94,6 +141,15 @@ impl Plan {
                 room.saturating_sub(lanes * pitch).clamp(LABELS_MIN, LABELS_MAX)
             }
         };
+
+        let has_cards = division.is_some() && density < Density::Marks;
+        let (least, count) =
+            if has_cards { (CARD_PITCHES, 0) } else { (MARK_PITCHES, COUNT_WIDTH) };
+        let granted =
+            |width: u16, pitch: u16| (width + count).min(room.saturating_sub(lanes * pitch));
+        let left =
+            left.max(granted(wanted.names, least.names)).max(granted(wanted.titles, least.titles));
+
         let pitch = (room.saturating_sub(left) / lanes).max(2);
         let left = left.max(room.saturating_sub(lanes * pitch));
         Self {
@@ -101,9 +157,9 @@ impl Plan {
             width,
             left,
             pitch,
-            // Folding frees many rows at once.
-            has_system: density <= Density::Full || density >= Density::Folded && height >= TALL,
-            has_cards: division.is_some() && density < Density::Marks,
+            has_cards,
+            has_system: density <= Density::Full,
+            is_tall: height >= TALL,
         }
     }
 

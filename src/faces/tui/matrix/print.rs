@@ -101,7 +101,7 @@ fn wires(sheet: &Sheet, letters: &Letters) -> String {
 
         let class = match wire {
             Wire::Idle | Wire::Busy(_) => "wire",
-            Wire::Thin => "thin",
+            Wire::Slim | Wire::Thin => "thin",
             Wire::Dashed(_) => "dashed",
         };
         let (across, down) = (CELL_WIDTH / 2, CELL_HEIGHT / 2);

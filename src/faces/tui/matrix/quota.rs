@@ -5,7 +5,6 @@ use ratatui::layout::Rect;
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::quota::{figure, is_exhausted};
-use podlab_app::picture::words;
 use podlab_picture::Mark;
 use podlab_picture::quota::{Quota, QuotaMeter, Share};
 
@@ -48,7 +47,7 @@ pub(super) fn draw_line(pen: &mut Pen<'_>, quota: &Quota) {
 pub(super) fn draw(pen: &mut Pen<'_>, quota: &Quota) {
     let look = pen.look;
     let across = pen.plan.across(pen.y);
-    let used = pen.write(across, words::title(&quota.id, Ink::Muted));
+    let used = pen.write(across, look.title(&quota.id, Ink::Muted));
     pen.place(used, &quota.id);
     pen.y += 1;
 

@@ -24,7 +24,7 @@ use super::sheet::Wire;
 use super::workload::{self, Socket};
 
 /// The wire of an Ingress runs down the first column, and its arrows take the second.
-const TRUNK_INDENT: u16 = 2;
+pub(super) const TRUNK_INDENT: u16 = 2;
 
 pub(super) fn wire_for(traffic: Traffic) -> Wire {
     match traffic {
@@ -65,7 +65,7 @@ pub(super) fn draw_stray(pen: &mut Pen<'_>, client: &Client) {
 
 /// What a client calls.
 #[derive(Clone, Copy, PartialEq)]
-enum Callee {
+pub(super) enum Callee {
     Entrance,
     Service,
     /// A Service to which an Ingress or a route leads too.
@@ -73,7 +73,7 @@ enum Callee {
 }
 
 /// The clients above the card that they call.
-fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee) {
+pub(super) fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee) {
     let look = pen.look;
     let density = pen.plan.density;
     let down = Ink::Link.say(look.symbols.pick(" ▼", " v"));
@@ -147,7 +147,7 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
     draw_clients(pen, &entrance.clients, Callee::Entrance);
 
     let y = pen.y;
-    let mut lines = vec![words::title(&entrance.id, Ink::Link)];
+    let mut lines = vec![look.title(&entrance.id, Ink::Link)];
     if pen.plan.density.has_details() {
         lines.extend(entrance.address.iter().map(|it| Ink::Muted.say(it)));
     }
@@ -176,15 +176,29 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) -> u16 {
     area.bottom()
 }
 
+pub(super) fn routes_to<'b>(band: &'b Band, service: &Service) -> Vec<&'b Route> {
+    let routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
+    routes.filter(|route| route.service == service.id).collect()
+}
+
+/// The wire of an Ingress, from the row `top` down to a Service in the pen's row.
+pub(super) fn draw_branch(pen: &mut Pen<'_>, band: &Band, service: &Service, top: u16) {
+    let mut traffic = Traffic::default();
+    routes_to(band, service).iter().for_each(|route| traffic.add(route.traffic));
+    let accepted = band.entrances.iter().filter(|it| it.acceptance == Acceptance::Accepted);
+    let is_open = accepted.flat_map(|it| &it.routes).any(|route| route.service == service.id);
+
+    let wire = if is_open { wire_for(traffic) } else { Wire::Dashed(Ink::Bad) };
+    pen.sheet.down(0, top, pen.y, wire);
+    pen.sheet.across(pen.y, 0, 1, wire);
+    pen.write_at(1, pen.y, if is_open { arrow(pen.look) } else { pen.look.mark(Mark::Broken) });
+}
+
 /// `trunk` is the row from which the wire of an Ingress comes down to this group.
 pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: Option<u16>) {
-    pen.indent = if trunk.is_some() { TRUNK_INDENT } else { 0 };
-
     let mut rows = Vec::new();
     for service in &group.services {
-        let leads_here = |route: &&Route| route.service == service.id;
-        let routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
-        let routes: Vec<&Route> = routes.filter(leads_here).collect();
+        let routes = routes_to(band, service);
         draw_routes(pen, &routes);
         let callee = if trunk.is_some() { Callee::RoutedService } else { Callee::Service };
         draw_clients(pen, &service.clients, callee);
@@ -193,19 +207,7 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
         }
 
         if let Some(top) = trunk.filter(|_| !routes.is_empty()) {
-            let mut traffic = Traffic::default();
-            routes.iter().for_each(|route| traffic.add(route.traffic));
-            let accepted = band.entrances.iter().filter(|it| it.acceptance == Acceptance::Accepted);
-            let is_open = accepted.flat_map(|it| &it.routes).any(|route| leads_here(&route));
-
-            let wire = if is_open { wire_for(traffic) } else { Wire::Dashed(Ink::Bad) };
-            pen.sheet.down(0, top, pen.y, wire);
-            pen.sheet.across(pen.y, 0, 1, wire);
-            pen.write_at(
-                1,
-                pen.y,
-                if is_open { arrow(pen.look) } else { pen.look.mark(Mark::Broken) },
-            );
+            draw_branch(pen, band, service, top);
         }
         rows.push(pen.y);
         draw_service(pen, service, group);
@@ -225,7 +227,6 @@ pub(super) fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, trunk: O
             draw_drop(pen, service, wire, y, lane, &sockets);
         }
     }
-    pen.indent = 0;
 }
 
 /// Above the Service of the DNS servers, in the place of a client.
@@ -258,9 +259,9 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let y = pen.y;
     let is_missing = service.gap == Some(Gap::Missing);
 
-    let mut lines = vec![words::title(&service.id, if is_missing { Ink::Bad } else { Ink::Link })];
+    let mut lines = vec![look.title(&service.id, if is_missing { Ink::Bad } else { Ink::Link })];
     let explains = service.gap == Some(Gap::PicksNoPod);
-    let is_asked = show.labels && (density.has_details() || group.workloads.len() > 1);
+    let is_asked = show.labels && (workload::has_details(pen, group) || group.workloads.len() > 1);
     if !service.selector.is_empty() && (explains || is_asked) {
         let labels =
             words::labels(&service.selector, if explains { Ink::Alarm } else { Ink::Plain });
@@ -297,7 +298,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let said = u16::from(shows_port(pen, service)) + u16::from(has_stub);
     let below = match density {
         Density::Airy => said.max(1) + 1,
-        Density::Tight | Density::Lean => said,
+        Density::Tight | Density::Lean | Density::Flat => said,
         _ => said.max(1),
     };
     pen.y = (y + 1 + below).max(area.bottom() + u16::from(density == Density::Airy));

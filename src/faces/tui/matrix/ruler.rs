@@ -23,7 +23,7 @@ fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
 
 /// The third row names the phases.
 fn rows(pen: &Pen<'_>) -> u16 {
-    if pen.plan.density == Density::Lean { 2 } else { 3 }
+    if matches!(pen.plan.density, Density::Lean | Density::Flat) { 2 } else { 3 }
 }
 
 pub(super) fn height(pen: &Pen<'_>) -> u16 {

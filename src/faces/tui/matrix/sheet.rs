@@ -46,6 +46,8 @@ pub(super) enum Wire {
     Idle,
     /// Requests of this colour flow along it.
     Busy(Ink),
+    /// A Service that has no row of its own.
+    Slim,
     Thin,
     /// A way that was tried, and does not lead on.
     Dashed(Ink),
@@ -77,14 +79,6 @@ impl Sheet {
             self.join(x, y, DOWN, wire);
             self.join(x, y + 1, UP, wire);
         }
-    }
-
-    /// Whether nothing but the tint of a lane has been drawn in an area.
-    pub(super) fn is_blank(&self, area: Rect) -> bool {
-        let mut texts = self.texts.iter().map(|(at, it)| Rect::new(at.x, at.y, it.width(), 1));
-        !texts.any(|text| text.intersects(area))
-            && !self.fills.iter().any(|(fill, _)| fill.intersects(area))
-            && !self.wires.iter().any(|(&(x, y), _)| area.contains(Position { x, y }))
     }
 
     fn join(&mut self, x: u16, y: u16, direction: u8, wire: Wire) {
@@ -205,6 +199,7 @@ fn wire_symbol(theme: Theme, directions: u8, wire: Wire, has_dot: bool) -> (&'st
         Wire::Busy(ink) if has_dot && is_level => (theme.pick("•", ">"), ink),
         Wire::Busy(ink) if has_dot && is_upright => (theme.pick("•", "|"), ink),
         Wire::Idle | Wire::Busy(_) => (theme.pick(HEAVY[index], ascii("=")), Ink::Link),
+        Wire::Slim => (theme.pick(LIGHT[index], ascii("-")), Ink::Link),
         Wire::Thin => (theme.pick(LIGHT[index], ascii("-")), Ink::Faint),
         Wire::Dashed(ink) if is_level => (theme.pick("╌", "-"), ink),
         Wire::Dashed(ink) if is_upright => (theme.pick("╎", ":"), ink),

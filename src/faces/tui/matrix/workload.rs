@@ -9,8 +9,8 @@ use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words;
 use podlab_app::picture::workload::{
-    ATTACHMENTS_MAX, attachment_line, autoscaler_lines, marks_of, progress_text, room_left,
-    set_title,
+    ATTACHMENTS_MAX, attachment_line, autoscaler_lines, empty_dir_line, marks_of, progress_text,
+    room_left, set_title,
 };
 use podlab_engine::Sort;
 use podlab_picture::attachment::Attachment;
@@ -50,7 +50,10 @@ pub(super) fn draw<'p>(
 ) -> Vec<Socket<'p>> {
     gates::draw(pen, workload, Direction::In);
     let top = pen.y;
-    let is_low = workload.spread.lanes.iter().all(|tally| tally.count <= STACK_MAX);
+    let is_low = match pen.plan.density {
+        Density::Flat => workload.pods.iter().all(|pod| pod.slot == 0 || pod.lane.is_none()),
+        _ => workload.spread.lanes.iter().all(|tally| tally.count <= STACK_MAX),
+    };
     let has_cards = workload.has_all_cards() && (is_low || pen.plan.density < Density::Tight);
     let mut sockets = Vec::new();
 
@@ -127,12 +130,12 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     let width = pen.label(pen.y).width;
 
     // A long name gets a line of its own, rather than lose its kind.
-    let is_long = words::short_kind(id.kind).len() + 1 + id.name.len() > usize::from(width);
+    let is_long = look.brief_kind(id.kind).len() + 1 + id.name.len() > usize::from(width);
     // Where room is short, a Pod without a controller has its labels behind its name.
     let mut brief_labels = Some(words::labels(&workload.labels, Ink::Plain)).filter(|_| {
         !density.has_details() && !workload.labels.is_empty() && labels_decide(pen, group)
     });
-    let title = words::title(id, Ink::Muted);
+    let title = look.title(id, Ink::Muted);
     let labelled = brief_labels.clone().filter(|_| workload.progress == Progress::Single);
     let labelled =
         labelled.and_then(|labels| title.clone().each(|it| it.and(labels.clone())).whole(width));
@@ -146,7 +149,9 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     } else {
         pen.line(title, Some(id));
     }
-    if let Some(line) = progress(look, workload, width) {
+    // The rows of a rollout tell its progress too.
+    let has_progress = density < Density::Flat || workload.sets.is_empty();
+    if let Some(line) = progress(look, workload, width).filter(|_| has_progress) {
         pen.line(line, None);
     }
 
@@ -159,7 +164,8 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     }
 
     let explains = pen.picture.services().any(|it| it.gap == Some(Gap::PicksNoPod));
-    if pen.picture.show.labels && (density.has_details() || explains) {
+    let is_brief = !density.has_details() && labels_decide(pen, group);
+    if pen.picture.show.labels && (has_details(pen, group) && !is_brief || explains) {
         for label in workload.labels.iter().take(2) {
             let short = Ink::Plain.say(label.rsplit('/').next().unwrap_or(label));
             pen.line(Ink::Muted.say(look.word("picture-label")).and(short.clone()).or(short), None);
@@ -173,12 +179,12 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
         }
     }
 
-    for name in workload.empty_dirs.iter().take(2).filter(|_| density.has_details()) {
-        pen.line(Ink::Faint.say("+").and(Ink::Muted.say(format!("emptyDir {name}"))), None);
+    let has_uses = density.has_details() || pen.picture.show.uses && has_details(pen, group);
+    for name in workload.empty_dirs.iter().take(2).filter(|_| has_uses) {
+        pen.line(empty_dir_line(name), None);
     }
 
-    let is_shown =
-        |it: &&Attachment| it.is_missing() || it.budget.is_some() || density.has_details();
+    let is_shown = |it: &&Attachment| it.is_missing() || it.budget.is_some() || has_uses;
     for attachment in workload.attachments.iter().filter(is_shown).take(ATTACHMENTS_MAX) {
         let line = attachment_line(look, attachment);
         pen.line(line, Some(&attachment.id).filter(|_| !attachment.is_missing()));
@@ -186,6 +192,11 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
             pen.line(look.budget(budget), None);
         }
     }
+}
+
+/// Whether a group has the details that the step asks for. The subject keeps them longer.
+pub(super) fn has_details(pen: &Pen<'_>, group: &Group) -> bool {
+    pen.plan.density.has_details() || group.is_subject && pen.plan.density < Density::Flat
 }
 
 /// Whether labels are asked for, and choose among Pods. Then they stay when room is short.

@@ -42,6 +42,7 @@ mod review;
 mod room;
 mod shell;
 mod story;
+mod subject;
 mod suggestions;
 mod users;
 mod views;

@@ -3,6 +3,7 @@
 use podlab_scenario::{Language, catalog};
 
 use super::learner::Learner;
+use super::subject::{LARGE_PANE, assert_drawn};
 use super::{LARGE, app, frame, plain, sandbox, seen};
 use crate::capture::picture::text;
 
@@ -100,13 +101,19 @@ fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
 
 #[test]
 fn a_reason_is_shown_only_after_the_guess() {
-    let mut app = app(Language::English, plain());
-    app.open(catalog::find("quota").unwrap().unwrap()).unwrap();
+    let mut learner = Learner::at("quota", LARGE);
+    learner.run("kubectl create namespace trial");
+    learner.run("kubectl create quota small --hard=pods=2 -n trial");
+    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=3 -n trial");
+    learner.press("wait:9s");
+    assert_drawn(&learner, LARGE_PANE, &["2 of 3 ready"], &["1 refused", "web"]);
 
-    let asked = text(&frame(&mut app, "wait:5s", LARGE));
-    assert!(asked.contains("0 of 2 ready") && !asked.contains("2 refused"), "{asked}");
-    let answered = text(&frame(&mut app, "down enter", LARGE));
-    assert!(answered.contains("2 refused"), "{answered}");
+    let answer = learner.session().lesson().answer_action(1);
+    learner.session_mut().perform(answer);
+    learner.press("wait:1s");
+    assert_drawn(&learner, LARGE_PANE, &["1 refused"], &[]);
+    let side = learner.panes().side;
+    assert!(side.trim_end().lines().last().unwrap().contains("hello"), "{side}");
 }
 
 #[test]

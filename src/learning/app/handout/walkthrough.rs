@@ -138,7 +138,9 @@ impl Walkthrough {
         let subject = match &staging.subject {
             _ if is_assessment => Vec::new(),
             Some(names) => keys(names),
-            None => scene::named_by_goal(&self.run.cluster().visible_objects(Kind::Pod), lesson),
+            None => {
+                scene::named_by_goal(&self.run.cluster().visible_objects(Kind::Pod), scenario, step)
+            }
         };
         let show = match &staging.show {
             Some(details) => scene::show_of(details),
@@ -154,7 +156,7 @@ impl Walkthrough {
         let symptoms_only =
             is_assessment || is_puzzle || has_question || scenario.pages().is_some();
         let veil = staging.veil.as_deref().map_or_else(Vec::new, keys);
-        Options { subject, show, veil, symptoms_only }
+        Options { subject, show, veil, symptoms_only, ..Options::default() }
     }
 }
 

@@ -10,7 +10,7 @@ use super::{Audience, Printer};
 use crate::context::Context;
 use crate::locale::LocaleExt;
 use crate::picture::legend;
-use crate::picture::look::Look;
+use crate::picture::look::{Look, Vocabulary};
 use crate::state::preferences::Motion;
 use crate::web::markdown::Reader;
 
@@ -89,6 +89,7 @@ impl Writer<'_> {
     pub(super) fn print(self, picture: &Picture, zero: SimTime) -> Print {
         let Context { symbols, locale, .. } = *self.context;
         let look = Look {
+            vocabulary: Vocabulary::Whole,
             symbols,
             locale,
             motion: Motion::Reduced,

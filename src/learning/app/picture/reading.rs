@@ -161,6 +161,9 @@ impl Reader<'_> {
         }
         self.begin();
         band.spare_claims.iter().for_each(|claim| self.claim(claim));
+        for id in &band.spare_configs {
+            self.tell(&title(id), [self.look.word("picture-unused")]);
+        }
 
         if band.rest.workloads > 0 {
             let more = self.look.counted("picture-read-rest", band.rest.workloads as u64);
@@ -317,9 +320,11 @@ impl Reader<'_> {
 
     fn claim(&mut self, claim: &Claim) {
         let look = self.look;
-        let mut facts = vec![claim.status.clone().unwrap_or_else(|| look.word("picture-missing"))];
+        let mut facts = vec![look.claim_status(claim)];
         let lanes = claim.lanes.iter().map(|lane| &self.picture.lanes[*lane].name);
-        facts.extend(lanes.map(|lane| self.about("picture-read-attached", lane)));
+        let text =
+            if claim.folder.is_some() { "picture-read-folder" } else { "picture-read-attached" };
+        facts.extend(lanes.map(|lane| self.about(text, lane)));
         let faults = claim.mounts.iter().filter_map(|mount| mount.fault.as_ref());
         facts.extend(claim.fault.iter().chain(faults).map(|fault| look.disk_fault(fault)));
         facts.dedup();

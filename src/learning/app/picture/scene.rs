@@ -2,20 +2,22 @@
 
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 use podlab_picture::{Options, Picture, Show};
-use podlab_scenario::Lesson;
+use podlab_scenario::Scenario;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::staging::{Detail, ObjectName, Staging};
+use podlab_scenario::failure::{Cost, Target};
+use podlab_scenario::staging::{self, Detail, ObjectName, Staging};
 use podlab_session::Session;
 
-use super::look::Look;
+use super::look::{Look, Vocabulary};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
+use crate::lab::account;
 use crate::topology_item::TopologyItem;
 
 /// Among more Pods, those that the goal names are not looked for.
 pub const PODS_MAX: usize = 200;
 
-/// What the learner has chosen becomes the first subject.
+/// What the learner has chosen keeps its row. It does not grow, so a second click finds it again.
 pub fn picture(
     context: &Context<'_>,
     session: &Session,
@@ -23,7 +25,7 @@ pub fn picture(
     chosen: Option<&TopologyItem>,
 ) -> Picture {
     if let Some(TopologyItem::Pod(key)) = chosen {
-        options.subject.insert(0, key.clone());
+        options.kept.insert(0, key.clone());
         options.show.ruler |= key.kind == Kind::Pod;
     }
     Picture::of_lists(session.cluster(), &|kind| context.objects(kind), options)
@@ -34,6 +36,7 @@ pub fn look<'a>(context: &Context<'a>, session: &Session) -> Look<'a> {
     Look {
         symbols: context.symbols,
         locale: context.locale,
+        vocabulary: Vocabulary::of(session.scenario()),
         motion: context.preferences().motion,
         zero: session.cluster_arrived_at(),
         chosen: None,
@@ -51,7 +54,7 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     let subject = match &staging.subject {
         _ if is_exam => Vec::new(),
         Some(names) => keys(names),
-        None => named_by_goal(context.objects(Kind::Pod), lesson),
+        None => named_by_goal(context.objects(Kind::Pod), session.scenario(), lesson.shown()),
     };
     let show = match &staging.show {
         Some(details) => show_of(details),
@@ -63,12 +66,40 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     let hides_answer = veil.into_iter().flatten().any(|it| it.0.kind != Kind::Namespace);
     let is_guessing = lesson.shown_question().is_some() && !hides_answer;
     let symptoms_only = is_exam || is_guessing || secrets::is_puzzle(lesson);
-    Options { subject, show, veil: veil.map(keys).unwrap_or_default(), symptoms_only }
+    let veil = veil.map(keys).unwrap_or_default();
+    let mut options = Options { subject, show, veil, symptoms_only, ..Options::default() };
+
+    // The goal of a puzzle may name the culprit, which must not stand out.
+    if staging.subject.is_none() && secrets::is_puzzle(lesson) {
+        options.kept = std::mem::take(&mut options.subject);
+    }
+    turn_to_failure(context, session, &mut options);
+    options
 }
 
-pub(crate) fn named_by_goal(pods: &[Object], lesson: &Lesson) -> Vec<ObjectKey> {
+/// Beside the account of a failure, the picture is about its target.
+fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Options) {
+    let lab = context.active.map(|active| &active.view.lab);
+    let lab = lab.filter(|lab| lab.shown.is_some() || session.lesson().is_sandbox());
+    let Some(plan) = lab.and_then(|lab| lab.plan()) else { return };
+    if account::is_secret(session) {
+        return;
+    }
+
+    options.kept.append(&mut options.subject);
+    options.subject.extend(plan.site.focus());
+    match plan.failure.target {
+        Target::Master => options.show.control_plane = true,
+        _ => options.subject.extend(plan.target.clone()),
+    }
+    options.show.ruler |= plan.failure.cost == Cost::Stopping;
+}
+
+pub(crate) fn named_by_goal(pods: &[Object], scenario: &Scenario, step: usize) -> Vec<ObjectKey> {
     let pods = pods.iter().take_while(|_| pods.len() <= PODS_MAX);
-    let named = pods.filter(|object| Pod::of(object).is_some_and(|pod| lesson.is_about(pod)));
+    let named = pods.filter(|object| {
+        Pod::of(object).is_some_and(|pod| staging::is_named_by_goal(scenario, step, pod))
+    });
     named.map(Object::key).collect()
 }
 
@@ -84,6 +115,7 @@ pub(crate) fn show_of(details: &[Detail]) -> Show {
         ruler: has(Detail::Ruler),
         dns: has(Detail::Dns),
         access: has(Detail::Access),
+        uses: has(Detail::Uses),
     }
 }
 

@@ -11,7 +11,7 @@ use podlab_picture::workload::{Blindness, Denial};
 use podlab_picture::{Id, Mark};
 
 use super::ink::{self, Ink};
-use super::look::Look;
+use super::look::{Look, Vocabulary};
 use super::phrase::Phrase;
 use crate::locale::LocaleExt;
 
@@ -252,6 +252,7 @@ impl Look<'_> {
             DiskFault::NoClaim => "picture-disk-claim",
             DiskFault::NoVolume => "picture-disk-volume",
             DiskFault::Released => "picture-disk-released",
+            DiskFault::Taken => "picture-disk-taken",
             DiskFault::NoClass => "picture-disk-class",
             DiskFault::NoDriver => "picture-disk-driver",
             DiskFault::NoDisk => "picture-disk-none",
@@ -260,18 +261,29 @@ impl Look<'_> {
             DiskFault::HeldBy(node) => return self.with("picture-disk-held", &[("node", node)]),
         })
     }
+
+    /// `Deployment web`, then `deploy web`, then `web`, each behind `lead`.
+    pub fn title_after(&self, lead: &Phrase, id: &Id, kind_ink: Ink) -> Phrase {
+        let name = Ink::Strong.say(&*id.name);
+        let with = |kind| lead.clone().and(kind_ink.say(kind)).and(name.clone());
+        with(long_kind(id.kind)).or(with(self.brief_kind(id.kind))).or(with(""))
+    }
+
+    pub fn title(&self, id: &Id, kind_ink: Ink) -> Phrase {
+        self.title_after(&Phrase::default(), id, kind_ink)
+    }
+
+    /// The shortest name of a kind that the learner knows.
+    pub fn brief_kind(&self, kind: Kind) -> &'static str {
+        match self.vocabulary {
+            Vocabulary::FirstChapter => long_kind(kind),
+            Vocabulary::Whole => short_kind(kind),
+        }
+    }
 }
 
-/// `Deployment web`, then `deploy web`, then `web`, each behind `lead`.
-pub fn title_after(lead: &Phrase, id: &Id, kind_ink: Ink) -> Phrase {
-    let name = Ink::Strong.say(&*id.name);
-    let long = if id.kind == Kind::PersistentVolumeClaim { "Claim" } else { id.kind.name() };
-    let with = |kind| lead.clone().and(kind_ink.say(kind)).and(name.clone());
-    with(long).or(with(short_kind(id.kind))).or(with(""))
-}
-
-pub fn title(id: &Id, kind_ink: Ink) -> Phrase {
-    title_after(&Phrase::default(), id, kind_ink)
+fn long_kind(kind: Kind) -> &'static str {
+    if kind == Kind::PersistentVolumeClaim { "Claim" } else { kind.name() }
 }
 
 /// As kubectl takes it.

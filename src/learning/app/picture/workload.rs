@@ -8,7 +8,7 @@ use podlab_picture::placement::Misfit;
 use podlab_picture::workload::{Autoscaler, Progress, Set, Workload};
 
 use super::ink::Ink;
-use super::look::Look;
+use super::look::{Look, Vocabulary};
 use super::phrase::Phrase;
 use super::words;
 
@@ -48,7 +48,13 @@ pub fn attachment_line(look: &Look<'_>, attachment: &Attachment) -> Phrase {
     };
     let ink = if attachment.is_missing() { Ink::Bad } else { Ink::Muted };
     let with = |kind| lead.clone().and(ink.say(kind)).and(ink.say(&*attachment.id.name));
-    with(attachment.id.kind.name()).or(with(words::short_kind(attachment.id.kind)))
+    with(attachment.id.kind.name()).or(with(look.brief_kind(attachment.id.kind))).or(with(""))
+}
+
+/// `+ emptyDir data`.
+pub fn empty_dir_line(name: &str) -> Phrase {
+    let kind = Ink::Faint.say("+").and(Ink::Muted.say("emptyDir"));
+    kind.clone().and(Ink::Muted.say(name)).or(kind)
 }
 
 /// `hpa 2-10` and `80% of 50%`.
@@ -76,8 +82,12 @@ pub fn autoscaler_lines(look: &Look<'_>, autoscaler: &Autoscaler) -> Vec<Phrase>
 /// `new ReplicaSet web:2`. The first set is the newest.
 pub fn set_title(look: &Look<'_>, set: &Set, index: usize) -> Phrase {
     let age = Ink::Strong.say(look.word(if index == 0 { "picture-new" } else { "picture-old" }));
-    let kind = |kind| age.clone().and(Ink::Muted.say(kind));
-    let (long, short) = (kind(Kind::ReplicaSet.name()), kind("rs"));
+    let pods = look.word("picture-set-pods");
+    let kind = |kind: &str| age.clone().and(Ink::Muted.say(kind));
+    let (long, short) = match look.vocabulary {
+        Vocabulary::FirstChapter => (kind(&pods), kind(&pods)),
+        Vocabulary::Whole => (kind(Kind::ReplicaSet.name()), kind("rs")),
+    };
 
     let Some(image) = &set.image else {
         let hash = Ink::Muted.say(format!("{}{}", look.symbols.ellipsis(), set.hash));

@@ -19,6 +19,7 @@ pub(super) const PORTS: Show = Show {
     ruler: false,
     dns: false,
     access: false,
+    uses: false,
 };
 
 #[test]

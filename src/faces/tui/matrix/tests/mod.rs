@@ -3,6 +3,7 @@
 mod access;
 mod data;
 mod details;
+mod folding;
 mod lessons;
 mod network;
 mod sizes;
@@ -12,7 +13,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Rect, Size};
 
 use podlab_app::locale::Locale;
-use podlab_app::picture::look::Look;
+use podlab_app::picture::look::{Look, Vocabulary};
 use podlab_app::state::preferences::Motion;
 use podlab_app::symbols::Glyphs;
 use podlab_picture::{Options, Picture, Show};
@@ -86,6 +87,7 @@ fn look<'a>(run: &Run, theme: Theme, locale: &'a Locale) -> Look<'a> {
     Look {
         symbols: theme.symbols(),
         locale,
+        vocabulary: Vocabulary::of(run.scenario()),
         motion: Motion::Reduced,
         zero,
         chosen: None,

@@ -85,8 +85,9 @@ fn options(random: &mut Stream, run: &Run) -> Options {
         ruler: flag(),
         dns: flag(),
         access: flag(),
+        uses: flag(),
     };
-    Options { subject, show, veil, symptoms_only: flag() }
+    Options { subject, show, veil, symptoms_only: flag(), ..Options::default() }
 }
 
 /// No text covers another or sticks out of a card, and no card covers another.

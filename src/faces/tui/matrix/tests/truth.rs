@@ -221,3 +221,20 @@ fn narrow_lanes_keep_their_names_and_their_marks() {
         assert!(shown.contains(words), "{words}\n{shown}");
     }
 }
+
+#[test]
+fn a_host_path_is_a_folder_and_a_second_claim_finds_it_taken() {
+    let volume = "{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {
+        storageClassName: manual, capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+        hostPath: {path: /mnt/data}}}";
+    let claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: first}, spec: {
+        storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {
+        volumes: [{name: a, persistentVolumeClaim: {claimName: first}}],
+        containers: [{name: a, image: nginx, volumeMounts: [{name: a, mountPath: /a}]}]}}";
+    let mut run = two_nodes(&[&apply(volume), &apply(claim), &apply(pod), "wait 30s"]);
+    assert_says(&run, &["folder first", "this node only"], &["attached", "disk"]);
+
+    play(&mut run, &[&apply(&claim.replace("first", "second")), "wait 5s"]);
+    assert_says(&run, &["volume taken"], &["no such class"]);
+}

@@ -57,7 +57,7 @@ impl Scene {
         let active = context.active?;
         let session = &active.session;
         let mut options = options(context, session);
-        let named = options.subject.iter().cloned().map(TopologyItem::Pod).collect();
+        let named = options.named().cloned().map(TopologyItem::Pod).collect();
         let mut picture = picture(context, session, &mut options, chosen);
 
         // A Pod that is drawn may have the name of one that has gone.

@@ -58,6 +58,11 @@ fn add_open(sketch: &mut Sketch<'_>, band: &Band, has_header: bool) {
         }
     }
     band.spare_claims.iter().for_each(|claim| disks::add_claim(sketch, claim, &band.id.path()));
+    for id in &band.spare_configs {
+        let mut card = Card::of(id, Shape::Label, Ink::Muted);
+        card.say(Ink::Muted.say(look.word("picture-unused")));
+        sketch.rows.push(Row { left: vec![card], ..Row::default() });
+    }
 
     let more = |text, count: usize| Ink::Muted.say(look.counted(text, count as u64));
     if band.rest.workloads > 0 {

@@ -58,7 +58,7 @@ fn claim_card(look: &Look<'_>, claim: &Claim) -> Card {
     let mut card = Card::of(&claim.id, Shape::Label, ink);
     card.spot.take_if(|_| claim.mark == Mark::Missing);
 
-    let status = claim.status.clone().unwrap_or_else(|| look.word("picture-missing"));
+    let status = look.claim_status(claim);
     card.lines.push(Line {
         end: claim.access_modes.first().map(|mode| Ink::Muted.say(mode)).unwrap_or_default(),
         is_detail: claim.mark.is_well(),
@@ -74,10 +74,14 @@ fn claim_card(look: &Look<'_>, claim: &Claim) -> Card {
 fn disk_card(look: &Look<'_>, claim: &Claim, key: String) -> Card {
     let is_full = claim.fault == Some(DiskFault::Full);
     let ink = if is_full { Ink::Bad } else { Ink::Link };
-    let mut card = Card::new(key, Shape::Tinted, ink.say(look.word("picture-disk")))
-        .with_icon(Icon::Disk, ink)
+    let mut card = Card::new(key, Shape::Tinted, ink.say(look.storage(claim)))
+        .with_icon(if claim.folder.is_some() { Icon::Folder } else { Icon::Disk }, ink)
         .about(claim.volume.as_ref().map_or(&claim.id, |volume| &volume.id));
-    card.corner = Ink::Muted.say(claim.size.clone().unwrap_or_default());
+    if claim.folder.is_some() {
+        card.say(Ink::Plain.say(look.word("picture-this-node")));
+    } else {
+        card.corner = Ink::Muted.say(claim.size.clone().unwrap_or_default());
+    }
 
     if is_full {
         card.say(look.broken(look.disk_fault(&DiskFault::Full)));

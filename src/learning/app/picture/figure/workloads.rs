@@ -79,11 +79,12 @@ fn label(sketch: &Sketch<'_>, workload: &Workload) -> Card {
         card.lines.extend(workload::autoscaler_lines(look, autoscaler).into_iter().map(Line::of));
     }
 
+    let is_detail = !sketch.picture.show.uses;
     for name in workload.empty_dirs.iter().take(2) {
-        card.add_detail(Ink::Muted.say(format!("+ emptyDir {name}")));
+        card.lines.push(Line { is_detail, ..Line::of(workload::empty_dir_line(name)) });
     }
     for attachment in workload.attachments.iter().take(workload::ATTACHMENTS_MAX) {
-        let is_detail = !attachment.is_missing() && attachment.budget.is_none();
+        let is_detail = is_detail && !attachment.is_missing() && attachment.budget.is_none();
         card.lines
             .push(Line { is_detail, ..Line::of(workload::attachment_line(look, attachment)) });
         card.lines.extend(attachment.budget.map(|budget| Line::of(look.budget(budget))));

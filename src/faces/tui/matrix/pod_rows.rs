@@ -1,0 +1,45 @@
+//! Draws the Pods of the subject where lanes are too narrow for cards: each has a row, with its
+//! name and status on the left and its mark in its lane.
+
+use podlab_app::picture::ink::Ink;
+use podlab_picture::Mark;
+use podlab_picture::band::Group;
+use podlab_picture::pod::PodCard;
+
+use super::marks;
+use super::palette::Tint;
+use super::pen::Pen;
+use super::plan::Density;
+
+const PODS_MAX: u32 = 6;
+
+pub(super) fn are_drawn(pen: &Pen<'_>, group: &Group) -> bool {
+    let pods: u32 = group.workloads.iter().map(|workload| workload.spread.all.count).sum();
+    let is_few = pods <= PODS_MAX && group.workloads.iter().all(|it| it.has_all_cards());
+    group.is_subject && is_few && pen.plan.density < Density::Flat
+}
+
+pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard) {
+    let (look, y) = (pen.look, pen.y);
+    let name = look.mark(pod.mark).and(Ink::Strong.say(look.short_name(pod)));
+    let status = look.pod_status(pod, Ink::of(pod.mark)).each(|it| name.clone().and(it));
+    let area = pen.card(pen.label(y), Tint::of(pod.mark), vec![status.or(name)]);
+    pen.place(area, &pod.id);
+    pen.y += 1;
+
+    if let Some(lane) = pod.lane {
+        marks::write_cell(pen, pen.mark_cell(lane, y), look.mark(pod.mark));
+    }
+    match &pod.refusals[..] {
+        // A reason that all lanes share has the room of all.
+        [first, rest @ ..] if rest.iter().all(|it| it.why == first.why) => {
+            pen.write(pen.plan.across(y), look.broken(look.misfit(&first.why)));
+        }
+        refusals => {
+            for refusal in refusals {
+                let reason = look.broken(look.misfit(&refusal.why)).or(look.mark(Mark::Broken));
+                marks::write_cell(pen, pen.mark_cell(refusal.lane, y), reason);
+            }
+        }
+    }
+}
