@@ -305,6 +305,11 @@ picture-gap-ready = no ready Pod
 picture-gap-endpoints = no endpoints
 picture-gap-port = no port { $port }
 picture-picks = selects
+picture-matches = matches
+picture-asks = asks
+picture-answers = answers
+picture-underway = no answer yet
+picture-unresolved = no address found
 picture-label = label
 picture-port = port
 picture-to = to
@@ -498,6 +503,13 @@ news-job-failed = The Job { $name } has failed.
 news-namespace-held = The namespace { $name } stays until the finalizers of its objects are removed.
 news-starting = { $name } is on { $other }, and not ready yet.
 news-ready = { $name } is ready on { $other }.
+news-request-through = Your request went through { $via } to { $name }:
+news-request-to = Your request to { $name }:
+news-selected = { $count ->
+    [0] The selector { $selector } matches no Pod.
+    [one] The selector { $selector } matches one Pod.
+   *[other] The selector { $selector } matches { $count } Pods.
+}
 news-completed = { $name } has completed.
 topology-waiting = no node yet
 topology-latest = Latest events

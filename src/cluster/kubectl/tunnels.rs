@@ -16,6 +16,7 @@ use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::networking::hop::Origin;
 use crate::proxy_backend::{self, Backend};
 use crate::state::Cluster;
+use crate::trace::{OwnRequest, RequestWay};
 
 /// What stands in [`Origin::Forward`] in place of the call of an external client.
 pub(crate) const CALL: u64 = u64::MAX;
@@ -106,7 +107,13 @@ impl Cluster {
         let request = HttpRequest { port, from: Some(from), ..tunnel.request };
         let entry = &mut self.nodes[node];
         let socket = entry.machine.http_request(self.now, sandbox, request, cause);
-        entry.sockets.insert(socket, Origin::Forward { call: CALL, connection, port });
+        let origin = Origin::Forward { call: CALL, connection, port };
+        entry.sockets.insert(socket, origin);
+        if let Destination::Pod { key, .. } = tunnel.destination {
+            let way = RequestWay::Forwarded(key);
+            self.networking.requests.own =
+                Some(OwnRequest { at: self.now, way, reply: None, origin: Some(origin) });
+        }
 
         tunnels.open.insert(connection, OpenTunnel { peer, id, node, socket, if_refused });
         self.machines().wake(node);

@@ -20,7 +20,7 @@ use super::dns::{self, NameServerState, Resolver};
 use super::fabric::MachineNetwork;
 use super::flannel::{self, FlannelProblem, Range};
 use super::handoff::Handoff;
-use super::hop::Hop;
+use super::hop::{Hop, Origin};
 use super::outgoing::Requester;
 use super::request_log::EndedRequest;
 use super::traffic::Traffic;
@@ -35,7 +35,7 @@ use crate::nodes::machines::Machines;
 use crate::state::Cluster;
 use crate::timeline::Timeline;
 use crate::trace::last_request::Attempt;
-use crate::trace::rehearsal;
+use crate::trace::{RequestReply, rehearsal};
 
 impl Cluster {
     #[must_use]
@@ -91,6 +91,7 @@ impl Cluster {
     pub(crate) fn on_hop(&mut self, hop: Hop) {
         if let Hop::Return { origin, result } = &hop {
             self.last_request.on_result(*origin, result);
+            self.networking.requests.note_reply(*origin, RequestReply::of_result(result));
             self.contacts.on_result(*origin, result);
             if let Some(stage) = &mut self.rehearsal {
                 stage.on_result(*origin, result);
@@ -101,8 +102,9 @@ impl Cluster {
 
     pub(crate) fn on_outgoing(&mut self, requester: Requester, outgoing: Outgoing) {
         let node = &self.nodes[requester.node];
-        self.last_request.on_outgoing(Attempt::in_pod(node, requester, &outgoing, self.now));
+        let attempt = Attempt::in_pod(node, requester, &outgoing, self.now);
         self.contacts.on_outgoing(node, requester, &outgoing, self.now);
+        self.note_attempt(attempt, &outgoing);
         if let Some(stage) = &mut self.rehearsal {
             stage.on_outgoing(requester, &outgoing);
         }
@@ -147,7 +149,9 @@ impl Cluster {
             Handoff::WebhookResult { server, request, number, result } => {
                 self.on_webhook_result(server, request, number, &result)
             }
-            Handoff::PortForwardResult { call: tunnels::CALL, connection, outcome, .. } => {
+            Handoff::PortForwardResult { call: tunnels::CALL, connection, port, outcome } => {
+                let origin = Origin::Forward { call: tunnels::CALL, connection, port };
+                self.networking.requests.note_reply(origin, RequestReply::of_outcome(&outcome));
                 if let Some((peer, answer)) = self.kubectl.tunnels.finish(connection, outcome) {
                     self.send_to(peer, answer);
                 }

@@ -50,7 +50,7 @@ pub(crate) struct Networking {
     dns: BuiltInDns,
     pub(crate) addons: NetworkAddons,
     flannel: FlannelProblems,
-    requests: RequestLog,
+    pub(crate) requests: RequestLog,
 
     /// Decides endpoint choices and packet loss.
     random: Stream,

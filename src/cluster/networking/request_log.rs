@@ -1,5 +1,5 @@
-//! Where the latest requests of load clients have ended, for the screens. The simulation never reads
-//! it.
+//! Where the latest requests of load clients and of the learner have ended, for the screens. The
+//! simulation never reads it.
 
 use std::collections::VecDeque;
 use std::net::IpAddr;
@@ -8,6 +8,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_network::Outcome;
 
 use super::hop::Origin;
+use crate::trace::{OwnRequest, RequestReply, RequestWay};
 
 /// A request of a load client that was answered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,10 +35,12 @@ pub(crate) struct RequestLog {
     endpoints: SortedMap<(usize, u64), IpAddr>,
     /// Oldest first.
     ended: VecDeque<EndedRequest>,
+    pub(crate) own: Option<OwnRequest>,
 }
 
 impl RequestLog {
     pub(super) fn note_endpoint(&mut self, origin: Origin, endpoint: IpAddr) {
+        self.note_own_endpoint(origin, endpoint);
         if let Origin::Load(load, number) = origin {
             self.endpoints.insert((load, number), endpoint);
         }
@@ -45,11 +48,29 @@ impl RequestLog {
 
     /// An ingress controller may still try endpoints after its client has given up.
     pub(super) fn note_upstream(&mut self, origin: Origin, endpoint: IpAddr) {
+        self.note_own_endpoint(origin, endpoint);
         if let Origin::Load(load, number) = origin
             && let Some(noted) = self.endpoints.get_mut(&(load, number))
         {
             *noted = endpoint;
         }
+    }
+
+    fn note_own_endpoint(&mut self, origin: Origin, address: IpAddr) {
+        if let Some(OwnRequest { way: RequestWay::Sent { endpoint, .. }, .. }) = self.own_of(origin)
+        {
+            *endpoint = Some(address);
+        }
+    }
+
+    pub(super) fn note_reply(&mut self, origin: Origin, reply: Option<RequestReply>) {
+        if let Some(own) = self.own_of(origin) {
+            own.reply = reply;
+        }
+    }
+
+    fn own_of(&mut self, origin: Origin) -> Option<&mut OwnRequest> {
+        self.own.as_mut().filter(|own| own.origin == Some(origin))
     }
 
     pub(super) fn take_endpoint(&mut self, load: usize, number: u64) -> Option<IpAddr> {

@@ -9,6 +9,7 @@ use podlab_machine::cri::{Outgoing, OutgoingId, OutgoingResult};
 use podlab_machine::kernel::Sandbox;
 use podlab_machine::kernel::process::{HostPid, Process};
 
+use super::own_request::{OwnRequest, RequestWay};
 use super::report::{Source, Target};
 use crate::networking::hop::Origin;
 use crate::networking::outgoing::Requester;
@@ -46,8 +47,7 @@ pub(crate) struct Attempt {
 }
 
 impl LastRequest {
-    pub(crate) fn on_outgoing(&mut self, attempt: Option<Attempt>) {
-        let Some(mut attempt) = attempt else { return };
+    fn on_outgoing(&mut self, mut attempt: Attempt) {
         let Some(before) = self.open.take() else {
             self.open = Some(attempt);
             return;
@@ -76,6 +76,17 @@ impl LastRequest {
 }
 
 impl Cluster {
+    pub(crate) fn note_attempt(&mut self, attempt: Option<Attempt>, outgoing: &Outgoing) {
+        let Some(attempt) = attempt else { return };
+        let FailedRequest { at, from, url, .. } = attempt.request.clone();
+        let to = if let Outgoing::Http { to, .. } = outgoing { Some(*to) } else { None };
+
+        let way = RequestWay::Sent { from, url, to, endpoint: None };
+        self.networking.requests.own =
+            Some(OwnRequest { at, way, reply: None, origin: attempt.origin });
+        self.last_request.on_outgoing(attempt);
+    }
+
     /// The last `curl` or `wget` on the workstation, in `kubectl exec` or in `kubectl run -i` that
     /// did not resolve, was refused, has had no answer, or got 404 or a 5xx.
     #[must_use]

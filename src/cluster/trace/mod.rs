@@ -6,11 +6,12 @@
 //!
 //! Reading order: `report`, `request`, `path`, `arrival`. `prober` gives the same steps as
 //! values, `rehearsal` lets a server answer in a copy, `last_request` remembers the learner's
-//! request, and `contacts` those of Pods.
+//! failed request, `own_request` follows the latest, and `contacts` has those of Pods.
 
 mod arrival;
 pub(crate) mod contacts;
 pub(crate) mod last_request;
+mod own_request;
 mod path;
 mod prober;
 pub(crate) mod rehearsal;
@@ -27,6 +28,7 @@ use crate::state::Cluster;
 pub use crate::networking::connection_path::{ConnectionPath, PathEnd};
 pub use contacts::{CallResult, Contact, PodContacts, contacts_of};
 pub use last_request::FailedRequest;
+pub use own_request::{OwnRequest, RequestReply, RequestWay, own_request};
 pub use prober::{LookupFailure, Prober, Resolved};
 pub use rehearsal::{Call, Rehearsal, rehearse_in_copy};
 pub use report::{Source, Target, Trace, TraceHop, Waypoint};

@@ -152,7 +152,7 @@ impl Cluster {
                 let sandbox = self.workstation().machine().sandbox(sandbox);
                 let attempt =
                     sandbox.and_then(|it| Attempt::on_workstation(it, request, &what, now));
-                self.last_request.on_outgoing(attempt);
+                self.note_attempt(attempt, &what);
                 self.send_from_workstation(request, what, event.cause)
             }
             _ => {}

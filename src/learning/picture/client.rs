@@ -179,7 +179,8 @@ fn client(source: &Source<'_>, index: usize) -> Client {
 fn callee(source: &Source<'_>, load: &LoadSpec) -> Callee {
     if load.host.parse::<std::net::IpAddr>().is_ok() {
         let mut services = (source.list)(Kind::Service).iter();
-        let found = services.find(|it| Service::of(it).is_some_and(|it| has_address(it, load)));
+        let found = services
+            .find(|it| Service::of(it).is_some_and(|it| has_address(it, &load.host, load.port)));
         return found.map_or(Callee::Unknown, |service| Callee::Service(Id::of(service)));
     }
     if load.stand == LoadSource::Outside {
@@ -210,12 +211,12 @@ fn callee(source: &Source<'_>, load: &LoadSpec) -> Callee {
 }
 
 /// Whether a client calls the cluster IP, the load balancer or a node port of a Service.
-fn has_address(service: &Service, load: &LoadSpec) -> bool {
+pub(crate) fn has_address(service: &Service, host: &str, called: u16) -> bool {
     let Some(spec) = &service.spec else { return false };
     let is_controller = crate::source::is_system(service.metadata.namespace());
 
     // Behind the address of an ingress controller, the Ingress is what matters.
-    spec.cluster_ip.as_deref() == Some(&*load.host)
-        || !is_controller && crate::service::external_address(service) == Some(&*load.host)
-        || spec.ports.iter().flatten().any(|port| port.node_port == Some(load.port.into()))
+    spec.cluster_ip.as_deref() == Some(host)
+        || !is_controller && crate::service::external_address(service) == Some(host)
+        || spec.ports.iter().flatten().any(|port| port.node_port == Some(called.into()))
 }

@@ -19,7 +19,7 @@
 //! | [`access`] [`forbidden`] | who may do what; who was refused |
 //! | [`claim`] [`quota`] | disks, and limits |
 //! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
-//! | [`rejection`] | the last command that the API has refused |
+//! | [`echo`] [`rejection`] | what the last command has touched; the last that the API has refused |
 //! | `source` `warning` `secrecy` | reading the cluster and its Events; leaving out what would give an answer away |
 
 pub mod access;
@@ -28,6 +28,7 @@ pub mod band;
 pub mod claim;
 pub mod client;
 pub mod control_plane;
+pub mod echo;
 pub mod entrance;
 pub mod flows;
 pub mod forbidden;
@@ -66,6 +67,7 @@ use band::{Band, Group};
 use claim::Volume;
 use client::Client;
 use control_plane::ControlPlane;
+use echo::{Echo, Journey};
 use lane::{Lane, LaneUnit};
 use news::News;
 use pod::PodCard;
@@ -92,6 +94,7 @@ pub struct Picture {
     pub volumes: Vec<Volume>,
     pub access: Access,
     pub ruler: Option<Ruler>,
+    pub echo: Option<Echo>,
     pub news: Option<News>,
 }
 
@@ -128,10 +131,12 @@ impl Picture {
             volumes: claim::unbound_volumes(&source),
             access: Access::default(),
             ruler: None,
+            echo: None,
             news: None,
         };
         picture.ruler = Ruler::of(&source, &picture);
         picture.access = Access::of(&source, &picture);
+        picture.echo = Echo::of(&source, &picture);
         picture.show.dns = source.shows_dns;
         Slots::default().keep(&mut picture);
 
@@ -164,6 +169,15 @@ impl Picture {
         let entrances = self.bands.iter().flat_map(|band| &band.entrances);
         let outer = entrances.flat_map(|entrance| &entrance.clients);
         self.services().flat_map(|service| &service.clients).chain(outer).chain(&self.stray_clients)
+    }
+
+    /// The way of the learner's own request.
+    #[must_use]
+    pub fn journey(&self) -> Option<&Journey> {
+        match self.echo.as_ref()? {
+            Echo::Request(journey) => Some(journey),
+            Echo::Selection { .. } => None,
+        }
     }
 
     /// Turns on the details without which a failure cannot be understood.

@@ -13,6 +13,7 @@ use crate::band::Band;
 use crate::claim::DiskFault;
 use crate::client::Loss;
 use crate::control_plane::{Ailment, PARTS, Quorum};
+use crate::echo::Echo;
 use crate::forbidden::Forbidden;
 use crate::lane::{NodeState, Power};
 use crate::mark::{Id, Mark};
@@ -31,6 +32,7 @@ pub struct News {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Headline {
+    Echo(Echo),
     NoQuorum(Quorum),
     /// This part of the control plane works on no machine.
     Idle(ComponentName),
@@ -133,6 +135,7 @@ pub enum Extent {
 impl News {
     pub(crate) fn of(picture: &Picture) -> Option<Self> {
         let sources = [
+            own_request,
             control_plane,
             loss,
             disk,
@@ -144,6 +147,7 @@ impl News {
             held_namespace,
             gap,
             lack,
+            selection,
             latest_change,
         ];
         sources.into_iter().find_map(|source| source(picture))
@@ -159,6 +163,18 @@ fn near_subject(picture: &Picture) -> impl Iterator<Item = &Workload> {
     let has_subject = picture.groups().any(|group| group.is_subject);
     let bands = picture.bands.iter();
     bands.filter(move |it| it.has_subject || it.is_system || !has_subject).flat_map(Band::workloads)
+}
+
+fn own_request(picture: &Picture) -> Option<News> {
+    let journey = picture.journey()?;
+    Some(News { at: Some(journey.at), what: Headline::Echo(Echo::Request(journey.clone())) })
+}
+
+/// What has become of the selected Pods since then is the better news.
+fn selection(picture: &Picture) -> Option<News> {
+    let echo @ Echo::Selection { at, .. } = picture.echo.as_ref()? else { return None };
+    let is_latest = picture.pods().all(|pod| pod.since <= *at && pod.mark.is_well());
+    is_latest.then(|| undated(Headline::Echo(echo.clone())))
 }
 
 fn control_plane(picture: &Picture) -> Option<News> {

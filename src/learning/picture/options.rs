@@ -4,6 +4,8 @@ use serde::Serialize;
 
 use podlab_model::{Kind, ObjectKey};
 
+use crate::echo::LastCommand;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     /// What the picture is about. Everything else gives way to it.
@@ -17,6 +19,8 @@ pub struct Options {
     pub veil: Vec<ObjectKey>,
     /// For exams and puzzles: that something fails, but not why.
     pub symptoms_only: bool,
+    /// What the learner has entered last.
+    pub command: Option<LastCommand>,
 }
 
 /// The details that would be in the way in most pictures.

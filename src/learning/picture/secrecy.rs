@@ -7,6 +7,7 @@ use crate::band::{Band, Group};
 use crate::claim::Claim;
 use crate::client::{Client, Loss, Traffic};
 use crate::control_plane::Ailment;
+use crate::echo::{Echo, Fate};
 use crate::entrance::Acceptance;
 use crate::mark::{Id, Mark, Spread};
 use crate::news::{Headline, News};
@@ -36,6 +37,13 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
     let hidden = picture.pods().filter(|pod| pod.mark == Mark::Veiled);
     let hidden: Vec<Id> = hidden.map(|pod| pod.id.clone()).collect();
     picture.ruler.take_if(|ruler| hidden.contains(&ruler.pod));
+
+    // How far a lost request has come is more than its sender knows.
+    if let Some(Echo::Request(journey)) = &mut picture.echo {
+        let has_secrets = options.symptoms_only || !options.veil.is_empty();
+        let is_answered = matches!(journey.fate, Fate::Answered(_));
+        journey.pod.take_if(|pod| has_secrets && !is_answered || hidden.contains(pod));
+    }
 
     // A client must not tell what is wrong with a veiled Pod, policy or DNS server.
     let dns = picture.services().find(|service| service.is_dns());

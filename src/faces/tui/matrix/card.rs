@@ -5,8 +5,9 @@ use ratatui::layout::Rect;
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::{lanes, words};
+use podlab_app::picture::{echo, lanes, words};
 use podlab_app::text;
+use podlab_app::topology_item::TopologyItem;
 use podlab_picture::Mark;
 use podlab_picture::pod::{ContainerLine, ContainerRole, Hindrance, PodCard};
 use podlab_picture::service::{Gap, Service};
@@ -14,6 +15,7 @@ use podlab_picture::service::{Gap, Service};
 use super::palette::Tint;
 use super::pen::Pen;
 use super::plan::Density;
+use super::sheet::Wire;
 
 const CONTAINERS_MAX: usize = 4;
 /// The columns of `● …m2pqg`.
@@ -67,9 +69,30 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Se
     }
 
     facts.insert(0, head);
-    let area = pen.card(first, Tint::of(pod.mark), facts);
+    let area = pen.card(first, tint(pen, pod), facts);
     pen.place(area, &pod.id);
     area
+}
+
+pub(super) fn tint(pen: &Pen<'_>, pod: &PodCard) -> Tint {
+    let is_touched = pen.picture.echo.as_ref().is_some_and(|echo| echo.touches(&pod.id));
+    if is_touched && pod.mark.is_well() { Tint::Yours } else { Tint::of(pod.mark) }
+}
+
+/// The learner's request comes from the left, if it has passed no Service. It is drawn last, as far
+/// as the row of its Pod is free.
+pub(super) fn draw_straight_request(pen: &mut Pen<'_>) -> Option<()> {
+    let journey = pen.picture.journey()?;
+    let pod = journey.pod.as_ref().filter(|pod| journey.goes_straight_to(pod))?;
+    let item = TopologyItem::Pod(pod.0.clone());
+    let mut places = pen.sheet.places.iter().filter(|place| place.area.x >= pen.plan.left);
+    let Rect { x, y, .. } = places.find(|place| place.item() == Some(&item))?.area;
+
+    let start = pen.sheet.free_before(x, y) + 1;
+    (start < x).then(|| {
+        pen.sheet.across(y, start, x - 1, Wire::Yours);
+        pen.write_at(x - 1, y, Ink::Yours.say(pen.look.symbols.pick("▸", ">")));
+    })
 }
 
 /// The card of a Pod whose role matters, and not its details.
@@ -105,10 +128,9 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
     let head = head.fit(width + spare, look.symbols);
 
     let change = look.changes.iter().find(|change| change.pod == *pod.id);
-    let (note, corner) = match change {
-        Some(change) => {
-            (Ink::Yours.say(&change.word).or(Ink::Yours.say(change.sign)), Corner::Other)
-        }
+    let change = change.map(|it| Ink::Yours.say(&it.word).or(Ink::Yours.say(it.sign)));
+    let (note, corner) = match change.or_else(|| echo::note(pen.picture, look, &pod.id)) {
+        Some(note) => (note, Corner::Other),
         None if pod.traffic.answered > 0 => {
             (Ink::Muted.say(words::per_second(pod.traffic.answered)), Corner::Rate)
         }

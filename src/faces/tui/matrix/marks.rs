@@ -20,6 +20,7 @@ use podlab_picture::workload::{Progress, Workload};
 use podlab_picture::{Id, Mark, Tally};
 
 use super::folding::Form;
+use super::palette::Tint;
 use super::pen::Pen;
 use super::plan::Density;
 use super::sheet::Wire;
@@ -133,6 +134,9 @@ pub(super) fn draw_cell(
         let x = used.x + columns[index];
         let width = if index + 1 == pods.len() { used.right().saturating_sub(x) } else { 1 };
         pen.place(Rect { x, width, ..used }, &pod.id);
+        if pen.picture.echo.as_ref().is_some_and(|echo| echo.touches(&pod.id)) {
+            pen.sheet.fills.push((Rect { x, width: 1, ..used }, Tint::Yours));
+        }
     }
 }
 
@@ -216,7 +220,8 @@ pub(super) fn draw_shared(pen: &mut Pen<'_>, group: &Group) {
         pen.place(Rect::new(start, y, 1, 1), &service.id);
         for lane in (0..pen.picture.lanes.len()).filter(|it| workload.spread.lanes[*it].well > 0) {
             let cell = pen.mark_cell(lane, y);
-            pen.sheet.across(y, start, cell.x, Wire::Slim);
+            let wire = requests::own_wire(pen, service, lane).unwrap_or(Wire::Slim);
+            pen.sheet.across(y, start, cell.x, wire);
             if cell.width >= WORDS_WIDTH_MIN {
                 pen.write_at(cell.x - 1, y, requests::arrow(pen.look));
             }
@@ -253,7 +258,9 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
             }
         };
         let used = write_cell(pen, cell, end);
-        pen.sheet.across(y, pen.plan.left - 1, used.x, requests::wire_to_pods(service, group));
+        let own = requests::own_wire(pen, service, lane);
+        let wire = own.unwrap_or_else(|| requests::wire_to_pods(service, group));
+        pen.sheet.across(y, pen.plan.left - 1, used.x, wire);
     }
 }
 

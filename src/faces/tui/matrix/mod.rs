@@ -161,6 +161,7 @@ fn draw_all(pen: &mut Pen<'_>, widths: Widths, window: u16) -> Option<u16> {
         return None;
     }
 
+    card::draw_straight_request(pen);
     pen.y = pen.y.max(window.saturating_sub(below));
     lanes::draw_grounds(pen, header);
 

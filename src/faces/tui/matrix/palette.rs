@@ -25,6 +25,8 @@ pub(crate) enum Tint {
     /// Claims and their disks, which often touch the Service below them.
     Disk,
     Grey,
+    /// A Pod that the learner's last command has touched.
+    Yours,
     /// A part of a quota.
     Share,
 }
@@ -65,6 +67,7 @@ impl Tint {
             Self::Bad | Self::DeadHeader => (0x4d232b, 52),
             Self::Link => (0x1b324e, 237),
             Self::Disk => (0x3a3a40, 239),
+            Self::Yours => (0x3d3163, 54),
             Self::Share => (0x2d5a8c, 24),
         };
         Style { bg: colour(theme, rgb, indexed, None), ..Style::new() }

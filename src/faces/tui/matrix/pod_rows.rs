@@ -6,10 +6,9 @@ use podlab_picture::Mark;
 use podlab_picture::band::Group;
 use podlab_picture::pod::PodCard;
 
-use super::marks;
-use super::palette::Tint;
 use super::pen::Pen;
 use super::plan::Density;
+use super::{card, marks};
 
 const PODS_MAX: u32 = 6;
 
@@ -23,7 +22,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard) {
     let (look, y) = (pen.look, pen.y);
     let name = look.mark(pod.mark).and(Ink::Strong.say(look.short_name(pod)));
     let status = look.pod_status(pod, Ink::of(pod.mark)).each(|it| name.clone().and(it));
-    let area = pen.card(pen.label(y), Tint::of(pod.mark), vec![status.or(name)]);
+    let area = pen.card(pen.label(y), card::tint(pen, pod), vec![status.or(name)]);
     pen.place(area, &pod.id);
     pen.y += 1;
 

@@ -100,7 +100,7 @@ fn wires(sheet: &Sheet, letters: &Letters) -> String {
         }
 
         let class = match wire {
-            Wire::Idle | Wire::Busy(_) => "wire",
+            Wire::Idle | Wire::Busy(_) | Wire::Yours => "wire",
             Wire::Slim | Wire::Thin => "thin",
             Wire::Dashed(_) => "dashed",
         };

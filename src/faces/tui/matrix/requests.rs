@@ -313,6 +313,12 @@ fn links_in(service: &Service, lane: usize) -> impl Iterator<Item = &Link> {
     service.links.iter().filter(move |link| link.lane == Some(lane))
 }
 
+/// The wire into a lane, if the learner's request has gone there.
+pub(super) fn own_wire(pen: &Pen<'_>, service: &Service, lane: usize) -> Option<Wire> {
+    let journey = pen.picture.journey()?;
+    links_in(service, lane).any(|it| journey.passes(&service.id, &it.pod)).then_some(Wire::Yours)
+}
+
 /// The state of the links into a lane, if none of them is open. The wire then stops short.
 pub(super) fn stub(service: &Service, lane: usize) -> Option<LinkState> {
     let is_shut = links_in(service, lane).all(|link| link.state != LinkState::Open);
@@ -343,7 +349,8 @@ fn draw_drop(
 
     let stub = stub(service, lane);
     let wire = if stub == Some(LinkState::Veiled) { Wire::Thin } else { wire };
-    pen.sheet.across(y, pen.left_card(y).right(), x, wire);
+    let own = own_wire(pen, service, lane);
+    pen.sheet.across(y, pen.left_card(y).right(), x, own.unwrap_or(wire));
 
     let beside = |pen: &Pen<'_>, x: u16, y| Rect::new(x, y, pen.plan.lane(lane, y).right() - x, 1);
     let mut row = y + 1;
@@ -358,7 +365,7 @@ fn draw_drop(
     }
 
     if let Some(state) = stub {
-        pen.sheet.down(x, y, row, wire);
+        pen.sheet.down(x, y, row, own.unwrap_or(wire));
         let veiled = || Ink::Yours.say(format!("? {}", look.word("picture-guess-first")));
         pen.write(
             beside(pen, x, row),
@@ -368,8 +375,12 @@ fn draw_drop(
     }
 
     for (socket, state) in ends {
-        let wire =
-            if socket.pod.is_some_and(|pod| pod.traffic.total() == 0) { Wire::Idle } else { wire };
+        let wire = match (socket.pod, pen.picture.journey()) {
+            (Some(pod), Some(journey)) if journey.passes(&service.id, &pod.id) => Wire::Yours,
+            (Some(pod), _) if pod.traffic.total() == 0 => Wire::Idle,
+            (Some(_), _) => wire,
+            (None, _) => own.unwrap_or(wire),
+        };
         pen.sheet.down(x, y, socket.y, wire);
         pen.sheet.across(socket.y, x, x + 1, wire);
         // Two Services may lead to the same Pod.

@@ -46,6 +46,8 @@ pub(super) enum Wire {
     Idle,
     /// Requests of this colour flow along it.
     Busy(Ink),
+    /// The learner's own request has taken it.
+    Yours,
     /// A Service that has no row of its own.
     Slim,
     Thin,
@@ -81,6 +83,14 @@ impl Sheet {
         }
     }
 
+    /// The column from which a row has no text, card or wire until `x`.
+    pub(super) fn free_before(&self, x: u16, y: u16) -> u16 {
+        let texts = self.texts.iter().map(|(at, it)| Rect::new(at.x, at.y, it.width(), 1));
+        let wires = self.wires.iter().map(|(&(x, y), _)| Rect::new(x, y, 1, 1));
+        let all = texts.chain(wires).chain(self.fills.iter().map(|(area, _)| *area));
+        all.filter(|it| it.intersects(Rect::new(0, y, x, 1))).map(Rect::right).max().unwrap_or(0)
+    }
+
     fn join(&mut self, x: u16, y: u16, direction: u8, wire: Wire) {
         let (directions, kind) = self.wires.entry((x, y)).or_insert((0, wire));
         // A dashed wire passes behind any other.
@@ -91,7 +101,7 @@ impl Sheet {
             _ => {}
         }
         *directions |= direction;
-        if matches!(wire, Wire::Busy(_)) {
+        if matches!(wire, Wire::Busy(_) | Wire::Yours) && *kind != Wire::Yours {
             *kind = wire;
         }
     }
@@ -199,6 +209,9 @@ fn wire_symbol(theme: Theme, directions: u8, wire: Wire, has_dot: bool) -> (&'st
         Wire::Busy(ink) if has_dot && is_level => (theme.pick("•", ">"), ink),
         Wire::Busy(ink) if has_dot && is_upright => (theme.pick("•", "|"), ink),
         Wire::Idle | Wire::Busy(_) => (theme.pick(HEAVY[index], ascii("=")), Ink::Link),
+        Wire::Yours if has_dot && is_level => (theme.pick("•", ">"), Ink::Strong),
+        Wire::Yours if has_dot && is_upright => (theme.pick("•", "|"), Ink::Strong),
+        Wire::Yours => (theme.pick(HEAVY[index], ascii("=")), Ink::Yours),
         Wire::Slim => (theme.pick(LIGHT[index], ascii("-")), Ink::Link),
         Wire::Thin => (theme.pick(LIGHT[index], ascii("-")), Ink::Faint),
         Wire::Dashed(ink) if is_level => (theme.pick("╌", "-"), ink),

@@ -19,6 +19,7 @@ use crate::capture::screenshot::{Keys, run_keys};
 use crate::theme::{Colours, Theme};
 
 mod activity;
+mod echo;
 mod every_step;
 mod exam;
 mod first_hour;

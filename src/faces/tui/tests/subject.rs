@@ -21,7 +21,7 @@ fn scene(learner: &Learner, size: Size) -> Scene {
     Scene::new(&context, size, None, &Steadiness::default()).unwrap()
 }
 
-fn drawn(learner: &Learner, size: Size) -> String {
+pub(super) fn drawn(learner: &Learner, size: Size) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, size.width, size.height));
     scene(learner, size).drawing.paint(plain(), None, 0, buffer.area, &mut buffer);
     text(&buffer)

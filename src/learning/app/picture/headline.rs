@@ -2,6 +2,7 @@
 
 use podlab_picture::claim::DiskFault;
 use podlab_picture::client::Loss;
+use podlab_picture::echo::{Echo, Journey};
 use podlab_picture::lane::Power;
 use podlab_picture::news::{Extent, Headline};
 use podlab_picture::obstacle::{LookupFault, Obstacle};
@@ -11,7 +12,7 @@ use podlab_session::ComponentName;
 use super::ink::Ink;
 use super::look::Look;
 use super::phrase::Phrase;
-use super::{control_plane, gates};
+use super::{control_plane, echo, gates};
 use crate::locale::minutes_and_seconds;
 
 pub fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
@@ -48,6 +49,9 @@ fn terse(what: &Headline, picture: &Picture, look: &Look<'_>) -> Option<String> 
             ("news-terse-pod", name_of(pod, picture, look, Names::Short))
         }
         Headline::Denied { workload, .. } => ("news-terse-denied", workload.name.to_string()),
+        Headline::Echo(Echo::Request(Journey { pod: Some(pod), .. })) => {
+            ("news-request-to", name_of(pod, picture, look, Names::Short))
+        }
         _ => return None,
     };
     Some(look.with(text, &[("name", &name)]))
@@ -83,6 +87,10 @@ fn sentence(
     let calm = |fact| (fact, Ink::Muted, String::new());
 
     match what {
+        Headline::Echo(it) => {
+            let fate = picture.journey().map(|journey| echo::fate(look, journey.fate));
+            (echo::sentence(look, it, name), Ink::Yours, fate.unwrap_or_default())
+        }
         Headline::NoQuorum(quorum) => {
             let values = [("up", quorum.connected.into()), ("needed", quorum.needed.into())];
             (look.word("news-no-quorum"), Ink::Alarm, look.locale.with("news-members", &values))

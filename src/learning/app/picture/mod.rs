@@ -8,6 +8,7 @@ pub mod access;
 pub mod bands;
 pub mod claims;
 pub mod control_plane;
+pub mod echo;
 pub mod figure;
 pub mod gates;
 pub mod headline;

@@ -16,7 +16,7 @@ use podlab_picture::{Id, Mark, Picture};
 use super::ink::Ink;
 use super::look::Look;
 use super::phrase::Phrase;
-use super::{access, control_plane, gates, headline, lanes, requests, words, workload};
+use super::{access, control_plane, echo, gates, headline, lanes, requests, words, workload};
 
 /// A paragraph for each row. It has no marks, since a screen reader would name them.
 pub fn paragraphs(picture: &Picture, look: &Look<'_>) -> Vec<String> {
@@ -302,6 +302,7 @@ impl Reader<'_> {
         }];
         facts.extend(pod.node.iter().map(|node| self.about("picture-read-on", node)));
         facts.extend(pod.hindrance.map(|hindrance| look.hindrance(hindrance).to_string()));
+        facts.extend(echo::note(self.picture, look, &pod.id).map(|it| it.to_string()));
         if pod.restarts > 0 {
             facts.push(look.counted("picture-restarts", pod.restarts.unsigned_abs().into()));
         }

@@ -8,6 +8,7 @@ use podlab_scenario::failure::{Cost, Target};
 use podlab_scenario::staging::{self, Detail, ObjectName, Staging};
 use podlab_session::Session;
 
+use super::echo;
 use super::look::{Look, Vocabulary};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
@@ -67,7 +68,8 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     let is_guessing = lesson.shown_question().is_some() && !hides_answer;
     let symptoms_only = is_exam || is_guessing || secrets::is_puzzle(lesson);
     let veil = veil.map(keys).unwrap_or_default();
-    let mut options = Options { subject, show, veil, symptoms_only, ..Options::default() };
+    let command = echo::last_command(context, session);
+    let mut options = Options { subject, kept: Vec::new(), show, veil, symptoms_only, command };
 
     // The goal of a puzzle may name the culprit, which must not stand out.
     if staging.subject.is_none() && secrets::is_puzzle(lesson) {

@@ -13,6 +13,7 @@ mod endless;
 mod outline;
 mod preparation;
 mod reader;
+mod selection;
 mod simple;
 #[cfg(test)]
 mod tests;
@@ -25,6 +26,7 @@ pub(crate) use outline::Outline;
 pub(crate) use preparation::may_solve;
 pub use reader::ScriptReader;
 pub(crate) use reader::{calls_in, outline_of};
+pub use selection::PodSelection;
 pub(crate) use simple::{WAIT_GOAL_TIMEOUT, parse_option, to_bash};
 pub(crate) use typo::{meant_among, meant_program, meant_resource};
 pub(crate) use wrappers::{layers, script_in};

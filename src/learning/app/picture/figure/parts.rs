@@ -5,6 +5,7 @@ use serde::{Serialize, Serializer};
 
 use podlab_model::Kind;
 use podlab_picture::client::Traffic;
+use podlab_picture::echo::Fate;
 use podlab_picture::{Id, Mark};
 
 use super::is_default;
@@ -286,6 +287,10 @@ impl Icon {
 }
 
 impl Flow {
+    pub(super) fn of_fate(fate: Fate) -> Self {
+        if matches!(fate, Fate::Answered(_)) { Self::Answered } else { Self::Lost }
+    }
+
     pub(super) fn of(traffic: Traffic) -> Self {
         match traffic {
             Traffic { answered: 1.., .. } => Self::Answered,

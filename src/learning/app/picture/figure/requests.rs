@@ -163,7 +163,11 @@ fn add_wires(sketch: &mut Sketch<'_>, service: &Service, group: &Group) {
     let pods = group.workloads.iter().filter(|it| it.has_all_cards()).flat_map(|it| &it.pods);
     for pod in pods {
         let Some(link) = service.links.iter().find(|link| link.pod == pod.id) else { continue };
-        let flow = if is_busy { Flow::of(pod.traffic) } else { Flow::Idle };
+        let flow = match sketch.picture.journey() {
+            Some(journey) if journey.passes(&service.id, &pod.id) => Flow::of_fate(journey.fate),
+            _ if is_busy => Flow::of(pod.traffic),
+            _ => Flow::Idle,
+        };
         let wire = sketch.wire(&from, &pod.id.path(), flow);
 
         if link.state == LinkState::Veiled {

@@ -10,12 +10,12 @@ use podlab_picture::service::Service;
 use podlab_picture::workload::{Progress, Workload};
 
 use super::bands::tally_card;
-use super::parts::{Card, Icon, Line, Port, Row, Shape, Share};
+use super::parts::{Card, Flow, Icon, Line, Port, Row, Shape, Share};
 use super::{Sketch, disks};
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
 use crate::picture::phrase::Phrase;
-use crate::picture::{gates, lanes, words, workload};
+use crate::picture::{echo, gates, lanes, words, workload};
 
 /// More Pods without a node are only counted.
 const WAITING_MAX: usize = 2;
@@ -128,6 +128,12 @@ fn add_pods(
             cell.push(Card { key, shape: Shape::Hole, spot: None, ..card.clone() });
         }
         cell.push(card);
+
+        // A request that has passed no Service comes straight from the left.
+        let journey = sketch.picture.journey().filter(|it| it.goes_straight_to(&pod.id));
+        if let Some((journey, label)) = journey.zip(row.left.first()) {
+            sketch.wire(&label.key, &pod.id.path(), Flow::of_fate(journey.fate));
+        }
     }
     sketch.rows.push(row);
 
@@ -170,7 +176,11 @@ pub(super) fn pod_card(sketch: &Sketch<'_>, pod: &PodCard, services: &[Service])
         return card;
     }
     let rate = Some(pod.traffic.answered).filter(|rate| *rate > 0).map(words::per_second);
-    let end = rate.map(|it| Ink::Muted.say(it)).unwrap_or_default();
+    let note = echo::note(picture, look, &pod.id);
+    if note.is_some() && pod.mark.is_well() {
+        card.ink = Ink::Yours;
+    }
+    let end = note.or(rate.map(|it| Ink::Muted.say(it))).unwrap_or_default();
     card.lines.push(Line { end, ..Line::marked(pod.mark, look.pod_status(pod, ink)) });
     card.lines.extend(pod.hindrance.map(|it| Line::of(look.hindrance(it))));
 
