@@ -129,7 +129,9 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
 
     let change = look.changes.iter().find(|change| change.pod == *pod.id);
     let change = change.map(|it| Ink::Yours.say(&it.word).or(Ink::Yours.say(it.sign)));
-    let (note, corner) = match change.or_else(|| echo::note(pen.picture, look, &pod.id)) {
+    let echo = echo::note(pen.picture, look, &pod.id);
+    let note = if pod.mark.is_well() { echo.or(change) } else { change.or(echo) };
+    let (note, corner) = match note {
         Some(note) => (note, Corner::Other),
         None if pod.traffic.answered > 0 => {
             (Ink::Muted.say(words::per_second(pod.traffic.answered)), Corner::Rate)

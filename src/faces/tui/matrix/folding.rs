@@ -288,7 +288,7 @@ impl<'a> Folding<'a> {
     fn has_header(&self, band: &Band) -> bool {
         let is_alone = &*band.id.name == "default" && self.own_bands().count() == 1;
         // A quota that holds nothing back gives its rows to the subject.
-        let is_short = self.has_subject && self.plan.density >= Density::Tight;
+        let is_short = self.has_subject && self.plan.density >= Density::Brief;
         let mut meters = band.quotas.iter().flat_map(|quota| &quota.meters);
         let has_quota = if is_short { meters.any(is_exhausted) } else { !band.quotas.is_empty() };
         !is_alone || has_quota || band.ending.is_some()

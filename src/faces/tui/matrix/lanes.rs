@@ -267,6 +267,12 @@ fn draw_gauge(pen: &mut Pen<'_>, gauge: &Gauge) {
 /// Whether a lane has no Pods, while another has.
 fn is_empty(pen: &Pen<'_>, lane: usize) -> bool {
     let picture = pen.picture;
+    // The static Pods of the control plane are in no lane.
+    let mut machines = picture.control_plane.iter().flat_map(|plane| &plane.machines);
+    if machines.any(|machine| machine.name == picture.lanes[lane].node.name) {
+        return false;
+    }
+
     let rests = picture.bands.iter().map(|band| &band.rest.spread);
     let mut spreads = picture.workloads().map(|workload| &workload.spread).chain(rests);
     picture.pods().any(|pod| pod.lane.is_some()) && spreads.all(|it| it.lanes[lane].count == 0)

@@ -305,7 +305,8 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload, form: Form) {
     // The marks say that all is well, so the name may have the room of the figure.
     let is_cramped = workload.mark.is_well() && name.width() + 1 + width > label.width;
     let figure = if is_cramped { Phrase::default() } else { marked.or(figure) };
-    let title = if form >= Form::Rows { short_title(look, &workload.id, Ink::Muted) } else { name };
+    let has_kind = form >= Form::Rows && pen.plan.density < Density::Folded;
+    let title = if has_kind { short_title(look, &workload.id, Ink::Muted) } else { name };
     draw_label(pen, title, figure, Some(&workload.id));
     if let Some(pod) = waiting.filter(|_| form < Form::Cards && width <= label.width / 2) {
         pen.place(Rect { x: label.right() - width, width, ..label }, &pod.id);

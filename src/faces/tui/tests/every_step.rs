@@ -151,6 +151,7 @@ fn draw_all(part: usize, parts: usize) {
             if steps.insert(learner.session().lesson().shown()) {
                 sights.add(learner);
             }
+            found.extend(super::subject::flaws(learner));
             if command.is_none() {
                 found.extend(suggestions::dead_end(learner.session()));
                 let on_page = web_page::flaws(&mut learner.app).into_iter();
