@@ -172,10 +172,15 @@ pub(super) fn draw_entrance(pen: &mut Pen<'_>, entrance: &Entrance) {
     pen.y += 1;
 }
 
+/// Whether its clients have rows of their own.
+fn has_clients(pen: &Pen<'_>, group: &Group) -> bool {
+    group.is_subject && pen.plan.density < Density::Marks
+}
+
 pub(super) fn draw_group(pen: &mut Pen<'_>, group: &Group) {
     let form = if pod_rows::are_drawn(pen, group) { Form::Cards } else { Form::Rows };
     for service in &group.services {
-        if group.is_subject && pen.plan.density < Density::Marks {
+        if has_clients(pen, group) {
             requests::draw_clients(pen, &service.clients, requests::Callee::Service);
         }
         draw_service(pen, service, group);
@@ -233,7 +238,9 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let look = pen.look;
     let y = pen.y;
     let id = Some(&service.id).filter(|_| service.gap != Some(Gap::Missing));
-    draw_label(pen, short_title(pen.look, &service.id, Ink::Link), rate(look, service.traffic), id);
+    let is_told = has_clients(pen, group) && !service.clients.is_empty();
+    let figure = if is_told { Phrase::default() } else { rate(look, service.traffic) };
+    draw_label(pen, short_title(pen.look, &service.id, Ink::Link), figure, id);
     pen.y += 1;
 
     if let Some(gap) = service.gap {

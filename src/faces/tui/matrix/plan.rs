@@ -136,8 +136,10 @@ impl Plan {
             Some((left, _)) => (room - lanes * 12).min(LABELS_MAX).max(left),
             None => {
                 // Room for a word, for a count, or at least for a mark.
+                // A few lanes together should hold a reason.
+                let pitches = [9, if lanes <= 3 { 5 } else { 4 }, 4];
                 let pitch =
-                    [9, 4].into_iter().find(|pitch| room >= 20 + lanes * pitch).unwrap_or(3);
+                    pitches.into_iter().find(|pitch| room >= 20 + lanes * pitch).unwrap_or(3);
                 room.saturating_sub(lanes * pitch).clamp(LABELS_MIN, LABELS_MAX)
             }
         };
