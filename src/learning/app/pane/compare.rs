@@ -54,7 +54,8 @@ pub fn row(object: &Object, cluster: &Cluster) -> String {
 
 /// The rows to compare: Pods with status and node, nodes, lost requests, and the `kubectl get`
 /// columns of other objects.
-pub fn states(cluster: &Cluster) -> States {
+fn states(context: &Context<'_>, session: &Session) -> States {
+    let cluster = session.cluster();
     let mut states = States::new();
     // Read from the cluster and not from the cache, which holds only the branch in front.
     for pod in cluster.all::<Pod>().into_iter().filter(|pod| !status::is_static_pod(pod)) {
@@ -69,7 +70,15 @@ pub fn states(cluster: &Cluster) -> States {
     }
 
     for node in cluster.all::<Node>() {
-        states.insert(format!("node/{}", node.metadata.name()), status::node_status(&node));
+        let (name, (status, meaning)) = (node.metadata.name(), status::node_status(&node));
+        // The API server learns of a dead machine only much later.
+        let dead = |id| (format!("{status}, {}", context.text(id)), Meaning::Bad);
+        let state = match cluster.is_on(name) {
+            false => dead("topology-off"),
+            true if cluster.is_partitioned(name) => dead("topology-cut-off"),
+            true => (status, meaning),
+        };
+        states.insert(format!("node/{name}"), state);
     }
 
     for kind in Kind::all().filter(|kind| !IGNORED_KINDS.contains(kind)) {
@@ -80,8 +89,9 @@ pub fn states(cluster: &Cluster) -> States {
     }
 
     for load in cluster.loads() {
-        let sent = load.total().total();
-        let lost = load.total().lost();
+        // What was lost while the cluster started up is nobody's doing.
+        let stats = load.since(session.cluster_arrived_at());
+        let (sent, lost) = (stats.total(), stats.lost());
         let meaning = if lost == 0 { Meaning::Good } else { Meaning::Bad };
         states.insert(
             format!("load/{}", load.spec.name),
@@ -98,7 +108,7 @@ pub fn branches<'a>(context: &Context<'a>) -> Option<[Branch<'a>; 2]> {
     Some([("A", !active.is_fork), ("B", active.is_fork)].map(|(name, is_in_front)| {
         let session = if is_in_front { &active.session } else { other };
         let caption = format!("{name}  {}", context.session_clock(session.now()));
-        Branch { caption, session, is_in_front, states: states(session.cluster()) }
+        Branch { caption, session, is_in_front, states: states(context, session) }
     }))
 }
 
