@@ -194,40 +194,96 @@ concepts:
 # The `extras` of a chapter come after its `lessons`, and no later lesson but an extra one relies on them.
 chapters:
 - title: {en: Build a shop, zh-Hant: 打造一間商店, zh-Hans: 搭建一个商店}
+  about:
+    en: Go from one Pod to a shop that you can update while it is open.
+    zh-Hant: 從一個 Pod 開始，做出一間營業中也能更新的商店。
+    zh-Hans: 从一个 Pod 开始，做出一个营业中也能更新的商店。
   lessons: [first-pod, first-manifest, first-deployment, first-service, first-config, first-volume, first-rollout, capstone-guestbook]
 - title: {en: How Kubernetes works, zh-Hant: Kubernetes 如何運作, zh-Hans: Kubernetes 如何工作}
+  about:
+    en: See who acts when you type a command.
+    zh-Hant: 看看輸入指令之後，是誰在做事。
+    zh-Hans: 看看输入命令之后，是谁在做事。
   lessons: [naked-pod, control-loop, message-trace, first-namespace, shell, service]
 - title: {en: Find the fault, zh-Hant: 找出故障, zh-Hans: 查找故障}
+  about:
+    en: Find out why a Pod does not start or does not answer.
+    zh-Hant: 找出 Pod 為什麼無法啟動或沒有回應。
+    zh-Hans: 找出 Pod 为什么无法启动或没有响应。
   lessons: [hello-pod, typos, crash-loop, config, nothing-answers, rollout-undo, build-image]
   extras: [newline, image-pull]
 - title: {en: Other workloads, zh-Hant: 其他工作負載, zh-Hans: 其他工作负载}
+  about:
+    en: Run work that ends, and containers that share a Pod.
+    zh-Hant: 執行會結束的工作，以及共用一個 Pod 的容器。
+    zh-Hans: 运行会结束的任务，以及共用一个 Pod 的容器。
   lessons: [first-job, jobs, one-roof]
 - title: {en: Starting and stopping, zh-Hant: 啟動與停止, zh-Hans: 启动与停止}
+  about:
+    en: Start and stop Pods without losing a request.
+    zh-Hant: 啟動與停止 Pod，而不遺失任何請求。
+    zh-Hans: 启动与停止 Pod，而不丢失任何请求。
   lessons: [pod-life, probes, sigterm, zero-lost, sidecar]
   extras: [health-check, trap, ways-to-go, last-man-out]
 - title: {en: Resources and placement, zh-Hant: 資源與排程, zh-Hans: 资源与调度}
+  about:
+    en: Decide where Pods run, and how much they may take.
+    zh-Hant: 決定 Pod 在哪裡執行，以及能用多少資源。
+    zh-Hans: 决定 Pod 在哪里运行，以及能用多少资源。
   lessons: [first-request, pending-cpu, oom, taints, eggs, quota]
   extras: [who-dies-first, evicted]
 - title: {en: Storage, zh-Hant: 儲存, zh-Hans: 存储}
+  about:
+    en: Keep data when its Pod goes.
+    zh-Hant: Pod 消失時，把資料留下來。
+    zh-Hans: Pod 消失时，把数据留下来。
   lessons: [volume, claims, statefulset]
   extras: [full-disk]
 - title: {en: Releases and scaling, zh-Hant: 發布與擴縮, zh-Hans: 发布与扩缩}
+  about:
+    en: Release a new version safely, and grow with the load.
+    zh-Hant: 安全地發布新版本，並隨負載擴充。
+    zh-Hans: 安全地发布新版本，并随负载扩容。
   lessons: [canary, surge, kustomize, helm, hpa]
   extras: [two-versions, old-way, spike]
 - title: {en: Networking, zh-Hant: 網路, zh-Hans: 网络}
+  about:
+    en: Let visitors in, and keep other traffic out.
+    zh-Hant: 讓訪客進來，把其他流量擋在外面。
+    zh-Hans: 让访客进来，把其他流量挡在外面。
   lessons: [opening-the-door, tls, new-door, lock-the-network, corefile, capstone-production]
   extras: [hot-pod, dns-outage, five-seconds, ten-thousand-services]
 - title: {en: Access and security, zh-Hant: 存取與安全, zh-Hans: 访问与安全}
+  about:
+    en: Give people and Pods only the rights that they need.
+    zh-Hant: 只給使用者和 Pod 必要的權限。
+    zh-Hans: 只给用户和 Pod 必要的权限。
   lessons: [first-role, forbidden, new-user, not-as-root, capstone-team]
   extras: [two-teams]
 - title: {en: Nodes, zh-Hant: 節點, zh-Hans: 节点}
+  about:
+    en: Set machines up, drain them, and survive their loss.
+    zh-Hant: 架設機器、清空機器，並撐過機器故障。
+    zh-Hans: 搭建机器、排空机器，并挺过机器故障。
   lessons: [bare-machines, drain, worker-dies, not-ready]
   extras: [will-not-die, disk-elsewhere, which-volume]
 - title: {en: The control plane, zh-Hant: 控制平面, zh-Hans: 控制平面}
+  about:
+    en: Keep the API server and etcd alive, and upgrade them.
+    zh-Hant: 讓 API server 和 etcd 持續運作，並升級它們。
+    zh-Hans: 让 API server 和 etcd 持续运行，并升级它们。
   lessons: [ha-masters, api-down, quorum, certificates, upgrade]
   extras: [etcd-disk, audit, who-may-what]
 - title: {en: Extending and observing, zh-Hant: 擴充與觀測, zh-Hans: 扩展与观测}
+  about:
+    en: Teach the cluster new kinds, and get an alert when it fails.
+    zh-Hant: 教叢集認識新的資源種類，並在故障時收到告警。
+    zh-Hans: 教集群认识新的资源种类，并在故障时收到告警。
   lessons: [operator, on-call]
   extras: [webhook-lockout, heapster, gitops, greedy-agent]
 - title: {en: The data centre, zh-Hant: 資料中心, zh-Hans: 数据中心}
+  about:
+    en: Lose racks and power in a hall full of servers.
+    zh-Hant: 在滿是伺服器的機房裡，面對機櫃故障與停電。
+    zh-Hans: 在满是服务器的机房里，面对机柜故障与停电。
   extras: [eight-a-day, rack-117, pdu-gone, everything-unknown, patch-tuesday, black-start]

@@ -31,6 +31,8 @@ pub struct Concept {
 #[serde(deny_unknown_fields)]
 pub struct Chapter {
     pub title: Text,
+    /// What one does in it, in a sentence.
+    pub about: Text,
     /// The names of the lessons that everybody is to play.
     #[serde(default)]
     pub lessons: Vec<String>,

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 use podlab_scenario::Scenario;
 use podlab_scenario::course::Course;
-use podlab_scenario::teaching::Teaching;
 
 use super::rows::{self, Row, heading_title, row_title};
 use super::{about, paths, review, search, totals};
@@ -14,8 +13,6 @@ use crate::state::course::{self, Group, Heading, Mark};
 use crate::state::lesson_list::LessonListExt;
 use crate::web::command::{Button, Command};
 use crate::web::is_default;
-
-const CONCEPTS_SHOWN: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Catalogue {
@@ -44,7 +41,7 @@ struct Next {
 #[serde(rename_all = "camelCase")]
 struct Chapter {
     title: String,
-    /// The first concepts that it teaches.
+    /// Empty for what is not a chapter of podlab's course.
     about: String,
     /// Its place in podlab's course, from 1.
     number: Option<usize>,
@@ -132,16 +129,16 @@ impl Chapter {
         for extra in entries.iter_mut().skip(group.lessons.len()) {
             extra.note = format!("{}, {}", context.text("home-extra"), extra.note);
         }
-        let taught = group.all().flat_map(|lesson| &Teaching::of(lesson).teaches);
-        let concepts = taught.filter_map(|name| Course::get().concept(name)).take(CONCEPTS_SHOWN);
+        let (number, about) = match group.heading {
+            Heading::Chapter(number, chapter) => {
+                (Some(number), chapter.about.get(context.language()))
+            }
+            _ => (None, ""),
+        };
         Self {
-            about: Vec::from_iter(concepts.map(|it| it.title.get(context.language()))).join(" · "),
+            about: about.to_owned(),
             title: heading_title(context, group.heading),
-            number: if let Heading::Chapter(number, _) = group.heading {
-                Some(number)
-            } else {
-                None
-            },
+            number,
             count: context.locale.with("home-lessons", &[("count", entries.len().into())]),
             has_next: next.is_some_and(|next| group.has(next.name())),
             is_open: matches!(group.heading, Heading::Track(_)),
