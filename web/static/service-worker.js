@@ -10,7 +10,13 @@ const CACHE = PREFIX + SITE.version;
 async function install() {
   // Only the module has its hash in its name. Some hosts redirect index.html to the folder.
   const request = (name) => new Request(name.replace("index.html", "./"), { cache: name.endsWith(".bin") ? "force-cache" : "no-cache" });
-  await (await caches.open(CACHE)).addAll(SITE.files.map(request));
+  const cache = await caches.open(CACHE);
+
+  // The page has left the module that it downloaded.
+  const module = SITE.files.find((name) => name.endsWith(".bin"));
+  const downloaded = module && (await caches.match(module));
+  if (downloaded) await cache.put(module, downloaded);
+  await cache.addAll(SITE.files.filter((name) => !(downloaded && name === module)).map(request));
 }
 
 async function activate() {

@@ -44,7 +44,20 @@ async function instantiate(decoder: Response, packed: Response, onProgress: OnPr
 }
 
 export async function loadModule(onProgress: OnProgress) {
-  return instantiate(...(await Promise.all([download(DECODER), download(file.name)])), onProgress);
+  const [decoder, packed] = await Promise.all([download(DECODER), download(file.name)]);
+  const copy = packed.clone();
+  const instance = await instantiate(decoder, packed, onProgress);
+  // Without it the service worker downloads the module itself.
+  await leaveForServiceWorker(copy).catch(console.warn);
+  return instance;
+}
+
+/** The HTTP cache of a private window is too small for the module. The service worker deletes this cache once it has its own. */
+async function leaveForServiceWorker(module: Response) {
+  if (!("caches" in self) || (await caches.match(file.name))) return;
+  const name = `podlab ${new URL(".", location.href)} download`;
+  await caches.delete(name);
+  await (await caches.open(name)).put(file.name, module);
 }
 
 /** The page of a class has no service worker to keep its files. */

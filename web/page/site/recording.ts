@@ -13,13 +13,19 @@ interface Recording {
 
 let isOver = false;
 
+/** The recorded list is that of a newcomer. Where anybody else stands, only the module can tell. */
+function withoutProgress(catalogue: Catalogue): Catalogue {
+  const chapters = catalogue.chapters.map((chapter) => ({ ...chapter, hasNext: false }));
+  return { ...catalogue, chapters, next: null, total: "", review: { ...catalogue.review, summary: "" } };
+}
+
 export async function playRecording() {
   // Without it home is merely late, since the module shows the same.
   const response = await fetch(`home-${language.value}.json`).catch(console.warn);
   const recording: Recording | undefined = response?.ok ? await response.json().catch(console.warn) : undefined;
   if (!recording || isOver) return;
-  // The recorded list is that of a newcomer.
-  if (!load("progress") && !load("last-lesson")) parts.catalogue.value ??= recording.catalogue;
+  const isNew = !load("progress") && !load("last-lesson");
+  parts.catalogue.value ??= isNew ? recording.catalogue : withoutProgress(recording.catalogue);
 
   const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
   do {
