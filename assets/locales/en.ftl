@@ -1414,6 +1414,7 @@ page-back-to-story = Back to the story
 page-close = Close
 page-teachers-screen = The teacher's screen
 page-reference = Reference
+page-no-entry = No entry has these words.
 page-keys = Keyboard shortcuts
 page-start-over = Start over
 page-hint = Hint

@@ -1346,6 +1346,7 @@ page-back-to-story = 回到课文
 page-close = 关闭
 page-teachers-screen = 老师的屏幕
 page-reference = 参考资料
+page-no-entry = 没有任何条目包含这些词。
 page-keys = 键盘快捷键
 page-start-over = 重新开始
 page-hint = 提示

@@ -1346,6 +1346,7 @@ page-back-to-story = 回到課文
 page-close = 關閉
 page-teachers-screen = 老師的畫面
 page-reference = 參考資料
+page-no-entry = 沒有任何條目包含這些字。
 page-keys = 鍵盤快速鍵
 page-start-over = 重新開始
 page-hint = 提示

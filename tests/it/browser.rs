@@ -64,6 +64,12 @@ fn lessons_are_played_in_chromium() {
 
 #[needs(site)]
 #[test]
+fn the_page_shares_its_room_in_chromium() {
+    assert_passes("web/tests/room.test.mjs");
+}
+
+#[needs(site)]
+#[test]
 fn a_class_is_played_in_chromium() {
     assert_passes("web/tests/class.test.mjs");
 }

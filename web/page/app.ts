@@ -8,7 +8,7 @@ import { downloadBytes, fetchForSimulation } from "./site/files.ts";
 import { fromLink, LINK_PREFIX } from "./site/link.ts";
 import { stopRecording } from "./site/recording.ts";
 import { load, loadAll, onStoredByOtherTab, setAside, store } from "./site/storage.ts";
-import { apply, lesson, lessonLanguage, messageOf, notify, replace, view, waiting } from "./state.ts";
+import { apply, lesson, lessonLanguage, messageOf, notice, notify, replace, view, waiting } from "./state.ts";
 import { language, text } from "./texts.ts";
 
 /** How far a lesson is rewound after the first, second and third crash in a row. After the fourth it is closed. */
@@ -35,6 +35,8 @@ let opening: Request["type"] | null = null;
 /** The lesson to go on with after a crash. */
 let recoverable: string | null = null;
 let crashes = { count: 0, at: 0 };
+/** What was said of the last crash, once the page has recovered. It goes when the learner moves on. */
+let crashNotice: string | null = null;
 let hasWarnedOfStorage = false;
 /** Home does not need the module, so its download is shown only once somebody waits for it. */
 const download = { percent: 0, isAwaited: false };
@@ -66,6 +68,10 @@ function awaitDownload() {
 function onDownload(percent: number) {
   download.percent = percent;
   if (download.isAwaited) awaitDownload();
+}
+
+function onSlow() {
+  waiting.value ??= { isForDownload: false };
 }
 
 function keep(key: string, value: string | null) {
@@ -110,6 +116,7 @@ function onResponse(request: Request, response: Response) {
   for (const [path, contents] of Object.entries(response.saved)) downloadBytes(path, contents);
 
   const hasMoved = response.lesson !== (previous?.lesson ?? null) || previous?.isViewing;
+  if (hasMoved && notice.value === crashNotice && response.lesson !== recoverable) notice.value = null;
   if (!isClass && !response.isViewing && hasMoved) {
     store("lesson", response.lesson);
     if (response.lesson !== null) store("last-lesson", response.lesson);
@@ -210,7 +217,7 @@ async function loadLessons(): Promise<LessonFile[]> {
   }
 }
 
-/** Only now, so that the service worker finds the module in the HTTP cache. Without one the page works, but only online. */
+/** Only now, so that the service worker need not download the module again. Without one the page works, but only online. */
 function onDownloaded() {
   // A class has none, since the page must have the version of the server.
   if (isClass) return;
@@ -222,7 +229,7 @@ function onDownloaded() {
 async function startSimulation() {
   last = null;
   opening = null;
-  simulation = new Simulation({ onDownload, onDownloaded, onResponse, onCrash });
+  simulation = new Simulation({ onDownload, onDownloaded, onSlow, onResponse, onCrash });
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
   tellTime();
@@ -262,6 +269,7 @@ async function onCrash(kind: CrashKind, detail: string) {
 
   // Going on from an earlier instant replaces the stored attempt with a shorter one. The first rewind has the whole.
   if (!isClass && attempt !== null && crashes.count === 1) keep("crashed-attempt", attempt);
+  crashNotice = null;
   const restart = async () => {
     await startSimulation();
     // Without the saved inputs a seat gets what the server has, which may be a lesson that the teacher has sent anew.
@@ -270,6 +278,7 @@ async function onCrash(kind: CrashKind, detail: string) {
     else if (name !== null && goesOn) await resume(name, REWIND_SECONDS[crashes.count]);
     else if (name !== null && attempt !== null) setAside(attemptKey(name));
     await connectView();
+    crashNotice = notice.value;
   };
   started = restart();
 }

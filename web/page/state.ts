@@ -12,6 +12,7 @@ export const parts: { [Name in keyof Parts]: Signal<Parts[Name]> } = {
   showcase: signal(null),
   header: signal(null),
   story: signal(null),
+  reference: signal(null),
   side: signal(null),
   dialog: signal(null),
   time: signal(null),
@@ -31,8 +32,8 @@ export const lessonLanguage = signal<string | undefined>(undefined);
 export const view = signal<"page" | "terminal">("page");
 /** A message of the page itself, which stays until it is closed. */
 export const notice = signal<string | null>(null);
-/** While the learner waits for the download of the module or for a replay: how far that is. */
-export const waiting = signal<{ percent: number; isForDownload: boolean } | null>(null);
+/** While the learner waits for the download of the module or for a replay: how far that is, if that is known. */
+export const waiting = signal<{ percent?: number; isForDownload: boolean } | null>(null);
 
 export function apply({ lines, ...changed }: Changes) {
   batch(() => {

@@ -46,7 +46,8 @@ export async function visit(options, play) {
   const server = await serve(process.env.PODLAB_SITE, faults);
   const url = `http://127.0.0.1:${server.address().port}${SUB_PATH}`;
   const stopServer = () => server.close().closeAllConnections();
-  const defaults = { executablePath: findChromium(), args: ["--disable-gpu"], locale: "en-US", colorScheme: "dark" };
+  // Scrollbars take room, as they do on Windows and Linux.
+  const defaults = { executablePath: findChromium(), args: ["--disable-gpu"], ignoreDefaultArgs: ["--hide-scrollbars"], locale: "en-US", colorScheme: "dark" };
   const context = await chromium.launchPersistentContext("", { ...defaults, ...options });
   context.setDefaultTimeout(60_000);
   const [page] = context.pages();

@@ -5,6 +5,7 @@ import fs from "node:fs";
 import { test } from "node:test";
 import YAML from "yaml";
 import { assertAccessible, visit } from "./harness.mjs";
+import { measureSight } from "./room.mjs";
 
 const COMPUTER = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"], serviceWorkers: "block" };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, colorScheme: "light", serviceWorkers: "block" };
@@ -262,11 +263,14 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
       const first = page.locator(".lab-row.failure").first();
       await first.waitFor();
       await picture(`lab-list-${device}`);
+      await page.locator(".card.target").first().waitFor();
 
       await first.click();
       await page.locator(".lab-moment", { hasText: "Pending" }).first().waitFor();
       await sees("kubectl");
       await picture(`lab-account-${device}`);
+      await page.locator(".card.as-pod", { hasText: "Pending" }).waitFor();
+      assert.ok((await page.evaluate(measureSight)).isPictureWhole);
       await assertAccessible(page);
     }));
 }

@@ -9,6 +9,7 @@ use ratatui::text::{Line, Span};
 use podlab_app::context::Context;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::Field;
 
 use crate::theme::Theme;
 
@@ -45,6 +46,14 @@ impl<'a> ScreenContext<'a> {
     /// A line in one style.
     pub(crate) fn line(&self, text: impl Into<String>, meaning: Meaning) -> Line<'static> {
         Line::from(Span::styled(text.into(), self.style(meaning)))
+    }
+
+    /// The text of a field, behind its mark if it has one.
+    pub(crate) fn words_of(&self, field: &Field) -> String {
+        match field.has_mark {
+            true => format!("{} {}", self.theme.symbol(field.meaning), field.text),
+            false => field.text.clone(),
+        }
     }
 
     /// The text `id` as the heading of a section.

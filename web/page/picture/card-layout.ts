@@ -1,7 +1,7 @@
 // Sets the words of one card for a width, which gives its height.
 
 import { type Card, type Line, type Mark, plain, type Share, type Wording } from "./figure.ts";
-import { type Font, fit, whole, widthOf } from "./measure.ts";
+import { type Font, fit, inTwoLines, whole, widthOf } from "./measure.ts";
 
 /** Each gives up something that the one before it has. */
 export const Density = {
@@ -14,6 +14,8 @@ export const Density = {
   Lean: 3,
   /** A Pod that is well is a mark. */
   Marks: 4,
+  /** For single rows: a workload is only its name and its count. */
+  Folded: 5,
 } as const;
 
 export const MARK_PITCH = 14;
@@ -23,6 +25,8 @@ export const DOT = 24;
 const POD_WIDTH_MIN = 58;
 const ICON_WIDTH_MIN = 124;
 const LINE_HEIGHT = 17;
+/** Words are set smaller, down to this, before they are cut. */
+const SCALE_MIN = 0.75;
 
 export interface SetLine {
   /** Where it begins, and its base line. */
@@ -31,6 +35,8 @@ export interface SetLine {
   font: Font;
   marks: Mark[];
   words: Wording;
+  /** Below 1 for words that are whole only in smaller letters. */
+  scale?: number;
   chip?: Wording;
   end?: Wording;
   meter?: { y: number; height: number; shares: Share[] };
@@ -50,7 +56,11 @@ export interface SetCard {
 
 /** The same card with its kind before its name, and the count of its Pods behind it. */
 function lean(card: Card): Card {
-  if (!card.kind) return card;
+  if (!card.kind) {
+    // A ReplicaSet has the number of Pods that it wants.
+    const [only, other] = card.shape === "label" && !card.icon && !card.corner ? (card.lines ?? []) : [];
+    return only && !other ? { ...card, corner: only.words, lines: [] } : card;
+  }
   const withKind = card.name.map((name): Wording => [[`${card.kind} `, "muted"], ...name]);
   const [first, ...rest] = card.lines ?? [];
   const count = card.shape === "label" && !card.corner && first?.words.length === 2 ? first.words.slice(1) : undefined;
@@ -78,9 +88,12 @@ function set(card: Card, width: number, density: number): SetCard {
   const isBare = card.shape === "label" || card.shape === "note";
   const isNarrow = width < ICON_WIDTH_MIN;
   const isOneLine = isWell && density >= Density.Tight && card.lines?.every((line, index) => index === 0 || line.isDetail);
-  const own = isOneLine ? [] : (card.lines ?? []).filter((line) => !line.isDetail || (density === Density.Airy && !isNarrow));
+  const own =
+    isOneLine || density === Density.Folded
+      ? []
+      : (card.lines ?? []).filter((line) => !line.isDetail || (density === Density.Airy && !isNarrow));
   const margin = isNarrow ? (isBare ? 2 : 6) : card.shape === "note" ? 4 : 11;
-  const padding = isBare ? 3 : density >= Density.Tight ? 5 : 8;
+  const padding = isBare || density >= Density.Lean ? 3 : density >= Density.Tight ? 5 : 8;
 
   const hasIcon = card.icon !== undefined && !isNarrow && !isOneLine;
   const hasTile = hasIcon && isPod && own.length > 0 && width >= 150;
@@ -89,7 +102,13 @@ function set(card: Card, width: number, density: number): SetCard {
   let y = padding + (card.ports ? 6 : 0);
   const top = y;
 
-  const add = (line: Line, x: number, font: Font, height: number) => {
+  const add = (line: Line, x: number, font: Font, height: number): SetLine => {
+    const halves = line.chip ? null : inTwoLines(line.words, (width - x - margin) / SCALE_MIN, font);
+    if (halves) {
+      add({ marks: line.marks, words: [halves[0]] }, x, font, height);
+      return add({ ...line, marks: [], words: [halves[1]] }, x, font, height - 4);
+    }
+
     const added = setLine(line, x, y + height - 5, width - x - margin, font);
     const isEmpty = line.meter && plain(line.words[0]) === "" && !line.end;
     y += isEmpty ? 0 : height;
@@ -130,7 +149,7 @@ function setLine(line: Line, x: number, y: number, room: number, font: Font): Se
   const all = line.marks ?? [];
   const least = widthOf(plain(line.words.at(-1)), font);
   // A word that has room only without its mark says more than the mark and half of the word.
-  const marks = all.length * MARK_PITCH + least <= room || (all.length === 1 && least > room) ? all : [];
+  const marks = all.length * MARK_PITCH + least <= room || (all.length === 1 && least * SCALE_MIN > room) ? all : [];
   room -= marks.length * MARK_PITCH;
 
   if (line.chip) {
@@ -138,6 +157,9 @@ function setLine(line: Line, x: number, y: number, room: number, font: Font): Se
     const words = whole(line.words, room - widthOf(plain(chip), "code") - 20, font) ?? [];
     return { x, y, font, marks, words, chip };
   }
+
+  const shortest = line.words.at(-1);
+  if (shortest && least > room && least * SCALE_MIN <= room) return { x, y, font, marks, words: shortest, scale: room / least };
 
   // A shorter wording is taken if that leaves room for the end, but the name of a Pod is not shortened for it.
   const leastEnd = line.end ? widthOf(plain(line.end.at(-1)), "small") + 8 : 0;

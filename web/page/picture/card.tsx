@@ -30,9 +30,12 @@ function MarkSign({ mark, x, y }: { mark: Mark; x: number; y: number }) {
   );
 }
 
-export function Words({ words, x, y, font, isAtEnd }: { words: Wording; x: number; y: number; font: Font; isAtEnd?: boolean }) {
+type WordsProps = { words: Wording; x: number; y: number; font: Font; scale?: number; isAtEnd?: boolean };
+
+export function Words({ words, x, y, font, scale = 1, isAtEnd }: WordsProps) {
+  const transform = scale < 1 ? `scale(${scale})` : undefined;
   return (
-    <text class={font} x={x} y={y} text-anchor={isAtEnd ? "end" : undefined}>
+    <text class={font} x={x / scale} y={y / scale} transform={transform} text-anchor={isAtEnd ? "end" : undefined}>
       {words.map(([piece, ink]) => (
         <tspan class={`ink-${ink}`}>{piece}</tspan>
       ))}
@@ -78,7 +81,7 @@ function CardLine({ line, end }: { line: SetLine; end: number }) {
       {marks.map((mark, index) => (
         <MarkSign mark={mark} x={line.x + 5 + index * MARK_PITCH} y={y - 4.2} />
       ))}
-      <Words words={words} x={x} y={chip ? y - 2 : y} font={font} />
+      <Words words={words} x={x} y={chip ? y - 2 : y} font={font} scale={line.scale} />
       {chip && <rect class="chip" x={chipX} y={y - 15.5} width={widthOf(plain(chip), "code") + 12} height={19} rx={6} />}
       {chip && <Words words={chip} x={chipX + 6} y={y - 2} font="code" />}
       {line.end && <Words words={line.end} x={end} y={y} font="small" isAtEnd />}
@@ -104,6 +107,14 @@ export function CardShape({ placed }: { placed: PlacedCard }) {
       {lines.map((line) => (
         <CardLine line={line} end={width - margin} />
       ))}
+      {card.isTarget && (
+        <g class="aim" transform={`translate(${width + 2} 0) scale(0.7)`}>
+          <circle r={13} />
+          <g class="glyph" transform="translate(-10 -10)">
+            <Glyph name="bolt" />
+          </g>
+        </g>
+      )}
       {!dot &&
         portBoxes(placed).map(({ text, ink, x, width }) => (
           <g class={`port ink-${ink}`}>

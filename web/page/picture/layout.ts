@@ -1,24 +1,40 @@
 // Lays a figure out: left is what was asked for, and right are the lanes in which it runs.
 
 import { Density, DOT, type SetCard, setCard } from "./card-layout.ts";
-import { type Box, bottom, type Card, type Figure, type Grid, type Row } from "./figure.ts";
+import { type Box, bottom, type Card, type Figure, type Row } from "./figure.ts";
+import { type FoldedRow, fold, foldable, mainGrid } from "./folding.ts";
 
 /** A picture that needs wider lanes scrolls sideways. */
 const LANE_WIDTH_MIN = 38;
+/** What is added between close rows. There are few steps, so that rows seldom move. */
+const AIR = [14, 6];
 const CARD_WIDTH_MAX = 270;
 /** How far below its top a wire leaves a card. */
 export const SOCKET = 26;
 
 export type PlacedCard = SetCard & Box & { column: "left" | "lane" | "across" | "head"; hasGround: boolean };
 export type Ground = Box & { key: string; kind: "lane" | "dead" | "band" | "rule" };
-export type Layout = { width: number; height: number; density: number; cards: PlacedCard[]; grounds: Ground[] };
+export interface Layout {
+  /** Before it is scaled. */
+  width: number;
+  height: number;
+  scale: number;
+  density: number;
+  /** The place of its way among all ways to draw the figure. */
+  rank: number;
+  cards: PlacedCard[];
+  grounds: Ground[];
+}
+
+/** A way to draw a figure. */
+type Way = { density: number; folded: Row[][]; scale: number; air?: number };
 
 /** The columns, which all grids share. */
 function columns(figure: Figure, available: number) {
   const isNarrow = available < 560;
   const margin = isNarrow ? 10 : 22;
   const lanes = Math.max(1, ...figure.grids.map((grid) => grid.heads.length));
-  const share = lanes > 4 ? 0.19 : isNarrow ? 0.27 : 0.225;
+  const share = lanes > 4 ? 0.19 : 0.27;
   const left = Math.round(Math.max(96, Math.min(214, available * share)));
   const first = margin + left + (isNarrow ? 10 : 28);
   const gap = isNarrow || lanes > 6 ? 4 : 12;
@@ -26,31 +42,48 @@ function columns(figure: Figure, available: number) {
   return { isNarrow, margin, left, first, gap, width, across: width - margin - first };
 }
 
-/** The first density from `least` on that fits. If none does, the last one that still saves room scrolls. */
-export function layOut(figure: Figure, width: number, height: number, least: number): Layout {
-  let best = atDensity(figure, width, height, least);
-  for (let density = least + 1; best.height > height && density <= Density.Marks; density++) {
-    const next = atDensity(figure, width, height, density);
-    // Names are given up only for much.
-    const isWorthIt = density < Density.Marks || (best.height > height * 1.25 && next.height < best.height * 0.8);
-    if (isWorthIt) best = next;
-  }
-  return best;
+/** From the most generous on. What the step is about keeps its names until all else is folded and the whole has shrunk a little. */
+function waysOf(figure: Figure): Way[] {
+  const { Airy, Plain, Tight, Lean, Marks } = Density;
+  const groups = foldable(figure);
+  return [
+    ...[Airy, Plain, Tight, Lean].map((density) => ({ density, folded: [], scale: 1 })),
+    ...groups.map((_, last) => ({ density: Lean, folded: groups.slice(0, last + 1), scale: 1 })),
+    ...[0.93, 0.86].map((scale) => ({ density: Lean, folded: groups, scale })),
+    ...[1, 0.93, 0.86, 0.8, 0.75].map((scale) => ({ density: Marks, folded: groups, scale })),
+  ];
 }
 
-function atDensity(figure: Figure, width: number, height: number, density: number): Layout {
-  const main = figure.grids.findLast((grid) => grid.heads[0]?.shape === "label");
-  const place = (stretch: number) => {
-    const pen = new Pen(figure, width, density);
-    const grids = figure.grids.filter(({ rows }) => density < Density.Lean || rows[0]?.across?.[0]?.shape !== "bar");
-    for (const grid of grids) pen.grid(grid, grid === main ? stretch : 0);
-    return pen;
-  };
+/** The first way from the rank `least` on that fits. If none does, the picture scrolls at its full size. */
+export function layOut(figure: Figure, width: number, height: number, least = 0): Layout {
+  const ways = waysOf(figure);
+  const first = Math.min(least, ways.length - 1);
+  const rank = ways.findIndex((way, index) => index >= first && place(figure, width, way, 0).y * way.scale <= height);
+  const way = ways[rank] ?? { density: Density.Lean, folded: foldable(figure), scale: 1 };
 
-  // The lanes of the nodes take the height that is left.
-  const least = place(0);
-  const { cards, grounds, y, plan } = least.y < height ? place(height - least.y) : least;
-  return { width: plan.width, height: y, density, cards, grounds };
+  // Of the height that is left, each row gets some air, and the lanes of the nodes take the rest.
+  const spare = (air: number) => Math.max(0, height / way.scale - place(figure, width, { ...way, air }, 0).y);
+  const gaps = figure.grids.flatMap((grid) => grid.rows).length + 1;
+  const air = way.density < Density.Tight ? 0 : (AIR.find((air) => air * gaps <= spare(0)) ?? 0);
+  const { cards, grounds, y, plan } = place(figure, width, { ...way, air }, spare(air));
+  return { width: plan.width, height: y, scale: way.scale, density: way.density, rank, cards, grounds };
+}
+
+/** The height at which a figure has all its details, all its rows, or only what matters. */
+export function neededHeight(figure: Figure, width: number, room: "ample" | "whole" | "folded") {
+  const density = { ample: Density.Airy, whole: Density.Tight, folded: Density.Marks }[room];
+  return place(figure, width, { density, folded: room === "folded" ? foldable(figure) : [], scale: 1 }, 0).y;
+}
+
+function place(figure: Figure, width: number, { density, folded, scale, air = 0 }: Way, stretch: number) {
+  const [main, rows] = [mainGrid(figure), new Set(folded.flat())];
+  const pen = new Pen(figure, Math.floor(width / scale), density);
+  for (const grid of figure.grids) {
+    const [bar] = grid.rows[0]?.across ?? [];
+    if (density >= Density.Lean && bar?.shape === "bar" && !bar.isSubject && !bar.isTarget) continue;
+    pen.grid(grid.heads, fold(grid.rows, rows), grid === main ? stretch : 0, air);
+  }
+  return pen;
 }
 
 class Pen {
@@ -65,11 +98,11 @@ class Pen {
   constructor(figure: Figure, width: number, density: number) {
     this.#figure = figure;
     this.#density = density;
-    this.#gap = density >= Density.Tight ? 6 : 10;
+    this.#gap = density >= Density.Lean ? 4 : density >= Density.Tight ? 6 : 10;
     this.plan = columns(figure, width);
   }
 
-  grid({ heads, rows }: Grid, stretch: number) {
+  grid(heads: Card[], rows: FoldedRow[], stretch: number, air: number) {
     const { first, gap, across } = this.plan;
     const top = this.y;
     const width = (across + gap) / heads.length - gap;
@@ -77,7 +110,13 @@ class Pen {
 
     const placed = lanes.map(({ head, x }) => this.#put(head, { x: x + 2, y: top + 6, width: width - 4 }, "head"));
     const headsBottom = Math.max(top, ...placed.map((head) => bottom(head) + 5));
-    for (const row of rows) this.#row(row, lanes, headsBottom);
+    const usual = this.#density;
+    for (const row of rows) {
+      this.#density = row.isFolded ? Density.Folded : usual;
+      this.#row(row, lanes, headsBottom, air);
+      this.y += air;
+    }
+    this.#density = usual;
 
     this.y = Math.max(this.y, headsBottom) + stretch;
     const grounds = lanes.filter(({ head }) => head.shape !== "note");
@@ -96,7 +135,7 @@ class Pen {
     if (heads.length > 0) this.y += 10;
   }
 
-  #row(row: Row, lanes: { head: Card; x: number; width: number }[], headsBottom: number) {
+  #row(row: Row, lanes: { head: Card; x: number; width: number }[], headsBottom: number, air: number) {
     const { margin, left, first, across, width, isNarrow } = this.plan;
     const key = (row.left[0] ?? row.across?.[0] ?? row.cells?.flat()[0])?.key ?? "";
     const inLanes = row.cells?.flat() ?? [];
@@ -107,7 +146,14 @@ class Pen {
     this.y = Math.max(this.y, headsBottom - rise);
 
     if (row.hasRule) {
-      this.grounds.push({ key: `rule ${key}`, kind: "rule", x: margin, y: this.y, width: width - 2 * margin, height: 1 });
+      this.grounds.push({
+        key: `rule ${key}`,
+        kind: "rule",
+        x: margin,
+        y: this.y - air / 2,
+        width: width - 2 * margin,
+        height: 1,
+      });
       this.y += this.#gap;
     }
     const bandTop = this.y;
@@ -150,6 +196,7 @@ class Pen {
 
   /** The room above a row for the wires that end in it, with their words. */
   #headroom(cards: Card[]) {
+    if (this.#density === Density.Folded) return 0;
     const ending = this.#figure.wires.filter((wire) => cards.some((card) => card.key === wire.to));
     const isTight = this.#density >= Density.Tight;
     const forWires = ending.length === 0 ? 0 : isTight && !ending.some((wire) => wire.cut) ? 5 : 14;

@@ -63,3 +63,13 @@ export function fit(phrase: Phrase, room: number, font: Font): Wording {
   }
   return kept;
 }
+
+/** The last wording broken at a blank, if none fits in one line and both halves do. */
+export function inTwoLines(phrase: Phrase, room: number, font: Font) {
+  if (whole(phrase, room, font)) return null;
+  const words = (phrase.at(-1) ?? []).flatMap(([piece, ink]): Wording => piece.split(/(?<= )/).map((word) => [word, ink]));
+  const breaks = words.map((_, count): [Wording, Wording] => [words.slice(0, count), words.slice(count)]);
+  const wider = (halves: Wording[]) => Math.max(...halves.map((half) => widthOf(plain(half), font)));
+  const [best] = breaks.sort((one, other) => wider(one) - wider(other));
+  return best && wider(best) <= room ? best : null;
+}

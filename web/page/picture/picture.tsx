@@ -1,19 +1,19 @@
 // The picture of a cluster as SVG. A card keeps its element while it moves, so the browser can animate it.
 
 import type { ComponentChildren } from "preact";
-import { useMemo, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { text } from "../texts.ts";
 import { useSize } from "../ui/use-size.ts";
 import { CardShape, Words } from "./card.tsx";
-import { Density } from "./card-layout.ts";
 import { type Box, type Card, type Figure, type Phrase, plain } from "./figure.ts";
+import { isPointedOut, isTroubled } from "./folding.ts";
 import { type Layout, layOut, type PlacedCard } from "./layout.ts";
 import { fontsLoaded } from "./measure.ts";
 import { Requests } from "./requests.tsx";
 import { type Route, routeWires } from "./wires.ts";
 
 /** After the picture has needed less room for so long, it spreads out again. */
-const HOLD_MILLIS = 10_000;
+const HOLD_MILLIS = 6000;
 
 interface Props {
   figure: Figure;
@@ -25,23 +25,48 @@ interface Props {
 
 export function Picture({ figure, onChoose, overlay }: Props) {
   const [element, { width, height }] = useSize<HTMLDivElement>();
-  const held = useRef({ density: 0, width, height, until: 0 });
+  const held = useRef({ rank: 0, width, height, until: 0 });
+  const [released, release] = useState(0);
   const fonts = fontsLoaded.value;
 
   const drawing = useMemo(() => {
     if (width === 0) return null;
-    const needed = layOut(figure, width, height, Density.Airy);
+    const needed = layOut(figure, width, height);
     const before = held.current;
     const isHeld =
-      before.density > needed.density && before.until > Date.now() && before.width === width && before.height === height;
-    if (!isHeld) held.current = { density: needed.density, width, height, until: Date.now() + HOLD_MILLIS };
+      needed.rank >= 0 &&
+      before.rank > needed.rank &&
+      before.until > Math.max(released, Date.now()) &&
+      before.width === width &&
+      before.height === height;
+    if (!isHeld) held.current = { rank: needed.rank, width, height, until: Date.now() + HOLD_MILLIS };
 
-    const layout = isHeld ? layOut(figure, width, height, before.density) : needed;
-    return { layout, routes: routeWires(figure.wires, layout) };
-  }, [figure, width, height, fonts]);
+    const layout = isHeld ? layOut(figure, width, height, before.rank) : needed;
+    return { layout, routes: routeWires(figure.wires, layout), heldUntil: isHeld ? before.until : null };
+  }, [figure, width, height, fonts, released]);
 
-  const boxOf = (key: string) => drawing?.layout.cards.find(({ card }) => card.key === key);
-  const scrolls = drawing && (drawing.layout.height > height || drawing.layout.width > width);
+  // A cluster that has come to rest sends no new figure.
+  useLayoutEffect(() => {
+    const until = drawing?.heldUntil;
+    const timer = until ? setTimeout(() => release(until), until - Date.now()) : undefined;
+    return () => clearTimeout(timer);
+  }, [drawing?.heldUntil]);
+
+  const boxOf = (key?: string) => {
+    const placed = drawing?.layout.cards.find(({ card }) => card.key === key);
+    const scale = drawing?.layout.scale ?? 1;
+    return placed && { x: placed.x * scale, y: placed.y * scale, width: placed.width * scale, height: placed.height * scale };
+  };
+  const scrolls = drawing && (drawing.layout.rank < 0 || drawing.layout.width * drawing.layout.scale > width + 1);
+
+  // A picture that is too large even when folded goes to what is wrong, or else to its subject.
+  const cards = drawing?.layout.cards.map(({ card }) => card) ?? [];
+  const urgent = (cards.find((card) => card.isChosen) ?? cards.find(isTroubled) ?? cards.find(isPointedOut))?.key;
+  useLayoutEffect(() => {
+    const box = boxOf(urgent);
+    if (box && scrolls) element.current?.scrollTo({ top: box.y + box.height / 2 - height / 2 });
+  }, [urgent, scrolls, height]);
+
   return (
     <div class={scrolls ? "picture scrolls" : "picture"} ref={element} tabIndex={scrolls && !onChoose ? 0 : undefined}>
       {drawing && <Drawing {...drawing} onChoose={onChoose} />}
@@ -59,15 +84,25 @@ export function Picture({ figure, onChoose, overlay }: Props) {
 export function News({ news }: { news: Phrase }) {
   return (
     <p class="news">
-      {news[0]?.map(([words, ink]) => (
+      <Pieces phrase={news} />
+    </p>
+  );
+}
+
+/** The longest wording of a phrase, in its inks. */
+export function Pieces({ phrase }: { phrase: Phrase }) {
+  return (
+    <>
+      {phrase[0]?.map(([words, ink]) => (
         <span class={`ink-${ink}`}>{words}</span>
       ))}
-    </p>
+    </>
   );
 }
 
 /** Three layers, so that moving requests do not make the browser paint the words again. */
 function Drawing({ layout, routes, onChoose }: { layout: Layout; routes: Route[]; onChoose: Props["onChoose"] }) {
+  const { scale } = layout;
   const size = { width: layout.width, height: Math.floor(layout.height) };
   const cards = layout.cards.filter(({ card }) => card.shape !== "hole");
   // A card that changed its place among its siblings would lose its animation.
@@ -77,7 +112,7 @@ function Drawing({ layout, routes, onChoose }: { layout: Layout; routes: Route[]
   const flowing = routes.filter(({ wire }) => wire.flow === "answered" || wire.flow === "lost");
 
   return (
-    <div class="layers" style={{ width: `${size.width}px`, height: `${size.height}px` }}>
+    <div class="layers" style={{ width: `${size.width * scale}px`, height: `${size.height * scale}px`, "--scale": scale }}>
       <svg {...size} aria-hidden="true">
         {layout.grounds.map(({ key, kind, ...box }) => (
           <rect key={key} class={`ground ${kind}`} {...box} rx={kind === "rule" ? 0 : 13} />
@@ -103,7 +138,7 @@ function Drawing({ layout, routes, onChoose }: { layout: Layout; routes: Route[]
 function CardGroup({ placed, isStop, onChoose }: { placed: PlacedCard; isStop: boolean; onChoose: Props["onChoose"] }) {
   const { card, x, y } = placed;
   const look = {
-    class: `card as-${card.shape} ink-${card.ink} ${card.isChosen ? "chosen" : ""}`,
+    class: `card as-${card.shape} ink-${card.ink} ${card.isChosen ? "chosen" : ""} ${card.isTarget ? "target" : ""}`,
     style: { transform: `translate(${x}px, ${y}px)` },
   };
   if (!onChoose || !card.isButton) {

@@ -59,7 +59,7 @@ function sideways(wire: Wire, from: PlacedCard, to: PlacedCard, isFree: boolean)
   if (y >= to.y - 2) return { path: `${start}H${to.x}` };
 
   if (!isFree || !to.hasGround) {
-    const [x, end] = [to.x - (to.hasGround ? Math.min(8, to.width / 20) : 14), socket(to)];
+    const [x, end] = [to.x - (to.hasGround ? Math.min(8, Math.max(5, to.width / 20)) : 14), socket(to)];
     const path = `${start}H${x - 6}q6 0 6 6V${end - 4}q0 4 4 4H${to.x}`;
     return { path, cut: wire.cut && { x, y: end, isSmall: true, lines: [] } };
   }

@@ -8,6 +8,8 @@ const TICK_MILLIS = 33;
 const CALM_TICK_MILLIS = 250;
 /** A program on a node echoes a key only after some simulated time, so ticks stay frequent for this long. */
 const BUSY_MILLIS = 1000;
+/** A request that takes longer, such as the opening of a hall, is shown as loading. */
+const SLOW_MILLIS = 700;
 const SILENT_SECONDS_MAX = 20;
 
 export type CrashKind = "notLoaded" | "panic" | "memory" | "timeout";
@@ -17,6 +19,7 @@ export type WorkerMessage =
 interface Listener {
   onDownload(percent: number): void;
   onDownloaded(): void;
+  onSlow(): void;
   onResponse(request: Request, response: Response): void;
   onCrash(kind: CrashKind, detail: string): void;
 }
@@ -30,6 +33,7 @@ export class Simulation {
   #silentSeconds = 0;
   #watchdog: number;
   #tickTimer: number | undefined;
+  #slowTimer: number | undefined;
   #lastTick = 0;
   #lastInput = 0;
 
@@ -55,7 +59,12 @@ export class Simulation {
   #postFirst() {
     this.#silentSeconds = 0;
     const [first] = this.#queue;
-    if (this.#isReady && first) this.#worker.postMessage(first.request);
+    clearTimeout(this.#slowTimer);
+    if (!this.#isReady || !first) return;
+
+    this.#worker.postMessage(first.request);
+    if (["open", "resume", "command"].includes(first.request.type))
+      this.#slowTimer = setTimeout(this.#listener.onSlow, SLOW_MILLIS);
   }
 
   #receive(message: WorkerMessage) {
@@ -94,6 +103,7 @@ export class Simulation {
   #crash(kind: CrashKind, detail: string) {
     this.#worker.terminate();
     clearInterval(this.#watchdog);
+    clearTimeout(this.#slowTimer);
     clearTimeout(this.#tickTimer);
     this.#listener.onCrash(kind, detail);
   }

@@ -18,10 +18,10 @@ export function cellOf(element: Element) {
 
 /** The cells that fit within the padding of an element. */
 export function cellsIn(element: Element): CellSize {
-  const { paddingLeft, paddingTop } = getComputedStyle(element);
+  const { paddingLeft, paddingRight, paddingTop } = getComputedStyle(element);
   const cell = cellOf(element);
   return {
-    columns: Math.floor((element.clientWidth - 2 * Number.parseFloat(paddingLeft)) / cell.width),
+    columns: Math.floor((element.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight)) / cell.width),
     rows: Math.floor((element.clientHeight - 2 * Number.parseFloat(paddingTop)) / cell.height),
   };
 }

@@ -128,6 +128,9 @@ function Welcome({ next }: { next?: Catalogue["next"] }) {
         {text("preparing")}
         <Jump to="practice">{text("takeExam")}</Jump>
         <br />
+        {text("onCall")}
+        <Jump to="practice">{text("takeIncident")}</Jump>
+        <br />
         {text("following")}
         <LessonLink name="empty-sandbox">{text("openEmpty")}</LessonLink>
       </p>

@@ -72,7 +72,7 @@ function Search({ words }: { words: string }) {
   return (
     <input
       ref={input}
-      class="lab-search"
+      class="search"
       type="search"
       placeholder={text("searchFailures")}
       aria-label={text("searchFailures")}

@@ -4,27 +4,30 @@ import isClass from "site:class-mode.js";
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { goHome } from "../app.ts";
-import type { Header as HeaderPart, Node } from "../protocol.ts";
+import type { Document, Header as HeaderPart, Node, TaskBar } from "../protocol.ts";
 import { linkToAttempt } from "../site/exchange.ts";
 import { lesson, lessonLanguage, parts } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, MEANING_ICONS, Tabs } from "./action.tsx";
 import { ClassBar } from "./class.tsx";
+import { Edge } from "./edge.tsx";
 import { Icon, Logo } from "./icon.tsx";
 import { Markup } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
 import { Shell } from "./shell.tsx";
 import { Side } from "./side.tsx";
 import { TimeBar } from "./time-bar.tsx";
+import { useRoom } from "./use-room.ts";
 
 export function Lesson() {
   const header = parts.header.value;
   /** On a phone, where the picture takes its room from the story. */
   const hidesPicture = useSignal(false);
+  const element = useRoom();
   if (!header) return null;
 
   return (
-    <div class={`lesson ${hidesPicture.value ? "hides-picture" : ""}`}>
+    <div ref={element} class={`lesson ${hidesPicture.value ? "hides-picture" : ""}`}>
       <Header header={header}>
         <button
           type="button"
@@ -38,10 +41,14 @@ export function Lesson() {
       </Header>
       <ClassBar />
       <main>
-        <Story />
+        <div class="telling">
+          <Story story={parts.story.value} />
+          <Task task={parts.task.value} />
+        </div>
+        <Edge pane="story" />
+        <Reference />
         <Side />
         <TimeBar />
-        <Task />
         <Shell />
       </main>
     </div>
@@ -49,7 +56,7 @@ export function Lesson() {
 }
 
 function Header({ header, children }: { header: HeaderPart; children: preact.ComponentChildren }) {
-  const { steps, timeLeft, badges, tabs, hint, why, fault } = header;
+  const { steps, timeLeft, badges, tabs, tool, hint, why, fault } = header;
   const onHome = (event: MouseEvent) => {
     event.preventDefault();
     goHome();
@@ -84,6 +91,7 @@ function Header({ header, children }: { header: HeaderPart; children: preact.Com
         <span class="badge">{badge}</span>
       ))}
       <span class="spacer" />
+      {tool && <Action button={tool} class="tool" />}
       {hint && <Action button={hint} />}
       {why && <Action button={why} />}
       {fault && <Action button={fault} icon="bolt" class="fault" />}
@@ -95,8 +103,22 @@ function Header({ header, children }: { header: HeaderPart; children: preact.Com
 
 const countNotes = (nodes: Node[]) => nodes.filter((node) => typeof node !== "string" && node.kind === "note").length;
 
-function Story() {
-  const story = parts.story.value;
+/** In an exam it stands beside the task, and elsewhere in the place of the story. */
+function Reference() {
+  const reference = parts.reference.value;
+  if (!reference) return null;
+  return (
+    <section key={reference.key} id="reference" tabIndex={0} aria-label={reference.label}>
+      <div class="prose">
+        {reference.back && <Action button={reference.back} icon="cross" class="plain back" />}
+        <h2>{reference.title}</h2>
+        <Markup nodes={reference.nodes} />
+      </div>
+    </section>
+  );
+}
+
+function Story({ story }: { story: Document | null }) {
   const element = useRef<HTMLElement>(null);
   const notes = countNotes(story?.nodes ?? []);
   const seen = useRef({ key: "", notes: 0 });
@@ -139,8 +161,7 @@ function Story() {
   );
 }
 
-function Task() {
-  const task = parts.task.value;
+function Task({ task }: { task: TaskBar | null }) {
   if (!task) return null;
   const { label, title, met, next, button } = task;
   const icon = next && MEANING_ICONS[next.meaning];

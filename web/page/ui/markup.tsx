@@ -16,6 +16,8 @@ type Term = Extract<Node, { kind: "term" }>;
 type Fold = Extract<Node, { kind: "fold" }>;
 type Question = Extract<Node, { kind: "question" }>;
 
+/** A longer word of code may be wider than the story. */
+const UNBROKEN_MAX = 28;
 const COPIED_MILLIS = 2000;
 /** Above longer lines, the button of a listing has a row of its own. */
 const BESIDE_BUTTON_MAX = 24;
@@ -43,6 +45,8 @@ export function Markup({ nodes }: { nodes: Node[] }) {
 function show(node: Exclude<Node, string>) {
   switch (node.kind) {
     case "element": {
+      if (node.tag === "code" && node.children.every((it) => typeof it === "string"))
+        return <Code code={node.children.join("")} />;
       const element = h(node.tag, null, node.children.length > 0 ? <Markup nodes={node.children} /> : undefined);
       return node.tag === "table" ? (
         <div class="table" tabIndex={0}>
@@ -106,6 +110,8 @@ function show(node: Exclude<Node, string>) {
           <Markup nodes={node.children} />
         </p>
       );
+    case "search":
+      return <ReferenceSearch words={node.words} />;
     case "lab":
       return <Lab pane={node} />;
     case "moment":
@@ -115,6 +121,27 @@ function show(node: Exclude<Node, string>) {
         </p>
       );
   }
+}
+
+/** It wraps between its words, and not after a hyphen. */
+function Code({ code }: { code: string }) {
+  const keep = (word: string) =>
+    word.includes("-") && word.length <= UNBROKEN_MAX ? <span class="together">{word}</span> : word;
+  return <code>{code.split(/( )/).map(keep)}</code>;
+}
+
+function ReferenceSearch({ words }: { words: string }) {
+  return (
+    <input
+      class="search"
+      type="search"
+      defaultValue={words}
+      placeholder={text("searchReference")}
+      aria-label={text("searchReference")}
+      autocomplete="off"
+      onInput={(event) => perform({ do: "searchReference", words: event.currentTarget.value })}
+    />
+  );
 }
 
 function TermButton({ term }: { term: Term }) {
@@ -164,7 +191,7 @@ function InlineAction({ button: { label, keys, command } }: { button: Button }) 
           <span class="on-touch">{label}</span>
         </>
       ) : (
-        <code>{label}</code>
+        <Code code={label} />
       )}
     </span>
   );

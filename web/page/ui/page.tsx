@@ -70,8 +70,8 @@ function Progress() {
   const { percent, isForDownload } = waiting.value;
   return (
     <label id="loading" class="toast">
-      {text(isForDownload && percent < 100 ? "downloading" : "loading")}
-      <progress max={100} value={percent} />
+      {text(isForDownload && (percent ?? 0) < 100 ? "downloading" : "loading")}
+      <progress key={percent === undefined} max={100} value={percent} />
     </label>
   );
 }

@@ -1,6 +1,5 @@
 // The shell. The module has the terminal; this shows its lines as text, which can be scrolled, found and copied, and sends it keys.
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ask, perform } from "../app.ts";
@@ -9,15 +8,17 @@ import { parts, transcript } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, isTouch, Tabs } from "./action.tsx";
 import { cellsIn, report } from "./cell-size.ts";
+import { Edge, resizeByKey } from "./edge.tsx";
 import { Icon } from "./icon.tsx";
+import { shellHeight } from "./room.ts";
 import { Lines, RunText } from "./runs.tsx";
 import { encodeKey, keysBetween } from "./terminal-keys.ts";
 import { useSize } from "./use-size.ts";
 
 /** On a phone, commands print as on a terminal of this width, and the shell scrolls sideways. */
 const COLUMNS_MIN = 80;
-/** The shell's share of the window's height, in percent. */
-const HEIGHT = { least: 12, usual: 24, most: 70, step: 4 };
+/** A row of a table whose last column is a sentence, as that of an Event is. The group is all before that column. */
+const ENDS_IN_SENTENCE = /^(.{0,200}\S {2,})\S+(?: \S+){3,} *$/;
 /** The keys that a phone's keyboard lacks. */
 const TOUCH_KEYS = {
   tab: "\t",
@@ -45,7 +46,6 @@ const input = () => document.querySelector<HTMLTextAreaElement>("#shell-input");
 
 export function Shell() {
   const shell = parts.shell.value;
-  const height = useSignal(HEIGHT.usual);
   if (!shell) return null;
 
   const look = `shell ${shell.isLarge ? "large" : ""} ${shell.isIdle ? "idle" : ""} ${shell.isProgram ? "program" : ""}`;
@@ -61,11 +61,8 @@ export function Shell() {
     </button>
   );
   return (
-    <section class={look} aria-label={text("shell")} style={{ "--height": `${height.value}dvh` }}>
-      <Edge
-        height={height.value}
-        onMove={(percent) => (height.value = Math.round(Math.max(HEIGHT.least, Math.min(HEIGHT.most, percent))))}
-      />
+    <section class={look} aria-label={text("shell")} style={{ "--height": `${shellHeight.value}px` }}>
+      <Edge pane="shell" />
       {shell.tabs.length > 0 && <Tabs tabs={shell.tabs} label={text("shell")} />}
       <div class="tools">
         {button("newShell", "plus")}
@@ -79,35 +76,19 @@ export function Shell() {
   );
 }
 
-function Edge({ height, onMove }: { height: number; onMove(percent: number): void }) {
-  const onPointerMove = (event: PointerEvent) => {
-    if ((event.currentTarget as Element).hasPointerCapture(event.pointerId)) onMove(100 - (100 * event.clientY) / innerHeight);
-  };
-  const onKeyDown = ({ key }: KeyboardEvent) => {
-    if (key === "ArrowUp" || key === "ArrowDown") onMove(height + (key === "ArrowUp" ? HEIGHT.step : -HEIGHT.step));
-  };
-  return (
-    <hr
-      class="edge"
-      tabIndex={0}
-      aria-label={text("shellSize")}
-      aria-valuenow={height}
-      aria-valuemin={HEIGHT.least}
-      aria-valuemax={HEIGHT.most}
-      onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
-      onPointerMove={onPointerMove}
-      onKeyDown={onKeyDown}
-    />
-  );
-}
-
 /** Preact does not look into an element that it is given again, so a key costs as little after a thousand lines as after one. */
 const drawn = new WeakMap<ShellLine, VNode>();
 const hasCursor = (line: ShellLine) => line.runs.some((run) => run.traits?.includes("cursor"));
 
+function wrappingOf({ isRigid, runs }: ShellLine) {
+  if (!isRigid) return {};
+  const before = ENDS_IN_SENTENCE.exec(runs.map((run) => run.text).join(""))?.[1];
+  return before ? { class: "hanging", style: { "--column": `${before.length}ch` } } : { class: "rigid" };
+}
+
 function drawLine(line: ShellLine, number: number) {
   const element = drawn.get(line) ?? (
-    <div key={number} class={line.isRigid ? "rigid" : ""}>
+    <div key={number} {...wrappingOf(line)}>
       {line.runs.map((run) => (
         <RunText run={run} />
       ))}
@@ -177,6 +158,9 @@ function Screen({ shell }: { shell: ShellPart }) {
         </div>
       )}
       {current && lines.slice(cursorAt + 1).map((line, index) => drawLine(line, first + cursorAt + 1 + index))}
+      {shell.queued.map((line) => (
+        <div class="hint">{text("runsNext", line)}</div>
+      ))}
     </div>
   );
 }
@@ -199,7 +183,7 @@ function Input({ isProgram }: { isProgram: boolean }) {
     // Letters and pastes are meant for the shell, wherever the last click has left the focus.
     const onKey = (event: KeyboardEvent) => {
       const isLetter = /^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey;
-      const isAdrift = event.target === document.body || (event.target as Element).matches(".shell .screen, .cells");
+      const isAdrift = event.target === document.body || (event.target as Element).matches(".shell .screen, .cells, .board");
       const isKey = isAdrift && encodeKey(event, false) !== null && !/^(Tab|Page.*)$/.test(event.key);
       if (isField(event.target) || !(isLetter || isKey)) return;
       input()?.focus({ preventScroll: true });
@@ -221,6 +205,7 @@ function Input({ isProgram }: { isProgram: boolean }) {
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
+    if (event.altKey && event.shiftKey && resizeByKey(event.key)) return event.preventDefault();
     const scrolled = scrolledBy(event, isProgram);
     const data = scrolled ? null : encodeKey(event, isProgram);
     if (scrolled || data !== null) event.preventDefault();
@@ -262,7 +247,8 @@ function scrolledBy({ key, shiftKey }: KeyboardEvent, isProgram: boolean) {
   const isArrow = key === "ArrowUp" || key === "ArrowDown";
   const isPage = key === "PageUp" || key === "PageDown";
   if (isArrow && shiftKey) return document.querySelector("#story");
-  if (parts.shell.value?.isIdle) return isArrow || isPage ? document.querySelector(".long-text") : null;
+  if (parts.shell.value?.isIdle)
+    return isArrow || isPage ? document.querySelector(".long-text, .board:not(:has([aria-current=true]))") : null;
   return isPage && !isProgram ? document.querySelector(".shell .screen") : null;
 }
 
@@ -289,7 +275,9 @@ function KeySheet() {
   if (!groups) return null;
   return (
     <div class="key-sheet">
-      <p role="status">{text("keysLead")}</p>
+      <p role="status">
+        {text("keysLead")} {text("resizeKeys")}
+      </p>
       {groups.map(({ title, keys }) => (
         <fieldset>
           <legend>{title}</legend>

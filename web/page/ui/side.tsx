@@ -7,7 +7,9 @@ import { News, Picture } from "../picture/picture.tsx";
 import type { Chosen, Run, View } from "../protocol.ts";
 import { parts } from "../state.ts";
 import { Action, focusShell } from "./action.tsx";
+import { Board } from "./board.tsx";
 import { cellOf, cellsIn, report } from "./cell-size.ts";
+import { Messages } from "./messages.tsx";
 import { RequestsChart } from "./requests-chart.tsx";
 import { Lines } from "./runs.tsx";
 import { useSize } from "./use-size.ts";
@@ -33,6 +35,13 @@ export function Side() {
         </div>
       )}
       <Contents key={side.title} view={side.view} />
+      {side.keys.length > 0 && (
+        <div class="keys">
+          {side.keys.map((button) => (
+            <Action button={button} class="plain" />
+          ))}
+        </div>
+      )}
     </section>
   );
 }
@@ -45,6 +54,10 @@ function Contents({ view }: { view: View }) {
       return <Comparison {...view} />;
     case "requests":
       return <RequestsChart {...view} />;
+    case "messages":
+      return <Messages {...view} />;
+    case "board":
+      return <Board {...view} />;
     case "text":
       return <LongText lines={view.lines} follows={view.follows} />;
     case "cells":
@@ -185,7 +198,7 @@ function LongText({ lines, follows }: { lines: Run[][]; follows: boolean }) {
 }
 
 /** Its keys come through the input of the shell, as they do in a terminal. */
-function CellScreen({ rows, cursor, keys }: Cells) {
+function CellScreen({ rows, cursor }: Cells) {
   const element = useCells();
   const wheeled = useRef(0);
 
@@ -205,21 +218,12 @@ function CellScreen({ rows, cursor, keys }: Cells) {
   };
 
   return (
-    <>
-      {/* biome-ignore lint/a11y: its keys are the buttons below it */}
-      <pre ref={element} class="cells" tabIndex={0} onClick={onClick} onWheel={onWheel}>
-        <span class="screen">
-          <Lines lines={rows} />
-          {cursor && <span class="caret" style={{ left: `${cursor.column}ch`, "--row": cursor.row }} />}
-        </span>
-      </pre>
-      {keys.length > 0 && (
-        <div class="keys">
-          {keys.map((button) => (
-            <Action button={button} class="plain" />
-          ))}
-        </div>
-      )}
-    </>
+    // biome-ignore lint/a11y: its keys are the buttons below it
+    <pre ref={element} class="cells" tabIndex={0} onClick={onClick} onWheel={onWheel}>
+      <span class="screen">
+        <Lines lines={rows} />
+        {cursor && <span class="caret" style={{ left: `${cursor.column}ch`, "--row": cursor.row }} />}
+      </span>
+    </pre>
   );
 }

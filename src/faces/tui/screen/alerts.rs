@@ -7,6 +7,8 @@ use ratatui::text::Line;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field};
+use podlab_app::web::content::Content;
 use podlab_session::{AlertInstance, Monitor};
 
 use super::Screen;
@@ -23,9 +25,9 @@ pub struct AlertsScreen {
     top: usize,
 }
 
-/// Alerting rules with their states and expressions.
-fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Line<'static>> {
-    let mut lines = Vec::new();
+/// For each alerting rule: its state, its name and its expression.
+fn rule_fields(context: &ScreenContext<'_>, monitor: &Monitor) -> Vec<[Field; 3]> {
+    let mut rows = Vec::new();
     for rule in monitor.rules().iter().filter(|rule| rule.is_alert) {
         let mut active = monitor.alerts().active().filter(|alert| alert.name == rule.name);
         let (id, meaning) = match active.next() {
@@ -37,17 +39,26 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
             None => ("alerts-quiet", Meaning::Good),
         };
 
-        let head = format!(
-            "  {} {}",
-            context.theme.symbol(meaning),
-            text::fit(&context.text(id), STATE, "")
-        );
         let expression = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
+        rows.push([
+            Field::marked(context.text(id), meaning),
+            Field::plain(&*rule.name),
+            Field::muted(expression),
+        ]);
+    }
+    rows
+}
+
+fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Line<'static>> {
+    let mut lines = Vec::new();
+    for [state, name, expression] in rule_fields(context, monitor) {
+        let meaning = state.meaning;
+        let head = format!("  {}", text::fit(&context.words_of(&state), STATE + 2, ""));
         let available = width.saturating_sub(text::width(&head) + NAME + 1);
         // Only the first row of a wrapped expression has the state and the name.
-        for (row, part) in text::wrap(&expression, available).into_iter().enumerate() {
+        for (row, part) in text::wrap(&expression.text, available).into_iter().enumerate() {
             let (head, name) = if row == 0 {
-                (head.clone(), &*rule.name)
+                (head.clone(), &*name.text)
             } else {
                 (" ".repeat(text::width(&head)), "")
             };
@@ -62,19 +73,24 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
 }
 
 /// An alert that was sent: when, for how long, and its summary.
-fn sent_alert(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Line<'static> {
+fn sent_fields(context: &ScreenContext<'_>, alert: &AlertInstance) -> [Field; 3] {
     let fired = alert.fired_at.unwrap_or(alert.since);
     let lasted = alert.ended_at.unwrap_or_else(|| context.now()).since(fired).as_secs();
     let meaning = if alert.is_firing() { Meaning::Bad } else { Meaning::Gone };
-    let head =
-        format!("  {} {:>9} {:>5}s  ", context.theme.symbol(meaning), context.clock(fired), lasted);
+    let when = Field::marked(format!("{:>9} {lasted:>5}s", context.clock(fired)), meaning);
+    [when, Field::plain(&*alert.name), Field::muted(&*alert.summary)]
+}
+
+fn sent_alert(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Line<'static> {
+    let [when, name, summary] = sent_fields(context, alert);
+    let head = format!("  {}  ", context.words_of(&when));
     let available = width.saturating_sub(text::width(&head) + NAME + 1);
     context.spans(vec![
-        (head, meaning),
-        (text::fit(&alert.name, NAME, "~"), Meaning::Text),
+        (head, when.meaning),
+        (text::fit(&name.text, NAME, "~"), name.meaning),
         (
-            format!(" {}", text::cut(&alert.summary, available, context.theme.ellipsis())),
-            Meaning::Muted,
+            format!(" {}", text::cut(&summary.text, available, context.theme.ellipsis())),
+            summary.meaning,
         ),
     ])
 }
@@ -153,5 +169,34 @@ impl Screen for AlertsScreen {
         );
         let all = lines(context, usize::from(inside.width));
         scroll::draw_lines(buffer, inside, context.theme, self.top, &all);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let cluster = context.cluster()?;
+        let note = |id| Field::muted(context.text(id));
+        let mut board = Board::default();
+        for monitor in cluster.monitors() {
+            let known =
+                context.locale.with("alerts-series", &[("count", monitor.series_count().into())]);
+            board.heading(format!("{} · {known}", context.text("alerts-rules")));
+            let unread = monitor
+                .config_error()
+                .map(|error| context.locale.with("alerts-unread", &[("error", error.into())]));
+            board.facts(unread.map(|text| Field::marked(text, Meaning::Bad)));
+
+            let rules = rule_fields(context, monitor);
+            board.facts(rules.is_empty().then(|| note("alerts-no-rules")));
+            board.list(rules.into_iter().map(Vec::from));
+        }
+
+        if board.blocks.is_empty() && cluster.pages().is_empty() {
+            board.facts([note("alerts-none")]);
+        } else {
+            board.heading(context.text("alerts-calls"));
+            board.facts(cluster.pages().is_empty().then(|| note("alerts-no-calls")));
+            board
+                .list(cluster.pages().iter().rev().map(|alert| sent_fields(context, alert).into()));
+        }
+        board.into()
     }
 }

@@ -8,6 +8,8 @@ use podlab_app::action::{Action, View};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::web::board::{Board, Field, ROWS_MAX};
+use podlab_app::web::content::Content;
 use podlab_session::{Cluster, DnsData, DnsOutcome, NameServerState};
 
 use super::ui_command::UiCommand;
@@ -23,12 +25,8 @@ pub struct DnsScreen {
     cursor: usize,
 }
 
-/// The status of a DNS server, and its counters in a second line.
-fn server(
-    context: &ScreenContext<'_>,
-    state: &NameServerState,
-    is_selected: bool,
-) -> [Line<'static>; 2] {
+/// The Pod of a DNS server, its status, its delay and its counters.
+fn server_fields(context: &ScreenContext<'_>, state: &NameServerState) -> [Field; 4] {
     let (id, meaning) = match (state.is_up, state.is_ready) {
         (false, _) => ("dns-down", Meaning::Bad),
         (true, false) => ("dns-unready", Meaning::Warning),
@@ -37,8 +35,6 @@ fn server(
 
     let counters = &state.effort;
     let wait = state.wait.as_millis();
-    let ellipsis = context.theme.ellipsis();
-    let name = text::fit(&text::pod_name(&state.pod.name, NAME_WIDTH, ellipsis), NAME_WIDTH, "");
     let numbers = context.locale.with(
         "dns-numbers",
         &[
@@ -55,17 +51,67 @@ fn server(
         String::new()
     };
 
-    let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
-    let symbol = context.theme.pointer(is_selected);
-    let status = text::spans(vec![
-        (format!("{symbol} {name} "), style),
-        (
-            format!("{} {}  ", context.theme.symbol(meaning), context.text(id)),
-            context.style(meaning),
-        ),
-        (waits, context.style(Meaning::Bad)),
+    [
+        Field::plain(&*state.pod.name),
+        Field::marked(context.text(id), meaning),
+        Field::new(waits, Meaning::Bad),
+        Field::muted(numbers),
+    ]
+}
+
+/// The counters have a second line.
+fn server(
+    context: &ScreenContext<'_>,
+    state: &NameServerState,
+    is_selected: bool,
+) -> [Line<'static>; 2] {
+    let [name, status, waits, numbers] = server_fields(context, state);
+    let name = text::fit(
+        &text::pod_name(&name.text, NAME_WIDTH, context.theme.ellipsis()),
+        NAME_WIDTH,
+        "",
+    );
+
+    let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
+    let status = context.spans(vec![
+        (format!("{} {name} ", context.theme.pointer(is_selected)), meaning),
+        (format!("{}  ", context.words_of(&status)), status.meaning),
+        (waits.text, waits.meaning),
     ]);
-    [status, context.line(format!("    {numbers}"), Meaning::Muted)]
+    [status, context.line(format!("    {}", numbers.text), numbers.meaning)]
+}
+
+/// What is said if no Pod serves names.
+fn absence(context: &ScreenContext<'_>, cluster: &Cluster) -> Field {
+    match cluster.uses_built_in_dns() {
+        true => Field::muted(context.text("dns-built-in")),
+        false => Field::new(context.text("dns-nobody"), Meaning::Bad),
+    }
+}
+
+/// The code, the type and the name of the last questions to a server.
+fn questions(server: &NameServerState) -> impl Iterator<Item = [Field; 3]> {
+    server.effort.recent.iter().rev().take(8).map(|query| {
+        let meaning = if query.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
+        [
+            Field::new(query.code, meaning),
+            Field::muted(query.record.as_str()),
+            Field::plain(&query.name),
+        ]
+    })
+}
+
+fn names(cluster: &Cluster) -> Vec<[Field; 2]> {
+    let mut rows = Vec::new();
+    for (name, outcome) in cluster.service_names() {
+        let meaning = if matches!(outcome, DnsOutcome::Records(_)) {
+            Meaning::Muted
+        } else {
+            Meaning::Warning
+        };
+        rows.push([Field::plain(name), Field::new(records_text(&outcome), meaning)]);
+    }
+    rows
 }
 
 fn percent(part: u64, whole: u64) -> String {
@@ -97,11 +143,10 @@ fn lines(
             .flat_map(|(index, state)| server(context, state, index == cursor)),
     );
     if servers.is_empty() {
-        let id = if cluster.uses_built_in_dns() { "dns-built-in" } else { "dns-nobody" };
-        let meaning = if cluster.uses_built_in_dns() { Meaning::Muted } else { Meaning::Bad };
+        let Field { text, meaning, .. } = absence(context, cluster);
         let width = usize::from(context.body.width).saturating_sub(6);
         lines.extend(
-            text::wrap(&context.text(id), width)
+            text::wrap(&text, width)
                 .into_iter()
                 .map(|row| context.line(format!("  {row}"), meaning)),
         );
@@ -110,22 +155,22 @@ fn lines(
 
     if let Some(selected) = servers.get(cursor).filter(|server| !server.effort.recent.is_empty()) {
         lines.push(context.heading("dns-last"));
-        for query in selected.effort.recent.iter().rev().take(8) {
-            let meaning = if query.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
+        for [code, record, name] in questions(selected) {
             lines.push(context.spans(vec![
-                (format!("  {:<9}", query.code), meaning),
-                (format!("{:<5}", query.record.as_str()), Meaning::Muted),
-                (query.name.clone(), Meaning::Text),
+                (format!("  {:<9}", code.text), code.meaning),
+                (format!("{:<5}", record.text), record.meaning),
+                (name.text, name.meaning),
             ]));
         }
         lines.push(Line::default());
     }
 
     lines.push(context.heading("dns-names"));
-    for (name, outcome) in cluster.service_names() {
-        let text = records_text(&outcome);
-        let meaning = if text == "NXDOMAIN" { Meaning::Warning } else { Meaning::Muted };
-        lines.push(context.spans(vec![(format!("  {name}  "), Meaning::Text), (text, meaning)]));
+    for [name, records] in names(cluster) {
+        lines.push(context.spans(vec![
+            (format!("  {}  ", name.text), name.meaning),
+            (records.text, records.meaning),
+        ]));
     }
     lines
 }
@@ -176,5 +221,25 @@ impl Screen for DnsScreen {
         for (index, row) in inside.rows().skip(1).step_by(2).take(servers.len()).enumerate() {
             hits.add(row, Target::Row { index, opens: index == self.cursor });
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let cluster = context.cluster()?;
+        let names = Some(names(cluster)).filter(|names| names.len() <= ROWS_MAX)?;
+        let servers = cluster.name_servers();
+        let rows = servers.iter().map(|server| server_fields(context, server).into());
+
+        let mut board = Board::default();
+        board.heading(context.text("dns-servers"));
+        board.table(Vec::new(), rows.collect(), Some(self.cursor));
+        board.facts(servers.is_empty().then(|| absence(context, cluster)));
+
+        if let Some(selected) = servers.get(self.cursor).filter(|it| !it.effort.recent.is_empty()) {
+            board.heading(context.text("dns-last"));
+            board.list(questions(selected).map(Vec::from));
+        }
+        board.heading(context.text("dns-names"));
+        board.list(names.into_iter().map(Vec::from));
+        board.into()
     }
 }

@@ -3,18 +3,16 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::text::{Line, Span};
+use ratatui::text::Line;
 
 use podlab_app::action::Action;
+use podlab_app::pane::etcd;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
-use podlab_app::wording::control_plane_problem;
-use podlab_engine::SimDuration;
+use podlab_app::web::board::{Board, Field, ROWS_MAX};
+use podlab_app::web::content::Content;
 use podlab_explain::diagnosis::Subject;
-use podlab_model::coordination::Lease;
-use podlab_model::{Kind, Meta, Resource, time};
-use podlab_session::ComponentName;
-use podlab_session::{Cluster, ControlPlaneNode, ControlPlaneProblem, Payload};
+use podlab_session::{Cluster, ComponentName, ControlPlaneNode};
 
 use super::Screen;
 use super::ui_command::UiCommand;
@@ -22,8 +20,7 @@ use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::widget::{pane, scroll, text};
 
-/// The number of log entries shown.
-const TAIL: usize = 60;
+const MEMBER_WIDTHS: [usize; 8] = [12, 13, 6, 9, 9, 9, 10, 10];
 
 /// Members, API servers and leases, and the log of one member.
 #[derive(Default)]
@@ -35,59 +32,25 @@ pub struct EtcdScreen {
 
 /// The line about the quorum, and the table of members.
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-    let control_planes = cluster.control_plane_nodes();
-    let summary = cluster.etcd_summary();
-    let connected = summary.connected;
-    let quorum = summary.configuration.quorum();
-    let (meaning, id) = if connected >= quorum {
-        (Meaning::Good, "etcd-quorum")
-    } else {
-        (Meaning::Bad, "etcd-no-quorum")
+    let row = |fields: [Field; 8]| {
+        let cells = fields.iter().zip(MEMBER_WIDTHS);
+        context
+            .spans(cells.map(|(it, width)| (text::fit(&it.text, width, ""), it.meaning)).collect())
     };
-    let text = context.locale.with(
-        id,
-        &[
-            ("up", connected.into()),
-            ("all", summary.configuration.voters.len().into()),
-            ("quorum", quorum.into()),
-        ],
-    );
 
-    let mut lines =
-        vec![context.line(format!("{} {text}", context.theme.symbol(meaning)), meaning)];
-
-    let captions = [
-        "etcd-member",
-        "etcd-role",
-        "etcd-term",
-        "etcd-log",
-        "etcd-commit",
-        "etcd-applied",
-        "etcd-revision",
-        "etcd-db",
+    let quorum = etcd::quorum(context, cluster);
+    let mut lines = vec![
+        context.line(context.words_of(&quorum), quorum.meaning),
+        row(etcd::CAPTIONS.map(|id| Field::muted(context.text(id)))),
     ];
-    let widths = [12, 13, 6, 9, 9, 9, 10, 10];
-    let mut head = Line::default();
-    for (id, width) in captions.into_iter().zip(widths) {
-        head.push_span(Span::styled(
-            text::fit(&context.text(id), width, ""),
-            context.style(Meaning::Muted),
-        ));
-    }
-    lines.push(head);
-
-    lines.extend(
-        control_planes.iter().map(|control_plane| member(context, cluster, control_plane, &widths)),
-    );
+    let nodes = cluster.control_plane_nodes().iter();
+    lines.extend(nodes.map(|node| row(etcd::member(context, cluster, node))));
     lines
 }
 
-/// A lost quorum has its own line above the members.
 fn problems(context: &ScreenContext<'_>, cluster: &Cluster, columns: usize) -> Vec<Line<'static>> {
-    let mut problems = cluster.control_plane_problems();
-    problems.retain(|problem| !matches!(problem, ControlPlaneProblem::NoQuorum { .. }));
     let mut lines = Vec::new();
-    for sentence in control_plane_problem::sentences(context.locale, &problems) {
+    for sentence in etcd::problems(context, cluster) {
         for (row, part) in text::wrap(&sentence, columns).into_iter().enumerate() {
             let symbol = if row == 0 { context.theme.symbol(Meaning::Warning) } else { " " };
             lines.push(context.line(format!("{symbol} {part}"), Meaning::Warning));
@@ -96,75 +59,14 @@ fn problems(context: &ScreenContext<'_>, cluster: &Cluster, columns: usize) -> V
     lines
 }
 
-fn member(
-    context: &ScreenContext<'_>,
-    cluster: &Cluster,
-    control_plane: &ControlPlaneNode,
-    widths: &[usize],
-) -> Line<'static> {
-    let status = control_plane.etcd.status();
-    let raft = &status.raft;
-    let configuration = cluster.etcd_summary().configuration;
-    let (symbol, meaning, role) = if !configuration.contains(raft.id) {
-        (context.theme.symbol(Meaning::Gone), Meaning::Gone, context.text("etcd-not-member"))
-    } else if !control_plane.is_etcd_running() {
-        (context.theme.symbol(Meaning::Bad), Meaning::Bad, context.text("etcd-down"))
-    } else if !configuration.is_voter(raft.id) {
-        (context.theme.symbol(Meaning::Busy), Meaning::Busy, "Learner".to_owned())
-    } else if control_plane.etcd.is_leader() {
-        (context.theme.pick("★", "L"), Meaning::Good, format!("{:?}", raft.role))
-    } else {
-        (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
-    };
-
-    // This marks a member that is behind a partition.
-    let cut = if cluster.is_partitioned(&control_plane.name) {
-        context.theme.pick(" ≠", " /")
-    } else {
-        ""
-    };
-
-    let cells = [
-        format!("{symbol} {}{cut}", control_plane.name),
-        role,
-        raft.term.to_string(),
-        raft.last_index.to_string(),
-        raft.commit.to_string(),
-        raft.applied.to_string(),
-        status.revision.to_string(),
-        control_plane_problem::megabytes(status.db_size),
-    ];
-    let pieces = cells
-        .into_iter()
-        .zip(widths)
-        .map(|(cell, width)| (text::fit(&cell, *width, ""), context.style(meaning)));
-    text::spans(pieces.collect())
-}
-
 fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let mut lines = vec![context.line(context.text("etcd-servers"), Meaning::Accent)];
-    for (index, control_plane) in cluster.control_plane_nodes().iter().enumerate() {
-        let (meaning, state) = if control_plane.is_server_running() {
-            (Meaning::Good, "etcd-up")
-        } else {
-            (Meaning::Bad, "etcd-down")
-        };
-        let (symbol, rotation, rotation_meaning) = if cluster.is_in_rotation(index) {
-            (context.theme.pick("⇄", "<>"), "etcd-balanced", Meaning::Good)
-        } else {
-            (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
-        };
-
-        // Versions matter only in a scenario that names one.
-        let version = match cluster.spec().version {
-            Some(_) => format!("{}  ", control_plane.server_version()),
-            None => String::new(),
-        };
+    for [name, version, state, rotation] in etcd::servers(context, cluster) {
         lines.push(context.spans(vec![
-            (format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name), meaning),
-            (version, Meaning::Text),
-            (text::fit(&context.text(state), 10, ""), meaning),
-            (format!("{symbol} {}", context.text(rotation)), rotation_meaning),
+            (format!("{:<16}", context.words_of(&name)), name.meaning),
+            (version.text, version.meaning),
+            (text::fit(&state.text, 10, ""), state.meaning),
+            (rotation.text, rotation.meaning),
         ]));
     }
     lines
@@ -172,24 +74,12 @@ fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
 
 fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
     let mut lines = vec![context.line(context.text("etcd-leases"), Meaning::Accent)];
-    let leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
-    for lease in leases {
-        let Some(spec) = &lease.spec else { continue };
-        let renewed = spec.renew_time.as_ref().map(|at| context.now().since(time::sim_time(at.0)));
-        let seconds = u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0);
-        let duration = SimDuration::from_secs(seconds);
-        let age = renewed.unwrap_or(SimDuration::ZERO);
-        // A lease that was not renewed within its duration may be taken by another holder.
-        let meaning = if age > duration { Meaning::Bad } else { Meaning::Good };
-        let holder = spec.holder_identity.as_deref().unwrap_or("-");
-        let ellipsis = context.theme.ellipsis();
-
-        let name = text::fit(lease.metadata.name(), 24, ellipsis);
-        let tenths = age.as_millis() % 1_000 / 100;
+    let ellipsis = context.theme.ellipsis();
+    for [name, holder, age] in etcd::leases(context) {
         lines.push(context.spans(vec![
-            (format!("{} {name} ", context.theme.symbol(meaning)), meaning),
-            (text::fit(&text::squeeze(holder, 17, ellipsis), 18, ""), Meaning::Text),
-            (format!("{:>5}.{tenths}s / {seconds}s", age.as_secs()), Meaning::Muted),
+            (text::fit(&context.words_of(&name), 26, ellipsis) + " ", name.meaning),
+            (text::fit(&text::squeeze(&holder.text, 17, ellipsis), 18, ""), holder.meaning),
+            (age.text, age.meaning),
         ]));
     }
     lines
@@ -224,28 +114,8 @@ impl EtcdScreen {
     /// The last entries of the selected member's Raft log, newest first.
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
         let Some(control_plane) = self.selected(cluster) else { return Vec::new() };
-
-        let raft = control_plane.etcd.raft();
-        let mut lines = Vec::new();
-        for entry in raft.tail(TAIL).iter().rev() {
-            // An entry is committed once a majority of the members has stored it.
-            let is_committed = entry.index <= raft.commit();
-            let (symbol, meaning) = if is_committed {
-                (context.theme.symbol(Meaning::Good), Meaning::Text)
-            } else {
-                (context.theme.symbol(Meaning::Busy), Meaning::Busy)
-            };
-            let text = match &entry.payload {
-                Payload::Empty => context.text("etcd-entry-empty"),
-                Payload::Command(command) => command.summary().replace("/registry/", ""),
-                Payload::Configuration { .. } => context.text("etcd-entry-members"),
-            };
-            lines.push(context.spans(vec![
-                (format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term), Meaning::Muted),
-                (text, meaning),
-            ]));
-        }
-        lines
+        let rows = etcd::log(context, control_plane).into_iter();
+        rows.map(|row| context.spans(row.map(|it| (it.text, it.meaning)).into())).collect()
     }
 }
 
@@ -319,5 +189,28 @@ impl Screen for EtcdScreen {
             pane::Focus::Elsewhere,
         );
         scroll::draw_lines(buffer, inside, context.theme, self.top, &left);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let cluster = context.cluster()?;
+        let leases = Some(etcd::leases(context)).filter(|leases| leases.len() <= ROWS_MAX)?;
+        let members = cluster
+            .control_plane_nodes()
+            .iter()
+            .map(|node| etcd::member(context, cluster, node).into());
+        let problems = etcd::problems(context, cluster).into_iter();
+
+        let mut board = Board::default();
+        board.facts([etcd::quorum(context, cluster)]);
+        board.table(etcd::CAPTIONS.map(|id| context.text(id)).into(), members.collect(), None);
+        board.facts(problems.map(|problem| Field::marked(problem, Meaning::Warning)));
+
+        board.heading(context.text("etcd-servers"));
+        board.list(etcd::servers(context, cluster).into_iter().map(Vec::from));
+        board.heading(context.text("etcd-leases"));
+        board.list(leases.into_iter().map(Vec::from));
+        board.heading(self.log_caption(context, cluster));
+        board.list(etcd::log(context, self.selected(cluster)?).into_iter().map(Vec::from));
+        board.into()
     }
 }

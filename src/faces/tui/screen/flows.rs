@@ -10,6 +10,8 @@ use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::text;
+use podlab_app::web::board::{Board, BoardBlock, Field};
+use podlab_app::web::content::Content;
 use podlab_engine::Sort;
 use podlab_session::access::FlowControl;
 
@@ -26,22 +28,23 @@ pub struct FlowsScreen {
     top: usize,
 }
 
-fn row(context: &ScreenContext<'_>, cells: [String; 5], meaning: Meaning) -> Line<'static> {
+fn row(context: &ScreenContext<'_>, cells: &[Field]) -> Line<'static> {
+    let meaning = cells.first().map_or(Meaning::Text, |first| first.meaning);
     let mut widths = WIDTHS;
     widths[0] += usize::from(context.body.width).saturating_sub(80).min(20);
     let cells: Vec<_> = cells
         .iter()
         .zip(widths)
-        .map(|(cell, width)| text::fit(cell, width, context.theme.ellipsis()))
+        .map(|(cell, width)| text::fit(&cell.text, width, context.theme.ellipsis()))
         .collect();
     context.line(format!(" {}", cells.join(" ")), meaning)
 }
 
-fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
+fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> BoardBlock {
     let [level, seats, waiting] =
         ["flows-level", "flows-seats", "flows-waiting"].map(|id| context.text(id));
-    let mut lines =
-        vec![row(context, [level, String::new(), seats, waiting, "429".into()], Meaning::Muted)];
+    let heads = vec![level, String::new(), seats, waiting, "429".into()];
+    let mut rows = Vec::new();
 
     for (name, level) in flow_control.levels() {
         let used = level.seats_in_use();
@@ -55,17 +58,17 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'
             level.rejected().to_string(),
         ];
         let meaning = if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text };
-        lines.push(row(context, cells, meaning));
+        rows.push(cells.map(|text| Field::new(text, meaning)).into());
     }
-    lines
+    BoardBlock::Table { heads, rows, cursor: None }
 }
 
 /// The users of the API server: those with rejected requests first, then by seat time.
-fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
+fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> BoardBlock {
     let [user, time, list] =
         ["flows-user", "flows-seat-time", "flows-last-list"].map(|id| context.text(id));
-    let mut lines =
-        vec![row(context, [user, "FLOWSCHEMA".into(), time, list, "429".into()], Meaning::Muted)];
+    let heads = vec![user, "FLOWSCHEMA".into(), time, list, "429".into()];
+    let mut rows = Vec::new();
 
     let mut users: Vec<_> = flow_control.usage().iter().collect();
     users.stable_sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
@@ -80,27 +83,46 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
             usage.rejected.to_string(),
         ];
         let meaning = if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text };
-        lines.push(row(context, cells, meaning));
+        rows.push(cells.map(|text| Field::new(text, meaning)).into());
     }
-    lines
+    BoardBlock::Table { heads, rows, cursor: None }
+}
+
+fn board(context: &ScreenContext<'_>) -> Board {
+    let mut board = Board::default();
+    for node in context.cluster().iter().flat_map(|cluster| cluster.control_plane_nodes()) {
+        let flow_control = node.server.flow_control();
+        board.heading(format!("kube-apiserver {}", node.name));
+        if flow_control.levels().is_empty() {
+            let why = if node.is_server_running() { "flows-off" } else { "flows-down" };
+            board.facts([Field::muted(context.text(why))]);
+        } else {
+            board.blocks.extend([levels(context, flow_control), users(context, flow_control)]);
+        }
+    }
+    board
 }
 
 fn lines(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
-    for node in context.cluster().iter().flat_map(|cluster| cluster.control_plane_nodes()) {
-        let flow_control = node.server.flow_control();
-        lines.push(context.line(format!(" kube-apiserver {}", node.name), Meaning::Accent));
-        if flow_control.levels().is_empty() {
-            let why =
-                context.text(if node.is_server_running() { "flows-off" } else { "flows-down" });
-            lines.push(context.line(format!(" {why}"), Meaning::Muted));
-        } else {
-            lines.extend(
-                [levels(context, flow_control), users(context, flow_control)]
-                    .join(&Line::default()),
-            );
+    for block in board(context).blocks {
+        match block {
+            BoardBlock::Heading { text } => {
+                lines.push(context.line(format!(" {text}"), Meaning::Accent))
+            }
+            BoardBlock::Facts { fields } => {
+                lines.extend(
+                    fields.iter().map(|it| context.line(format!(" {}", it.text), it.meaning)),
+                );
+                lines.push(Line::default());
+            }
+            BoardBlock::Table { heads, rows, .. } => {
+                lines.push(row(context, &Vec::from_iter(heads.into_iter().map(Field::muted))));
+                lines.extend(rows.iter().map(|cells| row(context, cells)));
+                lines.push(Line::default());
+            }
+            _ => {}
         }
-        lines.push(Line::default());
     }
     lines
 }
@@ -130,5 +152,9 @@ impl Screen for FlowsScreen {
             pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);
         scroll::draw_lines(buffer, inside, context.theme, self.top, &lines);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        board(context).into()
     }
 }

@@ -171,6 +171,6 @@ impl Screen for LessonScreen {
     }
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
-        context.hall().is_none().then(|| self.topology.for_page(context))?
+        self.hall.for_page(context).or_else(|| self.topology.for_page(context))
     }
 }

@@ -12,6 +12,7 @@ use podlab_app::web::command::Command;
 use podlab_app::web::content::Content;
 use podlab_app::web::markdown::Reader;
 use podlab_app::web::markup::{Document, Node};
+use podlab_app::web::reference::found;
 use podlab_app::wording::reference;
 use podlab_scenario::glossary::{self, Entry};
 
@@ -28,11 +29,13 @@ pub(crate) struct ReferenceScreen {
     /// `None` for the index.
     entry: Option<&'static Entry>,
     top: usize,
+    /// What a web page searches the reference for.
+    search: String,
 }
 
 impl ReferenceScreen {
     pub(crate) fn new(entry: Option<&'static Entry>) -> Self {
-        Self { entry, top: 0 }
+        Self { entry, top: 0, search: String::new() }
     }
 
     fn passage(&self, context: &ScreenContext<'_>, columns: u16) -> Passage {
@@ -150,10 +153,15 @@ impl Screen for ReferenceScreen {
         }
     }
 
+    fn receive_text(&mut self, words: &str) {
+        words.clone_into(&mut self.search);
+    }
+
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let mut reader = Reader::new(context);
         reader.links_names = true;
         let mut nodes = match self.entry {
+            _ if !self.search.is_empty() => found(context, &self.search),
             Some(entry) => {
                 reader.pass_over(entry);
                 reader.read(&reference::entry(entry, context.locale))
@@ -170,7 +178,13 @@ impl Screen for ReferenceScreen {
                 listing.on_copy = entry.example().map(|text| Command::Paste { text });
             }
         }
-        let (label, title) = (context.text("page-reference"), self.title(context));
-        Document { key: format!("entry {title}"), label, title, back: None, nodes }.into()
+        nodes.insert(0, Node::Search { words: self.search.clone() });
+
+        // The key stays during a search, so that the field keeps the keyboard.
+        let (key, label) =
+            (format!("entry {}", self.title(context)), context.text("page-reference"));
+        let title =
+            if self.search.is_empty() { self.title(context) } else { context.text("docs-title") };
+        Document { key, label, title, back: None, nodes }.into()
     }
 }

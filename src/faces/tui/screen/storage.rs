@@ -10,6 +10,8 @@ use podlab_app::action::Action;
 use podlab_app::pane::storage::{caption, chain, meaning, sentence, starts};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field, ROWS_MAX};
+use podlab_app::web::content::Content;
 use podlab_explain::volume_chain::{Stage, VolumeChain};
 use podlab_model::{Kind, ObjectKey};
 
@@ -48,17 +50,13 @@ fn row(
 
     let mut pieces = vec![(theme.pointer(is_selected).to_owned(), Style::new())];
     for stage in Stage::ALL {
-        let is_broken = problem.as_ref().is_some_and(|problem| problem.stage() == stage);
-        pieces.push(if is_broken || stage == Stage::Pod {
+        let link = link_field(chain, stage);
+        pieces.push(if link.has_mark || stage == Stage::Pod {
             (format!(" {} ", theme.symbol(overall)), context.style(overall))
         } else {
             (theme.pick(" → ", " > ").to_owned(), context.style(Meaning::Muted))
         });
-        let name = chain.link(stage).map_or_else(|| "-".to_owned(), |link| link.name);
-        pieces.push((
-            text::fit(&name, cell, theme.ellipsis()),
-            context.style(if is_broken { overall } else { Meaning::Text }),
-        ));
+        pieces.push((text::fit(&link.text, cell, theme.ellipsis()), context.style(link.meaning)));
     }
 
     if is_selected {
@@ -69,10 +67,23 @@ fn row(
     text::spans(pieces)
 }
 
-fn usage_line(context: &ScreenContext<'_>, (used, size): (u64, u64)) -> Line<'static> {
+fn usage_text(used: u64, size: u64) -> String {
     let (shift, unit) = if size < 10 << 20 { (10, "Ki") } else { (20, "Mi") };
+    format!("{}{unit} / {}{unit}", used >> shift, size >> shift)
+}
+
+/// The name of a link. The one that does not hold has a mark.
+fn link_field(chain: &VolumeChain<'_>, stage: Stage) -> Field {
+    let name = chain.link(stage).map_or_else(|| "-".to_owned(), |link| link.name);
+    match chain.problem().filter(|problem| problem.stage() == stage) {
+        Some(problem) => Field::marked(name, meaning(&problem)),
+        None => Field::plain(name),
+    }
+}
+
+fn usage_line(context: &ScreenContext<'_>, (used, size): (u64, u64)) -> Line<'static> {
     let bar = gauge::bar(context.theme, used, size, GAUGE);
-    let line = format!("{:CAPTION$}   {bar} {}{unit} / {}{unit}", "", used >> shift, size >> shift);
+    let line = format!("{:CAPTION$}   {bar} {}", "", usage_text(used, size));
     context.line(line, gauge::meaning(used, size))
 }
 
@@ -231,5 +242,39 @@ impl Screen for StorageScreen {
         let inside = pane::section(buffer, below, context.theme, &name, pane::Focus::Elsewhere);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         text::put_lines(buffer, inside, &self.details(context, &selected, inside.width.into()));
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let starts = Some(starts(context)).filter(|starts| starts.len() <= ROWS_MAX)?;
+        let chains = Vec::from_iter(starts.iter().filter_map(|start| chain(context, start)));
+        let cursor = self.cursor.min(chains.len().saturating_sub(1));
+        let mut board = Board::default();
+        let Some(selected) = chains.get(cursor) else {
+            board.facts([Field::muted(context.text("storage-none"))]);
+            return board.into();
+        };
+
+        let rows = chains.iter().map(|it| Stage::ALL.map(|stage| link_field(it, stage)).into());
+        board.table(Stage::ALL.map(|it| caption(context, it)).into(), rows.collect(), Some(cursor));
+        if let Some(problem) = selected.problem() {
+            board.facts([Field::marked(sentence(context, &problem), meaning(&problem))]);
+            board.facts(selected.last_event(context.objects(Kind::Event)).map(Field::muted));
+        }
+
+        if let Some(key) = self.selected_object(selected) {
+            board.heading(key.namespaced_name());
+        }
+        board.list(Stage::ALL.map(|stage| {
+            let usage = selected.usage().filter(|_| stage == Stage::Disk);
+            let facts = selected.link(stage).into_iter().flat_map(|link| link.facts);
+            let facts =
+                Vec::from_iter(facts.chain(usage.map(|(used, size)| usage_text(used, size))));
+            vec![
+                Field::muted(caption(context, stage)),
+                link_field(selected, stage),
+                Field::muted(facts.join(" · ")),
+            ]
+        }));
+        board.into()
     }
 }

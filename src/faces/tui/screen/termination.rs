@@ -9,6 +9,9 @@ use podlab_app::action::Action;
 use podlab_app::pane::termination::{event_meaning, sentence};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field};
+use podlab_app::web::content::Content;
+use podlab_app::web::termination::time_lines;
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
 use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
@@ -94,6 +97,14 @@ impl TerminationScreen {
         Some(Shown { sides, index, count: terminations.len() })
     }
 
+    /// Why there is nothing to show.
+    fn absence(&self, context: &ScreenContext<'_>) -> String {
+        match &self.pod {
+            Some(pod) => context.sentence("ending-not-yet", &[("pod", &pod.name)]),
+            None => context.text("ending-none"),
+        }
+    }
+
     fn select(&mut self, context: &ScreenContext<'_>, step: isize) {
         let Some(cluster) = context.cluster() else { return };
         let terminations = pod_terminations(cluster);
@@ -140,6 +151,27 @@ fn lines(
         lines.push(context.line(context.text("ending-goes-on"), Meaning::Busy));
     }
     lines
+}
+
+/// The same for a web page.
+fn rows(context: &ScreenContext<'_>, termination: &PodTermination) -> Vec<Vec<Field>> {
+    let mut rows = Vec::new();
+    for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
+        let [event, repeats @ ..] = alike else { continue };
+        let (text, meaning) = sentence(context, &event.what);
+        let when = Field::muted(offset(termination, event.at));
+        rows.push(vec![when, Field::marked(text, event_meaning(event, meaning))]);
+
+        if let Some(last) = repeats.last() {
+            let values =
+                [("count", repeats.len().into()), ("at", offset(termination, last.at).into())];
+            rows.push(vec![
+                Field::plain(""),
+                Field::muted(context.locale.with("ending-again", &values)),
+            ]);
+        }
+    }
+    rows
 }
 
 /// An event, wrapped to the width.
@@ -254,12 +286,7 @@ impl Screen for TerminationScreen {
                 &context.text("ending-title"),
                 pane::Focus::Here,
             );
-            let text = match &self.pod {
-                Some(pod) => {
-                    context.locale.with("ending-not-yet", &[("pod", pod.name.to_string().into())])
-                }
-                None => context.text("ending-none"),
-            };
+            let text = self.absence(context);
             let text = text::wrap(&text, usize::from(inside.width).saturating_sub(4));
             for (row, line) in (1..).zip(text) {
                 text::put_at(buffer, inside, (2, row), &line, context.style(Meaning::Muted));
@@ -293,5 +320,40 @@ impl Screen for TerminationScreen {
             &index,
             context.style(Meaning::Muted),
         );
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let mut board = Board::default();
+        let Some(Shown { sides, index, count }) = self.shown(context) else {
+            board.facts([Field::muted(self.absence(context))]);
+            return board.into();
+        };
+
+        // The charts stand together, so that they can be compared.
+        let axis = sides.iter().map(|side| span(&side.termination, side.now)).max()?;
+        let name = |side: &Side| format!("{} {}", side.branch, side.termination.pod.name);
+        for side @ Side { termination, now, .. } in &sides {
+            let lost = context
+                .locale
+                .with("ending-lost-all", &[("count", termination.lost_requests().into())]);
+            board.heading(format!(
+                "{} · {} · {lost}",
+                name(side),
+                context.clock(termination.started_at)
+            ));
+            board.blocks.push(time_lines(context, termination, *now, axis));
+        }
+
+        for side in &sides {
+            if sides.len() > 1 {
+                board.heading(name(side));
+            }
+            board.list(rows(context, &side.termination));
+            if side.termination.ended_at.is_none() {
+                board.facts([Field::marked(context.text("ending-goes-on"), Meaning::Busy)]);
+            }
+        }
+        board.facts([Field::muted(format!("{}/{count}", count - index))]);
+        board.into()
     }
 }

@@ -7,6 +7,8 @@ use ratatui::text::Line;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field, ROWS_MAX};
+use podlab_app::web::content::Content;
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::resources::pod_limits;
@@ -45,6 +47,22 @@ struct Row {
 }
 
 impl Row {
+    fn name(&self) -> String {
+        let kind = if self.key.kind == Kind::Node { "node/" } else { "" };
+        format!("{kind}{}", self.key.name)
+    }
+
+    fn fields(&self) -> Vec<Field> {
+        let last = self.samples.last().copied().unwrap_or_default();
+        let cpu = Field::new(format!("{}m", last.cpu), Meaning::Accent);
+        let memory = Field::new(format!("{}Mi", last.memory >> 20), Meaning::Good);
+        vec![
+            Field::plain(self.name()),
+            cpu.with_history(&self.cpu(), self.cpu_capacity),
+            memory.with_history(&self.memory(), self.memory_capacity),
+        ]
+    }
+
     fn cpu(&self) -> Vec<u64> {
         self.samples.iter().map(|sample| sample.cpu).collect()
     }
@@ -140,12 +158,6 @@ fn history(context: &ScreenContext<'_>, values: &[u64], capacity: u64, columns: 
 
 fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize) -> Line<'static> {
     let ellipsis = context.theme.ellipsis();
-    let name = if row.key.kind == Kind::Node {
-        format!("node/{}", row.key.name)
-    } else {
-        row.key.name.to_string()
-    };
-
     let available = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
     let cpu = history(context, &row.cpu(), row.cpu_capacity, available);
     let memory = history(context, &row.memory(), row.memory_capacity, available);
@@ -153,7 +165,7 @@ fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize)
     let last = row.samples.last().copied().unwrap_or_default();
     let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
     let symbol = context.theme.pointer(is_selected);
-    let name = text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "");
+    let name = text::fit(&text::squeeze(&row.name(), NAME, ellipsis), NAME, "");
     context.spans(vec![
         (format!("{symbol} {name} "), meaning),
         (format!("{:>NUMBER$} ", format!("{}m", last.cpu)), Meaning::Text),
@@ -249,5 +261,16 @@ impl Screen for UsageScreen {
         }
         scroll::bar(buffer, list, context.theme, first, rows.len());
         hits.add_rows(list, first..rows.len(), self.cursor);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let rows = Some(rows(context)).filter(|rows| rows.len() <= ROWS_MAX)?;
+        let heads =
+            vec!["NAME".to_owned(), context.text("inside-cpu"), context.text("inside-memory")];
+
+        let mut board = Board::default();
+        board.facts([Field::muted(context.text("usage-caption"))]);
+        board.table(heads, rows.iter().map(Row::fields).collect(), Some(self.cursor));
+        board.into()
     }
 }

@@ -9,6 +9,8 @@ use podlab_app::pane::users::{administrators_context, quoted, subjects, verdict}
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::access::acting_as;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field};
+use podlab_app::web::content::Content;
 use podlab_engine::Sort;
 use podlab_model::Kind;
 use podlab_session::Cluster;
@@ -87,12 +89,8 @@ impl Identity {
         lines.into_iter().flatten().map(|line| format!("kubectl config {line}")).collect()
     }
 
-    fn row(
-        &self,
-        context: &ScreenContext<'_>,
-        is_selected: bool,
-        is_current: bool,
-    ) -> Line<'static> {
+    /// Its name, how it logs in, and whether the learner acts as it.
+    fn fields(&self, context: &ScreenContext<'_>, current: &str) -> [Field; 3] {
         let method = context.text(match &self.login {
             None => "users-impersonation",
             Some(AuthInfo { certificate: Some(_), .. }) => "users-certificate",
@@ -100,23 +98,24 @@ impl Identity {
             Some(AuthInfo { password: Some(_), .. }) => "users-password",
             Some(_) => "users-no-credentials",
         });
+        let you = if self.name == current { context.text("users-you") } else { String::new() };
+        [Field::plain(&self.name), Field::muted(method), Field::new(you, Meaning::Accent)]
+    }
+
+    fn row(&self, context: &ScreenContext<'_>, is_selected: bool, current: &str) -> Line<'static> {
+        let [name, method, you] = self.fields(context, current);
         let symbol = context.theme.pointer(is_selected);
         context.spans(vec![
             (
-                format!("{symbol} {}", text::fit(&self.name, 44, "~")),
+                format!("{symbol} {}", text::fit(&name.text, 44, "~")),
                 if is_selected { Meaning::Selected } else { Meaning::Text },
             ),
-            (format!(" {}", text::fit(&method, 20, "~")), Meaning::Muted),
-            (if is_current { context.text("users-you") } else { String::new() }, Meaning::Accent),
+            (format!(" {}", text::fit(&method.text, 20, "~")), Meaning::Muted),
+            (you.text, you.meaning),
         ])
     }
 
-    fn details(
-        &self,
-        context: &ScreenContext<'_>,
-        cluster: &Cluster,
-        columns: usize,
-    ) -> Vec<Line<'static>> {
+    fn details(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Vec<Field>> {
         let credentials = self
             .login
             .as_ref()
@@ -125,7 +124,7 @@ impl Identity {
             Ok(user) => user,
             Err(message) => {
                 let text = format!("{} {message}", context.text("users-rejected"));
-                return vec![detail_line(context, &text, Meaning::Bad, columns)];
+                return vec![vec![Field::new(text, Meaning::Bad)]];
             }
         };
 
@@ -143,33 +142,29 @@ impl Identity {
         ];
         let who = format!("{} [{}]", user.name, user.groups.join(" "));
         let mut lines = vec![
-            detail_line(context, &who, Meaning::Accent, columns),
-            detail_line(
-                context,
-                &context.locale.with("users-chain", &chain),
-                Meaning::Muted,
-                columns,
-            ),
+            vec![Field::new(who, Meaning::Accent)],
+            vec![Field::muted(context.locale.with("users-chain", &chain))],
         ];
 
         for (verb, kind) in QUESTIONS {
             let permission = Permission { verb, kind, namespace: &self.namespace };
             let (meaning, reason) = verdict(context, &user, &cluster.opinions(&user, permission));
             let request = format!("{verb} {}", kind.plural());
-            let text = format!("{} {request:<22}{reason}", context.theme.symbol(meaning));
-            lines.push(detail_line(context, &text, meaning, columns));
+            lines.push(vec![Field::marked(request, meaning), Field::new(reason, meaning)]);
         }
         lines
     }
 }
 
-fn detail_line(
-    context: &ScreenContext<'_>,
-    text: &str,
-    meaning: Meaning,
-    columns: usize,
-) -> Line<'static> {
-    context.line(text::cut(&format!(" {text}"), columns, context.theme.ellipsis()), meaning)
+fn current(cluster: &Cluster) -> String {
+    acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned())
+}
+
+fn detail_line(context: &ScreenContext<'_>, fields: &[Field], columns: usize) -> Line<'static> {
+    let text =
+        Vec::from_iter(fields.iter().map(|it| format!(" {:<23}", context.words_of(it)))).concat();
+    let meaning = fields.first().map_or(Meaning::Text, |first| first.meaning);
+    context.line(text::cut(text.trim_end(), columns, context.theme.ellipsis()), meaning)
 }
 
 impl Screen for UsersScreen {
@@ -209,8 +204,7 @@ impl Screen for UsersScreen {
         let inside =
             pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let identities = identities(cluster);
-        let current =
-            acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());
+        let current = current(cluster);
 
         let cursor = self.cursor.min(identities.len() - 1);
         let height = usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1);
@@ -219,13 +213,27 @@ impl Screen for UsersScreen {
 
         let shown = identities.iter().enumerate().skip(first).take(height);
         let mut lines: Vec<_> = shown
-            .map(|(index, identity)| {
-                identity.row(context, index == cursor, identity.name == current)
-            })
+            .map(|(index, identity)| identity.row(context, index == cursor, &current))
             .collect();
 
         lines.push(Line::default());
-        lines.extend(identities[cursor].details(context, cluster, usize::from(inside.width)));
+        let details = identities[cursor].details(context, cluster);
+        lines.extend(details.iter().map(|it| detail_line(context, it, inside.width.into())));
         text::put_lines(buffer, inside, &lines);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let cluster = context.cluster()?;
+        let (identities, current) = (identities(cluster), current(cluster));
+        let cursor = self.cursor.min(identities.len().checked_sub(1)?);
+        let rows = identities.iter().map(|identity| identity.fields(context, &current).into());
+        let details = identities[cursor].details(context, cluster).into_iter();
+        let (facts, verdicts): (Vec<_>, Vec<_>) = details.partition(|fields| fields.len() == 1);
+
+        let mut board = Board::default();
+        board.table(Vec::new(), rows.collect(), Some(cursor));
+        board.facts(facts.concat());
+        board.list(verdicts);
+        board.into()
     }
 }

@@ -25,7 +25,7 @@ use crate::theme::{Colours, Theme};
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.
-fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
+pub(super) fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
     let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
     // A timeline may create the subject of the first step.
     learner.wait(SimDuration::from_secs(2));

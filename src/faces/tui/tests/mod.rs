@@ -48,6 +48,7 @@ mod suggestions;
 mod users;
 mod views;
 mod web_page;
+mod web_steps;
 mod why;
 
 const SMALL: (u16, u16) = (80, 24);

@@ -49,6 +49,17 @@ impl Visitor {
         self.update(Occasion::Other);
     }
 
+    fn run(&mut self, line: &str) {
+        self.send(&json!({"do": "run", "line": line}));
+    }
+
+    fn wait(&mut self, seconds: u64) {
+        for _ in 0..2 * seconds {
+            (0..5).for_each(|_| self.app.tick(100_000));
+            self.update(Occasion::Other);
+        }
+    }
+
     fn click(&mut self, label: &str) {
         let button = objects(&self.parts).into_iter().find(|it| it["label"] == label);
         let command =
@@ -162,4 +173,66 @@ fn an_exam_neither_offers_nor_gives_help_and_its_report_leads_to_the_lessons_to_
     assert_eq!(visitor.parts["story"]["title"], "Report");
     let all = objects(&visitor.parts["story"]);
     assert!(all.contains(&&json!({"do": "play", "name": "helm"})));
+}
+
+#[test]
+fn a_command_that_is_clicked_while_a_pod_is_being_deleted_waits_until_it_has_gone() {
+    let mut visitor = Visitor::at("empty-sandbox");
+    let create = "kubectl run slow --image=busybox -- sleep 999";
+    visitor.run(create);
+    visitor.wait(10);
+
+    visitor.run("kubectl delete pod slow --grace-period=3");
+    visitor.run(create);
+    assert_eq!(visitor.parts["shell"]["queued"], json!([create]));
+    visitor.wait(10);
+
+    assert_eq!(visitor.parts["shell"]["queued"], json!([]));
+    assert!(visitor.parts["lines"].to_string().contains("pod/slow created"));
+}
+
+#[test]
+fn ctrl_c_also_drops_the_commands_that_wait() {
+    let mut visitor = Visitor::at("empty-sandbox");
+    visitor.run("sleep 60");
+    visitor.run("kubectl run late --image=nginx");
+
+    visitor.app.ui.active.as_mut().unwrap().session.type_keys(0, vec![0x03]);
+    visitor.wait(3);
+
+    assert!(!visitor.parts.to_string().contains("run late"));
+}
+
+#[test]
+fn a_fork_lists_a_dead_node_at_once_and_the_time_bar_is_red_up_to_the_present() {
+    let mut visitor = Visitor::at("sandbox");
+    visitor.click("Fork");
+    visitor.run("ssh node-1 sudo poweroff");
+    visitor.wait(15);
+
+    let differences = visitor.parts["side"]["view"]["differences"].as_array().unwrap();
+    let states = |name| {
+        let row = differences.iter().find(|it| it["name"].as_str().unwrap().starts_with(name));
+        &row.unwrap_or_else(|| panic!("no {name} in {}", visitor.parts))["states"]
+    };
+    assert_eq!(states("node/node-1")[1]["meaning"], "bad");
+    assert_eq!(states("load/")[0]["meaning"], "good");
+
+    let time = &visitor.parts["time"];
+    let last_loss = time["losses"].as_array().unwrap().last().unwrap();
+    assert!(last_loss["to"].as_u64() >= time["present"].as_u64(), "{time}");
+}
+
+#[test]
+fn the_header_of_a_sandbox_leads_to_a_new_one() {
+    let mut visitor = Visitor::at("empty-sandbox");
+    visitor.run("kubectl run mine --image=nginx");
+    visitor.wait(1);
+    assert!(visitor.parts["side"].to_string().contains("mine"));
+
+    visitor.send(&visitor.parts["header"]["tool"]["command"].clone());
+    visitor.click("Yes");
+    visitor.wait(1);
+
+    assert!(!visitor.parts["side"].to_string().contains("mine"));
 }

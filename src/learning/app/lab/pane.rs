@@ -111,8 +111,8 @@ impl Pane {
             button.with_keys(name).main_if(key == Key::Enter)
         });
 
-        let Self { title, search, blocks, details, .. } = self;
-        let node = Node::Lab { search, blocks, details, buttons: buttons.collect() };
+        let Self { title, search, blocks, details, marked, .. } = self;
+        let node = Node::Lab { search, blocks, details, marked, buttons: buttons.collect() };
         Document {
             key: format!("lab {title}"),
             label: String::new(),

@@ -2,6 +2,7 @@
 //! lays them out.
 
 pub mod compare;
+pub mod etcd;
 pub mod fault_options;
 pub mod hall_faults;
 pub mod home;

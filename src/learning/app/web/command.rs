@@ -67,6 +67,9 @@ pub enum Command {
     Reference {
         name: Option<String>,
     },
+    SearchReference {
+        words: String,
+    },
     BackToStory,
     /// Gives a key to what is in the place of the story.
     ToStory {
@@ -157,6 +160,7 @@ pub enum Key {
     Left,
     Right,
     Enter,
+    Cycle,
     Back,
     Hint,
     Why,
@@ -190,6 +194,7 @@ impl Key {
             Self::Left => Action::Left,
             Self::Right => Action::Right,
             Self::Enter => Action::Enter,
+            Self::Cycle => Action::Cycle,
             Self::Back => Action::Back,
             Self::Hint => Action::Hint,
             Self::Why => Action::Why,

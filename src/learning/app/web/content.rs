@@ -3,8 +3,10 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::board::Board;
 use super::command::Button;
 use super::markup::Document;
+use super::messages::Messages;
 use super::run::Run;
 use crate::picture::figure::Figure;
 use crate::picture::phrase::Phrase;
@@ -32,16 +34,17 @@ pub enum View {
         buttons: Vec<Button>,
     },
     Requests(Box<Requests>),
+    Messages(Box<Messages>),
+    Board(Board),
     /// A description, a manifest or a log. The page keeps the end of a log in sight.
     Text {
         lines: Vec<Vec<Run>>,
         follows: bool,
     },
-    /// Any other screen, as a terminal shows it, with its keys.
+    /// Any other screen, as a terminal shows it.
     Cells {
         rows: Vec<Vec<Run>>,
         cursor: Option<Cell>,
-        keys: Vec<Button>,
     },
 }
 

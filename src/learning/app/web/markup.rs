@@ -3,6 +3,8 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use podlab_model::ObjectKey;
+
 use super::command::{Button, Command};
 use super::is_default;
 use super::run::Run;
@@ -93,11 +95,18 @@ pub enum Node {
         clock: String,
         text: String,
     },
+    /// The field in which the reference is searched.
+    Search {
+        words: String,
+    },
     /// A [pane of the lab](crate::lab::pane::Pane).
     Lab {
         search: Option<String>,
         blocks: Vec<LabBlock>,
         details: Vec<LabBlock>,
+        /// The page gets them with the picture.
+        #[serde(skip)]
+        marked: Vec<ObjectKey>,
         buttons: Vec<Button>,
     },
     #[serde(untagged)]

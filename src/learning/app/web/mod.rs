@@ -7,16 +7,21 @@
 //! | `markup` `markdown` | a text as a tree of elements, and how Markdown becomes one |
 //! | `run` | text in the colours of a terminal |
 //! | `content` | what a screen gives the page in place of cells |
+//! | `board` `messages` `termination` `reference` | a view of tables and tiles; two diagrams; the search of the reference |
 //! | `story` `pages` `exam` `buttons` | a lesson, a story in pages and an exam as documents |
 
+pub mod board;
 pub mod buttons;
 pub mod command;
 pub mod content;
 pub mod exam;
 pub mod markdown;
 pub mod markup;
+pub mod messages;
 pub mod pages;
+pub mod reference;
 pub mod run;
 pub mod story;
+pub mod termination;
 
 pub use crate::picture::figure::is_default;

@@ -15,6 +15,7 @@ use podlab_app::target::{Seen, Target};
 use podlab_app::web::buttons::{press, way_on};
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::Remark;
+use podlab_scenario::assessment::AssessmentKind;
 
 use super::views;
 use crate::app::ui::Ui;
@@ -31,6 +32,10 @@ pub(super) struct Header {
     /// The user and the namespace that commands apply to, unless they are the usual ones.
     badges: Vec<String>,
     tabs: Vec<Button>,
+    /// An exam has a tall shell.
+    is_exam: bool,
+    /// The reference in an exam, and a new start in a sandbox. Elsewhere they are only in the menu.
+    tool: Option<Button>,
     hint: Option<Button>,
     why: Option<Button>,
     fault: Option<Button>,
@@ -90,13 +95,14 @@ impl Header {
         let reference =
             Button::new(context.text("page-reference"), Command::Reference { name: None });
         let start_over = Command::StartOver { name: session.scenario().name().to_owned() };
-        let can_start_over =
-            ui.class.is_none() && ui.lesson_list.get(session.scenario().name()).is_some();
-        let mut more = vec![reference.with_keys("esc /")];
+        let can_start_over = ui.class.is_none()
+            && (lesson.is_sandbox() || ui.lesson_list.get(session.scenario().name()).is_some());
+        let start_over =
+            can_start_over.then(|| Button::new(context.text("page-start-over"), start_over));
+        let mut more = vec![reference.clone().with_keys("esc /")];
         more.extend(press(context, "page-keys", Key::Keys, "esc"));
-        more.extend(
-            can_start_over.then(|| Button::new(context.text("page-start-over"), start_over)),
-        );
+        more.extend(start_over.clone());
+        let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
 
         let Badges { user, namespace } = Badges::of(context, session);
         let Progress { shown, count } = Progress::of(context, lesson);
@@ -108,6 +114,12 @@ impl Header {
             time_left: assessment::time_left(context, session),
             badges: user.into_iter().chain(namespace).collect(),
             tabs: tabs.collect(),
+            is_exam,
+            tool: if is_exam {
+                Some(reference)
+            } else {
+                start_over.filter(|_| lesson.is_sandbox())
+            },
             hint: press(context, "page-hint", Key::Hint, "esc h")
                 .filter(|_| lesson.scenario().pages().is_none()),
             why: with_cluster(press(context, "page-why", Key::Why, "esc w")),

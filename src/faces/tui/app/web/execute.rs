@@ -81,7 +81,6 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
             let actions = [Action::Select(index), Action::Enter];
             to_screen(ui, ui.stack.story_depth(), &actions[..1 + usize::from(opens)]);
         }
-        Command::Run { line, node } => shell::run_from_story(ui, &line, node.as_deref()),
         Command::Paste { text }
             if ui.active.as_ref().is_some_and(|it| it.has_full_screen_program()) =>
         {
@@ -92,6 +91,10 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
         }
         Command::Reference { name } => {
             crate::app::reference::open(ui, name.as_deref().and_then(glossary::named));
+        }
+        Command::SearchReference { words } if crate::app::reference::is_open(ui) => {
+            let in_front = ui.stack.screens().len() - 1 - ui.stack.story_depth();
+            ui.stack.send_text(words.trim(), in_front);
         }
         Command::BackToStory => ui.stack.return_to_story(),
         Command::Part { index } => on_page(ui, Item::Part(index)),
@@ -129,6 +132,11 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
         }
         Command::Press { key: Key::SwapBranches } => time(ui, TimeCommand::SwapBranches),
         Command::Press { key: Key::DropBranch } => time(ui, TimeCommand::DropBranch),
+        Command::Press { key: key @ (Key::Flag | Key::HandIn) }
+            if views::has_reference_beside(ui) =>
+        {
+            to_screen(ui, LESSON_DEPTH, &[key.action()]);
+        }
         Command::Press { key } => perform(ui, Target::Key(key.action())),
         Command::Offered { name } => {
             bars::offered(ui, &name).into_iter().for_each(|it| perform(ui, it))
@@ -161,7 +169,8 @@ fn story_action(ui: &mut Ui, action: Action) {
         Action::Enter => perform(ui, Target::ForStory(action)),
         _ => {
             ui.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
-            ui.offer_at(ui.stack.story_depth(), &action);
+            let is_beside = views::has_reference_beside(ui);
+            ui.offer_at(if is_beside { LESSON_DEPTH } else { ui.stack.story_depth() }, &action);
         }
     }
 }

@@ -9,11 +9,12 @@
 //! | `home` | the cluster that a visitor can break |
 //! | `bars` `time` | the header, the task, the class and the key sheet; the time bar |
 //! | `views` | what the open screens show |
-//! | `shell` | the terminal |
+//! | `shell` `queue` | the terminal; the commands that wait for it |
 
 mod bars;
 mod execute;
 mod home;
+mod queue;
 mod shell;
 mod time;
 mod views;
@@ -35,6 +36,7 @@ use super::ui::Ui;
 use super::{App, keyboard};
 use bars::{ClassBar, Header, KeyGroup, TaskBar};
 use home::Showcase;
+use queue::Queue;
 use shell::{Lines, Shell, Transcript};
 use time::TimeBar;
 use views::Side;
@@ -52,6 +54,7 @@ pub struct Page {
     session: u64,
     /// The words that home is searched for.
     search: String,
+    queue: Queue,
     micros_since_refresh: u64,
     /// Whether the app has changed since all parts were last looked at.
     is_stale: bool,
@@ -91,6 +94,7 @@ parts! {
     showcase: Showcase,
     header: Header,
     story: Document,
+    reference: Document,
     side: Side,
     dialog: Dialog,
     time: TimeBar,
@@ -132,12 +136,16 @@ impl Page {
             // A replay takes no input, but the page may change its size meanwhile.
             Command::Resize(sizes) => app.ui.change_preferences(|it| it.page = Some(sizes)),
             _ if app.ui.loading.is_some() => {}
+            Command::Run { line, node } => self.queue.push(&mut app.ui, line, node),
             command => execute::execute(&mut app.ui, command, self.sent.side.as_ref()),
         }
         app.settle();
     }
 
     pub fn update(&mut self, app: &mut App, occasion: Occasion) -> Changes {
+        if self.queue.run_next(&mut app.ui) {
+            app.settle();
+        }
         let is_dirty = app.take_dirty();
         self.is_stale |= is_dirty;
         let is_at_home = app.ui.active.is_none() && app.ui.class.is_none();
@@ -150,7 +158,7 @@ impl Page {
         let message =
             ui.notifier.shown().map(|it| Remark { text: it.text.clone(), meaning: it.meaning });
         let mut changes = Changes {
-            shell: changed(&mut self.sent.shell, Shell::of(ui)),
+            shell: changed(&mut self.sent.shell, Shell::of(ui, self.queue.lines())),
             lines: self.transcript.update(ui),
             message: changed(&mut self.sent.message, message),
             ..Changes::default()
@@ -197,7 +205,8 @@ impl Page {
         changes.time = changed(&mut sent.time, time);
         changes.header = changed(&mut sent.header, Header::of(ui));
         changes.story = changed(&mut sent.story, views::story(ui));
-        changes.side = changed(&mut sent.side, Side::of(ui));
+        changes.reference = changed(&mut sent.reference, views::reference_beside(ui));
+        changes.side = changed(&mut sent.side, Side::of(ui, sent.story.as_ref()));
         changes.dialog = changed(&mut sent.dialog, views::dialog(ui));
         changes.task = changed(&mut sent.task, TaskBar::of(ui));
         changes.sheet = changed(&mut sent.sheet, bars::sheet(ui));

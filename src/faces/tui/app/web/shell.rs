@@ -39,6 +39,8 @@ pub(super) struct Shell {
     suggestion: Option<String>,
     /// What a running command waits for.
     status: Option<String>,
+    /// The commands that wait for it to end.
+    queued: Vec<String>,
     /// For somebody who has not typed anything yet.
     welcome: Option<String>,
     /// What an earlier version of podlab has run in this attempt.
@@ -88,7 +90,7 @@ fn has_shell(active: &ActiveSession) -> bool {
 }
 
 impl Shell {
-    pub(super) fn of(ui: &Ui) -> Option<Self> {
+    pub(super) fn of(ui: &Ui, queued: Vec<String>) -> Option<Self> {
         let active = ui.active.as_ref().filter(|active| has_shell(active))?;
         let front = ui.stack.front().name();
         let context = &ui.context(front);
@@ -107,6 +109,7 @@ impl Shell {
             is_idle: front != ScreenName::Prompt && panes::keeps_keyboard(context, front),
             suggestion: suggestion::rest(context).filter(|_| status.is_none() && !is_program),
             status,
+            queued,
             welcome: prompt::welcome(context, active),
             earlier: if active.tab() == 0 && !is_program { earlier(context) } else { Vec::new() },
         })

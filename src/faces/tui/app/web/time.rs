@@ -159,5 +159,13 @@ fn losses(session: &Session) -> Option<Vec<Span>> {
             None => spans.push(Span { from, to: from + 1_000 }),
         }
     }
+
+    // A request counts in the second in which it was sent, but only once it has timed out.
+    let mut failures = loads.iter().filter_map(|load| load.last_failure());
+    if failures.any(|(at, _)| session.now().since(at).as_secs() == 0)
+        && let Some(last) = spans.last_mut()
+    {
+        last.to = (session.now().as_secs() + 1 - first) * 1_000;
+    }
     Some(spans)
 }

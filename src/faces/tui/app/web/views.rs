@@ -7,12 +7,17 @@ use serde::Serialize;
 
 use podlab_app::action;
 use podlab_app::class::{ClassLink, Role};
-use podlab_app::guidance::tabs;
+use podlab_app::context::Context;
+use podlab_app::guidance::{assessment, tabs};
+use podlab_app::lab::account;
+use podlab_app::picture::figure::Figure;
+use podlab_app::picture::scene;
 use podlab_app::picture::spot::Spot;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::{Cell, Content, Dialog, View};
-use podlab_app::web::markup::Document;
+use podlab_app::web::markup::{Document, Node};
 use podlab_app::web::{exam, pages, story};
 
 use super::bars;
@@ -31,6 +36,8 @@ pub(super) struct Side {
     /// For a screen that has no tab.
     close: Option<Button>,
     view: View,
+    /// Those of a screen that has the keyboard.
+    keys: Vec<Button>,
 }
 
 /// The screens beside the story, in cells.
@@ -67,14 +74,29 @@ fn content(ui: &Ui, depth: usize) -> Option<Content> {
     screen.for_page(&ui.context(screen.name()))
 }
 
+/// What has been opened over the story. `back` is the text id of the button that closes it.
+fn opened(ui: &Ui, back: &str) -> Option<Document> {
+    let depth = Some(ui.stack.story_depth()).filter(|depth| *depth != LESSON_DEPTH)?;
+    let Content::Document(mut document) = content(ui, depth)? else { return None };
+    document.back = Some(Button::new(ui.locale.text(back), Command::BackToStory));
+    Some(document)
+}
+
+/// In an exam, the task stays in sight beside the reference.
+pub(super) fn has_reference_beside(ui: &Ui) -> bool {
+    ui.session().and_then(assessment::running).is_some() && crate::app::reference::is_open(ui)
+}
+
+pub(super) fn reference_beside(ui: &Ui) -> Option<Document> {
+    has_reference_beside(ui).then(|| opened(ui, "page-close"))?
+}
+
 pub(super) fn story(ui: &Ui) -> Option<Document> {
     let active = ui.active.as_ref()?;
-    let depth = ui.stack.story_depth();
-    if depth != LESSON_DEPTH
-        && let Some(Content::Document(document)) = content(ui, depth)
+    if !has_reference_beside(ui)
+        && let Some(document) = opened(ui, "page-back-to-story")
     {
-        let back = Button::new(ui.locale.text("page-back-to-story"), Command::BackToStory);
-        return Some(Document { back: Some(back), ..document });
+        return Some(document);
     }
 
     let context = ui.context(ScreenName::Lesson);
@@ -117,21 +139,36 @@ pub(super) fn draw(ui: &Ui) -> Drawn {
     Drawn { buffer, cursor, hits }
 }
 
+/// Marks what the step is about, what the lab has broken, and what it would break.
+fn point_out(context: &Context<'_>, story: Option<&Document>, figure: &mut Figure) {
+    let Some(active) = context.active else { return };
+    figure.mark_subjects(&scene::options(context, &active.session).subject);
+
+    if let Some(Node::Lab { marked, .. }) = story.and_then(|story| story.nodes.first()) {
+        figure.mark_targets(marked);
+        if let Some(plan) =
+            active.view().lab.plan().filter(|_| !account::is_secret(&active.session))
+        {
+            figure.mark_subjects(plan.target.as_slice());
+        }
+    }
+}
+
 impl Side {
     /// `None` without a cluster to look at.
-    pub(super) fn of(ui: &Ui) -> Option<Self> {
+    pub(super) fn of(ui: &Ui, story: Option<&Document>) -> Option<Self> {
         let close = Button::new(ui.locale.text("page-close"), Command::ToFront { key: Key::Back });
         let close = close.with_keys("esc");
         if let Some(screen) = ui.class.as_ref().and_then(|link| link.seat()?.shared_screen()) {
             let area = shared_screen::AREA;
             let mut buffer = Buffer::empty(area);
             shared_screen::draw(screen, area, &mut buffer);
-            let view =
-                View::Cells { rows: cells::of_buffer(&buffer), cursor: None, keys: Vec::new() };
+            let view = View::Cells { rows: cells::of_buffer(&buffer), cursor: None };
             return Some(Self {
                 title: ui.locale.text("page-teachers-screen"),
                 close: Some(close),
                 view,
+                keys: Vec::new(),
             });
         }
 
@@ -145,20 +182,27 @@ impl Side {
         }
 
         let front = screens[top].name();
-        let view = match (top == base).then(|| content(ui, base)).flatten() {
+        let mut view = match (top == base).then(|| content(ui, base)).flatten() {
             Some(Content::View(view)) => view,
             _ => {
                 let Drawn { buffer, cursor, .. } = draw(ui);
                 let cursor = cursor.map(|it| Cell { column: it.x, row: it.y });
-                View::Cells {
-                    rows: cells::of_buffer(&buffer),
-                    cursor,
-                    keys: bars::keys_of(ui, front),
-                }
+                View::Cells { rows: cells::of_buffer(&buffer), cursor }
             }
         };
+        if let View::Picture { figure, .. } = &mut view {
+            point_out(&context, story, figure);
+        }
+
+        let has_keys = matches!(view, View::Cells { .. } | View::Board(_));
+        let keys = if has_keys { bars::keys_of(ui, front) } else { Vec::new() };
         let can_close = top != LESSON_DEPTH && panes::keeps_keyboard(&context, front);
-        Some(Self { title: screens[top].title(&context), close: can_close.then_some(close), view })
+        Some(Self {
+            title: screens[top].title(&context),
+            close: can_close.then_some(close),
+            view,
+            keys,
+        })
     }
 
     pub(super) fn spot(&self, key: &str) -> Option<&Spot> {

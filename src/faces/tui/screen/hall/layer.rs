@@ -32,7 +32,7 @@ impl Layer {
     }
 
     /// The text id of its tab.
-    fn caption(self) -> &'static str {
+    pub(super) fn caption(self) -> &'static str {
         match self {
             Self::Health => "hall-health",
             Self::Load => "hall-load",

@@ -5,6 +5,7 @@
 
 mod floor;
 mod layer;
+mod page;
 mod rack;
 mod server;
 pub(super) mod summary;
@@ -13,6 +14,7 @@ use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::web::content::Content;
 use podlab_explain::diagnosis::Subject;
 use podlab_session::hall::{Hall, Unit};
 use ratatui::buffer::Buffer;
@@ -72,7 +74,10 @@ impl HallScreen {
             return;
         }
 
-        let mut header = vec![summary::servers(context, hall), summary::nodes(context, &readings)];
+        let mut header = vec![
+            summary::line(context, &summary::servers(context, hall)),
+            summary::line(context, &summary::nodes(context, &readings)),
+        ];
         // In a lesson, tab goes to the next view, so the layers cannot be switched there.
         if area == context.body && context.front != ScreenName::Lesson {
             header.insert(0, self.layer.tabs(context));
@@ -82,9 +87,9 @@ impl HallScreen {
 
         let footer = [
             context.line(format!(" {}", readings.legend(context, self.layer)), Meaning::Muted),
-            summary::rack(context, hall, &hall.racks[self.cursor]),
-            summary::equipment(context, hall),
-            summary::repairs(context, hall),
+            summary::line(context, &summary::rack(context, hall, &hall.racks[self.cursor])),
+            summary::line(context, &summary::equipment(context, hall)),
+            summary::line(context, &summary::repairs(context, hall)),
         ];
         text::put_lines(
             buffer,
@@ -161,5 +166,9 @@ impl Screen for HallScreen {
         hits: &mut HitAreas,
     ) {
         self.paint_in(context, area, pane::Focus::Here, buffer, hits);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        page::board(context, context.hall()?, self.cursor, self.layer).into()
     }
 }

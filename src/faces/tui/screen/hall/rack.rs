@@ -7,6 +7,8 @@ use ratatui::text::Line;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, Field};
+use podlab_app::web::content::Content;
 use podlab_app::wording::status;
 use podlab_model::core::Node;
 use podlab_model::{Kind, ObjectKey, Resource};
@@ -40,18 +42,25 @@ pub(super) fn node_key(server: &Server) -> ObjectKey {
     ObjectKey::new(Kind::Node, "", &*server.name)
 }
 
-pub(super) fn server_line(context: &ScreenContext<'_>, server: &Server) -> Line<'static> {
+fn server_fields(context: &ScreenContext<'_>, server: &Server) -> [Field; 4] {
     let object = context.cluster().and_then(|cluster| cluster.object(&node_key(server)));
     let status = object.as_ref().and_then(Node::of).map(|node| status::node_status(node));
     let (status, meaning) = status.unwrap_or_else(|| ("<none>".to_owned(), Meaning::Gone));
+    [
+        Field::plain(&*server.name),
+        Field::new(summary::state_text(context, server.state), state_meaning(server.state)),
+        Field::muted(format!("CPU {:>3}%  {:<17}", server.load, server.kernel)),
+        Field::new(status, meaning),
+    ]
+}
+
+pub(super) fn server_line(context: &ScreenContext<'_>, server: &Server) -> Line<'static> {
+    let [name, state, facts, status] = server_fields(context, server);
     context.spans(vec![
-        (format!(" {:<9}", server.name), Meaning::Text),
-        (
-            text::fit(&summary::state_text(context, server.state), 12, ""),
-            state_meaning(server.state),
-        ),
-        (format!("CPU {:>3}%  {:<17}", server.load, server.kernel), Meaning::Muted),
-        (status, meaning),
+        (format!(" {:<9}", name.text), name.meaning),
+        (text::fit(&state.text, 12, ""), state.meaning),
+        (facts.text, facts.meaning),
+        (status.text, status.meaning),
     ])
 }
 
@@ -132,9 +141,20 @@ impl Screen for RackScreen {
             pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
 
         let rack = &hall.racks[self.rack];
-        text::put(buffer, inside, 0, &summary::rack(context, hall, rack));
+        text::put(buffer, inside, 0, &summary::line(context, &summary::rack(context, hall, rack)));
         let lines =
             hall.servers_in(rack).iter().map(|server| server_line(context, server)).collect();
         draw_list(context, lines, self.cursor, inside, buffer, hits);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let hall = context.hall()?;
+        let rack = &hall.racks[self.rack];
+        let rows = hall.servers_in(rack).iter().map(|server| server_fields(context, server).into());
+
+        let mut board = Board::default();
+        board.facts(summary::rack(context, hall, rack));
+        board.table(Vec::new(), rows.collect(), Some(self.cursor));
+        board.into()
     }
 }

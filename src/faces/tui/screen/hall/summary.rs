@@ -3,30 +3,31 @@
 use ratatui::text::Line;
 
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::Field;
 use podlab_model::core::Node;
 use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
 
 use super::layer::{Readings, is_ready, state_meaning};
 use crate::screen_context::ScreenContext;
 
-fn line(
-    context: &ScreenContext<'_>,
-    pieces: impl IntoIterator<Item = (String, Meaning)>,
-) -> Line<'static> {
-    context
-        .spans(pieces.into_iter().map(|(piece, meaning)| (format!(" {piece} "), meaning)).collect())
+fn fields(pieces: impl IntoIterator<Item = (String, Meaning)>) -> Vec<Field> {
+    pieces.into_iter().map(|(text, meaning)| Field::new(text, meaning)).collect()
+}
+
+pub(super) fn line(context: &ScreenContext<'_>, fields: &[Field]) -> Line<'static> {
+    context.spans(fields.iter().map(|it| (format!(" {} ", it.text), it.meaning)).collect())
 }
 
 pub(super) fn state_text(context: &ScreenContext<'_>, state: ServerState) -> String {
     context.text(&format!("hall-state-{}", state.as_str()))
 }
 
-pub(super) fn servers(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static> {
+pub(super) fn servers(context: &ScreenContext<'_>, hall: &Hall) -> Vec<Field> {
     let counts = hall.state_counts().into_iter();
     let counts = counts.map(|(state, count)| {
         (format!("{count} {}", state_text(context, state)), state_meaning(state))
     });
-    line(context, [(context.text("hall-servers"), Meaning::Muted)].into_iter().chain(counts))
+    fields([(context.text("hall-servers"), Meaning::Muted)].into_iter().chain(counts))
 }
 
 /// Whether the node has a taint that evicts its Pods.
@@ -37,7 +38,7 @@ fn evicts(node: &Node) -> bool {
         .any(|taint| taint.effect == "NoExecute")
 }
 
-pub(super) fn nodes(context: &ScreenContext<'_>, readings: &Readings<'_>) -> Line<'static> {
+pub(super) fn nodes(context: &ScreenContext<'_>, readings: &Readings<'_>) -> Vec<Field> {
     let count =
         |test: fn(&Node) -> bool| readings.nodes.iter().flatten().filter(|node| test(node)).count();
     let counts = [
@@ -47,10 +48,10 @@ pub(super) fn nodes(context: &ScreenContext<'_>, readings: &Readings<'_>) -> Lin
     ];
     let counts = counts.into_iter().filter(|(count, ..)| *count > 0);
     let counts = counts.map(|(count, word, meaning)| (format!("{count} {word}"), meaning));
-    line(context, [(context.text("hall-nodes"), Meaning::Muted)].into_iter().chain(counts))
+    fields([(context.text("hall-nodes"), Meaning::Muted)].into_iter().chain(counts))
 }
 
-pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Line<'static> {
+pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Vec<Field> {
     let units = [Unit::Rack(rack.number), Unit::Pdu(rack.pdu), Unit::Cooling(rack.cooling_zone)];
     let units = units.map(|unit| {
         (unit.to_string(), if hall.works(unit) { Meaning::Accent } else { Meaning::Bad })
@@ -69,10 +70,10 @@ pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Lin
             pieces.push((format!("master-{number}"), Meaning::Key));
         }
     }
-    line(context, pieces)
+    fields(pieces)
 }
 
-pub(super) fn equipment(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static> {
+pub(super) fn equipment(context: &ScreenContext<'_>, hall: &Hall) -> Vec<Field> {
     let groups = [
         ("hall-failed", &hall.failed, Meaning::Bad),
         ("hall-off", &hall.switched_off, Meaning::Warning),
@@ -81,10 +82,10 @@ pub(super) fn equipment(context: &ScreenContext<'_>, hall: &Hall) -> Line<'stati
     let pieces = groups.map(|(id, units, meaning)| {
         (units.iter().fold(context.text(id), |list, unit| format!("{list} {unit}")), meaning)
     });
-    line(context, pieces)
+    fields(pieces)
 }
 
-pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static> {
+pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Vec<Field> {
     let queue = &hall.repairs;
     let values = [
         ("open", queue.tickets.len().into()),
@@ -92,5 +93,5 @@ pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static>
         ("boards", queue.spares(Part::Board).into()),
         ("disks", queue.spares(Part::Disk).into()),
     ];
-    line(context, [(context.locale.with("hall-repairs", &values), Meaning::Muted)])
+    fields([(context.locale.with("hall-repairs", &values), Meaning::Muted)])
 }

@@ -141,22 +141,11 @@ impl Drawing<'_> {
     }
 
     fn names(&self, canvas: &mut Canvas<'_>, lifelines: Lifelines, has_second_row: bool) {
-        let (context, origin) = (self.context, &self.diagram.origin);
+        let context = self.context;
         let is_wide = canvas.area.width >= WIDE;
         let text = |whole, short| context.text(if is_wide { whole } else { short });
 
-        let author = match origin.author {
-            Author::Learner => context.text("trace-you"),
-            Author::Scenario => context.text("trace-scenario"),
-        };
-        let program = match origin.cause.actor.split([' ', '/']).next() {
-            Some(program) if !origin.is_fault() => program.to_owned(),
-            _ => context.text("trace-fault"),
-        };
-        let nodes = match self.diagram.nodes.len() {
-            0 | 1 => self.diagram.nodes.first().cloned().unwrap_or_default(),
-            count => context.sentence("trace-nodes", &[("count", &count.to_string())]),
-        };
+        let words::Cast { author, program, nodes } = words::cast(context, self.diagram);
         let api = text("trace-api", "trace-api-short");
         let controllers = text("trace-controllers", "trace-controllers-short");
         let scheduler = text("trace-scheduler", "trace-scheduler-short");
@@ -252,9 +241,8 @@ impl Drawing<'_> {
     /// `below` is the number of rows that are scrolled out at the bottom.
     fn footer(&self, canvas: &mut Canvas<'_>, y: u16, below: usize, hits: &mut HitAreas) {
         let (context, theme) = (self.context, canvas.theme);
-        let refusal = || self.messages.iter().find(|message| message.form == Form::Refused);
-        if let Some(message) = self.selected.map(|index| &self.messages[index]).or_else(refusal) {
-            let sentence = words::sentence(context, &self.diagram.origin, message);
+        let origin = &self.diagram.origin;
+        if let Some(sentence) = words::explanation(context, origin, self.messages, self.selected) {
             return canvas.paragraph(y, SENTENCE_ROWS, &sentence, Ink::Plain);
         }
 

@@ -21,6 +21,9 @@ use podlab_app::pane::trace::digest::Digest;
 use podlab_app::pane::trace::origin::{Author, Origin, Origins};
 use podlab_app::picture::ink::Ink;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::web::board::{Board, Field};
+use podlab_app::web::content::{Content, View};
+use podlab_app::web::messages::Messages;
 use podlab_engine::CauseId;
 
 use super::canvas::Canvas;
@@ -152,5 +155,16 @@ impl Screen for TraceScreen {
             origin_count: shown.origins.len(),
         };
         drawing.paint(&mut canvas, hits);
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let Some(Shown { origins, place, diagram, messages, selected, .. }) = self.shown(context)
+        else {
+            let mut board = Board::default();
+            board.facts([Field::muted(context.text("trace-none"))]);
+            return board.into();
+        };
+        let messages = Messages::of(context, &diagram, &messages, selected, place, origins.len());
+        View::Messages(Box::new(messages)).into()
     }
 }

@@ -34,7 +34,8 @@ pub enum Lane {
     Kubelet,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub enum Form {
     /// From the lane to the API server, which stores it.
     Write,

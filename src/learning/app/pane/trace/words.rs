@@ -4,9 +4,9 @@ use podlab_engine::SimDuration;
 use podlab_explain::WhyLink;
 use podlab_model::{Kind, ObjectKey};
 
-use super::diagram::{Form, Lane, Message};
+use super::diagram::{Diagram, Form, Lane, Message};
 use super::gist::Gist;
-use super::origin::Origin;
+use super::origin::{Author, Origin};
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
 use crate::picture::ink::Ink;
@@ -157,4 +157,40 @@ fn described(context: &Context<'_>, message: &Message) -> Option<String> {
         Some(rest) => format!("The {rest}"),
         None => sentence,
     })
+}
+
+/// The sentence of the selected message, or else of one that was refused.
+pub fn explanation(
+    context: &Context<'_>,
+    origin: &Origin,
+    messages: &[Message],
+    selected: Option<usize>,
+) -> Option<String> {
+    let refusal = || messages.iter().find(|message| message.form == Form::Refused);
+    let message = selected.and_then(|index| messages.get(index)).or_else(refusal)?;
+    Some(sentence(context, origin, message))
+}
+
+/// The names above the lifelines that differ from one diagram to the next.
+pub struct Cast {
+    pub author: String,
+    pub program: String,
+    pub nodes: String,
+}
+
+pub fn cast(context: &Context<'_>, diagram: &Diagram) -> Cast {
+    let origin = &diagram.origin;
+    let author = match origin.author {
+        Author::Learner => context.text("trace-you"),
+        Author::Scenario => context.text("trace-scenario"),
+    };
+    let program = match origin.cause.actor.split([' ', '/']).next() {
+        Some(program) if !origin.is_fault() => program.to_owned(),
+        _ => context.text("trace-fault"),
+    };
+    let nodes = match diagram.nodes.len() {
+        0 | 1 => diagram.nodes.first().cloned().unwrap_or_default(),
+        count => context.sentence("trace-nodes", &[("count", &count.to_string())]),
+    };
+    Cast { author, program, nodes }
 }

@@ -20,13 +20,14 @@ mod workloads;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use podlab_model::ObjectKey;
 use podlab_picture::Picture;
 
 use super::look::Look;
 use super::phrase::Phrase;
 use super::spot::Spot;
 use super::{headline, reading};
-use crate::topology_item::TopologyItem;
+use crate::topology_item::{TopologyItem, TopologyItemExt};
 use parts::{Card, Flow, Grid, Row, Wire};
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -77,6 +78,21 @@ impl Figure {
     /// What a click on the card with this key is about.
     pub fn spot(&self, key: &str) -> Option<&Spot> {
         self.grids.iter().flat_map(Grid::cards).find(|card| card.key == key)?.spot.as_ref()
+    }
+
+    pub fn mark_subjects(&mut self, keys: &[ObjectKey]) {
+        self.cards_of(keys).for_each(|card| card.is_subject = true);
+    }
+
+    pub fn mark_targets(&mut self, keys: &[ObjectKey]) {
+        self.cards_of(keys).for_each(|card| card.is_target = true);
+    }
+
+    fn cards_of(&mut self, keys: &[ObjectKey]) -> impl Iterator<Item = &mut Card> {
+        self.grids.iter_mut().flat_map(Grid::cards_mut).filter(|card| match &card.spot {
+            Some(Spot::Item(item)) => item.key().is_some_and(|key| keys.contains(&key)),
+            _ => false,
+        })
     }
 
     fn mark(&mut self, item: &TopologyItem) {

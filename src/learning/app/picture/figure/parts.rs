@@ -66,6 +66,12 @@ pub(super) struct Card {
     pub(super) is_dashed: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub(super) is_chosen: bool,
+    /// Whether the step is about it, so that it is never folded.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) is_subject: bool,
+    /// Whether the failure that is chosen in the lab would hit it.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) is_target: bool,
     #[serde(rename = "isButton", serialize_with = "is_some", skip_serializing_if = "is_default")]
     #[schemars(with = "bool")]
     pub(super) spot: Option<Spot>,
@@ -206,6 +212,8 @@ impl Card {
             ports: Vec::new(),
             is_dashed: false,
             is_chosen: false,
+            is_subject: false,
+            is_target: false,
             spot: None,
         }
     }

@@ -1,0 +1,46 @@
+// Decides when the room of a lesson is shared anew: at each step, after an answer or a hint, and when the window changes.
+
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { fontsLoaded } from "../picture/measure.ts";
+import { parts } from "../state.ts";
+import { chosen, fitStory, needed, shellAfterGrowth, shellBelow } from "./room.ts";
+import { useSize } from "./use-size.ts";
+
+/** For what takes the place of the story. It may be of any length, so it scrolls. */
+const DOCUMENT_WIDTH = 480;
+
+/** Returns the reference for the element of the lesson. */
+export function useRoom() {
+  const [element, size] = useSize<HTMLDivElement>();
+  const [story, view] = [parts.story.value, parts.side.value?.view];
+  const isExam = Boolean(parts.header.value?.isExam);
+  const figure = view?.kind === "picture" ? view.figure : null;
+  const find = (selector: string) => element.current?.querySelector<HTMLElement>(selector);
+
+  /** A look at the reference, or at an answer of why, is no new step. */
+  const step = useRef("");
+  if (story && !story.back) step.current = story.key;
+  const occasion = [step.current, size.width, size.height, fontsLoaded.value].join();
+  const last = useRef({ story: "", shell: "" });
+
+  useLayoutEffect(() => {
+    const pane = find("#story");
+    if (!element.current || !pane || !story) return;
+    const kept = last.current.story === occasion ? needed.story.peek() : 0;
+    last.current.story = occasion;
+    const isFitted = !story.back && !isExam;
+    fitStory(element.current, pane, Math.max(kept, isFitted ? 0 : DOCUMENT_WIDTH), isFitted);
+  }, [occasion, story?.key, story?.nodes.length, chosen.story.value]);
+
+  useLayoutEffect(() => {
+    const [side, shell] = [find(".side"), find(".shell")];
+    if (!side?.offsetHeight || !shell) return;
+    const room = { width: side.offsetWidth, height: side.offsetHeight + shell.offsetHeight, isLab: Boolean(find(".lab")) };
+    const now = [occasion, room.width, room.isLab, figure === null].join();
+    if (last.current.shell !== now) needed.shell.value = shellBelow(figure, room, isExam);
+    else if (figure && !isExam) needed.shell.value = shellAfterGrowth(needed.shell.peek(), figure, room);
+    last.current.shell = now;
+  }, [occasion, view, story?.key]);
+
+  return element;
+}

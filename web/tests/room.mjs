@@ -1,0 +1,20 @@
+// What is in sight on the page of a lesson.
+
+export const LAPTOP = { viewport: { width: 1280, height: 720 }, colorScheme: "light", serviceWorkers: "block" };
+
+/** It runs in the page, once the panes have been shared and the picture has followed. */
+export async function measureSight() {
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+  const isWithin = (inner, outer) => {
+    const [it, pane] = [inner.getBoundingClientRect(), outer.getBoundingClientRect()];
+    return it.top >= pane.top - 1 && it.bottom <= pane.bottom + 1;
+  };
+  const [story, picture] = [document.querySelector("#story"), document.querySelector(".picture")];
+  const questions = [...story.querySelectorAll(".question:has(button.choice)")];
+  return {
+    isStoryWhole: story.scrollHeight <= story.clientHeight,
+    isQuestionWhole: questions.length <= 1 && questions.every((question) => isWithin(question, story)),
+    isPictureWhole: !picture || (!picture.matches(".scrolls") && isWithin(picture.querySelector(".layers"), picture)),
+    cards: [...document.querySelectorAll(".card[data-key]")].map((card) => card.dataset.key),
+  };
+}
