@@ -35,7 +35,7 @@ let opening: Request["type"] | null = null;
 /** The lesson to go on with after a crash. */
 let recoverable: string | null = null;
 let crashes = { count: 0, at: 0 };
-/** What was said of the last crash, once the page has recovered. It goes when the learner moves on. */
+/** What was said of the last crash. It goes when the learner moves on. */
 let crashNotice: string | null = null;
 let hasWarnedOfStorage = false;
 /** Home does not need the module, so its download is shown only once somebody waits for it. */
@@ -116,7 +116,7 @@ function onResponse(request: Request, response: Response) {
   for (const [path, contents] of Object.entries(response.saved)) downloadBytes(path, contents);
 
   const hasMoved = response.lesson !== (previous?.lesson ?? null) || previous?.isViewing;
-  if (hasMoved && notice.value === crashNotice && response.lesson !== recoverable) notice.value = null;
+  if (!isClass && hasMoved && notice.value === crashNotice && response.lesson !== recoverable) notice.value = null;
   if (!isClass && !response.isViewing && hasMoved) {
     store("lesson", response.lesson);
     if (response.lesson !== null) store("last-lesson", response.lesson);
@@ -269,7 +269,7 @@ async function onCrash(kind: CrashKind, detail: string) {
 
   // Going on from an earlier instant replaces the stored attempt with a shorter one. The first rewind has the whole.
   if (!isClass && attempt !== null && crashes.count === 1) keep("crashed-attempt", attempt);
-  crashNotice = null;
+  crashNotice = notice.value;
   const restart = async () => {
     await startSimulation();
     // Without the saved inputs a seat gets what the server has, which may be a lesson that the teacher has sent anew.
@@ -278,7 +278,6 @@ async function onCrash(kind: CrashKind, detail: string) {
     else if (name !== null && goesOn) await resume(name, REWIND_SECONDS[crashes.count]);
     else if (name !== null && attempt !== null) setAside(attemptKey(name));
     await connectView();
-    crashNotice = notice.value;
   };
   started = restart();
 }

@@ -91,6 +91,20 @@ test("home moves before the module is there, within half a megabyte, and a click
     await page.locator(".showcase .ground.dead").waitFor();
   }));
 
+test("a returning visitor sees the course before the module, which is downloaded once although no HTTP cache keeps it", () =>
+  visit({}, async ({ page, faults, url, sees }) => {
+    await page.addInitScript(() => localStorage.setItem("podlab:last-lesson", "first-pod"));
+    let downloads = 0;
+    faults.set(MODULE.name, async (response) => {
+      downloads++;
+      await sees("Keep data when its Pod goes");
+      response.writeHead(200, { "Cache-Control": "no-store" }).end(readFromSite(MODULE.name));
+    });
+    await page.goto(url);
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    assert.equal(downloads, 1);
+  }));
+
 test("without the module the attempt stays as it is, and goes on once the module can be fetched", () =>
   visit({ serviceWorkers: "block" }, async ({ page, faults, problems, url, sees, enter }) => {
     await page.goto(`${url}#first-pod`);
@@ -331,6 +345,10 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     }
     await page.locator("#loading").waitFor({ state: "hidden" });
     await sees("Hello <img");
+
+    await page.goto(`${url}#first-pod`);
+    await sees("step 1 of 6");
+    await notice.waitFor({ state: "hidden" });
   }));
 
 test("after a panic or a lack of memory the page says so and goes on from the inputs", () =>

@@ -6,7 +6,7 @@ const cardsOf = (row: Row) => [...row.left, ...(row.cells?.flat() ?? []), ...(ro
 const isWorkload = (row: Row) => row.left[0]?.shape === "label" && row.left[0].icon !== "disk" && !row.isBand;
 
 export const isTroubled = ({ ink, shape }: Card) => shape !== "hole" && (ink === "bad" || ink === "busy" || ink === "alarm");
-export const isPointedOut = (card: Card) => card.isSubject || card.isTarget || card.isChosen;
+export const isPointedOut = (card: Card) => card.isSubject || card.isTarget || card.isChosen || card.ink === "yours";
 
 /** The grid whose lanes are the nodes. */
 export const mainGrid = (figure: Figure) => figure.grids.findLast((grid) => grid.heads[0]?.shape === "label");
