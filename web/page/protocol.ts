@@ -26,7 +26,7 @@ export type BoardBlock =
   | { kind: "heading"; text: string }
   | { kind: "facts"; fields: Field[] }
   | { kind: "buttons"; buttons: Button[] }
-  | { kind: "table"; cursor: number | null; heads: string[]; rows: Field[][] }
+  | { kind: "table"; cursor: number | null; first: number; heads: string[]; rows: Field[][] }
   | { kind: "tiles"; columns: number; cursor: number; tiles: Tile[] }
   | { kind: "timeLines"; end: string; lines: TimeLine[] };
 

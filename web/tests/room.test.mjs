@@ -80,12 +80,12 @@ test("Messages, the hall and the views that lessons name are drawn without termi
     await page.goto(`${url}#sandbox`);
     await click("Messages");
     await enter("kubectl delete $(kubectl get pods -o name | head -1)");
-    await page.locator(".arrow", { hasText: "bind it to" }).click();
+    await page.locator(".arrow.of-scheduler", { hasText: "bind it to" }).click();
     await page.locator(".arrow[aria-current=true]").waitFor();
     await picture("view-messages");
     await assertAccessible(page);
 
-    for (const view of ["etcd", "timeline", "storage", "dns", "alerts", "users", "usage", "network", "flows"]) {
+    for (const view of ["etcd", "timeline", "ends", "storage", "dns", "alerts", "users", "usage", "network", "flows"]) {
       await press("Escape");
       await enter(`:${view}`);
       await page.locator(".board").waitFor();

@@ -64,7 +64,7 @@ function field({ text, meaning, hasMark, percents }: Field) {
 const choose = (index: number, cursor: number) => (event: MouseEvent) =>
   act({ do: "row", index, opens: index === cursor }, event);
 
-function Table({ heads, rows, cursor }: Block<"table">) {
+function Table({ heads, rows, cursor, first }: Block<"table">) {
   return (
     <table>
       {heads.length > 0 && (
@@ -78,11 +78,11 @@ function Table({ heads, rows, cursor }: Block<"table">) {
       )}
       <tbody>
         {rows.map((fields, index) => (
-          <tr aria-current={index === cursor}>
+          <tr aria-current={first + index === cursor}>
             {fields.map((it, column) => (
               <td>
                 {cursor !== null && column === 0 ? (
-                  <button type="button" onClick={choose(index, cursor)}>
+                  <button type="button" onClick={choose(first + index, cursor)}>
                     {field(it)}
                   </button>
                 ) : (

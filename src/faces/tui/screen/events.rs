@@ -6,6 +6,8 @@ use ratatui::layout::Rect;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::web::board::{Board, BoardBlock, Field, ROWS_MAX};
+use podlab_app::web::content::Content;
 use podlab_app::wording::status;
 use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
@@ -19,6 +21,14 @@ use crate::screen_context::ScreenContext;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 
+const CAPTIONS: [&str; 6] = [
+    "events-time",
+    "events-reason",
+    "events-object",
+    "events-count",
+    "events-from",
+    "events-message",
+];
 /// The index of the column with the source of an event.
 const SOURCE: usize = 4;
 /// Narrower screens leave that column out.
@@ -47,7 +57,7 @@ impl Events {
         events
     }
 
-    fn row(context: &ScreenContext<'_>, event: &Event) -> Vec<Cell> {
+    fn row(context: &ScreenContext<'_>, event: &Event) -> Vec<Field> {
         let meaning = status::event_meaning(event);
         let about = involved_object(event).map(|key| key.to_string()).unwrap_or_default();
         let count = match event.count {
@@ -66,12 +76,12 @@ impl Events {
         let source = source.or_else(|| event.reporting_component.clone()).unwrap_or_default();
 
         vec![
-            (context.clock(seen_at(context, event)), context.style(Meaning::Muted)),
-            (format!("{} {reason}", context.theme.symbol(meaning)), context.style(meaning)),
-            (about, context.style(Meaning::Text)),
-            (count, context.style(Meaning::Busy)),
-            (source, context.style(Meaning::Muted)),
-            (message.replace('\n', " "), context.style(Meaning::Text)),
+            Field::muted(context.clock(seen_at(context, event))),
+            Field::marked(reason, meaning),
+            Field::plain(about),
+            Field::new(count, Meaning::Busy),
+            Field::muted(source),
+            Field::plain(message.replace('\n', " ")),
         ]
     }
 }
@@ -181,18 +191,15 @@ impl Screen for Events {
 
         let height = usize::from(inside.height).saturating_sub(1);
         let first = scroll::first(cursor, events.len(), height);
-        let mut rows: Vec<Vec<Cell>> =
-            events.iter().skip(first).take(height).map(|event| Self::row(context, event)).collect();
+        let cell = |field: &Field| (context.words_of(field), context.style(field.meaning));
+        let mut rows: Vec<Vec<Cell>> = events
+            .iter()
+            .skip(first)
+            .take(height)
+            .map(|event| Self::row(context, event).iter().map(cell).collect())
+            .collect();
 
-        let captions = [
-            "events-time",
-            "events-reason",
-            "events-object",
-            "events-count",
-            "events-from",
-            "events-message",
-        ];
-        let mut captions: Vec<String> = captions.iter().map(|id| context.text(id)).collect();
+        let mut captions: Vec<String> = CAPTIONS.iter().map(|id| context.text(id)).collect();
         if inside.width < WITH_SOURCE_MIN {
             captions.remove(SOURCE);
             for row in &mut rows {
@@ -213,5 +220,34 @@ impl Screen for Events {
             let id = if self.filter.is_empty() { "events-none" } else { "filter-no-match" };
             pane::placeholder(buffer, inside, context.theme, &context.text(id));
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let events = self.events(context);
+        let mut board = Board::default();
+        board.facts((!self.filter.is_empty()).then(|| Field::muted(format!("/{}", self.filter))));
+        let Some(last) = events.len().checked_sub(1) else {
+            let id = if self.filter.is_empty() { "events-none" } else { "filter-no-match" };
+            board.facts([Field::muted(context.text(id))]);
+            return board.into();
+        };
+
+        let cursor = self.cursor.unwrap_or(last).min(last);
+        let first = scroll::first(cursor, events.len(), ROWS_MAX);
+        let rows = events.iter().skip(first).take(ROWS_MAX).map(|event| {
+            let mut row = Self::row(context, event);
+            row.remove(SOURCE);
+            row
+        });
+        let mut heads = Vec::from(CAPTIONS.map(|id| context.text(id)));
+        heads.remove(SOURCE);
+
+        board.blocks.push(BoardBlock::Table {
+            heads,
+            rows: rows.collect(),
+            cursor: Some(cursor),
+            first,
+        });
+        board.into()
     }
 }

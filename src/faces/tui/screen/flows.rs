@@ -60,7 +60,7 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> BoardBlock
         let meaning = if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text };
         rows.push(cells.map(|text| Field::new(text, meaning)).into());
     }
-    BoardBlock::Table { heads, rows, cursor: None }
+    BoardBlock::Table { heads, rows, cursor: None, first: 0 }
 }
 
 /// The users of the API server: those with rejected requests first, then by seat time.
@@ -85,7 +85,7 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> BoardBlock 
         let meaning = if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text };
         rows.push(cells.map(|text| Field::new(text, meaning)).into());
     }
-    BoardBlock::Table { heads, rows, cursor: None }
+    BoardBlock::Table { heads, rows, cursor: None, first: 0 }
 }
 
 fn board(context: &ScreenContext<'_>) -> Board {

@@ -34,6 +34,8 @@ pub enum BoardBlock {
         heads: Vec<String>,
         rows: Vec<Vec<Field>>,
         cursor: Option<usize>,
+        /// The index of its first row, if earlier ones are left out.
+        first: usize,
     },
     Tiles {
         columns: usize,
@@ -120,7 +122,12 @@ impl Board {
     }
 
     pub fn table(&mut self, heads: Vec<String>, rows: Vec<Vec<Field>>, cursor: Option<usize>) {
-        self.blocks.extend((!rows.is_empty()).then_some(BoardBlock::Table { heads, rows, cursor }));
+        self.blocks.extend((!rows.is_empty()).then_some(BoardBlock::Table {
+            heads,
+            rows,
+            cursor,
+            first: 0,
+        }));
     }
 
     /// A table without heads, in which nothing can be chosen.

@@ -309,7 +309,10 @@ impl Diagram {
     fn lane_of(&self, cause: &Cause) -> Lane {
         match Actor::named(&cause.actor) {
             Actor::Kubelet { .. } => Lane::Kubelet,
-            Actor::Other(name) if name.ends_with("scheduler") => Lane::Scheduler,
+            // With several masters, the name of the machine follows.
+            Actor::Other(name) if name.split(' ').any(|word| word.ends_with("scheduler")) => {
+                Lane::Scheduler
+            }
             Actor::Other(_) if cause.actor != self.origin.cause.actor => Lane::Controllers,
             _ => Lane::Origin,
         }
