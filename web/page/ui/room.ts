@@ -53,6 +53,9 @@ export function shellAfterGrowth(shell: number, figure: Figure, room: Room) {
   return fits ? shell : Math.min(shell, shellBelow(figure, room, false));
 }
 
+/** There the picture may be folded, and drawn a fifth smaller. */
+export const pictureOnPhone = (figure: Figure, width: number) => 0.8 * neededHeight(figure, width / 0.8, "folded") + NEWS_HEIGHT;
+
 function leastShell(figure: Figure | null, { width, height, isLab }: Room) {
   const usual = Math.max(SHELL.least, Math.round(height / 4));
   const isCrowded = figure && neededHeight(figure, width, "folded") + NEWS_HEIGHT + usual > height;

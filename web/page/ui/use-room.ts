@@ -3,11 +3,13 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { fontsLoaded } from "../picture/measure.ts";
 import { parts } from "../state.ts";
-import { chosen, fitStory, needed, shellAfterGrowth, shellBelow } from "./room.ts";
+import { chosen, fitStory, needed, pictureOnPhone, shellAfterGrowth, shellBelow } from "./room.ts";
 import { useSize } from "./use-size.ts";
 
 /** For what takes the place of the story. It may be of any length, so it scrolls. */
-const DOCUMENT_WIDTH = 480;
+const DOCUMENT_WIDTH = 500;
+/** As in styles/phone.css. */
+const isPhone = matchMedia("(max-width: 760px)");
 
 /** Returns the reference for the element of the lesson. */
 export function useRoom() {
@@ -21,7 +23,7 @@ export function useRoom() {
   const step = useRef("");
   if (story && !story.back) step.current = story.key;
   const occasion = [step.current, size.width, size.height, fontsLoaded.value].join();
-  const last = useRef({ story: "", shell: "" });
+  const last = useRef({ story: "", shell: "", phone: "", picture: 0 });
 
   useLayoutEffect(() => {
     const pane = find("#story");
@@ -40,6 +42,15 @@ export function useRoom() {
     if (last.current.shell !== now) needed.shell.value = shellBelow(figure, room, isExam);
     else if (figure && !isExam) needed.shell.value = shellAfterGrowth(needed.shell.peek(), figure, room);
     last.current.shell = now;
+  }, [occasion, view, story?.key]);
+
+  // On a phone the picture takes its room from the story, and gives it back only to the next document.
+  useLayoutEffect(() => {
+    const now = [occasion, story?.key].join();
+    const kept = last.current.phone === now ? last.current.picture : 0;
+    const picture = figure && !isExam && isPhone.matches ? Math.max(kept, pictureOnPhone(figure, innerWidth)) : kept;
+    Object.assign(last.current, { phone: now, picture });
+    element.current?.style.setProperty("--picture", `${picture}px`);
   }, [occasion, view, story?.key]);
 
   return element;
