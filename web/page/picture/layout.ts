@@ -50,7 +50,7 @@ function waysOf(figure: Figure): Way[] {
     ...[Airy, Plain, Tight, Lean].map((density) => ({ density, folded: [], scale: 1 })),
     ...groups.map((_, last) => ({ density: Lean, folded: groups.slice(0, last + 1), scale: 1 })),
     ...[0.93, 0.86].map((scale) => ({ density: Lean, folded: groups, scale })),
-    ...[1, 0.93, 0.86, 0.8, 0.75].map((scale) => ({ density: Marks, folded: groups, scale })),
+    ...[1, 0.93, 0.86, 0.8, 0.75, 0.7].map((scale) => ({ density: Marks, folded: groups, scale })),
   ];
 }
 
@@ -156,8 +156,9 @@ class Pen {
       });
       this.y += this.#gap;
     }
+    const padding = row.isBand && this.#density < Density.Lean ? 4 : 0;
     const bandTop = this.y;
-    this.y += this.#headroom([...row.left, ...inLanes]) + (row.isBand ? 4 : 0);
+    this.y += this.#headroom([...row.left, ...inLanes]) + padding;
 
     const firstPlaced = this.cards.length;
     const ends = [this.#stack(row.left, { x: margin, y: this.y, width: left }, "left")];
@@ -180,7 +181,7 @@ class Pen {
       ends.push(this.#stack(row.across, { x: first + inset, y, width: across - 2 * inset }, "across"));
     }
 
-    this.y = Math.max(...ends) + (row.isBand ? 4 : 0);
+    this.y = Math.max(...ends) + padding;
     if (row.isBand) {
       this.grounds.push({
         key: `band ${key}`,
