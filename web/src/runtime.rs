@@ -283,7 +283,9 @@ impl Runtime {
     }
 
     fn open(&mut self, name: &str, at: Option<String>) -> Result<(), String> {
-        let mut attempt = Attempt::new(self.app.lesson_list().find(name)?, START.seed);
+        let lessons = self.app.lesson_list();
+        let scenario = lessons.find(name)?.in_size(lessons.size).map_err(|it| it.to_string())?;
+        let mut attempt = Attempt::new(scenario, START.seed);
         if let Some(text) = at {
             let at = SimDuration::parse(&text).filter(|at| *at <= LINK_TIME_MAX);
             attempt.pause_at(at.ok_or(format!(

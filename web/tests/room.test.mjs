@@ -95,6 +95,7 @@ test("Messages, the hall and the views that lessons name are drawn without termi
     }
 
     await page.goto(`${url}#rack-117`);
+    await sees("12 running");
     const rack = page.locator(".tiles button").nth(1);
     await rack.click();
     await click("Health");
