@@ -346,6 +346,9 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     await page.locator("#loading").waitFor({ state: "hidden" });
     await sees("Hello <img");
 
+    // The lesson has been replayed once its clock moves again.
+    const clock = page.locator(".clock b");
+    await clock.filter({ hasNotText: await clock.innerText() }).waitFor();
     await page.goto(`${url}#first-pod`);
     await sees("step 1 of 6");
     await notice.waitFor({ state: "hidden" });

@@ -19,13 +19,14 @@ use podlab_scenario::course::Course;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 
 use super::learner::{Learner, Look};
+use super::web_steps::Screens;
 use super::{LARGE, SMALL, suggestions, web_page};
 use crate::screen::topology::scene::{Scene, Steadiness};
 use crate::theme::{Colours, Theme};
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.
-pub(super) fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
+fn play(scenario: &Arc<Scenario>, look: &mut Look<'_>) {
     let mut learner = Learner::of(scenario.in_size(Size::Small).unwrap(), LARGE);
     // A timeline may create the subject of the first step.
     learner.wait(SimDuration::from_secs(2));
@@ -144,6 +145,7 @@ fn draw_all(part: usize, parts: usize) {
     let stride = if option_env!("PODLAB_GATE").is_some() { parts } else { parts * 10 };
     let mut found = Vec::new();
     let mut sights = FirstSights::default();
+    let mut on_laptop = Screens::with_site();
 
     for scenario in catalog::all().unwrap().iter().skip(part).step_by(stride) {
         let mut steps = std::collections::BTreeSet::new();
@@ -152,6 +154,9 @@ fn draw_all(part: usize, parts: usize) {
                 sights.add(learner);
             }
             found.extend(super::subject::flaws(learner));
+            if let Some(screens) = &mut on_laptop {
+                screens.add(learner);
+            }
             if command.is_none() {
                 found.extend(suggestions::dead_end(learner.session()));
                 let on_page = web_page::flaws(&mut learner.app).into_iter();
@@ -183,6 +188,9 @@ fn draw_all(part: usize, parts: usize) {
         found.push(format!("of {count} steps, these scroll: {scrolling:?}"));
     }
     assert!(found.is_empty(), "{} flaws\n{}", found.len(), found[..found.len().min(20)].join("\n"));
+    if let Some(screens) = on_laptop {
+        screens.assert_they_fit();
+    }
 }
 
 #[test]

@@ -1,49 +1,51 @@
-//! Every step of the core lessons on a laptop's page. They are played here, which is many times
-//! faster than in a browser, and `web/tests/steps.test.mjs` lays out what the page would be sent.
+//! The steps of the core lessons on a laptop's page. `every_step` plays them, many times faster
+//! than a browser would, and `web/tests/steps.test.mjs` lays out what the page would be sent.
 
 use std::io::Write;
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
-use podlab_scenario::catalog;
+use podlab_app::symbols::Glyphs;
+use podlab_scenario::Language;
 use podlab_scenario::course::Course;
 
-use super::every_step;
+use super::learner::Learner;
 use crate::app::web::{Occasion, Page};
 
-/// The page at the beginning of each step, and after each command.
-fn screens_of(name: &str) -> Vec<Value> {
-    let mut screens = Vec::new();
-    every_step::play(&catalog::find(name).unwrap().unwrap(), &mut |learner, command| {
+pub(super) struct Screens(Vec<Value>);
+
+impl Screens {
+    /// `None` unless `PODLAB_SITE` names a site, as it does in the gate.
+    #[expect(clippy::disallowed_methods, reason = "the site is no part of the simulation")]
+    pub(super) fn with_site() -> Option<Self> {
+        std::env::var_os("PODLAB_SITE").map(|_| Self(Vec::new()))
+    }
+
+    pub(super) fn add(&mut self, learner: &mut Learner) {
         let lesson = learner.session().lesson();
-        if lesson.is_finished() {
+        let (name, step) = (lesson.scenario().name().to_owned(), lesson.shown() + 1);
+        let is_core = Course::get().chapters.iter().any(|it| it.lessons.contains(&name));
+        if !is_core || lesson.is_finished() {
             return;
         }
 
-        let step = lesson.shown() + 1;
-        let mut page = Page::open(&mut learner.app);
-        let changes = page.update(&mut learner.app, Occasion::Other);
-        page.close(&mut learner.app);
-        screens.push(json!({"lesson": name, "step": step, "command": command, "changes": changes}));
-    });
-    screens
-}
+        let app = &mut learner.app;
+        app.set_language(Language::English);
+        app.ui.theme.glyphs = Glyphs::Unicode;
+        let mut page = Page::open(app);
+        let changes = page.update(app, Occasion::Other);
+        page.close(app);
+        self.0.push(json!({"lesson": name, "step": step, "changes": changes}));
+    }
 
-#[test]
-fn every_step_of_the_core_lessons_fits_the_page_of_a_laptop() {
-    // The gate builds a site.
-    #[expect(clippy::disallowed_methods, reason = "the site is no part of the simulation")]
-    let Some(site) = std::env::var_os("PODLAB_SITE") else {
-        assert_eq!(option_env!("PODLAB_GATE"), None, "the gate has to set PODLAB_SITE");
-        return;
-    };
-    let lessons = Course::get().chapters.iter().flat_map(|chapter| &chapter.lessons);
-    let screens = Value::from_iter(lessons.flat_map(|name| screens_of(name)));
+    pub(super) fn assert_they_fit(self) {
+        let mut node = Command::new("node");
+        node.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.."));
+        let mut node = node.arg("web/tests/steps.test.mjs").stdin(Stdio::piped()).spawn().unwrap();
 
-    let mut node = Command::new("node");
-    node.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).env("PODLAB_SITE", site);
-    let mut node = node.arg("web/tests/steps.test.mjs").stdin(Stdio::piped()).spawn().unwrap();
-    node.stdin.take().unwrap().write_all(screens.to_string().as_bytes()).unwrap();
-    assert!(node.wait().unwrap().success());
+        node.stdin.take().unwrap().write_all(Value::from(self.0).to_string().as_bytes()).unwrap();
+        assert!(node.wait().unwrap().success(), "a step does not fit the page");
+    }
 }

@@ -78,7 +78,7 @@ impl Messages {
             context.locale.with("trace-routine", &[("count", diagram.routine_count.into())]);
         Self {
             title: match origin.author {
-                Author::Learner => title,
+                Author::Learner => format!("◆ {title}"),
                 Author::Scenario => context.sentence("trace-of-scenario", &[("what", &title)]),
             },
             place: format!("{}/{count}", place + 1),
