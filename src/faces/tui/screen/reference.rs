@@ -166,7 +166,7 @@ impl Screen for ReferenceScreen {
                 reader.pass_over(entry);
                 reader.read(&reference::entry(entry, context.locale))
             }
-            None => reader.read(&reference::index(context.session()?.lesson(), context.locale)),
+            None => reader.read(&reference::searched_index(context, context.session()?.lesson())),
         };
 
         // The example is copied without the numbers of its notes.
