@@ -41,7 +41,12 @@ export function routeWires(wires: Wire[], { cards, density }: Layout): Route[] {
   return wires.flatMap((wire) => {
     const [from, to] = [byKey.get(wire.from), byKey.get(wire.to)];
     // A mark is too small for a wire of its own, so those of a lane share the wire of the first.
-    if (!from || !to || (to.dot && cards.some((it) => it.dot && it.y === to.y && it.x < to.x && to.x - it.x < 30))) return [];
+    if (
+      !from ||
+      !to ||
+      (to.dot && cards.some((it) => it.dot && it.card.shape !== "hole" && it.y === to.y && it.x < to.x && to.x - it.x < 30))
+    )
+      return [];
 
     const x = entry(to);
     const isSolid = (it: PlacedCard) => it.column !== "head" && it.column !== "across" && it.card.shape !== "hole";

@@ -6,6 +6,7 @@ import type { LabBlock, Node, Sentence } from "../protocol.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, isTouch } from "./action.tsx";
 import { Icon } from "./icon.tsx";
+import { unbroken } from "./runs.tsx";
 
 type Block<Kind> = Extract<LabBlock, { kind: Kind }>;
 
@@ -17,7 +18,8 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
   useLayoutEffect(() => {
     const shown = element.current?.children;
     const isChange = (block?: LabBlock) => block?.kind === "manifest" || block?.kind === "commands";
-    const last = chosen < 0 ? blocks.length - 1 : chosen + Number(isChange(blocks[chosen + 1]));
+    // A sentence may stand between a protection and its change.
+    const last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
@@ -93,7 +95,7 @@ function show(block: LabBlock) {
       // Its counts change many times a second, which a screen reader must not read out.
       return <p aria-live="off">{block.sentences.map(sentence)}</p>;
     case "commands":
-      return <pre tabIndex={0}>{block.lines.map((line) => `$ ${line}`).join("\n")}</pre>;
+      return <pre tabIndex={0}>{unbroken(block.lines.map((line) => `$ ${line}`).join("\n"))}</pre>;
     case "manifest":
       return (
         <pre class="added" tabIndex={0}>

@@ -10,14 +10,12 @@ import { Action, act, focusShell, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
 import { Lab } from "./lab.tsx";
 import { placeBelow } from "./popover.ts";
-import { Lines } from "./runs.tsx";
+import { Lines, unbroken } from "./runs.tsx";
 
 type Term = Extract<Node, { kind: "term" }>;
 type Fold = Extract<Node, { kind: "fold" }>;
 type Question = Extract<Node, { kind: "question" }>;
 
-/** A longer word of code may be wider than the story. */
-const UNBROKEN_MAX = 28;
 const COPIED_MILLIS = 2000;
 /** Above longer lines, the button of a listing has a row of its own. */
 const BESIDE_BUTTON_MAX = 24;
@@ -46,7 +44,7 @@ function show(node: Exclude<Node, string>) {
   switch (node.kind) {
     case "element": {
       if (node.tag === "code" && node.children.every((it) => typeof it === "string"))
-        return <Code code={node.children.join("")} />;
+        return <code>{unbroken(node.children.join(""))}</code>;
       const element = h(node.tag, null, node.children.length > 0 ? <Markup nodes={node.children} /> : undefined);
       return node.tag === "table" ? (
         <div class="table" tabIndex={0}>
@@ -123,13 +121,6 @@ function show(node: Exclude<Node, string>) {
   }
 }
 
-/** It wraps between its words, and not after a hyphen. */
-function Code({ code }: { code: string }) {
-  const keep = (word: string) =>
-    word.includes("-") && word.length <= UNBROKEN_MAX ? <span class="together">{word}</span> : word;
-  return <code>{code.split(/( )/).map(keep)}</code>;
-}
-
 function ReferenceSearch({ words }: { words: string }) {
   return (
     <input
@@ -191,7 +182,7 @@ function InlineAction({ button: { label, keys, command } }: { button: Button }) 
           <span class="on-touch">{label}</span>
         </>
       ) : (
-        <Code code={label} />
+        <code>{unbroken(label)}</code>
       )}
     </span>
   );

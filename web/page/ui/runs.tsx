@@ -67,3 +67,12 @@ export function Lines({ lines }: { lines: Run[][] }) {
     </>
   );
 }
+
+/** A longer word of code may be wider than the story. */
+const UNBROKEN_MAX = 28;
+
+/** Code that wraps between its words, and not after a hyphen. */
+export function unbroken(code: string) {
+  const isKept = (word: string) => word.includes("-") && word.length <= UNBROKEN_MAX;
+  return code.split(/(\s)/).map((word) => (isKept(word) ? <span class="together">{word}</span> : word));
+}
