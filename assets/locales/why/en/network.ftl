@@ -267,6 +267,7 @@ load-loses = The client { $name } has lost { $lost } of its last { $requests } r
     }.
 load-waits = The requests of the client { $name } for { $url } will not get through.
 load-lost-earlier = It has lost { $lost } of its requests in total, the last one { $ago } ago.
+visitors-are-forbidden = { $object } counts as ready, but the last request was answered with 403 Forbidden.
 load-not-now = A request that is sent at this moment gets through.
 load-keeps-connections = It keeps { $connections } connections open. A Service balances connections, not requests, so all requests on one connection go to the same Pod.
 load-pod-left = Requests were lost while { $pod } left { $service }. { $outcome ->

@@ -173,6 +173,8 @@ container-is-retried = The container { $container } could not be created ({ $mes
 post-start-fails = The kubelet kills the container { $container }, because its postStart hook fails: { $message }
 post-start-runs = The postStart hook of { $container } has been running for { $time }. The container counts as started only when it ends.
 run-as-user = Run it as user { $user }. The image has to work without root.
+folder-over-file = The container { $container } cannot start: the volume { $volume } is a folder, and it is mounted at { $path }, which is a file of the image.
+mount-one-file = Mount only one file of the volume, by naming it in subPath.
 use-sub-path = Mount the subPath { $path }.
 install-profile = Install the profile on every node that may run the Pod, or correct its name.
 correct-hook = Correct the hook, so that it ends soon and with success.
@@ -373,6 +375,7 @@ pod-ignores-signal = The Pod was deleted, but "{ $command }" { $why ->
     [waits] waits for a command to end before it handles { $signal }
    *[ignored] ignores { $signal }
   }. It gets SIGKILL in { $left }.
+pod-handle-signal = Let the program end on SIGTERM. In a shell script, start it with exec, or set a trap and wait with "sleep 1 & wait". Until then, every stop takes the whole grace period.
 pod-shuts-down = The Pod was deleted, and { $container } has not ended yet. It gets SIGKILL in { $left } at the latest.
 pod-network-not-removed = The Pod was deleted and its containers have ended, but the network plugin of { $node } cannot remove its network.
 pod-awaits-job-controller = The Pod was deleted, and stays until the Job controller has counted it.

@@ -154,6 +154,10 @@ request-eviction-blocked = { $budget } does not allow the eviction of { $pod }.
 command-failed = "{ $line }" has failed.
 command-error = { $program } itself reports: { $error }
 command-bad-line = Line { $line } of { $file } is: { $text }
+command-correct-file = Correct the manifest, and run the command again.
+command-reports = The command reports: { $error }
+command-no-kubeconfig = kubectl has found no kubeconfig where it ran, so it tried localhost:8080, where no API server listens.
+command-use-kubeconfig = Run kubectl on the workstation, or name a file with --kubeconfig.
 command-near-file = There is a file { $file }.
 command-correct-yaml = { $has_tab ->
     [yes] Indent the file with spaces. YAML allows no tabs there.

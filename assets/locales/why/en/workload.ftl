@@ -6,6 +6,7 @@ workload-ready = { $object } has { $ready ->
         [one] its 1 Pod
        *[other] all its { $ready } Pods
     } ready.
+workload-only-looks-ready = Every Pod of { $object } counts as ready, but not all is well in them.
 workload-short = { $object } has { $ready } of { $wanted ->
         [one] 1 Pod
        *[other] { $wanted } Pods

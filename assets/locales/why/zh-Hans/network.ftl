@@ -218,6 +218,7 @@ load-loses = 客户端 { $name } 最近对 { $url } 的 { $requests } 个请求�
     }。
 load-waits = 客户端 { $name } 对 { $url } 的请求无法送达。
 load-lost-earlier = 它总共失败了 { $lost } 个请求，最后一个在 { $ago } 前。
+visitors-are-forbidden = { $object } 算作就绪，但最近一次请求得到的是 403 Forbidden。
 load-not-now = 此刻发出的请求可以成功。
 load-keeps-connections = 它保持着 { $connections } 条连接。Service 分配的是连接而不是请求，所以同一条连接上的请求都会发往同一个 Pod。
 load-pod-left = 请求是在 { $pod } 离开 { $service } 时失败的。{ $outcome ->

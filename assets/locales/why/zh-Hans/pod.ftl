@@ -144,6 +144,8 @@ container-is-retried = 之前无法创建容器 { $container }（{ $message }）
 post-start-fails = kubelet 终止了容器 { $container }，因为它的 postStart 钩子失败了：{ $message }
 post-start-runs = { $container } 的 postStart 钩子已经运行了 { $time }。它结束之后，容器才算启动。
 run-as-user = 以用户 { $user } 运行。镜像必须不靠 root 也能工作。
+folder-over-file = 容器 { $container } 无法启动：卷 { $volume } 是目录，却挂载到了镜像中的文件 { $path } 上。
+mount-one-file = 用 subPath 指定文件名，只挂载卷中的一个文件。
 use-sub-path = 改成挂载 subPath { $path }。
 install-profile = 在每个可能运行这个 Pod 的节点上安装该配置文件，或修正它的名称。
 correct-hook = 修正钩子，让它很快就成功结束。
@@ -388,6 +390,7 @@ pod-ignores-signal = Pod 已被删除，但“{ $command }”{ $why ->
     [waits] 要等一个命令结束才会处理 { $signal }
    *[ignored] 忽略了 { $signal }
   }。{ $left } 后会收到 SIGKILL。
+pod-handle-signal = 让程序在收到 SIGTERM 时退出。在 shell 脚本里，用 exec 启动它，或设置 trap 并用“sleep 1 & wait”等待。否则每次停止都要等满宽限期。
 pod-shuts-down = Pod 已被删除，{ $container } 还没结束。最晚 { $left } 后会收到 SIGKILL。
 pod-network-not-removed = Pod 已被删除，容器也结束了，但 { $node } 的网络插件无法移除它的网络。
 pod-awaits-job-controller = Pod 已被删除，要等 Job 控制器把它计入后才会消失。

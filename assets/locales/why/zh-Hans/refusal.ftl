@@ -137,6 +137,10 @@ request-eviction-blocked = { $budget } 不允许驱逐 { $pod }。
 command-failed = “{ $line }”失败了。
 command-error = { $program } 自己报告：{ $error }
 command-bad-line = { $file } 的第 { $line } 行是：{ $text }
+command-correct-file = 改正清单，然后重新运行命令。
+command-reports = 命令报告：{ $error }
+command-no-kubeconfig = kubectl 在运行的地方没有找到 kubeconfig，于是尝试 localhost:8080，但那里没有 API 服务器。
+command-use-kubeconfig = 请在工作站上运行 kubectl，或用 --kubeconfig 指定文件。
 command-near-file = 有一个文件 { $file }。
 command-correct-yaml = { $has_tab ->
     [yes] 请用空格缩进。YAML 不允许在那里使用 tab。

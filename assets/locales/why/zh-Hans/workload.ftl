@@ -1,4 +1,5 @@
 workload-ready = { $object } 的 { $ready } 个 Pod 都已就绪。
+workload-only-looks-ready = { $object } 的 Pod 都算作就绪，但其中有问题。
 workload-short = { $object } 需要 { $wanted } 个 Pod，就绪的有 { $ready } 个。
 workload-surplus = { $object } 有 { $pods } 个 Pod，但只需要 { $wanted } 个。
 workload-zero = { $object } 被缩到 0，所以没有 Pod。

@@ -218,6 +218,7 @@ load-loses = 用戶端 { $name } 最近對 { $url } 的 { $requests } 個請求�
     }。
 load-waits = 用戶端 { $name } 對 { $url } 的請求無法送達。
 load-lost-earlier = 它總共失敗了 { $lost } 個請求，最後一個在 { $ago } 前。
+visitors-are-forbidden = { $object } 算是就緒，但最近一次請求得到的是 403 Forbidden。
 load-not-now = 此刻送出的請求可以成功。
 load-keeps-connections = 它保持著 { $connections } 條連線。Service 分配的是連線而不是請求，所以同一條連線上的請求都會送往同一個 Pod。
 load-pod-left = 請求是在 { $pod } 離開 { $service } 時失敗的。{ $outcome ->

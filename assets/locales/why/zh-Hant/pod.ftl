@@ -144,6 +144,8 @@ container-is-retried = 先前無法建立容器 { $container }（{ $message }）
 post-start-fails = kubelet 終止了容器 { $container }，因為它的 postStart 掛鉤失敗了：{ $message }
 post-start-runs = { $container } 的 postStart 掛鉤已經執行了 { $time }。它結束之後，容器才算啟動。
 run-as-user = 以使用者 { $user } 執行。映像檔必須不靠 root 也能運作。
+folder-over-file = 容器 { $container } 無法啟動：磁碟區 { $volume } 是目錄，卻掛載到了映像檔中的檔案 { $path } 上。
+mount-one-file = 用 subPath 指定檔名，只掛載磁碟區中的一個檔案。
 use-sub-path = 改成掛載 subPath { $path }。
 install-profile = 在每個可能執行這個 Pod 的節點上安裝該設定檔，或修正它的名稱。
 correct-hook = 修正掛鉤，讓它很快就成功結束。
@@ -388,6 +390,7 @@ pod-ignores-signal = Pod 已被刪除，但「{ $command }」{ $why ->
     [waits] 要等一個指令結束才會處理 { $signal }
    *[ignored] 忽略了 { $signal }
   }。{ $left } 後會收到 SIGKILL。
+pod-handle-signal = 讓程式在收到 SIGTERM 時結束。在 shell 指令稿裡，用 exec 啟動它，或設定 trap 並用「sleep 1 & wait」等待。否則每次停止都要等滿寬限期。
 pod-shuts-down = Pod 已被刪除，{ $container } 還沒結束。最晚 { $left } 後會收到 SIGKILL。
 pod-network-not-removed = Pod 已被刪除，容器也結束了，但 { $node } 的網路外掛無法移除它的網路。
 pod-awaits-job-controller = Pod 已被刪除，要等 Job 控制器把它計入後才會消失。

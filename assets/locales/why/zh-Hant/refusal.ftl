@@ -137,6 +137,10 @@ request-eviction-blocked = { $budget } 不允許驅逐 { $pod }。
 command-failed = 「{ $line }」失敗了。
 command-error = { $program } 自己回報：{ $error }
 command-bad-line = { $file } 的第 { $line } 行是：{ $text }
+command-correct-file = 改正 manifest，然後重新執行指令。
+command-reports = 指令回報：{ $error }
+command-no-kubeconfig = kubectl 在執行的地方沒有找到 kubeconfig，於是嘗試 localhost:8080，但那裡沒有 API 伺服器。
+command-use-kubeconfig = 請在工作站上執行 kubectl，或用 --kubeconfig 指定檔案。
 command-near-file = 有一個檔案 { $file }。
 command-correct-yaml = { $has_tab ->
     [yes] 請用空格縮排。YAML 不允許在那裡使用 tab。

@@ -1,4 +1,5 @@
 workload-ready = { $object } 的 { $ready } 個 Pod 都已就緒。
+workload-only-looks-ready = { $object } 的 Pod 都算是就緒，但其中有問題。
 workload-short = { $object } 需要 { $wanted } 個 Pod，就緒的有 { $ready } 個。
 workload-surplus = { $object } 有 { $pods } 個 Pod，但只需要 { $wanted } 個。
 workload-zero = { $object } 被縮到 0，所以沒有 Pod。

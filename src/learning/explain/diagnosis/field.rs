@@ -24,8 +24,7 @@ impl Field {
 
     /// A field inside this one. The name may contain a slash, as the key of a label does.
     pub(super) fn child(&self, name: &str) -> Self {
-        let escaped = name.replace('~', "~0").replace('/', "~1");
-        Self::new(&self.object, format!("{}/{escaped}", self.pointer))
+        Self::new(&self.object, format!("{}/{}", self.pointer, escape(name)))
     }
 
     /// As jq writes it: `.spec.containers[0].image`.
@@ -98,6 +97,10 @@ impl Field {
 
 pub(super) fn is_index(name: &str) -> bool {
     !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+pub(super) fn escape(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
 }
 
 pub(super) fn unescape(name: &str) -> String {

@@ -7,6 +7,7 @@ use podlab_model::{Kind, ObjectKey};
 use serde_json::{Value, json};
 
 use super::field::{Field, is_index, unescape};
+use super::file_edit::Setting;
 use super::lookup::{kubectl, workload_of};
 
 /// The annotation of a mirror Pod, whose spec comes from a file on its node.
@@ -55,32 +56,40 @@ pub(super) fn command(cluster: &Cluster, field: &Field, value: Option<&Value>) -
 }
 
 /// The command that merges fields into the spec of a Pod, in the template of its workload.
-pub(super) fn merge_into_pod(cluster: &Cluster, pod: &ObjectKey, spec: Value) -> Option<String> {
+pub(super) fn merge_into_pod(
+    cluster: &Cluster,
+    pod: &ObjectKey,
+    spec: Value,
+) -> Option<(String, Setting)> {
     let workload = workload_of(cluster, pod);
     let patch = match workload.kind {
         Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet => {
             json!({"spec": {"template": {"spec": spec}}})
         }
         Kind::CronJob => json!({"spec": {"jobTemplate": {"spec": {"template": {"spec": spec}}}}}),
-        Kind::Pod => {
-            let patch = quoted(&json!({"spec": spec}).to_string());
-            let patched = format!("{} -p {patch} --dry-run=client -o yaml", kubectl("patch", pod));
-            return Some(format!("{patched} | kubectl replace --force -f -"));
-        }
+        Kind::Pod => json!({"spec": spec}),
         _ => return None,
     };
     let change = format!("{} -p {}", kubectl("patch", &workload), quoted(&patch.to_string()));
-    Some(with_deletion(change, &workload, pod))
+    let commands = match workload.kind {
+        Kind::Pod => format!("{change} --dry-run=client -o yaml | kubectl replace --force -f -"),
+        _ => with_deletion(change, &workload, pod),
+    };
+    Some((commands, Setting::Patch { object: workload, affected: pod.clone(), patch }))
 }
 
 /// Some controllers do not replace a Pod that is unwell when their template changes.
-fn with_deletion(change: String, changed: &ObjectKey, affected: &ObjectKey) -> String {
+pub(super) fn with_deletion(change: String, changed: &ObjectKey, affected: &ObjectKey) -> String {
     let keeps_pod =
         matches!(changed.kind, Kind::StatefulSet | Kind::ReplicaSet | Kind::ReplicationController);
     if keeps_pod && affected.kind == Kind::Pod {
         return format!("{change}\n{}", kubectl("delete", affected));
     }
     change
+}
+
+pub(super) fn is_immutable(field: &Field, document: Value) -> bool {
+    Edit { field, document, value: None }.is_immutable()
 }
 
 impl Edit<'_> {
@@ -246,7 +255,11 @@ impl Edit<'_> {
 }
 
 /// `None` if there is nothing to remove.
-fn json_patch_operation(document: &Value, pointer: &str, value: Option<&Value>) -> Option<Value> {
+pub(super) fn json_patch_operation(
+    document: &Value,
+    pointer: &str,
+    value: Option<&Value>,
+) -> Option<Value> {
     let exists = document.pointer(pointer).is_some();
     let Some(value) = value else {
         return exists.then(|| json!({"op": "remove", "path": pointer}));

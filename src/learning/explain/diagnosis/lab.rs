@@ -12,7 +12,9 @@ use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
 use podlab_machine::Catalogue;
 
-use super::{Change, Culprit, Message, Outcome, Root, Subject, TEXTS, Texts, Trial, Value};
+use super::{
+    Change, Culprit, Message, Outcome, RemedyExt, Root, Subject, TEXTS, Texts, Trial, Value,
+};
 
 type Bundle = FluentBundle<FluentResource>;
 
@@ -150,7 +152,7 @@ impl Lab {
 
     /// The diagnosis, with the trial of each remedy.
     pub(super) fn why_of(&self, subject: &Subject) -> String {
-        let diagnosis = super::diagnose(&self.cluster, subject);
+        let diagnosis = super::answer(&self.cluster, subject);
         let mut text = format!("{:?}\n", diagnosis.health);
         for link in &diagnosis.links {
             writeln!(text, "{}: {}", link.subject, english(&link.finding)).unwrap();
@@ -168,6 +170,14 @@ impl Lab {
                 writeln!(text, "  gives up: {}", english(loss)).unwrap();
             }
             match &remedy.change {
+                _ if let Some(edit) = remedy.edit() => {
+                    for hunk in &edit.hunks {
+                        writeln!(text, "  {}:{}", edit.file, hunk.start + 1).unwrap();
+                        hunk.old.iter().for_each(|line| writeln!(text, "  -{line}").unwrap());
+                        hunk.new.iter().for_each(|line| writeln!(text, "  +{line}").unwrap());
+                    }
+                    edit.commands.lines().for_each(|line| writeln!(text, "  $ {line}").unwrap());
+                }
                 Some(Change::Commands(commands)) => {
                     commands.lines().for_each(|line| writeln!(text, "  $ {line}").unwrap());
                 }

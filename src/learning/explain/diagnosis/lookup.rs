@@ -69,7 +69,13 @@ pub(super) fn warnings(cluster: &Cluster, object: &Object) -> Vec<Arc<Event>> {
 pub(super) fn near_miss(cluster: &Cluster, missing: &ObjectKey) -> Option<ObjectKey> {
     let objects = cluster.objects(missing.kind);
     let neighbours = objects.iter().filter(|object| *object.namespace() == *missing.namespace);
-    if let Some(name) = closest(&missing.name, neighbours.map(Object::name)) {
+    let mut names = neighbours.map(Object::name);
+    // Of other kinds, `web` and `web-db` are more likely two things.
+    let may_be_cut = matches!(missing.kind, Kind::ConfigMap | Kind::Secret);
+    let is_cut = |name: &&str| {
+        may_be_cut && (name.starts_with(&*missing.name) || missing.name.starts_with(*name))
+    };
+    if let Some(name) = closest(&missing.name, names.clone()).or_else(|| names.find(is_cut)) {
         return Some(ObjectKey::new(missing.kind, Arc::clone(&missing.namespace), name));
     }
     objects.iter().find(|object| *object.name() == *missing.name).map(Object::key)

@@ -19,10 +19,14 @@ mod custom;
 mod examine;
 mod field;
 mod field_command;
+mod file_edit;
+#[cfg(test)]
+mod first_steps_tests;
 mod hall;
 #[cfg(test)]
 mod lab;
 mod lookup;
+mod manifest;
 mod message;
 mod network;
 mod node;
@@ -47,12 +51,15 @@ use podlab_cluster::Cluster;
 use podlab_engine::Sort;
 
 pub use field::Field;
+pub use file_edit::FileEdit;
+pub use manifest::{Hunk, Slip, slips};
 pub use message::{Message, Sentences, Value};
-pub use pod::stand_in_images;
-pub use remedy::{Change, Remedy};
+pub use network::visitors::stands_for;
+pub use pod::{handle_signal, stand_in_images};
+pub use remedy::{Change, Remedy, RemedyExt};
 pub use root::{Culprit, Root};
 pub use subject::{Subject, SubjectError};
-pub use survey::{last_failure, unwell};
+pub use survey::{has_failed_since, last_failure, unwell};
 pub use texts::{TEXTS, Texts};
 pub use trial::{Outcome, Trial};
 
@@ -105,9 +112,28 @@ impl Diagnosis {
     }
 }
 
+/// The slips of a refused manifest, if that is what was found. The first is the cause.
+#[must_use]
+pub fn slips_in(diagnosis: &Diagnosis) -> &[Slip] {
+    diagnosis.remedies.first().map_or(&[], |remedy| &remedy.slips)
+}
+
 /// Examines a subject, and then whatever it depends on, until the root of its problem is found.
 #[must_use]
 pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
+    follow(cluster, subject, examine::examine(cluster, subject))
+}
+
+/// The same for somebody who has asked. It also looks at how the visitors of a healthy subject have
+/// fared, and puts the remedies into the learner's files.
+#[must_use]
+pub fn answer(cluster: &Cluster, subject: &Subject) -> Diagnosis {
+    let mut diagnosis = follow(cluster, subject, network::visitors::examine(cluster, subject));
+    diagnosis.remedies.iter_mut().for_each(|remedy| remedy.find_file(cluster));
+    diagnosis
+}
+
+fn follow(cluster: &Cluster, subject: &Subject, mut verdict: Verdict) -> Diagnosis {
     let mut diagnosis = Diagnosis {
         health: Health::Healthy,
         links: Vec::new(),
@@ -117,7 +143,6 @@ pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
     };
 
     let mut seen = vec![subject.clone()];
-    let mut verdict = examine::examine(cluster, subject);
     loop {
         let about = seen.last().expect("it begins with the subject");
         let next = match add(&mut diagnosis, about, verdict) {

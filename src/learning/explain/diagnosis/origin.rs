@@ -3,8 +3,10 @@
 
 use podlab_cluster::Cluster;
 use podlab_cluster::workstation::HOME;
+use podlab_engine::SimTime;
 use podlab_machine::fs::{Directory, Node};
 use podlab_model::core::LimitRange;
+use podlab_model::well_known::LAST_APPLIED_ANNOTATION;
 use podlab_model::yaml::{self, Document};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::Value;
@@ -12,6 +14,7 @@ use serde_json::Value;
 use super::field::Field;
 use super::lookup::in_namespace;
 use super::message::{Message, findings};
+use crate::CauseVerb;
 
 findings! {
     enum Finding {
@@ -22,7 +25,7 @@ findings! {
 
 /// podlab's own limits on the search of the home folder.
 const FILES_MAX: usize = 300;
-const FILE_BYTES_MAX: u64 = 256 << 10;
+pub(super) const FILE_BYTES_MAX: u64 = 256 << 10;
 const LIMIT_RANGER: &str = "kubernetes.io/limit-ranger";
 
 /// A text file in the learner's home folder.
@@ -104,7 +107,7 @@ pub(super) fn in_files(cluster: &Cluster, field: &Field) -> Option<Message> {
     let object = cluster.object(&field.object).filter(|it| it.meta().controller().is_none())?;
     let search =
         Search { whole: object.to_value(), object: &object, field, value: field.value(cluster) };
-    let files = home_files(cluster, &|name| name.ends_with(".yaml") || name.ends_with(".yml"));
+    let files = home_files(cluster, &is_yaml);
 
     // What is no YAML, such as a template of a chart, has no line that could be named.
     let read =
@@ -117,7 +120,10 @@ pub(super) fn in_files(cluster: &Cluster, field: &Field) -> Option<Message> {
         matches.extend(found.map(|(fit, line)| ((fit, !is_default), file, line)));
     }
 
-    let ((fit, _), file, line) = matches.into_iter().max_by_key(|(rank, ..)| *rank)?;
+    let has_rivals = matches.len() > 1;
+    let ((fit, _), file, line) = matches
+        .into_iter()
+        .max_by_key(|(rank, file, _)| (*rank, has_rivals.then(|| applied_at(cluster, file))))?;
     let file = file.path.clone();
     Some(
         if fit == Fit::LeftOut {
@@ -127,6 +133,55 @@ pub(super) fn in_files(cluster: &Cluster, field: &Field) -> Option<Message> {
         }
         .into(),
     )
+}
+
+fn is_yaml(name: &str) -> bool {
+    name.ends_with(".yaml") || name.ends_with(".yml")
+}
+
+/// When kubectl was last given this file, or else its folder.
+fn applied_at(cluster: &Cluster, file: &HomeFile) -> Option<SimTime> {
+    let whole = format!("{HOME}/{}", file.path);
+    let (folder, _) = whole.rsplit_once('/')?;
+    let names_it = |word: &str| {
+        let tail = format!("/{}", word.trim_start_matches("./").trim_matches(['/', '\'']));
+        word == "." || whole.ends_with(&tail) || folder.ends_with(&tail)
+    };
+
+    let mut commands = cluster.trace().iter().rev().filter(|(_, it)| CauseVerb::Run.is_of(it));
+    let (_, found) = commands.find(|(_, cause)| {
+        let words: Vec<&str> = cause.text.split([' ', '=']).collect();
+        words.iter().any(|it| matches!(*it, "apply" | "create" | "replace"))
+            && words.windows(2).any(|it| matches!(it[0], "-f" | "--filename") && names_it(it[1]))
+    })?;
+    Some(found.at)
+}
+
+/// The file that describes an object as it is now. One that is meant for kustomize does not.
+pub(super) fn manifest_of(cluster: &Cluster, object: &Object) -> Option<(HomeFile, Document)> {
+    let files = home_files(cluster, &is_yaml);
+    let kustomized =
+        files.iter().filter_map(|it| Some(it.path.split_once("kustomization.y")?.0.to_owned()));
+    let kustomized: Vec<String> = kustomized.collect();
+
+    // Admission adds to the lists of a Pod, so only the annotation has them as they were written.
+    let applied =
+        object.meta().annotation(LAST_APPLIED_ANNOTATION).filter(|_| object.kind() == Kind::Pod);
+    let stored =
+        applied.map_or_else(|| Some(object.to_value()), |it| serde_json::from_str(it).ok())?;
+    let describes = |it: &Document| {
+        it.value["metadata"]["name"] == object.name()
+            && it.value["kind"].is_string()
+            && is_part_of(&it.value, &stored)
+    };
+
+    let plain =
+        files.into_iter().filter(|file| !kustomized.iter().any(|it| file.path.starts_with(it)));
+    let found = plain.filter_map(|file| {
+        let document = yaml::read(&file.path, &file.text).ok()?.into_iter().find(describes)?;
+        Some((file, document))
+    });
+    found.max_by_key(|(file, _)| applied_at(cluster, file))
 }
 
 /// How well a line fits a field; the best is the greatest.
@@ -239,6 +294,7 @@ fn is_part_of(written: &Value, stored: &Value) -> bool {
         (Value::Array(own), Value::Array(all)) => {
             own.len() == all.len() && own.iter().zip(all).all(|(one, other)| is_part_of(one, other))
         }
+        (Value::Null, _) => true,
         _ => scalar_text(written) == scalar_text(stored),
     }
 }

@@ -6,6 +6,8 @@ use serde_json::Value;
 
 use super::field::Field;
 use super::field_command::{command, merge_into_pod};
+use super::file_edit::{FileEdit, Setting};
+use super::manifest::Slip;
 use super::message::{Message, findings};
 
 findings! {
@@ -24,6 +26,7 @@ findings! {
         "loses-separation" => Separation { workload: ObjectKey },
         "loses-clean-up" => CleanUp {},
         "loses-quota" => Quota {},
+        "loses-version" => Version {},
         "loses-data" => Data {},
     }
 }
@@ -38,6 +41,9 @@ pub struct Remedy {
     /// A script that succeeds once the problem is gone. Without it the subject is examined again.
     pub(super) proof: Option<String>,
     loss: Option<Message>,
+    setting: Option<Box<Setting>>,
+    edit: Option<Box<FileEdit>>,
+    pub(super) slips: Vec<Slip>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +61,20 @@ impl Remedy {
     #[must_use]
     pub fn loss(&self) -> Option<&Message> {
         self.loss.as_ref()
+    }
+
+    pub(super) fn correcting(self, slips: Vec<Slip>) -> Self {
+        Self { slips, ..self }
+    }
+
+    pub(super) fn find_file(&mut self, cluster: &Cluster) {
+        let setting = self.setting.as_ref().filter(|_| self.change.is_some());
+        self.edit = setting.and_then(|it| it.in_file(cluster)).map(Box::new);
+    }
+
+    /// Says what its commands do to a manifest.
+    pub(super) fn setting(self, setting: Setting) -> Self {
+        Self { setting: Some(Box::new(setting)), ..self }
     }
 
     pub(super) fn losing(self, loss: Loss) -> Self {
@@ -86,10 +106,12 @@ impl Remedy {
         value: Value,
     ) -> Self {
         Self::new(advice.into(), command(cluster, field, Some(&value)).map(Change::Commands))
+            .setting(Setting::Field { field: field.clone(), value: Some(value) })
     }
 
     pub(super) fn remove(advice: impl Into<Message>, cluster: &Cluster, field: &Field) -> Self {
         Self::new(advice.into(), command(cluster, field, None).map(Change::Commands))
+            .setting(Setting::Field { field: field.clone(), value: None })
     }
 
     /// Adds several fields to the spec of a Pod at once, in the template from which it comes.
@@ -99,15 +121,38 @@ impl Remedy {
         pod: &ObjectKey,
         spec: Value,
     ) -> Self {
-        Self::new(advice.into(), merge_into_pod(cluster, pod, spec).map(Change::Commands))
+        let Some((commands, setting)) = merge_into_pod(cluster, pod, spec) else {
+            return Self::advice(advice);
+        };
+        Self::commands(advice, commands).setting(setting)
     }
 
     fn new(advice: Message, change: Option<Change>) -> Self {
-        Self { advice, change, proof: None, loss: None }
+        Self {
+            advice,
+            change,
+            proof: None,
+            loss: None,
+            setting: None,
+            edit: None,
+            slips: Vec::new(),
+        }
     }
 
     pub(super) fn proved_by(mut self, script: String) -> Self {
         self.proof = Some(script);
         self
+    }
+}
+
+/// The methods of [`Remedy`] that the app uses and the library does not export.
+pub trait RemedyExt {
+    /// The same change in the learner's manifest, if the object has one. A trial then makes this.
+    fn edit(&self) -> Option<&FileEdit>;
+}
+
+impl RemedyExt for Remedy {
+    fn edit(&self) -> Option<&FileEdit> {
+        self.edit.as_deref()
     }
 }

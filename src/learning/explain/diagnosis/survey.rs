@@ -2,9 +2,11 @@
 
 use podlab_cluster::Cluster;
 use podlab_cluster::kubectl::last_failed_command;
+use podlab_engine::SimTime;
 use podlab_model::{Kind, Meta};
 
 use super::examine::examine;
+use super::refusal::typed::TypedFailure;
 use super::{Health, Subject, diagnose};
 
 /// What people deploy and call, with the nodes last: those are more often a cause than a symptom.
@@ -52,12 +54,30 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
 /// The learner's last command or request that has failed.
 #[must_use]
 pub fn last_failure(cluster: &Cluster) -> Option<Subject> {
-    let refused_at = cluster.last_refused_command().map(|command| command.at);
-    let refused_at = refused_at.max(last_failed_command(cluster).map(|command| command.at));
+    if let Some(typed) = TypedFailure::last(cluster) {
+        return Some(typed.subject(cluster));
+    }
+
+    let refused_at = refused_at(cluster);
     match cluster.last_failed_request() {
         Some(request) if refused_at.is_none_or(|at| at < request.at) => {
             Some(Subject::Request { from: request.from.clone(), url: request.url.clone() })
         }
         _ => refused_at.map(|_| Subject::Refusal),
     }
+}
+
+/// Whether the [`last_failure`] was at this time or later.
+#[must_use]
+pub fn has_failed_since(cluster: &Cluster, since: SimTime) -> bool {
+    recorded_failure_at(cluster).max(TypedFailure::last(cluster).map(|it| it.at)) >= Some(since)
+}
+
+pub(super) fn recorded_failure_at(cluster: &Cluster) -> Option<SimTime> {
+    refused_at(cluster).max(cluster.last_failed_request().map(|request| request.at))
+}
+
+fn refused_at(cluster: &Cluster) -> Option<SimTime> {
+    let by_server = cluster.last_refused_command().map(|command| command.at);
+    by_server.max(last_failed_command(cluster).map(|command| command.at))
 }

@@ -21,5 +21,6 @@ macro_rules! texts {
 }
 
 /// Every id of a [`Message`](super::Message) is in one of these.
-pub const TEXTS: &[Texts] =
-    &texts!("general", "pod", "workload", "refusal", "network", "storage", "node", "setup");
+pub const TEXTS: &[Texts] = &texts!(
+    "general", "pod", "workload", "refusal", "network", "storage", "node", "setup", "manifest"
+);

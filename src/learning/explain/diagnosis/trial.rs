@@ -10,7 +10,8 @@ use podlab_network::Load;
 
 use super::examine::examine;
 use super::lookup::workload_of;
-use super::remedy::{Change, Remedy};
+use super::network::visitors;
+use super::remedy::{Change, Remedy, RemedyExt};
 use super::subject::Subject;
 use super::{Health, Link, diagnose};
 
@@ -100,6 +101,9 @@ impl Trial {
         };
 
         match change {
+            _ if let Some(edit) = remedy.edit() => {
+                trial.change = Some(trial.start_script(&edit.script()))
+            }
             Change::Commands(commands) => trial.change = Some(trial.start_script(commands)),
             Change::Repair(repair) => trial.copy.submit(Input::Fault(repair.clone())),
             Change::Wait => {}
@@ -192,7 +196,7 @@ impl Trial {
             }
             Goal::Healthy { is_minor, .. } => {
                 let tolerates_minor = !*is_minor;
-                let verdict = examine(&self.copy, &self.goal.judged(&self.copy));
+                let verdict = visitors::examine(&self.copy, &self.goal.judged(&self.copy));
                 return verdict.health == Health::Healthy || verdict.is_minor && tolerates_minor;
             }
             Goal::Succeeds { script, running: None, .. } => script.clone(),

@@ -27,10 +27,9 @@ fn bad_yaml_and_a_wrong_namespace_are_known_although_only_kubectl_has_seen_them(
     assert_snapshot!(lab.why_of(&Subject::Refusal), @r#"
     Unwell
     command: "kubectl apply -f pod.yaml" has failed.
-    command: kubectl itself reports: error parsing pod.yaml: error converting YAML to JSON: yaml: line 2: mapping values are not allowed in this context
-    note: Line 2 of pod.yaml is: name: web
+    command: pod.yaml, line 2: YAML cannot be read from here on. Check the indentation, colons and quotes of this line and the one above.
     root: workstation:pod.yaml
-    remedy: Check the indentation, quotes and colons of that line and of the one before it.
+    remedy: Correct the manifest, and run the command again.
     "#);
 
     lab.try_sh(r#"kubectl create cm settings -n kube-public --dry-run=client -o yaml | kubectl apply -n default -f -"#);
@@ -51,7 +50,7 @@ fn a_deployment_between_two_liveness_kills_is_unwell() {
     lab.wait(50);
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
-    deployment/web: deployment/web has its 1 Pod ready.
+    deployment/web: Every Pod of deployment/web counts as ready, but not all is well in them.
     pod/web-855d97955d-rhslw: The liveness probe fails: it checks port 8080, but nginx listens on 80.
     note: The kubelet kills a container that keeps failing this probe. It has been restarted once.
     root: deployment/web .spec.template.spec.containers[0].livenessProbe.httpGet.port = 8080
@@ -69,7 +68,7 @@ kubectl create deployment poller --image=busybox:1.36 -- sh -c 'while true; do w
     lab.wait(30);
     assert_snapshot!(lab.why("deploy/poller"), @r#"
     Unwell
-    deployment/poller: deployment/poller has its 1 Pod ready.
+    deployment/poller: Every Pod of deployment/poller counts as ready, but not all is well in them.
     pod/poller-656b87f995-lpmb9: The Pod runs on node-1 and is ready, but something goes wrong that its status does not show.
     pod/poller-656b87f995-lpmb9: The container busybox looks up apii, and gets no address.
     tcp://apii: A request from pod/poller-656b87f995-lpmb9 for tcp://apii fails: the name does not resolve.

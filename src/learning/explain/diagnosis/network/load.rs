@@ -164,7 +164,11 @@ fn with_past(cluster: &Cluster, verdict: Verdict, load: &Load, services: &[Objec
 
 /// The last request was lost while a Pod left its Service, as in a rollout. The remedies cannot be
 /// tried, since the losses end by themselves when the rollout does.
-fn departure(cluster: &Cluster, load: &Load, services: &[ObjectKey]) -> Option<Box<Failure>> {
+pub(super) fn departure(
+    cluster: &Cluster,
+    load: &Load,
+    services: &[ObjectKey],
+) -> Option<Box<Failure>> {
     let (failed_at, outcome) = load.last_failure()?;
     let (key, removed) = cluster
         .network()

@@ -34,6 +34,7 @@ mod target_port;
 #[cfg(test)]
 mod tests;
 mod tls;
+pub(super) mod visitors;
 mod walk;
 
 use podlab_cluster::Cluster;

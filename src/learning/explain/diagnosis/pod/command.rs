@@ -57,6 +57,10 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> V
         return Verdict::unwell(CommandFinding::CannotStart { container, message }).at_field(field);
     }
 
+    if let Some(verdict) = super::sub_path::left_out(member, instance) {
+        return verdict;
+    }
+
     // runc's error ends in that of the system call.
     if exit.message.ends_with(&Errno::Denied.go_message()) {
         let verdict = Verdict::unwell(CommandFinding::NotExecutable { container, command });
@@ -85,7 +89,8 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> V
                 .at_field(field)
         }
         None if is_in_image => {
-            let message = one_line(exit.message.rsplit_once("exec: ").map_or("", |(_, it)| it));
+            let message =
+                one_line(exit.message.rsplit_once("exec: ").map_or(&*exit.message, |(_, it)| it));
             Verdict::unwell(CommandFinding::CannotStart { container, message }).at_field(field)
         }
         None => not_found(member, instance, field),

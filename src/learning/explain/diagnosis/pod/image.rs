@@ -19,7 +19,7 @@ use crate::diagnosis::any_object::near_note;
 use crate::diagnosis::field::Field;
 use crate::diagnosis::lookup::{in_namespace, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::remedy::Remedy;
+use crate::diagnosis::remedy::{Loss, Remedy};
 use crate::diagnosis::root::{Culprit, fault_kind};
 use crate::diagnosis::subject::Subject;
 use crate::diagnosis::verdict::Verdict;
@@ -186,8 +186,15 @@ impl<'c> Wanted<'c> {
             // The most alike comes first, and of two the later, which is the newer.
             tags.reverse();
             tags.stable_sort_by_key(|other| edit_distance(&tag, other));
-            let near = tags.first().map(|near| format!("{repository}:{near}"));
-            let remedy = near.map(|image| self.use_image(image));
+            let remedy = tags.first().map(|near| {
+                let remedy = self.use_image(format!("{repository}:{near}"));
+                // A mere guess comes after the way back to what has worked.
+                if closest(&tag, [near.as_str()]).is_some() {
+                    remedy
+                } else {
+                    remedy.losing(Loss::Version {})
+                }
+            });
             return Verdict::unwell(ImageFinding::NoTag { repository, tag })
                 .note(ImageFinding::Tags { tags })
                 .at_field(self.field.clone())

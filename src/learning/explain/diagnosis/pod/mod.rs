@@ -65,9 +65,11 @@ use super::any_object::GeneralFinding;
 use super::subject::Subject;
 use super::verdict::Verdict;
 pub(super) use complaint::{at_setting, of_server, or_at_setting, with_listener, with_neighbour};
+pub(super) use running::forbidden_request;
 pub(super) use running::with_trouble_of;
 use site::Site;
 pub(super) use site::is_alarm;
+pub use terminating::handle_signal;
 
 pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
     if pod.metadata.is_terminating() {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use podlab_cluster::trace::Source;
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::{SimDuration, Sort};
 use podlab_kubectl::words::quoted;
@@ -216,4 +217,21 @@ fn stuck_resize(site: Site<'_>) -> Option<Verdict> {
 fn patch_command(site: Site<'_>, subresource: &str, patch: &Value) -> String {
     let patch = quoted(&patch.to_string());
     format!("{} --subresource={subresource} -p {patch}", kubectl("patch", &site.key()))
+}
+
+/// The last request in the access log of a Pod, if that has got 403.
+pub(in crate::diagnosis) fn forbidden_request(cluster: &Cluster, pod: &Pod) -> Option<Subject> {
+    let site = Site::find(cluster, pod)?;
+    site.members().find_map(|member| {
+        let instance = member.current()?;
+        let requests = instance.log.lines().filter(|line| !line.text.contains("kube-probe"));
+        let last = requests.filter(|line| line.text.contains("\"GET /")).last()?;
+        let (path, rest) = last.text.split_once("\"GET ")?.1.split_once(' ')?;
+        rest.split(' ').nth(1).filter(|status| *status == "403")?;
+
+        let declared = member.spec.ports.iter().flatten().next();
+        let url =
+            format!("http://{}:{}{path}", pod.ip(), declared.map_or(80, |it| it.container_port));
+        Some(Subject::Request { from: Source::Node(Arc::clone(&site.node.name)), url })
+    })
 }

@@ -30,6 +30,7 @@ findings! {
         "pod-network-not-removed" => NetworkStays { node: String },
         "pod-awaits-job-controller" => AwaitsJob {},
         "pod-is-being-removed" => Removed {},
+        "pod-handle-signal" => HandleSignal {},
         "force-deletion" => Force {},
         "force-while-stopping" => ForceWhileStopping {},
     }
@@ -111,7 +112,15 @@ fn still_runs(member: Member<'_>) -> Verdict {
         let remedy = Remedy::commands(TerminatingFinding::ForceWhileStopping {}, by_force(pod));
         return Verdict::unwell(finding).at_field(root.unwrap_or(grace)).remedy(remedy);
     }
-    root.into_iter().fold(Verdict::progressing(finding), Verdict::at_field)
+    let remedy = matches!(finding, TerminatingFinding::Ignores { .. }).then(handle_signal);
+    let verdict = remedy.into_iter().fold(Verdict::progressing(finding), Verdict::remedy);
+    root.into_iter().fold(verdict, Verdict::at_field)
+}
+
+/// For a program that has to be killed. It cannot be tried, since the Pod ends either way.
+#[must_use]
+pub fn handle_signal() -> Remedy {
+    Remedy::advice(TerminatingFinding::HandleSignal {})
 }
 
 fn by_force(pod: &Pod) -> String {

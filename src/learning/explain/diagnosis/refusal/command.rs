@@ -2,17 +2,19 @@
 
 use podlab_cluster::kubectl::{CommandFailure, Obstacle, RefusedCommand, last_failed_command};
 use podlab_cluster::{Cluster, ComponentName};
+use podlab_engine::SimTime;
 use podlab_model::Kind;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::suggest::closest;
 use podlab_model::time::{self, Timestamp};
 
+use super::typed::TypedFailure;
 use super::{Attempt, client_error, server};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::root::fault_kind;
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Culprit, Remedy, Subject};
+use crate::diagnosis::{Culprit, Health, Remedy, Subject, slips};
 
 findings! {
     enum Finding {
@@ -20,6 +22,7 @@ findings! {
         "command-refused" => Refused { line: String },
         "command-unanswered" => Unanswered { line: String },
         "command-would-pass" => WouldPass { line: String },
+        "command-correct-file" => CorrectFile {},
         "command-no-server" => NoServer { message: String },
         "command-wrong-address" => WrongAddress { url: String, message: String },
         "command-path-broken" => PathBroken { url: String, message: String },
@@ -41,6 +44,22 @@ findings! {
 const LINE_CHARACTERS: usize = 60;
 
 pub(in crate::diagnosis) fn examine(cluster: &Cluster) -> Verdict {
+    if let Some(typed) = TypedFailure::last(cluster) {
+        return typed.examine(cluster);
+    }
+
+    let verdict = of_kubectl(cluster);
+    let slips = slips(cluster, SimTime::ZERO..=cluster.now());
+    let Some(first) = slips.first().filter(|_| verdict.health != Health::Healthy) else {
+        return verdict;
+    };
+
+    let file = Culprit::File { machine: "workstation".into(), path: first.file.clone() };
+    let verdict = Verdict::unwell(verdict.finding).then(Subject::Refusal, first.finding.clone());
+    verdict.rooted_in(file).remedy(Remedy::advice(Finding::CorrectFile {}).correcting(slips))
+}
+
+fn of_kubectl(cluster: &Cluster) -> Verdict {
     let refused = cluster.last_refused_command();
     if let Some(failed) =
         last_failed_command(cluster).filter(|it| refused.is_none_or(|other| other.at < it.at))
@@ -72,7 +91,7 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster) -> Verdict {
     verdict.unwrap_or_else(|| Verdict::healthy(Finding::WouldPass { line }))
 }
 
-fn shortened(line: &str) -> String {
+pub(super) fn shortened(line: &str) -> String {
     match line.char_indices().nth(LINE_CHARACTERS) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line.to_owned(),

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `command` | the way from the learner's kubectl to a server |
 //! | `client_error` | kubectl or helm itself |
+//! | `typed` | any other program at a terminal |
 //! | `server` | a control plane that is down or overloaded |
 //! | `access` | authentication and authorisation; `grants` finds the near miss in RBAC |
 //! | `admission`, `pod_security` | a missing object, a policy, Pod Security |
@@ -29,6 +30,7 @@ mod quota;
 mod server;
 #[cfg(test)]
 mod tests;
+pub(super) mod typed;
 pub(super) mod webhook;
 
 use podlab_apiserver::preview::{Objection, Preview};

@@ -1,12 +1,14 @@
 //! A Pod that violates the Pod Security level of its namespace: the field that does, and the
 //! security context that would comply.
 
+use podlab_apiserver::Body;
 use podlab_cluster::Cluster;
 use podlab_kubectl::words::quoted;
 use podlab_model::{Kind, ObjectKey};
 use serde_json::{Value, json};
 
 use super::Attempt;
+use crate::diagnosis::file_edit::Setting;
 use crate::diagnosis::lookup::kubectl;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Loss;
@@ -27,6 +29,22 @@ const ESCALATION: &str = "allowPrivilegeEscalation != false";
 const CAPABILITIES: &str = "unrestricted capabilities";
 const NON_ROOT: &str = "runAsNonRoot != true";
 const SECCOMP: &str = "seccompProfile";
+/// Source: `check_capabilities_baseline.go` of `k8s.io/pod-security-admission`.
+const BASELINE_CAPABILITIES: &[&str] = &[
+    "AUDIT_WRITE",
+    "CHOWN",
+    "DAC_OVERRIDE",
+    "FOWNER",
+    "FSETID",
+    "KILL",
+    "MKNOD",
+    "NET_BIND_SERVICE",
+    "SETFCAP",
+    "SETGID",
+    "SETPCAP",
+    "SETUID",
+    "SYS_CHROOT",
+];
 /// Any user but root will do.
 const USER_ID: u32 = 1000;
 
@@ -50,7 +68,17 @@ pub(super) fn violated(
         .and_then(|(spec, field)| hardening(cluster, spec, field, checks));
     let comply =
         comply.unwrap_or_else(|| Remedy::advice(Finding::MeetLevel { level: level.clone() }));
-    let lower = if is_only_plain { "baseline" } else { "privileged" };
+    let written = match (&spec, &attempt.request.body) {
+        (Some((spec, _)), _) => spec.clone(),
+        (None, Body::Manifest(pod) | Body::Patch(_, pod)) => pod["spec"].clone(),
+        (None, Body::Object(pod)) => pod.to_value()["spec"].take(),
+        (None, _) => Value::Null,
+    };
+    let lower = if checks.iter().all(|check| passes_baseline(&written, check)) {
+        "baseline"
+    } else {
+        "privileged"
+    };
     let relabel = format!("{} {ENFORCE_LABEL}={lower} --overwrite", kubectl("label", &namespace));
     let lower = Remedy::commands(Finding::LowerLevel { level: lower.to_owned() }, relabel);
 
@@ -67,6 +95,23 @@ pub(super) fn violated(
     match pointer.and_then(|pointer| attempt.field(&format!("/spec{pointer}"))) {
         Some(field) => verdict.at_field(field),
         None => verdict.at_field(label),
+    }
+}
+
+/// Whether what fails this check is allowed at `baseline`, which has milder forms of some checks.
+fn passes_baseline(spec: &Value, check: &str) -> bool {
+    let mut contexts =
+        containers(spec).map(|(_, it)| it).chain([spec]).map(|it| &it["securityContext"]);
+    match check {
+        ESCALATION | NON_ROOT | "runAsUser=0" => true,
+        SECCOMP => contexts.all(|it| it["seccompProfile"]["type"] != "Unconfined"),
+        CAPABILITIES => {
+            let mut added =
+                contexts.filter_map(|it| it["capabilities"]["add"].as_array()).flatten();
+            added.all(|name| BASELINE_CAPABILITIES.iter().any(|allowed| name == allowed))
+        }
+        "restricted volume types" => violation(spec, "hostPath volumes").is_none(),
+        _ => false,
     }
 }
 
@@ -142,5 +187,6 @@ fn hardening(cluster: &Cluster, spec: &Value, field: &Field, checks: &[&str]) ->
     let steps = source.pointer.rsplit('/').filter(|step| !step.is_empty());
     let patch = steps.fold(patch, |inner, name| json!({name: inner}));
     let command = format!("{} -p {}", kubectl("patch", &source.object), quoted(&patch.to_string()));
-    Some(Remedy::commands(Finding::Harden {}, command))
+    let setting = Setting::Patch { affected: source.object.clone(), object: source.object, patch };
+    Some(Remedy::commands(Finding::Harden {}, command).setting(setting))
 }

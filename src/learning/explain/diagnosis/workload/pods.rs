@@ -16,6 +16,7 @@ use crate::diagnosis::{Field, Health, Remedy};
 findings! {
     enum Finding {
         "workload-ready" => Ready { object: ObjectKey, ready: usize },
+        "workload-only-looks-ready" => OnlyLooksReady { object: ObjectKey },
         "workload-short" => Short { object: ObjectKey, ready: usize, wanted: usize },
         "workload-surplus" => Surplus { object: ObjectKey, pods: usize, wanted: usize },
         "workload-zero" => Zero { object: ObjectKey },
@@ -103,7 +104,12 @@ pub(super) fn replicas(object: &Object) -> Option<usize> {
 /// It is healthy unless a Pod is in a trouble that its status does not show.
 pub(super) fn all_ready(cluster: &Cluster, object: &Object, pods: &Pods, ready: usize) -> Verdict {
     let verdict = Verdict::healthy(Finding::Ready { object: object.key(), ready });
-    with_trouble_of(cluster, &pods.0, super::controller::with_warning(cluster, verdict))
+    let mut verdict =
+        with_trouble_of(cluster, &pods.0, super::controller::with_warning(cluster, verdict));
+    if verdict.health == Health::Unwell {
+        verdict.finding = Finding::OnlyLooksReady { object: object.key() }.into();
+    }
+    verdict
 }
 
 /// It counts as progressing until something is found to be in its way.

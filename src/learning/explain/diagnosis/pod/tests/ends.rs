@@ -172,8 +172,7 @@ fn pid_1_has_no_handler_for_the_stop_signal() {
     Progressing
     pod/app: The Pod was deleted, but "sleep 1000" has no handler for SIGTERM, and a process with PID 1 ignores a signal that it has no handler for. It gets SIGKILL in 25s.
     root: pod/app .spec.containers[0].command = ["sleep","1000"]
-    remedy: Nothing needs to be changed. Wait a little longer.
-      cured after 28s
+    remedy: Let the program end on SIGTERM. In a shell script, start it with exec, or set a trap and wait with "sleep 1 & wait". Until then, every stop takes the whole grace period.
     "#);
 }
 

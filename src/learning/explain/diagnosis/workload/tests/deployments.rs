@@ -51,12 +51,13 @@ fn a_rollout_that_is_stuck_names_its_pod_and_can_be_undone() {
     note: Among its tags are alpine, 1.30, 1.29, 1.28, 1.27 … (+36).
     note: It has made no progress for 20s, its deadline. Kubernetes only reports that; it does not roll back.
     root: deployment/web .spec.template.spec.containers[0].image = "nginx:nope"
-    remedy: Use the image nginx:alpine.
-      $ kubectl set image deployment/web nginx=nginx:alpine
-      cured after 8s
     remedy: Roll back to revision 1, whose Pods work.
       $ kubectl rollout undo deployment/web --to-revision=1
       cured after 1s
+    remedy: Use the image nginx:alpine.
+      gives up: That tag exists, but may not be the version that you meant.
+      $ kubectl set image deployment/web nginx=nginx:alpine
+      cured after 8s
     "#);
 }
 

@@ -21,14 +21,15 @@ fn a_stateful_set_never_replaces_an_old_pod_that_is_not_ready() {
     pod/db-1: The image cannot be pulled: nginx has no tag nope.
     note: Among its tags are alpine, 1.30, 1.29, 1.28, 1.27 … (+36).
     root: statefulset/db .spec.template.spec.containers[0].image = "nginx:nope"
-    remedy: Use the image nginx:alpine.
-      $ kubectl set image statefulset/db main=nginx:alpine
-      $ kubectl delete pod/db-1
-      cured after 11s
     remedy: Roll back to the previous revision, and delete the Pod that is stuck.
       $ kubectl rollout undo statefulset/db
       $ kubectl delete pod/db-1
       cured after 4s
+    remedy: Use the image nginx:alpine.
+      gives up: That tag exists, but may not be the version that you meant.
+      $ kubectl set image statefulset/db main=nginx:alpine
+      $ kubectl delete pod/db-1
+      cured after 11s
     "#);
 
     lab.sh("kubectl set image sts/db main=nginx:1.27; sleep 5");
