@@ -132,6 +132,8 @@ test("on a phone a lesson is solved by taps, commands complete, wide output scro
 
     await tap(/^Pod .*Pending/);
     await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
+    await sees("counts as a hint");
+    await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
     await sees("has the most left");
     await picture("phone-why");
     await tap("Back to the story");

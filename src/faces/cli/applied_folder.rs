@@ -7,7 +7,7 @@ use std::sync::Arc;
 use podlab_app::locale::Locale;
 use podlab_app::why::{Answer, Reader, command_for};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
-use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
+use podlab_explain::diagnosis::{self, Diagnosis, Health, Slip, Subject};
 use podlab_import::as_written::{Manifests, Source};
 use podlab_model::core::{Container, Event};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -56,6 +56,7 @@ pub(super) struct Applied {
     pub(super) first_output: String,
     /// `None` if it has succeeded.
     pub(super) error: Option<String>,
+    pub(super) slips: Vec<Slip>,
 }
 
 impl AppliedFolder {
@@ -118,12 +119,21 @@ impl AppliedFolder {
             commands.push(source.command());
             let result = execute(&mut run, &source.command());
             let (Ok(output) | Err(output)) = &result;
-            applied.push(Applied { source, first_output: output.clone(), error: result.err() });
+            applied.push(Applied {
+                source,
+                first_output: output.clone(),
+                error: result.err(),
+                slips: Vec::new(),
+            });
         }
         // What was refused may have needed something that came later.
         for one in applied.iter_mut().filter(|one| one.error.is_some()) {
             commands.push(one.source.command());
+            let start = run.now();
             one.error = execute(&mut run, &one.source.command()).err();
+            one.slips = diagnosis::slips(run.cluster(), start..=run.now());
+            // The command before may have failed in the very instant in which this one began.
+            one.slips.retain(|slip| one.source.command().contains(&slip.file));
         }
 
         let mut folder = Self { disk, files, part, run, applied, commands, own, began_at };

@@ -4,9 +4,10 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use podlab_app::locale::Locale;
-use podlab_app::why::Reader;
+use podlab_app::plain::why::blocks;
+use podlab_app::why::{Reader, slip_note};
 use podlab_engine::SortedSet;
-use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
+use podlab_explain::diagnosis::{self, Diagnosis, Health, Slip, Subject};
 use podlab_model::Kind;
 use podlab_scenario::{Language, Run};
 
@@ -106,6 +107,9 @@ impl Report<'_> {
                 self.has_skipped = true;
                 writeln!(self.out, "  --    {command}\n        {limit}")?;
             } else {
+                if !errors.is_empty() {
+                    errors.extend(self.note(&folder.run, &applied.slips));
+                }
                 self.outcome(&command, &errors)?;
             }
 
@@ -120,6 +124,13 @@ impl Report<'_> {
             self.outcome(&format!("{name} is defined twice"), &[detail])?;
         }
         Ok(())
+    }
+
+    fn note(&self, run: &Run, slips: &[Slip]) -> Vec<String> {
+        let arrived_at = run.lesson().arrived_at();
+        let reader = Reader { cluster: run.cluster(), locale: &self.locale, arrived_at };
+        let rows = slip_note::rows(slips, &self.locale).into_iter();
+        rows.flat_map(|row| blocks(&reader, row)).map(|block| block.to_string()).collect()
     }
 
     fn starting(&mut self, folder: &AppliedFolder) -> io::Result<()> {

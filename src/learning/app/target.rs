@@ -79,6 +79,7 @@ pub struct Seen {
     pub has_more_reference: bool,
     /// How many sections an answer of *why* has that a number unfolds.
     pub why_sections: Option<usize>,
+    pub is_why_open: bool,
     /// What can be done in the pane of the lab.
     pub lab_offers: Vec<crate::lab::pane::Offer>,
 }

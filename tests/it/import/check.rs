@@ -159,6 +159,10 @@ spec: {hard: {pods: 2}}
     insta::assert_snapshot!(problems_in(&[("shop.yaml", &shop), ("limits.yaml", limits), ("old.yaml", old)]), @r#"
     FAIL  kubectl apply -f old.yaml
           error: resource mapping not found for name: "shop" namespace: "" from "old.yaml": no matches for kind "Ingress" in version "extensions/v1beta1"
+          old.yaml, line 1: The kind Ingress needs "apiVersion: networking.k8s.io/v1".
+            1 | apiVersion: extensions/v1beta1
+          old.yaml, line 1: The API does not accept "spec". Invalid value: null: either `defaultBackend` or `rules` must be specified
+            1 | apiVersion: extensions/v1beta1
     FAIL  deployment/shop
           error: timed out waiting for the condition
           The rollout of deployment/shop has 0 of 2 new Pods ready. 2 old Pods still serve.
@@ -208,14 +212,14 @@ fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked
     assert_eq!(code, 0, "{printed}");
     insta::assert_snapshot!(printed, @"
 
-    Sandbox
-    Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
-    podlab has applied the manifests of app to an empty cluster, exactly as they are. The files are in your home folder, and follow the changes that you make in your own editor.
-    This is not working:
-    service/shop has no ready endpoint: none of its 2 Pods is ready. pod/shop-7bdc97b474-jt8gn: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it.
-    why service/shop
-    If your real cluster has something that is missing here, such as a Secret or a label of a node, create it. Or let podlab make up what is missing, by starting it with `--make-up`.
-    ");
+Sandbox
+Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
+podlab has applied the manifests of app to an empty cluster, exactly as they are. The files are in your home folder, and follow the changes that you make in your own editor.
+This is not working:
+pod/shop-7bdc97b474-jt8gn: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it. service/shop has no ready endpoint: none of its 2 Pods is ready.
+why service/shop
+If your real cluster has something that is missing here, such as a Secret or a label of a node, create it. Or let podlab make up what is missing, by starting it with `--make-up`.
+");
 
     let (_, printed) = podlab(data.path(), "play --plain --from app --make-up");
     assert!(printed.contains("the label disk=ssd of nodes, because a Pod selects it"), "{printed}");

@@ -139,7 +139,7 @@ fn the_answer_as_json() {
           }
         }
       ],
-      "problem": "deployment/web has 0 of 1 Pod ready. pod/web-bf8d8c599-chlvf: The Pod is Pending: it requests 1 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 500m.",
+      "problem": "pod/web-bf8d8c599-chlvf: The Pod is Pending: it requests 1 cpu. Of the nodes that it may use, node-1 has the most left, and that is only 500m. deployment/web has 0 of 1 Pod ready.",
       "remedies": [
         {
           "command": "kubectl set resources deployment/web -c web --requests=cpu=500m",

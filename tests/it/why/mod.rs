@@ -4,6 +4,7 @@ mod command;
 mod history;
 mod ordinary;
 mod planted;
+mod slips;
 
 use podlab::scenario::{Language, Run};
 use podlab::tui::locale::Locale;

@@ -58,6 +58,7 @@ mod task_hosts;
 pub(crate) mod ui;
 mod views;
 pub mod web;
+pub(crate) mod why;
 
 use std::sync::Arc;
 

@@ -67,6 +67,8 @@ pub(crate) struct Ui {
     pub(crate) is_plain: bool,
     /// Whether an answer of *why* was shown that the journal does not have yet.
     pub(crate) has_asked_why: bool,
+    /// The step in which the learner was told that *why* costs a hint.
+    pub(super) warned_of_why: Option<usize>,
     pub(super) is_over: bool,
     pub(super) is_dirty: bool,
     start: Start,
@@ -97,6 +99,7 @@ impl Ui {
             ends_on_leave: false,
             is_plain: false,
             has_asked_why: false,
+            warned_of_why: None,
             is_over: false,
             is_dirty: true,
             start,
@@ -274,6 +277,7 @@ impl Ui {
                 self.has_asked_why |= screen.name() == ScreenName::Why;
                 self.stack.push(screen);
             }
+            UiCommand::Why(subject) => super::why::open(self, subject),
             // Closing the view of a session shows the lesson, not home.
             UiCommand::Close if self.active.is_some() && !self.stack.is_over_view() => {
                 self.show(View::Lesson)
@@ -417,6 +421,7 @@ impl Ui {
         self.sessions_opened += 1;
         self.newer_lesson = None;
         self.has_asked_why = false;
+        self.warned_of_why = None;
         self.preview.close();
         let active = self.active.insert(ActiveSession::new(session));
         active.view_mut().preferences = self.preferences;

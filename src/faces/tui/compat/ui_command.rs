@@ -11,6 +11,7 @@ use podlab_session::Fault;
 
 use super::screen::{Opened, Screen};
 use crate::screen::ui_command::{self as living, EditResult};
+use crate::screen::why::WhyScreen;
 
 /// What a screen asks the app to do.
 pub enum UiCommand {
@@ -86,6 +87,7 @@ impl UiCommand {
 
         match command {
             Living::Open(screen) => Self::Open(Box::new(Opened(screen))),
+            Living::Why(subject) => Self::of(Living::Open(Box::new(WhyScreen::about(subject)))),
             Living::Class(command) => {
                 released_class_command(&command).map_or(Self::Handled, Self::Class)
             }

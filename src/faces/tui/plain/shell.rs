@@ -4,10 +4,12 @@
 
 use std::collections::VecDeque;
 
+use podlab_app::locale::Locale;
 use podlab_app::plain::block::Block;
-use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::command_line;
 use podlab_app::state::terminals::Terminals;
+use podlab_app::why::listing;
 use podlab_engine::SimDuration;
 use podlab_engine::SortedSet;
 use podlab_scenario::host::RunningHost;
@@ -41,6 +43,8 @@ pub(super) struct Shell {
     screen: String,
     /// How many bytes the terminal had got at the last poll.
     written: u64,
+    /// The last command whose note has been looked for.
+    noted: Option<Command>,
     editor: Option<GuestEditor>,
     /// The step on whose host the terminal is, in an exam with hosts.
     host: Option<usize>,
@@ -162,11 +166,24 @@ impl Shell {
         let Some(active) = &mut app.ui.active else { return Vec::new() };
 
         let mut blocks = self.new_output(active);
+        blocks.extend(self.new_note(active, &app.ui.locale));
         if !self.queue.is_empty() && !active.session.is_in_the_past() {
             self.type_queued(active);
             blocks.extend(self.new_output(active));
+            blocks.extend(self.new_note(active, &app.ui.locale));
         }
         blocks
+    }
+
+    /// What podlab says about the manifest of a command that has just ended.
+    fn new_note(&mut self, active: &mut ActiveSession, locale: &Locale) -> Option<Block> {
+        let last = active.terminal()?.commands().back()?;
+        let ended =
+            Some(last).filter(|it| it.ending.is_some() && self.noted.as_ref() != Some(it))?.clone();
+        active.refresh();
+
+        let note = active.view().slip_notes.after(self.noted.insert(ended), locale);
+        (!note.is_empty()).then(|| Block::Code(listing::as_text(&note)))
     }
 
     fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {

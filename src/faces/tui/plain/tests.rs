@@ -156,3 +156,10 @@ fn the_picture_is_read_out_without_the_answer_to_a_question() {
     learner.types(&["1"]);
     insta::assert_snapshot!(learner.types(&["picture"]));
 }
+
+#[test]
+fn the_note_on_a_refused_manifest_is_read_out_once() {
+    let write = "echo '{apiVersion: v1, kind: namespace, metadata: {name: a}}' > a.yaml";
+    let transcript = Learner::new().types(&["sandbox", write, "kubectl apply -f a.yaml", "ls"]);
+    assert_eq!(transcript.matches("podlab: a.yaml, line 1").count(), 1, "{transcript}");
+}

@@ -54,7 +54,7 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
         }
         Action::Inspect if is_pod => open(Box::new(InspectScreen::of(key.clone()))),
         Action::Termination if is_pod => open(Box::new(TerminationScreen::of(key.clone()))),
-        Action::Why => open(Box::new(WhyScreen::new(key.clone()))),
+        Action::Why => WhyScreen::open(key.clone().into()),
         Action::Logs
         | Action::PreviousLogs
         | Action::Shell

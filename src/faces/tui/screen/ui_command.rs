@@ -9,6 +9,7 @@ use podlab_app::guidance::ending::{NextLesson, Sequel};
 use podlab_app::lab::state::LabCommand;
 use podlab_app::locale::Locale;
 use podlab_app::state::reading::PageCommand;
+use podlab_explain::diagnosis::Subject;
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LessonAction, Scenario};
 use podlab_session::Fault;
@@ -21,6 +22,8 @@ pub enum UiCommand {
     /// Open a screen in front of this one.
     Open(Box<dyn Screen>),
     /// Close this screen.
+    /// Opens the answer of *why*, or first says that it costs a hint.
+    Why(Subject),
     Close,
     /// Close this screen and send the typed text to the screen behind.
     CloseWithText(String),

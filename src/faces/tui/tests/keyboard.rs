@@ -182,7 +182,8 @@ fn a_narrow_terminal_has_the_story_as_a_view() {
 #[test]
 fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
     let mut learner = Learner::at("pending-cpu", LARGE);
-    learner.press("2 enter enter 'why deployment/web' enter");
+    assert!(learner.press("2 enter enter 'why deployment/web' enter").contains("counts as a hint"));
+    learner.press("up enter");
     let panes = learner.panes();
     assert!(panes.story.contains("WHY") && panes.side.contains("node-1"), "{}", learner.screen());
     assert!(!learner.screen().contains("kubectl set resources"));

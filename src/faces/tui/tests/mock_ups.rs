@@ -108,7 +108,8 @@ fn the_messages_of_a_command_are_a_sequence_diagram() {
 
 #[test]
 fn the_answer_of_why_stands_beside_the_picture() {
-    let mut learner = after("pending-cpu", &["", "kubectl get pods", "why deployment/web"]);
+    let mut learner =
+        after("pending-cpu", &["", "kubectl get pods", "why deployment/web", "why deployment/web"]);
     assert_snapshot!("10-why", learner.screen());
 }
 

@@ -123,7 +123,7 @@ fn cards_are_counted_and_the_last_one_sums_up_the_review() {
 
 #[test]
 fn asking_why_counts_as_help_like_a_hint() {
-    for keys in ["alt-h", "'why' enter", "alt-w"] {
+    for keys in ["alt-h", "'why' enter wait:1s 'why' enter", "alt-w alt-w"] {
         let mut device = Device::with_solved(&[("crash-loop", 1)]);
         device.sleep(1);
         device.learner.press("r");

@@ -371,7 +371,12 @@ fn the_keys_step_through_messages_and_commands() {
 
     for (action, name) in [(Action::Why, ScreenName::Why), (Action::Describe, ScreenName::Text)] {
         let commands = bench.press(&action, 1);
-        assert!(matches!(&commands[..], [UiCommand::Open(screen)] if screen.name() == name));
+        let opened = match &commands[..] {
+            [UiCommand::Why(_)] => ScreenName::Why,
+            [UiCommand::Open(screen)] => screen.name(),
+            _ => panic!("nothing is opened"),
+        };
+        assert_eq!(opened, name);
     }
 
     bench.press(&Action::Enter, 1);

@@ -236,3 +236,14 @@ fn the_header_of_a_sandbox_leads_to_a_new_one() {
 
     assert!(!visitor.parts["side"].to_string().contains("mine"));
 }
+
+#[test]
+fn the_note_on_a_refused_manifest_follows_its_output() {
+    let mut visitor = Visitor::at("sandbox");
+    let line = format!("{}; kubectl apply -f pod.yaml\r", super::why::WRITE_SLIP);
+    visitor.app.session_mut().unwrap().type_keys(0, line.into_bytes());
+    visitor.app.tick(1_000_000);
+
+    visitor.update(Occasion::Other);
+    assert!(visitor.parts.to_string().contains(super::why::NOTE), "{}", visitor.parts);
+}

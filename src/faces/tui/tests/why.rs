@@ -1,8 +1,10 @@
 //! The screen of *why*: its parts, its links, and its trials.
 
 use insta::assert_snapshot;
-use podlab_scenario::Language;
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, teaching};
 
+use super::learner::Learner;
 use super::{app, frame, plain};
 use crate::app::App;
 use crate::capture::picture;
@@ -59,4 +61,97 @@ fn the_answer_is_in_the_learners_language() {
             "{screen}"
         );
     }
+}
+
+pub(super) const WRITE_SLIP: &str =
+    "kubectl run shop --image=nginx --dry-run=client -o yaml | sed 's/run: /app:/' > pod.yaml";
+pub(super) const NOTE: &str = "pod.yaml, line 5: A space has to follow";
+
+fn after(lesson: &str, commands: &[&str]) -> Learner {
+    let mut learner = Learner::at(lesson, (140, 50));
+    commands.iter().for_each(|line| learner.run(line));
+    learner
+}
+
+#[track_caller]
+fn assert_has(screen: &str, text: &str) {
+    assert!(screen.contains(text), "no {text:?} in\n{screen}");
+}
+
+fn help_taken(learner: &Learner) -> usize {
+    learner.session().lesson().steps().iter().map(teaching::help_taken).sum()
+}
+
+#[test]
+fn a_note_follows_a_refused_manifest_and_why_repeats_it_for_nothing() {
+    let mut learner =
+        after("quota", &["mkdir app; cd app", WRITE_SLIP, "kubectl apply -f pod.yaml"]);
+    assert_has(&learner.screen(), "cannot unmarshal");
+    assert_has(&learner.screen(), &format!("podlab: {NOTE}"));
+
+    let screen = learner.press("alt-w");
+    assert_eq!(screen.matches("5 +     app: shop").count(), 2, "{screen}");
+    assert_eq!(help_taken(&learner), 0);
+
+    let screen = learner.press("esc");
+    assert!(!screen.contains("WHY") && screen.contains("esc all keys"), "{screen}");
+}
+
+#[test]
+fn a_here_document_gets_a_note_too() {
+    let mut learner = after(
+        "sandbox",
+        &["kubectl apply -f - <<EOF\napiVersion: v1\nkind: namespace\nmetadata: {name: a}\nEOF"],
+    );
+    assert_has(&learner.screen(), "2 + kind: Namespace");
+}
+
+#[test]
+fn a_script_and_an_exam_get_only_the_real_message() {
+    let script = [WRITE_SLIP, "echo kubectl apply -f pod.yaml > up.sh", "sh up.sh"];
+    let exam = [WRITE_SLIP, "kubectl apply -f pod.yaml"];
+    for screen in [after("sandbox", &script).screen(), after("exam-ckad-1", &exam).screen()] {
+        assert!(screen.contains("unmarshal") && !screen.contains(NOTE), "{screen}");
+    }
+}
+
+#[test]
+fn with_nothing_selected_why_goes_to_the_broken_service_and_not_to_an_old_typo() {
+    let service = "kubectl create service clusterip lonely --tcp=80";
+    let mut learner = after("sandbox", &["kubectl get pds", service]);
+    assert_has(&learner.press("alt-w"), "WHY service/lonely");
+}
+
+#[test]
+fn why_says_that_it_costs_a_hint_before_it_does() {
+    let mut learner = after("pending-cpu", &[]);
+    learner.press("2 enter enter");
+    assert_has(&learner.press("alt-w"), "counts as a hint");
+    assert_eq!(help_taken(&learner), 0);
+
+    assert_has(&learner.press("alt-w"), "WHY");
+    assert_eq!(help_taken(&learner), 1);
+}
+
+#[test]
+fn a_bare_why_explains_commands_that_only_the_terminal_has_seen_fail() {
+    let mut learner = after("sandbox", &["ssh node-1", "kubectl get pods", "exit", "why"]);
+    assert_has(&learner.screen(), "found no kubeconfig");
+
+    learner.run("kubectl run client --image=postgres:16 -- sleep 999");
+    learner.run("kubectl wait --for=condition=Ready pod/client --timeout=2m");
+    learner.run("kubectl exec client -- psql -h nowhere -c 'select 1'");
+    assert_has(&learner.press("alt-w"), "tcp://nowhere:5432");
+}
+
+#[test]
+fn why_knows_of_a_kill_that_is_over() {
+    let create = "kubectl create deployment deaf --image=busybox -- sleep 9999";
+    let mut learner =
+        after("sandbox", &[create, "sleep 40", "kubectl rollout restart deploy/deaf"]);
+    learner.wait(SimDuration::from_secs(60));
+
+    learner.run("why deploy/deaf");
+    assert_has(&learner.screen(), "was killed after");
+    assert_has(&learner.screen(), "Let the program end on SIGTERM");
 }

@@ -90,6 +90,13 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
         keys.push(in_shell("f3", "key-next-tab", Action::NextTab));
     }
 
+    // There esc closes the answer, so it begins no other key.
+    if seen.is_why_open {
+        keys.push(Key::new("esc", "key-back-to-story", Some(Target::ForStory(Action::Enter))));
+        keys.push(all_keys("ctrl-]"));
+        return keys;
+    }
+
     if session.is_in_the_past() {
         keys.extend(useful(
             context,
@@ -182,8 +189,9 @@ fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
     }
     match (seen.why_sections, lesson.shown_question()) {
         _ if seen.has_more_reference => vec![enter("key-read-on")],
+        (Some(0), _) if seen.is_why_open => Vec::new(),
         (Some(0), _) => vec![enter("key-back-to-story")],
-        (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
+        (Some(count), _) => vec![number(count, "key-unfold")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
         (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
         _ if is_away_from_host(context) => vec![enter("key-log-in")],

@@ -6,7 +6,7 @@ use podlab_model::Kind;
 use super::block::Block;
 use crate::plain::block::BlockExt;
 use crate::why::{
-    Answer, AnswerExt, Intended, Question, QuestionError, Reader, Row, Survey, command_for,
+    Answer, AnswerExt, Intended, Question, QuestionError, Reader, Row, Survey, command_for, listing,
 };
 
 /// A question without a subject is answered with at most this many to choose from.
@@ -69,7 +69,8 @@ pub fn answer_blocks(reader: &Reader<'_>, answer: &Answer) -> Vec<Block> {
     answer.rows(reader).into_iter().flat_map(|row| blocks(reader, row)).collect()
 }
 
-fn blocks(reader: &Reader<'_>, row: Row) -> Vec<Block> {
+#[must_use]
+pub fn blocks(reader: &Reader<'_>, row: Row) -> Vec<Block> {
     let block = match row {
         Row::Title { subject, status, .. } => {
             Block::Text(format!("{subject}  {status}").trim_end().to_owned())
@@ -84,6 +85,7 @@ fn blocks(reader: &Reader<'_>, row: Row) -> Vec<Block> {
             None => Block::Text(format!("  {name}: {text}")),
         },
         Row::Command(commands) => return commands.lines().map(Block::command).collect(),
+        Row::Listing(lines) => Block::Code(listing::as_text(&lines)),
         Row::Moment { clock, text, .. } => Block::Text(format!("{clock:>10}  {text}")),
     };
     vec![block]

@@ -15,6 +15,7 @@ use crate::action::TimeCommand;
 use crate::compat::console::Console;
 use crate::lab::state::Lab;
 use crate::state::terminals::Terminals;
+use crate::why::slip_note::SlipNotes;
 
 /// The smallest step of `[` and `]`.
 const SCRUB_MIN: SimDuration = SimDuration::from_secs(1);
@@ -47,6 +48,7 @@ pub struct ViewState {
     pub shows_table: bool,
     /// Whether the story and the views take turns at the whole width, above a low shell.
     pub is_enlarged: bool,
+    pub slip_notes: SlipNotes,
     /// Whether an entry of the reference is in the place of the story.
     pub shows_reference: bool,
     /// The step on whose host the learner was at the last [refresh](ActiveSession::refresh).
@@ -104,6 +106,8 @@ impl ActiveSession {
 
         self.object_cache.refresh(&self.session, self.view.epoch);
         self.view.pod_changes.refresh(&self.session, &self.object_cache);
+        let tab = self.tab();
+        self.view.slip_notes.follow(&self.session, tab);
 
         let lesson = self.session.lesson();
         if lesson.scenario().pages().is_some() {

@@ -2,14 +2,16 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{
-    Change, Diagnosis, Health, Link, Outcome, Remedy, Subject, Trial, diagnose,
+    Change, Diagnosis, Health, Link, Outcome, Remedy, RemedyExt, Subject, Trial, answer,
+    handle_signal, slips_in,
 };
 use podlab_model::Pod;
 use podlab_scenario::fault_syntax;
 use podlab_session::Cluster;
 
+use super::harm::Harm;
 use super::row::Row;
-use super::{Reader, history};
+use super::{Reader, history, listing, slip_note};
 use crate::symbols::Meaning;
 use crate::wording::status;
 
@@ -27,6 +29,7 @@ pub struct Answer {
     revision: u64,
     /// Whether a solved lesson has left it so; see [`Intended::judge`](super::Intended::judge).
     pub(super) is_on_purpose: bool,
+    pub(super) harm: Option<Harm>,
 }
 
 /// How far the trial of a remedy has come.
@@ -59,7 +62,7 @@ impl Answer {
     /// The diagnosis, with no remedy tried yet.
     #[must_use]
     pub fn new(cluster: &Cluster, subject: Subject) -> Self {
-        let mut diagnosis = diagnose(cluster, &subject);
+        let mut diagnosis = answer(cluster, &subject);
         diagnosis.remedies.truncate(REMEDIES_MAX);
 
         let trials = diagnosis.remedies.iter().map(Progress::new).collect();
@@ -70,6 +73,7 @@ impl Answer {
             found_at: cluster.now(),
             revision: cluster.revision(),
             is_on_purpose: false,
+            harm: None,
         }
     }
 
@@ -92,16 +96,17 @@ impl Answer {
         }
     }
 
-    /// What is wrong now: the symptom and its cause.
+    /// What is wrong now: the cause, and then its symptom.
     #[must_use]
     pub fn summary(&self, reader: &Reader<'_>) -> Vec<String> {
         let symptom = self.diagnosis.symptom();
         let cause = self.diagnosis.cause();
 
-        let mut sentences = vec![reader.locale.finding(&symptom.finding)];
+        let mut sentences = Vec::from_iter(self.harm.iter().flat_map(|it| it.sentences(reader)));
         if self.diagnosis.links.len() > 1 {
             sentences.push(self.sentence_with_name(reader, cause));
         }
+        sentences.push(reader.locale.finding(&symptom.finding));
         if self.is_on_purpose {
             sentences.push(reader.locale.text("why-on-purpose"));
         }
@@ -113,15 +118,24 @@ impl Answer {
         let text = reader.locale.finding(&link.finding);
         let name = link.subject.to_string();
         let is_named = text.contains(name.rsplit('/').next().unwrap_or_default());
-        if is_named || link.subject == self.subject {
+        // The URL of a request on the way is one that nobody has written.
+        let has_name = !matches!(link.subject, Subject::Request { .. });
+        if is_named || !has_name || link.subject == self.subject {
             return text;
         }
         reader.locale.with("why-about", &[("name", name.into()), ("text", text.into())])
     }
 
+    /// What is healthy has remedies only against what it has suffered.
+    fn is_after_harm(&self) -> bool {
+        let Diagnosis { health, remedies, .. } = &self.diagnosis;
+        self.harm.is_some() || *health == Health::Healthy && !remedies.is_empty()
+    }
+
     fn meaning(&self) -> Meaning {
         match self.diagnosis.health {
             _ if self.is_on_purpose => Meaning::Text,
+            _ if self.is_after_harm() => Meaning::Warning,
             Health::Healthy => Meaning::Good,
             Health::Progressing => Meaning::Busy,
             Health::Unwell => Meaning::Bad,
@@ -133,6 +147,7 @@ impl Answer {
         let pod = object.as_ref().and_then(|object| object.get::<Pod>());
         let status = match pod {
             Some(pod) => status::pod_status(pod).0,
+            None if self.is_after_harm() => reader.locale.text("why-after-harm"),
             None if self.diagnosis.health == Health::Healthy => reader.locale.text("why-healthy"),
             None => String::new(),
         };
@@ -148,7 +163,9 @@ impl Answer {
         let summary = self.summary(reader).into_iter();
         let mut rows: Vec<Row> = summary.map(|text| Row::Paragraph(text, self.meaning())).collect();
 
-        rows.extend(self.note_rows(reader).take(self.notes_shown()));
+        // The notes are about the cause, so they stand before a symptom that follows it.
+        let place = if self.is_on_purpose { rows.len() } else { (rows.len() - 1).max(1) };
+        rows.splice(place..place, self.note_rows(reader).take(self.notes_shown()));
         rows
     }
 
@@ -203,7 +220,25 @@ impl Answer {
                 remedy.loss().map(|it| Row::Detail(reader.locale.finding(it), Meaning::Warning)),
             );
             rows.extend(self.trial_row(reader, remedy, progress));
-            rows.extend(remedy.change.as_ref().and_then(Self::command).map(Row::Command));
+            match remedy.edit() {
+                Some(edit) => {
+                    let how = reader
+                        .locale
+                        .with("why-change-file", &[("file", edit.file.as_str().into())]);
+                    rows.push(Row::Detail(how, Meaning::Text));
+                    rows.push(Row::Listing(listing::of_hunks(&edit.hunks)));
+                    rows.push(Row::Command(edit.commands.clone()));
+                }
+                None => {
+                    rows.extend(remedy.change.as_ref().and_then(Self::command).map(Row::Command))
+                }
+            }
+        }
+        if self.harm.as_ref().and_then(Harm::killed_after).is_some() {
+            rows.insert(
+                0,
+                Row::Item(reader.locale.finding(&handle_signal().advice), Meaning::Text),
+            );
         }
         history::section(reader, "why-remedies", rows)
     }
@@ -283,6 +318,11 @@ impl AnswerExt for Answer {
             return;
         }
 
+        // Slips change with their file and not with the cluster, and finding them takes many guesses.
+        if !has_gone_back && !is_old && !slips_in(&self.diagnosis).is_empty() {
+            return;
+        }
+
         let old = std::mem::replace(self, Self::new(cluster, self.subject.clone()));
         if has_gone_back || old.diagnosis.root != self.diagnosis.root {
             return;
@@ -318,9 +358,17 @@ impl AnswerExt for Answer {
 
     fn rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let mut rows = vec![self.title(reader)];
+        if !slips_in(&self.diagnosis).is_empty() {
+            rows.extend(slip_note::rows(slips_in(&self.diagnosis), reader.locale));
+            let advice = self.diagnosis.remedies.iter().map(|it| reader.locale.finding(&it.advice));
+            rows.extend(advice.map(|text| Row::Paragraph(text, Meaning::Text)));
+            return rows;
+        }
+
         rows.extend(self.problem_rows(reader));
         rows.extend(self.chain_rows(reader));
         rows.extend(self.remedy_rows(reader));
+        rows.extend(self.harm.iter().flat_map(|harm| harm.rows(reader)));
         rows.extend(self.evidence_rows(reader));
 
         if let Subject::Object(key) = &self.subject {

@@ -1,13 +1,17 @@
-//! What a solved lesson has left broken on purpose, such as a client that a policy keeps out.
+//! Where a cluster's health misleads: a solved lesson has left something broken on purpose, such as a
+//! client that a policy keeps out, or all is well again after harm that nobody intended.
 
 use podlab_engine::SimTime;
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
+use podlab_lab::Account;
 use podlab_scenario::Scenario;
 use podlab_scenario::teaching::Teaching;
 use podlab_session::Cluster;
 
 use super::Answer;
+use super::harm::Harm;
 use crate::context::Context;
+use crate::guidance::assessment;
 
 /// No more things are examined. A failed power supply makes dozens of nodes unwell.
 const EXAMINED_MAX: usize = 100;
@@ -17,6 +21,7 @@ const EXAMINED_MAX: usize = 100;
 pub struct Intended<'a> {
     reasons: &'a [String],
     solved_at: SimTime,
+    account: Option<&'a Account>,
 }
 
 /// Everything that is unwell in a cluster.
@@ -31,18 +36,29 @@ impl<'a> Intended<'a> {
     #[must_use]
     pub fn of(scenario: &'a Scenario, solved_at: Option<SimTime>) -> Self {
         let reasons = &Teaching::of(scenario).leaves;
-        solved_at.map_or_else(Self::default, |solved_at| Self { reasons, solved_at })
+        solved_at.map_or_else(Self::default, |solved_at| Self { reasons, solved_at, account: None })
     }
 
     pub fn of_context(context: &Context<'a>) -> Self {
-        let of_session =
-            context.session().map(|it| Self::of(it.scenario(), it.lesson().solved_at()));
-        of_session.unwrap_or_default()
+        let Some(active) = context.active else { return Self::default() };
+        let session = &active.session;
+        let account =
+            active.view.lab.follower.account().filter(|_| assessment::running(session).is_none());
+        Self { account, ..Self::of(session.scenario(), session.lesson().solved_at()) }
     }
 
-    /// Lets the answer say so, if it is about something that is intended.
+    /// The workload that has come to harm of late.
+    pub(super) fn harmed(self, cluster: &Cluster) -> Option<Subject> {
+        let workload = self.account?.focus().filter(|it| cluster.object(it).is_some())?;
+        let subject = Subject::Object(workload.clone());
+        Harm::of(self.account?, cluster, &subject).map(|_| subject)
+    }
+
+    /// Lets the answer say so, if it is about something that is intended, or that has come to harm.
     pub fn judge(self, cluster: &Cluster, answer: &mut Answer) {
         answer.is_on_purpose = self.covers(cluster, &answer.diagnosis);
+        let account = self.account.filter(|_| answer.diagnosis.health == Health::Healthy);
+        answer.harm = account.and_then(|it| Harm::of(it, cluster, &answer.subject));
     }
 
     /// What the learner breaks after the lesson is a problem again, even for the same reason.

@@ -5,14 +5,19 @@
 //! comes from, what would have to be different, and then the history.
 
 mod answer;
+mod harm;
 mod history;
 mod intended;
+pub mod listing;
+mod meant;
 mod question;
 mod root;
 mod row;
+pub mod slip_note;
 
 pub use answer::{Answer, AnswerExt};
 pub use intended::{Intended, Survey};
+pub use meant::{costs_hint, is_free, meant};
 pub use question::command_for;
 pub use question::{Question, QuestionError};
 pub use root::Origin;

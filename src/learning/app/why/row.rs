@@ -2,6 +2,7 @@
 
 use podlab_explain::diagnosis::Subject;
 
+use super::listing::Line;
 use crate::symbols::Meaning;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,6 +29,8 @@ pub enum Row {
     Root(String),
     /// A line that can be typed.
     Command(String),
+    /// Lines of a file, whose columns matter.
+    Listing(Vec<Line>),
     /// Something that happened, and when.
     Moment {
         mark: Mark,

@@ -11,6 +11,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::web::command::{Button, Command};
 use podlab_app::web::is_default;
 use podlab_app::web::run::Run;
+use podlab_app::why::listing;
 use podlab_engine::SimTime;
 use podlab_terminal::{Line, Terminal};
 
@@ -81,6 +82,8 @@ struct Source {
     meaning: Meaning,
     /// The column of the cursor, if it is in this line.
     cursor: Option<usize>,
+    /// What podlab says below it.
+    note: Vec<listing::Line>,
 }
 
 /// An exam of questions has no use for a shell.
@@ -133,7 +136,7 @@ impl Transcript {
         let now = if terminal.is_full_screen() {
             Self::of_program(terminal)
         } else {
-            Self::of_shell(terminal)
+            Self::of_shell(ui, terminal)
         };
 
         let kept =
@@ -163,18 +166,22 @@ impl Transcript {
         let (column, row) = terminal.screen_cursor();
         let lines = (0..).zip(terminal.screen()).map(|(number, line)| {
             let cursor = (number == row && terminal.modes().shows_cursor).then_some(column.into());
-            Source { line, meaning: Meaning::Text, cursor }
+            Source { line, meaning: Meaning::Text, cursor, note: Vec::new() }
         });
         Self { first: 0, lines: lines.collect(), cleared: 0 }
     }
 
-    fn of_shell(terminal: &Terminal) -> Self {
+    fn of_shell(ui: &Ui, terminal: &Terminal) -> Self {
         let kept = terminal.line_numbers();
         // In steps, so that the page does not lose a line for each that it gets.
         let first = kept.start.max(kept.end.saturating_sub(LINES_MAX) / 100 * 100);
         let all = terminal.lines(first..kept.end).into_iter();
-        let mut lines =
-            Vec::from_iter(all.map(|line| Source { line, meaning: Meaning::Input, cursor: None }));
+        let mut lines = Vec::from_iter(all.map(|line| Source {
+            line,
+            meaning: Meaning::Input,
+            cursor: None,
+            note: Vec::new(),
+        }));
 
         let cursor = terminal.cursor();
         let place = |number: u64| number.clamp(first, kept.end).saturating_sub(first) as usize;
@@ -184,6 +191,9 @@ impl Transcript {
             let meaning =
                 if prompt::has_failed(command) { Meaning::Warning } else { Meaning::Muted };
             output.iter_mut().for_each(|source| source.meaning = meaning);
+            if let Some((last, active)) = output.last_mut().zip(ui.active.as_ref()) {
+                last.note = active.view().slip_notes.after(command, &ui.locale);
+            }
         }
         if let Some(source) = lines.get_mut(place(cursor.line)) {
             let before = source.line.text().get(..cursor.byte).unwrap_or(source.line.text());
@@ -202,7 +212,12 @@ impl Source {
         };
         let is_rigid = self.meaning != Meaning::Input && text.trim_end().contains("  ");
         let Some(column) = self.cursor else {
-            return ShownLine { runs: runs(0..text.len()).collect(), is_rigid };
+            let note = self
+                .note
+                .iter()
+                .map(|it| cells::run(format!("\n{}", it.text), theme.style(it.meaning)));
+            let is_rigid = is_rigid && self.note.is_empty();
+            return ShownLine { runs: runs(0..text.len()).chain(note).collect(), is_rigid };
         };
 
         // The cursor stands on a letter, or on a blank behind the text.

@@ -8,6 +8,7 @@ use std::ops::Range;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::text;
@@ -15,6 +16,7 @@ use podlab_engine::SimTime;
 use podlab_terminal::{self as emulator, Command, Terminal};
 
 use crate::compat::transcript::Transcript;
+use crate::screen::why;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
 use crate::widget::output;
@@ -269,5 +271,11 @@ fn output_rows(
             rows.extend(fitted.into_iter().map(|row| Row::Fitted(context.line(row, meaning))));
         }
     }
+
+    let note = context
+        .active
+        .into_iter()
+        .flat_map(|it| it.view().slip_notes.after(command, context.locale));
+    rows.extend(note.flat_map(|line| why::listed(context, &line, columns)).map(Row::Fitted));
     rows
 }

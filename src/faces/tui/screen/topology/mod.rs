@@ -117,6 +117,13 @@ impl Topology {
             return vec![UiCommand::Handled];
         }
 
+        if *action == Action::Why
+            && self.chosen.is_none()
+            && let Some(subject) = podlab_app::why::meant(context)
+        {
+            return vec![UiCommand::Why(subject)];
+        }
+
         // On a page, keys move among all that the picture has, however little room that takes.
         let size = if context.is_on_page() { ROOMY } else { picture_area(area).as_size() };
         let Some(scene) = self.scene(context, size) else { return Vec::new() };

@@ -16,7 +16,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::target;
 use podlab_app::topology_item::TopologyItemExt;
 use podlab_app::web::content::Content;
-use podlab_app::why::{Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row};
+use podlab_app::why::{Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row, listing, meant};
 use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
 use podlab_model::ObjectKey;
@@ -105,13 +105,13 @@ impl WhyScreen {
         Self::about(Subject::Object(key))
     }
 
-    fn about(subject: Subject) -> Self {
+    pub(crate) fn about(subject: Subject) -> Self {
         let (answer, unfolded) = (RefCell::new(None), Unfolded::Opening);
         Self { subject, answer, top: 0, selected: None, unfolded, has_paid: false }
     }
 
     pub(crate) fn open(subject: Subject) -> Vec<UiCommand> {
-        vec![UiCommand::Open(Box::new(Self::about(subject)))]
+        vec![UiCommand::Why(subject)]
     }
 
     fn with_answer<R>(
@@ -337,6 +337,9 @@ fn lines(
         Row::Root(text) => hang(theme.pick("● ", "o "), text, Meaning::Warning),
         Row::Link { name, text, .. } => link_lines(context, name, text, is_selected, columns),
         Row::Command(commands) => command_lines(context, commands, is_selected, columns),
+        Row::Listing(lines) => {
+            lines.iter().flat_map(|line| listed(context, line, columns)).collect()
+        }
         Row::Moment { mark, clock, text } => {
             let mark = match mark {
                 Mark::Latest => theme.pick("●", "o"),
@@ -348,6 +351,20 @@ fn lines(
             [vec![head], hang("  ", text, Meaning::Text)].concat()
         }
     }
+}
+
+/// A line that fits keeps its spaces. One that does not is continued under its beginning.
+pub(crate) fn listed(
+    context: &ScreenContext<'_>,
+    line: &listing::Line,
+    columns: usize,
+) -> Vec<Line<'static>> {
+    if text::width(&line.text) <= columns {
+        return vec![context.line(line.text.clone(), line.meaning)];
+    }
+    let start = line.text.find(|it: char| !it.is_ascii_digit() && !" +-|".contains(it));
+    let (head, body) = line.text.split_at(start.unwrap_or(0).min(columns / 2));
+    hanging(context, (head, line.meaning), (body, line.meaning), columns)
 }
 
 fn link_lines(
@@ -451,6 +468,12 @@ impl Screen for WhyScreen {
                 self.selected = Some(*index);
                 vec![UiCommand::Handled]
             }
+            // Something else may have gone wrong since this answer was opened.
+            (Action::Why, None)
+                if let Some(other) = meant(context).filter(|it| *it != self.subject) =>
+            {
+                vec![UiCommand::Close, UiCommand::Why(other)]
+            }
             (_, Some(target)) => self.act_on(&target.what, action, context),
             (_, None) => self.act_on(&Opens::Subject(self.subject.clone()), action, context),
         }
@@ -493,6 +516,7 @@ impl Screen for WhyScreen {
         }
 
         self.mark_in_picture(context, buffer, hits);
+        hits.seen.is_why_open = true;
         hits.seen.why_sections = Some(sections.len());
         for (row, line) in available.rows().zip(top..) {
             if let Some(index) = targets.iter().position(|target| target.lines.contains(&line)) {

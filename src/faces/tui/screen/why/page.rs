@@ -4,6 +4,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::web::command::{Button, Command};
 use podlab_app::web::markdown::listing;
 use podlab_app::web::markup::{Document, Listing, Node, Tag};
+use podlab_app::why::listing::as_text;
 use podlab_app::why::{AnswerExt, Reader, ReaderExt, Row};
 
 use super::WhyScreen;
@@ -76,6 +77,7 @@ fn node(row: Row, index: usize) -> Option<Node> {
             let run = Some(Command::Run { line: commands.replace('\n', "; "), node: None });
             Node::Listing(Listing { run, ..listing(&commands, "") })
         }
+        Row::Listing(lines) => Node::Listing(listing(&as_text(&lines), "")),
         Row::Moment { clock, text, .. } => Node::Moment { clock, text },
     })
 }

@@ -1,0 +1,39 @@
+//! Opens and closes the answer of *why*, and says beforehand if it costs a hint.
+
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_app::symbols::Meaning;
+use podlab_app::why::{costs_hint, is_free};
+use podlab_explain::diagnosis::Subject;
+
+use super::ui::Ui;
+use crate::screen::why::WhyScreen;
+
+pub(super) fn open(ui: &mut Ui, subject: Subject) {
+    if let Some(warning) = take_warning(ui, &subject) {
+        return ui.notifier.show(warning, Meaning::Warning);
+    }
+    ui.notifier.withdraw(&ui.locale.text("why-ask-again"));
+    ui.has_asked_why |= ui.session().is_some_and(|it| !is_free(it.cluster(), &subject));
+    ui.stack.push(Box::new(WhyScreen::about(subject)));
+}
+
+/// What is said in place of the first answer in a step. A script would not ask again.
+pub(crate) fn take_warning(ui: &mut Ui, subject: &Subject) -> Option<String> {
+    let is_learner = ui.preferences.keyboard != Keyboard::Script && !ui.attempts.is_viewing;
+    let session = ui
+        .session()
+        .filter(|it| is_learner && costs_hint(it) && !is_free(it.cluster(), subject))?;
+    let step = session.lesson().current();
+    (ui.warned_of_why.replace(step) != Some(step)).then(|| ui.locale.text("why-ask-again"))
+}
+
+/// Returns whether an answer was in the place of the story.
+pub(super) fn close(ui: &mut Ui) -> bool {
+    let depth = ui.stack.story_depth();
+    let is_open = ui.stack.screens()[depth].name() == ScreenName::Why;
+    if is_open {
+        ui.stack.truncate(depth);
+    }
+    is_open
+}
