@@ -14,8 +14,11 @@ use super::topology::scene::{Scene, Steadiness};
 use super::{BESIDE_MIN, panes, tasks};
 use crate::matrix::Density;
 use crate::screen_context::ScreenContext;
+use crate::widget::task_bar;
 
 pub(crate) const SHELL_ROWS_MIN: u16 = 6;
+/// The header, the footer, and a short task.
+const BAR_ROWS: u16 = 2 + task_bar::ROWS_MIN;
 /// The widths at which a story reads well.
 const STORY_COLUMNS_MIN: u16 = 40;
 const STORY_COLUMNS_MAX: u16 = 76;
@@ -89,8 +92,9 @@ struct Cost {
 impl<'s> Step<'s> {
     fn new(context: &'s ScreenContext<'s>, lesson: &'s Lesson, room: Size) -> Self {
         let shell = Preferences::default().shell_rows(context.body.height);
-        let usual_rows = room.height.saturating_sub(shell.max(SHELL_ROWS_MIN));
         let most_rows = room.height.saturating_sub((shell - shell * 3 / 10).max(SHELL_ROWS_MIN));
+        // A long task takes its rows from the shell first.
+        let usual_rows = context.body.height.saturating_sub(BAR_ROWS + shell).min(most_rows);
 
         // A picture with all its details in fewer rows leaves the others to the shell.
         let few_rows = usual_rows - usual_rows / 5;
@@ -101,8 +105,8 @@ impl<'s> Step<'s> {
         let is_small = scene.as_ref().is_some_and(|it| it.drawing.density <= Density::Full);
 
         // The picture has a column of names, and a lane for each node.
-        let lanes = scene.map_or(4, |it| it.picture.lanes.len().clamp(2, 4)) as u16;
-        let cards = if lanes == 2 { 45 } else { 14 + 12 * lanes };
+        let lanes = scene.map_or(4, |it| it.picture.lanes.len().clamp(1, 4)) as u16;
+        let cards = if lanes <= 2 { 17 + 14 * lanes } else { 14 + 12 * lanes };
         let beside = |picture: u16| {
             room.width.saturating_sub(picture).clamp(STORY_COLUMNS_MIN, STORY_COLUMNS_MAX)
         };
@@ -165,9 +169,13 @@ impl<'s> Step<'s> {
         // A story that ends there may use the row that says when there is more.
         let hidden_rows = need.rows.saturating_sub(height(self.most_rows) + 1);
 
-        // A small shell gives no row to a story that would scroll all the same.
+        // A small shell gives no row to a story that would scroll all the same, unless that
+        // brings the question onto the first page.
         let (least, wanted) = match hidden_rows > 0 && self.width < BESIDE_MIN {
-            true => (self.usual_rows, need.question_rows),
+            true if need.question.end <= height(self.most_rows) => {
+                (self.usual_rows, need.question.end)
+            }
+            true => (self.usual_rows, need.question.len()),
             false => (self.least_rows, need.rows),
         };
         let rows = (least..self.most_rows).find(|rows| height(*rows) >= wanted);
@@ -176,6 +184,6 @@ impl<'s> Step<'s> {
         let strain = 4 * usize::from(rows.saturating_sub(self.usual_rows))
             + usize::from(columns.saturating_sub(self.easy_columns))
             + 4 * need.wrapped_lines;
-        (need.question_rows <= height(rows)).then_some(Cost { hidden_rows, strain, rows, columns })
+        (need.question.len() <= height(rows)).then_some(Cost { hidden_rows, strain, rows, columns })
     }
 }

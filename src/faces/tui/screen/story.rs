@@ -52,7 +52,8 @@ pub(crate) struct Typeset {
 /// What the shown step takes when it begins, before any answer or hint.
 pub(super) struct Need {
     pub(super) rows: usize,
-    pub(super) question_rows: usize,
+    /// The rows of the question. They are empty if there is none.
+    pub(super) question: Range<usize>,
     /// How often a line in a block of code goes on in another row.
     pub(super) wrapped_lines: usize,
     /// Whether that happens in a block without commands, such as a manifest.
@@ -115,23 +116,26 @@ impl Story<'_> {
 
     pub(super) fn need(&self) -> Need {
         let (context, lesson) = (self.context, self.lesson);
-        let mut text = match lesson.scenario().spec().steps.get(lesson.shown()) {
-            Some(step) => self.markdown(context.read(&step.say)),
-            None => self.debrief(),
-        };
+        let step = lesson.scenario().spec().steps.get(lesson.shown());
+        let step = step.map(|step| StepText::of(context, step));
+
+        let mut text = step.as_ref().map_or_else(|| self.debrief(), |it| self.nodes(it.opening()));
+        let question = question::asked(context, lesson, lesson.shown()).map_or(0..0, |asked| {
+            let question = self.question(&asked, |place| (place.to_string(), Meaning::Text));
+            text.append_paragraph(question.text)
+        });
+        if let Some(step) = step.filter(|it| !it.trial().is_empty()) {
+            text.append_paragraph(self.nodes(step.trial()));
+        }
         if let Some(next) = self.next_lesson() {
             text.append_paragraph(next);
         }
-        let question_rows = question::asked(context, lesson, lesson.shown()).map_or(0, |asked| {
-            let question = self.question(&asked, |place| (place.to_string(), Meaning::Text));
-            text.append_paragraph(question.text).len()
-        });
 
         let blocks = text.code.iter().filter(|code| code.is_block);
         let wrapped = |code: &Code| code.places.len().saturating_sub(code.text.lines().count());
         Need {
             rows: text.lines.len(),
-            question_rows,
+            question,
             wraps_listing: blocks.clone().any(|code| code.commands.is_empty() && wrapped(code) > 0),
             wrapped_lines: blocks.map(wrapped).sum(),
         }

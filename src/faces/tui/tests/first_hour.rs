@@ -134,7 +134,7 @@ fn a_started_controller_manager_counts_down_the_old_lease() {
 fn the_examples_of_help_can_be_paged_to_and_wide_tables_keep_their_rows() {
     let mut app = hello();
     expect(&mut app, "'run --help' enter", &["more lines above; pgup shows them"]);
-    let pages = ["pgup"; 20].map(|key| expect(&mut app, key, &[])).concat();
+    let pages = ["pgup"; 27].map(|key| expect(&mut app, key, &[])).concat();
     assert!(pages.contains("--restart=Never -- echo"), "{pages}");
     assert!(pages.contains("--restart=Always|OnFailure|Never"), "{pages}");
     expect(&mut hello(), "'get pods -o wide' enter", &["hidden: NOMINATED NODE, READINESS GATES"]);

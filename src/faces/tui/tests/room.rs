@@ -69,3 +69,9 @@ fn a_view_stands_beside_the_story_without_a_frame() {
         learner.press("esc");
     }
 }
+
+#[test]
+fn a_small_shell_gives_up_the_row_that_brings_a_question_into_sight() {
+    let screen = Learner::at("statefulset", SMALL).screen();
+    assert!(screen.contains("GUESS FIRST"), "{screen}");
+}
