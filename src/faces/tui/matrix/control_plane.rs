@@ -25,6 +25,9 @@ use super::plan::{Density, Plan};
 use super::sheet::Wire;
 
 const SHORT_API_NAME: &str = "API";
+/// The least pitch that holds `master-1`, and the least left column that holds `controllers`.
+const WORDS_PITCH: u16 = 9;
+const LEFT_MIN: u16 = 12;
 const CHOICE_SHOWN_FOR: SimDuration = SimDuration::from_secs(10);
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
@@ -46,7 +49,12 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         [only] if !is_open && density == Density::Airy && has_room_for_parts(pen) => {
             draw_single(pen, only)
         }
-        _ if is_open => draw_open(pen, plane),
+        _ if is_open => {
+            let below = pen.plan;
+            pen.plan = with_room_for_words(below, plane.machines.len() as u16);
+            draw_open(pen, plane);
+            pen.plan = below;
+        }
         _ if pen.plan.has_system || pen.picture.show.control_plane || !plane.is_well() => {
             draw_line(pen, plane)
         }
@@ -139,6 +147,17 @@ fn draw_single(pen: &mut Pen<'_>, machine: &Machine) {
     pen.y += 1;
 }
 
+/// In a narrow pane, the machines take room from the left column.
+fn with_room_for_words(plan: Plan, machines: u16) -> Plan {
+    let left = (plan.width + 1).saturating_sub(machines * WORDS_PITCH);
+    if (LEFT_MIN..plan.left).contains(&left) { Plan { left, ..plan } } else { plan }
+}
+
+/// The narrowest lane that holds words has no margin.
+fn words_cell(plan: Plan, index: usize, y: u16) -> Rect {
+    if plan.pitch == WORDS_PITCH { plan.lane(index, y) } else { plan.cell(index, y) }
+}
+
 fn draw_open(pen: &mut Pen<'_>, plane: &ControlPlane) {
     let look = pen.look;
     let plan = pen.plan.with_lanes(plane.machines.len());
@@ -150,16 +169,17 @@ fn draw_open(pen: &mut Pen<'_>, plane: &ControlPlane) {
         let (tint, line) = match lanes::power(look, machine.power) {
             None => (Tint::Header, name),
             Some(power) => {
-                let head = look.mark(Mark::Broken).and(name);
-                let room = plan.cell(index, top).width.saturating_sub(head.width() + 1);
+                let end = Ink::Strong.say(machine.name.rsplit('-').next().unwrap_or(&machine.name));
+                let head = name.or(end).each(|it| look.mark(Mark::Broken).and(it));
+                let room = words_cell(plan, index, top).width.saturating_sub(head.width() + 1);
                 (Tint::DeadHeader, head.and(power.whole(room).unwrap_or_default()))
             }
         };
         pen.sheet.fills.push((area, tint));
-        pen.write(plan.cell(index, top), line);
+        pen.write(words_cell(plan, index, top), line);
         pen.place_spot(area, machine_spot(machine));
     }
-    pen.line(caption(look), None);
+    pen.line(caption(look).or(Phrase::default()), None);
 
     if plane.machines.len() > 1 && plan.density <= Density::Tight {
         draw_balancer(pen, plan, plane);
@@ -198,7 +218,7 @@ fn draw_balancer(pen: &mut Pen<'_>, plan: Plan, plane: &ControlPlane) {
 
 /// Where the words of a duty stand, with or without a card around them.
 fn duty_cell(plan: Plan, index: usize, y: u16) -> Rect {
-    let cell = plan.cell(index, y);
+    let cell = words_cell(plan, index, y);
     if plan.is_wide() { behind(cell, 1) } else { cell }
 }
 

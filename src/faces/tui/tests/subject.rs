@@ -68,6 +68,7 @@ fn the_requests_stay_in_sight_during_the_whole_first_rollout() {
 fn the_control_plane_stays_open_above_the_pods_in_its_chapter() {
     let learner = Learner::at("ha-masters", SMALL);
     assert_drawn(&learner, SMALL_PANE, &["★ leader", "scheduler", "Deployment web"], &[]);
+    assert_drawn(&learner, Size::new(39, 12), &["master-3", "★ leader", "★ lease", "web"], &[]);
 }
 
 #[test]
