@@ -72,7 +72,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await press(teacher, "Enter");
   await sees(teacher, /web scaled[^]*Ada's cluster, live/);
   await picture(teacher, "class-looking");
-  await Promise.all([allSee("did this to your cluster"), press(teacher, "Escape", "q", "x", "Enter", "x", "ArrowDown", "Enter", "m")]);
+  await Promise.all([allSee("did this to your cluster"), press(teacher, "Escape", "q", "x", "ArrowDown", "Enter", "x", "ArrowDown", "ArrowDown", "Enter", "m")]);
   await teacher.keyboard.type("Ask for <b>less</b>\n");
   await allSee("Teacher: Ask for <b>less</b>");
   await sees(ada, "Teacher: Ask for <b>less</b>");
