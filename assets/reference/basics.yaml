@@ -403,9 +403,53 @@ entries:
       zh-Hant: 產生一份可供修改的清單檔案，不會建立 Pod。
       zh-Hans: 生成一份可供修改的清单，不会创建 Pod。
   lessons: [shell, typos]
-  see: [apply, kubectl, pod, label]
+  see: [apply, kubectl, pod, label, indentation, minikube]
   link: https://kubernetes.io/docs/concepts/overview/working-with-objects/
 
+- name: indentation
+  title: {en: Indentation, zh-Hant: 縮排, zh-Hans: 缩进}
+  aliases: [indent, cannot unmarshal, unmarshal, error parsing, unknown field]
+  is:
+    en: |
+      In YAML, the spaces before a line say what it belongs to. Fields of one object begin in the same column, and what is inside a field begins further right. Tabs are not allowed.
+
+      `error parsing` means that the text is not YAML: look at the line that it names, and at the one above. `unknown field` often means a right field at the wrong depth.
+
+      `cannot unmarshal` means that a value has the wrong shape. A list may lack its `-`, a colon its space, or a number the quotes that make it text.
+    zh-Hant: |
+      在 YAML 裡，一行前面的空格決定它屬於誰。同一個物件的欄位從同一欄開始，欄位裡面的內容要更靠右。不能用 tab。
+
+      `error parsing` 表示這段文字不是 YAML：請看它指出的那一行和上一行。`unknown field` 常常是欄位沒錯，但層級不對。
+
+      `cannot unmarshal` 表示值的形式不對：可能是列表少了 `-`、冒號後面少了空格，或是該當成文字的數字少了引號。
+    zh-Hans: |
+      在 YAML 里，一行前面的空格决定它属于谁。同一个对象的字段从同一列开始，字段里面的内容要更靠右。不能用 tab。
+
+      `error parsing` 表示这段文字不是 YAML：请看它指出的那一行和上一行。`unknown field` 常常是字段没错，但层级不对。
+
+      `cannot unmarshal` 表示值的形式不对：可能是列表少了 `-`、冒号后面少了空格，或者该当作文本的数字少了引号。
+  lessons: [first-manifest]
+  see: [manifest, nano]
+  link: https://kubernetes.io/docs/concepts/overview/working-with-objects/
+- name: nano
+  title: nano
+  aliases: [editor, KUBE_EDITOR, vi, vim]
+  is:
+    en: |
+      nano is the editor of this course. ctrl-o and enter save, and ctrl-x leaves. ctrl-k cuts a line, ctrl-u pastes it, and ctrl-w searches.
+
+      `kubectl edit` opens the editor that `KUBE_EDITOR` or `EDITOR` names, and otherwise vi. The lessons set `EDITOR=nano`; exams and the sandbox do not. To leave vi without saving, press esc and type `:q!`.
+    zh-Hant: |
+      nano 是這門課用的編輯器。按 ctrl-o 再按 enter 存檔，ctrl-x 離開。ctrl-k 剪下一行，ctrl-u 貼上，ctrl-w 搜尋。
+
+      `kubectl edit` 會開啟 `KUBE_EDITOR` 或 `EDITOR` 指定的編輯器，否則開啟 vi。課程設定了 `EDITOR=nano`，考試和沙盒沒有。要不存檔離開 vi，按 esc 再輸入 `:q!`。
+    zh-Hans: |
+      nano 是这门课用的编辑器。按 ctrl-o 再按 enter 保存，ctrl-x 退出。ctrl-k 剪切一行，ctrl-u 粘贴，ctrl-w 搜索。
+
+      `kubectl edit` 会打开 `KUBE_EDITOR` 或 `EDITOR` 指定的编辑器，否则打开 vi。课程设置了 `EDITOR=nano`，考试和沙盒没有。要不保存退出 vi，按 esc 再输入 `:q!`。
+  lessons: [first-manifest]
+  see: [indentation, kubectl]
+  link: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_edit/
 - name: kubectl
   title: kubectl
   terms: [kubectl]

@@ -996,3 +996,52 @@ entries:
   lessons: [on-call, heapster]
   see: [metrics-server, logs, event, autoscaler]
   link: https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
+- name: minikube
+  title: {en: minikube and kind, zh-Hant: minikube 與 kind, zh-Hans: minikube 与 kind}
+  aliases: [local cluster, kind cluster]
+  is:
+    en: |
+      minikube and kind run a real cluster on your own computer, for learning and for tests. `minikube start` or `kind create cluster` creates it, and points kubectl at it.
+
+      The images named `podlab/…` exist only in podlab. Use one such as `nginx` there.
+    zh-Hant: |
+      minikube 和 kind 能在你自己的電腦上執行真正的叢集，供學習和測試。`minikube start` 或 `kind create cluster` 會建立叢集，並讓 kubectl 連到它。
+
+      名為 `podlab/…` 的映像檔只存在於 podlab，在那裡請改用 `nginx` 之類的映像檔。
+    zh-Hans: |
+      minikube 和 kind 能在你自己的电脑上运行真实的集群，供学习和测试。`minikube start` 或 `kind create cluster` 会创建集群，并让 kubectl 连到它。
+
+      名为 `podlab/…` 的镜像只存在于 podlab，在那里请改用 `nginx` 之类的镜像。
+  see: [cluster]
+  link: https://kubernetes.io/docs/tasks/tools/
+- name: gitops
+  title: GitOps
+  aliases: [Argo CD, Flux]
+  is:
+    en: |
+      With GitOps, the manifests in a Git repository say what a cluster should have. An agent such as Argo CD or Flux keeps pulling and applying them.
+
+      You change the cluster with a commit. The agent may overwrite what you change by hand.
+    zh-Hant: |
+      採用 GitOps 時，Git 儲存庫裡的清單檔案決定叢集該有什麼。Argo CD 或 Flux 這類代理程式會不斷拉取並套用它們。
+
+      要變更叢集就提交 commit。手動做的變更可能被代理程式覆寫。
+    zh-Hans: |
+      采用 GitOps 时，Git 仓库里的清单决定集群该有什么。Argo CD 或 Flux 这类代理会不断拉取并应用它们。
+
+      要修改集群就提交 commit。手动做的修改可能被代理覆盖。
+  lessons: [gitops]
+  see: [manifest]
+  link: https://github.com/open-gitops/documents/blob/main/PRINCIPLES.md
+- name: cncf
+  title: CNCF
+  aliases: [Cloud Native Computing Foundation, cloud native]
+  is:
+    en: |
+      The Cloud Native Computing Foundation is the part of the Linux Foundation that hosts Kubernetes, etcd, containerd, Helm and Prometheus. It publishes the curricula of the exams KCNA, CKAD and CKA.
+    zh-Hant: |
+      雲端原生運算基金會（CNCF）隸屬於 Linux 基金會，託管 Kubernetes、etcd、containerd、Helm 和 Prometheus。KCNA、CKAD 和 CKA 考試的大綱由它發布。
+    zh-Hans: |
+      云原生计算基金会（CNCF）隶属于 Linux 基金会，托管 Kubernetes、etcd、containerd、Helm 和 Prometheus。KCNA、CKAD 和 CKA 考试的大纲由它发布。
+  see: [cluster]
+  link: https://github.com/cncf/curriculum

@@ -24,6 +24,7 @@ use super::lesson_action::LessonAction;
 use super::pages::PageAction;
 use super::script::{WAIT_GOAL_TIMEOUT, parse_option};
 use super::teaching::Asked;
+use super::text::Language;
 
 pub(super) const NOT_REACHED: &str = "the goal was not reached";
 pub(super) const NO_OPTION: &str = "there is no question with that option here";
@@ -63,13 +64,17 @@ pub fn wanted_url(call: &WordCall) -> Option<&str> {
     call.arguments.first().filter(|_| call.word.is_download()).map(String::as_str)
 }
 
-/// The reply to a word that needs the app, where there is none. `docs WORD --yaml` does not.
+/// The reply to a word that needs the app, where there is none. `docs WORD` does not.
 #[must_use]
 pub fn not_available(call: &WordCall) -> Input {
-    if call.word == Word::Docs
-        && let Ok(Lookup::Example(entry)) = Lookup::parse(&call.arguments)
-    {
-        return call.reply(0, entry.example().expect("the lookup has checked it"));
+    match (call.word == Word::Docs).then(|| Lookup::parse(&call.arguments)) {
+        Some(Ok(Lookup::Example(entry))) => {
+            return call.reply(0, entry.example().expect("the lookup has checked it"));
+        }
+        Some(Ok(Lookup::Entry(entry))) => {
+            return call.reply(0, format!("{}\n{}\n", entry.is.get(Language::English), entry.link));
+        }
+        _ => {}
     }
     if let Some(url) = wanted_url(call) {
         let text = format!(
