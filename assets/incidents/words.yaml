@@ -75,6 +75,10 @@ firstHint:
   zh-Hant: 先執行 `kubectl get pods -n ${namespace} -o wide`。如果有 Pod 沒就緒，就 describe 它並讀它的日誌。如果全都就緒，就跟著請求從一個 Service 走到下一個，並讀沿途每個程式的日誌。
   zh-Hans: 先运行 `kubectl get pods -n ${namespace} -o wide`。如果有 Pod 没就绪，就 describe 它并读它的日志。如果全都就绪，就跟着请求从一个 Service 走到下一个，并读沿途每个程序的日志。
 secondHint: {en: "These commands lead to it:", zh-Hant: 這些指令會帶你找到它：, zh-Hans: 这些命令会带你找到它：}
+wrongProtocol:
+  en: A port has the wrong protocol. DNS asks over UDP, while HTTP and databases use TCP.
+  zh-Hant: 有個連接埠的協定不對。DNS 查詢走 UDP，HTTP 和資料庫走 TCP。
+  zh-Hans: 有个端口的协议不对。DNS 查询走 UDP，HTTP 和数据库走 TCP。
 inFile:
   en: "${what} See line ${line} of `${file}`, where minus is wrong and plus is right:"
   zh-Hant: ${what}請看 `${file}` 的第 ${line} 行，減號是錯的，加號是對的：

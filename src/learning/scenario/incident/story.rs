@@ -40,6 +40,7 @@ pub(super) struct Words {
     pub(super) unmet: UnmetWords,
     first_hint: Wording,
     second_hint: Wording,
+    wrong_protocol: Wording,
     in_file: Wording,
     on_nodes: Wording,
     cause_heading: Wording,
@@ -184,7 +185,14 @@ impl<'s> Story<'s> {
     }
 
     fn cause(&self, mistake: &Mistake, language: Language) -> String {
-        let what = words().operators[&mistake.operator].say(language, &[]);
+        let mut written = mistake.edit().into_iter().flat_map(|edit| &edit.replacements);
+        let is_protocol = written.any(|it| matches!(&*it.text, "TCP" | "UDP"));
+        let wording = if is_protocol {
+            &words().wrong_protocol
+        } else {
+            &words().operators[&mistake.operator]
+        };
+        let what = wording.say(language, &[]);
         match &mistake.change {
             Change::File(edit) => {
                 let file = self.stage.application.path(&edit.file);
