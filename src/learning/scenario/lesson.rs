@@ -13,6 +13,7 @@ use super::lesson_action::LessonAction;
 use super::mistakes::WrongAnswerState;
 use super::pages::{PageAction, PageProgress};
 use super::scenario::Scenario;
+use super::setback::Deletions;
 use super::spec::{Goal, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
 use super::teaching;
@@ -43,6 +44,7 @@ pub struct Lesson {
     timeline: Timeline,
     pub(super) words: Words,
     pub(super) tries: Tries,
+    pub(super) deletions: Deletions,
     pub(super) waiver: Waiver,
     pub(super) hosts: Hosts,
     pub(super) pages: PageProgress,
@@ -67,6 +69,7 @@ impl Lesson {
             timeline: Timeline::of(&scenario),
             words: Words::default(),
             tries: Tries::new(cluster),
+            deletions: Deletions::default(),
             waiver: Waiver::default(),
             hosts: Hosts::default(),
             pages: PageProgress::default(),
@@ -267,6 +270,7 @@ impl Lesson {
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
         } else {
+            self.watch_deletions(cluster);
             self.check_always(cluster);
             // One observation may complete several steps whose goals hold already.
             while self.check_goal(cluster) {}

@@ -58,6 +58,7 @@ pub mod scenario;
 pub mod schema;
 mod scoring;
 pub mod script;
+pub mod setback;
 mod shared_runs;
 mod size;
 pub mod snapshot;

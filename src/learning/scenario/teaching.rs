@@ -29,6 +29,8 @@ pub struct Teaching {
 pub struct StepTeaching {
     /// Whether the prompt suggests nothing.
     pub is_unaided: bool,
+    /// A piece of each command that is meant to fail.
+    pub fails: Vec<String>,
     /// By option: what whoever has chosen it reads. Empty if no option has a reply.
     pub replies: Vec<Text>,
 }
@@ -51,7 +53,7 @@ impl StepTeaching {
         if replies.iter().all(Text::is_empty) {
             replies.clear();
         }
-        Self { is_unaided: step.unaided, replies }
+        Self { is_unaided: step.unaided, fails: step.fails.clone(), replies }
     }
 }
 
@@ -79,6 +81,11 @@ impl Teaching {
     #[must_use]
     pub fn is_unaided(&self, step: usize) -> bool {
         self.steps.get(step).is_some_and(|step| step.is_unaided)
+    }
+
+    #[must_use]
+    pub fn is_meant_to_fail(&self, step: usize, command: &str) -> bool {
+        self.steps.get(step).is_some_and(|step| step.fails.iter().any(|it| command.contains(it)))
     }
 
     #[must_use]

@@ -258,6 +258,9 @@ pub struct Step {
     /// The prompt suggests no command in this step.
     #[serde(default)]
     pub unaided: bool,
+    /// A piece of each command of this step that is meant to fail. The prompt goes on after these.
+    #[serde(default)]
+    pub fails: Vec<String>,
 }
 
 /// A step of an assessment.

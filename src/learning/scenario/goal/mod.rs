@@ -40,6 +40,7 @@ pub(crate) use looked_at::looked_at;
 pub use mismatch::{Fact, Mismatch};
 pub(crate) use object_value::short_fields;
 pub use observed_objects::ObservedObjects;
+pub use scripts::script_signals;
 
 #[cfg(test)]
 mod mismatch_tests;

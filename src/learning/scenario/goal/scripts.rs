@@ -29,6 +29,8 @@ pub(super) struct Scripts {
     outcomes: SortedMap<String, Outcome>,
     /// Grows whenever a script has run.
     pub(super) version: u64,
+    /// What all runs have cost.
+    signals: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -38,6 +40,7 @@ pub(super) struct Outcome {
     pub(super) last_line: String,
     at: SimTime,
     took: SimDuration,
+    signals: u64,
     state: State,
 }
 
@@ -58,7 +61,9 @@ impl Scripts {
 
         for script in needed {
             if self.outcome(script).is_none_or(|last| last.is_stale(state, cluster.now())) {
-                self.outcomes.insert((*script).to_owned(), run(script, state, cluster));
+                let outcome = run(script, state, cluster);
+                self.signals += outcome.signals;
+                self.outcomes.insert((*script).to_owned(), outcome);
                 self.version += 1;
             }
         }
@@ -99,6 +104,12 @@ impl Lesson {
     }
 }
 
+/// How many signals were simulated for the scripts of goals so far.
+#[must_use]
+pub fn script_signals(lesson: &Lesson) -> u64 {
+    lesson.observed.scripts.signals
+}
+
 fn run(script: &str, state: State, cluster: &Cluster) -> Outcome {
     let at = cluster.now();
     let mut copy = cluster.clone();
@@ -122,6 +133,7 @@ fn run(script: &str, state: State, cluster: &Cluster) -> Outcome {
         last_line: String::from_utf8_lossy(&last_line[..last_line.len().min(LINE_BYTES)]).into(),
         at,
         took: copy.now().since(at),
+        signals: copy.steps() - cluster.steps(),
         state,
     }
 }
