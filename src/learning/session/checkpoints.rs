@@ -86,6 +86,10 @@ impl Checkpoints {
         found.expect("the checkpoint of the arrival is never dropped")
     }
 
+    pub(super) fn truncate_journal(&mut self, entries: usize) {
+        self.all.retain(|checkpoint| checkpoint.journal_len <= entries);
+    }
+
     pub fn truncate_after(&mut self, at: SimTime) {
         self.all.retain(|checkpoint| checkpoint.at <= at);
     }

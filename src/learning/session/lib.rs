@@ -7,15 +7,18 @@
 //! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
-//! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
+//! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`undo`],
+//! [`forecast`], [`checkpoints`], [`pace`], [`attempt`],
 //! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`], [`help`], [`review`].
 
 pub mod attempt;
 pub mod bench;
 pub mod checkpoints;
 mod compat;
+pub mod editor;
 mod external_requests;
 mod files;
+pub mod forecast;
 mod front;
 pub mod grade;
 pub mod help;
@@ -33,6 +36,7 @@ pub mod teacher;
 mod terminal;
 pub mod time_series;
 mod time_travel;
+pub mod undo;
 pub mod usage;
 
 pub use compat::*;

@@ -9,6 +9,7 @@ use super::teacher::Author;
 const EVALUATE: &str = "lesson: evaluate";
 const STAY: &str = "lesson: stay";
 const WHY: &str = "lesson: why";
+const NANO: &str = "lesson: nano";
 const TEACHER: &str = "class: teacher";
 const LEARNER: &str = "class: learner";
 const TEACHERS_FAULT: &str = "class: teacher's fault";
@@ -22,6 +23,8 @@ pub(crate) enum Note {
     Stay,
     /// The learner has asked *why* about the open task. The cluster never sees it.
     Why,
+    /// Makes nano the editor of the shells that start from here on.
+    Nano,
     /// Who gives the inputs from here on. The cluster never sees it.
     Turn(Author),
     /// The next input is a fault that the teacher has sent. The cluster never sees it.
@@ -36,6 +39,7 @@ impl Note {
             Input::Note(text) if text == EVALUATE => Some(Self::Evaluate),
             Input::Note(text) if text == STAY => Some(Self::Stay),
             Input::Note(text) if text == WHY => Some(Self::Why),
+            Input::Note(text) if text == NANO => Some(Self::Nano),
             Input::Note(text) if text == TEACHER => Some(Self::Turn(Author::Teacher)),
             Input::Note(text) if text == LEARNER => Some(Self::Turn(Author::Learner)),
             Input::Note(text) if text == TEACHERS_FAULT => Some(Self::TeachersFault),
@@ -46,7 +50,7 @@ impl Note {
     /// Whether the app gives this input by itself, without the learner doing anything.
     pub(crate) fn is_apps_own(input: &Input) -> bool {
         matches!(input, Input::TerminalSize { .. } | Input::WordReply(_))
-            || matches!(Self::of(input), Some(Self::Evaluate | Self::Stay))
+            || matches!(Self::of(input), Some(Self::Evaluate | Self::Stay | Self::Nano))
     }
 
     pub(crate) fn to_input(self) -> Input {
@@ -54,6 +58,7 @@ impl Note {
             Self::Evaluate => Input::Note(EVALUATE.to_owned()),
             Self::Stay => Input::Note(STAY.to_owned()),
             Self::Why => Input::Note(WHY.to_owned()),
+            Self::Nano => Input::Note(NANO.to_owned()),
             Self::Turn(Author::Teacher) => Input::Note(TEACHER.to_owned()),
             Self::Turn(Author::Learner) => Input::Note(LEARNER.to_owned()),
             Self::TeachersFault => Input::Note(TEACHERS_FAULT.to_owned()),
@@ -72,6 +77,7 @@ mod tests {
             ("lesson: evaluate", Note::Evaluate),
             ("lesson: stay", Note::Stay),
             ("lesson: why", Note::Why),
+            ("lesson: nano", Note::Nano),
             ("class: teacher", Note::Turn(Author::Teacher)),
             ("class: learner", Note::Turn(Author::Learner)),
             ("class: teacher's fault", Note::TeachersFault),

@@ -378,6 +378,7 @@ impl Session {
             Some(Note::Stay) => self.lesson.stay(),
             Some(Note::Why) => podlab_scenario::teaching::note_why(&mut self.lesson),
             Some(Note::TeachersFault) => waiver::announce_teachers_fault(&mut self.lesson),
+            Some(Note::Nano) => super::editor::set_nano(&mut self.cluster),
             Some(Note::Turn(_)) => {}
             _ => self.lesson.submit(&mut self.cluster, input),
         }

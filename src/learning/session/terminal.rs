@@ -9,7 +9,9 @@ use podlab_terminal::{Command, ShellState, Terminal};
 
 use super::session::{PAUSED_COMMAND_TIME_MAX, PAUSED_KEY_TIME, Session};
 
-const ENTER: u8 = b'\r';
+pub(super) const SAVE_SCRIPT: &str = "write \"$1\"";
+pub(super) const CTRL_C: u8 = 0x03;
+pub(super) const ENTER: u8 = b'\r';
 const TAB: u8 = b'\t';
 /// Ctrl-c, ctrl-d, ctrl-z and ctrl-\.
 const ENDING_KEYS: [u8; 4] = [0x03, 0x04, 0x1a, 0x1c];
@@ -81,7 +83,7 @@ impl Session {
 
         self.submit(Input::Script(ScriptInput {
             number,
-            text: "write \"$1\"".to_owned(),
+            text: SAVE_SCRIPT.to_owned(),
             arguments: vec!["bash".to_owned(), path.to_owned()],
             stdin: text.into(),
             ..ScriptInput::default()
@@ -110,7 +112,7 @@ impl Session {
     }
 
     /// The present screen of a terminal that is open.
-    fn screen(&self, terminal: u8) -> Option<&Terminal> {
+    pub(super) fn screen(&self, terminal: u8) -> Option<&Terminal> {
         let terminal = self.front().workstation().terminal(terminal)?;
         terminal.is_open().then(|| terminal.screen())
     }

@@ -35,9 +35,15 @@ impl Session {
     /// Goes back to `at` and drops everything after it.
     pub fn rewind(&mut self, at: SimTime) {
         let at = at.max(self.arrived_at());
-        if at >= self.cluster.now() {
-            return;
+        if at < self.cluster.now() {
+            self.rewind_to(at, self.journal.len());
         }
+    }
+
+    /// Keeps at most so many entries of the journal, of which several may share the instant.
+    pub(super) fn rewind_to(&mut self, at: SimTime, entries: usize) {
+        self.journal.truncate(entries);
+        self.checkpoints.truncate_journal(entries);
 
         let past = self.replay_to(at);
         self.past = None;
@@ -117,6 +123,7 @@ impl Session {
                 Some(Note::Stay) => lesson.stay(),
                 Some(Note::Why) => podlab_scenario::teaching::note_why(&mut lesson),
                 Some(Note::TeachersFault) => waiver::announce_teachers_fault(&mut lesson),
+                Some(Note::Nano) => super::editor::set_nano(&mut cluster),
                 Some(Note::Turn(_)) => {}
                 _ => lesson.submit(&mut cluster, entry.input.clone()),
             }
