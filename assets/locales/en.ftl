@@ -143,6 +143,10 @@ time-past = past
 time-future = branch
 said-bookmark = Bookmarked this moment
 said-rewound = Rewound: everything after this moment is undone. Press esc and space to resume
+said-undone = You are back before: { $command }
+said-undone-action = You are back before your last action
+said-undone-waiting = You are back at the start of this goal
+said-nothing-to-undo = You have changed nothing yet, so there is nothing to undo
 said-still = Time is paused. Press esc and space to resume
 said-rewind-where = First look back with esc and [, then press r to rewind to that moment
 limit-reached = podlab's own limit is reached: { $what }.
@@ -176,6 +180,7 @@ said-serving = Your own kubectl can connect: press esc and !, or export KUBECONF
 shell-greeting = podlab: kubectl now talks to the simulated cluster. Type `exit` to go back.
 said-written = Saved:
 said-leave = Press q to go back to the list of lessons
+said-shell-ended = That shell has ended, and this is a new one. To leave the lesson, type home
 said-copied = Copied. If your terminal refuses that, hold shift while you drag
 said-click-again = Click the command again, or press enter, to run it
 said-complete-command = Complete the command, then press enter
@@ -538,7 +543,7 @@ lesson-choose-first = Type the number of your guess, then press enter
 lesson-mistake = That won't solve it
 lesson-too-late = This goal had a time limit of { $limit }, which ran out at { $at }.
 lesson-interrupted = A condition had to stay true the whole time, but it failed at { $at }.
-lesson-way-back = Look back with esc and [, and press r to try again from there.
+lesson-way-back = Type undo to try again from before that.
 goal-then = At that moment: { $reason }
 goal-broken = Failed at { $at }: { $reason }
 goal-not-yet = Not yet: { $reason }
@@ -555,16 +560,19 @@ lesson-do-reached = Goal reached. Press enter to go on.
 lesson-do-read-on = Press enter to read on. A question follows.
 lesson-do-read-rest = Press enter to read the rest of the summary.
 lesson-do-goal = Type commands in the shell below. If you are stuck, type hint.
+lesson-do-goal-by-key = Type commands in the shell below. If you are stuck, press esc h.
 lesson-do-play = Type commands in the shell below.
 lesson-do-hold = That works. Checking that it lasts: { $seconds } of { $hold } s
 lesson-do-lease = Waiting for the old leader's lease to expire: up to { $seconds } s
 lesson-do-esc = Press esc to return to the lesson
-lesson-do-rewind = Look back with esc and [, then rewind with r.
+lesson-do-undo = Type undo to go back to before it went wrong.
+lesson-do-deleted = You deleted { $name }. If that was a slip, type undo.
+lesson-do-skip = Only waiting is left: { $left }. Press enter to skip ahead.
 lesson-do-home = Press enter for the list of lessons.
 lesson-do-next = Press enter for the next lesson.
 lesson-next = Next: { $title } ({ $minutes } min)
 lesson-deeds = What you did
-lesson-no-hints = No more hints for this step
+lesson-no-hints = No more hints for this step. To take back a change, type undo
 lesson-solved = Solved in { $time } with { $hints ->
     [one] { $hints } hint
    *[other] { $hints } hints
@@ -579,11 +587,10 @@ review-not-skipped = You needed help, so the lesson is worth playing.
 review-over = Today's review is done: you passed { $passed } of { $count }.
 review-card = Card { $number } of { $count }
 lesson-noted = Your guess is noted. Now do the task, and see what the cluster does.
-lesson-way-back-on-page = Drag the time bar back to before that, and rewind to try again from there.
-lesson-do-rewind-on-page = Look back to before it went wrong, and rewind to there.
 lesson-do-answer-on-page = Choose one of the answers in the story.
 lesson-do-reached-on-page = Goal reached.
 lesson-do-goal-on-page = Type commands in the shell below. If you are stuck, take a hint.
+lesson-do-skip-on-page = You have done your part. Only waiting is left: { $left }.
 sheet-label = PRESS A KEY
 sheet-rule = Time keys and arrows keep this open; esc returns to the shell.
 story-more = enter shows more
@@ -836,7 +843,7 @@ sign-broken = broken
 sign-missing = missing
 sign-unknown = unknown
 help-concepts =
-    - **Undo.** Press `esc {"{"}` to see the moment before your last command, then `r` to rewind to it. `esc :restart` starts the lesson over.
+    - **Undo.** Press `esc u`, or type `undo`, to take back your last change. Repeat it to go further. `esc :restart` starts the lesson over.
     - **Time.** The cluster is simulated, so you control its clock. After `esc`, `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
     - **It behaves like Kubernetes.** Objects, messages and timings follow the real thing, and the prompt takes the kubectl commands you would use at work.
     - **Why.** Every change records its cause. Select an object with `esc` and the arrows, and press `w` to follow that chain. For a pending Pod, it also says what would get it scheduled.
@@ -866,7 +873,7 @@ fault-then-target = After enter you choose which one.
 fault-choose = Choose one with down and up, or type its name. Then press enter.
 fault-hits = Affects:
 fault-undo = To undo: esc x, then "{ $repair }"
-fault-undo-rewind = To undo: rewind with esc {"{"}, then r
+fault-undo-rewind = To take it back, type undo
 effect-node-down = Everything on this machine stops at once. Its disk is kept.
 effect-node-shutdown = The Pods are told to stop, then the machine powers off.
 effect-partition = The machine keeps running, but the others cannot reach it.
@@ -1031,6 +1038,8 @@ key-deed-forward = next action
 key-resume = resume
 key-present = to the present
 key-rewind = rewind here
+key-undo = undo
+key-skip = skip ahead
 key-bookmark = bookmark
 key-fork = fork
 key-run = run
@@ -1426,7 +1435,8 @@ page-start-over = Start over
 page-hint = Hint
 page-why = Why?
 page-all-lessons = All lessons
-page-look-back = Look back
+page-undo = Undo
+page-skip-ahead = Skip ahead
 page-go-on = Go on
 page-back = Back
 page-rewind = Rewind to here
@@ -1460,7 +1470,8 @@ page-yes = Yes
 page-no = No
 page-repair = Repair it
 page-break-it = Break it
-plain-missed = This goal can no longer be reached: { $title }. `rewind 1m` goes back a minute.
+plain-missed = This goal can no longer be reached: { $title }. `undo` goes back to before that.
+plain-skip = Only waiting is left: { $left }. Type `next` to skip ahead.
 plain-answer-first = Answer the question first: type the number of an option.
 plain-goal-first = This step ends when its goal is reached. `hint` gives a hint.
 plain-no-option = There is no such option right now.
@@ -1480,6 +1491,7 @@ plain-help =
     - `docs WORD`: what a term means, with a manifest to copy
     - `why pod/NAME`: why an object is in its current state
     - `fault`: break or repair something
+    - `undo`: take back your last change
     - `pause`, `resume`, `wait 30s`, `rewind 30s`: time; one wait is 10 minutes at most
     - `keys 3 down w`: press keys of the full-screen app and print its screen
     - `restart`: start over
@@ -1679,13 +1691,13 @@ pages-copied-on-page = Copied.
 
 # Attempts
 attempt-loading = Replaying the attempt: { $percent } %   (esc cancels)
-attempt-continued = You are back at { $time }. To start over, type :restart
+attempt-continued = You are back at { $time }. To start over, type restart
 attempt-viewed = This replay is { $time } long. [ and ] move in time. Nothing you do here is saved.
 attempt-viewed-on-page = This replay is { $time } long. Drag the time bar to move in it. Nothing you do here is saved.
 attempt-diverged = This version of podlab simulates the attempt differently from { $time } on, so the cluster may have changed.
 attempt-recorded = Recorded, not verified: { $points } of { $max } points.
 attempt-continued-older = You are back at { $time }.
-attempt-older-text = This lesson has a newer text. To start over with it, type :restart
+attempt-older-text = This lesson has a newer text. To start over with it, type restart
 attempt-other-seed = This is a new attempt, because your unfinished one has the seed { $seed }. Its file is kept in the folder attempts.
 attempt-copied = Another podlab is playing this attempt. This is a copy of it, from { $time } on.
 attempt-before-input = A bug in podlab ended this attempt. You are back at { $time }, paused just before the input that led to it. To report it: podlab report
@@ -1706,6 +1718,7 @@ exam-start-aids = You may search the reference, flag a task to come back to it, 
 exam-task = Task { $number }
 exam-points = { $points } points
 exam-not-now = That is not available while the clock runs. Hand in first.
+exam-no-undo = Nothing can be undone in an exam or on call.
 exam-hand-in = Hand in now? Only what already works counts, so give your last change a few seconds.
 exam-over = Your attempt is over. The report is in the story.
 exam-report = Report

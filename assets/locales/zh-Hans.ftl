@@ -124,6 +124,10 @@ author-missing = 不存在
 author-share = { $matching } / { $total }
 said-bookmark = 已标记这一刻
 said-rewound = 已倒回：这一刻之后的事都已撤销。按 esc 再按空格键继续
+said-undone = 已回到这条命令之前：{ $command }
+said-undone-action = 已回到上一次操作之前
+said-undone-waiting = 已回到这个目标开始的时候
+said-nothing-to-undo = 你还没有改动任何东西，没有可撤销的操作
 said-still = 时间已暂停。按 esc 再按空格键继续
 said-rewind-where = 先按 esc 和 [ 查看更早的时刻，再按 r 倒回到那一刻
 limit-reached = 已达到 podlab 自身的上限：{ $what }。
@@ -150,6 +154,7 @@ said-serving = 你自己的 kubectl 可以连接了：按 esc 和 !，或 export
 shell-greeting = podlab：kubectl 现在连接的是模拟集群。输入 `exit` 返回。
 said-written = 已保存：
 said-leave = 按 q 回到课程列表
+said-shell-ended = 刚才的 shell 已结束，这是新的 shell。要离开这一课，请输入 home
 said-copied = 已复制。如果终端不接受，请按住 shift 再拖动
 said-click-again = 再点一次这个命令，或按 enter 执行
 said-complete-command = 把命令补完，再按 enter
@@ -492,7 +497,7 @@ lesson-choose-first = 输入你猜的选项编号，再按 enter
 lesson-mistake = 这样解决不了问题
 lesson-too-late = 这个目标限时 { $limit }，时间已在 { $at } 用完。
 lesson-interrupted = 有个条件必须始终成立，但它在 { $at } 不再成立。
-lesson-way-back = 按 esc 和 [ 查看更早的时刻，再按 r 从那里重试。
+lesson-way-back = 输入 undo，从那之前重试。
 goal-then = 当时：{ $reason }
 goal-broken = 在 { $at } 失败了：{ $reason }
 goal-not-yet = 还没达成：{ $reason }
@@ -504,16 +509,19 @@ lesson-do-read = 按 enter 继续。
 lesson-do-reached = 目标达成。按 enter 继续。
 lesson-do-read-on = 按 enter 往下读，后面有一个问题。
 lesson-do-goal = 在下面的 shell 输入命令。卡住了就输入 hint。
+lesson-do-goal-by-key = 在下面的 shell 输入命令。卡住了就按 esc h。
 lesson-do-play = 在下面的 shell 输入命令。
 lesson-do-hold = 成功了。正在确认能否保持：{ $seconds } / { $hold } 秒
 lesson-do-lease = 等待旧 leader 的租约过期：最多 { $seconds } 秒
 lesson-do-esc = 按 esc 回到课程
-lesson-do-rewind = 按 esc 和 [ 查看更早的时刻，再按 r 倒回。
+lesson-do-undo = 输入 undo，回到出错之前。
+lesson-do-deleted = 你删除了 { $name }。如果是误删，请输入 undo。
+lesson-do-skip = 只剩等待了：{ $left }。按 enter 快进。
 lesson-do-home = 按 enter 回到课程列表。
 lesson-do-next = 按 enter 进入下一课。
 lesson-next = 下一课：{ $title }（{ $minutes } 分钟）
 lesson-deeds = 你做了什么
-lesson-no-hints = 这一步没有更多提示了
+lesson-no-hints = 这一步没有更多提示了。要撤销改动，请输入 undo
 lesson-solved = 已完成，用时 { $time }，用了 { $hints } 个提示
 review-passed = 通过了。这张卡片会在 { $days } 天后再出现。
 review-mastered = 已掌握。这个任务会在 { $days } 天后再出现。
@@ -523,11 +531,10 @@ review-over = 今天的复习完成了：{ $count } 张卡片中通过了 { $pas
 review-card = 第 { $number } 张卡片，共 { $count } 张
 lesson-do-read-rest = 按 enter 读完总结。
 lesson-noted = 已记下你的猜测。现在完成任务，看看集群会怎么做。
-lesson-way-back-on-page = 把时间栏拖回那之前，倒回后从那里再试一次。
-lesson-do-rewind-on-page = 回头看出错之前的时刻，再倒回到那里。
 lesson-do-answer-on-page = 请在课文中选择一个答案。
 lesson-do-reached-on-page = 已达成目标。
 lesson-do-goal-on-page = 在下方的 shell 输入命令。卡住时可以看提示。
+lesson-do-skip-on-page = 你该做的都做了。只剩等待：{ $left }。
 sheet-label = 请按一个键
 sheet-rule = 时间键和方向键不会关闭这张表；按 esc 回到 shell。
 story-more = 按 enter 往下读
@@ -777,7 +784,7 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 未知
 help-concepts =
-    - **撤销。**按 `esc {"{"}` 查看上一条命令之前的时刻，再按 `r` 倒回到那里。`esc :restart` 会从头开始这一课。
+    - **撤销。**按 `esc u` 或输入 `undo`，撤销上一次改动。重复即可继续往回。`esc :restart` 会从头开始这一课。
     - **时间。**集群是模拟的，所以时钟由你控制。按 `esc` 之后，空格键暂停，`.` 前进到下一个事件，`[` 查看更早的时刻而不做任何改动，`r` 倒回到你正在看的时刻，`f` 创建分支，方便你比较两种结果。
     - **行为与 Kubernetes 一致。**对象、消息和时间都仿照真实的 Kubernetes，命令行也接受你工作中使用的 kubectl 命令。
     - **为什么。**每个变化都会记录起因。用 `esc` 和方向键选中对象，再按 `w` 就能逐步追溯。对于 Pending 的 Pod，还会说明怎样才能调度成功。
@@ -804,7 +811,7 @@ fault-then-target = 按 enter 后再选择对象。
 fault-choose = 用上下键选一个，或输入它的名称，再按 enter。
 fault-hits = 影响：
 fault-undo = 撤销：按 esc x，选“{ $repair }”
-fault-undo-rewind = 撤销：按 esc {"{"}，再按 r 倒回
+fault-undo-rewind = 要撤销，请输入 undo
 effect-node-down = 这台机器上的一切立刻停止，磁盘内容会保留。
 effect-node-shutdown = 先通知 Pod 停止，然后机器关机。
 effect-partition = 机器继续运行，但其他机器连不到它。
@@ -969,6 +976,8 @@ key-deed-forward = 下一次操作
 key-resume = 继续计时
 key-present = 回到现在
 key-rewind = 倒回到此
+key-undo = 撤销
+key-skip = 快进
 key-bookmark = 书签
 key-fork = 创建分支
 key-run = 执行
@@ -1358,7 +1367,8 @@ page-start-over = 重新开始
 page-hint = 提示
 page-why = 为什么？
 page-all-lessons = 所有课程
-page-look-back = 回头看
+page-undo = 撤销
+page-skip-ahead = 快进
 page-go-on = 继续
 page-back = 返回
 page-rewind = 倒回到这里
@@ -1392,7 +1402,8 @@ page-yes = 是
 page-no = 否
 page-repair = 修好它
 page-break-it = 弄坏它
-plain-missed = 这个目标已无法达成：{ $title }。`rewind 1m` 可以倒回一分钟。
+plain-missed = 这个目标已无法达成：{ $title }。`undo` 可以回到那之前。
+plain-skip = 只剩等待了：{ $left }。输入 `next` 快进。
 plain-answer-first = 请先用选项的编号回答问题。
 plain-goal-first = 达成目标后这一步才会结束。`hint` 会给提示。
 plain-no-option = 目前没有这个选项。
@@ -1412,6 +1423,7 @@ plain-help =
     - `docs 术语`：术语的含义，以及可以复制的清单
     - `why pod/NAME`：对象为什么是这样
     - `fault`：制造或修复故障
+    - `undo`：撤销上一次改动
     - `pause`、`resume`、`wait 30s`、`rewind 30s`：控制时间；一次最多等 10 分钟
     - `keys 3 down w`：按下全屏界面的按键，并打印屏幕内容
     - `restart`：重新开始
@@ -1605,13 +1617,13 @@ pages-copied-on-page = 已复制。
 
 # Attempts
 attempt-loading = 正在回放：{ $percent }%（按 esc 取消）
-attempt-continued = 已回到 { $time }。要重新开始，请输入 :restart
+attempt-continued = 已回到 { $time }。要重新开始，请输入 restart
 attempt-viewed = 这是一段 { $time } 的回放。用 [ 和 ] 前后移动。在这里的操作不会保存。
 attempt-viewed-on-page = 这是一段 { $time } 的回放。拖动时间栏可以前后移动。在这里的操作不会保存。
 attempt-diverged = 从 { $time } 起，这个版本的 podlab 模拟的结果与当初记录的不同，所以集群可能有变化。
 attempt-recorded = 记录中的成绩是 { $points }/{ $max } 分，未经验证。
 attempt-continued-older = 已回到 { $time }。
-attempt-older-text = 这一课已有更新的内容。要用新内容重新开始，请输入 :restart
+attempt-older-text = 这一课已有更新的内容。要用新内容重新开始，请输入 restart
 attempt-other-seed = 你未完成的那次练习使用种子 { $seed }，因此这是一次新的练习。原记录仍保存在 attempts 文件夹中。
 attempt-copied = 另一个 podlab 正在使用这份记录。这里是它的副本，从 { $time } 继续。
 attempt-before-input = podlab 自身的错误中断了上次练习。已回到 { $time }，暂停在引发错误的输入之前。报告问题：podlab report
@@ -1632,6 +1644,7 @@ exam-start-aids = 你可以搜索参考资料、标记题目以便回头再做�
 exam-task = 第 { $number } 题
 exam-points = { $points } 分
 exam-not-now = 计时期间不能使用，交卷之后就可以了。
+exam-no-undo = 考试和值班时不能撤销。
 exam-hand-in = 现在交卷吗？只有已经生效的才算分，请先给最后的修改几秒钟。
 exam-over = 已结束。你的报告在课文的位置。
 exam-report = 报告

@@ -124,6 +124,10 @@ author-missing = 不存在
 author-share = { $matching } / { $total }
 said-bookmark = 已標記這一刻
 said-rewound = 已倒轉：這一刻之後的事都已撤銷。按 esc 再按空白鍵繼續
+said-undone = 已回到這個指令之前：{ $command }
+said-undone-action = 已回到上一個操作之前
+said-undone-waiting = 已回到這個目標開始的時候
+said-nothing-to-undo = 你還沒有改動任何東西，沒有可復原的操作
 said-still = 時間已暫停。按 esc 再按空白鍵繼續
 said-rewind-where = 先按 esc 和 [ 查看較早的時刻，再按 r 倒轉到那一刻
 limit-reached = 已達到 podlab 自身的上限：{ $what }。
@@ -150,6 +154,7 @@ said-serving = 你自己的 kubectl 可以連線了：按 esc 和 !，或 export
 shell-greeting = podlab：kubectl 現在連到模擬的叢集。輸入 `exit` 返回。
 said-written = 已儲存：
 said-leave = 按 q 回到課程列表
+said-shell-ended = 剛才的 shell 已結束，這是新的 shell。要離開這一課，請輸入 home
 said-copied = 已複製。如果終端機不接受，請按住 shift 再拖曳
 said-click-again = 再點一次這個指令，或按 enter 執行
 said-complete-command = 把指令補完，再按 enter
@@ -492,7 +497,7 @@ lesson-choose-first = 輸入你猜的選項編號，再按 enter
 lesson-mistake = 這樣解決不了問題
 lesson-too-late = 這個目標限時 { $limit }，時間已在 { $at } 用完。
 lesson-interrupted = 有個條件必須一直成立，但它在 { $at } 不成立了。
-lesson-way-back = 按 esc 和 [ 查看較早的時刻，再按 r 從那裡重試。
+lesson-way-back = 輸入 undo，從那之前重試。
 goal-then = 當時：{ $reason }
 goal-broken = 在 { $at } 失敗了：{ $reason }
 goal-not-yet = 還沒達成：{ $reason }
@@ -504,16 +509,19 @@ lesson-do-read = 按 enter 繼續。
 lesson-do-reached = 目標達成。按 enter 繼續。
 lesson-do-read-on = 按 enter 往下讀，後面有一個問題。
 lesson-do-goal = 在下面的 shell 輸入指令。卡住了就輸入 hint。
+lesson-do-goal-by-key = 在下面的 shell 輸入指令。卡住了就按 esc h。
 lesson-do-play = 在下面的 shell 輸入指令。
 lesson-do-hold = 成功了。正在確認能否維持：{ $seconds } / { $hold } 秒
 lesson-do-lease = 等待舊 leader 的租約過期：最多 { $seconds } 秒
 lesson-do-esc = 按 esc 回到課程
-lesson-do-rewind = 按 esc 和 [ 查看較早的時刻，再按 r 倒轉。
+lesson-do-undo = 輸入 undo，回到出錯之前。
+lesson-do-deleted = 你刪除了 { $name }。如果是誤刪，請輸入 undo。
+lesson-do-skip = 只剩等待了：{ $left }。按 enter 快轉。
 lesson-do-home = 按 enter 回到課程列表。
 lesson-do-next = 按 enter 進入下一課。
 lesson-next = 下一課：{ $title }（{ $minutes } 分鐘）
 lesson-deeds = 你做了什麼
-lesson-no-hints = 這一步沒有更多提示了
+lesson-no-hints = 這一步沒有更多提示了。要復原改動，請輸入 undo
 lesson-solved = 已完成，花了 { $time }，用了 { $hints } 個提示
 review-passed = 通過了。這張卡片會在 { $days } 天後再出現。
 review-mastered = 已精通。這個任務會在 { $days } 天後再出現。
@@ -523,11 +531,10 @@ review-over = 今天的複習完成了：{ $count } 張卡片中通過了 { $pas
 review-card = 第 { $number } 張卡片，共 { $count } 張
 lesson-do-read-rest = 按 enter 讀完總結。
 lesson-noted = 已記下你的猜測。現在完成任務，看看叢集會怎麼做。
-lesson-way-back-on-page = 把時間列拖回那之前，倒轉後從那裡再試一次。
-lesson-do-rewind-on-page = 回頭看出錯之前的時刻，再倒轉到那裡。
 lesson-do-answer-on-page = 請在課文中選擇一個答案。
 lesson-do-reached-on-page = 已達成目標。
 lesson-do-goal-on-page = 在下方的 shell 輸入指令。卡住時可以看提示。
+lesson-do-skip-on-page = 你該做的都做了。只剩等待：{ $left }。
 sheet-label = 請按一個鍵
 sheet-rule = 時間鍵和方向鍵不會關閉這張表；按 esc 回到 shell。
 story-more = 按 enter 往下讀
@@ -777,7 +784,7 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 不明
 help-concepts =
-    - **復原。**按 `esc {"{"}` 查看上一個指令之前的時刻，再按 `r` 倒轉到那裡。`esc :restart` 會從頭開始這一課。
+    - **復原。**按 `esc u` 或輸入 `undo`，復原上一次改動。重複即可繼續往回。`esc :restart` 會從頭開始這一課。
     - **時間。**叢集是模擬的，所以時鐘由你控制。按 `esc` 之後，空白鍵暫停，`.` 前進到下一個事件，`[` 查看較早的時刻而不改變任何東西，`r` 倒轉到你正在看的時刻，`f` 建立分支，讓你比較兩種結果。
     - **行為和 Kubernetes 一樣。**物件、訊息和時間都比照真正的 Kubernetes，命令列也接受你工作時會用的 kubectl 指令。
     - **為什麼。**每個變化都會記錄起因。用 `esc` 和方向鍵選取物件，再按 `w` 就能一路追查。對於 Pending 的 Pod，還會說明怎樣才能排程成功。
@@ -804,7 +811,7 @@ fault-then-target = 按 enter 後再選擇對象。
 fault-choose = 用上下鍵選一個，或輸入它的名稱，再按 enter。
 fault-hits = 影響：
 fault-undo = 復原：按 esc x，選「{ $repair }」
-fault-undo-rewind = 復原：按 esc {"{"}，再按 r 倒轉
+fault-undo-rewind = 要復原，請輸入 undo
 effect-node-down = 這台機器上的一切立刻停止，磁碟內容會保留。
 effect-node-shutdown = 先通知 Pod 停止，然後機器關機。
 effect-partition = 機器繼續運作，但其他機器連不到它。
@@ -969,6 +976,8 @@ key-deed-forward = 下一個操作
 key-resume = 繼續計時
 key-present = 回到現在
 key-rewind = 倒轉到此
+key-undo = 復原
+key-skip = 快轉
 key-bookmark = 書籤
 key-fork = 建立分支
 key-run = 執行
@@ -1358,7 +1367,8 @@ page-start-over = 重新開始
 page-hint = 提示
 page-why = 為什麼？
 page-all-lessons = 所有課程
-page-look-back = 回頭看
+page-undo = 復原
+page-skip-ahead = 快轉
 page-go-on = 繼續
 page-back = 返回
 page-rewind = 倒轉到這裡
@@ -1392,7 +1402,8 @@ page-yes = 是
 page-no = 否
 page-repair = 修好它
 page-break-it = 弄壞它
-plain-missed = 這個目標已無法達成：{ $title }。`rewind 1m` 可以倒轉一分鐘。
+plain-missed = 這個目標已無法達成：{ $title }。`undo` 可以回到那之前。
+plain-skip = 只剩等待了：{ $left }。輸入 `next` 快轉。
 plain-answer-first = 請先用選項的編號回答問題。
 plain-goal-first = 達成目標後這一步才會結束。`hint` 會給提示。
 plain-no-option = 目前沒有這個選項。
@@ -1412,6 +1423,7 @@ plain-help =
     - `docs 名詞`：名詞的意思，以及可以複製的清單檔案
     - `why pod/NAME`：物件為什麼是這樣
     - `fault`：製造或修復故障
+    - `undo`：復原上一次改動
     - `pause`、`resume`、`wait 30s`、`rewind 30s`：控制時間；一次最多等 10 分鐘
     - `keys 3 down w`：按下全螢幕介面的按鍵，並印出畫面
     - `restart`：重新開始
@@ -1605,13 +1617,13 @@ pages-copied-on-page = 已複製。
 
 # Attempts
 attempt-loading = 正在重播：{ $percent }%（按 esc 取消）
-attempt-continued = 已回到 { $time }。要重新開始，請輸入 :restart
+attempt-continued = 已回到 { $time }。要重新開始，請輸入 restart
 attempt-viewed = 這是一段 { $time } 的重播。用 [ 和 ] 前後移動。在這裡的操作不會儲存。
 attempt-viewed-on-page = 這是一段 { $time } 的重播。拖曳時間列可以前後移動。在這裡的操作不會儲存。
 attempt-diverged = 從 { $time } 起，這個版本的 podlab 模擬的結果與當初記錄的不同，所以叢集可能有變化。
 attempt-recorded = 紀錄中的成績是 { $points }/{ $max } 分，未經驗證。
 attempt-continued-older = 已回到 { $time }。
-attempt-older-text = 這一課已有更新的內容。要用新內容重新開始，請輸入 :restart
+attempt-older-text = 這一課已有更新的內容。要用新內容重新開始，請輸入 restart
 attempt-other-seed = 你未完成的那次練習使用種子 { $seed }，因此這是一次新的練習。原紀錄仍保存在 attempts 資料夾中。
 attempt-copied = 另一個 podlab 正在使用這份紀錄。這裡是它的副本，從 { $time } 繼續。
 attempt-before-input = podlab 本身的錯誤中斷了上次練習。已回到 { $time }，暫停在引發錯誤的輸入之前。回報問題：podlab report
@@ -1632,6 +1644,7 @@ exam-start-aids = 你可以搜尋參考資料、標記題目以便回頭再做�
 exam-task = 第 { $number } 題
 exam-points = { $points } 分
 exam-not-now = 計時期間不能使用，交卷之後就可以了。
+exam-no-undo = 考試和值班時不能復原。
 exam-hand-in = 現在交卷嗎？只有已經生效的才算分，請先給最後的修改幾秒鐘。
 exam-over = 已結束。你的報告在課文的位置。
 exam-report = 報告

@@ -133,7 +133,7 @@ pub enum Action {
     Sandbox,
     NewSandbox,
     OpenLab,
-    /// Repair the failure whose account is shown.
+    /// Take back the last action. The account of a failure repairs that failure instead.
     Undo,
     /// Open the lesson about that failure.
     OpenLesson,

@@ -19,6 +19,7 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
     let context = ui.context(ui.stack.front().name());
     Some(match action {
         Action::Interrupt => UiCommand::Interrupt,
+        Action::Undo => UiCommand::Undo,
         Action::Quit => quit(ui),
         Action::Back => back(ui)?,
         Action::View(view) => UiCommand::View(*view),

@@ -14,9 +14,9 @@ use super::ui::Ui;
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
 /// The programs of the workstation that commands often begin with, besides those of [`OWN_WORDS`].
-const PROGRAMS: [&str; 13] = [
+const PROGRAMS: [&str; 14] = [
     "kubectl", "help", "helm", "vim", "nano", "curl", "echo", "export", "alias", "watch", "sudo",
-    "podman", "check",
+    "podman", "check", "undo",
 ];
 
 #[derive(Default)]
@@ -31,6 +31,8 @@ struct Candidate {
     screens: usize,
     /// If `k` and a space came before the letters: the pace that the space may have changed.
     pace_before_alias: Option<Pace>,
+    /// The session that the letter `u` has rewound.
+    before_undo: Option<Box<Session>>,
     pause_micros: u64,
 }
 
@@ -88,6 +90,7 @@ impl EarlyCommand {
                 view: ui.stack.view(),
                 screens: ui.stack.screens().len(),
                 pace_before_alias,
+                before_undo: ui.session().filter(|_| letter == 'u').cloned().map(Box::new),
                 pause_micros: 0,
             });
         }
@@ -97,6 +100,9 @@ impl EarlyCommand {
 
 impl Candidate {
     fn undo_first_letter(&self, ui: &mut Ui) {
+        if let Some(session) = &self.before_undo {
+            ui.in_session(|active| active.replace(Session::clone(session)));
+        }
         // `e` has started `kubectl edit`, and `s` has begun a line.
         if ui.stack.front().name() == ScreenName::Prompt {
             shell::take_back(ui);

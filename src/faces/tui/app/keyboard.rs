@@ -6,7 +6,7 @@
 //! same holds on the screens that keep the keyboard.
 
 use podlab_app::action::{Action, Half, Resize, TimeCommand};
-use podlab_app::guidance::{keys, suggestion};
+use podlab_app::guidance::{keys, shortcut, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
 use podlab_app::screen_name::ScreenName;
@@ -18,9 +18,9 @@ use podlab_scenario::staging::{FirstView, Staging};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{App, reference, resize, shell, views};
-use crate::screen::panes;
+use super::{App, reference, resize, session_command, shell, views};
 use crate::screen::ui_command::UiCommand;
+use crate::screen::{command, panes};
 
 /// Within a word, the next letter comes sooner than this.
 const HOLD_MICROS: u64 = 350_000;
@@ -253,7 +253,7 @@ fn enter(ui: &mut Ui) -> bool {
     ui.dispatch_at(LESSON_DEPTH, &Action::Focus(Half::Story));
 
     let is_free = ui.active.as_ref().and_then(|it| it.terminal()).is_none_or(|it| it.is_free());
-    let typed = suggestion::typed(&ui.context(ScreenName::Prompt));
+    let typed = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
     let typed = typed.or_else(|| (is_free || shell::runs_endlessly(ui)).then(String::new));
     match typed.as_deref().map(str::trim) {
         Some("") => go_on(ui),
@@ -264,6 +264,19 @@ fn enter(ui: &mut Ui) -> bool {
             }
             is_taken
         }
+        // The commands of `esc :` work without the esc too. To bash they mean nothing.
+        Some(line)
+            if let Some(word) = line
+                .strip_prefix(':')
+                .filter(|it| command::words().iter().any(|known| known == it)) =>
+        {
+            shell::clear_line(ui);
+            press(ui, &Action::Command);
+            ui.dispatch(&Action::Paste(word.to_owned()));
+            ui.dispatch(&Action::Enter);
+            true
+        }
+        Some(shortcut::UNDO) => false,
         _ => reference::open_found(ui),
     }
 }
@@ -287,7 +300,7 @@ pub(super) fn go_on(ui: &mut Ui) -> bool {
         ui.stack.remove(ScreenName::Prompt);
     } else if is_exam && !keys::is_away_from_host(&context) {
         return false;
-    } else {
+    } else if !session_command::skip_wait(ui) {
         ui.dispatch_at(LESSON_DEPTH, &Action::Focus(Half::Story));
         return ui.offer_at(LESSON_DEPTH, &Action::Enter);
     }

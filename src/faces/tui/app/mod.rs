@@ -52,7 +52,7 @@ pub(crate) mod reference;
 mod resize;
 mod screen_stack;
 mod selection;
-mod session_command;
+pub(crate) mod session_command;
 mod shell;
 mod task_hosts;
 pub(crate) mod ui;
@@ -64,6 +64,7 @@ use std::sync::Arc;
 
 use podlab_app::action::Action;
 use podlab_app::class::ClassLink;
+use podlab_app::guidance::shortcut;
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::keymap;
 use podlab_app::locale::{Locale, LocaleExt};
@@ -247,6 +248,10 @@ impl App {
             return;
         };
         active.tick(wall_micros);
+        // A script has been written for the screens that it knows.
+        if self.ui.preferences.keyboard != Keyboard::Script {
+            shortcut::look_ahead(active);
+        }
         self.ui.save_attempt(wall_micros);
         self.early_command.tick(wall_micros);
         self.ui.notifier.tick(wall_micros);

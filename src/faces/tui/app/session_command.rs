@@ -1,6 +1,7 @@
 //! Carries out what acts on the open session: an interrupt, a fault, a change of its time.
 
 use podlab_app::action::TimeCommand;
+use podlab_app::guidance::shortcut;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::terminals::Terminals;
@@ -8,8 +9,9 @@ use podlab_app::symbols::Meaning;
 use podlab_app::wording::fault_effect;
 use podlab_session::Fault;
 
+use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{default_action, shell};
+use super::{class_sync, default_action, shell};
 use crate::screen::compare::Compare;
 use crate::screen::ui_command::UiCommand;
 
@@ -64,4 +66,33 @@ pub(super) fn change_time(ui: &mut Ui, command: &TimeCommand) {
         TimeCommand::DropBranch => ui.stack.return_to_view(),
         _ => {}
     }
+}
+
+pub(super) fn undo(ui: &mut Ui) {
+    if class_sync::refuses_input(ui) {
+        return;
+    }
+    let Some(active) = &mut ui.active else { return };
+    if active.session.lesson().assessment().is_some() {
+        return ui.notifier.show(ui.locale.text("exam-no-undo"), Meaning::Warning);
+    }
+    let Some(text) = shortcut::undo(active, &ui.locale) else {
+        return ui.notifier.show(ui.locale.text("said-nothing-to-undo"), Meaning::Warning);
+    };
+
+    // Clients of the API server, an account and an answer of *why* have seen what is undone.
+    ui.host.close_connections();
+    if ui.stack.story_depth() != LESSON_DEPTH {
+        ui.stack.return_to_story();
+    }
+    ui.notifier.show(text, Meaning::Accent);
+}
+
+/// Returns whether there was a wait to skip.
+pub(crate) fn skip_wait(ui: &mut Ui) -> bool {
+    let Some(wait) = shortcut::wait(&ui.context(ScreenName::Lesson)) else { return false };
+    if !class_sync::refuses_input(ui) {
+        ui.in_session(|active| shortcut::skip(active, wait));
+    }
+    true
 }

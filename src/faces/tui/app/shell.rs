@@ -1,7 +1,7 @@
 //! Carries out what the shell's pane asks for, and keeps its terminal as large as the pane.
 
 use podlab_app::action::{Action, Half};
-use podlab_app::guidance::{node_shell, story_commands, suggestion};
+use podlab_app::guidance::{node_shell, shortcut, story_commands, suggestion};
 use podlab_app::locale::LocaleExt;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
@@ -15,7 +15,7 @@ use super::layout::Layout;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use crate::cells;
-use crate::screen::ui_command::ShellCommand;
+use crate::screen::ui_command::{ShellCommand, UiCommand};
 use crate::screen::{PastedKeys, prompt};
 
 pub(super) const CTRL_C: u8 = 0x03;
@@ -222,6 +222,10 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     if super::class_sync::refuses_input(ui) {
         return;
     }
+    if enters_undo(ui, &bytes) {
+        type_keys(ui, vec![CTRL_U]);
+        return ui.execute(UiCommand::Undo);
+    }
     let Some(active) = &mut ui.active else { return };
     active.session.look_at_present();
     let tab = active.tab();
@@ -235,6 +239,9 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     let last_number = |terminal: &Terminal| terminal.commands().back().map(|last| last.number);
     let before = active.terminal().and_then(last_number);
     active.session.type_keys(tab, bytes);
+    if active.terminal().is_none() && ui.preferences.keyboard != Keyboard::Script {
+        ui.notifier.show(ui.locale.text("said-shell-ended"), Meaning::Accent);
+    }
 
     let Some(terminal) = active.terminal().filter(|it| last_number(it) != before) else { return };
     let takes_space = terminal.is_full_screen() || terminal.is_at_prompt_of_program();
@@ -244,6 +251,12 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     if active.session.pace().is_paused() && !takes_space {
         ui.notifier.show_persistent(ui.locale.text("said-still"), Meaning::Warning);
     }
+}
+
+fn enters_undo(ui: &Ui, keys: &[u8]) -> bool {
+    let Some(last) = keys.strip_suffix(b"\r") else { return false };
+    let typed = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
+    typed.is_some_and(|it| [it.as_bytes(), last].concat().trim_ascii() == shortcut::UNDO.as_bytes())
 }
 
 /// Before a command or a fault is entered: its step must not go while the learner is still trying
@@ -327,6 +340,7 @@ fn fit(ui: &mut Ui, number: u8) {
     if terminal.map(Terminal::size) != Some((columns, rows))
         && let Some(active) = &mut ui.active
     {
+        podlab_session::editor::choose_taught(&mut active.session);
         active.session.resize_terminal(number, columns, rows);
     }
 }

@@ -2,7 +2,7 @@
 
 use podlab_app::action::{ClassCommand, View};
 use podlab_app::class::ClassLink;
-use podlab_app::guidance::question;
+use podlab_app::guidance::{question, shortcut};
 use podlab_app::pane::fault_options;
 use podlab_app::plain::block::{Block, BlockExt, from_markdown};
 use podlab_app::plain::pages::{self, Numbered};
@@ -72,6 +72,16 @@ impl PlainMode {
                 if active.console.running(&active.session).is_some() {
                     app.ui.execute(UiCommand::Interrupt);
                 }
+            }
+            (shortcut::UNDO, "")
+                if app
+                    .ui
+                    .active
+                    .as_ref()
+                    .is_some_and(|it| !is_continued || shell::is_at_login(it)) =>
+            {
+                app.ui.execute(UiCommand::Undo);
+                self.shell.drop_queue();
             }
             ("eof", "") if is_continued && let Some(active) = &mut app.ui.active => {
                 Shell::end_input(active)
@@ -212,6 +222,10 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Handled {
         }
         app.open_next_lesson();
         return Handled::Silently;
+    }
+
+    if (word, rest) == ("next", "") && crate::app::session_command::skip_wait(&mut app.ui) {
+        return Handled::With(clock(app));
     }
 
     let lesson = app.session().expect("at home, a line is the name of a lesson").lesson();

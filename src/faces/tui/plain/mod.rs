@@ -21,7 +21,7 @@ use crate::widget::terminal_buffer::TerminalBuffer;
 use podlab_app::compat::console::ConsoleOutput;
 use podlab_app::compat::text_view;
 use podlab_app::compat::text_view::Device;
-use podlab_app::guidance::unmet;
+use podlab_app::guidance::{shortcut, unmet};
 use podlab_app::lab::plain::PrintedAccount;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::story::{self, Part};
@@ -43,6 +43,8 @@ pub struct PlainMode {
     printed_parts: SortedSet<Part>,
     /// By step: what was said last about why its goal is not reached.
     printed_unmet: SortedMap<usize, Unmet>,
+    printed_deletion: Option<String>,
+    has_printed_wait: bool,
     printed_output: Option<PrintedOutput>,
     shell: shell::Shell,
     exam: exam::Exam,
@@ -101,6 +103,7 @@ impl PlainMode {
             message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));
 
+        app.ui.active.iter_mut().for_each(shortcut::look_ahead);
         let from_shell = self.shell.poll(app);
         let context = app.ui.context(ScreenName::Lesson);
         let Some(active) = &app.ui.active else {
@@ -131,6 +134,7 @@ impl PlainMode {
         blocks.extend(self.account.news(&context));
         blocks.extend(self.exam.poll(&context));
         blocks.extend(self.new_unmet(&context, lesson));
+        blocks.extend(self.new_shortcut(&context));
         blocks.extend(self.new_question(app));
 
         let limits = active.session.cluster().exceeded_limits();
@@ -156,6 +160,15 @@ impl PlainMode {
             }
         }
         blocks
+    }
+
+    fn new_shortcut(&mut self, context: &ScreenContext<'_>) -> Option<Block> {
+        let deletion = shortcut::deletion(context);
+        let is_new = std::mem::replace(&mut self.printed_deletion, deletion.clone()) != deletion;
+        let wait = shortcut::wait_sentence(context, "plain-skip");
+        let was_waiting = std::mem::replace(&mut self.has_printed_wait, wait.is_some());
+
+        deletion.filter(|_| is_new).or(wait.filter(|_| !was_waiting)).map(Block::Text)
     }
 
     fn new_class_status(&mut self, app: &App) -> Vec<Block> {

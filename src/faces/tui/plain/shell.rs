@@ -125,6 +125,11 @@ impl Shell {
         active.session.type_keys(active.tab(), CTRL_C.to_vec());
     }
 
+    /// `undo`: what waited for the undone command must not run without it.
+    pub(super) fn drop_queue(&mut self) {
+        self.queue.clear();
+    }
+
     /// `eof`
     pub(super) fn end_input(active: &mut ActiveSession) {
         active.session.type_keys(active.tab(), CTRL_D.to_vec());

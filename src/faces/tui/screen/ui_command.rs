@@ -56,6 +56,8 @@ pub enum UiCommand {
     /// Go from the open session to the scenario of this name.
     Visit(String),
     Time(TimeCommand),
+    /// Take back the last action.
+    Undo,
     Lesson(LessonAction),
     /// Move or choose something in a story of pages.
     Page(PageCommand),

@@ -175,13 +175,13 @@ fn a_goal_that_is_lost_says_how_and_the_way_back() {
             "a time limit of",
             "0:30, which ran out",
             "moment: The goal has 2",
-            "Look back with esc and [",
+            "Type undo to",
         ],
     );
 
     // Its step is not shown yet.
     let broken = "; 'delete configmap pot' enter wait:1s esc";
-    expect(&mut tea(), broken, &[" 1/2 ", "Failed at 0:00: The pot", "Look back with esc and ["]);
+    expect(&mut tea(), broken, &[" 1/2 ", "Failed at 0:00: The pot", "Type undo to"]);
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn the_plain_mode_tells_each_reason_once_it_has_settled() {
     $ delete configmap pot
     configmap "pot" deleted from default namespace
     Failed at 0:19: The `pot` is gone.
-    This goal can no longer be reached: The table is laid. `rewind 1m` goes back a minute.
+    This goal can no longer be reached: The table is laid. `undo` goes back to before that.
     "#
     );
 }

@@ -45,6 +45,7 @@ mod shell;
 mod story;
 mod subject;
 mod suggestions;
+mod undo;
 mod users;
 mod views;
 mod web_page;

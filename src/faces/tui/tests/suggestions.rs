@@ -21,6 +21,7 @@ pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
     let mut lines = Vec::new();
     while lines.len() < LINES_MAX
         && let Some(line) = story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt))
+        && !is_refused_file(learner, &line)
     {
         learner.app.on(Event::Paste(line.clone()));
         learner.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
@@ -28,7 +29,7 @@ pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
             learner.wait(SimDuration::from_millis(millis));
             let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
             let keys = match terminal.is_full_screen() {
-                true if line.contains("nano") => "ctrl-x",
+                true if terminal.screen()[0].text().contains("nano") => "ctrl-x",
                 true => "ctrl-c ':q!' enter",
                 _ if terminal.is_at_prompt() || terminal.is_at_prompt_of_program() => break,
                 _ if millis == 0 => "ctrl-c",
@@ -39,6 +40,14 @@ pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
         lines.push(line);
     }
     lines
+}
+
+/// Such a command is suggested until its file is mended, which this learner never does.
+fn is_refused_file(learner: &Learner, line: &str) -> bool {
+    let last = learner.app.ui.active.as_ref().unwrap().commands().last();
+    let ending = last.filter(|it| *it.line == *line).and_then(|it| it.ending);
+    ending.is_some_and(|it| it.status != Some(0))
+        && (line.contains(" -f ") || line.contains(" -k "))
 }
 
 /// What goes wrong for somebody who follows the suggestions of the shown step and of all its hints.

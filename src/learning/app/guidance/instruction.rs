@@ -42,11 +42,22 @@ pub fn text(context: &Context<'_>, lesson: &Lesson, has_focus: bool, has_more: b
         None if lesson.is_finished() => "lesson-do-home",
         None if lesson.is_behind() => "lesson-do-reached",
         None if lesson.awaits_reading() => "lesson-do-read",
-        None if lesson.is_lost() => "lesson-do-rewind",
+        None if lesson.is_lost() => "lesson-do-undo",
         None if let Some(wait) = wait(context, lesson) => return wait,
         None if lesson.hints_left() == 0 => "lesson-do-play",
+        None if is_shell_taken(context) => "lesson-do-goal-by-key",
         None => "lesson-do-goal",
     })
+}
+
+/// A node and a container do not know podlab's words.
+fn is_shell_taken(context: &Context<'_>) -> bool {
+    let command = context.active.and_then(|active| active.terminal()?.running());
+    let is_login =
+        context.active.and_then(Terminals::terminal).is_some_and(Terminal::is_at_prompt_of_program);
+    !context.is_on_page()
+        && !context.is_in_program()
+        && (is_login || command.is_some_and(|it| it.has_got_keys))
 }
 
 pub fn is_at_own_pace(context: &Context<'_>) -> bool {

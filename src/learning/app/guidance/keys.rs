@@ -7,7 +7,7 @@ use podlab_scenario::{GoalState, Lesson};
 use podlab_session::Session;
 
 use super::assessment::{self, Way};
-use super::{instruction, story_commands};
+use super::{instruction, shortcut, story_commands};
 use crate::action::{Action, Resize};
 use crate::context::Context;
 use crate::keymap::{self, Danger, Entry, Topic};
@@ -75,6 +75,9 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
         Some(Shown::Account) => of_account(context, active, seen),
         _ => for_enter(context, lesson, seen),
     };
+    if active.view.lab.shown.is_none() && shortcut::setback(context).is_some() {
+        keys.splice(..0, useful(context, [("esc u", "key-undo", Action::Undo)]));
+    }
     if active.view.shell.has_whole_screen {
         keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
     }
@@ -192,6 +195,7 @@ fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
         (Some(0), _) if seen.is_why_open => Vec::new(),
         (Some(0), _) => vec![enter("key-back-to-story")],
         (Some(count), _) => vec![number(count, "key-unfold")],
+        _ if shortcut::wait(context).is_some() => vec![enter("key-skip")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
         (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
         _ if is_away_from_host(context) => vec![enter("key-log-in")],
@@ -319,6 +323,7 @@ fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
         context,
         [
             ("space", pause, Action::TogglePause),
+            ("u", "key-undo", Action::Undo),
             ("+ -", "key-speed", Action::Faster),
             ("[ ]", "key-scrub", Action::ScrubBack),
             ("{ }", "key-deeds", Action::PreviousAction),
@@ -388,6 +393,7 @@ pub fn is_useless(context: &Context<'_>, action: &Action) -> bool {
         _ if assessment::refusal(session, action).is_some() => true,
         Action::Resize(_) => context.is_on_page(),
         Action::Flag => running != Some(AssessmentKind::Exam),
+        Action::Undo => lesson.assessment().is_some(),
         Action::HandIn => running.is_none(),
         Action::Why | Action::Fault => running == Some(AssessmentKind::Exam),
         Action::Hint if let Some(page) = active.view.reading.document(lesson) => {

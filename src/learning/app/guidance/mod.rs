@@ -13,6 +13,7 @@ pub mod pages;
 pub mod progress;
 pub mod question;
 pub mod secrets;
+pub mod shortcut;
 pub mod statements;
 pub mod story;
 pub mod story_code;

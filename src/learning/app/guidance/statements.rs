@@ -13,10 +13,10 @@ const PROGRAMS: [&str; 20] = [
 ];
 /// These begin a command only in a block. A sentence that names `sleep 5` is usually about a
 /// container.
-const TOOLS: [&str; 32] = [
-    "alias", "awk", "base64", "bash", "cd", "chmod", "cp", "cut", "diff", "echo", "find", "grep",
-    "head", "less", "ln", "ls", "mkdir", "mv", "printf", "pwd", "rm", "rmdir", "sh", "sleep",
-    "sort", "source", "tail", "tar", "tee", "touch", "unset", "wc",
+const TOOLS: [&str; 33] = [
+    "alias", "awk", "base64", "bash", "cd", "chmod", "cp", "cut", "diff", "echo", "fault", "find",
+    "grep", "head", "less", "ln", "ls", "mkdir", "mv", "printf", "pwd", "rm", "rmdir", "sh",
+    "sleep", "sort", "source", "tail", "tar", "tee", "touch", "unset", "wc",
 ];
 /// The words that begin and end a compound command.
 const COMPOUNDS: [(&str, &str); 5] =

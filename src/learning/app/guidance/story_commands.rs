@@ -7,6 +7,7 @@ use podlab_scenario::script::only_looks;
 use podlab_scenario::spec::Step;
 use podlab_scenario::teaching::Teaching;
 use podlab_session::Session;
+use podlab_terminal::{Command, Terminal};
 
 use super::node_shell::{self, EXIT};
 use super::statements::{self, Statement};
@@ -17,12 +18,24 @@ use crate::state::terminals::Terminals;
 /// A block of code that begins with one of these is not meant for the node of the block before.
 const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
 
+/// The exit codes after ctrl-c and ctrl-z, with which a learner ends what has worked.
+const STOPPED_BY_KEY: [u8; 2] = [130, 148];
+
+/// A line that the learner has entered at the workstation.
+struct Entered {
+    line: String,
+    at: SimTime,
+    /// Whether it has failed, although the story does not mean it to.
+    has_failed: bool,
+}
+
 /// A command for the workstation.
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 struct StoryCommand {
     line: String,
     /// After a bare `ssh HOST`: the commands for that node, with the `exit`.
     on_node: Vec<String>,
+    is_of_hint: bool,
 }
 
 /// The commands of the story for the prompt that the learner is at: a node's or the workstation's.
@@ -106,8 +119,12 @@ fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
     let mut commands = commands_of(context, &lesson.scenario().spec().steps[..=lesson.shown()]);
     for hint in &state.hints {
         let mut new = commands_of_hint(&context.document(context.read(hint)));
-        new.retain(|command| !commands.contains(command) && !is_only_a_name(&command.line));
-        commands.extend(new);
+        new.retain(|new| {
+            let is_known =
+                commands.iter().any(|it| it.line == new.line && it.on_node == new.on_node);
+            !is_known && !is_only_a_name(&new.line)
+        });
+        commands.extend(new.into_iter().map(|new| StoryCommand { is_of_hint: true, ..new }));
     }
 
     if lesson.is_behind() {
@@ -140,17 +157,27 @@ pub fn next(context: &Context<'_>, typed: &str) -> Option<usize> {
 }
 
 /// The indexes of the commands that are still to be run. Each line that was entered in this step
-/// ticks off one of them, so following the suggestions comes to an end.
+/// ticks off one of them, unless it has failed.
 fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
     let is_change = |index: usize| !only_looks(&commands[index].line);
     let is_plain = |index: &usize| commands[*index].on_node.is_empty();
     let mut left = Vec::from_iter(0..commands.len());
     left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
 
-    for line in &entered_in_step(context) {
+    let mut failed = None;
+    for Entered { line, has_failed, .. } in &entered_in_step(context) {
         let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
         let found = left.iter().copied().find(is_it);
         let Some(index) = found.or_else(|| (0..commands.len()).rfind(is_it)) else { continue };
+
+        // What fails twice will not work by being repeated, unless the learner mends its file.
+        let failed_before = std::mem::replace(&mut failed, has_failed.then_some(index));
+        if *has_failed && (failed_before != failed || reads_file(line)) {
+            if !left.contains(&index) && reads_file(line) {
+                left.insert(left.partition_point(|it| *it < index), index);
+            }
+            continue;
+        }
 
         // A look before the change that it is to show comes too early.
         if !is_change(index) && left.iter().any(|it| *it < index && is_change(*it)) {
@@ -167,7 +194,16 @@ fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
             left.insert(left.partition_point(|it| *it < next), next);
         }
     }
+
+    // A hint may tell how to mend what has failed, so its commands come first.
+    if failed.is_some() && left.first() == failed.as_ref() {
+        left.stable_sort_by_key(|it| !commands[*it].is_of_hint);
+    }
     left
+}
+
+fn reads_file(line: &str) -> bool {
+    !only_looks(line) && line.split(' ').any(|word| matches!(word, "-f" | "-k"))
 }
 
 /// When the shown step came onto the screen.
@@ -181,14 +217,50 @@ fn shown_since(session: &Session) -> SimTime {
     began_at.max(continued.map(|entry| entry.at)).unwrap_or(session.arrived_at())
 }
 
-/// In all terminals, the oldest first. A pasted block is one command for the shell.
-fn entered_in_step(context: &Context<'_>) -> Vec<String> {
-    let Some(active) = context.active else { return Vec::new() };
-    let since = shown_since(&active.session);
+fn entered_in_step(context: &Context<'_>) -> Vec<Entered> {
+    context.session().map_or_else(Vec::new, |session| {
+        entered_since(context, shown_since(session), session.lesson().shown())
+    })
+}
 
-    let mut commands = Vec::from_iter(active.commands().filter(|it| it.started_at >= since));
-    commands.stable_sort_by_key(|command| command.started_at);
-    commands.into_iter().flat_map(|command| statements::joined_lines(&command.line)).collect()
+/// In all terminals, the oldest first. A pasted block is one command for the shell, and has the exit
+/// code of its last line.
+fn entered_since(context: &Context<'_>, since: SimTime, first_step: usize) -> Vec<Entered> {
+    let Some(active) = context.active else { return Vec::new() };
+    let lesson = active.session.lesson();
+    let teaching = Teaching::of(lesson.scenario());
+
+    let mut entered = Vec::new();
+    for terminal in active.screens() {
+        for command in terminal.commands().iter().filter(|it| it.started_at >= since) {
+            let at = command.started_at;
+            let is_meant = (first_step..=lesson.shown())
+                .any(|it| teaching.is_meant_to_fail(it, &command.line));
+
+            let lines = Vec::from_iter(statements::joined_lines(&command.line));
+            let failed = (!is_meant && has_failed(terminal, command)).then_some(lines.len());
+            let numbered = (1..).zip(lines);
+            entered.extend(numbered.map(|(number, line)| Entered {
+                line,
+                at,
+                has_failed: failed == Some(number),
+            }));
+        }
+    }
+    entered.stable_sort_by_key(|it| it.at);
+    entered
+}
+
+fn has_failed(terminal: &Terminal, command: &Command) -> bool {
+    match command.ending.and_then(|ending| ending.status) {
+        None | Some(0) => false,
+        Some(status) if STOPPED_BY_KEY.contains(&status) => false,
+        // So kubectl leaves a watch after ctrl-c, and so `diff` tells of a difference.
+        Some(1) if command.has_got_keys && command_line::is_endless(&command.line) => false,
+        Some(1) if command_line::without_kubectl(&command.line).starts_with("diff ") => false,
+        // A login ends with the exit code of whatever was typed last in it.
+        Some(_) => terminal.replies(command).is_empty(),
+    }
 }
 
 /// The command that an empty prompt suggests.
@@ -242,16 +314,14 @@ pub fn has_run(context: &Context<'_>, command: &str) -> bool {
     let Some(active) = context.active else { return false };
     let first = statements::suggestion(command);
     let is_it = |line: &str| command_line::is_same(line, &first);
+    let has_worked = |it: &Entered| !it.has_failed && is_it(&it.line);
     let lesson = active.session.lesson();
     let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
     if commands_of(context, so_far).iter().any(|it| it.on_node.is_empty() && is_it(&it.line)) {
-        return entered_in_step(context).into_iter().any(|line| is_it(&line));
+        return entered_in_step(context).iter().any(has_worked);
     }
 
-    active
-        .commands()
-        .flat_map(|command| statements::joined_lines(&command.line))
-        .any(|line| is_it(&line))
+    entered_since(context, SimTime::ZERO, 0).iter().any(has_worked)
         || active.console.has_run(command_line::without_kubectl(command.trim_end()))
 }
 
@@ -321,7 +391,7 @@ impl CommandReader {
             login.on_node.push(line);
         } else if is_command {
             self.is_on_node = node_shell::login_host(code).is_some();
-            self.commands.push(StoryCommand { line, on_node: Vec::new() });
+            self.commands.push(StoryCommand { line, on_node: Vec::new(), is_of_hint: false });
         }
     }
 

@@ -24,6 +24,30 @@ pub fn typed(context: &Context<'_>) -> Option<String> {
     (terminal.shell_state() == ShellState::Prompt).then_some(typed.text)
 }
 
+/// Like [`typed`], but also at the prompt of a container, or while a command runs that takes no keys.
+pub fn typed_anywhere(context: &Context<'_>) -> Option<String> {
+    typed(context).or_else(|| {
+        let active = context.active?;
+        let terminal = active.terminal().filter(|it| !it.is_full_screen())?;
+        let command = terminal.running()?;
+        let (line, _) = terminal.cursor_line();
+
+        if terminal.is_at_prompt_of_program() {
+            // `> ` asks for the rest of a command, in which an empty line counts.
+            return (!line.ends_with("> ")).then(String::new);
+        }
+        if !active.session.cluster().workstation().awaits_keys(active.tab())
+            && terminal.replies(command).is_empty()
+        {
+            return Some(line);
+        }
+
+        let (_, reply) = terminal.replies(command).pop()?;
+        let prompt = line.trim_end().strip_suffix(&reply)?;
+        ["# ", "$ "].iter().any(|end| prompt.ends_with(end)).then_some(reply)
+    })
+}
+
 /// If what is typed is the beginning of the next command of the story: the rest of that command.
 pub fn rest(context: &Context<'_>) -> Option<String> {
     let typed = typed(context)?;

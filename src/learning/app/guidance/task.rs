@@ -3,7 +3,7 @@
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, Lesson, Unmet, met_text};
 
-use super::{assessment, ending, instruction, pages, secrets, unmet};
+use super::{assessment, ending, instruction, pages, secrets, shortcut, unmet};
 use crate::action::Action;
 use crate::context::Context;
 use crate::state::active_session::ActiveSession;
@@ -75,15 +75,20 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
         (None, None) => context.text("task-reading"),
     };
 
-    let (label, met, next) = if question.is_some() {
+    let undo = |text, meaning| Next::Advice(text, meaning, Some(Action::Undo));
+    let (label, met, next) = if lesson.is_lost() {
+        ("task-lost", Vec::new(), undo(context.text("lesson-do-undo"), Meaning::Bad))
+    } else if let Some(deletion) = shortcut::deletion(context) {
+        ("task-task", Vec::new(), undo(deletion, Meaning::Warning))
+    } else if question.is_some() {
         let label = if step.goal.is_some() { "task-task" } else { "task-guess" };
         (label, Vec::new(), go_on(Meaning::Key))
     } else if step.goal.is_none() {
         ("task-read", Vec::new(), go_on(Meaning::Key))
     } else if lesson.is_behind() {
         ("task-done", Vec::new(), go_on(Meaning::Good))
-    } else if lesson.is_lost() {
-        ("task-lost", Vec::new(), advice(Meaning::Bad, Some(Action::PreviousAction)))
+    } else if let Some(wait) = shortcut::wait_sentence(context, "lesson-do-skip") {
+        ("task-task", Vec::new(), Next::Advice(wait, Meaning::Busy, Some(Action::Enter)))
     } else if lesson.awaits_check() {
         let check = context.text("pages-do-check-shell");
         ("task-task", Vec::new(), Next::Advice(check, Meaning::Key, None))

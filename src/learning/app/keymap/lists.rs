@@ -57,7 +57,6 @@ pub(super) fn lab() -> Vec<Entry> {
         risky(key(KeyCode::Enter), Action::Enter, "key-lab-cause", list, 0),
         entry(ctrl('c'), Action::Interrupt, "key-back", list, 9),
         entry(key(KeyCode::Enter), Action::Enter, "key-lab-skip", account, 0),
-        risky(letter('u'), Action::Undo, "key-lab-undo", account, 0),
         entry(letter('l'), Action::OpenLesson, "key-lab-lesson", account, 1),
         entry(letter('w'), Action::Why, "key-why", account, 1),
     ]

@@ -14,6 +14,7 @@ pub(super) fn session() -> Vec<Entry> {
         entry(letter(':'), Action::Command, "key-command", scope, 2),
         entry(letter('w'), Action::Why, "key-why", Scope::On(OBJECTS), 1),
         risky(letter('x'), Action::Fault, "key-fault", scope, 1),
+        risky(letter('u'), Action::Undo, "key-undo", scope, 9),
         entry(letter('t'), Action::Termination, "key-ending", scope, 6),
         entry(letter('v'), Action::View(View::Releases), "key-releases", scope, 9),
         entry(letter('T'), Action::Route, "key-route", scope, 5),

@@ -3,6 +3,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_session::Session;
+use podlab_session::forecast::Forecast;
 
 use super::documents::Documents;
 use super::object_cache::ObjectCache;
@@ -43,6 +44,7 @@ pub struct ViewState {
     pub shell: ShellPane,
     pub reading: Reading,
     pub lab: Lab,
+    pub(crate) forecast: Forecast,
     pub room: Room,
     /// Whether a table or a text is in the place of the picture, for which the room was measured.
     pub shows_table: bool,
@@ -104,6 +106,7 @@ impl ActiveSession {
             self.view.epoch += 1;
         }
 
+        self.view.forecast.follow(&self.session);
         self.object_cache.refresh(&self.session, self.view.epoch);
         self.view.pod_changes.refresh(&self.session, &self.object_cache);
         let tab = self.tab();

@@ -5,7 +5,7 @@ use podlab_scenario::Lesson;
 use super::command::{Button, Command, Key};
 use crate::context::Context;
 use crate::guidance::keys::is_useless;
-use crate::guidance::{ending, instruction};
+use crate::guidance::{ending, instruction, shortcut};
 
 /// The button of a key, unless that would do nothing now.
 pub fn press(context: &Context<'_>, text: &str, key: Key, keys: &str) -> Option<Button> {
@@ -19,8 +19,11 @@ pub fn way_on(context: &Context<'_>, lesson: &Lesson) -> Option<Button> {
         Some(next) => (ending::next_title(context, &next), Command::NextLesson),
         None if lesson.is_finished() && context.class.is_some() => return None,
         None if lesson.is_finished() => (context.text("page-all-lessons"), Command::GoOn),
-        None if lesson.is_lost() => {
-            return press(context, "page-look-back", Key::LastAction, "esc {");
+        None if shortcut::setback(context).is_some() => {
+            return press(context, "page-undo", Key::Undo, "esc u").map(|it| it.main_if(true));
+        }
+        None if shortcut::wait(context).is_some() => {
+            (context.text("page-skip-ahead"), Command::GoOn)
         }
         None if lesson.shown_question().is_some() || !instruction::awaits_key(lesson) => {
             return None;

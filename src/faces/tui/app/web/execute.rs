@@ -64,6 +64,7 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
 fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
     let on_page = |ui: &mut Ui, item| pages::execute(ui, PageCommand::Choose(item));
     match command {
+        Command::GoOn if crate::app::session_command::skip_wait(ui) => {}
         Command::GoOn => {
             ui.stack.return_to_story();
             story_action(ui, Action::Enter);

@@ -9,7 +9,7 @@ use podlab_app::locale::minutes_and_seconds;
 use podlab_app::pane::trace::digest::Digest;
 use podlab_app::pane::trace::origin::{Author, Origins};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::web::buttons::press;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_engine::{SimTime, SortedSet};
@@ -102,6 +102,11 @@ impl TimeBar {
             (Some(_), false) => "page-branch-a",
         };
 
+        // The account of a failure has a button of its own for this key.
+        let can_undo =
+            state != State::Past && !marks.is_empty() && active.view().lab.shown.is_none();
+        let undo = press(context, "page-undo", Key::Undo, "esc u").filter(|_| can_undo);
+
         let pause = if state == State::Running { "page-pause" } else { "page-resume" };
         let to_speed = |speed: u64| {
             let button = Button::new(speeds::label(speed), Command::Speed { speed });
@@ -127,7 +132,10 @@ impl TimeBar {
             marks,
             losses,
             ways_out,
-            buttons: Vec::from_iter(press(context, fork, Key::Fork, "esc f")),
+            buttons: [undo, press(context, fork, Key::Fork, "esc f")]
+                .into_iter()
+                .flatten()
+                .collect(),
         })
     }
 }

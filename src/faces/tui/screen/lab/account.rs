@@ -68,9 +68,10 @@ impl Screen for AccountScreen {
             {
                 UiCommand::Lab(LabCommand::ShowProtection(*index))
             }
-            Action::Undo => match lab.undoable() {
+            // No repair brings back a goal that is lost.
+            Action::Undo => match lab.undoable().filter(|_| !active.session.lesson().is_lost()) {
                 Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
-                None => UiCommand::ShowMessage(context.text("fault-undo-rewind")),
+                None => UiCommand::Undo,
             },
             Action::OpenLesson => account::lesson(context, active)
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),

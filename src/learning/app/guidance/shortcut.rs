@@ -1,0 +1,81 @@
+//! The two ways through time that a lesson offers: back after a setback, and ahead while Kubernetes
+//! is only waiting.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::setback::{Harm, Setback, Thing};
+use podlab_session::undo::{self, Undone};
+
+use crate::context::Context;
+use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::state::active_session::ActiveSession;
+use crate::text;
+
+/// It is no program of the workstation, so that it works on nodes and in containers too, and leaves
+/// nothing in the history that it cuts.
+pub const UNDO: &str = "undo";
+
+/// Of a command that was undone, so many columns are quoted.
+const QUOTE_COLUMNS: usize = 60;
+const SKIP_SLICE: SimDuration = SimDuration::from_millis(500);
+
+#[must_use]
+pub fn setback(context: &Context<'_>) -> Option<Setback> {
+    Setback::of(context.session().filter(|it| !it.is_in_the_past())?.lesson())
+}
+
+/// What was deleted, and how to get it back.
+#[must_use]
+pub fn deletion(context: &Context<'_>) -> Option<String> {
+    let name = match setback(context)?.harm {
+        Harm::Deleted(Thing::Object(key)) => format!("{} {}", key.kind.name(), key.name),
+        Harm::Deleted(Thing::File(path)) => path,
+        Harm::GoalLost | Harm::TimeUp(_) => return None,
+    };
+    Some(context.sentence("lesson-do-deleted", &[("name", &name)]))
+}
+
+/// Takes back the last action, and returns what to say. `None` if there is none.
+pub fn undo(active: &mut ActiveSession, locale: &Locale) -> Option<String> {
+    let undone = undo::undo(&mut active.session)?;
+    active.console.discard_undone(&active.session, &locale.text("prompt-undone"));
+    active.view.epoch += 1;
+
+    Some(match undone {
+        Undone::Command(line) => {
+            let line = text::cut(&line.replace(char::is_control, " "), QUOTE_COLUMNS, "...");
+            locale.sentence("said-undone", &[("command", &line)])
+        }
+        Undone::OtherAction => locale.text("said-undone-action"),
+        Undone::Waiting => locale.text("said-undone-waiting"),
+    })
+}
+
+/// For how long there is nothing to do but wait. A question has to be answered first.
+#[must_use]
+pub fn wait(context: &Context<'_>) -> Option<SimDuration> {
+    let active = context.active.filter(|it| it.session.lesson().shown_question().is_none())?;
+    active.view.forecast.wait(&active.session)
+}
+
+/// The text `id`, with the time that is `$left`.
+#[must_use]
+pub fn wait_sentence(context: &Context<'_>, id: &str) -> Option<String> {
+    let left = SimDuration::from_secs(wait(context)?.as_millis().div_ceil(1_000));
+    Some(context.sentence(id, &[("left", &minutes_and_seconds(left))]))
+}
+
+/// Lets the wait pass at once. The account of a failure misses nothing of it.
+pub fn skip(active: &mut ActiveSession, wait: SimDuration) {
+    let session = &mut active.session;
+    let (step, end) = (session.lesson().current(), session.present() + wait);
+
+    while session.present() < end && session.lesson().current() == step {
+        session.run_for(SKIP_SLICE);
+        active.view.lab.follower.follow(session);
+    }
+}
+
+/// Works on the forecast for as long as fits between two frames.
+pub fn look_ahead(active: &mut ActiveSession) {
+    active.view.forecast.work(&active.session);
+}
