@@ -149,6 +149,7 @@ spec:
         | `modprobe br_netfilter` | `/etc/modules-load.d/k8s.conf` 里有 `br_netfilter` |
 
         **任务**：在 `master-1` 上完成这三项设置，而且重启后依然有效。
+    fails: [preflight]
     goal:
       title:
         en: Prepare master-1, now and for its next boot

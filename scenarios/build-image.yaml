@@ -293,9 +293,9 @@ spec:
           pods('default', 'app=site').all(p, p.deleting ||
           written('default', p.name, p.spec.containers[0].name, '/usr/share/nginx/html/index.html') <= p.created + 1)
         unmet:
-          en: The page was changed in the container, and not in the image.
-          zh-Hant: 網頁是在容器裡改的，不是在映像檔裡。
-          zh-Hans: 网页是在容器里改的，不是在镜像里。
+          en: The page is newer than its Pod. Replace the Pod, to show that the image has it.
+          zh-Hant: 頁面比它的 Pod 還新。請換掉 Pod，證明映像檔裡有這個頁面。
+          zh-Hans: 页面比它的 Pod 还新。请替换 Pod，证明镜像里有这个页面。
     hints:
     - en: Read the Pod's events, or ask `why deployment/site`.
       zh-Hant: 看看 Pod 的事件，或是問 `why deployment/site`。

@@ -358,7 +358,7 @@ spec:
   - say:
       en: |
         `gcr.io/google-samples/gb-frontend:v5` serves `/` (it has no `/ready`) on port 80, after a few seconds. It writes to `redis-leader:6379` and
-        reads from `redis-follower:6379`. One `redis:8` can serve both.
+        reads from `redis-follower:6379`. Both Services may select one `redis:8` Pod.
 
         1. `http://guestbook` answers.
         2. At least two Pods serve it.
@@ -374,7 +374,7 @@ spec:
         /guestbook.php?cmd=get
         ```
       zh-Hant: |
-        `gcr.io/google-samples/gb-frontend:v5` 啟動幾秒後，會在連接埠 80 提供 `/`（它沒有 `/ready`）。它寫入 `redis-leader:6379`，從 `redis-follower:6379` 讀取。一個 `redis:8` 就能兼任兩者。
+        `gcr.io/google-samples/gb-frontend:v5` 啟動幾秒後，會在連接埠 80 提供 `/`（它沒有 `/ready`）。它寫入 `redis-leader:6379`，從 `redis-follower:6379` 讀取。這兩個 Service 可以選同一個 `redis:8` Pod。
 
         1. `http://guestbook` 有回應。
         2. 至少由兩個 Pod 提供。
@@ -390,7 +390,7 @@ spec:
         /guestbook.php?cmd=get
         ```
       zh-Hans: |
-        `gcr.io/google-samples/gb-frontend:v5` 启动几秒后，会在端口 80 提供 `/`（它没有 `/ready`）。它写入 `redis-leader:6379`，从 `redis-follower:6379` 读取。一个 `redis:8` 就能兼任两者。
+        `gcr.io/google-samples/gb-frontend:v5` 启动几秒后，会在端口 80 提供 `/`（它没有 `/ready`）。它写入 `redis-leader:6379`，从 `redis-follower:6379` 读取。这两个 Service 可以选同一个 `redis:8` Pod。
 
         1. `http://guestbook` 有响应。
         2. 至少由两个 Pod 提供。
@@ -418,9 +418,9 @@ spec:
           zh-Hant: app/ 有清單檔案
           zh-Hans: app/ 有清单
         unmet:
-          en: "`app/` is empty, or `kubectl apply` can't read a file in it. Lesson to repeat: *Manifests and labels*."
-          zh-Hant: "`app/` 是空的，或裡面有 `kubectl apply` 讀不了的檔案。可以複習《清單檔案與標籤》。"
-          zh-Hans: "`app/` 是空的，或里面有 `kubectl apply` 读不了的文件。可以复习《清单与标签》。"
+          en: "`app/` is empty, or `kubectl apply` can't read a file in it."
+          zh-Hant: "`app/` 是空的，或裡面有 `kubectl apply` 讀不了的檔案。"
+          zh-Hans: "`app/` 是空的，或里面有 `kubectl apply` 读不了的文件。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -440,9 +440,9 @@ spec:
           zh-Hant: 有回應
           zh-Hans: 有响应
         unmet:
-          en: "Applied `app/` to an empty cluster, and got no page from `http://guestbook`. Lesson to repeat: *Services: give the shop a name*."
-          zh-Hant: 把 `app/` 套用到空的叢集後，`http://guestbook` 沒有傳回網頁。可以複習《Service：替商店取個名字》。
-          zh-Hans: 把 `app/` 应用到空集群后，`http://guestbook` 没有返回页面。可以复习《Service：给商店起个名字》。
+          en: "Point 1: Applied `app/` to an empty cluster, and got no page from `http://guestbook`. Lesson to repeat: *Services: give the shop a name*."
+          zh-Hant: "第 1 點：把 `app/` 套用到空的叢集後，`http://guestbook` 沒有傳回網頁。可以複習《Service：替商店取個名字》。"
+          zh-Hans: "第 1 点：把 `app/` 应用到空集群后，`http://guestbook` 没有返回页面。可以复习《Service：给商店起个名字》。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -459,9 +459,9 @@ spec:
           zh-Hant: 有兩個 Pod
           zh-Hans: 有两个 Pod
         unmet:
-          en: "Counted the Pods behind `guestbook`, and found fewer than two. Lesson to repeat: *Deployments and replicas*."
-          zh-Hant: "`guestbook` 背後的 Pod 不到兩個。可以複習《Deployment 與副本》。"
-          zh-Hans: "`guestbook` 背后的 Pod 不到两个。可以复习《Deployment 与副本》。"
+          en: "Point 2: Counted the Pods behind `guestbook`, and found fewer than two. Lesson to repeat: *Deployments and replicas*."
+          zh-Hant: "第 2 點：`guestbook` 背後的 Pod 不到兩個。可以複習《Deployment 與副本》。"
+          zh-Hans: "第 2 点：`guestbook` 背后的 Pod 不到两个。可以复习《Deployment 与副本》。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -481,9 +481,9 @@ spec:
           zh-Hant: 就緒時已能回應
           zh-Hans: 就绪时已能响应
         unmet:
-          en: "A new Pod was ready before it could answer, or was not ready within 20 seconds. Lesson to repeat: *Readiness and rollouts*."
-          zh-Hant: 新的 Pod 還不能回應就已就緒，或是 20 秒內都沒有就緒。可以複習《就緒探測與更版》。
-          zh-Hans: 新的 Pod 还不能响应就已就绪，或者 20 秒内都没有就绪。可以复习《就绪态探针与上线》。
+          en: "Point 3: A new Pod was ready before it could answer, or was not ready within 20 seconds. Lesson to repeat: *Readiness and rollouts*."
+          zh-Hant: "第 3 點：新的 Pod 還不能回應就已就緒，或是 20 秒內都沒有就緒。可以複習《就緒探測與更版》。"
+          zh-Hans: "第 3 点：新的 Pod 还不能响应就已就绪，或者 20 秒内都没有就绪。可以复习《就绪态探针与上线》。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -504,9 +504,9 @@ spec:
           zh-Hant: 已使用 ConfigMap
           zh-Hans: 已使用 ConfigMap
         unmet:
-          en: "`GET_HOSTS_FROM` wasn't `dns`, or new Pods didn't follow a change to the ConfigMap. Lesson to repeat: *ConfigMaps and Secrets*."
-          zh-Hant: "`GET_HOSTS_FROM` 不是 `dns`，或是新的 Pod 沒有跟著 ConfigMap 改變。可以複習《ConfigMap 與 Secret》。"
-          zh-Hans: "`GET_HOSTS_FROM` 不是 `dns`，或者新的 Pod 没有跟着 ConfigMap 改变。可以复习《ConfigMap 与 Secret》。"
+          en: "Point 4: `GET_HOSTS_FROM` wasn't `dns`, or new Pods didn't follow a change to the ConfigMap. Lesson to repeat: *ConfigMaps and Secrets*."
+          zh-Hant: "第 4 點：`GET_HOSTS_FROM` 不是 `dns`，或是新的 Pod 沒有跟著 ConfigMap 改變。可以複習《ConfigMap 與 Secret》。"
+          zh-Hans: "第 4 点：`GET_HOSTS_FROM` 不是 `dns`，或者新的 Pod 没有跟着 ConfigMap 改变。可以复习《ConfigMap 与 Secret》。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -530,9 +530,9 @@ spec:
           zh-Hant: 留言已存入
           zh-Hans: 留言已存入
         unmet:
-          en: "Tried to write *hi* through `redis-leader` and read it through `redis-follower`, and didn't get it back. Lesson to repeat: *Services: give the shop a name*."
-          zh-Hant: 試著經由 `redis-leader` 寫入 hi、再經由 `redis-follower` 讀取，但沒有讀到。可以複習《Service：替商店取個名字》。
-          zh-Hans: 尝试通过 `redis-leader` 写入 hi、再通过 `redis-follower` 读取，但没有读到。可以复习《Service：给商店起个名字》。
+          en: "Point 5: Tried to write *hi* through `redis-leader` and read it through `redis-follower`, and didn't get it back. Lesson to repeat: *Services: give the shop a name*."
+          zh-Hant: "第 5 點：試著經由 `redis-leader` 寫入 hi、再經由 `redis-follower` 讀取，但沒有讀到。可以複習《Service：替商店取個名字》。"
+          zh-Hans: "第 5 点：尝试通过 `redis-leader` 写入 hi、再通过 `redis-follower` 读取，但没有读到。可以复习《Service：给商店起个名字》。"
       - script: |
           objects=$(kubectl apply -R -f app --dry-run=client -o name) || exit 1
           grep -qx service/guestbook <<<"$objects" || exit 1
@@ -557,9 +557,9 @@ spec:
           zh-Hant: 留言保留下來了
           zh-Hans: 留言保留下来了
         unmet:
-          en: "Wrote *hi*, deleted every Pod, and read nothing. Lesson to repeat: *Volumes and claims*."
-          zh-Hant: 寫入 hi、刪除所有 Pod 之後，什麼也沒讀到。可以複習《磁碟區與 PVC》。
-          zh-Hans: 写入 hi、删除所有 Pod 之后，什么也没读到。可以复习《卷与持久卷申领》。
+          en: "Point 6: Wrote *hi*, deleted every Pod, and read nothing. Lesson to repeat: *Volumes and claims*."
+          zh-Hant: "第 6 點：寫入 hi、刪除所有 Pod 之後，什麼也沒讀到。可以複習《磁碟區與 PVC》。"
+          zh-Hans: "第 6 点：写入 hi、删除所有 Pod 之后，什么也没读到。可以复习《卷与持久卷申领》。"
     hints:
     - en: Go down the list, one point at a time. Begin with a Deployment and a Service for the guestbook, and try them with `kubectl apply -f app/`.
       zh-Hant: 照著規格一項一項做。先寫留言板的 Deployment 和 Service，再用 `kubectl apply -f app/` 試試。

@@ -138,6 +138,7 @@ spec:
 
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
+    fails: [get nodes]
     goal:
       title:
         en: Renew the certificates, and scale web to 3

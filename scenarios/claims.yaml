@@ -108,7 +108,8 @@ spec:
   - say:
       en: |
         A claim (PVC) only asks for storage. The disk itself is described by a **PersistentVolume** (PV). Once a claim has its
-        volume, it is `Bound`. A **StorageClass** says how to create a new volume for a claim.
+        volume, it is `Bound`. A **StorageClass** says how to create a new volume for a claim, which names it in
+        `spec.storageClassName`.
 
         The Pod of `notes` is Pending, and the picture shows that its claim has no volume. Look at the StorageClasses:
 
@@ -116,7 +117,7 @@ spec:
 
         **Your task:** get `notes` running with its claim.
       zh-Hant: |
-        PVC 只是提出儲存空間的申請，磁碟本身由 **PersistentVolume**（PV）描述。PVC 取得 PV 之後，狀態就是 `Bound`（已綁定）。**StorageClass** 則規定如何替 PVC 建立新的 PV。
+        PVC 只是提出儲存空間的申請，磁碟本身由 **PersistentVolume**（PV）描述。PVC 取得 PV 之後，狀態就是 `Bound`（已綁定）。**StorageClass** 則規定如何替 PVC 建立新的 PV，PVC 用 `spec.storageClassName` 指定它。
 
         `notes` 的 Pod 停在 Pending，圖上看得到它的 PVC 沒有 PV。看看有哪些 StorageClass：
 
@@ -124,7 +125,7 @@ spec:
 
         **任務**：讓 `notes` 使用它的 PVC 執行起來。
       zh-Hans: |
-        持久卷申领（PVC，简称申领）只是提出存储需求，磁盘本身由**持久卷**（PersistentVolume，PV）描述。申领得到 PV 后，状态就是 `Bound`（已绑定）。**StorageClass** 则规定怎样为申领创建新的 PV。
+        持久卷申领（PVC，简称申领）只是提出存储需求，磁盘本身由**持久卷**（PersistentVolume，PV）描述。申领得到 PV 后，状态就是 `Bound`（已绑定）。**StorageClass** 则规定怎样为申领创建新的 PV，申领用 `spec.storageClassName` 指定它。
 
         `notes` 的 Pod 停在 Pending，图上能看到它的申领没有 PV。看看有哪些 StorageClass：
 
@@ -246,7 +247,8 @@ spec:
         The volume `archive` holds the only copy of your contracts. The team in the namespace `legal` is taking it over. A claim
         cannot move between namespaces, so you have to delete yours.
 
-        A volume's **reclaim policy** says what happens to it when its claim is deleted. Check that first:
+        A volume's **reclaim policy** says what happens to it when its claim is deleted: `Delete` or `Retain`, in
+        `spec.persistentVolumeReclaimPolicy`. Check that first:
 
             kubectl get pv archive
 
@@ -254,7 +256,7 @@ spec:
       zh-Hant: |
         PV `archive` 存著合約唯一的一份，現在要交給命名空間 `legal` 的團隊。PVC 不能跨命名空間搬移，所以你的 PVC 必須刪掉。
 
-        PV 的**回收原則**（reclaim policy）決定 PVC 刪除後要怎麼處理這個 PV。請先確認：
+        PV 的**回收原則**（reclaim policy）決定 PVC 刪除後要怎麼處理這個 PV：`Delete` 或 `Retain`，寫在 `spec.persistentVolumeReclaimPolicy`。請先確認：
 
             kubectl get pv archive
 
@@ -262,7 +264,7 @@ spec:
       zh-Hans: |
         PV `archive` 存着合同仅有的一份，现在要交给命名空间 `legal` 的团队。申领不能跨命名空间迁移，所以你的申领必须删除。
 
-        PV 的**回收策略**（reclaim policy）决定申领删除后怎样处理这个 PV。请先确认：
+        PV 的**回收策略**（reclaim policy）决定申领删除后怎样处理这个 PV：`Delete` 或 `Retain`，写在 `spec.persistentVolumeReclaimPolicy`。请先确认：
 
             kubectl get pv archive
 
@@ -277,9 +279,9 @@ spec:
       - expr: >-
           !get('PersistentVolume', 'archive').deleting
         unmet:
-          en: The volume `archive` has been deleted. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: PV `archive` 被刪除了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-          zh-Hans: PV `archive` 被删除了。请倒回（先按 `esc [`，再按 `r`）到那之前。
+          en: The volume `archive` has been deleted. Rewind (with `undo`) to before that.
+          zh-Hant: PV `archive` 被刪除了。請倒轉（用 `undo`）到那之前。
+          zh-Hans: PV `archive` 被删除了。请倒回（用 `undo`）到那之前。
         met: {en: the volume exists, zh-Hant: PV 還在, zh-Hans: PV 还在}
       - expr: >-
           !exists('PersistentVolumeClaim', 'default', 'archive')
@@ -416,10 +418,10 @@ spec:
       !exists('PersistentVolume', 'archive') && persistentvolumeclaims('legal').size() == 0
     because:
       en: >-
-        The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo. Here you can rewind: look
-        back with `esc [` until you are before the deletion, then press `r`.
-      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以倒轉：用 `esc [` 回到刪除之前，再按 `r`。"
-      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以倒回：用 `esc [` 回到删除之前，再按 `r`。"
+        The volume is gone, and with the policy `Delete` so is its disk. A real cluster has no undo. Here you can type
+        `undo`.
+      zh-Hant: "PV 不見了；回收原則是 `Delete` 時，磁碟也一起消失。真正的叢集無法復原，這裡可以輸入 `undo`。"
+      zh-Hans: "PV 没有了；回收策略是 `Delete` 时，磁盘也一起消失。真实集群无法撤销，这里可以输入 `undo`。"
   debrief:
     en: |
       The events of a Pending claim tell you why it has no volume:

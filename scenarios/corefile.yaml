@@ -182,6 +182,7 @@ spec:
             kubectl exec tools -- nslookup ldap.corp.example
 
         **任务**：让 `ldap.corp.example` 能被解析。
+    fails: [nslookup]
     predict:
       ask:
         en: When will CoreDNS begin to use the new Corefile?
@@ -402,6 +403,7 @@ spec:
             kubectl exec tools -- nslookup stock
 
         **任务**：让 DNS 在新的 Pod 上恢复，`corp.example` 也要查得到。
+    fails: [nslookup]
     goal:
       title:
         en: Replace the CoreDNS Pods, and repair DNS

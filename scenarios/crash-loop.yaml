@@ -182,22 +182,22 @@ spec:
             kubectl describe pod -l app=report
 
         **Your task:** give `report` a command that works. It should run `date` and stay up for at least 15 seconds, for
-        example in a loop. `kubectl edit` shows the command twice: change it under `template`, not under `annotations`. Put
-        `KUBE_EDITOR=nano` before `kubectl`, or it opens `vi`.
+        example in a loop. `kubectl edit` shows the command twice: change it under `template`, not under `annotations`. Outside
+        this course it opens `vi`, unless you set `KUBE_EDITOR=nano`.
       zh-Hant: |
         再看 `report`。它的容器執行 `sh -c "/bin/make-report --daily"`，結束碼是 **127**。先選一個答案，再查看：
 
             kubectl logs -l app=report --previous
             kubectl describe pod -l app=report
 
-        **任務**：給 `report` 一個能用的指令：執行 `date`，而且至少 15 秒不結束，例如用迴圈。在 `kubectl edit` 裡，指令會出現兩次：要改的是 `template` 下的，不是 `annotations` 下的。請在 `kubectl` 前面加上 `KUBE_EDITOR=nano`，否則會開啟 `vi`。
+        **任務**：給 `report` 一個能用的指令：執行 `date`，而且至少 15 秒不結束，例如用迴圈。在 `kubectl edit` 裡，指令會出現兩次：要改的是 `template` 下的，不是 `annotations` 下的。在課程之外，沒設定 `KUBE_EDITOR=nano` 時它會開啟 `vi`。
       zh-Hans: |
         再看 `report`。它的容器运行 `sh -c "/bin/make-report --daily"`，退出码是 **127**。先选一个答案，再查看：
 
             kubectl logs -l app=report --previous
             kubectl describe pod -l app=report
 
-        **任务**：给 `report` 一条能用的命令：运行 `date`，并且至少 15 秒不退出，例如用循环。在 `kubectl edit` 里，命令会出现两次：要改的是 `template` 下的，不是 `annotations` 下的。请在 `kubectl` 前面加上 `KUBE_EDITOR=nano`，否则会打开 `vi`。
+        **任务**：给 `report` 一条能用的命令：运行 `date`，并且至少 15 秒不退出，例如用循环。在 `kubectl edit` 里，命令会出现两次：要改的是 `template` 下的，不是 `annotations` 下的。在课程之外，没设置 `KUBE_EDITOR=nano` 时它会打开 `vi`。
     unaided: true
     predict:
       ask:

@@ -121,6 +121,7 @@ spec:
 
             kubectl drain node-1 --ignore-daemonsets --timeout=20s
             kubectl get pdb
+    fails: [drain]
     predict:
       ask:
         en: "`shop` has three Pods, and its budget says `minAvailable: 3`. What will the drain do with the one on `node-1`?"
@@ -240,9 +241,9 @@ spec:
           zh-Hans: 预算不允许任何驱逐，下一次腾空还是会卡住。
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (with `undo`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（用 `undo`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（用 `undo`）到那之前。
       hold: 5s
     hints:
     - en: Either let the budget ask for one Pod fewer, or let the shop run one Pod more.
@@ -291,9 +292,9 @@ spec:
           zh-Hans: node-1 上没有就绪的 `shop` Pod。
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (with `undo`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（用 `undo`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（用 `undo`）到那之前。
       hold: 5s
     hints:
     - en: "`kubectl get nodes`: `SchedulingDisabled` won't go away by itself."

@@ -161,9 +161,9 @@ spec:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
         met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
         unmet:
-          en: The shop stopped serving during this step. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-          zh-Hans: 商店在这一步中断过。请倒回（先按 `esc [`，再按 `r`）到那之前。
+          en: The shop stopped serving during this step. Rewind (with `undo`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（用 `undo`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（用 `undo`）到那之前。
       - expr: >-
           [get('Deployment', 'default', 'shop').spec.template.spec].exists(s, (has(s.topologySpreadConstraints) &&
             s.topologySpreadConstraints.exists(c, c.topologyKey == 'kubernetes.io/hostname' && c.maxSkew == 1 &&
@@ -313,9 +313,9 @@ spec:
     because:
       en: >-
         Without Pods, the shop is closed. There is no need for that: a changed template replaces them one at a time. Rewind
-        (`esc [`, then `r`).
-      zh-Hant: 沒有 Pod，商店就關門了。不必這樣：修改範本，Pod 就會一個一個換掉。請倒轉（先按 `esc [`，再按 `r`）。
-      zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（先按 `esc [`，再按 `r`）。
+        (with `undo`).
+      zh-Hant: 沒有 Pod，商店就關門了。不必這樣：修改範本，Pod 就會一個一個換掉。請倒轉（用 `undo`）。
+      zh-Hans: 没有 Pod，商店就关门了。不必这样：修改模板，Pod 就会一个一个换掉。请倒回（用 `undo`）。
   debrief:
     en: |
       **Replicas only protect you if they don't fail together**, so put them on different nodes, or in different racks or data

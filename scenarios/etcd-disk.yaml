@@ -280,6 +280,7 @@ spec:
             etcdctl compact …
             etcdctl defrag --cluster
             exit
+    fails: [scale]
     goal:
       title:
         en: Make room in every member's database

@@ -760,6 +760,11 @@ spec:
           en: Not every Pod of `stock` runs with `CURRENCY=EUR` and `PASSWORD` yet.
           zh-Hant: 還不是每個 `stock` Pod 都帶著 `CURRENCY=EUR` 和 `PASSWORD` 執行。
           zh-Hans: 还不是每个 `stock` Pod 都带着 `CURRENCY=EUR` 和 `PASSWORD` 运行。
+      - expr: "'GREETING' in get('ConfigMap', 'default', 'shop-config').data"
+        unmet:
+          en: "`shop-config` has lost its `GREETING`. The shop still needs it."
+          zh-Hant: "`shop-config` 少了 `GREETING`，商店還需要它。"
+          zh-Hans: "`shop-config` 少了 `GREETING`，商店还需要它。"
     hints:
     - en: Copy `shop-config.yaml`, and change its name, key and value. Apply it before the Deployment.
       zh-Hant: 複製 `shop-config.yaml`，改掉名稱、鍵和值。先套用它，再套用 Deployment。

@@ -206,7 +206,7 @@ spec:
           en: "`shop` is still the Pod that `kubectl run` created."
           zh-Hant: "`shop` 還是 `kubectl run` 建立的那個 Pod。"
           zh-Hans: "`shop` 还是 `kubectl run` 创建的那个 Pod。"
-      - expr: exists('Pod', 'default', 'shop')
+      - expr: "!get('Pod', 'default', 'shop').deleting"
         met:
           en: shop exists
           zh-Hant: shop 已存在
@@ -293,7 +293,7 @@ spec:
             app: shop
         ```
 
-        nano indents a new line like the one above. ctrl-o and enter save, and ctrl-x leaves.
+        Here nano indents each new line for you. ctrl-o and enter save, and ctrl-x leaves.
 
             nano shop-pod.yaml
             kubectl apply -f shop-pod.yaml
@@ -308,7 +308,7 @@ spec:
             app: shop
         ```
 
-        nano 會讓新的一行沿用上一行的縮排。按 ctrl-o 再按 enter 存檔，按 ctrl-x 離開。
+        這裡的 nano 會自動替新的一行縮排。按 ctrl-o 再按 enter 存檔，按 ctrl-x 離開。
 
             nano shop-pod.yaml
             kubectl apply -f shop-pod.yaml
@@ -323,7 +323,7 @@ spec:
             app: shop
         ```
 
-        nano 会让新的一行沿用上一行的缩进。按 ctrl-o 再按 enter 保存，按 ctrl-x 退出。
+        这里的 nano 会自动为新的一行缩进。按 ctrl-o 再按 enter 保存，按 ctrl-x 退出。
 
             nano shop-pod.yaml
             kubectl apply -f shop-pod.yaml
@@ -364,15 +364,15 @@ spec:
         zh-Hant: 加上標籤，再套用一次檔案
         zh-Hans: 加上标签，再应用一次文件
       parts:
-      - expr: file('shop-pod.yaml').contains('app')
+      - script: kubectl apply -f shop-pod.yaml --dry-run=server -o jsonpath='{.metadata.labels.app}' | grep -qx shop && grep -q app shop-pod.yaml
         met:
           en: file is edited
           zh-Hant: 檔案已修改
           zh-Hans: 文件已修改
         unmet:
-          en: "`shop-pod.yaml` doesn't have the label yet."
-          zh-Hant: "`shop-pod.yaml` 裡還沒有這個標籤。"
-          zh-Hans: "`shop-pod.yaml` 里还没有这个标签。"
+          en: "`shop-pod.yaml` doesn't have the label yet, or has a mistake."
+          zh-Hant: "`shop-pod.yaml` 裡還沒有這個標籤，或是有錯誤。"
+          zh-Hans: "`shop-pod.yaml` 里还没有这个标签，或者有错误。"
       - expr: get('Pod', 'default', 'shop').labels['app'] == 'shop'
         met:
           en: file is applied
@@ -427,16 +427,16 @@ spec:
         zh-Hant: 用清單檔案建立 stock
         zh-Hans: 用清单创建 stock
       parts:
-      - expr: "!file('stock-pod.yaml').contains('___')"
+      - script: "! grep -q ___ stock-pod.yaml && kubectl create -f stock-pod.yaml --dry-run=server 2>&1 | grep -qE 'pod/stock created|\"stock\" already exists'"
         met:
           en: gaps are filled
           zh-Hant: 空白處已填好
           zh-Hans: 空白已填好
         unmet:
-          en: "`stock-pod.yaml` still has a gap."
-          zh-Hant: "`stock-pod.yaml` 還有空白處沒填。"
-          zh-Hans: "`stock-pod.yaml` 还有空白没填。"
-      - expr: get('Pod', 'default', 'stock').labels['app'] == 'stock'
+          en: "`stock-pod.yaml` still has a gap, or a mistake."
+          zh-Hant: "`stock-pod.yaml` 還有空白處沒填，或是有錯誤。"
+          zh-Hans: "`stock-pod.yaml` 还有空白没填，或者有错误。"
+      - expr: get('Pod', 'default', 'stock').labels['app'] == 'stock' && !get('Pod', 'default', 'stock').deleting
         met:
           en: it has the label
           zh-Hant: 已有標籤
@@ -622,6 +622,11 @@ spec:
           en: "`visitor.yaml` doesn't describe the Pod `visitor`."
           zh-Hant: "`visitor.yaml` 描述的不是 Pod `visitor`。"
           zh-Hans: "`visitor.yaml` 描述的不是 Pod `visitor`。"
+      - expr: "!pods('default').exists(p, p.name in ['shop', 'stock'] && p.spec.containers[0].image.contains('visitor'))"
+        unmet:
+          en: "The Pod `shop` or `stock` was overwritten. Apply its own file again."
+          zh-Hant: "Pod `shop` 或 `stock` 被覆寫了。請重新套用它自己的檔案。"
+          zh-Hans: "Pod `shop` 或 `stock` 被覆盖了。请重新应用它自己的文件。"
     hints:
     - en: "Start from an example: `docs pod --yaml > visitor.yaml`"
       zh-Hant: 從範例改起：`docs pod --yaml > visitor.yaml`

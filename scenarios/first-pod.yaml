@@ -77,7 +77,7 @@ spec:
 
             kubectl run shop --image=podlab/shop:1
 
-        When the picture shows `●`, connect your port 8080 to the Pod, and visit:
+        When `shop` has its `●`, connect your port 8080 to the Pod, and visit:
 
             kubectl port-forward shop 8080 >/dev/null &
             curl localhost:8080
@@ -90,7 +90,7 @@ spec:
 
             kubectl run shop --image=podlab/shop:1
 
-        圖中出現 `●` 後，把本機的 8080 連接埠接到 Pod，再連上去看看：
+        `shop` 出現 `●` 後，把本機的 8080 連接埠接到 Pod，再連上去看看：
 
             kubectl port-forward shop 8080 >/dev/null &
             curl localhost:8080
@@ -103,7 +103,7 @@ spec:
 
             kubectl run shop --image=podlab/shop:1
 
-        图中出现 `●` 后，把本机的 8080 端口连到 Pod，再访问一下：
+        `shop` 出现 `●` 后，把本机的 8080 端口连到 Pod，再访问一下：
 
             kubectl port-forward shop 8080 >/dev/null &
             curl localhost:8080

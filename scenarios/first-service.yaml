@@ -624,6 +624,13 @@ spec:
           en: "`visitor` gets no answer from `http://reviews`."
           zh-Hant: "`visitor` 連到 `http://reviews` 沒有得到回應。"
           zh-Hans: "`visitor` 访问 `http://reviews` 没有得到响应。"
+      - expr: >-
+          [['shop', 8080], ['stock', 9000]].all(it, services('default').exists(s, s.name == it[0] &&
+            s.spec.selector['app'] == it[0] && s.spec.ports.exists(p, p.port == 80 && p.targetPort == it[1])))
+        unmet:
+          en: "The Service `shop` or `stock` was overwritten. Apply its own file again."
+          zh-Hant: "Service `shop` 或 `stock` 被覆寫了。請重新套用它自己的檔案。"
+          zh-Hans: "Service `shop` 或 `stock` 被覆盖了。请重新应用它自己的文件。"
     hints:
     - en: "`kubectl logs -l app=reviews` shows the port. For a manifest to start from: `docs service --yaml > reviews-service.yaml`"
       zh-Hant: "`kubectl logs -l app=reviews` 會顯示連接埠。清單檔案可以從範例改起：`docs service --yaml > reviews-service.yaml`"

@@ -835,6 +835,18 @@ spec:
           en: The template of `reviews` doesn't use a claim of its own.
           zh-Hant: "`reviews` 的範本沒有使用專用的 PVC。"
           zh-Hans: "`reviews` 的模板没有使用专用的申领。"
+      - expr: >-
+          !pods('default', 'app=reviews').exists(p, !p.ready && !p.deleting &&
+            events('default', 'FailedAttachVolume').exists(e, e.involvedObject.name == p.name)) ||
+          pods('default', 'app=reviews').filter(p, !p.deleting).size() < 2
+        met:
+          en: "disk is free"
+          zh-Hant: "磁碟可用"
+          zh-Hans: "磁盘可用"
+        unmet:
+          en: "The old Pod holds the disk. Copy the `strategy` of `redis.yaml`, which stops it first."
+          zh-Hant: "舊 Pod 還占著磁碟。請照抄 `redis.yaml` 的 `strategy`，它會先停掉舊 Pod。"
+          zh-Hans: "旧 Pod 还占着磁盘。请照抄 `redis.yaml` 的 `strategy`，它会先停掉旧 Pod。"
       - expr: get('Deployment', 'default', 'reviews').status.observedGeneration == get('Deployment', 'default', 'reviews').metadata.generation && get('Deployment', 'default', 'reviews').updatedReplicas == get('Deployment', 'default', 'reviews').replicas && get('Deployment', 'default', 'reviews').readyReplicas == get('Deployment', 'default', 'reviews').spec.replicas && pods('default', 'app=reviews').size() == get('Deployment', 'default', 'reviews').spec.replicas && get('Deployment', 'default', 'reviews').spec.replicas > 0
         met:
           en: new Pod runs

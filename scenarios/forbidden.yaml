@@ -71,6 +71,7 @@ spec:
         错误消息写明了缺少什么：用户、动词、资源、API 组和命名空间。
 
         **任务**：让仪表盘可以 `get` 和 `list` `shop` 里的 Pod。其他内容都不能读，例如 Secret 或别的命名空间的 Pod。
+    fails: ["--as="]
     predict:
       ask:
         en: Suppose that you create only a Role `dashboard` in `shop`, which allows listing Pods. Who will gain that permission?

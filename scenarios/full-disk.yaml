@@ -165,6 +165,7 @@ spec:
         订单能保存了。现在把去年 1.5Gi 的历史数据导入这块 1Gi 的磁盘：
 
             kubectl exec deploy/orders -- sh /app/import
+    fails: ["/app/import"]
     predict:
       ask:
         en: What will Kubernetes do when the volume is full?

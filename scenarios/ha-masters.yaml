@@ -93,7 +93,9 @@ spec:
         zh-Hans: 只有超过半数的成员保存了数据，etcd 才接受一次写入。这个多数称为**法定人数**（quorum）。三个中的两个构成法定人数，一个则不够。
   - say:
       en: |
-        Open the fault menu (`esc x`) and choose **power off** for **master-1**.
+        Open the fault menu (`esc x`) and choose **power off** for **master-1**, or type:
+
+            fault NodeDown master-1
 
         Then check that you can still make a change:
 
@@ -101,7 +103,9 @@ spec:
 
         The new Pod can take 15 seconds to appear. If master-1 held a Lease, that has to expire before another node takes over.
       zh-Hant: |
-        關掉第一台控制平面節點。打開故障選單（`esc x`），對 **master-1** 選**關閉電源**。
+        關掉第一台控制平面節點。打開故障選單（`esc x`），對 **master-1** 選**關閉電源**，或輸入：
+
+            fault NodeDown master-1
 
         接著確認你仍然可以做變更：
 
@@ -109,7 +113,9 @@ spec:
 
         新的 Pod 可能要 15 秒才會出現。如果 master-1 持有 Lease，要等它過期，其他節點才能接手。
       zh-Hans: |
-        关掉第一台控制平面节点。打开故障菜单（`esc x`），对 **master-1** 选**关闭电源**。
+        关掉第一台控制平面节点。打开故障菜单（`esc x`），对 **master-1** 选**关闭电源**，或输入：
+
+            fault NodeDown master-1
 
         然后确认你仍然可以做修改：
 
@@ -188,6 +194,7 @@ spec:
             kubectl scale deployment web --replicas=5
 
         请阅读错误消息。如果是 `refused`，说明连到了已关机的节点：再试一次，等最后一台响应。然后观察图上的客户端 `shop` 30 秒。
+    fails: [scale]
     predict:
       ask:
         en: What will happen to the requests of `shop`?
@@ -382,7 +389,7 @@ spec:
       **The control plane makes changes, and the worker nodes answer requests.** Without a control plane, no Pod is
       scheduled, replaced or updated. But running Pods keep running.
 
-      etcd needs a quorum: 3 members survive 1 failure, and 5 survive 2. Without a quorum, writes hang and then fail
+      High availability needs a quorum of etcd: 3 members survive 1 failure, and 5 survive 2. Without a quorum, writes hang and then fail
       with `etcdserver: request timed out`.
 
       Look again: rewind and follow the elections in the etcd view (`esc :etcd`). Each one begins a new **term**. The

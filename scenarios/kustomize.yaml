@@ -173,6 +173,7 @@ spec:
             kubectl apply -k staging
 
         **任务**：让 overlay 给 `staging` 里的容器加上 `128Mi` 的限制。
+    fails: ["apply -k"]
     predict:
       ask:
         en: The patch calls the container `app`, and the base calls it `web`. What will Kustomize do?

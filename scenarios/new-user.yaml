@@ -262,6 +262,7 @@ spec:
 
             kubectl --context=laptop auth whoami
             kubectl --context=laptop get pods -n shop
+    fails: [get pods]
     picture: {show: [access]}
     predict:
       ask:

@@ -185,6 +185,7 @@ spec:
         `ExecStart` 是启动服务的命令。如果有多个，以最后一个为准。
 
         **任务**：让 `node-1` 变成 Ready。
+    fails: [systemctl status]
     predict:
       ask:
         en: You correct the unit file, and then run only `systemctl restart kubelet`. What will systemd do?
@@ -268,6 +269,7 @@ spec:
             ssh node-2 systemctl status containerd
 
         **任务**：让 `node-2` 变成 Ready，而且下次重启机器后依然如此。
+    fails: [crictl ps, systemctl status]
     goal:
       title:
         en: Repair node-2, also for its next boot

@@ -73,6 +73,7 @@ spec:
             kubectl exec tools -- wget -qO- http://shop
 
         请求要经过四个阶段：DNS 名称、Service 的地址、一个端点，以及在那里监听的程序。它停在哪个阶段，就知道该修什么。按 `esc T` 可以跟踪一个请求。
+    fails: ["http://shop"]
     picture: {puzzle: true}
     predict:
       ask:
@@ -241,6 +242,7 @@ spec:
             kubectl set env deployment/shop --list
 
         **任务**：让 `shop` 的 Pod 响应请求。
+    fails: ["http://shop"]
     unaided: true
     picture: {puzzle: true}
     goal:
@@ -297,7 +299,9 @@ spec:
     - answer 1
     - kubectl label pods -l app=store app=shop --overwrite
     - wait 10s
-    detect: pods('default', 'app=shop').exists(p, !has(p.metadata.ownerReferences))
+    detect: >-
+      pods('default', 'app=shop').exists(p, !has(p.metadata.ownerReferences)) &&
+      get('Service', 'default', 'shop').spec.selector['app'] == 'shop'
     because:
       en: >-
         The Service selects them now, but the Deployment doesn't, so it created two more with the old label. The relabelled Pods

@@ -157,14 +157,14 @@ spec:
         met: {en: nothing old is left, zh-Hant: 舊的都已移除, zh-Hans: 旧的都已移除}
       - expr: pods('default', 'way=old').all(p, 'deployment' in p.labels)
         unmet:
-          en: These Pods did not come from `kubectl rolling-update`. Rewind (`esc [`, then `r`) to try it.
-          zh-Hant: 這些 Pod 不是 `kubectl rolling-update` 換上的。請倒轉（先按 `esc [`，再按 `r`）再試。
-          zh-Hans: 这些 Pod 不是 `kubectl rolling-update` 换上的。请倒回（先按 `esc [`，再按 `r`）再试。
+          en: These Pods did not come from `kubectl rolling-update`. Rewind (with `undo`) to try it.
+          zh-Hant: 這些 Pod 不是 `kubectl rolling-update` 換上的。請倒轉（用 `undo`）再試。
+          zh-Hans: 这些 Pod 不是 `kubectl rolling-update` 换上的。请倒回（用 `undo`）再试。
       always: load('old-customers').lostSince(since_arrival()) == 0
       broken:
-        en: "`old` lost requests. Rewind (`esc [`, then `r`) to before that."
-        zh-Hant: "`old` 掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
-        zh-Hans: "`old` 丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。"
+        en: "`old` lost requests. Rewind (with `undo`) to before that."
+        zh-Hant: "`old` 掉了請求。請倒轉（用 `undo`）到那之前。"
+        zh-Hans: "`old` 丢了请求。请倒回（用 `undo`）到那之前。"
     hints:
     - en: The full command is shown above. While it runs, the picture shows the two replica counts.
       zh-Hant: 完整的指令在上面。它在跑的時候，圖上看得到兩邊的副本數。
@@ -226,9 +226,9 @@ spec:
           zh-Hans: "`new` 还不是正好三个第 2 版的就绪 Pod。"
       always: load('new-customers').lostSince(since_arrival()) == 0
       broken:
-        en: "`new` lost requests. Rewind (`esc [`, then `r`) to before that."
-        zh-Hant: "`new` 掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
-        zh-Hans: "`new` 丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。"
+        en: "`new` lost requests. Rewind (with `undo`) to before that."
+        zh-Hant: "`new` 掉了請求。請倒轉（用 `undo`）到那之前。"
+        zh-Hans: "`new` 丢了请求。请倒回（用 `undo`）到那之前。"
     hints:
     - en: Changing the image changes the template, and that starts a rollout.
       zh-Hant: 更換映像檔會改變範本，範本一變就開始更版。
@@ -345,9 +345,9 @@ spec:
         met: {en: new runs version 2, zh-Hant: new 在跑第 2 版, zh-Hans: new 在跑第 2 版}
       always: load('old-customers').lostSince(since_arrival()) == 0 && load('new-customers').lostSince(since_arrival()) == 0
       broken:
-        en: A shop lost requests. Rewind (`esc [`, then `r`) to before that.
-        zh-Hant: 有商店掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-        zh-Hans: 有商店丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        en: A shop lost requests. Rewind (with `undo`) to before that.
+        zh-Hant: 有商店掉了請求。請倒轉（用 `undo`）到那之前。
+        zh-Hans: 有商店丢了请求。请倒回（用 `undo`）到那之前。
       hold: 5s
     hints:
     - en: One rolls back with a flag of `rolling-update`, the other with a `rollout` subcommand.
@@ -405,10 +405,10 @@ spec:
       pods('default', 'way=old').all(p, p.created > now() - since_arrival()) && load('old-customers').lostSince(20) > 5
     because:
       en: >-
-        All the Pods stopped at once, so the shop was down. A rolling update replaces them one by one. Rewind (`esc [`, then `r`) and
+        All the Pods stopped at once, so the shop was down. A rolling update replaces them one by one. Rewind (with `undo`) and
         try again.
-      zh-Hant: 所有 Pod 同時停止，商店就中斷了。滾動更新是一個一個換。請倒轉（先按 `esc [`，再按 `r`）重試。
-      zh-Hans: 所有 Pod 同时停止，商店就中断了。滚动更新是一个一个换。请倒回（先按 `esc [`，再按 `r`）重试。
+      zh-Hant: 所有 Pod 同時停止，商店就中斷了。滾動更新是一個一個換。請倒轉（用 `undo`）重試。
+      zh-Hans: 所有 Pod 同时停止，商店就中断了。滚动更新是一个一个换。请倒回（用 `undo`）重试。
   debrief:
     en: |
       Both methods scale one set of Pods up and another down, behind the same Service. The difference is where the program that

@@ -221,6 +221,7 @@ spec:
             nano board.yaml
             kubectl delete pod board
             kubectl apply -f board.yaml
+    fails: [news.txt]
     goal:
       title: {en: Make web serve the news file, zh-Hant: 讓 web 提供消息檔案, zh-Hans: 让 web 提供消息文件}
       parts:

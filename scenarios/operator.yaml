@@ -236,6 +236,7 @@ spec:
         还没有控制器在跑，就被拒绝了。API 服务器会用 CRD 里的 **schema** 检查每一次写入，schema 列出了有哪些字段及其允许的值。
 
         **任务**：他们要的其实是 2 个副本。创建他们的 Website，不要改 schema。
+    fails: [shop.yaml]
     goal:
       title:
         en: Create the Website shop with 2 replicas

@@ -332,9 +332,9 @@ spec:
       - expr: "!pods('default', 'app=shop').exists(p, has(p.spec.containers[0].env) && p.spec.containers[0].env.exists(e, e.name == 'FAIL_AFTER'))"
         met: {en: the variable is gone, zh-Hant: 變數已移除, zh-Hans: 变量已移除}
         unmet:
-          en: A Pod of the shop still has `FAIL_AFTER`.
-          zh-Hant: 商店還有 Pod 帶著 `FAIL_AFTER`。
-          zh-Hans: 商店还有 Pod 带着 `FAIL_AFTER`。
+          en: A Pod still has `FAIL_AFTER`. `apply` keeps what was never in the file.
+          zh-Hant: 商店還有 Pod 帶著 `FAIL_AFTER`。`apply` 不會移除檔案裡從來沒有的東西。
+          zh-Hans: 商店还有 Pod 带着 `FAIL_AFTER`。`apply` 不会移除文件里从来没有的东西。
       - expr: pods('default', 'app=shop').exists(p, p.ready && has(p.spec.containers[0].livenessProbe))
         unmet:
           en: The shop has no ready Pod with a liveness probe.
@@ -363,8 +363,9 @@ spec:
         The shop handles SIGTERM, and has no customers right now. Follow its log in the background, and time the
         deletion:
 
-            kubectl logs -f deploy/shop &
+            kubectl logs -f deploy/shop > log &
             time kubectl delete pod -l app=shop
+            cat log
       zh-Hant: |
         Pod 被刪除時，它的程式會收到 **SIGTERM**，這個訊號請它們收尾。過了**寬限期**（grace period）還沒結束的，會被 SIGKILL 強制終止。預設值如下：
 
@@ -375,8 +376,9 @@ spec:
 
         商店會處理 SIGTERM，而且現在沒有顧客。在背景追蹤它的日誌，再替刪除計時：
 
-            kubectl logs -f deploy/shop &
+            kubectl logs -f deploy/shop > log &
             time kubectl delete pod -l app=shop
+            cat log
       zh-Hans: |
         Pod 被删除时，它的程序会收到 **SIGTERM**，这个信号请它们收尾。过了**宽限期**（grace period）还没退出的，会被 SIGKILL 强制终止。默认值如下：
 
@@ -387,8 +389,9 @@ spec:
 
         商店会处理 SIGTERM，而且现在没有顾客。在后台跟踪它的日志，再给删除计时：
 
-            kubectl logs -f deploy/shop &
+            kubectl logs -f deploy/shop > log &
             time kubectl delete pod -l app=shop
+            cat log
     picture: {show: [ruler]}
     predict:
       ask: {en: "When will the Pod be gone?", zh-Hant: 這個 Pod 什麼時候會消失？, zh-Hans: 这个 Pod 什么时候会消失？}

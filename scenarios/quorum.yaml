@@ -101,17 +101,23 @@ spec:
         A disk fails. Press `esc x` and choose **lose etcd data** for **master-3**. The etcd view (`esc :etcd`) shows
         why that member cannot simply start again.
 
+            fault LoseEtcdData master-3
+
         **Your task:** remove the broken member. Its ID is the first column of `etcdctl member list`.
 
             ssh master-1 etcdctl member remove …
       zh-Hant: |
         有一顆磁碟壞了。按 `esc x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`esc :etcd`）會顯示這個成員為什麼無法直接重新啟動。
 
+            fault LoseEtcdData master-3
+
         **任務**：移除壞掉的成員。它的 ID 在成員清單每一筆的開頭。
 
             ssh master-1 etcdctl member remove …
       zh-Hans: |
         有一块磁盘坏了。按 `esc x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`esc :etcd`）会显示这个成员为什么无法直接重启。
+
+            fault LoseEtcdData master-3
 
         **任务**：移除坏掉的成员。它的 ID 在成员列表每一行的开头。
 
@@ -179,9 +185,9 @@ spec:
       - expr: etcd().up == 3
         met: {en: all three run, zh-Hant: 三個都在運作, zh-Hans: 三个都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
+          en: Not all three members are running. master-3 starts only if its old data is gone.
+          zh-Hant: 三個成員沒有全部執行。master-3 的舊資料清掉後才能啟動。
+          zh-Hans: 三个成员没有全部运行。master-3 的旧数据清掉后才能启动。
       - expr: problems().size() == 0
         unmet:
           en: The etcd view (`esc :etcd`) still lists a problem.

@@ -155,6 +155,7 @@ spec:
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
             kubectl events --types=Warning
+    fails: [rollout status]
     predict:
       ask:
         en: What will the Deployment do when the deadline has passed?

@@ -249,6 +249,7 @@ spec:
 
             kubectl exec -n test guest -- wget -qO- http://web
             kubectl exec -n test guest -- wget -qO- http://web.default
+    fails: ["guest -- wget"]
     predict:
       ask:
         en: What will happen to the two calls from `guest`?

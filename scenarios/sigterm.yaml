@@ -225,6 +225,15 @@ spec:
           en: The worker exited with 0, but more than 5 seconds after SIGTERM.
           zh-Hant: worker 以 0 結束了，但離 SIGTERM 超過 5 秒。
           zh-Hans: worker 以 0 结束了，但离 SIGTERM 超过 5 秒。
+      # A job that happens to end just after the signal lets even a late trap run in time.
+      - expr: >-
+          (get('Deployment', 'default', 'worker').spec.template.spec.containers[0].image.startsWith('registry.lab.example') ?
+            [file('worker/run.sh')] : configmaps('default').filter(m, has(m.data) && 'run.sh' in m.data).map(m, m.data['run.sh'])
+          ).exists(s, s.contains('wait') || !s.contains('sleep 25'))
+        unmet:
+          en: "That was luck: the job was about to end. The trap still waits for `sleep 25`."
+          zh-Hant: "這次是碰巧：工作剛好快結束了。trap 仍然要等 `sleep 25`。"
+          zh-Hans: "这次是碰巧：任务刚好快结束了。trap 仍然要等 `sleep 25`。"
       # The log goes with the Pod, so this holds only between the exit and the Pod's removal.
       - expr: >-
           pods('default', 'app=worker').exists(p, exits('default', p.name).exists(e, e.deleted && e.code == 0 &&

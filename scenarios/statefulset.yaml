@@ -350,9 +350,9 @@ spec:
           persistentvolumeclaims('default').filter(c, c.name.startsWith('data-db-') && !c.deleting &&
             c.created < step_began()).size() >= 3
         unmet:
-          en: A claim of `db` has been deleted, and its data goes with it. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（先按 `esc [`，再按 `r`）到那之前。"
-          zh-Hans: "`db` 有申领被删除了，数据也会跟着消失。请倒回（先按 `esc [`，再按 `r`）到那之前。"
+          en: A claim of `db` has been deleted, and its data goes with it. Rewind (with `undo`) to before that.
+          zh-Hant: "`db` 有 PVC 被刪除了，資料也會跟著消失。請倒轉（用 `undo`）到那之前。"
+          zh-Hans: "`db` 有申领被删除了，数据也会跟着消失。请倒回（用 `undo`）到那之前。"
         met: {en: all claims kept, zh-Hant: PVC 都還在, zh-Hans: 申领都还在}
       - expr: get('StatefulSet', 'default', 'db').spec.template.spec.containers[0].image != 'podlab/web:22'
         unmet:

@@ -79,6 +79,7 @@ spec:
             kubectl rollout status deployment/shop --timeout=10s
             kubectl get pods -o wide
             kubectl events --types=Warning
+    fails: [rollout status]
     predict:
       ask:
         en: Why is the new Pod Pending?
@@ -166,9 +167,9 @@ spec:
         met: {en: no fourth Pod, zh-Hant: 沒有第四個 Pod, zh-Hans: 没有第四个 Pod}
       always: load('customers').lostSince(since_arrival()) == 0
       broken:
-        en: Customers lost requests. Rewind (`esc [`, then `r`) to before that.
-        zh-Hant: 顧客的請求掉了。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-        zh-Hans: 顾客的请求丢了。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        en: Customers lost requests. Rewind (with `undo`) to before that.
+        zh-Hant: 顧客的請求掉了。請倒轉（用 `undo`）到那之前。
+        zh-Hans: 顾客的请求丢了。请倒回（用 `undo`）到那之前。
       hold: 3s
     hints:
     - en: Either an old Pod has to stop first, or you need room for a fourth.

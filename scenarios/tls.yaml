@@ -111,6 +111,7 @@ spec:
             curl -skv https://shop.example 2>&1 | grep subject:
 
         `-k` 会关闭 curl 的安全检查，`-v` 会打印连接的细节。
+    fails: [curl]
     predict:
       ask:
         en: The Ingress says nothing about TLS. What will happen to a connection to port 443, the port of HTTPS?
@@ -382,6 +383,7 @@ spec:
         再试一次普通的 HTTP。`-I` 只显示响应头：
 
             curl -I http://shop.example
+    fails: [curl]
     predict:
       ask:
         en: You only added `spec.tls`. What will a client get from `http://shop.example` now?

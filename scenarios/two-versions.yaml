@@ -341,9 +341,9 @@ spec:
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
-          en: Requests were lost in this step. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: 這一步掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-          zh-Hans: 这一步丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
+          en: Requests were lost in this step. Rewind (with `undo`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（用 `undo`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（用 `undo`）到那之前。
         met: {en: no request lost, zh-Hant: 沒有掉請求, zh-Hans: 没有丢请求}
       - expr: >-
           pods('default', 'app=orders').filter(p, p.ready && p.spec.containers.exists(c,
@@ -426,9 +426,9 @@ spec:
       parts:
       - expr: load('customers').lostSince(now() - step_began()) == 0
         unmet:
-          en: Requests were lost in this step. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: 這一步掉了請求。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-          zh-Hans: 这一步丢了请求。请倒回（先按 `esc [`，再按 `r`）到那之前。
+          en: Requests were lost in this step. Rewind (with `undo`) to before that.
+          zh-Hant: 這一步掉了請求。請倒轉（用 `undo`）到那之前。
+          zh-Hans: 这一步丢了请求。请倒回（用 `undo`）到那之前。
         met: {en: no request lost, zh-Hant: 沒有掉請求, zh-Hans: 没有丢请求}
       - script: kubectl exec db -- test ! -e /db/name
         unmet:

@@ -204,6 +204,7 @@ spec:
         **任务**：修正文件并应用。
 
             nano flow.yaml
+    fails: [flow.yaml]
     goal:
       title:
         en: Make flow.yaml work on v1.32, and apply it

@@ -132,6 +132,7 @@ spec:
             kubectl scale deployment webhook -n policy --replicas=0
             kubectl scale deployment webhook -n policy --replicas=1
             kubectl scale deployment web --replicas=3
+    fails: ["nginx:latest"]
     predict:
       ask:
         en: What will happen to the webhook's new Pod?
@@ -474,9 +475,9 @@ spec:
     - kubectl delete deployment webhook -n policy
     detect: "!exists('Deployment', 'policy', 'webhook')"
     because:
-      en: The API server keeps calling the webhook as long as its configuration exists. Deleting the Deployment only ensures that nobody answers. Rewind (`esc [`, then `r`) to get it back.
-      zh-Hant: 只要設定還在，API server 就會繼續呼叫 webhook。刪除 Deployment 只會讓它永遠得不到回應。請倒轉（先按 `esc [`，再按 `r`）把它找回來。
-      zh-Hans: 只要配置还在，API 服务器就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒回（先按 `esc [`，再按 `r`）把它找回来。
+      en: The API server keeps calling the webhook as long as its configuration exists. Deleting the Deployment only ensures that nobody answers. Rewind (with `undo`) to get it back.
+      zh-Hant: 只要設定還在，API server 就會繼續呼叫 webhook。刪除 Deployment 只會讓它永遠得不到回應。請倒轉（用 `undo`）把它找回來。
+      zh-Hans: 只要配置还在，API 服务器就会继续调用 webhook。删除 Deployment 只会让它永远得不到响应。请倒回（用 `undo`）把它找回来。
   debrief:
     en: |
       **A webhook must be able to start without its own approval.** Exempt its own namespace and `kube-system`, run

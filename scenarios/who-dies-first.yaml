@@ -197,9 +197,9 @@ spec:
       - expr: load('customers').lostSince(now() - step_began()) <= 15
         met: {en: no outage so far, zh-Hant: 至今沒有中斷, zh-Hans: 至今没有中断}
         unmet:
-          en: The shop stopped serving during this step. Rewind (`esc [`, then `r`) to before that.
-          zh-Hant: 商店在這一步中斷過。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-          zh-Hans: 商店在这一步中断过。请倒回（先按 `esc [`，再按 `r`）到那之前。
+          en: The shop stopped serving during this step. Rewind (with `undo`) to before that.
+          zh-Hant: 商店在這一步中斷過。請倒轉（用 `undo`）到那之前。
+          zh-Hans: 商店在这一步中断过。请倒回（用 `undo`）到那之前。
       - expr: pods('default', 'app=shop').filter(p, p.ready && p.spec.priority > 1000).size() >= 2
         met: {en: shop ranks higher, zh-Hant: shop 優先權較高, zh-Hans: shop 优先级较高}
         unmet:

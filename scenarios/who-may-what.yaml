@@ -104,6 +104,7 @@ spec:
         **任务**：让上下文 `backup` 改用令牌登录。它的令牌就在那个文件里：
 
             ssh master-1 cat /etc/kubernetes/tokens.csv
+    fails: [get pods]
     predict:
       ask:
         en: What will the API server do with the request that has a password?

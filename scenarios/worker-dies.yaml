@@ -250,9 +250,9 @@ spec:
           zh-Hans: 还没有新的 `db-0` 就绪。
       always: since_arrival() <= 11 || !components('kubelet').exists(c, c.node == 'node-1' && c.up)
       broken:
-        en: node-1 was powered on, but it has to stay off for now. Rewind (`esc [`, then `r`) to before that.
-        zh-Hant: node-1 被開機了，但它現在必須保持關機。請倒轉（先按 `esc [`，再按 `r`）到那之前。
-        zh-Hans: node-1 被开机了，但它现在必须保持关机。请倒回（先按 `esc [`，再按 `r`）到那之前。
+        en: node-1 was powered on, but it has to stay off for now. Rewind (with `undo`) to before that.
+        zh-Hant: node-1 被開機了，但它現在必須保持關機。請倒轉（用 `undo`）到那之前。
+        zh-Hans: node-1 被开机了，但它现在必须保持关机。请倒回（用 `undo`）到那之前。
       hold: 3s
     hints:
     - en: Waiting won't help. Someone must confirm that the machine is off.

@@ -6,8 +6,8 @@
 use std::sync::Arc;
 
 use podlab::engine::SimDuration;
-use podlab::scenario::test;
 use podlab::scenario::test::Check;
+use podlab::scenario::{Language, Run, test};
 
 use crate::harness::{each_lesson, lesson_start, play_solution, small_lesson};
 
@@ -58,4 +58,58 @@ fn a_rollout_in_the_step_before_does_not_count() {
     assert!(!run.run_until_solved(SimDuration::from_secs(40)));
     run.run_all(&lines[4..]).unwrap();
     assert!(run.run_until_solved(SimDuration::from_secs(40)));
+}
+
+#[test]
+fn a_trap_that_runs_in_time_by_luck_does_not_count() {
+    let mut run = lesson_start("sigterm");
+    let lines = [
+        r#"sed -i "s/job=0/trap 'echo bye; exit 0' TERM/" worker-script.yaml"#,
+        "kubectl apply -f worker-script.yaml",
+        "kubectl delete pod -l app=worker",
+        "wait 18s",
+        "kubectl delete pod -l app=worker",
+    ];
+    run.run_all(&lines.map(str::to_owned)).unwrap();
+
+    assert!(!run.run_until_solved(SimDuration::from_secs(5)));
+    assert_says(&run, "That was luck");
+}
+
+#[track_caller]
+fn assert_says(run: &Run, words: &str) {
+    let unmet = run.lesson().unmet_text(run.lesson().current()).unwrap().get(Language::English);
+    assert!(unmet.contains(words), "{unmet}");
+}
+
+#[test]
+fn a_copied_service_that_has_overwritten_the_shops_has_to_be_mended() {
+    let mut run = lesson_start("first-service");
+    let mut lines = run.scenario().spec().solutions[0].run.clone();
+    let slip = "sed 's/name: reviews/name: shop/' reviews-service.yaml | kubectl apply -f -";
+    lines.insert(lines.len() - 1, slip.to_owned());
+    run.run_all(&lines).unwrap();
+
+    assert!(!run.run_until_solved(SimDuration::from_secs(10)));
+    assert_says(&run, "was overwritten");
+
+    run.run_all(&["kubectl apply -f shop-service.yaml".to_owned()]).unwrap();
+    assert!(run.run_until_solved(SimDuration::from_secs(10)));
+}
+
+#[test]
+fn a_broken_file_is_neither_edited_nor_filled() {
+    let mut run = lesson_start("first-manifest");
+    let mut enter = |line: &str, unmet| {
+        run.run_all(&[line, "wait 6s"].map(str::to_owned)).unwrap();
+        assert_says(&run, unmet);
+    };
+    enter("kubectl delete pod shop; kubectl apply -f shop-pod.yaml", "doesn't have the label");
+
+    enter(r"sed -i 's/^spec:/  labels:\n    app:shop\n&/' shop-pod.yaml", "has a mistake");
+    enter("sed -i 's/app:/& /' shop-pod.yaml", "hasn't been applied");
+    enter("kubectl apply -f shop-pod.yaml", "still has a gap");
+
+    enter("sed -i 's/kind: ___/kind: pod/; s/___/stock/' stock-pod.yaml", "or a mistake");
+    enter("sed -i 's/kind: pod/kind: Pod/' stock-pod.yaml", "The cluster has no Pod");
 }
