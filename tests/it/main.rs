@@ -24,6 +24,7 @@ mod browser;
 /// A class: server, seats, teacher and databases.
 mod classroom;
 /// Smoke tests of a whole cluster.
+mod clumsy;
 mod cluster;
 /// Control-plane nodes from inside: ssh, etcd members, certificates, upgrades.
 mod control_plane;

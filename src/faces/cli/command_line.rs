@@ -69,7 +69,7 @@ pub(crate) enum Command {
     Lint(Paths),
     /// Prove that scenarios work: unsolved at the start, solved by every solution, wrong answers
     /// caught
-    Test(crate::test::Test),
+    Test(crate::test::TestArgs),
     /// Print the JSON Schema of the scenario format, for editors
     Schema,
     /// List what lessons can use: goal functions, faults, add-ons, commands

@@ -73,6 +73,7 @@ mod signals;
 pub mod sources;
 pub mod terminal;
 pub mod test;
+mod test_clumsy;
 mod test_pages;
 mod test_why;
 mod text_lines;
@@ -193,7 +194,7 @@ fn dispatch(
         Command::Watch(args) => watch::watch(&args, language),
         Command::Record(args) => record::record(&args, language, out),
         Command::Lint(args) => lint::lint(&args, out),
-        Command::Test(args) => test::test(&args, out),
+        Command::Test(args) => test::run(&args.test, args.clumsy, out),
         Command::Schema => {
             out.write_all(podlab_scenario::schema::schema().as_bytes())?;
             Ok(0)

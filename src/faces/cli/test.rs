@@ -13,8 +13,18 @@ use podlab_scenario::{Scenario, Size, mutation};
 use super::args::{Format, Paths};
 use super::failure::{Failure, warn};
 use super::killercoda;
+use super::test_clumsy::Clumsy;
 use super::test_pages::PagesTest;
 use super::{NOT_MET, sources, test_why};
+
+/// All arguments of `test`.
+#[derive(Debug, clap::Args)]
+pub struct TestArgs {
+    #[command(flatten)]
+    pub test: Test,
+    #[command(flatten)]
+    pub(crate) clumsy: Clumsy,
+}
 
 /// Arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -38,6 +48,10 @@ pub struct Test {
 /// # Errors
 /// When a path does not exist or a file does not load.
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
+    run(args, Clumsy::default(), out)
+}
+
+pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
     let mut paths = args.files.paths.clone();
@@ -56,7 +70,8 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     for name in &incidents {
         let (scenario, proof) =
             prove(name).map_err(|error| Failure::input(format!("{name}: {error}")))?;
-        all_passed &= test_one(&scenario, proof, args, out)?;
+        all_passed &=
+            test_one(&scenario, proof, args, out)? && clumsy.test(&scenario, args, out)?;
     }
 
     let mut pages = PagesTest::new(args);
@@ -80,7 +95,8 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
             continue;
         }
 
-        all_passed &= test_one(&scenario, Vec::new(), args, out)?;
+        all_passed &=
+            test_one(&scenario, Vec::new(), args, out)? && clumsy.test(&scenario, args, out)?;
     }
 
     all_passed &= !pages.has_failure;

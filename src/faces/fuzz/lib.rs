@@ -7,8 +7,11 @@
 //!
 //! Reading order: [`step`], [`trial`], [`player`]; what is played: [`generator`], [`template`],
 //! [`numbers`]; what is checked: [`invariants`], [`settling`]; then [`mod@shrink`].
+//!
+//! [`clumsy`] is seeded too, but looks for the dead ends of a lesson, for `podlab test`.
 
 mod choice;
+pub mod clumsy;
 mod generator;
 mod invariants;
 mod numbers;

@@ -21,7 +21,7 @@ use podlab_scenario::pages::{missing_downloads, with_downloads};
 use super::command_line::{Command, CommandLine};
 use super::failure::{Failure, warn};
 use super::killercoda;
-use super::test::Test;
+use super::test::{Test, TestArgs};
 use client::Reach;
 use store::Store;
 
@@ -55,7 +55,7 @@ pub(super) fn fetch_for(arguments: &CommandLine, err: &mut dyn Write) -> Result<
         None => (arguments.fetch, arguments.folder.iter().map(AsRef::as_ref).collect()),
         Some(Command::Play(it)) => (it.fetch, it.scenario.iter().map(Path::new).collect()),
         Some(Command::Classroom(it)) => (it.fetch, it.lessons.iter().map(Path::new).collect()),
-        Some(Command::Lint(files) | Command::Test(Test { files, .. })) => {
+        Some(Command::Lint(files) | Command::Test(TestArgs { test: Test { files, .. }, .. })) => {
             (files.fetch, files.paths.iter().map(AsRef::as_ref).collect())
         }
         Some(_) => (FetchOptions::default(), Vec::new()),
