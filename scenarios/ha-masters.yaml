@@ -351,9 +351,9 @@ spec:
         zh-Hans: 三台里的两台就构成法定人数。它们的磁盘上还有每一笔确认过的数据。
     - en: >-
         Press `esc x` and power on master-1, then do the same for master-2. Wait a little, and run
-        `kubectl scale deployment web --replicas=4`.
-      zh-Hant: 按 `esc x` 開啟 master-1 的電源，再開 master-2 的；等幾秒，再 `kubectl scale deployment web --replicas=4`
-      zh-Hans: 按 `esc x` 开启 master-1 的电源，再开 master-2 的；等几秒，再 `kubectl scale deployment web --replicas=4`
+        `kubectl scale deployment web --replicas=4`. If no Pod is new then, run `kubectl delete pods -l app=web`.
+      zh-Hant: 按 `esc x` 開啟 master-1 的電源，再開 master-2 的；等幾秒，再 `kubectl scale deployment web --replicas=4`。如果沒有新的 Pod，執行 `kubectl delete pods -l app=web`。
+      zh-Hans: 按 `esc x` 开启 master-1 的电源，再开 master-2 的；等几秒，再 `kubectl scale deployment web --replicas=4`。如果没有新的 Pod，运行 `kubectl delete pods -l app=web`。
   solutions:
   - name: down-and-up
     run:

@@ -322,9 +322,9 @@ spec:
         met: {en: hotfix was tried, zh-Hant: 已試過 hotfix, zh-Hans: 已试过 hotfix}
       - expr: get('Deployment', 'default', 'web-hello').spec.template.spec.containers[0].image.endsWith(':2')
         unmet:
-          en: "`web` isn't back on the image that it had before the hotfix."
-          zh-Hant: "`web` 還沒有回到緊急修正之前的映像檔。"
-          zh-Hans: "`web` 还没有回到紧急修复之前的镜像。"
+          en: "`web` isn't back on its earlier image. If you upgraded twice, name the revision, or type `undo`."
+          zh-Hant: "`web` 還沒有回到緊急修正之前的映像檔。如果升級了兩次，請指定版本，或輸入 `undo`。"
+          zh-Hans: "`web` 还没有回到紧急修复之前的镜像。如果升级了两次，请指定版本，或输入 `undo`。"
         met: {en: earlier image, zh-Hant: 原來的映像檔, zh-Hans: 原来的镜像}
       - *newer
       - *sale

@@ -87,7 +87,9 @@ impl Thing {
 
     fn is_named_in(&self, step: &Step) -> bool {
         let goal = step.goal.iter().map(|goal| goal.expr.as_str());
-        texts(step).chain(goal).flat_map(words).any(|word| word == self.name())
+        // A goal may know only how the name begins, as in `startsWith('data-db-')`.
+        let is_prefix = |word: &str| word.ends_with('-') && self.name().starts_with(word);
+        texts(step).chain(goal).flat_map(words).any(|word| word == self.name() || is_prefix(word))
     }
 
     /// Whether a command may remove it, as far as its words tell.

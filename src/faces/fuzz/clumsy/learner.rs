@@ -12,6 +12,7 @@ use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::{Glyphs, Symbols};
 use podlab_app::target::Seen;
 use podlab_engine::SimDuration;
+use podlab_scenario::teaching::Teaching;
 use podlab_scenario::typed_solution::typed;
 use podlab_scenario::words::not_available;
 use podlab_scenario::{Command, Language, LessonAction};
@@ -199,7 +200,23 @@ impl Learner {
                 self.active.session.perform(LessonAction::Hint);
             }
         }
+
+        for line in self.unsuggested_answer() {
+            self.enter(&line);
+            self.wait(READING_TIME);
+        }
         self.take_suggestions(READING_TIME);
+    }
+
+    /// The commands of the last hint, in a step whose prompt suggests nothing.
+    fn unsuggested_answer(&self) -> Vec<String> {
+        let (context, lesson) = (self.context(), self.session().lesson());
+        let is_unaided = Teaching::of(lesson.scenario()).is_unaided(lesson.shown());
+        let step = lesson.steps().get(lesson.shown()).filter(|_| is_unaided);
+        let hint = step.and_then(|step| step.hints.last());
+        hint.map_or_else(Vec::new, |it| {
+            story_commands::in_hint(&context.document(context.read(it)))
+        })
     }
 
     /// A solution is written for the workstation.

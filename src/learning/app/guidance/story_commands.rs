@@ -136,6 +136,13 @@ fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
     commands
 }
 
+/// The lines that somebody would copy from a hint, with those for a node.
+#[must_use]
+pub fn in_hint(hint: &Document) -> Vec<String> {
+    let commands = commands_of_hint(hint).into_iter().filter(|it| !is_only_a_name(&it.line));
+    commands.flat_map(|it| [it.line].into_iter().chain(it.on_node)).collect()
+}
+
 /// A hint may name a command, such as `kubectl set image`, without what it is to change.
 fn is_only_a_name(line: &str) -> bool {
     let is_bare = line.chars().all(|letter| letter.is_ascii_lowercase() || letter == ' ');
