@@ -96,6 +96,11 @@ spec:
           en: No certificate has expired.
           zh-Hant: 還沒有憑證過期。
           zh-Hans: 还没有证书过期。
+      always: "!problems().exists(p, p.kind == 'ExpiredCertificate' && p.node == 'node-1')"
+      broken:
+        en: A second year has passed, and every kubelet's certificate has expired too. This lesson needs only one.
+        zh-Hant: 又過了一年，所有 kubelet 的憑證也過期了。這一課只需要一年。
+        zh-Hans: 又过了一年，所有 kubelet 的证书也过期了。这一课只需要一年。
       hold: 25s
     hints:
     - en: kubeadm's certificates last 365 days.
