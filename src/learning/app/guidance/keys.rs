@@ -319,14 +319,18 @@ fn lesson_keys(context: &Context<'_>) -> Vec<Key> {
 
 fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
     let pause = if session.pace().is_paused() { "key-resume" } else { "key-pause" };
+    // The help has a row for only one of them at 80×24.
+    let way_back = match session.is_in_the_past() {
+        true => ("{ }", "key-deeds", Action::PreviousAction),
+        false => ("u", "key-undo", Action::Undo),
+    };
     let mut keys = useful(
         context,
         [
             ("space", pause, Action::TogglePause),
-            ("u", "key-undo", Action::Undo),
             ("+ -", "key-speed", Action::Faster),
             ("[ ]", "key-scrub", Action::ScrubBack),
-            ("{ }", "key-deeds", Action::PreviousAction),
+            way_back,
             ("f", "key-fork", Action::Fork),
             (". >", "key-steps", Action::StepEvent),
             ("b", "key-bookmark", Action::Bookmark),
