@@ -164,8 +164,12 @@ fn recovers(learner: &mut Learner, earlier: &[Stage], stage: &Stage) -> bool {
     }
 
     for _ in 0..2 {
+        let undos = learner.undos;
         for _ in 0..UNDOS_MAX {
             learner.undo_if_offered();
+        }
+        if learner.undos > undos && succeeds(learner) {
+            return true;
         }
 
         // That may have led back to an earlier step.
