@@ -7,6 +7,7 @@ use podlab_app::pane::fault_options;
 use podlab_app::plain::block::{Block, BlockExt, from_markdown};
 use podlab_app::plain::pages::{self, Numbered};
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::why::{Intended, Reader, ReaderExt};
 use podlab_app::wording::fault_effect;
 use podlab_engine::{SimDuration, SimTime};
@@ -271,7 +272,10 @@ fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
             session.look_at_present();
             session.pace_mut().resume();
         }
-        ("wait", Some(span)) => session.run_for(span.min(WAIT_MAX)),
+        ("wait", Some(span)) => {
+            let active = app.ui.active.as_mut().expect("a session is open");
+            active.with_lab(|lab, session| lab.run_for(session, span.min(WAIT_MAX)));
+        }
         ("rewind", Some(span)) => {
             session.look_at(session.present().saturating_sub(span));
             app.ui.execute(UiCommand::Time(TimeCommand::Rewind));

@@ -163,3 +163,9 @@ fn the_note_on_a_refused_manifest_is_read_out_once() {
     let transcript = Learner::new().types(&["sandbox", write, "kubectl apply -f a.yaml", "ls"]);
     assert_eq!(transcript.matches("podlab: a.yaml, line 1").count(), 1, "{transcript}");
 }
+
+#[test]
+fn an_account_misses_nothing_that_happens_during_one_long_wait() {
+    let transcript = Learner::new().types(&["lab", "fault sigterm", "wait 20s"]);
+    assert!(transcript.contains("It took 3 s to recover."), "{transcript}");
+}

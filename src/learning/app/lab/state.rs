@@ -187,6 +187,17 @@ impl Lab {
         }
     }
 
+    /// Lets a span pass at once, likewise in slices while an account is open.
+    pub fn run_for(&mut self, session: &mut Session, span: SimDuration) {
+        let mut left = span;
+        while let Some(slice) = self.follower.interval().filter(|slice| *slice < left) {
+            session.run_for(slice);
+            self.follower.follow(session);
+            left = left.saturating_sub(slice);
+        }
+        session.run_for(left);
+    }
+
     #[must_use]
     pub fn has_work(&self) -> bool {
         let comparison = self.follower.trouble().and_then(|it| it.comparison.as_ref());
