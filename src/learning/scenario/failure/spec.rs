@@ -119,7 +119,7 @@ pub struct Protection {
     /// It completes "The same failure with …".
     pub title: Text,
     /// How it works. It is shown above the change, and has no variables.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Text::is_empty")]
     pub say: Text,
     /// It is left out of a cluster that lacks one of these.
     #[serde(default)]
