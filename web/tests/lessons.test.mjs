@@ -21,7 +21,7 @@ const prompted = (page) =>
 
 /** Clicks whatever the story offers for a line of a solution. What a learner has to write is pasted. */
 async function follow(page, line) {
-  const wayOn = page.getByRole("region", { name: "Task" }).getByRole("button");
+  const wayOn = page.getByRole("region", { name: "Task" }).getByRole("button").filter({ hasNotText: "Skip ahead" });
   const seconds = async () => (await page.locator(".clock b").innerText()).split(":").reduce((sum, part) => 60 * sum + Number(part), 0);
   const step = () => page.locator("#story .eyebrow").first().innerText();
   const goOn = async () => {
@@ -106,6 +106,8 @@ test("a lesson is found and solved with the keyboard alone, and the tab key reac
     await press("Enter");
     await sees("step 2 of 2");
     await press("Escape", "w");
+    await sees("counts as a hint");
+    await press("Escape", "w");
     await sees("node-1 is Ready");
     await press("Enter");
     await sees("step 2 of 2");
@@ -133,7 +135,7 @@ test("on a phone a lesson is solved by taps, commands complete, wide output scro
     await tap(/^Pod .*Pending/);
     await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
     await sees("counts as a hint");
-    await page.locator(".card-menu").getByRole("button", { name: "Why?" }).tap();
+    await tap("Why?");
     await sees("has the most left");
     await picture("phone-why");
     await tap("Back to the story");
