@@ -354,7 +354,6 @@ export type Key =
   | "fork"
   | "swapBranches"
   | "dropBranch"
-  | "lastAction"
   | "shell"
   | "newShell"
   | "largeShell"

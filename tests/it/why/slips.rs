@@ -40,6 +40,7 @@ fn is_accepted(run: &mut Run, manifest: &str) -> bool {
     sh(run, &format!("printf %s {} > app.yaml; kubectl apply -f app.yaml", quoted(manifest))) == 0
 }
 
+#[expect(clippy::print_stdout, reason = "the manual quotes these figures")]
 fn plant_and_correct(count: usize) {
     let entries =
         glossary::entries().filter(|entry| entry.manifest.is_some() && entry.addons.is_empty());

@@ -224,8 +224,8 @@ pub(in crate::diagnosis) fn forbidden_request(cluster: &Cluster, pod: &Pod) -> O
     let site = Site::find(cluster, pod)?;
     site.members().find_map(|member| {
         let instance = member.current()?;
-        let requests = instance.log.lines().filter(|line| !line.text.contains("kube-probe"));
-        let last = requests.filter(|line| line.text.contains("\"GET /")).last()?;
+        let mut requests = instance.log.lines().filter(|line| !line.text.contains("kube-probe"));
+        let last = requests.rfind(|line| line.text.contains("\"GET /"))?;
         let (path, rest) = last.text.split_once("\"GET ")?.1.split_once(' ')?;
         rest.split(' ').nth(1).filter(|status| *status == "403")?;
 
