@@ -11,15 +11,19 @@ mod screens;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::Arc;
 
 use serde_json::Value;
 
 use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
+use podlab_scenario::course::Course;
+use podlab_scenario::load_stored;
 use podlab_session::review::Log;
+use podlab_tui::app::course;
 
 use crate::classroom::server::Server;
-use crate::harness::{Terminal, keys_in, podlab, program};
+use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, program};
 
 #[derive(Clone, Copy)]
 struct Release {
@@ -71,8 +75,20 @@ const V0_4: Release = Release {
     at_the_seat: ("get secret flag -o name", "secret/flag\n"),
 };
 
+const V0_5: Release = Release {
+    commit: "daf294c5",
+    attempts: 5,
+    inputs: &["\"podlab-break\"", "\"podlab-undo\"", "configmap slip", "lesson: nano", "hand in"],
+    class_code: "GVCFQP",
+    // The learner has asked for one replica, and the teacher's failure for five processors.
+    at_the_seat: (
+        "get deployment web -o jsonpath='{.spec.replicas} with {..requests.cpu} CPUs'",
+        "1 with 5 CPUs",
+    ),
+};
+
 /// 0.1 had neither attempts nor classes.
-const RELEASES: [Release; 3] = [V0_2, V0_3, V0_4];
+const RELEASES: [Release; 4] = [V0_2, V0_3, V0_4, V0_5];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -178,6 +194,7 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
         (V0_2, "hello-pod-1", "0:28"),
         (V0_3, "hello-pod-2", "1:08"),
         (V0_4, "hello-pod-1", "2:35"),
+        (V0_5, "hello-pod-1", "1:25"),
     ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
@@ -254,5 +271,83 @@ fn a_class_goes_on_with_its_results_and_its_seats() {
             .output()
             .unwrap();
         assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{output:?}");
+    }
+}
+
+#[test]
+fn a_class_keeps_its_own_pace_and_its_roster() {
+    let data = tempfile::tempdir().unwrap();
+    fs::copy(V0_5.sample("classroom.db"), data.path().join("classroom.db")).unwrap();
+
+    let server = Server::start(data.path(), &[]);
+    for kept in ["at their own pace", "People on the roster: 2. With extra time: 1."] {
+        assert!(server.greeting.contains(kept), "{}", server.greeting);
+    }
+
+    let links = server.page("Links", "");
+    for kept in ["Seat A,,,001,a@example.edu,", "#seat=RQX5-PXC7-VF33-H39Q", "Seat B,,,002,"] {
+        assert!(links.contains(kept), "{links}");
+    }
+}
+
+#[test]
+fn the_lab_goes_on_and_offers_to_undo_only_the_failure_that_is_left() {
+    let data = V0_5.data_folder("lab-1");
+    let mut terminal = Terminal::start(data.path(), "play lab");
+    terminal.sees("You are back at 1:33").types("\x1bx");
+
+    terminal.sees("Undo: A container keeps").sees("enter repair it");
+    assert_eq!(terminal.screen().matches("Undo:").count(), 1, "{}", terminal.screen());
+}
+
+#[test]
+fn a_command_that_undo_took_back_stays_undone() {
+    let data = V0_5.data_folder("empty-sandbox-1");
+
+    // The attempt still has the keys of `kubectl create configmap slip`, but not their enter.
+    Terminal::start(data.path(), "play empty-sandbox")
+        .sees("You are back at 0:24")
+        .types("echo has $(kubectl get configmap -o name) only\r")
+        .sees("has configmap/kept configmap/kube-root-ca.crt only");
+}
+
+#[test]
+fn a_course_opens_with_its_progress_and_grades_the_attempt_at_its_lesson() {
+    let data = V0_5.data_folder("shop-down-1");
+    fs::create_dir(data.path().join("tea")).unwrap();
+    for name in ["tea/course.yaml", "tea/shop-down.yaml"] {
+        fs::copy(V0_5.sample(name), data.path().join(name)).unwrap();
+    }
+
+    let (code, printed) = podlab(data.path(), "grade attempts --lessons tea -o json");
+    assert_eq!(code, 0, "{printed}");
+    let mut recorded = grades(&V0_5.read("grades.jsonl"));
+    recorded.retain(|grade| grade["lesson"] == "shop-down");
+    assert_eq!(grades(&printed), recorded);
+
+    Terminal::start(data.path(), "play tea")
+        .sees("My course")
+        .sees("1 of 2 solved")
+        .sees("● The shop is down");
+}
+
+/// The file is read as `web/src/runtime.rs` reads it.
+#[test]
+fn the_exported_site_of_a_course_opens_with_its_lessons_terms_and_cards() {
+    let site: Value = serde_json::from_str(&V0_5.read("lessons.json")).unwrap();
+    assert_eq!(site["version"], 2);
+
+    let lessons = site["lessons"].as_array().unwrap().iter().map(|lesson| {
+        let [file, text] = ["file", "text"].map(|name| lesson[name].as_str().unwrap());
+        Arc::new(load_stored(file, text).unwrap())
+    });
+    let course = Course::from_text(site["course"].as_str().unwrap()).unwrap();
+    assert!(course.glossary().named("outage").is_some());
+    assert_eq!(course.own_cards().len(), 1);
+
+    let mut app = at_home();
+    course::open(&mut app, course, lessons.collect());
+    for shown in ["My course", "Getting started", "Run your first Pod", "The shop is down"] {
+        assert_shows(&mut app, "", shown);
     }
 }
