@@ -20,7 +20,7 @@ pub(super) struct Handout {
     teacher: bool,
     /// The HTML file to write, in place of handout.html or handout-teacher.html. Only a handout is
     /// overwritten.
-    #[arg(short, long, value_name = "FILE")]
+    #[arg(short, long, value_name = "FILE", value_parser = super::value_parsers::output_file())]
     output: Option<PathBuf>,
     /// The seed of everything random, such as the names of Pods and the order of options.
     #[arg(long, default_value_t = 1)]

@@ -19,7 +19,7 @@ pub struct Report {
     #[arg(value_name = "FILE|LESSON")]
     pub attempt: Option<String>,
     /// Where to write it. The default gets a number if another report has its name.
-    #[arg(short, long, value_name = "FILE", default_value = DEFAULT_OUTPUT)]
+    #[arg(short, long, value_name = "FILE", value_parser = super::value_parsers::output_file(), default_value = DEFAULT_OUTPUT)]
     pub output: PathBuf,
 }
 

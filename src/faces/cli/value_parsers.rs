@@ -1,15 +1,19 @@
 //! Parsers for the values of flags. An error says how to write the value.
 
+use std::path::PathBuf;
 use std::str::FromStr;
 use std::sync::LazyLock;
 
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::{PathBufValueParser, PossibleValuesParser, TypedValueParser};
 use serde_json::{Value, json};
 
 use podlab_cluster::Addon;
 use podlab_engine::SimDuration;
 use podlab_scenario::LanguageTag;
 use podlab_session::script::Signal;
+
+/// The language, its scripts and its regions.
+const CHINESE_PARTS: [&str; 8] = ["zh", "hans", "hant", "cn", "sg", "tw", "hk", "mo"];
 
 /// Add-ons have the same names as in scenario files.
 pub(super) fn addon_parser() -> impl TypedValueParser<Value = Addon> {
@@ -46,9 +50,23 @@ pub(super) fn size(text: &str) -> Result<(u16, u16), String> {
         .ok_or_else(|| "write it like 120x36".to_owned())
 }
 
-/// `--lang` may name any language in which a lesson is written.
+/// For an `-o` that names a file. Other commands take a format there.
+pub(super) fn output_file() -> impl TypedValueParser<Value = PathBuf> {
+    PathBufValueParser::new().try_map(|path| match path.to_str() {
+        Some(word @ ("json" | "yaml" | "text" | "csv" | "html" | "pdf")) => Err(format!(
+            "here -o names the file to write, and not a format; write ./{word} for a file of that name"
+        )),
+        _ => Ok(path),
+    })
+}
+
+/// `--lang` may name any language in which a lesson is written, also as a locale does: `zh_TW`.
 pub(super) fn language_tag(text: &str) -> Result<LanguageTag, String> {
-    let tag = LanguageTag::of_locale(text).filter(|tag| tag.as_str().eq_ignore_ascii_case(text));
+    let name = text.split('.').next().unwrap_or(text).replace('_', "-").to_ascii_lowercase();
+    let is_chinese = name.split('-').all(|part| CHINESE_PARTS.contains(&part));
+    // A locale is read leniently, so what was passed over must not be a typo.
+    let tag = LanguageTag::of_locale(text)
+        .filter(|tag| is_chinese || tag.as_str().eq_ignore_ascii_case(&name));
     tag.ok_or_else(|| match LanguageTag::meant_by(text) {
         Some(meant) => format!("did you mean {meant}?"),
         None => {
