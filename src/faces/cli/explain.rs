@@ -4,7 +4,10 @@ use std::io::Write;
 
 use serde_json::json;
 
+use podlab_app::lab::words;
+use podlab_app::locale::Locale;
 use podlab_scenario::reference::{self, Entry};
+use podlab_scenario::{Language, failure};
 use podlab_tui::widget::text::wrap;
 
 use super::args::Format;
@@ -30,6 +33,11 @@ In a solution:  - fault NodeDown node-1
 
 A node may be that of a Pod: pod/ledger-0, pod/app=web, pod/NAMESPACE/ledger-0.
 A pod may be a label selector: app=web.";
+const FAILURES: &str = "\
+A timeline also takes the failures of the lab, as `break: NAME`:
+
+In a timeline:  - {at: 1m, break: pending}
+On its own:     podlab break pending";
 
 /// Arguments of `explain`.
 #[derive(Debug, clap::Args)]
@@ -84,5 +92,22 @@ pub fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
             writeln!(out, "{usage}\n    {}", wrap(&about, DESCRIPTION_WIDTH).join("\n    "))?;
         }
     }
+
+    // Programs take each line of the JSON for a fault.
+    if args.topic == Topic::Faults && args.output == Format::Text {
+        print_failures(out)?;
+    }
     Ok(0)
+}
+
+fn print_failures(out: &mut dyn Write) -> std::io::Result<()> {
+    let locale = Locale::new(Language::English);
+    let failures = failure::built_in();
+    let width = failures.iter().map(|it| it.name.len()).max().unwrap_or(0);
+
+    writeln!(out, "\n{FAILURES}\n")?;
+    for failure in failures {
+        writeln!(out, "{:width$}  {}", failure.name, words::title(&locale, failure))?;
+    }
+    Ok(())
 }
