@@ -125,7 +125,7 @@ fn kubectl_reads_utf_16() {
     );
     assert_eq!(
         folder.kubectl("patch namespace default --patch-file patch.yaml"),
-        "namespace/default patched\n"
+        format!("namespace/default patched\n{}", crate::harness::NEW_CLUSTER)
     );
 }
 
@@ -134,7 +134,10 @@ fn a_manifest_in_flow_style_is_not_taken_for_broken_json() {
     let folder =
         Folder::new().with("a.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n");
 
-    assert_eq!(folder.kubectl("create -f a.yaml"), "configmap/a created\n");
+    assert_eq!(
+        folder.kubectl("create -f a.yaml"),
+        format!("configmap/a created\n{}", crate::harness::NEW_CLUSTER)
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::harness::{booted, kubectl, podlab};
+use crate::harness::{NEW_CLUSTER, booted, kubectl, podlab};
 
 const CONFIG_MAP: &str = "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}\n";
 
@@ -29,7 +29,7 @@ fn podlab_kubectl_replaces_by_force() {
 
     let printed = podlab(folder.path(), "kubectl --in hello-pod -- replace --force -f c.yaml");
 
-    assert_eq!(printed, (0, "configmap/c replaced\n".to_owned()));
+    assert_eq!(printed, (0, format!("configmap/c replaced\n{NEW_CLUSTER}")));
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn podlab_kubectl_reads_files_above_its_folder_and_says_what_it_does_not_write()
     fs::write(folder.path().join("c.yaml"), CONFIG_MAP).unwrap();
 
     let printed = podlab(&inner, "kubectl --in hello-pod -- create -f ../../c.yaml");
-    assert_eq!(printed, (0, "configmap/c created\n".to_owned()));
+    assert_eq!(printed, (0, format!("configmap/c created\n{NEW_CLUSTER}")));
 
     for target in ["dump", "/tmp/dump"] {
         let line =

@@ -25,6 +25,27 @@ pub use super::compat::kubectl;
 /// A command that goes on for ever (`get -w`, `logs -f`) is ended after this much simulated time.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 
+const NEW_CLUSTER: &str = "note: each call has a new cluster, so this change is gone now. \
+    `podlab sh --in sandbox -c '…; …'` runs several commands in one.";
+const CHANGING_VERBS: [&str; 16] = [
+    "run",
+    "create",
+    "apply",
+    "replace",
+    "delete",
+    "expose",
+    "scale",
+    "autoscale",
+    "set",
+    "patch",
+    "label",
+    "annotate",
+    "taint",
+    "cordon",
+    "uncordon",
+    "drain",
+];
+
 /// Whether the command prints stored data, not text for people, into a file or a pipe. Such output
 /// has to stay as it is.
 pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
@@ -108,7 +129,24 @@ pub(super) fn run(
             "still running after {COMMAND_TIME_MAX} of simulated time"
         )));
     }
+    if running.exit_code() == Some(0) && changes_cluster(&args.line) {
+        out.flush()?;
+        writeln!(err, "{NEW_CLUSTER}")?;
+    }
     Ok(running.exit_code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1))
+}
+
+/// Whether somebody may expect the command to last. One with `-o` is run for its output.
+fn changes_cluster(line: &[String]) -> bool {
+    let mut words = line.iter().map(String::as_str);
+    let verb = match words.next() {
+        Some("-n" | "--namespace") => words.nth(1),
+        first => first,
+    };
+    verb.is_some_and(|verb| CHANGING_VERBS.contains(&verb))
+        && !words.any(|word| {
+            ["--dry-run", "-o", "--output", "--template"].iter().any(|it| word.starts_with(it))
+        })
 }
 
 /// kubectl writes only into the home folder and to the paths that its line names. The workstation

@@ -8,8 +8,11 @@ use podlab_session::script::{Script, ScriptEvent, TimedScriptEvent};
 
 use super::NOT_MET;
 use super::args::{self, Format};
-use super::failure::Failure;
+use super::failure::{Failure, warn};
 use super::files::read_text;
+
+/// A bare container lacks these, and the workstation of a scenario has them.
+const WORKSTATION_TOOLS: [&str; 3] = ["kubectl", "k", "helm"];
 
 /// Runs the script; the exit code is its own.
 ///
@@ -22,6 +25,13 @@ pub fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
         print(event, args.output, out)?;
     }
 
+    if let Some(tool) = events.iter().find_map(missing_tool) {
+        out.flush()?;
+        warn(format_args!(
+            "this container has no {tool} and no cluster; `podlab sh --in sandbox …` has both"
+        ));
+    }
+
     let Some(TimedScriptEvent { what: ScriptEvent::Exit(code, _), .. }) = events.last() else {
         let text = format!(
             "it still runs after {}; --until takes a longer time, --signal KILL@30s an end",
@@ -30,6 +40,14 @@ pub fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
         return Err(Failure::NotMet(text));
     };
     Ok(u8::try_from(*code).unwrap_or(NOT_MET))
+}
+
+/// The tool of the workstation that the shell says it has not found.
+fn missing_tool(event: &TimedScriptEvent) -> Option<&'static str> {
+    let ScriptEvent::Error(text) = &event.what else { return None };
+    let mut parts = text.rsplit(": ");
+    let name = parts.next().filter(|it| it.contains("not found")).and(parts.next())?;
+    WORKSTATION_TOOLS.into_iter().find(|tool| *tool == name)
 }
 
 fn script(args: &args::Sh) -> Result<Script, Failure> {

@@ -28,7 +28,10 @@ fn the_command_line_reads_folders_from_the_disk() {
     ]);
     assert_eq!(
         folder.podlab("kubectl -- apply -Rf @m/"),
-        "configmap/a created\nconfigmap/b created\n[exit 0]"
+        format!(
+            "configmap/a created\nconfigmap/b created\n{}[exit 0]",
+            crate::harness::NEW_CLUSTER
+        )
     );
     assert_has(
         &folder.podlab("kubectl -- apply -f @t"),

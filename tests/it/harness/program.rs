@@ -3,6 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// What `podlab kubectl` says after a change.
+pub(crate) const NEW_CLUSTER: &str = "note: each call has a new cluster, so this change is gone \
+    now. `podlab sh --in sandbox -c '…; …'` runs several commands in one.\n";
+
 /// `PODLAB_SHIPPED` names a binary that was built without dev-dependencies.
 #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
 pub(crate) fn program() -> PathBuf {
