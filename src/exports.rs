@@ -213,10 +213,10 @@ pub mod cli {
     pub use podlab_cli::{BAD_INPUT, NOT_MET, main};
     pub mod args {
         pub use podlab_cli::args::{
-            Bench, Dialect, FetchOptions, Format, Kubectl, Like, List, Paths, Proxies, Run, Serve,
-            Sh, Shot, Trace, Web, Why,
+            Bench, Dialect, FetchOptions, Format, Kubectl, Like, List, Paths, Proxies, Serve, Sh,
+            Shot, Trace, Web, Why,
         };
-        pub use podlab_cli::compat::{Arguments, Command, Play, Shell};
+        pub use podlab_cli::compat::{Arguments, Command, Play, Run, Shell};
     }
     pub mod attempt_file {
         pub use podlab_cli::attempt_file::{find, read};
@@ -276,10 +276,10 @@ pub mod cli {
         pub use podlab_cli::kubectl::kubectl;
     }
     pub mod lint {
-        pub use podlab_cli::lint::lint;
+        pub use podlab_cli::compat::lint;
     }
     pub mod list {
-        pub use podlab_cli::list::list;
+        pub use podlab_cli::compat::list;
     }
     pub mod local_host {
         pub use podlab_cli::local_host::LocalHost;
@@ -321,7 +321,7 @@ pub mod cli {
         pub use podlab_cli::report::Report;
     }
     pub mod run {
-        pub use podlab_cli::run::run;
+        pub use podlab_cli::compat::run;
     }
     pub mod serve {
         pub use podlab_cli::serve::serve;

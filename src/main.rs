@@ -1,6 +1,6 @@
 //! podlab, the program: arguments in, exit code out.
 
-use std::io::{self, BufWriter, Write};
+use std::io;
 use std::process::ExitCode;
 
 /// Clusters are made of millions of small objects.
@@ -21,10 +21,5 @@ fn main() -> io::Result<ExitCode> {
 
 fn run() -> ExitCode {
     podlab::cli::panic_hook::install();
-    // Not locked: another thread that panics or gets a signal has to restore the terminal.
-    let mut out = BufWriter::new(io::stdout());
-    let code = podlab::cli::main(std::env::args_os(), &mut out, &mut io::stderr());
-    // A closed pipe is not an error.
-    drop(out.flush());
-    ExitCode::from(code)
+    ExitCode::from(podlab_cli::main_of_process())
 }

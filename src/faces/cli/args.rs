@@ -83,15 +83,18 @@ pub struct Run {
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
-    /// Stop after this much simulated time, counted from the learner's arrival.
-    #[arg(long, default_value = "10m", value_parser = duration)]
-    pub until: SimDuration,
+    /// Stop after this much simulated time, counted from the learner's arrival [default: 10m].
+    #[arg(long, value_parser = duration)]
+    pub until: Option<SimDuration>,
     /// Do what this solution (or wrong answer) of the scenario says; without a name, the first one.
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "", conflicts_with = "script")]
     pub solution: Option<String>,
     /// Run this bash script on the workstation, command by command: kubectl …, wait 30s, fault …
     #[arg(long = "do", value_name = "FILE")]
     pub script: Option<PathBuf>,
+    /// Print every Event, also the routine ones and the repeats. JSON always has them all.
+    #[arg(long)]
+    pub events: bool,
     /// How to print.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     pub output: Format,
@@ -184,8 +187,7 @@ pub struct List {
 /// Arguments of `lint` and `test`.
 #[derive(Debug, Args)]
 pub struct Paths {
-    /// Files or folders, or for `test` an incident (incident-N); the scenarios that come with podlab
-    /// when there are none.
+    /// Names of scenarios, files or folders; all that come with podlab when there are none.
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub fetch: FetchOptions,
@@ -196,8 +198,9 @@ pub struct Paths {
 
 /// Arguments of `kubectl`.
 #[derive(Debug, Args)]
+#[command(override_usage = "podlab kubectl [OPTIONS] [--] <LINE>...")]
 pub struct Kubectl {
-    /// The cluster of this scenario; an empty cluster of three nodes when absent.
+    /// The cluster of this scenario; the sandbox when absent. Each call starts it anew.
     #[arg(long = "in", value_name = "NAME|FILE")]
     pub scenario: Option<String>,
     /// Simulated time that passes before the command.
@@ -206,7 +209,7 @@ pub struct Kubectl {
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
-    /// The command, behind `--`.
+    /// The command, such as `get pods`.
     #[arg(last = true, required = true)]
     pub line: Vec<String>,
 }
@@ -244,7 +247,7 @@ pub struct Why {
 /// Arguments of `trace`.
 #[derive(Debug, Args)]
 pub struct Trace {
-    /// The cluster of this scenario; an empty cluster of three nodes when absent.
+    /// The cluster of this scenario; the sandbox when absent. Each call starts it anew.
     #[arg(long = "in", value_name = "NAME|FILE")]
     pub scenario: Option<String>,
     /// Who asks: pod/NAME or node/NAME.

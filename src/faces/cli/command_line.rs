@@ -54,11 +54,11 @@ pub(crate) enum Command {
     Teach(crate::class::teach::Teach),
     /// Take a seat in a class
     Join(crate::class::join::Join),
-    /// Run a scenario without the app: one line per event; exit code 0 only when every goal is
-    /// reached
+    /// Run a scenario without the app: what happens, what is wrong and why; exit code 0 only when
+    /// every goal is reached
     Run(Run),
     /// List the scenarios that come with podlab
-    List(List),
+    List(crate::list::ListArgs),
     /// Write a new lesson or course: one to begin with, a copy, or one made of your cluster
     New(crate::new::NewArgs),
     /// Play a lesson while you edit it: reloads on save, and shows each part of the goal

@@ -3,7 +3,9 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
-use super::escaping_writer::EscapingWriter;
+use podlab_app::symbols::Meaning;
+
+use super::console::{Console, Stream};
 use super::{BAD_INPUT, NOT_MET};
 
 #[derive(Debug, thiserror::Error)]
@@ -34,6 +36,12 @@ impl Failure {
 
 /// Tells on standard error of something that does not end the command.
 pub(crate) fn warn(message: impl Display) {
+    let mut stderr = io::stderr();
+    tell(&mut Console::new(&mut stderr, Stream::Stderr), Meaning::Warning, "warning:", &message);
+}
+
+/// Prints a message behind its coloured label.
+pub(crate) fn tell(err: &mut Console<'_>, meaning: Meaning, label: &str, message: &dyn Display) {
     // If standard error is gone, there is nobody left to tell.
-    drop(writeln!(EscapingWriter(&mut io::stderr()), "warning: {message}"));
+    drop(err.paint(meaning, label).and_then(|()| writeln!(err, " {message}")));
 }

@@ -68,9 +68,9 @@ pub fn grade(
         }
     }
 
-    let lessons = sources::lesson_files(&args.lessons)?
+    let lessons = sources::LessonFile::given(&args.lessons)?
         .iter()
-        .map(|path| sources::from_file(path))
+        .map(|lesson| lesson.load().map(Arc::new))
         .collect::<Result<_, _>>()?;
     let language = language.unwrap_or_default();
     let grader =

@@ -2,6 +2,8 @@
 
 use clap::Command;
 
+use super::next_steps::NextSteps;
+
 /// The width of the column of names.
 const NAME_WIDTH: usize = 12;
 
@@ -28,7 +30,8 @@ const GROUPS: [Group; 4] = [
         entries: &[
             entry("play", "Play a lesson, an exam or the sandbox", "pending-cpu"),
             entry("break", "Cause a failure, and see what happens", "sigterm-ignored"),
-            entry("list", "List the lessons", "-o json"),
+            entry("run", "Run a scenario without the app", "pending-cpu --solution"),
+            entry("list", "List the lessons, or those with a word", "storage"),
             entry("web", "Open the app in a browser", "--no-open"),
             entry("join", "Take a seat in a class", "https://teacher.local:7636 CODE"),
             entry("fetch", "Download the files of tutorials, for use offline", "--examples"),
@@ -45,7 +48,6 @@ const GROUPS: [Group; 4] = [
             entry("record", "Add a solution by playing it", "my-lesson.yaml"),
             entry("lint", "Check the files of lessons", "my-lesson.yaml"),
             entry("test", "Prove that lessons can be solved", "my-lesson.yaml"),
-            entry("run", "Run a lesson without the app", "pending-cpu --solution"),
             entry("explain", "List goal functions, faults and add-ons", "faults"),
             entry("images", "List the images that a cluster can pull", ""),
             entry("schema", "Print the JSON Schema of lessons", ""),
@@ -88,13 +90,21 @@ const GROUPS: [Group; 4] = [
             entry("trace", "Follow one request, hop by hop", "--in lab --from pod/db-0 http://web"),
             entry("proxies", "Compare the modes of kube-proxy", "--services 10,10000"),
             entry("fidelity", "Tell what is modelled and what is not", ""),
-            entry("bench", "Measure how fast Pods start", "--nodes 100 --pods 3000"),
-            entry("fuzz", "Look for bugs in podlab", "--seeds 10"),
             entry("man", "Print the manual page", ""),
             entry("completions", "Print the completion script of a shell", "bash"),
         ],
     },
 ];
+
+/// The tools of podlab's own developers. The overview leaves them to the manual page.
+const UNLISTED: [Entry; 2] = [
+    entry("bench", "Measure how fast Pods start", "--nodes 100 --pods 3000"),
+    entry("fuzz", "Look for bugs in podlab", "--seeds 10"),
+];
+
+fn entries() -> impl Iterator<Item = &'static Entry> {
+    GROUPS.iter().flat_map(|group| group.entries).chain(&UNLISTED)
+}
 
 impl Entry {
     fn example_line(&self) -> String {
@@ -104,23 +114,27 @@ impl Entry {
 
 /// clap has one list for all commands, so the template writes out the groups in its place.
 pub(super) fn with_groups(mut program: Command) -> Command {
+    for entry in entries() {
+        let example = format!("Example: {}", entry.example_line());
+        program = program.mut_subcommand(entry.name, |command| command.after_help(example));
+    }
+
+    let first_steps = NextSteps::first();
     let mut groups = String::new();
     for Group { heading, entries } in &GROUPS {
         groups += &format!("{heading}:\n");
         for entry in *entries {
             groups += &format!("  {:NAME_WIDTH$} {}\n", entry.name, entry.summary);
-
-            let example = format!("Example: {}", entry.example_line());
-            program = program.mut_subcommand(entry.name, |command| command.after_help(example));
         }
         groups += &format!("  Example: {}\n\n", entries[0].example_line());
     }
 
     program.help_template(format!(
-        "{{about}}\n\n{{usage-heading}} {{usage}}\n\n\
+        "{{about}}\n\nTry one of these:{first_steps}\n\n{{usage-heading}} {{usage}}\n\n\
          Without a command, podlab opens the list of lessons.\n\n\
          {groups}Arguments:\n{{positionals}}\n\nOptions:\n{{options}}\n\n\
-         `podlab help COMMAND` lists the options of a command, with an example.\n"
+         `podlab help COMMAND` lists the options of a command, with an example.\n\
+         `podlab man` has all commands, also the tools of podlab's own developers.\n"
     ))
 }
 
@@ -130,10 +144,6 @@ mod tests {
 
     use super::*;
     use crate::command_line::CommandLine;
-
-    fn entries() -> impl Iterator<Item = &'static Entry> {
-        GROUPS.iter().flat_map(|group| group.entries)
-    }
 
     #[test]
     fn every_command_stands_in_one_group() {

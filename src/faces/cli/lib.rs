@@ -3,7 +3,7 @@
 //! Output for people by default, `-o json` for programs. What is wrong with the input goes to
 //! standard error, with what to do about it.
 //!
-//! Reading order: `command_line`, [`args`], [`failure`], [`sources`], then one file per command.
+//! Reading order: `command_line`, [`args`], [`failure`], [`sources`], `console`, then one file per command.
 //! What the app needs of a computer is here too: [`event_loop`], [`terminal`], [`progress_file`],
 //! [`attempt_folder`], [`local_host`]. However podlab ends, nothing is lost: `signals`,
 //! [`panic_hook`], `crash_notes`, `cleanup`.
@@ -19,6 +19,7 @@ mod cleanup;
 mod command_line;
 pub mod compat;
 pub mod completions;
+mod console;
 mod course_folder;
 mod crash_notes;
 pub mod disk_folder;
@@ -36,6 +37,7 @@ mod fuzz;
 mod git_rules;
 pub mod grade;
 mod grade_process;
+mod guesses;
 mod handout;
 mod held_file;
 mod help;
@@ -46,11 +48,13 @@ mod killercoda;
 mod kubeconfig;
 pub mod kubectl;
 mod lab;
-pub mod lint;
-pub mod list;
+mod lint;
+mod list;
 pub mod local_host;
 pub mod man;
+mod mistakes;
 pub mod new;
+mod next_steps;
 mod own_folder;
 pub mod panic_hook;
 pub mod plain;
@@ -67,7 +71,8 @@ pub mod replay;
 pub mod report;
 mod report_process;
 mod repository;
-pub mod run;
+mod run;
+mod run_story;
 pub mod serve;
 pub mod sh;
 mod sh_in_lesson;
@@ -90,16 +95,18 @@ pub mod web;
 mod why;
 
 use std::ffi::OsString;
-use std::io::Write;
+use std::io::{self, BufWriter, Write};
 use std::path::PathBuf;
 
+use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches};
 
+use podlab_app::symbols::Meaning;
 use podlab_scenario::LanguageTag;
 
 use command_line::{Command, CommandLine};
-use escaping_writer::EscapingWriter;
-use failure::Failure;
+use console::{Console, Stream};
+use failure::{Failure, tell};
 
 /// Exit code for a goal that was not reached or a check that failed.
 pub const NOT_MET: u8 = 1;
@@ -112,23 +119,50 @@ pub fn main(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> u8 {
-    let words: Vec<OsString> = arguments.into_iter().collect();
+    let streams = Streams { out: Stream::Other, err: Stream::Other };
+    run_command(arguments.into_iter().collect(), out, err, streams)
+}
+
+/// Like [`main`], with the arguments and the streams of this process, which may be a terminal.
+#[must_use]
+pub fn main_of_process() -> u8 {
+    // Not locked: another thread that panics or gets a signal has to restore the terminal.
+    let mut out = BufWriter::new(io::stdout());
+    let streams = Streams { out: Stream::Stdout, err: Stream::Stderr };
+    let code = run_command(std::env::args_os().collect(), &mut out, &mut io::stderr(), streams);
+    // A closed pipe is not an error.
+    drop(out.flush());
+    code
+}
+
+/// Where the two writers of a command lead.
+#[derive(Clone, Copy)]
+struct Streams {
+    out: Stream,
+    err: Stream,
+}
+
+fn run_command(
+    words: Vec<OsString>,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+    streams: Streams,
+) -> u8 {
     if words.get(1).is_some_and(|word| word == class::trial_process::COMMAND) {
         return class::trial_process::trial_replay(out)
             .unwrap_or_else(|failure| failure.exit_code());
     }
 
-    let parsed = match parse(&words) {
+    let parsed = match parse(&guesses::with_kubectl_separator(words)) {
         Ok(parsed) => parsed,
-        Err(error) => return show_usage(&error, out, &mut EscapingWriter(err)),
+        Err(error) => return show_usage(&error, out, &mut Console::new(err, streams.err)),
     };
-    match dispatch(parsed, out, err) {
+    match dispatch(parsed, out, err, streams) {
         Ok(code) => code,
         // The reader has closed the pipe: `podlab run … | head`.
-        Err(Failure::Io(error)) if error.kind() == std::io::ErrorKind::BrokenPipe => 0,
+        Err(Failure::Io(error)) if error.kind() == io::ErrorKind::BrokenPipe => 0,
         Err(failure) => {
-            // If standard error is gone too, there is nobody left to tell.
-            drop(writeln!(EscapingWriter(err), "error: {failure}"));
+            tell(&mut Console::new(err, streams.err), Meaning::Bad, "error:", &failure);
             failure.exit_code()
         }
     }
@@ -137,12 +171,17 @@ pub fn main(
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
 fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
     let lenient = CommandLine::command().ignore_errors(true).try_get_matches_from(words).ok();
-    let is_misspelt = lenient.is_some_and(|found| {
+    let misspelt = lenient.as_ref().and_then(|found| {
         let folder = found.get_one::<PathBuf>("folder");
-        folder.is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
+        folder.filter(|folder| !folder.exists() || found.subcommand().is_some())
     });
 
-    if is_misspelt {
+    if let Some(word) = misspelt.map(|folder| folder.to_string_lossy()) {
+        if let Some(steps) = guesses::for_first_word(&word) {
+            let message = format!("there is no command \"{word}\"; you may mean:{steps}\n");
+            return Err(clap::Error::raw(ErrorKind::InvalidSubcommand, message));
+        }
+
         // Without the positional argument, clap takes the word for a command and suggests one.
         CommandLine::command()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
@@ -154,11 +193,14 @@ fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
     CommandLine::from_arg_matches(&matches).map_err(|error| error.format(&mut program))
 }
 
-fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
+fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut Console<'_>) -> u8 {
     // clap reports `--help` and `--version` as errors too.
-    let text = error.render();
+    let text = error.render().to_string();
     if error.use_stderr() {
-        drop(write!(err, "{text}"));
+        match text.strip_prefix("error: ") {
+            Some(message) => tell(err, Meaning::Bad, "error:", &message.trim_end()),
+            None => drop(write!(err, "{text}")),
+        }
         return BAD_INPUT;
     }
     drop(write!(out, "{text}"));
@@ -169,9 +211,10 @@ fn dispatch(
     line: CommandLine,
     raw_out: &mut dyn Write,
     raw_err: &mut dyn Write,
+    streams: Streams,
 ) -> Result<u8, Failure> {
-    let out = &mut EscapingWriter(raw_out);
-    let err = &mut EscapingWriter(raw_err);
+    let out = &mut Console::new(raw_out, streams.out);
+    let err = &mut Console::new(raw_err, streams.err);
     let language = line.lang;
     // With `--lang de`, lessons are German where they can be, and podlab's own words are English.
     let own_words = language.map(LanguageTag::own_words);
@@ -194,8 +237,14 @@ fn dispatch(
         Command::New(args) => new::run(&args, out),
         Command::Explain(args) => explain::explain(&args, out),
         Command::Images(args) => images::images(&args, out),
-        Command::Watch(args) => watch::watch(&args.lesson, args.step, language),
-        Command::Record(args) => record::record(&args, language, out),
+        Command::Watch(mut args) => {
+            args.lesson.file = sources::file_to_edit(args.lesson.file)?;
+            watch::watch(&args.lesson, args.step, language)
+        }
+        Command::Record(mut args) => {
+            args.lesson.file = sources::file_to_edit(args.lesson.file)?;
+            record::record(&args, language, out)
+        }
         Command::Lint(args) => lint::lint(&args, out),
         Command::Test(args) => test::run(&args.test, args.clumsy, out),
         Command::Schema => {

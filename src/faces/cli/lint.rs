@@ -5,6 +5,7 @@ use std::path::Path;
 
 use serde_json::json;
 
+use podlab_app::symbols::Meaning;
 use podlab_engine::Sort;
 use podlab_explain::diagnosis::TEXTS;
 use podlab_scenario::Scenario;
@@ -16,7 +17,9 @@ use podlab_scenario::teaching::Teaching;
 
 use super::BAD_INPUT;
 use super::args::{Format, Paths};
+use super::console::Console;
 use super::failure::Failure;
+use super::progress_line::Doing;
 use super::sources::LessonFile;
 use super::{course_folder, killercoda};
 
@@ -24,10 +27,13 @@ use super::{course_folder, killercoda};
 ///
 /// # Errors
 /// When a path does not exist or a file cannot be read.
-pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn lint(args: &Paths, out: &mut Console<'_>) -> Result<u8, Failure> {
     let (converted, lessons) = killercoda::with_lessons(&args.paths)?;
     let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
-    findings.extend(lessons.iter().flat_map(LessonFile::lint));
+    for (number, lesson) in (1..).zip(&lessons) {
+        let _progress = out.progress(Doing::Scenario { number, count: lessons.len() })?;
+        findings.extend(lesson.lint());
+    }
     for folder in course_folder::all_in(&args.paths)? {
         // A lesson that does not load has its finding already.
         let mut found = course::lint(&folder);
@@ -49,7 +55,7 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
             count => format!("{count} {noun}s"),
         };
         match findings.len() {
-            0 => writeln!(out, "{files}, nothing wrong")?,
+            0 => out.line(Meaning::Good, format_args!("{files}, nothing wrong"))?,
             1 => writeln!(out, "{files}, 1 finding")?,
             count => writeln!(out, "{files}, {count} findings")?,
         }
@@ -61,7 +67,7 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
 /// The entries of `leaves` that *why* never gives. The crate of the other lints does not know *why*.
 fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
     // One that does not load has its finding already.
-    let Some(Ok(lesson)) = file.text.contains("leaves:").then(|| file.load()) else {
+    let Some(Ok(lesson)) = file.text.contains("leaves:").then(|| file.try_load()) else {
         return Vec::new();
     };
     let is_known = |reason: &str| {
@@ -91,7 +97,7 @@ fn review_findings(files: &[LessonFile]) -> Vec<Finding> {
     if files.len() < 2 || files.iter().all(|file| !file.text.contains("assessment:")) {
         return Vec::new();
     }
-    let lessons = Vec::from_iter(files.iter().filter_map(|file| file.load().ok()));
+    let lessons = Vec::from_iter(files.iter().filter_map(|file| file.try_load().ok()));
     let names = Vec::from_iter(lessons.iter().map(Scenario::name));
     lessons.iter().flat_map(|lesson| unknown_reviews(lesson, &names)).collect()
 }
@@ -103,12 +109,12 @@ fn course_findings(files: &[LessonFile]) -> Vec<Finding> {
         files.iter().filter(|it| it.text.contains("teaches") || it.text.contains("needs"));
     if declaring.clone().count() < 2 {
         return declaring
-            .filter_map(|it| it.load().ok())
+            .filter_map(|it| it.try_load().ok())
             .flat_map(|it| misspelt_needs(&it))
             .collect();
     }
     // One that does not load has its finding already.
-    let mut lessons = Vec::from_iter(files.iter().filter_map(|file| file.load().ok()));
+    let mut lessons = Vec::from_iter(files.iter().filter_map(|file| file.try_load().ok()));
 
     let course = Course::get();
     let folder = |lesson: &Scenario| Path::new(&*lesson.source).parent().map(Path::to_owned);
@@ -128,9 +134,20 @@ fn is_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error
 }
 
-fn print(finding: &Finding, format: Format, out: &mut dyn Write) -> Result<(), Failure> {
+fn print(finding: &Finding, format: Format, out: &mut Console<'_>) -> Result<(), Failure> {
     match format {
-        Format::Text => writeln!(out, "{finding}")?,
+        Format::Text => {
+            let Finding { file, line, column, message, hint, .. } = finding;
+            write!(out, "{file}:{line}:{column}: ")?;
+            match finding.severity {
+                Severity::Error => out.paint(Meaning::Bad, "error:")?,
+                Severity::Warning => out.paint(Meaning::Warning, "warning:")?,
+            }
+            writeln!(out, " {message}")?;
+            if let Some(hint) = hint {
+                out.line(Meaning::Accent, format_args!("  {hint}"))?;
+            }
+        }
         Format::Json => {
             let line = json!({
                 "file": finding.file,

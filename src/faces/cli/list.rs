@@ -1,55 +1,108 @@
 //! `podlab list`: the scenarios that come with podlab.
 
-use std::io::Write;
+use std::io::{self, Write};
+use std::sync::Arc;
 
 use serde_json::json;
 
-use podlab_scenario::{Language, catalog};
+use podlab_app::symbols::Meaning;
+use podlab_scenario::course::Course;
+use podlab_scenario::{Language, Scenario, catalog};
 
 use super::args::{self, Format};
+use super::console::Console;
 use super::environment;
 use super::failure::Failure;
+use super::next_steps::NextSteps;
 
-/// Lists the scenarios.
-///
-/// # Errors
-/// When one does not load.
-pub fn list(
-    args: &args::List,
+/// All arguments of `list`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ListArgs {
+    /// Only those that have all these words in their name, track, title, summary or chapter.
+    #[arg(value_name = "WORD")]
+    pub(crate) words: Vec<String>,
+    #[command(flatten)]
+    pub(crate) list: args::List,
+}
+
+pub(crate) fn list(
+    args: &ListArgs,
     language: Option<Language>,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
     let language = language.unwrap_or_else(environment::language);
-    let all = catalog::all().map_err(Failure::input)?;
-    let width = all.iter().map(|scenario| scenario.name().len()).max().unwrap_or(0);
+    let mut lessons = catalog::all().map_err(Failure::input)?;
+    lessons.retain(|lesson| has_words(lesson, &args.words, language));
+    if lessons.is_empty() {
+        let words = args.words.join(" ");
+        return Err(Failure::input(format!(
+            "no lesson has \"{words}\"; `podlab list` shows them all, and `podlab break` the failures"
+        )));
+    }
 
-    for scenario in all {
-        let spec = scenario.spec();
-        let name = scenario.name();
-        let track = scenario.label("track").unwrap_or("-");
-        let level = scenario.label("level").unwrap_or("1");
-        let title = spec.title.get(language);
-
-        match args.output {
-            Format::Json => {
-                let line = json!({
-                    "name": name,
-                    "title": title,
-                    "track": track,
-                    "level": level,
-                    "minutes": spec.minutes,
-                });
-                writeln!(out, "{line}")?;
-            }
-            Format::Text => {
-                let stars = "*".repeat(level.parse().unwrap_or(1));
-                writeln!(
-                    out,
-                    "{name:width$}  {track:<12}  {stars:<5}  {:>3} min  {title}",
-                    spec.minutes
-                )?;
-            }
-        }
+    if args.list.output == Format::Text {
+        print_table(&lessons, language, out)?;
+        return Ok(0);
+    }
+    for lesson in &lessons {
+        let line = json!({
+            "name": lesson.name(),
+            "title": lesson.spec().title.get(language),
+            "track": track(lesson),
+            "level": level(lesson),
+            "minutes": lesson.spec().minutes,
+        });
+        writeln!(out, "{line}")?;
     }
     Ok(0)
+}
+
+fn has_words(lesson: &Scenario, words: &[String], language: Language) -> bool {
+    let spec = lesson.spec();
+    let [title, summary] = [&spec.title, &spec.summary].map(|text| text.get(language));
+    let texts = [lesson.name(), track(lesson), title, summary, chapter(lesson, language)];
+    let searched = texts.join("\n").to_lowercase();
+    words.iter().all(|word| searched.contains(&word.to_lowercase()))
+}
+
+fn print_table(
+    lessons: &[Arc<Scenario>],
+    language: Language,
+    out: &mut Console<'_>,
+) -> io::Result<()> {
+    let width = lessons.iter().map(|lesson| lesson.name().len()).max().unwrap_or(0);
+    let header = format!("{:width$}  {:<13}  LEVEL     TIME  TITLE", "NAME", "TRACK");
+    out.line(Meaning::Muted, header)?;
+
+    for group in lessons.chunk_by(|one, other| chapter(one, language) == chapter(other, language)) {
+        writeln!(out)?;
+        out.heading(chapter(&group[0], language))?;
+        for lesson in group {
+            let spec = lesson.spec();
+            let stars = "*".repeat(level(lesson).parse().unwrap_or(1));
+            let facts = format!("  {:<13}  {stars:<5}  {:>3} min", track(lesson), spec.minutes);
+            out.paint(Meaning::Accent, format_args!("{:width$}", lesson.name()))?;
+            out.paint(Meaning::Muted, facts)?;
+            writeln!(out, "  {}", spec.title.get(language))?;
+        }
+    }
+
+    NextSteps::default()
+        .and(format!("play {}", lessons[0].name()), "open a lesson in the app")
+        .and("list storage", "list only the lessons with a word")
+        .and("break", "list the failures that you can cause")
+        .print(out)
+}
+
+fn chapter(lesson: &Scenario, language: Language) -> &'static str {
+    let chapter = Course::get().chapter_of(lesson.name()).expect("the course lists the lessons");
+    chapter.title.get(language)
+}
+
+fn track(lesson: &Scenario) -> &str {
+    lesson.label("track").unwrap_or("-")
+}
+
+fn level(lesson: &Scenario) -> &str {
+    lesson.label("level").unwrap_or("1")
 }

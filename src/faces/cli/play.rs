@@ -24,6 +24,7 @@ use super::event_reader::has_to_end;
 use super::failure::{Failure, warn};
 use super::fetch::on_demand::Downloads;
 use super::local_host::LocalHost;
+use super::next_steps::NextSteps;
 use super::own_folder::{DiskFolder, Selection};
 use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
@@ -320,7 +321,8 @@ pub(super) fn needs_terminal() -> Result<(), Failure> {
     if std::io::stdout().is_terminal() && std::io::stdin().is_terminal() {
         return Ok(());
     }
-    Err(Failure::input(
-        "the app needs a terminal; `podlab run NAME` works without one, `podlab list` shows the names",
-    ))
+    let steps = NextSteps::first();
+    Err(Failure::input(format!(
+        "the app needs a terminal; these commands work without one:{steps}"
+    )))
 }

@@ -2,19 +2,25 @@
 
 use std::io::Write;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
+use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::command::Command;
 use podlab_scenario::run::Run;
-use podlab_scenario::{GoalState, Language, ScriptReader};
+use podlab_scenario::{Language, ScriptReader};
 
 use super::args::{self, Format};
+use super::console::Console;
 use super::failure::Failure;
 use super::files::read_text;
+use super::progress_line::Doing;
+use super::run_story::{self, is_reached};
 use super::timeline::Timeline;
 use super::{NOT_MET, sources};
 
+/// How long a lesson runs without `--until`.
+const LESSON_TIME: SimDuration = SimDuration::from_secs(10 * 60);
 /// New events are printed after each slice of simulated time.
 const SLICE: SimDuration = SimDuration::from_secs(1);
 
@@ -22,28 +28,43 @@ const SLICE: SimDuration = SimDuration::from_secs(1);
 ///
 /// # Errors
 /// When there is no such scenario, solution or script, or the cluster cannot be built.
-pub fn run(args: &args::Run, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn run(args: &args::Run, out: &mut Console<'_>) -> Result<u8, Failure> {
     let scenario = sources::scenario(&args.scenario)?;
     let commands = commands(args, &scenario)?;
+    let _progress = out.progress(Doing::Simulating(Language::English))?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
 
     let mut timeline = Timeline::new(args.output, &run);
-    timeline.print(&run, out)?;
+    if args.output == Format::Text {
+        run_story::print_opening(run.scenario(), out)?;
+        if !args.events {
+            timeline.leave_out_routine();
+        }
+    }
+    timeline.show(&run, out)?;
 
     for command in &commands {
         run.run(command);
-        timeline.print(&run, out)?;
+        timeline.show(&run, out)?;
     }
 
-    let end = run.lesson().arrived_at() + args.until;
+    let end = run.lesson().arrived_at() + args.until.unwrap_or(LESSON_TIME);
     // Once a lesson is solved or lost, no more time passes.
     while run.now() < end && !run.lesson().is_solved() && !run.lesson().is_lost() {
         let left = end.since(run.now());
         run.run_until_solved(left.min(SLICE));
-        timeline.print(&run, out)?;
+        timeline.show(&run, out)?;
     }
 
-    summarise(&run, args.output, out)?;
+    if args.output == Format::Json {
+        writeln!(out, "{}", verdict(&run))?;
+    } else {
+        if timeline.has_left_out() {
+            out.line(Meaning::Muted, "Routine Events are left out; --events shows them all.")?;
+        }
+        writeln!(out)?;
+        run_story::print_ending(args, &run, out)?;
+    }
     Ok(if run.lesson().is_solved() { 0 } else { NOT_MET })
 }
 
@@ -76,41 +97,12 @@ fn commands(
     lines.iter().map(|line| reader.read_entry(line).map_err(Failure::input)).collect()
 }
 
-fn is_reached(state: &GoalState) -> bool {
-    matches!(state, GoalState::Reached { .. })
-}
-
-fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failure> {
+fn verdict(run: &Run) -> Value {
     let lesson = run.lesson();
-    let goals: Vec<_> = lesson.tasks().collect();
-    let reached = goals.iter().filter(|(_, _, state)| is_reached(state)).count();
-
-    if format == Format::Json {
-        let now = run.now().as_micros();
-        let solved = lesson.is_solved();
-        let line = json!({"at": now, "solved": solved, "goals": goals.len(), "reached": reached});
-        writeln!(out, "{line}")?;
-        return Ok(());
-    }
-
-    writeln!(out)?;
-    for (_, title, state) in &goals {
-        let sign = if is_reached(state) { "reached    " } else { "not reached" };
-        writeln!(out, "  {sign}  {}", title.get(Language::English))?;
-    }
-    for (answer, _) in lesson.mistakes() {
-        writeln!(
-            out,
-            "  caught       {}: {}",
-            answer.name,
-            answer.because.get(Language::English).trim_end()
-        )?;
-    }
-
-    if goals.is_empty() && !lesson.is_solved() {
-        return Ok(writeln!(out, "This scenario has no goals. It has run until {}.", run.now())?);
-    }
-    let verdict = if lesson.is_solved() { "solved" } else { "not solved" };
-    writeln!(out, "{verdict}: {reached} of {} goals reached at {}", goals.len(), run.now())?;
-    Ok(())
+    json!({
+        "at": run.now().as_micros(),
+        "solved": lesson.is_solved(),
+        "goals": lesson.tasks().count(),
+        "reached": lesson.tasks().filter(|(_, _, state)| is_reached(state)).count(),
+    })
 }

@@ -9,14 +9,17 @@ use podlab_engine::Sort;
 use podlab_model::suggest;
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::catch_up::CatchUp;
+use podlab_scenario::course::Course;
 use podlab_scenario::incident::{self, IncidentName, LEVEL_MAX, Topic};
+use podlab_scenario::load::LoadError;
 use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, course, lint_in, load_in};
 
 use super::disk_folder::{self, Visits};
 use super::environment;
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes, read_text};
-use super::{course_folder, killercoda};
+use super::next_steps::NextSteps;
+use super::{course_folder, guesses, killercoda, mistakes};
 
 /// The scenario of that name, or in that file. It has its full size, unless `PODLAB_SIZE` is small.
 ///
@@ -50,35 +53,79 @@ fn as_written(name: &str) -> Result<Arc<Scenario>, Failure> {
         return from_file(path);
     }
 
+    match named(name)? {
+        Some(Named::File(file)) => from_file(&file),
+        Some(Named::Scenario(found)) => Ok(found),
+        None if path.is_dir() => Err(Failure::input(format!(
+            "{name}: this folder has no index.json of a Killercoda scenario. `podlab {name}` \
+             lists the lessons in a folder, and these commands take its manifests:{}",
+            NextSteps::for_manifests(name)
+        ))),
+        None if looks_like_path(name) => Err(Failure::input(format!("{name}: no such file"))),
+        None => Err(no_scenario(name)),
+    }
+}
+
+/// What a name stands for.
+pub(super) enum Named {
+    File(PathBuf),
+    /// It has no file of its own on this computer.
+    Scenario(Arc<Scenario>),
+}
+
+/// Looks among podlab's scenarios, then the user's own lessons, then for `NAME.yaml`.
+pub(super) fn named(name: &str) -> Result<Option<Named>, Failure> {
     if let Some(asked) = IncidentName::parse(name) {
-        return incident::scenario(&asked)
-            .map_err(|error| Failure::input(format!("{name}: {error}")));
+        let drawn = incident::scenario(&asked);
+        let drawn = drawn.map_err(|error| Failure::input(format!("{name}: {error}")))?;
+        return Ok(Some(Named::Scenario(drawn)));
     }
     if let Some(found) = catalog::find(name).map_err(Failure::input)? {
-        return Ok(found);
+        return Ok(Some(Named::Scenario(found)));
     }
     if let Some(own) = own_lessons().into_iter().flatten().find(|lesson| lesson.name() == name) {
-        return Ok(own);
+        let file = PathBuf::from(&*own.source);
+        let is_file = file.is_file() && !file.ends_with("index.json");
+        return Ok(Some(if is_file { Named::File(file) } else { Named::Scenario(own) }));
     }
 
-    if path.is_dir() {
-        return Err(Failure::input(format!(
-            "{name}: this folder has no index.json of a Killercoda scenario. `podlab {name}` \
-             lists the lessons in a folder, and `podlab play --from {name}` opens its manifests"
-        )));
-    }
-    if name.contains('/') || name.ends_with(".yaml") || name.ends_with(".yml") {
-        return Err(Failure::input(format!("{name}: no such file")));
-    }
+    let files = ["yaml", "yml"].map(|ending| PathBuf::from(format!("{name}.{ending}")));
+    Ok(files.into_iter().find(|file| file.is_file()).map(Named::File))
+}
+
+fn looks_like_path(name: &str) -> bool {
+    name.contains(['/', '\\']) || name.ends_with(".yaml") || name.ends_with(".yml")
+}
+
+/// Says what may have been meant by a name that nothing has.
+fn no_scenario(name: &str) -> Failure {
     if name.starts_with("incident") {
-        return Err(no_incident(name));
+        return no_incident(name);
     }
-    let all = catalog::all().map_err(Failure::input)?;
-    let hint = suggest::closest(name, all.iter().map(|scenario| scenario.name())).map_or_else(
-        || "`podlab list` shows them all".to_owned(),
-        |close| format!("did you mean {close}?"),
-    );
-    Err(Failure::input(format!("there is no scenario \"{name}\"; {hint}")))
+
+    let close = suggest::closest(name, Course::get().lessons());
+    let hint = match (guesses::for_failure(name), close) {
+        (Some(steps), _) => format!("you may mean:{steps}"),
+        (None, Some(close)) => format!("did you mean {close}?"),
+        (None, None) => "`podlab list` shows them all".to_owned(),
+    };
+    Failure::input(format!("there is no scenario \"{name}\"; {hint}"))
+}
+
+/// The file that a path or a name stands for, for the commands that follow or change it.
+pub(super) fn file_to_edit(given: PathBuf) -> Result<PathBuf, Failure> {
+    let Some(name) = given.to_str().filter(|_| !given.exists()) else { return Ok(given) };
+    match named(name)? {
+        Some(Named::File(file)) => Ok(file),
+        Some(Named::Scenario(_)) if catalog::text_of(name).is_some() => {
+            Err(Failure::input(format!(
+                "{name} comes with podlab; `podlab new my-{name} --copy {name}` writes a file to edit"
+            )))
+        }
+        Some(Named::Scenario(_)) => Err(Failure::input(format!("{name} has no file to edit"))),
+        None if looks_like_path(name) => Ok(given),
+        None => Err(no_scenario(name)),
+    }
 }
 
 /// Says how incidents are named.
@@ -159,27 +206,65 @@ impl LessonFile {
         Ok(Self { name: path.display().to_string(), text, folder, is_in_course: course.is_some() })
     }
 
-    /// The lessons at these paths, or else those that come with podlab.
-    pub(super) fn all(paths: &[PathBuf]) -> Result<Vec<Self>, Failure> {
-        if !paths.is_empty() {
-            return lesson_files(paths)?.iter().map(|path| Self::read(path, None)).collect();
-        }
-
-        let built_in = catalog::FILES.iter().map(|(name, text)| Self {
-            name: (*name).to_owned(),
-            text: (*text).to_owned(),
+    fn without_folder(name: &str, text: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            text: text.to_owned(),
             folder: no_files(),
             is_in_course: false,
-        });
-        Ok(built_in.collect())
+        }
     }
 
+    /// The lessons with these names or at these paths, or else those that come with podlab.
+    pub(super) fn all(paths: &[PathBuf]) -> Result<Vec<Self>, Failure> {
+        if !paths.is_empty() {
+            return Self::given(paths);
+        }
+        Ok(catalog::FILES.iter().map(|(name, text)| Self::without_folder(name, text)).collect())
+    }
+
+    /// The lessons with these names or at these paths. A path with lessons comes before a name.
+    pub(super) fn given(paths: &[PathBuf]) -> Result<Vec<Self>, Failure> {
+        let mut lessons = Vec::new();
+        for path in paths {
+            let name = path.to_string_lossy();
+            let files = match lesson_files(std::slice::from_ref(path)) {
+                Ok(files) => files,
+                Err(failure) => match named(&name)? {
+                    Some(Named::File(file)) => vec![file],
+                    Some(Named::Scenario(found)) => {
+                        lessons.push(Self::without_folder(&found.source, &found.text));
+                        continue;
+                    }
+                    None if path.exists() || looks_like_path(&name) => return Err(failure),
+                    None => return Err(no_scenario(&name)),
+                },
+            };
+            for file in files {
+                lessons.push(Self::read(&file, None)?);
+            }
+        }
+        Ok(lessons)
+    }
+
+    /// The error tells all mistakes of the file.
     pub(super) fn load(&self) -> Result<Scenario, Failure> {
-        load_in(&self.folder, &self.name, &self.text).map_err(Failure::input)
+        self.try_load().map_err(|first| match mistakes::of_manifests(&self.name, &self.text) {
+            Some(finding) => Failure::input(mistakes::as_load_error(finding)),
+            None => mistakes::all_at_once(first, self.lint()),
+        })
+    }
+
+    /// Stops at the first mistake.
+    pub(super) fn try_load(&self) -> Result<Scenario, LoadError> {
+        load_in(&self.folder, &self.name, &self.text)
     }
 
     pub(super) fn lint(&self) -> Vec<Finding> {
-        lint_in(&self.folder, &self.name, &self.text)
+        match mistakes::of_manifests(&self.name, &self.text) {
+            Some(finding) => vec![finding],
+            None => lint_in(&self.folder, &self.name, &self.text),
+        }
     }
 }
 
@@ -202,8 +287,10 @@ pub(super) fn lesson_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
         found.retain(|path| course_folder::at(path).is_none());
         if found.is_empty() && !is_course {
             return Err(Failure::input(format!(
-                "{}: there is no lesson in it; `podlab new NAME` writes one",
-                given.display()
+                "{}: there is no lesson in it; `podlab new NAME` writes one, and these commands \
+                 take manifests:{}",
+                given.display(),
+                NextSteps::for_manifests(&given.to_string_lossy())
             )));
         }
         lessons.append(&mut found);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde_json::json;
 
+use podlab_app::symbols::Meaning;
 use podlab_scenario::course::CourseFolder;
 use podlab_scenario::draw::card::CardDraw;
 use podlab_scenario::incident::{IncidentName, prove};
@@ -13,8 +14,10 @@ use podlab_scenario::test::{Check, Report, test_explained};
 use podlab_scenario::{Scenario, Size, mutation};
 
 use super::args::{Format, Paths};
+use super::console::Console;
 use super::failure::{Failure, warn};
 use super::killercoda;
+use super::progress_line::Doing;
 use super::test_clumsy::Clumsy;
 use super::test_pages::PagesTest;
 use super::{NOT_MET, course_folder, sources, test_why};
@@ -50,10 +53,10 @@ pub struct Test {
 /// # Errors
 /// When a path does not exist or a file does not load.
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
-    run(args, Clumsy::default(), out)
+    run(args, Clumsy::default(), &mut Console::plain(out))
 }
 
-pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
     let mut paths = args.files.paths.clone();
@@ -69,7 +72,15 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut dyn Write) -> Result<u8
     let is_all = paths.is_empty() && !incidents.is_empty();
     let (converted, lessons) =
         if is_all { Default::default() } else { killercoda::with_lessons(&paths)? };
+    let count = lessons.len() + converted.len() + incidents.len();
+    let mut number = 0;
+    let mut next_scenario = || {
+        number += 1;
+        Doing::Scenario { number, count }
+    };
+
     for name in &incidents {
+        let _progress = out.progress(next_scenario())?;
         let (scenario, proof) =
             prove(name).map_err(|error| Failure::input(format!("{name}: {error}")))?;
         all_passed &=
@@ -81,10 +92,12 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut dyn Write) -> Result<u8
         warn("--mutate has no effect on Killercoda's scenarios");
     }
     for scenario in &converted {
+        let _progress = out.progress(next_scenario())?;
         pages.converted(scenario, out)?;
     }
 
     for lesson in &lessons {
+        let _progress = out.progress(next_scenario())?;
         let written = Arc::new(lesson.load()?);
         let scenario = sources::sized(&written, Size::Small)?;
         if !Arc::ptr_eq(&scenario, &written) && !args.files.paths.is_empty() {
@@ -109,9 +122,10 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut dyn Write) -> Result<u8
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
         let verdict = pages.summary().unwrap_or_else(|| verdict.to_owned());
-        match lessons.len() + converted.len() + incidents.len() + cards.len() {
-            1 => writeln!(out, "1 scenario, {verdict}")?,
-            count => writeln!(out, "{count} scenarios, {verdict}")?,
+        let meaning = if all_passed { Meaning::Good } else { Meaning::Bad };
+        match count + cards.len() {
+            1 => out.line(meaning, format_args!("1 scenario, {verdict}"))?,
+            count => out.line(meaning, format_args!("{count} scenarios, {verdict}"))?,
         }
     }
     Ok(if all_passed { 0 } else { NOT_MET })
@@ -134,7 +148,7 @@ fn test_one(
     scenario: &Arc<Scenario>,
     before: Vec<Check>,
     args: &Test,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<bool, Failure> {
     let mut report = test_explained(scenario, args.seed, &test_why::explain);
     report.checks.splice(..0, before);
@@ -169,7 +183,7 @@ fn other_seed(scenario: &Arc<Scenario>, seed: u64) -> Vec<Check> {
 fn print_weaknesses(
     scenario: &Arc<Scenario>,
     args: &Test,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<(), Failure> {
     let weak = mutation::weaknesses(scenario, args.seed).map_err(Failure::input)?;
     let detail = if weak.is_empty() {
@@ -178,10 +192,14 @@ fn print_weaknesses(
         "there are weak goals"
     };
     match args.files.output {
-        Format::Text if weak.is_empty() => writeln!(out, "  ok    mutate  {detail}")?,
+        Format::Text if weak.is_empty() => {
+            out.paint(Meaning::Good, "  ok  ")?;
+            writeln!(out, "  mutate  {detail}")?;
+        }
         Format::Text => {
             for line in &weak {
-                writeln!(out, "  weak  {line}")?;
+                out.paint(Meaning::Warning, "  weak")?;
+                writeln!(out, "  {line}")?;
             }
         }
         Format::Json => {
@@ -198,9 +216,9 @@ fn print_weaknesses(
     Ok(())
 }
 
-fn print(report: &Report, format: Format, out: &mut dyn Write) -> Result<(), Failure> {
+fn print(report: &Report, format: Format, out: &mut Console<'_>) -> Result<(), Failure> {
     if format == Format::Text {
-        writeln!(out, "{}", report.scenario)?;
+        out.heading(&report.scenario)?;
     }
 
     for check in &report.checks {
@@ -210,10 +228,13 @@ fn print(report: &Report, format: Format, out: &mut dyn Write) -> Result<(), Fai
         };
         match format {
             Format::Text => {
-                let sign = if passed { "ok  " } else { "FAIL" };
+                match passed {
+                    true => out.paint(Meaning::Good, "  ok  ")?,
+                    false => out.paint(Meaning::Bad, "  FAIL")?,
+                }
                 writeln!(
                     out,
-                    "  {sign}  {}  {}",
+                    "  {}  {}",
                     check.name,
                     detail.trim_end().replace('\n', "\n        ")
                 )?;

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use serde_json::json;
 
+use podlab_app::symbols::Meaning;
 use podlab_cluster::ExceededLimit;
 use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::core::Event;
@@ -13,7 +14,25 @@ use podlab_scenario::run::{Run, TranscriptEntry};
 use podlab_scenario::{GoalState, Language};
 
 use super::args::Format;
+use super::console::Console;
 use super::unseen::Unseen;
+
+/// The reasons of the Events that any healthy Pod causes when it comes or goes.
+const ROUTINE: [&str; 13] = [
+    "ScalingReplicaSet",
+    "SuccessfulCreate",
+    "SuccessfulDelete",
+    "Scheduled",
+    "ExternalProvisioning",
+    "Provisioning",
+    "ProvisioningSucceeded",
+    "SuccessfulAttachVolume",
+    "Pulling",
+    "Pulled",
+    "Created",
+    "Started",
+    "Killing",
+];
 
 /// Prints what is new in a run.
 pub struct Timeline {
@@ -24,6 +43,52 @@ pub struct Timeline {
     goals: SortedSet<usize>,
     /// By the step of a task's host; `None` is the scenario's own cluster.
     printed: SortedMap<Option<usize>, Printed>,
+    /// `None` prints every Event.
+    filter: Option<Filter>,
+}
+
+/// Leaves out the routine Events, and those that repeat an earlier one.
+#[derive(Default)]
+struct Filter {
+    told: SortedSet<String>,
+    has_left_out: bool,
+}
+
+impl Filter {
+    fn admits(&mut self, event: &Event) -> bool {
+        let reason = text(&event.reason);
+        let is_routine = text(&event.type_) == "Normal" && ROUTINE.contains(&reason);
+        let place = text(&event.involved_object.namespace);
+        let news = format!("{place} {} {reason} {}", object(event), text(&event.message));
+
+        let is_admitted = !is_routine && self.told.insert(news);
+        self.has_left_out |= !is_admitted;
+        is_admitted
+    }
+}
+
+/// A line of JSON, or what follows the time in a line of text.
+struct Line {
+    at: SimTime,
+    meaning: Meaning,
+    text: String,
+    /// What a command has printed.
+    below: String,
+}
+
+impl Line {
+    fn new(at: SimTime, meaning: Meaning, text: String) -> Self {
+        Self { at, meaning, text, below: String::new() }
+    }
+
+    fn print(&self, format: Format, out: &mut Console<'_>) -> io::Result<()> {
+        if format == Format::Json {
+            return writeln!(out, "{}", self.text);
+        }
+        out.paint(Meaning::Muted, format_args!("{:>10}  ", self.at))?;
+        out.line(self.meaning, &self.text)?;
+        self.below.lines().try_for_each(|line| writeln!(out, "{:>10}  {line}", ""))
+    }
 }
 
 /// How far the events and the exceeded limits of a cluster have been printed.
@@ -38,7 +103,21 @@ impl Timeline {
     /// A timeline that begins with the run.
     #[must_use]
     pub fn new(format: Format, _: &Run) -> Self {
-        Self { format, entries: 0, goals: SortedSet::new(), printed: SortedMap::new() }
+        Self {
+            format,
+            entries: 0,
+            goals: SortedSet::new(),
+            printed: SortedMap::new(),
+            filter: None,
+        }
+    }
+
+    pub(crate) fn leave_out_routine(&mut self) {
+        self.filter = Some(Filter::default());
+    }
+
+    pub(crate) fn has_left_out(&self) -> bool {
+        self.filter.as_ref().is_some_and(|filter| filter.has_left_out)
     }
 
     /// Prints what happened since the last call.
@@ -46,6 +125,11 @@ impl Timeline {
     /// # Errors
     /// When writing fails.
     pub fn print(&mut self, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+        self.show(run, &mut Console::plain(out))
+    }
+
+    /// Like [`Self::print`], in colour.
+    pub(crate) fn show(&mut self, run: &Run, out: &mut Console<'_>) -> io::Result<()> {
         let mut lines = Vec::new();
         // These follow a command of the same instant.
         let mut effects = Vec::new();
@@ -57,7 +141,7 @@ impl Timeline {
             let arrived_at = host.map_or(run.lesson(), RunningHost::lesson).arrived_at();
 
             let printed = self.printed.entry(step).or_default();
-            let (revision, events) = cluster.events_after(printed.revision);
+            let (revision, mut events) = cluster.events_after(printed.revision);
             let exceeded = &cluster.exceeded_limits()[printed.limits..];
             printed.revision = revision;
             printed.limits += exceeded.len();
@@ -65,20 +149,18 @@ impl Timeline {
             let unseen =
                 if self.format == Format::Text { printed.unseen.take(cluster) } else { Vec::new() };
 
-            let events =
-                events.into_iter().filter(|(at, it)| *at >= arrived_at || !is_machinery(it));
-            lines.extend(events.map(|(at, it)| (on_clock(at), self.event(on_clock(at), &it))));
-            let unseen = unseen.iter().filter(|it| it.at >= arrived_at);
-            effects.extend(
-                unseen.map(|it| (on_clock(it.at), format!("{:>10}  {}", on_clock(it.at), it.what))),
-            );
-            effects.extend(
-                exceeded.iter().map(|it| (on_clock(it.at), self.limit(on_clock(it.at), it))),
-            );
+            events.retain(|(at, it)| *at >= arrived_at || !is_machinery(it));
+            if let Some(filter) = &mut self.filter {
+                events.retain(|(_, it)| filter.admits(it));
+            }
+            lines.extend(events.iter().map(|(at, it)| self.event(on_clock(*at), it)));
+            let unseen = unseen.into_iter().filter(|it| it.at >= arrived_at);
+            effects.extend(unseen.map(|it| Line::new(on_clock(it.at), it.meaning, it.text)));
+            effects.extend(exceeded.iter().map(|it| self.limit(on_clock(it.at), it)));
         }
 
         let entries = &run.transcript()[self.entries..];
-        lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
+        lines.extend(entries.iter().map(|entry| self.entry(entry)));
         self.entries += entries.len();
         lines.append(&mut effects);
 
@@ -86,32 +168,25 @@ impl Timeline {
             if let GoalState::Reached { at } = *state
                 && self.goals.insert(step)
             {
-                lines.push((
-                    at,
-                    format!("{at:>10}  Goal     Reached  {}", title.get(Language::English)),
-                ));
+                let text = format!("Goal     Reached  {}", title.get(Language::English));
+                lines.push(Line::new(at, Meaning::Good, text));
             }
         }
 
         // The sort is stable: lines of one instant keep their order.
-        lines.stable_sort_by_key(|(at, _)| *at);
-        for (_, line) in lines {
-            writeln!(out, "{line}")?;
-        }
-        Ok(())
+        lines.stable_sort_by_key(|line| line.at);
+        lines.iter().try_for_each(|line| line.print(self.format, out))
     }
 
-    fn event(&self, at: SimTime, event: &Event) -> String {
-        let object = format!(
-            "{}/{}",
-            text(&event.involved_object.kind).to_lowercase(),
-            text(&event.involved_object.name)
-        );
+    fn event(&self, at: SimTime, event: &Event) -> Line {
+        let object = object(event);
         // The two APIs of events count repeats in different fields.
         let count =
             event.series.as_ref().and_then(|series| series.count).or(event.count).unwrap_or(1);
+        let meaning =
+            if text(&event.type_) == "Warning" { Meaning::Warning } else { Meaning::Text };
 
-        match self.format {
+        let text = match self.format {
             Format::Json => json!({
                 "at": at.as_micros(),
                 "type": event.type_,
@@ -126,25 +201,27 @@ impl Timeline {
                 let again = if count > 1 { format!(" (x{count})") } else { String::new() };
                 let type_ = text(&event.type_);
                 let reason = text(&event.reason);
-                format!("{at:>10}  {type_:<7}  {reason}  {object}  {}{again}", text(&event.message))
+                format!("{type_:<7}  {reason}  {object}  {}{again}", text(&event.message))
             }
-        }
+        };
+        Line::new(at, meaning, text)
     }
 
-    fn limit(&self, at: SimTime, exceeded: &ExceededLimit) -> String {
-        match self.format {
+    fn limit(&self, at: SimTime, exceeded: &ExceededLimit) -> Line {
+        let text = match self.format {
             Format::Json => json!({
                 "at": at.as_micros(),
                 "limit": exceeded.limit.name(),
                 "message": exceeded.to_string(),
             })
             .to_string(),
-            Format::Text => format!("{at:>10}  {exceeded}"),
-        }
+            Format::Text => exceeded.to_string(),
+        };
+        Line::new(at, Meaning::Bad, text)
     }
 
-    fn entry(&self, entry: &TranscriptEntry) -> String {
-        match self.format {
+    fn entry(&self, entry: &TranscriptEntry) -> Line {
+        let text = match self.format {
             Format::Json => json!({
                 "at": entry.at.as_micros(),
                 "command": entry.command,
@@ -152,15 +229,15 @@ impl Timeline {
                 "code": entry.code,
             })
             .to_string(),
-            Format::Text => {
-                let mut text = format!("{:>10}  $ {}", entry.at, entry.command.trim_end());
-                for line in entry.output.lines() {
-                    text.push_str(&format!("\n{:>10}  {line}", ""));
-                }
-                text
-            }
-        }
+            Format::Text => format!("$ {}", entry.command.trim_end()),
+        };
+        Line { at: entry.at, meaning: Meaning::Accent, text, below: entry.output.clone() }
     }
+}
+
+fn object(event: &Event) -> String {
+    let about = &event.involved_object;
+    format!("{}/{}", text(&about.kind).to_lowercase(), text(&about.name))
 }
 
 /// The events of the cluster's own start-up are left out.

@@ -10,7 +10,8 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag};
 
 use crate::args::{
-    self, Bench, FetchOptions, Kubectl, List, Paths, Proxies, Run, Serve, Sh, Shot, Trace, Web, Why,
+    self, Bench, FetchOptions, Format, Kubectl, List, Paths, Proxies, Serve, Sh, Shot, Trace, Web,
+    Why,
 };
 use crate::class::classroom::{
     self, DEFAULT_DURATION, DEFAULT_KEEP, days_or_duration, listen_address,
@@ -149,6 +150,28 @@ pub struct Play {
     pub serve: bool,
 }
 
+/// Arguments of `run`.
+#[derive(Debug, Args)]
+pub struct Run {
+    /// A scenario that comes with podlab, or a file.
+    pub scenario: String,
+    /// The seed of everything random.
+    #[arg(long, default_value_t = 1)]
+    pub seed: u64,
+    /// Stop after this much simulated time, counted from the learner's arrival.
+    #[arg(long, default_value = "10m", value_parser = duration)]
+    pub until: SimDuration,
+    /// Do what this solution (or wrong answer) of the scenario says; without a name, the first one.
+    #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "", conflicts_with = "script")]
+    pub solution: Option<String>,
+    /// Run this bash script on the workstation, command by command: kubectl …, wait 30s, fault …
+    #[arg(long = "do", value_name = "FILE")]
+    pub script: Option<PathBuf>,
+    /// How to print.
+    #[arg(short, long, value_enum, default_value_t = Format::Text)]
+    pub output: Format,
+}
+
 /// Arguments of `sh`.
 #[derive(Debug, Args)]
 pub struct Shell {
@@ -255,6 +278,21 @@ impl Play {
             files: None,
             make_up: false,
             way: Vec::new(),
+        }
+    }
+}
+
+impl Run {
+    pub(super) fn to_current(&self) -> args::Run {
+        args::Run {
+            scenario: self.scenario.clone(),
+            seed: self.seed,
+            until: Some(self.until),
+            solution: self.solution.clone(),
+            script: self.script.clone(),
+            // This type has no other way to ask for them.
+            events: true,
+            output: self.output,
         }
     }
 }

@@ -8,10 +8,12 @@ use podlab_scenario::{Language, LanguageTag, Scenario};
 use podlab_tui::App;
 use podlab_tui::theme::Theme;
 
-use super::args::{Classroom, Join, Play};
-use crate::args::Shot;
+use super::args::{Classroom, Join, Play, Run};
+use crate::args::{List, Paths, Shot};
 use crate::class::teach::Teach;
+use crate::console::Console;
 use crate::failure::Failure;
+use crate::list::ListArgs;
 use crate::record::Record;
 use crate::replay::Replay;
 use crate::report::{Packed, Report};
@@ -48,6 +50,22 @@ pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failu
 /// Opens the app in a scenario.
 pub fn play(args: &Play, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     crate::play::play(&args.to_current(), language.map(LanguageTag::from), out)
+}
+
+/// Runs a scenario; 0 when every goal is reached.
+pub fn run(args: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::run::run(&args.to_current(), &mut Console::plain(out))
+}
+
+/// Lists the scenarios.
+pub fn list(args: &List, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+    let args = ListArgs { words: Vec::new(), list: List { output: args.output } };
+    crate::list::list(&args, language, &mut Console::plain(out))
+}
+
+/// Checks scenario files; 0 when no finding is an error.
+pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
+    crate::lint::lint(args, &mut Console::plain(out))
 }
 
 /// Opens an attempt in the app.

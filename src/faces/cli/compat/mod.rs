@@ -6,9 +6,10 @@ mod commands;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-pub use self::args::{Arguments, Classroom, Command, Join, Play, Shell};
+pub use self::args::{Arguments, Classroom, Command, Join, Play, Run, Shell};
 pub use self::commands::{
-    Options, app, classroom, home, join, play, record, replay, report, shot, teach, watch,
+    Options, app, classroom, home, join, lint, list, play, record, replay, report, run, shot,
+    teach, watch,
 };
 use super::args::Kubectl;
 use super::environment::runtime_folder;

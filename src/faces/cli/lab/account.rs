@@ -6,14 +6,16 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_app::lab::chart::Chart;
-use podlab_app::lab::report::Report;
+use podlab_app::lab::report::{Report, Sentence};
 use podlab_app::lab::words::{self, whole_seconds};
 use podlab_app::locale::Locale;
+use podlab_app::symbols::Meaning;
 use podlab_lab::{Account, Comparison, Experiment, Outcome, production};
 use podlab_scenario::failure::{self, Plan, Survey};
 
-use super::{Break, Stage, write_wrapped};
+use super::{Break, Stage};
 use crate::args::Format;
+use crate::console::Console;
 use crate::failure::Failure;
 
 pub(super) fn print(
@@ -21,7 +23,7 @@ pub(super) fn print(
     failure: &failure::Failure,
     stage: Stage,
     locale: &Locale,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<(), Failure> {
     let target = args.target.as_deref();
     // A failure that needs visitors has no plan until they are there.
@@ -46,11 +48,13 @@ pub(super) fn print(
     out.flush()?;
 
     if !comparison.alternatives.is_empty() {
-        writeln!(
-            out,
-            "\n{}",
-            Chart::new(locale, &plan, &comparison.finish()).lines(true).join("\n")
-        )?;
+        let chart = Chart::new(locale, &plan, &comparison.finish());
+        let lines = chart.lines(true);
+        writeln!(out)?;
+        out.heading(&lines[0])?;
+        for (line, bar) in lines[1..].iter().zip(&chart.bars) {
+            out.line(bar.meaning, line)?;
+        }
     }
     if let Some(lesson) = &failure.lesson {
         writeln!(out, "\n{}", locale.with("lab-lesson", &[("name", lesson.into())]))?;
@@ -62,27 +66,42 @@ fn write_account(
     plan: &Plan,
     account: &Account,
     locale: &Locale,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> io::Result<()> {
-    let write_commands = |out: &mut dyn Write, commands: Vec<String>| {
-        commands.iter().flat_map(|it| it.lines()).try_for_each(|line| writeln!(out, "  $ {line}"))
+    let write_commands = |out: &mut Console<'_>, commands: Vec<String>| {
+        commands
+            .iter()
+            .flat_map(|it| it.lines())
+            .try_for_each(|line| out.line(Meaning::Accent, format_args!("  $ {line}")))
     };
-    writeln!(out, "{}", words::title(locale, &plan.failure))?;
+    out.heading(words::title(locale, &plan.failure))?;
     write_commands(out, plan.causes())?;
     writeln!(out)?;
 
     let report = Report::new(locale, Some(plan), account);
     for moment in &report.moments {
-        write_wrapped(out, &format!("{:>6}  ", moment.clock()), &moment.text())?;
+        out.wrapped(
+            &format!("{:>6}  ", moment.clock()),
+            gravest(&moment.sentences),
+            &moment.text(),
+        )?;
     }
     writeln!(out)?;
-    write_wrapped(out, "", &Vec::from_iter(report.result.into_iter().map(|it| it.text)).join(" "))?;
+    let result = Vec::from_iter(report.result.iter().map(|it| it.text.as_str())).join(" ");
+    out.wrapped("", gravest(&report.result), &result)?;
 
     if account.outcome().recovered_after.is_none() && !plan.failure.undo.is_empty() {
         writeln!(out, "{}", locale.text("lab-cure"))?;
         write_commands(out, plan.commands(&plan.failure.undo))?;
     }
     Ok(())
+}
+
+/// The colour of a paragraph.
+fn gravest(sentences: &[Sentence]) -> Meaning {
+    let mut meanings = [Meaning::Bad, Meaning::Warning, Meaning::Good].into_iter();
+    let found = meanings.find(|meaning| sentences.iter().any(|it| it.meaning == *meaning));
+    found.unwrap_or(Meaning::Text)
 }
 
 fn document(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {

@@ -12,17 +12,17 @@ use serde_json::{Value, json};
 
 use podlab_app::lab::words;
 use podlab_app::locale::Locale;
+use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
 use podlab_scenario::{Language, Run, Scenario, catalog, failure};
 
 use super::applied_folder::AppliedFolder;
 use super::args::Format;
+use super::console::Console;
 use super::failure::{Failure, warn};
+use super::progress_line::Doing;
 use super::repository::Repository;
 use super::sources;
-
-/// Sentences are wrapped to this width.
-const COLUMNS: usize = 100;
 
 #[derive(Debug, Args)]
 pub(crate) struct Break {
@@ -64,9 +64,10 @@ struct Stage {
 pub(crate) fn run(
     args: &Break,
     language: Option<Language>,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
-    let locale = Locale::new(language.unwrap_or(Language::English));
+    let language = language.unwrap_or(Language::English);
+    let locale = Locale::new(language);
     let scenario = sources::scenario(args.scenario.as_deref().unwrap_or(catalog::LAB))?;
     if scenario
         .spec()
@@ -83,10 +84,14 @@ pub(crate) fn run(
     match &args.name {
         Some(name) => {
             let failure = failure::find(&scenario, name).map_err(Failure::input)?;
-            account::print(args, failure, Stage::open(args, &scenario, &locale)?, &locale, out)?;
+            let stage = Stage::open(args, &scenario, language, out)?;
+            let _progress = out.progress(Doing::Simulating(language))?;
+            account::print(args, failure, stage, &locale, out)?;
         }
         None if args.all => {
-            survival::print(args, &Stage::open(args, &scenario, &locale)?, &locale, out)?
+            let stage = Stage::open(args, &scenario, language, out)?;
+            let _progress = out.progress(Doing::Simulating(language))?;
+            survival::print(args, &stage, &locale, out)?;
         }
         None if args.from.is_some() => {
             return Err(Failure::input(
@@ -99,8 +104,14 @@ pub(crate) fn run(
 }
 
 impl Stage {
-    fn open(args: &Break, scenario: &Arc<Scenario>, locale: &Locale) -> Result<Self, Failure> {
+    fn open(
+        args: &Break,
+        scenario: &Arc<Scenario>,
+        language: Language,
+        out: &Console<'_>,
+    ) -> Result<Self, Failure> {
         let Some(path) = &args.from else {
+            let _progress = out.progress(Doing::Simulating(language))?;
             let run = Run::open(Arc::clone(scenario), args.seed).map_err(Failure::input)?;
             return Ok(Self {
                 scenario: Arc::clone(scenario),
@@ -109,11 +120,14 @@ impl Stage {
             });
         };
 
+        let locale = &Locale::new(language);
         let repository = Repository::open(path)?;
         let way = repository.choose(&args.way, locale)?;
         let was_asked = args.way.is_empty() && repository.ways.all.len() > 1;
         let ways = if was_asked { vec![way.name.clone()] } else { args.way.clone() };
 
+        // Choosing the way may ask a question, so the progress begins only here.
+        let _progress = out.progress(Doing::Simulating(language))?;
         let folder = AppliedFolder::apply(&way, args.seed)?;
         if folder.applied.iter().any(|it| it.error.is_some()) || !folder.problems().is_empty() {
             let path = path.display();
@@ -130,7 +144,7 @@ fn list(
     scenario: &Scenario,
     format: Format,
     locale: &Locale,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<(), Failure> {
     let failures = failure::all(scenario);
     if format == Format::Json {
@@ -142,19 +156,11 @@ fn list(
 
     let width = failures.iter().map(|it| it.name.len()).max().unwrap_or(0);
     for group in failures.chunk_by(|one, other| one.group == other.group) {
-        writeln!(out, "{}", words::group(locale, group[0].group))?;
+        out.heading(words::group(locale, group[0].group))?;
         for failure in group {
-            writeln!(out, "  {:width$}  {}", failure.name, words::title(locale, failure))?;
+            out.paint(Meaning::Accent, format_args!("  {:width$}", failure.name))?;
+            writeln!(out, "  {}", words::title(locale, failure))?;
         }
     }
     Ok(writeln!(out, "\n{}", locale.text("lab-list-more"))?)
-}
-
-/// Wraps a sentence behind a head, which only its first line has.
-fn write_wrapped(out: &mut dyn Write, head: &str, text: &str) -> std::io::Result<()> {
-    let indent = head.len();
-    for (index, line) in podlab_tui::widget::text::wrap(text, COLUMNS - indent).iter().enumerate() {
-        writeln!(out, "{:indent$}{}", if index == 0 { head } else { "" }, line.trim_end())?;
-    }
-    Ok(())
 }

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use podlab_app::lab::words::{count, time};
 use podlab_app::locale::Locale;
+use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
@@ -14,8 +15,9 @@ use podlab_lab::{Account, ExperimentError};
 use podlab_model::ObjectKey;
 
 use super::account::with_costs;
-use super::{Break, Stage, write_wrapped};
+use super::{Break, Stage};
 use crate::args::Format;
+use crate::console::Console;
 use crate::failure::Failure;
 
 const CELL_COLUMNS: usize = 18;
@@ -26,7 +28,7 @@ pub(super) fn print(
     args: &Break,
     stage: &Stage,
     locale: &Locale,
-    out: &mut dyn Write,
+    out: &mut Console<'_>,
 ) -> Result<(), Failure> {
     let workloads = production::workloads(&stage.cluster);
     let Some(first) = workloads.first() else {
@@ -39,18 +41,20 @@ pub(super) fn print(
     }
 
     let names = workloads.iter().map(|it| name(it).len()).max().unwrap_or(0);
-    let line = |name: &str, cells: [String; 4]| {
-        let cells = cells.map(|cell| fit(&cell, width(&cell).max(CELL_COLUMNS), ""));
-        format!("{}  {}", fit(name, names, ""), cells.join("  ").trim_end())
-    };
     let headings = FAILURES.map(|failure| locale.text(&format!("lab-all-{failure}")));
-    writeln!(out, "{}", line(&locale.text("lab-all-workload"), headings))?;
+    let headings = String::from_iter(headings.iter().enumerate().map(|(at, it)| padded(at, it)));
+    out.heading(fit(&locale.text("lab-all-workload"), names, "") + &headings)?;
 
     // A row takes seconds, so each is printed when it is known.
     let mut notes = SortedSet::new();
     let mut stand_ins = SortedSet::new();
     for (workload, results) in rows {
-        writeln!(out, "{}", line(&name(workload), results.each_ref().map(|it| cell(it, locale))))?;
+        write!(out, "{}", fit(&name(workload), names, ""))?;
+        for (column, result) in results.iter().enumerate() {
+            let Cell { meaning, text } = cell(result, locale);
+            out.paint(meaning, padded(column, &text))?;
+        }
+        writeln!(out)?;
         out.flush()?;
         for result in &results {
             match result {
@@ -61,11 +65,11 @@ pub(super) fn print(
     }
 
     writeln!(out)?;
-    write_wrapped(out, "", &locale.with("lab-all-legend", &[("rate", RATE.into())]))?;
-    notes.iter().try_for_each(|note| write_wrapped(out, "", note))?;
+    out.wrapped("", Meaning::Text, &locale.with("lab-all-legend", &[("rate", RATE.into())]))?;
+    notes.iter().try_for_each(|note| out.wrapped("", Meaning::Text, note))?;
     if !stand_ins.is_empty() {
         let images = Vec::from_iter(stand_ins).join(", ");
-        write_wrapped(out, "", &locale.with("lab-stand-in", &[("images", images.into())]))?;
+        out.wrapped("", Meaning::Text, &locale.with("lab-stand-in", &[("images", images.into())]))?;
     }
 
     let place = match (&args.from, &args.scenario) {
@@ -90,9 +94,22 @@ fn name(workload: &ObjectKey) -> String {
     }
 }
 
+/// A cell with the gap before it. A line does not end in blanks.
+fn padded(column: usize, text: &str) -> String {
+    let least = if column + 1 == FAILURES.len() { 0 } else { CELL_COLUMNS };
+    format!("  {}", fit(text, width(text).max(least), ""))
+}
+
+struct Cell {
+    meaning: Meaning,
+    text: String,
+}
+
 /// The worst that has happened.
-fn cell(result: &Tried, locale: &Locale) -> String {
-    let Ok(account) = result else { return locale.text("lab-all-untried") };
+fn cell(result: &Tried, locale: &Locale) -> Cell {
+    let Ok(account) = result else {
+        return Cell { meaning: Meaning::Muted, text: locale.text("lab-all-untried") };
+    };
     let outcome = account.outcome();
 
     let harm = if account.is_focus_unwell() {
@@ -109,7 +126,10 @@ fn cell(result: &Tried, locale: &Locale) -> String {
     let kill = outcome.stop.filter(|stop| stop.was_killed).map(|_| locale.text("lab-all-killed"));
 
     let all = Vec::from_iter(harm.into_iter().chain(kill));
-    if all.is_empty() { locale.text("lab-all-survives") } else { all.join(", ") }
+    if all.is_empty() {
+        return Cell { meaning: Meaning::Good, text: locale.text("lab-all-survives") };
+    }
+    Cell { meaning: Meaning::Bad, text: all.join(", ") }
 }
 
 fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {

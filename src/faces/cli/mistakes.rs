@@ -1,0 +1,52 @@
+//! What is said of a file that does not load as a scenario.
+
+use podlab_model::{Kind, yaml};
+use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::lint::{Finding, Severity};
+use podlab_scenario::load::LoadError;
+
+use super::failure::Failure;
+use super::next_steps::NextSteps;
+
+/// The loader stops at its `first` mistake; the lint's `findings` have the others too.
+pub(super) fn all_at_once(first: LoadError, findings: Vec<Finding>) -> Failure {
+    let errors = findings.into_iter().filter(|it| it.severity == Severity::Error);
+    let mut errors = Vec::from_iter(errors.map(as_load_error));
+    if errors.iter().all(|it| it.file != first.file || it.line != first.line) {
+        errors.insert(0, first.clone());
+    }
+
+    if errors.len() == 1 {
+        return Failure::input(first);
+    }
+    let lines = String::from_iter(errors.iter().map(|error| format!("\n{error}")));
+    Failure::input(format!("there are {} mistakes:{lines}", errors.len()))
+}
+
+pub(super) fn as_load_error(finding: Finding) -> LoadError {
+    let Finding { file, line, column, path, message, hint, .. } = finding;
+    LoadError { file, line, column, path, message, hint }
+}
+
+/// If the text has objects of Kubernetes in place of a scenario, that is its only mistake.
+pub(super) fn of_manifests(file: &str, text: &str) -> Option<Finding> {
+    if is_lesson(text.as_bytes()) {
+        return None;
+    }
+
+    // The separator keeps flow style from being taken for JSON. What is no YAML gets the message
+    // of the loader.
+    let documents = yaml::read(file, &format!("---\n{text}")).ok()?;
+    let mut kinds = documents.iter().filter_map(|document| document.value["kind"].as_str());
+    let has_objects = kinds
+        .any(|kind| matches!(kind, "List" | "Kustomization") || Kind::from_word(kind).is_some());
+    has_objects.then(|| Finding {
+        severity: Severity::Error,
+        file: file.to_owned(),
+        line: 1,
+        column: 1,
+        path: String::new(),
+        message: "this file has Kubernetes manifests, and no scenario".to_owned(),
+        hint: Some(NextSteps::for_manifests(file).to_string().trim_start().to_owned()),
+    })
+}
