@@ -50,6 +50,8 @@ mod full_exam;
 mod fuzz;
 /// How the work of the simulation grows with the cluster.
 mod growth;
+/// The command line without its manual: names, wrong guesses, colour.
+mod guessing;
 /// Failures of control-plane nodes.
 mod ha;
 /// Racks, power, cooling and repairs.

@@ -91,6 +91,12 @@ impl Terminal {
         !screen.alternate_screen() && !screen.hide_cursor() && !screen.bracketed_paste()
     }
 
+    #[cfg(unix)]
+    pub(crate) fn has_colour(&self) -> bool {
+        let formatted = self.parser.screen().contents_formatted();
+        regex::Regex::new(r"\x1b\[3\d[;m]").unwrap().is_match(&formatted)
+    }
+
     pub(crate) fn process_id(&self) -> u32 {
         self.child.process_id().unwrap()
     }
