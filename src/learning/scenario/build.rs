@@ -14,6 +14,7 @@ const ROOT: &str = "../../..";
 fn main() -> io::Result<()> {
     let out = PathBuf::from(std::env::var_os("OUT_DIR").expect("cargo sets it"));
     std::fs::write(out.join("lessons.rs"), list(&["scenarios"])?)?;
+    std::fs::write(out.join("experiments.rs"), list(&["scenarios/experiments"])?)?;
     std::fs::write(out.join("course_files.rs"), list(&["assets/cards", "assets/reference"])?)
 }
 

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+use podlab_engine::Sort;
 use podlab_model::yaml::Place;
 
 use super::course::Course;
@@ -14,6 +15,25 @@ use super::size::Size;
 /// The path and the text of every file in `scenarios/`, so that the binary needs nothing beside it.
 pub const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
+/// The same for `scenarios/experiments/`.
+pub const EXPERIMENT_FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
+
+/// Loads the experiments that come with podlab, in the order of their label `order`.
+///
+/// # Errors
+/// When one does not load, which a test rules out.
+pub fn experiments() -> Result<Vec<Arc<Scenario>>, LoadError> {
+    let all = EXPERIMENT_FILES.iter().map(|(file, text)| read(file, text).map(Arc::new));
+    let mut all = all.collect::<Result<Vec<_>, _>>()?;
+    all.stable_sort_by_key(|experiment| experiment.order());
+    Ok(all)
+}
+
+pub fn experiment_names() -> impl Iterator<Item = &'static str> {
+    let files = EXPERIMENT_FILES.iter().filter_map(|(file, _)| file.rsplit('/').next());
+    files.filter_map(|file| file.strip_suffix(".yaml"))
+}
+
 /// Loads every scenario that comes with podlab, in the order of the course.
 ///
 /// # Errors
@@ -23,7 +43,7 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
     indexes.map(lesson).collect()
 }
 
-/// The lesson, exam, on-call night, incident or sandbox of that name.
+/// The lesson, experiment, exam, on-call night, incident or sandbox of that name.
 ///
 /// # Errors
 /// When its application has no such incident.
@@ -44,6 +64,10 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
         return Ok(Some(drawn));
     }
 
+    if let Some((file, text)) = experiment_file(name) {
+        return read(file, text).map(Arc::new).map(Some);
+    }
+
     index_of(name).map(lesson).transpose()
 }
 
@@ -55,10 +79,16 @@ pub fn has(scenario: &Scenario) -> bool {
         || known.in_size(Size::Small).is_ok_and(|small| small.text == scenario.text)
 }
 
-/// The file of a lesson as its author has written it, with its comments.
+/// The file of a lesson or an experiment as its author has written it, with its comments.
 #[must_use]
 pub fn text_of(name: &str) -> Option<&'static str> {
-    Some(FILES[index_of(name)?].1)
+    let (_, text) = index_of(name).map(|index| FILES[index]).or_else(|| experiment_file(name))?;
+    Some(text)
+}
+
+fn experiment_file(name: &str) -> Option<(&'static str, &'static str)> {
+    let wanted = format!("scenarios/experiments/{name}.yaml");
+    EXPERIMENT_FILES.iter().copied().find(|(file, _)| *file == wanted)
 }
 
 fn index_of(name: &str) -> Option<usize> {
@@ -130,8 +160,6 @@ pub fn hall() -> Result<Arc<Scenario>, LoadError> {
 
 #[cfg(test)]
 mod tests {
-    use podlab_engine::Sort;
-
     use super::*;
 
     #[test]
@@ -140,6 +168,7 @@ mod tests {
         let mut files: Vec<String> = std::fs::read_dir(folder)
             .unwrap()
             .map(|entry| format!("scenarios/{}", entry.unwrap().file_name().to_string_lossy()))
+            .filter(|path| path != "scenarios/experiments")
             .collect();
         files.stable_sort();
         let mut known: Vec<&str> = FILES.iter().map(|(file, _)| *file).collect();

@@ -5,6 +5,7 @@ use serde_json::Value;
 use podlab_model::suggest;
 use podlab_model::yaml::{ReadError, Spans};
 
+use crate::guesses::{self, Guess};
 use crate::load_failure::Complaint;
 
 pub(super) const COLON_HINT: &str =
@@ -229,15 +230,17 @@ impl BadValue<'_> {
                 "write `|` behind the name of the file, and its text below"
             }
             "fault" => {
-                "write it like {kind: NodeDown, node: node-1}; `podlab explain faults` lists the fields"
+                "name a failure of the lab with `break`, as in break: pending, or write a single fault \
+                 like {kind: NodeDown, node: node-1}; `podlab explain faults` lists both"
             }
             "goal" => "a goal has a `title` for the learner and an `expr` that is checked",
             _ if self.pointer.contains("/goal/parts") => {
                 "each of the `parts` has an `expr` that is checked, and an `unmet` for the learner"
             }
             "nodes" if self.pointer.ends_with("/cluster/nodes") => {
-                "write it like [{name: node, count: 3}]"
+                "write a number, or pools like [{name: node, count: 3}]"
             }
+            "expect" => "write it like {requestsLost: 0, secondsToRecover: 30}",
             "answer" => "write the text of the right option, in quotes",
             _ => return None,
         })
@@ -322,6 +325,11 @@ impl Alternatives {
     fn to(word: &str, message: &str) -> Self {
         let Some((_, expected)) = message.split_once("expected ") else { return Self::default() };
         let known = Vec::from_iter(expected.split('`').skip(1).step_by(2).map(str::to_owned));
+        if let Some(Guess { meant, hint, .. }) = guesses::find(word, &known) {
+            // These are the fields whose values people write in other places.
+            let known = ["cluster", "manifests", "load"].map(str::to_owned).to_vec();
+            return Self { hint: Some((*hint).to_owned()), meant: meant.map(str::to_owned), known };
+        }
         let meant = suggest::closest(word, known.iter().map(String::as_str)).map(str::to_owned);
 
         let (hint, known) = match &meant {

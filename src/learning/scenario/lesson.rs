@@ -13,12 +13,12 @@ use super::lesson_action::LessonAction;
 use super::mistakes::WrongAnswerState;
 use super::pages::{PageAction, PageProgress};
 use super::scenario::Scenario;
+use super::schedule::Schedule;
 use super::setback::Deletions;
 use super::spec::{Goal, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
 use super::step_scripts::StepScripts;
 use super::teaching;
-use super::timeline::Timeline;
 use super::tries::Tries;
 use super::waiver::Waiver;
 use super::words::Words;
@@ -44,7 +44,7 @@ pub struct Lesson {
     /// The steps that were left with their goals open.
     pub(super) skipped: Vec<usize>,
     pub(super) wrong: Vec<WrongAnswerState>,
-    timeline: Timeline,
+    pub(super) schedule: Schedule,
     pub(super) scripts: StepScripts,
     pub(super) words: Words,
     pub(super) tries: Tries,
@@ -71,7 +71,7 @@ impl Lesson {
             steps,
             skipped: Vec::new(),
             wrong,
-            timeline: Timeline::of(&scenario),
+            schedule: Schedule::new(&scenario),
             scripts: StepScripts::default(),
             words: Words::default(),
             tries: Tries::new(cluster),
@@ -194,9 +194,9 @@ impl Lesson {
     /// Whether this is a cluster to play with: one text, no goal and no end.
     #[must_use]
     pub fn is_sandbox(&self) -> bool {
-        self.scenario.label("track") == Some("sandbox")
-            && self.steps.len() == 1
-            && self.goals().next().is_none()
+        let is_free = self.scenario.label("track") == Some("sandbox")
+            || crate::experiment::is_stepless(&self.scenario);
+        is_free && self.steps.len() == 1 && self.goals().next().is_none()
     }
 
     /// Whether the goal of the present step names this Pod.
@@ -268,6 +268,7 @@ impl Lesson {
     /// words such as `hint`. Called every 100 ms of simulated time. The caller gives each input to
     /// [`Self::apply_input`] and to the cluster.
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
+        Schedule::keep_start(self, cluster);
         let step = self.current;
         self.observed.sync(cluster);
         self.tries.observe(cluster);
@@ -288,7 +289,8 @@ impl Lesson {
             }
         }
 
-        let mut inputs = self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
+        let elapsed = cluster.now().since(self.arrived_at);
+        let mut inputs = self.schedule.due(elapsed, &self.scenario, cluster);
         self.tries.expect_from_timeline(&inputs);
         inputs.extend(self.next_step_script(cluster));
         inputs.extend(self.observe_pages(cluster));

@@ -10,7 +10,7 @@
 //! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `load_failure` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
-//! [`timeline`], [`step_scripts`] with [`catch_up`],
+//! [`timeline`] with [`schedule`], [`experiment`] with [`visitors`] and [`failure`], [`step_scripts`] with [`catch_up`],
 //! [`assessment`] with [`host`] and [`class_exam`], [`lint`](mod@lint) with `recovery`, [`command`], [`script`], [`run`], [`test`](mod@test),
 //! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`course`], [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
 
@@ -25,6 +25,7 @@ mod compat;
 pub mod course;
 mod diagnosis;
 pub mod draw;
+pub mod experiment;
 mod exported_manifest;
 pub mod failure;
 pub mod fault_syntax;
@@ -34,6 +35,7 @@ pub mod format;
 pub mod glossary;
 pub mod goal;
 pub mod goals;
+mod guesses;
 pub mod history;
 pub mod host;
 pub mod incident;
@@ -57,6 +59,7 @@ mod recovery;
 pub mod reference;
 pub mod run;
 pub mod scenario;
+pub mod schedule;
 pub mod schema;
 mod scoring;
 pub mod script;
@@ -76,6 +79,7 @@ pub mod timeline;
 mod tries;
 pub mod typed_solution;
 mod unmet;
+pub mod visitors;
 pub mod waiver;
 pub mod words;
 

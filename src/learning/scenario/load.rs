@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use serde::de::{self, DeserializeOwned, Error as _};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab_engine::SortedMap;
 use podlab_model::from_value;
@@ -19,10 +19,10 @@ use super::goals::GoalError;
 use super::host::{self, Misfit};
 use super::lint::finding::path_of;
 use super::load_failure::{Complaint, Flaw, LoadFailure};
-use super::origins::{Origins, SourceText};
+use super::origins::{Origins, SourceText, set_ups};
 use super::paper::Vary;
 use super::scenario::Scenario;
-use super::{borrowed_image, bundle, exported_manifest, pages, size, spec};
+use super::{borrowed_image, bundle, experiment, exported_manifest, pages, size, spec};
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
 ///
@@ -85,12 +85,12 @@ pub(super) fn read_in(
     text: &str,
 ) -> Result<Scenario, LoadError> {
     let text = without_mark(text);
-    let (lesson, document) = only_document(file, text, documents(file, text)?)?;
+    let (lesson, document) = only_document(file, text, without_objects(documents(file, text)?))?;
     Ok(from_document(folder, lesson, document)?)
 }
 
-/// The one document of a text without a byte order mark, and an error for each field that it gives
-/// twice.
+/// The scenario's document in a text without a byte order mark, and an error for each field that
+/// is given twice.
 pub(super) fn parse(
     file: &str,
     text: &str,
@@ -101,7 +101,7 @@ pub(super) fn parse(
         duplicates.map(|it| LoadFailure { path: path_of(&it.pointer), ..given_twice(file, &it) });
     let errors = errors.collect();
 
-    let (source, document) = only_document(file, text, documents)?;
+    let (source, document) = only_document(file, text, without_objects(documents))?;
     Ok((source, document, errors))
 }
 
@@ -159,25 +159,34 @@ pub(crate) fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadFailure {
     LoadFailure::at(&error.file, error.place, "", message, odd_space.or(hint))
 }
 
+/// Kubernetes objects may stand beside a scenario in its file. The bundler adds them to `manifests`.
+fn without_objects(mut documents: Vec<yaml::Document>) -> Vec<yaml::Document> {
+    if documents.iter().any(|document| bundle::is_scenario(&document.value)) {
+        // One that gives a field twice stays, to be reported.
+        documents.retain(|it| bundle::is_scenario(&it.value) || !it.duplicates.is_empty());
+    }
+    documents
+}
+
 fn only_document(
     file: &str,
     text: &str,
     mut documents: Vec<yaml::Document>,
 ) -> Result<(SourceText, Value), LoadFailure> {
-    let [document] = documents.as_slice() else {
+    if let Some(duplicate) = documents.iter().find_map(|it| it.duplicates.first()) {
+        return Err(given_twice(file, duplicate));
+    }
+
+    if documents.len() != 1 {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
             Some(second) => (
                 second.spans.nearest("").value.start,
-                "list objects under `manifests:`, without `---`",
+                "a file has one document with `kind: Scenario`; Kubernetes objects may follow it",
             ),
             None => (Place::START, "`podlab new NAME` writes one to begin with"),
         };
         return Err(LoadFailure::at(file, place, "", message, Some(hint.to_owned())));
-    };
-
-    if let Some(duplicate) = document.duplicates.first() {
-        return Err(given_twice(file, duplicate));
     }
 
     let yaml::Document { value, spans, .. } = documents.swap_remove(0);
@@ -197,12 +206,20 @@ fn scenario(
     document: &Value,
 ) -> Result<Scenario, LoadFailure> {
     let document = &*first_paper(&origins, document)?;
-    let mut file: ScenarioFile = from_value(document.clone())
+    let mut file: ScenarioFile = from_value(with_node_pools(document))
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
 
-    if file.spec.pages.is_none() && document["spec"].get("steps").is_none() {
-        let missing = de::value::Error::missing_field("steps");
-        return Err(explain(&origins, document, "spec", &missing.to_string()));
+    let is_written = |field: &str| document["spec"].get(field).is_some();
+    let lacks = |field| {
+        let missing = de::value::Error::missing_field(field);
+        Err(explain(&origins, document, "spec", &missing.to_string()))
+    };
+    if !experiment::LESSON_FIELDS.into_iter().any(is_written) {
+        experiment::complete(&mut file, &document["spec"]);
+    } else if !is_written("title") {
+        return lacks("title");
+    } else if file.spec.pages.is_none() && !is_written("steps") {
+        return lacks("steps");
     }
     complete(&mut file.spec, document).map_err(|flaw| flaw.located(&origins))?;
 
@@ -211,6 +228,18 @@ fn scenario(
         return Err(Flaw { pointer, message, hint: None }.located(&origins));
     }
     Ok(Scenario::new(source, Arc::new(origins), played, file.spec))
+}
+
+/// The document with `nodes: 3` written out as one pool of three nodes.
+fn with_node_pools(document: &Value) -> Value {
+    let mut document = document.clone();
+    for set_up in set_ups(&document) {
+        let nodes = document.pointer_mut(&format!("{set_up}/cluster/nodes"));
+        if let Some(nodes) = nodes.filter(|it| it.is_u64()) {
+            *nodes = json!([{"count": nodes.take()}]);
+        }
+    }
+    document
 }
 
 /// The document with the first values of `spec.vary`. They are filled in before it is decoded,
@@ -244,6 +273,10 @@ fn complete(spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
             return Err(Flaw { pointer, message: message.to_owned(), hint: None });
         }
         pages.derive_story(spec);
+    }
+
+    if let Some(flaw) = experiment::timeline_flaw(spec) {
+        return Err(flaw);
     }
 
     errata::apply(spec);

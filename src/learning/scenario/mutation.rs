@@ -9,11 +9,11 @@ use super::assessment::AssessmentKind;
 use super::command::Command;
 use super::run::{Run, RunError};
 use super::scenario::Scenario;
+use super::schedule::cues;
 use super::spec::Solution;
 use super::step_progress::GoalState;
 use super::test::SOLVED_WITHIN;
 use super::text::Language;
-use super::timeline::Timeline;
 
 /// How long after the last entry of the timeline what it has broken shows in the goals.
 const AFTER_TIMELINE: SimDuration = SimDuration::from_secs(60);
@@ -65,7 +65,7 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
 /// So it is weak only if it holds when nothing is done.
 fn free_tasks(mut run: Run) -> Vec<String> {
     let scenario = Arc::clone(run.scenario());
-    let last = Timeline::of(&scenario).last().unwrap_or_default();
+    let last = cues(&scenario).last().map_or(SimDuration::ZERO, |cue| cue.at);
     let mut free: SortedSet<usize> = (0..scenario.spec().steps.len()).collect();
 
     // On call, the incident of a task may also pass before the last one begins.

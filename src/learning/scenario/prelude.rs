@@ -1,11 +1,13 @@
 //! The part of a timeline that is over before the learner arrives: its entries with `at: -2m`.
 
 use std::cmp::Reverse;
+use std::fmt::Display;
 
 use podlab_cluster::workstation::{WordCall, word_calls};
 use podlab_cluster::{Cluster, Input};
-use podlab_engine::{SimDuration, SimTime, Sort};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 
+use super::failure::TimedFailure;
 use super::lesson::OBSERVE_INTERVAL;
 use super::scenario::Scenario;
 use super::timeline::{TimelineWatch, inputs_of};
@@ -22,34 +24,58 @@ pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), Str
 
     let length = entries.first().map_or(SimDuration::ZERO, |(_, entry)| entry.at.0);
     let arrival = cluster.now() + length;
+    let mistake = |index: usize, message: &dyn Display| {
+        format!("{}: {message}", scenario.place(&format!("/spec/timeline/{index}")))
+    };
     let mut watches = Vec::new();
+    let mut failures = SortedMap::new();
 
     for (index, entry) in entries {
-        run_until(scenario, cluster, arrival.saturating_sub(entry.at.0));
+        run_until(scenario, cluster, &mut failures, arrival.saturating_sub(entry.at.0));
+        let mut inputs = inputs_of(entry, index as u64, scenario);
+        if let Some(wanted) = scenario.break_of(index) {
+            let begun = TimedFailure::begin(&wanted, index, scenario, cluster);
+            let (failure, input) = begun.map_err(|error| mistake(index, &error))?;
+            failures.insert(index, failure);
+            inputs.push(input);
+        }
+
         let mut watch = TimelineWatch::default();
-        for input in inputs_of(entry, index as u64, scenario) {
+        for input in inputs {
             watch.note(&input, cluster);
             cluster.submit(input);
         }
         watches.push((index, watch));
     }
-    run_until(scenario, cluster, arrival);
+    run_until(scenario, cluster, &mut failures, arrival);
 
     for (index, watch) in watches {
         if let Some(failure) = watch.failures(cluster).first() {
-            return Err(format!(
-                "{}: {failure}",
-                scenario.place(&format!("/spec/timeline/{index}"))
-            ));
+            return Err(mistake(index, failure));
+        }
+        if failures.get(&index).is_some_and(TimedFailure::awaits_repair) {
+            let message = "a failure that begins before the arrival has to be repaired before it \
+                           too; shorten `for`, or repair it with a later entry";
+            return Err(mistake(index, &message));
         }
     }
     Ok(())
 }
 
-/// There is no lesson yet that would answer the words of scripts.
-fn run_until(scenario: &Scenario, cluster: &mut Cluster, end: SimTime) {
+/// There is no lesson yet that would repair failures and answer the words of scripts.
+fn run_until(
+    scenario: &Scenario,
+    cluster: &mut Cluster,
+    failures: &mut SortedMap<usize, TimedFailure>,
+    end: SimTime,
+) {
     while cluster.now() < end {
         cluster.run_until((cluster.now() + OBSERVE_INTERVAL).min(end));
+        for failure in failures.values_mut() {
+            if let Some(repair) = failure.repair_if_due(cluster) {
+                cluster.submit(repair);
+            }
+        }
 
         let open = word_calls(cluster).filter(|call| answerer(call) != Answerer::Nobody);
         for call in Vec::from_iter(open.cloned()) {

@@ -14,6 +14,7 @@ use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
 
 use super::draw::card::CardDraw;
+use super::failure::Break;
 use super::format::{self, GoalPart};
 use super::goal::{Expression, breakdown};
 use super::goals::Goals;
@@ -229,12 +230,23 @@ impl Scenario {
         self.origins.written(&self.pointer_in_file(pointer))
     }
 
-    /// Whether an entry of the timeline happens its `at` before the learner arrives.
-    pub(super) fn is_early(&self, entry: usize) -> bool {
+    /// An entry of the timeline with all its fields.
+    pub(super) fn written_entry(&self, entry: usize) -> Option<&format::TimelineEntry> {
         let task = self.step_in_exam.and_then(|step| self.format.steps[step].task.as_ref());
         let host = task.and_then(|task| task.host.as_ref());
-        let timeline = host.map_or(&self.format.timeline, |host| &host.timeline);
-        timeline.get(entry).is_some_and(|entry| entry.at.is_before_arrival)
+        host.map_or(&self.format.timeline, |host| &host.timeline).get(entry)
+    }
+
+    /// Whether an entry of the timeline happens its `at` before the learner arrives.
+    pub(super) fn is_early(&self, entry: usize) -> bool {
+        self.written_entry(entry).is_some_and(|entry| entry.at.is_before_arrival)
+    }
+
+    /// The failure that an entry of the timeline names with `break`.
+    pub(super) fn break_of(&self, entry: usize) -> Option<Break> {
+        let format::TimelineEntry { failure, target, lasts, .. } = self.written_entry(entry)?;
+        let lasts = lasts.map(|span| span.0);
+        Some(Break { failure: failure.clone()?, target: target.clone(), lasts })
     }
 
     /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
@@ -391,6 +403,9 @@ impl Scenario {
             cluster.submit(Input::StartLoad { load });
         }
         cluster.run_until(cluster.now() + self.spec().settle.0);
+        if let Some(defaults) = self.format.defaults {
+            defaults.apply(cluster);
+        }
         prelude::play(self, cluster).err()
     }
 }

@@ -65,6 +65,8 @@ fn format_schema() -> Value {
 
     let mut schema = generator.into_root_schema_for::<ScenarioFile>().to_value();
     allow_files(&mut schema["$defs"]);
+    // `nodes: 3` stands for one pool.
+    schema["$defs"]["ClusterSpec"]["properties"]["nodes"]["type"] = json!(["array", "integer"]);
     schema
 }
 

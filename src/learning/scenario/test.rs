@@ -7,6 +7,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 
 use super::catch_up::CatchUp;
+use super::experiment::is_stepless;
 use super::goal::{Breakdown, LookedAt, Part, looked_at};
 use super::history::history;
 use super::host::RunningHost;
@@ -89,6 +90,12 @@ fn test_one_paper(scenario: &Arc<Scenario>, seed: u64, explain: Explain<'_>) -> 
     let mut add = |name: String, outcome| report.checks.push(Check { name, outcome });
     add("lint".into(), check_lint(scenario));
 
+    if is_stepless(scenario) {
+        let reason = "this is an experiment, whose results only `podlab test` can check";
+        add("timeline".into(), Err(reason.to_owned()));
+        return report;
+    }
+
     let start = match Run::open(Arc::clone(scenario), seed) {
         Ok(start) => start,
         Err(error) => {
@@ -134,7 +141,9 @@ fn test_one_paper(scenario: &Arc<Scenario>, seed: u64, explain: Explain<'_>) -> 
     report
 }
 
-fn check_lint(scenario: &Scenario) -> Result<String, String> {
+/// # Errors
+/// With the first error that the lint finds.
+pub fn check_lint(scenario: &Scenario) -> Result<String, String> {
     let findings = lint::lint(scenario);
     match findings.iter().find(|finding| finding.severity == Severity::Error) {
         Some(finding) => Err(finding.to_string()),

@@ -1,14 +1,14 @@
-//! The timeline of a scenario: inputs that it submits by itself at given times.
+//! The inputs that carry out an entry of a timeline, and the commands among them that have failed.
 
 use std::sync::Arc;
 
 use podlab_cluster::workstation::ScriptInput;
 use podlab_cluster::{Cluster, Input};
-use podlab_engine::{SimDuration, Sort};
 use podlab_kubectl::{commands, words};
 use podlab_model::yaml;
 
 use super::command::{Command, CommandError};
+pub use super::compat::timeline::Timeline;
 use super::scenario::Scenario;
 use super::script::{AS_ADMINISTRATOR, ScriptReader, to_bash};
 use super::spec::TimelineEntry;
@@ -16,59 +16,46 @@ use super::spec::TimelineEntry;
 /// The first number of kubectl invocations that belong to the timeline.
 const TIMELINE_INVOCATIONS: u64 = 1 << 41;
 
-#[derive(Clone, Debug)]
-pub struct Timeline {
-    /// Time after the arrival, and the index of the entry.
-    entries: Arc<Vec<(SimDuration, usize)>>,
-    done: usize,
-}
-
-impl Timeline {
-    /// The timeline of a scenario, from the arrival on.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> Self {
-        let entries = scenario.spec().timeline.iter().enumerate();
-        let entries = entries.filter(|(index, _)| !scenario.is_early(*index));
-        let mut entries: Vec<_> = entries.map(|(index, entry)| (entry.at.0, index)).collect();
-        entries.stable_sort();
-        Self { entries: Arc::new(entries), done: 0 }
-    }
-
-    /// How long after the arrival its last entry is.
-    pub(crate) fn last(&self) -> Option<SimDuration> {
-        self.entries.last().map(|(at, _)| *at)
-    }
-
-    /// The inputs that became due up to `since` after the arrival.
-    pub fn due(&mut self, since: SimDuration, scenario: &Scenario) -> Vec<Input> {
-        let mut inputs = Vec::new();
-        while let Some((_, index)) =
-            self.entries.get(self.done).copied().filter(|(at, _)| *at <= since)
-        {
-            self.done += 1;
-            inputs.extend(inputs_of(&scenario.spec().timeline[index], index as u64, scenario));
-        }
-        inputs
-    }
-}
-
 /// What a timeline has started, to tell its author of what failed; nobody else sees those errors.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TimelineWatch {
     /// Why faults found no target.
-    missed_faults: Vec<String>,
+    missed_faults: Vec<Mishap>,
     commands: Vec<u64>,
     /// The number and the text of each script.
     scripts: Vec<(u64, String)>,
 }
 
+/// A fault or a command of the timeline that had no effect.
+#[derive(Clone, Debug)]
+pub(crate) struct Mishap {
+    what: String,
+    pub(crate) error: String,
+}
+
 impl TimelineWatch {
+    /// To be called before the cluster gets the inputs.
+    pub(crate) fn of(inputs: &[Input], cluster: &Cluster) -> Self {
+        let mut watch = Self::default();
+        for input in inputs {
+            watch.note(input, cluster);
+        }
+        watch
+    }
+
+    pub(crate) fn is_running(&self, cluster: &Cluster) -> bool {
+        let mut commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
+        let mut scripts =
+            self.scripts.iter().filter_map(|(number, _)| cluster.workstation().script(*number));
+        commands.any(|it| it.exit_code().is_none()) || scripts.any(|it| it.exit_code().is_none())
+    }
+
     /// To be called before the cluster gets the input.
     pub(crate) fn note(&mut self, input: &Input, cluster: &Cluster) {
         match input {
             Input::Fault(fault) if let Err(error) = cluster.preview(fault) => {
-                let name = fault.name();
-                self.missed_faults.push(format!("the timeline's {name} did nothing: {error}"));
+                let what = format!("{} did nothing", fault.name());
+                self.missed_faults.push(Mishap { what, error: error.to_string() });
             }
             Input::Kubectl { invocation, .. } => self.commands.push(*invocation),
             Input::Script(script) => {
@@ -79,25 +66,31 @@ impl TimelineWatch {
         }
     }
 
-    /// The faults and commands that had no effect.
+    /// One sentence for each fault and command that had no effect.
     pub(crate) fn failures(&self, cluster: &Cluster) -> Vec<String> {
+        let tell = |Mishap { what, error }| format!("the timeline's {what}: {error}");
+        self.mishaps(cluster).into_iter().map(tell).collect()
+    }
+
+    pub(crate) fn mishaps(&self, cluster: &Cluster) -> Vec<Mishap> {
         let commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
         let failed = commands.filter(|command| command.exit_code().is_some_and(|code| code != 0));
-        let failed = failed.map(|command| {
-            format!("the timeline's `{}` failed: {}", command.line(), command.output().trim())
+        let failed = failed.map(|command| Mishap {
+            what: format!("`{}` failed", command.line()),
+            error: command.output().trim().to_owned(),
         });
 
         let failed_scripts = self.scripts.iter().filter_map(|(number, text)| {
             let script = cluster.workstation().script(*number)?;
             script.exit_code().filter(|code| *code != 0)?;
             let output = String::from_utf8_lossy(script.output());
-            Some(format!("the timeline's `{text}` failed: {}", output.trim()))
+            Some(Mishap { what: format!("`{text}` failed"), error: output.trim().to_owned() })
         });
         self.missed_faults.iter().cloned().chain(failed).chain(failed_scripts).collect()
     }
 }
 
-pub(super) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
+pub(crate) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
     // Each entry has its own thousand invocation numbers.
     let first = TIMELINE_INVOCATIONS + number * 1_000;
     let applied =

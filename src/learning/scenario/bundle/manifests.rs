@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::{Kind, from_value, yaml};
 
-use super::{Bundler, Named, chart, has_extension, is_lesson, kustomize};
+use super::{Bundler, Named, chart, has_extension, is_lesson, is_scenario, kustomize};
 use crate::folder;
 use crate::load;
 use crate::load_failure::LoadFailure;
@@ -79,6 +79,31 @@ impl Bundler<'_> {
             objects.push(object);
         }
         *written = objects.into();
+        Ok(())
+    }
+
+    /// Adds the objects that stand in the lesson's own file, apart from it by `---`.
+    pub(super) fn objects_beside(&mut self, document: &mut Value) -> Result<(), LoadFailure> {
+        let SourceText { file, text, .. } = self.lesson;
+        // Most files have one document, and need not be read again.
+        if !text.contains("---") || !is_scenario(document) {
+            return Ok(());
+        }
+        let mut beside = documents(file, text)?;
+        beside.retain(|it| !is_scenario(&it.value));
+
+        // A `spec` or `manifests` of the wrong type is refused when the document is decoded.
+        let spec = document.get_mut("spec").and_then(Value::as_object_mut);
+        let Some(spec) = spec.filter(|_| !beside.is_empty()) else { return Ok(()) };
+        let Value::Array(objects) = spec.entry("manifests").or_insert(json!([])) else {
+            return Ok(());
+        };
+
+        self.bytes_read.get_or_insert(0);
+        for Manifest { object, origin } in manifests_in(beside) {
+            self.moved.insert(format!("/spec/manifests/{}", objects.len()), origin);
+            objects.push(object);
+        }
         Ok(())
     }
 
@@ -161,24 +186,7 @@ impl Bundler<'_> {
 
     fn file(&mut self, named: &Named<'_>, path: &str) -> Result<Vec<Manifest>, LoadFailure> {
         let text = self.text(named, path)?;
-        let mut found = Vec::new();
-
-        for Resource { source, value } in documents(&named.folder.display(path), &text)? {
-            let is_list = value["kind"].as_str().is_some_and(|kind| kind.ends_with("List"));
-            let objects = match value["items"].as_array().filter(|_| is_list) {
-                Some(items) => {
-                    let items = items.iter().cloned().enumerate();
-                    items.map(|(index, item)| (format!("/items/{index}"), item)).collect()
-                }
-                None => vec![(String::new(), value)],
-            };
-
-            for (pointer, object) in objects {
-                let origin = Origin::Yaml { source: source.clone(), pointer };
-                found.push(Manifest { object, origin });
-            }
-        }
-        Ok(found)
+        Ok(manifests_in(documents(&named.folder.display(path), &text)?))
     }
 
     fn plain_folder(
@@ -246,6 +254,27 @@ impl Bundler<'_> {
         parts.retain(|part| !bases.contains(part));
         Ok(parts)
     }
+}
+
+/// A document of the kind `List` stands for its items.
+fn manifests_in(documents: Vec<Resource>) -> Vec<Manifest> {
+    let mut found = Vec::new();
+    for Resource { source, value } in documents {
+        let is_list = value["kind"].as_str().is_some_and(|kind| kind.ends_with("List"));
+        let objects = match value["items"].as_array().filter(|_| is_list) {
+            Some(items) => {
+                let items = items.iter().cloned().enumerate();
+                items.map(|(index, item)| (format!("/items/{index}"), item)).collect()
+            }
+            None => vec![(String::new(), value)],
+        };
+
+        for (pointer, object) in objects {
+            let origin = Origin::Yaml { source: source.clone(), pointer };
+            found.push(Manifest { object, origin });
+        }
+    }
+    found
 }
 
 fn is_source(entry: &Value) -> bool {

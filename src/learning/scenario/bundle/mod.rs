@@ -82,7 +82,8 @@ pub(crate) fn ascii_signs(bytes: &[u8]) -> String {
     signs.map(|byte| char::from(*byte)).collect()
 }
 
-/// Puts the contents of files in place of their names. `None` if the document names no file.
+/// Puts the contents of files in place of their names, and adds the other documents of the lesson's
+/// file to its manifests. `None` if there are neither.
 pub(crate) fn include(
     folder: Option<&Folder>,
     lesson: &SourceText,
@@ -99,7 +100,14 @@ pub(crate) fn include(
             bundler.manifests(document, &format!("{entry}/apply"))?;
         }
     }
+    bundler.objects_beside(document)?;
     Ok(bundler.bytes_read.map(|_| bundler.moved))
+}
+
+/// Whether a document is meant to be a scenario, and not a Kubernetes object.
+pub(crate) fn is_scenario(document: &Value) -> bool {
+    document["kind"] == "Scenario"
+        || document["apiVersion"].as_str().is_some_and(|it| it.starts_with("podlab.dev/"))
 }
 
 /// The pictures that the texts of a document name and cannot show.

@@ -2,6 +2,7 @@
 
 pub(crate) mod errata;
 pub mod spec;
+pub(crate) mod timeline;
 
 use crate::load_failure::LoadFailure;
 

@@ -13,6 +13,7 @@ mod script;
 mod site;
 mod spec;
 mod survey;
+mod timed;
 mod variable;
 
 pub use catalogue::{all, built_in, find, is_named, search};
@@ -21,5 +22,6 @@ pub use plan::{Plan, PlanError};
 pub use script::{Progress, Purpose, Script, Starter};
 pub use site::{Site, workload_of};
 pub use spec::{Change, Cost, Edit, Failure, Group, Protection, Target};
-pub use survey::{Survey, find_object};
+pub use survey::{Survey, find_object, selects};
+pub use timed::{Break, Repair, TimedFailure};
 pub use variable::{unknown_variables, variable_names};

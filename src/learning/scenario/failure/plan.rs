@@ -15,6 +15,10 @@ use super::survey::Survey;
 use super::variable::{Variable, names_in};
 use crate::text::Text;
 
+/// In these fields of a manifest Kubernetes takes only texts, even where they look like numbers.
+const TEXT_FIELDS: [&str; 7] =
+    ["value", "command", "args", "labels", "annotations", "data", "stringData"];
+
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// It has only the protections that are possible here.
@@ -205,7 +209,12 @@ impl Plan {
             }
             Value::Array(items) => items.iter().map(|item| self.fill_value(item)).collect(),
             Value::Object(fields) => {
-                fields.iter().map(|(name, it)| (name.clone(), self.fill_value(it))).collect()
+                let fill = |(name, value): (&String, &Value)| {
+                    let filled = self.fill_value(value);
+                    let has_texts = TEXT_FIELDS.contains(&name.as_str());
+                    (name.clone(), if has_texts { with_texts(value, filled) } else { filled })
+                };
+                fields.iter().map(fill).collect()
             }
             other => other.clone(),
         }
@@ -312,5 +321,20 @@ impl Plan {
             .map(|line| self.in_namespace(line))
             .chain([wait, "sleep 5".to_owned()])
             .collect()
+    }
+}
+
+/// `filled`, with a text again wherever a variable has turned a text of `written` into a number.
+fn with_texts(written: &Value, filled: Value) -> Value {
+    match (written, filled) {
+        (Value::String(_), Value::Number(number)) => number.to_string().into(),
+        (Value::Array(all), Value::Array(filled)) => {
+            all.iter().zip(filled).map(|(written, filled)| with_texts(written, filled)).collect()
+        }
+        (Value::Object(all), Value::Object(filled)) => {
+            let field = |(name, it): (String, Value)| (name.clone(), with_texts(&all[&name], it));
+            filled.into_iter().map(field).collect()
+        }
+        (_, filled) => filled,
     }
 }

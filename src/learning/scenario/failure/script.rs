@@ -161,10 +161,20 @@ impl Script {
             .expect("numbers do not end")
     }
 
+    /// The number of the script for an entry of the timeline; its repair has the next one. Several
+    /// entries may start at one instant, so they cannot ask the cluster which number is free.
+    pub(super) fn number_in_timeline(entry: usize) -> u64 {
+        Starter::Scenario.numbers().end - 2 * (entry as u64 + 1)
+    }
+
     #[must_use]
     pub fn into_input(self, cluster: &Cluster, starter: Starter) -> Input {
+        self.with_number(Self::next_number(cluster, starter))
+    }
+
+    pub(super) fn with_number(self, number: u64) -> Input {
         Input::Script(ScriptInput {
-            number: Self::next_number(cluster, starter),
+            number,
             text: format!("{AS_ADMINISTRATOR}; set -e\n{}", self.lines.join("\n")),
             arguments: self.purpose.into_arguments(),
             ..ScriptInput::default()

@@ -45,6 +45,12 @@ impl Site {
         self.pod.as_deref().map(workload_of)
     }
 
+    /// The same, if it is one that rolls changes out.
+    #[must_use]
+    pub fn workload_key(&self) -> Option<ObjectKey> {
+        self.workload().ok().map(Object::key)
+    }
+
     #[must_use]
     pub fn service_key(&self) -> Option<ObjectKey> {
         self.service.as_ref().map(Object::key)

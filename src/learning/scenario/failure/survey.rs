@@ -13,6 +13,17 @@ use super::spec::Target;
 
 /// No more workloads and nodes are offered. Any other can still be named.
 const OFFERED_MAX: usize = 100;
+/// A name without a kind means the first of these that has it.
+const BARE_KINDS: [Kind; 8] = [
+    Kind::Node,
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::Pod,
+    Kind::DaemonSet,
+    Kind::Service,
+    Kind::PersistentVolumeClaim,
+    Kind::ResourceQuota,
+];
 
 /// The sites of a cluster, those first at which a failure is felt most.
 #[derive(Clone, Debug)]
@@ -83,6 +94,12 @@ impl Survey {
         self.sites.iter().find_map(Site::service_key)
     }
 
+    /// The path that the readiness probe of its first Pod asks for.
+    pub(crate) fn readiness_path(&self) -> Option<&str> {
+        let probe = self.sites.first()?.container().ok()?.readiness_probe.as_ref()?;
+        probe.http_get.as_ref()?.path.as_deref()
+    }
+
     /// One site for each different target of this kind.
     pub(super) fn sites_for(&self, cluster: &Cluster, target: Target) -> Vec<&Site> {
         let mut seen = SortedSet::new();
@@ -136,7 +153,9 @@ pub(super) fn pod_sites(cluster: &Cluster, is_wanted: &dyn Fn(&Pod) -> bool) -> 
     sites
 }
 
-fn selects(service: &Object, pod: &Pod) -> bool {
+/// Whether a Service sends to a Pod, once that is ready.
+#[must_use]
+pub fn selects(service: &Object, pod: &Pod) -> bool {
     let labels = service.get::<Service>().and_then(|it| it.spec.as_ref()?.selector.as_ref());
     service.namespace() == pod.metadata.namespace()
         && labels.is_some_and(|it| {
@@ -156,7 +175,8 @@ fn mounts(pod: &Pod) -> impl Iterator<Item = Mount> {
     })
 }
 
-/// Reads `[NAMESPACE/]KIND/NAME`, or the bare name of a machine or a workload.
+/// Reads `[NAMESPACE/]KIND/NAME`, or the bare name of a machine, a workload, a Service, a claim or a
+/// quota.
 ///
 /// # Errors
 /// When there is no such object, or several.
@@ -165,7 +185,7 @@ pub fn find_object(cluster: &Cluster, text: &str) -> Result<ObjectKey, PlanError
     let (name, kind, namespace) = (parts.next().unwrap_or(text), parts.next(), parts.next());
     let kinds = match kind {
         Some(word) => Vec::from_iter(Kind::from_word(word)),
-        None => vec![Kind::Node, Kind::Deployment, Kind::StatefulSet, Kind::Pod],
+        None => BARE_KINDS.to_vec(),
     };
 
     // A master need not have a Node.

@@ -11,6 +11,7 @@ mod step_solutions;
 #[cfg(test)]
 mod tests;
 mod time;
+mod timeline;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,10 +20,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use podlab_cluster::{ClusterSpec, Fault};
+use podlab_cluster::ClusterSpec;
 use podlab_machine::image::Behaviour;
 
 use super::assessment::Assessment;
+use super::experiment::Defaults;
 use super::pages::Pages;
 use super::paper::Vary;
 use super::scenario::Scenario;
@@ -37,8 +39,9 @@ pub(crate) use question::{check_answers, number_answer_commands};
 pub use step_solutions::WAIT_FOR_STEP;
 pub(crate) use step_solutions::complete_steps;
 pub use time::{Duration, Offset};
+pub use timeline::{Expectation, TimelineEntry};
 
-/// A lesson in one YAML file: a cluster, a story, goals, hints, solutions.
+/// A lesson or an experiment in one YAML file.
 #[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScenarioFile {
@@ -78,12 +81,17 @@ pub struct Metadata {
     pub labels: BTreeMap<String, String>,
 }
 
-/// The lesson itself.
+/// A lesson has a story in `steps`. Without them it is an experiment: a cluster, and the failures in
+/// its `timeline`.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(extend("oneOf" = [{"required": ["steps"]}, {"required": ["pages"]}]))]
+#[schemars(extend(
+    "not" = {"required": ["steps", "pages"]},
+    "dependentRequired" = {"steps": ["title"], "pages": ["title"]},
+))]
 pub struct ScenarioSpec {
-    /// What it is called.
+    /// What it is called. An experiment needs none.
+    #[serde(default)]
     pub title: Text,
     /// One sentence for the list of scenarios.
     #[serde(default)]
@@ -137,7 +145,7 @@ pub struct ScenarioSpec {
     /// and no causes, and Pods are scheduled and started without the usual delays.
     #[serde(default)]
     pub fast_start: bool,
-    /// What happens while the learner works, counted from the arrival.
+    /// What happens by itself, counted from the learner's arrival or the start of the experiment.
     #[serde(default)]
     pub timeline: Vec<TimelineEntry>,
     /// The story, step by step.
@@ -165,6 +173,9 @@ pub struct ScenarioSpec {
     /// What to take home.
     #[serde(default)]
     pub debrief: Text,
+    /// If it has no steps: what it leaves to podlab that takes a running cluster to work out.
+    #[serde(skip)]
+    pub(crate) defaults: Option<Defaults>,
 }
 
 impl ScenarioSpec {
@@ -219,23 +230,6 @@ pub struct Load {
     /// `outside`: it is outside the cluster. A program on `node` when absent.
     #[serde(default)]
     pub from: Option<String>,
-}
-
-/// Something that happens by itself.
-#[derive(Clone, Debug, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct TimelineEntry {
-    /// When, counted from the learner's arrival: `30s` after it, `-2m` before it.
-    pub at: Offset,
-    /// What breaks or is mended.
-    #[serde(default)]
-    pub fault: Option<Fault>,
-    /// Manifests that someone else applies.
-    #[serde(default)]
-    pub apply: Vec<Value>,
-    /// Commands that someone else runs, as the administrator.
-    #[serde(default)]
-    pub run: Vec<String>,
 }
 
 /// One step of the story.

@@ -58,8 +58,9 @@ fn an_option_is_read_in_each_of_its_forms() {
 }
 
 #[test]
-fn a_lesson_needs_steps_or_pages() {
-    assert_eq!(load("a.yaml", &lesson("minutes: 1")).unwrap_err().message, "`spec` lacks `steps`");
+fn a_file_with_solutions_is_a_lesson_and_needs_steps() {
+    let error = load("a.yaml", &lesson("solutions: []")).unwrap_err();
+    assert_eq!(error.message, "`spec` lacks `steps`");
 }
 
 #[test]

@@ -10,8 +10,9 @@ use crate::class_exam::is_class_exam;
 use crate::lesson::{Lesson, OBSERVE_INTERVAL};
 use crate::lesson_action::LessonAction;
 use crate::scenario::Scenario;
+use crate::schedule::cues;
 use crate::step_progress::GoalState;
-use crate::timeline::{Timeline, TimelineWatch};
+use crate::timeline::TimelineWatch;
 
 /// From the last entry of the timeline to the first login. What it has broken has to show by then,
 /// and a node without a kubelet is NotReady after 50 s.
@@ -64,7 +65,7 @@ impl RunningHost {
             activity: Activity::Resting,
         };
 
-        let last = Timeline::of(scenario).last();
+        let last = cues(scenario).last().map(|cue| cue.at);
         let end = host.cluster.now() + last.map_or(SimDuration::ZERO, |last| last + AFTER_TIMELINE);
         host.evaluate();
         while host.cluster.now() < end {

@@ -65,6 +65,15 @@ impl Lint<'_> {
             Err(error) => return self.error(at, error.message, None),
         };
 
+        for name in crate::failure::variable_names() {
+            let is_set = line.contains(&format!("for {name} in "))
+                || line.split([' ', ';', '\n']).any(|word| word.starts_with(&format!("{name}=$(")));
+            if is_set && line.contains(&format!("${{{name}}}")) {
+                let message = format!("podlab fills in ${{{name}}} before the shell sets {name}");
+                self.warning(at, message, format!("write the shell's variable as ${name}"));
+            }
+        }
+
         // These are only warnings, since the failure's variables are not filled in yet.
         let unknown = reader.read_shell(line).err().map(|error| error.message);
         let typos = calls.iter().filter_map(|call| typo_in_call(&call.words));

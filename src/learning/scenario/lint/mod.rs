@@ -1,6 +1,6 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
-//! Reading order: [`finding`], `texts`, `commands`, `manifests`, `needs`, `references`, `names`, `goals`.
+//! Reading order: [`finding`], `texts`, `commands`, `timeline`, `manifests`, `needs`, `references`, `names`, `goals`.
 //! [`course`] checks several lessons together.
 
 mod commands;
@@ -14,6 +14,7 @@ mod needs;
 mod numbered_answers;
 mod references;
 mod texts;
+mod timeline;
 
 use podlab_cluster::workstation;
 use podlab_engine::{Sort, SortedSet};
@@ -21,6 +22,7 @@ use podlab_model::suggest;
 use podlab_model::yaml::Place;
 
 use super::assessment::AssessmentKind;
+use super::experiment::{is_experiment, is_stepless};
 use super::folder::Folder;
 use super::language_tag::LanguageTag;
 use super::load;
@@ -95,12 +97,17 @@ fn check(scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
     let mut lint = Lint::new(scenario, gaps);
     lint.metadata();
     lint.expressions();
-    lint.steps();
-    lint.answers();
-    lint.numbered_answers();
-    lint.texts();
-    lint.failures();
-    lint.translations();
+    if is_stepless(scenario) {
+        lint.experiment();
+        lint.failures();
+    } else {
+        lint.steps();
+        lint.answers();
+        lint.numbered_answers();
+        lint.texts();
+        lint.failures();
+        lint.translations();
+    }
     lint.set_up();
 
     for host in (0..scenario.spec().steps.len()).filter_map(|step| scenario.host_scenario(step)) {
@@ -152,6 +159,7 @@ impl<'s> Lint<'s> {
         }
         self.files();
         self.commands();
+        self.timeline(has_definitions);
         if !self.scenario.has_hosts() {
             if has_definitions && !self.gaps.touch("/spec/load") {
                 self.names();
@@ -283,7 +291,7 @@ impl<'s> Lint<'s> {
         let scenario = self.scenario;
         let steps = &scenario.spec().steps;
         let has_task = steps.iter().any(|step| step.goal.is_some() || self.is_exam_question(step));
-        if !has_task && !self.gaps.touch("/spec/steps") {
+        if !has_task && !is_experiment(scenario) && !self.gaps.touch("/spec/steps") {
             let hint = "give at least one step a goal".to_owned();
             self.error("/spec/steps", "nothing has to be done in this scenario", hint);
         }
@@ -354,14 +362,15 @@ impl<'s> Lint<'s> {
     fn answers(&mut self) {
         let scenario = self.scenario;
         let spec = scenario.spec();
-        if spec.solutions.is_empty() {
+        let has_task = !is_experiment(scenario);
+        if spec.solutions.is_empty() && has_task {
             self.error(
                 "/spec/solutions",
                 "there is no solution",
                 format!("record one: `podlab record {}`", scenario.source),
             );
         }
-        if spec.wrong.is_empty() && spec.assessment.is_none() {
+        if spec.wrong.is_empty() && spec.assessment.is_none() && has_task {
             let hint = "add the one that tempts most, with `detect` and `because`".to_owned();
             self.warning("/spec/wrong", "there is no wrong answer", hint);
         }

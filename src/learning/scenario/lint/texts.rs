@@ -5,6 +5,7 @@ use podlab_engine::SortedSet;
 
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
+use crate::experiment::is_experiment;
 use crate::language_tag::{LanguageTag, translation};
 use crate::spec::Hint;
 use crate::teaching::Teaching;
@@ -28,7 +29,7 @@ impl Lint<'_> {
         self.text("/spec/title", &spec.title, true);
         self.text("/spec/summary", &spec.summary, false);
         self.text("/spec/debrief", &spec.debrief, false);
-        if spec.debrief.is_empty() && !self.is_gap("/spec/debrief") {
+        if spec.debrief.is_empty() && !is_experiment(scenario) && !self.is_gap("/spec/debrief") {
             let hint = "say what to take home and where to look at it once more".to_owned();
             self.warning("/spec", "there is no debrief", hint);
         }

@@ -315,7 +315,8 @@ impl Run {
     pub(super) fn timeline_failures(&self) -> Vec<String> {
         let hosts =
             self.lesson.hosts().flat_map(|(_, host)| host.timeline.failures(host.cluster()));
-        self.timeline.failures(&self.cluster).into_iter().chain(hosts).collect()
+        let own = self.lesson.schedule.impossible_failures();
+        own.chain(self.timeline.failures(&self.cluster)).chain(hosts).collect()
     }
 
     fn note_new_steps(&mut self) {

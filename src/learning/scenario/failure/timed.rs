@@ -1,0 +1,89 @@
+//! A failure that a timeline causes with `break`, and repairs with `for`.
+
+use std::sync::Arc;
+
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::{SimDuration, SimTime};
+
+use super::catalogue::find;
+use super::plan::{Plan, PlanError};
+use super::script::{Progress, Script};
+use crate::scenario::Scenario;
+
+/// What an entry of a timeline asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Break {
+    pub failure: String,
+    pub target: Option<String>,
+    /// `None` if it is not to be repaired.
+    pub lasts: Option<SimDuration>,
+}
+
+/// Such a failure, once its script has been started.
+#[derive(Clone, Debug)]
+pub struct TimedFailure {
+    pub plan: Arc<Plan>,
+    pub script: u64,
+    pub repair: Repair,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repair {
+    Never,
+    /// This long after the failure, which is still being prepared.
+    After(SimDuration),
+    DueAt(SimTime),
+    Started {
+        at: SimTime,
+        script: u64,
+    },
+}
+
+impl TimedFailure {
+    /// Returns it with the input that causes it. `entry` is its index in the timeline.
+    pub(crate) fn begin(
+        wanted: &Break,
+        entry: usize,
+        scenario: &Scenario,
+        cluster: &Cluster,
+    ) -> Result<(Self, Input), PlanError> {
+        let failure = find(scenario, &wanted.failure)?;
+        let plan = Arc::new(Plan::new(failure, cluster, wanted.target.as_deref())?);
+
+        let repair = match wanted.lasts {
+            None => Repair::Never,
+            Some(span) if failure.prepare.is_empty() => Repair::DueAt(cluster.now() + span),
+            Some(span) => Repair::After(span),
+        };
+        let script = Script::number_in_timeline(entry);
+        let input = Script::to_break(&plan).with_number(script);
+        Ok((Self { plan, script, repair }, input))
+    }
+
+    /// The input that repairs it, once that is due.
+    pub(crate) fn repair_if_due(&mut self, cluster: &Cluster) -> Option<Input> {
+        let now = cluster.now();
+        match self.repair {
+            Repair::After(span) => {
+                self.repair = match Progress::of(cluster, self.script) {
+                    Progress::Preparing => self.repair,
+                    Progress::Refused(_) => Repair::Never,
+                    _ => Repair::DueAt(now + span),
+                };
+                None
+            }
+            Repair::DueAt(due) if due <= now => {
+                let script = self.script + 1;
+                self.repair = Repair::Started { at: now, script };
+                let commands = self.plan.commands(&self.plan.failure.undo);
+                Some(Script::to_undo(&self.plan, commands).with_number(script))
+            }
+            _ => None,
+        }
+    }
+
+    #[must_use]
+    pub fn awaits_repair(&self) -> bool {
+        matches!(self.repair, Repair::After(_) | Repair::DueAt(_))
+    }
+}

@@ -1,0 +1,124 @@
+//! Checks the failures that a timeline names, and their targets.
+
+use podlab_engine::Sort;
+use podlab_model::suggest::edit_distance;
+use podlab_model::{Kind, suggest};
+
+use super::Lint;
+use crate::failure::{self, Break, PlanError, Target};
+use crate::schedule::{Deed, cues};
+
+const SUGGESTIONS: usize = 3;
+
+impl Lint<'_> {
+    pub(super) fn experiment(&mut self) {
+        let is_whole = !self.gaps.touch_any(&["timeline", "steps", "failures"]);
+        if cues(self.scenario).is_empty() && is_whole {
+            let hint = "add timeline: [{at: 10s, break: pending}]; a lesson has `steps` instead";
+            self.warning("/spec", "nothing happens in this experiment", hint.to_owned());
+        }
+    }
+
+    /// Targets are checked only if it `has_definitions` of all the objects.
+    pub(super) fn timeline(&mut self, has_definitions: bool) {
+        let scenario = self.scenario;
+        for (index, entry) in scenario.spec().timeline.iter().enumerate() {
+            let at = format!("/spec/timeline/{index}");
+            if let Some(wanted) = scenario.break_of(index) {
+                self.wanted_failure(&at, &wanted, has_definitions);
+            }
+
+            // To bash this is the end of a loop, so nothing would happen.
+            for (number, line) in entry.run.iter().enumerate() {
+                let line = line.trim().trim_start_matches("podlab ");
+                let mut words = line.strip_prefix("break ").unwrap_or_default().split_whitespace();
+                if let Some(name) = words.next().filter(|it| it.parse::<u32>().is_err()) {
+                    let hint =
+                        format!("write the entry like {{at: {}, break: {name}}}", entry.at.0);
+                    self.error(&format!("{at}/run/{number}"), "`break` is no command", hint);
+                }
+            }
+        }
+
+        // These name their failure with the word `fault`.
+        for cue in cues(scenario).into_iter().filter(|it| scenario.break_of(it.entry).is_none()) {
+            if let Deed::Break(wanted) = &cue.deed {
+                let at = format!("/spec/timeline/{}/run/0", cue.entry);
+                self.wanted_failure(&at, wanted, has_definitions);
+            }
+        }
+    }
+
+    fn wanted_failure(&mut self, at: &str, wanted: &Break, has_definitions: bool) {
+        let target = wanted.target.as_deref();
+        match failure::find(self.scenario, &wanted.failure) {
+            Err(_) if self.gaps.touch("/spec/failures") => {}
+            Err(error) => {
+                let hint = "`podlab break` lists all failures".to_owned();
+                self.error(&format!("{at}/break"), error.to_string(), hint);
+            }
+            Ok(found) => {
+                if wanted.lasts.is_some() && found.undo.is_empty() {
+                    let message = format!("{} leaves nothing to repair", found.name);
+                    self.error(&format!("{at}/for"), message, "remove `for`".to_owned());
+                }
+                if target.is_some() && found.target == Target::Cluster {
+                    let message = PlanError::NeedlessTarget.to_string();
+                    return self.error(&format!("{at}/target"), message, None);
+                }
+            }
+        }
+
+        if let Some(target) = target.filter(|_| has_definitions) {
+            self.target(&format!("{at}/target"), target);
+        }
+    }
+
+    /// Controllers, commands and add-ons make objects too, so this finds only the plain mistakes. The
+    /// others show when the failure is due.
+    fn target(&mut self, at: &str, target: &str) {
+        let mut parts = target.rsplit('/');
+        let (name, kind, namespace) = (parts.next().unwrap_or(target), parts.next(), parts.next());
+        if let Some(kind) = kind.filter(|it| Kind::from_word(it).is_none()) {
+            let hint = "write it like web, deployment/web, or with a namespace shop/deployment/web";
+            return self.error(at, format!("\"{kind}\" is no kind of object"), hint.to_owned());
+        }
+
+        let spec = self.scenario.spec();
+        let has_others = namespace.is_some_and(podlab_cluster::is_system_namespace)
+            || spec.cluster.hall.is_some()
+            || !spec.snapshot.is_empty()
+            || !self.scenario.setups().is_empty()
+            || spec.timeline.iter().flat_map(|it| &it.run).any(|line| {
+                !line.starts_with("fault ") && line.contains(name) || line.contains(" -f")
+            });
+        let objects = spec.manifests.iter().chain(spec.timeline.iter().flat_map(|it| &it.apply));
+        let declared = Vec::from_iter(objects.filter_map(|it| it["metadata"]["name"].as_str()));
+        // A StatefulSet `db` makes the Pod `db-0` and the claim `data-db-0`.
+        let is_generated = declared.iter().any(|own| {
+            let stem = name.rsplit_once('-').filter(|(_, last)| last.parse::<u32>().is_ok());
+            stem.is_some_and(|(stem, _)| stem.ends_with(own))
+                || kind.is_some() && name.starts_with(&format!("{own}-"))
+        });
+
+        let machines = self.machines();
+        let mut known = Vec::from_iter(declared.into_iter().chain(machines.iter().map(|it| &**it)));
+        let is_of_addon = spec.cluster.addons.iter().any(|addon| {
+            addon.objects(&spec.cluster.dns.domain).iter().any(|object| object.name() == name)
+        });
+        if has_others || is_generated || is_of_addon || known.contains(&name) {
+            return;
+        }
+
+        let hint = if let Some(close) = suggest::closest(name, known.iter().copied()) {
+            format!("did you mean {close}?")
+        } else {
+            let start: String = name.chars().take(40).collect();
+            known.stable_sort_by_key(|it| (edit_distance(&start, it), *it));
+            known.dedup();
+            known.truncate(SUGGESTIONS);
+            format!("the nearest names are {}", known.join(", "))
+        };
+        self.error(at, format!("nothing in this file is named \"{name}\""), hint);
+    }
+}
