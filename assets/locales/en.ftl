@@ -1626,6 +1626,81 @@ key-lab-target = another target
 key-lab-open = open the lab
 key-lab-cause = break it
 key-lab-repair = repair it
+lab-earlier = Already broken before: { $finding }
+lab-lost-anyway = { $lost } requests were lost for another reason, and are not counted.
+lab-no-further-harm = It did no further harm.
+lab-repairing = podlab repairs the last failure first, and waits until all is well.
+lab-repairs-first = This is repaired first: { $titles }.
+lab-repaired-first = This was repaired first: { $titles }.
+key-lab-combine = combine without repair
+key-other-account = other accounts
+
+# Experiments
+experiment-machines = { $masters ->
+    [one] 1 master
+   *[other] { $masters } masters
+} and { $nodes ->
+    [one] 1 node.
+   *[other] { $nodes } nodes.
+}
+experiment-visitors = { $rate ->
+    [one] 1 visitor a second calls
+   *[other] { $rate } visitors a second call
+} { $url } from { $node }.
+experiment-visitors-outside = { $rate ->
+    [one] 1 visitor a second calls
+   *[other] { $rate } visitors a second call
+} { $url }.
+experiment-no-visitors = There are no visitors, so lost requests are not measured.
+experiment-no-service = They come by themselves to a Service that answers HTTP, and `load` sends them to any URL.
+experiment-no-load = `load` sends some to a URL.
+experiment-next-title = Next, at { $clock }: { $title }
+experiment-ready = { $ready } of { $wanted } ready
+experiment-behind = behind service/{ $service }
+experiment-claim = claim { $name } ({ $size }, { $phase })
+experiment-quota = { $used } of { $hard } { $resource }
+experiment-at-most = { $cost } at most { $value }
+experiment-equal = { $cost } { $value }
+experiment-met = Expected { $expected }, and measured { $measured }.
+experiment-missed = Expected { $expected }, but measured { $measured }.
+experiment-unmeasured = Expected { $expected }, but that was not measured: { $reason }
+experiment-why-unfinished = the run ended before this account did.
+experiment-why-command-failed = a command of this entry has failed.
+experiment-why-no-visitors = there are no visitors. Add a Service that answers HTTP, or a `load`.
+experiment-why-no-workload = no workload was hit.
+experiment-why-no-stop = no container of the workload was stopped.
+experiment-why-no-check = this failure has no command that checks its result.
+experiment-why-lasts = the failure lasts, so its cost has no end. `for` repairs it.
+experiment-why-hidden = something else did the same harm meanwhile. Repair that first, or give this entry a later time.
+experiment-not-measured = not measured
+experiment-so-far = { $lost } so far
+experiment-impossible = could not happen
+experiment-unfinished = not yet
+experiment-not-begun = did not begin
+experiment-by-repair = { $time }, by its repair
+experiment-data-lost = { $time }, data lost
+experiment-check-failed = { $time }, a command failed
+experiment-all-met = { $count ->
+    [one] The expectation is met.
+    [2] Both expectations are met.
+   *[other] All { $count } expectations are met.
+}
+experiment-some-missed = { $count ->
+    [one] The expectation is missed.
+   *[other] { $missed ->
+        [one] 1 of { $count } expectations is missed.
+       *[other] { $missed } of { $count } expectations are missed.
+    }
+}
+experiment-next = in { $time }
+experiment-plain-next = Next: { $title }. `wait 30s` lets time pass.
+experiment-column-failure = failure
+experiment-column-target = target
+experiment-column-recovery = recovered after
+experiment-column-expected = expected
+experiment-nothing = Nothing happens in this experiment. Give it failures, as in `timeline: [{"{"}at: 10s, break: pending{"}"}]`.
+experiment-help = What would have helped:
+experiment-watch = Watch it:
 
 # Handouts
 handout-for-learners = Handout

@@ -433,6 +433,7 @@ export type LabBlock =
   | { kind: "row"; detail: string; index: number; isChosen: boolean; look: RowLook; title: string }
   | { kind: "moment"; clock: string; index: number | null; isChosen: boolean; sentences: Sentence[] }
   | { kind: "paragraph"; sentences: Sentence[] }
+  | { kind: "remark"; text: string }
   | { kind: "commands"; lines: string[] }
   | { kind: "manifest"; text: string }
   | { kind: "chartHeading"; measure: string; title: string }
@@ -684,7 +685,9 @@ export type RowLook =
   | "unfolded"
   | "failure"
   | "repair"
-  | "account";
+  | "account"
+  | "coming"
+  | "begun";
 
 export type Run = {
   columns?: number;

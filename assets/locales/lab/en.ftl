@@ -1,6 +1,6 @@
 # The sentences of an account. `Fact` in src/learning/lab/fact.rs lists their values.
 lab-command = You run `{ $command }`.
-lab-scenario-command = The lesson runs `{ $command }`.
+lab-scenario-command = The scenario runs `{ $command }`.
 lab-fault = { $fault ->
     [NodeDown] { $target } loses power.
     [NodeShutdown] { $target } is shut down.
@@ -13,6 +13,10 @@ lab-fault = { $fault ->
     *[other] `fault { $fault } { $target }` takes effect.
     }
 lab-undone = You start the repair.
+lab-repaired = It is repaired with `{ $command }`.
+lab-held-up = It is held up by what was broken before.
+lab-was-off = { $node } has no power.
+lab-was-cut-off = { $node } is cut off from the network.
 lab-command-failed = A command fails: { $error }
 
 lab-stopped-unnoticed = The Pod of { $name } there stops, but Kubernetes does not know that yet.

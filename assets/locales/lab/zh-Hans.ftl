@@ -1,8 +1,12 @@
 # The sentences of an account. `Fact` in src/learning/lab/fact.rs lists their values.
 lab-command = 你运行了 `{ $command }`。
-lab-scenario-command = 课程运行了 `{ $command }`。
+lab-scenario-command = 场景运行了 `{ $command }`。
 lab-fault = `fault { $fault } { $target }` 生效了。
 lab-undone = 你开始修复。
+lab-repaired = 用 `{ $command }` 修复。
+lab-held-up = 之前就有的问题挡住了它。
+lab-was-off = { $node } 没有电。
+lab-was-cut-off = { $node } 的网络已中断。
 lab-command-failed = 一个命令失败了：{ $error }
 
 lab-stopped-unnoticed = 那里的 { $name } Pod 停止了，但 Kubernetes 还不知道。

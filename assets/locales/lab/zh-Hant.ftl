@@ -1,8 +1,12 @@
 # The sentences of an account. `Fact` in src/learning/lab/fact.rs lists their values.
 lab-command = 你執行了 `{ $command }`。
-lab-scenario-command = 課程執行了 `{ $command }`。
+lab-scenario-command = 情境執行了 `{ $command }`。
 lab-fault = `fault { $fault } { $target }` 生效了。
 lab-undone = 你開始修復。
+lab-repaired = 以 `{ $command }` 修復。
+lab-held-up = 之前就有的問題擋住了它。
+lab-was-off = { $node } 沒有電。
+lab-was-cut-off = { $node } 的網路已中斷。
 lab-command-failed = 一個指令失敗了：{ $error }
 
 lab-stopped-unnoticed = 那裡的 { $name } Pod 停止了，但 Kubernetes 還不知道。

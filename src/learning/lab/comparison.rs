@@ -7,7 +7,7 @@ use podlab_model::yaml;
 use podlab_scenario::failure::{Cost, Plan, Protection};
 use podlab_scenario::{Run, Scenario};
 
-use crate::account::Outcome;
+use crate::account::{Outcome, is_rolled_out};
 use crate::experiment::{Experiment, ExperimentError};
 
 #[derive(Clone)]
@@ -99,6 +99,13 @@ impl Comparison {
     fn begin(&self, protection: &Protection) -> Result<Experiment, ExperimentError> {
         let span = self.baseline.watched;
         let Some(masters) = protection.masters else {
+            // It would wait for its rollout in vain, and the wait would be the earlier failure's.
+            let workload = self.plan.site.workload_key().and_then(|it| self.before.object(&it));
+            if let Some(stuck) =
+                workload.filter(|it| protection.after.is_none() && !is_rolled_out(it))
+            {
+                return Err(ExperimentError::BrokenBefore(stuck.name().into()));
+            }
             return Ok(Experiment::with(&self.before, &self.plan, protection, span));
         };
 

@@ -8,13 +8,14 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
-use crate::account::{Account, Ending};
+use crate::account::{Account, Action, Ending};
+use crate::fact::Fact;
 use crate::watch::Watch;
 
 /// podlab's own limit, for large clusters.
-const SIGNALS_MAX: u64 = 20_000_000;
+pub(crate) const SIGNALS_MAX: u64 = 20_000_000;
 /// Longer than the waits in a script that prepares a failure.
-const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
+pub(crate) const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
 const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone)]
@@ -45,6 +46,8 @@ pub enum ExperimentError {
     Refused(String),
     #[error("it needs {0}")]
     Lacks(#[from] Need),
+    #[error("{0} was broken before this failure, so no change to it can be rolled out")]
+    BrokenBefore(Arc<str>),
     #[error("its preparation has not ended after {PREPARATION_MAX}")]
     NeverBegins,
     #[error("the cluster is too large; podlab stops after {SIGNALS_MAX} steps of the simulation")]
@@ -100,14 +103,15 @@ impl Experiment {
     }
 
     fn strike(&mut self, script: Script) {
-        let number = self.start(script);
+        let number = Script::next_number(&self.copy, Starter::Learner);
         self.phase = Phase::Watching(Watch::of_script(&self.copy, Arc::clone(&self.plan), number));
+        self.start(script);
     }
 
     fn repair(&mut self, script: Script) {
         let number = self.start(script);
         if let Phase::Watching(watch) = &mut self.phase {
-            watch.note_repair(self.copy.now(), number);
+            watch.note_repair(Action { at: self.copy.now(), fact: Fact::Undone {} }, number);
         }
     }
 

@@ -1,5 +1,6 @@
 //! What an account can say. The texts are in `assets/locales/lab/`.
 
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use podlab_explain::diagnosis::Texts;
@@ -20,7 +21,12 @@ podlab_explain::messages! {
         "lab-scenario-command" => ScenarioCommand { command: String },
         "lab-fault" => Fault { fault: &'static str, target: String },
         "lab-undone" => Undone {},
+        "lab-repaired" => Repaired { command: String },
         "lab-command-failed" => CommandFailed { error: String },
+
+        "lab-held-up" => HeldUp {},
+        "lab-was-off" => WasOff { node: Name },
+        "lab-was-cut-off" => WasCutOff { node: Name },
 
         "lab-stopped-unnoticed" => StoppedUnnoticed { name: Name },
         "lab-name-server-stopped" => NameServerStopped {},
@@ -92,5 +98,53 @@ podlab_explain::messages! {
         "lab-waits-for-commands" => WaitsForCommands {},
         "lab-waits-for-recovery" => WaitsForRecovery {},
         "lab-waits-for-more" => WaitsForMore {},
+    }
+}
+
+impl Fact {
+    /// Whether somebody has done this, as opposed to the cluster.
+    pub(crate) fn is_action(&self) -> bool {
+        matches!(self, Self::Command { .. } | Self::ScenarioCommand { .. } | Self::Fault { .. })
+    }
+
+    /// Whether it happens again and again for as long as its cause lasts.
+    pub(crate) fn is_symptom(&self) -> bool {
+        matches!(
+            self,
+            Self::NotCreated { .. }
+                | Self::Unschedulable { .. }
+                | Self::NotReady { .. }
+                | Self::PullFailed { .. }
+                | Self::PullBackOff {}
+                | Self::CannotStart { .. }
+                | Self::Crashed { .. }
+                | Self::OutOfMemory { .. }
+                | Self::Restarted {}
+                | Self::CrashBackOff {}
+                | Self::ProbeFailed { .. }
+                | Self::NotProvisioned { .. }
+        )
+    }
+
+    /// Whether two copies of a cluster would tell the same event like this. Chance decides who wins
+    /// an election and where a Pod starts, and a quota's message has its present use.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::NotCreated { name, .. }, Self::NotCreated { name: other, .. }) => name == other,
+            (
+                Self::NoEndpoints { service } | Self::OtherWithoutEndpoints { service },
+                Self::NoEndpoints { service: other }
+                | Self::OtherWithoutEndpoints { service: other },
+            ) => service == other,
+            (
+                Self::Ready { .. }
+                | Self::ReadyUnprobed { .. }
+                | Self::EtcdLeader { .. }
+                | Self::Scheduler { .. }
+                | Self::Manager { .. },
+                _,
+            ) => discriminant(self) == discriminant(other),
+            _ => self == other,
+        }
     }
 }

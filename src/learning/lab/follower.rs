@@ -14,8 +14,9 @@ use podlab_scenario::failure::{self, Plan, Progress, Purpose, Script, Target};
 use podlab_session::Session;
 use podlab_session::session::Branch;
 
-use crate::account::{Account, Ending, actions};
+use crate::account::{Account, Action, Ending, actions};
 use crate::comparison::Comparison;
+use crate::fact::Fact;
 use crate::watch::Watch;
 
 /// The cluster is copied this often, since any command may turn out to have begun a failure.
@@ -84,6 +85,12 @@ impl Follower {
     #[must_use]
     pub fn broken(&self) -> &[Arc<Plan>] {
         &self.state.broken
+    }
+
+    /// Whether the script of a repair still runs.
+    #[must_use]
+    pub fn is_undoing(&self) -> bool {
+        !self.state.undoing.is_empty()
     }
 
     /// The script that undoes one of them, and then runs more commands.
@@ -241,7 +248,7 @@ impl Follower {
         self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
         self.state.undoing.push(Undoing { script, plans });
         if let Some(trouble) = &mut self.state.trouble {
-            trouble.watch.note_repair(at, script);
+            trouble.watch.note_repair(Action { at, fact: Fact::Undone {} }, script);
         }
     }
 
@@ -282,7 +289,7 @@ impl Follower {
         if let Some(before) = self.recent.clone().filter(|_| is_free)
             && let Some(action) = actions(cluster, before.trace().len()).next()
         {
-            self.begin(Watch::of_action(&before, action.at), before, false);
+            self.begin(Watch::of_action(&before, action.at, None), before, false);
         }
     }
 

@@ -16,6 +16,10 @@
 //! | `experiment` | runs a failure in a copy, with or without a protection |
 //! | `comparison` | one experiment for each protection |
 //! | `follower` | keeps the account of a session in step with what the learner does |
+//! | `twin` | a copy of a cluster that runs on by itself, such as the one without the failure |
+//! | `trial` | follows one entry of an experiment's timeline, in a twin with it and a twin without |
+//! | `programme` | one trial for each entry |
+//! | `verdict` | compares a cost with what the entry expects |
 //! | [`production`] | what happens to any application: a rollout, a deleted Pod, a drain, a dead node |
 //!
 //! Its tests need the texts and the command line, and are in `tests/it/lab`.
@@ -26,11 +30,19 @@ mod experiment;
 mod fact;
 mod follower;
 pub mod production;
+mod programme;
+mod trial;
+mod twin;
+mod verdict;
 mod watch;
 
-pub use account::{Account, Ending, Moment, Outcome, Sentence, Stop, Tone};
+pub use account::{
+    Account, Anyway, Ending, Moment, Outcome, Sentence, Stop, Tone, is_troubled, whole_seconds,
+};
 pub use comparison::{Alternative, Comparison};
 pub use experiment::{Experiment, ExperimentError};
 pub use fact::{Fact, TEXTS};
 pub use follower::{Follower, Trouble};
+pub use programme::{Item, Programme};
+pub use verdict::{Figure, Unmeasured, Verdict};
 pub use watch::Watch;

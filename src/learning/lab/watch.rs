@@ -6,8 +6,8 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Plan, Progress};
 
-use crate::account::{Account, Action, actions};
-use crate::fact::Fact;
+use crate::account::{Account, Action, actions, is_troubled};
+use crate::twin::Twin;
 
 /// A command that leaves no cause in the trace, such as one over ssh, is not waited for any longer.
 const STRIKE_TIME_MAX: SimDuration = SimDuration::from_secs(2);
@@ -23,46 +23,85 @@ pub struct Watch {
 
 #[derive(Clone)]
 enum Stage {
-    /// With the last cluster in which the failure had not begun.
-    Preparing(Box<Cluster>),
+    Preparing(Box<Preparation>),
     Refused(String),
     Begun(Box<Account>),
 }
 
+#[derive(Clone)]
+struct Preparation {
+    /// The last cluster in which the failure had not begun.
+    before: Cluster,
+    twin: Option<Twin>,
+    /// When it strikes, if that is known beforehand. Otherwise its first command tells.
+    strikes_at: Option<SimTime>,
+}
+
 impl Watch {
+    /// `before` does not have the script yet. A sound cluster stays sound, so it needs no control.
     pub(crate) fn of_script(before: &Cluster, plan: Arc<Plan>, script: u64) -> Self {
-        Self {
-            plan: Some(plan),
-            scripts: vec![script],
-            stage: Stage::Preparing(Box::new(before.clone())),
-        }
+        let twin = is_troubled(before).then(|| Twin::new(before.clone(), None));
+        Self::preparing(
+            Preparation { before: before.clone(), twin, strikes_at: None },
+            plan,
+            script,
+        )
     }
 
-    pub(crate) fn of_action(before: &Cluster, at: SimTime) -> Self {
-        let stage = Stage::Begun(Box::new(Account::begin(before, at, None)));
+    /// For a script that a timeline starts now. `twin` is the same cluster, in which it does not.
+    pub(crate) fn in_timeline(before: &Cluster, plan: Arc<Plan>, script: u64, twin: Twin) -> Self {
+        let strikes_at = plan.failure.prepare.is_empty().then(|| before.now());
+        Self::preparing(
+            Preparation { before: before.clone(), twin: Some(twin), strikes_at },
+            plan,
+            script,
+        )
+    }
+
+    fn preparing(preparation: Preparation, plan: Arc<Plan>, script: u64) -> Self {
+        let stage = Stage::Preparing(Box::new(preparation));
+        Self { plan: Some(plan), scripts: vec![script], stage }
+    }
+
+    pub(crate) fn of_action(before: &Cluster, at: SimTime, twin: Option<Twin>) -> Self {
+        let stage = Stage::Begun(Box::new(Account::begin(before, at, None, twin)));
         Self { plan: None, scripts: Vec::new(), stage }
     }
 
-    /// Notes a script that repairs the failure.
-    pub(crate) fn note_repair(&mut self, at: SimTime, script: u64) {
+    /// Notes a script that repairs the failure, and the sentence that tells of it.
+    pub(crate) fn note_repair(&mut self, action: Action, script: u64) {
         if let Stage::Begun(account) = &mut self.stage {
             self.scripts.push(script);
-            account.note_action(Action { at, fact: Fact::Undone {} });
+            account.note_action(action);
         }
     }
 
+    pub(crate) fn twin_mut(&mut self) -> Option<&mut Twin> {
+        match &mut self.stage {
+            Stage::Preparing(preparation) => preparation.twin.as_mut(),
+            Stage::Begun(account) => account.twin_mut(),
+            Stage::Refused(_) => None,
+        }
+    }
+
+    pub(crate) fn account_mut(&mut self) -> Option<&mut Account> {
+        let Stage::Begun(account) = &mut self.stage else { return None };
+        Some(account)
+    }
+
     pub(crate) fn observe(&mut self, cluster: &Cluster) {
-        if let Stage::Preparing(before) = &mut self.stage {
+        if let Stage::Preparing(preparation) = &mut self.stage {
+            let Preparation { before, twin, strikes_at } = &mut **preparation;
             let strike = actions(cluster, before.trace().len()).next().map(|action| action.at);
             let is_late = cluster.now().since(before.now()) >= STRIKE_TIME_MAX;
             match Progress::of(cluster, self.scripts[0]) {
-                Progress::Preparing => **before = cluster.clone(),
+                Progress::Preparing => *before = cluster.clone(),
                 Progress::Refused(error) => self.stage = Stage::Refused(error),
                 Progress::Running if strike.is_none() && !is_late => {}
                 _ => {
-                    let at = strike.unwrap_or(before.now());
-                    self.stage =
-                        Stage::Begun(Box::new(Account::begin(before, at, self.plan.as_deref())));
+                    let at = strikes_at.or(strike).unwrap_or(before.now());
+                    let account = Account::begin(before, at, self.plan.as_deref(), twin.take());
+                    self.stage = Stage::Begun(Box::new(account));
                 }
             }
         }
@@ -99,9 +138,9 @@ impl Watch {
         self.refusal().is_some() || self.account().is_some_and(|it| it.ending().is_some())
     }
 
-    /// How much time may pass until the next observation. Most happens at the beginning.
+    /// How much time may pass until the next observation. Most happens just after somebody acts.
     pub(crate) fn interval(&self, now: SimTime) -> SimDuration {
-        let is_early = self.account().is_none_or(|it| now.since(it.began_at()).as_secs() < 10);
+        let is_early = self.account().is_none_or(|it| now.since(it.acted_at).as_secs() < 10);
         SimDuration::from_millis(if is_early { 250 } else { 1_000 })
     }
 }

@@ -59,7 +59,7 @@ pub use podlab_cluster::view::ComponentState;
 pub use podlab_cluster::workstation;
 pub use podlab_cluster::{
     Cluster, ComponentName, ControlPlaneNode, EndedRequest, ExceededLimit, Fault, Input,
-    MachineNetwork, NameServerState,
+    MachineNetwork, NameServerState, is_system_namespace,
 };
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
 pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};

@@ -1,4 +1,4 @@
-// The lab in the place of the story: the list of failures, or the account of one.
+// The lab in the place of the story: the list of failures, the account of one, or the programme of an experiment.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { perform } from "../app.ts";
@@ -19,7 +19,12 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
     const shown = element.current?.children;
     const isChange = (block?: LabBlock) => block?.kind === "manifest" || block?.kind === "commands";
     // A sentence may stand between a protection and its change.
-    const last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
+    let last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
+    // The account of an experiment's entry goes on to the next row.
+    const row = blocks[chosen];
+    if (row?.kind === "row" && row.look === "begun") {
+      while (last + 1 < blocks.length && blocks[last + 1]?.kind !== "row") last += 1;
+    }
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
@@ -94,6 +99,8 @@ function show(block: LabBlock) {
     case "paragraph":
       // Its counts change many times a second, which a screen reader must not read out.
       return <p aria-live="off">{block.sentences.map(sentence)}</p>;
+    case "remark":
+      return <p class="lab-remark">{withCode(block.text)}</p>;
     case "commands":
       return <pre tabIndex={0}>{unbroken(block.lines.map((line) => `$ ${line}`).join("\n"))}</pre>;
     case "manifest":
@@ -120,16 +127,19 @@ function sentence({ text, meaning }: Sentence) {
 /** The first click on a failure shows what it would do, and only the second causes it. */
 function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
   const isHeading = look === "folded" || look === "unfolded";
-  const opens = isChosen || isHeading || look === "account";
+  const isEntry = look === "coming" || look === "begun";
+  const opens = !isEntry && (isChosen || isHeading || look === "account");
+  const icon = isHeading ? "fold" : look === "failure" || isEntry ? "bolt" : look === "repair" ? "check" : "back";
   return (
     <button
       type="button"
       class={`lab-row ${look}`}
+      disabled={look === "coming"}
       aria-current={isChosen}
       aria-expanded={isHeading ? look === "unfolded" : undefined}
       onClick={(event) => act({ do: "storyRow", index, opens }, event)}
     >
-      <Icon name={isHeading ? "fold" : look === "failure" ? "bolt" : look === "repair" ? "check" : "back"} />
+      <Icon name={icon} />
       <span>{title}</span> <small>{detail}</small>
     </button>
   );

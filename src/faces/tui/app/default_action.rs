@@ -70,7 +70,7 @@ fn back(ui: &Ui) -> Option<UiCommand> {
         return (ui.stack.screens().len() > 1).then_some(UiCommand::Close);
     };
 
-    Some(if ui.stack.is_over_view() {
+    Some(if ui.stack.is_over_view() && !super::lab::is_at_programme(ui) {
         UiCommand::Close
     } else if session.is_in_the_past() {
         UiCommand::Time(TimeCommand::ReturnToPresent)
@@ -86,7 +86,7 @@ fn quit(ui: &Ui) -> UiCommand {
         return UiCommand::Quit;
     }
     // As in a pager, `q` closes a text or a box in front of the view.
-    if ui.stack.is_over_view() {
+    if ui.stack.is_over_view() && !super::lab::is_at_programme(ui) {
         return UiCommand::Close;
     }
 

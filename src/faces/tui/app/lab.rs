@@ -1,6 +1,7 @@
 //! Opens and closes the panes of the lab, and gives it time to work.
 
 use podlab_app::action::View;
+use podlab_app::lab::programme;
 use podlab_app::lab::state::{LabCommand, Shown};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
@@ -75,7 +76,7 @@ pub(super) fn settle(ui: &mut Ui) {
 
     let Some(active) = &mut ui.active else { return };
     let is_announced = active.with_lab(|lab, session| {
-        lab.follower.follow(session);
+        lab.follow(session);
         lab.take_announcement(session)
     });
     if is_announced && may_open {
@@ -83,8 +84,27 @@ pub(super) fn settle(ui: &mut Ui) {
         shell::open(ui);
     }
 
+    // An experiment has no story but its programme.
+    let is_experiment = ui.active.as_ref().is_some_and(|it| it.view().lab.programme.is_some());
+    let is_at_story = ui.stack.story_depth() == LESSON_DEPTH && !ui.stack.has_screen_over_view();
+    if is_experiment && is_at_story && ui.stack.view() == View::Lesson && !ui.is_plain {
+        let had_shell = ui.stack.front().name() == ScreenName::Prompt;
+        ui.in_session(|active| active.view_mut().lab.shows_own_failure = false);
+        show_account(ui);
+        if had_shell || ui.preferences.keyboard == Keyboard::Shell {
+            shell::open(ui);
+        }
+    }
+
     let shown = shown(ui);
     ui.in_session(|active| active.view_mut().lab.shown = shown);
+}
+
+/// Whether the programme of an experiment is in front. It is not closed, as a story is not.
+pub(super) fn is_at_programme(ui: &Ui) -> bool {
+    ui.stack.front().name() == ScreenName::Account
+        && ui.stack.view() == View::Lesson
+        && ui.active.as_ref().and_then(programme::shown).is_some()
 }
 
 pub(super) fn has_work(ui: &Ui) -> bool {

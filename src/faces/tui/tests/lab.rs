@@ -180,3 +180,71 @@ fn while_a_question_is_open_the_account_gives_nothing_away() {
     learner.wait(SimDuration::from_secs(2));
     assert_says(&mut learner, "The account would give this step away");
 }
+
+/// Lets a skip or a repair run to its end.
+fn finish_work(learner: &mut Learner) {
+    while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
+        learner.app.tick(0);
+    }
+    learner.wait(SimDuration::from_secs(1));
+}
+
+#[test]
+fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
+    for (key, remark, is_still_pending) in [
+        ("enter", "This was repaired first: A Pod stays Pending.", false),
+        ("tab", "Already broken before: The rollout of deployment/web", true),
+    ] {
+        let mut learner = Learner::at("lab", LARGE);
+        learner.press("esc x enter wait:3s esc x 'sigterm'");
+        assert_says(&mut learner, "This is repaired first: A Pod stays Pending.");
+
+        learner.press(key);
+        skip_to_the_end(&mut learner);
+        assert_says(&mut learner, remark);
+        assert_says(&mut learner, "s to recover.");
+        assert!(!pane(&mut learner).contains("timed out"), "{}", learner.screen());
+        assert_eq!(learner.panes().side.contains("no room"), is_still_pending);
+    }
+}
+
+#[test]
+fn an_experiment_shows_its_programme_and_keeps_every_account() {
+    let mut learner = Learner::at("broken-service", (80, 24));
+    insta::assert_snapshot!("programme-80x24", learner.screen());
+
+    let mut learner = Learner::at("broken-service", LARGE);
+    learner.press("enter");
+    finish_work(&mut learner);
+    assert_says(&mut learner, "Next, at 1:00: A Service has the wrong port");
+    assert_says(&mut learner, "0:10 The Service web now selects a label that no Pod has.");
+
+    for _ in 0..12 {
+        learner.press("enter");
+        finish_work(&mut learner);
+    }
+    assert_says(&mut learner, "Both expectations are met.");
+
+    // `podlab run broken-service` prints the same figure.
+    learner.press("esc left");
+    assert_says(&mut learner, "Visitors lost 202 of 290 requests.");
+
+    // The programme is the story, so esc does not close it.
+    learner.press("esc esc esc");
+    assert_says(&mut learner, "0:10 A Service selects no Pod");
+}
+
+#[test]
+fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
+    let mut learner = Learner::at("broken-service", LARGE);
+    learner.wait(SimDuration::from_secs(14));
+    learner.run("kubectl set selector service web app=web");
+    learner.wait(SimDuration::from_secs(8));
+    assert_says(&mut learner, "You run kubectl set selector service web app=web.");
+    assert_says(&mut learner, "All visitors are served again.");
+
+    learner.run("undo");
+    learner.wait(SimDuration::from_secs(8));
+    assert!(!pane(&mut learner).contains("You run"), "{}", learner.screen());
+    assert_says(&mut learner, "so far");
+}

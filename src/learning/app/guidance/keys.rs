@@ -11,8 +11,8 @@ use super::{instruction, shortcut, suggestion};
 use crate::action::{Action, Resize};
 use crate::context::Context;
 use crate::keymap::{self, Danger, Entry, Topic};
-use crate::lab::account;
 use crate::lab::state::Shown;
+use crate::lab::{account, programme};
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
@@ -146,6 +146,15 @@ fn of_lab(seen: &Seen, target: fn(Action) -> Target) -> Vec<Key> {
 
 fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
     let mut keys = of_lab(seen, Target::Key);
+    if let Some(programme) = programme::shown(active) {
+        if programme.items.iter().filter(|item| item.has_begun()).count() > 1 {
+            let name = context.symbols.pick("esc ←→", "esc left/right");
+            keys.push(Key::new(name, "key-other-account", None));
+        }
+        keys.extend(useful(context, [("esc q", "key-quit", Action::Quit)]));
+        return keys;
+    }
+
     if let Some(comparison) =
         account::comparison(&active.view.lab).filter(|_| account::on_enter(active).is_none())
     {

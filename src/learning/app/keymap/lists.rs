@@ -56,6 +56,7 @@ pub(super) fn lab() -> Vec<Entry> {
     let (list, account) = (Scope::On(&[S::Failures]), Scope::On(&[S::Account]));
     vec![
         risky(key(KeyCode::Enter), Action::Enter, "key-lab-cause", list, 0),
+        risky(key(KeyCode::Tab), Action::Cycle, "key-lab-combine", list, 9),
         entry(ctrl('c'), Action::Interrupt, "key-back", list, 9),
         entry(key(KeyCode::Enter), Action::Enter, "key-lab-skip", account, 0),
         entry(letter('l'), Action::OpenLesson, "key-lab-lesson", account, 1),

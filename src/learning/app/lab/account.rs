@@ -6,9 +6,9 @@ use podlab_session::Session;
 
 use super::chart::Chart;
 use super::pane::{LabBlock, Offer, Pane};
-use super::report::{Report, Sentence};
+use super::report::Report;
 use super::state::Lab;
-use super::words;
+use super::{programme, words};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
 use crate::state::active_session::ActiveSession;
@@ -31,6 +31,13 @@ pub fn report(context: &Context<'_>) -> Option<Report> {
 #[must_use]
 pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
     let lab = &active.view.lab;
+    if let Some(programme) = programme::shown(active) {
+        return programme::pane(context, active, programme);
+    }
+    if let Some(pane) = lab.repairs.pane(context, lab.follower.trouble()) {
+        return pane;
+    }
+
     let plan = lab.plan().filter(|_| !is_secret(&active.session));
     let title = plan.map_or_else(
         || context.text("lab-what-happened"),
@@ -51,25 +58,10 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
 }
 
 fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<LabBlock> {
-    let (lab, session) = (&active.view.lab, &active.session);
-    let viewed = report.moment_at(session.now()).filter(|_| session.is_in_the_past());
-    let moments = report.moments.into_iter().enumerate().map(|(index, moment)| LabBlock::Moment {
-        index: Some(index),
-        clock: moment.clock(),
-        sentences: moment.sentences,
-        is_chosen: viewed == Some(index),
-    });
-    let wait = report.wait.map(|wait| LabBlock::Moment {
-        index: None,
-        clock: context.text("lab-now"),
-        sentences: vec![Sentence::new(wait, Meaning::Busy)],
-        is_chosen: false,
-    });
+    let lab = &active.view.lab;
+    let mut blocks = Vec::from_iter(lab.repairs.remark(context, lab.follower.trouble()));
+    blocks.extend(LabBlock::of_report(context, &active.session, report, 0));
 
-    let mut blocks: Vec<LabBlock> = moments.chain(wait).collect();
-    if !report.result.is_empty() {
-        blocks.push(LabBlock::Paragraph { sentences: report.result });
-    }
     if let Some((plan, comparison)) = lab.plan().zip(comparison(lab)) {
         blocks.extend(chart(context, lab, plan, comparison));
     }
@@ -134,6 +126,10 @@ pub fn on_enter(active: &ActiveSession) -> Option<OnEnter> {
     let lab = &active.view.lab;
     match lab.follower.trouble() {
         _ if active.session.is_in_the_past() => Some(OnEnter::ReturnToPresent),
+        _ if let Some(shown) = programme::shown(active) => {
+            (!shown.is_over()).then_some(OnEnter::Skip)
+        }
+        _ if lab.repairs.is_under_way() => None,
         Some(trouble) if !is_secret(&active.session) && !active.session.lesson().is_behind() => {
             let can_apply = lab.chosen_protection().is_some_and(|it| it.masters.is_none());
             if trouble.watch.has_ended() {

@@ -11,6 +11,7 @@ use podlab_session::{Cluster, Fault, Session};
 
 use super::account::is_secret;
 use super::pane::{LabBlock, Offer, Pane, RowLook};
+use super::repairs::{self, NextFailure};
 use super::report::Sentence;
 use super::words;
 use crate::context::Context;
@@ -83,6 +84,7 @@ enum RowKey {
 /// What enter has asked for.
 pub enum Choice {
     Break(Box<Plan>),
+    RepairAndBreak(NextFailure),
     Undo(Arc<Plan>),
     ShowAccount,
     OpenLab,
@@ -164,8 +166,16 @@ impl List {
             Row::Failure(failure) => {
                 // A plan remembers what it has to restore, so it is made from this very instant.
                 self.plans.take();
+                let next = |target| NextFailure { name: failure.name.clone(), target };
                 match self.plans_of(failure, context.cluster()?) {
+                    Ok(plans) if repairs_first(context) => Choice::RepairAndBreak(next(
+                        self.turned(&plans).target.as_ref().map(words::target),
+                    )),
                     Ok(plans) => Choice::Break(Box::new(self.turned(&plans).clone())),
+                    // The lab has all that any failure needs, once it is repaired.
+                    Err(_) if repairs_first(context) && is_lab(context) => Choice::RepairAndBreak(
+                        next(self.plans.borrow().object.as_ref().map(words::target)),
+                    ),
                     Err(_) => can_open_lab(context).then_some(Choice::OpenLab)?,
                 }
             }
@@ -174,10 +184,20 @@ impl List {
         })
     }
 
+    /// The chosen failure, on top of whatever is broken.
+    pub fn combine(&mut self, context: &Context<'_>) -> Option<Choice> {
+        let rows = self.rows(context);
+        let Row::Failure(failure) = rows[self.cursor(context, &rows)?] else { return None };
+
+        self.plans.take();
+        let plans =
+            self.plans_of(failure, context.cluster()?).ok().filter(|_| repairs_first(context))?;
+        Some(Choice::Break(Box::new(self.turned(&plans).clone())))
+    }
+
     /// Users of vim press `esc x` and enter out of habit. Outside the lab, that must break nothing.
     fn cursor(&self, context: &Context<'_>, rows: &[Row<'_>]) -> Option<usize> {
-        let is_lab = context.session().is_some_and(|it| it.scenario().name() == catalog::LAB);
-        let is_meant = is_lab || !self.words.is_empty() || self.around.is_some();
+        let is_meant = is_lab(context) || !self.words.is_empty() || self.around.is_some();
         rows.iter().position(|row| match (&self.chosen, row) {
             (Some(chosen), _) => row.key() == *chosen,
             (None, Row::Account) => false,
@@ -377,8 +397,21 @@ impl List {
         failure: &Failure,
         pane: &mut Pane,
     ) -> Option<String> {
+        let broken = context.active?.view.lab.follower.broken();
+        let repair =
+            repairs::titles(context, broken).filter(|_| repairs_first(context)).map(|titles| {
+                LabBlock::Remark {
+                    text: context.sentence("lab-repairs-first", &[("titles", &titles)]),
+                }
+            });
+
         let plans = match self.plans_of(failure, context.cluster()?) {
             Ok(plans) => plans,
+            Err(_) if repairs_first(context) && is_lab(context) => {
+                pane.details.extend(repair);
+                pane.offers.push(Offer::enter("key-lab-cause"));
+                return None;
+            }
             Err(need) => {
                 let mut sentences =
                     vec![Sentence::new(words::needs(context.locale, need), Meaning::Warning)];
@@ -393,8 +426,13 @@ impl List {
 
         let plan = self.turned(&plans);
         let say = plan.fill(context.locale.read(&failure.say));
-        pane.details = vec![LabBlock::say(say, Meaning::Text), LabBlock::commands(&plan.causes())];
+        pane.details.extend(repair);
+        pane.details
+            .extend([LabBlock::say(say, Meaning::Text), LabBlock::commands(&plan.causes())]);
         pane.offers.push(Offer::enter("key-lab-cause"));
+        if repairs_first(context) {
+            pane.offers.push(Offer { key: Key::Cycle, name: "tab", hint: "key-lab-combine" });
+        }
 
         let target = plan.target.as_ref()?;
         pane.marked.push(target.clone());
@@ -487,6 +525,14 @@ fn is_in_an_undo(repair: &Fault, active: &ActiveSession) -> bool {
         .broken()
         .iter()
         .any(|plan| plan.commands(&plan.failure.undo).contains(&line))
+}
+
+fn repairs_first(context: &Context<'_>) -> bool {
+    context.active.is_some_and(|it| repairs::are_due(&it.view.lab.follower, &it.session))
+}
+
+fn is_lab(context: &Context<'_>) -> bool {
+    context.session().is_some_and(|it| it.scenario().name() == catalog::LAB)
 }
 
 fn can_open_lab(context: &Context<'_>) -> bool {

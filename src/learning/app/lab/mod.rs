@@ -3,16 +3,22 @@
 //! | module | its job |
 //! |---|---|
 //! | [`words`] [`report`] [`chart`] | an account and a comparison in sentences and bars |
+//! | [`overview`] [`results`] | an experiment in words: its cluster, and what each entry has cost |
 //! | [`state`] | follows the open session, skips ahead, and starts the lab's scripts |
+//! | `repairs` | repairs what is broken before the next failure |
 //! | [`pane`] | the blocks that the terminal and the page draw in the place of the story |
-//! | [`list`] [`account`] | the two panes: what can be broken, and what has happened |
+//! | [`list`] [`account`] [`programme`] | the panes: what can be broken, what has happened, and the course of an experiment |
 //! | [`plain`] | the account as lines that are printed once |
 
 pub mod account;
 pub mod chart;
 pub mod list;
+pub mod overview;
 pub mod pane;
 pub mod plain;
+pub mod programme;
+mod repairs;
 pub mod report;
+pub mod results;
 pub mod state;
 pub mod words;

@@ -4,9 +4,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_model::ObjectKey;
+use podlab_session::Session;
 
 use super::chart::Bar;
-use super::report::Sentence;
+use super::report::{Report, Sentence};
 use crate::context::Context;
 use crate::symbols::Meaning;
 use crate::web::command::{Button, Command, Key};
@@ -45,6 +46,10 @@ pub enum LabBlock {
     Paragraph {
         sentences: Vec<Sentence>,
     },
+    /// A line above an account, about what was before it.
+    Remark {
+        text: String,
+    },
     Commands {
         lines: Vec<String>,
     },
@@ -72,6 +77,10 @@ pub enum RowLook {
     Failure,
     Repair,
     Account,
+    /// An entry of an experiment that is still to come.
+    Coming,
+    /// One that has an account. That follows its row if it is chosen.
+    Begun,
 }
 
 /// Something that a key or a button does in the pane.
@@ -93,6 +102,35 @@ impl Offer {
 impl LabBlock {
     pub(super) fn say(text: String, meaning: Meaning) -> Self {
         Self::Paragraph { sentences: vec![Sentence::new(text, meaning)] }
+    }
+
+    /// An account. Its moments are numbered from `first_index`.
+    pub(super) fn of_report(
+        context: &Context<'_>,
+        session: &Session,
+        report: Report,
+        first_index: usize,
+    ) -> Vec<Self> {
+        let viewed = report.moment_at(session.now()).filter(|_| session.is_in_the_past());
+        let moments = report.moments.into_iter().enumerate().map(|(index, moment)| Self::Moment {
+            index: Some(first_index + index),
+            clock: moment.clock(),
+            sentences: moment.sentences,
+            is_chosen: viewed == Some(index),
+        });
+        let wait = report.wait.map(|wait| Self::Moment {
+            index: None,
+            clock: context.text("lab-now"),
+            sentences: vec![Sentence::new(wait, Meaning::Busy)],
+            is_chosen: false,
+        });
+
+        let earlier = report.earlier.map(|text| Self::Remark { text });
+        let result =
+            (!report.result.is_empty()).then_some(Self::Paragraph { sentences: report.result });
+        let verdicts =
+            (!report.verdicts.is_empty()).then_some(Self::Paragraph { sentences: report.verdicts });
+        earlier.into_iter().chain(moments).chain(wait).chain(result).chain(verdicts).collect()
     }
 
     pub(super) fn commands(commands: &[String]) -> Self {

@@ -1,11 +1,13 @@
 //! The account in the plain mode, where each sentence is printed once, when it is new.
 
 use podlab_engine::SortedSet;
+use podlab_lab::Programme;
 use podlab_scenario::catalog;
 
-use super::account;
 use super::chart::Chart;
+use super::report::Report;
 use super::state::is_of_interest;
+use super::{account, results};
 use crate::context::Context;
 use crate::plain::block::Block;
 
@@ -16,6 +18,8 @@ pub struct PrintedAccount {
     lines: SortedSet<String>,
     has_result: bool,
     has_chart: bool,
+    /// In an experiment: what has been printed of each entry.
+    entries: SortedSet<(usize, String)>,
 }
 
 impl PrintedAccount {
@@ -27,24 +31,28 @@ impl PrintedAccount {
             return vec![Block::Text(context.text("lab-plain-intro"))];
         }
 
+        if let Some(programme) = &active.view.lab.programme {
+            let news = self.news_of_programme(context, programme);
+            if !news.is_empty() {
+                return news;
+            }
+        }
+
         // Scripts read what the other sandboxes print, so there it takes a failure by its name.
         let trouble = active.view.lab.follower.trouble().filter(|it| is_lab || it.is_learners);
         let Some(trouble) = trouble.filter(|it| is_of_interest(it, &active.session)) else {
             return Vec::new();
         };
         if self.trouble != trouble.number {
-            *self = Self { trouble: trouble.number, has_greeted: true, ..Self::default() };
+            let entries = std::mem::take(&mut self.entries);
+            *self = Self { trouble: trouble.number, has_greeted: true, entries, ..Self::default() };
         }
 
         let report = account::report(context);
         let mut lines = Vec::from_iter(
             trouble.watch.refusal().map(|it| context.sentence("lab-refused", &[("error", it)])),
         );
-        for moment in report.iter().flat_map(|report| &report.moments) {
-            lines.extend(
-                moment.sentences.iter().map(|it| format!("{} {}", moment.clock(), it.text)),
-            );
-        }
+        lines.extend(report.iter().flat_map(moment_lines));
         if let Some(wait) = report.as_ref().and_then(|report| report.wait.as_ref()) {
             lines.extend([wait.clone(), context.text("lab-plain-wait")]);
         }
@@ -56,6 +64,41 @@ impl PrintedAccount {
             blocks.extend(report.result.into_iter().map(|sentence| Block::Text(sentence.text)));
             blocks.extend(self.cure_and_chart(context, &active.view.lab));
         }
+        blocks
+    }
+
+    fn news_of_programme(&mut self, context: &Context<'_>, programme: &Programme) -> Vec<Block> {
+        let locale = context.locale;
+        let mut blocks = Vec::new();
+        for (index, item) in programme.items.iter().enumerate() {
+            let title =
+                format!("{} {}", results::clock(item), results::title(locale, programme, item));
+            if !item.has_begun() {
+                let next = context.sentence("experiment-plain-next", &[("title", &title)]);
+                blocks.extend(
+                    self.entries.insert((index, next.clone())).then_some(Block::Text(next)),
+                );
+                return blocks;
+            }
+
+            let report = results::report(locale, programme, item);
+            let result = report
+                .result
+                .iter()
+                .chain(&report.verdicts)
+                .filter(|_| item.is_over())
+                .map(|it| it.text.clone());
+            let mut lines = Vec::from_iter(moment_lines(&report).chain(result));
+            lines.retain(|line| self.entries.insert((index, line.clone())));
+
+            // Accounts may overlap, so each part says which one it belongs to.
+            blocks.extend((!lines.is_empty()).then_some(Block::Heading(title)));
+            blocks.extend(lines.into_iter().map(Block::Text));
+        }
+
+        let end = results::conclusion(locale, programme).filter(|_| programme.is_over());
+        let end = end.filter(|it| self.entries.insert((programme.items.len(), it.text.clone())));
+        blocks.extend(end.map(|it| Block::Text(it.text)));
         blocks
     }
 
@@ -79,4 +122,12 @@ impl PrintedAccount {
         }
         blocks
     }
+}
+
+/// What was broken before, and then each sentence with its time.
+fn moment_lines(report: &Report) -> impl Iterator<Item = String> {
+    let sentences = report.moments.iter().flat_map(|moment| {
+        moment.sentences.iter().map(move |it| format!("{} {}", moment.clock(), it.text))
+    });
+    report.earlier.clone().into_iter().chain(sentences)
 }

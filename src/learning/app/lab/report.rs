@@ -10,12 +10,17 @@ use super::words::{count, time};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
 
+#[derive(Default)]
 pub struct Report {
+    /// What was broken before, which is in no moment and no cost.
+    pub earlier: Option<String>,
     pub moments: Vec<Moment>,
     /// What is being waited for.
     pub wait: Option<String>,
     /// What it has cost, and how it has ended.
     pub result: Vec<Sentence>,
+    /// In an experiment: one for each expectation.
+    pub verdicts: Vec<Sentence>,
 }
 
 pub struct Moment {
@@ -93,10 +98,14 @@ impl Report {
         }
 
         let cost = plan.map_or(Cost::Requests, |plan| plan.failure.cost);
+        let earlier = account.earlier().map(|finding| locale.finding(finding));
         Self {
+            earlier: earlier
+                .map(|finding| locale.sentence("lab-earlier", &[("finding", &finding)])),
             moments,
             wait: account.wait().map(|wait| locale.finding(&wait)),
             result: [costs(locale, cost, account), ending(locale, cost, account)].concat(),
+            verdicts: Vec::new(),
         }
     }
 }
@@ -109,7 +118,8 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
     let lasting = |span| ("time", time(locale, span).into());
 
     if outcome.requests_lost > 0 {
-        let id = if outcome.recovered_after.is_some() { "lab-lost" } else { "lab-lost-so-far" };
+        let is_final = account.ending().is_some() && !outcome.is_losing;
+        let id = if is_final { "lab-lost" } else { "lab-lost-so-far" };
         let counts = [
             ("lost", count(outcome.requests_lost).into()),
             ("sent", count(outcome.requests_sent).into()),
@@ -123,7 +133,10 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         return sentences;
     }
 
-    if outcome.requests_lost == 0 && outcome.requests_sent > 0 {
+    if outcome.anyway.requests_lost > 0 {
+        let lost = ("lost", count(outcome.anyway.requests_lost).into());
+        say("lab-lost-anyway", &[lost], Meaning::Muted);
+    } else if outcome.requests_lost == 0 && outcome.requests_sent > 0 {
         say("lab-lost-none", &[], Meaning::Good);
     }
     if let Some(workload) =
@@ -166,8 +179,15 @@ fn ending(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         Some(Ending::Recovered { .. }) if outcome.has_check_failed && !outcome.was_treated => {
             vec![plain("lab-check-failed", Meaning::Bad)]
         }
-        Some(Ending::Recovered { after }) if after.as_secs() == 0 && outcome.requests_lost > 0 => {
+        Some(Ending::Recovered { after })
+            if after.as_secs() == 0 && (outcome.requests_lost > 0 || outcome.has_check_failed) =>
+        {
             Vec::new()
+        }
+        Some(Ending::Recovered { after })
+            if after.as_secs() == 0 && account.earlier().is_some() =>
+        {
+            vec![plain("lab-no-further-harm", Meaning::Text)]
         }
         Some(Ending::Recovered { after }) if after.as_secs() == 0 => {
             vec![plain("lab-unharmed", Meaning::Good)]

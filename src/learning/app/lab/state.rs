@@ -4,16 +4,21 @@ use std::sync::Arc;
 
 use podlab_classroom::failures::Deed;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Account, Follower, Trouble};
+use podlab_lab::{Account, Follower, Programme, Trouble};
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Change, Failure, Plan, Protection, Script, Starter};
 use podlab_scenario::waiver;
 use podlab_session::{Session, teacher};
 
+pub use super::repairs::NextFailure;
+use super::repairs::{Repairs, Step};
 use super::words;
 use crate::locale::{Locale, LocaleExt};
 
 /// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
 const SIGNALS_PER_FRAME: u64 = 2_000;
+/// A skip goes on in steps of this length while no account asks for shorter ones.
+const SKIP_STEP: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Default)]
 pub struct Lab {
@@ -21,6 +26,13 @@ pub struct Lab {
     pub shown: Option<Shown>,
     /// The protection whose change is shown.
     pub protection: Option<usize>,
+    /// Only in an experiment, where it takes the place of the story.
+    pub programme: Option<Programme>,
+    /// The entry of the programme whose account is shown; the latest when `None`.
+    pub chosen_entry: Option<usize>,
+    /// Whether the account of a failure that the learner has caused covers the programme.
+    pub shows_own_failure: bool,
+    pub(super) repairs: Repairs,
     /// The number of the last trouble whose account has opened by itself.
     announced: u64,
     skip: Option<Skip>,
@@ -35,7 +47,11 @@ pub enum Shown {
 
 #[derive(Clone, Copy)]
 enum Skip {
+    /// Until the cluster is repaired, and the next failure has been started.
+    Repairs,
     Preparation,
+    /// Until the programme is longer than this.
+    InProgramme(usize),
     /// Until the account has more sentences than this.
     ToNews(usize),
     /// A moment is told whole once its second is over.
@@ -43,7 +59,11 @@ enum Skip {
 }
 
 pub enum LabCommand {
+    /// Causes a failure in the cluster as it is.
     Break(Box<Plan>),
+    RepairAndBreak(NextFailure),
+    /// Unfolds the account of this entry of the programme.
+    ChooseEntry(usize),
     Undo(Arc<Plan>),
     Skip,
     /// Ends the look at a moment, which has paused time.
@@ -62,6 +82,15 @@ impl Lab {
             lab.announced = lab.follower.trouble().map_or(0, |trouble| trouble.number);
         }
         lab
+    }
+
+    /// To be called whenever the session has changed.
+    pub fn follow(&mut self, session: &Session) {
+        self.follower.follow(session);
+        if is_stepless(session.scenario()) {
+            let new = || Programme::of(session.present_lesson());
+            self.programme.get_or_insert_with(new).follow(session);
+        }
     }
 
     #[must_use]
@@ -92,6 +121,7 @@ impl Lab {
         if is_due {
             self.announced = trouble.number;
             self.protection = None;
+            self.shows_own_failure = true;
         }
         is_due
     }
@@ -99,15 +129,25 @@ impl Lab {
     pub fn execute(&mut self, session: &mut Session, command: LabCommand) {
         match command {
             LabCommand::Break(plan) => {
-                session.look_at_present();
-                self.follower.expect_failure(session);
-                self.start(session, Script::to_break(&plan));
-                self.skip = Some(Skip::Preparation);
+                self.repairs = Repairs::default();
+                self.cause(session, &plan);
             }
+            LabCommand::RepairAndBreak(next) => {
+                session.look_at_present();
+                self.repairs = Repairs::before(next, &self.follower, session.present());
+                self.shows_own_failure = true;
+                self.skip = Some(Skip::Repairs);
+            }
+            LabCommand::ChooseEntry(index) => self.chosen_entry = Some(index),
             LabCommand::Undo(plan) => self.start(session, self.follower.to_undo(&plan, &[])),
             LabCommand::Skip => {
                 session.look_at_present();
-                self.skip = Some(Skip::ToNews(self.follower.account().map_or(0, Account::length)));
+                self.chosen_entry = None;
+                self.skip =
+                    Some(match self.programme.as_ref().filter(|_| !self.shows_own_failure) {
+                        Some(programme) => Skip::InProgramme(programme.length()),
+                        None => Skip::ToNews(self.follower.account().map_or(0, Account::length)),
+                    });
             }
             LabCommand::ShowProtection(index) => {
                 self.protection = Some(index).filter(|it| Some(*it) != self.protection)
@@ -121,8 +161,18 @@ impl Lab {
                 session.look_at_present();
                 session.pace_mut().resume();
             }
-            LabCommand::ShowAccount => {}
+            LabCommand::ShowAccount => {
+                self.shows_own_failure = self.follower.trouble().is_some_and(|it| it.is_learners);
+            }
         }
+    }
+
+    fn cause(&mut self, session: &mut Session, plan: &Plan) {
+        session.look_at_present();
+        self.follower.expect_failure(session);
+        self.start(session, Script::to_break(plan));
+        self.shows_own_failure = true;
+        self.skip = Some(Skip::Preparation);
     }
 
     /// Does what the teacher of a class has sent, and returns what to tell the learner.
@@ -188,7 +238,7 @@ impl Lab {
                 .interval()
                 .map_or(left, |it| (it.as_micros() * 1_000 / speed).max(1).min(left));
             has_happened |= session.tick(slice);
-            self.follower.follow(session);
+            self.follow(session);
             left -= slice;
             if left == 0 {
                 return has_happened;
@@ -222,27 +272,57 @@ impl Lab {
 
         let last_signal = session.cluster().steps() + SIGNALS_PER_FRAME;
         while session.cluster().steps() < last_signal {
-            let account = self.follower.account();
+            if matches!(self.skip, Some(Skip::Repairs)) {
+                self.go_on_repairing(session);
+            }
+
+            let (account, programme) = (self.follower.account(), self.programme.as_ref());
+            let end_of_moment = Some(Skip::Until(session.present() + SimDuration::from_secs(1)));
             self.skip = match self.skip {
                 _ if session.is_in_the_past() => None,
                 Some(Skip::Preparation) if account.is_some() => None,
                 Some(Skip::Until(at)) if session.present() >= at => None,
                 Some(Skip::ToNews(known)) if account.is_some_and(|it| it.length() > known) => {
-                    Some(Skip::Until(session.present() + SimDuration::from_secs(1)))
+                    end_of_moment
+                }
+                Some(Skip::InProgramme(_)) if programme.is_none_or(Programme::is_over) => None,
+                Some(Skip::InProgramme(known))
+                    if programme.is_some_and(|it| it.length() > known) =>
+                {
+                    end_of_moment
                 }
                 skip => skip,
             };
 
-            let Some(interval) = self.skip.and(self.follower.interval()) else {
-                return self.skip = None;
+            let interval = match self.skip {
+                None => None,
+                Some(Skip::Preparation | Skip::ToNews(_)) => self.follower.interval(),
+                Some(Skip::Until(_)) if programme.is_none() => self.follower.interval(),
+                Some(_) => self.follower.interval().or(Some(SKIP_STEP)),
             };
+            let Some(interval) = interval else { return self.skip = None };
             session.run_for(interval);
-            self.follower.follow(session);
+            self.follow(session);
+        }
+    }
+
+    fn go_on_repairing(&mut self, session: &mut Session) {
+        if session.is_in_the_past() {
+            return self.repairs = Repairs::default();
+        }
+
+        match self.repairs.step(&self.follower, session) {
+            Step::Wait => {}
+            Step::Run(script) => self.start(session, script),
+            Step::Break(plan) => self.cause(session, &plan),
+            Step::GiveUp => self.skip = None,
         }
     }
 }
 
 pub(super) fn is_of_interest(trouble: &Trouble, session: &Session) -> bool {
     let is_disturbance = trouble.watch.account().is_some_and(Account::is_disturbance);
-    trouble.is_learners || session.lesson().is_sandbox() && is_disturbance
+    // The programme of an experiment tells of its own failures.
+    let is_free = session.lesson().is_sandbox() && !is_stepless(session.scenario());
+    trouble.is_learners || is_free && is_disturbance
 }

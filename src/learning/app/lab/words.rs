@@ -1,6 +1,8 @@
 //! The small words of the lab: times, counts, groups and needs.
 
 use podlab_engine::SimDuration;
+pub use podlab_lab::whole_seconds;
+use podlab_model::ObjectKey;
 use podlab_scenario::failure::{Failure, Group, Need};
 
 use crate::locale::{Locale, LocaleExt};
@@ -11,11 +13,6 @@ pub fn time(locale: &Locale, span: SimDuration) -> String {
     let seconds = whole_seconds(span);
     let values = [("minutes", (seconds / 60).into()), ("seconds", (seconds % 60).into())];
     locale.with(if seconds < 60 { "lab-seconds" } else { "lab-minutes" }, &values)
-}
-
-#[must_use]
-pub fn whole_seconds(span: SimDuration) -> u64 {
-    (span.as_millis() + 500) / 1_000
 }
 
 /// `7,049`
@@ -43,6 +40,15 @@ pub fn group(locale: &Locale, group: Group) -> String {
         Group::Nodes => "lab-group-nodes",
         Group::Network => "lab-group-network",
     })
+}
+
+/// As `podlab break` and `target` take it: `deployment/web`, or `shop/deployment/web`.
+#[must_use]
+pub fn target(key: &ObjectKey) -> String {
+    match &*key.namespace {
+        "" | "default" => key.to_string(),
+        namespace => format!("{namespace}/{key}"),
+    }
 }
 
 /// "This failure needs …"

@@ -17,7 +17,7 @@ use crate::guidance::assessment;
 const EXAMINED_MAX: usize = 100;
 
 /// By default nothing is intended.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Default)]
 pub struct Intended<'a> {
     reasons: &'a [String],
     solved_at: SimTime,

@@ -58,9 +58,8 @@ impl Reader<'_> {
         if let Some(Fault::NodeDown { node }) = self.cluster.trace().detail(id) {
             for pod in self.objects.pods().filter(|pod| pod.node_name() == node && pod.is_active())
             {
-                let workload = workload_of(pod);
-                let fact = Fact::StoppedUnnoticed { name: Arc::clone(&workload.name) };
-                self.chronicle.tell_of(&workload, cause.at, fact);
+                let fact = Fact::StoppedUnnoticed { name: workload_of(pod).name };
+                self.chronicle.tell_of(pod, cause.at, fact);
                 if pod.metadata.label("k8s-app") == Some("kube-dns") {
                     self.chronicle.tell(cause.at, Fact::NameServerStopped {});
                 }
@@ -74,7 +73,7 @@ impl Reader<'_> {
             let workload = workload_of(pod);
             let detail = self.cluster.trace().detail::<CauseDetail>(id);
             if let Some(fact) = self.fact(cause, detail, &key, pod) {
-                self.chronicle.tell_of(&workload, cause.at, fact);
+                self.chronicle.tell_of(pod, cause.at, fact);
             }
 
             if let Some(CauseDetail::ContainerStopping { grace_seconds, .. }) = detail
@@ -87,6 +86,7 @@ impl Reader<'_> {
                     node: pod.node_name().into(),
                     since: cause.at,
                     grace_seconds: *grace_seconds,
+                    is_foreign: false,
                 });
             }
         }

@@ -5,8 +5,10 @@ use std::mem::{Discriminant, discriminant};
 use podlab_cluster::is_system_namespace;
 use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_explain::diagnosis::Message;
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_scenario::failure::workload_of;
 
+use super::coincidences::{Coincidences, TOLERANCE};
 use crate::fact::Fact;
 
 /// A learner may go on typing commands for hours. The oldest facts are then forgotten.
@@ -34,23 +36,45 @@ pub enum Tone {
     Relief,
 }
 
+/// A fact, when it happened, and to which workload if it is about one of its Pods.
 #[derive(Clone, Debug)]
-struct Entry {
-    at: SimTime,
-    fact: Fact,
+pub(super) struct Observation {
+    pub(super) at: SimTime,
+    pub(super) fact: Fact,
+    workload: Option<ObjectKey>,
+}
+
+impl Observation {
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        self.workload == other.workload && self.fact.is_like(&other.fact)
+    }
+
+    pub(super) fn coincides_with(&self, other: &Self) -> bool {
+        self.at.max(other.at).since(self.at.min(other.at)) <= TOLERANCE && self.is_like(other)
+    }
+
+    pub(super) fn workload_name(&self) -> Option<&str> {
+        match &self.fact {
+            Fact::NotCreated { name, .. } => Some(name),
+            _ => self.workload.as_ref().map(|key| &*key.name),
+        }
+    }
 }
 
 /// Each kind of fact is told once, and only one workload is told about. Otherwise a rollout of ten
 /// Pods would have fifty moments.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Chronicle {
     pub(super) began_at: SimTime,
     pub(super) focus: Option<ObjectKey>,
     /// Things keep happening to what was unwell before, so only a new Pod makes it the focus.
     restless: SortedSet<ObjectKey>,
     /// Oldest first.
-    entries: Vec<Entry>,
+    entries: Vec<Observation>,
     told: Vec<Discriminant<Fact>>,
+    pub(super) coincidences: Coincidences,
+    /// A log chooses nothing, and keeps every fact about every workload.
+    is_log: bool,
 }
 
 impl Chronicle {
@@ -59,20 +83,76 @@ impl Chronicle {
         focus: Option<ObjectKey>,
         restless: SortedSet<ObjectKey>,
     ) -> Self {
-        Self { began_at, focus, restless, entries: Vec::new(), told: Vec::new() }
+        Self { began_at, focus, restless, ..Self::default() }
+    }
+
+    pub(super) fn log() -> Self {
+        Self { is_log: true, ..Self::default() }
+    }
+
+    pub(super) fn into_log(self) -> Vec<Observation> {
+        self.entries
     }
 
     pub(super) fn tell(&mut self, at: SimTime, fact: Fact) {
-        if at < self.began_at || self.has_told(&fact) {
+        self.consider(Observation { at, fact, workload: None });
+    }
+
+    /// Tells a fact about a Pod, if that belongs to the focus.
+    pub(super) fn tell_of(&mut self, pod: &Pod, at: SimTime, fact: Fact) {
+        let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+        if !(fact.is_symptom() && self.coincidences.troubled_pods.contains(&key)) {
+            self.consider(Observation { at, fact, workload: Some(workload_of(pod)) });
+        }
+    }
+
+    fn consider(&mut self, observation: Observation) {
+        if self.is_log {
+            return self.entries.push(observation);
+        }
+        if self.coincidences.explain(&observation) {
             return;
         }
 
-        self.told.push(discriminant(&fact));
-        let place = self.entries.partition_point(|earlier| earlier.at <= at);
-        self.entries.insert(place, Entry { at, fact });
+        if let (Some(workload), Fact::Created { .. }) = (&observation.workload, &observation.fact) {
+            self.restless.remove(workload);
+        }
+        if observation.at >= self.began_at
+            && observation.workload.as_ref().is_none_or(|workload| self.follows(workload))
+        {
+            self.insert(observation);
+        }
+    }
+
+    fn insert(&mut self, observation: Observation) {
+        if observation.at < self.began_at || self.has_told(&observation.fact) {
+            return;
+        }
+
+        self.told.push(discriminant(&observation.fact));
+        let place = self.entries.partition_point(|earlier| earlier.at <= observation.at);
+        self.entries.insert(place, observation);
         if self.entries.len() > FACTS_MAX {
             self.entries.remove(0);
         }
+    }
+
+    /// Notes what the control has seen. If it has been told already, because it happened a moment
+    /// earlier in the cluster with the failure, it is taken back.
+    pub(super) fn note_control(&mut self, seen: Observation) {
+        let is_twin = |entry: &Observation| !entry.fact.is_action() && entry.coincides_with(&seen);
+        match self.entries.iter().rposition(is_twin) {
+            Some(index) => {
+                self.entries.remove(index);
+                self.told.retain(|kind| *kind != discriminant(&seen.fact));
+            }
+            None => self.coincidences.add(seen),
+        }
+    }
+
+    /// Whether the control has had this action too.
+    pub(super) fn is_coincidence(&mut self, at: SimTime, fact: &Fact) -> bool {
+        self.coincidences.explain(&Observation { at, fact: fact.clone(), workload: None })
     }
 
     /// Whether a fact of this kind has been told, with any values.
@@ -90,22 +170,13 @@ impl Chronicle {
         {
             self.focus = Some(workload.clone());
         }
-        self.focus.as_ref() == Some(workload)
-    }
-
-    pub(super) fn tell_of(&mut self, workload: &ObjectKey, at: SimTime, fact: Fact) {
-        if matches!(fact, Fact::Created { .. }) {
-            self.restless.remove(workload);
-        }
-        if at >= self.began_at && self.follows(workload) {
-            self.tell(at, fact);
-        }
+        self.is_log || self.focus.as_ref() == Some(workload)
     }
 
     /// Somebody has acted, so whatever follows is news again.
     pub(super) fn tell_action(&mut self, at: SimTime, fact: Fact) {
         self.told.clear();
-        self.tell(at, fact);
+        self.insert(Observation { at, fact, workload: None });
     }
 
     /// Takes back the last fact of this kind, because it has not lasted.
@@ -130,7 +201,7 @@ impl Chronicle {
 
     pub(super) fn moments(&self) -> Vec<Moment> {
         let mut moments: Vec<Moment> = Vec::new();
-        for Entry { at, fact } in &self.entries {
+        for Observation { at, fact, .. } in &self.entries {
             let after = SimDuration::from_secs(at.since(self.began_at).as_secs());
             let sentence = Sentence { tone: tone_of(fact), message: fact.clone().into() };
             match moments.last_mut().filter(|last| last.after == after) {

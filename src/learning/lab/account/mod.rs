@@ -2,31 +2,38 @@
 //!
 //! Each source has a file, and tells the `chronicle` what it has seen: `writes` reads the store,
 //! `causes` the trace, `stops` the machines, `control_plane` the masters and `visitors` the loads.
+//!
+//! If something else is broken, a `control` runs beside the cluster: the same, but without the
+//! failure. What happens in both are `coincidences`, and what is lost in both is no cost.
 
 mod causes;
 mod chronicle;
+mod coincidences;
+mod control;
 mod control_plane;
 mod objects;
+mod sources;
 mod stops;
 mod visitors;
 mod writes;
 
-use podlab_cluster::Cluster;
+use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::{SimDuration, SimTime, SortedSet};
-use podlab_explain::diagnosis::{Health, Message, Subject, diagnose, stand_in_images};
-use podlab_model::core::Event;
+use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Plan, workload_of};
 
 pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
+pub use control::is_troubled;
+pub(crate) use objects::is_rolled_out;
 pub use stops::Stop;
 
 use crate::fact::Fact;
+use crate::twin::Twin;
 use chronicle::Chronicle;
-use control_plane::ControlPlane;
-use objects::Objects;
-use stops::Stops;
+use control::Control;
+use sources::{Sources, in_order_of_cause};
 use visitors::Visitors;
 
 /// All has to be well for this long, unless the failure says otherwise.
@@ -40,30 +47,30 @@ const SILENCE: SimDuration = SimDuration::from_secs(45);
 /// What *why* calls on its way gets this long after the last news. Source: the default of a
 /// Deployment's `progressDeadlineSeconds`.
 const PROGRESS_MAX: SimDuration = SimDuration::from_secs(600);
-/// A little more than the six minutes after which a disk is detached by force.
-const DETACH_TIME: SimDuration = SimDuration::from_secs(400);
 /// No wait is sat through for longer.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(2 * 3_600);
 const DIAGNOSIS_INTERVAL: SimDuration = SimDuration::from_secs(10);
 
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Account {
     chronicle: Chronicle,
-    objects: Objects,
-    stops: Stops,
-    control_plane: ControlPlane,
+    sources: Sources,
+    control: Option<Box<Control>>,
+    /// What was broken before.
+    earlier: Option<Message>,
     visitors: Visitors,
     /// A Service can be broken although it has endpoints, so *why* is asked about this one.
     service: Option<ObjectKey>,
     calm: SimDuration,
-    causes_seen: usize,
+    /// When the failure began, or was last treated.
+    pub(crate) acted_at: SimTime,
     observed_at: SimTime,
     diagnosed_at: SimTime,
-    attach_failed_at: Option<SimTime>,
     /// `None` while an object or a component is unwell.
     well_since: Option<SimTime>,
     outage: SimDuration,
     read_only: SimDuration,
+    anyway: Anyway,
     has_check_failed: bool,
     was_treated: bool,
     stand_ins: SortedSet<String>,
@@ -92,8 +99,11 @@ pub struct Outcome {
     pub watched: SimDuration,
     pub requests_sent: u64,
     pub requests_lost: u64,
-    /// Whether requests were being lost before the failure too.
+    /// Whether `requests_lost` includes some that were being lost before the failure too.
     pub was_losing: bool,
+    /// Whether the failure still costs requests.
+    pub is_losing: bool,
+    pub anyway: Anyway,
     pub recovered_after: Option<SimDuration>,
     /// Whether it might still have recovered when podlab stopped waiting.
     pub is_open: bool,
@@ -108,30 +118,53 @@ pub struct Outcome {
     pub was_treated: bool,
 }
 
+/// The harm that was done meanwhile by something else. It is not in the failure's cost, and may hide
+/// a part of that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Anyway {
+    pub requests_lost: u64,
+    pub outage: SimDuration,
+    pub read_only: SimDuration,
+}
+
 impl Account {
-    /// `before` is the cluster shortly before `at`, when the failure began.
-    pub(crate) fn begin(before: &Cluster, at: SimTime, plan: Option<&Plan>) -> Self {
-        let focus = plan.and_then(|plan| plan.site.focus());
-        let mut objects = Objects::of(before);
+    /// `before` is the cluster shortly before `at`, when the failure began. `twin` is the same
+    /// cluster without the failure, at that instant or earlier.
+    pub(crate) fn begin(
+        before: &Cluster,
+        at: SimTime,
+        plan: Option<&Plan>,
+        twin: Option<Twin>,
+    ) -> Self {
+        let mut sources = Sources::of(before);
         if let Some(target) = plan.and_then(|plan| plan.target.as_ref()) {
-            objects.blame(target);
+            sources.objects.blame(target);
+        }
+
+        let focus = plan.and_then(|plan| plan.site.focus());
+        let mut chronicle = Chronicle::new(at, focus, sources.objects.excused.clone());
+        let control = twin.map(|twin| Box::new(Control::new(twin, before.now())));
+        if let Some(control) = &control {
+            chronicle.coincidences.troubled_pods = control.sources.objects.unready_pods();
         }
 
         Self {
-            chronicle: Chronicle::new(at, focus, objects.excused.clone()),
-            objects,
-            stops: Stops::default(),
-            control_plane: ControlPlane::of(before),
+            chronicle,
+            sources,
+            earlier: control
+                .as_ref()
+                .and_then(|it| control::first_trouble(&it.twin.cluster, &it.sources)),
+            control,
             visitors: Visitors::new(before),
             service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
-            causes_seen: before.trace().len(),
+            acted_at: at,
             observed_at: at,
             diagnosed_at: at,
-            attach_failed_at: None,
             well_since: Some(at),
             outage: SimDuration::ZERO,
             read_only: SimDuration::ZERO,
+            anyway: Anyway::default(),
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
@@ -142,24 +175,54 @@ impl Account {
     /// Takes in what has happened since the last call. Elections and outages are timed only as
     /// exactly as this is called. While a script of the lab runs, its commands are not told.
     pub(crate) fn observe(&mut self, cluster: &Cluster, is_script_running: bool) {
-        if !is_script_running {
-            for action in actions(cluster, self.causes_seen) {
+        if let Some(control) = &mut self.control {
+            for seen in control.advance(cluster.now()) {
+                self.chronicle.note_control(seen);
+            }
+            self.chronicle.coincidences.forget(cluster.now(), &control.sources.objects);
+        }
+
+        for action in actions(cluster, self.sources.causes_seen).filter(|_| !is_script_running) {
+            // What the learner types may be the cure, even though the control gets it too.
+            let is_typed = matches!(action.fact, Fact::Command { .. }) && self.is_unwell();
+            if is_typed || !self.chronicle.is_coincidence(action.at, &action.fact) {
                 self.note_action(action);
             }
         }
 
-        self.read_store(cluster);
-        self.read_trace(cluster);
-        self.stops.observe(cluster, &mut self.chronicle);
-        self.control_plane.observe(cluster, &mut self.chronicle);
-        self.visitors.observe(cluster, &mut self.chronicle);
+        let Self { sources, chronicle, visitors, .. } = self;
+        let control = self.control.as_deref();
+        sources.read(cluster, chronicle);
+        sources.stops.observe(cluster, control.map(|it| &it.sources.stops), chronicle);
+        sources.control_plane.observe(cluster, chronicle);
+        visitors.observe(cluster, control.map(|it| &it.twin.cluster), chronicle);
+        if let Some(control) = control {
+            sources.objects.excuse_like(&control.sources.objects);
+        }
 
         self.count(cluster);
         self.judge(cluster, is_script_running);
     }
 
+    /// The cluster without the failure, if there is one.
+    pub(crate) fn twin_mut(&mut self) -> Option<&mut Twin> {
+        self.control.as_mut().map(|control| &mut control.twin)
+    }
+
+    /// For an account that will not be shown anything more.
+    pub(crate) fn drop_twin(&mut self) {
+        self.control = None;
+        self.visitors.were_losing = false;
+    }
+
+    /// Whether the failure does harm at the moment.
+    pub(crate) fn is_unwell(&self) -> bool {
+        self.well_since.is_none() || self.visitors.are_losing
+    }
+
     pub(crate) fn note_action(&mut self, action: Action) {
         self.was_treated |= action.at > self.began_at();
+        self.acted_at = self.acted_at.max(action.at);
         self.chronicle.tell_action(action.at, action.fact);
         self.state = State::Waiting(Fact::WaitsForMore {});
     }
@@ -169,48 +232,34 @@ impl Account {
         self.chronicle.tell(at, Fact::CommandFailed { error: quotation(error) });
     }
 
-    fn read_store(&mut self, cluster: &Cluster) {
-        for write in self.objects.take_writes(cluster) {
-            self.objects.apply(&write);
-            writes::tell(&write, &self.objects, &mut self.chronicle);
-
-            let event = write.new.as_ref().and_then(|new| new.get::<Event>());
-            if event
-                .and_then(|it| it.message.as_ref())
-                .is_some_and(|it| it.starts_with("Multi-Attach"))
-            {
-                self.attach_failed_at.get_or_insert(write.at);
-            } else if event.is_some_and(|it| it.reason.as_deref() == Some("SuccessfulAttachVolume"))
-            {
-                self.attach_failed_at = None;
-            }
-        }
-    }
-
-    fn read_trace(&mut self, cluster: &Cluster) {
-        let Self { objects, stops, chronicle, .. } = self;
-        let mut reader = causes::Reader { cluster, objects, stops, chronicle };
-        for (id, cause) in cluster.trace().iter_from(self.causes_seen) {
-            reader.read(id, cause);
-        }
-        self.causes_seen = cluster.trace().len();
-    }
-
     fn count(&mut self, cluster: &Cluster) {
         let now = cluster.now();
         let passed = now.since(std::mem::replace(&mut self.observed_at, now));
+        let control = self.control.as_deref();
 
-        let is_out = self.focus().is_some_and(|it| !self.objects.has_ready_pod(cluster, it));
-        if is_out {
-            self.outage += passed;
+        let focus = self.chronicle.focus.as_ref();
+        let is_out = |sources: &Sources, cluster| {
+            focus.is_some_and(|it| !sources.objects.has_ready_pod(cluster, it))
+        };
+        if is_out(&self.sources, cluster) {
+            let is_out_anyway = control.is_some_and(|it| is_out(&it.sources, &it.twin.cluster));
+            *(if is_out_anyway { &mut self.anyway.outage } else { &mut self.outage }) += passed;
         }
-        if !self.control_plane.is_writable() {
-            self.read_only += passed;
+        if !self.sources.control_plane.is_writable() {
+            let is_so_anyway = control.is_some_and(|it| !it.sources.control_plane.is_writable());
+            *(if is_so_anyway { &mut self.anyway.read_only } else { &mut self.read_only }) +=
+                passed;
         }
 
         let is_well =
-            self.objects.unwell().next().is_none() && self.control_plane.unwell().is_none();
+            self.sources.objects.unwell().next().is_none() && self.unwell_component().is_none();
         self.well_since = is_well.then(|| self.well_since.unwrap_or(now));
+    }
+
+    /// The first component that does not do its work because of the failure.
+    fn unwell_component(&self) -> Option<ComponentName> {
+        let anyway = self.control.as_ref().and_then(|it| it.sources.control_plane.unwell());
+        self.sources.control_plane.unwell().filter(|component| Some(*component) != anyway)
     }
 
     /// Decides whether the account has ended, or what it waits for.
@@ -245,21 +294,14 @@ impl Account {
         };
     }
 
-    /// A wait of Kubernetes that ends by itself.
+    /// A wait of Kubernetes that ends by itself, and that the failure has caused.
     fn known_wait(&self, cluster: &Cluster, is_well: bool) -> Option<Fact> {
-        let own = self.stops.wait().or_else(|| self.control_plane.wait());
-        if own.is_some() || !self.control_plane.has_controllers() {
-            return own;
-        }
+        let control = self.control.as_deref();
+        let anyway = control.map(|it| it.sources.waits(&it.twin.cluster, self.focus(), is_well));
+        let is_own = |wait: &Fact| anyway.as_ref().is_none_or(|all| !all.contains(wait));
 
-        let heartbeat = self.objects.wait_for_heartbeat(cluster);
-        if heartbeat.is_some() || is_well {
-            return heartbeat;
-        }
-
-        let is_detaching = self.attach_failed_at.is_some_and(|at| cluster.now() < at + DETACH_TIME);
-        let eviction = self.objects.wait_for_eviction(cluster.now(), self.focus());
-        eviction.or(is_detaching.then_some(Fact::WaitsForDisk {}))
+        let mut waits = self.sources.waits(cluster, self.focus(), is_well).into_iter();
+        self.sources.stops.wait().or_else(|| waits.find(is_own))
     }
 
     /// Asks *why* whether what is unwell is on its way.
@@ -270,29 +312,21 @@ impl Account {
         silence: SimDuration,
     ) -> State {
         self.diagnosed_at = cluster.now();
-        let own = self.objects.pods().filter(|pod| Some(&workload_of(pod)) == self.focus());
+        let own = self.sources.objects.pods().filter(|pod| Some(&workload_of(pod)) == self.focus());
         self.stand_ins = own.flat_map(|pod| stand_in_images(cluster, pod)).collect();
 
-        let component = self
-            .control_plane
-            .unwell()
-            .map(|component| Subject::Component { component, node: None });
-        let (services, workloads): (Vec<_>, Vec<_>) =
-            self.objects.unwell().partition(|key| key.kind == Kind::Service);
-        let objects = workloads
-            .into_iter()
-            .chain(services)
-            .chain(&self.service)
-            .cloned()
-            .map(Subject::Object);
+        let component =
+            self.unwell_component().map(|component| Subject::Component { component, node: None });
+        let objects = in_order_of_cause(self.sources.objects.unwell().chain(&self.service));
         let loads = cluster.loads().iter().filter(|_| self.visitors.are_losing);
-        let suspects = component
-            .into_iter()
-            .chain(objects)
-            .chain(loads.map(|it| Subject::Load(it.spec.name.clone())));
+        let loads = loads.map(|it| Subject::Load(it.spec.name.clone()));
+        let suspects = component.into_iter().chain(objects).chain(loads);
 
-        let found =
-            suspects.map(|it| diagnose(cluster, &it)).find(|it| it.health != Health::Healthy);
+        let unhealthy = suspects.map(|subject| (diagnose(cluster, &subject), subject));
+        let mut unhealthy = unhealthy.filter(|(it, _)| it.health != Health::Healthy).peekable();
+        let has_cause = unhealthy.peek().is_some();
+        let found = unhealthy.find(|(it, subject)| !self.has_old_cause(subject, it)).map(|it| it.0);
+
         State::Ended(match (found, calm_since) {
             (Some(found), _) if found.health == Health::Progressing && silence < PROGRESS_MAX => {
                 return State::Waiting(Fact::WaitsForRecovery {});
@@ -309,8 +343,25 @@ impl Account {
             (None, Some(since)) => Ending::Recovered {
                 after: SimDuration::from_secs(since.since(self.began_at()).as_secs()),
             },
-            (None, None) => Ending::Lasts { findings: Vec::new() },
+            (None, None) => Ending::Lasts {
+                findings: Vec::from_iter(has_cause.then(|| Fact::HeldUp {}.into())),
+            },
         })
+    }
+
+    /// Whether *why* gives the same reason in the control. A component is a suspect only if it works
+    /// there.
+    fn has_old_cause(&self, subject: &Subject, found: &Diagnosis) -> bool {
+        let control =
+            self.control.as_ref().filter(|_| !matches!(subject, Subject::Component { .. }));
+        let anyway = control.map(|it| diagnose(&it.twin.cluster, subject));
+        anyway.is_some_and(|it| it.cause().finding.id == found.cause().finding.id)
+    }
+
+    /// What was broken before the failure began. It is in no moment and no cost.
+    #[must_use]
+    pub fn earlier(&self) -> Option<&Message> {
+        self.earlier.as_ref()
     }
 
     #[must_use]
@@ -327,7 +378,7 @@ impl Account {
     /// Whether that workload itself lacks Pods, and not only a neighbour of it.
     #[must_use]
     pub fn is_focus_unwell(&self) -> bool {
-        self.objects.unwell().any(|key| Some(key) == self.focus())
+        self.sources.objects.unwell().any(|key| Some(key) == self.focus())
     }
 
     #[must_use]
@@ -339,7 +390,7 @@ impl Account {
     /// added.
     #[must_use]
     pub fn is_disturbance(&self) -> bool {
-        let has_stops = self.stops.slowest.is_some() || !self.stops.open.is_empty();
+        let has_stops = self.sources.stops.slowest.is_some() || self.sources.stops.wait().is_some();
         let is_fault = self.chronicle.has_told(&Fact::Fault { fault: "", target: String::new() });
         // Where nobody depends on a Pod, deleting it is only tidying up.
         let is_depended_on =
@@ -378,7 +429,9 @@ impl Account {
             watched: self.observed_at.since(self.began_at()),
             requests_sent: self.visitors.since.sent,
             requests_lost: self.visitors.since.lost,
-            was_losing: self.visitors.were_losing,
+            was_losing: self.visitors.were_losing && self.control.is_none(),
+            is_losing: self.visitors.are_losing,
+            anyway: Anyway { requests_lost: self.visitors.lost_anyway, ..self.anyway },
             recovered_after: match self.ending() {
                 Some(Ending::Recovered { after }) => Some(*after),
                 _ => None,
@@ -386,15 +439,21 @@ impl Account {
             is_open: matches!(self.ending(), Some(Ending::Open { .. })),
             outage: self.outage,
             read_only: self.read_only,
-            stop: self.stops.slowest,
+            stop: self.sources.stops.slowest,
             has_check_failed: self.has_check_failed,
             was_treated: self.was_treated,
         }
     }
 }
 
+/// To the nearest second, as costs are shown and compared.
+#[must_use]
+pub fn whole_seconds(span: SimDuration) -> u64 {
+    (span.as_millis() + 500) / 1_000
+}
+
 /// A message or a command as one line that fits into a sentence.
-fn shortened(text: &str) -> String {
+pub(crate) fn shortened(text: &str) -> String {
     const LETTERS_MAX: usize = 180;
 
     let line = text.trim().replace(char::is_control, " ").replace('`', "'");

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::{Cluster, ComponentName, is_system_namespace};
 use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
@@ -42,9 +44,45 @@ pub(super) struct Objects {
     /// By Service and by the name of its slice.
     ready_endpoints: SortedMap<ObjectKey, SortedMap<String, usize>>,
     /// Workloads that lack Pods, Services without endpoints, and Pods that nothing replaces.
-    unwell: SortedSet<ObjectKey>,
-    /// What has been unwell since before the failure is not its fault.
+    unwell: SortedMap<ObjectKey, Lack>,
+    /// What is unwell without the failure too is not its fault.
     pub(super) excused: SortedSet<ObjectKey>,
+}
+
+/// How far a workload is from what it should be. Other objects are simply well or not.
+#[derive(Clone, Debug, Default)]
+struct Lack {
+    unavailable: i64,
+    /// Its Pods that are not of the newest template, whether they exist or not.
+    outdated: i64,
+    spec: Value,
+}
+
+impl Lack {
+    /// `None` if it has all its Pods, of the newest template, and no others.
+    fn of(workload: &Object) -> Option<Self> {
+        let mut value = workload.to_value();
+        // The API leaves out a count of zero.
+        let count = |part: &str, name: &str| value[part][name].as_i64().unwrap_or(0);
+        let wanted = count("spec", "replicas");
+        let counts @ [existing, updated, available] =
+            ["replicas", "updatedReplicas", "availableReplicas"].map(|it| count("status", it));
+
+        let is_rolled_out = counts == [wanted; 3]
+            && count("status", "observedGeneration") >= count("metadata", "generation");
+        (!is_rolled_out).then(|| Self {
+            unavailable: wanted - available,
+            outdated: wanted.max(existing) - updated,
+            spec: value["spec"].take(),
+        })
+    }
+
+    /// Another `spec` that is not reached either is a failure of its own.
+    fn exceeds(&self, other: &Self) -> bool {
+        self.unavailable > other.unavailable
+            || self.outdated > other.outdated
+            || self.spec != other.spec
+    }
 }
 
 impl Objects {
@@ -53,7 +91,7 @@ impl Objects {
         for object in KEPT.into_iter().flat_map(|kind| cluster.objects(kind)) {
             objects.put(&object);
         }
-        objects.excused = objects.unwell.clone();
+        objects.excused = objects.all_unwell().cloned().collect();
         objects
     }
 
@@ -109,10 +147,10 @@ impl Objects {
             slices.insert(object.name().to_owned(), ready_pods(object).len());
             self.judge(service.clone(), self.endpoints_of(&service) > 0);
         } else if matches!(object.kind(), Kind::Deployment | Kind::StatefulSet) {
-            self.judge(
-                object.key(),
-                is_system_namespace(object.namespace()) || is_rolled_out(object),
-            );
+            match Lack::of(object).filter(|_| !is_system_namespace(object.namespace())) {
+                Some(lack) => _ = self.unwell.insert(object.key(), lack),
+                None => self.judge(object.key(), true),
+            }
         }
     }
 
@@ -140,7 +178,7 @@ impl Objects {
             self.unwell.remove(&key);
             self.excused.remove(&key);
         } else {
-            self.unwell.insert(key);
+            self.unwell.insert(key, Lack::default());
         }
     }
 
@@ -149,8 +187,29 @@ impl Objects {
         self.excused.remove(key);
     }
 
+    /// Excuses what is no worse off than in the control, and nothing else.
+    pub(super) fn excuse_like(&mut self, control: &Self) {
+        let is_no_worse = |(key, lack): &(&ObjectKey, &Lack)| {
+            control.unwell.get(*key).is_some_and(|anyway| !lack.exceeds(anyway))
+        };
+        self.excused = self.unwell.iter().filter(is_no_worse).map(|(key, _)| key.clone()).collect();
+    }
+
+    /// Those for which the failure is to blame.
     pub(super) fn unwell(&self) -> impl Iterator<Item = &ObjectKey> {
-        self.unwell.iter().filter(|key| !self.excused.contains(*key))
+        self.all_unwell().filter(|key| !self.excused.contains(*key))
+    }
+
+    pub(super) fn all_unwell(&self) -> impl Iterator<Item = &ObjectKey> {
+        self.unwell.keys()
+    }
+
+    pub(super) fn has_unwell(&self) -> bool {
+        !self.unwell.is_empty()
+    }
+
+    pub(super) fn unready_pods(&self) -> SortedSet<ObjectKey> {
+        self.pods.iter().filter(|(_, pod)| !pod.is_ready()).map(|(key, _)| key.clone()).collect()
     }
 
     pub(super) fn pod(&self, key: &ObjectKey) -> Option<&Arc<Pod>> {
@@ -186,15 +245,16 @@ impl Objects {
         tolerated.min_by_key(|it| it.until)
     }
 
-    /// A node that is silent, and still Ready in the API.
-    pub(super) fn wait_for_heartbeat(&self, cluster: &Cluster) -> Option<Fact> {
-        let mut kubelets =
+    /// The nodes that are silent, and still Ready in the API.
+    pub(super) fn waits_for_heartbeats(&self, cluster: &Cluster) -> Vec<Fact> {
+        let kubelets =
             cluster.components().into_iter().filter(|it| it.component == ComponentName::Kubelet);
-        let silent = kubelets.find(|it| {
+        let silent = kubelets.filter(|it| {
             (!it.is_up || cluster.is_partitioned(&it.node))
                 && self.nodes.get(&it.node).is_some_and(|node| node.is_ready())
-        })?;
-        Some(Fact::WaitsForHeartbeat { node: silent.node, seconds: MONITOR_GRACE.as_secs() })
+        });
+        let seconds = MONITOR_GRACE.as_secs();
+        silent.map(|it| Fact::WaitsForHeartbeat { node: it.node, seconds }).collect()
     }
 
     /// The eviction that comes next, preferably that of the focus.
@@ -241,12 +301,6 @@ pub(super) fn ready_pods(slice: &Object) -> Vec<ObjectKey> {
 }
 
 /// Whether a workload has all its Pods, of the newest template, and no others.
-fn is_rolled_out(workload: &Object) -> bool {
-    let value = workload.to_value();
-    // The API leaves out a count of zero.
-    let count = |part: &str, name: &str| value[part][name].as_i64().unwrap_or(0);
-    let counts = ["replicas", "updatedReplicas", "availableReplicas"];
-
-    count("status", "observedGeneration") >= count("metadata", "generation")
-        && counts.iter().all(|name| count("status", name) == count("spec", "replicas"))
+pub(crate) fn is_rolled_out(workload: &Object) -> bool {
+    Lack::of(workload).is_none()
 }

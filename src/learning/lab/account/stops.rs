@@ -8,6 +8,7 @@ use podlab_machine::{Signal, SignalOutcome, SignalRecord, SignalSender};
 use podlab_model::ObjectKey;
 
 use super::chronicle::Chronicle;
+use super::coincidences::TOLERANCE;
 use super::shortened;
 use crate::fact::Fact;
 
@@ -33,6 +34,8 @@ pub(super) struct Stopping {
     pub(super) node: Arc<str>,
     pub(super) since: SimTime,
     pub(super) grace_seconds: u64,
+    /// Whether the control stops it too, so that it is not told.
+    pub(super) is_foreign: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -44,10 +47,21 @@ pub(super) struct Stops {
 }
 
 impl Stops {
-    pub(super) fn observe(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
-        self.open.retain(|stopping| {
-            let stop = stopping.follow(cluster, chronicle);
-            self.slowest = self.slowest.into_iter().chain(stop).max_by_key(|it| it.took);
+    pub(super) fn observe(
+        &mut self,
+        cluster: &Cluster,
+        control: Option<&Self>,
+        chronicle: &mut Chronicle,
+    ) {
+        self.open.retain_mut(|stopping| {
+            stopping.is_foreign |= control.is_some_and(|it| it.has_twin_of(stopping));
+            let stop = if stopping.is_foreign {
+                stopping.follow(cluster, &mut Chronicle::log())
+            } else {
+                let stop = stopping.follow(cluster, chronicle);
+                self.slowest = self.slowest.into_iter().chain(stop).max_by_key(|it| it.took);
+                stop
+            };
             self.ended.extend(stop.map(|it| (stopping.pod.clone(), stopping.since + it.took)));
 
             let deadline = stopping.since + SimDuration::from_secs(stopping.grace_seconds);
@@ -55,6 +69,11 @@ impl Stops {
                 && cluster.is_on(&stopping.node)
                 && cluster.now() < deadline + EXIT_TIME_MAX
         });
+    }
+
+    fn has_twin_of(&self, other: &Stopping) -> bool {
+        self.open.iter().any(|stopping| stopping.pod == other.pod)
+            || self.ended.get(&other.pod).is_some_and(|end| *end + TOLERANCE >= other.since)
     }
 
     /// Whether an exit that the kubelet notices at this time, up to a second late, is one that it
@@ -65,7 +84,7 @@ impl Stops {
     }
 
     pub(super) fn wait(&self) -> Option<Fact> {
-        let first = self.open.first()?;
+        let first = self.open.iter().find(|stopping| !stopping.is_foreign)?;
         Some(Fact::WaitsForExit { name: Arc::clone(&first.workload), seconds: first.grace_seconds })
     }
 }

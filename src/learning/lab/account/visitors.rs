@@ -2,13 +2,15 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_network::{Load, Outcome};
+use podlab_network::{Load, LoadStats, Outcome};
 
 use super::chronicle::Chronicle;
 use crate::fact::Fact;
 
 /// Visitors count as served once none has lost a request for this long, beyond their timeout.
 const QUIET: SimDuration = SimDuration::from_secs(2);
+/// For this many seconds after the control has lost a request, it may lose more by chance.
+const UNSTEADY_SECONDS: u64 = 5;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Requests {
@@ -20,71 +22,165 @@ pub(super) struct Requests {
 pub(super) struct Visitors {
     before: Requests,
     pub(super) since: Requests,
+    /// Those that were lost too, and would have been without the failure.
+    pub(super) lost_anyway: u64,
     pub(super) were_losing: bool,
     pub(super) are_losing: bool,
     /// The end of the last second in which a request was sent and lost.
     pub(super) last_loss: Option<SimTime>,
+    /// The first second that has not been compared with the control.
+    next_second: u64,
+    last_loss_of_control: Option<u64>,
+    doubt: Doubt,
+}
+
+/// The losses of the last seconds in which chance decided who was served, in both clusters.
+#[derive(Clone, Copy, Debug, Default)]
+struct Doubt {
+    with: u64,
+    without: u64,
+}
+
+impl Doubt {
+    /// The losses beyond the control's, once they are three standard deviations more than chance.
+    fn take_excess(&mut self) -> u64 {
+        let excess = self.with.saturating_sub(self.without);
+        let is_certain = excess.saturating_mul(excess) > 9 * (self.with + self.without);
+        if is_certain || excess == 0 {
+            *self = Self::default();
+        }
+        if is_certain { excess } else { 0 }
+    }
+}
+
+/// Whether a load has lost a request in the last few seconds.
+pub(super) fn is_losing(load: &Load, now: SimTime) -> bool {
+    load.since(now.saturating_sub(load.spec.timeout + QUIET)).lost() > 0
 }
 
 impl Visitors {
     pub(super) fn new(before: &Cluster) -> Self {
-        let is_losing = |load: &Load| {
-            load.since(before.now().saturating_sub(load.spec.timeout + QUIET)).lost() > 0
-        };
+        let now = before.now();
+        let were_losing = before.loads().iter().any(|load| is_losing(load, now));
         Self {
             before: totals(before),
             since: Requests::default(),
-            were_losing: before.loads().iter().any(is_losing),
+            lost_anyway: 0,
+            were_losing,
             are_losing: false,
             last_loss: None,
+            next_second: now.as_secs(),
+            last_loss_of_control: were_losing.then(|| now.as_secs()),
+            doubt: Doubt::default(),
         }
     }
 
-    pub(super) fn observe(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
-        let now = totals(cluster);
-        let since =
-            Requests { sent: now.sent - self.before.sent, lost: now.lost - self.before.lost };
-        if since.lost > std::mem::replace(&mut self.since, since).lost {
-            self.note_losses(cluster, chronicle);
-        }
-
+    pub(super) fn observe(
+        &mut self,
+        cluster: &Cluster,
+        control: Option<&Cluster>,
+        chronicle: &mut Chronicle,
+    ) {
         let timeouts =
             cluster.loads().iter().map(|it| it.spec.timeout * u64::from(it.spec.retries + 1));
-        if let (true, Some(last), Some(timeout)) = (self.are_losing, self.last_loss, timeouts.max())
-            && cluster.now() >= last + timeout + QUIET
+        let Some(timeout) = timeouts.max() else { return };
+
+        match control {
+            // One cluster may refuse a request at once that times out in the other, so a second is
+            // compared only when all its requests have ended.
+            Some(control) => {
+                while SimTime::from_secs(self.next_second + 1) + timeout <= cluster.now() {
+                    self.compare_second(cluster, control, chronicle);
+                }
+            }
+            None => self.count(cluster, chronicle),
+        }
+
+        if let Some(last) = self.last_loss.filter(|last| cluster.now() >= *last + timeout + QUIET)
+            && std::mem::take(&mut self.are_losing)
+            && !self.is_control_losing()
         {
-            self.are_losing = false;
             chronicle.tell(last, Fact::ServedAgain {});
         }
     }
 
-    /// Loads count by the second in which a request was sent. A loss is dated to the end of that
-    /// second, so that it is never told before its cause.
-    fn note_losses(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
+    fn count(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
+        let now = totals(cluster);
+        let since =
+            Requests { sent: now.sent - self.before.sent, lost: now.lost - self.before.lost };
+        self.last_loss_of_control = None;
+        if since.lost <= std::mem::replace(&mut self.since, since).lost {
+            return;
+        }
+
         let known = self.last_loss.unwrap_or(chronicle.began_at).as_secs();
         for load in cluster.loads() {
             let new = load.seconds().rev().take_while(|(second, _)| *second >= known);
-            let bad: Vec<_> = new.filter(|(_, counts)| counts.lost() > 0).collect();
-            let (Some((first, counts)), Some((last, _))) = (bad.last(), bad.first()) else {
-                continue;
-            };
-            self.last_loss = self.last_loss.max(Some(SimTime::from_secs(last + 1)));
-
-            if !std::mem::replace(&mut self.are_losing, true) {
-                let losses = Outcome::ALL.into_iter().filter(|outcome| *outcome != Outcome::Ok);
-                let how = match losses.max_by_key(|outcome| counts.of(*outcome)) {
-                    Some(Outcome::Refused) => "refused",
-                    Some(Outcome::TimedOut | Outcome::Denied) => "timeout",
-                    Some(Outcome::NoName) => "name",
-                    Some(Outcome::Wrong) => "error",
-                    _ => "other",
-                };
-                let at = SimTime::from_secs(first + 1).saturating_sub(SimDuration::from_micros(1));
-                chronicle.retract(&Fact::ServedAgain {});
-                chronicle.tell(at, Fact::RequestsFail { how });
+            let bad = Vec::from_iter(new.filter(|(_, counts)| counts.lost() > 0));
+            for (second, counts) in bad.into_iter().rev() {
+                self.note_loss(second, &counts, chronicle);
             }
         }
     }
+
+    fn compare_second(&mut self, cluster: &Cluster, control: &Cluster, chronicle: &mut Chronicle) {
+        let second = self.next_second;
+        self.next_second += 1;
+
+        for (load, twin) in cluster.loads().iter().zip(control.loads()) {
+            let [with, without] = [load, twin].map(|it| counts_in(it, second));
+            if without.lost() > 0 {
+                self.last_loss_of_control = Some(second);
+            }
+
+            // Where the control is sound, or nothing gets through any more, there is no doubt.
+            let is_plain = !self.is_control_losing() || with.lost() == with.total();
+            let excess = if is_plain {
+                with.lost().saturating_sub(without.lost())
+            } else {
+                self.doubt.with += with.lost();
+                self.doubt.without += without.lost();
+                self.doubt.take_excess()
+            };
+
+            self.since.sent += with.total();
+            self.since.lost += excess;
+            self.lost_anyway = (self.lost_anyway + with.lost()).saturating_sub(excess);
+            if excess > 0 {
+                self.note_loss(second, &with, chronicle);
+            }
+        }
+    }
+
+    fn is_control_losing(&self) -> bool {
+        self.last_loss_of_control.is_some_and(|last| self.next_second <= last + UNSTEADY_SECONDS)
+    }
+
+    /// Loads count by the second in which a request was sent. A loss is dated to the end of that
+    /// second, so that it is never told before its cause.
+    fn note_loss(&mut self, second: u64, counts: &LoadStats, chronicle: &mut Chronicle) {
+        let end = SimTime::from_secs(second + 1);
+        self.last_loss = self.last_loss.max(Some(end));
+        if std::mem::replace(&mut self.are_losing, true) {
+            return;
+        }
+
+        let losses = Outcome::ALL.into_iter().filter(|outcome| *outcome != Outcome::Ok);
+        let how = match losses.max_by_key(|outcome| counts.of(*outcome)) {
+            Some(Outcome::Refused) => "refused",
+            Some(Outcome::TimedOut | Outcome::Denied) => "timeout",
+            Some(Outcome::NoName) => "name",
+            Some(Outcome::Wrong) => "error",
+            _ => "other",
+        };
+        chronicle.retract(&Fact::ServedAgain {});
+        chronicle.tell(end.saturating_sub(SimDuration::from_micros(1)), Fact::RequestsFail { how });
+    }
+}
+
+fn counts_in(load: &Load, second: u64) -> LoadStats {
+    let found = load.seconds().rev().find(|(own, _)| *own <= second);
+    found.filter(|(own, _)| *own == second).map_or_else(LoadStats::default, |(_, counts)| counts)
 }
 
 fn totals(cluster: &Cluster) -> Requests {

@@ -22,7 +22,7 @@ pub(super) fn tell(write: &Write, objects: &Objects, chronicle: &mut Chronicle) 
     if let Some(pod) = object.get::<Pod>() {
         let [old, new] = [old, new].map(|it| it?.get::<Pod>().map(Arc::as_ref));
         for fact in of_pod(old, new, chronicle.began_at) {
-            chronicle.tell_of(&workload_of(pod), at, fact);
+            chronicle.tell_of(pod, at, fact);
         }
     } else if let Some(event) = new.and_then(Object::get::<Event>) {
         tell_event(at, event, objects, chronicle);
@@ -38,6 +38,26 @@ pub(super) fn tell(write: &Write, objects: &Objects, chronicle: &mut Chronicle) 
         if let Some(fact) = fact {
             chronicle.tell(at, fact);
         }
+    }
+}
+
+/// Tells the fact in an Event from before the failure, unless it is about a Pod that is ready by now.
+pub(super) fn tell_standing(
+    at: SimTime,
+    event: &Object,
+    objects: &Objects,
+    chronicle: &mut Chronicle,
+) {
+    let Some(event) = event.get::<Event>().filter(|it| it.type_.as_deref() == Some("Warning"))
+    else {
+        return;
+    };
+    let about = &event.involved_object;
+    let key = about.namespace.as_deref().zip(about.name.as_deref());
+    let pod =
+        key.and_then(|(namespace, name)| objects.pod(&ObjectKey::new(Kind::Pod, namespace, name)));
+    if pod.is_none_or(|pod| !pod.is_ready()) {
+        tell_event(at, event, objects, chronicle);
     }
 }
 
@@ -121,7 +141,7 @@ fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chr
                 return;
             };
             if let Some(fact) = of_pod_event(event, reason, text, pod) {
-                chronicle.tell_of(&workload_of(pod), at, fact);
+                chronicle.tell_of(pod, at, fact);
             }
         }
         _ => {}

@@ -1,10 +1,11 @@
-//! The keys of the account.
+//! The keys of the account, and of the programme that an experiment has in its place.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::action::{Action, TimeCommand, View};
 use podlab_app::lab::account::{self, OnEnter};
+use podlab_app::lab::programme;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
@@ -27,12 +28,42 @@ fn look_at(
     active: &ActiveSession,
     choose: impl FnOnce(usize) -> usize,
 ) -> Vec<UiCommand> {
-    let Some(report) = account::report(context) else { return vec![UiCommand::Handled] };
+    let report = programme::report(context, active).or_else(|| account::report(context));
+    let Some(report) = report else { return vec![UiCommand::Handled] };
     let viewed = report.moment_at(active.session.now()).filter(|_| active.session.is_in_the_past());
     match report.moments.get(choose(viewed.unwrap_or(report.moments.len()))) {
         Some(moment) => vec![UiCommand::Time(TimeCommand::LookAt(moment.seen_at()))],
         None => vec![UiCommand::Lab(LabCommand::ReturnToPresent)],
     }
+}
+
+/// What a key does in a programme; `None` if it does the same as in an account.
+fn in_programme(
+    action: &Action,
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+) -> Option<Vec<UiCommand>> {
+    let programme = programme::shown(active)?;
+    let (count, chosen) =
+        (programme.items.len(), programme::chosen(active, programme).unwrap_or(0));
+
+    let entry = match *action {
+        Action::Select(index) if index >= count => {
+            return Some(look_at(context, active, |_| index - count));
+        }
+        Action::Select(index) => index,
+        Action::Answer(index) if index < count => index,
+        Action::Answer(_) => return Some(Vec::new()),
+        Action::Left => chosen.saturating_sub(1),
+        Action::Right => chosen + 1,
+        _ => return None,
+    };
+    let has_begun = programme.items.get(entry).is_some_and(|item| item.has_begun());
+    Some(vec![if has_begun {
+        UiCommand::Lab(LabCommand::ChooseEntry(entry))
+    } else {
+        UiCommand::Handled
+    }])
 }
 
 impl Screen for AccountScreen {
@@ -46,8 +77,11 @@ impl Screen for AccountScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
-        let lab = &active.view().lab;
+        if let Some(commands) = in_programme(action, context, active) {
+            return commands;
+        }
 
+        let lab = &active.view().lab;
         let command = match action {
             Action::Select(index) => return look_at(context, active, |_| *index),
             Action::Left => return look_at(context, active, |viewed| viewed.saturating_sub(1)),

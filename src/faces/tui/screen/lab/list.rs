@@ -38,8 +38,8 @@ impl FailureList {
         }))
     }
 
-    fn enter(&mut self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let command = match self.list.enter(context) {
+    fn commands(&self, choice: Option<Choice>) -> Vec<UiCommand> {
+        let command = match choice {
             None => return vec![UiCommand::Handled],
             Some(Choice::PickTarget(caption)) => {
                 let targets =
@@ -47,6 +47,7 @@ impl FailureList {
                 return vec![UiCommand::Open(Box::new(targets))];
             }
             Some(Choice::Break(plan)) => UiCommand::Lab(LabCommand::Break(plan)),
+            Some(Choice::RepairAndBreak(next)) => UiCommand::Lab(LabCommand::RepairAndBreak(next)),
             Some(Choice::Undo(plan)) => UiCommand::Lab(LabCommand::Undo(plan)),
             Some(Choice::ShowAccount) => UiCommand::Lab(LabCommand::ShowAccount),
             Some(Choice::Inject(fault)) => UiCommand::InjectFault(fault),
@@ -68,7 +69,14 @@ impl Screen for FailureList {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         match action {
             Action::Enter if self.list.is_empty(context) => return vec![UiCommand::Close],
-            Action::Enter => return self.enter(context),
+            Action::Enter => {
+                let choice = self.list.enter(context);
+                return self.commands(choice);
+            }
+            Action::Cycle => {
+                let choice = self.list.combine(context);
+                return self.commands(choice);
+            }
             Action::Back | Action::Interrupt => return vec![UiCommand::Close],
             Action::Left => self.list.turn(context, -1),
             Action::Right => self.list.turn(context, 1),

@@ -22,6 +22,8 @@ use crate::typeset::line_wrap::{self, Piece};
 use crate::widget::{scroll, text};
 
 const CLOCK_COLUMNS: usize = 5;
+/// Sets the account of an experiment's entry off from the rows around it.
+const ENTRY_INDENT: &str = "   ";
 
 /// The pane follows its chosen row, or else its end, whenever one of them moves. In between, the
 /// learner can scroll.
@@ -52,6 +54,15 @@ impl Scroll {
 
         let top = match chosen.zip(last) {
             _ if (count, chosen, height) == (old.count, old.chosen, old.height) => old.top,
+            // An account that grows below its row is read at its end.
+            Some((_, last))
+                if chosen == old.chosen
+                    && count > old.count
+                    && old.height > 0
+                    && rows[last].is_in_entry =>
+            {
+                old.top.max((last + 2).saturating_sub(height))
+            }
             // The row above it is often its heading.
             Some((first, last)) => {
                 old.top.max((last + 2).saturating_sub(height)).min(first.saturating_sub(1))
@@ -71,6 +82,8 @@ struct Row {
     is_chosen: bool,
     /// The pane does not scroll past the result by itself.
     is_result: bool,
+    /// Whether it is part of the account below an entry of a programme.
+    is_in_entry: bool,
 }
 
 pub(super) fn pane(
@@ -180,13 +193,19 @@ impl Setter<'_> {
 
     fn rows(&self, blocks: &[LabBlock]) -> Vec<Row> {
         let mut rows: Vec<Row> = Vec::new();
-        for block in blocks {
+        let mut is_in_entry = false;
+        for (place, block) in blocks.iter().enumerate() {
+            let follows_text =
+                matches!(blocks[..place].last(), Some(LabBlock::Paragraph { .. })) || is_in_entry;
             let is_apart = matches!(
                 block,
                 LabBlock::Paragraph { .. }
                     | LabBlock::ChartHeading { .. }
                     | LabBlock::Moment { index: None, .. }
-            );
+            ) || follows_text && matches!(block, LabBlock::Row { .. });
+            // The remark on a failure in the list belongs to what is said of it.
+            let is_apart =
+                is_apart && !matches!(blocks[..place].last(), Some(LabBlock::Remark { .. }));
             // The explanation of a protection belongs to its bar.
             let is_explanation = rows.last().is_some_and(|above| {
                 above.is_chosen && matches!(above.target, Some(Target::Button(Action::Answer(_))))
@@ -195,7 +214,14 @@ impl Setter<'_> {
                 rows.push(Row::default());
             }
 
+            if let LabBlock::Row { look, is_chosen, .. } = *block {
+                is_in_entry = is_chosen && look == RowLook::Begun;
+            }
+
             let (target, is_chosen) = match *block {
+                LabBlock::Row {
+                    index, look: RowLook::Begun | RowLook::Coming, is_chosen, ..
+                } => (Some(Target::Button(Action::Select(index))), is_chosen),
                 // The first click shows what a failure would hit, and only the second causes it.
                 LabBlock::Row { index, look, is_chosen, .. } => {
                     let opens = is_chosen || !matches!(look, RowLook::Failure | RowLook::Repair);
@@ -210,14 +236,24 @@ impl Setter<'_> {
                 // The change of a protection comes into view with it.
                 _ => (None, rows.last().is_some_and(|above| above.is_chosen)),
             };
-            rows.extend(self.lines(block).into_iter().map(|line| Row {
+            let is_indented = is_in_entry && !matches!(block, LabBlock::Row { .. });
+            let lines = if is_indented { self.indented(block) } else { self.lines(block) };
+            rows.extend(lines.into_iter().map(|line| Row {
                 line,
                 target: target.clone(),
-                is_chosen,
+                is_chosen: is_chosen || is_in_entry,
+                is_in_entry,
                 is_result: matches!(block, LabBlock::Paragraph { .. }),
             }));
         }
         rows
+    }
+
+    fn indented(&self, block: &LabBlock) -> Vec<Line<'static>> {
+        let columns = self.columns.saturating_sub(ENTRY_INDENT.len()).max(CLOCK_COLUMNS + 2);
+        let mut lines = Self { columns, ..*self }.lines(block);
+        lines.iter_mut().for_each(|line| line.spans.insert(0, Span::raw(ENTRY_INDENT)));
+        lines
     }
 
     fn lines(&self, block: &LabBlock) -> Vec<Line<'static>> {
@@ -236,6 +272,10 @@ impl Setter<'_> {
             }
             LabBlock::Paragraph { sentences } => {
                 self.hanging(self.piece("", Meaning::Text), &self.prose(sentences))
+            }
+            LabBlock::Remark { text } => {
+                let remark = Sentence::new(text.clone(), Meaning::Muted);
+                self.hanging(self.piece("", Meaning::Text), &self.prose(&[remark]))
             }
             LabBlock::Commands { lines } => {
                 let command = |line| {
@@ -273,7 +313,8 @@ impl Setter<'_> {
         let theme = self.context.theme;
         let pointer = theme.pointer(is_chosen);
         let (head, meaning) = match look {
-            RowLook::Folded | RowLook::Unfolded | RowLook::Account => {
+            RowLook::Coming => (pointer.to_owned(), Meaning::Muted),
+            RowLook::Folded | RowLook::Unfolded | RowLook::Account | RowLook::Begun => {
                 (pointer.to_owned(), Meaning::Accent)
             }
             RowLook::Failure => (format!("{pointer}  "), Meaning::Text),

@@ -1,0 +1,167 @@
+//! One entry of an experiment, followed in a copy of the cluster in which no later failure happens.
+
+use std::sync::Arc;
+
+use podlab_cluster::Input;
+use podlab_engine::SimTime;
+use podlab_engine::journal::Entry;
+use podlab_scenario::Lesson;
+use podlab_scenario::failure::Repair;
+use podlab_scenario::schedule::{Cue, Deed, Schedule, Side};
+
+use crate::account::{Action, Ending, shortened};
+use crate::experiment::{ExperimentError, PREPARATION_MAX, SIGNALS_MAX};
+use crate::fact::Fact;
+use crate::twin::Twin;
+use crate::watch::Watch;
+
+#[derive(Clone)]
+pub(crate) struct Trial {
+    cue: usize,
+    twin: Twin,
+    pub(crate) watch: Watch,
+    pub(crate) repaired_at: Option<SimTime>,
+    started_at: SimTime,
+    last_signal: u64,
+    /// How many cues of the copy have been looked at.
+    cues_seen: usize,
+    /// Whether its commands are still to be checked for errors.
+    awaits_commands: bool,
+}
+
+impl Trial {
+    /// `None` until the cue has been due in the original.
+    pub(crate) fn begin(original: &Schedule, cue: usize) -> Option<Result<Self, ExperimentError>> {
+        let copy = |side| {
+            let (cluster, lesson) = original.copy_before(cue, side)?;
+            Some(Twin::new(cluster, Some(lesson)))
+        };
+        let (mut twin, control) = (copy(Side::With)?, copy(Side::Without)?);
+
+        let before = twin.cluster.clone();
+        let started_at = before.now();
+        twin.run_until(started_at);
+
+        let schedule = schedule_of(&twin);
+        let is_change = matches!(schedule.cues()[cue].deed, Deed::Change(_));
+        if let Some(error) = schedule.error(cue, &twin.cluster).filter(|_| !is_change) {
+            return Some(Err(ExperimentError::Refused(error)));
+        }
+        let watch = match schedule.failure(cue) {
+            Some(it) => Watch::in_timeline(&before, Arc::clone(&it.plan), it.script, control),
+            None => Watch::of_action(&before, started_at, Some(control)),
+        };
+
+        Some(Ok(Self {
+            cue,
+            awaits_commands: watch.plan.is_none(),
+            watch,
+            repaired_at: None,
+            started_at,
+            last_signal: before.steps() + SIGNALS_MAX,
+            cues_seen: cue + 1,
+            twin,
+        }))
+    }
+
+    /// How far its copy has run.
+    pub(crate) fn now(&self) -> SimTime {
+        self.twin.cluster.now()
+    }
+
+    /// Repeats in both copies what the learner has done to the original.
+    pub(crate) fn queue(&mut self, entry: &Entry<Input>) {
+        if entry.at >= self.started_at {
+            self.twin.queue(entry);
+            self.watch.twin_mut().into_iter().for_each(|control| control.queue(entry));
+        }
+    }
+
+    /// Observes the copy at its usual instants up to `end`. Returns whether the account is complete.
+    pub(crate) fn advance(&mut self, end: SimTime) -> Result<bool, ExperimentError> {
+        loop {
+            let next = self.now() + self.watch.interval(self.now());
+            if next > end {
+                return Ok(false);
+            }
+
+            self.twin.run_until(next);
+            self.note_repair();
+            self.note_changes();
+            self.watch.observe(&self.twin.cluster);
+            self.check()?;
+            if self.is_complete() {
+                return Ok(true);
+            }
+        }
+    }
+
+    fn note_repair(&mut self) {
+        let Some(failure) = schedule_of(&self.twin).failure(self.cue) else { return };
+        if let (Repair::Started { at, script }, None) = (failure.repair, self.repaired_at) {
+            let commands = failure.plan.commands(&failure.plan.failure.undo);
+            let fact = Fact::Repaired { command: shortened(&commands.join("; ")) };
+            self.watch.note_repair(Action { at, fact }, script);
+            self.repaired_at = Some(at);
+        }
+    }
+
+    /// A later command of the timeline is told only while the failure does harm, as a possible cure.
+    fn note_changes(&mut self) {
+        let (lesson, schedule) = (lesson_of(&self.twin), schedule_of(&self.twin));
+        let seen = std::mem::replace(&mut self.cues_seen, schedule.begun_count());
+
+        for Cue { at, deed, .. } in &schedule.cues()[seen..self.cues_seen] {
+            if let Deed::Change(commands) = deed
+                && let Some(account) = self.watch.account_mut().filter(|it| it.is_unwell())
+            {
+                let fact = Fact::ScenarioCommand { command: shortened(&commands.join("; ")) };
+                account.note_action(Action { at: lesson.arrived_at() + *at, fact });
+            }
+        }
+    }
+
+    fn check(&mut self) -> Result<(), ExperimentError> {
+        let (cluster, schedule) = (&self.twin.cluster, schedule_of(&self.twin));
+        if let Some(error) = self.watch.refusal() {
+            return Err(ExperimentError::Refused(error.to_owned()));
+        }
+        if cluster.steps() >= self.last_signal {
+            return Err(ExperimentError::TooMuchWork);
+        }
+        let Some(account) = self.watch.account_mut() else {
+            let is_in_time = cluster.now().since(self.started_at) < PREPARATION_MAX;
+            return if is_in_time { Ok(()) } else { Err(ExperimentError::NeverBegins) };
+        };
+
+        // A command may be there to fail, as one that probes the API. That is its result then.
+        if self.awaits_commands && !schedule.is_running(self.cue, cluster) {
+            self.awaits_commands = false;
+            if let Some(error) = schedule.error(self.cue, cluster) {
+                account.note_error(cluster.now(), &error, true);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_complete(&self) -> bool {
+        let schedule = schedule_of(&self.twin);
+        let Some(ending) = self.watch.account().and_then(|it| it.ending()) else { return false };
+
+        let awaits_repair = schedule.failure(self.cue).is_some_and(|it| it.awaits_repair());
+        let mut later = schedule.cues()[self.cues_seen..].iter();
+        let may_be_cured = !matches!(ending, Ending::Recovered { .. })
+            && later.any(|cue| matches!(cue.deed, Deed::Change(_)));
+        // A command that never ends, such as a loop, is not waited for for ever.
+        let is_busy = self.awaits_commands && self.now().since(self.started_at) < PREPARATION_MAX;
+        !awaits_repair && !may_be_cured && !is_busy
+    }
+}
+
+fn lesson_of(twin: &Twin) -> &Lesson {
+    twin.lesson.as_ref().expect("the copy of an experiment has its lesson")
+}
+
+fn schedule_of(twin: &Twin) -> &Schedule {
+    Schedule::of(lesson_of(twin))
+}
