@@ -1,10 +1,11 @@
-//! How long the lab takes to open, and to give an account with three protections.
+//! How long the lab takes to open, to give an account with three protections, and to run an
+//! experiment.
 
 use std::sync::Arc;
 
 use divan::Bencher;
 use podlab::scenario::Run;
-use podlab_lab::{Comparison, Experiment};
+use podlab_lab::{Comparison, Experiment, Programme};
 use podlab_scenario::catalog;
 use podlab_scenario::failure::{self, Plan};
 
@@ -33,4 +34,11 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
             Experiment::new(&cluster, &plan).finish().expect("it can be caused").outcome();
         Comparison::new(Arc::clone(run.scenario()), Arc::clone(&cluster), plan, outcome).finish()
     });
+}
+
+/// As `podlab run bad-day` does it, from the text of the file to the last account.
+#[divan::bench(sample_count = 5)]
+fn bad_day() -> Programme {
+    let scenario = catalog::find("bad-day").expect("it loads").expect("it comes with podlab");
+    Programme::finished(Run::open(scenario, 1).expect("it opens"))
 }

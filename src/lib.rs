@@ -97,10 +97,10 @@
 //! | `cluster/` | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose; it has the learner's [workstation](cluster::workstation) too |
 //! | `learning/` | `explain` | what is wrong with an object, and what has led to it; it only reads a cluster, and tries remedies in a copy |
 //! | | `picture` | a cluster as a matrix of workloads and nodes, in plain data that any face can draw |
-//! | | [`scenario`] | lessons in YAML: load, lint, grade, test |
+//! | | [`scenario`] | lessons and experiments in YAML: load, lint, grade, test |
 //! | | `import` | makes a lesson of a cluster's dump, finds the ways to deploy a repository, and exports a learner's shop |
 //! | | [`session`] | the façade: one learner, one cluster, one journal |
-//! | | `lab` | the account of a failure, and the same failure with protections in copies of the cluster |
+//! | | `lab` | the account of a failure, the same failure with protections in copies of the cluster, and the results of an experiment |
 //! | | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | | [`app`](podlab_app) | what a learner can see and do: state, actions, keys, guidance, wording and the content of panes; it does not know ratatui |
 //! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the screens and their stack, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
@@ -116,6 +116,7 @@
 //! | to add | write | and put it into |
 //! |---|---|---|
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | `assets/course.yaml`, a task in `assets/cards`, the table in `docs/reference/lessons.md` |
+//! | an experiment | `scenarios/experiments/NAME.yaml`, with `expect` | its snapshot in `tests/it/lab/experiments.rs` |
 //! | a field of lessons | a line in a struct of `learning/scenario/format/`; the schema and the lint follow from it | `docs/reference/scenarios.md` |
 //! | a task or a question of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an application or a kind of mistake for incidents | a file in `assets/incidents/applications/`, or a function in `learning/scenario/incident/` | `FILES` in `application.rs`, or `Operator` and `assets/incidents/words.yaml` |

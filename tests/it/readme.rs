@@ -213,7 +213,8 @@ fn the_examples_of_what_differs_print_what_their_page_shows() {
 
 #[test]
 fn the_readme_has_the_real_account_of_a_failure() {
-    let session = blocks(&read_page("README.md"), "console").concat();
+    let readme = read_page("README.md");
+    let session = *blocks(&readme, "console").last().unwrap();
     let (command, shown) = session.strip_prefix("$ podlab ").unwrap().split_once('\n').unwrap();
 
     let (code, printed) = crate::harness::podlab(tempfile::tempdir().unwrap().path(), command);
@@ -224,7 +225,8 @@ fn the_readme_has_the_real_account_of_a_failure() {
 #[test]
 fn the_scenario_of_the_readme_passes_as_it_stands() {
     let folder = tempfile::tempdir().unwrap();
-    let scenario = blocks(&read_page("README.md"), "yaml").concat();
+    let readme = read_page("README.md");
+    let scenario = *blocks(&readme, "yaml").last().unwrap();
     std::fs::write(folder.path().join("stuck.yaml"), scenario).unwrap();
 
     let (code, printed) = crate::harness::podlab(folder.path(), "test stuck.yaml");

@@ -54,8 +54,8 @@ pub(crate) enum Command {
     Teach(crate::class::teach::Teach),
     /// Take a seat in a class
     Join(crate::class::join::Join),
-    /// Run a scenario without the app: what happens, what is wrong and why; exit code 0 only when
-    /// every goal is reached
+    /// Run an experiment or a lesson without the app; exit code 0 only when every expectation is met
+    /// or every goal reached
     Run(Run),
     /// List the scenarios that come with podlab
     List(crate::list::ListArgs),

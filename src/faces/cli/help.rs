@@ -43,7 +43,7 @@ const GROUPS: [Group; 4] = [
     Group {
         heading: "For authors of lessons",
         entries: &[
-            entry("new", "Write a first lesson that already passes", "my-lesson"),
+            entry("new", "Write a first lesson or experiment", "my-lesson"),
             entry("watch", "Play a lesson while you edit it", "my-lesson.yaml"),
             entry("record", "Add a solution by playing it", "my-lesson.yaml"),
             entry("lint", "Check the files of lessons", "my-lesson.yaml"),

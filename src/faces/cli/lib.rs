@@ -232,7 +232,7 @@ fn dispatch(
         Command::Join(args) => class::join::join(&args, language, out),
         Command::Play(args) => play::play(&args, language, out),
         Command::Shot(args) => shot::capture(&args, language, out),
-        Command::Run(args) => run::run(&args, out),
+        Command::Run(args) => run::run(&args, own_words, out),
         Command::List(args) => list::list(&args, own_words, out),
         Command::New(args) => new::run(&args, out),
         Command::Explain(args) => explain::explain(&args, out),

@@ -7,6 +7,7 @@ use serde_json::json;
 
 use podlab_app::symbols::Meaning;
 use podlab_scenario::course::Course;
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::{Language, Scenario, catalog};
 
 use super::args::{self, Format};
@@ -32,6 +33,7 @@ pub(crate) fn list(
 ) -> Result<u8, Failure> {
     let language = language.unwrap_or_else(environment::language);
     let mut lessons = catalog::all().map_err(Failure::input)?;
+    lessons.extend(catalog::experiments().map_err(Failure::input)?);
     lessons.retain(|lesson| has_words(lesson, &args.words, language));
     if lessons.is_empty() {
         let words = args.words.join(" ");
@@ -80,7 +82,10 @@ fn print_table(
         for lesson in group {
             let spec = lesson.spec();
             let stars = "*".repeat(level(lesson).parse().unwrap_or(1));
-            let facts = format!("  {:<13}  {stars:<5}  {:>3} min", track(lesson), spec.minutes);
+            let facts = match is_stepless(lesson) {
+                true => format!("  {:<29}", track(lesson)),
+                false => format!("  {:<13}  {stars:<5}  {:>3} min", track(lesson), spec.minutes),
+            };
             out.paint(Meaning::Accent, format_args!("{:width$}", lesson.name()))?;
             out.paint(Meaning::Muted, facts)?;
             writeln!(out, "  {}", spec.title.get(language))?;
@@ -89,18 +94,26 @@ fn print_table(
 
     NextSteps::default()
         .and(format!("play {}", lessons[0].name()), "open a lesson in the app")
+        .and("run bad-day", "print the results of an experiment")
         .and("list storage", "list only the lessons with a word")
         .and("break", "list the failures that you can cause")
         .print(out)
 }
 
 fn chapter(lesson: &Scenario, language: Language) -> &'static str {
+    if is_stepless(lesson) {
+        return match language {
+            Language::English => "Experiments",
+            Language::TraditionalChinese => "實驗",
+            Language::SimplifiedChinese => "实验",
+        };
+    }
     let chapter = Course::get().chapter_of(lesson.name()).expect("the course lists the lessons");
     chapter.title.get(language)
 }
 
 fn track(lesson: &Scenario) -> &str {
-    lesson.label("track").unwrap_or("-")
+    if is_stepless(lesson) { "experiments" } else { lesson.label("track").unwrap_or("-") }
 }
 
 fn level(lesson: &Scenario) -> &str {

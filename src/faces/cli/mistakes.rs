@@ -16,9 +16,20 @@ pub(super) fn all_at_once(first: LoadError, findings: Vec<Finding>) -> Failure {
         errors.insert(0, first.clone());
     }
 
-    if errors.len() == 1 {
-        return Failure::input(first);
+    if errors.len() == 1 { Failure::input(first) } else { several(&errors) }
+}
+
+/// Refuses a file that loads, if the lint finds errors in it.
+pub(super) fn refuse_errors(findings: Vec<Finding>) -> Result<(), Failure> {
+    let errors = findings.into_iter().filter(|it| it.severity == Severity::Error);
+    match &Vec::from_iter(errors.map(as_load_error))[..] {
+        [] => Ok(()),
+        [only] => Err(Failure::input(only)),
+        errors => Err(several(errors)),
     }
+}
+
+fn several(errors: &[LoadError]) -> Failure {
     let lines = String::from_iter(errors.iter().map(|error| format!("\n{error}")));
     Failure::input(format!("there are {} mistakes:{lines}", errors.len()))
 }

@@ -1,4 +1,4 @@
-//! `podlab new`: a lesson or a course to begin with.
+//! `podlab new`: a lesson, an experiment or a course to begin with.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -17,6 +17,7 @@ use super::import::{Origin, REPORT_LINES};
 
 const TEMPLATE: &str = include_str!("../../../assets/new-scenario.yaml");
 const COURSE_TEMPLATE: &str = include_str!("../../../assets/new-course.yaml");
+const EXPERIMENT_TEMPLATE: &str = include_str!("../../../assets/new-experiment.yaml");
 /// The template of a course names it.
 const FIRST_LESSON: &str = "shop-down";
 /// The first line of the template names it.
@@ -33,6 +34,18 @@ pub(crate) struct NewArgs {
     /// Begin with a copy of a lesson that comes with podlab.
     #[arg(long, value_name = "LESSON", conflicts_with = "from")]
     copy: Option<String>,
+    /// Write an experiment: a cluster and its failures, without a story.
+    #[arg(long, conflicts_with_all = ["from", "copy", "course"])]
+    experiment: bool,
+}
+
+/// What a new file begins as, unless it is imported.
+#[derive(Clone, Copy)]
+enum Model<'a> {
+    Lesson,
+    Experiment,
+    /// One of podlab's own, by its name.
+    Copy(&'a str),
 }
 
 /// Arguments of `new`.
@@ -49,14 +62,19 @@ pub struct New {
 /// # Errors
 /// When the name is invalid, or the file exists or cannot be written.
 pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
-    write_lesson(args, None, out)
+    write_lesson(args, Model::Lesson, out)
 }
 
 pub(crate) fn run(args: &NewArgs, out: &mut dyn Write) -> Result<u8, Failure> {
     if args.course {
         return write_course(&args.lesson.name, out);
     }
-    write_lesson(&args.lesson, args.copy.as_deref(), out)
+    let model = match &args.copy {
+        Some(original) => Model::Copy(original),
+        None if args.experiment => Model::Experiment,
+        None => Model::Lesson,
+    };
+    write_lesson(&args.lesson, model, out)
 }
 
 fn write_course(folder: &Path, out: &mut dyn Write) -> Result<u8, Failure> {
@@ -67,7 +85,7 @@ fn write_course(folder: &Path, out: &mut dyn Write) -> Result<u8, Failure> {
     }
 
     let lesson = New { name: folder.join(FIRST_LESSON), origin: Origin::default() };
-    write_lesson(&lesson, None, &mut std::io::sink())?;
+    write_lesson(&lesson, Model::Lesson, &mut std::io::sink())?;
     write_shared(&path, COURSE_TEMPLATE)?;
 
     writeln!(out, "Wrote {file}, and the lesson {FIRST_LESSON}.yaml beside it. Next:\n")?;
@@ -96,7 +114,7 @@ fn copy_of(lesson: &str, name: &str) -> Result<String, Failure> {
     Ok(text)
 }
 
-fn write_lesson(args: &New, original: Option<&str>, out: &mut dyn Write) -> Result<u8, Failure> {
+fn write_lesson(args: &New, model: Model<'_>, out: &mut dyn Write) -> Result<u8, Failure> {
     let has_extension =
         args.name.extension().is_some_and(|extension| extension == "yaml" || extension == "yml");
     let path =
@@ -116,7 +134,11 @@ fn write_lesson(args: &New, original: Option<&str>, out: &mut dyn Write) -> Resu
     };
     check_is_free()?;
 
-    let copy = original.map(|lesson| copy_of(lesson, &name)).transpose()?;
+    let copy = match model {
+        Model::Copy(original) => Some(copy_of(original, &name)?),
+        Model::Experiment => Some(EXPERIMENT_TEMPLATE.replace("NAME", &name)),
+        Model::Lesson => None,
+    };
     let import = args.origin.is_given().then(|| args.origin.import(&name, Purpose::Lesson));
     let import = import.transpose()?;
     // An import takes its time.
@@ -144,6 +166,16 @@ fn write_lesson(args: &New, original: Option<&str>, out: &mut dyn Write) -> Resu
     }
 
     writeln!(out, "Wrote {file}, and {schema_file} for your editor. Next:\n")?;
+    let is_experiment = match model {
+        Model::Copy(original) => catalog::experiment_names().any(|it| it == original),
+        model => matches!(model, Model::Experiment),
+    };
+    if is_experiment {
+        writeln!(out, "  podlab run {file}    # print its results")?;
+        writeln!(out, "  podlab play {file}   # watch it in the app")?;
+        return Ok(0);
+    }
+
     writeln!(out, "  podlab watch {file}    # play it while you edit it")?;
     writeln!(out, "  podlab record {file}   # what you do becomes a solution")?;
     writeln!(out, "  podlab test {file} --seeds 5 --mutate")?;

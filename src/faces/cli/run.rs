@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::command::Command;
+use podlab_scenario::experiment::{is_experiment, is_stepless};
 use podlab_scenario::run::Run;
 use podlab_scenario::{Language, ScriptReader};
 
@@ -17,19 +18,35 @@ use super::files::read_text;
 use super::progress_line::Doing;
 use super::run_story::{self, is_reached};
 use super::timeline::Timeline;
-use super::{NOT_MET, sources};
+use super::{NOT_MET, lab, sources};
 
 /// How long a lesson runs without `--until`.
 const LESSON_TIME: SimDuration = SimDuration::from_secs(10 * 60);
 /// New events are printed after each slice of simulated time.
 const SLICE: SimDuration = SimDuration::from_secs(1);
 
-/// Runs a scenario; 0 when every goal is reached.
+/// Runs a scenario; 0 when every goal is reached, or every expectation met.
 ///
 /// # Errors
 /// When there is no such scenario, solution or script, or the cluster cannot be built.
-pub(crate) fn run(args: &args::Run, out: &mut Console<'_>) -> Result<u8, Failure> {
+pub(crate) fn run(
+    args: &args::Run,
+    language: Option<Language>,
+    out: &mut Console<'_>,
+) -> Result<u8, Failure> {
     let scenario = sources::scenario(&args.scenario)?;
+    let has_commands = args.solution.is_some() || args.script.is_some();
+    if has_commands && is_stepless(&scenario) {
+        return Err(Failure::input(format!(
+            "{} is an experiment, which takes its commands from its timeline, as in \
+             {{at: 5s, run: [kubectl scale deployment/web --replicas=3]}}",
+            scenario.name()
+        )));
+    }
+    if is_experiment(&scenario) && !has_commands {
+        return lab::experiment::run(args, scenario, language.unwrap_or(Language::English), out);
+    }
+
     let commands = commands(args, &scenario)?;
     let _progress = out.progress(Doing::Simulating(Language::English))?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;

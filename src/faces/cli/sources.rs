@@ -10,9 +10,10 @@ use podlab_model::suggest;
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::catch_up::CatchUp;
 use podlab_scenario::course::Course;
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, IncidentName, LEVEL_MAX, Topic};
 use podlab_scenario::load::LoadError;
-use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, course, lint_in, load_in};
+use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, course, lint, lint_in, load_in};
 
 use super::disk_folder::{self, Visits};
 use super::environment;
@@ -103,7 +104,7 @@ fn no_scenario(name: &str) -> Failure {
         return no_incident(name);
     }
 
-    let close = suggest::closest(name, Course::get().lessons());
+    let close = suggest::closest(name, Course::get().lessons().chain(catalog::experiment_names()));
     let hint = match (guesses::for_failure(name), close) {
         (Some(steps), _) => format!("you may mean:{steps}"),
         (None, Some(close)) => format!("did you mean {close}?"),
@@ -174,7 +175,14 @@ fn is_readable(path: &Path) -> bool {
 /// # Errors
 /// When the file cannot be read or does not load.
 pub fn from_file(path: &Path) -> Result<Arc<Scenario>, Failure> {
-    LessonFile::read(path, None)?.load().map(Arc::new)
+    let file = LessonFile::read(path, None)?;
+    let scenario = file.load()?;
+
+    // A mistyped failure would otherwise show only when it is due.
+    if is_stepless(&scenario) {
+        mistakes::refuse_errors(lint(&scenario))?;
+    }
+    Ok(Arc::new(scenario))
 }
 
 /// The text of a lesson, and the folder whose files it may name.
@@ -220,7 +228,8 @@ impl LessonFile {
         if !paths.is_empty() {
             return Self::given(paths);
         }
-        Ok(catalog::FILES.iter().map(|(name, text)| Self::without_folder(name, text)).collect())
+        let built_in = catalog::FILES.iter().chain(catalog::EXPERIMENT_FILES);
+        Ok(built_in.map(|(name, text)| Self::without_folder(name, text)).collect())
     }
 
     /// The lessons with these names or at these paths. A path with lessons comes before a name.

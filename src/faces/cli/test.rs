@@ -9,6 +9,7 @@ use serde_json::json;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::course::CourseFolder;
 use podlab_scenario::draw::card::CardDraw;
+use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::incident::{IncidentName, prove};
 use podlab_scenario::test::{Check, Report, test_explained};
 use podlab_scenario::{Scenario, Size, mutation};
@@ -150,7 +151,7 @@ fn test_one(
     args: &Test,
     out: &mut Console<'_>,
 ) -> Result<bool, Failure> {
-    let mut report = test_explained(scenario, args.seed, &test_why::explain);
+    let mut report = checks(scenario, args.seed);
     report.checks.splice(..0, before);
 
     // Other seeds would mostly repeat the failures of the first.
@@ -161,15 +162,24 @@ fn test_one(
     }
 
     print(&report, args.files.output, out)?;
-    if has_passed && args.mutate {
+    if args.mutate && is_experiment(scenario) {
+        warn("--mutate has no effect on an experiment, which has no goals");
+    } else if has_passed && args.mutate {
         print_weaknesses(scenario, args, out)?;
     }
     Ok(report.is_passed())
 }
 
+fn checks(scenario: &Arc<Scenario>, seed: u64) -> Report {
+    if is_experiment(scenario) {
+        return super::lab::experiment::test(scenario, seed);
+    }
+    test_explained(scenario, seed, &test_why::explain)
+}
+
 /// The checks that fail with this seed, or one that stands for all.
 fn other_seed(scenario: &Arc<Scenario>, seed: u64) -> Vec<Check> {
-    let report = test_explained(scenario, seed, &test_why::explain);
+    let report = checks(scenario, seed);
     if report.is_passed() {
         return vec![Check {
             name: format!("seed {seed}"),

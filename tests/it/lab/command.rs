@@ -6,14 +6,14 @@ use tempfile::TempDir;
 use super::kiosk;
 use crate::harness::podlab;
 
-fn folder_with(name: &str, text: &str) -> TempDir {
+pub(super) fn folder_with(name: &str, text: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join(name), text).unwrap();
     folder
 }
 
 /// The first block of code in a page of the manual that begins with this line.
-fn example(page: &'static str, first_line: &str) -> &'static str {
+pub(super) fn example(page: &'static str, first_line: &str) -> &'static str {
     page.split_once(first_line).unwrap().1.split_once("```").unwrap().0
 }
 

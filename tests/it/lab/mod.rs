@@ -1,8 +1,10 @@
-//! The lab: its failures, their accounts, and `podlab break`. Its screens are tested in `podlab-tui`.
+//! The lab: its failures, their accounts, `podlab break` and experiments. Its screens are tested in `podlab-tui`.
 
 mod accounts;
 mod catalogue;
 mod command;
+mod experiments;
+mod overlap;
 
 use std::sync::{Arc, LazyLock};
 

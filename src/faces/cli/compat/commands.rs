@@ -54,7 +54,7 @@ pub fn play(args: &Play, language: Option<Language>, out: &mut dyn Write) -> Res
 
 /// Runs a scenario; 0 when every goal is reached.
 pub fn run(args: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
-    crate::run::run(&args.to_current(), &mut Console::plain(out))
+    crate::run::run(&args.to_current(), None, &mut Console::plain(out))
 }
 
 /// Lists the scenarios.

@@ -40,7 +40,7 @@ pub(super) fn print(
     })?;
     let comparison = Comparison::new(stage.scenario, cluster, Arc::clone(&plan), account.outcome());
     if args.output == Format::Json {
-        return Ok(writeln!(out, "{}", document(&plan, &account, &comparison.finish(), locale))?);
+        return Ok(writeln!(out, "{}", compared(&plan, &account, &comparison.finish(), locale))?);
     }
 
     // It can be read while the protections are tried.
@@ -68,33 +68,55 @@ fn write_account(
     locale: &Locale,
     out: &mut Console<'_>,
 ) -> io::Result<()> {
-    let write_commands = |out: &mut Console<'_>, commands: Vec<String>| {
-        commands
-            .iter()
-            .flat_map(|it| it.lines())
-            .try_for_each(|line| out.line(Meaning::Accent, format_args!("  $ {line}")))
-    };
     out.heading(words::title(locale, &plan.failure))?;
-    write_commands(out, plan.causes())?;
+    write_commands("", &plan.causes(), out)?;
     writeln!(out)?;
 
     let report = Report::new(locale, Some(plan), account);
-    for moment in &report.moments {
-        out.wrapped(
-            &format!("{:>6}  ", moment.clock()),
-            gravest(&moment.sentences),
-            &moment.text(),
-        )?;
-    }
+    write_moments(&report, out)?;
     writeln!(out)?;
-    let result = Vec::from_iter(report.result.iter().map(|it| it.text.as_str())).join(" ");
-    out.wrapped("", gravest(&report.result), &result)?;
+    write_paragraph("", &report.result, out)?;
 
-    if account.outcome().recovered_after.is_none() && !plan.failure.undo.is_empty() {
-        writeln!(out, "{}", locale.text("lab-cure"))?;
-        write_commands(out, plan.commands(&plan.failure.undo))?;
+    if account.outcome().recovered_after.is_none() {
+        write_cure("", plan, locale, out)?;
     }
     Ok(())
+}
+
+pub(super) fn write_moments(report: &Report, out: &mut Console<'_>) -> io::Result<()> {
+    if let Some(earlier) = &report.earlier {
+        out.wrapped(&format!("{:6}  ", ""), Meaning::Muted, earlier)?;
+    }
+    for moment in &report.moments {
+        write_paragraph(&format!("{:>6}  ", moment.clock()), &moment.sentences, out)?;
+    }
+    Ok(())
+}
+
+pub(super) fn write_paragraph(
+    head: &str,
+    sentences: &[Sentence],
+    out: &mut Console<'_>,
+) -> io::Result<()> {
+    let text = Vec::from_iter(sentences.iter().map(|it| it.text.as_str())).join(" ");
+    if text.is_empty() { Ok(()) } else { out.wrapped(head, gravest(sentences), &text) }
+}
+
+pub(super) fn write_cure(
+    indent: &str,
+    plan: &Plan,
+    locale: &Locale,
+    out: &mut Console<'_>,
+) -> io::Result<()> {
+    if !plan.failure.undo.is_empty() {
+        writeln!(out, "{indent}{}", locale.text("lab-cure"))?;
+    }
+    write_commands(indent, &plan.commands(&plan.failure.undo), out)
+}
+
+fn write_commands(indent: &str, commands: &[String], out: &mut Console<'_>) -> io::Result<()> {
+    let mut lines = commands.iter().flat_map(|it| it.lines());
+    lines.try_for_each(|line| out.line(Meaning::Accent, format_args!("{indent}  $ {line}")))
 }
 
 /// The colour of a paragraph.
@@ -104,11 +126,7 @@ fn gravest(sentences: &[Sentence]) -> Meaning {
     found.unwrap_or(Meaning::Text)
 }
 
-fn document(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {
-    let report = Report::new(locale, Some(plan), account);
-    let moments =
-        report.moments.iter().map(|it| json!({"seconds": it.after.as_secs(), "text": it.text()}));
-
+fn compared(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {
     let bars = Chart::new(locale, plan, comparison).bars.into_iter().skip(1);
     let mut alternatives = Vec::new();
     let mut not_tried = Vec::new();
@@ -123,19 +141,31 @@ fn document(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Lo
         }
     }
 
+    let mut fields = document(Some(plan), account, locale);
+    fields["alternatives"] = alternatives.into();
+    fields["notTried"] = not_tried.into();
+    fields
+}
+
+/// `plan` is `None` for a single fault or a command.
+pub(super) fn document(plan: Option<&Plan>, account: &Account, locale: &Locale) -> Value {
+    let report = Report::new(locale, plan, account);
+    let moments =
+        report.moments.iter().map(|it| json!({"seconds": it.after.as_secs(), "text": it.text()}));
+    let target = plan.and_then(|it| it.target.as_ref());
+
     let fields = json!({
-        "failure": plan.failure.name,
-        "title": words::title(locale, &plan.failure),
-        "target": plan.target.as_ref().map_or("cluster".to_owned(), ToString::to_string),
-        "namespace": plan.target.as_ref().map(|it| &*it.namespace).filter(|it| !it.is_empty()),
-        "commands": plan.causes(),
-        "undo": plan.commands(&plan.failure.undo),
+        "failure": plan.map(|it| &it.failure.name),
+        "title": plan.map(|it| words::title(locale, &it.failure)),
+        "target": target.map_or("cluster".to_owned(), ToString::to_string),
+        "namespace": target.map(|it| &*it.namespace).filter(|it| !it.is_empty()),
+        "commands": plan.map_or_else(Vec::new, Plan::causes),
+        "undo": plan.map_or_else(Vec::new, |it| it.commands(&it.failure.undo)),
+        "earlier": report.earlier,
         "moments": Value::from_iter(moments),
         "result": Value::from_iter(report.result.iter().map(|it| it.text.as_str())),
         "standIns": Value::from_iter(account.stand_ins()),
-        "alternatives": alternatives,
-        "notTried": not_tried,
-        "lesson": plan.failure.lesson,
+        "lesson": plan.and_then(|it| it.failure.lesson.as_ref()),
     });
     with_costs(fields, &account.outcome())
 }
@@ -143,6 +173,7 @@ fn document(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Lo
 pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
     fields["requestsSent"] = outcome.requests_sent.into();
     fields["requestsLost"] = outcome.requests_lost.into();
+    fields["requestsLostAnyway"] = outcome.anyway.requests_lost.into();
     fields["recovered"] = outcome.recovered_after.is_some().into();
     fields["secondsToRecover"] = outcome.recovered_after.map(whole_seconds).into();
     fields["secondsWatched"] = whole_seconds(outcome.watched).into();

@@ -1,6 +1,8 @@
-//! `podlab break`: causes a failure without the app, and prints what has happened.
+//! `podlab break`: causes a failure without the app, and prints what has happened. `experiment` does
+//! the same for the failures of a timeline.
 
 mod account;
+pub(crate) mod experiment;
 mod survival;
 
 use std::io::Write;

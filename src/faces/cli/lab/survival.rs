@@ -4,7 +4,7 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
-use podlab_app::lab::words::{count, time};
+use podlab_app::lab::words::{count, target as name, time};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
@@ -84,14 +84,6 @@ pub(super) fn print(
         locale.text("lab-all-more"),
         name(first)
     )?)
-}
-
-/// As `podlab break` takes it.
-fn name(workload: &ObjectKey) -> String {
-    match &*workload.namespace {
-        "default" => workload.to_string(),
-        namespace => format!("{namespace}/{workload}"),
-    }
 }
 
 /// A cell with the gap before it. A line does not end in blanks.

@@ -1,0 +1,270 @@
+//! A cluster and its failures in one file: `podlab run`, `test`, `lint` and `new --experiment`.
+
+use serde_json::{Value, json};
+
+use podlab_scenario::catalog;
+
+use super::command::{example, folder_with};
+use super::{kiosk, open};
+use crate::harness::podlab;
+
+const WEB: &str = "\
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: podlab/web}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+";
+
+/// An experiment with these lines in its `spec`, and one Pod behind a Service.
+fn experiment(spec: &str) -> String {
+    format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: day}}\nspec:\n  {spec}\n---\n{WEB}"
+    )
+}
+
+fn run(text: &str, options: &str) -> (i32, String) {
+    podlab(folder_with("day.yaml", text).path(), format!("run day.yaml {options}").trim_end())
+}
+
+fn failures(text: &str) -> (i32, Vec<Value>) {
+    let (code, output) = run(text, "-o json");
+    let last: Value = serde_json::from_str(output.lines().last().unwrap()).expect(&output);
+    (code, last["failures"].as_array().unwrap().clone())
+}
+
+#[test]
+fn the_readme_shows_an_experiment_with_its_real_output() {
+    let readme = include_str!("../../../README.md");
+    let folder = folder_with("shop.yaml", example(readme, "```yaml\n# shop.yaml\n"));
+    let (code, output) = podlab(folder.path(), "run shop.yaml");
+    assert!(code == 1 && output == example(readme, "$ podlab run shop.yaml\n"), "{output}");
+}
+
+#[test]
+fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
+    let folder = tempfile::tempdir().unwrap();
+    let listed = podlab(folder.path(), "list experiments").1;
+    assert_eq!(catalog::experiments().unwrap().len(), 7);
+
+    for name in catalog::experiment_names() {
+        let (code, output) = podlab(folder.path(), &format!("run {name}"));
+        assert!(code == 0 && listed.contains(name), "{output}");
+        insta::assert_snapshot!(name, output);
+    }
+}
+
+#[test]
+fn a_new_experiment_passes_lint_and_test() {
+    let folder = tempfile::tempdir().unwrap();
+    assert!(podlab(folder.path(), "new day --experiment").1.contains("podlab run day.yaml"));
+    assert_eq!(podlab(folder.path(), "lint day.yaml"), (0, "1 file, nothing wrong\n".to_owned()));
+
+    let (code, output) = podlab(folder.path(), "test day.yaml");
+    assert!(code == 0 && output.contains("ok    1:30 master-down"), "{output}");
+}
+
+#[test]
+fn a_missed_expectation_fails_the_run_and_the_test() {
+    let text =
+        experiment("timeline: [{at: 1s, break: sigterm, expect: {requestsLost: 0, exitCode: 0}}]");
+    let (code, failures) = failures(&text);
+    let lost = &failures[0]["requestsLost"];
+
+    assert!(code == 1 && lost.as_u64() > Some(0));
+    assert_eq!(
+        failures[0]["expectations"],
+        json!([
+            {"cost": "requestsLost", "expected": 0, "measured": lost, "met": false},
+            {"cost": "exitCode", "expected": 0, "measured": 0, "met": true},
+        ])
+    );
+    assert_eq!(podlab(folder_with("day.yaml", &text).path(), "test day.yaml").0, 1);
+}
+
+#[test]
+fn a_cost_that_was_not_measured_meets_no_expectation() {
+    for (spec, options, reason) in [
+        (
+            "load: []\n  timeline: [{at: 1s, break: sigterm, expect: {requestsLost: 9}}]",
+            "",
+            "there are no visitors",
+        ),
+        (
+            "timeline: [{at: 1s, break: wrong-port, for: 2s, expect: {exitCode: 0}}]",
+            "",
+            "no container",
+        ),
+        (
+            "timeline: [{at: 1s, break: sigterm, expect: {checkFailed: false}}]",
+            "",
+            "no command that checks",
+        ),
+        (
+            "timeline: [{at: 1s, break: wrong-port, expect: {requestsLost: 9999}}]",
+            "",
+            "the failure lasts",
+        ),
+        (
+            "timeline: [{at: 1s, run: [kubectl delete pod wbe], expect: {requestsLost: 0}}]",
+            "",
+            "has failed",
+        ),
+        (
+            "timeline: [{at: 1s, break: wrong-port, for: 20s}, {at: 5s, break: sigterm, expect: {requestsLost: 0}}]",
+            "",
+            "something else did the same",
+        ),
+        (
+            "timeline: [{at: 1m, break: sigterm, expect: {recovered: true}}]",
+            "--until 5s",
+            "did not begin",
+        ),
+    ] {
+        let (code, output) = run(&experiment(spec), options);
+        let output = Vec::from_iter(output.split_whitespace()).join(" ");
+        assert!(code == 1 && output.contains(reason), "{spec}\n{output}");
+    }
+}
+
+#[test]
+fn a_failure_that_cannot_happen_is_bad_input_and_the_others_still_run() {
+    let (code, failures) =
+        failures(&experiment("timeline: [{at: 1s, break: quota-full}, {at: 2s, break: sigterm}]"));
+
+    assert_eq!((code, &failures[1]["recovered"]), (2, &json!(true)));
+    assert!(failures[0]["error"].as_str().unwrap().contains("needs a ResourceQuota"));
+}
+
+#[test]
+fn a_file_of_an_earlier_release_gets_an_account_of_each_fault_and_command() {
+    let timeline = "  timeline:
+  - {at: 1s, run: [fault pending]}
+  - {at: 10s, run: [kubectl -n town rollout undo deployment/till]}
+  - {at: 30s, fault: {kind: DeletePod, namespace: town, pod: app=till}}
+";
+    let (code, failures) = failures(&(kiosk("podlab/web", "", 10) + timeline));
+    let results = failures.iter().map(|it| {
+        (it["failure"].as_str().unwrap(), it["recovered"] == true, it["requestsLost"] != 0)
+    });
+
+    // The rollback is no failure, but the first one's cure.
+    assert_eq!(
+        (code, Vec::from_iter(results)),
+        (0, vec![("pending", true, false), ("DeletePod", true, true)])
+    );
+    assert!(failures[0]["moments"][1]["text"].as_str().unwrap().contains("rollout undo"));
+}
+
+#[test]
+fn only_a_file_without_steps_gets_what_it_does_not_mention() {
+    let claim = "manifests: [{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [{name: a, image: acme.example/a}]}}]";
+    let has = |spec: &str| {
+        let mut run = open(&experiment(&format!("{claim}\n  {spec}")));
+        run.run_all(&[
+            "kubectl get pod/own sc/standard; kubectl -n kube-system get deploy".to_owned()
+        ])
+        .unwrap();
+        let output = &run.transcript()[0].output;
+        let found = ["Running", "(default)", "coredns"].map(|it| output.contains(it));
+        (found, run.cluster().loads().len())
+    };
+
+    assert_eq!(has("cluster: {nodes: 1}"), ([true; 3], 1));
+    assert_eq!(
+        has("cluster: {addons: [], standInImages: false}\n  load: []\n  settle: 10s"),
+        ([false; 3], 0)
+    );
+    assert_eq!(has("title: A lesson\n  steps: []"), ([false; 3], 0));
+}
+
+#[test]
+fn a_lesson_can_break_and_repair_before_and_after_the_arrival() {
+    let timeline = "  timeline:
+  - {at: -20s, break: no-endpoints, for: 5s}
+  - {at: -5s, break: pending, target: till}
+  - {at: 1s, break: wrong-port, for: 5s}
+";
+    let goal = "{say: Look., goal: {title: Never, expr: 'false'}}";
+    let mut run = open(&(kiosk("podlab/web", "", 1).replace("{say: Look.}", goal) + timeline));
+    let look = "kubectl -n town get pods,endpoints";
+    run.run_all(&[look, "wait 3s", look, "wait 5s", look].map(str::to_owned)).unwrap();
+
+    let seen = run
+        .transcript()
+        .iter()
+        .step_by(2)
+        .map(|it| ["Pending", ":8080", ":9999"].map(|text| it.output.contains(text)));
+    assert_eq!(
+        Vec::from_iter(seen),
+        [[true, true, false], [true, false, true], [true, true, false]]
+    );
+}
+
+#[test]
+fn all_wrong_guesses_are_corrected_at_once() {
+    let spec = "cluster: {masters: 3, workers: 2}
+  pods: [web, db]
+  events:
+  - {at: 10s, break: pendng}
+  - {time: 20s, break: sigterm, for: 10s, expect: {lost: 0}}
+  - {at: 30s, fault: pending}
+  - {at: 40s, run: [break pending]}
+  - {at: 50s, target: web}";
+    let (code, output) = run(&experiment(spec), "");
+    assert_eq!(code, 2);
+    insta::assert_snapshot!(output);
+}
+
+#[test]
+fn a_mistyped_failure_or_target_is_refused_before_anything_runs() {
+    let (code, output) = run(
+        &experiment(
+            "timeline:\n  - {at: 1s, break: sigtrem}\n  - {at: 2s, break: pending, target: wbe}",
+        ),
+        "",
+    );
+    assert_eq!(code, 2);
+    insta::assert_snapshot!(output, @r#"
+    error: there are 2 mistakes:
+    day.yaml:6:21: there is no failure "sigtrem"; the nearest are sigterm
+      `podlab break` lists all failures
+    day.yaml:7:38: nothing in this file is named "wbe"
+      did you mean web?
+    "#);
+}
+
+#[test]
+fn a_mistake_in_an_object_after_the_scenario_has_its_own_line() {
+    let (code, output) =
+        run(&experiment("cluster: {nodes: 1}").replace("selector: {app", "selctor: {app"), "");
+    assert!(code == 2 && output.contains("day.yaml:19:17: unknown field"), "{output}");
+}
+
+#[test]
+fn an_experiment_beyond_the_limits_is_refused_at_once() {
+    let many = format!("timeline: [{}]", "{at: 1s, break: sigterm}, ".repeat(101));
+    for (spec, limit) in [
+        (&*many, "at most 100 entries"),
+        ("timeline: [{at: 5h, break: pending, for: 2h}]", "at most 6h"),
+    ] {
+        let (code, output) = run(&experiment(spec), "");
+        assert!(code == 2 && output.contains(limit), "{output}");
+    }
+}
+
+#[test]
+fn a_number_becomes_a_text_where_kubernetes_wants_one() {
+    let spec = "failures: [{name: count, title: Count, say: It counts., run: [{container: {env: [{name: COUNT, value: '${replicas}'}]}}]}]
+  timeline: [{at: 1s, break: count}]";
+    let (code, failures) = failures(&experiment(spec));
+    assert!(code == 0 && failures[0]["commands"][0].as_str().unwrap().contains(r#""value":"1""#));
+}
