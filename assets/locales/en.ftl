@@ -1557,6 +1557,7 @@ lab-unharmed = The application stayed healthy.
 lab-lasts = This does not recover by itself.
 lab-open = It has not recovered in { $time }.
 lab-stand-in = A stand-in ran for { $images }. It starts at once and exits on SIGTERM, so the real program may give another result.
+lab-stand-in-blind = A stand-in answered the visitors for { $images }. It calls no other Service, so what they would have lost was not measured.
 lab-cure = The cure:
 lab-lesson = Lesson: podlab play { $name }
 lab-seconds = { $seconds } s
@@ -1680,6 +1681,13 @@ experiment-not-begun = did not begin
 experiment-by-repair = { $time }, by its repair
 experiment-data-lost = { $time }, data lost
 experiment-check-failed = { $time }, a command failed
+experiment-why-stand-in = the visitors reach only a stand-in. Expect `secondsWithoutPod` instead.
+experiment-overtaken = This is what would have happened without the later failures.
+experiment-unwell = Broken from the start: { $finding }
+experiment-some-impossible = { $count ->
+    [one] 1 failure could not happen.
+   *[other] { $count } failures could not happen.
+}
 experiment-all-met = { $count ->
     [one] The expectation is met.
     [2] Both expectations are met.

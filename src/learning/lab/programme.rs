@@ -51,6 +51,7 @@ struct Record {
     plan: Option<Arc<Plan>>,
     account: Account,
     repaired_at: Option<SimTime>,
+    output: String,
     ended_at: SimTime,
 }
 
@@ -151,6 +152,23 @@ impl Programme {
         self.items.iter().all(Item::is_over)
     }
 
+    /// Whether a later failure has begun while this entry still did harm. Its account then tells what
+    /// would have happened without that one.
+    #[must_use]
+    pub fn is_overtaken(&self, item: &Item) -> bool {
+        let Some(account) = item.account() else { return false };
+        let outcome = account.outcome();
+        let last_moment = account.moments().last().map_or(SimDuration::ZERO, |it| it.after);
+        let span = outcome.recovered_after.unwrap_or(outcome.watched).max(last_moment);
+
+        let mut later = self.items.iter().skip_while(|it| it.cue.entry != item.cue.entry).skip(1);
+        later.any(|other| {
+            let is_failure =
+                !matches!(other.cue.deed, Deed::Change(_)) && other.account().is_some();
+            is_failure && self.started_at + other.cue.at < account.began_at() + span
+        })
+    }
+
     /// It grows whenever there is something new to read.
     #[must_use]
     pub fn length(&self) -> usize {
@@ -180,6 +198,7 @@ impl Item {
                     account: account.clone(),
                     plan: trial.watch.plan.clone(),
                     repaired_at: trial.repaired_at,
+                    output: std::mem::take(&mut trial.output),
                     ended_at: trial.now(),
                 }))
             }
@@ -228,6 +247,13 @@ impl Item {
             State::Over(record) => Some(&record.account),
             State::Ahead | State::Impossible { .. } => None,
         }
+    }
+
+    /// What its commands have printed, once it is over. A failure of the lab prints nothing.
+    #[must_use]
+    pub fn output(&self) -> &str {
+        let State::Over(record) = &self.state else { return "" };
+        &record.output
     }
 
     /// How long after the failure its `for` has repaired it.

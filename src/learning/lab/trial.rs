@@ -21,6 +21,8 @@ pub(crate) struct Trial {
     twin: Twin,
     pub(crate) watch: Watch,
     pub(crate) repaired_at: Option<SimTime>,
+    /// What its commands have printed, if it is no failure of the lab.
+    pub(crate) output: String,
     started_at: SimTime,
     last_signal: u64,
     /// How many cues of the copy have been looked at.
@@ -57,6 +59,7 @@ impl Trial {
             awaits_commands: watch.plan.is_none(),
             watch,
             repaired_at: None,
+            output: String::new(),
             started_at,
             last_signal: before.steps() + SIGNALS_MAX,
             cues_seen: cue + 1,
@@ -123,7 +126,7 @@ impl Trial {
 
     fn check(&mut self) -> Result<(), ExperimentError> {
         let (cluster, schedule) = (&self.twin.cluster, schedule_of(&self.twin));
-        if let Some(error) = self.watch.refusal() {
+        if let Some(error) = self.watch.refusal().or(self.watch.late_refusal.as_deref()) {
             return Err(ExperimentError::Refused(error.to_owned()));
         }
         if cluster.steps() >= self.last_signal {
@@ -137,6 +140,7 @@ impl Trial {
         // A command may be there to fail, as one that probes the API. That is its result then.
         if self.awaits_commands && !schedule.is_running(self.cue, cluster) {
             self.awaits_commands = false;
+            self.output = schedule.output(self.cue, cluster);
             if let Some(error) = schedule.error(self.cue, cluster) {
                 account.note_error(cluster.now(), &error, true);
             }

@@ -32,6 +32,8 @@ pub enum Unmeasured {
     /// A command that should have caused it has failed.
     CommandFailed,
     NoVisitors,
+    /// The visitors reach only a stand-in, which never calls what was broken.
+    StandIn,
     NoWorkload,
     NoStop,
     NoCheck,
@@ -75,6 +77,7 @@ pub(crate) fn judge(
         if is_void { Err(Unmeasured::CommandFailed) } else { Ok(it) }
     });
     let has_workload = account.is_some_and(|it| it.focus().is_some());
+    let is_blind = account.is_some_and(|it| it.blind_stand_ins().next().is_some());
     let has_check = plan.is_none_or(|it| it.failure.check.is_some());
     let seconds = |span: SimDuration| Amount(whole_seconds(span));
 
@@ -88,7 +91,11 @@ pub(crate) fn judge(
 
     add("requestsLost", expected.requests_lost.map(Amount), &|it, limit| {
         let measured = growing(limit, it.requests_lost, it.anyway.requests_lost, it.is_losing);
-        if it.requests_sent > 0 { measured } else { Err(Unmeasured::NoVisitors) }
+        match it.requests_sent {
+            0 => Err(Unmeasured::NoVisitors),
+            _ if is_blind => Err(Unmeasured::StandIn),
+            _ => measured,
+        }
     });
     add("recovered", expected.recovered.map(Flag), &|it, _| Ok(Flag(it.recovered_after.is_some())));
     add("secondsToRecover", expected.seconds_to_recover.map(Amount), &|it, _| {

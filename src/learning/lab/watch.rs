@@ -18,6 +18,11 @@ pub struct Watch {
     pub plan: Option<Arc<Plan>>,
     /// The scripts of the lab that still run.
     scripts: Vec<u64>,
+    /// The failure's own script.
+    cause: Option<u64>,
+    is_repaired: bool,
+    /// The error of a command that should have caused the failure, after the account has begun.
+    pub(crate) late_refusal: Option<String>,
     stage: Stage,
 }
 
@@ -60,18 +65,33 @@ impl Watch {
 
     fn preparing(preparation: Preparation, plan: Arc<Plan>, script: u64) -> Self {
         let stage = Stage::Preparing(Box::new(preparation));
-        Self { plan: Some(plan), scripts: vec![script], stage }
+        Self {
+            plan: Some(plan),
+            scripts: vec![script],
+            cause: Some(script),
+            is_repaired: false,
+            late_refusal: None,
+            stage,
+        }
     }
 
     pub(crate) fn of_action(before: &Cluster, at: SimTime, twin: Option<Twin>) -> Self {
         let stage = Stage::Begun(Box::new(Account::begin(before, at, None, twin)));
-        Self { plan: None, scripts: Vec::new(), stage }
+        Self {
+            plan: None,
+            scripts: Vec::new(),
+            cause: None,
+            is_repaired: false,
+            late_refusal: None,
+            stage,
+        }
     }
 
     /// Notes a script that repairs the failure, and the sentence that tells of it.
     pub(crate) fn note_repair(&mut self, action: Action, script: u64) {
         if let Stage::Begun(account) = &mut self.stage {
             self.scripts.push(script);
+            self.is_repaired = true;
             account.note_action(action);
         }
     }
@@ -113,7 +133,14 @@ impl Watch {
                 Progress::Preparing | Progress::Running => return true,
                 Progress::Done => {}
                 Progress::CheckFailed(error) => account.note_error(cluster.now(), &error, true),
-                Progress::Refused(error) => account.note_error(cluster.now(), &error, false),
+                // The repair has cut it short.
+                Progress::Refused(_) if self.is_repaired && Some(*script) == self.cause => {}
+                Progress::Refused(error) => {
+                    account.note_error(cluster.now(), &error, false);
+                    if Some(*script) == self.cause {
+                        self.late_refusal = Some(error);
+                    }
+                }
             }
             false
         });

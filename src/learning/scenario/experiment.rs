@@ -6,11 +6,13 @@
 
 use serde_json::Value;
 
-use podlab_cluster::{Addon, Cluster, is_system_namespace};
+use podlab_cluster::{Addon, Cluster, NetworkSpec, is_system_namespace};
 use podlab_engine::SimDuration;
 use podlab_model::{Meta, Pod};
+use podlab_network::Plugin;
 
-use crate::format::{Expectation, ScenarioFile, ScenarioSpec, Step, TimelineEntry};
+use crate::failure::{Need, built_in};
+use crate::format::{ScenarioFile, ScenarioSpec, Step, TimelineEntry};
 use crate::load_failure::Flaw;
 use crate::scenario::Scenario;
 use crate::text::Text;
@@ -74,7 +76,27 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
         has_visitors: written.get("load").is_none(),
     });
 
+    // Without the plugin or the add-on, such an object would have no effect.
+    let needs = |need: Need, kind: &str| {
+        let applied = spec.timeline.iter().flat_map(|entry| &entry.apply);
+        let mut failures = spec.failures.iter().chain(built_in()).filter(|failure| {
+            spec.timeline.iter().any(|entry| entry.failure.as_ref() == Some(&failure.name))
+        });
+        spec.manifests.iter().chain(applied).any(|object| object["kind"] == kind)
+            || failures.any(|failure| failure.needs.contains(&need))
+    };
+    let needs_policies = needs(Need::Policies, "NetworkPolicy");
+    let needs_metrics = needs(Need::Metrics, "HorizontalPodAutoscaler");
+
     let cluster = &mut spec.cluster;
+    if needs_policies && cluster.profile.is_none() {
+        cluster.network.get_or_insert(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
+    }
+    // A master runs none of the Pods that the visitors call.
+    let home = cluster.control_plane_names().last().filter(|_| cluster.control_plane_nodes);
+    for load in spec.load.iter_mut().filter(|load| load.from.is_none() && load.node.is_none()) {
+        load.node.clone_from(&home);
+    }
     cluster.stand_in_images |= written.pointer("/cluster/standInImages").is_none();
 
     // `addons: []` asks for none, and a profile has its own.
@@ -84,6 +106,9 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
     }
     if !cluster.addons.iter().any(|addon| matches!(addon, Addon::CoreDns | Addon::SkyDns)) {
         cluster.addons.insert(0, Addon::CoreDns);
+    }
+    if needs_metrics && !cluster.addons.contains(&Addon::MetricsServer) {
+        cluster.addons.push(Addon::MetricsServer);
     }
     let has_class = cluster.addons.contains(&Addon::DefaultStorageClass)
         || spec.manifests.iter().any(is_default_class);
@@ -162,9 +187,6 @@ fn flaw_in(list: &str, timeline: &[TimelineEntry], is_experiment: bool) -> Optio
                 "nothing is measured before the experiment starts",
                 "give this entry a time without a minus sign",
             ),
-            _ if entry.expect == Some(Expectation::default()) => {
-                flaw("expect", "this expects nothing", "write it like {requestsLost: 0}")
-            }
             _ => None,
         }
     })

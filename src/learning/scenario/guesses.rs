@@ -115,6 +115,12 @@ const GUESSES: &[Guess] = &[
         meant: Some("requestsLost"),
         hint: "it is called `requestsLost`, as in expect: {requestsLost: 0}",
     },
+    Guess {
+        beside: IN_EXPECTATION,
+        words: &["recoveredAfter", "recovery", "recoveryTime"],
+        meant: None,
+        hint: "it is called `secondsToRecover`, as in expect: {secondsToRecover: 30}",
+    },
 ];
 
 /// `known` are the fields of the mapping in which the unknown `word` stands.

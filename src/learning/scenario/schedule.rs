@@ -258,6 +258,13 @@ impl Schedule {
         }
     }
 
+    /// What the commands of a cue have printed.
+    #[must_use]
+    pub fn output(&self, cue: usize, cluster: &Cluster) -> String {
+        let Some(Begun::Inputs(watch)) = self.begun.get(cue) else { return String::new() };
+        watch.output(cluster)
+    }
+
     /// Whether a command of a cue still runs.
     #[must_use]
     pub fn is_running(&self, cue: usize, cluster: &Cluster) -> bool {

@@ -43,6 +43,14 @@ impl TimelineWatch {
         watch
     }
 
+    pub(crate) fn output(&self, cluster: &Cluster) -> String {
+        let commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
+        let scripts =
+            self.scripts.iter().filter_map(|(number, _)| cluster.workstation().script(*number));
+        let of_scripts = scripts.map(|it| String::from_utf8_lossy(it.output()));
+        commands.map(|it| it.output().into()).chain(of_scripts).collect()
+    }
+
     pub(crate) fn is_running(&self, cluster: &Cluster) -> bool {
         let mut commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
         let mut scripts =

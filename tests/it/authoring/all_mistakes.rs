@@ -46,7 +46,7 @@ fn nothing_is_reported_that_only_follows_from_a_mistake() {
         ("manifests:", "manifests:\n  - gone.yaml"),
         (
             "[{name: node, count: 1}]}",
-            "3}\n  timeline: [{at: 1s, fault: {kind: NodeDown, node: node-3}}]",
+            "three}\n  timeline: [{at: 1s, fault: {kind: NodeDown, node: node-3}}]",
         ),
         ("settle: 1s", "load: [customers]"),
         ("podlab.dev/v1", "apps/v1"),

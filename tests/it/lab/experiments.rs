@@ -268,3 +268,38 @@ fn a_number_becomes_a_text_where_kubernetes_wants_one() {
     let (code, failures) = failures(&experiment(spec));
     assert!(code == 0 && failures[0]["commands"][0].as_str().unwrap().contains(r#""value":"1""#));
 }
+
+#[test]
+fn a_failure_whose_command_is_refused_has_not_happened() {
+    let spec = "timeline: [{at: 1s, break: quorum-lost, for: 1m}, {at: 9s, break: sigterm, expect: {requestsLost: 0}}]";
+    let (code, output) = run(&experiment(spec), "");
+    assert!(code == 2 && output.contains("1 failure could not happen."), "{output}");
+    assert!(!output.contains("is deleted"), "{output}");
+}
+
+#[test]
+fn visitors_of_a_stand_in_say_nothing_about_the_database_behind_it() {
+    let spec = "manifests: [{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {containers: [{name: db, image: redis}]}}]
+  timeline: [{at: 1s, break: sigterm, target: db, expect: {requestsLost: 0}}]";
+    let own = "image: acme.example/api, ports: [{containerPort: 8080}]";
+    let (code, output) = run(&experiment(spec).replace("image: podlab/web", own), "");
+    assert!(code == 1 && output.contains("A stand-in answered the visitors"), "{output}");
+}
+
+#[test]
+fn what_is_broken_from_the_start_is_explained_and_a_command_can_look_at_it() {
+    let text = experiment("settle: 20s\n  timeline: [{at: 1s, run: [kubectl get pods]}]");
+    let (_, output) = run(&text.replace("podlab/web", "podlab/crasher"), "");
+    assert!(
+        output.matches("Broken from the start").count() == 1 && output.contains("exit code 1"),
+        "{output}"
+    );
+    assert!(output.contains("$ kubectl get pods\n        NAME"), "{output}");
+}
+
+#[test]
+fn a_policy_is_enforced_without_being_asked_for() {
+    let (code, failures) =
+        failures(&experiment("timeline: [{at: 1s, break: policy-blocks, for: 5s}]"));
+    assert!(code == 0 && failures[0]["requestsLost"].as_u64() > Some(30), "{failures:?}");
+}

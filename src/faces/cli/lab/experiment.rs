@@ -103,6 +103,9 @@ fn write_cluster(run: &Run, locale: &Locale, out: &mut Console<'_>) -> io::Resul
     for line in aligned(&rows) {
         writeln!(out, "  {line}")?;
     }
+    for trouble in overview::troubles(locale, run.cluster()) {
+        out.wrapped("", Meaning::Warning, &trouble)?;
+    }
     out.flush()
 }
 
@@ -117,7 +120,8 @@ fn write_item(
     let clock = format!("{clock:>6}  ");
     writeln!(out)?;
     if !item.is_failure() {
-        return out.wrapped(&clock, Meaning::Accent, &format!("$ {title}"));
+        out.wrapped(&clock, Meaning::Accent, &format!("$ {title}"))?;
+        return item.output().lines().try_for_each(|line| writeln!(out, "{INDENT}{line}"));
     }
 
     out.heading(title)?;
@@ -169,15 +173,15 @@ fn write_results(
 }
 
 /// The failure whose protections are most worth comparing: one that has missed an expectation, or
-/// else one that nobody had to repair, with the most lost requests.
+/// else the one that has lost most requests although nobody had to repair it.
 fn worst(programme: &Programme) -> Option<&Item> {
-    let has_protections =
-        |it: &&Item| it.plan().is_some_and(|it| !it.failure.protections.is_empty());
-    programme.items.iter().rev().filter(has_protections).max_by_key(|item| {
+    let harms = programme.items.iter().rev().filter_map(|item| {
         let has_missed = item.verdicts().iter().any(|it| !it.is_met());
-        let lost = item.account().map_or(0, |it| it.outcome().requests_lost);
-        (has_missed, lost > 0, item.repaired_after().is_none(), lost)
-    })
+        let lost = item.account()?.outcome().requests_lost;
+        let is_worth_it = (has_missed || lost > 0) && !item.plan()?.failure.protections.is_empty();
+        is_worth_it.then(|| ((has_missed, item.repaired_after().is_none(), lost), item))
+    });
+    harms.max_by_key(|(harm, _)| *harm).map(|(_, item)| item)
 }
 
 fn write_table(programme: &Programme, locale: &Locale, out: &mut Console<'_>) -> io::Result<()> {

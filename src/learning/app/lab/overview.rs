@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_explain::diagnosis::{diagnose, unwell};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::Scenario;
 use podlab_scenario::experiment::is_stepless;
@@ -14,6 +15,7 @@ use crate::locale::{Locale, LocaleExt};
 const WORKLOAD_KINDS: [Kind; 4] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod];
 /// The rows of a larger application are only counted.
 const ROWS_MAX: usize = 20;
+const TROUBLES_MAX: usize = 3;
 
 /// One workload or quota.
 pub struct Row {
@@ -52,6 +54,24 @@ fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> String {
     let id = if node.is_some() { "experiment-visitors" } else { "experiment-visitors-outside" };
     let node = node.as_deref().unwrap_or_default().to_owned();
     locale.with(id, &[("rate", spec.rate.into()), ("url", url.into()), ("node", node.into())])
+}
+
+/// What *why* says of each of the first things that are unwell before any failure.
+#[must_use]
+pub fn troubles(locale: &Locale, cluster: &Cluster) -> Vec<String> {
+    let mut causes = Vec::new();
+    let mut sentences = Vec::new();
+    for found in unwell(cluster, TROUBLES_MAX).iter().map(|subject| diagnose(cluster, subject)) {
+        // A Service, its Deployment and their visitors mostly have one cause between them.
+        let [symptom, cause] =
+            [found.symptom(), found.cause()].map(|it| locale.finding(&it.finding));
+        if !causes.contains(&cause) {
+            let finding = if symptom == cause { symptom } else { format!("{symptom} {cause}") };
+            sentences.push(locale.sentence("experiment-unwell", &[("finding", &finding)]));
+            causes.push(cause);
+        }
+    }
+    sentences
 }
 
 /// The workloads and quotas that are not the cluster's own.

@@ -102,7 +102,7 @@ fn state(context: &Context<'_>, item: &Item) -> String {
             context.sentence("lab-all-lost", &[("lost", &words::count(it.requests_lost))])
         }
         Some(it) if it.recovered_after.is_none() => context.text("lab-all-lasts"),
-        Some(it) if it.requests_sent > 0 && it.anyway.requests_lost == 0 => {
+        Some(_) if results::has_measured_requests(item) => {
             context.sentence("lab-all-lost", &[("lost", "0")])
         }
         Some(_) => String::new(),

@@ -133,7 +133,10 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         return sentences;
     }
 
-    if outcome.anyway.requests_lost > 0 {
+    let blind = Vec::from_iter(account.blind_stand_ins()).join(", ");
+    if !blind.is_empty() {
+        say("lab-stand-in-blind", &[("images", blind.into())], Meaning::Warning);
+    } else if outcome.anyway.requests_lost > 0 {
         let lost = ("lost", count(outcome.anyway.requests_lost).into());
         say("lab-lost-anyway", &[lost], Meaning::Muted);
     } else if outcome.requests_lost == 0 && outcome.requests_sent > 0 {

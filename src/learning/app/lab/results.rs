@@ -2,7 +2,7 @@
 //! in the closing table.
 
 use podlab_engine::SimDuration;
-use podlab_lab::{Figure, Item, Programme, Unmeasured, Verdict};
+use podlab_lab::{Account, Figure, Item, Programme, Unmeasured, Verdict};
 use podlab_scenario::failure::Cost;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
@@ -54,6 +54,12 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
             let began = account.began_at().since(programme.started_at).as_secs();
             for moment in &mut report.moments {
                 moment.after += SimDuration::from_secs(began);
+            }
+
+            if item.is_over() && programme.is_overtaken(item) {
+                report
+                    .result
+                    .push(Sentence::new(locale.text("experiment-overtaken"), Meaning::Muted));
             }
 
             // Otherwise it would seem to be late for no reason.
@@ -110,6 +116,7 @@ fn reason_id(reason: Unmeasured) -> &'static str {
         Unmeasured::Unfinished => "experiment-why-unfinished",
         Unmeasured::CommandFailed => "experiment-why-command-failed",
         Unmeasured::NoVisitors => "experiment-why-no-visitors",
+        Unmeasured::StandIn => "experiment-why-stand-in",
         Unmeasured::NoWorkload => "experiment-why-no-workload",
         Unmeasured::NoStop => "experiment-why-no-stop",
         Unmeasured::NoCheck => "experiment-why-no-check",
@@ -143,12 +150,18 @@ impl Summary {
     }
 }
 
+/// Whether the count of its lost requests says something.
+pub(super) fn has_measured_requests(item: &Item) -> bool {
+    item.account().is_some_and(|account| {
+        let outcome = account.outcome();
+        let is_hidden = outcome.requests_lost == 0 && outcome.anyway.requests_lost > 0;
+        outcome.requests_sent > 0 && !is_hidden && account.blind_stand_ins().next().is_none()
+    })
+}
+
 fn requests_lost(locale: &Locale, item: &Item) -> String {
-    let Some(outcome) = item.account().map(podlab_lab::Account::outcome) else {
-        return String::new();
-    };
-    let is_hidden = outcome.requests_lost == 0 && outcome.anyway.requests_lost > 0;
-    if outcome.requests_sent == 0 || is_hidden {
+    let Some(outcome) = item.account().map(Account::outcome) else { return String::new() };
+    if !has_measured_requests(item) {
         locale.text("experiment-not-measured")
     } else if outcome.is_losing {
         locale.sentence("experiment-so-far", &[("lost", &count(outcome.requests_lost))])
@@ -190,9 +203,16 @@ fn expected(locale: &Locale, verdicts: &[Verdict]) -> Sentence {
     Sentence::new(text, if is_met { Meaning::Good } else { Meaning::Bad })
 }
 
-/// How many expectations are met; `None` if there are none.
+/// How many failures could not happen, or else how many expectations are met. `None` if there is
+/// nothing to conclude.
 #[must_use]
 pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
+    let impossible = programme.items.iter().filter(|item| item.error().is_some()).count();
+    if impossible > 0 {
+        let text = locale.with("experiment-some-impossible", &[("count", impossible.into())]);
+        return Some(Sentence::new(text, Meaning::Bad));
+    }
+
     let verdicts = Vec::from_iter(programme.items.iter().flat_map(Item::verdicts));
     let missed = verdicts.iter().filter(|it| !it.is_met()).count();
     let (id, meaning) = match missed {

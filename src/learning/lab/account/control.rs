@@ -73,7 +73,8 @@ pub fn is_troubled(cluster: &Cluster) -> bool {
 
 /// The first thing that is broken in a cluster, in one sentence.
 pub(super) fn first_trouble(cluster: &Cluster, sources: &Sources) -> Option<Message> {
-    if let Some(machine) = absent_machine(cluster) {
+    // That nothing can be changed matters more than which machine is to blame.
+    if let Some(machine) = absent_machine(cluster).filter(|_| sources.control_plane.is_writable()) {
         return Some(machine.into());
     }
 

@@ -21,7 +21,7 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Plan, workload_of};
+use podlab_scenario::failure::{Group, Plan, workload_of};
 
 pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
@@ -61,6 +61,8 @@ pub struct Account {
     visitors: Visitors,
     /// A Service can be broken although it has endpoints, so *why* is asked about this one.
     service: Option<ObjectKey>,
+    /// Whether the failure is one of those that keep calls from a workload.
+    is_of_calls: bool,
     calm: SimDuration,
     /// When the failure began, or was last treated.
     pub(crate) acted_at: SimTime,
@@ -74,6 +76,8 @@ pub struct Account {
     has_check_failed: bool,
     was_treated: bool,
     stand_ins: SortedSet<String>,
+    /// Those that answer the visitors, if the failure is aimed at a workload behind them.
+    stand_ins_in_front: SortedSet<String>,
     state: State,
 }
 
@@ -142,6 +146,10 @@ impl Account {
         }
 
         let focus = plan.and_then(|plan| plan.site.focus());
+        let stand_ins_in_front = match &focus {
+            Some(workload) => visitors::stand_ins_in_front(before, workload),
+            None => SortedSet::new(),
+        };
         let mut chronicle = Chronicle::new(at, focus, sources.objects.excused.clone());
         let control = twin.map(|twin| Box::new(Control::new(twin, before.now())));
         if let Some(control) = &control {
@@ -157,6 +165,7 @@ impl Account {
             control,
             visitors: Visitors::new(before),
             service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
+            is_of_calls: plan.is_some_and(|it| it.failure.group == Group::Services),
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
             observed_at: at,
@@ -168,6 +177,7 @@ impl Account {
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
+            stand_ins_in_front,
             state: State::Waiting(Fact::WaitsForCommands {}),
         }
     }
@@ -421,6 +431,14 @@ impl Account {
     /// The images of the workload for which a stand-in runs, so that the result depends on that.
     pub fn stand_ins(&self) -> impl Iterator<Item = &str> {
         self.stand_ins.iter().map(String::as_str)
+    }
+
+    /// The images of stand-ins that have answered the visitors while a workload behind them was out
+    /// of reach. A stand-in calls nobody, so that the visitors have noticed nothing proves nothing.
+    pub fn blind_stand_ins(&self) -> impl Iterator<Item = &str> {
+        let is_hidden =
+            self.visitors.since.lost == 0 && (self.outage.as_secs() > 0 || self.is_of_calls);
+        self.stand_ins_in_front.iter().map(String::as_str).filter(move |_| is_hidden)
     }
 
     #[must_use]

@@ -1,8 +1,11 @@
 //! What the loads of a cluster have noticed since a failure.
 
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_explain::diagnosis::stand_in_images;
+use podlab_model::{ObjectKey, Pod};
 use podlab_network::{Load, LoadStats, Outcome};
+use podlab_scenario::failure::workload_of;
 
 use super::chronicle::Chronicle;
 use crate::fact::Fact;
@@ -56,6 +59,19 @@ impl Doubt {
 /// Whether a load has lost a request in the last few seconds.
 pub(super) fn is_losing(load: &Load, now: SimTime) -> bool {
     load.since(now.saturating_sub(load.spec.timeout + QUIET)).lost() > 0
+}
+
+/// The images of the stand-ins that visitors reach; none if they reach this workload itself.
+pub(super) fn stand_ins_in_front(cluster: &Cluster, workload: &ObjectKey) -> SortedSet<String> {
+    let endpoints = cluster.recent_requests().filter_map(|request| request.endpoint);
+    let endpoints: SortedSet<String> = endpoints.map(|address| address.to_string()).collect();
+    let mut visited = cluster.all::<Pod>();
+    visited.retain(|pod| endpoints.contains(pod.ip()));
+
+    if visited.iter().any(|pod| workload_of(pod) == *workload) {
+        return SortedSet::new();
+    }
+    visited.iter().flat_map(|pod| stand_in_images(cluster, pod)).collect()
 }
 
 impl Visitors {

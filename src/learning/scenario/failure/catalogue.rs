@@ -52,6 +52,14 @@ pub fn find<'s>(scenario: &'s Scenario, name: &str) -> Result<&'s Failure, PlanE
 
     let mut nearest = search(&failures, name);
     if nearest.is_empty() {
+        // In `bad-image`, the last word says most.
+        nearest = name
+            .rsplit(['-', '_'])
+            .map(|word| search(&failures, word))
+            .find(|it| !it.is_empty())
+            .unwrap_or_default();
+    }
+    if nearest.is_empty() {
         let start: String = name.chars().take(40).collect();
         failures.stable_sort_by_key(|failure| edit_distance(&start, &failure.name));
         nearest = failures;

@@ -70,6 +70,23 @@ impl Need {
         podlab_model::patch::go_print(&serde_json::json!(self))
     }
 
+    /// What the author of a scenario can do about it.
+    pub(super) fn advice(self) -> &'static str {
+        match self {
+            Self::Pod | Self::Workload => "`podlab why` tells why a Pod is not ready",
+            Self::Memory => "a stand-in uses less, unless `images` describes its program",
+            Self::Visitors => "`load` sends some to a URL",
+            Self::Quota => "add one to the manifests, in the namespace of the target",
+            Self::Policies => "write cluster: {network: {plugin: calico}}",
+            Self::CoreDns => "write cluster: {addons: [coredns]}",
+            Self::Metrics => "write cluster: {addons: [metrics-server]}",
+            Self::StorageClass => "write cluster: {addons: [default-storage-class]}",
+            Self::SecondNode => "write cluster: {nodes: 2}",
+            Self::ThreeMasters => "write cluster: {controlPlanes: 3}",
+            _ => "`podlab play lab` has all that any failure needs",
+        }
+    }
+
     /// # Errors
     /// What is missing: this, or something that it takes for granted.
     pub(super) fn check(self, cluster: &Cluster, site: &Site) -> Result<(), Self> {

@@ -40,7 +40,7 @@ pub enum PlanError {
     AmbiguousTarget { name: String, namespace: String },
     #[error("this failure happens to the whole cluster, so it takes no target")]
     NeedlessTarget,
-    #[error("this failure needs {0}; `podlab play lab` has all that any failure needs")]
+    #[error("this failure needs {0}; {advice}", advice = .0.advice())]
     Lacks(#[from] Need),
 }
 

@@ -6,6 +6,7 @@ use podlab_model::{Kind, suggest};
 
 use super::Lint;
 use crate::failure::{self, Break, PlanError, Target};
+use crate::format::Expectation;
 use crate::schedule::{Deed, cues};
 
 const SUGGESTIONS: usize = 3;
@@ -26,6 +27,19 @@ impl Lint<'_> {
             let at = format!("/spec/timeline/{index}");
             if let Some(wanted) = scenario.break_of(index) {
                 self.wanted_failure(&at, &wanted, has_definitions);
+            }
+
+            let expected = scenario.written_entry(index).and_then(|it| it.expect);
+            let pointer = format!("{at}/expect");
+            if expected == Some(Expectation::default())
+                && !self.gaps.has_unknown_field(&pointer)
+                && !self.gaps.touch(&pointer)
+            {
+                self.error(
+                    &pointer,
+                    "this expects nothing",
+                    "write it like {requestsLost: 0}".to_owned(),
+                );
             }
 
             // To bash this is the end of a loop, so nothing would happen.

@@ -57,11 +57,15 @@ impl Gaps {
     /// Whether an error of the loader follows from an earlier one.
     pub(super) fn explain_error(&self, pointer: &str, complaint: &Complaint) -> bool {
         let (parent, step) = pointer.rsplit_once('/').unwrap_or(("", ""));
-        let may_be_misnamed = matches!(complaint, Complaint::MissingField(_))
-            && self.with_unknown_field.iter().any(|mapping| mapping == parent);
+        let may_be_misnamed =
+            matches!(complaint, Complaint::MissingField(_)) && self.has_unknown_field(parent);
         let lacks_its_options = step == "answer" && self.touch(&format!("{parent}/options"));
 
         self.cover(pointer) || may_be_misnamed || lacks_its_options
+    }
+
+    pub(crate) fn has_unknown_field(&self, mapping: &str) -> bool {
+        self.with_unknown_field.iter().any(|known| known == mapping)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
