@@ -313,3 +313,20 @@ test("in the terminal view, three lessons are played from home to solved with th
     await sees("3 of 100 solved");
   });
 });
+
+test("an experiment shows its programme, and an earlier account opens with a click", () =>
+  visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, picture }) => {
+    await page.goto(`${url}#broken-service`);
+    await page.locator(".lab-row.coming", { hasText: "A Service has the wrong port" }).waitFor();
+    await picture("programme-start");
+
+    const second = page.locator(".lab-row.begun", { hasText: "A Service has the wrong port" });
+    while (!(await second.isVisible())) await click("skip to what happens next");
+    await sees("now sends requests to port 9999");
+    await picture("programme");
+
+    await page.locator(".lab-row.begun", { hasText: "A Service selects no Pod" }).click();
+    await sees("Visitors lost 202 of 290 requests.");
+    await assertAccessible(page);
+    await picture("programme-earlier");
+  }));
