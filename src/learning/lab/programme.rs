@@ -8,13 +8,14 @@ use std::sync::Arc;
 use podlab_cluster::Input;
 use podlab_engine::journal::Entry;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_explain::diagnosis::Message;
 use podlab_scenario::failure::Plan;
-use podlab_scenario::schedule::{Cue, Deed, Schedule};
+use podlab_scenario::schedule::{Cue, Deed, Schedule, Side};
 use podlab_scenario::{Lesson, Run, Scenario};
 use podlab_session::Session;
 use podlab_session::session::Branch;
 
-use crate::account::Account;
+use crate::account::{Account, trouble_in};
 use crate::experiment::ExperimentError;
 use crate::trial::Trial;
 use crate::verdict::{self, Verdict};
@@ -43,7 +44,7 @@ enum State {
     Ahead,
     Running(Box<Trial>),
     Over(Box<Record>),
-    Impossible { error: ExperimentError, at: SimTime },
+    Impossible { error: ExperimentError, earlier: Option<Message>, at: SimTime },
 }
 
 #[derive(Clone)]
@@ -73,17 +74,26 @@ impl Programme {
     /// so that need not run on after the last.
     fn advance(&mut self, lesson: &Lesson, now: SimTime) {
         for (index, item) in self.items.iter_mut().enumerate() {
-            if matches!(item.state, State::Ahead) {
+            let is_new = !item.has_begun();
+            if is_new {
                 item.state = match Trial::begin(Schedule::of(lesson), index) {
                     None => return,
-                    Some(Err(error)) => State::Impossible { error, at: now },
+                    Some(Err(error)) => State::Impossible { error, earlier: None, at: now },
                     Some(Ok(mut trial)) => {
                         self.inputs.iter().for_each(|entry| trial.queue(entry));
                         State::Running(Box::new(trial))
                     }
                 };
             }
+
+            let was_over = item.is_over() && !is_new;
             item.advance(now);
+
+            // What was broken before is the likeliest reason.
+            if let (false, State::Impossible { earlier, .. }) = (was_over, &mut item.state) {
+                let before = Schedule::of(lesson).copy_before(index, Side::Without);
+                *earlier = before.and_then(|(cluster, _)| trouble_in(&cluster));
+            }
         }
     }
 
@@ -190,7 +200,7 @@ impl Item {
         let State::Running(trial) = &mut self.state else { return };
         self.state = match trial.advance(now) {
             Ok(false) => return,
-            Err(error) => State::Impossible { error, at: trial.now() },
+            Err(error) => State::Impossible { error, earlier: None, at: trial.now() },
             Ok(true) => {
                 let account = trial.watch.account_mut().expect("it is complete");
                 account.drop_twin();
@@ -228,6 +238,15 @@ impl Item {
     pub fn error(&self) -> Option<&ExperimentError> {
         let State::Impossible { error, .. } = &self.state else { return None };
         Some(error)
+    }
+
+    /// What was broken before it.
+    #[must_use]
+    pub fn earlier(&self) -> Option<&Message> {
+        match &self.state {
+            State::Impossible { earlier, .. } => earlier.as_ref(),
+            _ => self.account()?.earlier(),
+        }
     }
 
     /// `None` unless it is a failure of the lab that has begun.

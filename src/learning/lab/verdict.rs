@@ -32,8 +32,8 @@ pub enum Unmeasured {
     /// A command that should have caused it has failed.
     CommandFailed,
     NoVisitors,
-    /// The visitors reach only a stand-in, which never calls what was broken.
-    StandIn,
+    /// No request reaches what was broken.
+    Unreached,
     NoWorkload,
     NoStop,
     NoCheck,
@@ -76,8 +76,10 @@ pub(crate) fn judge(
         let is_void = plan.is_none() && it.has_check_failed && expected.check_failed.is_none();
         if is_void { Err(Unmeasured::CommandFailed) } else { Ok(it) }
     });
-    let has_workload = account.is_some_and(|it| it.focus().is_some());
-    let is_blind = account.is_some_and(|it| it.blind_stand_ins().next().is_some());
+    let has_workload =
+        account.is_some_and(|it| it.focus().is_some() || it.other_outage().is_some());
+    let is_unreached = account.and_then(Account::unreached).is_some();
+    let outage = account.map_or(SimDuration::ZERO, Account::longest_outage);
     let has_check = plan.is_none_or(|it| it.failure.check.is_some());
     let seconds = |span: SimDuration| Amount(whole_seconds(span));
 
@@ -93,7 +95,7 @@ pub(crate) fn judge(
         let measured = growing(limit, it.requests_lost, it.anyway.requests_lost, it.is_losing);
         match it.requests_sent {
             0 => Err(Unmeasured::NoVisitors),
-            _ if is_blind => Err(Unmeasured::StandIn),
+            _ if is_unreached => Err(Unmeasured::Unreached),
             _ => measured,
         }
     });
@@ -102,7 +104,7 @@ pub(crate) fn judge(
         it.recovered_after.map(seconds).ok_or(Unmeasured::Lasts)
     });
     add("secondsWithoutPod", expected.seconds_without_pod.map(Amount), &|it, limit| {
-        let measured = lasting(it, limit, it.outage, it.anyway.outage);
+        let measured = lasting(it, limit, outage, it.anyway.outage);
         if has_workload { measured } else { Err(Unmeasured::NoWorkload) }
     });
     add("secondsWithoutChanges", expected.seconds_without_changes.map(Amount), &|it, limit| {

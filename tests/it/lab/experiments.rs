@@ -274,16 +274,17 @@ fn a_failure_whose_command_is_refused_has_not_happened() {
     let spec = "timeline: [{at: 1s, break: quorum-lost, for: 1m}, {at: 9s, break: sigterm, expect: {requestsLost: 0}}]";
     let (code, output) = run(&experiment(spec), "");
     assert!(code == 2 && output.contains("1 failure could not happen."), "{output}");
-    assert!(!output.contains("is deleted"), "{output}");
+    assert!(output.contains("Already broken before") && !output.contains("is deleted"), "{output}");
 }
 
 #[test]
 fn visitors_of_a_stand_in_say_nothing_about_the_database_behind_it() {
-    let spec = "manifests: [{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {containers: [{name: db, image: redis}]}}]
+    let spec = "manifests: [{apiVersion: v1, kind: Pod, metadata: {name: db, labels: {app: db}}, spec: {containers: [{name: db, image: redis}]}},
+    {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 6379}]}}]
   timeline: [{at: 1s, break: sigterm, target: db, expect: {requestsLost: 0}}]";
     let own = "image: acme.example/api, ports: [{containerPort: 8080}]";
     let (code, output) = run(&experiment(spec).replace("image: podlab/web", own), "");
-    assert!(code == 1 && output.contains("A stand-in answered the visitors"), "{output}");
+    assert!(code == 1 && output.contains("No request reaches db"), "{output}");
 }
 
 #[test]
@@ -302,4 +303,16 @@ fn a_policy_is_enforced_without_being_asked_for() {
     let (code, failures) =
         failures(&experiment("timeline: [{at: 1s, break: policy-blocks, for: 5s}]"));
     assert!(code == 0 && failures[0]["requestsLost"].as_u64() > Some(30), "{failures:?}");
+}
+
+#[test]
+fn a_dead_node_is_measured_by_the_workload_that_it_hits_hardest() {
+    let spec = "cluster: {nodes: 2}
+  manifests: [{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {nodeName: node-1, containers: [{name: db, image: redis}]}}]
+  timeline: [{at: 1s, break: node-down, target: node-1, for: 20s, expect: {secondsWithoutPod: 5}}]";
+    let spread = "spec:\n  replicas: 4\n  selector: {matchLabels";
+    let (code, output) =
+        run(&experiment(spec).replace("spec:\n  selector: {matchLabels", spread), "");
+    let output = Vec::from_iter(output.split_whitespace()).join(" ");
+    assert!(code == 1 && output.contains("db had no ready Pod for 2"), "{output}");
 }

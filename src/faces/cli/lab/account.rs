@@ -167,7 +167,7 @@ pub(super) fn document(plan: Option<&Plan>, account: &Account, locale: &Locale) 
         "standIns": Value::from_iter(account.stand_ins()),
         "lesson": plan.and_then(|it| it.failure.lesson.as_ref()),
     });
-    with_costs(fields, &account.outcome())
+    with_costs(fields, &Outcome { outage: account.longest_outage(), ..account.outcome() })
 }
 
 pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {

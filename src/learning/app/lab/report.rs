@@ -1,6 +1,7 @@
 //! An account in sentences: its moments, what is waited for, and the result.
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_explain::diagnosis::Message;
 use podlab_lab::{Account, Ending, Tone};
 use podlab_scenario::failure::{Cost, Plan};
 use schemars::JsonSchema;
@@ -98,16 +99,18 @@ impl Report {
         }
 
         let cost = plan.map_or(Cost::Requests, |plan| plan.failure.cost);
-        let earlier = account.earlier().map(|finding| locale.finding(finding));
         Self {
-            earlier: earlier
-                .map(|finding| locale.sentence("lab-earlier", &[("finding", &finding)])),
+            earlier: account.earlier().map(|finding| earlier(locale, finding)),
             moments,
             wait: account.wait().map(|wait| locale.finding(&wait)),
             result: [costs(locale, cost, account), ending(locale, cost, account)].concat(),
             verdicts: Vec::new(),
         }
     }
+}
+
+pub(super) fn earlier(locale: &Locale, finding: &Message) -> String {
+    locale.sentence("lab-earlier", &[("finding", &locale.finding(finding))])
 }
 
 fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
@@ -133,9 +136,8 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         return sentences;
     }
 
-    let blind = Vec::from_iter(account.blind_stand_ins()).join(", ");
-    if !blind.is_empty() {
-        say("lab-stand-in-blind", &[("images", blind.into())], Meaning::Warning);
+    if let Some(workload) = account.unreached() {
+        say("lab-unreached", &[("name", workload.name.to_string().into())], Meaning::Warning);
     } else if outcome.anyway.requests_lost > 0 {
         let lost = ("lost", count(outcome.anyway.requests_lost).into());
         say("lab-lost-anyway", &[lost], Meaning::Muted);
@@ -148,6 +150,13 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         say(
             "lab-outage",
             &[("name", workload.name.to_string().into()), lasting(outcome.outage)],
+            Meaning::Bad,
+        );
+    }
+    if let Some((workload, span)) = account.other_outage() {
+        say(
+            "lab-outage",
+            &[("name", workload.name.to_string().into()), lasting(span)],
             Meaning::Bad,
         );
     }

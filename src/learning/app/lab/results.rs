@@ -7,7 +7,7 @@ use podlab_scenario::failure::Cost;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
-use super::report::{Moment, Report, Sentence};
+use super::report::{Moment, Report, Sentence, earlier};
 use super::words::{self, count, time};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
@@ -56,10 +56,10 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
                 moment.after += SimDuration::from_secs(began);
             }
 
-            if item.is_over() && programme.is_overtaken(item) {
-                report
-                    .result
-                    .push(Sentence::new(locale.text("experiment-overtaken"), Meaning::Muted));
+            if programme.is_overtaken(item) {
+                let remarks =
+                    report.earlier.into_iter().chain([locale.text("experiment-overtaken")]);
+                report.earlier = Some(Vec::from_iter(remarks).join(" "));
             }
 
             // Otherwise it would seem to be late for no reason.
@@ -72,7 +72,8 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
         }
         (None, Some(error)) => {
             let text = locale.sentence("lab-refused", &[("error", &error.to_string())]);
-            Report { result: vec![Sentence::new(text, Meaning::Bad)], ..Report::default() }
+            let earlier = item.earlier().map(|finding| earlier(locale, finding));
+            Report { earlier, result: vec![Sentence::new(text, Meaning::Bad)], ..Report::default() }
         }
         (None, None) => {
             let wait = item.has_begun().then(|| locale.text("lab-preparing"));
@@ -116,7 +117,7 @@ fn reason_id(reason: Unmeasured) -> &'static str {
         Unmeasured::Unfinished => "experiment-why-unfinished",
         Unmeasured::CommandFailed => "experiment-why-command-failed",
         Unmeasured::NoVisitors => "experiment-why-no-visitors",
-        Unmeasured::StandIn => "experiment-why-stand-in",
+        Unmeasured::Unreached => "experiment-why-unreached",
         Unmeasured::NoWorkload => "experiment-why-no-workload",
         Unmeasured::NoStop => "experiment-why-no-stop",
         Unmeasured::NoCheck => "experiment-why-no-check",
@@ -155,7 +156,7 @@ pub(super) fn has_measured_requests(item: &Item) -> bool {
     item.account().is_some_and(|account| {
         let outcome = account.outcome();
         let is_hidden = outcome.requests_lost == 0 && outcome.anyway.requests_lost > 0;
-        outcome.requests_sent > 0 && !is_hidden && account.blind_stand_ins().next().is_none()
+        outcome.requests_sent > 0 && !is_hidden && account.unreached().is_none()
     })
 }
 

@@ -84,6 +84,11 @@ pub(super) fn first_trouble(cluster: &Cluster, sources: &Sources) -> Option<Mess
     found.find(|it| it.health != Health::Healthy).map(|it| it.symptom().finding.clone())
 }
 
+/// The same for a cluster that no account reads.
+pub(crate) fn trouble_in(cluster: &Cluster) -> Option<Message> {
+    first_trouble(cluster, &Sources::of(cluster))
+}
+
 fn absent_machine(cluster: &Cluster) -> Option<Fact> {
     let masters = cluster.control_plane_nodes().iter().map(|it| &it.name);
     masters.chain(cluster.nodes().iter().map(|it| &it.name)).find_map(|name| match name.clone() {

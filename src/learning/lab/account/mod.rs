@@ -18,14 +18,15 @@ mod visitors;
 mod writes;
 
 use podlab_cluster::{Cluster, ComponentName};
-use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Group, Plan, workload_of};
+use podlab_scenario::failure::{Plan, Target, workload_of};
 
 pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
 pub use control::is_troubled;
+pub(crate) use control::trouble_in;
 pub(crate) use objects::is_rolled_out;
 pub use stops::Stop;
 
@@ -61,8 +62,10 @@ pub struct Account {
     visitors: Visitors,
     /// A Service can be broken although it has endpoints, so *why* is asked about this one.
     service: Option<ObjectKey>,
-    /// Whether the failure is one of those that keep calls from a workload.
-    is_of_calls: bool,
+    /// Whether the failure is aimed at the focus, and not at a machine or the whole cluster.
+    is_aimed: bool,
+    /// For a failure that is not: how long each of the other workloads has had no ready Pod.
+    other_outages: SortedMap<ObjectKey, SimDuration>,
     calm: SimDuration,
     /// When the failure began, or was last treated.
     pub(crate) acted_at: SimTime,
@@ -76,8 +79,8 @@ pub struct Account {
     has_check_failed: bool,
     was_treated: bool,
     stand_ins: SortedSet<String>,
-    /// Those that answer the visitors, if the failure is aimed at a workload behind them.
-    stand_ins_in_front: SortedSet<String>,
+    /// Whether no request reaches the focus, although it has a Service.
+    is_unreached: bool,
     state: State,
 }
 
@@ -146,10 +149,12 @@ impl Account {
         }
 
         let focus = plan.and_then(|plan| plan.site.focus());
-        let stand_ins_in_front = match &focus {
-            Some(workload) => visitors::stand_ins_in_front(before, workload),
-            None => SortedSet::new(),
-        };
+        let is_aimed = plan.is_some_and(|it| {
+            matches!(it.failure.target, Target::Workload | Target::Service | Target::Claim)
+        });
+        let others = if is_aimed { SortedSet::new() } else { sources.objects.serving(before) };
+        let other_outages = others.into_iter().map(|key| (key, SimDuration::ZERO)).collect();
+
         let mut chronicle = Chronicle::new(at, focus, sources.objects.excused.clone());
         let control = twin.map(|twin| Box::new(Control::new(twin, before.now())));
         if let Some(control) = &control {
@@ -165,7 +170,8 @@ impl Account {
             control,
             visitors: Visitors::new(before),
             service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
-            is_of_calls: plan.is_some_and(|it| it.failure.group == Group::Services),
+            is_aimed,
+            other_outages,
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
             observed_at: at,
@@ -177,7 +183,7 @@ impl Account {
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
-            stand_ins_in_front,
+            is_unreached: plan.is_some_and(|it| visitors::is_unreached(before, &it.site)),
             state: State::Waiting(Fact::WaitsForCommands {}),
         }
     }
@@ -254,6 +260,15 @@ impl Account {
         if is_out(&self.sources, cluster) {
             let is_out_anyway = control.is_some_and(|it| is_out(&it.sources, &it.twin.cluster));
             *(if is_out_anyway { &mut self.anyway.outage } else { &mut self.outage }) += passed;
+        }
+        if !self.other_outages.is_empty() {
+            let serving = self.sources.objects.serving(cluster);
+            let anyway = control.map(|it| it.sources.objects.serving(&it.twin.cluster));
+            for (key, span) in &mut self.other_outages {
+                if !serving.contains(key) && anyway.as_ref().is_none_or(|it| it.contains(key)) {
+                    *span += passed;
+                }
+            }
         }
         if !self.sources.control_plane.is_writable() {
             let is_so_anyway = control.is_some_and(|it| !it.sources.control_plane.is_writable());
@@ -433,12 +448,28 @@ impl Account {
         self.stand_ins.iter().map(String::as_str)
     }
 
-    /// The images of stand-ins that have answered the visitors while a workload behind them was out
-    /// of reach. A stand-in calls nobody, so that the visitors have noticed nothing proves nothing.
-    pub fn blind_stand_ins(&self) -> impl Iterator<Item = &str> {
-        let is_hidden =
-            self.visitors.since.lost == 0 && (self.outage.as_secs() > 0 || self.is_of_calls);
-        self.stand_ins_in_front.iter().map(String::as_str).filter(move |_| is_hidden)
+    /// The focus, if it was hit and no request reaches it. That the visitors have lost nothing then
+    /// proves nothing.
+    #[must_use]
+    pub fn unreached(&self) -> Option<&ObjectKey> {
+        let was_hit = self.is_aimed || self.outage.as_secs() > 0;
+        let is_unnoticed = self.visitors.since.sent > 0 && self.visitors.since.lost == 0;
+        self.focus().filter(|_| self.is_unreached && was_hit && is_unnoticed)
+    }
+
+    /// The workload beside the focus that had no ready Pod for the longest time, if that is longer
+    /// than the focus had none.
+    #[must_use]
+    pub fn other_outage(&self) -> Option<(&ObjectKey, SimDuration)> {
+        let others = self.other_outages.iter().filter(|(key, _)| Some(*key) != self.focus());
+        let worst = others.map(|(key, span)| (key, *span)).max_by_key(|(_, span)| *span);
+        worst.filter(|(_, span)| span.as_secs() > self.outage.as_secs())
+    }
+
+    /// The longest time for which any workload had no ready Pod.
+    #[must_use]
+    pub fn longest_outage(&self) -> SimDuration {
+        self.other_outage().map_or(self.outage, |(_, span)| span)
     }
 
     #[must_use]

@@ -232,6 +232,15 @@ impl Objects {
         })
     }
 
+    /// The lasting workloads of the application that have such a Pod.
+    pub(super) fn serving(&self, cluster: &Cluster) -> SortedSet<ObjectKey> {
+        let own = self.pods().filter(|pod| !is_system_namespace(pod.metadata.namespace()));
+        let up = own.filter(|pod| {
+            is_meant_to_last(pod) && pod.is_ready() && cluster.is_on(pod.node_name())
+        });
+        up.map(|pod| workload_of(pod)).collect()
+    }
+
     /// For how long a Pod tolerates the taints of its node; `None` if no taint will evict it.
     pub(super) fn toleration_of(&self, pod: &Pod) -> Option<Toleration> {
         let taints = self.nodes.get(pod.node_name())?.taints().iter();

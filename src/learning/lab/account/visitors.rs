@@ -1,11 +1,11 @@
 //! What the loads of a cluster have noticed since a failure.
 
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime, SortedSet};
-use podlab_explain::diagnosis::stand_in_images;
-use podlab_model::{ObjectKey, Pod};
+use podlab_cluster::trace::contacts_of;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::Pod;
 use podlab_network::{Load, LoadStats, Outcome};
-use podlab_scenario::failure::workload_of;
+use podlab_scenario::failure::{Site, workload_of};
 
 use super::chronicle::Chronicle;
 use crate::fact::Fact;
@@ -14,6 +14,8 @@ use crate::fact::Fact;
 const QUIET: SimDuration = SimDuration::from_secs(2);
 /// For this many seconds after the control has lost a request, it may lose more by chance.
 const UNSTEADY_SECONDS: u64 = 5;
+/// A Pod that has not called a server for this long does not need it for its visitors.
+const CALL_INTERVAL_MAX: SimDuration = SimDuration::from_secs(5);
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Requests {
@@ -61,17 +63,25 @@ pub(super) fn is_losing(load: &Load, now: SimTime) -> bool {
     load.since(now.saturating_sub(load.spec.timeout + QUIET)).lost() > 0
 }
 
-/// The images of the stand-ins that visitors reach; none if they reach this workload itself.
-pub(super) fn stand_ins_in_front(cluster: &Cluster, workload: &ObjectKey) -> SortedSet<String> {
-    let endpoints = cluster.recent_requests().filter_map(|request| request.endpoint);
-    let endpoints: SortedSet<String> = endpoints.map(|address| address.to_string()).collect();
-    let mut visited = cluster.all::<Pod>();
-    visited.retain(|pod| endpoints.contains(pod.ip()));
+/// Whether a workload is there to be called, and neither a visitor nor a Pod has called it of late.
+/// A stand-in calls nobody, so the database behind one is such a workload.
+pub(super) fn is_unreached(cluster: &Cluster, site: &Site) -> bool {
+    let service = site.service_key().and_then(|key| cluster.object(&key));
+    let Some((service, workload)) = service.zip(site.focus()) else { return false };
 
-    if visited.iter().any(|pod| workload_of(pod) == *workload) {
-        return SortedSet::new();
-    }
-    visited.iter().flat_map(|pod| stand_in_images(cluster, pod)).collect()
+    let pods = cluster.all::<Pod>();
+    let own = pods.iter().filter(|pod| workload_of(pod) == workload);
+    let mut addresses = Vec::from_iter(own.map(|pod| pod.ip().to_owned()));
+    addresses.extend(service.to_value()["spec"]["clusterIP"].as_str().map(str::to_owned));
+
+    let of_visitors = cluster.recent_requests().filter_map(|request| request.endpoint);
+    let of_pods = cluster.nodes().iter().flat_map(|node| {
+        node.machine.sandboxes().filter_map(move |sandbox| contacts_of(cluster, node, sandbox.id))
+    });
+    let contacts = of_pods.flat_map(|it| &it.contacts);
+    let recent = contacts.filter(|it| cluster.now().since(it.at) <= CALL_INTERVAL_MAX);
+    let mut called = of_visitors.chain(recent.filter_map(|it| Some(it.to?.ip())));
+    !called.any(|address| addresses.contains(&address.to_string()))
 }
 
 impl Visitors {

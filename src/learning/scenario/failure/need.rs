@@ -73,7 +73,7 @@ impl Need {
     /// What the author of a scenario can do about it.
     pub(super) fn advice(self) -> &'static str {
         match self {
-            Self::Pod | Self::Workload => "`podlab why` tells why a Pod is not ready",
+            Self::Pod | Self::Workload => "`podlab why --in FILE` tells why a Pod is not ready",
             Self::Memory => "a stand-in uses less, unless `images` describes its program",
             Self::Visitors => "`load` sends some to a URL",
             Self::Quota => "add one to the manifests, in the namespace of the target",
