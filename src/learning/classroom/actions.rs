@@ -196,7 +196,7 @@ impl Class {
 
                 // An order to all seats also holds for those who join later.
                 match (&order, &seats) {
-                    (Order::Lesson(lesson), _) if *lesson >= self.lessons.len() => {
+                    (Order::Lesson(lesson), _) if !self.offers(*lesson) => {
                         return Err(no_such_lesson());
                     }
                     (Order::Lesson(lesson), None) => {

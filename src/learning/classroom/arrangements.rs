@@ -29,6 +29,9 @@ pub struct Arrangements {
     pub(super) common_sitting: Option<CommonSitting>,
     /// The names of the lessons that were sent to everybody.
     pub sent_to_all: SortedSet<String>,
+    /// The names of the lessons that have left the programme. Their texts and attempts are kept.
+    #[serde(skip_serializing_if = "SortedSet::is_empty")]
+    pub(super) taken_out: SortedSet<String>,
     /// Classes up to version 3 of the log do not have it.
     pub term: Option<Term>,
 }

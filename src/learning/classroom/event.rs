@@ -65,6 +65,8 @@ pub enum Event {
     // What the command line says.
     /// Adds a lesson, in the place of the one with its name if there is one.
     Lesson(Arc<ClassLesson>),
+    /// The lessons with these names leave the programme, until they are added again.
+    TakeOut(Vec<String>),
     Course(ClassCourse),
     PassMark(u32),
     Schedule(Schedule),
@@ -116,11 +118,12 @@ pub enum LogVersion {
     V2,
     V3,
     V4,
+    V5,
 }
 
 impl LogVersion {
-    pub const ALL: [Self; 4] = [Self::V1, Self::V2, Self::V3, Self::V4];
-    pub const CURRENT: Self = Self::V4;
+    pub const ALL: [Self; 5] = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
+    pub const CURRENT: Self = Self::V5;
 }
 
 #[must_use]
@@ -188,6 +191,7 @@ impl Event {
             Self::ExtendTo(ends_at) => class.extend(now, ends_at)?,
 
             Self::Lesson(lesson) => class.put_lesson(lesson),
+            Self::TakeOut(names) => class.take_out(names)?,
             Self::Course(course) => class.put_course(course),
             Self::PassMark(percent) => {
                 class.rules.pass_mark = percent;

@@ -86,10 +86,12 @@ pub struct ListedLesson {
 
 impl ProgrammeView {
     /// The first lesson after the one of this name that is not finished; after the last one, those
-    /// that were skipped.
+    /// that were skipped. After a lesson that was taken out, all come in their order.
     #[must_use]
     pub fn next_after(&self, name: &str) -> Option<&ListedLesson> {
-        let place = self.lessons.iter().position(|lesson| lesson.name == name)?;
+        let Some(place) = self.lessons.iter().position(|lesson| lesson.name == name) else {
+            return self.lessons.iter().find(|lesson| !lesson.is_finished);
+        };
         let mut others = self.lessons[place + 1..].iter().chain(&self.lessons[..place]);
         others.find(|lesson| !lesson.is_finished)
     }
@@ -108,7 +110,13 @@ impl Class {
                 None => programme.push(index),
             }
         }
+        programme.retain(|index| self.offers(*index));
         programme
+    }
+
+    /// Whether this place in [`Class::lessons`] has some text of a lesson of the programme.
+    pub(super) fn offers(&self, index: usize) -> bool {
+        self.lessons.get(index).is_some_and(|it| !self.arrangements.taken_out.contains(it.name()))
     }
 
     /// The place of the present text of the lesson with this name.
@@ -120,7 +128,7 @@ impl Class {
     /// Whether this is the present text of a lesson of the programme.
     #[must_use]
     pub fn gives(&self, lesson: &ClassLesson) -> bool {
-        let given = self.lesson_named(lesson.name());
+        let given = self.lesson_named(lesson.name()).filter(|index| self.offers(*index));
         given.is_some_and(|index| self.lessons[index].scenario.text == lesson.scenario.text)
     }
 
@@ -173,11 +181,31 @@ impl Class {
     }
 
     pub(super) fn put_lesson(&mut self, lesson: Arc<ClassLesson>) {
+        self.arrangements.taken_out.remove(lesson.name());
         if !self.gives(&lesson) {
             self.lessons.push(lesson);
         }
         self.lesson = self.lesson_named(self.lessons[self.lesson].name()).expect("it is a lesson");
         self.announce_programme();
+    }
+
+    /// Seats that are in one of the lessons stay there, so that no work is cut short.
+    pub(super) fn take_out(&mut self, names: Vec<String>) -> Result<(), Refusal> {
+        let stays = |index: &usize| names.iter().all(|name| name != self.lessons[*index].name());
+        let first = self.programme().into_iter().find(stays);
+        let first = first.ok_or_else(|| Refusal::new(400, "A class needs a lesson."))?;
+        self.arrangements.taken_out.extend(names);
+
+        if !self.offers(self.lesson) {
+            self.lesson = first;
+            self.arrangements.common_sitting = None;
+            if self.seats.is_empty() {
+                // Everybody will begin with it.
+                self.arrangements.sent_to_all.insert(self.lessons[first].name().to_owned());
+            }
+        }
+        self.announce_programme();
+        Ok(())
     }
 
     pub(super) fn release(&mut self, exam: String) -> Result<(), Refusal> {
@@ -203,7 +231,8 @@ impl Class {
         after: usize,
     ) -> Result<(), Refusal> {
         let seat = self.seats.get(&id).ok_or_else(no_such_seat)?;
-        let name = self.lessons.get(lesson).ok_or_else(no_such_lesson)?.name();
+        let name = self.lessons.get(lesson).filter(|_| self.offers(lesson));
+        let name = name.ok_or_else(no_such_lesson)?.name();
         // The request is a repeat, or the teacher has sent a lesson meanwhile.
         if after != seat.attempts.len() - 1 {
             return Ok(());

@@ -180,6 +180,8 @@ pub fn events_after_loss(lost: &Class, stored: &Class) -> Vec<Event> {
         Event::Pace(lost.rules.pace),
         Event::PassMark(lost.rules.pass_mark),
         Event::Restore(Box::new(lost.arrangements.clone())),
+        // The older copy may begin new seats with one of them.
+        Event::TakeOut(lost.arrangements.taken_out.iter().cloned().collect()),
         // An early end is not restored, since the seats could not send their inputs again.
         Event::Schedule(Schedule {
             ends_at: lost.ends_at.max(stored.ends_at),
@@ -351,7 +353,7 @@ impl Class {
     /// Unlike the original order, this does not restart seats that already have the lesson.
     pub(super) fn restore_lesson(&mut self, now: u64, teacher: ClientId, sent: SentLesson) {
         let last_serial = self.teachers.get(&teacher).map_or(0, |teacher| teacher.last_serial);
-        if sent.serial <= last_serial || sent.lesson >= self.lessons.len() {
+        if sent.serial <= last_serial || !self.offers(sent.lesson) {
             return;
         }
 

@@ -190,7 +190,7 @@ impl Roster {
     /// A person is recognised by any identifier that has stayed the same, since the others may have
     /// been corrected. Failing that, the name decides. `podlab classroom` refuses a file in which
     /// they contradict each other before it gets here.
-    fn update(&mut self, mut people: Vec<Person>) {
+    pub fn update(&mut self, mut people: Vec<Person>) {
         let mut missing = std::mem::take(&mut self.by_secret);
 
         for which in Identifier::ALL.map(Some).into_iter().chain([None]) {

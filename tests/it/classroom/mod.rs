@@ -15,6 +15,7 @@ mod own_pace;
 mod panics;
 #[cfg(unix)]
 mod postgres;
+mod programme;
 mod records;
 mod resending;
 mod restarts;

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::access::{action, seated, upload};
 use super::results::inputs;
 use super::server::{LESSON, Server};
+use super::weights::solves_the_lesson;
 use crate::harness::podlab;
 
 pub(super) const ROSTER: &str = include_str!("roster.csv");
@@ -217,6 +218,46 @@ fn a_roster_whose_identifiers_point_to_other_people_is_refused_with_its_rows() {
         assert!(expected.iter().all(|part| printed.contains(part)), "{roster}{printed}");
     }
     assert_eq!(people(&Server::start(folder.path(), &[])), enrolled);
+}
+
+#[test]
+fn a_row_that_is_only_written_differently_is_refused_and_the_grade_stays() {
+    for (before, after) in [
+        ("ID,Name\n001,Ada King\n", "ID,Name\n1,Ada King\n"),
+        ("ID,Name\n001,Ada King\n", "ID,Name\n1,Ada Byron\n"),
+        ("Name,Email\nAda King,ada@exmaple.edu\n", "Name,Email\nAda King,ada@example.edu\n"),
+        ("Name,Login\nAda King,mar1\n", "Name,Login\nAda King,1-Mar\n"),
+        ("Name\nAda King\n", "Name\nAda Kïng\n"),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let server = serve(folder.path(), before, &[]);
+        solves_the_lesson(&server, &arrives(&server, "Ada"));
+        drop(server);
+
+        let file = folder.path().join("roster.csv");
+        std::fs::write(&file, after).unwrap();
+        let printed = Server::refusal(folder.path(), &["--roster", file.to_str().unwrap()]);
+        assert!(printed.contains("row 2") && printed.contains("may be \"Ada King\""), "{printed}");
+
+        let gradebook = Server::start(folder.path(), &[]).page("Results", "moodle.csv");
+        assert!(gradebook.trim_end().ends_with(",100,100"), "{gradebook}");
+    }
+}
+
+#[test]
+fn an_address_is_corrected_and_a_namesake_is_replaced_as_the_refusal_advises() {
+    let folder = tempfile::tempdir().unwrap();
+    let start = |rows: &str| serve(folder.path(), format!("Name,Email,Extra time\n{rows}"), &[]);
+    let seat = arrives(&start("Ada,typo@x,25%\n"), "Ada");
+
+    let said = start("Ada,,\n").greeting.clone();
+    assert!(said.contains(r#"no longer has the e-mail address "typo@x" and extra time"#), "{said}");
+    assert_eq!(arrives(&start("Ada,ada@x,\n"), "Ada"), seat);
+
+    drop(start("Ada,ada@x,\nAda,other@x,\n"));
+    let server = start("Ada,other@x,\n");
+    assert!(server.greeting.contains(r#""Ada" (ada@x) has a seat, but"#), "{}", server.greeting);
+    assert_ne!(arrives(&server, "Ada"), seat);
 }
 
 #[test]

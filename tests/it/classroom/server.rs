@@ -20,6 +20,8 @@ pub(super) const LESSON: &str =
 pub(super) const EXAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/exam.yaml");
 pub(super) const TASKS: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/tasks.yaml");
+/// An option that says only what the default is.
+pub(super) const NO_FIRST_LESSON: &str = "--class=default";
 pub(super) static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().unwrap());
 
 pub(crate) struct Server {
@@ -36,13 +38,15 @@ impl Server {
     }
 
     /// The programme begins with `lesson.yaml` of the folder if there is one, and else with
-    /// [`LESSON`].
+    /// [`LESSON`]. [`NO_FIRST_LESSON`] as the first argument leaves both out.
     fn command(address: &str, folder: &Path, arguments: &[impl AsRef<OsStr>]) -> Command {
         let own = folder.join("lesson.yaml");
+        let first = if own.exists() { &own } else { Path::new(LESSON) };
+        let is_whole = arguments.first().is_some_and(|it| it.as_ref() == NO_FIRST_LESSON);
         let mut command = Command::new(program());
         command
             .args(["classroom", "--lang", "en", "--listen", address])
-            .arg(if own.exists() { &own } else { Path::new(LESSON) })
+            .args((!is_whole).then_some(first))
             .args(arguments)
             .env("PODLAB_DATA", folder);
         command.stdin(Stdio::null()).stdout(Stdio::piped());

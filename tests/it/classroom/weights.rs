@@ -8,13 +8,13 @@ use super::roster::{ROSTER, arrives, serve};
 use super::server::{EXAM, Server};
 use crate::harness::podlab;
 
-fn solves_the_lesson(server: &Server, seat: &str) {
+pub(super) fn solves_the_lesson(server: &Server, seat: &str) {
     let solved = inputs(&["answer 1", "advance", "kubectl create configmap flag"]);
     server.request("api/seat", seat, upload(0, 0, &solved, json!({})));
 }
 
 /// The grade, the grade so far and the verdict of the first person.
-fn grade(server: &Server) -> String {
+pub(super) fn grade(server: &Server) -> String {
     let csv = server.page("Results", "grades.csv");
     csv.lines().nth(1).unwrap().split(',').skip(4).take(3).collect::<Vec<_>>().join(" ")
 }

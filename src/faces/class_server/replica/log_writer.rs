@@ -60,51 +60,55 @@ impl std::fmt::Display for Replaced {
 
 impl std::error::Error for Replaced {}
 
-impl LogWriter {
-    pub(super) async fn open(
-        target: Target,
-        name: &str,
-        new: Class,
-    ) -> Result<(Arc<Replica>, Self)> {
-        let changed = Arc::new(Notify::new());
-        let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
-        database.delete_expired(now()).await?;
+/// Reads the class of that name and leaves it as it is. If there is none, begins it as `new`.
+///
+/// # Errors
+/// When the database cannot be used, or `check_new` refuses a class that would be begun.
+pub async fn read_or_begin(
+    target: Target,
+    name: &str,
+    new: Class,
+    check_new: impl FnOnce(&Class) -> Result<()>,
+) -> Result<(Arc<Replica>, LogWriter)> {
+    let changed = Arc::new(Notify::new());
+    let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
+    database.delete_expired(now()).await?;
+
+    let mut rows = database.rows(name).await?;
+    if rows.is_empty() {
+        check_new(&new)?;
         database.create(name, &encode(&Record::Snapshot(&new)), new.settings.delete_at).await?;
-        let rows = database.rows(name).await?;
-
-        let lessons = new.lessons.clone();
-        let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
-        let replica = Arc::new(Replica {
-            name: name.to_owned(),
-            class: Mutex::new(new),
-            waiters: Mutex::default(),
-            submissions: sender,
-        });
-        let mut writer = Self {
-            replica: Arc::clone(&replica),
-            submissions,
-            target,
-            id: random_number(),
-            database: Some(database),
-            changed,
-            last_row: RowHead::default(),
-            snapshot_bytes: 0,
-            event_bytes: 0,
-            delete_at: None,
-            recovery: None,
-            has_unreported_loss: false,
-        };
-
-        // The class may be older than this server, so what the database has replaces `new`.
-        let stored = writer.load(&rows)?;
-        let changed_lessons = lessons.into_iter().filter(|lesson| !stored.gives(lesson));
-        let events: Vec<Event> = changed_lessons.map(Event::Lesson).collect();
-        *replica.class() = stored;
-
-        writer.exchange(&events).await?;
-        Ok((replica, writer))
+        rows = database.rows(name).await?;
     }
 
+    let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
+    let replica = Arc::new(Replica {
+        name: name.to_owned(),
+        class: Mutex::new(new),
+        waiters: Mutex::default(),
+        submissions: sender,
+    });
+    let mut writer = LogWriter {
+        replica: Arc::clone(&replica),
+        submissions,
+        target,
+        id: random_number(),
+        database: Some(database),
+        changed,
+        last_row: RowHead::default(),
+        snapshot_bytes: 0,
+        event_bytes: 0,
+        delete_at: None,
+        recovery: None,
+        has_unreported_loss: false,
+    };
+
+    // The class may be older than this server, so what the database has replaces `new`.
+    *replica.class() = writer.load(&rows)?;
+    Ok((replica, writer))
+}
+
+impl LogWriter {
     /// Runs until the time of the class is over, and then deletes it. `report` is told when the
     /// database fails or loses rows.
     ///

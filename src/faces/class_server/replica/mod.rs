@@ -19,7 +19,7 @@ use podlab_classroom::recovery::Mark;
 use super::database::Target;
 use super::lock;
 
-pub use log_writer::{LogWriter, commit_at_start};
+pub use log_writer::{LogWriter, commit_at_start, read_or_begin};
 
 /// Why a submission has no result.
 pub(super) enum Setback {
@@ -70,7 +70,13 @@ impl Replica {
         name: &str,
         new: Class,
     ) -> Result<(Arc<Self>, LogWriter)> {
-        LogWriter::open(location.into(), name, new).await
+        let mut lessons = new.lessons.clone();
+        let (replica, mut writer) = read_or_begin(location.into(), name, new, |_| Ok(())).await?;
+
+        lessons.retain(|lesson| !replica.class().gives(lesson));
+        let events = Vec::from_iter(lessons.into_iter().map(Event::Lesson));
+        commit_at_start(&mut writer, &events).await?;
+        Ok((replica, writer))
     }
 
     /// The name of the class in the database.

@@ -295,16 +295,17 @@ impl Report {
         let programme = class.programme().into_iter();
         let lessons: Vec<Column> =
             programme.map(|index| Column::of(class, &class.lessons[index], language)).collect();
-        let columns: Vec<usize> = (class.lessons.iter())
+        // A lesson that was taken out has no column.
+        let columns: Vec<Option<usize>> = (class.lessons.iter())
             .map(|lesson| lessons.iter().position(|column| column.name == lesson.name()))
-            .map(|column| column.expect("the programme has every name"))
             .collect();
 
         let is_own_pace = class.rules.pace == Pace::Own;
         let Arrangements { roster, weights, sent_to_all, .. } = Arrangements::of(class);
         let empty_cells = |is_enrolled: bool| {
-            let cells = lessons.iter().enumerate().map(|(index, lesson)| {
-                let is_for_all = index == 0 || sent_to_all.contains(&lesson.name);
+            let cells = lessons.iter().map(|lesson| {
+                let is_first = lesson.name == class.lessons[0].name();
+                let is_for_all = is_first || sent_to_all.contains(&lesson.name);
                 Cell { is_given: is_own_pace || is_enrolled && is_for_all, ..Cell::default() }
             });
             cells.collect::<Vec<Cell>>()
@@ -315,7 +316,9 @@ impl Report {
         for seat in class.seats.values() {
             let mut cells = empty_cells(roster.person(&seat.secret).is_some());
             for attempt in &seat.attempts {
-                cells[columns[attempt.lesson]].add_attempt(attempt);
+                if let Some(column) = columns[attempt.lesson] {
+                    cells[column].add_attempt(attempt);
+                }
                 until = until.max(attempt.written_at());
             }
             people.push(Person::at_seat(seat, roster, cells));

@@ -12,7 +12,7 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use podlab_class_server::client::{Address, DEFAULT_PORT};
 use podlab_class_server::database::{Location, Target};
-use podlab_class_server::replica::{LogWriter, Replica, commit_at_start};
+use podlab_class_server::replica::{LogWriter, Replica, commit_at_start, read_or_begin};
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
 use podlab_class_server::server::{Options, Server};
 use podlab_class_server::{links, now, pages, tls};
@@ -48,8 +48,8 @@ pub(crate) const DEFAULT_KEEP: SimDuration = SimDuration::from_secs(7 * 86_400);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Classroom {
-    /// The programme: lessons that come with podlab, files, or folders [default: all that come with
-    /// podlab].
+    /// The programme: lessons that come with podlab, files, or folders [default: those that the
+    /// class has, or for a new class all that come with podlab].
     #[arg(value_name = "LESSON")]
     pub lessons: Vec<String>,
     #[command(flatten)]
@@ -181,7 +181,7 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
 async fn serve(
     args: &Classroom,
     lessons: Vec<Arc<ClassLesson>>,
-    course: Course,
+    course: Course<'_>,
     site: Option<Site>,
     language: Language,
     out: &mut dyn Write,
@@ -250,33 +250,34 @@ async fn serve(
 }
 
 /// Begins the class or goes on with it, and applies the options. Also returns what the teacher has
-/// to be told about that.
+/// to be told about that. All changes are one commit after all checks, so a refusal changes nothing.
 async fn open_class(
     args: &Classroom,
     lessons: Vec<Arc<ClassLesson>>,
-    course: Course,
+    course: Course<'_>,
     url: &Address,
 ) -> Result<(Arc<Replica>, LogWriter, Vec<String>)> {
-    let named: Vec<String> = lessons.iter().map(|lesson| lesson.name().to_owned()).collect();
-
     // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
-    let new = new_class(args, lessons, url)?;
+    let new = new_class(args, lessons.clone(), url)?;
     let new_code = new.settings.code.clone();
-    let (replica, mut log) = Replica::open(location(args)?, &args.class, new).await?;
+    let check_new = |new: &Class| course.fit(new, &lessons).map(drop);
+    let (replica, mut log) = read_or_begin(location(args)?, &args.class, new, check_new).await?;
 
     let mut remarks = Vec::new();
     let mut events = Vec::new();
     {
         let class = replica.class();
         let is_new = class.settings.code == new_code;
-        remarks.extend(course.check_roster(&class)?);
         if !is_new {
             let (name, seats) = (&args.class, class.seats.len());
             remarks.push(format!(
                 "The class \"{name}\" goes on with {seats} seats. --class NAME begins another."
             ));
-            remarks.extend(restart::programme_remarks(&class, &named));
         }
+
+        // The default lessons are only for a new class, which has them already.
+        let named = if args.lessons.is_empty() { &[] } else { &lessons[..] };
+        events.extend(course.events(&class, named, is_new, &mut remarks)?);
 
         let schedule = restart::schedule(&class, args, now(), &mut remarks);
         if Arrangements::of(&class).term != Some(schedule.term) {
@@ -284,7 +285,6 @@ async fn open_class(
         }
         events.extend(args.own_pace.then_some(Event::Pace(Pace::Own)));
         events.extend(args.pass_mark.map(Event::PassMark));
-        events.extend(course.events(&class, is_new));
     }
 
     commit_at_start(&mut log, &events).await?;

@@ -1,23 +1,23 @@
-//! The options of `podlab classroom` that make a class a course: a roster and weights.
+//! The options of `podlab classroom` that make a class a course: a roster, weights, and the
+//! lessons that count.
 
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use podlab_class_server::secret::{SECRET_LENGTH, random_code};
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::course::ClassCourse;
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::papers::Papers;
-use podlab_classroom::roster::Person;
 use podlab_classroom::weights::Weights;
 use podlab_scenario::{load_stored, paper};
 use podlab_session::Session;
 
 use super::roster::{self, RosterFile};
+use super::selection::{Selection, SelectionOptions};
 
 const WEIGHT_MAX: u16 = 1_000;
 
@@ -31,13 +31,14 @@ pub(crate) struct CourseOptions {
     /// the weight. Can be repeated [default: 1 for each].
     #[arg(long, value_name = "NAME=NUMBER", value_parser = named_weight)]
     weight: Vec<(String, u16)>,
+    #[command(flatten)]
+    selection: SelectionOptions,
 }
 
-/// What the options say. It is checked before the database is touched, so that a mistake begins no
-/// class.
-pub(super) struct Course {
+/// What the options say. Their files are read before the database is touched.
+pub(super) struct Course<'o> {
+    options: &'o CourseOptions,
     roster: Option<RosterFile>,
-    weights: Option<Weights>,
     /// Of the `course.yaml` in the programme.
     pub(super) texts: Option<ClassCourse>,
 }
@@ -51,49 +52,63 @@ fn named_weight(text: &str) -> Result<(String, u16), String> {
     })
 }
 
-impl Course {
-    pub(super) fn of(options: &CourseOptions, lessons: &[Arc<ClassLesson>]) -> Result<Self> {
+impl<'o> Course<'o> {
+    pub(super) fn of(options: &'o CourseOptions, lessons: &[Arc<ClassLesson>]) -> Result<Self> {
         lessons.iter().try_for_each(|lesson| check_papers(lesson))?;
 
-        let has_weights = !options.weight.is_empty();
-        Ok(Self {
-            texts: None,
-            roster: options.roster.as_deref().map(roster::read).transpose()?,
-            weights: has_weights.then(|| weights(&options.weight, lessons)).transpose()?,
-        })
+        let roster = options.roster.as_deref().map(roster::read).transpose()?;
+        Ok(Self { options, roster, texts: None })
     }
 
     pub(super) fn people_count(&self) -> usize {
         self.roster.as_ref().map_or(0, |file| file.entries.len())
     }
 
-    /// See [`roster::changes::check`].
-    pub(super) fn check_roster(&self, class: &Class) -> Result<Vec<String>> {
-        let Some(file) = &self.roster else { return Ok(Vec::new()) };
-        roster::changes::check(file, &Arrangements::of(class).roster)
+    /// The programme and the weights that the class gets. Fails if the options do not fit it.
+    pub(super) fn fit(
+        &self,
+        class: &Class,
+        named: &[Arc<ClassLesson>],
+    ) -> Result<(Selection, Option<Weights>)> {
+        let CourseOptions { weight, selection, .. } = self.options;
+        let selection = Selection::of(class, named, selection)?;
+        let weights = (!weight.is_empty()).then(|| weights(weight, &selection.lessons));
+        Ok((selection, weights.transpose()?))
     }
 
     /// What the class lacks. One that an earlier release has begun goes on without weights, unless
     /// it is given some, so that its results stay.
-    pub(super) fn events(self, class: &Class, is_new: bool) -> Vec<Event> {
+    pub(super) fn events(
+        self,
+        class: &Class,
+        named: &[Arc<ClassLesson>],
+        is_new: bool,
+        remarks: &mut Vec<String>,
+    ) -> Result<Vec<Event>> {
+        let (selection, weights) = self.fit(class, named)?;
+        let mut all = selection.events(class);
+        if !is_new {
+            remarks.extend(selection.remarks(class));
+        }
+
         let is_news = |texts: &ClassCourse| Arrangements::of(class).course.as_ref() != Some(texts);
-        let mut all = Vec::from_iter(self.texts.filter(is_news).map(Event::Course));
+        all.extend(self.texts.filter(is_news).map(Event::Course));
         if !Arrangements::of(class).has_deadlines {
             all.push(Event::Deadlines);
         }
-        all.extend(self.weights.or_else(|| is_new.then(Weights::default)).map(Event::Weights));
+        all.extend(weights.or_else(|| is_new.then(Weights::default)).map(Event::Weights));
         if let Some(file) = self.roster {
-            let with_secret = |person| Person { secret: random_code(SECRET_LENGTH), ..person };
-            let people = file.entries.into_iter().map(|entry| with_secret(entry.person));
-            all.push(Event::Roster(people.collect()));
+            remarks.extend(roster::changes::check(&file, &Arrangements::of(class).roster)?);
+            remarks.extend(roster::turnover::check(&file, class)?);
+            all.push(Event::Roster(file.people()));
         }
 
-        for lesson in class.programme().into_iter().map(|index| &class.lessons[index]) {
+        for lesson in &selection.lessons {
             if lesson.is_exam() && Papers::of(class, &lesson.scenario).is_none() {
                 all.extend(Papers::make(lesson).map(Event::Papers));
             }
         }
-        all
+        Ok(all)
     }
 }
 

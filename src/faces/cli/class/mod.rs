@@ -6,6 +6,7 @@ pub mod join;
 mod network_error;
 mod restart;
 mod roster;
+mod selection;
 pub mod teach;
 pub(crate) mod trial_process;
 

@@ -58,22 +58,6 @@ pub(super) fn schedule(
     schedule
 }
 
-/// Says how the programme differs from the lessons that the command line has `named`.
-pub(super) fn programme_remarks(class: &Class, named: &[String]) -> Vec<String> {
-    let names = class.programme().into_iter().map(|index| class.lessons[index].name().to_owned());
-    let (kept, others): (Vec<_>, Vec<_>) = names.partition(|name| named.contains(name));
-
-    let mut remarks = Vec::new();
-    if !others.is_empty() {
-        let others = others.join(", ");
-        remarks.push(format!("Lessons of an earlier start stay in the programme: {others}."));
-    }
-    if kept != named {
-        remarks.push("The programme keeps its order, and new lessons come last.".to_owned());
-    }
-    remarks
-}
-
 pub(super) fn time_span(seconds: u64) -> String {
     match seconds.div_ceil(60) {
         minutes @ ..120 => format!("{minutes} min"),

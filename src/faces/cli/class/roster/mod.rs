@@ -5,11 +5,13 @@ pub(super) mod changes;
 mod encoding;
 mod header;
 mod sheet;
+pub(super) mod turnover;
 
 use std::path::Path;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 
+use podlab_class_server::secret::{SECRET_LENGTH, random_code};
 use podlab_classroom::roster::{Identifier, Person};
 use podlab_engine::SortedMap;
 
@@ -20,7 +22,7 @@ use crate::files;
 
 /// As many as a class may have seats.
 const PEOPLE_MAX: usize = 10_000;
-const PROBLEMS_SHOWN_MAX: usize = 10;
+const ROWS_SHOWN_MAX: usize = 10;
 
 pub(super) struct RosterFile {
     name: String,
@@ -32,7 +34,14 @@ pub(super) struct Entry {
     pub person: Person,
 }
 
-/// The people of a file, without secrets. An error names the rows, as a spreadsheet counts them.
+impl RosterFile {
+    pub(super) fn people(&self) -> Vec<Person> {
+        self.entries.iter().map(|entry| entry.person.clone()).collect()
+    }
+}
+
+/// The people of a file, each with a secret in case they are new. An error names the rows, as a
+/// spreadsheet counts them.
 pub(super) fn read(path: &Path) -> Result<RosterFile> {
     let file = path.display().to_string();
     let sheet = Sheet::decode(&file, &files::read_bytes(path)?)?;
@@ -53,6 +62,7 @@ pub(super) fn read(path: &Path) -> Result<RosterFile> {
                     let Row { number, .. } = row;
                     warn(format!("{file}: row {number}: \"{}\" has only a name", person.name));
                 }
+                let person = Person { secret: random_code(SECRET_LENGTH), ..person };
                 people.push(Entry { row: row.number, person });
             }
             Ok(None) => {}
@@ -78,15 +88,17 @@ pub(super) fn read(path: &Path) -> Result<RosterFile> {
 }
 
 /// Fails with the first of the problems, if there are any.
-fn refuse(mut problems: Vec<String>) -> Result<()> {
-    if problems.len() > PROBLEMS_SHOWN_MAX {
-        let more = problems.split_off(PROBLEMS_SHOWN_MAX).len();
-        problems.push(format!("and {more} more rows"));
-    }
-    if !problems.is_empty() {
-        bail!("{}", problems.join("\n"));
-    }
+fn refuse(problems: Vec<String>) -> Result<()> {
+    ensure!(problems.is_empty(), "{}", shortened(problems).join("\n"));
     Ok(())
+}
+
+fn shortened(mut lines: Vec<String>) -> Vec<String> {
+    if lines.len() > ROWS_SHOWN_MAX {
+        let more = lines.split_off(ROWS_SHOWN_MAX).len();
+        lines.push(format!("and {more} more rows"));
+    }
+    lines
 }
 
 fn caption(identifier: Identifier) -> &'static str {
