@@ -97,3 +97,21 @@ fn values_are_typed_by_the_schema() {
         assert_eq!(evaluate_condition(source, &scope), Ok(true), "{source}");
     }
 }
+
+#[test]
+fn maps_and_lists_equal_literals_from_either_side_and_at_any_depth() {
+    let value = json!({"labels": {"app": "web"}, "args": ["a", "b"], "ports": [{"port": 80}]});
+    let scope = Scope::default().with("it", &value);
+    for source in [
+        "it.labels == {'app': 'web'} && {'app': 'web'} == it.labels",
+        "!(it.labels != {'app': 'web'}) && it.labels != {'app': 'db'} && it.labels != {}",
+        "['a', 'b'] == it.args && it.args.map(x, x) == it.args && ['b', 'a'] != it.args",
+        "it.ports == [{'port': 80.0}] && [{'port': 80}] == it.ports",
+        "{'port': 80} in it.ports && it.labels in [{'app': 'web'}] && it.args in [['a', 'b']]",
+        "[it.labels, {'app': 'web'}].distinct().size() == 1",
+        "sets.contains([{'port': 80}], it.ports) && it.ports.indexOf({'port': 80}) == 0",
+        "it.map(key, key) == ['args', 'labels', 'ports'] && (it.args + it.args)[2] == 'a'",
+    ] {
+        assert_eq!(evaluate_condition(source, &scope), Ok(true), "{source}");
+    }
+}

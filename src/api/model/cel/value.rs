@@ -1,15 +1,18 @@
 //! CEL values for JSON data. Maps and lists are reference-counted, and maps iterate in key order,
 //! unlike those of the `cel` crate.
+//!
+//! The literals of that crate equal only its own types. So both also present themselves as those,
+//! through `Val::as_builtin`, which makes `==` and `in` work from either side and at any depth.
 
 use std::sync::{Arc, OnceLock};
 
 use cel::ExecutionError;
 use cel::common::traits::{Adder, Container, Indexer, Iterable, Iterator as Elements, Sizer};
 use cel::common::types::{
-    CelBool, CelDouble, CelInt, CelList, CelMap, CelNull, CelString, CelUInt, LIST_TYPE, MAP_TYPE,
-    Type,
+    CelBool, CelDouble, CelInt, CelList, CelMap, CelMapKey, CelNull, CelString, CelUInt, LIST_TYPE,
+    MAP_TYPE, Type,
 };
-use cel::common::value::{CowVal, StaticVal, Val};
+use cel::common::value::{Builtin, BuiltinRef, CowVal, StaticVal, Val};
 use podlab_engine::SortedMap;
 use serde_json::Value;
 
@@ -24,6 +27,7 @@ pub struct Map(Arc<MapContent>);
 struct MapContent {
     entries: OnceLock<SortedMap<String, Entry>>,
     source: Option<Box<dyn MapSource>>,
+    builtin: OnceLock<CelMap<'static>>,
 }
 
 /// What a [`Map::lazy`] is made from.
@@ -36,7 +40,7 @@ pub trait MapSource: std::fmt::Debug + Send + Sync {
 
 /// A list. Cloning it copies a pointer.
 #[derive(Clone, Debug, Default)]
-pub struct List(Arc<Vec<Any>>);
+pub struct List(Arc<CelList<'static>>);
 
 /// A map entry; the key is also stored as a CEL string so that comprehensions can borrow it.
 #[derive(Debug)]
@@ -49,18 +53,28 @@ impl Map {
     pub fn new(entries: impl IntoIterator<Item = (String, Any)>) -> Self {
         Self(Arc::new(MapContent {
             entries: by_key(entries.into_iter().collect()).into(),
-            source: None,
+            ..MapContent::default()
         }))
     }
 
     /// A map whose entries are made when they are first needed.
     pub fn lazy(source: impl MapSource + 'static) -> Self {
-        Self(Arc::new(MapContent { entries: OnceLock::new(), source: Some(Box::new(source)) }))
+        Self(Arc::new(MapContent { source: Some(Box::new(source)), ..MapContent::default() }))
     }
 
     fn entries(&self) -> &SortedMap<String, Entry> {
         self.0.entries.get_or_init(|| {
             by_key(self.0.source.as_ref().map(|source| source.entries()).unwrap_or_default())
+        })
+    }
+
+    fn builtin(&self) -> &CelMap<'static> {
+        self.0.builtin.get_or_init(|| {
+            let mut fields = CelMap::default().into_inner();
+            for (name, entry) in self.entries() {
+                fields.insert(CelMapKey::from(name.clone()), entry.value.clone());
+            }
+            fields.into()
         })
     }
 }
@@ -74,7 +88,7 @@ fn by_key(entries: Vec<(String, Any)>) -> SortedMap<String, Entry> {
 
 impl List {
     pub fn new(elements: impl IntoIterator<Item = Any>) -> Self {
-        Self(Arc::new(elements.into_iter().collect()))
+        Self(Arc::new(Vec::from_iter(elements).into()))
     }
 }
 
@@ -146,12 +160,28 @@ impl Val for Map {
     }
 
     fn equals(&self, other: &dyn Val) -> bool {
-        let Some(other) = other.downcast_ref::<Self>() else { return false };
-        let others = other.entries();
-        self.entries().len() == others.len()
-            && self.entries().iter().all(|(key, entry)| {
-                others.get(key).is_some_and(|other| entry.value.equals(&*other.value))
-            })
+        self.builtin().equals(other)
+    }
+
+    fn as_builtin<'b, 'v>(&'b self) -> BuiltinRef<'b, 'v>
+    where
+        Self: 'v,
+    {
+        BuiltinRef::Map(self.builtin())
+    }
+
+    fn into_builtin<'v>(self: Box<Self>) -> Option<Builtin<'v>>
+    where
+        Self: 'v,
+    {
+        Some(Builtin::Map(CelMap::clone(self.builtin())))
+    }
+
+    fn into_indexer<'v>(self: Box<Self>) -> Option<Box<dyn Indexer + 'v>>
+    where
+        Self: 'v,
+    {
+        Some(self)
     }
 
     fn clone_as_boxed<'v>(&self) -> Box<dyn Val + 'v> {
@@ -256,13 +286,28 @@ impl Val for List {
     }
 
     fn equals(&self, other: &dyn Val) -> bool {
-        let others = match (other.downcast_ref::<Self>(), other.downcast_ref::<CelList>()) {
-            (Some(other), _) => other.0.iter().map(|element| &**element).collect::<Vec<&dyn Val>>(),
-            (None, Some(other)) => other.inner().iter().map(|element| &**element).collect(),
-            (None, None) => return false,
-        };
-        self.0.len() == others.len()
-            && self.0.iter().zip(others).all(|(one, other)| one.equals(other))
+        self.0.equals(other)
+    }
+
+    fn as_builtin<'b, 'v>(&'b self) -> BuiltinRef<'b, 'v>
+    where
+        Self: 'v,
+    {
+        BuiltinRef::List(&self.0)
+    }
+
+    fn into_builtin<'v>(self: Box<Self>) -> Option<Builtin<'v>>
+    where
+        Self: 'v,
+    {
+        Some(Builtin::List(CelList::clone(&self.0)))
+    }
+
+    fn into_indexer<'v>(self: Box<Self>) -> Option<Box<dyn Indexer + 'v>>
+    where
+        Self: 'v,
+    {
+        Some(self)
     }
 
     fn clone_as_boxed<'v>(&self) -> Box<dyn Val + 'v> {
@@ -282,10 +327,12 @@ impl Adder for List {
     where
         Self: 'v,
     {
-        let own = self.0.iter().map(|element| element.clone_as_boxed());
+        let own = self.0.inner().iter().map(|element| element.clone_as_boxed());
         let theirs: Vec<Any> = match (other.downcast_ref::<Self>(), other.downcast_ref::<CelList>())
         {
-            (Some(other), _) => other.0.iter().map(|element| element.clone_as_boxed()).collect(),
+            (Some(other), _) => {
+                other.0.inner().iter().map(|element| element.clone_as_boxed()).collect()
+            }
             (None, Some(other)) => other
                 .inner()
                 .iter()
@@ -304,7 +351,7 @@ impl Adder for List {
 
 impl Container for List {
     fn contains(&self, value: &dyn Val) -> Result<bool, ExecutionError> {
-        Ok(self.0.iter().any(|element| element.equals(value)))
+        Ok(self.0.inner().iter().any(|element| element.equals(value)))
     }
 }
 
@@ -325,7 +372,7 @@ impl Indexer for List {
         };
 
         // Reported like a missing key, so that a scenario goal counts as not yet reached.
-        let element = position.and_then(|position| self.0.get(position));
+        let element = position.and_then(|position| self.0.inner().get(position));
         element
             .map(|element| CowVal::Borrowed(&**element))
             .ok_or_else(|| ExecutionError::no_such_key("index"))
@@ -344,13 +391,13 @@ impl Iterable for List {
     where
         Self: 'v,
     {
-        Box::new(IterAdapter(self.0.iter().map(|element| &**element)))
+        Box::new(IterAdapter(self.0.inner().iter().map(|element| &**element)))
     }
 }
 
 impl Sizer for List {
     fn size(&self) -> CelInt {
-        size(self.0.len())
+        size(self.0.inner().len())
     }
 }
 
@@ -373,10 +420,6 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
         let entries =
             map.entries().iter().map(|(key, entry)| Some((key.clone(), to_json(&*entry.value)?)));
         return entries.collect::<Option<serde_json::Map<_, _>>>().map(Value::Object);
-    }
-
-    if let Some(list) = value.downcast_ref::<List>() {
-        return list.0.iter().map(|element| to_json(&**element)).collect();
     }
 
     if let Some(list) = value.downcast_ref::<CelList>() {
