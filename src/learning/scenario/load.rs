@@ -221,7 +221,8 @@ fn scenario(
     } else if file.spec.pages.is_none() && !is_written("steps") {
         return lacks("steps");
     }
-    complete(&mut file.spec, document).map_err(|flaw| flaw.located(&origins))?;
+    complete(&file.metadata.name, &mut file.spec, document)
+        .map_err(|flaw| flaw.located(&origins))?;
 
     let played = spec::ScenarioFile::of(file.clone());
     if let Some(Misfit { pointer, message }) = host::misfit(&played.spec) {
@@ -262,7 +263,7 @@ fn first_paper<'d>(origins: &Origins, document: &'d Value) -> Result<Cow<'d, Val
 }
 
 /// Checks what the types cannot, and works out what the author has left to podlab.
-fn complete(spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
+fn complete(name: &str, spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
     if let Some(flaw) = spec.small.as_ref().and_then(|small| small.flaw(&document["spec"])) {
         return Err(flaw);
     }
@@ -279,7 +280,7 @@ fn complete(spec: &mut ScenarioSpec, document: &Value) -> Result<(), Flaw> {
         return Err(flaw);
     }
 
-    errata::apply(spec);
+    errata::apply(name, spec);
     format::check_answers(spec)?;
     format::complete_steps(spec)?;
     format::number_answer_commands(spec);

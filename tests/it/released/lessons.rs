@@ -48,3 +48,28 @@ fn the_earlier_text_of_who_may_what_passes_its_test() {
     let report = test(&Arc::new(lesson), 1);
     assert!(report.is_passed(), "{report:?}");
 }
+
+#[test]
+fn only_the_released_line_is_corrected_and_a_new_goal_means_what_it_says() {
+    let is_solved = |class: &str| {
+        let text = format!(
+            "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {{name: mine}}
+spec:
+  title: Mine
+  manifests:
+  - {{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: {class}}}, provisioner: disk.csi.podlab.dev}}
+  steps:
+  - say: Look.
+    goal:
+      title: It has the former name
+      expr: get('StorageClass', '{class}').provisioner == 'podlab.dev/disk'
+"
+        );
+        let mut session = Session::open(load("mine.yaml", &text).unwrap().into(), 1).unwrap();
+        session.run_for(SimDuration::from_secs(10));
+        session.lesson().is_solved()
+    };
+    assert_eq!([is_solved("hawthorn-keep"), is_solved("mine")], [true, false]);
+}
