@@ -206,3 +206,32 @@ fn play_asks_for_the_way_and_a_script_gets_the_first() {
     let (code, printed) = podlab(data.path(), "break --all --from app --way qa");
     assert!(code == 2 && printed.contains("are\n  dev\n  prod"), "{printed}");
 }
+
+#[test]
+fn a_cron_job_that_calls_the_internet_is_a_note_and_one_that_lacks_a_service_fails() {
+    let cron_job = |name: &str, schedule: &str, url: &str| {
+        format!(
+            "apiVersion: batch/v1
+kind: CronJob
+metadata: {{name: {name}}}
+spec:
+  schedule: '{schedule}'
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{{name: call, image: curlimages/curl, command: [curl, -f, '{url}']}}]
+---
+"
+        )
+    };
+    let sound = cron_job("nightly", "0 3 * * *", "https://example.dev")
+        + &cron_job("often", "* * * * *", "https://api.example.com")
+        + &cron_job("direct", "0 3 * * *", "http://192.0.2.7");
+    let notes = ["note  cronjob/nightly", "note  cronjob/often", "note  cronjob/direct"];
+    assert_check(&[("jobs.yaml", &sound)], 0, &notes);
+
+    let mistaken = cron_job("nightly", "0 3 * * *", "http://db.prod");
+    assert_check(&[("jobs.yaml", &mistaken)], 1, &["FAIL  cronjob/nightly"]);
+}

@@ -39,6 +39,8 @@ pub(super) enum Status {
     Untried,
     /// The same, because of another item.
     Blocked,
+    /// A limit of podlab keeps it from running, and no other trial depends on it. The check passes.
+    Noted,
     /// It has only kinds of operators, and nothing for podlab to run.
     LeftOut,
 }
@@ -78,6 +80,14 @@ impl Item {
         self.lines.extend(lines);
         self
     }
+
+    /// Makes a note of what podlab cannot try. A failure stays one.
+    pub(super) fn excused(mut self) -> Self {
+        if self.status == Status::Untried {
+            self.status = Status::Noted;
+        }
+        self
+    }
 }
 
 impl Report<'_> {
@@ -98,6 +108,8 @@ impl Report<'_> {
         if shown.is_empty() {
             shown.extend(items().filter(|it| it.status == Status::Blocked));
         }
+
+        shown.extend(items().filter(|it| it.status == Status::Noted));
 
         if items().all(|it| it.status == Status::LeftOut) {
             return writeln!(self.out, "--    {way} has only kinds that your files do not define");
@@ -173,6 +185,7 @@ fn sign(status: &Status) -> &'static str {
     match status {
         Status::Passed => "ok  ",
         Status::Failed { .. } => "FAIL",
+        Status::Noted => "note",
         Status::Untried | Status::Blocked | Status::LeftOut => "--  ",
     }
 }

@@ -1,11 +1,17 @@
 //! Tries what has been applied: its start, what does not start by itself, restarts and drains.
 
+use std::net::Ipv4Addr;
+
+use serde_json::json;
+
 use podlab_app::locale::Locale;
 use podlab_app::why::Reader;
+use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Message, Subject, Value};
 use podlab_import::as_written::{Absence, Need, WAIT_MAX, Way, execute, has_placeholder};
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_scenario::Run;
+use podlab_session::quoted;
 
 use super::report::{Item, Limits, Section, Status};
 use crate::applied_folder::{AppliedFolder, WORKLOADS, cause_of};
@@ -25,6 +31,11 @@ const ABOUT_SURROUNDINGS: [&str; 10] = [
     "volume-server-silent",
     "volume-type-not-modelled",
 ];
+
+/// Common ends of names on the internet. Those of countries are known by their two letters.
+const TOP_LEVEL_DOMAINS: &str = "app biz cloud com dev edu example gov info net org tech xyz";
+/// Two letters that are more likely a namespace than a country.
+const SHORT_NAMESPACES: [&str; 4] = ["ci", "db", "ns", "qa"];
 
 pub(super) struct Trials<'a> {
     pub(super) folder: &'a AppliedFolder<'a>,
@@ -79,7 +90,8 @@ impl Trials<'_> {
             // A Service without Pods is a problem all the same.
             let symptom = &problem.symptom().subject;
             if !is_on_purpose || dormant.iter().all(|it| it.subject != *symptom) {
-                items.push(self.judge(name_of(symptom), run, &problem));
+                let item = self.judge(name_of(symptom), run, &problem);
+                items.push(if is_scheduled(symptom, run) { item.excused() } else { item });
             }
         }
         items.extend(self.folder.open_jobs().iter().map(|job| not_ended(&name_of(job))));
@@ -117,7 +129,7 @@ impl Trials<'_> {
                 Ok(_) => Item::new(name, Status::Passed),
             }
         });
-        items.collect()
+        items.map(Item::excused).collect()
     }
 
     /// One after the other, in a copy of the cluster. What is unwell has been reported.
@@ -210,7 +222,10 @@ impl Trials<'_> {
         let object = cause.subject.key().and_then(|key| cluster.object(key));
         let is_foreign = object.is_some_and(|it| Way::is_for_other_controller(&it.to_value()));
 
-        if let Some(blank) = blank_behind(problem, run) {
+        if let Some(call) = outside_call_of_job(problem, run) {
+            let why = [self.locale.finding(&call), "podlab has no internet.".to_owned()];
+            Item::new(what, Status::Noted).saying(why)
+        } else if let Some(blank) = blank_behind(problem, run) {
             Item::new(what, Status::Untried)
                 .saying([format!("{blank:?} has to be filled in first.")])
         } else if cause.finding.id == "job-deadline" && !self.folder.stand_ins().is_empty() {
@@ -301,15 +316,62 @@ fn blank_behind(problem: &Diagnosis, run: &Run) -> Option<String> {
     is_blank.then(|| value.to_owned())
 }
 
-/// Whether a name of the internet does not resolve. One like `db.prod` is meant as a Service.
+/// Whether a name or an address of the internet cannot be reached. A name like `db.prod` is meant as
+/// a Service.
 fn is_outside(finding: &Message) -> bool {
-    let is_public = |name: &str| {
-        let has_known_end = [".com", ".org", ".net", ".io"].iter().any(|end| name.ends_with(end));
-        has_known_end
-            || name.matches('.').count() > 1 && !name.contains(".svc") && !name.ends_with(".local")
+    let is_public_name = |name: &str| {
+        let Some((rest, end)) = name.trim_end_matches('.').rsplit_once('.') else { return false };
+        TOP_LEVEL_DOMAINS.split(' ').any(|it| it == end)
+            || end.len() == 2 && !SHORT_NAMESPACES.contains(&end)
+            || rest.contains('.') && !name.contains(".svc") && end != "local"
     };
-    finding.id == "dns-unknown"
-        && finding.values.iter().any(|(_, value)| matches!(value, Value::Text(it) if is_public(it)))
+    let is_public = |text: &str| match finding.id {
+        "dns-unknown" => is_public_name(text),
+        "path-no-route" => text.parse().is_ok_and(|it: Ipv4Addr| !it.is_private()),
+        _ => false,
+    };
+    finding.values.iter().any(|(_, value)| matches!(value, Value::Text(it) if is_public(it)))
+}
+
+/// The call to the internet on which the Job of a problem fails.
+///
+/// A Pod that has ended has no network through which *why* could follow the call. So the Job runs
+/// once more in a copy of the cluster, with a Pod that stays.
+fn outside_call_of_job(problem: &Diagnosis, run: &Run) -> Option<Message> {
+    const LOOKS: usize = 8;
+    const LOOK_INTERVAL: SimDuration = SimDuration::from_secs(15);
+
+    let mut keys = problem.links.iter().filter_map(|link| link.subject.key());
+    let job = run.cluster().object(keys.find(|key| key.kind == Kind::Job)?)?;
+    let mut template = job.to_value()["spec"]["template"].take();
+    template["spec"]["restartPolicy"] = "OnFailure".into();
+    if let Some(labels) = template["metadata"]["labels"].as_object_mut() {
+        labels.retain(|name, _| !name.ends_with("controller-uid") && !name.ends_with("job-name"));
+    }
+
+    let key = ObjectKey::new(Kind::Job, job.namespace(), "podlab-trial");
+    let again = json!({
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": *key.name, "namespace": *key.namespace},
+        "spec": {"template": template},
+    });
+    let mut copy = run.clone();
+    execute(&mut copy, &format!("kubectl create -f - <<< {}", quoted(&again.to_string()))).ok()?;
+
+    let later = (0..LOOKS).map(|_| {
+        copy.run_for(LOOK_INTERVAL);
+        diagnosis::diagnose(copy.cluster(), &Subject::Object(key.clone())).cause().finding.clone()
+    });
+    [problem.cause().finding.clone()].into_iter().chain(later).find(is_outside)
+}
+
+/// Whether it is a CronJob that happened to be due, or one of its Jobs.
+fn is_scheduled(subject: &Subject, run: &Run) -> bool {
+    let object = subject.key().and_then(|key| run.cluster().object(key));
+    object.is_some_and(|it| {
+        it.kind() == Kind::CronJob || it.kind() == Kind::Job && it.meta().controller().is_some()
+    })
 }
 
 fn not_ended(name: &str) -> Item {
