@@ -54,7 +54,7 @@ pub(super) fn export(
     };
     let session = attempt.replay().map_err(Failure::input)?.without_checkpoints().finish();
     let lesson = session.scenario().name();
-    let application = Application::of(session.cluster())
+    let application = Application::of(session.cluster(), session.lesson())
         .map_err(|error| Failure::input(format!("{lesson}: {error}")))?;
 
     for (path, content) in application.files() {
@@ -62,9 +62,7 @@ pub(super) fn export(
     }
     create(&args.folder.join("README.md"), &readme(&application, &locale))?;
 
-    for image in application.images.iter().filter(|image| image.build_command().is_none()) {
-        warn(locale.with("export-no-dockerfile", &[("image", image.to_string().into())]));
-    }
+    omissions(&application, &locale).into_iter().for_each(warn);
     writeln!(
         out,
         "{}",
@@ -90,8 +88,22 @@ fn create(path: &Path, content: &str) -> anyhow::Result<()> {
         .with_context(|| path.display().to_string())
 }
 
+/// A sentence for each thing that the folder lacks.
+fn omissions(application: &Application, locale: &Locale) -> Vec<String> {
+    let images = application.images.iter().filter(|image| image.build_command().is_none());
+    let images =
+        images.map(|it| locale.with("export-no-dockerfile", &[("image", it.to_string().into())]));
+
+    let lists = [("export-left", &application.left), ("export-changed", &application.changed)];
+    let lists = lists.into_iter().filter(|(_, names)| !names.is_empty());
+    images
+        .chain(lists.map(|(id, names)| locale.with(id, &[("objects", names.join(", ").into())])))
+        .collect()
+}
+
 fn readme(application: &Application, locale: &Locale) -> String {
     let mut parts = vec![format!("# {}", locale.text("export-title")), locale.text("export-intro")];
+    parts.extend(omissions(application, locale));
     let mut step = |id: &str, commands: Vec<String>| {
         if !commands.is_empty() {
             parts.extend([locale.text(id), format!("```sh\n{}\n```", commands.join("\n"))]);

@@ -155,3 +155,54 @@ fn with_a_real_busybox_the_programs_answer_and_stop_as_in_the_lessons() {
     assert!(logs[3].ends_with("\"GET /slow\" 200\nweb: drained, bye\n"), "{logs:?}");
     assert_eq!(idle.each_mut().map(Program::log), ["", ""]);
 }
+
+#[test]
+fn what_runs_is_taken_and_what_stays_behind_is_named() {
+    let lesson = r"apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: mine}
+spec:
+  title: Mine
+  steps: [{say: Look.}]
+  images: [{name: lab/web, from: 'nginx:1.27', tags: ['1']}]
+  files:
+    app/menu.yaml: '{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {tea: stale}}'
+    own/Dockerfile: FROM nginx:1.27
+";
+    let scenario = podlab::scenario::load("mine.yaml", lesson).unwrap();
+    let mut session = Session::open(scenario.into(), 1).unwrap();
+    let text = "docker build -t ann/tea:1 own".to_owned();
+    let script = podlab_cluster::workstation::ScriptInput { number: 1, text, ..Default::default() };
+    session.submit(podlab_cluster::Input::Script(script));
+    session.run_for(SimDuration::from_secs(60));
+    for command in [
+        "create namespace monitoring",
+        "create deployment board -n monitoring --image=lab/web:1",
+        "run tea --image=ann/tea:1",
+        "run plain --image=nginx:1.27",
+        "create configmap menu --from-literal=tea=fresh",
+        "create clusterrolebinding ann --clusterrole=view --user=ann",
+    ] {
+        session.kubectl(command);
+        session.run_for(SimDuration::from_secs(1));
+    }
+    let data = TempDir::new().unwrap();
+    fs::write(data.path().join("mine.jsonl"), session.attempt_text()).unwrap();
+
+    let (code, printed) = podlab(data.path(), "export out --from mine.jsonl --lang en");
+    assert_eq!(code, 0, "{printed}");
+    for (path, expected) in [
+        ("manifests/00-setup.yaml", "name: monitoring"),
+        ("manifests/board.yaml", "image: localhost/lab/web:1"),
+        ("manifests/tea.yaml", "image: localhost/ann/tea:1"),
+        ("manifests/plain.yaml", "image: nginx:1.27"),
+        ("manifests/menu.yaml", "tea: fresh"),
+        ("README.md", "no Dockerfile for localhost/ann/tea:1"),
+        ("README.md", "left behind: clusterrolebinding/ann."),
+        ("README.md", "as they run: configmap/menu."),
+    ] {
+        let text = fs::read_to_string(data.path().join("out").join(path)).expect(path);
+        assert!(text.contains(expected), "{expected}\n{text}");
+    }
+    assert!(printed.contains("left behind"), "{printed}");
+}

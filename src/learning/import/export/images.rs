@@ -4,8 +4,9 @@ use std::fmt;
 
 use serde_json::Value;
 
+use podlab_cluster::Cluster;
 use podlab_engine::{SortedMap, SortedSet};
-use podlab_machine::image::Reference;
+use podlab_machine::image::{Catalogue, Reference};
 
 /// Google has moved the image of the guestbook. Source: kubernetes/website, issue 44230.
 const GUESTBOOK: &str = "us-docker.pkg.dev/google-samples/containers/gke/gb-frontend";
@@ -57,10 +58,10 @@ const RECIPES: [Recipe; 6] = [
     Recipe { name: "idle", base: BUSYBOX, program: IDLE, port: None },
 ];
 
-/// What the lessons call `podlab/NAME:TAG`.
+/// One that exists only in podlab: `podlab/NAME:TAG`, one of a lesson, or one that the learner has built.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Image {
-    name: String,
+    repository: String,
     tag: String,
 }
 
@@ -68,7 +69,7 @@ impl Image {
     /// `None` if podlab has no Dockerfile for it.
     #[must_use]
     pub fn build_command(&self) -> Option<String> {
-        let Self { name, tag } = self;
+        let (name, tag) = (self.repository.strip_prefix("podlab/")?, &self.tag);
         let recipe = RECIPES.iter().find(|it| it.name == name)?;
         let version = if recipe.port.is_some() {
             format!(" --build-arg VERSION={tag}")
@@ -79,20 +80,42 @@ impl Image {
     }
 }
 
-/// Anybody may own `podlab` at Docker Hub, and nobody else owns `localhost`.
+/// Anybody may own such a name at Docker Hub, and nobody else owns `localhost`.
 impl fmt::Display for Image {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "localhost/podlab/{}:{}", self.name, self.tag)
+        write!(f, "localhost/{}:{}", self.repository, self.tag)
     }
 }
 
-/// Lets each container with one of podlab's images, at any depth, use one that is never pulled.
-pub(super) fn make_local(value: &mut Value, images: &mut SortedSet<Image>) {
+/// Tells the images that no real registry has from the others.
+pub(super) struct Origins<'c> {
+    pub(super) cluster: &'c Cluster,
+    pub(super) built_in: Catalogue,
+}
+
+impl Origins<'_> {
+    fn is_local(&self, image: &Reference) -> bool {
+        let name = image.name();
+        let mut nodes = self.cluster.nodes().iter();
+        let is_known = nodes.any(|node| node.machine.catalogue().has_repository(&name))
+            || !self.cluster.workstation().images_like(image).is_empty();
+        image.repository.starts_with("podlab/")
+            || is_known
+                && self.built_in.get(image).is_none()
+                && !self.built_in.has_repository(&name)
+    }
+}
+
+/// Lets each container with such an image, at any depth, use one that is never pulled.
+pub(super) fn make_local(value: &mut Value, origins: &Origins<'_>, images: &mut SortedSet<Image>) {
     let image = value["image"].as_str().filter(|_| value["name"].is_string());
-    if let Some(Ok(Reference { registry, repository, tag, .. })) = image.map(Reference::parse) {
+    if let Some(Ok(reference)) = image.map(Reference::parse) {
+        let is_local = origins.is_local(&reference);
+        let Reference { registry, repository, tag, .. } = reference;
         let tag = tag.unwrap_or_else(|| "latest".to_owned());
-        if let Some(name) = repository.strip_prefix("podlab/") {
-            let image = Image { name: name.to_owned(), tag };
+        if is_local {
+            let repository = repository.trim_start_matches("library/").to_owned();
+            let image = Image { repository, tag };
             value["image"] = image.to_string().into();
             value["imagePullPolicy"] = "Never".into();
             images.insert(image);
@@ -102,8 +125,8 @@ pub(super) fn make_local(value: &mut Value, images: &mut SortedSet<Image>) {
     }
 
     match value {
-        Value::Array(all) => all.iter_mut().for_each(|it| make_local(it, images)),
-        Value::Object(all) => all.values_mut().for_each(|it| make_local(it, images)),
+        Value::Array(all) => all.iter_mut().for_each(|it| make_local(it, origins, images)),
+        Value::Object(all) => all.values_mut().for_each(|it| make_local(it, origins, images)),
         _ => {}
     }
 }

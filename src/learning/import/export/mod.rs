@@ -8,7 +8,9 @@ use serde_json::Value;
 use podlab_cluster::Cluster;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_kubectl::words::quoted;
+use podlab_machine::image::Catalogue;
 use podlab_model::yaml;
+use podlab_scenario::Lesson;
 
 use crate::as_written::object::key_of;
 use crate::json::{self, text};
@@ -23,8 +25,12 @@ const FRONT_SERVICES: [&str; 3] = ["guestbook", "blog", "shop"];
 pub struct Application {
     /// What others need comes first.
     objects: Vec<Value>,
-    /// Those of podlab that the objects use.
+    /// Those that the objects use, and that no real registry has.
     pub images: SortedSet<Image>,
+    /// The objects of the learner and the lesson that are not taken along, as kubectl names them.
+    pub left: Vec<String>,
+    /// The objects that are taken as they run, although their files say something else.
+    pub changed: Vec<String>,
 }
 
 /// What a fresh cluster may lack, or its owner has to mind.
@@ -44,18 +50,22 @@ pub enum ExportError {
     Empty,
     #[error("{0} cannot be read as manifests; open the lesson and mend it")]
     Unreadable(String),
+    #[error("{0}")]
+    Catalogue(String),
 }
 
 impl Application {
-    pub fn of(cluster: &Cluster) -> Result<Self, ExportError> {
-        let mut objects = objects::of_learner(cluster)?;
+    pub fn of(cluster: &Cluster, lesson: &Lesson) -> Result<Self, ExportError> {
+        let objects::Choice { mut objects, left, changed } = objects::of_learner(cluster, lesson)?;
         if objects.is_empty() {
             return Err(ExportError::Empty);
         }
 
+        let built_in = Catalogue::built_in().map_err(ExportError::Catalogue)?;
+        let origins = images::Origins { cluster, built_in };
         let mut images = SortedSet::new();
-        objects.iter_mut().for_each(|object| images::make_local(object, &mut images));
-        Ok(Self { objects, images })
+        objects.iter_mut().for_each(|object| images::make_local(object, &origins, &mut images));
+        Ok(Self { objects, images, left, changed })
     }
 
     /// Texts by their paths. Objects of the same name share a file.

@@ -5,14 +5,16 @@ use serde_json::Value;
 use podlab_cluster::Cluster;
 use podlab_cluster::discovery::custom_kinds;
 use podlab_cluster::workstation::HOME;
-use podlab_engine::{Sort, SortedMap};
-use podlab_model::Kind;
+use podlab_engine::{Sort, SortedMap, SortedSet};
+use podlab_model::{Kind, Meta, Object};
+use podlab_scenario::Lesson;
 use podlab_scenario::own_files::{SaveError, to_save};
 
 use super::ExportError;
 use crate::as_written::object::{key_of, objects_in};
 use crate::json::{self, text};
 use crate::read::is_manifest;
+use crate::secrets::plain_values;
 use crate::tidy;
 
 /// The kinds that are taken along, in the order in which they are written.
@@ -20,26 +22,61 @@ const KINDS: &str = "Namespace PriorityClass ServiceAccount LimitRange ResourceQ
     Role RoleBinding ConfigMap Secret PersistentVolumeClaim Deployment StatefulSet DaemonSet \
     ReplicaSet CronJob Job Pod Service Ingress Gateway HTTPRoute NetworkPolicy \
     HorizontalPodAutoscaler PodDisruptionBudget";
-/// Besides those that begin with `kube-`.
+/// The cluster keeps these for itself.
+const RECORDS: &str = "CertificateSigningRequest CSINode Endpoints Event IPAddress Lease Node \
+    VolumeAttachment";
+/// Besides those that begin with `kube-`. Anybody may have a `monitoring`, so there only the objects
+/// of the add-on stay behind.
 const NAMESPACES_OF_ADD_ONS: &str = "haproxy-controller ingress-nginx local-path-storage \
-    metallb-system monitoring nginx-gateway openshift-sdn traefik";
+    metallb-system nginx-gateway openshift-sdn traefik";
 /// Capstones judge the files in this folder, which need not have been applied.
 const CAPSTONE_FOLDER: &str = "app";
 
-pub(super) fn of_learner(cluster: &Cluster) -> Result<Vec<Value>, ExportError> {
+/// See [`Application`](super::Application).
+pub(super) struct Choice {
+    pub(super) objects: Vec<Value>,
+    pub(super) left: Vec<String>,
+    pub(super) changed: Vec<String>,
+}
+
+pub(super) fn of_learner(cluster: &Cluster, lesson: &Lesson) -> Result<Choice, ExportError> {
     let place = |kind: &str| KINDS.split(' ').position(|it| it == kind);
-    let kinds = Kind::all().chain(custom_kinds(cluster)).filter(|it| place(it.name()).is_some());
-    let mut live =
-        Vec::from_iter(kinds.flat_map(|kind| cluster.objects(kind)).map(|it| it.to_value()));
-    live.retain(|it| !is_of_cluster(it));
+    let all = Kind::all().chain(custom_kinds(cluster)).flat_map(|kind| cluster.objects(kind));
+    let is_new = |it: &Object| it.created_at().as_secs() >= lesson.arrived_at().as_secs();
+    let mut live = Vec::from_iter(all.map(|it| (it.to_value(), is_new(&it))));
+    live.retain(|(it, _)| !is_of_cluster(it));
 
-    // Add-ons have ClusterRoles too.
-    let is_bound = |role: &Value| live.iter().any(|it| it["roleRef"]["name"] == json::name(role));
-    let own = live.iter().filter(|it| it["kind"] != "ClusterRole" || is_bound(it));
+    // Only the names count, and no name has the cluster's domain.
+    let add_ons = cluster.spec().addons.iter().flat_map(|it| it.objects("cluster.local"));
+    let add_ons = SortedSet::from_iter(add_ons.map(|it| key_of(&it.to_value())));
+    let of_lesson = SortedSet::from_iter(lesson.scenario().spec().manifests.iter().map(key_of));
+    let is_own = |it: &Value| !is_among_add_ons(it) && !add_ons.contains(&key_of(it));
+    let own = || live.iter().map(|(it, _)| it).filter(|it| is_own(it));
 
-    let all = own.map(as_manifest).chain(of_capstone(cluster)?);
-    let mut objects =
-        Vec::from_iter(SortedMap::from_iter(all.map(|it| (key_of(&it), it))).into_values());
+    let mut taken =
+        SortedMap::from_iter(of_capstone(cluster)?.into_iter().map(|it| (key_of(&it), it)));
+    let (mut left, mut changed) = (Vec::new(), Vec::new());
+    for (object, is_new) in &live {
+        let (key, name) = (key_of(object), json::name(object));
+        let is_wanted = match text(&object["kind"]) {
+            // Add-ons have ClusterRoles too.
+            "ClusterRole" => {
+                own().any(|it| it["kind"] == "RoleBinding" && it["roleRef"]["name"] == name)
+            }
+            "Namespace" => is_own(object) || own().any(|it| json::namespace(it) == name),
+            kind => place(kind).is_some() && is_own(object),
+        };
+
+        let written = taken.get(&key);
+        changed.extend(written.filter(|it| !agrees(it, object)).map(|_| key.to_string()));
+        if is_wanted || written.is_some() {
+            taken.insert(key, as_manifest(object));
+        } else if !add_ons.contains(&key) && (*is_new || of_lesson.contains(&key)) {
+            left.push(key.to_string());
+        }
+    }
+
+    let mut objects = Vec::from_iter(taken.into_values());
     objects.stable_sort_by_key(|it| place(text(&it["kind"])).unwrap_or(usize::MAX));
 
     // The classes of another cluster have other names, and one of them is its default.
@@ -47,7 +84,7 @@ pub(super) fn of_learner(cluster: &Cluster) -> Result<Vec<Value>, ExportError> {
         json::remove(object, "spec", &["storageClassName", "ingressClassName"]);
         json::remove(object, "spec/volumeClaimTemplates/*/spec", &["storageClassName"]);
     }
-    Ok(objects)
+    Ok(Choice { objects, left, changed })
 }
 
 fn of_capstone(cluster: &Cluster) -> Result<Vec<Value>, ExportError> {
@@ -66,10 +103,36 @@ fn of_capstone(cluster: &Cluster) -> Result<Vec<Value>, ExportError> {
     Ok(objects)
 }
 
-/// Whether the cluster, an add-on or a controller has made it, or it is on its way out.
+/// Whether an object has every value that its file gives it.
+fn agrees(written: &Value, live: &Value) -> bool {
+    match (written, live) {
+        _ if written["kind"] == "Secret"
+            && live["kind"] == "Secret"
+            && written["metadata"].is_object() =>
+        {
+            SortedMap::from_iter(plain_values(written)) == SortedMap::from_iter(plain_values(live))
+        }
+        (Value::Null, _) => true,
+        (Value::Object(fields), _) => fields.iter().all(|(name, it)| agrees(it, &live[name])),
+        (Value::Array(all), _) => {
+            let others = json::items(live);
+            all.len() == others.len() && all.iter().zip(others).all(|(it, live)| agrees(it, live))
+        }
+        // The API server writes the quantity 1 as a text.
+        (Value::Number(number), Value::String(live)) => number.to_string() == *live,
+        _ => written == live,
+    }
+}
+
+fn is_among_add_ons(object: &Value) -> bool {
+    let namespace =
+        if object["kind"] == "Namespace" { json::name(object) } else { json::namespace(object) };
+    namespace.starts_with("kube-") || NAMESPACES_OF_ADD_ONS.split(' ').any(|it| it == namespace)
+}
+
+/// Whether the cluster or a controller has made it, or it is on its way out.
 fn is_of_cluster(object: &Value) -> bool {
     let (kind, name) = (text(&object["kind"]), json::name(object));
-    let namespace = if kind == "Namespace" { name } else { json::namespace(object) };
     let is_built_in = match kind {
         "Namespace" | "ServiceAccount" => name == "default",
         "ConfigMap" => name == "kube-root-ca.crt",
@@ -83,12 +146,13 @@ fn is_of_cluster(object: &Value) -> bool {
             text(&object["type"]),
             "helm.sh/release.v1" | "kubernetes.io/service-account-token"
         ),
-        _ => false,
+        "PersistentVolume" => {
+            object["metadata"]["annotations"]["pv.kubernetes.io/provisioned-by"].is_string()
+        }
+        _ => RECORDS.split(' ').any(|it| it == kind),
     };
 
     is_built_in
-        || namespace.starts_with("kube-")
-        || NAMESPACES_OF_ADD_ONS.split(' ').any(|it| it == namespace)
         || !json::items(&object["metadata"]["ownerReferences"]).is_empty()
         || object["metadata"]["deletionTimestamp"].is_string()
 }
