@@ -8,6 +8,7 @@ use serde_json::json;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::ExceededLimit;
 use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
+use podlab_lab::Secrets;
 use podlab_model::core::Event;
 use podlab_scenario::host::RunningHost;
 use podlab_scenario::run::{Run, TranscriptEntry};
@@ -45,6 +46,8 @@ pub struct Timeline {
     printed: SortedMap<Option<usize>, Printed>,
     /// `None` prints every Event.
     filter: Option<Filter>,
+    /// What it must not print. Only an experiment has any.
+    secrets: Option<Secrets>,
 }
 
 /// Leaves out the routine Events, and those that repeat an earlier one.
@@ -109,7 +112,16 @@ impl Timeline {
             goals: SortedSet::new(),
             printed: SortedMap::new(),
             filter: None,
+            secrets: None,
         }
+    }
+
+    pub(crate) fn without_secrets(format: Format, run: &Run) -> Self {
+        Self { secrets: Some(Secrets::default()), ..Self::new(format, run) }
+    }
+
+    fn hide(&self, text: &str) -> String {
+        self.secrets.as_ref().map_or_else(|| text.to_owned(), |secrets| secrets.hide(text))
     }
 
     pub(crate) fn leave_out_routine(&mut self) {
@@ -130,6 +142,10 @@ impl Timeline {
 
     /// Like [`Self::print`], in colour.
     pub(crate) fn show(&mut self, run: &Run, out: &mut Console<'_>) -> io::Result<()> {
+        if let Some(secrets) = &mut self.secrets {
+            secrets.learn(run.cluster());
+        }
+
         let mut lines = Vec::new();
         // These follow a command of the same instant.
         let mut effects = Vec::new();
@@ -155,7 +171,9 @@ impl Timeline {
             }
             lines.extend(events.iter().map(|(at, it)| self.event(on_clock(*at), it)));
             let unseen = unseen.into_iter().filter(|it| it.at >= arrived_at);
-            effects.extend(unseen.map(|it| Line::new(on_clock(it.at), it.meaning, it.text)));
+            effects.extend(
+                unseen.map(|it| Line::new(on_clock(it.at), it.meaning, self.hide(&it.text))),
+            );
             effects.extend(exceeded.iter().map(|it| self.limit(on_clock(it.at), it)));
         }
 
@@ -193,7 +211,7 @@ impl Timeline {
                 "reason": event.reason,
                 "object": object,
                 "namespace": event.involved_object.namespace,
-                "message": event.message,
+                "message": event.message.as_deref().map(|it| self.hide(it)),
                 "count": count,
             })
             .to_string(),
@@ -201,7 +219,10 @@ impl Timeline {
                 let again = if count > 1 { format!(" (x{count})") } else { String::new() };
                 let type_ = text(&event.type_);
                 let reason = text(&event.reason);
-                format!("{type_:<7}  {reason}  {object}  {}{again}", text(&event.message))
+                format!(
+                    "{type_:<7}  {reason}  {object}  {}{again}",
+                    self.hide(text(&event.message))
+                )
             }
         };
         Line::new(at, meaning, text)
@@ -224,14 +245,14 @@ impl Timeline {
         let text = match self.format {
             Format::Json => json!({
                 "at": entry.at.as_micros(),
-                "command": entry.command,
-                "output": entry.output,
+                "command": self.hide(&entry.command),
+                "output": self.hide(&entry.output),
                 "code": entry.code,
             })
             .to_string(),
-            Format::Text => format!("$ {}", entry.command.trim_end()),
+            Format::Text => format!("$ {}", self.hide(entry.command.trim_end())),
         };
-        Line { at: entry.at, meaning: Meaning::Accent, text, below: entry.output.clone() }
+        Line { at: entry.at, meaning: Meaning::Accent, text, below: self.hide(&entry.output) }
     }
 }
 

@@ -10,6 +10,7 @@ use podlab_scenario::words::{Word, answer_fault};
 
 use crate::account::{Account, Action, Ending};
 use crate::fact::Fact;
+use crate::secrets::Secrets;
 use crate::watch::Watch;
 
 /// podlab's own limit, for large clusters.
@@ -220,7 +221,9 @@ impl Experiment {
             match Progress::of(&self.copy, script) {
                 Progress::Preparing | Progress::Running => self.scripts.push(script),
                 Progress::Done | Progress::CheckFailed(_) => {}
-                Progress::Refused(error) => return Err(ExperimentError::Refused(error)),
+                Progress::Refused(error) => {
+                    return Err(ExperimentError::Refused(Secrets::of(&self.copy).hide(&error)));
+                }
             }
         }
         Ok(())

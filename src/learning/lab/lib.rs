@@ -12,6 +12,7 @@
 //! |---|---|
 //! | `fact` | the sentences of an account, before they are put into a language |
 //! | `account` | observes a cluster from a failure on: moments, waits and costs |
+//! | `secrets` | keeps the values of Secrets out of what is quoted |
 //! | `watch` | begins an account when the script of a failure strikes |
 //! | `experiment` | runs a failure in a copy, with or without a protection |
 //! | `comparison` | one experiment for each protection |
@@ -31,6 +32,7 @@ mod fact;
 mod follower;
 pub mod production;
 mod programme;
+mod secrets;
 mod trial;
 mod twin;
 mod verdict;
@@ -44,5 +46,6 @@ pub use experiment::{Experiment, ExperimentError};
 pub use fact::{Fact, TEXTS};
 pub use follower::{Follower, Trouble};
 pub use programme::{Item, Programme};
+pub use secrets::Secrets;
 pub use verdict::{Figure, Unmeasured, Verdict};
 pub use watch::Watch;

@@ -198,7 +198,13 @@ impl Item {
 
     fn advance(&mut self, now: SimTime) {
         let State::Running(trial) = &mut self.state else { return };
-        self.state = match trial.advance(now) {
+        let progress = trial.advance(now);
+        if let (Deed::Change(commands), Some(account)) = (&mut self.cue.deed, trial.watch.account())
+        {
+            *commands = commands.iter().map(|command| account.secrets.hide(command)).collect();
+        }
+
+        self.state = match progress {
             Ok(false) => return,
             Err(error) => State::Impossible { error, earlier: None, at: trial.now() },
             Ok(true) => {

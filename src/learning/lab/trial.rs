@@ -12,6 +12,7 @@ use podlab_scenario::schedule::{Cue, Deed, Schedule, Side};
 use crate::account::{Action, Ending, shortened};
 use crate::experiment::{ExperimentError, PREPARATION_MAX, SIGNALS_MAX};
 use crate::fact::Fact;
+use crate::secrets::Secrets;
 use crate::twin::Twin;
 use crate::watch::Watch;
 
@@ -47,7 +48,7 @@ impl Trial {
         let schedule = schedule_of(&twin);
         let is_change = matches!(schedule.cues()[cue].deed, Deed::Change(_));
         if let Some(error) = schedule.error(cue, &twin.cluster).filter(|_| !is_change) {
-            return Some(Err(ExperimentError::Refused(error)));
+            return Some(Err(ExperimentError::Refused(Secrets::of(&before).hide(&error))));
         }
         let watch = match schedule.failure(cue) {
             Some(it) => Watch::in_timeline(&before, Arc::clone(&it.plan), it.script, control),
@@ -140,7 +141,7 @@ impl Trial {
         // A command may be there to fail, as one that probes the API. That is its result then.
         if self.awaits_commands && !schedule.is_running(self.cue, cluster) {
             self.awaits_commands = false;
-            self.output = schedule.output(self.cue, cluster);
+            self.output = account.secrets.hide(&schedule.output(self.cue, cluster));
             if let Some(error) = schedule.error(self.cue, cluster) {
                 account.note_error(cluster.now(), &error, true);
             }

@@ -7,6 +7,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Plan, Progress};
 
 use crate::account::{Account, Action, actions, is_troubled};
+use crate::secrets::Secrets;
 use crate::twin::Twin;
 
 /// A command that leaves no cause in the trace, such as one over ssh, is not waited for any longer.
@@ -116,7 +117,9 @@ impl Watch {
             let is_late = cluster.now().since(before.now()) >= STRIKE_TIME_MAX;
             match Progress::of(cluster, self.scripts[0]) {
                 Progress::Preparing => *before = cluster.clone(),
-                Progress::Refused(error) => self.stage = Stage::Refused(error),
+                Progress::Refused(error) => {
+                    self.stage = Stage::Refused(Secrets::of(cluster).hide(&error))
+                }
                 Progress::Running if strike.is_none() && !is_late => {}
                 _ => {
                     let at = strikes_at.or(strike).unwrap_or(before.now());
@@ -138,7 +141,7 @@ impl Watch {
                 Progress::Refused(error) => {
                     account.note_error(cluster.now(), &error, false);
                     if Some(*script) == self.cause {
-                        self.late_refusal = Some(error);
+                        self.late_refusal = Some(account.secrets.hide(&error));
                     }
                 }
             }

@@ -128,3 +128,50 @@ fn a_run_shows_faults_signals_exits_and_when_goals_were_reached() {
         "{output}"
     );
 }
+
+#[test]
+fn a_password_from_a_secret_reaches_the_program_and_no_account() {
+    let manifests = r#"
+{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: "hunter2's `key`"}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: job}
+spec:
+  selector: {matchLabels: {app: job}}
+  template:
+    metadata: {labels: {app: job}}
+    spec:
+      terminationGracePeriodSeconds: 3
+      containers:
+      - name: job
+        image: busybox:1.37
+        command: [sh, -c, '[ "$0" = "$PASSWORD" ] || exit 1; echo "using $0"; sleep 9999; true']
+        args: ["$(PASSWORD)"]
+        env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]
+"#;
+    let experiment = "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: leak}
+spec:
+  timeline:
+  - {at: 1s, run: [kubectl logs deploy/job, kubectl get secret db -o yaml]}
+  - {at: 5s, break: sigterm-ignored}
+---";
+    let folder = folder_with("job.yaml", manifests);
+    std::fs::write(folder.path().join("leak.yaml"), experiment.to_owned() + manifests).unwrap();
+
+    for line in [
+        "break sigterm-ignored --from job.yaml",
+        "break sigterm-ignored --from job.yaml -o json",
+        "run leak.yaml --events",
+        "run leak.yaml -o json",
+    ] {
+        let (code, output) = podlab(folder.path(), line);
+        assert!(!output.contains("hunter2") && !output.contains("aHVudGVy"), "{line}: {output}");
+        assert!(
+            code == 0 && output.contains("using ***") && output.contains("137"),
+            "{line}: {output}"
+        );
+    }
+}

@@ -46,7 +46,8 @@ pub(crate) fn run(
         write_cluster(&run, locale, out)?;
     }
 
-    let mut events = (args.events || !is_text).then(|| Timeline::new(args.output, &run));
+    let mut events =
+        (args.events || !is_text).then(|| Timeline::without_secrets(args.output, &run));
     let end = args.until.map(|span| programme.started_at + span);
     let (mut now, mut printed) = (run.now(), 0);
     loop {

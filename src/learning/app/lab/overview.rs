@@ -59,12 +59,13 @@ fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> String {
 /// What *why* says of each of the first things that are unwell before any failure.
 #[must_use]
 pub fn troubles(locale: &Locale, cluster: &Cluster) -> Vec<String> {
+    let secrets = podlab_lab::Secrets::of(cluster);
     let mut causes = Vec::new();
     let mut sentences = Vec::new();
     for found in unwell(cluster, TROUBLES_MAX).iter().map(|subject| diagnose(cluster, subject)) {
         // A Service, its Deployment and their visitors mostly have one cause between them.
-        let [symptom, cause] =
-            [found.symptom(), found.cause()].map(|it| locale.finding(&it.finding));
+        let [symptom, cause] = [found.symptom(), found.cause()]
+            .map(|it| locale.finding(&secrets.hide_in(it.finding.clone())));
         if !causes.contains(&cause) {
             let finding = if symptom == cause { symptom } else { format!("{symptom} {cause}") };
             sentences.push(locale.sentence("experiment-unwell", &[("finding", &finding)]));

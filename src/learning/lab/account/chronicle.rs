@@ -10,6 +10,7 @@ use podlab_scenario::failure::workload_of;
 
 use super::coincidences::{Coincidences, TOLERANCE};
 use crate::fact::Fact;
+use crate::secrets::Secrets;
 
 /// A learner may go on typing commands for hours. The oldest facts are then forgotten.
 const FACTS_MAX: usize = 200;
@@ -199,11 +200,12 @@ impl Chronicle {
         last.map_or(self.began_at, |entry| entry.at)
     }
 
-    pub(super) fn moments(&self) -> Vec<Moment> {
+    pub(super) fn moments(&self, secrets: &Secrets) -> Vec<Moment> {
         let mut moments: Vec<Moment> = Vec::new();
         for Observation { at, fact, .. } in &self.entries {
             let after = SimDuration::from_secs(at.since(self.began_at).as_secs());
-            let sentence = Sentence { tone: tone_of(fact), message: fact.clone().into() };
+            let sentence =
+                Sentence { tone: tone_of(fact), message: secrets.hide_in(fact.clone().into()) };
             match moments.last_mut().filter(|last| last.after == after) {
                 Some(last) => {
                     last.at = *at;

@@ -15,6 +15,7 @@ use super::sources::Sources;
 use super::visitors::is_losing;
 use super::writes;
 use crate::fact::Fact;
+use crate::secrets::Secrets;
 use crate::twin::Twin;
 
 #[derive(Clone)]
@@ -86,7 +87,7 @@ pub(super) fn first_trouble(cluster: &Cluster, sources: &Sources) -> Option<Mess
 
 /// The same for a cluster that no account reads.
 pub(crate) fn trouble_in(cluster: &Cluster) -> Option<Message> {
-    first_trouble(cluster, &Sources::of(cluster))
+    first_trouble(cluster, &Sources::of(cluster)).map(|it| Secrets::of(cluster).hide_in(it))
 }
 
 fn absent_machine(cluster: &Cluster) -> Option<Fact> {

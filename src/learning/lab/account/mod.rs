@@ -31,6 +31,7 @@ pub(crate) use objects::is_rolled_out;
 pub use stops::Stop;
 
 use crate::fact::Fact;
+use crate::secrets::Secrets;
 use crate::twin::Twin;
 use chronicle::Chronicle;
 use control::Control;
@@ -56,6 +57,7 @@ const DIAGNOSIS_INTERVAL: SimDuration = SimDuration::from_secs(10);
 pub struct Account {
     chronicle: Chronicle,
     sources: Sources,
+    pub(crate) secrets: Secrets,
     control: Option<Box<Control>>,
     /// What was broken before.
     earlier: Option<Message>,
@@ -161,12 +163,15 @@ impl Account {
             chronicle.coincidences.troubled_pods = control.sources.objects.unready_pods();
         }
 
+        let secrets = Secrets::of(before);
         Self {
             chronicle,
             sources,
             earlier: control
                 .as_ref()
-                .and_then(|it| control::first_trouble(&it.twin.cluster, &it.sources)),
+                .and_then(|it| control::first_trouble(&it.twin.cluster, &it.sources))
+                .map(|trouble| secrets.hide_in(trouble)),
+            secrets,
             control,
             visitors: Visitors::new(before),
             service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
@@ -191,6 +196,7 @@ impl Account {
     /// Takes in what has happened since the last call. Elections and outages are timed only as
     /// exactly as this is called. While a script of the lab runs, its commands are not told.
     pub(crate) fn observe(&mut self, cluster: &Cluster, is_script_running: bool) {
+        self.secrets.learn(cluster);
         if let Some(control) = &mut self.control {
             for seen in control.advance(cluster.now()) {
                 self.chronicle.note_control(seen);
@@ -357,11 +363,13 @@ impl Account {
                 return State::Waiting(Fact::WaitsForRecovery {});
             }
             (Some(found), _) if found.health == Health::Progressing => {
-                Ending::Open { wait: found.cause().finding.clone() }
+                Ending::Open { wait: self.secrets.hide_in(found.cause().finding.clone()) }
             }
             (Some(found), _) => {
-                let mut findings =
-                    vec![found.symptom().finding.clone(), found.cause().finding.clone()];
+                let mut findings = Vec::from(
+                    [found.symptom(), found.cause()]
+                        .map(|it| self.secrets.hide_in(it.finding.clone())),
+                );
                 findings.dedup();
                 Ending::Lasts { findings }
             }
@@ -408,7 +416,7 @@ impl Account {
 
     #[must_use]
     pub fn moments(&self) -> Vec<Moment> {
-        self.chronicle.moments()
+        self.chronicle.moments(&self.secrets)
     }
 
     /// Whether something that ran has been stopped or cut off, as opposed to something new that was
@@ -505,11 +513,15 @@ pub fn whole_seconds(span: SimDuration) -> u64 {
 pub(crate) fn shortened(text: &str) -> String {
     const LETTERS_MAX: usize = 180;
 
-    let line = text.trim().replace(char::is_control, " ").replace('`', "'");
+    let line = in_one_line(text);
     match line.char_indices().nth(LETTERS_MAX) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line,
     }
+}
+
+pub(crate) fn in_one_line(text: &str) -> String {
+    text.trim().replace(char::is_control, " ").replace('`', "'")
 }
 
 /// A message of Kubernetes that ends a sentence.

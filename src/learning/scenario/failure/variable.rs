@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
-use podlab_model::core::Node;
+use podlab_machine::kernel::Container as RunningContainer;
+use podlab_model::core::{Container, Node};
 use podlab_model::resources::{pod_limits, pod_requests};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity, Resources};
 
@@ -104,7 +105,7 @@ impl Variable {
             Self::Pod => json!(site.pod()?.metadata.name()),
             Self::AnyPod => json!(any_pod(site.pod()?, labels().ok())),
             Self::Container => json!(site.container()?.name),
-            Self::Command => json!(command(&site.running(cluster)?.argv)),
+            Self::Command => json!(command(site.container()?, site.running(cluster)?)),
             Self::Repository => json!(quoted(repository(&site.running(cluster)?.config.image))),
             Self::Port => json!(site.port(cluster)?),
             Self::ReadinessProbe => match &site.container()?.readiness_probe {
@@ -216,15 +217,40 @@ fn rollback(site: &Site, replicas: i64) -> Result<String, Need> {
     })
 }
 
-/// A container's program as a line of the shell, without a shell that a failure has put around it.
-fn command(argv: &[String]) -> String {
-    if let [_, option, line] = argv
+/// A container's program as a line for its own shell, without a shell that a failure has put around
+/// it. Variables stay variables, since their values may come from a Secret.
+fn command(written: &Container, running: &RunningContainer) -> String {
+    // The image gives the first words, unless the manifest has a command.
+    let own = Vec::from_iter(written.command.iter().chain(&written.args).flatten());
+    let of_image = running.argv.iter().take(running.argv.len().saturating_sub(own.len()));
+    let words = Vec::from_iter(of_image.chain(own));
+
+    if let [_, option, line] = words[..]
         && option == "-c"
         && let Some(program) = line.strip_suffix("; exit")
     {
         return program.to_owned();
     }
-    Vec::from_iter(argv.iter().map(|word| quoted(word))).join(" ")
+    Vec::from_iter(words.iter().map(|word| shell_word(word, &running.config.env))).join(" ")
+}
+
+/// `--key=$(KEY)` becomes `'--key='"$KEY"''`. If the kubelet filled the value in, a quote in it would
+/// end the word. That is left to it only for a name that no shell can have.
+fn shell_word(word: &str, variables: &[(String, String)]) -> String {
+    let names = variables.iter().map(|(name, _)| name).filter(|name| {
+        name.starts_with(|it: char| !it.is_ascii_digit())
+            && name.chars().all(|it| it.is_ascii_alphanumeric() || it == '_')
+    });
+    let for_shell = |piece: &str| {
+        names.clone().fold(piece.to_owned(), |piece, name| {
+            piece.replace(&format!("$({name})"), &format!("'\"${name}\"'"))
+        })
+    };
+
+    // `$$` is how a manifest writes a `$` that begins no variable.
+    let line = Vec::from_iter(quoted(word).split("$$").map(for_shell)).join("$$");
+    let alone = line.strip_prefix("''\"").and_then(|rest| rest.strip_suffix("\"''"));
+    alone.map_or_else(|| line.clone(), |variable| format!("\"{variable}\""))
 }
 
 /// The name of an image without its tag or digest. A registry may have a port.
