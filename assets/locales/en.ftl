@@ -148,6 +148,10 @@ said-undone = You are back before: { $command }
 said-undone-action = You are back before your last action
 said-undone-waiting = You are back at the start of this goal
 said-nothing-to-undo = You have changed nothing yet, so there is nothing to undo
+said-undo-how-far = You have changed more since it went wrong. Type undo last to take back only your last change, or undo all to go back to before it went wrong and keep your files.
+said-no-setback = Nothing that the lesson needs is lost. To take back your last change, type undo
+said-redone = You are back where you were before undo
+said-nothing-to-redo = There is nothing to redo. It works after undo, until your next change
 said-still = Time is paused. Press esc and space to resume
 said-rewind-where = First look back with esc and [, then press r to rewind to that moment
 said-rewind-where-in-view = First look back with [, then press r to rewind to that moment
@@ -852,7 +856,7 @@ sign-broken = broken
 sign-missing = missing
 sign-unknown = unknown
 help-concepts =
-    - **Undo.** Press `esc u`, or type `undo`, to take back your last change. Repeat it to go further. `esc :restart` starts the lesson over.
+    - **Undo.** Press `esc u`, or type `undo`, to take back your last change. Repeat it to go further, or type `redo`. `esc :restart` starts the lesson over.
     - **Time.** The cluster is simulated, so you control its clock. After `esc`, `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
     - **It behaves like Kubernetes.** Objects, messages and timings follow the real thing, and the prompt takes the kubectl commands you would use at work.
     - **Why.** Every change records its cause. Select an object with `esc` and the arrows, and press `w` to follow that chain. For a pending Pod, it also says what would get it scheduled.
@@ -1445,6 +1449,7 @@ page-hint = Hint
 page-why = Why?
 page-all-lessons = All lessons
 page-undo = Undo
+page-redo = Redo
 page-skip-ahead = Skip ahead
 page-go-on = Go on
 page-back = Back
@@ -1501,7 +1506,7 @@ plain-help =
     - `docs WORD`: what a term means, with a manifest to copy
     - `why pod/NAME`: why an object is in its current state
     - `fault`: break or repair something
-    - `undo`: take back your last change
+    - `undo`: take back your last change; `redo` brings it back
     - `pause`, `resume`, `wait 30s`, `rewind 30s`: time; one wait is 10 minutes at most
     - `keys 3 down w`: press keys of the full-screen app and print its screen
     - `restart`: start over

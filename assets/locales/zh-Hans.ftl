@@ -129,6 +129,10 @@ said-undone = 已回到这条命令之前：{ $command }
 said-undone-action = 已回到上一次操作之前
 said-undone-waiting = 已回到这个目标开始的时候
 said-nothing-to-undo = 你还没有改动任何东西，没有可撤销的操作
+said-undo-how-far = 出错之后你还做了其他改动。输入 undo last 只撤销上一次改动；输入 undo all 回到出错之前，并保留你的文件。
+said-no-setback = 这一课需要的东西都还在。要撤销上一次改动，请输入 undo
+said-redone = 已回到 undo 之前的状态
+said-nothing-to-redo = 没有可重做的操作。redo 只能在 undo 之后、下一次改动之前使用
 said-still = 时间已暂停。按 esc 再按空格键继续
 said-rewind-where = 先按 esc 和 [ 查看更早的时刻，再按 r 倒回到那一刻
 said-rewind-where-in-view = 先按 [ 查看更早的时刻，再按 r 倒回到那一刻
@@ -793,7 +797,7 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 未知
 help-concepts =
-    - **撤销。**按 `esc u` 或输入 `undo`，撤销上一次改动。重复即可继续往回。`esc :restart` 会从头开始这一课。
+    - **撤销。**按 `esc u` 或输入 `undo`，撤销上一次改动。重复即可继续往回，输入 `redo` 可以重做。`esc :restart` 会从头开始这一课。
     - **时间。**集群是模拟的，所以时钟由你控制。按 `esc` 之后，空格键暂停，`.` 前进到下一个事件，`[` 查看更早的时刻而不做任何改动，`r` 倒回到你正在看的时刻，`f` 创建分支，方便你比较两种结果。
     - **行为与 Kubernetes 一致。**对象、消息和时间都仿照真实的 Kubernetes，命令行也接受你工作中使用的 kubectl 命令。
     - **为什么。**每个变化都会记录起因。用 `esc` 和方向键选中对象，再按 `w` 就能逐步追溯。对于 Pending 的 Pod，还会说明怎样才能调度成功。
@@ -1377,6 +1381,7 @@ page-hint = 提示
 page-why = 为什么？
 page-all-lessons = 所有课程
 page-undo = 撤销
+page-redo = 重做
 page-skip-ahead = 快进
 page-go-on = 继续
 page-back = 返回
@@ -1433,7 +1438,7 @@ plain-help =
     - `docs 术语`：术语的含义，以及可以复制的清单
     - `why pod/NAME`：对象为什么是这样
     - `fault`：制造或修复故障
-    - `undo`：撤销上一次改动
+    - `undo`：撤销上一次改动；`redo` 可以重做
     - `pause`、`resume`、`wait 30s`、`rewind 30s`：控制时间；一次最多等 10 分钟
     - `keys 3 down w`：按下全屏界面的按键，并打印屏幕内容
     - `restart`：重新开始

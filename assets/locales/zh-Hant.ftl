@@ -129,6 +129,10 @@ said-undone = 已回到這個指令之前：{ $command }
 said-undone-action = 已回到上一個操作之前
 said-undone-waiting = 已回到這個目標開始的時候
 said-nothing-to-undo = 你還沒有改動任何東西，沒有可復原的操作
+said-undo-how-far = 出錯之後你還做了其他改動。輸入 undo last 只復原上一次改動；輸入 undo all 回到出錯之前，並保留你的檔案。
+said-no-setback = 這一課需要的東西都還在。要復原上一次改動，請輸入 undo
+said-redone = 已回到 undo 之前的狀態
+said-nothing-to-redo = 沒有可重做的操作。redo 只能在 undo 之後、下一次改動之前使用
 said-still = 時間已暫停。按 esc 再按空白鍵繼續
 said-rewind-where = 先按 esc 和 [ 查看較早的時刻，再按 r 倒轉到那一刻
 said-rewind-where-in-view = 先按 [ 查看較早的時刻，再按 r 倒轉到那一刻
@@ -793,7 +797,7 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 不明
 help-concepts =
-    - **復原。**按 `esc u` 或輸入 `undo`，復原上一次改動。重複即可繼續往回。`esc :restart` 會從頭開始這一課。
+    - **復原。**按 `esc u` 或輸入 `undo`，復原上一次改動。重複即可繼續往回，輸入 `redo` 可以重做。`esc :restart` 會從頭開始這一課。
     - **時間。**叢集是模擬的，所以時鐘由你控制。按 `esc` 之後，空白鍵暫停，`.` 前進到下一個事件，`[` 查看較早的時刻而不改變任何東西，`r` 倒轉到你正在看的時刻，`f` 建立分支，讓你比較兩種結果。
     - **行為和 Kubernetes 一樣。**物件、訊息和時間都比照真正的 Kubernetes，命令列也接受你工作時會用的 kubectl 指令。
     - **為什麼。**每個變化都會記錄起因。用 `esc` 和方向鍵選取物件，再按 `w` 就能一路追查。對於 Pending 的 Pod，還會說明怎樣才能排程成功。
@@ -1377,6 +1381,7 @@ page-hint = 提示
 page-why = 為什麼？
 page-all-lessons = 所有課程
 page-undo = 復原
+page-redo = 重做
 page-skip-ahead = 快轉
 page-go-on = 繼續
 page-back = 返回
@@ -1433,7 +1438,7 @@ plain-help =
     - `docs 名詞`：名詞的意思，以及可以複製的清單檔案
     - `why pod/NAME`：物件為什麼是這樣
     - `fault`：製造或修復故障
-    - `undo`：復原上一次改動
+    - `undo`：復原上一次改動；`redo` 可以重做
     - `pause`、`resume`、`wait 30s`、`rewind 30s`：控制時間；一次最多等 10 分鐘
     - `keys 3 down w`：按下全螢幕介面的按鍵，並印出畫面
     - `restart`：重新開始

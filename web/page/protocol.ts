@@ -406,6 +406,7 @@ export type Key =
   | "why"
   | "fault"
   | "undo"
+  | "redo"
   | "lesson"
   | "describe"
   | "logs"

@@ -136,6 +136,7 @@ pub enum Action {
     OpenLab,
     /// Take back the last action. The account of a failure repairs that failure instead.
     Undo,
+    Redo,
     /// Open the lesson about that failure.
     OpenLesson,
     /// Begin the selected lesson anew.

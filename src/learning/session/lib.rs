@@ -7,7 +7,7 @@
 //! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
-//! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`undo`],
+//! Reading order: [`session`], `front`, `note`, `terminal`, `time_travel`, [`undo`], `written_files`,
 //! [`forecast`], [`checkpoints`], [`pace`], [`attempt`],
 //! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`], [`help`], [`review`].
 
@@ -39,6 +39,7 @@ pub mod time_series;
 mod time_travel;
 pub mod undo;
 pub mod usage;
+mod written_files;
 
 pub use compat::*;
 pub use pace::Pace;

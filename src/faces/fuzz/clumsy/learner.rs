@@ -18,6 +18,7 @@ use podlab_scenario::teaching::Teaching;
 use podlab_scenario::typed_solution::typed;
 use podlab_scenario::words::not_available;
 use podlab_scenario::{Command, Language, LessonAction};
+use podlab_session::undo::Reach;
 use podlab_session::{Session, editor, word_for_face};
 
 const SLICE: SimDuration = SimDuration::from_millis(100);
@@ -240,7 +241,8 @@ impl Learner {
     pub(super) fn undo_if_offered(&mut self) {
         // An author may recommend it too.
         let is_offered = self.is_offered_undo() || self.advice().contains("`undo`");
-        if is_offered && shortcut::undo(&mut self.active, &self.locale).is_some() {
+        let undo = shortcut::Travel::Undo(self.is_offered_undo().then_some(Reach::Setback));
+        if is_offered && shortcut::travel(&mut self.active, undo, &self.locale).is_ok() {
             self.undos += 1;
             self.wait(READING_TIME);
             self.log_out();

@@ -2,6 +2,7 @@
 
 use podlab_app::action::{Action, ClassCommand, TimeCommand, View};
 use podlab_app::guidance::ending;
+use podlab_app::guidance::shortcut::Travel;
 use podlab_app::screen_name::ScreenName;
 use podlab_scenario::draw::card::CardDraw;
 
@@ -19,7 +20,8 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
     let context = ui.context(ui.stack.front().name());
     Some(match action {
         Action::Interrupt => UiCommand::Interrupt,
-        Action::Undo => UiCommand::Undo,
+        Action::Undo => UiCommand::Travel(Travel::Undo(None)),
+        Action::Redo => UiCommand::Travel(Travel::Redo),
         Action::Quit => quit(ui),
         Action::Back => back(ui)?,
         Action::View(view) => UiCommand::View(*view),

@@ -14,9 +14,9 @@ use super::ui::Ui;
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
 /// The programs of the workstation that commands often begin with, besides those of [`OWN_WORDS`].
-const PROGRAMS: [&str; 14] = [
+const PROGRAMS: [&str; 15] = [
     "kubectl", "help", "helm", "vim", "nano", "curl", "echo", "export", "alias", "watch", "sudo",
-    "podman", "check", "undo",
+    "podman", "check", "undo", "redo",
 ];
 
 #[derive(Default)]

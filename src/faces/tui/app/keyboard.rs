@@ -294,7 +294,7 @@ fn enter(ui: &mut Ui) -> bool {
             ui.stack.return_to_story();
             false
         }
-        Some(shortcut::UNDO) => false,
+        Some(line) if shortcut::Travel::of_line(line).is_some() => false,
         _ => reference::open_found(ui) || search_failures(ui),
     }
 }

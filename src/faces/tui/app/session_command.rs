@@ -1,7 +1,7 @@
 //! Carries out what acts on the open session: an interrupt, a fault, a change of its time.
 
 use podlab_app::action::TimeCommand;
-use podlab_app::guidance::shortcut;
+use podlab_app::guidance::shortcut::{self, Travel};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::terminals::Terminals;
@@ -82,16 +82,14 @@ pub(super) fn change_time(ui: &mut Ui, command: &TimeCommand) {
     }
 }
 
-pub(super) fn undo(ui: &mut Ui) {
+pub(super) fn travel(ui: &mut Ui, travel: Travel) {
     if class_sync::refuses_input(ui) {
         return;
     }
     let Some(active) = &mut ui.active else { return };
-    if active.session.lesson().assessment().is_some() {
-        return ui.notifier.show(ui.locale.text("exam-no-undo"), Meaning::Warning);
-    }
-    let Some(text) = shortcut::undo(active, &ui.locale) else {
-        return ui.notifier.show(ui.locale.text("said-nothing-to-undo"), Meaning::Warning);
+    let text = match shortcut::travel(active, travel, &ui.locale) {
+        Ok(text) => text,
+        Err(text) => return ui.notifier.show(text, Meaning::Warning),
     };
 
     // Clients of the API server, an account and an answer of *why* have seen what is undone.

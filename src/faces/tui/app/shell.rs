@@ -222,9 +222,9 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     if super::class_sync::refuses_input(ui) {
         return;
     }
-    if enters_undo(ui, &bytes) {
+    if let Some(travel) = entered_travel(ui, &bytes) {
         type_keys(ui, vec![CTRL_U]);
-        return ui.execute(UiCommand::Undo);
+        return ui.execute(UiCommand::Travel(travel));
     }
     let Some(active) = &mut ui.active else { return };
     active.session.look_at_present();
@@ -257,10 +257,11 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
     }
 }
 
-fn enters_undo(ui: &Ui, keys: &[u8]) -> bool {
-    let Some(last) = keys.strip_suffix(b"\r") else { return false };
-    let typed = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
-    typed.is_some_and(|it| [it.as_bytes(), last].concat().trim_ascii() == shortcut::UNDO.as_bytes())
+fn entered_travel(ui: &Ui, keys: &[u8]) -> Option<shortcut::Travel> {
+    let last = str::from_utf8(keys.strip_suffix(b"\r")?).ok()?;
+    shortcut::Travel::of_line(
+        &(suggestion::typed_anywhere(&ui.context(ScreenName::Prompt))? + last),
+    )
 }
 
 /// Before a command or a fault is entered: its step must not go while the learner is still trying

@@ -330,7 +330,7 @@ impl Ui {
             UiCommand::Visit(name) => super::lab::visit(self, &name),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
             UiCommand::Time(command) => session_command::change_time(self, &command),
-            UiCommand::Undo => session_command::undo(self),
+            UiCommand::Travel(travel) => session_command::travel(self, travel),
             UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
             UiCommand::Lesson(action) => self.in_session(|active| active.session.perform(action)),
             UiCommand::TypeAtTerminal(number, bytes) => {

@@ -77,14 +77,14 @@ impl PlainMode {
                     app.ui.execute(UiCommand::Interrupt);
                 }
             }
-            (shortcut::UNDO, "")
-                if app
+            _ if let Some(travel) = shortcut::Travel::of_line(line)
+                && app
                     .ui
                     .active
                     .as_ref()
                     .is_some_and(|it| !is_continued || shell::is_at_login(it)) =>
             {
-                app.ui.execute(UiCommand::Undo);
+                app.ui.execute(UiCommand::Travel(travel));
                 self.shell.drop_queue();
             }
             ("eof", "") if is_continued && let Some(active) = &mut app.ui.active => {
@@ -217,7 +217,7 @@ fn meaning_of_keys(line: &str) -> Option<String> {
         "x" => "fault".to_owned(),
         "w" => "why".to_owned(),
         "h" => "hint".to_owned(),
-        "u" => shortcut::UNDO.to_owned(),
+        "u" => "undo".to_owned(),
         keys => match keys.strip_prefix(':').filter(|view| !view.is_empty()) {
             Some(view) => format!("keys : '{view}' enter"),
             None => format!("keys {keys}"),

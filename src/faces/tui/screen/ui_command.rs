@@ -6,6 +6,7 @@ use std::sync::Arc;
 pub use podlab_app::action::TimeCommand;
 use podlab_app::action::{Action, ClassCommand, View};
 use podlab_app::guidance::ending::{NextLesson, Sequel};
+use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::locale::Locale;
 use podlab_app::state::reading::PageCommand;
@@ -56,8 +57,8 @@ pub enum UiCommand {
     /// Go from the open session to the scenario of this name.
     Visit(String),
     Time(TimeCommand),
-    /// Take back the last action.
-    Undo,
+    /// Undo or redo.
+    Travel(Travel),
     Lesson(LessonAction),
     /// Move or choose something in a story of pages.
     Page(PageCommand),

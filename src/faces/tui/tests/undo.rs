@@ -5,12 +5,16 @@ use std::sync::Arc;
 use podlab_app::guidance::story_commands;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::web::buttons::way_on;
+use podlab_app::web::command::{Command, Key};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::{Language, Scenario};
+use podlab_session::attempt::Attempt;
 
 use super::learner::Learner;
 use super::{LARGE, app, plain};
+use crate::app::computer::add_files;
+use crate::app::web::Page;
 use crate::plain::PlainMode;
 
 const TEA: &str = r#"
@@ -96,18 +100,74 @@ fn only_a_deletion_that_the_story_does_not_ask_for_brings_the_offer() {
     let button = way_on(&learner.app.ui.context(ScreenName::Prompt), learner.session().lesson());
     assert_eq!(button.unwrap().label, "Undo");
 
-    learner.click("You deleted");
+    assert!(learner.click("You deleted").contains("Type undo last"));
+    learner.run("undo all");
     assert!(has(&learner, "pot") && !has(&learner, "crumbs"));
     sees(&mut learner, "'rm cup.yaml' enter", "You deleted cup.yaml.");
 }
 
 #[test]
-fn one_key_brings_back_a_lost_goal() {
+fn after_a_deletion_and_more_work_undo_asks_how_far_and_keeps_the_files() {
+    let mut learner = Learner::of(tea(), LARGE);
+    for line in ["kubectl delete cm pot", "mkdir k8s; echo hour > k8s/work", "kubectl create cm a"]
+    {
+        learner.run(line);
+    }
+
+    sees(&mut learner, "'undo' enter", "Type undo last");
+    assert!(has(&learner, "a"));
+    learner.run("undo last");
+    assert!(!has(&learner, "a") && !has(&learner, "pot"));
+
+    sees(&mut learner, "'undo all' enter", "You are back before: kubectl delete cm pot");
+    assert!(has(&learner, "pot"));
+    sees(&mut learner, "'echo an $(cat k8s/work)' enter", "an hour");
+
+    let attempt = Attempt::parse("tea", &learner.session().attempt_text()).unwrap();
+    let replayed = attempt.replay().unwrap().finish();
+    assert!(replayed.cluster().workstation().has_file("k8s/work"));
+}
+
+#[test]
+fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_both() {
+    let mut learner = Learner::of(tea(), LARGE);
+    let files = |learner: &Learner| {
+        ["a", "b", "first", "second"]
+            .map(|it| learner.session().cluster().workstation().has_file(it))
+    };
+    let drop_file = |learner: &mut Learner, name: &str| {
+        add_files(&mut learner.app, &[(name.to_owned(), Arc::default())].into()).unwrap();
+        learner.wait(SimDuration::from_secs(1));
+    };
+    learner.run("touch a");
+    learner.run("touch b");
+    drop_file(&mut learner, "first");
+
+    learner.run("undo");
+    learner.run("undo");
+    drop_file(&mut learner, "second");
+    assert_eq!(files(&learner), [false, false, true, true]);
+
+    learner.run("redo");
+    assert_eq!(files(&learner), [true, false, true, true]);
+    let mut page = Page::open(&mut learner.app);
+    page.execute(&mut learner.app, Command::Press { key: Key::Redo });
+    page.close(&mut learner.app);
+    assert_eq!(files(&learner), [true; 4]);
+
+    learner.run("undo");
+    learner.run("kubectl create cm new");
+    sees(&mut learner, "'redo' enter", "nothing to redo");
+    assert!(has(&learner, "new"));
+}
+
+#[test]
+fn undo_all_brings_back_a_lost_goal() {
     let mut learner = Learner::at("ha-masters", LARGE);
     learner.leave_step();
     sees(&mut learner, "'kubectl scale deployment web --replicas=3' enter wait:2s", "esc u undo");
 
-    learner.press("'kubectl create cm later' enter wait:1s esc u wait:2s");
+    learner.press("'kubectl create cm later' enter wait:1s 'undo all' enter wait:2s");
     assert!(!learner.session().lesson().is_lost());
     assert_eq!(learner.session().lesson().shown(), 1);
 }
@@ -197,6 +257,9 @@ fn the_plain_mode_offers_both_ways() {
 
     assert!(enter("kubectl delete cm pot").contains("You deleted ConfigMap pot."));
     assert!(enter("undo").contains("You are back before: kubectl delete cm pot"));
+    assert!(enter("redo").contains("before undo"));
+    assert!(enter("kubectl get cm pot").contains("NotFound"));
+    enter("undo");
     assert!(enter("kubectl get cm pot -o name").contains("configmap/pot"));
 
     assert!(enter("kubectl create cm cup").contains("Type `next` to skip ahead"));

@@ -3,16 +3,34 @@
 
 use podlab_engine::SimDuration;
 use podlab_scenario::setback::{Harm, Setback, Thing};
-use podlab_session::undo::{self, Undone};
+use podlab_session::undo::{self, Reach, Undone};
 
 use crate::context::Context;
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::state::active_session::ActiveSession;
 use crate::text;
 
-/// It is no program of the workstation, so that it works on nodes and in containers too, and leaves
-/// nothing in the history that it cuts.
-pub const UNDO: &str = "undo";
+/// These are no programs of the workstation, so that they work on nodes and in containers too, and
+/// leave nothing in the history that they cut.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Travel {
+    /// Without a reach it asks for one, unless that is evident.
+    Undo(Option<Reach>),
+    Redo,
+}
+
+impl Travel {
+    #[must_use]
+    pub fn of_line(line: &str) -> Option<Self> {
+        match Vec::from_iter(line.split_whitespace())[..] {
+            ["undo"] => Some(Self::Undo(None)),
+            ["undo", "last"] => Some(Self::Undo(Some(Reach::LastChange))),
+            ["undo", "all"] => Some(Self::Undo(Some(Reach::Setback))),
+            ["redo"] => Some(Self::Redo),
+            _ => None,
+        }
+    }
+}
 
 /// Of a command that was undone, so many columns are quoted.
 const QUOTE_COLUMNS: usize = 60;
@@ -34,20 +52,45 @@ pub fn deletion(context: &Context<'_>) -> Option<String> {
     Some(context.sentence("lesson-do-deleted", &[("name", &name)]))
 }
 
-/// Takes back the last action, and returns what to say. `None` if there is none.
-pub fn undo(active: &mut ActiveSession, locale: &Locale) -> Option<String> {
-    let undone = undo::undo(&mut active.session)?;
+/// Returns what to say.
+///
+/// # Errors
+/// What to say if nothing has happened.
+pub fn travel(
+    active: &mut ActiveSession,
+    travel: Travel,
+    locale: &Locale,
+) -> Result<String, String> {
+    let (session, redos) = (&mut active.session, &mut active.view.redos);
+    let text = match travel {
+        _ if session.lesson().assessment().is_some() => return Err(locale.text("exam-no-undo")),
+        Travel::Redo if redos.redo(session) => locale.text("said-redone"),
+        Travel::Redo => return Err(locale.text("said-nothing-to-redo")),
+        Travel::Undo(reach) => {
+            let reach = reach.or_else(|| undo::evident_reach(session));
+            let reach = reach.ok_or_else(|| locale.text("said-undo-how-far"))?;
+            let undone = undo::undo(session, reach, redos).ok_or_else(|| match reach {
+                Reach::LastChange => locale.text("said-nothing-to-undo"),
+                Reach::Setback => locale.text("said-no-setback"),
+            })?;
+            about(undone, locale)
+        }
+    };
+
     active.console.discard_undone(&active.session, &locale.text("prompt-undone"));
     active.view.epoch += 1;
+    Ok(text)
+}
 
-    Some(match undone {
+fn about(undone: Undone, locale: &Locale) -> String {
+    match undone {
         Undone::Command(line) => {
             let line = text::cut(&line.replace(char::is_control, " "), QUOTE_COLUMNS, "...");
             locale.sentence("said-undone", &[("command", &line)])
         }
         Undone::OtherAction => locale.text("said-undone-action"),
         Undone::Waiting => locale.text("said-undone-waiting"),
-    })
+    }
 }
 
 /// For how long there is nothing to do but wait. A question has to be answered first.

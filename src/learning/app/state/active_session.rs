@@ -4,6 +4,7 @@
 use podlab_engine::SimDuration;
 use podlab_session::Session;
 use podlab_session::forecast::Forecast;
+use podlab_session::undo::Redos;
 
 use super::documents::Documents;
 use super::object_cache::ObjectCache;
@@ -45,6 +46,7 @@ pub struct ViewState {
     pub reading: Reading,
     pub lab: Lab,
     pub(crate) forecast: Forecast,
+    pub redos: Redos,
     pub room: Room,
     /// Whether a table or a text is in the place of the picture, for which the room was measured.
     pub shows_table: bool,

@@ -106,6 +106,11 @@ impl TimeBar {
         let can_undo =
             state != State::Past && !marks.is_empty() && active.view().lab.shown.is_none();
         let undo = press(context, "page-undo", Key::Undo, "esc u").filter(|_| can_undo);
+        let redo = active
+            .view()
+            .redos
+            .is_possible(session)
+            .then(|| Button::new(context.text("page-redo"), Command::Press { key: Key::Redo }));
 
         let pause = if state == State::Running { "page-pause" } else { "page-resume" };
         let to_speed = |speed: u64| {
@@ -132,7 +137,7 @@ impl TimeBar {
             marks,
             losses,
             ways_out,
-            buttons: [undo, press(context, fork, Key::Fork, "esc f")]
+            buttons: [undo, redo, press(context, fork, Key::Fork, "esc f")]
                 .into_iter()
                 .flatten()
                 .collect(),

@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::action::{Action, TimeCommand, View};
+use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::account::{self, OnEnter};
 use podlab_app::lab::programme;
 use podlab_app::lab::state::LabCommand;
@@ -105,7 +106,7 @@ impl Screen for AccountScreen {
             // No repair brings back a goal that is lost.
             Action::Undo => match lab.undoable().filter(|_| !active.session.lesson().is_lost()) {
                 Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
-                None => UiCommand::Undo,
+                None => UiCommand::Travel(Travel::Undo(None)),
             },
             Action::OpenLesson => account::lesson(context, active)
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),

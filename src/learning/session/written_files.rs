@@ -1,0 +1,48 @@
+//! Carries the files that the learner has written over to another line of history.
+
+use podlab_cluster::Input;
+use podlab_cluster::workstation::{HOME, absolute_path};
+use podlab_machine::fs::{Content, Directory, Node, path};
+
+use super::session::Session;
+
+/// Files elsewhere are part of the machine, which may be a node.
+const FOLDERS: [&str; 2] = [HOME, "/tmp"];
+/// Programs write these, and they describe the history that is left.
+const OF_PROGRAMS: [&str; 3] = [".bash_history", ".cache", ".kube"];
+
+pub(super) fn root(session: &Session) -> &Directory {
+    session.front().workstation().machine().host_files()
+}
+
+/// Gives `session` the files that `left` has written since they were as in `earlier`.
+pub(super) fn carry_over(session: &mut Session, left: &Session, earlier: &Directory) {
+    let top = |folder: &str| Some((folder.to_owned(), root(left).get(&path::parts("/", folder))?));
+    let mut unread = Vec::from_iter(FOLDERS.into_iter().filter_map(top));
+
+    while let Some((path, node)) = unread.pop() {
+        match node {
+            Node::Directory(directory) => {
+                let own = directory.iter().filter(|(name, _)| !OF_PROGRAMS.contains(&&***name));
+                unread.extend(own.map(|(name, node)| (format!("{path}/{name}"), node)));
+            }
+            Node::File(file)
+                if matches!(file.content, Content::Bytes(_, 0))
+                    && earlier.get(&path::parts("/", &path)) != Some(node) =>
+            {
+                session.submit(input_for(left, path, &file.bytes()));
+            }
+            Node::File(_) | Node::Link(_) => {}
+        }
+    }
+    session.advance(session.present());
+}
+
+/// A file from the learner's computer is known by the name in its input, so that is used again.
+fn input_for(left: &Session, path: String, content: &[u8]) -> Input {
+    let given = left.learner_inputs().map(|entry| &entry.input).filter(|input| {
+        matches!(input, Input::WriteFile { name, bytes }
+            if bytes == content && absolute_path(name) == path)
+    });
+    given.last().cloned().unwrap_or(Input::WriteFile { name: path, bytes: content.to_vec() })
+}
