@@ -305,3 +305,86 @@ fn unusual_patterns_and_a_comment_in_latin_1_are_read_as_git_reads_them() {
 
     assert_eq!(Vec::from_iter(own.files.into_keys()), [".gitignore", "a/", "space"]);
 }
+
+#[test]
+fn the_attempt_of_a_renamed_folder_is_named_and_can_be_resumed() {
+    let data = with_files(&[("a", "")]);
+    sandbox(&data).types("echo work > made; quit\r").ends();
+    fs::rename(data.path().join("app"), data.path().join("shop")).unwrap();
+    let file = fs::read_dir(data.path().join("attempts")).unwrap().next().unwrap().unwrap();
+    let name = file.file_name().into_string().unwrap();
+
+    let play = "play empty-sandbox --files shop";
+    Terminal::start(data.path(), play).sees(&name).types("quit\r").ends();
+    let resume = format!("{play} --resume {name}");
+    Terminal::start(data.path(), &resume).sees("~ $").types("echo more >> made; quit\r").ends();
+
+    Terminal::start(data.path(), play).sees("~ $").types("echo $(cat made)\r").sees("work more");
+    assert!(file.path().exists());
+}
+
+#[test]
+fn a_file_that_is_too_large_is_named_and_skipped_while_other_edits_arrive() {
+    let data = with_files(&[("small", "one"), ("grows", "old")]);
+    let mut terminal = sandbox(&data);
+
+    let large = fs::File::options().write(true).open(data.path().join("app/grows")).unwrap();
+    large.set_len(17 << 20).unwrap();
+    terminal.sees("Skipped grows");
+    fs::write(data.path().join("app/small"), "second").unwrap();
+
+    terminal.sees("Updated small from app. Skipped grows");
+    terminal.types("echo $(cat small grows)\r").sees("secondold");
+}
+
+#[test]
+fn a_folder_in_which_git_ignores_everything_is_named() {
+    let data = with_files(&[(".git/HEAD", ""), (".gitignore", "out/*\n"), ("out/a.yaml", "")]);
+
+    Terminal::start(data.path(), "play empty-sandbox --files app/out")
+        .sees("~ $")
+        .sees("Git ignores every file in app/out");
+}
+
+/// Two courses of the same title, each with a lesson `intro`.
+fn two_courses(titles: [&str; 2]) -> TempDir {
+    let course = "apiVersion: podlab.dev/v1\nkind: Course\ntitle: Mine\n\
+        chapters: [{title: One, lessons: [intro]}]\n";
+    let lesson = |title, drink| {
+        format!(
+            "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: intro}}\nspec:\n  \
+             title: {title}\n  steps: [{{say: Brew {drink}., goal: {{title: Done, expr: 'false'}}}}]\n"
+        )
+    };
+    with_files(&[
+        ("tea/course.yaml", course),
+        ("tea/intro.yaml", &lesson(titles[0], "tea")),
+        ("coffee/course.yaml", course),
+        ("coffee/intro.yaml", &lesson(titles[1], "coffee")),
+    ])
+}
+
+#[test]
+fn attempts_belong_to_their_course() {
+    let data = two_courses(["Intro"; 2]);
+    let play = |course| Terminal::start(data.path(), &format!("play app/{course}/intro.yaml"));
+
+    play("tea").sees("~ $").types("echo leaves > pot; quit\r").ends();
+    play("coffee").sees("Brew coffee").sees("--resume").types("quit\r").ends();
+    fs::rename(data.path().join("app/tea"), data.path().join("app/moved")).unwrap();
+    play("moved").sees("You are back").types("echo has $(cat pot)\r").sees("has leaves");
+
+    assert_eq!(podlab(data.path(), "report intro").0, 0);
+}
+
+#[test]
+fn an_attempt_without_a_noted_course_opens_in_the_course_that_has_its_title() {
+    let data = two_courses(["Tea", "Coffee"]);
+    let play = |file| Terminal::start(data.path(), &format!("play {file}"));
+    let earlier = read(data.path(), "app/tea/intro.yaml").replace("Brew", "Make");
+    fs::write(data.path().join("earlier.yaml"), earlier).unwrap();
+    play("earlier.yaml").sees("~ $").types("echo leaves > pot; quit\r").ends();
+
+    play("app/coffee/intro.yaml").sees("intro-1.jsonl").sees("Brew coffee");
+    play("app/tea/intro.yaml").sees("You are back").sees("Make tea");
+}

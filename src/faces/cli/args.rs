@@ -28,6 +28,9 @@ pub struct Play {
     /// Begin anew, although there is an unfinished attempt.
     #[arg(long)]
     pub restart: bool,
+    /// Go on with a copy of this attempt, such as one of another course or another folder.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["restart", "from"])]
+    pub resume: Option<String>,
     /// Lines of text instead of screens, for screen readers. Without a scenario it begins with the
     /// list of lessons.
     #[arg(long)]

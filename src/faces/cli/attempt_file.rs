@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
 
+use podlab_app::state::attempt_key::lesson_of;
 use podlab_model::text::{self, Problem};
 use podlab_session::attempt::{Attempt, AttemptStore, BYTES_MAX, FORMAT, complete_lines};
 
@@ -70,10 +71,13 @@ fn saved_attempt(
     lesson: Option<&str>,
     choose: fn(&AttemptFolder, &str) -> Option<PathBuf>,
 ) -> Option<PathBuf> {
-    let folder = AttemptFolder::in_data_folder(&environment::data_folder()?);
-    match lesson {
-        Some(lesson) => choose(&folder, lesson),
-        None => choose(&folder, folder.lessons().first()?),
+    let data = environment::data_folder()?;
+    let folder = AttemptFolder::in_data_folder(&data);
+    let is_meant = |key: &String| lesson.is_none_or(|it| it == key || it == lesson_of(key));
+    match folder.lessons().into_iter().find(is_meant) {
+        Some(key) => choose(&folder, &key),
+        // A message names a file without its folder.
+        None => Some(data.join("attempts").join(lesson?)).filter(|path| path.is_file()),
     }
 }
 

@@ -6,18 +6,20 @@ use std::fs;
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::SystemTime;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
+use podlab_app::state::attempt_key::lesson_of;
 use podlab_engine::Sort;
-use podlab_session::attempt::{AttemptStore, Ending, Witness, WorkWatch};
+use podlab_session::attempt::{AttemptStore, Ending, Summary, Witness, WorkWatch, last_work};
 
 use super::crash_notes::{CrashNotes, CrashWatch};
 use super::held_file::HeldFile;
 use super::{attempt_file, project};
 
 /// What is escaped in file names, since a scenario file may give itself any name.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'@');
 
 /// An attempt that is continued gets a new number, so that two running apps never write the same
 /// file. So does one that is worked on while another is the latest.
@@ -61,6 +63,12 @@ struct AttemptFile {
     number: u32,
     tag: Option<String>,
     path: PathBuf,
+}
+
+impl AttemptFile {
+    fn modified(&self) -> Option<SystemTime> {
+        self.path.metadata().and_then(|metadata| metadata.modified()).ok()
+    }
 }
 
 impl AttemptFolder {
@@ -122,6 +130,22 @@ impl AttemptFolder {
     #[must_use]
     pub fn latest_path(&self, lesson: &str) -> Option<PathBuf> {
         self.latest_file(lesson).map(|file| file.path)
+    }
+
+    /// The name of the most recent file with unfinished work at a lesson, among the latest of each
+    /// course and each folder.
+    pub(super) fn unfinished_file(&self, lesson: &str) -> Option<String> {
+        let mut files = Vec::from_iter(self.files().filter(|it| lesson_of(&it.lesson) == lesson));
+        files.stable_sort_by_key(|it| (it.lesson.clone(), it.tag.clone(), Reverse(it.number)));
+        files.dedup_by(|later, first| (&later.lesson, &later.tag) == (&first.lesson, &first.tag));
+        files.stable_sort_by_key(|file| Reverse(file.modified()));
+
+        let file = files.into_iter().find(|file| {
+            attempt_file::read(&file.path).is_ok_and(|text| {
+                last_work(&text).is_some() && !Summary::of(&text).is_some_and(|it| it.finished)
+            })
+        })?;
+        Some(file.path.file_name()?.to_string_lossy().into_owned())
     }
 
     /// The latest attempt, unless it has crashed or is the first after a crash: then the one that
@@ -242,9 +266,7 @@ impl AttemptStore for AttemptFolder {
             (&one.lesson, other.number).cmp(&(&other.lesson, one.number))
         });
         files.dedup_by(|later, first| later.lesson == first.lesson);
-        files.stable_sort_by_key(|file| {
-            Reverse(file.path.metadata().and_then(|metadata| metadata.modified()).ok())
-        });
+        files.stable_sort_by_key(|file| Reverse(file.modified()));
         files.into_iter().map(|file| file.lesson).collect()
     }
 

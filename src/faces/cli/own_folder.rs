@@ -3,9 +3,13 @@
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use podlab_app::locale::{Locale, LocaleExt};
 use podlab_import::as_written;
+use podlab_scenario::Language;
 use podlab_scenario::folder::FolderError;
+use podlab_scenario::own_files::gitignore::Rules;
 use podlab_scenario::own_files::{self, Files, OwnFiles};
 use podlab_tui::app::computer::OwnFolder;
 
@@ -28,7 +32,8 @@ pub(super) struct DiskFolder {
     pub(super) root: PathBuf,
     selection: Selection,
     /// The last reading, and the paths that it has looked at.
-    files: Result<Files, String>,
+    own: OwnFiles,
+    error: Option<String>,
     visits: Visits,
 }
 
@@ -37,20 +42,25 @@ impl DiskFolder {
         Self::open_with(path, Selection::NotIgnored)
     }
 
-    /// Warns of the files that cannot be read.
+    /// Warns of the files that are left out.
     pub(super) fn open_with(path: &Path, selection: Selection) -> Result<Self, Failure> {
         let visits = Visits::default();
-        let OwnFiles { files, unreadable } = read(path, &selection, &visits)?;
-        for error in unreadable {
-            warn(format_args!("left out {error}"));
+        let own = read(path, &selection, &visits)?;
+        let (name, root) = (path.display().to_string(), path.canonicalize()?);
+        let folder = Self { name, root, selection, own, error: None, visits };
+        folder.omissions(&Locale::new(Language::English)).iter().for_each(warn);
+        Ok(folder)
+    }
+
+    /// A file that is left out now stays as it was last read, since the learner has not removed it.
+    fn take_reading(&mut self, mut own: OwnFiles) {
+        for (path, content) in &self.own.files {
+            let is_unreadable = |error: &FolderError| Path::new(&error.path).ends_with(path);
+            if own.too_large.contains(path) || own.unreadable.iter().any(is_unreadable) {
+                own.files.entry(path.clone()).or_insert_with(|| Arc::clone(content));
+            }
         }
-        Ok(Self {
-            name: path.display().to_string(),
-            root: path.canonicalize()?,
-            selection,
-            files: Ok(files),
-            visits,
-        })
+        self.own = own;
     }
 
     /// Where a path is behind all links. The part of it that exists has to be in the folder.
@@ -83,13 +93,14 @@ fn read(path: &Path, selection: &Selection, visits: &Visits) -> Result<OwnFiles,
     };
 
     // The manifests are enough where the whole repository is too large, and a warning says so.
-    let mut own = own_files::read(&folder).unwrap_or_else(|error| OwnFiles {
-        files: Files::new(),
-        unreadable: vec![FolderError {
-            path: "all but the manifests of the folder".to_owned(),
-            ..error
-        }],
-    });
+    let mut own =
+        own_files::read_with(&folder, Rules::default()).unwrap_or_else(|error| OwnFiles {
+            unreadable: vec![FolderError {
+                path: "all but the manifests of the folder".to_owned(),
+                ..error
+            }],
+            ..OwnFiles::default()
+        });
     own.files.extend(as_written::read(&folder, part).map_err(Failure::input)?.files);
     Ok(own)
 }
@@ -105,9 +116,25 @@ impl OwnFolder for DiskFolder {
         if seen.is_empty() || seen != self.visits.now() {
             self.visits = Visits::default();
             let reading = read(Path::new(&self.name), &self.selection, &self.visits);
-            self.files = reading.map(|own| own.files).map_err(|error| error.to_string());
+            self.error = reading.map(|own| self.take_reading(own)).err().map(|it| it.to_string());
         }
-        self.files.as_ref().map_err(Clone::clone)
+        self.error.clone().map_or(Ok(&self.own.files), Err)
+    }
+
+    fn omissions(&self, locale: &Locale) -> Vec<String> {
+        let OwnFiles { unreadable, too_large, is_all_ignored, .. } = &self.own;
+        let files = too_large.join(", ");
+        let values = [("files", &*files), ("folder", &self.name)];
+
+        let mut texts = Vec::new();
+        texts.extend(is_all_ignored.then(|| locale.sentence("files-all-ignored", &values)));
+        texts.extend((!too_large.is_empty()).then(|| locale.sentence("files-skipped", &values)));
+        texts.extend(
+            unreadable
+                .iter()
+                .map(|error| locale.sentence("files-unreadable", &[("error", &error.to_string())])),
+        );
+        texts
     }
 
     fn read(&self, path: &str) -> Result<Option<Vec<u8>>, String> {

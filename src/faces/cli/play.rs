@@ -5,15 +5,17 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
+use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size};
 use podlab_session::ProgressStore;
+use podlab_session::attempt::Attempt;
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
 use podlab_tui::app::{App, Start};
-use podlab_tui::app::{computer, keyboard, language};
+use podlab_tui::app::{computer, course, keyboard, language};
 use podlab_tui::theme::Theme;
 
 use super::applied_folder::AppliedFolder;
@@ -29,7 +31,10 @@ use super::own_folder::{DiskFolder, Selection};
 use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
 use super::terminal::TerminalGuard;
-use super::{args, course_folder, environment, killercoda, plain, progress_line, signals, sources};
+use super::{
+    args, attempt_file, course_folder, environment, killercoda, plain, progress_line, signals,
+    sources,
+};
 
 /// The name of the scenario of `--from`.
 const IMPORTED_NAME: &str = "imported";
@@ -89,6 +94,8 @@ pub fn play(
     let course = course.filter(|it| killercoda::is_course(it) || course_folder::at(it).is_some());
     let name = args.scenario.as_deref().filter(|_| course.is_none());
     let scenario = name.map(sources::scenario).transpose()?;
+    let resumed =
+        args.resume.as_deref().map(|it| to_resume(it, scenario.as_deref())).transpose()?;
     let folder = args.files.as_deref().map(DiskFolder::open).transpose()?;
     if folder.is_some() && scenario.as_ref().is_some_and(|it| it.has_hosts()) {
         return Err(Failure::input(
@@ -118,6 +125,10 @@ pub fn play(
     // A folder and a server need a session that is open.
     let asks_first = !args.plain && !args.serve && folder.is_none();
     let (opened, _) = progress_line::during(app.language(), || match scenario {
+        // As a new attempt, so that the file stays with its own folder or course.
+        _ if let Some(attempt) = resumed => {
+            app.load(attempt, Opening::New).map(|()| app.finish_loading()).map_err(io::Error::other)
+        }
         Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other),
         Some(scenario) if asks_first && exam_start::show_if_new(&mut app, &scenario) => Ok(()),
         Some(scenario) => app.play(scenario).map_err(io::Error::other),
@@ -130,6 +141,15 @@ pub fn play(
         computer::follow_folder(&mut app, Box::new(folder));
     }
     run_as_asked(&mut app, args, out)
+}
+
+fn to_resume(name: &str, scenario: Option<&Scenario>) -> Result<Attempt, Failure> {
+    let attempt = attempt_file::find(Some(name))?;
+    let lesson = attempt.scenario.name();
+    if scenario.is_some_and(|it| it.name() != lesson) {
+        return Err(Failure::input(format!("{name} is an attempt at another lesson, {lesson}")));
+    }
+    Ok(attempt)
 }
 
 fn run_as_asked(app: &mut App, args: &args::Play, out: &mut dyn Write) -> Result<u8, Failure> {
@@ -249,6 +269,9 @@ pub(super) fn learners_app(
         let mut attempts = AttemptFolder::in_data_folder(&data);
         attempts.project = own_files.map(|folder| folder.root.clone());
         app.keep_attempts_in(Box::new(attempts));
+
+        let all = AttemptFolder::in_data_folder(&data);
+        course::name_attempts_with(&mut app, Box::new(move |lesson| all.unfinished_file(lesson)));
     }
     add_folders(&mut app, folders, sources::own_lessons)?;
     Ok(app)
@@ -263,7 +286,7 @@ fn add_folders(
     if let [only] = folders
         && let Some(loaded) = course_folder::load(only)?
     {
-        podlab_tui::app::course::open(app, loaded.course, loaded.lessons);
+        course_folder::open(app, only, loaded);
         return Ok(());
     }
 
@@ -271,9 +294,15 @@ fn add_folders(
     for folder in folders {
         lessons.extend(sources::lessons_in(folder)?);
     }
+    let of_folders = Vec::from_iter(lessons.iter().flatten().cloned());
     lessons.extend(others());
     let lessons = lessons.into_iter().map(|lesson| lesson.map_err(|error| error.to_string()));
     app.add_lessons(lessons.collect(), !folders.is_empty());
+    if let [only] = folders
+        && killercoda::is_course(only)
+    {
+        course_folder::keep_attempts_apart(app, only, &of_folders);
+    }
     Ok(())
 }
 

@@ -95,9 +95,12 @@ pub(super) fn run(
 /// Simulated time passes far faster than anybody edits, so this is done only when the script has
 /// waited for real.
 fn follow(folder: &mut DiskFolder, mirror: &mut Mirror, run: &mut Run) -> Result<(), Failure> {
+    let locale = Locale::new(Language::English);
     loop {
+        let known = folder.omissions(&locale);
         let update =
             mirror.update(folder.files().map_err(Failure::input)?, run.scenario(), run.cluster());
+        folder.omissions(&locale).iter().filter(|it| !known.contains(it)).for_each(warn);
         let has_removals = update.inputs.iter().any(|input| matches!(input, Input::Script(_)));
         for path in update.conflicts {
             warn(format_args!(

@@ -267,6 +267,7 @@ fn language(text: &str) -> Result<Language, String> {
 impl Play {
     pub(super) fn to_current(&self) -> args::Play {
         args::Play {
+            resume: None,
             scenario: self.scenario.clone(),
             fetch: self.fetch,
             origin: self.origin.clone(),

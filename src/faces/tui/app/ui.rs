@@ -11,6 +11,7 @@ use podlab_app::keymap;
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::attempt_key::lesson_of;
 use podlab_app::state::attempts::{Attempts, Continuation, Opening};
 use podlab_app::state::command_line;
 use podlab_app::state::lesson_list::{LessonList, LessonListExt};
@@ -448,6 +449,10 @@ impl Ui {
             Ok(Continuation::OtherSeed(seed)) => {
                 Some(self.locale.with("attempt-other-seed", &[("seed", seed.to_string().into())]))
             }
+            Ok(Continuation::PassedOver(Some(file))) => {
+                Some(self.locale.with("attempt-passed-over", &[("file", file.into())]))
+            }
+            Ok(Continuation::PassedOver(None)) => Some(self.locale.text("attempt-other-course")),
             // A damaged attempt must not keep the learner from the lesson.
             Err(error) => Some(self.locale.with("attempt-unreadable", &[("error", error.into())])),
         };
@@ -460,8 +465,9 @@ impl Ui {
     }
 
     pub(super) fn resume(&mut self, lesson: &str) -> Result<(), String> {
-        let Some(loading) = self.attempts.continue_latest(lesson)? else {
-            return self.play(self.lesson_list.find(lesson)?);
+        let listed = self.lesson_list.get(lesson).map(|it| &**it);
+        let Some(loading) = self.attempts.continue_latest(lesson, listed)? else {
+            return self.play(self.lesson_list.find(lesson_of(lesson))?);
         };
         self.begin_loading(loading);
         Ok(())

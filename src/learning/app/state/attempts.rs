@@ -1,13 +1,14 @@
 //! The learner's stored attempts: writes the open one, and finds those that can be continued.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::Scenario;
 use podlab_scenario::draw::card::CardDraw;
+use podlab_scenario::{Language, Scenario};
 use podlab_session::Session;
 use podlab_session::attempt::{
     Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
 };
 
+use super::attempt_key::{CourseKeys, lesson_of};
 use super::autosave::Autosave;
 use super::lesson_list::LessonList;
 use super::loading::Loading;
@@ -27,9 +28,17 @@ pub enum Opening {
     Viewed(Option<SimDuration>),
 }
 
+/// Returns the name of a file with unfinished work at a lesson, of any course and any folder.
+pub type FindFile = dyn Fn(&str) -> Option<String>;
+
 #[derive(Default)]
 pub struct Attempts {
     store: Option<Box<dyn AttemptStore>>,
+    course: CourseKeys,
+    /// The key of the attempt that was replayed last.
+    replayed: String,
+    /// Where attempts are files.
+    pub find_file: Option<Box<FindFile>>,
     /// Writes the open session, if that is stored.
     autosave: Option<Autosave>,
     /// Whether the open session is somebody else's.
@@ -38,7 +47,13 @@ pub struct Attempts {
 
 /// The learner's latest attempt at a lesson.
 struct StoredAttempt {
+    key: String,
     attempt: Attempt,
+    text: String,
+}
+
+struct Found {
+    key: String,
     text: String,
 }
 
@@ -49,25 +64,86 @@ pub enum Continuation {
     Nothing,
     /// The unfinished attempt has this seed, and the learner has asked for another.
     OtherSeed(u64),
+    /// There is only one of another course or folder. It is in this file, where attempts are files.
+    PassedOver(Option<String>),
 }
 
 impl Attempts {
     /// Uses this store from now on, and adds its attempts to the lesson list.
     pub fn keep_in(&mut self, store: Box<dyn AttemptStore>, lesson_list: &mut LessonList) {
-        for lesson in store.lessons().into_iter().rev() {
-            // A damaged attempt gets its message when the lesson is opened.
-            let text = store.latest(&lesson).ok().flatten();
-            let summary = text.and_then(|text| Summary::of(complete_lines(&text)));
-            lesson_list.set_attempt(&lesson, summary);
-        }
         self.store = Some(store);
+        self.list_in(lesson_list);
+    }
+
+    /// The lessons of this course have attempts of their own from now on.
+    pub fn set_course(&mut self, course: CourseKeys, lesson_list: &mut LessonList) {
+        self.course = course;
+        self.list_in(lesson_list);
+    }
+
+    fn list_in(&self, lesson_list: &mut LessonList) {
+        let keys = self.keys();
+        for lesson in keys.iter().rev().map(|key| lesson_of(key)) {
+            // A damaged attempt gets its message when the lesson is opened.
+            let found = self.find(&keys, lesson, lesson_list.get(lesson).map(|it| &**it));
+            let summary = found.ok().flatten().and_then(|it| Summary::of(complete_lines(&it.text)));
+            lesson_list.set_attempt(lesson, summary);
+        }
+    }
+
+    fn keys(&self) -> Vec<String> {
+        self.store.as_ref().map_or_else(Vec::new, |store| store.lessons())
+    }
+
+    /// The latest attempt at a lesson. Without its scenario, one of any course will do.
+    fn find(
+        &self,
+        keys: &[String],
+        lesson: &str,
+        scenario: Option<&Scenario>,
+    ) -> Result<Option<Found>, String> {
+        let Some(store) = &self.store else { return Ok(None) };
+        let own = self.course.key(lesson).unwrap_or_else(|| lesson.to_owned());
+        if let Some(text) = store.latest(&own)? {
+            return Ok(Some(Found { key: own, text }));
+        }
+
+        for key in keys.iter().filter(|key| lesson_of(key) == lesson) {
+            let Some(text) = store.latest(key)? else { continue };
+            // The same text is the same lesson, wherever it has moved. An attempt that notes no
+            // course, as none did up to podlab 0.5, may be of an earlier text.
+            let fits = |scenario: &Scenario| {
+                Attempt::parse(key, text.lines().next().unwrap_or_default()).is_ok_and(|stored| {
+                    let [then, now] = [&*stored.scenario, scenario]
+                        .map(|it| it.spec().title.get(Language::English));
+                    stored.scenario.text == scenario.text || key == lesson && then == now
+                })
+            };
+            if scenario.is_none_or(fits) {
+                return Ok(Some(Found { key: key.clone(), text }));
+            }
+        }
+        Ok(None)
+    }
+
+    fn passed_over(&self, scenario: &Scenario) -> Continuation {
+        let (keys, lesson) = (self.keys(), scenario.name());
+        if !matches!(self.find(&keys, lesson, Some(scenario)), Ok(None)) {
+            return Continuation::Nothing;
+        }
+
+        let other = match &self.find_file {
+            Some(find_file) => find_file(lesson).map(Some),
+            None => keys.iter().any(|key| lesson_of(key) == lesson).then_some(None),
+        };
+        other.map_or(Continuation::Nothing, Continuation::PassedOver)
     }
 
     /// Begins to replay the unfinished attempt at a scenario. An attempt has its own copy of the
     /// text, so neither an update of podlab nor an edit of the file costs the learner any work.
     pub fn continue_at(&mut self, scenario: &Scenario, seed: u64) -> Result<Continuation, String> {
-        let Some(stored) = self.unfinished(scenario.name())? else {
-            return Ok(Continuation::Nothing);
+        let Some(stored) = self.unfinished(scenario.name(), Some(scenario))? else {
+            return Ok(self.passed_over(scenario));
         };
 
         let stored_seed = stored.attempt.header.seed;
@@ -77,32 +153,42 @@ impl Attempts {
         } else if stored_seed != seed {
             Continuation::OtherSeed(stored_seed)
         } else {
-            Continuation::Replaying(Box::new(self.replay(scenario.name(), stored)?))
+            Continuation::Replaying(Box::new(self.replay(stored)?))
         })
     }
 
     /// Begins to replay the unfinished attempt at a lesson, with the attempt's own scenario and
     /// seed.
-    pub fn continue_latest(&mut self, lesson: &str) -> Result<Option<Loading>, String> {
-        self.unfinished(lesson)?.map(|stored| self.replay(lesson, stored)).transpose()
+    pub fn continue_latest(
+        &mut self,
+        lesson: &str,
+        listed: Option<&Scenario>,
+    ) -> Result<Option<Loading>, String> {
+        self.unfinished(lesson, listed)?.map(|stored| self.replay(stored)).transpose()
     }
 
-    fn unfinished(&self, lesson: &str) -> Result<Option<StoredAttempt>, String> {
-        let Some(store) = &self.store else { return Ok(None) };
-        let Some(text) = store.latest(lesson)? else { return Ok(None) };
+    fn unfinished(
+        &self,
+        lesson: &str,
+        scenario: Option<&Scenario>,
+    ) -> Result<Option<StoredAttempt>, String> {
+        let Some(Found { key, text }) = self.find(&self.keys(), lesson, scenario)? else {
+            return Ok(None);
+        };
 
         let lines = complete_lines(&text);
         if Summary::of(lines).is_some_and(|summary| summary.finished) {
             return Ok(None);
         }
-        Ok(Some(StoredAttempt { attempt: Attempt::parse(lesson, lines)?, text }))
+        Ok(Some(StoredAttempt { key, attempt: Attempt::parse(lesson, lines)?, text }))
     }
 
-    fn replay(&mut self, lesson: &str, stored: StoredAttempt) -> Result<Loading, String> {
+    fn replay(&mut self, stored: StoredAttempt) -> Result<Loading, String> {
         let store = self.store.as_mut().expect("the attempt comes from it");
-        let StoredAttempt { mut attempt, text } = stored;
+        let StoredAttempt { key, mut attempt, text } = stored;
+        self.replayed = key;
 
-        let warning = match store.begin_replay(lesson, &text) {
+        let warning = match store.begin_replay(&self.replayed, &text) {
             Ending::Closed => None,
             Ending::StillOpen => Some("attempt-copied"),
             Ending::CutOff => {
@@ -144,7 +230,12 @@ impl Attempts {
             && CardDraw::of(session.scenario()).is_none()
             && let Some(store) = &mut self.store
         {
-            store.begin(session.scenario().name(), opening == Opening::Continued);
+            let (lesson, is_continued) = (session.scenario().name(), opening == Opening::Continued);
+            // Outside its course, an attempt still belongs to it.
+            let stays = is_continued && lesson_of(&self.replayed) == lesson;
+            let key = self.course.key(lesson);
+            let other = if stays { &self.replayed } else { lesson };
+            store.begin(key.as_deref().unwrap_or(other), is_continued);
             session.set_witness(store.witness());
             self.autosave = Some(Autosave::default());
         }

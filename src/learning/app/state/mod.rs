@@ -3,6 +3,7 @@
 
 pub mod access;
 pub mod active_session;
+pub mod attempt_key;
 pub mod attempts;
 mod autosave;
 pub mod command_line;

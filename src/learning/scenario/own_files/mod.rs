@@ -28,20 +28,33 @@ pub struct OwnFiles {
     pub files: Files,
     /// What cannot be read, such as a link that leads out of the folder.
     pub unreadable: Vec<FolderError>,
+    /// The paths of the largest files, without which the others fit.
+    pub too_large: Vec<String>,
+    /// Whether ignore rules have left nothing to read.
+    pub is_all_ignored: bool,
 }
+
+/// With more files that do not fit, it is the folder that is too large.
+const TOO_LARGE_MAX: usize = 16;
 
 /// Reads a folder without `.git`, what its `.gitignore` files match, and the working files of editors.
 ///
 /// # Errors
 /// When the folder cannot be listed, or has too many files or bytes.
 pub fn read(folder: &Folder) -> Result<OwnFiles, FolderError> {
-    read_with(folder, Rules::default())
+    let own = read_with(folder, Rules::default())?;
+    match own.too_large.first() {
+        Some(path) => Err(too_large(folder, path)),
+        None => Ok(own),
+    }
 }
 
-/// Like [`read`], for a folder that inherits rules from the repository around it.
+/// Like [`read`], for a folder that inherits rules from the repository around it. It goes on
+/// without a few files that are too large.
 pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderError> {
     let mut own = OwnFiles::default();
     let mut bytes = 0;
+    let mut has_ignored = false;
     let mut unread = vec![(String::new(), inherited)];
 
     while let Some((parent, mut rules)) = unread.pop() {
@@ -61,7 +74,11 @@ pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderEr
 
         for entry in entries {
             let path = folder::join(&parent, &entry.name);
-            if is_of_editor(&entry.name) || rules.ignore(&entry.name, entry.kind) {
+            if is_of_editor(&entry.name) {
+                continue;
+            }
+            if rules.ignore(&entry.name, entry.kind) {
+                has_ignored |= entry.name != ".git";
                 continue;
             }
 
@@ -78,7 +95,13 @@ pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderEr
                 Err(error) => own.unreadable.push(error),
             }
             if bytes > BUNDLE_BYTES {
-                return Err(too_large(folder, &own.files));
+                let largest = own.files.iter().max_by_key(|(_, content)| content.len());
+                let largest = largest.expect("it has bytes").0.clone();
+                if own.too_large.len() == TOO_LARGE_MAX {
+                    return Err(too_large(folder, &largest));
+                }
+                bytes -= own.files.remove(&largest).map_or(0, |content| content.len());
+                own.too_large.push(largest);
             }
         }
 
@@ -89,6 +112,9 @@ pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderEr
             });
         }
     }
+
+    own.is_all_ignored = has_ignored
+        && own.files.keys().all(|path| path.ends_with('/') || path.ends_with(gitignore::FILE));
     Ok(own)
 }
 
@@ -102,8 +128,7 @@ fn is_of_editor(name: &str) -> bool {
         || name.starts_with('#') && name.ends_with('#')
 }
 
-fn too_large(folder: &Folder, files: &Files) -> FolderError {
-    let (largest, _) = files.iter().max_by_key(|(_, content)| content.len()).expect("it has bytes");
+fn too_large(folder: &Folder, largest: &str) -> FolderError {
     let text = format!(
         "its files have more than {} MiB, and {largest} is among the largest; name a smaller \
          folder, or list what is not needed in a .gitignore",

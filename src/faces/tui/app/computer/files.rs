@@ -10,6 +10,7 @@ use podlab_session::{Branch, Input, Session};
 
 use super::{Outcome, Stage};
 use crate::app::App;
+use crate::app::notifier::Notifier;
 use crate::app::ui::Ui;
 use crate::screen::consent::Question;
 
@@ -27,6 +28,9 @@ pub trait OwnFolder {
 
     /// What is in it now.
     fn files(&mut self) -> Result<&Files, String>;
+
+    /// A sentence about each thing that the last reading has had to leave out.
+    fn omissions(&self, locale: &Locale) -> Vec<String>;
 
     /// Also a file that [`Self::files`] leaves out. `None` if there is none.
     fn read(&self, path: &str) -> Result<Option<Vec<u8>>, String>;
@@ -52,6 +56,9 @@ pub(super) struct Followed {
     micros_since_look: u64,
     /// The warning that is in force, which is shown only once.
     warning: Option<String>,
+    /// What the learner has been told is left out, and the message that said so.
+    omission: Option<String>,
+    message: String,
 }
 
 impl Destination {
@@ -63,7 +70,15 @@ impl Destination {
 /// From now on the home folder of every session follows this folder.
 pub fn follow_folder(app: &mut App, folder: Box<dyn OwnFolder>) {
     let mirror = Mirror::default();
-    let followed = Followed { folder, mirror, branch: None, micros_since_look: 0, warning: None };
+    let followed = Followed {
+        folder,
+        mirror,
+        branch: None,
+        micros_since_look: 0,
+        warning: None,
+        omission: None,
+        message: String::new(),
+    };
     app.ui.computer.destination = Destination::Folder(followed);
     look_now(&mut app.ui);
 }
@@ -146,12 +161,34 @@ pub(crate) fn look_now(ui: &mut Ui) {
             .filter(|text| notifier.offer(Notification::transient(text.clone(), Meaning::Warning)));
         *is_dirty = true;
     }
-    if let Some(text) = notice {
-        *is_dirty |= notifier.offer(Notification::transient(text, Meaning::Good));
-    }
+    *is_dirty |= followed.tell(notice, notifier, locale);
 }
 
 impl Followed {
+    /// Shows what has arrived together with what is left out, so that neither hides the other.
+    /// Returns whether there was news.
+    fn tell(&mut self, notice: Option<String>, notifier: &mut Notifier, locale: &Locale) -> bool {
+        let omission = self.folder.omissions(locale).into_iter().next();
+        if notice.is_none() && omission == self.omission {
+            return false;
+        }
+
+        notifier.withdraw(&self.message);
+        // Another warning is read first. The omission is offered again at the next look.
+        if notifier.shown().is_some_and(|it| matches!(it.meaning, Meaning::Warning | Meaning::Bad))
+        {
+            return false;
+        }
+
+        self.message = Vec::from_iter(notice.into_iter().chain(omission.clone())).join(" ");
+        self.omission = omission;
+        if !self.message.is_empty() {
+            let meaning = if self.omission.is_some() { Meaning::Warning } else { Meaning::Good };
+            notifier.show(self.message.clone(), meaning);
+        }
+        true
+    }
+
     fn apply_changes(&mut self, session: &mut Session) -> Result<Update, String> {
         self.micros_since_look = 0;
         let branch = Branch::of(session);

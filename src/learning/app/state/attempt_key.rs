@@ -1,0 +1,42 @@
+//! The names under which a store keeps attempts: `LESSON`, or `LESSON@TAG` for a lesson that belongs
+//! to a course, since courses name their lessons without knowing of each other.
+
+use std::sync::Arc;
+
+use podlab_scenario::{Scenario, catalog};
+use podlab_session::attempt::scenario_hash;
+
+const TAG_DIGITS: usize = 12;
+
+/// The course that is open.
+#[derive(Default)]
+pub struct CourseKeys {
+    tag: String,
+    /// Without podlab's own, which are the same in every course.
+    lessons: Vec<String>,
+}
+
+impl CourseKeys {
+    /// `identity` is what tells the course from all others.
+    #[must_use]
+    pub fn new(identity: &str, lessons: &[Arc<Scenario>]) -> Self {
+        let own = lessons.iter().filter(
+            |lesson| !matches!(catalog::find(lesson.name()), Ok(Some(it)) if it.text == lesson.text),
+        );
+        Self {
+            tag: scenario_hash(identity)[..TAG_DIGITS].to_owned(),
+            lessons: own.map(|lesson| lesson.name().to_owned()).collect(),
+        }
+    }
+
+    /// `None` if the lesson is not of this course.
+    pub(super) fn key(&self, lesson: &str) -> Option<String> {
+        self.lessons.iter().any(|it| it == lesson).then(|| format!("{lesson}@{}", self.tag))
+    }
+}
+
+#[must_use]
+pub fn lesson_of(key: &str) -> &str {
+    let is_tag = |it: &str| it.len() == TAG_DIGITS && it.bytes().all(|it| it.is_ascii_hexdigit());
+    key.rsplit_once('@').filter(|(_, tag)| is_tag(tag)).map_or(key, |(lesson, _)| lesson)
+}
