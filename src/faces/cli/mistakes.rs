@@ -29,9 +29,10 @@ pub(super) fn refuse_errors(findings: Vec<Finding>) -> Result<(), Failure> {
     }
 }
 
+/// It begins with a file and a line, since the app has room for only the first line.
 fn several(errors: &[LoadError]) -> Failure {
-    let lines = String::from_iter(errors.iter().map(|error| format!("\n{error}")));
-    Failure::input(format!("there are {} mistakes:{lines}", errors.len()))
+    let lines = String::from_iter(errors.iter().map(|error| format!("{error}\n")));
+    Failure::input(format!("{lines}There are {} mistakes.", errors.len()))
 }
 
 pub(super) fn as_load_error(finding: Finding) -> LoadError {

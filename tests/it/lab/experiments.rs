@@ -234,11 +234,11 @@ fn a_mistyped_failure_or_target_is_refused_before_anything_runs() {
     );
     assert_eq!(code, 2);
     insta::assert_snapshot!(output, @r#"
-    error: there are 2 mistakes:
-    day.yaml:6:21: there is no failure "sigtrem"; the nearest are sigterm
+    error: day.yaml:6:21: there is no failure "sigtrem"; the nearest are sigterm
       `podlab break` lists all failures
     day.yaml:7:38: nothing in this file is named "wbe"
       did you mean web?
+    There are 2 mistakes.
     "#);
 }
 
