@@ -40,7 +40,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - run: cargo doc --locked --no-deps --document-private-items
+      - run: cargo doc --locked --workspace --no-deps --document-private-items
 
   # The lints, the browser, PostgreSQL and the comparisons with real shells, kubectl and helm are left to Linux.
   other-systems:

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::harness::{needs, podlab};
+use crate::harness::{podlab, slow};
 
 /// Whoever takes the suggestion is not told what keeps the goal away.
 const TRAP: &str = r#"
@@ -43,7 +43,7 @@ fn a_dead_end_is_a_warning_or_an_error_until_the_screen_offers_undo() {
     assert!(has_passed && printed.contains("1 repaired by undo"), "{printed}");
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn lessons_of_the_course_have_no_dead_end() {
     for name in ["first-pod", "first-manifest", "sigterm", "pending-cpu", "quota", "ha-masters"] {

@@ -79,7 +79,7 @@ fn essence(cluster: &Cluster, object: &Object) -> String {
     )
 }
 
-#[each_lesson(gate)]
+#[each_lesson(slow)]
 fn settles_the_same(lesson: &str) {
     let start = lesson_start(lesson);
     let other = settled(start.scenario(), !start.scenario().spec().fast_start);

@@ -6,10 +6,9 @@ use std::net::TcpListener;
 use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
 
-use crate::harness::needs;
 use tempfile::TempDir;
 
-use crate::harness::{Terminal, podlab};
+use crate::harness::{Terminal, podlab, slow};
 use crate::workstation::{empty_sandbox, sh};
 
 const INDEX: &str = "apiVersion: v1\nentries:\n  note: [{name: note, version: 1.0.0, apiVersion: v2, urls: [note-1.0.0.tgz]}]\n";
@@ -271,7 +270,7 @@ fn helm_repo_update_asks_the_server_or_fails() {
     assert_eq!(asked.try_iter().count(), 2);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_steady_download_may_take_more_than_half_a_minute() {
     let (address, _asked) = server();

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::harness::{needs, podlab, sweep};
+use crate::harness::{podlab, slow, sweep};
 
 fn assert_seeds_pass(first: u64, count: u64) {
     let folder = tempfile::tempdir().unwrap();
@@ -18,13 +18,13 @@ fn seeds_in_the_first_lessons_pass() {
     assert_seeds_pass(1, sweep(2, 12));
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn seeds_in_the_middle_lessons_pass() {
     assert_seeds_pass(31, 12);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn seeds_in_the_control_plane_the_hall_an_exam_and_the_sandbox_pass() {
     assert_seeds_pass(62, 12);

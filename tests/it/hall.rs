@@ -8,7 +8,7 @@ use podlab::scenario::command::Command;
 use podlab::scenario::{Run, Size, catalog};
 use serde_json::{Value, json};
 
-use crate::harness::{booted, booted_with, kubectl, lesson_start, needs};
+use crate::harness::{booted, booted_with, kubectl, lesson_start, slow};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {
@@ -150,7 +150,7 @@ fn the_full_hall_is_found_by_name() {
 }
 
 /// The other tests play the hall's lessons in their small size.
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_lesson_is_solved_among_5000_servers() {
     let scenario = catalog::find("pdu-gone").unwrap().unwrap();

@@ -1,7 +1,7 @@
 //! Every scenario that comes with podlab is solved by its solutions, not by doing nothing, and not
 //! by its wrong answers; and the same seed gives the same history.
 //!
-//! `cargo test` plays the first solution of each. The gate adds the rest, and another seed.
+//! `cargo test` plays the first solution of the main lessons. `cargo test-all` adds the rest.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ fn is_solved(lesson: &str) {
 }
 
 /// `browser` shares the runs of the solutions, and checks that they give the same history again.
-#[each_lesson(gate)]
+#[each_lesson(slow)]
 fn passes(lesson: &str) {
     let mut scenario = small_lesson(lesson);
     let file = Arc::make_mut(&mut Arc::make_mut(&mut scenario).file);
@@ -44,7 +44,7 @@ fn passes(lesson: &str) {
     assert_all_pass(&checks);
 }
 
-#[each_lesson(gate)]
+#[each_lesson(slow)]
 fn passes_with_another_seed(lesson: &str) {
     assert_all_pass(&test(&small_lesson(lesson), 2).checks);
 }

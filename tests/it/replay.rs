@@ -38,7 +38,7 @@ fn the_same_run_twice_has_the_same_history() {
 }
 
 /// `lessons::passes_with_another_seed` checks this for a solution; here a node fails too.
-#[each_lesson(gate)]
+#[each_lesson(slow)]
 fn has_the_same_history_twice(lesson: &str) {
     let scenario = small_lesson(lesson);
     for seed in [1, 7] {

@@ -13,11 +13,19 @@ use judge::Judge;
 /// Set by `.ci/run`. No test is ignored for what it needs then, and one without its judge fails.
 const GATE: &str = "PODLAB_GATE";
 
-/// The variables that decide what is ignored. The tests are compiled again when one changes.
-const VARIABLES: [&str; 6] = [GATE, "KUBECTL", "HELM", "JQ", "PODLAB_POSTGRES", "PODLAB_SITE"];
+/// Set by `cargo test-all`.
+const SLOW: &str = "PODLAB_SLOW_TESTS";
+
+/// The variables that decide what runs. The tests are compiled again when one changes.
+const VARIABLES: [&str; 7] =
+    [GATE, SLOW, "KUBECTL", "HELM", "JQ", "PODLAB_POSTGRES", "PODLAB_SITE"];
+
+/// The quick suite plays these, besides the first chapter: one for each main subject.
+const MAIN_LESSONS: [&str; 6] =
+    ["pending-cpu", "sigterm", "service", "claims", "ha-masters", "quota"];
 
 /// `#[needs(kubectl, helm)]`: the test is ignored, with the reason, on a machine that lacks one of
-/// them. `gate` stands for the further seeds and sweeps that only `.ci/run` has the time for.
+/// them.
 ///
 /// # Panics
 /// Unless `#[test]` comes after it. One that comes before has made the test already, and nothing
@@ -43,23 +51,44 @@ pub fn needs(needs: TokenStream, test: TokenStream) -> TokenStream {
     output
 }
 
+/// `#[slow]`: only `cargo test-all` has this test. `#[slow(kubectl)]` gives it [needs](macro@needs).
+///
+/// In the quick suite it is a function that nobody calls. That gets no machine code, and what only
+/// it uses is not reported as unused.
+///
+/// # Panics
+/// Unless `#[test]` comes after it.
+#[proc_macro_attribute]
+#[expect(clippy::disallowed_methods, reason = "the suite is chosen by a variable")]
+pub fn slow(judges: TokenStream, test: TokenStream) -> TokenStream {
+    assert!(has_test_attribute(test.clone()), "write #[slow] above #[test]");
+    if std::env::var_os(SLOW).is_some() {
+        return needs(judges, test);
+    }
+
+    let mut tokens = Vec::from_iter(test);
+    let place = tokens.iter().position(is_test_attribute).expect("it has one");
+    tokens.splice(place..=place, parse("[allow(dead_code)]"));
+    tokens.into_iter().collect()
+}
+
 /// `#[each_lesson] fn check(lesson: &str)` makes a test of each file in `scenarios/`, such as
-/// `check::hello_pod`. `#[each_lesson(gate)]` gives each of them these [needs](macro@needs).
+/// `check::hello_pod`. Those of the first chapter and of the main subjects are in the quick suite,
+/// unless it is `#[each_lesson(slow)]`.
 ///
 /// # Panics
 /// If the item is no function, or `scenarios/` cannot be read.
 #[proc_macro_attribute]
-pub fn each_lesson(needs: TokenStream, check: TokenStream) -> TokenStream {
+pub fn each_lesson(suite: TokenStream, check: TokenStream) -> TokenStream {
     let name = identifiers(check.clone()).skip_while(|word| word != "fn").nth(1);
     let name = name.expect("#[each_lesson] stands before a function");
 
+    let quick = if suite.is_empty() { quick_lessons() } else { BTreeSet::new() };
     let mut tests = String::new();
     for lesson in lessons() {
         let test = lesson.replace('-', "_");
-        tests += &format!(
-            "#[podlab_test_macros::needs({needs})] #[test]
-             fn r#{test}() {{ super::{name}({lesson:?}); }}"
-        );
+        let attribute = if quick.contains(&lesson) { "" } else { "#[podlab_test_macros::slow]" };
+        tests += &format!("{attribute} #[test] fn r#{test}() {{ super::{name}({lesson:?}); }}");
     }
 
     let mut output = check;
@@ -69,7 +98,6 @@ pub fn each_lesson(needs: TokenStream, check: TokenStream) -> TokenStream {
 
 fn reason_to_ignore(need: &str) -> Option<&'static str> {
     let judge = match need {
-        "gate" => return Some("left to the gate, .ci/run"),
         "kubectl" => Judge::Kubectl,
         "helm" => Judge::Helm,
         "jq" => Judge::Jq,
@@ -97,13 +125,26 @@ fn lessons() -> BTreeSet<String> {
     lessons
 }
 
+fn quick_lessons() -> BTreeSet<String> {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../assets/course.yaml");
+    let course = fs::read_to_string(file).expect("the course can be read");
+    let (_, chapters) = course.split_once("\nchapters:").expect("the course has chapters");
+    let (_, list) = chapters.split_once("lessons: [").expect("a chapter has lessons");
+
+    let first = list.split(']').take(1).flat_map(|list| list.split(',')).map(str::trim);
+    let quick = BTreeSet::from_iter(first.chain(MAIN_LESSONS).map(str::to_owned));
+    assert!(quick.is_subset(&lessons()), "not all of these are lessons: {quick:?}");
+    quick
+}
+
 fn has_test_attribute(item: TokenStream) -> bool {
-    item.into_iter().any(|token| match token {
-        TokenTree::Group(group) if group.delimiter() == Delimiter::Bracket => {
-            identifiers(group.stream()).any(|word| word == "test")
-        }
-        _ => false,
-    })
+    item.into_iter().any(|token| is_test_attribute(&token))
+}
+
+/// The part of `#[test]` or `#[tokio::test]` in brackets.
+fn is_test_attribute(token: &TokenTree) -> bool {
+    matches!(token, TokenTree::Group(group) if group.delimiter() == Delimiter::Bracket
+        && identifiers(group.stream()).any(|word| word == "test"))
 }
 
 fn identifiers(tokens: TokenStream) -> impl Iterator<Item = String> {

@@ -14,7 +14,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 use podlab::class_server::client::Client;
 
 use super::server::{Postgres, RUNTIME, Server};
-use crate::harness::needs;
+use crate::harness::slow;
 
 /// The pace of the real clients.
 const CALL_INTERVAL: Duration = Duration::from_millis(100);
@@ -276,7 +276,7 @@ fn a_killed_server_loses_nothing_that_it_has_acknowledged() {
     RUNTIME.block_on(kill_the_server(30, Duration::from_secs(1)));
 }
 
-#[needs(gate, postgres)]
+#[slow(postgres)]
 #[test]
 #[cfg(unix)]
 fn three_replicas_share_a_class_and_survive_the_loss_of_one_and_a_crash_of_postgres() {

@@ -20,7 +20,7 @@ pub(crate) use cluster::{
 pub(crate) use judges::{Judge, real};
 pub(crate) use lesson::{lesson_start, play_solution, small_lesson};
 pub(crate) use memo::Memo;
-pub(crate) use podlab_test_macros::{each_lesson, needs};
+pub(crate) use podlab_test_macros::{each_lesson, needs, slow};
 pub(crate) use program::{NEW_CLUSTER, podlab, program};
 pub(crate) use script::{play, play_ok};
 pub(crate) use sweep::sweep;

@@ -1,9 +1,8 @@
-//! How much a test tries: `cargo test` does each thing once, and the gate sweeps.
+//! How much a test tries: `cargo test` does each thing once, and `cargo test-all` sweeps.
 
-/// Set by `.ci/run`.
-const IS_GATE: bool = option_env!("PODLAB_GATE").is_some();
+const HAS_SWEEPS: bool = option_env!("PODLAB_SWEEPS").is_some();
 
 /// The number of seeds, cases or rounds of a sweep.
-pub(crate) fn sweep<T>(usually: T, in_the_gate: T) -> T {
-    if IS_GATE { in_the_gate } else { usually }
+pub(crate) fn sweep<T>(quick: T, full: T) -> T {
+    if HAS_SWEEPS { full } else { quick }
 }

@@ -11,7 +11,7 @@ use podlab::engine::SimDuration;
 use podlab::session::Session;
 use tempfile::TempDir;
 
-use crate::harness::{Judge, needs, podlab, program, real, small_lesson};
+use crate::harness::{Judge, needs, podlab, program, real, slow, small_lesson};
 
 /// A data folder with the export in `out`, after these kubectl commands in `first-deployment`.
 fn exported(commands: &[&str]) -> TempDir {
@@ -49,7 +49,7 @@ fn the_learners_objects_are_written_with_images_that_nobody_else_can_publish() {
     assert!(code == 2 && printed.contains("out is not empty"), "{printed}");
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn without_an_attempt_the_shop_of_the_course_is_written_and_starts_in_an_empty_cluster() {
     let data = TempDir::new().unwrap();

@@ -1,7 +1,7 @@
 //! `podlab check`, `play --from` and `break --from` at the root of a repository.
 
 use super::check::folder;
-use crate::harness::{Terminal, needs, podlab};
+use crate::harness::{Terminal, podlab, slow};
 
 const WEB: &str = "\
 apiVersion: apps/v1
@@ -54,7 +54,7 @@ fn a_chart_an_overlay_and_plain_manifests_are_each_checked_by_themselves() {
     assert_check(&files, 0, &["3 ways", "ok    chart\n", "ok    prod\n", "ok    k8s\n"]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_way_takes_a_secret_from_a_common_folder_but_not_from_its_alternative() {
     let web = web_with_secret();
@@ -64,7 +64,7 @@ fn a_way_takes_a_secret_from_a_common_folder_but_not_from_its_alternative() {
     assert_check(&with_secret_at("dev/db.yaml"), 1, &["ok    dev\n", "FAIL  prod\n"]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn variants_in_one_folder_are_tried_apart_but_a_copy_with_the_old_name_is_a_mistake() {
     let newer = WEB.replace("web:1", "web:2");
@@ -111,7 +111,7 @@ fn a_missing_namespace_and_a_missing_secret_are_one_problem_each() {
     assert_check(&files, 1, &["FAIL  namespace/shop", "secret/db", "\n2 problems were found."]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_refused_namespace_is_the_only_problem_of_what_is_in_it() {
     let web = WEB.replace("{name: web}", "{name: web, namespace: shop}");
@@ -119,7 +119,7 @@ fn a_refused_namespace_is_the_only_problem_of_what_is_in_it() {
     assert_check(&[("web.yaml", &web), ("shop.yaml", namespace)], 1, &["\n1 problem was found."]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn what_git_ignores_is_read_if_kubectl_or_helm_would_read_it() {
     let files = [
@@ -146,7 +146,7 @@ fn what_git_ignores_is_read_if_kubectl_or_helm_would_read_it() {
     assert!(!data.path().join("attempts").exists());
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn what_cannot_be_tried_neither_passes_nor_fails() {
     let sealed = "apiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\nmetadata: {name: db}";
@@ -174,7 +174,7 @@ fn what_cannot_be_tried_neither_passes_nor_fails() {
     assert_check(&[("Chart.yaml", &chart)], 2, &["Run `helm dependency build`"]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_removed_version_in_two_files_is_one_problem_and_a_bare_pod_is_another() {
     let old = WEB.replace("apps/v1", "extensions/v1beta1");
@@ -183,7 +183,7 @@ fn a_removed_version_in_two_files_is_one_problem_and_a_bare_pod_is_another() {
     assert_check(&files, 1, &["Nothing would replace such a Pod", "\n2 problems were found."]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn the_class_of_a_cloud_is_assumed_but_a_misspelt_one_is_not() {
     let claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: \
@@ -192,7 +192,7 @@ fn the_class_of_a_cloud_is_assumed_but_a_misspelt_one_is_not() {
     assert_check(&[("claim.yaml", &claim.replace("gp3", "standrad"))], 1, &["standrad"]);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn play_asks_for_the_way_and_a_script_gets_the_first() {
     let data = folder(&[("dev/web.yaml", WEB), ("prod/web.yaml", WEB)]);

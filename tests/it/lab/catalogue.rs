@@ -11,7 +11,7 @@ use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
 
 use super::{lab, plan, told};
-use crate::harness::needs;
+use crate::harness::slow;
 
 /// The account of a failure has one of these.
 fn symptoms(failure: &str) -> &'static [&'static str] {
@@ -90,12 +90,6 @@ fn break_and_repair<'f>(
 }
 
 #[test]
-fn a_sample_of_the_failures_works_in_the_lab() {
-    assert_eq!(break_and_repair(lab(), failure::built_in().iter().step_by(7)), [""; 0]);
-}
-
-#[needs(gate)]
-#[test]
 fn every_failure_works_in_the_lab() {
     assert_eq!(break_and_repair(lab(), failure::built_in().iter()), [""; 0]);
 }
@@ -110,7 +104,7 @@ fn break_application(index: usize) {
 
 macro_rules! applications {
     ($($name:ident: $index:literal,)*) => {$(
-        #[needs(gate)]
+        #[slow]
         #[test]
         fn $name() {
             break_application($index);
@@ -128,7 +122,7 @@ applications! {
     every_failure_works_in_the_seventh_application: 6,
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn in_the_lab_every_protection_can_be_tried() {
     for Failure { name, .. } in failure::built_in() {

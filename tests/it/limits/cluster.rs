@@ -10,7 +10,7 @@ use podlab::model::{Kind, Object};
 
 use super::FILL_FILES;
 use crate::harness::{
-    booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, needs, wait, wait_until,
+    booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, slow, wait, wait_until,
 };
 
 fn one_node() -> Cluster {
@@ -125,7 +125,7 @@ fn files_can_be_written_again_once_the_others_are_deleted() {
     assert_eq!(kubectl(&mut cluster, write), "hello\n");
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn fork_bombs_in_many_pods_stop_at_the_limit() {
     let mut cluster = one_node();

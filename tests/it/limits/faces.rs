@@ -3,7 +3,7 @@
 use podlab::cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, needs, press};
 
 fn run_filler() -> String {
     format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")

@@ -6,7 +6,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::SimDuration;
 use podlab::network::{LoadSource, LoadSpec, Outcome};
 
-use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, needs, wait};
+use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, slow, wait};
 
 fn shop(replicas: u32, env: &str) -> String {
     format!(
@@ -152,7 +152,7 @@ fn an_address_that_is_remembered_outlives_its_service() {
 }
 
 /// The same load, simulated per request and in batches, while the Deployment scales down.
-#[needs(gate)]
+#[slow]
 #[test]
 fn a_crowd_fares_the_same_whether_it_is_sent_one_by_one_or_in_bundles() {
     let measure = |one_by_one: u32| {

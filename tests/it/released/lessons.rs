@@ -10,6 +10,7 @@ use podlab::session::grade::Grade;
 use podlab_test_macros::needs;
 
 use super::{Release, V0_2, V0_3};
+use crate::harness::slow;
 
 /// It was written for clusters without the FlowSchema `probes`.
 fn greedy_agent(release: Release) -> Arc<Scenario> {
@@ -33,7 +34,7 @@ fn an_attempt_with_the_earlier_text_of_greedy_agent_gets_all_points() {
     assert_eq!(Grade::of(attempt, Language::English).unwrap().points, 3);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn the_earlier_texts_of_greedy_agent_pass_their_test() {
     for release in [V0_2, V0_3] {

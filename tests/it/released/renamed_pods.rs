@@ -13,6 +13,7 @@ use podlab::session::{Fault, Session};
 use podlab_test_macros::needs;
 
 use super::{Release, V0_2, V0_3, V0_4, V0_5};
+use crate::harness::slow;
 
 /// The attempt in a cluster with one more system Pod on each node, as a later podlab may have.
 fn with_daemon_set(text: &str) -> Attempt {
@@ -77,7 +78,7 @@ fn the_latest_samples_keep_their_points_beside_an_unrelated_daemon_set() {
     assert_same_points(V0_4);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn the_earlier_samples_keep_their_points_beside_an_unrelated_daemon_set() {
     assert_same_points(V0_3);

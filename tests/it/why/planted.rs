@@ -9,7 +9,7 @@ use podlab::tui::plain::Block;
 use podlab::tui::why::Reader;
 
 use super::{ask, sandbox, sh};
-use crate::harness::{each_lesson, lesson_start, needs, sweep};
+use crate::harness::{each_lesson, lesson_start, slow, sweep};
 
 /// A Pod whose image no node has yet.
 const NEW_POD: &str =
@@ -155,7 +155,7 @@ fn an_incident_is_found_from_the_customers_errors() {
     assert_eq!(seen.len(), 3 * nights);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn an_exam_task_about_something_broken_is_found_from_its_symptom() {
     let mut run = Run::open(draw::all_exam_tasks(), 1).unwrap();

@@ -7,7 +7,7 @@ use podlab_scenario::glossary;
 use podlab_session::quoted;
 
 use super::{sandbox, sh};
-use crate::harness::needs;
+use crate::harness::slow;
 
 /// Makes a slip in a line, if that has what it takes.
 type Hand = fn(&str) -> Option<String>;
@@ -94,7 +94,7 @@ fn a_refused_slip_gets_its_line_and_a_correction_that_is_accepted() {
     plant_and_correct(40);
 }
 
-#[needs(gate)]
+#[slow]
 #[test]
 fn of_500_refused_slips_95_percent_get_their_line() {
     plant_and_correct(500);

@@ -5,13 +5,13 @@ use std::process::{Command, Stdio};
 use podlab::cluster::{ClusterSpec, NodePool};
 
 use super::ServedCluster;
-use crate::harness::{Judge, boot, needs, real};
+use crate::harness::{Judge, boot, real, slow};
 use crate::workstation::sh;
 
 const LINES: &str = include_str!("shell_lines.sh");
 const SEPARATOR: &str = "-- next line --\n";
 
-#[needs(gate, bash, kubectl, helm, jq)]
+#[slow(bash, kubectl, helm, jq)]
 #[test]
 fn the_real_tools_and_the_workstation_agree_line_by_line() {
     let lines: Vec<&str> = LINES.lines().filter(|line| !line.starts_with('#')).collect();

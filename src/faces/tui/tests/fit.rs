@@ -71,7 +71,7 @@ fn damage(source: &str, columns: usize) -> Vec<String> {
 #[test]
 fn every_text_of_every_lesson_fits() {
     let mut found = Vec::new();
-    let stride = if option_env!("PODLAB_GATE").is_some() { 1 } else { 10 };
+    let stride = if option_env!("PODLAB_SWEEPS").is_some() { 1 } else { 10 };
     let lessons = catalog::all().unwrap().into_iter().step_by(stride);
     for scenario in lessons.chain([catalog::sandbox().unwrap()]) {
         let mut texts = texts(scenario.spec());

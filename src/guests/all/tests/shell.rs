@@ -193,7 +193,7 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
     for script in SPINNING {
         let mut bench = Bench::new();
         let id = start(&mut bench, script);
-        bench.seconds(if option_env!("PODLAB_GATE").is_some() { 60 } else { 1 });
+        bench.seconds(if option_env!("PODLAB_SWEEPS").is_some() { 60 } else { 1 });
         // An exec in the same container still gets to run.
         let config = ExecConfig { argv: vec!["echo".into(), "hello".into()], ..Default::default() };
         bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);

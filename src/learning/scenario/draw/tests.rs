@@ -10,7 +10,7 @@ use super::*;
 use crate::{GoalState, Run, Text, catalog, lint};
 
 /// Set by `.ci/run`.
-const IS_GATE: bool = option_env!("PODLAB_GATE").is_some();
+const HAS_SWEEPS: bool = option_env!("PODLAB_SWEEPS").is_some();
 
 const HOST: &str = "alone";
 
@@ -60,7 +60,7 @@ fn prove_file(file: usize) {
         written.into_iter().partition(|it| it["alone"] == true);
 
     // Each needs a cluster, so only the gate plays more than one of a file.
-    alone.chunks(1).take(if IS_GATE { usize::MAX } else { 1 }).for_each(prove);
+    alone.chunks(1).take(if HAS_SWEEPS { usize::MAX } else { 1 }).for_each(prove);
     if !sharing.is_empty() {
         prove(&sharing);
     }
@@ -84,7 +84,7 @@ fn prove(written: &[Value]) {
     play(&mut run, &first, |task| &task.solution);
     run.run_until_solved(SimDuration::from_secs(120));
     assert_eq!(names(&run, &first, false), [""; 0], "not solved by the solution");
-    if !IS_GATE {
+    if !HAS_SWEEPS {
         return;
     }
 

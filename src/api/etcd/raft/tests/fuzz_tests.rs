@@ -168,7 +168,7 @@ impl Fuzzer {
 
 fn fuzz(members: u64, changes: Changes, seeds: std::ops::Range<u64>) {
     // The gate, `.ci/run`, tries every seed.
-    let stride = if option_env!("PODLAB_GATE").is_some() { 1 } else { 10 };
+    let stride = if option_env!("PODLAB_SWEEPS").is_some() { 1 } else { 10 };
     for seed in seeds.step_by(stride) {
         let caught = std::panic::catch_unwind(|| {
             let mut fuzzer = Fuzzer::new(FuzzConfig { members, steps: 120, changes }, seed);

@@ -321,7 +321,7 @@ fn history(seed: u64, remember_from_nodes: usize, percentage: usize) -> Vec<Stri
 }
 
 /// The gate, `.ci/run`, tries further seeds.
-const IS_GATE: bool = option_env!("PODLAB_GATE").is_some();
+const HAS_SWEEPS: bool = option_env!("PODLAB_SWEEPS").is_some();
 
 fn compare(seed: u64, percentage: usize) {
     let plain = history(seed, usize::MAX, percentage);
@@ -334,10 +334,10 @@ fn compare(seed: u64, percentage: usize) {
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache() {
-    (1..=if IS_GATE { 6 } else { 1 }).for_each(|seed| compare(seed, 100));
+    (1..=if HAS_SWEEPS { 6 } else { 1 }).for_each(|seed| compare(seed, 100));
 }
 
 #[test]
 fn decisions_are_equal_with_and_without_a_cache_when_some_nodes_are_scored() {
-    (11..=if IS_GATE { 14 } else { 11 }).for_each(|seed| compare(seed, 0));
+    (11..=if HAS_SWEEPS { 14 } else { 11 }).for_each(|seed| compare(seed, 0));
 }

@@ -154,7 +154,7 @@ fn check(random: &mut Stream, run: &Run, locales: &[Locale]) {
 #[test]
 fn any_cluster_is_drawn_at_any_size_without_overlap() {
     let locales = Language::ALL.map(Locale::new);
-    let rounds = if option_env!("PODLAB_GATE").is_some() { 4 } else { 1 };
+    let rounds = if option_env!("PODLAB_SWEEPS").is_some() { 4 } else { 1 };
 
     for (seed, name) in (1..).zip(LESSONS.repeat(rounds)) {
         let mut random = Seed(seed).stream("picture");
