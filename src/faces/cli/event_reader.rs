@@ -8,8 +8,9 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::Duration;
 
-use crossterm::event::{self, Event, KeyCode, KeyEventKind};
+use crossterm::event::{self, Event, KeyCode};
 
+use super::key_releases::KeyReleases;
 use super::{signals, threads};
 
 /// How often a waiting app checks whether it has to end.
@@ -32,8 +33,9 @@ impl EventReader {
         let (timeouts, requests) = mpsc::channel();
         let (answers, bursts) = mpsc::channel();
         let answer = move || {
+            let mut releases = KeyReleases::default();
             for timeout in requests {
-                if answers.send(read_burst(timeout)).is_err() {
+                if answers.send(read_burst(timeout, &mut releases)).is_err() {
                     return;
                 }
             }
@@ -71,20 +73,16 @@ pub(crate) fn has_to_end() -> bool {
 }
 
 /// Waits up to `timeout` for one event, then takes all that follow without a pause.
-fn read_burst(timeout: Option<Duration>) -> io::Result<Vec<Event>> {
+fn read_burst(timeout: Option<Duration>, releases: &mut KeyReleases) -> io::Result<Vec<Event>> {
     let mut events = Vec::new();
     let mut text_keys = 0;
     let mut timeout = timeout;
 
     while events.len() < BURST_EVENTS_MAX && timeout.map_or(Ok(true), event::poll)? {
-        match event::read()? {
-            // Windows reports releases too, which would double every key.
-            Event::Key(key) if key.kind == KeyEventKind::Release => {}
-            Event::Key(key) => {
-                text_keys += usize::from(matches!(key.code, KeyCode::Char(_) | KeyCode::Enter));
-                events.push(Event::Key(key));
-            }
-            other => events.push(other),
+        if let Some(event) = releases.filter(event::read()?) {
+            let code = event.as_key_event().map(|key| key.code);
+            text_keys += usize::from(matches!(code, Some(KeyCode::Char(_) | KeyCode::Enter)));
+            events.push(event);
         }
         timeout = Some(if text_keys > TYPED_KEYS_MAX { PASTE_PAUSE } else { Duration::ZERO });
     }

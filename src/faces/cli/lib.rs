@@ -44,6 +44,7 @@ mod help;
 pub mod images;
 mod import;
 mod import_context;
+mod key_releases;
 mod killercoda;
 mod kubeconfig;
 pub mod kubectl;
