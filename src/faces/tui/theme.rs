@@ -65,7 +65,7 @@ const NIGHT: Shade = Shade { rgb: Color::Rgb(35, 40, 56), indexed: 235, sixteen:
 const LINE: Shade = Shade { rgb: Color::Rgb(68, 76, 96), indexed: 239, sixteen: Color::DarkGray };
 
 impl Theme {
-    /// Chooses a theme by the environment variables `NO_COLOR`, `COLORTERM`, `TERM` and
+    /// Chooses a theme by the environment variables `NO_COLOR`, `COLORTERM`, `TERM`, `OS` and
     /// `PODLAB_ASCII`.
     #[must_use]
     pub fn detect(variable: impl Fn(&str) -> Option<String>) -> Self {
@@ -79,6 +79,9 @@ impl Theme {
                 Colours::True
             } else if term.contains("256") {
                 Colours::Indexed
+            } else if variable("OS").as_deref() == Some("Windows_NT") {
+                // Its consoles set neither variable. Source: crossterm's `available_color_count`.
+                Colours::True
             } else {
                 Colours::Sixteen
             };
@@ -291,5 +294,14 @@ mod tests {
         assert_eq!(theme(&[("TERM", "xterm-256color")]).colours, Colours::Indexed);
         assert_eq!(theme(&[("TERM", "xterm"), ("COLORTERM", "truecolor")]).colours, Colours::True);
         assert_eq!(theme(&[("TERM", "dumb")]).symbol(Meaning::Good), "+");
+    }
+
+    #[test]
+    fn a_console_of_windows_gets_all_colours_without_saying_so() {
+        let windows = ("OS", "Windows_NT");
+        assert_eq!(theme(&[windows]).colours, Colours::True);
+        assert_eq!(theme(&[windows, ("TERM", "xterm-256color")]).colours, Colours::Indexed);
+        assert_eq!(theme(&[windows, ("NO_COLOR", "1")]).colours, Colours::None);
+        assert_eq!(theme(&[]).colours, Colours::Sixteen);
     }
 }
