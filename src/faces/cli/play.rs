@@ -12,6 +12,7 @@ use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size};
 use podlab_session::ProgressStore;
 use podlab_session::attempt::Attempt;
+use podlab_tui::app::clipboard::{self, Clipboard};
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
 use podlab_tui::app::{App, Start};
@@ -325,6 +326,7 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
         Start { seed: options.seed, speed: options.speed },
     )
     .with_host(Box::<LocalHost>::default());
+    clipboard::set(&mut app, Clipboard::detect(environment::variable));
     language::prefer(&mut app, environment::lesson_language(options.language));
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;

@@ -23,6 +23,7 @@
 //! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
 //! | `layout` `frame` | where the bars and screens are; draws them |
 //! | `resize` | changes the sizes of the panes by key |
+//! | [`clipboard`] | what to say after copying, in this terminal |
 //! | [`exam_start`] | asks before the clock of an exam starts |
 //! | [`author_pane`] | the parts of the goal, for the author of a lesson |
 
@@ -32,6 +33,7 @@ mod class;
 mod class_command;
 mod class_sync;
 mod click;
+pub mod clipboard;
 pub mod computer;
 pub mod course;
 mod default_action;

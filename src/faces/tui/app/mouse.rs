@@ -128,7 +128,7 @@ impl Mouse {
         let text = selection.text(&buffer);
         if !text.trim().is_empty() {
             self.copied = Some(text);
-            ui.notifier.show(ui.locale.text("said-copied"), Meaning::Accent);
+            ui.notifier.show(ui.clipboard.after_drag(&ui.locale), Meaning::Accent);
         }
     }
 

@@ -94,7 +94,7 @@ pub(super) fn copy_file(ui: &mut Ui, text: &str) {
         shell::open(ui);
         ui.dispatch(&Action::Paste(format!("{}\n", text.trim_end_matches('\n'))));
     } else {
-        ui.notifier.show(ui.locale.text("pages-copied"), Meaning::Accent);
+        ui.notifier.show(ui.clipboard.after_snippet(&ui.locale), Meaning::Accent);
     }
 }
 

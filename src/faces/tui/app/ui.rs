@@ -26,6 +26,7 @@ use ratatui::layout::Rect;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::{Session, SessionError, help};
 
+use super::clipboard::Clipboard;
 use super::computer::Computer;
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
@@ -40,6 +41,7 @@ use crate::theme::Theme;
 
 pub(crate) struct Ui {
     pub(crate) theme: Theme,
+    pub(super) clipboard: Clipboard,
     pub(crate) locale: Locale,
     pub(crate) lesson_list: LessonList,
     pub(crate) active: Option<ActiveSession>,
@@ -80,6 +82,7 @@ impl Ui {
         Self {
             stack: ScreenStack::new(home(&lesson_list, None)),
             theme,
+            clipboard: Clipboard::default(),
             locale,
             lesson_list,
             active: None,

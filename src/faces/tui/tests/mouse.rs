@@ -8,6 +8,7 @@ use ratatui::layout::Position;
 use super::newcomer::hello;
 use super::{LARGE, SCREENS, SMALL, frame, plain, sandbox};
 use crate::app::App;
+use crate::app::clipboard::{self, Clipboard};
 use crate::capture::picture;
 use crate::event::{Event, MouseAction};
 
@@ -146,6 +147,23 @@ fn a_drag_over_text_copies_it_without_the_pane_beside_it() {
     let copied = app.take_copied().unwrap();
     assert_eq!(copied, "kubectl run hello \\\n    --image=nginx:1.27\nkubectl get pods -o wide");
     assert!(!screen(&mut app).contains("Click the command again"), "the drag was no click");
+}
+
+#[test]
+fn after_a_drag_each_terminal_is_told_its_own_way_to_copy() {
+    let mut app = hello();
+    for (name, value, notice) in [
+        ("TERM", "xterm", "Copied. If your terminal refuses that, hold shift"),
+        ("TERM_PROGRAM", "iTerm.app", "Copied. If your terminal refuses that, hold option"),
+        ("TERM_PROGRAM", "Apple_Terminal", "To copy in this terminal, hold fn"),
+        ("LC_TERMINAL", "iTerm2", "Copied. If your terminal refuses that, hold option"),
+        ("VTE_VERSION", "7006", "To copy in this terminal, hold shift"),
+    ] {
+        clipboard::set(&mut app, Clipboard::detect(|it| (it == name).then(|| value.to_owned())));
+        let from = place(&mut app, "kubectl run hello");
+        drag(&mut app, from, Position { x: from.x + 6, ..from });
+        assert_shows(&mut app, notice);
+    }
 }
 
 #[test]
