@@ -142,7 +142,6 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
 }
 
 #[test]
-#[cfg(unix)] // `Terminal` needs perl.
 fn another_seed_begins_a_new_attempt_and_says_so() {
     let folder = tempfile::tempdir().unwrap();
     Terminal::start(folder.path(), "play first-pod --seed 7")
@@ -237,7 +236,7 @@ fn after_kill_9_at_most_a_second_is_lost() {
 }
 
 #[test]
-#[cfg(unix)] // `Terminal` needs perl and `kill`.
+#[cfg(unix)]
 #[ignore = "takes two minutes"]
 fn after_fifty_kills_too() {
     assert_survives_kills(50);

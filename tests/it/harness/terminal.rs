@@ -3,17 +3,25 @@
 use std::io::{Read, Write};
 use std::path::Path;
 use std::process::Command;
+use std::sync::mpsc::{self, Receiver};
+use std::thread;
+use std::time::Duration;
 
-use portable_pty::{Child, CommandBuilder, PtySize, native_pty_system};
+use portable_pty::{ChildKiller, CommandBuilder, PtyPair, PtySize, native_pty_system};
 
 use super::program;
 
+/// The program ends after this time, so that a text that never comes fails the test instead of
+/// blocking it.
+const TIME_LIMIT: Duration = Duration::from_secs(90);
+
 /// The program in `folder`, which is its data folder too, for a pseudo-terminal.
 pub(crate) fn command(folder: &Path, line: &str) -> CommandBuilder {
-    // So that a text that never comes fails the test instead of blocking it.
-    let mut command = CommandBuilder::new("perl");
-    command.args(["-e", "alarm 90; exec @ARGV"]);
-    command.arg(program());
+    let mut command = CommandBuilder::new(program());
+    if cfg!(unix) {
+        let alarm = format!("alarm {}; exec @ARGV", TIME_LIMIT.as_secs());
+        command.get_argv_mut().splice(..0, ["perl", "-e", &alarm].map(Into::into));
+    }
     command.args(line.split_whitespace().chain(["--lang", "en"]));
     command.cwd(folder);
     command.env("TERM", "xterm-256color");
@@ -23,12 +31,36 @@ pub(crate) fn command(folder: &Path, line: &str) -> CommandBuilder {
     command
 }
 
-/// The program is killed with SIGKILL when this is dropped.
+/// The answers that the terminal owes. The pseudo-console of Windows starts no program before it
+/// has been told where the cursor is.
+#[derive(Default)]
+struct Answers(String);
+
+impl vt100::Callbacks for Answers {
+    fn unhandled_csi(
+        &mut self,
+        screen: &mut vt100::Screen,
+        prefix: Option<u8>,
+        _: Option<u8>,
+        parameters: &[&[u16]],
+        letter: char,
+    ) {
+        if let (None, [[6]], 'n') = (prefix, parameters, letter) {
+            let (row, column) = screen.cursor_position();
+            self.0 += &format!("\x1b[{};{}R", row + 1, column + 1);
+        }
+    }
+}
+
+/// The program is killed without warning when this is dropped.
 pub(crate) struct Terminal {
-    child: Box<dyn Child + Send + Sync>,
+    process_id: u32,
+    killer: Box<dyn ChildKiller + Send + Sync>,
+    /// Gets a message when the program has ended.
+    ended: Receiver<()>,
     output: Box<dyn Read + Send>,
     input: Box<dyn Write + Send>,
-    parser: vt100::Parser,
+    parser: vt100::Parser<Answers>,
 }
 
 impl Terminal {
@@ -45,12 +77,33 @@ impl Terminal {
     }
 
     fn run_in(command: CommandBuilder, size: PtySize) -> Self {
-        let pair = native_pty_system().openpty(size).unwrap();
-        let child = pair.slave.spawn_command(command).unwrap();
-        let output = pair.master.try_clone_reader().unwrap();
-        let input = pair.master.take_writer().unwrap();
+        let PtyPair { master, slave } = native_pty_system().openpty(size).unwrap();
+        let mut child = slave.spawn_command(command).unwrap();
+        drop(slave);
+        let output = master.try_clone_reader().unwrap();
+        let input = master.take_writer().unwrap();
+        let (process_id, killer) = (child.process_id().unwrap(), child.clone_killer());
+
+        // Windows has no alarm that a program inherits.
+        if cfg!(windows) {
+            let mut killer = child.clone_killer();
+            thread::spawn(move || {
+                thread::sleep(TIME_LIMIT);
+                drop(killer.kill());
+            });
+        }
+
+        // On Windows, closing the terminal ends the program, and nothing else ends the output.
+        let (end, ended) = mpsc::channel();
+        thread::spawn(move || {
+            child.wait().unwrap();
+            end.send(()).unwrap();
+            drop(master);
+        });
+
         let [rows, columns] = [size.rows, size.cols].map(|it| it.try_into().unwrap());
-        Self { child, output, input, parser: vt100::Parser::new(rows, columns, 0) }
+        let parser = vt100::Parser::new_with_callbacks(rows, columns, 0, Answers::default());
+        Self { process_id, killer, ended, output, input, parser }
     }
 
     pub(crate) fn types(&mut self, keys: &str) -> &mut Self {
@@ -79,7 +132,6 @@ impl Terminal {
         self.types(&format!("\x1b[<0;{column};{row}M\x1b[<0;{column};{row}m").repeat(count))
     }
 
-    #[cfg(unix)]
     pub(crate) fn ends(&mut self) -> &mut Self {
         while self.read() {}
         self
@@ -98,7 +150,7 @@ impl Terminal {
     }
 
     pub(crate) fn process_id(&self) -> u32 {
-        self.child.process_id().unwrap()
+        self.process_id
     }
 
     /// Returns whether the program still runs.
@@ -106,6 +158,10 @@ impl Terminal {
         let mut buffer = [0; 1 << 16];
         let count = self.output.read(&mut buffer).unwrap_or(0);
         self.parser.process(&buffer[..count]);
+
+        let answers = std::mem::take(&mut self.parser.callbacks_mut().0);
+        // The program may have ended since it asked.
+        drop(self.input.write_all(answers.as_bytes()));
         count > 0
     }
 
@@ -116,10 +172,27 @@ impl Terminal {
 
 impl Drop for Terminal {
     fn drop(&mut self) {
-        Command::new("sh")
-            .args(["-c", &format!("kill -9 {}", self.process_id())])
-            .output()
-            .unwrap();
-        self.child.wait().unwrap();
+        if self.ended.try_recv().is_ok() {
+            return;
+        }
+
+        if cfg!(unix) {
+            // The killer would send SIGHUP, on which podlab saves its work.
+            let line = format!("kill -9 {}", self.process_id());
+            Command::new("sh").args(["-c", &line]).output().unwrap();
+        } else {
+            // portable-pty 0.9 reports an error when this succeeds.
+            drop(self.killer.kill());
+        }
+        self.ended.recv().unwrap();
     }
+}
+
+#[test]
+#[cfg(unix)]
+fn the_terminal_says_where_its_cursor_is() {
+    let mut command = CommandBuilder::new("perl");
+    command.args(["-e", r#"$| = 1; print "\nab\e[6n"; sleep 10"#]);
+    // The terminal echoes the answer.
+    Terminal::run(command).sees("ab^[[2;3R");
 }
