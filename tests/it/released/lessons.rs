@@ -7,7 +7,6 @@ use podlab::scenario::{Language, Scenario, load, test};
 use podlab::session::Session;
 use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
-use podlab_test_macros::needs;
 
 use super::{Release, V0_2, V0_3};
 use crate::harness::slow;

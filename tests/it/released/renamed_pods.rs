@@ -10,7 +10,6 @@ use podlab::scenario::Language;
 use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
 use podlab::session::{Fault, Session};
-use podlab_test_macros::needs;
 
 use super::{Release, V0_2, V0_3, V0_4, V0_5};
 use crate::harness::slow;

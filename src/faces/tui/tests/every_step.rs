@@ -141,7 +141,7 @@ fn hidden_subject(learner: &Learner) -> Option<TopologyItem> {
 }
 
 fn draw_all(part: usize, parts: usize) {
-    // The gate plays all of them, which takes minutes.
+    // `cargo test-all` plays all of them, which takes minutes.
     let stride = if option_env!("PODLAB_SWEEPS").is_some() { parts } else { parts * 10 };
     let mut found = Vec::new();
     let mut sights = FirstSights::default();

@@ -210,7 +210,7 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
     }
 }
 
-#[podlab_test_macros::needs(gate)]
+#[podlab_test_macros::slow]
 #[test]
 fn a_busy_shell_uses_a_full_core_and_runs_its_trap() {
     let mut bench = Bench::new();

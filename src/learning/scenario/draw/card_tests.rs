@@ -87,7 +87,7 @@ fn no_card_uses_a_term_before_its_first_lesson_has_introduced_it() {
 }
 
 fn play(half: usize) {
-    // The gate plays all of them.
+    // `cargo test-all` plays all of them.
     let stride = if option_env!("PODLAB_SWEEPS").is_some() { 2 } else { 20 };
     let tasks = Card::all().iter().filter(|card| card.is_task());
     let mut found = Vec::new();

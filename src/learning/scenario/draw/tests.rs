@@ -59,7 +59,7 @@ fn prove_file(file: usize) {
     let (alone, sharing): (Vec<_>, Vec<_>) =
         written.into_iter().partition(|it| it["alone"] == true);
 
-    // Each needs a cluster, so only the gate plays more than one of a file.
+    // Each needs a cluster, so only `cargo test-all` plays more than one of a file.
     alone.chunks(1).take(if HAS_SWEEPS { usize::MAX } else { 1 }).for_each(prove);
     if !sharing.is_empty() {
         prove(&sharing);

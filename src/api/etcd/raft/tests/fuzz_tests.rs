@@ -167,7 +167,7 @@ impl Fuzzer {
 }
 
 fn fuzz(members: u64, changes: Changes, seeds: std::ops::Range<u64>) {
-    // The gate, `.ci/run`, tries every seed.
+    // `cargo test-all` tries every seed.
     let stride = if option_env!("PODLAB_SWEEPS").is_some() { 1 } else { 10 };
     for seed in seeds.step_by(stride) {
         let caught = std::panic::catch_unwind(|| {

@@ -320,7 +320,7 @@ fn history(seed: u64, remember_from_nodes: usize, percentage: usize) -> Vec<Stri
     world.history
 }
 
-/// The gate, `.ci/run`, tries further seeds.
+/// `cargo test-all` tries further seeds.
 const HAS_SWEEPS: bool = option_env!("PODLAB_SWEEPS").is_some();
 
 fn compare(seed: u64, percentage: usize) {
