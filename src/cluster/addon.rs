@@ -127,11 +127,12 @@ impl Addon {
     }
 }
 
-/// The namespaces of podlab's add-ons that are not named like those of the system.
-const ADDON_NAMESPACES: [&str; 7] = [
+/// The namespaces of podlab's add-ons whose names do not begin with `kube-`.
+const ADDON_NAMESPACES: [&str; 8] = [
     "haproxy-controller",
     "ingress-nginx",
     "local-path-storage",
+    "metallb-system",
     "monitoring",
     "nginx-gateway",
     "openshift-sdn",
@@ -141,9 +142,7 @@ const ADDON_NAMESPACES: [&str; 7] = [
 /// Whether what runs in a namespace came with the cluster.
 #[must_use]
 pub fn is_system_namespace(namespace: &str) -> bool {
-    namespace.starts_with("kube-")
-        || namespace.ends_with("-system")
-        || ADDON_NAMESPACES.contains(&namespace)
+    namespace.starts_with("kube-") || ADDON_NAMESPACES.contains(&namespace)
 }
 
 #[cfg(test)]
