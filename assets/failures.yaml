@@ -11,6 +11,7 @@
     en: ${name} asks for ${tooManyCpus} CPUs, more than any node has.
     zh-Hant: ${name} 要求 ${tooManyCpus} 個 CPU，超過任何節點的容量。
     zh-Hans: ${name} 要求 ${tooManyCpus} 个 CPU，超过任何节点的容量。
+  symptom: pending
   needs: [no-cpu-cap]
   run: ["kubectl set resources ${workload} -c ${container} ${tooMuchCpu}"]
   undo: ["${rollback}"]
@@ -48,14 +49,15 @@
   run: ["kubectl delete pod ${pod} --wait=false"]
   protections:
   - &pre-stop
-    title:
+    title: &pre-stop-title
       en: a preStop sleep of 10 s
       zh-Hant: preStop 等待 10 秒
       zh-Hans: preStop 等待 10 秒
-    say:
+    say: &pre-stop-say
       en: A preStop hook runs before SIGTERM. While it sleeps, the old Pod still answers, and the Service has time to stop sending it requests.
       zh-Hant: preStop hook 在 SIGTERM 之前執行。它等待的期間，舊的 Pod 仍會回應，Service 也有時間停止把請求送過來。
       zh-Hans: preStop hook 在 SIGTERM 之前执行。它等待期间，旧的 Pod 仍会响应，Service 也有时间停止把请求发过来。
+    needs: [no-pre-stop]
     run: [&sleep {container: {lifecycle: {preStop: {exec: null, httpGet: null, sleep: {seconds: 10}}}}}]
   - &replicas
     title:
@@ -66,7 +68,7 @@
       en: The other Pods answer when one Pod or one node fails. That does not help against a mistake that all of them share.
       zh-Hant: 一個 Pod 或節點故障時，其他 Pod 會回應。但如果所有 Pod 都有同樣的錯誤，這就沒有幫助。
       zh-Hans: 一个 Pod 或节点故障时，其他 Pod 会响应。但如果所有 Pod 都有同样的错误，这就没有帮助。
-    needs: [stateless, second-node]
+    needs: [scalable, unspread, second-node]
     run:
     - &spread
       spec:
@@ -89,9 +91,21 @@
       en: The hook keeps the old Pod answering for a while, and the probe keeps requests away from the new one until it answers.
       zh-Hant: hook 讓舊的 Pod 多回應一陣子，探測則讓新的 Pod 在能回應之前不會收到請求。
       zh-Hans: hook 让旧的 Pod 多响应一阵子，探针则让新的 Pod 在能响应之前不会收到请求。
+    needs: [no-pre-stop]
     run:
     - *sleep
     - &probe {container: {readinessProbe: "${readinessProbe}"}}
+  - &probe-beside-hook
+    title: &probe-title
+      en: a readiness probe
+      zh-Hant: 就緒探測
+      zh-Hans: 就绪探针
+    say: &probe-say
+      en: A Pod gets requests only while this check passes, and a rollout waits for it before it stops more old Pods.
+      zh-Hant: Pod 只有在通過這項檢查時才會收到請求，滾動更新也會等它通過，才繼續停止舊的 Pod。
+      zh-Hans: Pod 只有在通过这项检查时才会收到请求，滚动更新也会等它通过，才继续停止旧的 Pod。
+    needs: [pre-stop]
+    run: [*probe]
   lesson: zero-lost
 
 - name: sigterm-ignored
@@ -102,9 +116,10 @@
     zh-Hans: Pod 不理会 SIGTERM
   words: [SIGKILL, "137", grace period, Terminating, PID 1, shell, trap, job]
   say:
-    en: A shell starts the program of ${name} and passes no signal on to it. Its Pod is deleted.
-    zh-Hant: ${name} 的程式由 shell 啟動，而 shell 不會轉送訊號。它的 Pod 被刪除。
-    zh-Hans: ${name} 的程序由 shell 启动，而 shell 不会转送信号。它的 Pod 被删除。
+    en: A shell is put in front of the program of ${name}, and then its Pod is deleted.
+    zh-Hant: ${name} 的程式改由 shell 啟動，然後它的 Pod 被刪除。
+    zh-Hans: ${name} 的程序改由 shell 启动，然后它的 Pod 被删除。
+  symptom: sigkill
   prefer: worker
   needs: [shell]
   prepare: [{container: {command: [sh, -c, "${command}; exit"], args: null}}]
@@ -127,10 +142,14 @@
       zh-Hans: 宽限期 60 秒
     run: [{pod: {terminationGracePeriodSeconds: 60}}]
   - title:
-      en: a grace period of 5 s
-      zh-Hant: 寬限期 5 秒
-      zh-Hans: 宽限期 5 秒
-    run: [{pod: {terminationGracePeriodSeconds: 5}}]
+      en: a trap in the shell
+      zh-Hant: 在 shell 中設定 trap
+      zh-Hans: 在 shell 中设置 trap
+    say:
+      en: The shell runs the program in the background, passes SIGTERM on to it, and waits until it has ended.
+      zh-Hant: shell 在背景執行程式，把 SIGTERM 轉送給它，並等到它結束。
+      zh-Hans: shell 在后台运行程序，把 SIGTERM 转发给它，并等到它结束。
+    run: [{container: {command: [sh, -c, "${command} & trap 'kill $!; wait $!; exit $?' TERM; wait $!"]}}]
   lesson: sigterm
 
 - name: crash-loop
@@ -144,20 +163,12 @@
     en: A new version of ${name} exits three seconds after it starts.
     zh-Hant: ${name} 的新版本啟動三秒後就結束。
     zh-Hans: ${name} 的新版本启动三秒后就结束。
+  symptom: crash
   needs: [shell]
   run: [{container: {command: [sh, -c, "sleep 3; echo no config file; exit 1"]}}]
   undo: ["${rollback}"]
   protections:
-  - &readiness
-    title:
-      en: a readiness probe
-      zh-Hant: 就緒探測
-      zh-Hans: 就绪探针
-    say:
-      en: A Pod gets requests only while this check passes, and a rollout waits for it before it stops more old Pods.
-      zh-Hant: Pod 只有在通過這項檢查時才會收到請求，滾動更新也會等它通過，才繼續停止舊的 Pod。
-      zh-Hans: Pod 只有在通过这项检查时才会收到请求，滚动更新也会等它通过，才继续停止旧的 Pod。
-    run: [*probe]
+  - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
   - title: "minReadySeconds: 10"
     say:
       en: A new Pod has to stay ready for this long before the rollout goes on.
@@ -184,6 +195,7 @@
     en: ${name} gets a memory limit of ${tooLittleMemory}, which is less than it uses.
     zh-Hant: ${name} 的記憶體上限被設為 ${tooLittleMemory}，低於它的用量。
     zh-Hans: ${name} 的内存上限被设为 ${tooLittleMemory}，低于它的用量。
+  symptom: out-of-memory
   run: ["kubectl set resources ${workload} -c ${container} --requests=memory=${tooLittleMemory} --limits=memory=${tooLittleMemory}"]
   undo: ["${rollback}"]
   protections:
@@ -207,6 +219,7 @@
     en: ${name} gets an image whose tag has a typo.
     zh-Hant: ${name} 的映像檔標籤打錯了。
     zh-Hans: ${name} 的镜像标签打错了。
+  symptom: pull-error
   run: ["kubectl set image ${workload} ${container}=${repository}:lates"]
   undo: ["${rollback}"]
   protections:
@@ -234,6 +247,7 @@
     en: A new version of ${name} takes 40 s to start, which is longer than its liveness probe waits.
     zh-Hant: ${name} 的新版本需要 40 秒才能啟動，超過了存活探測願意等待的時間。
     zh-Hans: ${name} 的新版本需要 40 秒才能启动，超过了存活探针愿意等待的时间。
+  symptom: probe-failure
   needs: [shell]
   run:
   - container:
@@ -265,6 +279,7 @@
     en: ${name} asks for a node with the label disk=nvme, which no node has.
     zh-Hant: ${name} 要求帶有 disk=nvme 標籤的節點，但沒有這樣的節點。
     zh-Hans: ${name} 要求带有 disk=nvme 标签的节点，但没有这样的节点。
+  symptom: pending
   run: [{pod: {nodeSelector: {disk: nvme}}}]
   undo: ["${rollback}"]
   cost: recovery
@@ -288,6 +303,7 @@
     en: Every node gets a taint, and a Pod of ${name} has to be replaced.
     zh-Hant: 每個節點都被加上污點，而 ${name} 的一個 Pod 需要替換。
     zh-Hans: 每个节点都被加上污点，而 ${name} 的一个 Pod 需要替换。
+  symptom: pending
   needs: [workload]
   run:
   - kubectl taint nodes --all maintenance=yes:NoSchedule --overwrite
@@ -411,7 +427,7 @@
       en: an autoscaler
       zh-Hant: 自動擴縮器
       zh-Hans: 自动扩缩器
-    needs: [stateless, metrics]
+    needs: [scalable, metrics]
     run: ["kubectl autoscale ${workload} --min=${replicas} --max=${atLeastThree} --cpu=50%"]
   lesson: spike
 
@@ -431,7 +447,6 @@
   undo: &dns-back ["kubectl -n kube-system scale deployment/coredns --replicas=${dnsReplicas}"]
   watch: 40s
   protections:
-  - *replicas
   - title:
       en: CoreDNS back after 30 s
       zh-Hant: 30 秒後恢復 CoreDNS
@@ -483,6 +498,7 @@
     en: ${name} gets a new claim that names the StorageClass turbo, which does not exist.
     zh-Hant: ${name} 多了一個 PVC，它指定了不存在的 StorageClass turbo。
     zh-Hans: ${name} 多了一个 PVC，它指定了不存在的 StorageClass turbo。
+  symptom: pending
   run:
   - apply:
       apiVersion: v1
@@ -648,6 +664,7 @@
     en: ${name} is scaled to ${beyondQuota} replicas, more than the quota ${quota} allows.
     zh-Hant: ${name} 被擴充到 ${beyondQuota} 個副本，超過配額 ${quota} 的上限。
     zh-Hans: ${name} 被扩充到 ${beyondQuota} 个副本，超过配额 ${quota} 的上限。
+  symptom: refused
   needs: [stateless]
   run: ["kubectl scale ${workload} --replicas=${beyondQuota}"]
   undo: &scale-back ["kubectl scale ${workload} --replicas=${replicas}"]
@@ -677,6 +694,7 @@
     en: The quota ${quota} allows only the ${podsInUse} Pods that run, and a rollout of ${name} needs one more.
     zh-Hant: 配額 ${quota} 只允許現有的 ${podsInUse} 個 Pod，而 ${name} 的滾動更新還需要一個。
     zh-Hans: 配额 ${quota} 只允许现有的 ${podsInUse} 个 Pod，而 ${name} 的滚动更新还需要一个。
+  symptom: refused
   needs: [stateless]
   prepare: [{quota: {hard: {pods: "${podsInUse}"}}}]
   run: ["kubectl rollout restart ${workload}"]
@@ -707,6 +725,7 @@
     en: A LimitRange gives new containers a memory limit of ${tooLittleMemory}, and ${name} is restarted.
     zh-Hant: LimitRange 把新容器的記憶體上限設為 ${tooLittleMemory}，接著 ${name} 重新啟動。
     zh-Hans: LimitRange 把新容器的内存上限设为 ${tooLittleMemory}，接着 ${name} 重新启动。
+  symptom: out-of-memory
   needs: [no-memory-setting]
   run:
   - apply:
@@ -746,8 +765,7 @@
       zh-Hant: 一台 master
       zh-Hans: 一台 master
     masters: 1
-  - &three-masters
-    title:
+  - title:
       en: three masters
       zh-Hant: 三台 master
       zh-Hans: 三台 master
@@ -769,13 +787,23 @@
   words: [quorum, majority, raft, high availability, masters]
   target: cluster
   say:
-    en: The majority of the masters lose power.
-    zh-Hant: 過半數的 master 斷電了。
-    zh-Hans: 过半数的 master 断电了。
+    en: "A majority of the masters lose power: ${majority}."
+    zh-Hant: 過半數的 master 斷電了：${majority}。
+    zh-Hans: 过半数的 master 断电了：${majority}。
   run: ["for master in ${majority}; do fault NodeDown $master; done"]
   undo: ["for master in ${majority}; do fault NodeUp $master; done"]
   cost: api
-  protections: [*three-masters, *five-masters]
+  protections:
+  - title:
+      en: three masters, of which the same ones fail
+      zh-Hant: 三台 master，故障的仍是同樣幾台
+      zh-Hans: 三台 master，故障的仍是同样几台
+    masters: 3
+  - title:
+      en: five masters, of which the same ones fail
+      zh-Hant: 五台 master，故障的仍是同樣幾台
+      zh-Hans: 五台 master，故障的仍是同样几台
+    masters: 5
   lesson: quorum
 
 - name: leader-cut-off
@@ -904,15 +932,24 @@
   protections:
   - *replicas
   - title:
-      en: a disruption budget
-      zh-Hant: 中斷預算
-      zh-Hans: 中断预算
+      en: ${atLeastThree} replicas and a disruption budget
+      zh-Hant: ${atLeastThree} 個副本加上中斷預算
+      zh-Hans: ${atLeastThree} 个副本加上中断预算
     say:
       en: The API server refuses an eviction that would leave too few Pods ready, so the drain has to wait.
       zh-Hant: 如果驅逐會讓就緒的 Pod 太少，API server 就會拒絕，drain 只好等待。
       zh-Hans: 如果驱逐会让就绪的 Pod 太少，API server 就会拒绝，drain 只好等待。
-    run: ["kubectl create pdb ${name} --selector=${selector} --min-available=1"]
+    needs: [scalable, unspread, second-node, no-budget]
+    run:
+    - *spread
+    - apply:
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        metadata: {name: "${name}"}
+        spec: {maxUnavailable: 1, selector: {matchLabels: "${labels}"}}
   - *probe-and-pre-stop
+  - *probe-beside-hook
+  - {title: *pre-stop-title, say: *pre-stop-say, needs: [no-pre-stop, readiness-probe], run: [*sleep]}
   lesson: drain
 
 - name: disk-full
@@ -996,6 +1033,7 @@
     en: ${name} pulls its image at every start. The registry goes down, and a Pod has to be replaced.
     zh-Hant: ${name} 每次啟動都會拉取映像檔。倉庫停擺了，而一個 Pod 需要替換。
     zh-Hans: ${name} 每次启动都会拉取镜像。仓库停摆了，而一个 Pod 需要替换。
+  symptom: pull-error
   prepare: [{container: {imagePullPolicy: Always}}]
   run: [fault RegistryDown, "kubectl delete pod ${pod} --wait=false"]
   undo: [fault RegistryUp, "${rollback}"]

@@ -25,14 +25,14 @@ fn open() -> Run {
 #[divan::bench(args = ["sigterm", "sigterm-ignored", "node-down"], sample_count = 5)]
 fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
     let run = open();
-    let cluster = Arc::new(run.cluster().clone());
+    let cluster = run.cluster().clone();
     let failure = failure::find(run.scenario(), name).expect("the lab has it");
 
     bencher.bench_local(|| {
         let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
         let outcome =
             Experiment::new(&cluster, &plan).finish().expect("it can be caused").outcome();
-        Comparison::new(Arc::clone(run.scenario()), Arc::clone(&cluster), plan, outcome).finish()
+        Comparison::new(Arc::clone(run.scenario()), &cluster, plan, outcome).finish()
     });
 }
 

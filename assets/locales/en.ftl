@@ -1525,6 +1525,12 @@ lab-needs = This failure needs { $need }.
 lab-need-pod = a Pod that is ready
 lab-need-workload = a Deployment or StatefulSet with rolling updates and a Pod that is ready
 lab-need-stateless = a Deployment without a claim
+lab-need-scalable = a Deployment that is no database and has neither a claim nor an autoscaler
+lab-need-unspread = a workload whose Pods are on fewer than three nodes, although there are more
+lab-need-no-budget = a Pod that no disruption budget counts yet
+lab-need-pre-stop = a container with a preStop hook that can run
+lab-need-no-pre-stop = a container without a preStop hook that can run, and a grace period of more than 10 s
+lab-need-readiness-probe = a container with a readiness probe
 lab-need-shell = an image that has a shell
 lab-need-port = a container that listens on a port
 lab-need-memory = a container that uses at least 12Mi of memory
@@ -1564,6 +1570,16 @@ lab-lasts = This does not recover by itself.
 lab-open = It has not recovered in { $time }.
 lab-stand-in = A stand-in ran for { $images }. It starts at once and exits on SIGTERM, so the real program may give another result.
 lab-unreached = No request reaches { $name }, so what visitors would lose by this was not measured.
+lab-name-a-path = If it speaks HTTP, `--path /PATH` names a page that it answers.
+lab-no-symptom = The symptom did not appear: { $symptom ->
+    [pending] no Pod stayed Pending.
+    [refused] no Pod was refused.
+    [pull-error] no image failed to be pulled.
+    [crash] no container crashed.
+    [out-of-memory] no container ran out of memory.
+    [probe-failure] no probe had a container stopped.
+    *[sigkill] no container had to be killed with SIGKILL.
+    }
 lab-cure = The cure:
 lab-lesson = Lesson: podlab play { $name }
 lab-seconds = { $seconds } s
@@ -1573,7 +1589,8 @@ lab-minutes = { $seconds ->
     }
 lab-same-with = The same failure with
 lab-unchanged = nothing changed
-lab-your-run = what you did
+lab-range = { $least } to { $most }
+lab-no-difference = no difference
 lab-by-requests = requests lost
 lab-by-recovery = time to recover
 lab-by-outage = time without a Pod
@@ -1592,20 +1609,33 @@ lab-note-check = the command does not succeed
 lab-note-exit = exit code { $code }
 lab-note-lost = requests lost: { $lost }
 lab-note-trying = being tried in a copy
+lab-note-after-cure = well again { $time } after it
+lab-note-cached = with no image to pull
 lab-note-impossible = does not work here: { $error }
+lab-end-harmless = No harm was measured, so there is nothing to compare.
+lab-end-prevents = With { $title }, no harm was measured.
+lab-end-helps-most = The harm is least with { $title }, but some remains.
+lab-end-only-cures = Of these, only a repair helps: { $title }.
+lab-end-loses-data = Only a volume that outlasts the Pod would keep the data.
+lab-end-nothing-helps = Nothing that was tried helps.
+lab-end-nothing-offered = The usual protections are in place already, or do not suit this workload.
 lab-all-workload = workload
 lab-all-rollout = a rollout
 lab-all-sigterm = a deleted Pod
 lab-all-drain = a drain
 lab-all-node-down = a dead node
 lab-all-survives = survives
+lab-all-stays-ready = stays ready
 lab-all-lost = { $lost } lost
 lab-all-down = { $time } down
 lab-all-killed = SIGKILL
+lab-all-data = data lost
+lab-all-failed-stop = stops badly
 lab-all-blocked = blocked
 lab-all-lasts = stays broken
 lab-all-untried = not tried
-lab-all-legend = "Lost" counts requests, and "down" is the time without a ready Pod. A cluster without visitors gets { $rate } requests a second to the workload's Service, if that answers them.
+lab-all-legend = "Lost" counts requests, and "down" is the time without a ready Pod. A cluster without visitors gets { $rate } requests a second: at its entrance if they reach the workload from there, and else at the workload's own Service.
+lab-all-unmeasured = Lost requests are not measured for a workload that no request reaches. If it speaks HTTP, `--path /PATH` names a page that it answers.
 lab-all-more = For the whole account, and what would have helped:
 lab-list-more = `podlab break NAME` shows what happens, and `podlab play lab` lets you watch it.
 lab-search = type to search

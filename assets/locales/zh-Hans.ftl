@@ -1457,6 +1457,12 @@ lab-needs = 这个故障需要{ $need }。
 lab-need-pod = 一个就绪的 Pod
 lab-need-workload = 使用滚动更新且有就绪 Pod 的 Deployment 或 StatefulSet
 lab-need-stateless = 没有 PVC 的 Deployment
+lab-need-scalable = 不是数据库，也没有 PVC 和自动扩缩器的 Deployment
+lab-need-unspread = Pod 尚未分散到三个节点的工作负载
+lab-need-no-budget = 尚未被任何中断预算计入的 Pod
+lab-need-pre-stop = 有可运行的 preStop hook 的容器
+lab-need-no-pre-stop = 没有可运行的 preStop hook，且宽限期超过 10 秒的容器
+lab-need-readiness-probe = 有就绪探针的容器
 lab-need-shell = 带有 shell 的镜像
 lab-need-port = 正在监听端口的容器
 lab-need-memory = 至少使用 12Mi 内存的容器
@@ -1496,13 +1502,24 @@ lab-lasts = 这不会自行恢复。
 lab-open = 过了 { $time }仍未恢复。
 lab-stand-in = { $images } 由替身代替运行。替身会立刻启动，并在收到 SIGTERM 时结束，所以真正的程序可能有不同的结果。
 lab-unreached = 没有请求会到达 { $name }，所以没有测到访客会因此损失什么。
+lab-name-a-path = 如果它使用 HTTP，可以用 `--path /PATH` 指定它会响应的页面。
+lab-no-symptom = 症状没有出现：{ $symptom ->
+    [pending] 没有 Pod 停在 Pending。
+    [refused] 没有 Pod 被拒绝。
+    [pull-error] 没有镜像拉取失败。
+    [crash] 没有容器崩溃。
+    [out-of-memory] 没有容器耗尽内存。
+    [probe-failure] 没有探针让容器停止。
+    *[sigkill] 没有容器需要用 SIGKILL 终止。
+    }
 lab-cure = 解法：
 lab-lesson = 课程：podlab play { $name }
 lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同样的故障，搭配
 lab-unchanged = 不做任何变更
-lab-your-run = 你的做法
+lab-range = { $least } 到 { $most }
+lab-no-difference = 没有差别
 lab-by-requests = 失败的请求
 lab-by-recovery = 恢复时间
 lab-by-outage = 没有 Pod 的时间
@@ -1521,20 +1538,33 @@ lab-note-check = 命令没有成功
 lab-note-exit = 结束码 { $code }
 lab-note-lost = { $lost } 个请求失败
 lab-note-trying = 正在副本中尝试
+lab-note-after-cure = 之后 { $time }恢复
+lab-note-cached = 不必拉取镜像时
 lab-note-impossible = 在这里行不通：{ $error }
+lab-end-harmless = 没有测到任何损害，所以没有什么可以比较。
+lab-end-prevents = 采用“{ $title }”后，没有测到任何损害。
+lab-end-helps-most = 采用“{ $title }”时损害最小，但仍然存在。
+lab-end-only-cures = 其中只有事后修复有帮助：{ $title }。
+lab-end-loses-data = 只有比 Pod 存在更久的卷才能保住数据。
+lab-end-nothing-helps = 试过的做法都没有帮助。
+lab-end-nothing-offered = 常见的保护措施已经具备，或不适合这个工作负载。
 lab-all-workload = 工作负载
 lab-all-rollout = 滚动更新
 lab-all-sigterm = 删除 Pod
 lab-all-drain = 排空节点
 lab-all-node-down = 节点断电
 lab-all-survives = 撑得住
+lab-all-stays-ready = 保持就绪
 lab-all-lost = 失败 { $lost } 个
 lab-all-down = 停摆 { $time }
 lab-all-killed = SIGKILL
+lab-all-data = 数据丢失
+lab-all-failed-stop = 停止不当
 lab-all-blocked = 被挡住
 lab-all-lasts = 不会恢复
 lab-all-untried = 未尝试
-lab-all-legend = “失败”计算请求数，“停摆”是没有就绪 Pod 的时间。没有访客的集群，会向工作负载的 Service 每秒发出 { $rate } 个请求（前提是它会响应）。
+lab-all-legend = “失败”计算请求数，“停摆”是没有就绪 Pod 的时间。没有访客的集群每秒会收到 { $rate } 个请求：若从入口能到达该工作负载就发往入口，否则发往它自己的 Service。
+lab-all-unmeasured = 没有请求到达的工作负载，不会测量失败的请求。如果它使用 HTTP，可以用 `--path /PATH` 指定它会响应的页面。
 lab-all-more = 完整的经过，以及哪些做法有帮助：
 lab-list-more = `podlab break NAME` 显示会发生什么，`podlab play lab` 让你亲眼观察。
 lab-search = 输入以搜索

@@ -1457,6 +1457,12 @@ lab-needs = 這個故障需要{ $need }。
 lab-need-pod = 一個就緒的 Pod
 lab-need-workload = 使用滾動更新且有就緒 Pod 的 Deployment 或 StatefulSet
 lab-need-stateless = 沒有 PVC 的 Deployment
+lab-need-scalable = 不是資料庫，也沒有 PVC 和自動擴縮器的 Deployment
+lab-need-unspread = Pod 尚未分散到三個節點的工作負載
+lab-need-no-budget = 尚未被任何中斷預算計入的 Pod
+lab-need-pre-stop = 有可執行的 preStop hook 的容器
+lab-need-no-pre-stop = 沒有可執行的 preStop hook，且寬限期超過 10 秒的容器
+lab-need-readiness-probe = 有就緒探測的容器
 lab-need-shell = 帶有 shell 的映像檔
 lab-need-port = 正在監聽連接埠的容器
 lab-need-memory = 至少使用 12Mi 記憶體的容器
@@ -1496,13 +1502,24 @@ lab-lasts = 這不會自行恢復。
 lab-open = 過了 { $time }仍未恢復。
 lab-stand-in = { $images } 由替身代替執行。替身會立刻啟動，並在收到 SIGTERM 時結束，所以真正的程式可能有不同的結果。
 lab-unreached = 沒有請求會到達 { $name }，所以沒有量測到訪客會因此損失什麼。
+lab-name-a-path = 如果它使用 HTTP，可以用 `--path /PATH` 指定它會回應的頁面。
+lab-no-symptom = 症狀沒有出現：{ $symptom ->
+    [pending] 沒有 Pod 停在 Pending。
+    [refused] 沒有 Pod 被拒絕。
+    [pull-error] 沒有映像檔拉取失敗。
+    [crash] 沒有容器當掉。
+    [out-of-memory] 沒有容器耗盡記憶體。
+    [probe-failure] 沒有探測讓容器停止。
+    *[sigkill] 沒有容器需要用 SIGKILL 終止。
+    }
 lab-cure = 解法：
 lab-lesson = 課程：podlab play { $name }
 lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同樣的故障，搭配
 lab-unchanged = 不做任何變更
-lab-your-run = 你的做法
+lab-range = { $least } 到 { $most }
+lab-no-difference = 沒有差別
 lab-by-requests = 失敗的請求
 lab-by-recovery = 恢復時間
 lab-by-outage = 沒有 Pod 的時間
@@ -1521,20 +1538,33 @@ lab-note-check = 指令沒有成功
 lab-note-exit = 結束碼 { $code }
 lab-note-lost = { $lost } 個請求失敗
 lab-note-trying = 正在副本中嘗試
+lab-note-after-cure = 之後 { $time }恢復
+lab-note-cached = 不必拉取映像檔時
 lab-note-impossible = 在這裡行不通：{ $error }
+lab-end-harmless = 沒有量到任何損害，所以沒有什麼可以比較。
+lab-end-prevents = 採用「{ $title }」後，沒有量到任何損害。
+lab-end-helps-most = 採用「{ $title }」時損害最小，但仍然存在。
+lab-end-only-cures = 其中只有事後修復有幫助：{ $title }。
+lab-end-loses-data = 只有比 Pod 存在更久的磁碟區才能保住資料。
+lab-end-nothing-helps = 試過的做法都沒有幫助。
+lab-end-nothing-offered = 常見的保護措施已經具備，或不適合這個工作負載。
 lab-all-workload = 工作負載
 lab-all-rollout = 滾動更新
 lab-all-sigterm = 刪除 Pod
 lab-all-drain = 排空節點
 lab-all-node-down = 節點斷電
 lab-all-survives = 撐得住
+lab-all-stays-ready = 保持就緒
 lab-all-lost = 失敗 { $lost } 個
 lab-all-down = 停擺 { $time }
 lab-all-killed = SIGKILL
+lab-all-data = 資料遺失
+lab-all-failed-stop = 停止不當
 lab-all-blocked = 被擋住
 lab-all-lasts = 不會恢復
 lab-all-untried = 未嘗試
-lab-all-legend = 「失敗」計算請求數，「停擺」是沒有就緒 Pod 的時間。沒有訪客的叢集，會向工作負載的 Service 每秒送出 { $rate } 個請求（前提是它會回應）。
+lab-all-legend = 「失敗」計算請求數，「停擺」是沒有就緒 Pod 的時間。沒有訪客的叢集每秒會收到 { $rate } 個請求：若從入口能到達該工作負載就送往入口，否則送往它自己的 Service。
+lab-all-unmeasured = 沒有請求到達的工作負載，不會量測失敗的請求。如果它使用 HTTP，可以用 `--path /PATH` 指定它會回應的頁面。
 lab-all-more = 完整的經過，以及哪些做法有幫助：
 lab-list-more = `podlab break NAME` 顯示會發生什麼，`podlab play lab` 讓你親眼觀察。
 lab-search = 輸入以搜尋

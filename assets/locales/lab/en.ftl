@@ -26,13 +26,19 @@ lab-node-reports-not-ready = The kubelet reports that { $node } is NotReady.
 lab-node-ready = The kubelet reports that { $node } is Ready again.
 lab-node-pressure = The kubelet of { $node } reports { $condition }.
 lab-cordoned = { $node } is cordoned, so it gets no new Pods.
+lab-budget-blocks = The disruption budget { $budget } wants every Pod of { $name } to be ready, so it allows no eviction, and a drain cannot finish.
+lab-recreates = { $name } stops all its old Pods before it creates a new one (`strategy: Recreate`).
 
 lab-toleration-over = The Pod of { $name } has tolerated that for { $seconds } s, and is evicted (`tolerationSeconds`).
+lab-stays-terminating = It stays Terminating, since its node cannot confirm that it has stopped, and a StatefulSet creates no other Pod until then.
 lab-taint-evicts = A taint of its node evicts the Pod of { $name }.
 lab-evicted = The API server allows the eviction of a Pod of { $name }.
 lab-ended-by-kubelet = The kubelet ends a Pod of { $name } as { $reason }: { $message }
 lab-created = The { $owner } creates a new Pod of { $name }.
-lab-not-created = The API server refuses a new Pod of { $name }: { $message }
+lab-not-created = { $by ->
+    [server] The API server refuses a new Pod of { $name }: { $message }
+    *[controller] Its controller cannot create a new Pod of { $name }: { $message }
+    }
 lab-not-replaced = The Pod { $name } is gone. It had no controller, so nothing replaces it.
 lab-unschedulable = The scheduler finds no suitable node, so the Pod stays Pending: { $message }
 lab-ready = A Pod of { $name } is ready on { $node }.
@@ -48,8 +54,15 @@ lab-crash-back-off = The container keeps ending, so the kubelet waits longer bef
 
 lab-probe-failed = The { $probe } probe of { $name } has failed too often, so the kubelet stops the container (`failureThreshold`).
 lab-pre-stop = The kubelet runs the preStop hook of { $name } before it sends any signal.
+lab-hook-failed = The hook fails (FailedPreStopHook), and the kubelet goes on without it.
+lab-hook-lacks-shell = The image has no shell and no `sleep` to run. A hook with the action `sleep` needs neither.
+lab-hook-cut-short = The hook has used up the grace period of { $seconds } s, and the kubelet stops waiting for it.
 lab-signalled = The kubelet sends { $signal } to the old Pod of { $name }.
 lab-exited-at-once = The kubelet sends { $signal } to the old Pod of { $name }, which exits at once with code { $code }.
+lab-container-signalled = The kubelet sends { $signal } to the container { $container }.
+lab-container-exited-at-once = The container { $container } gets { $signal }, and exits at once with code { $code }.
+lab-container-exited = The container { $container } exits with code { $code }.
+lab-left-first = { $first } had exited before, so { $container } could not use it to finish its work. As a sidecar (an init container with `restartPolicy: Always`), { $first } would be stopped last.
 lab-signal-lost = The kubelet sends { $signal }, but it is ignored: `{ $command }` is PID 1 and has no handler for it.
 lab-signal-ignored = The kubelet sends { $signal }, but { $name } has asked to ignore it.
 lab-signal-waits = The kubelet sends { $signal }. The shell of { $name } handles it once `{ $command }` has ended.
@@ -64,6 +77,7 @@ lab-rescaled = The autoscaler acts: { $message }
 lab-not-provisioned = The claim { $claim } stays Pending: { $message }
 lab-claim-protected = The claim { $claim } stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
 lab-volume-deleted = The volume is deleted, with all its data (`persistentVolumeReclaimPolicy: Delete`).
+lab-data-in-pod = { $name } has no claim, so the data that this Pod holds goes with it.
 lab-volume-retained = The volume is Released, and keeps its data (`persistentVolumeReclaimPolicy: Retain`).
 lab-requests-fail = { $how ->
     [refused] The visitors' connections begin to be refused.

@@ -16,13 +16,19 @@ lab-node-reports-not-ready = kubelet 回报 { $node } 为 NotReady。
 lab-node-ready = kubelet 回报 { $node } 恢复 Ready。
 lab-node-pressure = { $node } 的 kubelet 回报 { $condition }。
 lab-cordoned = { $node } 被封锁，不再接收新的 Pod。
+lab-budget-blocks = 中断预算 { $budget } 要求 { $name } 的每个 Pod 都就绪，因此不允许任何驱逐，drain 无法完成。
+lab-recreates = { $name } 先停止所有旧的 Pod，才创建新的（`strategy: Recreate`）。
 
 lab-toleration-over = { $name } 的 Pod 已容忍了 { $seconds } 秒，现在被驱逐（`tolerationSeconds`）。
+lab-stays-terminating = 它会一直停在 Terminating，因为节点无法确认它已停止，而 StatefulSet 在那之前不会创建另一个 Pod。
 lab-taint-evicts = 节点上的污点驱逐了 { $name } 的 Pod。
 lab-evicted = API server 允许驱逐 { $name } 的一个 Pod。
 lab-ended-by-kubelet = kubelet 以 { $reason } 为由结束 { $name } 的一个 Pod：{ $message }
 lab-created = { $owner } 为 { $name } 创建新的 Pod。
-lab-not-created = API server 拒绝了 { $name } 的新 Pod：{ $message }
+lab-not-created = { $by ->
+    [server] API server 拒绝了 { $name } 的新 Pod：{ $message }
+    *[controller] 控制器无法创建 { $name } 的新 Pod：{ $message }
+    }
 lab-not-replaced = Pod { $name } 不见了。它没有控制器，所以不会有替代的 Pod。
 lab-unschedulable = 调度器找不到合适的节点，Pod 因此停在 Pending：{ $message }
 lab-ready = { $name } 的一个 Pod 在 { $node } 上就绪。
@@ -38,8 +44,15 @@ lab-crash-back-off = 容器不断结束，所以 kubelet 每次重启前都等�
 
 lab-probe-failed = { $name } 的 { $probe } 探针失败太多次，kubelet 因此停止容器（`failureThreshold`）。
 lab-pre-stop = kubelet 先运行 { $name } 的 preStop，之后才发出信号。
+lab-hook-failed = hook 失败了（FailedPreStopHook），kubelet 不再等它。
+lab-hook-lacks-shell = 镜像里没有 shell，也没有 `sleep` 可以运行。使用 `sleep` 动作的 hook 两者都不需要。
+lab-hook-cut-short = hook 用完了 { $seconds } 秒的宽限期，kubelet 不再等它。
 lab-signalled = kubelet 向 { $name } 的旧 Pod 发出 { $signal }。
 lab-exited-at-once = kubelet 向 { $name } 的旧 Pod 发出 { $signal }，它立刻结束，结束码为 { $code }。
+lab-container-signalled = kubelet 向容器 { $container } 发出 { $signal }。
+lab-container-exited-at-once = 容器 { $container } 收到 { $signal }，立刻结束，结束码为 { $code }。
+lab-container-exited = 容器 { $container } 结束，结束码为 { $code }。
+lab-left-first = { $first } 已经先结束，所以 { $container } 无法靠它完成工作。若改成 sidecar（设置 `restartPolicy: Always` 的 init 容器），{ $first } 会最后才停止。
 lab-signal-lost = kubelet 发出 { $signal }，但被忽略了：`{ $command }` 是 PID 1，且没有处理它。
 lab-signal-ignored = kubelet 发出 { $signal }，但 { $name } 要求忽略它。
 lab-signal-waits = kubelet 发出 { $signal }。{ $name } 的 shell 要等 `{ $command }` 结束才会处理。
@@ -54,6 +67,7 @@ lab-rescaled = 自动扩缩器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要还有 Pod 在使用，PVC { $claim } 就会停在 Terminating（`kubernetes.io/pvc-protection`）。
 lab-volume-deleted = 卷连同所有数据都被删除（`persistentVolumeReclaimPolicy: Delete`）。
+lab-data-in-pod = { $name } 没有 PVC，所以这个 Pod 里的数据会随它消失。
 lab-volume-retained = 卷变成 Released，数据仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 访客的请求开始失败。
 lab-served-again = 所有访客又都得到响应了。

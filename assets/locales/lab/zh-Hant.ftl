@@ -16,13 +16,19 @@ lab-node-reports-not-ready = kubelet 回報 { $node } 為 NotReady。
 lab-node-ready = kubelet 回報 { $node } 恢復 Ready。
 lab-node-pressure = { $node } 的 kubelet 回報 { $condition }。
 lab-cordoned = { $node } 被封鎖，不再接收新的 Pod。
+lab-budget-blocks = 中斷預算 { $budget } 要求 { $name } 的每個 Pod 都就緒，因此不允許任何驅逐，drain 無法完成。
+lab-recreates = { $name } 先停止所有舊的 Pod，才建立新的（`strategy: Recreate`）。
 
 lab-toleration-over = { $name } 的 Pod 已容忍了 { $seconds } 秒，現在被驅逐（`tolerationSeconds`）。
+lab-stays-terminating = 它會一直停在 Terminating，因為節點無法確認它已停止，而 StatefulSet 在那之前不會建立另一個 Pod。
 lab-taint-evicts = 節點上的污點驅逐了 { $name } 的 Pod。
 lab-evicted = API server 允許驅逐 { $name } 的一個 Pod。
 lab-ended-by-kubelet = kubelet 以 { $reason } 為由結束 { $name } 的一個 Pod：{ $message }
 lab-created = { $owner } 為 { $name } 建立新的 Pod。
-lab-not-created = API server 拒絕了 { $name } 的新 Pod：{ $message }
+lab-not-created = { $by ->
+    [server] API server 拒絕了 { $name } 的新 Pod：{ $message }
+    *[controller] 控制器無法建立 { $name } 的新 Pod：{ $message }
+    }
 lab-not-replaced = Pod { $name } 不見了。它沒有控制器，所以不會有替代的 Pod。
 lab-unschedulable = 排程器找不到合適的節點，Pod 因此停在 Pending：{ $message }
 lab-ready = { $name } 的一個 Pod 在 { $node } 上就緒。
@@ -38,8 +44,15 @@ lab-crash-back-off = 容器不斷結束，所以 kubelet 每次重啟前都等�
 
 lab-probe-failed = { $name } 的 { $probe } 探測失敗太多次，kubelet 因此停止容器（`failureThreshold`）。
 lab-pre-stop = kubelet 先執行 { $name } 的 preStop，之後才送出訊號。
+lab-hook-failed = hook 失敗了（FailedPreStopHook），kubelet 不再等它。
+lab-hook-lacks-shell = 映像檔裡沒有 shell，也沒有 `sleep` 可以執行。使用 `sleep` 動作的 hook 兩者都不需要。
+lab-hook-cut-short = hook 用完了 { $seconds } 秒的寬限期，kubelet 不再等它。
 lab-signalled = kubelet 向 { $name } 的舊 Pod 送出 { $signal }。
 lab-exited-at-once = kubelet 向 { $name } 的舊 Pod 送出 { $signal }，它立刻結束，結束碼為 { $code }。
+lab-container-signalled = kubelet 向容器 { $container } 送出 { $signal }。
+lab-container-exited-at-once = 容器 { $container } 收到 { $signal }，立刻結束，結束碼為 { $code }。
+lab-container-exited = 容器 { $container } 結束，結束碼為 { $code }。
+lab-left-first = { $first } 已經先結束，所以 { $container } 無法靠它完成工作。若改成 sidecar（設定 `restartPolicy: Always` 的 init 容器），{ $first } 會最後才停止。
 lab-signal-lost = kubelet 送出 { $signal }，但被忽略了：`{ $command }` 是 PID 1，且沒有處理它。
 lab-signal-ignored = kubelet 送出 { $signal }，但 { $name } 要求忽略它。
 lab-signal-waits = kubelet 送出 { $signal }。{ $name } 的 shell 要等 `{ $command }` 結束才會處理。
@@ -54,6 +67,7 @@ lab-rescaled = 自動擴縮器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要還有 Pod 在使用，PVC { $claim } 就會停在 Terminating（`kubernetes.io/pvc-protection`）。
 lab-volume-deleted = 磁碟區連同所有資料都被刪除（`persistentVolumeReclaimPolicy: Delete`）。
+lab-data-in-pod = { $name } 沒有 PVC，所以這個 Pod 裡的資料會隨它消失。
 lab-volume-retained = 磁碟區變成 Released，資料仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 訪客的請求開始失敗。
 lab-served-again = 所有訪客又都得到回應了。

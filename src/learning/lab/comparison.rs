@@ -1,31 +1,58 @@
-//! The same failure with each of its protections, one copy of the cluster at a time.
+//! The same failure with nothing changed and with each of its protections, and what follows from that.
 
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_model::yaml;
+use podlab_engine::Sort;
+use podlab_scenario::Scenario;
 use podlab_scenario::failure::{Cost, Plan, Protection};
-use podlab_scenario::{Run, Scenario};
 
-use crate::account::{Outcome, is_rolled_out};
-use crate::experiment::{Experiment, ExperimentError};
+use crate::account::{Outcome, whole_seconds};
+use crate::series::{Conditions, Series};
 
 #[derive(Clone)]
 pub struct Comparison {
-    /// What the failure has cost without a protection.
+    /// What the failure has cost in its account.
     pub baseline: Outcome,
+    /// The same again, under the conditions of the alternatives.
+    pub unchanged: Series,
     pub alternatives: Vec<Alternative>,
-    scenario: Arc<Scenario>,
-    before: Arc<Cluster>,
-    plan: Arc<Plan>,
-    running: Option<Box<Experiment>>,
+    conditions: Arc<Conditions>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Alternative {
     pub protection: Protection,
-    /// `None` until its experiment has ended.
-    pub result: Option<Result<Outcome, ExperimentError>>,
+    pub series: Series,
+}
+
+/// The least and the most that a failure has cost at its instants, in requests or in seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Range {
+    pub least: u64,
+    pub most: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Effect {
+    Better,
+    Same,
+    Worse,
+}
+
+#[derive(Clone, Copy)]
+pub enum Conclusion<'c> {
+    /// The failure did no harm at any instant.
+    Harmless,
+    /// With this protection it did none.
+    Prevents(&'c Protection),
+    HelpsMost(&'c Protection),
+    /// Nothing that was put in place beforehand has helped, but this cure has.
+    OnlyCures(&'c Protection),
+    /// Whatever else is saved, the data is not.
+    LosesData,
+    NothingHelps,
+    NothingOffered,
 }
 
 impl Comparison {
@@ -33,98 +60,208 @@ impl Comparison {
     #[must_use]
     pub fn new(
         scenario: Arc<Scenario>,
-        before: Arc<Cluster>,
+        before: &Cluster,
         plan: Arc<Plan>,
         baseline: Outcome,
     ) -> Self {
-        let protections = plan.failure.protections.iter().cloned();
+        let conditions =
+            Arc::new(Conditions::new(scenario, before.clone(), plan, baseline.watched));
         let alternatives =
-            protections.map(|protection| Alternative { protection, result: None }).collect();
-        Self { baseline, alternatives, scenario, before, plan, running: None }
+            Vec::from_iter(conditions.plan.failure.protections.iter().map(|it| Alternative {
+                protection: it.clone(),
+                series: Series::new(&conditions, Some(it.clone())),
+            }));
+        Self { baseline, unchanged: Series::new(&conditions, None), alternatives, conditions }
+    }
+
+    /// The series that have not ended, in order. Without an alternative there is nothing to run.
+    pub fn open_series(&mut self) -> impl Iterator<Item = &mut Series> + Send {
+        let unchanged = (!self.alternatives.is_empty()).then_some(&mut self.unchanged);
+        let others = self.alternatives.iter_mut().map(|it| &mut it.series);
+        unchanged.into_iter().chain(others).filter(|series| series.result.is_none())
     }
 
     #[must_use]
     pub fn is_complete(&self) -> bool {
-        self.alternatives.iter().all(|alternative| alternative.result.is_some())
+        self.alternatives.iter().all(|it| it.series.result.is_some())
     }
 
-    /// Those that are known so far, with the baseline.
-    pub fn outcomes(&self) -> impl Iterator<Item = &Outcome> {
-        let others = self.alternatives.iter().filter_map(|it| it.result.as_ref()?.as_ref().ok());
-        others.chain([&self.baseline])
+    #[must_use]
+    pub fn finish(mut self) -> Self {
+        self.open_series().for_each(Series::finish);
+        self
     }
 
-    /// What to compare by. Lost requests say nothing where none were lost.
+    /// Handles about this many signals of the next series.
+    pub fn advance(&mut self, signals: u64) {
+        if let Some(series) = self.open_series().next() {
+            series.advance(signals);
+        }
+    }
+
+    /// Whether the copies, in which no image has to be pulled, do clearly better than the account.
+    #[must_use]
+    pub fn is_faster_than_account(&self) -> bool {
+        self.conditions.has_cached_images && self.effect_on_size(&[self.baseline]) == Effect::Worse
+    }
+
+    /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
+    #[must_use]
+    pub fn reference(&self) -> &[Outcome] {
+        self.unchanged.outcomes().unwrap_or(std::slice::from_ref(&self.baseline))
+    }
+
+    /// Those that are known so far, with the reference.
+    pub fn rows(&self) -> impl Iterator<Item = &[Outcome]> {
+        self.alternatives.iter().filter_map(|it| it.series.outcomes()).chain([self.reference()])
+    }
+
+    /// What to compare by. Lost requests say nothing where none were lost, or where a drain was blocked.
     #[must_use]
     pub fn cost(&self) -> Cost {
-        let loses_requests = self.outcomes().any(|it| it.requests_lost > 0);
-        match self.plan.failure.cost {
-            Cost::Requests if loses_requests => Cost::Requests,
-            Cost::Requests if self.baseline.outage.as_secs() > 0 => Cost::Outage,
+        let reference = self.reference();
+        match self.conditions.plan.failure.cost {
+            Cost::Requests if reference.iter().all(|it| it.has_check_failed) => Cost::Check,
+            Cost::Requests if self.rows().flatten().any(|it| it.requests_lost > 0) => {
+                Cost::Requests
+            }
+            Cost::Requests if reference.iter().any(|it| it.outage.as_secs() > 0) => Cost::Outage,
             Cost::Requests => Cost::Recovery,
             cost => cost,
         }
     }
 
+    fn size(&self, cost: Cost, outcome: &Outcome) -> u64 {
+        let size = match cost {
+            Cost::Requests => outcome.requests_lost,
+            Cost::Outage => whole_seconds(outcome.outage),
+            Cost::Api => whole_seconds(outcome.read_only),
+            Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
+            Cost::Stopping => return outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
+            Cost::Data | Cost::Check => return outcome.has_check_failed.into(),
+        };
+
+        // The cost of a failure that lasts depends on how long one looks, so that is made the same.
+        let [span, watched] = [&self.baseline, outcome].map(|it| whole_seconds(it.watched));
+        let grows = outcome.is_losing || cost != Cost::Requests && size + 1 >= watched;
+        if lasts(&self.baseline) && lasts(outcome) && grows && watched > span {
+            size * span / watched
+        } else {
+            size
+        }
+    }
+
     #[must_use]
-    pub fn finish(mut self) -> Self {
-        while !self.is_complete() {
-            self.advance(u64::MAX);
-        }
-        self
+    pub fn range(&self, outcomes: &[Outcome]) -> Range {
+        let cost = self.cost();
+        let sizes = outcomes.iter().map(|it| self.size(cost, it));
+        Range { least: sizes.clone().fold(u64::MAX, u64::min), most: sizes.fold(0, u64::max) }
     }
 
-    /// Handles about this many signals of the next experiment.
-    pub fn advance(&mut self, signals: u64) {
-        if let Some(index) = self.alternatives.iter().position(|it| it.result.is_none()) {
-            self.alternatives[index].result = self.advance_one(index, signals).transpose();
-        }
+    /// The outcome of the middle size.
+    #[must_use]
+    pub fn typical(&self, outcomes: &[Outcome]) -> Outcome {
+        let (cost, mut sorted) = (self.cost(), outcomes.to_vec());
+        sorted.stable_sort_by_key(|it| self.size(cost, it));
+        sorted[sorted.len() / 2]
     }
 
-    fn advance_one(
-        &mut self,
-        index: usize,
-        signals: u64,
-    ) -> Result<Option<Outcome>, ExperimentError> {
-        let mut experiment = match self.running.take() {
-            Some(running) => running,
-            None => Box::new(self.begin(&self.alternatives[index].protection)?),
+    /// By the size of the cost alone. Three runs do not show the whole range, so it takes a gap of a
+    /// tenth. A time is rounded, and needs another second.
+    #[must_use]
+    pub fn effect_on_size(&self, outcomes: &[Outcome]) -> Effect {
+        let is_time = !matches!(self.cost(), Cost::Requests | Cost::Data | Cost::Check);
+        let is_below = |one: Range, other: Range| {
+            one.most + other.least / 10 + u64::from(is_time) < other.least
         };
 
-        let account = experiment.advance(signals)?;
-        self.running = account.is_none().then_some(experiment);
-        Ok(account.map(|account| account.outcome()))
+        let [own, reference] = [outcomes, self.reference()].map(|it| self.range(it));
+        Effect::of(is_below(own, reference), is_below(reference, own))
     }
 
-    fn begin(&self, protection: &Protection) -> Result<Experiment, ExperimentError> {
-        let span = self.baseline.watched;
-        let Some(masters) = protection.masters else {
-            // It would wait for its rollout in vain, and the wait would be the earlier failure's.
-            let workload = self.plan.site.workload_key().and_then(|it| self.before.object(&it));
-            if let Some(stuck) =
-                workload.filter(|it| protection.after.is_none() && !is_rolled_out(it))
-            {
-                return Err(ExperimentError::BrokenBefore(stuck.name().into()));
+    /// A blocked command, a failure that lasts and a job that is cut off weigh more than the size.
+    #[must_use]
+    pub fn effect(&self, outcomes: &[Outcome]) -> Effect {
+        let reference = self.reference();
+        let on = |harm: fn(&Outcome) -> bool| {
+            let ends = |with: &[Outcome], without: &[Outcome]| {
+                with.iter().all(harm) && !without.iter().any(harm)
+            };
+            Effect::of(ends(reference, outcomes), ends(outcomes, reference))
+        };
+
+        let on_size = match self.cost() {
+            Cost::Stopping if outcomes.iter().chain(reference).any(was_killed) => on(was_killed),
+            Cost::Recovery if outcomes.iter().chain(reference).any(lasts) => on(lasts),
+            _ => self.effect_on_size(outcomes),
+        };
+        let only_if_worse = |effect| if effect == Effect::Worse { effect } else { Effect::Same };
+
+        let in_order = [on(|it| it.has_check_failed), only_if_worse(on(lasts)), on_size, on(lasts)];
+        in_order.into_iter().find(|it| *it != Effect::Same).unwrap_or(Effect::Same)
+    }
+
+    /// Of those that help. What is put in place beforehand comes before a cure.
+    #[must_use]
+    pub fn best(&self) -> Option<&Alternative> {
+        let tried = self.alternatives.iter().filter_map(|it| Some((it, it.series.outcomes()?)));
+        let better = tried.filter(|(_, outcomes)| self.effect(outcomes) == Effect::Better);
+        let best = better.min_by_key(|(it, outcomes)| {
+            let lost = outcomes.iter().map(|it| it.requests_lost).max();
+            (it.protection.after.is_some(), !is_harmless(outcomes), self.range(outcomes).most, lost)
+        });
+        best.map(|(alternative, _)| alternative)
+    }
+
+    /// `None` until it is complete.
+    #[must_use]
+    pub fn conclusion(&self) -> Option<Conclusion<'_>> {
+        Some(match self.best() {
+            _ if !self.is_complete() => return None,
+            _ if is_harmless(self.reference()) && is_harmless(&[self.baseline]) => {
+                Conclusion::Harmless
             }
-            return Ok(Experiment::with(&self.before, &self.plan, protection, span));
-        };
-
-        // Masters cannot be added to a copy, so the scenario starts anew.
-        let run = with_masters(&self.scenario, masters, self.before.seed().0);
-        let run = run.map_err(|error| ExperimentError::Refused(error.to_string()))?;
-        let plan = Arc::new(self.plan.anywhere());
-        Ok(Experiment::with(run.cluster(), &plan, protection, span))
+            _ if self.rows().flatten().all(|it| it.has_lost_data) => Conclusion::LosesData,
+            Some(it) if it.protection.after.is_some() => Conclusion::OnlyCures(&it.protection),
+            Some(it) if it.series.outcomes().is_some_and(is_harmless) => {
+                Conclusion::Prevents(&it.protection)
+            }
+            Some(it) => Conclusion::HelpsMost(&it.protection),
+            None if self.alternatives.is_empty() => Conclusion::NothingOffered,
+            None => Conclusion::NothingHelps,
+        })
     }
 }
 
-fn with_masters(
-    scenario: &Scenario,
-    masters: u32,
-    seed: u64,
-) -> Result<Run, Box<dyn std::error::Error>> {
-    let mut file = yaml::read(&scenario.source, &scenario.text)?.swap_remove(0).value;
-    file["spec"]["cluster"]["controlPlanes"] = masters.into();
+impl Effect {
+    fn of(is_better: bool, is_worse: bool) -> Self {
+        match (is_better, is_worse) {
+            (true, _) => Self::Better,
+            (_, true) => Self::Worse,
+            _ => Self::Same,
+        }
+    }
+}
 
-    let changed = podlab_scenario::load_stored(&scenario.source, &yaml::write(&file))?;
-    Ok(Run::open(Arc::new(changed), seed)?)
+fn lasts(outcome: &Outcome) -> bool {
+    outcome.recovered_after.is_none()
+}
+
+fn was_killed(outcome: &Outcome) -> bool {
+    outcome.stop.is_some_and(|stop| stop.was_killed)
+}
+
+fn is_harmless(outcomes: &[Outcome]) -> bool {
+    // A Pod that is being stopped is not ready, but where visitors are counted, they are the judges.
+    let was_down = |it: &Outcome| whole_seconds(it.outage) > 0 && !it.has_measured_requests;
+    !outcomes.iter().any(|it| {
+        it.requests_lost > 0
+            || whole_seconds(it.read_only) > 0
+            || it.has_check_failed
+            || it.has_lost_data
+            || it.has_failed_stop
+            || was_down(it)
+            || lasts(it)
+            || was_killed(it)
+    })
 }

@@ -8,7 +8,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
-use crate::account::{Account, Action, Ending};
+use crate::account::{Account, Action, Ending, is_rolled_out};
 use crate::fact::Fact;
 use crate::secrets::Secrets;
 use crate::watch::Watch;
@@ -17,6 +17,8 @@ use crate::watch::Watch;
 pub(crate) const SIGNALS_MAX: u64 = 20_000_000;
 /// Longer than the waits in a script that prepares a failure.
 pub(crate) const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
+/// For so long the script of a preparation waits for its rollout.
+const ROLLOUT_TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
 const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone)]
@@ -37,7 +39,8 @@ pub struct Experiment {
 
 #[derive(Clone)]
 enum Phase {
-    Protecting,
+    Preparing,
+    Delaying,
     Watching(Watch),
 }
 
@@ -49,6 +52,8 @@ pub enum ExperimentError {
     Lacks(#[from] Need),
     #[error("{0} was broken before this failure, so no change to it can be rolled out")]
     BrokenBefore(Arc<str>),
+    #[error("the change to {0} is not rolled out after five minutes")]
+    NotRolledOut(Arc<str>),
     #[error("its preparation has not ended after {PREPARATION_MAX}")]
     NeverBegins,
     #[error("the cluster is too large; podlab stops after {SIGNALS_MAX} steps of the simulation")]
@@ -64,20 +69,30 @@ impl Experiment {
         experiment
     }
 
-    pub(crate) fn with(
+    /// It runs until the script has ended, and can then be [struck](Self::striking).
+    pub(crate) fn preparing(
         cluster: &Cluster,
         plan: &Arc<Plan>,
-        protection: &Protection,
+        script: Option<Script>,
         span: SimDuration,
     ) -> Self {
-        if protection.after.is_some() {
-            return Self { cure: Some(protection.clone()), span, ..Self::new(cluster, plan) };
-        }
-
         let mut experiment = Self::in_copy(cluster, plan, span);
-        let changes = [&plan.failure.prepare[..], &protection.run].concat();
-        experiment.start(Script::to_protect(plan, &changes));
+        script.into_iter().for_each(|script| _ = experiment.start(script));
         experiment
+    }
+
+    pub(crate) fn is_prepared(&self) -> bool {
+        matches!(self.phase, Phase::Preparing) && self.scripts.is_empty()
+    }
+
+    /// A copy in which the failure begins after a delay.
+    pub(crate) fn striking(&self, delay: SimDuration, cure: Option<&Protection>) -> Self {
+        Self {
+            phase: Phase::Delaying,
+            cure: cure.cloned(),
+            observed_next: self.copy.now() + delay,
+            ..self.clone()
+        }
     }
 
     fn in_copy(cluster: &Cluster, plan: &Arc<Plan>, span: SimDuration) -> Self {
@@ -86,7 +101,7 @@ impl Experiment {
         Self {
             copy,
             plan: Arc::clone(plan),
-            phase: Phase::Protecting,
+            phase: Phase::Preparing,
             cure: None,
             scripts: Vec::new(),
             span,
@@ -139,7 +154,9 @@ impl Experiment {
     /// once it has ended.
     pub(crate) fn advance(&mut self, signals: u64) -> Result<Option<Account>, ExperimentError> {
         for _ in 0..signals {
-            if self.copy.steps() >= self.last_signal {
+            if self.is_prepared() {
+                break;
+            } else if self.copy.steps() >= self.last_signal {
                 return Err(ExperimentError::TooMuchWork);
             } else if self.copy.next_at().is_some_and(|next| next <= self.observed_next) {
                 self.copy.step();
@@ -179,12 +196,12 @@ impl Experiment {
         self.check_scripts()?;
 
         let account = match &mut self.phase {
-            Phase::Protecting if self.scripts.is_empty() => {
+            Phase::Delaying => {
                 self.plan = Arc::new(self.plan.again(&self.copy)?);
                 self.strike(Script::to_strike(&self.plan));
                 None
             }
-            Phase::Protecting => {
+            Phase::Preparing => {
                 self.observed_next = now + PREPARATION_INTERVAL;
                 None
             }
@@ -215,12 +232,23 @@ impl Experiment {
         Ok(None)
     }
 
+    /// The workload for whose rollout a preparation has waited in vain.
+    fn stuck_workload(&self) -> Option<Arc<str>> {
+        let has_waited = matches!(self.phase, Phase::Preparing)
+            && self.copy.now().since(self.started_at) >= ROLLOUT_TIMEOUT;
+        let key = self.plan.site.workload_key().filter(|_| has_waited)?;
+        self.copy.object(&key).filter(|it| !is_rolled_out(it)).map(|_| key.name)
+    }
+
     /// Forgets the scripts that have ended.
     fn check_scripts(&mut self) -> Result<(), ExperimentError> {
         for script in std::mem::take(&mut self.scripts) {
             match Progress::of(&self.copy, script) {
                 Progress::Preparing | Progress::Running => self.scripts.push(script),
                 Progress::Done | Progress::CheckFailed(_) => {}
+                Progress::Refused(_) if let Some(name) = self.stuck_workload() => {
+                    return Err(ExperimentError::NotRolledOut(name));
+                }
                 Progress::Refused(error) => {
                     return Err(ExperimentError::Refused(Secrets::of(&self.copy).hide(&error)));
                 }

@@ -4,6 +4,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use podlab_explain::diagnosis::Texts;
+use podlab_scenario::failure::Symptom;
 
 type Name = Arc<str>;
 
@@ -35,13 +36,16 @@ podlab_explain::messages! {
         "lab-node-ready" => NodeReady { node: Name },
         "lab-node-pressure" => NodePressure { node: Name, condition: &'static str },
         "lab-cordoned" => Cordoned { node: Name },
+        "lab-budget-blocks" => BudgetBlocks { budget: Name, name: Name },
+        "lab-recreates" => Recreates { name: Name },
 
         "lab-toleration-over" => TolerationOver { name: Name, seconds: i64 },
+        "lab-stays-terminating" => StaysTerminating {},
         "lab-taint-evicts" => TaintEvicts { name: Name },
         "lab-evicted" => Evicted { name: Name },
         "lab-ended-by-kubelet" => EndedByKubelet { name: Name, reason: Name, message: String },
         "lab-created" => Created { name: Name, owner: String },
-        "lab-not-created" => NotCreated { name: Name, message: String },
+        "lab-not-created" => NotCreated { name: Name, by: &'static str, message: String },
         "lab-not-replaced" => NotReplaced { name: Name },
         "lab-unschedulable" => Unschedulable { message: String },
         "lab-ready" => Ready { name: Name, node: Name },
@@ -57,8 +61,15 @@ podlab_explain::messages! {
 
         "lab-probe-failed" => ProbeFailed { name: Name, probe: String },
         "lab-pre-stop" => PreStop { name: Name },
+        "lab-hook-failed" => HookFailed {},
+        "lab-hook-lacks-shell" => HookLacksShell {},
+        "lab-hook-cut-short" => HookCutShort { seconds: u64 },
         "lab-signalled" => Signalled { name: Name, signal: String },
         "lab-exited-at-once" => ExitedAtOnce { name: Name, signal: String, code: i32 },
+        "lab-container-signalled" => ContainerSignalled { container: Name, signal: String },
+        "lab-container-exited-at-once" => ContainerExitedAtOnce { container: Name, signal: String, code: i32 },
+        "lab-container-exited" => ContainerExited { container: Name, code: i32 },
+        "lab-left-first" => LeftFirst { first: Name, container: Name },
         "lab-signal-lost" => SignalLost { signal: String, command: String },
         "lab-signal-ignored" => SignalIgnored { name: Name, signal: String },
         "lab-signal-waits" => SignalWaits { name: Name, signal: String, command: Name },
@@ -73,6 +84,7 @@ podlab_explain::messages! {
         "lab-not-provisioned" => NotProvisioned { claim: Name, message: String },
         "lab-claim-protected" => ClaimProtected { claim: Name },
         "lab-volume-deleted" => VolumeDeleted {},
+        "lab-data-in-pod" => DataInPod { name: Name },
         "lab-volume-retained" => VolumeRetained {},
         "lab-requests-fail" => RequestsFail { how: &'static str },
         "lab-served-again" => ServedAgain {},
@@ -105,6 +117,23 @@ impl Fact {
     /// Whether somebody has done this, as opposed to the cluster.
     pub(crate) fn is_action(&self) -> bool {
         matches!(self, Self::Command { .. } | Self::ScenarioCommand { .. } | Self::Fault { .. })
+    }
+
+    pub(crate) fn shows(&self, symptom: Symptom) -> bool {
+        match symptom {
+            Symptom::Pending => matches!(self, Self::Unschedulable { .. }),
+            Symptom::Refused => matches!(self, Self::NotCreated { .. }),
+            Symptom::PullError => matches!(self, Self::PullFailed { .. } | Self::PullBackOff {}),
+            Symptom::Crash => matches!(self, Self::Crashed { .. }),
+            Symptom::OutOfMemory => matches!(self, Self::OutOfMemory { .. }),
+            Symptom::ProbeFailure => matches!(self, Self::ProbeFailed { .. }),
+            Symptom::Sigkill => matches!(self, Self::Killed { .. }),
+        }
+    }
+
+    /// Whether a container was not stopped as its manifest means it to be.
+    pub(crate) fn is_failed_stop(&self) -> bool {
+        matches!(self, Self::HookFailed {} | Self::HookCutShort { .. } | Self::LeftFirst { .. })
     }
 
     /// Whether it happens again and again for as long as its cause lasts.

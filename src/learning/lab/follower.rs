@@ -309,12 +309,8 @@ impl Follower {
             (&comparison, watch.has_ended(), &watch.plan, watch.account())
         {
             let scenario = Arc::clone(session.scenario());
-            *comparison = Some(Comparison::new(
-                scenario,
-                Arc::clone(before),
-                Arc::clone(plan),
-                account.outcome(),
-            ));
+            *comparison =
+                Some(Comparison::new(scenario, before, Arc::clone(plan), account.outcome()));
         }
     }
 }

@@ -15,7 +15,8 @@
 //! | `secrets` | keeps the values of Secrets out of what is quoted |
 //! | `watch` | begins an account when the script of a failure strikes |
 //! | `experiment` | runs a failure in a copy, with or without a protection |
-//! | `comparison` | one experiment for each protection |
+//! | `series` | repeats an experiment at several instants, after one preparation |
+//! | `comparison` | one series for each protection, and which differences count |
 //! | `follower` | keeps the account of a session in step with what the learner does |
 //! | `twin` | a copy of a cluster that runs on by itself, such as the one without the failure |
 //! | `trial` | follows one entry of an experiment's timeline, in a twin with it and a twin without |
@@ -33,6 +34,7 @@ mod follower;
 pub mod production;
 mod programme;
 mod secrets;
+mod series;
 mod trial;
 mod twin;
 mod verdict;
@@ -41,11 +43,12 @@ mod watch;
 pub use account::{
     Account, Anyway, Ending, Moment, Outcome, Sentence, Stop, Tone, is_troubled, whole_seconds,
 };
-pub use comparison::{Alternative, Comparison};
+pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range};
 pub use experiment::{Experiment, ExperimentError};
 pub use fact::{Fact, TEXTS};
 pub use follower::{Follower, Trouble};
 pub use programme::{Item, Programme};
 pub use secrets::Secrets;
+pub use series::Series;
 pub use verdict::{Figure, Unmeasured, Verdict};
 pub use watch::Watch;

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use podlab_cluster::{Cluster, is_system_namespace};
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Failure, Plan, Survey, built_in};
+use podlab_scenario::failure::{Failure, Plan, Site, Survey, built_in};
 use podlab_scenario::visitors;
 pub use podlab_scenario::visitors::RATE;
 
-use crate::account::Account;
+use crate::account::{Account, is_unreached};
 use crate::experiment::{Experiment, ExperimentError};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
@@ -22,26 +22,51 @@ pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
     all.filter(|it| !is_system_namespace(it.namespace())).map(|it| it.key()).collect()
 }
 
-/// The account of each of [`FAILURES`] for one workload.
-pub fn try_all(cluster: &Cluster, workload: &ObjectKey) -> [Result<Account, ExperimentError>; 4] {
+/// The account of each of [`FAILURES`] for one workload. Visitors ask for `path` if it answers them.
+pub fn try_all(
+    cluster: &Cluster,
+    workload: &ObjectKey,
+    path: Option<&str>,
+) -> [Result<Account, ExperimentError>; 4] {
     let survey = Survey::around(cluster, workload);
+    let visited = survey.first_with_service().map(|site| with_visitors(cluster, site, path));
     let try_one = |failure: &Failure| {
         let plan = Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0);
-        let visited = with_visitors(cluster, plan.site.service_key().as_ref());
-        Experiment::new(&visited, &Arc::new(plan)).finish()
+        Experiment::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).finish()
     };
     FAILURES.map(|name| {
         try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))
     })
 }
 
-/// A copy of a cluster. If it has no visitors, it gets some that call this Service, provided that
-/// it answers them.
+/// A copy of a cluster. If it has no visitors, it gets some: at the entrances of the application if
+/// their requests reach the site, and else at the site's own Service.
 #[must_use]
-pub fn with_visitors(cluster: &Cluster, service: Option<&ObjectKey>) -> Cluster {
-    let mut copy = cluster.clone();
-    if let Some(service) = service.filter(|_| cluster.loads().is_empty()) {
-        visitors::send_to(&mut copy, std::slice::from_ref(service));
+pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
+    let service = site.service_key();
+    // Nobody calls such a workload, and what its neighbours lose says nothing about it.
+    if !cluster.loads().is_empty() || site.focus().is_some() && service.is_none() {
+        return cluster.clone();
     }
+
+    let at_entrances = visited(cluster, &visitors::entrances(cluster), path);
+    if !at_entrances.loads().is_empty() && !is_unreached(&at_entrances, site) {
+        return at_entrances;
+    }
+    let at_site = visited(cluster, service.as_slice(), path);
+    if at_site.loads().is_empty() { at_entrances } else { at_site }
+}
+
+/// Whether a Service of the application answers a request for this path.
+#[must_use]
+pub fn answers(cluster: &Cluster, path: &str) -> bool {
+    visitors::own_services(cluster).chunks(1).any(|service| {
+        visited(cluster, service, Some(path)).loads().iter().any(|it| *it.spec.path == *path)
+    })
+}
+
+fn visited(cluster: &Cluster, services: &[ObjectKey], path: Option<&str>) -> Cluster {
+    let mut copy = cluster.clone();
+    visitors::send_to(&mut copy, services, path);
     copy
 }

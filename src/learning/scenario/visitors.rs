@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use podlab_cluster::{Cluster, Input, is_system_namespace};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedSet};
 use podlab_model::core::Service;
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_network::{LoadSource, LoadSpec};
 
 use crate::failure::Survey;
@@ -14,20 +14,70 @@ use crate::failure::Survey;
 pub const RATE: u32 = 10;
 /// No more Services of an experiment get visitors, since each makes it slower.
 const SERVICES_MAX: usize = 5;
+/// No more paths of an Ingress are tried at one Service.
+const ROUTES_MAX: usize = 3;
 /// Longer than a request may take.
 const WARM_UP: SimDuration = SimDuration::from_secs(5);
 
-/// Sends visitors to the first Services that are not the cluster's own and that answer them.
-pub(crate) fn send_to_application(cluster: &mut Cluster) {
-    let services = cluster.objects(Kind::Service).into_iter().map(|it| it.key());
-    let own = Vec::from_iter(services.filter(|it| !is_system_namespace(&it.namespace)));
-    send_to(cluster, &own);
+/// A path of an Ingress, and the Service to which it leads.
+struct Route {
+    service: ObjectKey,
+    path: String,
 }
 
-/// Sends visitors to those of the Services that answer a request for `/`, or else for the path of
-/// their readiness probe. If none does, the cluster stays as it is.
-pub fn send_to(cluster: &mut Cluster, services: &[ObjectKey]) {
-    let candidates = Vec::from_iter(services.iter().flat_map(|key| loads_on(cluster, key)));
+/// Sends visitors to the first Services that are not the cluster's own and that answer them.
+pub(crate) fn send_to_application(cluster: &mut Cluster) {
+    let (mut services, entrances) = (own_services(cluster), entrances(cluster));
+    services.stable_sort_by_key(|it| !entrances.contains(it));
+    send_to(cluster, &services, None);
+}
+
+/// Those that are not the cluster's own.
+#[must_use]
+pub fn own_services(cluster: &Cluster) -> Vec<ObjectKey> {
+    let services = cluster.objects(Kind::Service).into_iter().map(|it| it.key());
+    services.filter(|it| !is_system_namespace(&it.namespace)).collect()
+}
+
+/// Where users come in: the Services behind an Ingress, and those with a port on the nodes.
+#[must_use]
+pub fn entrances(cluster: &Cluster) -> Vec<ObjectKey> {
+    let routes = routes(cluster);
+    let is_open = |it: Object| {
+        matches!(it.to_value()["spec"]["type"].as_str(), Some("NodePort" | "LoadBalancer"))
+    };
+
+    let mut services = own_services(cluster);
+    services.retain(|key| {
+        routes.iter().any(|it| it.service == *key) || cluster.object(key).is_some_and(is_open)
+    });
+    services
+}
+
+fn routes(cluster: &Cluster) -> Vec<Route> {
+    let mut routes = Vec::new();
+    for ingress in cluster.objects(Kind::Ingress) {
+        let spec = &ingress.to_value()["spec"];
+        let rules = spec["rules"].as_array().into_iter().flatten();
+        let paths = rules.filter_map(|rule| rule["http"]["paths"].as_array()).flatten();
+        let backends = paths.map(|it| (&it["backend"], it["path"].as_str()));
+
+        for (backend, path) in backends.chain([(&spec["defaultBackend"], None)]) {
+            // Some controllers read a path as a pattern. Its literal beginning is worth a try.
+            let path = path.and_then(|it| it.split(['(', '*', '[', '$']).next()).unwrap_or("/");
+            routes.extend(backend["service"]["name"].as_str().map(|name| Route {
+                service: ObjectKey::new(Kind::Service, ingress.namespace(), name),
+                path: path.to_owned(),
+            }));
+        }
+    }
+    routes
+}
+
+/// Sends visitors to those of the Services that answer a request for one of these: `path`, a path of
+/// their Ingress, `/`, the path of their readiness probe. If none does, the cluster stays as it is.
+pub fn send_to(cluster: &mut Cluster, services: &[ObjectKey], path: Option<&str>) {
+    let candidates = Vec::from_iter(services.iter().flat_map(|key| loads_on(cluster, key, path)));
     if candidates.is_empty() {
         return;
     }
@@ -58,15 +108,18 @@ fn start(cluster: &mut Cluster, loads: Vec<LoadSpec>) {
 }
 
 /// One for each path that is worth trying. A Service without a ready Pod has none.
-fn loads_on(cluster: &Cluster, key: &ObjectKey) -> Vec<LoadSpec> {
+fn loads_on(cluster: &Cluster, key: &ObjectKey, path: Option<&str>) -> Vec<LoadSpec> {
     let survey = Survey::around(cluster, key);
-    let Some(load) = survey.first_service().and_then(|_| front_page(cluster, key)) else {
+    let Some(load) = survey.first_with_service().and_then(|_| front_page(cluster, key)) else {
         return Vec::new();
     };
 
-    let probed = survey.readiness_path().filter(|path| *path != "/");
-    let other = probed.map(|path| LoadSpec { path: path.into(), ..load.clone() });
-    [load].into_iter().chain(other).collect()
+    let routes = routes(cluster);
+    let routed = routes.iter().filter(|it| it.service == *key).map(|it| &*it.path).take(ROUTES_MAX);
+    let mut seen = SortedSet::new();
+    let paths = path.into_iter().chain(routed).chain(["/"]).chain(survey.readiness_path());
+    let paths = paths.filter(|it| seen.insert(*it));
+    paths.map(|path| LoadSpec { path: path.into(), ..load.clone() }).collect()
 }
 
 fn front_page(cluster: &Cluster, key: &ObjectKey) -> Option<LoadSpec> {

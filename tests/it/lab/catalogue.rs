@@ -1,11 +1,9 @@
 //! Every failure shows its symptom or says what it needs, and its repair restores health.
 
-use std::sync::Arc;
-
 use podlab_app::locale::Locale;
 use podlab_cluster::Cluster;
 use podlab_explain::diagnosis::{self, Message, Sentences, Subject, Value};
-use podlab_lab::{Comparison, Experiment, Fact};
+use podlab_lab::{Experiment, Fact};
 use podlab_scenario::failure::{self, Failure, Need, PlanError};
 use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
@@ -120,23 +118,6 @@ applications! {
     every_failure_works_in_the_fifth_application: 4,
     every_failure_works_in_the_sixth_application: 5,
     every_failure_works_in_the_seventh_application: 6,
-}
-
-#[slow]
-#[test]
-fn in_the_lab_every_protection_can_be_tried() {
-    for Failure { name, .. } in failure::built_in() {
-        let plan = plan(name, lab()).unwrap();
-        let baseline = Experiment::new(lab(), &plan).finish().unwrap().outcome();
-        let comparison =
-            Comparison::new(catalog::lab().unwrap(), Arc::new(lab().clone()), plan, baseline)
-                .finish();
-
-        assert!(!comparison.alternatives.is_empty(), "{name}");
-        for alternative in comparison.alternatives {
-            assert!(matches!(alternative.result, Some(Ok(_))), "{name}: {alternative:?}");
-        }
-    }
 }
 
 #[test]

@@ -3,8 +3,10 @@
 mod accounts;
 mod catalogue;
 mod command;
+mod comparisons;
 mod experiments;
 mod overlap;
+mod own_applications;
 
 use std::sync::{Arc, LazyLock};
 

@@ -119,13 +119,16 @@ fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it
 
 #[test]
 fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
-    let broken = Arc::new(after("pending"));
+    let broken = after("pending");
     let (plan, baseline) = (plan("sigterm", &broken), account("sigterm", &broken).outcome());
-    let comparison = Comparison::new(catalog::lab().unwrap(), broken, plan, baseline).finish();
+    let comparison = Comparison::new(catalog::lab().unwrap(), &broken, plan, baseline).finish();
 
     assert!(!comparison.alternatives.is_empty());
     for alternative in comparison.alternatives {
-        assert_eq!(alternative.result, Some(Err(ExperimentError::BrokenBefore("web".into()))));
+        assert_eq!(
+            alternative.series.result,
+            Some(Err(ExperimentError::BrokenBefore("web".into())))
+        );
     }
 }
 

@@ -1,22 +1,29 @@
 //! `podlab break NAME`: the account of one failure, and the comparison of its protections.
 
 use std::io::{self, Write};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
+use std::thread;
 
 use serde_json::{Value, json};
 
 use podlab_app::lab::chart::Chart;
+use podlab_app::lab::overview;
 use podlab_app::lab::report::{Report, Sentence};
 use podlab_app::lab::words::{self, whole_seconds};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
-use podlab_lab::{Account, Comparison, Experiment, Outcome, production};
+use podlab_lab::{Account, Comparison, Effect, Experiment, Outcome, Range, Series, production};
 use podlab_scenario::failure::{self, Plan, Survey};
 
 use super::{Break, Stage};
 use crate::args::Format;
 use crate::console::Console;
 use crate::failure::Failure;
+
+/// Each thread has two copies of the cluster, and a chart has about this many rows.
+const THREADS_MAX: usize = 4;
+/// As much as the main thread has, for which the limits on nesting are made.
+const STACK_BYTES: usize = 8 << 20;
 
 pub(super) fn print(
     args: &Break,
@@ -27,34 +34,37 @@ pub(super) fn print(
 ) -> Result<(), Failure> {
     let target = args.target.as_deref();
     // A failure that needs visitors has no plan until they are there.
-    let service = match Plan::new(failure, &stage.cluster, target) {
-        Ok(plan) => plan.site.service_key(),
-        Err(_) => Survey::named(&stage.cluster, target).map_err(Failure::input)?.first_service(),
+    let site = match Plan::new(failure, &stage.cluster, target) {
+        Ok(plan) => plan.site,
+        Err(_) => {
+            let survey = Survey::named(&stage.cluster, target).map_err(Failure::input)?;
+            survey.first_with_service().cloned().unwrap_or_default()
+        }
     };
-    let cluster = Arc::new(production::with_visitors(&stage.cluster, service.as_ref()));
+    let cluster = production::with_visitors(&stage.cluster, &site, args.path.as_deref());
 
     let plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
     let account = Experiment::new(&cluster, &plan).finish();
     let account = account.map_err(|error| {
         Failure::input(format!("{} cannot be caused here: {error}", failure.name))
     })?;
-    let comparison = Comparison::new(stage.scenario, cluster, Arc::clone(&plan), account.outcome());
+    let comparison =
+        Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), account.outcome());
     if args.output == Format::Json {
-        return Ok(writeln!(out, "{}", compared(&plan, &account, &comparison.finish(), locale))?);
+        return Ok(writeln!(out, "{}", compared(&plan, &account, &finished(comparison)?, locale))?);
     }
 
     // It can be read while the protections are tried.
-    write_account(&plan, &account, locale, out)?;
+    let added = &cluster.loads()[stage.cluster.loads().len()..];
+    let visitors = Vec::from_iter(added.iter().map(|it| overview::visitors(locale, &cluster, it)));
+    write_account(&plan, &visitors, &account, locale, out)?;
+    if account.unreached().is_some() && cluster.loads().is_empty() {
+        out.wrapped("", Meaning::Text, &locale.text("lab-name-a-path"))?;
+    }
     out.flush()?;
 
-    if !comparison.alternatives.is_empty() {
-        let chart = Chart::new(locale, &plan, &comparison.finish());
-        let lines = chart.lines(true);
-        writeln!(out)?;
-        out.heading(&lines[0])?;
-        for (line, bar) in lines[1..].iter().zip(&chart.bars) {
-            out.line(bar.meaning, line)?;
-        }
+    if !failure.protections.is_empty() {
+        write_chart(&Chart::new(locale, &plan, &finished(comparison)?), out)?;
     }
     if let Some(lesson) = &failure.lesson {
         writeln!(out, "\n{}", locale.with("lab-lesson", &[("name", lesson.into())]))?;
@@ -62,14 +72,47 @@ pub(super) fn print(
     Ok(())
 }
 
+/// The rows do not depend on each other, so the result is the same on any number of threads.
+fn finished(mut comparison: Comparison) -> io::Result<Comparison> {
+    let open = Mutex::new(comparison.open_series());
+    let next = || open.lock().expect("no thread panics").next();
+    let work = || std::iter::from_fn(next).for_each(Series::finish);
+
+    let threads = thread::available_parallelism().map_or(1, |it| it.get().min(THREADS_MAX));
+    thread::scope(|scope| -> io::Result<()> {
+        for _ in 1..threads {
+            thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work)?;
+        }
+        work();
+        Ok(())
+    })?;
+    drop(open);
+    Ok(comparison)
+}
+
+fn write_chart(chart: &Chart, out: &mut Console<'_>) -> io::Result<()> {
+    if !chart.is_needless {
+        let lines = chart.lines(true);
+        writeln!(out)?;
+        out.heading(&lines[0])?;
+        for (line, bar) in lines[1..].iter().zip(&chart.bars) {
+            out.line(bar.meaning, line)?;
+        }
+    }
+    writeln!(out)?;
+    write_paragraph("", chart.conclusion.as_slice(), out)
+}
+
 fn write_account(
     plan: &Plan,
+    visitors: &[String],
     account: &Account,
     locale: &Locale,
     out: &mut Console<'_>,
 ) -> io::Result<()> {
     out.heading(words::title(locale, &plan.failure))?;
     write_commands("", &plan.causes(), out)?;
+    visitors.iter().try_for_each(|it| out.wrapped("  ", Meaning::Muted, it))?;
     writeln!(out)?;
 
     let report = Report::new(locale, Some(plan), account);
@@ -127,21 +170,35 @@ fn gravest(sentences: &[Sentence]) -> Meaning {
 }
 
 fn compared(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {
-    let bars = Chart::new(locale, plan, comparison).bars.into_iter().skip(1);
+    let chart = Chart::new(locale, plan, comparison);
+    let row = |mut fields: Value, outcomes: &[Outcome]| {
+        let Range { least, most } = comparison.range(outcomes);
+        fields["range"] = json!({"least": least, "most": most});
+        with_costs(fields, &comparison.typical(outcomes))
+    };
+
     let mut alternatives = Vec::new();
     let mut not_tried = Vec::new();
-    for (alternative, bar) in comparison.alternatives.iter().zip(bars) {
-        match alternative.result.as_ref().expect("the comparison is complete") {
-            Ok(outcome) => {
+    for (alternative, bar) in comparison.alternatives.iter().zip(&chart.bars[1..]) {
+        match alternative.series.result.as_ref().expect("the comparison is complete") {
+            Ok(outcomes) => {
                 let commands = plan.commands(&alternative.protection.run);
-                alternatives
-                    .push(with_costs(json!({"title": bar.title, "commands": commands}), outcome));
+                let effect = match comparison.effect(outcomes) {
+                    Effect::Better => "better",
+                    Effect::Same => "same",
+                    Effect::Worse => "worse",
+                };
+                let fields = json!({"title": bar.title, "commands": commands, "effect": effect});
+                alternatives.push(row(fields, outcomes));
             }
             Err(error) => not_tried.push(json!({"title": bar.title, "error": error.to_string()})),
         }
     }
 
     let mut fields = document(Some(plan), account, locale);
+    fields["comparedBy"] = json!(comparison.cost());
+    fields["unchanged"] = row(json!({}), comparison.reference());
+    fields["conclusion"] = chart.conclusion.map(|it| it.text).into();
     fields["alternatives"] = alternatives.into();
     fields["notTried"] = not_tried.into();
     fields
@@ -164,6 +221,7 @@ pub(super) fn document(plan: Option<&Plan>, account: &Account, locale: &Locale) 
         "earlier": report.earlier,
         "moments": Value::from_iter(moments),
         "result": Value::from_iter(report.result.iter().map(|it| it.text.as_str())),
+        "missingSymptom": account.missing_symptom(),
         "standIns": Value::from_iter(account.stand_ins()),
         "lesson": plan.and_then(|it| it.failure.lesson.as_ref()),
     });
@@ -181,6 +239,9 @@ pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
     fields["secondsWithoutChanges"] = whole_seconds(outcome.read_only).into();
     fields["secondsToStop"] = outcome.stop.map(|stop| whole_seconds(stop.took)).into();
     fields["exitCode"] = outcome.stop.map(|stop| stop.code).into();
+    fields["requestsMeasured"] = outcome.has_measured_requests.into();
+    fields["dataLost"] = outcome.has_lost_data.into();
+    fields["stopFailed"] = outcome.has_failed_stop.into();
     fields["checkFailed"] = outcome.has_check_failed.into();
     fields
 }

@@ -16,6 +16,7 @@ use podlab_app::lab::words;
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
+use podlab_lab::production;
 use podlab_scenario::{Language, Run, Scenario, catalog, failure};
 
 use super::applied_folder::AppliedFolder;
@@ -47,12 +48,21 @@ pub(crate) struct Break {
     /// apply several together.
     #[arg(long, value_name = "NAME", requires = "from")]
     way: Vec<String>,
+    /// What the visitors ask for, such as /api/books. When absent, they try the paths of the Ingress,
+    /// then /, and then that of the readiness probe.
+    #[arg(long, value_parser = url_path)]
+    path: Option<String>,
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     seed: u64,
     /// For people or for programs.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     output: Format,
+}
+
+fn url_path(text: &str) -> Result<String, &'static str> {
+    let is_path = text.starts_with('/') && text.bytes().all(|it| it.is_ascii_graphic());
+    is_path.then(|| text.to_owned()).ok_or("write a path like /api/books, without spaces")
 }
 
 /// A cluster that has settled, and the scenario that gives it.
@@ -88,14 +98,16 @@ pub(crate) fn run(
             let failure = failure::find(&scenario, name).map_err(Failure::input)?;
             let stage = Stage::open(args, &scenario, language, out)?;
             let _progress = out.progress(Doing::Simulating(language))?;
+            stage.check_path(args)?;
             account::print(args, failure, stage, &locale, out)?;
         }
         None if args.all => {
             let stage = Stage::open(args, &scenario, language, out)?;
             let _progress = out.progress(Doing::Simulating(language))?;
+            stage.check_path(args)?;
             survival::print(args, &stage, &locale, out)?;
         }
-        None if args.from.is_some() => {
+        None if args.from.is_some() || args.path.is_some() => {
             return Err(Failure::input(
                 "name a failure, or try the usual ones with --all; `podlab break` lists them",
             ));
@@ -106,6 +118,18 @@ pub(crate) fn run(
 }
 
 impl Stage {
+    fn check_path(&self, args: &Break) -> Result<(), Failure> {
+        match &args.path {
+            Some(_) if !self.cluster.loads().is_empty() => Err(Failure::input(
+                "this scenario has visitors of its own, so --path has no effect; its `load` names their URL",
+            )),
+            Some(path) if !production::answers(&self.cluster, path) => Err(Failure::input(
+                format!("no Service gives a good answer to a request for {path} on its first port"),
+            )),
+            _ => Ok(()),
+        }
+    }
+
     fn open(
         args: &Break,
         scenario: &Arc<Scenario>,

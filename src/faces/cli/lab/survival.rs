@@ -34,7 +34,8 @@ pub(super) fn print(
     let Some(first) = workloads.first() else {
         return Err(Failure::input("there is no Deployment or StatefulSet to break"));
     };
-    let rows = workloads.iter().map(|it| (it, production::try_all(&stage.cluster, it)));
+    let path = args.path.as_deref();
+    let rows = workloads.iter().map(|it| (it, production::try_all(&stage.cluster, it, path)));
     if args.output == Format::Json {
         let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, &results)));
         return Ok(writeln!(out, "{}", json!({"workloads": rows}))?);
@@ -58,7 +59,10 @@ pub(super) fn print(
         out.flush()?;
         for result in &results {
             match result {
-                Ok(account) => stand_ins.extend(account.stand_ins().map(str::to_owned)),
+                Ok(account) => {
+                    stand_ins.extend(account.stand_ins().map(str::to_owned));
+                    notes.extend(account.unreached().map(|_| locale.text("lab-all-unmeasured")));
+                }
                 Err(error) => _ = notes.insert(format!("{}: {error}", name(workload))),
             }
         }
@@ -78,9 +82,10 @@ pub(super) fn print(
         (None, None) => String::new(),
     };
     let ways = String::from_iter(stage.ways.iter().map(|it| format!(" --way {}", quoted(it))));
+    let path = String::from_iter(path.map(|it| format!(" --path {}", quoted(it))));
     Ok(writeln!(
         out,
-        "\n{}\n  $ podlab break node-down {}{place}{ways}",
+        "\n{}\n  $ podlab break node-down {}{place}{ways}{path}",
         locale.text("lab-all-more"),
         name(first)
     )?)
@@ -115,13 +120,21 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
         is_felt
             .then(|| locale.with("lab-all-down", &[("time", time(locale, outcome.outage).into())]))
     };
-    let kill = outcome.stop.filter(|stop| stop.was_killed).map(|_| locale.text("lab-all-killed"));
+    let others = [
+        (outcome.has_lost_data, "lab-all-data"),
+        (outcome.stop.is_some_and(|stop| stop.was_killed), "lab-all-killed"),
+        (outcome.has_failed_stop, "lab-all-failed-stop"),
+    ];
+    let others = others.into_iter().filter(|(is_so, _)| *is_so).map(|(_, id)| locale.text(id));
 
-    let all = Vec::from_iter(harm.into_iter().chain(kill));
-    if all.is_empty() {
-        return Cell { meaning: Meaning::Good, text: locale.text("lab-all-survives") };
-    }
-    Cell { meaning: Meaning::Bad, text: all.join(", ") }
+    let all = Vec::from_iter(harm.into_iter().chain(others));
+    let (meaning, id) = match account.unreached() {
+        _ if !all.is_empty() => return Cell { meaning: Meaning::Bad, text: all.join(", ") },
+        Some(_) => (Meaning::Warning, "experiment-not-measured"),
+        None if outcome.has_measured_requests => (Meaning::Good, "lab-all-survives"),
+        None => (Meaning::Text, "lab-all-stays-ready"),
+    };
+    Cell { meaning, text: locale.text(id) }
 }
 
 fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {

@@ -1,6 +1,6 @@
 //! The pane with the account of the last failure, and the comparison of its protections.
 
-use podlab_lab::{Account, Comparison, Ending};
+use podlab_lab::{Account, Comparison, Conclusion, Ending};
 use podlab_scenario::failure::{Change, Plan, Protection};
 use podlab_session::Session;
 
@@ -62,7 +62,7 @@ fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<
     let mut blocks = Vec::from_iter(lab.repairs.remark(context, lab.follower.trouble()));
     blocks.extend(LabBlock::of_report(context, &active.session, report, 0));
 
-    if let Some((plan, comparison)) = lab.plan().zip(comparison(lab)) {
+    if let Some((plan, comparison)) = lab.plan().zip(ended_comparison(lab)) {
         blocks.extend(chart(context, lab, plan, comparison));
     }
     if let Some(plan) = cure(lab) {
@@ -80,14 +80,25 @@ pub(super) fn cure(lab: &Lab) -> Option<&Plan> {
 }
 
 /// While a repair is being watched, the chart makes room for that.
-#[must_use]
-pub fn comparison(lab: &Lab) -> Option<&Comparison> {
+pub(super) fn ended_comparison(lab: &Lab) -> Option<&Comparison> {
     let trouble = lab.follower.trouble().filter(|it| it.watch.has_ended())?;
     trouble.comparison.as_ref().filter(|it| !it.alternatives.is_empty())
 }
 
+/// The comparison whose rows can be chosen.
+#[must_use]
+pub fn comparison(lab: &Lab) -> Option<&Comparison> {
+    ended_comparison(lab).filter(|it| !matches!(it.conclusion(), Some(Conclusion::Harmless)))
+}
+
 fn chart(context: &Context<'_>, lab: &Lab, plan: &Plan, comparison: &Comparison) -> Vec<LabBlock> {
-    let Chart { heading, measure, bars } = Chart::new(context.locale, plan, comparison);
+    let Chart { heading, measure, bars, conclusion, is_needless } =
+        Chart::new(context.locale, plan, comparison);
+    let conclusion = conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] });
+    if is_needless {
+        return Vec::from_iter(conclusion);
+    }
+
     let mut blocks = vec![LabBlock::ChartHeading { title: heading, measure }];
     for (place, bar) in bars.into_iter().enumerate() {
         let index = place.checked_sub(1);
@@ -95,6 +106,7 @@ fn chart(context: &Context<'_>, lab: &Lab, plan: &Plan, comparison: &Comparison)
         blocks.push(LabBlock::Bar { index, bar, is_chosen: chosen.is_some() });
         blocks.extend(chosen.into_iter().flat_map(|protection| changes(context, plan, protection)));
     }
+    blocks.extend(conclusion);
     blocks
 }
 

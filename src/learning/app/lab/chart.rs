@@ -1,12 +1,14 @@
 //! A comparison of protections as a small bar chart.
 
-use podlab_lab::{Alternative, Comparison, Outcome};
-use podlab_scenario::failure::{Cost, Plan};
+use podlab_engine::SimDuration;
+use podlab_lab::{Alternative, Comparison, Conclusion, Effect, Outcome, Range};
+use podlab_scenario::failure::{Cost, Plan, Protection};
 use schemars::JsonSchema;
 use serde::Serialize;
 use unicode_width::UnicodeWidthStr;
 
-use super::words::{count, time, whole_seconds};
+use super::report::Sentence;
+use super::words::{count, time};
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
 
@@ -18,6 +20,10 @@ pub struct Chart {
     pub measure: String,
     /// The first is the failure without a protection.
     pub bars: Vec<Bar>,
+    /// `None` while rows are missing.
+    pub conclusion: Option<Sentence>,
+    /// Whether the conclusion says it all, and stands in the place of the bars.
+    pub is_needless: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -35,47 +41,31 @@ pub struct Bar {
 impl Chart {
     #[must_use]
     pub fn new(locale: &Locale, plan: &Plan, comparison: &Comparison) -> Self {
-        let cost = comparison.cost();
-        let baseline = &comparison.baseline;
-        let longest = comparison.outcomes().map(|it| size(cost, it)).max().unwrap_or(0).max(1);
+        let mut first = Bar::of(locale, locale.text("lab-unchanged"), comparison, None);
+        if comparison.is_faster_than_account() && first.note.is_empty() {
+            first.note = locale.text("lab-note-cached");
+        }
 
-        let bar = |title: String, outcome: &Outcome| {
-            // Two runs differ by a few percent anyway, since heartbeats and probes fall differently.
-            let helps = size(cost, outcome) * 10 <= size(cost, baseline) * 8;
-            Bar {
-                title,
-                figure: figure(locale, cost, outcome),
-                percent: (size(cost, outcome) * 100)
-                    .div_ceil(longest)
-                    .try_into()
-                    .expect("none is longer"),
-                note: note(locale, cost, outcome),
-                meaning: match outcome.stop {
-                    Some(stop) if cost == Cost::Stopping && stop.was_killed => Meaning::Bad,
-                    _ if helps => Meaning::Good,
-                    _ => Meaning::Bad,
-                },
-            }
-        };
-
-        let others = comparison.alternatives.iter().map(|Alternative { protection, result }| {
-            let title = plan.fill(locale.read(&protection.title));
-            let note = match result {
-                Some(Ok(outcome)) => return bar(title, outcome),
+        let others = comparison.alternatives.iter().map(|alternative| {
+            let title = plan.fill(locale.read(&alternative.protection.title));
+            let note = match &alternative.series.result {
+                Some(Ok(_)) => return Bar::of(locale, title, comparison, Some(alternative)),
                 Some(Err(error)) => {
                     locale.sentence("lab-note-impossible", &[("error", &error.to_string())])
                 }
                 None => locale.text("lab-note-trying"),
             };
-            Bar { title, figure: String::new(), percent: 0, note, meaning: Meaning::Muted }
+            Bar::without_figure(title, note)
         });
 
-        let first =
-            locale.text(if baseline.was_treated { "lab-your-run" } else { "lab-unchanged" });
+        let conclusion = comparison.conclusion();
         Self {
             heading: locale.text("lab-same-with"),
-            measure: locale.text(measure(cost)),
-            bars: [bar(first, baseline)].into_iter().chain(others).collect(),
+            measure: locale.text(measure(comparison.cost())),
+            bars: [first].into_iter().chain(others).collect(),
+            conclusion: conclusion.map(|it| conclude(locale, plan, it)),
+            is_needless: matches!(conclusion, Some(Conclusion::Harmless))
+                || comparison.alternatives.is_empty(),
         }
     }
 
@@ -103,6 +93,35 @@ impl Chart {
 }
 
 impl Bar {
+    fn without_figure(title: String, note: String) -> Self {
+        Self { title, figure: String::new(), percent: 0, note, meaning: Meaning::Muted }
+    }
+
+    /// Without an alternative, it is the failure with nothing changed.
+    fn of(
+        locale: &Locale,
+        title: String,
+        comparison: &Comparison,
+        alternative: Option<&Alternative>,
+    ) -> Self {
+        let own = alternative.and_then(|it| it.series.outcomes());
+        let effect = own.map(|outcomes| comparison.effect(outcomes));
+        if effect == Some(Effect::Same) && own.map(|it| comparison.effect_on_size(it)) == effect {
+            return Self::without_figure(title, locale.text("lab-no-difference"));
+        }
+
+        let outcomes = own.unwrap_or(comparison.reference());
+        let (range, typical) = (comparison.range(outcomes), comparison.typical(outcomes));
+        let longest = comparison.rows().map(|it| comparison.range(it).most).fold(1, u64::max);
+        Self {
+            title,
+            figure: figure(locale, comparison.cost(), range, &typical),
+            percent: (range.most * 100).div_ceil(longest).try_into().expect("none is longer"),
+            note: note(locale, comparison, &typical, alternative.map(|it| &it.protection)),
+            meaning: if effect == Some(Effect::Better) { Meaning::Good } else { Meaning::Bad },
+        }
+    }
+
     /// Its length where the longest has this many columns.
     #[must_use]
     pub fn columns(&self, longest: usize) -> usize {
@@ -122,46 +141,73 @@ fn measure(cost: Cost) -> &'static str {
     }
 }
 
-/// In requests or in seconds.
-fn size(cost: Cost, outcome: &Outcome) -> u64 {
-    match cost {
-        Cost::Requests => outcome.requests_lost,
-        Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
-        Cost::Outage => whole_seconds(outcome.outage),
-        Cost::Stopping => outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
-        Cost::Api => whole_seconds(outcome.read_only),
-        Cost::Data | Cost::Check => outcome.has_check_failed.into(),
-    }
-}
+fn figure(locale: &Locale, cost: Cost, range: Range, typical: &Outcome) -> String {
+    let amount = |size| match cost {
+        Cost::Requests => count(size),
+        _ => time(locale, SimDuration::from_secs(size)),
+    };
 
-fn figure(locale: &Locale, cost: Cost, outcome: &Outcome) -> String {
-    match (cost, outcome.has_check_failed) {
-        (Cost::Requests, _) => count(outcome.requests_lost),
-        (Cost::Recovery, _) if outcome.is_open => format!("> {}", time(locale, outcome.watched)),
-        (Cost::Recovery, _) if outcome.recovered_after.is_none() => locale.text("lab-never"),
+    match (cost, typical.has_check_failed) {
+        (Cost::Recovery, _) if typical.is_open => format!("> {}", time(locale, typical.watched)),
+        (Cost::Recovery, _) if typical.recovered_after.is_none() => locale.text("lab-never"),
         (Cost::Data, true) => locale.text("lab-data-lost"),
         (Cost::Data, false) => locale.text("lab-data-kept"),
         (Cost::Check, true) => locale.text("lab-check-fails"),
         (Cost::Check, false) => locale.text("lab-check-works"),
-        _ => time(locale, podlab_engine::SimDuration::from_secs(size(cost, outcome))),
+        _ if range.least == range.most => amount(range.most),
+        _ => locale.sentence(
+            "lab-range",
+            &[("least", &amount(range.least)), ("most", &amount(range.most))],
+        ),
     }
 }
 
-fn note(locale: &Locale, cost: Cost, outcome: &Outcome) -> String {
+fn note(
+    locale: &Locale,
+    comparison: &Comparison,
+    outcome: &Outcome,
+    protection: Option<&Protection>,
+) -> String {
+    let timed = |id, span| locale.sentence(id, &[("time", &time(locale, span))]);
     let lasts = outcome.recovered_after.is_none();
-    match cost {
+    match comparison.cost() {
         Cost::Stopping if let Some(stop) = outcome.stop => {
             locale.with("lab-note-exit", &[("code", stop.code.into())])
         }
-        Cost::Recovery if outcome.requests_lost > 0 => {
+        Cost::Recovery | Cost::Check if outcome.requests_lost > 0 => {
             locale.sentence("lab-note-lost", &[("lost", &count(outcome.requests_lost))])
+        }
+        // The figure of a cure is mostly its own delay.
+        _ if let Some((delay, recovery)) =
+            protection.and_then(|it| it.after).zip(outcome.recovered_after)
+            && recovery >= delay.0 =>
+        {
+            timed("lab-note-after-cure", recovery.saturating_sub(delay.0))
         }
         Cost::Recovery | Cost::Data | Cost::Check => String::new(),
         Cost::Requests if lasts && outcome.requests_lost > 0 => {
-            locale.sentence("lab-note-lasts", &[("time", &time(locale, outcome.watched))])
+            let is_cut = comparison.baseline.recovered_after.is_none();
+            timed(
+                "lab-note-lasts",
+                if is_cut { comparison.baseline.watched } else { outcome.watched },
+            )
         }
         _ if lasts => locale.text("lab-note-stuck"),
         _ if outcome.has_check_failed => locale.text("lab-note-check"),
         _ => String::new(),
     }
+}
+
+fn conclude(locale: &Locale, plan: &Plan, conclusion: Conclusion<'_>) -> Sentence {
+    let (id, protection, meaning) = match conclusion {
+        Conclusion::Harmless => ("lab-end-harmless", None, Meaning::Text),
+        Conclusion::Prevents(it) => ("lab-end-prevents", Some(it), Meaning::Good),
+        Conclusion::HelpsMost(it) => ("lab-end-helps-most", Some(it), Meaning::Text),
+        Conclusion::OnlyCures(it) => ("lab-end-only-cures", Some(it), Meaning::Text),
+        Conclusion::LosesData => ("lab-end-loses-data", None, Meaning::Bad),
+        Conclusion::NothingHelps => ("lab-end-nothing-helps", None, Meaning::Text),
+        Conclusion::NothingOffered => ("lab-end-nothing-offered", None, Meaning::Text),
+    };
+    let title = protection.map_or_else(String::new, |it| plan.fill(locale.read(&it.title)));
+    Sentence::new(locale.sentence(id, &[("title", &title)]), meaning)
 }

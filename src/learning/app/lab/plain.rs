@@ -110,11 +110,12 @@ impl PrintedAccount {
             blocks.push(Block::Code(plan.commands(&plan.failure.undo).join("\n")));
         }
 
-        if let Some((plan, comparison)) = lab.plan().zip(account::comparison(lab))
+        if let Some((plan, comparison)) = lab.plan().zip(account::ended_comparison(lab))
             && !std::mem::replace(&mut self.has_chart, true)
         {
             let chart = Chart::new(context.locale, plan, &comparison.clone().finish());
-            blocks.push(Block::Code(chart.lines(false).join("\n")));
+            blocks.extend((!chart.is_needless).then(|| Block::Code(chart.lines(false).join("\n"))));
+            blocks.extend(chart.conclusion.map(|it| Block::Text(it.text)));
             let lesson = plan.failure.lesson.as_deref();
             blocks.extend(
                 lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),

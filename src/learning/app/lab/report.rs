@@ -136,6 +136,9 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
         return sentences;
     }
 
+    if let Some(symptom) = account.missing_symptom() {
+        say("lab-no-symptom", &[("symptom", symptom.name().into())], Meaning::Warning);
+    }
     if let Some(workload) = account.unreached() {
         say("lab-unreached", &[("name", workload.name.to_string().into())], Meaning::Warning);
     } else if outcome.anyway.requests_lost > 0 {
@@ -170,7 +173,7 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
             if stop.was_killed { Meaning::Bad } else { Meaning::Good },
         );
     }
-    if cost == Cost::Data && outcome.has_check_failed {
+    if outcome.has_lost_data {
         say("lab-data-gone", &[], Meaning::Bad);
     }
     sentences
@@ -184,6 +187,10 @@ fn ending(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
     let reason = |message| Sentence::new(locale.finding(message), Meaning::Text);
 
     let outcome = account.outcome();
+    let has_harmed = outcome.requests_lost > 0
+        || outcome.has_check_failed
+        || outcome.has_lost_data
+        || outcome.has_failed_stop;
     let mut sentences = match account.ending() {
         None => return Vec::new(),
         // That the Pods are back is beside the point of these.
@@ -192,7 +199,7 @@ fn ending(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
             vec![plain("lab-check-failed", Meaning::Bad)]
         }
         Some(Ending::Recovered { after })
-            if after.as_secs() == 0 && (outcome.requests_lost > 0 || outcome.has_check_failed) =>
+            if after.as_secs() == 0 && (has_harmed || account.unreached().is_some()) =>
         {
             Vec::new()
         }

@@ -3,7 +3,6 @@
 
 use podlab_engine::SimDuration;
 use podlab_lab::{Account, Figure, Item, Programme, Unmeasured, Verdict};
-use podlab_scenario::failure::Cost;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
@@ -156,7 +155,7 @@ pub(super) fn has_measured_requests(item: &Item) -> bool {
     item.account().is_some_and(|account| {
         let outcome = account.outcome();
         let is_hidden = outcome.requests_lost == 0 && outcome.anyway.requests_lost > 0;
-        outcome.requests_sent > 0 && !is_hidden && account.unreached().is_none()
+        outcome.has_measured_requests && !is_hidden
     })
 }
 
@@ -189,10 +188,12 @@ fn recovery(locale: &Locale, item: &Item) -> String {
     };
 
     // The Pods may be well although the data is gone, or nothing can be written.
-    match item.plan().map(|plan| plan.failure.cost) {
-        _ if !outcome.has_check_failed => recovery,
-        Some(Cost::Data) => locale.sentence("experiment-data-lost", &[("time", &recovery)]),
-        _ => locale.sentence("experiment-check-failed", &[("time", &recovery)]),
+    if outcome.has_lost_data {
+        locale.sentence("experiment-data-lost", &[("time", &recovery)])
+    } else if outcome.has_check_failed {
+        locale.sentence("experiment-check-failed", &[("time", &recovery)])
+    } else {
+        recovery
     }
 }
 

@@ -7,8 +7,8 @@ use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{Cause, CauseId, SimTime};
 use podlab_explain::pod_termination::split_pod_path;
 use podlab_explain::{Actor, CauseDetail, CauseVerb};
-use podlab_model::{Meta, ObjectKey, Pod};
-use podlab_scenario::failure::workload_of;
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_scenario::failure::{hook_lacks_shell, workload_of};
 use podlab_scenario::script::Effect;
 
 use super::chronicle::Chronicle;
@@ -73,7 +73,10 @@ impl Reader<'_> {
             let workload = workload_of(pod);
             let detail = self.cluster.trace().detail::<CauseDetail>(id);
             if let Some(fact) = self.fact(cause, detail, &key, pod) {
-                self.chronicle.tell_of(pod, cause.at, fact);
+                let sequel = self.sequel(&fact, pod, container);
+                for fact in [fact].into_iter().chain(sequel) {
+                    self.chronicle.tell_of(pod, cause.at, fact);
+                }
             }
 
             if let Some(CauseDetail::ContainerStopping { grace_seconds, .. }) = detail
@@ -83,12 +86,30 @@ impl Reader<'_> {
                     workload: workload.name,
                     pod: key,
                     container: container.into(),
+                    has_siblings: pod.spec.containers.len() > 1,
                     node: pod.node_name().into(),
                     since: cause.at,
                     grace_seconds: *grace_seconds,
                     is_foreign: false,
                 });
             }
+        }
+    }
+
+    /// What the manifest adds to a fact.
+    fn sequel(&self, fact: &Fact, pod: &Pod, container: &str) -> Option<Fact> {
+        match fact {
+            Fact::TolerationOver { .. } => {
+                let node = pod.node_name();
+                let is_silent = !self.cluster.is_on(node) || self.cluster.is_partitioned(node);
+                (is_silent && workload_of(pod).kind == Kind::StatefulSet)
+                    .then_some(Fact::StaysTerminating {})
+            }
+            Fact::HookFailed {} => {
+                let container = pod.spec.containers.iter().find(|it| it.name == container)?;
+                hook_lacks_shell(self.cluster, pod, container).then_some(Fact::HookLacksShell {})
+            }
+            _ => None,
         }
     }
 
@@ -123,6 +144,10 @@ impl Reader<'_> {
                 Fact::EndedByKubelet { name, reason: Arc::clone(reason), message }
             }
             CauseDetail::PreStopStarted => Fact::PreStop { name },
+            CauseDetail::PreStopFailed => Fact::HookFailed {},
+            CauseDetail::PreStopCutShort { grace_seconds } => {
+                Fact::HookCutShort { seconds: *grace_seconds }
+            }
             CauseDetail::ContainerExited { code, reason: "OOMKilled" } => {
                 Fact::OutOfMemory { name, code: *code }
             }

@@ -161,6 +161,11 @@ impl Chronicle {
         self.told.contains(&discriminant(fact))
     }
 
+    /// Whether there is such a fact, also from before the last action.
+    pub(super) fn has_any(&self, is_such: impl Fn(&Fact) -> bool) -> bool {
+        self.entries.iter().any(|entry| is_such(&entry.fact))
+    }
+
     /// Without a focus so far, the first workload to which something happens becomes the focus.
     /// Jobs come and go anyway.
     pub(super) fn follows(&mut self, workload: &ObjectKey) -> bool {
@@ -229,6 +234,9 @@ fn tone_of(fact: &Fact) -> Tone {
         | Fact::OutOfMemory { .. }
         | Fact::Crashed { .. }
         | Fact::Killed { .. }
+        | Fact::HookFailed {}
+        | Fact::BudgetBlocks { .. }
+        | Fact::DataInPod { .. }
         | Fact::VolumeDeleted {}
         | Fact::NoQuorum { .. }
         | Fact::EtcdFull {}

@@ -21,7 +21,7 @@ use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Plan, Target, workload_of};
+use podlab_scenario::failure::{Cost, Plan, Symptom, Target, workload_of};
 
 pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
@@ -29,6 +29,7 @@ pub use control::is_troubled;
 pub(crate) use control::trouble_in;
 pub(crate) use objects::is_rolled_out;
 pub use stops::Stop;
+pub(crate) use visitors::is_unreached;
 
 use crate::fact::Fact;
 use crate::secrets::Secrets;
@@ -64,9 +65,14 @@ pub struct Account {
     visitors: Visitors,
     /// A Service can be broken although it has endpoints, so *why* is asked about this one.
     service: Option<ObjectKey>,
-    /// Whether the failure is aimed at the focus, and not at a machine or the whole cluster.
+    /// Whether the failure is aimed at the focus or its node, and not at the control plane.
     is_aimed: bool,
-    /// For a failure that is not: how long each of the other workloads has had no ready Pod.
+    symptom: Option<Symptom>,
+    /// Whether the failure's `check` looks for data.
+    checks_data: bool,
+    /// Requests that are sent after all is well again do not belong to the failure.
+    sent_until_recovery: u64,
+    /// For a failure of a machine or the cluster: how long each of the other workloads has had no ready Pod.
     other_outages: SortedMap<ObjectKey, SimDuration>,
     calm: SimDuration,
     /// When the failure began, or was last treated.
@@ -108,6 +114,8 @@ pub struct Outcome {
     pub watched: SimDuration,
     pub requests_sent: u64,
     pub requests_lost: u64,
+    /// Whether requests have reached what was broken, so that their count says something.
+    pub has_measured_requests: bool,
     /// Whether `requests_lost` includes some that were being lost before the failure too.
     pub was_losing: bool,
     /// Whether the failure still costs requests.
@@ -123,6 +131,9 @@ pub struct Outcome {
     /// The slowest stop of one of the workload's containers.
     pub stop: Option<Stop>,
     pub has_check_failed: bool,
+    pub has_lost_data: bool,
+    /// Whether a hook has failed, or a container has failed after its sibling had left.
+    pub has_failed_stop: bool,
     /// Whether somebody has changed something since the failure.
     pub was_treated: bool,
 }
@@ -151,10 +162,9 @@ impl Account {
         }
 
         let focus = plan.and_then(|plan| plan.site.focus());
-        let is_aimed = plan.is_some_and(|it| {
-            matches!(it.failure.target, Target::Workload | Target::Service | Target::Claim)
-        });
-        let others = if is_aimed { SortedSet::new() } else { sources.objects.serving(before) };
+        let target = plan.map(|plan| plan.failure.target);
+        let is_narrow = matches!(target, Some(Target::Workload | Target::Service | Target::Claim));
+        let others = if is_narrow { SortedSet::new() } else { sources.objects.serving(before) };
         let other_outages = others.into_iter().map(|key| (key, SimDuration::ZERO)).collect();
 
         let mut chronicle = Chronicle::new(at, focus, sources.objects.excused.clone());
@@ -175,7 +185,10 @@ impl Account {
             control,
             visitors: Visitors::new(before),
             service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
-            is_aimed,
+            is_aimed: is_narrow || target == Some(Target::Node),
+            symptom: plan.and_then(|plan| plan.failure.symptom),
+            checks_data: plan.is_some_and(|plan| plan.failure.cost == Cost::Data),
+            sent_until_recovery: 0,
             other_outages,
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
@@ -188,7 +201,7 @@ impl Account {
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
-            is_unreached: plan.is_some_and(|it| visitors::is_unreached(before, &it.site)),
+            is_unreached: plan.is_some_and(|it| is_unreached(before, &it.site)),
             state: State::Waiting(Fact::WaitsForCommands {}),
         }
     }
@@ -222,8 +235,21 @@ impl Account {
             sources.objects.excuse_like(&control.sources.objects);
         }
 
+        if chronicle.has_told(&Fact::Cordoned { node: "".into() })
+            && let Some(fact) = sources.objects.blocking_budget(cluster)
+        {
+            chronicle.tell(cluster.now(), fact);
+        }
+
         self.count(cluster);
+        if !self.has_recovered() {
+            self.sent_until_recovery = self.visitors.since.sent;
+        }
         self.judge(cluster, is_script_running);
+    }
+
+    fn has_recovered(&self) -> bool {
+        matches!(self.ending(), Some(Ending::Recovered { .. }))
     }
 
     /// The cluster without the failure, if there is one.
@@ -461,8 +487,13 @@ impl Account {
     #[must_use]
     pub fn unreached(&self) -> Option<&ObjectKey> {
         let was_hit = self.is_aimed || self.outage.as_secs() > 0;
-        let is_unnoticed = self.visitors.since.sent > 0 && self.visitors.since.lost == 0;
-        self.focus().filter(|_| self.is_unreached && was_hit && is_unnoticed)
+        self.focus().filter(|_| self.is_unreached && was_hit && self.visitors.since.lost == 0)
+    }
+
+    /// What the failure was meant to bring about, if that has not appeared.
+    #[must_use]
+    pub fn missing_symptom(&self) -> Option<Symptom> {
+        self.symptom.filter(|symptom| !self.chronicle.has_any(|fact| fact.shows(*symptom)))
     }
 
     /// The workload beside the focus that had no ready Pod for the longest time, if that is longer
@@ -484,7 +515,12 @@ impl Account {
     pub fn outcome(&self) -> Outcome {
         Outcome {
             watched: self.observed_at.since(self.began_at()),
-            requests_sent: self.visitors.since.sent,
+            requests_sent: if self.has_recovered() {
+                self.sent_until_recovery
+            } else {
+                self.visitors.since.sent
+            },
+            has_measured_requests: self.visitors.since.sent > 0 && self.unreached().is_none(),
             requests_lost: self.visitors.since.lost,
             was_losing: self.visitors.were_losing && self.control.is_none(),
             is_losing: self.visitors.are_losing,
@@ -498,6 +534,11 @@ impl Account {
             read_only: self.read_only,
             stop: self.sources.stops.slowest,
             has_check_failed: self.has_check_failed,
+            has_lost_data: self.checks_data && self.has_check_failed
+                || self
+                    .chronicle
+                    .has_any(|it| matches!(it, Fact::DataInPod { .. } | Fact::VolumeDeleted {})),
+            has_failed_stop: self.chronicle.has_any(Fact::is_failed_stop),
             was_treated: self.was_treated,
         }
     }

@@ -15,7 +15,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::time::sim_time;
 use podlab_model::toleration::tolerates;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
-use podlab_scenario::failure::workload_of;
+use podlab_scenario::failure::{budgets_of, workload_of};
 
 use crate::fact::Fact;
 
@@ -254,6 +254,20 @@ impl Objects {
         tolerated.min_by_key(|it| it.until)
     }
 
+    /// A budget that wants every Pod of a workload, one of which is on a cordoned node.
+    pub(super) fn blocking_budget(&self, cluster: &Cluster) -> Option<Fact> {
+        let is_cordoned = |name| self.nodes.get(name).is_some_and(|it| it.is_unschedulable());
+        self.pods().filter(|pod| pod.is_active() && is_cordoned(pod.node_name())).find_map(|pod| {
+            let budget = budgets_of(cluster, pod).into_iter().find(|budget| {
+                budget.status.as_ref().is_some_and(|it| {
+                    it.current_healthy == it.expected_pods && it.desired_healthy >= it.expected_pods
+                })
+            })?;
+            let budget = budget.metadata.shared_name();
+            Some(Fact::BudgetBlocks { budget, name: workload_of(pod).name })
+        })
+    }
+
     /// The nodes that are silent, and still Ready in the API.
     pub(super) fn waits_for_heartbeats(&self, cluster: &Cluster) -> Vec<Fact> {
         let kubelets =
@@ -295,8 +309,8 @@ pub(super) fn is_meant_to_last(pod: &Pod) -> bool {
 /// The Service of an EndpointSlice. Of the cluster's own Services, applications need only DNS.
 pub(super) fn service_of(object: &Object) -> Option<ObjectKey> {
     let name = object.get::<EndpointSlice>()?.metadata.label("kubernetes.io/service-name")?;
-    let matters =
-        name == "kube-dns" || name != "kubernetes" && !object.namespace().ends_with("-system");
+    let is_internal = matches!(object.namespace(), "kube-system" | "metallb-system");
+    let matters = name == "kube-dns" || name != "kubernetes" && !is_internal;
     matters.then(|| ObjectKey::new(Kind::Service, object.namespace(), name))
 }
 

@@ -15,6 +15,8 @@ use crate::fact::Fact;
 /// A stop whose exit has not been seen this long after its grace period is given up.
 const EXIT_TIME_MAX: SimDuration = SimDuration::from_secs(10);
 const PROMPT: SimDuration = SimDuration::from_millis(500);
+/// The higher ones stand for a signal.
+const ERROR_CODES: std::ops::Range<i32> = 1..128;
 
 /// How a container has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +33,8 @@ pub(super) struct Stopping {
     pub(super) workload: Arc<str>,
     pub(super) pod: ObjectKey,
     pub(super) container: Arc<str>,
+    /// Whether the Pod has more containers, so that a sentence has to name this one.
+    pub(super) has_siblings: bool,
     pub(super) node: Arc<str>,
     pub(super) since: SimTime,
     pub(super) grace_seconds: u64,
@@ -111,7 +115,13 @@ impl Stopping {
                 None if is_prompt(cluster.now()) => {}
                 Some(exit) if is_prompt(exit.at) => {
                     let (name, signal) = (Arc::clone(&self.workload), first.signal.to_string());
-                    chronicle.tell(first.at, Fact::ExitedAtOnce { name, signal, code: exit.code });
+                    let (container, code) = (Arc::clone(&self.container), exit.code);
+                    let fact = if self.has_siblings {
+                        Fact::ContainerExitedAtOnce { container, signal, code }
+                    } else {
+                        Fact::ExitedAtOnce { name, signal, code }
+                    };
+                    chronicle.tell(first.at, fact);
                     return Some(Stop {
                         took: exit.at.since(self.since),
                         code: exit.code,
@@ -129,6 +139,18 @@ impl Stopping {
             if let Some(last) = record.lines.last() {
                 chronicle.tell(exit.at, Fact::LastWords { line: shortened(&last.text) });
             }
+        } else if self.has_siblings {
+            let (container, code) = (Arc::clone(&self.container), exit.code);
+            chronicle
+                .tell(exit.at, Fact::ContainerExited { container: Arc::clone(&container), code });
+
+            let left_first = records.iter().find(|other| {
+                other.exit.as_ref().is_some_and(|it| it.at >= self.since && it.at < exit.at)
+            });
+            if let Some(first) = left_first.filter(|_| ERROR_CODES.contains(&code)) {
+                let first = Arc::clone(&first.container);
+                chronicle.tell(exit.at, Fact::LeftFirst { first, container });
+            }
         } else {
             chronicle.tell(exit.at, Fact::Exited { code: exit.code });
         }
@@ -144,6 +166,9 @@ impl Stopping {
             SignalOutcome::Ignored => Fact::SignalIgnored { name, signal },
             SignalOutcome::WaitsForCommand { command } => {
                 Fact::SignalWaits { name, signal, command: shortened(command).into() }
+            }
+            _ if self.has_siblings => {
+                Fact::ContainerSignalled { container: Arc::clone(&self.container), signal }
             }
             SignalOutcome::Handled | SignalOutcome::Terminated | SignalOutcome::NoEffect => {
                 Fact::Signalled { name, signal }

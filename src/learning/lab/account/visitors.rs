@@ -65,7 +65,7 @@ pub(super) fn is_losing(load: &Load, now: SimTime) -> bool {
 
 /// Whether a workload is there to be called, and neither a visitor nor a Pod has called it of late.
 /// A stand-in calls nobody, so the database behind one is such a workload.
-pub(super) fn is_unreached(cluster: &Cluster, site: &Site) -> bool {
+pub(crate) fn is_unreached(cluster: &Cluster, site: &Site) -> bool {
     let service = site.service_key().and_then(|key| cluster.object(&key));
     let Some((service, workload)) = service.zip(site.focus()) else { return false };
 

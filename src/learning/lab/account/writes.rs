@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
 use podlab_engine::SimTime;
+use podlab_model::apps::Deployment;
 use podlab_model::core::{ContainerStatus, Event, Node};
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
-use podlab_scenario::failure::workload_of;
+use podlab_scenario::failure::{keeps_data_in_itself, workload_of};
 
 use super::chronicle::Chronicle;
 use super::objects::{Objects, Write, is_meant_to_last, ready_pods, service_of};
@@ -29,6 +30,7 @@ pub(super) fn tell(write: &Write, objects: &Objects, chronicle: &mut Chronicle) 
     } else if let Some(old) = old {
         let fact = match (object.kind(), new) {
             (Kind::Node, Some(new)) => of_node(old, new),
+            (Kind::Deployment, Some(new)) => of_deployment(old, new),
             (Kind::EndpointSlice, Some(new)) => of_endpoints(old, new, objects, chronicle),
             (Kind::PersistentVolumeClaim | Kind::PersistentVolume, _) => {
                 of_storage(old, new, objects)
@@ -64,6 +66,16 @@ pub(super) fn tell_standing(
 fn of_pod(old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> {
     let Some(pod) = new.or(old) else { return Vec::new() };
     let name = workload_of(pod).name;
+    let is_staying = |pod: Option<&Pod>| pod.is_some_and(|it| !it.metadata.is_terminating());
+    // One that the failure has created has no data worth telling of.
+    if is_staying(old)
+        && !is_staying(new)
+        && pod.metadata.created_at() < began_at
+        && keeps_data_in_itself(pod)
+    {
+        return vec![Fact::DataInPod { name }];
+    }
+
     let old = match (old, new, pod.metadata.controller()) {
         (None, _, Some(owner)) => return vec![Fact::Created { name, owner: owner.kind.clone() }],
         (_, None, None) if is_meant_to_last(pod) => return vec![Fact::NotReplaced { name }],
@@ -133,8 +145,11 @@ fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chr
                 .rsplit_once('-')
                 .filter(|_| kind == Some("ReplicaSet"))
                 .map_or(name, |it| it.0);
-            let error = text.split_once(" is forbidden: ").map_or(text, |it| it.1);
-            chronicle.tell(at, Fact::NotCreated { name: name.into(), message: quotation(error) });
+            let (by, error) = text
+                .split_once(" is forbidden: ")
+                .map_or(("controller", text), |(_, error)| ("server", error));
+            let message = quotation(error);
+            chronicle.tell(at, Fact::NotCreated { name: name.into(), by, message });
         }
         (_, Some("Pod")) => {
             let Some(pod) = objects.pod(&ObjectKey::new(Kind::Pod, namespace, name)) else {
@@ -167,6 +182,13 @@ fn of_pod_event(event: &Event, reason: &str, text: &str, pod: &Pod) -> Option<Fa
         }
         _ => None,
     }
+}
+
+fn of_deployment(old: &Object, new: &Object) -> Option<Fact> {
+    let [before, after] = [old, new].map(|it| it.get::<Deployment>()?.spec.as_ref());
+    let recreates = after?.strategy.as_ref()?.type_.as_deref() == Some("Recreate");
+    (recreates && before?.template != after?.template)
+        .then(|| Fact::Recreates { name: new.name().into() })
 }
 
 fn of_node(old: &Object, new: &Object) -> Option<Fact> {

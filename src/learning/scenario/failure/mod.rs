@@ -7,6 +7,7 @@
 //! What then happens is not written down anywhere. The crate `podlab-lab` observes it.
 
 mod catalogue;
+mod manifest;
 mod need;
 mod plan;
 mod script;
@@ -17,11 +18,12 @@ mod timed;
 mod variable;
 
 pub use catalogue::{all, built_in, find, is_named, search};
+pub use manifest::{budgets_of, hook_lacks_shell, keeps_data_in_itself};
 pub use need::Need;
 pub use plan::{Plan, PlanError};
 pub use script::{Progress, Purpose, Script, Starter};
 pub use site::{Site, workload_of};
-pub use spec::{Change, Cost, Edit, Failure, Group, Protection, Target};
+pub use spec::{Change, Cost, Edit, Failure, Group, Protection, Symptom, Target};
 pub use survey::{Survey, find_object, selects};
 pub use timed::{Break, Repair, TimedFailure};
 pub use variable::{unknown_variables, variable_names};

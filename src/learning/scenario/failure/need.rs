@@ -4,10 +4,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use podlab_cluster::Cluster;
+use podlab_engine::SortedSet;
 use podlab_model::networking::NetworkPolicy;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 
-use super::site::{Site, in_namespace};
+use super::manifest::{budgets_of, hook_lacks_shell, is_database};
+use super::site::{Site, in_namespace, workload_of};
+
+/// As long as the hook of the built-in protections sleeps.
+const HOOK_SECONDS: i64 = 10;
+/// As many replicas as the built-in protections spread.
+const SPREAD: usize = 3;
 
 /// Something that a failure or a protection needs.
 #[derive(
@@ -21,6 +28,20 @@ pub enum Need {
     Workload,
     #[error("a Deployment without a claim")]
     Stateless,
+    #[error("a Deployment that is no database and has neither a claim nor an autoscaler")]
+    Scalable,
+    #[error("a workload whose Pods are on fewer than three nodes, although there are more")]
+    Unspread,
+    #[error("a Pod that no disruption budget counts yet")]
+    NoBudget,
+    #[error("a container with a preStop hook that can run")]
+    PreStop,
+    #[error(
+        "a container without a preStop hook that can run, and a grace period of more than 10 s"
+    )]
+    NoPreStop,
+    #[error("a container with a readiness probe")]
+    ReadinessProbe,
     #[error("an image that has a shell")]
     Shell,
     #[error("a container that listens on a port")]
@@ -98,6 +119,18 @@ impl Need {
             Self::Pod => site.pod().is_ok(),
             Self::Workload => site.workload().is_ok(),
             Self::Stateless => site.workload()?.kind() == Kind::Deployment && site.claim().is_err(),
+            Self::Scalable => {
+                Self::Stateless.check(cluster, site)?;
+                !is_database(site.pod()?) && !has_autoscaler(cluster, site.workload()?)
+            }
+            Self::Unspread => !is_spread(cluster, site.pod()?),
+            Self::NoBudget => budgets_of(cluster, site.pod()?).is_empty(),
+            Self::PreStop => has_hook(cluster, site)?,
+            Self::NoPreStop => {
+                !has_hook(cluster, site)?
+                    && site.pod()?.spec.termination_grace_period_seconds > Some(HOOK_SECONDS)
+            }
+            Self::ReadinessProbe => site.container()?.readiness_probe.is_some(),
             Self::Shell => site.running(cluster)?.image.spec.shell.is_some(),
             Self::Port => site.port(cluster).is_ok(),
             Self::Memory => site.mebibytes_used(cluster).is_ok(),
@@ -125,6 +158,24 @@ impl Need {
         };
         is_met.then_some(()).ok_or(self)
     }
+}
+
+fn has_hook(cluster: &Cluster, site: &Site) -> Result<bool, Need> {
+    let container = site.container()?;
+    let hook = container.lifecycle.as_ref().and_then(|it| it.pre_stop.as_ref());
+    Ok(hook.is_some() && !hook_lacks_shell(cluster, site.pod()?, container))
+}
+
+fn has_autoscaler(cluster: &Cluster, workload: &Object) -> bool {
+    let mut all = in_namespace(cluster, Kind::HorizontalPodAutoscaler, workload.namespace());
+    all.any(|it| it["spec"]["scaleTargetRef"]["name"] == workload.name())
+}
+
+fn is_spread(cluster: &Cluster, pod: &Pod) -> bool {
+    let (workload, pods) = (workload_of(pod), cluster.all::<Pod>());
+    let own = Vec::from_iter(pods.iter().filter(|it| it.is_ready() && workload_of(it) == workload));
+    let nodes = SortedSet::from_iter(own.iter().map(|it| it.node_name()));
+    own.len() >= SPREAD && nodes.len() >= cluster.spec().worker_names().take(SPREAD).count()
 }
 
 /// Such a namespace refuses a Pod that is too large, so the scheduler never sees it.

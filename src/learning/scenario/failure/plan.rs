@@ -1,5 +1,7 @@
 //! A failure at one site: its texts, commands and manifests with the variables filled in.
 
+use std::mem::discriminant;
+
 use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
@@ -21,7 +23,7 @@ const TEXT_FIELDS: [&str; 7] =
 
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// It has only the protections that are possible here.
+    /// It has only the protections that are possible here, and that the workload lacks.
     pub failure: Failure,
     pub site: Site,
     /// `None` stands for the whole cluster.
@@ -104,11 +106,36 @@ impl Plan {
         for protection in &failure.protections {
             let Protection { needs, title, run, masters, .. } = protection;
             let is_different = *masters != Some(cluster.spec().control_planes);
-            if is_different && plan.resolve(cluster, needs, title, run).is_ok() {
+            if is_different
+                && plan.resolve(cluster, needs, title, run).is_ok()
+                && !plan.has_part_of(protection)
+            {
                 plan.failure.protections.push(protection.clone());
             }
         }
         Ok(plan)
+    }
+
+    /// Whether the workload already has one of its changes, and will when the failure strikes.
+    fn has_part_of(&self, protection: &Protection) -> bool {
+        let Some(workload) = self.site.workload().ok().filter(|_| protection.after.is_none())
+        else {
+            return false;
+        };
+        let is_prepared = |edit: &Edit| {
+            let mut prepared = self.failure.prepare.iter();
+            prepared
+                .any(|it| matches!(it, Change::Edit(it) if discriminant(it) == discriminant(edit)))
+        };
+
+        protection.run.iter().any(|change| match change {
+            Change::Command(_)
+            | Change::Edit(Edit::Apply(_) | Edit::Service(_) | Edit::Quota(_)) => false,
+            Change::Edit(edit) => {
+                !is_prepared(edit)
+                    && contains(&workload.to_value(), &self.fill_value(&self.document(edit)))
+            }
+        })
     }
 
     /// Looks up the variables in a text and in changes.
@@ -148,7 +175,7 @@ impl Plan {
     /// When the workload has no Pod left.
     pub fn again(&self, cluster: &Cluster) -> Result<Self, Need> {
         let mut plan = Self { site: self.site.again(cluster).ok_or(Need::Pod)?, ..self.clone() };
-        for variable in [Variable::Pod, Variable::Node, Variable::Master] {
+        for variable in [Variable::Pod, Variable::Node, Variable::Master, Variable::Rollback] {
             if plan.values.contains_key(&variable) {
                 plan.look_up(variable, cluster)?;
             }
@@ -321,6 +348,17 @@ impl Plan {
             .map(|line| self.in_namespace(line))
             .chain([wait, "sleep 5".to_owned()])
             .collect()
+    }
+}
+
+/// Whether a patch would leave an object as it is. A field that is `null` has to be absent.
+fn contains(object: &Value, patch: &Value) -> bool {
+    match (object, patch) {
+        (_, Value::Object(fields)) => fields.iter().all(|(name, it)| contains(&object[name], it)),
+        (Value::Array(present), Value::Array(wanted)) => {
+            wanted.iter().all(|it| present.iter().any(|own| contains(own, it)))
+        }
+        _ => object == patch,
     }
 }
 

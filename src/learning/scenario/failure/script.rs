@@ -3,9 +3,11 @@
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::workstation::{AS_ADMINISTRATOR, ScriptInput};
 use podlab_cluster::{Cluster, Input};
+use podlab_model::Kind;
+use serde_json::json;
 
 use super::plan::Plan;
-use super::spec::Change;
+use super::spec::{Change, Edit};
 
 /// The names under which the scripts run. Stored attempts have them, so they must never change.
 const BREAK: &str = "podlab-break";
@@ -138,6 +140,23 @@ impl Script {
             purpose: Purpose::Protect,
             lines: [plan.commands(changes), plan.settling()].concat(),
         }
+    }
+
+    /// Like [`Self::to_protect`], in one rollout that replaces every Pod whatever the changes are.
+    /// Copies that are prepared like this differ in nothing but those changes.
+    #[must_use]
+    pub fn to_roll_out(plan: &Plan, changes: &[Change]) -> Self {
+        let edit = |spec| Change::Edit(Edit::Spec(spec));
+        let mark = json!({"template": {"metadata": {"annotations": {"podlab.dev/copy": "true"}}}});
+        let mut all = [changes, &[edit(mark)]].concat();
+
+        // A command may wait for the rollout, and only a Deployment can be paused.
+        let is_deployment = plan.site.workload().is_ok_and(|it| it.kind() == Kind::Deployment);
+        if is_deployment && changes.iter().all(|it| matches!(it, Change::Edit(_))) {
+            all.insert(0, edit(json!({"paused": true})));
+            all.push(edit(json!({"paused": false})));
+        }
+        Self::to_protect(plan, &all)
     }
 
     /// Makes changes that may or may not repair the failure.

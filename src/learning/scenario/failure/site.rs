@@ -56,6 +56,14 @@ impl Site {
         self.service.as_ref().map(Object::key)
     }
 
+    /// Those of its Pod.
+    pub fn images(&self) -> impl Iterator<Item = &str> {
+        let specs = self.pod.iter().map(|pod| &pod.spec);
+        let all =
+            specs.flat_map(|it| it.containers.iter().chain(it.init_containers.iter().flatten()));
+        all.filter_map(|container| container.image.as_deref())
+    }
+
     /// The object that a failure would hit here; `None` stands for the whole cluster.
     pub(super) fn target(
         &self,

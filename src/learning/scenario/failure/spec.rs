@@ -31,6 +31,9 @@ pub struct Failure {
     pub prefer: Option<String>,
     /// What is done, as the first sentence of the account.
     pub say: Text,
+    /// What it is meant to bring about. If that does not appear, the account says so.
+    #[serde(default)]
+    pub symptom: Option<Symptom>,
     /// What the cluster has to have, besides that which the variables stand for.
     #[serde(default)]
     pub needs: Vec<Need>,
@@ -89,6 +92,35 @@ pub enum Target {
     Node,
     Master,
     Cluster,
+}
+
+/// What a failure is meant to do to a Pod.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "FailureSymptom")]
+pub enum Symptom {
+    /// The scheduler finds no node for it.
+    Pending,
+    /// The API server refuses it.
+    Refused,
+    /// Its image cannot be pulled.
+    PullError,
+    /// A container exits by itself.
+    Crash,
+    /// The kernel kills a container for its use of memory.
+    OutOfMemory,
+    /// A liveness or startup probe has a container stopped.
+    ProbeFailure,
+    /// A container gets SIGKILL after its grace period.
+    Sigkill,
+}
+
+impl Symptom {
+    /// As a failure writes it.
+    #[must_use]
+    pub fn name(self) -> String {
+        podlab_model::patch::go_print(&serde_json::json!(self))
+    }
 }
 
 /// What matters about a failure.
@@ -164,4 +196,16 @@ pub enum Edit {
     Quota(Value),
     /// A whole object.
     Apply(Value),
+}
+
+impl Change {
+    /// Whether it is certain to replace the Pods of the workload.
+    #[must_use]
+    pub fn is_to_template(&self) -> bool {
+        match self {
+            Self::Edit(Edit::Pod(_) | Edit::Container(_) | Edit::Toleration(_)) => true,
+            Self::Edit(Edit::Spec(spec)) => spec.get("template").is_some(),
+            _ => false,
+        }
+    }
 }

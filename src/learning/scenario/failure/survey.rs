@@ -90,8 +90,8 @@ impl Survey {
     }
 
     #[must_use]
-    pub fn first_service(&self) -> Option<ObjectKey> {
-        self.sites.iter().find_map(Site::service_key)
+    pub fn first_with_service(&self) -> Option<&Site> {
+        self.sites.iter().find(|site| site.service.is_some())
     }
 
     /// The path that the readiness probe of its first Pod asks for.

@@ -1,0 +1,153 @@
+//! One row of a comparison: a copy of the cluster is prepared once, and the failure strikes it at
+//! several instants.
+
+use std::sync::Arc;
+
+use podlab_cluster::{Cluster, cache_image};
+use podlab_engine::SimDuration;
+use podlab_model::yaml;
+use podlab_scenario::failure::{Change, Plan, Protection, Script};
+use podlab_scenario::{Run, Scenario};
+
+use crate::account::{Outcome, is_rolled_out};
+use crate::experiment::{Experiment, ExperimentError};
+
+/// They divide the 10 s between two heartbeats, and fall differently between probes and requests.
+const DELAYS: [SimDuration; 3] =
+    [SimDuration::ZERO, SimDuration::from_millis(3_370), SimDuration::from_millis(6_740)];
+
+/// What all rows of a comparison have in common.
+pub(crate) struct Conditions {
+    scenario: Arc<Scenario>,
+    before: Cluster,
+    pub(crate) plan: Arc<Plan>,
+    /// For how long a failure that lasts is watched.
+    span: SimDuration,
+    /// If one row has to replace the Pods, all do.
+    replaces_pods: bool,
+    /// Whether some nodes have been given the images of the workload.
+    pub(crate) has_cached_images: bool,
+}
+
+#[derive(Clone)]
+pub struct Series {
+    /// One outcome for each instant; `None` until all are known.
+    pub result: Option<Result<Vec<Outcome>, ExperimentError>>,
+    protection: Option<Protection>,
+    conditions: Arc<Conditions>,
+    prepared: Option<Box<Experiment>>,
+    running: Option<Box<Experiment>>,
+    outcomes: Vec<Outcome>,
+}
+
+impl Conditions {
+    pub(crate) fn new(
+        scenario: Arc<Scenario>,
+        mut before: Cluster,
+        plan: Arc<Plan>,
+        span: SimDuration,
+    ) -> Self {
+        let protections = plan.failure.protections.iter().filter(|it| it.after.is_none());
+        let replaces_pods = protections.flat_map(|it| &it.run).any(Change::is_to_template);
+
+        // A rollout leaves the image on another node. The next Pod would then start sooner or later
+        // by chance, and that would look like the doing of the protection.
+        let mut has_cached_images = false;
+        for image in plan.site.images().filter(|_| replaces_pods) {
+            has_cached_images |= cache_image(&mut before, image);
+        }
+        Self { scenario, before, plan, span, replaces_pods, has_cached_images }
+    }
+
+    fn prepare(&self, protection: Option<&Protection>) -> Result<Experiment, ExperimentError> {
+        let Self { before, plan, span, .. } = self;
+        let own = protection.filter(|it| it.after.is_none());
+        let changes = [&plan.failure.prepare[..], own.map_or(&[], |it| &it.run)].concat();
+
+        if let Some(masters) = own.and_then(|it| it.masters) {
+            // Masters cannot be added to a copy, so the scenario starts anew.
+            let run = with_masters(&self.scenario, masters, before.seed().0);
+            let run = run.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+            let plan = Arc::new(plan.anywhere());
+            let script = Script::to_protect(&plan, &changes);
+            return Ok(Experiment::preparing(run.cluster(), &plan, Some(script), *span));
+        }
+
+        // It would wait for its rollout in vain, and the wait would be the earlier failure's.
+        let workload = plan.site.workload_key().and_then(|it| before.object(&it));
+        let script = match workload.filter(|it| !is_rolled_out(it)) {
+            Some(stuck) if own.is_some() => {
+                return Err(ExperimentError::BrokenBefore(stuck.name().into()));
+            }
+            None if self.replaces_pods => Some(Script::to_roll_out(plan, &changes)),
+            _ => (!changes.is_empty()).then(|| Script::to_protect(plan, &changes)),
+        };
+        Ok(Experiment::preparing(before, plan, script, *span))
+    }
+}
+
+impl Series {
+    pub(crate) fn new(conditions: &Arc<Conditions>, protection: Option<Protection>) -> Self {
+        Self {
+            result: None,
+            protection,
+            conditions: Arc::clone(conditions),
+            prepared: None,
+            running: None,
+            outcomes: Vec::new(),
+        }
+    }
+
+    /// `None` while it runs, and if it could not be tried.
+    #[must_use]
+    pub fn outcomes(&self) -> Option<&[Outcome]> {
+        self.result.as_ref()?.as_deref().ok()
+    }
+
+    /// It shares nothing that changes with the others, so each may run on a thread of its own.
+    pub fn finish(&mut self) {
+        while self.result.is_none() {
+            self.advance(u64::MAX);
+        }
+    }
+
+    /// Handles about this many signals.
+    pub(crate) fn advance(&mut self, signals: u64) {
+        self.result = match self.work(signals) {
+            Ok(()) if self.outcomes.len() < DELAYS.len() => return,
+            result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),
+        };
+        (self.prepared, self.running) = (None, None);
+    }
+
+    fn work(&mut self, signals: u64) -> Result<(), ExperimentError> {
+        let prepared = match &mut self.prepared {
+            Some(prepared) => prepared,
+            None => self.prepared.insert(self.conditions.prepare(self.protection.as_ref())?.into()),
+        };
+        if !prepared.is_prepared() {
+            return prepared.advance(signals).map(drop);
+        }
+
+        let cure = self.protection.as_ref().filter(|it| it.after.is_some());
+        let delay = DELAYS[self.outcomes.len()];
+        let running = self.running.get_or_insert_with(|| prepared.striking(delay, cure).into());
+        if let Some(account) = running.advance(signals)? {
+            self.outcomes.push(account.outcome());
+            self.running = None;
+        }
+        Ok(())
+    }
+}
+
+fn with_masters(
+    scenario: &Scenario,
+    masters: u32,
+    seed: u64,
+) -> Result<Run, Box<dyn std::error::Error>> {
+    let mut file = yaml::read(&scenario.source, &scenario.text)?.swap_remove(0).value;
+    file["spec"]["cluster"]["controlPlanes"] = masters.into();
+
+    let changed = podlab_scenario::load_stored(&scenario.source, &yaml::write(&file))?;
+    Ok(Run::open(Arc::new(changed), seed)?)
+}

@@ -1,0 +1,101 @@
+//! What the lab says of applications that are not its own: it reads their manifests, and calls
+//! nothing good that it has not measured.
+
+use super::command::folder_with;
+use crate::harness::{podlab, slow};
+
+/// The output of `podlab break`, in which `app.yaml` has this text.
+fn broken(line: &str, text: &str) -> String {
+    let (code, output) =
+        podlab(folder_with("app.yaml", text).path(), &format!("break {line} app.yaml"));
+    assert_eq!(code, 0, "{output}");
+    output
+}
+
+fn deployment(name: &str, spec: &str, container: &str) -> String {
+    format!(
+        "apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}}}
+spec:
+  {spec}
+  selector: {{matchLabels: {{app: {name}}}}}
+  template:
+    metadata: {{labels: {{app: {name}}}}}
+    spec: {{containers: [{{name: {name}, {container}}}]}}
+"
+    )
+}
+
+const API: &str = include_str!("cases/api-without-a-front-page.yaml");
+
+#[test]
+fn an_api_without_a_front_page_is_not_said_to_survive() {
+    insta::assert_snapshot!(broken("--all --from", API));
+}
+
+#[test]
+fn visitors_take_the_path_of_the_ingress_or_the_one_that_is_named() {
+    let ingress = "---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: web, namespace: booking}
+spec: {rules: [{http: {paths: [{path: /api, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}
+";
+    assert!(
+        broken("no-endpoints --from", &(API.to_owned() + ingress)).contains("web.booking/api ")
+    );
+    assert!(broken("wrong-port --path /api/rooms --from", API).contains("web.booking/api/rooms "));
+
+    let (code, output) =
+        podlab(folder_with("app.yaml", API).path(), "break sigterm --path /x --from .");
+    assert!(code == 2 && output.contains("no Service gives a good answer"), "{output}");
+}
+
+#[slow]
+#[test]
+fn a_namespace_that_ends_in_system_is_an_application_like_any_other() {
+    let output = broken("--all --from", include_str!("cases/own-system-namespace.yaml"));
+    assert!(output.contains("booking-system/deployment/web"), "{output}");
+}
+
+#[test]
+fn a_hook_that_lacks_a_shell_is_told_and_the_probe_that_exists_is_not_offered() {
+    insta::assert_snapshot!(broken(
+        "rollout --in",
+        include_str!("cases/hook-without-a-shell.yaml")
+    ));
+}
+
+#[test]
+fn a_proxy_that_exits_first_is_named() {
+    insta::assert_snapshot!(broken(
+        "sigterm --in",
+        include_str!("cases/proxy-that-leaves-first.yaml")
+    ));
+}
+
+#[slow]
+#[test]
+fn a_budget_that_blocks_a_drain_is_named_and_no_second_one_is_offered() {
+    insta::assert_snapshot!(broken(
+        "drain --in",
+        include_str!("cases/budget-for-a-single-pod.yaml")
+    ));
+}
+
+#[test]
+fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
+    let container = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: example}]";
+    let output = broken("sigterm --from", &deployment("db", "replicas: 1", container));
+    assert!(output.contains("The data is lost.") && !output.contains("replicas"), "{output}");
+}
+
+#[test]
+fn the_strategy_recreate_is_named_and_a_symptom_that_does_not_appear_is_the_result() {
+    let site = deployment("site", "strategy: {type: Recreate}", "image: ghcr.io/acme/site:1");
+    assert!(broken("rollout --from", &site).contains("Recreate`"));
+
+    let output = broken("sigterm-ignored --from", &site);
+    assert!(output.contains("The symptom did not appear"), "{output}");
+}
