@@ -7,7 +7,7 @@ use podlab::engine::SimDuration;
 use podlab::scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path, lint};
 use podlab::tui::App;
 
-use crate::harness::{assert_shows, at_home, press, sweep};
+use crate::harness::{assert_shows, at_home, press, slow, sweep};
 
 fn titles(run: &Run, state: fn(&GoalState) -> bool) -> Vec<&str> {
     run.lesson()
@@ -52,6 +52,7 @@ fn night(seed: u64) -> Arc<Scenario> {
     draw::find(&draw::night_name(seed)).unwrap()
 }
 
+#[slow]
 #[test]
 fn the_incidents_of_a_night_do_not_pass_by_themselves() {
     for seed in 1..=sweep(1, 4) {
@@ -60,6 +61,7 @@ fn the_incidents_of_a_night_do_not_pass_by_themselves() {
 }
 
 /// The tasks of one file are proved together by the pool's own tests. A draw mixes the files.
+#[slow]
 #[test]
 fn the_tasks_of_a_draw_do_not_disturb_each_other() {
     for seed in 1..=sweep(1, 3) {
@@ -135,6 +137,7 @@ fn solve(app: &mut App, task: usize) {
     session.run_for(SimDuration::from_secs(40));
 }
 
+#[slow]
 #[test]
 fn an_exam_tells_nothing_until_it_is_handed_in() {
     let mut app = at_home();
@@ -150,6 +153,7 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
     assert_shows(&mut app, "q enter", "CKA practice exam 2");
 }
 
+#[slow]
 #[test]
 fn a_night_pages_and_counts_what_customers_lose() {
     let mut app = at_home();

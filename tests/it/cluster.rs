@@ -2,7 +2,7 @@
 
 use podlab::engine::SimTime;
 
-use crate::harness::{booted, kubectl, kubectl_ok};
+use crate::harness::{booted, kubectl, kubectl_ok, slow};
 
 #[test]
 fn a_cluster_boots_and_runs_a_deployment() {
@@ -22,6 +22,7 @@ fn a_cluster_boots_and_runs_a_deployment() {
     }
 }
 
+#[slow]
 #[test]
 fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
     let mut cluster = booted(1, 1, 25);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab::cluster::{Cluster, ClusterSpec, Input};
 use podlab::engine::SimDuration;
 
-use crate::harness::{booted_with, kubectl, kubectl_with_stdin, play, play_ok};
+use crate::harness::{booted_with, kubectl, kubectl_with_stdin, play, play_ok, slow};
 
 fn cluster(masters: u32, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
     booted_with(masters, 1, 8, |spec| {
@@ -184,6 +184,7 @@ fn an_upgrade_takes_one_minor_version_and_removes_beta_apis() {
     insta::assert_snapshot!(transcript);
 }
 
+#[slow]
 #[test]
 fn further_masters_follow_the_first_and_old_kubelets_hold_an_upgrade_back() {
     let mut cluster = cluster(3, |spec| {

@@ -5,7 +5,7 @@ use insta::assert_snapshot;
 
 use podlab::cluster::Cluster;
 
-use crate::harness::{booted_with, wait};
+use crate::harness::{booted_with, slow, wait};
 use crate::workstation::sh;
 
 fn cluster() -> Cluster {
@@ -55,6 +55,7 @@ fn the_manifests_are_those_of_kubeadm() {
     assert_snapshot!(on_master(&mut cluster(), "cat manifests/*; ls pki pki/etcd"));
 }
 
+#[slow]
 #[test]
 fn the_api_server_refuses_its_flags() {
     let scripts = [
@@ -77,6 +78,7 @@ fn the_api_server_refuses_its_flags() {
     assert_snapshot!(outcomes("kube-apiserver", 6, &scripts));
 }
 
+#[slow]
 #[test]
 fn the_api_server_refuses_its_files() {
     let scripts = [
@@ -94,6 +96,7 @@ fn the_api_server_refuses_its_files() {
     assert_snapshot!(outcomes("kube-apiserver", 6, &scripts));
 }
 
+#[slow]
 #[test]
 fn the_api_server_waits_twenty_seconds_for_etcd() {
     let scripts = [
@@ -107,6 +110,7 @@ fn the_api_server_waits_twenty_seconds_for_etcd() {
     assert_snapshot!(waiting + &outcomes("kube-apiserver", 50, &scripts[..1]));
 }
 
+#[slow]
 #[test]
 fn the_scheduler_and_the_controller_manager_do_not_start() {
     let scheduler = [
@@ -128,6 +132,7 @@ fn the_scheduler_and_the_controller_manager_do_not_start() {
     assert_snapshot!(transcript + &outcomes("kube-controller-manager", 6, &manager));
 }
 
+#[slow]
 #[test]
 fn etcd_does_not_start() {
     let scripts = [
@@ -343,6 +348,7 @@ fn the_administrator_has_no_rights_without_the_binding_of_kubeadm() {
     assert!(sh(&mut cluster, "kubectl get nodes").contains("master-1"));
 }
 
+#[slow]
 #[test]
 fn an_upgrade_writes_its_version_into_the_configuration_of_kubeadm() {
     let mut cluster = booted_with(1, 1, 30, |spec| {

@@ -11,7 +11,7 @@ use podlab::scenario::Scenario;
 use podlab::session::bench;
 use serde_json::json;
 
-use crate::harness::{each_lesson, kubectl, kubectl_ok, lesson_start};
+use crate::harness::{each_lesson, kubectl, kubectl_ok, lesson_start, slow};
 
 fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     let mut scenario = scenario.clone();
@@ -107,6 +107,7 @@ fn a_lesson_with_deployments_and_one_with_volumes_settle_the_same() {
     settles_the_same("disk-elsewhere");
 }
 
+#[slow]
 #[test]
 fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one() {
     // Above a hundred nodes the TTL is no longer 0.

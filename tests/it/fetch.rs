@@ -159,6 +159,7 @@ fn what_is_missing_too_large_or_endless_is_not_kept() {
     assert!(!data.path().join("downloads").exists());
 }
 
+#[slow]
 #[test]
 fn the_app_asks_before_it_downloads_what_a_command_wants_and_asks_once() {
     let (address, asked) = server();
@@ -211,6 +212,7 @@ fn a_scenario_cannot_use_the_learners_leave_to_download() {
     assert_eq!(asked.try_iter().count(), 0);
 }
 
+#[slow]
 #[test]
 fn helm_installs_from_a_repository_that_is_downloaded() {
     let (address, asked) = server();
@@ -253,6 +255,7 @@ fn the_examples_of_a_clone_answer_at_all_their_addresses() {
     );
 }
 
+#[slow]
 #[test]
 fn helm_repo_update_asks_the_server_or_fails() {
     let (address, asked) = server();

@@ -14,7 +14,7 @@ use podlab::model::{text, yaml};
 use podlab::scenario::{self, load};
 use podlab::session::attempt::{Attempt, Header};
 
-use crate::harness::program;
+use crate::harness::{program, slow};
 
 const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n";
 const LESSON: &str = "\
@@ -216,6 +216,7 @@ fn a_script_may_have_a_byte_order_mark_and_any_line_ends() {
     }
 }
 
+#[slow]
 #[test]
 fn the_plain_mode_reads_utf_16_with_any_line_ends() {
     // In UTF-16, one byte of 上 is that of a line feed.
@@ -321,6 +322,7 @@ fn a_text_of_too_many_values_is_refused() {
     assert_has(&yaml::read("a", &list).unwrap_err().message, &["passes 2000000 values"]);
 }
 
+#[slow]
 #[test]
 fn a_file_that_is_too_large_is_refused() {
     let folder = Folder::new();

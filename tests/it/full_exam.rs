@@ -10,7 +10,7 @@ use podlab::session::{Progress, Session};
 use podlab::tui::App;
 use podlab::tui::plain::{Block, PlainMode};
 
-use crate::harness::{assert_shows, at_home, press, sweep};
+use crate::harness::{assert_shows, at_home, press, slow, sweep};
 
 const EXAM: &str = include_str!("attempt/hosts.yaml");
 const RED: &str = "'kubectl create configmap settings --from-literal=colour=red' enter wait:1s";
@@ -59,6 +59,7 @@ fn ssh_leads_to_the_host_of_a_task_and_exit_back() {
     assert_shows(&mut app, "wait:1s", "two ~ $ hostname -s");
 }
 
+#[slow]
 #[test]
 fn the_report_goes_by_competency_and_home_offers_a_drill_of_the_weakest() {
     let mut app = played(1);
@@ -74,6 +75,7 @@ fn the_report_goes_by_competency_and_home_offers_a_drill_of_the_weakest() {
     assert_shows(&mut app, "enter", "Drill 2: ConfigMaps and");
 }
 
+#[slow]
 #[test]
 fn an_attempt_is_resumed_rewound_and_graded() {
     // Long enough for the first host to rest.
@@ -152,6 +154,7 @@ fn results_are_merged_and_the_latest_of_a_competency_counts() {
     assert_eq!(own.weak_competencies(), []);
 }
 
+#[slow]
 #[test]
 fn full_exams_are_solved_by_their_solutions() {
     for name in sweep(&["kcna"][..], &["kcna", "cka", "ckad"]) {
@@ -165,6 +168,7 @@ fn full_exams_are_solved_by_their_solutions() {
     }
 }
 
+#[slow]
 #[test]
 fn a_task_that_needs_its_own_cluster_is_never_in_a_short_exam() {
     let drill = draw::drill_name("CKA/cluster-architecture/high-availability", 1);

@@ -13,6 +13,7 @@ fn assert_seeds_pass(first: u64, count: u64) {
     assert_eq!(printed, format!("{count} of {count} seeds passed\n"));
 }
 
+#[slow]
 #[test]
 fn seeds_in_the_first_lessons_pass() {
     assert_seeds_pass(1, sweep(2, 12));
@@ -31,6 +32,7 @@ fn seeds_in_the_control_plane_the_hall_an_exam_and_the_sandbox_pass() {
 }
 
 /// Seed 72: the timeline's script was recorded as the learner's, and ran twice in the replay.
+#[slow]
 #[test]
 fn a_file_that_is_written_before_a_script_of_the_timeline_does_not_repeat_it() {
     let folder = tempfile::tempdir().unwrap();
@@ -41,6 +43,7 @@ fn a_file_that_is_written_before_a_script_of_the_timeline_does_not_repeat_it() {
     assert_eq!(code, 0, "{printed}");
 }
 
+#[slow]
 #[test]
 #[cfg(debug_assertions)]
 fn a_panic_is_shrunk_to_the_step_that_causes_it_and_no_file_is_replaced() {

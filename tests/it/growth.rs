@@ -6,7 +6,7 @@ use podlab::model::{Kind, Pod};
 use podlab::session::bench::Bench;
 use serde_json::Value;
 
-use crate::harness::booted;
+use crate::harness::{booted, slow};
 use crate::workstation::sh;
 
 const COUNTERS: [&str; 3] = ["signals", "writes", "objects evaluated for lists and watches"];
@@ -35,6 +35,7 @@ fn work(nodes: u32) -> [u64; 3] {
     ]
 }
 
+#[slow]
 #[test]
 fn a_further_node_is_no_more_work_in_a_larger_cluster() {
     let [small, medium, large] = [2, 10, 26].map(work);
@@ -59,6 +60,7 @@ fn a_condition_that_changes_at_the_end_of_a_second_is_not_reported_for_ever() {
     assert_eq!(cluster.revision_of(Kind::Node), settled);
 }
 
+#[slow]
 #[test]
 fn bench_measures_the_app_at_three_sizes() {
     let mut out = Vec::new();
@@ -100,6 +102,7 @@ fn bench_refuses_pods_that_cannot_fit() {
     }
 }
 
+#[slow]
 #[test]
 fn many_changes_of_pods_go_into_one_write_of_their_endpoints() {
     let script = "kubectl create service clusterip web --tcp=80 >/dev/null

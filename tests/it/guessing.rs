@@ -2,7 +2,7 @@
 
 use tempfile::TempDir;
 
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const MANIFESTS: &str = "\
 {apiVersion: v1, kind: ConfigMap, metadata: {name: one}}
@@ -73,6 +73,7 @@ PODLAB FUZZ",
     );
 }
 
+#[slow]
 #[test]
 fn a_run_tells_the_lesson_what_is_wrong_and_what_to_type_next() {
     assert_transcript(
@@ -96,6 +97,7 @@ podlab play exam-ckad-1
     );
 }
 
+#[slow]
 #[test]
 fn routine_events_are_shown_only_on_request() {
     assert_transcript(
@@ -114,6 +116,7 @@ Pulling
     );
 }
 
+#[slow]
 #[test]
 fn every_command_finds_a_name() {
     assert_transcript(
@@ -151,6 +154,7 @@ fn every_command_reports_all_mistakes_of_a_file() {
     }
 }
 
+#[slow]
 #[test]
 fn kubectl_needs_no_separator_and_says_that_its_changes_are_gone() {
     assert_transcript(
@@ -195,6 +199,7 @@ $ explain faults -o json -> 0
     );
 }
 
+#[slow]
 #[test]
 fn the_list_has_chapters_and_a_filter_in_any_spelling_of_a_language() {
     assert_transcript(

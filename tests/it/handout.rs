@@ -4,7 +4,7 @@ use std::fs;
 
 use tempfile::TempDir;
 
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const LESSON: &str = "\
 apiVersion: podlab.dev/v1
@@ -51,6 +51,7 @@ fn assert_editions(lesson: &str, shared: &[&str], secrets: &[&str]) {
     }
 }
 
+#[slow]
 #[test]
 fn learners_get_story_and_questions_and_the_teacher_the_answers_too() {
     assert_editions(
@@ -68,6 +69,7 @@ fn learners_get_story_and_questions_and_the_teacher_the_answers_too() {
     );
 }
 
+#[slow]
 #[test]
 fn each_step_has_its_own_picture_and_its_own_part_of_the_solution() {
     let page = handout("own.yaml --teacher");
@@ -82,6 +84,7 @@ fn each_step_has_its_own_picture_and_its_own_part_of_the_solution() {
     assert!(sections[2].contains("kubectl delete pod kettle"));
 }
 
+#[slow]
 #[test]
 fn exams_and_nights_keep_their_answers_from_learners() {
     assert_editions("exam-cka-1", &["Task 10", "Pass mark: 66 %"], &[">Solution<"]);
@@ -89,12 +92,14 @@ fn exams_and_nights_keep_their_answers_from_learners() {
     assert_editions("night-1", &["<svg"], &["Task 1"]);
 }
 
+#[slow]
 #[test]
 fn the_folds_of_a_killercoda_scenario_are_for_the_teacher() {
     let course = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/killercoda/course");
     assert_editions(&format!("{course}/shop"), &["Step 1"], &["<aside>"]);
 }
 
+#[slow]
 #[test]
 fn several_lessons_have_a_list_of_contents_in_the_language_that_is_asked_for() {
     let page = handout("pending-cpu own.yaml --lang zh-Hant");
@@ -116,6 +121,7 @@ fn what_an_author_writes_stays_text_and_nothing_is_loaded() {
     assert_eq!(page.matches("</style>").count(), 1);
 }
 
+#[slow]
 #[test]
 fn only_a_handout_is_overwritten() {
     let folder = folder_with(LESSON);
@@ -134,6 +140,7 @@ fn only_a_handout_is_overwritten() {
     assert_eq!(read("handout.html"), "mine");
 }
 
+#[slow]
 #[test]
 fn a_solution_that_does_not_work_is_named() {
     let folder = folder_with(&LESSON.replace("nginx:1.27", "nginx:1.27 --dry-run=client"));

@@ -10,7 +10,7 @@ use podlab::model::core::Node;
 use podlab::model::resources::{Resources, pod_requests};
 use podlab::model::{Meta, Pod};
 
-use crate::harness::{apply_ok, boot, sweep};
+use crate::harness::{apply_ok, boot, slow, sweep};
 
 /// State from earlier checks, and the violations found.
 #[derive(Default)]
@@ -298,6 +298,7 @@ fn random_action(
     }
 }
 
+#[slow]
 #[test]
 fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
     for seed in 1..=sweep(1, 3) {
@@ -349,6 +350,7 @@ fn random_rollouts(seed: u64, strategy: &str) -> InvariantChecker {
     checker
 }
 
+#[slow]
 #[test]
 fn a_deployment_never_goes_below_its_floor_by_its_own_doing() {
     let strategies = [

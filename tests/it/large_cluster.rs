@@ -7,7 +7,7 @@ use podlab::model::{Meta, Pod};
 use podlab::session::Session;
 use podlab::session::bench::{self, Bench};
 
-use crate::harness::{kubectl, kubectl_ok};
+use crate::harness::{kubectl, kubectl_ok, slow};
 
 #[test]
 fn components_goals_and_tables_leave_a_running_pod_compact() {
@@ -26,6 +26,7 @@ fn components_goals_and_tables_leave_a_running_pod_compact() {
     assert!(pods.iter().all(|pod| pod.metadata.shares_common(&pods[0].metadata)));
 }
 
+#[slow]
 #[test]
 fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
     let mut bench = Bench::new(8, 1).unwrap();

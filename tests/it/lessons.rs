@@ -9,7 +9,7 @@ use podlab::engine::SimDuration;
 use podlab::scenario::test::Check;
 use podlab::scenario::{Language, Run, test};
 
-use crate::harness::{each_lesson, lesson_start, play_solution, small_lesson};
+use crate::harness::{each_lesson, lesson_start, play_solution, slow, small_lesson};
 
 #[track_caller]
 fn assert_all_pass(checks: &[Check]) {
@@ -49,6 +49,7 @@ fn passes_with_another_seed(lesson: &str) {
     assert_all_pass(&test(&small_lesson(lesson), 2).checks);
 }
 
+#[slow]
 #[test]
 fn a_rollout_in_the_step_before_does_not_count() {
     let mut run = lesson_start("service");

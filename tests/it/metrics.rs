@@ -5,7 +5,7 @@ use podlab::cluster::{Addon, Cluster, Input};
 use podlab::engine::SimDuration;
 use podlab::network::LoadSpec;
 
-use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, play, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, play, slow, wait};
 
 fn cluster(addons: Vec<Addon>) -> Cluster {
     booted_with(1, 2, 60, |spec| spec.addons = addons)
@@ -53,6 +53,7 @@ fn rescales(cluster: &mut Cluster) -> Vec<String> {
         .collect()
 }
 
+#[slow]
 #[test]
 fn an_autoscaler_follows_the_load_up_at_once_and_down_after_five_minutes() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
@@ -124,6 +125,7 @@ fn kubelets_that_sign_their_own_certificates_are_not_believed_unless_told() {
     assert!(logs.contains(why), "{logs}");
 }
 
+#[slow]
 #[test]
 fn what_never_waits_burns_up_to_its_limit() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
@@ -149,6 +151,7 @@ fn what_never_waits_burns_up_to_its_limit() {
     );
 }
 
+#[slow]
 #[test]
 fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() {
     let mut cluster = cluster(vec![Addon::HeapsterStandalone]);
@@ -204,6 +207,7 @@ fn the_kubelet_tells_what_its_containers_use() {
     assert_eq!(cluster.ask_kubelet_server(&node, "/nothing"), Ok(None));
 }
 
+#[slow]
 #[test]
 fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     let mut cluster = cluster(vec![Addon::Prometheus]);

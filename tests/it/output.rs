@@ -9,7 +9,7 @@ use std::sync::Arc;
 use podlab::scenario::load;
 use podlab::session::Session;
 
-use crate::harness::{podlab, program};
+use crate::harness::{podlab, program, slow};
 
 /// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the
 /// one-character form.
@@ -41,6 +41,7 @@ fn write_attempt(path: &Path, scenario: &str) {
     fs::write(path, session.attempt_text()).unwrap();
 }
 
+#[slow]
 #[test]
 fn no_command_passes_the_escape_sequences_of_a_scenario_on() {
     let folder = tempfile::tempdir().unwrap();

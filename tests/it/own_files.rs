@@ -9,7 +9,7 @@ use podlab_scenario::own_files::Mirror;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::harness::{Terminal, podlab, program};
+use crate::harness::{Terminal, podlab, program, slow};
 
 /// A data folder that has the folder `app` with these files.
 fn with_files(files: &[(&str, &str)]) -> TempDir {
@@ -32,6 +32,7 @@ fn sandbox(data: &TempDir) -> Terminal {
     terminal
 }
 
+#[slow]
 #[test]
 fn a_file_is_edited_on_the_disk_applied_changed_in_vim_and_saved_back() {
     let map = |colour| {
@@ -61,6 +62,7 @@ fn a_file_is_edited_on_the_disk_applied_changed_in_vim_and_saved_back() {
         .sees("still green");
 }
 
+#[slow]
 #[test]
 fn a_file_that_has_changed_on_both_sides_is_replaced_only_after_a_question() {
     let data = with_files(&[("note", "first\n"), ("old/gone", "")]);
@@ -89,6 +91,7 @@ fn a_file_that_has_changed_on_both_sides_is_replaced_only_after_a_question() {
 }
 
 #[cfg(unix)]
+#[slow]
 #[test]
 fn save_works_only_when_it_is_typed_and_only_inside_the_folder() {
     let data = with_files(&[("keep.sh", "#!/bin/bash\nsave new\n")]);
@@ -163,6 +166,7 @@ fn copy_of(name: &str, text: &str) -> serde_json::Value {
     json!(Input::WriteFile { name: format!("~/{name}"), bytes: text.into() })
 }
 
+#[slow]
 #[test]
 fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
     let files = [
@@ -211,6 +215,7 @@ fn an_attempt_of_more_than_64_mebibytes_opens() {
     assert!(code == 0 && printed.contains("empty-sandbox, seed 1"), "{printed}");
 }
 
+#[slow]
 #[test]
 fn an_attempt_without_a_noted_folder_is_resumed_only_with_the_files_that_it_has() {
     for (on_disk, expected) in [("mine", "has a made."), ("another project's", "has a.")] {
@@ -224,6 +229,7 @@ fn an_attempt_without_a_noted_folder_is_resumed_only_with_the_files_that_it_has(
     }
 }
 
+#[slow]
 #[test]
 fn each_folder_has_its_own_attempt() {
     let data = with_files(&[("one/a", "a"), ("two/b", "b")]);
@@ -253,6 +259,7 @@ fn the_warning_that_nothing_is_saved_outlasts_the_notice_about_copied_files() {
     assert!(terminal.screen().contains("cannot be saved"), "{}", terminal.screen());
 }
 
+#[slow]
 #[test]
 fn a_saved_file_follows_the_disk_after_a_resume() {
     let data = with_files(&[("a", "first\n")]);
@@ -267,6 +274,7 @@ fn a_saved_file_follows_the_disk_after_a_resume() {
     assert!(terminal.screen().contains("third third"), "{}", terminal.screen());
 }
 
+#[slow]
 #[test]
 fn saving_leaves_the_files_of_the_workstation_as_they_are_even_if_git_ignores_them() {
     let data = with_files(&[(".gitignore", "*.key\n")]);
@@ -306,6 +314,7 @@ fn unusual_patterns_and_a_comment_in_latin_1_are_read_as_git_reads_them() {
     assert_eq!(Vec::from_iter(own.files.into_keys()), [".gitignore", "a/", "space"]);
 }
 
+#[slow]
 #[test]
 fn the_attempt_of_a_renamed_folder_is_named_and_can_be_resumed() {
     let data = with_files(&[("a", "")]);
@@ -323,6 +332,7 @@ fn the_attempt_of_a_renamed_folder_is_named_and_can_be_resumed() {
     assert!(file.path().exists());
 }
 
+#[slow]
 #[test]
 fn a_file_that_is_too_large_is_named_and_skipped_while_other_edits_arrive() {
     let data = with_files(&[("small", "one"), ("grows", "old")]);
@@ -364,6 +374,7 @@ fn two_courses(titles: [&str; 2]) -> TempDir {
     ])
 }
 
+#[slow]
 #[test]
 fn attempts_belong_to_their_course() {
     let data = two_courses(["Intro"; 2]);
@@ -377,6 +388,7 @@ fn attempts_belong_to_their_course() {
     assert_eq!(podlab(data.path(), "report intro").0, 0);
 }
 
+#[slow]
 #[test]
 fn an_attempt_without_a_noted_course_opens_in_the_course_that_has_its_title() {
     let data = two_courses(["Tea", "Coffee"]);

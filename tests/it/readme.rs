@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use crate::harness::sweep;
+use crate::harness::{slow, sweep};
 
 fn podlab(line: &str) -> (u8, String, String) {
     // Single-quoted text is one argument.
@@ -25,6 +25,7 @@ fn read_page(name: &str) -> String {
 const EXPECTED_TO_FAIL: [&str; 2] =
     ["podlab run pending-cpu", "podlab trace --in service --from pod/early http://web"];
 
+#[slow]
 #[test]
 fn every_command_of_the_page_does_what_it_says() {
     let text = read_page("docs/reference/commands.md");
@@ -48,6 +49,7 @@ fn every_command_of_the_page_does_what_it_says() {
     }
 }
 
+#[slow]
 #[test]
 fn the_moving_picture_is_current() {
     let folder = tempfile::tempdir().unwrap();
@@ -211,6 +213,7 @@ fn the_examples_of_what_differs_print_what_their_page_shows() {
     assert_eq!(printed, shown);
 }
 
+#[slow]
 #[test]
 fn the_readme_has_the_real_account_of_a_failure() {
     let readme = read_page("README.md");

@@ -8,7 +8,7 @@ use podlab::scenario::{Scenario, catalog};
 use podlab::session::history::history;
 use podlab::session::{Fault, Session};
 
-use crate::harness::{each_lesson, small_lesson};
+use crate::harness::{each_lesson, slow, small_lesson};
 
 fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     let mut session = Session::open(Arc::clone(scenario), seed).unwrap();
@@ -32,6 +32,7 @@ fn assert_same_history_twice(scenario: &Arc<Scenario>, seed: u64) {
     assert_eq!(divergence, None, "with seed {seed}");
 }
 
+#[slow]
 #[test]
 fn the_same_run_twice_has_the_same_history() {
     assert_same_history_twice(&catalog::sandbox().unwrap(), 1);
@@ -46,6 +47,7 @@ fn has_the_same_history_twice(lesson: &str) {
     }
 }
 
+#[slow]
 #[test]
 fn looking_back_shows_the_past_and_rewinding_goes_there() {
     let scenario = catalog::sandbox().unwrap();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::{Judge, needs, program, real};
+use crate::harness::{Judge, needs, program, real, slow};
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]
@@ -63,6 +63,7 @@ asked for /
     );
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn a_lesson_is_solved() {
@@ -93,7 +94,7 @@ $ grep -c '\"isSolved\": true' progress.json
     );
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 #[cfg(unix)]
 fn a_bare_cluster_is_ready_for_tutorials_unless_it_is_described() {
@@ -183,6 +184,7 @@ fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
 
 /// Otherwise the tests would exercise a different build, and `cargo test` would recompile what
 /// `cargo run` compiled.
+#[slow]
 #[test]
 fn tests_add_no_features_to_what_is_shipped() {
     let shipped = features("normal,build");

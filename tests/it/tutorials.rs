@@ -4,12 +4,13 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::{podlab, program, sweep};
+use crate::harness::{podlab, program, slow, sweep};
 
 fn read_docs(name: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)).unwrap()
 }
 
+#[slow]
 #[test]
 fn the_pictures_are_current() {
     let folder = tempfile::tempdir().unwrap();

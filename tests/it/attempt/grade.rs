@@ -8,7 +8,7 @@ use podlab::scenario::{LessonAction, load};
 use podlab::session::Session;
 
 use super::SAMPLE;
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const LESSON: &str = include_str!("../classroom/lesson.yaml");
 
@@ -25,6 +25,7 @@ fn played(lesson: &str, commands: &[&str]) -> String {
     session.attempt_text()
 }
 
+#[slow]
 #[test]
 fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
     let folder = tempfile::tempdir().unwrap();

@@ -13,7 +13,7 @@ use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
-use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, sweep};
+use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, slow, sweep};
 
 pub(super) fn started(folder: &Path) -> App {
     let mut app = at_home();
@@ -30,6 +30,7 @@ fn names(folder: &Path) -> Vec<String> {
     names
 }
 
+#[slow]
 #[test]
 fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     let folder = tempfile::tempdir().unwrap();
@@ -47,6 +48,7 @@ fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     assert_eq!(names(folder.path()), ["first-pod-2.jsonl", "first-pod-3.jsonl"]);
 }
 
+#[slow]
 #[test]
 fn a_lab_that_was_left_broken_still_has_the_account_and_the_undo() {
     let folder = tempfile::tempdir().unwrap();
@@ -141,6 +143,7 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
     assert_shows(&mut app, ": 'restart' enter", "Howdy.");
 }
 
+#[slow]
 #[test]
 fn another_seed_begins_a_new_attempt_and_says_so() {
     let folder = tempfile::tempdir().unwrap();
@@ -229,6 +232,7 @@ fn assert_survives_kills(count: usize) {
     }
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn after_kill_9_at_most_a_second_is_lost() {
@@ -242,6 +246,7 @@ fn after_fifty_kills_too() {
     assert_survives_kills(50);
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {

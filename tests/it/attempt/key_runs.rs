@@ -6,7 +6,7 @@ use podlab::session::attempt::Attempt;
 use podlab_session::attempt::without_last_input;
 
 use super::{assert_replays, open, replay};
-use crate::harness::{keys_in, sweep};
+use crate::harness::{keys_in, slow, sweep};
 
 const SAMPLE: &str = include_str!("version-3.jsonl");
 
@@ -28,6 +28,7 @@ fn version_3_opens_with_each_key_at_its_instant() {
     assert_eq!(first_keys, [2_000_000, 2_000_001, 2_000_033, 2_001_057, 2_001_057]);
 }
 
+#[slow]
 #[test]
 fn a_typed_command_takes_less_than_250_bytes() {
     let mut session = at_the_prompt();

@@ -12,6 +12,8 @@ use podlab::session::Session;
 use podlab::session::attempt::Attempt;
 use podlab::session::history::history;
 
+use crate::harness::slow;
+
 const SAMPLE: &str = include_str!("version-1.jsonl");
 
 fn open(name: &str) -> Session {
@@ -130,6 +132,7 @@ fn a_damaged_attempt_is_refused_with_its_line() {
     assert!(error(&SAMPLE[..SAMPLE.len() - 5]).starts_with("a.jsonl:13: damaged line"));
 }
 
+#[slow]
 #[test]
 fn old_heartbeats_are_forgotten_and_the_attempt_still_replays() {
     let mut session = open("pending-cpu");

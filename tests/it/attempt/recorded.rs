@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::kept::started;
 use super::open;
-use crate::harness::{podlab, press};
+use crate::harness::{podlab, press, slow};
 
 /// An attempt that has reached the first of two goals.
 fn half_done() -> String {
@@ -29,6 +29,7 @@ fn simulated_differently(attempt: &str) -> String {
     format!("{header}\n{}", lines.replace("nginx:1.27", "nginx:0.00"))
 }
 
+#[slow]
 #[test]
 fn a_grade_shows_the_recorded_result_and_does_not_count_it() {
     let folder = tempfile::tempdir().unwrap();

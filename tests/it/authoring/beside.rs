@@ -4,6 +4,7 @@ use podlab::cli::disk_folder;
 use podlab::scenario::spec::Solution;
 
 use super::{Folder, assert_has};
+use crate::harness::slow;
 
 const LESSON: &str = include_str!("team/checkout.yaml");
 
@@ -30,6 +31,7 @@ fn the_lesson_of_the_page_passes_and_is_the_only_one_in_its_folder() {
     assert_has(&folder.podlab("lint @"), &["no wrong answer", "1 file, 1 finding\n"]);
 }
 
+#[slow]
 #[test]
 fn a_solution_that_fails_is_told_why() {
     let output = team(&[("generic payments-v2", "generic payments")]).podlab("test @checkout.yaml");

@@ -9,7 +9,7 @@ use podlab_scenario::course::{Course, CourseFolder};
 use podlab_tui::app::{course, history};
 
 use super::{Folder, LESSON, assert_has, lesson_with};
-use crate::harness::{assert_shows, at_home, press, sweep};
+use crate::harness::{assert_shows, at_home, press, slow, sweep};
 
 const COURSE: &str = "\
 apiVersion: podlab.dev/v1
@@ -57,6 +57,7 @@ fn enter(app: &mut App, command: &str, seconds: u64) {
     app.settle();
 }
 
+#[slow]
 #[test]
 fn the_example_of_the_guide_passes() {
     let folder = Folder::with(&[]);
@@ -139,6 +140,7 @@ fn the_site_and_the_handout_have_the_course_and_only_the_trainer_has_its_notes()
     assert_eq!(course.own_cards().len(), 1);
 }
 
+#[slow]
 #[test]
 fn a_new_course_is_clean_and_a_copied_lesson_is_missed_until_a_chapter_has_it() {
     let folder = Folder::with(&[]);

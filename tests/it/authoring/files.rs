@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab::scenario::{Command, Run, load};
 
 use super::{Folder, LESSON, assert_has};
+use crate::harness::slow;
 
 fn config_map(name: &str) -> String {
     format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n---\n")
@@ -19,6 +20,7 @@ fn prompt() -> impl FnMut(&str) -> String {
     }
 }
 
+#[slow]
 #[test]
 fn the_command_line_reads_folders_from_the_disk() {
     let folder = Folder::with(&[

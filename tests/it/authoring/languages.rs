@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 use podlab::scenario::lint_text;
 
 use super::{Folder, assert_has, lesson_with};
-use crate::harness::program;
+use crate::harness::{program, slow};
 
 const BILINGUAL: [(&str, &str); 2] = [
     ("title: Small", "title: {de: Klein, en: Small}"),
@@ -31,6 +31,7 @@ fn played(folder: &Folder, locale: &str, options: &[&str]) -> String {
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
+#[slow]
 #[test]
 fn a_lesson_in_german_alone_lints_and_is_shown_to_everybody() {
     let changes = [("title: Small", "title: {de: Klein}"), ("Make it fast.", "{de: story.md}")];
@@ -44,6 +45,7 @@ fn a_lesson_in_german_alone_lints_and_is_shown_to_everybody() {
     }
 }
 
+#[slow]
 #[test]
 fn the_option_or_else_the_locale_chooses_among_the_languages_of_a_lesson() {
     let folder = Folder::with(&[("a.yaml", &lesson_with(&BILINGUAL))]);

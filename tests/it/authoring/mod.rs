@@ -16,6 +16,8 @@ use std::ffi::OsString;
 
 use podlab::scenario::lint_text;
 
+use crate::harness::slow;
+
 /// A small lesson, which tests change.
 const LESSON: &str = "\
 apiVersion: podlab.dev/v1
@@ -96,6 +98,7 @@ fn a_new_lesson_passes_and_is_never_overwritten() {
     assert_has(&folder.podlab("new @shop"), &["exists already", "[exit 2]"]);
 }
 
+#[slow]
 #[test]
 fn the_lesson_of_the_guide_passes() {
     let blocks = include_str!("../../../docs/guides/authoring.md").split("```yaml\n").skip(1);

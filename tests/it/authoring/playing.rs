@@ -15,6 +15,7 @@ use podlab::tui::author_pane::AuthorMode;
 use podlab::tui::theme::Theme;
 
 use super::{Folder, LESSON, assert_has, lesson_with};
+use crate::harness::slow;
 
 fn screen(app: &mut App) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, 80, 24));
@@ -105,6 +106,7 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
     assert!(output.ends_with("[exit 0]") && !output.contains("there is no Pod"), "{output}");
 }
 
+#[slow]
 #[test]
 fn what_was_typed_at_the_shell_becomes_a_solution_too() {
     let mut app = crate::harness::at_home();

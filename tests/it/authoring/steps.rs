@@ -12,6 +12,7 @@ use podlab_scenario::step_scripts::troubles;
 use podlab_session::catch_up::catch_up;
 
 use super::{Folder, assert_has, lesson_with};
+use crate::harness::slow;
 
 const STAGED: &str = "\
 apiVersion: podlab.dev/v1
@@ -85,6 +86,7 @@ fn a_learner_who_has_made_a_mess_catches_up_and_earns_only_the_last_point() {
     );
 }
 
+#[slow]
 #[test]
 fn a_lesson_without_solutions_in_its_steps_opens_at_its_last_step_too() {
     // One keeps a variable from step to step, and the other waits over five minutes for a goal.

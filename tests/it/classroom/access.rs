@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::server::{RUNTIME, Server};
+use crate::harness::slow;
 
 pub(super) fn action(action: Value) -> Value {
     json!({"client": 1, "since": 0, "action": action})
@@ -79,6 +80,7 @@ fn a_seat_gets_no_answer_that_is_not_on_its_record_and_no_grade_for_a_claim() {
     assert!(server.page("Results", "results.csv").contains("not-reached,,1,1,0,"));
 }
 
+#[slow]
 #[test]
 fn too_much_gets_a_refusal_and_the_class_goes_on() {
     let folder = tempfile::tempdir().unwrap();
@@ -118,6 +120,7 @@ fn too_much_gets_a_refusal_and_the_class_goes_on() {
     assert_eq!(RUNTIME.block_on(client.join(&ada, "")).unwrap(), ada);
 }
 
+#[slow]
 #[test]
 fn a_removed_seat_is_forgotten_and_a_class_is_deleted_when_its_time_is_over() {
     let folder = tempfile::tempdir().unwrap();

@@ -6,7 +6,9 @@ use podlab_classroom::event::{Event, LogVersion};
 use serde_json::{Value, json};
 
 use super::workshop::{Room, TEACHER};
+use crate::harness::slow;
 
+#[slow]
 #[test]
 fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
     let mut room = Room::with(&["examples/course"]);

@@ -12,7 +12,7 @@ use podlab::session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::server::Server;
-use crate::harness::sweep;
+use crate::harness::{slow, sweep};
 
 #[test]
 fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
@@ -55,6 +55,7 @@ fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
     }
 }
 
+#[slow]
 #[test]
 fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
     let lessons = catalog::all().unwrap().into_iter().step_by(sweep(10, 1));

@@ -5,6 +5,7 @@ use std::io::{Read, Write};
 use serde_json::json;
 
 use super::server::Server;
+use crate::harness::slow;
 
 /// Joins as a proxy would for `address`; returns the status.
 fn join(server: &Server, address: &str, code: &str, number: usize) -> u16 {
@@ -43,6 +44,7 @@ fn an_address_that_takes_all_seats_leaves_some_for_the_others() {
 
 /// Only Linux has more than one address on loopback, which keeps the port free for a real class.
 #[cfg(target_os = "linux")]
+#[slow]
 #[test]
 fn a_host_alone_leads_to_the_port_of_a_class() {
     let folder = tempfile::tempdir().unwrap();

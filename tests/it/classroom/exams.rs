@@ -15,7 +15,7 @@ use super::access::{action, seated, upload};
 use super::results::{class_with, in_exam, inputs, send_exam};
 use super::server::{Server, TASKS};
 use super::workshop::{Room, TEACHER};
-use crate::harness::{podlab, sweep};
+use crate::harness::{podlab, slow, sweep};
 
 const HOSTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml");
 const RELEASE: &str = "ctrl-o down down down enter enter";
@@ -63,6 +63,7 @@ fn grade_of(text: &str) -> Grade {
     Grade::of(Attempt::parse("seat", text).unwrap(), Language::English).unwrap()
 }
 
+#[slow]
 #[test]
 fn no_answer_of_a_drawn_exam_reaches_a_seat_before_the_release() {
     // The replay of a full exam is quick, since it starts no cluster before the first login.
@@ -114,6 +115,7 @@ fn no_answer_of_a_drawn_exam_reaches_a_seat_before_the_release() {
     }
 }
 
+#[slow]
 #[test]
 fn the_handout_of_all_tasks_that_share_a_cluster_has_no_answer() {
     let exam = draw::all_exam_tasks();
@@ -135,6 +137,7 @@ fn a_handout_has_no_value_that_only_the_goals_of_its_papers_use() {
     load("handout", &handout).unwrap();
 }
 
+#[slow]
 #[test]
 fn an_exam_counts_as_it_is_handed_in_and_its_export_cannot_be_scored() {
     let mut room = Room::with(&[TASKS]);
@@ -174,6 +177,7 @@ fn an_exam_counts_as_it_is_handed_in_and_its_export_cannot_be_scored() {
     assert_eq!(room.server.page("Results", "results.csv"), csv);
 }
 
+#[slow]
 #[test]
 fn a_host_whose_task_is_complete_has_the_same_history_at_the_seat_and_at_the_server() {
     let mut room = Room::with(&[HOSTS]);

@@ -8,7 +8,7 @@ use super::access::{action, seated, upload};
 use super::postgres::outcome;
 use super::server::{Postgres, RUNTIME, Server};
 use super::workshop::{Room, TEACHER};
-use crate::harness::{keys_in, needs};
+use crate::harness::{keys_in, slow};
 
 const COPY: &str = "CREATE TABLE older AS TABLE podlab_classes";
 /// No connection breaks, so nothing but the rows tells the servers. `TRUNCATE` locks the table, so
@@ -47,7 +47,7 @@ fn signal(server: &Server, name: &str) {
     assert!(sent.unwrap().success());
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     let postgres = Postgres::start();
@@ -108,7 +108,7 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     assert!(teacher_view(&first, action(Value::Null))["version"].as_u64() > version);
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     let postgres = Postgres::start();
@@ -157,7 +157,7 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     assert_eq!(inputs(&ada_secret).matches("NodeDown").count(), 1);
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn a_gap_in_the_log_is_named_and_the_class_goes_on_once_it_is_closed() {
     let postgres = Postgres::start();
@@ -186,7 +186,7 @@ fn a_gap_in_the_log_is_named_and_the_class_goes_on_once_it_is_closed() {
     assert_eq!(outcome(&postgres, &postgres.url(), &[]), "ok");
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn an_extension_outlasts_a_failover_and_moves_the_deletion_of_every_row() {
     let postgres = Postgres::start();

@@ -8,6 +8,7 @@ use super::results::inputs;
 use super::roster::{ROSTER, arrives, join, serve};
 use super::server::Server;
 use super::workshop::{Room, TEACHER};
+use crate::harness::slow;
 
 const ROSTER_FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/roster.csv");
 
@@ -31,6 +32,7 @@ fn a_part_of_a_name_on_the_roster_is_sent_to_its_link() {
     }
 }
 
+#[slow]
 #[test]
 fn a_guest_becomes_a_person_of_the_roster_without_an_interruption() {
     let mut room = Room::with(&["--roster", ROSTER_FILE]);
@@ -57,6 +59,7 @@ fn a_guest_becomes_a_person_of_the_roster_without_an_interruption() {
     assert_eq!([guest, grace].map(|code| join(&room.server, &code, "").0), [401, 401]);
 }
 
+#[slow]
 #[test]
 fn a_person_with_two_seats_keeps_the_work_of_both_and_goes_on_with_the_better() {
     let solved = inputs(&["answer 1", "advance", "kubectl create configmap flag"]);

@@ -3,8 +3,9 @@
 use podlab::tui::event::Event;
 
 use super::workshop::{Room, TEACHER};
-use crate::harness::{keys_in, press};
+use crate::harness::{keys_in, press, slow};
 
+#[slow]
 #[test]
 fn what_the_teacher_types_while_a_seat_opens_does_not_reach_the_list() {
     let mut room = Room::with(&["hello-pod"]);

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::server::Server;
 use super::workshop::{Room, TEACHER};
-use crate::harness::{keys_in, press};
+use crate::harness::{keys_in, press, slow};
 
 /// The rows of a class with one seat, which has solved its lesson.
 fn sample() -> Class {
@@ -32,6 +32,7 @@ fn version_3_of_a_class_opens_with_its_runs_of_keys() {
     assert_eq!(grade.points, 1);
 }
 
+#[slow]
 #[test]
 fn what_a_seat_types_is_joined_into_runs_and_still_earns_its_points() {
     let mut room = Room::with(&[]);

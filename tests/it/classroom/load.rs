@@ -271,6 +271,7 @@ async fn kill_a_replica(seats: usize, time: Duration) {
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
 }
 
+#[slow]
 #[test]
 fn a_killed_server_loses_nothing_that_it_has_acknowledged() {
     RUNTIME.block_on(kill_the_server(30, Duration::from_secs(1)));

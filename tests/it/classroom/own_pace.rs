@@ -6,12 +6,13 @@ use serde_json::{Value, json};
 use super::access::{action, seated, upload};
 use super::server::{EXAM, LESSON, Server};
 use super::workshop::{Room, TEACHER};
-use crate::harness::{podlab, press};
+use crate::harness::{podlab, press, slow};
 
 fn wish(wish: Value) -> Value {
     json!({"client": 1, "since": 0, "wish": wish})
 }
 
+#[slow]
 #[test]
 fn homework_goes_on_after_a_night_and_an_exam_is_read_once_it_is_released() {
     let mut room = Room::with(&[EXAM, "--own-pace", "--duration", "7d", "--class", "week 1"]);
@@ -46,6 +47,7 @@ fn homework_goes_on_after_a_night_and_an_exam_is_read_once_it_is_released() {
     assert_eq!(room.server.page("Results", "results.csv").matches("\nAda,").count(), 3);
 }
 
+#[slow]
 #[test]
 fn enter_at_the_end_of_a_lesson_asks_before_it_starts_an_exam() {
     // The answers of an exam may be out before a latecomer takes it.
@@ -84,6 +86,7 @@ fn only_the_teacher_sets_the_pace_and_releases_an_exam() {
     assert_eq!(asks(open(0, 1)), (400, "Hand in first.".to_owned()));
 }
 
+#[slow]
 #[test]
 fn an_edited_lesson_takes_the_place_of_the_old_one() {
     let folder = tempfile::tempdir().unwrap();

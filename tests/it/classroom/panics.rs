@@ -5,9 +5,9 @@ use serde_json::json;
 
 use super::access::{seated, upload};
 use super::server::Server;
-#[cfg(unix)]
-use crate::harness::Terminal;
 use crate::harness::podlab;
+#[cfg(unix)]
+use crate::harness::{Terminal, slow};
 
 fn typed(invocation: u64, line: &str) -> String {
     format!(
@@ -25,6 +25,7 @@ fn teach(server: &Server) -> String {
     )
 }
 
+#[slow]
 #[test]
 fn the_server_and_a_grading_run_name_the_seat_and_grade_the_others() {
     let folder = tempfile::tempdir().unwrap();
@@ -48,6 +49,7 @@ fn the_server_and_a_grading_run_name_the_seat_and_grade_the_others() {
     assert_eq!(podlab(folder.path(), "grade handed-in -o csv"), (1, csv));
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn the_teacher_is_told_and_the_seat_goes_on_before_that_input() {

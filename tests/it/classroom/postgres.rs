@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 
 use super::server::{LESSON, Postgres};
-use crate::harness::{needs, program};
+use crate::harness::{program, slow};
 
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
 pub(super) fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
@@ -62,7 +62,7 @@ fn serve(postgres: &Postgres, certificate: String, key: &KeyPair) -> u16 {
     port
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn addresses_mean_what_they_mean_to_libpq() {
     let postgres = Postgres::start();
@@ -155,7 +155,7 @@ fn addresses_mean_what_they_mean_to_libpq() {
     );
 }
 
-#[needs(postgres)]
+#[slow(postgres)]
 #[test]
 fn a_role_that_may_not_create_tables_is_told_what_to_ask_for() {
     let postgres = Postgres::start();

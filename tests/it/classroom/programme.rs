@@ -12,6 +12,7 @@ use super::roster::serve;
 use super::server::{EXAM, NO_FIRST_LESSON, Server};
 use super::weights::{grade, solves_the_lesson};
 use super::workshop::Room;
+use crate::harness::slow;
 
 /// Names no lesson unless `more` does.
 fn reopen(folder: &Path, more: &[&str]) -> Server {
@@ -34,6 +35,7 @@ fn half_done() -> tempfile::TempDir {
     folder
 }
 
+#[slow]
 #[test]
 fn a_class_that_is_reopened_without_lessons_keeps_its_programme_and_its_grades() {
     let folder = half_done();
@@ -45,6 +47,7 @@ fn a_class_that_is_reopened_without_lessons_keeps_its_programme_and_its_grades()
     assert_eq!(grade(&reopen(folder.path(), &["--weight", "flag=3"])), "75 100 no");
 }
 
+#[slow]
 #[test]
 fn lessons_are_taken_out_and_come_back_with_their_work() {
     let folder = half_done();
@@ -63,6 +66,7 @@ fn lessons_are_taken_out_and_come_back_with_their_work() {
     assert_eq!(after(&[EXAM]), "flag quiz: 50 100 no");
 }
 
+#[slow]
 #[test]
 fn nobody_begins_a_lesson_that_was_taken_out() {
     let folder = half_done();
@@ -76,6 +80,7 @@ fn nobody_begins_a_lesson_that_was_taken_out() {
     assert_eq!(server.request("api/seat", &late, wish).1, "The programme has no such lesson.");
 }
 
+#[slow]
 #[test]
 fn a_seat_finishes_a_lesson_that_was_taken_out_and_goes_on_to_the_next() {
     let mut room = Room::with(&[EXAM, "--own-pace"]);
@@ -89,6 +94,7 @@ fn a_seat_finishes_a_lesson_that_was_taken_out_and_goes_on_to_the_next() {
     room.does(ada, "; 'create configmap flag' enter esc", "Next: The quiz");
 }
 
+#[slow]
 #[test]
 fn a_start_that_is_refused_changes_nothing() {
     let folder = tempfile::tempdir().unwrap();

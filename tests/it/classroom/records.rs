@@ -6,7 +6,7 @@ use podlab::scenario::LessonAction;
 
 use super::server::TASKS;
 use super::workshop::{Room, TEACHER};
-use crate::harness::{podlab, press};
+use crate::harness::{podlab, press, slow};
 
 const ALWAYS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/always.yaml");
 const KILLERCODA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/killercoda/course/shop");
@@ -17,6 +17,7 @@ fn take_over(room: &mut Room) {
     room.does(TEACHER, "ctrl-o enter", "You have taken over");
 }
 
+#[slow]
 #[test]
 fn a_lesson_that_the_teacher_has_played_earns_the_learner_nothing() {
     let mut room = Room::with(&[]);
@@ -49,6 +50,7 @@ fn a_lesson_that_the_teacher_has_played_earns_the_learner_nothing() {
     assert_eq!(podlab(room.folder.path(), "grade out -o csv"), (0, csv));
 }
 
+#[slow]
 #[test]
 fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     let mut room = Room::with(&[]);
@@ -86,6 +88,7 @@ fn write_the_answer_for(ada: usize, room: &mut Room) {
     room.does(ada, "", "Need help");
 }
 
+#[slow]
 #[test]
 fn an_answer_file_that_the_teacher_writes_is_the_teachers_point() {
     let mut room = Room::with(&[TASKS]);
@@ -104,6 +107,7 @@ fn an_answer_file_that_the_teacher_writes_is_the_teachers_point() {
     room.does(ada, "", "Not passed yet: 2 of 5 points");
 }
 
+#[slow]
 #[test]
 fn the_teachers_part_of_a_task_is_left_out_though_the_learner_finishes_it() {
     let mut room = Room::with(&[TASKS]);
@@ -120,6 +124,7 @@ fn the_teachers_part_of_a_task_is_left_out_though_the_learner_finishes_it() {
     assert!(csv.contains("step 1: points earned by the teacher, and not counted: 2"), "{csv}");
 }
 
+#[slow]
 #[test]
 fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
     let mut room = Room::with(&[ALWAYS]);
@@ -142,6 +147,7 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
     assert!(csv.contains("after a fault of the teacher, and excused"), "{csv}");
 }
 
+#[slow]
 #[test]
 fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_undoes_it() {
     let mut room = Room::with(&[ALWAYS]);
@@ -175,6 +181,7 @@ fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_undoes_
     assert!(csv.contains("Ada,steady,true,1,1,"), "{csv}");
 }
 
+#[slow]
 #[test]
 fn a_repair_of_the_teacher_excuses_nothing() {
     let mut room = Room::with(&[ALWAYS]);
@@ -187,6 +194,7 @@ fn a_repair_of_the_teacher_excuses_nothing() {
     assert!(room.apps[ada].session().unwrap().lesson().is_lost());
 }
 
+#[slow]
 #[test]
 fn a_learner_who_types_while_the_teacher_has_taken_over_keeps_watching() {
     let mut room = Room::with(&[]);
@@ -204,6 +212,7 @@ fn a_learner_who_types_while_the_teacher_has_taken_over_keeps_watching() {
     room.does(ada, "", "(?s)second created.*You are watching");
 }
 
+#[slow]
 #[test]
 fn all_that_the_teacher_typed_arrives_although_the_seat_was_given_back_on_a_slow_network() {
     let mut room = Room::with(&[]);
@@ -220,6 +229,7 @@ fn all_that_the_teacher_typed_arrives_although_the_seat_was_given_back_on_a_slow
     room.does(ada, "", "(?s)second created.*Need help");
 }
 
+#[slow]
 #[test]
 fn a_killercoda_scenario_that_was_only_opened_is_not_tried() {
     let mut room = Room::with(&[KILLERCODA]);

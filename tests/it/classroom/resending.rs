@@ -7,8 +7,9 @@ use serde_json::Value;
 
 use super::server::EXAM;
 use super::workshop::{Room, TEACHER};
-use crate::harness::{at_home, press};
+use crate::harness::{at_home, press, slow};
 
+#[slow]
 #[test]
 fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
     let mut room = Room::with(&["hello-pod"]);
@@ -28,6 +29,7 @@ fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
     room.does(ada, "; 'get namespace half' enter", "half +Active");
 }
 
+#[slow]
 #[test]
 fn a_seat_that_was_offline_meanwhile_keeps_what_it_has_not_sent() {
     let mut room = Room::with(&["hello-pod"]);
@@ -47,6 +49,7 @@ fn a_seat_that_was_offline_meanwhile_keeps_what_it_has_not_sent() {
     room.does(TEACHER, "enter", "offline created");
 }
 
+#[slow]
 #[test]
 fn the_lesson_that_everybody_is_in_starts_over_after_a_question() {
     let mut room = Room::with(&[]);
@@ -59,6 +62,7 @@ fn the_lesson_that_everybody_is_in_starts_over_after_a_question() {
     room.does(TEACHER, "down enter", "Ada +working +1/2");
 }
 
+#[slow]
 #[test]
 fn an_exam_is_sent_only_after_a_question_that_enter_declines() {
     let mut room = Room::with(&[EXAM]);

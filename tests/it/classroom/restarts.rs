@@ -8,12 +8,14 @@ use serde_json::json;
 use super::access::action;
 use super::server::{EXAM, Server};
 use super::workshop::{Room, TEACHER};
+use crate::harness::slow;
 
 #[track_caller]
 fn assert_says(server: &Server, expected: &str) {
     assert!(server.greeting.contains(expected), "no {expected:?} in {}", server.greeting);
 }
 
+#[slow]
 #[test]
 fn another_duration_reopens_a_class_and_a_start_without_one_changes_nothing() {
     let folder = tempfile::tempdir().unwrap();
@@ -43,6 +45,7 @@ fn the_same_command_does_not_reopen_a_class_that_the_teacher_has_ended() {
     assert_says(&server, "To reopen the class");
 }
 
+#[slow]
 #[test]
 fn an_extended_class_outlasts_the_time_at_which_it_was_to_be_deleted() {
     let folder = tempfile::tempdir().unwrap();
@@ -59,6 +62,7 @@ fn an_extended_class_outlasts_the_time_at_which_it_was_to_be_deleted() {
     assert_says(&Server::start(folder.path(), &[]), "goes on with 1 seats");
 }
 
+#[slow]
 #[test]
 fn the_teacher_reopens_a_class_and_the_seats_send_their_work_again() {
     let mut room = Room::with(&[]);
@@ -72,6 +76,7 @@ fn the_teacher_reopens_a_class_and_the_seats_send_their_work_again() {
     room.does(TEACHER, "", "Ada +working +2/2");
 }
 
+#[slow]
 #[test]
 fn a_start_says_that_lessons_are_neither_dropped_nor_reordered() {
     let folder = tempfile::tempdir().unwrap();

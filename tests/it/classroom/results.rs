@@ -22,6 +22,7 @@ use tokio::time::{Instant, sleep};
 
 use super::access::{action, seated, upload};
 use super::server::{EXAM, LESSON, RUNTIME, Server};
+use crate::harness::slow;
 
 /// The lines of an attempt, a second apart. What is no command of kubectl is a note of the lesson.
 pub(super) fn inputs(lines: &[&str]) -> String {
@@ -56,6 +57,7 @@ pub(super) fn words(page: &str) -> String {
     markup.replace_all(page, " ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+#[slow]
 #[test]
 fn each_person_has_a_total_and_a_verdict_and_unanswered_is_not_wrong() {
     let folder = tempfile::tempdir().unwrap();
@@ -194,6 +196,7 @@ pub(super) fn class_with(seats: usize) -> Class {
     class
 }
 
+#[slow]
 #[test]
 fn attempts_are_graded_unasked_and_the_results_need_no_replay() {
     open_results(50);
@@ -280,6 +283,7 @@ fn grade_together(_: &str, _: &str, _: Language) -> Grade {
     Grade::default()
 }
 
+#[slow]
 #[test]
 fn attempts_that_arrive_together_are_graded_on_all_cores() {
     serve_until_graded(3 * cores(), grade_together, async |_| {});

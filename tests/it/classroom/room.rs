@@ -12,7 +12,9 @@ use super::results::words;
 use super::roster::{ROSTER, serve};
 use super::server::{EXAM, LESSON, Server};
 use super::workshop::{Room, TEACHER};
+use crate::harness::slow;
 
+#[slow]
 #[test]
 fn a_seat_types_along_with_a_presentation_and_the_next_lesson_wipes_the_blackboard() {
     let mut room = Room::with(&[EXAM]);
@@ -40,6 +42,7 @@ fn a_seat_types_along_with_a_presentation_and_the_next_lesson_wipes_the_blackboa
     assert!(!["Teacher:", "typed:", "Timer"].iter().any(|it| screen.contains(it)), "{screen}");
 }
 
+#[slow]
 #[test]
 fn the_teachers_page_groups_people_by_what_holds_them_up() {
     let roster = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/roster.csv");
@@ -80,6 +83,7 @@ fn the_teachers_page_groups_people_by_what_holds_them_up() {
     "#);
 }
 
+#[slow]
 #[test]
 fn the_projector_has_the_options_in_the_order_of_the_seats() {
     let options = ["Alfa", "Bravo", "Charlie", "Delta"];

@@ -8,7 +8,7 @@ use super::access::{action, seated, upload};
 use super::results::inputs;
 use super::server::{LESSON, Server};
 use super::weights::solves_the_lesson;
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 pub(super) const ROSTER: &str = include_str!("roster.csv");
 
@@ -44,6 +44,7 @@ pub(super) fn arrives(server: &Server, name: &str) -> String {
     secret.as_str().unwrap().to_owned()
 }
 
+#[slow]
 #[test]
 fn a_roster_gives_the_same_people_however_a_spreadsheet_has_saved_it() {
     let two_columns = "Autumn term;;;\r\n\r\nE-Mail-Adresse;Name;Vorname;Matrikelnummer\r\n\
@@ -72,6 +73,7 @@ fn a_roster_gives_the_same_people_however_a_spreadsheet_has_saved_it() {
     }
 }
 
+#[slow]
 #[test]
 fn rosters_in_big5_and_gbk_are_told_apart_by_their_captions_or_their_names() {
     let cases: [(&[u8], &str); 4] = [
@@ -97,6 +99,7 @@ fn the_id_of_canvas_goes_back_into_its_own_column_and_its_test_student_is_nobody
     assert_eq!(Vec::from_iter(file.lines().skip(2)), ["Na Li,7,,,,0,0", "Na Li,8,,,,0,0"]);
 }
 
+#[slow]
 #[test]
 fn a_roster_that_could_be_misread_is_refused_with_its_row_and_begins_no_class() {
     let too_many: String = (0..=10_000).map(|number| format!("P {number}\n")).collect();
@@ -127,6 +130,7 @@ fn a_roster_that_could_be_misread_is_refused_with_its_row_and_begins_no_class() 
     assert!(!folder.path().join("classroom.db").exists());
 }
 
+#[slow]
 #[test]
 fn nobody_takes_a_name_of_the_roster_and_the_gradebooks_have_those_who_never_came() {
     let folder = tempfile::tempdir().unwrap();
@@ -169,6 +173,7 @@ fn nobody_takes_a_name_of_the_roster_and_the_gradebooks_have_those_who_never_cam
     assert_eq!(server.request(&format!("links/{key}/links.csv"), "", Value::Null).0, 404);
 }
 
+#[slow]
 #[test]
 fn a_changed_roster_keeps_the_links() {
     let folder = tempfile::tempdir().unwrap();
@@ -194,6 +199,7 @@ fn a_changed_roster_keeps_the_links() {
     assert_eq!(["Ada", "Zoë", "Grace"].map(|name| code(&without_the_option, name)), before);
 }
 
+#[slow]
 #[test]
 fn a_roster_whose_identifiers_point_to_other_people_is_refused_with_its_rows() {
     let before = "ID,Name,Email\n1,Seat B,b@x\n7,Seat C,c@x\n";
@@ -220,6 +226,7 @@ fn a_roster_whose_identifiers_point_to_other_people_is_refused_with_its_rows() {
     assert_eq!(people(&Server::start(folder.path(), &[])), enrolled);
 }
 
+#[slow]
 #[test]
 fn a_row_that_is_only_written_differently_is_refused_and_the_grade_stays() {
     for (before, after) in [
@@ -244,6 +251,7 @@ fn a_row_that_is_only_written_differently_is_refused_and_the_grade_stays() {
     }
 }
 
+#[slow]
 #[test]
 fn an_address_is_corrected_and_a_namesake_is_replaced_as_the_refusal_advises() {
     let folder = tempfile::tempdir().unwrap();
@@ -260,6 +268,7 @@ fn an_address_is_corrected_and_a_namesake_is_replaced_as_the_refusal_advises() {
     assert_ne!(arrives(&server, "Ada"), seat);
 }
 
+#[slow]
 #[test]
 fn a_namesake_may_be_added_or_renamed_and_a_new_name_is_reported() {
     let folder = tempfile::tempdir().unwrap();
@@ -285,6 +294,7 @@ fn a_removed_person_leaves_the_database_and_loses_the_link() {
     assert!(!String::from_utf8_lossy(&stored).contains("ada@example.edu"));
 }
 
+#[slow]
 #[test]
 fn names_stay_text_and_namesakes_are_told_apart() {
     let folder = tempfile::tempdir().unwrap();
@@ -304,6 +314,7 @@ fn names_stay_text_and_namesakes_are_told_apart() {
     }
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn podlab_join_takes_a_link_without_a_code_or_a_name() {

@@ -20,7 +20,7 @@ use super::access::{seated, upload};
 use super::results::{in_exam, inputs, send_exam, words};
 use super::server::{EXAM, LESSON, Server};
 use super::workshop::{Room, TEACHER};
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const VARIED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/varied.yaml");
 /// The time limit of the exam in both files.
@@ -162,6 +162,7 @@ fn version_3_of_a_class_opens_with_its_roster_weights_and_sittings() {
     assert!(of_grace.contains("birch") && of_grace.contains("timeLimit: 20m3s"), "{of_grace}");
 }
 
+#[slow]
 #[test]
 fn the_clock_runs_while_a_seat_stands_still_and_the_teacher_gives_it_more_time() {
     let folder = tempfile::tempdir().unwrap();
@@ -197,6 +198,7 @@ fn the_clock_runs_while_a_seat_stands_still_and_the_teacher_gives_it_more_time()
     assert!(grades.contains("Ada,,,,100,100,yes,6,"), "{grades}");
 }
 
+#[slow]
 #[test]
 fn seats_get_different_papers_and_each_is_graded_by_its_own() {
     let folder = tempfile::tempdir().unwrap();
@@ -224,6 +226,7 @@ fn seats_get_different_papers_and_each_is_graded_by_its_own() {
     assert_eq!(podlab(folder.path(), regraded), (0, csv));
 }
 
+#[slow]
 #[test]
 fn every_paper_of_an_authors_exam_is_tested_and_a_wrong_vary_is_refused() {
     let folder = tempfile::tempdir().unwrap();
@@ -239,6 +242,7 @@ fn every_paper_of_an_authors_exam_is_tested_and_a_wrong_vary_is_refused() {
     assert!(run("    count:", "    cuont:", "lint").1.contains("${cuont} is not used"));
 }
 
+#[slow]
 #[test]
 fn the_papers_of_a_drawn_exam_have_the_same_tasks_with_other_names() {
     for name in ["exam-ckad-3", "exam-cka-full-3", "exam-kcna-full-3"] {

@@ -6,7 +6,7 @@ use super::access::{action, seated, upload};
 use super::results::{in_exam, inputs, send_exam};
 use super::roster::{ROSTER, arrives, serve};
 use super::server::{EXAM, Server};
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 pub(super) fn solves_the_lesson(server: &Server, seat: &str) {
     let solved = inputs(&["answer 1", "advance", "kubectl create configmap flag"]);
@@ -19,6 +19,7 @@ pub(super) fn grade(server: &Server) -> String {
     csv.lines().nth(1).unwrap().split(',').skip(4).take(3).collect::<Vec<_>>().join(" ")
 }
 
+#[slow]
 #[test]
 fn an_exam_of_a_hundred_points_counts_like_a_lesson_when_the_pace_is_switched() {
     let folder = tempfile::tempdir().unwrap();
@@ -33,6 +34,7 @@ fn an_exam_of_a_hundred_points_counts_like_a_lesson_when_the_pace_is_switched() 
     assert!(server.page("Results", "people.csv").contains(",Ada,1,101,0,no,"));
 }
 
+#[slow]
 #[test]
 fn weights_are_given_by_name_or_by_kind_and_outlast_the_server() {
     let folder = tempfile::tempdir().unwrap();
@@ -54,6 +56,7 @@ fn weights_are_given_by_name_or_by_kind_and_outlast_the_server() {
     assert!(code == 2 && printed.contains("use lessons, exams, or one of hello-pod"), "{printed}");
 }
 
+#[slow]
 #[test]
 fn a_lesson_counts_for_somebody_on_the_roster_who_has_missed_it() {
     let folder = tempfile::tempdir().unwrap();

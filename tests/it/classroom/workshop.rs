@@ -11,7 +11,7 @@ use podlab::classroom::teacher_client::TeacherClient;
 use podlab::tui::App;
 
 use super::server::{RUNTIME, Server};
-use crate::harness::{Terminal, at_home, podlab, press};
+use crate::harness::{Terminal, at_home, podlab, press, slow};
 
 pub(super) const TEACHER: usize = 0;
 
@@ -151,6 +151,7 @@ impl Room {
     }
 }
 
+#[slow]
 #[test]
 fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     let mut room = Room::open();
@@ -205,6 +206,7 @@ fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     assert_eq!(podlab(room.folder.path(), "grade handed-in -o csv"), (0, csv));
 }
 
+#[slow]
 #[test]
 fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     let mut room = Room::open();
@@ -243,6 +245,7 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     );
 }
 
+#[slow]
 #[test]
 fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat() {
     let mut room = Room::open();
@@ -276,6 +279,7 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     assert!(room.server.page("Results", "results.csv").contains("Ada,flag,true"));
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn podlab_join_asks_for_certificate_and_name_once() {
@@ -293,6 +297,7 @@ fn podlab_join_asks_for_certificate_and_name_once() {
 }
 
 #[cfg(unix)]
+#[slow]
 #[test]
 fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
     let mut room =

@@ -2,6 +2,7 @@
 
 use insta::assert_snapshot;
 
+use crate::harness::slow;
 use crate::workstation::run;
 
 /// `refuse OPERATION RESOURCES [NAME]` makes the API server refuse such requests, until `allow`.
@@ -58,6 +59,7 @@ kubectl get events -n shop --field-selector involvedObject.uid=$uid -o jsonpath=
     "#);
 }
 
+#[slow]
 #[test]
 fn mirroring_is_given_up_after_fifteen_retries() {
     assert_snapshot!(run_with_refusals(r#"

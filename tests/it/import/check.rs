@@ -4,7 +4,7 @@ use std::fs;
 
 use tempfile::TempDir;
 
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const SHOP: &str = "\
 apiVersion: apps/v1
@@ -53,6 +53,7 @@ fn problems_in(files: &[(&str, &str)]) -> String {
         .join("\n")
 }
 
+#[slow]
 #[test]
 fn a_healthy_folder_passes_and_the_report_says_what_is_out_of_reach() {
     let monitor =
@@ -97,6 +98,7 @@ fn a_healthy_folder_passes_and_the_report_says_what_is_out_of_reach() {
     ");
 }
 
+#[slow]
 #[test]
 fn secrets_labels_and_room_are_not_made_up() {
     let variant = |name: &str, from, to| {
@@ -141,6 +143,7 @@ fn secrets_labels_and_room_are_not_made_up() {
     "#);
 }
 
+#[slow]
 #[test]
 fn a_refusal_a_restart_without_room_and_a_drain_that_never_ends_are_found() {
     let shop = SHOP.replace(", initialDelaySeconds: 130", "");
@@ -184,6 +187,7 @@ spec: {hard: {pods: 2}}
     "#);
 }
 
+#[slow]
 #[test]
 fn an_overlay_is_applied_with_the_base_above_it() {
     let data = folder(&[
@@ -202,6 +206,7 @@ fn an_overlay_is_applied_with_the_base_above_it() {
     }
 }
 
+#[slow]
 #[test]
 fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked() {
     let shop =
@@ -225,6 +230,7 @@ fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked
     assert!(printed.contains("the label disk=ssd of nodes, because a Pod selects it"), "{printed}");
 }
 
+#[slow]
 #[test]
 fn a_file_is_checked_without_the_files_beside_it() {
     let settings = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";
@@ -251,6 +257,7 @@ fn a_slip_in_utf_16_gets_its_line_and_its_correction() {
     assert!(printed.contains("6 +     app: shop\n"), "{printed}");
 }
 
+#[slow]
 #[test]
 fn a_manifest_for_a_removed_version_is_told_the_present_one() {
     let ingress = "apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: a}\nspec:\n  \

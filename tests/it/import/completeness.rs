@@ -1,6 +1,7 @@
 //! Whatever a source holds is carried over, or named as left out.
 
 use super::{assert_has, imported, imported_by, script_output};
+use crate::harness::slow;
 
 const POD: &str = "{apiVersion: v1, kind: Pod, metadata: {name: app}, \
     spec: {containers: [{name: app, image: 'ghcr.io/acme/app:1'}]}}";
@@ -40,6 +41,7 @@ fn json_map(name: &str) -> String {
     format!("{object:#}\n")
 }
 
+#[slow]
 #[test]
 fn all_outputs_that_were_appended_to_a_file_are_read() {
     let outputs = [
@@ -72,6 +74,7 @@ fn a_mistake_in_a_later_output_is_reported_with_its_line_in_the_file() {
     assert_has(&crate::harness::podlab(folder.path(), "new it --from dump").1, &["dump:9:7: "]);
 }
 
+#[slow]
 #[test]
 fn roles_classes_and_endpoints_are_carried_over_and_the_rest_is_named() {
     let repeated =

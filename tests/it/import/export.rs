@@ -11,7 +11,7 @@ use podlab::engine::SimDuration;
 use podlab::session::Session;
 use tempfile::TempDir;
 
-use crate::harness::{Judge, needs, podlab, program, real, slow, small_lesson};
+use crate::harness::{Judge, podlab, program, real, slow, small_lesson};
 
 /// A data folder with the export in `out`, after these kubectl commands in `first-deployment`.
 fn exported(commands: &[&str]) -> TempDir {
@@ -123,7 +123,7 @@ fn body(mut stream: TcpStream) -> String {
     body.to_owned()
 }
 
-#[needs(busybox)]
+#[slow(busybox)]
 #[test]
 fn with_a_real_busybox_the_programs_answer_and_stop_as_in_the_lessons() {
     let data = exported(&["run tea --image=podlab/shop:1"]);
@@ -156,6 +156,7 @@ fn with_a_real_busybox_the_programs_answer_and_stop_as_in_the_lessons() {
     assert_eq!(idle.each_mut().map(Program::log), ["", ""]);
 }
 
+#[slow]
 #[test]
 fn what_runs_is_taken_and_what_stays_behind_is_named() {
     let lesson = r"apiVersion: podlab.dev/v1

@@ -14,7 +14,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const SECRET: &str = "hunter2";
 const SAME_STATE: &str = "All are in the same state as in the dump.";
@@ -63,6 +63,7 @@ fn assert_has(text: &str, parts: &[&str]) {
     }
 }
 
+#[slow]
 #[test]
 fn a_stuck_rollout_keeps_its_pods_and_can_be_undone() {
     let (folder, lesson) = imported(include_str!("rollout.yaml"));
@@ -93,6 +94,7 @@ fn no_value_of_a_secret_is_copied_and_the_rest_is_listed() {
     assert_has(&lesson, &["shop:placeholder-1@", "with values: DB_HOST", "1 IP: 10.1.2.3"]);
 }
 
+#[slow]
 #[test]
 fn containers_fail_as_they_did_and_their_logs_stay_behind() {
     let (_, lesson) = imported(include_str!("crashes.txt"));
@@ -109,6 +111,7 @@ fn containers_fail_as_they_did_and_their_logs_stay_behind() {
     assert_has(&lesson, &[SAME_STATE, "kubectl create secret generic mail-login"]);
 }
 
+#[slow]
 #[test]
 fn a_lost_node_keeps_its_terminating_pods_although_the_dump_has_no_stateful_set() {
     let (folder, lesson) = imported(include_str!("lost-node.txt"));
@@ -124,6 +127,7 @@ fn a_lost_node_keeps_its_terminating_pods_although_the_dump_has_no_stateful_set(
     assert_has(&script_output(&folder, "k get nodes,sts,pods"), &states);
 }
 
+#[slow]
 #[test]
 fn claims_jobs_budgets_and_custom_resources_are_as_they_were() {
     let (folder, lesson) = imported(include_str!("storage.yaml"));
@@ -141,6 +145,7 @@ fn claims_jobs_budgets_and_custom_resources_are_as_they_were() {
     assert_has(&script_output(&folder, "k get pvc,jobs,pods,pdb,databases -n data"), &states);
 }
 
+#[slow]
 #[test]
 fn a_node_may_have_the_name_of_the_simulated_control_plane() {
     let (_, lesson) = imported(&include_str!("rollout.yaml").replace("worker-a", "master-1"));
@@ -167,6 +172,7 @@ spec:
 {apiVersion: v1, kind: Service, metadata: {name: Not_Valid}, spec: {ports: [{port: 80}]}}
 "#;
 
+#[slow]
 #[test]
 fn a_folder_of_manifests_gives_a_lesson_that_passes_and_says_what_it_left_out() {
     let kustomization = "{namespace: team, resources: [app.yaml]}";
@@ -188,6 +194,7 @@ fn a_folder_of_manifests_gives_a_lesson_that_passes_and_says_what_it_left_out() 
     assert_has(&output_of(folder.path(), "test kept.yaml"), &["solution tried  solved"]);
 }
 
+#[slow]
 #[test]
 fn playing_a_dump_writes_nothing() {
     let folder = folder_with(&[("dump", include_str!("rollout.yaml"))]);
@@ -234,6 +241,7 @@ fn imported_context(folder: &TempDir) -> String {
     String::from_utf8(command.output().unwrap().stdout).unwrap()
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn a_context_is_only_read_and_never_asked_for_secrets() {

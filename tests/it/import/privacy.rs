@@ -1,6 +1,7 @@
 //! An imported lesson keeps only the values that are plainly harmless, and still has its trouble.
 
 use super::{SAME_STATE, assert_has, imported, imported_by, output_of, script_output};
+use crate::harness::slow;
 
 const CREDENTIALS: &str = include_str!("credentials.yaml");
 
@@ -73,6 +74,7 @@ spec: {account: 73519246, secrets: [{name: first, value: canary}]}
     assert_lacks(&lesson, &weak.split(' ').collect::<Vec<_>>());
 }
 
+#[slow]
 #[test]
 fn equal_values_stay_equal_and_a_placeholder_tells_nothing_about_its_value() {
     let dump = |first: &str, second: &str| {
@@ -93,6 +95,7 @@ fn equal_values_stay_equal_and_a_placeholder_tells_nothing_about_its_value() {
     assert_eq!(lesson, imported(&dump("fake-z-is-longer", "fake-y")).1);
 }
 
+#[slow]
 #[test]
 fn a_crash_that_depends_on_a_replaced_value_is_still_cured_by_undoing_it() {
     let dump = include_str!("rollout.yaml")
@@ -127,6 +130,7 @@ fn known_programs_run_with_placeholders_and_one_that_cannot_is_imitated() {
     assert_has(&lesson, &["pod/fails: 1 CrashLoopBackOff", "exit 3", "the programs of pod/picky:"]);
 }
 
+#[slow]
 #[test]
 fn a_pod_that_has_never_started_can_be_cured_although_its_program_needs_a_replaced_value() {
     let dump = r#"

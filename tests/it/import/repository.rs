@@ -38,6 +38,7 @@ fn assert_check(files: &[(&str, &str)], code: i32, texts: &[&str]) -> String {
     printed
 }
 
+#[slow]
 #[test]
 fn a_chart_an_overlay_and_plain_manifests_are_each_checked_by_themselves() {
     let files = [
@@ -79,6 +80,7 @@ fn variants_in_one_folder_are_tried_apart_but_a_copy_with_the_old_name_is_a_mist
     assert_check(&files, 1, &["FAIL  service/web is defined twice"]);
 }
 
+#[slow]
 #[test]
 fn a_nightly_cron_job_is_run_and_lacks_its_secret() {
     let nightly = "\
@@ -104,6 +106,7 @@ fn a_broken_manifest_that_is_indented_is_one_problem_although_its_service_has_no
     assert_check(&[("web.yaml", &broken), ("service.yaml", SERVICE)], 1, &texts);
 }
 
+#[slow]
 #[test]
 fn a_missing_namespace_and_a_missing_secret_are_one_problem_each() {
     let web = web_with_secret().replace("{name: web}", "{name: web, namespace: shop}");
@@ -207,6 +210,7 @@ fn play_asks_for_the_way_and_a_script_gets_the_first() {
     assert!(code == 2 && printed.contains("are\n  dev\n  prod"), "{printed}");
 }
 
+#[slow]
 #[test]
 fn a_cron_job_that_calls_the_internet_is_a_note_and_one_that_lacks_a_service_fails() {
     let cron_job = |name: &str, schedule: &str, url: &str| {

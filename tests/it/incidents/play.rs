@@ -3,8 +3,9 @@
 use podlab::engine::SimDuration;
 use podlab::scenario::{Run, draw};
 
-use crate::harness::{podlab, program, sweep};
+use crate::harness::{podlab, program, slow, sweep};
 
+#[slow]
 #[test]
 fn podlab_test_shows_the_proof_of_an_incident() {
     let folder = tempfile::tempdir().unwrap();
@@ -38,6 +39,7 @@ fn a_wrong_name_is_answered_with_the_form_of_names() {
     }
 }
 
+#[slow]
 #[test]
 fn a_folder_of_a_team_gets_a_mistake_and_a_complaint() {
     let folder = tempfile::tempdir().unwrap();
@@ -56,6 +58,7 @@ fn a_folder_of_a_team_gets_a_mistake_and_a_complaint() {
     assert!(text.contains("My calls to the Service web fail."), "{text}");
 }
 
+#[slow]
 #[test]
 fn the_fifth_night_has_two_bad_releases_that_its_solution_repairs() {
     let night = draw::find("night-5").unwrap();
@@ -75,6 +78,7 @@ fn the_fifth_night_has_two_bad_releases_that_its_solution_repairs() {
     assert!(run.lesson().is_solved());
 }
 
+#[slow]
 #[test]
 fn in_a_script_of_the_plain_mode_a_command_over_ssh_does_not_swallow_the_next_line() {
     let folder = tempfile::tempdir().unwrap();

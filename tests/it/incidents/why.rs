@@ -7,7 +7,7 @@ use podlab_explain::diagnosis::unwell;
 use podlab_scenario::incident::{Application, Incident, IncidentName, Stage};
 
 use super::judge::{Judgement, ask_why, judge};
-use crate::harness::sweep;
+use crate::harness::{slow, sweep};
 
 /// The incidents with these numbers, of which three in ten have several mistakes.
 fn judgements(numbers: impl Iterator<Item = u64> + Clone) -> Vec<(IncidentName, Judgement)> {
@@ -38,6 +38,7 @@ fn is_right(judgement: Judgement) -> bool {
     matches!(judgement, Judgement::Named | Judgement::NamedAsOtherSide)
 }
 
+#[slow]
 #[test]
 fn why_finds_nothing_in_the_healthy_applications_and_names_what_was_planted() {
     // 1316 has a typo in the volume of a StatefulSet that has claims. In 1365, a Pod's kubectl

@@ -8,7 +8,7 @@ use podlab::tui::App;
 use podlab::tui::plain::{Block, PlainMode};
 
 use super::shop_session;
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press, slow};
 
 fn wait(app: &mut App, seconds: u64) {
     for _ in 0..seconds * 10 {
@@ -66,6 +66,7 @@ fn enter_runs_the_commands_and_the_check_but_opens_no_solution() {
     assert_shows(&mut app, "enter", "Step 2/2");
 }
 
+#[slow]
 #[test]
 fn checks_are_rewound_and_graded_and_a_skipped_step_is_not_reached() {
     let mut app = at_first_step();

@@ -4,7 +4,7 @@ use insta::assert_snapshot;
 
 use podlab::scenario::catalog;
 
-use crate::harness::{app_with, assert_shows};
+use crate::harness::{app_with, assert_shows, slow};
 use crate::workstation::run;
 
 #[test]
@@ -99,6 +99,7 @@ END"#;
     "#);
 }
 
+#[slow]
 #[test]
 fn the_users_screen_works_with_a_copy_of_admin_conf() {
     let mut app = app_with(Some(catalog::sandbox().unwrap()));

@@ -10,7 +10,7 @@ use insta::assert_snapshot;
 
 use podlab::cluster::{Cluster, ClusterSpec, NodePool, Setup};
 
-use crate::harness::{boot, booted_with};
+use crate::harness::{boot, booted_with, slow};
 use crate::workstation::sh;
 
 /// `master-1`, the other control plane machines and `node-1`, and no cluster.
@@ -62,6 +62,7 @@ fn the_kernel_keeps_only_what_its_files_say() {
     assert_snapshot!(transcript(&mut machines(1, Setup::Bare), script));
 }
 
+#[slow]
 #[test]
 fn a_failed_init_is_reset_and_run_again() {
     let script = "
@@ -75,6 +76,7 @@ fn a_failed_init_is_reset_and_run_again() {
     assert_snapshot!(transcript(&mut machines(1, Setup::Bare), script));
 }
 
+#[slow]
 #[test]
 fn a_control_plane_grows_and_shrinks() {
     let script = r#"
@@ -138,6 +140,7 @@ fn what_is_wrong_or_not_modelled_is_refused() {
     assert_snapshot!(transcript(&mut machines(1, Setup::Prepared), script));
 }
 
+#[slow]
 #[test]
 fn why_tells_a_master_how_to_join_and_blames_no_service_for_its_absence() {
     let data = tempfile::tempdir().unwrap();

@@ -4,7 +4,7 @@ use insta::assert_snapshot;
 
 use podlab::cluster::{Cluster, ClusterSpec, NodePool, Setup};
 
-use crate::harness::{boot, booted_with};
+use crate::harness::{boot, booted_with, slow};
 use crate::workstation::{run, sh};
 
 /// `master-1` and a `node-1` with one CPU and 1 GiB, both ready for kubeadm.
@@ -30,6 +30,7 @@ fn brief(output: &str) -> String {
     lines.collect()
 }
 
+#[slow]
 #[test]
 fn an_ordinary_cluster_is_upgraded_to_the_newest_patch() {
     let script = r#"ssh master-1 bash <<'END'
@@ -176,6 +177,7 @@ sleep 60; kubectl get namespace default -o name"#;
     "#);
 }
 
+#[slow]
 #[test]
 fn each_component_of_an_upgrade_has_its_own_five_minutes() {
     let script = r#"ssh master-1 bash <<'END'
@@ -214,6 +216,7 @@ END"#;
     "#);
 }
 
+#[slow]
 #[test]
 fn a_failed_bootstrap_leaves_no_token_behind() {
     let script = r#"join=$(ssh master-1 kubeadm token create --print-join-command)

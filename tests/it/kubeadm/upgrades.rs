@@ -2,7 +2,7 @@
 
 use insta::assert_snapshot;
 
-use crate::harness::booted_with;
+use crate::harness::{booted_with, slow};
 use crate::workstation::{run, sh};
 
 #[test]
@@ -13,6 +13,7 @@ ssh node-1 kubeadm upgrade node 2>&1 | grep -o 'could not download the kube-prox
     assert_snapshot!(run(script), @"could not download the kube-proxy configuration");
 }
 
+#[slow]
 #[test]
 fn a_failed_upgrade_puts_the_old_manifests_back() {
     let script = r#"ssh master-1 bash <<'END'
@@ -80,6 +81,7 @@ kubectl -n kube-system set env deployment/coredns --list | grep -c A=b; kubectl 
     "#);
 }
 
+#[slow]
 #[test]
 fn an_upgrade_with_an_external_authority_turns_the_signer_off() {
     let script = r#"ssh master-1 bash <<'END'
@@ -148,6 +150,7 @@ ssh master-1 kubeadm upgrade node >/dev/null; kubectl -n kube-system get deploym
     "#);
 }
 
+#[slow]
 #[test]
 fn kubeadm_upgrade_asks_and_makes_backups() {
     let script = r#"ssh master-1 'echo n | kubeadm upgrade apply v1.36.2; ls /etc/kubernetes/tmp 2>/dev/null'

@@ -3,7 +3,7 @@
 use insta::assert_snapshot;
 
 use super::resources::with_pods;
-use crate::harness::booted_with;
+use crate::harness::{booted_with, slow};
 use crate::workstation::sh;
 
 #[test]
@@ -52,6 +52,7 @@ kubectl -n kube-node-lease get lease node-1 -o jsonpath='[{.spec.holderIdentity}
     assert_snapshot!(with_pods(script), @"[]");
 }
 
+#[slow]
 #[test]
 fn a_failed_renewal_of_the_lease_is_tried_again_within_seven_seconds() {
     let script = r#"for pause in 30 32 34 36 38; do
@@ -191,6 +192,7 @@ END"#;
     ");
 }
 
+#[slow]
 #[test]
 fn after_200_machines_a_node_gets_its_serving_certificate_only_at_a_restart() {
     let script = r"count() { ssh $1 ls /var/lib/kubelet/pki | grep -c '^kubelet[.]'; }

@@ -4,7 +4,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use super::kiosk;
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 pub(super) fn folder_with(name: &str, text: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
@@ -17,6 +17,7 @@ pub(super) fn example(page: &'static str, first_line: &str) -> &'static str {
     page.split_once(first_line).unwrap().1.split_once("```").unwrap().0
 }
 
+#[slow]
 #[test]
 fn the_guide_has_the_real_output() {
     let shown = example(include_str!("../../../docs/guides/lab.md"), "$ podlab break node-down\n");
@@ -48,6 +49,7 @@ fn the_json_has_the_moments_and_what_each_protection_saves() {
     );
 }
 
+#[slow]
 #[test]
 fn what_cannot_be_broken_is_bad_input_with_a_way_on() {
     let folder = folder_with("kiosk.yaml", &kiosk("podlab/web", "", 1));
@@ -65,6 +67,7 @@ fn what_cannot_be_broken_is_bad_input_with_a_way_on() {
     }
 }
 
+#[slow]
 #[test]
 fn the_failure_in_the_reference_runs_as_it_stands_and_a_typo_in_it_is_found() {
     let own = example(include_str!("../../../docs/reference/failures.md"), "```text\nspec:\n");
@@ -84,6 +87,7 @@ fn the_failure_in_the_reference_runs_as_it_stands_and_a_typo_in_it_is_found() {
     assert!(podlab(folder.path(), "lint kiosk.yaml").1.contains("did you mean ${replicas}?"));
 }
 
+#[slow]
 #[test]
 fn one_table_says_what_an_application_survives() {
     let manifests = "\
@@ -108,6 +112,7 @@ spec:
     insta::assert_snapshot!(output);
 }
 
+#[slow]
 #[test]
 fn a_run_shows_faults_signals_exits_and_when_goals_were_reached() {
     let folder = folder_with("cut.do", "fault NodeDown node-2\n");
@@ -129,6 +134,7 @@ fn a_run_shows_faults_signals_exits_and_when_goals_were_reached() {
     );
 }
 
+#[slow]
 #[test]
 fn a_password_from_a_secret_reaches_the_program_and_no_account() {
     let manifests = r#"

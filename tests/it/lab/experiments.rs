@@ -6,7 +6,7 @@ use podlab_scenario::catalog;
 
 use super::command::{example, folder_with};
 use super::{kiosk, open};
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const WEB: &str = "\
 apiVersion: apps/v1
@@ -62,6 +62,7 @@ fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     }
 }
 
+#[slow]
 #[test]
 fn a_new_experiment_passes_lint_and_test() {
     let folder = tempfile::tempdir().unwrap();
@@ -72,6 +73,7 @@ fn a_new_experiment_passes_lint_and_test() {
     assert!(code == 0 && output.contains("ok    1:30 master-down"), "{output}");
 }
 
+#[slow]
 #[test]
 fn a_missed_expectation_fails_the_run_and_the_test() {
     let text =
@@ -90,6 +92,7 @@ fn a_missed_expectation_fails_the_run_and_the_test() {
     assert_eq!(podlab(folder_with("day.yaml", &text).path(), "test day.yaml").0, 1);
 }
 
+#[slow]
 #[test]
 fn a_cost_that_was_not_measured_meets_no_expectation() {
     for (spec, options, reason) in [
@@ -144,6 +147,7 @@ fn a_failure_that_cannot_happen_is_bad_input_and_the_others_still_run() {
     assert!(failures[0]["error"].as_str().unwrap().contains("needs a ResourceQuota"));
 }
 
+#[slow]
 #[test]
 fn a_file_of_an_earlier_release_gets_an_account_of_each_fault_and_command() {
     let timeline = "  timeline:
@@ -269,6 +273,7 @@ fn a_number_becomes_a_text_where_kubernetes_wants_one() {
     assert!(code == 0 && failures[0]["commands"][0].as_str().unwrap().contains(r#""value":"1""#));
 }
 
+#[slow]
 #[test]
 fn a_failure_whose_command_is_refused_has_not_happened() {
     let spec = "timeline: [{at: 1s, break: quorum-lost, for: 1m}, {at: 9s, break: sigterm, expect: {requestsLost: 0}}]";
@@ -277,6 +282,7 @@ fn a_failure_whose_command_is_refused_has_not_happened() {
     assert!(output.contains("Already broken before") && !output.contains("is deleted"), "{output}");
 }
 
+#[slow]
 #[test]
 fn visitors_of_a_stand_in_say_nothing_about_the_database_behind_it() {
     let spec = "manifests: [{apiVersion: v1, kind: Pod, metadata: {name: db, labels: {app: db}}, spec: {containers: [{name: db, image: redis}]}},
@@ -305,6 +311,7 @@ fn a_policy_is_enforced_without_being_asked_for() {
     assert!(code == 0 && failures[0]["requestsLost"].as_u64() > Some(30), "{failures:?}");
 }
 
+#[slow]
 #[test]
 fn a_dead_node_is_measured_by_the_workload_that_it_hits_hardest() {
     let spec = "cluster: {nodes: 2}

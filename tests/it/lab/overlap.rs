@@ -9,6 +9,7 @@ use podlab_scenario::failure::{self, Plan};
 use podlab_scenario::{Run, catalog};
 
 use super::{kiosk, lab, open, told};
+use crate::harness::slow;
 
 /// Each failure, with the sentences that only it can cause.
 const FAILURES: [(&str, &[&str]); 5] = [
@@ -81,31 +82,37 @@ fn nothing_is_inherited_from(first: &str) {
     }
 }
 
+#[slow]
 #[test]
 fn no_failure_inherits_from_a_pending_pod() {
     nothing_is_inherited_from("pending");
 }
 
+#[slow]
 #[test]
 fn no_failure_inherits_from_a_deleted_pod() {
     nothing_is_inherited_from("sigterm");
 }
 
+#[slow]
 #[test]
 fn no_failure_inherits_from_a_service_without_endpoints() {
     nothing_is_inherited_from("no-endpoints");
 }
 
+#[slow]
 #[test]
 fn no_failure_inherits_from_a_full_quota() {
     nothing_is_inherited_from("quota-full");
 }
 
+#[slow]
 #[test]
 fn no_failure_inherits_from_a_dead_master() {
     nothing_is_inherited_from("master-down");
 }
 
+#[slow]
 #[test]
 fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it() {
     let [alone, second] =
@@ -117,6 +124,7 @@ fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it
     assert!(alone.abs_diff(second) <= 1);
 }
 
+#[slow]
 #[test]
 fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
     let broken = after("pending");
@@ -132,6 +140,7 @@ fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
     }
 }
 
+#[slow]
 #[test]
 fn an_account_is_the_same_whether_or_not_something_else_breaks_meanwhile() {
     let first_of = |later: &str| {
@@ -145,6 +154,7 @@ fn an_account_is_the_same_whether_or_not_something_else_breaks_meanwhile() {
     );
 }
 
+#[slow]
 #[test]
 fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_a_broken_cluster() {
     let own = "  failures: [{name: nothing, title: Nothing, say: Nothing happens., run: ['true'], target: cluster}]

@@ -29,11 +29,13 @@ spec:
 
 const API: &str = include_str!("cases/api-without-a-front-page.yaml");
 
+#[slow]
 #[test]
 fn an_api_without_a_front_page_is_not_said_to_survive() {
     insta::assert_snapshot!(broken("--all --from", API));
 }
 
+#[slow]
 #[test]
 fn visitors_take_the_path_of_the_ingress_or_the_one_that_is_named() {
     let ingress = "---
@@ -59,6 +61,7 @@ fn a_namespace_that_ends_in_system_is_an_application_like_any_other() {
     assert!(output.contains("booking-system/deployment/web"), "{output}");
 }
 
+#[slow]
 #[test]
 fn a_hook_that_lacks_a_shell_is_told_and_the_probe_that_exists_is_not_offered() {
     insta::assert_snapshot!(broken(
@@ -67,6 +70,7 @@ fn a_hook_that_lacks_a_shell_is_told_and_the_probe_that_exists_is_not_offered() 
     ));
 }
 
+#[slow]
 #[test]
 fn a_proxy_that_exits_first_is_named() {
     insta::assert_snapshot!(broken(
@@ -84,6 +88,7 @@ fn a_budget_that_blocks_a_drain_is_named_and_no_second_one_is_offered() {
     ));
 }
 
+#[slow]
 #[test]
 fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
     let container = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: example}]";
@@ -91,6 +96,7 @@ fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
     assert!(output.contains("The data is lost.") && !output.contains("replicas"), "{output}");
 }
 
+#[slow]
 #[test]
 fn the_strategy_recreate_is_named_and_a_symptom_that_does_not_appear_is_the_result() {
     let site = deployment("site", "strategy: {type: Recreate}", "image: ghcr.io/acme/site:1");

@@ -31,6 +31,7 @@ fn exceeded(cluster: &Cluster) -> Option<Limit> {
     cluster.exceeded_limit().map(|exceeded| exceeded.limit)
 }
 
+#[slow]
 #[test]
 fn a_million_replicas_stop_at_the_limit_and_can_be_scaled_down() {
     let mut cluster = one_node();
@@ -82,6 +83,7 @@ fn no_step_of_a_controller_grows_with_a_number_in_the_spec() {
     wait_until(&mut cluster, |cluster| cluster.count_of(Kind::Pod) > 600);
 }
 
+#[slow]
 #[test]
 fn large_objects_are_refused_until_etcd_has_forgotten_the_deleted_ones() {
     let mut cluster = one_node();
@@ -110,6 +112,7 @@ fn large_objects_are_refused_until_etcd_has_forgotten_the_deleted_ones() {
     assert_eq!(kubectl(&mut cluster, "get configmap again -o name"), "configmap/again\n");
 }
 
+#[slow]
 #[test]
 fn files_can_be_written_again_once_the_others_are_deleted() {
     let mut cluster = running(&format!("{FILL_FILES}; sleep 1d"));
@@ -138,6 +141,7 @@ fn fork_bombs_in_many_pods_stop_at_the_limit() {
     assert_eq!(exceeded(&cluster), Some(Limit::Processes));
 }
 
+#[slow]
 #[test]
 fn endless_output_of_a_command_ends_with_a_message() {
     let mut cluster = running("sleep 1d");
@@ -158,6 +162,7 @@ fn a_log_of_100000_lines_keeps_them_all() {
     assert!(log.starts_with("1\n2\n") && log.lines().count() == 100_000, "{}", log.lines().count());
 }
 
+#[slow]
 #[test]
 fn after_a_rotation_logs_shows_the_new_file_and_a_follower_reads_on() {
     let mut cluster =

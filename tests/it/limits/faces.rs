@@ -3,12 +3,13 @@
 use podlab::cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
-use crate::harness::{assert_shows, at_home, needs, press};
+use crate::harness::{assert_shows, at_home, press, slow};
 
 fn run_filler() -> String {
     format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")
 }
 
+#[slow]
 #[test]
 fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let folder = tempfile::tempdir().unwrap();
@@ -55,6 +56,7 @@ mod capped {
 
     const MESSAGE: &str = "podlab holds at most 256 MiB of files and logs";
 
+    #[crate::harness::slow]
     #[test]
     fn run_and_sh_print_the_limit_and_go_on() {
         let folder = tempfile::tempdir().unwrap();
@@ -75,6 +77,7 @@ mod capped {
         assert!(printed.contains(MESSAGE), "{printed}");
     }
 
+    #[crate::harness::slow]
     #[test]
     fn kubectl_warns() {
         let folder = tempfile::tempdir().unwrap();
@@ -95,6 +98,7 @@ mod capped {
         assert!(printed.contains(&format!("warning: {MESSAGE}")), "{printed}");
     }
 
+    #[crate::harness::slow]
     #[test]
     fn the_plain_mode_names_the_way_back() {
         let folder = tempfile::tempdir().unwrap();

@@ -1,6 +1,7 @@
 //! Files that are larger than what podlab stores of them: long runs of zeros, and many copies.
 
 use super::caps::{assert_each_prints, on_workstation};
+use crate::harness::slow;
 
 const REFUSAL: &str = "MiB of files, which is podlab's own limit";
 
@@ -14,6 +15,7 @@ fn assert_each_is_refused(setup: &str, commands: &[&str]) {
     assert_each_prints(setup, &cases);
 }
 
+#[slow]
 #[test]
 fn tar_refuses_a_huge_file_and_leaves_no_archive() {
     let refusal = "podlab: f: a command holds at most 64 MiB of files, which is podlab's own limit";
@@ -36,6 +38,7 @@ fn kubectl_cp_of_a_full_disk_is_refused() {
     }
 }
 
+#[slow]
 #[test]
 fn commands_that_read_a_file_whole_refuse_a_huge_one() {
     assert_each_is_refused(
@@ -67,6 +70,7 @@ fn commands_that_read_a_file_whole_refuse_a_huge_one() {
     );
 }
 
+#[slow]
 #[test]
 fn commands_that_read_lines_refuse_an_endless_one() {
     let refusal = "at most 8 MiB of one line";
@@ -76,6 +80,7 @@ fn commands_that_read_lines_refuse_an_endless_one() {
     );
 }
 
+#[slow]
 #[test]
 fn on_the_workstation_only_the_command_that_reads_too_much_ends() {
     assert_each_prints(
@@ -91,6 +96,7 @@ fn on_the_workstation_only_the_command_that_reads_too_much_ends() {
     );
 }
 
+#[slow]
 #[test]
 fn copies_count_with_their_lengths() {
     assert_each_is_refused(
@@ -107,12 +113,14 @@ fn copies_count_with_their_lengths() {
     );
 }
 
+#[slow]
 #[test]
 fn a_build_refuses_copies_that_it_cannot_store() {
     let build = "printf 'FROM busybox:1.36\\nCOPY . /d\\n' > d/Dockerfile; docker build d";
     assert_each_prints(COPIES, &[(build, "podlab: all builds together may store 64 MiB")]);
 }
 
+#[slow]
 #[test]
 fn zeros_at_the_end_of_a_file_survive() {
     assert_each_prints(
@@ -151,6 +159,7 @@ fn a_config_map_of_too_many_zeros_is_refused() {
     );
 }
 
+#[slow]
 #[test]
 fn truncate_and_dd_keep_what_they_are_asked_to_keep() {
     assert_each_prints(

@@ -1,10 +1,11 @@
 //! Commands on tens of thousands of files. Quadratic time would run into the cap.
 
 use super::caps::assert_each_prints;
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press, slow};
 
 const MANY: &str = "mkdir d; cd d; touch f{1..30000}";
 
+#[slow]
 #[test]
 fn tools_handle_every_one_of_many_files() {
     assert_each_prints(
@@ -20,6 +21,7 @@ fn tools_handle_every_one_of_many_files() {
     );
 }
 
+#[slow]
 #[test]
 fn work_on_many_files_can_be_interrupted() {
     let commands = [
@@ -41,6 +43,7 @@ fn work_on_many_files_can_be_interrupted() {
     assert_each_prints(MANY, &cases);
 }
 
+#[slow]
 #[test]
 fn the_app_draws_while_rm_runs_and_ctrl_c_ends_it() {
     let mut app = at_home();

@@ -4,6 +4,7 @@ use podlab::engine::SimDuration;
 use podlab::session::script::{Dialect, Script, ScriptEvent, Signal};
 
 use super::FILL_FILES;
+use crate::harness::slow;
 
 /// One line for each event. The script is killed after `seconds`.
 fn run(text: &str, seconds: u64) -> String {
@@ -103,6 +104,7 @@ fn devices_give_as_much_as_is_asked_for() {
     assert_prints("tail /dev/zero", "exit 137 OOMKilled");
 }
 
+#[slow]
 #[test]
 fn files_stop_growing_at_the_limit() {
     let printed = run(&format!("{FILL_FILES}; echo $i files"), 60);

@@ -1,6 +1,6 @@
 //! The program in a pseudo-terminal that sends nothing but the mouse's reports.
 
-use crate::harness::Terminal;
+use crate::harness::{Terminal, slow};
 
 /// Plays one paragraph of `lessons.txt`, whose first paragraphs are comments.
 fn play(lesson: usize) {
@@ -32,6 +32,7 @@ fn pending_cpu_is_solved() {
     play(1);
 }
 
+#[slow]
 #[test]
 fn quota_is_solved() {
     play(2);

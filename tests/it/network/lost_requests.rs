@@ -8,7 +8,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::{LoadSource, LoadSpec, Mode, Outcome};
 
-use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, slow, wait};
 
 /// How long the server works on a request.
 const LATENCY: SimDuration = SimDuration::from_secs(4);
@@ -138,6 +138,7 @@ fn run_rolling_update(pre_stop: &str, grace: u32) -> ((u64, u64), (f64, f64)) {
 
 const PRE_STOP: &str = "lifecycle: {preStop: {sleep: {seconds: 2}}}";
 
+#[slow]
 #[test]
 fn a_rolling_update_loses_what_the_delays_predict_and_nothing_when_it_is_done_right() {
     let mut report = String::new();

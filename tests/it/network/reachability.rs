@@ -13,7 +13,7 @@ use super::policy_manifests::apply_policies;
 use super::reference_model::{
     Client, EntryPoint, Labels, Model, ModelPod, ModelService, PORT, Peer, Policy, PolicyPort, Rule,
 };
-use crate::harness::{kubectl, kubectl_ok, sweep, wait};
+use crate::harness::{kubectl, kubectl_ok, slow, sweep, wait};
 
 const BALANCER: &str = "192.168.10.240";
 const EXTERNAL: &str = "198.51.100.9";
@@ -306,6 +306,7 @@ fn allow_ingress(peers: Vec<Peer>, ports: Vec<PolicyPort>) -> Policy {
     Policy { namespace: "default", pod_selector: WEB, types: None, ingress, egress: None }
 }
 
+#[slow]
 #[test]
 fn every_door_from_everywhere_under_every_kind_of_policy() {
     let (mut cluster, pods, nodes) = set_up(Mode::Iptables);
@@ -368,6 +369,7 @@ fn every_door_from_everywhere_under_every_kind_of_policy() {
     assert_eq!(differences, "");
 }
 
+#[slow]
 #[test]
 fn every_door_from_everywhere_in_the_other_modes_of_kube_proxy() {
     let mut differences = String::new();
@@ -457,6 +459,7 @@ impl Rng {
     }
 }
 
+#[slow]
 #[test]
 fn random_policies_match_the_model() {
     let (mut cluster, pods, nodes) = set_up(Mode::Iptables);

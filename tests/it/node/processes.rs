@@ -4,6 +4,7 @@ use podlab::model::Kind;
 use serde_json::{Value, json};
 
 use super::harness::World;
+use crate::harness::slow;
 
 fn pod(name: &str, script: &str, spec: Value) -> Value {
     let mut pod = json!({"metadata": {"name": name}, "spec": {"terminationGracePeriodSeconds": 2, "containers": [
@@ -138,6 +139,7 @@ fn a_pod_has_no_more_processes_than_the_kubelet_allows() {
     assert_eq!(world.logs_of("many", "app"), "sh: can't fork: Resource temporarily unavailable\n");
 }
 
+#[slow]
 #[test]
 fn a_tenth_of_a_processor_is_ten_times_as_slow() {
     let mut world = World::new();

@@ -16,6 +16,7 @@ fn greedy_agent(release: Release) -> Arc<Scenario> {
     Arc::new(load("greedy-agent.yaml", &release.read("greedy-agent.yaml")).unwrap())
 }
 
+#[slow]
 #[test]
 fn an_attempt_with_the_earlier_text_of_greedy_agent_gets_all_points() {
     let scenario = greedy_agent(V0_3);
@@ -42,6 +43,7 @@ fn the_earlier_texts_of_greedy_agent_pass_their_test() {
     }
 }
 
+#[slow]
 #[test]
 fn the_earlier_text_of_who_may_what_passes_its_test() {
     let lesson = load("who-may-what.yaml", &V0_2.read("who-may-what.yaml")).unwrap();

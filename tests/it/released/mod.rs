@@ -23,7 +23,7 @@ use podlab_session::review::Log;
 use podlab_tui::app::course;
 
 use crate::classroom::server::Server;
-use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, program};
+use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, program, slow};
 
 #[derive(Clone, Copy)]
 struct Release {
@@ -142,6 +142,7 @@ fn without_last_cell(row: &str) -> &str {
     row.rsplit_once(separator).unwrap().0
 }
 
+#[slow]
 #[test]
 fn attempts_are_graded_as_they_were() {
     for release in RELEASES {
@@ -159,6 +160,7 @@ fn attempts_are_graded_as_they_were() {
     }
 }
 
+#[slow]
 #[test]
 fn every_input_of_the_attempts_is_read() {
     let inputs = |text: &str| -> Vec<Value> {
@@ -188,6 +190,7 @@ fn every_input_of_the_attempts_is_read() {
     }
 }
 
+#[slow]
 #[test]
 fn progress_opens_whole_and_a_lesson_goes_on() {
     for (release, attempt, time) in [
@@ -230,6 +233,7 @@ fn a_kept_download_is_used_offline() {
     assert_eq!((code, printed.as_str()), (0, "configmap/downloaded created\n"));
 }
 
+#[slow]
 #[test]
 fn a_half_done_exam_goes_on_although_its_number_now_draws_other_tasks() {
     let data = V0_2.data_folder("exam-ckad-3-1");
@@ -242,6 +246,7 @@ fn a_half_done_exam_goes_on_although_its_number_now_draws_other_tasks() {
     Terminal::start(data.path(), "play exam-ckad-3").sees("You are back at").sees("newer text");
 }
 
+#[slow]
 #[test]
 fn a_class_goes_on_with_its_results_and_its_seats() {
     for release in RELEASES {
@@ -290,6 +295,7 @@ fn a_class_keeps_its_own_pace_and_its_roster() {
     }
 }
 
+#[slow]
 #[test]
 fn the_lab_goes_on_and_offers_to_undo_only_the_failure_that_is_left() {
     let data = V0_5.data_folder("lab-1");
@@ -300,6 +306,7 @@ fn the_lab_goes_on_and_offers_to_undo_only_the_failure_that_is_left() {
     assert_eq!(terminal.screen().matches("Undo:").count(), 1, "{}", terminal.screen());
 }
 
+#[slow]
 #[test]
 fn a_command_that_undo_took_back_stays_undone() {
     let data = V0_5.data_folder("empty-sandbox-1");
@@ -311,6 +318,7 @@ fn a_command_that_undo_took_back_stays_undone() {
         .sees("has configmap/kept configmap/kube-root-ca.crt only");
 }
 
+#[slow]
 #[test]
 fn a_course_opens_with_its_progress_and_grades_the_attempt_at_its_lesson() {
     let data = V0_5.data_folder("shop-down-1");

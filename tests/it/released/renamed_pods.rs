@@ -71,6 +71,7 @@ fn run(session: &mut Session, line: &str) {
     session.run_for(SimDuration::from_secs(3));
 }
 
+#[slow]
 #[test]
 fn the_latest_samples_keep_their_points_beside_an_unrelated_daemon_set() {
     assert_same_points(V0_5);

@@ -9,7 +9,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::grammar;
-use crate::harness::sweep;
+use crate::harness::{slow, sweep};
 
 /// Runs a script, sends SIGTERM and then SIGKILL, and asserts only that it has exited.
 fn assert_terminates(machine: &Machine, image: &str, shell: &str, script: &str) {
@@ -49,6 +49,7 @@ fn machine() -> Machine {
 const SHELLS: [(&str, &str); 3] = [("debian", "sh"), ("debian", "bash"), ("busybox", "sh")];
 
 /// Regression scripts and hand-written pathological ones.
+#[slow]
 #[test]
 fn what_was_found_stays_found() {
     let machine = machine();
@@ -62,6 +63,7 @@ fn what_was_found_stays_found() {
     }
 }
 
+#[slow]
 #[test]
 fn no_script_stops_the_simulator() {
     let machine = machine();

@@ -20,7 +20,7 @@ use podlab::engine::Sort;
 use podlab_shell::Sandbox;
 use real_shell::RealShell;
 
-use crate::harness::needs;
+use crate::harness::slow;
 
 /// Real milliseconds per second of `sleep`, for the first attempt and each retry.
 const MILLIS_PER_SECOND: [u32; 3] = [50, 200, 800];
@@ -118,21 +118,21 @@ fn differences(dialect: &str) -> String {
     found
 }
 
-#[needs(dash)]
+#[slow(dash)]
 #[test]
 fn dash_does_what_dash_does() {
     let found = differences("dash");
     assert!(found.is_empty(), "{found}");
 }
 
-#[needs(bash)]
+#[slow(bash)]
 #[test]
 fn bash_does_what_bash_does() {
     let found = differences("bash");
     assert!(found.is_empty(), "{found}");
 }
 
-#[needs(busybox)]
+#[slow(busybox)]
 #[test]
 fn busybox_does_what_busybox_does() {
     let found = differences("busybox");

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::{LESSON, folder_with, names, read};
-use crate::harness::{Terminal, podlab};
+use crate::harness::{Terminal, podlab, slow};
 
 const PANICS: &str = "get podlab-test-panic";
 
@@ -28,6 +28,7 @@ fn assert_report_shows_the_bug(folder: &Path) {
     Terminal::start(folder, "replay podlab-report.jsonl").sees("a panic for the tests").ends();
 }
 
+#[slow]
 #[test]
 #[cfg(debug_assertions)]
 fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
@@ -55,6 +56,7 @@ fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
     assert_report_shows_the_bug(folder.path());
 }
 
+#[slow]
 #[test]
 #[cfg(debug_assertions)]
 fn an_attempt_of_the_first_release_that_panics_opens_at_the_second_try_in_the_plain_mode() {
@@ -68,6 +70,7 @@ fn an_attempt_of_the_first_release_that_panics_opens_at_the_second_try_in_the_pl
     assert_eq!(read(folder.path().join("attempts/flag-1.jsonl")), attempt);
 }
 
+#[slow]
 #[test]
 #[cfg(debug_assertions)]
 fn a_panic_that_comes_again_goes_back_further_each_time() {
@@ -94,6 +97,7 @@ fn a_panic_that_comes_again_goes_back_further_each_time() {
         .sees("You are back at 0:00, paused shortly before");
 }
 
+#[slow]
 #[test]
 fn a_replay_that_dies_without_a_word_is_tried_once_more_and_then_cut() {
     let folder = folder_with(LESSON);

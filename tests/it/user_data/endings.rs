@@ -8,8 +8,9 @@ use std::os::unix::fs::PermissionsExt;
 use portable_pty::{PtySize, native_pty_system};
 
 use super::{LESSON, folder_with, names, send_signal};
-use crate::harness::{Terminal, command};
+use crate::harness::{Terminal, command, slow};
 
+#[slow]
 #[test]
 fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
     for (line, shown) in [

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Value, json};
 
 use super::{LESSON, folder_with, names, read, send_signal};
-use crate::harness::{Judge, needs, podlab, program, real};
+use crate::harness::{Judge, needs, podlab, program, real, slow};
 
 /// Its user has the name that podlab's has in a file of its own.
 const WORK: &str = "\
@@ -185,6 +185,7 @@ fn a_file_that_is_no_kubeconfig_is_left_alone() {
     }
 }
 
+#[slow]
 #[test]
 fn a_file_that_kubectl_has_locked_is_left_alone() {
     let folder = folder_with_config(WORK);

@@ -6,7 +6,7 @@ use podlab::tui::App;
 use podlab::tui::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 
 use super::LESSON;
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press, slow};
 
 const MANIFEST: &str =
     "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
@@ -24,6 +24,7 @@ fn as_keys(text: &str) -> impl Iterator<Item = Event> {
 }
 
 /// In quadratic time this would take hours.
+#[slow]
 #[test]
 fn a_megabyte_can_be_pasted_into_every_line_of_input() {
     // The shell's line holds a million characters.

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::{Lab, claim, class, pod};
+use crate::harness::slow;
 
 type Event = fn(&mut Lab);
 
@@ -124,6 +125,7 @@ fn observe(lab: &mut Lab, index: usize) -> &'static str {
     }
 }
 
+#[slow]
 #[test]
 fn the_documented_table_is_what_the_simulation_does() {
     let mut lab = Lab::new("addons: [default-storage-class, gce-pd-csi, aws-ebs-csi]");

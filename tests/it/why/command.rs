@@ -3,7 +3,7 @@
 use insta::assert_snapshot;
 use serde_json::Value;
 
-use crate::harness::program;
+use crate::harness::{program, slow};
 
 /// The exit code, and both streams.
 fn podlab(arguments: &[&str]) -> (i32, String) {
@@ -57,6 +57,7 @@ fn a_command_of_the_timeline_was_not_typed_at_the_prompt() {
     assert!(text.ends_with("The scenario's timeline started all this.\n"), "{text}");
 }
 
+#[slow]
 #[test]
 fn a_command_of_dcim_is_named_as_the_root() {
     let why = |lesson: &str, script: &str| {
@@ -171,6 +172,7 @@ fn the_answer_as_json() {
     assert_eq!(code, 1);
 }
 
+#[slow]
 #[test]
 fn what_is_healthy_says_so_and_bad_input_is_refused() {
     let mut transcript = String::new();

@@ -4,7 +4,7 @@
 use podlab::engine::SimDuration;
 
 use super::{ask, sandbox, sh};
-use crate::harness::sweep;
+use crate::harness::{slow, sweep};
 
 struct Broken {
     what: &'static str,
@@ -16,6 +16,7 @@ struct Broken {
     words: &'static [&'static str],
 }
 
+#[slow]
 #[test]
 fn the_first_lines_name_the_cause() {
     for broken in &THINGS[..sweep(4, THINGS.len())] {

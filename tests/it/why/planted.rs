@@ -82,6 +82,7 @@ fn assert_roots(start: &Run, faults: &[(&str, &str, u64, &str)]) {
     }
 }
 
+#[slow]
 #[test]
 fn a_fault_is_the_root_of_its_symptom() {
     assert_roots(&sandbox(), &FAULTS[..sweep(3, FAULTS.len())]);
@@ -134,6 +135,7 @@ const INCIDENTS: [(&str, &str); 12] = [
 ];
 
 /// Four nights in a row have every incident once.
+#[slow]
 #[test]
 fn an_incident_is_found_from_the_customers_errors() {
     let mut seen = BTreeSet::new();

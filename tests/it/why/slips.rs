@@ -89,6 +89,7 @@ fn plant_and_correct(count: usize) {
     assert!(right * 100 >= count * 95 && corrected * 100 >= count * 90);
 }
 
+#[slow]
 #[test]
 fn a_refused_slip_gets_its_line_and_a_correction_that_is_accepted() {
     plant_and_correct(40);

@@ -1,7 +1,7 @@
 //! API servers behind an APIService.
 
 use super::ServedCluster;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, real, slow};
 
 const API_SERVICE: &str = "apiVersion: apiregistration.k8s.io/v1
 kind: APIService
@@ -16,7 +16,7 @@ spec:
 const FLUNDER: &str =
     "apiVersion: wardle.example.com/v1alpha1\nkind: Flunder\nmetadata: {name: first}";
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn their_resources_are_discovered_and_served_to_those_who_may() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::ServedCluster;
 use super::socket::{Reply, Socket};
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, real, slow};
 
 const PODS: &str = "/api/v1/namespaces/default/pods";
 const CONFIGS: &str = "/api/v1/namespaces/default/configmaps";
@@ -99,7 +99,7 @@ fn whoever_is_refused_while_still_sending_hears_why() {
     assert_alive(&served, panics);
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn nonsense_from_kubectl_harms_nobody() {
     let served = ServedCluster::start(real(Judge::Kubectl));
@@ -122,6 +122,7 @@ fn nonsense_from_kubectl_harms_nobody() {
     assert!(ran.out.contains("node-1"), "{}", ran.out);
 }
 
+#[slow]
 #[test]
 fn broken_tls_and_broken_http_are_cut_off() {
     let (served, panics) = start();
@@ -306,6 +307,7 @@ fn mangled(seed: &[u8], random: &mut Stream) -> Vec<u8> {
     bytes
 }
 
+#[slow]
 #[test]
 fn wrong_frames_end_a_stream_and_nothing_else() {
     let (served, panics) = start();

@@ -6,7 +6,7 @@ use serde_json::json;
 use podlab::model::ByteString;
 
 use super::ServedCluster;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, real, slow};
 
 /// Leaves the key in the file `name`.key. Returns what kubectl says.
 fn request_certificate(served: &ServedCluster, name: &str, group: &str) -> String {
@@ -23,7 +23,7 @@ fn request_certificate(served: &ServedCluster, name: &str, group: &str) -> Strin
     served.run_with_stdin("create --validate=false -f -", &manifest.to_string()).out
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn an_approved_request_gives_a_certificate_to_log_in_with() {
     let served = ServedCluster::start(real(Judge::Kubectl));
@@ -35,7 +35,7 @@ fn an_approved_request_gives_a_certificate_to_log_in_with() {
     assert_eq!(user, r#"ann ["shop","system:authenticated"]"#);
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
     let served = ServedCluster::start(real(Judge::Kubectl));

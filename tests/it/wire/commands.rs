@@ -1,9 +1,9 @@
 //! Tests of everyday commands with the real kubectl.
 
 use super::ServedCluster;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, real, slow};
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn the_first_hour_with_the_real_kubectl() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::ServedCluster;
 use super::socket::Socket;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, real, slow};
 
 const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
 
@@ -69,7 +69,7 @@ fn a_scale_has_a_table_and_a_review_has_none() {
     assert_eq!(Socket::open(&served).request_with(&served, "POST", path, accept).code, 406);
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use super::{CommandOutput, ServedCluster};
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, real, slow};
 
 const CHART: &str = "apiVersion: v2\nname: shop\nversion: 0.1.0\n";
 const VALUES: &str = "replicas: 2\ngreeting: hello\n";
@@ -63,7 +63,7 @@ fn run(served: &ServedCluster, helm: &PathBuf, line: &str) -> CommandOutput {
     }
 }
 
-#[needs(kubectl, helm)]
+#[slow(kubectl, helm)]
 #[test]
 fn helm_installs_upgrades_rolls_back_and_uninstalls() {
     let helm = real(Judge::Helm);

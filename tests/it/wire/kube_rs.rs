@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::ServedCluster;
+use crate::harness::slow;
 
 /// Calls `run` with a client, with a timeout of one minute.
 fn with_client<F: Future<Output = ()>>(served: &ServedCluster, run: impl FnOnce(Client) -> F) {
@@ -134,6 +135,7 @@ fn a_foreign_library_lists_watches_and_patches() {
     });
 }
 
+#[slow]
 #[test]
 fn a_foreign_library_runs_commands_follows_logs_and_forwards() {
     let served = ServedCluster::start(std::path::PathBuf::new());

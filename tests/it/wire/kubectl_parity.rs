@@ -1,7 +1,7 @@
 //! The real kubectl and podlab's built-in one must print the same output for the same cluster.
 
 use super::ServedCluster;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, real, slow};
 
 const COMMANDS: &[&str] = &[
     "get nodes",
@@ -45,7 +45,7 @@ fn without_ages(text: &str) -> String {
     spaces.replace_all(&ages.replace_all(text, "<age>"), "  ").into_owned()
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn both_kubectls_print_the_same() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -22,6 +22,8 @@ use podlab::engine::Sort;
 use serde_json::json;
 use tokio::sync::watch;
 
+use crate::harness::slow;
+
 /// Each watch covers one of these namespaces.
 const NAMESPACES: usize = 20;
 
@@ -291,6 +293,7 @@ impl Report {
     }
 }
 
+#[slow]
 #[test]
 fn nothing_is_lost_in_a_few_seconds() {
     run_plan(LoadPlan { watches: 40, rate: 40, seconds: 3 }).assert_nothing_lost();

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::ServedCluster;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, real, slow};
 
 fn definitions(served: &ServedCluster) -> Value {
     serde_json::from_str::<Value>(&served.run("get --raw /openapi/v2").out).unwrap()["definitions"]
@@ -42,7 +42,7 @@ spec:
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
 ";
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn version_2_has_custom_resources_while_they_are_defined() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -2,9 +2,9 @@
 
 use super::ServedCluster;
 use super::socket::Socket;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, real, slow};
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     let served = ServedCluster::start(real(Judge::Kubectl));
@@ -18,7 +18,7 @@ fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     assert!(get("http:mine:80").contains("(NotFound)"));
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn links_lead_through_the_proxy_again() {
     let served = ServedCluster::start(real(Judge::Kubectl));

@@ -12,7 +12,7 @@ use podlab::session::{Input, Session};
 
 use super::ServedCluster;
 use super::socket::Socket;
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, real, slow};
 
 /// What kubectl says before it shows what an attached container writes.
 const HINT: &str = "try pressing enter.";
@@ -95,7 +95,7 @@ fn http_get(port: u16, path: &str) -> String {
     text
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn a_command_has_a_terminal_or_pipes() {
     let served = with_web();
@@ -129,7 +129,7 @@ fn a_command_has_a_terminal_or_pipes() {
     assert!(ran.out.contains("exec: \"nonsense\": executable file not found in $PATH"), "{ran:?}");
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn people_attach_to_what_runs() {
     let served = with_web();
@@ -173,7 +173,7 @@ fn people_attach_to_what_runs() {
     );
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn files_are_copied_both_ways() {
     let served = with_web();
@@ -199,7 +199,7 @@ fn files_are_copied_both_ways() {
     );
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn ports_are_forwarded() {
     let served = with_web();
@@ -286,7 +286,7 @@ fn a_forwarded_port_passes_on_each_part_of_a_slow_response_when_it_is_written() 
     assert_eq!(std::io::read_to_string(stream).unwrap(), "xxx");
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn forwarded_ports_carry_other_protocols() {
     let served = ServedCluster::start(real(Judge::Kubectl));
@@ -329,7 +329,7 @@ fn forwarded_ports_carry_other_protocols() {
     talk("db :5432", &[login, ("Q\0\0\0\x0fselect 6*7\0", "42C\0\0\0\x0dSELECT 1\0")]);
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn what_runs_can_be_looked_into() {
     let served = with_web();
@@ -362,7 +362,7 @@ fn what_runs_can_be_looked_into() {
     );
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn logs_go_on_and_are_cut() {
     let served = with_web();
@@ -397,7 +397,7 @@ fn logs_go_on_and_are_cut() {
     assert_output(&served, "logs fails --previous", "once more\n");
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn a_user_who_may_only_create_streams_gets_them_over_spdy() {
     let served = with_web();
@@ -427,7 +427,7 @@ fn grant_streams(served: &ServedCluster, verb: &str) {
     served.run_ok("create rolebinding view --clusterrole=view --user=ann");
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn a_user_who_may_only_get_streams_is_refused() {
     let served = with_web();
@@ -439,7 +439,7 @@ fn a_user_who_may_only_get_streams_is_refused() {
     }
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn a_text_frame_is_input_like_a_binary_one() {
     let served = with_web();
@@ -456,7 +456,7 @@ fn a_text_frame_is_input_like_a_binary_one() {
     assert!(output.ends_with(b"\x0142\n"), "{output:?}");
 }
 
-#[needs(kubectl)]
+#[slow(kubectl)]
 #[test]
 fn what_was_typed_and_forwarded_can_be_replayed() {
     let served = with_web();

@@ -2,8 +2,9 @@
 
 use tempfile::TempDir;
 
-use crate::harness::Terminal;
+use crate::harness::{Terminal, slow};
 
+#[slow]
 #[test]
 fn the_keys_and_options_that_vim_lacks_are_named() {
     let data = TempDir::new().unwrap();
