@@ -49,7 +49,7 @@ pub(crate) enum Command {
     #[command(hide = true)]
     ReportReads,
     /// Serve a class: attendees join with a browser and a code
-    Classroom(crate::class::classroom::Classroom),
+    Classroom(Box<crate::class::classroom::Classroom>),
     /// Open the teacher's app of a class, or save its attempts
     Teach(crate::class::teach::Teach),
     /// Take a seat in a class

@@ -127,7 +127,7 @@ fn mends(fault: &Fault) -> bool {
         Fault::NodeUp { .. }
             | Fault::EquipmentUp { .. }
             | Fault::Uncordon { .. }
-            | Fault::Heal { .. }
+            | Fault::Heal
             | Fault::MendNetworkPlugin { .. }
             | Fault::StartComponent { .. }
             | Fault::FreeDisk { .. }

@@ -76,6 +76,7 @@ impl Terminal {
         Self::run_in(command, PtySize::default())
     }
 
+    #[expect(clippy::disallowed_methods, reason = "the program runs beside the test")]
     fn run_in(command: CommandBuilder, size: PtySize) -> Self {
         let PtyPair { master, slave } = native_pty_system().openpty(size).unwrap();
         let mut child = slave.spawn_command(command).unwrap();
