@@ -9,6 +9,7 @@ use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
 
 use super::{lab, plan, told};
+use crate::harness::slow;
 
 /// The account of a failure has one of these.
 fn symptoms(failure: &str) -> &'static [&'static str] {
