@@ -10,6 +10,9 @@ use podlab_scenario::failure::{Cost, Plan, Protection};
 use crate::account::{Outcome, whole_seconds};
 use crate::series::{Conditions, Series};
 
+/// So many lost requests are more than the few that chance adds or takes away.
+const CLEAR_LOSS: u64 = 20;
+
 #[derive(Clone)]
 pub struct Comparison {
     /// What the failure has cost in its account.
@@ -171,12 +174,15 @@ impl Comparison {
     #[must_use]
     pub fn effect_on_size(&self, outcomes: &[Outcome]) -> Effect {
         let is_time = !matches!(self.cost(), Cost::Requests | Cost::Data | Cost::Check);
-        let is_below = |one: Range, other: Range| {
-            one.most + other.least / 10 + u64::from(is_time) < other.least
+        let is_below = |one: &[Outcome], other: &[Outcome]| {
+            let [most, least] = [self.range(one).most, self.range(other).least];
+            // An overload may spare the visitors at one instant, and that does not make it harmless.
+            let ends_loss = self.cost() == Cost::Requests
+                && most == 0
+                && self.typical(other).requests_lost >= CLEAR_LOSS;
+            ends_loss || most + least / 10 + u64::from(is_time) < least
         };
-
-        let [own, reference] = [outcomes, self.reference()].map(|it| self.range(it));
-        Effect::of(is_below(own, reference), is_below(reference, own))
+        Effect::of(is_below(outcomes, self.reference()), is_below(self.reference(), outcomes))
     }
 
     /// A blocked command, a failure that lasts and a job that is cut off weigh more than the size.
