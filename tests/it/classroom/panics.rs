@@ -5,9 +5,9 @@ use serde_json::json;
 
 use super::access::{seated, upload};
 use super::server::Server;
-use crate::harness::podlab;
 #[cfg(unix)]
-use crate::harness::{Terminal, slow};
+use crate::harness::Terminal;
+use crate::harness::{podlab, slow};
 
 fn typed(invocation: u64, line: &str) -> String {
     format!(
