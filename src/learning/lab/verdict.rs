@@ -119,7 +119,6 @@ pub(crate) fn judge(
     add("checkFailed", expected.check_failed.map(Flag), &|it, _| {
         has_check.then_some(Flag(it.has_check_failed)).ok_or(Unmeasured::NoCheck)
     });
-    add("dataLost", expected.data_lost.map(Flag), &|it, _| Ok(Flag(it.has_lost_data)));
     add("requestsSent", expected.requests_sent.map(Amount), &|it, _| {
         (it.requests_sent > 0).then_some(Amount(it.requests_sent)).ok_or(Unmeasured::NoVisitors)
     });

@@ -58,8 +58,6 @@ pub struct Expectation {
     pub exit_code: Option<i32>,
     /// Whether the failure's last command fails, such as the drain or the search for lost data.
     pub check_failed: Option<bool>,
-    /// Whether data is lost, such as that of a database without a claim.
-    pub data_lost: Option<bool>,
     /// The visitors send at most this many requests while the account lasts.
     pub requests_sent: Option<u64>,
     /// The account ends after at most this many seconds.
