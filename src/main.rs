@@ -7,15 +7,11 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// The limits on nesting in scripts and expressions assume the stack of Linux and macOS. Windows
-/// gives the main thread 1 MiB.
-const STACK_BYTES: usize = 8 << 20;
-
 fn main() -> io::Result<ExitCode> {
     if !cfg!(windows) {
         return Ok(run());
     }
-    let thread = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(run)?;
+    let thread = std::thread::Builder::new().stack_size(podlab_cli::STACK_BYTES).spawn(run)?;
     Ok(thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
 }
 

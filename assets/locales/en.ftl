@@ -820,6 +820,7 @@ why-change-file = Change { $file } like this, and then run the command below:
 why-after-harm = running, after harm
 why-harm-lost = Since { $at }, { $lost } of { $sent } requests were lost.
 why-harm-killed = A container did not stop when it was told to, and was killed after { $took }.
+why-harm-failed-stop = A Pod was not shut down as its manifest intends.
 why-harm = What has happened
 why-costs-hint = { $title } (costs a hint)
 why-label = WHY

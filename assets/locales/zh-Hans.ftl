@@ -761,6 +761,7 @@ why-change-file = 这样修改 { $file }，然后运行下面的命令：
 why-after-harm = 正在运行，但出过问题
 why-harm-lost = 从 { $at } 起，{ $sent } 个请求中丢失了 { $lost } 个。
 why-harm-killed = 有一个容器没有按要求停止，{ $took } 后被强制终止。
+why-harm-failed-stop = 有一个 Pod 没有按清单的设计关闭。
 why-harm = 发生了什么
 why-costs-hint = { $title }（算一次提示）
 why-label = 为什么

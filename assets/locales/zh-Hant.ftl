@@ -761,6 +761,7 @@ why-change-file = 這樣修改 { $file }，然後執行下面的指令：
 why-after-harm = 正在執行，但出過問題
 why-harm-lost = 從 { $at } 起，{ $sent } 個請求中遺失了 { $lost } 個。
 why-harm-killed = 有一個容器沒有依要求停止，{ $took } 後被強制終止。
+why-harm-failed-stop = 有一個 Pod 沒有照 manifest 的設計關閉。
 why-harm = 發生了什麼
 why-costs-hint = { $title }（算一次提示）
 why-label = 為什麼

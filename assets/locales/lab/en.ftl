@@ -20,6 +20,7 @@ lab-was-cut-off = { $node } is cut off from the network.
 lab-command-failed = A command fails: { $error }
 
 lab-stopped-unnoticed = The Pod of { $name } there stops, but Kubernetes does not know that yet.
+lab-runs-cut-off = The Pod of { $name } there keeps running, but no other machine can reach it.
 lab-name-server-stopped = A Pod of the cluster's DNS ran there, so name lookups can time out.
 lab-node-not-ready = The node controller has heard nothing from { $node } for { $seconds } s, and marks it NotReady (`node-monitor-grace-period`).
 lab-node-reports-not-ready = The kubelet reports that { $node } is NotReady.
@@ -31,6 +32,7 @@ lab-recreates = { $name } stops all its old Pods before it creates a new one (`s
 
 lab-toleration-over = The Pod of { $name } has tolerated that for { $seconds } s, and is evicted (`tolerationSeconds`).
 lab-stays-terminating = It stays Terminating, since its node cannot confirm that it has stopped, and a StatefulSet creates no other Pod until then.
+lab-still-runs = Its container goes on running, since { $node } cannot be told to stop it.
 lab-taint-evicts = A taint of its node evicts the Pod of { $name }.
 lab-evicted = The API server allows the eviction of a Pod of { $name }.
 lab-ended-by-kubelet = The kubelet ends a Pod of { $name } as { $reason }: { $message }
@@ -54,7 +56,7 @@ lab-crash-back-off = The container keeps ending, so the kubelet waits longer bef
 
 lab-probe-failed = The { $probe } probe of { $name } has failed too often, so the kubelet stops the container (`failureThreshold`).
 lab-pre-stop = The kubelet runs the preStop hook of { $name } before it sends any signal.
-lab-hook-failed = The hook fails (FailedPreStopHook), and the kubelet goes on without it.
+lab-hook-failed = The preStop hook fails (FailedPreStopHook), and the kubelet goes on without it.
 lab-hook-lacks-shell = The image has no shell and no `sleep` to run. A hook with the action `sleep` needs neither.
 lab-hook-cut-short = The hook has used up the grace period of { $seconds } s, and the kubelet stops waiting for it.
 lab-signalled = The kubelet sends { $signal } to the old Pod of { $name }.
@@ -92,6 +94,7 @@ lab-no-quorum = etcd has { $connected } of its { $voters } members and needs { $
 lab-quorum-holds = etcd still has { $connected } of its { $voters } members, which is a majority.
 lab-no-etcd-leader = etcd has no leader, so every change has to wait.
 lab-etcd-leader = The members of etcd elect { $node } as their leader (`election-timeout`).
+lab-steps-down = The etcd on { $node } still runs, but reaches no majority. It gives up the lead and accepts no write, so the two sides cannot disagree.
 lab-etcd-full = etcd raises the alarm NOSPACE and refuses every write (`quota-backend-bytes`).
 lab-certificates-expired = The API server's certificate has expired, so its clients no longer trust it.
 lab-no-api-server = No API server answers.

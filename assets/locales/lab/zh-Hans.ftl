@@ -10,6 +10,7 @@ lab-was-cut-off = { $node } 的网络已中断。
 lab-command-failed = 一个命令失败了：{ $error }
 
 lab-stopped-unnoticed = 那里的 { $name } Pod 停止了，但 Kubernetes 还不知道。
+lab-runs-cut-off = 那里的 { $name } Pod 仍在运行，但其他机器都连不上它。
 lab-name-server-stopped = 集群 DNS 的一个 Pod 也在那里，所以名称查找可能逾时。
 lab-node-not-ready = 节点控制器已 { $seconds } 秒没收到 { $node } 的消息，把它标为 NotReady（`node-monitor-grace-period`）。
 lab-node-reports-not-ready = kubelet 回报 { $node } 为 NotReady。
@@ -21,6 +22,7 @@ lab-recreates = { $name } 先停止所有旧的 Pod，才创建新的（`strateg
 
 lab-toleration-over = { $name } 的 Pod 已容忍了 { $seconds } 秒，现在被驱逐（`tolerationSeconds`）。
 lab-stays-terminating = 它会一直停在 Terminating，因为节点无法确认它已停止，而 StatefulSet 在那之前不会创建另一个 Pod。
+lab-still-runs = 它的容器仍在继续运行，因为无法通知 { $node } 停止它。
 lab-taint-evicts = 节点上的污点驱逐了 { $name } 的 Pod。
 lab-evicted = API server 允许驱逐 { $name } 的一个 Pod。
 lab-ended-by-kubelet = kubelet 以 { $reason } 为由结束 { $name } 的一个 Pod：{ $message }
@@ -76,6 +78,7 @@ lab-no-quorum = etcd 的 { $voters } 个成员只剩 { $connected } 个，但需
 lab-quorum-holds = etcd 的 { $voters } 个成员还有 { $connected } 个，仍过半数。
 lab-no-etcd-leader = etcd 没有 leader，所有变更都得等待。
 lab-etcd-leader = etcd 的成员选出 { $node } 为 leader（`election-timeout`）。
+lab-steps-down = { $node } 上的 etcd 仍在运行，但连不上过半数的成员。它不再担任 leader，也不接受写入，所以两边的数据不会出现分歧。
 lab-etcd-full = etcd 发出 NOSPACE 警报，拒绝所有写入（`quota-backend-bytes`）。
 lab-certificates-expired = API server 的证书已过期，用户端不再信任它。
 lab-no-api-server = 没有任何 API server 响应。

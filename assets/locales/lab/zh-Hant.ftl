@@ -10,6 +10,7 @@ lab-was-cut-off = { $node } 的網路已中斷。
 lab-command-failed = 一個指令失敗了：{ $error }
 
 lab-stopped-unnoticed = 那裡的 { $name } Pod 停止了，但 Kubernetes 還不知道。
+lab-runs-cut-off = 那裡的 { $name } Pod 仍在執行，但其他機器都連不到它。
 lab-name-server-stopped = 叢集 DNS 的一個 Pod 也在那裡，所以名稱查詢可能逾時。
 lab-node-not-ready = 節點控制器已 { $seconds } 秒沒收到 { $node } 的消息，把它標為 NotReady（`node-monitor-grace-period`）。
 lab-node-reports-not-ready = kubelet 回報 { $node } 為 NotReady。
@@ -21,6 +22,7 @@ lab-recreates = { $name } 先停止所有舊的 Pod，才建立新的（`strateg
 
 lab-toleration-over = { $name } 的 Pod 已容忍了 { $seconds } 秒，現在被驅逐（`tolerationSeconds`）。
 lab-stays-terminating = 它會一直停在 Terminating，因為節點無法確認它已停止，而 StatefulSet 在那之前不會建立另一個 Pod。
+lab-still-runs = 它的容器仍繼續執行，因為沒辦法通知 { $node } 把它停掉。
 lab-taint-evicts = 節點上的污點驅逐了 { $name } 的 Pod。
 lab-evicted = API server 允許驅逐 { $name } 的一個 Pod。
 lab-ended-by-kubelet = kubelet 以 { $reason } 為由結束 { $name } 的一個 Pod：{ $message }
@@ -76,6 +78,7 @@ lab-no-quorum = etcd 的 { $voters } 個成員只剩 { $connected } 個，但需
 lab-quorum-holds = etcd 的 { $voters } 個成員還有 { $connected } 個，仍過半數。
 lab-no-etcd-leader = etcd 沒有 leader，所有變更都得等待。
 lab-etcd-leader = etcd 的成員選出 { $node } 為 leader（`election-timeout`）。
+lab-steps-down = { $node } 上的 etcd 仍在執行，但連不到過半數的成員。它卸下 leader 身分，也不接受寫入，所以兩邊的資料不會分歧。
 lab-etcd-full = etcd 發出 NOSPACE 警報，拒絕所有寫入（`quota-backend-bytes`）。
 lab-certificates-expired = API server 的憑證已過期，用戶端不再信任它。
 lab-no-api-server = 沒有任何 API server 回應。

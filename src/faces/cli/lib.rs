@@ -114,6 +114,10 @@ pub const NOT_MET: u8 = 1;
 /// Exit code for input that cannot be used.
 pub const BAD_INPUT: u8 = 2;
 
+/// The stack of a thread that simulates. The limits on nesting in scripts and expressions assume that
+/// of Linux and macOS, and Windows gives the main thread 1 MiB.
+pub const STACK_BYTES: usize = 8 << 20;
+
 /// Runs the program; returns its exit code.
 pub fn main(
     arguments: impl IntoIterator<Item = OsString>,

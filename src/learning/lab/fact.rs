@@ -30,6 +30,7 @@ podlab_explain::messages! {
         "lab-was-cut-off" => WasCutOff { node: Name },
 
         "lab-stopped-unnoticed" => StoppedUnnoticed { name: Name },
+        "lab-runs-cut-off" => RunsCutOff { name: Name },
         "lab-name-server-stopped" => NameServerStopped {},
         "lab-node-not-ready" => NodeNotReady { node: Name, seconds: u64 },
         "lab-node-reports-not-ready" => NodeReportsNotReady { node: Name },
@@ -41,6 +42,7 @@ podlab_explain::messages! {
 
         "lab-toleration-over" => TolerationOver { name: Name, seconds: i64 },
         "lab-stays-terminating" => StaysTerminating {},
+        "lab-still-runs" => StillRuns { node: Name },
         "lab-taint-evicts" => TaintEvicts { name: Name },
         "lab-evicted" => Evicted { name: Name },
         "lab-ended-by-kubelet" => EndedByKubelet { name: Name, reason: Name, message: String },
@@ -93,6 +95,7 @@ podlab_explain::messages! {
         "lab-quorum-holds" => QuorumHolds { connected: usize, voters: usize },
         "lab-no-etcd-leader" => NoEtcdLeader {},
         "lab-etcd-leader" => EtcdLeader { node: Name },
+        "lab-steps-down" => StepsDown { node: Name },
         "lab-etcd-full" => EtcdFull {},
         "lab-certificates-expired" => CertificatesExpired {},
         "lab-no-api-server" => NoApiServer {},
@@ -133,7 +136,13 @@ impl Fact {
 
     /// Whether a container was not stopped as its manifest means it to be.
     pub(crate) fn is_failed_stop(&self) -> bool {
-        matches!(self, Self::HookFailed {} | Self::HookCutShort { .. } | Self::LeftFirst { .. })
+        matches!(
+            self,
+            Self::HookFailed {}
+                | Self::HookLacksShell {}
+                | Self::HookCutShort { .. }
+                | Self::LeftFirst { .. }
+        )
     }
 
     /// Whether it happens again and again for as long as its cause lasts.

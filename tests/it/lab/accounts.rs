@@ -138,3 +138,24 @@ fn a_failure_can_have_happened_before_the_learner_arrives() {
 
     assert!(run.transcript()[0].output.contains("Pending"), "{:?}", run.transcript());
 }
+
+fn account_of(name: &str, cluster: &podlab_cluster::Cluster) -> String {
+    told(&Experiment::new(cluster, &plan(name, cluster).unwrap()).finish().unwrap())
+}
+
+#[slow]
+#[test]
+fn a_partition_also_tells_what_the_side_that_is_cut_off_does() {
+    let node = account_of("node-cut-off", lab());
+    assert!(node.contains("there keeps running") && node.contains("goes on running"), "{node}");
+
+    let master = account_of("leader-cut-off", lab());
+    assert!(master.contains("It gives up the lead"), "{master}");
+}
+
+#[slow]
+#[test]
+fn masters_are_not_counted_among_the_nodes_that_a_toleration_would_open() {
+    let text = account_of("pending-taint", lab());
+    assert!(text.contains("it would fit on 3 nodes"), "{text}");
+}

@@ -16,14 +16,13 @@ use podlab_lab::{Account, Comparison, Effect, Experiment, Outcome, Range, Series
 use podlab_scenario::failure::{self, Plan, Survey};
 
 use super::{Break, Stage};
+use crate::STACK_BYTES;
 use crate::args::Format;
 use crate::console::Console;
 use crate::failure::Failure;
 
 /// Each thread has two copies of the cluster, and a chart has about this many rows.
 const THREADS_MAX: usize = 4;
-/// As much as the main thread has, for which the limits on nesting are made.
-const STACK_BYTES: usize = 8 << 20;
 
 pub(super) fn print(
     args: &Break,

@@ -156,3 +156,19 @@ fn why_knows_of_a_kill_that_is_over() {
     assert_has(&learner.screen(), "was killed after");
     assert_has(&learner.screen(), "Let the program end on SIGTERM");
 }
+
+#[test]
+fn why_knows_of_a_hook_that_has_failed() {
+    let hook =
+        r#"{"name":"whoami","lifecycle":{"preStop":{"exec":{"command":["sh","-c","sleep 5"]}}}}"#;
+    let patch = format!(
+        r#"kubectl patch deploy site -p '{{"spec":{{"template":{{"spec":{{"containers":[{hook}]}}}}}}}}'"#
+    );
+    let create = "kubectl create deployment site --image=traefik/whoami";
+    let mut learner =
+        after("sandbox", &[create, &patch, "sleep 60", "kubectl rollout restart deploy/site"]);
+    learner.wait(SimDuration::from_secs(30));
+
+    learner.run("why deploy/site");
+    assert_has(&learner.screen(), "was not shut down as its manifest");
+}

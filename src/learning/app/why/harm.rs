@@ -1,7 +1,7 @@
 //! What the lab's account knows of harm that is over, and that no object shows any more.
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_explain::diagnosis::{Subject, stands_for};
+use podlab_explain::diagnosis::{Message, Subject, stands_for};
 use podlab_lab::{Account, Moment, Outcome};
 use podlab_session::Cluster;
 
@@ -16,6 +16,7 @@ pub(super) struct Harm {
     began_at: SimTime,
     outcome: Outcome,
     moments: Vec<Moment>,
+    failed_stops: Vec<Message>,
 }
 
 impl Harm {
@@ -24,10 +25,12 @@ impl Harm {
             began_at: account.began_at(),
             outcome: account.outcome(),
             moments: account.moments(),
+            failed_stops: account.failed_stops(),
         };
         let last = harm.moments.last()?.at;
         let is_recent = (last..last + LATELY).contains(&cluster.now());
         let is_harm = harm.outcome.requests_lost > 0 && !harm.outcome.was_losing
+            || harm.outcome.has_failed_stop
             || harm.killed_after().is_some();
         (is_recent && is_harm && stands_for(cluster, subject.key()?, account.focus()?))
             .then_some(harm)
@@ -51,7 +54,9 @@ impl Harm {
                 &[("at", at.into()), ("lost", lost.into()), ("sent", sent.into())],
             )
         });
-        killed.into_iter().chain(lost).collect()
+        let failed = outcome.has_failed_stop.then(|| locale.text("why-harm-failed-stop"));
+        let how = self.failed_stops.iter().map(|it| locale.finding(it).replace('`', ""));
+        failed.into_iter().chain(how).chain(killed).chain(lost).collect()
     }
 
     /// Newest first, like the history of an object.

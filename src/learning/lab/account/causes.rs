@@ -66,6 +66,17 @@ impl Reader<'_> {
             }
         }
 
+        if let Some(Fault::Partition { .. }) = self.cluster.trace().detail(id) {
+            let pods = self.objects.pods().filter(|pod| pod.is_ready());
+            for pod in pods.filter(|pod| self.cluster.is_partitioned(pod.node_name())) {
+                self.chronicle.tell_of(
+                    pod,
+                    cause.at,
+                    Fact::RunsCutOff { name: workload_of(pod).name },
+                );
+            }
+        }
+
         if let Some((path, container)) = split_pod_path(&cause.object)
             && let Some(key) = ObjectKey::from_path(path)
             && let Some(pod) = self.objects.pod(&key)
@@ -101,9 +112,12 @@ impl Reader<'_> {
         match fact {
             Fact::TolerationOver { .. } => {
                 let node = pod.node_name();
-                let is_silent = !self.cluster.is_on(node) || self.cluster.is_partitioned(node);
-                (is_silent && workload_of(pod).kind == Kind::StatefulSet)
-                    .then_some(Fact::StaysTerminating {})
+                let is_on = self.cluster.is_on(node);
+                match workload_of(pod).kind {
+                    _ if is_on && !self.cluster.is_partitioned(node) => None,
+                    Kind::StatefulSet => Some(Fact::StaysTerminating {}),
+                    _ => is_on.then(|| Fact::StillRuns { node: node.into() }),
+                }
             }
             Fact::HookFailed {} => {
                 let container = pod.spec.containers.iter().find(|it| it.name == container)?;

@@ -1,6 +1,6 @@
 //! Chooses the few facts that an account tells, and groups them into moments.
 
-use std::mem::{Discriminant, discriminant};
+use std::mem::discriminant;
 
 use podlab_cluster::is_system_namespace;
 use podlab_engine::{SimDuration, SimTime, SortedSet};
@@ -72,7 +72,8 @@ pub(super) struct Chronicle {
     restless: SortedSet<ObjectKey>,
     /// Oldest first.
     entries: Vec<Observation>,
-    told: Vec<Discriminant<Fact>>,
+    /// One fact of each kind that is no news any more.
+    told: Vec<Fact>,
     pub(super) coincidences: Coincidences,
     /// A log chooses nothing, and keeps every fact about every workload.
     is_log: bool,
@@ -126,11 +127,12 @@ impl Chronicle {
     }
 
     fn insert(&mut self, observation: Observation) {
-        if observation.at < self.began_at || self.has_told(&observation.fact) {
+        let kind = discriminant(&observation.fact);
+        if observation.at < self.began_at || self.has_told(|it| discriminant(it) == kind) {
             return;
         }
 
-        self.told.push(discriminant(&observation.fact));
+        self.told.push(observation.fact.clone());
         let place = self.entries.partition_point(|earlier| earlier.at <= observation.at);
         self.entries.insert(place, observation);
         if self.entries.len() > FACTS_MAX {
@@ -145,7 +147,7 @@ impl Chronicle {
         match self.entries.iter().rposition(is_twin) {
             Some(index) => {
                 self.entries.remove(index);
-                self.told.retain(|kind| *kind != discriminant(&seen.fact));
+                self.allow_again(|it| discriminant(it) == discriminant(&seen.fact));
             }
             None => self.coincidences.add(seen),
         }
@@ -156,14 +158,18 @@ impl Chronicle {
         self.coincidences.explain(&Observation { at, fact: fact.clone(), workload: None })
     }
 
-    /// Whether a fact of this kind has been told, with any values.
-    pub(super) fn has_told(&self, fact: &Fact) -> bool {
-        self.told.contains(&discriminant(fact))
+    /// Whether such a fact has been told since the last action.
+    pub(super) fn has_told(&self, is_such: impl Fn(&Fact) -> bool) -> bool {
+        self.told.iter().any(is_such)
     }
 
     /// Whether there is such a fact, also from before the last action.
     pub(super) fn has_any(&self, is_such: impl Fn(&Fact) -> bool) -> bool {
-        self.entries.iter().any(|entry| is_such(&entry.fact))
+        self.facts().any(is_such)
+    }
+
+    pub(super) fn facts(&self) -> impl Iterator<Item = &Fact> {
+        self.entries.iter().map(|entry| &entry.fact)
     }
 
     /// Without a focus so far, the first workload to which something happens becomes the focus.
@@ -185,13 +191,17 @@ impl Chronicle {
         self.insert(Observation { at, fact, workload: None });
     }
 
-    /// Takes back the last fact of this kind, because it has not lasted.
-    pub(super) fn retract(&mut self, fact: &Fact) {
-        let last =
-            self.entries.iter().rposition(|entry| discriminant(&entry.fact) == discriminant(fact));
-        if let Some(index) = last.filter(|_| self.has_told(fact)) {
+    /// Makes such a fact news again.
+    pub(super) fn allow_again(&mut self, is_such: impl Fn(&Fact) -> bool) {
+        self.told.retain(|fact| !is_such(fact));
+    }
+
+    /// Takes back the last such fact, because it has not lasted.
+    pub(super) fn retract(&mut self, is_such: fn(&Fact) -> bool) {
+        let last = self.entries.iter().rposition(|entry| is_such(&entry.fact));
+        if let Some(index) = last.filter(|_| self.has_told(is_such)) {
             self.entries.remove(index);
-            self.told.retain(|kind| *kind != discriminant(fact));
+            self.allow_again(is_such);
         }
     }
 

@@ -13,6 +13,8 @@ pub(super) struct ControlPlane {
     /// What keeps kubectl from changing anything.
     obstacle: Option<Fact>,
     members: usize,
+    /// A member of etcd that is cut off, and still believes that it leads.
+    lone_leader: Option<Arc<str>>,
     etcd: Election,
     scheduler: Election,
     manager: Election,
@@ -57,8 +59,12 @@ impl ControlPlane {
                 .then_some(Fact::NoApiServer {}))
             .or(etcd.leader.is_none().then_some(Fact::NoEtcdLeader {}));
 
+        let mut cut_off = components.iter().filter(|it| cluster.is_partitioned(&it.node));
+        let lone =
+            cut_off.find(|it| it.component == ComponentName::Etcd && it.is_up && it.is_leader);
         Self {
             obstacle,
+            lone_leader: lone.map(|it| Arc::clone(&it.node)),
             members: cluster.etcd_summary().connected,
             etcd,
             scheduler: election(ComponentName::KubeScheduler),
@@ -69,7 +75,7 @@ impl ControlPlane {
     pub(super) fn observe(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
         let old = std::mem::replace(self, Self::of(cluster));
         if matches!(self.obstacle, Some(Fact::NoQuorum { .. })) {
-            chronicle.retract(&Fact::QuorumHolds { connected: 0, voters: 0 });
+            chronicle.retract(|it| matches!(it, Fact::QuorumHolds { .. }));
         }
         let mut tell = |fact| chronicle.tell(cluster.now(), fact);
 
@@ -83,6 +89,12 @@ impl ControlPlane {
         if let Some(node) = self.etcd.leader.clone().filter(|_| self.etcd.leader != old.etcd.leader)
         {
             tell(Fact::EtcdLeader { node });
+        }
+        if let Some(node) = old.lone_leader.clone().filter(|_| self.lone_leader.is_none())
+            && cluster.is_on(&node)
+            && cluster.is_partitioned(&node)
+        {
+            tell(Fact::StepsDown { node });
         }
         if self.is_writable() && !old.is_writable() {
             tell(Fact::ApiBack {});

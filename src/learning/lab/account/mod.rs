@@ -2,6 +2,7 @@
 //!
 //! Each source has a file, and tells the `chronicle` what it has seen: `writes` reads the store,
 //! `causes` the trace, `stops` the machines, `control_plane` the masters and `visitors` the loads.
+//! `cost` adds up for how long things were down.
 //!
 //! If something else is broken, a `control` runs beside the cluster: the same, but without the
 //! failure. What happens in both are `coincidences`, and what is lost in both is no cost.
@@ -11,14 +12,16 @@ mod chronicle;
 mod coincidences;
 mod control;
 mod control_plane;
+mod cost;
 mod objects;
+mod quotation;
 mod sources;
 mod stops;
 mod visitors;
 mod writes;
 
 use podlab_cluster::{Cluster, ComponentName};
-use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Cost, Plan, Symptom, Target, workload_of};
@@ -27,7 +30,9 @@ pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
 pub use control::is_troubled;
 pub(crate) use control::trouble_in;
+pub use cost::{Anyway, Outcome, whole_seconds};
 pub(crate) use objects::is_rolled_out;
+pub(crate) use quotation::{in_one_line, shortened};
 pub use stops::Stop;
 pub(crate) use visitors::is_unreached;
 
@@ -36,6 +41,8 @@ use crate::secrets::Secrets;
 use crate::twin::Twin;
 use chronicle::Chronicle;
 use control::Control;
+use cost::Downtime;
+use quotation::quotation;
 use sources::{Sources, in_order_of_cause};
 use visitors::Visitors;
 
@@ -72,18 +79,13 @@ pub struct Account {
     checks_data: bool,
     /// Requests that are sent after all is well again do not belong to the failure.
     sent_until_recovery: u64,
-    /// For a failure of a machine or the cluster: how long each of the other workloads has had no ready Pod.
-    other_outages: SortedMap<ObjectKey, SimDuration>,
     calm: SimDuration,
     /// When the failure began, or was last treated.
     pub(crate) acted_at: SimTime,
-    observed_at: SimTime,
     diagnosed_at: SimTime,
     /// `None` while an object or a component is unwell.
     well_since: Option<SimTime>,
-    outage: SimDuration,
-    read_only: SimDuration,
-    anyway: Anyway,
+    downtime: Downtime,
     has_check_failed: bool,
     was_treated: bool,
     stand_ins: SortedSet<String>,
@@ -108,45 +110,6 @@ pub enum Ending {
     Open { wait: Message },
 }
 
-/// What a failure has cost so far.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Outcome {
-    pub watched: SimDuration,
-    pub requests_sent: u64,
-    pub requests_lost: u64,
-    /// Whether requests have reached what was broken, so that their count says something.
-    pub has_measured_requests: bool,
-    /// Whether `requests_lost` includes some that were being lost before the failure too.
-    pub was_losing: bool,
-    /// Whether the failure still costs requests.
-    pub is_losing: bool,
-    pub anyway: Anyway,
-    pub recovered_after: Option<SimDuration>,
-    /// Whether it might still have recovered when podlab stopped waiting.
-    pub is_open: bool,
-    /// How long the workload had no Pod that was ready.
-    pub outage: SimDuration,
-    /// How long kubectl could change nothing.
-    pub read_only: SimDuration,
-    /// The slowest stop of one of the workload's containers.
-    pub stop: Option<Stop>,
-    pub has_check_failed: bool,
-    pub has_lost_data: bool,
-    /// Whether a hook has failed, or a container has failed after its sibling had left.
-    pub has_failed_stop: bool,
-    /// Whether somebody has changed something since the failure.
-    pub was_treated: bool,
-}
-
-/// The harm that was done meanwhile by something else. It is not in the failure's cost, and may hide
-/// a part of that.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Anyway {
-    pub requests_lost: u64,
-    pub outage: SimDuration,
-    pub read_only: SimDuration,
-}
-
 impl Account {
     /// `before` is the cluster shortly before `at`, when the failure began. `twin` is the same
     /// cluster without the failure, at that instant or earlier.
@@ -165,7 +128,6 @@ impl Account {
         let target = plan.map(|plan| plan.failure.target);
         let is_narrow = matches!(target, Some(Target::Workload | Target::Service | Target::Claim));
         let others = if is_narrow { SortedSet::new() } else { sources.objects.serving(before) };
-        let other_outages = others.into_iter().map(|key| (key, SimDuration::ZERO)).collect();
 
         let mut chronicle = Chronicle::new(at, focus, sources.objects.excused.clone());
         let control = twin.map(|twin| Box::new(Control::new(twin, before.now())));
@@ -189,15 +151,11 @@ impl Account {
             symptom: plan.and_then(|plan| plan.failure.symptom),
             checks_data: plan.is_some_and(|plan| plan.failure.cost == Cost::Data),
             sent_until_recovery: 0,
-            other_outages,
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
-            observed_at: at,
             diagnosed_at: at,
             well_since: Some(at),
-            outage: SimDuration::ZERO,
-            read_only: SimDuration::ZERO,
-            anyway: Anyway::default(),
+            downtime: Downtime::new(at, others),
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
@@ -235,13 +193,16 @@ impl Account {
             sources.objects.excuse_like(&control.sources.objects);
         }
 
-        if chronicle.has_told(&Fact::Cordoned { node: "".into() })
+        if chronicle.has_told(|it| matches!(it, Fact::Cordoned { .. }))
             && let Some(fact) = sources.objects.blocking_budget(cluster)
         {
             chronicle.tell(cluster.now(), fact);
         }
 
-        self.count(cluster);
+        self.downtime.count(cluster, sources, control, chronicle.focus.as_ref());
+        let is_well =
+            sources.objects.unwell().next().is_none() && self.unwell_component().is_none();
+        self.well_since = is_well.then(|| self.well_since.unwrap_or(cluster.now()));
         if !self.has_recovered() {
             self.sent_until_recovery = self.visitors.since.sent;
         }
@@ -280,39 +241,6 @@ impl Account {
         self.chronicle.tell(at, Fact::CommandFailed { error: quotation(error) });
     }
 
-    fn count(&mut self, cluster: &Cluster) {
-        let now = cluster.now();
-        let passed = now.since(std::mem::replace(&mut self.observed_at, now));
-        let control = self.control.as_deref();
-
-        let focus = self.chronicle.focus.as_ref();
-        let is_out = |sources: &Sources, cluster| {
-            focus.is_some_and(|it| !sources.objects.has_ready_pod(cluster, it))
-        };
-        if is_out(&self.sources, cluster) {
-            let is_out_anyway = control.is_some_and(|it| is_out(&it.sources, &it.twin.cluster));
-            *(if is_out_anyway { &mut self.anyway.outage } else { &mut self.outage }) += passed;
-        }
-        if !self.other_outages.is_empty() {
-            let serving = self.sources.objects.serving(cluster);
-            let anyway = control.map(|it| it.sources.objects.serving(&it.twin.cluster));
-            for (key, span) in &mut self.other_outages {
-                if !serving.contains(key) && anyway.as_ref().is_none_or(|it| it.contains(key)) {
-                    *span += passed;
-                }
-            }
-        }
-        if !self.sources.control_plane.is_writable() {
-            let is_so_anyway = control.is_some_and(|it| !it.sources.control_plane.is_writable());
-            *(if is_so_anyway { &mut self.anyway.read_only } else { &mut self.read_only }) +=
-                passed;
-        }
-
-        let is_well =
-            self.sources.objects.unwell().next().is_none() && self.unwell_component().is_none();
-        self.well_since = is_well.then(|| self.well_since.unwrap_or(now));
-    }
-
     /// The first component that does not do its work because of the failure.
     fn unwell_component(&self) -> Option<ComponentName> {
         let anyway = self.control.as_ref().and_then(|it| it.sources.control_plane.unwell());
@@ -329,7 +257,7 @@ impl Account {
 
         let wait = self.known_wait(cluster, well_since.is_some());
         let wait = wait.or(is_script_running.then_some(Fact::WaitsForCommands {}));
-        let is_restarting = self.chronicle.has_told(&Fact::Restarted {});
+        let is_restarting = self.chronicle.has_told(|it| *it == Fact::Restarted {});
         let calm = if is_restarting { self.calm.max(CALM_AFTER_RESTART) } else { self.calm };
         let calm_since = well_since.filter(|since| now.since(*since) >= calm && silence >= CALM);
         let is_overdue = now.since(self.began_at()) >= PATIENCE && silence >= SILENCE;
@@ -337,15 +265,21 @@ impl Account {
         self.state = match (wait, calm_since, &self.state) {
             // A container that is restarted over and over is well, or being stopped, now and then.
             (_, None, State::Ended(Ending::Lasts { .. })) if is_overdue => return,
+            // It has recovered, and nothing has disturbed it since.
             (None, Some(_), State::Ended(Ending::Recovered { .. })) => return,
+            // Kubernetes would wait for longer than anybody watches.
             (Some(wait), ..) if silence >= WAIT_MAX => {
                 State::Ended(Ending::Open { wait: wait.into() })
             }
+            // The end of a wait may change everything.
             (Some(wait), ..) => State::Waiting(wait),
+            // All is well, but not yet for long enough to trust it.
             (None, None, _) if well_since.is_some() && silence < PROGRESS_MAX => {
                 State::Waiting(Fact::WaitsForMore {})
             }
+            // Something is unwell, and still gets its chance to recover.
             (None, None, _) if !is_overdue => State::Waiting(Fact::WaitsForRecovery {}),
+            // Only *why* can decide now, and asking it at every observation would be slow.
             _ if now.since(self.diagnosed_at) < DIAGNOSIS_INTERVAL => return,
             _ => self.conclude(cluster, calm_since, silence),
         };
@@ -445,12 +379,19 @@ impl Account {
         self.chronicle.moments(&self.secrets)
     }
 
+    /// What has gone wrong while containers were stopped, short of a SIGKILL.
+    #[must_use]
+    pub fn failed_stops(&self) -> Vec<Message> {
+        let facts = self.chronicle.facts().filter(|it| it.is_failed_stop());
+        facts.map(|fact| fact.clone().into()).collect()
+    }
+
     /// Whether something that ran has been stopped or cut off, as opposed to something new that was
     /// added.
     #[must_use]
     pub fn is_disturbance(&self) -> bool {
         let has_stops = self.sources.stops.slowest.is_some() || self.sources.stops.wait().is_some();
-        let is_fault = self.chronicle.has_told(&Fact::Fault { fault: "", target: String::new() });
+        let is_fault = self.chronicle.has_told(|it| matches!(it, Fact::Fault { .. }));
         // Where nobody depends on a Pod, deleting it is only tidying up.
         let is_depended_on =
             self.visitors.since.sent > 0 && self.focus().is_some_and(|it| it.kind != Kind::Pod);
@@ -486,7 +427,7 @@ impl Account {
     /// proves nothing.
     #[must_use]
     pub fn unreached(&self) -> Option<&ObjectKey> {
-        let was_hit = self.is_aimed || self.outage.as_secs() > 0;
+        let was_hit = self.is_aimed || self.downtime.outage.as_secs() > 0;
         self.focus().filter(|_| self.is_unreached && was_hit && self.visitors.since.lost == 0)
     }
 
@@ -500,21 +441,22 @@ impl Account {
     /// than the focus had none.
     #[must_use]
     pub fn other_outage(&self) -> Option<(&ObjectKey, SimDuration)> {
-        let others = self.other_outages.iter().filter(|(key, _)| Some(*key) != self.focus());
+        let others =
+            self.downtime.of_workloads.iter().filter(|(key, _)| Some(*key) != self.focus());
         let worst = others.map(|(key, span)| (key, *span)).max_by_key(|(_, span)| *span);
-        worst.filter(|(_, span)| span.as_secs() > self.outage.as_secs())
+        worst.filter(|(_, span)| span.as_secs() > self.downtime.outage.as_secs())
     }
 
     /// The longest time for which any workload had no ready Pod.
     #[must_use]
     pub fn longest_outage(&self) -> SimDuration {
-        self.other_outage().map_or(self.outage, |(_, span)| span)
+        self.other_outage().map_or(self.downtime.outage, |(_, span)| span)
     }
 
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         Outcome {
-            watched: self.observed_at.since(self.began_at()),
+            watched: self.downtime.counted_until.since(self.began_at()),
             requests_sent: if self.has_recovered() {
                 self.sent_until_recovery
             } else {
@@ -524,14 +466,14 @@ impl Account {
             requests_lost: self.visitors.since.lost,
             was_losing: self.visitors.were_losing && self.control.is_none(),
             is_losing: self.visitors.are_losing,
-            anyway: Anyway { requests_lost: self.visitors.lost_anyway, ..self.anyway },
+            anyway: Anyway { requests_lost: self.visitors.lost_anyway, ..self.downtime.anyway },
             recovered_after: match self.ending() {
                 Some(Ending::Recovered { after }) => Some(*after),
                 _ => None,
             },
             is_open: matches!(self.ending(), Some(Ending::Open { .. })),
-            outage: self.outage,
-            read_only: self.read_only,
+            outage: self.downtime.outage,
+            read_only: self.downtime.read_only,
             stop: self.sources.stops.slowest,
             has_check_failed: self.has_check_failed,
             has_lost_data: self.checks_data && self.has_check_failed
@@ -542,31 +484,4 @@ impl Account {
             was_treated: self.was_treated,
         }
     }
-}
-
-/// To the nearest second, as costs are shown and compared.
-#[must_use]
-pub fn whole_seconds(span: SimDuration) -> u64 {
-    (span.as_millis() + 500) / 1_000
-}
-
-/// A message or a command as one line that fits into a sentence.
-pub(crate) fn shortened(text: &str) -> String {
-    const LETTERS_MAX: usize = 180;
-
-    let line = in_one_line(text);
-    match line.char_indices().nth(LETTERS_MAX) {
-        Some((end, _)) => format!("{}…", &line[..end]),
-        None => line,
-    }
-}
-
-pub(crate) fn in_one_line(text: &str) -> String {
-    text.trim().replace(char::is_control, " ").replace('`', "'")
-}
-
-/// A message of Kubernetes that ends a sentence.
-fn quotation(text: &str) -> String {
-    let line = shortened(text);
-    if line.ends_with(['.', '…']) { line } else { line + "." }
 }

@@ -12,6 +12,8 @@ use crate::fact::Fact;
 
 /// Visitors count as served once none has lost a request for this long, beyond their timeout.
 const QUIET: SimDuration = SimDuration::from_secs(2);
+/// Losses that begin again after so long are another event, and not more of the same.
+const RELAPSE_GAP: SimDuration = SimDuration::from_secs(60);
 /// For this many seconds after the control has lost a request, it may lose more by chance.
 const UNSTEADY_SECONDS: u64 = 5;
 /// A Pod that has not called a server for this long does not need it for its visitors.
@@ -37,6 +39,8 @@ pub(super) struct Visitors {
     next_second: u64,
     last_loss_of_control: Option<u64>,
     doubt: Doubt,
+    /// Only the first relapse is told, or the account of a crash loop would never end.
+    has_relapsed: bool,
 }
 
 /// The losses of the last seconds in which chance decided who was served, in both clusters.
@@ -98,6 +102,7 @@ impl Visitors {
             next_second: now.as_secs(),
             last_loss_of_control: were_losing.then(|| now.as_secs()),
             doubt: Doubt::default(),
+            has_relapsed: false,
         }
     }
 
@@ -186,6 +191,7 @@ impl Visitors {
     /// second, so that it is never told before its cause.
     fn note_loss(&mut self, second: u64, counts: &LoadStats, chronicle: &mut Chronicle) {
         let end = SimTime::from_secs(second + 1);
+        let is_relapse = self.last_loss.is_some_and(|last| end > last + RELAPSE_GAP);
         self.last_loss = self.last_loss.max(Some(end));
         if std::mem::replace(&mut self.are_losing, true) {
             return;
@@ -199,7 +205,11 @@ impl Visitors {
             Some(Outcome::Wrong) => "error",
             _ => "other",
         };
-        chronicle.retract(&Fact::ServedAgain {});
+        if is_relapse && !std::mem::replace(&mut self.has_relapsed, true) {
+            chronicle
+                .allow_again(|it| matches!(it, Fact::ServedAgain {} | Fact::RequestsFail { .. }));
+        }
+        chronicle.retract(|it| *it == Fact::ServedAgain {});
         chronicle.tell(end.saturating_sub(SimDuration::from_micros(1)), Fact::RequestsFail { how });
     }
 }

@@ -12,7 +12,7 @@ use podlab_scenario::failure::{keeps_data_in_itself, workload_of};
 
 use super::chronicle::Chronicle;
 use super::objects::{Objects, Write, is_meant_to_last, ready_pods, service_of};
-use super::quotation;
+use super::quotation::quotation;
 use crate::fact::Fact;
 
 /// `objects` have the write already.

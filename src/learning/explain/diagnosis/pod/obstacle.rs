@@ -135,8 +135,9 @@ impl<'a> Case<'a> {
             profile.filter_except_with_nominated(skipped, state, self.info, node, self.snapshot);
 
         // A taint that somebody chose outlasts one that tells of a condition.
-        let taint =
-            untolerated(self.info, node).min_by_key(|it| it.key.starts_with(CONDITION_TAINTS));
+        // That of a master outlasts both.
+        let taint = untolerated(self.info, node)
+            .min_by_key(|it| (it.key.starts_with(CONDITION_TAINTS), it.key != CONTROL_PLANE_TAINT));
         let other = other.err().map(|(position, why)| Veto {
             plugin: profile.name_of(position),
             position,
