@@ -224,16 +224,16 @@
   undo: ["${rollback}"]
   protections:
   - *rollback
-  - title:
+  - title: &recreate-title
       en: the strategy Recreate
       zh-Hant: Recreate 策略
       zh-Hans: Recreate 策略
-    say:
+    say: &recreate-say
       en: A rollout with this strategy stops all old Pods before it creates a new one.
       zh-Hant: 使用這個策略時，會先停止所有舊的 Pod，才建立新的。
       zh-Hans: 使用这个策略时，会先停止所有旧的 Pod，才创建新的。
     needs: [stateless]
-    run: [{spec: {strategy: {type: Recreate, rollingUpdate: null}}}]
+    run: &recreate [{spec: {strategy: {type: Recreate, rollingUpdate: null}}}]
   lesson: image-pull
 
 - name: liveness-fails
@@ -400,7 +400,11 @@
     zh-Hant: ${name} 的每個 Pod 都被替換，就像每次發布一樣。
     zh-Hans: ${name} 的每个 Pod 都被替换，就像每次发布一样。
   run: ["kubectl rollout restart ${workload}"]
-  protections: [*readiness, *pre-stop, *probe-and-pre-stop]
+  protections:
+  - *readiness
+  - *pre-stop
+  - *probe-and-pre-stop
+  - {title: *recreate-title, say: *recreate-say, needs: [deployment, claim], run: *recreate}
   lesson: zero-lost
 
 - name: traffic-spike
@@ -563,7 +567,8 @@
   undo: &power-on ["fault NodeUp ${node}"]
   cost: outage
   protections:
-  - title:
+  - &out-of-service
+    title:
       en: the out-of-service taint, 1 min later
       zh-Hant: 1 分鐘後加上 out-of-service 污點
       zh-Hans: 1 分钟后加上 out-of-service 污点
@@ -571,6 +576,7 @@
       en: A StatefulSet replaces a Pod only when it is gone, and a dead node cannot confirm that. With this taint you confirm it, and the disk is detached too.
       zh-Hant: StatefulSet 要等 Pod 消失才會替換它，而故障的節點無法確認這件事。加上這個污點就是由你來確認，磁碟也會一併卸離。
       zh-Hans: StatefulSet 要等 Pod 消失才会替换它，而故障的节点无法确认这件事。加上这个污点就是由你来确认，磁盘也会一并分离。
+    needs: [claim]
     after: 1m
     run: ["kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]
   - &toleration
@@ -912,7 +918,7 @@
     zh-Hans: ${node} 断电了。
   run: ["fault NodeDown ${node}"]
   undo: *power-on
-  protections: [*toleration, *replicas, *readiness]
+  protections: [*toleration, *replicas, *readiness, *out-of-service]
   lesson: worker-dies
 
 - name: drain

@@ -88,6 +88,7 @@ lab-requests-fail = { $how ->
     [error] The visitors begin to get error pages.
     *[other] The visitors' requests begin to fail.
     }
+lab-address-was-cached = They remember an address for { $seconds } s, so a program that does not would have failed sooner.
 lab-served-again = All visitors are served again.
 
 lab-no-quorum = etcd has { $connected } of its { $voters } members and needs { $quorum }, so kubectl and the controllers can change nothing.

@@ -72,6 +72,7 @@ lab-volume-deleted = 卷连同所有数据都被删除（`persistentVolumeReclai
 lab-data-in-pod = { $name } 没有 PVC，所以这个 Pod 里的数据会随它消失。
 lab-volume-retained = 卷变成 Released，数据仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 访客的请求开始失败。
+lab-address-was-cached = 他们会缓存地址 { $seconds } 秒，不缓存的程序会更早失败。
 lab-served-again = 所有访客又都得到响应了。
 
 lab-no-quorum = etcd 的 { $voters } 个成员只剩 { $connected } 个，但需要 { $quorum } 个，所以 kubectl 和控制器都无法做任何变更。

@@ -72,6 +72,7 @@ lab-volume-deleted = 磁碟區連同所有資料都被刪除（`persistentVolume
 lab-data-in-pod = { $name } 沒有 PVC，所以這個 Pod 裡的資料會隨它消失。
 lab-volume-retained = 磁碟區變成 Released，資料仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 訪客的請求開始失敗。
+lab-address-was-cached = 他們會記住位址 { $seconds } 秒，不記位址的程式會更早失敗。
 lab-served-again = 所有訪客又都得到回應了。
 
 lab-no-quorum = etcd 的 { $voters } 個成員只剩 { $connected } 個，但需要 { $quorum } 個，所以 kubectl 和控制器都無法做任何變更。

@@ -89,6 +89,7 @@ podlab_explain::messages! {
         "lab-data-in-pod" => DataInPod { name: Name },
         "lab-volume-retained" => VolumeRetained {},
         "lab-requests-fail" => RequestsFail { how: &'static str },
+        "lab-address-was-cached" => AddressWasCached { seconds: u64 },
         "lab-served-again" => ServedAgain {},
 
         "lab-no-quorum" => NoQuorum { connected: usize, voters: usize, quorum: usize },

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, is_system_namespace};
+use podlab_cluster::Cluster;
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Failure, Plan, Site, Survey, built_in};
+use podlab_scenario::failure::{Failure, Plan, Site, Survey, built_in, is_of_application};
 use podlab_scenario::visitors;
 pub use podlab_scenario::visitors::RATE;
 
@@ -19,7 +19,7 @@ pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
 pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
     let all =
         [Kind::Deployment, Kind::StatefulSet].into_iter().flat_map(|kind| cluster.objects(kind));
-    all.filter(|it| !is_system_namespace(it.namespace())).map(|it| it.key()).collect()
+    all.filter(is_of_application).map(|it| it.key()).collect()
 }
 
 /// The account of each of [`FAILURES`] for one workload. Visitors ask for `path` if it answers them.

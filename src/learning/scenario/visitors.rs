@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, Input, is_system_namespace};
+use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, Sort, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_network::{LoadSource, LoadSpec};
 
-use crate::failure::Survey;
+use crate::failure::{Survey, is_of_application};
 
 /// Requests per second to each Service.
 pub const RATE: u32 = 10;
@@ -16,6 +16,8 @@ pub const RATE: u32 = 10;
 const SERVICES_MAX: usize = 5;
 /// No more paths of an Ingress are tried at one Service.
 const ROUTES_MAX: usize = 3;
+/// Nor more of its ports.
+const PORTS_MAX: usize = 3;
 /// Longer than a request may take.
 const WARM_UP: SimDuration = SimDuration::from_secs(5);
 
@@ -35,8 +37,8 @@ pub(crate) fn send_to_application(cluster: &mut Cluster) {
 /// Those that are not the cluster's own.
 #[must_use]
 pub fn own_services(cluster: &Cluster) -> Vec<ObjectKey> {
-    let services = cluster.objects(Kind::Service).into_iter().map(|it| it.key());
-    services.filter(|it| !is_system_namespace(&it.namespace)).collect()
+    let services = cluster.objects(Kind::Service).into_iter();
+    services.filter(is_of_application).map(|it| it.key()).collect()
 }
 
 /// Where users come in: the Services behind an Ingress, and those with a port on the nodes.
@@ -107,38 +109,43 @@ fn start(cluster: &mut Cluster, loads: Vec<LoadSpec>) {
     cluster.run_until(cluster.now() + WARM_UP);
 }
 
-/// One for each path that is worth trying. A Service without a ready Pod has none.
+/// One for each path and port that is worth trying. A Service without a ready Pod has none.
 fn loads_on(cluster: &Cluster, key: &ObjectKey, path: Option<&str>) -> Vec<LoadSpec> {
     let survey = Survey::around(cluster, key);
-    let Some(load) = survey.first_with_service().and_then(|_| front_page(cluster, key)) else {
-        return Vec::new();
-    };
+    let ports = survey.first_with_service().and_then(|_| front_pages(cluster, key));
 
     let routes = routes(cluster);
     let routed = routes.iter().filter(|it| it.service == *key).map(|it| &*it.path).take(ROUTES_MAX);
     let mut seen = SortedSet::new();
     let paths = path.into_iter().chain(routed).chain(["/"]).chain(survey.readiness_path());
     let paths = paths.filter(|it| seen.insert(*it));
-    paths.map(|path| LoadSpec { path: path.into(), ..load.clone() }).collect()
+    let on_each_port = |path: &str| {
+        Vec::from_iter(
+            ports.iter().flatten().map(|it| LoadSpec { path: path.into(), ..it.clone() }),
+        )
+    };
+    paths.flat_map(on_each_port).collect()
 }
 
-fn front_page(cluster: &Cluster, key: &ObjectKey) -> Option<LoadSpec> {
+/// One load for each of the first ports of a Service.
+fn front_pages(cluster: &Cluster, key: &ObjectKey) -> Option<Vec<LoadSpec>> {
     let object = cluster.object(key)?;
     let service = object.get::<Service>()?;
-    let port = service.spec.as_ref()?.ports.as_ref()?.first()?.port;
+    let ports = service.spec.as_ref()?.ports.iter().flatten().take(PORTS_MAX);
 
     // A master runs none of the Pods that the visitors call, and failures hit the leader first.
     let masters =
         cluster.control_plane_nodes().iter().filter(|it| cluster.node(&it.name).is_some());
     let master = masters.max_by_key(|it| !it.etcd.is_leader());
     let home = master.map(|it| &it.name).or(cluster.nodes().first().map(|it| &it.name))?;
-    Some(LoadSpec {
+    let load = |port| LoadSpec {
         name: service.metadata.shared_name(),
         host: format!("{}.{}", key.name, key.namespace).into(),
-        port: port.try_into().ok()?,
+        port,
         rate: RATE,
         dns_cache: SimDuration::from_secs(30),
         stand: LoadSource::Node(Arc::clone(home)),
         ..LoadSpec::default()
-    })
+    };
+    Some(ports.filter_map(|it| it.port.try_into().ok()).map(load).collect())
 }

@@ -105,3 +105,34 @@ fn the_strategy_recreate_is_named_and_a_symptom_that_does_not_appear_is_the_resu
     let output = broken("sigterm-ignored --from", &site);
     assert!(output.contains("The symptom did not appear"), "{output}");
 }
+
+#[slow]
+#[test]
+fn an_application_in_a_namespace_of_the_cluster_is_watched_like_any_other() {
+    let site = deployment("site", "replicas: 2", "image: ghcr.io/acme/site:1").replacen(
+        "{name: site}",
+        "{name: site, namespace: kube-system}",
+        1,
+    );
+    let output = broken("image-pull --from", &site).replace('\n', " ");
+    assert!(output.contains("does not recover by itself"), "{output}");
+    assert!(output.contains("has no tag lates"), "{output}");
+}
+
+#[slow]
+#[test]
+fn protections_are_tried_although_a_rollout_would_wait_for_a_disk() {
+    let mount = "image: ghcr.io/acme/site:1, volumeMounts: [{name: data, mountPath: /data}]";
+    let volume =
+        "spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers";
+    let site = deployment("site", "replicas: 1", mount).replace("spec: {containers", volume)
+        + "---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+";
+    let output = broken("disk-on-dead-node --from", &site);
+    assert!(!output.contains("does not work here"), "{output}");
+    assert!(broken("rollout --from", &site).contains("the strategy Recreate"));
+}

@@ -124,7 +124,7 @@ impl Stage {
                 "this scenario has visitors of its own, so --path has no effect; its `load` names their URL",
             )),
             Some(path) if !production::answers(&self.cluster, path) => Err(Failure::input(
-                format!("no Service gives a good answer to a request for {path} on its first port"),
+                format!("no Service gives a good answer to a request for {path}"),
             )),
             _ => Ok(()),
         }

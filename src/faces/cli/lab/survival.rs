@@ -110,7 +110,7 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
     let outcome = account.outcome();
 
     let harm = if account.is_focus_unwell() {
-        Some(locale.text("lab-all-lasts"))
+        Some(locale.text(if account.is_focus_down() { "lab-all-lasts" } else { "lab-all-stuck" }))
     } else if outcome.has_check_failed {
         Some(locale.text("lab-all-blocked"))
     } else if outcome.requests_lost > 0 {

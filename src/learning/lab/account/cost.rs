@@ -53,6 +53,7 @@ pub(super) struct Downtime {
     pub(super) counted_until: SimTime,
     /// The focus had no ready Pod.
     pub(super) outage: SimDuration,
+    pub(super) is_out: bool,
     /// kubectl could change nothing.
     pub(super) read_only: SimDuration,
     pub(super) anyway: Anyway,
@@ -80,7 +81,8 @@ impl Downtime {
         let is_out = |sources: &Sources, cluster| {
             focus.is_some_and(|it| !sources.objects.has_ready_pod(cluster, it))
         };
-        if is_out(sources, cluster) {
+        self.is_out = is_out(sources, cluster);
+        if self.is_out {
             let is_out_anyway = control.is_some_and(|it| is_out(&it.sources, &it.twin.cluster));
             *(if is_out_anyway { &mut self.anyway.outage } else { &mut self.outage }) += passed;
         }

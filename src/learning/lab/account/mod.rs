@@ -374,6 +374,12 @@ impl Account {
         self.sources.objects.unwell().any(|key| Some(key) == self.focus())
     }
 
+    /// Whether that workload has no ready Pod at the moment.
+    #[must_use]
+    pub fn is_focus_down(&self) -> bool {
+        self.downtime.is_out
+    }
+
     #[must_use]
     pub fn moments(&self) -> Vec<Moment> {
         self.chronicle.moments(&self.secrets)

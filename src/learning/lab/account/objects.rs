@@ -15,7 +15,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::time::sim_time;
 use podlab_model::toleration::tolerates;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
-use podlab_scenario::failure::{budgets_of, workload_of};
+use podlab_scenario::failure::{budgets_of, is_of_application, workload_of};
 
 use crate::fact::Fact;
 
@@ -43,6 +43,8 @@ pub(super) struct Objects {
     nodes: SortedMap<Arc<str>, Arc<Node>>,
     /// By Service and by the name of its slice.
     ready_endpoints: SortedMap<ObjectKey, SortedMap<String, usize>>,
+    /// The workloads of the application that run in a namespace of the cluster.
+    lodgers: SortedSet<ObjectKey>,
     /// Workloads that lack Pods, Services without endpoints, and Pods that nothing replaces.
     unwell: SortedMap<ObjectKey, Lack>,
     /// What is unwell without the failure too is not its fault.
@@ -147,7 +149,10 @@ impl Objects {
             slices.insert(object.name().to_owned(), ready_pods(object).len());
             self.judge(service.clone(), self.endpoints_of(&service) > 0);
         } else if matches!(object.kind(), Kind::Deployment | Kind::StatefulSet) {
-            match Lack::of(object).filter(|_| !is_system_namespace(object.namespace())) {
+            if is_of_application(object) && is_system_namespace(object.namespace()) {
+                self.lodgers.insert(object.key());
+            }
+            match Lack::of(object).filter(|_| is_of_application(object)) {
                 Some(lack) => _ = self.unwell.insert(object.key(), lack),
                 None => self.judge(object.key(), true),
             }
@@ -234,7 +239,10 @@ impl Objects {
 
     /// The lasting workloads of the application that have such a Pod.
     pub(super) fn serving(&self, cluster: &Cluster) -> SortedSet<ObjectKey> {
-        let own = self.pods().filter(|pod| !is_system_namespace(pod.metadata.namespace()));
+        let own = self.pods().filter(|pod| {
+            !is_system_namespace(pod.metadata.namespace())
+                || self.lodgers.contains(&workload_of(pod))
+        });
         let up = own.filter(|pod| {
             is_meant_to_last(pod) && pod.is_ready() && cluster.is_on(pod.node_name())
         });

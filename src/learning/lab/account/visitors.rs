@@ -149,7 +149,7 @@ impl Visitors {
             let new = load.seconds().rev().take_while(|(second, _)| *second >= known);
             let bad = Vec::from_iter(new.filter(|(_, counts)| counts.lost() > 0));
             for (second, counts) in bad.into_iter().rev() {
-                self.note_loss(second, &counts, chronicle);
+                self.note_loss(load, second, &counts, chronicle);
             }
         }
     }
@@ -178,7 +178,7 @@ impl Visitors {
             self.since.lost += excess;
             self.lost_anyway = (self.lost_anyway + with.lost()).saturating_sub(excess);
             if excess > 0 {
-                self.note_loss(second, &with, chronicle);
+                self.note_loss(load, second, &with, chronicle);
             }
         }
     }
@@ -189,7 +189,13 @@ impl Visitors {
 
     /// Loads count by the second in which a request was sent. A loss is dated to the end of that
     /// second, so that it is never told before its cause.
-    fn note_loss(&mut self, second: u64, counts: &LoadStats, chronicle: &mut Chronicle) {
+    fn note_loss(
+        &mut self,
+        load: &Load,
+        second: u64,
+        counts: &LoadStats,
+        chronicle: &mut Chronicle,
+    ) {
         let end = SimTime::from_secs(second + 1);
         let is_relapse = self.last_loss.is_some_and(|last| end > last + RELAPSE_GAP);
         self.last_loss = self.last_loss.max(Some(end));
@@ -198,7 +204,8 @@ impl Visitors {
         }
 
         let losses = Outcome::ALL.into_iter().filter(|outcome| *outcome != Outcome::Ok);
-        let how = match losses.max_by_key(|outcome| counts.of(*outcome)) {
+        let commonest = losses.max_by_key(|outcome| counts.of(*outcome));
+        let how = match commonest {
             Some(Outcome::Refused) => "refused",
             Some(Outcome::TimedOut | Outcome::Denied) => "timeout",
             Some(Outcome::NoName) => "name",
@@ -210,7 +217,13 @@ impl Visitors {
                 .allow_again(|it| matches!(it, Fact::ServedAgain {} | Fact::RequestsFail { .. }));
         }
         chronicle.retract(|it| *it == Fact::ServedAgain {});
-        chronicle.tell(end.saturating_sub(SimDuration::from_micros(1)), Fact::RequestsFail { how });
+
+        let at = end.saturating_sub(SimDuration::from_micros(1));
+        chronicle.tell(at, Fact::RequestsFail { how });
+        let seconds = load.spec.dns_cache.as_secs();
+        if commonest == Some(Outcome::NoName) && seconds > 0 {
+            chronicle.tell(at, Fact::AddressWasCached { seconds });
+        }
     }
 }
 

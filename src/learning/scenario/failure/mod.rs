@@ -6,6 +6,7 @@
 //!
 //! What then happens is not written down anywhere. The crate `podlab-lab` observes it.
 
+mod application;
 mod catalogue;
 mod manifest;
 mod need;
@@ -17,6 +18,7 @@ mod survey;
 mod timed;
 mod variable;
 
+pub use application::{is_of_application, is_pod_of_application};
 pub use catalogue::{all, built_in, find, is_named, search};
 pub use manifest::{budgets_of, hook_lacks_shell, keeps_data_in_itself};
 pub use need::Need;

@@ -26,6 +26,8 @@ pub enum Need {
     Pod,
     #[error("a Deployment or StatefulSet with rolling updates and a Pod that is ready")]
     Workload,
+    #[error("a Deployment")]
+    Deployment,
     #[error("a Deployment without a claim")]
     Stateless,
     #[error("a Deployment that is no database and has neither a claim nor an autoscaler")]
@@ -94,7 +96,9 @@ impl Need {
     /// What the author of a scenario can do about it.
     pub(super) fn advice(self) -> &'static str {
         match self {
-            Self::Pod | Self::Workload => "`podlab why --in FILE` tells why a Pod is not ready",
+            Self::Pod | Self::Workload => {
+                "`podlab why --in SCENARIO` or `podlab check FOLDER` tells why a Pod is not ready"
+            }
             Self::Memory => "a stand-in uses less, unless `images` describes its program",
             Self::Visitors => "`load` sends some to a URL",
             Self::Quota => "add one to the manifests, in the namespace of the target",
@@ -118,6 +122,7 @@ impl Need {
         let is_met = match self {
             Self::Pod => site.pod().is_ok(),
             Self::Workload => site.workload().is_ok(),
+            Self::Deployment => site.workload()?.kind() == Kind::Deployment,
             Self::Stateless => site.workload()?.kind() == Kind::Deployment && site.claim().is_err(),
             Self::Scalable => {
                 Self::Stateless.check(cluster, site)?;

@@ -152,7 +152,13 @@ impl Script {
 
         // A command may wait for the rollout, and only a Deployment can be paused.
         let is_deployment = plan.site.workload().is_ok_and(|it| it.kind() == Kind::Deployment);
-        if is_deployment && changes.iter().all(|it| matches!(it, Change::Edit(_))) {
+        if let Some(replicas) =
+            plan.site.replicas().filter(|_| is_deployment && plan.site.claim().is_ok())
+        {
+            // A new Pod may wait for ever for the disk of the old one, so that goes first.
+            all.insert(0, edit(json!({"replicas": 0})));
+            all.push(edit(json!({"replicas": replicas})));
+        } else if is_deployment && changes.iter().all(|it| matches!(it, Change::Edit(_))) {
             all.insert(0, edit(json!({"paused": true})));
             all.push(edit(json!({"paused": false})));
         }

@@ -102,6 +102,10 @@ impl Site {
         self.owner.as_ref().filter(rolls).ok_or(Need::Workload)
     }
 
+    pub(super) fn replicas(&self) -> Option<i64> {
+        self.workload().ok()?.to_value()["spec"]["replicas"].as_i64()
+    }
+
     pub(super) fn container(&self) -> Result<&Container, Need> {
         self.pod()?.spec.containers.first().ok_or(Need::Pod)
     }

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, is_system_namespace};
+use podlab_cluster::Cluster;
 use podlab_engine::{Sort, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, suggest};
 
+use super::application::is_pod_of_application;
 use super::plan::PlanError;
 use super::site::{Mount, Site, workload_of};
 use super::spec::Target;
@@ -37,7 +38,7 @@ impl Survey {
     /// One site for each workload that is not the cluster's own, and one for each machine.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Self {
-        let mut sites = pod_sites(cluster, &|pod| !is_system_namespace(pod.metadata.namespace()));
+        let mut sites = pod_sites(cluster, &|pod| is_pod_of_application(cluster, pod));
 
         let masters = cluster.control_plane_nodes().iter().map(|it| Arc::clone(&it.name));
         let workers = cluster.spec().worker_names().take(OFFERED_MAX).map(Arc::from);
@@ -51,9 +52,7 @@ impl Survey {
     pub fn around(cluster: &Cluster, key: &ObjectKey) -> Self {
         let object = cluster.object(key);
         let belongs = |pod: &Pod| match key.kind {
-            Kind::Node => {
-                *pod.node_name() == *key.name && !is_system_namespace(pod.metadata.namespace())
-            }
+            Kind::Node => *pod.node_name() == *key.name && is_pod_of_application(cluster, pod),
             _ if *pod.metadata.namespace() != *key.namespace => false,
             Kind::Pod => *pod.metadata.name() == *key.name,
             Kind::Service => object.as_ref().is_some_and(|service| selects(service, pod)),

@@ -77,7 +77,7 @@ impl Variable {
     /// What the site lacks for it.
     pub(super) fn value(self, cluster: &Cluster, site: &Site) -> Result<Value, Need> {
         let spec = || Ok(site.workload()?.to_value()["spec"].take());
-        let replicas = || spec()?["replicas"].as_i64().ok_or(Need::Workload);
+        let replicas = || site.replicas().ok_or(Need::Workload);
         let labels = || {
             Some(spec()?["selector"]["matchLabels"].take())
                 .filter(Value::is_object)

@@ -201,6 +201,16 @@ impl<'c> Wanted<'c> {
                 .remedy(remedy.unwrap_or(Remedy::advice(ImageFinding::CorrectImage {})));
         }
 
+        // A stand-in would run for another tag, so podlab has no reason to doubt the repository.
+        if in_catalogue(self.member, &format!("{name}:latest")).is_some() {
+            return Verdict::unwell(ImageFinding::NoTag {
+                repository: short_name(&name).to_owned(),
+                tag,
+            })
+            .at_field(self.field.clone())
+            .remedy(Remedy::advice(ImageFinding::CorrectImage {}));
+        }
+
         // The tag stays as it was written, which may be not at all.
         let written = self.image.strip_suffix(&format!(":{tag}")).map(|_| format!(":{tag}"));
         let near = closest(short_name(&name), catalogue.repository_names().map(short_name));
