@@ -38,6 +38,7 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) -> Reply {
         let weight = self.count_request(request);
+        self.work_on(host, socket, request, kernel);
 
         // It may have started a call, whose deadline only its next step can return.
         kernel.sandbox.make_ready(host);

@@ -54,7 +54,7 @@ impl Program {
     ) -> Option<(HttpResponse, SimDuration)> {
         self.requests += 1;
         self.in_flight += 1;
-        self.cpu_spent += self.spec.cpu.per_request.0;
+        self.work_on(host, socket, request, kernel);
         let response =
             self.data.as_mut()?.serve(socket, request, &mut GuestContext::new(host, kernel));
         kernel.sandbox.make_ready(host);

@@ -11,6 +11,7 @@ mod guest;
 pub mod lifecycle;
 mod monitors;
 mod options;
+mod pace;
 pub mod prometheus;
 pub mod promtool;
 mod questions;

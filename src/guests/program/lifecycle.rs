@@ -17,6 +17,7 @@ use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
 use super::dependency::DependencyCheck;
+use super::pace::Pace;
 use super::prometheus::Monitor;
 use super::scripts::Scripts;
 use super::shutdown::Shutdown;
@@ -50,6 +51,9 @@ pub struct Program {
     pub(super) start_bytes: Option<u64>,
     pub(super) grown_until: Option<SimTime>,
     pub(super) cpu_spent: SimDuration,
+    pub(super) pace: Pace,
+    /// Whether a request has ever had to wait for CPU.
+    pub(super) has_waited: bool,
     pub(super) is_ready: bool,
     pub(super) responses_by_status: BTreeMap<u16, u64>,
     pub(super) sighup_count: u32,
@@ -116,6 +120,8 @@ impl Program {
             start_bytes: None,
             grown_until: None,
             cpu_spent: SimDuration::ZERO,
+            pace: Pace::default(),
+            has_waited: false,
             is_ready: false,
             responses_by_status: BTreeMap::new(),
             sighup_count: 0,
@@ -175,6 +181,7 @@ impl Program {
             return step;
         }
 
+        let end_of_start = self.keep_pace(host, kernel);
         let next_line = self.write_due_lines(host, kernel);
 
         // These kinds of programs do none of what follows.
@@ -213,6 +220,7 @@ impl Program {
 
         let scheduled_exit = self.scheduled_exit_at(host, kernel);
         Step::until_earliest(&[
+            end_of_start,
             next_line,
             next_port,
             next_of_builtin,
@@ -261,7 +269,7 @@ impl Program {
     fn write_due_lines(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
         let spec = Arc::clone(&self.spec);
         while let Some(LogSpec { after, text, stderr }) = spec.log.get(self.lines_logged) {
-            let at = self.started_at + after.0;
+            let at = self.due_at(after.0);
             if at > kernel.now {
                 return Some(at);
             }
@@ -320,13 +328,13 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) -> Result<Option<SimTime>, ExitStatus> {
         // A program that is shutting down must not open again what it has closed.
-        if self.shutdown.is_some() {
+        if self.shutdown.is_some() || self.is_starting_stand_in() {
             return Ok(None);
         }
 
         let spec = Arc::clone(&self.spec);
         while let Some(listen) = spec.listen.get(self.ports_opened) {
-            let at = self.started_at + self.resolve_duration(&listen.after, host, kernel);
+            let at = self.due_at(self.resolve_duration(&listen.after, host, kernel));
             if at > kernel.now {
                 return Ok(Some(at));
             }

@@ -44,6 +44,10 @@ impl Program {
             None => &stand_in::listener(&kernel.container_of(host)?.config.image, request.port),
         };
         let weight = self.count_request(request);
+        let is_full = self.is_full_for_lack_of_cpu(listen, host, kernel);
+        if !is_full {
+            self.work_on(host, socket, request, kernel);
+        }
 
         // A web server refuses what is not HTTP. A bare TCP server takes anything and says nothing.
         if *request.method == *RAW_TCP {
@@ -72,15 +76,11 @@ impl Program {
             (_, None, _) => (serve_file(listen, &scope, host, path, kernel), FILE_LATENCY),
         };
 
-        if let Some(capacity @ 1..) = number(listen.capacity.as_ref(), &scope) {
-            let queue_limit = number(listen.queue.as_ref(), &scope);
-            match self.enqueue(capacity, queue_limit, latency, weight, kernel.now) {
-                Some(with_waiting) => latency = with_waiting,
-                None => {
-                    response = HttpResponse::text(503, "the queue is full\n");
-                    latency = FILE_LATENCY;
-                }
-            }
+        if !is_full && let Some(total) = self.enqueue(listen, &scope, latency, weight, kernel.now) {
+            latency = total;
+        } else {
+            response = HttpResponse::text(503, "the queue is full\n");
+            latency = FILE_LATENCY;
         }
 
         if let Some(limit) = number(listen.keepalive_requests.as_ref(), &scope)
@@ -110,26 +110,46 @@ impl Program {
         let weight = u64::from(request.weight.max(1));
         self.requests += weight;
         self.in_flight += 1;
-        self.cpu_spent += self.spec.cpu.per_request.0 * weight;
         weight
     }
 
     pub(super) fn count_response(&mut self, status: u16, latency: SimDuration, weight: u64) {
         *self.responses_by_status.entry(status).or_default() += weight;
         // The request's CPU time is spread over its latency, most of which is waiting.
-        let cost = self.spec.cpu.per_request.0.as_micros() * weight;
+        let cost = self.counted_request_cost().as_micros() * weight;
         self.millicores_per_request = cost * 1_000 / latency.as_micros().max(cost).max(1);
+    }
+
+    /// Whether requests that wait for CPU take up all workers and the whole queue.
+    fn is_full_for_lack_of_cpu(
+        &self,
+        listen: &ListenSpec,
+        host: HostPid,
+        kernel: &Kernel<'_>,
+    ) -> bool {
+        let held = self.requests_held(host, kernel);
+        let places = || {
+            let scope = Scope::for_process(host, kernel);
+            let capacity = number(listen.capacity.as_ref(), &scope).filter(|it| *it > 0)?;
+            Some(capacity.saturating_add(number(listen.queue.as_ref(), &scope)?))
+        };
+        held > 0 && places().is_some_and(|places| held >= places)
     }
 
     /// Returns the latency including the time in the queue, or `None` if the queue is full.
     fn enqueue(
         &mut self,
-        capacity: u64,
-        queue_limit: Option<u64>,
+        listen: &ListenSpec,
+        scope: &Scope,
         latency: SimDuration,
         weight: u64,
         now: SimTime,
     ) -> Option<SimDuration> {
+        let Some(capacity @ 1..) = number(listen.capacity.as_ref(), scope) else {
+            return Some(latency);
+        };
+        let queue_limit = number(listen.queue.as_ref(), scope);
+
         // With `capacity` workers, each busy for `latency`, one request completes per interval.
         let service_interval = latency / capacity;
         let start = self.busy_until.max(now);
@@ -148,7 +168,7 @@ impl Program {
     /// Whether the route's `hangsAfter` has passed.
     fn hangs(&self, route: &RouteSpec, scope: &Scope, kernel: &Kernel<'_>) -> bool {
         let after = route.hangs_after.as_ref().and_then(|after| duration(after, scope));
-        after.is_some_and(|after| kernel.now.since(self.started_at) >= after)
+        after.is_some_and(|after| self.age(kernel.now) >= after)
     }
 
     fn route_response(
@@ -157,7 +177,7 @@ impl Program {
         scope: &Scope,
         kernel: &Kernel<'_>,
     ) -> (HttpResponse, SimDuration) {
-        let age = kernel.now.since(self.started_at);
+        let age = self.age(kernel.now);
         let is_early = duration(&route.ready_after, scope).is_some_and(|after| age < after);
         let is_unready = route.when_ready && !self.is_ready;
         let fails_after = route.fails_after.as_ref().and_then(|after| duration(after, scope));

@@ -107,7 +107,7 @@ impl Program {
     ) -> Option<SimTime> {
         let ends = self.spec.ends.as_ref().filter(|_| self.shutdown.is_none())?;
         let after = Scope::for_process(host, kernel).expand(&ends.after.0);
-        Some(self.started_at + parse_duration(&after)?)
+        Some(self.due_at(parse_duration(&after)?))
     }
 
     pub(super) fn start_scheduled_exit(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {

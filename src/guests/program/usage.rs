@@ -71,7 +71,7 @@ impl Program {
         u64::try_from(idle_micros).unwrap_or(u64::MAX).saturating_add(self.cpu_spent.as_micros())
     }
 
-    fn idle_milli(&self, scope: &Scope) -> u64 {
+    pub(super) fn idle_milli(&self, scope: &Scope) -> u64 {
         parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0)
     }
 

@@ -1,6 +1,6 @@
 //! Stand-ins: which unknown images get one, and the programs that stand in for a real one.
 
-use podlab_engine::SortedSet;
+use podlab_engine::{SimDuration, SortedSet};
 
 use super::Reference;
 use super::executable::{Dialect, Flavour};
@@ -42,6 +42,12 @@ const ANY_PORT: &str = "/stand-in/any-port";
 
 /// Compressed bytes; typical of a service written in Go.
 const SIZE: u64 = 20_000_000;
+/// The CPU time of a request. It is a guess, and so small that 100m serve 50 requests a second.
+pub const REQUEST_COST: SimDuration = SimDuration::from_millis(2);
+/// The CPU time of a start, likewise.
+pub const START_COST: SimDuration = SimDuration::from_millis(50);
+/// With a CPU limit of this many millicores or more, a start takes no time, as without one.
+pub const ORDINARY_LIMIT: u64 = 100;
 
 /// Whether somebody could have published this. Mistyped names of `known` repositories, and names
 /// that are meant to fail, are missing as they are in reality.

@@ -85,12 +85,15 @@ impl Kernel<'_> {
             throttled_micros += process.cpu.throttled_micros();
         }
 
+        let used = container.granted_cpu(self.now, used);
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
             // A busy thread is throttled for the part of each period beyond the quota.
             let quota = quota_of(limit);
             let lost = CFS_PERIOD.saturating_sub(quota).max(1);
-            let throttled = throttled_micros.div_ceil(lost);
+            let described = container.throttled(self.now);
+            let throttled = throttled_micros.div_ceil(lost) + described.periods;
+            let throttled_micros = throttled_micros + described.micros;
             let periods = throttled.max(used.div_ceil(quota));
             text += &format!(
                 "nr_periods {periods}\nnr_throttled {throttled}\nthrottled_usec {throttled_micros}\n"
@@ -121,7 +124,7 @@ pub(crate) fn limit_files(cgroup: &Cgroup) -> [(&'static str, String); 3] {
 
 /// Microseconds in each period; the kernel takes no less than a millisecond. Source:
 /// `MilliCPUToQuota`.
-fn quota_of(milli: u64) -> u64 {
+pub(super) fn quota_of(milli: u64) -> u64 {
     milli.saturating_mul(CFS_PERIOD / 1_000).max(1_000)
 }
 

@@ -7,6 +7,7 @@
 use podlab_engine::{SimDuration, SimTime};
 
 use super::Kernel;
+use super::bandwidth::allowed_milli;
 use super::process::HostPid;
 
 /// The cost of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
@@ -142,9 +143,9 @@ impl Kernel<'_> {
 
         let process = self.sandbox.processes.get_mut(&host)?;
         let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
-        let limit = container.and_then(|container| container.config.cpu_limit_milli);
+        let limit = container.and_then(allowed_milli);
         // A single thread cannot use more than one core, so a higher limit never throttles it.
-        process.cpu.quota = limit.filter(|limit| *limit < 1_000).map_or(0, |limit| limit.max(1));
+        process.cpu.quota = limit.filter(|limit| *limit < 1_000).unwrap_or(0);
         process.cpu.charge(now, micros)
     }
 }

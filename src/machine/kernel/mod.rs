@@ -4,6 +4,7 @@
 //! [`Shared`]. Processes run until all are blocked. Spurious wake-ups are harmless, so the kernel
 //! wakes a process whenever in doubt.
 
+pub mod bandwidth;
 mod body;
 pub mod cgroup;
 pub mod channel;

@@ -71,6 +71,8 @@ pub struct Shared {
     pub host_ports: BTreeMap<u16, (SandboxId, HostPid)>,
     /// The file that each process has locked.
     pub(crate) file_locks: VecMap<HostPid, ResolvedPath>,
+    /// When the work of each request that waits for CPU is done; `None` if it never is.
+    pub(crate) held_responses: VecMap<SocketId, Option<SimTime>>,
     pub(crate) network: HostNetwork,
     pub(crate) restrictions: Restrictions,
     /// About how many bytes the processes can have stored since the machine was last measured.
@@ -108,6 +110,7 @@ impl Shared {
             removed_containers: Vec::new(),
             host_ports: BTreeMap::new(),
             file_locks: VecMap::new(),
+            held_responses: VecMap::new(),
             network: HostNetwork::default(),
             restrictions: Restrictions::default(),
             activity: 0,

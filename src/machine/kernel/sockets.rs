@@ -158,13 +158,19 @@ impl Kernel<'_> {
         }
     }
 
-    /// Schedules the response to a request, unless its client has gone.
+    /// Schedules the response to a request, unless its client has gone. `after` counts from the end
+    /// of the request's wait for CPU, if it has one.
     pub fn respond(&mut self, socket: SocketId, response: HttpResponse, after: SimDuration) {
+        let from = match self.shared.held_responses.get(&socket) {
+            None => self.now,
+            Some(Some(until)) => self.now.max(*until),
+            Some(None) => return,
+        };
         if let Some(open) = self.sandbox.connections.get_mut(&socket) {
             // There is no handshake, so the certificate travels with the response.
             let certificate = self.sandbox.certificates.get(&open.connection.port).cloned();
             open.response = Some(HttpResponse { certificate, ..response });
-            self.shared.schedule(self.now + after, Timer::Response(self.sandbox.id, socket));
+            self.shared.schedule(from + after, Timer::Response(self.sandbox.id, socket));
         }
     }
 
@@ -205,8 +211,13 @@ impl Kernel<'_> {
 
     /// Drops a connection that the client has closed.
     pub fn abort_connection(&mut self, socket: SocketId) {
-        let Some(open) = self.sandbox.connections.remove(&socket) else { return };
+        let Some(open) = self.take_connection(socket) else { return };
         self.finish_request(open.server);
+    }
+
+    fn take_connection(&mut self, socket: SocketId) -> Option<OpenConnection> {
+        self.shared.held_responses.remove(&socket);
+        self.sandbox.connections.remove(&socket)
     }
 
     /// Wakes a server that may have been waiting for its last request, in order to exit.
@@ -225,7 +236,7 @@ impl Kernel<'_> {
         outcome: SocketOutcome,
         failure_cause: Option<CauseId>,
     ) {
-        let Some(open) = self.sandbox.connections.remove(&socket) else { return };
+        let Some(open) = self.take_connection(socket) else { return };
 
         // A client in the same sandbox is told directly; no event leaves the machine.
         if let Some(request) = open.reply_to {

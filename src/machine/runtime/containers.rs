@@ -116,6 +116,7 @@ impl Machine {
             sandbox,
             behaviour,
             stand_ins: StandIns::default(),
+            bandwidth: None,
             root,
             argv: argv.into(),
             env,
@@ -198,11 +199,16 @@ impl Machine {
         self.settle_cpu(now);
         let sandbox = self.sandbox_id_of(id)?;
         self.with_kernel(now, sandbox, |kernel| {
-            if let Some(container) = kernel.sandbox.containers.get_mut(&id) {
-                let config = Arc::make_mut(&mut container.config);
-                config.memory_limit = cgroup.memory_limit;
-                config.cpu_limit_milli = cgroup.cpu_limit_milli;
-                config.cpu_request_milli = cgroup.cpu_request_milli;
+            let Some(container) = kernel.sandbox.containers.get_mut(&id) else { return };
+            let config = Arc::make_mut(&mut container.config);
+            config.memory_limit = cgroup.memory_limit;
+            config.cpu_limit_milli = cgroup.cpu_limit_milli;
+            config.cpu_request_milli = cgroup.cpu_request_milli;
+
+            // Described programs take up the new pace in their next step.
+            let programs = kernel.sandbox.processes_of(id).filter(|it| it.body.service().is_some());
+            for host in programs.map(|it| it.host).collect::<Vec<_>>() {
+                kernel.sandbox.make_ready(host);
             }
         });
         self.update_host_cgroups(None);

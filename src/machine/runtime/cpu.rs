@@ -4,14 +4,16 @@
 //! timer. Demand since the last settlement is granted up to the container's quota (`cpu.max`) and,
 //! under contention, in proportion to requests (`cpu.weight`). All times are in microseconds.
 //!
-//! **Simplified.** A throttled container loses the time it did not get; its responses are not
-//! delayed. Weights are flat, without the QoS and Pod cgroup hierarchy.
+//! **Simplified.** Only a [limit](crate::kernel::bandwidth) makes work wait: time that a container
+//! does not get of a busy machine is lost. Weights are flat, without the QoS and Pod cgroup
+//! hierarchy.
 
 use podlab_engine::{SimTime, Sort, SortedMap};
 
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::kernel::Sandbox;
+use crate::kernel::bandwidth::{allowed_milli, scaled};
 
 /// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2
 /// of 1024.
@@ -60,13 +62,14 @@ impl Machine {
         for sandbox in self.sandboxes.values() {
             for (id, demanded) in demanded(sandbox, now) {
                 let Some(container) = sandbox.containers.get(&id) else { continue };
+                let demanded = container.granted_cpu(now, demanded);
                 let started = container.started_at.unwrap_or(now);
                 let fresh = Account { settled_at: started, ..Account::default() };
                 let account = self.cpu.containers.entry(id).or_insert(fresh);
 
                 let elapsed = now.since(account.settled_at).as_micros();
                 let mut micros = demanded.saturating_sub(account.demanded);
-                if let Some(limit) = container.config.cpu_limit_milli {
+                if let Some(limit) = allowed_milli(container) {
                     micros = micros.min(cpu_time(elapsed, limit));
                 }
 
@@ -127,7 +130,7 @@ fn demanded(sandbox: &Sandbox, now: SimTime) -> SortedMap<ContainerId, u64> {
 
 /// The CPU time that `milli` millicores provide in `micros`.
 fn cpu_time(micros: u64, milli: u64) -> u64 {
-    u64::try_from(u128::from(micros) * u128::from(milli) / 1_000).unwrap_or(u64::MAX)
+    scaled(micros, milli, 1_000)
 }
 
 /// Weighted max-min fairness: demands below their fair share are met, and the surplus goes to the

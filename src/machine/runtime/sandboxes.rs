@@ -165,6 +165,7 @@ impl Machine {
                     cause,
                 });
                 container.memory = 0;
+                container.bandwidth = None;
             }
 
             sandbox.is_ready = false;
@@ -185,6 +186,7 @@ impl Machine {
         self.outgoing_requests.clear();
         self.dialled.clear();
         self.sockets.clear();
+        self.shared.held_responses.clear();
 
         // No timer survives: neither a pull nor a sleeping process may wake up after the boot.
         self.shared.agenda = Agenda::new();

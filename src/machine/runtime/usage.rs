@@ -6,6 +6,7 @@ use super::Machine;
 use crate::cri::{ContainerId, MachineEventKind, SandboxId, Usage};
 use crate::fs::path::base_name;
 use crate::kernel::Container;
+use crate::kernel::bandwidth::allowed_milli;
 use crate::kernel::process::ExitStatus;
 
 impl Machine {
@@ -47,8 +48,9 @@ impl Machine {
         }
 
         // The processes say what they demand; the cgroup grants no more than the limit.
-        if let Some(limit) = container.config.cpu_limit_milli {
-            usage.cpu_milli = usage.cpu_milli.min(limit);
+        if let Some(limit) = allowed_milli(container) {
+            usage.cpu_milli =
+                if container.is_starting_slowly() { limit } else { usage.cpu_milli.min(limit) };
         }
         usage
     }

@@ -4,6 +4,7 @@
 mod agnhost;
 mod arguments;
 mod catalogue;
+mod cpu_limits;
 mod databases;
 mod described;
 mod gaps;

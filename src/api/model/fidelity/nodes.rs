@@ -98,6 +98,13 @@ pub(super) const ROWS: &[Row] = &[
          tick of its period. HTTPS probes succeed on a stand-in, and on any open port that ends \
          in 443.",
     ),
+    row(
+        "Pod",
+        "CPU limits",
+        Simplified,
+        "Requests and starts wait for their quota, but the cost of a start and of a stand-in is a \
+         guess. A node that is short of CPU delays nothing.",
+    ),
     row("Pod", "ephemeral containers", Modelled, ""),
     row(
         "Pod",

@@ -24,7 +24,9 @@ pub fn server_for(sandbox: &Sandbox, port: u16) -> Option<HostPid> {
 
 fn stand_in_without_port(sandbox: &Sandbox) -> Option<HostPid> {
     let mut processes = sandbox.processes.values();
-    processes.find(|it| it.is_alive() && it.body.takes_any_port()).map(|it| it.host)
+    let stand_in = processes.find(|it| it.is_alive() && it.body.takes_any_port())?;
+    let container = sandbox.containers.get(&stand_in.container?)?;
+    (!container.is_starting_slowly()).then_some(stand_in.host)
 }
 
 impl Container {

@@ -1,0 +1,156 @@
+//! A program under a CPU limit: its clock runs slow while it starts, and its requests wait.
+
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::cri::{HttpRequest, SocketId};
+use podlab_machine::image::stand_in;
+use podlab_machine::kernel::bandwidth::{self, Booking, Demand, START_MILLI};
+use podlab_machine::kernel::{HostPid, Kernel};
+
+use super::Program;
+use super::template::Scope;
+
+/// Converts between the time since a program began and its age, by which its description goes.
+/// The two are the same unless a limit slows its start.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Pace {
+    /// The limit in millicores.
+    limit: Option<u64>,
+    /// The time and the age at which it got this limit.
+    time: SimDuration,
+    age: SimDuration,
+    /// The age at which its start is over.
+    start: SimDuration,
+    is_starting: bool,
+}
+
+impl Pace {
+    /// The millicores that the start gets.
+    fn speed(self) -> u64 {
+        self.limit.map_or(START_MILLI, |limit| limit.min(START_MILLI))
+    }
+
+    /// An age that it had before this limit gives a time that has passed.
+    fn time_at(self, age: SimDuration) -> SimDuration {
+        let left = age.saturating_sub(self.age);
+        let work = left.min(self.start.saturating_sub(self.age));
+        self.time + work * START_MILLI / self.speed() + left.saturating_sub(work)
+    }
+
+    fn age_at(self, time: SimDuration) -> SimDuration {
+        let started = self.time_at(self.start);
+        if time < started {
+            self.age + time.saturating_sub(self.time) * self.speed() / START_MILLI
+        } else {
+            self.start.max(self.age) + time.saturating_sub(started)
+        }
+    }
+}
+
+impl Program {
+    /// When a delay of its description is over.
+    pub(super) fn due_at(&self, after: SimDuration) -> SimTime {
+        self.started_at + self.pace.time_at(after)
+    }
+
+    /// What the delays of its description are compared with.
+    pub(super) fn age(&self, now: SimTime) -> SimDuration {
+        self.pace.age_at(now.since(self.started_at))
+    }
+
+    /// Follows the container's limit. Returns when the start is over, if the limit slows it.
+    pub(super) fn keep_pace(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
+        let now = kernel.now;
+        let limit = kernel.container_of(host).and_then(bandwidth::allowed_milli);
+        if limit != self.pace.limit {
+            let (time, age) = (now.since(self.started_at), self.age(now));
+            let start = self.start_length(limit, host, kernel);
+            self.pace = Pace { limit, time, age, start, is_starting: false };
+        } else if !self.pace.is_starting {
+            return None;
+        }
+
+        let started_at = self.due_at(self.pace.start);
+        let is_starting = self.pace.speed() < START_MILLI && now < started_at;
+        self.pace.is_starting = is_starting;
+        let idle_milli = self.idle_milli(&Scope::for_process(host, kernel));
+        bandwidth::set_demand(kernel, host, Demand { idle_milli, is_starting });
+        is_starting.then_some(started_at)
+    }
+
+    /// The age at which its last port opens.
+    fn start_length(
+        &self,
+        limit: Option<u64>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> SimDuration {
+        if stand_in::is_program(&self.spec) {
+            let is_tight = limit.is_some_and(|limit| limit < stand_in::ORDINARY_LIMIT);
+            let is_slow = is_tight && self.spec.ends.is_none();
+            return if is_slow {
+                stand_in::START_COST * 1_000 / START_MILLI
+            } else {
+                SimDuration::ZERO
+            };
+        }
+
+        // A data server or a component begins its work whatever the description says of ports.
+        if self.data.is_some() || self.spec.component.is_some() {
+            return SimDuration::ZERO;
+        }
+        let delays = self
+            .spec
+            .listen
+            .iter()
+            .map(|listen| self.resolve_duration(&listen.after, host, kernel));
+        delays.max().unwrap_or(SimDuration::ZERO)
+    }
+
+    /// Whether it is a stand-in whose ports have to wait for its start.
+    pub(super) fn is_starting_stand_in(&self) -> bool {
+        self.pace.is_starting && stand_in::is_program(&self.spec)
+    }
+
+    /// Charges the CPU time of a request, whose response waits until the limit has granted that.
+    pub(super) fn work_on(
+        &mut self,
+        host: HostPid,
+        socket: SocketId,
+        request: &HttpRequest,
+        kernel: &mut Kernel<'_>,
+    ) {
+        let weight = u64::from(request.weight.max(1));
+        if self.pace.limit.is_some() {
+            match bandwidth::book(kernel, host, socket, self.request_cost() * weight) {
+                Booking::InTime => {}
+                Booking::Late(_) => self.has_waited = true,
+                Booking::Dropped => return,
+            }
+        }
+        self.cpu_spent += self.counted_request_cost() * weight;
+    }
+
+    /// How many requests wait for CPU.
+    pub(super) fn requests_held(&self, host: HostPid, kernel: &Kernel<'_>) -> u64 {
+        let container = self.pace.limit.and_then(|_| kernel.container_of(host));
+        let backlog = container.map_or(0, |it| bandwidth::backlog(it, kernel.now).as_micros());
+        match self.request_cost().as_micros() {
+            0 => 0,
+            cost => backlog.div_ceil(cost),
+        }
+    }
+
+    fn request_cost(&self) -> SimDuration {
+        if stand_in::is_program(&self.spec) {
+            stand_in::REQUEST_COST
+        } else {
+            self.spec.cpu.per_request.0
+        }
+    }
+
+    /// The guess about a stand-in shows in no metric before it has had an effect, so that it does
+    /// not drive an autoscaler.
+    pub(super) fn counted_request_cost(&self) -> SimDuration {
+        if self.has_waited { self.request_cost() } else { self.spec.cpu.per_request.0 }
+    }
+}
