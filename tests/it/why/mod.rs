@@ -1,6 +1,7 @@
 //! *Why* in whole clusters. Each examiner has its own tests in `podlab-explain`.
 
 mod command;
+mod cpu_limits;
 mod history;
 mod ordinary;
 mod planted;

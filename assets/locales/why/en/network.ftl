@@ -270,6 +270,7 @@ load-lost-earlier = It has lost { $lost } of its requests in total, the last one
 visitors-are-forbidden = { $object } counts as ready, but the last request was answered with 403 Forbidden.
 load-not-now = A request that is sent at this moment gets through.
 load-keeps-connections = It keeps { $connections } connections open. A Service balances connections, not requests, so all requests on one connection go to the same Pod.
+load-server-falls-behind = { $pod } answers some requests, but cannot keep up with all of them.
 load-pod-left = Requests were lost while { $pod } left { $service }. { $outcome ->
         [reset] Its process ended before it had answered them.
        *[other] For a moment the nodes' rules still send requests to a Pod that no longer takes them.
@@ -390,7 +391,6 @@ server-says = Its answer: { $text }
 server-logs = Its log: { $text }
 server-busy = It has { $open } requests open.
 server-busier = It has { $open } requests open; the least busy Pod has { $others }.
-server-cpu-limit = It uses all of its CPU limit of { $limit }m.
 server-more-cpu = Raise its CPU limit to { $limit }m.
 server-more-replicas = If it is overloaded, scale { $workload } to { $replicas } replicas.
 server-resolve-again = If { $pod } looked that address up only when it started, restart the Pod so that it looks it up again.

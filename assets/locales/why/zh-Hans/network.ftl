@@ -221,6 +221,7 @@ load-lost-earlier = 它总共失败了 { $lost } 个请求，最后一个在 { $
 visitors-are-forbidden = { $object } 算作就绪，但最近一次请求得到的是 403 Forbidden。
 load-not-now = 此刻发出的请求可以成功。
 load-keeps-connections = 它保持着 { $connections } 条连接。Service 分配的是连接而不是请求，所以同一条连接上的请求都会发往同一个 Pod。
+load-server-falls-behind = { $pod } 响应了一部分请求，但来不及处理全部。
 load-pod-left = 请求是在 { $pod } 离开 { $service } 时失败的。{ $outcome ->
         [reset] 它的进程还没响应就结束了。
        *[other] Pod 不再接收请求之后，节点的规则还会把请求送给它一小段时间。
@@ -333,7 +334,6 @@ server-says = 它的响应：{ $text }
 server-logs = 它的日志：{ $text }
 server-busy = 它手上有 { $open } 个请求。
 server-busier = 它手上有 { $open } 个请求；最闲的 Pod 有 { $others } 个。
-server-cpu-limit = 它已经用满 { $limit }m 的 CPU 限制。
 server-more-cpu = 把它的 CPU 限制调高到 { $limit }m。
 server-more-replicas = 如果是负载过重，就把 { $workload } 扩到 { $replicas } 个副本。
 server-resolve-again = 如果 { $pod } 只在启动时查询过这个地址，就重启这个 Pod，让它重新查询。

@@ -221,6 +221,7 @@ load-lost-earlier = 它總共失敗了 { $lost } 個請求，最後一個在 { $
 visitors-are-forbidden = { $object } 算是就緒，但最近一次請求得到的是 403 Forbidden。
 load-not-now = 此刻送出的請求可以成功。
 load-keeps-connections = 它保持著 { $connections } 條連線。Service 分配的是連線而不是請求，所以同一條連線上的請求都會送往同一個 Pod。
+load-server-falls-behind = { $pod } 回應了一部分請求，但來不及處理全部。
 load-pod-left = 請求是在 { $pod } 離開 { $service } 時失敗的。{ $outcome ->
         [reset] 它的行程還沒回應就結束了。
        *[other] Pod 不再接收請求之後，節點的規則還會把請求送給它一小段時間。
@@ -333,7 +334,6 @@ server-says = 它的回應：{ $text }
 server-logs = 它的日誌：{ $text }
 server-busy = 它手上有 { $open } 個請求。
 server-busier = 它手上有 { $open } 個請求；最閒的 Pod 有 { $others } 個。
-server-cpu-limit = 它已經用滿 { $limit }m 的 CPU 限制。
 server-more-cpu = 把它的 CPU 限制調高到 { $limit }m。
 server-more-replicas = 如果是負載過重，就把 { $workload } 擴到 { $replicas } 個副本。
 server-resolve-again = 如果 { $pod } 只在啟動時查過這個位址，就重啟這個 Pod，讓它重新查詢。

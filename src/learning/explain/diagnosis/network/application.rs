@@ -11,16 +11,19 @@ use podlab_cluster::{Cluster, ClusterNode};
 use podlab_engine::{SimDuration, Sort};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketOutcome};
 use podlab_machine::kernel::Sandbox;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, well_known};
+use podlab_machine::kernel::bandwidth::{self, Throttling};
+use podlab_model::{Kind, Meta, ObjectKey, well_known};
 
 use super::objects::sandbox_key;
-use super::walk::{Failure, Symptom, Walk, Way};
+use super::walk::{Arrival, Failure, Symptom, Walk, Way};
 use super::{link, socket, tls};
-use crate::diagnosis::lookup::{controller_of, kubectl, read, workload_of};
+use crate::diagnosis::lookup::{controller_of, kubectl, workload_of};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::pod::{is_alarm, of_server, or_at_setting, with_neighbour};
+use crate::diagnosis::pod::{
+    is_alarm, is_too_slow, of_server, or_at_setting, throttled_in, with_neighbour,
+};
 use crate::diagnosis::verdict::Verdict;
-use crate::diagnosis::{Field, Remedy, Subject};
+use crate::diagnosis::{Field, Message, Remedy, Subject};
 
 findings! {
     enum Finding {
@@ -33,8 +36,6 @@ findings! {
         "server-logs" => Logs { text: String },
         "server-busy" => Busy { open: usize },
         "server-busier" => Busier { open: usize, others: usize },
-        "server-cpu-limit" => Throttled { limit: u64 },
-        "server-more-cpu" => MoreCpu { limit: u64 },
         "server-more-replicas" => MoreReplicas { workload: ObjectKey, replicas: i64 },
         "server-resolve-again" => Restart { pod: ObjectKey },
         "server-undo" => Undo { workload: ObjectKey },
@@ -177,7 +178,7 @@ impl<'a> Server<'a> {
             (Some(cause), _) => verdict.followed_by(pod.clone(), cause),
             (None, Some(dependency)) => verdict.because_of(dependency),
             (None, None) if matches!(symptom, Symptom::Status(..500)) => verdict,
-            (None, None) => self.with_own_cause(cluster, verdict, symptom, least_open),
+            (None, None) => self.with_own_cause(walk, copy, verdict, symptom, least_open),
         };
         let verdict = match (symptom, walk.client.sandbox()) {
             (Symptom::Status(404), Some(client)) if request.path.len() > 1 => {
@@ -252,11 +253,13 @@ impl<'a> Server<'a> {
     /// Adds what speaks for overload, or else for a bad release.
     fn with_own_cause(
         &self,
-        cluster: &Cluster,
+        walk: &Walk<'_>,
+        copy: &Cluster,
         verdict: Verdict,
         symptom: Symptom,
         least_open: usize,
     ) -> Verdict {
+        let cluster = walk.cluster;
         let pod = sandbox_key(self.sandbox);
         let workload = workload_of(cluster, &pod);
         let open = self.sandbox.connections.len();
@@ -271,8 +274,19 @@ impl<'a> Server<'a> {
             });
             verdict = with_more_replicas(cluster, verdict, &workload);
         }
-        if symptom == Symptom::Timeout {
-            verdict = self.with_more_cpu(cluster, verdict, &pod);
+
+        let server = socket::container_on(self.sandbox, self.to.port());
+        let is_cause = |container: &str, throttling| {
+            server.is_some_and(|it| *it.config.name == *container)
+                && match (symptom, throttling) {
+                    (Symptom::Timeout, Throttling::Commands) => true,
+                    (Symptom::Timeout, _) => is_too_slow(throttling, walk.patience),
+                    (_, Throttling::Requests(_)) => is_busy,
+                    _ => false,
+                }
+        };
+        if let Some(cause) = throttled_in(copy, &pod, &is_cause) {
+            verdict = verdict.followed_by(pod.clone(), cause);
         }
 
         if !has_earlier_revision(cluster, &pod, &workload) {
@@ -288,29 +302,23 @@ impl<'a> Server<'a> {
         let command = kubectl("rollout undo", &workload);
         verdict.remedy(Remedy::commands(Finding::Undo { workload }, command))
     }
+}
 
-    fn with_more_cpu(&self, cluster: &Cluster, verdict: Verdict, key: &ObjectKey) -> Verdict {
-        let Some(container) = socket::container_on(self.sandbox, self.to.port()) else {
-            return verdict;
-        };
-        let used = self.node.machine.container_usage(container.id).cpu_milli;
-        let limit = container.config.cpu_limit_milli.filter(|limit| used >= limit / 10 * 9);
-        let pod = read::<Pod>(cluster, &key.namespace, &key.name);
-        let index = pod.and_then(|pod| {
-            pod.spec.containers.iter().position(|it| *it.name == *container.config.name)
-        });
-        let (Some(limit), Some(index)) = (limit, index) else { return verdict };
+/// The Pods at the end of these ways in which requests wait for CPU.
+pub(super) fn throttled_pods(cluster: &Cluster, ways: &[Way]) -> Vec<ObjectKey> {
+    let servers = ways.iter().filter_map(|way| Server::at(cluster, way));
+    let throttled = servers.filter(|Server { sandbox, to, .. }| {
+        let container = socket::container_on(sandbox, to.port());
+        let throttling = container.and_then(|it| bandwidth::throttling(sandbox, it, cluster.now()));
+        matches!(throttling, Some(Throttling::Requests(_)))
+    });
+    throttled.map(|server| sandbox_key(server.sandbox)).collect()
+}
 
-        let field = Field::new(key, format!("/spec/containers/{index}/resources/limits/cpu"));
-        let raised = limit.saturating_mul(4);
-        let remedy = Remedy::set(
-            Finding::MoreCpu { limit: raised },
-            cluster,
-            &field,
-            format!("{raised}m").into(),
-        );
-        verdict.note(Finding::Throttled { limit }).at_field(field).remedy(remedy)
-    }
+/// For requests that are answered, but late.
+pub(super) fn note_on_waiting(cluster: &Cluster, arrival: &Arrival) -> Option<Message> {
+    let is_wait = |_: &str, it| matches!(it, Throttling::Requests(_));
+    Some(throttled_in(cluster, arrival.throttled.first()?, &is_wait)?.finding)
 }
 
 /// For a server that dials an address which nothing has, without a lookup: as nginx does, it may

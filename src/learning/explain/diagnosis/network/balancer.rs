@@ -157,7 +157,7 @@ impl Visit<'_> {
         };
         if status < 400 {
             let backends = vec![self.pod.to_string()];
-            return Ok(Arrival { backends, status: Some(status), services: Vec::new() });
+            return Ok(Arrival { backends, status: Some(status), ..Arrival::default() });
         }
 
         let symptom = Symptom::Status(status);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_cluster::trace::{Source, Target};
 use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::kernel::bandwidth::Throttling;
 use podlab_model::core::Service;
 use podlab_model::{Kind, ObjectKey};
 use podlab_network::{Load, LoadSource, LoadStats, Outcome};
@@ -12,9 +13,10 @@ use podlab_network::{Load, LoadSource, LoadStats, Outcome};
 use super::objects::selected_pods;
 use super::request::{no_sender, with_failure};
 use super::walk::{Failure, Symptom, Walk, Walked, http_request};
-use super::{dns, name_server};
+use super::{application, dns, name_server};
 use crate::diagnosis::lookup::{pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::{is_too_slow, throttled_in};
 use crate::diagnosis::verdict::{Because, Verdict};
 use crate::diagnosis::{Culprit, Field, Health, Remedy, Root, Subject, diagnose};
 
@@ -29,6 +31,7 @@ findings! {
         "load-lost-earlier" => LostEarlier { lost: u64, ago: SimDuration },
         "load-not-now" => NotNow {},
         "load-keeps-connections" => KeepsConnections { connections: u32 },
+        "load-server-falls-behind" => FallsBehind { pod: ObjectKey },
         "load-pod-left" => PodLeft { pod: ObjectKey, service: ObjectKey, outcome: &'static str },
         "load-only-pod" => OnlyPod { workload: ObjectKey, pod: ObjectKey },
         "load-two-replicas" => TwoReplicas { workload: ObjectKey },
@@ -82,8 +85,10 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, name: &Arc<str>) -> Verdi
     let requests = load.since(cluster.now().saturating_sub(WINDOW)).total();
     let finding =
         Finding::Works { name: Arc::clone(name), url: url_of(load), requests, window: WINDOW };
-    let services = walked.map(|arrival| arrival.services).unwrap_or_default();
-    with_past(cluster, Verdict::healthy(finding), load, &services)
+    let arrival = walked.unwrap_or_default();
+    let verdict =
+        Verdict::healthy(finding).note_if(application::note_on_waiting(cluster, &arrival));
+    with_past(cluster, verdict, load, &arrival.services)
 }
 
 fn judge_losses(walk: &Walk<'_>, load: &Load, recent: LoadStats, walked: Walked) -> Verdict {
@@ -111,7 +116,9 @@ fn judge_losses(walk: &Walk<'_>, load: &Load, recent: LoadStats, walked: Walked)
                 let verdict = Verdict::healthy(Finding::Recovered { name, url });
                 return with_past(cluster, verdict, load, &arrival.services);
             }
-            found => found.or_else(|| departure(cluster, load, &arrival.services)),
+            found => found
+                .or_else(|| throttled(walk, outcome, &arrival.throttled))
+                .or_else(|| departure(cluster, load, &arrival.services)),
         },
     };
 
@@ -147,6 +154,21 @@ fn sporadic(walk: &Walk<'_>, load: &Load, outcome: Outcome) -> Option<Box<Failur
     name_server::overloaded(walk, host)
         .or_else(|| dns::unreachable_server(walk, server))
         .or_else(|| name_server::conntrack_race(walk))
+}
+
+/// A server that lacks CPU still answers some requests, so a single one may well succeed.
+fn throttled(walk: &Walk<'_>, outcome: Outcome, pods: &[ObjectKey]) -> Option<Box<Failure>> {
+    // With `Wrong`, its queue has been full.
+    let is_cause = |_: &str, throttling| match (outcome, throttling) {
+        (Outcome::TimedOut, _) => is_too_slow(throttling, walk.patience),
+        (Outcome::Wrong, Throttling::Requests(_)) => true,
+        _ => false,
+    };
+    pods.iter().find_map(|pod| {
+        let cause = throttled_in(walk.cluster, pod, &is_cause)?;
+        let verdict = Verdict::unwell(Finding::FallsBehind { pod: pod.clone() });
+        Some(Failure::at(Symptom::Flaky, pod.clone(), verdict.followed_by(pod.clone(), cause)))
+    })
 }
 
 /// Tells a client that is well of what it has lost before.

@@ -7,6 +7,7 @@ use podlab_cluster::trace::{Prober, Source, Target};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
+use super::application::note_on_waiting;
 use super::link;
 use super::walk::{Failure, Symptom, Walk, http_request};
 use crate::diagnosis::Subject;
@@ -54,10 +55,14 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, source: &Source, url: &st
     let subject = Subject::Request { from: source.clone(), url: url.to_owned() };
     let url = url.to_owned();
     let verdict = match walked {
-        Ok(arrival) => Verdict::healthy(match arrival.status {
-            Some(status) => Finding::Answered { url, from, status, backends: arrival.backends },
-            None => Finding::Arrives { url, from, backends: arrival.backends },
-        }),
+        Ok(arrival) => {
+            let waiting = note_on_waiting(cluster, &arrival);
+            let finding = match arrival.status {
+                Some(status) => Finding::Answered { url, from, status, backends: arrival.backends },
+                None => Finding::Arrives { url, from, backends: arrival.backends },
+            };
+            Verdict::healthy(finding).note_if(waiting)
+        }
         Err(failure) => {
             let status = if let Symptom::Status(status) = failure.symptom { status } else { 0 };
             let finding = Finding::Fails { url, from, symptom: failure.symptom.as_str(), status };

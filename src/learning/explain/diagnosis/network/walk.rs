@@ -89,6 +89,8 @@ pub(super) struct Arrival {
     pub(super) status: Option<u16>,
     /// The last Services on its way.
     pub(super) services: Vec<ObjectKey>,
+    /// The Pods in which it has to wait for CPU.
+    pub(super) throttled: Vec<ObjectKey>,
 }
 
 pub(super) type Walked = Result<Arrival, Box<Failure>>;
@@ -165,6 +167,7 @@ impl Walk<'_> {
 
         Ok(Arrival {
             status: application::ask(self, &ways)?,
+            throttled: application::throttled_pods(self.cluster, &ways),
             backends: ways.iter().map(|way| self.backend_name(way)).collect(),
             services: ways.first().and_then(|way| service_of(&way.path)).into_iter().collect(),
         })

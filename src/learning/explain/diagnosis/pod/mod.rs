@@ -13,6 +13,7 @@
 //! | `crash`, with `variation`, `memory`, `line_break` | has one that has ended |
 //! | `probe`, with `probe_failure`, `metrics_server` | has one whose probe fails |
 //! | `complaint`, with `variables`, `files`, `login` | has one whose program reports an error |
+//! | `cpu` | has one that its CPU limit holds back |
 //! | `data` | has one whose claim does not keep its data |
 //! | `running`, with `calls` | has containers that all run |
 //! | `terminating`, `ended` | is on its way out, or has ended for good |
@@ -26,6 +27,7 @@ mod command;
 mod complaint;
 mod contact;
 mod container;
+mod cpu;
 mod crash;
 mod creation;
 mod data;
@@ -68,6 +70,7 @@ use super::any_object::GeneralFinding;
 use super::subject::Subject;
 use super::verdict::Verdict;
 pub(super) use complaint::{at_setting, of_server, or_at_setting, with_listener, with_neighbour};
+pub(super) use cpu::{is_too_slow, throttled_in};
 pub(super) use running::forbidden_request;
 pub(super) use running::with_trouble_of;
 use site::Site;

@@ -4,12 +4,13 @@ use podlab_engine::SimDuration;
 use podlab_kubelet::probe::ProbeKind;
 use podlab_machine::SignalSender;
 use podlab_machine::kernel::Container as Instance;
+use podlab_machine::kernel::bandwidth::{self, Throttling};
 use serde_json::json;
 
 use super::attempt::{Answer, Check};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_probe_warning, latest_warning};
-use super::{dependency, probe_failure, settings};
+use super::{cpu, dependency, probe_failure, settings};
 use crate::CauseVerb;
 use crate::diagnosis::Health;
 use crate::diagnosis::lookup::is_misspelt;
@@ -74,13 +75,16 @@ fn threat(check: Check<'_>, instance: &Instance) -> Option<Verdict> {
         latest_warning(member.cluster(), member.site.pod, &["Unhealthy"])?;
         return Some(verdict.note_if(restarts_note(check, instance)));
     }
+    if let Some(verdict) = starved(check, &glance, &first) {
+        return Some(verdict.note_if(restarts_note(check, instance)));
+    }
 
     let mut rehearsal = Rehearsal::go_on(member, instance);
     let verdict = match check.until_it_passes(&mut rehearsal, first) {
         Answer::Passed => {
             // A container that is past its start has only a bad moment.
             let is_starting = member.lifetime(instance) <= allowed(check) + check.period();
-            slow_starter(check, rehearsal.age()).filter(|_| is_starting)?
+            slow_starter(check, &rehearsal).filter(|_| is_starting)?
         }
         // It ends by itself before the probe could say anything.
         Answer::Refused(_) if rehearsal.exit().is_some() => return None,
@@ -100,6 +104,10 @@ fn not_passed_yet(check: Check<'_>, instance: &Instance) -> Verdict {
     if matches!(first, Answer::Passed | Answer::Unknown) {
         return passes_in_rehearsal(check, instance, &rehearsal);
     }
+    // A rehearsal has no visitors, so the queue would be gone at a later attempt.
+    if let Some(verdict) = starved(check, &rehearsal, &first) {
+        return verdict.note_if(restarts_note(check, instance));
+    }
 
     let answer = check.until_it_passes(&mut rehearsal, first);
     if answer != Answer::Passed {
@@ -109,9 +117,11 @@ fn not_passed_yet(check: Check<'_>, instance: &Instance) -> Verdict {
 
     // It may pass only because the server that the container waits for answers in a rehearsal.
     let dependency = dependency::of_container(member, &rehearsal, dependency::Need::Waits);
-    dependency.or_else(|| slow_starter(check, rehearsal.age())).unwrap_or_else(|| {
+    dependency.or_else(|| slow_starter(check, &rehearsal)).unwrap_or_else(|| {
         let wait = rehearsal.now.since(member.cluster().now());
+        let slow_start = cpu::of_running(member, &|it| it == Throttling::Start);
         Verdict::progressing(ProbeFinding::PassesLater { probe, container, wait })
+            .note_if(slow_start.map(|it| it.finding))
     })
 }
 
@@ -145,7 +155,10 @@ fn passes_in_rehearsal(check: Check<'_>, instance: &Instance, rehearsal: &Rehear
         let verdict = probe_failure::changed_variable(check, instance).unwrap_or_else(fails);
         return verdict.note_if(warning);
     }
-    Verdict::progressing(ProbeFinding::Passes { probe, container }).note_if(warning)
+    let slow = cpu::of_running(member, &|it| cpu::is_too_slow(it, check.timeout()));
+    Verdict::progressing(ProbeFinding::Passes { probe, container })
+        .note_if(warning)
+        .note_if(slow.map(|it| it.finding))
 }
 
 /// Ends a verdict at the probe's path, if the container is configured with nearly that path.
@@ -169,7 +182,11 @@ fn failure(
     rehearsal: &Rehearsal,
     answer: Answer,
 ) -> Verdict {
-    let dependency = match answer {
+    let cause = match answer {
+        // Its start takes longer than a rehearsal waits.
+        Answer::Refused(_) if throttling_in(rehearsal) == Some(Throttling::Start) => {
+            for_lack_of_cpu(check, rehearsal, Throttling::Start)
+        }
         // A server that does not open its port may be waiting for another.
         Answer::Refused(_) if rehearsal.home().listeners.is_empty() => awaited(check, instance),
         Answer::Failed { .. } | Answer::Silence | Answer::Status(500..) => {
@@ -177,7 +194,32 @@ fn failure(
         }
         _ => None,
     };
-    dependency.unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+    starved(check, rehearsal, &answer)
+        .or(cause)
+        .unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+}
+
+/// `None` unless the probe got this answer because requests wait for CPU.
+fn starved(check: Check<'_>, rehearsal: &Rehearsal, answer: &Answer) -> Option<Verdict> {
+    let throttling =
+        throttling_in(rehearsal).filter(|it| cpu::is_too_slow(*it, check.timeout()))?;
+    matches!(answer, Answer::Late(_) | Answer::Silence | Answer::Status(503))
+        .then(|| for_lack_of_cpu(check, rehearsal, throttling))?
+}
+
+fn throttling_in(rehearsal: &Rehearsal) -> Option<Throttling> {
+    bandwidth::throttling(rehearsal.home(), rehearsal.instance(), rehearsal.now)
+}
+
+fn for_lack_of_cpu(
+    check: Check<'_>,
+    rehearsal: &Rehearsal,
+    throttling: Throttling,
+) -> Option<Verdict> {
+    let member = check.member;
+    let cause = cpu::verdict(member, rehearsal.instance(), throttling)?;
+    let fails = ProbeFinding::Fails { probe: check.name(), container: member.name() };
+    Some(Verdict::unwell(fails).followed_by(member.site.key(), cause))
 }
 
 /// A server that the container calls when it starts, and that does not answer.
@@ -206,7 +248,7 @@ pub(super) fn lasting_cause(check: Check<'_>, instance: &Instance) -> Option<Ver
     let first = check.attempt(&mut rehearsal);
     let verdict = match check.until_it_passes(&mut rehearsal, first) {
         Answer::Passed => {
-            slow_starter(check, rehearsal.age()).or_else(|| dependency::of_probe(check, &rehearsal))
+            slow_starter(check, &rehearsal).or_else(|| dependency::of_probe(check, &rehearsal))
         }
         Answer::Unknown => dependency::of_probe(check, &rehearsal),
         answer => Some(failure(check, instance, &rehearsal, answer)),
@@ -233,7 +275,15 @@ pub(super) fn killed(check: Check<'_>, instance: &Instance) -> Verdict {
         container: member.name(),
         lifetime: member.lifetime(instance),
     };
-    Verdict::unwell(finding).note_if(last_probe_warning(member, instance)).at_field(check.field(""))
+    let verdict = Verdict::unwell(finding).note_if(last_probe_warning(member, instance));
+
+    let signal = instance.signal_records.iter().find(|it| it.sender == SignalSender::Runtime);
+    let throttling = signal.and_then(|signal| cpu::throttling_at(member, instance, signal.at));
+    let throttling = throttling.filter(|it| cpu::is_too_slow(*it, check.timeout()));
+    match throttling.and_then(|it| cpu::verdict(member, instance, it)) {
+        Some(cause) => verdict.followed_by(member.site.key(), cause),
+        None => verdict.at_field(check.field("")),
+    }
 }
 
 fn restarts_note(check: Check<'_>, instance: &Instance) -> Option<ProbeFinding> {
@@ -247,8 +297,9 @@ fn allowed(check: Check<'_>) -> SimDuration {
 }
 
 /// `None` unless the probe kills the container before the age at which it would pass.
-fn slow_starter(check: Check<'_>, needed: SimDuration) -> Option<Verdict> {
+fn slow_starter(check: Check<'_>, passed: &Rehearsal) -> Option<Verdict> {
     let member = check.member;
+    let needed = passed.age();
     let is_shielded = check.kind == ProbeKind::Liveness && member.spec.startup_probe.is_some();
     if check.kind == ProbeKind::Readiness || is_shielded || needed <= allowed(check) {
         return None;
@@ -279,6 +330,14 @@ fn slow_starter(check: Check<'_>, needed: SimDuration) -> Option<Verdict> {
         allowed: allowed(check),
     };
     let verdict = Verdict::unwell(finding).remedy(remedy);
+
+    // The CPU limit is to blame if the start would be over in time without it.
+    if needed.saturating_sub(bandwidth::start_delay(passed.instance(), passed.now))
+        <= allowed(check)
+        && let Some(cause) = cpu::verdict(member, passed.instance(), Throttling::Start)
+    {
+        return Some(verdict.followed_by(member.site.key(), cause));
+    }
     Some(match check.kind {
         ProbeKind::Startup => verdict.at_field(threshold),
         _ => verdict

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::calls::{self, FailedCall};
 use super::site::{Member, Site, field_of, last_probe_warning, last_words, one_line};
-use super::{crash, data, own_image, probe};
+use super::{cpu, crash, data, own_image, probe};
 use crate::diagnosis::lookup::{kubectl, pod_key};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
@@ -33,8 +33,6 @@ findings! {
             code: i32,
         },
         "pod-suffers" => Suffers { node: Arc<str> },
-        "container-is-throttled" => Throttled { container: String, limit: u64 },
-        "server-more-cpu" => MoreCpu { limit: u64 },
         "pod-status-lags" => StatusLags {},
         "pod-is-finishing" => Finishing {},
         "pod-partly-done" => PartlyDone { container: String },
@@ -90,7 +88,8 @@ fn suffering(site: Site<'_>) -> Option<Verdict> {
     }
 
     // A limit is there to hold a container back, so its author may want just this.
-    Some(verdict.followed_by(site.key(), site.members().find_map(throttled)?).minor())
+    let throttled = site.members().find_map(|member| cpu::of_running(member, &|_| true))?;
+    Some(verdict.followed_by(site.key(), throttled).minor())
 }
 
 /// A container that its probe or its memory limit has ended more than once, and that is not yet
@@ -107,23 +106,6 @@ fn keeps_ending(member: Member<'_>) -> Option<Verdict> {
     let is_habit = member.restarts() > 1 || probe::fails_again(member, previous);
     (is_killed && is_young && is_same && is_habit)
         .then(|| crash::examine(member, previous, exit))?
-}
-
-/// A container that uses all the processor time that its limit allows.
-fn throttled(member: Member<'_>) -> Option<Verdict> {
-    let instance = member.current().filter(|_| member.is_running())?;
-    let limit = instance.config.cpu_limit_milli.filter(|limit| *limit > 0)?;
-    let used = member.site.machine().container_usage(instance.id).cpu_milli;
-
-    (used.saturating_mul(100) >= limit.saturating_mul(95)).then(|| {
-        let field = member.field("/resources/limits/cpu");
-        let raised = limit.saturating_mul(4);
-        let advice = RunningFinding::MoreCpu { limit: raised };
-        let remedy = Remedy::set(advice, member.cluster(), &field, json!(format!("{raised}m")));
-        Verdict::unwell(RunningFinding::Throttled { container: member.name(), limit })
-            .at_field(field)
-            .remedy(remedy)
-    })
 }
 
 /// Turns the verdict on a workload whose Pods are all ready, if one of them is in trouble.
