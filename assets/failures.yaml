@@ -420,10 +420,11 @@
     zh-Hant: 在一分鐘內，一群訪客每秒向 ${service} 多送出最多 20 個請求。
     zh-Hans: 在一分钟内，一群访客每秒向 ${service} 多发出最多 20 个请求。
   needs: [visitors, no-policy]
+  # The pauses vary around 50 ms. A crowd in step with the visitors would always be just ahead of them, or just behind.
   run:
   - >-
     kubectl -n default run crowd --rm -i --restart=Never --image=busybox:1.36 --
-    sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.05; done >/dev/null 2>&1'
+    sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.0$((20 + RANDOM % 61)); done >/dev/null 2>&1'
   undo: [kubectl -n default delete pod crowd --now --ignore-not-found]
   protections:
   - *replicas

@@ -38,8 +38,9 @@ spec:
     programs:
     - path: /web
       log: [{text: "listening on :8080", after: 2s}]
+      # The latency is not the visitors' 100 ms, or a full queue would have room for all of them or for none.
       listen:
-      - {port: "8080", after: 2s, capacity: "2", queue: "4", routes: [{path: "*", body: "welcome to the shop\n", latency: 100ms}]}
+      - {port: "8080", after: 2s, capacity: "2", queue: "4", routes: [{path: "*", body: "welcome to the shop\n", latency: 101ms}]}
       memory: {start: 16Mi, growTo: 64Mi, over: 8s}
       cpu: {idle: 2m, perRequest: 4ms}
       signals:

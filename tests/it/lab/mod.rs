@@ -7,6 +7,7 @@ mod comparisons;
 mod experiments;
 mod overlap;
 mod own_applications;
+mod traffic_spike;
 
 use std::sync::{Arc, LazyLock};
 
