@@ -56,6 +56,7 @@ target-port-step = { $service } sends requests to port { $target }, which { $pod
        *[other] is closed in { $failing } of its { $pods } ready Pods
     }.
 target-port-use = Set targetPort to { $target }.
+target-port-of-stand-in = A stand-in listens only on the ports that its container declares. If the real program listens on { $number } too, nothing is wrong: add that port to those of the container.
 target-port-no-name = { $service } sends requests to the port named { $name }, and { $pod } has no port of that name.
 target-port-names = The Pod's ports are named { $names }.
 target-port-declared = The Service asks for the port named { $name }, which { $pod } declares as { $number }.

@@ -32,6 +32,7 @@ selector-workload-deleted = 与 Service 同名的 { $workload } 已被删除。
 target-port-closed = { $service } 的请求被 Pod 拒绝：它把请求发到端口 { $target }（它的 targetPort），但 { $program } 监听的是 { $ports }。
 target-port-step = { $service } 把请求送到端口 { $target }，但 { $pods } 个就绪的 Pod 里有 { $failing } 个拒绝连接。
 target-port-use = 把 targetPort 设成 { $target }。
+target-port-of-stand-in = 替身只监听容器声明的端口。如果真正的程序也监听 { $number }，那就没有问题：把这个端口加到容器的 ports 中即可。
 target-port-no-name = { $service } 把请求送到名为 { $name } 的端口，但 { $pod } 没有这个名称的端口。
 target-port-names = Pod 的端口名称有：{ $names }。
 target-port-declared = Service 要的是名为 { $name } 的端口，而 { $pod } 把它声明为 { $number }。

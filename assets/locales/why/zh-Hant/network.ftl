@@ -32,6 +32,7 @@ selector-workload-deleted = 與 Service 同名的 { $workload } 已被刪除。
 target-port-closed = { $service } 的請求被 Pod 拒絕：它把請求送到連接埠 { $target }（它的 targetPort），但 { $program } 監聽的是 { $ports }。
 target-port-step = { $service } 把請求送到連接埠 { $target }，但 { $pods } 個就緒的 Pod 裡有 { $failing } 個拒絕連線。
 target-port-use = 把 targetPort 設成 { $target }。
+target-port-of-stand-in = 替身只監聽容器宣告的連接埠。如果真正的程式也監聽 { $number }，那就沒有問題：把這個連接埠加到容器的 ports 中即可。
 target-port-no-name = { $service } 把請求送到名為 { $name } 的連接埠，但 { $pod } 沒有這個名稱的連接埠。
 target-port-names = Pod 的連接埠名稱有：{ $names }。
 target-port-declared = Service 要的是名為 { $name } 的連接埠，而 { $pod } 把它宣告為 { $number }。

@@ -52,10 +52,10 @@ use podlab_engine::Sort;
 
 pub use field::Field;
 pub use file_edit::FileEdit;
-pub use manifest::{Hunk, Slip, slips};
+pub use manifest::{Hunk, Overwritten, Slip, overwritten, slips};
 pub use message::{Message, Sentences, Value};
 pub use network::visitors::stands_for;
-pub use pod::{handle_signal, stand_in_images};
+pub use pod::{Aspect, Guess, handle_signal, stand_in_images};
 pub use refusal::typed::is_complaint;
 pub use remedy::{Change, Remedy, RemedyExt};
 pub use root::{Culprit, Root};
@@ -65,7 +65,7 @@ pub use texts::{TEXTS, Texts};
 pub use trial::{Outcome, Trial};
 
 use any_object::GeneralFinding;
-use verdict::{Because, Verdict};
+use verdict::{Basis, Because, Verdict};
 
 /// No chain of real objects is longer. It bounds the work if examiners disagree.
 const SUBJECTS_MAX: usize = 24;
@@ -122,6 +122,12 @@ pub fn slips_in(diagnosis: &Diagnosis) -> &[Slip] {
 /// Examines a subject, and then whatever it depends on, until the root of its problem is found.
 #[must_use]
 pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
+    diagnose_with_guess(cluster, subject).0
+}
+
+/// The same, with the guess about an image on which the cause rests, if there is one.
+#[must_use]
+pub fn diagnose_with_guess(cluster: &Cluster, subject: &Subject) -> (Diagnosis, Option<Guess>) {
     follow(cluster, subject, examine::examine(cluster, subject))
 }
 
@@ -129,12 +135,16 @@ pub fn diagnose(cluster: &Cluster, subject: &Subject) -> Diagnosis {
 /// fared, and puts the remedies into the learner's files.
 #[must_use]
 pub fn answer(cluster: &Cluster, subject: &Subject) -> Diagnosis {
-    let mut diagnosis = follow(cluster, subject, network::visitors::examine(cluster, subject));
+    let (mut diagnosis, _) = follow(cluster, subject, network::visitors::examine(cluster, subject));
     diagnosis.remedies.iter_mut().for_each(|remedy| remedy.find_file(cluster));
     diagnosis
 }
 
-fn follow(cluster: &Cluster, subject: &Subject, mut verdict: Verdict) -> Diagnosis {
+fn follow(
+    cluster: &Cluster,
+    subject: &Subject,
+    mut verdict: Verdict,
+) -> (Diagnosis, Option<Guess>) {
     let mut diagnosis = Diagnosis {
         health: Health::Healthy,
         links: Vec::new(),
@@ -144,7 +154,9 @@ fn follow(cluster: &Cluster, subject: &Subject, mut verdict: Verdict) -> Diagnos
     };
 
     let mut seen = vec![subject.clone()];
+    let mut basis;
     loop {
+        basis = verdict.basis.clone();
         let about = seen.last().expect("it begins with the subject");
         let next = match add(&mut diagnosis, about, verdict) {
             Because::Unknown => break,
@@ -172,7 +184,10 @@ fn follow(cluster: &Cluster, subject: &Subject, mut verdict: Verdict) -> Diagnos
     if diagnosis.health == Health::Progressing && diagnosis.remedies.is_empty() {
         diagnosis.remedies.push(Remedy::wait(GeneralFinding::OnlyTime {}));
     }
-    diagnosis
+    match basis {
+        Basis::Guess(guess) => (diagnosis, Some(guess)),
+        Basis::Observed | Basis::Certain => (diagnosis, None),
+    }
 }
 
 /// Adds a verdict to a diagnosis, and returns where to go on.

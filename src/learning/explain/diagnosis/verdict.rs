@@ -5,6 +5,7 @@ use podlab_model::ObjectKey;
 
 use super::field::Field;
 use super::message::{Message, findings};
+use super::pod::Guess;
 use super::remedy::Remedy;
 use super::root::Culprit;
 use super::subject::Subject;
@@ -35,6 +36,17 @@ pub(super) struct Verdict {
     pub(super) because: Because,
     pub(super) remedies: Vec<Remedy>,
     pub(super) is_minor: bool,
+    pub(super) basis: Basis,
+}
+
+/// Whether the last finding of a verdict would hold with the real images.
+#[derive(Clone, Debug)]
+pub(super) enum Basis {
+    /// It would, unless an examiner further out knows of a guess.
+    Observed,
+    /// It follows from the manifest, whatever the image is.
+    Certain,
+    Guess(Guess),
 }
 
 /// Where the chain goes on.
@@ -69,6 +81,7 @@ impl Verdict {
             because: Because::Unknown,
             remedies: Vec::new(),
             is_minor: false,
+            basis: Basis::Observed,
         }
     }
 
@@ -84,6 +97,7 @@ impl Verdict {
         let mut joined = self.then(subject, next.finding);
         joined.health = next.health;
         joined.because = next.because;
+        joined.basis = next.basis;
         joined.further.extend(next.further);
         joined.notes.splice(0..0, next.notes);
         joined.remedies.splice(0..0, next.remedies);
@@ -149,6 +163,18 @@ impl Verdict {
     pub(super) fn minor(mut self) -> Self {
         self.is_minor = true;
         self
+    }
+
+    /// Says what the finding rests on, unless that is known already.
+    pub(super) fn guessing(mut self, guess: Option<Guess>) -> Self {
+        if let (Basis::Observed, Some(guess)) = (&self.basis, guess) {
+            self.basis = Basis::Guess(guess);
+        }
+        self
+    }
+
+    pub(super) fn certain(self) -> Self {
+        Self { basis: Basis::Certain, ..self }
     }
 
     /// The likeliest remedy comes first.

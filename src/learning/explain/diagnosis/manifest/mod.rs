@@ -11,12 +11,14 @@
 //! | `judge`, `shape` | what the server and the schema have against a text |
 //! | `punctuation`, `layout`, `fields`, `values` | the guesses |
 //! | `search` | chooses among them |
+//! | `overwritten` | what a manifest loses although it is accepted |
 //! | `rewrite` | the lines that give a document another value, for remedies |
 
 mod draft;
 mod fields;
 mod judge;
 mod layout;
+mod overwritten;
 mod punctuation;
 mod rewrite;
 mod search;
@@ -31,6 +33,7 @@ use podlab_engine::SimTime;
 use podlab_model::ObjectKey;
 
 pub use draft::Hunk;
+pub use overwritten::{Overwritten, overwritten};
 pub(super) use rewrite::rewrite;
 
 use super::message::Message;
@@ -58,6 +61,8 @@ crate::messages! {
         "slip-special-value" => SpecialValue {},
         "slip-own-line" => OwnLine { name: String },
         "slip-separator" => Separator {},
+        "slip-object-lost" => ObjectLost { object: String },
+        "slip-key-twice" => KeyTwice { name: String, other: usize },
         "slip-indent" => Indent { name: String, parent: String, spaces: usize, found: usize, lines: usize },
         "slip-indent-top" => IndentTop { name: String, spaces: usize, found: usize, lines: usize },
         "slip-no-dash" => NoDash { parent: String },

@@ -95,7 +95,7 @@ pub(super) fn in_file(judge: &Judge<'_>, file: &HomeFile) -> Vec<Slip> {
 }
 
 /// `start` lines stand before the document.
-fn slip(file: &HomeFile, start: usize, guess: Guess, is_secret: bool) -> Slip {
+pub(super) fn slip(file: &HomeFile, start: usize, guess: Guess, is_secret: bool) -> Slip {
     let Guess { line, mut finding, hunks: mut correction } = guess;
     correction.iter_mut().for_each(|hunk| hunk.start += start);
     if let Finding::Twin { other, .. } = &mut finding {

@@ -20,7 +20,7 @@ use super::{link, socket, tls};
 use crate::diagnosis::lookup::{controller_of, kubectl, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::pod::{
-    is_alarm, is_too_slow, of_server, or_at_setting, throttled_in, with_neighbour,
+    Aspect, guess_in, is_alarm, is_too_slow, of_server, or_at_setting, throttled_in, with_neighbour,
 };
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Message, Remedy, Subject};
@@ -186,6 +186,7 @@ impl<'a> Server<'a> {
             }
             _ => verdict,
         };
+        let verdict = verdict.guessing(guess_in(cluster, &pod, Aspect::Program));
         Err(Failure::at(symptom, pod, verdict))
     }
 

@@ -12,7 +12,7 @@ use serde_json::json;
 use super::objects::sandbox_key;
 use crate::diagnosis::lookup::{kubectl, pod_key, read, workload_of};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::pod::with_listener;
+use crate::diagnosis::pod::{Aspect, guess_in, with_listener};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -82,17 +82,19 @@ pub(super) fn closed(cluster: &Cluster, sandbox: &Sandbox, port: u16) -> Verdict
     let Some(pod) = pod.filter(|pod| !pod.metadata.is_terminating()) else {
         return Verdict::progressing(Finding::Leaving { pod: key, port });
     };
+    let guess = guess_in(cluster, &key, Aspect::Ports);
     let open = open_ports(sandbox);
     if let Some(other) = likeliest(&open, port) {
         let program = program_on(sandbox, other);
         let ports = open.iter().map(u16::to_string).collect();
         let verdict =
             Verdict::unwell(Finding::OtherPorts { pod: key.clone(), port, program, ports });
-        return with_listener(cluster, &key, (port, other), verdict);
+        return with_listener(cluster, &key, (port, other), verdict.guessing(guess));
     }
 
     let has_probe = pod.spec.containers.iter().any(|container| container.readiness_probe.is_some());
     let verdict = Verdict::unwell(Finding::NoneOpen { pod: key.clone(), port })
+        .guessing(guess)
         .note_if((!has_probe && pod.is_ready()).then_some(Finding::NoProbe {}))
         .because_of(key);
 

@@ -18,7 +18,7 @@ use super::objects::{
 use super::{selector, socket};
 use crate::diagnosis::lookup::{in_namespace, pod_key, workload_of};
 use crate::diagnosis::message::findings;
-use crate::diagnosis::pod::with_listener;
+use crate::diagnosis::pod::{Aspect, guess_in, is_stand_in, with_listener};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Field, Remedy};
 
@@ -27,6 +27,7 @@ findings! {
         "target-port-closed" => Closed { service: ObjectKey, target: u16, program: String, ports: Vec<String> },
         "target-port-step" => Step { service: ObjectKey, target: u16, failing: usize, pods: usize },
         "target-port-use" => Use { target: String },
+        "target-port-of-stand-in" => OfStandIn { number: u16 },
         "target-port-no-name" => NoName { service: ObjectKey, name: String, pod: ObjectKey },
         "target-port-names" => Names { names: Vec<String> },
         "target-port-declared" => Declared { pod: ObjectKey, name: String, number: u16 },
@@ -104,12 +105,13 @@ impl Port<'_> {
         };
 
         let target = target_in(pod, self.port)?;
+        let key = pod_key(pod);
+        let guess = guess_in(self.cluster, &key, Aspect::Ports);
         if let Some(strangers) = working.first().and_then(|good| self.strangers(pod, good, target))
         {
-            return Some(strangers);
+            return Some(strangers.guessing(guess));
         }
 
-        let key = pod_key(pod);
         let step = Verdict::unwell(Finding::Step {
             service: service_key(self.service),
             target,
@@ -121,7 +123,7 @@ impl Port<'_> {
         };
 
         if let Some(verdict) = self.wrong_protocol(sandbox, target) {
-            return Some(verdict);
+            return Some(verdict.guessing(guess));
         }
         // Where other Pods listen on the port, the Service is right and this Pod is not.
         if !working.is_empty() || !socket::listens_elsewhere(sandbox, target) {
@@ -175,7 +177,15 @@ impl Port<'_> {
             target,
             program: socket::program_on(sandbox, meant),
             ports: open.iter().map(u16::to_string).collect(),
-        });
+        })
+        .guessing(guess_in(self.cluster, &pod_key(pod), Aspect::Ports));
+
+        // Another port of the Service leads there already, so the list of the Pod is probably short.
+        let is_taken = ports_of(self.service).iter().any(|it| target_in(pod, it) == Some(meant));
+        if is_taken && is_stand_in(self.cluster, pod) {
+            let advice = Remedy::advice(Finding::OfStandIn { number: target });
+            return verdict.at_field(self.field("targetPort")).remedy(advice);
+        }
 
         let verdict = self.with_root(pod, verdict, (target, meant));
         with_listener(self.cluster, &pod_key(pod), (target, meant), verdict)

@@ -8,6 +8,7 @@ use podlab_model::core::VolumeMount;
 use podlab_model::suggest::closest;
 use serde_json::json;
 
+use super::guess::{self, Aspect};
 use super::rehearsal::Stage;
 use super::site::{Member, field_of, one_line};
 use crate::diagnosis::field::Field;
@@ -54,7 +55,9 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> V
     // The real image has this program, so the manifest is not to blame.
     if let Some(at) = exit.message.find("podlab: ") {
         let message = one_line(exit.message[at..].trim_end_matches(": unknown"));
-        return Verdict::unwell(CommandFinding::CannotStart { container, message }).at_field(field);
+        return Verdict::unwell(CommandFinding::CannotStart { container, message })
+            .guessing(guess::about(member, Aspect::Program))
+            .at_field(field);
     }
 
     if let Some(verdict) = super::sub_path::left_out(member, instance) {
@@ -114,13 +117,15 @@ fn not_found(member: Member<'_>, instance: &Instance, field: Field) -> Verdict {
             .remedy(remedy);
     }
 
-    let finding = if program.contains(' ') {
-        CommandFinding::WholeLine { container, command }
+    let verdict = if program.contains(' ') {
+        Verdict::unwell(CommandFinding::WholeLine { container, command })
     } else {
-        CommandFinding::NotFound { container, command, image: instance.config.image.to_string() }
+        let image = instance.config.image.to_string();
+        Verdict::unwell(CommandFinding::NotFound { container, command, image })
+            .guessing(guess::of_program(member, instance))
     };
 
-    let verdict = Verdict::unwell(finding).at_field(field.clone());
+    let verdict = verdict.at_field(field.clone());
     let Some(written) = member.spec.command.as_ref().or(member.spec.args.as_ref()) else {
         return verdict.note_if(super::own_image::in_dockerfile(member, &["COPY", "ADD"], program));
     };

@@ -6,7 +6,7 @@ use podlab_machine::ExitReason;
 use podlab_machine::kernel::Container as Instance;
 
 use super::site::{Member, Site};
-use super::{command, crash, creation, data, image, init, probe};
+use super::{command, crash, creation, data, guess, image, init, probe};
 use crate::diagnosis::Health;
 use crate::diagnosis::message::findings;
 use crate::diagnosis::verdict::Verdict;
@@ -64,7 +64,7 @@ fn examine(member: Member<'_>) -> Option<Verdict> {
         let again = member.previous().and_then(|previous| crash::recurrence(member, previous));
         return Some(again.unwrap_or(Verdict::progressing(ContainerFinding::Starts { container })));
     }
-    running(member, instance)
+    Some(running(member, instance)?.guessing(guess::of_program(member, instance)))
 }
 
 /// `None` if it has done its work, and stays ended.

@@ -9,6 +9,7 @@ use podlab_model::{Kind, Meta, ObjectKey};
 use serde_json::json;
 
 use super::dependency::{self, Need};
+use super::guess::{self, Aspect};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, field_of, is_component, last_words, latest_warning, log_end, one_line};
 use super::{command, complaint, creation, memory, probe, variation};
@@ -58,6 +59,10 @@ const SHELLS: [&str; 4] = ["sh", "ash", "bash", "dash"];
 
 /// `None` if it has done its work, and stays ended.
 pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> Option<Verdict> {
+    Some(of_exit(member, instance, exit)?.guessing(guess::of_program(member, instance)))
+}
+
+fn of_exit(member: Member<'_>, instance: &Instance, exit: &Exit) -> Option<Verdict> {
     let container = member.name();
     if let Some(check) = probe::killer(member, instance) {
         return Some(
@@ -71,7 +76,10 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance, exit: &Exit) -> O
     let restarts = restart_policy::should_restart(&member.site.worker.pod, member.spec, exit.code);
     let is_stopped = instance.signal_records.iter().any(|it| it.sender == SignalSender::Runtime);
     let interrupted = match exit.reason {
-        ExitReason::OomKilled => return Some(memory::examine(member, instance)),
+        ExitReason::OomKilled => {
+            let guess = guess::about(member, Aspect::Memory);
+            return Some(memory::examine(member, instance).guessing(guess));
+        }
         ExitReason::Completed if !restarts || member.slot.role == Role::Init => return None,
         ExitReason::Unknown => CrashFinding::Lost { container },
         _ if is_stopped => CrashFinding::Killed { container, code: exit.code },
@@ -209,6 +217,7 @@ fn crashes(member: Member<'_>, instance: &Instance, exit: &Exit) -> Verdict {
         return verdict.note_if(last_words(instance));
     }
 
+    let verdict = verdict.guessing(guess::of_calls(member, &again));
     if is_well(member, &again) {
         // The logic of a component runs in the cluster, and not on the machine.
         if is_component(instance) {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::image::in_catalogue;
 use super::site::{Member, last_words, one_line};
 use super::variation::security_field;
-use super::{own_image, references};
+use super::{guess, own_image, references};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -161,6 +161,7 @@ fn can_load(member: Member<'_>, kind: &str, profile: &str) -> bool {
 
 pub(super) fn hook_fails(member: Member<'_>, message: String) -> Verdict {
     Verdict::unwell(CreationFinding::HookFails { container: member.name(), message })
+        .guessing(member.current().and_then(|instance| guess::of_program(member, instance)))
         .at_field(member.field("/lifecycle/postStart"))
         .remedy(Remedy::advice(CreationFinding::CorrectHook {}))
 }

@@ -6,6 +6,7 @@ use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, ObjectKey};
 use serde_json::json;
 
+use super::guess::{self, Aspect};
 use super::references::{self, Variable};
 use super::rehearsal::Stage;
 use super::settings::{self, Mounted};
@@ -334,7 +335,8 @@ impl<'a> Access<'a> {
         let member = self.member;
         let (container, path) = self.names();
         let (folder, name) = folder_and_name(self.path);
-        let verdict = Verdict::unwell(FileFinding::Nowhere { container, path });
+        let verdict = Verdict::unwell(FileFinding::Nowhere { container, path })
+            .guessing(guess::about(member, Aspect::Files));
 
         let entries = entries_of(self.instance, folder);
         let near =

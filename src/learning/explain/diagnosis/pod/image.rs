@@ -12,6 +12,7 @@ use podlab_model::suggest::{closest, edit_distance};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use serde_json::{Value, json};
 
+use super::guess::{Aspect, Guess};
 use super::own_image;
 use super::site::{Member, field_of, one_line};
 use crate::diagnosis::Health;
@@ -180,6 +181,7 @@ impl<'c> Wanted<'c> {
         let catalogue = self.member.site.machine().catalogue();
         let name = reference.name();
         let tag = reference.tag.clone().unwrap_or_default();
+        let guess = Some(Guess { image: self.image.clone(), about: Aspect::Existence });
         if catalogue.has_repository(&name) {
             let repository = short_name(&name).to_owned();
             let mut tags: Vec<String> = catalogue.listed_tags(&name).map(str::to_owned).collect();
@@ -196,6 +198,7 @@ impl<'c> Wanted<'c> {
                 }
             });
             return Verdict::unwell(ImageFinding::NoTag { repository, tag })
+                .guessing(guess)
                 .note(ImageFinding::Tags { tags })
                 .at_field(self.field.clone())
                 .remedy(remedy.unwrap_or(Remedy::advice(ImageFinding::CorrectImage {})));
@@ -225,7 +228,10 @@ impl<'c> Wanted<'c> {
         } else {
             ImageFinding::NoRegistry { image, registry }
         };
+        // Nobody else can publish a near miss of an official image, such as `ngnix`.
+        let is_slip = remedy.is_some() && !short_name(&name).contains('/');
         Verdict::unwell(finding)
+            .guessing(guess.filter(|_| !is_slip))
             .at_field(self.field.clone())
             .remedy(remedy.unwrap_or(Remedy::advice(ImageFinding::CorrectImage {})))
     }

@@ -5,6 +5,7 @@ use podlab_machine::kernel::Container as Instance;
 use serde_json::json;
 
 use super::dependency::{self, Need};
+use super::guess;
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_words, one_line};
 use crate::diagnosis::message::findings;
@@ -58,6 +59,7 @@ pub(super) fn examine(member: Member<'_>, instance: &Instance) -> Verdict {
     let mut processes = member.site.machine().processes(instance.sandbox).into_iter();
     let youngest = processes.rfind(|it| it.container == Some(instance.id) && !it.is_zombie);
     Verdict::unwell(InitFinding::DoesNotEnd { container, time })
+        .guessing(again.and_then(|it| guess::of_calls(member, &it)))
         .note_if(youngest.map(|process| InitFinding::Runs { command: one_line(&process.command) }))
         .note_if(last_words(instance))
         .at_field(member.program_field())

@@ -19,7 +19,8 @@
 //! | `terminating`, `ended` | is on its way out, or has ended for good |
 //!
 //! `site` is what the node knows of the Pod, and `settings` what a container is told. What a container would do is not guessed but tried:
-//! `rehearsal` runs it in a copy of its machine, and `attempt` probes it there.
+//! `rehearsal` runs it in a copy of its machine, and `attempt` probes it there. `guess` says where a finding may not hold for the
+//! real image.
 
 mod attempt;
 mod calls;
@@ -35,6 +36,7 @@ mod dependency;
 mod ended;
 mod files;
 mod fit_remedies;
+mod guess;
 mod image;
 mod init;
 mod line_break;
@@ -71,6 +73,8 @@ use super::subject::Subject;
 use super::verdict::Verdict;
 pub(super) use complaint::{at_setting, of_server, or_at_setting, with_listener, with_neighbour};
 pub(super) use cpu::{is_too_slow, throttled_in};
+pub(super) use guess::guess_in;
+pub use guess::{Aspect, Guess};
 pub(super) use running::forbidden_request;
 pub(super) use running::with_trouble_of;
 use site::Site;

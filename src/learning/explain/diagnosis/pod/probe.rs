@@ -8,6 +8,7 @@ use podlab_machine::kernel::bandwidth::{self, Throttling};
 use serde_json::json;
 
 use super::attempt::{Answer, Check};
+use super::guess::{self, Aspect};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_probe_warning, latest_warning};
 use super::{cpu, dependency, probe_failure, settings};
@@ -137,7 +138,7 @@ fn passes_in_rehearsal(check: Check<'_>, instance: &Instance, rehearsal: &Rehear
         let field = check.field("/initialDelaySeconds");
         let remedy = Remedy::remove(ProbeFinding::DropInitialDelay {}, member.cluster(), &field);
         let finding = ProbeFinding::InitialDelay { probe, container, delay };
-        return Verdict::unwell(finding).at_field(field).remedy(remedy);
+        return Verdict::unwell(finding).certain().at_field(field).remedy(remedy);
     }
     if wait > SimDuration::ZERO {
         return Verdict::progressing(ProbeFinding::InitialDelay { probe, container, delay });
@@ -329,7 +330,8 @@ fn slow_starter(check: Check<'_>, passed: &Rehearsal) -> Option<Verdict> {
         needed,
         allowed: allowed(check),
     };
-    let verdict = Verdict::unwell(finding).remedy(remedy);
+    let verdict =
+        Verdict::unwell(finding).guessing(guess::about(member, Aspect::StartTime)).remedy(remedy);
 
     // The CPU limit is to blame if the start would be over in time without it.
     if needed.saturating_sub(bandwidth::start_delay(passed.instance(), passed.now))

@@ -143,6 +143,7 @@ fn unknown_port(check: Check<'_>, rehearsal: &Rehearsal, name: String) -> Verdic
     let container = check.member.name();
     let verdict =
         Verdict::unwell(FailureFinding::PortName { probe: check.name(), name, container })
+            .certain()
             .at_field(check.field("").child(check.action()).child("port"));
     match open_ports(rehearsal).first() {
         Some(port) => verdict.remedy(ask_port(check, *port)),

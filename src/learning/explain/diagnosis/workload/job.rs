@@ -16,6 +16,7 @@ use super::stale_cache;
 use crate::diagnosis::field_command::JOB_SELECTOR;
 use crate::diagnosis::lookup::{controller_of, kubectl, pod_key};
 use crate::diagnosis::message::findings;
+use crate::diagnosis::pod::{Aspect, guess_in};
 use crate::diagnosis::verdict::Verdict;
 use crate::diagnosis::{Culprit, Field, Remedy};
 use crate::{CauseDetail, CauseVerb};
@@ -102,7 +103,8 @@ pub(super) fn examine(cluster: &Cluster, object: &Object, job: &Job) -> Verdict 
         let refused =
             (lacking > 0).then(|| controller::obstacle(cluster, object, &symptom, missing));
         let running = Verdict::healthy(Finding::Running { object: key, active, succeeded, wanted });
-        return refused.flatten().unwrap_or(running);
+        let guess = pods.0.iter().find_map(|it| guess_in(cluster, &pod_key(it), Aspect::Program));
+        return refused.flatten().unwrap_or(running.guessing(guess));
     }
 
     let missing = Wanted::pods(object, Some(&spec.template), 1);
@@ -240,5 +242,6 @@ fn sidecar(cluster: &Cluster, job: &Object, pod: &Pod, symptom: &Verdict) -> Opt
 
     let finding = Finding::Sidecar { pod: pod_key(pod), done, ago, running: running.name.clone() };
     let field = Field::new(&job.key(), format!("/spec/template/spec/containers/{index}/name"));
-    Some(controller::unwell(symptom).then(pod_key(pod), finding).at_field(field).remedy(remedy))
+    let verdict = controller::unwell(symptom).then(pod_key(pod), finding).at_field(field);
+    Some(verdict.guessing(guess_in(cluster, &pod_key(pod), Aspect::Program)).remedy(remedy))
 }
