@@ -5,6 +5,7 @@ use std::io::Write;
 use serde_json::json;
 
 use podlab_engine::{SortedMap, SortedSet};
+use podlab_machine::image::gaps;
 use podlab_tui::widget::text::wrap;
 
 use super::args::Format;
@@ -58,6 +59,12 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
         }
 
         writeln!(out, "{}", spec.name)?;
+        if gaps::is_thin(&spec.name) {
+            writeln!(
+                out,
+                "    In a cluster with stand-ins, such as the sandbox, one runs in its place."
+            )?;
+        }
         let ports: Vec<String> = spec.expose.iter().map(u16::to_string).collect();
         let lists = [
             ("tags", &spec.tags),

@@ -12,7 +12,7 @@ use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
 use super::tags::with_tag;
-use super::{borrow, built_in, mirror, stand_in};
+use super::{borrow, built_in, gaps, mirror, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
@@ -67,6 +67,8 @@ struct Repository {
     sources: Vec<Arc<Source>>,
     /// What was pushed, by digest. An image stays when its tag moves on.
     pushed: SortedMap<String, Arc<Image>>,
+    /// Whether a stand-in is nearer to the truth, and runs in its place where there are stand-ins.
+    is_thin: bool,
 }
 
 /// A description with its files, which all its tags share.
@@ -237,6 +239,7 @@ impl Catalogue {
             *slot = Lazy::new(move || {
                 let mut repository = Repository::clone(&earlier);
                 repository.add(&name, &source);
+                repository.is_thin = gaps::is_thin(&source.spec.name);
                 repository
             });
         }
@@ -295,9 +298,13 @@ impl Catalogue {
     fn insert(&mut self, source: Source) -> Result<(), String> {
         let source = Arc::new(source);
         let spec = &source.spec;
+        let only_asks_for_stand_in =
+            **spec == ImageSpec { name: spec.name.clone(), stand_in: true, ..ImageSpec::default() };
         for name in [&spec.name].into_iter().chain(&spec.aliases) {
             let name = parse_name(name)?;
-            self.repository_mut(name.name()).add(&name, &source);
+            let repository = self.repository_mut(name.name());
+            repository.add(&name, &source);
+            repository.is_thin = only_asks_for_stand_in;
         }
         Ok(())
     }
@@ -331,7 +338,13 @@ impl Catalogue {
     pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
         let own = self.repositories.get(&reference.name());
         let origin = mirror::origin(reference).filter(|_| own.is_none());
-        if let Some(repository) = origin.and_then(|origin| self.repositories.get(&origin.name())) {
+        let origin = origin.and_then(|origin| self.repositories.get(&origin.name()));
+        if self.stand_in.is_some() && own.or(origin).is_some_and(|it| it.is_thin) {
+            let is_plausible = reference.tag.as_deref().is_none_or(stand_in::is_plausible_tag);
+            return self.stand_in_for(reference).filter(|_| is_plausible);
+        }
+
+        if let Some(repository) = origin {
             let margin = if self.stand_in.is_some() { stand_in::FUTURE_RELEASES } else { 0 };
             return repository
                 .described(reference, 0)
@@ -349,7 +362,7 @@ impl Catalogue {
         }
 
         // Only an unknown repository gets a stand-in. A wrong tag of a known one fails to pull.
-        let source = self.stand_in.as_ref()?;
+        self.stand_in.as_ref()?;
         let is_own =
             reference.registry == OWN_REGISTRY || self.withheld.contains(&reference.name());
         let is_unreachable = self.is_like_internet
@@ -359,7 +372,11 @@ impl Catalogue {
         {
             return None;
         }
-        let mut image = source.image(reference.clone());
+        self.stand_in_for(reference)
+    }
+
+    fn stand_in_for(&self, reference: &Reference) -> Option<Arc<Image>> {
+        let mut image = self.stand_in.as_ref()?.image(reference.clone());
         Arc::make_mut(&mut image).info.is_stand_in = true;
         Some(image)
     }

@@ -108,6 +108,12 @@ pub fn exist_in(image: &ImageSpec) -> bool {
     Knowledge::of(image).lacks_files() || !row(&image.name).is_empty()
 }
 
+/// Whether the catalogue says so little of this image that a stand-in serves its users better.
+#[must_use]
+pub fn is_thin(name: &str) -> bool {
+    is_listed("[thin]", name)
+}
+
 fn row(title: &str) -> &'static [&'static str] {
     static ROWS: LazyLock<SortedMap<String, Vec<&str>>> = LazyLock::new(|| {
         let mut rows = SortedMap::<String, Vec<&str>>::new();
