@@ -562,6 +562,8 @@
     /etc/nginx/nginx.conf: "pid /tmp/nginx.pid;\nevents {}\nhttp {\n    client_body_temp_path /tmp/client_temp;\n    proxy_temp_path /tmp/proxy_temp;\n    fastcgi_temp_path /tmp/fastcgi_temp;\n    uwsgi_temp_path /tmp/uwsgi_temp;\n    scgi_temp_path /tmp/scgi_temp;\n    include /etc/nginx/conf.d/*.conf;\n}\n"
     /etc/nginx/conf.d/default.conf: "server {\n    listen 8080;\n    root /usr/share/nginx/html;\n}\n"
   directories: [/var/cache/nginx]
+  rootDirectories: [/docker-entrypoint.d]
+  links: {/usr/sbin/nginx-debug: nginx}
   users: {nginx: 101}
   entrypoint: [/docker-entrypoint.sh]
   programs:

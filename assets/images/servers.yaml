@@ -42,6 +42,8 @@
     /usr/share/nginx/html/50x.html: "<html><head><title>Error</title></head><body><h1>An error occurred.</h1></body></html>\n"
     /etc/nginx/mime.types: "types {\n    text/html  html;\n}\n"
     /etc/nginx/fastcgi_params: ""
+    /etc/nginx/scgi_params: ""
+    /etc/nginx/uwsgi_params: ""
     /etc/nginx/nginx.conf: |
       user  nginx;
       worker_processes  auto;
@@ -65,8 +67,8 @@
               index  index.html index.htm;
           }
       }
-  rootDirectories: [/var/cache/nginx]
-  links: {/var/log/nginx/access.log: /dev/stdout, /var/log/nginx/error.log: /dev/stderr}
+  rootDirectories: [/var/cache/nginx, /docker-entrypoint.d]
+  links: {/usr/sbin/nginx-debug: nginx, /var/log/nginx/access.log: /dev/stdout, /var/log/nginx/error.log: /dev/stderr}
   users: {nginx: 101}
   programs:
   - path: /docker-entrypoint.sh

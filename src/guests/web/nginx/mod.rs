@@ -1,6 +1,7 @@
 //! nginx: its start, `-t` and `-T`, reloading, proxying and the access log.
 //!
-//! **Not modelled.** Content types, and the directives that `config` lists as such.
+//! **Not modelled.** Content types, the directives that `config` lists as such, and what the image's
+//! entrypoint does with templates and scripts.
 
 mod answers;
 mod config;
@@ -47,6 +48,10 @@ const TEMP_PATHS: [(&str, &str); 5] = [
 ];
 /// The user `nginx` of the official image, to whom root gives the temporary folders.
 const WORKER_UID: u32 = 101;
+/// Source: `entrypoint/` in github.com/nginx/docker-nginx.
+const ENTRYPOINT: &str = "/docker-entrypoint.sh";
+const START_SCRIPTS: &str = "/docker-entrypoint.d";
+const TEMPLATES: &str = "/etc/nginx/templates";
 const ACCESS_LOG: &str = "/var/log/nginx/access.log";
 
 #[derive(Clone, Debug, Default)]
@@ -196,6 +201,9 @@ impl Nginx {
     fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
         // A reload that is asked for during another waits for it.
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
+            if self.active.is_none() {
+                note_unread_folders(ctx);
+            }
             self.loading = Some(Loaded {
                 config: read_config(ctx)?.into(),
                 addresses: Addresses::default(),
@@ -265,6 +273,25 @@ impl Nginx {
             }
         });
         Some(send(&finish(&mut route, request, response, ctx), ctx))
+    }
+}
+
+/// Names the folders in which the real entrypoint would have found work.
+fn note_unread_folders(ctx: &mut GuestContext<'_, '_>) {
+    let container = ctx.kernel.container_of(ctx.host).filter(|it| it.init == Some(ctx.host));
+    if container.and_then(|it| it.argv.first()).is_none_or(|program| program != ENTRYPOINT) {
+        return;
+    }
+
+    let env = ctx.env();
+    let templates = env.get("NGINX_ENVSUBST_TEMPLATE_DIR").map_or(TEMPLATES, String::as_str);
+    for (folder, what) in [(templates, "fill in the templates"), (START_SCRIPTS, "run the scripts")]
+    {
+        if ctx.view().and_then(|view| view.list(folder)).is_ok_and(|names| !names.is_empty()) {
+            let note = format!("unlike the real image, this nginx does not {what} in {folder}.");
+            ctx.eprintln(&format!("podlab: {note}"));
+            ctx.note_not_modelled(&note);
+        }
     }
 }
 
