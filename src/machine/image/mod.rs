@@ -20,6 +20,7 @@ mod root;
 mod server;
 pub mod spec;
 pub mod stand_in;
+pub mod start_file;
 pub mod store;
 pub mod tags;
 pub mod units;

@@ -231,7 +231,11 @@ pub(crate) fn skipping(note: Option<&str>) -> ProgramSpec {
 /// In place of a command whose answer somebody wants. It fails as a missing one does.
 pub(crate) fn refusing(program: &str) -> ProgramSpec {
     let note = format!("{program} cannot run here, although the real image may have it.");
-    ProgramSpec { log: vec![remark(&note)], ends: Some(end("0s", 127)), ..ProgramSpec::default() }
+    failing(&note, 127)
+}
+
+pub(super) fn failing(note: &str, code: u8) -> ProgramSpec {
+    ProgramSpec { log: vec![remark(note)], ends: Some(end("0s", code)), ..ProgramSpec::default() }
 }
 
 /// Whether this program pretends to do the work of another. What it logs is podlab's own remark.

@@ -179,3 +179,44 @@ fn the_habits_of_real_dockerfiles_end_in_a_served_request() {
         assert!(printed.ends_with("200"), "{habit}: {printed}");
     }
 }
+
+#[test]
+fn a_start_file_that_was_never_copied_or_is_misspelt_ends_the_container() {
+    let script = r#"
+        mkdir app; cd app; touch package.json server.js worker.ts
+        try() {
+            printf "FROM node:22\nWORKDIR /app\n$1" > Dockerfile
+            docker build -qt app . 2>&1 | grep 'image starts'; docker run -d --name app $2 app > /dev/null
+            sleep 1; docker inspect -f '{{.State.Status}}' app; docker rm -f app > /dev/null
+        }
+        try 'COPY package.json .\nRUN npm ci\nCMD ["node", "server.js"]'
+        try 'COPY . .\nRUN npm ci\nCMD node sever.js'
+        try 'COPY . .\nRUN npx tsc\nCMD node worker.js'
+        try 'RUN npm ci\nCMD node server.js' "-v $PWD:/app" "#;
+    assert_snapshot!(run(script), @"
+    podlab: the image starts /app/server.js, and has no such file. Copy it, or correct its name.
+    exited
+    podlab: the image starts /app/sever.js, and has no such file. Copy it, or correct its name.
+    exited
+    podlab: the image starts /app/worker.js. A real one fails, unless its base or a skipped step brings that file.
+    running
+    podlab: the image starts /app/server.js, and has no such file. Copy it, or correct its name.
+    running
+    ");
+}
+
+#[test]
+fn nginx_runs_under_its_debug_name_and_names_the_folders_that_it_does_not_read() {
+    let dockerfile = r#"FROM nginx:1.27
+COPY package.json /etc/nginx/templates/default.conf.template
+COPY package.json /docker-entrypoint.d
+CMD ["nginx-debug", "-g", "daemon off;"]"#;
+    let script = r#"docker run -d --name web -p 81:80 $image > /dev/null; sleep 1
+        curl -sI localhost:81 | head -1 | tr -d '\r'; docker logs web 2>&1 | grep podlab"#;
+    assert_snapshot!(built(dockerfile, script), @"
+    podlab: unlike the real nginx, this one does not read /etc/nginx/templates.
+    HTTP/1.1 200 OK
+    podlab: unlike the real image, this nginx does not fill in the templates in /etc/nginx/templates.
+    podlab: unlike the real image, this nginx does not run the scripts in /docker-entrypoint.d.
+    ");
+}

@@ -16,7 +16,7 @@ use crate::tree;
 /// A file or folder that is to be copied.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
-    name: String,
+    pub(super) name: String,
     node: Node,
     /// Whether it comes out of an archive, and so keeps its owners.
     is_unpacked: bool,

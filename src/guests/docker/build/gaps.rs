@@ -7,6 +7,8 @@ use podlab_machine::fs::{Directory, Node, path};
 use podlab_machine::image::gaps::Knowledge;
 use podlab_machine::image::spec::BuiltinKind;
 use podlab_machine::image::stand_in::NON_ROOT;
+use podlab_machine::image::start_file;
+use podlab_model::suggest::edit_distance;
 
 use super::Build;
 use super::copy::{self, Item};
@@ -102,6 +104,25 @@ impl Build {
         }
     }
 
+    /// Whether a real build would lack this file too: nothing was skipped, it was never copied from
+    /// the context, or its name is misspelt.
+    pub(super) fn is_left_out(&self, image: &Image, file: &str) -> bool {
+        let (folder, name) = file.rsplit_once('/').unwrap_or_default();
+        let own = file.strip_prefix(&image.config.working_dir).unwrap_or(file);
+        let was_not_copied =
+            self.plan.order.len() == 1 && !copy::select(&self.context.files, own).is_empty();
+
+        // A compiler makes `server.js` of `server.ts`.
+        let ending = name.rsplit('.').next().unwrap_or_default();
+        let neighbours = copy::select(&image.root, &format!("{folder}/*.{ending}"));
+        let is_misspelt = neighbours.iter().any(|it| edit_distance(&it.name, name) == 1);
+
+        let is_base_known =
+            image.base.iter().all(|it| Knowledge::of(&it.spec) == Knowledge::Everything)
+                && !SYSTEM_FOLDERS.iter().chain(&["/usr/local/lib"]).any(|it| file.starts_with(it));
+        is_base_known && !image.is_incomplete || !is_output(file) && (was_not_copied || is_misspelt)
+    }
+
     /// The last lines of a build. Even a quiet one has them, and one that came from the cache.
     pub(super) fn sum_up_gaps(&self, call: &mut Call<'_>, image: &Image) {
         let stages = self.plan.order.iter().map(|stage| &self.plan.file.stages[*stage]);
@@ -117,6 +138,15 @@ impl Build {
                 "podlab: unlike the real nginx, this one does not read /etc/nginx/templates.",
             );
         }
+        if let Some(file) = &image.absent_start_file {
+            call.eprintln(&format!(
+                "podlab: the image starts {file}, and has no such file. Copy it, or correct its name."
+            ));
+        } else if let Some(file) = missing_start_file(image).filter(|it| !is_output(it)) {
+            call.eprintln(&format!(
+                "podlab: the image starts {file}. A real one fails, unless its base or a skipped step brings that file."
+            ));
+        }
         if image.is_incomplete {
             call.eprintln(
                 "podlab: this image lacks what podlab cannot build, so a real build may still fail. \
@@ -124,6 +154,29 @@ impl Build {
             );
         }
     }
+}
+
+/// The path of the script or archive that the image's command starts, unless it is there.
+pub(super) fn missing_start_file(image: &Image) -> Option<String> {
+    let config = &image.config;
+    let whole = [&config.entrypoint[..], &config.cmd].concat();
+
+    // An entrypoint such as that of `node` passes the `CMD` on.
+    [&whole, &config.cmd].into_iter().find_map(|argv| {
+        let words = match &argv[..] {
+            [_, flag, line, ..] if flag == "-c" && !line.contains(['$', ';', '&', '|', '*']) => {
+                let words = line.split_whitespace().skip_while(|it| *it == "exec");
+                words.map(str::to_owned).collect()
+            }
+            _ => argv.clone(),
+        };
+        let file = path::absolute(&config.working_dir, start_file::named_in(&words)?);
+        // A described program needs no file of the name that the catalogue gives it.
+        let mut of_base =
+            image.base.iter().flat_map(|it| it.spec.entrypoint.iter().chain(&it.spec.cmd));
+        let is_of_base = of_base.any(|it| path::base_name(it) == path::base_name(&file));
+        (!is_of_base && copy::select(&image.root, &file).is_empty()).then_some(file)
+    })
 }
 
 fn has_unknown_base(image: &Image) -> bool {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use podlab_gotemplate::text::quote;
 use podlab_model::suggest::closest;
 
+use super::gaps::missing_start_file;
 use super::progress::{Progress, excerpt};
 use super::steps::reserve;
 use super::{Build, StepResult, Stop};
@@ -38,6 +39,8 @@ impl Build {
             reserve(call, image.config_json().len() as u64)?;
         }
 
+        image.absent_start_file =
+            missing_start_file(&image).filter(|file| self.is_left_out(&image, file));
         let image = Arc::new(image);
         call.keep(&image, None);
         for tag in &self.tags {

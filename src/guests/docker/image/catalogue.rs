@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_machine::fs::{Directory, Node, device};
 use podlab_machine::guest::unix_millis;
+use podlab_machine::image::start_file;
 use podlab_machine::image::tags::version_of;
 use podlab_machine::image::{self as machine, ImageSpec, Reference};
 use podlab_machine::{ImageInfo, Signal};
@@ -49,6 +50,7 @@ impl Image {
             root,
             history: vec![history],
             is_incomplete: base.spec.stand_in,
+            absent_start_file: None,
             base: Some(base),
         }
     }
@@ -105,6 +107,7 @@ impl Image {
             spec.busybox_version = spec.busybox_version.replace("${tag}", version);
         }
 
+        spec.programs.extend(self.absent_start_file.as_deref().map(start_file::absent));
         spec.env.clear();
         // The runtime takes it from `/etc/passwd`.
         let home = identity.filter(|it| it.user != 0).and_then(|it| it.home.clone());

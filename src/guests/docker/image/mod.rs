@@ -38,6 +38,8 @@ pub(crate) struct Image {
     pub(crate) base: Option<Arc<podlab_machine::image::Image>>,
     /// Whether a real build would have given it files that it lacks.
     pub(crate) is_incomplete: bool,
+    /// The path of the file that its command starts, if a real build would not have it either.
+    pub(crate) absent_start_file: Option<String>,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -8,7 +8,7 @@ use super::runs_in;
 use crate::cri::{ContainerId, ExecConfig, Expectations, MachineEventKind};
 use crate::fs::{Errno, path};
 use crate::image::gaps::{self, Knowledge};
-use crate::image::{Executable, stand_in};
+use crate::image::{Executable, ProgramSpec, stand_in, start_file};
 use crate::kernel::descriptor::OpenKind;
 use crate::kernel::spawn::ResolvedCommand;
 use crate::kernel::{Container, HostPid, Kernel};
@@ -126,6 +126,9 @@ impl Kernel<'_> {
     }
 
     fn fill_gap(&mut self, lookup: &Lookup<'_>, found: Found, role: Role) -> Found {
+        if let Some(failing) = self.absent_start_file(lookup) {
+            return found.map(|_| described_command(failing, lookup.argv.into()));
+        }
         if role == Role::Main
             && let Some(container) = self.sandbox.containers.get(&lookup.container)
             && let Some(daemon) = container.daemon_behind(lookup.argv)
@@ -158,6 +161,14 @@ impl Kernel<'_> {
             Role::Main | Role::Step => return Ok(self.serving_stand_in(id, argv, cause)),
         };
         Ok(described_command(program, argv))
+    }
+
+    /// What runs if the command starts a file that the build has left out, and no volume has brought.
+    fn absent_start_file(&mut self, lookup: &Lookup<'_>) -> Option<ProgramSpec> {
+        let file = path::absolute(lookup.cwd, start_file::named_in(lookup.argv)?);
+        let programs = &self.sandbox.containers.get(&lookup.container)?.image.spec.programs;
+        let failing = programs.iter().find(|it| start_file::lacked_by(it) == Some(&file))?.clone();
+        self.view(lookup.container, 0)?.find(&file).is_err().then_some(failing)
     }
 
     fn is_gap(&mut self, lookup: &Lookup<'_>, found: &Found, role: Role) -> bool {

@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 use super::has_skipped;
 use crate::cri::LogStream;
+use crate::fs::path;
+use crate::image::start_file;
 use crate::kernel::process::ExitStatus;
 use crate::kernel::run::Step;
 use crate::kernel::{Container, HostPid, Kernel};
@@ -80,9 +82,11 @@ impl Kernel<'_> {
         let complaint = container.last_line();
         // A volume has what the user has put there.
         let is_in_volume = container.config.mounts.iter().any(|it| complaint.contains(&it.path));
+        let mut left_out = container.image.spec.programs.iter().filter_map(start_file::lacked_by);
+        let is_mistake = is_in_volume || left_out.any(|it| complaint.contains(path::base_name(it)));
         let is_gap = match code {
             0 => has_skipped(container) && !container.expectations().completes,
-            _ => MISSING.iter().any(|text| complaint.contains(text)) && !is_in_volume,
+            _ => MISSING.iter().any(|text| complaint.contains(text)) && !is_mistake,
         };
         if !is_start_script || !is_gap {
             return None;
