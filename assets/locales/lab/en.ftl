@@ -79,7 +79,10 @@ lab-rescaled = The autoscaler acts: { $message }
 lab-not-provisioned = The claim { $claim } stays Pending: { $message }
 lab-claim-protected = The claim { $claim } stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
 lab-volume-deleted = The volume is deleted, with all its data (`persistentVolumeReclaimPolicy: Delete`).
-lab-data-in-pod = { $name } has no claim, so the data that this Pod holds goes with it.
+lab-data-in-pod = { $has_claim ->
+    [yes] The data of { $name } lies in { $folder }, which is not on its claim, so it goes with this Pod.
+   *[no] { $name } mounts no claim, so the data that this Pod holds goes with it.
+  }
 lab-volume-retained = The volume is Released, and keeps its data (`persistentVolumeReclaimPolicy: Retain`).
 lab-requests-fail = { $how ->
     [refused] The visitors' connections begin to be refused.

@@ -69,7 +69,10 @@ lab-rescaled = 自动扩缩器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要还有 Pod 在使用，PVC { $claim } 就会停在 Terminating（`kubernetes.io/pvc-protection`）。
 lab-volume-deleted = 卷连同所有数据都被删除（`persistentVolumeReclaimPolicy: Delete`）。
-lab-data-in-pod = { $name } 没有 PVC，所以这个 Pod 里的数据会随它消失。
+lab-data-in-pod = { $has_claim ->
+    [yes] { $name } 的数据在 { $folder }，不在它的 PVC 上，所以会随这个 Pod 消失。
+   *[no] { $name } 没有 PVC，所以这个 Pod 里的数据会随它消失。
+  }
 lab-volume-retained = 卷变成 Released，数据仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 访客的请求开始失败。
 lab-address-was-cached = 他们会缓存地址 { $seconds } 秒，不缓存的程序会更早失败。

@@ -69,7 +69,10 @@ lab-rescaled = 自動擴縮器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要還有 Pod 在使用，PVC { $claim } 就會停在 Terminating（`kubernetes.io/pvc-protection`）。
 lab-volume-deleted = 磁碟區連同所有資料都被刪除（`persistentVolumeReclaimPolicy: Delete`）。
-lab-data-in-pod = { $name } 沒有 PVC，所以這個 Pod 裡的資料會隨它消失。
+lab-data-in-pod = { $has_claim ->
+    [yes] { $name } 的資料在 { $folder }，不在它的 PVC 上，所以會隨這個 Pod 消失。
+   *[no] { $name } 沒有 PVC，所以這個 Pod 裡的資料會隨它消失。
+  }
 lab-volume-retained = 磁碟區變成 Released，資料仍保留（`persistentVolumeReclaimPolicy: Retain`）。
 lab-requests-fail = 訪客的請求開始失敗。
 lab-address-was-cached = 他們會記住位址 { $seconds } 秒，不記位址的程式會更早失敗。

@@ -86,7 +86,7 @@ podlab_explain::messages! {
         "lab-not-provisioned" => NotProvisioned { claim: Name, message: String },
         "lab-claim-protected" => ClaimProtected { claim: Name },
         "lab-volume-deleted" => VolumeDeleted {},
-        "lab-data-in-pod" => DataInPod { name: Name },
+        "lab-data-in-pod" => DataInPod { name: Name, has_claim: bool, folder: String },
         "lab-volume-retained" => VolumeRetained {},
         "lab-requests-fail" => RequestsFail { how: &'static str },
         "lab-address-was-cached" => AddressWasCached { seconds: u64 },

@@ -41,7 +41,7 @@ impl Sources {
     pub(super) fn read(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
         for write in self.objects.take_writes(cluster) {
             self.objects.apply(&write);
-            writes::tell(&write, &self.objects, chronicle);
+            writes::tell(cluster, &write, &self.objects, chronicle);
             if let Some(event) = write.new.as_ref().and_then(|new| new.get::<Event>()) {
                 self.note_attachment(write.at, event);
             }

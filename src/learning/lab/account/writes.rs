@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_cluster::Cluster;
 use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
 use podlab_engine::SimTime;
 use podlab_model::apps::Deployment;
 use podlab_model::core::{ContainerStatus, Event, Node};
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
-use podlab_scenario::failure::{keeps_data_in_itself, workload_of};
+use podlab_scenario::failure::{unkept_data, workload_of};
 
 use super::chronicle::Chronicle;
 use super::objects::{Objects, Write, is_meant_to_last, ready_pods, service_of};
@@ -16,13 +17,13 @@ use super::quotation::quotation;
 use crate::fact::Fact;
 
 /// `objects` have the write already.
-pub(super) fn tell(write: &Write, objects: &Objects, chronicle: &mut Chronicle) {
+pub(super) fn tell(cluster: &Cluster, write: &Write, objects: &Objects, chronicle: &mut Chronicle) {
     let (at, old, new) = (write.at, write.old.as_ref(), write.new.as_ref());
     let Some(object) = new.or(old) else { return };
 
     if let Some(pod) = object.get::<Pod>() {
         let [old, new] = [old, new].map(|it| it?.get::<Pod>().map(Arc::as_ref));
-        for fact in of_pod(old, new, chronicle.began_at) {
+        for fact in of_pod(cluster, old, new, chronicle.began_at) {
             chronicle.tell_of(pod, at, fact);
         }
     } else if let Some(event) = new.and_then(Object::get::<Event>) {
@@ -63,7 +64,7 @@ pub(super) fn tell_standing(
     }
 }
 
-fn of_pod(old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> {
+fn of_pod(cluster: &Cluster, old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> {
     let Some(pod) = new.or(old) else { return Vec::new() };
     let name = workload_of(pod).name;
     let is_staying = |pod: Option<&Pod>| pod.is_some_and(|it| !it.metadata.is_terminating());
@@ -71,9 +72,10 @@ fn of_pod(old: Option<&Pod>, new: Option<&Pod>, began_at: SimTime) -> Vec<Fact> 
     if is_staying(old)
         && !is_staying(new)
         && pod.metadata.created_at() < began_at
-        && keeps_data_in_itself(pod)
+        && let Some(data) = unkept_data(cluster, pod)
     {
-        return vec![Fact::DataInPod { name }];
+        let has_claim = !data.lasting_mounts.is_empty();
+        return vec![Fact::DataInPod { name, has_claim, folder: data.folder.unwrap_or_default() }];
     }
 
     let old = match (old, new, pod.metadata.controller()) {

@@ -1,4 +1,4 @@
-//! What the manifest of a Pod says about it: its hook, its budget, and where it keeps its data.
+//! What the manifest of a Pod says about it: its hook and its budget.
 
 use std::sync::Arc;
 
@@ -7,33 +7,6 @@ use podlab_machine::image::Reference;
 use podlab_model::core::Container;
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::{Meta, Pod, Selector};
-
-/// The last part of the names of images whose programs keep data.
-const DATABASES: &str = "cassandra clickhouse-server cockroach couchdb elasticsearch etcd influxdb kafka \
-    mariadb minio mongo mongodb mysql neo4j opensearch postgis postgres postgresql rabbitmq redis \
-    valkey zookeeper";
-
-/// Whether it runs the server of a well-known database or queue. More replicas of that would each
-/// have data of their own.
-pub(super) fn is_database(pod: &Pod) -> bool {
-    pod.spec.containers.iter().take(1).any(|container| {
-        // The same images also serve as clients.
-        let is_server = container.command.is_none() || container.ports.is_some();
-        let image = container.image.as_deref().and_then(|it| Reference::parse(it).ok());
-        let name = image.as_ref().and_then(|it| it.repository.rsplit('/').next());
-        is_server && DATABASES.split_whitespace().any(|known| Some(known) == name)
-    })
-}
-
-/// Whether it is a database that has no volume which outlasts the Pod.
-#[must_use]
-pub fn keeps_data_in_itself(pod: &Pod) -> bool {
-    let mut volumes = pod.spec.volumes.iter().flatten();
-    is_database(pod)
-        && !volumes.any(|it| {
-            it.persistent_volume_claim.is_some() || it.host_path.is_some() || it.nfs.is_some()
-        })
-}
 
 /// The disruption budgets that count a Pod.
 #[must_use]

@@ -8,6 +8,7 @@
 
 mod application;
 mod catalogue;
+mod database;
 mod manifest;
 mod need;
 mod plan;
@@ -20,7 +21,8 @@ mod variable;
 
 pub use application::{is_of_application, is_pod_of_application};
 pub use catalogue::{all, built_in, find, is_named, search};
-pub use manifest::{budgets_of, hook_lacks_shell, keeps_data_in_itself};
+pub use database::{UnkeptData, unkept_data};
+pub use manifest::{budgets_of, hook_lacks_shell};
 pub use need::Need;
 pub use plan::{Plan, PlanError};
 pub use script::{Progress, Purpose, Script, Starter};

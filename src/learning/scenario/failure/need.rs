@@ -8,7 +8,8 @@ use podlab_engine::SortedSet;
 use podlab_model::networking::NetworkPolicy;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 
-use super::manifest::{budgets_of, hook_lacks_shell, is_database};
+use super::database::is_database;
+use super::manifest::{budgets_of, hook_lacks_shell};
 use super::site::{Site, in_namespace, workload_of};
 
 /// As long as the hook of the built-in protections sleeps.

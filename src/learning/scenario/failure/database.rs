@@ -1,0 +1,154 @@
+//! Databases, which are known by their images, and whether their data outlasts their Pod.
+
+use podlab_cluster::Cluster;
+use podlab_machine::fs::path;
+use podlab_machine::image::{ImageSpec, Reference, gaps};
+use podlab_model::core::{ConfigMap, Container, Secret, VolumeMount};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
+/// The last part of the names of images whose programs keep data.
+const DATABASES: &str = "cassandra clickhouse-server cockroach couchdb elasticsearch etcd influxdb kafka \
+    mariadb minio mongo mongodb mysql neo4j opensearch postgis postgres postgresql rabbitmq redis \
+    valkey zookeeper";
+/// The variables, options and keys of configuration files that move the data of a catalogue's image.
+const DATA_SETTINGS: &str =
+    "PGDATA data_directory datadir dataDir ZOO_DATA_DIR dbpath dbPath dir RABBITMQ_MNESIA_BASE";
+
+/// The data of a database that ends with its Pod.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnkeptData {
+    pub container: String,
+    /// Where it lies. `None` for an image that the catalogue does not have.
+    pub folder: Option<String>,
+    /// Where the container has mounted volumes that would have kept it.
+    pub lasting_mounts: Vec<String>,
+}
+
+/// Whether it runs the server of a well-known database or queue. More replicas of that would each
+/// have data of their own.
+pub(super) fn is_database(pod: &Pod) -> bool {
+    pod.spec.containers.iter().any(is_server)
+}
+
+fn is_server(container: &Container) -> bool {
+    let image = container.image.as_deref().and_then(|it| Reference::parse(it).ok());
+    let name = image.as_ref().and_then(|it| it.repository.rsplit('/').next());
+    let Some(name) = DATABASES.split_whitespace().find(|known| Some(*known) == name) else {
+        return false;
+    };
+
+    // The same images also serve as clients, such as `redis-cli` and `pg_dump`.
+    let program = command_line(container).next().filter(|it| !it.starts_with('-'));
+    container.ports.is_some()
+        || program.map(|it| path::base_name(it)).is_none_or(|program| {
+            program.ends_with("server")
+                || program.strip_suffix('d') == Some(name)
+                || program == "postgres"
+        })
+}
+
+fn command_line(container: &Container) -> impl Iterator<Item = &String> {
+    container.command.iter().chain(&container.args).flatten()
+}
+
+/// `None` unless it is a database whose data is on no volume that outlasts the Pod.
+#[must_use]
+pub fn unkept_data(cluster: &Cluster, pod: &Pod) -> Option<UnkeptData> {
+    pod.spec.containers.iter().filter(|it| is_server(it)).find_map(|container| {
+        let mounts = container.volume_mounts.as_deref().unwrap_or_default();
+        let lasting = mounts.iter().filter(|mount| outlasts(pod, mount));
+        let lasting_mounts = Vec::from_iter(lasting.map(|it| path::absolute("/", &it.mount_path)));
+
+        let reference = Reference::parse(container.image.as_deref()?).ok()?;
+        let image = cluster.nodes().iter().next()?.machine.catalogue().get(&reference);
+        let image = image.as_ref().map(|it| &*it.spec);
+        let folder = image.and_then(|it| data_folder(it, &settings(cluster, pod, container)));
+
+        let is_kept = match image.zip(folder.as_ref()) {
+            Some((image, folder)) => {
+                // A `VOLUME` of the image hides what is mounted above it.
+                let points = image.volumes.iter().chain(mounts.iter().map(|it| &it.mount_path));
+                let above = points
+                    .map(|it| path::absolute("/", it))
+                    .filter(|point| path::parts("/", folder).starts_with(&path::parts("/", point)));
+                above.max_by_key(String::len).is_some_and(|it| lasting_mounts.contains(&it))
+            }
+            None => !lasting_mounts.is_empty(),
+        };
+        (!is_kept).then(|| UnkeptData { container: container.name.clone(), folder, lasting_mounts })
+    })
+}
+
+fn outlasts(pod: &Pod, mount: &VolumeMount) -> bool {
+    pod.spec.volumes.iter().flatten().find(|it| it.name == mount.name).is_some_and(|it| {
+        it.empty_dir.is_none()
+            && it.ephemeral.is_none()
+            && it.config_map.is_none()
+            && it.secret.is_none()
+            && it.projected.is_none()
+            && it.downward_api.is_none()
+            && it.image.is_none()
+    })
+}
+
+/// `None` if the image declares none, or if a setting has a value that only a shell can work out.
+fn data_folder(image: &ImageSpec, settings: &[String]) -> Option<String> {
+    let volume = image.volumes.first().filter(|_| !gaps::is_thin(&image.name))?;
+    let lines = settings.iter().flat_map(|it| it.lines());
+    let words = lines
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .flat_map(|line| line.split([' ', '\t', '=', ':', '"', '\'', ';']))
+        .filter(|word| !word.is_empty());
+    let words = Vec::from_iter(words);
+
+    let is_setting =
+        |word: &str| DATA_SETTINGS.split(' ').any(|it| it == word.trim_start_matches('-'));
+    let folder =
+        match words.windows(2).find(|it| is_setting(it[0]) && it[1].starts_with(['/', '.', '$'])) {
+            Some(pair) if pair[1].starts_with('$') => return None,
+            Some(pair) => pair[1],
+            // Its other folders hold nothing that is worth a claim.
+            None if image.name == "rabbitmq" => "/var/lib/rabbitmq/mnesia",
+            None => image.env.get("PGDATA").unwrap_or(volume),
+        };
+    Some(path::absolute(&image.working_dir, folder))
+}
+
+/// What a container is told, the strongest first: its command line, its variables, its mounted files.
+fn settings(cluster: &Cluster, pod: &Pod, container: &Container) -> Vec<String> {
+    let entries = |kind, name: &str| {
+        let object = cluster.object(&ObjectKey::new(kind, pod.metadata.namespace(), name));
+        let texts = object.iter().filter_map(|it| it.get::<ConfigMap>()?.data.clone()).flatten();
+        let bytes = object.iter().filter_map(|it| it.get::<Secret>()?.data.clone()).flatten();
+        let secrets = bytes.map(|(key, it)| (key, String::from_utf8_lossy(&it.0).into_owned()));
+        Vec::from_iter(texts.chain(secrets))
+    };
+
+    let mut pairs = Vec::new();
+    for variable in container.env.iter().flatten() {
+        let from = variable.value_from.as_ref();
+        let map = from.and_then(|it| it.config_map_key_ref.as_ref());
+        let secret = from.and_then(|it| it.secret_key_ref.as_ref());
+        let source = (map.map(|it| (Kind::ConfigMap, &it.name, &it.key)))
+            .or(secret.map(|it| (Kind::Secret, &it.name, &it.key)));
+        let read = source.and_then(|(kind, name, key)| {
+            entries(kind, name).into_iter().find_map(|(own, value)| (own == *key).then_some(value))
+        });
+        pairs.extend(variable.value.clone().or(read).map(|value| (variable.name.clone(), value)));
+    }
+    for source in container.env_from.iter().flatten() {
+        pairs
+            .extend(source.config_map_ref.iter().flat_map(|it| entries(Kind::ConfigMap, &it.name)));
+        pairs.extend(source.secret_ref.iter().flat_map(|it| entries(Kind::Secret, &it.name)));
+    }
+    // An init container may copy a file to where the server reads it, so all volumes count.
+    for volume in pod.spec.volumes.iter().flatten() {
+        pairs.extend(volume.config_map.iter().flat_map(|it| entries(Kind::ConfigMap, &it.name)));
+        let secret = volume.secret.as_ref().and_then(|it| it.secret_name.as_deref());
+        pairs.extend(secret.into_iter().flat_map(|name| entries(Kind::Secret, name)));
+    }
+
+    let pairs =
+        pairs.into_iter().filter(|(_, value)| !value.is_empty()).flat_map(<[String; 2]>::from);
+    command_line(container).cloned().chain(pairs).collect()
+}
