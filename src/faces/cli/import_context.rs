@@ -1,5 +1,5 @@
-//! Dumps a context of the user's kubeconfig with their own kubectl. It runs `kubectl get` and
-//! nothing else, and never asks for a Secret.
+//! Dumps a context of the user's kubeconfig with their own kubectl. Of the cluster it asks `kubectl get`
+//! and nothing else, and never for a Secret.
 
 use std::io::ErrorKind;
 use std::process::{Command, Output, Stdio};
@@ -35,6 +35,7 @@ pub(super) fn read(context: &str, namespaces: &[String], dump: &mut Dump) -> Res
     };
     for scope in &scopes {
         if let Some(error) = fetch(context, scope, PODS, dump)?.last() {
+            check_has_server(context)?;
             let advice = if error.contains("orbidden") {
                 "; name a namespace that you may read with --namespace"
             } else {
@@ -114,6 +115,25 @@ fn check_exists(context: &str) -> Result<(), Failure> {
         None => "`kubectl config get-contexts` lists the contexts".to_owned(),
     };
     Err(Failure::input(format!("{context}: no such file, folder or context; {hint}")))
+}
+
+/// Without a server, kubectl tries a default of its own, and its error names only that.
+fn check_has_server(context: &str) -> Result<(), Failure> {
+    let field = "--output=jsonpath={.clusters[*].cluster.server}";
+    let output = kubectl(&["config", "view", "--minify", &format!("--context={context}"), field])?;
+    let error = String::from_utf8_lossy(&output.stderr);
+    let why = match error.lines().last() {
+        Some(error) if !output.status.success() => {
+            format!("your kubeconfig is incomplete ({error})")
+        }
+        _ if output.stdout.trim_ascii().is_empty() => {
+            "it names no cluster that has a server".into()
+        }
+        _ => return Ok(()),
+    };
+    Err(Failure::input(format!(
+        "context {context}: {why}; `kubectl config get-contexts` shows the cluster of each context"
+    )))
 }
 
 /// Returns kubectl's errors. It prints what it may list even if it may not list everything.

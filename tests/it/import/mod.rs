@@ -238,7 +238,8 @@ fn imported_context(folder: &TempDir) -> String {
 
     let mut command = std::process::Command::new(crate::harness::program());
     command.args(["new", "it", "--from", "prod"]).current_dir(folder).env("PATH", folder.path());
-    String::from_utf8(command.output().unwrap().stdout).unwrap()
+    let output = command.output().unwrap();
+    String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
 #[slow]
@@ -260,4 +261,18 @@ esac
     let calls = fs::read_to_string(folder.path().join("calls")).unwrap();
     assert!(!calls.contains("secret"), "{calls}");
     assert!(calls.lines().skip(1).all(|call| call.starts_with("--context=prod get ")), "{calls}");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_context_without_a_cluster_is_told_so() {
+    let kubectl = r#"#!/bin/sh
+case "$*" in
+  "config get-contexts"*) echo prod ;;
+  config*) ;;
+  *) echo 'The connection to the server localhost:8080 was refused' >&2; exit 1 ;;
+esac
+"#;
+    let report = imported_context(&folder_with(&[("script", kubectl)]));
+    assert_has(&report, &["context prod: it names no cluster that has a server"]);
 }
