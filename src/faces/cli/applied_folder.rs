@@ -8,6 +8,7 @@ use podlab_app::why::{Answer, Reader, command_for};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
 use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Slip, Subject};
 use podlab_import::as_written::{Need, Preparation, Sandbox, Source, WAIT_MAX, Way, execute};
+use podlab_machine::image::Reference;
 use podlab_model::core::{Container, Event};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::own_files::Files;
@@ -46,8 +47,17 @@ pub(super) struct Applied {
 
 impl<'w> AppliedFolder<'w> {
     pub(super) fn apply(way: &'w Way, seed: u64) -> Result<Self, Failure> {
+        Self::apply_doubting(way, seed, &[])
+    }
+
+    /// With stand-ins for these repositories, although podlab knows them.
+    pub(super) fn apply_doubting(
+        way: &'w Way,
+        seed: u64,
+        doubted: &[String],
+    ) -> Result<Self, Failure> {
         let objects = Vec::from_iter(way.objects().cloned());
-        let mut run = Sandbox { files: &way.files(), objects: &objects }
+        let mut run = Sandbox { files: &way.files(), objects: &objects, doubted }
             .open(seed)
             .map_err(Failure::input)?;
         let own = WORKLOADS.into_iter().flat_map(|kind| run.cluster().objects(kind));
@@ -109,12 +119,26 @@ impl<'w> AppliedFolder<'w> {
     }
 
     /// Those outside the namespaces of the cluster's own workloads.
-    fn pods(&self) -> Vec<Arc<Pod>> {
+    pub(super) fn pods(&self) -> Vec<Arc<Pod>> {
         let all = self.run.cluster().objects(Kind::Pod);
         let pods = all.iter().filter_map(Object::get::<Pod>);
         let is_own =
             |pod: &Pod| self.own.iter().any(|own| *own.namespace == *pod.metadata.namespace());
         pods.filter(|pod| !is_own(pod)).cloned().collect()
+    }
+
+    /// The repository of an image, unless the cluster itself needs that to work.
+    pub(super) fn replaceable(&self, image: &str) -> Option<String> {
+        let name_of = |image: &str| Reference::parse(image).ok().map(|it| it.name());
+        let own = self.own.iter().filter_map(|key| self.run.cluster().object(key));
+        let mut containers = own
+            .filter_map(|workload| {
+                workload.to_value()["spec"]["template"]["spec"]["containers"].as_array().cloned()
+            })
+            .flatten();
+        let name = name_of(image);
+        let is_needed = containers.any(|it| it["image"].as_str().and_then(name_of) == name);
+        name.filter(|_| !is_needed)
     }
 
     fn in_health(&self, kinds: &[Kind], health: Health) -> Vec<Diagnosis> {
@@ -192,7 +216,8 @@ impl<'w> AppliedFolder<'w> {
         locale: &Locale,
     ) -> Result<Arc<Scenario>, Failure> {
         let earlier = self.run.now().since(self.began_at);
-        let sandbox = Sandbox { files, objects: &Vec::from_iter(self.way.objects().cloned()) };
+        let objects = Vec::from_iter(self.way.objects().cloned());
+        let sandbox = Sandbox { files, objects: &objects, doubted: &[] };
         sandbox.scenario(&self.story(name, locale), &self.commands, earlier).map_err(Failure::input)
     }
 

@@ -88,7 +88,7 @@ fn a_healthy_folder_passes_and_the_report_says_what_is_out_of_reach() {
       No requests were sent through Ingresses, or from one workload to another, except by the programs themselves.
       Your files do not define these kinds, so their objects were left out:
         ServiceMonitor (monitoring.coreos.com/v1)
-      podlab does not know these images, so stand-ins ran in their place:
+      podlab knows too little of these images, so stand-ins ran in their place:
         acme/shop:staging
       A stand-in answers on the ports that its container declares or probes, and passes every probe. So podlab cannot
       tell whether these images exist, or whether their commands, ports, probe paths, variables, mounted files, memory

@@ -8,6 +8,7 @@ mod completeness;
 mod export;
 mod privacy;
 mod repository;
+mod severity;
 
 use std::fs;
 use std::path::Path;

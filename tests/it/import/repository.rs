@@ -32,7 +32,7 @@ fn web_with_secret() -> String {
 
 /// Checks these files, and expects the exit code and each of the texts.
 #[track_caller]
-fn assert_check(files: &[(&str, &str)], code: i32, texts: &[&str]) -> String {
+pub(super) fn assert_check(files: &[(&str, &str)], code: i32, texts: &[&str]) -> String {
     let (found, printed) = podlab(folder(files).path(), "check app");
     assert!(found == code && texts.iter().all(|it| printed.contains(it)), "{found}\n{printed}");
     printed
@@ -102,7 +102,7 @@ spec:
 #[test]
 fn a_broken_manifest_that_is_indented_is_one_problem_although_its_service_has_no_pods() {
     let broken = format!("  {}", WEB.replace("image:", "imag:").replace('\n', "\n  "));
-    let texts = ["FAIL  kubectl apply -f web.yaml", "\n1 problem was found."];
+    let texts = ["FAIL  kubectl apply -f web.yaml", "\nFound 1 error and 0 warnings."];
     assert_check(&[("web.yaml", &broken), ("service.yaml", SERVICE)], 1, &texts);
 }
 
@@ -111,7 +111,11 @@ fn a_broken_manifest_that_is_indented_is_one_problem_although_its_service_has_no
 fn a_missing_namespace_and_a_missing_secret_are_one_problem_each() {
     let web = web_with_secret().replace("{name: web}", "{name: web, namespace: shop}");
     let files = [("web.yaml", &*web), ("api.yaml", &web.replace("web", "api"))];
-    assert_check(&files, 1, &["FAIL  namespace/shop", "secret/db", "\n2 problems were found."]);
+    assert_check(
+        &files,
+        1,
+        &["FAIL  namespace/shop", "secret/db", "\nFound 2 errors and 0 warnings."],
+    );
 }
 
 #[slow]
@@ -119,7 +123,11 @@ fn a_missing_namespace_and_a_missing_secret_are_one_problem_each() {
 fn a_refused_namespace_is_the_only_problem_of_what_is_in_it() {
     let web = WEB.replace("{name: web}", "{name: web, namespace: shop}");
     let namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop, lables: {}}}";
-    assert_check(&[("web.yaml", &web), ("shop.yaml", namespace)], 1, &["\n1 problem was found."]);
+    assert_check(
+        &[("web.yaml", &web), ("shop.yaml", namespace)],
+        1,
+        &["\nFound 1 error and 0 warnings."],
+    );
 }
 
 #[slow]
@@ -179,11 +187,11 @@ fn what_cannot_be_tried_neither_passes_nor_fails() {
 
 #[slow]
 #[test]
-fn a_removed_version_in_two_files_is_one_problem_and_a_bare_pod_is_another() {
+fn a_removed_version_in_two_files_is_one_error_and_a_bare_pod_is_a_warning() {
     let old = WEB.replace("apps/v1", "extensions/v1beta1");
     let pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx}]}}";
     let files = [("web.yaml", &*old), ("db.yaml", &old.replace("web", "db")), ("pod.yaml", pod)];
-    assert_check(&files, 1, &["Nothing would replace such a Pod", "\n2 problems were found."]);
+    assert_check(&files, 1, &["Nothing would replace this Pod", "\nFound 1 error and 1 warning."]);
 }
 
 #[slow]

@@ -4,13 +4,16 @@ use podlab_app::locale::Locale;
 use podlab_app::plain::why::blocks;
 use podlab_app::why::{Reader, slip_note};
 use podlab_engine::SortedSet;
+use podlab_explain::diagnosis::{Overwritten, Slip};
 use podlab_import::as_written::{Preparation, Way, is_custom_kind};
 
-use super::report::{Item, Limits, Status};
+use super::item::{Item, Limits, Severity, Status};
 use crate::applied_folder::{Applied, AppliedFolder};
 
 /// kubectl's words for a kind that the API server does not have.
 const NO_SUCH_KIND: &str = "no matches for kind ";
+/// Such a warning names a limit of podlab. A real server would not send it.
+const OWN_WARNING: &str = "Warning: podlab:";
 const NEEDS_INTERNET: &str =
     "It needs files from the internet, and `podlab check` downloads nothing.";
 /// Words of errors that are no mistakes in the files, each with what to say about it.
@@ -33,8 +36,7 @@ pub(super) fn preparations(folder: &AppliedFolder<'_>, limits: &mut Limits) -> V
     for prepared in &folder.prepared {
         if let Preparation::Namespace { is_in_repository: false, .. } = prepared {
             let command = prepared.command();
-            let item =
-                Item::new(prepared.to_string(), Status::Failed { cause: prepared.to_string() });
+            let item = Item::error(prepared.to_string(), "namespace-missing", prepared.to_string());
             items.push(item.saying([
                 "Objects are in this namespace, and no file creates it.".to_owned(),
                 format!(
@@ -57,17 +59,47 @@ pub(super) fn commands(
     let mut items = Vec::new();
     for applied in &folder.applied {
         let warnings = applied.first_output.lines().filter(|line| line.starts_with("Warning:"));
-        let warnings = warnings.filter(|line| told.insert(*line)).map(str::to_owned);
-        items.push(command(folder, applied, locale, limits).saying(warnings));
+        let warnings =
+            Vec::from_iter(warnings.filter(|line| told.insert(*line)).map(str::to_owned));
+
+        let mut item = command(folder, applied, locale, limits);
+        let of_server = warnings.iter().filter(|it| !it.starts_with(OWN_WARNING));
+        let cause = String::from_iter(of_server.map(String::as_str));
+        if item.status == Status::Passed && !cause.is_empty() {
+            item = Item::warning(item.what, "server-warning", cause);
+        }
+        // A refusal has slips of its own, which may be these.
+        let is_refused = item.has(Severity::Error);
+        items.push(item.saying(warnings));
+
+        let lost = folder.way.overwritten(&applied.source).filter(|_| !is_refused);
+        items.extend(lost.map(|it| overwritten(folder, it, locale)));
     }
     items
+}
+
+fn overwritten(folder: &AppliedFolder<'_>, lost: &Overwritten, locale: &Locale) -> Item {
+    let Slip { file, finding, .. } = &lost.slip;
+    let cause = format!("{finding:?}");
+    let item = match lost.object {
+        Some(_) => Item::error(format!("{file} lacks a line \"---\""), finding.id, cause),
+        None => Item::warning(format!("{file} has a key twice"), finding.id, cause),
+    };
+    item.at([finding]).saying(notes(folder, std::slice::from_ref(&lost.slip), locale))
+}
+
+fn notes(folder: &AppliedFolder<'_>, slips: &[Slip], locale: &Locale) -> Vec<String> {
+    let run = &folder.run;
+    let reader = Reader { cluster: run.cluster(), locale, arrived_at: run.lesson().arrived_at() };
+    let rows = slip_note::rows(slips, locale).into_iter();
+    rows.flat_map(|row| blocks(&reader, row)).map(|block| block.to_string()).collect()
 }
 
 pub(super) fn defined_twice(way: &Way) -> impl Iterator<Item = Item> {
     way.defined_twice().into_iter().map(|(name, source)| {
         let what = format!("{name} is defined twice");
         let detail = format!("`{}` has replaced its first definition.", source.command());
-        Item::new(what.clone(), Status::Failed { cause: what }).saying([detail])
+        Item::error(what.clone(), "defined-twice", what).saying([detail])
     })
 }
 
@@ -109,20 +141,16 @@ fn command(
         return Item::new(format!("{command} needs a namespace that was refused"), Status::Blocked);
     }
 
-    let run = &folder.run;
-    let reader = Reader { cluster: run.cluster(), locale, arrived_at: run.lesson().arrived_at() };
-    let notes =
-        slip_note::rows(&applied.slips, locale).into_iter().flat_map(|row| blocks(&reader, row));
-
     // A version that Kubernetes has removed is one cause, however many files have it.
     let causes = errors.iter().map(|line| match line.split_once(NO_SUCH_KIND) {
         Some((_, kind_and_version)) => kind_and_version.to_owned(),
         None => applied.source.without_path(line),
     });
     let cause = String::from_iter(SortedSet::from_iter(causes));
-    Item::new(command, Status::Failed { cause })
+    Item::error(command, "refused", cause)
+        .at(applied.slips.iter().map(|it| &it.finding))
         .saying(errors.into_iter().map(str::to_owned))
-        .saying(notes.map(|block| block.to_string()))
+        .saying(notes(folder, &applied.slips, locale))
 }
 
 fn is_success(line: &str) -> bool {

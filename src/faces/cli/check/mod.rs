@@ -1,8 +1,12 @@
 //! `podlab check PATH`: tries each way to deploy in a cluster of its own.
 //!
-//! `applying` and `running` find out what fails, and `report` prints it.
+//! `applying`, `running` and `keeping` make an `item` of each thing that they find out, and `report` or
+//! `json` prints those.
 
 mod applying;
+mod item;
+mod json;
+mod keeping;
 mod report;
 mod running;
 
@@ -16,9 +20,11 @@ use podlab_scenario::Language;
 
 use super::NOT_MET;
 use super::applied_folder::AppliedFolder;
+use super::args::Format;
 use super::failure::Failure;
 use super::repository::Repository;
-use report::{Item, Limits, Report, Section, Status};
+use item::{Item, Limits, Section, Severity, Status, Step, Tally};
+use report::Report;
 use running::Trials;
 
 #[derive(Debug, clap::Args)]
@@ -32,9 +38,12 @@ pub(crate) struct Check {
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     seed: u64,
+    /// For people or for programs.
+    #[arg(short, long, value_enum, default_value_t = Format::Text)]
+    output: Format,
 }
 
-/// Returns 0 if it has tried everything and found no problem.
+/// Returns 0 if it has tried everything and found no error.
 pub(super) fn check(
     args: &Check,
     language: Option<Language>,
@@ -45,59 +54,64 @@ pub(super) fn check(
     let locale = Locale::new(language.unwrap_or(Language::English));
     let mut limits = Limits::default();
     limits.unused_files.extend(repository.ways.unused);
-    let mut report = Report { out, causes: SortedMap::new(), has_untried: false };
 
-    if !repository.unreadable.is_empty() {
-        let items =
-            repository.unreadable.iter().map(|it| Item::new(it.to_string(), Status::Untried));
-        report.in_full("", &[Section { title: "Read".to_owned(), items: items.collect() }])?;
-    }
+    let items = repository.unreadable.iter().map(|it| Item::new(it.to_string(), Status::Untried));
+    let unread = [Section { step: Step::Read, items: items.collect() }];
+    let mut tally = Tally::default();
+    tally.add(&unread);
 
-    let count = ways.len();
-    if count > 1 {
-        writeln!(
-            report.out,
-            "There are {count} ways to deploy. Each is tried in a cluster of its own.\n"
-        )?;
-    }
-    let print = if count > 1 { Report::in_short } else { Report::in_full };
     let mut has_tried = false;
-    for way in &ways {
+    let results = ways.iter().map(|way| {
         let sections = try_way(way, args.seed, &locale, &mut limits);
         has_tried |= sections.len() > 1;
-        print(&mut report, &way.name, &sections)?;
-    }
-    if count > 1 {
-        writeln!(report.out, "\n`--way NAME` shows every step of one way.\n")?;
-    }
-    report.limits(&limits)?;
+        tally.add(&sections);
+        (&way.name, sections)
+    });
 
-    match report.causes.len() {
-        0 if report.has_untried || !has_tried => {
-            return Err(Failure::input(
-                "no problem was found, but what is marked with -- could not be tried",
-            ));
+    let mut report = Report { out, told: SortedMap::new() };
+    let mut described = Vec::new();
+    match (args.output, ways.len()) {
+        (Format::Json, _) => described.extend(results.map(|(name, it)| json::way(name, &it))),
+        (Format::Text, count) => {
+            report.in_full("", &unread)?;
+            report.ways(count, results)?;
         }
-        0 => writeln!(report.out, "\nNo problem was found.")?,
-        1 => writeln!(report.out, "\n1 problem was found.")?,
-        count => writeln!(report.out, "\n{count} problems were found.")?,
     }
-    Ok(if report.causes.is_empty() { 0 } else { NOT_MET })
+
+    tally.has_untried |= !has_tried;
+    match args.output {
+        Format::Json => {
+            writeln!(report.out, "{}", json::report(&described, &unread[0], &limits, &tally))?;
+        }
+        Format::Text => {
+            report.limits(&limits)?;
+            report.sum(&tally)?;
+        }
+    }
+
+    match tally.count(Severity::Error) {
+        0 if tally.has_untried => Err(Failure::input(match args.output {
+            Format::Text => "no error was found, but what is marked with -- could not be tried",
+            Format::Json => "no error was found, but not everything could be tried",
+        })),
+        0 => Ok(0),
+        _ => Ok(NOT_MET),
+    }
 }
 
 /// There is only one section if nothing could be applied.
 fn try_way(way: &Way, seed: u64, locale: &Locale, limits: &mut Limits) -> Vec<Section> {
-    let first = |items| Section { title: "Apply".to_owned(), items };
+    let first = |items| Section { step: Step::Apply, items };
     let folder = match AppliedFolder::apply(way, seed) {
         Ok(folder) => folder,
         Err(error) => return vec![first(vec![Item::new(error.to_string(), Status::Untried)])],
     };
 
     let commands = applying::commands(&folder, locale, limits);
+    let is_accepted = |it: &Item| it.status == Status::Passed || it.has(Severity::Warning);
     let is_empty = commands.iter().all(|it| it.status == Status::LeftOut)
-        || way.objects().next().is_none() && commands.iter().all(|it| it.status != Status::Passed);
-    let is_incomplete =
-        commands.iter().any(|it| !matches!(it.status, Status::Passed | Status::LeftOut));
+        || way.objects().next().is_none() && !commands.iter().any(is_accepted);
+    let is_incomplete = commands.iter().any(|it| !is_accepted(it) && it.status != Status::LeftOut);
     let items = applying::preparations(&folder, limits)
         .into_iter()
         .chain(commands)
@@ -105,7 +119,7 @@ fn try_way(way: &Way, seed: u64, locale: &Locale, limits: &mut Limits) -> Vec<Se
 
     let mut sections = vec![first(items.collect())];
     if !is_empty {
-        sections.extend(Trials { folder: &folder, locale, is_incomplete }.sections(limits));
+        sections.extend(Trials { folder, locale, is_incomplete }.sections(seed, limits));
     }
     sections
 }

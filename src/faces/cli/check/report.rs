@@ -1,8 +1,10 @@
-//! What `podlab check` has found, and how it is printed and counted.
+//! The report of `podlab check` for people.
 
 use std::io::{self, Write};
 
 use podlab_engine::{SortedMap, SortedSet};
+
+use super::item::{Item, Limits, Problem, Section, Severity, Status, Step, Tally};
 
 const ASSUMED: &str = "\
 Assumed:
@@ -16,52 +18,10 @@ const OF_STAND_INS: &str = "\
   tell whether these images exist, or whether their commands, ports, probe paths, variables, mounted files, memory
   limits and permissions are right, or whether they find and may reach the Services that they call.";
 
-pub(super) struct Section {
-    pub(super) title: String,
-    pub(super) items: Vec<Item>,
-}
-
-/// A command, an object or a node, and what has become of it.
-pub(super) struct Item {
-    pub(super) what: String,
-    pub(super) status: Status,
-    pub(super) lines: Vec<String>,
-}
-
-#[derive(PartialEq, Eq)]
-pub(super) enum Status {
-    Passed,
-    /// Items with the same cause are one problem.
-    Failed {
-        cause: String,
-    },
-    /// podlab cannot tell whether it works, so the check does not pass.
-    Untried,
-    /// The same, because of another item.
-    Blocked,
-    /// A limit of podlab keeps it from running, and no other trial depends on it. The check passes.
-    Noted,
-    /// It has only kinds of operators, and nothing for podlab to run.
-    LeftOut,
-}
-
-/// What the end of the report lists, for all ways together.
-#[derive(Default)]
-pub(super) struct Limits {
-    /// Objects that the cluster was given.
-    pub(super) assumed: SortedSet<String>,
-    /// As `Kind (group/version)`.
-    pub(super) unknown_kinds: SortedSet<String>,
-    pub(super) unused_files: SortedSet<String>,
-    pub(super) not_modelled: SortedSet<String>,
-    pub(super) stand_ins: SortedSet<String>,
-}
-
 pub(super) struct Report<'o> {
     pub(super) out: &'o mut dyn Write,
-    /// The cause of each problem, with where it was explained.
-    pub(super) causes: SortedMap<String, Told>,
-    pub(super) has_untried: bool,
+    /// Where each problem was explained.
+    pub(super) told: SortedMap<Problem, Told>,
 }
 
 pub(super) struct Told {
@@ -71,29 +31,27 @@ pub(super) struct Told {
     number: usize,
 }
 
-impl Item {
-    pub(super) fn new(what: impl Into<String>, status: Status) -> Self {
-        Self { what: what.into(), status, lines: Vec::new() }
-    }
-
-    pub(super) fn saying(mut self, lines: impl IntoIterator<Item = String>) -> Self {
-        self.lines.extend(lines);
-        self
-    }
-
-    /// Makes a note of what podlab cannot try. A failure stays one.
-    pub(super) fn excused(mut self) -> Self {
-        if self.status == Status::Untried {
-            self.status = Status::Noted;
-        }
-        self
-    }
-}
-
 impl Report<'_> {
+    /// Prints each as soon as it has been tried.
+    pub(super) fn ways<'w>(
+        &mut self,
+        count: usize,
+        mut results: impl Iterator<Item = (&'w String, Vec<Section>)>,
+    ) -> io::Result<()> {
+        if count == 1 {
+            return results.try_for_each(|(name, sections)| self.in_full(name, &sections));
+        }
+        writeln!(
+            self.out,
+            "There are {count} ways to deploy. Each is tried in a cluster of its own.\n"
+        )?;
+        results.try_for_each(|(name, sections)| self.in_short(name, &sections))?;
+        writeln!(self.out, "\n`--way NAME` shows every step of one way.\n")
+    }
+
     pub(super) fn in_full(&mut self, way: &str, sections: &[Section]) -> io::Result<()> {
-        for Section { title, items } in sections.iter().filter(|it| !it.items.is_empty()) {
-            writeln!(self.out, "{title}")?;
+        for Section { step, items } in sections.iter().filter(|it| !it.items.is_empty()) {
+            writeln!(self.out, "{}", title(*step))?;
             items.iter().try_for_each(|item| self.item(way, item))?;
             writeln!(self.out)?;
         }
@@ -101,33 +59,33 @@ impl Report<'_> {
     }
 
     /// One of several ways, with only what has not passed.
-    pub(super) fn in_short(&mut self, way: &str, sections: &[Section]) -> io::Result<()> {
+    fn in_short(&mut self, way: &str, sections: &[Section]) -> io::Result<()> {
         let items = || sections.iter().flat_map(|section| &section.items);
-        let is_cause = |it: &&Item| matches!(it.status, Status::Failed { .. } | Status::Untried);
+        let is_cause = |it: &&Item| it.has(Severity::Error) || it.status == Status::Untried;
         let mut shown = Vec::from_iter(items().filter(is_cause));
         if shown.is_empty() {
             shown.extend(items().filter(|it| it.status == Status::Blocked));
         }
 
+        shown.extend(items().filter(|it| it.has(Severity::Warning)));
         shown.extend(items().filter(|it| it.status == Status::Noted));
 
         if items().all(|it| it.status == Status::LeftOut) {
             return writeln!(self.out, "--    {way} has only kinds that your files do not define");
         }
-        let failed = shown.iter().find(|it| matches!(it.status, Status::Failed { .. }));
+        let failed = shown.iter().find(|it| it.has(Severity::Error));
         let status = failed.or(shown.first()).map_or(&Status::Passed, |it| &it.status);
         writeln!(self.out, "{}  {way}", sign(status))?;
         shown.into_iter().try_for_each(|item| self.item(way, item))?;
         self.out.flush()
     }
 
-    fn item(&mut self, way: &str, Item { what, status, lines }: &Item) -> io::Result<()> {
-        self.has_untried |= matches!(status, Status::Untried | Status::Blocked);
+    fn item(&mut self, way: &str, Item { what, status, lines, .. }: &Item) -> io::Result<()> {
         write!(self.out, "  {}  {what}", sign(status))?;
 
-        if let Status::Failed { cause } = status {
-            let count = self.causes.len();
-            match self.causes.get(cause) {
+        if let Status::Found(problem) = status {
+            let count = self.told.len();
+            match self.told.get(problem) {
                 Some(told) if told.way != way => return writeln!(self.out, ", as in {}", told.way),
                 Some(told) if told.number == count => {
                     return writeln!(self.out, ", for the same reason");
@@ -136,7 +94,7 @@ impl Report<'_> {
                 None => {}
             }
             let told = Told { way: way.to_owned(), what: what.clone(), number: count + 1 };
-            self.causes.insert(cause.clone(), told);
+            self.told.insert(problem.clone(), told);
         }
         writeln!(self.out)?;
         lines
@@ -164,13 +122,25 @@ impl Report<'_> {
         limits.not_modelled.iter().try_for_each(|note| writeln!(self.out, "  {note}"))?;
 
         self.list(
-            "podlab does not know these images, so stand-ins ran in their place:",
+            "podlab knows too little of these images, so stand-ins ran in their place:",
             &limits.stand_ins,
         )?;
         if !limits.stand_ins.is_empty() {
             writeln!(self.out, "  {OF_STAND_INS}")?;
         }
         Ok(())
+    }
+
+    pub(super) fn sum(&mut self, tally: &Tally) -> io::Result<()> {
+        let counted = |count, noun| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
+        let sum = match (tally.count(Severity::Error), tally.count(Severity::Warning)) {
+            (0, 0) if tally.has_untried => return Ok(()),
+            (0, 0) => "No problem was found.".to_owned(),
+            (errors, warnings) => {
+                format!("Found {} and {}.", counted(errors, "error"), counted(warnings, "warning"))
+            }
+        };
+        writeln!(self.out, "\n{sum}")
     }
 
     fn list(&mut self, heading: &str, entries: &SortedSet<String>) -> io::Result<()> {
@@ -181,10 +151,24 @@ impl Report<'_> {
     }
 }
 
+fn title(step: Step) -> String {
+    match step {
+        Step::Read => "Read",
+        Step::Apply => "Apply",
+        Step::Start { seconds } => return format!("Start, and wait for the probes ({seconds} s)"),
+        Step::Wake => "Run what is scheduled, suspended or scaled to zero",
+        Step::Keep => "Look for what would be lost with a Pod",
+        Step::Restart => "Restart each workload",
+        Step::Drain => "Drain each node",
+    }
+    .to_owned()
+}
+
 fn sign(status: &Status) -> &'static str {
     match status {
         Status::Passed => "ok  ",
-        Status::Failed { .. } => "FAIL",
+        Status::Found(Problem { severity: Severity::Error, .. }) => "FAIL",
+        Status::Found(Problem { severity: Severity::Warning, .. }) => "warn",
         Status::Noted => "note",
         Status::Untried | Status::Blocked | Status::LeftOut => "--  ",
     }

@@ -7,24 +7,32 @@ use serde_json::json;
 use podlab_app::locale::Locale;
 use podlab_app::why::Reader;
 use podlab_engine::SimDuration;
-use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Message, Subject, Value};
+use podlab_explain::diagnosis::{
+    self, Aspect, Culprit, Diagnosis, Guess, Health, Message, Subject, Value,
+};
 use podlab_import::as_written::{Absence, Need, WAIT_MAX, Way, execute, has_placeholder};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_scenario::Run;
 use podlab_session::quoted;
 
-use super::report::{Item, Limits, Section, Status};
+use super::item::{Item, Limits, Section, Status, Step};
+use super::keeping;
 use crate::applied_folder::{AppliedFolder, WORKLOADS, cause_of};
 
-/// kubectl refuses to drain these by itself, so *why* knows nothing of it.
-const BARE_PODS: &str = "Pods that declare no controller";
+/// A drain is tried for what blocks it, and not for how long a program takes to end.
+const DRAIN_GRACE_SECONDS: u32 = 60;
+/// The ids of findings about a DaemonSet that is for other nodes. It does no harm.
+const WITHOUT_NODES: [&str; 3] =
+    ["daemon-set-no-label", "daemon-set-no-match", "daemon-set-tainted"];
 /// The ids of findings about machines, drivers and controllers, which manifests do not bring along.
-const ABOUT_SURROUNDINGS: [&str; 10] = [
+const ABOUT_SURROUNDINGS: [&str; 12] = [
     "autoscaler-no-adapter",
     "class-unknown-provisioner",
     "claim-access-unsupported",
+    "driver-not-installed",
     "ingress-class-foreign",
     "job-managed-elsewhere",
+    "pod-resource-not-offered",
     "volume-disk-missing",
     "volume-local-path-missing",
     "volume-path-missing",
@@ -38,7 +46,7 @@ const TOP_LEVEL_DOMAINS: &str = "app biz cloud com dev edu example gov info net 
 const SHORT_NAMESPACES: [&str; 4] = ["ci", "db", "ns", "qa"];
 
 pub(super) struct Trials<'a> {
-    pub(super) folder: &'a AppliedFolder<'a>,
+    pub(super) folder: AppliedFolder<'a>,
     pub(super) locale: &'a Locale,
     /// Whether a command has failed, so that objects of the files are not in the cluster.
     pub(super) is_incomplete: bool,
@@ -53,26 +61,74 @@ struct Dormant {
 }
 
 impl Trials<'_> {
-    pub(super) fn sections(&self, limits: &mut Limits) -> [Section; 4] {
-        let waited = self.folder.run.now().since(self.folder.began_at).as_secs();
-        let section = |title: &str, items| Section { title: title.to_owned(), items };
-        let kinds = [Kind::CronJob, Kind::Job, Kind::Deployment, Kind::StatefulSet];
-        let dormant = Vec::from_iter(self.folder.objects(&kinds).iter().filter_map(Dormant::of));
+    pub(super) fn sections(mut self, seed: u64, limits: &mut Limits) -> Vec<Section> {
+        let kept = Section { step: Step::Keep, items: keeping::losses(&self.folder) };
+        let mut sections = self.beginning(limits);
+
+        // A Pod that fails on a guess would hide the errors behind it, so a stand-in takes over.
+        let mut doubted = Vec::new();
+        while self.doubt_more(&mut sections, &mut doubted) {
+            match AppliedFolder::apply_doubting(self.folder.way, seed, &doubted) {
+                Ok(folder) => self.folder = folder,
+                Err(error) => {
+                    sections[0].items.push(Item::new(error.to_string(), Status::Untried));
+                    break;
+                }
+            }
+            for (section, later) in sections.iter_mut().zip(self.beginning(limits)) {
+                section.items.retain(|it| it.problem().is_some());
+                let earlier = section.items.clone();
+                section.items.extend(later.items.into_iter().filter(|new| {
+                    earlier.iter().all(|old| match new.problem() {
+                        Some(problem) => old.problem() != Some(problem),
+                        None => new.status != Status::Passed || old.what != new.what,
+                    })
+                }));
+            }
+        }
+
+        let restarts = Section { step: Step::Restart, items: self.restarts() };
+        let drains = Section { step: Step::Drain, items: self.drains() };
+        sections.into_iter().chain([kept, restarts, drains]).collect()
+    }
+
+    /// Adds the repositories on whose description a warning rests. Returns whether there are new ones.
+    fn doubt_more(&self, sections: &mut [Section], doubted: &mut Vec<String>) -> bool {
+        let known = doubted.len();
+        let stand_ins = self.folder.stand_ins();
+        for item in sections.iter_mut().flat_map(|it| &mut it.items) {
+            if let Some(Guess { image, about }) = &item.guess
+                && *about != Aspect::Answers
+                && !stand_ins.contains(image)
+                && let Some(name) = self.folder.replaceable(image)
+                && !doubted[..known].contains(&name)
+            {
+                item.lines.push("The check goes on with a stand-in for that image.".to_owned());
+                doubted.extend((!doubted.contains(&name)).then_some(name));
+            }
+        }
+        doubted.len() > known
+    }
+
+    fn beginning(&self, limits: &mut Limits) -> [Section; 2] {
+        let seconds = self.folder.run.now().since(self.folder.began_at).as_secs();
+        let dormant = self.dormant();
 
         // Later trials see the cluster as the files have left it.
         let mut woken = self.folder.clone();
         let sections = [
-            section(&format!("Start, and wait for the probes ({waited} s)"), self.start(&dormant)),
-            section(
-                "Run what is scheduled, suspended or scaled to zero",
-                self.wake(&dormant, &mut woken),
-            ),
-            section("Restart each workload", self.restarts(&dormant)),
-            section("Drain each node", self.drains()),
+            Section { step: Step::Start { seconds }, items: self.start(&dormant) },
+            Section { step: Step::Wake, items: self.wake(&dormant, &mut woken) },
         ];
         limits.not_modelled.extend(woken.not_modelled());
         limits.stand_ins.extend(woken.stand_ins());
         sections
+    }
+
+    fn dormant(&self) -> Vec<Dormant> {
+        use Kind::{CronJob, Deployment, Job, ReplicaSet, ReplicationController, StatefulSet};
+        let kinds = [CronJob, Job, Deployment, StatefulSet, ReplicaSet, ReplicationController];
+        self.folder.objects(&kinds).iter().filter_map(Dormant::of).collect()
     }
 
     fn start(&self, dormant: &[Dormant]) -> Vec<Item> {
@@ -84,17 +140,19 @@ impl Trials<'_> {
         for problem in self.folder.problems() {
             let is_on_purpose = matches!(
                 problem.root.as_ref().map(|root| &root.culprit),
-                Some(Culprit::Field(field)) if matches!(&*field.pointer, "/spec/suspend" | "/spec/replicas")
+                Some(Culprit::Field(field)) if matches!(&*field.pointer, "/spec/suspend" | "/spec/replicas" | "/spec/paused")
                     && dormant.iter().any(|it| it.subject.key() == Some(&field.object))
             );
             // A Service without Pods is a problem all the same.
             let symptom = &problem.symptom().subject;
             if !is_on_purpose || dormant.iter().all(|it| it.subject != *symptom) {
-                let item = self.judge(name_of(symptom), run, &problem);
+                let item = self.judge(name_of(symptom), run, symptom);
                 items.push(if is_scheduled(symptom, run) { item.excused() } else { item });
             }
         }
-        items.extend(self.folder.open_jobs().iter().map(|job| not_ended(&name_of(job))));
+        items.extend(
+            self.folder.open_jobs().iter().map(|job| Self::not_ended(&name_of(job), run, job)),
+        );
         if items.is_empty() {
             let what = if self.is_incomplete {
                 "what was accepted has started"
@@ -116,15 +174,15 @@ impl Trials<'_> {
             let name = name_of(&one.subject);
             let found = diagnosis::diagnose(woken.run.cluster(), &one.started);
             match result {
-                Err(error) => {
-                    Item::new(name, Status::Failed { cause: error.clone() }).saying([error])
+                Err(error) => Item::error(name, "refused", error.clone()).saying([error]),
+                Ok(_) if found.health == Health::Unwell => {
+                    self.judge(name, &woken.run, &one.started)
                 }
-                Ok(_) if found.health == Health::Unwell => self.judge(name, &woken.run, &found),
                 Ok(_)
                     if found.health == Health::Progressing
                         || woken.open_jobs().contains(&one.started) =>
                 {
-                    not_ended(&name)
+                    Self::not_ended(&name, &woken.run, &one.started)
                 }
                 Ok(_) => Item::new(name, Status::Passed),
             }
@@ -133,7 +191,8 @@ impl Trials<'_> {
     }
 
     /// One after the other, in a copy of the cluster. What is unwell has been reported.
-    fn restarts(&self, dormant: &[Dormant]) -> Vec<Item> {
+    fn restarts(&self) -> Vec<Item> {
+        let dormant = self.dormant();
         let mut run = self.folder.run.clone();
         let mut items = Vec::new();
         for workload in self.folder.objects(&WORKLOADS) {
@@ -142,11 +201,13 @@ impl Trials<'_> {
             if dormant.iter().any(|it| it.subject == subject) {
                 continue;
             }
-            if diagnosis::diagnose(run.cluster(), &subject).health != Health::Healthy {
-                items.push(Item::new(
-                    format!("{name} is not healthy to begin with"),
-                    Status::Blocked,
-                ));
+            let (found, guess) = diagnosis::diagnose_with_guess(run.cluster(), &subject);
+            if found.health != Health::Healthy {
+                // A warning alone does not keep the check from passing.
+                let is_excused =
+                    guess.is_some() || WITHOUT_NODES.contains(&found.cause().finding.id);
+                let status = if is_excused { Status::Noted } else { Status::Blocked };
+                items.push(Item::new(format!("{name} is not healthy to begin with"), status));
                 continue;
             }
 
@@ -171,7 +232,8 @@ impl Trials<'_> {
         let mut items = Vec::new();
         for node in self.folder.run.cluster().spec().worker_names() {
             let line = format!(
-                "kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --timeout={WAIT_MAX}"
+                "kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --force \
+                 --grace-period={DRAIN_GRACE_SECONDS} --timeout={WAIT_MAX}"
             );
             items.push(self.attempt(
                 node.to_string(),
@@ -187,21 +249,21 @@ impl Trials<'_> {
     fn attempt(&self, what: String, run: &mut Run, line: &str, subject: &Subject) -> Item {
         let Err(output) = execute(run, line) else { return Item::new(what, Status::Passed) };
 
-        let found = diagnosis::diagnose(run.cluster(), subject);
-        let mut item = if output.contains(BARE_PODS) {
-            let advice = "Nothing would replace such a Pod. Let a Deployment or a Job run it.";
-            Item::new(what, Status::Failed { cause: BARE_PODS.to_owned() })
-                .saying([advice.to_owned()])
-        } else {
-            self.judge(what, run, &found)
+        // A rollout may just take longer than podlab waits.
+        let mut item = match diagnosis::diagnose(run.cluster(), subject).health {
+            Health::Progressing if *subject != Subject::Refusal => {
+                Self::not_ended(&what, run, subject)
+            }
+            _ => self.judge(what, run, subject),
         };
         item.lines.splice(0..0, output.lines().last().map(str::to_owned));
         item
     }
 
     /// Tells a mistake in the files from the result of another one, and from what podlab lacks.
-    fn judge(&self, what: String, run: &Run, problem: &Diagnosis) -> Item {
+    fn judge(&self, what: String, run: &Run, subject: &Subject) -> Item {
         let cluster = run.cluster();
+        let (problem, guess) = &diagnosis::diagnose_with_guess(cluster, subject);
         if let Some(need) = Need::behind(problem, cluster) {
             match self.folder.way.absence_of(&need) {
                 Some(Absence::LeftTo(maker)) => {
@@ -222,21 +284,18 @@ impl Trials<'_> {
         let object = cause.subject.key().and_then(|key| cluster.object(key));
         let is_foreign = object.is_some_and(|it| Way::is_for_other_controller(&it.to_value()));
 
-        if let Some(call) = outside_call_of_job(problem, run) {
-            let why = [self.locale.finding(&call), "podlab has no internet.".to_owned()];
+        let reruns = reruns_of_job(problem, run).unwrap_or_default();
+        let causes = reruns.iter().map(|(it, _)| &it.cause().finding);
+        let does_no_harm = !reruns.is_empty() || cause.finding.id == "service-alias-dangles";
+        let outside = [&cause.finding].into_iter().chain(causes).find(|it| is_outside(it));
+
+        if let Some(call) = outside.filter(|_| does_no_harm) {
+            let why = [self.locale.finding(call), "podlab has no internet.".to_owned()];
             Item::new(what, Status::Noted).saying(why)
         } else if let Some(blank) = blank_behind(problem, run) {
             Item::new(what, Status::Untried)
                 .saying([format!("{blank:?} has to be filled in first.")])
-        } else if cause.finding.id == "job-deadline" && !self.folder.stand_ins().is_empty() {
-            let why = [
-                self.locale.finding(&cause.finding),
-                "It may have waited for the work of a stand-in.".to_owned(),
-            ];
-            Item::new(what, Status::Untried).saying(why)
-        } else if is_foreign
-            || is_outside(&cause.finding)
-            || ABOUT_SURROUNDINGS.contains(&cause.finding.id)
+        } else if is_foreign || outside.is_some() || ABOUT_SURROUNDINGS.contains(&cause.finding.id)
         {
             let why = [
                 self.locale.finding(&cause.finding),
@@ -244,12 +303,40 @@ impl Trials<'_> {
             ];
             Item::new(what, Status::Untried).saying(why)
         } else {
-            Item::new(what, Status::Failed { cause: cause_of(problem, run) })
-                .saying(self.explanation(run, problem))
+            // A Job that has run again has shown more than the Pods that are gone.
+            let rerun = reruns.iter().find(|(it, _)| it.health == Health::Unwell);
+            let waited_for = self.folder.stand_ins().iter().next().cloned();
+            let waited_for = waited_for.filter(|_| cause.finding.id == "job-deadline");
+            let guess = rerun.map_or(guess, |(_, guess)| guess).clone();
+            let guess = guess.or(waited_for.map(|image| Guess { image, about: Aspect::Program }));
+            self.found(what, run, problem, guess)
         }
     }
 
-    /// The findings from the symptom to the root, and the first advice.
+    fn found(&self, what: String, run: &Run, problem: &Diagnosis, guess: Option<Guess>) -> Item {
+        let reason = problem.cause().finding.id;
+        let is_certain = guess.is_none() && !WITHOUT_NODES.contains(&reason);
+        let new = if is_certain { Item::error } else { Item::warning };
+        let item = new(what, reason, cause_of(problem, run))
+            .at(&problem.notes)
+            .saying(self.explanation(run, problem));
+
+        // Advice that follows from a guess may break what works.
+        match guess {
+            Some(guess) => item.resting_on(guess),
+            None => item.saying(problem.remedies.first().map(|it| self.locale.finding(&it.advice))),
+        }
+    }
+
+    fn not_ended(name: &str, run: &Run, subject: &Subject) -> Item {
+        let what = format!("{name} is still under way after {WAIT_MAX}");
+        match diagnosis::diagnose_with_guess(run.cluster(), subject) {
+            (_, Some(guess)) => Item::warning(what.clone(), "not-ended", what).resting_on(guess),
+            (_, None) => Item::new(what, Status::Untried),
+        }
+    }
+
+    /// The findings from the symptom to the root.
     fn explanation(&self, run: &Run, found: &Diagnosis) -> Vec<String> {
         let arrived_at = run.lesson().arrived_at();
         let reader = Reader { cluster: run.cluster(), locale: self.locale, arrived_at };
@@ -264,8 +351,7 @@ impl Trials<'_> {
             .chain(others.into_iter().take(notes_shown));
         let mut lines: Vec<String> = findings.map(|finding| self.locale.finding(finding)).collect();
         lines.extend(found.root.as_ref().map(|root| reader.root_sentence(root)));
-        let advice = found.remedies.first().map(|remedy| &remedy.advice);
-        lines.extend(of_root.into_iter().chain(advice).map(|finding| self.locale.finding(finding)));
+        lines.extend(of_root.into_iter().map(|finding| self.locale.finding(finding)));
         lines
     }
 }
@@ -286,6 +372,8 @@ impl Dormant {
             format!(r#"kubectl patch {name} -p '{{"spec": {{"suspend": false}}}}'"#)
         } else if spec["replicas"] == 0 {
             format!("kubectl scale {name} --replicas=1")
+        } else if spec["paused"] == true {
+            format!("kubectl rollout resume {name}")
         } else {
             return None;
         };
@@ -326,18 +414,18 @@ fn is_outside(finding: &Message) -> bool {
             || rest.contains('.') && !name.contains(".svc") && end != "local"
     };
     let is_public = |text: &str| match finding.id {
-        "dns-unknown" => is_public_name(text),
+        "dns-unknown" | "service-alias-dangles" => is_public_name(text),
         "path-no-route" => text.parse().is_ok_and(|it: Ipv4Addr| !it.is_private()),
         _ => false,
     };
     finding.values.iter().any(|(_, value)| matches!(value, Value::Text(it) if is_public(it)))
 }
 
-/// The call to the internet on which the Job of a problem fails.
+/// What *why* finds now and then, if the Job of a problem runs again.
 ///
-/// A Pod that has ended has no network through which *why* could follow the call. So the Job runs
+/// A Pod that has ended has no network through which *why* could follow a call. So the Job runs
 /// once more in a copy of the cluster, with a Pod that stays.
-fn outside_call_of_job(problem: &Diagnosis, run: &Run) -> Option<Message> {
+fn reruns_of_job(problem: &Diagnosis, run: &Run) -> Option<Vec<(Diagnosis, Option<Guess>)>> {
     const LOOKS: usize = 8;
     const LOOK_INTERVAL: SimDuration = SimDuration::from_secs(15);
 
@@ -361,9 +449,9 @@ fn outside_call_of_job(problem: &Diagnosis, run: &Run) -> Option<Message> {
 
     let later = (0..LOOKS).map(|_| {
         copy.run_for(LOOK_INTERVAL);
-        diagnosis::diagnose(copy.cluster(), &Subject::Object(key.clone())).cause().finding.clone()
+        diagnosis::diagnose_with_guess(copy.cluster(), &Subject::Object(key.clone()))
     });
-    [problem.cause().finding.clone()].into_iter().chain(later).find(is_outside)
+    Some(later.collect())
 }
 
 /// Whether it is a CronJob that happened to be due, or one of its Jobs.
@@ -374,11 +462,7 @@ fn is_scheduled(subject: &Subject, run: &Run) -> bool {
     })
 }
 
-fn not_ended(name: &str) -> Item {
-    Item::new(format!("{name} is still under way after {WAIT_MAX}"), Status::Untried)
-}
-
-fn name_of(subject: &Subject) -> String {
+pub(super) fn name_of(subject: &Subject) -> String {
     match subject.key().map(|key| &*key.namespace) {
         None | Some("" | "default") => subject.to_string(),
         Some(namespace) => format!("{subject} -n {namespace}"),

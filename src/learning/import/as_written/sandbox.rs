@@ -25,6 +25,8 @@ pub struct Sandbox<'a> {
     pub files: &'a Files,
     /// What will be applied, which decides on the add-ons.
     pub objects: &'a [Value],
+    /// The repositories that get a stand-in, although podlab knows them.
+    pub doubted: &'a [String],
 }
 
 impl Sandbox<'_> {
@@ -54,6 +56,9 @@ impl Sandbox<'_> {
             .map(|(path, bytes)| (path.clone(), file_content::hold(bytes.to_vec()).into()));
         spec["files"] = Value::Object(contents.collect());
         spec["cluster"]["nodes"][0]["images"] = Value::from_iter(self.loaded_images());
+
+        let doubted = self.doubted.iter().map(|name| json!({"name": name, "standIn": true}));
+        spec["images"] = Value::from_iter(doubted);
 
         let has = |is_it: fn(&Value) -> bool| self.objects.iter().any(is_it);
         let needs_controller = has(|it| it["kind"] == "Ingress")

@@ -3,10 +3,11 @@
 use serde_json::Value;
 
 use podlab_engine::SortedSet;
+use podlab_explain::diagnosis::{Overwritten, overwritten};
 use podlab_scenario::folder;
 use podlab_scenario::own_files::Files;
 
-use super::object::{objects_in, pod_template};
+use super::object::{decoded, is_for_kubectl, objects_in, pod_template};
 use super::reading::{
     CHART_FILE, Manifests, below, dependencies, document, file_name, is_kustomization, local_path,
     named_by, parent,
@@ -18,6 +19,8 @@ use crate::read::is_manifest;
 
 /// Where the workstation keeps the output of a build.
 const BUILT: &str = "/tmp/built.yaml";
+/// What a sentence calls that output, if it is a chart's.
+const RENDERED: &str = "The output of helm template";
 /// Source: `maxReleaseNameLen` in helm.
 const RELEASE_LENGTH_MAX: usize = 53;
 
@@ -28,6 +31,8 @@ pub(super) struct Unit {
     pub(super) files: Files,
     /// `None` if it cannot be parsed or built, which applying it will report.
     pub(super) built: Option<Vec<Value>>,
+    /// What its files or its templates lose to keys that are written twice.
+    pub(super) overwritten: Vec<Overwritten>,
 }
 
 pub(super) struct Units {
@@ -46,11 +51,23 @@ impl Unit {
         } else {
             Source::File
         };
-        Self { source: source(path.to_owned()), files: read_through(files, path), built }
+        Self { built, ..Self::unbuilt(source(path.to_owned()), files, path) }
     }
 
+    fn unbuilt(source: Source, files: &Files, path: &str) -> Self {
+        let files = read_through(files, path);
+        // Of a chart, only what it renders is YAML.
+        let manifests = files.iter().filter(|(path, bytes)| {
+            !matches!(source, Source::Chart(_)) && (is_kustomization(path) || is_for_kubectl(bytes))
+        });
+        let overwritten = manifests.flat_map(|(path, bytes)| overwritten_in(path, bytes)).collect();
+        Self { source, files, built: None, overwritten }
+    }
+
+    /// All that its author has meant to define.
     pub(super) fn objects(&self) -> impl Iterator<Item = &Value> {
-        self.built.iter().flatten()
+        let lost = self.overwritten.iter().filter_map(|it| it.object.as_ref());
+        self.built.iter().flatten().chain(lost)
     }
 
     pub(super) fn workloads(&self) -> usize {
@@ -72,7 +89,7 @@ impl Units {
             let folder = parent(path);
             let is_chart = file_name(path) == CHART_FILE;
             let is_built = is_chart || is_kustomization(path);
-            let unit = |source| Unit { source, files: read_through(files, path), built: None };
+            let unit = |source| Unit::unbuilt(source, files, path);
             // Kustomizations that name each other are applied, so that kubectl reports it.
             let is_in_cycle =
                 || read_through(files, path).keys().any(|it| named_by(files, it).contains(path));
@@ -103,13 +120,16 @@ impl Units {
             return Ok(());
         }
 
-        let mut run = Sandbox { files, objects: &[] }.open(1)?;
+        let mut run = Sandbox { files, objects: &[], doubted: &[] }.open(1)?;
         for unit in &mut self.all {
             if let Some(command) = unit.source.build_command()
                 && execute(&mut run, &format!("{command} > {BUILT}")).is_ok()
             {
                 let output = run.cluster().workstation().read_file(BUILT);
-                unit.built = output.and_then(|it| objects_in(&it));
+                unit.built = output.as_ref().and_then(|it| objects_in(it));
+                if let (Source::Chart(_), Some(output)) = (&unit.source, output) {
+                    unit.overwritten = overwritten_in(RENDERED, &output);
+                }
             }
         }
 
@@ -122,6 +142,10 @@ impl Units {
         self.all.retain(|unit| unit.built.is_some() || !with_values.contains(unit.source.path()));
         Ok(())
     }
+}
+
+fn overwritten_in(name: &str, bytes: &[u8]) -> Vec<Overwritten> {
+    decoded(bytes).iter().flat_map(|text| overwritten(name, text)).collect()
 }
 
 /// The chart in a folder with its defaults, and with each other file of values in it.

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{Sort, SortedMap, SortedSet};
+use podlab_explain::diagnosis::Overwritten;
 use podlab_kubectl::words::quoted;
 use podlab_model::Kind;
 use podlab_scenario::own_files::Files;
@@ -212,6 +213,12 @@ impl Way {
             }
         }
         twice
+    }
+
+    /// What the manifests of a source lose to keys that are written twice.
+    pub fn overwritten(&self, source: &Source) -> impl Iterator<Item = &Overwritten> {
+        let unit = self.units.iter().find(|unit| unit.source.path() == source.path());
+        unit.into_iter().flat_map(|unit| &unit.overwritten)
     }
 
     fn meets(&self, need: &Need) -> bool {

@@ -1,0 +1,178 @@
+//! What `podlab check` has found out about one command, object or node, and how grave that is.
+
+use serde::Serialize;
+
+use podlab_engine::SortedSet;
+use podlab_explain::diagnosis::{Aspect, Guess, Message, Value};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Severity {
+    /// It would fail on a real cluster.
+    Error,
+    /// It works but is hardly meant, or it rests on a guess about an image.
+    Warning,
+}
+
+/// Items that agree in this are one problem.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Problem {
+    pub(super) severity: Severity,
+    pub(super) cause: String,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Status {
+    Passed,
+    Found(Problem),
+    /// podlab cannot tell whether it works, so the check does not pass.
+    Untried,
+    /// The same, because of another item.
+    Blocked,
+    /// A limit of podlab keeps it from running, and no other trial depends on it. The check passes.
+    Noted,
+    /// It has only kinds of operators, and nothing for podlab to run.
+    LeftOut,
+}
+
+#[derive(Clone)]
+pub(super) struct Item {
+    pub(super) what: String,
+    pub(super) status: Status,
+    /// The kind of its problem, for programs.
+    pub(super) reason: Option<&'static str>,
+    pub(super) lines: Vec<String>,
+    pub(super) place: Option<Place>,
+    pub(super) guess: Option<Guess>,
+}
+
+#[derive(Clone, Serialize)]
+pub(super) struct Place {
+    file: String,
+    line: i64,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Step {
+    Read,
+    Apply,
+    Start { seconds: u64 },
+    Wake,
+    Keep,
+    Restart,
+    Drain,
+}
+
+pub(super) struct Section {
+    pub(super) step: Step,
+    pub(super) items: Vec<Item>,
+}
+
+/// What the end of the report lists, for all ways together.
+#[derive(Default)]
+pub(super) struct Limits {
+    /// Objects that the cluster was given.
+    pub(super) assumed: SortedSet<String>,
+    /// As `Kind (group/version)`.
+    pub(super) unknown_kinds: SortedSet<String>,
+    pub(super) unused_files: SortedSet<String>,
+    pub(super) not_modelled: SortedSet<String>,
+    pub(super) stand_ins: SortedSet<String>,
+}
+
+/// The sum of all ways.
+#[derive(Default)]
+pub(super) struct Tally {
+    problems: SortedSet<Problem>,
+    pub(super) has_untried: bool,
+}
+
+impl Item {
+    pub(super) fn new(what: impl Into<String>, status: Status) -> Self {
+        Self {
+            what: what.into(),
+            status,
+            reason: None,
+            lines: Vec::new(),
+            place: None,
+            guess: None,
+        }
+    }
+
+    pub(super) fn error(what: impl Into<String>, reason: &'static str, cause: String) -> Self {
+        let status = Status::Found(Problem { severity: Severity::Error, cause });
+        Self { reason: Some(reason), ..Self::new(what, status) }
+    }
+
+    pub(super) fn warning(what: impl Into<String>, reason: &'static str, cause: String) -> Self {
+        let status = Status::Found(Problem { severity: Severity::Warning, cause });
+        Self { reason: Some(reason), ..Self::new(what, status) }
+    }
+
+    pub(super) fn saying(mut self, lines: impl IntoIterator<Item = String>) -> Self {
+        self.lines.extend(lines);
+        self
+    }
+
+    /// Takes its place from the first finding that names a line of a file.
+    pub(super) fn at<'m>(self, findings: impl IntoIterator<Item = &'m Message>) -> Self {
+        let place = findings.into_iter().find_map(|finding| {
+            let value = |name| finding.values.iter().find(|(own, _)| *own == name);
+            match (&value("file")?.1, &value("line")?.1) {
+                (Value::Text(file), Value::Number(line)) => {
+                    Some(Place { file: file.clone(), line: *line })
+                }
+                _ => None,
+            }
+        });
+        Self { place, ..self }
+    }
+
+    pub(super) fn resting_on(self, guess: Guess) -> Self {
+        let image = &guess.image;
+        let doubt = match guess.about {
+            Aspect::Existence => format!("podlab asks no registry, so {image} may exist"),
+            Aspect::Memory => format!("podlab only estimates the memory that {image} needs"),
+            Aspect::StartTime => format!("podlab only estimates how long {image} takes to start"),
+            Aspect::Ports => format!("podlab does not know all the ports of {image}"),
+            Aspect::Files => {
+                format!("podlab does not know all the files that {image} has or makes")
+            }
+            Aspect::Program => format!("podlab does not run the real program of {image}"),
+            Aspect::Answers => "the real servers that it calls may answer differently".to_owned(),
+        };
+        Self { guess: Some(guess), ..self }.saying([format!("This is a guess: {doubt}.")])
+    }
+
+    /// Makes a note of what podlab cannot try. A problem stays one.
+    pub(super) fn excused(mut self) -> Self {
+        if self.status == Status::Untried {
+            self.status = Status::Noted;
+        }
+        self
+    }
+
+    pub(super) fn problem(&self) -> Option<&Problem> {
+        match &self.status {
+            Status::Found(problem) => Some(problem),
+            _ => None,
+        }
+    }
+
+    pub(super) fn has(&self, severity: Severity) -> bool {
+        self.problem().is_some_and(|it| it.severity == severity)
+    }
+}
+
+impl Tally {
+    pub(super) fn add(&mut self, sections: &[Section]) {
+        for item in sections.iter().flat_map(|section| &section.items) {
+            self.has_untried |= matches!(item.status, Status::Untried | Status::Blocked);
+            self.problems.extend(item.problem().cloned());
+        }
+    }
+
+    pub(super) fn count(&self, severity: Severity) -> usize {
+        self.problems.iter().filter(|it| it.severity == severity).count()
+    }
+}

@@ -1,0 +1,60 @@
+//! Finds what would be lost with a Pod: the Pod itself, or the data of a database.
+
+use podlab_engine::SortedSet;
+use podlab_explain::diagnosis::Subject;
+use podlab_model::Kind;
+use podlab_scenario::failure::{UnkeptData, unkept_data, workload_of};
+
+use super::item::Item;
+use super::running::name_of;
+use crate::applied_folder::AppliedFolder;
+
+pub(super) fn losses(folder: &AppliedFolder<'_>) -> Vec<Item> {
+    let mut seen = SortedSet::new();
+    let mut items = Vec::new();
+    for pod in folder.pods().iter().filter(|pod| !pod.is_terminal()) {
+        let workload = workload_of(pod);
+        // What a Job keeps is meant to end with it.
+        if workload.kind == Kind::Job || !seen.insert(workload.clone()) {
+            continue;
+        }
+
+        let name = name_of(&Subject::Object(workload.clone()));
+        if pod.metadata.owner_references.iter().flatten().next().is_none() {
+            let why = "Nothing would replace this Pod, and a drain of its node needs --force. \
+                To keep it running, let a Deployment make it.";
+            let item = Item::warning(&name, "bare-pod", format!("{workload} is bare"));
+            items.push(item.saying([why.to_owned()]));
+        }
+        if let Some(data) = unkept_data(folder.run.cluster(), pod) {
+            let item = Item::warning(name, "data-not-kept", format!("{workload} {data:?}"));
+            items.push(item.saying(sentences(&data)));
+        }
+    }
+    items
+}
+
+fn sentences(UnkeptData { container, folder, lasting_mounts }: &UnkeptData) -> Vec<String> {
+    let place = folder.as_deref().unwrap_or("its data folder");
+    if lasting_mounts.is_empty() {
+        return vec![
+            format!(
+                "The container {container} mounts no claim, so what it keeps in {place} is lost with the Pod."
+            ),
+            "If the data matters, mount a PersistentVolumeClaim there.".to_owned(),
+        ];
+    }
+
+    let mounts = lasting_mounts.join(" or ");
+    let is_covered = lasting_mounts.iter().any(|it| place.starts_with(&format!("{it}/")));
+    let mut lines = vec![format!(
+        "The container {container} keeps its data in {place}. That is not on the volume at {mounts}, so it is lost with the Pod."
+    )];
+    lines.extend(is_covered.then(|| {
+        "A VOLUME of the image, or another mount, covers that part of the volume.".to_owned()
+    }));
+    lines.push(format!(
+        "Mount the volume at {place}. Give it a subPath, since some databases refuse a folder that has lost+found."
+    ));
+    lines
+}
