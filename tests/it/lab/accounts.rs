@@ -6,7 +6,8 @@ use podlab_lab::{Account, Experiment};
 use podlab_model::core::Event;
 use podlab_model::time::sim_time;
 
-use super::{kiosk, open, plan, told};
+use super::{kiosk, lab, open, plan, told};
+use crate::harness::slow;
 
 /// The account, and the cluster at its end.
 fn try_in(scenario: &str, failure: &str) -> (Account, Cluster) {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_model::core::Service;
 use podlab_model::selector::{Labels, format_labels};
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, well_known};
 use serde_json::json;
 
 use super::objects::{namespace_flag, own_labels, selector_of, service_key};
@@ -169,8 +169,24 @@ pub(super) fn workload_for(
     let all = WORKLOADS.into_iter().flat_map(|kind| cluster.objects(kind));
     all.filter(|it| it.namespace() == namespace && it.meta().controller().is_none()).find(|it| {
         let labels = it.to_value()["spec"]["template"]["metadata"]["labels"].take();
-        podlab_model::from_value::<Labels>(labels).is_ok_and(|labels| selector.matches(&labels))
+        podlab_model::from_value::<Labels>(labels).is_ok_and(|mut labels| {
+            selector.matches(&labels)
+                || pod_names(it).any(|name| {
+                    labels.insert(well_known::STATEFUL_SET_POD_NAME_LABEL.to_owned(), name);
+                    selector.matches(&labels)
+                })
+        })
     })
+}
+
+/// Those that a StatefulSet gives its first Pods, each of which a Service may select by a label.
+fn pod_names(workload: &Object) -> impl Iterator<Item = String> {
+    const NAMES_MAX: u64 = 100;
+
+    let is_named = workload.kind() == Kind::StatefulSet;
+    let replicas = workload.to_value()["spec"]["replicas"].as_u64().filter(|_| is_named);
+    (0..replicas.unwrap_or(0).min(NAMES_MAX))
+        .map(|ordinal| format!("{}-{ordinal}", workload.name()))
 }
 
 fn without_pods(object: ObjectKey, workload: &Object) -> Verdict {
