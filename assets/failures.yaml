@@ -224,6 +224,14 @@
   undo: ["${rollback}"]
   protections:
   - *rollback
+  - &surge-first
+    title: "maxUnavailable: 0"
+    say:
+      en: The rollout stops an old Pod only when a new one is ready.
+      zh-Hant: 滾動更新要等新的 Pod 就緒，才會停止舊的 Pod。
+      zh-Hans: 滚动更新要等新的 Pod 就绪，才会停止旧的 Pod。
+    needs: [stateless, max-unavailable]
+    run: [{spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}}]
   - title: &recreate-title
       en: the strategy Recreate
       zh-Hant: Recreate 策略
@@ -244,16 +252,16 @@
     zh-Hans: 存活探针失败
   words: [probe, Unhealthy, startup, slow, restart]
   say:
-    en: A new version of ${name} takes 40 s to start, which is longer than its liveness probe waits.
-    zh-Hant: ${name} 的新版本需要 40 秒才能啟動，超過了存活探測願意等待的時間。
-    zh-Hans: ${name} 的新版本需要 40 秒才能启动，超过了存活探针愿意等待的时间。
+    en: A new version of ${name} waits 40 s before it starts, and has a liveness probe that gives up after three tries, 5 s apart.
+    zh-Hant: ${name} 的新版本會先等 40 秒才啟動，而它的存活探測每 5 秒試一次，失敗三次就放棄。
+    zh-Hans: ${name} 的新版本会先等 40 秒才启动，而它的存活探针每 5 秒试一次，失败三次就放弃。
   symptom: probe-failure
   needs: [shell]
   run:
   - container:
       command: [sh, -c, "sleep 40; exec ${command}"]
       args: null
-      livenessProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, periodSeconds: 5, terminationGracePeriodSeconds: 5}
+      livenessProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, initialDelaySeconds: null, periodSeconds: 5, failureThreshold: 3, terminationGracePeriodSeconds: 5}
   undo: ["${rollback}"]
   protections:
   - title:
@@ -385,7 +393,7 @@
   needs: [service, shell]
   run: [{container: {command: [sh, -c, "trap exit TERM; sleep 86400 & wait"]}}]
   undo: ["${rollback}"]
-  protections: [*readiness, *replicas, *rollback]
+  protections: [*readiness, *replicas, *surge-first, *rollback]
   lesson: rollout-undo
 
 - name: rollout
@@ -404,6 +412,7 @@
   - *readiness
   - *pre-stop
   - *probe-and-pre-stop
+  - *surge-first
   - {title: *recreate-title, say: *recreate-say, needs: [deployment, claim], run: *recreate}
   lesson: zero-lost
 
@@ -577,7 +586,7 @@
       en: A StatefulSet replaces a Pod only when it is gone, and a dead node cannot confirm that. With this taint you confirm it, and the disk is detached too.
       zh-Hant: StatefulSet 要等 Pod 消失才會替換它，而故障的節點無法確認這件事。加上這個污點就是由你來確認，磁碟也會一併卸離。
       zh-Hans: StatefulSet 要等 Pod 消失才会替换它，而故障的节点无法确认这件事。加上这个污点就是由你来确认，磁盘也会一并分离。
-    needs: [claim]
+    needs: [stateful]
     after: 1m
     run: ["kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"]
   - &toleration

@@ -11,6 +11,7 @@ use podlab_scenario::{Run, Scenario};
 
 use crate::account::{Outcome, is_rolled_out};
 use crate::experiment::{Experiment, ExperimentError};
+use crate::production::with_visitors;
 
 /// They divide the 10 s between two heartbeats, and fall differently between probes and requests.
 const DELAYS: [SimDuration; 3] =
@@ -70,7 +71,13 @@ impl Conditions {
             let run = run.map_err(|error| ExperimentError::Refused(error.to_string()))?;
             let plan = Arc::new(plan.anywhere());
             let script = Script::to_protect(&plan, &changes);
-            return Ok(Experiment::preparing(run.cluster(), &plan, Some(script), *span));
+            // Visitors that podlab has added are not in the scenario.
+            let path = before.loads().first().map(|load| &*load.spec.path);
+            let cluster = path.map_or_else(
+                || run.cluster().clone(),
+                |path| with_visitors(run.cluster(), &plan.site, Some(path)),
+            );
+            return Ok(Experiment::preparing(&cluster, &plan, Some(script), *span));
         }
 
         // It would wait for its rollout in vain, and the wait would be the earlier failure's.

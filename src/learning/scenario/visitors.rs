@@ -8,7 +8,7 @@ use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_network::{LoadSource, LoadSpec};
 
-use crate::failure::{Survey, is_of_application};
+use crate::failure::{DATABASE_PORTS, Survey, is_of_application};
 
 /// Requests per second to each Service.
 pub const RATE: u32 = 10;
@@ -131,7 +131,9 @@ fn loads_on(cluster: &Cluster, key: &ObjectKey, path: Option<&str>) -> Vec<LoadS
 fn front_pages(cluster: &Cluster, key: &ObjectKey) -> Option<Vec<LoadSpec>> {
     let object = cluster.object(key)?;
     let service = object.get::<Service>()?;
-    let ports = service.spec.as_ref()?.ports.iter().flatten().take(PORTS_MAX);
+    // A stand-in would answer HTTP even on the port of a database.
+    let ports = service.spec.as_ref()?.ports.iter().flatten();
+    let ports = ports.filter(|it| !DATABASE_PORTS.contains(&it.port)).take(PORTS_MAX);
 
     // A master runs none of the Pods that the visitors call, and failures hit the leader first.
     let masters =

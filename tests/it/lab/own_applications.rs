@@ -136,3 +136,20 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
     assert!(!output.contains("does not work here"), "{output}");
     assert!(broken("rollout --from", &site).contains("the strategy Recreate"));
 }
+
+#[slow]
+#[test]
+fn a_database_under_a_name_of_its_own_is_known_by_its_port() {
+    let db =
+        deployment("db", "replicas: 1", "image: acme/shop-db:1, ports: [{containerPort: 5432}]");
+    let output = broken("sigterm --from", &db);
+    assert!(output.contains("The data is lost.") && !output.contains("replicas"), "{output}");
+}
+
+#[slow]
+#[test]
+fn a_rollout_that_stops_the_only_pod_first_is_offered_max_unavailable_zero() {
+    let strategy = "strategy: {rollingUpdate: {maxUnavailable: 1}}";
+    let output = broken("image-pull --from", &deployment("site", strategy, "image: nginx:1.27"));
+    assert!(output.contains("with maxUnavailable: 0"), "{output}");
+}

@@ -113,7 +113,7 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
         Some(locale.text(if account.is_focus_down() { "lab-all-lasts" } else { "lab-all-stuck" }))
     } else if outcome.has_check_failed {
         Some(locale.text("lab-all-blocked"))
-    } else if outcome.requests_lost > 0 {
+    } else if outcome.requests_lost > 0 && account.bystander().is_none() {
         Some(locale.with("lab-all-lost", &[("lost", count(outcome.requests_lost).into())]))
     } else {
         let is_felt = outcome.outage.as_millis() >= 500;
@@ -128,7 +128,7 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
     let others = others.into_iter().filter(|(is_so, _)| *is_so).map(|(_, id)| locale.text(id));
 
     let all = Vec::from_iter(harm.into_iter().chain(others));
-    let (meaning, id) = match account.unreached() {
+    let (meaning, id) = match account.unreached().or(account.bystander()) {
         _ if !all.is_empty() => return Cell { meaning: Meaning::Bad, text: all.join(", ") },
         Some(_) => (Meaning::Warning, "experiment-not-measured"),
         None if outcome.has_measured_requests => (Meaning::Good, "lab-all-survives"),

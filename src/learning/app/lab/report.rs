@@ -99,11 +99,13 @@ impl Report {
         }
 
         let cost = plan.map_or(Cost::Requests, |plan| plan.failure.cost);
+        let is_replicated = plan.is_some_and(|it| it.site.replicas() > Some(1));
         Self {
             earlier: account.earlier().map(|finding| earlier(locale, finding)),
             moments,
             wait: account.wait().map(|wait| locale.finding(&wait)),
-            result: [costs(locale, cost, account), ending(locale, cost, account)].concat(),
+            result: [costs(locale, cost, account, is_replicated), ending(locale, cost, account)]
+                .concat(),
             verdicts: Vec::new(),
         }
     }
@@ -113,7 +115,7 @@ pub(super) fn earlier(locale: &Locale, finding: &Message) -> String {
     locale.sentence("lab-earlier", &[("finding", &locale.finding(finding))])
 }
 
-fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
+fn costs(locale: &Locale, cost: Cost, account: &Account, is_replicated: bool) -> Vec<Sentence> {
     let outcome = account.outcome();
     let mut sentences = Vec::new();
     let mut say =
@@ -128,6 +130,13 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
             ("sent", count(outcome.requests_sent).into()),
         ];
         say(id, &counts, Meaning::Bad);
+        if let Some(workload) = account.bystander() {
+            say(
+                "lab-lost-by-others",
+                &[("name", workload.name.to_string().into())],
+                Meaning::Warning,
+            );
+        }
         if outcome.was_losing {
             say("lab-lost-before", &[], Meaning::Warning);
         }
@@ -175,6 +184,9 @@ fn costs(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
     }
     if outcome.has_lost_data {
         say("lab-data-gone", &[], Meaning::Bad);
+    }
+    if outcome.has_lost_data && is_replicated {
+        say("lab-data-may-have-copies", &[], Meaning::Warning);
     }
     sentences
 }

@@ -54,6 +54,8 @@ pub(super) struct Downtime {
     /// The focus had no ready Pod.
     pub(super) outage: SimDuration,
     pub(super) is_out: bool,
+    /// A Pod that is being stopped may still serve. It counts only where requests would show if it did not.
+    counts_leaving: bool,
     /// kubectl could change nothing.
     pub(super) read_only: SimDuration,
     pub(super) anyway: Anyway,
@@ -62,9 +64,9 @@ pub(super) struct Downtime {
 }
 
 impl Downtime {
-    pub(super) fn new(at: SimTime, workloads: SortedSet<ObjectKey>) -> Self {
+    pub(super) fn new(at: SimTime, workloads: SortedSet<ObjectKey>, counts_leaving: bool) -> Self {
         let of_workloads = workloads.into_iter().map(|key| (key, SimDuration::ZERO)).collect();
-        Self { counted_until: at, of_workloads, ..Self::default() }
+        Self { counted_until: at, of_workloads, counts_leaving, ..Self::default() }
     }
 
     /// Adds the time since the last call to whatever is down now.
@@ -78,8 +80,9 @@ impl Downtime {
         let now = cluster.now();
         let passed = now.since(std::mem::replace(&mut self.counted_until, now));
 
+        let counts_leaving = self.counts_leaving;
         let is_out = |sources: &Sources, cluster| {
-            focus.is_some_and(|it| !sources.objects.has_ready_pod(cluster, it))
+            focus.is_some_and(|it| !sources.objects.has_ready_pod(cluster, it, counts_leaving))
         };
         self.is_out = is_out(sources, cluster);
         if self.is_out {

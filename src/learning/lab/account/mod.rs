@@ -136,6 +136,7 @@ impl Account {
         }
 
         let secrets = Secrets::of(before);
+        let is_unreached = plan.is_some_and(|it| is_unreached(before, &it.site));
         Self {
             chronicle,
             sources,
@@ -155,11 +156,11 @@ impl Account {
             acted_at: at,
             diagnosed_at: at,
             well_since: Some(at),
-            downtime: Downtime::new(at, others),
+            downtime: Downtime::new(at, others, !is_unreached),
             has_check_failed: false,
             was_treated: false,
             stand_ins: SortedSet::new(),
-            is_unreached: plan.is_some_and(|it| is_unreached(before, &it.site)),
+            is_unreached,
             state: State::Waiting(Fact::WaitsForCommands {}),
         }
     }
@@ -435,6 +436,12 @@ impl Account {
     pub fn unreached(&self) -> Option<&ObjectKey> {
         let was_hit = self.is_aimed || self.downtime.outage.as_secs() > 0;
         self.focus().filter(|_| self.is_unreached && was_hit && self.visitors.since.lost == 0)
+    }
+
+    /// The focus, if no request reaches it and visitors have lost some all the same.
+    #[must_use]
+    pub fn bystander(&self) -> Option<&ObjectKey> {
+        self.focus().filter(|_| self.is_unreached && self.is_aimed && self.visitors.since.lost > 0)
     }
 
     /// What the failure was meant to bring about, if that has not appeared.

@@ -230,10 +230,18 @@ impl Objects {
     }
 
     /// A Pod on a dead node is ready in the API for a while, but does not count.
-    pub(super) fn has_ready_pod(&self, cluster: &Cluster, workload: &ObjectKey) -> bool {
+    pub(super) fn has_ready_pod(
+        &self,
+        cluster: &Cluster,
+        workload: &ObjectKey,
+        counts_leaving: bool,
+    ) -> bool {
         let mut near = self.pods().filter(|pod| *pod.metadata.namespace() == *workload.namespace);
         near.any(|pod| {
-            pod.is_ready() && workload_of(pod) == *workload && cluster.is_on(pod.node_name())
+            pod.is_ready()
+                && (counts_leaving || !pod.metadata.is_terminating())
+                && workload_of(pod) == *workload
+                && cluster.is_on(pod.node_name())
         })
     }
 

@@ -1,4 +1,4 @@
-//! Databases, which are known by their images, and whether their data outlasts their Pod.
+//! Databases, which are known by their images or their ports, and whether their data outlasts their Pod.
 
 use podlab_cluster::Cluster;
 use podlab_machine::fs::path;
@@ -10,6 +10,10 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod};
 const DATABASES: &str = "cassandra clickhouse-server cockroach couchdb elasticsearch etcd influxdb kafka \
     mariadb minio mongo mongodb mysql neo4j opensearch postgis postgres postgresql rabbitmq redis \
     valkey zookeeper";
+/// Those of MySQL, PostgreSQL, Redis and MongoDB.
+pub(crate) const DATABASE_PORTS: [i32; 4] = [3306, 5432, 6379, 27017];
+/// Programs with these words in their names listen on such a port, and keep nothing.
+const GO_BETWEENS: [&str; 7] = ["bouncer", "envoy", "nginx", "pool", "proxy", "router", "socat"];
 /// The variables, options and keys of configuration files that move the data of a catalogue's image.
 const DATA_SETTINGS: &str =
     "PGDATA data_directory datadir dataDir ZOO_DATA_DIR dbpath dbPath dir RABBITMQ_MNESIA_BASE";
@@ -34,7 +38,9 @@ fn is_server(container: &Container) -> bool {
     let image = container.image.as_deref().and_then(|it| Reference::parse(it).ok());
     let name = image.as_ref().and_then(|it| it.repository.rsplit('/').next());
     let Some(name) = DATABASES.split_whitespace().find(|known| Some(*known) == name) else {
-        return false;
+        let first_port = container.ports.iter().flatten().next();
+        return first_port.is_some_and(|it| DATABASE_PORTS.contains(&it.container_port))
+            && name.is_some_and(|name| !GO_BETWEENS.iter().any(|word| name.contains(word)));
     };
 
     // The same images also serve as clients, such as `redis-cli` and `pg_dump`.

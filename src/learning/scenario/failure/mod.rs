@@ -21,6 +21,7 @@ mod variable;
 
 pub use application::{is_of_application, is_pod_of_application};
 pub use catalogue::{all, built_in, find, is_named, search};
+pub(crate) use database::DATABASE_PORTS;
 pub use database::{UnkeptData, unkept_data};
 pub use manifest::{budgets_of, hook_lacks_shell};
 pub use need::Need;

@@ -29,6 +29,10 @@ pub enum Need {
     Workload,
     #[error("a Deployment")]
     Deployment,
+    #[error("a Deployment whose rollout may stop a Pod before the next is ready")]
+    MaxUnavailable,
+    #[error("a StatefulSet, or a Pod with a claim")]
+    Stateful,
     #[error("a Deployment without a claim")]
     Stateless,
     #[error("a Deployment that is no database and has neither a claim nor an autoscaler")]
@@ -124,6 +128,8 @@ impl Need {
             Self::Pod => site.pod().is_ok(),
             Self::Workload => site.workload().is_ok(),
             Self::Deployment => site.workload()?.kind() == Kind::Deployment,
+            Self::MaxUnavailable => may_stop_first(site)?,
+            Self::Stateful => site.workload()?.kind() == Kind::StatefulSet || site.claim().is_ok(),
             Self::Stateless => site.workload()?.kind() == Kind::Deployment && site.claim().is_err(),
             Self::Scalable => {
                 Self::Stateless.check(cluster, site)?;
@@ -170,6 +176,15 @@ fn has_hook(cluster: &Cluster, site: &Site) -> Result<bool, Need> {
     let container = site.container()?;
     let hook = container.lifecycle.as_ref().and_then(|it| it.pre_stop.as_ref());
     Ok(hook.is_some() && !hook_lacks_shell(cluster, site.pod()?, container))
+}
+
+/// A percentage is rounded down. Source: `ResolveFenceposts`.
+fn may_stop_first(site: &Site) -> Result<bool, Need> {
+    let most =
+        site.workload()?.to_value()["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"].take();
+    let percent = most.as_str().and_then(|it| it.strip_suffix('%')?.parse::<i64>().ok());
+    let share = percent.zip(site.replicas()).map(|(percent, replicas)| percent * replicas / 100);
+    Ok(most.as_i64().or(share).is_some_and(|pods| pods > 0))
 }
 
 fn has_autoscaler(cluster: &Cluster, workload: &Object) -> bool {

@@ -103,6 +103,13 @@ impl Plan {
         let changes = [&failure.prepare[..], &failure.run, &check, &failure.undo].concat();
         plan.resolve(cluster, &failure.needs, &failure.say, &changes)?;
 
+        // A workload that is prepared already has no revision to go back to.
+        let is_in_place =
+            |it: &Change| matches!(it, Change::Edit(edit) if it.is_to_template() && plan.has(edit));
+        if !failure.prepare.is_empty() && failure.prepare.iter().all(is_in_place) {
+            plan.failure.undo.retain(|it| *it != Change::Command("${rollback}".to_owned()));
+        }
+
         for protection in &failure.protections {
             let Protection { needs, title, run, masters, .. } = protection;
             let is_different = *masters != Some(cluster.spec().control_planes);
@@ -118,10 +125,9 @@ impl Plan {
 
     /// Whether the workload already has one of its changes, and will when the failure strikes.
     fn has_part_of(&self, protection: &Protection) -> bool {
-        let Some(workload) = self.site.workload().ok().filter(|_| protection.after.is_none())
-        else {
+        if protection.after.is_some() {
             return false;
-        };
+        }
         let is_prepared = |edit: &Edit| {
             let mut prepared = self.failure.prepare.iter();
             prepared
@@ -131,11 +137,14 @@ impl Plan {
         protection.run.iter().any(|change| match change {
             Change::Command(_)
             | Change::Edit(Edit::Apply(_) | Edit::Service(_) | Edit::Quota(_)) => false,
-            Change::Edit(edit) => {
-                !is_prepared(edit)
-                    && contains(&workload.to_value(), &self.fill_value(&self.document(edit)))
-            }
+            Change::Edit(edit) => !is_prepared(edit) && self.has(edit),
         })
+    }
+
+    /// Whether an edit of the workload would change nothing.
+    fn has(&self, edit: &Edit) -> bool {
+        let patch = self.fill_value(&self.document(edit));
+        self.site.workload().is_ok_and(|workload| contains(&workload.to_value(), &patch))
     }
 
     /// Looks up the variables in a text and in changes.
@@ -165,7 +174,13 @@ impl Plan {
         // The preparation replaces the Pod that runs now.
         let is_replaced = variable == Variable::Pod && !self.failure.prepare.is_empty();
         let meant = if is_replaced { Variable::AnyPod } else { variable };
-        self.values.insert(variable, meant.value(cluster, &self.site)?);
+        let mut value = meant.value(cluster, &self.site)?;
+
+        // A preparation is rolled out whole, so no Pod is stuck that a rollback would have to delete.
+        if variable == Variable::Rollback && !self.failure.prepare.is_empty() {
+            value = go_print(&value).lines().next().into();
+        }
+        self.values.insert(variable, value);
         Ok(())
     }
 

@@ -102,7 +102,8 @@ impl Site {
         self.owner.as_ref().filter(rolls).ok_or(Need::Workload)
     }
 
-    pub(super) fn replicas(&self) -> Option<i64> {
+    #[must_use]
+    pub fn replicas(&self) -> Option<i64> {
         self.workload().ok()?.to_value()["spec"]["replicas"].as_i64()
     }
 
