@@ -1586,7 +1586,7 @@ lab-no-symptom = The symptom did not appear: { $symptom ->
     [probe-failure] no probe had a container stopped.
     *[sigkill] no container had to be killed with SIGKILL.
     }
-lab-cure = The cure:
+lab-cure = To repair it:
 lab-lesson = Lesson: podlab play { $name }
 lab-seconds = { $seconds } s
 lab-minutes = { $seconds ->
@@ -1649,20 +1649,40 @@ lab-search = type to search
 lab-nothing-found = No failure matches "{ $words }". Try a word that kubectl shows, such as Pending or 137.
 lab-group-faults = Single faults
 lab-more = { $count } more
-lab-undo-title = Undo: { $title }
+lab-undo-title = Repair: { $title }
 lab-about-account = Shows the account of the last failure or command.
 lab-about-list = Choose a failure with the arrows, or type what you want to see.
 lab-has-all = The lab has all that any failure needs.
 lab-secret = The account would give this step away, so it stays closed until you have finished the step.
 lab-nothing-yet = Nothing has been broken yet.
 lab-only-compared = This was tried in a new cluster, and cannot be applied to this one.
-lab-applied = The change is being applied. Then cause the failure again to see the difference.
 lab-plain-wait = `wait 1m` lets a minute pass.
 lab-plain-intro = `fault` lists the failures, and `fault pending` causes the first one.
+lab-your-runs = Your runs
+lab-run = Run { $number }: { $changes }
+lab-as-it-was = as it was
+lab-without = no { $what }
+lab-masters = { $count ->
+    [one] one master
+   *[other] { $count } masters
+    }
+lab-harmless-now = This time, no harm was measured.
+lab-no-harm = no harm
+lab-edited = Since then you have changed: { $changes }. Type `again` to run the same failure with that.
+lab-repeating = podlab repairs the failure and waits until your changes are rolled out. Then it runs the same failure again.
+lab-protection-refused = The change could not be applied: { $error }
+lab-no-such-protection = The last chart has no such protection, or it does not take that value.
+lab-new-cluster = This starts a new cluster with your workloads, but without their data or your files.
+lab-saved = The last run is now the experiment { $file } in the home folder. `save { $file }` copies it to your computer.
+lab-plain-loop = `protect 1` tries the first protection, and `protect 1 5` tries it with the value 5. `again` repeats the failure after a change of your own, `repair` repairs it, and `save` writes it as an experiment.
+key-lab-try = apply it and run again
+key-lab-again = run it again
+key-lab-save = save as an experiment
+key-lab-less = less
+key-lab-more = more
 lab-home = Break a shop in the lab
 key-lab = lab
 key-lab-skip = skip to what happens next
-key-lab-undo = undo
 key-lab-lesson = lesson
 key-lab-show = show
 key-lab-apply = apply this change

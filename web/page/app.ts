@@ -193,19 +193,32 @@ async function resume(name: string, rewindSeconds?: number | null) {
   return isResumed;
 }
 
-/** `#NAME` goes on with a lesson or begins it; `#NAME@30s` begins it, paused at that instant; `#attempt=…` shows an attempt. */
+/**
+ * `#NAME` goes on with a lesson or begins it; `#NAME@30s` begins it, paused at that instant;
+ * `#lab/NAME` causes a failure; `#attempt=…` shows an attempt.
+ */
 async function followAddress() {
   if (location.hash.startsWith(LINK_PREFIX)) {
     const watch = (attempt: string) => open({ type: "viewAttempt", file: "link", text: attempt });
     return fromLink(location.hash).then(watch, (error) => notify(messageOf(error)));
   }
   // Unlike decodeURIComponent, this accepts a stray percent sign.
-  const [linked, at] = (new URLSearchParams(`link=${location.hash.slice(1)}`).get("link") ?? "").split("@");
+  const [address = "", at] = (new URLSearchParams(`link=${location.hash.slice(1)}`).get("link") ?? "").split("@");
+  const [linked, failure] = address.startsWith("lab/") ? address.split("/") : [address];
   const name = linked || (!last?.lesson && load("lesson"));
   const goesOn = name && load(attemptKey(name)) && !(at && confirm(text("replace")));
   const isResumed = goesOn && (await resume(name));
   if (!isResumed && linked) await open({ type: "open", name: linked, at });
   if (last?.replayPercent === null) showAddress();
+  if (failure) await cause(failure);
+}
+
+/** Chooses a failure in the lab's list, as a learner would. */
+async function cause(failure: string) {
+  while (typeof last?.replayPercent === "number") await new Promise((resolve) => setTimeout(resolve, 100));
+  perform({ do: "press", key: "fault" });
+  perform({ do: "filter", text: failure });
+  perform({ do: "toStory", key: "enter" });
 }
 
 async function loadLessons(): Promise<{ lessons: LessonFile[]; course?: string }> {

@@ -134,9 +134,15 @@ pub enum Action {
     Sandbox,
     NewSandbox,
     OpenLab,
-    /// Take back the last action. The account of a failure repairs that failure instead.
+    /// Take back the last action, by going back in time.
     Undo,
     Redo,
+    /// Repair the failure whose account is shown.
+    Repair,
+    /// Cause that failure again.
+    RunAgain,
+    /// Save it as an experiment.
+    SaveRun,
     /// Open the lesson about that failure.
     OpenLesson,
     /// Begin the selected lesson anew.

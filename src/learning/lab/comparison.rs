@@ -119,45 +119,16 @@ impl Comparison {
         self.alternatives.iter().filter_map(|it| it.series.outcomes()).chain([self.reference()])
     }
 
-    /// What to compare by. Lost requests say nothing where none were lost, or where a drain was blocked.
+    /// What to compare by.
     #[must_use]
     pub fn cost(&self) -> Cost {
-        let reference = self.reference();
-        match self.conditions.plan.failure.cost {
-            Cost::Requests if reference.iter().all(|it| it.has_check_failed) => Cost::Check,
-            Cost::Requests if self.rows().flatten().any(|it| it.requests_lost > 0) => {
-                Cost::Requests
-            }
-            Cost::Requests if reference.iter().any(|it| it.outage.as_secs() > 0) => Cost::Outage,
-            Cost::Requests => Cost::Recovery,
-            cost => cost,
-        }
-    }
-
-    fn size(&self, cost: Cost, outcome: &Outcome) -> u64 {
-        let size = match cost {
-            Cost::Requests => outcome.requests_lost,
-            Cost::Outage => whole_seconds(outcome.outage),
-            Cost::Api => whole_seconds(outcome.read_only),
-            Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
-            Cost::Stopping => return outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
-            Cost::Data | Cost::Check => return outcome.has_check_failed.into(),
-        };
-
-        // The cost of a failure that lasts depends on how long one looks, so that is made the same.
-        let [span, watched] = [&self.baseline, outcome].map(|it| whole_seconds(it.watched));
-        let grows = outcome.is_losing || cost != Cost::Requests && size + 1 >= watched;
-        if lasts(&self.baseline) && lasts(outcome) && grows && watched > span {
-            size * span / watched
-        } else {
-            size
-        }
+        cost_to_compare(self.conditions.plan.failure.cost, self.reference(), self.rows().flatten())
     }
 
     #[must_use]
     pub fn range(&self, outcomes: &[Outcome]) -> Range {
         let cost = self.cost();
-        let sizes = outcomes.iter().map(|it| self.size(cost, it));
+        let sizes = outcomes.iter().map(|it| size(cost, &self.baseline, it));
         Range { least: sizes.clone().fold(u64::MAX, u64::min), most: sizes.fold(0, u64::max) }
     }
 
@@ -165,7 +136,7 @@ impl Comparison {
     #[must_use]
     pub fn typical(&self, outcomes: &[Outcome]) -> Outcome {
         let (cost, mut sorted) = (self.cost(), outcomes.to_vec());
-        sorted.stable_sort_by_key(|it| self.size(cost, it));
+        sorted.stable_sort_by_key(|it| size(cost, &self.baseline, it));
         sorted[sorted.len() / 2]
     }
 
@@ -249,6 +220,43 @@ impl Effect {
     }
 }
 
+/// Lost requests say nothing where none were lost, or where a drain was blocked.
+pub(crate) fn cost_to_compare<'o>(
+    wanted: Cost,
+    reference: &[Outcome],
+    mut all: impl Iterator<Item = &'o Outcome>,
+) -> Cost {
+    let has_losses = all.any(|it| it.requests_lost > 0);
+    match wanted {
+        Cost::Requests if reference.iter().all(|it| it.has_check_failed) => Cost::Check,
+        Cost::Requests if has_losses => Cost::Requests,
+        Cost::Requests if reference.iter().any(|it| it.outage.as_secs() > 0) => Cost::Outage,
+        Cost::Requests => Cost::Recovery,
+        cost => cost,
+    }
+}
+
+/// In requests or in seconds. `baseline` is the first run of the same failure.
+pub(crate) fn size(cost: Cost, baseline: &Outcome, outcome: &Outcome) -> u64 {
+    let size = match cost {
+        Cost::Requests => outcome.requests_lost,
+        Cost::Outage => whole_seconds(outcome.outage),
+        Cost::Api => whole_seconds(outcome.read_only),
+        Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
+        Cost::Stopping => return outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
+        Cost::Data | Cost::Check => return outcome.has_check_failed.into(),
+    };
+
+    // The cost of a failure that lasts depends on how long one looks, so that is made the same.
+    let [span, watched] = [baseline, outcome].map(|it| whole_seconds(it.watched));
+    let grows = outcome.is_losing || cost != Cost::Requests && size + 1 >= watched;
+    if lasts(baseline) && lasts(outcome) && grows && watched > span {
+        size * span / watched
+    } else {
+        size
+    }
+}
+
 fn lasts(outcome: &Outcome) -> bool {
     outcome.recovered_after.is_none()
 }
@@ -257,7 +265,7 @@ fn was_killed(outcome: &Outcome) -> bool {
     outcome.stop.is_some_and(|stop| stop.was_killed)
 }
 
-fn is_harmless(outcomes: &[Outcome]) -> bool {
+pub(crate) fn is_harmless(outcomes: &[Outcome]) -> bool {
     // A Pod that is being stopped is not ready, but where visitors are counted, they are the judges.
     let was_down = |it: &Outcome| whole_seconds(it.outage) > 0 && !it.has_measured_requests;
     !outcomes.iter().any(|it| {

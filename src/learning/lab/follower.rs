@@ -10,24 +10,31 @@ use podlab_cluster::{Cluster, Input};
 use podlab_engine::journal::Entry;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::Kind;
-use podlab_scenario::failure::{self, Plan, Progress, Purpose, Script, Target};
+use podlab_scenario::failure::{self, Plan, Progress, Purpose, Repeat, Script, Target};
 use podlab_session::Session;
 use podlab_session::session::Branch;
 
 use crate::account::{Account, Action, Ending, actions};
 use crate::comparison::Comparison;
 use crate::fact::Fact;
+use crate::runs::Runs;
+use crate::secrets::Secrets;
+use crate::setup::Difference;
 use crate::watch::Watch;
 
 /// The cluster is copied this often, since any command may turn out to have begun a failure.
 const COPY_INTERVAL: SimDuration = SimDuration::from_secs(1);
 /// In a cluster with more Pods or nodes that would be felt, so only the lab's failures are followed.
 const SMALL_MAX: usize = 300;
+/// An edit has done harm if visitors still lose requests after this long. Its rollout alone is no failure.
+const EDIT_TIME_MAX: SimDuration = SimDuration::from_secs(20);
 const MARKS_MAX: usize = 64;
 
 #[derive(Clone, Default)]
 pub struct Follower {
     state: State,
+    /// The runs of the session before this one, if this has taken its place.
+    inherited: Runs,
     /// Earlier states, oldest first, for a rewind.
     marks: Vec<Mark>,
     branch: Branch,
@@ -41,6 +48,13 @@ pub struct Follower {
 #[derive(Clone, Default)]
 struct State {
     trouble: Option<Trouble>,
+    /// A command that was typed after a run. The result of that run stays unless this does harm.
+    aside: Option<Trouble>,
+    runs: Runs,
+    /// What the learner has changed since the last run.
+    edits: Vec<Difference>,
+    /// The error of the last repair or protection.
+    refusal: Option<String>,
     /// The failures that have a repair and have not been undone, oldest first.
     broken: Vec<Arc<Plan>>,
     undoing: Vec<Undoing>,
@@ -81,6 +95,30 @@ impl Follower {
         self.state.trouble.as_ref()
     }
 
+    #[must_use]
+    pub fn runs(&self) -> &Runs {
+        &self.state.runs
+    }
+
+    /// For a session that goes on with the runs of another.
+    #[must_use]
+    pub fn after(runs: Runs) -> Self {
+        let state = State { runs: runs.clone(), ..State::default() };
+        Self { state, inherited: runs, ..Self::default() }
+    }
+
+    /// What the learner has changed since the last run, once that has recovered.
+    #[must_use]
+    pub fn edits(&self) -> &[Difference] {
+        &self.state.edits
+    }
+
+    /// The error of the last repair or protection, if it has failed.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&str> {
+        self.state.refusal.as_deref()
+    }
+
     /// The failures that can be undone, oldest first.
     #[must_use]
     pub fn broken(&self) -> &[Arc<Plan>] {
@@ -93,12 +131,18 @@ impl Follower {
         !self.state.undoing.is_empty()
     }
 
-    /// The script that undoes one of them, and then runs more commands.
+    /// The script that repairs one of them in the present cluster.
     #[must_use]
-    pub fn to_undo(&self, plan: &Plan, then: &[String]) -> Script {
-        let undone = self.undone_by(&Purpose::to_undo(plan));
-        let repairs = undone.iter().rev().flat_map(|it| it.commands(&it.failure.undo));
-        Script::to_undo(plan, repairs.chain(then.iter().cloned()).collect())
+    pub fn to_undo(&self, plan: &Plan, cluster: &Cluster) -> Script {
+        Script::to_undo(plan, self.repair_commands(plan, cluster))
+    }
+
+    #[must_use]
+    pub fn repair_commands(&self, plan: &Plan, cluster: &Cluster) -> Vec<String> {
+        match &self.undone_by(&Purpose::to_undo(plan))[..] {
+            [only] => self.state.runs.repair(only, cluster),
+            all => all.iter().rev().flat_map(|it| it.commands(&it.failure.undo)).collect(),
+        }
     }
 
     /// A later failure of the same object is undone too, and first. Its own repair would bring
@@ -113,7 +157,7 @@ impl Follower {
     /// While an account is open: how much time may pass until the next call of [`Self::follow`].
     #[must_use]
     pub fn interval(&self) -> Option<SimDuration> {
-        let watch = &self.trouble()?.watch;
+        let watch = &self.state.aside.as_ref().or(self.trouble())?.watch;
         (!watch.has_ended()).then(|| watch.interval(self.observed_at))
     }
 
@@ -187,7 +231,8 @@ impl Follower {
             mark.at <= session.present() && has_same_past && has_no_more
         });
 
-        self.state = self.marks.last().map_or_else(State::default, |mark| mark.state.clone());
+        let first = || State { runs: self.inherited.clone(), ..State::default() };
+        self.state = self.marks.last().map_or_else(first, |mark| mark.state.clone());
         self.branch = Branch::of(session);
         self.entries_seen = entries.len();
         self.observe(session);
@@ -203,9 +248,13 @@ impl Follower {
         for entry in entries.iter().skip(seen) {
             let Input::Script(script) = &entry.input else { continue };
             match Purpose::of(&entry.input) {
-                Some(Purpose::Break { failure, site }) => {
-                    self.note_break(session, &failure, site.as_deref(), script.number)
-                }
+                Some(Purpose::Break { failure, site, repeat }) => self.note_break(
+                    session,
+                    &failure,
+                    site.as_deref(),
+                    repeat.as_ref(),
+                    script.number,
+                ),
                 Some(repair) => self.note_repair(&repair, entry.at, script.number),
                 None => continue,
             }
@@ -221,11 +270,18 @@ impl Follower {
         self.recent = Some(Arc::new(session.cluster().clone()));
     }
 
-    fn note_break(&mut self, session: &Session, name: &str, site: Option<&str>, script: u64) {
+    fn note_break(
+        &mut self,
+        session: &Session,
+        name: &str,
+        site: Option<&str>,
+        repeat: Option<&Repeat>,
+        script: u64,
+    ) {
         let Some(before) = self.recent.clone() else { return };
         // A Pod that is younger than the copy has no plan there. Its commands are followed then.
-        let plan =
-            failure::find(session.scenario(), name).and_then(|it| Plan::new(it, &before, site));
+        let plan = failure::find(session.scenario(), name)
+            .and_then(|it| Plan::repeating(it, &before, site, repeat));
         let Ok(plan) = plan.map(Arc::new) else { return };
 
         // The first plan knows what was there before, so it undoes a repeated failure too.
@@ -234,30 +290,37 @@ impl Follower {
         if is_learners && !plan.failure.undo.is_empty() && !is_repeated {
             self.state.broken.push(Arc::clone(&plan));
         }
-        self.begin(Watch::of_script(&before, plan, script), before, is_learners);
+        if is_learners {
+            self.state.runs.begin(&plan, &before);
+        }
+        self.state.aside = None;
+        self.state.trouble =
+            Some(self.begin(Watch::of_script(&before, plan, script), before, is_learners));
     }
 
     fn note_repair(&mut self, purpose: &Purpose, at: SimTime, script: u64) {
-        // The rollout of a protection is a new story, if the failure is over.
-        let is_over = self.account().is_some_and(|it| it.outcome().recovered_after.is_some());
-        if *purpose == Purpose::Protect && is_over {
-            return;
-        }
-
         let plans = self.undone_by(purpose);
         self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
         self.state.undoing.push(Undoing { script, plans });
-        if let Some(trouble) = &mut self.state.trouble {
+        self.state.refusal = None;
+
+        // The rollout of a protection is no part of a failure that is over.
+        let is_over = self.account().is_some_and(|it| it.outcome().recovered_after.is_some());
+        if let Some(trouble) =
+            self.state.trouble.as_mut().filter(|_| *purpose != Purpose::Protect || !is_over)
+        {
+            self.state.aside = None;
             trouble.watch.note_repair(Action { at, fact: Fact::Undone {} }, script);
         }
     }
 
     /// An undo that has failed is offered again, and one that has become needless no longer.
     fn review_repairs(&mut self, cluster: &Cluster) {
-        let State { trouble, broken, undoing } = &mut self.state;
+        let State { trouble, broken, undoing, refusal, .. } = &mut self.state;
         undoing.retain_mut(|Undoing { script, plans }| {
             let progress = Progress::of(cluster, *script);
-            if matches!(progress, Progress::Refused(_)) {
+            if let Progress::Refused(error) = &progress {
+                *refusal = Some(Secrets::of(cluster).hide(error));
                 broken.append(plans);
             }
             matches!(progress, Progress::Preparing | Progress::Running)
@@ -277,33 +340,42 @@ impl Follower {
 
     /// A command or a fault begins a new account, unless it may be the cure for the present one.
     fn notice_action(&mut self, cluster: &Cluster) {
-        let is_free = self.trouble().is_none_or(|Trouble { watch, .. }| {
-            let is_over = |it: &Account| matches!(it.ending(), Some(Ending::Recovered { .. }));
-            let is_idle = |it: &Account| {
-                watch.plan.is_none() && it.length() == 1 && it.outcome().watched > COPY_INTERVAL
-            };
-            watch.refusal().is_some()
-                || watch.account().is_some_and(|it| is_over(it) || is_idle(it))
-        });
+        let latest = self.state.aside.as_ref().or(self.trouble());
+        let is_free = !self.is_undoing()
+            && latest.is_none_or(|Trouble { watch, .. }| {
+                let is_over = |it: &Account| matches!(it.ending(), Some(Ending::Recovered { .. }));
+                let is_idle = |it: &Account| {
+                    watch.plan.is_none() && it.length() == 1 && it.outcome().watched > COPY_INTERVAL
+                };
+                watch.refusal().is_some()
+                    || watch.account().is_some_and(|it| is_over(it) || is_idle(it))
+            });
 
         if let Some(before) = self.recent.clone().filter(|_| is_free)
             && let Some(action) = actions(cluster, before.trace().len()).next()
         {
-            self.begin(Watch::of_action(&before, action.at, None), before, false);
+            let new = Some(self.begin(Watch::of_action(&before, action.at, None), before, false));
+            let has_result =
+                self.trouble().is_some_and(|it| it.is_learners && it.watch.refusal().is_none());
+            *(if has_result { &mut self.state.aside } else { &mut self.state.trouble }) = new;
         }
     }
 
-    fn begin(&mut self, watch: Watch, before: Arc<Cluster>, is_learners: bool) {
+    fn begin(&mut self, watch: Watch, before: Arc<Cluster>, is_learners: bool) -> Trouble {
         self.troubles += 1;
-        self.state.trouble =
-            Some(Trouble { number: self.troubles, is_learners, watch, comparison: None, before });
+        Trouble { number: self.troubles, is_learners, watch, comparison: None, before }
     }
 
     fn observe(&mut self, session: &Session) {
+        if self.state.aside.is_some() {
+            return self.observe_aside(session.cluster());
+        }
         let Some(Trouble { watch, comparison, before, .. }) = &mut self.state.trouble else {
             return;
         };
         watch.observe(session.cluster());
+        self.state.runs.note(watch, self.recent.as_deref(), session.cluster());
+        self.state.edits.clear();
 
         if let (None, true, Some(plan), Some(account)) =
             (&comparison, watch.has_ended(), &watch.plan, watch.account())
@@ -311,6 +383,24 @@ impl Follower {
             let scenario = Arc::clone(session.scenario());
             *comparison =
                 Some(Comparison::new(scenario, before, Arc::clone(plan), account.outcome()));
+        }
+    }
+
+    /// A command takes the place of the last run if it disturbs something without being an edit, or
+    /// if its harm lasts.
+    fn observe_aside(&mut self, cluster: &Cluster) {
+        let Some(Trouble { watch, before, .. }) = &mut self.state.aside else { return };
+        watch.observe(cluster);
+        self.state.edits = self.state.runs.edits(cluster);
+
+        let is_harmful = watch.account().is_some_and(|account| {
+            let outcome = account.outcome();
+            matches!(account.ending(), Some(Ending::Lasts { .. }))
+                || outcome.is_losing && outcome.watched >= EDIT_TIME_MAX
+                || account.is_disturbance() && self.state.runs.edits(before) == self.state.edits
+        });
+        if is_harmful {
+            self.state.trouble = self.state.aside.take();
         }
     }
 }

@@ -18,6 +18,9 @@
 //! | `series` | repeats an experiment at several instants, after one preparation |
 //! | `comparison` | one series for each protection, and which differences count |
 //! | `follower` | keeps the account of a session in step with what the learner does |
+//! | `runs` | the failures that the learner has caused, so that one can be repeated and its runs compared |
+//! | `setup` | what has been changed in an application between two runs |
+//! | [`variant`] | the scenario with the application as it is now: with other masters, or as an experiment's file |
 //! | `twin` | a copy of a cluster that runs on by itself, such as the one without the failure |
 //! | `trial` | follows one entry of an experiment's timeline, in a twin with it and a twin without |
 //! | `programme` | one trial for each entry |
@@ -33,10 +36,13 @@ mod fact;
 mod follower;
 pub mod production;
 mod programme;
+mod runs;
 mod secrets;
 mod series;
+mod setup;
 mod trial;
 mod twin;
+pub mod variant;
 mod verdict;
 mod watch;
 
@@ -48,7 +54,9 @@ pub use experiment::{Experiment, ExperimentError};
 pub use fact::{Fact, TEXTS};
 pub use follower::{Follower, Trouble};
 pub use programme::{Item, Programme};
+pub use runs::{RunRow, RunTable, Runs};
 pub use secrets::Secrets;
 pub use series::Series;
+pub use setup::Difference;
 pub use verdict::{Figure, Unmeasured, Verdict};
 pub use watch::Watch;

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use podlab_cluster::{Cluster, cache_image};
 use podlab_engine::SimDuration;
-use podlab_model::yaml;
 use podlab_scenario::failure::{Change, Plan, Protection, Script};
 use podlab_scenario::{Run, Scenario};
 
 use crate::account::{Outcome, is_rolled_out};
 use crate::experiment::{Experiment, ExperimentError};
 use crate::production::with_visitors;
+use crate::variant::with_masters;
 
 /// They divide the 10 s between two heartbeats, and fall differently between probes and requests.
 const DELAYS: [SimDuration; 3] =
@@ -66,8 +66,7 @@ impl Conditions {
         let changes = [&plan.failure.prepare[..], own.map_or(&[], |it| &it.run)].concat();
 
         if let Some(masters) = own.and_then(|it| it.masters) {
-            // Masters cannot be added to a copy, so the scenario starts anew.
-            let run = with_masters(&self.scenario, masters, before.seed().0);
+            let run = Run::open(with_masters(&self.scenario, before, masters)?, before.seed().0);
             let run = run.map_err(|error| ExperimentError::Refused(error.to_string()))?;
             let plan = Arc::new(plan.anywhere());
             let script = Script::to_protect(&plan, &changes);
@@ -145,16 +144,4 @@ impl Series {
         }
         Ok(())
     }
-}
-
-fn with_masters(
-    scenario: &Scenario,
-    masters: u32,
-    seed: u64,
-) -> Result<Run, Box<dyn std::error::Error>> {
-    let mut file = yaml::read(&scenario.source, &scenario.text)?.swap_remove(0).value;
-    file["spec"]["cluster"]["controlPlanes"] = masters.into();
-
-    let changed = podlab_scenario::load_stored(&scenario.source, &yaml::write(&file))?;
-    Ok(Run::open(Arc::new(changed), seed)?)
 }

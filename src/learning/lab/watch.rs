@@ -156,6 +156,11 @@ impl Watch {
         Some(account)
     }
 
+    /// Whether the commands of the failure have ended.
+    pub(crate) fn has_struck(&self) -> bool {
+        self.cause.is_none_or(|script| !self.scripts.contains(&script))
+    }
+
     /// The error of a command, if the failure could not be caused.
     #[must_use]
     pub fn refusal(&self) -> Option<&str> {

@@ -10,6 +10,7 @@ use podlab_app::guidance::{keys, shortcut, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
 use podlab_app::lab::list::search_in_line;
+use podlab_app::lab::typed;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
@@ -260,9 +261,9 @@ fn enter(ui: &mut Ui) -> bool {
     }
 
     let is_free = ui.active.as_ref().and_then(|it| it.terminal()).is_none_or(|it| it.is_free());
-    let typed = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
-    let typed = typed.or_else(|| (is_free || shell::runs_endlessly(ui)).then(String::new));
-    match typed.as_deref().map(str::trim) {
+    let line = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
+    let line = line.or_else(|| (is_free || shell::runs_endlessly(ui)).then(String::new));
+    match line.as_deref().map(str::trim) {
         Some("") => go_on(ui),
         Some(line) if let Ok(number @ 1..) = line.parse::<usize>() => {
             let is_taken = ui.offer_at(ui.stack.story_depth(), &Action::Answer(number - 1));
@@ -295,6 +296,13 @@ fn enter(ui: &mut Ui) -> bool {
             false
         }
         Some(line) if shortcut::Travel::of_line(line).is_some() => false,
+        Some(line)
+            if suggestion::typed(&ui.context(ScreenName::Prompt)).is_some()
+                && typed::commands_in(&ui.context(ScreenName::Prompt), line).is_some() =>
+        {
+            shell::clear_line(ui);
+            super::lab::run_typed(ui, line)
+        }
         _ => reference::open_found(ui) || search_failures(ui),
     }
 }

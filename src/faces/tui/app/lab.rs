@@ -1,10 +1,11 @@
 //! Opens and closes the panes of the lab, and gives it time to work.
 
 use podlab_app::action::View;
-use podlab_app::lab::programme;
 use podlab_app::lab::state::{LabCommand, Shown};
+use podlab_app::lab::{account, programme, typed};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::attempts::Opening;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog;
@@ -16,15 +17,67 @@ use crate::screen::lab::{AccountScreen, FailureList};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
 
-pub(super) fn execute(ui: &mut Ui, command: LabCommand) {
+pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
+    let can_change_masters = account::can_change_masters(&ui.context(ScreenName::Account));
     let Some(active) = &mut ui.active else { return };
-    let protects = active.view().lab.chosen_protection().is_some_and(|it| it.after.is_none());
-    if protects && matches!(command, LabCommand::ApplyProtection) {
-        ui.notifier.show(ui.locale.text("lab-applied"), Meaning::Good);
-    }
+    let chosen = active.view().lab.chosen_protection();
 
-    active.with_lab(|lab, session| lab.execute(session, command));
+    match command {
+        LabCommand::Save => return save(ui),
+        LabCommand::ApplyProtection if chosen.is_none() => {
+            return ui.notifier.show(ui.locale.text("lab-no-such-protection"), Meaning::Warning);
+        }
+        LabCommand::ApplyProtection if let Some(masters) = chosen.and_then(|it| it.masters) => {
+            if !can_change_masters {
+                return ui.notifier.show(ui.locale.text("lab-only-compared"), Meaning::Warning);
+            }
+            change_masters(ui, masters);
+        }
+        command => active.with_lab(|lab, session| lab.execute(session, command)),
+    }
     show_account(ui);
+}
+
+fn change_masters(ui: &mut Ui, masters: u32) {
+    let Some(active) = &ui.active else { return };
+    match active.view().lab.with_masters(&active.session, masters) {
+        Ok(Some((session, lab))) => {
+            let original =
+                ui.newer_lesson.clone().unwrap_or_else(|| active.session.scenario().clone());
+            ui.attach(session, Opening::New);
+            ui.newer_lesson = Some(original);
+            ui.in_session(|active| active.view_mut().lab = lab);
+        }
+        Ok(None) => {}
+        Err(error) => ui.notifier.show(error.to_string(), Meaning::Bad),
+    }
+}
+
+fn save(ui: &mut Ui) {
+    let Some(active) = &mut ui.active else { return };
+    match active.with_lab(|lab, session| lab.save(session)) {
+        Ok(Some(file)) => {
+            ui.notifier.show(ui.locale.with("lab-saved", &[("file", file.into())]), Meaning::Good)
+        }
+        Ok(None) => ui.notifier.show(ui.locale.text("lab-nothing-yet"), Meaning::Warning),
+        Err(error) => ui.notifier.show(error.to_string(), Meaning::Bad),
+    }
+}
+
+/// Carries out a line if it is one of the lab's words, and returns whether it is.
+pub(crate) fn run_typed(ui: &mut Ui, line: &str) -> bool {
+    let Some(commands) = typed::commands_in(&ui.context(ScreenName::Prompt), line) else {
+        return false;
+    };
+    commands.into_iter().for_each(|command| execute(ui, command));
+    true
+}
+
+/// For the plain mode, which has no frames between which the lab could work.
+pub(crate) fn finish_skip(ui: &mut Ui) {
+    while let Some(active) = ui.active.as_mut().filter(|it| it.view().lab.is_skipping()) {
+        active.with_lab(|lab, session| lab.work(session));
+    }
 }
 
 /// Goes from one session to another, and asks first if that would lose something.
@@ -39,7 +92,10 @@ pub(super) fn visit(ui: &mut Ui, name: &str) {
 /// Whoever has come for the lab wants to choose a failure.
 pub(super) fn greet(ui: &mut Ui) {
     let is_lab = ui.session().is_some_and(|it| it.scenario().name() == catalog::LAB);
+    let has_result =
+        ui.active.as_ref().is_some_and(|it| it.view().lab.follower.trouble().is_some());
     if is_lab
+        && !has_result
         && ui.loading.is_none()
         && ui.class.is_none()
         && !ui.attempts.is_viewing

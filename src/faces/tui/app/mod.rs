@@ -44,7 +44,7 @@ mod frame;
 pub mod history;
 mod host;
 pub mod keyboard;
-mod lab;
+pub(crate) mod lab;
 pub mod language;
 pub(crate) mod layout;
 mod mouse;

@@ -38,7 +38,9 @@ impl ScreenStack {
 
     /// The number of screens up to the view.
     fn view_end(&self) -> usize {
-        LESSON_DEPTH + 1 + usize::from(self.view.is_some())
+        let has_account =
+            self.screens.get(LESSON_DEPTH + 1).is_some_and(|it| it.name() == ScreenName::Account);
+        LESSON_DEPTH + 1 + if self.view.is_some() { 1 + usize::from(has_account) } else { 0 }
     }
 
     /// Whether a screen is open over the view, be it the shell.
@@ -109,8 +111,9 @@ impl ScreenStack {
     }
 
     pub(super) fn truncate(&mut self, depth: usize) {
+        let view_end = self.view_end();
         self.screens.truncate(depth);
-        self.view.take_if(|_| depth <= LESSON_DEPTH + 1);
+        self.view.take_if(|_| depth < view_end);
     }
 
     pub(super) fn return_to_view(&mut self) {
@@ -130,21 +133,32 @@ impl ScreenStack {
         self.push(screen_of(View::Lesson, session));
     }
 
-    /// Closes everything over the lesson, and shows a view.
-    pub(super) fn show(&mut self, view: View, session: &Session) {
+    /// Closes everything over the lesson but an account that is to be kept, and shows a view.
+    pub(super) fn show(&mut self, view: View, session: &Session, keeps_account: bool) {
         if self.screens.len() <= LESSON_DEPTH {
             self.begin(session);
         }
-        self.truncate(LESSON_DEPTH + 1);
-        if view != View::Lesson {
-            self.show_as(view, screen_of(view, session));
+        if !keeps_account {
+            self.remove(ScreenName::Account);
+        }
+        match view {
+            View::Lesson => self.close_all_but_account(),
+            _ => self.show_as(view, screen_of(view, session)),
         }
     }
 
+    /// An account lies below the view, so that the keys are the view's.
     pub(super) fn show_as(&mut self, view: View, screen: Box<dyn Screen>) {
-        self.truncate(LESSON_DEPTH + 1);
+        self.close_all_but_account();
         self.view = Some(view);
         self.push(screen);
+    }
+
+    fn close_all_but_account(&mut self) {
+        let account = self.screens.iter().rposition(|it| it.name() == ScreenName::Account);
+        let account = account.map(|depth| self.take(depth));
+        self.truncate(LESSON_DEPTH + 1);
+        self.screens.extend(account);
     }
 }
 

@@ -55,7 +55,7 @@ pub(crate) struct Ui {
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
     pub(super) loading: Option<Loading>,
     /// What starting over plays, if the open attempt has an older text of its lesson.
-    newer_lesson: Option<Arc<Scenario>>,
+    pub(super) newer_lesson: Option<Arc<Scenario>>,
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
     pub(crate) computer: Computer,
@@ -287,6 +287,10 @@ impl Ui {
                 self.show(View::Lesson)
             }
             UiCommand::Close => drop(self.stack.pop()),
+            UiCommand::ReturnToStory => {
+                self.stack.return_to_story();
+                self.show(View::Lesson);
+            }
             UiCommand::CloseWithText(text) => {
                 self.stack.pop();
                 self.stack.send_text(&text, 0);
@@ -393,7 +397,10 @@ impl Ui {
             return self.notifier.show(self.locale.text("exam-at-base"), Meaning::Warning);
         }
         let Some(active) = &self.active else { return };
-        self.stack.show(view, &active.session);
+        // The result of a failure stays beside every view. A script knows only the screens of its day.
+        let keeps_account =
+            active.session.lesson().is_sandbox() && self.preferences.keyboard != Keyboard::Script;
+        self.stack.show(view, &active.session, keeps_account);
         self.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
     }
 

@@ -22,7 +22,7 @@ use super::exam::Exam;
 use super::programme;
 use super::shell::{self, Shell};
 use super::words::refusal;
-use crate::app::{App, computer};
+use crate::app::{App, computer, lab};
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
 use crate::screen::ui_command::{TimeCommand, UiCommand};
@@ -166,6 +166,7 @@ impl PlainMode {
                 let words: Vec<String> = words.split_whitespace().map(str::to_owned).collect();
                 blocks = ask_why(app, &words);
             }
+            _ if lab::run_typed(&mut app.ui, line) => lab::finish_skip(&mut app.ui),
             ("fault", words) if let Some(answer) = inject_fault(app, words) => blocks = answer,
             _ if let Some(search) = app.session().and_then(|it| search_in_line(it, line)) => {
                 blocks.push(Block::Text(app.ui.locale.text("plain-break")));
@@ -218,6 +219,8 @@ fn meaning_of_keys(line: &str) -> Option<String> {
         "w" => "why".to_owned(),
         "h" => "hint".to_owned(),
         "u" => "undo".to_owned(),
+        "a" => "again".to_owned(),
+        "p" => "repair".to_owned(),
         keys => match keys.strip_prefix(':').filter(|view| !view.is_empty()) {
             Some(view) => format!("keys : '{view}' enter"),
             None => format!("keys {keys}"),

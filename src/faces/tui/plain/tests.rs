@@ -188,3 +188,14 @@ fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
     assert!(learner.types(&["esc x"]).contains("fault power on"));
     assert!(learner.types(&["esc :storage"]).contains("[Storage]"));
 }
+
+#[test]
+fn the_plain_mode_runs_a_failure_again_with_a_value_of_the_learners() {
+    let lines = ["lab", "fault sigterm", "wait 20s", "protect 9", "protect 3 15", "wait 40s"];
+    let transcript = Learner::new().types(&lines);
+    for expected in
+        ["has no such protection", "Run 2: preStop.sleep.seconds: 15", "no harm was measured"]
+    {
+        assert!(transcript.contains(expected), "{expected}\n{transcript}");
+    }
+}

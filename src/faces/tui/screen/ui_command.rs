@@ -22,10 +22,12 @@ use super::class::seat_menu;
 pub enum UiCommand {
     /// Open a screen in front of this one.
     Open(Box<dyn Screen>),
-    /// Close this screen.
     /// Opens the answer of *why*, or first says that it costs a hint.
     Why(Subject),
+    /// Close this screen.
     Close,
+    /// Close all that has taken the place of the story, and show the picture beside that.
+    ReturnToStory,
     /// Close this screen and send the typed text to the screen behind.
     CloseWithText(String),
     /// Send the text typed so far to the screen behind.

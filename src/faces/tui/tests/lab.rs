@@ -7,20 +7,20 @@ use podlab_scenario::Language;
 use super::learner::Learner;
 use super::{app, plain};
 
-const LARGE: (u16, u16) = (160, 60);
+pub(super) const LARGE: (u16, u16) = (160, 60);
 
 /// The story's pane as one line, so that a sentence can be found however it is wrapped.
-fn pane(learner: &mut Learner) -> String {
+pub(super) fn pane(learner: &mut Learner) -> String {
     Vec::from_iter(learner.panes().story.split_whitespace()).join(" ")
 }
 
 #[track_caller]
-fn assert_says(learner: &mut Learner, expected: &str) {
+pub(super) fn assert_says(learner: &mut Learner, expected: &str) {
     assert!(pane(learner).contains(expected), "{expected}\n{}", learner.screen());
 }
 
 /// Presses enter until the account has ended and its protections are compared.
-fn skip_to_the_end(learner: &mut Learner) {
+pub(super) fn skip_to_the_end(learner: &mut Learner) {
     for _ in 0..30 {
         while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
             learner.app.tick(0);
@@ -93,7 +93,7 @@ fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
 }
 
 #[test]
-fn a_cure_that_does_not_help_leaves_the_undo() {
+fn a_cure_that_does_not_help_leaves_the_repair() {
     let mut learner = Learner::at("lab", LARGE);
     learner.press("esc x enter");
     skip_to_the_end(&mut learner);
@@ -105,10 +105,10 @@ fn a_cure_that_does_not_help_leaves_the_undo() {
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "This does not recover by itself.");
 
-    learner.press("esc u");
+    learner.press("esc p");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "to recover.");
-    assert!(!learner.press("esc x").contains("Undo:"));
+    assert!(!learner.press("esc x").contains("Repair:"));
 }
 
 #[test]
@@ -121,9 +121,6 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     learner.press("3 enter");
     assert_says(&mut learner, "+ lifecycle: + preStop:");
     learner.press("enter");
-    skip_to_the_end(&mut learner);
-
-    learner.press("esc x down enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Visitors noticed nothing.");
 
@@ -156,7 +153,7 @@ fn undoing_the_first_of_two_failures_leaves_neither() {
     learner.press("esc x down enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "to recover.");
-    assert!(!learner.press("esc x").contains("Undo:"));
+    assert!(!learner.press("esc x").contains("Repair:"));
 }
 
 #[test]

@@ -30,6 +30,7 @@ mod hall;
 mod home;
 mod keyboard;
 mod lab;
+mod lab_loop;
 mod learner;
 mod markdown;
 mod message;

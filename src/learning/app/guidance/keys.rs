@@ -155,8 +155,8 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
         return keys;
     }
 
-    if let Some(comparison) =
-        account::comparison(&active.view.lab).filter(|_| account::on_enter(active).is_none())
+    if let Some(comparison) = account::comparison(&active.view.lab)
+        .filter(|_| account::on_enter(context, active).is_none())
     {
         let name = match comparison.alternatives.len() {
             1 => "1 enter".to_owned(),
@@ -165,7 +165,7 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
         keys.insert(0, Key::new(name, "key-lab-show", None));
     }
 
-    if seen.must_read_on && account::on_enter(active).is_none() {
+    if seen.must_read_on && account::on_enter(context, active).is_none() {
         keys.insert(0, Key::new("enter", "key-read-on", Some(Target::Key(Action::Enter))));
     }
 

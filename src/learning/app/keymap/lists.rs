@@ -59,6 +59,9 @@ pub(super) fn lab() -> Vec<Entry> {
         risky(key(KeyCode::Tab), Action::Cycle, "key-lab-combine", list, 9),
         entry(ctrl('c'), Action::Interrupt, "key-back", list, 9),
         entry(key(KeyCode::Enter), Action::Enter, "key-lab-skip", account, 0),
+        risky(letter('a'), Action::RunAgain, "key-lab-again", account, 1),
+        risky(letter('p'), Action::Repair, "key-lab-repair", account, 1),
+        entry(letter('s'), Action::SaveRun, "key-lab-save", account, 2),
         entry(letter('l'), Action::OpenLesson, "key-lab-lesson", account, 1),
         entry(letter('w'), Action::Why, "key-why", account, 1),
     ]

@@ -1,14 +1,15 @@
 //! The pane with the account of the last failure, and the comparison of its protections.
 
 use podlab_lab::{Account, Comparison, Conclusion, Ending};
-use podlab_scenario::failure::{Change, Plan, Protection};
+use podlab_scenario::failure::{Change, Plan};
 use podlab_session::Session;
 
 use super::chart::Chart;
+use super::dial::{Dial, Reading};
 use super::pane::{LabBlock, Offer, Pane};
 use super::report::Report;
 use super::state::Lab;
-use super::{programme, words};
+use super::{programme, runs, words};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
 use crate::state::active_session::ActiveSession;
@@ -62,14 +63,44 @@ fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<
     let mut blocks = Vec::from_iter(lab.repairs.remark(context, lab.follower.trouble()));
     blocks.extend(LabBlock::of_report(context, &active.session, report, 0));
 
-    if let Some((plan, comparison)) = lab.plan().zip(ended_comparison(lab)) {
-        blocks.extend(chart(context, lab, plan, comparison));
+    let runs = runs_chart(context, lab);
+    let has_runs = runs.is_some();
+    if let Some(Chart { heading, measure, bars, conclusion, .. }) = runs {
+        blocks.push(LabBlock::ChartHeading { title: heading, measure });
+        blocks.extend(bars.into_iter().map(|bar| LabBlock::Bar {
+            index: None,
+            bar,
+            is_chosen: false,
+        }));
+        blocks.extend(conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] }));
+    }
+    blocks.extend(edits(context, lab).map(|text| LabBlock::say(text, Meaning::Accent)));
+
+    // After a run without harm, the runs have said all.
+    let compared = if has_runs { comparison(lab) } else { ended_comparison(lab) };
+    if let Some((plan, comparison)) = lab.plan().zip(compared) {
+        blocks.extend(chart(context, active, plan, comparison));
     }
     if let Some(plan) = cure(lab) {
         blocks.push(LabBlock::say(context.text("lab-cure"), Meaning::Muted));
-        blocks.push(LabBlock::commands(&plan.commands(&plan.failure.undo)));
+        blocks.push(LabBlock::commands(
+            &lab.follower.repair_commands(plan, active.session.cluster()),
+        ));
     }
     blocks
+}
+
+/// The runs of the present failure, once its account has ended.
+pub(super) fn runs_chart(context: &Context<'_>, lab: &Lab) -> Option<Chart> {
+    let trouble = lab.follower.trouble().filter(|it| it.is_learners && it.comparison.is_some())?;
+    runs::chart(context.locale, &lab.follower, trouble.watch.plan.as_ref()?)
+}
+
+/// What the learner has changed since the last run, and how to try it.
+pub(super) fn edits(context: &Context<'_>, lab: &Lab) -> Option<String> {
+    let plan = lab.plan().filter(|_| !lab.follower.edits().is_empty())?;
+    let changes = runs::differences(context.locale, lab.follower.edits(), plan);
+    Some(context.sentence("lab-edited", &[("changes", &changes)]))
 }
 
 /// The plan whose repair is to be shown, because the failure lasts.
@@ -91,7 +122,12 @@ pub fn comparison(lab: &Lab) -> Option<&Comparison> {
     ended_comparison(lab).filter(|it| !matches!(it.conclusion(), Some(Conclusion::Harmless)))
 }
 
-fn chart(context: &Context<'_>, lab: &Lab, plan: &Plan, comparison: &Comparison) -> Vec<LabBlock> {
+fn chart(
+    context: &Context<'_>,
+    active: &ActiveSession,
+    plan: &Plan,
+    comparison: &Comparison,
+) -> Vec<LabBlock> {
     let Chart { heading, measure, bars, conclusion, is_needless } =
         Chart::new(context.locale, plan, comparison);
     let conclusion = conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] });
@@ -102,25 +138,39 @@ fn chart(context: &Context<'_>, lab: &Lab, plan: &Plan, comparison: &Comparison)
     let mut blocks = vec![LabBlock::ChartHeading { title: heading, measure }];
     for (place, bar) in bars.into_iter().enumerate() {
         let index = place.checked_sub(1);
-        let chosen = lab.chosen_protection().filter(|_| index == lab.protection);
+        let chosen = active.view.lab.protection.as_ref().filter(|it| index == Some(it.index));
         blocks.push(LabBlock::Bar { index, bar, is_chosen: chosen.is_some() });
-        blocks.extend(chosen.into_iter().flat_map(|protection| changes(context, plan, protection)));
+        blocks.extend(chosen.into_iter().flat_map(|dial| changes(context, plan, dial)));
     }
     blocks.extend(conclusion);
     blocks
 }
 
-fn changes(context: &Context<'_>, plan: &Plan, protection: &Protection) -> Vec<LabBlock> {
+fn changes(context: &Context<'_>, plan: &Plan, dial: &Dial) -> Vec<LabBlock> {
+    let protection = &dial.protection;
     let changes = protection.run.iter().map(|change| match change {
         Change::Edit(edit) => LabBlock::Manifest { text: plan.manifest(edit) },
         Change::Command(_) => LabBlock::commands(&plan.commands(std::slice::from_ref(change))),
     });
-    let remark = protection
-        .masters
-        .map(|_| LabBlock::say(context.text("lab-only-compared"), Meaning::Muted));
+    let masters = dial.reading().filter(|_| protection.masters.is_some()).into_iter().flat_map(
+        |Reading { name, value }| {
+            let id =
+                if can_change_masters(context) { "lab-new-cluster" } else { "lab-only-compared" };
+            [
+                LabBlock::Manifest { text: format!("{name}: {value}") },
+                LabBlock::say(context.text(id), Meaning::Muted),
+            ]
+        },
+    );
     let explanation = (!protection.say.is_empty())
         .then(|| LabBlock::say(context.read(&protection.say).to_owned(), Meaning::Text));
-    explanation.into_iter().chain(changes).chain(remark).collect()
+    explanation.into_iter().chain(changes).chain(masters).collect()
+}
+
+/// That takes a new cluster, which would end a lesson, and which a class does not allow.
+#[must_use]
+pub fn can_change_masters(context: &Context<'_>) -> bool {
+    context.class.is_none() && context.session().is_some_and(|it| it.lesson().is_sandbox())
 }
 
 /// What enter does in the account.
@@ -134,7 +184,7 @@ pub enum OnEnter {
 
 /// Whoever skips presses enter many times, so at the end of an account it changes nothing.
 #[must_use]
-pub fn on_enter(active: &ActiveSession) -> Option<OnEnter> {
+pub fn on_enter(context: &Context<'_>, active: &ActiveSession) -> Option<OnEnter> {
     let lab = &active.view.lab;
     match lab.follower.trouble() {
         _ if active.session.is_in_the_past() => Some(OnEnter::ReturnToPresent),
@@ -143,7 +193,9 @@ pub fn on_enter(active: &ActiveSession) -> Option<OnEnter> {
         }
         _ if lab.repairs.is_under_way() => None,
         Some(trouble) if !is_secret(&active.session) && !active.session.lesson().is_behind() => {
-            let can_apply = lab.chosen_protection().is_some_and(|it| it.masters.is_none());
+            let can_apply = lab
+                .chosen_protection()
+                .is_some_and(|it| it.masters.is_none() || can_change_masters(context));
             if trouble.watch.has_ended() {
                 can_apply.then_some(OnEnter::Apply)
             } else {
@@ -165,21 +217,45 @@ pub fn lesson<'a>(context: &Context<'_>, active: &'a ActiveSession) -> Option<&'
 
 #[must_use]
 pub fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
-    let enter = on_enter(active).map(|effect| match effect {
+    let lab = &active.view.lab;
+    let enter = on_enter(context, active).map(|effect| match effect {
         OnEnter::ReturnToPresent => "key-present",
         OnEnter::Skip => "key-lab-skip",
-        OnEnter::Apply => "key-lab-apply",
+        OnEnter::Apply if lab.chosen_protection().is_some_and(|it| it.after.is_some()) => {
+            "key-lab-apply"
+        }
+        OnEnter::Apply => "key-lab-try",
         OnEnter::ReturnToStory => "key-back-to-story",
     });
-    let undo = active.view.lab.undoable().map(|_| Offer {
-        key: Key::Undo,
-        name: "esc u",
-        hint: "key-lab-undo",
-    });
+    if lab.protection.as_ref().is_some_and(|it| it.reading().is_some()) {
+        let less = Offer {
+            key: Key::Left,
+            name: context.symbols.pick("esc ←", "esc left"),
+            hint: "key-lab-less",
+        };
+        let more = Offer {
+            key: Key::Right,
+            name: context.symbols.pick("esc →", "esc right"),
+            hint: "key-lab-more",
+        };
+        return enter.map(Offer::enter).into_iter().chain([less, more]).collect();
+    }
+
+    let has_result = lab.follower.trouble().is_some_and(|it| it.watch.has_ended())
+        && lab.follower.runs().last_plan().is_some()
+        && !is_secret(&active.session);
+    let again =
+        has_result.then_some(Offer { key: Key::RunAgain, name: "esc a", hint: "key-lab-again" });
+    let repair =
+        lab.undoable().map(|_| Offer { key: Key::Repair, name: "esc p", hint: "key-lab-repair" });
+    let save =
+        has_result.then_some(Offer { key: Key::SaveRun, name: "esc s", hint: "key-lab-save" });
     let lesson = lesson(context, active).map(|_| Offer {
         key: Key::Lesson,
         name: "esc l",
         hint: "key-lab-lesson",
     });
-    [enter.map(Offer::enter), undo, lesson].into_iter().flatten().collect()
+    // A narrow footer has room only for the first.
+    let [first, second] = if cure(lab).is_some() { [repair, again] } else { [again, repair] };
+    [enter.map(Offer::enter), first, second, lesson, save].into_iter().flatten().collect()
 }

@@ -129,7 +129,7 @@ impl Bar {
     }
 }
 
-fn measure(cost: Cost) -> &'static str {
+pub(super) fn measure(cost: Cost) -> &'static str {
     match cost {
         Cost::Requests => "lab-by-requests",
         Cost::Recovery => "lab-by-recovery",
@@ -141,7 +141,7 @@ fn measure(cost: Cost) -> &'static str {
     }
 }
 
-fn figure(locale: &Locale, cost: Cost, range: Range, typical: &Outcome) -> String {
+pub(super) fn figure(locale: &Locale, cost: Cost, range: Range, typical: &Outcome) -> String {
     let amount = |size| match cost {
         Cost::Requests => count(size),
         _ => time(locale, SimDuration::from_secs(size)),

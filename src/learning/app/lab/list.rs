@@ -13,7 +13,7 @@ use super::account::is_secret;
 use super::pane::{LabBlock, Offer, Pane, RowLook};
 use super::repairs::{self, NextFailure};
 use super::report::Sentence;
-use super::words;
+use super::{runs, words};
 use crate::context::Context;
 use crate::guidance::secrets;
 use crate::locale::LocaleExt;
@@ -166,7 +166,7 @@ impl List {
             Row::Failure(failure) => {
                 // A plan remembers what it has to restore, so it is made from this very instant.
                 self.plans.take();
-                let next = |target| NextFailure { name: failure.name.clone(), target };
+                let next = |target| NextFailure::named(&failure.name, target);
                 match self.plans_of(failure, context.cluster()?) {
                     Ok(plans) if repairs_first(context) => Choice::RepairAndBreak(next(
                         self.turned(&plans).target.as_ref().map(words::target),
@@ -367,7 +367,9 @@ impl List {
                 "key-lab-show",
             ),
             Row::Undo(plan) => {
-                (vec![LabBlock::commands(&plan.commands(&plan.failure.undo))], "key-lab-repair")
+                let commands =
+                    context.active?.view.lab.follower.repair_commands(plan, context.cluster()?);
+                (vec![LabBlock::commands(&commands)], "key-lab-repair")
             }
             Row::Heading { .. } => {
                 (vec![LabBlock::say(context.text("lab-about-list"), Meaning::Muted)], "key-unfold")
@@ -473,7 +475,9 @@ fn block(
             (if more.is_some() { RowLook::Folded } else { RowLook::Unfolded }, title, more)
         }
         Row::Failure(failure) => {
-            (RowLook::Failure, words::title(locale, failure).to_owned(), target)
+            let follower = context.active.map(|it| &it.view.lab.follower);
+            let result = follower.and_then(|it| runs::last_result(locale, it, &failure.name));
+            (RowLook::Failure, words::title(locale, failure).to_owned(), target.or(result))
         }
         Row::Fault(row) => {
             let look = if row.first.is_repair { RowLook::Repair } else { RowLook::Failure };

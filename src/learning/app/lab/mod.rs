@@ -5,13 +5,16 @@
 //! | [`words`] [`report`] [`chart`] | an account and a comparison in sentences and bars |
 //! | [`overview`] [`results`] | an experiment in words: its cluster, and what each entry has cost |
 //! | [`state`] | follows the open session, skips ahead, and starts the lab's scripts |
-//! | `repairs` | repairs what is broken before the next failure |
+//! | `repairs` | repairs what is broken and applies a protection, before the next failure |
+//! | [`dial`] [`runs`] | the value of a protection that one can change, and the runs of a failure side by side |
+//! | [`typed`] | the words `again`, `protect`, `repair` and `save` |
 //! | [`pane`] | the blocks that the terminal and the page draw in the place of the story |
 //! | [`list`] [`account`] [`programme`] | the panes: what can be broken, what has happened, and the course of an experiment |
 //! | [`plain`] | the account as lines that are printed once |
 
 pub mod account;
 pub mod chart;
+pub mod dial;
 pub mod list;
 pub mod overview;
 pub mod pane;
@@ -20,5 +23,7 @@ pub mod programme;
 mod repairs;
 pub mod report;
 pub mod results;
+pub mod runs;
 pub mod state;
+pub mod typed;
 pub mod words;

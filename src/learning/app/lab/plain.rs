@@ -18,6 +18,8 @@ pub struct PrintedAccount {
     lines: SortedSet<String>,
     has_result: bool,
     has_chart: bool,
+    /// What was printed last about an edit, or about a failure that could not be run again.
+    remark: Option<String>,
     /// In an experiment: what has been printed of each entry.
     entries: SortedSet<(usize, String)>,
 }
@@ -64,6 +66,13 @@ impl PrintedAccount {
             blocks.extend(report.result.into_iter().map(|sentence| Block::Text(sentence.text)));
             blocks.extend(self.cure_and_chart(context, &active.view.lab));
         }
+
+        let lab = &active.view.lab;
+        let refusal =
+            lab.repairs.refusal().map(|it| context.sentence("lab-refused", &[("error", it)]));
+        let remark = refusal.or_else(|| account::edits(context, lab));
+        let is_new = std::mem::replace(&mut self.remark, remark.clone()) != remark;
+        blocks.extend(remark.filter(|_| is_new).map(Block::Text));
         blocks
     }
 
@@ -110,12 +119,21 @@ impl PrintedAccount {
             blocks.push(Block::Code(plan.commands(&plan.failure.undo).join("\n")));
         }
 
+        if let Some(runs) = account::runs_chart(context, lab).filter(|_| !self.has_chart) {
+            blocks.push(Block::Code(runs.lines(false).join("\n")));
+            blocks.extend(runs.conclusion.map(|it| Block::Text(it.text)));
+        }
+
         if let Some((plan, comparison)) = lab.plan().zip(account::ended_comparison(lab))
             && !std::mem::replace(&mut self.has_chart, true)
         {
-            let chart = Chart::new(context.locale, plan, &comparison.clone().finish());
+            let mut chart = Chart::new(context.locale, plan, &comparison.clone().finish());
+            for (number, bar) in chart.bars.iter_mut().enumerate().skip(1) {
+                bar.title = format!("{number}) {}", bar.title);
+            }
             blocks.extend((!chart.is_needless).then(|| Block::Code(chart.lines(false).join("\n"))));
             blocks.extend(chart.conclusion.map(|it| Block::Text(it.text)));
+            blocks.push(Block::Text(context.text("lab-plain-loop")));
             let lesson = plan.failure.lesson.as_deref();
             blocks.extend(
                 lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),

@@ -1,10 +1,11 @@
 //! Repairs what the learner has broken before the next failure, so that each meets a sound cluster.
+//! A protection is rolled out then too, so that its own rollout is in no account.
 
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::{Follower, Trouble, is_troubled};
-use podlab_scenario::failure::{self, Plan, PlanError, Script};
+use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Repeat, Script};
 use podlab_session::Session;
 
 use super::pane::{LabBlock, Pane};
@@ -14,18 +15,51 @@ use crate::symbols::Meaning;
 
 /// What is still unwell after this long stays so, and the next account names it.
 const RECOVERY_TIME_MAX: SimDuration = SimDuration::from_secs(180);
+/// Longer than the script of a protection waits for its rollout.
+const PROTECTION_TIME_MAX: SimDuration = SimDuration::from_secs(600);
 
 /// A failure that has been chosen, but has no plan until the cluster is repaired.
 pub struct NextFailure {
     pub name: String,
     /// `None` for the likeliest target.
     pub target: Option<String>,
+    /// Only if it is run again.
+    pub repeat: Option<Repeat>,
+    /// What is put in place first.
+    pub protection: Option<Box<Protection>>,
+}
+
+impl NextFailure {
+    pub(super) fn named(name: &str, target: Option<String>) -> Self {
+        Self { name: name.to_owned(), target, repeat: None, protection: None }
+    }
+
+    /// The script of the protection, if that comes first, and else the plan.
+    fn next_step(&mut self, session: &Session) -> Result<Step, PlanError> {
+        let failure = failure::find(session.scenario(), &self.name)?;
+        let plan_of = |failure: &Failure, repeat: Option<&Repeat>| {
+            Plan::repeating(failure, session.cluster(), self.target.as_deref(), repeat)
+        };
+
+        if let Some((protection, repeat)) = self.protection.take().zip(self.repeat.as_mut()) {
+            // Its commands may name a volume or a node that has changed with the repair.
+            let protections = vec![Protection { needs: Vec::new(), ..*protection.clone() }];
+            let plan = plan_of(&Failure { protections, ..failure.clone() }, Some(repeat))?;
+            if failure.prepare.is_empty() {
+                return Ok(Step::Run(Script::to_protect(&plan, &protection.run)));
+            }
+            repeat.changes.extend(plan.commands(&protection.run));
+        }
+        Ok(Step::Break(Box::new(plan_of(failure, self.repeat.as_ref())?)))
+    }
 }
 
 #[derive(Default)]
 pub(super) struct Repairs {
     /// Oldest first.
     plans: Vec<Arc<Plan>>,
+    is_repeat: bool,
+    has_started_protection: bool,
     stage: Stage,
 }
 
@@ -45,7 +79,7 @@ enum Stage {
     },
     Impossible {
         after: u64,
-        error: PlanError,
+        error: String,
     },
 }
 
@@ -64,10 +98,18 @@ pub(super) fn are_due(follower: &Follower, session: &Session) -> bool {
 }
 
 impl Repairs {
-    pub(super) fn before(next: NextFailure, follower: &Follower, now: SimTime) -> Self {
-        let plans = follower.broken().to_vec();
-        let stage = Stage::Repairing { next, left: plans.len(), until: now + RECOVERY_TIME_MAX };
-        Self { plans, stage }
+    pub(super) fn before(next: NextFailure, follower: &Follower, session: &Session) -> Self {
+        // In a lesson, the story may want the other failures.
+        let mut plans = follower.broken().to_vec();
+        plans.retain(|it| session.lesson().is_sandbox() || it.failure.name == next.name);
+
+        let is_repeat = next.repeat.is_some();
+        let stage = Stage::Repairing {
+            next,
+            left: plans.len(),
+            until: session.present() + RECOVERY_TIME_MAX,
+        };
+        Self { plans, is_repeat, has_started_protection: false, stage }
     }
 
     pub(super) fn is_under_way(&self) -> bool {
@@ -83,26 +125,46 @@ impl Repairs {
         }
         if let Some(index) = left.checked_sub(1) {
             (*left, *until) = (index, now + RECOVERY_TIME_MAX);
-            return Step::Run(follower.to_undo(&self.plans[index], &[]));
+            return Step::Run(follower.to_undo(&self.plans[index], cluster));
         }
 
         let after = follower.trouble().map_or(0, |trouble| trouble.number);
-        let plan = failure::find(session.scenario(), &next.name)
-            .and_then(|failure| Plan::new(failure, cluster, next.target.as_deref()));
-        let (stage, step) = match plan {
-            Ok(plan) => (Stage::Done { after }, Step::Break(Box::new(plan))),
+        let step = match follower.refusal().filter(|_| self.has_started_protection) {
+            Some(error) => Err(error.to_owned()),
+            None => next.next_step(session).map_err(|error| error.to_string()),
+        };
+        let (stage, step) = match step {
+            Ok(step @ Step::Run(_)) => {
+                (self.has_started_protection, *until) = (true, now + PROTECTION_TIME_MAX);
+                return step;
+            }
+            Ok(step) => (Stage::Done { after }, step),
             Err(error) => (Stage::Impossible { after, error }, Step::GiveUp),
         };
         self.stage = stage;
         step
     }
 
+    /// Why the next failure could not be caused.
+    pub(super) fn refusal(&self) -> Option<&str> {
+        let Stage::Impossible { error, .. } = &self.stage else { return None };
+        Some(error)
+    }
+
     /// What takes the place of the account until the next failure has begun.
     pub(super) fn pane(&self, context: &Context<'_>, trouble: Option<&Trouble>) -> Option<Pane> {
         let block = match &self.stage {
+            Stage::Repairing { .. } if self.is_repeat => {
+                LabBlock::say(context.text("lab-repeating"), Meaning::Busy)
+            }
             Stage::Repairing { .. } => LabBlock::say(context.text("lab-repairing"), Meaning::Busy),
             Stage::Impossible { after, error } if trouble.is_none_or(|it| it.number == *after) => {
-                let text = context.sentence("lab-refused", &[("error", &error.to_string())]);
+                let id = if self.has_started_protection {
+                    "lab-protection-refused"
+                } else {
+                    "lab-refused"
+                };
+                let text = context.sentence(id, &[("error", error)]);
                 LabBlock::say(text, Meaning::Bad)
             }
             _ => return None,
@@ -122,7 +184,7 @@ impl Repairs {
     ) -> Option<LabBlock> {
         let Stage::Done { after } = self.stage else { return None };
         let is_next = trouble.is_some_and(|it| it.number == after + 1);
-        let titles = titles(context, &self.plans).filter(|_| is_next)?;
+        let titles = titles(context, &self.plans).filter(|_| is_next && !self.is_repeat)?;
         Some(LabBlock::Remark {
             text: context.sentence("lab-repaired-first", &[("titles", &titles)]),
         })

@@ -3,13 +3,16 @@
 use std::sync::Arc;
 
 use podlab_classroom::failures::Deed;
+use podlab_cluster::workstation::HOME;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Account, Follower, Programme, Trouble};
+use podlab_lab::{Account, ExperimentError, Follower, Programme, Trouble, variant};
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::failure::{self, Change, Failure, Plan, Protection, Script, Starter};
+use podlab_scenario::failure::{self, Failure, Plan, Protection, Script, Starter};
+use podlab_scenario::own_files::{SaveError, to_save};
 use podlab_scenario::waiver;
-use podlab_session::{Session, teacher};
+use podlab_session::{Input, Session, teacher};
 
+use super::dial::Dial;
 pub use super::repairs::NextFailure;
 use super::repairs::{Repairs, Step};
 use super::words;
@@ -25,7 +28,7 @@ pub struct Lab {
     pub follower: Follower,
     pub shown: Option<Shown>,
     /// The protection whose change is shown.
-    pub protection: Option<usize>,
+    pub protection: Option<Dial>,
     /// Only in an experiment, where it takes the place of the story.
     pub programme: Option<Programme>,
     /// The entry of the programme whose account is shown; the latest when `None`.
@@ -70,18 +73,27 @@ pub enum LabCommand {
     ReturnToPresent,
     /// Shows the change of the protection with this index, or hides it again.
     ShowProtection(usize),
+    /// Chooses it by a typed line, with another value or with its own.
+    SetProtection {
+        index: usize,
+        value: Option<u32>,
+    },
+    TurnDial {
+        is_up: bool,
+    },
+    /// A cure repairs the failure. With any other protection, the failure is run again.
     ApplyProtection,
+    RunAgain,
+    /// Writes the last run into the home folder, as an experiment.
+    Save,
     ShowAccount,
 }
 
 impl Lab {
-    /// After a replay, only the account of a failure that is still to be undone opens by itself.
+    /// After a replay, the account of the last failure opens by itself, and that of a command does not.
     pub(crate) fn resumed(follower: Follower) -> Self {
-        let mut lab = Self { follower, ..Self::default() };
-        if lab.undoable().is_none() {
-            lab.announced = lab.follower.trouble().map_or(0, |trouble| trouble.number);
-        }
-        lab
+        let announced = follower.trouble().filter(|it| !it.is_learners).map_or(0, |it| it.number);
+        Self { follower, announced, ..Self::default() }
     }
 
     /// To be called whenever the session has changed.
@@ -107,8 +119,80 @@ impl Lab {
 
     #[must_use]
     pub fn chosen_protection(&self) -> Option<&Protection> {
+        self.protection.as_ref().map(|dial| &dial.protection)
+    }
+
+    fn dial(&self, index: usize) -> Option<Dial> {
         let comparison = self.follower.trouble()?.comparison.as_ref()?;
-        Some(&comparison.alternatives.get(self.protection?)?.protection)
+        Some(Dial::new(index, &comparison.alternatives.get(index)?.protection, self.plan()?))
+    }
+
+    /// The last run again, with the chosen protection unless that is another number of masters.
+    fn again(&self, session: &Session, protection: Option<&Protection>) -> Option<NextFailure> {
+        let (runs, plan) = (self.follower.runs(), self.follower.runs().last_plan()?);
+        Some(NextFailure {
+            repeat: runs.to_repeat(session.cluster()),
+            protection: protection.filter(|it| it.masters.is_none()).cloned().map(Box::new),
+            ..NextFailure::named(&plan.failure.name, variant::target_to_repeat(plan))
+        })
+    }
+
+    /// A new session with the application of the last run and this many masters, and its lab, which
+    /// runs that failure again.
+    ///
+    /// # Errors
+    /// When the cluster cannot be built like that.
+    pub fn with_masters(
+        &self,
+        session: &Session,
+        masters: u32,
+    ) -> Result<Option<(Session, Self)>, ExperimentError> {
+        let runs = self.follower.runs();
+        let Some((before, next)) = runs.before_last().zip(self.again(session, None)) else {
+            return Ok(None);
+        };
+        let scenario = variant::with_masters(session.scenario(), before, masters)?;
+        let new = Session::open(scenario, before.seed().0);
+        let mut new = new.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+        new.pace_mut().set_speed(session.pace().speed());
+
+        let mut lab = Self { follower: Follower::after(runs.clone()), ..Self::default() };
+        lab.execute(&mut new, LabCommand::RepairAndBreak(next));
+        Ok(Some((new, lab)))
+    }
+
+    /// Returns the name of the file, which is one that the home folder did not have.
+    ///
+    /// # Errors
+    /// When the scenario cannot be written as an experiment.
+    pub fn save(&self, session: &mut Session) -> Result<Option<String>, ExperimentError> {
+        let runs = self.follower.runs();
+        let Some((plan, before)) = runs.last_plan().zip(runs.before_last()) else {
+            return Ok(None);
+        };
+        session.look_at_present();
+
+        let is_free = |name: &String| {
+            matches!(
+                to_save(session.cluster(), &[format!("{HOME}/{name}.yaml")]),
+                Err(SaveError::Missing(_))
+            )
+        };
+        let Some(name) =
+            (1..1_000).map(|number| format!("{}-{number}", plan.failure.name)).find(is_free)
+        else {
+            return Ok(None);
+        };
+        let text = variant::experiment_file(session.scenario(), before, plan, &name)?;
+        let file = format!("{name}.yaml");
+        session.submit(Input::WriteFile { name: file.clone(), bytes: text.into_bytes() });
+        Ok(Some(file))
+    }
+
+    /// Whether it skips ahead, through repairs or to the next news.
+    #[must_use]
+    pub fn is_skipping(&self) -> bool {
+        self.skip.is_some()
     }
 
     /// Whether the account should open by itself now. It does so once for each failure that the
@@ -134,12 +218,17 @@ impl Lab {
             }
             LabCommand::RepairAndBreak(next) => {
                 session.look_at_present();
-                self.repairs = Repairs::before(next, &self.follower, session.present());
+                self.repairs = Repairs::before(next, &self.follower, session);
+                self.protection = None;
                 self.shows_own_failure = true;
                 self.skip = Some(Skip::Repairs);
             }
             LabCommand::ChooseEntry(index) => self.chosen_entry = Some(index),
-            LabCommand::Undo(plan) => self.start(session, self.follower.to_undo(&plan, &[])),
+            LabCommand::Undo(plan) => {
+                session.look_at_present();
+                self.repairs = Repairs::default();
+                self.start(session, self.follower.to_undo(&plan, session.cluster()));
+            }
             LabCommand::Skip => {
                 session.look_at_present();
                 self.chosen_entry = None;
@@ -150,13 +239,27 @@ impl Lab {
                     });
             }
             LabCommand::ShowProtection(index) => {
-                self.protection = Some(index).filter(|it| Some(*it) != self.protection)
+                let was_shown = self.protection.as_ref().is_some_and(|it| it.index == index);
+                self.protection = self.dial(index).filter(|_| !was_shown);
             }
-            LabCommand::ApplyProtection => {
-                if let Some(script) = self.script_of_protection() {
-                    self.start(session, script);
+            LabCommand::SetProtection { index, value } => {
+                self.protection = self
+                    .dial(index)
+                    .and_then(|mut dial| value.is_none_or(|it| dial.set(it)).then_some(dial));
+            }
+            LabCommand::TurnDial { is_up } => {
+                self.protection.iter_mut().for_each(|it| it.turn(is_up))
+            }
+            LabCommand::ApplyProtection => match self.plan().zip(self.chosen_protection()) {
+                Some((plan, cure)) if cure.after.is_some() => {
+                    self.start(session, Script::to_cure(plan, &cure.run))
                 }
-            }
+                Some(_) => self.run_again(session, self.chosen_protection().cloned().as_ref()),
+                None => {}
+            },
+            LabCommand::RunAgain => self.run_again(session, None),
+            // It has an answer for the learner, so the face calls `save`.
+            LabCommand::Save => {}
             LabCommand::ReturnToPresent => {
                 session.look_at_present();
                 session.pace_mut().resume();
@@ -164,6 +267,14 @@ impl Lab {
             LabCommand::ShowAccount => {
                 self.shows_own_failure = self.follower.trouble().is_some_and(|it| it.is_learners);
             }
+        }
+    }
+
+    fn run_again(&mut self, session: &mut Session, protection: Option<&Protection>) {
+        session.look_at_present();
+        if let Some(next) = self.again(session, protection).filter(|_| !self.repairs.is_under_way())
+        {
+            self.execute(session, LabCommand::RepairAndBreak(next));
         }
     }
 
@@ -197,24 +308,16 @@ impl Lab {
             }
             Deed::UndoLast => {
                 let plan = self.follower.broken().last()?;
-                (self.follower.to_undo(plan, &[]), tell("class-failure-undone", &plan.failure))
+                (
+                    self.follower.to_undo(plan, session.cluster()),
+                    tell("class-failure-undone", &plan.failure),
+                )
             }
         };
 
         teacher::run_teachers_script(session, script);
         self.follower.follow(session);
         Some(text)
-    }
-
-    /// A cure is the repair itself. A protection is put in place after the repair.
-    fn script_of_protection(&self) -> Option<Script> {
-        let (plan, protection) = (self.plan()?, self.chosen_protection()?);
-        let changes: Vec<Change> = [&plan.failure.prepare[..], &protection.run].concat();
-        Some(match (protection.after, self.undoable()) {
-            (Some(_), _) => Script::to_cure(plan, &protection.run),
-            (None, Some(broken)) => self.follower.to_undo(broken, &plan.commands(&changes)),
-            (None, None) => Script::to_cure(plan, &changes),
-        })
     }
 
     fn start(&mut self, session: &mut Session, script: Script) {

@@ -48,11 +48,12 @@ impl Loading {
 
     /// Replays a slice; returns whether there is more.
     pub fn advance(&mut self) -> bool {
-        if self.opening != Opening::Continued || !self.replay.session().lesson().is_sandbox() {
+        if self.opening == Opening::New || !self.replay.session().lesson().is_sandbox() {
             return self.replay.advance();
         }
 
-        // Whoever has left a sandbox broken needs the account and the undo of that failure again.
+        // Whoever has left a sandbox broken needs the account and the repair of that failure again, and
+        // whoever opens a link has come for its result.
         advance_watched(&mut self.replay, &mut |session| {
             self.follower.follow(session);
             self.follower.interval()

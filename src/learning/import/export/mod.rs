@@ -16,6 +16,7 @@ use crate::as_written::object::key_of;
 use crate::json::{self, text};
 
 pub use images::Image;
+pub use objects::manifests;
 
 /// The folder of the manifests.
 pub const MANIFESTS: &str = "manifests/";

@@ -2,12 +2,13 @@
 
 use serde_json::Value;
 
-use podlab_cluster::Cluster;
 use podlab_cluster::discovery::custom_kinds;
 use podlab_cluster::workstation::HOME;
+use podlab_cluster::{Cluster, is_system_namespace};
 use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::{Kind, Meta, Object};
 use podlab_scenario::Lesson;
+use podlab_scenario::failure::{is_installed, is_of_application};
 use podlab_scenario::own_files::{SaveError, to_save};
 
 use super::ExportError;
@@ -85,6 +86,20 @@ pub(super) fn of_learner(cluster: &Cluster, lesson: &Lesson) -> Result<Choice, E
         json::remove(object, "spec/volumeClaimTemplates/*/spec", &["storageClassName"]);
     }
     Ok(Choice { objects, left, changed })
+}
+
+/// Those that bring the application of a cluster about in another simulated one.
+#[must_use]
+pub fn manifests(cluster: &Cluster) -> Vec<Value> {
+    let kinds = KINDS.split(' ').chain(["StorageClass"]).filter_map(Kind::from_word);
+    let objects = kinds.flat_map(|kind| cluster.objects(kind));
+    let own = objects.filter(|it| match it.kind() {
+        // An add-on, or a StatefulSet, would make these again.
+        Kind::StorageClass | Kind::ClusterRole | Kind::PersistentVolumeClaim => is_installed(it),
+        Kind::Namespace => !is_system_namespace(it.name()) || is_installed(it),
+        _ => is_of_application(it),
+    });
+    own.map(|it| it.to_value()).filter(|it| !is_of_cluster(it)).map(|it| as_manifest(&it)).collect()
 }
 
 fn of_capstone(cluster: &Cluster) -> Result<Vec<Value>, ExportError> {

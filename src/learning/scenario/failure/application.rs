@@ -12,8 +12,13 @@ const MARKS: [&str; 2] =
 /// People also install their own things in `kube-system` or `monitoring`.
 #[must_use]
 pub fn is_of_application(object: &Object) -> bool {
-    !is_system_namespace(object.namespace())
-        || MARKS.iter().any(|mark| object.meta().annotation(mark).is_some())
+    !is_system_namespace(object.namespace()) || is_installed(object)
+}
+
+/// Whether somebody has applied it, or installed it with helm.
+#[must_use]
+pub fn is_installed(object: &Object) -> bool {
+    MARKS.iter().any(|mark| object.meta().annotation(mark).is_some())
 }
 
 /// The same for a Pod, which is judged by its workload.

@@ -11,6 +11,7 @@ use podlab_model::patch::go_print;
 use podlab_model::{Meta, ObjectKey, yaml};
 
 use super::need::Need;
+use super::repeat::{Repeat, SIZES};
 use super::site::Site;
 use super::spec::{Change, Edit, Failure, Protection, Target};
 use super::survey::Survey;
@@ -30,6 +31,8 @@ pub struct Plan {
     pub target: Option<ObjectKey>,
     /// As they were when the plan was made, so that `undo` restores what was there.
     values: SortedMap<Variable, Value>,
+    /// Only if it repeats an earlier plan.
+    pub repeat: Option<Repeat>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -90,6 +93,41 @@ impl Plan {
         Ok(Self::choices(failure, cluster, &survey, 1)?.swap_remove(0))
     }
 
+    /// Like [`Self::new`], but as hard as an earlier plan.
+    ///
+    /// # Errors
+    /// As for [`Self::new`].
+    pub fn repeating(
+        failure: &Failure,
+        cluster: &Cluster,
+        target: Option<&str>,
+        repeat: Option<&Repeat>,
+    ) -> Result<Self, PlanError> {
+        let Some(repeat) = repeat else { return Self::new(failure, cluster, target) };
+        let mut plan = Self::new(&repeat.prepared(failure), cluster, target)?;
+        plan.values.extend(repeat.sizes.iter().cloned());
+        Ok(Self { repeat: Some(repeat.clone()), ..plan })
+    }
+
+    /// What another plan needs to repeat this one.
+    #[must_use]
+    pub fn to_repeat(&self) -> Repeat {
+        let sizes = SIZES.into_iter().filter_map(|it| Some((it, self.values.get(&it)?.clone())));
+        let changes = self.repeat.iter().flat_map(|it| it.changes.clone());
+        Repeat { sizes: sizes.collect(), changes: changes.collect() }
+    }
+
+    /// The same plan, whose `${rollback}` begins with another command than `kubectl rollout undo`.
+    #[must_use]
+    pub fn rolling_back_by(&self, command: &str) -> Self {
+        let mut plan = self.clone();
+        if let Some(Value::String(commands)) = plan.values.get_mut(&Variable::Rollback) {
+            *commands =
+                Vec::from_iter([command].into_iter().chain(commands.lines().skip(1))).join("\n");
+        }
+        plan
+    }
+
     fn at(failure: &Failure, cluster: &Cluster, site: &Site) -> Result<Self, Need> {
         let target = site.target(cluster, failure.target)?;
         let mut plan = Self {
@@ -97,6 +135,7 @@ impl Plan {
             site: site.clone(),
             target,
             values: SortedMap::new(),
+            repeat: None,
         };
 
         let check = Vec::from_iter(failure.check.clone().map(Change::Command));
@@ -242,7 +281,8 @@ impl Plan {
     }
 
     /// A string that is only a variable becomes its value, which may be a number or a mapping.
-    fn fill_value(&self, value: &Value) -> Value {
+    #[must_use]
+    pub fn fill_value(&self, value: &Value) -> Value {
         match value {
             Value::String(text) => {
                 let whole =

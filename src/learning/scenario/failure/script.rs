@@ -7,6 +7,7 @@ use podlab_model::Kind;
 use serde_json::json;
 
 use super::plan::Plan;
+use super::repeat::Repeat;
 use super::spec::{Change, Edit};
 
 /// The names under which the scripts run. Stored attempts have them, so they must never change.
@@ -21,7 +22,7 @@ const CHECKS: &str = "podlab: the check begins\n";
 /// What a script is for. Its arguments say so, which lets the reader of a journal find it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    Break { failure: String, site: Option<String> },
+    Break { failure: String, site: Option<String>, repeat: Option<Repeat> },
     Undo { failure: String, site: Option<String> },
     Protect,
 }
@@ -65,9 +66,13 @@ impl Purpose {
     #[must_use]
     pub fn of(input: &Input) -> Option<Self> {
         let Input::Script(script) = input else { return None };
-        let (failure, site) = (script.arguments.get(1).cloned(), script.arguments.get(2).cloned());
+        let argument = |index| script.arguments.get(index).filter(|it: &&String| !it.is_empty());
+        let (failure, site) = (argument(1).cloned(), argument(2).cloned());
         match script.arguments.first()?.as_str() {
-            BREAK => Some(Self::Break { failure: failure?, site }),
+            BREAK => {
+                let repeat = argument(3).map(|it| serde_json::from_str(it)).transpose().ok()?;
+                Some(Self::Break { failure: failure?, site, repeat })
+            }
             UNDO => Some(Self::Undo { failure: failure?, site }),
             PROTECT => Some(Self::Protect),
             _ => None,
@@ -83,15 +88,20 @@ impl Purpose {
     #[must_use]
     pub fn command(&self) -> Option<String> {
         match self {
-            Self::Break { failure, site: Some(site) } => Some(format!("fault {failure} {site}")),
-            Self::Break { failure, site: None } => Some(format!("fault {failure}")),
+            Self::Break { failure, site: Some(site), .. } => {
+                Some(format!("fault {failure} {site}"))
+            }
+            Self::Break { failure, site: None, .. } => Some(format!("fault {failure}")),
             Self::Undo { .. } | Self::Protect => None,
         }
     }
 
     fn into_arguments(self) -> Vec<String> {
         match self {
-            Self::Break { failure, site } => {
+            Self::Break { failure, site, repeat: Some(repeat) } => {
+                vec![BREAK.into(), failure, site.unwrap_or_default(), json!(repeat).to_string()]
+            }
+            Self::Break { failure, site, repeat: None } => {
                 [BREAK.into(), failure].into_iter().chain(site).collect()
             }
             Self::Undo { failure, site } => {
@@ -123,7 +133,11 @@ impl Script {
             lines.extend(plan.commands(&[Change::Command(check.clone())]));
         }
 
-        let purpose = Purpose::Break { failure: plan.failure.name.clone(), site: plan.site_name() };
+        let purpose = Purpose::Break {
+            failure: plan.failure.name.clone(),
+            site: plan.site_name(),
+            repeat: plan.repeat.clone(),
+        };
         Self { purpose, lines }
     }
 

@@ -198,6 +198,20 @@ pub enum Edit {
     Apply(Value),
 }
 
+impl Edit {
+    /// The fields or the object that it has.
+    pub fn fields_mut(&mut self) -> &mut Value {
+        let (Self::Spec(fields)
+        | Self::Pod(fields)
+        | Self::Container(fields)
+        | Self::Toleration(fields)
+        | Self::Service(fields)
+        | Self::Quota(fields)
+        | Self::Apply(fields)) = self;
+        fields
+    }
+}
+
 impl Change {
     /// Whether it is certain to replace the Pods of the workload.
     #[must_use]

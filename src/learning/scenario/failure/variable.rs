@@ -1,7 +1,7 @@
 //! The variables in the texts and changes of a failure, and their values at a site.
 
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
@@ -20,7 +20,9 @@ use super::spec::Failure;
 const QUOTA_ROOM_MAX: i64 = 50;
 
 /// `${tooManyCpus}` is [`Self::TooManyCpus`]. `docs/reference/failures.md` says what each is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum Variable {
     Name,

@@ -3,13 +3,14 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::{Action, TimeCommand, View};
+use podlab_app::action::{Action, TimeCommand};
 use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::account::{self, OnEnter};
 use podlab_app::lab::programme;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::web::content::Content;
 
 use super::paint::{self, Scroll};
@@ -85,14 +86,19 @@ impl Screen for AccountScreen {
         let lab = &active.view().lab;
         let command = match action {
             Action::Select(index) => return look_at(context, active, |_| *index),
+            Action::Left | Action::Right
+                if lab.protection.as_ref().is_some_and(|it| it.reading().is_some()) =>
+            {
+                UiCommand::Lab(LabCommand::TurnDial { is_up: *action == Action::Right })
+            }
             Action::Left => return look_at(context, active, |viewed| viewed.saturating_sub(1)),
             Action::Right => return look_at(context, active, |viewed| viewed + 1),
             _ if self.scroll.handle(action) => UiCommand::Handled,
-            Action::Enter => match account::on_enter(active) {
+            Action::Enter => match account::on_enter(context, active) {
                 Some(OnEnter::ReturnToPresent) => UiCommand::Lab(LabCommand::ReturnToPresent),
                 Some(OnEnter::Skip) => UiCommand::Lab(LabCommand::Skip),
                 Some(OnEnter::Apply) => UiCommand::Lab(LabCommand::ApplyProtection),
-                Some(OnEnter::ReturnToStory) => UiCommand::View(View::Lesson),
+                Some(OnEnter::ReturnToStory) => UiCommand::ReturnToStory,
                 None => {
                     self.scroll.handle(&Action::PageDown);
                     UiCommand::Handled
@@ -103,11 +109,21 @@ impl Screen for AccountScreen {
             {
                 UiCommand::Lab(LabCommand::ShowProtection(*index))
             }
-            // No repair brings back a goal that is lost.
-            Action::Undo => match lab.undoable().filter(|_| !active.session.lesson().is_lost()) {
-                Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
-                None => UiCommand::Travel(Travel::Undo(None)),
-            },
+            Action::Repair => lab
+                .undoable()
+                .map_or(UiCommand::Handled, |plan| UiCommand::Lab(LabCommand::Undo(plan.clone()))),
+            // Released scripts repair with this key. No repair brings back a goal that is lost.
+            Action::Undo if context.preferences().keyboard == Keyboard::Script => {
+                match lab.undoable().filter(|_| !active.session.lesson().is_lost()) {
+                    Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
+                    None => UiCommand::Travel(Travel::Undo(None)),
+                }
+            }
+            Action::RunAgain | Action::SaveRun if account::is_secret(&active.session) => {
+                UiCommand::Handled
+            }
+            Action::RunAgain => UiCommand::Lab(LabCommand::RunAgain),
+            Action::SaveRun => UiCommand::Lab(LabCommand::Save),
             Action::OpenLesson => account::lesson(context, active)
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),
             Action::Why | Action::Describe | Action::Yaml => {

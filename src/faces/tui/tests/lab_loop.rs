@@ -1,0 +1,158 @@
+//! The lab's loop with a learner's keys: break it, protect it, and run it again.
+
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::attempts::Opening;
+use podlab_engine::SimDuration;
+use podlab_lab::{Programme, RunRow};
+use podlab_scenario::Run;
+use podlab_session::attempt::Attempt;
+
+use super::lab::{LARGE, assert_says, pane, skip_to_the_end};
+use super::learner::Learner;
+
+/// A learner who has caused a failure, and read its account to the end.
+fn after(failure: &str) -> Learner {
+    let mut learner = Learner::at("lab", LARGE);
+    learner.press(&format!("'break {failure}' enter enter"));
+    skip_to_the_end(&mut learner);
+    learner
+}
+
+fn runs(learner: &Learner, failure: &str) -> Vec<RunRow> {
+    let lab = &learner.app.ui.active.as_ref().unwrap().view().lab;
+    lab.follower.runs().table(failure).unwrap().rows
+}
+
+/// Chooses a protection by its number, applies it, and expects the next run to be better.
+#[track_caller]
+fn protect(failure: &str, number: usize, change: &str) -> Learner {
+    let mut learner = after(failure);
+    learner.press(&format!("{number} enter enter"));
+    skip_to_the_end(&mut learner);
+
+    assert_says(&mut learner, "Run 1: as it was");
+    assert_says(&mut learner, change);
+    let rows = runs(&learner, failure);
+    assert!(rows.len() == 2 && rows[1].size * 2 < rows[0].size, "{}", learner.screen());
+    learner
+}
+
+#[test]
+fn a_toleration_ends_the_wait_of_a_pending_pod() {
+    protect("pending-taint", 1, "Run 2: tolerations");
+}
+
+#[test]
+fn a_hook_and_a_probe_make_sigterm_harmless_and_the_list_remembers_that() {
+    let mut learner = protect("sigterm", 3, "Run 2: preStop.sleep.seconds: 10, readinessProbe");
+    assert_says(&mut learner, "This time, no harm was measured.");
+    assert!(!pane(&mut learner).contains("kubectl patch"), "{}", learner.screen());
+
+    learner.press("esc x");
+    assert_says(&mut learner, "A Pod gets SIGTERM no harm");
+}
+
+#[test]
+fn a_probe_keeps_a_broken_release_away_from_its_service() {
+    protect("broken-release", 1, "Run 2: readinessProbe");
+}
+
+#[test]
+fn a_claim_keeps_the_file_that_an_empty_dir_loses() {
+    protect("emptydir-lost", 1, "Run 2: persistentvolumeclaim/lab-notes");
+}
+
+#[test]
+fn a_larger_quota_has_room_for_as_many_replicas_as_before() {
+    protect("quota-full", 1, "Run 2: resourcequota/shop pods");
+}
+
+#[test]
+fn five_masters_outlast_the_loss_of_the_same_two() {
+    let learner = protect("quorum-lost", 1, "Run 2: 5 masters");
+    assert_eq!(learner.session().cluster().control_plane_nodes().len(), 5);
+}
+
+#[test]
+fn a_protection_follows_the_preparation_that_would_overwrite_it() {
+    let mut learner = protect("sigterm-ignored", 1, "Run 2: command");
+    learner.press("esc a");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Run 3: nothing changed");
+    assert!(runs(&learner, "sigterm-ignored")[2].is_harmless);
+}
+
+#[test]
+fn the_arrows_change_the_value_of_a_protection() {
+    let mut learner = after("sigterm");
+    learner.press("1 enter esc left left");
+    assert_says(&mut learner, "+ seconds: 6");
+
+    learner.press("enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 6");
+}
+
+#[test]
+fn an_edit_is_no_failure_and_counts_in_the_next_run() {
+    let mut learner = after("sigterm");
+    learner.run("kubectl scale deployment web --replicas=3");
+    learner.wait(SimDuration::from_secs(2));
+    assert_says(&mut learner, "A Pod of web is deleted.");
+    assert_says(&mut learner, "you have changed: replicas: 3");
+
+    learner.press("'again' enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Run 2: replicas: 3");
+}
+
+#[test]
+fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
+    let mut learner = after("broken-release");
+    let probe = r#"{"name":"web","readinessProbe":{"tcpSocket":{"port":8080}}}"#;
+    learner.run(&format!(r#"kubectl patch deploy web -p '{{"spec":{{"template":{{"spec":{{"containers":[{probe}]}}}}}}}}'"#));
+    learner.press("esc a");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Run 2: readinessProbe");
+    assert_eq!(runs(&learner, "broken-release")[1].size, 0);
+}
+
+#[test]
+fn the_result_stays_beside_another_view() {
+    let mut learner = after("sigterm");
+    for view in ["Requests", "Messages", "Cluster"] {
+        learner.click(view);
+        assert_says(&mut learner, "A Pod of web is deleted.");
+    }
+}
+
+#[test]
+fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
+    let mut learner = protect("sigterm", 3, "readinessProbe");
+    assert!(learner.press("esc s").contains("sigterm-1.yaml"));
+    learner.wait(SimDuration::from_secs(1));
+    assert!(learner.press("esc s").contains("sigterm-2.yaml"));
+
+    let path = ["/root/sigterm-1.yaml".to_owned()];
+    let files = podlab_scenario::own_files::to_save(learner.session().cluster(), &path).unwrap();
+    let text = String::from_utf8(files.iter().next().unwrap().1.to_vec()).unwrap();
+    let scenario = podlab_scenario::load("sigterm-1.yaml", &text).unwrap();
+
+    let programme = Programme::finished(Run::open(scenario.into(), 1).unwrap());
+    let outcome = programme.items[0].account().unwrap().outcome();
+    assert!(outcome.requests_sent > 0 && outcome.requests_lost == 0, "{text}");
+}
+
+#[test]
+fn a_reload_and_a_link_show_the_runs_again() {
+    let text = protect("sigterm", 3, "readinessProbe").session().attempt_text();
+    for opening in [Opening::Continued, Opening::Viewed(None)] {
+        let mut learner = Learner::at("sandbox", LARGE);
+        learner.app.load(Attempt::parse("link", &text).unwrap(), opening).unwrap();
+        while learner.app.loading_percent().is_some() {
+            learner.app.tick(0);
+        }
+        learner.app.settle();
+        assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 10, readinessProbe");
+    }
+}

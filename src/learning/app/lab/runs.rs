@@ -1,0 +1,90 @@
+//! The runs of a failure side by side, and what has been changed between them.
+
+use podlab_lab::{Difference, Follower, Range, RunRow, RunTable};
+use podlab_model::ObjectKey;
+use podlab_scenario::failure::{Cost, Plan};
+
+use super::chart::{self, Bar, Chart};
+use super::report::Sentence;
+use super::words;
+use crate::locale::{Locale, LocaleExt};
+use crate::symbols::Meaning;
+
+/// The first run is shown, and so many of the last.
+const LAST_RUNS_MAX: usize = 5;
+
+/// `None` until the last failure has been run twice.
+#[must_use]
+pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart> {
+    let RunTable { cost, rows } =
+        follower.runs().table(&plan.failure.name).filter(|it| it.rows.len() > 1)?;
+    let longest = rows.iter().map(|row| row.size).fold(1, u64::max);
+
+    let shown = rows
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| *index == 0 || index + LAST_RUNS_MAX >= rows.len());
+    let bars = shown.map(|(index, row)| {
+        let changes = match &row.differences[..] {
+            _ if index == 0 => locale.text("lab-as-it-was"),
+            [] => locale.text("lab-unchanged"),
+            all => differences(locale, all, plan),
+        };
+        let is_stuck = row.outcome.recovered_after.is_none() && cost != Cost::Recovery;
+        Bar {
+            title: locale
+                .with("lab-run", &[("number", (index + 1).into()), ("changes", changes.into())]),
+            figure: figure(locale, cost, row),
+            percent: (row.size * 100).div_ceil(longest).try_into().expect("none is longer"),
+            note: if is_stuck { locale.text("lab-note-stuck") } else { String::new() },
+            meaning: if row.is_harmless { Meaning::Good } else { Meaning::Bad },
+        }
+    });
+
+    let is_harmless = rows.last().is_some_and(|row| row.is_harmless);
+    Some(Chart {
+        heading: locale.text("lab-your-runs"),
+        measure: locale.text(chart::measure(cost)),
+        bars: bars.collect(),
+        conclusion: is_harmless
+            .then(|| Sentence::new(locale.text("lab-harmless-now"), Meaning::Good)),
+        is_needless: false,
+    })
+}
+
+/// The last result of a failure, in a few words for the list.
+pub(super) fn last_result(locale: &Locale, follower: &Follower, failure: &str) -> Option<String> {
+    let RunTable { cost, rows } = follower.runs().table(failure)?;
+    let last = rows.last()?;
+    Some(match last.outcome.requests_lost {
+        _ if last.is_harmless => locale.text("lab-no-harm"),
+        0 if last.outcome.recovered_after.is_none() => locale.text("lab-all-stuck"),
+        0 => figure(locale, cost, last),
+        lost => locale.sentence("lab-all-lost", &[("lost", &words::count(lost))]),
+    })
+}
+
+fn figure(locale: &Locale, cost: Cost, row: &RunRow) -> String {
+    chart::figure(locale, cost, Range { least: row.size, most: row.size }, &row.outcome)
+}
+
+/// `readinessProbe, db replicas: 2`. The workload that the failure hits is not named.
+pub(super) fn differences(locale: &Locale, all: &[Difference], plan: &Plan) -> String {
+    let of = |object: &ObjectKey, text: &str| match plan.site.focus() {
+        Some(focus) if focus == *object => text.to_owned(),
+        _ => format!("{object} {text}"),
+    };
+    let without = |what: &str| locale.sentence("lab-without", &[("what", what)]);
+
+    let texts = all.iter().map(|difference| match difference {
+        Difference::Masters(count) => locale.with("lab-masters", &[("count", (*count).into())]),
+        Difference::Added(object) => object.to_string(),
+        Difference::Removed(object) => without(&object.to_string()),
+        Difference::Set { object, path, value: Some(value) } => {
+            of(object, &format!("{path}: {value}"))
+        }
+        Difference::Set { object, path, value: None } => of(object, path),
+        Difference::Unset { object, path } => without(&of(object, path)),
+    });
+    Vec::from_iter(texts).join(", ")
+}

@@ -1,0 +1,25 @@
+//! The words for the lab that one can type at the prompt, and in the plain mode.
+
+use super::state::{Lab, LabCommand};
+use crate::context::Context;
+
+/// What a line asks of the lab, in order. Until a failure has been caused, every line is the shell's.
+#[must_use]
+pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>> {
+    let active = context.active.filter(|it| !super::account::is_secret(&it.session))?;
+    let lab: &Lab = &active.view.lab;
+    lab.follower.runs().last_plan()?;
+
+    let choose = |number: &str, value| {
+        let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+        Some(vec![LabCommand::SetProtection { index, value }, LabCommand::ApplyProtection])
+    };
+    match Vec::from_iter(line.split_whitespace())[..] {
+        ["again"] => Some(vec![LabCommand::RunAgain]),
+        ["repair"] => Some(vec![LabCommand::Undo(lab.follower.broken().last()?.clone())]),
+        ["save"] => Some(vec![LabCommand::Save]),
+        ["protect", number] => choose(number, None),
+        ["protect", number, value] => choose(number, Some(value.parse().ok()?)),
+        _ => None,
+    }
+}

@@ -1,0 +1,159 @@
+//! The failures that a learner has caused, each with how the application was set up and what it cost.
+
+use std::sync::Arc;
+
+use podlab_cluster::Cluster;
+use podlab_scenario::failure::{Cost, Plan, Repeat};
+
+use crate::account::Outcome;
+use crate::comparison::{cost_to_compare, is_harmless, size};
+use crate::setup::{Difference, Setup};
+
+/// The oldest are forgotten.
+const RUNS_MAX: usize = 100;
+
+/// Oldest first.
+#[derive(Clone, Default)]
+pub struct Runs {
+    all: Vec<Run>,
+    /// The cluster before the last one.
+    before_last: Option<Arc<Cluster>>,
+}
+
+#[derive(Clone)]
+struct Run {
+    plan: Arc<Plan>,
+    before: Arc<Setup>,
+    /// After its preparation. `None` until it has struck.
+    struck: Option<Arc<Setup>>,
+    /// After its commands. What differs from this is the learner's doing.
+    left: Option<Arc<Setup>>,
+    /// When its account first ended.
+    outcome: Option<Outcome>,
+}
+
+/// The runs of one failure, side by side.
+pub struct RunTable {
+    pub cost: Cost,
+    pub rows: Vec<RunRow>,
+}
+
+pub struct RunRow {
+    /// From the run before it.
+    pub differences: Vec<Difference>,
+    pub outcome: Outcome,
+    /// In requests or in seconds.
+    pub size: u64,
+    pub is_harmless: bool,
+}
+
+impl Runs {
+    pub(crate) fn begin(&mut self, plan: &Arc<Plan>, before: &Arc<Cluster>) {
+        if self.all.len() == RUNS_MAX {
+            self.all.remove(0);
+        }
+        let setup = Arc::new(Setup::of(before));
+        self.all.push(Run {
+            plan: Arc::clone(plan),
+            before: setup,
+            struck: None,
+            left: None,
+            outcome: None,
+        });
+        self.before_last = Some(Arc::clone(before));
+    }
+
+    /// Notes how far the last run has come. `earlier` is the cluster at the observation before.
+    pub(crate) fn note(
+        &mut self,
+        watch: &crate::Watch,
+        earlier: Option<&Cluster>,
+        cluster: &Cluster,
+    ) {
+        let is_watched =
+            |run: &&mut Run| watch.plan.as_ref().is_some_and(|it| Arc::ptr_eq(it, &run.plan));
+        let Some((run, account)) = self.all.last_mut().filter(is_watched).zip(watch.account())
+        else {
+            return;
+        };
+
+        if run.struck.is_none() {
+            let prepared = earlier.filter(|_| !run.plan.failure.prepare.is_empty());
+            run.struck =
+                Some(prepared.map_or_else(|| Arc::clone(&run.before), |it| Setup::of(it).into()));
+        }
+        if run.left.is_none() && watch.has_struck() {
+            run.left = Some(Setup::of(cluster).into());
+        }
+        if run.outcome.is_none() && account.ending().is_some() {
+            run.outcome = Some(account.outcome());
+        }
+    }
+
+    #[must_use]
+    pub fn last_plan(&self) -> Option<&Arc<Plan>> {
+        self.all.last().map(|run| &run.plan)
+    }
+
+    /// The cluster as it was before the last run.
+    #[must_use]
+    pub fn before_last(&self) -> Option<&Cluster> {
+        self.before_last.as_deref()
+    }
+
+    /// What the learner has changed since the last run.
+    pub(crate) fn edits(&self, now: &Cluster) -> Vec<Difference> {
+        let left = self.all.last().and_then(|run| run.left.as_ref());
+        left.map_or_else(Vec::new, |left| left.differences(&Setup::of(now)))
+    }
+
+    /// What repeats the last run. A preparation is made again, so the learner's edits have to follow it.
+    #[must_use]
+    pub fn to_repeat(&self, now: &Cluster) -> Option<Repeat> {
+        let run = self.all.last()?;
+        let mut repeat = run.plan.to_repeat();
+        if let Some(left) = run.left.as_ref().filter(|_| !run.plan.failure.prepare.is_empty()) {
+            repeat.changes.extend(left.patches_to(&Setup::of(now)));
+        }
+        Some(repeat)
+    }
+
+    /// The commands that repair a failure, and keep what the learner has changed since.
+    pub(crate) fn repair(&self, plan: &Arc<Plan>, now: &Cluster) -> Vec<String> {
+        let own = self.all.iter().position(|run| Arc::ptr_eq(&run.plan, plan));
+        let beside_edit = own.and_then(|own| {
+            let last = self.all[own..].iter().rfind(|run| run.plan.is_like(plan))?;
+            last.left.as_ref()?.repair_beside_edit(
+                &plan.site.workload_key()?,
+                &self.all[own].before,
+                now,
+            )
+        });
+        match beside_edit {
+            Some(command) => plan.rolling_back_by(&command).commands(&plan.failure.undo),
+            None => plan.commands(&plan.failure.undo),
+        }
+    }
+
+    /// The last run of a failure that has ended, with the earlier ones that hit the same workload as hard.
+    #[must_use]
+    pub fn table(&self, failure: &str) -> Option<RunTable> {
+        let own = self.all.iter().filter(|run| run.plan.failure.name == failure);
+        let ended = own.filter_map(|run| Some((&run.plan, run.struck.as_ref()?, run.outcome?)));
+        let (last, ..) = ended.clone().next_back()?;
+        let runs = Vec::from_iter(ended.filter(|(plan, ..)| {
+            plan.site.focus() == last.site.focus()
+                && plan.to_repeat().is_as_hard_as(&last.to_repeat())
+        }));
+
+        let outcomes = Vec::from_iter(runs.iter().map(|(.., outcome)| *outcome));
+        let cost = cost_to_compare(last.failure.cost, &outcomes[..1], outcomes.iter());
+        let rows = runs.iter().enumerate().map(|(index, (_, setup, outcome))| RunRow {
+            differences: runs[index.saturating_sub(1)].1.differences(setup),
+            outcome: *outcome,
+            size: size(cost, &outcomes[0], outcome),
+            is_harmless: is_harmless(&[*outcome]),
+        });
+        Some(RunTable { cost, rows: rows.collect() })
+    }
+}

@@ -1,0 +1,59 @@
+//! What makes a failure strike as it did before, although the cluster has been changed since.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use podlab_model::patch::go_print;
+
+use super::spec::{Change, Failure};
+use super::variable::Variable;
+
+/// These say how hard a failure strikes. Looked up anew, they would grow with the protection: the
+/// majority of five masters is three, and a larger quota would be exceeded just the same.
+pub(super) const SIZES: [Variable; 5] = [
+    Variable::TooManyCpus,
+    Variable::TooLittleMemory,
+    Variable::ClaimMebibytes,
+    Variable::BeyondQuota,
+    Variable::Majority,
+];
+
+/// Stored attempts have it as JSON among the arguments of a script.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Repeat {
+    pub(super) sizes: Vec<(Variable, Value)>,
+    /// Commands that follow the failure's `prepare`, which would otherwise overwrite what they set.
+    pub changes: Vec<String>,
+}
+
+impl Repeat {
+    #[must_use]
+    pub fn is_as_hard_as(&self, other: &Self) -> bool {
+        self.sizes == other.sizes
+    }
+
+    /// The failure with the changes in its preparation. It needs nothing, since a protection may
+    /// take away just what it needs, as a limit does of `default-limit`.
+    pub(super) fn prepared(&self, failure: &Failure) -> Failure {
+        let changes = self.changes.iter().cloned().map(Change::Command);
+        let prepare = failure.prepare.iter().cloned().chain(changes).collect();
+        Failure { prepare, needs: Vec::new(), ..failure.clone() }
+    }
+
+    /// The same failure for a file, where no repeat goes with it.
+    #[must_use]
+    pub fn written(&self, failure: &Failure) -> Value {
+        let bare = Failure { protections: Vec::new(), ..self.prepared(failure) };
+        let mut text = serde_json::json!(bare).to_string();
+        for (variable, size) in &self.sizes {
+            let name = go_print(&serde_json::json!(variable));
+            text = text.replace(&format!("${{{name}}}"), &go_print(size));
+        }
+
+        let mut fields: Value = serde_json::from_str(&text).expect("a size has no quotes");
+        if let Value::Object(fields) = &mut fields {
+            fields.retain(|_, it| !it.is_null() && it.as_array().is_none_or(|it| !it.is_empty()));
+        }
+        fields
+    }
+}
