@@ -1595,6 +1595,7 @@ lab-minutes = { $seconds ->
     }
 lab-same-with = The same failure with
 lab-unchanged = nothing changed
+lab-no-further-change = no further change
 lab-range = { $least } to { $most }
 lab-no-difference = no difference
 lab-by-requests = requests lost

@@ -1524,6 +1524,7 @@ lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同样的故障，搭配
 lab-unchanged = 不做任何变更
+lab-no-further-change = 不再做其他修改
 lab-range = { $least } 到 { $most }
 lab-no-difference = 没有差别
 lab-by-requests = 失败的请求

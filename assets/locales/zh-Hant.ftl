@@ -1524,6 +1524,7 @@ lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同樣的故障，搭配
 lab-unchanged = 不做任何變更
+lab-no-further-change = 不再做其他變更
 lab-range = { $least } 到 { $most }
 lab-no-difference = 沒有差別
 lab-by-requests = 失敗的請求

@@ -41,7 +41,9 @@ pub struct Bar {
 impl Chart {
     #[must_use]
     pub fn new(locale: &Locale, plan: &Plan, comparison: &Comparison) -> Self {
-        let mut first = Bar::of(locale, locale.text("lab-unchanged"), comparison, None);
+        let unchanged =
+            if plan.repeat.is_some() { "lab-no-further-change" } else { "lab-unchanged" };
+        let mut first = Bar::of(locale, locale.text(unchanged), comparison, None);
         if comparison.is_faster_than_account() && first.note.is_empty() {
             first.note = locale.text("lab-note-cached");
         }
