@@ -279,6 +279,30 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
     }));
 }
 
+test("the address of a failure causes it, and its runs stay beside another view and after a reload", () =>
+  visit({ ...COMPUTER, viewport: { width: 1280, height: 720 } }, async ({ page, url, click, picture }) => {
+    const skipUntil = async (text) => {
+      const bar = page.locator(".lab-bar", { hasText: text }).first();
+      const skip = page.getByRole("button", { name: "skip to what happens next" });
+      while (!(await bar.isVisible())) await skip.click({ timeout: 500 }).catch(() => {});
+      return bar;
+    };
+
+    await page.goto(`${url}#lab/sigterm`);
+    await page.locator(".lab-moment", { hasText: "A Pod of web is deleted" }).waitFor();
+    await (await skipUntil("preStop and a readiness probe")).click();
+    await picture("lab-protection");
+    await click("apply it and run again");
+    const second = await skipUntil("Run 2: preStop");
+    await picture("lab-runs");
+    await assertAccessible(page);
+
+    await click("Requests");
+    await second.waitFor();
+    await page.reload();
+    await second.waitFor();
+  }));
+
 test("in the terminal view, three lessons are played from home to solved with the mouse alone", async () => {
   const lessons = readFromRoot("tests/it/mouse/lessons.txt").trim().split(/\r?\n\r?\n/).filter((paragraph) => !paragraph.startsWith("#"));
   assert.equal(lessons.length, 3);
