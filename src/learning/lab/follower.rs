@@ -100,6 +100,13 @@ impl Follower {
         &self.state.runs
     }
 
+    /// What repeats the last run in the present cluster.
+    #[must_use]
+    pub fn to_repeat(&self, cluster: &Cluster) -> Option<Repeat> {
+        let plan = self.runs().last_plan()?;
+        self.runs().to_repeat(cluster, !self.broken().iter().any(|it| it.is_like(plan)))
+    }
+
     /// For a session that goes on with the runs of another.
     #[must_use]
     pub fn after(runs: Runs) -> Self {

@@ -101,19 +101,22 @@ impl Runs {
         self.before_last.as_deref()
     }
 
-    /// What the learner has changed since the last run.
+    /// What the learner has changed since the last run. That differs both from what the failure has
+    /// left, and from what its repair brings back.
     pub(crate) fn edits(&self, now: &Cluster) -> Vec<Difference> {
-        let left = self.all.last().and_then(|run| run.left.as_ref());
-        left.map_or_else(Vec::new, |left| left.differences(&Setup::of(now)))
+        let Some(Run { before, left: Some(left), .. }) = self.all.last() else { return Vec::new() };
+        let now = Setup::of(now);
+        let since_before = before.differences(&now);
+        left.differences(&now).into_iter().filter(|it| since_before.contains(it)).collect()
     }
 
     /// What repeats the last run. A preparation is made again, so the learner's edits have to follow it.
-    #[must_use]
-    pub fn to_repeat(&self, now: &Cluster) -> Option<Repeat> {
+    pub(crate) fn to_repeat(&self, now: &Cluster, is_repaired: bool) -> Option<Repeat> {
         let run = self.all.last()?;
         let mut repeat = run.plan.to_repeat();
-        if let Some(left) = run.left.as_ref().filter(|_| !run.plan.failure.prepare.is_empty()) {
-            repeat.changes.extend(left.patches_to(&Setup::of(now)));
+        let unedited = if is_repaired { Some(&run.before) } else { run.left.as_ref() };
+        if let Some(unedited) = unedited.filter(|_| !run.plan.failure.prepare.is_empty()) {
+            repeat.changes.extend(unedited.patches_to(&Setup::of(now)));
         }
         Some(repeat)
     }

@@ -156,3 +156,15 @@ fn a_reload_and_a_link_show_the_runs_again() {
         assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 10, readinessProbe");
     }
 }
+
+#[test]
+fn a_repair_is_not_taken_for_an_edit_that_would_spare_the_next_run() {
+    let mut learner = after("sigterm-ignored");
+    learner.press("'repair' enter");
+    skip_to_the_end(&mut learner);
+
+    learner.press("'again' enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Run 2: nothing changed");
+    assert!(!runs(&learner, "sigterm-ignored")[1].is_harmless);
+}

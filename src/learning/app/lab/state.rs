@@ -129,9 +129,9 @@ impl Lab {
 
     /// The last run again, with the chosen protection unless that is another number of masters.
     fn again(&self, session: &Session, protection: Option<&Protection>) -> Option<NextFailure> {
-        let (runs, plan) = (self.follower.runs(), self.follower.runs().last_plan()?);
+        let plan = self.follower.runs().last_plan()?;
         Some(NextFailure {
-            repeat: runs.to_repeat(session.cluster()),
+            repeat: self.follower.to_repeat(session.cluster()),
             protection: protection.filter(|it| it.masters.is_none()).cloned().map(Box::new),
             ..NextFailure::named(&plan.failure.name, variant::target_to_repeat(plan))
         })

@@ -47,10 +47,11 @@ impl Repeat {
         let mut text = serde_json::json!(bare).to_string();
         for (variable, size) in &self.sizes {
             let name = go_print(&serde_json::json!(variable));
-            text = text.replace(&format!("${{{name}}}"), &go_print(size));
+            let quoted = Value::from(go_print(size)).to_string();
+            text = text.replace(&format!("${{{name}}}"), &quoted[1..quoted.len() - 1]);
         }
 
-        let mut fields: Value = serde_json::from_str(&text).expect("a size has no quotes");
+        let mut fields: Value = serde_json::from_str(&text).expect("each size was escaped");
         if let Value::Object(fields) = &mut fields {
             fields.retain(|_, it| !it.is_null() && it.as_array().is_none_or(|it| !it.is_empty()));
         }
