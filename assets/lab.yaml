@@ -14,44 +14,70 @@ spec:
   cluster:
     controlPlanes: 3
     nodes:
-    - {name: node, count: 3, images: ["busybox:1.36", "lab/web:1", "lab/worker:1", "redis:8"], kubelet: {serverTLSBootstrap: true}}
+    - name: node-1
+      labels: &first-rack {topology.kubernetes.io/zone: a, hall/rack: "1"}
+      images: &images ["busybox:1.36", "lab/web:1", "lab/worker:1", "redis:8"]
+      kubelet: &kubelet {serverTLSBootstrap: true}
+    - {name: node-2, labels: *first-rack, images: *images, kubelet: *kubelet}
+    - {name: node-3, labels: {topology.kubernetes.io/zone: b, hall/rack: "2"}, images: *images, kubelet: *kubelet}
     network: {plugin: calico}
-    addons: [coredns, default-storage-class, metrics-server]
+    addons: [coredns, default-storage-class, metrics-server, metallb]
     standInImages: true
-  settle: 3s
-  # With DNS beside the visitors, the failure of any other machine does not cost name lookups too.
-  timeline:
-  - at: -17s
-    run:
-    - >-
-      kubectl -n kube-system patch deployment coredns
-      -p '{"spec":{"template":{"spec":{"affinity":{"podAntiAffinity":null,"nodeAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":
-      [{"weight":1,"preference":{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["node-1"]}]}}]}}}}}}'
+  settle: 20s
   images:
   - name: lab/web
-    about: The shop's pages. It takes two seconds to start, serves 20 requests a second, and finishes those under way on SIGTERM.
+    about: >-
+      The shop's pages. It takes two seconds to start, serves 20 requests a second, and finishes those under way on SIGTERM.
+      /order stores an order in db. /healthz/db asks the database, and /healthz does not.
     tags: ["1"]
     size: 9000000
     entrypoint: [/web]
     shell: ash
     tools: busybox
+    extraTools: &client [/usr/local/bin/redis-cli]
+    files:
+      /order:
+        mode: "755"
+        text: |
+          #!/bin/sh
+          case $(redis-cli -h db lpush orders book 2>&1) in
+            [0-9]*) echo "thank you for your order" ;;
+            *) echo "Status: 503"; echo "db has not stored the order" ;;
+          esac
+      /ask-db:
+        mode: "755"
+        text: |
+          #!/bin/sh
+          case $(redis-cli -h db ping 2>&1) in
+            PONG) echo ok ;;
+            *) echo "Status: 503"; echo "db does not answer" ;;
+          esac
     programs:
     - path: /web
       log: [{text: "listening on :8080", after: 2s}]
       # The latency is not the visitors' 100 ms, or a full queue would have room for all of them or for none.
       listen:
-      - {port: "8080", after: 2s, capacity: "2", queue: "4", routes: [{path: "*", body: "welcome to the shop\n", latency: 101ms}]}
+      - port: "8080"
+        after: 2s
+        capacity: "2"
+        queue: "4"
+        routes:
+        - {path: /order, body: "${run:/order}"}
+        - {path: /healthz/db, body: "${run:/ask-db}"}
+        - {path: /healthz, body: "ok\n"}
+        - {path: "*", body: "welcome to the shop\n", latency: 101ms}
       memory: {start: 16Mi, growTo: 64Mi, over: 8s}
       cpu: {idle: 2m, perRequest: 4ms}
       signals:
         TERM: {log: [finishing open requests], exit: 0, after: 50ms, drain: true, drainTimeout: 25s, lastLog: [closed]}
   - name: lab/worker
-    about: Packs one order after another, in eight seconds each. On SIGTERM it finishes the one in hand.
+    about: Takes the waiting orders from db and packs them, which is a job of eight seconds. On SIGTERM it finishes the job in hand.
     tags: ["1"]
     size: 4200000
     entrypoint: [/worker]
     shell: ash
     tools: busybox
+    extraTools: *client
     files:
       /worker:
         mode: "755"
@@ -61,10 +87,16 @@ spec:
           while [ -z "$leaving" ]; do
             job=$((job+1))
             echo "job $job begins"
+            redis-cli -h db rpop orders 100 >/dev/null
             sleep 8
             echo "job $job is done"
           done
   manifests:
+  - apiVersion: metallb.io/v1beta1
+    kind: IPAddressPool
+    metadata: {name: shop, namespace: metallb-system}
+    spec: {addresses: [192.168.10.240/32]}
+  - {apiVersion: metallb.io/v1beta1, kind: L2Advertisement, metadata: {name: shop, namespace: metallb-system}}
   - apiVersion: v1
     kind: ResourceQuota
     metadata: {name: shop}
@@ -77,17 +109,12 @@ spec:
       template:
         metadata: {labels: {app: web}}
         spec:
-          # The visitors come from node-1, and a node reaches its own Pods in spite of policies and partitions.
-          affinity:
-            nodeAffinity:
-              preferredDuringSchedulingIgnoredDuringExecution:
-              - {weight: 1, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-2]}]}}
           containers:
           - {name: web, image: "lab/web:1", ports: [{containerPort: 8080}], resources: {requests: {cpu: 100m}}}
   - apiVersion: v1
     kind: Service
     metadata: {name: web}
-    spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+    spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
   - apiVersion: apps/v1
     kind: Deployment
     metadata: {name: worker}
@@ -97,6 +124,10 @@ spec:
         metadata: {labels: {app: worker}}
         spec:
           containers: [{name: worker, image: "lab/worker:1", resources: {requests: {cpu: 100m}}}]
+  - apiVersion: v1
+    kind: Service
+    metadata: {name: db}
+    spec: {selector: {app: db}, ports: [{port: 6379}]}
   - apiVersion: apps/v1
     kind: StatefulSet
     metadata: {name: db}
@@ -105,22 +136,24 @@ spec:
       template:
         metadata: {labels: {app: db}}
         spec:
-          # Away from web, so that one dead node tells one story.
-          affinity:
-            nodeAffinity:
-              preferredDuringSchedulingIgnoredDuringExecution:
-              - {weight: 1, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-3]}]}}
           containers:
-          - {name: db, image: "redis:8", volumeMounts: [{name: data, mountPath: /data}], resources: {requests: {cpu: 100m}}}
+          - name: db
+            image: "redis:8"
+            args: [--appendonly, "yes"]
+            volumeMounts: [{name: data, mountPath: /data}]
+            resources: {requests: {cpu: 100m}}
       volumeClaimTemplates:
       - metadata: {name: data}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-  load: [{name: visitors, target: "http://web.default", rate: 10, dnsCache: 10s}]
+  # A script answers an order, which is slow to simulate, so orders are rare.
+  load:
+  - {name: visitors, target: "http://192.168.10.240", rate: 10, from: outside}
+  - {name: orders, target: "http://192.168.10.240/order", rate: 1, from: outside}
   steps:
   - say:
       en: |
-        This shop is healthy, but nothing protects it yet. Visitors call `web`, `worker` packs their orders, and `db` keeps
-        its data on a claim.
+        This shop was built with nothing to protect it. Visitors call `web`, which stores their orders in `db`, and `worker`
+        packs them.
 
         Press `esc x` to choose a failure. You will see what happens, what it costs, and what would have helped.
 
@@ -128,7 +161,7 @@ spec:
 
             kubectl delete pod -l app=web
       zh-Hant: |
-        這間商店很健康，但還沒有任何保護。訪客呼叫 `web`，`worker` 包裝訂單，`db` 把資料存在 PVC 上。
+        這間商店建立時沒有任何保護。訪客呼叫 `web`，它把訂單存進 `db`，再由 `worker` 包裝。
 
         按 `esc x` 選一種故障。你會看到發生了什麼、代價多大，以及哪些做法有幫助。
 
@@ -136,7 +169,7 @@ spec:
 
             kubectl delete pod -l app=web
       zh-Hans: |
-        这家商店很健康，但还没有任何保护。访客调用 `web`，`worker` 打包订单，`db` 把数据存在 PVC 上。
+        这家商店搭建时没有任何保护。访客调用 `web`，它把订单存入 `db`，再由 `worker` 打包。
 
         按 `esc x` 选一种故障。你会看到发生了什么、代价多大，以及哪些做法有帮助。
 
