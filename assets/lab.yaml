@@ -40,18 +40,20 @@ spec:
         mode: "755"
         text: |
           #!/bin/sh
-          case $(redis-cli -h db lpush orders book 2>&1) in
-            [0-9]*) echo "thank you for your order" ;;
-            *) echo "Status: 503"; echo "db has not stored the order" ;;
-          esac
+          if timeout 1 redis-cli -e -h db lpush orders book >/dev/null 2>&1; then
+            echo "thank you for your order"
+          else
+            printf 'Status: 503\ndb has not stored the order\n'
+          fi
       /ask-db:
         mode: "755"
         text: |
           #!/bin/sh
-          case $(redis-cli -h db ping 2>&1) in
-            PONG) echo ok ;;
-            *) echo "Status: 503"; echo "db does not answer" ;;
-          esac
+          if timeout 1 redis-cli -e -h db ping >/dev/null 2>&1; then
+            echo ok
+          else
+            printf 'Status: 503\ndb does not answer\n'
+          fi
     programs:
     - path: /web
       log: [{text: "listening on :8080", after: 2s}]
@@ -61,10 +63,11 @@ spec:
         after: 2s
         capacity: "2"
         queue: "4"
+        # The queue is measured in the latency of the newcomer, so a quicker path would always find it full.
         routes:
-        - {path: /order, body: "${run:/order}"}
-        - {path: /healthz/db, body: "${run:/ask-db}"}
-        - {path: /healthz, body: "ok\n"}
+        - {path: /order, body: "${run:/order}", latency: 101ms}
+        - {path: /healthz/db, body: "${run:/ask-db}", latency: 101ms}
+        - {path: /healthz, body: "ok\n", latency: 101ms}
         - {path: "*", body: "welcome to the shop\n", latency: 101ms}
       memory: {start: 16Mi, growTo: 64Mi, over: 8s}
       cpu: {idle: 2m, perRequest: 4ms}
@@ -87,7 +90,7 @@ spec:
           while [ -z "$leaving" ]; do
             job=$((job+1))
             echo "job $job begins"
-            redis-cli -h db rpop orders 100 >/dev/null
+            timeout 1 redis-cli -h db rpop orders 100 >/dev/null
             sleep 8
             echo "job $job is done"
           done
@@ -149,6 +152,7 @@ spec:
   load:
   - {name: visitors, target: "http://192.168.10.240", rate: 10, from: outside}
   - {name: orders, target: "http://192.168.10.240/order", rate: 1, from: outside}
+  picture: {show: [calls, overview]}
   steps:
   - say:
       en: |

@@ -14,7 +14,7 @@
 //! | [`lane`] [`control_plane`] | the machines |
 //! | [`band`] | a namespace, and the order of its rows |
 //! | [`workload`] [`pod`] [`placement`] [`attachment`] [`slots`] | what was asked for, its Pods, and what they use |
-//! | [`client`] [`entrance`] [`service`] [`flows`] | the way of requests |
+//! | [`client`] [`entrance`] [`service`] [`flows`] [`call`] | the way of requests |
 //! | [`gate`] [`obstacle`] | NetworkPolicies; what stops a client |
 //! | [`access`] [`forbidden`] | who may do what; who was refused |
 //! | [`claim`] [`quota`] | disks, and limits |
@@ -25,6 +25,7 @@
 pub mod access;
 pub mod attachment;
 pub mod band;
+pub mod call;
 pub mod claim;
 pub mod client;
 pub mod control_plane;

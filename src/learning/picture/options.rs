@@ -46,6 +46,10 @@ pub struct Show {
     pub access: bool,
     /// ConfigMaps, Secrets and `emptyDir` volumes, even in a small pane and during a question.
     pub uses: bool,
+    /// The Services that each workload calls.
+    pub calls: bool,
+    /// A line for the masters and one for each quota, however small the pane is.
+    pub overview: bool,
 }
 
 impl Options {

@@ -174,6 +174,7 @@ fn workload_symptoms(workload: &mut Workload, show: Show) {
     workload.autoscaler.iter_mut().for_each(|autoscaler| autoscaler.blindness = None);
     workload.sets.iter_mut().for_each(|set| set.image = None);
     workload.gates.clear();
+    workload.calls.clear();
     workload.pods.iter_mut().for_each(pod_symptoms);
     workload.claims.iter_mut().for_each(claim_symptoms);
 }

@@ -14,6 +14,7 @@ use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, Object, Pod, Resource, well_known};
 
 use crate::attachment::{self, Attachment};
+use crate::call::{self, Call};
 use crate::claim::{self, Claim};
 use crate::gate::{self, Gate};
 use crate::mark::{Id, Mark, Spread};
@@ -63,6 +64,8 @@ pub struct Workload {
     pub attachments: Vec<Attachment>,
     /// The names of its volumes of the type `emptyDir`.
     pub empty_dirs: Vec<String>,
+    /// Empty unless the options ask for them.
+    pub calls: Vec<Call>,
     pub gates: Vec<Gate>,
     pub claims: Vec<Claim>,
 }
@@ -359,6 +362,7 @@ impl Workload {
             missing: family.missing(),
             denial: family.denial_message(source).map(|message| Denial::of(&message)),
             autoscaler: Autoscaler::of(source, &id),
+            calls: call::all(source, &id.namespace, &carded),
             gates: gate::all(source, &id.namespace, family.labels()),
             id,
             sets,

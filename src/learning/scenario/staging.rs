@@ -62,6 +62,10 @@ pub enum Detail {
     Access,
     /// The ConfigMaps, Secrets and `emptyDir` volumes of the subject.
     Uses,
+    /// The Services that each workload calls.
+    Calls,
+    /// A line for the masters and one for each quota, however small the pane is.
+    Overview,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]

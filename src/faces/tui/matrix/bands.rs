@@ -29,6 +29,8 @@ pub(super) enum Part {
     /// The whole band in one row.
     Closed,
     Header(Form),
+    /// A line for each quota, without the name of the namespace.
+    Quotas,
     Entrances(Form),
     Group(usize, Form),
     SpareClaims(Form),
@@ -74,6 +76,7 @@ fn draw_part(pen: &mut Pen<'_>, band: &Band, part: Part, forms: &[Form], trunk: 
     match part {
         Part::Closed => draw_folded(pen, band),
         Part::Header(form) => draw_header(pen, band, form),
+        Part::Quotas => band.quotas.iter().for_each(|it| quota::draw_line(pen, it)),
         Part::Entrances(Form::Cards) => {
             for entrance in &band.entrances {
                 *trunk = Some(requests::draw_entrance(pen, entrance));

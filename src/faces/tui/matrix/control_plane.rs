@@ -33,11 +33,11 @@ const CHOICE_SHOWN_FOR: SimDuration = SimDuration::from_secs(10);
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let plane = pen.picture.control_plane.as_ref().filter(|plane| !plane.machines.is_empty());
     let Some(plane) = plane else { return };
-    let density = pen.plan.density;
+    let (density, show) = (pen.plan.density, pen.picture.show);
 
     let is_open = is_chosen(pen.look, plane)
         || !plane.is_well() && density <= Density::Marks
-        || pen.picture.show.control_plane && density <= Density::Folded;
+        || show.control_plane && density <= Density::Folded;
     match &plane.machines[..] {
         [only]
             if !is_open
@@ -55,7 +55,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             draw_open(pen, plane);
             pen.plan = below;
         }
-        _ if pen.plan.has_system || pen.picture.show.control_plane || !plane.is_well() => {
+        _ if pen.plan.has_system || show.control_plane || show.overview || !plane.is_well() => {
             draw_line(pen, plane)
         }
         _ => return,

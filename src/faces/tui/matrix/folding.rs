@@ -285,13 +285,17 @@ impl<'a> Folding<'a> {
         band.has_rows() && (is_named || has_only_others || self.is_main(band))
     }
 
+    fn is_alone(&self, band: &Band) -> bool {
+        &*band.id.name == "default" && self.own_bands().count() == 1
+    }
+
     fn has_header(&self, band: &Band) -> bool {
-        let is_alone = &*band.id.name == "default" && self.own_bands().count() == 1;
         // A quota that holds nothing back gives its rows to the subject.
-        let is_short = self.has_subject && self.plan.density >= Density::Brief;
+        let is_short =
+            self.has_subject && self.plan.density >= Density::Brief && !self.picture.show.overview;
         let mut meters = band.quotas.iter().flat_map(|quota| &quota.meters);
         let has_quota = if is_short { meters.any(is_exhausted) } else { !band.quotas.is_empty() };
-        !is_alone || has_quota || band.ending.is_some()
+        !self.is_alone(band) || has_quota || band.ending.is_some()
     }
 
     fn add_open(&self, number: usize, blocks: &mut Vec<Block>) {
@@ -300,7 +304,12 @@ impl<'a> Folding<'a> {
         let is_large = forms.is_empty() || forms.contains(&Form::Cards);
         let frame = if is_large { self.largest_form() } else { Form::Rows };
 
-        if self.has_header(band) {
+        // In an overview, a quota that holds nothing back leaves a row to the masters.
+        let mut meters = band.quotas.iter().flat_map(|quota| &quota.meters);
+        let is_brief = self.picture.show.overview && self.plan.density >= Density::Tight;
+        if is_brief && self.is_alone(band) && band.ending.is_none() && !meters.any(is_exhausted) {
+            blocks.push(of(Part::Quotas));
+        } else if self.has_header(band) {
             blocks.push(of(Part::Header(frame)));
         }
 

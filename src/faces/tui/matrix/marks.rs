@@ -6,7 +6,7 @@ use podlab_app::picture::ink::{self, Ink};
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words;
-use podlab_app::picture::workload::set_title;
+use podlab_app::picture::workload::{set_title, with_calls};
 use podlab_engine::Sort;
 use podlab_picture::band::Group;
 use podlab_picture::claim::Claim;
@@ -314,7 +314,7 @@ fn draw_workload(pen: &mut Pen<'_>, workload: &Workload, form: Form) {
     let figure = if is_cramped { Phrase::default() } else { marked.or(figure) };
     let has_kind = form >= Form::Rows && pen.plan.density < Density::Folded;
     let title = if has_kind { short_title(look, &workload.id, Ink::Muted) } else { name };
-    draw_label(pen, title, figure, Some(&workload.id));
+    draw_label(pen, with_calls(look, workload, title), figure, Some(&workload.id));
     if let Some(pod) = waiting.filter(|_| form < Form::Cards && width <= label.width / 2) {
         pen.place(Rect { x: label.right() - width, width, ..label }, &pod.id);
     }

@@ -33,11 +33,12 @@ pub(super) fn draw_line(pen: &mut Pen<'_>, quota: &Quota) {
     let bar = look.meter(meter.used.milli, meter.hard.milli, 6, ink);
     let label = Ink::Muted.say("quota").and(Ink::Plain.say(&*quota.id.name));
     marks::draw_label(pen, label.or(Ink::Muted.say("quota")), bar, Some(&quota.id));
-    if is_exhausted(meter) {
+    if is_exhausted(meter) || pen.picture.show.overview {
         let amounts = figure(look, meter);
+        let ink = if is_exhausted(meter) { Ink::Bad } else { Ink::Muted };
         pen.write(
             pen.plan.across(pen.y),
-            Ink::Bad.say(&meter.resource).and(amounts.clone()).or(amounts),
+            ink.say(&meter.resource).and(amounts.clone()).or(amounts),
         );
     }
     pen.y += 1;

@@ -240,7 +240,7 @@ fn draw_lookups(pen: &mut Pen<'_>) {
     pen.line(long.or(down.and(Ink::Muted.say("DNS"))), None);
 }
 
-/// `/cart 5/s 0 lost`, above the Service to which the path leads.
+/// `/cart 5/s served`, above the Service to which the path leads.
 fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
     let look = pen.look;
     for (label, traffic) in paths(routes) {

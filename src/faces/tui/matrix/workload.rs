@@ -10,7 +10,7 @@ use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words;
 use podlab_app::picture::workload::{
     ATTACHMENTS_MAX, attachment_line, autoscaler_lines, empty_dir_line, marks_of, progress_text,
-    room_left, set_title,
+    room_left, set_title, with_calls,
 };
 use podlab_engine::Sort;
 use podlab_picture::attachment::Attachment;
@@ -152,7 +152,7 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     // The rows of a rollout tell its progress too.
     let has_progress = density < Density::Flat || workload.sets.is_empty();
     if let Some(line) = progress(look, workload, width).filter(|_| has_progress) {
-        pen.line(line, None);
+        pen.line(with_calls(look, workload, line), None);
     }
 
     if let Some(reason) = &workload.failure {

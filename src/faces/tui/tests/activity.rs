@@ -35,7 +35,7 @@ fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
 #[test]
 fn lost_requests_are_shown_at_the_pod_that_loses_them() {
     let healthy = seen("2 space wait:2s", LARGE);
-    assert!(healthy.contains("20/s 0 lost") && !healthy.contains('✘'), "{healthy}");
+    assert!(healthy.contains("20/s served") && !healthy.contains('✘'), "{healthy}");
 
     let shown = seen("space ; 'fault NodeDown node-2' enter wait:6s", LARGE);
     assert!(shown.contains("Client visitors loses"), "{shown}");

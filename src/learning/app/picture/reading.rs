@@ -256,6 +256,11 @@ impl Reader<'_> {
             facts.push(format!("{} {}-{}", look.word("picture-autoscaler"), it.min, it.max));
             facts.extend(it.blindness.map(|blindness| look.blindness(blindness)));
         }
+        for call in &workload.calls {
+            let text =
+                if call.is_failing { "picture-read-calls-fail" } else { "picture-read-calls" };
+            facts.push(self.about(text, &call.service));
+        }
         facts.extend(workload.failure.clone());
         facts.extend(
             workload.owner.iter().map(|it| look.with("picture-owned-by", &[("owner", it)])),

@@ -88,6 +88,7 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
         return;
     }
 
+    options.show.overview = false;
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {
@@ -118,6 +119,8 @@ pub(crate) fn show_of(details: &[Detail]) -> Show {
         dns: has(Detail::Dns),
         access: has(Detail::Access),
         uses: has(Detail::Uses),
+        calls: has(Detail::Calls),
+        overview: has(Detail::Overview),
     }
 }
 

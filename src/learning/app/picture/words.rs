@@ -104,7 +104,7 @@ impl Look<'_> {
         })
     }
 
-    /// `20/s 0 lost`, for a client that sends `rate` requests a second.
+    /// `20/s served`, for a client that sends `rate` requests a second.
     pub fn traffic(&self, traffic: Traffic, rate: u64) -> Phrase {
         let sent = Ink::Muted.say(per_second(rate));
         let Some(words) = self.lost(traffic, rate) else { return sent };
@@ -122,11 +122,13 @@ impl Look<'_> {
             .or(self.broken(per_second(lost)))
     }
 
-    /// `3 lost` or `all lost`; `None` until a request has ended.
+    /// `served`, `3/s lost` or `all lost`; `None` until a request has ended. It is about the present,
+    /// so it has no figure that could be taken for a total.
     pub fn lost(&self, traffic: Traffic, rate: u64) -> Option<String> {
         Some(match (traffic.answered, traffic.lost) {
             (0, 0) => return None,
             (0, _) => self.word("picture-all-lost"),
+            (_, 0) => self.word("picture-served"),
             (_, lost) => self.counted("picture-lost", (lost * rate).div_ceil(traffic.total())),
         })
     }

@@ -39,6 +39,23 @@ pub fn marks_of(workload: &Workload, most: usize) -> Vec<Mark> {
     well.into_iter().chain(unwell).chain(missing).collect()
 }
 
+/// `→ db`, with a cross while the calls fail. It is empty if the workload calls nothing.
+fn calls(look: &Look<'_>, workload: &Workload) -> Phrase {
+    workload.calls.iter().fold(Phrase::default(), |all, call| {
+        let ink = if call.is_failing { Ink::Bad } else { Ink::Link };
+        let words = all.and(ink.say(format!("{} {}", look.symbols.pick("→", "->"), call.service)));
+        if call.is_failing { words.and(look.mark(Mark::Broken)) } else { words }
+    })
+}
+
+/// A phrase with the calls of a workload behind it, as far as there is room for them.
+pub fn with_calls(look: &Look<'_>, workload: &Workload, phrase: Phrase) -> Phrase {
+    if workload.calls.is_empty() {
+        return phrase;
+    }
+    phrase.clone().each(|it| it.and(calls(look, workload))).or(phrase)
+}
+
 /// `+ ConfigMap settings`.
 pub fn attachment_line(look: &Look<'_>, attachment: &Attachment) -> Phrase {
     let lead = match attachment.mark {

@@ -20,6 +20,8 @@ pub(super) const PORTS: Show = Show {
     dns: false,
     access: false,
     uses: false,
+    calls: false,
+    overview: false,
 };
 
 #[test]

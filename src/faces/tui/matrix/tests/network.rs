@@ -53,3 +53,17 @@ fn an_overloaded_dns_server_is_drawn() {
     let run = lesson("dns-outage", &["wait 15s"]);
     assert_snapshot!("dns-outage", in_all_panes(&run, &Options::default()));
 }
+
+#[test]
+fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
+    let options = showing(Show { calls: true, overview: true, ..Show::default() });
+    let mut run = lesson("lab", &[]);
+    for size in [super::LARGE, super::SMALL, super::LOW] {
+        let shown = super::seen(&run, &options, size);
+        assert!(shown.contains("master-3") && shown.contains("3 of 8"), "{shown}");
+        assert_eq!(shown.matches("→ db").count(), 2, "{shown}");
+    }
+
+    super::play(&mut run, &["kubectl scale statefulset db --replicas=0", "sleep 10"]);
+    super::assert_seen(&run, &options, &["→ db ✘"], &[]);
+}

@@ -86,6 +86,8 @@ fn options(random: &mut Stream, run: &Run) -> Options {
         dns: flag(),
         access: flag(),
         uses: flag(),
+        calls: flag(),
+        overview: flag(),
     };
     Options { subject, show, veil, symptoms_only: flag(), ..Options::default() }
 }

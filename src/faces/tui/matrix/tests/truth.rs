@@ -209,7 +209,7 @@ fn a_failed_handshake_is_not_lost_at_a_pod() {
         "kubectl patch ingress shop -n shop --patch-file tls.yaml",
         "wait 15s",
     ];
-    assert_says(&lesson("tls", &commands), &["0 lost", "all lost"], &["1 lost"]);
+    assert_says(&lesson("tls", &commands), &["served", "all lost"], &["/s lost"]);
 }
 
 #[test]

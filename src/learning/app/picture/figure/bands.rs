@@ -40,7 +40,8 @@ fn add_open(sketch: &mut Sketch<'_>, band: &Band, has_header: bool) {
     if has_header {
         let label = Card::new(band.id.path(), Shape::Label, bands::title(look, band));
         let ending = Card::note(format!("ending {}", band.id.name), bands::ending(look, band));
-        let quotas = band.quotas.iter().map(|it| quota_card(look, it));
+        let is_overview = sketch.picture.show.overview;
+        let quotas = band.quotas.iter().map(|it| quota_card(look, it, is_overview));
         sketch.rows.push(Row {
             left: vec![label.with_icon(Icon::Folder, Ink::Muted).about(&band.id)],
             across: band.ending.iter().map(|_| ending.clone()).chain(quotas).collect(),
@@ -109,7 +110,7 @@ pub(super) fn tally_card(look: &Look<'_>, row: &str, lane: usize, tally: Tally) 
     Some(Card { ink, ..Card::new(tally_key(row, lane), Shape::Box, name) })
 }
 
-fn quota_card(look: &Look<'_>, quota: &Quota) -> Card {
+fn quota_card(look: &Look<'_>, quota: &Quota, is_overview: bool) -> Card {
     let name = Ink::Muted.say(quota.id.kind.name()).and(Ink::Strong.say(&*quota.id.name));
     let mut card = Card::note(quota.id.path(), name).about(&quota.id);
     for meter in &quota.meters {
@@ -117,7 +118,7 @@ fn quota_card(look: &Look<'_>, quota: &Quota) -> Card {
         card.lines.push(Line {
             end: quota::figure(look, meter),
             meter: shares(meter),
-            is_detail: !is_exhausted,
+            is_detail: !is_exhausted && !is_overview,
             ..Line::of(if is_exhausted { Ink::Strong } else { Ink::Muted }.say(&meter.resource))
         });
         if let Some(next) = &meter.next {

@@ -29,6 +29,8 @@ pub(super) fn add_control_plane(sketch: &mut Sketch<'_>) {
         let name = title.clone().and(Ink::Muted.say(format!(" {}", names.join(", ")))).or(title);
         let bar = Card {
             corner: Ink::Muted.say(look.word("picture-all-well")),
+            // A page that is short of room keeps only the bar that is a subject.
+            is_subject: picture.show.overview,
             spot: Some(control_plane::machine_spot(&plane.machines[0])),
             ..Card::new("plane", Shape::Bar, name).with_icon(Icon::Plane, Ink::Muted)
         };

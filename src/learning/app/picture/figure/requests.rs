@@ -176,7 +176,7 @@ fn add_wires(sketch: &mut Sketch<'_>, service: &Service, group: &Group) {
         } else if let Some(reason) = look.break_in(link.state) {
             wire.cut.push(Ink::Alarm.say(reason));
             let lost = Some(pod.traffic.lost).filter(|lost| *lost > 0);
-            wire.cut.extend(lost.map(|it| Ink::Bad.say(look.counted("picture-lost-rate", it))));
+            wire.cut.extend(lost.map(|it| Ink::Bad.say(look.counted("picture-lost", it))));
         }
     }
 }

@@ -66,6 +66,7 @@ fn label(sketch: &Sketch<'_>, workload: &Workload) -> Card {
     let look = sketch.look;
     // A Pod without a controller is its own workload, and its card has the plain key.
     let mut card = Card::of(&workload.id, Shape::Label, Ink::Muted).within("row");
+    card.name = workload::with_calls(look, workload, card.name);
     card.lines.extend(progress(look, workload));
     card.lines.extend(workload.failure.iter().map(|it| Line::of(Ink::Bad.say(it))));
     if let Some(owner) = &workload.owner {
@@ -194,7 +195,7 @@ pub(super) fn pod_card(sketch: &Sketch<'_>, pod: &PodCard, services: &[Service])
             .push(Line { meter: vec![share], ..Line::of(Ink::Busy.say(format!("{left} s"))) });
     }
     if pod.traffic.lost > 0 && pod.traffic.answered > 0 {
-        card.say(Ink::Alarm.say(look.counted("picture-lost-rate", pod.traffic.lost)));
+        card.say(Ink::Alarm.say(look.counted("picture-lost", pod.traffic.lost)));
     }
     if picture.show.meters {
         card.lines.extend(look.request(pod, lanes::is_about_memory(picture)).map(Line::of));
