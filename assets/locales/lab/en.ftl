@@ -75,6 +75,7 @@ lab-exited = The old container exits with code { $code }.
 lab-no-endpoints = The Service { $service } has no ready Pod left.
 lab-other-without-endpoints = The Service { $service } has no ready Pod left.
 lab-fewer-endpoints = The Service { $service } drops that Pod, and has { $count } left.
+lab-no-metrics = The autoscaler { $name } gets no metrics, so it leaves the number of Pods as it is (`FailedGetResourceMetric`).
 lab-rescaled = The autoscaler acts: { $message }
 lab-not-provisioned = The claim { $claim } stays Pending: { $message }
 lab-claim-protected = The claim { $claim } stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).

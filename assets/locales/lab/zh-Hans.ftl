@@ -65,6 +65,7 @@ lab-exited = 旧容器结束，结束码为 { $code }。
 lab-no-endpoints = Service { $service } 已没有就绪的 Pod。
 lab-other-without-endpoints = Service { $service } 已没有就绪的 Pod。
 lab-fewer-endpoints = Service { $service } 移除了该 Pod，还剩 { $count } 个。
+lab-no-metrics = 自动扩缩器 { $name } 获取不到指标，所以不会改变 Pod 的数量（`FailedGetResourceMetric`）。
 lab-rescaled = 自动扩缩器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要还有 Pod 在使用，PVC { $claim } 就会停在 Terminating（`kubernetes.io/pvc-protection`）。

@@ -65,6 +65,7 @@ lab-exited = 舊容器結束，結束碼為 { $code }。
 lab-no-endpoints = Service { $service } 已沒有就緒的 Pod。
 lab-other-without-endpoints = Service { $service } 已沒有就緒的 Pod。
 lab-fewer-endpoints = Service { $service } 移除了該 Pod，還剩 { $count } 個。
+lab-no-metrics = 自動擴縮器 { $name } 拿不到指標，所以不會改變 Pod 的數量（`FailedGetResourceMetric`）。
 lab-rescaled = 自動擴縮器出手了：{ $message }
 lab-not-provisioned = PVC { $claim } 停在 Pending：{ $message }
 lab-claim-protected = 只要還有 Pod 在使用，PVC { $claim } 就會停在 Terminating（`kubernetes.io/pvc-protection`）。

@@ -83,6 +83,7 @@ podlab_explain::messages! {
         "lab-other-without-endpoints" => OtherWithoutEndpoints { service: Name },
         "lab-fewer-endpoints" => FewerEndpoints { service: Name, count: usize },
         "lab-rescaled" => Rescaled { message: String },
+        "lab-no-metrics" => NoMetrics { name: Name },
         "lab-not-provisioned" => NotProvisioned { claim: Name, message: String },
         "lab-claim-protected" => ClaimProtected { claim: Name },
         "lab-volume-deleted" => VolumeDeleted {},

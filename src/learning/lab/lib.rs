@@ -47,7 +47,8 @@ mod verdict;
 mod watch;
 
 pub use account::{
-    Account, Anyway, Ending, Moment, Outcome, Sentence, Stop, Tone, is_troubled, whole_seconds,
+    Account, Anyway, ClientCount, Ending, Moment, Outcome, Sentence, Stop, Tone, is_troubled,
+    whole_seconds,
 };
 pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range};
 pub use experiment::{Experiment, ExperimentError};

@@ -160,3 +160,16 @@ fn masters_are_not_counted_among_the_nodes_that_a_toleration_would_open() {
     let text = account_of("pending-taint", lab());
     assert!(text.contains("it would fit on 3 nodes"), "{text}");
 }
+
+#[slow]
+#[test]
+fn a_failure_of_the_database_costs_orders_and_no_pages() {
+    for failure in ["database-down", "volume-full", "claim-deleted"] {
+        let account = Experiment::new(lab(), &plan(failure, lab()).unwrap()).finish().unwrap();
+        let [visitors, orders] = account.clients() else { panic!("the lab has two clients") };
+        let text = told(&account);
+
+        assert!(visitors.lost == 0 && orders.lost > 0, "{text}");
+        assert!(text.contains(&format!("`orders` {} of {}.", orders.lost, orders.sent)), "{text}");
+    }
+}

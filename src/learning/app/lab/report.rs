@@ -130,6 +130,13 @@ fn costs(locale: &Locale, cost: Cost, account: &Account, is_replicated: bool) ->
             ("sent", count(outcome.requests_sent).into()),
         ];
         say(id, &counts, Meaning::Bad);
+        if account.clients().len() > 1 {
+            say(
+                "lab-lost-by-client",
+                &[("clients", by_client(locale, account).into())],
+                Meaning::Bad,
+            );
+        }
         if let Some(workload) = account.bystander() {
             say(
                 "lab-lost-by-others",
@@ -189,6 +196,16 @@ fn costs(locale: &Locale, cost: Cost, account: &Account, is_replicated: bool) ->
         say("lab-data-may-have-copies", &[], Meaning::Warning);
     }
     sentences
+}
+
+/// `visitors 0 of 600; orders 58 of 60`
+fn by_client(locale: &Locale, account: &Account) -> String {
+    let shares = account.clients().iter().map(|client| {
+        let (lost, sent) = (count(client.lost), count(client.sent));
+        let values = [("name", &*client.name), ("lost", &lost), ("sent", &sent)];
+        locale.sentence("lab-lost-of-client", &values)
+    });
+    Vec::from_iter(shares).join(&locale.text("picture-read-separator"))
 }
 
 fn ending(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {

@@ -34,6 +34,7 @@ pub use cost::{Anyway, Outcome, whole_seconds};
 pub(crate) use objects::is_rolled_out;
 pub(crate) use quotation::{in_one_line, shortened};
 pub use stops::Stop;
+pub use visitors::ClientCount;
 pub(crate) use visitors::is_unreached;
 
 use crate::fact::Fact;
@@ -78,7 +79,7 @@ pub struct Account {
     /// Whether the failure's `check` looks for data.
     checks_data: bool,
     /// Requests that are sent after all is well again do not belong to the failure.
-    sent_until_recovery: u64,
+    clients: Vec<ClientCount>,
     calm: SimDuration,
     /// When the failure began, or was last treated.
     pub(crate) acted_at: SimTime,
@@ -151,7 +152,7 @@ impl Account {
             is_aimed: is_narrow || target == Some(Target::Node),
             symptom: plan.and_then(|plan| plan.failure.symptom),
             checks_data: plan.is_some_and(|plan| plan.failure.cost == Cost::Data),
-            sent_until_recovery: 0,
+            clients: Vec::new(),
             calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
             diagnosed_at: at,
@@ -205,7 +206,7 @@ impl Account {
             sources.objects.unwell().next().is_none() && self.unwell_component().is_none();
         self.well_since = is_well.then(|| self.well_since.unwrap_or(cluster.now()));
         if !self.has_recovered() {
-            self.sent_until_recovery = self.visitors.since.sent;
+            self.clients.clone_from(&self.visitors.clients);
         }
         self.judge(cluster, is_script_running);
     }
@@ -401,8 +402,10 @@ impl Account {
         let is_fault = self.chronicle.has_told(|it| matches!(it, Fact::Fault { .. }));
         // Where nobody depends on a Pod, deleting it is only tidying up.
         let is_depended_on =
-            self.visitors.since.sent > 0 && self.focus().is_some_and(|it| it.kind != Kind::Pod);
-        has_stops && is_depended_on || self.visitors.since.lost > 0 || is_fault && self.length() > 1
+            self.visitors.since().sent > 0 && self.focus().is_some_and(|it| it.kind != Kind::Pod);
+        has_stops && is_depended_on
+            || self.visitors.since().lost > 0
+            || is_fault && self.length() > 1
     }
 
     /// How many sentences the moments have.
@@ -435,13 +438,14 @@ impl Account {
     #[must_use]
     pub fn unreached(&self) -> Option<&ObjectKey> {
         let was_hit = self.is_aimed || self.downtime.outage.as_secs() > 0;
-        self.focus().filter(|_| self.is_unreached && was_hit && self.visitors.since.lost == 0)
+        self.focus().filter(|_| self.is_unreached && was_hit && self.visitors.since().lost == 0)
     }
 
     /// The focus, if no request reaches it and visitors have lost some all the same.
     #[must_use]
     pub fn bystander(&self) -> Option<&ObjectKey> {
-        self.focus().filter(|_| self.is_unreached && self.is_aimed && self.visitors.since.lost > 0)
+        self.focus()
+            .filter(|_| self.is_unreached && self.is_aimed && self.visitors.since().lost > 0)
     }
 
     /// What the failure was meant to bring about, if that has not appeared.
@@ -466,17 +470,19 @@ impl Account {
         self.other_outage().map_or(self.downtime.outage, |(_, span)| span)
     }
 
+    /// What each client has sent and lost because of the failure.
+    #[must_use]
+    pub fn clients(&self) -> &[ClientCount] {
+        if self.has_recovered() { &self.clients } else { &self.visitors.clients }
+    }
+
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         Outcome {
             watched: self.downtime.counted_until.since(self.began_at()),
-            requests_sent: if self.has_recovered() {
-                self.sent_until_recovery
-            } else {
-                self.visitors.since.sent
-            },
-            has_measured_requests: self.visitors.since.sent > 0 && self.unreached().is_none(),
-            requests_lost: self.visitors.since.lost,
+            requests_sent: self.clients().iter().map(|it| it.sent).sum(),
+            has_measured_requests: self.visitors.since().sent > 0 && self.unreached().is_none(),
+            requests_lost: self.visitors.since().lost,
             was_losing: self.visitors.were_losing && self.control.is_none(),
             is_losing: self.visitors.are_losing,
             anyway: Anyway { requests_lost: self.visitors.lost_anyway, ..self.downtime.anyway },

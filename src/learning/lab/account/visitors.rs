@@ -1,5 +1,7 @@
 //! What the loads of a cluster have noticed since a failure.
 
+use std::sync::Arc;
+
 use podlab_cluster::Cluster;
 use podlab_cluster::trace::contacts_of;
 use podlab_engine::{SimDuration, SimTime};
@@ -25,10 +27,20 @@ pub(super) struct Requests {
     pub(super) lost: u64,
 }
 
+/// The part of one client in the requests since a failure.
+#[derive(Clone, Debug)]
+pub struct ClientCount {
+    pub name: Arc<str>,
+    pub sent: u64,
+    pub lost: u64,
+    before: Requests,
+    doubt: Doubt,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Visitors {
-    before: Requests,
-    pub(super) since: Requests,
+    /// In the order of the cluster's loads.
+    pub(super) clients: Vec<ClientCount>,
     /// Those that were lost too, and would have been without the failure.
     pub(super) lost_anyway: u64,
     pub(super) were_losing: bool,
@@ -38,7 +50,6 @@ pub(super) struct Visitors {
     /// The first second that has not been compared with the control.
     next_second: u64,
     last_loss_of_control: Option<u64>,
-    doubt: Doubt,
     /// Only the first relapse is told, or the account of a crash loop would never end.
     has_relapsed: bool,
 }
@@ -92,17 +103,30 @@ impl Visitors {
     pub(super) fn new(before: &Cluster) -> Self {
         let now = before.now();
         let were_losing = before.loads().iter().any(|load| is_losing(load, now));
+        let client = |load: &Load| ClientCount {
+            name: Arc::clone(&load.spec.name),
+            sent: 0,
+            lost: 0,
+            before: totals(load),
+            doubt: Doubt::default(),
+        };
         Self {
-            before: totals(before),
-            since: Requests::default(),
+            clients: before.loads().iter().map(client).collect(),
             lost_anyway: 0,
             were_losing,
             are_losing: false,
             last_loss: None,
             next_second: now.as_secs(),
             last_loss_of_control: were_losing.then(|| now.as_secs()),
-            doubt: Doubt::default(),
             has_relapsed: false,
+        }
+    }
+
+    /// Those of all clients since the failure.
+    pub(super) fn since(&self) -> Requests {
+        Requests {
+            sent: self.clients.iter().map(|it| it.sent).sum(),
+            lost: self.clients.iter().map(|it| it.lost).sum(),
         }
     }
 
@@ -136,11 +160,13 @@ impl Visitors {
     }
 
     fn count(&mut self, cluster: &Cluster, chronicle: &mut Chronicle) {
-        let now = totals(cluster);
-        let since =
-            Requests { sent: now.sent - self.before.sent, lost: now.lost - self.before.lost };
+        let lost_before = self.since().lost;
+        for (client, now) in self.clients.iter_mut().zip(cluster.loads().iter().map(totals)) {
+            client.sent = now.sent - client.before.sent;
+            client.lost = now.lost - client.before.lost;
+        }
         self.last_loss_of_control = None;
-        if since.lost <= std::mem::replace(&mut self.since, since).lost {
+        if self.since().lost <= lost_before {
             return;
         }
 
@@ -158,7 +184,8 @@ impl Visitors {
         let second = self.next_second;
         self.next_second += 1;
 
-        for (load, twin) in cluster.loads().iter().zip(control.loads()) {
+        let pairs = cluster.loads().iter().zip(control.loads()).take(self.clients.len());
+        for (index, (load, twin)) in pairs.enumerate() {
             let [with, without] = [load, twin].map(|it| counts_in(it, second));
             if without.lost() > 0 {
                 self.last_loss_of_control = Some(second);
@@ -169,13 +196,14 @@ impl Visitors {
             let excess = if is_plain {
                 with.lost().saturating_sub(without.lost())
             } else {
-                self.doubt.with += with.lost();
-                self.doubt.without += without.lost();
-                self.doubt.take_excess()
+                let doubt = &mut self.clients[index].doubt;
+                doubt.with += with.lost();
+                doubt.without += without.lost();
+                doubt.take_excess()
             };
 
-            self.since.sent += with.total();
-            self.since.lost += excess;
+            self.clients[index].sent += with.total();
+            self.clients[index].lost += excess;
             self.lost_anyway = (self.lost_anyway + with.lost()).saturating_sub(excess);
             if excess > 0 {
                 self.note_loss(load, second, &with, chronicle);
@@ -232,7 +260,6 @@ fn counts_in(load: &Load, second: u64) -> LoadStats {
     found.filter(|(own, _)| *own == second).map_or_else(LoadStats::default, |(_, counts)| counts)
 }
 
-fn totals(cluster: &Cluster) -> Requests {
-    let counts = || cluster.loads().iter().map(Load::total);
-    Requests { sent: counts().map(|it| it.total()).sum(), lost: counts().map(|it| it.lost()).sum() }
+fn totals(load: &Load) -> Requests {
+    Requests { sent: load.total().total(), lost: load.total().lost() }
 }

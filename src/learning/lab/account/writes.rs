@@ -138,6 +138,10 @@ fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chr
 
     match (reason, about.kind.as_deref()) {
         ("SuccessfulRescale", _) => chronicle.tell(at, Fact::Rescaled { message }),
+        // That the metrics of a new Pod are still missing is routine.
+        ("FailedGetResourceMetric", _) if !objects.pods().any(|pod| serves_metrics(pod)) => {
+            chronicle.tell(at, Fact::NoMetrics { name: name.into() })
+        }
         ("ProvisioningFailed", _) => {
             chronicle.tell(at, Fact::NotProvisioned { claim: name.into(), message })
         }
@@ -163,6 +167,10 @@ fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chr
         }
         _ => {}
     }
+}
+
+fn serves_metrics(pod: &Pod) -> bool {
+    pod.is_ready() && pod.metadata.label("k8s-app") == Some("metrics-server")
 }
 
 fn of_pod_event(event: &Event, reason: &str, text: &str, pod: &Pod) -> Option<Fact> {
