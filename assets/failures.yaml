@@ -41,7 +41,7 @@
     en: A Pod gets SIGTERM
     zh-Hant: Pod 收到 SIGTERM
     zh-Hans: Pod 收到 SIGTERM
-  words: [delete, Terminating, shutdown, graceful, preStop, signal, "143"]
+  words: [delete, Terminating, shutdown, graceful, preStop, signal, "143", 優雅, 优雅]
   say:
     en: A Pod of ${name} is deleted.
     zh-Hant: ${name} 的一個 Pod 被刪除。
@@ -330,6 +330,93 @@
   - *replicas
   lesson: taints
 
+- name: secret-missing
+  group: pods
+  title:
+    en: A Secret is missing
+    zh-Hant: Secret 不見了
+    zh-Hans: Secret 不见了
+  words: [secret, ConfigMap, CreateContainerConfigError, password, env, optional]
+  say:
+    en: ${name} reads a password from a Secret. The Secret is deleted, which nobody notices until a Pod is replaced ten seconds later.
+    zh-Hant: ${name} 從 Secret 讀取密碼。Secret 被刪除了，直到十秒後有 Pod 被替換才有人發現。
+    zh-Hans: ${name} 从 Secret 读取密码。Secret 被删除了，直到十秒后有 Pod 被替换才有人发现。
+  prepare:
+  - &secret {apply: {apiVersion: v1, kind: Secret, metadata: {name: lab-password}, stringData: {password: open-sesame}}}
+  - container: {env: [{name: LAB_PASSWORD, valueFrom: {secretKeyRef: {name: lab-password, key: password}}}]}
+  run: [kubectl delete secret lab-password, sleep 10, "kubectl delete pod ${pod} --wait=false"]
+  undo: [*secret, "${rollback}"]
+  protections:
+  - title: "optional: true"
+    say:
+      en: The container starts without the variable. That helps only if the program can do without it.
+      zh-Hant: 容器會在沒有這個變數的情況下啟動。只有程式少了它也能運作時，這才有幫助。
+      zh-Hans: 容器会在没有这个变量的情况下启动。只有程序少了它也能运行时，这才有帮助。
+    run: [{container: {env: [{name: LAB_PASSWORD, valueFrom: {secretKeyRef: {name: lab-password, key: password, optional: true}}}]}}]
+  - *replicas
+  - title:
+      en: the Secret back after 30 s
+      zh-Hant: 30 秒後補回 Secret
+      zh-Hans: 30 秒后补回 Secret
+    after: 30s
+    run: [*secret]
+  lesson: config
+
+- name: forbidden
+  group: pods
+  title:
+    en: A Pod loses a permission
+    zh-Hant: Pod 失去權限
+    zh-Hans: Pod 失去权限
+  words: [rbac, "403", Role, RoleBinding, ServiceAccount, permission]
+  say:
+    en: An init container of ${name} lists ConfigMaps. The RoleBinding that allows this is deleted, and a Pod has to be replaced.
+    zh-Hant: ${name} 的 init 容器會列出 ConfigMap。允許這麼做的 RoleBinding 被刪除了，而一個 Pod 需要替換。
+    zh-Hans: ${name} 的 init 容器会列出 ConfigMap。允许这样做的 RoleBinding 被删除了，而一个 Pod 需要替换。
+  symptom: crash
+  needs: [no-policy]
+  prepare:
+  - apply:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata: {name: lab-reader}
+      rules: [{apiGroups: [""], resources: [configmaps], verbs: [list]}]
+  - &binding
+    apply:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata: {name: lab-reader}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: lab-reader}
+      subjects: [{kind: ServiceAccount, name: "${serviceAccount}", namespace: "${namespace}"}]
+  - pod:
+      automountServiceAccountToken: true
+      initContainers: [{name: lab-settings, image: "registry.k8s.io/kubectl:v1.36.2", args: [get, configmaps]}]
+  run: [kubectl delete rolebinding lab-reader, "kubectl delete pod ${pod} --wait=false"]
+  undo: [*binding, "${rollback}"]
+  protections:
+  - title:
+      en: a Role with more verbs
+      zh-Hant: 允許更多動作的 Role
+      zh-Hans: 允许更多操作的 Role
+    say:
+      en: A Role only lists permissions. Nobody has them until a binding names the Role.
+      zh-Hant: Role 只是列出權限。要有 binding 指向這個 Role，才有人擁有這些權限。
+      zh-Hans: Role 只是列出权限。要有 binding 指向这个 Role，才有人拥有这些权限。
+    run:
+    - apply:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: Role
+        metadata: {name: lab-reader}
+        rules: [{apiGroups: [""], resources: [configmaps], verbs: ["*"]}]
+  - *replicas
+  - title:
+      en: the RoleBinding back after 30 s
+      zh-Hant: 30 秒後補回 RoleBinding
+      zh-Hans: 30 秒后补回 RoleBinding
+    after: 30s
+    run: [*binding]
+  lesson: forbidden
+
 - name: no-endpoints
   group: services
   title:
@@ -431,10 +518,10 @@
   needs: [visitors, no-policy]
   # The pauses vary around 50 ms. A crowd in step with the visitors would always be just ahead of them, or just behind.
   run:
-  - >-
+  - &crowd >-
     kubectl -n default run crowd --rm -i --restart=Never --image=busybox:1.36 --
     sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.0$((20 + RANDOM % 61)); done >/dev/null 2>&1'
-  undo: [kubectl -n default delete pod crowd --now --ignore-not-found]
+  undo: [&no-crowd kubectl -n default delete pod crowd --now --ignore-not-found]
   protections:
   - *replicas
   - title:
@@ -444,6 +531,90 @@
     needs: [scalable, metrics]
     run: ["kubectl autoscale ${workload} --min=${replicas} --max=${atLeastThree} --cpu=50%"]
   lesson: spike
+
+- name: metrics-down
+  group: services
+  title:
+    en: An autoscaler gets no metrics
+    zh-Hant: 自動擴縮器拿不到指標
+    zh-Hans: 自动扩缩器获取不到指标
+  words: [metrics-server, hpa, unknown, top, monitoring, FailedGetResourceMetric]
+  target: service
+  say:
+    en: ${name} has an autoscaler. metrics-server is scaled to zero, and a crowd sends up to 20 more requests a second for one minute.
+    zh-Hant: ${name} 有自動擴縮器。metrics-server 被縮減到零，接著一群訪客在一分鐘內每秒多送出最多 20 個請求。
+    zh-Hans: ${name} 有自动扩缩器。metrics-server 被缩容到零，接着一群访客在一分钟内每秒多发出最多 20 个请求。
+  needs: [scalable, metrics, visitors, no-policy]
+  prepare:
+  - apply:
+      apiVersion: autoscaling/v1
+      kind: HorizontalPodAutoscaler
+      metadata: {name: "${name}"}
+      spec:
+        scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: "${name}"}
+        minReplicas: ${replicas}
+        maxReplicas: ${atLeastThree}
+        targetCPUUtilizationPercentage: 50
+  run: [kubectl -n kube-system scale deployment/metrics-server --replicas=0, *crowd]
+  undo:
+  - *no-crowd
+  - kubectl -n kube-system scale deployment/metrics-server --replicas=1
+  - kubectl delete hpa ${name} --ignore-not-found
+  protections:
+  - *replicas
+  - title:
+      en: scaling by hand 20 s later
+      zh-Hant: 20 秒後手動擴充
+      zh-Hans: 20 秒后手动扩容
+    after: 20s
+    run: ["kubectl scale ${workload} --replicas=${atLeastThree}"]
+  lesson: hpa
+
+- name: database-down
+  group: services
+  title:
+    en: The database is down
+    zh-Hant: 資料庫停擺
+    zh-Hans: 数据库宕机
+  words: [db, dependency, liveness, cascade, orders, redis]
+  target: cluster
+  say:
+    en: ${database} is stopped for one minute.
+    zh-Hant: ${database} 停止一分鐘。
+    zh-Hans: ${database} 停止一分钟。
+  run:
+  - kubectl scale ${database} --replicas=0
+  - sleep 60
+  - &database-back kubectl scale ${database} --replicas=${databaseReplicas}
+  undo: [*database-back]
+  protections:
+  - title:
+      en: a liveness probe that asks the database
+      zh-Hant: 會詢問資料庫的存活探測
+      zh-Hans: 会查询数据库的存活探针
+    say:
+      en: The kubelet restarts a container that fails this probe. That does not bring the database back, and it stops the pages that need none.
+      zh-Hant: 沒通過這項探測的容器會被 kubelet 重新啟動。這救不回資料庫，還會讓不需要資料庫的頁面一起中斷。
+      zh-Hans: 没通过这个探针的容器会被 kubelet 重启。这救不回数据库，还会让不需要数据库的页面一起中断。
+    needs: [health-paths]
+    run: [{container: {livenessProbe: {exec: null, tcpSocket: null, httpGet: {path: /healthz/db, port: "${port}"}, periodSeconds: 5}}}]
+  - title:
+      en: a liveness probe that does not
+      zh-Hant: 不詢問資料庫的存活探測
+      zh-Hans: 不查询数据库的存活探针
+    say:
+      en: This probe asks only whether the program itself answers, which is all that a restart can repair.
+      zh-Hant: 這項探測只問程式本身有沒有回應，而重新啟動也只修得好這種問題。
+      zh-Hans: 这个探针只检查程序本身有没有响应，而重启也只能解决这种问题。
+    needs: [health-paths]
+    run: [{container: {livenessProbe: {exec: null, tcpSocket: null, httpGet: {path: /healthz, port: "${port}"}, periodSeconds: 5}}}]
+  - title:
+      en: the database back after 20 s
+      zh-Hant: 20 秒後恢復資料庫
+      zh-Hans: 20 秒后恢复数据库
+    after: 20s
+    run: [*database-back]
+  lesson: health-check
 
 - name: dns-down
   group: services
@@ -760,13 +931,36 @@
   - *readiness
   lesson: quota
 
+- name: cpu-throttled
+  group: quotas
+  title:
+    en: A CPU limit is too low
+    zh-Hant: CPU 上限太低
+    zh-Hans: CPU 上限太低
+  words: [throttled, throttling, cpu, limit, slow, "503", 節流, 限流]
+  say:
+    en: ${name} gets a CPU limit of 30m. Work beyond it is not killed, but has to wait.
+    zh-Hant: ${name} 的 CPU 上限被設為 30m。超出的工作不會被終止，但必須等待。
+    zh-Hans: ${name} 的 CPU 上限被设为 30m。超出的工作不会被终止，但必须等待。
+  run: ["kubectl set resources ${workload} -c ${container} --requests=cpu=30m --limits=cpu=30m"]
+  undo: ["${rollback}"]
+  protections:
+  - *replicas
+  - title:
+      en: a limit of 250m, 30 s later
+      zh-Hant: 30 秒後把上限調成 250m
+      zh-Hans: 30 秒后把上限调成 250m
+    after: 30s
+    run: [{container: {resources: {limits: {cpu: 250m}}}}]
+  lesson: pending-cpu
+
 - name: master-down
   group: control-plane
   title:
     en: A master loses power
     zh-Hant: 一台 master 斷電
     zh-Hans: 一台 master 断电
-  words: [master, high availability, ha, leader, election, apiserver]
+  words: [master, high availability, ha, leader, election, apiserver, 當機, 宕机]
   target: master
   say:
     en: ${master} loses power.
@@ -920,7 +1114,7 @@
     en: A node loses power
     zh-Hant: 節點斷電
     zh-Hans: 节点断电
-  words: [node, power off, poweroff, NotReady, dead, worker, toleration]
+  words: [node, power off, poweroff, NotReady, dead, worker, toleration, 當機, 宕机]
   target: node
   say:
     en: ${node} loses power.
@@ -1002,6 +1196,84 @@
   undo: ["fault StartComponent kubelet ${node}"]
   protections: [*toleration, *replicas]
   lesson: not-ready
+
+- name: rack-down
+  group: nodes
+  title:
+    en: A rack loses power
+    zh-Hant: 機櫃斷電
+    zh-Hans: 机柜断电
+  words: [rack, hall, data centre, topologySpreadConstraints, 機架, 机架, 當機, 宕机]
+  target: node
+  say:
+    en: Rack ${rack} loses power, and with it every node in it.
+    zh-Hant: 機櫃 ${rack} 斷電了，裡面的每個節點也跟著斷電。
+    zh-Hans: 机柜 ${rack} 断电了，里面的每个节点也随之断电。
+  run: ["${rackOff}"]
+  undo: ["${rackOn}"]
+  protections:
+  - title:
+      en: ${atLeastThree} replicas spread over the racks
+      zh-Hant: ${atLeastThree} 個副本分散在各機櫃
+      zh-Hans: ${atLeastThree} 个副本分散在各机柜
+    say:
+      en: Kubernetes knows nothing of racks. It spreads Pods over the values of any label of the nodes that you name.
+      zh-Hant: Kubernetes 不認識機櫃。你指定節點的哪個標籤，它就依那個標籤的值分散 Pod。
+      zh-Hans: Kubernetes 不认识机柜。你指定节点的哪个标签，它就按那个标签的值分散 Pod。
+    needs: [scalable]
+    run:
+    - spec:
+        replicas: ${atLeastThree}
+        template:
+          spec:
+            topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: hall/rack
+              whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              labelSelector: {matchLabels: "${labels}"}
+              matchLabelKeys: [pod-template-hash]
+  - *toleration
+  lesson: rack-117
+
+- name: zone-down
+  group: nodes
+  title:
+    en: A zone goes down
+    zh-Hant: 可用區停擺
+    zh-Hans: 可用区宕机
+  words: [zone, availability zone, region, cloud, topologySpreadConstraints]
+  target: node
+  say:
+    en: "Every node of the zone ${zone} loses power: ${zoneNodes}."
+    zh-Hant: 可用區 ${zone} 的每個節點都斷電了：${zoneNodes}。
+    zh-Hans: 可用区 ${zone} 的每个节点都断电了：${zoneNodes}。
+  run: ["for node in ${zoneNodes}; do fault NodeDown $node; done"]
+  undo: ["for node in ${zoneNodes}; do fault NodeUp $node; done"]
+  protections:
+  - title:
+      en: ${atLeastThree} replicas spread over the zones
+      zh-Hant: ${atLeastThree} 個副本分散在各可用區
+      zh-Hans: ${atLeastThree} 个副本分散在各可用区
+    say:
+      en: The Pods in the other zones go on answering. A disk stays in its zone, so a database with one disk is still down.
+      zh-Hant: 其他可用區的 Pod 會繼續回應。磁碟不會離開它的可用區，所以只有一顆磁碟的資料庫仍然會停擺。
+      zh-Hans: 其他可用区的 Pod 会继续响应。磁盘不会离开它的可用区，所以只有一块磁盘的数据库仍然会宕机。
+    needs: [scalable]
+    run:
+    - spec:
+        replicas: ${atLeastThree}
+        template:
+          spec:
+            topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: topology.kubernetes.io/zone
+              whenUnsatisfiable: DoNotSchedule
+              nodeTaintsPolicy: Honor
+              labelSelector: {matchLabels: "${labels}"}
+              matchLabelKeys: [pod-template-hash]
+  - *toleration
+  lesson: eggs
 
 - name: node-cut-off
   group: network

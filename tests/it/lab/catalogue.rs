@@ -23,11 +23,15 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "liveness-fails" => &["has failed too often"],
         "pending-selector" => &["didn't match Pod's node affinity/selector"],
         "pending-taint" => &["untolerated taint"],
-        "no-endpoints" | "dns-down" => &["has no ready Pod left"],
+        "secret-missing" => &["secret \"lab-password\" not found"],
+        "forbidden" => &["no binding gives the role"],
+        "metrics-down" => &["gets no metrics"],
+        "no-endpoints" | "dns-down" | "database-down" => &["has no ready Pod left"],
         "wrong-port" | "policy-blocks" | "packet-loss" => &["Visitors have lost"],
         "broken-release" => &["Visitors have lost", "readiness probe of"],
         // An application with room to spare takes it, which is a result too.
         "traffic-spike" => &["Visitors lost", "Visitors noticed nothing"],
+        "cpu-throttled" => &["Visitors have lost", "Visitors lost", "Visitors noticed nothing"],
         "claim-pending" => &["unbound immediate PersistentVolumeClaims"],
         "volume-full" => &["No space left on device"],
         "emptydir-lost" => &["No such file or directory"],
@@ -37,9 +41,8 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "no-scheduler" => &["No scheduler is active"],
         "etcd-full" => &["NOSPACE"],
         "certificates-expired" => &["certificate has expired"],
-        "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" => {
-            &["marks it NotReady"]
-        }
+        "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" | "rack-down"
+        | "zone-down" => &["marks it NotReady"],
         "drain" => &["allows the eviction"],
         "disk-full" => &["DiskPressure"],
         other => panic!("{other} has no symptom in this test"),
@@ -138,6 +141,13 @@ fn the_search_finds_the_right_failure_first() {
         ("high availability", "master-down"),
         ("pendng", "pending"),
         ("配額", "quota-full"),
+        ("secret", "secret-missing"),
+        ("configmap", "secret-missing"),
+        ("rbac", "forbidden"),
+        ("zone", "zone-down"),
+        ("rack", "rack-down"),
+        ("宕机", "database-down"),
+        ("优雅", "sigterm"),
     ] {
         assert_eq!(failure::search(&all, typed)[0].name, first, "{typed}");
     }

@@ -10,7 +10,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
 
 use super::database::is_database;
 use super::manifest::{budgets_of, hook_lacks_shell};
-use super::site::{Site, in_namespace, workload_of};
+use super::site::{Domain, Site, in_namespace, workload_of};
 
 /// As long as the hook of the built-in protections sleeps.
 const HOOK_SECONDS: i64 = 10;
@@ -59,6 +59,10 @@ pub enum Need {
     NoMemorySetting,
     #[error("a namespace without a quota or a maximum for CPU")]
     NoCpuCap,
+    #[error("a database that is a Deployment or StatefulSet, in the namespace of the application")]
+    Database,
+    #[error("a program with the paths /healthz and /healthz/db")]
+    HealthPaths,
     #[error("a Service that selects a Pod")]
     Service,
     #[error("a Service that has a cluster IP")]
@@ -83,6 +87,10 @@ pub enum Need {
     Node,
     #[error("a second worker node")]
     SecondNode,
+    #[error("nodes in at least two zones")]
+    Zones,
+    #[error("nodes in at least two racks")]
+    Racks,
     #[error("a master that has power")]
     Master,
     #[error("three masters")]
@@ -112,6 +120,8 @@ impl Need {
             Self::Metrics => "write cluster: {addons: [metrics-server]}",
             Self::StorageClass => "write cluster: {addons: [default-storage-class]}",
             Self::SecondNode => "write cluster: {nodes: 2}",
+            Self::Zones => "give the pools of nodes the label topology.kubernetes.io/zone",
+            Self::Racks => "give the pools of nodes the label hall/rack",
             Self::ThreeMasters => "write cluster: {controlPlanes: 3}",
             _ => "`podlab play lab` has all that any failure needs",
         }
@@ -152,6 +162,8 @@ impl Need {
                 resources.and_then(|it| it.requests.as_ref()?.get("memory")).is_none()
             }
             Self::NoCpuCap => !has_cpu_cap(cluster, site.pod()?.metadata.namespace()),
+            Self::Database => site.database(cluster).is_ok(),
+            Self::HealthPaths => has_health_paths(cluster, site)?,
             Self::Service => site.service().is_ok(),
             Self::ClusterIp => site.service()?["spec"]["clusterIP"] != "None",
             Self::Visitors => !cluster.loads().is_empty(),
@@ -164,6 +176,8 @@ impl Need {
             Self::Metrics => has_add_on("metrics-server"),
             Self::Node => site.node().is_ok(),
             Self::SecondNode => cluster.spec().worker_names().nth(1).is_some(),
+            Self::Zones => site.domain(cluster, Domain::Zone).is_ok(),
+            Self::Racks => site.domain(cluster, Domain::Rack).is_ok(),
             Self::Master => site.master(cluster).is_ok(),
             Self::ThreeMasters => cluster.control_plane_nodes().len() >= 3,
             Self::MasterMachines => cluster.spec().control_plane_nodes,
@@ -176,6 +190,12 @@ fn has_hook(cluster: &Cluster, site: &Site) -> Result<bool, Need> {
     let container = site.container()?;
     let hook = container.lifecycle.as_ref().and_then(|it| it.pre_stop.as_ref());
     Ok(hook.is_some() && !hook_lacks_shell(cluster, site.pod()?, container))
+}
+
+fn has_health_paths(cluster: &Cluster, site: &Site) -> Result<bool, Need> {
+    let programs = &site.running(cluster)?.image.spec.programs;
+    let routes = || programs.iter().flat_map(|it| &it.listen).flat_map(|it| &it.routes);
+    Ok(["/healthz", "/healthz/db"].iter().all(|path| routes().any(|it| it.path == *path)))
 }
 
 /// A percentage is rounded down. Source: `ResolveFenceposts`.

@@ -229,7 +229,7 @@ impl Plan {
     /// When the workload has no Pod left.
     pub fn again(&self, cluster: &Cluster) -> Result<Self, Need> {
         let mut plan = Self { site: self.site.again(cluster).ok_or(Need::Pod)?, ..self.clone() };
-        for variable in [Variable::Pod, Variable::Node, Variable::Master, Variable::Rollback] {
+        for variable in Variable::OF_PLACE {
             if plan.values.contains_key(&variable) {
                 plan.look_up(variable, cluster)?;
             }

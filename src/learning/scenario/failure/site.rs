@@ -6,10 +6,12 @@ use serde_json::Value;
 
 use podlab_cluster::Cluster;
 use podlab_machine::kernel::Container as RunningContainer;
-use podlab_model::core::{Container, Service};
+use podlab_model::core::{Container, Node, Service};
 use podlab_model::metav1::IntOrString;
+use podlab_model::well_known::ZONE_LABEL;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
+use super::database::is_database;
 use super::need::Need;
 use super::spec::Target;
 use super::survey::pod_sites;
@@ -32,6 +34,19 @@ pub struct Site {
 pub(super) struct Mount {
     pub(super) claim: ObjectKey,
     pub(super) path: String,
+}
+
+/// A set of nodes that fail together.
+#[derive(Clone, Copy)]
+pub(super) enum Domain {
+    Zone,
+    Rack,
+}
+
+/// One zone or rack.
+pub(super) struct Place {
+    pub(super) name: String,
+    pub(super) nodes: Vec<String>,
 }
 
 impl Site {
@@ -159,6 +174,34 @@ impl Site {
 
     pub(super) fn node(&self) -> Result<&str, Need> {
         self.machine.as_deref().ok_or(Need::Node)
+    }
+
+    /// The zone or the rack of its node, if that is not the only one.
+    pub(super) fn domain(&self, cluster: &Cluster, domain: Domain) -> Result<Place, Need> {
+        let (label, need) = match domain {
+            Domain::Zone => (ZONE_LABEL, Need::Zones),
+            Domain::Rack => ("hall/rack", Need::Racks),
+        };
+        let (own, all) = (self.node()?, cluster.all::<Node>());
+        let placed =
+            || all.iter().filter_map(|it| Some((it.metadata.name(), it.metadata.label(label)?)));
+
+        let (_, name) = placed().find(|(node, _)| *node == own).ok_or(need)?;
+        let nodes = placed().filter(|(_, place)| *place == name).map(|(node, _)| node.to_owned());
+        let place = Place { name: name.to_owned(), nodes: nodes.collect() };
+        placed().any(|(_, other)| other != name).then_some(place).ok_or(need)
+    }
+
+    /// The first workload in its namespace that runs a database.
+    pub(super) fn database(&self, cluster: &Cluster) -> Result<Object, Need> {
+        let namespace = self.pod()?.metadata.namespace();
+        let pods = cluster.all::<Pod>();
+        let near = pods.iter().filter(|pod| pod.metadata.namespace() == namespace);
+        near.filter(|pod| pod.is_ready() && is_database(pod))
+            .map(|pod| workload_of(pod))
+            .filter(|key| matches!(key.kind, Kind::Deployment | Kind::StatefulSet))
+            .find_map(|key| cluster.object(&key))
+            .ok_or(Need::Database)
     }
 
     pub(super) fn is_master(&self, cluster: &Cluster) -> bool {

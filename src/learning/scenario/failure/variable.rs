@@ -13,7 +13,7 @@ use podlab_model::resources::{pod_limits, pod_requests};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity, Resources};
 
 use super::need::Need;
-use super::site::{Site, default_class, workload_of};
+use super::site::{Domain, Site, default_class, workload_of};
 use super::spec::Failure;
 
 /// A quota with room for more Pods would take too long to fill.
@@ -35,6 +35,7 @@ pub(super) enum Variable {
     Rollback,
     Pod,
     AnyPod,
+    ServiceAccount,
     Container,
     Command,
     Repository,
@@ -49,6 +50,8 @@ pub(super) enum Variable {
     ServicePort,
     TargetPort,
     DnsReplicas,
+    Database,
+    DatabaseReplicas,
     Claim,
     ClaimManifest,
     ClaimMebibytes,
@@ -63,6 +66,11 @@ pub(super) enum Variable {
     PodsInUse,
     OneMorePod,
     Node,
+    Zone,
+    ZoneNodes,
+    Rack,
+    RackOff,
+    RackOn,
     Master,
     Masters,
     Majority,
@@ -70,6 +78,19 @@ pub(super) enum Variable {
 }
 
 impl Variable {
+    /// Their values change when a Pod or a master is replaced.
+    pub(super) const OF_PLACE: [Self; 9] = [
+        Self::Pod,
+        Self::Node,
+        Self::Zone,
+        Self::ZoneNodes,
+        Self::Rack,
+        Self::RackOff,
+        Self::RackOn,
+        Self::Master,
+        Self::Rollback,
+    ];
+
     /// `None` for any other name, which is left to the shell.
     pub(super) fn named(name: &str) -> Option<Self> {
         podlab_model::from_value(name.into()).ok()
@@ -106,6 +127,9 @@ impl Variable {
 
             Self::Pod => json!(site.pod()?.metadata.name()),
             Self::AnyPod => json!(any_pod(site.pod()?, labels().ok())),
+            Self::ServiceAccount => {
+                json!(site.pod()?.spec.service_account_name.as_deref().unwrap_or("default"))
+            }
             Self::Container => json!(site.container()?.name),
             Self::Command => json!(command(site.container()?, site.running(cluster)?)),
             Self::Repository => json!(quoted(repository(&site.running(cluster)?.config.image))),
@@ -127,11 +151,9 @@ impl Variable {
             Self::ServiceSelector => json!(selector(&site.service()?["spec"]["selector"])),
             Self::ServicePort => port()?["port"].take(),
             Self::TargetPort => port()?["targetPort"].take(),
-            Self::DnsReplicas => {
-                let dns =
-                    cluster.object(&ObjectKey::new(Kind::Deployment, "kube-system", "coredns"));
-                dns.ok_or(Need::CoreDns)?.to_value()["spec"]["replicas"].take()
-            }
+            Self::DnsReplicas => dns_replicas(cluster)?,
+            Self::Database => json!(site.database(cluster)?.key().to_string()),
+            Self::DatabaseReplicas => site.database(cluster)?.to_value()["spec"]["replicas"].take(),
 
             Self::Claim => json!(*site.claim()?.claim.name),
             Self::ClaimManifest => unbound(&claim()?),
@@ -151,6 +173,11 @@ impl Variable {
             Self::OneMorePod => json!((pods_beside(cluster, site.pod()?) + 1).to_string()),
 
             Self::Node => json!(site.node()?),
+            Self::Zone => json!(site.domain(cluster, Domain::Zone)?.name),
+            Self::ZoneNodes => json!(site.domain(cluster, Domain::Zone)?.nodes.join(" ")),
+            Self::Rack => json!(site.domain(cluster, Domain::Rack)?.name),
+            Self::RackOff => json!(rack_fault(cluster, site, "Down")?),
+            Self::RackOn => json!(rack_fault(cluster, site, "Up")?),
             Self::Master => json!(site.master(cluster)?),
             Self::Masters => json!(masters().join(" ")),
             Self::Majority => json!(masters()[..masters().len().div_ceil(2)].join(" ")),
@@ -184,6 +211,21 @@ pub fn unknown_variables(failure: &Failure) -> SortedSet<String> {
 
 fn quantity(value: &Value) -> Option<Quantity> {
     Quantity::parse(value.as_str()?).ok()
+}
+
+fn dns_replicas(cluster: &Cluster) -> Result<Value, Need> {
+    let dns = cluster.object(&ObjectKey::new(Kind::Deployment, "kube-system", "coredns"));
+    Ok(dns.ok_or(Need::CoreDns)?.to_value()["spec"]["replicas"].take())
+}
+
+/// In a hall a rack is a piece of equipment. Anywhere else it is only a label of nodes.
+fn rack_fault(cluster: &Cluster, site: &Site, direction: &str) -> Result<String, Need> {
+    let (rack, node) = (site.domain(cluster, Domain::Rack)?, site.node()?);
+    Ok(if cluster.hall().is_some_and(|hall| hall.find_server(node).is_some()) {
+        format!("fault Equipment{direction} {}", quoted(&format!("rack-{}", rack.name)))
+    } else {
+        format!("for node in {}; do fault Node{direction} $node; done", rack.nodes.join(" "))
+    })
 }
 
 /// `app=web,tier=front`
