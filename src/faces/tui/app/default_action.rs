@@ -9,7 +9,6 @@ use podlab_scenario::draw::card::CardDraw;
 use super::ui::Ui;
 use crate::screen::command::CommandLine;
 use crate::screen::confirm::Confirm;
-use crate::screen::fault::FaultPalette;
 use crate::screen::help::Help;
 use crate::screen::lab::FailureList;
 use crate::screen::prompt::Prompt;
@@ -31,10 +30,6 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
         Action::Language => UiCommand::Open(Box::new(languages::menu(&ui.locale))),
         Action::Prompt => UiCommand::Open(Box::new(Prompt::new(""))),
         Action::Command => UiCommand::Open(Box::new(CommandLine::default())),
-        // A hall is about its equipment.
-        Action::Fault if context.hall().is_some() => {
-            UiCommand::Open(Box::new(FaultPalette::new(None)))
-        }
         Action::Fault => FailureList::open(None),
         Action::Speeds => UiCommand::Open(Box::new(speeds::menu(&context, ui.session()?))),
         Action::NextLesson => UiCommand::open_next(ending::next_lesson(&context)?, context.locale),

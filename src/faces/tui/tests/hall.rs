@@ -33,3 +33,19 @@ fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
         [(20, 8), (34, 9)].into_iter().for_each(|tiny| drop(frame(&mut app, "", tiny)));
     }
 }
+
+#[test]
+fn the_hall_has_the_list_of_failures_and_its_equipment_in_it() {
+    let mut app = app(Language::English, plain());
+    let lesson = catalog::find("pdu-gone").unwrap().unwrap();
+    app.attach(Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap());
+    app.settle();
+    for (keys, expected) in [
+        ("esc x 'rack-down'", "fault EquipmentDown rack-"),
+        ("esc esc 2 x 'rack-down'", "A rack loses power"),
+        ("esc x 'pdu-1' enter wait:1s", "Failed: pdu-1"),
+    ] {
+        let shown = picture::text(&frame(&mut app, keys, SMALL));
+        assert!(shown.contains(expected), "{keys}\n{shown}");
+    }
+}

@@ -21,7 +21,6 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::Screen;
-use super::fault::FaultPalette;
 use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::why::WhyScreen;
@@ -109,10 +108,6 @@ impl HallScreen {
 
         match action {
             Action::Enter => return vec![UiCommand::Open(Box::new(RackScreen::new(self.cursor)))],
-            Action::Fault => {
-                let rack = Unit::Rack(hall.racks[self.cursor].number);
-                return vec![UiCommand::Open(Box::new(FaultPalette::new(Some(rack.to_string()))))];
-            }
             Action::Why => {
                 let rack = Unit::Rack(hall.racks[self.cursor].number);
                 return WhyScreen::open(Subject::Equipment(rack));

@@ -7,6 +7,7 @@ use ratatui::text::Line;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::topology_item::TopologyItem;
 use podlab_app::web::board::{Board, Field};
 use podlab_app::web::content::Content;
 use podlab_app::wording::status;
@@ -18,7 +19,7 @@ use super::layer::state_meaning;
 use super::server::ServerScreen;
 use super::summary;
 use crate::hit::HitAreas;
-use crate::screen::fault::FaultPalette;
+use crate::screen::lab::FailureList;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
@@ -123,7 +124,7 @@ impl Screen for RackScreen {
             Action::Back => vec![UiCommand::Close],
             Action::Enter => vec![UiCommand::Open(Box::new(ServerScreen::new(index)))],
             Action::Fault => {
-                vec![UiCommand::Open(Box::new(FaultPalette::new(Some(server.name.to_string()))))]
+                vec![FailureList::open(Some(TopologyItem::Node(server.name.clone())))]
             }
             _ => object_actions::commands(action, &node_key(server), context),
         }

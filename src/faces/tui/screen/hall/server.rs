@@ -9,12 +9,13 @@ use ratatui::text::Line;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::topology_item::TopologyItem;
 use podlab_app::wording::status;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::rack::{draw_list, node_key, server_line};
 use crate::hit::HitAreas;
-use crate::screen::fault::FaultPalette;
+use crate::screen::lab::FailureList;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
@@ -77,7 +78,7 @@ impl Screen for ServerScreen {
         match action {
             Action::Back => vec![UiCommand::Close],
             Action::Fault => {
-                vec![UiCommand::Open(Box::new(FaultPalette::new(Some(self.title(context)))))]
+                vec![FailureList::open(Some(TopologyItem::Node(self.title(context).into())))]
             }
             _ => object_actions::commands(
                 action,
