@@ -1731,6 +1731,34 @@ experiment-ready = { $ready } of { $wanted } ready
 experiment-behind = behind service/{ $service }
 experiment-claim = claim { $name } ({ $size }, { $phase })
 experiment-quota = { $used } of { $hard } { $resource }
+board-home = Harden the shop
+board-about = Change a new copy of the lab's shop until it survives six failures. Its quota is your budget.
+board-score = Survived: { $survived } of { $count }
+board-outdated = The cluster has changed since this check.
+board-paused = The check goes on only while time runs.
+board-row-outdated = outdated
+board-row-running = trying
+board-line-survived = Survived: { $title }.
+board-line-failed = Not survived: { $title }. { $reason }
+board-missed-requestsLost = { $amount ->
+    [one] 1 request was lost
+   *[other] { $amount } requests were lost
+    }; { $limit ->
+    [0] none
+   *[other] { $limit }
+    } may be.
+board-missed-secondsToRecover = It took { $amount } s to recover, and may take { $limit } s.
+board-missed-secondsWithoutPod = No Pod was ready for { $amount } s; { $limit } s are allowed.
+board-void = No failure counts. { $reason }
+board-missing = { $object } is gone, and has to stay.
+board-quota-changed = { $object } is the budget, and has been changed.
+board-quota-exceeded = More is in use than { $object } allows.
+board-scaled-down = { $object } has fewer replicas than at the start.
+board-unsettled = { $object } is not rolled out after three minutes. `why` tells what holds it up.
+board-visitors-lose = Visitors lose requests even without a failure.
+key-board-check = check again
+key-board-fold = all failures
+key-board-account = what happened
 experiment-at-most = { $cost } at most { $value }
 experiment-equal = { $cost } { $value }
 experiment-met = Expected { $expected }, and measured { $measured }.

@@ -17,7 +17,7 @@ const TAKE_SCENARIOS: [&str; 9] =
 
 /// Prints the script.
 pub fn completions(shell: Shell, out: &mut dyn Write) {
-    let places = [catalog::LAB, "sandbox", catalog::EMPTY_SANDBOX];
+    let places = [catalog::LAB, catalog::HARDEN, "sandbox", catalog::EMPTY_SANDBOX];
     let scenarios =
         Vec::from_iter(Course::get().lessons().chain(catalog::experiment_names()).chain(places));
     let failures = Vec::from_iter(failure::built_in().iter().map(|it| it.name.as_str()));

@@ -8,8 +8,8 @@ use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::command::Command;
 use podlab_scenario::experiment::{is_experiment, is_stepless};
-use podlab_scenario::run::Run;
-use podlab_scenario::{Language, ScriptReader};
+use podlab_scenario::run::{self, Run};
+use podlab_scenario::{Language, ScriptReader, board};
 
 use super::args::{self, Format};
 use super::console::Console;
@@ -65,7 +65,15 @@ pub(crate) fn run(
         timeline.show(&run, out)?;
     }
 
-    let end = run.lesson().arrived_at() + args.until.unwrap_or(LESSON_TIME);
+    // A board changes only when it is checked, so there is nothing else to wait for.
+    let has_board = board::is_open(run.lesson()) && !run.lesson().is_solved();
+    if has_board {
+        run::check(&mut run);
+        timeline.show(&run, out)?;
+    }
+
+    let usual = if has_board { SimDuration::ZERO } else { LESSON_TIME };
+    let end = run.lesson().arrived_at() + args.until.unwrap_or(usual);
     // Once a lesson is solved or lost, no more time passes.
     while run.now() < end && !run.lesson().is_solved() && !run.lesson().is_lost() {
         let left = end.since(run.now());
@@ -116,10 +124,17 @@ fn commands(
 
 fn verdict(run: &Run) -> Value {
     let lesson = run.lesson();
-    json!({
+    let mut verdict = json!({
         "at": run.now().as_micros(),
         "solved": lesson.is_solved(),
         "goals": lesson.tasks().count(),
         "reached": lesson.tasks().filter(|(_, _, state)| is_reached(state)).count(),
-    })
+    });
+    if let Some(survived) = board::trials(lesson).and_then(board::Trials::survived) {
+        let rows = board::challenges(run.scenario()).zip(survived).map(|((_, it), survived)| {
+            json!({"failure": it.wanted.failure, "target": it.wanted.target, "survived": survived})
+        });
+        verdict["board"] = rows.collect();
+    }
+    verdict
 }

@@ -26,6 +26,11 @@ pub(super) fn print_opening(scenario: &Scenario, out: &mut Console<'_>) -> io::R
 
 /// A solved lesson ends with its verdict, and any other with what to type next.
 pub(super) fn print_ending(args: &args::Run, run: &Run, out: &mut Console<'_>) -> io::Result<()> {
+    let board = podlab_app::lab::board::lines(&Locale::new(Language::English), run.lesson());
+    for line in &board {
+        let indent = if line.meaning == Meaning::Muted { "    " } else { "" };
+        out.wrapped(indent, line.meaning, &line.text)?;
+    }
     if run.lesson().is_solved() {
         return print_goals(run, out);
     }
@@ -33,7 +38,7 @@ pub(super) fn print_ending(args: &args::Run, run: &Run, out: &mut Console<'_>) -
     // In an exam or on call, finding out what is wrong is the task.
     let may_tell = run.scenario().spec().assessment.is_none();
     let answers = if may_tell { problems(run) } else { Vec::new() };
-    if may_tell {
+    if may_tell && board.is_empty() {
         print_problems(run, &answers, out)?;
     }
     print_goals(run, out)?;

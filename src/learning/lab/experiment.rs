@@ -8,7 +8,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
-use crate::account::{Account, Action, Ending, is_rolled_out};
+use crate::account::{Account, Action, Ending, is_rolled_out, shortened};
 use crate::fact::Fact;
 use crate::secrets::Secrets;
 use crate::watch::Watch;
@@ -28,6 +28,8 @@ pub struct Experiment {
     phase: Phase,
     /// A protection that is still to be applied, after the failure.
     cure: Option<Protection>,
+    /// When the failure's own repair is still to be started, counted from its beginning.
+    repair_after: Option<SimDuration>,
     /// The scripts that have to succeed.
     scripts: Vec<u64>,
     /// A failure that lasts is watched at least this long, so that its cost can be compared.
@@ -69,6 +71,11 @@ impl Experiment {
         experiment
     }
 
+    /// With a span, the failure is repaired that long after it has begun.
+    pub(crate) fn repaired_after(self, repair_after: Option<SimDuration>) -> Self {
+        Self { repair_after, ..self }
+    }
+
     /// It runs until the script has ended, and can then be [struck](Self::striking).
     pub(crate) fn preparing(
         cluster: &Cluster,
@@ -103,6 +110,7 @@ impl Experiment {
             plan: Arc::clone(plan),
             phase: Phase::Preparing,
             cure: None,
+            repair_after: None,
             scripts: Vec::new(),
             span,
             started_at: cluster.now(),
@@ -124,16 +132,16 @@ impl Experiment {
         self.start(script);
     }
 
-    fn repair(&mut self, script: Script) {
+    fn repair(&mut self, script: Script, fact: Fact) {
         let number = self.start(script);
         if let Phase::Watching(watch) = &mut self.phase {
-            watch.note_repair(Action { at: self.copy.now(), fact: Fact::Undone {} }, number);
+            watch.note_repair(Action { at: self.copy.now(), fact }, number);
         }
     }
 
     /// Starts the failure's own repair. The account then goes on.
     pub fn undo(&mut self) {
-        self.repair(Script::to_cure(&self.plan, &self.plan.failure.undo));
+        self.repair(Script::to_cure(&self.plan, &self.plan.failure.undo), Fact::Undone {});
     }
 
     /// The copy, as far as it has run.
@@ -219,6 +227,7 @@ impl Experiment {
         let watched = account.outcome().watched;
         let is_over = match account.ending() {
             Some(Ending::Recovered { .. }) => true,
+            _ if self.repair_after.is_some() => false,
             ending => ending.is_some() && watched >= self.span && self.cure.is_none(),
         };
         if is_over {
@@ -227,7 +236,12 @@ impl Experiment {
 
         if let Some(cure) = self.cure.take_if(|it| it.after.is_some_and(|after| watched >= after.0))
         {
-            self.repair(Script::to_cure(&self.plan, &cure.run));
+            self.repair(Script::to_cure(&self.plan, &cure.run), Fact::Undone {});
+        }
+        if self.repair_after.take_if(|after| watched >= *after).is_some() {
+            let undo = &self.plan.failure.undo;
+            let command = shortened(&self.plan.commands(undo).join("; "));
+            self.repair(Script::to_cure(&self.plan, undo), Fact::Repaired { command });
         }
         Ok(None)
     }

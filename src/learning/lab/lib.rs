@@ -25,17 +25,21 @@
 //! | `trial` | follows one entry of an experiment's timeline, in a twin with it and a twin without |
 //! | `programme` | one trial for each entry |
 //! | `verdict` | compares a cost with what the entry expects |
+//! | [`board`] | tries the failures that a goal asks the cluster to survive |
+//! | `rules` | what a cluster has to keep for that to count |
 //! | [`production`] | what happens to any application: a rollout, a deleted Pod, a drain, a dead node |
 //!
 //! Its tests need the texts and the command line, and are in `tests/it/lab`.
 
 mod account;
+pub mod board;
 mod comparison;
 mod experiment;
 mod fact;
 mod follower;
 pub mod production;
 mod programme;
+mod rules;
 mod runs;
 mod secrets;
 mod series;

@@ -136,6 +136,7 @@ impl Lesson {
         let parts = self.scenario.goal_parts(step);
         let earning: Vec<&GoalPart> = match (&self.steps[step].goal, self.unmet(step)) {
             (GoalState::Reached { .. }, _) => return worth,
+            _ if let Some(earning) = self.earning_on_board(step) => earning,
             (GoalState::Missed { .. }, Some(Unmet::Part(failing))) => {
                 match self.independent_parts(step) {
                     Some(independent) => independent.earning(),

@@ -1,6 +1,6 @@
 //! The scenarios that come with podlab, embedded in the binary.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use podlab_engine::Sort;
 use podlab_model::yaml::Place;
@@ -52,6 +52,7 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
         "sandbox" => return sandbox().map(Some),
         EMPTY_SANDBOX => return empty_sandbox().map(Some),
         LAB => return lab().map(Some),
+        HARDEN => return read("harden.yaml", &HARDEN_TEXT).map(Arc::new).map(Some),
         "hall" => return hall().map(Some),
         _ => {}
     }
@@ -82,6 +83,9 @@ pub fn has(scenario: &Scenario) -> bool {
 /// The file of a lesson or an experiment as its author has written it, with its comments.
 #[must_use]
 pub fn text_of(name: &str) -> Option<&'static str> {
+    if name == HARDEN {
+        return Some(&HARDEN_TEXT);
+    }
     let (_, text) = index_of(name).map(|index| FILES[index]).or_else(|| experiment_file(name))?;
     Some(text)
 }
@@ -133,13 +137,23 @@ pub fn is_own_sandbox(scenario: &Scenario) -> bool {
 }
 
 pub const LAB: &str = "lab";
+const LAB_TEXT: &str = include_str!("../../../assets/lab.yaml");
+
+pub const HARDEN: &str = "harden";
+/// The lesson with the shop of the lab put in, so that its text is whole, as attempts store it.
+static HARDEN_TEXT: LazyLock<String> = LazyLock::new(|| {
+    let place = |field| LAB_TEXT.find(field).expect("a test loads it");
+    let shop = &LAB_TEXT[place("\n  cluster:")..place("\n  steps:")];
+    include_str!("../../../assets/harden.yaml")
+        .replace("\n  # The shop of lab.yaml is put here.", shop)
+});
 
 /// A small shop that has all that any [failure](crate::failure) needs.
 ///
 /// # Errors
 /// When it does not load, which a test rules out.
 pub fn lab() -> Result<Arc<Scenario>, LoadError> {
-    read("lab.yaml", include_str!("../../../assets/lab.yaml")).map(Arc::new)
+    read("lab.yaml", LAB_TEXT).map(Arc::new)
 }
 
 /// The small cluster that the home screen plays its tour with.

@@ -7,6 +7,7 @@ use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::Pod;
 
+use super::board::{self, Checks};
 use super::goal::{ObservedObjects, Verdict};
 use super::host::Hosts;
 use super::lesson_action::LessonAction;
@@ -52,6 +53,7 @@ pub struct Lesson {
     pub(super) waiver: Waiver,
     pub(super) hosts: Hosts,
     pub(super) pages: PageProgress,
+    pub(super) checks: Checks,
 }
 
 impl Lesson {
@@ -79,6 +81,7 @@ impl Lesson {
             waiver: Waiver::default(),
             hosts: Hosts::default(),
             pages: PageProgress::default(),
+            checks: Checks::default(),
             scenario,
         };
 
@@ -273,6 +276,7 @@ impl Lesson {
         self.observed.sync(cluster);
         self.tries.observe(cluster);
         self.run_goal_scripts(cluster);
+        let replies_to_checks = self.follow_board(cluster);
         let hand_in = self.evaluate_hosts(cluster.now());
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
@@ -294,6 +298,7 @@ impl Lesson {
         self.tries.expect_from_timeline(&inputs);
         inputs.extend(self.next_step_script(cluster));
         inputs.extend(self.observe_pages(cluster));
+        inputs.extend(replies_to_checks);
         // A reply would go to the host on which the learner is.
         if self.visited_step().is_none() {
             inputs.extend(self.answer_words(step, cluster));
@@ -328,6 +333,8 @@ impl Lesson {
         self.waiver.note_input(input);
         if let Some(act) = LessonAction::of_input(input) {
             self.act(act, now);
+        } else if PageAction::of_input(input) == Some(PageAction::Check) && board::is_open(self) {
+            self.checks.ask();
         } else if let Some(action) = PageAction::of_input(input) {
             self.act_on_page(action, now);
         } else if matches!(input, Input::AtTerminal { .. } | Input::Fault(_))
@@ -465,12 +472,15 @@ impl Lesson {
         let Some(expr) = &mut state.expr else { return false };
 
         let verdict = expr.evaluate(cluster, &self.observed, self.arrived_at);
+        let is_unsurvived =
+            self.checks.unsurvived(self.scenario.goal_parts(self.current)).count() > 0;
         // A goal has to hold without a break: once it fails, its time starts again.
         let since = match (verdict, &state.goal) {
             (Verdict::Broken(why), _) => {
                 state.goal = GoalState::Missed { at: now, why: Miss::Broken(why.clone()) };
                 return false;
             }
+            _ if is_unsurvived => None,
             (Verdict::Holds, GoalState::Holding { since }) => Some(*since),
             (Verdict::Holds, _) => Some(now),
             (Verdict::Fails, _) => None,

@@ -10,11 +10,12 @@
 //! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `load_failure` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
-//! [`timeline`] with [`schedule`], [`experiment`] with [`visitors`] and [`failure`], [`step_scripts`] with [`catch_up`],
+//! [`timeline`] with [`schedule`], [`experiment`] with [`visitors`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
 //! [`assessment`] with [`host`] and [`class_exam`], [`lint`](mod@lint) with `recovery`, [`command`], [`script`], [`run`], [`test`](mod@test),
 //! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`course`], [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
 
 pub mod assessment;
+pub mod board;
 mod borrowed_image;
 pub mod bundle;
 pub mod catalog;

@@ -22,7 +22,7 @@ use super::load_failure::{Complaint, Flaw, LoadFailure};
 use super::origins::{Origins, SourceText, set_ups};
 use super::paper::Vary;
 use super::scenario::Scenario;
-use super::{borrowed_image, bundle, experiment, exported_manifest, pages, size, spec};
+use super::{board, borrowed_image, bundle, experiment, exported_manifest, pages, size, spec};
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
 ///
@@ -281,6 +281,7 @@ fn complete(name: &str, spec: &mut ScenarioSpec, document: &Value) -> Result<(),
     }
 
     errata::apply(name, spec);
+    board::complete(spec)?;
     format::check_answers(spec)?;
     format::complete_steps(spec)?;
     format::number_answer_commands(spec);

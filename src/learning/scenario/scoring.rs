@@ -40,13 +40,13 @@ pub enum Loss {
 }
 
 /// The parts of a goal with independent scoring, and how they stand.
-pub(super) struct IndependentParts<'l> {
+pub(super) struct IndependentParts<'l, 'f> {
     pub(super) parts: &'l [GoalPart],
     /// The indices of those that do not hold.
-    pub(super) failing: &'l [usize],
+    pub(super) failing: &'f [usize],
 }
 
-impl<'l> IndependentParts<'l> {
+impl<'l> IndependentParts<'l, '_> {
     /// The parts whose points count.
     pub(super) fn earning(&self) -> Vec<&'l GoalPart> {
         if self.failing.iter().any(|index| self.loss(*index) == Loss::WholeTask) {
@@ -97,7 +97,7 @@ fn needs(part: &GoalPart, other: &GoalPart) -> bool {
 
 impl Lesson {
     /// `None` unless the goal of the step has independent scoring and a part that does not hold.
-    pub(super) fn independent_parts(&self, step: usize) -> Option<IndependentParts<'_>> {
+    pub(super) fn independent_parts(&self, step: usize) -> Option<IndependentParts<'_, '_>> {
         let is_independent = self.scenario.scoring(step) == Scoring::Independent;
         (is_independent && matches!(self.unmet(step), Some(Unmet::Part(_)))).then(|| {
             let failing = &self.steps[step].watch.failing_parts;

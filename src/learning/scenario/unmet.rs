@@ -67,10 +67,11 @@ impl Lesson {
         let Some(state) = self.steps.get(step) else { return };
         let Some(expr) = &state.expr else { return };
 
-        let failing_parts = expr.failing_parts().to_vec();
+        let mut failing_parts = expr.failing_parts().to_vec();
+        failing_parts.extend(self.checks.unsurvived(self.scenario.goal_parts(step)));
         let unmet = match (&state.goal, expr.last()) {
             (GoalState::Ahead | GoalState::Missed { .. }, _) => return,
-            (_, Some(Verdict::Holds)) => Some(Unmet::Hold),
+            (_, Some(Verdict::Holds)) if failing_parts.is_empty() => Some(Unmet::Hold),
             _ if !self.scenario.goal_parts(step).is_empty() => {
                 failing_parts.first().copied().map(Unmet::Part)
             }

@@ -1,6 +1,7 @@
 //! The lab: its failures, their accounts, `podlab break` and experiments. Its screens are tested in `podlab-tui`.
 
 mod accounts;
+mod board;
 mod catalogue;
 mod command;
 mod comparisons;

@@ -2,7 +2,7 @@
 
 use podlab_app::action::View;
 use podlab_app::lab::state::{LabCommand, Shown};
-use podlab_app::lab::{account, programme, typed};
+use podlab_app::lab::{account, board, programme, typed};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
@@ -135,7 +135,9 @@ pub(super) fn settle(ui: &mut Ui) {
         lab.follow(session);
         lab.take_announcement(session)
     });
-    if is_announced && may_open {
+    // A board was asked for, so it opens in any view and with any keyboard.
+    let is_asked_for = board::shown(active).is_some() && !is_busy && !ui.is_plain;
+    if is_announced && (may_open || is_asked_for) {
         show_account(ui);
         shell::open(ui);
     }

@@ -146,6 +146,13 @@ fn of_lab(seen: &Seen, target: fn(Action) -> Target) -> Vec<Key> {
 
 fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
     let mut keys = of_lab(seen, Target::Key);
+    if crate::lab::board::shown(active).is_some() {
+        let count = crate::lab::board::row_count(&active.session);
+        let name = format!("1{}{count} enter", context.symbols.pick("…", "-"));
+        keys.push(Key::new(name, "key-board-account", None));
+        keys.extend(useful(context, [("esc q", "key-back-to-story", Action::Quit)]));
+        return keys;
+    }
     if let Some(programme) = programme::shown(active) {
         if programme.items.iter().filter(|item| item.has_begun()).count() > 1 {
             let name = context.symbols.pick("esc ←→", "esc left/right");

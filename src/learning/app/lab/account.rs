@@ -9,7 +9,7 @@ use super::dial::{Dial, Reading};
 use super::pane::{LabBlock, Offer, Pane};
 use super::report::Report;
 use super::state::Lab;
-use super::{programme, runs, words};
+use super::{board, programme, runs, words};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
 use crate::state::active_session::ActiveSession;
@@ -32,6 +32,9 @@ pub fn report(context: &Context<'_>) -> Option<Report> {
 #[must_use]
 pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
     let lab = &active.view.lab;
+    if let Some(view) = board::shown(active) {
+        return board::pane(context, active, view);
+    }
     if let Some(programme) = programme::shown(active) {
         return programme::pane(context, active, programme);
     }

@@ -66,6 +66,7 @@ enum Section {
 
 enum Row<'a> {
     Account,
+    Harden,
     Undo(&'a Arc<Plan>),
     Heading { section: Section, hidden: usize },
     Failure(&'a Failure),
@@ -75,6 +76,7 @@ enum Row<'a> {
 #[derive(PartialEq)]
 enum RowKey {
     Account,
+    Harden,
     Undo(String, Option<ObjectKey>),
     Heading(Section),
     Failure(String),
@@ -88,6 +90,7 @@ pub enum Choice {
     Undo(Arc<Plan>),
     ShowAccount,
     OpenLab,
+    OpenHarden,
     Inject(Fault),
     /// A single fault with several targets, by its caption. The learner has to pick one.
     PickTarget(&'static str),
@@ -97,6 +100,7 @@ impl Row<'_> {
     fn key(&self) -> RowKey {
         match self {
             Self::Account => RowKey::Account,
+            Self::Harden => RowKey::Harden,
             Self::Undo(plan) => RowKey::Undo(plan.failure.name.clone(), plan.target.clone()),
             Self::Heading { section, .. } => RowKey::Heading(*section),
             Self::Failure(failure) => RowKey::Failure(failure.name.clone()),
@@ -158,6 +162,7 @@ impl List {
         let mut rows = self.rows(context);
         Some(match rows.swap_remove(self.cursor(context, &rows)?) {
             Row::Account => Choice::ShowAccount,
+            Row::Harden => Choice::OpenHarden,
             Row::Undo(plan) => Choice::Undo(Arc::clone(plan)),
             Row::Heading { section, .. } => {
                 self.unfolded = Some(section).filter(|it| Some(*it) != self.unfolded);
@@ -201,6 +206,7 @@ impl List {
         rows.iter().position(|row| match (&self.chosen, row) {
             (Some(chosen), _) => row.key() == *chosen,
             (None, Row::Account) => false,
+            (None, Row::Harden) => !self.words.is_empty(),
             (None, Row::Undo(_)) => self.around.is_none(),
             (None, Row::Heading { .. }) => !is_meant,
             (None, Row::Failure(_)) => is_meant,
@@ -292,12 +298,21 @@ impl List {
         let [first, faults] =
             [first, faults].map(|rows| Vec::from_iter(rows.into_iter().map(Row::Fault)));
 
+        let is_free = context.class.is_none() && !active.view.is_only_lesson;
+        let harden = (is_lab(context) && is_free).then_some(Row::Harden);
         if !self.words.is_empty() {
             let found = failure::search(&failures, &query.failure).into_iter();
             let (named, others): (Vec<_>, Vec<_>) = found
                 .partition(|it| it.name == query.failure || failure::is_named(it, &self.words));
             let [named, others] = [named, others].map(|it| it.into_iter().map(Row::Failure));
-            return first.into_iter().chain(named).chain(faults).chain(others).collect();
+            let harden = harden.filter(|_| self.words.trim() == catalog::HARDEN);
+            return harden
+                .into_iter()
+                .chain(first)
+                .chain(named)
+                .chain(faults)
+                .chain(others)
+                .collect();
         }
 
         let lab = &active.view.lab;
@@ -310,7 +325,7 @@ impl List {
                 rows.extend(faults.into_iter().chain(failures.into_iter().map(Row::Failure)))
             }
             Some(_) => rows.extend(failures.into_iter().map(Row::Failure).chain(faults)),
-            None => rows.extend(self.sections(&failures, faults)),
+            None => rows.extend(self.sections(&failures, faults).into_iter().chain(harden)),
         }
         rows
     }
@@ -366,6 +381,9 @@ impl List {
                 vec![LabBlock::say(context.text("lab-about-account"), Meaning::Text)],
                 "key-lab-show",
             ),
+            Row::Harden => {
+                (vec![LabBlock::say(context.text("board-about"), Meaning::Text)], "key-open")
+            }
             Row::Undo(plan) => {
                 let commands =
                     context.active?.view.lab.follower.repair_commands(plan, context.cluster()?);
@@ -460,6 +478,7 @@ fn block(
     let locale = context.locale;
     let (look, title, detail) = match row {
         Row::Account => (RowLook::Account, context.text("lab-what-happened"), None),
+        Row::Harden => (RowLook::Account, context.text("board-home"), None),
         Row::Undo(plan) => {
             let title = context
                 .sentence("lab-undo-title", &[("title", words::title(locale, &plan.failure))]);

@@ -10,9 +10,11 @@
 //! | [`typed`] | the words `again`, `protect`, `repair` and `save` |
 //! | [`pane`] | the blocks that the terminal and the page draw in the place of the story |
 //! | [`list`] [`account`] [`programme`] | the panes: what can be broken, what has happened, and the course of an experiment |
+//! | [`board`] | the failures that a goal asks to survive, as a pane and as lines |
 //! | [`plain`] | the account as lines that are printed once |
 
 pub mod account;
+pub mod board;
 pub mod chart;
 pub mod dial;
 pub mod list;

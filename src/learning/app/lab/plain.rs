@@ -7,7 +7,7 @@ use podlab_scenario::catalog;
 use super::chart::Chart;
 use super::report::Report;
 use super::state::is_of_interest;
-use super::{account, results};
+use super::{account, board, results};
 use crate::context::Context;
 use crate::plain::block::Block;
 
@@ -20,6 +20,8 @@ pub struct PrintedAccount {
     has_chart: bool,
     /// What was printed last about an edit, or about a failure that could not be run again.
     remark: Option<String>,
+    /// The number of the last check whose board has been printed.
+    check: usize,
     /// In an experiment: what has been printed of each entry.
     entries: SortedSet<(usize, String)>,
 }
@@ -31,6 +33,15 @@ impl PrintedAccount {
         let is_lab = active.session.scenario().name() == catalog::LAB;
         if is_lab && !std::mem::replace(&mut self.has_greeted, true) {
             return vec![Block::Text(context.text("lab-plain-intro"))];
+        }
+
+        let lesson = active.session.lesson();
+        let check = podlab_scenario::board::check_count(lesson);
+        if !podlab_scenario::board::is_checking(lesson)
+            && std::mem::replace(&mut self.check, check) < check
+        {
+            let lines = board::lines(context.locale, lesson);
+            return lines.into_iter().map(|it| Block::Text(it.text)).collect();
         }
 
         if let Some(programme) = &active.view.lab.programme {
@@ -47,7 +58,13 @@ impl PrintedAccount {
         };
         if self.trouble != trouble.number {
             let entries = std::mem::take(&mut self.entries);
-            *self = Self { trouble: trouble.number, has_greeted: true, entries, ..Self::default() };
+            *self = Self {
+                trouble: trouble.number,
+                has_greeted: true,
+                entries,
+                check,
+                ..Self::default()
+            };
         }
 
         let report = account::report(context);

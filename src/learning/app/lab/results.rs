@@ -86,7 +86,7 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
     report
 }
 
-fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
+pub(super) fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
     let expected = expectation(locale, verdict);
     let text = match verdict.measured {
         Ok(figure) => {

@@ -12,6 +12,7 @@ use podlab_scenario::own_files::{SaveError, to_save};
 use podlab_scenario::waiver;
 use podlab_session::{Input, Session, teacher};
 
+use super::board::{BoardCommand, BoardView};
 use super::dial::Dial;
 pub use super::repairs::NextFailure;
 use super::repairs::{Repairs, Step};
@@ -35,6 +36,7 @@ pub struct Lab {
     pub chosen_entry: Option<usize>,
     /// Whether the account of a failure that the learner has caused covers the programme.
     pub shows_own_failure: bool,
+    pub board: BoardView,
     pub(super) repairs: Repairs,
     /// The number of the last trouble whose account has opened by itself.
     announced: u64,
@@ -67,6 +69,7 @@ pub enum LabCommand {
     RepairAndBreak(NextFailure),
     /// Unfolds the account of this entry of the programme.
     ChooseEntry(usize),
+    Board(BoardCommand),
     Undo(Arc<Plan>),
     Skip,
     /// Ends the look at a moment, which has paused time.
@@ -198,12 +201,16 @@ impl Lab {
     /// Whether the account should open by itself now. It does so once for each failure that the
     /// learner has named, and in a sandbox for any command that has disturbed something.
     pub fn take_announcement(&mut self, session: &Session) -> bool {
+        if self.board.take_announcement(session) {
+            return true;
+        }
         let Some(trouble) = self.follower.trouble().filter(|it| it.number > self.announced) else {
             return false;
         };
         let is_due = is_of_interest(trouble, session);
         if is_due {
             self.announced = trouble.number;
+            self.board.is_shown = false;
             self.protection = None;
             self.shows_own_failure = true;
         }
@@ -211,7 +218,9 @@ impl Lab {
     }
 
     pub fn execute(&mut self, session: &mut Session, command: LabCommand) {
+        self.board.is_shown = matches!(command, LabCommand::Board(_));
         match command {
+            LabCommand::Board(command) => self.board.execute(session, command),
             LabCommand::Break(plan) => {
                 self.repairs = Repairs::default();
                 self.cause(session, &plan);

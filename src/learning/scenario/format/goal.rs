@@ -4,7 +4,9 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::Duration;
+use super::{Duration, Expectation};
+use crate::board::Challenge;
+use crate::failure::Break;
 use crate::scoring::{Scoring, check_needs};
 use crate::text::Text;
 
@@ -73,6 +75,9 @@ pub struct GoalPart {
     pub(crate) name: Option<String>,
     /// The names of earlier parts.
     pub(crate) needs: Vec<String>,
+    /// If it is a row of a [board](crate::board). Its `expr` is then `true`.
+    #[schemars(skip)]
+    pub(crate) challenge: Option<Challenge>,
 }
 
 /// The few words that say that a part holds.
@@ -81,7 +86,7 @@ pub fn met_text(part: &GoalPart) -> Option<&Text> {
     Some(&part.met).filter(|text| !text.is_empty())
 }
 
-/// One condition of a goal: an `expr` or a `script`.
+/// One condition of a goal: an `expr`, a `script`, or a failure to survive.
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct WrittenPart {
@@ -91,6 +96,19 @@ struct WrittenPart {
     /// Instead of `expr`: a bash script that must exit with 0.
     #[serde(default)]
     script: Option<String>,
+    /// Instead of `expr`: a failure of the lab that the cluster has to survive. The word `check`
+    /// tries it in a copy.
+    #[serde(default, rename = "break")]
+    failure: Option<String>,
+    /// What the failure happens to, such as `web`; the likeliest target when absent.
+    #[serde(default)]
+    target: Option<String>,
+    /// The failure is repaired this long after it has begun.
+    #[serde(default, rename = "for")]
+    lasts: Option<Duration>,
+    /// What the failure may cost.
+    #[serde(default)]
+    expect: Option<Expectation>,
     /// One short sentence that says what is missing while this is the first part that does not
     /// hold. It names the condition, and leaves the solution to the hints.
     unmet: Text,
@@ -98,6 +116,7 @@ struct WrittenPart {
     #[serde(default)]
     met: Text,
     /// In an exam: its share in the task's points. The goal's `scoring` says when it is earned.
+    /// A part with `break` earns this many in any lesson, and at least 1.
     #[serde(default)]
     points: u32,
     /// What later parts call it in their `needs`.
@@ -119,6 +138,12 @@ impl TryFrom<WrittenGoal> for Goal {
                 "`broken` is read when `always` has been false, and there is no `always`".into()
             );
         }
+
+        let is_board = parts.iter().flatten().any(|part| part.challenge.is_some());
+        if is_board && scoring == Some(Scoring::InOrder) {
+            return Err("each part with `break` counts by itself; remove `scoring`".into());
+        }
+        let scoring = if is_board { Some(Scoring::Independent) } else { scoring };
 
         let expr = match &parts {
             None if scoring.is_some() => {
@@ -145,8 +170,27 @@ impl TryFrom<WrittenPart> for GoalPart {
     type Error = &'static str;
 
     fn try_from(written: WrittenPart) -> Result<Self, Self::Error> {
-        let WrittenPart { expr, script, unmet, met, points, name, needs } = written;
-        Ok(Self { expr: expression(expr, script)?, unmet, met, points, name, needs })
+        let WrittenPart { expr, script, unmet, met, points, name, needs, .. } = written;
+        let WrittenPart { failure, target, lasts, expect, .. } = written;
+        let Some(failure) = failure else {
+            if target.is_some() || lasts.is_some() || expect.is_some() {
+                return Err(
+                    "`target`, `for` and `expect` belong to `break`, which this part lacks",
+                );
+            }
+            let expr = expression(expr, script)?;
+            return Ok(Self { expr, unmet, met, points, name, needs, challenge: None });
+        };
+
+        if expr.is_some() || script.is_some() {
+            return Err("a part with `break` has no `expr` or `script`; make that another part");
+        }
+        let expect = expect.filter(|it| *it != Expectation::default());
+        let expect =
+            expect.ok_or("a part with `break` needs `expect`, such as {requestsLost: 0}")?;
+        let wanted = Break { failure, target, lasts: lasts.map(|span| span.0) };
+        let challenge = Some(Challenge { wanted, expect });
+        Ok(Self { expr: "true".into(), unmet, met, points: points.max(1), name, needs, challenge })
     }
 }
 

@@ -5,6 +5,7 @@ use podlab_model::suggest::edit_distance;
 use podlab_model::{Kind, suggest};
 
 use super::Lint;
+use crate::board;
 use crate::failure::{self, Break, PlanError, Target};
 use crate::format::Expectation;
 use crate::schedule::{Deed, cues};
@@ -51,6 +52,13 @@ impl Lint<'_> {
                         format!("write the entry like {{at: {}, break: {name}}}", entry.at.0);
                     self.error(&format!("{at}/run/{number}"), "`break` is no command", hint);
                 }
+            }
+        }
+
+        if let Some(step) = board::step_of(scenario) {
+            for (part, challenge) in board::challenges(scenario) {
+                let at = format!("/spec/steps/{step}/goal/parts/{part}");
+                self.wanted_failure(&at, &challenge.wanted, has_definitions);
             }
         }
 

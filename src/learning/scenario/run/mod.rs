@@ -13,6 +13,7 @@ use podlab_cluster::workstation::{WordCall, word_calls};
 use podlab_cluster::{Cluster, Input, SpecError};
 use podlab_engine::{SimDuration, SimTime};
 
+use super::board;
 use super::catch_up::CatchUp;
 use super::command::Command;
 use super::host;
@@ -78,6 +79,12 @@ pub enum RunError {
 pub fn catch_up(run: &mut Run, way: &CatchUp) {
     run.lesson.begin_catch_up(way.clone());
     run.run_while(way.time_max(), |run| is_busy(&run.lesson));
+}
+
+/// Tries the failures of the lesson's [board], and runs until that has ended.
+pub fn check(run: &mut Run) {
+    run.lesson.checks.ask();
+    run.run_while(SCRIPT_TIME_MAX, |run| board::is_checking(&run.lesson));
 }
 
 impl Run {

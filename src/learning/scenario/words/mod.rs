@@ -15,6 +15,7 @@ pub use fault::answer_fault;
 pub use podlab_guest_words::{USAGE_ERROR, Word, download, parse_duration};
 
 use super::assessment::AssessmentKind;
+use super::board;
 use super::class_exam::is_class_exam;
 use super::failure;
 use super::fault_syntax::FAULTS;
@@ -187,7 +188,10 @@ impl Lesson {
                     self.words.waits.push(GoalWait { call: call.number, step, until });
                 }
                 Ok(Outcome::Checking) => {
-                    self.reply_after_check(call);
+                    match board::is_open(self) {
+                        true => self.checks.reply_at_end(call),
+                        false => self.reply_after_check(call),
+                    }
                     inputs.push(PageAction::Check.to_input());
                     break;
                 }
@@ -266,6 +270,7 @@ impl Lesson {
 
     fn check_word(&self, argument: &str) -> Result<Outcome, Refusal> {
         match argument {
+            "" if board::is_open(self) => Ok(Outcome::Checking),
             "" | "--skip" if self.is_behind() => Ok(Outcome::Printed("check: passed\n".to_owned())),
             "" | "--skip" if !self.awaits_check() => {
                 Err(Refusal::new("check: this step has no check to ask for"))

@@ -6,8 +6,8 @@ use ratatui::layout::Rect;
 use podlab_app::action::{Action, TimeCommand};
 use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::account::{self, OnEnter};
-use podlab_app::lab::programme;
 use podlab_app::lab::state::LabCommand;
+use podlab_app::lab::{board, programme};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::preferences::Keyboard;
@@ -68,6 +68,30 @@ fn in_programme(
     }])
 }
 
+/// What a key does on a board; `None` if none is shown.
+fn on_board(
+    action: &Action,
+    active: &ActiveSession,
+    scroll: &mut Scroll,
+) -> Option<Vec<UiCommand>> {
+    let (view, session) = (board::shown(active)?, &active.session);
+    let command = match *action {
+        Action::Select(row) | Action::Answer(row) if row < board::row_count(session) => {
+            view.toggle(row)
+        }
+        Action::Select(_) => return Some(vec![UiCommand::Handled]),
+        Action::Left => view.turn(session, false),
+        Action::Right => view.turn(session, true),
+        Action::Enter if let Some(command) = view.on_enter(session) => command,
+        Action::Enter if board::is_won(session.lesson()) => {
+            return Some(vec![UiCommand::ReturnToStory]);
+        }
+        Action::Enter => return Some(vec![UiCommand::Handled]),
+        _ => return Some(Vec::from_iter(scroll.handle(action).then_some(UiCommand::Handled))),
+    };
+    Some(vec![UiCommand::Lab(LabCommand::Board(command))])
+}
+
 impl Screen for AccountScreen {
     fn name(&self) -> ScreenName {
         ScreenName::Account
@@ -79,7 +103,9 @@ impl Screen for AccountScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
-        if let Some(commands) = in_programme(action, context, active) {
+        if let Some(commands) = on_board(action, active, &mut self.scroll)
+            .or_else(|| in_programme(action, context, active))
+        {
             return commands;
         }
 

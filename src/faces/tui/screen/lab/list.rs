@@ -51,6 +51,7 @@ impl FailureList {
             Some(Choice::Undo(plan)) => UiCommand::Lab(LabCommand::Undo(plan)),
             Some(Choice::ShowAccount) => UiCommand::Lab(LabCommand::ShowAccount),
             Some(Choice::Inject(fault)) => UiCommand::InjectFault(fault),
+            Some(Choice::OpenHarden) => UiCommand::Visit(catalog::HARDEN.to_owned()),
             Some(Choice::OpenLab) => UiCommand::Visit(catalog::LAB.to_owned()),
         };
         vec![command]

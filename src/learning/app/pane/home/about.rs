@@ -62,6 +62,7 @@ impl About {
                 ];
                 locale.with("home-drill-about", &values)
             }
+            Row::Harden => context.text("board-about"),
             Row::Night => context.text("home-night-about"),
             Row::Incident(name) => {
                 let application = name.application().title.get(context.language());

@@ -35,6 +35,7 @@ pub enum Row<'l> {
     /// The weakest competency, with its points in the last exam that had it.
     Drill(&'l str, Score),
     Night,
+    Harden,
     Incident(IncidentName),
 }
 
@@ -107,7 +108,7 @@ pub(crate) fn practice(list: &LessonList) -> Vec<Row<'_>> {
     let certificates = learning_path::all().iter().filter(|path| path.pass_mark.is_some());
     let exams = certificates.flat_map(|path| [Row::Exam(path), Row::FullExam(path)]);
     let incidents = incidents::offered(list).into_iter().map(Row::Incident);
-    incidents.chain(exams).chain(drill(list, None)).chain([Row::Night]).collect()
+    incidents.chain(exams).chain(drill(list, None)).chain([Row::Harden, Row::Night]).collect()
 }
 
 /// The drill of the weakest competency of one certificate, or of all.
@@ -145,6 +146,7 @@ pub fn scenario_name(list: &LessonList, row: &Row<'_>) -> Option<String> {
         Row::Exam(path) => list.next_draw(|seed| draw::exam_name(path, seed)),
         Row::FullExam(path) => list.next_draw(|seed| draw::full_exam_name(path, seed)),
         Row::Drill(competency, _) => list.next_draw(|seed| draw::drill_name(competency, seed)),
+        Row::Harden => podlab_scenario::catalog::HARDEN.to_owned(),
         Row::Night => list.next_draw(draw::night_name),
         Row::Incident(name) => name.to_string(),
     })
@@ -182,6 +184,7 @@ pub fn row_title(context: &Context<'_>, row: &Row<'_>) -> String {
         Row::Drill(competency, _) => {
             context.sentence("home-drill", &[("name", competency_title(context, competency))])
         }
+        Row::Harden => context.text("board-home"),
         Row::Night => context.text("home-night"),
         Row::Incident(IncidentName { topic: Some(topic), .. }) => {
             context.text(&format!("home-incident-{}", topic.as_str()))

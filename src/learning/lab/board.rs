@@ -1,0 +1,173 @@
+//! Tries the failures of a [board](podlab_scenario::board), each in its own copy of one cluster.
+
+use std::any::Any;
+use std::sync::Arc;
+
+use podlab_cluster::Cluster;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::ObjectKey;
+use podlab_scenario::board::{self, Challenge, LinkedTrials, Trials};
+use podlab_scenario::failure::{self, Group, Plan};
+use podlab_scenario::{Lesson, Scenario};
+use serde_json::Value;
+
+use crate::account::Account;
+use crate::experiment::{Experiment, ExperimentError};
+use crate::rules;
+pub use crate::rules::Breach;
+use crate::verdict::{self, Verdict};
+
+/// So much is simulated at each observation of the lesson: some milliseconds of work.
+const SIGNALS_PER_OBSERVATION: u64 = 1_000;
+/// The copy gets this long to finish its rollouts.
+const SETTLING_MAX: SimDuration = SimDuration::from_secs(180);
+const SETTLING_STEP: SimDuration = SimDuration::from_secs(5);
+
+inventory::submit!(LinkedTrials(Board::begin));
+
+#[derive(Clone)]
+pub struct Board {
+    scenario: Arc<Scenario>,
+    asked_at: SimTime,
+    settings: Arc<[(ObjectKey, Value)]>,
+    phase: Phase,
+    /// One for each challenge that has been tried, in their order.
+    pub results: Vec<Result<Arc<Tried>, ExperimentError>>,
+}
+
+#[derive(Clone)]
+enum Phase {
+    Settling(Box<Cluster>),
+    Trying { start: Arc<Cluster>, running: Option<(Arc<Plan>, Box<Experiment>)> },
+    Void(Breach),
+    Over,
+}
+
+pub struct Tried {
+    pub plan: Arc<Plan>,
+    pub account: Account,
+    pub verdicts: Vec<Verdict>,
+}
+
+impl Tried {
+    #[must_use]
+    pub fn is_survived(&self) -> bool {
+        self.verdicts.iter().all(Verdict::is_met)
+    }
+}
+
+impl Board {
+    /// The latest one that the learner has asked for.
+    #[must_use]
+    pub fn of(lesson: &Lesson) -> Option<&Self> {
+        (board::trials(lesson)? as &dyn Any).downcast_ref()
+    }
+
+    fn begin(scenario: &Arc<Scenario>, cluster: &Cluster, guard: Option<usize>) -> Arc<dyn Trials> {
+        Arc::new(Self {
+            scenario: Arc::clone(scenario),
+            asked_at: cluster.now(),
+            settings: rules::settings(cluster).into(),
+            phase: match guard {
+                Some(part) => Phase::Void(Breach::Guard(part)),
+                None => Phase::Settling(Box::new(cluster.clone())),
+            },
+            results: Vec::new(),
+        })
+    }
+
+    /// Why nothing counts.
+    #[must_use]
+    pub fn breach(&self) -> Option<&Breach> {
+        let Phase::Void(breach) = &self.phase else { return None };
+        Some(breach)
+    }
+
+    /// Whether the cluster has been edited since it was copied.
+    #[must_use]
+    pub fn is_outdated(&self, cluster: &Cluster) -> bool {
+        *self.settings != *rules::settings(cluster)
+    }
+
+    fn settle(&self, mut copy: Box<Cluster>) -> Phase {
+        copy.run_until(copy.now() + SETTLING_STEP);
+        let has_time = copy.now().since(self.asked_at) < SETTLING_MAX;
+        match rules::breach(&self.scenario, &copy) {
+            None => Phase::Trying { start: copy.into(), running: None },
+            Some(breach) if breach.may_pass() && has_time => Phase::Settling(copy),
+            Some(breach) => Phase::Void(breach),
+        }
+    }
+
+    fn try_next(
+        &mut self,
+        start: Arc<Cluster>,
+        running: Option<(Arc<Plan>, Box<Experiment>)>,
+    ) -> Phase {
+        let scenario = Arc::clone(&self.scenario);
+        let Some((_, challenge)) = board::challenges(&scenario).nth(self.results.len()) else {
+            return Phase::Over;
+        };
+
+        let running = running.map_or_else(|| experiment(&scenario, challenge, &start), Ok);
+        let result = match running {
+            Err(error) => Err(error),
+            Ok((plan, mut experiment)) => {
+                let progress = experiment.advance(SIGNALS_PER_OBSERVATION);
+
+                // A script that the learner has left running runs in the copy too.
+                let breach = rules::quota_breach(&scenario, experiment.cluster());
+                let is_foreign =
+                    |it: &Breach| plan.failure.group != Group::Quotas && !it.may_pass();
+                if let Some(breach) = breach.filter(is_foreign) {
+                    self.results.clear();
+                    return Phase::Void(breach);
+                }
+
+                let Some(ended) = progress.transpose() else {
+                    return Phase::Trying { start, running: Some((plan, experiment)) };
+                };
+                ended.map(|account| {
+                    let verdicts = verdict::judge(&challenge.expect, Some(&account), Some(&plan));
+                    Arc::new(Tried { plan, account, verdicts })
+                })
+            }
+        };
+        self.results.push(result);
+        Phase::Trying { start, running: None }
+    }
+}
+
+fn experiment(
+    scenario: &Scenario,
+    Challenge { wanted, .. }: &Challenge,
+    cluster: &Cluster,
+) -> Result<(Arc<Plan>, Box<Experiment>), ExperimentError> {
+    let plan = failure::find(scenario, &wanted.failure)
+        .and_then(|failure| Plan::new(failure, cluster, wanted.target.as_deref()))
+        .map_err(|error| ExperimentError::Refused(error.to_string()))?;
+    let plan = Arc::new(plan);
+    let experiment = Experiment::new(cluster, &plan).repaired_after(wanted.lasts);
+    Ok((plan, Box::new(experiment)))
+}
+
+impl Trials for Board {
+    fn advance(&mut self) {
+        self.phase = match std::mem::replace(&mut self.phase, Phase::Over) {
+            Phase::Settling(copy) => self.settle(copy),
+            Phase::Trying { start, running } => self.try_next(start, running),
+            ended => ended,
+        };
+    }
+
+    fn survived(&self) -> Option<Vec<bool>> {
+        let is_survived =
+            |row: usize| matches!(self.results.get(row), Some(Ok(it)) if it.is_survived());
+        let rows = 0..board::challenges(&self.scenario).count();
+        matches!(self.phase, Phase::Void(_) | Phase::Over).then(|| rows.map(is_survived).collect())
+    }
+
+    fn copy(&self) -> Arc<dyn Trials> {
+        Arc::new(self.clone())
+    }
+}
