@@ -151,10 +151,10 @@ fn in_the_lab_the_losses_and_the_metrics_agree() {
         table += &format!("limit {limit}: {lost}% lost, {metrics}");
     }
     assert_snapshot!(table, @"
-    limit 0: 0% lost, top 42m, cpu.stat 42m, throttled in 0% of the periods
-    limit 500m: 0% lost, top 42m, cpu.stat 42m, throttled in 0% of the periods
+    limit 0: 0% lost, top 49m, cpu.stat 48m, throttled in 0% of the periods
+    limit 500m: 0% lost, top 49m, cpu.stat 48m, throttled in 0% of the periods
     limit 30m: 30% lost, top 30m, cpu.stat 30m, throttled in 100% of the periods
-    limit 10m: 100% lost, top 10m, cpu.stat 10m, throttled in 100% of the periods
+    limit 10m: 100% lost, top 10m, cpu.stat 12m, throttled in 100% of the periods
     ");
 }
 

@@ -13,7 +13,7 @@ fn a_third_of_the_visitors_fail_whenever_the_crowd_comes() {
         let mut cluster = lab().clone();
         cluster.run_until(cluster.now() + SimDuration::from_millis(millis));
         let plan = plan("traffic-spike", &cluster).unwrap();
-        Experiment::new(&cluster, &plan).finish().unwrap().outcome().requests_lost
+        Experiment::new(&cluster, &plan).finish().unwrap().clients()[0].lost
     });
     assert!(lost.iter().all(|of_600| (150..=250).contains(of_600)), "{lost:?}");
 }

@@ -60,7 +60,7 @@ fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
     let mut run = lesson("lab", &[]);
     for size in [super::LARGE, super::SMALL, super::LOW] {
         let shown = super::seen(&run, &options, size);
-        assert!(shown.contains("master-3") && shown.contains("3 of 8"), "{shown}");
+        assert!(shown.contains("control plane") && shown.contains("3 of 8"), "{shown}");
         assert_eq!(shown.matches("→ db").count(), 2, "{shown}");
     }
 
