@@ -10,7 +10,6 @@ use podlab_app::guidance::{keys, shortcut, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
 use podlab_app::lab::list::search_in_line;
-use podlab_app::lab::typed;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
@@ -296,14 +295,7 @@ fn enter(ui: &mut Ui) -> bool {
             false
         }
         Some(line) if shortcut::Travel::of_line(line).is_some() => false,
-        Some(line)
-            if suggestion::typed(&ui.context(ScreenName::Prompt)).is_some()
-                && typed::commands_in(&ui.context(ScreenName::Prompt), line).is_some() =>
-        {
-            shell::clear_line(ui);
-            super::lab::run_typed(ui, line)
-        }
-        _ => reference::open_found(ui) || search_failures(ui),
+        _ => super::lab::take_line(ui) || reference::open_found(ui) || search_failures(ui),
     }
 }
 

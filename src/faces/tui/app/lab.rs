@@ -1,6 +1,7 @@
 //! Opens and closes the panes of the lab, and gives it time to work.
 
 use podlab_app::action::View;
+use podlab_app::guidance::suggestion;
 use podlab_app::lab::state::{LabCommand, Shown};
 use podlab_app::lab::{account, board, programme, typed};
 use podlab_app::screen_name::ScreenName;
@@ -71,6 +72,16 @@ pub(crate) fn run_typed(ui: &mut Ui, line: &str) -> bool {
     };
     commands.into_iter().for_each(|command| execute(ui, command));
     true
+}
+
+/// The same for the line at the prompt, which the shell then does not get.
+pub(super) fn take_line(ui: &mut Ui) -> bool {
+    let context = ui.context(ScreenName::Prompt);
+    let line = suggestion::typed(&context).filter(|it| typed::commands_in(&context, it).is_some());
+    line.is_some_and(|line| {
+        shell::clear_line(ui);
+        run_typed(ui, &line)
+    })
 }
 
 /// For the plain mode, which has no frames between which the lab could work.

@@ -220,7 +220,10 @@ impl App {
         } else if !self.early_command.take_key(&mut self.ui, key)
             && let Some(action) = keymap::action(front, key)
         {
-            self.ui.dispatch(&action);
+            let is_line = front == ScreenName::Prompt && action == Action::Enter;
+            if !(is_line && lab::take_line(&mut self.ui)) {
+                self.ui.dispatch(&action);
+            }
         }
     }
 
