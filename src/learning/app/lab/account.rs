@@ -167,7 +167,8 @@ fn changes(context: &Context<'_>, plan: &Plan, dial: &Dial) -> Vec<LabBlock> {
     );
     let explanation = (!protection.say.is_empty())
         .then(|| LabBlock::say(context.read(&protection.say).to_owned(), Meaning::Text));
-    explanation.into_iter().chain(changes).chain(masters).collect()
+    let turned = dial.is_turned.then(|| LabBlock::Remark { text: context.text("lab-own-value") });
+    explanation.into_iter().chain(changes).chain(masters).chain(turned).collect()
 }
 
 /// That takes a new cluster, which would end a lesson, and which a class does not allow.

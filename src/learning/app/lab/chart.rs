@@ -47,6 +47,16 @@ impl Chart {
         if comparison.is_faster_than_account() && first.note.is_empty() {
             first.note = locale.text("lab-note-cached");
         }
+        let (own, range) = (
+            comparison.range(&[comparison.baseline]).most,
+            comparison.range(comparison.reference()),
+        );
+        if !(range.least..=range.most).contains(&own)
+            && comparison.cost() == Cost::Requests
+            && first.note.is_empty()
+        {
+            first.note = locale.text("lab-note-other-instants");
+        }
 
         let others = comparison.alternatives.iter().map(|alternative| {
             let title = plan.fill(locale.read(&alternative.protection.title));
@@ -176,7 +186,7 @@ fn note(
         Cost::Stopping if let Some(stop) = outcome.stop => {
             locale.with("lab-note-exit", &[("code", stop.code.into())])
         }
-        Cost::Recovery | Cost::Check if outcome.requests_lost > 0 => {
+        Cost::Recovery | Cost::Check | Cost::Api if outcome.requests_lost > 0 => {
             locale.sentence("lab-note-lost", &[("lost", &count(outcome.requests_lost))])
         }
         // The figure of a cure is mostly its own delay.

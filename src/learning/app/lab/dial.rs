@@ -17,6 +17,8 @@ pub struct Dial {
     /// Its place in the chart.
     pub index: usize,
     pub protection: Protection,
+    /// Whether the learner has changed the value with which its bar was measured.
+    pub is_turned: bool,
 }
 
 /// The name of a number's field, and its value.
@@ -34,7 +36,7 @@ impl Dial {
                 *fields = plan.fill_value(fields);
             }
         }
-        Self { index, protection }
+        Self { index, protection, is_turned: false }
     }
 
     /// `None` if the protection has no number.
@@ -71,7 +73,7 @@ impl Dial {
             true => STEPS.into_iter().find(|step| *step > value),
             false => STEPS.into_iter().rfind(|step| *step < value),
         };
-        next.into_iter().for_each(|next| _ = self.set(next));
+        next.into_iter().for_each(|next| self.is_turned |= self.set(next));
     }
 }
 

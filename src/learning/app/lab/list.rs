@@ -4,6 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
+use podlab_lab::variant;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{self, Failure, Group, Need, Plan, Survey, Target};
 use podlab_scenario::{Command, catalog};
@@ -173,9 +174,15 @@ impl List {
                 self.plans.take();
                 let next = |target| NextFailure::named(&failure.name, target);
                 match self.plans_of(failure, context.cluster()?) {
-                    Ok(plans) if repairs_first(context) => Choice::RepairAndBreak(next(
-                        self.turned(&plans).target.as_ref().map(words::target),
-                    )),
+                    Ok(plans) if repairs_first(context) => {
+                        // The repair may leave the likeliest node without a Pod.
+                        let plan = self.turned(&plans);
+                        let is_chosen = self.turns != 0 || self.plans.borrow().object.is_some();
+                        Choice::RepairAndBreak(next(match is_chosen {
+                            true => plan.target.as_ref().map(words::target),
+                            false => variant::target_to_repeat(plan),
+                        }))
+                    }
                     Ok(plans) => Choice::Break(Box::new(self.turned(&plans).clone())),
                     // The lab has all that any failure needs, once it is repaired.
                     Err(_) if repairs_first(context) && is_lab(context) => Choice::RepairAndBreak(

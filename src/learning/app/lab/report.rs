@@ -3,7 +3,7 @@
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 use podlab_lab::{Account, Ending, Tone};
-use podlab_scenario::failure::{Cost, Plan};
+use podlab_scenario::failure::{Cost, Plan, Target};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -96,6 +96,11 @@ impl Report {
             }
             let opening = plan.fill(locale.read(&plan.failure.say));
             moments[0].sentences.insert(0, Sentence::new(opening, Meaning::Text));
+            if plan.failure.target == Target::Node && plan.site.focus().is_none() {
+                moments[0]
+                    .sentences
+                    .insert(1, Sentence::new(locale.text("lab-empty-node"), Meaning::Warning));
+            }
         }
 
         let cost = plan.map_or(Cost::Requests, |plan| plan.failure.cost);
@@ -198,11 +203,11 @@ fn costs(locale: &Locale, cost: Cost, account: &Account, is_replicated: bool) ->
     sentences
 }
 
-/// `visitors 0 of 600; orders 58 of 60`
+/// `/ 0 of 600; /order 58 of 60`
 fn by_client(locale: &Locale, account: &Account) -> String {
     let shares = account.clients().iter().map(|client| {
         let (lost, sent) = (count(client.lost), count(client.sent));
-        let values = [("name", &*client.name), ("lost", &lost), ("sent", &sent)];
+        let values = [("name", &*client.address), ("lost", &lost), ("sent", &sent)];
         locale.sentence("lab-lost-of-client", &values)
     });
     Vec::from_iter(shares).join(&locale.text("picture-read-separator"))

@@ -30,7 +30,8 @@ pub(super) struct Requests {
 /// The part of one client in the requests since a failure.
 #[derive(Clone, Debug)]
 pub struct ClientCount {
-    pub name: Arc<str>,
+    /// What it asks for: the path, after the host unless all clients call the same one.
+    pub address: Arc<str>,
     pub sent: u64,
     pub lost: u64,
     before: Requests,
@@ -104,7 +105,10 @@ impl Visitors {
         let now = before.now();
         let were_losing = before.loads().iter().any(|load| is_losing(load, now));
         let client = |load: &Load| ClientCount {
-            name: Arc::clone(&load.spec.name),
+            address: match before.loads().iter().all(|it| it.spec.host == load.spec.host) {
+                true => Arc::clone(&load.spec.path),
+                false => format!("{}{}", load.spec.host, load.spec.path).into(),
+            },
             sent: 0,
             lost: 0,
             before: totals(load),
