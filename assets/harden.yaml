@@ -52,6 +52,7 @@ spec:
           en: "`web` has to keep its one container, with the image `lab/web:1` and its command."
           zh-Hant: "`web` 必須保留唯一的容器，以及映像檔 `lab/web:1` 和它的指令。"
           zh-Hans: "`web` 必须保留唯一的容器，以及镜像 `lab/web:1` 和它的命令。"
+        met: {en: "`web` is still the shop's program", zh-Hant: "`web` 仍是商店的程式", zh-Hans: "`web` 仍是商店的程序"}
       - break: sigterm
         target: web
         expect: {requestsLost: 0}

@@ -1678,6 +1678,7 @@ lab-masters = { $count ->
    *[other] { $count } masters
     }
 lab-harmless-now = This time, no harm was measured.
+lab-needed-repair = needed a repair
 lab-no-harm = no harm
 lab-edited = Since then you have changed: { $changes }. Type `again` to run the same failure with that.
 lab-repeating = podlab repairs the failure and waits until your changes are rolled out. Then it runs the same failure again.
@@ -1746,10 +1747,7 @@ board-line-failed = Not survived: { $title }. { $reason }
 board-missed-requestsLost = { $amount ->
     [one] 1 request was lost
    *[other] { $amount } requests were lost
-    }; { $limit ->
-    [0] none
-   *[other] { $limit }
-    } may be.
+    }, and the limit is { $limit }.
 board-missed-secondsToRecover = It took { $amount } s to recover, and may take { $limit } s.
 board-missed-secondsWithoutPod = No Pod was ready for { $amount } s; { $limit } s are allowed.
 board-void = No failure counts. { $reason }

@@ -1604,6 +1604,7 @@ lab-as-it-was = 原来的样子
 lab-without = 没有 { $what }
 lab-masters = { $count } 台 master
 lab-harmless-now = 这一次没有测到任何损害。
+lab-needed-repair = 当时需要修复
 lab-no-harm = 没有损害
 lab-edited = 之后你做了这些修改：{ $changes }。输入 `again`，就会带着这些修改再运行同一个故障。
 lab-repeating = podlab 先修复故障，并等你的修改发布完成，再运行同一个故障。

@@ -1604,6 +1604,7 @@ lab-as-it-was = 原本的樣子
 lab-without = 沒有 { $what }
 lab-masters = { $count } 台 master
 lab-harmless-now = 這一次沒有量到任何損害。
+lab-needed-repair = 當時需要修復
 lab-no-harm = 沒有損害
 lab-edited = 之後你做了這些變更：{ $changes }。輸入 `again`，就會帶著這些變更再執行同一個故障。
 lab-repeating = podlab 先修復故障，並等你的變更部署完成，再執行同一個故障。

@@ -688,7 +688,8 @@ export type RowLook =
   | "repair"
   | "account"
   | "coming"
-  | "begun";
+  | "begun"
+  | "survived";
 
 export type Run = {
   columns?: number;

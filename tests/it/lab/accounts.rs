@@ -170,6 +170,13 @@ fn a_failure_of_the_database_costs_orders_and_no_pages() {
         let text = told(&account);
 
         assert!(visitors.lost == 0 && orders.lost > 0, "{text}");
-        assert!(text.contains(&format!("`orders` {} of {}.", orders.lost, orders.sent)), "{text}");
+        assert!(text.contains(&format!("`/order` {} of {}.", orders.lost, orders.sent)), "{text}");
     }
+}
+
+#[slow]
+#[test]
+fn the_static_pods_of_a_master_without_power_are_not_told_as_a_workload() {
+    let text = account_of("master-down", lab());
+    assert!(!text.contains("Pod of master"), "{text}");
 }

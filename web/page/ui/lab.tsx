@@ -22,7 +22,7 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
     let last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
     // The account of an experiment's entry goes on to the next row.
     const row = blocks[chosen];
-    if (row?.kind === "row" && row.look === "begun") {
+    if (row?.kind === "row" && (row.look === "begun" || row.look === "survived")) {
       while (last + 1 < blocks.length && blocks[last + 1]?.kind !== "row") last += 1;
     }
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
@@ -127,9 +127,10 @@ function sentence({ text, meaning }: Sentence) {
 /** The first click on a failure shows what it would do, and only the second causes it. */
 function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
   const isHeading = look === "folded" || look === "unfolded";
-  const isEntry = look === "coming" || look === "begun";
+  const isEntry = look === "coming" || look === "begun" || look === "survived";
   const opens = !isEntry && (isChosen || isHeading || look === "account");
-  const icon = isHeading ? "fold" : look === "failure" || isEntry ? "bolt" : look === "repair" ? "check" : "back";
+  const isGood = look === "repair" || look === "survived";
+  const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry ? "bolt" : "back";
   return (
     <button
       type="button"

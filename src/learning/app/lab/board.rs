@@ -141,10 +141,10 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, view: &BoardView) -> 
             _ => String::new(),
         };
         let is_chosen = view.chosen == Some(index);
-        let look = if row.is_survived.is_some() && !is_outdated {
-            RowLook::Begun
-        } else {
-            RowLook::Coming
+        let look = match row.is_survived.filter(|_| !is_outdated) {
+            Some(true) => RowLook::Survived,
+            Some(false) => RowLook::Begun,
+            None => RowLook::Coming,
         };
         let title = format!("{} {mark} {}", index + 1, row.title);
         blocks.push(LabBlock::Row { index, look, title, detail, is_chosen });

@@ -35,7 +35,8 @@ pub struct List {
     words: String,
     /// What the words mean, which is worked out once for each search.
     query: OnceCell<Query>,
-    unfolded: Option<Section>,
+    /// One does not fold when another unfolds, or a double click would land on a failure.
+    unfolded: Vec<Section>,
     /// It is no index, since rows come and go while time runs.
     chosen: Option<RowKey>,
     /// How often the learner has asked for the next target.
@@ -149,9 +150,14 @@ impl List {
     pub fn turn(&mut self, context: &Context<'_>, by: isize) {
         let rows = self.rows(context);
         match self.cursor(context, &rows).map(|index| rows[index].key()) {
-            Some(RowKey::Heading(section)) => self.unfolded = (by > 0).then_some(section),
+            Some(RowKey::Heading(section)) => self.unfold(section, by > 0),
             _ => self.turns += by,
         }
+    }
+
+    fn unfold(&mut self, section: Section, is_unfolded: bool) {
+        self.unfolded.retain(|it| *it != section);
+        self.unfolded.extend(is_unfolded.then_some(section));
     }
 
     #[must_use]
@@ -166,7 +172,7 @@ impl List {
             Row::Harden => Choice::OpenHarden,
             Row::Undo(plan) => Choice::Undo(Arc::clone(plan)),
             Row::Heading { section, .. } => {
-                self.unfolded = Some(section).filter(|it| Some(*it) != self.unfolded);
+                self.unfold(section, !self.unfolded.contains(&section));
                 return None;
             }
             Row::Failure(failure) => {
@@ -347,7 +353,7 @@ impl List {
         let mut rows = Vec::new();
         for (section, members) in groups.chain([(Section::Faults, faults)]) {
             let shown = match section {
-                _ if self.unfolded == Some(section) => members.len(),
+                _ if self.unfolded.contains(&section) => members.len(),
                 Section::Failures(Group::Pods) => 4,
                 Section::Failures(Group::Network) | Section::Faults => 0,
                 Section::Failures(_) => 1,

@@ -81,6 +81,8 @@ pub enum RowLook {
     Coming,
     /// One that has an account. That follows its row if it is chosen.
     Begun,
+    /// The same on a board, for a failure that was survived.
+    Survived,
 }
 
 /// Something that a key or a button does in the pane.

@@ -36,7 +36,7 @@ pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart>
                 .with("lab-run", &[("number", (index + 1).into()), ("changes", changes.into())]),
             figure: figure(locale, cost, row),
             percent: (row.size * 100).div_ceil(longest).try_into().expect("none is longer"),
-            note: if is_stuck { locale.text("lab-note-stuck") } else { String::new() },
+            note: if is_stuck { locale.text("lab-needed-repair") } else { String::new() },
             meaning: if row.is_harmless { Meaning::Good } else { Meaning::Bad },
         }
     });
@@ -58,7 +58,7 @@ pub(super) fn last_result(locale: &Locale, follower: &Follower, failure: &str) -
     let last = rows.last()?;
     Some(match last.outcome.requests_lost {
         _ if last.is_harmless => locale.text("lab-no-harm"),
-        0 if last.outcome.recovered_after.is_none() => locale.text("lab-all-stuck"),
+        0 if last.outcome.recovered_after.is_none() => locale.text("lab-needed-repair"),
         0 => figure(locale, cost, last),
         lost => locale.sentence("lab-all-lost", &[("lost", &words::count(lost))]),
     })

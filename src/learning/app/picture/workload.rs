@@ -40,7 +40,7 @@ pub fn marks_of(workload: &Workload, most: usize) -> Vec<Mark> {
 }
 
 /// `→ db`, with a cross while the calls fail. It is empty if the workload calls nothing.
-fn calls(look: &Look<'_>, workload: &Workload) -> Phrase {
+pub(super) fn calls(look: &Look<'_>, workload: &Workload) -> Phrase {
     workload.calls.iter().fold(Phrase::default(), |all, call| {
         let ink = if call.is_failing { Ink::Bad } else { Ink::Link };
         let words = all.and(ink.say(format!("{} {}", look.symbols.pick("→", "->"), call.service)));

@@ -173,11 +173,11 @@ impl Chronicle {
     }
 
     /// Without a focus so far, the first workload to which something happens becomes the focus.
-    /// Jobs come and go anyway.
+    /// Jobs come and go anyway, and a node owns only the static Pods of the cluster.
     pub(super) fn follows(&mut self, workload: &ObjectKey) -> bool {
         if self.focus.is_none()
             && !is_system_namespace(&workload.namespace)
-            && workload.kind != Kind::Job
+            && !matches!(workload.kind, Kind::Job | Kind::Node)
             && !self.restless.contains(workload)
         {
             self.focus = Some(workload.clone());

@@ -215,12 +215,15 @@ impl Setter<'_> {
             }
 
             if let LabBlock::Row { look, is_chosen, .. } = *block {
-                is_in_entry = is_chosen && look == RowLook::Begun;
+                is_in_entry = is_chosen && matches!(look, RowLook::Begun | RowLook::Survived);
             }
 
             let (target, is_chosen) = match *block {
                 LabBlock::Row {
-                    index, look: RowLook::Begun | RowLook::Coming, is_chosen, ..
+                    index,
+                    look: RowLook::Begun | RowLook::Survived | RowLook::Coming,
+                    is_chosen,
+                    ..
                 } => (Some(Target::Button(Action::Select(index))), is_chosen),
                 // The first click shows what a failure would hit, and only the second causes it.
                 LabBlock::Row { index, look, is_chosen, .. } => {
@@ -317,6 +320,7 @@ impl Setter<'_> {
             RowLook::Folded | RowLook::Unfolded | RowLook::Account | RowLook::Begun => {
                 (pointer.to_owned(), Meaning::Accent)
             }
+            RowLook::Survived => (pointer.to_owned(), Meaning::Good),
             RowLook::Failure => (format!("{pointer}  "), Meaning::Text),
             RowLook::Repair => {
                 (format!("{pointer}{} ", theme.symbol(Meaning::Good)), Meaning::Good)

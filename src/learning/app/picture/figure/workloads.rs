@@ -66,7 +66,8 @@ fn label(sketch: &Sketch<'_>, workload: &Workload) -> Card {
     let look = sketch.look;
     // A Pod without a controller is its own workload, and its card has the plain key.
     let mut card = Card::of(&workload.id, Shape::Label, Ink::Muted).within("row");
-    card.name = workload::with_calls(look, workload, card.name);
+    // The page would rather keep the kind than the calls, so it gets no wording without them.
+    card.name = card.name.each(|name| name.and(workload::calls(look, workload)));
     card.lines.extend(progress(look, workload));
     card.lines.extend(workload.failure.iter().map(|it| Line::of(Ink::Bad.say(it))));
     if let Some(owner) = &workload.owner {
