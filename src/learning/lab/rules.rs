@@ -3,7 +3,7 @@
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Message;
-use podlab_model::{Kind, Object, ObjectKey, Pod, Quantity};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity};
 use podlab_scenario::Scenario;
 use serde_json::Value;
 
@@ -55,7 +55,7 @@ pub(crate) fn breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
     };
     let leaving = || {
         let pods = cluster.all::<Pod>();
-        let pod = pods.iter().find(|pod| pod.metadata.deletion_timestamp.is_some())?;
+        let pod = pods.iter().find(|pod| pod.metadata.is_terminating())?;
         Some(Breach::Unsettled(podlab_scenario::failure::workload_of(pod)))
     };
     let lost = || {

@@ -38,7 +38,9 @@ pub trait Trials: Any + Send + Sync {
 
 /// Begins the trials. They need accounts, so the crate `podlab-lab` above this one submits it. With
 /// the index of a part, that guard does not hold, and nothing is to be tried.
-pub struct LinkedTrials(pub fn(&Arc<Scenario>, &Cluster, Option<usize>) -> Arc<dyn Trials>);
+pub struct LinkedTrials(pub Begin);
+
+type Begin = fn(&Arc<Scenario>, &Cluster, Option<usize>) -> Arc<dyn Trials>;
 
 inventory::collect!(LinkedTrials);
 

@@ -41,7 +41,7 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
           {details.map(show)}
           <div class="buttons">
             {buttons.map((button) => (
-              <Action button={button} />
+              <Action key={button.label} button={button} />
             ))}
           </div>
         </div>

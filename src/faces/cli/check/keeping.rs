@@ -2,7 +2,7 @@
 
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::Subject;
-use podlab_model::Kind;
+use podlab_model::{Kind, Meta};
 use podlab_scenario::failure::{UnkeptData, unkept_data, workload_of};
 
 use super::item::Item;
@@ -20,7 +20,7 @@ pub(super) fn losses(folder: &AppliedFolder<'_>) -> Vec<Item> {
         }
 
         let name = name_of(&Subject::Object(workload.clone()));
-        if pod.metadata.owner_references.iter().flatten().next().is_none() {
+        if pod.metadata.common().owner_references.iter().flatten().next().is_none() {
             let why = "Nothing would replace this Pod, and a drain of its node needs --force. \
                 To keep it running, let a Deployment make it.";
             let item = Item::warning(&name, "bare-pod", format!("{workload} is bare"));
