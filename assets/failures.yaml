@@ -341,6 +341,7 @@
     en: ${name} reads a password from a Secret. The Secret is deleted, which nobody notices until a Pod is replaced ten seconds later.
     zh-Hant: ${name} 從 Secret 讀取密碼。Secret 被刪除了，直到十秒後有 Pod 被替換才有人發現。
     zh-Hans: ${name} 从 Secret 读取密码。Secret 被删除了，直到十秒后有 Pod 被替换才有人发现。
+  needs: [stateless]
   prepare:
   - &secret {apply: {apiVersion: v1, kind: Secret, metadata: {name: lab-password}, stringData: {password: open-sesame}}}
   - container: {env: [{name: LAB_PASSWORD, valueFrom: {secretKeyRef: {name: lab-password, key: password}}}]}
@@ -374,7 +375,7 @@
     zh-Hant: ${name} 的 init 容器會列出 ConfigMap。允許這麼做的 RoleBinding 被刪除了，而一個 Pod 需要替換。
     zh-Hans: ${name} 的 init 容器会列出 ConfigMap。允许这样做的 RoleBinding 被删除了，而一个 Pod 需要替换。
   symptom: crash
-  needs: [no-policy]
+  needs: [stateless, no-policy]
   prepare:
   - apply:
       apiVersion: rbac.authorization.k8s.io/v1

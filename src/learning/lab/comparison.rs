@@ -89,6 +89,12 @@ impl Comparison {
         self.alternatives.iter().all(|it| it.series.result.is_some())
     }
 
+    /// Whether the failure has done no harm so far, and the copies have yet to confirm that.
+    #[must_use]
+    pub fn may_be_needless(&self) -> bool {
+        !self.is_complete() && is_harmless(&[self.baseline])
+    }
+
     #[must_use]
     pub fn finish(mut self) -> Self {
         self.open_series().for_each(Series::finish);

@@ -24,7 +24,8 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "pending-selector" => &["didn't match Pod's node affinity/selector"],
         "pending-taint" => &["untolerated taint"],
         "secret-missing" => &["secret \"lab-password\" not found"],
-        "forbidden" => &["no binding gives the role"],
+        // Where the Pod has a Role of its own, *why* says what that one lacks.
+        "forbidden" => &["no binding gives the role", "on configmaps, but not list"],
         "metrics-down" => &["gets no metrics"],
         "no-endpoints" | "dns-down" | "database-down" => &["has no ready Pod left"],
         "wrong-port" | "policy-blocks" | "packet-loss" => &["Visitors have lost"],

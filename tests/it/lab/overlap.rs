@@ -65,7 +65,8 @@ fn nothing_is_inherited_from(first: &str) {
             "no-endpoints" => 1_100..=1_300,
             _ => 0..=35,
         };
-        assert!(lost.contains(&outcome.requests_lost), "{context}");
+        // These are the visitors of the pages. An order also needs the DNS, which runs on a master.
+        assert!(lost.contains(&account.clients()[0].lost), "{context}");
 
         // Its cure brings back the cluster as the first failure has left it.
         if outcome.recovered_after.is_none() {

@@ -297,13 +297,13 @@ fn a_class_keeps_its_own_pace_and_its_roster() {
 
 #[slow]
 #[test]
-fn the_lab_goes_on_and_offers_to_undo_only_the_failure_that_is_left() {
+fn the_lab_goes_on_and_offers_to_repair_only_the_failure_that_is_left() {
     let data = V0_5.data_folder("lab-1");
     let mut terminal = Terminal::start(data.path(), "play lab");
     terminal.sees("You are back at 1:33").types("\x1bx");
 
-    terminal.sees("Undo: A container keeps").sees("enter repair it");
-    assert_eq!(terminal.screen().matches("Undo:").count(), 1, "{}", terminal.screen());
+    terminal.sees("Repair: A container keeps").sees("enter repair it");
+    assert_eq!(terminal.screen().matches("Repair:").count(), 1, "{}", terminal.screen());
 }
 
 #[slow]

@@ -81,7 +81,7 @@ fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<
 
     // After a run without harm, the runs have said all.
     let compared = if has_runs { comparison(lab) } else { ended_comparison(lab) };
-    if let Some((plan, comparison)) = lab.plan().zip(compared) {
+    if let Some((plan, comparison)) = lab.plan().zip(compared.filter(|it| !it.may_be_needless())) {
         blocks.extend(chart(context, active, plan, comparison));
     }
     if let Some(plan) = cure(lab) {
@@ -122,7 +122,9 @@ pub(super) fn ended_comparison(lab: &Lab) -> Option<&Comparison> {
 /// The comparison whose rows can be chosen.
 #[must_use]
 pub fn comparison(lab: &Lab) -> Option<&Comparison> {
-    ended_comparison(lab).filter(|it| !matches!(it.conclusion(), Some(Conclusion::Harmless)))
+    ended_comparison(lab).filter(|it| {
+        !it.may_be_needless() && !matches!(it.conclusion(), Some(Conclusion::Harmless))
+    })
 }
 
 fn chart(
