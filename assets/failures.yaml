@@ -391,7 +391,12 @@
       subjects: [{kind: ServiceAccount, name: "${serviceAccount}", namespace: "${namespace}"}]
   - pod:
       automountServiceAccountToken: true
-      initContainers: [{name: lab-settings, image: "registry.k8s.io/kubectl:v1.36.2", args: [get, configmaps]}]
+      initContainers:
+      - name: lab-settings
+        image: "registry.k8s.io/kubectl:v1.36.2"
+        args: [get, configmaps]
+        # A namespace may admit only restricted Pods.
+        securityContext: {runAsNonRoot: true, runAsUser: 65532, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, seccompProfile: {type: RuntimeDefault}}
   run: [kubectl delete rolebinding lab-reader, "kubectl delete pod ${pod} --wait=false"]
   undo: [*binding, "${rollback}"]
   protections:
