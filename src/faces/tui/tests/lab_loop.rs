@@ -168,3 +168,14 @@ fn a_repair_is_not_taken_for_an_edit_that_would_spare_the_next_run() {
     assert_says(&mut learner, "Run 2: nothing changed");
     assert!(!runs(&learner, "sigterm-ignored")[1].is_harmless);
 }
+
+#[test]
+fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
+    let mut learner = after("sigterm");
+    learner.press("'protect 1 99999' enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "less than terminationGracePeriodSeconds");
+
+    learner.press("3 enter");
+    assert_says(&mut learner, "+ lifecycle: + preStop:");
+}

@@ -248,6 +248,10 @@ impl Lab {
                     });
             }
             LabCommand::ShowProtection(index) => {
+                // The refusal of an earlier change would otherwise go on covering the chart.
+                if self.repairs.refusal().is_some() {
+                    self.repairs = Repairs::default();
+                }
                 let was_shown = self.protection.as_ref().is_some_and(|it| it.index == index);
                 self.protection = self.dial(index).filter(|_| !was_shown);
             }
