@@ -1745,9 +1745,9 @@ board-row-running = trying
 board-line-survived = Survived: { $title }.
 board-line-failed = Not survived: { $title }. { $reason }
 board-missed-requestsLost = { $amount ->
-    [one] 1 request was lost
-   *[other] { $amount } requests were lost
-    }, and the limit is { $limit }.
+    [one] It lost 1 request
+   *[other] It lost { $amount } requests
+    } (limit: { $limit }).
 board-missed-secondsToRecover = It took { $amount } s to recover, and may take { $limit } s.
 board-missed-secondsWithoutPod = No Pod was ready for { $amount } s; { $limit } s are allowed.
 board-void = No failure counts. { $reason }
