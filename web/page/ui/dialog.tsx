@@ -43,7 +43,9 @@ function OpenDialog({ contents: { title, filter, rows, remarks, buttons } }: { c
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const isInFilter = event.target instanceof HTMLInputElement && !event.isComposing;
-    const keys = { Escape: "back", ArrowUp: "up", ArrowDown: "down", Enter: isInFilter ? "enter" : undefined } as const;
+    // After an arrow the focus follows only with the module's answer, so a quick enter would click the row before.
+    const enter = isInFilter || (event.target as Element).matches("[aria-current=true]") ? "enter" : undefined;
+    const keys = { Escape: "back", ArrowUp: "up", ArrowDown: "down", Enter: enter } as const;
     const key = keys[event.key as keyof typeof keys];
     if (!key) return;
     event.preventDefault();
