@@ -872,6 +872,11 @@ prompt-grace = waiting up to { $seconds } s for the Pod to stop; ctrl-c stops wa
 prompt-queued = (next command queued)
 prompt-hidden = (empty columns hidden: { $columns })
 prompt-undone = (undone by a rewind)
+prompt-matches = { $count ->
+    [0] The last output does not contain this text.
+    [1] One line of the last output contains this text.
+   *[other] This is match { $place } of { $count }; down shows the next one, and up the one before.
+}
 prompt-more-above = { $count } more lines above; pgup shows them
 prompt-more-below = { $count } more lines below; pgdn shows them
 compare-title = Two branches

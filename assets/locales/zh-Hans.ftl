@@ -813,6 +813,11 @@ prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再�
 prompt-queued = （下一个命令排队中）
 prompt-hidden = （已隐藏空白列：{ $columns }）
 prompt-undone = （已因倒回而撤销）
+prompt-matches = { $count ->
+    [0] 上一条输出中没有这段文字。
+    [1] 上一条输出中有一行包含这段文字。
+   *[other] 第 { $place } 个，共 { $count } 个；按 down 查看下一个，按 up 查看上一个。
+}
 prompt-more-above = 上面还有 { $count } 行，按 pgup 查看
 prompt-more-below = 下面还有 { $count } 行，按 pgdn 查看
 compare-title = 两个分支

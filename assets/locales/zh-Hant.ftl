@@ -813,6 +813,11 @@ prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再�
 prompt-queued = （下一個指令排隊中）
 prompt-hidden = （已隱藏空白欄：{ $columns }）
 prompt-undone = （已因倒轉而撤銷）
+prompt-matches = { $count ->
+    [0] 上一個輸出裡沒有這段文字。
+    [1] 上一個輸出裡有一行包含這段文字。
+   *[other] 第 { $place } 個，共 { $count } 個；按 down 看下一個，按 up 看上一個。
+}
 prompt-more-above = 上面還有 { $count } 行，按 pgup 查看
 prompt-more-below = 下面還有 { $count } 行，按 pgdn 查看
 compare-title = 兩個分支

@@ -559,6 +559,11 @@ export type Node =
   | { kind: "lab"; blocks: LabBlock[]; buttons: Button[]; details: LabBlock[]; search: string | null }
   | string;
 
+export type Outputs = {
+  first: number;
+  last: number;
+};
+
 export type PageSizes = {
   shell: CellSize;
   side: CellSize;
@@ -727,6 +732,7 @@ export type Shell = {
   isIdle: boolean;
   isLarge: boolean;
   isProgram: boolean;
+  outputs: Outputs | null;
   queued: string[];
   status: string | null;
   suggestion: string | null;

@@ -92,6 +92,7 @@ const TEXTS = {
   ],
   searchReference: ["Search the reference", "搜尋參考資料", "搜索参考资料"],
   newShell: ["New terminal", "新的終端機", "新的终端"],
+  smallShell: ["Shrink the shell", "縮小 shell", "缩小 shell"],
   largeShell: ["Large shell", "放大 shell", "放大 shell"],
   takeSuggestion: ["Take the suggestion", "採用建議", "采用建议"],
   hideKeyboard: ["Done", "完成", "完成"],

@@ -18,3 +18,11 @@ export async function measureSight() {
     cards: [...document.querySelectorAll(".card[data-key]")].map((card) => card.dataset.key),
   };
 }
+
+/** It runs in the page. Whether the line with this number and all after it are in sight, and the shell's share of the window. */
+export async function measureOutput(line) {
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+  const [shell, screen] = [".shell", ".shell .screen"].map((it) => document.querySelector(it).getBoundingClientRect());
+  const first = document.querySelector(".shell [role=log]").children[line];
+  return { isWhole: !first || first.getBoundingClientRect().top >= screen.top - 1, share: shell.height / innerHeight };
+}

@@ -8,7 +8,7 @@ import { LAPTOP, measureSight } from "./room.mjs";
 const STILL = { ...LAPTOP, reducedMotion: "reduce" };
 const boxOf = (page, selector) => page.locator(selector).boundingBox();
 
-test("edges are dragged and moved by key, output moves nothing, and long Events wrap", () =>
+test("edges are dragged and moved by key, long Events wrap, and esc gives their room back", () =>
   visit(STILL, async ({ page, url, sees, press, enter, picture }) => {
     const sizes = async () => {
       await page.evaluate(measureSight);
@@ -23,6 +23,8 @@ test("edges are dragged and moved by key, output moves nothing, and long Events 
     await sees("nodes are available");
     await picture("events");
     assert.ok(await page.locator(".shell .screen").evaluate((it) => it.scrollWidth <= it.clientWidth));
+    await press("Escape");
+    await page.locator(".shell .shrink").waitFor({ state: "detached" });
     assert.deepEqual(await sizes(), [width, height]);
 
     await press("Alt+Shift+ArrowLeft", "Alt+Shift+ArrowUp");
@@ -34,6 +36,23 @@ test("edges are dragged and moved by key, output moves nothing, and long Events 
     assert.deepEqual(await sizes(), [700, height + 40]);
     await page.locator(".edge.of-story").dblclick();
     assert.deepEqual(await sizes(), [width, height + 40]);
+  }));
+
+test("a long output takes the room of the picture until a command changes the cluster", () =>
+  visit(STILL, async ({ page, url, sees, enter, picture }) => {
+    await page.goto(`${url}#crash-loop`);
+    await page.locator(".picture").waitFor();
+    await enter("kubectl describe pods");
+    await page.locator(".shell.large").waitFor();
+    await picture("long-output");
+    assert.ok((await boxOf(page, ".shell")).height >= 480);
+    assert.ok(await page.locator("#story").isVisible());
+    await assertAccessible(page);
+
+    await enter("kubectl create namespace tea");
+    await sees("namespace/tea created");
+    await page.locator(".picture").waitFor();
+    assert.ok((await boxOf(page, ".shell")).height < 360);
   }));
 
 test("the two pictures of a fork keep their width from frame to frame", () =>

@@ -5,19 +5,22 @@ import assert from "node:assert/strict";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
 import { visit } from "./harness.mjs";
-import { LAPTOP, measureSight } from "./room.mjs";
+import { LAPTOP, measureOutput, measureSight } from "./room.mjs";
 
 const nameOf = (screen) => `${screen.lesson}-${screen.step}`;
 const sizeOf = (screen) => JSON.stringify(screen.changes.side ?? "").length;
 
 /** Of each step the beginning, and the moment at which its picture is fullest. */
-const played = await json(process.stdin);
+const { played, outputs } = await json(process.stdin);
 const screens = [...new Set(played.map(nameOf))].flatMap((name) => {
   const all = played.filter((screen) => nameOf(screen) === name);
   return [...new Set([all[0], all.reduce((most, next) => (sizeOf(next) > sizeOf(most) ? next : most))])];
 });
-// What the shell has printed takes long to draw, and moves nothing.
-for (const screen of screens) if (screen.step > 1) delete screen.changes.lines;
+// What the shell has printed takes long to draw. The pictures are measured with the room that esc gives back.
+for (const { step, changes } of screens) {
+  if (step > 1) delete changes.lines;
+  if (changes.shell) changes.shell.outputs = null;
+}
 
 /** It takes the place of the module, and answers a paste with the screen that was pasted. */
 function worker() {
@@ -53,15 +56,37 @@ function reportScreens() {
 
 const subjectsIn = (part) => (part?.isSubject ? [part.key] : part && typeof part === "object" ? Object.values(part).flatMap(subjectsIn) : []);
 
+async function openPage({ page, url, faults }) {
+  const script = `const FIRST = ${JSON.stringify(screens[0])}; (${worker})();`;
+  faults.set("worker.js", (response) => response.writeHead(200, { "Content-Type": "text/javascript" }).end(script));
+  await page.addInitScript(reportScreens);
+  await page.goto(url);
+  await page.locator(".shell").waitFor();
+  await page.evaluate(() => document.fonts.ready);
+}
+
+test("the output of each suggested command is whole, or has two thirds of the height", (t) =>
+  visit({ ...LAPTOP, reducedMotion: "reduce" }, async ({ page, url, faults }) => {
+    await openPage({ page, url, faults });
+    const cut = [];
+    for (const { screen, command, firstLine } of outputs) {
+      // Each is measured from the usual size, and without the lines before its command.
+      const { shell, lines } = screen.changes;
+      lines.cleared = Math.max(lines.first, firstLine - 1);
+      await page.evaluate(show, JSON.stringify({ ...screen, changes: { ...screen.changes, shell: { ...shell, outputs: null } } }));
+      await page.evaluate(show, JSON.stringify({ ...screen, changes: { shell } }));
+
+      const { isWhole, share } = await page.evaluate(measureOutput, 1);
+      if (!isWhole && share < 2 / 3) cut.push(`${nameOf(screen)}: ${command}`);
+    }
+    t.diagnostic(`${outputs.length} outputs were measured`);
+    assert.ok(outputs.length > 0);
+    assert.deepEqual(cut, []);
+  }));
+
 test("nine in ten steps show their whole story, and all their question, their whole picture and their subject", (t) =>
   visit({ ...LAPTOP, reducedMotion: "reduce" }, async ({ page, url, faults, picture }) => {
-    const script = `const FIRST = ${JSON.stringify(screens[0])}; (${worker})();`;
-    faults.set("worker.js", (response) => response.writeHead(200, { "Content-Type": "text/javascript" }).end(script));
-    await page.addInitScript(reportScreens);
-    await page.goto(url);
-    await page.locator(".shell").waitFor();
-    await page.evaluate(() => document.fonts.ready);
-
+    await openPage({ page, url, faults });
     const [steps, long, flaws] = [new Set(), [], new Set()];
     for (const screen of screens) {
       const name = nameOf(screen);

@@ -351,6 +351,16 @@ impl Terminal {
         replies.filter(|(_, text)| !text.is_empty()).collect()
     }
 
+    /// The first line of the last output. In the shell of a node or a container, that is the output
+    /// of the last line that was entered there.
+    #[must_use]
+    pub fn last_output_start(&self) -> Option<u64> {
+        let command = self.commands().back()?;
+        let after_replies = command.replies.iter().map(|(_, typed_at)| typed_at.line + 1);
+        let entered = after_replies.rev().find(|line| *line <= self.cursor().line);
+        Some(entered.unwrap_or(command.output_start))
+    }
+
     /// What a command has printed so far, as far as it is kept.
     #[must_use]
     pub fn output(&self, command: &Command) -> String {

@@ -77,6 +77,8 @@ pub struct Seen {
     /// What to do next on the page of a story in pages.
     pub page_advice: Option<(String, Meaning)>,
     pub has_more_reference: bool,
+    /// What a long output has left of the story and the picture.
+    pub body: Body,
     /// Whether the words at the prompt have found an entry in the index of the reference.
     pub has_found_entry: bool,
     /// How many sections an answer of *why* has that a number unfolds.
@@ -84,6 +86,14 @@ pub struct Seen {
     pub is_why_open: bool,
     /// What can be done in the pane of the lab.
     pub lab_offers: Vec<crate::lab::pane::Offer>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Body {
+    #[default]
+    Whole,
+    Shortened,
+    Hidden,
 }
 
 /// What the mouse can do in an area, for a caller that sets the shape of the pointer.

@@ -1,6 +1,6 @@
 // The shell. The module has the terminal; this shows its lines as text, which can be scrolled, found and copied, and sends it keys.
 
-import type { VNode } from "preact";
+import type { RefObject, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ask, perform } from "../app.ts";
 import type { ShellLine, Shell as ShellPart } from "../protocol.ts";
@@ -13,6 +13,7 @@ import { Icon } from "./icon.tsx";
 import { shellHeight } from "./room.ts";
 import { Lines, RunText } from "./runs.tsx";
 import { encodeKey, keysBetween } from "./terminal-keys.ts";
+import { useGrowth } from "./use-growth.ts";
 import { useSize } from "./use-size.ts";
 
 /** On a phone, commands print as on a terminal of this width, and the shell scrolls sideways. */
@@ -46,9 +47,24 @@ const input = () => document.querySelector<HTMLTextAreaElement>("#shell-input");
 
 export function Shell() {
   const shell = parts.shell.value;
-  if (!shell) return null;
+  return shell && <Pane shell={shell} />;
+}
 
-  const look = `shell ${shell.isLarge ? "large" : ""} ${shell.isIdle ? "idle" : ""} ${shell.isProgram ? "program" : ""}`;
+function Pane({ shell }: { shell: ShellPart }) {
+  const { first, cleared } = transcript.value;
+  const [element, size] = useSize<HTMLDivElement>();
+  const growth = useGrowth(element, shell.outputs, Math.max(first, cleared));
+  const isGrown = growth.hidesPicture || growth.height > shellHeight.value;
+
+  // Programs keep the terminal's usual size while it has grown.
+  useLayoutEffect(() => {
+    if (!element.current || size.width === 0 || isGrown) return;
+    const { columns, rows } = cellsIn(element.current);
+    report("shell", { columns: shell.isProgram ? columns : Math.max(columns, COLUMNS_MIN), rows: Math.max(rows, 2) });
+  }, [size, shell.isProgram]);
+
+  const isLarge = shell.isLarge || growth.hidesPicture;
+  const look = `shell ${isLarge ? "large" : ""} ${shell.isIdle ? "idle" : ""} ${shell.isProgram ? "program" : ""}`;
   const button = (key: "newShell" | "largeShell", icon: "plus" | "expand") => (
     <button
       type="button"
@@ -61,14 +77,23 @@ export function Shell() {
     </button>
   );
   return (
-    <section class={look} aria-label={text("shell")} style={{ "--height": `${shellHeight.value}px` }}>
+    <section
+      class={look}
+      aria-label={text("shell")}
+      style={{ "--height": `${shellHeight.value}px`, "--grown": `${growth.height}px` }}
+    >
       <Edge pane="shell" />
       {shell.tabs.length > 0 && <Tabs tabs={shell.tabs} label={text("shell")} />}
       <div class="tools">
         {button("newShell", "plus")}
-        {button("largeShell", "expand")}
+        {!isGrown && button("largeShell", "expand")}
       </div>
-      <Screen shell={shell} />
+      {isGrown && (
+        <button type="button" class="button shrink" onClick={() => type("\x1b").then(focusShell)}>
+          {text("smallShell")} <kbd>esc</kbd>
+        </button>
+      )}
+      <Screen shell={shell} element={element} />
       <KeySheet />
       <Input isProgram={shell.isProgram} />
       <TouchKeys keys={shell.isProgram ? PROGRAM_KEYS : TOUCH_KEYS} />
@@ -98,9 +123,8 @@ function drawLine(line: ShellLine, number: number) {
   return element;
 }
 
-function Screen({ shell }: { shell: ShellPart }) {
+function Screen({ shell, element }: { shell: ShellPart; element: RefObject<HTMLDivElement | null> }) {
   const { first, cleared, lines } = transcript.value;
-  const [element, size] = useSize<HTMLDivElement>();
   const isAtEnd = useRef(true);
 
   const start = Math.max(0, cleared - first);
@@ -108,12 +132,6 @@ function Screen({ shell }: { shell: ShellPart }) {
   const current = lines[cursorAt];
   const done = lines.slice(start, current ? cursorAt : undefined).map((line, index) => drawLine(line, first + start + index));
   const typed = current?.runs.map((run) => run.text).join("");
-
-  useLayoutEffect(() => {
-    if (!element.current || size.width === 0) return;
-    const { columns, rows } = cellsIn(element.current);
-    report("shell", { columns: shell.isProgram ? columns : Math.max(columns, COLUMNS_MIN), rows: Math.max(rows, 2) });
-  }, [size, shell.isProgram]);
 
   // Output does not take the learner away from what they have scrolled back to, but typing does.
   useLayoutEffect(() => {

@@ -125,8 +125,9 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
     let context = ui.context_in(layout.body, ui.stack.front().name());
     let screens = ui.stack.screens();
 
-    // Boxes lie over the task and the shell too.
-    let is_box = |screen: &dyn Screen| matches!(screen.cover(&context), Cover::Box { .. });
+    // Boxes and lines of input lie over the task and the shell too.
+    let is_box =
+        |screen: &dyn Screen| matches!(screen.cover(&context), Cover::Box { .. } | Cover::Line);
     let boxes = screens.iter().rposition(|screen| !is_box(screen.as_ref())).map_or(0, |at| at + 1);
 
     let mut cursor = None;
@@ -135,6 +136,7 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
     }
     if ui.active.is_some() {
         hits.begin_screen(None);
+        hits.seen.body = layout.kept;
         task_bar::paint(&context, layout.task, buffer, hits);
         views::header(ui).paint(&context, layout.header, buffer, hits);
         cursor = draw_shell(ui, layout, &context, buffer, hits).or(cursor);

@@ -15,8 +15,10 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
+use podlab_app::target::Body;
 use podlab_scenario::staging::{FirstView, Staging};
 
+use super::long_output::give_room_back;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::{App, reference, resize, session_command, shell, views};
@@ -184,13 +186,14 @@ fn at_prompt(ui: &mut Ui, key: &KeyEvent) {
     match (key.code, &action) {
         (_, Action::LeaveShell) => press(ui, &action),
         _ if is_in_program => ui.dispatch(&action),
+        (_, Action::Back) if give_room_back(ui) != Body::Whole => {}
         // In a terminal the sheet opens all the same, because an answer may recommend `esc x`.
         (_, Action::Back) if super::why::close(ui) && ui.preferences.page.is_some() => {}
         (_, Action::Back) => press(ui, &Action::LeaveShell),
         (KeyCode::Char('h'), _) if key.modifiers.alt => press(ui, &Action::Hint),
         (KeyCode::Char('w'), _) if key.modifiers.alt => press(ui, &Action::Why),
         (KeyCode::Char('x'), _) if key.modifiers.alt => press(ui, &Action::Fault),
-        (_, Action::Enter) if enter(ui) => {}
+        (_, Action::Enter) if enter(ui) => drop(give_room_back(ui)),
         _ => ui.dispatch(&action),
     }
 }
@@ -318,6 +321,11 @@ fn search_failures(ui: &mut Ui) -> bool {
 
 /// Returns whether there was anything to go on to.
 pub(super) fn go_on(ui: &mut Ui) -> bool {
+    // Nobody leaves a step whose story is out of sight.
+    if give_room_back(ui) == Body::Hidden {
+        return true;
+    }
+
     let depth = ui.stack.story_depth();
     let context = ui.context(ScreenName::Prompt);
     let is_exam = context.session().is_some_and(|it| it.lesson().assessment().is_some());

@@ -1,5 +1,5 @@
 //! Where the panes are on the terminal. Their sizes follow from the terminal, the step and the
-//! screen in front, and never from what a command prints.
+//! screen in front. The shell then borrows the rows that a long output needs.
 
 use ratatui::layout::Rect;
 
@@ -7,6 +7,7 @@ use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
+use podlab_app::target::Body;
 use podlab_terminal::Terminal;
 
 use super::screen_stack::ScreenStack;
@@ -22,10 +23,12 @@ const FRAMED_COLUMNS_MIN: u16 = 78;
 const FRAMED_ROWS_MIN: u16 = 18;
 /// The rows that the story keeps above the shell.
 const BODY_ROWS_MIN: u16 = 3;
+/// Fewer rows show too little of a story or a picture, so a long output takes them too.
+const SHORTENED_BODY_ROWS_MIN: u16 = 8;
 /// The task of an exam takes its rows from an editor below it, down to this many. The rest scrolls.
 const EDITOR_ROWS_MIN: u16 = 9;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(crate) struct Layout {
     pub(super) header: Rect,
     /// The story and the picture, or the screen that takes their place.
@@ -34,23 +37,30 @@ pub(crate) struct Layout {
     /// Empty while a screen needs its rows.
     pub(crate) shell: Rect,
     pub(super) footer: Rect,
+    /// What a long output has left of the body.
+    pub(crate) kept: Body,
+    /// Whether a line of input, such as a search, belongs to the shell.
+    has_line_in_shell: bool,
 }
 
 impl Layout {
     /// `context.body` is the whole terminal.
     pub(super) fn of(context: &ScreenContext<'_>, stack: &ScreenStack) -> Self {
+        let loan = context.active.and_then(|active| active.view().long_output.loan);
+        let borrowed = loan.map_or(0, |loan| loan.rows);
+
+        // A page measures the output itself, and its story stays beside the shell.
         if let Some(page) = context.preferences().page {
-            let (body, shell, nothing) =
-                (cells::area(page.side), cells::area(page.shell), Rect::default());
+            let (body, shell) = (cells::area(page.side), cells::area(page.shell));
             let footer = Rect { y: body.bottom(), height: 0, ..body };
-            return Self { header: nothing, body, task: nothing, shell, footer };
+            let kept = if outgrows(borrowed, shell) { Body::Shortened } else { Body::Whole };
+            return Self { body, shell, footer, kept, ..Self::default() };
         }
 
         let area = context.body;
         let Some(active) = context.active else {
             let (body, footer) = split_below(area, 1);
-            let nothing = Rect::default();
-            return Self { header: nothing, body, task: nothing, shell: nothing, footer };
+            return Self { body, footer, ..Self::default() };
         };
 
         // A box in front does not move what is behind it.
@@ -58,13 +68,17 @@ impl Layout {
         let mut screens = stack.screens().iter().map(Box::as_ref);
         let top = screens.rfind(|screen| is_pane(screen.cover(context))).unwrap_or(stack.front());
         if top.name() == ScreenName::Prompt {
-            return Self::around_terminal(context, active.terminal());
+            let layout = Self::around_terminal(context, active.terminal()).lending(borrowed);
+            return Self { has_line_in_shell: true, ..layout };
         }
 
         let usual = Self::usual(context);
         let is_low = usual.body.height < FRAMED_ROWS_MIN
             || matches!(top.name(), ScreenName::Tasks | ScreenName::Failures);
-        if is_low && panes::keeps_keyboard(context, top.name()) { usual.tall() } else { usual }
+        match is_low && panes::keeps_keyboard(context, top.name()) {
+            true => usual.tall(),
+            false => usual.lending(borrowed),
+        }
     }
 
     /// The layout while the shell has the keyboard and shows this terminal.
@@ -116,8 +130,21 @@ impl Layout {
             None => share.saturating_sub(long_task),
         };
         let shell_rows = wanted.max(SHELL_ROWS_MIN);
-        Self { header, body, task, shell: Rect { y: footer.y, height: 0, ..area }, footer }
+        let shell = Rect { y: footer.y, height: 0, ..area };
+        Self { header, body, task, shell, footer, ..Self::default() }
             .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
+    }
+
+    /// The shell gets these rows if it has fewer. The task stays in sight.
+    fn lending(self, rows: u16) -> Self {
+        let most = self.body.height + self.shell.height;
+        if !outgrows(rows, self.shell) || self.body.is_empty() || self.body.y == self.shell.y {
+            self
+        } else if most.saturating_sub(rows) < SHORTENED_BODY_ROWS_MIN {
+            Self { kept: Body::Hidden, ..self.with_shell_rows(most) }
+        } else {
+            Self { kept: Body::Shortened, ..self.with_shell_rows(rows) }
+        }
     }
 
     /// The body takes the rows of the shell.
@@ -141,7 +168,13 @@ impl Layout {
     pub(super) fn message(self, rows: usize) -> Rect {
         let above_task = if self.task.is_empty() { self.footer.y } else { self.task.y };
         let room = Rect { height: above_task.saturating_sub(self.body.y), ..self.middle() };
-        if rows > 1 && !room.is_empty() { split_below(room, rows as u16).1 } else { self.footer }
+        match rows as u16 {
+            rows @ 2.. if self.kept == Body::Hidden => {
+                Rect { height: rows.min(self.shell.height), ..self.shell }
+            }
+            rows @ 2.. if !room.is_empty() => split_below(room, rows).1,
+            _ => self.footer,
+        }
     }
 
     /// The part of the terminal that a screen covers.
@@ -152,6 +185,7 @@ impl Layout {
         match (screen.name(), screen.cover(context)) {
             (ScreenName::Prompt, _) => self.shell,
             (_, Cover::Box { width, height }) => centred(self.middle(), width, height),
+            (_, Cover::Line) if self.has_line_in_shell => split_below(self.shell, 1).1,
             (_, Cover::Line) => split_below(body, 1).1,
             (_, Cover::Bottom(rows)) => split_below(body, rows).1,
             (ScreenName::Lesson | ScreenName::Tasks, _) => body,
@@ -167,6 +201,11 @@ impl Layout {
             },
         }
     }
+}
+
+/// The command's own row is not worth moving the panes for.
+fn outgrows(rows: u16, shell: Rect) -> bool {
+    rows > shell.height + 1
 }
 
 /// The rows that the task of an exam leaves, or all of them if there are too few to share.

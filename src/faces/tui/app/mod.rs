@@ -47,6 +47,7 @@ pub mod keyboard;
 pub(crate) mod lab;
 pub mod language;
 pub(crate) mod layout;
+pub(crate) mod long_output;
 mod mouse;
 mod notifier;
 mod page;

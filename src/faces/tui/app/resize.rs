@@ -26,6 +26,7 @@ pub(super) fn of_key(key: &KeyEvent) -> Option<Resize> {
 
 pub(super) fn execute(ui: &mut Ui, resize: Resize) {
     let area = ui.area;
+    super::long_output::give_room_back(ui);
     match resize {
         _ if ui.preferences.page.is_some() => {}
         Resize::Enlarge => enlarge(ui),

@@ -9,12 +9,15 @@ use podlab_app::state::command_line;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
+use podlab_app::target::Body;
 use podlab_terminal::{ShellState, Terminal};
 
 use super::layout::Layout;
+use super::long_output::{give_room_back, take_all_room};
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use crate::cells;
+use crate::screen::filter::Filter;
 use crate::screen::ui_command::{ShellCommand, UiCommand};
 use crate::screen::{PastedKeys, prompt};
 
@@ -41,7 +44,15 @@ pub(super) fn execute(ui: &mut Ui, command: ShellCommand) {
             use_tab(ui, unused);
         }
         ShellCommand::SelectTab(number) => active.view_mut().shell.chosen = number,
-        ShellCommand::ToggleWholeScreen => active.view_mut().shell.has_whole_screen ^= true,
+        ShellCommand::ToggleWholeScreen => {
+            if give_room_back(ui) != Body::Hidden {
+                ui.in_session(|active| active.view_mut().shell.has_whole_screen ^= true);
+            }
+        }
+        ShellCommand::Search => {
+            take_all_room(ui);
+            ui.stack.push(Box::new(Filter::new("")));
+        }
         ShellCommand::ForTask(action) => scroll_story(ui, &action),
     }
 }
@@ -365,6 +376,9 @@ fn fit(ui: &mut Ui, number: u8) {
 }
 
 fn scroll_story(ui: &mut Ui, action: &Action) {
+    if give_room_back(ui) == Body::Hidden {
+        return;
+    }
     ui.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
     ui.offer_at(ui.stack.story_depth(), action);
 }

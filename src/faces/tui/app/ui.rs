@@ -382,6 +382,7 @@ impl Ui {
         }
         self.notifier.report_limit(session, is_viewing, &self.locale);
 
+        super::long_output::settle(self);
         if has_moved {
             task_hosts::arrive(self);
         }

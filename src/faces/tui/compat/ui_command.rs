@@ -137,6 +137,7 @@ impl ShellCommand {
             Living::NewTab => Self::NewTab,
             Living::SelectTab(value) => Self::SelectTab(value),
             Living::ToggleWholeScreen => Self::ToggleWholeScreen,
+            Living::Search => return None,
         })
     }
 }

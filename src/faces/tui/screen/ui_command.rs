@@ -22,7 +22,7 @@ use super::class::seat_menu;
 pub enum UiCommand {
     /// Open a screen in front of this one.
     Open(Box<dyn Screen>),
-    /// Opens the answer of *why*, or first says that it costs a hint.
+    /// Open the answer of *why*, or first say that it costs a hint.
     Why(Subject),
     /// Close this screen.
     Close,
@@ -89,6 +89,8 @@ pub enum ShellCommand {
     NewTab,
     SelectTab(u8),
     ToggleWholeScreen,
+    /// Ask for a text to find in the last output.
+    Search,
     /// Give the action to the screen behind the pane.
     ForTask(Action),
 }

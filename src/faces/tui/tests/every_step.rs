@@ -1,6 +1,6 @@
 //! Every step of every lesson is drawn at two sizes, in three languages, in Unicode and in ASCII,
 //! and once as a web page. The lessons are played at the keyboard, with their first solution. On a
-//! copy of each step, the suggestions of the prompt are followed to their end. At 120×36, a step of
+//! copy of each step, the suggestions of the prompt are followed to their end, and each output is read. At 120×36, a step of
 //! the core course begins with its question and its subject in sight, and mostly with all its text.
 
 use std::sync::Arc;
@@ -17,10 +17,12 @@ use podlab_app::topology_item::TopologyItem;
 use podlab_engine::SimDuration;
 use podlab_scenario::course::Course;
 use podlab_scenario::{Language, Scenario, Size, catalog};
+use podlab_session::Session;
 
 use super::learner::{Learner, Look};
-use super::web_steps::Screens;
-use super::{LARGE, SMALL, suggestions, web_page};
+use super::web_steps::{Screens, is_core};
+use super::{LARGE, SMALL, long_output, suggestions, web_page};
+use crate::app::long_output::give_room_back;
 use crate::screen::topology::scene::{Scene, Steadiness};
 use crate::theme::{Colours, Theme};
 
@@ -91,6 +93,27 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
     flaws.into_iter().map(|flaw| format!("{flaw}\n{shown}")).collect()
 }
 
+fn flaws_of_suggestions(session: &Session, mut on_laptop: Option<&mut Screens>) -> Vec<String> {
+    let name = session.scenario().name();
+    let mut flaws = Vec::new();
+    for size in if is_core(name) { &[LARGE, SMALL][..] } else { &[LARGE] } {
+        let dead_end =
+            suggestions::dead_end(session, *size, &mut |learner, command, first_line| {
+                if !long_output::can_be_read(learner, first_line) {
+                    flaws.push(format!(
+                        "{name}: the output of {command} is cut\n{}",
+                        learner.screen()
+                    ));
+                }
+                if let Some(screens) = on_laptop.as_mut().filter(|_| *size == LARGE) {
+                    screens.add_output(learner, command, first_line);
+                }
+            });
+        flaws.extend(dead_end);
+    }
+    flaws
+}
+
 /// What the steps of the core lessons show before anything is scrolled.
 #[derive(Default)]
 struct FirstSights {
@@ -153,12 +176,14 @@ fn draw_all(part: usize, parts: usize) {
             if steps.insert(learner.session().lesson().shown()) {
                 sights.add(learner);
             }
+            // The story and the picture are judged with the room that esc gives back.
+            give_room_back(&mut learner.app.ui);
             found.extend(super::subject::flaws(learner));
             if let Some(screens) = &mut on_laptop {
                 screens.add(learner);
             }
             if command.is_none() {
-                found.extend(suggestions::dead_end(learner.session()));
+                found.extend(flaws_of_suggestions(learner.session(), on_laptop.as_mut()));
                 let on_page = web_page::flaws(&mut learner.app).into_iter();
                 found.extend(on_page.map(|flaw| format!("{}: {flaw}", scenario.name())));
             }

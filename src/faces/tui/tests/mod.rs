@@ -32,6 +32,7 @@ mod keyboard;
 mod lab;
 mod lab_loop;
 mod learner;
+mod long_output;
 mod markdown;
 mod message;
 mod mock_ups;

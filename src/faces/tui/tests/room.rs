@@ -14,7 +14,7 @@ fn sizes(learner: &Learner) -> (u16, u16) {
 }
 
 #[test]
-fn a_step_shows_its_whole_story_and_neither_output_nor_an_answer_moves_a_pane() {
+fn a_step_shows_its_whole_story_and_neither_a_short_output_nor_an_answer_moves_a_pane() {
     let mut learner = Learner::at("sigterm", LARGE);
     let before = sizes(&learner);
     let story = learner.panes().story;

@@ -18,12 +18,21 @@ const LINES_MAX: usize = 25;
 /// Enters what the prompt suggests until it suggests nothing, and returns those lines. An editor is
 /// left at once, and a command that takes long is interrupted.
 pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
+    follow_and_read(learner, &mut |_, _, _| {})
+}
+
+/// Is called with a command that has ended by itself, and the number of the first line of its output.
+pub(super) type Read<'r> = dyn FnMut(&mut Learner, &str, u64) + 'r;
+
+fn follow_and_read(learner: &mut Learner, read: &mut Read<'_>) -> Vec<String> {
     let mut lines = Vec::new();
     while lines.len() < LINES_MAX
         && let Some(line) = story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt))
         && !is_refused_file(learner, &line)
     {
         learner.app.on(Event::Paste(line.clone()));
+        let typed_in = learner.app.ui.active.as_ref().unwrap().terminal().unwrap().cursor().line;
+        let mut was_stopped = false;
         learner.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
         for millis in [200, 500, 1_000, 3_000, 0] {
             learner.wait(SimDuration::from_millis(millis));
@@ -36,6 +45,10 @@ pub(super) fn follow(learner: &mut Learner) -> Vec<String> {
                 _ => continue,
             };
             learner.press(keys);
+            was_stopped = true;
+        }
+        if !was_stopped {
+            read(learner, &line, typed_in + 1);
         }
         lines.push(line);
     }
@@ -51,25 +64,26 @@ fn is_refused_file(learner: &Learner, line: &str) -> bool {
 }
 
 /// What goes wrong for somebody who follows the suggestions of the shown step and of all its hints.
-pub(super) fn dead_end(session: &Session) -> Option<String> {
+pub(super) fn dead_end(session: &Session, size: (u16, u16), read: &mut Read<'_>) -> Option<String> {
     let mut copy = app(Language::English, plain());
     copy.attach(session.clone());
-    let mut learner = Learner::with(copy, LARGE);
+    let mut learner = Learner::with(copy, size);
     let step = session.lesson().shown();
     learner.session_mut().stay_at_step();
 
-    let mut lines = follow(&mut learner);
+    let mut lines = follow_and_read(&mut learner, read);
     let lesson = learner.session().lesson();
     if let Some(answer) = lesson.shown_question().map(|it| lesson.answer_action(it.answer)) {
         learner.session_mut().perform(answer);
-        lines.extend(follow(&mut learner));
+        lines.extend(follow_and_read(&mut learner, read));
     }
     while learner.session().lesson().hints_left() > 0
         && learner.session().lesson().current() == step
     {
         learner.session_mut().perform(podlab_scenario::LessonAction::Hint);
     }
-    lines.extend(follow(&mut learner));
+    learner.app.settle();
+    lines.extend(follow_and_read(&mut learner, read));
 
     let screen = learner.screen();
     let flaw = match () {

@@ -7,6 +7,7 @@ use podlab_session::forecast::Forecast;
 use podlab_session::undo::Redos;
 
 use super::documents::Documents;
+use super::long_output::LongOutput;
 use super::object_cache::ObjectCache;
 use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
@@ -43,6 +44,7 @@ pub struct ActiveSession {
 #[derive(Default)]
 pub struct ViewState {
     pub shell: ShellPane,
+    pub long_output: LongOutput,
     pub reading: Reading,
     pub lab: Lab,
     pub(crate) forecast: Forecast,

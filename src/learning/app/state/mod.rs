@@ -12,6 +12,7 @@ mod documents;
 pub mod incidents;
 pub mod lesson_list;
 pub mod loading;
+pub mod long_output;
 pub mod notification;
 pub mod object_cache;
 pub mod pod_changes;

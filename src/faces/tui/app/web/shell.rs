@@ -34,6 +34,8 @@ pub(super) struct Shell {
     is_program: bool,
     /// Whether it takes the place of the picture too.
     is_large: bool,
+    /// The page lets the shell grow until these outputs fit.
+    outputs: Option<Outputs>,
     /// Whether a screen beside the story has the keyboard.
     is_idle: bool,
     /// The rest of the command that the story suggests.
@@ -46,6 +48,13 @@ pub(super) struct Shell {
     welcome: Option<String>,
     /// What an earlier version of podlab has run in this attempt.
     earlier: Vec<Vec<Run>>,
+}
+
+/// The lines in which the first and the latest command since the shell's usual size were typed.
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+struct Outputs {
+    first: u64,
+    last: u64,
 }
 
 /// The page forgets the lines before `first`, and has `lines` in place of those from `from` on.
@@ -104,7 +113,9 @@ impl Shell {
             let label = format!("{} {}", number + 1, prompt::tab_title(terminal));
             Button::new(label, Command::ShellTab { number }).main_if(number == active.tab())
         });
+        let loan = active.view().long_output.loan;
         Some(Self {
+            outputs: loan.map(|it| Outputs { first: it.first_command, last: it.last_command }),
             tabs: tabs.collect(),
             is_program,
             is_large: active.view().shell.has_whole_screen

@@ -17,7 +17,7 @@ use podlab_app::target::Target;
 use podlab_terminal::Terminal;
 
 use super::inside;
-use super::page::{Anchor, Hidden, Page, Row};
+use super::page::{Hidden, Page, Row};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::theme::Surface;
@@ -28,10 +28,11 @@ const TITLE_COLUMNS_MAX: usize = 18;
 /// Of a running command's output, only the last lines are searched for what it waits for.
 const WAIT_LINES_MAX: u64 = 100;
 
+/// `page` is not asked for while a program has the whole terminal.
 pub(super) fn pane(
     context: &ScreenContext<'_>,
     area: Rect,
-    anchor: Option<Anchor>,
+    page: impl FnOnce() -> Page,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
@@ -46,7 +47,7 @@ pub(super) fn pane(
     if let Some(terminal) = active.terminal().filter(|terminal| terminal.is_full_screen()) {
         return program(context, terminal, inside, buffer);
     }
-    let page = Page::new(context, inside, anchor);
+    let page = page();
     transcript(context, active, &page, inside, buffer);
     add_line(context, active, &page, inside, hits);
     if let Some((row, note, action)) = more(context, &page) {
@@ -58,12 +59,17 @@ pub(super) fn pane(
     }
 }
 
-/// Says that the output goes on out of sight: in which row, in what words, and what shows more.
+/// Tells of a search, or that the output goes on out of sight: in which row, in what words, and what shows more.
 fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Action)> {
     let say = |arrow, id, count: usize| {
         format!("{arrow} {}", context.locale.with(id, &[("count", count.into())]))
     };
     let theme = context.theme;
+
+    if let Some(place) = page.chosen_match {
+        let values = [("place", (place + 1).into()), ("count", page.matches.len().into())];
+        return Some((0, context.locale.with("prompt-matches", &values), Action::Down));
+    }
 
     // The note hides one more row.
     match page.hidden() {
@@ -146,6 +152,10 @@ fn transcript(
     let visible = page.visible();
     for (row, number) in (0..).zip(&visible) {
         text::put(buffer, area, row, &page.rows[*number].styled(context.theme));
+        if page.matches.binary_search(number).is_ok() {
+            let marked = Rect { y: area.y + row, height: 1, ..area };
+            buffer.set_style(marked, context.style(Meaning::Selected));
+        }
     }
     let count = page.rows.len().max(page.usual_top + page.height);
     scroll::bar(buffer, area, context.theme, page.skipped + page.top, page.skipped + count);
@@ -242,11 +252,11 @@ fn cursor_on(page: &Page, area: Rect) -> Option<Position> {
 pub(super) fn cursor(
     context: &ScreenContext<'_>,
     area: Rect,
-    anchor: Option<Anchor>,
+    page: impl FnOnce() -> Page,
 ) -> Option<Position> {
     let terminal = context.active?.terminal().filter(|terminal| terminal.modes().shows_cursor)?;
     if !terminal.is_full_screen() {
-        return cursor_on(&Page::new(context, area, anchor), area);
+        return cursor_on(&page(), area);
     }
 
     let (column, row) = terminal.screen_cursor();

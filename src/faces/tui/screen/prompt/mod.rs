@@ -1,17 +1,20 @@
 //! The shell's pane: a terminal on the workstation's bash, below the cluster.
 //!
 //! This file decides which keys are the app's and which the terminal's. `keys` encodes the latter,
-//! `suggestion` offers the commands of the story, `page` lays out the text, and `draw` paints it.
+//! `suggestion` offers the commands of the story, `page` lays out the text, `search` finds a word
+//! in it, and `draw` paints it.
 
 mod draw;
 mod keys;
 mod page;
+mod search;
 
 use podlab_app::action::Action;
 use podlab_app::guidance::{instruction, node_shell, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::reading::PageCommand;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::state::{command_line, terminals};
@@ -27,7 +30,8 @@ use crate::screen_context::ScreenContext;
 use crate::widget::scroll;
 pub(crate) use draw::{status, tab_title, welcome};
 use page::{Anchor, Page};
-pub(crate) use page::{FIRST_PROMPT, has_failed};
+pub(crate) use page::{FIRST_PROMPT, has_failed, rows_for};
+use search::Search;
 
 pub struct Prompt {
     /// What it was opened with, until the app has typed that.
@@ -36,9 +40,11 @@ pub struct Prompt {
     top: Option<Anchor>,
     /// Which command of the story the key down has typed last.
     story_place: Option<usize>,
+    /// While there is one, the pane shows its match in place of `top`.
+    search: Option<Search>,
 }
 
-/// How much room this terminal needs. It does not depend on what a command has printed.
+/// How much room this terminal needs, before it borrows more for a long output.
 pub(crate) fn cover(context: &ScreenContext<'_>, terminal: Option<&Terminal>) -> Cover {
     if context.active.is_some_and(|active| active.view().shell.has_whole_screen) {
         Cover::Whole
@@ -60,7 +66,31 @@ impl Prompt {
     /// A pane that begins by typing `line` into a terminal that is free.
     #[must_use]
     pub fn new(line: &str) -> Self {
-        Self { beginning: Some(line.to_owned()), top: None, story_place: None }
+        Self { beginning: Some(line.to_owned()), top: None, story_place: None, search: None }
+    }
+
+    fn page(&self, context: &ScreenContext<'_>, area: Rect) -> Page {
+        let mut page = Page::new(context, inside(context, area), self.top);
+        if let Some(search) = &self.search {
+            search.show_in(&mut page, context.theme);
+        }
+        page
+    }
+
+    /// Returns whether the search has taken the action. Any other ends it, and what it has found
+    /// stays in view.
+    fn follow_search(&mut self, action: &Action, context: &ScreenContext<'_>) -> bool {
+        if self.search.is_none() {
+            return false;
+        }
+
+        let page = self.page(context, context.body);
+        let is_taken = self.search.as_mut().is_some_and(|it| it.step(action, page.matches.len()));
+        if !is_taken {
+            self.search = None;
+            self.top = (page.top != page.usual_top).then(|| page.anchor(page.top));
+        }
+        is_taken
     }
 
     /// The keys that are the app's, whatever runs in the terminal.
@@ -88,7 +118,7 @@ impl Prompt {
     }
 
     fn scroll(&mut self, action: &Action, context: &ScreenContext<'_>) {
-        let page = Page::new(context, inside(context, context.body), self.top);
+        let page = self.page(context, context.body);
         let last = page.last_top().max(page.usual_top);
         let top = match action {
             Action::WheelUp => page.top.saturating_sub(scroll::WHEEL_LINES),
@@ -155,6 +185,14 @@ fn is_letter(action: &Action, letter: char) -> bool {
     *action == Action::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::NONE))
 }
 
+/// In a line that has text, ctrl-f is bash's key for the cursor. A page has the browser's search.
+fn asks_for_search(action: &Action, context: &ScreenContext<'_>) -> bool {
+    *action == Action::Key(KeyEvent::new(KeyCode::Char('f'), KeyModifiers::CONTROL))
+        && context.preferences().keyboard != Keyboard::Script
+        && !context.is_on_page()
+        && suggestion::typed_anywhere(context).is_some_and(|line| line.is_empty())
+}
+
 /// The keys that are the app's while a command runs that has not asked for any.
 fn while_running(action: &Action, active: &ActiveSession) -> Option<UiCommand> {
     let terminal = active.terminal().filter(|terminal| !terminal.is_at_prompt_of_program())?;
@@ -188,12 +226,19 @@ impl Screen for Prompt {
         cover(context, context.active.and_then(ActiveSession::terminal))
     }
 
+    fn receive_text(&mut self, word: &str) {
+        self.search = Search::of(word);
+    }
+
     fn take_beginning(&mut self) -> Option<String> {
         self.beginning.take()
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return vec![UiCommand::Close] };
+        if self.follow_search(action, context) {
+            return vec![UiCommand::Handled];
+        }
         if let Some(command) = self.arrange(action, active) {
             return vec![command];
         }
@@ -214,6 +259,7 @@ impl Screen for Prompt {
                 self.scroll(action, context);
                 Some(UiCommand::Handled)
             }
+            _ if asks_for_search(action, context) => Some(UiCommand::Shell(ShellCommand::Search)),
             _ if state == ShellState::Prompt => self.at_prompt(action, context, active),
             _ if active.terminal().and_then(node_shell::prompt).is_some() => {
                 suggestion::keys(action, &mut self.story_place, context)
@@ -231,10 +277,10 @@ impl Screen for Prompt {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        draw::pane(context, area, self.top, buffer, hits);
+        draw::pane(context, area, || self.page(context, area), buffer, hits);
     }
 
     fn cursor(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Position> {
-        draw::cursor(context, inside(context, area), self.top)
+        draw::cursor(context, inside(context, area), || self.page(context, area))
     }
 }

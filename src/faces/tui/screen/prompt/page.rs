@@ -24,6 +24,8 @@ use crate::widget::output;
 /// The first prompt of `assets/workstation/bashrc`. It is shown until a key starts the shell.
 pub(crate) const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
 
+const MEASURED_LINES_MAX: u64 = 300;
+
 /// A row, in terms that hold while output is added.
 #[derive(Clone, Copy)]
 pub(super) struct Anchor {
@@ -70,6 +72,9 @@ pub(super) struct Page {
     input: Range<usize>,
     /// The first row of the last output.
     output_start: Option<usize>,
+    /// The rows that a search has found, and which of them it shows.
+    pub(super) matches: Vec<usize>,
+    pub(super) chosen_match: Option<usize>,
 }
 
 /// The rows that the learner may have missed.
@@ -110,7 +115,7 @@ impl Page {
         anchor: Option<Anchor>,
     ) {
         // Enough rows to turn back a page from the anchor, or from the top of the last output.
-        let last_output = terminal.commands().back().map(|command| command.output_start);
+        let last_output = terminal.last_output_start();
         let needed = anchor.map_or(last_output, |anchor| anchor.line.min(last_output));
         let mut spare_rows = 0;
 
@@ -167,8 +172,13 @@ impl Page {
         };
         self.usual_top = self.last_top().min(self.cursor.1).max(cleared);
 
-        let start = terminal.commands().back().map(|it| self.row_of(Some(it.output_start)));
+        let start = terminal.last_output_start().map(|line| self.row_of(Some(line)));
         self.output_start = start.map(|start| start.max(cleared));
+    }
+
+    /// The rows from the last command's first output to the cursor.
+    pub(super) fn last_output(&self) -> Range<usize> {
+        self.output_start.unwrap_or(0)..self.cursor.1
     }
 
     pub(super) fn hidden(&self) -> Hidden {
@@ -211,6 +221,25 @@ impl Page {
     }
 }
 
+/// The rows that a pane as wide as `area` needs for these lines: a command, and its output.
+pub(crate) fn rows_for(context: &ScreenContext<'_>, area: Rect, lines: Range<u64>) -> u16 {
+    let terminal = context.active.and_then(|active| active.terminal());
+    let Some((terminal, command)) = terminal.and_then(|it| Some((it, it.commands().back()?)))
+    else {
+        return 0;
+    };
+
+    // No terminal shows more, so the rest need not be laid out.
+    let end = lines.end.min(lines.start + MEASURED_LINES_MAX);
+    let output = terminal.lines((lines.start + 1).min(end)..end);
+    let inside = super::inside(context, area);
+    let rows = output_rows(context, &output, command, usize::from(inside.width).max(2)).len();
+
+    let command_and_prompt = 2;
+    let tabs = inside.y - area.y;
+    u16::try_from(rows).unwrap_or(u16::MAX).saturating_add(command_and_prompt + tabs)
+}
+
 /// The lines of each section, the newest first, and the command whose output it is.
 fn sections(terminal: &Terminal) -> Vec<(Range<u64>, Option<&Command>)> {
     let kept = terminal.line_numbers();
@@ -222,12 +251,13 @@ fn sections(terminal: &Terminal) -> Vec<(Range<u64>, Option<&Command>)> {
     }
     starts.push((kept.start, None));
 
-    let cleared = terminal.cleared_at();
+    // A section also ends where the screen was cleared, and before the last output on a node.
+    let (cleared, last_output) = (terminal.cleared_at(), terminal.last_output_start().unwrap_or(0));
+    let cuts = [cleared.max(last_output), cleared.min(last_output), 0];
     let mut sections = Vec::new();
     let mut end = kept.end;
     for (start, command) in starts {
-        // What was cleared away ends a section too, so that the view can begin after it.
-        for start in [cleared.max(start), start].map(|start| start.max(kept.start)) {
+        for start in cuts.map(|cut| cut.max(start).max(kept.start)) {
             if start < end {
                 sections.push((start..end, command));
                 end = start;

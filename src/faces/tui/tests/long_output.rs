@@ -1,0 +1,106 @@
+//! The shell grows for a long output, and gives the room back.
+
+use podlab_app::state::terminals::Terminals;
+
+use super::learner::Learner;
+use super::{LARGE, SMALL};
+
+fn shell_rows(learner: &Learner) -> u16 {
+    learner.app.ui.layout().shell.height
+}
+
+/// Whether the output from this line on is whole, or the shell has two thirds of the height.
+pub(super) fn can_be_read(learner: &mut Learner, first_line: u64) -> bool {
+    let Some(terminal) = learner.app.ui.active.as_ref().unwrap().terminal() else { return true };
+    let output = terminal.text(first_line..terminal.cursor().line.max(first_line));
+    let beginning = output.split_whitespace().next().unwrap_or_default();
+    let beginning = String::from_iter(beginning.chars().take(20));
+
+    let shell = learner.panes().shell;
+    let is_whole = shell.contains(&beginning) && !shell.contains("more lines above");
+    is_whole || 3 * shell_rows(learner) >= 2 * learner.size.1
+}
+
+#[test]
+fn a_description_takes_all_rows_but_those_of_the_task_until_esc_is_pressed() {
+    for size in [SMALL, LARGE] {
+        let mut learner = Learner::at("crash-loop", size);
+        let (usual, before) = (shell_rows(&learner), learner.panes());
+
+        learner.run("kubectl describe pods");
+        let panes = learner.panes();
+        assert!(3 * shell_rows(&learner) >= 2 * size.1, "{}", panes.screen);
+        assert_eq!(panes.task.lines().next(), before.task.lines().next());
+
+        learner.run("kubectl get namespaces");
+        assert!(learner.panes().story.is_empty(), "a look keeps the room");
+
+        learner.press("esc");
+        assert_eq!((shell_rows(&learner), learner.panes().story), (usual, before.story));
+    }
+}
+
+#[test]
+fn an_output_that_is_a_little_too_long_takes_only_the_rows_that_it_needs() {
+    let mut learner = Learner::at("sandbox", LARGE);
+    let usual = shell_rows(&learner);
+    learner.run("echo one");
+    assert_eq!(shell_rows(&learner), usual);
+
+    learner.run("seq 16");
+    assert_eq!(shell_rows(&learner), 18);
+    assert!(learner.panes().shell.contains("seq 16"));
+}
+
+#[test]
+fn a_change_a_watch_a_hint_and_clear_each_give_the_room_back() {
+    let keys =
+        ["'kubectl create ns tea' enter", "'kubectl get pods -w' enter", "alt-h", "'clear' enter"];
+    for keys in keys {
+        let mut learner = Learner::at("typos", LARGE);
+        let usual = shell_rows(&learner);
+        learner.run("seq 100");
+
+        let screen = learner.press(&format!("{keys} wait:1s"));
+        assert_eq!(shell_rows(&learner), usual, "{keys}\n{screen}");
+    }
+}
+
+#[test]
+fn enter_shows_the_story_again_before_it_leaves_a_step() {
+    let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
+        settle: 1s\n  steps:\n  - say: First words\n  - say: Second words\n";
+    let mut learner = Learner::of(podlab_scenario::load("tea.yaml", text).unwrap().into(), SMALL);
+    learner.run("seq 100");
+
+    assert!(learner.press("enter").contains("First words"));
+    assert!(learner.press("enter").contains("Second words"));
+}
+
+#[test]
+fn the_last_output_is_searched_and_what_was_found_stays_in_view_while_one_types() {
+    let mut learner = Learner::at("sandbox", SMALL);
+    learner.run("seq 200 | sed 's/.*/line & of all/'");
+
+    let first = learner.press("ctrl-f 'LINE 5' enter");
+    assert!(first.contains("match 1 of 11") && first.contains("line 5 of all"), "{first}");
+    let last = learner.press("up");
+    assert!(last.contains("match 11 of 11") && last.contains("line 59 of all"), "{last}");
+
+    let typing = learner.press("'echo'");
+    assert!(typing.contains("line 59 of all") && typing.contains("~ $ echo"), "{typing}");
+    assert!(learner.press("ctrl-u ctrl-f 'tea' enter").contains("does not contain this text"));
+}
+
+#[test]
+fn on_a_node_each_output_counts_by_itself() {
+    let mut learner = Learner::at("sandbox", LARGE);
+    let usual = shell_rows(&learner);
+    learner.run("ssh node-1");
+    learner.run("seq 100");
+    assert!(learner.screen().contains("more lines above"));
+
+    learner.run("touch tea");
+    let screen = learner.screen();
+    assert!(shell_rows(&learner) == usual && !screen.contains("more lines above"), "{screen}");
+}
