@@ -46,15 +46,17 @@ mod trial;
 mod truth_tests;
 mod verdict;
 mod workload;
+mod written;
 
 use podlab_cluster::Cluster;
 use podlab_engine::Sort;
 
 pub use field::Field;
 pub use file_edit::FileEdit;
-pub use manifest::{Hunk, Overwritten, Slip, overwritten, slips};
+pub use manifest::{Hunk, Overwritten, Slip, overwritten, sent_files, slips};
 pub use message::{Message, Sentences, Value};
 pub use network::visitors::stands_for;
+pub use origin::HomeFile;
 pub use pod::{Aspect, Guess, handle_signal, stand_in_images};
 pub use refusal::typed::is_complaint;
 pub use remedy::{Change, Remedy, RemedyExt};
@@ -63,6 +65,7 @@ pub use subject::{Subject, SubjectError};
 pub use survey::{has_failed_since, last_failure, unwell};
 pub use texts::{TEXTS, Texts};
 pub use trial::{Outcome, Trial};
+pub use written::{Written, written};
 
 use any_object::GeneralFinding;
 use verdict::{Basis, Because, Verdict};

@@ -29,10 +29,10 @@ pub(super) const FILE_BYTES_MAX: u64 = 256 << 10;
 const LIMIT_RANGER: &str = "kubernetes.io/limit-ranger";
 
 /// A text file in the learner's home folder.
-pub(super) struct HomeFile {
-    /// From the home folder.
-    pub(super) path: String,
-    pub(super) text: String,
+pub struct HomeFile {
+    /// From the home folder, or as a command names it.
+    pub path: String,
+    pub text: String,
 }
 
 /// For a field of a Pod that admission has set: the field that it was copied from.

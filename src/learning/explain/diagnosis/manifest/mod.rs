@@ -6,7 +6,7 @@
 //!
 //! | file | its job |
 //! |---|---|
-//! | `source` | the files that the failed command has read |
+//! | `source` | the files that a command has read |
 //! | `draft` | a text as lines, which need not be YAML, and changes of it |
 //! | `judge`, `shape` | what the server and the schema have against a text |
 //! | `punctuation`, `layout`, `fields`, `values` | the guesses |
@@ -37,6 +37,7 @@ pub use overwritten::{Overwritten, overwritten};
 pub(super) use rewrite::rewrite;
 
 use super::message::Message;
+use super::origin::HomeFile;
 use judge::Judge;
 use source::Invocation;
 
@@ -115,6 +116,12 @@ pub fn slips(cluster: &Cluster, during: RangeInclusive<SimTime>) -> Vec<Slip> {
     let files = invocation.files(cluster);
     let judge = Judge::new(cluster, &invocation, &files);
     files.iter().flat_map(|file| search::in_file(&judge, file)).take(SLIPS_MAX).collect()
+}
+
+/// The manifests that the learner's kubectl was told to send in this time, whatever came of it.
+#[must_use]
+pub fn sent_files(cluster: &Cluster, during: &RangeInclusive<SimTime>) -> Vec<HomeFile> {
+    Invocation::all(cluster, during).iter().flat_map(|it| it.files(cluster)).collect()
 }
 
 #[cfg(test)]

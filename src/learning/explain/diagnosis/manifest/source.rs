@@ -1,4 +1,4 @@
-//! The manifests that the learner's last failed kubectl has read.
+//! The manifests that the learner's kubectl has read.
 
 use std::ops::RangeInclusive;
 
@@ -10,6 +10,7 @@ use podlab_kubectl::words;
 use podlab_machine::fs::{Node, path};
 
 use crate::diagnosis::origin::{FILE_BYTES_MAX, HomeFile};
+use crate::diagnosis::written::is_typed;
 
 pub(super) struct Invocation {
     at: SimTime,
@@ -26,8 +27,22 @@ impl Invocation {
         };
 
         let invocation = Self { at, words: words::split(line).ok()? };
-        let sends = ["apply", "create", "replace", "diff"].iter().any(|it| invocation.has(it));
+        let sends = invocation.sends_files() || invocation.has("edit");
         (during.contains(&at) && sends && line.starts_with("kubectl ")).then_some(invocation)
+    }
+
+    /// Those that send files, the last first.
+    pub(super) fn all(cluster: &Cluster, during: &RangeInclusive<SimTime>) -> Vec<Self> {
+        let recent = cluster.trace().iter().rev().take_while(|(_, it)| it.at >= *during.start());
+        let runs =
+            recent.filter(|(id, it)| &*it.actor == "kubectl" && is_typed(cluster, *id, it, during));
+        runs.filter_map(|(_, run)| Some(Self { at: run.at, words: words::split(&run.text).ok()? }))
+            .filter(Self::sends_files)
+            .collect()
+    }
+
+    fn sends_files(&self) -> bool {
+        ["apply", "create", "replace", "diff"].iter().any(|it| self.has(it))
     }
 
     pub(super) fn has(&self, word: &str) -> bool {
@@ -59,6 +74,10 @@ impl Invocation {
         let shell = typed.and_then(|(number, _)| workstation.processes_at(number).next());
         let folder = shell.map_or(HOME, |shell| &shell.cwd);
 
+        if !self.sends_files() {
+            return Vec::from_iter(typed.and_then(|(_, it)| kept_edit(cluster, it.started_at)));
+        }
+
         let mut files = Vec::new();
         for name in self.values_of("-f", "--filename").into_iter().flat_map(|it| it.split(',')) {
             match workstation.machine().host_files().follow(&path::absolute(folder, name)) {
@@ -88,6 +107,17 @@ fn was_read(failure: &CommandFailure) -> bool {
         CommandFailure::UnknownKind { .. } => true,
         CommandFailure::Unreached { .. } => false,
     }
+}
+
+/// The copy that a failed `kubectl edit` leaves.
+fn kept_edit(cluster: &Cluster, since: SimTime) -> Option<HomeFile> {
+    let root = cluster.workstation().machine().host_files();
+    let Node::Directory(folder) = root.follow("/tmp")? else { return None };
+    let (name, node) = folder.iter().find(|(name, node)| {
+        name.starts_with("kubectl-edit-")
+            && matches!(node, Node::File(file) if file.meta.modified >= since)
+    })?;
+    read(format!("/tmp/{name}"), node)
 }
 
 fn read(path: String, node: &Node) -> Option<HomeFile> {
