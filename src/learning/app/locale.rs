@@ -10,6 +10,8 @@ use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::{Message, TEXTS, Value};
 use podlab_scenario::{Language, LanguageTag, Text};
 
+use crate::why::slip_note;
+
 const ENGLISH: &str = include_str!("../../../assets/locales/en.ftl");
 const TRADITIONAL_CHINESE: &str = include_str!("../../../assets/locales/zh-Hant.ftl");
 const SIMPLIFIED_CHINESE: &str = include_str!("../../../assets/locales/zh-Hans.ftl");
@@ -168,11 +170,12 @@ fn source(language: Language) -> &'static str {
 }
 
 fn finding_sources(language: Language) -> Vec<&'static str> {
-    let sources = TEXTS.iter().chain([&podlab_lab::TEXTS]).map(|texts| match language {
-        Language::English => texts.english,
-        Language::TraditionalChinese => texts.traditional_chinese,
-        Language::SimplifiedChinese => texts.simplified_chinese,
-    });
+    let sources =
+        TEXTS.iter().chain([&podlab_lab::TEXTS, &slip_note::TEXTS]).map(|texts| match language {
+            Language::English => texts.english,
+            Language::TraditionalChinese => texts.traditional_chinese,
+            Language::SimplifiedChinese => texts.simplified_chinese,
+        });
     sources.collect()
 }
 

@@ -180,7 +180,7 @@ impl Shell {
         blocks
     }
 
-    /// What podlab says about the manifest of a command that has just ended.
+    /// What podlab says about a slip in a command that has just ended.
     fn new_note(&mut self, active: &mut ActiveSession, locale: &Locale) -> Option<Block> {
         let last = active.terminal()?.commands().back()?;
         let ended =

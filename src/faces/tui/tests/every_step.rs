@@ -179,6 +179,7 @@ fn draw_all(part: usize, parts: usize) {
             // The story and the picture are judged with the room that esc gives back.
             give_room_back(&mut learner.app.ui);
             found.extend(super::subject::flaws(learner));
+            found.extend(super::slip_notes::false_alarm(learner, command));
             if let Some(screens) = &mut on_laptop {
                 screens.add(learner);
             }

@@ -45,6 +45,7 @@ mod reference;
 mod review;
 mod room;
 mod shell;
+mod slip_notes;
 mod story;
 mod subject;
 mod suggestions;
