@@ -476,7 +476,8 @@ spec:
     - kubectl apply -f app/
     detect: >-
       exists('Deployment', 'default', 'shop') &&
-      secrets('default').exists(s, !('kubectl.kubernetes.io/last-applied-configuration' in s.annotations))
+      secrets('default').exists(s, !('kubectl.kubernetes.io/last-applied-configuration' in s.annotations)) &&
+      !script('grep -rqsE "kind.*Secret|secretGenerator" app')
     because:
       en: >-
         This Secret was not applied from the folder, so a new cluster would not have it. Save its manifest in `app/`,

@@ -366,7 +366,9 @@ spec:
       kubectl patch pdb shop --type=merge -p '{"spec":{"minAvailable":0}}'
     - kubectl drain node-1 --ignore-daemonsets --timeout=60s
     - wait 10s
-    detect: get('PodDisruptionBudget', 'default', 'shop').status.desiredHealthy < 2
+    detect: >-
+      get('Deployment', 'default', 'shop').replicas >= 3 &&
+      get('PodDisruptionBudget', 'default', 'shop').status.desiredHealthy < 2
     because:
       en: This budget no longer protects the shop. Allow just one Pod to be down.
       zh-Hant: 這樣的預算保護不了商店。准許少一個就好。
@@ -380,14 +382,14 @@ spec:
     - wait 20s
     detect: get('Deployment', 'default', 'shop').replicas < 3
     because:
-      en: Scaling down bypasses the budget. It may have removed a Pod from another node, and now two do the work of three.
-      zh-Hant: 縮減副本不會檢查預算，只有驅逐會。你拿掉的可能是別的節點上的 Pod，現在兩個要做三個的事。
-      zh-Hans: 缩容不会检查预算，只有驱逐会。你拿掉的可能是别的节点上的 Pod，现在两个要做三个的事。
+      en: Scaling down bypasses the budget. But the shop needs three Pods, and now asks for fewer. Scale it up again.
+      zh-Hant: 縮減副本不會檢查預算，只有驅逐會。但商店需要三個 Pod，現在要求的卻不到三個。請把副本加回去。
+      zh-Hans: 缩容不会检查预算，只有驱逐会。但商店需要三个 Pod，现在要求的却不到三个。请重新扩容。
   - name: bypass-the-budget
     run:
     - kubectl drain node-1 --ignore-daemonsets --disable-eviction
     detect: >-
-      pods('default', 'app=shop').all(p, p.node != 'node-1') &&
+      get('Deployment', 'default', 'shop').replicas >= 3 && pods('default', 'app=shop').all(p, p.node != 'node-1') &&
       get('PodDisruptionBudget', 'default', 'shop').status.desiredHealthy >= get('Deployment', 'default', 'shop').replicas
     because:
       en: >-

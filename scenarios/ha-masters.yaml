@@ -178,6 +178,7 @@ spec:
       en: |
         Two of three still make a quorum. Now power off **master-2** as well, and try to change something:
 
+            fault NodeDown master-2
             kubectl scale deployment web --replicas=5
 
         Read the error. If it says `refused`, you reached a node that is off: try again, and wait for the last one to
@@ -185,12 +186,14 @@ spec:
       zh-Hant: |
         三台裡的兩台仍達到法定人數。現在把 **master-2** 也關機，再試著做一個變更：
 
+            fault NodeDown master-2
             kubectl scale deployment web --replicas=5
 
         請閱讀錯誤訊息。如果是 `refused`，表示連到了已關機的節點：再試一次，等最後一台回應。接著觀察圖上的用戶端 `shop` 30 秒。
       zh-Hans: |
         三台中的两台仍构成法定人数。现在把 **master-2** 也关掉，再试着做一次修改：
 
+            fault NodeDown master-2
             kubectl scale deployment web --replicas=5
 
         请阅读错误消息。如果是 `refused`，说明连到了已关机的节点：再试一次，等最后一台响应。然后观察图上的客户端 `shop` 30 秒。

@@ -188,6 +188,12 @@ spec:
           en: The container has not restarted yet.
           zh-Hant: 容器還沒有重新啟動。
           zh-Hans: 容器还没有重启。
+        met: {en: it has restarted, zh-Hant: 已重新啟動, zh-Hans: 已重启}
+      - expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && written('default', p.name, 'app', '/data/photo') > 0)
+        unmet:
+          en: The Pod with the photos was replaced. Rewind (with `undo`) to before that.
+          zh-Hant: 有照片的那個 Pod 已經被換掉了。請用 `undo` 倒轉到那之前。
+          zh-Hans: 有照片的那个 Pod 已经被替换了。请用 `undo` 倒回到那之前。
     hints:
     - en: A container's main process has PID 1.
       zh-Hant: 在容器裡，第一個行程的 PID 是 1。
