@@ -120,6 +120,12 @@ impl CommandLog {
             CommandFailure::Refused { status, .. } if self.line.starts_with("helm ") => {
                 error.contains(&status.message).then_some(command)
             }
+            // Before kubectl gives up on a kind, it looks whether the metrics API has it.
+            CommandFailure::Refused { request, status }
+                if request.kind == Kind::APIService && status.reason == Reason::NotFound =>
+            {
+                (!error.contains("doesn't have a resource type")).then_some(command)
+            }
             _ => Some(command),
         }
     }

@@ -36,20 +36,20 @@ fn in_the_lab_a_limit_is_the_cause_of_refused_and_of_lost_requests() {
     };
     assert_snapshot!(visitors("10m", 20), @r#"
     pod/web-589d9dc88-28xbn: The container web is slow to start, because it is throttled by its CPU limit of 10m.
-    The client visitors has lost 121 of its last 121 requests for http://192.168.10.240: connection refused.
+    The client "visitors" has lost 121 of its last 121 requests for http://192.168.10.240: connection refused.
     The Pod has no readiness probe, so it counts as ready as soon as its containers run.
     deployment/web has spec.template.spec.containers[0].resources.limits.cpu: "10m"
     "#);
     assert_snapshot!(visitors("10m", 50), @r#"
     pod/web-589d9dc88-28xbn: The container web is throttled by its CPU limit of 10m: its requests wait about 2s for CPU.
-    The client visitors has lost 120 of its last 120 requests for http://192.168.10.240: the answer is an HTTP error.
+    The client "visitors" has lost 120 of its last 120 requests for http://192.168.10.240: the answer is an HTTP error.
     Its answer: the queue is full
     It has 6 requests open.
     deployment/web has spec.template.spec.containers[0].resources.limits.cpu: "10m"
     "#);
     assert_snapshot!(visitors("30m", 40), @r#"
     pod/web-7c5456875b-wfstm: The container web is throttled by its CPU limit of 30m: its requests wait about 866ms for CPU.
-    The client visitors has lost 50 of its last 118 requests for http://192.168.10.240: the answer is an HTTP error.
+    The client "visitors" has lost 50 of its last 118 requests for http://192.168.10.240: the answer is an HTTP error.
     deployment/web has spec.template.spec.containers[0].resources.limits.cpu: "30m"
     "#);
 }

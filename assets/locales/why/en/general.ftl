@@ -35,3 +35,4 @@ loses-quota = This raises what the namespace may take from the others, which its
 loses-version = That tag exists, but may not be the version that you meant.
 loses-data = The new claim is empty. If the application had data, it does not get that back.
 stand-in = podlab cannot run the program of the image { $image }, so a stand-in runs in its place. It passes every probe, which says nothing about the real program.
+limit-of-podlab = The last words of { $container } come from podlab, not from the program, which may well work on a real cluster: { $remark }

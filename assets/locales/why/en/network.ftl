@@ -258,7 +258,7 @@ load-works = The client { $name } has sent { $requests } requests for { $url } i
 load-recovered = The requests of the client { $name } for { $url } get through again.
 load-idle = The client { $name } has not finished a request for { $url } lately. A request that is sent now would get through.
 load-unknown = There is no client { $name }.
-load-loses = The client { $name } has lost { $lost } of its last { $requests } requests for { $url }: { $outcome ->
+load-loses = The client "{ $name }" has lost { $lost } of its last { $requests } requests for { $url }: { $outcome ->
         [name] the name does not resolve
         [refused] connection refused
         [reset] connection reset
@@ -284,7 +284,7 @@ load-readiness = Give { $workload } a readiness probe, so that a new Pod gets re
 
 dns-only-for-pods = { $host } is a name in the cluster's DNS, which only Pods use.
 dns-ask-from-pod = Send the request from a Pod, or use kubectl port-forward or a NodePort.
-dns-unknown = No name server knows { $host }.
+dns-unknown = No name server knows { $host }. If that is a name on the internet, the cause is that the simulation has none.
 dns-no-service = { $host } does not resolve: there is no Service { $name } in the namespace { $namespace }.
 dns-other-namespace = { $host } does not resolve: it is looked up in the client's namespace, { $own }, but { $service } is in { $namespace }.
 dns-near-name = No Service has the name { $host }. The nearest is { $service } in the namespace { $namespace }.

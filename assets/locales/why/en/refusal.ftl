@@ -79,6 +79,7 @@ admission-policy = { $policy } denies it: { $message }
 admission-policy-binding = { $binding } applies the policy here.
 admission-meet-policy = Change the object so that it meets the policy.
 quota-exceeded = { $quota } refuses a request for { $added } more: it limits { $resource } to { $hard }, with { $used } already in use.
+quota-filled-by-cron-job = { $object } has made { $own } of the { $all } { $kind }s that count in this namespace. Its concurrencyPolicy and history limits say how many it may leave.
 quota-raise = Raise the quota to { $amounts }.
 quota-use-less = Request less, or free some of the quota by removing what is no longer needed.
 quota-unspecified = { $quota } counts { $resources }, so every container must specify that. The container { $container } does not.

@@ -122,6 +122,7 @@ job-sidecar = The container { $done } succeeded { $ago } ago, but { $running } s
 job-resume = Resume it.
 job-run-one = Set parallelism to 1.
 job-allow-more-time = If the work needs longer, give it more time.
+job-drop-deadline = Or remove the deadline, to see how long the work takes. Nothing then stops a Job that hangs.
 job-keep-pods = Run it again with restartPolicy: Never, which keeps the failed Pods to look at.
 job-make-sidecar = Make { $container } a sidecar: an init container with restartPolicy: Always, which is stopped when the work is done.
 cron-job-on-schedule = { $object } is on schedule. Its next run is in { $wait }.
@@ -139,6 +140,7 @@ cron-job-drop-deadline = Let a late run start anyway.
 ## Autoscalers
 
 autoscaler-works = { $object } keeps { $target } at a replica count of { $replicas }, within its range of { $min } to { $max }.
+autoscaler-out-of-range = { $target } has a replica count of { $replicas }, outside the range of { $min } to { $max }. { $object } corrects that in its next round.
 autoscaler-inactive = { $object } cannot scale.
 autoscaler-no-kind = { $object } targets the kind { $kind } in "{ $version }". The cluster has no such kind that can be scaled.
 autoscaler-no-target = { $object } targets { $target }, which does not exist.

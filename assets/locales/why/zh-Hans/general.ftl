@@ -33,3 +33,4 @@ loses-quota = 这会提高这个命名空间能占用的资源，需要配额的
 loses-version = 这个标签存在，但未必是你想要的版本。
 loses-data = 新的 PVC 是空的。如果应用程序原本有数据，这不会把数据找回来。
 stand-in = podlab 无法运行镜像 { $image } 中的程序，所以由替身代替运行。替身会通过所有探针，但这不代表真正的程序也会。
+limit-of-podlab = { $container } 的最后一行输出来自 podlab，而不是程序；程序在真实集群上很可能没有问题：{ $remark }

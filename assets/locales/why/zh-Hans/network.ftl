@@ -233,7 +233,7 @@ load-readiness = 给 { $workload } 加上就绪探针，让新的 Pod 能响应�
 
 dns-only-for-pods = { $host } 是集群 DNS 里的名称，只有 Pod 会使用这个 DNS。
 dns-ask-from-pod = 从 Pod 里发出请求，或使用 kubectl port-forward 或 NodePort。
-dns-unknown = 没有 DNS 服务器认得 { $host }。
+dns-unknown = 没有 DNS 服务器认得 { $host }。如果这是互联网上的域名，原因是模拟环境没有互联网。
 dns-no-service = { $host } 解析不出来：命名空间 { $namespace } 里没有 Service { $name }。
 dns-other-namespace = { $host } 解析不出来：它是在客户端的命名空间 { $own } 里查询的，但 { $service } 在 { $namespace }。
 dns-near-name = 没有 Service 叫做 { $host }。最接近的是命名空间 { $namespace } 里的 { $service }。

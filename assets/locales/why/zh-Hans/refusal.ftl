@@ -69,6 +69,7 @@ admission-policy = { $policy } 拒绝了它：{ $message }
 admission-policy-binding = 是 { $binding } 把这个策略应用到这里。
 admission-meet-policy = 修改对象，让它符合策略。
 quota-exceeded = { $quota } 拒绝再增加 { $added } 的 { $resource }：它总共允许 { $hard }，已经用了 { $used }。
+quota-filled-by-cron-job = 这个命名空间里计入配额的 { $all } 个 { $kind } 中，有 { $own } 个是 { $object } 创建的。它能留下多少，由 concurrencyPolicy 和历史数量上限决定。
 quota-raise = 把配额提高到 { $amounts }。
 quota-use-less = 减少请求的数量，或删除不再需要的对象来释放配额。
 quota-unspecified = { $quota } 会统计 { $resources }，所以每个容器都必须写明。容器 { $container } 没有写。

@@ -77,6 +77,7 @@ job-sidecar = 容器 { $done } 在 { $ago } 前就成功结束了，但 { $runni
 job-resume = 让它继续运行。
 job-run-one = 把 parallelism 设成 1。
 job-allow-more-time = 如果任务本来就需要更久，就多给它一些时间。
+job-drop-deadline = 或者去掉期限，看看任务需要多久。这样一来，卡住的 Job 就不会被停止。
 job-keep-pods = 改用 restartPolicy: Never 再运行一次，失败的 Pod 就会留下来供你查看。
 job-make-sidecar = 把 { $container } 改成边车容器：带 restartPolicy: Always 的 Init 容器，任务完成后会被停止。
 cron-job-on-schedule = { $object } 按计划运行，下一次在 { $wait } 后执行。
@@ -92,6 +93,7 @@ cron-job-end-job = 如果 { $job } 卡住了，就删除它；它做到一半的
 cron-job-drop-deadline = 让迟到的那一次照样启动。
 
 autoscaler-works = { $object } 把 { $target } 维持在 { $replicas } 个副本，范围是 { $min } 到 { $max }。
+autoscaler-out-of-range = { $target } 的副本数是 { $replicas }，不在 { $min } 到 { $max } 的范围内。{ $object } 会在下一轮纠正。
 autoscaler-inactive = { $object } 无法扩缩。
 autoscaler-no-kind = { $object } 的目标是“{ $version }”里的 { $kind }，但集群没有这种可以扩缩的类型。
 autoscaler-no-target = { $object } 的目标 { $target } 不存在。

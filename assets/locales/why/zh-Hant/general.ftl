@@ -33,3 +33,4 @@ loses-quota = 這會提高這個命名空間能佔用的資源，需要配額的
 loses-version = 這個標籤存在，但未必是你想要的版本。
 loses-data = 新的 PVC 是空的。如果應用程式原本有資料，這不會把資料找回來。
 stand-in = podlab 無法執行映像檔 { $image } 中的程式，所以由替身代替執行。替身會通過所有探測，但這不代表真正的程式也會。
+limit-of-podlab = { $container } 的最後一句話來自 podlab，而不是程式；程式在真正的叢集上很可能沒有問題：{ $remark }

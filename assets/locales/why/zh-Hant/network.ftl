@@ -233,7 +233,7 @@ load-readiness = 給 { $workload } 加上就緒探測，讓新的 Pod 能回應�
 
 dns-only-for-pods = { $host } 是叢集 DNS 裡的名稱，只有 Pod 會使用這個 DNS。
 dns-ask-from-pod = 從 Pod 裡發出請求，或使用 kubectl port-forward 或 NodePort。
-dns-unknown = 沒有名稱伺服器認得 { $host }。
+dns-unknown = 沒有名稱伺服器認得 { $host }。如果這是網際網路上的名稱，原因是模擬環境沒有網際網路。
 dns-no-service = { $host } 解析不出來：命名空間 { $namespace } 裡沒有 Service { $name }。
 dns-other-namespace = { $host } 解析不出來：它是在用戶端的命名空間 { $own } 裡查詢的，但 { $service } 在 { $namespace }。
 dns-near-name = 沒有 Service 叫做 { $host }。最接近的是命名空間 { $namespace } 裡的 { $service }。

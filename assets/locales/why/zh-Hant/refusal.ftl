@@ -69,6 +69,7 @@ admission-policy = { $policy } 拒絕了它：{ $message }
 admission-policy-binding = 是 { $binding } 把這個政策套用到這裡。
 admission-meet-policy = 修改物件，讓它符合政策。
 quota-exceeded = { $quota } 拒絕再增加 { $added } 的 { $resource }：它總共允許 { $hard }，已經用了 { $used }。
+quota-filled-by-cron-job = 這個命名空間裡計入配額的 { $all } 個 { $kind }，有 { $own } 個是 { $object } 建立的。它能留下幾個，由 concurrencyPolicy 和歷史數量上限決定。
 quota-raise = 把配額提高到 { $amounts }。
 quota-use-less = 減少請求的數量，或刪除不再需要的物件來釋出配額。
 quota-unspecified = { $quota } 會計算 { $resources }，所以每個容器都必須寫明。容器 { $container } 沒有寫。

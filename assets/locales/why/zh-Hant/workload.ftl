@@ -77,6 +77,7 @@ job-sidecar = 容器 { $done } 在 { $ago } 前就成功結束了，但 { $runni
 job-resume = 讓它繼續執行。
 job-run-one = 把 parallelism 設成 1。
 job-allow-more-time = 如果工作本來就需要更久，就多給它一些時間。
+job-drop-deadline = 或是拿掉期限，看看工作要多久。這樣一來，卡住的 Job 就不會被停止。
 job-keep-pods = 改用 restartPolicy: Never 再執行一次，失敗的 Pod 就會留下來供你查看。
 job-make-sidecar = 把 { $container } 改成 Sidecar 容器：帶 restartPolicy: Always 的 Init 容器，工作完成後會被停止。
 cron-job-on-schedule = { $object } 照排程運作，下一次在 { $wait } 後執行。
@@ -92,6 +93,7 @@ cron-job-end-job = 如果 { $job } 卡住了，就刪除它；它做到一半的
 cron-job-drop-deadline = 讓遲到的那一次照樣啟動。
 
 autoscaler-works = { $object } 把 { $target } 維持在 { $replicas } 個副本，範圍是 { $min } 到 { $max }。
+autoscaler-out-of-range = { $target } 的副本數是 { $replicas }，不在 { $min } 到 { $max } 的範圍內。{ $object } 下一輪就會修正。
 autoscaler-inactive = { $object } 無法擴縮。
 autoscaler-no-kind = { $object } 的目標是「{ $version }」裡的 { $kind }，但叢集沒有這種可以擴縮的種類。
 autoscaler-no-target = { $object } 的目標 { $target } 不存在。

@@ -23,6 +23,7 @@ findings! {
         "remove-finalizers" => RemoveFinalizers {},
         "condition" => Condition { object: ObjectKey, condition: String, message: String },
         "nothing-wrong" => NothingWrong { object: ObjectKey },
+        "limit-of-podlab" => LimitOfPodlab { container: String, remark: String },
         "stand-in" => StandIn { image: String },
         "only-time" => OnlyTime {},
     }

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use podlab_cluster::workstation::{AS_ADMINISTRATOR, ScriptInput};
 use podlab_cluster::{Cluster, Input};
+use podlab_controllers::job::conditions;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_network::Load;
 
 use super::examine::examine;
-use super::lookup::workload_of;
+use super::lookup::{read, workload_of};
 use super::network::visitors;
 use super::remedy::{Change, Remedy, RemedyExt};
 use super::subject::Subject;
@@ -38,6 +40,8 @@ pub struct Trial {
     /// The clients that have to be served: those that are, and those that fail for the same root.
     loads: Vec<Arc<str>>,
     began_at: SimTime,
+    /// It is given up after this time, which a Job with a deadline extends.
+    time_max: SimDuration,
     signals_left: u64,
     /// The script that makes the change, while it runs.
     change: Option<u64>,
@@ -92,6 +96,7 @@ impl Trial {
             goal: Goal::new(cluster, subject, remedy),
             loads: loads_to_serve(cluster, subject),
             began_at: cluster.now(),
+            time_max: TIME_MAX,
             signals_left: SIGNALS_MAX,
             change: None,
             scripts: 0,
@@ -156,6 +161,12 @@ impl Trial {
 
         // Until the commands have ended, the subject may only look healthy because it is gone.
         let is_cured = self.change.is_none() && self.is_cured() && self.failing_load().is_none();
+        if is_cured && self.runs_against_deadline() {
+            self.time_max = self.time_max.max(elapsed + interval);
+            self.healthy_since = None;
+            return None;
+        }
+
         self.healthy_since = is_cured.then(|| self.healthy_since.unwrap_or(now));
         match self.healthy_since {
             Some(since) => {
@@ -163,15 +174,25 @@ impl Trial {
                 let has_lasted = is_proved || now.since(since) >= HEALTHY_FOR;
                 has_lasted.then(|| Outcome::Cured { after: since.since(self.began_at) })
             }
-            None if elapsed >= TIME_MAX => {
+            None if elapsed >= self.time_max => {
                 let is_well = self.is_cured();
                 let load = self.failing_load().filter(|_| is_well).map(Subject::Load);
                 let judged = load.unwrap_or_else(|| self.goal.judged(&self.copy));
                 let cause = diagnose(&self.copy, &judged).cause().clone();
-                Some(Outcome::NotCured { after: TIME_MAX, cause })
+                Some(Outcome::NotCured { after: self.time_max, cause })
             }
             None => None,
         }
+    }
+
+    /// A Job that runs well may still not be done in time, so only its end proves a cure.
+    fn runs_against_deadline(&self) -> bool {
+        let judged = self.goal.judged(&self.copy);
+        let key = judged.key().filter(|key| key.kind == Kind::Job);
+        key.and_then(|key| read::<Job>(&self.copy, &key.namespace, &key.name)).is_some_and(|job| {
+            job.spec.as_ref().is_some_and(|spec| spec.active_deadline_seconds.is_some())
+                && !conditions::is_finished(&job)
+        })
     }
 
     fn failing_load(&self) -> Option<Arc<str>> {

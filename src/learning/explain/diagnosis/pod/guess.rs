@@ -8,7 +8,9 @@ use podlab_model::{ObjectKey, Pod};
 
 use super::rehearsal::Rehearsal;
 use super::site::{Member, Site};
+use crate::diagnosis::any_object::GeneralFinding;
 use crate::diagnosis::lookup::read;
+use crate::diagnosis::verdict::Verdict;
 
 /// These images exist only in podlab, so their description is all the truth.
 const OWN_IMAGES: &str = "podlab/";
@@ -75,6 +77,19 @@ pub(in crate::diagnosis) fn guess_in(
     let pod = read::<Pod>(cluster, &pod.namespace, &pod.name)?;
     let mut running = Site::find(cluster, &pod)?.members().filter(|it| it.is_running());
     about(running.find(|it| it.current().is_some_and(|own| is_simplified(*it, own)))?, aspect)
+}
+
+/// Says first of all if a container has failed at a limit of podlab.
+pub(super) fn with_limit_met(site: Site<'_>, mut verdict: Verdict) -> Verdict {
+    let note = site.members().filter(|it| !it.is_running()).find_map(|member| {
+        let mut instances = member.current().into_iter().chain(member.previous());
+        let failed = instances.find(|it| it.exit.as_ref().is_some_and(|exit| exit.code != 0))?;
+        let last = failed.log.lines().next_back()?;
+        let remark = last.text.strip_prefix(REMARK)?.strip_prefix(": ")?.trim().to_owned();
+        Some(GeneralFinding::LimitOfPodlab { container: member.name(), remark })
+    });
+    verdict.notes.splice(0..0, note.map(Into::into));
+    verdict
 }
 
 fn lacks_work(instance: &Instance) -> bool {

@@ -33,7 +33,7 @@ pub(super) fn examine(cluster: &Cluster, command: &FailedCommand, line: String) 
         .then(Subject::Refusal, Finding::Error { program, error: error.clone() });
 
     let files = home_files(cluster, &|_| true);
-    if let Some((file, number)) = place_in(&error, &files) {
+    if let Some((file, number)) = place_in(&error, &command.line, &files) {
         return at_line(verdict, file, number);
     }
     if error.contains("does not match the namespace") {
@@ -46,19 +46,34 @@ pub(super) fn examine(cluster: &Cluster, command: &FailedCommand, line: String) 
 }
 
 /// The file that an error names, and the line: `web.yaml: … line 7:` or `chart/templates/web.yaml:7`.
-fn place_in<'f>(error: &str, files: &'f [HomeFile]) -> Option<(&'f HomeFile, usize)> {
+fn place_in<'f>(
+    error: &str,
+    command: &str,
+    files: &'f [HomeFile],
+) -> Option<(&'f HomeFile, usize)> {
     let number = |text: &str| text.split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok();
     error.split([' ', '(', ')', '"']).find_map(|word| {
         let (path, rest) = word.split_once(':')?;
         // helm names a template after its chart, whose folder may have another name.
         let tail = path.find("/templates/").map_or(path, |start| &path[start..]);
         let tail = tail.trim_start_matches("./");
-        let file = files.iter().find(|it| {
-            tail.contains('.') && (it.path.ends_with(tail) || tail.ends_with(&it.path))
-        })?;
+        let is_template = tail.starts_with("/templates/");
+        let fitting = files.iter().filter(|it| {
+            let own = format!("/{}", it.path);
+            own.ends_with(&format!("/{}", tail.trim_start_matches('/')))
+                || !is_template && tail.ends_with(&own)
+        });
+
+        // Of several files with that name, it is the one in the folder that the command was given.
+        let is_in_argument = |file: &HomeFile| {
+            let mut folders = command.split(' ').map(|it| it.trim_matches(['.', '/']));
+            folders.any(|folder| file.path.starts_with(&format!("{folder}/")))
+        };
+        let file = fitting.max_by_key(|it| (is_in_argument(it), path.ends_with(&it.path)));
+        let file = file.filter(|_| tail.contains('.'))?;
 
         // The lines of a YAML error in a template are those of its output.
-        let of_yaml = error.split_once("yaml: line ").filter(|_| !tail.contains("/templates/"));
+        let of_yaml = error.split_once("yaml: line ").filter(|_| !is_template);
         Some((file, number(rest).or_else(|| number(of_yaml?.1))?))
     })
 }

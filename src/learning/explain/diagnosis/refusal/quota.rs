@@ -4,11 +4,11 @@ use podlab_apiserver::admission::resource_quota::Usage;
 use podlab_cluster::Cluster;
 use podlab_kubectl::words::quoted;
 use podlab_model::core::ResourceQuota;
-use podlab_model::{Kind, ObjectKey, Quantity};
+use podlab_model::{Kind, ObjectKey, Pod, Quantity};
 use serde_json::{Map, Value, json};
 
 use super::{Attempt, namespace_option};
-use crate::diagnosis::lookup::{kubectl, read};
+use crate::diagnosis::lookup::{kubectl, read, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Loss;
 use crate::diagnosis::verdict::Verdict;
@@ -17,6 +17,7 @@ use crate::diagnosis::{Field, Remedy, origin};
 findings! {
     enum Finding {
         "quota-exceeded" => Exceeded { quota: ObjectKey, resource: String, hard: String, used: String, added: String },
+        "quota-filled-by-cron-job" => FilledByCronJob { object: ObjectKey, own: usize, all: usize, kind: &'static str },
         "quota-raise" => Raise { amounts: Vec<String> },
         "quota-use-less" => UseLess {},
         "quota-unspecified" => Unspecified { quota: ObjectKey, resources: Vec<String>, container: String },
@@ -70,7 +71,7 @@ pub(super) fn exceeded(
         used: used.to_string(),
         added: added.to_string(),
     };
-    let verdict = attempt.because(key.clone(), finding);
+    let verdict = attempt.because(key.clone(), finding).note_if(filler(cluster, key, resource));
     let limit = Field::new(key, "/spec/hard").child(resource);
     let verdict = match demand_field(cluster, attempt, resource) {
         // One Pod that wants more than the whole namespace may have has probably mistyped it.
@@ -80,6 +81,28 @@ pub(super) fn exceeded(
     };
     let raise = Remedy::commands(advice, command).losing(Loss::Quota {});
     Some(verdict.remedy(Remedy::advice(Finding::UseLess {})).remedy(raise))
+}
+
+/// A CronJob that has at least half of what a quota counts. Its Jobs pile up with nobody's doing.
+fn filler(cluster: &Cluster, quota: &ObjectKey, resource: &str) -> Option<Finding> {
+    let kind = match resource.rsplit('.').next()? {
+        _ if resource == "count/jobs.batch" => Kind::Job,
+        "pods" | "count/pods" | "cpu" | "memory" => Kind::Pod,
+        _ => return None,
+    };
+    let mut counted = cluster.objects(kind);
+    counted.retain(|it| {
+        let has_ended =
+            resource != "count/pods" && it.get::<Pod>().is_some_and(|it| it.is_terminal());
+        *it.namespace() == *quota.namespace && !has_ended
+    });
+
+    let owners = Vec::from_iter(counted.iter().map(|it| workload_of(cluster, &it.key())));
+    let share = |owner: &ObjectKey| owners.iter().filter(|it| *it == owner).count();
+    let cron_jobs = owners.iter().filter(|it| it.kind == Kind::CronJob);
+    let object = cron_jobs.max_by_key(|it| share(it))?.clone();
+    let (own, all) = (share(&object), owners.len());
+    (own * 2 >= all).then_some(Finding::FilledByCronJob { object, own, all, kind: kind.name() })
 }
 
 /// The request or limit that the first container of a Pod has of what a quota counts.

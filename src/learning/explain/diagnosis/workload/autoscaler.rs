@@ -21,6 +21,7 @@ use crate::diagnosis::{Culprit, Field, Health, Remedy, Subject};
 findings! {
     enum Finding {
         "autoscaler-works" => Works { object: ObjectKey, target: ObjectKey, replicas: usize, min: i32, max: i32 },
+        "autoscaler-out-of-range" => OutOfRange { object: ObjectKey, target: ObjectKey, replicas: usize, min: i32, max: i32 },
         "autoscaler-inactive" => Inactive { object: ObjectKey },
         "autoscaler-no-kind" => NoKind { object: ObjectKey, kind: String, version: String },
         "autoscaler-no-target" => NoTarget { object: ObjectKey, target: ObjectKey },
@@ -258,8 +259,12 @@ fn scaling(cluster: &Cluster, object: ObjectKey, scaler: &Scaler, target: &Objec
     let desired = scaler.status.as_ref().map_or(0, |status| count(status.desired_replicas));
     let replicas = pods::replicas(target).unwrap_or(desired);
     let max = scaler.spec.max_replicas;
+    let min = scaler.spec.min_replicas.unwrap_or(1);
     let target = target.key();
 
+    if !(count(min)..=count(max)).contains(&replicas) {
+        return Verdict::progressing(Finding::OutOfRange { object, target, replicas, min, max });
+    }
     if examine_subject(cluster, &target.clone().into()).health != Health::Healthy {
         let finding = Finding::TargetShort { object, target: target.clone(), replicas };
         return Verdict::progressing(finding).because_of(target);
@@ -300,10 +305,7 @@ fn scaling(cluster: &Cluster, object: ObjectKey, scaler: &Scaler, target: &Objec
             let is_down = reason == "ScaleDownStabilized";
             Verdict::progressing(Finding::Stabilised { object, replicas, is_down })
         }
-        _ => {
-            let min = scaler.spec.min_replicas.unwrap_or(1);
-            Verdict::healthy(Finding::Works { object, target, replicas, min, max })
-        }
+        _ => Verdict::healthy(Finding::Works { object, target, replicas, min, max }),
     };
 
     let usage = utilization(scaler);

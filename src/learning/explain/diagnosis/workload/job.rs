@@ -40,6 +40,7 @@ findings! {
         "job-resume" => Resume {},
         "job-run-one" => RunOne {},
         "job-allow-more-time" => AllowMoreTime {},
+        "job-drop-deadline" => DropDeadline {},
         "job-keep-pods" => KeepPods {},
         "job-make-sidecar" => MakeSidecar { container: String },
     }
@@ -141,10 +142,12 @@ fn failed(
             let field = field.child("activeDeadlineSeconds");
             let longer = json!(seconds.saturating_mul(DEADLINE_FACTOR));
             let remedy = Remedy::set(Finding::AllowMoreTime {}, cluster, &field, longer);
+            let endless = Remedy::remove(Finding::DropDeadline {}, cluster, &field);
             let deadline = SimDuration::from_secs(seconds.unsigned_abs().min(u32::MAX.into()));
             return Verdict::unwell(Finding::Deadline { object, deadline })
                 .at_field(field)
-                .remedy(remedy);
+                .remedy(remedy)
+                .remedy(endless);
         }
         (Some("BackoffLimitExceeded"), _) => {
             Finding::BackoffLimit { object, limit: spec.backoff_limit.unwrap_or(BACKOFF_LIMIT) }

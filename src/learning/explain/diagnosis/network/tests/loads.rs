@@ -31,7 +31,7 @@ fn a_client_loses_requests_and_recovers() {
     let lab = lab.after("kubectl set selector svc web app=wbe; sleep 3");
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 10 of its last 25 requests for http://web: connection refused.
+    load/customers: The client "customers" has lost 10 of its last 25 requests for http://web: connection refused.
     service/web: service/web matches no Pod: its selector is app=wbe. The closest match is pod/web, with the labels app=web.
     note: If that is as intended, the mistake is on the other side: pod/web has metadata.labels: {"app":"web"}
     root: service/web .spec.selector = {"app":"wbe"}
@@ -47,9 +47,9 @@ fn a_server_is_overloaded() {
         "kubectl create deploy shop --image=podlab/web:1 --replicas=0; kubectl set env deploy/shop CAPACITY=1 LATENCY=500ms
         kubectl scale deploy shop --replicas=1; kubectl expose deploy shop --port=80 --target-port=8080; sleep 2",
     );
-    assert_snapshot!(with_client(lab, "shop", 3).after("sleep 10").why("load/customers"), @"
+    assert_snapshot!(with_client(lab, "shop", 3).after("sleep 10").why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 22 of its last 31 requests for http://shop: they time out.
+    load/customers: The client "customers" has lost 22 of its last 31 requests for http://shop: they time out.
     pod/shop-785675bf69-l6ht4: web in pod/shop-785675bf69-l6ht4 takes the request for /, and does not answer within 2s.
     note: It has 13 requests open.
     root: deployment/shop .spec.replicas = 1
@@ -59,7 +59,7 @@ fn a_server_is_overloaded() {
     remedy: If this began with the last rollout of deployment/shop, roll it back.
       $ kubectl rollout undo deployment/shop
       cured after 7s
-    ");
+    "#);
 }
 
 #[test]
@@ -67,14 +67,14 @@ fn a_rollout_loses_requests() {
     let lab = web().after("kubectl create deploy shop --image=podlab/web:1 --replicas=2; kubectl expose deploy shop --port=80 --target-port=8080; sleep 2");
     let lab = with_client(lab, "shop", 20)
         .after("kubectl rollout restart deploy shop; kubectl rollout status deploy shop");
-    assert_snapshot!(lab.why("load/customers"), @"
+    assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 5 of its last 100 requests for http://shop: connection refused.
+    load/customers: The client "customers" has lost 5 of its last 100 requests for http://shop: connection refused.
     service/shop: Requests were lost while pod/shop-6c99c686c8-v8c62 left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     root: deployment/shop .spec.template.spec.containers[0].lifecycle.preStop = absent
     remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     remedy: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
-    ");
+    "#);
     assert_snapshot!(lab.after("sleep 10").why("load/customers"), @"
     Healthy
     load/customers: The client customers has sent 201 requests for http://shop in the last 10s, and lost none.
@@ -90,7 +90,7 @@ fn the_kernel_drops_dns_queries() {
     let lab = with_web(Lab::with(|spec| spec.kube_proxy.dns_race = 30));
     assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 5 of its last 23 requests for http://web: they time out.
+    load/customers: The client "customers" has lost 5 of its last 23 requests for http://web: they time out.
     load/customers: The kernel of node-1 has dropped 6 DNS queries: the queries for the IPv4 address (A) and the IPv6 address (AAAA) are sent together, and compete for one entry in its table of connections (conntrack). The client asks again only after 5s.
     remedy: Let the client send the two queries one after the other.
       $ kubectl get pod/client -o json | jq '.spec.dnsConfig.options += [{"name":"single-request-reopen"}]' | kubectl replace --force -f -
@@ -102,12 +102,12 @@ fn the_kernel_drops_dns_queries() {
 #[test]
 fn the_conntrack_table_is_full() {
     let lab = with_web(Lab::with(|spec| spec.kube_proxy.conntrack_max = 20));
-    assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @"
+    assert_snapshot!(with_client(lab, "web", 2).after("sleep 10").why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 10 of its last 20 requests for http://web: they time out.
+    load/customers: The client "customers" has lost 10 of its last 20 requests for http://web: they time out.
     machine/node-1: The kernel of node-1 drops new connections: its table of connections (conntrack) is full, at 20 entries.
     remedy: Let the clients reuse their connections, or raise nf_conntrack_max.
-    ");
+    "#);
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn the_name_server_is_overloaded() {
     let lab = with_client(lab, "web.default.svc.cluster.local", 8).after("sleep 8");
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
-    load/customers: The client customers has lost 63 of its last 64 requests for http://web.default.svc.cluster.local: they time out.
+    load/customers: The client "customers" has lost 63 of its last 64 requests for http://web.default.svc.cluster.local: they time out.
     pod/coredns-859d44d8db-9bfl8: The name server pod/coredns-859d44d8db-9bfl8 gets more queries than it can answer. Each query has to wait 11s.
     note: Its CPU limit is 1m.
     note: web.default.svc.cluster.local has fewer dots than ndots, so each lookup first tries 3 search domains in vain.

@@ -135,3 +135,16 @@ fn an_autoscaler_at_its_maximum_needs_a_higher_one() {
     let diagnosis = crate::diagnosis::diagnose(&lab.cluster, &key.into());
     assert_snapshot!(crate::diagnosis::lab::english(&diagnosis.cause().finding), @"horizontalpodautoscaler/web needs more replicas than its maximum of 3.");
 }
+
+#[test]
+fn replicas_below_the_minimum_are_not_said_to_be_within_the_range() {
+    let mut lab = with_metrics(
+        "kubectl create deployment web --image=nginx --replicas=4
+        kubectl set resources deployment web --requests=cpu=100m
+        kubectl autoscale deployment web --min=4 --max=8 --cpu-percent=50",
+        60,
+    );
+    lab.sh("kubectl scale deployment web --replicas=1");
+    let answer = lab.why("hpa/web");
+    assert!(answer.contains("a replica count of 1, outside the range of 4 to 8"), "{answer}");
+}

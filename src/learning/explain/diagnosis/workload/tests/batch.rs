@@ -50,8 +50,17 @@ fn a_job_that_has_passed_its_deadline_needs_more_time() {
     root: job/work .spec.activeDeadlineSeconds = 5
     remedy: If the work needs longer, give it more time.
       $ kubectl get job/work -o json | jq '.spec.activeDeadlineSeconds = 50 | del(.spec.selector, .spec.template.metadata.labels["controller-uid", "batch.kubernetes.io/controller-uid"])' | kubectl replace --force -f -
+      cured after 24s
+    remedy: Or remove the deadline, to see how long the work takes. Nothing then stops a Job that hangs.
+      $ kubectl get job/work -o json | jq 'del(.spec.activeDeadlineSeconds) | del(.spec.selector, .spec.template.metadata.labels["controller-uid", "batch.kubernetes.io/controller-uid"])' | kubectl replace --force -f -
       cured after 3s
     "#);
+}
+
+#[test]
+fn a_longer_deadline_is_no_cure_if_the_job_misses_that_too() {
+    let answer = job("activeDeadlineSeconds: 10,", "sleep 200", "", 15).why("job/work");
+    assert!(answer.contains("NOT CURED: job/work: job/work has failed for good"), "{answer}");
 }
 
 #[test]
