@@ -91,6 +91,23 @@ pub(crate) fn all(source: &Source<'_>, namespace: &str, families: &[Family<'_>])
     quotas.into_iter().map(quota).collect()
 }
 
+/// Whether the quota that has refused a Pod still has no room for it. A controller keeps the message
+/// until its next try, which may be minutes away.
+pub(crate) fn still_refuses(source: &Source<'_>, namespace: &str, message: &str) -> bool {
+    source.all::<ResourceQuota>(namespace).any(|quota| {
+        let used = quota.status.as_ref().and_then(|status| status.used.as_ref());
+        let mut limits = quota.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
+        limits.any(|(resource, hard)| {
+            let exceeds = || {
+                let amount = requested(message, quota.metadata.name(), resource)?;
+                let used = Quantity::try_from(used?.get(resource)?).ok()?;
+                Some(used + amount > Quantity::try_from(hard).ok()?)
+            };
+            exceeds() == Some(true)
+        })
+    })
+}
+
 /// Reads `exceeded quota: team, requested: pods=1,requests.cpu=400m, used: …`.
 fn requested(message: &str, quota: &str, resource: &str) -> Option<Quantity> {
     let (_, rest) = message.split_once(&format!("exceeded quota: {quota}, requested: "))?;

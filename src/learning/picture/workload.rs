@@ -293,6 +293,14 @@ impl<'a> Family<'a> {
         carded
     }
 
+    fn denial(&self, source: &Source<'_>) -> Option<Denial> {
+        let message = self.denial_message(source)?;
+        Some(Denial::of(&message)).filter(|denial| {
+            *denial != Denial::Quota
+                || crate::quota::still_refuses(source, self.head.namespace(), &message)
+        })
+    }
+
     /// What the API server said when it last refused a Pod that is still missing.
     pub(crate) fn denial_message(&self, source: &Source<'_>) -> Option<String> {
         let is_idle_job = self.pods.is_empty() && self.head.kind() == Kind::Job;
@@ -360,7 +368,7 @@ impl Workload {
             spread: family.spread.clone(),
             pods: carded.iter().map(card).collect(),
             missing: family.missing(),
-            denial: family.denial_message(source).map(|message| Denial::of(&message)),
+            denial: family.denial(source),
             autoscaler: Autoscaler::of(source, &id),
             calls: call::all(source, &id.namespace, &carded),
             gates: gate::all(source, &id.namespace, family.labels()),
