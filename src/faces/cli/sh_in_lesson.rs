@@ -4,9 +4,9 @@ use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
-use podlab_app::why::{Intended, Reader};
+use podlab_app::why::Reader;
+use podlab_cluster::Input;
 use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall, word_calls};
-use podlab_cluster::{Cluster, Input};
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::own_files::Mirror;
 use podlab_scenario::run::{advance_explaining, leave_downloads_to_caller, submit};
@@ -58,9 +58,9 @@ pub(super) fn run(
     let end = run.cluster().now() + args.script.until;
     let mut printed = 0;
     let code = loop {
-        let intended = Intended::of(&scenario, run.lesson().solved_at());
-        advance_explaining(&mut run, &|cluster: &Cluster, call: &WordCall| {
-            why::reply_to_word(&Reader { cluster, locale: &locale, arrived_at }, intended, call)
+        advance_explaining(&mut run, &|run: &Run, call: &WordCall| {
+            let reader = Reader { cluster: run.cluster(), locale: &locale, arrived_at };
+            why::reply_to_word(&reader, run, call)
         });
         answer_downloads(&mut run, fetch);
 

@@ -6,8 +6,8 @@ use serde_json::{Map, Value, json};
 
 use podlab_app::locale::Locale;
 use podlab_app::plain::block::Block;
-use podlab_app::plain::why::{answer_blocks, reply_in_lesson};
-use podlab_app::why::{Answer, Intended, Origin, Question, QuestionError, Reader};
+use podlab_app::plain::why::{answer_blocks, reply_in_lesson, reply_to_learner};
+use podlab_app::why::{Answer, Intended, Origin, Question, QuestionError, Reader, Situation};
 use podlab_cluster::Input;
 use podlab_cluster::workstation::WordCall;
 use podlab_engine::{SimDuration, SimTime};
@@ -54,8 +54,8 @@ pub(super) fn why(
 }
 
 /// Replies to the word `why` in a script.
-pub(super) fn reply_to_word(reader: &Reader<'_>, intended: Intended<'_>, call: &WordCall) -> Input {
-    match reply_in_lesson(reader, intended, &call.arguments) {
+pub(super) fn reply_to_word(reader: &Reader<'_>, run: &Run, call: &WordCall) -> Input {
+    match reply_to_learner(reader, Situation::of_script(run), &call.arguments) {
         Ok(blocks) => call.reply(0, text(&blocks)),
         Err(blocks) => call.reply(1, text(&blocks)),
     }

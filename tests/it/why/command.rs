@@ -218,28 +218,60 @@ fn what_a_solved_lesson_has_left_on_purpose_is_no_problem_but_a_later_fault_is()
     let lesson = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: cordon}\nspec:\n  title: Cordon\n  \
         cluster: {nodes: [{name: node, count: 2}]}\n  leaves: [node-cordoned]\n  \
         steps: [{say: Cordon it., goal: {title: Cordon, expr: \"!get('Node', 'node-1').schedulable\", hold: 9s}}]\n";
-    let script =
-        "k cordon node-1; why; sleep 20; why; why node/node-1 | head -3; k cordon node-2; why";
+    let script = "k cordon node-1; why | head -2; sleep 20; why; why node/node-1 | head -3; k cordon node-2; why | head -2";
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("cordon.yaml"), lesson).unwrap();
     std::fs::write(folder.path().join("script"), format!("exec 2>&1; {script}")).unwrap();
 
     insta::assert_snapshot!(crate::harness::podlab(folder.path(), "sh --in cordon.yaml script").1, @"
     node/node-1 cordoned
-    These objects have a problem. Ask about one of them:
-      why node/node-1
+    node/node-1
+    node-1 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     Nothing has a problem. The lesson has left these as they are on purpose:
       why node/node-1
     node/node-1
     node-1 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     That is no mistake: the lesson has left it so on purpose.
     node/node-2 cordoned
-    These objects have a problem. Ask about one of them:
-      why node/node-2
+    node/node-2
+    node-2 is cordoned: its Pods keep running, and no new Pod is scheduled there.
     ");
 
     std::fs::write(folder.path().join("cordon.yaml"), lesson.replace("node-cordoned", "cordoned"))
         .unwrap();
     let (code, printed) = crate::harness::podlab(folder.path(), "lint cordon.yaml");
     assert!(code == 2 && printed.contains("cordoned is not one of the reasons"), "{printed}");
+}
+
+fn script_in(lesson: &str, script: &str) -> String {
+    podlab(&["sh", "--in", lesson, "-c", script]).1
+}
+
+#[test]
+fn a_bare_why_in_a_script_takes_the_failing_pod_and_not_a_mended_typo() {
+    let script = "k run app --image=python:3.12 -- python -c 'import flask'; sleep 20
+        k get pds; k get pods; why";
+    let text = script_in("sandbox", script);
+    assert!(text.contains("pod/app  ") && text.contains("come from podlab"), "{text}");
+}
+
+#[slow]
+#[test]
+fn an_error_in_a_template_quotes_the_chart_and_not_a_file_of_the_same_name() {
+    let script = r"mkdir -p shop/templates
+        printf 'apiVersion: v2\nname: shop\nversion: 0.1.0\n' > shop/Chart.yaml
+        sed 's/replicas:.*/replicas: {{ .Value.n }}/' deployment.yaml > shop/templates/deployment.yaml
+        sleep 20; helm template live ./shop; why";
+    let text = script_in("own-chart", script);
+    assert!(text.contains("of shop/templates/deployment.yaml is: replicas: {{"), "{text}");
+}
+
+#[slow]
+#[test]
+fn the_cron_job_that_fills_a_quota_is_named() {
+    let script = "k create quota few --hard=pods=2
+        k create cronjob tick --image=busybox --schedule='* * * * *' -- sleep 999
+        sleep 130; k run more --image=nginx; why";
+    let text = script_in("first-pod", script);
+    assert!(text.contains("cronjob/tick has made 2 of the 2 Pods"), "{text}");
 }

@@ -186,6 +186,7 @@ fn at_prompt(ui: &mut Ui, key: &KeyEvent) {
     match (key.code, &action) {
         (_, Action::LeaveShell) => press(ui, &action),
         _ if is_in_program => ui.dispatch(&action),
+        _ if super::no_suggestion::take_key(ui, key) => {}
         (_, Action::Back) if give_room_back(ui) != Body::Whole => {}
         // In a terminal the sheet opens all the same, because an answer may recommend `esc x`.
         (_, Action::Back) if super::why::close(ui) && ui.preferences.page.is_some() => {}

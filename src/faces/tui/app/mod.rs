@@ -18,6 +18,7 @@
 //! | [`web`] | the app as a web page |
 //! | `burst` `early_command` | keys that turn out to be a paste, or in a script a command for the prompt |
 //! | `shell` | types into the workstation's terminals, and gives them their size |
+//! | `no_suggestion` | says why the key right has nothing to complete |
 //! | `task_hosts` | follows the learner from host to host in an exam |
 //! | `editing` | saves a text that was edited outside the app |
 //! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
@@ -49,6 +50,7 @@ pub mod language;
 pub(crate) mod layout;
 pub(crate) mod long_output;
 mod mouse;
+mod no_suggestion;
 mod notifier;
 mod page;
 mod pages;

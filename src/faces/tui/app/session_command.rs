@@ -102,7 +102,7 @@ pub(super) fn travel(ui: &mut Ui, travel: Travel) {
 
 /// Returns whether there was a wait to skip.
 pub(crate) fn skip_wait(ui: &mut Ui) -> bool {
-    let Some(wait) = shortcut::wait(&ui.context(ScreenName::Lesson)) else { return false };
+    let Some(wait) = shortcut::skippable(&ui.context(ScreenName::Lesson)) else { return false };
     if !class_sync::refuses_input(ui) {
         ui.in_session(|active| shortcut::skip(active, wait));
     }

@@ -3,7 +3,7 @@
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
-use podlab_app::why::{costs_hint, is_free};
+use podlab_app::why::{costs_hint, is_help};
 use podlab_explain::diagnosis::Subject;
 
 use super::ui::Ui;
@@ -14,7 +14,7 @@ pub(super) fn open(ui: &mut Ui, subject: Subject) {
         return ui.notifier.show(warning, Meaning::Warning);
     }
     ui.notifier.withdraw(&ui.locale.text("why-ask-again"));
-    ui.has_asked_why |= ui.session().is_some_and(|it| !is_free(it.cluster(), &subject));
+    ui.has_asked_why |= ui.session().is_some_and(|it| is_help(it.cluster(), &subject));
     ui.stack.push(Box::new(WhyScreen::about(subject)));
 }
 
@@ -23,15 +23,12 @@ pub(crate) fn take_warning(ui: &mut Ui, subject: &Subject) -> Option<String> {
     if ui.preferences.keyboard == Keyboard::Script {
         return None;
     }
-    warn_once(ui, Some(subject))
+    is_help(ui.session()?.cluster(), subject).then(|| warn_once(ui))?
 }
 
-/// The same for the plain mode. Without a subject, the answer is the list of all problems.
-pub(crate) fn warn_once(ui: &mut Ui, subject: Option<&Subject>) -> Option<String> {
+/// The same warning for any answer that is help.
+pub(crate) fn warn_once(ui: &mut Ui) -> Option<String> {
     let session = ui.session().filter(|it| !ui.attempts.is_viewing && costs_hint(it))?;
-    if subject.is_some_and(|subject| is_free(session.cluster(), subject)) {
-        return None;
-    }
     let step = session.lesson().current();
     (ui.warned_of_why.replace(step) != Some(step)).then(|| ui.locale.text("why-ask-again"))
 }

@@ -9,7 +9,7 @@ use podlab_app::plain::block::{Block, BlockExt, from_markdown};
 use podlab_app::plain::pages::{self, Numbered};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::why::{Intended, Question, Reader, ReaderExt, is_free};
+use podlab_app::why::{Reader, ReaderExt, Situation};
 use podlab_app::wording::fault_effect;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::pages::document::Marker;
@@ -335,11 +335,8 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
 }
 
 fn ask_why(app: &mut App, arguments: &[String]) -> Vec<Block> {
-    let cluster = session(app).cluster();
-    // A wrong question gets its message from the answer.
-    let subject = Question::parse(arguments).and_then(|it| it.subject(cluster)).ok();
-    let is_help = subject.as_ref().is_none_or(|subject| !is_free(cluster, subject));
-    if let Some(warning) = crate::app::why::warn_once(&mut app.ui, subject.as_ref()) {
+    let is_help = is_help(app, arguments);
+    if is_help && let Some(warning) = crate::app::why::warn_once(&mut app.ui) {
         return vec![Block::Text(warning)];
     }
 
@@ -347,10 +344,15 @@ fn ask_why(app: &mut App, arguments: &[String]) -> Vec<Block> {
     why(app, arguments).unwrap_or_else(|offers| offers)
 }
 
+pub(super) fn is_help(app: &App, arguments: &[String]) -> bool {
+    Situation::of(&app.ui.context(ScreenName::Lesson)).is_some_and(|it| it.is_help(arguments))
+}
+
 pub(super) fn why(app: &App, arguments: &[String]) -> Result<Vec<Block>, Vec<Block>> {
     let context = app.ui.context(ScreenName::Lesson);
     let reader = Reader::of(&context).expect("a session is open");
-    podlab_app::plain::why::reply_in_lesson(&reader, Intended::of_context(&context), arguments)
+    let situation = Situation::of(&context).expect("a session is open");
+    podlab_app::plain::why::reply_to_learner(&reader, situation, arguments)
 }
 
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain

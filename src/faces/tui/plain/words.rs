@@ -11,7 +11,7 @@ use podlab_app::plain::story;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
-use podlab_app::why::{Answer, Intended, Question, Reader, ReaderExt, meant};
+use podlab_app::why::{Answer, Intended, Reader, ReaderExt, Situation};
 use podlab_app::wording::reference;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;
@@ -59,10 +59,11 @@ fn answer(app: &mut App, call: &WordCall) {
         Err((code, message)) => (code, format!("{}\n", message.trim_end())),
     };
 
+    // An answer in the pane is counted when that opens.
+    app.ui.has_asked_why |=
+        call.word == Word::Why && subject.is_none() && commands::is_help(app, &call.arguments);
     let opens_docs = call.word == Word::Docs && is_for_pane(app, Word::Docs.name());
     app.session_mut().expect("it has the call").reply_to_word(call.reply(code, text));
-    // A list of the objects that have a problem is help too.
-    app.ui.has_asked_why |= call.word == Word::Why && subject.is_none();
     if code == 0 {
         subject.into_iter().flat_map(WhyScreen::open).for_each(|it| app.ui.execute(it));
         carry_out(app, call);
@@ -179,11 +180,9 @@ fn is_for_pane(app: &App, word: &str) -> bool {
 /// What `why` is asked about, if the answer goes beside the picture.
 fn subject_for_pane(app: &App, call: &WordCall) -> Option<Subject> {
     let is_asked = call.word == Word::Why && is_for_pane(app, call.word.name());
-    let active = app.ui.active.as_ref().filter(|_| is_asked)?;
+    let context = app.ui.context(ScreenName::Lesson);
     // A wrong question gets its message from the usual answer.
-    let named = || Question::parse(&call.arguments).ok()?.subject(active.session.cluster()).ok();
-    let is_bare = call.arguments.is_empty();
-    is_bare.then(|| meant(&app.ui.context(ScreenName::Lesson))).flatten().or_else(named)
+    Situation::of(&context).filter(|_| is_asked)?.subject(&call.arguments)
 }
 
 fn carry_out(app: &mut App, call: &WordCall) {

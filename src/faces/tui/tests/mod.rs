@@ -26,6 +26,7 @@ mod exam;
 mod first_hour;
 mod fit;
 mod goals;
+mod habits;
 mod hall;
 mod home;
 mod keyboard;

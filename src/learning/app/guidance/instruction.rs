@@ -3,7 +3,7 @@
 use podlab_scenario::{GoalState, Lesson, LessonAction};
 use podlab_terminal::{ShellState, Terminal};
 
-use super::{ending, question, story_commands, waits};
+use super::{ending, question, story_commands, suggestion, waits};
 use crate::class::ClassLink;
 use crate::class::seat::Seat;
 use crate::context::Context;
@@ -103,8 +103,11 @@ fn lease_wait(context: &Context<'_>, lesson: &Lesson) -> Option<u64> {
     (is_started && !story_commands::has_change_left(context)).then_some(seconds)
 }
 
-/// A countdown, if there is nothing to do but wait: for a lease, or for a goal to hold.
+/// What to say if there is nothing to do but wait: for a Pod, a lease, or a goal to hold.
 pub(super) fn wait(context: &Context<'_>, lesson: &Lesson) -> Option<String> {
+    if let Some(sentence) = suggestion::awaited(context) {
+        return Some(sentence);
+    }
     if let Some(seconds) = lease_wait(context, lesson) {
         return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));
     }

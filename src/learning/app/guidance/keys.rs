@@ -199,7 +199,8 @@ pub fn of_failures(context: &Context<'_>, seen: &Seen) -> Vec<Key> {
 fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
     let enter = |hint| Key::new("enter", hint, Some(Target::ForStory(Action::Enter)));
     let number = |count: usize, hint| {
-        Key::new(format!("1{}{count} enter", context.symbols.pick("…", "-")), hint, None)
+        let range = format!("1{}{count}", context.symbols.pick("…", "-"));
+        Key::new(format!("{} enter", if count == 1 { "1" } else { &range }), hint, None)
     };
 
     if context.session().is_some_and(Session::is_in_the_past) {
@@ -210,7 +211,7 @@ fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
         _ if seen.has_more_reference => vec![enter("key-read-on")],
         (Some(0), _) => vec![enter("key-back-to-story")],
         (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
-        _ if shortcut::wait(context).is_some() => vec![enter("key-skip")],
+        _ if shortcut::skippable(context).is_some() => vec![enter("key-skip")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
         (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
         _ if is_away_from_host(context) => vec![enter("key-log-in")],

@@ -2,6 +2,7 @@
 //! countdowns, and the rules of an exam.
 
 pub mod assessment;
+mod background;
 pub mod completion;
 pub mod ending;
 pub mod exam_report;

@@ -5,6 +5,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::setback::{Harm, Setback, Thing};
 use podlab_session::undo::{self, Reach, Undone};
 
+use super::instruction;
 use crate::context::Context;
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::state::active_session::ActiveSession;
@@ -98,6 +99,19 @@ fn about(undone: Undone, locale: &Locale) -> String {
 pub fn wait(context: &Context<'_>) -> Option<SimDuration> {
     let active = context.active.filter(|it| it.session.lesson().shown_question().is_none())?;
     active.view.forecast.wait(&active.session)
+}
+
+/// What enter lets pass: a [`wait`], or the time for which a goal still has to hold.
+#[must_use]
+pub fn skippable(context: &Context<'_>) -> Option<SimDuration> {
+    wait(context).or_else(|| {
+        let session = context.session().filter(|it| !it.is_in_the_past())?;
+        let lesson = session.lesson();
+        let is_story = lesson.assessment().is_none() && lesson.scenario().pages().is_none();
+        let left = lesson.hold_left(lesson.current(), session.now())?;
+        // The goal is looked at only now and then.
+        (is_story && !instruction::awaits_key(lesson)).then_some(left + SKIP_SLICE)
+    })
 }
 
 /// The text `id`, with the time that is `$left`.

@@ -114,7 +114,8 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
 
     if lesson.is_finished() {
         parts.push(Part::Debrief);
-    } else if !lesson.is_solved() {
+    } else if !lesson.is_solved() && !lesson.is_behind() {
+        // Beside a goal that is reached, "That won't solve it" would be false.
         let known = &lesson.scenario().spec().wrong;
         let present = lesson.mistakes().filter(|(_, mistake)| mistake.is_present);
         let indexes =

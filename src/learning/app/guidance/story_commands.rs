@@ -11,6 +11,7 @@ use podlab_scenario::teaching::Teaching;
 use podlab_session::Session;
 use podlab_terminal::{Command, Terminal};
 
+use super::background;
 use super::node_shell::{self, EXIT, NodeCommand};
 use super::statements::{self, Statement};
 use super::story::StepText;
@@ -30,6 +31,14 @@ struct Entered {
     at: SimTime,
     /// Whether it has failed, although the story does not mean it to.
     has_failed: bool,
+}
+
+/// Whether a command that was given up comes back when a later one fails too.
+#[derive(Clone, Copy, PartialEq)]
+enum Retry {
+    Needless,
+    Due,
+    Used,
 }
 
 /// A command for the workstation.
@@ -114,7 +123,7 @@ pub(super) fn is_untried(context: &Context<'_>, step: &Step) -> bool {
     entered.iter().all(|it| it.has_failed || sets_scene(&it.line) || only_looks(&it.line))
 }
 
-fn is_meant_to_fail(context: &Context<'_>, line: &str) -> bool {
+pub(super) fn is_meant_to_fail(context: &Context<'_>, line: &str) -> bool {
     let lesson = context.session().map(Session::lesson);
     lesson.is_some_and(|it| Teaching::of(it.scenario()).is_meant_to_fail(it.shown(), line))
 }
@@ -204,16 +213,30 @@ pub fn next(context: &Context<'_>, typed: &str) -> Option<usize> {
 /// The indexes of the commands that are still to be run. Each line that was entered in this step
 /// ticks off one of them, unless it has failed.
 fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
-    let is_change = |index: usize| !only_looks(&commands[index].line);
+    // Later commands rely on what runs in the background, even if it changes nothing.
+    let is_change =
+        |index: usize| !only_looks(&commands[index].line) || commands[index].line.ends_with('&');
     let is_plain = |index: &usize| commands[*index].on_node.is_empty();
     let mut left = Vec::from_iter(0..commands.len());
     left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
 
     let mut failed = None;
+    let mut retries = vec![Retry::Needless; commands.len()];
     for Entered { line, has_failed, .. } in &entered_in_step(context) {
         let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
         let found = left.iter().copied().find(is_it);
         let Some(index) = found.or_else(|| (0..commands.len()).rfind(is_it)) else { continue };
+
+        // The cause may be an earlier command that has never worked, so that gets another turn.
+        let cause = retries[..index].iter().position(|it| *has_failed && *it == Retry::Due);
+        if let Some(earlier) = cause.filter(|it| !left.contains(it)) {
+            retries[earlier] = Retry::Used;
+            left.insert(left.partition_point(|it| *it < earlier), earlier);
+        }
+        if retries[index] != Retry::Used {
+            retries[index] =
+                if *has_failed && is_change(index) { Retry::Due } else { Retry::Needless };
+        }
 
         // What fails twice will not work by being repeated, unless the learner mends its file.
         let failed_before = std::mem::replace(&mut failed, has_failed.then_some(index));
@@ -248,11 +271,12 @@ fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
 }
 
 fn reads_file(line: &str) -> bool {
-    !only_looks(line) && line.split(' ').any(|word| matches!(word, "-f" | "-k"))
+    let is_change = !only_looks(line) && !command_line::is_endless(line);
+    is_change && line.split(' ').any(|word| matches!(word, "-f" | "-k"))
 }
 
 /// When the shown step came onto the screen.
-fn shown_since(session: &Session) -> SimTime {
+pub(crate) fn shown_since(session: &Session) -> SimTime {
     let lesson = session.lesson();
     let began_at = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
 
@@ -283,7 +307,9 @@ fn entered_since(context: &Context<'_>, since: SimTime, first_step: usize) -> Ve
                 .any(|it| teaching.is_meant_to_fail(it, &command.line));
 
             let lines = Vec::from_iter(statements::joined_lines(&command.line));
-            let failed = (!is_meant && has_failed(terminal, command)).then_some(lines.len());
+            let has_failed =
+                has_failed(terminal, command) || background::has_failed(terminal, command);
+            let failed = (!is_meant && has_failed).then_some(lines.len());
             let numbered = (1..).zip(lines);
             entered.extend(numbered.map(|(number, line)| Entered {
                 line,

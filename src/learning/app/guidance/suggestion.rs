@@ -1,17 +1,25 @@
 //! The commands of the story at the prompt: the key right completes the next one, and the key down
 //! steps through all of them.
 
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, Meta, Pod, PodPhase, Resource};
+use podlab_scenario::script::has_word;
+use podlab_scenario::teaching::Teaching;
 use podlab_terminal::{ShellState, Terminal};
 
-use super::{node_shell, story_commands};
+use super::{instruction, node_shell, story_commands};
 use crate::action::Action;
 use crate::context::Context;
 use crate::key::KeyCode;
 use crate::state::command_line;
 use crate::state::terminals::Terminals;
+use crate::symbols::Meaning;
+use crate::wording::status::pod_status;
 
 /// It deletes the line before the cursor.
 const CTRL_U: char = '\x15';
+/// A Pod that takes longer to start has a problem, which the command may as well show.
+const START_TIME_MAX: SimDuration = SimDuration::from_secs(30);
 
 /// The line at the prompt of the workstation or of a node, if the cursor is at its end.
 pub fn typed(context: &Context<'_>) -> Option<String> {
@@ -52,7 +60,61 @@ pub fn typed_anywhere(context: &Context<'_>) -> Option<String> {
 pub fn rest(context: &Context<'_>) -> Option<String> {
     let typed = typed(context)?;
     let command = story_commands::all(context).swap_remove(story_commands::next(context, &typed)?);
-    command_line::rest(&command, &typed).map(str::to_owned)
+    let is_early = typed.is_empty() && starting_pod(context, &command).is_some();
+    command_line::rest(&command, &typed).filter(|_| !is_early).map(str::to_owned)
+}
+
+/// The Pod that a command would find not yet running.
+fn starting_pod<'c>(context: &Context<'c>, command: &str) -> Option<&'c str> {
+    let lesson = context.session()?.lesson();
+    let needs_pod = has_word(command, &["port-forward", "exec", "logs", "attach"])
+        && !story_commands::is_meant_to_fail(context, command);
+    // Where enter goes on, an empty prompt would pass for the end of the step.
+    if !needs_pod || instruction::awaits_key(lesson) {
+        return None;
+    }
+
+    let is_named = |pod: &Pod| {
+        command.split(' ').any(|word| match word.split_once('/') {
+            Some((_, owner)) if pod.metadata.name().starts_with(&format!("{owner}-")) => true,
+            named => named.map_or(word, |(_, name)| name) == pod.metadata.name(),
+        })
+    };
+    let named = context.objects(Kind::Pod).iter().filter_map(Pod::of).filter(|it| is_named(it));
+    let is_starting = |pod: &Pod| {
+        pod.has_phase(PodPhase::Pending)
+            && pod.spec.init_containers.is_none()
+            && pod_status(pod).1 == Meaning::Busy
+            && context.now() < pod.metadata.created_at() + START_TIME_MAX
+    };
+    let pods = Vec::from_iter(named);
+    let first = pods.first().copied().filter(|_| pods.iter().all(|it| is_starting(it)))?;
+    Some(first.metadata.name())
+}
+
+/// What the next suggestion waits for, as a sentence.
+pub(super) fn awaited(context: &Context<'_>) -> Option<String> {
+    let pod = starting_pod(context, &story_commands::suggested(context)?)?;
+    Some(context.sentence("prompt-pod-starts", &[("pod", pod)]))
+}
+
+/// Why the empty prompt of a story suggests nothing, and what to do. `None` if it does.
+#[must_use]
+pub fn why_none(context: &Context<'_>) -> Option<String> {
+    let lesson = context.session().filter(|it| !it.is_in_the_past())?.lesson();
+    let is_story = lesson.assessment().is_none() && lesson.scenario().pages().is_none();
+    let is_at_work = !lesson.is_sandbox() && !lesson.is_finished();
+    if !is_story || !is_at_work || !typed(context)?.is_empty() || rest(context).is_some() {
+        return None;
+    }
+
+    Some(context.text(match () {
+        () if let Some(sentence) = awaited(context) => return Some(sentence),
+        () if lesson.shown_question().is_some() => "lesson-do-answer",
+        () if lesson.next_action().is_some() => "prompt-none-left-go-on",
+        () if Teaching::of(lesson.scenario()).is_unaided(lesson.shown()) => "prompt-unaided",
+        () => "prompt-none-left",
+    }))
 }
 
 /// What to type for an action that asks for a command of the story. `place` is the command that the

@@ -6,7 +6,8 @@ use podlab_model::Kind;
 use super::block::Block;
 use crate::plain::block::BlockExt;
 use crate::why::{
-    Answer, AnswerExt, Intended, Question, QuestionError, Reader, Row, Survey, command_for, listing,
+    Answer, AnswerExt, Intended, Question, QuestionError, Reader, Row, Situation, Survey,
+    command_for, listing,
 };
 
 /// A question without a subject is answered with at most this many to choose from.
@@ -30,17 +31,39 @@ pub fn reply_in_lesson(
     arguments: &[String],
 ) -> Result<Vec<Block>, Vec<Block>> {
     match Question::parse(arguments).and_then(|question| question.subject(reader.cluster)) {
-        Ok(subject) => {
-            let mut answer = Answer::complete(reader.cluster, subject);
-            intended.judge(reader.cluster, &mut answer);
-            Ok(answer_blocks(reader, &answer))
-        }
+        Ok(subject) => Ok(about(reader, intended, subject)),
         Err(QuestionError::Nothing) => Err(offers(reader, intended)),
         Err(error @ QuestionError::Subject(_)) => {
             Err([vec![Block::Text(format!("why: {error}"))], offers(reader, intended)].concat())
         }
         Err(error) => Err(vec![Block::Text(format!("why: {error}"))]),
     }
+}
+
+/// Like [`reply_in_lesson`], and without arguments about what the learner probably means.
+///
+/// # Errors
+/// As [`reply`], and if there is nothing to explain.
+pub fn reply_to_learner(
+    reader: &Reader<'_>,
+    situation: Situation<'_>,
+    arguments: &[String],
+) -> Result<Vec<Block>, Vec<Block>> {
+    let intended = situation.intended;
+    match situation.subject(arguments) {
+        Some(subject) => Ok(about(reader, intended, subject)),
+        None if !arguments.is_empty() => reply_in_lesson(reader, intended, arguments),
+        None => Err(match situation.nothing_to_explain(reader.locale) {
+            Some(text) => vec![Block::Text(text)],
+            None => offers(reader, intended),
+        }),
+    }
+}
+
+fn about(reader: &Reader<'_>, intended: Intended<'_>, subject: Subject) -> Vec<Block> {
+    let mut answer = Answer::complete(reader.cluster, subject);
+    intended.judge(reader.cluster, &mut answer);
+    answer_blocks(reader, &answer)
 }
 
 /// What is unwell, or else what the lesson has left broken, or else the Pods of the namespace.

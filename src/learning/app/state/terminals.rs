@@ -14,6 +14,8 @@ pub struct ShellPane {
     pub has_whole_screen: bool,
     /// The step of the lesson that was shown when the last command was entered.
     pub step_of_last_command: Option<usize>,
+    /// Whether the last key has asked for a suggestion, and there was none.
+    pub has_asked_in_vain: bool,
 }
 
 impl ShellPane {

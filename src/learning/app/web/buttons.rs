@@ -22,7 +22,7 @@ pub fn way_on(context: &Context<'_>, lesson: &Lesson) -> Option<Button> {
         None if shortcut::setback(context).is_some() => {
             return press(context, "page-undo", Key::Undo, "esc u").map(|it| it.main_if(true));
         }
-        None if shortcut::wait(context).is_some() => {
+        None if shortcut::skippable(context).is_some() => {
             (context.text("page-skip-ahead"), Command::GoOn)
         }
         None if lesson.shown_question().is_some() || !instruction::awaits_key(lesson) => {

@@ -5,23 +5,26 @@
 //! comes from, what would have to be different, and then the history.
 
 mod answer;
+mod cost;
 mod harm;
 mod history;
 mod intended;
 pub mod listing;
-mod meant;
+
 mod question;
 mod root;
 mod row;
+mod situation;
 pub mod slip_note;
 
 pub use answer::{Answer, AnswerExt};
+pub use cost::{costs_hint, is_free};
 pub use intended::{Intended, Survey};
-pub use meant::{costs_hint, is_free, meant};
 pub use question::command_for;
 pub use question::{Question, QuestionError};
 pub use root::Origin;
 pub use row::{Mark, Row};
+pub use situation::{Situation, is_help};
 
 use podlab_engine::SimTime;
 use podlab_session::Cluster;

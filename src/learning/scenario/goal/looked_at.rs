@@ -3,9 +3,10 @@
 use podlab_cluster::Cluster;
 use podlab_model::{Object, ObjectKey};
 
-use super::breakdown::{Part, PartValue};
+use super::breakdown::{Breakdown, Part, PartValue};
 use super::call::{Call, selects};
 use super::expression::Expression;
+use crate::{Lesson, Unmet};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -26,6 +27,17 @@ pub(crate) fn looked_at(parts: &[Part<'_>], cluster: &Cluster) -> Vec<LookedAt> 
         found.extend(condition.loads().cloned().map(LookedAt::Load));
     }
     found
+}
+
+/// What the first unmet part of a step's goal is about, or the whole goal if it has no parts.
+#[must_use]
+pub fn looked_at_by_unmet(lesson: &Lesson, step: usize, cluster: &Cluster) -> Vec<LookedAt> {
+    let scenario = lesson.scenario();
+    let source = match lesson.unmet(step) {
+        Some(Unmet::Part(index)) => scenario.goal_parts(step).get(index).map(|it| &it.expr),
+        _ => scenario.spec().steps.get(step).and_then(|it| Some(&it.goal.as_ref()?.expr)),
+    };
+    looked_at(&Breakdown::of_expressions(source).evaluate(cluster, lesson), cluster)
 }
 
 fn objects(call: &Call, cluster: &Cluster) -> Vec<Object> {

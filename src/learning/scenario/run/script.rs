@@ -1,7 +1,7 @@
 //! A whole script on the workstation, whose streams are those of the caller: `podlab sh --in`.
 
+use podlab_cluster::Input;
 use podlab_cluster::workstation::{ScriptInput, WordCall, word_calls};
-use podlab_cluster::{Cluster, Input};
 use podlab_guest_words::Word;
 
 use super::{OBSERVE_INTERVAL, Run};
@@ -46,11 +46,11 @@ pub fn submit(run: &mut Run, inputs: Vec<Input>) {
 }
 
 /// Like [`Run::advance`]. `explain` replies to each call of the word `why`.
-pub fn advance_explaining(run: &mut Run, explain: &dyn Fn(&Cluster, &WordCall) -> Input) {
+pub fn advance_explaining(run: &mut Run, explain: &dyn Fn(&Run, &WordCall) -> Input) {
     run.caller_explains = true;
     run.advance();
 
     let calls = word_calls(&run.cluster).filter(|call| call.word == Word::Why);
-    let replies: Vec<Input> = calls.map(|call| explain(&run.cluster, call)).collect();
+    let replies: Vec<Input> = calls.map(|call| explain(run, call)).collect();
     submit(run, replies);
 }

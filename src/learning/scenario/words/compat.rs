@@ -18,7 +18,7 @@ impl Answerer {
 impl Run {
     /// Like [`Self::advance`]. `explain` replies to each call of the word `why`.
     pub fn advance_explaining(&mut self, explain: &dyn Fn(&Cluster, &WordCall) -> Input) {
-        run::advance_explaining(self, &|cluster, call| explain(cluster, &released_call(call)));
+        run::advance_explaining(self, &|run, call| explain(run.cluster(), &released_call(call)));
     }
 }
 

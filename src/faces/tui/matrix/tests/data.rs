@@ -27,7 +27,7 @@ fn symptoms_say_that_something_fails_but_not_why() {
             "all lost",
             &[":8080", "to :80"],
         ),
-        ("quota", &["wait 12s"], "0 of 2 ready", &["exceeded quota", "would need"]),
+        ("quota", &["wait 12s"], "0 of 2 ready", &["exceeded quota", "no room for"]),
         ("pending-cpu", &["wait 5s"], "Pending", &["no room", "500m left"]),
         ("nothing-answers", &["wait 5s"], "no endpoints", &["selects", "app="]),
     ];

@@ -119,9 +119,11 @@ impl Topology {
 
         if *action == Action::Why
             && self.chosen.is_none()
-            && let Some(subject) = podlab_app::why::meant(context)
+            && let Some(situation) = podlab_app::why::Situation::of(context)
+            && let Some(command) = (situation.subject(&[]).map(UiCommand::Why))
+                .or_else(|| situation.nothing_to_explain(context.locale).map(UiCommand::Say))
         {
-            return vec![UiCommand::Why(subject)];
+            return vec![command];
         }
 
         // On a page, keys move among all that the picture has, however little room that takes.

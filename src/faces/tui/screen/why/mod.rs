@@ -16,7 +16,9 @@ use podlab_app::symbols::Meaning;
 use podlab_app::target;
 use podlab_app::topology_item::TopologyItemExt;
 use podlab_app::web::content::Content;
-use podlab_app::why::{Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row, listing, meant};
+use podlab_app::why::{
+    Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row, Situation, listing,
+};
 use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
 use podlab_model::ObjectKey;
@@ -470,7 +472,9 @@ impl Screen for WhyScreen {
             }
             // Something else may have gone wrong since this answer was opened.
             (Action::Why, None)
-                if let Some(other) = meant(context).filter(|it| *it != self.subject) =>
+                if let Some(other) = Situation::of(context)
+                    .and_then(|it| it.subject(&[]))
+                    .filter(|it| *it != self.subject) =>
             {
                 vec![UiCommand::Close, UiCommand::Why(other)]
             }

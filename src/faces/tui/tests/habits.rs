@@ -1,0 +1,141 @@
+//! A learner who presses right and enter without reading, and asks `why` without naming anything.
+
+use podlab_app::guidance::story_commands;
+use podlab_app::screen_name::ScreenName;
+use podlab_engine::SimDuration;
+use podlab_scenario::load;
+
+use super::LARGE;
+use super::learner::Learner;
+use super::suggestions::follow;
+
+const FORWARD: &str = "kubectl port-forward shop 8080 >/dev/null &";
+const LESSON: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: tea}
+spec:
+  title: Tea
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  manifests:
+  - {apiVersion: v1, kind: Pod, metadata: {name: cup}, spec: {containers: [{name: a, image: "nginx:0.0"}]}}
+  - {apiVersion: v1, kind: Pod, metadata: {name: pot}, spec: {containers: [{name: a, image: "nginx:0.0"}]}}
+  steps:
+  - say: Make cake.
+    goal:
+      title: Cake
+      parts: [{expr: "exists('Namespace', 'cake')", unmet: There is no cake.}]
+      hold: 60s
+  - say: Mend it.
+    goal: {title: Pot, expr: "get('Pod', 'default', 'pot').ready"}
+  - say: Mend the other.
+    goal: {title: Cup, expr: "get('Pod', 'default', 'cup').ready"}
+"#;
+
+fn tea(commands: &[&str]) -> Learner {
+    let mut learner = Learner::of(load("tea.yaml", LESSON).unwrap().into(), LARGE);
+    commands.iter().for_each(|line| learner.run(line));
+    learner
+}
+
+#[track_caller]
+fn sees(learner: &mut Learner, keys: &str, text: &str) {
+    let screen = learner.press(keys);
+    assert!(screen.contains(text), "no {text:?} in\n{screen}");
+}
+
+fn forward_state(learner: &Learner) -> (bool, Option<String>) {
+    let context = learner.app.ui.context(ScreenName::Prompt);
+    (story_commands::has_run(&context, FORWARD), story_commands::suggested(&context))
+}
+
+#[test]
+fn right_and_enter_in_quick_succession_finish_the_first_step_and_stay_there() {
+    let mut learner = Learner::at("first-pod", LARGE);
+    sees(&mut learner, "right enter", "shop is starting");
+    for _ in 0..25 {
+        learner.press("right enter");
+    }
+
+    let screen = learner.screen();
+    let lesson = learner.session().lesson();
+    assert_eq!((lesson.shown(), lesson.current()), (0, 1), "{screen}");
+    assert!(screen.contains("No command is left") && !screen.contains("Exit 1"), "{screen}");
+    learner.press("enter");
+    assert_eq!(learner.session().lesson().shown(), 1);
+}
+
+#[test]
+fn a_command_that_fails_in_the_background_gets_no_tick_and_is_suggested_again() {
+    let mut learner = Learner::at("first-pod", LARGE);
+    learner.run("kubectl run shop --image=podlab/shop:1");
+    // The first has failed before bash says so, and the second after.
+    for line in [FORWARD, "curl localhost:8080"] {
+        learner.run(line);
+        learner.wait(SimDuration::from_millis(300));
+        let state = forward_state(&learner);
+        assert_eq!(state, (false, Some(FORWARD.to_owned())), "{}", learner.screen());
+    }
+
+    learner.wait(SimDuration::from_secs(10));
+    assert_eq!(follow(&mut learner), [FORWARD, "curl localhost:8080"]);
+    assert_eq!(forward_state(&learner), (true, None));
+}
+
+#[test]
+fn a_command_that_was_given_up_comes_back_when_the_next_one_fails_without_it() {
+    let mut learner = Learner::at("first-pod", LARGE);
+    for line in ["kubectl run shop --image=podlab/shop:1", FORWARD, FORWARD] {
+        learner.run(line);
+    }
+    learner.wait(SimDuration::from_secs(10));
+    assert_eq!(follow(&mut learner), ["curl localhost:8080", FORWARD, "curl localhost:8080"]);
+}
+
+#[test]
+fn a_step_without_suggestions_says_so() {
+    let mut learner = Learner::at("pending-cpu", LARGE);
+    learner.press("2 enter enter");
+    sees(&mut learner, "right enter", "This step suggests no commands");
+}
+
+#[test]
+fn a_bare_why_passes_over_mended_typos_and_objects_of_later_steps_for_nothing() {
+    let mut learner = tea(&["sleep 20", "kubectl get pds", "kubectl get pods"]);
+    sees(&mut learner, "alt-w", "the task is not done: There is no cake.");
+    sees(&mut learner, "'why' enter wait:1s", "the task is not done: There is no cake.");
+    assert_eq!(learner.session().lesson().hints_taken(), 0);
+}
+
+#[test]
+fn enter_skips_the_check_that_a_goal_lasts_and_why_then_begins_at_the_next_goal() {
+    let mut learner = tea(&["kubectl create ns cake", "kubectl get pds"]);
+    sees(&mut learner, "", "Checking that it lasts");
+    sees(&mut learner, "enter", "Goal reached");
+    sees(&mut learner, "enter alt-w alt-w", "WHY pod/pot");
+}
+
+#[test]
+fn an_answer_that_only_repeats_the_error_is_free() {
+    for typo in ["kubectl get pods --colour", "kubectl get pds"] {
+        let mut learner = tea(&[typo]);
+        sees(&mut learner, "alt-w", "WHY command");
+        assert!(!learner.screen().contains("metrics"));
+        assert_eq!(learner.session().lesson().hints_taken(), 0);
+    }
+}
+
+#[test]
+fn the_picture_stops_blaming_a_quota_that_was_raised() {
+    let mut learner = Learner::at("quota", LARGE);
+    learner.wait(SimDuration::from_secs(90));
+    learner.leave_step();
+    sees(&mut learner, "", "exceeded quota");
+
+    learner.run(
+        r#"kubectl patch quota team-quota -n team -p '{"spec":{"hard":{"requests.cpu":"2"}}}'"#,
+    );
+    learner.wait(SimDuration::from_secs(1));
+    let side = learner.panes().side;
+    assert!(!side.contains("exceeded quota"), "{side}");
+}
