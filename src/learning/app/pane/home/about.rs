@@ -6,6 +6,7 @@ use super::rows::{self, Row, heading_title};
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
 use crate::state::course::{self, Heading, Mark};
+use crate::state::incidents;
 use crate::symbols::Meaning;
 
 /// Of the results of an exam, the latest.
@@ -66,7 +67,9 @@ impl About {
             Row::Night => context.text("home-night-about"),
             Row::Incident(name) => {
                 let application = name.application().title.get(context.language());
-                context.sentence("home-incident-about", &[("application", application)])
+                let is_offered = incidents::offered(list).contains(name);
+                let text = if is_offered { "home-incident-about" } else { "home-incident-early" };
+                context.sentence(text, &[("application", application)])
             }
         };
 

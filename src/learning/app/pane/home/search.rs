@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use podlab_engine::Sort;
 use podlab_scenario::Scenario;
+use podlab_scenario::incident::IncidentName;
 use podlab_scenario::teaching::Teaching;
 
 use super::rows::{self, Row, row_title};
@@ -18,8 +19,14 @@ pub fn found<'l>(context: &Context<'l>, search: &str) -> Vec<Row<'l>> {
     let list = context.lesson_list;
     let search = search.to_lowercase();
 
+    // Whoever asks for an incident gets one, even before any is offered.
+    let mut practice = rows::practice(list);
+    if !practice.is_empty() && !practice.iter().any(|row| matches!(row, Row::Incident(_))) {
+        practice.push(Row::Incident(IncidentName { topic: None, level: 1, number: 1 }));
+    }
+
     let mut found = Vec::new();
-    for row in list.scenarios.iter().map(Row::Lesson).chain(rows::practice(list)) {
+    for row in list.scenarios.iter().map(Row::Lesson).chain(practice) {
         let fields = match row {
             Row::Lesson(lesson) => fields(context, lesson).to_vec(),
             _ => vec![String::new(), row_title(context, &row).to_lowercase()],
