@@ -312,6 +312,7 @@ export type Field = {
 
 export type Figure = {
   grids: Grid[];
+  isEmpty: boolean;
   news: Phrase;
   reading: string[];
   wires: Wire[];

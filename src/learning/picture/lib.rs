@@ -3,7 +3,7 @@
 //! In go a [`Cluster`] at some instant and the [`Options`]. Out comes a [`Picture`], a matrix whose
 //! rows are objects and whose lanes are nodes. A Pod sits where they cross.
 //!
-//! **Invariants.** It only reads, and nothing but [`Slots`] is kept between two calls. It knows no
+//! **Invariants.** It only reads, and nothing but [`Slots`] and a [`Ruler`] is kept between two calls. It knows no
 //! screen, no language and no lesson: every reason is an enum, and the only words are Kubernetes'.
 //! The order of lanes and rows depends on names, not on health, so nothing jumps when something
 //! breaks. Its size is bounded: what is too much is only counted, in a [`Tally`].
@@ -69,7 +69,7 @@ use claim::Volume;
 use client::Client;
 use control_plane::ControlPlane;
 use echo::{Echo, Journey};
-use lane::{Lane, LaneUnit};
+use lane::{Lane, LaneUnit, NodeState, Power};
 use news::News;
 use pod::PodCard;
 use ruler::Ruler;
@@ -147,6 +147,25 @@ impl Picture {
         picture.news = News::of(&picture);
         picture.news.iter_mut().for_each(|news| secrecy::apply_to_news(news, options));
         picture
+    }
+
+    /// Whether it has only machines that are well, and nothing to show of them.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        let is_quiet =
+            |band: &Band| band.is_system && !band.has_rows() && band.rest.spread.all.is_well();
+        let is_plain = |lane: &Lane| {
+            let shows_taints = self.show.taints && !lane.taints.is_empty();
+            let is_well = lane.state == NodeState::Ready && lane.power == Power::On;
+            is_well && !shows_taints && lane.version.is_none()
+        };
+        self.bands.iter().all(is_quiet)
+            && self.lanes.iter().all(is_plain)
+            && self.control_plane.as_ref().is_some_and(ControlPlane::is_well)
+            && !self.show.control_plane
+            && self.stray_clients.is_empty()
+            && self.volumes.is_empty()
+            && self.access.holders.is_empty()
     }
 
     pub fn workloads(&self) -> impl Iterator<Item = &Workload> {

@@ -1,7 +1,10 @@
 //! The grace period of a Pod that terminates: its deletion, its preStop hook and its signals.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 
+use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{Signal, SignalOutcome, SignalSender};
 use podlab_model::{Kind, Pod};
@@ -11,6 +14,9 @@ use crate::mark::{Id, Mark};
 use crate::pod::{self, Grace};
 use crate::source::Source;
 
+/// After SIGKILL the Pod is gone at once, so its ruler stays for this long.
+const SHOWN_AFTER_KILL: SimDuration = SimDuration::from_secs(20);
+
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Ruler {
@@ -19,6 +25,10 @@ pub struct Ruler {
     pub grace: Grace,
     pub has_pre_stop: bool,
     pub stop: Stop,
+    #[serde(skip)]
+    pub is_killed: bool,
+    #[serde(skip)]
+    node: Arc<str>,
 }
 
 /// The signal that asks the containers to end.
@@ -73,6 +83,30 @@ impl Ruler {
                 SignalOutcome::Ignored | SignalOutcome::IgnoredByPidOne
             ),
         });
-        Some(Self { pod: card.id.clone(), grace, has_pre_stop: hook.is_some(), stop })
+        Some(Self {
+            pod: card.id.clone(),
+            grace,
+            has_pre_stop: hook.is_some(),
+            stop,
+            is_killed: false,
+            node: pod.node_name().into(),
+        })
+    }
+
+    /// The ruler of an earlier picture, if its grace period has just ended with SIGKILL.
+    #[must_use]
+    pub fn after_kill(self, cluster: &Cluster) -> Option<Self> {
+        let until = self.grace.until;
+        let is_recent = (until..until + SHOWN_AFTER_KILL).contains(&cluster.now());
+        let machine = &cluster.node(&self.node).filter(|_| is_recent)?.machine;
+
+        let containers = machine.termination_records(&self.pod.namespace, &self.pod.name);
+        let mut signals = containers.iter().flat_map(|container| &container.signal_records);
+        let is_killed = signals.any(|record| {
+            record.sender == SignalSender::Runtime
+                && record.signal == Signal::Kill
+                && record.at >= until
+        });
+        is_killed.then_some(Self { is_killed, ..self })
     }
 }

@@ -3,7 +3,7 @@
 use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
-use podlab_app::picture::lanes::{is_about_memory, is_dead, power, state, taint_note};
+use podlab_app::picture::lanes::{is_about_memory, is_dead, power, state, taint_key, taint_note};
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words;
@@ -73,6 +73,9 @@ pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
         }
     }
     pen.y += 1 + note_rows;
+    if is_narrow && shows_taints(pen) {
+        draw_taint_keys(pen);
+    }
 
     // A note takes the blank line, so that the rows stay where they are when a node fails.
     let gauges = gauges(pen);
@@ -81,6 +84,22 @@ pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
         pen.y += 1;
     }
     y
+}
+
+fn shows_taints(pen: &Pen<'_>) -> bool {
+    let has_taints = pen.picture.lanes.iter().any(|lane| !lane.taints.is_empty());
+    pen.picture.show.taints && has_taints && pen.plan.density <= Density::Marks
+}
+
+/// Lanes that have no room for words share a row, with the key of each one's first taint.
+fn draw_taint_keys(pen: &mut Pen<'_>) {
+    pen.write_right(pen.left_card(pen.y), Ink::Muted.say(pen.look.word("picture-taint")));
+    for (index, lane) in pen.picture.lanes.iter().enumerate() {
+        if let Some(taint) = lane.taints.first() {
+            pen.write_centred(pen.plan.lane(index, pen.y), Ink::Busy.say(taint_key(taint)));
+        }
+    }
+    pen.y += 1;
 }
 
 /// `node-`, if the names have no room and all begin with it.
@@ -164,7 +183,7 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     notes.extend(lane.version.iter().map(|version| {
         Ink::Muted.say("kubelet").and(Ink::Plain.say(version)).or(Ink::Plain.say(version))
     }));
-    if pen.picture.show.taints && pen.plan.density.has_details() {
+    if shows_taints(pen) {
         notes.extend(lane.taints.iter().map(|taint| taint_note(look, taint)));
     }
     notes

@@ -4,7 +4,7 @@ use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::ruler::{Signal, kill, name};
+use podlab_app::picture::ruler::{Signal, kill, name, state};
 use podlab_engine::SimTime;
 use podlab_picture::Mark;
 use podlab_picture::ruler::Ruler;
@@ -44,10 +44,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let grace = |text| Ink::Muted.say(look.counted(text, seconds));
 
     pen.indent = 1;
-    pen.line(
-        head.clone().and(Ink::Muted.say(look.word("picture-stops"))).or(head),
-        Some(&ruler.pod),
-    );
+    pen.line(head.clone().and(state(look, ruler)).or(head), Some(&ruler.pod));
     pen.line(grace("picture-grace-period").or(grace("picture-grace")), None);
     pen.indent = 0;
 

@@ -41,8 +41,13 @@ pub fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
 pub fn taint_note(look: &Look<'_>, taint: &str) -> Phrase {
     let with = |text: &str| Ink::Muted.say(look.word("picture-taint")).and(Ink::Busy.say(text));
     let short = taint.rsplit('/').next().unwrap_or(taint);
-    let before = |end: &[char]| short.split(end).next().unwrap_or(short);
-    with(taint).or(with(before(&[':']))).or(with(before(&[':', '='])))
+    with(taint).or(with(short.split(':').next().unwrap_or(short))).or(with(taint_key(taint)))
+}
+
+/// Without its prefix.
+pub fn taint_key(taint: &str) -> &str {
+    let short = taint.rsplit('/').next().unwrap_or(taint);
+    short.split([':', '=']).next().unwrap_or(short)
 }
 
 /// Whether memory, and not CPU, is what the picture's meters and requests are about.

@@ -41,7 +41,16 @@ pub fn due(picture: &Picture, look: &Look<'_>, signal: &str, at: SimTime) -> Str
 }
 
 pub fn kill(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> Phrase {
-    Ink::Bad.say(due(picture, look, "SIGKILL", ruler.grace.until)).or(Ink::Bad.say("SIGKILL"))
+    let words = match ruler.is_killed {
+        true => look.with("picture-signal-sent", &[("signal", "SIGKILL")]),
+        false => due(picture, look, "SIGKILL", ruler.grace.until),
+    };
+    Ink::Bad.say(words).or(Ink::Bad.say("SIGKILL"))
+}
+
+/// What is said behind the Pod's name.
+pub fn state(look: &Look<'_>, ruler: &Ruler) -> Phrase {
+    Ink::Muted.say(look.word(if ruler.is_killed { "picture-killed" } else { "picture-stops" }))
 }
 
 pub fn name(picture: &Picture, look: &Look<'_>, ruler: &Ruler) -> String {

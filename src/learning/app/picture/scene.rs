@@ -5,6 +5,7 @@ use podlab_picture::{Options, Picture, Show};
 use podlab_scenario::Scenario;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::failure::{Cost, Target};
+use podlab_scenario::markdown::Node;
 use podlab_scenario::staging::{self, Detail, ObjectName, Staging};
 use podlab_session::Session;
 
@@ -75,8 +76,28 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     if staging.subject.is_none() && secrets::is_puzzle(lesson) {
         options.kept = std::mem::take(&mut options.subject);
     }
+    if is_exam {
+        turn_to_task(context, session, &mut options);
+    }
     turn_to_failure(context, session, &mut options);
     options
+}
+
+/// The tasks of an exam share a cluster. Beside one that names namespaces, the others are left out.
+fn turn_to_task(context: &Context<'_>, session: &Session, options: &mut Options) {
+    let steps = &session.scenario().spec().steps;
+    let Some(task) = context.active.and_then(|active| steps.get(active.task)) else { return };
+    let document = context.document(context.read(&task.say));
+    let is_named = |key: &ObjectKey| {
+        document.descendants().any(|node| matches!(node, Node::Code(code) if **code == *key.name))
+    };
+
+    let namespaces = context.objects(Kind::Namespace).iter().map(Object::key);
+    let (named, others): (Vec<_>, Vec<_>) = namespaces.partition(is_named);
+    if !named.is_empty() {
+        options.kept.extend(named);
+        options.veil.extend(others.into_iter().filter(|key| &*key.name != "kube-system"));
+    }
 }
 
 /// Beside the account of a failure, the picture is about its target.
@@ -88,7 +109,9 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
         return;
     }
 
-    options.show.overview = false;
+    // The scheduler counts the masters among the nodes that refuse a Pod, so then they stay.
+    let mut pods = context.objects(Kind::Pod).iter().filter_map(Pod::of);
+    options.show.overview &= pods.any(|pod| pod.node_name().is_empty());
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {

@@ -13,7 +13,9 @@ use podlab_app::topology_item::TopologyItem;
 use podlab_app::wording::activity;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::Object;
+use podlab_picture::ruler::Ruler;
 use podlab_picture::{Mark, Picture, Slots};
+use podlab_session::Session;
 
 use crate::matrix::{Density, Drawing};
 use crate::screen_context::ScreenContext;
@@ -36,6 +38,7 @@ pub(crate) struct Steadiness(Mutex<Memory>);
 struct Memory {
     need: Option<Need>,
     slots: Slots,
+    ruler: Option<Ruler>,
 }
 
 /// When a pane last needed a density.
@@ -68,7 +71,8 @@ impl Scene {
             sign: mark.change.sign(context.symbols),
         });
         let look = Look { chosen, changes: changes.collect(), ..look(context, session) };
-        let drawing = steadiness.fit(&mut picture, &look, size);
+        steadiness.keep(&mut picture, session);
+        let drawing = steadiness.fit(&picture, &look, size);
         Some(Self { picture, drawing, named })
     }
 
@@ -102,14 +106,25 @@ pub(super) fn figure(
 ) -> Option<Figure> {
     let session = context.session()?;
     let mut picture = picture(context, session, &mut options(context, session), chosen);
-    steadiness.0.lock().unwrap_or_else(PoisonError::into_inner).slots.keep(&mut picture);
+    steadiness.keep(&mut picture, session);
     Some(Figure::of(&picture, &Look { chosen, ..look(context, session) }))
 }
 
 impl Steadiness {
-    fn fit(&self, picture: &mut Picture, look: &Look<'_>, size: Size) -> Drawing {
-        let Memory { need, slots } = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+    fn keep(&self, picture: &mut Picture, session: &Session) {
+        let Memory { slots, ruler, .. } =
+            &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
         slots.keep(picture);
+
+        let killed = || ruler.clone()?.after_kill(session.cluster());
+        picture.ruler = picture.ruler.take().or_else(killed);
+        if picture.ruler.is_some() {
+            ruler.clone_from(&picture.ruler);
+        }
+    }
+
+    fn fit(&self, picture: &Picture, look: &Look<'_>, size: Size) -> Drawing {
+        let need = &mut self.0.lock().unwrap_or_else(PoisonError::into_inner).need;
         let drawing = Drawing::fit(picture, look, size, Density::Airy);
         let now = picture.now;
 

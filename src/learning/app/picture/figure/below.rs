@@ -87,7 +87,7 @@ pub(super) fn add_ruler(sketch: &mut Sketch<'_>) {
     let grace = ruler.grace;
 
     let name = Ink::Strong.say(ruler::name(picture, look, ruler));
-    let name = name.clone().and(Ink::Muted.say(look.word("picture-stops"))).or(name);
+    let name = name.clone().and(ruler::state(look, ruler)).or(name);
     let mut label = Card::new("ruler", Shape::Label, name).with_icon(Icon::Pod, Ink::Busy);
     let period = |text| Ink::Muted.say(look.counted(text, grace.until.since(grace.from).as_secs()));
     label.say(period("picture-grace-period").or(period("picture-grace")));

@@ -31,6 +31,7 @@ use crate::topology_item::{TopologyItem, TopologyItemExt};
 use parts::{Card, Flow, Grid, Row, Wire};
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct Figure {
     /// From top to bottom.
     grids: Vec<Grid>,
@@ -38,6 +39,8 @@ pub struct Figure {
     news: Phrase,
     /// The same in sentences, for a screen reader.
     reading: Vec<String>,
+    /// Whether it has nothing to draw but machines that are well.
+    is_empty: bool,
 }
 
 /// A figure that is being made.
@@ -68,7 +71,7 @@ impl Figure {
 
         let Sketch { grids, wires, .. } = sketch;
         let (news, reading) = (headline::of(picture, look), reading::paragraphs(picture, look));
-        let mut figure = Self { grids, wires, news, reading };
+        let mut figure = Self { grids, wires, news, reading, is_empty: picture.is_empty() };
         if let Some(chosen) = look.chosen {
             figure.mark(chosen);
         }
