@@ -1,6 +1,7 @@
 //! Opens and closes the pane of the reference.
 
 use podlab_app::action::Action;
+use podlab_app::guidance::assessment;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::lesson_list::LessonListExt;
@@ -39,9 +40,16 @@ pub(super) fn is_open(ui: &Ui) -> bool {
 
 /// Tells the layout, which gives a manifest the columns that it needs.
 pub(super) fn settle(ui: &mut Ui) {
+    // When an exam ends, its report takes the place of the reference.
+    let is_in_exam = ui.session().and_then(assessment::running).is_some();
+    if !is_in_exam && ui.active.as_ref().is_some_and(|it| it.view().has_exam_reference) {
+        ui.stack.return_to_story();
+    }
+
     let is_open = is_open(ui);
     if let Some(active) = &mut ui.active {
         active.view_mut().shows_reference = is_open;
+        active.view_mut().has_exam_reference = is_open && is_in_exam;
     }
 }
 

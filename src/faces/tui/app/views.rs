@@ -68,7 +68,14 @@ pub(super) fn settle(ui: &mut Ui) {
         let name = screen.name();
         is_beside(name) && !panes::is_beside_story(name) && screen.cover(&context) == Cover::Whole
     });
-    ui.in_session(|active| active.view_mut().shows_table = shows_table);
+    let covers_lesson = ui.stack.screens().iter().skip(LESSON_DEPTH + 1).any(|screen| {
+        let is_box = matches!(screen.cover(&context), Cover::Box { .. } | Cover::Line);
+        screen.name() != ScreenName::Prompt && !is_box
+    });
+    ui.in_session(|active| {
+        let view = active.view_mut();
+        (view.shows_table, view.covers_lesson) = (shows_table, covers_lesson);
+    });
 }
 
 fn is_beside(name: ScreenName) -> bool {

@@ -23,7 +23,7 @@ const REFERENCE_COLUMNS: u16 = 52;
 const LAB_COLUMNS_MIN: u16 = 40;
 const LAB_COLUMNS_MAX: u16 = 80;
 /// A narrower picture is of no use.
-const SIDE_COLUMNS_MIN: u16 = 30;
+pub(super) const SIDE_COLUMNS_MIN: u16 = 30;
 
 /// A web page scrolls the story itself, so there all of it counts as in sight.
 const STORY_ON_PAGE: Rect = Rect::new(0, 0, 200, 10_000);

@@ -2,6 +2,8 @@
 
 use ratatui::layout::{Rect, Size};
 
+use podlab_app::guidance::story;
+use podlab_app::picture::scene;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::{CellSize, Preferences};
 use podlab_app::state::room::Occasion;
@@ -26,6 +28,8 @@ const STORY_COLUMNS_MAX: u16 = 76;
 const LONG_STORY_COLUMNS_MIN: u16 = 35;
 const SHORT_STORY_COLUMNS_MIN: u16 = 30;
 const PICTURE_COLUMNS_MIN: u16 = 50;
+/// What a picture with nothing to draw keeps, for the names of the machines.
+const EMPTY_PICTURE_ROWS: u16 = 9;
 /// The rows that a picture keeps free for what the step will create.
 const GROWTH_ROWS: u16 = 3;
 
@@ -45,15 +49,33 @@ pub(crate) fn of_story(context: &ScreenContext<'_>, room: Size) -> Option<CellSi
         false if room.width < panes::STORY_BESIDE_MIN => Some(room.width),
         false => context.preferences().chosen_story_columns(room.width),
     };
+    let (session, view) = (&active.session, active.view());
+    let is_empty =
+        || scene::picture(context, session, &mut scene::options(context, session), None).is_empty();
+    // A timeline may create the subject of the first step in a moment.
+    let is_awaited = lesson.shown() == 0 && !session.scenario().spec().timeline.is_empty();
+    let may_yield = !is_exam && !is_awaited && !view.covers_lesson && context.hall().is_none();
+    let is_picture_empty = may_yield && view.room.stays_empty(lesson.shown(), is_empty);
+
     let occasion = Occasion {
         terminal: CellSize { columns: context.body.width, rows: context.body.height },
         step: if is_exam { active.task } else { lesson.shown() },
         language: context.language(),
         chosen_columns,
+        is_picture_empty,
     };
-    Some(active.view().room.get(occasion, || match chosen_columns {
-        Some(columns) if is_exam => of_task(context, room, columns),
-        _ => Step::new(context, lesson, room).best(chosen_columns),
+    let parts = if is_exam { 0 } else { story::parts(context, lesson).len() };
+    Some(view.room.get(occasion, parts, |so_far| {
+        if let Some(columns) = chosen_columns.filter(|_| is_exam) {
+            return of_task(context, room, columns);
+        }
+
+        let step = Step::new(context, lesson, room);
+        match so_far {
+            _ if is_picture_empty => step.beside_empty_picture().best(chosen_columns),
+            Some(size) if size.columns >= step.least_columns => size,
+            _ => step.best(chosen_columns),
+        }
     }))
 }
 
@@ -64,10 +86,31 @@ fn of_task(context: &ScreenContext<'_>, room: Size, columns: u16) -> CellSize {
     CellSize { columns, rows }
 }
 
+fn story_in<'s>(context: &'s ScreenContext<'s>, lesson: &'s Lesson, pane: u16) -> Story<'s> {
+    Story {
+        context,
+        lesson,
+        option: None,
+        columns: text_area(Rect::new(0, 0, pane, 0)).width.into(),
+    }
+}
+
+/// The narrowest pane that breaks no word of the step's commands. A word that is wider than the
+/// terminal does not count.
+fn word_columns(context: &ScreenContext<'_>, lesson: &Lesson, width: u16) -> u16 {
+    let story = story_in(context, lesson, width);
+    let words = story.need().word_columns.into_iter().chain(story.typeset().word_columns);
+    let widest = words.filter(|columns| *columns <= story.columns).max().unwrap_or(0);
+
+    let spare = (story.columns - widest) as u16;
+    if spare < panes::SIDE_COLUMNS_MIN { width } else { width - spare }
+}
+
 struct Step<'s> {
     context: &'s ScreenContext<'s>,
     lesson: &'s Lesson,
     width: u16,
+    lanes: u16,
     /// The rows of story and picture: if the story is short, beside the usual shell, and at most.
     least_rows: u16,
     usual_rows: u16,
@@ -77,6 +120,8 @@ struct Step<'s> {
     most_columns: u16,
     /// Beside the narrowest picture whose Pods are cards with whole names.
     snug_columns: u16,
+    /// With fewer, a word of a command would be broken.
+    least_columns: u16,
 }
 
 /// What is wrong with a width of the story, the worst first.
@@ -114,13 +159,28 @@ impl<'s> Step<'s> {
             context,
             lesson,
             width: room.width,
+            lanes,
             least_rows: if is_small && room.width >= BESIDE_MIN { few_rows } else { usual_rows },
             usual_rows,
             most_rows,
             easy_columns: beside(20 + 18 * lanes.max(3)),
             most_columns: beside(cards.max(PICTURE_COLUMNS_MIN)),
             snug_columns: room.width.saturating_sub(cards),
+            least_columns: word_columns(context, lesson, room.width),
         }
+    }
+
+    /// The story gets the columns, and the shell the rows that the story then leaves.
+    fn beside_empty_picture(self) -> Self {
+        let beside_names = self.width.saturating_sub(22 + 6 * self.lanes.max(2));
+        let columns = beside_names.min(self.width - self.width / 9 * 4).min(STORY_COLUMNS_MAX);
+        let columns = columns.max(self.least_columns);
+
+        let told = story_in(self.context, self.lesson, columns).typeset().story;
+        let told = told.lines.len() - told.task.start;
+        let holds = |rows: &u16| usize::from(text_area(Rect::new(0, 0, 0, *rows)).height) >= told;
+        let rows = (EMPTY_PICTURE_ROWS..self.usual_rows).find(holds);
+        Self { least_rows: rows.unwrap_or(self.usual_rows), least_columns: columns, ..self }
     }
 
     fn best(&self, chosen_columns: Option<u16>) -> CellSize {
@@ -131,8 +191,9 @@ impl<'s> Step<'s> {
         }
 
         let usual = Preferences::default().story_columns(self.width);
-        let least = chosen_columns.unwrap_or(usual.clamp(STORY_COLUMNS_MIN, self.most_columns));
-        let most = chosen_columns.unwrap_or(self.most_columns);
+        let least = usual.clamp(STORY_COLUMNS_MIN, self.most_columns).max(self.least_columns);
+        let most = chosen_columns.unwrap_or(self.most_columns.max(least));
+        let least = chosen_columns.unwrap_or(least);
         let best = (least..=most).step_by(2).filter_map(|columns| self.cost(columns)).min();
         let best = self.beside_cards().filter(|_| chosen_columns.is_none()).or(best);
 
@@ -148,7 +209,7 @@ impl<'s> Step<'s> {
     fn beside_cards(&self) -> Option<Cost> {
         let columns = self.snug_columns;
         let is_narrow = (SHORT_STORY_COLUMNS_MIN..STORY_COLUMNS_MIN).contains(&columns);
-        if !is_narrow || self.need(columns).wraps_listing {
+        if !is_narrow || columns < self.least_columns || self.need(columns).wraps_listing {
             return None;
         }
 
@@ -158,8 +219,7 @@ impl<'s> Step<'s> {
     }
 
     fn need(&self, columns: u16) -> Need {
-        let columns = text_area(Rect::new(0, 0, columns, 0)).width.into();
-        Story { context: self.context, lesson: self.lesson, option: None, columns }.need()
+        story_in(self.context, self.lesson, columns).need()
     }
 
     /// `None` if the question does not fit.

@@ -47,6 +47,8 @@ pub(crate) struct Typeset {
     pub(super) code: Vec<Code>,
     /// The rows that name the next lesson.
     pub(super) next_lesson: Option<Range<usize>>,
+    /// Those of the shown step, with its hints and its verdict.
+    pub(super) word_columns: Vec<usize>,
 }
 
 /// What the shown step takes when it begins, before any answer or hint.
@@ -58,6 +60,7 @@ pub(super) struct Need {
     pub(super) wrapped_lines: usize,
     /// Whether that happens in a block without commands, such as a manifest.
     pub(super) wraps_listing: bool,
+    pub(super) word_columns: Vec<usize>,
 }
 
 struct Question {
@@ -79,6 +82,7 @@ impl Draft {
         if !self.text.lines.is_empty() {
             self.text.append_paragraph(vec![rule]);
         }
+        self.text.word_columns.clear();
         self.parts =
             RenderedStory { task: self.text.append_paragraph(task), ..RenderedStory::default() };
     }
@@ -110,8 +114,8 @@ impl Story<'_> {
         }
         let next_lesson = self.next_lesson().map(|rows| story.text.append_paragraph(rows));
 
-        let Passage { lines, code } = story.text;
-        Typeset { story: RenderedStory { lines, ..story.parts }, code, next_lesson }
+        let Passage { lines, code, word_columns } = story.text;
+        Typeset { story: RenderedStory { lines, ..story.parts }, code, next_lesson, word_columns }
     }
 
     pub(super) fn need(&self) -> Need {
@@ -138,6 +142,7 @@ impl Story<'_> {
             question,
             wraps_listing: blocks.clone().any(|code| code.commands.is_empty() && wrapped(code) > 0),
             wrapped_lines: blocks.map(wrapped).sum(),
+            word_columns: text.word_columns,
         }
     }
 

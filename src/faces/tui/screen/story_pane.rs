@@ -194,7 +194,7 @@ impl StoryPane {
     fn page(&self, context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> Page {
         let area = text_area(area);
         let story = Story { context, lesson, option: self.option, columns: area.width.into() };
-        let Typeset { story, code, next_lesson } = story.typeset();
+        let Typeset { story, code, next_lesson, .. } = story.typeset();
 
         // The note that there is more would take the very row that the last line needs.
         let rows = usize::from(area.height);

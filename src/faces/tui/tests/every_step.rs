@@ -82,6 +82,10 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
         flaws.push("something is drawn over the edge of the story".to_owned());
     }
 
+    if is_new_step {
+        flaws.extend(super::room::broken_words(learner).iter().map(|it| format!("{it} is broken")));
+    }
+
     let question = learner.session().lesson().shown_question().cloned();
     if let Some(question) = question.filter(|_| is_new_step) {
         learner.tell_story(&Action::Select(0));

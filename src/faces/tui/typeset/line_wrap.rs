@@ -1,5 +1,7 @@
 //! Wraps styled text, with the rules of English and Chinese.
 
+use std::ops::Range;
+
 use ratatui::style::Style;
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
@@ -17,11 +19,46 @@ pub(super) const WORD_JOINTS: [char; 6] = ['/', ',', '=', ':', '{', '@'];
 /// characters, but never before closing or after opening punctuation.
 #[must_use]
 pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
+    fill(atoms(pieces), columns)
+}
+
+/// The same, but each of the `kept` ranges of bytes stays in one line if that has room for it.
+/// Also returns the columns that each needs, with what clings to it.
+pub(super) fn wrap_keeping(
+    pieces: &[Piece],
+    kept: &[Range<usize>],
+    columns: usize,
+) -> (Vec<Vec<Piece>>, Vec<usize>) {
+    let (mut joined, mut widths) = (Vec::new(), Vec::new());
+    let mut kept = kept.iter().peekable();
+    let mut group = Vec::new();
+    let mut end = 0;
+
+    for atom in atoms(pieces) {
+        end += atom.iter().map(|(text, _)| text.len()).sum::<usize>();
+        group.push(atom);
+        let ended = std::iter::from_fn(|| kept.next_if(|range| range.end <= end)).count();
+        if kept.peek().is_some_and(|range| range.start < end) {
+            continue;
+        }
+
+        let size: usize = group.iter().flatten().map(|(text, _)| width(text)).sum();
+        widths.extend((ended > 0).then_some(size));
+        if size <= columns {
+            joined.push(group.drain(..).flatten().collect());
+        } else {
+            joined.append(&mut group);
+        }
+    }
+    (fill(joined, columns), widths)
+}
+
+fn fill(atoms: Vec<Vec<Piece>>, columns: usize) -> Vec<Vec<Piece>> {
     let columns = columns.max(2);
     let mut lines = vec![Vec::new()];
     let mut used = 0;
 
-    for atom in atoms(pieces) {
+    for atom in atoms {
         let size: usize = atom.iter().map(|(text, _)| width(text)).sum();
         let is_blank = atom.iter().all(|(text, _)| is_blank(text));
         if used + size > columns && used > 0 && !is_blank {

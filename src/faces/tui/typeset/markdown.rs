@@ -1,5 +1,7 @@
 //! Renders Markdown as lines of styled text.
 
+use std::ops::Range;
+
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
@@ -12,10 +14,10 @@ use podlab_model::yaml;
 use podlab_scenario::markdown::{CodeBlock, Document, Element, Kind, Node};
 
 use super::code_places;
-use super::line_wrap::{Piece, wrap};
+use super::line_wrap::{Piece, wrap, wrap_keeping};
 use super::markdown_table::MarkdownTable;
 use super::passage::{Code, Passage, Place};
-use super::shell_wrap::ShellWrap;
+use super::shell_wrap::{self, ENDING_WIDTH, ShellWrap};
 use crate::theme::Theme;
 
 /// Each piece of code is looked for in its whole paragraph, so only so many of a paragraph are.
@@ -49,6 +51,7 @@ struct Writer {
     code_pieces: Vec<usize>,
     /// The code in `out`.
     written_code: Vec<Code>,
+    word_columns: Vec<usize>,
     /// The styles of the open tags; the innermost is last.
     styles: Vec<Style>,
     /// The next numbers of the open lists; `None` for bullets.
@@ -69,6 +72,7 @@ impl Writer {
             pieces: Vec::new(),
             code_pieces: Vec::new(),
             written_code: Vec::new(),
+            word_columns: Vec::new(),
             styles: vec![theme.style(Meaning::Text)],
             lists: Vec::new(),
             bullet: None,
@@ -226,7 +230,9 @@ impl Writer {
         let rest = format!("{}{quote}{}", " ".repeat(self.indent()), " ".repeat(bullet.width()));
 
         let available = self.columns.saturating_sub(first.width()).max(4);
-        let rows = wrap(&pieces, available);
+        let words = command_words(&pieces, &self.code_pieces);
+        let (rows, widths) = wrap_keeping(&pieces, &words, available);
+        self.word_columns.extend(widths.iter().map(|width| first.width() + width));
         for index in std::mem::take(&mut self.code_pieces).into_iter().take(PLACED_CODE_MAX) {
             let places = code_places::find(&pieces, index, &rows, (self.out.len(), first.width()));
             self.written_code.push(Code {
@@ -255,10 +261,16 @@ impl Writer {
         let rows_by_line: Vec<Vec<Vec<Piece>>> = match language.as_str() {
             "yaml" | "yml" => {
                 let lines = paint_yaml(code, self.theme);
-                lines.iter().map(|line| code_rows(line, available, self.theme)).collect()
+                lines.iter().map(|line| code_rows(line, false, available, self.theme)).collect()
             }
             _ => script_rows(code, language, available, self.theme),
         };
+
+        let commands = commands_in_block(block);
+        let lines = Vec::from_iter(code.lines());
+        let in_commands = commands.iter().filter_map(|it| lines.get(it.lines.clone())).flatten();
+        let widths = in_commands.flat_map(|line| word_columns(line));
+        self.word_columns.extend(widths.map(|width| indent.width() + bar.width() + width));
 
         let mut places = Vec::new();
         for (line, rows) in rows_by_line.into_iter().enumerate() {
@@ -273,23 +285,47 @@ impl Writer {
                 self.out.push(row);
             }
         }
-        self.written_code.push(Code {
-            text: code.clone(),
-            is_block: true,
-            commands: commands_in_block(block),
-            places,
-        });
+        self.written_code.push(Code { text: code.clone(), is_block: true, commands, places });
     }
 
     fn finish(mut self) -> Passage {
         self.flush();
-        Passage { lines: self.out, code: self.written_code }
+        Passage { lines: self.out, code: self.written_code, word_columns: self.word_columns }
     }
+}
+
+/// The bytes of the words of the commands and flags in a sentence. `code` are indexes of `pieces`.
+fn command_words(pieces: &[Piece], code: &[usize]) -> Vec<Range<usize>> {
+    let mut code = code.iter().peekable();
+    let mut start = 0;
+    let mut words = Vec::new();
+    for (index, (text, _)) in pieces.iter().enumerate() {
+        let is_typed = || looks_like_command(text) && text.contains(' ') || text.starts_with("--");
+        if code.next_if_eq(&&index).is_some() && is_typed() {
+            words.extend(shell_wrap::words(text).iter().map(|it| start + it.start..start + it.end));
+        }
+        start += text.len();
+    }
+    words
+}
+
+/// The columns that each word of a command's line needs, with the sign that continues the line.
+fn word_columns(line: &str) -> impl Iterator<Item = usize> {
+    let indentation = line.len() - line.trim_start().len();
+    shell_wrap::words(line).into_iter().map(move |word| {
+        let is_last = word.end == line.len() && indentation == 0;
+        indentation + line[word].width() + if is_last { 0 } else { ENDING_WIDTH }
+    })
 }
 
 /// A line of code. Its later rows begin with a mark at its own indentation, since a row that is only
 /// indented would read as another line of YAML.
-fn code_rows(line: &[Piece], columns: usize, theme: Theme) -> Vec<Vec<Piece>> {
+fn code_rows(
+    line: &[Piece],
+    keeps_quotations: bool,
+    columns: usize,
+    theme: Theme,
+) -> Vec<Vec<Piece>> {
     if line.iter().map(|(text, _)| text.width()).sum::<usize>() <= columns {
         return wrap(line, columns);
     }
@@ -306,7 +342,9 @@ fn code_rows(line: &[Piece], columns: usize, theme: Theme) -> Vec<Vec<Piece>> {
 
     let indent = " ".repeat(blanks.min(columns / 2));
     let hang = format!("{indent}{}", theme.pick("↪ ", "\\ "));
-    let mut rows = wrap(&words, columns.saturating_sub(hang.width()));
+    let kept = words.first().filter(|_| keeps_quotations).map(|(text, _)| shell_wrap::words(text));
+    let room = columns.saturating_sub(hang.width());
+    let (mut rows, _) = wrap_keeping(&words, &kept.unwrap_or_default(), room);
     for (number, row) in rows.iter_mut().enumerate() {
         let head = if number == 0 { &indent } else { &hang };
         row.insert(0, (head.clone(), theme.style(Meaning::Muted)));
@@ -326,7 +364,7 @@ fn script_rows(code: &str, language: &str, columns: usize, theme: Theme) -> Vec<
         let is_shell = is_script || is_command || shell.is_in_here_document();
         match is_shell.then(|| shell.rows(line, columns)).flatten() {
             Some(wrapped) => rows.push(wrapped.into_iter().map(|row| vec![(row, style)]).collect()),
-            None => rows.push(code_rows(&[(line.to_owned(), style)], columns, theme)),
+            None => rows.push(code_rows(&[(line.to_owned(), style)], true, columns, theme)),
         }
     }
     rows

@@ -10,6 +10,8 @@ use podlab_app::guidance::story_code::BlockCommand;
 pub(crate) struct Passage {
     pub(crate) lines: Vec<Line<'static>>,
     pub(crate) code: Vec<Code>,
+    /// For each word of a command, the columns of the narrowest passage that would not break it.
+    pub(crate) word_columns: Vec<usize>,
 }
 
 /// A block of code, or code within a sentence.
@@ -33,7 +35,7 @@ pub(crate) struct Place {
 
 impl From<Vec<Line<'static>>> for Passage {
     fn from(lines: Vec<Line<'static>>) -> Self {
-        Self { lines, code: Vec::new() }
+        Self { lines, ..Self::default() }
     }
 }
 
@@ -48,6 +50,7 @@ impl Passage {
 
         self.lines.extend(other.lines);
         self.code.extend(other.code);
+        self.word_columns.extend(other.word_columns);
         start..self.lines.len()
     }
 

@@ -4,6 +4,8 @@
 //! the next one, except in single quotes, in a comment, and in a here-document with a quoted
 //! delimiter.
 
+use std::ops::Range;
+
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use podlab_app::guidance::here_document::{HereDocument, here_document};
@@ -13,7 +15,7 @@ use super::line_wrap::WORD_JOINTS;
 /// The indentation of a row that begins with a new word.
 const HANG: &str = "    ";
 /// ` \`, or `'\`.
-const ENDING_WIDTH: usize = 2;
+pub(super) const ENDING_WIDTH: usize = 2;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Quote {
@@ -58,6 +60,22 @@ impl ShellWrap {
         let has_comment = letters.windows(2).any(|pair| is_gap(pair[0]) && pair[1].letter == '#');
         (!has_comment && !line.starts_with('#')).then(|| rows(&letters, columns))
     }
+}
+
+/// The bytes of each word of a line, with its quotations. A comment has none.
+pub(super) fn words(line: &str) -> Vec<Range<usize>> {
+    let mut start = 0;
+    let mut words = Vec::new();
+    for run in letters(line, false).chunk_by(|one, next| is_gap(*one) == is_gap(*next)) {
+        let end = start + text(run).len();
+        match run[0].letter {
+            '#' => break,
+            ' ' => {}
+            _ => words.push(start..end),
+        }
+        start = end;
+    }
+    words
 }
 
 fn letters(line: &str, is_document: bool) -> Vec<Letter> {

@@ -52,11 +52,15 @@ pub struct ViewState {
     pub room: Room,
     /// Whether a table or a text is in the place of the picture, for which the room was measured.
     pub shows_table: bool,
+    /// Whether any screen is in the place of the story or of the picture.
+    pub covers_lesson: bool,
     /// Whether the story and the views take turns at the whole width, above a low shell.
     pub is_enlarged: bool,
     pub slip_notes: SlipNotes,
     /// Whether an entry of the reference is in the place of the story.
     pub shows_reference: bool,
+    /// Whether the reference was opened while an exam ran.
+    pub has_exam_reference: bool,
     /// The step on whose host the learner was at the last [refresh](ActiveSession::refresh).
     pub host: Option<usize>,
     pub pod_changes: PodChanges,
