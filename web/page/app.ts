@@ -36,7 +36,7 @@ let opening: Request["type"] | null = null;
 let recoverable: string | null = null;
 let crashes = { count: 0, at: 0 };
 /** What was said of the last crash. It goes when the learner moves on. */
-let crashNotice: string | null = null;
+let crashNotice: typeof notice.value = null;
 let hasWarnedOfStorage = false;
 /** Home does not need the module, so its download is shown only once somebody waits for it. */
 const download = { percent: 0, isAwaited: false };

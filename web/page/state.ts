@@ -32,7 +32,7 @@ export const lesson = signal<{ name: string; isFinished: boolean; isViewing: boo
 export const lessonLanguage = signal<string | undefined>(undefined);
 export const view = signal<"page" | "terminal">("page");
 /** A message of the page itself, which stays until it is closed. */
-export const notice = signal<string | null>(null);
+export const notice = signal<{ text: string; link?: string } | null>(null);
 /** While the learner waits for the download of the module or for a replay: how far that is, if that is known. */
 export const waiting = signal<{ percent?: number; isForDownload: boolean } | null>(null);
 
@@ -53,7 +53,7 @@ export function replace(changes: Changes) {
 }
 
 export function notify(...lines: (string | false | null | undefined)[]) {
-  notice.value = lines.filter(Boolean).join("\n");
+  notice.value = { text: lines.filter(Boolean).join("\n") };
 }
 
 export const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));

@@ -166,6 +166,9 @@ test("an attempt waits at home, and travels as a file and as a link without repl
     await picture("link");
     const link = (await page.getByRole("alert").innerText()).split("\n")[1];
     assert.ok(link.length < 600, link);
+    assert.ok((await page.locator("#notice").boundingBox()).height < 80);
+    await page.keyboard.press("Escape");
+    await page.locator("#notice").waitFor({ state: "detached" });
     await page.keyboard.type("create namespace later\n");
     await sees("namespace/later created");
 

@@ -55,6 +55,32 @@ test("a long output takes the room of the picture until a command changes the cl
     assert.ok((await boxOf(page, ".shell")).height < 360);
   }));
 
+test("an empty picture gives up its room until there is something to draw", () =>
+  visit(STILL, async ({ page, url, sees, enter, picture }) => {
+    await page.goto(`${url}#own-chart`);
+    await sees("no Pods yet");
+    await page.evaluate(measureSight);
+    await picture("empty");
+    const empty = await boxOf(page, ".side");
+    assert.ok(empty.height < 200, `${empty.height}`);
+
+    await enter("kubectl run one --image=nginx:1.27");
+    await page.getByText("no Pods yet").waitFor({ state: "detached" });
+    await page.evaluate(measureSight);
+    const drawn = await boxOf(page, ".side");
+    assert.ok(drawn.width > empty.width && drawn.height > empty.height);
+  }));
+
+test("a quotation in a command stays in one line", () =>
+  visit(STILL, async ({ page, url, sees, picture }) => {
+    await page.goto(`${url}#volume`);
+    await sees("echo cat");
+    await page.evaluate(measureSight);
+    await picture("quotation");
+    const quotation = page.locator("#story .run", { hasText: "'echo cat > /tmp/photo; echo cat > /data/photo'" });
+    assert.ok((await quotation.boundingBox()).height < 25);
+  }));
+
 test("the two pictures of a fork keep their width from frame to frame", () =>
   visit(STILL, async ({ page, url, click, picture }) => {
     await page.goto(`${url}#sandbox@5s`);

@@ -98,6 +98,7 @@ test("nine in ten steps show their whole story, and all their question, their wh
 
       steps.add(name);
       if (!sight.isStoryWhole) long.push(name);
+      for (const word of sight.brokenWords) flaws.add(`${name}: ${word} is broken`);
       if (!sight.isQuestionWhole) flaws.add(`${name}: the question is cut`);
       if (screen.step === 1) await picture(`step-${name}`);
     }

@@ -76,7 +76,7 @@ export async function linkToAttempt() {
   const { exported } = await ask({ type: "exportAttempt", isForLink: true });
   const link = exported !== null && (await toLink(exported).catch(tell));
   if (!link) return;
-  notify(text("linkReady"), link);
+  notice.value = { text: text("linkReady"), link };
   // It can still be copied from the notice.
   navigator.clipboard?.writeText(link).catch(console.warn);
 }

@@ -28,6 +28,12 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
+
+    // In a low pane the comparisons must not push the result, which follows the last moment, out of sight.
+    const moment = blocks.findLastIndex((block) => block.kind === "moment");
+    const result = chosen < 0 && moment >= 0 ? shown?.[moment + 1] : undefined;
+    const top = element.current?.closest("#story")?.getBoundingClientRect().top ?? 0;
+    if (result && result.getBoundingClientRect().top < top) result.scrollIntoView({ block: "start" });
   }, [chosen, blocks.length, details.length]);
 
   return (

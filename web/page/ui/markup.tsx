@@ -10,7 +10,7 @@ import { Action, act, focusShell, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
 import { Lab } from "./lab.tsx";
 import { placeBelow } from "./popover.ts";
-import { Lines, unbroken } from "./runs.tsx";
+import { Lines, shellWords, unbroken } from "./runs.tsx";
 
 type Term = Extract<Node, { kind: "term" }>;
 type Fold = Extract<Node, { kind: "fold" }>;
@@ -19,6 +19,8 @@ type Question = Extract<Node, { kind: "question" }>;
 const COPIED_MILLIS = 2000;
 /** Above longer lines, the button of a listing has a row of its own. */
 const BESIDE_BUTTON_MAX = 24;
+/** So has that of a command with a longer word. */
+const WORD_BESIDE_BUTTON_MAX = 44;
 
 export function Markup({ nodes }: { nodes: Node[] }) {
   // A line may always break after a button, so what clings to a term, such as a comma, is kept with it.
@@ -188,8 +190,14 @@ function InlineAction({ button: { label, keys, command } }: { button: Button }) 
   );
 }
 
-/** A command wraps between its words, and not after the hyphens of a flag. */
-const inWords = (runs: Run[]) => runs.flatMap((run) => run.text.split(/(?<= )/).map((text) => ({ ...run, text })));
+/** A command wraps between its words, and neither after the hyphens of a flag nor in a quotation. */
+const inWords = (runs: Run[]) =>
+  runs
+    .flatMap((run) => {
+      const parts = shellWords(run.text);
+      return parts.map((part, index) => ({ ...run, text: index % 2 ? part + parts[index + 1] : index === 0 ? part : "" }));
+    })
+    .filter(({ text }) => text !== "");
 
 export function Copy({ copied, onCopy }: { copied: string; onCopy?: Listing["onCopy"] }) {
   const [isCopied, setCopied] = useState(false);
@@ -212,8 +220,11 @@ export function Copy({ copied, onCopy }: { copied: string; onCopy?: Listing["onC
 function CodeListing({ listing: { lines, run, copied, onCopy, isNext, hasRun } }: { listing: Listing }) {
   const [firstLine, ...beside] = lines.slice(0, 2).map((runs) => runs.map((it) => it.text).join(""));
   const hasCorner = [firstLine, ...beside].every((line = "") => line.length <= BESIDE_BUTTON_MAX);
+  const isWide = shellWords(firstLine ?? "").some((word) => word.length > WORD_BESIDE_BUTTON_MAX);
   return (
-    <div class={`listing ${run ? "command" : ""} ${lines.length > 1 ? "long" : ""} ${hasCorner ? "has-corner" : ""}`}>
+    <div
+      class={`listing ${run ? "command" : ""} ${lines.length > 1 ? "long" : isWide ? "wide" : ""} ${hasCorner ? "has-corner" : ""}`}
+    >
       <pre tabIndex={run && lines.length === 1 ? undefined : 0}>
         <Lines lines={run && lines.length === 1 ? lines.map(inWords) : lines} />
       </pre>

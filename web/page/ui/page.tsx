@@ -2,6 +2,7 @@
 
 import isClass from "site:class-mode.js";
 import { computed } from "@preact/signals";
+import { useLayoutEffect } from "preact/hooks";
 import { chooseView, perform } from "../app.ts";
 import { joinForm } from "../site/class.ts";
 import { lesson, notice, parts, view, waiting } from "../state.ts";
@@ -13,6 +14,7 @@ import { Dialog } from "./dialog.tsx";
 import { Home } from "./home.tsx";
 import { Icon, Logo } from "./icon.tsx";
 import { Lesson } from "./lesson.tsx";
+import { Copy } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
 import { Presenter } from "./presenter.tsx";
 
@@ -82,16 +84,35 @@ function Progress() {
   );
 }
 
+function closeNotice() {
+  notice.value = null;
+  focusShell();
+}
+
+/** A dialog or a menu in front of the notice is closed first. */
+function closeNoticeOnEscape(event: KeyboardEvent) {
+  if (event.key !== "Escape" || !notice.value || document.querySelector("dialog[open], :popover-open")) return;
+  event.preventDefault();
+  event.stopPropagation();
+  closeNotice();
+}
+
 function Notice() {
-  const close = () => {
-    notice.value = null;
-    focusShell();
-  };
+  useLayoutEffect(() => {
+    addEventListener("keydown", closeNoticeOnEscape, { capture: true });
+    return () => removeEventListener("keydown", closeNoticeOnEscape, { capture: true });
+  }, []);
   if (notice.value === null) return null;
+
+  const { text: words, link } = notice.value;
   return (
     <div id="notice" class="toast">
-      <p role="alert">{notice.value}</p>
-      <button type="button" class="button" onClick={close}>
+      <p role="alert">
+        {words}
+        {link && <span class="address">{link}</span>}
+      </p>
+      {link && <Copy copied={link} />}
+      <button type="button" class="button" onClick={closeNotice}>
         {text("close")}
       </button>
     </div>

@@ -70,11 +70,17 @@ export function Lines({ lines }: { lines: Run[][] }) {
 
 /** A longer word of code may be wider than the story. */
 const UNBROKEN_MAX = 28;
+/** A word of the shell, with its quotations. */
+const WORD = /((?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+)/;
 
-/** Code that wraps between its words, and not after a hyphen. */
+/** The blanks of a command at the even places, and its words at the odd ones. */
+export const shellWords = (code: string) => code.split(WORD);
+
+/** Code that wraps between its words, and neither after a hyphen nor in a quotation. */
 export function unbroken(code: string) {
-  const isKept = (word: string) => word.includes("-") && word.length <= UNBROKEN_MAX;
-  return code.split(/(\s)/).map((word) => (isKept(word) ? <span class="together">{word}</span> : word));
+  return shellWords(code).map((word, index) =>
+    index % 2 === 0 || /^\w+$/.test(word) ? word : <span class={word.length <= UNBROKEN_MAX ? "together" : "word"}>{word}</span>,
+  );
 }
 
 /** A sentence whose backticks mark code. */

@@ -1,9 +1,10 @@
-// Decides when the room of a lesson is shared anew: at each step, after an answer or a hint, and when the window changes.
+// Decides when the room of a lesson is shared anew: at each step, after an answer or a hint, when an empty picture gets
+// something to draw, and when the window changes.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { fontsLoaded } from "../picture/measure.ts";
 import { parts } from "../state.ts";
-import { chosen, fitStory, needed, pictureOnPhone, shellAfterGrowth, shellBelow } from "./room.ts";
+import { besideEmptyPicture, chosen, fitStory, needed, pictureOnPhone, shellAfterGrowth, shellBelow } from "./room.ts";
 import { useSize } from "./use-size.ts";
 
 /** For what takes the place of the story. It may be of any length, so it scrolls. */
@@ -22,7 +23,11 @@ export function useRoom() {
   /** A look at the reference, or at an answer of why, is no new step. */
   const step = useRef("");
   if (story && !story.back) step.current = story.key;
-  const occasion = [step.current, size.width, size.height, fontsLoaded.value].join();
+  /** Once a picture has its room it keeps it for the step, since Pods come and go. */
+  const drawnStep = useRef<string | null>(null);
+  if (figure && !figure.isEmpty) drawnStep.current = step.current;
+  const isEmpty = figure !== null && !isExam && drawnStep.current !== step.current;
+  const occasion = [step.current, isEmpty, size.width, size.height, fontsLoaded.value].join();
   const last = useRef({ story: "", shell: "", phone: "", picture: 0 });
 
   useLayoutEffect(() => {
@@ -31,7 +36,8 @@ export function useRoom() {
     const kept = last.current.story === occasion ? needed.story.peek() : 0;
     last.current.story = occasion;
     const isFitted = !story.back && !isExam;
-    fitStory(element.current, pane, Math.max(kept, isFitted ? 0 : DOCUMENT_WIDTH), isFitted);
+    const least = Math.max(kept, isFitted ? 0 : DOCUMENT_WIDTH, isEmpty ? besideEmptyPicture() : 0);
+    fitStory(element.current, pane, least, isFitted);
   }, [occasion, story?.key, story?.nodes.length, chosen.story.value]);
 
   useLayoutEffect(() => {
@@ -51,6 +57,7 @@ export function useRoom() {
     const picture = figure && !isExam && isPhone.matches ? Math.max(kept, pictureOnPhone(figure, innerWidth)) : kept;
     Object.assign(last.current, { phone: now, picture });
     element.current?.style.setProperty("--picture", `${picture}px`);
+    element.current?.style.setProperty("--least-picture", isEmpty ? "0px" : null);
   }, [occasion, view, story?.key]);
 
   return element;
