@@ -13,7 +13,7 @@ export async function measureSight() {
   const questions = [...story.querySelectorAll(".question:has(button.choice)")];
   return {
     isStoryWhole: story.scrollHeight <= story.clientHeight,
-    brokenWords: [...story.querySelectorAll(".word, .command:not(.long) .run")].filter((it) => it.offsetHeight > 30).map((it) => it.textContent),
+    brokenWords: [...story.querySelectorAll(".word, .command:not(.long) .run")].filter((it) => it.checkVisibility() && it.offsetHeight > 30).map((it) => it.textContent),
     isQuestionWhole: questions.length <= 1 && questions.every((question) => isWithin(question, story)),
     isPictureWhole: !picture || (!picture.matches(".scrolls") && isWithin(picture.querySelector(".layers"), picture)),
     cards: [...document.querySelectorAll(".card[data-key]")].map((card) => card.dataset.key),

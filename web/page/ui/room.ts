@@ -22,7 +22,8 @@ export const shellHeight = computed(() => chosen.shell.value ?? needed.shell.val
 /** The width of a story beside a picture that has nothing to draw. The shell shares that column, so it is not all that the story could take. */
 export const besideEmptyPicture = () => innerWidth * STORY.emptyShare;
 
-const isBroken = (word: HTMLElement) => word.offsetHeight > 1.5 * Number.parseFloat(getComputedStyle(word).lineHeight);
+const isBroken = (word: HTMLElement) =>
+  !word.closest("details:not([open])") && word.offsetHeight > 1.5 * Number.parseFloat(getComputedStyle(word).lineHeight);
 
 /** Only the browser knows how high a text is, so the widths are tried, from `least` on and before anything is painted. */
 export function fitStory(lesson: HTMLElement, story: HTMLElement, least: number, isFitted: boolean) {
