@@ -884,6 +884,7 @@ prompt-matches = { $count ->
     [1] One line of the last output contains this text.
    *[other] This is match { $place } of { $count }; down shows the next one, and up the one before.
 }
+prompt-matches-so-far = Lines of the last output that contain this text: { $count }
 prompt-more-above = { $count } more lines above; pgup shows them
 prompt-more-below = { $count } more lines below; pgdn shows them
 compare-title = Two branches

@@ -825,6 +825,7 @@ prompt-matches = { $count ->
     [1] 上一条输出中有一行包含这段文字。
    *[other] 第 { $place } 个，共 { $count } 个；按 down 查看下一个，按 up 查看上一个。
 }
+prompt-matches-so-far = 上一条输出中包含这段文字的行数：{ $count }
 prompt-more-above = 上面还有 { $count } 行，按 pgup 查看
 prompt-more-below = 下面还有 { $count } 行，按 pgdn 查看
 compare-title = 两个分支

@@ -825,6 +825,7 @@ prompt-matches = { $count ->
     [1] 上一個輸出裡有一行包含這段文字。
    *[other] 第 { $place } 個，共 { $count } 個；按 down 看下一個，按 up 看上一個。
 }
+prompt-matches-so-far = 上一個輸出裡包含這段文字的行數：{ $count }
 prompt-more-above = 上面還有 { $count } 行，按 pgup 查看
 prompt-more-below = 下面還有 { $count } 行，按 pgdn 查看
 compare-title = 兩個分支

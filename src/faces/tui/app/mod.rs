@@ -18,6 +18,7 @@
 //! | [`web`] | the app as a web page |
 //! | `burst` `early_command` | keys that turn out to be a paste, or in a script a command for the prompt |
 //! | `shell` | types into the workstation's terminals, and gives them their size |
+//! | `long_output` | lets the shell grow for a long output |
 //! | `no_suggestion` | says why the key right has nothing to complete |
 //! | `task_hosts` | follows the learner from host to host in an exam |
 //! | `editing` | saves a text that was edited outside the app |

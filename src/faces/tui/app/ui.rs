@@ -332,7 +332,6 @@ impl Ui {
             UiCommand::Shell(command) => shell::execute(self, command),
             UiCommand::Page(command) => super::pages::execute(self, command),
             UiCommand::Consent(option) => self.computer.choose(option),
-            UiCommand::Say(text) => self.notifier.show(text, Meaning::Accent),
             UiCommand::Interrupt => session_command::interrupt(self),
             UiCommand::InjectFault(fault) => session_command::inject(self, fault),
             UiCommand::Lab(command) => super::lab::execute(self, command),

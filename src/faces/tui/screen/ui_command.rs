@@ -24,8 +24,6 @@ pub enum UiCommand {
     Open(Box<dyn Screen>),
     /// Open the answer of *why*, or first say that it costs a hint.
     Why(Subject),
-    /// Show a message until the next key.
-    Say(String),
     /// Close this screen.
     Close,
     /// Close all that has taken the place of the story, and show the picture beside that.

@@ -10,7 +10,6 @@ mod harm;
 mod history;
 mod intended;
 pub mod listing;
-
 mod question;
 mod root;
 mod row;

@@ -68,7 +68,9 @@ fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Acti
 
     if let Some(place) = page.chosen_match {
         let values = [("place", (place + 1).into()), ("count", page.matches.len().into())];
-        return Some((0, context.locale.with("prompt-matches", &values), Action::Down));
+        // The arrows are the search line's until enter closes it.
+        let id = if context.is_front { "prompt-matches" } else { "prompt-matches-so-far" };
+        return Some((0, context.locale.with(id, &values), Action::Down));
     }
 
     // The note hides one more row.

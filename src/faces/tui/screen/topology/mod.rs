@@ -120,8 +120,9 @@ impl Topology {
         if *action == Action::Why
             && self.chosen.is_none()
             && let Some(situation) = podlab_app::why::Situation::of(context)
-            && let Some(command) = (situation.subject(&[]).map(UiCommand::Why))
-                .or_else(|| situation.nothing_to_explain(context.locale).map(UiCommand::Say))
+            && let Some(command) = (situation.subject(&[]).map(UiCommand::Why)).or_else(|| {
+                situation.nothing_to_explain(context.locale).map(UiCommand::ShowMessage)
+            })
         {
             return vec![command];
         }
