@@ -26,7 +26,7 @@ spec:
           takes a file back out.
         - If podlab does not know an image, a **stand-in** runs in its place. It answers on the container's ports, but does
           not do what the real program does.
-        - `why` explains what is wrong, and `esc x` breaks something.
+        - `why` explains what is wrong, and `? x` breaks something.
       zh-Hant: |
         這個叢集是空的，就像教學文件或書本一開始的樣子。照著上面的指令直接輸入就可以。
 
@@ -34,7 +34,7 @@ spec:
         - `minikube` 可以操作這個叢集。`minikube --help` 列出它能做的事。
         - 要使用自己的檔案，啟動 podlab 時加上 `--files FOLDER`；在瀏覽器裡則把檔案拖到頁面上。`save FILE` 把檔案存回去。
         - podlab 不認識的映像檔會由**替身**代替執行。替身會在容器的連接埠上回應，但不會做真正的程式做的事。
-        - `why` 說明哪裡出了問題，`esc x` 製造故障。
+        - `why` 說明哪裡出了問題，`? x` 製造故障。
       zh-Hans: |
         这个集群是空的，就像教程或书本一开始的样子。照着上面的命令直接输入就可以。
 
@@ -42,5 +42,5 @@ spec:
         - `minikube` 可以操作这个集群。`minikube --help` 列出它能做的事。
         - 要使用自己的文件，启动 podlab 时加上 `--files FOLDER`；在浏览器里则把文件拖到页面上。`save FILE` 把文件存回去。
         - podlab 不认识的镜像会由**替身**代替运行。替身会在容器的端口上响应，但不会做真正的程序做的事。
-        - `why` 说明哪里出了问题，`esc x` 制造故障。
+        - `why` 说明哪里出了问题，`? x` 制造故障。
   solutions: []

@@ -159,7 +159,7 @@ spec:
         This shop was built with nothing to protect it. Visitors call `web`, which stores their orders in `db`, and `worker`
         packs them.
 
-        Press `esc x` to choose a failure. You will see what happens, what it costs, and what would have helped.
+        Press `? x` to choose a failure. You will see what happens, what it costs, and what would have helped.
 
         You can also break something yourself:
 
@@ -167,7 +167,7 @@ spec:
       zh-Hant: |
         這間商店建立時沒有任何保護。訪客呼叫 `web`，它把訂單存進 `db`，再由 `worker` 包裝。
 
-        按 `esc x` 選一種故障。你會看到發生了什麼、代價多大，以及哪些做法有幫助。
+        按 `? x` 選一種故障。你會看到發生了什麼、代價多大，以及哪些做法有幫助。
 
         你也可以自己動手弄壞它：
 
@@ -175,7 +175,7 @@ spec:
       zh-Hans: |
         这家商店搭建时没有任何保护。访客调用 `web`，它把订单存入 `db`，再由 `worker` 打包。
 
-        按 `esc x` 选一种故障。你会看到发生了什么、代价多大，以及哪些做法有帮助。
+        按 `? x` 选一种故障。你会看到发生了什么、代价多大，以及哪些做法有帮助。
 
         你也可以自己动手弄坏它：
 

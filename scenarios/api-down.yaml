@@ -467,7 +467,7 @@ spec:
   debrief:
     en: |
       **When kubectl gets no answer, log in to the node and use `crictl`.** The customers noticed nothing, as the
-      **Requests** view (`esc tab`) shows, so there is time to read.
+      **Requests** view (`? tab`) shows, so there is time to read.
 
       | `crictl ps -a` shows | look at |
       |---|---|
@@ -483,7 +483,7 @@ spec:
       Read more on kubernetes.io:
       [Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)
     zh-Hant: |
-      **kubectl 沒有回應時，登入節點使用 `crictl`**。從**請求**畫面（`esc tab`）可以看到，顧客什麼都沒察覺，所以你有時間慢慢讀。
+      **kubectl 沒有回應時，登入節點使用 `crictl`**。從**請求**畫面（`? tab`）可以看到，顧客什麼都沒察覺，所以你有時間慢慢讀。
 
       | `crictl ps -a` 顯示 | 該看哪裡 |
       |---|---|
@@ -497,7 +497,7 @@ spec:
 
       延伸閱讀（kubernetes.io）：[Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/)
     zh-Hans: |
-      **kubectl 没有响应时，登录节点使用 `crictl`**。从**请求**视图（`esc tab`）可以看到，顾客什么都没察觉，所以你有时间慢慢读。
+      **kubectl 没有响应时，登录节点使用 `crictl`**。从**请求**视图（`? tab`）可以看到，顾客什么都没察觉，所以你有时间慢慢读。
 
       | `crictl ps -a` 显示 | 该看哪里 |
       |---|---|

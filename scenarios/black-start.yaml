@@ -180,16 +180,16 @@ spec:
   - say:
       en: |
         The API answers again, so kubelets that boot now can find out which Pods to run. Each of them lists its Pods and
-        the Services, reports its status and writes Events, all in its first second. `esc :flows` shows how many requests the
+        the Services, reports its status and writes Events, all in its first second. `? :flows` shows how many requests the
         API server has rejected so far.
 
         **Your task:** start the other nine rows, at once or one by one.
       zh-Hant: |
-        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。每個 kubelet 都會在第一秒內列出自己的 Pod 和 Service、回報狀態、寫入事件。`esc :flows` 會顯示 API server 到目前為止拒絕了多少請求。
+        API 又有回應了，現在開機的 kubelet 可以查到自己該跑哪些 Pod。每個 kubelet 都會在第一秒內列出自己的 Pod 和 Service、回報狀態、寫入事件。`? :flows` 會顯示 API server 到目前為止拒絕了多少請求。
 
         **任務**：啟動其餘九排，一次全開或一排一排開都可以。
       zh-Hans: |
-        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`esc :flows` 会显示 API server 到目前为止拒绝了多少请求。
+        API 又有响应了，现在开机的 kubelet 可以查到自己该跑哪些 Pod。每个 kubelet 都会在第一秒内列出自己的 Pod 和 Service、上报状态、写入事件。`? :flows` 会显示 API server 到目前为止拒绝了多少请求。
 
         **任务**：启动其余九排，一次全开或一排一排开都可以。
     predict:
@@ -312,9 +312,9 @@ spec:
         en: >-
           The API server sorts requests into **priority levels**, each with its own queues and capacity. When the
           nodes' levels, `system` and `node-high`, are full, it rejects their requests with 429 (Too Many Requests).
-          The level `leader-election` is not affected. See `esc :flows`.
-        zh-Hant: API server 把請求分到不同的**優先等級**（priority level），每一級有自己的佇列和容量。節點所用的 `system` 和 `node-high` 滿了之後，它們的請求會被 429（Too Many Requests）拒絕，`leader-election` 則不受影響。請看 `esc :flows`。
-        zh-Hans: API server 把请求分到不同的**优先级**（priority level），每一级有自己的队列和容量。节点使用的 `system` 和 `node-high` 满了之后，它们的请求会被 429（Too Many Requests）拒绝，`leader-election` 则不受影响。参见 `esc :flows`。
+          The level `leader-election` is not affected. See `? :flows`.
+        zh-Hant: API server 把請求分到不同的**優先等級**（priority level），每一級有自己的佇列和容量。節點所用的 `system` 和 `node-high` 滿了之後，它們的請求會被 429（Too Many Requests）拒絕，`leader-election` 則不受影響。請看 `? :flows`。
+        zh-Hans: API server 把请求分到不同的**优先级**（priority level），每一级有自己的队列和容量。节点使用的 `system` 和 `node-high` 满了之后，它们的请求会被 429（Too Many Requests）拒绝，`leader-election` 则不受影响。参见 `? :flows`。
     goal:
       title:
         en: Get the registry running, and then shop

@@ -317,7 +317,7 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        The claim stays Pending. Select the volume `archive` in `esc :storage` to see why (`esc` brings you back).
+        The claim stays Pending. Select the volume `archive` in `? :storage` to see why (`esc` brings you back).
 
         **Your task:** let the Pod `reader` read the contracts.
       zh-Hant: |
@@ -325,7 +325,7 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        這個 PVC 會停在 Pending。在 `esc :storage` 選取 PV `archive` 看看原因（按 `esc` 回來）。
+        這個 PVC 會停在 Pending。在 `? :storage` 選取 PV `archive` 看看原因（按 `esc` 回來）。
 
         **任務**：讓 Pod `reader` 讀得到合約。
       zh-Hans: |
@@ -333,7 +333,7 @@ spec:
 
             kubectl apply -f legal.yaml
 
-        这个 PVC 会停在 Pending。在 `esc :storage` 里选中 PV `archive` 看看原因（按 `esc` 返回）。
+        这个 PVC 会停在 Pending。在 `? :storage` 里选中 PV `archive` 看看原因（按 `esc` 返回）。
 
         **任务**：让 Pod `reader` 能读到合同。
     unaided: true

@@ -178,7 +178,7 @@ spec:
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        Follow the log with `kubectl logs -l app=shop -f` for a minute or two (`esc +` speeds up time). Don't replace the Pod.
+        Follow the log with `kubectl logs -l app=shop -f` for a minute or two (`? +` speeds up time). Don't replace the Pod.
       zh-Hant: |
         `shop` 每五秒在日誌印出問候語和營業時間，兩者來自同一個 ConfigMap。問候語是變數，營業時間則是檔案：這個 ConfigMap 被掛載成磁碟區，每個鍵是一個檔案。
 
@@ -186,7 +186,7 @@ spec:
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        用 `kubectl logs -l app=shop -f` 觀察日誌一兩分鐘（`esc +` 可以加快時間）。不要換掉 Pod。
+        用 `kubectl logs -l app=shop -f` 觀察日誌一兩分鐘（`? +` 可以加快時間）。不要換掉 Pod。
       zh-Hans: |
         `shop` 每五秒在日志里打印问候语和营业时间，两者来自同一个 ConfigMap。问候语是变量，营业时间则是文件：这个 ConfigMap 被挂载为卷，每个键是一个文件。
 
@@ -194,7 +194,7 @@ spec:
 
             kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'
 
-        用 `kubectl logs -l app=shop -f` 观察日志一两分钟（`esc +` 可以加快时间）。不要换掉 Pod。
+        用 `kubectl logs -l app=shop -f` 观察日志一两分钟（`? +` 可以加快时间）。不要换掉 Pod。
     predict:
       ask:
         en: What will the running container log after two minutes?
@@ -258,9 +258,9 @@ spec:
     - en: Patch the ConfigMap and wait. Leave the Pod alone.
       zh-Hant: 改 ConfigMap，讓時間過去。Pod 要保持原樣。
       zh-Hans: 改 ConfigMap，让时间过去。Pod 要保持原样。
-    - en: It may take a minute and a half. `esc +` speeds up time.
-      zh-Hant: 可能要一分半鐘。按 `esc +` 可以加快時間。
-      zh-Hans: 可能要一分半钟。按 `esc +` 可以加快时间。
+    - en: It may take a minute and a half. `? +` speeds up time.
+      zh-Hant: 可能要一分半鐘。按 `? +` 可以加快時間。
+      zh-Hans: 可能要一分半钟。按 `? +` 可以加快时间。
     - en: >-
         Type: `kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'`
       zh-Hant: 輸入：`kubectl patch configmap shop -p '{"data":{"GREETING":"good evening","opening.txt":"9 to 22\n"}}'`

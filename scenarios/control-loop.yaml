@@ -49,21 +49,21 @@ spec:
 
             kubectl scale deployment shop --replicas=5
 
-        Try it in slow motion. Press `esc space` to pause, `esc` to return to the shell, and enter the command. Then press
-        `esc .`, and `.` again and again, to step through the events in **Messages**. After that, `space` resumes, `tab` goes
+        Try it in slow motion. Press `? space` to pause, `esc` to return to the shell, and enter the command. Then press
+        `? .`, and `.` again and again, to step through the events in **Messages**. After that, `space` resumes, `tab` goes
         to the picture, and `esc` to the shell.
       zh-Hant: |
         `shop` 有兩個 Pod，你想要五個。kubectl 會把每個指令送給 **API server**，也就是控制平面裡接收所有請求的程式：
 
             kubectl scale deployment shop --replicas=5
 
-        用慢動作試一次：先按 `esc space` 暫停，按 `esc` 回到 shell，再輸入指令。接著按 `esc .`，然後重複按 `.`，在**訊息**畫面逐一查看事件。最後按 `space` 讓時間繼續，按 `tab` 切換到叢集的圖，按 `esc` 回到 shell。
+        用慢動作試一次：先按 `? space` 暫停，按 `esc` 回到 shell，再輸入指令。接著按 `? .`，然後重複按 `.`，在**訊息**畫面逐一查看事件。最後按 `space` 讓時間繼續，按 `tab` 切換到叢集的圖，按 `esc` 回到 shell。
       zh-Hans: |
         `shop` 有两个 Pod，你想要五个。kubectl 把每条命令都发给 **API server**，也就是控制平面里接收所有请求的程序：
 
             kubectl scale deployment shop --replicas=5
 
-        用慢动作试一次：先按 `esc space` 暂停，按 `esc` 回到 shell，再输入命令。接着按 `esc .`，然后反复按 `.`，在**消息**视图里逐个查看事件。最后按 `space` 让时间继续，按 `tab` 切换到集群的图，按 `esc` 回到 shell。
+        用慢动作试一次：先按 `? space` 暂停，按 `esc` 回到 shell，再输入命令。接着按 `? .`，然后反复按 `.`，在**消息**视图里逐个查看事件。最后按 `space` 让时间继续，按 `tab` 切换到集群的图，按 `esc` 回到 shell。
     picture: {view: messages}
     predict:
       ask:
@@ -111,9 +111,9 @@ spec:
     - en: A Deployment's Pod count is called `replicas`.
       zh-Hant: Deployment 的 Pod 數量叫做 `replicas`。
       zh-Hans: Deployment 的 Pod 数量叫做 `replicas`。
-    - en: If nothing moves, time is paused. Press `esc space`.
-      zh-Hant: 如果什麼都不動，是時鐘停著：按 `esc space`。
-      zh-Hans: 如果什么都不动，是时钟停着：按 `esc space`。
+    - en: If nothing moves, time is paused. Press `? space`.
+      zh-Hant: 如果什麼都不動，是時鐘停著：按 `? space`。
+      zh-Hans: 如果什么都不动，是时钟停着：按 `? space`。
     - en: "Type: `kubectl scale deployment shop --replicas=5`"
       zh-Hant: 輸入：`kubectl scale deployment shop --replicas=5`
       zh-Hans: 输入：`kubectl scale deployment shop --replicas=5`
@@ -121,7 +121,7 @@ spec:
       en: |
         The built-in controllers all run in one program of the control plane, the **controller manager**.
 
-        Stop it: press `esc x` and choose **stop component**, *kube-controller-manager*. Then delete one Pod of `shop`
+        Stop it: press `? x` and choose **stop component**, *kube-controller-manager*. Then delete one Pod of `shop`
         (`tab` lists the names and completes them):
 
             kubectl delete pod shop-…
@@ -130,7 +130,7 @@ spec:
       zh-Hant: |
         內建的控制器全都在控制平面的同一個程式裡執行，這個程式叫做 **controller manager**。
 
-        把它停掉：按 `esc x`，選**停止元件** *kube-controller-manager*。然後刪除 `shop` 的一個 Pod（按 `tab` 可以列出並補完名字）：
+        把它停掉：按 `? x`，選**停止元件** *kube-controller-manager*。然後刪除 `shop` 的一個 Pod（按 `tab` 可以列出並補完名字）：
 
             kubectl delete pod shop-…
 
@@ -138,7 +138,7 @@ spec:
       zh-Hans: |
         内置的控制器全都运行在控制平面的同一个程序里，它叫**控制器管理器**（controller manager）。
 
-        把它停掉：按 `esc x`，选**停止组件** *kube-controller-manager*。然后删除 `shop` 的一个 Pod（按 `tab` 可以列出并补全名字）：
+        把它停掉：按 `? x`，选**停止组件** *kube-controller-manager*。然后删除 `shop` 的一个 Pod（按 `tab` 可以列出并补全名字）：
 
             kubectl delete pod shop-…
 
@@ -194,9 +194,9 @@ spec:
           zh-Hans: 停掉它之后，你还没有删除 `shop` 的 Pod。
       hold: 15s
     hints:
-    - en: Press `esc x` for the fault menu and find the control plane components.
-      zh-Hant: 按 `esc x` 打開故障選單，找到控制平面的元件。
-      zh-Hans: 按 `esc x` 打开故障菜单，找到控制平面的组件。
+    - en: Press `? x` for the fault menu and find the control plane components.
+      zh-Hant: 按 `? x` 打開故障選單，找到控制平面的元件。
+      zh-Hans: 按 `? x` 打开故障菜单，找到控制平面的组件。
     - when: "!components('kube-controller-manager').exists(c, c.up)"
       say:
         en: The controller manager is off. Delete just one Pod and wait.
@@ -207,10 +207,10 @@ spec:
         zh-Hant: controller manager 還在執行。先停掉它，再刪除 Pod。
         zh-Hans: 控制器管理器还在运行。先停掉它，再删除 Pod。
     - en: >-
-        Press `esc x` and choose *stop component kube-controller-manager*. Then take a name from `kubectl get pods`, delete that Pod,
+        Press `? x` and choose *stop component kube-controller-manager*. Then take a name from `kubectl get pods`, delete that Pod,
         and wait 20 seconds.
-      zh-Hant: 按 `esc x`，選*停止元件 kube-controller-manager*。再從 `kubectl get pods` 挑一個名字，刪掉那個 Pod，然後等 20 秒。
-      zh-Hans: 按 `esc x`，选*停止组件 kube-controller-manager*。再从 `kubectl get pods` 挑一个名字，删掉那个 Pod，然后等 20 秒。
+      zh-Hant: 按 `? x`，選*停止元件 kube-controller-manager*。再從 `kubectl get pods` 挑一個名字，刪掉那個 Pod，然後等 20 秒。
+      zh-Hans: 按 `? x`，选*停止组件 kube-controller-manager*。再从 `kubectl get pods` 挑一个名字，删掉那个 Pod，然后等 20 秒。
   - say:
       en: |
         Look at `customers` in the picture: some requests keep failing. A Service's endpoints are listed in an object called
@@ -280,13 +280,13 @@ spec:
       zh-Hant: 期望狀態沒有問題。是哪個元件拿它和實際狀態比較？
       zh-Hans: 预期状态没有问题。是哪个组件拿它和实际状态比较？
     - en: >-
-        `esc x` can also start a component. After it starts, it waits a while, to be sure that no other copy of it is at
+        `? x` can also start a component. After it starts, it waits a while, to be sure that no other copy of it is at
         work.
-      zh-Hant: "`esc x` 也能啟動元件。元件啟動後會先等一下，確定沒有另一份同樣的元件在工作。"
-      zh-Hans: "`esc x` 也能启动组件。组件启动后会先等一会儿，确认没有另一份同样的组件在工作。"
-    - en: Press `esc x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
-      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，然後等半分鐘。
-      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，然后等半分钟。
+      zh-Hant: "`? x` 也能啟動元件。元件啟動後會先等一下，確定沒有另一份同樣的元件在工作。"
+      zh-Hans: "`? x` 也能启动组件。组件启动后会先等一会儿，确认没有另一份同样的组件在工作。"
+    - en: Press `? x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
+      zh-Hant: 按 `? x`，選*啟動元件 kube-controller-manager*，然後等半分鐘。
+      zh-Hans: 按 `? x`，选*启动组件 kube-controller-manager*，然后等半分钟。
   solutions:
   - name: let-it-work-again
     run:

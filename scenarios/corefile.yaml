@@ -246,9 +246,9 @@ spec:
           get('ConfigMap', 'kube-system', 'coredns').data.Corefile)
         met: {en: Pods have the Corefile, zh-Hant: Corefile 已送達, zh-Hans: Corefile 已送达}
         unmet:
-          en: The new Corefile hasn't reached every CoreDNS Pod yet. `esc +` speeds up time.
-          zh-Hant: 新的 Corefile 還沒有送到每個 CoreDNS Pod。`esc +` 可以加快時間。
-          zh-Hans: 新的 Corefile 还没有送到每个 CoreDNS Pod。`esc +` 可以加快时间。
+          en: The new Corefile hasn't reached every CoreDNS Pod yet. `? +` speeds up time.
+          zh-Hant: 新的 Corefile 還沒有送到每個 CoreDNS Pod。`? +` 可以加快時間。
+          zh-Hans: 新的 Corefile 还没有送到每个 CoreDNS Pod。`? +` 可以加快时间。
       - &corp
         script: |
           for ip in $(kubectl get pods -n kube-system -l k8s-app=kube-dns -o jsonpath='{.items[*].status.podIP}'); do
@@ -286,7 +286,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        Give it two minutes (`esc +`), then look:
+        Give it two minutes (`? +`), then look:
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -296,7 +296,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        等兩分鐘（`esc +`），再看看：
+        等兩分鐘（`? +`），再看看：
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -306,7 +306,7 @@ spec:
             sed -i '/errors/a logs' Corefile
             kubectl replace -k .
 
-        等两分钟（`esc +`），再看看：
+        等两分钟（`? +`），再看看：
 
             kubectl logs -n kube-system -l k8s-app=kube-dns --tail=2
             kubectl exec tools -- nslookup stock
@@ -367,9 +367,9 @@ spec:
     - en: Upload the Corefile with the typo, and leave the Pods alone.
       zh-Hant: 上傳有錯字的 Corefile，不要動 Pod。
       zh-Hans: 上传有错字的 Corefile，不要动 Pod。
-    - en: Wait for `Unknown directive` in the log. `esc +` speeds up time.
-      zh-Hant: 等日誌出現 `Unknown directive`。`esc +` 可以加快時間。
-      zh-Hans: 等日志出现 `Unknown directive`。`esc +` 可以加快时间。
+    - en: Wait for `Unknown directive` in the log. `? +` speeds up time.
+      zh-Hant: 等日誌出現 `Unknown directive`。`? +` 可以加快時間。
+      zh-Hans: 等日志出现 `Unknown directive`。`? +` 可以加快时间。
     - en: >-
         Type: `sed -i '/errors/a logs' Corefile` and `kubectl replace -k .`
       zh-Hant: 輸入：`sed -i '/errors/a logs' Corefile` 再輸入：`kubectl replace -k .`

@@ -109,10 +109,10 @@ spec:
       - say: {en: Give up after five more attempts, zh-Hant: 再試五次就放棄, zh-Hans: 再试五次就放弃}
         reply:
           en: >-
-            Many tools limit their retries, but the policy `Always` has no limit. Speed up time (`esc +`), and `RESTARTS`
+            Many tools limit their retries, but the policy `Always` has no limit. Speed up time (`? +`), and `RESTARTS`
             keeps growing.
-          zh-Hant: 很多工具會限制重試次數，但 `Always` 沒有上限。加快時間（`esc +`），就會看到 `RESTARTS` 持續增加。
-          zh-Hans: 很多工具会限制重试次数，但 `Always` 没有上限。加快时间（`esc +`），就会看到 `RESTARTS` 不断增加。
+          zh-Hant: 很多工具會限制重試次數，但 `Always` 沒有上限。加快時間（`? +`），就會看到 `RESTARTS` 持續增加。
+          zh-Hans: 很多工具会限制重试次数，但 `Always` 没有上限。加快时间（`? +`），就会看到 `RESTARTS` 不断增加。
       - say: {en: Move the Pods to another node, zh-Hant: 把 Pod 搬到另一個節點, zh-Hans: 把 Pod 移到另一个节点}
         reply:
           en: >-
@@ -170,9 +170,9 @@ spec:
         `kubectl rollout restart`.
       zh-Hant: "`kubectl set env` 會把變數寫進範本，Deployment 就會換 Pod。只改 ConfigMap 不會換任何東西：還要 `kubectl rollout restart`。"
       zh-Hans: "`kubectl set env` 会把变量写进模板，Deployment 就会换 Pod。只改 ConfigMap 不会换任何东西：还要 `kubectl rollout restart`。"
-    - en: "Type: `kubectl set env deployment/api DB_HOST=db`, then wait 30 seconds (`esc +` speeds up time)."
-      zh-Hant: 輸入：`kubectl set env deployment/api DB_HOST=db`，再等半分鐘（`esc +` 可以加快時間）。
-      zh-Hans: 输入：`kubectl set env deployment/api DB_HOST=db`，再等半分钟（`esc +` 可以加快时间）。
+    - en: "Type: `kubectl set env deployment/api DB_HOST=db`, then wait 30 seconds (`? +` speeds up time)."
+      zh-Hant: 輸入：`kubectl set env deployment/api DB_HOST=db`，再等半分鐘（`? +` 可以加快時間）。
+      zh-Hans: 输入：`kubectl set env deployment/api DB_HOST=db`，再等半分钟（`? +` 可以加快时间）。
   - say:
       en: |
         Now `report`. Its container runs `sh -c "/bin/make-report --daily"`, and ends with exit code **127**. Choose an
@@ -338,7 +338,7 @@ spec:
       | 139 | the program crashed on a bad memory access |
       | 143 | the program was asked to stop |
 
-      Look again: the events of `report` (`esc :timeline`) show how the waits grew: 10, 20, 40 seconds.
+      Look again: the events of `report` (`? :timeline`) show how the waits grew: 10, 20, 40 seconds.
 
       Read more on kubernetes.io: [Determine the Reason for Pod Failure](https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/)
     zh-Hant: |
@@ -354,7 +354,7 @@ spec:
       | 139 | 程式因為錯誤的記憶體存取而當掉 |
       | 143 | 程式被要求停止 |
 
-      再看一次：從 `report` 的事件（`esc :timeline`）可以看到等待如何變長：10、20、40 秒。
+      再看一次：從 `report` 的事件（`? :timeline`）可以看到等待如何變長：10、20、40 秒。
 
       延伸閱讀（kubernetes.io）：[Determine the Reason for Pod Failure](https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/)
     zh-Hans: |
@@ -370,6 +370,6 @@ spec:
       | 139 | 程序因为非法的内存访问而崩溃 |
       | 143 | 程序被要求停止 |
 
-      再看一次：从 `report` 的事件（`esc :timeline`）可以看到等待怎样变长：10、20、40 秒。
+      再看一次：从 `report` 的事件（`? :timeline`）可以看到等待怎样变长：10、20、40 秒。
 
       延伸阅读（kubernetes.io）：[Determine the Reason for Pod Failure](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/determine-reason-pod-failure/)

@@ -264,20 +264,20 @@ spec:
 
             kubectl get pods -o wide
 
-        Press `esc x`, type the name of that node, and choose **power off** in the line that shows this name.
-        The cluster needs almost a minute to notice; `esc +` speeds time up.
+        Press `? x`, type the name of that node, and choose **power off** in the line that shows this name.
+        The cluster needs almost a minute to notice; `? +` speeds time up.
       zh-Hant: |
         現在機器要故障了。先找出 `ledger` 所在的節點：
 
             kubectl get pods -o wide
 
-        按 `esc x`，輸入那個節點的名稱，再選寫著這個名稱的那一行**關閉電源**。叢集要將近一分鐘才會發現；按 `esc +` 可以加快時間。
+        按 `? x`，輸入那個節點的名稱，再選寫著這個名稱的那一行**關閉電源**。叢集要將近一分鐘才會發現；按 `? +` 可以加快時間。
       zh-Hans: |
         现在机器要宕机了。先找出 `ledger` 所在的节点：
 
             kubectl get pods -o wide
 
-        按 `esc x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `esc +` 可以加快时间。
+        按 `? x`，输入那个节点的名称，再选写着这个名称的那一行**关闭电源**。集群要将近一分钟才会发现；按 `? +` 可以加快时间。
     goal:
       title:
         en: Power off the node of ledger, and wait
@@ -309,12 +309,12 @@ spec:
     - en: "In the picture, the node's name is at the top of the Pod's column."
       zh-Hant: "在圖上，Pod 那一欄的最上面就是節點的名稱。"
       zh-Hans: "在图上，Pod 那一列的最上面就是节点的名称。"
-    - en: "`esc x` means two keys: first `esc`, then the letter."
-      zh-Hant: "`esc x` 是兩個按鍵：先按 `esc`，再按字母。"
-      zh-Hans: "`esc x` 是两个按键：先按 `esc`，再按字母。"
-    - en: "Press `esc x`, type the node's name (normally `a-2`), choose **power off**, and wait."
-      zh-Hant: "按 `esc x`，輸入節點的名稱（通常是 `a-2`），選**關閉電源**，然後等待。"
-      zh-Hans: "按 `esc x`，输入节点的名称（通常是 `a-2`），选**关闭电源**，然后等待。"
+    - en: "`? x` means two keys: first `?`, then the letter."
+      zh-Hant: "`? x` 是兩個按鍵：先按 `?`，再按字母。"
+      zh-Hans: "`? x` 是两个按键：先按 `?`，再按字母。"
+    - en: "Press `? x`, type the node's name (normally `a-2`), choose **power off**, and wait."
+      zh-Hant: "按 `? x`，輸入節點的名稱（通常是 `a-2`），選**關閉電源**，然後等待。"
+      zh-Hans: "按 `? x`，输入节点的名称（通常是 `a-2`），选**关闭电源**，然后等待。"
   - say:
       en: |
         Kubernetes cannot tell a dead node from one that is cut off and still writing, so it leaves the disk attached. Waiting

@@ -175,9 +175,9 @@ spec:
           zh-Hans: 商店还没有连续五秒响应每一个请求。
       hold: 15s
     hints:
-    - en: "`esc :dns` shows how far behind each DNS server is. What would help it keep up?"
-      zh-Hant: "`esc :dns` 看得到每台名稱伺服器落後多少。怎樣它才跟得上？"
-      zh-Hans: "`esc :dns` 看得到每台 DNS 服务器落后多少。怎样它才跟得上？"
+    - en: "`? :dns` shows how far behind each DNS server is. What would help it keep up?"
+      zh-Hant: "`? :dns` 看得到每台名稱伺服器落後多少。怎樣它才跟得上？"
+      zh-Hans: "`? :dns` 看得到每台 DNS 服务器落后多少。怎样它才跟得上？"
     - en: Give it more CPU with `kubectl set resources`, or more replicas with `kubectl scale`. Both need `-n kube-system`.
       zh-Hant: 用 `kubectl set resources` 多給它一些 CPU，或用 `kubectl scale` 增加副本。兩者都要加 `-n kube-system`。
       zh-Hans: 用 `kubectl set resources` 多给它一些 CPU，或用 `kubectl scale` 增加副本。两者都要加 `-n kube-system`。
@@ -186,7 +186,7 @@ spec:
       zh-Hans: 输入：`kubectl set resources deployment coredns -n kube-system --limits=cpu=500m,memory=170Mi`
   - say:
       en: |
-        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`esc :dns`), and at the
+        The shop is back. But why does one page need **eight** DNS queries? Look at the queries (`? :dns`), and at the
         settings of the **resolver**, the code in `front` that looks up names:
 
             kubectl exec front-0 -- cat /etc/resolv.conf
@@ -194,13 +194,13 @@ spec:
         With `ndots:5`, a name with fewer than five dots is first tried with each `search` domain appended. Each try is two
         queries, for IPv4 and IPv6.
       zh-Hant: |
-        商店恢復了。但為什麼一個頁面需要**八次** DNS 查詢？看看這些查詢（`esc :dns`），再看看**解析器**（resolver）的設定，也就是 `front` 裡負責查詢名稱的程式碼：
+        商店恢復了。但為什麼一個頁面需要**八次** DNS 查詢？看看這些查詢（`? :dns`），再看看**解析器**（resolver）的設定，也就是 `front` 裡負責查詢名稱的程式碼：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 
         `ndots:5` 表示：名稱裡的點少於五個時，會先逐一接上 `search` 網域來嘗試。每次嘗試是兩個查詢，分別查 IPv4 和 IPv6。
       zh-Hans: |
-        商店恢复了。但为什么一个页面需要**八次** DNS 查询？看看这些查询（`esc :dns`），再看看**解析器**（resolver）的配置，也就是 `front` 里负责查询名称的代码：
+        商店恢复了。但为什么一个页面需要**八次** DNS 查询？看看这些查询（`? :dns`），再看看**解析器**（resolver）的配置，也就是 `front` 里负责查询名称的代码：
 
             kubectl exec front-0 -- cat /etc/resolv.conf
 

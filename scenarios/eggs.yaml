@@ -265,19 +265,19 @@ spec:
           zh-Hans: 最近 20 秒内还有请求失败。
       hold: 3s
     hints:
-    - en: "`esc x` opens the fault menu. Type a few letters to filter it."
-      zh-Hant: "`esc x` 打開故障選單，打幾個字就能縮小範圍。"
-      zh-Hans: "`esc x` 打开故障菜单，打几个字就能缩小范围。"
+    - en: "`? x` opens the fault menu. Type a few letters to filter it."
+      zh-Hant: "`? x` 打開故障選單，打幾個字就能縮小範圍。"
+      zh-Hans: "`? x` 打开故障菜单，打几个字就能缩小范围。"
     - en: >-
-        It takes about 50 s to notice a dead node. Until then, the Service still sends it a third of the requests. `esc +` speeds up
+        It takes about 50 s to notice a dead node. Until then, the Service still sends it a third of the requests. `? +` speeds up
         time.
-      zh-Hant: 節點死了大約 50 秒才會被發現；在那之前 Service 還是會把三分之一的請求送過去。`esc +` 可以加快時間。
-      zh-Hans: 节点死了大约 50 秒才会被发现；在那之前 Service 还是会把三分之一的请求送过去。`esc +` 可以加快时间。
+      zh-Hant: 節點死了大約 50 秒才會被發現；在那之前 Service 還是會把三分之一的請求送過去。`? +` 可以加快時間。
+      zh-Hans: 节点死了大约 50 秒才会被发现；在那之前 Service 还是会把三分之一的请求送过去。`? +` 可以加快时间。
     - en: >-
-        Press `esc x`, type `node-1`, and choose **power off**. Then wait until the node is NotReady and its Pod's endpoint is
+        Press `? x`, type `node-1`, and choose **power off**. Then wait until the node is NotReady and its Pod's endpoint is
         removed.
-      zh-Hant: 按 `esc x`，輸入 `node-1`，選擇**關閉電源**。接著等節點變成 NotReady，它的 Pod 就會被移出端點。
-      zh-Hans: 按 `esc x`，输入 `node-1`，选择**关闭电源**。然后等节点变成 NotReady，它的 Pod 就会被移出端点。
+      zh-Hant: 按 `? x`，輸入 `node-1`，選擇**關閉電源**。接著等節點變成 NotReady，它的 Pod 就會被移出端點。
+      zh-Hans: 按 `? x`，输入 `node-1`，选择**关闭电源**。然后等节点变成 NotReady，它的 Pod 就会被移出端点。
   solutions:
   - name: spread
     run:
@@ -340,7 +340,7 @@ spec:
       emptiest one, so no other may take a second Pod. A required `podAntiAffinity` never allows a second one, so it
       needs a spare node.
 
-      Look again: rewind to before your fix, power off the node, and compare the two charts in **Requests** (`esc tab`).
+      Look again: rewind to before your fix, power off the node, and compare the two charts in **Requests** (`? tab`).
 
       Read more on kubernetes.io: [Pod Topology Spread Constraints](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hant: |
@@ -350,7 +350,7 @@ spec:
 
       嚴格的規則可能讓補上的 Pod 停在 Pending。少了 `nodeTaintsPolicy: Honor`，故障的節點會被當成最空的節點，其他節點就不能放第二個 Pod。強制的 `podAntiAffinity` 永遠不允許第二個，所以需要備用節點。
 
-      再看一次：倒轉到修好之前，關閉節點的電源，再到**請求**畫面（`esc tab`）比較兩次的圖表。
+      再看一次：倒轉到修好之前，關閉節點的電源，再到**請求**畫面（`? tab`）比較兩次的圖表。
 
       延伸閱讀（kubernetes.io）：[Pod 拓撲分散限制](https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/)
     zh-Hans: |
@@ -360,6 +360,6 @@ spec:
 
       严格的规则可能让补上的 Pod 停在 Pending。少了 `nodeTaintsPolicy: Honor`，故障的节点会被当成最空的节点，其他节点就不能放第二个 Pod。强制的 `podAntiAffinity` 永远不允许第二个，所以需要备用节点。
 
-      再看一次：倒回到修好之前，关闭节点的电源，再到**请求**视图（`esc tab`）比较两次的图表。
+      再看一次：倒回到修好之前，关闭节点的电源，再到**请求**视图（`? tab`）比较两次的图表。
 
       延伸阅读（kubernetes.io）：[Pod 拓扑分布约束](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/topology-spread-constraints/)

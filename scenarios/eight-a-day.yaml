@@ -206,19 +206,19 @@ spec:
       zh-Hans: 输入：`dcim auto-repair on`，然后 `dcim order boards 30`
   - say:
       en: |
-        Now let a day pass. Watch the view Hall and speed up time (`esc +`): servers fail here and there, and come back.
+        Now let a day pass. Watch the view Hall and speed up time (`? +`): servers fail here and there, and come back.
 
             dcim repairs
 
         **Your task:** get through eight repairs, with no more than two servers down at the end. Don't run out of parts.
       zh-Hant: |
-        現在讓一天過去。看著「機房」畫面，加快時間（`esc +`）：伺服器這裡壞一台、那裡壞一台，然後又回來。
+        現在讓一天過去。看著「機房」畫面，加快時間（`? +`）：伺服器這裡壞一台、那裡壞一台，然後又回來。
 
             dcim repairs
 
         **任務**：完成八次維修，而且最後停擺的伺服器不超過兩台。別讓備品用完。
       zh-Hans: |
-        现在让一天过去。看着“机房”视图，加快时间（`esc +`）：服务器这里坏一台、那里坏一台，然后又回来。
+        现在让一天过去。看着“机房”视图，加快时间（`? +`）：服务器这里坏一台、那里坏一台，然后又回来。
 
             dcim repairs
 
@@ -273,9 +273,9 @@ spec:
     - en: If the queue grows, look at the stock in `dcim repairs`.
       zh-Hant: 如果佇列變長，用 `dcim repairs` 看看庫存。
       zh-Hans: 如果队列变长，用 `dcim repairs` 看看库存。
-    - en: "Type: `dcim order boards 30`, then press `esc +`"
-      zh-Hant: 輸入：`dcim order boards 30`，然後按 `esc +`
-      zh-Hans: 输入：`dcim order boards 30`，然后按 `esc +`
+    - en: "Type: `dcim order boards 30`, then press `? +`"
+      zh-Hant: 輸入：`dcim order boards 30`，然後按 `? +`
+      zh-Hans: 输入：`dcim order boards 30`，然后按 `? +`
   - say:
       en: |
         `shop` needs four Pods to handle its traffic. It has exactly four, each on a server of its own. When a server dies,

@@ -47,7 +47,7 @@ spec:
         ssh master-1 etcdctl $certs move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
         ```
 
-        Then press `esc x`, choose **stalling disk** for **master-1**, and watch etcd's leader.
+        Then press `? x`, choose **stalling disk** for **master-1**, and watch etcd's leader.
       zh-Hant: |
         etcd 會先把每個變更寫入磁碟才回應。先為 `etcdctl` 指定憑證，並讓 master-1 成為 leader：
 
@@ -56,7 +56,7 @@ spec:
         ssh master-1 etcdctl $certs move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
         ```
 
-        再按 `esc x`，對 **master-1** 選**磁碟停頓**，觀察 etcd 的 leader。
+        再按 `? x`，對 **master-1** 選**磁碟停頓**，觀察 etcd 的 leader。
       zh-Hans: |
         etcd 会先把每个变更写入磁盘才响应。先为 `etcdctl` 指定证书，并让 master-1 成为 leader：
 
@@ -65,7 +65,7 @@ spec:
         ssh master-1 etcdctl $certs move-leader 1 --endpoints=10.0.0.11:2379,10.0.0.12:2379,10.0.0.13:2379
         ```
 
-        再按 `esc x`，对 **master-1** 选**磁盘卡顿**，观察 etcd 的 leader。
+        再按 `? x`，对 **master-1** 选**磁盘卡顿**，观察 etcd 的 leader。
     predict:
       ask:
         en: What will happen when the leader's disk takes 3 seconds for each write?
@@ -135,9 +135,9 @@ spec:
     - en: At 500 ms per write the leader is slow but stays leader. Choose the fault with 3 seconds.
       zh-Hant: 每次寫入 500 ms 時，leader 雖然慢，卻不會被換掉。請選 3 秒的那個故障。
       zh-Hans: 每次写入 500 ms 时，leader 虽然慢，却不会被换掉。请选 3 秒的那个故障。
-    - en: Press `esc x`, look for `stalling master-1` and choose it.
-      zh-Hant: 按 `esc x`，找到 `磁碟停頓 master-1` 並選擇它。
-      zh-Hans: 按 `esc x`，找到 `磁盘卡顿 master-1` 并选择它。
+    - en: Press `? x`, look for `stalling master-1` and choose it.
+      zh-Hant: 按 `? x`，找到 `磁碟停頓 master-1` 並選擇它。
+      zh-Hans: 按 `? x`，找到 `磁盘卡顿 master-1` 并选择它。
   - say:
       en: |
         The two fast members are a quorum, but requests that go through master-1 still wait for its disk. Its log names the cause:
@@ -146,7 +146,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **Your task:** repair the disk (`esc x`, **restore disk speed**), then scale `web` to 3.
+        **Your task:** repair the disk (`? x`, **restore disk speed**), then scale `web` to 3.
       zh-Hant: |
         兩個正常的成員已達法定人數，但經過 master-1 的請求仍要等它的磁碟。它的日誌寫出了原因：
 
@@ -154,7 +154,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任務**：修復磁碟（`esc x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
+        **任務**：修復磁碟（`? x`，**磁碟恢復正常**），然後把 `web` 擴到 3。
       zh-Hans: |
         两个正常的成员已达法定人数，但经过 master-1 的请求仍要等它的磁盘。它的日志写出了原因：
 
@@ -162,7 +162,7 @@ spec:
             crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -1
             exit
 
-        **任务**：修复磁盘（`esc x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
+        **任务**：修复磁盘（`? x`，**磁盘恢复正常**），然后把 `web` 扩到 3。
     goal:
       title:
         en: Repair the disk, and scale web to 3
@@ -179,15 +179,15 @@ spec:
       - expr: etcd().up == 3
         met: {en: all three members run, zh-Hant: 三個成員都在運作, zh-Hans: 三个成员都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
+          en: Not all three members are running. The etcd view (`? :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`? :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`? :etcd`）会说明原因。
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`esc :etcd`) still lists a problem.
-          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
+          en: The etcd view (`? :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`? :etcd`）仍列出問題。
+          zh-Hans: etcd 视图（`? :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 3
         met: {en: web asks for 3, zh-Hant: web 要求 3 個副本, zh-Hans: web 要求 3 个副本}
         unmet:
@@ -200,9 +200,9 @@ spec:
           zh-Hant: "`web` 還沒有 3 個就緒的 Pod。"
           zh-Hans: "`web` 还没有 3 个就绪的 Pod。"
     hints:
-    - en: The etcd view (`esc :etcd`) lists the slow disks.
-      zh-Hant: etcd 畫面（`esc :etcd`）會列出慢速磁碟。
-      zh-Hans: etcd 视图（`esc :etcd`）会列出慢速磁盘。
+    - en: The etcd view (`? :etcd`) lists the slow disks.
+      zh-Hant: etcd 畫面（`? :etcd`）會列出慢速磁碟。
+      zh-Hans: etcd 视图（`? :etcd`）会列出慢速磁盘。
     - en: Repair the disk of master-1 first. If kubectl times out, try again.
       zh-Hant: 先修復 master-1 的磁碟。如果 kubectl 逾時，請再試一次。
       zh-Hans: 先修复 master-1 的磁盘。如果 kubectl 超时，请再试一次。
@@ -211,10 +211,10 @@ spec:
       zh-Hans: 运行 `kubectl scale deployment web --replicas=3`。
   - say:
       en: >-
-        etcd's database has a size limit, its **quota**: 256 MiB here. Press `esc x` and choose **fill etcd**. A
+        etcd's database has a size limit, its **quota**: 256 MiB here. Press `? x` and choose **fill etcd**. A
         faulty client then rewrites one large object over and over, until etcd raises the alarm NOSPACE.
-      zh-Hant: etcd 的資料庫有大小上限，叫做**配額**（quota），這裡是 256 MiB。按 `esc x` 選**塞滿 etcd**。一個有問題的用戶端會反覆改寫同一個很大的物件，直到 etcd 發出 NOSPACE 警報。
-      zh-Hans: etcd 的数据库有大小上限，称为**配额**（quota），这里是 256 MiB。按 `esc x` 选择**写满 etcd**。一个有问题的客户端会反复改写同一个大对象，直到 etcd 发出 NOSPACE 告警。
+      zh-Hant: etcd 的資料庫有大小上限，叫做**配額**（quota），這裡是 256 MiB。按 `? x` 選**塞滿 etcd**。一個有問題的用戶端會反覆改寫同一個很大的物件，直到 etcd 發出 NOSPACE 警報。
+      zh-Hans: etcd 的数据库有大小上限，称为**配额**（quota），这里是 256 MiB。按 `? x` 选择**写满 etcd**。一个有问题的客户端会反复改写同一个大对象，直到 etcd 发出 NOSPACE 告警。
     predict:
       ask:
         en: What would happen to the database file if you then deleted that object?
@@ -250,22 +250,22 @@ spec:
         zh-Hans: 写满 etcd 的数据库
       expr: problems().exists(p, p.kind == 'NoSpace')
     hints:
-    - en: The fault is in the menu (`esc x`).
-      zh-Hant: 這個故障在選單（`esc x`）裡。
-      zh-Hans: 这个故障在菜单（`esc x`）里。
+    - en: The fault is in the menu (`? x`).
+      zh-Hant: 這個故障在選單（`? x`）裡。
+      zh-Hans: 这个故障在菜单（`? x`）里。
     - en: Choose **fill etcd**, not the fault that fills the disk of a node.
       zh-Hant: 請選**塞滿 etcd**，而不是針對節點磁碟的故障。
       zh-Hans: 请选**写满 etcd**，而不是针对节点磁盘的故障。
-    - en: Press `esc x`, look for `fill etcd` and choose it.
-      zh-Hant: 按 `esc x`，找到 `塞滿 etcd` 並選擇它。
-      zh-Hans: 按 `esc x`，找到 `写满 etcd` 并选择它。
+    - en: Press `? x`, look for `fill etcd` and choose it.
+      zh-Hant: 按 `? x`，找到 `塞滿 etcd` 並選擇它。
+      zh-Hans: 按 `? x`，找到 `写满 etcd` 并选择它。
   - say:
       en: |
         Reads still work, but writes fail:
 
             kubectl scale deployment web --replicas=4
 
-        **Your task:** make room on every member. Read the current REVISION in the etcd view (`esc :etcd`), and give
+        **Your task:** make room on every member. Read the current REVISION in the etcd view (`? :etcd`), and give
         it to `compact`, which discards the older ones. `defrag` then shrinks the files.
 
             ssh master-1 etcdctl $certs compact …
@@ -275,7 +275,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任務**：讓每個成員都騰出空間。把 etcd 畫面（`esc :etcd`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
+        **任務**：讓每個成員都騰出空間。把 etcd 畫面（`? :etcd`）上「修訂」的數字（目前的 revision）交給 `compact`，釋放更舊的版本；再用 `defrag` 縮小檔案。
 
             ssh master-1 etcdctl $certs compact …
             ssh master-1 etcdctl $certs defrag --cluster
@@ -284,7 +284,7 @@ spec:
 
             kubectl scale deployment web --replicas=4
 
-        **任务**：让每个成员都腾出空间。把 etcd 视图（`esc :etcd`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
+        **任务**：让每个成员都腾出空间。把 etcd 视图（`? :etcd`）上“修订”的数字（目前的 revision）交给 `compact`，释放更旧的版本；再用 `defrag` 缩小文件。
 
             ssh master-1 etcdctl $certs compact …
             ssh master-1 etcdctl $certs defrag --cluster
@@ -298,9 +298,9 @@ spec:
       - expr: etcd().up == 3
         met: {en: all three members run, zh-Hant: 三個成員都在運作, zh-Hans: 三个成员都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
+          en: Not all three members are running. The etcd view (`? :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`? :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`? :etcd`）会说明原因。
       - expr: etcd().members.all(m, m.inUse * 4 < m.quota * 3)
         met: {en: old revisions are freed, zh-Hant: 舊 revision 已釋放, zh-Hans: 旧 revision 已释放}
         unmet:
@@ -380,9 +380,9 @@ spec:
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`esc :etcd`) still lists a problem.
-          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
+          en: The etcd view (`? :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`? :etcd`）仍列出問題。
+          zh-Hans: etcd 视图（`? :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
         met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:

@@ -61,20 +61,20 @@ spec:
         another room. Customers reach the hall by a separate line.
 
         Each kubelet regularly tells the control plane that its node is alive. These **heartbeats** are about to stop
-        for the whole hall. Speed up time (`esc +`), and compare the nodes with the customers' requests in the view
-        Requests. `esc tab` leads to the view Hall.
+        for the whole hall. Speed up time (`? +`), and compare the nodes with the customers' requests in the view
+        Requests. `? tab` leads to the view Hall.
 
             kubectl get nodes | grep -c NotReady
       zh-Hant: |
         機房有 5,000 台伺服器。控制平面和它的節點 `master-1` 在另一個房間，顧客則從另一條線路連進機房。
 
-        每個 kubelet 都會定期告訴控制平面節點還在運作，這叫做**心跳**（heartbeat）。整間機房的心跳馬上就會停止。加快時間（`esc +`），比較節點的狀態和「請求」畫面裡顧客的請求。按 `esc tab` 可以切到「機房」畫面。
+        每個 kubelet 都會定期告訴控制平面節點還在運作，這叫做**心跳**（heartbeat）。整間機房的心跳馬上就會停止。加快時間（`? +`），比較節點的狀態和「請求」畫面裡顧客的請求。按 `? tab` 可以切到「機房」畫面。
 
             kubectl get nodes | grep -c NotReady
       zh-Hans: |
         机房有 5,000 台服务器。控制平面和它的节点 `master-1` 在另一个房间，顾客则从另一条线路连进机房。
 
-        每个 kubelet 都会定期告知控制平面节点仍在运行，这称为**心跳**（heartbeat）。整个机房的心跳马上就会停止。加快时间（`esc +`），比较节点的状态和“请求”视图里顾客的请求。按 `esc tab` 可以切到“机房”视图。
+        每个 kubelet 都会定期告知控制平面节点仍在运行，这称为**心跳**（heartbeat）。整个机房的心跳马上就会停止。加快时间（`? +`），比较节点的状态和“请求”视图里顾客的请求。按 `? tab` 可以切到“机房”视图。
 
             kubectl get nodes | grep -c NotReady
     picture: {view: requests}
@@ -136,9 +136,9 @@ spec:
     - en: Just watch for now.
       zh-Hant: 現在先觀察就好。
       zh-Hans: 现在先观察就好。
-    - en: It takes about a minute; `esc +` speeds up time.
-      zh-Hant: 大約要一分鐘，`esc +` 可以加速。
-      zh-Hans: 大约要一分钟，`esc +` 可以加速。
+    - en: It takes about a minute; `? +` speeds up time.
+      zh-Hant: 大約要一分鐘，`? +` 可以加速。
+      zh-Hans: 大约要一分钟，`? +` 可以加速。
     - en: "If you have already restored the link, cut it again: `dcim power off uplink`"
       zh-Hant: 如果你已經恢復連線，請再切斷一次：`dcim power off uplink`
       zh-Hans: 如果你已经恢复连接，请再切断一次：`dcim power off uplink`
@@ -230,17 +230,17 @@ spec:
       en: |
         So far, all nodes have been in one **zone**, a group of nodes with the same label
         `topology.kubernetes.io/zone`. **Your task:** make the hall a zone of its own, repeat the outage as a test,
-        and watch the view Hall for about 80 seconds (`esc +` speeds up time).
+        and watch the view Hall for about 80 seconds (`? +` speeds up time).
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hant: |
-        到目前為止，所有節點都在同一個**可用區**（zone），也就是 `topology.kubernetes.io/zone` 標籤相同的一組節點。**任務**：把機房設成獨立的可用區，再演練一次同樣的故障，並觀察「機房」畫面大約 80 秒（`esc +` 可以加速）。
+        到目前為止，所有節點都在同一個**可用區**（zone），也就是 `topology.kubernetes.io/zone` 標籤相同的一組節點。**任務**：把機房設成獨立的可用區，再演練一次同樣的故障，並觀察「機房」畫面大約 80 秒（`? +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
       zh-Hans: |
-        到目前为止，所有节点都在同一个**可用区**（zone），即 `topology.kubernetes.io/zone` 标签相同的一组节点。**任务**：把机房设成独立的可用区，再演练一次同样的故障，并观察“机房”视图大约 80 秒（`esc +` 可以加速）。
+        到目前为止，所有节点都在同一个**可用区**（zone），即 `topology.kubernetes.io/zone` 标签相同的一组节点。**任务**：把机房设成独立的可用区，再演练一次同样的故障，并观察“机房”视图大约 80 秒（`? +` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall | tail -1
             dcim power off uplink
@@ -310,9 +310,9 @@ spec:
     - en: After about 50 seconds, one node is tainted every 10 seconds.
       zh-Hant: 大約 50 秒之後，每 10 秒會有一個節點被加上污點。
       zh-Hans: 大约 50 秒之后，每 10 秒会有一个节点被加上污点。
-    - en: Run both commands above, then press `esc +`.
-      zh-Hant: 輸入上面的兩個指令，然後按 `esc +`。
-      zh-Hans: 输入上面的两个命令，然后按 `esc +`。
+    - en: Run both commands above, then press `? +`.
+      zh-Hant: 輸入上面的兩個指令，然後按 `? +`。
+      zh-Hans: 输入上面的两个命令，然后按 `? +`。
   - say:
       en: |
         Five minutes after each taint, that node's healthy Pods are deleted. Their kubelet stops them as soon as it
@@ -375,9 +375,9 @@ spec:
     because:
       en: >-
         Those nodes were serving customers. Their Pods are now deleted, and will be stopped when the link returns. Rewind
-        with `esc {`, then `r`.
-      zh-Hant: 那些節點還在服務顧客。現在它們的 Pod 會被刪除，連線一恢復就會被停掉。先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 那些节点还在服务顾客。现在它们的 Pod 会被删除，连接一恢复就会被停掉。先按 `esc {`，再按 `r` 倒回。
+        with `? {`, then `r`.
+      zh-Hant: 那些節點還在服務顧客。現在它們的 Pod 會被刪除，連線一恢復就會被停掉。先按 `? {`，再按 `r` 倒轉。
+      zh-Hans: 那些节点还在服务顾客。现在它们的 Pod 会被删除，连接一恢复就会被停掉。先按 `? {`，再按 `r` 倒回。
   - name: power-cycle
     run:
     - answer 2
@@ -387,9 +387,9 @@ spec:
     because:
       en: >-
         Now the outage is real. After a reboot, a kubelet can't start its Pods until it reaches the API server. Rewind with
-        `esc {`, then `r`.
-      zh-Hant: 這下服務真的中斷了。重新開機後，kubelet 連不上 API server 就無法啟動 Pod。先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API server 就无法启动 Pod。先按 `esc {`，再按 `r` 倒回。
+        `? {`, then `r`.
+      zh-Hant: 這下服務真的中斷了。重新開機後，kubelet 連不上 API server 就無法啟動 Pod。先按 `? {`，再按 `r` 倒轉。
+      zh-Hans: 这下服务真的中断了。重启后，kubelet 连不上 API server 就无法启动 Pod。先按 `? {`，再按 `r` 倒回。
   debrief:
     en: |
       **When everything fails at once, suspect the connection.** Check user traffic, restore the link, and delete nothing.

@@ -207,7 +207,7 @@ spec:
         zh-Hans: 等待第一次驱逐
       expr: events('default', 'Evicted').size() > 0
     hints:
-    - {en: "Just wait. `esc +` speeds up time.", zh-Hant: "等就好；按 `esc +` 可以加快時間。", zh-Hans: "等就好；按 `esc +` 可以加快时间。"}
+    - {en: "Just wait. `? +` speeds up time.", zh-Hant: "等就好；按 `? +` 可以加快時間。", zh-Hans: "等就好；按 `? +` 可以加快时间。"}
     - en: Look for an event with the reason *Evicted*.
       zh-Hant: 在 Pod 的事件裡看得到，原因寫著 *Evicted*。
       zh-Hans: 在 Pod 的事件里看得到，原因写着 *Evicted*。
@@ -224,7 +224,7 @@ spec:
 
         **Your task:** keep every Pod ready for two minutes, with none evicted or OOMKilled. `reports` must request its 600Mi.
         Everything fits if the Pods request what they use. (After running low on memory, a node here refuses new Pods for a
-        minute. `esc +` speeds up time.)
+        minute. `? +` speeds up time.)
       zh-Hant: |
         kubelet 的事件會說明什麼資源不足，以及為什麼選中這個 Pod：
 
@@ -233,7 +233,7 @@ spec:
 
         被驅逐的 Pod 會留在列表裡，顯示 `0/1`。STATUS 只表示它的程式怎麼結束（`Completed`）；`describe` 才會顯示 Pod 是 `Failed`，以及原因。Deployment 會建立新的 Pod，而它可能再被驅逐。
 
-        **任務**：讓每個 Pod 連續兩分鐘保持就緒，沒有任何一個被驅逐或 OOMKilled。`reports` 必須請求它要用的 600Mi。只要資源請求都符合用量，全部都放得下。（這裡的節點在記憶體不足之後，會有一分鐘不收新的 Pod。`esc +` 可以加快時間。）
+        **任務**：讓每個 Pod 連續兩分鐘保持就緒，沒有任何一個被驅逐或 OOMKilled。`reports` 必須請求它要用的 600Mi。只要資源請求都符合用量，全部都放得下。（這裡的節點在記憶體不足之後，會有一分鐘不收新的 Pod。`? +` 可以加快時間。）
       zh-Hans: |
         kubelet 的事件会说明什么资源不足，以及为什么选中这个 Pod：
 
@@ -242,7 +242,7 @@ spec:
 
         被驱逐的 Pod 会留在列表里，显示 `0/1`。STATUS 只表示它的程序如何退出（`Completed`）；`describe` 才会显示 Pod 是 `Failed`，以及原因。Deployment 会创建新 Pod，而它可能再次被驱逐。
 
-        **任务**：让每个 Pod 连续两分钟保持就绪，没有一个被驱逐或 OOMKilled。`reports` 必须请求它要用的 600Mi。只要资源请求都符合用量，全部都放得下。（这里的节点在内存不足之后，会有一分钟不接收新 Pod。`esc +` 可以加快时间。）
+        **任务**：让每个 Pod 连续两分钟保持就绪，没有一个被驱逐或 OOMKilled。`reports` 必须请求它要用的 600Mi。只要资源请求都符合用量，全部都放得下。（这里的节点在内存不足之后，会有一分钟不接收新 Pod。`? +` 可以加快时间。）
     picture: {veil: [namespace/media]}
     goal:
       title:
@@ -487,8 +487,8 @@ spec:
 
       `kubectl describe node` shows the shortage as the condition `MemoryPressure` or `DiskPressure`.
 
-      Look again: rewind to the first eviction and ask **why** (`esc w`) on the evicted Pod. Then fill a disk (`esc x`) and
-      check the node's conditions (select the node with `esc` and the arrow keys, then press `d`).
+      Look again: rewind to the first eviction and ask **why** (`? w`) on the evicted Pod. Then fill a disk (`? x`) and
+      check the node's conditions (select the node with `?` and the arrow keys, then press `d`).
 
       Read more on kubernetes.io: [Node-pressure Eviction](https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/)
     zh-Hant: |
@@ -505,7 +505,7 @@ spec:
 
       資源不足時，`kubectl describe node` 會顯示 `MemoryPressure` 或 `DiskPressure` 狀況。
 
-      再看一次：倒轉到第一次驅逐，對被驅逐的 Pod 問**為什麼**（`esc w`）。再把一個磁碟塞滿（`esc x`），查看節點的 Conditions（用 `esc` 和方向鍵選取節點，再按 `d`）。
+      再看一次：倒轉到第一次驅逐，對被驅逐的 Pod 問**為什麼**（`? w`）。再把一個磁碟塞滿（`? x`），查看節點的 Conditions（用 `?` 和方向鍵選取節點，再按 `d`）。
 
       延伸閱讀（kubernetes.io）：[節點壓力驅逐](https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/)
     zh-Hans: |
@@ -522,6 +522,6 @@ spec:
 
       资源不足时，`kubectl describe node` 会显示 `MemoryPressure` 或 `DiskPressure` 状况。
 
-      再看一次：倒回到第一次驱逐，对被驱逐的 Pod 问**为什么**（`esc w`）。再把一个磁盘填满（`esc x`），查看节点的 Conditions（用 `esc` 和方向键选中节点，再按 `d`）。
+      再看一次：倒回到第一次驱逐，对被驱逐的 Pod 问**为什么**（`? w`）。再把一个磁盘填满（`? x`），查看节点的 Conditions（用 `?` 和方向键选中节点，再按 `d`）。
 
       延伸阅读（kubernetes.io）：[节点压力驱逐](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/node-pressure-eviction/)

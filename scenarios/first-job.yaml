@@ -200,7 +200,7 @@ spec:
         ```
 
         **Your task:** fill the two gaps in `sales.yaml`, so that it runs every minute. Apply it and wait for a run;
-        `esc +` speeds time up.
+        `? +` speeds time up.
 
             nano sales.yaml
             kubectl apply -f sales.yaml
@@ -216,7 +216,7 @@ spec:
         minute
         ```
 
-        **任務**：五個欄位依序是分、時、日、月、星期。填好 `sales.yaml` 的兩個空格，讓它每分鐘執行。套用後等它跑一次；`esc +` 可以加快時間。
+        **任務**：五個欄位依序是分、時、日、月、星期。填好 `sales.yaml` 的兩個空格，讓它每分鐘執行。套用後等它跑一次；`? +` 可以加快時間。
 
             nano sales.yaml
             kubectl apply -f sales.yaml
@@ -232,7 +232,7 @@ spec:
         minute
         ```
 
-        **任务**：五个字段依次是分、时、日、月、星期。填好 `sales.yaml` 的两处空白，让它每分钟运行。应用后等它运行一次；`esc +` 可以加快时间。
+        **任务**：五个字段依次是分、时、日、月、星期。填好 `sales.yaml` 的两处空白，让它每分钟运行。应用后等它运行一次；`? +` 可以加快时间。
 
             nano sales.yaml
             kubectl apply -f sales.yaml

@@ -160,7 +160,7 @@ spec:
 
             kubectl exec shop -- ls /
 
-        If you are ever stuck, `esc h` gives a hint.
+        If you are ever stuck, `? h` gives a hint.
       zh-Hant: |
         還有兩個指令，用法和 Docker 一樣。
 
@@ -173,7 +173,7 @@ spec:
 
             kubectl exec shop -- ls /
 
-        卡住的時候，`esc h` 會給你提示。
+        卡住的時候，`? h` 會給你提示。
       zh-Hans: |
         还有两条命令，用法和 Docker 一样。
 
@@ -186,7 +186,7 @@ spec:
 
             kubectl exec shop -- ls /
 
-        遇到困难时，`esc h` 会给你提示。
+        遇到困难时，`? h` 会给你提示。
     goal:
       title:
         en: Request /tea and find it in the log

@@ -430,9 +430,9 @@ spec:
           zh-Hans: 测量大约需要半分钟。
     hints:
     - {en: Use the file as it is., zh-Hant: 檔案不用修改。, zh-Hans: 文件不用修改。}
-    - en: "`esc +` speeds time up while you wait."
-      zh-Hant: 等待時可以用 `esc +` 加快時間。
-      zh-Hans: 等待时可以用 `esc +` 加快时间。
+    - en: "`? +` speeds time up while you wait."
+      zh-Hant: 等待時可以用 `? +` 加快時間。
+      zh-Hans: 等待时可以用 `? +` 加快时间。
     - en: Type `kubectl apply -f busy.yaml`, and half a minute later `kubectl top pods`.
       zh-Hant: 輸入 `kubectl apply -f busy.yaml`，半分鐘後再輸入 `kubectl top pods`。
       zh-Hans: 输入 `kubectl apply -f busy.yaml`，半分钟后再输入 `kubectl top pods`。

@@ -144,7 +144,7 @@ spec:
         zh-Hans: 实际工作的耗时有长有短，整数则意味着**超时**：数据包丢了，发送端等了一段时间才重试。**解析器**（resolver）是 Pod 里负责查询名称的代码，默认等待五秒。
   - say:
       en: |
-        So some DNS queries are getting lost. CoreDNS is almost idle (`esc :dns`), so look at the path to it. Each node's
+        So some DNS queries are getting lost. CoreDNS is almost idle (`? :dns`), so look at the path to it. Each node's
         kernel keeps a table of its connections, called **conntrack**. The requests come from `front-0` on `node-1`, so read
         that node's counters:
 
@@ -159,7 +159,7 @@ spec:
 
         **Your task:** stop the timeouts.
       zh-Hant: |
-        可見有些 DNS 查詢遺失了。CoreDNS 幾乎閒置（`esc :dns`），所以要檢查通往它的路徑。每個節點的核心都用一張叫 **conntrack** 的表記錄連線。請求來自 `node-1` 上的 `front-0`，請查看這個節點的計數器：
+        可見有些 DNS 查詢遺失了。CoreDNS 幾乎閒置（`? :dns`），所以要檢查通往它的路徑。每個節點的核心都用一張叫 **conntrack** 的表記錄連線。請求來自 `node-1` 上的 `front-0`，請查看這個節點的計數器：
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
 
@@ -171,7 +171,7 @@ spec:
 
         **任務**：不要再有逾時。
       zh-Hans: |
-        可见有些 DNS 查询丢失了。CoreDNS 几乎空闲（`esc :dns`），所以要检查通往它的路径。每个节点的内核都用一张叫 **conntrack** 的表记录连接。请求来自 `node-1` 上的 `front-0`，请查看这个节点的计数器：
+        可见有些 DNS 查询丢失了。CoreDNS 几乎空闲（`? :dns`），所以要检查通往它的路径。每个节点的内核都用一张叫 **conntrack** 的表记录连接。请求来自 `node-1` 上的 `front-0`，请查看这个节点的计数器：
 
             kubectl debug node/node-1 -it --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S
 

@@ -422,13 +422,13 @@ spec:
         zh-Hans: 把 ClusterRole `gitops-agent` 的 verbs 里的 `*` 拿掉，写上它需要的六个，里面没有 `delete`。
     - en: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`,
-        then `kubectl apply -f 10-namespaces.yaml`, then wait a minute (`esc +` speeds up time).
+        then `kubectl apply -f 10-namespaces.yaml`, then wait a minute (`? +` speeds up time).
       zh-Hant: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`，
-        再 `kubectl apply -f 10-namespaces.yaml`，然後等一分鐘（按 `esc +` 快一點）。
+        再 `kubectl apply -f 10-namespaces.yaml`，然後等一分鐘（按 `? +` 快一點）。
       zh-Hans: |
         `kubectl patch clusterrole gitops-agent --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["get","list","watch","create","update","patch"]}]'`，
-        再 `kubectl apply -f 10-namespaces.yaml`，然后等一分钟（按 `esc +` 快一点）。
+        再 `kubectl apply -f 10-namespaces.yaml`，然后等一分钟（按 `? +` 快一点）。
   - say:
       en: |
         Restore the database first, because the shop depends on it. Its data is not in Git. But its PersistentVolume

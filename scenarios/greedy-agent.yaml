@@ -211,9 +211,9 @@ spec:
     - en: "The DaemonSet selects nodes by a label."
       zh-Hant: "DaemonSet 用標籤挑選節點。"
       zh-Hans: "DaemonSet 用标签挑选节点。"
-    - en: "Label every node, then wait. `esc +` speeds up time."
-      zh-Hant: "替每個節點加上標籤，然後等一下。`esc +` 可以加速。"
-      zh-Hans: "替每个节点加上标签，然后等一下。`esc +` 可以加速。"
+    - en: "Label every node, then wait. `? +` speeds up time."
+      zh-Hant: "替每個節點加上標籤，然後等一下。`? +` 可以加速。"
+      zh-Hans: "替每个节点加上标签，然后等一下。`? +` 可以加速。"
     - en: |
         Run:
 
@@ -236,7 +236,7 @@ spec:
 
         That user, like the one in kubeadm's `super-admin.conf`, is in the group `system:masters`, which is
         **exempt**: its requests never wait. A **FlowSchema** sends every other request to a **priority level**, which
-        handles only so many at once. Those places are its **seats**. Open `esc :flows` to see who holds them.
+        handles only so many at once. Those places are its **seats**. Open `? :flows` to see who holds them.
 
         **Your task:** bring the shop back while all six agents keep running, and exempt nobody else. `agents.yaml` is
         an untested draft.
@@ -246,7 +246,7 @@ spec:
             kubectl get nodes
             kubectl config use-context super-admin
 
-        這個使用者和 kubeadm 的 `super-admin.conf` 一樣屬於群組 `system:masters`，享有**豁免**（exempt），請求從來不必排隊。其他請求則由 **FlowSchema** 分到某個**優先等級**（priority level）。每個等級能同時處理的請求有限，這些名額叫做**席位**（seat）。開啟 `esc :flows` 看看被誰佔用。
+        這個使用者和 kubeadm 的 `super-admin.conf` 一樣屬於群組 `system:masters`，享有**豁免**（exempt），請求從來不必排隊。其他請求則由 **FlowSchema** 分到某個**優先等級**（priority level）。每個等級能同時處理的請求有限，這些名額叫做**席位**（seat）。開啟 `? :flows` 看看被誰佔用。
 
         **任務**：讓商店恢復，六個 agent 都要繼續執行，也不要讓其他人不受限制。`agents.yaml` 是還沒測試過的草稿。
       zh-Hans: |
@@ -255,7 +255,7 @@ spec:
             kubectl get nodes
             kubectl config use-context super-admin
 
-        这个用户和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters` 组，享有**豁免**（exempt），请求从不排队。其他请求由 **FlowSchema** 分配到某个**优先级**（priority level）。每个优先级能同时处理的请求有限，这些名额称为**席位**（seat）。打开 `esc :flows` 看看被谁占用。
+        这个用户和 kubeadm 的 `super-admin.conf` 一样属于 `system:masters` 组，享有**豁免**（exempt），请求从不排队。其他请求由 **FlowSchema** 分配到某个**优先级**（priority level）。每个优先级能同时处理的请求有限，这些名额称为**席位**（seat）。打开 `? :flows` 看看被谁占用。
 
         **任务**：让商店恢复，六个 agent 都要继续运行，也不要让其他人不受限制。`agents.yaml` 是还没测试过的草稿。
     goal:
@@ -320,7 +320,7 @@ spec:
 
         `QUERY` is the part of its request's URL after the `?`. In it, `$(NODE)` stands for the name of the agent's node.
 
-        **Your task:** have the server read only that node's Pods. Check LAST LIST in `esc :flows`.
+        **Your task:** have the server read only that node's Pods. Check LAST LIST in `? :flows`.
       zh-Hant: |
         商店沒事了，但每個 agent 仍然讀取所有 Pod，其實它只需要自己節點上的：
 
@@ -328,7 +328,7 @@ spec:
 
         `QUERY` 是請求的 URL 裡 `?` 後面的部分，其中的 `$(NODE)` 代表 agent 所在節點的名稱。
 
-        **任務**：讓伺服器只讀取該節點的 Pod。在 `esc :flows` 看「上次列出」。
+        **任務**：讓伺服器只讀取該節點的 Pod。在 `? :flows` 看「上次列出」。
       zh-Hans: |
         商店没事了，但每个 agent 仍然读取所有 Pod，其实它只需要自己节点上的：
 
@@ -336,7 +336,7 @@ spec:
 
         `QUERY` 是请求 URL 中 `?` 之后的部分，其中的 `$(NODE)` 表示 agent 所在节点的名称。
 
-        **任务**：让服务器只读取该节点的 Pod。在 `esc :flows` 看“上次列出”。
+        **任务**：让服务器只读取该节点的 Pod。在 `? :flows` 看“上次列出”。
     unaided: true
     goal:
       title:
@@ -443,7 +443,7 @@ spec:
       - **Roll out in stages,** and wait longer than your caches last.
       - **Keep an emergency credential** that is exempt from the limits.
 
-      Open `esc :flows` and step back there with `[` to see the queue fill up.
+      Open `? :flows` and step back there with `[` to see the queue fill up.
 
       Read more on kubernetes.io:
       [The Kubernetes API](https://kubernetes.io/docs/concepts/overview/kubernetes-api/)
@@ -455,7 +455,7 @@ spec:
       - **分階段部署**，每階段等待的時間要比快取的有效期長。
       - **保留一份緊急用的身分**，讓它不受限制。
 
-      打開 `esc :flows`，在那裡用 `[` 往回看佇列如何塞滿。
+      打開 `? :flows`，在那裡用 `[` 往回看佇列如何塞滿。
 
       延伸閱讀（kubernetes.io）：[The Kubernetes API](https://kubernetes.io/docs/concepts/overview/kubernetes-api/)
     zh-Hans: |
@@ -466,6 +466,6 @@ spec:
       - **分阶段部署**，每阶段等待的时间要比缓存的有效期长。
       - **保留一份应急凭据**，让它不受限制。
 
-      打开 `esc :flows`，在那里用 `[` 往回看队列如何塞满。
+      打开 `? :flows`，在那里用 `[` 往回看队列如何塞满。
 
       延伸阅读（kubernetes.io）：[The Kubernetes API](https://kubernetes.io/zh-cn/docs/concepts/overview/kubernetes-api/)

@@ -93,7 +93,7 @@ spec:
         zh-Hans: 只有超过半数的成员保存了数据，etcd 才接受一次写入。这个多数称为**法定人数**（quorum）。三个中的两个构成法定人数，一个则不够。
   - say:
       en: |
-        Open the fault menu (`esc x`) and choose **power off** for **master-1**, or type:
+        Open the fault menu (`? x`) and choose **power off** for **master-1**, or type:
 
             fault NodeDown master-1
 
@@ -103,7 +103,7 @@ spec:
 
         The new Pod can take 15 seconds to appear. If master-1 held a Lease, that has to expire before another node takes over.
       zh-Hant: |
-        關掉第一台控制平面節點。打開故障選單（`esc x`），對 **master-1** 選**關閉電源**，或輸入：
+        關掉第一台控制平面節點。打開故障選單（`? x`），對 **master-1** 選**關閉電源**，或輸入：
 
             fault NodeDown master-1
 
@@ -113,7 +113,7 @@ spec:
 
         新的 Pod 可能要 15 秒才會出現。如果 master-1 持有 Lease，要等它過期，其他節點才能接手。
       zh-Hans: |
-        关掉第一台控制平面节点。打开故障菜单（`esc x`），对 **master-1** 选**关闭电源**，或输入：
+        关掉第一台控制平面节点。打开故障菜单（`? x`），对 **master-1** 选**关闭电源**，或输入：
 
             fault NodeDown master-1
 
@@ -171,9 +171,9 @@ spec:
         seconds, so try again.
       zh-Hant: 如果連線被拒絕，表示負載平衡器把它送到了已關機的節點。它幾秒內就會發現，請再試一次。
       zh-Hans: 如果连接被拒绝，说明负载均衡器把它发给了已关机的节点。它几秒内就会发现，请重试。
-    - en: Press `esc x` and power off master-1. Then run `kubectl scale deployment web --replicas=3`.
-      zh-Hant: 按 `esc x`，選 master-1 的關閉電源，enter；然後 `kubectl scale deployment web --replicas=3`
-      zh-Hans: 按 `esc x`，选 master-1 的关闭电源，enter；然后 `kubectl scale deployment web --replicas=3`
+    - en: Press `? x` and power off master-1. Then run `kubectl scale deployment web --replicas=3`.
+      zh-Hant: 按 `? x`，選 master-1 的關閉電源，enter；然後 `kubectl scale deployment web --replicas=3`
+      zh-Hans: 按 `? x`，选 master-1 的关闭电源，enter；然后 `kubectl scale deployment web --replicas=3`
   - say:
       en: |
         Two of three still make a quorum. Now power off **master-2** as well, and try to change something:
@@ -258,9 +258,9 @@ spec:
     - en: The command is meant to fail. Look at the requests of `shop` meanwhile.
       zh-Hant: 這個指令本來就會失敗。請在這段時間觀察 `shop` 的請求。
       zh-Hans: 这条命令本来就会失败。请在此期间观察 `shop` 的请求。
-    - en: Press `esc x` and power off master-2. Then wait 30 seconds.
-      zh-Hant: 按 `esc x`，選 master-2 的關閉電源，enter；然後等半分鐘。
-      zh-Hans: 按 `esc x`，选 master-2 的关闭电源，enter；然后等半分钟。
+    - en: Press `? x` and power off master-2. Then wait 30 seconds.
+      zh-Hant: 按 `? x`，選 master-2 的關閉電源，enter；然後等半分鐘。
+      zh-Hans: 按 `? x`，选 master-2 的关闭电源，enter；然后等半分钟。
   - say:
       en: |
         Power off **master-3** too. Now there is no control plane at all. Wait ten seconds and look at the Pods in the picture.
@@ -294,23 +294,23 @@ spec:
     - en: Power off the third control-plane node like the others.
       zh-Hant: 第三台跟前兩台一樣可以關掉。
       zh-Hans: 第三台跟前两台一样可以关掉。
-    - en: Press `esc x` and power off master-3. Then wait ten seconds.
-      zh-Hant: 按 `esc x`，選 master-3 的關閉電源，enter；然後等。
-      zh-Hans: 按 `esc x`，选 master-3 的关闭电源，enter；然后等。
+    - en: Press `? x` and power off master-3. Then wait ten seconds.
+      zh-Hant: 按 `? x`，選 master-3 的關閉電源，enter；然後等。
+      zh-Hans: 按 `? x`，选 master-3 的关闭电源，enter；然后等。
   - say:
       en: |
         The shop still answers. But if a Pod were lost now, nothing would replace it, and nobody can deploy a new version.
 
-        **Your task:** bring back as many control-plane nodes as you need (`esc x`, **power on**), and scale `web` to 4.
+        **Your task:** bring back as many control-plane nodes as you need (`? x`, **power on**), and scale `web` to 4.
         A new Pod shows that the control plane works again.
       zh-Hant: |
         商店仍然有回應。但現在如果少了一個 Pod，不會有新的補上，也沒有人能部署新版本。
 
-        **任務**：把需要的控制平面節點救回來（`esc x`，**開啟電源**），把 `web` 擴到 4。有新的 Pod 出現，就表示控制平面恢復了。
+        **任務**：把需要的控制平面節點救回來（`? x`，**開啟電源**），把 `web` 擴到 4。有新的 Pod 出現，就表示控制平面恢復了。
       zh-Hans: |
         商店仍在响应。但如果现在丢了一个 Pod，不会有新的来替换，也没有人能部署新版本。
 
-        **任务**：把需要的控制平面节点救回来（`esc x`，**开启电源**），把 `web` 扩到 4。有新的 Pod 出现，就表示控制平面恢复了。
+        **任务**：把需要的控制平面节点救回来（`? x`，**开启电源**），把 `web` 扩到 4。有新的 Pod 出现，就表示控制平面恢复了。
     unaided: true
     goal:
       title:
@@ -353,10 +353,10 @@ spec:
         zh-Hant: 三台裡的兩台就達到法定人數。它們的磁碟上還有每一筆確認過的資料。
         zh-Hans: 三台里的两台就构成法定人数。它们的磁盘上还有每一笔确认过的数据。
     - en: >-
-        Press `esc x` and power on master-1, then do the same for master-2. Wait a little, and run
+        Press `? x` and power on master-1, then do the same for master-2. Wait a little, and run
         `kubectl scale deployment web --replicas=4`. If no Pod is new then, run `kubectl delete pods -l app=web`.
-      zh-Hant: 按 `esc x` 開啟 master-1 的電源，再開 master-2 的；等幾秒，再 `kubectl scale deployment web --replicas=4`。如果沒有新的 Pod，執行 `kubectl delete pods -l app=web`。
-      zh-Hans: 按 `esc x` 开启 master-1 的电源，再开 master-2 的；等几秒，再 `kubectl scale deployment web --replicas=4`。如果没有新的 Pod，运行 `kubectl delete pods -l app=web`。
+      zh-Hant: 按 `? x` 開啟 master-1 的電源，再開 master-2 的；等幾秒，再 `kubectl scale deployment web --replicas=4`。如果沒有新的 Pod，執行 `kubectl delete pods -l app=web`。
+      zh-Hans: 按 `? x` 开启 master-1 的电源，再开 master-2 的；等几秒，再 `kubectl scale deployment web --replicas=4`。如果没有新的 Pod，运行 `kubectl delete pods -l app=web`。
   solutions:
   - name: down-and-up
     run:
@@ -395,7 +395,7 @@ spec:
       High availability needs a quorum of etcd: 3 members survive 1 failure, and 5 survive 2. Without a quorum, writes hang and then fail
       with `etcdserver: request timed out`.
 
-      Look again: rewind and follow the elections in the etcd view (`esc :etcd`). Each one begins a new **term**. The
+      Look again: rewind and follow the elections in the etcd view (`? :etcd`). Each one begins a new **term**. The
       picture shows when another scheduler took over.
 
       Read more on kubernetes.io:
@@ -405,7 +405,7 @@ spec:
 
       etcd 需要法定人數：3 個成員可以壞 1 個，5 個可以壞 2 個。失去法定人數之後，寫入會先卡住，再以 `etcdserver: request timed out` 失敗。
 
-      再看一次：一邊倒轉，一邊在 **etcd 畫面**（`esc :etcd`）看選舉的經過，每次選舉都會開始新的**任期**（term）；在圖上看另一個排程器什麼時候接手。
+      再看一次：一邊倒轉，一邊在 **etcd 畫面**（`? :etcd`）看選舉的經過，每次選舉都會開始新的**任期**（term）；在圖上看另一個排程器什麼時候接手。
 
       延伸閱讀（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hans: |
@@ -413,6 +413,6 @@ spec:
 
       etcd 需要法定人数：3 个成员可容忍 1 个故障，5 个可容忍 2 个。失去法定人数后，写入会先挂起，再以 `etcdserver: request timed out` 失败。
 
-      再看一次：一边倒回，一边在 **etcd 视图**（`esc :etcd`）看选举过程，每次选举都会开始新的**任期**（term）；在图上看另一个调度器什么时候接手。
+      再看一次：一边倒回，一边在 **etcd 视图**（`? :etcd`）看选举过程，每次选举都会开始新的**任期**（term）；在图上看另一个调度器什么时候接手。
 
       延伸阅读（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/zh-cn/docs/concepts/architecture/)

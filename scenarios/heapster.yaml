@@ -77,20 +77,20 @@ spec:
         memory. Here it has no memory limit, and its **priority class**, which ranks Pods by importance, is
         `system-cluster-critical`. To imitate a large cluster, each container counts as a thousand.
 
-        **Your task:** start it, then watch the bar *really used* of node-1 in the picture for a minute. `esc :usage`
-        shows the memory of each Pod. `esc +` speeds up time.
+        **Your task:** start it, then watch the bar *really used* of node-1 in the picture for a minute. `? :usage`
+        shows the memory of each Pod. `? +` speeds up time.
 
             kubectl scale deployment heapster --replicas=1
       zh-Hant: |
         早期的 Kubernetes 用 **Heapster** 向 kubelet 收集所有容器的指標，並放在記憶體裡。這裡它沒有記憶體限制，而它的 **PriorityClass**（決定 Pod 有多重要）是 `system-cluster-critical`。為了模擬大型叢集，每個容器算作一千個。
 
-        **任務**：啟動它，再觀察圖上 node-1 的「實際用量」一分鐘。`esc :usage` 會顯示每個 Pod 的記憶體。`esc +` 可以加速。
+        **任務**：啟動它，再觀察圖上 node-1 的「實際用量」一分鐘。`? :usage` 會顯示每個 Pod 的記憶體。`? +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
       zh-Hans: |
         早期的 Kubernetes 用 **Heapster** 从 kubelet 采集所有容器的指标，并保存在内存中。这里它没有内存限制，它的 **PriorityClass**（决定 Pod 的重要程度）是 `system-cluster-critical`。为了模拟大型集群，每个容器按一千个计算。
 
-        **任务**：启动它，再观察图上 node-1 的“实际用量”一分钟。`esc :usage` 会显示每个 Pod 的内存。`esc +` 可以加速。
+        **任务**：启动它，再观察图上 node-1 的“实际用量”一分钟。`? :usage` 会显示每个 Pod 的内存。`? +` 可以加速。
 
             kubectl scale deployment heapster --replicas=1
     predict:

@@ -126,16 +126,16 @@ spec:
         再 `kubectl patch deployment vault -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"regcred"}]}}}}'`
   - say:
       en: |
-        Now cause a registry outage: press `esc x` and choose **image registries down**. `web` keeps running. Its pull
+        Now cause a registry outage: press `? x` and choose **image registries down**. `web` keeps running. Its pull
         policy is `Always`. Choose an answer, then replace its Pod:
 
             kubectl delete pod -l app=web
       zh-Hant: |
-        現在製造一次故障：按 `esc x`，選**映像檔倉庫中斷**。`web` 會繼續執行，它的拉取策略是 `Always`。先選一個答案，再換掉它的 Pod：
+        現在製造一次故障：按 `? x`，選**映像檔倉庫中斷**。`web` 會繼續執行，它的拉取策略是 `Always`。先選一個答案，再換掉它的 Pod：
 
             kubectl delete pod -l app=web
       zh-Hans: |
-        现在制造一次故障：按 `esc x`，选**镜像仓库中断**。`web` 会继续运行，它的拉取策略是 `Always`。先选一个答案，再换掉它的 Pod：
+        现在制造一次故障：按 `? x`，选**镜像仓库中断**。`web` 会继续运行，它的拉取策略是 `Always`。先选一个答案，再换掉它的 Pod：
 
             kubectl delete pod -l app=web
     predict:
@@ -187,12 +187,12 @@ spec:
           zh-Hans: 还没有在中断期间，试过策略为 `Always` 的 `web` 新 Pod。
     hints:
     - {en: "Cause the outage first, then delete the Pod.", zh-Hant: 先製造故障，再刪除 Pod。, zh-Hans: 先制造故障，再删除 Pod。}
-    - en: Press `esc x` for the fault menu and look for the registries.
-      zh-Hant: 按 `esc x` 打開故障選單，找到映像檔倉庫。
-      zh-Hans: 按 `esc x` 打开故障菜单，找到镜像仓库。
-    - en: "Press `esc x` and choose *image registries down*. Then type: `kubectl delete pod -l app=web`"
-      zh-Hant: 按 `esc x`，選*映像檔倉庫中斷*。然後輸入：`kubectl delete pod -l app=web`
-      zh-Hans: 按 `esc x`，选*镜像仓库中断*。然后输入：`kubectl delete pod -l app=web`
+    - en: Press `? x` for the fault menu and look for the registries.
+      zh-Hant: 按 `? x` 打開故障選單，找到映像檔倉庫。
+      zh-Hans: 按 `? x` 打开故障菜单，找到镜像仓库。
+    - en: "Press `? x` and choose *image registries down*. Then type: `kubectl delete pod -l app=web`"
+      zh-Hant: 按 `? x`，選*映像檔倉庫中斷*。然後輸入：`kubectl delete pod -l app=web`
+      zh-Hans: 按 `? x`，选*镜像仓库中断*。然后输入：`kubectl delete pod -l app=web`
   - say:
       en: |
         **Your task:** get `web` running while the registries are still down. Its node already has the image.

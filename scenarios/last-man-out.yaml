@@ -141,7 +141,7 @@ spec:
           zh-Hant: 報表寫完了。再觀察一下。
           zh-Hans: 报表写完了。再观察一会儿。
     hints:
-    - {en: "Apply the file and wait (`esc +`).", zh-Hant: "套用檔案，等一下（`esc +`）。", zh-Hans: "应用文件，等一下（`esc +`）。"}
+    - {en: "Apply the file and wait (`? +`).", zh-Hant: "套用檔案，等一下（`? +`）。", zh-Hans: "应用文件，等一下（`? +`）。"}
     - {en: "Give it twenty seconds, to be sure.", zh-Hant: "要二十秒才能確定。", zh-Hans: "要二十秒才能确定。"}
     - en: "Type: `kubectl apply -f report.yaml`"
       zh-Hant: 輸入：`kubectl apply -f report.yaml`
@@ -304,7 +304,7 @@ spec:
       So a sidecar doesn't keep a Job from completing. In older manifests, the main container has to tell its helper to exit,
       for example through a file in a shared volume.
 
-      Look again: `esc t` shows how `shipper` stopped, and `left` shows the shutdown before that. What triggered each one?
+      Look again: `? t` shows how `shipper` stopped, and `left` shows the shutdown before that. What triggered each one?
 
       Read more on kubernetes.io: [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hant: |
@@ -312,7 +312,7 @@ spec:
 
       所以 sidecar 不會妨礙 Job 完成。在較舊的清單檔案裡，主要容器得自己通知輔助容器結束，例如透過共用磁碟區裡的檔案。
 
-      再看一次：`esc t` 會顯示 `shipper` 是怎麼停止的，按 `left` 可以看前一次。這兩次各是什麼觸發的？
+      再看一次：`? t` 會顯示 `shipper` 是怎麼停止的，按 `left` 可以看前一次。這兩次各是什麼觸發的？
 
       延伸閱讀（kubernetes.io）：[Sidecar 容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hans: |
@@ -320,6 +320,6 @@ spec:
 
       所以边车容器不会妨碍 Job 完成。在较旧的清单里，主容器得自己通知辅助容器退出，比如通过共享卷里的文件。
 
-      再看一次：`esc t` 会显示 `shipper` 是怎样停止的，按 `left` 可以看前一次。这两次分别是什么触发的？
+      再看一次：`? t` 会显示 `shipper` 是怎样停止的，按 `left` 可以看前一次。这两次分别是什么触发的？
 
       延伸阅读（kubernetes.io）：[边车容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/sidecar-containers/)

@@ -188,19 +188,19 @@ spec:
             kubectl get deployments,replicasets,pods
 
         The Deployment has no ReplicaSet and no Pods. **Your task:** work out which component should act next, and start it:
-        `esc x`, **start component**. The **Cluster** view (`esc tab`) shows which ones have stopped.
+        `? x`, **start component**. The **Cluster** view (`? tab`) shows which ones have stopped.
       zh-Hant: |
         `kubectl` 說 *created*，但 `news` 顯示 0/2。看看它進行到哪一步：
 
             kubectl get deployments,replicasets,pods
 
-        這個 Deployment 沒有 ReplicaSet，也沒有 Pod。**任務**：想想接下來該由哪個元件動作，並啟動它：按 `esc x`，選**啟動元件**。**叢集**畫面（`esc tab`）會顯示哪些元件停了。
+        這個 Deployment 沒有 ReplicaSet，也沒有 Pod。**任務**：想想接下來該由哪個元件動作，並啟動它：按 `? x`，選**啟動元件**。**叢集**畫面（`? tab`）會顯示哪些元件停了。
       zh-Hans: |
         `kubectl` 说 *created*，但 `news` 显示 0/2。看看它进行到了哪一步：
 
             kubectl get deployments,replicasets,pods
 
-        这个 Deployment 没有 ReplicaSet，也没有 Pod。**任务**：想一想接下来该哪个组件行动，并启动它：按 `esc x`，选**启动组件**。**集群**视图（`esc tab`）会显示哪些组件停了。
+        这个 Deployment 没有 ReplicaSet，也没有 Pod。**任务**：想一想接下来该哪个组件行动，并启动它：按 `? x`，选**启动组件**。**集群**视图（`? tab`）会显示哪些组件停了。
     predict:
       ask:
         en: "A stopped component has missed `news`. What will it do about it once it runs?"
@@ -262,9 +262,9 @@ spec:
     - en: Two components have stopped. You need the one that creates Pods. Give it up to 30 seconds to begin its work.
       zh-Hant: 有兩個元件停了，你需要的是建立 Pod 的那一個。它最多要 30 秒才會開始工作。
       zh-Hans: 有两个组件停了，你需要的是创建 Pod 的那一个。它最多要 30 秒才开始工作。
-    - en: Press `esc x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
-      zh-Hant: 按 `esc x`，選*啟動元件 kube-controller-manager*，然後等 30 秒。
-      zh-Hans: 按 `esc x`，选*启动组件 kube-controller-manager*，然后等 30 秒。
+    - en: Press `? x` and choose *start component kube-controller-manager*. Then wait 30 seconds.
+      zh-Hant: 按 `? x`，選*啟動元件 kube-controller-manager*，然後等 30 秒。
+      zh-Hans: 按 `? x`，选*启动组件 kube-controller-manager*，然后等 30 秒。
   - say:
       en: |
         Now there are two Pods. They are **Pending**, which means that they haven't started. They have no node, and no
@@ -275,7 +275,7 @@ spec:
 
         If no node had room, there would be a `FailedScheduling` event. No events means that nothing has tried to find a node.
 
-        **Your task:** start the other stopped component. Then, in **Messages**, go back to your `apply` with `esc` and the
+        **Your task:** start the other stopped component. Then, in **Messages**, go back to your `apply` with `?` and the
         left arrow, and follow it to the containers.
       zh-Hant: |
         現在有兩個 Pod 了。它們的狀態是 **Pending**，表示還沒啟動。它們沒有節點，也沒有任何事件：
@@ -285,7 +285,7 @@ spec:
 
         如果是節點都沒有空位，就會有 `FailedScheduling` 事件。完全沒有事件，表示沒有元件試著替它們找節點。
 
-        **任務**：啟動另一個停掉的元件。然後在**訊息**畫面按 `esc` 和左方向鍵回到你的 `apply`，一路看到容器啟動。
+        **任務**：啟動另一個停掉的元件。然後在**訊息**畫面按 `?` 和左方向鍵回到你的 `apply`，一路看到容器啟動。
       zh-Hans: |
         现在有两个 Pod 了。它们的状态是 **Pending**，表示还没有启动。它们没有节点，也没有任何事件：
 
@@ -294,7 +294,7 @@ spec:
 
         如果是节点都没有空间，就会有 `FailedScheduling` 事件。完全没有事件，说明没有组件尝试为它们找节点。
 
-        **任务**：启动另一个停掉的组件。然后在**消息**视图按 `esc` 和左方向键回到你的 `apply`，一直看到容器启动。
+        **任务**：启动另一个停掉的组件。然后在**消息**视图按 `?` 和左方向键回到你的 `apply`，一直看到容器启动。
     predict:
       ask:
         en: Once a Pod has a node, how will the kubelet there learn of it?
@@ -347,23 +347,23 @@ spec:
     - en: It's the other stopped component. Its name says what it does.
       zh-Hant: 就是另一個沒在跑的元件。它的名字就說明了它做什麼。
       zh-Hans: 就是另一个没在跑的组件。它的名字就说明了它做什么。
-    - en: Press `esc x` and choose *start component kube-scheduler*. Then wait 30 seconds.
-      zh-Hant: 按 `esc x`，選*啟動元件 kube-scheduler*，然後等 30 秒。
-      zh-Hans: 按 `esc x`，选*启动组件 kube-scheduler*，然后等 30 秒。
+    - en: Press `? x` and choose *start component kube-scheduler*. Then wait 30 seconds.
+      zh-Hant: 按 `? x`，選*啟動元件 kube-scheduler*，然後等 30 秒。
+      zh-Hans: 按 `? x`，选*启动组件 kube-scheduler*，然后等 30 秒。
   - say:
       en: |
         All these messages go through one component.
 
-        **Your task:** stop that component with `esc x`. Then try `kubectl get pods`, and watch the requests to `shop` in
-        the **Requests** view (`esc tab`, then `tab` again) for ten seconds.
+        **Your task:** stop that component with `? x`. Then try `kubectl get pods`, and watch the requests to `shop` in
+        the **Requests** view (`? tab`, then `tab` again) for ten seconds.
       zh-Hant: |
         這些訊息全都經過同一個元件。
 
-        **任務**：用 `esc x` 停止那個元件。然後試試 `kubectl get pods`，並在**請求**畫面（`esc tab`，再按一次 `tab`）觀察送往 `shop` 的請求十秒鐘。
+        **任務**：用 `? x` 停止那個元件。然後試試 `kubectl get pods`，並在**請求**畫面（`? tab`，再按一次 `tab`）觀察送往 `shop` 的請求十秒鐘。
       zh-Hans: |
         这些消息全都经过同一个组件。
 
-        **任务**：用 `esc x` 停止那个组件。然后试试 `kubectl get pods`，并在**请求**视图（`esc tab`，再按一次 `tab`）观察发往 `shop` 的请求十秒钟。
+        **任务**：用 `? x` 停止那个组件。然后试试 `kubectl get pods`，并在**请求**视图（`? tab`，再按一次 `tab`）观察发往 `shop` 的请求十秒钟。
     unaided: true
     predict:
       ask:
@@ -414,15 +414,15 @@ spec:
           zh-Hans: 最近十秒内有送往 `shop` 的请求失败。
       hold: 10s
     hints:
-    - en: The `esc x` menu also stops components. They are further down.
-      zh-Hant: "`esc x` 的選單也能停止元件；往下找。"
-      zh-Hans: "`esc x` 的菜单也能停止组件；往下找。"
+    - en: The `? x` menu also stops components. They are further down.
+      zh-Hant: "`? x` 的選單也能停止元件；往下找。"
+      zh-Hans: "`? x` 的菜单也能停止组件；往下找。"
     - en: Stop the API server. kubectl will then say that the connection was refused, which is expected.
       zh-Hant: 請停止 API server。之後 kubectl 會說連線被拒絕，這是正常的。
       zh-Hans: 请停止 API server。之后 kubectl 会说连接被拒绝，这是正常的。
-    - en: Press `esc x` and choose *stop component kube-apiserver*. Then wait ten seconds.
-      zh-Hant: 按 `esc x`，選*停止元件 kube-apiserver*，然後等十秒。
-      zh-Hans: 按 `esc x`，选*停止组件 kube-apiserver*，然后等十秒。
+    - en: Press `? x` and choose *stop component kube-apiserver*. Then wait ten seconds.
+      zh-Hant: 按 `? x`，選*停止元件 kube-apiserver*，然後等十秒。
+      zh-Hans: 按 `? x`，选*停止组件 kube-apiserver*，然后等十秒。
   solutions:
   - name: relay
     run:
@@ -492,7 +492,7 @@ spec:
 
       A Pod also has no node and no events if its `schedulerName` names a scheduler that doesn't exist.
 
-      Look again: ask **why** (`esc w`) on a Pod of `news`. It follows the same steps backwards, to your `apply`.
+      Look again: ask **why** (`? w`) on a Pod of `news`. It follows the same steps backwards, to your `apply`.
 
       Read more on kubernetes.io: [Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hant: |
@@ -509,7 +509,7 @@ spec:
 
       如果 Pod 的 `schedulerName` 指定了不存在的排程器，它同樣不會有節點和事件。
 
-      再看一次：在 `news` 的 Pod 上問**為什麼**（`esc w`）。它會把同樣的步驟倒著走一遍，回到你的 `apply`。
+      再看一次：在 `news` 的 Pod 上問**為什麼**（`? w`）。它會把同樣的步驟倒著走一遍，回到你的 `apply`。
 
       延伸閱讀（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/docs/concepts/architecture/)
     zh-Hans: |
@@ -526,6 +526,6 @@ spec:
 
       如果 Pod 的 `schedulerName` 指定了不存在的调度器，它同样不会有节点和事件。
 
-      再看一次：在 `news` 的 Pod 上问**为什么**（`esc w`）。它会把同样的步骤倒着走一遍，回到你的 `apply`。
+      再看一次：在 `news` 的 Pod 上问**为什么**（`? w`）。它会把同样的步骤倒着走一遍，回到你的 `apply`。
 
       延伸阅读（kubernetes.io）：[Cluster Architecture](https://kubernetes.io/zh-cn/docs/concepts/architecture/)

@@ -158,10 +158,10 @@ spec:
       zh-Hant: "`stringData` 收明文；`kubectl create secret generic --from-literal` 也是。"
       zh-Hans: "`stringData` 收明文；`kubectl create secret generic --from-literal` 也是。"
     - en: >-
-        Type: `kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`, then wait for the next start (`esc +`), or
+        Type: `kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`, then wait for the next start (`? +`), or
         `kubectl rollout restart deployment app`.
-      zh-Hant: 輸入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次啟動（`esc +`），或 `kubectl rollout restart deployment app`。
-      zh-Hans: 输入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次启动（`esc +`），或 `kubectl rollout restart deployment app`。
+      zh-Hant: 輸入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次啟動（`? +`），或 `kubectl rollout restart deployment app`。
+      zh-Hans: 输入：`kubectl patch secret db -p '{"stringData":{"password":"tulip"}}'`，再等下一次启动（`? +`），或 `kubectl rollout restart deployment app`。
   solutions:
   - name: plain-text
     run:

@@ -43,15 +43,15 @@ spec:
   steps:
   - say:
       en: |
-        A colleague's maintenance script has just run on all three workers. Give it a minute, and watch what becomes of them (`esc +` speeds time up):
+        A colleague's maintenance script has just run on all three workers. Give it a minute, and watch what becomes of them (`? +` speeds time up):
 
             kubectl get nodes
       zh-Hant: |
-        同事的維護指令稿剛在三個工作節點上跑完。等一分鐘，看看它們會怎樣（`esc +` 可以加快時間）：
+        同事的維護指令稿剛在三個工作節點上跑完。等一分鐘，看看它們會怎樣（`? +` 可以加快時間）：
 
             kubectl get nodes
       zh-Hans: |
-        同事的维护脚本刚在三个工作节点上跑完。等一分钟，看看它们会怎样（`esc +` 可以加快时间）：
+        同事的维护脚本刚在三个工作节点上跑完。等一分钟，看看它们会怎样（`? +` 可以加快时间）：
 
             kubectl get nodes
     predict:

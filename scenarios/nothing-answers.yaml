@@ -58,21 +58,21 @@ spec:
             kubectl exec tools -- wget -qO- http://shop
 
         A request passes four stages: the DNS name, the Service's address, an endpoint, and the program that listens there.
-        The stage where it stops tells you what to fix. Press `esc T` to trace a request.
+        The stage where it stops tells you what to fix. Press `? T` to trace a request.
       zh-Hant: |
         `shop` 的 Pod 在執行，Service 也存在，但每個請求都失敗。從 Pod `tools` 試試看。`nslookup` 會向 DNS 查詢名稱的位址：
 
             kubectl exec tools -- nslookup shop.default.svc.cluster.local
             kubectl exec tools -- wget -qO- http://shop
 
-        請求要經過四個階段：DNS 名稱、Service 的位址、一個端點，以及在那裡監聽的程式。它停在哪個階段，就知道該修什麼。按 `esc T` 可以追蹤一個請求。
+        請求要經過四個階段：DNS 名稱、Service 的位址、一個端點，以及在那裡監聽的程式。它停在哪個階段，就知道該修什麼。按 `? T` 可以追蹤一個請求。
       zh-Hans: |
         `shop` 的 Pod 在运行，Service 也存在，但每个请求都失败。从 Pod `tools` 试一试。`nslookup` 会向 DNS 查询名称的地址：
 
             kubectl exec tools -- nslookup shop.default.svc.cluster.local
             kubectl exec tools -- wget -qO- http://shop
 
-        请求要经过四个阶段：DNS 名称、Service 的地址、一个端点，以及在那里监听的程序。它停在哪个阶段，就知道该修什么。按 `esc T` 可以跟踪一个请求。
+        请求要经过四个阶段：DNS 名称、Service 的地址、一个端点，以及在那里监听的程序。它停在哪个阶段，就知道该修什么。按 `? T` 可以跟踪一个请求。
     fails: ["http://shop"]
     picture: {puzzle: true}
     predict:

@@ -75,7 +75,7 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        Watch the picture. `esc :releases` shows which version answers (`esc` brings you back).
+        Watch the picture. `? :releases` shows which version answers (`esc` brings you back).
       zh-Hant: |
         兩間商店都執行第 1 版。`new` 使用 Deployment；`old` 使用 **ReplicationController**（`rc`），它是 ReplicaSet 的前身，只負責維持 Pod 的數量。
 
@@ -87,7 +87,7 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        請觀察圖的變化。`esc :releases` 會顯示是哪一版在回應（按 `esc` 回來）。
+        請觀察圖的變化。`? :releases` 會顯示是哪一版在回應（按 `esc` 回來）。
       zh-Hans: |
         两家商店都运行第 1 版。`new` 使用 Deployment；`old` 使用 **ReplicationController**（`rc`），它是 ReplicaSet 的前身，只负责维持 Pod 的数量。
 
@@ -99,7 +99,7 @@ spec:
 
             kubectl rolling-update old --image=podlab/web:2 --update-period=8s
 
-        请观察图的变化。`esc :releases` 会显示是哪一版在响应（按 `esc` 返回）。
+        请观察图的变化。`? :releases` 会显示是哪一版在响应（按 `esc` 返回）。
     predict:
       ask:
         en: What will happen to the update if you stop the command halfway, with ctrl-c?
@@ -169,9 +169,9 @@ spec:
     - en: The full command is shown above. While it runs, the picture shows the two replica counts.
       zh-Hant: 完整的指令在上面。它在跑的時候，圖上看得到兩邊的副本數。
       zh-Hans: 完整的命令在上面。它在跑的时候，图上看得到两边的副本数。
-    - en: It takes about a minute; `esc +` speeds up time. If you stopped it with ctrl-c, run it again to resume.
-      zh-Hant: 大約要一分鐘；按 `esc +` 可以加快時間。如果你按 ctrl-c 中斷了，再打一次同一行，它會接著做。
-      zh-Hans: 大约要一分钟；按 `esc +` 可以加快时间。如果你按 ctrl-c 中断了，再打一次同一行，它会接着做。
+    - en: It takes about a minute; `? +` speeds up time. If you stopped it with ctrl-c, run it again to resume.
+      zh-Hant: 大約要一分鐘；按 `? +` 可以加快時間。如果你按 ctrl-c 中斷了，再打一次同一行，它會接著做。
+      zh-Hans: 大约要一分钟；按 `? +` 可以加快时间。如果你按 ctrl-c 中断了，再打一次同一行，它会接着做。
     - en: "Type: `kubectl rolling-update old --image=podlab/web:2 --update-period=8s`"
       zh-Hant: 輸入：`kubectl rolling-update old --image=podlab/web:2 --update-period=8s`
       zh-Hans: 输入：`kubectl rolling-update old --image=podlab/web:2 --update-period=8s`

@@ -148,7 +148,7 @@ spec:
 
             grep -A3 PodUsesCpu alerts.yaml
 
-        It is firing now (`esc :alerts`), although the shop works: invoices are being computed. **Your task:** stop this false
+        It is firing now (`? :alerts`), although the shop works: invoices are being computed. **Your task:** stop this false
         alarm. Keep the rule `ShopErrors`, and leave the invoices running.
 
             nano alerts.yaml
@@ -162,7 +162,7 @@ spec:
 
             grep -A3 PodUsesCpu alerts.yaml
 
-        它現在就在觸發（`esc :alerts`），原因只是每個月的帳單正在計算。
+        它現在就在觸發（`? :alerts`），原因只是每個月的帳單正在計算。
 
         **任務**：停止這個誤報。保留規則 `ShopErrors`，也讓帳單繼續計算。
 
@@ -177,7 +177,7 @@ spec:
 
             grep -A3 PodUsesCpu alerts.yaml
 
-        它现在正在触发（`esc :alerts`），原因只是在计算每月的账单。
+        它现在正在触发（`? :alerts`），原因只是在计算每月的账单。
 
         **任务**：消除这个误报。保留规则 `ShopErrors`，并让账单继续计算。
 
@@ -247,10 +247,10 @@ spec:
       zh-Hant: 是哪條規則在響？響了你會做什麼？如果答案是「什麼都不做」，那它就不該是警報。
       zh-Hans: 是哪条规则在响？响了你会做什么？如果答案是“什么都不做”，那它就不该是告警。
     - en: >-
-        Remove the rule `PodUsesCpu` from `alerts.yaml` and apply it. The change can take a minute to reach Prometheus (`esc +` speeds
+        Remove the rule `PodUsesCpu` from `alerts.yaml` and apply it. The change can take a minute to reach Prometheus (`? +` speeds
         up time).
-      zh-Hant: 把 `alerts.yaml` 裡的 `PodUsesCpu` 規則拿掉再套用。ConfigMap 改了之後，最多要一分鐘 Prometheus 才看得到（`esc +` 可以加速）。
-      zh-Hans: 把 `alerts.yaml` 里的 `PodUsesCpu` 规则拿掉再应用。ConfigMap 改了之后，最多要一分钟 Prometheus 才看得到（`esc +` 可以加速）。
+      zh-Hant: 把 `alerts.yaml` 裡的 `PodUsesCpu` 規則拿掉再套用。ConfigMap 改了之後，最多要一分鐘 Prometheus 才看得到（`? +` 可以加速）。
+      zh-Hans: 把 `alerts.yaml` 里的 `PodUsesCpu` 规则拿掉再应用。ConfigMap 改了之后，最多要一分钟 Prometheus 才看得到（`? +` 可以加速）。
     - en: "`nano alerts.yaml`, remove the four lines starting at `- alert: PodUsesCpu`, save, then type: `kubectl apply -f alerts.yaml`"
       zh-Hant: "`nano alerts.yaml`，刪掉從 `- alert: PodUsesCpu` 開始的四行，存檔，再輸入：`kubectl apply -f alerts.yaml`"
       zh-Hans: "`nano alerts.yaml`，删掉从 `- alert: PodUsesCpu` 开始的四行，保存，再输入：`kubectl apply -f alerts.yaml`"
@@ -412,7 +412,7 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        Then watch Prometheus in the picture for a minute or two. To look inside its Pod, select it (`esc`, then the arrows) and
+        Then watch Prometheus in the picture for a minute or two. To look inside its Pod, select it (`?`, then the arrows) and
         press `i`.
 
         A job can drop whatever has a label:
@@ -426,7 +426,7 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        然後在圖上盯著 Prometheus 一兩分鐘。想看 Pod 的內部，就選取它（先按 `esc`，再按方向鍵），然後按 `i`。
+        然後在圖上盯著 Prometheus 一兩分鐘。想看 Pod 的內部，就選取它（先按 `?`，再按方向鍵），然後按 `i`。
 
         設定裡的 job 可以丟掉帶有某個標籤的資料：
         `metric_relabel_configs: [{source_labels: [LABEL], regex: .+, action: drop}]`
@@ -437,7 +437,7 @@ spec:
 
             kubectl apply -f marketing.yaml
 
-        然后在图上盯着 Prometheus 一两分钟。想看 Pod 的内部，就选中它（先按 `esc`，再按方向键），然后按 `i`。
+        然后在图上盯着 Prometheus 一两分钟。想看 Pod 的内部，就选中它（先按 `?`，再按方向键），然后按 `i`。
 
         配置里的 job 可以丢掉带有某个标签的数据：
         `metric_relabel_configs: [{source_labels: [LABEL], regex: .+, action: drop}]`
@@ -507,9 +507,9 @@ spec:
           !alerts().exists(a, a.firing)
         met: {en: no alert fires, zh-Hant: 沒有警報, zh-Hans: 没有告警}
         unmet:
-          en: An alert is firing; `esc :alerts` says which.
-          zh-Hant: 有警報在觸發，`esc :alerts` 會顯示是哪一個。
-          zh-Hans: 有告警在触发，`esc :alerts` 会显示是哪一个。
+          en: An alert is firing; `? :alerts` says which.
+          zh-Hant: 有警報在觸發，`? :alerts` 會顯示是哪一個。
+          zh-Hans: 有告警在触发，`? :alerts` 会显示是哪一个。
       - expr: get('ConfigMap', 'monitoring', 'prometheus').data['prometheus.yml'].contains('front-door')
         met: {en: front-door is scraped, zh-Hant: 仍抓取 front-door, zh-Hans: 仍抓取 front-door}
         unmet:
@@ -644,10 +644,10 @@ spec:
       alerts('PodUsesCpu').exists(a, a.firing)
     because:
       en: >-
-        Prometheus can't parse the new rules, so it keeps the old ones. Its log and `esc :alerts` name the line. Look for a leftover
+        Prometheus can't parse the new rules, so it keeps the old ones. Its log and `? :alerts` name the line. Look for a leftover
         line or wrong indentation.
-      zh-Hant: Prometheus 讀不懂新的規則，就繼續用舊的。它的日誌寫著是哪一行，`esc :alerts` 也看得到。可能有東西沒刪乾淨，或是沒對齊。
-      zh-Hans: Prometheus 读不懂新的规则，就继续用旧的。它的日志写着是哪一行，`esc :alerts` 也看得到。可能有东西没删干净，或是没对齐。
+      zh-Hant: Prometheus 讀不懂新的規則，就繼續用舊的。它的日誌寫著是哪一行，`? :alerts` 也看得到。可能有東西沒刪乾淨，或是沒對齊。
+      zh-Hans: Prometheus 读不懂新的规则，就继续用旧的。它的日志写着是哪一行，`? :alerts` 也看得到。可能有东西没删干净，或是没对齐。
   - name: always-ring
     run:
     - |
@@ -683,7 +683,7 @@ spec:
       **Each label multiplies the number of time series.** 3 status codes × 10 services make 30 of them. With 100,000
       customers as well, Prometheus runs out of memory, and after a restart it loads them all again.
 
-      Look again: `esc :usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it
+      Look again: `? :usage` shows Prometheus's recent memory use. Rewind to before marketing's change and give it
       100 MiB. How much longer does it last?
 
       Read more on kubernetes.io:
@@ -700,7 +700,7 @@ spec:
 
       **每個標籤都會讓時間序列的數量成倍增加**。3 種狀態碼 × 10 個服務是 30 條。再乘上 10 萬位顧客，Prometheus 的記憶體就會用完，而且重新啟動後還會全部再載入一次。
 
-      再看一次：`esc :usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它能多撐多久。
+      再看一次：`? :usage` 看得到 Prometheus 最近幾分鐘的記憶體。倒轉到行銷部的檔案之前，改給它 100 MiB，看看它能多撐多久。
 
       延伸閱讀（kubernetes.io）：[Tools for Monitoring Resources](https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/)
     zh-Hans: |
@@ -715,6 +715,6 @@ spec:
 
       **每个标签都会让时间序列的数量成倍增长**。3 种状态码 × 10 个服务是 30 条。再乘以 10 万位顾客，Prometheus 就会耗尽内存，而且重启后还会全部重新加载。
 
-      再看一次：`esc :usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它能多坚持多久。
+      再看一次：`? :usage` 看得到 Prometheus 最近几分钟的内存。倒回到市场部的文件之前，改给它 100 MiB，看看它能多坚持多久。
 
       延伸阅读（kubernetes.io）：[Tools for Monitoring Resources](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/resource-usage-monitoring/)

@@ -178,9 +178,9 @@ spec:
     - en: "`kubectl set resources` sets limits and requests. A limit a little above the peak leaves room for the unexpected."
       zh-Hant: "`kubectl set resources` 可以設限制和資源請求。限制比尖峰高一點，替意外留點空間。"
       zh-Hans: "`kubectl set resources` 可以设限制和资源请求。限制比峰值高一点，替意外留点空间。"
-    - en: "Type: `kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`, then `esc +` to speed up time."
-      zh-Hant: 輸入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快時間。
-      zh-Hans: 输入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `esc +` 可以加快时间。
+    - en: "Type: `kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`, then `? +` to speed up time."
+      zh-Hant: 輸入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `? +` 可以加快時間。
+      zh-Hans: 输入：`kubectl set resources deployment worker --limits=memory=256Mi --requests=memory=200Mi`，再按 `? +` 可以加快时间。
   - say:
       en: |
         Changing the template replaced the Pod. An **in-place resize** changes the CPU or memory of a Pod while it runs.
@@ -294,7 +294,7 @@ spec:
       limits, *BestEffort* if there are no requests or limits, and otherwise *Burstable*. When a whole node runs out of memory,
       BestEffort Pods are usually killed first, and Guaranteed ones last.
 
-      Look again: on the Pod, `esc d` shows *Last State*, and **why** (`esc w`) traces the restart to the kill. Rewind and try a
+      Look again: on the Pod, `? d` shows *Last State*, and **why** (`? w`) traces the restart to the kill. Rewind and try a
       limit of 199Mi. How long does it last?
 
       Read more on kubernetes.io: [Resource Management](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
@@ -303,7 +303,7 @@ spec:
 
       兩者一起決定 Pod 的 **QoS 類別**（服務品質）：CPU 和記憶體的資源請求都等於限制是 `Guaranteed`，兩者都沒設是 `BestEffort`，其餘是 `Burstable`。整個節點記憶體不足時，通常 BestEffort 的 Pod 最先被終止，Guaranteed 的最後。
 
-      再看一次：在 Pod 上按 `esc d` 可以看到 `Last State`，**為什麼**（`esc w`）會從重啟一路追到行程被終止。倒轉後把限制設成 199Mi 試試，它能撐多久？
+      再看一次：在 Pod 上按 `? d` 可以看到 `Last State`，**為什麼**（`? w`）會從重啟一路追到行程被終止。倒轉後把限制設成 199Mi 試試，它能撐多久？
 
       延伸閱讀（kubernetes.io）：[資源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hans: |
@@ -311,6 +311,6 @@ spec:
 
       两者共同决定 Pod 的 **QoS 类**（服务质量）：CPU 和内存的资源请求都等于限制是 `Guaranteed`，两者都没设置是 `BestEffort`，其余是 `Burstable`。整个节点内存不足时，通常 BestEffort 的 Pod 最先被终止，Guaranteed 的最后。
 
-      再看一次：在 Pod 上按 `esc d` 可以看到 `Last State`，**为什么**（`esc w`）会从重启一直追溯到进程被终止。倒回后把限制设为 199Mi 试试，它能坚持多久？
+      再看一次：在 Pod 上按 `? d` 可以看到 `Last State`，**为什么**（`? w`）会从重启一直追溯到进程被终止。倒回后把限制设为 199Mi 试试，它能坚持多久？
 
       延伸阅读（kubernetes.io）：[资源管理](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)

@@ -413,9 +413,9 @@ spec:
     - en: Which port does the Pod listen on, and which does the Service forward to?
       zh-Hant: Pod 監聽哪個連接埠？Service 又轉送到哪個連接埠？
       zh-Hans: Pod 监听哪个端口？Service 又转发到哪个端口？
-    - en: "`esc :wiring` shows it in red: the Service `cart` forwards to 8000, but the program listens on 8080."
-      zh-Hant: "`esc :wiring` 用紅色標出來了：Service `cart` 通到 8000，程式在 8080 監聽。"
-      zh-Hans: "`esc :wiring` 用红色标出来了：Service `cart` 通到 8000，程序在 8080 监听。"
+    - en: "`? :wiring` shows it in red: the Service `cart` forwards to 8000, but the program listens on 8080."
+      zh-Hant: "`? :wiring` 用紅色標出來了：Service `cart` 通到 8000，程式在 8080 監聽。"
+      zh-Hans: "`? :wiring` 用红色标出来了：Service `cart` 通到 8000，程序在 8080 监听。"
     - en: >-
         Type: `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`
       zh-Hant: 輸入：`kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`

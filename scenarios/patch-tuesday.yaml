@@ -280,19 +280,19 @@ spec:
         Nobody types that 200 times; write a loop. The hall has ten rows of 20 racks. Row 3 has the label `hall/row=3`, and
         `dcim` calls it `pdu-3`, after the power distribution unit that supplies it.
 
-        To see the kernel of each rack, open `esc :topology`, and go to the layer Versions with `esc tab`.
+        To see the kernel of each rack, open `? :topology`, and go to the layer Versions with `? tab`.
       zh-Hant: |
         **任務**：把整間機房分批更新到 `6.8.0-51`：排空、更新、等伺服器回來，再 uncordon。和之前一樣，伺服器上還有 Pod 時不能停機，`billing` 也要一直有 Pod。
 
         沒有人會把這些打 200 次，寫個迴圈吧。機房有十排，每排 20 個機櫃。第 3 排的標籤是 `hall/row=3`，在 `dcim` 裡則依供電的配電單元叫做 `pdu-3`。
 
-        想看每個機櫃的核心版本，請開啟 `esc :topology`，再用 `esc tab` 切到「版本」圖層。
+        想看每個機櫃的核心版本，請開啟 `? :topology`，再用 `? tab` 切到「版本」圖層。
       zh-Hans: |
         **任务**：把整间机房分批更新到 `6.8.0-51`：排空、更新、等服务器回来，再 uncordon。和之前一样，服务器上还有 Pod 时不能停机，`billing` 也要一直有 Pod。
 
         没有人会把这些敲 200 次，写个循环吧。机房有十排，每排 20 个机柜。第 3 排的标签是 `hall/row=3`，在 `dcim` 里则按为它供电的配电单元称为 `pdu-3`。
 
-        想看每个机柜的内核版本，请打开 `esc :topology`，再用 `esc tab` 切到“版本”图层。
+        想看每个机柜的内核版本，请打开 `? :topology`，再用 `? tab` 切到“版本”图层。
     unaided: true
     goal:
       title:
@@ -368,25 +368,25 @@ spec:
     - dcim patch 6.8.0-50 all
     detect: "[hall().down].exists(down, pods('default').exists(p, p.ready && p.node in down))"
     because:
-      en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `esc {`, then `r`.
-      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先排空。先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先排空。先按 `esc {`，再按 `r` 倒回。
+      en: Servers went down with Pods on them. Budgets limit evictions, not reboots, so drain first. Rewind with `? {`, then `r`.
+      zh-Hant: 伺服器帶著 Pod 停機了。預算只限制驅逐，管不到重新開機，所以要先排空。先按 `? {`，再按 `r` 倒轉。
+      zh-Hans: 服务器带着 Pod 停机了。预算只限制驱逐，管不到重启，所以要先排空。先按 `? {`，再按 `r` 倒回。
   - name: delete-the-budget
     run:
     - kubectl delete pdb billing
     detect: poddisruptionbudgets('default').size() < 2
     because:
-      en: Without its budget, a drain takes the service down. Rewind with `esc {`, then `r`, and give it a Pod to spare.
-      zh-Hant: 沒有預算，排空就會讓服務中斷。先按 `esc {`，再按 `r` 倒轉，多給它一個 Pod。
-      zh-Hans: 没有预算，排空就会让服务中断。先按 `esc {`，再按 `r` 倒回，多给它一个 Pod。
+      en: Without its budget, a drain takes the service down. Rewind with `? {`, then `r`, and give it a Pod to spare.
+      zh-Hant: 沒有預算，排空就會讓服務中斷。先按 `? {`，再按 `r` 倒轉，多給它一個 Pod。
+      zh-Hans: 没有预算，排空就会让服务中断。先按 `? {`，再按 `r` 倒回，多给它一个 Pod。
   - name: stop-billing
     run:
     - kubectl scale deployment billing --replicas=0
     detect: get('Deployment', 'default', 'billing').spec.replicas == 0
     because:
-      en: That gets around the budget by causing the very outage it is there to prevent. Rewind with `esc {`, then `r`.
-      zh-Hant: 這樣是繞過了預算，卻造成了預算本來要防止的停擺。請先按 `esc {`，再按 `r` 倒轉。
-      zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请先按 `esc {`，再按 `r` 倒回。
+      en: That gets around the budget by causing the very outage it is there to prevent. Rewind with `? {`, then `r`.
+      zh-Hant: 這樣是繞過了預算，卻造成了預算本來要防止的停擺。請先按 `? {`，再按 `r` 倒轉。
+      zh-Hans: 这样是绕过了预算，却造成了预算本来要防止的停摆。请先按 `? {`，再按 `r` 倒回。
   debrief:
     en: |
       **If you change every server at once, one bad change takes down all replicas together.**

@@ -99,19 +99,19 @@ spec:
             dcim status
 
         Kubernetes evicts the Pods of a dead node only after it has given that node a `NoExecute` taint. Speed up time
-        (`esc +`), and watch the view Hall count those taints.
+        (`? +`), and watch the view Hall count those taints.
       zh-Hant: |
         這間**機房**有 5,000 台伺服器，裝在一座座**機櫃**（rack）裡。供電給其中 500 台的**配電單元**（PDU）故障了，要六小時才能修好。用 podlab 管理硬體的工具 `dcim` 就看得到：
 
             dcim status
 
-        節點有了 `NoExecute` 污點，上面的 Pod 才會被驅逐。加快時間（`esc +`），在「機房」畫面看這些污點的數量怎麼增加。
+        節點有了 `NoExecute` 污點，上面的 Pod 才會被驅逐。加快時間（`? +`），在「機房」畫面看這些污點的數量怎麼增加。
       zh-Hans: |
         这间**机房**有 5,000 台服务器，安装在一个个**机柜**（rack）中。为其中 500 台供电的**配电单元**（PDU）发生故障，需要六小时才能修好。用 podlab 的硬件管理工具 `dcim` 可以看到：
 
             dcim status
 
-        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。加快时间（`esc +`），在“机房”视图看这些污点的数量怎么增加。
+        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。加快时间（`? +`），在“机房”视图看这些污点的数量怎么增加。
     predict:
       ask:
         en: How long will it take to taint 500 dead nodes?
@@ -160,9 +160,9 @@ spec:
     - en: The nodes become NotReady together, but are tainted one by one.
       zh-Hant: 節點會一起變成 NotReady，污點卻是一個一個加上去。
       zh-Hans: 节点会一起变成 NotReady，污点却是一个一个加上去。
-    - en: Press `esc +` and wait about 90 seconds.
-      zh-Hant: 按 `esc +`，等大約 90 秒。
-      zh-Hans: 按 `esc +`，等大约 90 秒。
+    - en: Press `? +` and wait about 90 seconds.
+      zh-Hant: 按 `? +`，等大約 90 秒。
+      zh-Hans: 按 `? +`，等大约 90 秒。
   - say:
       en: |
         Kubernetes goes slowly because the nodes might only have lost their connection. You can check that they really
@@ -251,9 +251,9 @@ spec:
       - expr: >-
           'pdu-2' in hall().failed
         unmet:
-          en: pdu-2 has been repaired, but you have to manage without it. Break it again (`esc x`).
-          zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`esc x`）。
-          zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`esc x`）。
+          en: pdu-2 has been repaired, but you have to manage without it. Break it again (`? x`).
+          zh-Hant: pdu-2 被修好了，但你必須在沒有它的情況下完成。請再讓它故障（`? x`）。
+          zh-Hans: pdu-2 被修好了，但你必须在没有它的情况下完成。请再让它故障（`? x`）。
         met: {en: pdu-2 is still down, zh-Hant: pdu-2 仍然故障, zh-Hans: pdu-2 仍然故障}
       - expr: >-
           pods('default').all(p, p.node == '' || p.node.startsWith('r1-') || p.node.startsWith('r41-'))

@@ -224,7 +224,7 @@ spec:
       has a **taint**, a mark that keeps ordinary Pods away. Removing it makes room too, but then any Pod can take resources
       that the control plane needs.
 
-      Look again: look back with `esc [` to when `web` was Pending. The picture shows why each worker node was ruled out, and
+      Look again: look back with `? [` to when `web` was Pending. The picture shows why each worker node was ruled out, and
       **why** (then press `w`) shows what request would have fit. Lowering either request works: type `undo`, and try the other.
 
       Read more on kubernetes.io: [Resource Management](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
@@ -233,7 +233,7 @@ spec:
 
       `FailedScheduling` 事件會依原因統計節點。三個是 `Insufficient cpu`。第四個執行控制平面，帶有**污點**（taint），這種標記會擋住一般的 Pod。拿掉它也能騰出空間，但這樣任何 Pod 都能占用控制平面需要的資源。
 
-      再看一次：按 `esc [` 查看較早，回到 `web` 還是 Pending 的時候。圖中寫著每個工作節點被排除的原因；再按 `w` 問**為什麼**，會顯示多大的資源請求才放得下。調低哪一邊的資源請求都可以：輸入 `undo`，試試另一邊。
+      再看一次：按 `? [` 查看較早，回到 `web` 還是 Pending 的時候。圖中寫著每個工作節點被排除的原因；再按 `w` 問**為什麼**，會顯示多大的資源請求才放得下。調低哪一邊的資源請求都可以：輸入 `undo`，試試另一邊。
 
       延伸閱讀（kubernetes.io）：[資源管理](https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/)
     zh-Hans: |
@@ -241,6 +241,6 @@ spec:
 
       `FailedScheduling` 事件按原因统计节点。三个是 `Insufficient cpu`。第四个运行控制平面，带有**污点**（taint），这种标记会挡住普通的 Pod。去掉它也能腾出空间，但这样任何 Pod 都能占用控制平面需要的资源。
 
-      再看一次：按 `esc [` 查看更早，回到 `web` 还是 Pending 的时候。图中写着每个工作节点被排除的原因；再按 `w` 问**为什么**，会显示多大的资源请求才放得下。调低哪一边的资源请求都可以：输入 `undo`，试试另一边。
+      再看一次：按 `? [` 查看更早，回到 `web` 还是 Pending 的时候。图中写着每个工作节点被排除的原因；再按 `w` 问**为什么**，会显示多大的资源请求才放得下。调低哪一边的资源请求都可以：输入 `undo`，试试另一边。
 
       延伸阅读（kubernetes.io）：[资源管理](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)

@@ -303,9 +303,9 @@ spec:
           zh-Hant: 探測還沒發揮作用，請繼續觀察。
           zh-Hans: 探针还没有起作用，请继续观察。
     hints:
-    - en: Set the variable, and then only wait. `esc +` speeds time up.
-      zh-Hant: 設好變數後只要等就行。`esc +` 可以加快時間。
-      zh-Hans: 设好变量后只需等待。`esc +` 可以加快时间。
+    - en: Set the variable, and then only wait. `? +` speeds time up.
+      zh-Hant: 設好變數後只要等就行。`? +` 可以加快時間。
+      zh-Hans: 设好变量后只需等待。`? +` 可以加快时间。
     - en: "`kubectl describe pod -l app=shop` lists the failed probes among its events."
       zh-Hant: "`kubectl describe pod -l app=shop` 的事件裡會列出失敗的探測。"
       zh-Hans: "`kubectl describe pod -l app=shop` 的事件里会列出探针的失败。"

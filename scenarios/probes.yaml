@@ -213,7 +213,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        Save with **ctrl-s**, leave with **ctrl-x**, and wait a minute (`esc +`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait a minute (`? +`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hant: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
@@ -223,7 +223,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等一分鐘（`esc +`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等一分鐘（`? +`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
       zh-Hans: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
@@ -233,7 +233,7 @@ spec:
               periodSeconds: 5
               failureThreshold: 12
 
-        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等一分钟（`esc +`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等一分钟（`? +`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":12}}]}}}}'`
   - say:
       en: |
@@ -244,7 +244,7 @@ spec:
 
             kubectl rollout restart deployment shop
 
-        Watch the chart in **Requests** for a minute. (`esc tab` goes to the other views.)
+        Watch the chart in **Requests** for a minute. (`? tab` goes to the other views.)
       zh-Hant: |
         兩個 Pod 都起來了。商店一開始監聽，`/healthz` 就會成功。但它接著還要花 20 秒填快取，填完才能提供頁面。
 
@@ -252,7 +252,7 @@ spec:
 
             kubectl rollout restart deployment shop
 
-        觀察**請求**畫面的圖表一分鐘。（按 `esc tab` 可以切換到其他畫面。）
+        觀察**請求**畫面的圖表一分鐘。（按 `? tab` 可以切換到其他畫面。）
       zh-Hans: |
         两个 Pod 都起来了。商店一开始监听，`/healthz` 就会成功。但它随后还要花 20 秒填充缓存，填完才能提供页面。
 
@@ -260,7 +260,7 @@ spec:
 
             kubectl rollout restart deployment shop
 
-        观察**请求**视图的图表一分钟。（按 `esc tab` 可以切换到其他视图。）
+        观察**请求**视图的图表一分钟。（按 `? tab` 可以切换到其他视图。）
     picture: {view: requests}
     predict:
       ask:
@@ -381,7 +381,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        Save with **ctrl-s**, leave with **ctrl-x**, and wait two minutes (`esc +`). Or in one line:
+        Save with **ctrl-s**, leave with **ctrl-x**, and wait two minutes (`? +`). Or in one line:
         `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hant: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它對齊的地方寫上：
@@ -390,7 +390,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等兩分鐘（`esc +`）。
+        按 **ctrl-s** 存檔、**ctrl-x** 離開，然後耐心等兩分鐘（`? +`）。
         或是一行解決：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
       zh-Hans: |
         `KUBE_EDITOR=nano kubectl edit deployment shop`，在 `livenessProbe:` 上面、跟它对齐的地方写上：
@@ -399,7 +399,7 @@ spec:
               httpGet: {path: /ready, port: 8080}
               periodSeconds: 2
 
-        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等两分钟（`esc +`）。
+        按 **ctrl-s** 保存、**ctrl-x** 退出，然后耐心等两分钟（`? +`）。
         或是一行解决：`kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2}}]}}}}'`
   solutions:
   - name: three-questions
@@ -458,7 +458,7 @@ spec:
       Keep the liveness probe simple. If it checks the database, a slow database restarts all your Pods. Let the readiness probe
       succeed only when the program can really serve. With no probes, a container counts as ready as soon as it runs.
 
-      Look again: in the events (`esc :timeline`), count the seconds from *Started* to *Killing* before your change. The probes
+      Look again: in the events (`? :timeline`), count the seconds from *Started* to *Killing* before your change. The probes
       ran at 0, 5 and 10 seconds, plus a random offset.
 
       Read more on kubernetes.io: [Liveness, Readiness, and Startup Probes](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
@@ -471,7 +471,7 @@ spec:
 
       存活探測要保持簡單：如果它去檢查資料庫，資料庫一慢，所有 Pod 都會被重啟。就緒探測要等程式真的能服務才成功。完全沒有探測時，容器一執行就算就緒。
 
-      再看一次：在事件（`esc :timeline`）裡，數數修改前從 *Started* 到 *Killing* 隔了幾秒。探測是在第 0、5、10 秒執行的，再加上一點隨機的延遲。
+      再看一次：在事件（`? :timeline`）裡，數數修改前從 *Started* 到 *Killing* 隔了幾秒。探測是在第 0、5、10 秒執行的，再加上一點隨機的延遲。
 
       延伸閱讀（kubernetes.io）：[存活、就緒與啟動探測](https://kubernetes.io/docs/concepts/workloads/pods/probes/)
     zh-Hans: |
@@ -483,6 +483,6 @@ spec:
 
       存活探针要保持简单：如果它去检查数据库，数据库一慢，所有 Pod 都会被重启。就绪探针应当等程序真正能服务时才成功。没有任何探针时，容器一运行就算就绪。
 
-      再看一次：在事件（`esc :timeline`）里，数一数修改前从 *Started* 到 *Killing* 隔了几秒。探针在第 0、5、10 秒运行，另加一点随机的延迟。
+      再看一次：在事件（`? :timeline`）里，数一数修改前从 *Started* 到 *Killing* 隔了几秒。探针在第 0、5、10 秒运行，另加一点随机的延迟。
 
       延伸阅读（kubernetes.io）：[存活态、就绪态和启动探针](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/probes/)

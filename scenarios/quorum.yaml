@@ -127,7 +127,7 @@ spec:
         ```
   - say:
       en: |
-        A disk fails. Press `esc x` and choose **lose etcd data** for **master-3**. The etcd view (`esc :etcd`) shows
+        A disk fails. Press `? x` and choose **lose etcd data** for **master-3**. The etcd view (`? :etcd`) shows
         why that member cannot simply start again.
 
             fault LoseEtcdData master-3
@@ -136,7 +136,7 @@ spec:
 
             ssh master-1 etcdctl $certs member remove …
       zh-Hant: |
-        有一顆磁碟壞了。按 `esc x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`esc :etcd`）會顯示這個成員為什麼無法直接重新啟動。
+        有一顆磁碟壞了。按 `? x`，對 **master-3** 選**遺失 etcd 資料**。etcd 畫面（`? :etcd`）會顯示這個成員為什麼無法直接重新啟動。
 
             fault LoseEtcdData master-3
 
@@ -144,7 +144,7 @@ spec:
 
             ssh master-1 etcdctl $certs member remove …
       zh-Hans: |
-        有一块磁盘坏了。按 `esc x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`esc :etcd`）会显示这个成员为什么无法直接重启。
+        有一块磁盘坏了。按 `? x`，对 **master-3** 选**丢失 etcd 数据**。etcd 视图（`? :etcd`）会显示这个成员为什么无法直接重启。
 
             fault LoseEtcdData master-3
 
@@ -219,13 +219,13 @@ spec:
           zh-Hans: 三个成员没有全部运行。master-3 的旧数据清掉后才能启动。
       - expr: problems().size() == 0
         unmet:
-          en: The etcd view (`esc :etcd`) still lists a problem.
-          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
+          en: The etcd view (`? :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`? :etcd`）仍列出問題。
+          zh-Hans: etcd 视图（`? :etcd`）仍列出问题。
     hints:
-    - en: If master-3 does not start, the etcd view (`esc :etcd`) says why.
-      zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`esc :etcd`）會說明原因。
-      zh-Hans: 如果 master-3 没有启动，etcd 视图（`esc :etcd`）会说明原因。
+    - en: If master-3 does not start, the etcd view (`? :etcd`) says why.
+      zh-Hant: 如果 master-3 沒有啟動，etcd 畫面（`? :etcd`）會說明原因。
+      zh-Hans: 如果 master-3 没有启动，etcd 视图（`? :etcd`）会说明原因。
     - en: Its old data must be gone (**lose etcd data**). If you added it with `--learner`, it also needs `member promote`.
       zh-Hant: 舊資料必須先清掉（**遺失 etcd 資料**）。如果加入時用了 `--learner`，還要執行 `member promote`。
       zh-Hans: 旧数据必须先清掉（**丢失 etcd 数据**）。如果加入时用了 `--learner`，还要运行 `member promote`。
@@ -238,19 +238,19 @@ spec:
 
             kubectl scale deployment web --replicas=3
 
-        Then choose **lose etcd data** (`esc x`) for both **master-2** and **master-3**, and try any kubectl command.
+        Then choose **lose etcd data** (`? x`) for both **master-2** and **master-3**, and try any kubectl command.
       zh-Hant: |
         先做一個快照裡沒有的變更：
 
             kubectl scale deployment web --replicas=3
 
-        接著對 **master-2** 和 **master-3** 都選**遺失 etcd 資料**（`esc x`），再隨便試一個 kubectl 指令。
+        接著對 **master-2** 和 **master-3** 都選**遺失 etcd 資料**（`? x`），再隨便試一個 kubectl 指令。
       zh-Hans: |
         先做一个快照里没有的变更：
 
             kubectl scale deployment web --replicas=3
 
-        接着对 **master-2** 和 **master-3** 都选**丢失 etcd 数据**（`esc x`），再随便试一个 kubectl 命令。
+        接着对 **master-2** 和 **master-3** 都选**丢失 etcd 数据**（`? x`），再随便试一个 kubectl 命令。
     predict:
       ask:
         en: "Next, two members lose their data. What will happen if you try to remove them?"
@@ -299,9 +299,9 @@ spec:
     - en: Apply the fault twice, and leave master-1 alone.
       zh-Hant: 這個故障要套用兩次，不要動 master-1。
       zh-Hans: 这个故障要应用两次，不要动 master-1。
-    - en: Press `esc x`, look for `lose etcd master-2` and choose it. Repeat for master-3.
-      zh-Hant: 按 `esc x`，找到 `etcd 資料 master-2` 並選擇它。對 master-3 再做一次。
-      zh-Hans: 按 `esc x`，找到 `etcd 数据 master-2` 并选择它。对 master-3 再做一次。
+    - en: Press `? x`, look for `lose etcd master-2` and choose it. Repeat for master-3.
+      zh-Hant: 按 `? x`，找到 `etcd 資料 master-2` 並選擇它。對 master-3 再做一次。
+      zh-Hans: 按 `? x`，找到 `etcd 数据 master-2` 并选择它。对 master-3 再做一次。
   - say:
       en: |
         The quorum will not come back, so start a new etcd cluster on master-1. Restore the snapshot into a new
@@ -401,15 +401,15 @@ spec:
       - expr: etcd().up == 3
         met: {en: all three run, zh-Hant: 三個都在運作, zh-Hans: 三个都在运行}
         unmet:
-          en: Not all three members are running. The etcd view (`esc :etcd`) says why.
-          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`esc :etcd`）會說明原因。
-          zh-Hans: 三个成员没有全部在运行。etcd 视图（`esc :etcd`）会说明原因。
+          en: Not all three members are running. The etcd view (`? :etcd`) says why.
+          zh-Hant: 三個成員沒有全部在運作。etcd 畫面（`? :etcd`）會說明原因。
+          zh-Hans: 三个成员没有全部在运行。etcd 视图（`? :etcd`）会说明原因。
       - expr: problems().size() == 0
         met: {en: no problem is left, zh-Hant: 沒有其他問題, zh-Hans: 没有其他问题}
         unmet:
-          en: The etcd view (`esc :etcd`) still lists a problem.
-          zh-Hant: etcd 畫面（`esc :etcd`）仍列出問題。
-          zh-Hans: etcd 视图（`esc :etcd`）仍列出问题。
+          en: The etcd view (`? :etcd`) still lists a problem.
+          zh-Hant: etcd 畫面（`? :etcd`）仍列出問題。
+          zh-Hans: etcd 视图（`? :etcd`）仍列出问题。
       - expr: get('Deployment', 'default', 'web').spec.replicas == 4
         met: {en: web asks for 4, zh-Hant: web 要求 4 個副本, zh-Hans: web 要求 4 个副本}
         unmet:

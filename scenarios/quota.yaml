@@ -215,10 +215,10 @@ spec:
     - when: quota('team', 'team-quota').hard['requests.cpu'] >= 1600
       say:
         en: >-
-          The quota is high enough now. The ReplicaSet will retry, but its delay keeps growing. Speed up time with `esc +`, or run
+          The quota is high enough now. The ReplicaSet will retry, but its delay keeps growing. Speed up time with `? +`, or run
           `kubectl rollout restart deployment web -n team`.
-        zh-Hant: 配額已經夠了。ReplicaSet 會自己再試，只是間隔越來越長；按 `esc +` 可以加快時間，或是 `kubectl rollout restart deployment web -n team`。
-        zh-Hans: 配额已经够了。ReplicaSet 会自己再试，只是间隔越来越长；按 `esc +` 可以加快时间，或是 `kubectl rollout restart deployment web -n team`。
+        zh-Hant: 配額已經夠了。ReplicaSet 會自己再試，只是間隔越來越長；按 `? +` 可以加快時間，或是 `kubectl rollout restart deployment web -n team`。
+        zh-Hans: 配额已经够了。ReplicaSet 会自己再试，只是间隔越来越长；按 `? +` 可以加快时间，或是 `kubectl rollout restart deployment web -n team`。
       otherwise:
         en: "Type: `kubectl set resources deployment web -n team --requests=cpu=100m`"
         zh-Hant: 輸入：`kubectl set resources deployment web -n team --requests=cpu=100m`
@@ -260,7 +260,7 @@ spec:
       growing delays, so a raised quota may take a while to have an effect.
 
       Look again: rewind to before your repair. The picture shows the refused Pods and who fills the quota, and the **Messages**
-      view (`esc tab`) shows the ReplicaSet's event `FailedCreate` with *exceeded quota*. Then try the other solution.
+      view (`? tab`) shows the ReplicaSet's event `FailedCreate` with *exceeded quota*. Then try the other solution.
 
       Read more on kubernetes.io: [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
     zh-Hant: |
@@ -268,7 +268,7 @@ spec:
 
       所以當 Deployment 的 Pod 不夠，又沒有任何一個是 Pending 時，請查看它的 ReplicaSet 的事件。ReplicaSet 重試的間隔會越來越長，提高配額後可能要等一下才有效果。
 
-      再看一次：倒轉到修好之前。圖上看得到被拒絕的 Pod，以及是誰占滿了配額；**訊息**畫面（`esc tab`）會顯示 ReplicaSet 的事件 `FailedCreate`，寫著 *exceeded quota*。再試試另一個解法。
+      再看一次：倒轉到修好之前。圖上看得到被拒絕的 Pod，以及是誰占滿了配額；**訊息**畫面（`? tab`）會顯示 ReplicaSet 的事件 `FailedCreate`，寫著 *exceeded quota*。再試試另一個解法。
 
       延伸閱讀（kubernetes.io）：[資源配額](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
     zh-Hans: |
@@ -276,6 +276,6 @@ spec:
 
       所以当 Deployment 的 Pod 不够，又没有一个是 Pending 时，请查看它的 ReplicaSet 的事件。ReplicaSet 重试的间隔会越来越长，提高配额后可能要过一会儿才见效。
 
-      再看一次：倒回到修好之前。图上看得到被拒绝的 Pod，以及是谁占满了配额；**消息**视图（`esc tab`）会显示 ReplicaSet 的事件 `FailedCreate`，写着 *exceeded quota*。再试试另一个解法。
+      再看一次：倒回到修好之前。图上看得到被拒绝的 Pod，以及是谁占满了配额；**消息**视图（`? tab`）会显示 ReplicaSet 的事件 `FailedCreate`，写着 *exceeded quota*。再试试另一个解法。
 
       延伸阅读（kubernetes.io）：[资源配额](https://kubernetes.io/zh-cn/docs/concepts/policy/resource-quotas/)

@@ -92,7 +92,7 @@ spec:
         The servers of rack 7 are the nodes `r7-1` to `r7-25`, with the label `hall/rack=7`. podlab's tool for the
         hardware, `dcim`, calls that rack `rack-7`.
 
-        `shop` has a Pod in every rack. One request in 400 times out, although nothing is down. `esc tab` leads to the view
+        `shop` has a Pod in every rack. One request in 400 times out, although nothing is down. `? tab` leads to the view
         Requests, which shows the losses.
 
             kubectl get deployment shop
@@ -102,7 +102,7 @@ spec:
       zh-Hant: |
         這間**機房**有 200 個**機櫃**（rack），每櫃的 25 台伺服器共用一台網路交換器。7 號機櫃的伺服器是節點 `r7-1` 到 `r7-25`，標籤是 `hall/rack=7`。podlab 管理硬體的工具 `dcim` 把這個機櫃叫做 `rack-7`。
 
-        `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時。按 `esc tab` 切到「請求」畫面就看得到。
+        `shop` 在每個機櫃都有一個 Pod。沒有任何東西停擺，每 400 個請求卻有一個逾時。按 `? tab` 切到「請求」畫面就看得到。
 
             kubectl get deployment shop
             dcim status
@@ -111,7 +111,7 @@ spec:
       zh-Hans: |
         这间**机房**有 200 个**机柜**（rack），每柜的 25 台服务器共用一台网络交换机。7 号机柜的服务器是节点 `r7-1` 到 `r7-25`，标签为 `hall/rack=7`。podlab 的硬件管理工具 `dcim` 把这个机柜称为 `rack-7`。
 
-        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时。按 `esc tab` 切到“请求”视图就看得到。
+        `shop` 在每个机柜都有一个 Pod。没有任何东西停摆，每 400 个请求却有一个超时。按 `? tab` 切到“请求”视图就看得到。
 
             kubectl get deployment shop
             dcim status
@@ -261,15 +261,15 @@ spec:
   - say:
       en: |
         Test whether `ledger` now survives the loss of a rack. **Your task:** turn off the switch without draining the
-        rack, and wait until Kubernetes notices (`esc +` speeds up time).
+        rack, and wait until Kubernetes notices (`? +` speeds up time).
 
             dcim power off switch-117
       zh-Hant: |
-        測試 `ledger` 現在能不能承受一整個機櫃故障。**任務**：不排空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`esc +` 可以加速）。
+        測試 `ledger` 現在能不能承受一整個機櫃故障。**任務**：不排空機櫃，直接關掉交換器，等到 Kubernetes 發現為止（`? +` 可以加速）。
 
             dcim power off switch-117
       zh-Hans: |
-        测试 `ledger` 现在能否承受整个机柜故障。**任务**：不排空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`esc +` 可以加速）。
+        测试 `ledger` 现在能否承受整个机柜故障。**任务**：不排空机柜，直接关掉交换机，等到 Kubernetes 发现为止（`? +` 可以加速）。
 
             dcim power off switch-117
     predict:

@@ -130,7 +130,7 @@ spec:
             kubectl set image deployment/shop shop=nginx:1.72
 
         This Deployment has a **progress deadline** of 30 seconds: a rollout that gets no further for that long counts as
-        failed. Wait for it (`esc +` speeds up time), then see what happened:
+        failed. Wait for it (`? +` speeds up time), then see what happened:
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -140,7 +140,7 @@ spec:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        這個 Deployment 的**進度期限**（progress deadline）是 30 秒：更版這麼久都沒有進展，就算失敗。等期限過去（`esc +` 可以加快時間），再看看發生了什麼：
+        這個 Deployment 的**進度期限**（progress deadline）是 30 秒：更版這麼久都沒有進展，就算失敗。等期限過去（`? +` 可以加快時間），再看看發生了什麼：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -150,7 +150,7 @@ spec:
 
             kubectl set image deployment/shop shop=nginx:1.72
 
-        这个 Deployment 的**进度期限**（progress deadline）是 30 秒：上线这么久都没有进展，就算失败。等期限过去（`esc +` 可以加快时间），再看看发生了什么：
+        这个 Deployment 的**进度期限**（progress deadline）是 30 秒：上线这么久都没有进展，就算失败。等期限过去（`? +` 可以加快时间），再看看发生了什么：
 
             kubectl rollout status deployment/shop --timeout=40s
             kubectl get pods
@@ -211,9 +211,9 @@ spec:
     - en: "Make the typo on purpose: the image is `nginx:1.72`."
       zh-Hant: 請故意打錯：映像檔是 `nginx:1.72`。
       zh-Hans: 请故意打错：镜像是 `nginx:1.72`。
-    - en: This Deployment's deadline is 30 s. `esc +` speeds up time, and then `-` slows it down again.
-      zh-Hant: 這個 Deployment 的期限是 30 秒。`esc +` 可以加快時間，接著按 `-` 就慢一點。
-      zh-Hans: 这个 Deployment 的期限是 30 秒。`esc +` 可以加快时间，接着按 `-` 就慢一点。
+    - en: This Deployment's deadline is 30 s. `? +` speeds up time, and then `-` slows it down again.
+      zh-Hant: 這個 Deployment 的期限是 30 秒。`? +` 可以加快時間，接著按 `-` 就慢一點。
+      zh-Hans: 这个 Deployment 的期限是 30 秒。`? +` 可以加快时间，接着按 `-` 就慢一点。
     - en: "Type: `kubectl set image deployment/shop shop=nginx:1.72`, and wait."
       zh-Hant: 輸入：`kubectl set image deployment/shop shop=nginx:1.72`，然後等。
       zh-Hans: 输入：`kubectl set image deployment/shop shop=nginx:1.72`，然后等。
@@ -399,7 +399,7 @@ spec:
       - With a wrong image name, the new Pod never starts, so the old ones stay. To catch a version that starts but doesn't
         work, you need a readiness probe.
 
-      Look again: the **Requests** view (`esc tab`) shows whether any requests were lost.
+      Look again: the **Requests** view (`? tab`) shows whether any requests were lost.
 
       Read more on kubernetes.io: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hant: |
@@ -407,7 +407,7 @@ spec:
       - 失敗的更版會一直卡著，直到你處理。`kubectl rollout undo` 會把先前的範本變成最新的修訂版本。
       - 映像檔名稱寫錯時，新的 Pod 不會啟動，所以舊的會留著。要擋下能啟動卻不能用的版本，就需要就緒探測。
 
-      再看一次：**請求**畫面（`esc tab`）會顯示有沒有遺失請求。
+      再看一次：**請求**畫面（`? tab`）會顯示有沒有遺失請求。
 
       延伸閱讀（kubernetes.io）：[Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hans: |
@@ -415,6 +415,6 @@ spec:
       - 失败的上线会一直卡着，直到你处理。`kubectl rollout undo` 会把以前的模板变成最新的修订版本。
       - 镜像名称写错时，新的 Pod 不会启动，所以旧的会留着。要拦住能启动却不能用的版本，就需要就绪探针。
 
-      再看一次：**请求**视图（`esc tab`）会显示有没有丢失请求。
+      再看一次：**请求**视图（`? tab`）会显示有没有丢失请求。
 
       延伸阅读（kubernetes.io）：[Deployments](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/)

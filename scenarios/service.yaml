@@ -397,7 +397,7 @@ spec:
       It finds its addresses in the EndpointSlices whose label `kubernetes.io/service-name` names it; for a Service
       without a selector, you write those yourself.
 
-      Look again: the **Requests** view (`esc tab`) shows whether the rollout lost any requests. That can happen, because
+      Look again: the **Requests** view (`? tab`) shows whether the rollout lost any requests. That can happen, because
       nodes learn about a deleted Pod a little late. A later lesson shows how to prevent it.
 
       Read more on kubernetes.io: [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
@@ -408,7 +408,7 @@ spec:
 
       每條連線都可能到不同的 Pod。設定 `sessionAffinity: ClientIP`，Service 就會讓每個用戶端固定用一個。它的位址來自標籤 `kubernetes.io/service-name` 指向它的 EndpointSlice；沒有選擇器的 Service 要自己寫這些物件。
 
-      再看一次：**請求**畫面（`esc tab`）會顯示更版時有沒有遺失請求。節點會稍晚才得知 Pod 已刪除，所以這有可能發生。之後的課程會說明如何避免。
+      再看一次：**請求**畫面（`? tab`）會顯示更版時有沒有遺失請求。節點會稍晚才得知 Pod 已刪除，所以這有可能發生。之後的課程會說明如何避免。
 
       延伸閱讀（kubernetes.io）：[DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
     zh-Hans: |
@@ -418,6 +418,6 @@ spec:
 
       每条连接都可能到不同的 Pod。设置 `sessionAffinity: ClientIP`，Service 就会让每个客户端固定用一个。它的地址来自标签 `kubernetes.io/service-name` 指向它的 EndpointSlice；没有选择器的 Service 要自己写这些对象。
 
-      再看一次：**请求**视图（`esc tab`）会显示上线时有没有丢失请求。节点会稍晚才得知 Pod 已删除，所以这有可能发生。后面的课程会说明怎样避免。
+      再看一次：**请求**视图（`? tab`）会显示上线时有没有丢失请求。节点会稍晚才得知 Pod 已删除，所以这有可能发生。后面的课程会说明怎样避免。
 
       延伸阅读（kubernetes.io）：[DNS for Services and Pods](https://kubernetes.io/zh-cn/docs/concepts/services-networking/dns-pod-service/)

@@ -137,10 +137,10 @@ spec:
           zh-Hans: 早于 `app`，因为 `app` 先启动
         reply:
           en: >-
-            `proxy` does exit first, but only because it has nothing to finish. `esc t` shows that both got the signal at the
+            `proxy` does exit first, but only because it has nothing to finish. `? t` shows that both got the signal at the
             same moment.
-          zh-Hant: "`proxy` 的確先結束，但那只是因為它沒有東西要收尾。`esc t` 顯示兩者是同時收到訊號的。"
-          zh-Hans: "`proxy` 的确先退出，但那只是因为它不需要收尾。`esc t` 显示两者是同时收到信号的。"
+          zh-Hant: "`proxy` 的確先結束，但那只是因為它沒有東西要收尾。`? t` 顯示兩者是同時收到訊號的。"
+          zh-Hans: "`proxy` 的确先退出，但那只是因为它不需要收尾。`? t` 显示两者是同时收到信号的。"
       answer: 1
       because:
         en: >-
@@ -319,7 +319,7 @@ spec:
       The Pod's grace period has to cover both the application and its sidecars. Older manifests keep a proxy running in other
       ways, for example with a `preStop` sleep.
 
-      Look again: `esc t` shows when each container got SIGTERM. `left` goes back to the first Pod, which had no sidecar.
+      Look again: `? t` shows when each container got SIGTERM. `left` goes back to the first Pod, which had no sidecar.
 
       Read more on kubernetes.io: [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hant: |
@@ -331,7 +331,7 @@ spec:
 
       Pod 的寬限期必須涵蓋應用程式和它的 sidecar。較舊的清單檔案會用別的方法讓代理伺服器多撐一下，例如 `preStop` sleep。
 
-      再看一次：`esc t` 會顯示每個容器何時收到 SIGTERM。按 `left` 可以回到第一個 Pod，那時還沒有 sidecar。
+      再看一次：`? t` 會顯示每個容器何時收到 SIGTERM。按 `left` 可以回到第一個 Pod，那時還沒有 sidecar。
 
       延伸閱讀（kubernetes.io）：[Sidecar 容器](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/)
     zh-Hans: |
@@ -343,6 +343,6 @@ spec:
 
       Pod 的宽限期必须涵盖应用程序和它的边车容器。较旧的清单会用别的办法让代理多运行一会儿，比如 `preStop` sleep。
 
-      再看一次：`esc t` 会显示每个容器何时收到 SIGTERM。按 `left` 可以回到第一个 Pod，那时还没有边车容器。
+      再看一次：`? t` 会显示每个容器何时收到 SIGTERM。按 `left` 可以回到第一个 Pod，那时还没有边车容器。
 
       延伸阅读（kubernetes.io）：[边车容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/sidecar-containers/)

@@ -169,15 +169,15 @@ spec:
     - en: Nothing to fix yet. Delete the Pod and wait.
       zh-Hant: 現在還不用修。刪掉 Pod，等。
       zh-Hans: 现在还不用修。删掉 Pod，等。
-    - en: Wait until the old Pod has left the picture. `esc +` speeds up time.
-      zh-Hant: 等舊的 Pod 從圖中消失。`esc +` 可以加快時間。
-      zh-Hans: 等旧 Pod 从图中消失。`esc +` 可以加快时间。
+    - en: Wait until the old Pod has left the picture. `? +` speeds up time.
+      zh-Hant: 等舊的 Pod 從圖中消失。`? +` 可以加快時間。
+      zh-Hans: 等旧 Pod 从图中消失。`? +` 可以加快时间。
     - en: "Type: `kubectl delete pod -l app=worker`"
       zh-Hant: 輸入：`kubectl delete pod -l app=worker`
       zh-Hans: 输入：`kubectl delete pod -l app=worker`
   - say:
       en: |
-        Press `esc t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed
+        Press `? t` to see those 30 seconds (`esc` brings you back). They end with exit code **137**, which is 128 + 9: killed
         by signal 9, SIGKILL. The last job is lost.
 
         In a shell, `trap 'commands' TERM` sets a handler. The shell only runs it after the foreground command has finished.
@@ -190,7 +190,7 @@ spec:
         - Build an image from `worker/`, whose script must be PID 1: check the Dockerfile's `ENTRYPOINT`. Push it to
           `registry.lab.example`, and use it in the Deployment without `command` and the mount.
       zh-Hant: |
-        按 `esc t` 查看這 30 秒（按 `esc` 返回）。最後的結束碼是 **137**，也就是 128 + 9：被 9 號訊號 SIGKILL 強制終止。最後一件工作遺失了。
+        按 `? t` 查看這 30 秒（按 `esc` 返回）。最後的結束碼是 **137**，也就是 128 + 9：被 9 號訊號 SIGKILL 強制終止。最後一件工作遺失了。
 
         在 shell 裡，`trap '指令' TERM` 可以設定處理常式。shell 要等前景的指令結束，才會執行它。寫成 `COMMAND & wait`，它就能立刻執行。
 
@@ -199,7 +199,7 @@ spec:
         - 編輯 `worker-script.yaml` 並套用。
         - 用 `worker/` 建置映像檔，腳本必須是 PID 1：請檢查 Dockerfile 的 `ENTRYPOINT`。推送到 `registry.lab.example`，讓 Deployment 改用它，並拿掉 `command` 和掛載。
       zh-Hans: |
-        按 `esc t` 查看这 30 秒（按 `esc` 返回）。最后的退出码是 **137**，即 128 + 9：被 9 号信号 SIGKILL 强制终止。最后一件工作丢失了。
+        按 `? t` 查看这 30 秒（按 `esc` 返回）。最后的退出码是 **137**，即 128 + 9：被 9 号信号 SIGKILL 强制终止。最后一件工作丢失了。
 
         在 shell 里，`trap '命令' TERM` 用来设置处理函数。shell 要等前台命令结束后才会运行它。写成 `COMMAND & wait`，它就能立即执行。
 
@@ -383,7 +383,7 @@ spec:
       In a Dockerfile, write `ENTRYPOINT ["/scripts/run.sh"]`, as a JSON list. Without the brackets it runs in `/bin/sh -c`, and
       Debian's `sh` stays PID 1 and doesn't pass SIGTERM on.
 
-      Look again: `esc t` shows each shutdown, signal by signal (`tab` compares two). Then look back with `esc {`, and repeat
+      Look again: `? t` shows each shutdown, signal by signal (`tab` compares two). Then look back with `? {`, and repeat
       `{` until a Pod is about to stop. Press `r` to rewind, and see how a foreground command delays a trap.
 
       Read more on kubernetes.io: [Termination of Pods](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
@@ -398,7 +398,7 @@ spec:
 
       Dockerfile 裡要寫成 JSON 陣列：`ENTRYPOINT ["/scripts/run.sh"]`。少了中括號就會透過 `/bin/sh -c` 執行，Debian 的 `sh` 會留著當 PID 1，而且不轉送 SIGTERM。
 
-      再看一次：`esc t` 會逐個訊號顯示每次終止的經過（`tab` 可以比較兩次）。再按 `esc {` 查看較早，重複按 `{` 直到某個 Pod 即將停止。按 `r` 倒轉，看看前景指令如何拖延 trap。
+      再看一次：`? t` 會逐個訊號顯示每次終止的經過（`tab` 可以比較兩次）。再按 `? {` 查看較早，重複按 `{` 直到某個 Pod 即將停止。按 `r` 倒轉，看看前景指令如何拖延 trap。
 
       延伸閱讀（kubernetes.io）：[Pod 的終止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hans: |
@@ -412,6 +412,6 @@ spec:
 
       Dockerfile 里要写成 JSON 列表：`ENTRYPOINT ["/scripts/run.sh"]`。没有方括号就会通过 `/bin/sh -c` 运行，Debian 的 `sh` 会一直是 PID 1，而且不转发 SIGTERM。
 
-      再看一次：`esc t` 会逐个信号显示每次终止的过程（`tab` 可以比较两次）。再按 `esc {` 查看更早，重复按 `{` 直到某个 Pod 即将停止。按 `r` 倒回，看看前台命令如何推迟 trap。
+      再看一次：`? t` 会逐个信号显示每次终止的过程（`tab` 可以比较两次）。再按 `? {` 查看更早，重复按 `{` 直到某个 Pod 即将停止。按 `r` 倒回，看看前台命令如何推迟 trap。
 
       延伸阅读（kubernetes.io）：[Pod 的终止](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)

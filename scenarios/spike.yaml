@@ -79,7 +79,7 @@ spec:
   - say:
       en: |
         The shop is busy for about a minute, quiet for a minute, then busy again. It has a HorizontalPodAutoscaler (HPA). Watch
-        two of these waves (`esc +` speeds up time):
+        two of these waves (`? +` speeds up time):
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
@@ -87,7 +87,7 @@ spec:
 
         Each wave begins with a single Pod, and new ones take a while to start.
       zh-Hant: |
-        商店忙碌約一分鐘，安靜一分鐘，然後又忙起來。它有一個 HorizontalPodAutoscaler（HPA）。觀察兩波流量（按 `esc +` 可以加快時間）：
+        商店忙碌約一分鐘，安靜一分鐘，然後又忙起來。它有一個 HorizontalPodAutoscaler（HPA）。觀察兩波流量（按 `? +` 可以加快時間）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop
@@ -95,7 +95,7 @@ spec:
 
         每一波開始時都只有一個 Pod，而新的 Pod 要花時間啟動。
       zh-Hans: |
-        商店繁忙约一分钟，空闲一分钟，然后又忙起来。它有一个 HorizontalPodAutoscaler（HPA）。观察两波流量（按 `esc +` 可以加快时间）：
+        商店繁忙约一分钟，空闲一分钟，然后又忙起来。它有一个 HorizontalPodAutoscaler（HPA）。观察两波流量（按 `? +` 可以加快时间）：
 
             kubectl get hpa shop -w
             kubectl describe hpa shop

@@ -378,7 +378,7 @@ spec:
       A **RuntimeClass** lets a Pod ask for another way to run its containers, such as a sandbox. It can add the node
       selector and the tolerations for the nodes that have one; see `docs runtime-class`.
 
-      Look again: look back with `esc [` to when `db` was Pending. The picture shows why each node was ruled out, and **why**
+      Look again: look back with `? [` to when `db` was Pending. The picture shows why each node was ruled out, and **why**
       (then press `w`) shows how to fix it.
 
       Read more on kubernetes.io: [Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
@@ -391,7 +391,7 @@ spec:
 
       **RuntimeClass** 讓 Pod 選用其他的容器執行環境，例如沙箱。它可以替 Pod 加上對應節點的節點選擇器和容忍度，請看 `docs runtime-class`。
 
-      再看一次：按 `esc [` 查看較早，回到 `db` 還是 Pending 的時候。圖中寫著每個節點被排除的原因；再按 `w` 問**為什麼**，會說明怎麼修。
+      再看一次：按 `? [` 查看較早，回到 `db` 還是 Pending 的時候。圖中寫著每個節點被排除的原因；再按 `w` 問**為什麼**，會說明怎麼修。
 
       延伸閱讀（kubernetes.io）：[污點與容忍度](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/)
     zh-Hans: |
@@ -403,6 +403,6 @@ spec:
 
       **RuntimeClass** 让 Pod 选用其他的容器运行时，例如沙箱。它可以替 Pod 加上对应节点的节点选择器和容忍度，请看 `docs runtime-class`。
 
-      再看一次：按 `esc [` 查看更早，回到 `db` 还是 Pending 的时候。图中写着每个节点被排除的原因；再按 `w` 问**为什么**，会说明如何修复。
+      再看一次：按 `? [` 查看更早，回到 `db` 还是 Pending 的时候。图中写着每个节点被排除的原因；再按 `w` 问**为什么**，会说明如何修复。
 
       延伸阅读（kubernetes.io）：[污点和容忍度](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/taint-and-toleration/)

@@ -121,7 +121,7 @@ spec:
       zh-Hans: "输入 `kubectl rollout restart deployment shop`"
   - say:
       en: |
-        The **Requests** view shows that the client `via-service` lost requests. `esc :network` shows why: one **sync**, in which
+        The **Requests** view shows that the client `via-service` lost requests. `? :network` shows why: one **sync**, in which
         kube-proxy rewrites the rules, takes over two seconds.
 
         A load balancer such as HAProxy watches the endpoints itself and connects straight to the Pods. The client `via-haproxy`
@@ -131,7 +131,7 @@ spec:
 
         **Your task:** once that client gets answers, restart `shop` again and compare the two.
       zh-Hant: |
-        從**請求**畫面看得到，用戶端 `via-service` 掉了請求。`esc :network` 顯示了原因：kube-proxy **同步**一次，也就是重寫規則，要兩秒多。
+        從**請求**畫面看得到，用戶端 `via-service` 掉了請求。`? :network` 顯示了原因：kube-proxy **同步**一次，也就是重寫規則，要兩秒多。
 
         HAProxy 這類負載平衡器會自己監看端點，直接連到 Pod。用戶端 `via-haproxy` 已經在呼叫它，只是還沒有路由。加上一條：
 
@@ -139,7 +139,7 @@ spec:
 
         **任務**：等這個用戶端收到回應後，再重啟一次 `shop`，比較兩者。
       zh-Hans: |
-        从**请求**视图看得到，客户端 `via-service` 丢了请求。`esc :network` 显示了原因：kube-proxy **同步**一次，也就是重写规则，要两秒多。
+        从**请求**视图看得到，客户端 `via-service` 丢了请求。`? :network` 显示了原因：kube-proxy **同步**一次，也就是重写规则，要两秒多。
 
         HAProxy 这类负载均衡器会自己监听端点，直接连到 Pod。客户端 `via-haproxy` 已经在调用它，只是还没有路由。添加一条：
 
@@ -178,9 +178,9 @@ spec:
     - en: "Only a rollout that starts after the Ingress works counts."
       zh-Hant: "Ingress 生效之後才開始的更版才算數。"
       zh-Hans: "Ingress 生效之后才开始的上线才算数。"
-    - en: "The **Requests** view shows both clients. `esc tab` goes to the next view."
-      zh-Hant: "**請求**畫面會顯示兩個用戶端。按 `esc tab` 可以換到下一個畫面。"
-      zh-Hans: "**请求**视图会显示两个客户端。按 `esc tab` 可以换到下一个视图。"
+    - en: "The **Requests** view shows both clients. `? tab` goes to the next view."
+      zh-Hant: "**請求**畫面會顯示兩個用戶端。按 `? tab` 可以換到下一個畫面。"
+      zh-Hans: "**请求**视图会显示两个客户端。按 `? tab` 可以换到下一个视图。"
     - en: "Type `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`, then `kubectl rollout restart deployment shop`"
       zh-Hant: "輸入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再輸入 `kubectl rollout restart deployment shop`"
       zh-Hans: "输入 `kubectl create ingress shop --class=haproxy --rule=\"/*=shop:80\"`，再输入 `kubectl rollout restart deployment shop`"
@@ -233,9 +233,9 @@ spec:
           zh-Hant: 還有節點沒有以這個模式就緒的 kube-proxy。
           zh-Hans: 还有节点没有以这个模式就绪的 kube-proxy。
     hints:
-    - en: "`esc :network` shows the mode in use. An empty `mode` means iptables."
-      zh-Hant: "`esc :network` 會顯示目前的模式。`mode` 留空就是 iptables。"
-      zh-Hans: "`esc :network` 会显示当前的模式。`mode` 留空就是 iptables。"
+    - en: "`? :network` shows the mode in use. An empty `mode` means iptables."
+      zh-Hant: "`? :network` 會顯示目前的模式。`mode` 留空就是 iptables。"
+      zh-Hans: "`? :network` 会显示当前的模式。`mode` 留空就是 iptables。"
     - en: "After you change the ConfigMap, restart the Pods of the DaemonSet."
       zh-Hant: "改完 ConfigMap 之後，要重啟 DaemonSet 的 Pod。"
       zh-Hans: "改完 ConfigMap 之后，要重启 DaemonSet 的 Pod。"
@@ -256,15 +256,15 @@ spec:
             kubectl -n kube-system rollout restart ds kube-proxy
   - say:
       en: |
-        Look at the sync time in `esc :network` now. Then repeat the first experiment:
+        Look at the sync time in `? :network` now. Then repeat the first experiment:
 
             kubectl rollout restart deployment shop
       zh-Hant: |
-        現在看看 `esc :network` 裡的同步時間，然後重做第一個實驗：
+        現在看看 `? :network` 裡的同步時間，然後重做第一個實驗：
 
             kubectl rollout restart deployment shop
       zh-Hans: |
-        现在看看 `esc :network` 里的同步时间，然后重做第一个实验：
+        现在看看 `? :network` 里的同步时间，然后重做第一个实验：
 
             kubectl rollout restart deployment shop
     picture: {view: requests}

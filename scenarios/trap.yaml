@@ -175,7 +175,7 @@ spec:
         - `by-exec-0` runs `exec bash /app/ledger.sh`.
         - `by-sh-c-0` does the same, but its script is started by `sh -c "…; echo left with $?"`.
 
-        Read the script (`kubectl describe configmap entry`). To see a Pod's processes, select it with `esc` and the arrows,
+        Read the script (`kubectl describe configmap entry`). To see a Pod's processes, select it with `?` and the arrows,
         then press `i`. Choose an answer, then delete all three:
 
             kubectl delete pod -l task=book
@@ -191,7 +191,7 @@ spec:
         - `by-exec-0` 執行 `exec bash /app/ledger.sh`。
         - `by-sh-c-0` 也一樣，但它的腳本是由 `sh -c "…; echo left with $?"` 啟動的。
 
-        先讀一讀腳本（`kubectl describe configmap entry`）。想看 Pod 的行程，可以用 `esc` 和方向鍵選取它，再按 `i`。選一個答案，然後把三個都刪除：
+        先讀一讀腳本（`kubectl describe configmap entry`）。想看 Pod 的行程，可以用 `?` 和方向鍵選取它，再按 `i`。選一個答案，然後把三個都刪除：
 
             kubectl delete pod -l task=book
       zh-Hans: |
@@ -206,7 +206,7 @@ spec:
         - `by-exec-0` 运行 `exec bash /app/ledger.sh`。
         - `by-sh-c-0` 也一样，但它的脚本由 `sh -c "…; echo left with $?"` 启动。
 
-        先读一读脚本（`kubectl describe configmap entry`）。要查看 Pod 的进程，可以用 `esc` 和方向键选中它，再按 `i`。选一个答案，然后把三个都删除：
+        先读一读脚本（`kubectl describe configmap entry`）。要查看 Pod 的进程，可以用 `?` 和方向键选中它，再按 `i`。选一个答案，然后把三个都删除：
 
             kubectl delete pod -l task=book
     predict:
@@ -284,15 +284,15 @@ spec:
     - en: Nothing to fix yet. Delete them and see how long each one takes.
       zh-Hant: 還不用修。刪掉，看看各要多久。
       zh-Hans: 还不用修。删掉，看看各要多久。
-    - en: Two of them take the whole grace period of 30 seconds; `esc +` speeds up time.
-      zh-Hant: 其中兩個會用完 30 秒寬限期；按 `esc +` 可以加快時間。
-      zh-Hans: 其中两个会用完 30 秒宽限期；按 `esc +` 可以加快时间。
+    - en: Two of them take the whole grace period of 30 seconds; `? +` speeds up time.
+      zh-Hant: 其中兩個會用完 30 秒寬限期；按 `? +` 可以加快時間。
+      zh-Hans: 其中两个会用完 30 秒宽限期；按 `? +` 可以加快时间。
     - en: "Type: `kubectl delete pod -l task=book`"
       zh-Hant: 輸入：`kubectl delete pod -l task=book`
       zh-Hans: 输入：`kubectl delete pod -l task=book`
   - say:
       en: |
-        Press `esc t` to see each shutdown in detail (`tab` compares two). Each Pod has been replaced by one with the same name
+        Press `? t` to see each shutdown in detail (`tab` compares two). Each Pod has been replaced by one with the same name
         and the same claim. The file `/data/book` records what the last run left behind:
 
             kubectl exec ledger-0 -- cat /data/book
@@ -306,7 +306,7 @@ spec:
 
         Start the program in the background and wait for it. In the trap, forward the signal, wait again, and only then clean up.
       zh-Hant: |
-        按 `esc t` 查看每次終止的細節（`tab` 可以比較兩次）。每個 Pod 都被同名、使用同一個 PVC 的新 Pod 取代了。檔案 `/data/book` 記錄著上一次執行留下了什麼：
+        按 `? t` 查看每次終止的細節（`tab` 可以比較兩次）。每個 Pod 都被同名、使用同一個 PVC 的新 Pod 取代了。檔案 `/data/book` 記錄著上一次執行留下了什麼：
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book
@@ -317,7 +317,7 @@ spec:
 
         把程式放到背景啟動並等待它。在 trap 裡先轉送訊號，再等一次，最後才清理。
       zh-Hans: |
-        按 `esc t` 查看每次终止的细节（`tab` 可以比较两次）。每个 Pod 都被同名、使用同一个 PVC 的新 Pod 替换了。文件 `/data/book` 记录了上一次运行留下了什么：
+        按 `? t` 查看每次终止的细节（`tab` 可以比较两次）。每个 Pod 都被同名、使用同一个 PVC 的新 Pod 替换了。文件 `/data/book` 记录了上一次运行留下了什么：
 
             kubectl exec ledger-0 -- cat /data/book
             kubectl exec by-exec-0 -- cat /data/book

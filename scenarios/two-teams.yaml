@@ -93,7 +93,7 @@ spec:
   - say:
       en: |
         The teams `shop` and `data` share a node. The `batch` Pods of `data` have no requests or limits, so the scheduler counts
-        them as zero. Yet they use all the CPU, as `esc :usage` shows.
+        them as zero. Yet they use all the CPU, as `? :usage` shows.
 
         A **LimitRange** sets default requests and limits for the containers of a namespace. Here is one:
 
@@ -101,7 +101,7 @@ spec:
 
         **Your task:** apply it to the namespace `data`, and see to it that every `batch` Pod has this CPU limit.
       zh-Hant: |
-        `shop` 和 `data` 兩個團隊共用一個節點。`data` 的 `batch` Pod 沒有設定資源請求和限制，所以排程器把它們算成零。但從 `esc :usage` 可以看到，它們用光了 CPU。
+        `shop` 和 `data` 兩個團隊共用一個節點。`data` 的 `batch` Pod 沒有設定資源請求和限制，所以排程器把它們算成零。但從 `? :usage` 可以看到，它們用光了 CPU。
 
         **LimitRange** 會替命名空間裡的容器設定預設的資源請求和限制。這裡有一個：
 
@@ -109,7 +109,7 @@ spec:
 
         **任務**：把它套用到命名空間 `data`，並確認每個 `batch` Pod 都有這個 CPU 限制。
       zh-Hans: |
-        `shop` 和 `data` 两个团队共用一个节点。`data` 的 `batch` Pod 没有设置资源请求和限制，所以调度器把它们算成零。但从 `esc :usage` 可以看到，它们用光了 CPU。
+        `shop` 和 `data` 两个团队共用一个节点。`data` 的 `batch` Pod 没有设置资源请求和限制，所以调度器把它们算成零。但从 `? :usage` 可以看到，它们用光了 CPU。
 
         **LimitRange** 会为命名空间里的容器设置默认的资源请求和限制。这里有一个：
 
@@ -429,7 +429,7 @@ spec:
       Create all four together with the namespace, because the first two do not affect existing Pods. The teams still share a
       kernel; if they do not trust each other, give them separate nodes.
 
-      Open `esc :users` and select `data-lead`: this user manages the namespace, but cannot raise its quota.
+      Open `? :users` and select `data-lead`: this user manages the namespace, but cannot raise its quota.
 
       Read more on kubernetes.io: [Namespaces](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
     zh-Hant: |
@@ -444,7 +444,7 @@ spec:
 
       建立命名空間時就把四樣一起建好，因為前兩樣不影響現有的 Pod。各團隊仍共用同一個核心；彼此不信任的話，請分開節點。
 
-      開啟 `esc :users`，選 `data-lead`：這位使用者能管理命名空間，卻不能調高配額。
+      開啟 `? :users`，選 `data-lead`：這位使用者能管理命名空間，卻不能調高配額。
 
       延伸閱讀（kubernetes.io）：[命名空間](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
     zh-Hans: |
@@ -459,6 +459,6 @@ spec:
 
       创建命名空间时就把四样一起建好，因为前两样不影响现有的 Pod。各团队仍共用同一个内核；彼此不信任的话，请分开节点。
 
-      打开 `esc :users`，选 `data-lead`：这个用户能管理命名空间，却不能调高配额。
+      打开 `? :users`，选 `data-lead`：这个用户能管理命名空间，却不能调高配额。
 
       延伸阅读（kubernetes.io）：[命名空间](https://kubernetes.io/zh-cn/docs/concepts/overview/working-with-objects/namespaces/)

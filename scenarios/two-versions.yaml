@@ -284,21 +284,21 @@ spec:
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
 
-        `esc :releases` shows which version answers (`esc` brings you back).
+        `? :releases` shows which version answers (`esc` brings you back).
       zh-Hant: |
         **遷移**：推出第 2 版，看兩版一起工作一陣子：
 
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
 
-        `esc :releases` 會顯示是哪一版在回答（按 `esc` 回來）。
+        `? :releases` 會顯示是哪一版在回答（按 `esc` 回來）。
       zh-Hans: |
         **迁移**：推出第 2 版，看两版一起工作一阵子：
 
             kubectl set image deployment/orders orders=bakery/orders:2
             kubectl get pods -l app=orders -L pod-template-hash
 
-        `esc :releases` 会显示是哪一版在回答（按 `esc` 返回）。
+        `? :releases` 会显示是哪一版在回答（按 `esc` 返回）。
     predict:
       ask:
         en: Suppose that you find a bug in version 2 halfway through. What will `kubectl rollout undo` do?
@@ -528,7 +528,7 @@ spec:
 
       Run a migration as a Job. In an init container it would run once for every Pod, often at the same time.
 
-      To explore, rewind to the start, apply `rename.yaml`, and count the failures in the view Requests (`esc tab`).
+      To explore, rewind to the start, apply `rename.yaml`, and count the failures in the view Requests (`? tab`).
 
       Read more on kubernetes.io: [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hant: |
@@ -540,7 +540,7 @@ spec:
 
       資料庫遷移請用 Job 執行。放在 init container 裡，每個 Pod 都會執行一次，還常常同時執行。
 
-      想多了解的話，可以倒轉到開頭，套用 `rename.yaml`，在「請求」畫面（`esc tab`）數數失敗的請求。
+      想多了解的話，可以倒轉到開頭，套用 `rename.yaml`，在「請求」畫面（`? tab`）數數失敗的請求。
 
       延伸閱讀（kubernetes.io）：[Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/)
     zh-Hans: |
@@ -552,6 +552,6 @@ spec:
 
       数据库迁移请用 Job 执行。放在 Init 容器里，每个 Pod 都会执行一次，还常常同时执行。
 
-      想进一步了解，可以倒回到开头，应用 `rename.yaml`，在“请求”视图（`esc tab`）里数数失败的请求。
+      想进一步了解，可以倒回到开头，应用 `rename.yaml`，在“请求”视图（`? tab`）里数数失败的请求。
 
       延伸阅读（kubernetes.io）：[Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/)

@@ -384,9 +384,9 @@ spec:
           zh-Hant: 還沒有帶著新設定的 encoder 被刪除並以 0 結束。
           zh-Hans: 还没有带着新设置的 encoder 被删除并以 0 结束。
     hints:
-    - en: "Delete the Pod and press `esc t`. Exit code 137 after 10 seconds means that time was up."
-      zh-Hant: 刪除 Pod 後按 `esc t`。10 秒後結束碼 137，表示時間到了。
-      zh-Hans: 删除 Pod 后按 `esc t`。10 秒后退出码 137，表示时间到了。
+    - en: "Delete the Pod and press `? t`. Exit code 137 after 10 seconds means that time was up."
+      zh-Hant: 刪除 Pod 後按 `? t`。10 秒後結束碼 137，表示時間到了。
+      zh-Hans: 删除 Pod 后按 `? t`。10 秒后退出码 137，表示时间到了。
     - en: The grace period must cover the longest job. Set `terminationGracePeriodSeconds` in the template.
       zh-Hant: 寬限期要涵蓋最長的一件工作：範本裡的 `terminationGracePeriodSeconds`。
       zh-Hans: 宽限期要涵盖最长的一件工作：模板里的 `terminationGracePeriodSeconds`。
@@ -488,7 +488,7 @@ spec:
       A container's `lifecycle.stopSignal` can name the signal too. It works in podlab, but a real v1.36 cluster drops the field
       unless the alpha feature `ContainerStopSignals` is switched on.
 
-      Look again: rewind to a deletion of `orders`, select the Pod with `esc` and the arrows, then press `w`. Which process got
+      Look again: rewind to a deletion of `orders`, select the Pod with `?` and the arrows, then press `w`. Which process got
       SIGTERM?
 
       Read more on kubernetes.io: [Termination of Pods](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
@@ -506,7 +506,7 @@ spec:
 
       容器的 `lifecycle.stopSignal` 也能指定訊號。它在 podlab 裡有效，但真正的 v1.36 叢集會丟掉這個欄位，除非開啟 alpha 功能 `ContainerStopSignals`。
 
-      再看一次：倒轉到刪除 `orders` 的時候，用 `esc` 和方向鍵選那個 Pod，再按 `w`：是哪個行程收到 SIGTERM？
+      再看一次：倒轉到刪除 `orders` 的時候，用 `?` 和方向鍵選那個 Pod，再按 `w`：是哪個行程收到 SIGTERM？
 
       延伸閱讀（kubernetes.io）：[Pod 的終止](https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)
     zh-Hans: |
@@ -523,6 +523,6 @@ spec:
 
       容器的 `lifecycle.stopSignal` 也能指定信号。它在 podlab 里有效，但真实的 v1.36 集群会丢弃这个字段，除非开启 alpha 特性 `ContainerStopSignals`。
 
-      再看一次：倒回到删除 `orders` 的时候，用 `esc` 和方向键选那个 Pod，再按 `w`：是哪个进程收到 SIGTERM？
+      再看一次：倒回到删除 `orders` 的时候，用 `?` 和方向键选那个 Pod，再按 `w`：是哪个进程收到 SIGTERM？
 
       延伸阅读（kubernetes.io）：[Pod 的终止](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination)

@@ -145,7 +145,7 @@ spec:
         | `gce`, `ebs` | cloud disks from Google and Amazon |
         | `claim` | a PersistentVolumeClaim |
 
-        The picture shows only the claim; `esc :storage` lists them all (`esc` brings you back). Write a file to each, and one
+        The picture shows only the claim; `? :storage` lists them all (`esc` brings you back). Write a file to each, and one
         to `container`, a directory in the container's own file system:
 
             kubectl exec box-0 -- sh /app/write
@@ -161,7 +161,7 @@ spec:
         | `gce`、`ebs` | Google 和 Amazon 的雲端磁碟 |
         | `claim` | 一個 PVC |
 
-        圖上只有 PVC，`esc :storage` 會列出全部（按 `esc` 回來）。在每個磁碟區寫一個檔案，也在 `container` 寫一個，那是容器自己檔案系統裡的目錄：
+        圖上只有 PVC，`? :storage` 會列出全部（按 `esc` 回來）。在每個磁碟區寫一個檔案，也在 `container` 寫一個，那是容器自己檔案系統裡的目錄：
 
             kubectl exec box-0 -- sh /app/write
       zh-Hans: |
@@ -176,7 +176,7 @@ spec:
         | `gce`、`ebs` | Google 和 Amazon 的云盘 |
         | `claim` | 一个 PVC |
 
-        图上只有 PVC，`esc :storage` 会列出全部（按 `esc` 返回）。在每个卷里写一个文件，也在 `container` 里写一个，那是容器自己文件系统里的目录：
+        图上只有 PVC，`? :storage` 会列出全部（按 `esc` 返回）。在每个卷里写一个文件，也在 `container` 里写一个，那是容器自己文件系统里的目录：
 
             kubectl exec box-0 -- sh /app/write
     goal:
@@ -339,19 +339,19 @@ spec:
       zh-Hans: "输入 `kubectl delete pod box-0`，再输入 `kubectl exec box-0 -- sh /app/check`"
   - say:
       en: |
-        Press `esc x`, type `node-3`, and choose **power off** for that node.
+        Press `? x`, type `node-3`, and choose **power off** for that node.
         Mark it as out of service, so that its Pod can be replaced on another node. That takes about 90
-        seconds (`esc +` speeds time up); then check:
+        seconds (`? +` speeds time up); then check:
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hant: |
-        按 `esc x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 才能在別的節點補上。這大約要 90 秒（按 `esc +` 加快時間），之後再檢查：
+        按 `? x`，輸入 `node-3`，選這個節點的**關閉電源**。把它標示為停止服務，Pod 才能在別的節點補上。這大約要 90 秒（按 `? +` 加快時間），之後再檢查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
       zh-Hans: |
-        按 `esc x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 才能在其他节点补上。这大约要 90 秒（按 `esc +` 加快时间），之后再检查：
+        按 `? x`，输入 `node-3`，选这个节点的**关闭电源**。把它标记为停止服务，Pod 才能在其他节点补上。这大约要 90 秒（按 `? +` 加快时间），之后再检查：
 
             kubectl taint node node-3 node.kubernetes.io/out-of-service:NoExecute
             kubectl exec box-0 -- sh /app/check
@@ -453,20 +453,20 @@ spec:
       zh-Hans: "输入 `kubectl apply -f old.yaml`"
   - say:
       en: |
-        None of these Pods starts. Select each at the end of `esc :storage` to see what replaced its volume type.
+        None of these Pods starts. Select each at the end of `? :storage` to see what replaced its volume type.
 
         The two Pods of `gallery` run on different nodes and share their photos. These have been copied to the directory
         `/photos` of the file server `files`.
 
         **Your task:** give `gallery` a volume that works. Edit it with `nano old.yaml`, and apply the file again.
       zh-Hant: |
-        這些 Pod 都啟動不了。在 `esc :storage` 最下面逐一選取，看看各自的替代方案。
+        這些 Pod 都啟動不了。在 `? :storage` 最下面逐一選取，看看各自的替代方案。
 
         `gallery` 的兩個 Pod 在不同節點上，要共用照片。照片已經複製到檔案伺服器 `files` 的 `/photos` 目錄。
 
         **任務**：替 `gallery` 換一個能用的磁碟區。用 `nano old.yaml` 修改後再套用一次。
       zh-Hans: |
-        这些 Pod 都启动不了。在 `esc :storage` 末尾逐个选中，看看各自的替代方案。
+        这些 Pod 都启动不了。在 `? :storage` 末尾逐个选中，看看各自的替代方案。
 
         `gallery` 的两个 Pod 在不同节点上，要共享照片。照片已经复制到文件服务器 `files` 的 `/photos` 目录。
 

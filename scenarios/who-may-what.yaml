@@ -163,7 +163,7 @@ spec:
             kubectl config set-credentials backup --token=b4ck-7f3a
   - say:
       en: |
-        Next the API server decides what that user may do, which is called **authorization**. Open `esc :users` to
+        Next the API server decides what that user may do, which is called **authorization**. Open `? :users` to
         compare the users; choose one with enter to act as that user.
 
         Ada is an **Administrator** (`cluster-admin`). Pat is the **Project Admin** of `shop` (`admin`). Dana is new
@@ -172,13 +172,13 @@ spec:
         **Your task:** become Pat and make Dana a **Developer**: bind the ClusterRole `edit` to the user `dana` in
         `shop`. Then become Dana.
       zh-Hant: |
-        接著 API server 決定這個使用者可以做什麼，這叫做**授權**（authorization）。開啟 `esc :users` 比較各個使用者，按 Enter 切換身分。
+        接著 API server 決定這個使用者可以做什麼，這叫做**授權**（authorization）。開啟 `? :users` 比較各個使用者，按 Enter 切換身分。
 
         Ada 是**管理員**（`cluster-admin`），Pat 是 `shop` 的**專案管理員**（`admin`）。Dana 剛來，還沒有角色。
 
         **任務**：切換成 Pat，讓 Dana 成為**開發者**：在 `shop` 把 ClusterRole `edit` 綁定給使用者 `dana`。然後切換成 Dana。
       zh-Hans: |
-        接着 API server 判断这个用户可以做什么，这称为**鉴权**（authorization）。打开 `esc :users` 比较各个用户，按 Enter 切换身份。
+        接着 API server 判断这个用户可以做什么，这称为**鉴权**（authorization）。打开 `? :users` 比较各个用户，按 Enter 切换身份。
 
         Ada 是**管理员**（`cluster-admin`），Pat 是 `shop` 的**项目管理员**（`admin`）。Dana 刚来，还没有角色。
 
@@ -238,10 +238,10 @@ spec:
             kubectl config use-context dana
   - say:
       en: |
-        The picture now shows only what Dana may list. Use `esc :users` to become **Ada**.
+        The picture now shows only what Dana may list. Use `? :users` to become **Ada**.
 
         RBAC is only one of several **authorizers**, which the API server asks in turn. An intern who left years ago
-        has no binding, yet `esc :users` shows full access. It comes from the authorizer **ABAC**, whose rules are in
+        has no binding, yet `? :users` shows full access. It comes from the authorizer **ABAC**, whose rules are in
         a file that the API server reads only when it starts:
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
@@ -253,9 +253,9 @@ spec:
             crictl stop $(crictl ps -q --name kube-apiserver)
             exit
       zh-Hant: |
-        現在圖上只顯示 Dana 能列出的東西。請用 `esc :users` 切換成 **Ada**。
+        現在圖上只顯示 Dana 能列出的東西。請用 `? :users` 切換成 **Ada**。
 
-        API server 會依序詢問好幾個**授權器**（authorizer），RBAC 只是其中之一。有位實習生（intern）幾年前就離職了，也沒有任何綁定，`esc :users` 卻顯示他什麼都能做。權限來自授權器 **ABAC**，它的規則寫在檔案裡，API server 只在啟動時讀取：
+        API server 會依序詢問好幾個**授權器**（authorizer），RBAC 只是其中之一。有位實習生（intern）幾年前就離職了，也沒有任何綁定，`? :users` 卻顯示他什麼都能做。權限來自授權器 **ABAC**，它的規則寫在檔案裡，API server 只在啟動時讀取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 
@@ -266,9 +266,9 @@ spec:
             crictl stop $(crictl ps -q --name kube-apiserver)
             exit
       zh-Hans: |
-        现在图上只显示 Dana 能列出的东西。请用 `esc :users` 切换成 **Ada**。
+        现在图上只显示 Dana 能列出的东西。请用 `? :users` 切换成 **Ada**。
 
-        API server 会依次询问多个**鉴权器**（authorizer），RBAC 只是其中之一。一位实习生（intern）几年前就已离职，也没有任何绑定，`esc :users` 却显示他拥有全部权限。权限来自鉴权器 **ABAC**，它的规则写在文件里，API server 只在启动时读取：
+        API server 会依次询问多个**鉴权器**（authorizer），RBAC 只是其中之一。一位实习生（intern）几年前就已离职，也没有任何绑定，`? :users` 却显示他拥有全部权限。权限来自鉴权器 **ABAC**，它的规则写在文件里，API server 只在启动时读取：
 
             ssh master-1 cat /etc/kubernetes/abac.jsonl
 

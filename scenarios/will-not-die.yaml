@@ -192,18 +192,18 @@ spec:
       zh-Hans: 输入：`kubectl patch configmap cloud-disk -n demo --type=merge -p '{"metadata":{"finalizers":null}}'`
   - say:
       en: |
-        Now delete a Pod whose node has failed. `db-0` runs on `node-2`. Press `esc x`, type `node-2`, and choose **power off**
+        Now delete a Pod whose node has failed. `db-0` runs on `node-2`. Press `? x`, type `node-2`, and choose **power off**
         for that node. Then delete the Pod:
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hant: |
-        接著刪除故障節點上的 Pod。`db-0` 在 `node-2` 上執行。按 `esc x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
+        接著刪除故障節點上的 Pod。`db-0` 在 `node-2` 上執行。按 `? x`，輸入 `node-2`，選這個節點的**關閉電源**，再刪 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
       zh-Hans: |
-        接下来删除故障节点上的 Pod。`db-0` 在 `node-2` 上运行。按 `esc x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
+        接下来删除故障节点上的 Pod。`db-0` 在 `node-2` 上运行。按 `? x`，输入 `node-2`，选这个节点的**关闭电源**，再删 Pod：
 
             kubectl delete pod db-0 --wait=false
             kubectl get pods -w
@@ -264,12 +264,12 @@ spec:
       hold: 15s
     hints:
     - {en: "Power off first, then delete the Pod.", zh-Hant: "先斷電，再刪 Pod。", zh-Hans: "先断电，再删 Pod。"}
-    - en: "`esc x` opens the fault menu. Delete the Pod at the prompt."
-      zh-Hant: 按 `esc x` 打開故障選單；Pod 在命令列刪。
-      zh-Hans: 按 `esc x` 打开故障菜单；Pod 在命令行删。
-    - en: "`esc x`, power off node-2, enter; `kubectl delete pod db-0 --wait=false`; wait fifteen seconds."
-      zh-Hant: 按 `esc x`，關閉 node-2 的電源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
-      zh-Hans: 按 `esc x`，关闭 node-2 的电源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
+    - en: "`? x` opens the fault menu. Delete the Pod at the prompt."
+      zh-Hant: 按 `? x` 打開故障選單；Pod 在命令列刪。
+      zh-Hans: 按 `? x` 打开故障菜单；Pod 在命令行删。
+    - en: "`? x`, power off node-2, enter; `kubectl delete pod db-0 --wait=false`; wait fifteen seconds."
+      zh-Hant: 按 `? x`，關閉 node-2 的電源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
+      zh-Hans: 按 `? x`，关闭 node-2 的电源，enter；`kubectl delete pod db-0 --wait=false`；再等十五秒。
   - say:
       en: |
         You switched `node-2` off yourself, so you know that the old `db-0` isn't running. You can force its deletion. Or you
@@ -367,7 +367,7 @@ spec:
 
       If you remove a finalizer, do its work yourself. Otherwise you may keep paying for a forgotten cloud disk.
 
-      Look again: power node-2 back on, and watch in the events (`esc :timeline`) what its kubelet does with the old and the
+      Look again: power node-2 back on, and watch in the events (`? :timeline`) what its kubelet does with the old and the
       new db-0.
 
       Read more on kubernetes.io: [Finalizers](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
@@ -380,7 +380,7 @@ spec:
 
       自己移除 finalizer 時，也要自己完成它的工作，否則可能一直替被遺忘的雲端磁碟付費。
 
-      再看一次：強制刪除之後把 node-2 的電源打開，在事件（`esc :timeline`）裡看它的 kubelet 怎麼處理新舊兩個 db-0。
+      再看一次：強制刪除之後把 node-2 的電源打開，在事件（`? :timeline`）裡看它的 kubelet 怎麼處理新舊兩個 db-0。
 
       延伸閱讀（kubernetes.io）：[Finalizer](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
     zh-Hans: |
@@ -392,6 +392,6 @@ spec:
 
       自己移除 finalizer 时，也要自己完成它的工作，否则可能一直为被遗忘的云盘付费。
 
-      再看一次：强制删除之后把 node-2 的电源打开，在事件（`esc :timeline`）里看它的 kubelet 怎么处理新旧两个 db-0。
+      再看一次：强制删除之后把 node-2 的电源打开，在事件（`? :timeline`）里看它的 kubelet 怎么处理新旧两个 db-0。
 
       延伸阅读（kubernetes.io）：[Finalizer](https://kubernetes.io/zh-cn/docs/concepts/overview/working-with-objects/finalizers/)

@@ -81,7 +81,7 @@ spec:
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        Watch the clock until `shop` has three ready Pods again (`esc +` speeds up time). The picture shows at once that the
+        Watch the clock until `shop` has three ready Pods again (`? +` speeds up time). The picture shows at once that the
         power is off, but the control plane does not know that.
       zh-Hant: |
         `shop` 在三個節點上各有一個 Pod，資料庫 `db-0` 在 `node-1`。每個 kubelet 都會定期向控制平面回報自己還在，這叫做**心跳**（heartbeat）。再過幾秒 `node-1` 就會斷電，心跳也跟著停止：
@@ -89,14 +89,14 @@ spec:
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        看著時鐘，直到 `shop` 又有三個就緒的 Pod（`esc +` 可以加快時間）。圖上會立刻顯示斷電，但控制平面並不知道。
+        看著時鐘，直到 `shop` 又有三個就緒的 Pod（`? +` 可以加快時間）。圖上會立刻顯示斷電，但控制平面並不知道。
       zh-Hans: |
         `shop` 在三个节点上各有一个 Pod，数据库 `db-0` 在 `node-1`。每个 kubelet 都会定期向控制平面报告自己还在，这叫作**心跳**（heartbeat）。再过几秒 `node-1` 就会断电，心跳也随之停止：
 
             kubectl get nodes -w
             kubectl get pods -o wide -w
 
-        看着时钟，直到 `shop` 又有三个就绪的 Pod（`esc +` 可以加快时间）。图上会立刻显示断电，但控制平面并不知道。
+        看着时钟，直到 `shop` 又有三个就绪的 Pod（`? +` 可以加快时间）。图上会立刻显示断电，但控制平面并不知道。
     predict:
       ask:
         en: How long will it take until the Pod of `shop` on `node-1` is replaced?
@@ -156,9 +156,9 @@ spec:
           zh-Hant: "`shop` 在其他節點上就緒的 Pod 不到三個。"
           zh-Hans: "`shop` 在其他节点上就绪的 Pod 不到三个。"
     hints:
-    - en: There is nothing to fix in this step. Just wait; `esc +` speeds up time.
-      zh-Hant: 這一步不用修任何東西，等待就好。`esc +` 可以加快時間。
-      zh-Hans: 这一步不用修任何东西，等待即可。`esc +` 可以加快时间。
+    - en: There is nothing to fix in this step. Just wait; `? +` speeds up time.
+      zh-Hant: 這一步不用修任何東西，等待就好。`? +` 可以加快時間。
+      zh-Hans: 这一步不用修任何东西，等待即可。`? +` 可以加快时间。
     - en: "`kubectl describe node node-1` shows the taints and the condition `Ready Unknown`."
       zh-Hant: "`kubectl describe node node-1` 看得到污點和 `Ready Unknown`。"
       zh-Hans: "`kubectl describe node node-1` 看得到污点和 `Ready Unknown`。"
@@ -268,15 +268,15 @@ spec:
       zh-Hans: 输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`，等半分钟。
   - say:
       en: |
-        The power supply has been repaired. Press `esc x`, type `node-1`, and choose **power on** for that node.
+        The power supply has been repaired. Press `? x`, type `node-1`, and choose **power on** for that node.
 
         **Your task:** put `node-1` back in service. It has to be Ready, accept new Pods, and have no taints left.
       zh-Hant: |
-        電源修好了。按 `esc x`，輸入 `node-1`，選這個節點的**開啟電源**。
+        電源修好了。按 `? x`，輸入 `node-1`，選這個節點的**開啟電源**。
 
         **任務**：讓 `node-1` 恢復服務。它必須是 Ready、能接收新的 Pod，而且不留任何污點。
       zh-Hans: |
-        电源修好了。按 `esc x`，输入 `node-1`，选这个节点的**开启电源**。
+        电源修好了。按 `? x`，输入 `node-1`，选这个节点的**开启电源**。
 
         **任务**：让 `node-1` 恢复服务。它必须是 Ready、能接收新 Pod，而且不留任何污点。
     unaided: true
@@ -350,9 +350,9 @@ spec:
     - en: "`kubectl describe node node-1` shows what is left. A trailing minus removes a taint."
       zh-Hant: "`kubectl describe node node-1` 看還剩什麼。污點後面加一個減號就是移除。"
       zh-Hans: "`kubectl describe node node-1` 看还剩什么。污点后面加一个减号就是移除。"
-    - en: "`esc x`, power on, node-1. Then type: `kubectl taint node node-1 node.kubernetes.io/out-of-service-`"
-      zh-Hant: 按 `esc x`，開啟電源，node-1。再輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
-      zh-Hans: 按 `esc x`，开启电源，node-1。再输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
+    - en: "`? x`, power on, node-1. Then type: `kubectl taint node node-1 node.kubernetes.io/out-of-service-`"
+      zh-Hant: 按 `? x`，開啟電源，node-1。再輸入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
+      zh-Hans: 按 `? x`，开启电源，node-1。再输入：`kubectl taint node node-1 node.kubernetes.io/out-of-service-`
   solutions:
   - name: out-of-service
     run:
@@ -417,7 +417,7 @@ spec:
       promises that nothing is running there, so cut the power first. That is called **fencing**. To have a Deployment's Pods
       replaced sooner, give them a toleration for `unreachable` with a lower `tolerationSeconds`.
 
-      Look again: find the 50 seconds of failures in the **Requests** view (`esc tab`). Then rewind, and cut the network
+      Look again: find the 50 seconds of failures in the **Requests** view (`? tab`). Then rewind, and cut the network
       instead of the power. What keeps running on `node-1`?
 
       Read more on kubernetes.io: [Node Status](https://kubernetes.io/docs/reference/node/node-status/)
@@ -433,7 +433,7 @@ spec:
 
       確認的方式有三種：加上 `out-of-service` 污點、刪除 Node，或執行 `kubectl delete pod --force`。每一種都等於保證那裡沒有程式在執行，所以要先切斷電源，這叫做**隔離**（fencing）。想讓 Deployment 的 Pod 早點補上，可以替它們設定 `unreachable` 的容忍度，並調低 `tolerationSeconds`。
 
-      再看一次：在**請求**畫面（`esc tab`）找出請求失敗的那 50 秒。然後倒轉，改成切斷網路而不是電源。`node-1` 上還有什麼在執行？
+      再看一次：在**請求**畫面（`? tab`）找出請求失敗的那 50 秒。然後倒轉，改成切斷網路而不是電源。`node-1` 上還有什麼在執行？
 
       延伸閱讀（kubernetes.io）：[節點狀態](https://kubernetes.io/docs/reference/node/node-status/)
     zh-Hans: |
@@ -448,6 +448,6 @@ spec:
 
       确认的方式有三种：添加 `out-of-service` 污点、删除 Node，或运行 `kubectl delete pod --force`。每一种都等于保证那里没有程序在运行，所以要先切断电源，这叫作**隔离**（fencing）。想让 Deployment 的 Pod 早点补上，可以给它们设置 `unreachable` 的容忍度，并调低 `tolerationSeconds`。
 
-      再看一次：在**请求**视图（`esc tab`）中找出请求失败的那 50 秒。然后倒回，改为切断网络而不是电源。`node-1` 上还有什么在运行？
+      再看一次：在**请求**视图（`? tab`）中找出请求失败的那 50 秒。然后倒回，改为切断网络而不是电源。`node-1` 上还有什么在运行？
 
       延伸阅读（kubernetes.io）：[节点状态](https://kubernetes.io/zh-cn/docs/reference/node/node-status/)

@@ -146,15 +146,15 @@ spec:
     hints:
     - {en: "Nothing to fix yet. Restart and watch.", zh-Hant: "還不用修：重啟，然後看。", zh-Hans: "还不用修：重启，然后看。"}
     - en: >-
-        `esc tab` goes to the next view: **Requests** has the losses, **Cluster** the Pods. `esc -` slows time down.
-      zh-Hant: 按 `esc tab` 換畫面：**請求**畫面看掉了多少，**叢集**畫面看 Pod。按 `esc -` 讓時間走慢一點。
-      zh-Hans: 按 `esc tab` 切换视图：**请求**视图显示丢失的请求，**集群**视图显示 Pod。按 `esc -` 可以放慢时间。
+        `? tab` goes to the next view: **Requests** has the losses, **Cluster** the Pods. `? -` slows time down.
+      zh-Hant: 按 `? tab` 換畫面：**請求**畫面看掉了多少，**叢集**畫面看 Pod。按 `? -` 讓時間走慢一點。
+      zh-Hans: 按 `? tab` 切换视图：**请求**视图显示丢失的请求，**集群**视图显示 Pod。按 `? -` 可以放慢时间。
     - en: "Type: `kubectl rollout restart deployment checkout`"
       zh-Hant: 輸入：`kubectl rollout restart deployment checkout`
       zh-Hans: 输入：`kubectl rollout restart deployment checkout`
   - say:
       en: |
-        Requests are lost in three ways (`esc t` shows a Pod's shutdown and its losses). Each has a fix:
+        Requests are lost in three ways (`? t` shows a Pod's shutdown and its losses). Each has a fix:
 
         1. A **new** Pod gets requests before it listens. Add a readiness probe on `/ready`, port 8080.
         2. An **old** Pod still gets requests while the nodes update their rules. Add a **`preStop` hook**, an action that the
@@ -165,7 +165,7 @@ spec:
         **Your task:** change the Deployment until a `rollout restart` loses nothing, from its start until ten seconds after it
         ends. You can try one fix at a time: the **Requests** view shows how many requests were lost after each of your actions.
       zh-Hant: |
-        掉請求的原因有三種（`esc t` 會顯示 Pod 的終止過程和其間掉的請求），各有一種解法：
+        掉請求的原因有三種（`? t` 會顯示 Pod 的終止過程和其間掉的請求），各有一種解法：
 
         1. **新的** Pod 還沒開始監聽就收到請求。加上檢查連接埠 8080 上 `/ready` 的就緒探測。
         2. 節點還在更新規則時，**舊的** Pod 仍會收到請求。加上 **`preStop` hook**，也就是 kubelet 送出 SIGTERM 前先執行的動作，讓它等個幾秒。`docs prestop` 有範例。
@@ -173,7 +173,7 @@ spec:
 
         **任務**：修改 Deployment，直到一次 `rollout restart` 從開始到結束後十秒都不掉請求。你可以一次試一項：**請求**畫面會顯示你每個動作之後掉了幾個請求。
       zh-Hans: |
-        丢请求的原因有三种（`esc t` 会显示 Pod 的终止过程和其间丢失的请求），各有一种解法：
+        丢请求的原因有三种（`? t` 会显示 Pod 的终止过程和其间丢失的请求），各有一种解法：
 
         1. **新** Pod 还没开始监听就收到请求。添加检查 8080 端口上 `/ready` 的就绪探针。
         2. 节点还在更新规则时，**旧** Pod 仍会收到请求。添加 **`preStop` 回调**（hook），即 kubelet 发出 SIGTERM 之前先执行的动作，让它等待几秒。`docs prestop` 里有示例。
@@ -240,13 +240,13 @@ spec:
         zh-Hans: "`readinessProbe`、`lifecycle.preStop.sleep.seconds`，以及变量 `DRAIN`：三个都在模板的容器里（`KUBE_EDITOR=nano kubectl edit deployment checkout`）。"
     - en: |
         Type: `kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'`
-        When that is done: `kubectl rollout restart deployment checkout`, and wait a minute (`esc +`).
+        When that is done: `kubectl rollout restart deployment checkout`, and wait a minute (`? +`).
       zh-Hant: |
         輸入：`kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'` 換完之後：`kubectl rollout restart deployment checkout`，
-        再等一分鐘（`esc +`）。
+        再等一分鐘（`? +`）。
       zh-Hans: |
         输入：`kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'` 换完之后：`kubectl rollout restart deployment checkout`，
-        再等一分钟（`esc +`）。
+        再等一分钟（`? +`）。
   solutions:
   - name: three-keys
     run:
@@ -297,7 +297,7 @@ spec:
       Here the sleep outlasts any purchase, so the first two are enough. Requests that take a minute would need the third. Even
       all three don't help when a node loses power, because then no SIGTERM is sent.
 
-      Look again: fork before the restart (`esc f`), and remove one fix in one of the two branches. Which kind of loss comes back?
+      Look again: fork before the restart (`? f`), and remove one fix in one of the two branches. Which kind of loss comes back?
 
       Read more on kubernetes.io: [Container Lifecycle Hooks](https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/)
     zh-Hant: |
@@ -309,7 +309,7 @@ spec:
 
       這裡的 sleep 比任何一筆結帳都久，所以前兩項就夠了。要花一分鐘的請求才需要第三項。節點斷電時不會送出 SIGTERM，三項都有也幫不上忙。
 
-      再看一次：在重啟之前建立分支（`esc f`），並在其中一個分支拿掉一項修正。哪一種失敗會再出現？
+      再看一次：在重啟之前建立分支（`? f`），並在其中一個分支拿掉一項修正。哪一種失敗會再出現？
 
       延伸閱讀（kubernetes.io）：[容器生命週期 hook](https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/)
     zh-Hans: |
@@ -321,6 +321,6 @@ spec:
 
       这里的 sleep 比任何一笔结账都长，所以前两项就够了。耗时一分钟的请求才需要第三项。节点断电时不会发出 SIGTERM，三项齐全也无济于事。
 
-      再看一次：在重启之前创建分支（`esc f`），并在其中一个分支去掉一项修复。哪一种失败会再次出现？
+      再看一次：在重启之前创建分支（`? f`），并在其中一个分支去掉一项修复。哪一种失败会再次出现？
 
       延伸阅读（kubernetes.io）：[容器生命周期回调](https://kubernetes.io/zh-cn/docs/concepts/containers/container-lifecycle-hooks/)

@@ -64,9 +64,9 @@
         zh-Hant: '`${app}` 還沒更版到這個映像檔。修好之後可能要 30 秒才看得到效果。'
         zh-Hans: '`${app}` 还没有上线这个镜像。修复之后可能要 30 秒才能看到效果。'
   hint:
-    en: The desired state is stored, but nothing acts on it. Which program runs the controllers? `esc x` can start it.
-    zh-Hant: 期望狀態已經存好，卻沒有人處理。控制器是在哪個程式裡執行的？`esc x` 可以啟動它。
-    zh-Hans: 预期状态已经保存，却没有谁去处理。控制器运行在哪个程序里？`esc x` 可以启动它。
+    en: The desired state is stored, but nothing acts on it. Which program runs the controllers? `? x` can start it.
+    zh-Hant: 期望狀態已經存好，卻沒有人處理。控制器是在哪個程式裡執行的？`? x` 可以啟動它。
+    zh-Hans: 预期状态已经保存，却没有谁去处理。控制器运行在哪个程序里？`? x` 可以启动它。
   solution:
   - kubectl get replicasets
   - fault StartComponent kube-controller-manager
@@ -149,9 +149,9 @@
         zh-Hant: '`${app}` 還沒有就緒的 Pod。元件可能要 30 秒才會開始工作。'
         zh-Hans: '`${app}` 还没有就绪的 Pod。组件可能要 30 秒才会开始工作。'
   hint:
-    en: Is there a ReplicaSet? Does its Pod have a node? The first thing that is missing points to the component, and `esc x` starts it.
-    zh-Hant: 有 ReplicaSet 嗎？它的 Pod 有節點嗎？最先缺少的那一項就指向出問題的元件，用 `esc x` 啟動它。
-    zh-Hans: 有 ReplicaSet 吗？它的 Pod 有节点吗？最先缺少的那一项就指向出问题的组件，用 `esc x` 启动它。
+    en: Is there a ReplicaSet? Does its Pod have a node? The first thing that is missing points to the component, and `? x` starts it.
+    zh-Hant: 有 ReplicaSet 嗎？它的 Pod 有節點嗎？最先缺少的那一項就指向出問題的元件，用 `? x` 啟動它。
+    zh-Hans: 有 ReplicaSet 吗？它的 Pod 有节点吗？最先缺少的那一项就指向出问题的组件，用 `? x` 启动它。
   solution:
   - kubectl get replicasets,pods -o wide
   - fault StartComponent ${component}

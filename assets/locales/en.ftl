@@ -866,10 +866,10 @@ sign-broken = broken
 sign-missing = missing
 sign-unknown = unknown
 help-concepts =
-    - **Undo.** Press `esc u`, or type `undo`, to take back your last change. Repeat it to go further, or type `redo`. `esc :restart` starts the lesson over.
-    - **Time.** The cluster is simulated, so you control its clock. After `esc`, `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
+    - **Undo.** Press `? u`, or type `undo`, to take back your last change. Repeat it to go further, or type `redo`. `? :restart` starts the lesson over.
+    - **Time.** The cluster is simulated, so you control its clock. After `?`, `space` pauses, `.` steps to the next event, `[` looks back without changing anything, `r` rewinds to the moment you are looking at, and `f` forks the cluster so that you can compare two outcomes.
     - **It behaves like Kubernetes.** Objects, messages and timings follow the real thing, and the prompt takes the kubectl commands you would use at work.
-    - **Why.** Every change records its cause. Select an object with `esc` and the arrows, and press `w` to follow that chain. For a pending Pod, it also says what would get it scheduled.
+    - **Why.** Every change records its cause. Select an object with `?` and the arrows, and press `w` to follow that chain. For a pending Pod, it also says what would get it scheduled.
 help-shell = In the shell
 help-after-esc = Keys: outside the first group, press esc first
 prompt-empty = This is bash, with kubectl (or k), helm, jq, nano and vim. Tab completes.
@@ -1982,7 +1982,7 @@ plain-mark-answered = answered
 plain-mark-chosen = your answer
 plain-listed-result = { $title } (last time { $percent } %)
 night-pager = Pager
-night-quiet = The pager is quiet. Look around, or press `esc +` to speed up time.
+night-quiet = The pager is quiet. Look around, or press `? +` to speed up time.
 night-tools = Use `ssh NODE` for what kubectl cannot reach, such as a node's systemd services.
 night-page = Pager! { $title }
 night-page-resolved = An incident is resolved.

@@ -807,10 +807,10 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 未知
 help-concepts =
-    - **撤销。**按 `esc u` 或输入 `undo`，撤销上一次改动。重复即可继续往回，输入 `redo` 可以重做。`esc :restart` 会从头开始这一课。
-    - **时间。**集群是模拟的，所以时钟由你控制。按 `esc` 之后，空格键暂停，`.` 前进到下一个事件，`[` 查看更早的时刻而不做任何改动，`r` 倒回到你正在看的时刻，`f` 创建分支，方便你比较两种结果。
+    - **撤销。**按 `? u` 或输入 `undo`，撤销上一次改动。重复即可继续往回，输入 `redo` 可以重做。`? :restart` 会从头开始这一课。
+    - **时间。**集群是模拟的，所以时钟由你控制。按 `?` 之后，空格键暂停，`.` 前进到下一个事件，`[` 查看更早的时刻而不做任何改动，`r` 倒回到你正在看的时刻，`f` 创建分支，方便你比较两种结果。
     - **行为与 Kubernetes 一致。**对象、消息和时间都仿照真实的 Kubernetes，命令行也接受你工作中使用的 kubectl 命令。
-    - **为什么。**每个变化都会记录起因。用 `esc` 和方向键选中对象，再按 `w` 就能逐步追溯。对于 Pending 的 Pod，还会说明怎样才能调度成功。
+    - **为什么。**每个变化都会记录起因。用 `?` 和方向键选中对象，再按 `w` 就能逐步追溯。对于 Pending 的 Pod，还会说明怎样才能调度成功。
 help-shell = 在 shell 里
 help-after-esc = 按键：第一组以外的，先按 esc
 prompt-empty = 这是 bash，有 kubectl（或 k）、helm、jq、nano 和 vim。按 tab 补全。
@@ -1877,7 +1877,7 @@ plain-mark-answered = 已作答
 plain-mark-chosen = 你的答案
 plain-listed-result = { $title }（上次 { $percent } %）
 night-pager = 告警
-night-quiet = 目前没有告警。四处看看，或按 `esc +` 让时间快一点。
+night-quiet = 目前没有告警。四处看看，或按 `? +` 让时间快一点。
 night-tools = kubectl 管不到的东西，例如节点上的 systemd 服务，请用 `ssh 节点` 处理。
 night-page = 收到告警！{ $title }
 night-page-resolved = 有一个事故解决了。

@@ -807,10 +807,10 @@ sign-broken = 故障
 sign-missing = 不存在
 sign-unknown = 不明
 help-concepts =
-    - **復原。**按 `esc u` 或輸入 `undo`，復原上一次改動。重複即可繼續往回，輸入 `redo` 可以重做。`esc :restart` 會從頭開始這一課。
-    - **時間。**叢集是模擬的，所以時鐘由你控制。按 `esc` 之後，空白鍵暫停，`.` 前進到下一個事件，`[` 查看較早的時刻而不改變任何東西，`r` 倒轉到你正在看的時刻，`f` 建立分支，讓你比較兩種結果。
+    - **復原。**按 `? u` 或輸入 `undo`，復原上一次改動。重複即可繼續往回，輸入 `redo` 可以重做。`? :restart` 會從頭開始這一課。
+    - **時間。**叢集是模擬的，所以時鐘由你控制。按 `?` 之後，空白鍵暫停，`.` 前進到下一個事件，`[` 查看較早的時刻而不改變任何東西，`r` 倒轉到你正在看的時刻，`f` 建立分支，讓你比較兩種結果。
     - **行為和 Kubernetes 一樣。**物件、訊息和時間都比照真正的 Kubernetes，命令列也接受你工作時會用的 kubectl 指令。
-    - **為什麼。**每個變化都會記錄起因。用 `esc` 和方向鍵選取物件，再按 `w` 就能一路追查。對於 Pending 的 Pod，還會說明怎樣才能排程成功。
+    - **為什麼。**每個變化都會記錄起因。用 `?` 和方向鍵選取物件，再按 `w` 就能一路追查。對於 Pending 的 Pod，還會說明怎樣才能排程成功。
 help-shell = 在 shell 裡
 help-after-esc = 按鍵：第一組以外的，先按 esc
 prompt-empty = 這是 bash，有 kubectl（或 k）、helm、jq、nano 和 vim。按 tab 補全。
@@ -1877,7 +1877,7 @@ plain-mark-answered = 已作答
 plain-mark-chosen = 你的答案
 plain-listed-result = { $title }（上次 { $percent } %）
 night-pager = 呼叫器
-night-quiet = 目前沒有警報。四處看看，或按 `esc +` 讓時間快一點。
+night-quiet = 目前沒有警報。四處看看，或按 `? +` 讓時間快一點。
 night-tools = kubectl 管不到的東西，例如節點上的 systemd 服務，請用 `ssh 節點` 處理。
 night-page = 呼叫器響了！{ $title }
 night-page-resolved = 有一個事故解決了。

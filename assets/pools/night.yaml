@@ -9,9 +9,9 @@ base:
     zh-Hant: 三個應用程式、三個故障、沒有故事。呼叫器只告訴你顧客正收到錯誤。找出原因，並且止血。
     zh-Hans: 三个应用程序、三个故障、没有故事。告警只告诉你顾客正收到错误。找出原因，并且止血。
   debrief:
-    en: You can now look back through the night with `esc [` and ask why with `esc w`.
-    zh-Hant: 現在可以用 `esc [` 回顧這一夜，用 `esc w` 問為什麼。
-    zh-Hans: 现在可以用 `esc [` 回顾这一夜，用 `esc w` 问为什么。
+    en: You can now look back through the night with `? [` and ask why with `? w`.
+    zh-Hant: 現在可以用 `? [` 回顧這一夜，用 `? w` 問為什麼。
+    zh-Hans: 现在可以用 `? [` 回顾这一夜，用 `? w` 问为什么。
   minutes: 30
   assessment: {kind: onCall, timeLimit: 30m, passMark: 100}
   cluster: {controlPlanes: 1, nodes: [], network: {plugin: flannel}, addons: [default-storage-class]}
