@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_scenario::LanguageTag;
 use podlab_tui::capture::screenshot::{Screenshot, ScreenshotError, screenshot_in};
@@ -24,6 +25,17 @@ pub struct Capture {
     /// is one of: say TEXT, keys KEYS, wait 2s, click TEXT, drag TEXT COLUMNS.
     #[arg(long, value_name = "FILE")]
     script: Option<PathBuf>,
+    /// Whose keyboard the keys are pressed on.
+    #[arg(long, value_enum, default_value_t = Presser::Script)]
+    keyboard: Presser,
+}
+
+#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+enum Presser {
+    /// Keys go to the view, until `;` gives them to the shell and esc takes them back.
+    Script,
+    /// As in `podlab play`: letters go to the shell, and podlab's keys follow `?`.
+    Learner,
 }
 
 pub(super) fn capture(
@@ -31,15 +43,20 @@ pub(super) fn capture(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
+    let keyboard = match args.keyboard {
+        Presser::Script => Keyboard::Script,
+        Presser::Learner => Keyboard::Shell,
+    };
     match &args.script {
-        Some(script) => film(&args.shot, script, language, out),
-        None => shot(&args.shot, language, out),
+        Some(script) => film(&args.shot, script, keyboard, language, out),
+        None => still(&args.shot, keyboard, language, out),
     }
 }
 
 fn film(
     args: &args::Shot,
     script: &Path,
+    keyboard: Keyboard,
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
@@ -49,8 +66,9 @@ fn film(
     }
 
     let text = files::read_text(script)?;
-    let film = script::film_in(screenshot(args, language)?, &text, language.unwrap_or_default())
-        .map_err(|error| Failure::input(format!("{}:{error}", script.display())))?;
+    let film =
+        script::film_in(screenshot(args, language)?, &text, language.unwrap_or_default(), keyboard)
+            .map_err(|error| Failure::input(format!("{}:{error}", script.display())))?;
     files::write_shared_bytes(&args.output, film.svg().as_bytes())?;
     writeln!(out, "{file}")?;
     Ok(0)
@@ -80,13 +98,22 @@ pub fn shot(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
+    still(args, Keyboard::Script, language, out)
+}
+
+fn still(
+    args: &args::Shot,
+    keyboard: Keyboard,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let kind = args.output.extension().and_then(|ending| ending.to_str()).unwrap_or_default();
     if !matches!(kind, "svg" | "png" | "txt") {
         let file = args.output.display();
         return Err(Failure::input(format!("{file}: a screen is saved as .svg, .png or .txt")));
     }
 
-    let drawn = screenshot_in(screenshot(args, language)?, language.unwrap_or_default());
+    let drawn = screenshot_in(screenshot(args, language)?, language.unwrap_or_default(), keyboard);
     let buffer = drawn.map_err(|error| match error {
         ScreenshotError::Io(error) => Failure::Io(error),
         ScreenshotError::Key { .. } => Failure::input(error),

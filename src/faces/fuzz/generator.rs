@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use podlab_app::state::preferences::Keyboard;
 use podlab_engine::{Seed, SimDuration, Stream};
 use podlab_model::Kind;
 use podlab_scenario::learning_path;
@@ -18,7 +19,8 @@ const DRAWS: u64 = 16;
 /// Waits in the lesson's own solutions are cut to this.
 const SOLUTION_WAIT_MAX: SimDuration = SimDuration::from_secs(10);
 const KEY_NAMES: &str = "enter enter enter esc esc tab tab space up down down down left right pgup pgdn home end backspace \
-                         ctrl-c ctrl-d ctrl-o w w w d y l s e x x t g n f r h m [ ] { } . , / : ; ? 0 1 2 3 4 5 6 7 8 9 \
+                         ctrl-c ctrl-d ctrl-o ctrl-q ctrl-] ？ \
+                         f1 f1 f1 f1 f1 f1 f1 f1 f1 f1 f1 f1 w w w d y l s e x x t g n f r h m [ ] { } . , / : ; ? 0 1 2 3 4 5 6 7 8 9 \
                          a b c i j k o p u v z A B C D E F G L N P S T U V W X 容";
 /// For readline, editors, pagers and the tabs of the pane.
 const SHELL_KEY_NAMES: &str = "enter esc tab tab space up down left right pgup pgdn home end backspace delete f2 f3 f4 \
@@ -162,7 +164,11 @@ impl Generator {
             Draw::Solution => self.draw_solution(),
             Draw::NewObject => self.draw_new_object(),
             Draw::Patch => self.draw_patch(cluster),
-            Draw::Keys => self.draw_keys(KEY_NAMES),
+            Draw::Keys => {
+                // Without the sheet, nearly all of them would be text.
+                self.press(vec!["f1".to_owned()]);
+                self.draw_keys(KEY_NAMES);
+            }
             Draw::Shell => self.draw_shell(cluster),
             Draw::Rewind => self
                 .queue
@@ -226,8 +232,8 @@ impl Generator {
         // Random keys go to the tab in the pane, which is mostly the first.
         let terminal = u8::from(!line.contains(RANDOM_KEYS) && self.random.one_in(4));
 
-        // The pane is closed first, or the semicolon would be typed into it.
-        self.press(vec!["ctrl-]".to_owned(), ";".to_owned()]);
+        // Whatever has the keyboard is closed first.
+        self.press(vec!["esc".to_owned(); 2]);
 
         // Ctrl-u removes what earlier keys have left at the prompt.
         let line = format!("\\x15{line}");
@@ -253,7 +259,7 @@ impl Generator {
     /// Presses keys in a terminal of a random size.
     fn press(&mut self, names: Vec<String>) {
         let [columns, rows] = *self.random.pick(&SCREEN_SIZES);
-        self.queue.push_back(Step::Keys { columns, rows, names });
+        self.queue.push_back(Step::Keys { keyboard: Keyboard::Shell, columns, rows, names });
     }
 
     fn kubectl(&mut self, line: String) {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_engine::SimDuration;
 use podlab_model::Meta;
@@ -13,7 +14,7 @@ use podlab_session::workstation::ScriptInput;
 use podlab_session::{Cluster, Session};
 use podlab_tui::App;
 use podlab_tui::app::Start;
-use podlab_tui::screenshot::{Keys, run_keys};
+use podlab_tui::capture::screenshot::{Keys, run_keys_on};
 use podlab_tui::theme::{Colours, Theme};
 
 use crate::step::{Step, unescape};
@@ -62,9 +63,9 @@ impl Player {
     pub(crate) fn play(&mut self, step: &Step, must_stop: &dyn Fn(&Cluster) -> bool) {
         match step {
             Step::Command(command) => self.run(command, must_stop),
-            Step::Keys { columns, rows, names } => {
+            Step::Keys { keyboard, columns, rows, names } => {
                 for name in names {
-                    self.press(name, *columns, *rows);
+                    self.press(*keyboard, name, *columns, *rows);
                 }
             }
             Step::Send { terminal, text } => self.send(*terminal, &unescape(text), must_stop),
@@ -78,10 +79,11 @@ impl Player {
         self.app.settle();
     }
 
-    fn press(&mut self, name: &str, columns: u16, rows: u16) {
+    fn press(&mut self, keyboard: Keyboard, name: &str, columns: u16, rows: u16) {
         let before = self.session().clone();
-        run_keys(
+        run_keys_on(
             &mut self.app,
+            keyboard,
             Keys::parse(name).expect("keys are checked when they are read"),
             (columns, rows),
         );

@@ -1,8 +1,9 @@
-//! The steps of a trial, and their text: a `--do` file with three more commands, `keys`, `send`
-//! and `rewind`.
+//! The steps of a trial, and their text: a `--do` file with four more commands, `press`, `keys`,
+//! `send` and `rewind`.
 
 use std::fmt;
 
+use podlab_app::state::preferences::Keyboard;
 use podlab_engine::SimDuration;
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::{Command, CommandError, fault_syntax};
@@ -12,9 +13,10 @@ use podlab_tui::screenshot::Keys;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     Command(Command),
-    /// `keys 80x24 g down w`: key presses in a terminal of that size. The names are those of
-    /// `podlab shot`.
+    /// `press 80x24 ? down w`: a learner's keys in a terminal of that size. The names are those of
+    /// `podlab shot`. Earlier findings have `keys`, which presses them as a script does.
     Keys {
+        keyboard: Keyboard,
         columns: u16,
         rows: u16,
         names: Vec<String>,
@@ -40,8 +42,9 @@ impl fmt::Display for Step {
                 write!(f, "write {name} <<END\n{text}END")
             }
             Self::Command(command) => command.fmt(f),
-            Self::Keys { columns, rows, names } => {
-                write!(f, "keys {columns}x{rows} {}", names.join(" "))
+            Self::Keys { keyboard, columns, rows, names } => {
+                let verb = if *keyboard == Keyboard::Script { "keys" } else { "press" };
+                write!(f, "{verb} {columns}x{rows} {}", names.join(" "))
             }
             Self::Send { terminal, text } => write!(f, "send {terminal} {text}"),
             Self::Rewind(span) => write!(f, "rewind {span}"),
@@ -57,7 +60,8 @@ pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
 
     for (index, line) in with_line_feeds(text).lines().enumerate() {
         let step = match line.split_once(' ') {
-            Some(("keys", rest)) => parse_keys(rest),
+            Some(("keys", rest)) => parse_keys(Keyboard::Script, rest),
+            Some(("press", rest)) => parse_keys(Keyboard::Shell, rest),
             Some(("send", rest)) => parse_send(rest),
             Some(("rewind", rest)) => parse_rewind(rest),
             _ => {
@@ -93,7 +97,7 @@ impl CommandLines {
     }
 }
 
-fn parse_keys(text: &str) -> Result<Step, String> {
+fn parse_keys(keyboard: Keyboard, text: &str) -> Result<Step, String> {
     let mut words = text.split_whitespace();
     let size = words.next().and_then(|size| size.split_once('x'));
     let size = size.and_then(|(columns, rows)| columns.parse().ok().zip(rows.parse().ok()));
@@ -103,7 +107,7 @@ fn parse_keys(text: &str) -> Result<Step, String> {
     for name in &names {
         Keys::parse(name).map_err(|error| error.to_string())?;
     }
-    Ok(Step::Keys { columns, rows, names })
+    Ok(Step::Keys { keyboard, columns, rows, names })
 }
 
 fn parse_send(text: &str) -> Result<Step, String> {
@@ -152,7 +156,7 @@ mod tests {
 
     #[test]
     fn steps_are_written_as_they_are_read() {
-        let script = "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
+        let script = "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\npress 80x24 ? x\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
         let steps: Vec<String> =
             parse_script(script).unwrap().iter().map(Step::to_string).collect();
         assert_eq!(steps.join("\n"), script);

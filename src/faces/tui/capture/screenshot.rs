@@ -9,6 +9,7 @@ use ratatui::layout::Rect;
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::preview;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag, Scenario};
@@ -48,17 +49,21 @@ pub enum ScreenshotError {
 /// # Errors
 /// When a key does not exist or the scenario's cluster cannot be built.
 pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
-    screenshot_in(shot, LanguageTag::default())
+    screenshot_in(shot, LanguageTag::default(), Keyboard::Script)
 }
 
-/// Like [`screenshot`], for a learner who prefers lessons in that language.
+/// Like [`screenshot`], for a learner who prefers lessons in that language, and with that keyboard.
 ///
 /// # Errors
 /// As [`screenshot`].
-pub fn screenshot_in(shot: Screenshot, preferred: LanguageTag) -> Result<Buffer, ScreenshotError> {
+pub fn screenshot_in(
+    shot: Screenshot,
+    preferred: LanguageTag,
+    keyboard: Keyboard,
+) -> Result<Buffer, ScreenshotError> {
     let keys = Keys::parse(&shot.keys)?;
     let size = shot.size;
-    Ok(run_keys(&mut open(shot, preferred)?, keys, size))
+    Ok(run_keys_on(&mut open(shot, preferred)?, keyboard, keys, size))
 }
 
 /// The app before the keys of a screenshot, with time paused.
@@ -92,12 +97,23 @@ pub(super) fn open(shot: Screenshot, preferred: LanguageTag) -> Result<App, Scre
 /// A waiting time is simulated in steps of this length.
 const WAIT_STEP_MICROS: u64 = 50_000;
 
-/// Presses the keys and returns the last frame. They go to the view without an esc before them,
+/// Presses the keys and returns the last frame. They go to the view without a `?` before them,
 /// until `;` gives them to the shell. Wall time passes only during `wait:`.
-pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
+pub fn run_keys(app: &mut App, keys: Keys, size: (u16, u16)) -> Buffer {
+    run_keys_on(app, Keyboard::Script, keys, size)
+}
+
+/// The same with a choice of the keyboard. Any but the script's is the learner's.
+pub fn run_keys_on(app: &mut App, on: Keyboard, keys: Keys, (width, height): (u16, u16)) -> Buffer {
     let area = Rect::new(0, 0, width, height);
-    keyboard::give_to_script(&mut app.ui);
+    if on == Keyboard::Script {
+        keyboard::give_to_script(&mut app.ui);
+    }
     app.on(Event::Resize(width, height));
+    if on != Keyboard::Script {
+        keyboard::give_to_shell(app);
+    }
+
     let mut frame = draw(app, area);
     for step in keys.0 {
         match step {

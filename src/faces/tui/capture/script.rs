@@ -5,6 +5,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::LanguageTag;
@@ -55,10 +56,10 @@ enum Problem {
 /// # Errors
 /// With the number of a line that is no step, or whose text is not on the screen.
 pub fn film(shot: Screenshot, script: &str) -> Result<Film, ScriptError> {
-    film_in(shot, script, LanguageTag::default())
+    film_in(shot, script, LanguageTag::default(), Keyboard::Script)
 }
 
-/// Like [`film`], for a learner who prefers lessons in that language.
+/// Like [`film`], for a learner who prefers lessons in that language, and with that keyboard.
 ///
 /// # Errors
 /// As [`film`].
@@ -66,13 +67,14 @@ pub fn film_in(
     shot: Screenshot,
     script: &str,
     preferred: LanguageTag,
+    keyboard: Keyboard,
 ) -> Result<Film, ScriptError> {
     let at_start = |problem: Problem| ScriptError { line: 1, problem };
     let (width, height) = shot.size;
     let keys = Keys::parse(&shot.keys).map_err(|error| at_start(error.into()))?;
     let mut app = screenshot::open(shot, preferred).map_err(|error| at_start(error.into()))?;
 
-    let screen = screenshot::run_keys(&mut app, keys, (width, height));
+    let screen = screenshot::run_keys_on(&mut app, keyboard, keys, (width, height));
     if let Some(session) = app.session_mut() {
         session.pace_mut().resume();
     }
