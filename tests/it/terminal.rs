@@ -114,7 +114,7 @@ fn ctrl_c_asks_and_gives_the_terminal_back() {
 #[test]
 fn leaving_a_lesson_by_its_keys_gives_the_terminal_back() {
     let program = PathBuf::from(env!("CARGO_BIN_EXE_podlab"));
-    let keys = [("all keys", "\x1dq"), ("Are you sure?", "\r"), ("Chapters", "q")];
+    let keys = [("ctrl-q", "\x1dq"), ("Are you sure?", "\r"), ("Chapters", "q")];
     let terminal = run_in_pty(program, &["play", "quota"], &keys);
     assert_restored(&terminal);
     assert_eq!(terminal.exit_code, 0);

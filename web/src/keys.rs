@@ -54,6 +54,7 @@ fn control_sequence(sequence: &str) -> Option<KeyEvent> {
         (_, "D") => KeyCode::Left,
         (_, "H") => KeyCode::Home,
         (_, "F") => KeyCode::End,
+        (_, "P") | ("11", "~") => KeyCode::Function(1),
         (_, "Q") => KeyCode::Function(2),
         (_, "R") => KeyCode::Function(3),
         (_, "S") => KeyCode::Function(4),

@@ -112,7 +112,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await ada.goto(printed("Address"));
   await sees(ada, /Need help[^]*Pending on idle nodes/);
   assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
-  await press(ada, "Escape", "+", "+", "+", "+", "Escape");
+  await press(ada, "?", "+", "+", "+", "+", "Escape");
   await ada.keyboard.type(`${SOLUTION}\n`);
   await sees(ada, "Goal reached");
   await press(ada, "Enter");

@@ -105,14 +105,14 @@ test("a lesson is found and solved with the keyboard alone, and the tab key reac
     await sees("Go on");
     await press("Enter");
     await sees("step 2 of 2");
-    await press("Escape", "w");
+    await press("?", "w");
     await sees("counts as a hint");
-    await press("Escape", "w");
+    await press("?", "w");
     await sees("node-1 is Ready");
     await press("Enter");
     await sees("step 2 of 2");
     await enter(SOLUTION);
-    await press("Escape", "+", "+", "+", "Escape");
+    await press("?", "+", "+", "+", "Escape");
     await sees("Goal reached");
     await press("Enter");
     await sees("Solved in");

@@ -362,7 +362,7 @@ test("after a panic or a lack of memory the page says so and goes on from the in
     await page.goto(`${url}#sandbox@1s`);
     await sees("0:01");
     await page.keyboard.type("create namespace survivor\n");
-    await page.keyboard.press("Escape");
+    await page.keyboard.press("?");
     await page.keyboard.type(">>>");
     await sees("0:04");
     await page.keyboard.press("Escape");

@@ -131,7 +131,7 @@ test("Messages, the hall and the views that lessons name are drawn without termi
     await assertAccessible(page);
 
     for (const view of ["etcd", "timeline", "ends", "storage", "dns", "alerts", "users", "usage", "network", "flows"]) {
-      await press("Escape");
+      await press("?");
       await enter(`:${view}`);
       await page.locator(".board").waitFor();
       await picture(`view-${view}`);

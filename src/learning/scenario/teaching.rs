@@ -141,7 +141,8 @@ pub fn counts_why(lesson: &Lesson) -> bool {
     let task = lesson.step().filter(|step| is_in_story && step.goal.is_some());
     let Some(story) = task.map(|step| step.say.get(Language::English)) else { return false };
 
-    let is_invited = ["`why", "    why", "`esc w`"].iter().any(|words| story.contains(words));
+    let is_invited =
+        ["`why", "    why", "`? w`", "`esc w`"].iter().any(|words| story.contains(words));
     !is_invited && !lesson.steps()[lesson.current()].has_asked_why
 }
 

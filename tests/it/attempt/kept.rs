@@ -148,7 +148,7 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
 fn another_seed_begins_a_new_attempt_and_says_so() {
     let folder = tempfile::tempdir().unwrap();
     Terminal::start(folder.path(), "play first-pod --seed 7")
-        .sees("all keys")
+        .sees("ctrl-q")
         .types("create configmap one\r")
         .sees("one created");
 
@@ -215,7 +215,7 @@ fn assert_survives_kills(count: usize) {
     };
     for round in 0..count {
         let mut terminal = Terminal::start(folder.path(), "play pending-cpu");
-        terminal.sees(if round == 0 { "all keys" } else { "You are back at" });
+        terminal.sees(if round == 0 { "ctrl-q" } else { "You are back at" });
         terminal
             .types(&format!("create configmap round-{round}\r"))
             .sees(&format!("round-{round} created"));
@@ -268,7 +268,7 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
         .sees("left out: 1.")
         .sees("broken.yaml:")
         .types("\r")
-        .sees("all keys");
+        .sees("ctrl-q");
     terminal.types("create configmap oops\r").sees("oops created");
     drop(terminal);
     assert_eq!(names(&folder.path().join("attempts")), ["%2E%2E%2Fours-1.jsonl"]);

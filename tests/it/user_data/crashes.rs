@@ -36,7 +36,7 @@ fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
     let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
     // While time is paused the command runs before it is saved.
     terminal
-        .sees("all keys")
+        .sees("ctrl-q")
         .types("\x1d \x1dcreate configmap kept\r")
         .sees("kept created")
         .types(&format!("{PANICS}\r"));

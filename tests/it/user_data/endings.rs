@@ -15,7 +15,7 @@ use crate::harness::{Terminal, command, slow};
 fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
     for (line, shown) in [
         ("", "Chapters"),
-        ("play flag.yaml", "all keys"),
+        ("play flag.yaml", "ctrl-q"),
         ("play --plain flag.yaml", "flag"),
         ("watch flag.yaml", "flag"),
     ] {
@@ -53,7 +53,7 @@ fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
     let mut command = command(folder.path(), "play --serve flag.yaml");
     command.env("XDG_RUNTIME_DIR", &runtime);
     let mut terminal = Terminal::run(command);
-    terminal.sees("all keys");
+    terminal.sees("ctrl-q");
 
     let [own] = &names(&runtime)[..] else { panic!("one folder") };
     assert_ne!(*own, format!("podlab-{}", terminal.process_id()));
@@ -77,11 +77,11 @@ fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
     command.env("SHELL", &shell);
     let mut terminal = Terminal::run(command);
     terminal
-        .sees("all keys")
+        .sees("ctrl-q")
         .types("\x1d!")
         .sees("waiting")
         .types("\x03")
         .sees("stopped")
         .types("exit\r");
-    terminal.sees("all keys").types("create configmap alive\r").sees("alive created");
+    terminal.sees("ctrl-q").types("create configmap alive\r").sees("alive created");
 }

@@ -71,12 +71,12 @@ fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
 fn a_terminal_without_bracketed_paste_makes_no_staircase() {
     let folder = super::folder_with(LESSON);
     let mut terminal = crate::harness::Terminal::start(folder.path(), "play flag.yaml");
-    terminal.sees("all keys").types("nano new.yaml\r").sees("Write Out");
+    terminal.sees("ctrl-q").types("nano new.yaml\r").sees("Write Out");
     terminal
         .types(&MANIFEST.replace('\n', "\r"))
         .sees("image: nginx")
         .types("\x13\x18")
-        .sees("esc");
+        .sees("? help");
     // F4 makes room for the whole file.
     terminal.types("\x1bOScat new.yaml; echo the $((1+1))nd\r").sees("the 2nd");
 

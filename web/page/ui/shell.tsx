@@ -203,7 +203,13 @@ function Input({ isProgram }: { isProgram: boolean }) {
       const isLetter = /^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey;
       const isAdrift = event.target === document.body || (event.target as Element).matches(".shell .screen, .cells, .board");
       const isKey = isAdrift && encodeKey(event, false) !== null && !/^(Tab|Page.*)$/.test(event.key);
-      if (isField(event.target) || !(isLetter || isKey)) return;
+      // A button has no use for these, except that esc closes its menu.
+      const isBack = event.key === "Escape" && !document.querySelector(":popover-open");
+      const isForApp = isBack || event.key === "F1" || (event.ctrlKey && event.key === "]");
+      // An open sheet has all its keys, unless the focus is on one of its own buttons.
+      const isOnSheet = !!parts.sheet.value && !(event.target as Element).closest(".key-sheet");
+      const isForSheet = isOnSheet && encodeKey(event, false) !== null;
+      if (isField(event.target) || !(isLetter || isKey || isForApp || isForSheet)) return;
       input()?.focus({ preventScroll: true });
       event.preventDefault();
       input()?.dispatchEvent(new KeyboardEvent("keydown", event));
@@ -287,7 +293,7 @@ function TouchKeys({ keys }: { keys: Record<string, string> }) {
   );
 }
 
-/** What esc opens. */
+/** What `?` opens. */
 function KeySheet() {
   const groups = parts.sheet.value;
   if (!groups) return null;

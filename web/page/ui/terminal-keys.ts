@@ -16,6 +16,7 @@ const OTHER_KEYS: Record<string, string> = {
   Delete: "\x1b[3~",
   PageUp: "\x1b[5~",
   PageDown: "\x1b[6~",
+  F1: "\x1bOP",
   F2: "\x1bOQ",
   F3: "\x1bOR",
   F4: "\x1bOS",

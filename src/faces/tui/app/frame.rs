@@ -260,7 +260,12 @@ fn draw_footer(
     hits: &mut HitAreas,
 ) {
     let rows = ui.notifier.rows(ui.theme, ui.area.width);
-    let message = ui.notifier.shown().map(|shown| (layout.message(rows.len()), shown.meaning));
+
+    // A message shares the footer with help and quit. If it is too long for that, it lies above.
+    let columns = layout.footer.width.saturating_sub(footer::columns_min(context));
+    let is_short = matches!(&rows[..], [row] if text::width(row) < usize::from(columns));
+    let place = if is_short { layout.footer } else { layout.message(rows.len()) };
+    let message = ui.notifier.shown().map(|shown| (place, shown.meaning));
 
     if message.is_none_or(|(area, _)| area != layout.footer) {
         let front = context.front;
@@ -283,5 +288,9 @@ fn draw_footer(
         for (row, line) in (0..).zip(rows) {
             text::put_at(buffer, area, (0, row), &line, ui.theme.style(meaning));
         }
+    }
+    if is_short {
+        let rest = Rect { x: place.x + columns, width: place.width - columns, ..place };
+        footer::paint(context, Vec::new(), rest, buffer, hits);
     }
 }

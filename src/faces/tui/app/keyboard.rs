@@ -1,18 +1,13 @@
-//! The shell has the keyboard, so letters are text. Esc opens a sheet on which they are the app's
-//! keys, for one key.
-//!
-//! Somebody who is used to vim presses esc for no reason, and then types a command. So a letter on
-//! the sheet waits a moment before it acts, and if a second letter follows, both are typed. The
-//! same holds on the screens that keep the keyboard.
+//! The shell has the keyboard, so letters are text. `?` opens a sheet on which they are the app's
+//! keys, and esc only ever goes back. A key acts at once, whatever follows it.
 
-use podlab_app::action::{Action, Half, Resize, TimeCommand};
+use podlab_app::action::{Action, Half, Resize, TimeCommand, View};
 use podlab_app::guidance::{keys, shortcut, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
 use podlab_app::lab::list::search_in_line;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
-use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Body;
@@ -21,12 +16,9 @@ use podlab_scenario::staging::{FirstView, Staging};
 use super::long_output::give_room_back;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{App, reference, resize, session_command, shell, views};
+use super::{App, default_action, lab, reference, resize, session_command, shell, views};
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{command, panes};
-
-/// Within a word, the next letter comes sooner than this.
-const HOLD_MICROS: u64 = 350_000;
 
 /// From now on the shell has the keyboard, as a person at a terminal expects. Until then keys mean
 /// what they mean in a script.
@@ -47,7 +39,6 @@ pub(crate) fn give_to_script(ui: &mut Ui) {
 
 #[derive(Default)]
 pub(super) struct KeyState {
-    letter: Option<Letter>,
     /// Whether the learner has chosen something with the arrows or the mouse since the last
     /// command. Until then no key deletes or breaks the selection.
     pub(super) has_chosen: bool,
@@ -55,147 +46,160 @@ pub(super) struct KeyState {
     staged_step: Option<usize>,
 }
 
-/// A letter that may be the first of a command.
-struct Letter {
-    letter: char,
-    /// One that only moves a cursor does not wait.
-    has_acted: bool,
-    micros_left: u64,
-}
-
-impl KeyState {
-    pub(super) fn is_waiting(&self) -> bool {
-        self.letter.is_some()
-    }
-}
-
-pub(super) fn tick(ui: &mut Ui, wall_micros: u64) -> bool {
-    let due = ui.keys.letter.take_if(|held| {
-        held.micros_left = held.micros_left.saturating_sub(wall_micros);
-        held.micros_left == 0
-    });
-    due.map(|held| release(ui, &held)).is_some()
-}
-
-fn release(ui: &mut Ui, held: &Letter) {
-    if !held.has_acted {
-        act(ui, &KeyEvent::new(KeyCode::Char(held.letter), KeyModifiers::NONE));
-    }
-}
-
-pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent) {
+/// `had_message` says that this key has taken a message away.
+pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     // A paused session may have arrived since the last key: a replayed attempt, or a seat's.
     settle(ui);
 
-    let letter = match key.code {
-        KeyCode::Char(letter) if !key.modifiers.ctrl && !key.modifiers.alt => Some(letter),
-        _ => None,
-    };
-
-    if let Some(held) = ui.keys.letter.take() {
-        match letter.filter(|letter| is_word(held.letter, *letter)) {
-            Some(letter) => return type_text(ui, &format!("{}{letter}", held.letter)),
-            None => {
-                release(ui, &held);
-                settle(ui);
-            }
-        }
-    }
-
     let front = ui.stack.front().name();
-    match letter {
-        Some(letter @ 'a'..='z') if keymap::has_prompt(front) && action_of(ui, key).is_some() => {
-            // No command begins with the first three, and the others only move.
-            let has_acted = "qxjkgn".contains(letter);
-            let micros_left = HOLD_MICROS;
-            ui.keys.letter =
-                (!"qxj".contains(letter)).then_some(Letter { letter, has_acted, micros_left });
-            if has_acted {
-                act(ui, key);
-            }
-        }
-        _ => act(ui, key),
-    }
-}
+    let is_on_sheet = ui.preferences.keyboard == Keyboard::Sheet;
+    let is_in_program = ui.context(front).is_in_program();
 
-/// `j` and `k` move, or begin `kubectl` right after a key. The same letter again is a repeated key.
-fn is_word(first: char, second: char) -> bool {
-    let is_alias = (first, second) == ('k', ' ');
-    is_alias || second.is_ascii_lowercase() && second != first && !"jk".contains(second)
-}
-
-fn type_text(ui: &mut Ui, text: &str) {
-    ui.set_keyboard(Keyboard::Shell);
-    if shell::open_for_typing(ui) {
-        shell::type_keys(ui, text.into());
-    }
-}
-
-/// On the sheet, the keys of the lesson work beside any view, and letters do not move.
-fn action_of(ui: &Ui, key: &KeyEvent) -> Option<Action> {
-    let front = ui.stack.front().name();
-    let own = keymap::action(front, key);
-    if ui.preferences.keyboard != Keyboard::Sheet {
-        return own;
-    }
-
-    match key.code {
-        _ if let Some(resize) = resize::of_key(key) => Some(Action::Resize(resize)),
-        KeyCode::Char('j' | 'k' | 'g' | 'G') => None,
-        KeyCode::Esc => Some(Action::Prompt),
-        KeyCode::Char(']') if key.modifiers.ctrl => Some(Action::Prompt),
-        KeyCode::Function(4) => Some(Action::WholeScreen),
-        KeyCode::Tab
-            if matches!(front, ScreenName::Why | ScreenName::Reference | ScreenName::Hall) =>
+    match (key.code, key.modifiers.ctrl) {
+        (KeyCode::Esc, _) | (KeyCode::Char(']'), true) if is_on_sheet => press(ui, &Action::Prompt),
+        (KeyCode::Function(1), _) | (KeyCode::Char(']'), true) => show_keys(ui),
+        _ if is_in_program => dispatch_key(ui, key),
+        (KeyCode::Esc, _) => go_back(ui, had_message),
+        (KeyCode::Char('q'), true) => ask_to_quit(ui),
+        (KeyCode::Char(letter @ 'a'..='z'), false)
+            if key.modifiers.alt && !has_use_for_alt(ui, letter) =>
         {
-            own
+            go_back(ui, true);
+            on_key(ui, &KeyEvent::new(key.code, KeyModifiers::NONE), had_message);
         }
-        KeyCode::Tab => Some(Action::NextPane),
-        _ => own.or_else(|| keymap::action(ui.stack.screens()[LESSON_DEPTH].name(), key)),
+        // A Chinese input method sends the full-width sign.
+        (KeyCode::Char('?' | '？'), false) if !takes_question_mark(ui) => show_keys(ui),
+        _ if front == ScreenName::Prompt => at_prompt(ui, key),
+        _ if is_on_sheet => on_sheet(ui, key),
+        _ => dispatch_key(ui, key),
     }
 }
 
-fn act(ui: &mut Ui, key: &KeyEvent) {
+fn dispatch_key(ui: &mut Ui, key: &KeyEvent) {
+    if let Some(action) = keymap::action(ui.stack.front().name(), key) {
+        ui.dispatch(&action);
+    }
+}
+
+fn takes_question_mark(ui: &mut Ui) -> bool {
     let front = ui.stack.front().name();
     if front == ScreenName::Prompt {
-        return at_prompt(ui, key);
+        await_echo(ui);
+    }
+    keys::takes_question_mark(&ui.context(front))
+}
+
+/// A terminal sends esc and a letter that come together as it sends that letter with alt. They are
+/// two keys, unless that is one of the app's own, or there is a line for bash to edit with it.
+fn has_use_for_alt(ui: &mut Ui, letter: char) -> bool {
+    let is_at_prompt = ui.stack.front().name() == ScreenName::Prompt;
+    is_at_prompt && (with_alt(letter).is_some() || takes_question_mark(ui))
+}
+
+fn with_alt(letter: char) -> Option<Action> {
+    match letter {
+        'h' => Some(Action::Hint),
+        'w' => Some(Action::Why),
+        'x' => Some(Action::Fault),
+        _ => None,
+    }
+}
+
+/// The shell has the sheet. The sheet, and a screen that keeps the keyboard, have the help.
+fn show_keys(ui: &mut Ui) {
+    match ui.stack.front().name() {
+        ScreenName::Prompt => press(ui, &Action::LeaveShell),
+        ScreenName::Help => ui.dispatch(&Action::Help),
+        // A dialog would swallow it.
+        _ => ui.dispatch_to_app(&Action::Help),
+    }
+}
+
+fn ask_to_quit(ui: &mut Ui) {
+    ui.stack.remove(ScreenName::Confirm);
+    ui.execute(default_action::confirm(ui, "confirm-quit", UiCommand::Quit));
+}
+
+/// Closes what was opened last. Where nothing is open, the shell has the keyboard afterwards.
+fn go_back(ui: &mut Ui, had_message: bool) {
+    let Some(is_in_the_past) = ui.session().map(|it| it.is_in_the_past()) else {
+        return ui.dispatch(&Action::Back);
+    };
+    if give_room_back(ui) != Body::Whole && ui.stack.front().name() == ScreenName::Prompt {
+        return;
     }
 
-    let is_letter = |code| matches!(code, KeyCode::Char('a'..='z')) && !key.modifiers.ctrl;
-    let is_on_sheet = ui.preferences.keyboard == Keyboard::Sheet;
-    match (action_of(ui, key), key.code) {
-        // After a stray esc, enter is still meant for the line that was typed.
-        (Some(Action::Enter), _) if is_on_sheet && !ui.keys.has_chosen => {
-            press(ui, &Action::Prompt);
-            at_prompt(ui, key);
+    let was_at_prompt = ui.stack.front().name() == ScreenName::Prompt;
+    ui.stack.remove(ScreenName::Prompt);
+
+    let is_over_view = ui.stack.is_over_view() && !lab::is_at_programme(ui);
+    if is_over_view || is_in_the_past || ui.stack.view() != View::Lesson {
+        ui.dispatch(&Action::Back);
+    } else {
+        shell::open(ui);
+        if was_at_prompt && !had_message {
+            ui.notifier.show(ui.locale.text("said-keys"), Meaning::Accent);
         }
-        (Some(action), _) if is_on_sheet => press(ui, &action),
-        (Some(action), _) => ui.dispatch(&action),
-        (None, code) if is_on_sheet || keymap::has_prompt(front) && is_letter(code) => {
-            press(ui, &Action::Prompt);
-            at_prompt(ui, key);
+    }
+}
+
+/// The keys of the lesson work beside any view. Any other key goes to the shell.
+fn on_sheet(ui: &mut Ui, key: &KeyEvent) {
+    let front = ui.stack.front().name();
+    let lesson = ui.stack.screens()[LESSON_DEPTH].name();
+    let own = keymap::action(front, key).or_else(|| keymap::action(lesson, key));
+    let has_own_tab = matches!(front, ScreenName::Why | ScreenName::Reference | ScreenName::Hall);
+
+    let action = match key.code {
+        _ if let Some(resize) = resize::of_key(key) => Some(Action::Resize(resize)),
+        KeyCode::Function(4) => Some(Action::WholeScreen),
+        KeyCode::Tab if !has_own_tab => Some(Action::NextPane),
+        // Only the arrows move, so that `kubectl` can follow a key that has left the sheet open.
+        KeyCode::Char(_) => own.filter(|action| keymap::topic_of(action) != Topic::Moving),
+        // With nothing chosen, it is meant for the line that was typed.
+        KeyCode::Enter => own.filter(|_| ui.keys.has_chosen),
+        _ => own,
+    };
+
+    press(ui, action.as_ref().unwrap_or(&Action::Prompt));
+    if action.is_none() {
+        if ui.context(ScreenName::Prompt).is_in_program() {
+            return dispatch_key(ui, key);
         }
-        (None, _) => {}
+        at_prompt(ui, key);
     }
 }
 
 fn at_prompt(ui: &mut Ui, key: &KeyEvent) {
-    let is_in_program = ui.context(ScreenName::Prompt).is_in_program();
     let Some(action) = keymap::action(ScreenName::Prompt, key) else { return };
 
     match (key.code, &action) {
-        (_, Action::LeaveShell) => press(ui, &action),
-        _ if is_in_program => ui.dispatch(&action),
         _ if super::no_suggestion::take_key(ui, key) => {}
-        (_, Action::Back) if give_room_back(ui) != Body::Whole => {}
-        // In a terminal the sheet opens all the same, because an answer may recommend `esc x`.
-        (_, Action::Back) if super::why::close(ui) && ui.preferences.page.is_some() => {}
-        (_, Action::Back) => press(ui, &Action::LeaveShell),
-        (KeyCode::Char('h'), _) if key.modifiers.alt => press(ui, &Action::Hint),
-        (KeyCode::Char('w'), _) if key.modifiers.alt => press(ui, &Action::Why),
-        (KeyCode::Char('x'), _) if key.modifiers.alt => press(ui, &Action::Fault),
+        (KeyCode::Char(letter), _)
+            if key.modifiers.alt
+                && let Some(action) = with_alt(letter) =>
+        {
+            press(ui, &action)
+        }
         (_, Action::Enter) if enter(ui) => drop(give_room_back(ui)),
+        (_, Action::Interrupt) if is_only_reading(ui) => go_back(ui, true),
         _ => ui.dispatch(&action),
+    }
+}
+
+/// Whether the reference or an answer is open, and the shell has nothing to interrupt.
+fn is_only_reading(ui: &mut Ui) -> bool {
+    await_echo(ui);
+    let pane = ui.stack.screens()[ui.stack.story_depth()].name();
+    matches!(pane, ScreenName::Reference | ScreenName::Why)
+        && suggestion::typed(&ui.context(ScreenName::Prompt)).is_some_and(|it| it.is_empty())
+}
+
+/// The line is read from the screen, which must not lag behind the keys.
+fn await_echo(ui: &mut Ui) {
+    if let Some(active) = ui.active.as_mut().filter(|it| it.is_running() && !ui.attempts.is_viewing)
+    {
+        podlab_session::await_echo(&mut active.session);
     }
 }
 
@@ -218,6 +222,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
     match action {
         Action::LeaveShell if is_scripted => ui.dispatch(&Action::Help),
         Action::Prompt | Action::LeaveShell => {}
+        Action::Back if give_room_back(ui) != Body::Whole => {}
         Action::Resize(change) => resize::execute(ui, *change),
         Action::NextPane => views::show_next(ui),
         Action::Hint | Action::Flag | Action::HandIn => {
@@ -257,15 +262,9 @@ fn keeps_sheet(action: &Action) -> bool {
 fn enter(ui: &mut Ui) -> bool {
     ui.keys.has_chosen = false;
     ui.dispatch_at(LESSON_DEPTH, &Action::Focus(Half::Story));
+    await_echo(ui);
 
-    if let Some(active) = ui.active.as_mut().filter(|it| it.is_running() && !ui.attempts.is_viewing)
-    {
-        podlab_session::await_echo(&mut active.session);
-    }
-
-    let is_free = ui.active.as_ref().and_then(|it| it.terminal()).is_none_or(|it| it.is_free());
-    let line = suggestion::typed_anywhere(&ui.context(ScreenName::Prompt));
-    let line = line.or_else(|| (is_free || shell::runs_endlessly(ui)).then(String::new));
+    let line = suggestion::line_for_app(&ui.context(ScreenName::Prompt));
     match line.as_deref().map(str::trim) {
         Some("") => go_on(ui),
         Some(line) if let Ok(number @ 1..) = line.parse::<usize>() => {
@@ -275,7 +274,7 @@ fn enter(ui: &mut Ui) -> bool {
             }
             is_taken
         }
-        // The commands of `esc :` work without the esc too. To bash they mean nothing.
+        // The commands of `? :` work without the `?` too. To bash they mean nothing.
         Some(line)
             if let Some(word) = line
                 .strip_prefix(':')
@@ -293,13 +292,19 @@ fn enter(ui: &mut Ui) -> bool {
             press(ui, &Action::Help);
             true
         }
+        // As in a pager.
+        Some("q") if reference::is_open(ui) => {
+            shell::clear_line(ui);
+            ui.stack.return_to_story();
+            true
+        }
         // The shell takes the hint, which an answer or an account would hide.
         Some("hint") => {
             ui.stack.return_to_story();
             false
         }
         Some(line) if shortcut::Travel::of_line(line).is_some() => false,
-        _ => super::lab::take_line(ui) || reference::open_found(ui) || search_failures(ui),
+        _ => lab::take_line(ui) || reference::open_found(ui) || search_failures(ui),
     }
 }
 

@@ -169,11 +169,11 @@ impl Layout {
         let above_task = if self.task.is_empty() { self.footer.y } else { self.task.y };
         let room = Rect { height: above_task.saturating_sub(self.body.y), ..self.middle() };
         match rows as u16 {
-            rows @ 2.. if self.kept == Body::Hidden => {
+            rows if self.kept == Body::Hidden => {
                 Rect { height: rows.min(self.shell.height), ..self.shell }
             }
-            rows @ 2.. if !room.is_empty() => split_below(room, rows).1,
-            _ => self.footer,
+            _ if room.is_empty() => self.footer,
+            rows => split_below(room, rows).1,
         }
     }
 

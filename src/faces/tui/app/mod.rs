@@ -6,7 +6,7 @@
 //! | `ui` | holds the open session and the screens, and executes what the screens ask for |
 //! | `screen_stack` | which screens are open |
 //! | `notifier` | which message is shown, and what the user has been told |
-//! | [`keyboard`] | the shell has the keyboard, and esc opens the key sheet |
+//! | [`keyboard`] | the shell has the keyboard, and `?` opens the key sheet |
 //! | `views` | which views the header names |
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
@@ -201,7 +201,7 @@ impl App {
 
     fn pasted_keys(&self) -> PastedKeys {
         // The letters after an early command's first one may still be meant for the prompt.
-        if self.early_command.is_pending() || self.ui.keys.is_waiting() {
+        if self.early_command.is_pending() {
             PastedKeys::None
         } else {
             shell::pasted_keys(&self.ui)
@@ -211,6 +211,7 @@ impl App {
     fn key(&mut self, key: &KeyEvent) {
         let front = self.ui.stack.front().name();
         let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
+        let had_message = self.ui.notifier.shown().is_some();
         self.ui.notifier.on_key(is_typing);
 
         if self.ui.computer.question().is_some_and(|question| question.swallows(key)) {
@@ -220,7 +221,7 @@ impl App {
             return;
         }
         if self.ui.preferences.keyboard != Keyboard::Script {
-            keyboard::on_key(&mut self.ui, key);
+            keyboard::on_key(&mut self.ui, key, had_message);
         } else if !self.early_command.take_key(&mut self.ui, key)
             && let Some(action) = keymap::action(front, key)
         {
@@ -238,10 +239,6 @@ impl App {
         }
 
         // These go on at home and while time is paused.
-        if keyboard::tick(&mut self.ui, wall_micros) {
-            self.ui.is_dirty = true;
-            self.settle();
-        }
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
         self.ui.let_screen_work();
@@ -356,7 +353,6 @@ impl App {
             || self.ui.class.is_some()
             || self.ui.screen_with_work().is_some()
             || lab::has_work(&self.ui)
-            || self.ui.keys.is_waiting()
             || self.ui.computer.needs_ticks()
             || self.ui.has_failed_to_save()
     }

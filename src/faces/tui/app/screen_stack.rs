@@ -101,7 +101,7 @@ impl ScreenStack {
         self.screens.retain(|screen| screen.name() != name);
     }
 
-    pub(super) fn contains(&self, name: ScreenName) -> bool {
+    pub(crate) fn contains(&self, name: ScreenName) -> bool {
         self.screens.iter().any(|screen| screen.name() == name)
     }
 

@@ -42,7 +42,7 @@ pub(super) fn inject(ui: &mut Ui, fault: Fault) {
     }
 }
 
-/// A view that keeps the keyboard takes the keys for time without esc, which would close it.
+/// A view that keeps the keyboard takes the keys for time without `?`.
 fn wording(id: &'static str, is_in_view: bool) -> &'static str {
     match id {
         "said-rewound" if is_in_view => "said-rewound-in-view",

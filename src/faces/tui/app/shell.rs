@@ -386,9 +386,3 @@ fn scroll_story(ui: &mut Ui, action: &Action) {
 pub(super) fn clear_line(ui: &mut Ui) {
     type_keys(ui, vec![CTRL_E, CTRL_U]);
 }
-
-/// Whether a command like `get pods -w` runs, which has no use for keys.
-pub(super) fn runs_endlessly(ui: &Ui) -> bool {
-    let running = ui.active.as_ref().and_then(ActiveSession::terminal).and_then(Terminal::running);
-    running.is_some_and(|command| command_line::is_endless(&command.line))
-}

@@ -1,6 +1,5 @@
 //! Opens and closes the answer of *why*, and says beforehand if it costs a hint.
 
-use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_app::why::{costs_hint, is_help};
@@ -31,14 +30,4 @@ pub(crate) fn warn_once(ui: &mut Ui) -> Option<String> {
     let session = ui.session().filter(|it| !ui.attempts.is_viewing && costs_hint(it))?;
     let step = session.lesson().current();
     (ui.warned_of_why.replace(step) != Some(step)).then(|| ui.locale.text("why-ask-again"))
-}
-
-/// Returns whether an answer was in the place of the story.
-pub(super) fn close(ui: &mut Ui) -> bool {
-    let depth = ui.stack.story_depth();
-    let is_open = ui.stack.screens()[depth].name() == ScreenName::Why;
-    if is_open {
-        ui.stack.truncate(depth);
-    }
-    is_open
 }

@@ -212,9 +212,10 @@ impl PlainMode {
     }
 }
 
-/// Stories and messages recommend keys such as `esc x`. Typed as a line, they do the same here.
+/// Stories and messages recommend keys such as `? x`, which was `esc x` up to 0.5. Typed as a
+/// line, they do the same here.
 fn meaning_of_keys(line: &str) -> Option<String> {
-    Some(match line.strip_prefix("esc ")?.trim() {
+    Some(match line.strip_prefix("? ").or_else(|| line.strip_prefix("esc "))?.trim() {
         "x" => "fault".to_owned(),
         "w" => "why".to_owned(),
         "h" => "hint".to_owned(),

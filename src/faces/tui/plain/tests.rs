@@ -184,7 +184,8 @@ fn why_says_that_it_costs_a_hint_before_it_does() {
 #[test]
 fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
     let mut learner = Learner::new();
-    assert!(learner.types(&["pending-cpu", "fault power off node-1"]).contains("esc x"));
+    assert!(learner.types(&["pending-cpu", "fault power off node-1"]).contains("? x"));
+    assert!(learner.types(&["? x"]).contains("fault power on"));
     assert!(learner.types(&["esc x"]).contains("fault power on"));
     assert!(learner.types(&["esc :storage"]).contains("[Storage]"));
 }

@@ -51,7 +51,7 @@ impl Screen for Help {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let has_shell = context.active.is_some() && !panes::keeps_keyboard(context, self.screen);
-        let title = context.text(if has_shell { "help-after-esc" } else { "key-help" });
+        let title = context.text(if has_shell { "help-after-sheet" } else { "key-help" });
         let inside = pane::popup(buffer, area, context.theme, &title).inner(Margin::new(1, 0));
 
         let mut groups = keys::groups(context, self.screen, None);

@@ -42,8 +42,8 @@ fn recommended(text: &str) -> String {
 
 #[test]
 fn from_every_pane_the_keys_of_the_task_lead_back_and_then_on() {
-    let account = "esc x 'node loses power' enter wait:2s";
-    for detour in [WHY, STORAGE, "esc x", account, "esc /", "'docs pod' enter", "esc [ esc"] {
+    let account = "? x 'node loses power' enter wait:2s";
+    for detour in [WHY, STORAGE, "? x", account, "? /", "'docs pod' enter", "? [ esc"] {
         let mut learner = after(detour);
         for is_back in [false, true] {
             let panes = learner.panes();
@@ -62,16 +62,16 @@ fn the_task_recommends_no_key_that_an_editor_would_take() {
 }
 
 #[test]
-fn a_key_after_esc_works_beside_every_pane_that_leaves_the_shell_its_keyboard() {
-    for detour in ["", WHY, "esc /", "'ssh node-1' enter"] {
-        let screen = after(detour).press("esc x");
+fn a_key_of_the_sheet_works_beside_every_pane_that_leaves_the_shell_its_keyboard() {
+    for detour in ["", WHY, "? /", "'ssh node-1' enter"] {
+        let screen = after(detour).press("? x");
         assert!(screen.contains("type to search"), "{detour}\n{screen}");
     }
 }
 
 #[test]
 fn after_a_rewind_the_recommended_keys_resume() {
-    for before in ["esc", STORAGE] {
+    for before in ["?", STORAGE] {
         let mut learner = after(&format!("{before} [ r"));
         assert!(learner.session().pace().is_paused());
 
@@ -83,7 +83,7 @@ fn after_a_rewind_the_recommended_keys_resume() {
 
 #[test]
 fn during_a_search_of_the_reference_the_footer_says_that_enter_opens() {
-    let screen = after("esc / 'taint'").screen();
+    let screen = after("? / 'taint'").screen();
     assert!(screen.lines().last().unwrap().contains("enter open"), "{screen}");
 }
 

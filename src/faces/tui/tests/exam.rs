@@ -74,7 +74,7 @@ fn the_clock_starts_only_when_the_start_screen_is_accepted() {
 fn the_reference_is_searched_beside_the_task_and_above_a_tall_shell() {
     for size in [SMALL, LARGE] {
         let mut learner = Learner::with(in_exam(Language::English), size);
-        learner.press("enter wait:1s esc /");
+        learner.press("enter wait:1s ? /");
         let found = learner.press("'configma'");
         assert!(found.contains("Press enter to open configmap"), "{found}");
 

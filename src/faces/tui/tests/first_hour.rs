@@ -5,22 +5,17 @@ use podlab_app::plain::block::Block;
 use podlab_scenario::{Language, LessonAction};
 use podlab_session::attempt::Attempt;
 
-use super::newcomer::{first_lesson, hello};
-use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
+use super::newcomer::{hello, seen};
+use super::{LARGE, SMALL, app, plain, pressed, sandbox, showing};
 use crate::app::App;
-use crate::capture::picture;
 use crate::plain::PlainMode;
 
-const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter esc";
+const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter";
 
-/// Presses the keys on a small screen, which then has to show all of `expected`.
+/// Presses a learner's keys on a small screen, which then has to show all of `expected`.
 #[track_caller]
-pub(super) fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
-    let shown = picture::text(&frame(app, keys, SMALL));
-    for text in expected {
-        assert!(shown.contains(text), "after {keys}: {text} is missing\n{shown}");
-    }
-    shown
+fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+    showing(pressed(app, keys, SMALL), keys, expected)
 }
 
 #[test]
@@ -29,7 +24,7 @@ fn a_question_waits_although_the_goal_is_reached() {
     let waits = [" 3/5 ", "Which program", "Type the number of your guess"];
     expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &waits);
     expect(&mut app, "enter enter", &waits);
-    expect(&mut app, "down enter", &["Not quite.", "Goal reached. Press enter"]);
+    expect(&mut app, "1 enter", &["Not quite.", "Goal reached. Press enter"]);
     expect(&mut app, "enter", &[" 4/5 "]);
     let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text())
         .unwrap()
@@ -43,7 +38,7 @@ fn a_question_waits_although_the_goal_is_reached() {
 fn a_goal_does_not_take_away_an_explanation_that_is_being_read() {
     expect(
         &mut hello(),
-        &format!("{RUN_HELLO} down down down enter space wait:10s"),
+        &format!("{RUN_HELLO} 3 enter space wait:10s"),
         &["Correct.", "Goal reached."],
     );
 }
@@ -51,7 +46,7 @@ fn a_goal_does_not_take_away_an_explanation_that_is_being_read() {
 #[test]
 fn a_recorded_answer_after_a_skipped_question_belongs_to_the_later_step() {
     let mut app = hello();
-    frame(&mut app, &format!("{RUN_HELLO} space wait:10s"), SMALL);
+    pressed(&mut app, &format!("{RUN_HELLO} space wait:10s"), SMALL);
     app.session_mut().unwrap().perform(LessonAction::Answer(1));
     let lesson = app.session().unwrap().lesson();
     assert!(
@@ -76,23 +71,10 @@ fn a_question_waits_in_the_plain_mode_too() {
 #[test]
 fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
     expect(&mut hello(), "", &["3/5 [Cluster] ‖ paused"]);
-    expect(&mut hello(), "4", &["3/5  Cluster [Events]"]);
+    expect(&mut hello(), "? 4", &["3/5  Cluster [Events]"]);
     for key in "2 3 4 5 6 7 8 9 t v N T tab".split(' ') {
-        expect(&mut hello(), &format!("{key} esc"), &[" 3/5 ", "[Cluster]"]);
+        expect(&mut hello(), &format!("? {key} esc"), &[" 3/5 ", "[Cluster]"]);
     }
-}
-
-#[test]
-fn any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
-    for (view, title) in [("1", "[Cluster]"), ("3", "[pods]")] {
-        for command in ["get pods", "delete pod", "logs", "scale", "exec", "top", "vi a", "ls"] {
-            expect(&mut hello(), &format!("{view} '{command}'"), &[title, &format!("$ {command}")]);
-        }
-    }
-    let above_shell = |keys| first_lesson(keys, SMALL).lines().take(16).collect::<String>();
-    assert_eq!(above_shell("'get' esc"), above_shell(""));
-    expect(&mut hello(), "s 'cat'", &["exec greeter -n default -- cat"]);
-    expect(&mut hello(), "'docker ps' enter", &["CONTAINER ID   IMAGE"]);
 }
 
 #[test]
@@ -102,7 +84,7 @@ fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     for ends in ["wait:32s", &format!("ctrl-c {run} wait:1s")] {
         let mut app = hello();
         let keys = format!(
-            "space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter {run} wait:1s"
+            "space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter wait:1s {run} wait:1s"
         );
         expect(&mut app, &keys, &["s for the Pod to stop", "(next command queued)"]);
         expect(
@@ -116,18 +98,22 @@ fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
 #[test]
 fn a_fault_says_what_it_costs_and_how_to_undo_it() {
     let mut app = hello();
-    expect(&mut app, "x 'power off'", &["Everything on this machine stops"]);
+    expect(&mut app, "? x 'power off'", &["Everything on this machine stops"]);
     let shown = expect(&mut app, "enter down", &["stops at once"]);
     assert!(shown.lines().find(|line| line.contains("▶ ✂")).unwrap().contains("node-1"), "{shown}");
     expect(&mut app, "'master'", &["You lose the control plane"]);
-    expect(&mut app, "enter", &["Done: power off master-1. To undo: esc x, then \"power on\""]);
+    expect(&mut app, "enter", &["Done: power off master-1. To undo: ? x, then \"power on\""]);
 }
 
 #[test]
 fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
-    expect(&mut app, "x 'stop manager' enter > x enter > > > > >", &["none is active", " 9s "]);
-    assert!(!expect(&mut app, "space wait:15s 2", &["● master-1"]).contains("none is active"));
+    expect(
+        &mut app,
+        "? x 'stop manager' enter ? > x enter ? > > > > > esc",
+        &["none is active", " 9s "],
+    );
+    assert!(!expect(&mut app, "space wait:15s ? 2", &["● master-1"]).contains("none is active"));
 }
 
 #[test]
@@ -152,9 +138,9 @@ fn tab_knows_containers_labels_and_images() {
 fn languages_are_chosen_by_their_own_names() {
     let mut app = app(Language::English, plain());
     expect(&mut app, "l", &["▶ English", "繁體中文", "简体中文"]);
-    frame(&mut app, "down esc", SMALL);
+    pressed(&mut app, "down esc", SMALL);
     assert_eq!(app.language(), Language::English);
-    frame(&mut app, "l down down enter", SMALL);
+    pressed(&mut app, "l down down enter", SMALL);
     assert_eq!(app.language(), Language::SimplifiedChinese);
 }
 
@@ -163,12 +149,12 @@ fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
     let mut app = sandbox(plain(), Language::English);
     let shown = expect(&mut app, "enter enter enter", &["nothing to solve"]);
     assert!(!shown.contains("Goal") && !app.session().unwrap().lesson().is_solved(), "{shown}");
-    expect(&mut app, "f esc q", &["the other branch"]);
+    expect(&mut app, "? f esc ? q", &["the other branch"]);
 }
 
 #[test]
 fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
-    let shown = seen("9", LARGE);
+    let shown = seen("? 9", LARGE);
     assert!(["/s ", "└0:15", "ok ▲", "lost ▼"].iter().all(|text| shown.contains(text)), "{shown}");
     let shown = seen("", (100, 30));
     assert!(shown.contains("Deployment web") && shown.matches(" …").count() == 3, "{shown}");
@@ -183,6 +169,6 @@ fn nothing_is_suggested_that_is_used_up() {
         &[" kubectl get pods -o wide  (right"],
     );
     let mut app = hello();
-    expect(&mut app, "down enter h h h", &["Hint 3"]);
-    assert!(!expect(&mut app, "", &["esc w why"]).contains("esc h hint"));
+    expect(&mut app, "1 enter ? h ? h ? h", &["Hint 3"]);
+    assert!(!expect(&mut app, "", &["? w why"]).contains("? h hint"));
 }

@@ -8,8 +8,7 @@ use podlab_session::Session;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
 
-use super::first_hour::expect;
-use super::{LARGE, SMALL, app, frame, plain};
+use super::{LARGE, SMALL, app, expect, frame, plain};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;

@@ -1,4 +1,4 @@
-//! The shell has the keyboard, esc opens the key sheet, and no slip changes the cluster.
+//! The shell has the keyboard, `?` opens the key sheet, and no slip changes the cluster.
 
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
@@ -29,10 +29,23 @@ fn typed(learner: &Learner) -> String {
 
 #[test]
 fn letters_are_text_with_or_without_a_stray_esc() {
-    let lines =
-        ["history", "find .", "helm ls", "rm -r a", "ls", "echo a", "k get po", "cd", "date"];
+    let lines = [
+        "ssh node-1 hostname",
+        "watch ls",
+        "x",
+        "ls ?",
+        "history",
+        "find .",
+        "helm ls",
+        "rm -r a",
+        "ls",
+        "echo a",
+        "k get po",
+        "cd",
+        "date",
+    ];
     let opened = Learner::at("service", LARGE).session().clone();
-    for before in ["", "esc", "esc esc", "esc esc esc", "esc d wait:1s"] {
+    for before in ["", "esc", "esc esc", "esc esc esc", "? d esc", "? esc"] {
         for line in lines {
             let mut learner = Learner::with(app_at(&opened), LARGE);
             learner.press(&format!("{before} '{line}'"));
@@ -57,6 +70,8 @@ fn the_habits_of_vim_delete_and_break_nothing() {
         "esc 'gg' 'dG' enter",
         "esc r wait:1s enter",
         "esc enter enter",
+        "? x enter enter",
+        "? ctrl-d enter",
     ];
     for habit in habits {
         let mut learner = in_sandbox(SMALL);
@@ -77,7 +92,7 @@ fn the_habits_of_vim_delete_and_break_nothing() {
 #[test]
 fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
     let mut learner = Learner::at("service", LARGE);
-    assert!(learner.press("esc").contains("PRESS A KEY"));
+    assert!(learner.press("?").contains("PRESS A KEY"));
 
     let screen = learner.press("h");
     assert!(screen.contains("Hint 1") && !screen.contains("PRESS A KEY"), "{screen}");
@@ -90,7 +105,7 @@ fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
 #[test]
 fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
     let mut learner = in_sandbox(LARGE);
-    let screen = learner.press("esc + + - up");
+    let screen = learner.press("? + + - up");
     assert!(screen.contains("PRESS A KEY") && screen.contains("2×"), "{screen}");
     assert!(!learner.press("esc").contains("PRESS A KEY"));
 }
@@ -98,7 +113,7 @@ fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
 #[test]
 fn only_what_was_chosen_can_be_deleted() {
     let mut learner = in_sandbox(LARGE);
-    assert!(learner.press("esc ctrl-d").contains("Choose an object with the arrows first"));
+    assert!(learner.press("? ctrl-d").contains("Choose an object with the arrows first"));
     assert!(learner.press("right ctrl-d").contains("Delete pod"));
     assert!(learner.press("enter").contains("deleted"));
 }
@@ -161,7 +176,7 @@ fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
 #[test]
 fn tab_goes_through_the_views_by_their_names() {
     let mut learner = in_sandbox(LARGE);
-    learner.press("esc");
+    learner.press("?");
     let mut header = || learner.press("tab").lines().next().unwrap().to_owned();
     for name in ["[Requests]", "[Messages]", "[Cluster]"] {
         assert!(header().contains(name), "{name}");
@@ -172,7 +187,7 @@ fn tab_goes_through_the_views_by_their_names() {
 fn a_narrow_terminal_has_the_story_as_a_view() {
     let mut learner = Learner::at("service", (60, 24));
     assert!(learner.screen().contains("[Story]"));
-    let screen = learner.press("esc tab esc");
+    let screen = learner.press("? tab esc");
     assert!(
         screen.contains("node-1") && screen.contains("TASK") && screen.contains("~ $"),
         "{screen}"
@@ -222,7 +237,7 @@ fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
     for language in Language::ALL {
         learner.size = SMALL;
         learner.app.set_language(language);
-        let help = learner.press("esc ?");
+        let help = learner.press("? ?");
         let context = learner.app.ui.context(ScreenName::Help);
         for group in podlab_app::guidance::keys::groups(&context, ScreenName::Lesson, None) {
             for key in group.keys {
@@ -236,17 +251,17 @@ fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
 #[test]
 fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
     let mut learner = in_sandbox(LARGE);
-    assert!(learner.click("esc all keys").contains("PRESS A KEY"));
+    assert!(learner.click("? help").contains("PRESS A KEY"));
     assert!(learner.click("pause").contains("paused"));
     assert!(!learner.click("back to the shell").contains("PRESS A KEY"));
     assert!(learner.click("Requests  Messages").contains("[Requests]"));
 }
 
 #[test]
-fn esc_opens_the_sheet_in_a_session_that_has_arrived_paused_since_the_last_key() {
+fn the_sheet_opens_in_a_session_that_has_arrived_paused_since_the_last_key() {
     let mut learner = Learner::with(app(Language::English, plain()), LARGE);
     learner.app.attach(super::SANDBOX.clone());
-    assert!(learner.press("esc").contains("PRESS A KEY"));
+    assert!(learner.press("?").contains("PRESS A KEY"));
 }
 
 #[test]
@@ -264,4 +279,78 @@ fn a_typed_hint_is_seen_whatever_stood_in_the_place_of_the_story() {
         learner.run("hint");
         assert!(learner.panes().story.contains("Run the three commands"), "{}", learner.screen());
     }
+}
+
+#[test]
+fn a_question_mark_opens_the_sheet_wherever_it_cannot_be_text() {
+    for (before, opens) in [
+        ("", true),
+        ("'ssh node-1' enter wait:1s", true),
+        ("'kubectl get pods -w' enter wait:1s", true),
+        ("'sleep 100' enter wait:1s", true),
+        ("'ls '", false),
+        ("'ssh node-1' enter wait:1s 'ls '", false),
+        ("'cat <<END' enter wait:1s", false),
+        ("'cat' enter wait:1s", false),
+        ("'vim a' enter wait:1s", false),
+    ] {
+        for key in ["?", "？", "f1", "ctrl-]"] {
+            let mut learner = in_sandbox(LARGE);
+            let screen = learner.press(&format!("{before} {key}"));
+            let is_expected = opens || key.len() > 1 && key.is_ascii();
+            assert_eq!(screen.contains("PRESS A KEY"), is_expected, "{before} {key}\n{screen}");
+        }
+    }
+}
+
+#[test]
+fn esc_and_a_letter_that_a_terminal_sends_together_are_two_keys() {
+    for before in ["", "? 3", "'docs pvc' enter"] {
+        let mut learner = in_sandbox(LARGE);
+        learner.press(&format!("{before} alt-s 'sh node-1 hostname'"));
+        assert_eq!(typed(&learner), "ssh node-1 hostname", "{before}");
+    }
+}
+
+#[test]
+fn esc_with_nothing_open_only_says_where_the_keys_are() {
+    let screen = in_sandbox(SMALL).press("esc");
+    let footer = screen.lines().last().unwrap();
+    assert!(footer.contains("keys follow ?") && footer.contains("ctrl-q quit"), "{screen}");
+}
+
+#[test]
+fn the_reference_closes_as_a_pager_does() {
+    for key in ["esc", "ctrl-c", "q enter"] {
+        let mut learner = in_sandbox(SMALL);
+        assert!(learner.press("'docs pvc' enter").contains("DOCS"));
+        assert!(!learner.press(key).contains("DOCS"), "{key}");
+    }
+}
+
+#[test]
+fn an_editor_is_left_for_good_with_the_keys_of_the_footer() {
+    let mut learner = in_sandbox(SMALL);
+    let screen = learner.press("'vim a' enter wait:1s");
+    assert!(screen.contains("ctrl-] help  ctrl-] ctrl-q quit"), "{screen}");
+    learner.press("ctrl-] ctrl-q enter");
+    assert!(learner.app.is_over());
+}
+
+#[test]
+fn the_keys_of_an_older_story_are_shown_as_they_are_pressed_now() {
+    let text = "
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: old}
+spec:
+  title: Old
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  steps:
+  - say: Press `esc x`. Leave vim with `esc :wq`.
+";
+    let mut learner =
+        Learner::of(podlab_scenario::load("old.yaml", text).unwrap().into(), (200, 50));
+    let story = learner.panes().story;
+    assert!(story.contains("Press ? x") && story.contains("esc :wq"), "{story}");
 }

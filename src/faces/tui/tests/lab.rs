@@ -95,7 +95,7 @@ fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
 #[test]
 fn a_cure_that_does_not_help_leaves_the_repair() {
     let mut learner = Learner::at("lab", LARGE);
-    learner.press("esc x enter");
+    learner.press("? x enter");
     skip_to_the_end(&mut learner);
 
     learner.press("2 enter");
@@ -105,16 +105,16 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "This does not recover by itself.");
 
-    learner.press("esc p");
+    learner.press("? p");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "to recover.");
-    assert!(!learner.press("esc x").contains("Repair:"));
+    assert!(!learner.press("? x").contains("Repair:"));
 }
 
 #[test]
 fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     let mut learner = Learner::at("lab", LARGE);
-    learner.press("esc x down enter");
+    learner.press("? x down enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Visitors lost");
 
@@ -124,7 +124,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Visitors noticed nothing.");
 
-    learner.press("esc l");
+    learner.press("? l");
     assert_eq!(learner.session().scenario().name(), "zero-lost");
 }
 
@@ -137,7 +137,7 @@ fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
     assert_says(&mut learner, "0:00 You run kubectl drain node-2");
     assert_says(&mut learner, "allows the eviction of a Pod of web");
 
-    learner.press("esc left");
+    learner.press("? left");
     assert!(learner.session().is_in_the_past());
     learner.press("{ r");
     assert_says(&mut learner, "Nothing has been broken yet.");
@@ -150,16 +150,16 @@ fn undoing_the_first_of_two_failures_leaves_neither() {
         learner.run(line);
     }
 
-    learner.press("esc x down enter");
+    learner.press("? x down enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "to recover.");
-    assert!(!learner.press("esc x").contains("Repair:"));
+    assert!(!learner.press("? x").contains("Repair:"));
 }
 
 #[test]
 fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
     let mut learner = Learner::at("sandbox", LARGE);
-    learner.press("esc x z z z");
+    learner.press("? x z z z");
     assert_says(&mut learner, "No failure matches \"zzz\".");
 
     learner.press("ctrl-u q u o t a");
@@ -193,7 +193,7 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         ("tab", "Already broken before: The rollout of deployment/web", true),
     ] {
         let mut learner = Learner::at("lab", LARGE);
-        learner.press("esc x enter wait:3s esc x 'sigterm'");
+        learner.press("? x enter wait:3s ? x 'sigterm'");
         assert_says(&mut learner, "This is repaired first: A Pod stays Pending.");
 
         learner.press(key);
@@ -223,7 +223,7 @@ fn an_experiment_shows_its_programme_and_keeps_every_account() {
     assert_says(&mut learner, "Both expectations are met.");
 
     // `podlab run broken-service` prints the same figure.
-    learner.press("esc left");
+    learner.press("? left");
     assert_says(&mut learner, "Visitors lost 202 of 290 requests.");
 
     // The programme is the story, so esc does not close it.

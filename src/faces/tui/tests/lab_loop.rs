@@ -48,7 +48,7 @@ fn a_hook_and_a_probe_make_sigterm_harmless_and_the_list_remembers_that() {
     assert_says(&mut learner, "This time, no harm was measured.");
     assert!(!pane(&mut learner).contains("kubectl patch"), "{}", learner.screen());
 
-    learner.press("esc x");
+    learner.press("? x");
     assert_says(&mut learner, "A Pod gets SIGTERM no harm");
 }
 
@@ -76,7 +76,7 @@ fn five_masters_outlast_the_loss_of_the_same_two() {
 #[test]
 fn a_protection_follows_the_preparation_that_would_overwrite_it() {
     let mut learner = protect("sigterm-ignored", 1, "Run 2: command");
-    learner.press("esc a");
+    learner.press("? a");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Run 3: nothing changed");
     assert!(runs(&learner, "sigterm-ignored")[2].is_harmless);
@@ -85,7 +85,7 @@ fn a_protection_follows_the_preparation_that_would_overwrite_it() {
 #[test]
 fn the_arrows_change_the_value_of_a_protection() {
     let mut learner = after("sigterm");
-    learner.press("1 enter esc left left");
+    learner.press("1 enter ? left left");
     assert_says(&mut learner, "+ seconds: 6");
 
     learner.press("enter");
@@ -111,7 +111,7 @@ fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
     let mut learner = after("broken-release");
     let probe = r#"{"name":"web","readinessProbe":{"tcpSocket":{"port":8080}}}"#;
     learner.run(&format!(r#"kubectl patch deploy web -p '{{"spec":{{"template":{{"spec":{{"containers":[{probe}]}}}}}}}}'"#));
-    learner.press("esc a");
+    learner.press("? a");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Run 2: readinessProbe");
     assert_eq!(runs(&learner, "broken-release")[1].size, 0);
@@ -129,9 +129,9 @@ fn the_result_stays_beside_another_view() {
 #[test]
 fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let mut learner = protect("sigterm", 3, "readinessProbe");
-    assert!(learner.press("esc s").contains("sigterm-1.yaml"));
+    assert!(learner.press("? s").contains("sigterm-1.yaml"));
     learner.wait(SimDuration::from_secs(1));
-    assert!(learner.press("esc s").contains("sigterm-2.yaml"));
+    assert!(learner.press("? s").contains("sigterm-2.yaml"));
 
     let path = ["/root/sigterm-1.yaml".to_owned()];
     let files = podlab_scenario::own_files::to_save(learner.session().cluster(), &path).unwrap();

@@ -1,4 +1,4 @@
-//! Somebody at a terminal, for whom the shell has the keyboard. The other tests press keys as a
+//! Somebody at a terminal, for whom the shell has the keyboard. `frame` and `seen` press keys as a
 //! script does.
 
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::capture::screenshot::{self, KeyStep, Keys};
 use crate::event::Event;
 use crate::screen::panes;
 
-/// Longer than a letter of the key sheet waits for a second one.
+/// Enough for the shell to answer.
 const PAUSE: SimDuration = SimDuration::from_millis(400);
 
 pub(super) struct Learner {

@@ -8,6 +8,7 @@ use ratatui::buffer::Buffer;
 
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_scenario::Language;
@@ -15,12 +16,13 @@ use podlab_session::Session;
 
 use crate::app::{App, Start};
 use crate::capture::picture;
-use crate::capture::screenshot::{Keys, run_keys};
+use crate::capture::screenshot::{Keys, run_keys, run_keys_on};
 use crate::theme::{Colours, Theme};
 
 mod activity;
 mod advice;
 mod echo;
+mod every_screen;
 mod every_step;
 mod exam;
 mod first_hour;
@@ -86,6 +88,25 @@ fn sandbox(theme: Theme, language: Language) -> App {
 
 fn frame(app: &mut App, keys: &str, size: (u16, u16)) -> Buffer {
     run_keys(app, Keys::parse(keys).unwrap(), size)
+}
+
+/// The screen after a learner's keys. Unlike with `Learner`, no time passes after the last.
+fn pressed(app: &mut App, keys: &str, size: (u16, u16)) -> String {
+    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), size))
+}
+
+/// Presses a script's keys on a small screen, which then has to show all of `expected`.
+#[track_caller]
+fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+    showing(picture::text(&frame(app, keys, SMALL)), keys, expected)
+}
+
+#[track_caller]
+fn showing(shown: String, keys: &str, expected: &[&str]) -> String {
+    for text in expected {
+        assert!(shown.contains(text), "after {keys}: {text} is missing\n{shown}");
+    }
+    shown
 }
 
 fn seen(keys: &str, size: (u16, u16)) -> String {

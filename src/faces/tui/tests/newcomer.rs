@@ -5,21 +5,24 @@ use std::sync::OnceLock;
 use podlab_scenario::{Language, LessonAction, catalog};
 use podlab_session::Session;
 
-use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
+use super::{LARGE, SMALL, app, plain, pressed, sandbox};
 use crate::app::App;
-use crate::capture::picture;
 use crate::event::Event;
+
+pub(super) fn seen(keys: &str, size: (u16, u16)) -> String {
+    pressed(&mut sandbox(plain(), Language::English), keys, size)
+}
 
 #[test]
 fn a_hint_fits_the_cluster_although_time_was_paused_before_its_step() {
     let mut app = hello();
-    frame(&mut app, "'run hello --image=nginx:1.27' enter esc space wait:10s space", LARGE);
-    let shown = picture::text(&frame(&mut app, "down enter enter down enter enter h", LARGE));
+    pressed(&mut app, "'run hello --image=nginx:1.27' enter space wait:10s ? space esc", LARGE);
+    let shown = pressed(&mut app, "1 enter enter 1 enter enter ? h", LARGE);
     assert!(shown.contains("The flag --restart sets the policy"), "{shown}");
 }
 
 #[test]
-fn kubectl_typed_before_the_prompt_is_open_opens_it() {
+fn kubectl_can_be_typed_at_once() {
     let shown = seen("'kubectl get nodes' enter", LARGE);
     assert!(shown.contains(" kubectl get nodes") && shown.contains("ROLES"), "{shown}");
 }
@@ -27,17 +30,17 @@ fn kubectl_typed_before_the_prompt_is_open_opens_it() {
 #[test]
 fn a_command_runs_with_and_without_the_word_kubectl() {
     for line in ["kubectl get nodes", "k get nodes", "get nodes"] {
-        let shown = seen(&format!("; '{line}' enter"), LARGE);
+        let shown = seen(&format!("'{line}' enter"), LARGE);
         assert!(shown.contains("ROLES") && !shown.contains("kubectl kubectl"), "{shown}");
     }
 }
 
 #[test]
 fn esc_does_not_throw_away_what_was_written() {
-    let after = |keys: &str| seen(&format!("; {keys} 'clear; cat note' enter"), LARGE);
+    let after = |keys: &str| seen(&format!("{keys} 'clear; cat note' enter"), LARGE);
     for saves in [
         "'nano note' enter 'hello' esc ctrl-s ctrl-x",
-        "'nano note' enter 'hello' ctrl-] esc ; ctrl-x y enter",
+        "'nano note' enter 'hello' ctrl-] esc ctrl-x y enter",
         "'vi note' enter 'ihello' esc esc ':wq' enter",
     ] {
         let shown = after(saves);
@@ -54,10 +57,10 @@ fn esc_does_not_throw_away_what_was_written() {
 #[test]
 fn whoever_types_while_time_stands_still_is_told_and_can_let_it_run() {
     let mut app = sandbox(plain(), Language::English);
-    let shown = picture::text(&frame(&mut app, "; 'get pods' enter", SMALL));
+    let shown = pressed(&mut app, "'get pods' enter", SMALL);
     assert!(shown.contains("Time is paused"), "{shown}");
     assert!(app.session().unwrap().pace().is_paused());
-    frame(&mut app, "space", SMALL);
+    pressed(&mut app, "space", SMALL);
     assert!(!app.session().unwrap().pace().is_paused());
 }
 
@@ -67,7 +70,7 @@ fn an_editor_and_a_watch_end_while_time_stands_still() {
         ("KUBE_EDITOR=nano kubectl edit deployment web", "ctrl-x", "Edit cancelled"),
         ("get pods -w", "ctrl-c", "Running"),
     ] {
-        let shown = seen(&format!("; '{begins}' enter {ends}"), LARGE);
+        let shown = seen(&format!("'{begins}' enter {ends}"), LARGE);
         assert!(shown.contains(says) && !shown.contains("ctrl-c"), "{shown}");
     }
 }
@@ -75,27 +78,27 @@ fn an_editor_and_a_watch_end_while_time_stands_still() {
 #[test]
 fn pasted_lines_run_one_after_another() {
     let mut app = sandbox(plain(), Language::English);
-    frame(&mut app, ";", LARGE);
+    pressed(&mut app, "", LARGE);
     app.on(Event::Paste("kubectl create namespace tea\nkubectl get namespace \\\n  tea\n".into()));
-    let shown = picture::text(&frame(&mut app, "enter", LARGE));
+    let shown = pressed(&mut app, "enter", LARGE);
     assert!(shown.contains("namespace/tea created") && shown.contains("tea    Active"), "{shown}");
 }
 
 #[test]
 fn the_inside_of_a_pod_is_one_key_away_from_the_story() {
-    assert!(first_lesson("i", LARGE).contains("Processes"));
+    assert!(first_lesson("? i", LARGE).contains("Processes"));
 }
 
 #[test]
 fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
-    let shown = seen("t t", SMALL);
+    let shown = seen("? t t", SMALL);
     assert!(shown.lines().next().unwrap().contains("[Cluster]"), "{shown}");
 }
 
 #[test]
 fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
-        let shown = seen("; 'scale deployment web --replicas=18' enter esc > > > > 1", size);
+        let shown = seen("'scale deployment web --replicas=18' enter ? > > > > 1", size);
         shown.matches(" …").count()
     };
     assert_eq!(named(LARGE), 18);
@@ -115,7 +118,7 @@ pub(super) fn hello() -> App {
 }
 
 pub(super) fn first_lesson(keys: &str, size: (u16, u16)) -> String {
-    picture::text(&frame(&mut hello(), keys, size))
+    pressed(&mut hello(), keys, size)
 }
 
 static HELLO: OnceLock<Session> = OnceLock::new();
@@ -123,10 +126,10 @@ static HELLO: OnceLock<Session> = OnceLock::new();
 #[test]
 fn the_prompt_offers_the_next_command_of_the_story() {
     let run = "kubectl run hello --image=nginx:1.27";
-    let shown = first_lesson("down enter ;", SMALL);
+    let shown = first_lesson("1 enter", SMALL);
     assert!(shown.contains(&format!(" {run}  (")), "{shown}");
     for takes_it in ["right", "down", "'ru' right"] {
-        let shown = first_lesson(&format!("down enter ; {takes_it} enter"), SMALL);
+        let shown = first_lesson(&format!("1 enter {takes_it} enter"), SMALL);
         assert!(shown.contains("pod/hello created"), "{takes_it}\n{shown}");
         assert!(shown.contains(" kubectl get pods -o wide  ("), "{takes_it}\n{shown}");
     }
@@ -134,20 +137,20 @@ fn the_prompt_offers_the_next_command_of_the_story() {
 
 #[test]
 fn what_never_happened_is_offered_again() {
-    let shown = first_lesson("down enter > ; right enter esc > { r ;", SMALL);
+    let shown = first_lesson("1 enter ? > esc right enter ? > { r", SMALL);
     assert!(shown.contains(" kubectl run hello --image=nginx:1.27  ("), "{shown}");
 }
 
 #[test]
 fn the_story_stays_beside_or_above_the_editor() {
-    let keys = "; 'vi note' enter";
+    let keys = "'vi note' enter";
     assert!(first_lesson(keys, LARGE).contains("For comparison, start"));
     assert!(first_lesson(keys, SMALL).contains("For comparison, start"));
 }
 
 #[test]
 fn the_task_says_how_to_answer_a_question() {
-    let shown = first_lesson(";", LARGE);
+    let shown = first_lesson("", LARGE);
     assert!(shown.contains("Type the number of your guess, then press enter."), "{shown}");
 }
 
@@ -159,7 +162,7 @@ fn a_small_screen_shows_the_pods_beside_the_story() {
 
 #[test]
 fn why_tells_the_way_of_a_pod_in_plain_sentences() {
-    let shown = first_lesson("w", (240, 90));
+    let shown = first_lesson("? w ? w 4 enter", (240, 90));
     for expected in ["starts its container greeter:", "the scheduler binds it to node-"] {
         assert!(shown.contains(expected), "{expected} is missing\n{shown}");
     }
@@ -167,9 +170,9 @@ fn why_tells_the_way_of_a_pod_in_plain_sentences() {
 
 #[test]
 fn a_quota_says_whom_it_refuses() {
-    let quota = "; 'create quota small --hard=pods=3' enter esc > >";
+    let quota = "'create quota small --hard=pods=3' enter ? > > esc";
     let shown =
-        seen(&format!("{quota} ; 'scale deployment web --replicas=5' enter esc > > > 8"), LARGE);
+        seen(&format!("{quota} 'scale deployment web --replicas=5' enter ? > > > 8"), LARGE);
     assert!(
         shown.contains("deployment/web: ") && shown.contains("quota: small, requested"),
         "{shown}"

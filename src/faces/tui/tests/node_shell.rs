@@ -6,8 +6,7 @@ use podlab_app::guidance::statements::is_command;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
 
-use super::first_hour::expect;
-use super::{app, plain};
+use super::{app, expect, plain};
 use crate::app::App;
 
 const VISITS: &str = r#"

@@ -54,9 +54,9 @@ fn a_term_of_the_story_is_underlined_and_opens_its_entry() {
 #[test]
 fn the_key_lists_the_terms_of_the_step_first_and_closes_the_list_again() {
     let mut learner = Learner::at("naked-pod", SMALL);
-    assert_snapshot!("index", learner.press("esc /"));
+    assert_snapshot!("index", learner.press("? /"));
     assert!(learner.click("kubectl,").contains("DOCS kubectl"));
-    assert!(!learner.press("esc /").contains("DOCS"));
+    assert!(!learner.press("? /").contains("DOCS"));
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn an_example_is_saved_by_a_flag_or_pasted_into_the_editor_by_a_click() {
 fn the_reference_is_open_in_an_exam_and_does_not_list_the_terms_of_a_task() {
     let exam = include_str!("../../../../tests/it/attempt/hosts.yaml");
     let mut learner = Learner::of(podlab_scenario::load("exam.yaml", exam).unwrap().into(), LARGE);
-    let index = learner.press("esc /");
+    let index = learner.press("? /");
     assert!(index.contains("DOCS All terms") && !index.contains("In this step"), "{index}");
 
     learner.press("'ssh one' enter wait:1s");

@@ -144,15 +144,15 @@ fn a_step_shows_its_whole_story_and_neither_a_short_output_nor_an_answer_moves_a
 fn keys_move_the_borders_enlarge_each_pane_and_restore_the_sizes() {
     let mut learner = Learner::at("first-pod", LARGE);
     let (columns, rows) = sizes(&learner);
-    learner.press("esc shift-up shift-right esc");
+    learner.press("? shift-up shift-right esc");
     assert_eq!(sizes(&learner), (columns + 4, rows + 2));
 
-    assert!(learner.press("esc z").contains("[Story]"));
+    assert!(learner.press("? z").contains("[Story]"));
     assert_eq!(sizes(&learner), (LARGE.0, 6));
-    let picture = learner.press("esc z");
+    let picture = learner.press("? z");
     assert!(picture.contains("Story [Cluster]"), "{picture}");
 
-    learner.press("esc z");
+    learner.press("? z");
     assert_eq!(sizes(&learner), (columns, rows));
 }
 
@@ -173,7 +173,7 @@ fn a_wrapped_line_of_yaml_cannot_be_taken_for_another_line() {
 #[test]
 fn a_view_stands_beside_the_story_without_a_frame() {
     let mut learner = Learner::at("sigterm", LARGE);
-    for keys in ["esc 6", "esc 7", "esc t", "esc : 'storage' enter"] {
+    for keys in ["? 6", "? 7", "? t", "? : 'storage' enter"] {
         let screen = learner.press(keys);
         assert!(screen.contains("A worker runs") && !screen.contains('╭'), "{screen}");
         assert!(!screen.contains("[Cluster]"), "{screen}");

@@ -9,9 +9,8 @@ use podlab_scenario::{Language, draw};
 use podlab_session::attempt::Attempt;
 use podlab_session::{Input, Session};
 
-use super::first_hour::expect;
 use super::newcomer::hello;
-use super::{LARGE, SANDBOX, SMALL, app, frame, plain, sandbox, seen};
+use super::{LARGE, SANDBOX, SMALL, app, expect, frame, plain, sandbox, seen};
 use crate::app::App;
 use crate::capture::picture;
 use crate::event::Event;
@@ -38,7 +37,7 @@ fn sizes(app: &App) -> Vec<(u16, u16)> {
 #[test]
 fn an_empty_pane_says_what_it_is_and_pipes_work() {
     let mut app = shell();
-    expect(&mut app, "", &["This is bash", " esc all keys"]);
+    expect(&mut app, "", &["This is bash", " ? help"]);
 
     let shown = expect(&mut app, "'kubectl get nodes -o name | grep -c node-' enter", &["\n 3\n"]);
     assert!(!shown.contains("This is bash"), "{shown}");
@@ -72,7 +71,7 @@ fn while_time_is_paused_typing_takes_none() {
 #[test]
 fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
     let mut app = shell();
-    expect(&mut app, "'vi note' enter 'ihello' esc", &["\n hello", " ctrl-] all keys"]);
+    expect(&mut app, "'vi note' enter 'ihello' esc", &["\n hello", " ctrl-] help"]);
     expect(&mut app, "ctrl-]", &["Deployment web"]);
     expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["\n 6 note"]);
 }
@@ -238,5 +237,18 @@ fn a_page_without_a_shell_of_its_own_opens_the_workstation() {
 #[test]
 fn the_key_that_edits_starts_the_editor_of_the_shell() {
     let shown = seen("; 'export KUBE_EDITOR=vim' enter esc 3 e", LARGE);
-    assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] all keys"), "{shown}");
+    assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] help"), "{shown}");
+}
+
+#[test]
+fn in_a_script_any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
+    for (view, title) in [("1", "[Cluster]"), ("3", "[pods]")] {
+        for command in ["get pods", "delete pod", "logs", "scale", "exec", "top", "vi a", "ls"] {
+            expect(&mut hello(), &format!("{view} '{command}'"), &[title, &format!("$ {command}")]);
+        }
+    }
+    let above_shell = |keys| expect(&mut hello(), keys, &[]).lines().take(16).collect::<String>();
+    assert_eq!(above_shell("'get' esc"), above_shell(""));
+    expect(&mut hello(), "s 'cat'", &["exec greeter -n default -- cat"]);
+    expect(&mut hello(), "'docker ps' enter", &["CONTAINER ID   IMAGE"]);
 }

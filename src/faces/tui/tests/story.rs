@@ -129,11 +129,11 @@ fn the_screen_says_what_the_keys_do_that_are_pressed_now() {
         assert!(shown.contains(what), "{keys}: {what} is missing\n{shown}");
     };
     says("", "If you are stuck, type hint.");
-    says(";", "esc h hint");
+    says(";", "? h hint");
     says("; 'vi tea.yaml' enter", "shift-up/down scroll story");
     let holds =
         "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > > space";
-    says(holds, "esc + faster");
+    says(holds, "? + faster");
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
     assert!(first.contains("yours to experiment") && first.contains(" NORMAL "), "{first}");
 
     let next = super::seen(&format!("{edits} shift-down"), SMALL);
-    assert!(!next.contains("yours to experiment") && next.contains("esc tab goes"), "{next}");
+    assert!(!next.contains("yours to experiment") && next.contains("? tab goes"), "{next}");
     assert!(next.contains(" NORMAL "), "{next}");
 }
 

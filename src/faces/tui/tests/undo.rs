@@ -84,7 +84,7 @@ fn each_undo_takes_back_one_change_and_passes_over_looks_and_typos() {
     sees(&mut learner, "'undo' enter", "You are back before: kubectl create cm b");
     assert!(has(&learner, "a") && !has(&learner, "b"));
 
-    learner.press("esc u");
+    learner.press("? u");
     assert!(!has(&learner, "a"));
     sees(&mut learner, "'undo' enter", "nothing to undo");
 }
@@ -165,7 +165,7 @@ fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_b
 fn undo_all_brings_back_a_lost_goal() {
     let mut learner = Learner::at("ha-masters", LARGE);
     learner.leave_step();
-    sees(&mut learner, "'kubectl scale deployment web --replicas=3' enter wait:2s", "esc u undo");
+    sees(&mut learner, "'kubectl scale deployment web --replicas=3' enter wait:2s", "? u undo");
 
     learner.press("'kubectl create cm later' enter wait:1s 'undo all' enter wait:2s");
     assert!(!learner.session().lesson().is_lost());
@@ -212,7 +212,7 @@ fn an_exam_has_no_undo() {
     let mut learner = Learner::at("exam-ckad-1", LARGE);
     learner.run("kubectl create cm a");
 
-    for keys in ["'undo' enter", "esc u"] {
+    for keys in ["'undo' enter", "? u"] {
         sees(&mut learner, keys, "Nothing can be undone");
         assert!(has(&learner, "a"));
     }
@@ -238,7 +238,7 @@ fn the_wait_after_a_raised_quota_can_be_skipped_but_only_if_it_is_high_enough() 
     learner.run(&raise("1100m"));
     assert!(!learner.press("wait:20s").contains("skip ahead"));
 
-    sees(&mut learner, "esc u wait:20s enter", "Goal reached");
+    sees(&mut learner, "? u wait:20s enter", "Goal reached");
 }
 
 #[test]
@@ -281,7 +281,7 @@ fn kubectl_edit_opens_nano_unless_the_attempt_began_with_vi() {
 #[test]
 fn a_term_after_the_key_of_the_reference_and_a_command_with_a_colon_are_understood() {
     let mut learner = Learner::of(tea(), LARGE);
-    sees(&mut learner, "esc / 'secret' enter", "DOCS Secret");
+    sees(&mut learner, "? / 'secret' enter", "DOCS Secret");
 
     learner.run("kubectl create cm a");
     learner.press("':restart' enter");

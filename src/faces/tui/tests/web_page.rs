@@ -141,7 +141,7 @@ fn only_the_first_mention_of_a_term_opens_its_entry() {
 fn a_single_sign_is_a_key_only_in_a_paragraph_that_has_named_esc() {
     let story =
         story_of("Press `esc +`, and then `-`.\n\nRemove the taint with a `-`, and ask for `/`.");
-    assert_eq!(each(&story, "action", "keys"), ["esc +", "-"]);
+    assert_eq!(each(&story, "action", "keys"), ["? +", "-"]);
 }
 
 #[test]

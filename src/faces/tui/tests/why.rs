@@ -94,8 +94,8 @@ fn a_note_follows_a_refused_manifest_and_why_repeats_it_for_nothing() {
     assert_eq!(help_taken(&learner), 0);
 
     let screen = learner.press("esc");
-    assert!(!screen.contains("WHY") && screen.contains("PRESS A KEY"), "{screen}");
-    assert_has(&learner.press("esc"), "esc all keys");
+    assert!(!screen.contains("WHY") && !screen.contains("PRESS A KEY"), "{screen}");
+    assert_has(&learner.press("esc"), "keys follow ?");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_app::guidance::keys::Key;
+use podlab_app::guidance::keys::{self, Key};
 use podlab_app::keymap::Danger;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
@@ -12,11 +12,25 @@ use super::text;
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 
-const KEYS_MAX: usize = 6;
-/// The teacher's list has no key sheet, and each of its orders is needed in every lesson.
-const TEACHERS_KEYS_MAX: usize = 7;
+/// How many keys stand before help and quit. The first two screens have no sheet for the others.
+fn keys_max(screen: ScreenName) -> usize {
+    match screen {
+        ScreenName::Roster => 6,
+        ScreenName::Home => 5,
+        _ => 4,
+    }
+}
 
-/// Draws the first keys that fit, and the last one in any case.
+fn width(context: &ScreenContext<'_>, key: &Key) -> usize {
+    text::width(&key.name) + 1 + text::width(&context.text(key.hint))
+}
+
+/// The columns of a footer that has only help and quit.
+pub(crate) fn columns_min(context: &ScreenContext<'_>) -> u16 {
+    keys::help_and_quit(context).iter().map(|key| width(context, key) as u16 + 2).sum()
+}
+
+/// Draws the first keys that fit, and help and quit in any case.
 pub(crate) fn paint(
     context: &ScreenContext<'_>,
     mut keys: Vec<Key>,
@@ -26,14 +40,14 @@ pub(crate) fn paint(
 ) {
     buffer.set_style(area, context.style(Meaning::Bar));
     let gap = if area.width >= 100 { 4 } else { 2 };
-    let width = |key: &Key| text::width(&key.name) + text::width(&context.text(key.hint)) + 1 + gap;
+    let width = |key: &Key| width(context, key) + gap;
 
-    let last = keys.pop();
-    let mut room =
-        (usize::from(area.width) + gap).saturating_sub(2 + last.as_ref().map_or(0, width));
+    let last = keys::help_and_quit(context);
+    keys.retain(|key| last.iter().all(|it| it.hint != key.hint));
+    let taken: usize = last.iter().map(width).sum();
+    let mut room = (usize::from(area.width) + gap).saturating_sub(2 + taken);
     keys.retain(|key| room.checked_sub(width(key)).inspect(|left| room = *left).is_some());
-    let most = if context.front == ScreenName::Roster { TEACHERS_KEYS_MAX } else { KEYS_MAX };
-    keys.truncate(most - 1);
+    keys.truncate(keys_max(context.front));
 
     let mut column = 1;
     for key in keys.into_iter().chain(last) {

@@ -1,4 +1,4 @@
-//! The sheet that esc opens over the shell: the keys of the app, in groups.
+//! The sheet that `?` opens over the shell: the keys of the app, in groups.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};

@@ -25,7 +25,7 @@ pub enum Device {
 }
 
 /// A page has no panes to open and to leave.
-const PANE_KEYS: [&str; 3] = ["`esc`", "`tab`", "`;`"];
+const PANE_KEYS: [&str; 4] = ["`esc`", "`?`", "`tab`", "`;`"];
 /// The words of the plain mode that its own messages offer.
 const OFFERED_WORDS: [&str; 8] =
     ["resume", "rewind 1m", "language", "help", "hint", "fault", "finish", "stop"];
@@ -149,7 +149,7 @@ fn code(code: &str, locale: &Locale) -> Piece {
             }
             format!("keys : '{}' enter", view.word())
         }
-        _ => format!("keys {}", code.trim_start_matches("esc ")),
+        _ => format!("keys {}", story_code::as_shown(code).trim_start_matches("? ")),
     };
     Piece::Key { label, line }
 }

@@ -10,7 +10,7 @@ use crate::context::Context;
 use crate::screen_name::ScreenName;
 use crate::state::preferences::Keyboard;
 use crate::state::terminals::Terminals;
-use crate::target::Seen;
+use crate::target::{Body, Seen};
 
 /// Whether the story waits for a key, and not for something in the cluster.
 #[must_use]
@@ -68,10 +68,10 @@ pub(super) fn way_back(
         () if context.front != ScreenName::Prompt => "lesson-do-esc",
         () if context.is_in_program() => "lesson-do-leave-program",
         () if !needs_enter => return None,
-        () if active.view.lab.shown.is_some() => "lesson-do-leave-account",
+        () if seen.body == Body::Hidden => "lesson-do-show-story",
+        () if active.view.lab.shown.is_some() => "lesson-do-esc",
         () if active.session.is_in_the_past() => "lesson-do-leave-past",
-        () if active.view.shows_reference => "lesson-do-leave-reference",
-        () if seen.is_why_open => "lesson-do-leave-why",
+        () if active.view.shows_reference || seen.is_why_open => "lesson-do-esc",
         () => return None,
     })
 }

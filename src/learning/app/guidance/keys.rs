@@ -17,13 +17,13 @@ use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
 use crate::state::terminals::Terminals;
-use crate::target::{Seen, Target};
+use crate::target::{Body, Seen, Target};
 use crate::topology_item::{TopologyItem, TopologyItemExt};
 
 /// Keys of this rank and above are in the help only.
 const RANK_HELP_ONLY: u8 = 9;
 
-/// A key as it is offered: `esc h hint`.
+/// A key as it is offered: `? h hint`.
 pub struct Key {
     pub name: String,
     /// The text id of what it does.
@@ -58,31 +58,110 @@ fn useful<const N: usize>(
     keys.map(|(name, hint, action)| Key::new(name, hint, Some(Target::Key(action)))).collect()
 }
 
-/// For the footer while the shell has the keyboard, the most urgent first. The last always shows.
-pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
-    let session = &active.session;
-    let lesson = session.lesson();
-    let terminal = active.terminal();
-    let all_keys = |name| Key::new(name, "key-all", Some(Target::Key(Action::LeaveShell)));
-    let in_shell = |name, hint, action| Key::new(name, hint, Some(Target::Button(action)));
+/// The same with the names and the words of the keymap.
+fn mapped(context: &Context<'_>, actions: &[Action]) -> Vec<Key> {
+    let entries = [ScreenName::Lesson, ScreenName::Tasks].map(keymap::on).concat();
+    let actions = actions.iter().filter(|action| !is_useless(context, action));
+    let found = actions.filter_map(|action| entries.iter().find(|it| it.action == *action));
+    found
+        .map(|it| Key::new(it.chord.caption(), it.hint, Some(Target::Key(it.action.clone()))))
+        .collect()
+}
 
+/// Keys of the sheet, as they are pressed in the shell.
+fn from_shell(context: &Context<'_>, actions: &[Action]) -> Vec<Key> {
+    let keys = mapped(context, actions).into_iter();
+    keys.map(|key| Key { name: format!("? {}", key.name), ..key }).collect()
+}
+
+/// Whether `?` is text now, so that it cannot show the keys.
+#[must_use]
+pub fn takes_question_mark(context: &Context<'_>) -> bool {
+    if context.front != ScreenName::Prompt {
+        return context.front.takes_text();
+    }
+    // A line of the past is not the one that would get it.
+    let is_past = context.session().is_some_and(Session::is_in_the_past);
+    let is_empty = suggestion::line_for_app(context).is_some_and(|line| line.is_empty());
+    context.is_in_program() || !is_past && !is_empty
+}
+
+/// The two keys with which every footer ends.
+#[must_use]
+pub fn help_and_quit(context: &Context<'_>) -> [Key; 2] {
+    let is_in_shell = context.front == ScreenName::Prompt;
+    let help = Key::new(
+        if takes_question_mark(context) { "ctrl-]" } else { "?" },
+        "key-help",
+        Some(if is_in_shell {
+            Target::Key(Action::LeaveShell)
+        } else {
+            Target::AppButton(Action::Help)
+        }),
+    );
+    let quit = match context.front {
+        ScreenName::Home | ScreenName::Roster => {
+            Key::new("q", "key-quit", Some(Target::Button(Action::Quit)))
+        }
+        // An editor has a use for ctrl-q.
+        _ if context.is_in_program() => Key::new("ctrl-] ctrl-q", "key-quit", None),
+        _ => Key::new("ctrl-q", "key-quit", None),
+    };
+    [help, quit]
+}
+
+/// For the footer while the shell has the keyboard, the most urgent first.
+pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
     if context.is_in_program() {
         let whole = in_shell("f4", whole_screen_hint(active), Action::WholeScreen);
-        return vec![Key::new("shift-up/down", "key-scroll-task", None), whole, all_keys("ctrl-]")];
+        return vec![Key::new("shift-up/down", "key-scroll-task", None), whole];
     }
 
+    let mut keys = of_line(context, active, seen);
+    if !seen.is_why_open {
+        keys.extend(of_time(context, &active.session));
+    }
+    if !seen.is_why_open && active.view.lab.shown.is_none() {
+        keys.extend(of_step(context, &active.session));
+    }
+
+    if takes_question_mark(context) {
+        keys.iter_mut().for_each(|key| key.name = key.name.replacen('?', "ctrl-]", 1));
+    }
+    keys
+}
+
+fn in_shell(name: &str, hint: &'static str, action: Action) -> Key {
+    Key::new(name, hint, Some(Target::Button(action)))
+}
+
+fn back_to_story() -> Key {
+    Key::new("esc", "key-back-to-story", Some(Target::Key(Action::Back)))
+}
+
+/// What can be done about the line, the terminal and the pane that is open.
+fn of_line(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
+    let terminal = active.terminal();
     let mut keys = match active.view.lab.shown {
+        _ if seen.body == Body::Hidden => vec![
+            back_to_story(),
+            in_shell("pgup", "key-page-up", Action::PageUp),
+            Key::new("ctrl-f", "key-search", None),
+        ],
         Some(Shown::Account) => of_account(context, active, seen),
-        _ => for_enter(context, lesson, seen),
+        _ => for_enter(context, active.session.lesson(), seen),
     };
     if active.view.lab.shown.is_none() && shortcut::setback(context).is_some() {
-        keys.splice(..0, useful(context, [("esc u", "key-undo", Action::Undo)]));
+        keys.splice(..0, from_shell(context, &[Action::Undo]));
+    }
+    if seen.body == Body::Shortened {
+        keys.push(Key::new("esc", "key-part-of-screen", Some(Target::Key(Action::Back))));
     }
     if active.view.shell.has_whole_screen {
         keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
     }
     if active.view.is_enlarged {
-        keys.extend(useful(context, [("esc z", "key-next-size", Action::Resize(Resize::Enlarge))]));
+        keys.extend(useful(context, [("? z", "key-next-size", Action::Resize(Resize::Enlarge))]));
     }
     if terminal.is_some_and(|it| it.is_at_prompt_of_program()) {
         keys.push(Key::new("exit", "key-exit", None));
@@ -92,48 +171,35 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
     if active.tabs().count() > 1 {
         keys.push(in_shell("f3", "key-next-tab", Action::NextTab));
     }
+    keys
+}
 
-    // There esc would close the answer on its way to the other keys.
-    if seen.is_why_open {
-        keys.push(all_keys("ctrl-]"));
-        return keys;
-    }
-
+fn of_time(context: &Context<'_>, session: &Session) -> Vec<Key> {
     if session.is_in_the_past() {
-        keys.extend(useful(
-            context,
-            [("esc r", "key-rewind", Action::Rewind), ("esc f", "key-fork", Action::Fork)],
-        ));
+        from_shell(context, &[Action::Rewind, Action::Fork])
     } else if session.pace().is_paused() {
-        keys.extend(useful(context, [("esc space", "key-resume", Action::TogglePause)]));
-    } else if lesson.goals().any(|(.., state)| matches!(state, GoalState::Holding { .. })) {
-        keys.extend(useful(context, [("esc +", "key-faster", Action::Faster)]));
+        useful(context, [("? space", "key-resume", Action::TogglePause)])
+    } else if session.lesson().goals().any(|(.., it)| matches!(it, GoalState::Holding { .. })) {
+        from_shell(context, &[Action::Faster])
+    } else {
+        Vec::new()
     }
-    if active.view.lab.shown.is_some() {
-        keys.push(all_keys("esc"));
-        return keys;
-    }
+}
+
+fn of_step(context: &Context<'_>, session: &Session) -> Vec<Key> {
+    let mut keys = Vec::new();
     if suggestion::rest(context).is_some() {
         keys.push(Key::new(context.symbols.pick("→", "right"), "key-take-command", None));
     }
     if assessment::running(session) == Some(AssessmentKind::Exam) {
-        let name = context.symbols.pick("esc ↓", "esc down");
+        let name = context.symbols.pick("? ↓", "? down");
         keys.extend(useful(context, [(name, "key-next-task", Action::Down)]));
     }
 
-    keys.extend(useful(
-        context,
-        [
-            ("esc h", "key-hint", Action::Hint),
-            ("esc w", "key-why", Action::Why),
-            ("esc x", "key-fault", Action::Fault),
-            ("esc F", "key-flag", Action::Flag),
-            ("esc H", "key-hand-in", Action::HandIn),
-            ("esc {", "key-go-back", Action::PreviousAction),
-            ("esc tab", "key-next-tab-view", Action::NextPane),
-        ],
-    ));
-    keys.push(all_keys("esc"));
+    let help = [Action::Hint, Action::Why, Action::Fault, Action::Flag, Action::HandIn];
+    keys.extend(from_shell(context, &help));
+    keys.extend(useful(context, [("? {", "key-go-back", Action::PreviousAction)]));
+    keys.extend(from_shell(context, &[Action::NextPane]));
     keys
 }
 
@@ -150,15 +216,15 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
         let count = crate::lab::board::row_count(&active.session);
         let name = format!("1{}{count} enter", context.symbols.pick("…", "-"));
         keys.push(Key::new(name, "key-board-account", None));
-        keys.extend(useful(context, [("esc q", "key-back-to-story", Action::Quit)]));
+        keys.push(back_to_story());
         return keys;
     }
     if let Some(programme) = programme::shown(active) {
         if programme.items.iter().filter(|item| item.has_begun()).count() > 1 {
-            let name = context.symbols.pick("esc ←→", "esc left/right");
+            let name = context.symbols.pick("? ←→", "? left/right");
             keys.push(Key::new(name, "key-other-account", None));
         }
-        keys.extend(useful(context, [("esc q", "key-quit", Action::Quit)]));
+        keys.extend(from_shell(context, &[Action::Quit]));
         return keys;
     }
 
@@ -177,12 +243,12 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
     }
 
     // In a lesson the way back matters more than the next failure.
-    let mut ways =
-        [("esc x", "key-fault", Action::Fault), ("esc q", "key-back-to-story", Action::Quit)];
+    let mut ways = from_shell(context, &[Action::Fault]);
+    ways.push(back_to_story());
     if !active.session.lesson().is_sandbox() {
         ways.reverse();
     }
-    keys.extend(useful(context, ways));
+    keys.extend(ways);
     keys
 }
 
@@ -190,8 +256,8 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
 #[must_use]
 pub fn of_failures(context: &Context<'_>, seen: &Seen) -> Vec<Key> {
     let mut keys = of_lab(seen, Target::Button);
-    keys.push(Key::new(context.symbols.pick("↑↓", "up/down"), "key-choose", None));
     keys.push(Key::new("esc", "key-back", Some(Target::Button(Action::Back))));
+    keys.push(Key::new(context.symbols.pick("↑↓", "up/down"), "key-choose", None));
     keys
 }
 
@@ -207,10 +273,10 @@ fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
         return vec![enter("key-present")];
     }
     match (seen.why_sections, lesson.shown_question()) {
-        _ if seen.has_found_entry => vec![Key::new("enter", "key-open", None)],
-        _ if seen.has_more_reference => vec![enter("key-read-on")],
-        (Some(0), _) => vec![enter("key-back-to-story")],
-        (Some(count), _) => vec![number(count, "key-unfold"), enter("key-back-to-story")],
+        _ if seen.has_found_entry => vec![Key::new("enter", "key-open", None), back_to_story()],
+        _ if seen.has_more_reference => vec![enter("key-read-on"), back_to_story()],
+        (Some(0), _) => vec![back_to_story()],
+        (Some(count), _) => vec![number(count, "key-unfold"), back_to_story()],
         _ if shortcut::skippable(context).is_some() => vec![enter("key-skip")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
         (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
@@ -223,7 +289,7 @@ fn whole_screen_hint(active: &ActiveSession) -> &'static str {
     if active.view.shell.has_whole_screen { "key-part-of-screen" } else { "key-whole-screen" }
 }
 
-/// For the footer of a screen that has the keyboard. The last always shows.
+/// For the footer of a screen that has the keyboard.
 pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let session = context.session();
     let is_past = session.is_some_and(Session::is_in_the_past);
@@ -264,7 +330,6 @@ pub fn below_sheet(context: &Context<'_>) -> Vec<Key> {
         Key::new(context.symbols.pick("←↑↓→", "arrows"), "key-choose", None),
         Key::new("enter", "key-open", None),
         Key::new(context.symbols.pick("shift-←↑↓→", "shift-arrows"), "key-resize", None),
-        Key::new("?", "key-help", Some(Target::Key(Action::Help))),
     ]
 }
 
@@ -320,17 +385,8 @@ fn own_keys(
 }
 
 fn lesson_keys(context: &Context<'_>) -> Vec<Key> {
-    useful(
-        context,
-        [
-            ("h", "key-hint", Action::Hint),
-            ("x", "key-fault", Action::Fault),
-            ("F", "key-flag", Action::Flag),
-            ("H", "key-hand-in", Action::HandIn),
-            ("L", "key-language", Action::Language),
-            ("q", "key-leave", Action::Quit),
-        ],
-    )
+    use Action::{Fault, Flag, HandIn, Hint, Language, Quit};
+    mapped(context, &[Hint, Fault, Flag, HandIn, Language, Quit])
 }
 
 fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
@@ -355,29 +411,23 @@ fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
 
     // In the past, it is the key that is looked for.
     let place = if session.is_in_the_past() { 0 } else { keys.len().min(5) };
-    keys.splice(place..place, useful(context, [("r", "key-rewind", Action::Rewind)]));
+    keys.splice(place..place, mapped(context, &[Action::Rewind]));
     keys
 }
 
 fn view_keys(context: &Context<'_>) -> Vec<Key> {
-    useful(
-        context,
-        [
-            ("tab", "key-next-tab-view", Action::NextPane),
-            ("/", "key-docs", Action::Reference),
-            (":", "key-command", Action::Command),
-            ("z", "key-enlarge", Action::Resize(Resize::Enlarge)),
-            ("f4", "key-whole-screen", Action::WholeScreen),
-            ("!", "key-own-shell", Action::OwnShell),
-            ("K", "key-serve", Action::Serve),
-        ],
-    )
+    let mut keys = mapped(context, &[Action::NextPane, Action::Reference, Action::Command]);
+    let enlarge = ("z", "key-enlarge", Action::Resize(Resize::Enlarge));
+    keys.extend(useful(context, [enlarge, ("f4", "key-whole-screen", Action::WholeScreen)]));
+    keys.extend(mapped(context, &[Action::OwnShell, Action::Serve]));
+    keys
 }
 
 /// The keys that work while the shell has the keyboard.
 pub fn of_shell(context: &Context<'_>) -> Group {
     let keys = [
-        ("esc", "key-one-key"),
+        ("? f1", "key-one-key"),
+        ("esc", "key-back"),
         ("enter", "key-continue"),
         (context.symbols.pick("→", "right"), "key-take-command"),
         ("shift-up", "key-scroll-task"),

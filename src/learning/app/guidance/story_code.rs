@@ -1,5 +1,6 @@
 //! What the code in a story stands for: a command, a key of the app, or only a name.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 use podlab_scenario::markdown::CodeBlock;
@@ -63,16 +64,28 @@ pub fn is_inline_command(code: &str) -> bool {
     statements::is_command(code) && words.len() >= words_min
 }
 
-/// A key that a story names, such as `esc x`, or a view, such as `esc :storage`.
+/// A key that a story names, such as `? x`, or a view, such as `? :storage`.
 pub struct NamedKey {
     pub action: Action,
     /// The text id of what it does.
     pub hint: &'static str,
 }
 
+/// Up to 0.5, stories wrote `esc x` for `? x`. Other code stays, such as vim's `esc :wq`.
+#[must_use]
+pub fn as_shown(code: &str) -> Cow<'_, str> {
+    let is_ours = |key: &&str| match key.strip_prefix(':') {
+        Some("" | "restart" | "home") => true,
+        Some(word) => View::from_word(word).is_some(),
+        None => *key == "z" || keymap::entries().iter().any(|it| it.chord.caption() == *key),
+    };
+    code.strip_prefix("esc ").filter(is_ours).map_or(code.into(), |key| format!("? {key}").into())
+}
+
 pub fn named_key(code: &str) -> Option<NamedKey> {
-    let (code, is_after_esc) = code.strip_prefix("esc ").map_or((code, false), |key| (key, true));
-    if code == "esc" {
+    let shown = as_shown(code);
+    let (code, is_on_sheet) = shown.strip_prefix("? ").map_or((code, false), |key| (key, true));
+    if code == "?" && !is_on_sheet {
         return Some(NamedKey { action: Action::LeaveShell, hint: "key-all" });
     }
     if let Some(view) = code.strip_prefix(':').and_then(View::from_word) {
@@ -80,7 +93,7 @@ pub fn named_key(code: &str) -> Option<NamedKey> {
     }
 
     let mut entries = keymap::on(ScreenName::Lesson).into_iter();
-    let is_key = is_after_esc || !NO_KEYS.contains(&code);
+    let is_key = is_on_sheet || !NO_KEYS.contains(&code);
     let entry = entries.find(|entry| is_key && entry.chord.caption() == code)?;
     let is_move = keymap::topic_of(&entry.action) == keymap::Topic::Moving;
     (!is_move).then_some(NamedKey { action: entry.action, hint: entry.hint })

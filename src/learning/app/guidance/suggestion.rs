@@ -32,6 +32,16 @@ pub fn typed(context: &Context<'_>) -> Option<String> {
     (terminal.shell_state() == ShellState::Prompt).then_some(typed.text)
 }
 
+/// The line in which the app looks for keys and words of its own. Behind a command like
+/// `get pods -w`, which has no use for keys, it is empty.
+pub fn line_for_app(context: &Context<'_>) -> Option<String> {
+    let terminal = context.active?.terminal();
+    let running = terminal.and_then(Terminal::running);
+    let is_idle = terminal.is_none_or(Terminal::is_free)
+        || running.is_some_and(|it| command_line::is_endless(&it.line));
+    typed_anywhere(context).or_else(|| is_idle.then(String::new))
+}
+
 /// Like [`typed`], but also at the prompt of a container, or while a command runs that takes no keys.
 pub fn typed_anywhere(context: &Context<'_>) -> Option<String> {
     typed(context).or_else(|| {

@@ -236,12 +236,12 @@ pub fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
     if lab.protection.as_ref().is_some_and(|it| it.reading().is_some()) {
         let less = Offer {
             key: Key::Left,
-            name: context.symbols.pick("esc ←", "esc left"),
+            name: context.symbols.pick("? ←", "? left"),
             hint: "key-lab-less",
         };
         let more = Offer {
             key: Key::Right,
-            name: context.symbols.pick("esc →", "esc right"),
+            name: context.symbols.pick("? →", "? right"),
             hint: "key-lab-more",
         };
         return enter.map(Offer::enter).into_iter().chain([less, more]).collect();
@@ -251,14 +251,13 @@ pub fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
         && lab.follower.runs().last_plan().is_some()
         && !is_secret(&active.session);
     let again =
-        has_result.then_some(Offer { key: Key::RunAgain, name: "esc a", hint: "key-lab-again" });
+        has_result.then_some(Offer { key: Key::RunAgain, name: "? a", hint: "key-lab-again" });
     let repair =
-        lab.undoable().map(|_| Offer { key: Key::Repair, name: "esc p", hint: "key-lab-repair" });
-    let save =
-        has_result.then_some(Offer { key: Key::SaveRun, name: "esc s", hint: "key-lab-save" });
+        lab.undoable().map(|_| Offer { key: Key::Repair, name: "? p", hint: "key-lab-repair" });
+    let save = has_result.then_some(Offer { key: Key::SaveRun, name: "? s", hint: "key-lab-save" });
     let lesson = lesson(context, active).map(|_| Offer {
         key: Key::Lesson,
-        name: "esc l",
+        name: "? l",
         hint: "key-lab-lesson",
     });
     // A narrow footer has room only for the first.

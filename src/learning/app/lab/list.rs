@@ -213,7 +213,7 @@ impl List {
         Some(Choice::Break(Box::new(self.turned(&plans).clone())))
     }
 
-    /// Users of vim press `esc x` and enter out of habit. Outside the lab, that must break nothing.
+    /// Outside the lab, an enter that follows `? x` by accident must break nothing.
     fn cursor(&self, context: &Context<'_>, rows: &[Row<'_>]) -> Option<usize> {
         let is_meant = is_lab(context) || !self.words.is_empty() || self.around.is_some();
         rows.iter().position(|row| match (&self.chosen, row) {

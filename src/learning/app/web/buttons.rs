@@ -20,7 +20,7 @@ pub fn way_on(context: &Context<'_>, lesson: &Lesson) -> Option<Button> {
         None if lesson.is_finished() && context.class.is_some() => return None,
         None if lesson.is_finished() => (context.text("page-all-lessons"), Command::GoOn),
         None if shortcut::setback(context).is_some() => {
-            return press(context, "page-undo", Key::Undo, "esc u").map(|it| it.main_if(true));
+            return press(context, "page-undo", Key::Undo, "? u").map(|it| it.main_if(true));
         }
         None if shortcut::skippable(context).is_some() => {
             (context.text("page-skip-ahead"), Command::GoOn)

@@ -59,7 +59,7 @@ pub enum Command {
     Paste {
         text: String,
     },
-    /// Does what a key that the story names does, such as `esc x`.
+    /// Does what a key that the story names does, such as `? x`.
     NamedKey {
         name: String,
     },
@@ -248,7 +248,7 @@ impl Key {
 #[serde(rename_all = "camelCase")]
 pub struct Button {
     pub label: String,
-    /// The keys that do the same, such as `esc h`.
+    /// The keys that do the same, such as `? h`.
     #[serde(skip_serializing_if = "is_default")]
     pub keys: Option<String>,
     /// Whether it is the way on, or among tabs the one that is shown.

@@ -50,12 +50,12 @@ fn sheet(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
     let flag = if lesson.steps()[task].is_flagged { "page-unflag" } else { "page-flag" };
     let previous = task.checked_sub(1).and_then(|index| to_task("page-previous", index));
     let buttons =
-        [previous, to_task("page-next", task + 1), press(context, flag, Key::Flag, "esc F")];
+        [previous, to_task("page-next", task + 1), press(context, flag, Key::Flag, "? F")];
     nodes.push(Node::buttons(buttons.into_iter().flatten()));
 
     nodes.push(Tag::H2.with_text(context.text("page-all-tasks")));
     nodes.push(tasks(context, lesson, task));
-    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "esc H")));
+    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "? H")));
     nodes.push(Tag::Small.with_text(context.read(&spec.summary)));
     nodes
 }
@@ -115,7 +115,7 @@ fn pager(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
     }
 
     nodes.extend(reader.read(&assessment::pager_advice(context, lesson)));
-    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "esc H")));
+    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "? H")));
     nodes
 }
 

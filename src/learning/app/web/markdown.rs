@@ -10,7 +10,7 @@ use super::command::{Button, Command};
 use super::markup::{Listing, Node, Tag};
 use super::run::Run;
 use crate::context::Context;
-use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
+use crate::guidance::story_code::{as_shown, commands_in_block, is_inline_command, named_key};
 use crate::guidance::{statements, story_commands};
 use crate::text::yaml_lines;
 
@@ -30,8 +30,8 @@ pub struct Reader<'r> {
     is_inert: bool,
     /// Whether links stay although the text is inert.
     is_for_paper: bool,
-    /// Whether the paragraph has named esc. Only then is a single sign, such as `-`, taken for a key.
-    follows_esc: bool,
+    /// Whether the paragraph has named `?`. Only then is a single sign, such as `-`, taken for a key.
+    follows_sheet: bool,
 }
 
 impl<'r> Reader<'r> {
@@ -50,7 +50,7 @@ impl<'r> Reader<'r> {
             links_names: false,
             is_inert: true,
             is_for_paper: false,
-            follows_esc: false,
+            follows_sheet: false,
         }
     }
 
@@ -104,7 +104,7 @@ impl<'r> Reader<'r> {
         let is_literal = is_literal
             || matches!(kind, Kind::Link { .. } | Kind::Image { .. } | Kind::Heading { .. });
         let mut children = self.nodes(&element.children, is_literal);
-        self.follows_esc &= !matches!(kind, Kind::Paragraph | Kind::Item);
+        self.follows_sheet &= !matches!(kind, Kind::Paragraph | Kind::Item);
 
         let tag = match kind {
             Kind::List { first: Some(start) } => return Node::Numbered { start: *start, children },
@@ -202,14 +202,15 @@ impl<'r> Reader<'r> {
     }
 
     fn code(&mut self, code: &str) -> Node {
+        let code = &*as_shown(code);
         let course = self.context.course();
         let entry = || {
             let named = course.glossary().named(code).filter(|_| self.links_names);
             named.or_else(|| course.glossary().find(code.strip_prefix("docs ")?))
         };
 
-        self.follows_esc |= code.split(' ').next() == Some("esc");
-        let key = named_key(code).filter(|_| self.follows_esc || code.len() > 1);
+        let key = named_key(code).filter(|_| self.follows_sheet || code.len() > 1);
+        self.follows_sheet |= matches!(code.split(' ').next(), Some("?" | "esc"));
 
         Node::Action(match self.claimed.iter().position(|it| it.label == code.trim()) {
             _ if self.is_inert => return Tag::Code.with_text(code),

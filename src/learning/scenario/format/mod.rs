@@ -111,7 +111,7 @@ pub struct ScenarioSpec {
     /// What is broken on purpose at its end, as reasons of `podlab why -o json`.
     #[serde(default)]
     pub leaves: Vec<String>,
-    /// Failures of its own for the list of `esc x`, the word `fault` and `podlab break`.
+    /// Failures of its own for the list of `? x`, the word `fault` and `podlab break`.
     #[serde(default)]
     pub failures: Vec<crate::failure::Failure>,
     /// The machines.

@@ -93,8 +93,8 @@ impl Header {
             && (lesson.is_sandbox() || ui.lesson_list.get(session.scenario().name()).is_some());
         let start_over =
             can_start_over.then(|| Button::new(context.text("page-start-over"), start_over));
-        let mut more = vec![reference.clone().with_keys("esc /")];
-        more.extend(press(context, "page-keys", Key::Keys, "esc"));
+        let mut more = vec![reference.clone().with_keys("? /")];
+        more.extend(press(context, "page-keys", Key::Keys, "?"));
         more.extend(start_over.clone());
         let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
 
@@ -114,10 +114,10 @@ impl Header {
             } else {
                 start_over.filter(|_| lesson.is_sandbox())
             },
-            hint: press(context, "page-hint", Key::Hint, "esc h")
+            hint: press(context, "page-hint", Key::Hint, "? h")
                 .filter(|_| lesson.scenario().pages().is_none()),
-            why: with_cluster(press(context, "page-why", Key::Why, "esc w")),
-            fault: with_cluster(press(context, "fault-title", Key::Fault, "esc x")),
+            why: with_cluster(press(context, "page-why", Key::Why, "? w")),
+            fault: with_cluster(press(context, "fault-title", Key::Fault, "? x")),
             more,
             views: others.map(to_view).collect(),
         })

@@ -90,7 +90,7 @@ impl TimeBar {
         let mut ways_out = Vec::new();
         if state == State::Past {
             ways_out.extend(
-                press(context, "page-rewind", Key::Rewind, "esc r").map(|it| it.main_if(true)),
+                press(context, "page-rewind", Key::Rewind, "? r").map(|it| it.main_if(true)),
             );
             ways_out.push(
                 Button::new(context.text("page-present"), Command::Present).with_keys("enter"),
@@ -105,7 +105,7 @@ impl TimeBar {
         // The account of a failure has a button of its own for this key.
         let can_undo =
             state != State::Past && !marks.is_empty() && active.view().lab.shown.is_none();
-        let undo = press(context, "page-undo", Key::Undo, "esc u").filter(|_| can_undo);
+        let undo = press(context, "page-undo", Key::Undo, "? u").filter(|_| can_undo);
         let redo = active
             .view()
             .redos
@@ -132,12 +132,12 @@ impl TimeBar {
             },
             clock: minutes_and_seconds(now),
             can_look_back,
-            pause: press(context, pause, Key::Pause, "esc space"),
+            pause: press(context, pause, Key::Pause, "? space"),
             speeds: offered.iter().copied().map(to_speed).collect(),
             marks,
             losses,
             ways_out,
-            buttons: [undo, redo, press(context, fork, Key::Fork, "esc f")]
+            buttons: [undo, redo, press(context, fork, Key::Fork, "? f")]
                 .into_iter()
                 .flatten()
                 .collect(),

@@ -1,0 +1,151 @@
+//! Every screen says how to get help and how to quit, and is left with esc.
+
+use std::sync::LazyLock;
+
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
+use podlab_scenario::{Language, Size, catalog, load};
+use podlab_session::Session;
+
+use super::learner::Learner;
+use super::{SANDBOX, SMALL, app, plain};
+use crate::screen::Screen;
+use crate::screen::class::message::MessageLine;
+use crate::screen::class::roster::Roster;
+use crate::screen::consent::{Consent, Question};
+use crate::screen::editor::Editor;
+use crate::screen::ui_command::EditTarget;
+
+static HALL: LazyLock<Session> = LazyLock::new(|| {
+    let lesson = catalog::find("pdu-gone").unwrap().unwrap();
+    Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap()
+});
+static EXAM: LazyLock<Session> = LazyLock::new(|| {
+    let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml"));
+    Session::open(exam.unwrap().into(), 1).unwrap()
+});
+
+fn after(session: Option<&Session>, keys: &str) -> Learner {
+    let mut app = app(Language::English, plain());
+    if let Some(session) = session {
+        app.attach(session.clone());
+        app.session_mut().unwrap().pace_mut().resume();
+    }
+    let mut learner = Learner::with(app, SMALL);
+    learner.press(keys);
+    learner
+}
+
+/// For the screens that only a class, the user's computer or the plain mode opens.
+fn under(session: Option<&Session>, screen: impl Screen + 'static) -> Learner {
+    let mut learner = after(session, "");
+    learner.app.ui.stack.push(Box::new(screen));
+    learner
+}
+
+/// A learner at this screen, and how many others lie between it and the shell.
+fn opened(screen: ScreenName) -> (Learner, usize) {
+    use ScreenName as S;
+    let sandbox = Some(&*SANDBOX);
+    let (keys, between) = match screen {
+        S::Home => return (after(None, ""), 0),
+        S::Roster => return (under(None, Roster::default()), 0),
+        S::Tasks => return (after(Some(&EXAM), ""), 0),
+        S::Hall => return (after(Some(&HALL), "? 2"), 0),
+        S::Rack => return (after(Some(&HALL), "? 2 ? right enter"), 0),
+        S::Server => return (after(Some(&HALL), "? 2 ? right enter enter"), 1),
+        S::Message => return (under(sandbox, MessageLine::new("Ada".into())), 0),
+        S::Editor => {
+            return (under(sandbox, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
+        }
+        S::Consent => {
+            let question = Question::new("Tea".into(), "Now?".into(), vec!["Yes".into()]);
+            return (under(sandbox, Consent::new(&question)), 0);
+        }
+        S::Lesson | S::Prompt => ("", 0),
+        S::Topology => ("? 2", 0),
+        S::Table => ("? 3", 0),
+        S::Text => ("? d", 0),
+        S::Events => ("? 4", 0),
+        S::Trace => ("? 5", 0),
+        S::Scheduler => ("? 6", 0),
+        S::Etcd => ("? 7", 0),
+        S::Quota => ("? 8", 0),
+        S::Users => ("? U", 0),
+        S::Flows => ("? ':flows' enter", 0),
+        S::Load => ("? 9", 0),
+        S::Usage => ("':usage' enter", 0),
+        S::Storage => ("':storage' enter", 0),
+        S::Releases => ("? v", 0),
+        S::Alerts => ("':alerts' enter", 0),
+        S::Termination => ("? t", 0),
+        S::Network => ("? N", 0),
+        S::Services => ("':wiring' enter", 0),
+        S::Dns => ("':dns' enter", 0),
+        S::Route => ("? T", 0),
+        S::Inspect => ("? 3 i", 1),
+        S::Fault => ("? x 'power off' enter", 1),
+        S::Failures => ("? x", 0),
+        S::Account => ("? x 'node loses power' enter", 0),
+        S::Why => ("? w", 0),
+        S::Reference => ("'docs pvc' enter", 0),
+        S::Help => ("? ?", 0),
+        S::Tree => ("? o", 0),
+        S::Compare => ("? f", 0),
+        S::Confirm => ("ctrl-q", 0),
+        S::Namespaces => ("? 3 n", 1),
+        S::Menu => ("? L", 0),
+        S::Command => ("? :", 0),
+        S::Filter => ("? 3 /", 1),
+    };
+    (after(sandbox, keys), between)
+}
+
+fn is_open(learner: &Learner, screen: ScreenName) -> bool {
+    learner.app.ui.stack.contains(screen)
+}
+
+#[test]
+fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
+    use ScreenName as S;
+    let lines = ["ssh node-1 hostname", "helm list", "watch kubectl get pods", "xargs", "quota"];
+
+    // The two homes have no shell.
+    let screens = S::ALL.into_iter().filter(|it| !matches!(it, S::Home | S::Roster));
+    for (screen, line) in screens.zip(lines.into_iter().cycle()) {
+        let (mut learner, between) = opened(screen);
+        assert!(is_open(&learner, screen), "{screen:?}\n{}", learner.screen());
+
+        let shown = learner.press(&format!("{} '{line}'", "esc ".repeat(1 + between)));
+        let is_base = matches!(screen, S::Lesson | S::Tasks | S::Prompt);
+        assert_eq!(is_open(&learner, screen), is_base, "{screen:?}\n{shown}");
+
+        let terminal = learner.app.ui.active.as_ref().unwrap().terminal();
+        let typed = terminal.and_then(|it| Some(it.typed()?.text));
+        assert_eq!(typed.as_deref(), Some(line), "{screen:?}\n{shown}");
+    }
+}
+
+#[test]
+fn the_footer_of_every_screen_names_keys_that_help_and_that_quit() {
+    for screen in ScreenName::ALL {
+        let (mut learner, _) = opened(screen);
+        let key_for = |learner: &mut Learner, word: &str| {
+            let shown = learner.screen();
+            let mut keys = shown.lines().last().unwrap().split("  ");
+            let key = keys.find_map(|key| key.trim().strip_suffix(word));
+            key.unwrap_or_else(|| panic!("no{word} on {screen:?}\n{shown}")).to_owned()
+        };
+        let (help, quit) = (key_for(&mut learner, " help"), key_for(&mut learner, " quit"));
+
+        if screen != ScreenName::Help {
+            let shown = learner.press(&help);
+            let helps = shown.contains("PRESS A KEY") || is_open(&learner, ScreenName::Help);
+            assert!(helps, "{screen:?}\n{shown}");
+            learner.press("esc");
+        }
+
+        let shown = learner.press(&format!("{quit} enter"));
+        assert!(learner.app.is_over(), "{screen:?}\n{shown}");
+    }
+}
