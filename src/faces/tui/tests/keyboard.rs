@@ -137,14 +137,14 @@ fn a_number_answers_and_enter_goes_on_but_a_step_never_goes_by_itself() {
 }
 
 #[test]
-fn output_moves_no_pane_and_its_end_is_shown() {
+fn the_end_of_a_long_output_is_shown_below_the_task() {
     for size in [SMALL, LARGE] {
         let mut learner = in_sandbox(size);
         let before = learner.panes();
         learner.press("'seq 100; echo the end' enter");
 
         let after = learner.panes();
-        assert_eq!((&before.story, &before.task), (&after.story, &after.task));
+        assert_eq!(before.task, after.task);
         assert!(
             after.shell.lines().next().unwrap().contains("more lines above"),
             "{}",

@@ -109,9 +109,7 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
         return;
     }
 
-    // The scheduler counts the masters among the nodes that refuse a Pod, so then they stay.
-    let mut pods = context.objects(Kind::Pod).iter().filter_map(Pod::of);
-    options.show.overview &= pods.any(|pod| pod.node_name().is_empty());
+    options.show.overview = false;
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {
