@@ -4,11 +4,12 @@ import isClass from "site:class-mode.js";
 import type { Command, LessonFile, Request, Response } from "./protocol.ts";
 import { type CrashKind, Simulation } from "./simulation/simulation.ts";
 import * as classroom from "./site/class.ts";
+import { publishedCover } from "./site/cover.ts";
 import { downloadBytes, fetchForSimulation } from "./site/files.ts";
 import { fromLink, LINK_PREFIX } from "./site/link.ts";
 import { stopRecording } from "./site/recording.ts";
 import { load, loadAll, onStoredByOtherTab, setAside, store } from "./site/storage.ts";
-import { apply, lesson, lessonLanguage, messageOf, notice, notify, replace, view, waiting } from "./state.ts";
+import { apply, lesson, lessonLanguage, messageOf, notice, notify, parts, replace, view, waiting } from "./state.ts";
 import { language, text } from "./texts.ts";
 
 /** How far a lesson is rewound after the first, second and third crash in a row. After the fourth it is closed. */
@@ -132,7 +133,8 @@ function show(request: Request, response: Response) {
   if (response.error) notify(response.error);
   waiting.value = replayPercent === null ? null : { percent: replayPercent, isForDownload: false };
 
-  const tabTitle = title === null ? text("title") : `${title} · podlab`;
+  const course = changes.catalogue?.cover ?? parts.catalogue.value?.cover ?? publishedCover;
+  const tabTitle = title === null ? (course?.title ?? text("title")) : `${title} · ${course?.title ?? "podlab"}`;
   if (document.title !== tabTitle) document.title = tabTitle;
   const now = name === null ? null : { name, isFinished, isViewing };
   if (JSON.stringify(now) !== JSON.stringify(lesson.value)) lesson.value = now;
@@ -327,7 +329,8 @@ export function start() {
   // Earlier releases stored "text" for what the page has replaced.
   view.value = load("view") === "terminal" ? "terminal" : "page";
   const beginsAtHome = !isClass && !location.hash && !load("lesson") && view.value === "page";
-  if (!beginsAtHome) awaitDownload();
+  // Only the module can list the lessons of a published course.
+  if (!beginsAtHome || publishedCover) awaitDownload();
 
   // After a crash in here, `onCrash` takes over.
   started = Promise.all([isClass && classroom.enter(), startSimulation()])

@@ -2,6 +2,7 @@
 // PODLAB_SITE names the site; pictures go to the folder PODLAB_PICTURES, if it is set.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
@@ -244,6 +245,30 @@ test("a link with an instant, Chinese with an input method, paste and copy", () 
     await sees("did you mean pending-cpu?");
     await page.goto(`${url}#quota@999h`);
     await sees("1h at most");
+  }));
+
+test("a published course shows its own title, and none of podlab's lessons, before the module is there", () =>
+  visit({}, async ({ page, faults, url, sees, picture }) => {
+    const site = fs.mkdtempSync(path.join(os.tmpdir(), "podlab-"));
+    const course = path.join(import.meta.dirname, "../../examples/course");
+    execFileSync(process.env.PODLAB, ["web", course, "--site", process.env.PODLAB_SITE, "--export", site]);
+    const [index, lessons] = ["index.html", "lessons.json"].map((name) => fs.readFileSync(path.join(site, name), "utf8"));
+    fs.rmSync(site, { recursive: true });
+    faults.set("index.html", (response) => response.writeHead(200, { "Content-Type": "text/html" }).end(index));
+    faults.set("lessons.json", (response) => response.end(lessons));
+    faults.set("worker.js", (response) => response.writeHead(200, { "Content-Type": "text/javascript" }).end());
+
+    await page.goto(url);
+    await sees("Your turn");
+    const title = await page.getByRole("heading", { level: 1 }).innerText();
+    await picture("course-loading");
+    assert.ok(lessons.includes(title));
+    assert.doesNotMatch(await page.locator("body").innerText(), /solved|practice exam/i);
+
+    faults.delete("worker.js");
+    await page.reload();
+    await sees(/0 of \d solved/);
+    assert.equal(await page.title(), title);
   }));
 
 test("the site's own lessons and those of a dropped folder are listed first, and played", (t) =>

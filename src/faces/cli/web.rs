@@ -8,8 +8,9 @@ use std::sync::Arc;
 use anyhow::{Context, ensure};
 use serde_json::{Value, json};
 
-use podlab_scenario::Scenario;
-use podlab_scenario::course::Reader;
+use podlab_app::handout::html::escaped;
+use podlab_scenario::course::{Course, Reader};
+use podlab_scenario::{Language, Scenario};
 use podlab_wire::site::Site;
 
 use super::failure::Failure;
@@ -35,13 +36,21 @@ A podlab that is installed elsewhere finds the result with `podlab web --site ta
 The packages in docs/start/install.md come with the browser version";
 /// The file of a site that has its own lessons; `docs/reference/formats.md` describes it.
 const LESSONS_FILE: &str = "lessons.json";
+/// How the elements of `web/static/index.html` begin that name the site, and that describe it.
+const TITLE_ELEMENTS: [&str; 2] = ["<title>", "<meta property=\"og:title\" content=\""];
+const SUMMARY_ELEMENTS: [&str; 2] =
+    ["<meta name=\"description\" content=\"", "<meta property=\"og:description\" content=\""];
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut site = site(args.site.clone())?;
     let lessons = programme::lessons(&args.lessons)?;
-    let course = programme::course(&args.lessons)?.and_then(|it| it.text_for(Reader::Visitor));
-    if !lessons.is_empty() && !site.replace(LESSONS_FILE, lessons_file(&lessons, course)) {
+    let course = programme::course(&args.lessons)?;
+    let course_text = course.and_then(|it| it.text_for(Reader::Visitor));
+    if !lessons.is_empty() && !site.replace(LESSONS_FILE, lessons_file(&lessons, course_text)) {
         return Err(Failure::input("the site is of an older podlab, and takes no own lessons"));
+    }
+    if let Some(course) = course {
+        name_after(&mut site, course);
     }
 
     if let Some(folder) = &args.export {
@@ -81,6 +90,28 @@ fn lessons_file(lessons: &[Arc<Scenario>], course: Option<String>) -> String {
         Some(course) => json!({"version": 2, "lessons": lessons, "course": course}).to_string(),
         None => json!({"version": 1, "lessons": lessons}).to_string(),
     }
+}
+
+/// Search engines and previews of a link read the page as it is served, and so does home until the
+/// simulation has been downloaded.
+fn name_after(site: &mut Site, course: &Course) {
+    let index = site.files().find(|(name, _)| *name == "index.html");
+    let Some(mut page) = index.map(|(_, bytes)| String::from_utf8_lossy(bytes).into_owned()) else {
+        return;
+    };
+    page = page.replacen("<html ", "<html data-course ", 1);
+
+    for (elements, text) in [(TITLE_ELEMENTS, &course.title), (SUMMARY_ELEMENTS, &course.summary)] {
+        let text = escaped(text.get(Language::English).trim());
+        for element in elements {
+            if let Some((before, rest)) = page.split_once(element)
+                && let Some(end) = rest.find(['<', '"'])
+            {
+                page = format!("{before}{element}{text}{}", &rest[end..]);
+            }
+        }
+    }
+    site.replace("index.html", page);
 }
 
 /// An earlier export is brought up to date. In any other folder, no file is replaced.

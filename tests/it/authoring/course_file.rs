@@ -36,7 +36,7 @@ fn folder_with(course: &str) -> Folder {
         ("tea/course.yaml", course),
         ("tea/terms.yaml", "- {name: steep, title: Steeping, is: Leaves soak.}"),
         ("tea/day/one.yaml", &lesson_with(&[("settle: 1s", "settle: 1s\n  images: [acme/pot]")])),
-        ("site/index.html", ""),
+        ("site/index.html", include_str!("../../../web/static/index.html")),
         ("site/service-worker.js", ""),
         ("site/lessons.json", ""),
     ])
@@ -133,6 +133,13 @@ fn the_site_and_the_handout_have_the_course_and_only_the_trainer_has_its_notes()
     );
 
     let site = written("web @tea --site @site --export @public", "public/lessons.json");
+    let page = written("web @tea --site @site --export @public", "public/index.html");
+    let title = "Tea &lt;b&gt;time";
+    assert_has(
+        &page,
+        &[&format!("<title>{title}</title>"), &format!("title\" content=\"{title}\"")],
+    );
+    assert!(!page.contains("that you may break") && !page.contains("Break a simulated"), "{page}");
     assert!(!learners.contains("SECRET") && !site.contains("SECRET"));
     let site: serde_json::Value = serde_json::from_str(&site).unwrap();
     let course = Course::from_text(site["course"].as_str().unwrap()).unwrap();

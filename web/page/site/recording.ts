@@ -3,6 +3,7 @@
 import type { Catalogue, Showcase } from "../protocol.ts";
 import { parts } from "../state.ts";
 import { language } from "../texts.ts";
+import { publishedCover } from "./cover.ts";
 import { load } from "./storage.ts";
 
 interface Recording {
@@ -25,7 +26,8 @@ export async function playRecording() {
   const recording: Recording | undefined = response?.ok ? await response.json().catch(console.warn) : undefined;
   if (!recording || isOver) return;
   const isNew = !load("progress") && !load("last-lesson");
-  parts.catalogue.value ??= isNew ? recording.catalogue : withoutProgress(recording.catalogue);
+  // The recorded lessons are not those of a published course.
+  if (!publishedCover) parts.catalogue.value ??= isNew ? recording.catalogue : withoutProgress(recording.catalogue);
 
   const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
   do {

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { perform } from "../app.ts";
 import { News, Picture } from "../picture/picture.tsx";
 import type { Catalogue, Chapter, Command, Entry } from "../protocol.ts";
+import { publishedCover } from "../site/cover.ts";
 import { parts } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, Tabs } from "./action.tsx";
@@ -64,7 +65,7 @@ function Jump({ to, children }: { to: string; children: preact.ComponentChildren
 
 export function Home() {
   const catalogue = parts.catalogue.value;
-  const cover = catalogue?.cover;
+  const cover = catalogue ? catalogue.cover : publishedCover;
   return (
     <div class="home">
       <header>
