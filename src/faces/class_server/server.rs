@@ -209,7 +209,8 @@ impl Server {
                 None => Err(Refusal::new(
                     404,
                     format!(
-                        "This class has no page. Join it with: podlab join {} CODE",
+                        "This class has no page. Join it with: podlab join {0} CODE\n\
+                         Its teacher opens it with: podlab teach {0}",
                         options.url
                     ),
                 )),

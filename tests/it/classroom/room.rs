@@ -133,6 +133,9 @@ fn a_qr_code_is_shown_only_if_it_leads_to_a_page() {
 
     assert_eq!(server.greeting.contains('█'), has_site);
     assert_eq!(server.greeting.starts_with("Only terminals can join"), !has_site);
+    let to_teach = format!("To teach     podlab teach \"{}\"", server.printed("Teacher"));
+    assert_eq!(server.greeting.contains(&to_teach), !has_site);
+    assert_eq!(server.greeting.contains("(not for a browser)"), !has_site);
     for page in ["Projector", "Cards"].map(|label| server.page(label, "")) {
         assert_eq!(page.contains("<svg"), has_site);
         assert_eq!(page.contains("podlab join https"), !has_site);

@@ -395,18 +395,24 @@ fn greeting(
 ) -> String {
     let Settings { code, teacher_secret, delete_at, .. } = &class.settings;
     let paths = links::pages(&class.settings);
+    let teachers_url = format!("{url}#teach={}", grouped(teacher_secret));
 
-    let way_in = match has_site {
-        true => pages::qr_text(&url.to_string(), code),
-        false => format!("To join      podlab join {url} {code}"),
+    // Scripts find the two addresses by their labels, so they stay where no browser can open them.
+    let (way_in, use_of_address) = match has_site {
+        true => (pages::qr_text(&url.to_string(), code), ""),
+        false => (format!("To join      podlab join {url} {code}"), " (not for a browser)"),
     };
-    let mut lines = vec![format!("{way_in}\nAddress      {url}\nCode         {code}")];
+    let mut lines =
+        vec![format!("{way_in}\nAddress      {url}{use_of_address}\nCode         {code}")];
     if let Some(fingerprint) = own_fingerprint {
         lines.push(format!("Certificate  {fingerprint} (self-signed: browsers warn once)"));
     }
 
     lines.push("\nKeep these to yourself:".to_owned());
-    lines.push(format!("Teacher      {url}#teach={}", grouped(teacher_secret)));
+    if !has_site {
+        lines.push(format!("To teach     podlab teach \"{teachers_url}\""));
+    }
+    lines.push(format!("Teacher      {teachers_url}{use_of_address}"));
     lines.push(format!("Projector    {url}{}", paths.projector));
     lines.push(format!("Cards        {url}{}", paths.cards));
     lines.push(format!("Results      {url}{}", paths.results));
