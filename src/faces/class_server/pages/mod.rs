@@ -36,6 +36,12 @@ fn page(language: Language, head: &str, class: &str, body: &str) -> String {
     page_with_policy(language, "", head, class, body)
 }
 
+/// It has the header of the teacher's page.
+fn results_page(language: Language, head: &str, body: &str) -> String {
+    let logo = include_str!("../../../../web/static/icon.svg");
+    page(language, head, "results", &format!("<header>{logo}podlab</header>{body}"))
+}
+
 /// `allowed` has the directives of the Content-Security-Policy that the page needs beyond styles.
 fn page_with_policy(
     language: Language,
@@ -75,7 +81,7 @@ pub fn results(grades: &[Grade], language: Language) -> String {
     let report = Report::of_grades(grades);
     let body =
         summary::body(&report, &["results.csv"], language) + &attempts::tables(grades, language);
-    page(language, "", "results", &body)
+    results_page(language, "", &body)
 }
 
 /// The page of a class's results. It loads itself again as long as replays are missing.
@@ -86,11 +92,11 @@ pub(super) fn report(report: &Report, language: Language) -> String {
     }
     let is_behind = report.people.iter().any(Person::is_behind);
     let head = if is_behind { "<meta http-equiv=\"refresh\" content=\"10\">" } else { "" };
-    page(language, head, "results", &summary::body(report, &files, language))
+    results_page(language, head, &summary::body(report, &files, language))
 }
 
 pub(super) fn attempts(grades: &[Grade], language: Language) -> String {
-    page(language, "", "results", &attempts::tables(grades, language))
+    results_page(language, "", &attempts::tables(grades, language))
 }
 
 fn captions(words: &[Words], language: Language) -> String {

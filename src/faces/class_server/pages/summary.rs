@@ -79,7 +79,7 @@ pub(super) fn body(report: &Report, files: &[&str], language: Language) -> Strin
 
     [
         heading(report, language),
-        format!("<nav>{}</nav>", links.join(" · ")),
+        format!("<nav>{}</nav>", links.join(" ")),
         figures(report, language),
         lessons(report, language),
         concepts(report, language),
