@@ -410,6 +410,7 @@ drop-sysctl = Do without the sysctl, or allow it on the node with allowedUnsafeS
 delete-ended-pod = Delete the Pod. It will never run again, and its controller creates a new Pod in its place.
 reads-unset-variable = The container { $container } reads the variable { $variable }, which is not set.
 variable-source-optional = It is meant to come from { $object }, which lacks it. The reference is optional, so the container starts without it.
+variable-added-later = { $object } has the key { $variable } by now, but the container has not been started since it was added.
 variable-not-imported = { $object } has the key { $variable }, but the container does not import it.
 import-variables = Give the container the keys of { $object } as variables.
 correct-value = Correct the value of { $variable }.

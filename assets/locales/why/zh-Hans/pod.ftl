@@ -422,6 +422,7 @@ drop-sysctl = 不要用这个 sysctl，或在节点上用 allowedUnsafeSysctls �
 delete-ended-pod = 删除这个 Pod。它不会再运行，控制器会创建新的 Pod 来接替。
 reads-unset-variable = 容器 { $container } 会读取变量 { $variable }，但它没有被设置。
 variable-source-optional = 它应该来自 { $object }，但那里没有它。这个引用是 optional 的，所以容器照样启动。
+variable-added-later = { $object } 现在有 { $variable } 这个键了，但添加之后容器还没有重新启动过。
 variable-not-imported = { $object } 有 { $variable } 这个键，但容器没有导入它。
 import-variables = 把 { $object } 的键当作变量提供给容器。
 correct-value = 改正 { $variable } 的值。

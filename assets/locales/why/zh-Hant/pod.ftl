@@ -422,6 +422,7 @@ drop-sysctl = 不要用這個 sysctl，或在節點上用 allowedUnsafeSysctls �
 delete-ended-pod = 刪除這個 Pod。它不會再執行，控制器會建立新的 Pod 來接替。
 reads-unset-variable = 容器 { $container } 會讀取變數 { $variable }，但它沒有被設定。
 variable-source-optional = 它應該來自 { $object }，但那裡沒有它。這個引用是 optional 的，所以容器照樣啟動。
+variable-added-later = { $object } 現在有 { $variable } 這個鍵了，但加入之後容器還沒有重新啟動過。
 variable-not-imported = { $object } 有 { $variable } 這個鍵，但容器沒有匯入它。
 import-variables = 把 { $object } 的鍵當作變數提供給容器。
 correct-value = 改正 { $variable } 的值。

@@ -23,6 +23,8 @@ findings! {
         "near-variable" => Near { variable: String },
         "variable-source-optional" => Optional { object: ObjectKey },
         "variable-not-imported" => NotImported { object: ObjectKey, variable: String },
+        "variable-added-later" => AddedLater { object: ObjectKey, variable: String },
+        "restart-for-variable" => Restart {},
         "set-variable" => Set { variable: String },
         "rename-variable" => Rename { variable: String },
         "import-variables" => Import { object: ObjectKey },
@@ -132,6 +134,18 @@ pub(super) fn unset_variable(
 
     let workload = workload_of(cluster, &member.site.key());
     if let Some(object) = holder_of(member, name) {
+        // With a prefix, the key becomes another variable.
+        let has_prefix = member.spec.env_from.iter().flatten().any(|it| it.prefix.is_some());
+        if references::imports(member).contains(&object)
+            && !has_prefix
+            && !instance.env.contains_key(name)
+        {
+            let remedy = Remedy::commands(VariableFinding::Restart {}, references::restart(member));
+            let field = Field::new(&object, "/data").child(name);
+            let finding = VariableFinding::AddedLater { object, variable };
+            return verdict.note(finding).at_field(field).remedy(remedy);
+        }
+
         let from = format!("-c {} --from={}", member.spec.name, quoted(&object.to_string()));
         let advice = VariableFinding::Import { object: object.clone() };
         let remedy = match workload.kind {
