@@ -132,15 +132,16 @@ spec:
         Start with `api`. Its exit code, **3**, comes from the program itself, and its log says what is missing.
 
         **Your task:** get `api` connected to the host `db` and keep it up for 30 seconds. Its variables come from the ConfigMap
-        `api-config`, which you can change with `KUBE_EDITOR=nano kubectl edit`. You can also set one on the Deployment.
+        `api-config`, which you can change with `KUBE_EDITOR=nano kubectl edit configmap api-config`. You can also
+        set one on the Deployment.
       zh-Hant: |
         先看 `api`。它的結束碼 **3** 來自程式本身，日誌裡也說了缺少什麼。
 
-        **任務**：讓 `api` 連到主機 `db`，並持續執行 30 秒。它的環境變數來自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit` 修改。你也可以直接在 Deployment 上設定變數。
+        **任務**：讓 `api` 連到主機 `db`，並持續執行 30 秒。它的環境變數來自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit configmap api-config` 修改。你也可以直接在 Deployment 上設定變數。
       zh-Hans: |
         先看 `api`。它的退出码 **3** 来自程序本身，日志里也说了缺少什么。
 
-        **任务**：让 `api` 连接到主机 `db`，并持续运行 30 秒。它的环境变量来自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit` 修改。你也可以直接在 Deployment 上设置变量。
+        **任务**：让 `api` 连接到主机 `db`，并持续运行 30 秒。它的环境变量来自 ConfigMap `api-config`，可以用 `KUBE_EDITOR=nano kubectl edit configmap api-config` 修改。你也可以直接在 Deployment 上设置变量。
     goal:
       title: {en: Connect api to the host db, zh-Hant: 讓 api 連到主機 db, zh-Hans: 让 api 连接到主机 db}
       parts:

@@ -407,7 +407,7 @@ spec:
         **Your task:** create a ServiceAccount `cleaner` in `test`, and give it permissions:
 
         1. It may list and delete the Pods in `test`.
-        2. It may do nothing else, such as read Secrets.
+        2. It may only read and delete Pods, so no Secrets.
         3. It may not touch the Pods in `default`.
 
         You need not start a Pod. The verb for deleting is `delete`.
@@ -417,7 +417,7 @@ spec:
         **任務**：在 `test` 建立 ServiceAccount `cleaner`，並設定它的權限：
 
         1. 可以列出並刪除 `test` 的 Pod。
-        2. 不能做其他事，例如讀取 Secret。
+        2. 只能讀取和刪除 Pod，所以不能碰 Secret。
         3. 不能動 `default` 的 Pod。
 
         不需要啟動 Pod。刪除的動詞是 `delete`。
@@ -427,7 +427,7 @@ spec:
         **任务**：在 `test` 创建 ServiceAccount `cleaner`，并设置它的权限：
 
         1. 可以列出并删除 `test` 的 Pod。
-        2. 不能做其他事，例如读取 Secret。
+        2. 只能读取和删除 Pod，所以不能碰 Secret。
         3. 不能动 `default` 的 Pod。
 
         不需要启动 Pod。删除的动词是 `delete`。

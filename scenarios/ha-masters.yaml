@@ -302,15 +302,15 @@ spec:
         The shop still answers. But if a Pod were lost now, nothing would replace it, and nobody can deploy a new version.
 
         **Your task:** bring back as many control-plane nodes as you need (`? x`, **power on**), and scale `web` to 4.
-        A new Pod shows that the control plane works again.
+        If kubectl is refused, try again. A new Pod shows that the control plane works.
       zh-Hant: |
         商店仍然有回應。但現在如果少了一個 Pod，不會有新的補上，也沒有人能部署新版本。
 
-        **任務**：把需要的控制平面節點救回來（`? x`，**開啟電源**），把 `web` 擴到 4。有新的 Pod 出現，就表示控制平面恢復了。
+        **任務**：把需要的控制平面節點救回來（`? x`，**開啟電源**），把 `web` 擴到 4。如果 kubectl 被拒絕，就再試一次。有新的 Pod 出現，就表示控制平面恢復了。
       zh-Hans: |
         商店仍在响应。但如果现在丢了一个 Pod，不会有新的来替换，也没有人能部署新版本。
 
-        **任务**：把需要的控制平面节点救回来（`? x`，**开启电源**），把 `web` 扩到 4。有新的 Pod 出现，就表示控制平面恢复了。
+        **任务**：把需要的控制平面节点救回来（`? x`，**开启电源**），把 `web` 扩到 4。如果 kubectl 被拒绝，就再试一次。有新的 Pod 出现，就表示控制平面恢复了。
     unaided: true
     goal:
       title:

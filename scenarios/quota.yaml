@@ -233,6 +233,15 @@ spec:
     - wait 5s
     - kubectl patch resourcequota team-quota -n team --type=merge -p '{"spec":{"hard":{"requests.cpu":"2"}}}'
   wrong:
+  - name: quota-in-another-namespace
+    run:
+    - kubectl create namespace trial
+    - kubectl create quota small --hard=pods=2
+    detect: exists('ResourceQuota', 'default', 'small') && !exists('ResourceQuota', 'trial', 'small')
+    because:
+      en: The quota `small` is in the namespace `default`, so it does not limit `trial`. Create it again with `-n trial`.
+      zh-Hant: 配額 `small` 建立在命名空間 `default` 裡，管不到 `trial`。請加上 `-n trial` 再建立一次。
+      zh-Hans: 配额 `small` 创建在命名空间 `default` 中，管不到 `trial`。请加上 `-n trial` 再创建一次。
   - name: delete-the-quota
     run:
     - wait 5s
