@@ -9,7 +9,7 @@ use ratatui::style::{Modifier, Style};
 use podlab_app::action::Action;
 use podlab_app::guidance::{ending, question, story_commands};
 use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::state::terminals::Terminals;
+use podlab_app::state::terminals::{self, Terminals};
 use podlab_app::target::Target;
 use podlab_scenario::Lesson;
 
@@ -126,6 +126,15 @@ impl Page {
         }
     }
 
+    /// While an editor is open: the rows of the step's first listing, which is there to be copied.
+    fn listing(&self, context: &ScreenContext<'_>) -> Option<Range<usize>> {
+        context.active?.terminal().filter(|terminal| terminals::needs_rows(terminal))?;
+        let listings = self.code.iter().filter(|code| code.is_block && code.commands.is_empty());
+        let mut rows =
+            listings.filter_map(|it| Some(it.places.first()?.row..it.places.last()?.row + 1));
+        rows.find(|rows| rows.start >= self.story.task.start)
+    }
+
     /// Once the learner has run a command in this step: the rows of the story's next one, or else
     /// what follows its last.
     fn next_part(&self, context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Range<usize>> {
@@ -204,6 +213,7 @@ impl StoryPane {
             Position::Line { top, commands } if commands == command_count(context) => {
                 Some(top..top + height)
             }
+            _ if let Some(rows) = page.listing(context) => page.story.remark.clone().or(Some(rows)),
             Position::Line { top, .. } => {
                 page.top = top.max(page.top);
                 page.story.remark.clone().or_else(|| page.next_part(context, lesson))

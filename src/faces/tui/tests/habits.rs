@@ -139,3 +139,59 @@ fn the_picture_stops_blaming_a_quota_that_was_raised() {
     let side = learner.panes().side;
     assert!(!side.contains("exceeded quota"), "{side}");
 }
+
+#[test]
+fn a_deletion_whose_wait_was_interrupted_is_not_suggested_again() {
+    let mut learner = Learner::at("sigterm", LARGE);
+    learner.press("'1' enter right enter wait:1s right enter wait:2s ctrl-c wait:1s");
+    assert!(learner.screen().contains("deleted"));
+    assert_eq!(story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt)), None);
+}
+
+#[test]
+fn a_mistake_of_an_earlier_step_is_not_told_again_in_the_next() {
+    let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
+        steps:\n  - {say: One, goal: {title: A, expr: \"exists('Namespace', 'a')\"}}\n  \
+        - {say: Two, goal: {title: B, expr: \"exists('Namespace', 'b')\"}}\n  \
+        wrong: [{name: c, run: [x], detect: \"exists('Namespace', 'c')\", because: Not that one.}]\n";
+    let mut learner = Learner::of(load("tea.yaml", text).unwrap().into(), LARGE);
+    learner.run("kubectl create namespace c");
+    assert!(learner.press("wait:2s").contains("Not that one"));
+
+    learner.run("kubectl create namespace a");
+    let screen = learner.press("wait:2s enter");
+    assert!(screen.contains("Two") && !screen.contains("Not that one"), "{screen}");
+}
+
+#[test]
+fn why_after_an_exec_into_a_pod_without_a_node_tells_what_the_pod_lacks() {
+    let mut learner = Learner::at("pending-cpu", LARGE);
+    learner.run("kubectl exec $(kubectl get pods --field-selector status.phase=Pending -o name | head -1) -- true");
+    let screen = learner.press("alt-w");
+    assert!(
+        screen.contains("it requests 1 cpu") && !screen.contains("The API refused"),
+        "{screen}"
+    );
+}
+
+#[test]
+fn why_knows_that_a_key_was_added_to_a_config_map_which_the_container_imports() {
+    let mut learner = Learner::at("crash-loop", LARGE);
+    learner.run("kubectl patch configmap api-config -p 'data: {DB_HOST: db}'");
+    learner.run("why deployment/api | head -20");
+    let screen = learner.screen();
+    assert!(screen.contains("has the key DB_HOST by now"), "{screen}");
+}
+
+#[test]
+fn the_listing_to_be_copied_comes_into_view_with_the_editor() {
+    let filler = "Read on.\n\n".repeat(12);
+    let say = format!("{filler}```yaml\ncolour: amber\n```\n\n{filler}");
+    let text = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: tea}}\nspec:\n  title: A\n  \
+        steps: [{{say: {say:?}}}]\n"
+    );
+    let mut learner = Learner::of(load("tea.yaml", &text).unwrap().into(), super::SMALL);
+    assert!(!learner.screen().contains("colour: amber"));
+    assert!(learner.press("'nano a.yaml' enter wait:1s").contains("colour: amber"));
+}

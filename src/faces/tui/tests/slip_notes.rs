@@ -49,6 +49,18 @@ fn file(name: &str, text: &str) -> String {
 }
 
 #[test]
+fn a_second_try_learns_what_is_in_its_way_and_no_object_is_chosen_for_deletion() {
+    let lines = [
+        "kubectl run cart --image=nginx:1.27 -n shop",
+        "kubectl create namespace shop",
+        "kubectl delete web",
+        "kubectl apply -f colours.yaml app/b.yaml",
+        "KUBE_EDITOR=nano kubectl describe web",
+    ];
+    assert_snapshot!("second-tries", transcript(&mut sandbox(), &lines));
+}
+
+#[test]
 fn a_command_that_is_pasted_or_spelt_wrongly_is_corrected() {
     let lines = [
         "kubectl get pods –n shop",

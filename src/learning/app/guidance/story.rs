@@ -117,7 +117,9 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
     } else if !lesson.is_solved() && !lesson.is_behind() {
         // Beside a goal that is reached, "That won't solve it" would be false.
         let known = &lesson.scenario().spec().wrong;
-        let present = lesson.mistakes().filter(|(_, mistake)| mistake.is_present);
+        // What was done in an earlier step was no try at this one.
+        let since = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
+        let present = lesson.mistakes().filter(|(_, it)| it.is_present && Some(it.at) >= since);
         let indexes =
             present.filter_map(|(wrong, _)| known.iter().position(|it| it.name == wrong.name));
         parts.extend(indexes.map(|index| Part::Mistake { index }));

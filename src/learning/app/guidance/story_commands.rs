@@ -326,7 +326,10 @@ fn has_failed(terminal: &Terminal, command: &Command) -> bool {
     match command.ending.and_then(|ending| ending.status) {
         None | Some(0) => false,
         Some(status) if STOPPED_BY_KEY.contains(&status) => false,
-        // So kubectl leaves a watch after ctrl-c, and so `diff` tells of a difference.
+        // So kubectl leaves a watch or a wait after ctrl-c, and so `diff` tells of a difference.
+        Some(1) if command.has_got_keys && terminal.output(command).trim_end().ends_with("^C") => {
+            false
+        }
         Some(1) if command.has_got_keys && command_line::is_endless(&command.line) => false,
         Some(1) if command_line::without_kubectl(&command.line).starts_with("diff ") => false,
         // A login ends with the exit code of whatever was typed last in it.

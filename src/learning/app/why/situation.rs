@@ -84,8 +84,11 @@ impl<'a> Situation<'a> {
     /// slightly older error.
     fn meant(self) -> Option<Subject> {
         let failure = self.failure();
-        if let Some(Failure { subject, is_last_command: true }) = failure {
-            return Some(subject);
+        // An error that podlab could only repeat is mostly a consequence of what the goal lacks.
+        if let Some(Failure { subject, is_last_command: true }) = &failure
+            && (is_help(self.cluster, subject) || is_free(self.cluster, subject))
+        {
+            return Some(subject.clone());
         }
 
         // The survey begins with what visitors meet first. An object has a name that the learner knows.

@@ -36,11 +36,13 @@ pub(super) struct FlagValue {
 impl Call {
     /// `None` for another program. The shell lets a line begin with the verb.
     pub(super) fn of(line: CommandLine) -> Option<Self> {
-        let first = line.words.first()?;
-        let start = usize::from(matches!(first.as_str(), "kubectl" | "k"));
-        if start == 0 && !is_name(first) {
-            return None;
-        }
+        // Variables such as `KUBE_EDITOR=nano` may stand before the program.
+        let program = line.words.iter().position(|word| !word.contains('='))?;
+        let start = match line.words[program].as_str() {
+            "kubectl" | "k" => program + 1,
+            verb if is_name(verb) => program,
+            _ => return None,
+        };
 
         let end = line.words.iter().position(|it| it == "--").unwrap_or(line.words.len());
         let known = GLOBAL_FLAGS.map(String::from).to_vec();

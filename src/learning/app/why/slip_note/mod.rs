@@ -127,7 +127,7 @@ fn examine(ended: &Ended<'_>) -> Vec<Remark> {
     } else if ended.is_meant_to_fail {
         &[refused_manifest]
     } else {
-        &[refused_manifest, refused::examine, chart::examine]
+        &[refused_manifest, refused::existing, refused::examine, chart::examine]
     };
     rules.iter().map(|rule| rule(ended)).find(|it| !it.is_empty()).unwrap_or_default()
 }

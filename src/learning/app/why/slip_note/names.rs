@@ -139,14 +139,27 @@ pub(super) fn guesses(ended: &Ended<'_>, call: &Call) -> Vec<Guess> {
         (Some(kind), None, None, Some((next, name))) => target(kind, name, next, Some(index)),
         (Some(_), None, None, None) => Vec::new(),
         (None, ..) => {
-            let named = WORKLOADS.into_iter().chain(OTHERS).map(|it| key_in(it, namespace, first));
-            let named = named.filter(|key| cluster.object(key).is_some()).map(|key| Guess {
+            let named = named(cluster, call, first).into_iter().map(|key| Guess {
                 finding: Finding::NoKind { word: first.to_owned() },
                 line: call.line.replacing(index, &key.to_string()),
             });
             named.chain(of_kind(call, index, word, &kinds)).collect()
         }
     }
+}
+
+fn named(cluster: &Cluster, call: &Call, name: &str) -> Vec<ObjectKey> {
+    let namespace = call.namespace().map_or(cluster.namespace(), |it| &it.text);
+    let keys = WORKLOADS.into_iter().chain(OTHERS).map(|kind| key_in(kind, namespace, name));
+    keys.filter(|key| cluster.object(key).is_some()).collect()
+}
+
+/// podlab does not choose which of several objects with one name is deleted.
+pub(super) fn ambiguous(cluster: &Cluster, call: &Call) -> Option<Finding> {
+    let (_, word) = call.operand(0).filter(|_| call.verb == "delete")?;
+    let objects = Vec::from_iter(named(cluster, call, word).iter().map(ToString::to_string));
+    (objects.len() > 1 && Kind::from_word(word).is_none())
+        .then(|| Finding::WhichKind { word: word.to_owned(), objects: objects.join(", ") })
 }
 
 fn of_kind(call: &Call, index: usize, word: &str, kinds: &[Kind]) -> Option<Guess> {

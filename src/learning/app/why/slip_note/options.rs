@@ -95,7 +95,7 @@ fn missing_flag(ended: &Ended<'_>, call: &Call, position: usize) -> Option<Guess
         Kind::from_word(it).is_some_and(|kind| kind.is_namespaced() && kind.plural() == it)
     });
     let flag = match call.verb.as_str() {
-        _ if is_path && call.knows("filename") && call.value(&["-f"]).is_none() => "-f",
+        _ if is_path && call.knows("filename") => "-f",
         _ if position == 0 => return None,
         "scale" if is_number && lacks("replicas") => "--replicas",
         "expose" if is_number && lacks("port") => "--port",

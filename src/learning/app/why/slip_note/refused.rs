@@ -2,6 +2,9 @@
 
 use std::collections::VecDeque;
 
+use podlab_cluster::kubectl::CommandFailure;
+use podlab_model::{Kind, ObjectKey};
+
 use super::call::Call;
 use super::ended::{Ended, Tried};
 use super::finding::Finding;
@@ -13,6 +16,16 @@ const TRIALS_MAX: usize = 12;
 const STATEMENTS_MAX: usize = 4;
 /// A line with more slips than this was meant to be something else.
 const SLIPS_MAX: usize = 3;
+/// The HTTP status with which the creation of an existing object is refused.
+const CONFLICT: u16 = 409;
+/// Nobody is advised to delete these.
+const WITH_DATA: [Kind; 5] = [
+    Kind::Namespace,
+    Kind::Node,
+    Kind::PersistentVolume,
+    Kind::PersistentVolumeClaim,
+    Kind::CustomResourceDefinition,
+];
 
 /// What may be wrong with a line, and the line without that.
 pub(super) struct Guess {
@@ -25,12 +38,37 @@ pub(super) fn examine(ended: &Ended<'_>) -> Vec<Remark> {
     let typed = statements(&ended.command.line).into_iter().take(STATEMENTS_MAX);
     let mut found = typed.filter_map(|text| {
         let line = CommandLine::new(text);
-        match spelling::bracketed_placeholder(&line) {
+        let ambiguous = || names::ambiguous(ended.cluster, &Call::of(line.clone())?);
+        match spelling::bracketed_placeholder(&line).or_else(ambiguous) {
             Some(finding) => Some(vec![Remark::new(finding)]),
             None => corrected(ended, &line, &output).or_else(|| uncorrected(&line, &output)),
         }
     });
     found.next().unwrap_or_default()
+}
+
+/// A command that creates an object was repeated, mostly to correct the first try.
+pub(super) fn existing(ended: &Ended<'_>) -> Vec<Remark> {
+    let refused = ended.cluster.last_refused_command().filter(|it| ended.during.contains(&it.at));
+    let Some(CommandFailure::Refused { request, status }) = refused.map(|it| &it.failure) else {
+        return Vec::new();
+    };
+    let creates =
+        |call: Call| matches!(call.verb.split(' ').next(), Some("create" | "run" | "expose"));
+    let details = status.details.as_ref().filter(|_| status.code == CONFLICT);
+    let Some(details) = details.filter(|_| ended.calls().any(creates)) else { return Vec::new() };
+
+    let object = ObjectKey::new(request.kind, &*request.namespace, &*details.name);
+    if WITH_DATA.contains(&object.kind) {
+        return vec![Remark::new(Finding::ExistsWithData { object })];
+    }
+    let delete = match &*object.namespace {
+        own if own.is_empty() || own == ended.cluster.namespace() => {
+            format!("kubectl delete {object}")
+        }
+        other => format!("kubectl delete {object} -n {other}"),
+    };
+    vec![Remark::new(Finding::Exists { object }).with_commands(&delete)]
 }
 
 fn guesses(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Vec<Guess> {
