@@ -54,7 +54,7 @@ impl Blackboard {
 }
 
 fn commands(link: &ClassLink) -> &[String] {
-    if link.seat().is_some() { &link.blackboard().board.commands } else { &[] }
+    link.seat().map_or(&[], |seat| seat.typing_along.commands())
 }
 
 /// A command of several lines as one.

@@ -129,6 +129,10 @@ impl ClassLink {
 
     /// Lets the teacher know where a seat stands, or the seats what the teacher presents.
     pub fn tell_of(&mut self, active: &ActiveSession) {
+        if let Role::Seat(seat) = &mut self.role {
+            seat.typing_along.follow(&seat.client.blackboard().board.commands, &active.session);
+        }
+
         match &mut self.role {
             _ if active.session.is_in_the_past() => {}
             Role::Teacher(teacher) => teacher.post_commands(active),

@@ -7,6 +7,7 @@ use podlab_classroom::protocol::{SharedScreen, grouped};
 use podlab_classroom::seat_client::SeatClient;
 use podlab_engine::SimDuration;
 use podlab_session::Session;
+use podlab_session::attempt::TypingAlong;
 
 use crate::guidance::assessment;
 use crate::locale::Locale;
@@ -19,6 +20,8 @@ pub struct Seat {
     pub client: SeatClient,
     /// Whether the learner has put the teacher's screen away, until it is shared the next time.
     pub hides_screen: bool,
+    /// The teacher's commands, with the names of this seat's Pods.
+    pub typing_along: TypingAlong,
     save: SaveSeat,
     save_error: Option<String>,
     /// The version of the last message that the learner has dismissed.
@@ -33,6 +36,7 @@ impl Seat {
             client,
             save,
             hides_screen: false,
+            typing_along: TypingAlong::default(),
             save_error: None,
             read_message: 0,
             is_paused: false,

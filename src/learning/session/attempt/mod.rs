@@ -31,6 +31,7 @@ pub use lines::{HandIn, WorkWatch, last_work, with_layout, without_last_input};
 pub use own_files::{OwnFile, own_files};
 pub use recorded::{RecordedGoal, RecordedResult};
 pub use recorder::{Change, Recorder};
+pub use renamed_pods::TypingAlong;
 pub use replay::{Replay, advance_watched, unverified_result};
 pub use store::{AttemptStore, Ending};
 

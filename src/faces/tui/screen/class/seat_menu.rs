@@ -5,7 +5,6 @@ use podlab_app::class::blackboard::first_line;
 use podlab_app::class::programme::{exam_question, label, place, title};
 use podlab_app::class::seat::Seat;
 use podlab_app::locale::Locale;
-use podlab_classroom::blackboard::HasBlackboard;
 use podlab_classroom::course;
 use podlab_classroom::programme::ListedLesson;
 use podlab_session::Session;
@@ -32,7 +31,7 @@ pub(crate) fn menu(
     if seat.may_choose_lesson(session) {
         items.push(("class-choose-lesson", UiCommand::Class(ClassCommand::ChooseLesson)));
     }
-    let commands = &seat.client.blackboard().board.commands;
+    let commands = seat.typing_along.commands();
     if !commands.is_empty() && session.is_some() && !is_following {
         let run = |it: &String| (first_line(it), UiCommand::Shell(ShellCommand::Run(it.clone())));
         let menu = Menu::new(locale.text("class-commands"), commands.iter().map(run).collect());

@@ -7,6 +7,7 @@
 use podlab_model::well_known::POD_TEMPLATE_HASH_LABEL;
 use podlab_model::{Meta, Pod};
 
+use super::is_in_name;
 use crate::session::Session;
 
 /// The letters of generated names and of the hashes of templates. Source:
@@ -22,8 +23,21 @@ pub(super) enum Extent {
     Beginning,
 }
 
+/// Where the names come from.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// An earlier run of the same inputs.
+    #[default]
+    Recording,
+    /// A cluster with a history of its own. It may have more Pods, or those that are gone here.
+    OtherCluster,
+}
+
 #[derive(Default)]
-pub(super) struct Matches(Vec<Match>);
+pub(super) struct Matches {
+    known: Vec<Match>,
+    origin: Origin,
+}
 
 struct Match {
     typed: String,
@@ -31,6 +45,28 @@ struct Match {
 }
 
 impl Matches {
+    pub(super) fn of(origin: Origin) -> Self {
+        Self { known: Vec::new(), origin }
+    }
+
+    pub(super) fn in_text(&mut self, text: &str, session: &Session) -> String {
+        let mut translated = String::new();
+        for piece in text.split_inclusive(|letter| !is_in_name(letter)) {
+            let word = piece.trim_end_matches(|letter| !is_in_name(letter));
+            let name = self.present_name(word, Extent::Whole, session);
+            translated.extend([name.as_deref().unwrap_or(word), &piece[word.len()..]]);
+        }
+        translated
+    }
+
+    /// Lets the names whose Pods are gone get other ones.
+    pub(super) fn forget_gone(&mut self, session: &Session) {
+        if !self.known.is_empty() {
+            let pods = session.front().all::<Pod>();
+            self.known.retain(|known| pods.iter().any(|pod| pod.metadata.name() == known.present));
+        }
+    }
+
     /// The name to use in place of `word`. `None` if that is no former name of a Pod.
     pub(super) fn present_name(
         &mut self,
@@ -44,7 +80,7 @@ impl Matches {
             return None;
         }
         // This is a name of the replay itself, from a completion or from the shell's history.
-        if self.0.iter().any(|known| known.present == word) {
+        if self.known.iter().any(|known| known.present == word) {
             return None;
         }
 
@@ -53,7 +89,7 @@ impl Matches {
         let is_offered = |name: &str| {
             extent == Extent::Whole || pods.iter().any(|pod| pod.metadata.name() == name)
         };
-        let mut earlier = self.0.iter_mut().rev();
+        let mut earlier = self.known.iter_mut().rev();
         if let Some(known) = earlier.find(|it| it.covers(owner, suffix) && is_offered(&it.present))
         {
             if extent == Extent::Whole {
@@ -62,13 +98,14 @@ impl Matches {
             return Some(known.present.clone());
         }
 
+        let is_foreign = self.origin == Origin::OtherCluster;
         pods.retain(|pod| owner_in_name(pod).is_some());
         if pods.iter().any(|pod| owner_in_name(pod) == Some(owner)) {
             pods.retain(|pod| owner_in_name(pod) == Some(owner));
         } else {
             pods.retain(|pod| differs_in_hash(pod, owner));
             // A ReplicaSet that has had Pods under this name has not been renamed.
-            if pods.is_empty() || has_had(session, owner) {
+            if pods.is_empty() || !is_foreign && has_had(session, owner) {
                 return None;
             }
         }
@@ -77,28 +114,32 @@ impl Matches {
         let is_meant =
             |name: &str| name == word || extent == Extent::Beginning && name.starts_with(word);
         let is_unchanged = |pod: &Pod| is_meant(pod.metadata.name());
-        if !pods.iter().any(|pod| is_unchanged(pod))
+        let is_foreign_pod = is_foreign && without_hash(owner) != owner;
+        if !is_foreign_pod
+            && !pods.iter().any(|pod| is_unchanged(pod))
             && (session.scenario.text.contains(word) || has_had(session, word))
         {
             return None;
         }
 
-        let is_free = |pod: &Pod| self.0.iter().all(|known| known.present != pod.metadata.name());
-        let pod = pods.iter().filter(|pod| is_free(pod)).min_by_key(|pod| {
+        let is_free =
+            |pod: &Pod| self.known.iter().all(|known| known.present != pod.metadata.name());
+        let pod = pods.iter().filter(|pod| is_foreign || is_free(pod)).min_by_key(|pod| {
             (
                 !is_unchanged(pod),
                 pod.metadata.is_terminating(),
+                !is_free(pod),
                 pod.is_ready(),
                 pod.metadata.created_at(),
             )
         })?;
         let present = pod.metadata.name().to_owned();
-        self.0.push(Match { typed: word.to_owned(), present: present.clone() });
+        self.known.push(Match { typed: word.to_owned(), present: present.clone() });
         Some(present)
     }
 
     pub(super) fn renamed(&self) -> impl Iterator<Item = (&str, &str)> {
-        let pairs = self.0.iter().map(|known| (known.typed.as_str(), known.present.as_str()));
+        let pairs = self.known.iter().map(|known| (known.typed.as_str(), known.present.as_str()));
         pairs.filter(|(typed, present)| !present.starts_with(typed))
     }
 }

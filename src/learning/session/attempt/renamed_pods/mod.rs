@@ -5,10 +5,12 @@
 //! replaced in the inputs by that of a Pod of the same workload. The journal gets the new inputs, so
 //! rewinding and saving need to know nothing of this.
 //!
-//! `matching` chooses the Pod, and `keys` finds the names among keystrokes.
+//! `matching` chooses the Pod, and `keys` finds the names among keystrokes. `typing_along` does the
+//! same for the commands that somebody else has typed in another cluster.
 
 mod keys;
 mod matching;
+mod typing_along;
 
 use podlab_cluster::{Fault, Input};
 use podlab_engine::SortedMap;
@@ -16,7 +18,8 @@ use podlab_model::Kind;
 
 use crate::session::Session;
 use keys::Typing;
-use matching::{Extent, Matches};
+use matching::Matches;
+pub use typing_along::TypingAlong;
 
 #[derive(Default)]
 pub(super) struct RenamedPods {
@@ -42,11 +45,11 @@ impl RenamedPods {
             | Input::Fault(
                 Fault::DeletePod { pod: text, .. } | Fault::KillContainer { pod: text, .. },
             ) => {
-                *text = self.in_text(text, session);
+                *text = self.matches.in_text(text, session);
             }
-            Input::Script(script) => script.text = self.in_text(&script.text, session),
+            Input::Script(script) => script.text = self.matches.in_text(&script.text, session),
             Input::Api { request, .. } if request.kind == Kind::Pod => {
-                request.name = self.in_text(&request.name, session).into();
+                request.name = self.matches.in_text(&request.name, session).into();
             }
             _ => {}
         }
@@ -54,16 +57,6 @@ impl RenamedPods {
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         self.matches.renamed()
-    }
-
-    fn in_text(&mut self, text: &str, session: &Session) -> String {
-        let mut translated = String::new();
-        for piece in text.split_inclusive(|letter| !is_in_name(letter)) {
-            let word = piece.trim_end_matches(|letter| !is_in_name(letter));
-            let name = self.matches.present_name(word, Extent::Whole, session);
-            translated.extend([name.as_deref().unwrap_or(word), &piece[word.len()..]]);
-        }
-        translated
     }
 }
 
