@@ -16,8 +16,8 @@ import { useSize } from "./use-size.ts";
 
 /** It is laid out at this size and then scaled, so that letters take the same share of the wall with any projector. */
 const STAGE = { width: 960, height: 470 };
-/** Five lines, until the teacher drags the edge of the shell. */
-const SHELL_HEIGHT = 112;
+/** Six lines, until the teacher drags the edge of the shell. */
+const SHELL_HEIGHT = 114;
 const FOOTER_HEIGHT = 47;
 const ZOOM = { least: 0.7, most: 1.3, step: 0.1 };
 
@@ -51,7 +51,7 @@ export function Presenter() {
         <Menu />
       </header>
       <div class="wall" ref={element}>
-        <div class={`lesson ${showsStory ? "" : "hides-story"}`} style={{ "--stage": scale, "--shell": `${shell}px` }}>
+        <div class={`lesson ${showsStory ? "" : "hides-story"}`} style={{ "--stage": scale }}>
           <main>
             <div class="telling">
               {(message || timer) && (
@@ -64,7 +64,7 @@ export function Presenter() {
               <Task task={parts.task.value} />
             </div>
             <Side />
-            <Shell />
+            <Shell height={shell} />
           </main>
         </div>
       </div>

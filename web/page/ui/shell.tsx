@@ -45,16 +45,17 @@ const PROGRAM_KEYS = {
 const type = (data: string) => ask({ type: "keys", data });
 const input = () => document.querySelector<HTMLTextAreaElement>("#shell-input");
 
-export function Shell() {
+/** `height` is its usual one in pixels, where that is not a lesson's. */
+export function Shell({ height }: { height?: number }) {
   const shell = parts.shell.value;
-  return shell && <Pane shell={shell} />;
+  return shell && <Pane shell={shell} height={height ?? shellHeight.value} />;
 }
 
-function Pane({ shell }: { shell: ShellPart }) {
+function Pane({ shell, height }: { shell: ShellPart; height: number }) {
   const { first, cleared } = transcript.value;
   const [element, size] = useSize<HTMLDivElement>();
   const growth = useGrowth(element, shell.outputs, Math.max(first, cleared));
-  const isGrown = growth.hidesPicture || growth.height > shellHeight.value;
+  const isGrown = growth.hidesPicture || growth.height > height;
 
   // Programs keep the terminal's usual size while it has grown.
   useLayoutEffect(() => {
@@ -77,11 +78,7 @@ function Pane({ shell }: { shell: ShellPart }) {
     </button>
   );
   return (
-    <section
-      class={look}
-      aria-label={text("shell")}
-      style={{ "--height": `${shellHeight.value}px`, "--grown": `${growth.height}px` }}
-    >
+    <section class={look} aria-label={text("shell")} style={{ "--height": `${height}px`, "--grown": `${growth.height}px` }}>
       <Edge pane="shell" />
       {shell.tabs.length > 0 && <Tabs tabs={shell.tabs} label={text("shell")} />}
       <div class="tools">
@@ -93,7 +90,7 @@ function Pane({ shell }: { shell: ShellPart }) {
           {text("smallShell")} <kbd>esc</kbd>
         </button>
       )}
-      <Screen shell={shell} element={element} />
+      <Screen shell={shell} element={element} height={size.height} />
       <KeySheet />
       <Input isProgram={shell.isProgram} />
       <TouchKeys keys={shell.isProgram ? PROGRAM_KEYS : TOUCH_KEYS} />
@@ -123,7 +120,8 @@ function drawLine(line: ShellLine, number: number) {
   return element;
 }
 
-function Screen({ shell, element }: { shell: ShellPart; element: RefObject<HTMLDivElement | null> }) {
+/** With another `height` it is drawn again, and so stays at its end. */
+function Screen({ shell, element }: { shell: ShellPart; element: RefObject<HTMLDivElement | null>; height: number }) {
   const { first, cleared, lines } = transcript.value;
   const isAtEnd = useRef(true);
 

@@ -28,11 +28,15 @@ export function useGrowth(screen: RefObject<HTMLElement | null>, outputs: Shell[
 
     const padding = 2 * Number.parseFloat(getComputedStyle(screen.current).paddingTop);
     const frame = pane.offsetHeight - screen.current.clientHeight + padding;
-    const height = Math.max(kept.height, prompt.offsetTop + prompt.offsetHeight - command.offsetTop + frame);
+    // A command that sticks to the top is not where it was typed, and would cover the first line of its output.
+    const sticks = getComputedStyle(command).position === "sticky";
+    const output = (command.nextElementSibling as HTMLElement | null) ?? prompt;
+    const top = output.offsetTop - command.offsetHeight;
+    const height = Math.max(kept.height, prompt.offsetTop + prompt.offsetHeight - top + frame);
     const room = pane.offsetHeight + (pane.parentElement?.querySelector<HTMLElement>(".side")?.offsetHeight ?? 0);
 
     // The command's own line is not worth moving the panes for.
-    const fits = growth.height === 0 && height - command.offsetHeight <= pane.offsetHeight;
+    const fits = growth.height === 0 && height - (sticks ? 0 : command.offsetHeight) <= pane.offsetHeight;
     setGrowth(fits ? NONE : { height, hidesPicture: room - height < PICTURE_HEIGHT_MIN });
   }, [outputs?.first, outputs?.last]);
 
