@@ -19,7 +19,8 @@ const REPLACED_PREFIX = "replaced-attempt:";
 /** Crashes that are further apart are not in a row. */
 const CRASH_INTERVAL_MILLIS = 120_000;
 
-const attemptKey = (name: string) => `attempt:${name}`;
+/** The only attempts that the page of a class stores are the teacher's demonstrations. */
+const attemptKey = (name: string) => (isClass ? classroom.DEMONSTRATION_PREFIX : "attempt:") + name;
 const prefersStillness = matchMedia("(prefers-reduced-motion: reduce)");
 const isPhone = matchMedia("(max-width: 700px), (pointer: coarse)").matches;
 
@@ -83,6 +84,7 @@ function keep(key: string, value: string | null) {
 
 /** If the storage is full, the attempts that were replaced make room for the one that is being played. */
 function keepAttempt(name: string, attempt: string) {
+  if (isClass) store(classroom.LAST_DEMONSTRATION_KEY, name);
   if (store(attemptKey(name), attempt)) return;
   for (const replaced of Object.keys(loadAll(REPLACED_PREFIX))) {
     store(REPLACED_PREFIX + replaced, null);

@@ -616,7 +616,7 @@ export type Request =
   | { type: "viewAttempt"; file: string; text: string }
   | { type: "exportAttempt"; isForLink: boolean }
   | { type: "join"; client: number; seat: string }
-  | { type: "teach"; client: number; secret: string }
+  | { type: "teach"; client: number; demonstrations: Record<string, string>; last?: string | null; secret: string }
   | { type: "reply" } & Reply
   | { type: "terminalView"; columns: number; rows: number }
   | { type: "pageView" }

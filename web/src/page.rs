@@ -31,6 +31,24 @@ pub(crate) struct PageState {
     pub(crate) replies: VecDeque<Reply>,
 }
 
+impl Page {
+    /// A store that has these attempts, of which the one under `last` was played last.
+    pub(crate) fn store_of(
+        &self,
+        attempts: BTreeMap<String, String>,
+        last: Option<String>,
+    ) -> Box<dyn AttemptStore> {
+        let state = &mut *self.0.borrow_mut();
+        state.attempts = attempts;
+        state.lesson = last.unwrap_or_default();
+        Box::new(self.clone())
+    }
+
+    pub(crate) fn transport(&self) -> Box<dyn Transport> {
+        Box::new(self.clone())
+    }
+}
+
 impl AttemptStore for Page {
     fn lessons(&self) -> Vec<String> {
         let state = self.0.borrow();

@@ -54,9 +54,13 @@ pub(crate) enum Request {
         seat: String,
         client: u32,
     },
+    /// `demonstrations` are the stored ones, and `last` is the key of the latest. They are kept in
+    /// the place of attempts.
     Teach {
         secret: String,
         client: u32,
+        demonstrations: BTreeMap<String, String>,
+        last: Option<String>,
     },
     /// The answer to one of [`Response::calls`].
     Reply(Reply),

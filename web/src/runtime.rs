@@ -21,7 +21,7 @@ use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
 use podlab_tui::app::web::{self, Occasion};
-use podlab_tui::app::{App, Start, computer, history, is_only_watched, language};
+use podlab_tui::app::{App, Start, computer, demonstration, history, is_only_watched, language};
 use podlab_tui::event::Event;
 use podlab_tui::theme::{Colours, Theme};
 
@@ -146,9 +146,7 @@ impl Runtime {
             Request::Focus { has_focus } => self.app.on(Event::Focus(has_focus)),
             Request::Home => self.app.go_home(),
             Request::KeepAttempts { attempts, last } => {
-                self.page.0.borrow_mut().attempts = attempts;
-                self.page.0.borrow_mut().lesson = last.unwrap_or_default();
-                self.app.keep_attempts_in(Box::new(self.page.clone()));
+                self.app.keep_attempts_in(self.page.store_of(attempts, last))
             }
             Request::AddLessons { lessons, course } => {
                 self.add_lessons(&lessons, course.as_deref())?
@@ -170,11 +168,10 @@ impl Runtime {
                     .map(|session| link::shortened(session, self.app.lesson_list()));
             }
             Request::Join { seat, client } => self.join(&seat, client)?,
-            Request::Teach { secret, client } => self.app.teach_class(TeacherClient::new(
-                Box::new(self.page.clone()),
-                client,
-                secret,
-            )),
+            Request::Teach { secret, client, demonstrations, last } => {
+                self.app.teach_class(TeacherClient::new(self.page.transport(), client, secret));
+                demonstration::keep_in(&mut self.app, self.page.store_of(demonstrations, last));
+            }
             Request::Reply(reply) => self.page.0.borrow_mut().replies.push_back(reply),
             Request::Open { name, at } => self.open(&name, at)?,
             Request::OpenFile { file, text } => {
@@ -295,10 +292,7 @@ impl Runtime {
             page.0.borrow_mut().changed_seat = Some(text.to_owned());
             Ok(())
         };
-        self.app.join_class(
-            SeatClient::new(Box::new(self.page.clone()), client, saved),
-            Box::new(save),
-        );
+        self.app.join_class(SeatClient::new(self.page.transport(), client, saved), Box::new(save));
         Ok(())
     }
 

@@ -198,6 +198,74 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
   await sees(teacher, "For <i>No. 271</i>:");
 });
 
+test("a demonstration has a wide shell, names a seat's own Pod, and outlasts a reload and a restart", async (t) => {
+  const printed = await startServer(t, "pending-cpu");
+  const teacher = await newPage(t);
+  await teacher.setViewportSize({ width: 1280, height: 720 });
+  await teacher.goto(printed("Teacher"));
+  const ada = await teacher.context().browser().newPage({ ignoreHTTPSErrors: true, locale: "en-US" });
+  await ada.goto(`${printed("Address")}#${printed("Code")}`);
+  await ada.getByLabel("First name").fill("Ada");
+  await press(ada, "Enter");
+  await sees(ada, "step 1 of 2");
+  const createPod = async (page, image) => {
+    await page.keyboard.type(`kubectl create deploy tickets --image=${image}; sleep 2; kubectl get pods -o wide\n`);
+    await sees(page, "NOMINATED");
+    return (await page.getByRole("log").innerText()).match(/tickets-\w+-\w{5}/)[0];
+  };
+  const own = await createPod(ada, "nginx:1.27");
+
+  await click(teacher, "Present");
+  await click(teacher.getByRole("dialog"), "The lab");
+  await teacher.locator("#story input").fill("node loses");
+  await press(teacher, "Enter");
+  await sees(teacher, "Kubernetes does not know that yet");
+  const shown = await createPod(teacher, "nginx");
+  assert.notEqual(shown, own);
+  // Nothing covers the word NODE, and it is not scrolled away.
+  await teacher.waitForFunction(() => {
+    const header = [...document.querySelectorAll("[role=log] > div")].find((line) => line.textContent.includes("NOMINATED"));
+    const { x, y, height } = header.getBoundingClientRect();
+    const cell = 0.6 * Number.parseFloat(getComputedStyle(header).fontSize) * (height / header.offsetHeight);
+    const end = x + cell * header.textContent.indexOf("NOMINATED");
+    return x < 30 && header.contains(document.elementFromPoint(end, y + height / 2));
+  });
+  await picture(teacher, "class-presenter-wide");
+
+  await teacher.keyboard.type(`kubectl describe pod ${shown}\n`);
+  await teacher.locator(".side").waitFor({ state: "hidden" });
+  await picture(teacher, "class-presenter-description");
+  await press(teacher, "Escape");
+  await teacher.locator(".side").waitFor();
+  await ada.locator(".typed > code").getByText(`kubectl describe pod ${own}`).waitFor();
+  await click(ada.locator(".typed"), "Run");
+  await sees(ada, new RegExp(`Name: +${own}`));
+
+  const goesOn = async () => {
+    await click(teacher, "Go on presenting");
+    await sees(teacher, new RegExp(`A node loses power[^]*Name: +${shown}`));
+  };
+  await click(teacher, "Back to the list");
+  await click(teacher, /^Ada/);
+  await sees(teacher, "Ada's cluster");
+  await click(teacher, "Back to the list");
+  await picture(teacher, "class-teacher-go-on");
+  await goesOn();
+  await printed.stop();
+  await printed.resume();
+  await teacher.reload();
+  await goesOn();
+  const stored = await teacher.evaluate(() => Object.keys(localStorage).filter((key) => /attempt|progress|:demo/.test(key)));
+  assert.deepEqual(stored, [`podlab:demonstration:${printed("Code")}-lab`]);
+
+  await click(teacher, "Back to the list");
+  await click(teacher, /^Present/);
+  await picture(teacher, "class-present-menu");
+  await click(teacher, "Start anew: The lab");
+  await teacher.locator("#story input").waitFor();
+  assert.doesNotMatch(await teacher.locator(".shell").innerText(), /tickets/);
+});
+
 test("the projector waits for a server that has stopped, and recovers", async (t) => {
   const printed = await startServer(t, "hello-pod");
   const projector = await newPage(t);

@@ -364,8 +364,11 @@ pub enum TimeCommand {
 /// What the teacher presents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exhibit {
-    /// The one with this index among those of the class.
-    Lesson(usize),
+    /// The one with this index among those of the class, from this step on. Both count from 0.
+    Lesson {
+        index: usize,
+        step: usize,
+    },
     Lab,
 }
 
@@ -393,8 +396,10 @@ pub enum ClassCommand {
         step: usize,
     },
     ToggleSharing,
-    /// Show the room a cluster of the teacher's own.
+    /// Show the room a new cluster of the teacher's own.
     Present(Exhibit),
+    /// Go on with the demonstration of the lesson with this name.
+    GoOnPresenting(String),
     Post(Post),
     End,
     /// Of a seat at its own pace: go to this lesson of the programme.

@@ -2,6 +2,7 @@
 
 mod access;
 mod course;
+mod demonstrations;
 mod deployment;
 mod entrance;
 mod exams;

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import type { Call, Request } from "../protocol.ts";
 import { type TextId, text } from "../texts.ts";
-import { load, setAside, store } from "./storage.ts";
+import { load, loadAll, setAside, store } from "./storage.ts";
 
 // As `Transport` in src/learning/classroom/connection.rs asks.
 const CALL_INTERVAL_MILLIS = 100;
@@ -15,6 +15,9 @@ const SEAT_PREFIX = "#seat=";
 
 /** Several classes may share an origin. */
 export const SEAT_KEY = `seat:${location.pathname}`;
+/** The module begins the rest of a demonstration's key with the code of its class. */
+export const DEMONSTRATION_PREFIX = "demonstration:";
+export const LAST_DEMONSTRATION_KEY = `last-demonstration:${location.pathname}`;
 const TEACHER_KEY = `podlab:teacher:${location.pathname}`;
 /** The id of a text that says why the form is shown again. */
 const REFUSAL_KEY = `podlab:refusal:${location.pathname}`;
@@ -81,7 +84,8 @@ export async function enter(): Promise<Request> {
   }
   if (location.hash.startsWith(SEAT_PREFIX)) await followLink(location.hash.slice(SEAT_PREFIX.length));
   const secret = sessionStorage.getItem(TEACHER_KEY);
-  if (secret) return { type: "teach", secret, client };
+  if (secret)
+    return { type: "teach", secret, client, demonstrations: loadAll(DEMONSTRATION_PREFIX), last: load(LAST_DEMONSTRATION_KEY) };
   const seat = load(SEAT_KEY) ?? JSON.stringify({ version: 1, secret: await join(location.hash.slice(1)) });
   store(SEAT_KEY, seat);
   return { type: "join", seat, client };

@@ -13,11 +13,13 @@ use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::LanguageTag;
 use podlab_session::attempt::Header;
+use podlab_tui::app::demonstration;
 
 use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
+use crate::attempt_folder::AttemptFolder;
 use crate::failure::Failure;
-use crate::{files, play};
+use crate::{environment, files, play};
 
 #[derive(Debug, clap::Args)]
 pub struct Teach {
@@ -67,6 +69,10 @@ pub fn teach(
     let transport = network_error.watch(client.into_transport(runtime.handle().clone()));
     let teacher = TeacherClient::new(transport, random_number(), secret);
     app.teach_class(teacher.with_trials(trial_process::start));
+    if let Some(data) = environment::data_folder() {
+        let folder = AttemptFolder::new(data.join("demonstrations"));
+        demonstration::keep_in(&mut app, Box::new(folder));
+    }
 
     play::run_on_terminal(&mut app)?;
     network_error.report();

@@ -1,24 +1,21 @@
 //! Carries out the commands in the menus of a seat and of the teacher.
 
-use std::sync::Arc;
-
-use podlab_app::action::{ClassCommand, Exhibit};
+use podlab_app::action::ClassCommand;
+use podlab_app::class::Role;
 use podlab_app::class::catch_up::bring_to;
 use podlab_app::class::teacher::Teacher;
-use podlab_app::class::{ClassLink, Role};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_classroom::failures::Intervention;
 use podlab_classroom::programme::{Pace, Wish};
 use podlab_classroom::protocol::Order;
 use podlab_classroom::teacher_client;
-use podlab_scenario::catalog;
 
+use super::demonstration;
 use super::ui::Ui;
 use crate::screen::class::message::MessageLine;
 use crate::screen::class::teacher_menus::Circumstances;
 use crate::screen::class::{seat_menu, teacher_menus};
-use crate::screen::lab::FailureList;
 
 pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
     let circumstances = circumstances(ui);
@@ -77,7 +74,8 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             }
             ClassCommand::Merge(merge) => teacher_client::merge_seats(&mut teacher.client, merge),
             ClassCommand::ToggleSharing => teacher.toggle_sharing(),
-            ClassCommand::Present(exhibit) => present(ui, exhibit),
+            ClassCommand::Present(exhibit) => demonstration::present(ui, exhibit),
+            ClassCommand::GoOnPresenting(lesson) => demonstration::present_again(ui, &lesson),
             ClassCommand::Post(post) => teacher_client::post(&mut teacher.client, post),
             ClassCommand::End => teacher.client.end(),
             ClassCommand::TogglePace => {
@@ -126,27 +124,6 @@ pub(super) fn circumstances(ui: &Ui) -> Circumstances {
     Circumstances {
         is_on_own_copy: ui.class.as_ref().is_some_and(|link| link.is_on_own_copy(ui.session())),
         is_on_page: ui.preferences.page.is_some(),
-    }
-}
-
-fn present(ui: &mut Ui, exhibit: Exhibit) {
-    let Some(teacher) = ui.class.as_ref().and_then(ClassLink::teacher) else { return };
-    let scenario = match exhibit {
-        Exhibit::Lab => ui.lesson_list.find(catalog::LAB),
-        Exhibit::Lesson(index) => match teacher.client.lessons.get(index) {
-            Some(lesson) => Ok(Arc::clone(lesson)),
-            None => return,
-        },
-    };
-    if let Err(error) = scenario.and_then(|it| ui.open(it).map_err(|error| error.to_string())) {
-        return ui.notifier.show(error, Meaning::Bad);
-    }
-
-    if let Some(ClassLink { role: Role::Teacher(teacher), .. }) = &mut ui.class {
-        teacher.begin_presenting();
-    }
-    if exhibit == Exhibit::Lab {
-        ui.execute(FailureList::open(None));
     }
 }
 

@@ -116,6 +116,14 @@ pub(super) fn greet(ui: &mut Ui) {
     }
 }
 
+/// For a sandbox that was left in the middle of a failure.
+pub(super) fn return_to_account(ui: &mut Ui) {
+    let sandbox = ui.active.as_ref().filter(|it| it.session.lesson().is_sandbox());
+    if sandbox.is_some_and(|it| it.view().lab.follower.trouble().is_some()) {
+        show_account(ui);
+    }
+}
+
 fn shown(ui: &Ui) -> Option<Shown> {
     match ui.stack.screens().get(ui.stack.story_depth())?.name() {
         ScreenName::Failures => Some(Shown::List),

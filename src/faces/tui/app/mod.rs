@@ -23,6 +23,7 @@
 //! | `task_hosts` | follows the learner from host to host in an exam |
 //! | `editing` | saves a text that was edited outside the app |
 //! | `class` `class_sync` `class_command` | enters a class; follows its server; carries out the class's menu |
+//! | [`demonstration`] | opens and keeps what the teacher presents |
 //! | `layout` `frame` | where the bars and screens are; draws them |
 //! | `resize` | changes the sizes of the panes by key |
 //! | [`clipboard`] | what to say after copying, in this terminal |
@@ -39,6 +40,7 @@ pub mod clipboard;
 pub mod computer;
 pub mod course;
 mod default_action;
+pub mod demonstration;
 mod early_command;
 mod editing;
 pub mod exam_start;
@@ -450,6 +452,7 @@ impl App {
     fn cancel_loading(&mut self) {
         if self.ui.loading.take().is_some() {
             self.ui.attempts.cancel_replay();
+            demonstration::give_up(&mut self.ui);
         }
     }
 

@@ -32,7 +32,10 @@ use super::keyboard::{self, KeyState};
 use super::layout::Layout;
 use super::notifier::Notifier;
 use super::screen_stack::{LESSON_DEPTH, ScreenStack, home};
-use super::{Start, class_command, default_action, editing, session_command, shell, task_hosts};
+use super::{
+    Start, class_command, default_action, demonstration, editing, session_command, shell,
+    task_hosts,
+};
 use crate::screen::Screen;
 use crate::screen::home::PreviewPlace;
 use crate::screen::ui_command::UiCommand;
@@ -361,6 +364,7 @@ impl Ui {
         super::lab::settle(self);
         super::views::settle(self);
         shell::settle(self);
+        let is_demonstration = demonstration::is_open(self);
         let Some(active) = &mut self.active else { return };
         active.console.run_queued(&mut active.session);
         let host = active.view().host;
@@ -373,7 +377,8 @@ impl Ui {
         if !is_viewing && !session.is_in_the_past() && std::mem::take(&mut self.has_asked_why) {
             help::note_why(session);
         }
-        let is_progress = !is_viewing && self.lesson_list.record(session.lesson());
+        let is_progress =
+            !is_viewing && !is_demonstration && self.lesson_list.record(session.lesson());
 
         // A raised speed returns to the usual one, so that the next step is not missed.
         let has_more_to_read = self.notifier.report_progress(session, &self.stack, &self.locale);
@@ -411,10 +416,15 @@ impl Ui {
     }
 
     pub(super) fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
-        let mut session = Session::open(self.sized(&scenario)?, self.start.seed)?;
-        session.pace_mut().set_speed(self.start.speed);
+        let session = self.new_session(&scenario)?;
         self.attach(session, Opening::New);
         Ok(())
+    }
+
+    pub(super) fn new_session(&self, scenario: &Arc<Scenario>) -> Result<Session, SessionError> {
+        let mut session = Session::open(self.sized(scenario)?, self.start.seed)?;
+        session.pace_mut().set_speed(self.start.speed);
+        Ok(session)
     }
 
     fn sized(&self, scenario: &Arc<Scenario>) -> Result<Arc<Scenario>, SessionError> {
@@ -424,12 +434,20 @@ impl Ui {
 
     pub(super) fn attach(&mut self, mut session: Session, opening: Opening) {
         self.close_attempt();
-        self.attempts.begin(&mut session, opening);
+        demonstration::park(self);
+        let is_demonstration = demonstration::begin(self, &session, opening);
+        if is_demonstration {
+            self.attempts.is_viewing = false;
+        } else {
+            self.attempts.begin(&mut session, opening);
+        }
+
         self.host.close_connections();
         self.computer.begin_session();
         self.notifier.begin(&session, opening);
-        let is_progress =
-            !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
+        let is_progress = !self.attempts.is_viewing
+            && !is_demonstration
+            && self.lesson_list.open_at(session.scenario().name());
 
         self.sessions_opened += 1;
         self.newer_lesson = None;
@@ -449,6 +467,14 @@ impl Ui {
     }
 
     pub(super) fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+        // A link from one demonstration to another leads to the one that is kept.
+        if demonstration::is_open(self) {
+            if !demonstration::go_on(self, scenario.name())? {
+                self.open(scenario).map_err(|error| error.to_string())?;
+            }
+            return Ok(());
+        }
+
         let scenario = self.sized(&scenario).map_err(|error| error.to_string())?;
         let why_anew = match self.attempts.continue_at(&scenario, self.start.seed) {
             Ok(Continuation::Replaying(mut loading)) => {
@@ -518,13 +544,14 @@ impl Ui {
         }
 
         self.close_attempt();
-        self.active = None;
+        demonstration::park(self);
         self.stack = ScreenStack::new(home(&self.lesson_list, self.class.as_ref()));
     }
 
     pub(super) fn save_attempt(&mut self, wall_micros: u64) {
         let Some(active) = &self.active else { return };
         let error = self.attempts.save(&active.session, wall_micros);
+        let error = error.or(demonstration::save(self, wall_micros));
         self.notifier.report_unsaved_attempt(error, &self.locale);
     }
 
@@ -533,6 +560,7 @@ impl Ui {
 
         let Some(active) = &self.active else { return };
         let error = self.attempts.close(&active.session, &mut self.lesson_list);
+        let error = error.or(demonstration::close(self));
         self.notifier.report_unsaved_attempt(error, &self.locale);
     }
 

@@ -28,11 +28,7 @@ pub fn destinations(teacher: &Teacher, locale: &Locale) -> Vec<Destination> {
     let scenario = teacher.client.lessons.get(lesson).filter(|it| CatchUp::is_possible_in(it));
     let Some(scenario) = scenario else { return Vec::new() };
 
-    let seats = teacher.client.seats.values().filter(|seat| seat.lesson == lesson);
-    let mut positions = Vec::from_iter(seats.map(|seat| seat.steps_done));
-    positions.stable_sort();
-    let median = positions.get(positions.len() / 2);
-
+    let median = median_step(teacher, lesson);
     let targets = teacher.target_rows();
     let steps = scenario.spec().steps.iter().enumerate().filter_map(|(step, written)| {
         let behind =
@@ -46,15 +42,35 @@ pub fn destinations(teacher: &Teacher, locale: &Locale) -> Vec<Destination> {
             label: format!("{}. {title}", step + 1),
             question: locale.with("class-catch-up-question", &values),
             command: ClassCommand::BringTo { lesson, step },
-            is_reached_by_class: median.is_some_and(|median| step <= *median),
+            is_reached_by_class: median.is_some_and(|median| step <= median),
         })
     });
     steps.collect()
 }
 
+/// The number of steps that half of the seats in this lesson have done.
+fn median_step(teacher: &Teacher, lesson: usize) -> Option<usize> {
+    let seats = teacher.client.seats.values().filter(|seat| seat.lesson == lesson);
+    let mut positions = Vec::from_iter(seats.map(|seat| seat.steps_done));
+    positions.stable_sort();
+    positions.get(positions.len() / 2).copied()
+}
+
+/// The step where the class is, from 0. `None` if that is the first, or cannot be skipped to.
+pub fn step_of_class(teacher: &Teacher, lesson: usize) -> Option<usize> {
+    let scenario = teacher.client.lessons.get(lesson).filter(|it| CatchUp::is_possible_in(it))?;
+    let last = scenario.spec().steps.len().checked_sub(1)?;
+    Some(median_step(teacher, lesson)?.min(last)).filter(|step| *step > 0)
+}
+
+/// The way to a step of one of the class's lessons.
+pub fn way_in_class(teacher: &Teacher, lesson: usize, step: usize) -> Result<CatchUp, NoWay> {
+    way_to(teacher.client.lessons.get(lesson).ok_or(NoWay::Unsolved)?, step, SEED)
+}
+
 /// Sends the way to a step to the seats that orders go to.
 pub fn bring_to(teacher: &mut Teacher, lesson: usize, step: usize) -> Result<(), NoWay> {
-    let way = way_to(teacher.client.lessons.get(lesson).ok_or(NoWay::Unsolved)?, step, SEED)?;
+    let way = way_in_class(teacher, lesson, step)?;
     let seats = teacher.targets();
     teacher_client::intervene(&mut teacher.client, seats, Intervention::CatchUp { lesson, way });
     Ok(())

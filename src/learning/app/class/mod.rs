@@ -3,6 +3,7 @@
 
 pub mod blackboard;
 pub mod catch_up;
+pub mod demonstrations;
 pub mod desk;
 pub mod programme;
 pub mod seat;

@@ -7,6 +7,7 @@ use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
 use podlab_classroom::teacher_client::{self, TeacherClient};
 use podlab_engine::{Sort, SortedSet};
 
+use super::demonstrations::Demonstrations;
 use crate::locale::Locale;
 use crate::state::active_session::ActiveSession;
 use crate::state::terminals::Terminals;
@@ -19,6 +20,7 @@ pub struct Teacher {
     pub client: TeacherClient,
     pub marked: SortedSet<SeatId>,
     pub sharing: Option<Sharing>,
+    pub demonstrations: Demonstrations,
     /// During a presentation: the commands that were last posted.
     pub(super) presented: Option<Vec<String>>,
 }
@@ -33,7 +35,8 @@ pub struct Sharing {
 
 impl Teacher {
     pub(super) fn new(client: TeacherClient) -> Self {
-        Self { client, marked: SortedSet::new(), sharing: None, presented: None }
+        let demonstrations = Demonstrations::default();
+        Self { client, marked: SortedSet::new(), sharing: None, demonstrations, presented: None }
     }
 
     pub fn watched(&self) -> Option<&SeatRow> {
@@ -117,12 +120,19 @@ impl Teacher {
         self.presented = Some(Vec::new());
     }
 
+    /// The names of the lessons whose demonstrations can go on, the latest first.
+    pub fn demonstrated(&self) -> Vec<String> {
+        self.demonstrations.lessons(&self.client.class.code)
+    }
+
     pub fn is_presenting(&self) -> bool {
         self.presented.is_some()
     }
 
     pub(super) fn post_commands(&mut self, active: &ActiveSession) {
-        let Some(posted) = &mut self.presented else { return };
+        // While a demonstration is replayed, the session is still the one before it.
+        let is_open = self.demonstrations.is_open();
+        let Some(posted) = self.presented.as_mut().filter(|_| is_open) else { return };
         let mut all = Vec::from_iter(active.commands());
         all.stable_sort_by_key(|command| command.started_at);
 

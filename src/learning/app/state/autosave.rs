@@ -12,7 +12,7 @@ const CLOCK_INTERVAL_MICROS: u64 = 400_000;
 const APPENDED_BYTES_MIN: usize = 16 * 1024;
 
 #[derive(Default)]
-pub(super) struct Autosave {
+pub(crate) struct Autosave {
     recorder: Recorder,
     /// The attempt as it was last rewritten, without its clock line.
     text: String,
@@ -20,12 +20,12 @@ pub(super) struct Autosave {
     new_inputs: String,
     appended_bytes: usize,
     unsaved_micros: u64,
-    pub(super) has_failed: bool,
+    pub(crate) has_failed: bool,
 }
 
 impl Autosave {
     /// Returns the error if writing has begun to fail. It is tried again with every change.
-    pub(super) fn save(
+    pub(crate) fn save(
         &mut self,
         session: &Session,
         store: &mut dyn AttemptStore,
@@ -46,7 +46,7 @@ impl Autosave {
     }
 
     /// Writes the attempt for the last time, without its outdated lines.
-    pub(super) fn close(
+    pub(crate) fn close(
         mut self,
         session: &Session,
         store: &mut dyn AttemptStore,

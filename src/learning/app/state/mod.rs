@@ -5,7 +5,7 @@ pub mod access;
 pub mod active_session;
 pub mod attempt_key;
 pub mod attempts;
-mod autosave;
+pub(crate) mod autosave;
 pub mod command_line;
 pub mod course;
 mod documents;

@@ -19,6 +19,7 @@ use crate::screen::ui_command::UiCommand;
 
 /// The items of the teacher's menu that have a button above the list, whenever the menu has them.
 const FOR_EVERYBODY: &[&str] = &[
+    "class-go-on-presenting",
     "class-present",
     "class-write",
     "class-timer",
@@ -95,8 +96,10 @@ fn teachers_buttons(ui: &Ui) -> Vec<Button> {
 
     let items = items(ui);
     let offered = wanted.iter().filter(|id| items.iter().any(|(item, _)| item == *id));
-    let button =
-        |id: &&str| Button::new(ui.locale.text(id), Command::Teach { item: (*id).to_owned() });
+    let button = |id: &&str| {
+        Button::new(ui.locale.text(id), Command::Teach { item: (*id).to_owned() })
+            .main_if(*id == "class-go-on-presenting")
+    };
     offered.map(button).collect()
 }
 

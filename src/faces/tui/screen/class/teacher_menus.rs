@@ -16,7 +16,7 @@ use podlab_classroom::programme::{ListedLesson, Pace};
 use podlab_classroom::protocol::{Instruction, Order, SeatRow, grouped};
 use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{Scenario, failure, waiver};
+use podlab_scenario::{Scenario, catalog, failure, waiver};
 use podlab_session::{ComponentName, Fault, Input, Session};
 
 use super::seat_menu::ask_first;
@@ -145,10 +145,14 @@ pub(crate) fn main(
 }
 
 fn for_the_room(teacher: &Teacher, locale: &Locale) -> Vec<(&'static str, UiCommand)> {
-    let mut items = vec![
+    let latest = teacher.demonstrated().into_iter().next().filter(|_| !teacher.is_presenting());
+    let mut items = Vec::from_iter(latest.map(|lesson| {
+        ("class-go-on-presenting", UiCommand::Class(ClassCommand::GoOnPresenting(lesson)))
+    }));
+    items.extend([
         ("class-present", UiCommand::Open(Box::new(exhibits(teacher, locale)))),
         ("class-timer", UiCommand::Open(Box::new(timers(teacher, locale)))),
-    ];
+    ]);
 
     let board = &teacher.client.blackboard().board;
     if board.message.is_some() || !board.commands.is_empty() {
@@ -157,17 +161,40 @@ fn for_the_room(teacher: &Teacher, locale: &Locale) -> Vec<(&'static str, UiComm
     items
 }
 
-/// The lesson of the class, in which people can type along, and the lab.
+/// The demonstrations that can go on. Then new ones: of the class's lesson, in which people can
+/// type along, and of the lab.
 fn exhibits(teacher: &Teacher, locale: &Locale) -> Menu {
-    let present = |exhibit| UiCommand::Class(ClassCommand::Present(exhibit));
-    let index = teacher.client.class.lesson;
-    let lesson = teacher.client.lessons.get(index).map(|lesson| {
-        (locale.read(&lesson.spec().title).to_owned(), present(Exhibit::Lesson(index)))
-    });
+    let title = |name: &str| match teacher.client.lessons.iter().find(|it| it.name() == name) {
+        Some(lesson) => locale.read(&lesson.spec().title).to_owned(),
+        None if name == catalog::LAB => locale.text("class-present-lab"),
+        None => name.to_owned(),
+    };
+    let kept = teacher.demonstrated();
+    // The first is the one that is open.
+    let others = kept.iter().skip(teacher.demonstrations.is_open().into());
+    let mut items = Vec::from_iter(others.map(|name| {
+        let label = locale.with("class-present-again", &[("title", title(name).into())]);
+        (label, UiCommand::Class(ClassCommand::GoOnPresenting(name.clone())))
+    }));
 
-    let lab = (locale.text("class-present-lab"), present(Exhibit::Lab));
-    Menu::new(locale.text("class-present"), lesson.into_iter().chain([lab]).collect())
-        .with_note(locale.text("class-present-note"))
+    let mut offer = |name: &str, mut label: String, exhibit| {
+        if kept.iter().any(|it| it == name) {
+            label = locale.with("class-present-anew", &[("title", label.into())]);
+        }
+        items.push((label, UiCommand::Class(ClassCommand::Present(exhibit))));
+    };
+    let index = teacher.client.class.lesson;
+    if let Some(name) = teacher.client.lessons.get(index).map(|lesson| lesson.name()) {
+        if let Some(step) = podlab_app::class::catch_up::step_of_class(teacher, index) {
+            let values = [("title", title(name).into()), ("step", (step + 1).into())];
+            let label = locale.with("class-present-at-step", &values);
+            offer(name, label, Exhibit::Lesson { index, step });
+        }
+        offer(name, title(name), Exhibit::Lesson { index, step: 0 });
+    }
+    offer(catalog::LAB, locale.text("class-present-lab"), Exhibit::Lab);
+
+    Menu::new(locale.text("class-present"), items).with_note(locale.text("class-present-note"))
 }
 
 fn timers(teacher: &Teacher, locale: &Locale) -> Menu {
