@@ -247,9 +247,8 @@ test("a demonstration has a wide shell, names a seat's own Pod, and outlasts a r
   };
   await click(teacher, "Back to the list");
   await click(teacher, /^Ada/);
-  await sees(teacher, "Ada's cluster");
+  await sees(teacher, new RegExp(`Ada's cluster[^]*Name: +${own}`));
   await click(teacher, "Back to the list");
-  await picture(teacher, "class-teacher-go-on");
   await goesOn();
   await printed.stop();
   await printed.resume();
